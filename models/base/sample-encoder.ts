@@ -24,6 +24,8 @@ export interface SampleEncoder {
   readonly readsTruth?: boolean;
   /** Whether it looks up the vectors of a user's model, and so can encode only the sensor's own samples. */
   readonly isTable?: boolean;
+  /** Rows of that table which belong to no sample. */
+  readonly surplusRows?: number;
   /** Cost of encoding one sample and comparing it with the previous one. */
   readonly work: Work;
   /**

@@ -3,6 +3,7 @@
 import { SettingError } from "../../base/setting-error.ts";
 import { quoted } from "../table/name-text.ts";
 import { forEachRecord, type Separator, splitCells } from "../table/records.ts";
+import { lineEndOf } from "../table/sample.ts";
 import { looksLikeRow, SKIP_REASONS, skippedNotes, startsWithNumber } from "../table/skipped-rows.ts";
 
 /** Accepted headings per column, most likely first: lower-case letters and digits, without a bracketed unit, or a pattern for those. */
@@ -15,6 +16,8 @@ export interface NamedRow<Column extends string> {
   /** Number of cells, recognised or not. */
   readonly width: number;
   readonly cells: { readonly [column in Column]: string };
+  /** All cells, in the order of the headings. */
+  readonly record: readonly string[];
 }
 
 export interface NamedTable<Column extends string> {
@@ -81,7 +84,7 @@ export function readNamedTable<Column extends string>(
     header.columns.forEach((column, i) => {
       if (column !== undefined) row[column] = (cells[i] ?? "").trim();
     });
-    return { line, width: cells.length, cells: row };
+    return { line, width: cells.length, cells: row, record: cells };
   });
   return {
     headings: header.headings,
@@ -130,7 +133,8 @@ export function namedColumns<Column extends string>(
   text: string,
   aliases: ColumnAliases<Column>,
 ): ReadonlySet<Column | undefined> {
-  const beginning = text.length <= PREFIX_LENGTH ? text : text.slice(0, text.lastIndexOf("\n", PREFIX_LENGTH) + 1);
+  const beginning =
+    text.length <= PREFIX_LENGTH ? text : text.slice(0, text.lastIndexOf(lineEndOf(text), PREFIX_LENGTH) + 1);
   const content = beginning.replace(/^\uFEFF/u, "").replace(HASH_LINES, "");
   return new Set(findHeader(content, "", aliases)?.columns);
 }

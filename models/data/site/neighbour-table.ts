@@ -5,7 +5,9 @@ import { SettingError } from "../../base/setting-error.ts";
 import { shortList } from "../table/name-text.ts";
 import { nameKey } from "../table/node-names.ts";
 import { isGap, parseDecimal } from "../table/number.ts";
+import { dropRepeatedRows } from "../table/repeated-rows.ts";
 import { SKIP_REASONS, skippedNotes, startsWithNumber } from "../table/skipped-rows.ts";
+import { parseTimestampUs } from "../table/timestamp.ts";
 import { isUnknownSnr, LQI_NOTE, MEASURE_HINTS, type Measure, parseMeasure } from "./link-quality.ts";
 import type { MeshLink } from "./mesh.ts";
 import { type ColumnAliases, type NamedRow, type NamedTable, namedColumns, readNamedTable } from "./named-columns.ts";
@@ -72,7 +74,7 @@ export function linksOfTable(
   path: string,
   notes: string[],
 ): readonly MeshLink[] | undefined {
-  const { columns, rows, width } = table;
+  const { columns, width } = table;
   const measure = MEASURES.find((one) => columns.has(one));
   if (!columns.has("receiver") || !columns.has("heard") || measure === undefined) {
     if (width <= 2) return edgeList(table);
@@ -84,6 +86,12 @@ export function linksOfTable(
     });
   }
   rejectMessageLog(table, path);
+  const { rows, notes: repeats } = dropRepeatedRows(table.rows, ({ cells, record }) => [
+    parseTimestampUs(cells.time, true),
+    `${cells.heard} ${cells.receiver}`,
+    record.filter((cell) => cell.trim() !== cells.time),
+  ]);
+  notes.push(...repeats);
   const heading = columns.get(measure)!;
   const spelling = nameNormalizer(rows);
   // For a relayed message, the quality describes only the last hop.

@@ -39,7 +39,7 @@ export function sampleLog(text: LogText): LogSample {
     const end = Math.floor(head.length + (k + 1) * step);
     return wholeLines(text.slice(end - Math.min(CHUNK_LENGTH, Math.floor(step)), end), k === CHUNK_COUNT - 1);
   });
-  return { head: head.slice(0, head.lastIndexOf("\n") + 1), chunks };
+  return { head: head.slice(0, head.lastIndexOf(lineEndOf(head)) + 1), chunks };
 }
 
 function readHead(text: LogText): string {
@@ -54,16 +54,20 @@ function readHead(text: LogText): string {
   return head;
 }
 
+/** The last character of a text's lines. */
+export const lineEndOf = (text: string) => (text.includes("\n") ? "\n" : "\r");
+
 /** Drops the partial lines at both ends. */
 function wholeLines(piece: string, isLast: boolean): string {
-  return piece.slice(piece.indexOf("\n") + 1, isLast ? piece.length : piece.lastIndexOf("\n") + 1);
+  const lineEnd = lineEndOf(piece);
+  return piece.slice(piece.indexOf(lineEnd) + 1, isLast ? piece.length : piece.lastIndexOf(lineEnd) + 1);
 }
 
 /** A smaller sample with the same spread. */
 export function shrinkSample({ head, chunks }: LogSample): LogSample {
   if (head.length <= 2 * PROBE_LENGTH || head.slice(0, PROBE_LENGTH).split(/[\r\n]+/, HEAD_LINES).length < HEAD_LINES)
     return { head, chunks: chunks.filter((_, at) => at % 10 === 9) };
-  const begin = head.slice(0, head.lastIndexOf("\n", PROBE_LENGTH) + 1);
+  const begin = head.slice(0, head.lastIndexOf(lineEndOf(head), PROBE_LENGTH) + 1);
   return {
     head: begin,
     chunks: [wholeLines(head.slice(-PROBE_LENGTH), false), ...chunks.filter((_, at) => at % 10 === 9)],

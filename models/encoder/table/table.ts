@@ -1,5 +1,5 @@
 /** Catalogue entry of the encoder `table`: the outputs of a user's model, which was run beforehand. */
-import { diagnose } from "../../base/diagnostics/diagnostic.ts";
+import { type Diagnostic, diagnose } from "../../base/diagnostics/diagnostic.ts";
 import type { Encoder } from "../../base/encoder.ts";
 import { defineModel } from "../../base/parameters.ts";
 import { type EncoderContext, EncoderError } from "../encoder-model.ts";
@@ -16,6 +16,12 @@ export const UNCHECKED_TRAINING_DATA = diagnose(
   { path: "encoder.file" },
 );
 
+/** A note on the rows of an encoder's table that the sensor does not need. */
+export function surplusRowNotes({ surplusRows: count }: Encoder): Diagnostic[] {
+  const text = `Vectors that match none of the sensor's samples are left out (${count}).`;
+  return count ? [diagnose("rows-skipped", text, { level: "note", path: "encoder.file", values: { count } })] : [];
+}
+
 export const table = defineModel({
   summary: "Reads your own model's vector for each window or text from a table, and charges the cost that you state",
   source: "own definition",
@@ -23,8 +29,8 @@ export const table = defineModel({
   build(written, context: EncoderContext): Encoder {
     const { signal, texts } = context;
     if (signal !== undefined) {
-      const { settings, table } = openWindowTable(written, signal, context);
-      return loadTrainedEncoder(settings, context, table);
+      const { settings, table, surplusRows } = openWindowTable(written, signal, context);
+      return Object.assign(loadTrainedEncoder(settings, context, table), { surplusRows });
     }
     if (texts === undefined)
       throw new EncoderError(
@@ -35,8 +41,9 @@ export const table = defineModel({
     checkSettingsApply(written, "texts");
     const work = tableWork(written);
     const reduce = FORMS[written.form ?? form.default];
-    const codebook = new TextCodebook(readTextVectors(texts, written.file, context).map(reduce), [work]);
+    const { vectors, surplusRows } = readTextVectors(texts, written.file, context);
+    const codebook = new TextCodebook(vectors.map(reduce), [work]);
     const quantise = (vector: ArrayLike<number>) => ({ components: reduce(vector) });
-    return Object.assign(codebook, { isTable: true, quantise });
+    return Object.assign(codebook, { isTable: true, surplusRows, quantise });
   },
 });

@@ -54,14 +54,19 @@ export function cachedReader<Samples extends object, T>(
 }
 
 /**
- * The vector of each sample, all of one length. Rows may have any order.
+ * The vector of each sample, all of one length, and the number of rows for no sample. Rows may have any order.
  * @throws SettingError for a malformed, missing or contradictory row
  */
-export function readVectors(pieces: TextChunks, file: string, keys: RowKeys): readonly Float32Array[] {
+export function readVectors(
+  pieces: TextChunks,
+  file: string,
+  keys: RowKeys,
+): { readonly vectors: readonly Float32Array[]; readonly surplusRows: number } {
   const separator = detectSeparator(pieces);
   const vectors = new Array<Float32Array | undefined>(keys.count).fill(undefined);
   let header: ReturnType<typeof readHeader> | undefined;
   let dimensions: number | undefined;
+  let surplusRows = 0;
   forEachRecord(pieces, separator, file, (cells, line) => {
     if (header === undefined) {
       header = readHeader(cells, keys);
@@ -76,7 +81,10 @@ export function readVectors(pieces: TextChunks, file: string, keys: RowKeys): re
     };
     if (cells.length !== header.width) refuse(`${cells.length} cells`, `${header.width}, as in the header`);
     const sample = header.sampleOf(cells, (column) => toNumber(cells[column]));
-    if (sample === undefined) return;
+    if (sample === undefined) {
+      surplusRows++;
+      return;
+    }
     const vector = new Float32Array(unpackList(header.components.map((column) => cells[column])).map(toNumber));
     dimensions ??= vector.length;
     if (dimensions < 2 || dimensions > MAX_DIMENSIONS)
@@ -87,7 +95,7 @@ export function readVectors(pieces: TextChunks, file: string, keys: RowKeys): re
     vectors[sample] = vector;
   });
   const missing = vectors.filter((vector) => vector === undefined).length;
-  if (missing === 0) return vectors as Float32Array[];
+  if (missing === 0) return { vectors: vectors as Float32Array[], surplusRows };
   throw tableError(
     `${file}, which lacks ${missing} of ${keys.count} ${keys.noun}, first ${keys.describe(vectors.indexOf(undefined))}`,
     "a vector for each",

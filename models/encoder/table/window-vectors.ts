@@ -28,14 +28,15 @@ export function openWindowTable(
   table: TableSettings,
   signal: SignalWindows,
   access: FileAccess,
-): { readonly settings: TrainedSettings; readonly table: GivenVectors } {
+): { readonly settings: TrainedSettings; readonly table: GivenVectors; readonly surplusRows: number } {
   checkSettingsApply(table, "windows");
   const work = tableWork(table);
-  const { vectors, fingerprint } = readWindowVectors(signal, table.file, access);
+  const { vectors, fingerprint, surplusRows } = readWindowVectors(signal, table.file, access);
   const { model, features, knownStates, seed = trainedSettings.seed.default, steps } = table;
   return {
     settings: { ...FIXED_SETTINGS, model: model!, dimensions: vectors[0].length, features, knownStates, seed, steps },
     table: { vectors, fingerprint, work },
+    surplusRows,
   };
 }
 
@@ -50,13 +51,14 @@ const FIXED_SETTINGS = {
 
 const readWindowVectors = cachedReader((signal: SignalWindows, pieces, file) => {
   const starts = windowStarts(signal);
-  const vectors = readVectors(pieces, file, {
+  const read = readVectors(pieces, file, {
     count: signal.count,
     noun: "windows",
     describe: (window) => `${quoted(starts[window].recording.name)} at ${starts[window].sample / signal.rateHz} s`,
     match: (names) => matchWindows(names, starts, signal, file),
-  }).map(quantiseToInt8);
-  return { vectors, fingerprint: vectorsFingerprint(signal, vectors) };
+  });
+  const vectors = read.vectors.map(quantiseToInt8);
+  return { ...read, vectors, fingerprint: vectorsFingerprint(signal, vectors) };
 });
 
 function matchWindows(

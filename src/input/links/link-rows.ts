@@ -9,7 +9,7 @@ import { type Cells, type Column, unusedColumns } from "./link-columns.ts";
 
 /** A table, or a server's events as one. */
 export interface LinkCells extends Pick<NamedTable<Column>, "columns" | "headings"> {
-  readonly rows: readonly { readonly line: number; readonly cells: Cells }[];
+  readonly rows: readonly { readonly line: number; readonly cells: Cells; readonly record?: readonly string[] }[];
 }
 
 export type LinkRow = ReturnType<typeof readLinkRows>["rows"][number];

@@ -1,5 +1,5 @@
 /** Summarises a track file, for `inspect` and `validate`. */
-import { formatRoundedDuration } from "../../../models/base/durations.ts";
+import { formatWholeDuration } from "../../../models/base/durations.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { shortList } from "../../../models/data/table/name-text.ts";
 import type { ListedTrack } from "../../../models/mobility/listed-track.ts";
@@ -39,5 +39,5 @@ export function formatTrackSummary(summary: TrackSummary): string {
   const area = `${extentM.map((m) => `${formatFigure(m)} m`).join(" × ")} about (${centreM.map((m) => `${Math.round(m)} m`).join(", ")})`;
   const speeds = `${formatFigure(speedMeanMps)} m/s on average and ${formatFigure(speedMaxMps)} m/s at most`;
   const movers = moving.length === 0 ? "No node moves" : `Moving, at ${speeds}: ${shortList(moving, 8)}`;
-  return `${file} (${format}): ${formatCountOf(nodes.length, "track")} over ${formatRoundedDuration((endS - startS) * US_PER_S)}, within ${area}. ${movers}.`;
+  return `${file} (${format}): ${formatCountOf(nodes.length, "track")} over ${formatWholeDuration(Math.round((endS - startS) * US_PER_S), 2)}, within ${area}. ${movers}.`;
 }

@@ -5,12 +5,12 @@ import { type Diagnostic, diagnosticText } from "../../../models/base/diagnostic
 import { streamKey } from "../../../models/base/random.ts";
 import { SettingError } from "../../../models/base/setting-error.ts";
 import { parseMeshTable } from "../../../models/data/site/mesh-table.ts";
-import { toLogText } from "../../../models/data/table/sample.ts";
+import { sampleLog, shrinkSample, toLogText } from "../../../models/data/table/sample.ts";
 import { readVectors } from "../../../models/encoder/table/vector-file.ts";
 import { TrackFile } from "../../../models/mobility/track-file.ts";
 import { readTracks } from "../../../models/mobility/track-formats.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
-import { inspectLogText } from "../../../src/addons/advise/draft/inspect-log.ts";
+import { inspectFile, inspectLogText } from "../../../src/addons/advise/draft/inspect-log.ts";
 import { importTracks } from "../../../src/addons/importers/api.ts";
 import { readLinkLog } from "../../../src/addons/importers/links/link-log.ts";
 import { detectSignal } from "../../../src/addons/importers/log/detect-signal.ts";
@@ -141,7 +141,9 @@ const READERS = {
         .slice(1)
         .map((line) => line.split(",")[0]);
       const match = () => ({ lastKey: 0, sampleOf: ([key]: readonly string[]) => keys.indexOf(key) });
-      return { count: readVectors([text], "a.csv", { count: ROWS, noun: "texts", describe: String, match }).length };
+      return {
+        count: readVectors([text], "a.csv", { count: ROWS, noun: "texts", describe: String, match }).vectors.length,
+      };
     },
   },
   pairs: {
@@ -215,6 +217,61 @@ describe("no row is dropped silently", () => {
       expect(fc.check(law({ ...READERS[name], read }), runs).failed).toBe(true);
     },
   );
+});
+
+describe("intact rows that are left out are counted", () => {
+  it.each<Reader>([
+    { header: "time,node,neighbour,pdr", row: (i) => `${time(i)},a,b,0.${1 + (i % 7)}`, read: readLinks },
+    { header: "time,device,fcnt,rssi", row: (i) => `${time(i)},a,${i},-90`, read: readLinks },
+    { ...READERS["frame logs"], row: (i) => `a,${i},-9${i % 7}` },
+    { ...READERS["K7 traces"], row: (i) => `${time(i)},1,2,11,-6${i % 7},0.9`, read: readLinks },
+    READERS.tracks,
+  ])("overlapping exports of $header", (reader) => {
+    const rows = rowsOf(reader);
+    const { count, messages } = tryRead(reader, [...rows.slice(0, 16), ...rows.slice(10)])!;
+    expect(count).toBe(ROWS);
+    expect(messages).toHaveLength(tryRead(reader, rows)!.messages!.length + 1);
+  });
+
+  it("broken twin: a counter that restarts at a steady level is no overlap", () => {
+    const reader = READERS["frame logs"];
+    expect(tryRead(reader, [...rowsOf(reader), ...rowsOf(reader)])!.count).toBe(2 * ROWS);
+  });
+
+  it("other metrics, and rows above the header", () => {
+    const rows = rowsOf(READERS.logs).flatMap((row) => [`${row},temperature`, `${row},humidity`]);
+    const text = ["Serial,1234", `${time(0)},oops,1`, "time,value,metric", ...rows].join("\n");
+    const { data } = inspectLogText(toLogText(text), "a.csv", { metric: "humidity" });
+    expect(data).toMatchObject({ rows: ROWS, diagnostics: [1, ROWS].map((count) => ({ values: { count } })) });
+  });
+
+  it("a server's other events", () => {
+    const uplink = (fCnt: number) => JSON.stringify({ devEui: "a", fCnt, rxInfo: [{ gatewayId: "g", rssi: -90 }] });
+    const text = [uplink(1), '{"devEui":"a","fCnt":1,"acknowledged":true}', uplink(2)].join("\n");
+    expect(readLinks(text)).toEqual({ count: 2, messages: [expect.stringContaining("line 2")] });
+  });
+
+  it("vectors that no sample needs", () => {
+    const match = () => ({ lastKey: 0, sampleOf: ([key]: readonly string[]) => (key === "a" ? 0 : undefined) });
+    const keys = { count: 1, noun: "texts", describe: String, match } as const;
+    expect(readVectors(["text,u,v\na,1,2\nb,3,4"], "a.csv", keys).surplusRows).toBe(1);
+  });
+});
+
+describe("a table of samples keeps its header", () => {
+  const text = `time (s),x,y,label\n${Array.from({ length: ROWS }, (_, i) => `${i},${i % 5},${i % 7},\n`).join("")}`;
+
+  it.each([
+    ["without labels", text, ROWS],
+    ["with a damaged first time", text.replace("\n0", "\nabout 0"), ROWS - 1],
+  ])("%s", (_, table, rows) => {
+    expect(inspectFile(temporary.write("a.csv", table), {}).data).toMatchObject({ time: "time (s)", rows });
+  });
+
+  it("with CR line ends, however long", () => {
+    const sampleOf = (end: string) => shrinkSample(sampleLog(toLogText(text.replaceAll("\n", end).repeat(6000))));
+    expect(JSON.stringify(sampleOf("\r")).replaceAll("\\r", "\\n")).toBe(JSON.stringify(sampleOf("\n")));
+  });
 });
 
 describe("a line that starts with #", () => {

@@ -75,6 +75,9 @@ export function inspectFile(file: string, hints: LogHints): Inspection<unknown> 
   const tracks = inspectTracks(file, true);
   if (tracks === undefined) return other;
   const data = { ...other.data, tracks: tracks.data.tracks };
+  const { format, diagnostics } = data.tracks;
+  // Without further columns, the log's reading would be a coordinate.
+  if (format === "table" && !diagnostics.some(({ code }) => code === "unused-columns")) return { ...tracks, data };
   const headline = [...tracks.answer.headline, ...other.answer.headline];
   return { ...other, data, answer: { ...other.answer, headline }, warnings: [...other.warnings, ...tracks.warnings] };
 }

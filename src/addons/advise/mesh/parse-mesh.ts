@@ -2,8 +2,9 @@
 
 import type { MeshNode } from "../../../../models/data/site/mesh.ts";
 import { parseMeshTable } from "../../../../models/data/site/mesh-table.ts";
+import { namedColumns, readNamedTable } from "../../../../models/data/site/named-columns.ts";
 import { isNeighbourTable } from "../../../../models/data/site/neighbour-table.ts";
-import { hasOnlyPositions, hasPositions } from "../../../../models/data/site/position-table.ts";
+import { hasOnlyPositions, hasPositions, POSITION_ALIASES } from "../../../../models/data/site/position-table.ts";
 import { readPlacedNodeNames } from "../../../../models/placement/file-placement.ts";
 import { applyNodeNames, type ParsedMesh, parseMesh } from "../../importers/api.ts";
 import { parseLinkList } from "./link-list.ts";
@@ -21,6 +22,7 @@ export function parseMeshFile(text: string, fileName: string): ParsedMesh | unde
   const isGeoJson = /^\uFEFF?\s*\{[^{}]*"type"\s*:\s*"Feature/u.test(text);
   const parts = { positions: isGeoJson || hasPositions(text), links: !isGeoJson && isNeighbourTable(text) };
   if (!parts.positions && !parts.links) return parseLinkList(text);
+  if (!isGeoJson && !parts.links && isUnnamedLog(text, fileName)) return undefined;
   const mesh = parseMeshTable(text, fileName, parts);
   const nodes = [...new Map(mesh.nodes.map((node) => [node.name, node])).values()];
   const hasRepeats = nodes.length < mesh.nodes.length && !parts.links;
@@ -30,6 +32,13 @@ export function parseMeshFile(text: string, fileName: string): ParsedMesh | unde
   // Otherwise they indicate a sensor log with position columns.
   if (nodes.length === 0 || hasRepeats) return undefined;
   return { ...mesh, kind: isGeoJson ? "GeoJSON" : parts.links ? "a neighbour table" : "a list of positions", nodes };
+}
+
+/** With times and without any name, x and y are a sensor's axes. */
+function isUnnamedLog(text: string, fileName: string): boolean {
+  const aliases = { ...POSITION_ALIASES, time: ["t", /^time/u] };
+  if (!namedColumns(text, aliases).has("time")) return false;
+  return readNamedTable(text, fileName, aliases)!.rows.every(({ cells }) => cells.name === "");
 }
 
 /** Combines a mesh with a file of positions. Links come from `mesh` and names from `positions`; on other conflicts `mesh` wins. */

@@ -3,6 +3,7 @@
 import { diagnose } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { parseMeasure } from "../../../../models/data/site/link-quality.ts";
 import { namedColumns, readNamedTable } from "../../../../models/data/site/named-columns.ts";
+import { dropRepeatedRows } from "../../../../models/data/table/repeated-rows.ts";
 import { skippedNotes, skippedWarnings } from "../../../../models/data/table/skipped-rows.ts";
 import { parseTimestampUs } from "../../../../models/data/table/timestamp.ts";
 import { columnsOf, namesGateways } from "../../../input/links/link-columns.ts";
@@ -34,27 +35,46 @@ export function readLinkLog(text: string, file: string): LinkLog | undefined {
   );
 }
 
+const repeatNote = (text: string) => diagnose("rows-repeated", text);
+
 function frameLog(table: LinkCells, file: string, isLorawan: boolean, earlier: LinkLog["diagnostics"]) {
   // Joins and status reports have no counter.
-  const frames = table.rows.filter(({ cells }) => cells.counter);
+  const counted = table.rows.filter(({ cells }) => cells.counter);
+  // Without times, the counter is a clock that may restart.
+  const hasTimes = counted.every(({ cells }) => cells.time);
+  const { rows: frames, notes: repeats } = dropRepeatedRows(
+    counted,
+    ({ cells, record = Object.values(cells) }) => [
+      hasTimes ? parseTimestampUs(cells.time, true) : Number(cells.counter),
+      `${cells.heard} ${cells.receiver}`,
+      hasTimes
+        ? record
+        : record.toSpliced(
+            record.findIndex((cell) => cell.trim() === cells.counter),
+            1,
+          ),
+    ],
+    !hasTimes,
+  );
   const { rows, diagnostics } = readLinkRows({ ...table, rows: frames }, file, ["counter"]);
   const others = table.rows.filter(({ cells }) => !cells.counter && Object.values(cells).some(Boolean));
   const leftOut = skippedNotes("Rows without a frame counter are left out", others).map((note) =>
     diagnose("left-out", note),
   );
-  return rows.length > 0 ? uplinkLog(rows, isLorawan, [...earlier, ...leftOut, ...diagnostics]) : undefined;
+  return rows.length > 0
+    ? uplinkLog(rows, isLorawan, [...earlier, ...leftOut, ...repeats.map(repeatNote), ...diagnostics])
+    : undefined;
 }
 
 function k7Log(text: string, file: string): LinkLog {
-  const { rows, sent: bursts, frameBytes, header, isUnicast, notes } = readK7(text);
+  const { rows, sent: bursts, frameBytes, header, isUnicast, notes, repeats } = readK7(text);
   const txPowerDbm = finite(header.txpower as number);
   const names = [...new Set(rows.flatMap(({ heard, receiver }) => [heard, receiver]))];
   checkSize(isUnicast ? 0 : names.length * [...bursts.values()].reduce((a, b) => a + b, 0), names.length ** 2);
-  const samples = rows.map(({ heard: from, receiver: to, channel, ratio, cells: [time, rssi, frames] }) => {
+  const samples = rows.map(({ heard: from, receiver: to, channel, ratio, timeUs, cells: [time, rssi, frames] }) => {
     const sent = Number(frames) > 0 ? Number(frames) : DEFAULT_FRAMES;
     const signalDb = ratio > 0 ? parseMeasure(rssi, "rssi", "")?.value : undefined;
-    const timeUs = finite(parseTimestampUs(time.replace("_", " "), false));
-    const sample = { sent, heard: ratio * sent, signalDb, timeUs, txPowerDbm };
+    const sample = { sent, heard: ratio * sent, signalDb, timeUs: finite(timeUs), txPowerDbm };
     return { from, to, burst: `${time},${channel}`, sample };
   });
   const links = [...Map.groupBy(samples, ({ from }) => from)].flatMap(([from, own]) => {
@@ -71,5 +91,6 @@ function k7Log(text: string, file: string): LinkLog {
       return to === from || all.length === 0 ? [] : { from, to, samples: all };
     });
   });
-  return { kind: "k7", signal: "rssi", hasLosses: true, frameBytes, links, diagnostics: skippedWarnings(file, notes) };
+  const diagnostics = [...skippedWarnings(file, notes), ...repeats.map(repeatNote)];
+  return { kind: "k7", signal: "rssi", hasLosses: true, frameBytes, links, diagnostics };
 }

@@ -3,8 +3,9 @@
  * messages.proto and metadata.proto of The Things Stack, and the page "JSON Schema" of Helium Console.
  */
 
-import type { Diagnostic } from "../../../../models/base/diagnostics/diagnostic.ts";
+import { type Diagnostic, diagnose } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { flatten, scanReadings } from "../../../../models/data/table/json-records.ts";
+import { skippedNotes } from "../../../../models/data/table/skipped-rows.ts";
 import { type Cells, COLUMNS } from "../../../input/links/link-columns.ts";
 import type { LinkCells } from "../../../input/links/link-rows.ts";
 import { warningAbout } from "../../../input/links/link-samples.ts";
@@ -12,7 +13,10 @@ import { warningAbout } from "../../../input/links/link-samples.ts";
 /** Returns `undefined` if the text is no JSON. */
 export function readServerEvents(text: string, file: string): (LinkCells & { diagnostics: Diagnostic[] }) | undefined {
   if (!/^[^\n,;]*\{|^\s*\[\s*\{/u.test(text.slice(0, 1000).replace(/^\s*#.*$/gmu, ""))) return undefined;
-  const all = jsonRows(text, file).filter(({ cells }) => cells.counter);
+  const events = [...scanReadings([text], file)];
+  const all = jsonRows(events).filter(({ cells }) => cells.counter);
+  const used = new Set(all.map(({ event }) => event));
+  const others = events.filter((_, event) => !used.has(event));
   const devicesWith = (test: (cells: Cells) => boolean) => all.flatMap(({ cells }) => (test(cells) ? cells.heard : []));
   // In ChirpStack 3 only gateways with GPS give a time. Sorting by it would tear a device's counter apart.
   const untimed = new Set(devicesWith(({ time }) => !time));
@@ -21,6 +25,7 @@ export function readServerEvents(text: string, file: string): (LinkCells & { dia
   const hidden = devicesWith(({ receiver }) => receiver === "packetbroker");
   const merged = "Gateways that Packet Broker does not name count as one, which overstates the links of";
   const diagnostics = [
+    ...skippedNotes("Events other than direct uplinks are left out", others).map((note) => diagnose("left-out", note)),
     ...warningAbout("assumed", merged, hidden),
     ...warningAbout("assumed", "Some uplinks have no time, so the file's order is used for", partlyTimed),
   ];
@@ -38,8 +43,8 @@ const PROTOBUF_UPLINK = /(?:^|\.)(?:uplink_(?:message|normalized)\.|rxInfo\.\d+\
 const OTHER_EVENT =
   /(?:^|\.)(?:downlink_(?:queued|sent|ack|nack|failed|queue_invalidated)[.=]|relay_?rx_?info\.|rx_metadata\.\d+\.relay\.|acknowledged=|simulated=true|type=join$)/iu;
 
-function jsonRows(text: string, file: string): readonly { cells: Cells; line: number }[] {
-  const messages = [...scanReadings([text], file)].flatMap(({ text: object, line }) => {
+function jsonRows(events: readonly { text: string; line: number }[]) {
+  const messages = events.flatMap(({ text: object, line }, event) => {
     const fields = [...(flatten(object) ?? [])].filter(([path, value]) => value !== "null" && !OWN_FIELDS.test(path));
     if (fields.some(([path, value]) => OTHER_EVENT.test(`${path}=${value}`))) return [];
     const groups = Map.groupBy(fields, ([path]) => RECEPTION.exec(path)?.[0]);
@@ -57,7 +62,7 @@ function jsonRows(text: string, file: string): readonly { cells: Cells; line: nu
       cells.receiver ||= values.get("name") ?? "";
       if (omitsZeros) cells.counter ||= "0";
       if (omitsZeros && cells.rssi && cells.sf) cells.snr ||= "0";
-      return { line, cells: cells as Cells };
+      return { event, line, cells: cells as Cells };
     });
     return { rows, listsGateways: own.length > 0 };
   });

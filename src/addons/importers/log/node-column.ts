@@ -1,8 +1,9 @@
 /** Detects the columns that identify a row's node and its measured quantity. */
 
 import { shortList } from "../../../../models/data/table/name-text.ts";
+import { hashCells, markRepeatedRows } from "../../../../models/data/table/repeated-rows.ts";
 import { LogError, quotedCells } from "../../../input/log/log-error.ts";
-import { hashCells, markRepeatedRows, NodeColumnSearch } from "../../recordings/models/api.ts";
+import { NodeColumnSearch } from "../../recordings/models/api.ts";
 import type { Column } from "./table-layout.ts";
 
 /** Names of quantity columns. */

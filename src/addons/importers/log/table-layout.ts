@@ -185,7 +185,7 @@ function findHeader(preamble: readonly Row[], kinds: readonly CellKind[]): Heade
   return { names: undefined, units: [], top: firstDataRow };
 }
 
-const TIME_HEADING = /^#?\s*(?:date|time|date.?time|timestamp|datum|zeit)$/i;
+const TIME_HEADING = /^#?\s*(?:date|time|date.?time|timestamp|datum|zeit)(?:\s*[([].*|_[mu]?s)?$/i;
 /** Not a spreadsheet's error, such as #REF! or #NAME?. */
 const WORD = /^[^\p{L}\d]*\p{L}[^!?]*$/u;
 

@@ -7,7 +7,7 @@ import { childText, findElements, parseXml } from "../xml.ts";
 import { readTrackTable } from "./track-table.ts";
 
 /**
- * Each named track is a node, whose segments are joined.
+ * Each named track is a node, whose segments are joined. Follows gpx.xsd 1.1: WGS 84, and times in UTC.
  * @throws SettingError unless the text is GPX
  */
 export function readXmlTracks(text: string, file: TrackFile): void {
@@ -32,6 +32,12 @@ export function readXmlTracks(text: string, file: TrackFile): void {
         .join(),
     );
   });
+  if (rows.length === 0)
+    file.refuse(
+      "no track point",
+      "a recorded track (trk), not a route",
+      "for standing nodes, use the file as a placement",
+    );
   readTrackTable(["time,node,lat,lon", ...rows].join("\n"), file, -1);
   const count = findElements(root, "wpt").length + findElements(root, "rtept").length;
   if (count > 0)

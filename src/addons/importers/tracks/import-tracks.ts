@@ -36,10 +36,11 @@ function readSpaced(lines: readonly string[], file: TrackFile): boolean {
     readTrackTable([header, ...rows.slice(from)].map((cells) => cells.join("\t")).join("\n"), file, from - 1);
   const isHeader = (cells: Cells) => isTrackTable(cells.join("\t"));
   if (!isNumber(first[0]) && isHeader(first)) readFrom(start + 1, first);
-  else if ([6, 8].includes(first.length) && first.every(isNumber) && second.length === 4) {
+  else if ([6, 8].includes(first.length) && first.every(isNumber) && [4, 5].includes(second.length)) {
     // The ONE, ExternalMovementReader.java (d816e8c): the first line has the bounds, whose minima are subtracted.
     file.format = "The ONE";
-    readFrom(start + 1, ["time", "node", "x", "y"]);
+    // BonnMotion's TheONEFile.java adds a z in three dimensions.
+    readFrom(start + 1, ["time", "node", "x", "y", "z"].slice(0, second.length));
     const [startS, , left, , bottom] = first.map(Number);
     const startUs = startS * US_PER_S;
     file.rows = file.rows.map((row) => ({ ...row, atUs: row.atUs - startUs, x: row.x - left, y: row.y - bottom }));

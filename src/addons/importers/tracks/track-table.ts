@@ -1,4 +1,5 @@
 /** Reads a table of waypoints, with the headings of positions and the times of logs. */
+
 import { diagnose } from "../../../../models/base/diagnostics/diagnostic.ts";
 import {
   type NamedRow,
@@ -7,20 +8,22 @@ import {
   readNamedTable,
 } from "../../../../models/data/site/named-columns.ts";
 import { LENGTH_UNITS, POSITION_ALIASES } from "../../../../models/data/site/position-table.ts";
-import { quoted, quotedList, shortList } from "../../../../models/data/table/name-text.ts";
+import { quoted, quotedList } from "../../../../models/data/table/name-text.ts";
 import { NODE_HEADINGS, withIdSuffixes } from "../../../../models/data/table/node-names.ts";
 import { isGap, splitUnit } from "../../../../models/data/table/number.ts";
 import { skippedWarnings } from "../../../../models/data/table/skipped-rows.ts";
 import { timestampText } from "../../../../models/data/table/timestamp.ts";
 import type { TrackFile } from "../../../../models/mobility/track-file.ts";
 import { readNumber } from "../../../../models/mobility/track-formats.ts";
+import { distanceM } from "../../../../models/placement/placement.ts";
 import { LogError } from "../../../input/log/log-error.ts";
+import { LineTally } from "../../recordings/models/api.ts";
 import { columnKind } from "../log/table-layout.ts";
 import { findTimeColumn, parseRowTimes } from "../log/time-column.ts";
 
 /** Factors by unit. The first is the default. */
 type Units = { readonly [unit: string]: number };
-const TIMES_US: Units = { s: 1e6, ms: 1e3, us: 1, µs: 1, min: 60e6, h: 3600e6 };
+const TIMES_US: Units = { s: 1e6, ms: 1e3, us: 1, µs: 1, ns: 1e-3, min: 60e6, h: 3600e6 };
 const DEGREES: Units = { deg: 1, degrees: 1, "°": 1 };
 const NO_FIX = "no position";
 
@@ -31,16 +34,18 @@ const ALIASES = {
     ...Object.keys(TIMES_US).map((unit) => `time${unit}`),
     "t",
     "timestamp",
-    /^(?:date|gps|utc)?time(?:stamp)?(?:utc|ms)?$/u,
+    /^(?:date|gps|utc|sim|timestep)?time(?:stamp)?(?:utc|ms)?$/u,
     "zeit",
   ],
   date: ["date", "datum"],
   node: [
     ...["node", "name", "id", "individuallocalidentifier", "individualid", "taglocalidentifier"],
-    ...[...NODE_HEADINGS, ...POSITION_ALIASES.name, ...withIdSuffixes("animal", "collar", "vehicle", "track")],
+    ...[...NODE_HEADINGS, ...withIdSuffixes("animal", "collar", "vehicle", "track")],
+    // Beside times, a label is the state of a signal.
+    ...POSITION_ALIASES.name.filter((name) => name !== "label"),
   ],
-  x: POSITION_ALIASES.x,
-  y: POSITION_ALIASES.y,
+  x: [...POSITION_ALIASES.x, "posx", "xpos", "positionx", "vehiclex", "easting"],
+  y: [...POSITION_ALIASES.y, "posy", "ypos", "positiony", "vehicley", "northing"],
   longitude: [...POSITION_ALIASES.longitude, "locationlong"],
   latitude: [...POSITION_ALIASES.latitude, "locationlat"],
   visible: ["visible"],
@@ -83,7 +88,9 @@ export function readTrackTable(text: string, file: TrackFile, lineOffset = 0): v
     reasonToSkip,
   );
   for (const [reason, skipped] of byReason) if (reason !== "") reportSkipped(file, reason, skipped);
-  const rows = byReason.get("") ?? [];
+  const rows = dropCopies(byReason.get("") ?? [], file);
+  if (rows.length === 0 && filled.length > 0)
+    file.refuse(`no usable waypoint (${[...byReason.keys()].join(", ")})`, "a node's position with a time");
   const dates = readDates({ ...table, rows }, file);
   const readUs = cellReader(TIMES_US, unitOf(columns.get("time") ?? ""), file);
   for (const [index, { line, width, cells }] of rows.entries()) {
@@ -97,6 +104,7 @@ export function readTrackTable(text: string, file: TrackFile, lineOffset = 0): v
     if (columns.has("node") && cells.node === "") file.refuse("no node", "a name or number in each row");
     file.add(columns.has("node") ? cells.node : "track-1", { atUs, x, y });
   }
+  if (!columns.has("node")) warnOfMixedNodes({ ...table, rows }, file);
   if (dates !== undefined) startAtFirstFix(file);
   const used = (["time", "node", ...axes, dates && "date", isGeographic && "visible"] as const).map(
     (one) => one && columns.get(one),
@@ -110,12 +118,35 @@ export function readTrackTable(text: string, file: TrackFile, lineOffset = 0): v
     );
 }
 
+/** A waypoint that occurs twice, as in overlapping exports, adds nothing. */
+function dropCopies(rows: Table["rows"], file: TrackFile): Table["rows"] {
+  const groups = [...Map.groupBy(rows, ({ record }) => record.join("\n")).values()];
+  const copies = groups.flatMap((group) => group.slice(1));
+  const text = `left out (exact copies): ${locate(copies, file)}.`;
+  if (copies.length > 0) file.warn(diagnose("rows-repeated", text, { values: { count: copies.length } }));
+  return groups.map(([first]) => first);
+}
+
+/** Several nodes that are read as one make a zigzag, which splitting by their column more than halves. Our choice. */
+function warnOfMixedNodes({ headings, columns, rows }: Table, file: TrackFile): void {
+  const points = file.rows.map((row, at) => ({ ...row, record: rows[at].record })).sort((a, b) => a.atUs - b.atUs);
+  const lengthOf = (path: typeof points) => path.slice(1).reduce((sum, to, at) => sum + distanceM(path[at], to), 0);
+  const column = headings.find((heading, at) => {
+    const paths = [...Map.groupBy(points, ({ record }) => record[at]).values()];
+    if ([...columns.values()].includes(heading) || 2 * paths.length > points.length) return false;
+    return 2 * paths.reduce((sum, path) => sum + lengthOf(path), 0) < lengthOf(points);
+  });
+  if (column === undefined) return;
+  const text = `all rows are read as one track, but the column ${quoted(column)} seems to identify nodes. If so, rename it to node.`;
+  file.warn(diagnose("track-reading", text, { level: "warning", values: { column } }));
+}
+
 /** "Time (ms)" → "ms", "y_km" → "km". */
 function unitOf(heading: string): string {
   return heading
     .toLowerCase()
     .replace(/[^\p{L}°]/gu, "")
-    .replace(/^(?:.*time(?:stamp)?|zeit|.)/u, "");
+    .replace(/^(?:.*time(?:stamp)?|zeit|easting|northing|(?:position|pos|vehicle)?.(?:pos)?)/u, "");
 }
 
 /** A cell's own unit overrides that of its column. */
@@ -150,7 +181,13 @@ function readDates({ columns: headings, rows }: Table, file: TrackFile): readonl
     // Seconds since the start may look like a spreadsheet's days, and microseconds like compact dates.
     if (time === undefined || (isNumeric && !time.form.startsWith("unix"))) return undefined;
     // Without dates, the first row of the next node cannot be told from the next day.
-    return time.columns[0].kind === "clock" ? undefined : parseRowTimes(columns, time);
+    if (time.columns[0].kind !== "clock") return parseRowTimes(columns, time);
+    file.line = rows[0].line;
+    return file.refuse(
+      `the time of day ${quoted(time.columns[0].cells[0])}`,
+      "dates, or seconds from the start",
+      "add a column date",
+    );
   } catch (error) {
     if (!(error instanceof LogError)) throw error;
     return file.refuse("dates that may begin with the day or the month", "dates such as 2026-03-14 13:00:00");
@@ -174,12 +211,17 @@ function startAtFirstFix(file: TrackFile): void {
   );
 }
 
+function locate(rows: readonly { readonly line: number }[], file: TrackFile): string {
+  const tally = new LineTally();
+  for (const { line } of rows) tally.add(line);
+  return `${rows.length} in all, ${file.format === "GPX" ? String(tally).replace("line", "point") : tally}`;
+}
+
 function reportSkipped(file: TrackFile, reason: string, rows: readonly { readonly line: number }[]): void {
-  const places = rows.map(({ line }) => `${file.format === "GPX" ? "point" : "line"} ${line}`);
   // Missed fixes are normal.
   const level = reason === NO_FIX ? "note" : "warning";
   file.warn(
-    diagnose("rows-skipped", `left out (${reason}): ${shortList(places, 5)}.`, {
+    diagnose("rows-skipped", `left out (${reason}): ${locate(rows, file)}.`, {
       level,
       values: { count: rows.length },
     }),

@@ -2,7 +2,6 @@
 export { eventWindows, isNoEvent, isSeverity } from "./recording/event-column.ts";
 export { NodeColumnSearch } from "./recording/node-column.ts";
 export { type Recording, type Recordings, toRecordings } from "./recording/recording.ts";
-export { hashCells, markRepeatedRows } from "./recording/repeated-rows.ts";
 export { type CellReader, isGoodQuality, MAX_COLUMNS, MAX_ROWS, type Rows, readRows } from "./recording/rows.ts";
 export { type MeasuredRate, measureRates } from "./recording/signal-rates.ts";
 export {

@@ -161,7 +161,7 @@ describe("an uplink log", () => {
     ["Helium", { ...servers.Helium(0, ["x"]), type: "join" }],
   ])("of %s skips events that are no uplinks (%#)", (server, event) => {
     const log = lines([servers[server](1, ["g"]), event, servers[server](2, ["g"])]);
-    expect([totals(log), codes(log)]).toEqual([{ "d>g": [2, 2] }, []]);
+    expect([totals(log), codes(log)]).toEqual([{ "d>g": [2, 2] }, ["left-out"]]);
   });
 
   it("ignores a device's tags", () => {

@@ -40,6 +40,11 @@ const SAMPLES = [
   ["100 110 5 35 7 47\n100 a 5 7\n110 a 35 47", 0],
   [`${HEAD}1770000000,a,0,0\n1770000005,a,NA,NA\n1770000010,a,30,40`, 2],
   ["Date;Time;Name;x;y\n14.03.2026;00:00:05;a;30;40\n13.03.2026;23:59:55;a;0;0", 1],
+  ["100 110 5 35 7 47 0 9\n100 a 5 7 1\n110 a 35 47 1", 1],
+  ["time_ms,node_id,pos_x,y_pos (km)\n0,a,0,0\n10000,a,30,0.04", 0],
+  ["Time,NodeId,Easting,Northing (m)\n+0ns,0,0,0\n+1e+10ns,0,30,40", 0],
+  ["timestep_time;vehicle_id;vehicle_x;vehicle_y\n0;a;0;0\n10;a;30;40", 0],
+  [HEAD + "0,a,0,0\n10,a,30,40\n".repeat(2), 1],
 ] as const;
 
 describe("a track file", () => {
@@ -92,6 +97,18 @@ true,2026-01-01 00:00:20.000,8,47.001,a`);
     expect(movebank.tracks).toEqual(gpx.tracks);
     expect(movebank.warnings.filter(({ code }) => code === "rows-skipped")).toHaveLength(2);
   });
+
+  it.each([
+    [0.001, ["bus"]],
+    [0, []],
+  ])("without nodes, and %f degrees between alternate rows, warns of %j", (apartDeg, columns) => {
+    const rows = Array.from({ length: 8 }, (_, i) => `${10 * i},${i % 2},${47 + i / 1e4},${8 + (i % 2) * apartDeg}`);
+    const { diagnostics } = readTracks(["time,bus,lat,lon", ...rows].join("\n"), new TrackFile("f"), importTracks);
+    expect(diagnostics.filter(({ level }) => level === "warning").map(({ values }) => values.column)).toEqual(columns);
+  });
+
+  it("is not a labelled signal", () =>
+    expect(importTracks("time,x,y,label\n0,1,1,walk", new TrackFile("f"))).toBe(false));
 
   it("has a size limit", () => expect(() => read("\n".repeat(WAYPOINTS_MAX + 1))).toThrow(`${WAYPOINTS_MAX}`));
 

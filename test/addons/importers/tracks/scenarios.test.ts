@@ -55,6 +55,19 @@ describe("a track file", () => {
   });
 });
 
+it("validate prints the note on a missed fix", () => {
+  const noteCount = (text: string) => {
+    temporary.write("walk", text);
+    return validateScenario(temporary.write("s.yaml", SCENARIO), []).notes!.length;
+  };
+  expect(noteCount(`${tableOf("a")}\n101,a,,`)).toBe(noteCount(tableOf("a")) + 1);
+});
+
+it("inspect guesses no reading in a table of nothing but tracks", () => {
+  const text = tableOf("a", "b").replace("time", "time (s)");
+  expect(inspectFile(temporary.write("walk", text), {}).answer.headline).toHaveLength(1);
+});
+
 describe("the warning", () => {
   const degrees = "time,node,x,y\n0,a,8.54,47.37\n100,a,8.59,47.39";
   const markov = [GRID, "nodes.count=9", "nodes.mobility={ kind: gauss-markov, speed: 1 m/s }"];

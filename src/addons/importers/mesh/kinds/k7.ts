@@ -4,16 +4,20 @@ import { isChannel } from "../../../../../models/base/channel-numbers.ts";
 import { SettingError } from "../../../../../models/base/setting-error.ts";
 import type { MeasuredLink } from "../../../../../models/data/site/mesh.ts";
 import { tryParseJson } from "../../../../../models/data/table/json-records.ts";
+import { dropRepeatedRows } from "../../../../../models/data/table/repeated-rows.ts";
 import { SKIP_REASONS, skippedNotes } from "../../../../../models/data/table/skipped-rows.ts";
+import { parseTimestampUs } from "../../../../../models/data/table/timestamp.ts";
 import { directedLinks, type JsonObject, type MeshFormat } from "../mesh-format.ts";
 
 const COLUMNS = /^datetime,src,dst,channels?,mean_rssi,pdr\b/u;
+/** Below the JSON and the header. */
+const FIRST_LINE = 3;
 
 export const k7: MeshFormat = {
   name: "a K7 trace of links",
   matches: ({ text }) => text.startsWith("{") && COLUMNS.test(secondLine(text)),
   read({ text }) {
-    const { rows, sent, frameBytes, isUnicast, notes } = readK7(text);
+    const { rows, sent, frameBytes, isUnicast, notes, repeats } = readK7(text);
     // The mean PDR over all channels and times equals the PDR with channel hopping.
     const links = Array.from(Map.groupBy(rows, linkKey).values(), (own): MeasuredLink => {
       const { receiver, heard } = own[0]!;
@@ -30,13 +34,14 @@ export const k7: MeshFormat = {
       frameBytes,
       linkNotes: [
         ...notes,
+        ...repeats,
         `Each link has its mean loss${frames} over all times and channels${unless}${isUnicast ? "" : "; a burst without a row counts as lost"}.`,
       ],
     };
   },
 };
 
-type Rows = ReturnType<typeof parseRow>;
+type Rows = Readonly<ReturnType<typeof parseRow>>;
 
 const linkKey = ({ receiver, heard }: Pick<MeasuredLink, "receiver" | "heard">): string => `${receiver},${heard}`;
 
@@ -61,9 +66,13 @@ function linksByChannel(rows: Rows, links: readonly MeasuredLink[], isUnicast: b
 export function readK7(text: string) {
   const [first, , ...lines] = text.split(/\r\n|\r|\n/u);
   const parsed = lines.map(parseRow);
-  const rows = parsed.flat();
+  const { rows, notes: repeats } = dropRepeatedRows(parsed.flat(), (row) => [
+    row.timeUs,
+    linkKey(row),
+    [lines[row.line - FIRST_LINE].slice(row.cells[0].length)],
+  ]);
   const short = lines.flatMap((one, at) =>
-    parsed[at].length === 0 && /^\s*[^\s#]/u.test(one) ? { line: at + 3 } : [],
+    parsed[at].length === 0 && /^\s*[^\s#]/u.test(one) ? { line: at + FIRST_LINE } : [],
   );
   const notes = skippedNotes(SKIP_REASONS.incomplete, short);
   const channels = new Set(rows.map(({ channel }) => channel)).size;
@@ -74,17 +83,18 @@ export function readK7(text: string) {
   // SmartMesh's neighbour reports count unicasts on the links in use: a missing row was not measured.
   const isUnicast = header.type === "SOL_TYPE_DUST_NOTIF_HRNEIGHBORS";
   const frameBytes = Number.isInteger(length) && length > 0 ? length : undefined;
-  return { header, rows, sent, isUnicast, frameBytes, notes };
+  return { header, rows, sent, isUnicast, frameBytes, notes, repeats };
 }
 
 /** Parses one burst at one receiver. `cells` stay unparsed, since only calibration needs them. */
-function parseRow(line: string) {
+function parseRow(line: string, index: number) {
   // Newer traces have a list of channels, which may hold commas.
   const [time, heard, receiver, channel, rssi, pdr, frames = ""] = line.replace(/\[[^\]]*\]/u, "all").split(",");
   if (pdr === undefined) return [];
   const ratio = Number(pdr);
   if (pdr === "" || !(ratio >= 0 && ratio <= 1)) throw pdrError(line);
-  return [{ heard, receiver, channel, ratio, cells: [time, rssi, frames] as const }];
+  const timeUs = parseTimestampUs(time.replace("_", " "), false);
+  return [{ line: index + FIRST_LINE, timeUs, heard, receiver, channel, ratio, cells: [time, rssi, frames] as const }];
 }
 
 /**

@@ -5,7 +5,8 @@ import { quoted } from "../../../../../models/data/table/name-text.ts";
 import { nameKey } from "../../../../../models/data/table/node-names.ts";
 import { isGap, numberReader } from "../../../../../models/data/table/number.ts";
 import { forEachRecord, isLoggerRecord, type TextChunks } from "../../../../../models/data/table/records.ts";
-import { startsWithNumber } from "../../../../../models/data/table/skipped-rows.ts";
+import { hashCells, markRepeatedRows } from "../../../../../models/data/table/repeated-rows.ts";
+import { looksLikeReading, startsWithNumber } from "../../../../../models/data/table/skipped-rows.ts";
 import { TIMESTAMP_FORMS } from "../../../../../models/data/table/timestamp.ts";
 import {
   type ColumnLayout,
@@ -20,7 +21,7 @@ import { GrowingArray } from "../table/growing-array.ts";
 import { LineTally } from "../table/line-tally.ts";
 import { joinedTimeReader, timeReader } from "../table/time-format.ts";
 import { type NodeColumn, NodeColumnSearch } from "./node-column.ts";
-import { hashCells, markRepeatedRows } from "./repeated-rows.ts";
+import type { UnreadRows } from "./unread-rows.ts";
 
 // Quality flags, as written next to each reading by historians and OPC servers.
 
@@ -42,7 +43,7 @@ export const MAX_ROWS = 100_000_000;
 export const MAX_COLUMNS = 20_000;
 
 /** Readable rows in file order. All columns have the same length. */
-export interface Rows {
+export interface Rows extends UnreadRows {
   /** µs since 1970-01-01T00:00 in the file's own time zone. */
   readonly timesUs: Float64Array;
   readonly values: Float64Array;
@@ -85,6 +86,7 @@ export function readRows(
   let reader: RowReader | undefined;
   let header: readonly string[] = [];
   let keyPaths: readonly string[] | undefined;
+  const above = new LineTally();
   const readerFor = (first: readonly string[]) => {
     const names = columnNames(header, first);
     const layout = locateColumns(names, requested, fileName);
@@ -94,6 +96,7 @@ export function readRows(
   };
   forEachRecord(pieces, SEPARATORS[tableFormat.separator], fileName, (cells, line, paths) => {
     if (line === tableFormat.names) [header, keyPaths] = [cells, paths];
+    else if (line < tableFormat.data && looksLikeReading(cells)) above.add(line);
     if (line < tableFormat.data) return;
     if (cells.length > MAX_COLUMNS) throw tooLargeError(`${cells.length} columns`, fileName);
     reader ??= readerFor(cells);
@@ -101,7 +104,7 @@ export function readRows(
     if (reader.count > MAX_ROWS) throw tooLargeError(`more than ${MAX_ROWS} rows`, fileName);
   });
   reader ??= readerFor([]);
-  return reader.finish(fileName);
+  return { ...reader.finish(fileName), above };
 }
 
 /** An unreadable row, for the error message. */
@@ -129,6 +132,7 @@ class RowReader {
   readonly #nodeIndices = new Map<string, number>();
   readonly #nodeNames: string[] = [];
   readonly #skipped = new LineTally();
+  readonly #otherMetrics = new LineTally();
   #emptyCount = 0;
   readonly #search: NodeColumnSearch | undefined;
   #firstUnreadable: RowError | undefined;
@@ -162,7 +166,8 @@ class RowReader {
     const { times, values, node } = this.#layout;
     if (this.#metricIndex >= 0 && cells[this.#metricIndex]?.trim() !== this.#metric) {
       // Another metric's row is not selected; one without a metric is damaged.
-      if (!cells[this.#metricIndex]?.trim() && cells.some(startsWithNumber)) this.#skipped.add(line);
+      if (cells[this.#metricIndex]?.trim()) this.#otherMetrics.add(line);
+      else if (cells.some(startsWithNumber)) this.#skipped.add(line);
       return;
     }
     const isBad = this.#qualityIndex >= 0 && isGoodQuality((cells[this.#qualityIndex] ?? "").trim()) === false;
@@ -224,6 +229,7 @@ class RowReader {
       lines: once(lines),
       nodes: nodes && once(nodes),
       repeated,
+      otherMetrics: this.#otherMetrics,
       nodeNames: hasNodes ? this.#nodeNames : undefined,
       likelyNodeColumn: this.#search?.bestColumn(),
       skipped: this.#skipped,

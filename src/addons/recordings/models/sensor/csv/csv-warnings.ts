@@ -8,6 +8,7 @@ import { skippedWarnings } from "../../../../../../models/data/table/skipped-row
 import { timestampText } from "../../../../../../models/data/table/timestamp.ts";
 import type { Recordings } from "../../recording/recording.ts";
 import type { Rows } from "../../recording/rows.ts";
+import { unreadRowNotes } from "../../recording/unread-rows.ts";
 import { LineTally } from "../../table/line-tally.ts";
 import { firstNotBefore, type Trace } from "./trace.ts";
 
@@ -89,15 +90,8 @@ export function headingUnitWarnings(value: string, sensorUnit: string | undefine
 function rowWarnings({ fileName, rows, recordings, traces, noun, listed }: TraceWarningInput): Diagnostic[] {
   const { outOfOrder, duplicates, restarts, sortedCount } = recordings;
   const diagnostics = listed === undefined ? [] : skippedWarnings(listed.fileName, listed.notes);
-  const { skipped, emptyCount, repeated } = rows;
-  if (repeated.count > 0)
-    diagnostics.push(
-      diagnose(
-        "rows-repeated",
-        `${fileName}: ${counted(repeated.count, "row")} repeat earlier ones exactly (${repeated}), as in overlapping exports; read once.`,
-        { values: { file: fileName, count: repeated.count, lines: String(repeated) } },
-      ),
-    );
+  const { skipped, emptyCount } = rows;
+  diagnostics.push(...unreadRowNotes(fileName, rows));
   if (skipped.count > 0) {
     const isDamaged = emptyCount < skipped.count;
     const what = isDamaged ? "unreadable row" : `missing ${noun}`;

@@ -1,5 +1,7 @@
 /** Finds the stretches of a log that repeat earlier rows exactly, as overlapping exports do. */
-import { US_PER_S } from "../../../../../models/base/units.ts";
+
+import { US_PER_S } from "../../base/units.ts";
+import { skippedNotes } from "./skipped-rows.ts";
 
 /** Readings in file order. */
 export interface HashedRows {
@@ -43,6 +45,28 @@ export function markRepeatedRows(rows: HashedRows, isElapsed: boolean): Uint8Arr
     if (!isOverlap(rows, isCopy, from, to, isElapsed)) isCopy.fill(0, from, to);
   }
   return isCopy.includes(1) ? isCopy : undefined;
+}
+
+/** What identifies a row: its time, its node or link, and its other cells. */
+type RowIdentity = readonly [time: number, series: string, others: readonly string[]];
+
+/** {@link markRepeatedRows} for a small table: the rows without their copies, and a sentence about these. Rows without a time stay. */
+export function dropRepeatedRows<Row extends { readonly line: number }>(
+  all: readonly Row[],
+  identify: (row: Row) => RowIdentity,
+  isElapsed = false,
+): { readonly rows: readonly Row[]; readonly notes: readonly string[] } {
+  const timed = all.map((row) => ({ row, id: identify(row) })).filter(({ id }) => Number.isFinite(id[0]));
+  const series = new Map(timed.map(({ id }, at) => [id[1], at]));
+  const timesUs = Float64Array.from(timed, ({ id }) => id[0]);
+  const nodes = Uint32Array.from(timed, ({ id }) => series.get(id[1])!);
+  const hashes = Uint32Array.from(timed, ({ id }) => hashCells(id[2], []));
+  const isCopy = markRepeatedRows({ timesUs, nodes, hashes }, isElapsed);
+  const copies = new Set(timed.flatMap(({ row }, at) => (isCopy?.[at] ? [row] : [])));
+  return {
+    rows: all.filter((row) => !copies.has(row)),
+    notes: skippedNotes("Rows that repeat earlier ones exactly are read once", [...copies]),
+  };
 }
 
 /** Whether no node's time turns round. This spares most logs the search. */

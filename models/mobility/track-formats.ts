@@ -14,8 +14,8 @@ import { SPEED_MAX_MPS, type Waypoint } from "./track.ts";
 import type { TrackFile, TrackImporter } from "./track-file.ts";
 
 export const NO_HEIGHTS = "z is not used; nodes keep the heights of their placement.";
-/** A statement of ns-2, or a row that has numbers between spaces, behind a #. */
-const COMMENTED_ROW = /^#\s*(?:\$n.*node_|\S+(?:\s+-?\d[\d.eE+-]*){2,}$|\d\S*\s+\S+(?:\s+-?[\d.]+){2}$)/;
+/** A statement of ns-2, or a row that has numbers between spaces, behind a #. BonnMotion writes pauses as comments with speed 0. */
+const COMMENTED_ROW = /^#\s*(?:\$n.*node_(?!.* 0\.0"$)|\S+(?:\s+-?\d[\d.eE+-]*){2,}$|\d\S*\s+\S+(?:\s+-?[\d.]+){2}$)/;
 
 /**
  * Detects the format by the first line that is no comment, and reads the waypoints.

@@ -45,6 +45,8 @@ const SAMPLES = [
   ["Time,NodeId,Easting,Northing (m)\n+0ns,0,0,0\n+1e+10ns,0,30,40", 0],
   ["timestep_time;vehicle_id;vehicle_x;vehicle_y\n0;a;0;0\n10;a;30;40", 0],
   [HEAD + "0,a,0,0\n10,a,30,40\n".repeat(2), 1],
+  [`${START}${setdest(0, "30 40 5")}# ${setdest(10, "30 40 0.0")}`, 0],
+  [`${START}${setdest(0, "30 40 5")}# ${setdest(10, "0 0 5")}`, 1],
 ] as const;
 
 describe("a track file", () => {

@@ -19,12 +19,12 @@ export const INPUT_CODES = {
   },
   "rows-skipped": {
     level: "warning",
-    cause: "Rows of a table are unreadable or commented out. Missing readings get a note.",
+    cause: "Rows of a table are unreadable or commented out. Missing readings and unneeded rows get a note.",
     remedy: "Correct them, or check `sensor.format`.",
   },
   "rows-repeated": {
     level: "note",
-    cause: "A stretch of a log repeats earlier rows exactly, and is read once.",
+    cause: "A stretch of a table repeats earlier rows exactly, and is read once.",
     remedy: "Remove the overlap of the exports.",
   },
   "time-resets": {
@@ -185,7 +185,7 @@ export const INPUT_CODES = {
   },
   "track-reading": {
     level: "note",
-    cause: "The reader of a track file assumed or converted something.",
+    cause: "The reader of a track file assumed or converted something. A warning if it may mix nodes.",
     remedy: "Check it against the file.",
   },
   "site-reading": {

@@ -15,8 +15,8 @@ export interface HashedRows {
 const MIN_DETACHED_TIMES = 5;
 const HOUR_US = 3600 * US_PER_S;
 
-/** The multiplier is 2^32 divided by the golden ratio. */
-function mix(hash: number, value: number): number {
+/** Adds an integer to a hash. The multiplier is 2^32 divided by the golden ratio. */
+export function mix(hash: number, value: number): number {
   const product = Math.imul(hash ^ value, 0x9e3779b9);
   return product ^ (product >>> 15);
 }
@@ -70,7 +70,7 @@ export function dropRepeatedRows<Row extends { readonly line: number }>(
 }
 
 /** Whether no node's time turns round. This spares most logs the search. */
-function isMonotonic({ timesUs, nodes }: HashedRows): boolean {
+export function isMonotonic({ timesUs, nodes }: Omit<HashedRows, "hashes">): boolean {
   const lastUs: number[] = [];
   let [rises, falls] = [false, false];
   for (let row = 0; row < timesUs.length; row++) {

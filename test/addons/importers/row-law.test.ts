@@ -233,6 +233,22 @@ describe("intact rows that are left out are counted", () => {
     expect(messages).toHaveLength(tryRead(reader, rows)!.messages!.length + 1);
   });
 
+  it.each([
+    [0, 6],
+    [1, 0],
+  ])("signals whose second export differs by %i lose %i rows", (offset, count) => {
+    const all = Array.from({ length: ROWS }, (_, i) => [i, i % 7]);
+    const written = [...all.slice(0, 16), ...all.slice(10).map(([atS, x]) => [atS, x + offset])];
+    const text = ["time (s),x", ...written].join("\n");
+    const columns = { channels: ["x"], state: undefined, node: undefined, group: undefined, timestamp: "time (s)" };
+    const { format } = detectSignal(toLogText(text), "a.csv", { ...columns, rate: 1 });
+    const { timesUs, copyRow, notes } = readSignalRows([text], "a.csv", columns, format!);
+    const samples = new Float32Array(timesUs!.length);
+    for (const row of samples.keys()) copyRow(row, samples, row);
+    expect(Array.from(timesUs!, (us, row) => [us / 1e6, samples[row]])).toEqual(count > 0 ? all : written);
+    expect(notes![0]?.values.count ?? 0).toBe(count);
+  });
+
   it("broken twin: a counter that restarts at a steady level is no overlap", () => {
     const reader = READERS["frame logs"];
     expect(tryRead(reader, [...rowsOf(reader), ...rowsOf(reader)])!.count).toBe(2 * ROWS);

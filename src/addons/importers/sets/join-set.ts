@@ -105,6 +105,7 @@ class RowJoiner {
   readonly #stateNames: SignalRows["stateNames"][number][] = [];
   readonly #incomplete = new LineTally();
   #firstIncomplete: string | undefined;
+  readonly #notes: Diagnostic[] = [];
   #hasTimes = false;
   #count = 0;
 
@@ -147,6 +148,7 @@ class RowJoiner {
       this.#timesUs[at] = rows.timesUs?.[row] ?? (step * US_PER_S) / rate;
       if (own === INCOMPLETE) this.#incomplete.add(rows.lines[row]!);
     }
+    this.#notes.push(...(rows.notes ?? []));
     this.#hasTimes ||= rows.timesUs !== undefined;
     this.#firstIncomplete ??= rows.firstIncomplete && `${rows.firstIncomplete} of ${member.name}`;
   }
@@ -176,10 +178,22 @@ class RowJoiner {
       stateNames: this.#stateNames,
       timesUs: this.#hasTimes ? this.#timesUs.subarray(0, count) : undefined,
       incomplete: this.#incomplete,
+      notes: [...Map.groupBy(this.#notes, ({ code }) => code).values()].map(mergeNotes),
       firstIncomplete: this.#firstIncomplete,
       copyRow(row, into, at) {
         for (let channel = 0; channel < width; channel++) into[at + channel] = samples[row * width + channel]!;
       },
     };
   }
+}
+
+/** One note for all files, since a set may have thousands. */
+function mergeNotes([first, ...others]: readonly Diagnostic[]): Diagnostic {
+  if (others.length === 0) return first;
+  const otherRows = others.reduce((sum, { values }) => sum + Number(values.count), 0);
+  return {
+    ...first,
+    values: { ...first.values, otherRows },
+    text: `${first.text} Other files have ${otherRows} more.`,
+  };
 }

@@ -1,13 +1,17 @@
 /** Reads a table with one row per sample of a multichannel signal into typed arrays, in one pass. */
+import type { Diagnostic } from "../../../../../models/base/diagnostics/diagnostic.ts";
 import { SettingError } from "../../../../../models/base/setting-error.ts";
 import { quoted } from "../../../../../models/data/table/name-text.ts";
 import { numberReader } from "../../../../../models/data/table/number.ts";
 import { forEachRecord, type TextChunks } from "../../../../../models/data/table/records.ts";
+import { isMonotonic, markRepeatedRows, mix } from "../../../../../models/data/table/repeated-rows.ts";
+import { looksLikeReading } from "../../../../../models/data/table/skipped-rows.ts";
 import { columnIndex, columnNames, splitNames } from "../table/columns.ts";
 import { SEPARATORS, type TableFormat } from "../table/format.ts";
 import { GrowingArray } from "../table/growing-array.ts";
 import { LineTally } from "../table/line-tally.ts";
 import { joinedTimeReader, timeReader } from "../table/time-format.ts";
+import { unreadRowNotes } from "./unread-rows.ts";
 
 /** Our choice: window numbers stay exact as float32, and 64 channels take 4 GB. */
 export const MAX_SIGNAL_ROWS = 16_000_000;
@@ -60,6 +64,8 @@ export interface SignalRows {
   readonly incomplete: LineTally;
   /** Describes the cell that makes the first row incomplete. */
   readonly firstIncomplete: string | undefined;
+  /** About the intact rows that are left out. */
+  readonly notes?: readonly Diagnostic[];
   /** The number of channels. */
   readonly width: number;
   /** Whether each recording is a file, with its own line numbers. */
@@ -80,15 +86,48 @@ export function readSignalRows(
 ): SignalRows {
   let reader = undefined as SignalRowReader | undefined;
   let header: readonly string[] = [];
+  const [above, repeated] = [new LineTally(), new LineTally()];
   forEachRecord(pieces, SEPARATORS[format.separator], fileName, (cells, line) => {
     if (line === format.names) header = cells;
+    else if (line < format.data && looksLikeReading(cells)) above.add(line);
     if (line < format.data) return;
     reader ??= new SignalRowReader(columnNames(header, cells), columns, format, fileName);
     reader.addRow(cells, line);
   });
-  if (reader !== undefined) return reader.finish();
+  if (reader !== undefined) {
+    const rows = dropOverlaps(reader.finish(), format.time.startsWith("elapsed"), repeated);
+    return { ...rows, notes: unreadRowNotes(fileName, { above, repeated }) };
+  }
   const expected = "a header line, and one row per sample";
   throw new SettingError({ path: "file", found: `no rows in ${fileName} from line ${format.data} on`, expected });
+}
+
+/** Leaves out the stretches whose times, samples and states a recording already has, and adds their lines to `repeated`. */
+function dropOverlaps(rows: SignalRows, isElapsed: boolean, repeated: LineTally): SignalRows {
+  const { timesUs, recordings, lines, states, copyRow } = rows;
+  if (timesUs === undefined || isMonotonic({ timesUs, nodes: recordings })) return rows;
+  const sample = new Float32Array(rows.width);
+  const bits = new Int32Array(sample.buffer);
+  const hashes = lines.map((_, row) => {
+    copyRow(row, sample, 0);
+    return states[row] === INCOMPLETE ? 0 : bits.reduce(mix, states[row]!);
+  });
+  // A row without a time takes the previous one, so that it does not interrupt an overlap.
+  const filledUs = timesUs.slice();
+  for (const row of filledUs.keys()) if (Number.isNaN(filledUs[row])) filledUs[row] = filledUs[row - 1] ?? 0;
+  const isCopy = markRepeatedRows({ timesUs: filledUs, nodes: recordings, hashes }, isElapsed);
+  if (isCopy === undefined) return rows;
+  for (const row of lines.keys()) if (isCopy[row] === 1) repeated.add(lines[row]!);
+  const isKept = (_: number, row: number) => isCopy[row] === 0;
+  const kept = lines.map((_, row) => row).filter(isKept);
+  return {
+    ...rows,
+    lines: lines.filter(isKept),
+    recordings: recordings.filter(isKept),
+    states: states.filter(isKept),
+    timesUs: timesUs.filter(isKept),
+    copyRow: (row, into, at) => copyRow(kept[row]!, into, at),
+  };
 }
 
 class SignalRowReader {

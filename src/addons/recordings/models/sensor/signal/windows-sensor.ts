@@ -142,6 +142,7 @@ export const windows = defineModel({
     const groups = rows.recordingNames.map(({ group, line }) => ({ name: group, line }));
     const diagnostics = [
       ...source.diagnostics,
+      ...(source.rows.notes ?? []),
       ...gaps,
       ...labelWarnings,
       ...rateWarnings,

@@ -168,7 +168,7 @@ ${figure("parts-lifetime", "Effect of each part on the lifetime")}
 
 ## Recordings
 
-**On recordings, vectors beat features and lose to labels** (IEEE 802.15.4, one hop, ${hapt.seeds} seeds, one training). At equal accuracy, they take ${ratio(hapt.messageRatio)} of the features' messages on activities, and ${ratio(skab.messageRatio)} on a pump.
+**Vectors beat features on HAPT, and lose to labels on HAPT and SKAB** (IEEE 802.15.4, one hop, ${hapt.seeds} seeds, one training). At equal accuracy, they take ${ratio(hapt.messageRatio)} of the features' messages on activities, and ${ratio(skab.messageRatio)} on a pump.
 The pump's encoder has float weights, chosen after ternary ones [missed the features' held-out accuracy](models/trained-encoders.md#training), which favours Resonance.
 **A rotation does not align unlike encoders**: between one trained on the activities' labels and one trained without, it gives ${percent(haptAnchors.recordings)} accuracy with recorded anchors, and ${percent(haptAnchors.noise)} with noise. A linear map gives ${percent(haptAnchors.linear)}.
 

@@ -30,7 +30,7 @@ export function checkStatements(results: Results): void {
     "MQTT's lifetime hardly changes with the size": sizes.every(
       ({ full }) => full.rivalDays!.mean * TIE_FACTOR > sizes[0].full.rivalDays!.mean,
     ),
-    "on recordings, vectors beat features": endIn("Resonance", hapt.features, skab.features),
+    "on activities, vectors beat features": endIn("Resonance", hapt.features),
     "and lose to labels": endIn("rival", hapt.labels, skab.labels),
     "ternary weights miss the accuracy on the pump": skabTernary.vector < skabFloat.features,
     "a rotation does not align unlike encoders": haptAnchors.recordings.high < haptAnchors.linear.low,

@@ -26,6 +26,7 @@ const FILES: { readonly [name: string]: string } = {
   "places.csv": "name,x,y\na,0,10\nb,0,20\ngateway,0,0\n",
   "tracks.txt": "0 0 0 9 9 0",
   "signal.csv": "who,x,state\na,1,on\na,2,off\nb,1,on\nb,2,off\n",
+  "vectors.csv": "text,u,v\non,1,-1\noff,-1,1\n",
   "log.csv": "timestamp,value,a,text,event\n2026-01-01T00:00:00Z,1,1,on,no\n2026-01-01T00:00:05Z,2,2,off,stop\n",
 };
 
@@ -147,6 +148,11 @@ const SCENARIOS: readonly string[][] = [
       ...TEXTS,
     ),
   ),
+  ...ifKind("text", [
+    "sensor={ kind: text, file: log.csv }",
+    "encoder={ kind: table, file: vectors.csv, time: 1 ms }",
+    "protocols.p=resonance",
+  ]),
   ...ifKind("asking", [
     ...TEXTS,
     "sensor={ kind: text, questions: { every: 5 s } }",

@@ -11,8 +11,8 @@ import { OptionError } from "../logs/advice-options.ts";
 import { checkAlarmReached } from "./alarm-coverage.ts";
 import { type DraftOptions, draftScenario } from "./draft-scenario.ts";
 import { openRecordings, summariseRecordings, summariseSplit, windowsOn } from "./open-recordings.ts";
-import { suggestRunLength } from "./signal-settings.ts";
-import { renderSignalStudy } from "./signal-template.ts";
+import { sampleMessageFrames, suggestRunLength } from "./signal-settings.ts";
+import { NO_SAMPLES_NOTE, renderSignalStudy } from "./signal-template.ts";
 
 /** What `resonance init --json` prints. */
 export interface DraftResult {
@@ -51,15 +51,18 @@ export function draftForRecordings(
   if (opened === undefined) return undefined;
   const summary = summariseRecordings(opened);
   const length = suggestRunLength(windowsOn("heldOut", opened), opened.window.periodS);
+  const sampleFrames = sampleMessageFrames(opened.window, opened.sensor.channels.length);
   const scenario = renderSignalStudy({
     name: opened.name,
     summary,
     sensor: opened.yaml,
     model: newModelName(out),
+    sampleFrames,
     ...length,
   });
   checkDraft(scenario, out);
   const warnings = diagnosticLines(opened.diagnostics).map((line) => `Note: ${line}`);
+  if (sampleFrames === undefined) warnings.push(`Note: ${NO_SAMPLES_NOTE}`);
   return {
     scenario,
     file: out ?? null,

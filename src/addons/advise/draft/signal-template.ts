@@ -29,6 +29,7 @@ export function renderSignalSensor(
     node && `node: ${formatYamlString(node)}`,
     group && `group: ${formatYamlString(group)} # splits training from held-out data`,
     heldOut && `heldOut: ${formatList(heldOut)}`,
+    "order: listed # recordings sorted by state change state rarely; try shuffled, since lifetime depends on it",
   ];
   return ["sensor:", ...lines.filter(Boolean)].join("\n  ");
 }
@@ -38,10 +39,25 @@ export interface SignalDraft extends RunLength {
   readonly summary: string;
   readonly sensor: string;
   readonly model: string;
+  /** The frames of a message with a window's samples; `undefined` if it fits no packet. */
+  readonly sampleFrames: number | undefined;
 }
 
+export const NO_SAMPLES_NOTE = "Sending the samples is not compared, since a window of them fits no IPv6 packet.";
+/** That of IEEE 802.15.4. */
+const DEFAULT_QUEUE_FRAMES = 8;
+
 /** Renders the whole study. */
-export function renderSignalStudy({ name, summary, sensor, model, warmupS, durationS, loops }: SignalDraft): string {
+export function renderSignalStudy(draft: SignalDraft): string {
+  const { name, summary, sensor, model, warmupS, durationS, loops, sampleFrames = 0 } = draft;
+  const queue = sampleFrames > DEFAULT_QUEUE_FRAMES ? `, queue: ${sampleFrames}` : "";
+  const [samples, samplesAxis] =
+    sampleFrames > 0
+      ? [
+          "samples: { kind: deadband, of: channels, delta: 0 } # the sink classifies the samples",
+          "\n  protocols.samples.delta: [0, 1.5, 10]",
+        ]
+      : [`# ${NO_SAMPLES_NOTE}`, ""];
   const replayed =
     loops < 1 ? "a part of the held-out windows" : `the held-out windows ${Number(loops.toFixed(1))} times`;
   return `# ${printable(summary)}
@@ -53,7 +69,7 @@ warmup: ${warmupS} s
 
 # The recordings say nothing about the network: replace these examples with yours. The radio can change the winner.
 nodes: { count: 2, gateways: 1, board: nrf52840, placement: { kind: grid, spacing: 5 m } }
-radio: { kind: ieee802154, listening: { kind: sleepy-leaf, pollInterval: 60 s } }
+radio: { kind: ieee802154, listening: { kind: sleepy-leaf, pollInterval: 60 s }${queue} }
 channel: { environment: office }
 battery: cr2032
 
@@ -63,7 +79,7 @@ ${sensor}
 encoder: { kind: trained, model: ${formatYamlString(model)} }
 
 protocols:
-  samples: { kind: deadband, of: channels, delta: 0 } # the sink classifies the samples
+  ${samples}
   features: { kind: deadband, of: features, delta: 0.5 } # the sink classifies hand-made features
   mqtt-sn: { of: features, delta: 0.5 } # the same through a broker
   feature-labels: { kind: label-on-change, of: features } # the node classifies features, as is usual in TinyML
@@ -75,8 +91,7 @@ protocols:
 verdict: { by: lifetime, require: [accuracy >= best - 2 %] }
 
 # From sending nearly every window to sending almost none. The sweep refines each filter near the limit.
-sweep:
-  protocols.samples.delta: [0, 1.5, 10]
+sweep:${samplesAxis}
   protocols.features.delta: [0, 0.5, 1.2, 5]
   protocols.mqtt-sn.delta: [0, 0.5, 1.2, 5]
   protocols.feature-labels.margin: [0, 0.99, 1]

@@ -58,6 +58,20 @@ it("goes from a folder to a conclusion in two commands, and leaves another model
   expect(group.protocols[0].isEligible).toBe(true);
 });
 
+it.each([
+  [500, true],
+  [1000, false],
+])("at %i Hz drafts the sending of samples only if they fit a packet", async (rateHz, fits) => {
+  const rows = Array.from(
+    { length: 40 * rateHz },
+    (_, i) => `${i / rateHz},${random()},${i % 8000 < 4000 ? "on" : "off"}`,
+  );
+  const { protocols, radio } = parse(
+    (await json("init", write(`${rateHz}.csv`, ["time (s),x,state", ...rows]))).scenario,
+  );
+  expect(["samples" in protocols, radio.queue > 8]).toEqual([fits, fits]);
+});
+
 it("still reads one column of a labelled table", async () => {
   const rows = Array.from({ length: 2000 }, (_, i) => `${row(i, 1)},${i % 400 < 200 ? "on" : "off"}`);
   const file = write("one.csv", ["time (s),x,state", ...rows]);

@@ -38,7 +38,7 @@ export function weakEncoderWarnings(trial: EncoderTrial): Diagnostic[] {
   if (!(features - encoder >= Math.max(CLEAR_GAP, STANDARD_ERRORS * error))) return [];
   const remedy =
     input === "table"
-      ? "Try the vectors of another model or layer."
+      ? "Subtract the mean of its vectors, or try another model or layer."
       : `Give it ${input === "features" ? "more steps or dimensions" : "input: features"}, and train again.`;
   const text = `The encoder is less accurate than the features: ${Math.round(100 * encoder)} % against ${Math.round(100 * features)} % on ${windows} held-out windows. ${remedy}`;
   return [diagnose("weak-encoder", text, { path: "encoder", values: { ...trial } })];

@@ -2,12 +2,9 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import fc from "fast-check";
 import seedrandom from "seedrandom";
 import { afterAll, expect, it } from "vitest";
 import { parse } from "yaml";
-import { wholeSamples } from "../../../../models/sensor/signal/signal-sensor.ts";
-import { suggestWindow } from "../../../../src/addons/advise/draft/signal-settings.ts";
 import { called } from "../../../cli/call.ts";
 
 const root = mkdtempSync(join(tmpdir(), "resonance-recordings-"));
@@ -87,18 +84,4 @@ it.each([
   ["--rate", "0"],
 ])("refuses %s %s for a folder", async (flag, value) => {
   expect(await called("init", set, flag, value)).toMatchObject({ code: 2, stderr: expect.stringContaining(flag) });
-});
-
-it("suggests whole samples that fit the recordings", () => {
-  const rates = fc.constantFrom(0.03333, 1, 62.5, 99.4, 421, 8000, 44_100, 96_000, 192_000, 250_000, 384_000);
-  fc.assert(
-    fc.property(rates, fc.integer({ min: 200, max: 5000 }), (rateHz, samples) => {
-      const { windowS, everyS } = suggestWindow({
-        sensor: { rateHz, channels: ["x"] },
-        recordings: [{ rateHz, samples }],
-      });
-      for (const timeS of [windowS, everyS])
-        expect(wholeSamples("window", Math.round(timeS * 1e6), rateHz)).toBeLessThanOrEqual(samples);
-    }),
-  );
 });

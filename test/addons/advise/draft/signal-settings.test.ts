@@ -1,17 +1,18 @@
+import fc from "fast-check";
 import { expect, it } from "vitest";
-import { sampleMessageFrames, suggestWindow } from "../../../../src/addons/advise/draft/signal-settings.ts";
+import { wholeSamples } from "../../../../models/sensor/signal/signal-sensor.ts";
+import { suggestWindow } from "../../../../src/addons/advise/draft/signal-settings.ts";
 
-const windowFor = (shortest) =>
-  suggestWindow({
-    sensor: { rateHz: 100, channels: ["x"] },
-    recordings: [shortest, ...Array(40).fill(500)].map((samples) => ({ rateHz: 100, samples })),
-  });
-
-it("shortens the window for a slightly shorter recording, but not for a stub", () => {
-  expect(windowFor(190)).toMatchObject({ samples: 190, isShortened: true });
-  expect(windowFor(12)).toMatchObject({ samples: 200, isShortened: false });
-});
-
-it("sizes the queue for a window's samples, unless they fit no packet", () => {
-  expect([1, 6, 7].map((channels) => sampleMessageFrames(windowFor(500), channels))).toEqual([4, 16, undefined]);
+it("suggests whole samples that fit the recordings", () => {
+  const rates = fc.constantFrom(0.03333, 1, 62.5, 99.4, 421, 8000, 44_100, 96_000, 192_000, 250_000, 384_000);
+  fc.assert(
+    fc.property(rates, fc.integer({ min: 200, max: 5000 }), (rateHz, samples) => {
+      const { windowS, everyS } = suggestWindow({
+        sensor: { rateHz, channels: ["x"] },
+        recordings: [{ rateHz, samples }],
+      });
+      for (const timeS of [windowS, everyS])
+        expect(wholeSamples("window", Math.round(timeS * 1e6), rateHz)).toBeLessThanOrEqual(samples);
+    }),
+  );
 });

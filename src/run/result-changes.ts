@@ -224,6 +224,10 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       text: "A newly trained model has other weights, band energies among a waveform's features, and a scaling that ignores wild values. Existing model files keep their results.",
     },
     {
+      onlyWith: ["windows"],
+      text: "Overlapping exports of a signal are read once. A model that was trained on them must be trained again.",
+    },
+    {
       onlyWith: ["tables"],
       text: "Rows that repeat an earlier stretch of a table exactly are read once. A row of a node such as `#7` is data, and a damaged first row no longer hides the header.",
     },

@@ -1,6 +1,6 @@
 /** Builds the answer of a sweep: the comparison, followed by any other requested analyses. */
 
-import { diagnose, diagnosticLines } from "../../../models/base/diagnostics/diagnostic.ts";
+import { type Diagnostic, diagnose, diagnosticLines } from "../../../models/base/diagnostics/diagnostic.ts";
 import { type Answer, section } from "../../../reports/answer/answer.ts";
 import { LATENCY } from "../../run/metrics/registry.ts";
 import { compareStudy } from "../../study/comparison.ts";
@@ -70,7 +70,11 @@ export function sweepAnswer(study: Study, decision: Decision, view: StudyView, r
 function splitDiagnostics(study: Study, { groups }: Decision) {
   const compared = groups.flatMap(({ entries }) => entries.map(({ arm }) => arm));
   const chosen = diagnosticsOfArms(study, compared.length > 0 ? compared : study.arms);
-  return { chosen, unchosen: (study.diagnostics ?? []).filter((one) => !chosen.includes(one)) };
+  const unchosen = (study.diagnostics ?? [])
+    .filter((one) => !chosen.includes(one))
+    // A filter that sends nothing is the natural end of a range.
+    .map((one): Diagnostic => (one.code === "nothing-measured" ? { ...one, level: "note" } : one));
+  return { chosen, unchosen };
 }
 
 /** The leader so far; `undefined` before every side has a protocol with results for all of its settings. */

@@ -19,12 +19,12 @@ export const INPUT_CODES = {
   },
   "rows-skipped": {
     level: "warning",
-    cause: "Rows of a table are unreadable or commented out. Missing readings get a note.",
+    cause: "Rows of a table are unreadable or commented out. Missing readings and unneeded rows get a note.",
     remedy: "Correct them, or check `sensor.format`.",
   },
   "rows-repeated": {
     level: "note",
-    cause: "A stretch of a log repeats earlier rows exactly, and is read once.",
+    cause: "A stretch of a table repeats earlier rows exactly, and is read once.",
     remedy: "Remove the overlap of the exports.",
   },
   "time-resets": {
@@ -113,6 +113,11 @@ export const INPUT_CODES = {
     cause: "The only group was split into blocks of time, so the accuracy covers no other machine or person.",
     remedy: "Add recordings of others, and set `sensor.group`.",
   },
+  "mixed-units": {
+    level: "warning",
+    cause: "Some recordings have far larger or smaller values than others of the same states.",
+    remedy: "Convert them to one unit, or leave them out.",
+  },
   "wild-cells": {
     level: "warning",
     cause: "A few cells lie far outside the rest of their channel.",
@@ -180,7 +185,7 @@ export const INPUT_CODES = {
   },
   "track-reading": {
     level: "note",
-    cause: "The reader of a track file assumed or converted something.",
+    cause: "The reader of a track file assumed or converted something. A warning if it may mix nodes.",
     remedy: "Check it against the file.",
   },
   "site-reading": {

@@ -62,7 +62,14 @@ export function openRecordings(
     throw error;
   }
   const name = `${basename(resolve(sources[0]))}${sources.length > 1 ? ` and ${sources.length - 1} more` : ""}`;
-  return { ...described, name, window, ...countWindows(sensor), diagnostics: sensor.diagnostics, yaml };
+  const notes = [...described.notes];
+  if (window.isShortened) {
+    const shortest = described.recordings.reduce((best, one) => (one.durationS < best.durationS ? one : best));
+    notes.push(
+      `Short recordings limit the window to ${count(window.samples)} samples; the shortest is ${shortest.name} (${duration(shortest.durationS)}).`,
+    );
+  }
+  return { ...described, notes, name, window, ...countWindows(sensor), diagnostics: sensor.diagnostics, yaml };
 }
 
 /** What `inspect` finds in a source as a log of single readings; `undefined` if it is none. */
@@ -121,11 +128,12 @@ export function windowsOn(side: "training" | "heldOut", { groups }: OpenedRecord
   return groups.reduce((sum, group) => sum + group[side], 0);
 }
 
-/** "Windows of 2 s: 64 in 4 groups for training, and 32 in 2 groups held out." */
+/** "Windows of 2 s: 64 in 4 groups for training, and 32 in 2 groups held out (ann, dan)." */
 export function summariseSplit(opened: OpenedRecordings): string {
   const [training, heldOut] = (["training", "heldOut"] as const).map((side) => {
     const groups = opened.groups.filter((group) => group[side] > 0);
     return `${count(windowsOn(side, opened))} in ${formatCountWithNoun(groups.length, "group")}`;
   });
-  return `Windows of ${duration(opened.window.windowS)}: ${training} for training, and ${heldOut} held out.`;
+  const names = opened.groups.filter((group) => group.heldOut > 0).map(({ name }) => name);
+  return `Windows of ${duration(opened.window.windowS)}: ${training} for training, and ${heldOut} held out (${shortList(names, 4)}).`;
 }

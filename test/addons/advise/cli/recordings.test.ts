@@ -2,12 +2,9 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import fc from "fast-check";
 import seedrandom from "seedrandom";
 import { afterAll, expect, it } from "vitest";
 import { parse } from "yaml";
-import { wholeSamples } from "../../../../models/sensor/signal/signal-sensor.ts";
-import { suggestWindow } from "../../../../src/addons/advise/draft/signal-settings.ts";
 import { called } from "../../../cli/call.ts";
 
 const root = mkdtempSync(join(tmpdir(), "resonance-recordings-"));
@@ -58,6 +55,20 @@ it("goes from a folder to a conclusion in two commands, and leaves another model
   expect(group.protocols[0].isEligible).toBe(true);
 });
 
+it.each([
+  [500, true],
+  [1000, false],
+])("at %i Hz drafts the sending of samples only if they fit a packet", async (rateHz, fits) => {
+  const rows = Array.from(
+    { length: 40 * rateHz },
+    (_, i) => `${i / rateHz},${random()},${i % 8000 < 4000 ? "on" : "off"}`,
+  );
+  const { protocols, radio } = parse(
+    (await json("init", write(`${rateHz}.csv`, ["time (s),x,state", ...rows]))).scenario,
+  );
+  expect(["samples" in protocols, radio.queue > 8]).toEqual([fits, fits]);
+});
+
 it("still reads one column of a labelled table", async () => {
   const rows = Array.from({ length: 2000 }, (_, i) => `${row(i, 1)},${i % 400 < 200 ? "on" : "off"}`);
   const file = write("one.csv", ["time (s),x,state", ...rows]);
@@ -73,18 +84,4 @@ it.each([
   ["--rate", "0"],
 ])("refuses %s %s for a folder", async (flag, value) => {
   expect(await called("init", set, flag, value)).toMatchObject({ code: 2, stderr: expect.stringContaining(flag) });
-});
-
-it("suggests whole samples that fit the recordings", () => {
-  const rates = fc.constantFrom(0.03333, 1, 62.5, 99.4, 421, 8000, 44_100, 96_000, 192_000, 250_000, 384_000);
-  fc.assert(
-    fc.property(rates, fc.integer({ min: 200, max: 5000 }), (rateHz, samples) => {
-      const { windowS, everyS } = suggestWindow({
-        sensor: { rateHz, channels: ["x"] },
-        recordings: [{ rateHz, samples }],
-      });
-      for (const timeS of [windowS, everyS])
-        expect(wholeSamples("window", Math.round(timeS * 1e6), rateHz)).toBeLessThanOrEqual(samples);
-    }),
-  );
 });

@@ -22,7 +22,21 @@ export const SHORT_RUNS: { readonly [name: string]: PinnedRun } = {
       "nodes.mobility={ kind: random-waypoint, speed: [1 m/s, 2 m/s], pause: 30 s }",
     ],
   },
-  "no-gateway": { scenario: "no-server", set: ["duration=10 min", "warmup=0 s", "nodes.count=6"] },
+  "no-gateway": {
+    scenario: "no-server",
+    set: [
+      "duration=10 min",
+      "warmup=0 s",
+      "nodes.count=6",
+      "radio.txPower=0 dBm",
+      "channel.pathLoss.shadowing=0 dB",
+      "audience.hops=3",
+      ...["shared-encoder", "aligned", "not-aligned"].flatMap((name) => [
+        `protocols.${name}.threshold=0.3`,
+        `protocols.${name}.forward=flood`,
+      ]),
+    ],
+  },
 };
 
 export const PINNED_RUNS: { readonly [name: string]: PinnedRun } = {

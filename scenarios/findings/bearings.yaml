@@ -27,15 +27,17 @@ protocols:
   features: { kind: deadband, of: features, delta: 0.5 }
   labels: { kind: label-on-change, margin: 0.8 } # the classifier reads the encoder's vector
   feature-labels: { kind: label-on-change, of: features, margin: 0.8 } # the node runs no encoder
+# Before bisection, vectors and features have 24 settings each, and each kind of labels 20.
+# Vectors and features were also screened at 50 other settings each on LoRa, and on a coarser grid; the best are included.
 sweep:
-  protocols.resonance.threshold: [0.3, 0.7, 1.1]
+  protocols.resonance.threshold: [0.7, 0.91, 1.1]
   protocols.resonance.vector: [trit5, i8]
-  protocols.features.delta: [0.5, 0.6, 0.7, 0.8, 0.9, 1.1]
+  protocols.features.delta: [0.6, 0.7, 0.8, 0.87, 0.9, 1.1]
   protocols.labels.margin: [0.5, 0.9, 0.97, 0.99, 0.999]
   protocols.feature-labels.margin: [0.5, 0.9, 0.97, 0.99, 0.999]
   together:
-    protocols.resonance.filter.smoothing: [0, 0.15, 0.4]
-    protocols.features.filter.smoothing: [0, 0.15, 0.4]
-    protocols.labels.filter.smoothing: [0, 0.15, 0.4]
-    protocols.feature-labels.filter.smoothing: [0, 0.15, 0.4]
+    protocols.resonance.filter.smoothing: [0, 0.1, 0.15, 0.4]
+    protocols.features.filter.smoothing: [0, 0.1, 0.15, 0.4]
+    protocols.labels.filter.smoothing: [0, 0.1, 0.15, 0.4]
+    protocols.feature-labels.filter.smoothing: [0, 0.1, 0.15, 0.4]
 repeat: { seeds: 4 }

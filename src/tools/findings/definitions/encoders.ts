@@ -62,11 +62,14 @@ export const ENCODER_QUESTIONS = {
       ieee802154: bearingRow([], AWAKE),
       // An advertisement has no room for 8-bit vectors.
       ble: bearingRow(["radio={ kind: ble }", "protocols.resonance.vector=trit5"], AWAKE),
-      wifi: bearingRow(["radio={ kind: wifi }", "nodes.board=esp32", "battery=li-ion-18650"], AWAKE),
-      lora: bearingRow(
-        ["radio={ kind: lora, preset: DR5, region: eu868 }", "nodes.board=rak4631", "battery=ls14500"],
-        LORA_AWAKE,
-      ),
+      wifi: bearingRow(["radio={ kind: wifi }", "nodes.board=esp32", "battery=li-ion-18650"], {
+        ...AWAKE,
+        "light sleep": { set: ["radio.sleep=light"] },
+      }),
+      lora: bearingRow(["radio={ kind: lora, preset: DR5, region: eu868 }", "nodes.board=rak4631", "battery=ls14500"], {
+        ...LORA_AWAKE,
+        "the slower data rate DR3": { set: ["radio.preset=DR3"] },
+      }),
     },
   },
   hapt: recordingQuestion("hapt", accuracyLimits(80)),

@@ -27,15 +27,17 @@ protocols:
   features: { kind: deadband, of: features, delta: 0.5 }
   labels: { kind: label-on-change, margin: 0.8 } # the classifier reads the encoder's vector
   feature-labels: { kind: label-on-change, of: features, margin: 0.8 } # the node runs no encoder
+# Before bisection, vectors and features have 24 settings each, and each kind of labels 20.
+# Vectors and features were also screened at 50 other settings each, and on a coarser grid with smoothing up to 0.7; the best are included.
 sweep:
-  protocols.resonance.threshold: [0.05, 0.3, 0.9]
+  protocols.resonance.threshold: [0.19, 0.23, 0.45]
   protocols.resonance.vector: [trit5, i8]
-  protocols.features.delta: [0.15, 0.3, 0.5, 0.7, 1, 1.4]
-  protocols.labels.margin: [0.2, 0.6, 0.9, 0.99, 0.999]
-  protocols.feature-labels.margin: [0.2, 0.6, 0.9, 0.99, 0.999]
+  protocols.features.delta: [0.3, 0.5, 0.58, 0.66, 0.8, 1]
+  protocols.labels.margin: [0.2, 0.45, 0.7, 0.9, 0.99]
+  protocols.feature-labels.margin: [0.2, 0.45, 0.7, 0.9, 0.99]
   together:
-    protocols.resonance.filter.smoothing: [0, 0.4, 0.7]
-    protocols.features.filter.smoothing: [0, 0.4, 0.7]
-    protocols.labels.filter.smoothing: [0, 0.4, 0.7]
-    protocols.feature-labels.filter.smoothing: [0, 0.4, 0.7]
+    protocols.resonance.filter.smoothing: [0, 0.1, 0.3, 0.35]
+    protocols.features.filter.smoothing: [0, 0.1, 0.3, 0.35]
+    protocols.labels.filter.smoothing: [0, 0.1, 0.3, 0.35]
+    protocols.feature-labels.filter.smoothing: [0, 0.1, 0.3, 0.35]
 repeat: { seeds: 3 }

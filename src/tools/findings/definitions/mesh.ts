@@ -1,6 +1,88 @@
 /** Networks in which all nodes subscribe, nodes move, or a gateway fails. */
-import type { Questions, Studies } from "../definition.ts";
+import { LOOSE_LATENCY, type Questions, type Row, type Studies, TIGHT_LATENCY, type Variation } from "../definition.ts";
 
-export const MESH_QUESTIONS = {} satisfies Questions;
+type Variations = { readonly [name: string]: Variation };
+
+/** The usual variations and any further ones, for Resonance and the rivals that can lead the row. */
+function listVariations(
+  rivals: readonly string[],
+  doubledWarmup: readonly string[],
+  further: Variations = {},
+): Variations {
+  const changes: Variations = {
+    "a doubled warm-up": { set: doubledWarmup },
+    "a latency limit of 1 s": { limit: TIGHT_LATENCY },
+    "a latency limit of 10 s": { limit: LOOSE_LATENCY },
+    "the urban environment": { set: ["channel.environment=urban"] },
+    // The worst case of docs/models/energy.md.
+    "64 ms awake per message": { set: ["nodes.awake=64 ms"] },
+    ...further,
+  };
+  const only = [...rivals, "resonance"];
+  return Object.fromEntries(Object.entries(changes).map(([name, change]) => [name, { only, seeds: 4, ...change }]));
+}
+
+const listMobilityVariations = (rivals: readonly string[], further: Variations = {}) =>
+  listVariations(rivals, ["warmup=160 min", "duration=880 min"], {
+    // The chosen Trickle timers keep slowing down for days.
+    "the second day measured": { set: ["warmup=24 h", "duration=48 h"] },
+    ...further,
+  });
+
+function defineMovingRow(share: string, speed: string, rivals: readonly string[]): Row {
+  return {
+    set: [`nodes.mobility.share=${share}`, `nodes.mobility.speed=${speed}`],
+    only: ["mqtt", "mqtt-sn", "resonance", "flood"],
+    seeds: 8,
+    variations: listMobilityVariations(rivals, {
+      "a correlation distance of 1 m": { set: ["channel.correlationDistance=1 m"] },
+      "a correlation distance of 100 m": { set: ["channel.correlationDistance=100 m"] },
+    }),
+  };
+}
+
+/** Standing nodes keep their parents, so leaves can sleep and less power may do. Both sides' grids double. */
+const STANDING = [
+  "nodes.mobility.share=0 %",
+  ...["mqtt", "mqtt-sn"].flatMap((name) => [
+    `protocols.${name}.rpl.objective=mrhof`,
+    `protocols.${name}.radio.leaves={ kind: sleepy-leaf, pollInterval: 10 min }`,
+    `protocols.${name}.radio.txPower=0 dBm,8 dBm`,
+  ]),
+  ...["resonance", "flood"].map((name) => `protocols.${name}.ttl=2,3`),
+];
+
+const PARTITION = "{ kind: partition, who: { x: [60 m, 200 m], y: [-50 m, 200 m] }, at: 125 min, for: 10 min }";
+
+export const MESH_QUESTIONS = {
+  "all-subscribe": {
+    file: "scenarios/findings/all-subscribe.yaml",
+    metrics: ["startupS"],
+    rows: { all: { seeds: 8, variations: listVariations(["mqtt-sn"], ["warmup=220 min", "duration=340 min"]) } },
+  },
+  mobility: {
+    file: "scenarios/findings/mobility.yaml",
+    metrics: ["parentChanges"],
+    rows: {
+      none: { set: STANDING, seeds: 8, variations: listMobilityVariations(["mqtt-sn"]) },
+      "some-slow": defineMovingRow("20 %", "1 m/s", ["mqtt", "mqtt-sn"]),
+      "some-fast": defineMovingRow("20 %", "10 m/s", ["mqtt-sn"]),
+      "all-slow": defineMovingRow("100 %", "1 m/s", ["mqtt-sn"]),
+      "all-fast": defineMovingRow("100 %", "10 m/s", ["mqtt"]),
+    },
+  },
+  failure: {
+    file: "scenarios/findings/failure.yaml",
+    rows: {
+      spare: {
+        seeds: 8,
+        variations: listVariations(["mqtt", "mqtt-sn"], ["warmup=240 min", "duration=300 min", "faults.0.at=240 min"]),
+      },
+      intact: { settingsOf: "spare", set: ["faults=[]"], seeds: 5 },
+      both: { settingsOf: "spare", set: ["faults.0.who=gateways"], seeds: 5 },
+      partition: { settingsOf: "spare", set: [`faults=[${PARTITION}]`], seeds: 5 },
+    },
+  },
+} satisfies Questions;
 
 export const MESH_STUDIES = {} satisfies Studies;

@@ -19,8 +19,8 @@ const DEFAULT_RPL = ["mqtt-sn", "tree"].flatMap((name) => [
   `protocols.${name}.radio.txPower=0 dBm`,
 ]);
 
-function batteryVariations(seeds: number) {
-  const scope = { only: ["mqtt-sn", "tree", "resonance"], seeds };
+function batteryVariations(seeds: number, only = ["mqtt-sn", "tree", "resonance"]) {
+  const scope = { only, seeds };
   return {
     ...listVariations(["warmup=8 h", "duration=16 h"], "factory", scope),
     "Contiki-NG's default RPL timers": { ...scope, set: DEFAULT_RPL },
@@ -51,7 +51,13 @@ export const STATIC_QUESTIONS = {
         seeds: 5,
         variations: batteryVariations(3),
       },
-      "2000": { settingsOf: "300", set: ["nodes.count=2000", "nodes.gateways=40"], seeds: 3 },
+      "2000": {
+        settingsOf: "300",
+        set: ["nodes.count=2000", "nodes.gateways=40"],
+        seeds: 3,
+        // The full stack takes minutes per seed at this size, so only the smaller rows vary it.
+        variations: batteryVariations(3, ["mqtt-sn", "tree"]),
+      },
     },
   },
 } satisfies Questions;

@@ -1,62 +1,111 @@
 import { describe, expect, it } from "vitest";
-import { renderPages } from "../../src/tools/findings/paper.ts";
-import { STUDIES } from "../../src/tools/findings/studies.ts";
-import { findStale, readResults, SOURCES, SUMMARY_NAMES } from "../../src/tools/findings/summary.ts";
+import { CONDITIONS, listHeadlines } from "../../src/tools/findings/headlines.ts";
+import { parseOptions } from "../../src/tools/findings/options.ts";
+import { renderPages } from "../../src/tools/findings/pages.ts";
+import { findStale, remedies } from "../../src/tools/findings/staleness.ts";
+import { QUESTIONS, STUDIES } from "../../src/tools/findings/studies.ts";
+import { readResults, SOURCES, type Sources } from "../../src/tools/findings/summary.ts";
 import { projectFiles, read } from "../../src/tools/project.ts";
 
 describe("the summaries of the findings", () => {
-  it("match the scenarios and the list of result changes", () => {
-    expect(findStale(), "Run `npm run findings`").toEqual([]);
+  const NAMES = ["mains", "skab", "claims", "anchors"];
+  const staleWith = (sources: Partial<Sources>) =>
+    findStale(NAMES, { ...SOURCES, findRecording: (path) => path, ...sources });
+  const staleNames = (sources: Partial<Sources>) => [...new Set(staleWith(sources).map(({ name }) => name))];
+  const editing = (file: string, from: string, to: string) => ({
+    read: (path: string) => (path === file ? read(path).replace(from, to) : read(path)),
   });
-
-  it("are stale where a scenario has changed", () => {
-    const edited = (path: string) => read(path) + (path === STUDIES.anchors.file ? "battery: cr2032\n" : "");
-    const stale = findStale({ ...SOURCES, read: edited }).filter(({ cause }) => cause === "scenario");
-    expect(stale.map(({ name }) => name)).toEqual(["anchors"]);
-  });
-
   const changes = [...SOURCES.changes, "Radios draw less."];
 
+  it("match the scenarios and the list of result changes", { timeout: 120_000 }, () => {
+    expect(remedies(findStale())).toEqual([]);
+  });
+
+  it("survive a new comment, title or layout", () => {
+    const reword = (path: string) =>
+      `# New.\n\n${read(path).replace("title: ", "title: New ").replaceAll(" # ", "   # new ")}`;
+    expect(staleWith({ read: reword })).toEqual([]);
+  });
+
+  it("are stale where a setting has changed", () => {
+    expect(staleNames(editing(STUDIES.anchors.file, "seed: ", "seed: new-"))).toEqual(["anchors"]);
+  });
+
+  it("need new tuning only for the protocol whose grid has changed", () => {
+    const stale = staleWith(editing(QUESTIONS.mains.file, "tree.threshold: [0.", "tree.threshold: [0.0"));
+    expect(stale).toEqual([{ name: "mains", mode: "tune", cause: "scenario", part: "hall, tree" }]);
+  });
+
+  it("are all stale after a change of results, but keep their tuning", () => {
+    expect(staleNames({ changes })).toEqual(NAMES);
+    expect(new Set(staleWith({ changes }).map(({ mode }) => mode))).toEqual(new Set(["confirm", "vary"]));
+  });
+
   it("of absent recordings are kept after a change of results, but not of their scenario", () => {
-    const edited = (path: string) => read(path) + (path === STUDIES.skab.file ? "duration: 1 h\n" : "");
-    const stale = findStale({ read: edited, changes, findRecording: () => undefined }).map(({ name }) => name);
-    expect(SUMMARY_NAMES.filter((name) => !stale.includes(name))).toEqual(["hapt", "hapt-anchors"]);
+    const findRecording = () => undefined;
+    expect(staleNames({ changes, findRecording })).not.toContain("skab");
+    expect(staleNames({ ...editing(QUESTIONS.skab.file, "seed: ", "seed: new-"), findRecording })).toEqual(["skab"]);
   });
 
   it.each([
-    [["lora"], ["claims", "bearing-radios"]],
-    [
-      ["rpl", "mobility"],
-      ["claims", "mobility"],
-    ],
+    [["rpl"], ["mains", "claims"]],
+    [["rpl", "mobility"], ["claims"]],
     [["tsch"], ["claims"]],
-  ] as const)("are stale after a change to %j only if a cell of the study uses it", (onlyWith, names) => {
-    const changes = [...SOURCES.changes, { text: "Radios draw less.", onlyWith }];
-    expect(findStale({ ...SOURCES, changes, findRecording: (path) => path }).map(({ name }) => name)).toEqual(names);
-  });
-
-  it("are all stale after a change of results", () => {
-    const stale = findStale({ ...SOURCES, changes, findRecording: (path) => path });
-    expect(stale.filter(({ cause }) => cause === "resultChanges").map(({ name }) => name)).toEqual(SUMMARY_NAMES);
+  ] as const)("are stale after a change to %j only if they use it", (onlyWith, names) => {
+    expect(staleNames({ changes: [...SOURCES.changes, { text: "Radios draw less.", onlyWith }] })).toEqual(names);
   });
 });
 
-describe("the paper", () => {
-  const [paper, readme] = [read("docs/findings.md"), read("README.md")];
+describe("the options of npm run findings", () => {
+  it("select only questions for tuning, and nothing for the paper", () => {
+    expect(parseOptions(["--tune"])).toMatchObject({ mode: "tune", names: Object.keys(QUESTIONS) });
+    expect(parseOptions(["paper"]).names).toEqual([]);
+  });
 
+  it.each(["nothing", "--tune --vary", "anchors --tune", "mains --row 50", "mains --only flood", "--workers 0"])(
+    "refuse %s",
+    (text) => {
+      expect(() => parseOptions(text.split(" "))).toThrow();
+    },
+  );
+});
+
+describe("the paper", () => {
   it("and the generated parts of other pages are what the summaries give", () => {
     const remedy = "Edit src/tools/findings/paper.ts, and run `npm run findings -- paper`";
     for (const [path, text] of Object.entries(renderPages(readResults(), read))) expect(read(path), remedy).toBe(text);
   });
 
+  it("drops no row", () => {
+    const rows = Object.entries(QUESTIONS).flatMap(([name, { rows }]) =>
+      Object.keys(rows).map((row) => `${name}/${row}`),
+    );
+    expect(Object.keys(CONDITIONS).sort()).toEqual(rows.sort());
+  });
+
+  it("varies each headline against its best rival", () => {
+    for (const { condition, rival, variations } of Object.values(listHeadlines(readResults())).flat()) {
+      const [name, row] = condition.split("/");
+      for (const { label } of variations)
+        expect(
+          QUESTIONS[name].rows[row].variations![label].only ?? [rival.protocol],
+          `${condition}, ${label}`,
+        ).toContain(rival.protocol);
+    }
+  });
+
   it("is refused if the results contradict a sentence", () => {
     const results = readResults();
-    const mobility = { ...results.mobility, cells: results.mobility.cells.toReversed() };
-    expect(() => renderPages({ ...results, mobility }, read)).toThrow(/gossip wins where all move/);
+    const row = results.questions.battery.rows["50"];
+    row.resonance = row["mqtt-sn-free"];
+    row.resonance.varied = row.tree.varied!;
+    expect(() => renderPages(results, read)).toThrow(/the full stack loses/);
   });
 
   it("and the README show exactly the stored figures", () => {
-    const shown = (paper + readme).match(/figures\/[\w-]+\.png/g)!.map((path) => `docs/${path}`);
-    expect(shown.sort()).toEqual(projectFiles().filter((path) => path.startsWith("docs/figures/")));
+    const shown = (read("docs/findings.md") + read("README.md"))
+      .match(/figures\/[\w-]+\.png/g)!
+      .map((path) => `docs/${path}`);
+    expect([...new Set(shown)].sort()).toEqual(projectFiles().filter((path) => path.startsWith("docs/figures/")));
   });
 });

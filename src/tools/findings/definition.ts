@@ -1,5 +1,4 @@
 /** How the paper's experiments are declared. A question is tuned, confirmed and varied; a study is one sweep of fixed settings. */
-import type { TopLevelSpec } from "vega-lite";
 import type { TrainedFile } from "../../features/train/index.ts";
 import type { Study } from "../../study/study.ts";
 
@@ -12,7 +11,6 @@ export interface Experiment {
 export interface StudyDefinition extends Experiment {
   /** As the flags of `sweep`. */
   readonly flags?: { readonly only: readonly string[]; readonly seeds: number };
-  readonly figure?: (study: Study) => TopLevelSpec;
   readonly measure: (study: Study, models: readonly TrainedFile[]) => object;
 }
 
@@ -44,6 +42,9 @@ export interface Variation extends Partial<Pick<Row, "only" | "seeds">> {
   /** Replaces the limit on the same metric. The settings are chosen again, from the runs of the tuning. */
   readonly limit?: string;
 }
+
+/** `tune` also confirms what it chose. */
+export type Mode = "tune" | "confirm" | "vary";
 
 export type Questions = { readonly [name: string]: QuestionDefinition };
 export type Studies = { readonly [name: string]: StudyDefinition };

@@ -1,58 +1,53 @@
-/** Reruns the studies behind docs/findings.md, and rewrites their summaries, the figures and the pages that quote them. */
+/** Reruns the experiments behind docs/findings.md, and rewrites their summaries, the figures and the pages that quote them. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { parseArgs } from "node:util";
 import { ThreadPool } from "../../platform/node/thread-pool.ts";
 import { read, root } from "../project.ts";
 import { summariseClaims } from "./claims.ts";
-import { forestSpec, writeFigure } from "./figures.ts";
-import { forestPlots, renderPages } from "./paper.ts";
+import { writeFigures } from "./figures.ts";
+import { needsRecording, parseOptions, USAGE } from "./options.ts";
+import { renderPages } from "./pages.ts";
 import { runQuestion } from "./run-question.ts";
 import { summariseStudy } from "./run-study.ts";
+import { findStale, remedies } from "./staleness.ts";
 import { QUESTIONS } from "./studies.ts";
-import {
-  cpuTimeS,
-  findStale,
-  readResults,
-  SUMMARY_NAMES,
-  type SummaryName,
-  summaryPath,
-  writeSummary,
-} from "./summary.ts";
+import { cpuTimeS, missingRecording, readResults, type SummaryName, saveStudy } from "./summary.ts";
 
-const list = { type: "string", multiple: true } as const;
-const flag = { type: "boolean" } as const;
-const { positionals, values } = parseArgs({
-  allowPositionals: true,
-  options: { workers: { type: "string" }, tune: flag, vary: flag, stale: flag, row: list, only: list },
-});
-const workers = values.workers === undefined ? undefined : Number(values.workers);
-const mode = values.tune ? "tune" : values.vary ? "vary" : "confirm";
-const [rows, only] = [values.row, values.only].map((texts) => texts?.flatMap((text) => text.split(",")));
-const write = (path: string, text: string) => writeFileSync(join(root, path), text);
+function readOptions() {
+  try {
+    return parseOptions(process.argv.slice(2));
+  } catch (error) {
+    console.error(`${(error as Error).message}\n${USAGE}`);
+    process.exit(2);
+  }
+}
+
+const { names, ...options } = readOptions();
+
+async function runStudy(name: SummaryName): Promise<void> {
+  if (options.isStaleOnly && findStale([name]).length === 0) return;
+  console.error(`Running ${name}.`);
+  const startS = cpuTimeS();
+  const summary = name === "claims" ? await summariseClaims() : await summariseStudy(name, options.workers);
+  saveStudy(name, summary, cpuTimeS() - startS);
+}
 
 const threads = new ThreadPool();
-for (const name of positionals.filter((one) => one !== "paper") as SummaryName[]) {
-  if (name in QUESTIONS) {
-    await runQuestion(name, QUESTIONS[name], { mode, rows, only, workers, threads, isStaleOnly: values.stale });
-    continue;
-  }
-  if (!SUMMARY_NAMES.includes(name)) throw new Error(`There is no study "${name}".`);
-  const startS = cpuTimeS();
-  const summary = name === "claims" ? await summariseClaims() : await summariseStudy(name, workers);
-  writeSummary(summaryPath(name), { ...summary, cpuS: Math.round(cpuTimeS() - startS) });
+for (const name of names) {
+  if (missingRecording(name)) console.error(`${needsRecording(name)} Its stored summary is kept.`);
+  else if (name in QUESTIONS) await runQuestion(name, QUESTIONS[name], { ...options, threads });
+  else await runStudy(name as SummaryName);
 }
 await threads.end();
 console.log(`Used ${Math.round(cpuTimeS())} s of CPU time.`);
-if (!positionals.includes("paper")) process.exit(0);
 
-const stale = new Set(findStale().map(({ name }) => name));
-if (stale.size > 0) {
-  console.error(`The paper is unchanged, since summaries are stale. Run: npm run findings -- ${[...stale].join(" ")}`);
+const stale = findStale();
+if (stale.length > 0) {
+  console.error(`The paper is unchanged, since summaries are stale. Run:\n${remedies(stale).join("\n")}`);
   process.exit(1);
 }
 const results = readResults();
 const pages = renderPages(results, read);
-for (const { name, title, rows } of forestPlots(results)) await writeFigure(name, forestSpec(title, rows));
-for (const [path, text] of Object.entries(pages)) write(path, text);
+await writeFigures(results);
+for (const [path, text] of Object.entries(pages)) writeFileSync(join(root, path), text);
 console.log(`Wrote ${Object.keys(pages).join(", ")} and docs/figures/.`);

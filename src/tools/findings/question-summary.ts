@@ -2,6 +2,8 @@
 import type { LimitStatus } from "../../study/conclusion/question.ts";
 import type { Parameters } from "../../study/study.ts";
 import { has, read } from "../project.ts";
+import type { QuestionDefinition, Variation } from "./definition.ts";
+import { parseContent } from "./scenario-content.ts";
 
 export interface Hashes {
   /** Of the scenario's content, its shipped input files and the flags of the sweep. */
@@ -27,6 +29,10 @@ export interface Tuning {
   /** The choices under other limits. */
   readonly byLimit: { readonly [limit: string]: Choice };
 }
+
+/** The stored choice that a variation runs with. */
+export const choiceFor = (tuning: Tuning | undefined, { limit }: Variation): Choice | undefined =>
+  limit === undefined ? tuning?.chosen : tuning?.byLimit[limit];
 
 export interface LimitResult {
   readonly text: string;
@@ -63,7 +69,25 @@ export interface QuestionSummary {
 
 export const questionPath = (name: string) => `src/tools/findings/summaries/questions/${name}.json`;
 
-/** A question's summary; empty if it has never run. */
-export function readQuestion(name: string): QuestionSummary {
-  return has(questionPath(name)) ? JSON.parse(read(questionPath(name))) : { rows: {} };
+/** A question's summary, without the rows, protocols and variations that it no longer has; empty if it has never run. */
+export function readQuestion(name: string, question: QuestionDefinition): QuestionSummary {
+  const summary: QuestionSummary = has(questionPath(name)) ? JSON.parse(read(questionPath(name))) : { rows: {} };
+  const protocols = Object.keys(parseContent(read(question.file)).protocols);
+  keepOnly(summary.rows, (row) => row in question.rows);
+  for (const [rowName, row] of Object.entries(summary.rows)) {
+    const { only = protocols, variations = {}, settingsOf } = question.rows[rowName];
+    keepOnly(row, (protocol) => only.includes(protocol));
+    for (const [protocol, stored] of Object.entries(row)) {
+      if (settingsOf !== undefined) delete stored.tuning;
+      keepOnly(
+        stored.varied ?? {},
+        (label) => label in variations && (variations[label].only ?? only).includes(protocol),
+      );
+    }
+  }
+  return summary;
+}
+
+function keepOnly(record: { [key: string]: unknown }, isKept: (key: string) => boolean): void {
+  for (const key of Object.keys(record)) if (!isKept(key)) delete record[key];
 }

@@ -13,15 +13,21 @@ import { qualifyingSettings, rankArms } from "../../study/conclusion/ranking.ts"
 import { valuesBySeed } from "../../study/estimate.ts";
 import { parametersOf, type Study } from "../../study/study.ts";
 import { read, root } from "../project.ts";
-import { LOOSE_LATENCY, type QuestionDefinition, TIGHT_LATENCY, type Variation } from "./definition.ts";
+import { LOOSE_LATENCY, type Mode, type QuestionDefinition, TIGHT_LATENCY, type Variation } from "./definition.ts";
 import { hashTuning, planMeasurement, planRow, type RowPlan, replaceLimit } from "./question-plan.ts";
-import { type Choice, type Measurement, type ProtocolSummary, questionPath, readQuestion } from "./question-summary.ts";
+import {
+  type Choice,
+  choiceFor,
+  type Measurement,
+  type ProtocolSummary,
+  questionPath,
+  readQuestion,
+} from "./question-summary.ts";
 import { prepareInputs } from "./recordings.ts";
-import { cpuTimeS, SOURCES, writeSummary } from "./summary.ts";
+import { cpuTimeS, longest, SOURCES, writeSummary } from "./summary.ts";
 
 export interface QuestionOptions extends Pick<SweepOptions, "workers" | "threads"> {
-  /** `tune` also confirms what it chose. */
-  readonly mode: "tune" | "confirm" | "vary";
+  readonly mode: Mode;
   /** Default: all rows and protocols. */
   readonly rows?: readonly string[] | undefined;
   readonly only?: readonly string[] | undefined;
@@ -59,7 +65,7 @@ export async function runQuestion(name: string, question: QuestionDefinition, op
       weights,
       accuracy: Object.fromEntries(Object.entries(scores).map(([input, score]) => [input, score?.accuracy ?? null])),
     }));
-    writeSummary(questionPath(name), { ...readQuestion(name), encoders });
+    writeSummary(questionPath(name), { ...readQuestion(name, question), encoders });
   }
   for (const [rowName, row] of Object.entries(question.rows)) {
     if (options.rows?.includes(rowName) === false) continue;
@@ -83,11 +89,12 @@ async function runTask(task: Task): Promise<void> {
   }
 }
 
-const stored = ({ name, rowName, protocol }: Task, row = rowName) => readQuestion(name).rows[row]?.[protocol] ?? {};
+const stored = ({ name, rowName, protocol, plan }: Task, row = rowName) =>
+  readQuestion(name, plan.question).rows[row]?.[protocol] ?? {};
 
 /** Rereads the summary first, since another process may be running another row. */
-function save({ name, rowName, protocol }: Task, change: ProtocolSummary): void {
-  const summary = readQuestion(name);
+function save({ name, rowName, protocol, plan }: Task, change: ProtocolSummary): void {
+  const summary = readQuestion(name, plan.question);
   const row = summary.rows[rowName] ?? {};
   summary.rows[rowName] = { ...row, [protocol]: { ...row[protocol], ...change } };
   writeSummary(questionPath(name), summary);
@@ -169,10 +176,6 @@ async function tune(task: Task): Promise<number> {
   return endS;
 }
 
-/** A resumed sweep takes almost no time, so the longest time seen is kept. */
-const longest = (cpuS: number, earlier?: { readonly cpuS: number }) =>
-  Math.max(Number(cpuS.toFixed(1)), earlier?.cpuS ?? 0);
-
 async function measure(
   task: Task,
   label: string,
@@ -182,7 +185,7 @@ async function measure(
 ): Promise<Measurement> {
   const { name, rowName, protocol, plan, options } = task;
   const { tuning } = stored(task, plan.row.settingsOf);
-  const choice = variation.limit === undefined ? tuning?.chosen : tuning?.byLimit[variation.limit];
+  const choice = choiceFor(tuning, variation);
   assert.ok(
     choice,
     `No settings are stored for ${rowName}, ${protocol} (${label}). Run: npm run findings -- ${name} --tune`,

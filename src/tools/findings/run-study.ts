@@ -5,14 +5,13 @@ import { join } from "node:path";
 import { sweepInFolder } from "../../features/sweep/index.ts";
 import { root } from "../project.ts";
 import type { StudyDefinition } from "./definition.ts";
-import { writeFigure } from "./figures.ts";
 import { prepareInputs } from "./recordings.ts";
 import { STUDIES, type StudyName } from "./studies.ts";
 import { computeHashes, type Summary } from "./summary.ts";
 
-/** Simulates what `out/findings/NAME` lacks, and draws the study's figure. */
+/** Simulates what `out/findings/NAME` lacks, and summarises it. */
 export async function summariseStudy(name: StudyName, workers: number | undefined): Promise<Summary> {
-  const { file, flags, figure, measure }: StudyDefinition = STUDIES[name];
+  const { file, flags, measure }: StudyDefinition = STUDIES[name];
   const hashes = computeHashes(name, [file]);
   const folder = join(root, "out/findings", name);
   mkdirSync(folder, { recursive: true });
@@ -21,6 +20,5 @@ export async function summariseStudy(name: StudyName, workers: number | undefine
   const { study, failed } = await sweepInFolder(request, folder, { workers, hasPage: false, onNote: console.error });
   assert.equal(failed, 0, `${failed} simulations of ${name} failed.`);
   const results = { file, nodes: study.nodes, seeds: study.seeds.length, ...measure(study, inputs.models) };
-  if (figure !== undefined) await writeFigure(name, figure(study));
   return { hashes, files: [file], results };
 }

@@ -1,49 +1,90 @@
 /** What the sentences of the paper and the README assert, as conditions on the results. */
-import { type Contest, TIE_FACTOR, type Value, type Winner } from "./contest.ts";
+import { findBreakEven, listGains, SLIM_LLAMA, wakingIn } from "./accelerator-gains.ts";
+import { TIE_FACTOR, type Value } from "./contest.ts";
+import { DEFAULT_RPL, entrantsAt, listHeadlines, TIGHT_LIMIT, variationOf } from "./headlines.ts";
+import { type Contest, compare, divide, isEligible, meanValue, type Winner } from "./standings.ts";
 import type { Results } from "./summary.ts";
+
+type Statements = { readonly [statement: string]: boolean };
 
 const overlap = (a: Value, b: Value) => a.low <= b.high && b.low <= a.high;
 const isTie = ({ low, high }: Value) => low >= 1 / TIE_FACTOR && high <= TIE_FACTOR;
 const endIn = (winner: Winner, ...contests: Contest[]) => contests.every((one) => one.winner === winner);
+const neverWins = (...contests: Contest[]) => contests.every(({ winner }) => winner !== "own");
+/** What the prose calls "about as long". */
+const isNear = ({ mean }: Value) => Math.abs(mean - 1) < 0.15;
 
-/** @throws with the statements that the results contradict */
-export function checkStatements(results: Results): void {
-  const { "factory-hall": hall, "all-subscribe": all, "server-failure": server, ablation, anchors, mobility } = results;
-  const { radios } = results["bearing-radios"];
-  const { sizes } = results.scale;
-  const { hapt, skab, "hapt-anchors": haptAnchors } = results;
-  const [skabFloat, skabTernary] = skab.encoders;
+function aboutNetworks(results: Results): Statements {
+  const {
+    tree,
+    fullStack,
+    subscribers,
+    moving: [standing, ...moving],
+  } = listHeadlines(results);
+  const [hall, noGateway] = [entrantsAt(results, "mains/hall"), entrantsAt(results, "failure/both")];
+  return {
+    "filtering saves the energy": divide(hall.tree, hall["mqtt-periodic"]).low > 2,
+    "a deadband saves as much": endIn("tie", tree[0]) && isTie(divide(hall.tree, hall.mqtt)) && neverWins(...tree),
+    "the full stack loses to MQTT-SN":
+      endIn("rival", ...fullStack) && fullStack.every(({ rival }) => rival.protocol === "mqtt-sn"),
+    "it wins against default timers": endIn(
+      "own",
+      ...fullStack.slice(0, 2).map((one) => variationOf(one, DEFAULT_RPL)),
+    ),
+    "it was not varied on 2,000 nodes": fullStack[2].variations.length === 0,
+    "vectors add nothing on a scalar": fullStack.every(
+      ({ flood }) => !flood || (neverWins(flood) && isNear(flood.ratio)),
+    ),
+    "parents have many children": fullStack.slice(1).every(({ rival }) => rival.warnings.includes("children")),
+    "gossip beats MQTT over TCP where all subscribe": endIn(
+      "own",
+      compare(subscribers[0].own, [entrantsAt(results, "all-subscribe/all").mqtt]),
+    ),
+    "no side leads where all subscribe": endIn("undecided", ...subscribers),
+    "gossip wins there within a second": endIn("own", variationOf(subscribers[0], TIGHT_LIMIT)),
+    "vectors add nothing there": subscribers.every(({ flood }) => flood!.ratio.mean < 1),
+    "a spare gateway saves MQTT": isEligible(subscribers[1].rival),
+    "only gossip works without a gateway":
+      meanValue(noGateway.mqtt, "deliveryRatio") === 0 && isEligible(noGateway.resonance),
+    "gossip wins no row of moving nodes": neverWins(standing, ...moving),
+    "movement narrows the rival's lead": moving.every(({ ratio }) => ratio.mean > standing.ratio.mean),
+    "movement hardly changes gossip's cost": moving.every(({ own }) => isNear(divide(own, standing.own))),
+  };
+}
+
+function aboutEncoders(results: Results): Statements {
+  const { features, labels } = listHeadlines(results);
+  const [bearings, recordings] = [features.slice(0, -2), features.slice(-2)];
+  const [skabFloat, skabTernary] = results.questions.skab.encoders!;
+  const chips = [SLIM_LLAMA, wakingIn("0.1 ms"), wakingIn("5 ms")].map((chip) => listGains(results, chip));
+  const breakEvens = chips.flatMap((gains) => [
+    findBreakEven(gains, "lifetimeGain"),
+    findBreakEven(gains, "latencyGain"),
+  ]);
+  return {
+    "vectors beat features on the recordings only": endIn("own", ...recordings) && neverWins(...bearings),
+    "labels tie or win": labels.every(({ winner }) => winner === "tie" || winner === "rival"),
+    "both miss the accuracy on further machines": endIn(
+      "neither",
+      ...bearings.map((one) => variationOf(one, "48 more machines")),
+    ),
+    "ternary weights miss the accuracy on the pump": skabTernary.accuracy.vector! < skabFloat.accuracy.features!,
+    "an accelerator pays from a million operations": breakEvens[0].high === 1e6,
+    "the sampling rate does not move the break-even": breakEvens.every(({ low, high }) => low < high),
+    "dense networks lose up to 1 MB": listGains(results, SLIM_LLAMA, true).every(
+      (one) => one.modelBytes > 1e6 || one.lifetimeGain < 1,
+    ),
+  };
+}
+
+function aboutParts({ ablation, anchors, claims, "hapt-anchors": hapt, "no-server": noServer }: Results): Statements {
   const { filter, ...parts } = ablation.parts;
-  const [standing, , someSlow, someFast, allSlow, allFast] = mobility.cells;
   const locking = parts["phase locking"].lifetime;
-  const verdictOf = (claim: number) => results.claims.find(({ number }) => number === claim)?.verdict;
-  const statements = {
-    "Resonance far outlasts periodic MQTT": hall.periodicRatio.low > 2,
-    "a deadband gives nearly the same saving": endIn("tie", hall.mqttSn) && hall.mqtt.ratio.high < 1.1,
-    "a learnt filter pays on LoRa": endIn("Resonance", radios.lora.features),
-    "but not on IEEE 802.15.4 or Bluetooth LE": [radios.ieee802154, radios.ble].every(
-      ({ features }) => features.ratio.high < 1,
-    ),
-    "labels tie or win": Object.values(radios).every(({ labels }) => endIn("tie", labels) || endIn("rival", labels)),
-    "gossip loses in a static network": endIn("rival", standing, ...sizes.map(({ full }) => full)),
-    "the more so the larger it is": sizes.slice(1).every(({ full }, i) => full.ratio.high < sizes[i].full.ratio.low),
-    "MQTT's lifetime hardly changes with the size": sizes.every(
-      ({ full }) => full.rivalDays!.mean * TIE_FACTOR > sizes[0].full.rivalDays!.mean,
-    ),
-    "on activities, vectors beat features": endIn("Resonance", hapt.features),
-    "and lose to labels": endIn("rival", hapt.labels, skab.labels),
-    "ternary weights miss the accuracy on the pump": skabTernary.vector < skabFloat.features,
-    "a rotation does not align unlike encoders": haptAnchors.recordings.high < haptAnchors.linear.low,
-    "gossip wins where all subscribe": endIn("Resonance", all.mqtt, all.mqttSn),
-    "gossip is faster, but its median node dies sooner": all.latencyRatio.high < 1 && all.medianNodeRatio.high < 1,
-    "only gossip survives the broker": server.failure.mqttPdr.mean === 0 && server.failure.resonancePdr.low > 0.9,
-    "a partition hurts both": Object.values(server.partition).every(({ high }) => high < 0.95),
-    "gossip wins where all move": endIn("Resonance", allSlow, allFast),
-    "movement hardly changes gossip's cost": mobility.cells.every((cell) =>
-      overlap(cell.resonanceDays, standing.resonanceDays),
-    ),
-    "only gossip reaches the error where all move": allSlow.rivalDays === null && allFast.rivalDays === null,
-    "MQTT does better at the higher speed": (someFast.rivalDays?.low ?? 0) > (someSlow.rivalDays?.high ?? 0),
+  const verdictOf = (claim: number) => claims.find(({ number }) => number === claim)?.verdict;
+  return {
+    "a rotation aligns unlike encoders poorly": hapt.recordings.high < hapt.linear.low,
+    "alignment works without a server": noServer.aligned.accuracy! * TIE_FACTOR > noServer.shared.accuracy!,
+    "without congestion, but below the usual PDR": noServer.warnings.length === 0 && noServer.aligned.pdr! < 0.95,
     "V-Frames cost little": isTie(parts["V-Frames"].lifetime),
     "recordings and noise align": [anchors.recordings, anchors.noise].every(({ accuracy }) => accuracy.low > 0.9),
     "random vectors do not": overlap(anchors.vectors.accuracy, anchors.unaligned),
@@ -55,9 +96,14 @@ export function checkStatements(results: Results): void {
     "rotated copies align": verdictOf(17) === "holds",
     "PoR pulls unrelated vectors together": verdictOf(48) === "contradicted by simulation",
   };
+}
+
+/** @throws with the statements that the results contradict */
+export function checkStatements(results: Results): void {
+  const statements = { ...aboutNetworks(results), ...aboutEncoders(results), ...aboutParts(results) };
   const contradicted = Object.entries(statements).flatMap(([statement, holds]) => (holds ? [] : statement));
   if (contradicted.length > 0)
     throw new Error(
-      `The results contradict: ${contradicted.join("; ")}. Revise paper.ts and statements.ts in src/tools/findings.`,
+      `The results contradict: ${contradicted.join("; ")}. Revise paper.ts, pages.ts and statements.ts in src/tools/findings.`,
     );
 }

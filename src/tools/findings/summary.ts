@@ -7,10 +7,10 @@ import { hashData } from "../../study/store/canonical-json.ts";
 import { has, read, root } from "../project.ts";
 import { changesAffecting, partsUsedBy } from "./affected.ts";
 import type { StudyDefinition } from "./definition.ts";
-import type { Hashes } from "./question-summary.ts";
+import { type Hashes, type QuestionSummary, readQuestion } from "./question-summary.ts";
 import { findRecording } from "./recordings.ts";
 import { parseContent } from "./scenario-content.ts";
-import { STUDIES, type StudyName } from "./studies.ts";
+import { QUESTIONS, STUDIES, type StudyName } from "./studies.ts";
 
 export interface ClaimResult {
   readonly number: number;
@@ -26,10 +26,15 @@ export interface StudyFacts {
   readonly seeds: number;
 }
 
-export type Results = { readonly [N in StudyName]: StudyFacts & ReturnType<(typeof STUDIES)[N]["measure"]> } & {
+type StudyResults = { readonly [N in StudyName]: StudyFacts & ReturnType<(typeof STUDIES)[N]["measure"]> } & {
   readonly claims: readonly ClaimResult[];
 };
-export type SummaryName = keyof Results;
+export type SummaryName = keyof StudyResults;
+export type Results = StudyResults & {
+  readonly questions: { readonly [name: string]: QuestionSummary };
+  /** The CPU time of each study without tuning. */
+  readonly cpuS: { readonly [name: string]: number | undefined };
+};
 export const SUMMARY_NAMES = ["claims", ...Object.keys(STUDIES)] as readonly SummaryName[];
 
 export interface Summary {
@@ -37,6 +42,7 @@ export interface Summary {
   /** The scenario files that were simulated. */
   readonly files: readonly string[];
   readonly results: object;
+  readonly cpuS?: number;
 }
 
 /** What the hashes are computed from; tests substitute their own. */
@@ -48,7 +54,7 @@ export interface Sources {
 export const SOURCES: Sources = { read, changes: scopedChangesSince("0"), findRecording };
 
 export const summaryPath = (name: SummaryName) => `src/tools/findings/summaries/${name}.json`;
-const readSummary = (name: SummaryName): Summary => JSON.parse(read(summaryPath(name)));
+export const readSummary = (name: SummaryName): Summary => JSON.parse(read(summaryPath(name)));
 
 /** Writes a summary with each list of numbers on one line. Results lose the digits that only add noise to a diff. */
 export function writeSummary(path: string, summary: object): void {
@@ -67,15 +73,32 @@ export function cpuTimeS(): number {
   return (user + system) / 1e6;
 }
 
+/** A resumed sweep takes almost no time, so the longest time seen is kept. */
+export const longest = (cpuS: number, earlier?: { readonly cpuS?: number }) =>
+  Math.max(Number(cpuS.toFixed(1)), earlier?.cpuS ?? 0);
+
+/** Stores the summary of a study without tuning. */
+export function saveStudy(name: SummaryName, summary: Summary, cpuS: number): void {
+  const earlier = has(summaryPath(name)) ? readSummary(name) : undefined;
+  writeSummary(summaryPath(name), { ...summary, cpuS: longest(cpuS, earlier) });
+}
+
+/** All stored results. */
 export function readResults(): Results {
-  return Object.fromEntries(SUMMARY_NAMES.map((name) => [name, readSummary(name).results])) as Results;
+  const byStudy = <T>(pick: (summary: Summary) => T) =>
+    Object.fromEntries(SUMMARY_NAMES.map((name) => [name, pick(readSummary(name))]));
+  return {
+    ...(byStudy(({ results }) => results) as StudyResults),
+    questions: Object.fromEntries(Object.keys(QUESTIONS).map((name) => [name, readQuestion(name, QUESTIONS[name])])),
+    cpuS: byStudy(({ cpuS }) => cpuS),
+  };
 }
 
 const studyOf = (name: SummaryName): StudyDefinition | undefined => (name === "claims" ? undefined : STUDIES[name]);
 
 /** The public recording that a study needs, if it is absent. */
-export function missingRecording(name: SummaryName, sources = SOURCES): string | undefined {
-  const recording = studyOf(name)?.recording;
+export function missingRecording(name: string, sources = SOURCES): string | undefined {
+  const recording = (QUESTIONS[name] ?? studyOf(name as SummaryName))?.recording;
   return recording !== undefined && sources.findRecording(recording) === undefined ? recording : undefined;
 }
 
@@ -88,16 +111,4 @@ export function computeHashes(name: SummaryName, files: readonly string[], sourc
   // The claims' trials change their scenarios in code, so any change can affect them.
   const changes = study === undefined ? sources.changes : changesAffecting(sources.changes, partsUsedBy(study.file));
   return { scenario: hashData([contents, study?.flags ?? null]), resultChanges: hashData(changes) };
-}
-
-/** The summaries that are missing or stale, each with the cause. */
-export function findStale(sources = SOURCES): readonly { name: SummaryName; cause: keyof Hashes | "missing" }[] {
-  return SUMMARY_NAMES.flatMap((name): ReturnType<typeof findStale> => {
-    if (!has(summaryPath(name))) return [{ name, cause: "missing" }];
-    const { hashes, files } = readSummary(name);
-    const current = computeHashes(name, name === "claims" ? files : [STUDIES[name].file], sources);
-    // A contributor without the recording cannot rerun its study, and must still be able to change a model.
-    const causes: (keyof Hashes)[] = missingRecording(name, sources) ? ["scenario"] : ["scenario", "resultChanges"];
-    return causes.filter((cause) => hashes[cause] !== current[cause]).map((cause) => ({ name, cause }));
-  });
 }

@@ -1,0 +1,119 @@
+/** The paper's formats of numbers, and its tables of headlines. */
+import { count } from "../../../reports/number-format.ts";
+import type { Value } from "./contest.ts";
+import { CONDITIONS, type Condition, type Headline, nameOf } from "./headlines.ts";
+import type { LimitResult } from "./question-summary.ts";
+import { type Contest, type Entrant, isEligible, missedLimits } from "./standings.ts";
+
+/** A ratio, with its interval unless that vanishes in rounding. */
+export function ratio(value: Value): string {
+  const [mean, low, high] = [value.mean, value.low, value.high].map((one) => one.toFixed(2));
+  return low === high ? mean : `${mean} (${low}–${high})`;
+}
+
+export const times = ({ mean }: Value) => `${mean.toFixed(1)} times`;
+export const whole = (value: number) => count(Math.round(value));
+export const listAll = (texts: readonly string[]) => new Intl.ListFormat("en-GB").format(texts);
+const listAny = (texts: readonly string[]) => new Intl.ListFormat("en-GB", { type: "disjunction" }).format(texts);
+
+/** A Markdown table. Columns of numbers are aligned to the right. */
+export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
+  const rule = head.map((_, i) => (rows.every((cells) => !/[a-z]{4}/i.test(cells[i])) && i > 0 ? "--:" : "---"));
+  return [head, rule, ...rows].map((cells) => `| ${cells.join(" | ")} |`).join("\n");
+}
+
+export const share = (value: number) => `${(100 * value).toFixed(1)} %`;
+const LIMITED: { readonly [metric: string]: readonly [name: string, format: (value: number) => string] } = {
+  overallNrmse: ["error", (value) => value.toFixed(3)],
+  deliveryRatio: ["PDR", share],
+  missedAlarms: ["missed alarms", share],
+  "latencyS.p90": ["p90 latency", (value) => `${value.toPrecision(3)} s`],
+  accuracy: ["accuracy", share],
+};
+export const limitName = ({ metric }: LimitResult) => LIMITED[metric][0];
+export const limitValue = ({ metric, mean }: LimitResult) => (mean === null ? "n/a" : LIMITED[metric][1](mean));
+
+/** Names the limits that either side's mean is beyond; empty if there are none. */
+export function describeMisses(condition: Condition, entrants: readonly Entrant[]): string {
+  const texts = entrants.flatMap((entrant) => {
+    const beyond = entrant.limits.filter(({ isMetByMean }) => !isMetByMean);
+    const values = beyond.map(
+      (one) => `${limitName(one)} ${limitValue(one)}${missedLimits(entrant).includes(one) ? "" : " (borderline)"}`,
+    );
+    return values.length === 0 ? [] : `${nameOf(condition, entrant.protocol)}: ${values.join(", ")}`;
+  });
+  return texts.join("; ");
+}
+
+/** The winner's name, or why there is none. */
+export function winnerName(condition: Condition, contest: Contest): string {
+  const { winner } = contest;
+  return winner === "own" || winner === "rival" ? nameOf(condition, contest[winner].protocol) : winner;
+}
+
+/** Whether a variation gives another result. A wider or narrower interval alone does not. */
+export function isFragile({ winner, variations }: Headline): boolean {
+  const compatible = [winner, "undecided", ...(winner === "undecided" ? ["tie"] : [])];
+  return variations.some((one) => !compatible.includes(one.winner));
+}
+
+function describeRobustness(headline: Headline): string {
+  const { condition, winner, variations } = headline;
+  if (variations.length === 0) return "Not varied.";
+  const hasLapsed = (one: Contest) => one.winner === "undecided" && isEligible(one.own) !== isEligible(one.rival);
+  const nameIn = ({ protocol }: Entrant) => nameOf(condition, protocol).replace(/^(full stack|tree)$/, "the $1");
+  const changed = variations.filter((one) => one.winner !== winner || hasLapsed(one));
+  if (changed.length === 0) return winner === "undecided" ? "Stays undecided." : "Holds.";
+  const outcomeOf = (one: Contest) => {
+    if (hasLapsed(one)) return `A missed limit for ${nameIn(isEligible(one.own) ? one.rival : one.own)}`;
+    if (one.winner === "undecided") return "Undecided";
+    if (one.winner === "tie") return "A tie";
+    if (one.winner === "neither") return "Both miss a limit";
+    const name = nameIn(one[one.winner]);
+    return isEligible(one.own) && isEligible(one.rival) ? `A win for ${name}` : `Only ${name} within the limits`;
+  };
+  const sentences = Array.from(
+    Map.groupBy(changed, outcomeOf),
+    ([outcome, all]) => `${outcome} with ${listAny(all.map(({ label }) => label))}.`,
+  );
+  return [...(isFragile(headline) ? ["**Fragile.**"] : []), ...sentences].join(" ");
+}
+
+const isBeyond = ({ own, rival }: Contest) =>
+  [own, rival].some(({ limits }) => limits.some(({ isMetByMean }) => !isMetByMean));
+
+/** A table of headlines with the same own protocol, and a note on the limits that were missed. */
+export function headlineTable(headlines: readonly Headline[]): string {
+  const sides = (
+    [
+      ["free", "÷ rival with free routes"],
+      ["flood", "÷ plain flood"],
+    ] as const
+  ).filter(([key]) => headlines.some((one) => one[key]));
+  const mark = (contest: Contest) => (isBeyond(contest) ? " †" : "");
+  const rows = headlines.map((one) => [
+    CONDITIONS[one.condition],
+    nameOf(one.condition, one.rival.protocol),
+    ratio(one.ratio) + mark(one),
+    ...sides.map(([key]) => (one[key] ? one[key].ratio.mean.toFixed(2) + mark(one[key]) : "n/a")),
+    `**${winnerName(one.condition, one)}**`,
+    describeRobustness(one),
+  ]);
+  const notes = headlines.flatMap(({ condition, own, rival, free, flood }) => {
+    const misses = describeMisses(
+      condition,
+      [own, rival, free?.rival, flood?.rival].filter((one) => one !== undefined),
+    );
+    return misses === "" ? [] : `† ${CONDITIONS[condition]}, ${misses}.`;
+  });
+  const own = nameOf(headlines[0].condition, headlines[0].own.protocol);
+  const head = [
+    "Condition",
+    "Rival",
+    `Lifetime, ${own} ÷ rival`,
+    ...sides.map(([, title]) => title),
+    "Winner",
+    "Under other assumptions",
+  ];
+  return [table(head, rows), ...notes].join("\n\n");
+}

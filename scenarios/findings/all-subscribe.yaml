@@ -50,7 +50,7 @@ protocols:
     forward: { kind: counter, threshold: 2 }
     phase: { beacon: 60 min, search: 30 s, guard: 1 ms }
     radio: { listening: { phase: steered } }
-# Each column is one candidate. Outside this grid, about 25 settings of MQTT and MQTT-SN and 20 of the two floods were screened on a few seeds.
+# Each column is one candidate. Outside this grid, about 28 settings of MQTT and MQTT-SN and 21 of the two floods were screened on a few seeds.
 sweep:
   together:
     - protocols.mqtt.radio.listening.interval: [400 ms, 600 ms]

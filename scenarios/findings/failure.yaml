@@ -53,11 +53,11 @@ protocols:
     forward: { kind: counter, threshold: 2 }
     phase: { beacon: 60 min, search: 30 s, guard: 1 ms }
     radio: { listening: { phase: steered } }
-# Each column is one candidate. Outside this grid, about 18 settings of MQTT and MQTT-SN and 12 of the two floods were screened on a few seeds.
+# Each column is one candidate. Outside this grid, about 21 settings of MQTT and MQTT-SN and 12 of the two floods were screened on a few seeds.
 sweep:
   together:
-    - protocols.mqtt.radio.listening.interval: [62.5 ms, 500 ms, 700 ms, 850 ms, 1500 ms]
-      protocols.mqtt.keepAlive: [60 s, 60 s, 120 s, 120 s, 120 s]
+    - protocols.mqtt.radio.listening.interval: [62.5 ms, 125 ms, 500 ms, 700 ms, 850 ms, 1500 ms]
+      protocols.mqtt.keepAlive: [60 s, 60 s, 60 s, 120 s, 120 s, 120 s]
     - protocols.mqtt-sn.radio.listening.interval: [500 ms, 600 ms]
       protocols.mqtt-sn.keepAlive: [60 s, 60 s]
     - protocols.resonance.radio.listening.interval: [300 ms, 750 ms, 850 ms, 1000 ms, 1250 ms]

@@ -59,7 +59,7 @@ protocols:
     forward: { kind: counter, threshold: 2 }
     phase: { beacon: 240 min, search: 30 s, guard: 1 ms }
     radio: { listening: { phase: steered } }
-# Each column is one candidate. Outside this grid, about 101 settings of MQTT and MQTT-SN and 73 of the two floods were screened on a few seeds.
+# Each column is one candidate. Outside this grid, about 104 settings of MQTT and MQTT-SN and 77 of the two floods were screened on a few seeds.
 sweep:
   together:
     - protocols.mqtt.radio.listening.interval: [1000 ms, 1500 ms]

@@ -29,7 +29,7 @@ const listMobilityVariations = (rivals: readonly string[], further: Variations =
     ...further,
   });
 
-function defineMovingRow(share: string, speed: string, rivals: readonly string[]): Row {
+function defineMovingRow(share: string, speed: string, rivals: readonly string[], further: Variations = {}): Row {
   return {
     set: [`nodes.mobility.share=${share}`, `nodes.mobility.speed=${speed}`],
     only: ["mqtt", "mqtt-sn", "resonance", "flood"],
@@ -37,6 +37,7 @@ function defineMovingRow(share: string, speed: string, rivals: readonly string[]
     variations: listMobilityVariations(rivals, {
       "a correlation distance of 1 m": { set: ["channel.correlationDistance=1 m"] },
       "a correlation distance of 100 m": { set: ["channel.correlationDistance=100 m"] },
+      ...further,
     }),
   };
 }
@@ -51,6 +52,20 @@ const STANDING = [
   ]),
   ...["resonance", "flood"].map((name) => `protocols.${name}.ttl=2,3`),
 ];
+
+/** Needs more hops than the chosen settings allow, so each side has the longest-lived of two or three screened ones. */
+const WIDE_FIELD: Variation = {
+  set: [
+    "nodes.placement.width=350 m",
+    "nodes.placement.height=350 m",
+    "protocols.mqtt-sn.radio.listening.interval=1 s",
+    "protocols.mqtt-sn.rpl.minInterval=16 s",
+    "protocols.resonance.radio.listening.interval=750 ms",
+    "protocols.resonance.radio.ccaThreshold=0 dB",
+    "protocols.resonance.ttl=3",
+    "protocols.resonance.forward.backoff=6 s",
+  ],
+};
 
 const PARTITION = "{ kind: partition, who: { x: [60 m, 200 m], y: [-50 m, 200 m] }, at: 125 min, for: 10 min }";
 
@@ -67,7 +82,7 @@ export const MESH_QUESTIONS = {
       none: { set: STANDING, seeds: 8, variations: listMobilityVariations(["mqtt-sn"]) },
       "some-slow": defineMovingRow("20 %", "1 m/s", ["mqtt", "mqtt-sn"]),
       "some-fast": defineMovingRow("20 %", "10 m/s", ["mqtt-sn"]),
-      "all-slow": defineMovingRow("100 %", "1 m/s", ["mqtt-sn"]),
+      "all-slow": defineMovingRow("100 %", "1 m/s", ["mqtt-sn"], { "a field of 350 m": WIDE_FIELD }),
       "all-fast": defineMovingRow("100 %", "10 m/s", ["mqtt"]),
     },
   },

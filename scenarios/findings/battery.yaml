@@ -61,7 +61,8 @@ protocols:
     ttl: 2
     phase: { beacon: 2 h, search: 60 s, guard: 2 ms }
     radio: { ccaThreshold: 10 dB, listening: { phase: steered } } # weak strobes wake nobody
-# Each column is one candidate. Outside this grid, about 50 settings of MQTT and MQTT-SN and 50 of the floods were screened on one to six seeds.
+# Each column is one candidate. Before this grid was fixed, and to check it afterwards,
+# over 55 settings of MQTT and MQTT-SN and over 47 of the floods were screened on one to ten seeds.
 # The full stack stops at 4 dBm: at 8 dBm and long check intervals, its anchors congest a network of 300 nodes.
 sweep:
   together:

@@ -21,7 +21,7 @@ protocols:
   mqtt-sn-free: { kind: mqtt-sn, qos: -1, payload: binary }
   mqtt-periodic: { kind: mqtt, topic: "{node}", payload: binary, routing: rpl } # publishes every sample
   tree: { kind: resonance, route: tree, vector: binary, routing: rpl }
-# Every filter gets the same six settings. Outside this grid, 6 of MQTT-SN, 4 of MQTT and 6 of the tree were screened.
+# Every filter gets the same six settings. Outside this grid, 9 of MQTT-SN, 4 of MQTT and 9 of the tree were screened.
 # The transmit power stays fixed, since it decides which nodes are on mains power. RPL's timers cost only those nodes.
 sweep:
   radio.leaves.pollInterval: [20 s, 4 min]

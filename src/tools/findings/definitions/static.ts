@@ -19,11 +19,13 @@ const DEFAULT_RPL = ["mqtt-sn", "tree"].flatMap((name) => [
   `protocols.${name}.radio.txPower=0 dBm`,
 ]);
 
-function batteryVariations(seeds: number, only = ["mqtt-sn", "tree", "resonance"]) {
-  const scope = { only, seeds };
+const CONTESTANTS = ["mqtt-sn", "tree", "resonance"];
+
+/** @param only does not restrict the variation of RPL, which needs no further runs of the full stack */
+function batteryVariations(seeds: number, only = CONTESTANTS) {
   return {
-    ...listVariations(["warmup=8 h", "duration=16 h"], "factory", scope),
-    "Contiki-NG's default RPL timers": { ...scope, set: DEFAULT_RPL },
+    ...listVariations(["warmup=8 h", "duration=16 h"], "factory", { only, seeds }),
+    "Contiki-NG's default RPL timers": { only: CONTESTANTS, seeds, set: DEFAULT_RPL },
   };
 }
 
@@ -55,7 +57,7 @@ export const STATIC_QUESTIONS = {
         settingsOf: "300",
         set: ["nodes.count=2000", "nodes.gateways=40"],
         seeds: 3,
-        // The full stack takes minutes per seed at this size, so only the smaller rows vary it.
+        // The full stack takes minutes per seed at this size.
         variations: batteryVariations(3, ["mqtt-sn", "tree"]),
       },
     },

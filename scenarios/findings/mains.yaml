@@ -16,11 +16,12 @@ verdict:
   by: lifetime
   require: [overallNrmse <= 0.05, pdr >= 95 %, missedAlarms <= 5 %, p90 latency <= 3 s]
 protocols:
-  mqtt: { kind: mqtt-deadband, topic: "{node}", payload: binary, routing: rpl }
-  mqtt-sn: { qos: -1, payload: binary, routing: rpl }
-  mqtt-sn-free: { kind: mqtt-sn, qos: -1, payload: binary }
+  mqtt: { kind: mqtt-deadband, delta: 12 Hz, topic: "{node}", payload: binary, routing: rpl }
+  mqtt-sn: { delta: 12 Hz, qos: -1, payload: binary, routing: rpl }
+  mqtt-sn-free: { kind: mqtt-sn, delta: 12 Hz, qos: -1, payload: binary }
   mqtt-periodic: { kind: mqtt, topic: "{node}", payload: binary, routing: rpl } # publishes every sample
-  tree: { kind: resonance, route: tree, vector: binary, routing: rpl }
+  mqtt-sn-periodic: { kind: mqtt-sn, qos: -1, payload: binary, routing: rpl }
+  tree: { kind: resonance, threshold: 0.2, route: tree, vector: binary, routing: rpl }
 # Every filter gets the same six settings. Outside this grid, 9 of MQTT-SN, 4 of MQTT and 9 of the tree were screened.
 # The transmit power stays fixed, since it decides which nodes are on mains power. RPL's timers cost only those nodes.
 sweep:

@@ -19,6 +19,11 @@ const DEFAULT_RPL = ["mqtt-sn", "tree"].flatMap((name) => [
   `protocols.${name}.radio.txPower=0 dBm`,
 ]);
 
+const FAILED_RELAY = "faults=[{ who: main-relay, at: 5 h }]";
+const LISTENING_LEAVES = ["mqtt-sn", "tree"].map(
+  (name) => `protocols.${name}.radio.leaves={ kind: lpl, interval: 2 s, guard: 2 ms }`,
+);
+
 const CONTESTANTS = ["mqtt-sn", "tree", "resonance"];
 
 /** @param only does not restrict the variation of RPL, which needs no further runs of the full stack */
@@ -46,7 +51,18 @@ export const STATIC_QUESTIONS = {
     file: "scenarios/findings/battery.yaml",
     metrics: ["startupS", "latencyS.p99"],
     rows: {
-      "50": { seeds: 12, variations: batteryVariations(8) },
+      "50": {
+        seeds: 12,
+        variations: {
+          ...batteryVariations(8),
+          "a failed relay": { only: CONTESTANTS, seeds: 8, set: [FAILED_RELAY] },
+          "a failed relay and leaves that listen": {
+            only: CONTESTANTS,
+            seeds: 8,
+            set: [FAILED_RELAY, ...LISTENING_LEAVES],
+          },
+        },
+      },
       // One seed of this size has as many nodes as the six that choose at 50.
       "300": {
         set: ["nodes.count=300", "nodes.gateways=6", "repeat.seeds=1"],

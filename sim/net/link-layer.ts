@@ -168,6 +168,8 @@ export interface StochasticLinkLayer extends LinkLayer, FrameQueries {
   routing?: RoutingCallbacks | undefined;
   /** Called when a sleepy leaf stays awake to find another parent because its own does not respond. */
   parentSought?: ((leaf: number) => void) | undefined;
+  /** How long a sleepy leaf repeats a broadcast, and so cannot receive. Default: 0. */
+  readonly strobeUs?: number;
   /** Keeps a sleepy leaf awake to find another parent. */
   seekParent?(leaf: number): void;
   /** Makes a sleepy leaf poll another parent; returns false if it keeps its current one. */

@@ -1,7 +1,7 @@
 /** Changelog of the model changes that affect results, for all commands that compare versions. */
 import { VERSION } from "./version.ts";
 
-/** A part of the models that only some scenarios use. `gateways` means several. */
+/** A part of the models that only some scenarios use. `gateways` means several, and `leaves` those that sleep beside relays with low-power listening. */
 export type ModelPart =
   | "radio"
   | "wifi"
@@ -9,6 +9,7 @@ export type ModelPart =
   | "lora"
   | "tsch"
   | "rpl"
+  | "leaves"
   | "tcp"
   | "gateways"
   | "mobility"
@@ -238,6 +239,10 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     {
       onlyWith: ["tables", "mobility"],
       text: "In a table of tracks, Unix times count from the first fix, and coordinates headed as degrees are projected to metres.",
+    },
+    {
+      onlyWith: ["rpl", "leaves"],
+      text: "A sleepy leaf that seeks a parent among low-power listeners waits until its request has been strobed. With long check intervals it used to miss every response.",
     },
   ],
 };

@@ -85,7 +85,8 @@ export function isRplPacket(packet: Packet): boolean {
 }
 
 // Parent selection of sleepy leaves, which receive no broadcasts. When its parent stops responding or advertises infinite rank, a leaf
-// solicits its neighbours, stays awake for the responses and chooses, as in OpenThread (src/core/thread/mle.cpp).
+// solicits its neighbours, stays awake for the responses and chooses, as in OpenThread (src/core/thread/mle.cpp). Its routers always listen.
+// Ours may not, so the request is strobed: a router waits for one strobe before it responds, and the leaf for two.
 
 /** OpenThread's kParentRequestRouterTimeout. */
 const PARENT_REQUEST_TIMEOUT_US = 750_000;
@@ -97,7 +98,7 @@ const MIN_BACKOFF_US = 15_000_000;
 const MAX_BACKOFF_US = 1_200_000_000;
 
 export interface SleepyLeavesParts extends Pick<RplParts, "kernel" | "routes" | "settings" | "counters"> {
-  readonly radio: Pick<StochasticLinkLayer, "seekParent" | "changeParent">;
+  readonly radio: Pick<StochasticLinkLayer, "seekParent" | "changeParent" | "strobeUs">;
   readonly linkCost: (from: number, to: number) => number;
   readonly sendDis: (leaf: number) => void;
   readonly sendDao: (leaf: number) => void;
@@ -125,7 +126,8 @@ class SleepyLeaves {
     if (this.responses.has(leaf)) return;
     this.responses.set(leaf, new ParentCandidates(this.parts.settings.objective));
     this.parts.sendDis(leaf);
-    this.parts.kernel.after(PARENT_REQUEST_TIMEOUT_US, leaf, this.chooseKind);
+    const { strobeUs = 0 } = this.parts.radio;
+    this.parts.kernel.after(2 * strobeUs + PARENT_REQUEST_TIMEOUT_US, leaf, this.chooseKind);
   }
 
   handleDio(leaf: number, from: number, rank: number): void {
@@ -386,8 +388,9 @@ export class Rpl implements RoutingCallbacks {
       message[0] === RPL_CODE.solicitation &&
       (keepsRoute ? state.rank !== INFINITE_RANK : this.trickle.isRunning(node))
     ) {
+      const deafUs = hearsBroadcasts(from) ? 0 : (this.parts.radio.strobeUs ?? 0);
       if (hearsBroadcasts(from) && !keepsRoute) this.trickle.reset(node);
-      else kernel.after(Math.floor(this.random(node) * PARENT_RESPONSE_MAX_US), node, this.responseKind, from);
+      else kernel.after(deafUs + Math.floor(this.random(node) * PARENT_RESPONSE_MAX_US), node, this.responseKind, from);
     }
     if (message[0] === RPL_CODE.advertisement) this.sendRouted(node, from, createRplMessage(RPL_CODE.acknowledgement));
     if (message[0] === RPL_CODE.acknowledgement) this.handleDaoAck(node, state);

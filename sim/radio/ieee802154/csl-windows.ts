@@ -172,7 +172,7 @@ export class CslWindows implements DataListener {
   /** Keeps a leaf awake for one attach attempt. */
   seekParent(leaf: number): void {
     this.parts.hold(leaf, true);
-    this.scheduleClose(leaf, ATTACH_ATTEMPT_US);
+    this.scheduleClose(leaf, this.parts.responseDelayUs() + ATTACH_ATTEMPT_US);
     this.parts.parentSought?.(leaf);
   }
 
@@ -292,7 +292,12 @@ export class CslWindows implements DataListener {
   private scheduleNextPoll(leaf: number, outcome: SendOutcome): void {
     const periodUs = outcome === "acknowledged" ? this.keepAliveUs(leaf) : csl.POLL_RETRY_US;
     this.parts.kernel.cancelIn(this.pollEvent, leaf);
-    this.schedulePoll(leaf, this.search.isSearching(leaf) ? ATTACH_ATTEMPT_US + this.search.pauseUs(leaf) : periodUs);
+    this.schedulePoll(
+      leaf,
+      this.search.isSearching(leaf)
+        ? this.parts.responseDelayUs() + ATTACH_ATTEMPT_US + this.search.pauseUs(leaf)
+        : periodUs,
+    );
   }
 
   private schedulePoll(leaf: number, afterUs: number): void {

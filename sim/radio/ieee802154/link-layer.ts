@@ -23,6 +23,7 @@ export class RadioLinkLayer extends BaseRadioLinkLayer<Ieee802154Spec> implement
   readonly mtuBytes = MAX_PAYLOAD_BYTES;
   private readonly mac: Mac;
   readonly steering: WakeSchedule | undefined;
+  readonly strobeUs: number;
   parentSought: ((leaf: number) => void) | undefined;
 
   constructor(spec: Ieee802154Spec, field: RadioField, parts: LinkLayerParts) {
@@ -44,8 +45,10 @@ export class RadioLinkLayer extends BaseRadioLinkLayer<Ieee802154Spec> implement
       endUs: parts.endUs,
       isSecured: parts.isSecured,
       parentSought: (leaf) => this.parentSought?.(leaf),
+      responseDelayUs: () => (this.parentSought === undefined ? 0 : 2 * this.strobeUs),
     });
     const { listening } = this.mac;
+    this.strobeUs = listening.longestIntervalUs;
     const { checkIntervalUs } = listening;
     this.steering =
       checkIntervalUs === undefined

@@ -73,6 +73,8 @@ export interface MacOptions
   readonly isSecured?: boolean | undefined;
   /** Called when a sleepy leaf stays awake to find a new parent. */
   readonly parentSought?: ((leaf: number) => void) | undefined;
+  /** How much later than usual parents then answer. Default: 0. */
+  readonly responseDelayUs?: () => number;
 }
 
 /**
@@ -196,7 +198,8 @@ export class Mac implements WirelessChannelListener {
     const wake = (node: number): void => this.serveQueue(node);
     const hold = (node: number, isHeld: boolean): void => this.holdAwake(node, isHeld);
     const frameWaitUs = phy.frameWaitUs(this.csma);
-    const leaves = { ...common, wake, hold, frameWaitUs, clockDriftPpm, isSecured, parentSought };
+    const { responseDelayUs = () => 0 } = options;
+    const leaves = { ...common, wake, hold, frameWaitUs, clockDriftPpm, isSecured, parentSought, responseDelayUs };
     if (modes.includes("sleepy-leaf")) {
       // It decides frames ahead of their time, when moving nodes are elsewhere.
       if (this.canFastForward && !this.isAloha && rows.refresh === undefined)

@@ -65,6 +65,8 @@ export interface LeafOptions {
   readonly isSecured?: boolean | undefined;
   /** Called when a leaf stays awake to find a new parent. If omitted, only its old parent can answer. */
   readonly parentSought?: ((leaf: number) => void) | undefined;
+  /** Lengthens an attach attempt: a parent may hear the request at the end of its strobe, and then waits for as long again. */
+  responseDelayUs(): number;
 }
 
 export interface PollingOptions extends LeafOptions {
@@ -163,7 +165,10 @@ export class Polling implements DataListener {
 
   /** Keeps a leaf awake for one attach attempt. */
   seekParent(leaf: number): void {
-    this.stayOn(leaf, ATTACH_ATTEMPT_US);
+    const delayUs = this.parts.responseDelayUs();
+    this.stayOn(leaf, delayUs + ATTACH_ATTEMPT_US);
+    // A poll's own strobe would drown the responses.
+    if (delayUs > 0) this.lastPollUs[leaf] = this.parts.kernel.nowUs + delayUs;
     this.parts.parentSought?.(leaf);
   }
 

@@ -17,6 +17,7 @@ const USES: { readonly [part in ModelPart]: (settings: Settings) => boolean } = 
   tsch: ({ radio }) => radio.kind === "ieee802154" && radio.listening.kind === "tsch",
   // Moving leaves use RPL's messages even with precomputed routes.
   rpl: (settings) => settings.routing === "rpl" || USES.mobility(settings),
+  leaves: ({ radio }) => radio.kind === "ieee802154" && radio.listening.kind === "lpl" && radio.leaves !== undefined,
   // On LoRa, MQTT starts at the network server.
   tcp: (settings) =>
     !USES.lora(settings) &&

@@ -34,8 +34,16 @@ const positions = [
 ];
 
 /** One hour of that network, in which the given relay is down from minute 10.5 to 40.5. */
-function worldWith(failed, routing = "rpl") {
-  const recipe = { ...PLAIN, samples: 0, positions, shadowingDb: 0, listening: "always-on", sleepyLeaves: true };
+function worldWith(failed, routing = "rpl", scale = 1) {
+  const scaled = positions.map(({ x, y }) => ({ x: scale * x, y: scale * y }));
+  const recipe = {
+    ...PLAIN,
+    samples: 0,
+    positions: scaled,
+    shadowingDb: 0,
+    listening: "always-on",
+    sleepyLeaves: true,
+  };
   const faults = [
     { kind: "down", atUs: 10.5 * MINUTE_US, node: failed, isForGood: false },
     { kind: "up", atUs: 40.5 * MINUTE_US, node: failed, keepsMemory: false },
@@ -81,5 +89,21 @@ describe("a sleepy leaf", () => {
     // Static routes lose nearly all 30 minutes of the outage.
     const withStaticRoutes = minutesOf(worldWith(failed, "known"));
     expect(missing(withStaticRoutes.received).length).toBeGreaterThan(28);
+  });
+
+  it.each([125_000, 1_000_000, 2_000_000])("finds a parent that checks the channel every %i µs", (intervalUs) => {
+    // A frame must be 5 dB stronger to wake a node than to be received.
+    const spec = worldWith(FAR, "rpl", 0.7);
+    const relay = {
+      kind: "lpl",
+      intervalUs,
+      phase: "independent",
+      guardUs: 12_400,
+      spreadUs: 0,
+      clockTolerancePpm: 20,
+    };
+    const listening = spec.medium.listening.map((own, node) => (node === 0 || node === LEAF ? own : relay));
+    const { received } = minutesOf({ ...spec, medium: { ...spec.medium, listening } });
+    expect(missing(received).length).toBeLessThan(10);
   });
 });

@@ -34,6 +34,7 @@ li{margin:.35rem 0}
 .facts{margin:0;font-size:.9rem}
 .about{margin:0;max-width:none;font-size:.92rem;line-height:1.45}
 header{position:relative}
+@media screen and (width>40rem){header .facts{max-width:calc(100% - 26rem)}}
 .theme{position:absolute;top:0;right:0;font-size:.85rem;display:flex;gap:1rem}
 .skip{position:absolute;left:-100vw;background:var(--background);padding:.5rem 1rem;border-radius:.4rem;z-index:3}
 .skip:focus{left:1rem;top:.5rem}

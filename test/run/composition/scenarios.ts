@@ -131,7 +131,7 @@ export function protocolOf(row: Row): object {
   return {
     ...requiredSettings(model, row),
     ...("threshold" in model.parameters && { threshold: 0.02 }),
-    ...(hasWindows && "of" in model.parameters && { of: "features", delta: 0.2 }),
+    ...(hasWindows && "of" in model.parameters && "delta" in model.parameters && { of: "features", delta: 0.2 }),
     ...{
       "latent-stream": { dimensions: 16, tokens: 1 },
       inference: { model: "tinyllama-1.1b", prompt: 1, answer: 1, handling: "1 s" },

@@ -7,11 +7,12 @@ import { table } from "./tables.ts";
 const EVIDENCE: { readonly [claim: number]: (values: readonly (readonly number[])[]) => string } = {
   6: ([[oracle, real], [, missed]]) =>
     `${formatTwoDigits(oracle)} % with the published encoder, which reads the ground truth. A real one saves ${formatTwoDigits(real)} %, but misses ${formatTwoDigits(missed)} % of the anomalies.`,
-  7: ([[anomalies, packets]]) => `${count(packets)} packets, for ${count(anomalies)} separate anomalies.`,
+  7: ([[anomalies, packets]]) =>
+    `Its benchmark has ${count(anomalies)} separate anomalies to report, and sends ${count(packets)} packets.`,
   8: ([[published, , trits]]) =>
     `${formatTwoDigits(-published)} % more by its own result file; ${formatTwoDigits(trits)} % less with ternary vectors and real headers.`,
   10: ([[formula, alwaysOn, dutyCycled]]) =>
-    `${formatTwoDigits(formula)} times by its own formula. Simulated: ${alwaysOn.toFixed(1)} times if the radio always listens, and ${dutyCycled.toFixed(1)} times with duty cycling.`,
+    `Its own energy formula gives ${formatTwoDigits(formula)} times as long. Simulated: ${alwaysOn.toFixed(1)} times if the radio always listens, and ${dutyCycled.toFixed(1)} times with duty cycling.`,
   17: () => "Between rotated copies of one encoder.",
   28: ([[bytes]]) => `${count(bytes)} bytes.`,
   29: ([[, ternary, , gaussian]]) =>

@@ -77,10 +77,11 @@ export async function writeFigures(results: Results): Promise<void> {
     winners: winnersSpec(results),
     filtering: lifetimeSpec(results, "mains/hall", {
       "mqtt-periodic": "MQTT, every sample",
+      "mqtt-sn-periodic": "MQTT-SN, every sample",
       ...deadbands,
       tree: "Resonance, filter only",
     }),
-    "one-sink": lifetimeSpec(results, "battery/300", { ...deadbands, resonance: "Resonance, all five parts" }),
+    "one-sink": lifetimeSpec(results, "battery/50", { ...deadbands, resonance: "Resonance, all five parts" }),
     accelerator: acceleratorSpec(results),
     anchors: anchorsSpec(results),
   };

@@ -42,6 +42,7 @@ const PROTOCOL_NAMES: { readonly [protocol: string]: string } = {
   "mqtt-free": "MQTT, free routes",
   "mqtt-sn-free": "MQTT-SN, free routes",
   "mqtt-periodic": "periodic MQTT",
+  "mqtt-sn-periodic": "periodic MQTT-SN",
   flood: "plain flood",
   labels: "encoder labels",
   "feature-labels": "feature labels",
@@ -106,6 +107,9 @@ export type Headlines = ReturnType<typeof listHeadlines>;
 
 /** The variations that the prose quotes. */
 export const DEFAULT_RPL = "Contiki-NG's default RPL timers";
+export const FAILED_RELAY = "a failed relay";
+export const LISTENING_LEAVES = "a failed relay and leaves that listen";
+export const WIDE_FIELD = "a field of 350 m";
 export const TIGHT_LIMIT = "a latency limit of 1 s";
 
 /** @throws if the headline has no such variation */

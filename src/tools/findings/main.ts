@@ -14,6 +14,10 @@ import { QUESTIONS } from "./studies.ts";
 import { cpuTimeS, missingRecording, readResults, type SummaryName, saveStudy } from "./summary.ts";
 
 function readOptions() {
+  if (process.argv.includes("--help")) {
+    console.log(USAGE);
+    process.exit(0);
+  }
   try {
     return parseOptions(process.argv.slice(2));
   } catch (error) {

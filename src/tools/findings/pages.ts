@@ -9,14 +9,14 @@ import type { Results } from "./summary.ts";
 import { table, times } from "./tables.ts";
 
 function renderMainFindings(results: Results): string {
-  const [hall, campus] = [entrantsAt(results, "mains/hall"), entrantsAt(results, "battery/300")];
-  return `**Filtering saves the energy, and MQTT can filter too.** In a factory hall, Resonance's filter makes the batteries last ${times(divide(hall.tree, hall["mqtt-periodic"]))} as long as sending every sample, at a higher error. A simple deadband does the same for MQTT.
+  const [hall, campus] = [entrantsAt(results, "mains/hall"), entrantsAt(results, "battery/50")];
+  return `**Filtering saves energy, and MQTT can filter too.** In a factory hall with mains-powered relays, Resonance's filter makes the batteries last ${times(divide(hall.tree, hall["mqtt-sn-periodic"]))} as long as sending every sample by MQTT-SN, at a higher error. A simple deadband does the same for MQTT.
 
-<img src="docs/figures/filtering.png" width="470" alt="Lifetimes of periodic MQTT and of three protocols that filter">
+<img src="docs/figures/filtering.png" width="470" alt="Lifetimes of two protocols that send every sample, and of three that filter">
 
-**Gossip costs battery life where all data goes to one place.** With both sides tuned, a few hundred nodes on the full stack last ${wholePercent(divide(campus.resonance, campus["mqtt-sn"]).mean)} as long as on MQTT-SN. Resonance wins if MQTT-SN's routing is left at its defaults, or if every node needs every reading quickly.
+**Gossip costs battery life where nodes only report to a gateway.** With both sides tuned, the full stack lasts ${wholePercent(divide(campus.resonance, campus["mqtt-sn"]).mean)} as long as MQTT-SN. MQTT-SN's lead vanishes if a relay fails, and reverses if its routing (RPL) keeps Contiki-NG's default timers. Flooding also pays where every node needs every reading.
 
-<img src="docs/figures/one-sink.png" width="470" alt="Lifetimes of MQTT, MQTT-SN and the full Resonance stack on 300 nodes">
+<img src="docs/figures/one-sink.png" width="470" alt="Lifetimes of MQTT, MQTT-SN and the full Resonance stack on 50 nodes">
 
 **A ternary accelerator pays only for large encoders.** It extends battery life from about a million operations per sample, for a transformer and the wake-up time that we assume. For a small encoder, waking it costs more than it saves.
 

@@ -10,11 +10,14 @@ import {
   conditionsOf,
   DEFAULT_RPL,
   entrantsAt,
+  FAILED_RELAY,
   type Headlines,
+  LISTENING_LEAVES,
   listHeadlines,
   nameOf,
   TIGHT_LIMIT,
   variationOf,
+  WIDE_FIELD,
 } from "./headlines.ts";
 import { divide, meanValue } from "./standings.ts";
 import type { Results, StudyFacts } from "./summary.ts";
@@ -26,59 +29,71 @@ const figure = (name: string, alt: string) => `<img src="figures/${name}.png" wi
 
 const SUMMARY = `# When does Resonance beat MQTT?
 
-We tuned [Resonance](resonance.md) and its rivals, held them to the same limits, and compared how long their batteries last.
+A node that runs [Resonance](resonance.md) encodes each sample as a vector, sends it only when its meaning changes, and spreads it by gossip instead of through a broker.
+We tuned it and its rivals, held them to the same limits, and compared how long their batteries last. The [glossary](reference/glossary.md) explains the abbreviations.
 
-- **Filtering saves the energy, and MQTT can filter too.** On a scalar reading, the semantic filter does no better than a deadband.
-- **With one sink, tuned MQTT-SN outlasts the full stack.** The full stack wins if MQTT-SN's routing keeps its default timers.
-- **Where all nodes subscribe or some move, gossip has no clear lead.** It wins where all subscribe and need the readings within a second, and it survives the loss of every gateway.
-- **A trained encoder's vectors beat hand-made features on two of three data sets.** Sending only a classifier's label does as well or better on all three.
+- **Filtering saves energy, and MQTT can filter too.** On a scalar reading, Resonance's semantic filter does no better than a deadband.
+- **Where standing nodes report to gateways, tuned MQTT-SN outlasts Resonance's full stack.** Its lead vanishes if a relay fails, and reverses if RPL keeps Contiki-NG's default timers.
+- **Where every node subscribes, flooding wins, but it needs no vectors.** With all its parts, Resonance has no clear lead over MQTT-SN, unless readings must arrive within a second.
+- **Where nodes move mostly within one hop of a gateway, gossip loses or the result is open.** On a wider field, only gossip met the limits.
+- **A trained encoder's vectors slightly beat hand-made features on the recordings HAPT and SKAB,** with one training each, but not on synthetic bearings. Sending only a classifier's label does as well or better on all three.
 - **A ternary accelerator pays from about a million operations per sample,** if the model uses each weight many times.
 
 ${figure("winners", "Resonance's network lifetime divided by its rival's under each condition, with 95 % intervals")}
 
-Left of the line, the rival lasts longer. Blue marks its wins, and grey a tie or an undecided row. A star marks a fragile row, whose result changes under another assumption.`;
+The figure shows the comparisons with MQTT. "Tree" is Resonance's filter alone, "gossip" adds phase-locked flooding, and "full stack" has all five parts.
+Left of the line, the rival lasts longer. Blue marks its wins, and grey a tie or an undecided row. A star marks a fragile row, in which another assumption gives or takes a win.`;
 
 const METHOD = `## Method
 
 **The question.** Which protocol has the longest network lifetime, which is the time to the first node death, projected from the mean current? Every protocol must keep the error of the subscribers' estimates (overall NRMSE) within 0.05,
 deliver 95 % of the messages, miss at most 5 % of the alarms, and have a p90 latency of at most 3 s.
 
+**The networks.** Nodes are nRF52840 boards on CR2032 cells, with IEEE 802.15.4 radios. Battery-powered relays use low-power listening, as in ContikiMAC; TSCH is not compared. Nodes stand on a 25 m grid, except in the study of movement.
+They sample a noisy scalar every 10 to 60 s, and it leaves its normal range for two minutes every 0.5 to 4 h.
+
 | Contestant | What it is |
 | --- | --- |
-| rival | the better of MQTT and MQTT-SN, with a deadband. It pays for finding its routes with RPL. |
+| rival | the better of MQTT and MQTT-SN, with a deadband. It pays for finding its routes with RPL. Where nodes only report, MQTT-SN uses QoS −1. |
 | rival with free routes | MQTT-SN on routes that cost nothing. This bound exists only where routes never need to change. |
 | tree | the semantic filter alone, over RPL |
 | gossip | the semantic filter, gossip and phase locking |
-| full stack | all five parts: the three above, V-Frames and Procrustes alignment |
+| full stack | the semantic filter, gossip, phase locking, V-Frames and Procrustes alignment |
 | plain flood | a deadband with gossip and phase locking. It shows what the vectors add. |
 
 **Tuning.** Each protocol has its own radio and routing settings. We screened candidates, ran the promising ones as a [shipped grid](../scenarios/findings), and measured each protocol's best on fresh seeds, after a warm-up.
-[The data page](findings-data.md) has every chosen setting, lifetime and variation.
+[The data page](findings-data.md) has the chosen settings, the lifetimes and the result of each variation.
 
 **Winners.** Ratios are geometric means, paired by seed. Their [95 % confidence intervals](statistics.md) are in brackets, unless they vanish in rounding. A [winner](guides/comparison.md#compare-best-against-best) leads by over ${wholePercent(TIE_FACTOR - 1)}, with an interval that excludes equality.
 An interval within ${wholePercent(TIE_FACTOR - 1)} of equality is a tie, and anything else is undecided.
 
-**Other assumptions.** We repeated the rows with a doubled warm-up, latency limits of 1 s and 10 s, another environment, and nodes that stay awake after each message as real ones do. Some rows have further variations.
-For another limit, settings are chosen anew from the same grid, which has few candidates for it; they are otherwise kept. Many variations have fewer seeds, so an undecided one does not make a row fragile.`;
+**Other assumptions.** We repeated the rows with a doubled warm-up, latency limits of 1 s and 10 s, another environment, and nodes that stay awake for 64 ms per message, our worst case of real ones. Some rows have further variations.
+For another limit, settings are chosen anew from the same grid, which has few candidates for it; they are otherwise kept. The rival is again the better one of those that ran.
+"Holds" means that every variation gave the same result, and the tables name each one that did not. Many have only three or four seeds, so an undecided one neither confirms a row nor makes it fragile.`;
 
 function renderOneSink(results: Results, { tree, fullStack }: Headlines): string {
-  const { tree: filtered, "mqtt-periodic": periodic } = entrantsAt(results, "mains/hall");
+  const { tree: filtered, "mqtt-sn-periodic": periodic, "mqtt-periodic": overTcp } = entrantsAt(results, "mains/hall");
+  const failed = variationOf(fullStack[0], FAILED_RELAY);
   const [before, after] = [periodic, filtered].map((one) => meanValue(one, "overallNrmse").toPrecision(2));
-  return `## Standing nodes with one sink
+  return `## Standing nodes that report to gateways
 
-**On a scalar, the semantic filter is a deadband.** With mains-powered relays, it lasts ${times(divide(filtered, periodic))} as long as MQTT that publishes every sample, while the error rises from ${before} to ${after}.
+**On a scalar, the semantic filter is a deadband.** With mains-powered relays, it lasts ${times(divide(filtered, periodic))} as long as MQTT-SN that publishes every sample, and ${times(divide(filtered, overTcp))} as long as MQTT that does so over TCP. The error rises from ${before} to ${after}.
 MQTT-SN with a deadband saves as much. In the other rows, the relays run on batteries too, and there is a gateway for every 50 nodes.
 
 ${headlineTable(tree)}
 
-**The full stack loses to tuned MQTT-SN.** At a raised transmit power, most of MQTT-SN's nodes reach a gateway directly and can sleep, while every gossiping node must listen. The plain flood lasts about as long as the full stack, so the vectors add nothing here.
+**The full stack loses to tuned MQTT-SN, as long as no relay fails.** At a raised transmit power, most of MQTT-SN's nodes reach a gateway directly and can sleep, while every gossiping node must listen. The vectors bring no gain over a plain flood.
 
 ${headlineTable(fullStack)}
 
-This result rests on a quiet RPL, which sends few DIOs and never probes its links. With ${DEFAULT_RPL}, the full stack lasts ${times(variationOf(fullStack[0], DEFAULT_RPL).ratio)} as long as MQTT-SN on 50 nodes, although we retuned the radio only roughly for those timers.
-No node fails in these runs, so the quiet RPL is not put to the test. From 300 nodes on, some parents also have over 50 sleeping children, more than real stacks may accept.
+MQTT-SN's lead rests on two choices, which the tree shares:
 
-We tuned on 50 and 300 nodes, and carried the settings from 300 to 2,000, where ${describeCarried(results)}. The full stack was not varied at that size.`;
+- **Its leaves sleep.** After the main relay among 50 nodes fails, MQTT-SN lasts ${whole(meanValue(failed.rival))} days, and the full stack ${whole(meanValue(failed.own))}. A sleeping leaf never becomes a relay, so a node that has no other relay in range drains its battery searching. If the leaves listen instead, the ratio after the failure is ${ratio(variationOf(fullStack[0], LISTENING_LEAVES).ratio)}, so neither side leads.
+  From 300 nodes on, some parents also have over 50 sleeping children, more than real stacks may accept.
+- **Its RPL is quiet:** it rarely advertises routes, and never probes links. With ${DEFAULT_RPL} and a roughly retuned radio, MQTT-SN loses: on 50 nodes, the tuned full stack lasts ${times(variationOf(fullStack[0], DEFAULT_RPL).ratio)} as long.
+
+We tuned on 50 and 300 nodes, and carried the settings from 300 to 2,000, where ${describeCarried(results)}. At that size, the full stack was compared under only one variation, the default timers.
+Its gap there is probably overstated, because eight measured hours understate the lifetime of the worst among many nodes. In a spot check over 48 hours, the ratio of two seeds on 300 nodes rose from 0.58 to 0.65.`;
 }
 
 function describeCarried(results: Results): string {
@@ -98,26 +113,33 @@ function renderSubscribers(results: Results, { subscribers }: Headlines): string
   ]);
   return `## Every node subscribes
 
-**Gossip beats MQTT over TCP, but clearly beats MQTT-SN only if readings must arrive quickly.** A broker sends one copy per subscriber, while gossip floods once. The full stack lasts ${times(divide(all.resonance, all.mqtt))} as long as MQTT, but its lead over MQTT-SN is within the uncertainty.
-With ${TIGHT_LIMIT}, MQTT-SN's nodes must check the channel far more often, and the full stack lasts ${times(variationOf(subscribers[0], TIGHT_LIMIT).ratio)} as long. The vectors add nothing to a plain flood here either.
+**A plain flood beats both kinds of MQTT, and the full stack gives part of that lead away.** A broker sends one copy per subscriber, while a flood reaches all at once. Among ${all.flood.nodes} nodes, the plain flood lasts ${ratio(divide(all.flood, all["mqtt-sn"]))} times as long as MQTT-SN.
+Vectors, their frames and their alignment cost ${wholePercent(1 - divide(all.resonance, all.flood).mean)} of that lifetime. The full stack still lasts ${times(divide(all.resonance, all.mqtt))} as long as MQTT over TCP, but its lead over MQTT-SN is uncertain.
+It wins with ${TIGHT_LIMIT}, which MQTT-SN can barely meet, so the size of that win depends sharply on the limit.
 
 ${headlineTable(subscribers)}
 
-**A spare gateway saves MQTT, but only gossip works without any.** In the failure study, two gateways run bridged brokers, and MQTT's clients notice a failure through a short keep-alive.
+**A spare gateway saves MQTT, but without any, only gossiping nodes still reach each other.** In the failure study, 25 nodes have two gateways that run bridged brokers, and MQTT's clients notice a failure through a short keep-alive.
 The table gives the PDR in the hour after the fault. A dead gateway still counts as one of 26 subscribers, so it costs every protocol nearly four points; the limits on PDR and missed alarms are that much wider.
+In the partition, each half keeps a gateway, and their bridge stays up.
 
 ${table(["Fault", "Full stack", "MQTT", "MQTT-SN"], deliveries)}`;
 }
 
 function renderMoving({ moving }: Headlines): string {
+  const allSlow = moving.find(({ condition }) => condition === "mobility/all-slow")!;
+  const latency = variationOf(allSlow, WIDE_FIELD).rival.limits.find(({ metric }) => metric === "latencyS.p90")!;
   return `## Moving nodes
 
-**Movement narrows the rival's lead, but gossip wins no row.** Twenty-five nodes report to one gateway. [Movement](models/mobility.md) hardly changes the cost of gossip, while RPL must repair its routes.
-Repairs are rare and costly, so the rival's lifetime varies widely between seeds. We also varied the distance over which shadowing is correlated, which is assumed to be 10 m.
+**On a field 200 m wide, movement narrows the rival's lead, but gossip wins no row.** Twenty-five nodes report to one gateway. [Movement](models/mobility.md) hardly changes the cost of gossip, while RPL must repair its routes.
+Repairs are rare and costly, so the rival's lifetime varies widely between seeds, and a win in a variation may be luck. We also varied the distance over which shadowing is correlated, which is assumed to be 10 m.
 
 ${headlineTable(moving)}
 
-At the chosen transmit power, most of the field, which is 200 m wide, reaches the gateway in one hop. These rows therefore say little about deep networks.`;
+RPL's timers take a day to slow down, so these rows are measured after a warm-up of 24 hours. Their settings were chosen after one of only 80 minutes.
+
+**On a wider field, only gossip met the limits.** At the chosen transmit power, most of the 200 m field reaches the gateway in one hop. With ${WIDE_FIELD}, routes have several hops, and MQTT-SN's p90 latency is ${whole(latency.mean!)} s.
+We tried only a few settings per side there, so deep moving networks remain an open question.`;
 }
 
 function renderEncoders(results: Results, { features, labels }: Headlines): string {
@@ -125,7 +147,8 @@ function renderEncoders(results: Results, { features, labels }: Headlines): stri
   return `## Trained encoders
 
 A node that classifies a signal can send hand-made features, the vector of a [trained encoder](models/trained-encoders.md), or only a label. Each is sent when it changes, over one hop, and only the filters are tuned.
-The sink must reach an accuracy of ${limitOf("bearings/lora")} on synthetic bearings, ${limitOf("hapt/hapt")} on HAPT and ${limitOf("skab/skab")} on SKAB. Boards and batteries differ between the radios.
+The sink must reach an accuracy of ${limitOf("bearings/lora")} on synthetic bearings, ${limitOf("hapt/hapt")} on HAPT (recorded human activities) and ${limitOf("skab/skab")} on SKAB (a recorded water pump). Boards and batteries differ between the radios.
+The variation "48 more machines" adds bearings that neither the training nor the tuning has seen.
 
 **Vectors beat features on HAPT and SKAB, but not on the bearings.** An encoder computes on every window in order to send fewer messages, so it gains where messages are costly or frequent.
 
@@ -137,6 +160,7 @@ On LoRa, labels reach the battery's shelf life, which caps their lead.
 ${headlineTable(labels)}
 
 These ratios are less certain than they look. Each rests on one training, and fresh seeds replay the held-out machines or people on which the filters were tuned. With further machines, vectors and features both miss the accuracy.
+In a spot check on one seed, a second training kept the vectors' lead over features on SKAB, but cut it to a tie on HAPT (1.03).
 
 ### Recordings
 
@@ -148,6 +172,10 @@ HAPT (doi:10.24432/C54G7M) was labelled by J. Reyes-Ortiz, D. Anguita, L. Oneto,
 
 function renderAccelerator(results: Results): string {
   const miniLm = listGains(results).findLast(({ every }) => every === "1 min")!;
+  const worthwhile = Map.groupBy(
+    listGains(results).filter(({ lifetimeGain }) => lifetimeGain > TIE_FACTOR),
+    ({ every }) => every,
+  );
   const wakeUps = { "0.1 ms": wakingIn("0.1 ms"), "1 ms (our default)": undefined, "5 ms": wakingIn("5 ms") };
   const rows = Object.entries(wakeUps).map(([label, processor]) => [
     label,
@@ -160,9 +188,13 @@ function renderAccelerator(results: Results): string {
 
 **The model's size decides whether an accelerator pays, and the sampling rate decides by how much.** We compare the Slim-Llama chip with the nRF52840's own processor on a coin cell (${link(results.accelerator)}).
 The models are scaled down from all-MiniLM-L6-v2, the published encoder, which takes ${whole(miniLm.operations / 1e6)} million operations for 12 tokens. At that size and one sample a minute, the accelerator cuts the latency from ${formatTwoDigits(miniLm.cpu.latencyS)} s to ${whole(1000 * miniLm.latencyS)} ms,
-and raises the lifetime from ${whole(miniLm.cpu.lifeDays)} to ${whole(miniLm.lifeDays)} days. In the figure, a line ends early where the processor cannot keep up.
+and raises the lifetime from ${whole(miniLm.cpu.lifeDays)} to ${whole(miniLm.lifeDays)} days. This is hypothetical, since its ${(miniLm.modelBytes / 1e6).toFixed(1)} MB exceed the board's 1 MB of flash. In the figure, a line ends early where the processor cannot keep up.
 
 ${figure("accelerator", "Lifetime with the accelerator divided by that without, against the model's operations, for five sampling rates")}
+
+The rarer the samples, the larger a model must be before the gain matters:
+
+${table(["One sample every", ...worthwhile.keys()], [[`Fewest simulated operations that gain ${wholePercent(TIE_FACTOR - 1)}`, ...Array.from(worthwhile.values(), ([{ operations }]) => whole(operations))]])}
 
 Small models lose, because the chip must wake for every sample. Its wake-up time is not published, so the break-even is **fragile**. It lies between these simulated numbers of operations, at every sampling rate:
 
@@ -175,6 +207,8 @@ We count only the power of the chip's core, which favours it, and did not test w
 function renderAlignment({ anchors, "hapt-anchors": hapt, "no-server": noServer }: Results): string {
   const { aligned, shared, unaligned } = noServer;
   return `## Procrustes alignment
+
+Nodes with different encoders compare their vectors for some shared inputs, the anchors, and derive a rotation from one space to the other.
 
 **Recorded anchors can align independently trained encoders. The published random vectors cannot,** since they are no encoder's input (${source(anchors)}).
 On synthetic bearings, ${anchors.recordings.anchors} recorded windows raise the accuracy from ${wholePercent(anchors.unaligned.mean)} to ${wholePercent(anchors.recordings.accuracy.mean)}. Noise serves too, since vibration resembles it.
@@ -200,7 +234,7 @@ function renderParts({ ablation }: Results): string {
 ${table(["Part", "Lifetime, with ÷ without", "Bytes on air, with ÷ without"], rows)}
 
 Phase-locked neighbours wake together, so a broadcast need not be repeated for a whole check interval. V-Frames cost little more than Protobuf, and let a receiver reject vectors of an unknown space.
-Alignment lengthens start-up from ${whole(ablation.unalignedStartupS.mean)} to ${whole(ablation.startupS.mean)} seconds. The accelerator gains nothing with so small an encoder.`;
+Alignment lengthens start-up from ${whole(ablation.unalignedStartupS.mean)} to ${whole(ablation.startupS.mean)} seconds here. At the long check intervals of the tuned rows it takes up to two hours, which their warm-up leaves out. The accelerator gains nothing with so small an encoder.`;
 }
 
 function renderClaims({ claims }: Results): string {
@@ -220,8 +254,14 @@ function renderLimits(results: Results): string {
   const limits = [
     "The settings are the best that we found, and better ones may exist. On 300 nodes, a single seed chose them.",
     "The limits are our choice, and we set the one on the error after a first screening. A limit on the p90 latency ignores the slowest tenth of the messages, which gossip's long back-off can delay by tens of seconds.",
+    "A doubled warm-up changes the result of no row that ran with it, so the undecided ones stay undecided.",
+    "The first death favours gossip, which spreads the load. By the median node's lifetime, the rival also wins where all subscribe, and in every row of moving nodes.",
+    "Where all subscribe, MQTT-SN needed a longer `retryAfter` than the default, with which it lost up to 6 % of the deliveries. We have not traced the cause.",
+    "For the battery nodes and the encoders, grids were revised after a first confirmation, so their fresh seeds were not wholly unseen. Spot checks were run once, and the commands below do not repeat them.",
+    "Under RPL, a few seeds have far shorter lifetimes than the rest, so intervals from three to five seeds can be too narrow.",
+    "Every row with battery-powered relays gives the rival a quiet RPL, but only some were repeated with the default timers.",
     "The tuned networks are only a few hops deep. All signals but HAPT and SKAB are synthetic.",
-    ...(unsettled.length > 0 ? [`The two halves of the measured time still differ for ${listAll(unsettled)}.`] : []),
+    ...(unsettled.length > 0 ? [`Despite the warm-up, ${listAll(unsettled)} had not settled.`] : []),
     "The better rival is picked on the fresh seeds, which slightly favours it. Intervals do not cover the [models' limits](models/limits.md), and are not corrected for the number of comparisons.",
   ];
   return `## Limits\n\n${limits.map((text) => `- ${text}`).join("\n")}`;
@@ -255,11 +295,12 @@ function renderReproduction({ questions, cpuS }: Results): string {
   ];
   return `## Reproduce
 
-Each command runs in a clone, resumes if it is interrupted, and rewrites this page. Add a name to run one question, as in \`npm run findings -- mobility\`.
+Each command runs in a clone, resumes if it is interrupted, and rewrites this page. To run a part, name a question and a row, as in \`npm run findings -- mobility --row all-slow\`.
+The questions are ${listAll(Object.keys(questions).map((name) => `\`${name}\``))}.
 
 ${table(["Command", "What it does", "CPU time"], rows)}
 
-The times are from a 2 GHz Xeon. They are lower bounds, since they leave out ${listAll(["runs reused from earlier grids", "most training", ...untimed])}. Results do not depend on the hardware.
+The times are from a shared AMD EPYC. They are lower bounds, since they leave out ${listAll(["runs reused from earlier grids", "most training", ...untimed])}. Results do not depend on the hardware.
 HAPT and SKAB run if \`RESONANCE_DATA\` names a folder with their data, prepared as \`CONTRIBUTING.md\` describes. [Further studies](guides/sweeps.md#shipped-studies) are ready to run.`;
 }
 

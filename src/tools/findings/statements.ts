@@ -1,7 +1,16 @@
 /** What the sentences of the paper and the README assert, as conditions on the results. */
 import { findBreakEven, listGains, SLIM_LLAMA, wakingIn } from "./accelerator-gains.ts";
 import { TIE_FACTOR, type Value } from "./contest.ts";
-import { DEFAULT_RPL, entrantsAt, listHeadlines, TIGHT_LIMIT, variationOf } from "./headlines.ts";
+import {
+  DEFAULT_RPL,
+  entrantsAt,
+  FAILED_RELAY,
+  LISTENING_LEAVES,
+  listHeadlines,
+  TIGHT_LIMIT,
+  variationOf,
+  WIDE_FIELD,
+} from "./headlines.ts";
 import { type Contest, compare, divide, isEligible, meanValue, type Winner } from "./standings.ts";
 import type { Results } from "./summary.ts";
 
@@ -11,42 +20,50 @@ const overlap = (a: Value, b: Value) => a.low <= b.high && b.low <= a.high;
 const isTie = ({ low, high }: Value) => low >= 1 / TIE_FACTOR && high <= TIE_FACTOR;
 const endIn = (winner: Winner, ...contests: Contest[]) => contests.every((one) => one.winner === winner);
 const neverWins = (...contests: Contest[]) => contests.every(({ winner }) => winner !== "own");
-/** What the prose calls "about as long". */
+/** What the prose calls "hardly changes". */
 const isNear = ({ mean }: Value) => Math.abs(mean - 1) < 0.15;
 
 function aboutNetworks(results: Results): Statements {
+  const headlines = listHeadlines(results);
   const {
     tree,
     fullStack,
     subscribers,
     moving: [standing, ...moving],
-  } = listHeadlines(results);
+  } = headlines;
+  const all = entrantsAt(results, "all-subscribe/all");
+  const [, , allSlow] = moving;
+  const wide = variationOf(allSlow, WIDE_FIELD);
   const [hall, noGateway] = [entrantsAt(results, "mains/hall"), entrantsAt(results, "failure/both")];
   return {
-    "filtering saves the energy": divide(hall.tree, hall["mqtt-periodic"]).low > 2,
+    "filtering saves energy": divide(hall.tree, hall["mqtt-sn-periodic"]).low > TIE_FACTOR,
     "a deadband saves as much": endIn("tie", tree[0]) && isTie(divide(hall.tree, hall.mqtt)) && neverWins(...tree),
     "the full stack loses to MQTT-SN":
       endIn("rival", ...fullStack) && fullStack.every(({ rival }) => rival.protocol === "mqtt-sn"),
-    "it wins against default timers": endIn(
-      "own",
-      ...fullStack.slice(0, 2).map((one) => variationOf(one, DEFAULT_RPL)),
-    ),
-    "it was not varied on 2,000 nodes": fullStack[2].variations.length === 0,
+    "it wins against default timers": endIn("own", ...fullStack.map((one) => variationOf(one, DEFAULT_RPL))),
+    "it has one variation on 2,000 nodes": fullStack[2].variations.length === 1,
+    "it wins after a relay fails": endIn("own", variationOf(fullStack[0], FAILED_RELAY)),
     "vectors add nothing on a scalar": fullStack.every(
-      ({ flood }) => !flood || (neverWins(flood) && isNear(flood.ratio)),
+      ({ flood }) => flood!.ratio.low < TIE_FACTOR && neverWins(flood!),
     ),
     "parents have many children": fullStack.slice(1).every(({ rival }) => rival.warnings.includes("children")),
-    "gossip beats MQTT over TCP where all subscribe": endIn(
-      "own",
-      compare(subscribers[0].own, [entrantsAt(results, "all-subscribe/all").mqtt]),
-    ),
+    "a plain flood wins where all subscribe": endIn("own", compare(all.flood, [all.mqtt, all["mqtt-sn"]])),
+    "the full stack beats MQTT over TCP there": endIn("own", compare(all.resonance, [all.mqtt])),
     "no side leads where all subscribe": endIn("undecided", ...subscribers),
     "gossip wins there within a second": endIn("own", variationOf(subscribers[0], TIGHT_LIMIT)),
-    "vectors add nothing there": subscribers.every(({ flood }) => flood!.ratio.mean < 1),
+    "vectors cost lifetime there": endIn("rival", subscribers[0].flood!),
     "a spare gateway saves MQTT": isEligible(subscribers[1].rival),
     "only gossip works without a gateway":
       meanValue(noGateway.mqtt, "deliveryRatio") === 0 && isEligible(noGateway.resonance),
     "gossip wins no row of moving nodes": neverWins(standing, ...moving),
+    "only gossip meets the limits on a wider field": isEligible(wide.own) && !isEligible(wide.rival),
+    "neither leads after a failure if leaves listen": endIn("undecided", variationOf(fullStack[0], LISTENING_LEAVES)),
+    "the rival wins by the median node": [subscribers[0], standing, ...moving].every(
+      ({ own, rival }) => divide(rival, own, "lifeDays.median").low > TIE_FACTOR,
+    ),
+    "a doubled warm-up changes no result": Object.values(headlines)
+      .flat()
+      .every((one) => one === fullStack[2] || variationOf(one, "a doubled warm-up").winner === one.winner),
     "movement narrows the rival's lead": moving.every(({ ratio }) => ratio.mean > standing.ratio.mean),
     "movement hardly changes gossip's cost": moving.every(({ own }) => isNear(divide(own, standing.own))),
   };

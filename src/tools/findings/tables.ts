@@ -7,7 +7,9 @@ import { type Contest, type Entrant, isEligible, missedLimits } from "./standing
 
 /** A ratio, with its interval unless that vanishes in rounding. */
 export function ratio(value: Value): string {
-  const [mean, low, high] = [value.mean, value.low, value.high].map((one) => one.toFixed(2));
+  // Near the edge of a tie, two decimals would hide on which side it lies.
+  const decimals = ["0.95", "1.05"].includes(value.mean.toFixed(2)) ? 3 : 2;
+  const [mean, low, high] = [value.mean, value.low, value.high].map((one) => one.toFixed(decimals));
   return low === high ? mean : `${mean} (${low}–${high})`;
 }
 
@@ -16,10 +18,12 @@ export const whole = (value: number) => count(Math.round(value));
 export const listAll = (texts: readonly string[]) => new Intl.ListFormat("en-GB").format(texts);
 const listAny = (texts: readonly string[]) => new Intl.ListFormat("en-GB", { type: "disjunction" }).format(texts);
 
-/** A Markdown table. Columns of numbers are aligned to the right. */
+/** A Markdown table without its empty columns. Numbers are aligned to the right, and stay on one line with their units. */
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
   const rule = head.map((_, i) => (rows.every((cells) => !/[a-z]{4}/i.test(cells[i])) && i > 0 ? "--:" : "---"));
-  return [head, rule, ...rows].map((cells) => `| ${cells.join(" | ")} |`).join("\n");
+  const isUsed = (_: string, i: number) => rows.some((cells) => cells[i] !== "");
+  const bindUnit = (cell: string) => cell.replace(/^([\d.]+) (?=[%s]( [~†])?$)/, "$1&nbsp;");
+  return [head, rule, ...rows].map((cells) => `| ${cells.filter(isUsed).map(bindUnit).join(" | ")} |`).join("\n");
 }
 
 export const share = (value: number) => `${(100 * value).toFixed(1)} %`;
@@ -57,6 +61,8 @@ export function isFragile({ winner, variations }: Headline): boolean {
   return variations.some((one) => !compatible.includes(one.winner));
 }
 
+const isBeyondLimit = ({ limits }: Entrant) => limits.some(({ isMetByMean }) => !isMetByMean);
+
 function describeRobustness(headline: Headline): string {
   const { condition, winner, variations } = headline;
   if (variations.length === 0) return "Not varied.";
@@ -65,6 +71,7 @@ function describeRobustness(headline: Headline): string {
   const changed = variations.filter((one) => one.winner !== winner || hasLapsed(one));
   if (changed.length === 0) return winner === "undecided" ? "Stays undecided." : "Holds.";
   const outcomeOf = (one: Contest) => {
+    if (hasLapsed(one) && [one.own, one.rival].every(isBeyondLimit)) return "Both miss a limit";
     if (hasLapsed(one)) return `A missed limit for ${nameIn(isEligible(one.own) ? one.rival : one.own)}`;
     if (one.winner === "undecided") return "Undecided";
     if (one.winner === "tie") return "A tie";
@@ -79,9 +86,6 @@ function describeRobustness(headline: Headline): string {
   return [...(isFragile(headline) ? ["**Fragile.**"] : []), ...sentences].join(" ");
 }
 
-const isBeyond = ({ own, rival }: Contest) =>
-  [own, rival].some(({ limits }) => limits.some(({ isMetByMean }) => !isMetByMean));
-
 /** A table of headlines with the same own protocol, and a note on the limits that were missed. */
 export function headlineTable(headlines: readonly Headline[]): string {
   const sides = (
@@ -90,12 +94,12 @@ export function headlineTable(headlines: readonly Headline[]): string {
       ["flood", "÷ plain flood"],
     ] as const
   ).filter(([key]) => headlines.some((one) => one[key]));
-  const mark = (contest: Contest) => (isBeyond(contest) ? " †" : "");
+  const mark = (contest: Contest) => ([contest.own, contest.rival].some(isBeyondLimit) ? " †" : "");
   const rows = headlines.map((one) => [
     CONDITIONS[one.condition],
     nameOf(one.condition, one.rival.protocol),
     ratio(one.ratio) + mark(one),
-    ...sides.map(([key]) => (one[key] ? one[key].ratio.mean.toFixed(2) + mark(one[key]) : "n/a")),
+    ...sides.map(([key]) => (one[key] ? ratio(one[key].ratio) + mark(one[key]) : "n/a")),
     `**${winnerName(one.condition, one)}**`,
     describeRobustness(one),
   ]);

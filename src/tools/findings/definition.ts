@@ -17,6 +17,10 @@ export interface StudyDefinition extends Experiment {
 /** The scenario's `sweep` is the tuning grid, its `repeat` the seeds that choose, and its `verdict` has absolute limits. */
 export interface QuestionDefinition extends Experiment {
   readonly rows: { readonly [name: string]: Row };
+  /** Names the fresh seeds, in place of the scenario's `seed`. Change it if their results have influenced the grid. */
+  readonly freshSeed?: string;
+  /** Overrides on fresh seeds, such as a warm-up that is too long for the whole grid. */
+  readonly freshSet?: readonly string[];
   /** Paths of metrics to store beside the usual ones. */
   readonly metrics?: readonly string[];
 }

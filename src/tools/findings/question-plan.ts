@@ -97,12 +97,12 @@ export function planMeasurement(
   { set = [], limit, seeds = plan.row.seeds }: Variation,
   changes: readonly ResultChange[],
 ): { readonly text: string; readonly hashes: Hashes } {
-  const { file, recording, metrics = [] } = plan.question;
-  const fixed = withOverrides(fixSettings(plan, settings), set);
+  const { file, recording, metrics = [], freshSeed, freshSet = [] } = plan.question;
+  const fixed = withOverrides(fixSettings(plan, settings), [...freshSet, ...set]);
   const content = {
     ...fixed,
     ...(limit && { verdict: { ...fixed.verdict, require: replaceLimit(fixed.verdict!.require!, limit)! } }),
-    repeat: { seeds: freshSeeds(expandSeeds({ seeds: plan.grid.seeds }, "", seeds)) },
+    repeat: { seeds: freshSeeds(expandSeeds({ seeds: freshSeed ? [freshSeed] : plan.grid.seeds }, "", seeds)) },
   };
   const text = JSON.stringify({ title: file, ...content }, null, 1);
   const loaded = selectInSweep(load(text, file), [protocol]).scenario({});

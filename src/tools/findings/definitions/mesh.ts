@@ -23,11 +23,7 @@ function listVariations(
 }
 
 const listMobilityVariations = (rivals: readonly string[], further: Variations = {}) =>
-  listVariations(rivals, ["warmup=160 min", "duration=880 min"], {
-    // The chosen Trickle timers keep slowing down for days.
-    "the second day measured": { set: ["warmup=24 h", "duration=48 h"] },
-    ...further,
-  });
+  listVariations(rivals, ["warmup=48 h", "duration=60 h"], further);
 
 function defineMovingRow(share: string, speed: string, rivals: readonly string[], further: Variations = {}): Row {
   return {
@@ -72,11 +68,15 @@ const PARTITION = "{ kind: partition, who: { x: [60 m, 200 m], y: [-50 m, 200 m]
 export const MESH_QUESTIONS = {
   "all-subscribe": {
     file: "scenarios/findings/all-subscribe.yaml",
+    freshSeed: "all-subscribe-b",
     metrics: ["startupS"],
     rows: { all: { seeds: 8, variations: listVariations(["mqtt-sn"], ["warmup=220 min", "duration=340 min"]) } },
   },
   mobility: {
     file: "scenarios/findings/mobility.yaml",
+    freshSeed: "mobility-b",
+    // The chosen Trickle timers take a day to slow down.
+    freshSet: ["warmup=24 h", "duration=36 h"],
     metrics: ["parentChanges"],
     rows: {
       none: { set: STANDING, seeds: 8, variations: listMobilityVariations(["mqtt-sn"]) },
@@ -88,6 +88,7 @@ export const MESH_QUESTIONS = {
   },
   failure: {
     file: "scenarios/findings/failure.yaml",
+    freshSeed: "failure-b",
     rows: {
       spare: {
         seeds: 8,

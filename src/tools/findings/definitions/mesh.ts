@@ -63,6 +63,11 @@ const WIDE_FIELD: Variation = {
   ],
 };
 
+/** Frequent DIOs call for short strobes. */
+const DEFAULT_RPL: Variation = {
+  set: ["protocols.mqtt-sn.rpl={}", "protocols.mqtt-sn.radio.listening.interval=500 ms"],
+};
+
 const PARTITION = "{ kind: partition, who: { x: [60 m, 200 m], y: [-50 m, 200 m] }, at: 125 min, for: 10 min }";
 
 export const MESH_QUESTIONS = {
@@ -70,7 +75,9 @@ export const MESH_QUESTIONS = {
     file: "scenarios/findings/all-subscribe.yaml",
     freshSeed: "all-subscribe-b",
     metrics: ["startupS"],
-    rows: { all: { seeds: 8, variations: listVariations(["mqtt-sn"], ["warmup=220 min", "duration=340 min"]) } },
+    rows: {
+      all: { seeds: 8, variations: listVariations(["mqtt-sn", "flood"], ["warmup=220 min", "duration=340 min"]) },
+    },
   },
   mobility: {
     file: "scenarios/findings/mobility.yaml",
@@ -79,7 +86,11 @@ export const MESH_QUESTIONS = {
     freshSet: ["warmup=24 h", "duration=36 h"],
     metrics: ["parentChanges"],
     rows: {
-      none: { set: STANDING, seeds: 8, variations: listMobilityVariations(["mqtt-sn"]) },
+      none: {
+        set: STANDING,
+        seeds: 8,
+        variations: listMobilityVariations(["mqtt-sn"], { "Contiki-NG's default RPL timers": DEFAULT_RPL }),
+      },
       "some-slow": defineMovingRow("20 %", "1 m/s", ["mqtt", "mqtt-sn"]),
       "some-fast": defineMovingRow("20 %", "10 m/s", ["mqtt-sn"]),
       "all-slow": defineMovingRow("100 %", "1 m/s", ["mqtt-sn"], { "a field of 350 m": WIDE_FIELD }),

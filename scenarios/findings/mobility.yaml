@@ -5,7 +5,7 @@ description: >
   Which lasts longer within the same limits, with both sides tuned?
 seed: mobility
 duration: 800 min # route repairs are rare and costly, so a short run understates MQTT's lifetime
-warmup: 80 min # a node whose first message was lost is unknown until its heartbeat
+warmup: 80 min # for tuning; the findings confirm after 24 h, once RPL's timers have slowed down
 nodes:
   count: 25
   placement: { kind: random, width: 200 m, height: 200 m }

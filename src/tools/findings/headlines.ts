@@ -81,7 +81,7 @@ function buildHeadline(results: Results, condition: Condition, own: string, riva
     condition,
     ...contestAmong(entrants, own, rivals)!,
     free: contestAmong(entrants, own, ["mqtt-free", "mqtt-sn-free"]),
-    flood: own === "tree" ? undefined : contestAmong(entrants, own, ["flood"]),
+    flood: own !== "resonance" ? undefined : contestAmong(entrants, own, ["flood"]),
     variations: Object.keys(QUESTIONS[name].rows[row].variations ?? {}).flatMap((label) => {
       const contest = contestAmong(entrantsAt(results, condition, label), own, rivals);
       return contest === undefined ? [] : { label, ...contest };
@@ -97,6 +97,7 @@ export function listHeadlines(results: Results) {
     tree: build(conditionsOf("mains", "battery"), "tree"),
     fullStack: build(conditionsOf("battery")),
     subscribers: build(["all-subscribe/all", "failure/spare"]),
+    flood: build(["all-subscribe/all"], "flood"),
     moving: build(conditionsOf("mobility")),
     features: build(ENCODER_CONDITIONS, "resonance", ["features"]),
     labels: build(ENCODER_CONDITIONS, "resonance", ["labels", "feature-labels"]),

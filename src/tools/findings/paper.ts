@@ -34,8 +34,8 @@ We tuned it and its rivals, held them to the same limits, and compared how long 
 
 - **Filtering saves energy, and MQTT can filter too.** On a scalar reading, Resonance's semantic filter does no better than a deadband.
 - **Where standing nodes report to gateways, tuned MQTT-SN outlasts Resonance's full stack.** Its lead vanishes if a relay fails, and reverses if RPL keeps Contiki-NG's default timers.
-- **Where every node subscribes, flooding wins, but it needs no vectors.** With all its parts, Resonance has no clear lead over MQTT-SN, unless readings must arrive within a second.
-- **Where nodes move mostly within one hop of a gateway, gossip loses or the result is open.** On a wider field, only gossip met the limits.
+- **Where every node subscribes, a plain flood without vectors has the longest network lifetime.** With all its parts, Resonance has no clear lead over MQTT-SN, unless readings must arrive within a second.
+- **Where nodes move mostly within one hop of a gateway, MQTT-SN outlasts gossip.** On a wider field, only gossip met the limits.
 - **A trained encoder's vectors slightly beat hand-made features on the recordings HAPT and SKAB,** with one training each, but not on synthetic bearings. Sending only a classifier's label does as well or better on all three.
 - **A ternary accelerator pays from about a million operations per sample,** if the model uses each weight many times.
 
@@ -69,7 +69,7 @@ An interval within ${wholePercent(TIE_FACTOR - 1)} of equality is a tie, and any
 
 **Other assumptions.** We repeated the rows with a doubled warm-up, latency limits of 1 s and 10 s, another environment, and nodes that stay awake for 64 ms per message, our worst case of real ones. Some rows have further variations.
 For another limit, settings are chosen anew from the same grid, which has few candidates for it; they are otherwise kept. The rival is again the better one of those that ran.
-"Holds" means that every variation gave the same result, and the tables name each one that did not. Many have only three or four seeds, so an undecided one neither confirms a row nor makes it fragile.`;
+"Holds" means that every variation gave the same result, and the tables name each one that did not. Many have only three or four seeds, so an undecided one makes a row fragile only if its estimate favours the loser.`;
 
 function renderOneSink(results: Results, { tree, fullStack }: Headlines): string {
   const { tree: filtered, "mqtt-sn-periodic": periodic, "mqtt-periodic": overTcp } = entrantsAt(results, "mains/hall");
@@ -83,12 +83,13 @@ MQTT-SN with a deadband saves as much. In the other rows, the relays run on batt
 ${headlineTable(tree)}
 
 **The full stack loses to tuned MQTT-SN, as long as no relay fails.** At a raised transmit power, most of MQTT-SN's nodes reach a gateway directly and can sleep, while every gossiping node must listen. The vectors bring no gain over a plain flood.
+On 2,000 nodes, MQTT-SN lasted longer in each of the three seeds, but so few leave that row undecided.
 
 ${headlineTable(fullStack)}
 
 MQTT-SN's lead rests on two choices, which the tree shares:
 
-- **Its leaves sleep.** After the main relay among 50 nodes fails, MQTT-SN lasts ${whole(meanValue(failed.rival))} days, and the full stack ${whole(meanValue(failed.own))}. A sleeping leaf never becomes a relay, so a node that has no other relay in range drains its battery searching. If the leaves listen instead, the ratio after the failure is ${ratio(variationOf(fullStack[0], LISTENING_LEAVES).ratio)}, so neither side leads.
+- **Its leaves sleep.** After the main relay among 50 nodes fails, MQTT-SN lasts ${whole(meanValue(failed.rival))} days on average, and the full stack ${whole(meanValue(failed.own))}. A sleeping leaf never becomes a relay, so in the worst seeds a node has no other relay in range, and drains its battery searching. If the leaves listen instead, the ratio after the failure is ${ratio(variationOf(fullStack[0], LISTENING_LEAVES).ratio)}, so neither side leads.
   From 300 nodes on, some parents also have over 50 sleeping children, more than real stacks may accept.
 - **Its RPL is quiet:** it rarely advertises routes, and never probes links. With ${DEFAULT_RPL} and a roughly retuned radio, MQTT-SN loses: on 50 nodes, the tuned full stack lasts ${times(variationOf(fullStack[0], DEFAULT_RPL).ratio)} as long.
 
@@ -104,7 +105,7 @@ function describeCarried(results: Results): string {
   return `they miss a limit for ${listAll(beyond.map(({ protocol }) => nameOf("battery/2000", protocol)))}`;
 }
 
-function renderSubscribers(results: Results, { subscribers }: Headlines): string {
+function renderSubscribers(results: Results, { subscribers, flood }: Headlines): string {
   const all = entrantsAt(results, "all-subscribe/all");
   const protocols = ["resonance", "mqtt", "mqtt-sn"];
   const deliveries = conditionsOf("failure").map((condition) => [
@@ -113,7 +114,11 @@ function renderSubscribers(results: Results, { subscribers }: Headlines): string
   ]);
   return `## Every node subscribes
 
-**A plain flood beats both kinds of MQTT, and the full stack gives part of that lead away.** A broker sends one copy per subscriber, while a flood reaches all at once. Among ${all.flood.nodes} nodes, the plain flood lasts ${ratio(divide(all.flood, all["mqtt-sn"]))} times as long as MQTT-SN.
+**A plain flood beats both kinds of MQTT, and the full stack gives part of that lead away.** A broker sends one copy per subscriber, while a flood reaches all at once. Among ${all.flood.nodes} nodes, the plain flood lasts ${times(flood[0].ratio)} as long as MQTT-SN.
+Its lead is about as large in the undecided variations, which have half the seeds. Its grid has no candidate for 1 s, so that loss says nothing about flooding.
+
+${headlineTable(flood)}
+
 Vectors, their frames and their alignment cost ${wholePercent(1 - divide(all.resonance, all.flood).mean)} of that lifetime. The full stack still lasts ${times(divide(all.resonance, all.mqtt))} as long as MQTT over TCP, but its lead over MQTT-SN is uncertain.
 It wins with ${TIGHT_LIMIT}, which MQTT-SN can barely meet, so the size of that win depends sharply on the limit.
 
@@ -131,14 +136,14 @@ function renderMoving({ moving }: Headlines): string {
   const latency = variationOf(allSlow, WIDE_FIELD).rival.limits.find(({ metric }) => metric === "latencyS.p90")!;
   return `## Moving nodes
 
-**On a field 200 m wide, movement narrows the rival's lead, but gossip wins no row.** Twenty-five nodes report to one gateway. [Movement](models/mobility.md) hardly changes the cost of gossip, while RPL must repair its routes.
-Repairs are rare and costly, so the rival's lifetime varies widely between seeds, and a win in a variation may be luck. We also varied the distance over which shadowing is correlated, which is assumed to be 10 m.
+**On a field 200 m wide, MQTT-SN outlasts gossip, whether or not the nodes move.** Twenty-five nodes report to one gateway. [Movement](models/mobility.md) hardly changes the cost of gossip, while RPL must repair its routes.
+Repairs are rare once the network has settled, so they narrow MQTT-SN's lead only a little. We also varied the distance over which shadowing is correlated, which is assumed to be 10 m.
 
 ${headlineTable(moving)}
 
 RPL's timers take a day to slow down, so these rows are measured after a warm-up of 24 hours. Their settings were chosen after one of only 80 minutes.
 
-**On a wider field, only gossip met the limits.** At the chosen transmit power, most of the 200 m field reaches the gateway in one hop. With ${WIDE_FIELD}, routes have several hops, and MQTT-SN's p90 latency is ${whole(latency.mean!)} s.
+**On a wider field, only gossip met the limits.** At the chosen transmit power, most of the 200 m field reaches the gateway in one hop. With ${WIDE_FIELD}, routes have several hops, and MQTT-SN still lasts longer, but its p90 latency is ${whole(latency.mean!)} s.
 We tried only a few settings per side there, so deep moving networks remain an open question.`;
 }
 
@@ -254,8 +259,8 @@ function renderLimits(results: Results): string {
   const limits = [
     "The settings are the best that we found, and better ones may exist. On 300 nodes, a single seed chose them.",
     "The limits are our choice, and we set the one on the error after a first screening. A limit on the p90 latency ignores the slowest tenth of the messages, which gossip's long back-off can delay by tens of seconds.",
-    "A doubled warm-up changes the result of no row that ran with it, so the undecided ones stay undecided.",
-    "The first death favours gossip, which spreads the load. By the median node's lifetime, the rival also wins where all subscribe, and in every row of moving nodes.",
+    "A doubled warm-up reverses no row and adds no winner. It leaves the plain flood's win undecided, on fewer seeds.",
+    "The first death favours gossip, which spreads the load. By the median node's lifetime, MQTT-SN beats both the full stack and the plain flood where all subscribe.",
     "Where all subscribe, MQTT-SN needed a longer `retryAfter` than the default, with which it lost up to 6 % of the deliveries. We have not traced the cause.",
     "For the battery nodes and the encoders, grids were revised after a first confirmation, so their fresh seeds were not wholly unseen. Spot checks were run once, and the commands below do not repeat them.",
     "Under RPL, a few seeds have far shorter lifetimes than the rest, so intervals from three to five seeds can be too narrow.",

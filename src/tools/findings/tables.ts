@@ -1,9 +1,9 @@
 /** The paper's formats of numbers, and its tables of headlines. */
 import { count } from "../../../reports/number-format.ts";
-import type { Value } from "./contest.ts";
+import { TIE_FACTOR, type Value } from "./contest.ts";
 import { CONDITIONS, type Condition, type Headline, nameOf } from "./headlines.ts";
 import type { LimitResult } from "./question-summary.ts";
-import { type Contest, type Entrant, isEligible, missedLimits } from "./standings.ts";
+import { type Contest, type Entrant, isEligible, missedLimits, type Winner } from "./standings.ts";
 
 /** A ratio, with its interval unless that vanishes in rounding. */
 export function ratio(value: Value): string {
@@ -55,10 +55,15 @@ export function winnerName(condition: Condition, contest: Contest): string {
   return winner === "own" || winner === "rival" ? nameOf(condition, contest[winner].protocol) : winner;
 }
 
+/** Whether an undecided variation's estimate favours the headline's loser. */
+function leansToLoser(winner: Winner, { winner: varied, ratio: { mean } }: Contest): boolean {
+  return varied === "undecided" && (winner === "own" ? mean < 1 / TIE_FACTOR : winner === "rival" && mean > TIE_FACTOR);
+}
+
 /** Whether a variation gives another result. A wider or narrower interval alone does not. */
 export function isFragile({ winner, variations }: Headline): boolean {
   const compatible = [winner, "undecided", ...(winner === "undecided" ? ["tie"] : [])];
-  return variations.some((one) => !compatible.includes(one.winner));
+  return variations.some((one) => !compatible.includes(one.winner) || leansToLoser(winner, one));
 }
 
 const isBeyondLimit = ({ limits }: Entrant) => limits.some(({ isMetByMean }) => !isMetByMean);
@@ -67,12 +72,14 @@ function describeRobustness(headline: Headline): string {
   const { condition, winner, variations } = headline;
   if (variations.length === 0) return "Not varied.";
   const hasLapsed = (one: Contest) => one.winner === "undecided" && isEligible(one.own) !== isEligible(one.rival);
-  const nameIn = ({ protocol }: Entrant) => nameOf(condition, protocol).replace(/^(full stack|tree)$/, "the $1");
+  const nameIn = ({ protocol }: Entrant) =>
+    nameOf(condition, protocol).replace(/^(full stack|tree|plain flood)$/, "the $1");
   const changed = variations.filter((one) => one.winner !== winner || hasLapsed(one));
   if (changed.length === 0) return winner === "undecided" ? "Stays undecided." : "Holds.";
   const outcomeOf = (one: Contest) => {
     if (hasLapsed(one) && [one.own, one.rival].every(isBeyondLimit)) return "Both miss a limit";
     if (hasLapsed(one)) return `A missed limit for ${nameIn(isEligible(one.own) ? one.rival : one.own)}`;
+    if (leansToLoser(winner, one)) return `An uncertain lead for ${nameIn(winner === "own" ? one.rival : one.own)}`;
     if (one.winner === "undecided") return "Undecided";
     if (one.winner === "tie") return "A tie";
     if (one.winner === "neither") return "Both miss a limit";

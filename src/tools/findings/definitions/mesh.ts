@@ -94,7 +94,7 @@ export const MESH_QUESTIONS = {
       "some-slow": defineMovingRow("20 %", "1 m/s", ["mqtt", "mqtt-sn"]),
       "some-fast": defineMovingRow("20 %", "10 m/s", ["mqtt-sn"]),
       "all-slow": defineMovingRow("100 %", "1 m/s", ["mqtt-sn"], { "a field of 350 m": WIDE_FIELD }),
-      "all-fast": defineMovingRow("100 %", "10 m/s", ["mqtt"]),
+      "all-fast": defineMovingRow("100 %", "10 m/s", ["mqtt", "mqtt-sn"]),
     },
   },
   failure: {

@@ -1,4 +1,4 @@
-/** Takes the README's picture of the report: `node src/tools/report-picture.ts`, after `npm start`. Needs Chromium. */
+/** Takes the README's picture of the report: `npm run picture`, after `npm start`. Needs Chromium. */
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { launch } from "./chromium.ts";

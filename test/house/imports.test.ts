@@ -155,6 +155,7 @@ describe("files", () => {
     "test/determinism/run.ts",
     "test/determinism/digests-of.ts",
     "src/tools/animation-gif.ts",
+    "src/tools/report-picture.ts",
   ];
 
   it("are all in use", () => {

@@ -69,7 +69,7 @@ An interval within ${wholePercent(TIE_FACTOR - 1)} of equality is a tie, and any
 
 **Other assumptions.** We repeated the rows with a doubled warm-up, latency limits of 1 s and 10 s, another environment, and nodes that stay awake for 64 ms per message, our worst case of real ones. Some rows have further variations.
 For another limit, settings are chosen anew from the same grid, which has few candidates for it; they are otherwise kept. The rival is again the better one of those that ran.
-"Holds" means that every variation gave the same result, and the tables name each one that did not. Many have only three or four seeds, so an undecided one makes a row fragile only if its estimate favours the loser.`;
+"Holds" means that every variation ended the same way, whichever rival was the better, and the tables name each one that did not. Many have only three or four seeds, so an undecided one makes a row fragile only if its estimate favours the loser.`;
 
 function renderOneSink(results: Results, { tree, fullStack }: Headlines): string {
   const { tree: filtered, "mqtt-sn-periodic": periodic, "mqtt-periodic": overTcp } = entrantsAt(results, "mains/hall");
@@ -142,6 +142,7 @@ Repairs are rare once the network has settled, so they narrow MQTT-SN's lead onl
 ${headlineTable(moving)}
 
 RPL's timers take a day to slow down, so these rows are measured after a warm-up of 24 hours. Their settings were chosen after one of only 80 minutes.
+In the urban environment, those settings are too slow on both sides where all nodes move. The last row holds there only through MQTT over TCP, whose latency is borderline.
 
 **On a wider field, only gossip met the limits.** At the chosen transmit power, most of the 200 m field reaches the gateway in one hop. With ${WIDE_FIELD}, routes have several hops, and MQTT-SN still lasts longer, but its p90 latency is ${whole(latency.mean!)} s.
 We tried only a few settings per side there, so deep moving networks remain an open question.`;

@@ -34,7 +34,7 @@ function aboutNetworks(results: Results): Statements {
   } = headlines;
   const all = entrantsAt(results, "all-subscribe/all");
   const [, , largest] = fullStack;
-  const [, , allSlow] = moving;
+  const [, , allSlow, allFast] = moving;
   const wide = variationOf(allSlow, WIDE_FIELD);
   const [hall, noGateway] = [entrantsAt(results, "mains/hall"), entrantsAt(results, "failure/both")];
   return {
@@ -82,6 +82,8 @@ function aboutNetworks(results: Results): Statements {
           ? winner === "undecided"
           : winner === one.winner || (one.winner === "undecided" && winner === "tie");
       }),
+    "the fastest row holds in town only through MQTT":
+      variationOf(allFast, "the urban environment").rival.protocol === "mqtt",
     "movement narrows the rival's lead": moving.every(({ ratio }) => ratio.mean > standing.ratio.mean),
     "movement hardly changes gossip's cost": moving.every(({ own }) => isNear(divide(own, standing.own))),
   };

@@ -230,6 +230,9 @@ const READ_ELSEWHERE = [
   "nodes.boardFrom",
   "include",
   ...(hasKind("quantities") ? [] : ["encoder.level-bundle.dimensions"]),
+  ...(hasKind("text")
+    ? []
+    : Object.keys(builtInCatalogues.encoders.table.parameters).map((key) => `encoder.table.${key}`)),
   ...ifKind("use-lite", "encoder.use-lite.projection", "encoder.use-lite.backend"),
   ...ifKind("network", "encoder.network.model"),
   "faults.down.recovery",

@@ -14,7 +14,7 @@ function renderMainFindings(results: Results): string {
 
 <img src="docs/figures/filtering.png" width="470" alt="Lifetimes of two protocols that send every sample, and of three that filter">
 
-**Gossip costs battery life where nodes only report to a gateway.** With both sides tuned, the full stack lasts ${wholePercent(divide(campus.resonance, campus["mqtt-sn"]).mean)} as long as MQTT-SN. MQTT-SN's lead vanishes if a relay fails, and reverses if its routing (RPL) keeps Contiki-NG's default timers. A plain flood does win where every node needs every reading.
+**Gossip costs battery life where nodes only report to a gateway.** With both sides tuned, the full stack lasts ${wholePercent(divide(campus.resonance, campus["mqtt-sn"]).mean)} as long as MQTT-SN. MQTT-SN's lead can vanish if a relay fails, and reverses if its routing (RPL) keeps Contiki-NG's default timers. A plain flood does win where every node needs every reading.
 
 <img src="docs/figures/one-sink.png" width="470" alt="Lifetimes of MQTT, MQTT-SN and the full Resonance stack on 50 nodes">
 

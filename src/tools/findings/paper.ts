@@ -3,7 +3,7 @@ import { formatTwoDigits, wholePercent } from "../../../reports/number-format.ts
 import { sumOf } from "../../run/statistics/averages.ts";
 import { findBreakEven, listGains, wakingIn } from "./accelerator-gains.ts";
 import { claimsTable } from "./claims-table.ts";
-import { TIE_FACTOR } from "./contest.ts";
+import { LIFETIME, TIE_FACTOR } from "./contest.ts";
 import {
   CONDITIONS,
   type Condition,
@@ -33,7 +33,7 @@ A node that runs [Resonance](resonance.md) encodes each sample as a vector, send
 We tuned it and its rivals, held them to the same limits, and compared how long their batteries last. The [glossary](reference/glossary.md) explains the abbreviations.
 
 - **Filtering saves energy, and MQTT can filter too.** On a scalar reading, Resonance's semantic filter does no better than a deadband.
-- **Where standing nodes report to gateways, tuned MQTT-SN outlasts Resonance's full stack.** Its lead vanishes if a relay fails, and reverses if RPL keeps Contiki-NG's default timers.
+- **Where standing nodes report to gateways, tuned MQTT-SN outlasts Resonance's full stack.** Its lead can vanish if a relay fails, and reverses if RPL keeps Contiki-NG's default timers.
 - **Where every node subscribes, a plain flood without vectors has the longest network lifetime.** With all its parts, Resonance has no clear lead over MQTT-SN, unless readings must arrive within a second.
 - **Where nodes move mostly within one hop of a gateway, MQTT-SN outlasts gossip.** On a wider field, only gossip met the limits.
 - **A trained encoder's vectors slightly beat hand-made features on the recordings HAPT and SKAB,** with one training each, but not on synthetic bearings. Sending only a classifier's label does as well or better on all three.
@@ -74,6 +74,9 @@ For another limit, settings are chosen anew from the same grid, which has few ca
 function renderOneSink(results: Results, { tree, fullStack }: Headlines): string {
   const { tree: filtered, "mqtt-sn-periodic": periodic, "mqtt-periodic": overTcp } = entrantsAt(results, "mains/hall");
   const failed = variationOf(fullStack[0], FAILED_RELAY);
+  const lostDays = failed.rival.bySeed[LIFETIME].flatMap((days, seed) =>
+    days! < failed.own.bySeed[LIFETIME][seed]! ? days! : [],
+  );
   const [before, after] = [periodic, filtered].map((one) => meanValue(one, "overallNrmse").toPrecision(2));
   return `## Standing nodes that report to gateways
 
@@ -89,12 +92,12 @@ ${headlineTable(fullStack)}
 
 MQTT-SN's lead rests on two choices, which the tree shares:
 
-- **Its leaves sleep.** After the main relay among 50 nodes fails, MQTT-SN lasts ${whole(meanValue(failed.rival))} days on average, and the full stack ${whole(meanValue(failed.own))}. A sleeping leaf never becomes a relay, so in the worst seeds a node has no other relay in range, and drains its battery searching. If the leaves listen instead, the ratio after the failure is ${ratio(variationOf(fullStack[0], LISTENING_LEAVES).ratio)}, so neither side leads.
+- **Its leaves sleep.** A sleeping leaf never becomes a relay, so one that loses its only relay in range drains its battery searching. With the main relay among 50 nodes down, MQTT-SN lasts about ${whole(Math.max(...lostDays))} days in ${lostDays.length} of ${failed.rival.bySeed[LIFETIME].length} seeds, and keeps its lead in the others. If the leaves listen instead, the ratio after the failure is ${ratio(variationOf(fullStack[0], LISTENING_LEAVES).ratio)}, so neither side leads.
   From 300 nodes on, some parents also have over 50 sleeping children, more than real stacks may accept.
 - **Its RPL is quiet:** it rarely advertises routes, and never probes links. With ${DEFAULT_RPL} and a roughly retuned radio, MQTT-SN loses: on 50 nodes, the tuned full stack lasts ${times(variationOf(fullStack[0], DEFAULT_RPL).ratio)} as long.
 
 We tuned on 50 and 300 nodes, and carried the settings from 300 to 2,000, where ${describeCarried(results)}. At that size, the full stack was compared under only one variation, the default timers.
-Its gap there is probably overstated, because eight measured hours understate the lifetime of the worst among many nodes. In a spot check over 48 hours, the ratio of two seeds on 300 nodes rose from 0.58 to 0.65.`;
+Its gap there is probably overstated, because eight measured hours understate the lifetime of the worst among many nodes. In a spot check of two seeds on 300 nodes, measuring 48 hours narrowed the gap a little.`;
 }
 
 function describeCarried(results: Results): string {
@@ -166,7 +169,7 @@ On LoRa, labels reach the battery's shelf life, which caps their lead.
 ${headlineTable(labels)}
 
 These ratios are less certain than they look. Each rests on one training, and fresh seeds replay the held-out machines or people on which the filters were tuned. With further machines, vectors and features both miss the accuracy.
-In a spot check on one seed, a second training kept the vectors' lead over features on SKAB, but cut it to a tie on HAPT (1.03).
+In a spot check on one seed, a second training kept the vectors' lead over features on SKAB, but cut it to a tie on HAPT.
 
 ### Recordings
 
@@ -262,7 +265,7 @@ function renderLimits(results: Results): string {
     "The limits are our choice, and we set the one on the error after a first screening. A limit on the p90 latency ignores the slowest tenth of the messages, which gossip's long back-off can delay by tens of seconds.",
     "A doubled warm-up reverses no row and adds no winner. It leaves the plain flood's win undecided, on fewer seeds.",
     "The first death favours gossip, which spreads the load. By the median node's lifetime, MQTT-SN beats both the full stack and the plain flood where all subscribe.",
-    "Where all subscribe, MQTT-SN needed a longer `retryAfter` than the default, with which it lost up to 6 % of the deliveries. We have not traced the cause.",
+    "Where all subscribe, MQTT-SN needed a longer `retryAfter` than the default, with which it lost some deliveries. We have not traced the cause.",
     "For the battery nodes and the encoders, grids were revised after a first confirmation, so their fresh seeds were not wholly unseen. Spot checks were run once, and the commands below do not repeat them.",
     "Under RPL, a few seeds have far shorter lifetimes than the rest, so intervals from three to five seeds can be too narrow.",
     "Every row with battery-powered relays gives the rival a quiet RPL, but only some were repeated with the default timers.",

@@ -47,7 +47,7 @@ function aboutNetworks(results: Results): Statements {
       largest.own.bySeed[LIFETIME].every((days, seed) => days! < largest.rival.bySeed[LIFETIME][seed]!),
     "it wins against default timers": endIn("own", ...fullStack.map((one) => variationOf(one, DEFAULT_RPL))),
     "it has one variation on 2,000 nodes": largest.variations.length === 1,
-    "it wins after a relay fails": endIn("own", variationOf(fullStack[0], FAILED_RELAY)),
+    "a failed relay leaves the row open": endIn("undecided", variationOf(fullStack[0], FAILED_RELAY)),
     "vectors add nothing on a scalar": fullStack.every(
       ({ flood }) => flood!.ratio.low < TIE_FACTOR && neverWins(flood!),
     ),

@@ -19,7 +19,11 @@ const DEFAULT_RPL = ["mqtt-sn", "tree"].flatMap((name) => [
   `protocols.${name}.radio.txPower=0 dBm`,
 ]);
 
-const FAILED_RELAY = "faults=[{ who: main-relay, at: 5 h }]";
+/**
+ * The repair lies in the warm-up, or its cost would be projected as if it recurred. The relay fails at once, or its own lifetime would be
+ * projected from its start-up.
+ */
+const FAILED_RELAY = ["faults=[{ who: main-relay, at: 0 s }]", "warmup=8 h", "duration=16 h"];
 const LISTENING_LEAVES = ["mqtt-sn", "tree"].map(
   (name) => `protocols.${name}.radio.leaves={ kind: lpl, interval: 2 s, guard: 2 ms }`,
 );
@@ -55,11 +59,11 @@ export const STATIC_QUESTIONS = {
         seeds: 12,
         variations: {
           ...batteryVariations(8),
-          "a failed relay": { only: CONTESTANTS, seeds: 8, set: [FAILED_RELAY] },
+          "a failed relay": { only: CONTESTANTS, seeds: 8, set: FAILED_RELAY },
           "a failed relay and leaves that listen": {
             only: CONTESTANTS,
             seeds: 8,
-            set: [FAILED_RELAY, ...LISTENING_LEAVES],
+            set: [...FAILED_RELAY, ...LISTENING_LEAVES],
           },
         },
       },

@@ -30,10 +30,9 @@ const LISTENING_LEAVES = ["mqtt-sn", "tree"].map(
 
 const CONTESTANTS = ["mqtt-sn", "tree", "resonance"];
 
-/** @param only does not restrict the variation of RPL, which needs no further runs of the full stack */
-function batteryVariations(seeds: number, only = CONTESTANTS) {
+function batteryVariations(seeds: number) {
   return {
-    ...listVariations(["warmup=8 h", "duration=16 h"], "factory", { only, seeds }),
+    ...listVariations(["warmup=8 h", "duration=16 h"], "factory", { only: CONTESTANTS, seeds }),
     "Contiki-NG's default RPL timers": { only: CONTESTANTS, seeds, set: DEFAULT_RPL },
   };
 }
@@ -77,8 +76,7 @@ export const STATIC_QUESTIONS = {
         settingsOf: "300",
         set: ["nodes.count=2000", "nodes.gateways=40"],
         seeds: 3,
-        // The full stack takes minutes per seed at this size.
-        variations: batteryVariations(3, ["mqtt-sn", "tree"]),
+        variations: batteryVariations(3),
       },
     },
   },

@@ -96,8 +96,8 @@ MQTT-SN's lead rests on two choices, which the tree shares:
   From 300 nodes on, some parents also have over 50 sleeping children, more than real stacks may accept.
 - **Its RPL is quiet:** it rarely advertises routes, and never probes links. With ${DEFAULT_RPL} and a roughly retuned radio, MQTT-SN loses: on 50 nodes, the tuned full stack lasts ${times(variationOf(fullStack[0], DEFAULT_RPL).ratio)} as long.
 
-We tuned on 50 and 300 nodes, and carried the settings from 300 to 2,000, where ${describeCarried(results)}. At that size, the full stack was compared under only one variation, the default timers.
-Its gap there is probably overstated, because eight measured hours understate the lifetime of the worst among many nodes. In a spot check of two seeds on 300 nodes, measuring 48 hours narrowed the gap a little.`;
+We tuned on 50 and 300 nodes, and carried the settings from 300 to 2,000, where ${describeCarried(results)}.
+The full stack's gap there is probably overstated, because eight measured hours understate the lifetime of the worst among many nodes. In a spot check of two seeds on 300 nodes, measuring 48 hours narrowed the gap a little.`;
 }
 
 function describeCarried(results: Results): string {

@@ -46,7 +46,6 @@ function aboutNetworks(results: Results): Statements {
       endIn("undecided", largest) &&
       largest.own.bySeed[LIFETIME].every((days, seed) => days! < largest.rival.bySeed[LIFETIME][seed]!),
     "it wins against default timers": endIn("own", ...fullStack.map((one) => variationOf(one, DEFAULT_RPL))),
-    "it has one variation on 2,000 nodes": largest.variations.length === 1,
     "a failed relay leaves the row open": endIn("undecided", variationOf(fullStack[0], FAILED_RELAY)),
     "vectors add nothing on a scalar": fullStack.every(
       ({ flood }) => flood!.ratio.low < TIE_FACTOR && neverWins(flood!),
@@ -75,7 +74,6 @@ function aboutNetworks(results: Results): Statements {
     ),
     "a doubled warm-up keeps each winner but the flood, and adds none": Object.values(headlines)
       .flat()
-      .filter((one) => one !== largest)
       .every((one) => {
         const { winner } = variationOf(one, "a doubled warm-up");
         return one === flood

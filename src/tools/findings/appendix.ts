@@ -68,7 +68,7 @@ The limits are ${listAll(limits.map(({ text }) => code(text)))}.${set.length > 0
       entrants.map((one) => protocolRow(condition, one, own)),
     ),
     table(
-      ["Key", "Tried", "Chosen settings", "Warnings"],
+      ["Key", "Candidates", "Chosen settings", "Warnings"],
       entrants.map((one) => [
         code(one.protocol),
         String(stored[one.protocol].tuning?.tried ?? ""),
@@ -90,7 +90,7 @@ export function renderAppendix(results: Results): string {
 # Data behind the findings
 
 This page lists the settings, results and variations behind each row of [the findings](findings.md). Ranges are 95 % confidence intervals. † marks a missed limit, and ~ an interval that spans its limit.
-"Tried" counts the settings of the shipped grid and its bisection; each scenario's comments count those that were screened before. [Diagnostics](reference/diagnostics.md) explains the warnings.
+"Candidates" counts the settings of the shipped grid and its bisection; each scenario's comments count those screened outside it. [Diagnostics](reference/diagnostics.md) explains the warnings.
 
 To repeat one run, give the scenario the row's settings and the chosen ones. A leading dot stands for \`protocols.KEY.\`, and fresh seeds are by default the scenario's seed with \`/fresh-1\`, \`/fresh-2\` and so on:
 

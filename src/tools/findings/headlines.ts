@@ -39,7 +39,6 @@ const ENCODER_CONDITIONS = conditionsOf("bearings", "hapt", "skab");
 const PROTOCOL_NAMES: { readonly [protocol: string]: string } = {
   mqtt: "MQTT",
   "mqtt-sn": "MQTT-SN",
-  "mqtt-free": "MQTT, free routes",
   "mqtt-sn-free": "MQTT-SN, free routes",
   "mqtt-periodic": "periodic MQTT",
   "mqtt-sn-periodic": "periodic MQTT-SN",
@@ -80,7 +79,7 @@ function buildHeadline(results: Results, condition: Condition, own: string, riva
   return {
     condition,
     ...contestAmong(entrants, own, rivals)!,
-    free: contestAmong(entrants, own, ["mqtt-free", "mqtt-sn-free"]),
+    free: contestAmong(entrants, own, ["mqtt-sn-free"]),
     flood: own !== "resonance" ? undefined : contestAmong(entrants, own, ["flood"]),
     variations: Object.keys(QUESTIONS[name].rows[row].variations ?? {}).flatMap((label) => {
       const contest = contestAmong(entrantsAt(results, condition, label), own, rivals);

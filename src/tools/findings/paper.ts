@@ -52,7 +52,7 @@ deliver 95 % of the messages, miss at most 5 % of the alarms, and have a p90 lat
 **The networks.** Nodes are nRF52840 boards on CR2032 cells, with IEEE 802.15.4 radios. Battery-powered relays use low-power listening, as in ContikiMAC; TSCH is not compared. Nodes stand on a 25 m grid, except in the study of movement.
 They sample a noisy scalar every 10 to 60 s, and it leaves its normal range for two minutes every 0.5 to 4 h.
 
-| Contestant | What it is |
+| Protocol | What it is |
 | --- | --- |
 | rival | the better of MQTT and MQTT-SN, with a deadband. It pays for finding its routes with RPL. Where nodes only report, MQTT-SN uses QoS −1. |
 | rival with free routes | MQTT-SN on routes that cost nothing. This bound exists only where routes never need to change. |
@@ -65,10 +65,10 @@ They sample a noisy scalar every 10 to 60 s, and it leaves its normal range for 
 [The data page](findings-data.md) has the chosen settings, the lifetimes and the result of each variation.
 
 **Winners.** Ratios are geometric means, paired by seed. Their [95 % confidence intervals](statistics.md) are in brackets, unless they vanish in rounding. A [winner](guides/comparison.md#compare-best-against-best) leads by over ${wholePercent(TIE_FACTOR - 1)}, with an interval that excludes equality.
-An interval within ${wholePercent(TIE_FACTOR - 1)} of equality is a tie, and anything else is undecided.
+An interval within ${wholePercent(TIE_FACTOR - 1)} of equality is a tie, and anything else is undecided. A row is also undecided if the longer-lived protocol met the limits while tuning but misses one now, since a more cautious setting might win.
 
 **Other assumptions.** We repeated the rows with a doubled warm-up, latency limits of 1 s and 10 s, another environment, and nodes that stay awake for 64 ms per message, our worst case of real ones. Some rows have further variations.
-For another limit, settings are chosen anew from the same grid, which has few candidates for it; they are otherwise kept. The rival is again the better one of those that ran.
+For another limit, settings are chosen again from the same grid, which has few candidates for it; they are otherwise kept. The rival is again the better one of those that ran.
 "Holds" means that every variation ended the same way, whichever rival was the better, and the tables name each one that did not. Many have only three or four seeds, so an undecided one makes a row fragile only if its estimate favours the loser.`;
 
 function renderOneSink(results: Results, { tree, fullStack }: Headlines): string {

@@ -84,7 +84,7 @@ function describeRobustness(headline: Headline): string {
     if (one.winner === "tie") return "A tie";
     if (one.winner === "neither") return "Both miss a limit";
     const name = nameIn(one[one.winner]);
-    return isEligible(one.own) && isEligible(one.rival) ? `A win for ${name}` : `Only ${name} within the limits`;
+    return isEligible(one.own) && isEligible(one.rival) ? `A win for ${name}` : `Only ${name} qualifies`;
   };
   const sentences = Array.from(
     Map.groupBy(changed, outcomeOf),

@@ -28,12 +28,12 @@ const LISTENING_LEAVES = ["mqtt-sn", "tree"].map(
   (name) => `protocols.${name}.radio.leaves={ kind: lpl, interval: 2 s, guard: 2 ms }`,
 );
 
-const CONTESTANTS = ["mqtt-sn", "tree", "resonance"];
+const PROTOCOLS = ["mqtt-sn", "tree", "resonance"];
 
 function batteryVariations(seeds: number) {
   return {
-    ...listVariations(["warmup=8 h", "duration=16 h"], "factory", { only: CONTESTANTS, seeds }),
-    "Contiki-NG's default RPL timers": { only: CONTESTANTS, seeds, set: DEFAULT_RPL },
+    ...listVariations(["warmup=8 h", "duration=16 h"], "factory", { only: PROTOCOLS, seeds }),
+    "Contiki-NG's default RPL timers": { only: PROTOCOLS, seeds, set: DEFAULT_RPL },
   };
 }
 
@@ -58,9 +58,9 @@ export const STATIC_QUESTIONS = {
         seeds: 12,
         variations: {
           ...batteryVariations(8),
-          "a failed relay": { only: CONTESTANTS, seeds: 8, set: FAILED_RELAY },
+          "a failed relay": { only: PROTOCOLS, seeds: 8, set: FAILED_RELAY },
           "a failed relay and leaves that listen": {
-            only: CONTESTANTS,
+            only: PROTOCOLS,
             seeds: 8,
             set: [...FAILED_RELAY, ...LISTENING_LEAVES],
           },

@@ -40,6 +40,10 @@ export const SITE_TRAITS = [
   "sharedMedium",
   /** Samples are numbers: no texts, windows of a signal or generated traffic. */
   "readings",
+  /** The latency limit is longer than the sampling period, so a message can wait for the next sample. */
+  "batchable",
+  /** The scenario names the relays, so the other nodes are leaves. */
+  "leaves",
 ] as const;
 export type SiteTrait = (typeof SITE_TRAITS)[number];
 

@@ -11,13 +11,19 @@ import { ArmNames } from "../protocols/arm-names.ts";
 import { valueText } from "../protocols/metric-column.ts";
 import { joinList } from "../protocols/metric-text.ts";
 
-/** The sentence below the summary; none for a study that was not tuned. */
+/** With fewer choosing seeds, the choices depend on the seed. Our choice: half of the default. */
+const STEADY_SEEDS = 12;
+
+/** The sentences below the summary; none for a study that was not tuned. */
 export function searchNotes({ search }: Study): readonly string[] {
   if (search === undefined) return [];
   const runs = search.searches.reduce((sum, one) => sum + one.runs, 0);
   return [
     `Each protocol was tuned on other seeds, in ${count(runs)} short runs altogether; ${TUNED_FILE} has the settings.`,
     "The intervals do not cover the search, which can miss a better setting.",
+    ...(search.choosingSeeds < STEADY_SEEDS
+      ? [`It chose on only ${search.choosingSeeds} seeds (tune.seeds), whose noise can hide a gain or a broken limit.`]
+      : []),
   ];
 }
 

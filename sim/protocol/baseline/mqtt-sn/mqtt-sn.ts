@@ -195,6 +195,18 @@ const MQTT_SN_PARAMETERS = describe({
   delta: { ...DELTA_PARAMETER, optional: true, doc: `${DELTA_PARAMETER.doc} Left out: every sample is published.` },
   ...DEADBAND_PARAMETERS,
   sleep: {
+    // Only subscribers wait for their next poll. A longer sleep would weaken the heartbeat.
+    tuning: {
+      values: ["off", 0.25, 1],
+      times: "heartbeat",
+      site: { leaves: true, lorawan: false, sinkOnly: true },
+      otherwise: {
+        values: ["off", 0.25, 0.5, 0.9],
+        times: "latency",
+        spends: "latency",
+        site: { leaves: true, lorawan: false },
+      },
+    },
     type: "one-of",
     doc: "Sleeping-client mode: an idle client sleeps for this duration, and the gateway buffers its messages until it polls. A leaf turns its receiver off meanwhile; a relay keeps listening.",
     options: [

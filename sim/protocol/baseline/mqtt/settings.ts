@@ -75,6 +75,12 @@ export const MQTT_PARAMETERS = describe({
       "seven: a single-precision number, as sensors' firmware has it, and ArduinoJson writes it (its manual, use_double)",
   }),
   batch: {
+    tuning: {
+      values: ["off", 0.25, 0.5, 0.75, 0.9],
+      times: "latency",
+      spends: "latency",
+      site: { batchable: true, readings: true },
+    },
     type: "one-of",
     doc: "Whether readings are batched. A batch is sent when its oldest reading is this old, when it is 512 bytes long, or at once with a reading that enters or leaves an alarm (audience.alarm): fewer messages, but higher latency for other readings.",
     options: [

@@ -41,6 +41,10 @@ function roundDownUs(timeUs: number): number {
   return Math.floor(timeUs / stepUs + 1e-9) * stepUs;
 }
 
+function multiple(form: Quantity | Numeric, times: number, scale: number): number {
+  return isTime(form) ? roundDownUs(times * scale) : Number((times * scale).toPrecision(3));
+}
+
 /** The longest time that a ladder may set. The heartbeat is the user's, and the same for all protocols. */
 function longestUs({ scales }: Site, { spends, times }: Ladder = {}): number {
   if (times === "heartbeat") return scales.heartbeat!;
@@ -84,17 +88,19 @@ export function fitLadder(parameter: Parameter, ladder: Ladder, site: Site, usua
   const form = numericForm(parameter);
   const isWord = (one: Rung) => typeof one !== "number" && toNumber(parameter, one) === undefined;
   if (typeof values === "object" && (form === undefined || values.some(isWord))) {
-    const limited = [...new Set(values.map((one) => limitTimer(parameter, one, site)))];
-    const start = limitTimer(parameter, ladder.start ?? (usual as Rung | undefined) ?? values[0], site);
+    const toRung = (one: Rung): Rung => {
+      if (typeof one !== "number" || !scale || form === undefined) return limitTimer(parameter, one, site);
+      return print(form, Math.min(multiple(form, one, scale), isTime(form) ? longestUs(site, ladder) : Infinity), site);
+    };
+    const limited = [...new Set(values.map(toRung))].filter((one) => !scale || isValid(parameter, one));
+    const start = toRung(ladder.start ?? (usual as Rung | undefined) ?? values[0]);
     if (!limited.includes(start)) return { values: [start, ...limited], start: 0, isUnordered: true };
     return { values: limited, start: limited.indexOf(start), ...(ladder.unordered && { isUnordered: true }) };
   }
   if (form === undefined) return undefined;
   const unitUs = per === undefined ? (isTime(form) ? 1 : undefined) : parseTimeUs(per);
-  const amount = (one: Rung, factor = per === undefined ? scale : undefined): number => {
-    if (typeof one !== "number" || factor === undefined) return toNumber(form, one)!;
-    return isTime(form) ? roundDownUs(one * factor) : Number((one * factor).toPrecision(3));
-  };
+  const amount = (one: Rung, factor = per === undefined ? scale : undefined): number =>
+    typeof one !== "number" || factor === undefined ? toNumber(form, one)! : multiple(form, one, factor);
   const highest = Math.min(
     ladder.to === undefined ? Infinity : amount(ladder.to),
     unitUs === undefined ? Infinity : longestUs(site, ladder) / unitUs,

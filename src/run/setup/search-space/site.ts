@@ -69,6 +69,8 @@ export function surveySite(
       moving: world.movement !== undefined,
       sharedMedium: medium.isShared,
       readings: hasReadings,
+      batchable: latency > (context.samplePeriodUs ?? Infinity),
+      leaves: context.relays !== undefined,
     },
     scales: {
       tolerance,

@@ -30,7 +30,7 @@ const timeUs = (value: unknown) => {
 function breaches(rung: Parameters, measuredUs: number, dial?: Knob["dial"]): string[] {
   return Object.entries(rung).flatMap(([full, value]) => {
     const path = full.replace("protocols.subject.", "");
-    const isHeartbeat = path === "keepAlive" || path === "report.interval";
+    const isHeartbeat = ["keepAlive", "sleep", "report.interval"].includes(path);
     const longestUs = Math.min(
       isHeartbeat ? 3600e6 : measuredUs / 4,
       dial?.spends === "latency" ? LATENCY_LIMIT_US : Infinity,

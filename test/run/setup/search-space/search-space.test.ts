@@ -52,6 +52,29 @@ describe("the ladders", () => {
     (set) => expect(namesOf(set)).not.toContain("radio.txPower"),
   );
 
+  it("offer batches only where the latency limit spans two samples", () => {
+    expect(namesOf()).not.toContain("batch");
+    expect(knobsOf([], {}, 600e6).batch).toMatchObject({
+      values: ["off", "2.5 min", "5 min", "7.5 min", "9 min"],
+      first: "off",
+    });
+    const start = settingsAt(spaceOf([], {}, 600e6).knobs);
+    const bytesAt = (batch) =>
+      runAt([], { ...start, "protocols.p.delta": "0 Hz", "protocols.p.batch": batch }).bytesOnAir;
+    expect(bytesAt("9 min")).toBeLessThan(0.8 * bytesAt("off"));
+  });
+
+  it("let MQTT-SN's leaves sleep for a heartbeat, or within the latency limit if they subscribe", () => {
+    expect(namesOf()).not.toContain("sleep");
+    expect(knobsOf(["nodes.mains=relays"]).sleep.values).toEqual(["off", "15 min", "1 h"]);
+    // The shortest sleep is 1 s.
+    expect(knobsOf(["nodes.mains=relays", "nodes.gateways=1", "audience.who=all"]).sleep.values).toEqual([
+      "off",
+      "1 s",
+      "1.8 s",
+    ]);
+  });
+
   it("depend on the knobs before them", () => {
     const { knobs } = spaceOf([GOSSIP]);
     const forward = knobs.find(({ name }) => name === "forward")!;

@@ -49,6 +49,7 @@ const parameters = describe({
     source: "own choice: about 30 frames per state",
   }),
   frame: quantity("size", {
+    tuning: { values: ["640 B", "1232 B", "4096 B", "16384 B"] },
     doc: "Maximum frame size; must fit one datagram, and its fragments must fit a node's queue.",
     minimum: 640,
     maximum: 65_536,
@@ -56,6 +57,7 @@ const parameters = describe({
     source: "RFC 8200, clause 5: a packet of 1280 B passes everywhere; IPv6 and UDP headers take 48 B",
   }),
   parity: {
+    tuning: { presets: [{}, { data: 16, parity: 2 }, { data: 8, parity: 2 }, { data: 4, parity: 2 }] },
     type: "one-of",
     doc: "Reed–Solomon parity over frames.",
     options: [
@@ -78,17 +80,20 @@ const parameters = describe({
     source: "RFC 9002 and RFC 8985 (losses, the same for both), RFC 9293 and RFC 9000 (order)",
   }),
   retransmit: flag({
+    tuning: { values: [false, true], when: { transport: "udp" } },
     doc: "Whether receivers NACK missing frames and ACK complete streams; otherwise fire and forget.",
     default: true,
     source: "own choice: what senders of streams usually do",
   }),
   answerAfter: quantity("time", {
+    tuning: { values: ["10 ms", "50 ms", "200 ms", "1 s"], when: { retransmit: true } },
     doc: "Idle time in a stream after which its receiver reports missing frames.",
     minimum: 1,
     default: "200 ms",
     source: "own choice: a few of the longest frames at 250 kbit/s (41 ms)",
   }),
   retryAfter: quantity("time", {
+    tuning: { values: ["50 ms", "250 ms", "1 s", "4 s"], when: { retransmit: true } },
     doc: "Timeout before the sender probes for an ACK; doubles each time.",
     minimum: 1,
     default: "1 s",
@@ -102,6 +107,7 @@ const parameters = describe({
     source: "own choice: 127 s with the default wait",
   }),
   streams: integer({
+    tuning: { values: [1, 2, 4] },
     doc: "Concurrent streams per node, interleaved round-robin.",
     minimum: 1,
     maximum: 64,

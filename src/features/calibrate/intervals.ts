@@ -1,7 +1,7 @@
 /** Confidence intervals from the curvature of a likelihood (Wald), and from the scatter between links. */
-import tQuantile from "@stdlib/stats-base-dists-t-quantile";
 import { sumOf } from "../../run/statistics/averages.ts";
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
+import { studentQuantile } from "../../run/statistics/student-quantile.ts";
 
 /** A 95 % interval for each parameter that was fitted, and that the data determine. */
 export type Intervals = {
@@ -66,5 +66,5 @@ export function robustMargin(covariance: readonly number[][], gradients: readonl
   // Often only the few links near the threshold carry weight (Satterthwaite).
   const links = scatter ** 2 / sumOf(squares.map((square) => square ** 2)) || 0;
   const share = Math.min(1, CURVATURE_LINKS / gradients.length) ** 2;
-  return tQuantile(0.975, CURVATURE_LINKS + 2 * links) * Math.sqrt(scatter + share * covariance[axis][axis]);
+  return studentQuantile(0.975, CURVATURE_LINKS + 2 * links) * Math.sqrt(scatter + share * covariance[axis][axis]);
 }

@@ -1,7 +1,7 @@
 /** Log-distance path loss with shadowing, fitted by censored regression (Tobit). */
-import tQuantile from "@stdlib/stats-base-dists-t-quantile";
 import { MAX_DEVIATION_DB } from "../../../models/channel/fading.ts";
 import { meanOf, sumOf } from "../../run/statistics/averages.ts";
+import { studentQuantile } from "../../run/statistics/student-quantile.ts";
 import { around, covarianceAt, type Intervals } from "./intervals.ts";
 import type { LinkEstimate } from "./link-fit.ts";
 import { minimise } from "./minimise.ts";
@@ -109,7 +109,7 @@ export function fitPathLoss(
   const pairs = sumOf(links.map(({ weight }) => weight));
   if (covariance === undefined || pairs < 3) return { ...fit, intervals: {} };
   // As in least squares, the line takes two degrees of freedom from the scatter.
-  const margin = (variance: number) => tQuantile(0.975, pairs - 2) * Math.sqrt((variance * pairs) / (pairs - 2));
+  const margin = (variance: number) => studentQuantile(0.975, pairs - 2) * Math.sqrt((variance * pairs) / (pairs - 2));
   const [[first, mixed], [, slope], [, , spread]] = covariance;
   const { referenceLossDb, exponent, shadowingDb } = pathLoss;
   const intervals: Intervals = {

@@ -1,5 +1,4 @@
 /** Paired comparison of two protocols' costs, by log ratios over the same seeds. */
-import tQuantile from "@stdlib/stats-base-dists-t-quantile";
 import { exp, ln } from "../../../models/base/maths.ts";
 import { bisectFirst } from "./bisect.ts";
 import {
@@ -10,6 +9,7 @@ import {
   summarizeSample,
   UNBOUNDED,
 } from "./confidence-sequence.ts";
+import { studentQuantile } from "./student-quantile.ts";
 
 /** `equal` within the margin, `first` or `second` costs less, or `open` (undecided). */
 export type ComparisonOutcome = "equal" | "first" | "second" | "open";
@@ -63,7 +63,7 @@ export function toRatioInterval({ low, high }: Interval): Interval {
 export function studentInterval({ sorted, mean, deviation }: Sample, alpha: number, count = sorted.length): Interval {
   if (count < 2 || !Number.isFinite(deviation)) return UNBOUNDED;
   // `deviation` uses the divisor n, so the standard error is deviation / √(n − 1).
-  const radius = (tQuantile(1 - alpha / 2, count - 1) * deviation) / Math.sqrt(count - 1);
+  const radius = (studentQuantile(1 - alpha / 2, count - 1) * deviation) / Math.sqrt(count - 1);
   return { low: mean - radius, high: mean + radius };
 }
 

@@ -1,6 +1,6 @@
 /** Confidence interval for a proportion pooled over several seeds. */
-import tQuantile from "@stdlib/stats-base-dists-t-quantile";
 import type { Interval } from "./confidence-sequence.ts";
+import { studentQuantile } from "./student-quantile.ts";
 
 /** Hits and cases of one seed. */
 export interface HitCount {
@@ -25,7 +25,7 @@ export function wilsonInterval(seeds: readonly HitCount[]): Interval | undefined
   const share = nonEmpty.reduce((sum, { hits }) => sum + hits, 0) / cases;
   const effect = designEffect(nonEmpty, share, cases);
   const n = cases / Math.max(1, effect);
-  const z = effect > 1 ? tQuantile(0.975, nonEmpty.length - 1) : Z;
+  const z = effect > 1 ? studentQuantile(0.975, nonEmpty.length - 1) : Z;
   return { low: lowerLimit(share, n, z), high: 1 - lowerLimit(1 - share, n, z) };
 }
 

@@ -119,7 +119,7 @@ export function describeRoofline(figures: Roofline, scope: string) {
     memory: quantity("data-rate", { minimum: 8, doc: "Memory bandwidth.", ...figures.memory }),
     current: quantity("current", {
       exclusiveMinimum: 0,
-      doc: `Active current at 3 V (wake-up and computation): ${scope}. To convert from watts: power ÷ 3 V.`,
+      doc: `Active current at 3 V (wake-up and computation). To convert from watts: power ÷ 3 V. It covers ${scope}.`,
       ...figures.current,
     }),
   });

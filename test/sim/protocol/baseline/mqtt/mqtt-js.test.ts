@@ -1,4 +1,4 @@
-/** The built-in MQTT against unmodified MQTT.js and Aedes, on the same seeds. docs/guides/programs.md lists the differences. */
+/** The built-in MQTT against unmodified MQTT.js and Aedes, on the same seeds. docs/guides/guest-nodes.md lists the differences. */
 import { dirname, join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { run } from "../../../../../src/features/run/index.ts";

@@ -14,8 +14,8 @@ protocols:
   tcp: { kind: latent-stream, transport: tcp, dimensions: 256, tokens: 1, streams: 32 }
   quic: { kind: latent-stream, transport: quic, dimensions: 256, tokens: 1, streams: 32 }
 expect: # 25 %, since four seeds that agree establish a share of no more than 44 %.
-  - "udp, quic: latency p90 < 100 ms in 25 % of worlds"
-  - "tcp: latency p90 > 100 ms in 25 % of worlds"
+  - "udp, quic: latency p90 < 100 ms in 25 % of seeds"
+  - "tcp: latency p90 > 100 ms in 25 % of seeds"
 sweep:
   topology.link.loss: [1 %, 3 %]
 repeat: { seeds: 4 }

@@ -14,11 +14,11 @@ protocols:
   q4: { kind: latent-stream, tokens: 2, precision: q4 }
   adaptive: { kind: latent-stream, tokens: 2, precision: adaptive }
 expect: # 25 %, since four seeds that agree establish a share of no more than 44 %.
-  - "f16: latency median > 200 ms in 25 % of worlds"
-  - "i8, q4: latency median < 200 ms in 25 % of worlds"
-  - "i8: rounding error mean < 1 % in 25 % of worlds"
-  - "q4: rounding error mean < 10 % in 25 % of worlds"
-  - "adaptive: rounding error mean < 5 % in 25 % of worlds"
+  - "f16: latency median > 200 ms in 25 % of seeds"
+  - "i8, q4: latency median < 200 ms in 25 % of seeds"
+  - "i8: rounding error mean < 1 % in 25 % of seeds"
+  - "q4: rounding error mean < 10 % in 25 % of seeds"
+  - "adaptive: rounding error mean < 5 % in 25 % of seeds"
 sweep:
   topology.link.loss.rate: [1 %, 5 %, 10 %]
 repeat: { seeds: 4 }

@@ -168,9 +168,9 @@ export interface Host extends Partial<Assert> {
   withdraw?(token: number): boolean;
 
   /**
-   * Sends a multi-hop UDP datagram from a node to its gateway, or from a gateway to one of its nodes. There is no delivery report. Absent
-   * on hosts without routing.
-   * @param to the destination; only at a gateway
+   * Sends a multi-hop UDP datagram to the gateway, or to another node. There is no delivery report. Absent on hosts without routing.
+   * @param to the destination. Default: the node's gateway. With `security: tls`, only a gateway may name one, and only a node that has
+   * sent to it.
    */
   sendDatagram?(datagram: Uint8Array, to?: Address): void;
 
@@ -202,11 +202,18 @@ export interface Host extends Partial<Assert> {
   work(work: Work, token: number): void;
 
   /**
-   * Records, for metrics, that sample `ordinal` is sent as the message (`name`, `timestampMs`).
+   * The addresses that `traffic.to` has chosen for this node's sample `ordinal`, the same for every protocol; `undefined` if the sample is
+   * for the subscribers. The first gateway's address stands for any gateway.
+   */
+  destinationsOf?(ordinal: number): readonly Address[] | undefined;
+  /**
+   * Records, for metrics, that sample `ordinal` is sent as the message (`name`, `timestampMs`). It sends nothing.
    * @param ordinal {@link NO_SAMPLE} for a message of the protocol's own. On a node that takes no samples, any number means that.
    * @param value the transmitted value, if the message has no timestamp; see {@link stampOf}
+   * @param to the address of the message's destination, or several. Only deliveries there count, and any gateway counts for a gateway.
+   * Default: the sample's {@link destinationsOf}, or else the scenario's subscribers.
    */
-  published(ordinal: number, timestampMs: number, value?: number): void;
+  published(ordinal: number, timestampMs: number, value?: number, to?: Address | readonly Address[]): void;
   /**
    * For messages without timestamps, looks up that of the first message from `origin` after `afterMs` with this value. For metrics only:
    * nodes must not act on it. If absent, the current time is used.
@@ -263,7 +270,9 @@ export interface Codec {
 
 /** The host that `defineProtocol` gives a node: it always has these optional calls. */
 export type NodeHost = Host &
-  Required<Pick<Host, "address" | "uptimeMs" | "position" | "batteryLeft" | "record" | keyof Assert>> & {
+  Required<
+    Pick<Host, "address" | "uptimeMs" | "position" | "batteryLeft" | "destinationsOf" | "record" | keyof Assert>
+  > & {
     readonly phy: Phy;
     readonly codec: Codec;
   };
@@ -304,7 +313,7 @@ export interface ProtocolNode extends PhyEvents {
   onFrame(frame: Uint8Array, from: Address, ageUs?: number): void;
   /**
    * Handles a datagram from {@link Host.sendDatagram}. The bytes must not be modified.
-   * @param from the reply address, at a gateway
+   * @param from the sender's address
    * @param ports only for guests, which choose their own
    */
   onDatagram?(datagram: Uint8Array, from: Address, ports?: UdpPorts): void;

@@ -117,12 +117,19 @@ export class ObserverHub {
   }
 
   /** @param value see {@link Host.published} */
-  published(spec: NodeSpec, node: number, ordinal: number, timestampMs: number, value: number | undefined): void {
+  published(
+    spec: NodeSpec,
+    node: number,
+    ordinal: number,
+    timestampMs: number,
+    value: number | undefined,
+    to: readonly number[] | undefined,
+  ): void {
     if (value !== undefined) this.publishedValues.add(spec.name, timestampMs, value);
     const { nowUs } = this.kernel;
     const sample = spec.sensor?.count ? ordinal : NO_SAMPLE;
     const takenAtUs = sample === NO_SAMPLE ? nowUs : spec.sensor!.timeUs(sample);
-    for (const observer of this.observers) observer.published?.(node, sample, timestampMs, takenAtUs, nowUs);
+    for (const observer of this.observers) observer.published?.(node, sample, timestampMs, takenAtUs, nowUs, to);
   }
 
   delivered(node: number, origin: string, timestampMs: number, value: number, hops: number, perSample: number): void {

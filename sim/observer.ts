@@ -24,8 +24,18 @@ export interface Observer {
   copiesOnAir?(node: number, startUs: number, copies: number, airtimeUs: number, atUs: number): void;
   /** Outcome of a frame at one receiver, or at its sender if it was never transmitted. */
   frameOutcome?(receiver: number, transmitter: number, atUs: number, outcome: FrameOutcome): void;
-  /** @param ordinal `NO_SAMPLE` for a message that carries none; `takenAtUs` is then the present */
-  published?(node: number, ordinal: number, timestampMs: number, takenAtUs: number, atUs: number): void;
+  /**
+   * @param ordinal `NO_SAMPLE` for a message that carries none; `takenAtUs` is then the present
+   * @param to its destinations, ascending, with the first gateway for any; `undefined` if it is for the subscribers
+   */
+  published?(
+    node: number,
+    ordinal: number,
+    timestampMs: number,
+    takenAtUs: number,
+    atUs: number,
+    to?: readonly number[],
+  ): void;
   /** @param perSample predicted change of the value per sample */
   delivered?(
     node: number,

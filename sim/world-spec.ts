@@ -9,6 +9,7 @@ import type { Position } from "../models/placement/placement.ts";
 import type { Security } from "../models/security/security-overhead.ts";
 import type { SensorSeries } from "../models/sensor/sensor.ts";
 import type { Panel } from "../models/solar/panel.ts";
+import type { Destinations } from "./destinations.ts";
 import type { WorldFault } from "./faults/fault.ts";
 import type { RplSettings } from "./net/rpl/settings.ts";
 import type { MediumSpec } from "./radio/medium-factory.ts";
@@ -35,6 +36,8 @@ export interface NodeSpec {
   readonly panel?: Panel | undefined;
   /** `undefined`: no sensor. */
   readonly sensor: SensorSeries | undefined;
+  /** Set if its generated messages have destinations (`traffic.to`), in place of the subscribers. */
+  readonly destinations?: Destinations;
   /** Simulation time of the boot. */
   readonly bootUs: number;
   /** Positive if the clock runs fast. */

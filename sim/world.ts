@@ -5,6 +5,7 @@
 
 import { NameIndex } from "../models/base/name-index.ts";
 import { createCursors } from "../models/mobility/track.ts";
+import { destinationAddresses } from "./destinations.ts";
 import { Digest } from "./digest.ts";
 import { AwakeOverhead } from "./energy/awake-overhead.ts";
 import { BatteryDepletion } from "./energy/battery-depletion.ts";
@@ -158,6 +159,7 @@ export class World implements HostDependencies {
   assertions: Assertions | undefined = undefined;
   readonly wakeSchedules: WakeSchedules;
   readonly radioRests = new Map<number, boolean>();
+  readonly destinationAddress: (node: number) => number;
   readonly sampling: SampleScheduler;
   readonly saturated: SaturatedSources | undefined;
   private protocol: Protocol;
@@ -185,6 +187,7 @@ export class World implements HostDependencies {
       afterLoadChange: (node: number) => this.depletion.afterLoadChange(node),
     };
     this.spec = spec;
+    this.destinationAddress = destinationAddresses(spec.nodes);
     this.medium = createMedium(spec.medium);
     this.protocol = protocol;
     this.changes = buildChangeSchedule(protocol, changes, spec.faults, spec.trace !== undefined);

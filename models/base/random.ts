@@ -30,6 +30,7 @@ export type RngPurpose =
   | "node"
   | "encoder"
   | "audience"
+  | "destination"
   | "faults"
   | "routing"
   | "clouds"

@@ -5,6 +5,7 @@ import type { Observer } from "../../sim/observer.ts";
 import { World } from "../../sim/world.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
 import { diagnoseRun } from "./diagnoses/after-run.ts";
+import { diagnoseDestinations } from "./diagnoses/destinations.ts";
 import { toDiagnosis } from "./diagnoses/diagnosis.ts";
 import { diagnoseHeldOut } from "./diagnoses/held-out.ts";
 import { diagnoseLosses } from "./diagnoses/losses.ts";
@@ -157,7 +158,7 @@ export function* runProtocol(
   const collector = tabulation?.createCollector(spec);
   const names = nodes.map(({ name }) => name);
   const gateways = new Set(nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : [])));
-  const record = new RunRecord(names, members, gateways, collector?.onDelivery, warmupUs, nearby);
+  const record = new RunRecord(names, members, gateways, collector?.onDelivery, warmupUs, nearby, nodes);
   const estimates = new EstimateRecord(names, audience.evaluated);
   const service = new ServiceRecord(built, one);
   const lifePlan = options.omitsFollowedLife ? undefined : built.life;
@@ -290,6 +291,7 @@ export function* runProtocol(
     ...recorded.diagnostics(),
     ...(collector?.rows.diagnostics() ?? []),
     ...creditWarnings(credit),
+    ...diagnoseDestinations(built, one, world, record),
     ...inFlightWarnings(totals),
     ...(invariants?.diagnostics ?? []),
     ...found,

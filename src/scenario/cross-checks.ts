@@ -3,6 +3,7 @@
 import { RECORDED_NAME } from "../../sim/host.ts";
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
 import { builtInCatalogues } from "./built-in-catalogues.ts";
+import { surveySources } from "./describe-traffic.ts";
 import type { DecodedScenario, FreeSettings } from "./description.ts";
 import { isSettings } from "./shape.ts";
 import { hasTrackFile } from "./short-forms.ts";
@@ -167,6 +168,7 @@ function sourcesOf(decoded: DecodedScenario) {
   return [decoded, ...groups].map(({ sensor, traffic }, i) => ({
     hasSensor: sensor !== undefined && sensor.kind !== "none",
     hasTraffic: traffic !== undefined,
+    hasSenders: traffic?.from !== undefined,
     path: i === 0 ? [] : ["nodes", "groups", i - 1],
   }));
 }
@@ -186,11 +188,14 @@ function checkGroupNames({ nodes: { groups = [] } }: DecodedScenario): InvalidSe
 
 function checkTraffic(decoded: DecodedScenario): InvalidSetting[] {
   const sources = sourcesOf(decoded);
-  const errors = sources.flatMap(({ hasSensor, hasTraffic, path }): InvalidSetting[] => {
-    if (!hasSensor || !hasTraffic) return [];
-    return [{ path: [...path, "traffic"], about: "key", found: "both sensor and traffic", expected: "one of them" }];
+  const errors = sources.flatMap(({ hasSensor, hasTraffic, hasSenders, path }): InvalidSetting[] => {
+    if (!hasSensor || !hasTraffic || hasSenders) return [];
+    const hint = "for commands beside readings, give traffic a from and a to, such as from: gateways, to: random";
+    return [
+      { path: [...path, "traffic"], about: "key", found: "both sensor and traffic", expected: "one of them", hint },
+    ];
   });
-  if (typeof decoded.audience !== "object" || !sources.some(({ hasTraffic }) => hasTraffic)) return errors;
+  if (typeof decoded.audience !== "object" || !surveySources(decoded).hasOnlyTraffic) return errors;
   const { audience } = decoded;
   const expected = "none with traffic, whose messages carry no readings";
   const limits = (["alarm", "tolerance", "perNode"] as const).filter((key) => audience[key] !== undefined);
@@ -212,8 +217,16 @@ function checkSensor(decoded: DecodedScenario): InvalidSetting[] {
   return [{ path: ["sensor"], about: "value", expected: `settings of one kind: ${kinds}`, hint }];
 }
 
-function checkAudience({ nodes, audience }: DecodedScenario): InvalidSetting[] {
+function checkAudience(decoded: DecodedScenario): InvalidSetting[] {
+  const { nodes, audience } = decoded;
   const who = typeof audience === "object" ? audience.who : audience;
+  if (surveySources(decoded).hasOnlyDestinations) {
+    const [found, expected] = [
+      "subscribers beside traffic.to",
+      "no audience, since every message has its own destinations",
+    ];
+    return who === "sink" ? [] : [{ path: ["audience"], about: "key", found, expected, hint: "remove one of the two" }];
+  }
   if (who === "sink" && nodes.gateways === 0)
     return [{ path: ["nodes", "gateways"], about: "value", expected: "at least 1 when the audience is the sink" }];
   const nodeCount = nodes.count === undefined ? Infinity : nodes.count + (nodes.gateways ?? 0);

@@ -3,45 +3,15 @@
 import { CHANNEL_RANGE } from "../../models/base/channel-numbers.ts";
 import { choice, describe, integer, quantity, setting, variant } from "../../models/base/parameters.ts";
 import { withSharedSettings } from "./catalogues.ts";
+import { NODE_SELECTORS, nodeListSetting, selectorOptions } from "./describe-selectors.ts";
 
 // Target and timing settings, shared by all kinds of fault.
-
-const nodeName = { type: "text", names: "node", doc: "A node's name." } as const;
-const coordinate = quantity("coordinate", { doc: "Along x, then along y." });
-
-const nodeListSetting = { type: "list", doc: "These nodes.", of: nodeName, minimumLength: 1 } as const;
-
-const NODE_SELECTORS = ["all", "relays", "main-relay", "leaves", "gateways"] as const;
-
-const region = {
-  type: "group",
-  doc: "All nodes in a region, gateways among them: { near: node-3, within: 20 m }, or { x: [0 m, 30 m], y: [0 m, 30 m] }.",
-  members: describe({
-    near: {
-      type: "one-of",
-      doc: "The centre of a circle.",
-      options: [
-        nodeName,
-        { type: "list", doc: "A point, [x, y].", of: coordinate, minimumLength: 2, maximumLength: 2 },
-      ],
-      optional: true,
-    },
-    within: quantity("length", { doc: "Its radius.", optional: true }),
-    x: { type: "interval", of: coordinate, doc: "From the left to the right side of a rectangle.", optional: true },
-    y: { type: "interval", of: coordinate, doc: "From its lower to its upper side.", optional: true },
-  }),
-} as const;
 
 export const faultTargetSettings = describe({
   who: {
     type: "one-of",
-    doc: "The nodes it may affect: all sensing nodes, relays, the relay on which most nodes depend, leaves, gateways, a list of nodes, one node by name, or all in a region.",
-    options: [
-      choice(NODE_SELECTORS, { doc: "A part of the network." }),
-      nodeListSetting,
-      { ...nodeName, doc: "This node, by its name.", beside: NODE_SELECTORS },
-      region,
-    ],
+    doc: "The nodes it may affect: all sensing nodes, relays, the relay on which most nodes depend, leaves, gateways, a list of nodes, one node or group by name, or all in a region.",
+    options: selectorOptions(NODE_SELECTORS),
     default: "all",
     source: "own definition",
   },

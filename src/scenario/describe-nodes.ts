@@ -2,9 +2,9 @@
 
 import { choice, integer, quantity, setting, variant } from "../../models/base/parameters.ts";
 import { partCatalogue } from "../../models/part/catalogue.ts";
-import { trafficGenerators } from "../../models/sensor/traffic.ts";
 import { builtInCatalogues } from "./built-in-catalogues.ts";
 import { catalogueNames } from "./catalogues.ts";
+import { trafficKinds } from "./describe-traffic.ts";
 
 const NODE_LIST = {
   type: "list",
@@ -139,12 +139,12 @@ const groupsSetting = setting({
         doc: "Their sensor, if all give single readings; none silences them.",
         optional: true,
       }),
-      traffic: variant(trafficGenerators, {
-        doc: "Their traffic generator, in a scenario without sensors.",
+      traffic: variant(trafficKinds, {
+        doc: "Their traffic generator; beside sensors, it needs a to.",
         optional: true,
       }),
       mobility: variant(mobilities, {
-        doc: "Their movement. A group with only this setting may name gateways.",
+        doc: "Their movement. A group with only this setting, a name or traffic may name gateways.",
         optional: true,
       }),
     },

@@ -66,8 +66,9 @@ export function expandScenario(root: MutableSettings): void {
   const hasTraffic = sources.some(({ traffic }) => traffic !== undefined);
   const hasMessages = hasTraffic || sources.some(({ sensor }) => sensor !== undefined);
   if (audience === undefined || audience === null) root.audience = hasMessages ? {} : { who: "all" };
-  // A heartbeat would repeat a message that the generator made only once.
-  if (hasTraffic) root.reporting ??= { silence: "off" };
+  // A heartbeat would repeat a message that the generator made only once. One with destinations is never repeated, and they need keep-alives.
+  if (sources.some(({ traffic }) => traffic !== undefined && !(isSettings(traffic) && traffic.to)))
+    root.reporting ??= { silence: "off" };
   if (typeof audience === "string" || typeof audience === "number") root.audience = { who: audience };
   if (isSettings(topology) && isSettings(topology.link)) {
     expandLoss(topology.link);

@@ -6,6 +6,11 @@ export const LOSS_CODES = {
     cause: "Under half of the messages arrived, and frames found their queue full.",
     remedy: "Send less at once, or raise `radio.queue`. If the overload lasts, send less often.",
   },
+  "unreached-destinations": {
+    level: "warning",
+    cause: "None of the messages for some destinations arrived.",
+    remedy: "Follow one with `explain --message`. For a flood, check `ttl`.",
+  },
   "cell-full": {
     level: "warning",
     cause: "Frames came faster than their TSCH cell recurs, and over 5 % of the deliveries are missing.",

@@ -16,6 +16,11 @@ export const PROTOCOL_CODES = {
     cause: "A module or guest published, but delivered nothing.",
     remedy: "Call `deliver` with the sender's timestamp.",
   },
+  "wrong-receiver": {
+    level: "warning",
+    cause: "Messages were delivered at other nodes than their destinations, or only at nodes that do not subscribe.",
+    remedy: "Name each message's destination in `published`, and deliver it only there.",
+  },
   "nothing-published": {
     level: "warning",
     cause: "No guest reported a message as sent.",

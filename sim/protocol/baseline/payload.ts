@@ -185,6 +185,8 @@ const TRAFFIC_CODEC: SampleCodec = {
   change: () => 0,
 };
 
+export const TRAFFIC_FORMAT: PayloadFormat = { form: "binary", unit: "", samples: TRAFFIC_CODEC };
+
 /** A single reading as a whole payload. */
 export const FLOAT_CODEC: Pick<SampleCodec, "encodeBare" | "decodeBare" | "change"> = {
   encodeBare: encodeFloat,
@@ -393,7 +395,7 @@ interface PayloadSettings extends DeadbandSettings {
  * @throws ProtocolSettingError as {@link resolveSampleCodec}
  */
 export function resolvePayloadFormat(settings: PayloadSettings, context: ProtocolContext): PayloadFormat {
-  if (context.trafficBytes !== undefined) return { form: "binary", unit: "", samples: TRAFFIC_CODEC };
+  if (context.trafficBytes !== undefined) return TRAFFIC_FORMAT;
   const { payload, decimals, unit = context.sensorUnit ?? "" } = settings;
   return { form: toPayloadForm(payload), decimals, unit, samples: resolveSampleCodec(settings, context) };
 }

@@ -1,10 +1,11 @@
 /** Selects, timestamps, batches and encodes samples for publication. */
 
-import type { Host, PlainData, SampleBlock } from "../../host.ts";
+import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
 import { BaseNode } from "../mesh/base-node.ts";
 import type { Comparison } from "../mesh/change-comparison.ts";
 import { type RateLimitSettings, ReportRateLimiter } from "../mesh/report-rate-limit.ts";
 import { TimestampGenerator } from "../mesh/timestamp-generator.ts";
+import type { DestinationTopics } from "./mqtt/destination-topics.ts";
 import {
   BATCH_BYTES_MAX,
   encodeReadings,
@@ -29,6 +30,8 @@ export interface SampleReporterSettings {
   readonly rateLimit?: RateLimitSettings;
   /** Payload size limit, bytes. Batches are also sent on reaching 512 bytes. */
   readonly payloadBytes?: number | undefined;
+  /** Set if some messages have destinations. */
+  readonly destinations?: DestinationTopics | undefined;
 }
 
 /** Timer IDs reserved on every reporting node. */
@@ -37,7 +40,8 @@ const HEARTBEAT_TIMER = 10;
 
 export interface PayloadSink {
   hasRoom(): boolean;
-  publish(payload: Uint8Array): void;
+  /** @param topic that of a destination; default: the node's own */
+  publish(payload: Uint8Array, topic?: string): void;
 }
 
 type SampleReporterState = {
@@ -104,6 +108,12 @@ export class SampleReporter {
    */
   report(block: SampleBlock, index: number, takenAtUs: number, sink: PayloadSink): void {
     const value = block.values[index];
+    const ordinal = block.firstOrdinal + index;
+    const to = this.#settings.destinations && this.#host.destinationsOf?.(ordinal);
+    if (to !== undefined) {
+      this.#publishTo(to, value, ordinal, takenAtUs, sink);
+      return;
+    }
     if (!this.#isDue(value)) return;
     const urgency = this.#rateLimiter.classify(value, takenAtUs, this.#timestamps.lastMonotonicMs);
     if (urgency === "later") return;
@@ -114,10 +124,27 @@ export class SampleReporter {
     }
     this.#rule.published(value);
     this.#rateLimiter.markReported();
-    this.#lastOrdinal = block.firstOrdinal + index;
+    this.#lastOrdinal = ordinal;
     const reading = this.#stamp(value, takenAtUs);
     if (batchUs === undefined) this.#publish([reading], sink);
     else this.#addToBatch(reading, batchUs, urgency === "now", sink);
+  }
+
+  /** Publishes a generated message once for each destination. It is no state, so it is never filtered, batched or repeated. */
+  #publishTo(to: readonly Address[], sizeBytes: number, ordinal: number, takenAtUs: number, sink: PayloadSink): void {
+    const host = this.#host;
+    if (!sink.hasRoom()) {
+      host.note("overflow");
+      return;
+    }
+    const topics = this.#settings.destinations!;
+    const message = this.#stamp(sizeBytes, takenAtUs);
+    const payload = topics.encode(host.address!, message);
+    host.published(ordinal, message.timestampMs);
+    for (const one of to) {
+      if (sink.hasRoom()) sink.publish(payload, topics.topicOf(one));
+      else host.note("crowded-out");
+    }
   }
 
   /** Restarts the timers at boot. */

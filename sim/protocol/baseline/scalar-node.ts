@@ -5,13 +5,15 @@ import { BaseNode } from "../mesh/base-node.ts";
 import type { Comparison } from "../mesh/change-comparison.ts";
 import { DuplicateFilter } from "../mesh/duplicate-filter.ts";
 import { createRelay, type FloodSettings } from "../mesh/forwarding-settings.ts";
+import type { AddressedTraffic } from "../mesh/protocol-model.ts";
 import { hopCount, type MessageCodec, type Relay } from "../mesh/relay.ts";
 import { type RateLimitSettings, ReportRateLimiter, type Urgency } from "../mesh/report-rate-limit.ts";
 import type { MessageIdTable } from "../mesh/seen-cache.ts";
 import { TimestampGenerator } from "../mesh/timestamp-generator.ts";
+import { type FloodedMessage, MULTICAST, trafficCodec, withDestination } from "./addressed-message.ts";
 import type { ScalarReport, ScalarRule } from "./report-rule.ts";
 import { BATCH_TIMER } from "./sample-reporter.ts";
-import { AGE_BYTES, encodeScalar, type ScalarMessage, type ValueCodec } from "./scalar-message.ts";
+import { AGE_BYTES, encodeScalar, type ScalarMessage, TRAFFIC_PAYLOAD, type ValueCodec } from "./scalar-message.ts";
 
 /** Configuration shared by all nodes. */
 export interface ScalarNetwork extends FloodSettings {
@@ -25,7 +27,8 @@ export interface ScalarNetwork extends FloodSettings {
   readonly rateLimit: RateLimitSettings;
   /** Maximum batching delay, µs; `undefined` disables batching. */
   readonly batchUs: number | undefined;
-  readonly codec: MessageCodec<ScalarMessage>;
+  readonly codec: MessageCodec<FloodedMessage>;
+  readonly addressed: AddressedTraffic | undefined;
   /** Set unless the samples are single readings. */
   readonly values: ValueCodec | undefined;
   /** The encoded size of a value, with `values`. */
@@ -65,8 +68,8 @@ export class ScalarNode extends BaseNode {
   readonly #network: ScalarNetwork;
   readonly #rule: ScalarRule;
   readonly #rateLimiter: ReportRateLimiter;
-  readonly #duplicates: DuplicateFilter<ScalarMessage>;
-  readonly #relay: Relay<ScalarMessage>;
+  readonly #duplicates: DuplicateFilter<FloodedMessage>;
+  readonly #relay: Relay<FloodedMessage>;
   /** The last sample sent; heartbeats repeat it. */
   #sentOrdinal: number | undefined;
   readonly #timestamps: TimestampGenerator;
@@ -103,6 +106,13 @@ export class ScalarNode extends BaseNode {
 
   override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
     const value = block.values[index];
+    const ordinal = block.firstOrdinal + index;
+    const to = this.#network.addressed && this.#host.destinationsOf?.(ordinal);
+    if (to === undefined) this.#report(value, ordinal, takenAtUs);
+    else this.#sendTo(to, value, ordinal, takenAtUs);
+  }
+
+  #report(value: number, ordinal: number, takenAtUs: number): void {
     let urgency = "soon" as Urgency;
     const report = this.#rule.take(value, () => {
       urgency = this.#rateLimiter.classify(value, takenAtUs, this.#timestamps.lastMonotonicMs);
@@ -110,16 +120,44 @@ export class ScalarNode extends BaseNode {
     });
     if (report === undefined) return;
     this.#rateLimiter.markReported();
-    const ordinal = block.firstOrdinal + index;
     if (this.#network.batchUs === undefined) this.#transmit(report, ordinal, takenAtUs);
     else this.#addToBatch(report.value, ordinal, takenAtUs, urgency === "now");
+  }
+
+  /** Floods a generated message once, or routes a datagram to each destination. */
+  #sendTo(to: readonly Address[], sizeBytes: number, ordinal: number, takenAtUs: number): void {
+    const host = this.#host;
+    const timestampMs = this.#timestamps.next(takenAtUs);
+    host.published(ordinal, timestampMs);
+    const fields = { nodeId: host.name, ttl: this.#relay.initialTtl, timestampMs, value: sizeBytes };
+    const message = encodeScalar(fields, TRAFFIC_PAYLOAD);
+    if (this.#network.route === "flood")
+      this.#relay.originate(withDestination(to.length === 1 ? to[0] : MULTICAST, message), timestampMs);
+    else for (const one of to) host.sendDatagram!(message, one === this.#network.addressed!.sink ? undefined : one);
+  }
+
+  onDatagram(datagram: Uint8Array): void {
+    const message = this.#network.addressed && trafficCodec.decode(datagram.slice());
+    if (message === undefined) this.#host.note("malformed");
+    else if (this.#duplicates.knows(message.nodeId, message.timestampMs)) this.#host.note("duplicate");
+    else {
+      this.#duplicates.markSeen(message);
+      this.#host.deliver(message.nodeId, message.timestampMs, message.value, 0);
+    }
+  }
+
+  #isForThisNode({ nodeId, to }: FloodedMessage): boolean {
+    if (to === undefined) return this.#relay.deliversLocally;
+    const { sink, isCandidate } = this.#network.addressed!;
+    const address = this.#host.isGateway ? sink : this.#host.address!;
+    return to === MULTICAST ? isCandidate(nodeId, address) : to === address;
   }
 
   override onFrame(frame: Uint8Array, from: Address): void {
     const message = this.#duplicates.receive(frame, from);
     if (message === undefined) return;
     this.#duplicates.markSeen(message);
-    if (this.#relay.deliversLocally) this.#deliver(message);
+    if (this.#isForThisNode(message)) this.#deliver(message);
     if (this.#host.isLeaf === true) return;
     // Each corrupted copy looks like a new message, so only the hop limit ends their flood. A TTL above it is itself corrupt.
     if (message.ttl > this.#relay.initialTtl) this.#host.note("ttl-expired");

@@ -24,6 +24,7 @@ import { defineProtocol, ProtocolSettingError } from "../mesh/protocol-model.ts"
 import { rateLimitSettings } from "../mesh/report-rate-limit.ts";
 import { MessageIdTable } from "../mesh/seen-cache.ts";
 import { FILTER_PARAMETER } from "../mesh/smoothing.ts";
+import { addressedFloodCodec, FLOOD_HEADER_BYTES, trafficCodec } from "./addressed-message.ts";
 import type { Batch } from "./batch.ts";
 import { batchNotes, everySampleHeartbeat } from "./batch.ts";
 import { MQTT_PARAMETERS } from "./mqtt/settings.ts";
@@ -95,13 +96,18 @@ export function buildScalarProtocol(
       "increase traffic.size instead",
     );
   const values = isTraffic ? TRAFFIC_PAYLOAD : samples;
-  const codec = values === undefined ? scalarCodec : opaqueMessageCodec(values);
+  const { addressed } = context;
+  const plainCodec = values === undefined ? scalarCodec : opaqueMessageCodec(values);
+  const codec = addressed && route === "flood" ? addressedFloodCodec(plainCodec) : plainCodec;
+  const addressedBytes = (node: string) =>
+    addressed ? scalarBytes(node, false, 0, addressed.sizeBytes) + (route === "flood" ? FLOOD_HEADER_BYTES : 0) : 0;
   const sizes = samples && measureSamples(samples, context);
   const typicalBytes = context.trafficBytes ?? sizes?.typicalBytes;
   const longestBytes = context.trafficBytes ?? sizes?.longestBytes;
   const network = {
     ...settings,
     codec,
+    addressed,
     values,
     bytesOf: sizes?.bytesOf,
     heartbeatUs: heartbeatUs(settings, context),
@@ -114,10 +120,16 @@ export function buildScalarProtocol(
   return {
     sampleWork: withAlarmCheckWork(sampleWork, batch !== "off" || rateLimit.apartUs > 0, context),
     needs: routeNeeds(route),
+    ...(addressed && route === "tree" && { usesDatagrams: true }),
     ...frameReaders(codec, route, settings),
-    frameName: (frame) => relayedName(samples?.member ?? (isTraffic ? "message" : "reading"), codec, frame),
+    frameName: (frame) =>
+      relayedName(samples?.member ?? (isTraffic || addressed ? "message" : "reading"), codec, frame) ??
+      (addressed && relayedName("message", trafficCodec, frame)),
     messageBytesOf: (node) =>
-      scalarBytes(node, hasSlope, batch === "off" ? 0 : batchCapacity(longestBytes) - 1, longestBytes),
+      Math.max(
+        addressedBytes(node),
+        scalarBytes(node, hasSlope, batch === "off" ? 0 : batchCapacity(longestBytes) - 1, longestBytes),
+      ),
     ...(typicalBytes !== undefined && { messageBytes: scalarBytes(TYPICAL_NAME, false, 0, typicalBytes) }),
     create: (host) => new ScalarNode(host, network),
     restore: (host, state) => new ScalarNode(host, network, state as ScalarState),
@@ -126,7 +138,14 @@ export function buildScalarProtocol(
 
 /** Describes the chosen route for the user. */
 export function scalarNotes(settings: ScalarSettings, context: ProtocolContext): string[] {
-  return [routeNote("Values", settings, context)];
+  const { addressed } = context;
+  const notes = addressed?.isOnlyTraffic ? [] : [routeNote("Values", settings, context)];
+  if (addressed === undefined) return notes;
+  const way =
+    resolveRoute(settings.route, context) === "tree"
+      ? "routed to each in a datagram of its own"
+      : `flooded once, over ${settings.ttl} hops, and delivered only there`;
+  return [...notes, `A message with destinations is ${way} (route).`];
 }
 
 type ValueSettings = ScalarSettings & DeadbandSettings & { readonly batch: Batch };
@@ -167,6 +186,7 @@ const valueProtocol = {
   diagnosticTraits: routeTraits,
   heartbeats: meshHeartbeats,
   carriesWindows: true,
+  carriesDestinations: true,
   facts: FORWARDING_COUNTERS,
 } as const;
 

@@ -139,7 +139,12 @@ function checkedSendCalls(host: Host, { nodes }: HostBounds, checkAction: (call:
   };
   const { timing, sendDatagram } = host;
   return {
-    ...(sendDatagram && { sendDatagram: (datagram, to) => host.sendDatagram!(checked("sendDatagram", datagram), to) }),
+    ...(sendDatagram && {
+      sendDatagram(datagram, to) {
+        requireArgument(to === undefined || (isCount(to) && to < nodes), "sendDatagram", "the address of a node", to);
+        host.sendDatagram!(checked("sendDatagram", datagram), to);
+      },
+    }),
     ...(timing && {
       timing: withOverrides(timing, {
         broadcastTimed: (frame, token) => timing.broadcastTimed(checked("timing.broadcastTimed", frame), token),
@@ -186,15 +191,30 @@ function checkedRecordCalls(
   host: Host,
   bounds: HostBounds,
   checkDelivery: NodeCodec["checkDelivery"],
-): Pick<Host, "published" | "deliver" | "record"> {
+): Pick<Host, "destinationsOf" | "published" | "deliver" | "record"> {
   const STAMP = "a time stamp in whole ms";
+  const requireOrdinal = (call: string, ordinal: number) => {
+    const isTaken = ordinal === NO_SAMPLE || (isCount(ordinal) && ordinal <= bounds.lastOrdinal);
+    const expected = "the sample's ordinal, block.firstOrdinal + index, or NO_SAMPLE for a message without one";
+    requireArgument(isTaken, call, expected, ordinal);
+  };
+  const areAddresses = (all: readonly number[]) =>
+    all.length > 0 && all.every((one) => isCount(one) && one < bounds.nodes);
   return {
-    published(ordinal, timestampMs, value) {
-      const isTaken = ordinal === NO_SAMPLE || (isCount(ordinal) && ordinal <= bounds.lastOrdinal);
-      const expected = "the sample's ordinal, block.firstOrdinal + index, or NO_SAMPLE for a message without one";
-      requireArgument(isTaken, "published", expected, ordinal);
+    destinationsOf(ordinal) {
+      requireOrdinal("destinationsOf", ordinal);
+      return host.destinationsOf?.(ordinal)?.slice(); // copied, since the list is shared
+    },
+    published(ordinal, timestampMs, value, to) {
+      requireOrdinal("published", ordinal);
       requireArgument(isCount(timestampMs), "published", STAMP, timestampMs);
-      host.published(ordinal, timestampMs, value);
+      requireArgument(
+        to === undefined || areAddresses([to].flat()),
+        "published",
+        "one or more addresses of nodes as the destination",
+        to,
+      );
+      host.published(ordinal, timestampMs, value, to);
     },
     deliver(origin, timestampMs, value, hops = 0, perSample) {
       requireArgument(typeof origin === "string", "deliver", "the name of the measuring node", origin);
@@ -329,6 +349,7 @@ export function defineProtocol<const G extends Parameters = Record<never, never>
       facts: { ...facts, ...CODEC_COUNTERS },
       build,
       carriesTraffic: true,
+      carriesDestinations: true,
       carriesTexts: true,
       carriesWindows: true,
     }),

@@ -227,7 +227,7 @@ function selectForwarding(
 export type Route = "flood" | "tree";
 
 export const ROUTE_PARAMETER = choice(["tree", "flood"], {
-  doc: "tree: hop by hop to the gateway; flood: gossip to all nodes. Default: tree if the gateway is the only subscriber.",
+  doc: "tree: hop by hop to the gateway, or to a message's destinations (traffic.to); flood: gossip to all nodes. Default: tree if the gateway is the only subscriber.",
   optional: true,
 });
 
@@ -238,7 +238,8 @@ type RouteSetting = Value<typeof ROUTE_PARAMETER>;
  * @throws ProtocolSettingError for a tree with other subscribers or no gateway
  */
 export function resolveRoute(route: RouteSetting, context: ProtocolContext): Route {
-  const chosen = route ?? (context.audience === "sink" ? "tree" : "flood");
+  const chosen =
+    route ?? (context.audience === "sink" && !(context.addressed && context.gateways === 0) ? "tree" : "flood");
   if (chosen === "tree" && context.audience !== "sink") {
     throw new ProtocolSettingError(
       "a tree reaches only the gateway",

@@ -7,18 +7,36 @@ import type { RadioRemedies } from "../../../models/base/radio-remedies.ts";
 import type { RngKey } from "../../../models/base/random.ts";
 import { ModelError } from "../../../models/base/setting-error.ts";
 import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
-import type { Protocol } from "../../host.ts";
+import type { Address, Protocol } from "../../host.ts";
 import { type Facts, NETWORK_COUNTERS, WINDOW_COUNTERS } from "./counters.ts";
 import type { Machine } from "./machine.ts";
 import type { ProtocolTraits } from "./protocol-traits.ts";
 import type { AlarmLimits, ReportTimes } from "./report-rate-limit.ts";
 
+/** What all nodes know of the traffic that has destinations (`traffic.to`). */
+export interface AddressedTraffic {
+  /** By address. */
+  readonly names: readonly string[];
+  /** The destination that stands for any gateway; −1 without one. */
+  readonly sink: Address;
+  /** The nodes other than gateways that a message can be for. */
+  readonly receivers: ReadonlySet<string>;
+  /** The largest payload, bytes. */
+  readonly sizeBytes: number;
+  /** Whether there is nothing else to send, so that the subscribers play no part. */
+  readonly isOnlyTraffic: boolean;
+  /** Whether a destination is among those that an origin's messages can be for. */
+  isCandidate(origin: string, destination: Address): boolean;
+}
+
 /** Scenario information available while building a protocol. */
 export interface ProtocolContext extends SampleSymbols {
   /** The network's sample encoder, if any. */
   readonly encoder: Encoder | undefined;
-  /** Set if samples are generated traffic; a sample's value is then its payload size. This is the largest, bytes. */
+  /** Set if all samples are generated traffic; a sample's value is then its payload size. This is the largest, bytes. */
   readonly trafficBytes?: number;
+  /** Set if some nodes' samples are generated traffic with destinations; the others may have sensors. */
+  readonly addressed?: AddressedTraffic;
   /** Set if no node has a sensor or a traffic generator. */
   readonly hasNoSamples?: true;
   /** Returns the text of a file that a setting names; omitted outside a simulation. */
@@ -115,6 +133,8 @@ export interface ProtocolModel<G extends Parameters> extends Model<G, ProtocolCo
   readonly carriesWindows?: true;
   /** Whether it can send every message of a traffic generator, given that it has no `delta`. */
   readonly carriesTraffic?: true;
+  /** Whether it sends messages to their {@link Host.destinationsOf}. */
+  readonly carriesDestinations?: true;
   /** Whether its nodes run without a sensor or subscribers. */
   readonly needsNoSensor?: true;
   /** The counters that its nodes increment. */

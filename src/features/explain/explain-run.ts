@@ -3,6 +3,7 @@
 import { formatRoundedDuration } from "../../../models/base/durations.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { SequenceDiagram } from "../../../reports/sequence/diagram.ts";
+import { destinationAddresses } from "../../../sim/destinations.ts";
 import type { IntervalFault, WorldFault } from "../../../sim/faults/fault.ts";
 import { Trace } from "../../../sim/trace/trace.ts";
 import { World } from "../../../sim/world.ts";
@@ -115,24 +116,32 @@ function* explainMessage(built: BuiltScenario, protocol: BuiltProtocol, name: st
   const message = parseMessageName(name);
   if (message === undefined) throw new QuestionError(`found the message ${name}, expected ORIGIN:TIMESTAMP.`);
   const origin = findNode(built, message.origin);
+  const { nodes } = built.world;
   const subscribers = [...built.members.keys()].filter(
     (one) =>
       one !== origin && built.members[one] !== NOT_A_SUBSCRIBER && isInReach(built.audience.rules.nearby, one, origin),
   );
-  if (node !== undefined && !subscribers.includes(node))
-    throw new QuestionError(`the node is not a subscriber of ${name}: name one of its receivers, or no node.`);
   const found = new SlowestMessages(
     built,
     (from, ms, at = node) => messageName(from, ms) === name && at === (node ?? at),
   );
   const world = new World(built.world, protocol.protocol, [found], protocol.changes);
   for (const slice of runInSlices(world, built.world.durationUs)) {
-    if (found.list.length > 0 && (node !== undefined || subscribers.length === 1)) break;
+    if (found.list.length > 0 && (node !== undefined || (found.last?.to ?? subscribers).length === 1)) break;
     yield slice / SLICES / 3;
   }
-  const one = found.list[0] ?? found.last;
+  // Only its publication shows whether a message has destinations.
+  const to = found.last?.to;
+  if (node !== undefined && to !== undefined && !to.includes(destinationAddresses(nodes)(node)))
+    throw new QuestionError(
+      `${name} is for ${formatNameList(to.map((one) => nodes[one].name))}: name one of these, or no node.`,
+    );
+  if (node !== undefined && to === undefined && !subscribers.includes(node))
+    throw new QuestionError(`the node is not a subscriber of ${name}: name one of its receivers, or no node.`);
+  const reached = found.list[0] ?? found.last;
+  const one = reached && { ...reached, ...(to && { to: node === undefined ? to : [node] }) };
   const explained = yield* part(runInquiries(built, protocol, one ? [messageInquiry(built, one, node)] : []), 1, 3);
-  const receiver = built.world.nodes[one?.delivery?.node ?? node ?? -1]?.name;
+  const receiver = nodes[one?.delivery?.node ?? node ?? to?.[0] ?? -1]?.name;
   const diagram = one && (yield* part(buildSequenceDiagram(built, protocol, { message, node: receiver }), 2, 3));
   return { ...explained, diagram };
 }

@@ -15,7 +15,7 @@ import { BurstDetector } from "./bursts.ts";
 import { findFalseDeaths } from "./false-deaths.ts";
 import { describeOutage, findOutages } from "./node-outages.ts";
 import { RunRecorder } from "./run-recorder.ts";
-import { describeMessage, SlowestMessages, type TimedMessage } from "./slow-messages.ts";
+import { type DeliveredMessage, describeMessage, SlowestMessages } from "./slow-messages.ts";
 
 /** Messages in flight may arrive this long after the failure, µs. Our choice. */
 const IN_FLIGHT_US = 60e6;
@@ -28,6 +28,8 @@ class ContactObserver implements Observer {
   readonly destinations: readonly Set<number>[];
   readonly #indices: ReadonlyMap<string, number>;
   readonly #sinks: ReadonlySet<number>;
+  /** The nodes whose messages have destinations, in place of the sinks. */
+  readonly #addressing = new Set<number>();
 
   constructor({ nodes }: Pick<WorldSpec, "nodes">, sinks: ReadonlySet<number>) {
     this.publishedUs = new Float64Array(nodes.length).fill(Number.NEGATIVE_INFINITY);
@@ -37,7 +39,15 @@ class ContactObserver implements Observer {
     this.#sinks = sinks;
   }
 
-  published(node: number, _ordinal: number, _timestampMs: number, _takenAtUs: number, atUs: number): void {
+  published(
+    node: number,
+    _ordinal: number,
+    _timestampMs: number,
+    _takenAtUs: number,
+    atUs: number,
+    to?: readonly number[],
+  ): void {
+    if (to !== undefined) this.#addressing.add(node);
     this.publishedUs[node] = atUs;
   }
 
@@ -47,7 +57,7 @@ class ContactObserver implements Observer {
 
   delivered(node: number, origin: string, _stampMs: number, _value: number, _hops: number, atUs: number): void {
     const from = this.#indices.get(origin);
-    if (from !== undefined && this.#sinks.has(node)) this.deliveredUs[from] = atUs;
+    if (from !== undefined && (this.#sinks.has(node) || this.#addressing.has(from))) this.deliveredUs[from] = atUs;
   }
 
   packetArrived(node: number, from: number, atUs: number): void {
@@ -132,7 +142,7 @@ export interface Survey {
   /** Those of the measured time first, by kind and worst first; the number per kind is limited. */
   readonly findings: readonly Finding[];
   /** The slowest messages delivered, slowest first; those of the warm-up come last. */
-  readonly slowest: readonly (Required<TimedMessage> & Pick<Finding, "sentence" | "isInWarmup">)[];
+  readonly slowest: readonly (DeliveredMessage & Pick<Finding, "sentence" | "isInWarmup">)[];
 }
 
 /** Per kind. Our choice. */

@@ -23,9 +23,13 @@ export interface TimedMessage {
   /** Its origin. */
   readonly node: number;
   readonly publishedUs: number;
+  /** Its destinations, if it has any. */
+  readonly to?: readonly number[];
   /** At the last subscriber that it reached; the latency is that of the metrics, from the sample. Absent: it reached none. */
   readonly delivery?: { readonly node: number; readonly atUs: number; readonly latencyUs: number };
 }
+
+export type DeliveredMessage = Required<Omit<TimedMessage, "to">>;
 
 /** Messages kept, and causes named per message. Our choice. */
 const MAX_LISTED = 10;
@@ -38,7 +42,7 @@ type Selector = (origin: string, timestampMs: number, receiver?: number) => bool
 /** Keeps the slowest of the selected messages; those published in the warm-up rank below all others. */
 export class SlowestMessages implements Observer {
   /** In the order of their rank. */
-  list: readonly Required<TimedMessage>[] = [];
+  list: readonly DeliveredMessage[] = [];
   /** The last publication selected. */
   last: TimedMessage | undefined;
   readonly #names: readonly string[];
@@ -49,16 +53,24 @@ export class SlowestMessages implements Observer {
   constructor({ world, members, audience }: BuiltScenario, selects: Selector) {
     this.#names = world.nodes.map(({ name }) => name);
     // With a warm-up, the record would drop the latencies of its messages.
-    this.#record = new RunRecord(this.#names, members, undefined, undefined, 0, audience.rules.nearby);
+    const gateways = new Set(world.nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : [])));
+    this.#record = new RunRecord(this.#names, members, gateways, undefined, 0, audience.rules.nearby);
     this.#selects = selects;
     this.#warmupUs = world.warmupUs ?? 0;
   }
 
-  published(node: number, ordinal: number, timestampMs: number, takenAtUs: number, atUs: number): void {
-    this.#record.published(node, ordinal, timestampMs, takenAtUs, atUs);
+  published(
+    node: number,
+    ordinal: number,
+    timestampMs: number,
+    takenAtUs: number,
+    atUs: number,
+    to?: readonly number[],
+  ): void {
+    this.#record.published(node, ordinal, timestampMs, takenAtUs, atUs, to);
     const origin = this.#names[node]!;
     if (this.#selects(origin, timestampMs))
-      this.last = { message: messageName(origin, timestampMs), node, publishedUs: atUs };
+      this.last = { message: messageName(origin, timestampMs), node, publishedUs: atUs, ...(to && { to }) };
   }
 
   delivered(node: number, origin: string, timestampMs: number, value: number, hops: number, atUs: number): void {
@@ -86,21 +98,24 @@ const formatTime = (us: number) => formatInUnit(us, 3, ["s", "ms"]);
 
 /** "Message node-47:1767225735026, sent after 2 min 15 s, took 138.2 s to gateway." */
 export function describeMessage(one: TimedMessage, names: readonly string[], when: TimePhrases): string {
-  const { message, publishedUs, delivery } = one;
-  const outcome = delivery ? `took ${formatTime(delivery.latencyUs)} to ${names[delivery.node]}` : "was not delivered";
+  const { message, publishedUs, delivery, to } = one;
+  const missed = to === undefined ? "" : ` to ${formatNameList(to.map((node) => names[node]!))}`;
+  const outcome = delivery
+    ? `took ${formatTime(delivery.latencyUs)} to ${names[delivery.node]}`
+    : `was not delivered${missed}`;
   return `Message ${message}, sent ${when.at(publishedUs)}, ${outcome}.`;
 }
 
 /**
  * Asks what became of a message.
- * @param receiver the subscriber to explain; default: the last one reached, or else the sink
+ * @param receiver the subscriber to explain; default: the last one reached, or else its first destination or the sink
  */
 export function messageInquiry(built: BuiltScenario, one: TimedMessage, receiver?: number): Inquiry {
   const { message, node, publishedUs, delivery } = one;
   const untilUs = Math.min(built.world.durationUs, delivery ? delivery.atUs + 1 : publishedUs + FOLLOWED_US);
   const explain = (recorder: RunRecorder, world: World) => {
     const { trace, names, timePhrases: when } = recorder;
-    const context = recorder.lossContext(world, node, untilUs, receiver);
+    const context = recorder.lossContext(world, node, untilUs, receiver ?? (one.to && (delivery?.node ?? one.to[0])));
     const story = { node, beginUs: publishedUs, message, sentences: [describeMessage(one, names, when)] };
     if (delivery === undefined) {
       const journeys = traceJourneys(trace, { ...context, node, fromUs: publishedUs }).slice(0, 1);

@@ -1,5 +1,7 @@
 /** Analyses how the loss of a relay affects the nodes behind it. */
+
 import { etxTree, NO_PARENT } from "../../../sim/net/etx-tree.ts";
+import type { RoutingRole } from "../../../sim/net/routes.ts";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 
@@ -38,7 +40,7 @@ export function mainRelay(parents: Int32Array, isGateway: (node: number) => bool
 }
 
 /** Each node's next hop towards a gateway, and the same `without` one node. */
-export function routingTree({ nodes, medium }: Pick<WorldSpec, "nodes" | "medium">) {
+export function routingTree({ nodes, medium }: Pick<WorldSpec, "medium"> & { readonly nodes: readonly RoutingRole[] }) {
   const { graph, meanLoss } = createMedium(medium).reachability();
   const gateways = nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : []));
   const isLeaf = Uint8Array.from(nodes, (node) => (node.isLeaf === true ? 1 : 0));

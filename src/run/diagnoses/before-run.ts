@@ -30,6 +30,7 @@ export function diagnoseBeforeRun(
     // Reach at time 0 predicts nothing for moving nodes.
     ...(spec.movement ? [] : [beyondAccessPoints, missingScanners]),
     sleepingSubscribers,
+    sleepingDestinations,
     impossibleHandshake,
     oversizedStream,
     tooManyChildren,
@@ -63,18 +64,42 @@ function missingScanners({ spec, medium, context, protocol }: Subject): NodeDiag
   return silenceDiagnosis({ code: "no-scanner", path: setting }, unheard, reason, "can arrive");
 }
 
-/** Compares the way in which a protocol reaches its subscribers with what their MAC receives while they sleep. */
-function sleepingSubscribers({ spec, medium, context, members, protocol, traits }: Subject): NodeDiagnostic[] {
-  // A protocol's own MAC decides when it listens, and Friends store messages for their Low Power nodes.
-  if (context.hasNoSamples || protocol.usesPhy || traits.zephyrMesh?.hasFriends) return [];
+/** Compares the way in which a protocol reaches a node with what its MAC receives while it sleeps. */
+function missesMessages(
+  { protocol, world: spec, medium }: ProtocolWorld,
+  context: Subject["context"],
+  node: number,
+): boolean {
+  // A protocol's own MAC decides when it listens.
+  if (protocol.usesPhy) return false;
   // Code that declares nothing may broadcast.
   const { broadcast } = protocol.needs ?? { broadcast: true };
   // LoRaWAN gateways hold a unicast until the device's next receive window, and access points while it stays associated.
   const holdsUnicasts = context.hearsAfterSending || (spec.usesAccessPoints && !context.forgetsConnections);
-  const misses = (node: number) =>
-    broadcast ? medium.hearsBroadcasts?.(node) === false : medium.sleepsUnasked?.(node) && !holdsUnicasts;
+  return broadcast ? medium.hearsBroadcasts?.(node) === false : medium.sleepsUnasked?.(node) === true && !holdsUnicasts;
+}
+
+/** The names of the destinations that sleep through a protocol's messages. */
+export function findDeafDestinations(own: ProtocolWorld, context: Subject["context"]): string[] {
+  const { names = [], receivers } = context.addressed ?? {};
+  return names.filter((name, node) => receivers!.has(name) && missesMessages(own, context, node));
+}
+
+function sleepingDestinations({ spec, medium, context, protocol }: Subject): NodeDiagnostic[] {
+  const nodes = findDeafDestinations({ protocol, world: spec, medium }, context);
+  if (nodes.length === 0) return [];
+  const { setting, value } = context.remedies.receiversOn;
+  const text = `${nodes.length} destinations miss ${(protocol.needs?.broadcast ?? !protocol.needs) ? "flooded messages" : "messages"} while asleep (${formatNameList(nodes)}): write ${setting}: ${value}.`;
+  return [diagnoseNodes("deaf-subscribers", text, setting, { nodes })];
+}
+
+function sleepingSubscribers({ spec, medium, context, members, protocol, traits }: Subject): NodeDiagnostic[] {
+  // Friends store messages for their Low Power nodes.
+  if (context.hasNoSamples || traits.zephyrMesh?.hasFriends) return [];
+  const { broadcast } = protocol.needs ?? { broadcast: true };
+  const own = { protocol, world: spec, medium };
   const nodes = spec.nodes.flatMap(({ name }, node) =>
-    members[node] !== NOT_A_SUBSCRIBER && misses(node) ? [name] : [],
+    members[node] !== NOT_A_SUBSCRIBER && missesMessages(own, context, node) ? [name] : [],
   );
   if (nodes.length === 0) return [];
   const { setting, value } = context.remedies.receiversOn;

@@ -24,6 +24,7 @@ const EXPLAINING_CODES = new Set<DiagnosticCode>([
   "duty-cycle-drops",
   "deaf-subscribers",
   "nothing-delivered",
+  "wrong-receiver",
   "guest-crashed",
   "lost",
   "beyond-access-point",
@@ -127,8 +128,13 @@ function lowPdr({ record, traffic, expectedDeliveries, subscribers }: RunTotals)
   const isKnown = count > NOTABLE_SHARE * transmissions;
   const advice = isKnown
     ? `The most frequent loss is ${cause} (${count}). ${remedy}.`
-    : "Few frames were lost, so the protocol did not send or deliver to all subscribers in time. Let warmup cover its start-up; resonance explain --message follows a message.";
-  const audience = subscribers > 1 ? " If the protocol serves only gateways, it needs one, and audience: sink." : "";
+    : counters.has("ttl-expired") && record.addressingNodes.size > 0
+      ? "Few frames were lost, but floods ended at their hop limit. Raise ttl."
+      : "Few frames were lost, so the protocol did not send or deliver to all subscribers in time. Let warmup cover its start-up; resonance explain --message follows a message.";
+  const audience =
+    subscribers > 1 && record.addressingNodes.size === 0
+      ? " If the protocol serves only gateways, it needs one, and audience: sink. If a module's messages are each for one node, name it in host.published."
+      : "";
   const values = { deliveries, expectedDeliveries, ...(isKnown && { cause, count }) };
   return [diagnose("low-pdr", `${summary} ${advice}${audience}`, { values })];
 }

@@ -48,7 +48,7 @@ function estimateProtocol(
   { world, members, audience }: BuiltScenario,
   { name, heartbeats }: BuiltProtocol,
 ): MemoryNeed {
-  const receivers = countReceivers(members, audience.rules.nearby);
+  const receivers = countReceivers(members, audience.rules.nearby, world.nodes);
   const need = { protocol: name, messages: 0, bytes: PEAK_BYTES.process, mostBytes: PEAK_BYTES.process, leastBytes: 0 };
   world.nodes.forEach(({ sensor, bootUs }, node) => {
     if (sensor === undefined) return;

@@ -10,7 +10,7 @@ import { formatNameList } from "../text/text-format.ts";
 import { type NodeDiagnostic, PREDICTED_CAUSES, silenceDiagnosis } from "./diagnosis.ts";
 
 /** Fewer messages may all be lost by chance, or still be under way. Our choice: at 50 % loss, 3 % of the nodes lose 5 in a row. */
-const LOST_MESSAGES_MIN = 5;
+export const LOST_MESSAGES_MIN = 5;
 /** A node that is down for this share of the run explains the silence of those behind it. Our choice. */
 const DOWN_SHARE = 0.9;
 /** The most frequent causes of loss are named until they make up this share. Our choice. */
@@ -34,7 +34,8 @@ export function diagnoseSilentNodes(
     one.diagnoses.flatMap(({ code, values }) => (PREDICTED_CAUSES.has(code) ? values.nodes : [])),
   );
   const subscribers = [...nodes.keys()].filter((node) => built.members[node] !== NOT_A_SUBSCRIBER);
-  const hasAudience = (node: number) => record.expectedReceivers[node] > 0;
+  // The causes below are about the way to the subscribers.
+  const hasAudience = (node: number) => record.expectedReceivers[node] > 0 && !record.addressingNodes.has(node);
   let silent = [...nodes.keys()].filter(
     (node) => due[node] > 0 && !nodes[node].isGateway && hasAudience(node) && !predicted.has(nodes[node].name),
   );

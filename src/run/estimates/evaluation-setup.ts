@@ -47,7 +47,7 @@ export function evaluationAssumptions(
   nodes: readonly NodeSpec[],
   unit?: string,
 ): string[] {
-  const sensing = nodes.filter(({ sensor }) => sensor !== undefined);
+  const sensing = nodes.filter(({ sensor, destinations }) => sensor !== undefined && destinations === undefined);
   return [
     ...(sensing.length === 0 ? [] : eventSentences(rules, sensing)),
     ...describePerNodeLimits(rules, nodes, unit),

@@ -4,6 +4,7 @@ import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diag
 import { formatInUnit } from "../../../models/base/durations.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { createFullState } from "../../../models/battery/battery.ts";
+import { destinationAddresses } from "../../../sim/destinations.ts";
 import type { PowerState } from "../../../sim/energy/ledger.ts";
 import { nodeCurrents, POWER_STATE, transmitCurrentA } from "../../../sim/energy/ledger.ts";
 import { faultsOfKind } from "../../../sim/faults/fault.ts";
@@ -18,6 +19,7 @@ import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { ProtocolResult } from "../result.ts";
 import type { TimedCallback } from "../slices.ts";
+import { formatNameList } from "../text/text-format.ts";
 import { formatClock } from "../text/time-format.ts";
 import { SpaceChecker } from "./one-space.ts";
 import { RecoveryChecker } from "./recovery.ts";
@@ -350,14 +352,17 @@ function measureState(state: unknown): StateSize {
   return { chars: unboundedChars + queuedChars, bufferChars, unboundedChars };
 }
 
-// Message invariants: only sent messages are delivered, none twice, and nodes that are down neither send nor receive. Deliveries are no
-// longer matched once a corruption fault starts. A clock that is set shows a time again, so different messages may share a timestamp.
+// Message invariants: only sent messages are delivered, none twice or at a wrong destination, and nodes that are down neither send nor
+// receive. Deliveries are no longer matched once a corruption fault starts. A clock that is set shows a time again, so different messages
+// may share a timestamp.
 
 /** The messages of one origin with one timestamp. */
 interface SentMessages {
   count: number;
   /** When the sample of the latest was taken. */
   takenAtUs: number;
+  /** The destinations of any of them; `undefined` if one is for the subscribers. */
+  to: readonly number[] | undefined;
 }
 
 export class MessageChecker implements Observer {
@@ -370,12 +375,14 @@ export class MessageChecker implements Observer {
   readonly #corruptUs: number;
   /** Numbers of deliveries to each node since it last lost its memory. */
   readonly #received: Map<SentMessages, number>[];
+  readonly #addressOf: (node: number) => number;
 
   constructor(spec: WorldSpec, violations: Violations) {
     this.#spec = spec;
     this.#violations = violations;
     this.#isUp = spec.nodes.map(() => false);
     this.#corruptUs = faultsOfKind(spec.faults, "corrupt")[0]?.atUs ?? Number.POSITIVE_INFINITY;
+    this.#addressOf = destinationAddresses(spec.nodes);
     this.#received = spec.nodes.map(() => new Map());
   }
 
@@ -395,14 +402,22 @@ export class MessageChecker implements Observer {
     if (!this.#isUp[node]) this.#violations.add("down", node, startUs, () => "sent a frame while it was down");
   }
 
-  published(node: number, _ordinal: number, timestampMs: number, takenAtUs: number, atUs: number): void {
+  published(
+    node: number,
+    _ordinal: number,
+    timestampMs: number,
+    takenAtUs: number,
+    atUs: number,
+    to?: readonly number[],
+  ): void {
     const { name } = this.#spec.nodes[node];
     const sent = this.#sent.get(name) ?? new Map<number, SentMessages>();
     this.#sent.set(name, sent);
     const earlier = sent.get(timestampMs);
-    if (earlier === undefined) sent.set(timestampMs, { count: 1, takenAtUs });
+    if (earlier === undefined) sent.set(timestampMs, { count: 1, takenAtUs, to });
     else if (earlier.takenAtUs !== takenAtUs && this.#wasClockSet(node, earlier.takenAtUs, atUs)) {
       earlier.count++;
+      earlier.to = to && earlier.to?.concat(to);
       earlier.takenAtUs = takenAtUs;
     } else {
       const cause = earlier.takenAtUs === takenAtUs ? "" : ", for different samples; give each a later timestamp";
@@ -429,6 +444,11 @@ export class MessageChecker implements Observer {
         () => `received ${message()}, which was never sent according to host.published`,
       );
       return;
+    }
+    if (sent.to?.includes(this.#addressOf(node)) === false && this.#spec.nodes[node].name !== origin) {
+      const describe = () =>
+        `was handed ${message()}, which is for ${formatNameList(sent.to!.map((one) => this.#spec.nodes[one].name))}`;
+      this.#violations.add("destination", node, atUs, describe);
     }
     const times = (this.#received[node].get(sent) ?? 0) + 1;
     if (times > sent.count) this.#violations.add("twice", node, atUs, () => `was handed ${message()} twice`);

@@ -1,5 +1,7 @@
 /** Records what a network does at the end of a run: which messages arrive, and each node's frames and charge. */
+
 import { US_PER_S } from "../../../models/base/units.ts";
+import { destinationAddresses } from "../../../sim/destinations.ts";
 import type { SessionEvent } from "../../../sim/host.ts";
 import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
 import type { Observer } from "../../../sim/observer.ts";
@@ -12,7 +14,7 @@ const PARTS = [0, 1, 2, 3];
 export const EVERY_PART = 2 ** PARTS.length - 1;
 
 export class RecoveryWindow implements Observer {
-  /** A bit for each part with a delivery, by subscriber × nodes + origin. */
+  /** A bit for each part with a delivery, by {@link receiverOf} × nodes + origin. */
   readonly arrivals = new Map<number, number>();
   /** Per origin, a bit for each part with a delivery at any other node. */
   readonly heard: Uint8Array;
@@ -28,6 +30,10 @@ export class RecoveryWindow implements Observer {
   readonly #spec: WorldSpec;
   readonly #members: ArrayLike<number>;
   readonly #indexByName: ReadonlyMap<string, number>;
+  readonly #addressOf: (node: number) => number;
+  /** 1 per node that has published a message with destinations, and per node that has been one. */
+  readonly #isAddressing: Uint8Array;
+  readonly #isDestination: Uint8Array;
   readonly #fromUs: number;
   readonly #partUs: number;
   readonly #frames: readonly Uint32Array[];
@@ -39,6 +45,9 @@ export class RecoveryWindow implements Observer {
     this.#spec = spec;
     this.#members = members;
     this.#indexByName = new Map(nodes.map(({ name }, node) => [name, node]));
+    this.#addressOf = destinationAddresses(nodes);
+    this.#isAddressing = new Uint8Array(nodes.length);
+    this.#isDestination = new Uint8Array(nodes.length);
     this.#fromUs = fromUs;
     this.#partUs = (durationUs - fromUs) / PARTS.length;
     this.#frames = PARTS.map(() => new Uint32Array(nodes.length));
@@ -68,8 +77,25 @@ export class RecoveryWindow implements Observer {
     if (event === "connected") this.connected.add(node);
   }
 
-  published(node: number, _ordinal: number, _timestampMs: number, _takenAtUs: number, atUs: number): void {
+  published(
+    node: number,
+    _ordinal: number,
+    _timestampMs: number,
+    _takenAtUs: number,
+    atUs: number,
+    to?: readonly number[],
+  ): void {
     if (atUs >= this.#fromUs) this.messages[node]++;
+    if (to === undefined) return;
+    this.#isAddressing[node] = 1;
+    for (const destination of to) this.#isDestination[destination] = 1;
+  }
+
+  /** What a node is for an origin's messages: its address as a destination, its subscriber index, or −1. */
+  receiverOf(node: number, origin: number): number {
+    if (this.#isAddressing[origin] === 0) return this.#members[node];
+    const address = this.#addressOf(node);
+    return this.#isDestination[address] === 1 || this.#members[node] !== NOT_A_SUBSCRIBER ? address : NOT_A_SUBSCRIBER;
   }
 
   delivered(node: number, origin: string, _timestampMs: number, _value: number, _hops: number, atUs: number): void {
@@ -77,21 +103,26 @@ export class RecoveryWindow implements Observer {
     const from = this.#indexByName.get(origin);
     if (from === undefined || from === node) return;
     this.heard[from] |= 1 << this.#partAt(atUs);
-    if (this.#members[node] === NOT_A_SUBSCRIBER) return;
-    const pair = this.#members[node] * this.messages.length + from;
+    const receiver = this.receiverOf(node, from);
+    if (receiver === NOT_A_SUBSCRIBER) return;
+    const pair = receiver * this.messages.length + from;
     this.arrivals.set(pair, (this.arrivals.get(pair) ?? 0) | (1 << this.#partAt(atUs)));
   }
 
-  /** The subscribers that have a session and are heard in the window. */
+  /** The subscribers and destinations that have a session and are heard in the window. */
   connectedSubscribers(): number[] {
     const isConnected = (node: number) => this.heard[node] !== 0 && !this.#spec.nodes[node].isGateway;
-    return [...this.connected].filter((node) => this.#members[node] !== NOT_A_SUBSCRIBER && isConnected(node));
+    const isReceiver = (node: number) => this.#members[node] !== NOT_A_SUBSCRIBER || this.#isDestination[node] === 1;
+    return [...this.connected].filter((node) => isReceiver(node) && isConnected(node));
   }
 
   /** Per origin, a bit for each part with a delivery at this subscriber. */
   arrivalsAt(node: number): number[] {
-    const first = this.#members[node] * this.messages.length;
-    return Array.from(this.messages, (_, origin) => this.arrivals.get(first + origin) ?? 0);
+    const { length } = this.messages;
+    return Array.from(
+      this.messages,
+      (_, origin) => this.arrivals.get(this.receiverOf(node, origin) * length + origin) ?? 0,
+    );
   }
 
   /** A node's mean current in each part. */

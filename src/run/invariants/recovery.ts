@@ -219,7 +219,7 @@ export class RecoveryChecker {
       if (run.arrivals.has(key)) return [];
       const node = key % nodes.length;
       if (run.messages[node] < MIN_MESSAGES && !isDue(node)) return [];
-      const subscriber = nodes.find((_, other) => this.#members[other] === Math.floor(key / nodes.length))!;
+      const subscriber = nodes.find((_, other) => control.receiverOf(other, node) === Math.floor(key / nodes.length))!;
       const what = `published ${run.messages[node]} messages ${this.#since()}; none arrived at ${subscriber.name}, although they do in a control run`;
       return [{ invariant: "recovery", key, node, what } as const];
     });

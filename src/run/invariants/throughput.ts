@@ -1,6 +1,8 @@
 /** Throughput invariant: no node is credited with more bytes than it put on the air after the warm-up. */
+
 import type { Observer } from "../../../sim/observer.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
+import { poolGateways } from "../metrics/payload-record.ts";
 import type { Violations } from "./violation.ts";
 
 export class ThroughputChecker implements Observer {
@@ -18,10 +20,11 @@ export class ThroughputChecker implements Observer {
 
   /** @param credited per node, the messages that its throughput counts */
   end(credited: ArrayLike<number>, violations: Violations): void {
+    const sentBytes = poolGateways(this.#spec.nodes, this.#onAirBytes);
     for (const [node, { sensor }] of this.#spec.nodes.entries()) {
       const bytes = Math.round(credited[node] * (sensor?.traffic?.sizeBytes ?? 0));
-      if (bytes <= this.#onAirBytes[node]) continue;
-      const describe = () => `was credited with ${bytes} B, but sent only ${this.#onAirBytes[node]} B`;
+      if (bytes <= sentBytes[node]) continue;
+      const describe = () => `was credited with ${bytes} B, but sent only ${sentBytes[node]} B`;
       violations.add("throughput", node, this.#spec.durationUs, describe);
     }
   }

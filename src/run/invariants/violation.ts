@@ -17,6 +17,7 @@ export const INVARIANTS = {
   always: "the protocol's own assertions hold",
   eventually: "the protocol's own conditions are met in time",
   crash: "no node crashes",
+  destination: "a message with destinations is delivered only there",
 } as const;
 
 export type InvariantName = keyof typeof INVARIANTS;

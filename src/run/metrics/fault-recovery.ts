@@ -1,10 +1,11 @@
 /** Measures the time after a fault until every node reaches a subscriber again. */
+import { destinationAddresses } from "../../../sim/destinations.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { parseTimeUs } from "../../scenario/quantity.ts";
 import type { DrawnFault } from "../drawn-fault.ts";
-import { isInReach, type NearbySubscriptions } from "../setup/nearby-subscriptions.ts";
+import { isInReach, type NearbySubscriptions, sortedIndexOf } from "../setup/nearby-subscriptions.ts";
 import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
 
 export interface Recovery {
@@ -18,7 +19,7 @@ export const NO_FAULTS: Recovery = { recoveryUs: undefined, unrecovered: undefin
 
 /**
  * Any packet that reaches a subscriber counts, heartbeats included, since send-on-delta nodes may report nothing for hours. Time while the
- * node or all gateways are down is excluded, as other faults may be the cause.
+ * node or all gateways are down is excluded, as other faults may be the cause. A node with destinations must deliver a message to one.
  */
 export class RecoveryRecord implements Observer {
   /** Fault end times, ascending, µs. */
@@ -26,6 +27,7 @@ export class RecoveryRecord implements Observer {
   readonly #nodes: WorldSpec["nodes"];
   readonly #members: Int32Array;
   readonly #nearby: NearbySubscriptions | undefined;
+  readonly #addressOf: (node: number) => number;
   readonly #indexByName: ReadonlyMap<string, number>;
   /** Per node, index of the first fault end after which it has not yet been received. */
   readonly #pendingFault: Int32Array;
@@ -52,6 +54,7 @@ export class RecoveryRecord implements Observer {
     this.#nodes = nodes;
     this.#members = members;
     this.#nearby = nearby;
+    this.#addressOf = destinationAddresses(nodes);
     this.#indexByName = new Map(nodes.map(({ name }, node) => [name, node]));
     this.#pendingFault = new Int32Array(nodes.length);
     this.#bootUs = new Float64Array(nodes.length);
@@ -69,13 +72,20 @@ export class RecoveryRecord implements Observer {
 
   delivered(node: number, origin: string, _stampMs: number, _value: number, _hops: number, atUs: number): void {
     const from = this.#indexByName.get(origin);
-    if (from !== undefined) this.packetArrived(node, from, atUs);
+    if (from === undefined) return;
+    const candidates = this.#nodes[from].destinations?.candidates;
+    if (candidates === undefined) this.packetArrived(node, from, atUs);
+    else if (sortedIndexOf(candidates, this.#addressOf(node)) >= 0) this.#heard(node, from, atUs);
   }
 
   packetArrived(node: number, from: number, atUs: number): void {
+    if (this.#members[node] === NOT_A_SUBSCRIBER || this.#nodes[from].destinations !== undefined) return;
+    if (isInReach(this.#nearby, node, from)) this.#heard(node, from, atUs);
+  }
+
+  #heard(node: number, from: number, atUs: number): void {
     const first = this.#pendingFault[from]!;
-    if (!(this.#endsUs[first]! <= atUs) || this.#members[node] === NOT_A_SUBSCRIBER || node === from) return;
-    if (!isInReach(this.#nearby, node, from)) return;
+    if (!(this.#endsUs[first]! <= atUs) || node === from) return;
     const sinceUs = Math.max(this.#endsUs[first]!, this.#bootUs[from]!, this.#gatewayBackUs);
     this.#recoveryUs[from] = Math.max(this.#recoveryUs[from]!, atUs - sinceUs);
     let next = first + 1;

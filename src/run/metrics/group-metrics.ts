@@ -25,6 +25,7 @@ export interface GroupInput {
 /** One node's messages after the warm-up. */
 interface NodeMessages {
   published: number;
+  readonly expected: number;
   /** One for each delivery. */
   readonly latenciesS: number[];
   readonly updateLatenciesS: number[];
@@ -32,9 +33,11 @@ interface NodeMessages {
 
 /** Each group's metrics, by name. */
 export function computeGroupMetrics(input: GroupInput): MetricValueTypes["byGroup"] {
-  const { groups, world, record } = input;
+  const { groups, record } = input;
   if (groups.size === 0) return {};
-  const messages = world.spec.nodes.map((): NodeMessages => ({ published: 0, latenciesS: [], updateLatenciesS: [] }));
+  const messages = record
+    .expectedByNode()
+    .map((expected): NodeMessages => ({ published: 0, expected, latenciesS: [], updateLatenciesS: [] }));
   for (const node of record.origin.values().subarray(record.warmupMessages)) messages[node].published++;
   for (const [i, node] of record.latencyOrigins!.values().entries())
     messages[node].latenciesS.push(record.latencyS.at(i));
@@ -46,10 +49,10 @@ export function computeGroupMetrics(input: GroupInput): MetricValueTypes["byGrou
 
 function measureGroup(members: readonly number[], messages: readonly NodeMessages[], input: GroupInput): GroupMetrics {
   const { world, record } = input;
-  const { baseline, droppedAtSource, expectedReceivers } = record;
+  const { baseline } = record;
   const total = (of: (node: number) => number) => sumOf(members.map(of));
   const latenciesS = Float64Array.from(members.flatMap((node) => messages[node].latenciesS));
-  const expected = total((node) => (messages[node].published + droppedAtSource[node]) * expectedReceivers[node]);
+  const expected = total((node) => messages[node].expected);
   const onBattery = members.filter((node) => world.spec.nodes[node].battery !== undefined);
   return {
     nodes: members.length,

@@ -33,10 +33,14 @@ export class PayloadRecord implements Observer {
     if (outcome === "received") this.#receivedBytes[receiver] += this.#longestBytes[transmitter];
   }
 
-  /** Per node. Each gateway may have what any of them received, through the backhaul. */
+  /** Per node. */
   receivedBytes(): Float64Array {
-    const { nodes } = this.#spec;
-    const pooledBytes = sumOf(nodes.map(({ isGateway }, node) => (isGateway ? this.#receivedBytes[node] : 0)));
-    return this.#receivedBytes.map((bytes, node) => (nodes[node].isGateway ? pooledBytes : bytes));
+    return poolGateways(this.#spec.nodes, this.#receivedBytes);
   }
+}
+
+/** Gives each gateway the bytes of all, since it can send and receive through any of them, over the backhaul. */
+export function poolGateways(nodes: WorldSpec["nodes"], bytesByNode: Float64Array): Float64Array {
+  const pooledBytes = sumOf(nodes.map(({ isGateway }, node) => (isGateway ? bytesByNode[node] : 0)));
+  return bytesByNode.map((bytes, node) => (nodes[node].isGateway ? pooledBytes : bytes));
 }

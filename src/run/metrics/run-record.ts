@@ -8,9 +8,10 @@ import { type Fact, NO_SAMPLE, type SessionEvent } from "../../../sim/host.ts";
 import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
 import type { Processors } from "../../../sim/node/processor.ts";
 import type { Observer } from "../../../sim/observer.ts";
+import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { DeliveryEvent } from "../observer-events.ts";
-import { countReceivers, isInReach, type NearbySubscriptions } from "../setup/nearby-subscriptions.ts";
-import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
+import { countReceivers, isInReach, type NearbySubscriptions, sortedIndexOf } from "../setup/nearby-subscriptions.ts";
+import { NOT_A_SUBSCRIBER, subscriberCount } from "../setup/subscribers.ts";
 import { EnergyTimeline } from "./energy-timeline.ts";
 import { IndexSet } from "./index-set.ts";
 import type { Quantiles } from "./metric-types.ts";
@@ -27,6 +28,17 @@ type OnDelivery = (origin: number, atUs: number, publishedUs: number) => void;
 /** Time to which a counter event is attributed, µs; for a direct message's outcome, its send time. */
 function eventStartUs(fact: Fact, atUs: number, elapsedS = 0): number {
   return fact === "message-arrived" || fact === "message-acknowledged" ? atUs - elapsedS * US_PER_S : atUs;
+}
+
+/** Counts deliveries, and keeps the first as an example. */
+class StrayDeliveries {
+  count = 0;
+  first: { readonly receiver: string; readonly origin: string } | undefined;
+
+  add(receiver: string, origin: string): void {
+    this.count++;
+    this.first ??= { receiver, origin };
+  }
 }
 
 export class RunRecord implements Observer {
@@ -52,8 +64,14 @@ export class RunRecord implements Observer {
   readonly droppedUs = new NumberColumn();
   /** Published messages dropped from their origin's full queue. They are part of `transmissions`. */
   crowdedOutAtSource = 0;
-  /** Per node, the number of subscribers that each of its messages should reach. */
+  /** Per node, the number of subscribers or destinations that the scenario gives each of its messages. See {@link expectedOf}. */
   readonly expectedReceivers: Int32Array;
+  /** By message, if it has destinations. */
+  private readonly destinations: (readonly number[] | undefined)[] = [];
+  /** The nodes that have published a message with destinations. */
+  readonly addressingNodes = new Set<number>();
+  /** Deliveries that do not count: at a node that is not the message's destination, or else no subscriber. */
+  readonly strays = { addressed: new StrayDeliveries(), unsubscribed: new StrayDeliveries() };
   /** Deliveries to subscribers other than the origin, once per (message, subscriber). */
   deliveries = 0;
   readonly counters = new Map<Fact, number>();
@@ -123,6 +141,7 @@ export class RunRecord implements Observer {
    * @param gateways overflows at these nodes are not drops at the source
    * @param onDelivery called for each first delivery to a subscriber, including the warm-up
    * @param nearby if given, other deliveries are ignored
+   * @param nodes with their destinations, if the scenario gives any
    */
   constructor(
     names: readonly string[],
@@ -131,6 +150,7 @@ export class RunRecord implements Observer {
     onDelivery?: OnDelivery,
     warmupUs = 0,
     nearby?: NearbySubscriptions,
+    nodes?: readonly Pick<NodeSpec, "destinations">[],
   ) {
     this.warmupUs = warmupUs;
     this.warmupTraffic = warmupUs > 0 ? new TrafficCounters(names.length) : undefined;
@@ -139,7 +159,7 @@ export class RunRecord implements Observer {
     this.latest = new Int32Array(names.length).fill(NONE);
     this.subscribers = subscribers;
     this.nearby = nearby;
-    this.expectedReceivers = countReceivers(subscribers, nearby);
+    this.expectedReceivers = countReceivers(subscribers, nearby, nodes);
     this.gateways = gateways;
     this.onDelivery = onDelivery;
     this.droppedAtSource = names.map(() => 0);
@@ -173,7 +193,18 @@ export class RunRecord implements Observer {
    * Latency counts from the sampling time on a sample's first publication. For a heartbeat, which repeats a sample with a new timestamp, it
    * counts from publication.
    */
-  published(node: number, ordinal: number, timestampMs: number, takenAtUs: number, atUs: number): void {
+  published(
+    node: number,
+    ordinal: number,
+    timestampMs: number,
+    takenAtUs: number,
+    atUs: number,
+    to?: readonly number[],
+  ): void {
+    if (to !== undefined) {
+      this.destinations[this.origin.length] = to;
+      this.addressingNodes.add(node);
+    }
     this.timestampMs.push(timestampMs);
     this.before.push(this.latest[node]);
     this.latest[node] = this.origin.length;
@@ -198,11 +229,13 @@ export class RunRecord implements Observer {
   }
 
   delivered(node: number, origin: string, timestampMs: number, value: number, hops: number, atUs: number): void {
-    const subscriber = this.subscribers[node];
-    if (subscriber === NOT_A_SUBSCRIBER || this.names[node] === origin) return;
+    if (this.names[node] === origin) return;
+    // Most deliveries of a flood are at other nodes, and one example of them suffices.
+    const isSubscriber = this.subscribers[node] !== NOT_A_SUBSCRIBER;
+    if (!isSubscriber && this.addressingNodes.size === 0 && this.strays.unsubscribed.count > 0) return;
     const message = this.findMessage(origin, timestampMs);
-    if (message === NONE || !isInReach(this.nearby, node, this.origin.at(message))) return;
-    if (!this.markReceived(subscriber, message)) return;
+    const subscriber = message === NONE ? NONE : this.receiverOf(message, node);
+    if (subscriber === NONE || !this.markReceived(subscriber, message)) return;
     const publishedUs = this.publishedUs.at(message);
     const latencyUs = atUs - this.sinceUs.at(message);
     const receiver = this.names[node];
@@ -218,6 +251,55 @@ export class RunRecord implements Observer {
     this.splitLatency(message, atUs);
     if (hops > 0) this.hops.push(hops);
     this.spreadUs.set(message, atUs - publishedUs);
+  }
+
+  /** The subscriber or destination as which a node receives a message; {@link NONE} if the delivery does not count. */
+  private receiverOf(message: number, node: number): number {
+    const [to, origin] = [this.destinationsOf(message), this.origin.at(message)];
+    const isWanted =
+      to === undefined ? this.subscribers[node] !== NOT_A_SUBSCRIBER : sortedIndexOf(to, this.addressOf(node)) >= 0;
+    if (!isWanted) {
+      this.strays[to === undefined ? "unsubscribed" : "addressed"].add(this.names[node], this.names[origin]);
+      return NONE;
+    }
+    if (to !== undefined) return this.destinationIndex(node);
+    return isInReach(this.nearby, node, origin) ? this.subscribers[node] : NONE;
+  }
+
+  /** All gateways are one destination, with the address of the first. */
+  private addressOf(node: number): number {
+    return this.gateways.has(node) ? this.gateways.values().next().value! : node;
+  }
+
+  /** A node's index as a destination: its subscriber index if it has one, or else a number above all those. */
+  destinationIndex(node: number): number {
+    const address = this.addressOf(node);
+    return this.subscribers[address] === NOT_A_SUBSCRIBER ? this.names.length + address : this.subscribers[address];
+  }
+
+  /** `undefined` if the message is for the subscribers. */
+  destinationsOf(message: number): readonly number[] | undefined {
+    return message < this.destinations.length ? this.destinations[message] : undefined;
+  }
+
+  /** The number of subscribers or destinations that a message should reach. */
+  expectedOf(message: number): number {
+    return this.destinationsOf(message)?.length ?? this.expectedReceivers[this.origin.at(message)];
+  }
+
+  /** Per origin, the deliveries that are due after the warm-up, with those of the messages that it dropped. */
+  expectedByNode(): number[] {
+    const expected = this.droppedAtSource.map((dropped, node) => dropped * this.expectedReceivers[node]);
+    for (let message = this.warmupMessages; message < this.origin.length; message++)
+      expected[this.origin.at(message)] += this.expectedOf(message);
+    return expected;
+  }
+
+  /** The number of distinct destinations and, unless every message has destinations, subscribers. */
+  countReceivers(): number {
+    const lists = new Set(Array.from(this.origin.values(), (_, message) => this.destinationsOf(message)));
+    const indices = [...lists].flatMap((to) => to?.map((node) => this.destinationIndex(node)) ?? [...this.subscribers]);
+    return subscriberCount(Int32Array.from(indices));
   }
 
   private splitLatency(message: number, deliveredUs: number): void {

@@ -47,8 +47,8 @@ export function collectRunTotals(
     traffic,
     samples: world.spec.nodes.reduce((sum, _, node) => sum + samplesTaken(world, node), 0),
     load: computeChannelLoad(world.spec, traffic),
-    subscribers: subscriberCount(members),
-    expectedDeliveries: expectedDeliveries(record),
+    subscribers: record.addressingNodes.size === 0 ? subscriberCount(members) : record.countReceivers(),
+    expectedDeliveries: sumOf(record.expectedByNode()),
     inFlight: countInFlight(record, world),
     energyByStateJ: energy,
     energyJ: totalJ(energy),
@@ -104,18 +104,6 @@ function energyByState(world: World, baseline: WarmupTotals): EnergyByState {
 
 function totalJ({ sleep, cpu, transmit, receive, idleListening, parts = 0 }: EnergyByState): number {
   return sleep + cpu + transmit + receive + idleListening + parts;
-}
-
-/** Every message, including those dropped at the source, should reach its origin's subscribers. */
-function expectedDeliveries(record: RunRecord): number {
-  let expected = 0;
-  record.droppedAtSource.forEach((dropped, node) => {
-    expected += dropped * record.expectedReceivers[node];
-  });
-  for (let message = record.warmupMessages; message < record.origin.length; message++) {
-    expected += record.expectedReceivers[record.origin.at(message)];
-  }
-  return expected;
 }
 
 function worstCaseInputs(world: World, { origin, warmupMessages, baseline }: RunRecord): LifetimeInput[] {

@@ -60,7 +60,7 @@ export function countInFlight(record: RunRecord, world: SettlingWorld): InFlight
   const { origin, publishedUs, droppedBy, droppedUs, expectedReceivers } = record;
   let [expected, delivered] = [0, 0];
   for (let message = origin.length - 1; message >= 0 && publishedUs.at(message) > cutoffUs; message--) {
-    expected += expectedReceivers[origin.at(message)];
+    expected += record.expectedOf(message);
     delivered += record.receiverCount(message);
   }
   for (let drop = droppedUs.length - 1; drop >= 0 && droppedUs.at(drop) > cutoffUs; drop--)

@@ -8,7 +8,7 @@ import type { World } from "../../../sim/world.ts";
 import { sumOf } from "../statistics/averages.ts";
 import { type MetricValueTypes, TENTHS } from "./metric-types.ts";
 import { samplesTaken } from "./missed-anomalies.ts";
-import type { PayloadRecord } from "./payload-record.ts";
+import { type PayloadRecord, poolGateways } from "./payload-record.ts";
 import type { RunRecord } from "./run-record.ts";
 
 /** Sums the airtime of the data frames that begin after the warm-up, and of those among them that were received. */
@@ -55,7 +55,7 @@ function computeReach(record: RunRecord): Throughput["reach"] {
   const below = TENTHS.map(() => 0);
   let messages = 0;
   for (let message = record.warmupMessages; message < record.origin.length; message++) {
-    const subscribers = record.expectedReceivers[record.origin.at(message)];
+    const subscribers = record.expectedOf(message);
     if (subscribers < 2) continue;
     messages++;
     const reached = record.receiverCount(message);
@@ -86,26 +86,26 @@ export function computeCredit({ spec: { nodes } }: World, record: RunRecord, pay
   const credited = new Float64Array(nodes.length);
   for (let message = record.warmupMessages; message < record.origin.length; message++) {
     const origin = record.origin.at(message);
-    const expected = Math.max(1, record.expectedReceivers[origin]);
+    const expected = Math.max(1, record.expectedOf(message));
     delivered[origin] += record.receiverCount(message) / expected;
     credited[origin] += sumOf(record.receiversOf(message).map((subscriber) => shares[subscriber])) / expected;
   }
+  const sentBytes = poolGateways(nodes, payload.sentBytes);
   for (const [node, sizeBytes] of sizesBytes.entries())
-    if (Math.round(credited[node] * sizeBytes) > payload.sentBytes[node])
-      credited[node] = payload.sentBytes[node] / sizeBytes;
+    if (Math.round(credited[node] * sizeBytes) > sentBytes[node]) credited[node] = sentBytes[node] / sizeBytes;
   return { delivered, credited };
 }
 
-/** Per subscriber, the share of the bytes delivered to it that its received frames can have held. */
+/** Per subscriber or destination, the share of the bytes delivered to it that its received frames can have held. */
 function receivedShares(record: RunRecord, sizesBytes: readonly number[], payload: PayloadRecord): Float64Array {
-  const deliveredBytes = new Float64Array(sizesBytes.length);
+  const deliveredBytes = new Float64Array(2 * sizesBytes.length);
   for (let message = record.warmupMessages; message < record.origin.length; message++)
     for (const subscriber of record.receiversOf(message))
       deliveredBytes[subscriber] += sizesBytes[record.origin.at(message)];
   const shares = deliveredBytes.map(() => 1);
   for (const [node, bytes] of payload.receivedBytes().entries()) {
-    const subscriber = record.subscribers[node];
-    if (subscriber >= 0 && bytes < deliveredBytes[subscriber]) shares[subscriber] = bytes / deliveredBytes[subscriber];
+    const subscriber = record.subscribers[node] >= 0 ? record.subscribers[node] : record.destinationIndex(node);
+    if (bytes < deliveredBytes[subscriber]) shares[subscriber] = bytes / deliveredBytes[subscriber];
   }
   return shares;
 }

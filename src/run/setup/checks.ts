@@ -23,8 +23,16 @@ import type { Vertex } from "./nodes.ts";
 import { SetupError, withSetupErrors } from "./setup-error.ts";
 import type { SubscriberChoice } from "./subscribers.ts";
 
-/** @throws SetupError if there are more subscribers than nodes, or the sink has no gateway or a distance */
-export function checkAudience(audience: SubscriberChoice, nodes: number, gateways: number, hops?: number): void {
+/**
+ * @param gateways `undefined` if no message is for the subscribers
+ * @throws SetupError if there are more subscribers than nodes, or the sink has no gateway or a distance
+ */
+export function checkAudience(
+  audience: SubscriberChoice,
+  nodes: number,
+  gateways: number | undefined,
+  hops?: number,
+): void {
   if (audience === "sink" && hops !== undefined) {
     const hint = "the sink wants every node: write audience.who: all or a number, or remove hops";
     throw new SetupError(["audience", "hops"], String(hops), "no distance where the audience is the sink", hint);

@@ -17,7 +17,9 @@ export interface SampledValues {
 }
 
 /** Up to `maxSamples` of the values sampled between boot and the end of the run, by node and in order. */
-export function sampledValues(nodes: readonly NodeSpec[], maxSamples = SAMPLES_MAX): SampledValues {
+export function sampledValues(all: readonly NodeSpec[], maxSamples = SAMPLES_MAX): SampledValues {
+  // The samples of a node with destinations are sizes, and no readings.
+  const nodes = all.filter(({ destinations }) => destinations === undefined);
   const total = nodes.reduce(
     (sum, { sensor, bootUs }) => sum + (sensor ? sensor.count - sensor.countBefore(bootUs) : 0),
     0,

@@ -5,7 +5,6 @@ import { exponentialFromUniform } from "../../../models/base/maths.ts";
 import type { RngKey } from "../../../models/base/random.ts";
 import { deriveKey, streamKey, uniform } from "../../../models/base/random.ts";
 import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
-import type { Position } from "../../../models/placement/placement.ts";
 import type { WorldFault } from "../../../sim/faults/fault.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
@@ -14,84 +13,18 @@ import { formatExpected } from "../../scenario/expected-text.ts";
 import { printQuantity } from "../../scenario/quantity.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import { MAXIMUM_TIME_US } from "../../scenario/units.ts";
-import { mainRelay, routingTree } from "../common-faults/relay-loss.ts";
 import type { DrawnFault, FaultSettings } from "../drawn-fault.ts";
 import type { DatedRun } from "../text/run-dates.ts";
 import { createTimePhrases, findRunDates } from "../text/run-dates.ts";
 import { dateToInterval, parseTime } from "../text/time-parser.ts";
+import { nodesNamed, type SelectableNetwork, selectNodes } from "./node-selectors.ts";
 import { SetupError } from "./setup-error.ts";
 
 /** The network into which faults are injected. */
-interface FaultTargetWorld extends Pick<WorldSpec, "seed" | "durationUs" | "nodes" | "medium"> {
-  /** `undefined` with a topology. */
-  readonly positions: readonly Position[] | undefined;
-}
-
-type FaultTarget = FaultSettings["who"];
-type FaultRegion = Exclude<FaultTarget, string | readonly string[]>;
+type FaultTargetWorld = Pick<WorldSpec, "seed" | "durationUs" | "nodes"> & Omit<SelectableNetwork, "nodes">;
 
 /** Index of the draw that rounds a fractional node count; draw 0 is the time. */
 const ROUNDING_DRAW = 1;
-
-/**
- * The nodes that an entry can affect.
- * @throws SetupError for an invalid region
- */
-function candidateNodes(who: FaultTarget, world: FaultTargetWorld, entry: number): readonly number[] {
-  const { nodes } = world;
-  const nodesWhere = (predicate: (node: number) => boolean) =>
-    nodes.flatMap((_, node) => (predicate(node) ? [node] : []));
-  if (who === "gateways") return nodesWhere((node) => nodes[node]!.isGateway);
-  if (who === "all") return nodesWhere((node) => !nodes[node]!.isGateway);
-  if (isList(who)) return nodesNamed(who, world);
-
-  if (typeof who !== "string") return nodesWhere(regionPredicate(who, world, ["faults", entry, "who"]));
-  if (!["relays", "leaves", "main-relay"].includes(who)) return nodesNamed([who], world);
-  const { parents } = routingTree(world);
-  if (who === "main-relay") return mainRelay(parents, (node) => nodes[node]!.isGateway);
-  const relays = new Set(parents);
-  return nodesWhere((node) => !nodes[node]!.isGateway && relays.has(node) === (who === "relays"));
-}
-
-function nodesNamed(names: readonly string[], { nodes }: Pick<FaultTargetWorld, "nodes">): readonly number[] {
-  const named = new Set(names);
-  return nodes.flatMap(({ name }, node) => (named.has(name) ? [node] : []));
-}
-
-function isList(who: FaultTarget): who is readonly string[] {
-  return Array.isArray(who);
-}
-
-function regionPredicate(
-  { near, within, x, y }: FaultRegion,
-  { nodes, positions }: FaultTargetWorld,
-  path: readonly (string | number)[],
-): (node: number) => boolean {
-  if (positions === undefined)
-    throw new SetupError(
-      path,
-      "a position",
-      "names of nodes",
-      "nodes have positions only if the scenario has no topology",
-    );
-  if ((near === undefined) !== (within === undefined) || (near ?? x ?? y) === undefined)
-    throw new SetupError(
-      path,
-      "an incomplete position",
-      "{ near: node-3, within: 20 m } or { x: [0 m, 30 m], y: [0 m, 30 m] }",
-    );
-  const isBetween = (range: readonly [number, number] | undefined, at: number) =>
-    range === undefined || (at >= range[0] && at <= range[1]);
-  const centre =
-    typeof near === "string"
-      ? positions[nodes.findIndex(({ name }) => name === near)]!
-      : near && { x: near[0]!, y: near[1]! };
-  return (node) => {
-    const at = positions[node]!;
-    const isNear = centre === undefined || (at.x - centre.x) ** 2 + (at.y - centre.y) ** 2 <= within! ** 2;
-    return isNear && isBetween(x, at.x) && isBetween(y, at.y);
-  };
-}
 
 /** Picks the affected nodes. Draws are keyed by name, so adding a node changes no other's draw. */
 function pickTargets(
@@ -187,8 +120,10 @@ function toWorldFaults(settings: FaultSettings, occurrence: FaultOccurrence): re
 }
 
 /** @throws SetupError for generated traffic */
-function requireSensors({ entry, world }: FaultOccurrence): void {
-  if (world.nodes.some(({ sensor }) => sensor?.traffic !== undefined))
+function requireSensors({ entry, nodes, world }: FaultOccurrence): void {
+  const hasTraffic = ({ sensor }: WorldSpec["nodes"][number]) => sensor?.traffic !== undefined;
+  const hasReadings = world.nodes.some((one) => !hasTraffic(one) && one.sensor?.count);
+  if ((hasReadings ? nodes.map((node) => world.nodes[node]) : world.nodes).some(hasTraffic))
     throw new SetupError(
       ["faults", entry, "kind"],
       "a sensor fault with generated traffic",
@@ -229,7 +164,7 @@ export function buildFaults(scenario: Scenario, world: FaultTargetWorld) {
   const drawn: DrawnFault[] = [];
   const diagnostics: Diagnostic[] = [];
   for (const [entry, fault] of (settings.faults ?? []).entries()) {
-    const candidates = candidateNodes(fault.who, world, entry);
+    const candidates = selectNodes(fault.who, world, ["faults", entry, "who"]);
     const occurrences = scheduleFaults(fault, deriveKey(key, `${entry}`), entry, { scenario, world });
     const drawnBefore = drawn.length;
     const { pick, every, ...fixed } = (readable.faults as readonly FreeSettings[])[entry]!;

@@ -5,6 +5,7 @@ import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { InactiveRule } from "../../../sim/radio/radio-model.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import { findCustomKind } from "../../scenario/custom-kinds.ts";
+import { surveySources } from "../../scenario/describe-traffic.ts";
 import { sharesEncoder } from "../../scenario/own-dimensions.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { hasReceivers } from "../../scenario/trained-encoders.ts";
@@ -66,6 +67,8 @@ const usesAccelerator = (one: AnyProtocolSettings) =>
   isCustom(one) || ((encodes(one) || classifies(one) || one.kind === "inference") && one.accelerator === undefined);
 const reportsChanges = (one: AnyProtocolSettings) =>
   isCustom(one) || isFilteredByMeaning(one) || one.kind === "prediction" || (one.delta ?? one.margin) !== undefined;
+const usesTree = ({ route }: AnyProtocolSettings, { audience, nodes }: Settings) =>
+  route === undefined ? audience.who === "sink" && nodes.gateways > 0 : route === "tree";
 const hasOwnHeartbeat = ({ heartbeat, report }: AnyProtocolSettings) =>
   report?.kind === "clock" || (heartbeat ?? report?.heartbeat) !== undefined;
 
@@ -104,6 +107,11 @@ function sharedRules(settings: Settings, protocols: readonly AnyProtocolSettings
       ["reporting.apart"],
       "these protocols send every sample, or keep the timing of their firmware",
     ],
+    [
+      surveySources(settings).hasOnlyDestinations && protocols.every(({ kind }) => kind === "send-all"),
+      ["reporting.silence"],
+      "messages with destinations (traffic.to) are never repeated",
+    ],
     [protocols.every(hasOwnHeartbeat), ["reporting.silence"], "each protocol has its own heartbeat or report interval"],
   ];
 }
@@ -140,8 +148,11 @@ function radioRules(settings: Settings, protocols: readonly AnyProtocolSettings[
   const { radio, routing, security } = settings;
   const serverUsers = protocols.filter((one) => usesLorawan(one, settings)).length;
   const areAll = (test: (one: AnyProtocolSettings) => boolean) => routing === "known" && protocols.every(test);
-  const isIp = (one: AnyProtocolSettings) => isMqtt(one) || one.kind === "mqtt-sn" || one.kind === "coap";
-  const isRelayed = (one: AnyProtocolSettings) => !isCustom(one) && "forward" in one;
+  const isRouted = (one: AnyProtocolSettings) =>
+    !isCustom(one) && "forward" in one && usesTree(one, settings) && surveySources(settings).hasDestinations;
+  const isIp = (one: AnyProtocolSettings) =>
+    isMqtt(one) || one.kind === "mqtt-sn" || one.kind === "coap" || isRouted(one);
+  const isRelayed = (one: AnyProtocolSettings) => !isCustom(one) && "forward" in one && !isRouted(one);
   const rules = findRadio(radio.kind)?.inactiveSettings?.(radio, {
     areAllDriving: protocols.every((one) => drivesRadio(one, settings)),
     viaServer: serverUsers === 0 ? "none" : serverUsers === protocols.length ? "all" : "some",
@@ -157,15 +168,15 @@ const MQTT_OVER_LORAWAN = ["kind", "qos", "will", "batch", "only", "delta", "of"
 function protocolRules(entry: AnyProtocolSettings, settings: Settings): InactiveRule[] {
   if (isCustom(entry)) return [];
   const { radio, audience, sensor, nodes } = settings;
-  const { forward, route = audience.who === "sink" ? "tree" : "flood" } = entry;
+  const { forward } = entry;
   const encoder = entry.encoder ?? settings.encoder;
   const hasWindows = hasReceivers(encoder);
-  const hasTraffic = [settings, ...(nodes.groups ?? [])].some(({ traffic }) => traffic !== undefined);
+  const { hasOnlyTraffic: hasTraffic, hasOnlyDestinations, hasDownlinks } = surveySources(settings);
   const loraPayload = hasWindows ? "binary" : "code";
   return [
     [!usesEncoder(entry, settings), ["encoder"], "this protocol does not encode its samples"],
     [
-      forward !== undefined && route === "tree",
+      forward !== undefined && usesTree(entry, settings),
       ["ttl", "forward", "jitter"],
       `a tree route forwards at once, over up to ${TREE_HOPS_MAX} hops; to flood messages, write route: flood`,
     ],
@@ -184,6 +195,11 @@ function protocolRules(entry: AnyProtocolSettings, settings: Settings): Inactive
     [hasTraffic && entry.payload !== "binary", ["payload"], "traffic.size sets the payload"],
     [hasTraffic, ["unit", "decimals", "of", "filter"], "generated traffic carries no readings"],
     [hasTraffic, ["report.interval"], "the traffic generator times the messages"],
+    [
+      hasOnlyDestinations,
+      ["topic", "batch", "heartbeat", ...(entry.will === "off" ? ["retain"] : [])],
+      "a message with destinations (traffic.to) is sent once and at once, over MQTT on their topics",
+    ],
     [hasWindows, ["unit", "decimals"], "the description of a window consists of whole numbers without a unit"],
     [
       hasWindows || encoder?.kind === "list",
@@ -201,7 +217,7 @@ function protocolRules(entry: AnyProtocolSettings, settings: Settings): Inactive
       "each message has its own connection (connection: brief, the default in Wi-Fi deep sleep)",
     ],
     [
-      entry.qos === -1 && audience.who === "sink",
+      entry.qos === -1 && audience.who === "sink" && !hasDownlinks,
       ["sleep", "keepAlive", "retryAfter", "retries", "reconnectMin", "reconnectMax"],
       "with qos: -1, publishers never connect",
     ],

@@ -1,5 +1,7 @@
 /** The pairs of an origin and a subscriber under `audience.hops`, the same for every protocol. */
+
 import type { Graph } from "../../../models/topology/topology.ts";
+import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { bisectFirst } from "../statistics/bisect.ts";
 import { SetupError } from "./setup-error.ts";
 import { NOT_A_SUBSCRIBER, subscriberCount } from "./subscribers.ts";
@@ -66,9 +68,17 @@ export function isInReach(nearby: NearbySubscriptions | undefined, subscriber: n
   return nearby === undefined || sortedIndexOf(nearby.originsOf[subscriber], origin) >= 0;
 }
 
-/** Per node, the number of subscribers that its messages should reach. */
-export function countReceivers(members: Int32Array, nearby: NearbySubscriptions | undefined): Int32Array {
-  if (nearby !== undefined) return Int32Array.from(nearby.subscribersOf, ({ length }) => length);
+/** Per node, the number of destinations or else subscribers that its messages should reach. */
+export function countReceivers(
+  members: Int32Array,
+  nearby: NearbySubscriptions | undefined,
+  nodes?: readonly Pick<NodeSpec, "destinations">[],
+): Int32Array {
   const total = subscriberCount(members);
-  return members.map((member) => total - (member === NOT_A_SUBSCRIBER ? 0 : 1));
+  return members.map(
+    (member, node) =>
+      nodes?.[node].destinations?.count ??
+      nearby?.subscribersOf[node].length ??
+      total - (member === NOT_A_SUBSCRIBER ? 0 : 1),
+  );
 }

@@ -100,17 +100,18 @@ export function findRelays(
  * @throws SetupError if a group contains a gateway, or gives a battery to a mains-powered node
  */
 export function checkGroups({ groups = [] }: GroupSettings, vertices: readonly Vertex[]): readonly Diagnostic[] {
-  return groups.flatMap(({ who, mobility, ...others }, group) => {
+  return groups.flatMap(({ who, mobility, name, traffic, ...others }, group) => {
     const { battery } = others;
-    const onlyMoves = mobility !== undefined && Object.values(others).every((value) => value === undefined);
+    const suitsGateways =
+      Object.values(others).every((value) => value === undefined) && (mobility ?? name ?? traffic) !== undefined;
     const members = vertices.filter((vertex) => vertex.groups?.includes(group));
     const gateway = members.find(({ isGateway }) => isGateway);
-    if (gateway !== undefined && !onlyMoves)
+    if (gateway !== undefined && !suitsGateways)
       throw new SetupError(
         ["nodes", "groups", group, "who"],
         `${gateway.name}, a gateway`,
         "nodes that sense",
-        "gateways are mains-powered and use the board in nodes.board; a group may set only their mobility",
+        "gateways are mains-powered and use the board in nodes.board; a group may set only their name, mobility and traffic",
       );
     if (members.length === 0)
       return [
@@ -154,7 +155,8 @@ export function rolesInGroups(
 
 /** Describes the groups whose hardware differs. */
 export function groupAssumptions({ groups = [] }: GroupSettings, vertices: readonly Vertex[]): readonly string[] {
-  const descriptions = groups.flatMap(({ who, name: _, mobility: _mobility, ...overrides }, group) => {
+  const descriptions = groups.flatMap(({ who, name: _, mobility: _mobility, traffic, ...others }, group) => {
+    const overrides = { ...others, traffic: traffic?.from === undefined ? traffic : undefined };
     const members = vertices.filter((vertex) => vertex.groups?.includes(group));
     const changed = Object.entries(overrides).flatMap(([setting, value]) => (value === undefined ? [] : [setting]));
     if (members.length === 0 || changed.length === 0) return [];

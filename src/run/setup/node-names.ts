@@ -16,11 +16,14 @@ const namesNodes = (one: Parameter) =>
  */
 export function checkNodeNames(settings: Settings, nodes: () => readonly string[]): void {
   let names: ReadonlySet<string> | undefined;
+  const groups = (settings.nodes.groups ?? []).flatMap(({ name }) => name ?? []);
   visitSettings(settings, (parameter, path, owner) => {
     if (!namesNodes(parameter)) return;
     names ??= new Set(nodes());
     const value = owner[path.at(-1)!];
-    if (parameter.type === "text") requireNode(String(value), path, names, parameter.beside);
+    // A setting with keywords is a selector, which takes a group's name too.
+    if (parameter.type === "text")
+      requireNode(String(value), path, names, parameter.beside && [...parameter.beside, ...groups]);
     else for (const name of Object.keys(value as object)) requireNode(name, [...path, name], names);
   });
 }
@@ -36,7 +39,7 @@ export function requireNode(
   names: ReadonlySet<string>,
   keywords: readonly string[] = [],
 ): void {
-  if (names.has(name)) return;
+  if (names.has(name) || keywords.includes(name)) return;
   const expected = [...keywords, expectedName([...names])].join(", ").replace(/, (?=the name)/, ", or ");
   throw new SetupError(path, `no node ${JSON.stringify(name)}`, expected, suggestName(name, [...keywords, ...names]));
 }

@@ -13,17 +13,17 @@ import { buildSensor } from "./sensor.ts";
 import { SetupError, withSetupErrors } from "./setup-error.ts";
 
 /** A sensor or traffic generator, with the path of its settings. */
-export interface NodeSource {
+export interface NodeSource extends Partial<Pick<NonNullable<Settings["traffic"]>, "from" | "to">> {
   readonly sensor: Sensor;
   readonly path: SettingPath;
 }
 
 export interface NodeSources {
-  /** The scenario's own or, without one, the first group's. It decides what samples are for all protocols. */
+  /** The first sensor or, without one, the first generator. It decides what samples are for all protocols. */
   readonly main: Sensor;
   /** The scenario's own, then those of the groups; without `none`. */
   readonly all: readonly NodeSource[];
-  /** A node's source by its groups; later groups take precedence. */
+  /** A node's source by its groups, unless a generator's `from` selects it; later groups take precedence. */
   of(groups: readonly number[]): NodeSource;
 }
 
@@ -35,38 +35,44 @@ export function buildNodeSources(settings: Settings, text: FileTexts): NodeSourc
   const build = (
     { sensor, traffic }: { readonly [K in "sensor" | "traffic"]?: Settings[K] | undefined },
     at: SettingPath,
-  ) => {
-    const path = [...at, traffic === undefined ? "sensor" : "traffic"];
-    const isEmpty = traffic === undefined && sensor?.kind === "none";
-    if (traffic === undefined) return sensor && { sensor: buildSensor(sensor, text, path), path, isEmpty };
+  ): (NodeSource & { readonly isEmpty?: boolean })[] => {
+    const [sensorPath, path] = [
+      [...at, "sensor"],
+      [...at, "traffic"],
+    ];
+    const sensors =
+      sensor === undefined
+        ? []
+        : [{ sensor: buildSensor(sensor, text, sensorPath), path: sensorPath, isEmpty: sensor.kind === "none" }];
+    if (traffic === undefined) return sensors;
     // The settings were decoded with this kind's description.
     const generator = withSetupErrors(path, () => trafficGenerators[traffic.kind].build(traffic as never, undefined));
-    return { sensor: generator, path, isEmpty };
+    return [...sensors, { sensor: generator, path, from: traffic.from, to: traffic.to }];
   };
-  const common = build(settings, [])!;
+  const common = build(settings, []);
   const byGroup = (settings.nodes.groups ?? []).map((group, index) => build(group, ["nodes", "groups", index]));
-  const used = [common, ...byGroup].flatMap((one) => (one === undefined || one.isEmpty ? [] : [one]));
-  for (const one of used) if (one !== common) checkGroupSource(one, used[0]);
-  return {
-    main: (used[0] ?? common).sensor,
-    all: used,
-    of: (groups) => groups.map((group) => byGroup[group]).findLast((one) => one !== undefined) ?? common,
-  };
+  const used = [common, ...byGroup].flat().filter(({ isEmpty }) => !isEmpty);
+  const main = used.find(({ sensor }) => sensor.traffic === undefined) ?? used[0] ?? common[0];
+  for (const one of used) if (one !== common[0]) checkFurtherSource(one, main);
+  const of = (groups: readonly number[]) =>
+    [common, ...groups.map((group) => byGroup[group])].flat().findLast(({ from }) => from === undefined)!;
+  const ungrouped = of([]);
+  return { main: main.sensor, all: used, of: (groups) => (groups.length === 0 ? ungrouped : of(groups)) };
 }
 
-/** All nodes share one message format, encoder and list of node names. */
-function checkGroupSource({ sensor, path }: NodeSource, main: NodeSource): void {
-  if ((sensor.traffic === undefined) !== (main.sensor.traffic === undefined))
+/** All nodes share one encoder and list of node names, and all messages to the subscribers one format. */
+function checkFurtherSource({ sensor, path, to }: NodeSource, main: NodeSource): void {
+  if (sensor.traffic !== undefined && main.sensor.traffic === undefined && to === undefined)
     throw new SetupError(
       path,
-      `${path.at(-1)} beside ${main.path.join(".")}`,
-      "either sensors or traffic generators in one scenario",
-      "a protocol's messages have one format for all nodes; sensor: none silences a group",
+      `traffic without destinations beside ${main.path.join(".")}`,
+      "either sensors or traffic generators in one scenario, unless the traffic has a to",
+      "a protocol's messages to the subscribers have one format for all nodes; sensor: none silences a group",
     );
   if (isSymbolic(sensor) || isSymbolic(main.sensor))
     throw new SetupError(
       path,
-      "a group's own sensor in a scenario with texts, windows or several quantities",
+      `${sensor.traffic ? "traffic" : "a group's own sensor"} in a scenario with texts, windows or several quantities`,
       "sensors that give single readings, or none",
       "all nodes share the table by which such samples are encoded",
     );

@@ -8,8 +8,8 @@ import type { Sensor } from "../../../models/sensor/sensor.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { Equipment } from "./equipment.ts";
-import type { NodeSources } from "./node-sources.ts";
 import { SetupError, withSetupErrors } from "./setup-error.ts";
+import type { Sender } from "./traffic-endpoints.ts";
 
 export interface NodeSettings {
   readonly seed: string;
@@ -40,11 +40,12 @@ export interface Vertex {
 /**
  * Builds the nodes in vertex order. Boot time, clock drift and sampling phase are drawn by name. A series starts at boot plus phase, so
  * that none loses its beginning.
+ * @param senderOf returns a node's source, if it has one
  * @param equipmentOf returns a node's hardware for its groups
  */
 export function buildNodes(
   vertices: readonly Vertex[],
-  sources: Pick<NodeSources, "main" | "of">,
+  senderOf: (vertex: number) => Sender | undefined,
   equipmentOf: (groups: readonly number[]) => Equipment,
   settings: NodeSettings,
 ): NodeSpec[] {
@@ -57,15 +58,21 @@ export function buildNodes(
   // Relays boot first: leaves would otherwise spend years of lifetime calling parents that are still down.
   const hasLeaves = vertices.some(({ isLeaf }) => isLeaf);
   // A state may last for hours, so a first report to a gateway that is still down would count against connectionless protocols.
-  const holdsStates = sources.main.signal !== undefined;
+  const holdsStates = vertices.some((_, vertex) => senderOf(vertex)?.sensor.signal !== undefined);
   return vertices.map(({ name, isGateway, isOnMains = isGateway, isLeaf = false, groups = [] }, vertex) => {
     const { battery, panel, boot, ...hardware } = equipmentOf(groups);
     const { board } = hardware;
     const bootsFirst = (hasLeaves && !isLeaf) || (isGateway && holdsStates);
     const bootUs = bootsFirst ? 0 : Math.floor(uniform(deriveKey(bootKey, name), 0) * settings.bootSpreadUs);
     const clockDriftPpm = (2 * uniform(deriveKey(clockKey, name), 0) - 1) * settings.clockDriftPpm;
-    if (isGateway) return { name, isGateway, board, battery: undefined, sensor: undefined, bootUs, clockDriftPpm };
-    const { sensor, path } = sources.of(groups);
+    const power = isOnMains ? { battery: undefined } : { battery, panel, ...(boot && { boot }) };
+    const node: NodeSpec = isGateway
+      ? { name, isGateway, board, battery: undefined, sensor: undefined, bootUs, clockDriftPpm }
+      : { name, isGateway, isLeaf, ...hardware, ...power, sensor: undefined, bootUs, clockDriftPpm };
+    const sender = senderOf(vertex);
+    const index = isGateway ? 0 : sensing++;
+    if (sender === undefined) return node;
+    const { sensor, path, destinations } = sender;
     const phase = settings.samplingPhase === "aligned" ? 0 : uniform(deriveKey(phaseKey, name), 0);
     const phaseUs = Math.floor(phase * sensor.periodUs);
     const key = deriveKey(sensorKey, name);
@@ -75,10 +82,9 @@ export function buildNodes(
     const position = settings.positions?.[vertex];
     const site = { sharedKey, bootUs, clockRate: clockRateOf(clockDriftPpm), ...(position && { position }) };
     const series = withSetupErrors(path, () =>
-      sensor.series(original ?? name, sensing++, key, startUs, settings.durationUs, site),
+      sensor.series(original ?? name, index, key, startUs, settings.durationUs, site),
     );
-    const power = isOnMains ? { battery: undefined } : { battery, panel, ...(boot && { boot }) };
-    return { name, isGateway, isLeaf, ...hardware, ...power, sensor: series, bootUs, clockDriftPpm };
+    return { ...node, sensor: series, ...(destinations && { destinations }) };
   });
 }
 

@@ -2,6 +2,7 @@
 
 import type { Ladder, SiteTrait } from "../../../models/base/ladder.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
+import { surveySources } from "../../scenario/describe-traffic.ts";
 import { isWithin } from "../../scenario/network-overrides.ts";
 import { holds, ladderConditions, protocolSettings } from "../../scenario/protocol-settings.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
@@ -21,9 +22,10 @@ export interface OpenLadders {
 export function findOpenLadders(scenario: Scenario, protocol: string): OpenLadders {
   const view = protocolSettings(scenario, protocol);
   const { settings, readable } = view.scenario;
+  const { hasOnlyTraffic, hasDownlinks } = surveySources(settings);
   const known: { readonly [trait in SiteTrait]?: boolean } = {
-    sinkOnly: settings.audience.who === "sink",
-    readings: settings.traffic === undefined && !hasWindows(readable) && String(settings.sensor.kind) !== "text",
+    sinkOnly: settings.audience.who === "sink" && !hasDownlinks,
+    readings: !hasOnlyTraffic && !hasWindows(readable) && String(settings.sensor.kind) !== "text",
     ...(findRadio(settings.radio.kind)?.server === undefined && { lorawan: false }),
   };
   const prefix = `protocols.${protocol}.`;
@@ -35,7 +37,7 @@ export function findOpenLadders(scenario: Scenario, protocol: string): OpenLadde
       Object.entries(site).every(([trait, is]) => known[trait as SiteTrait] === is) &&
       ladderConditions(ladder, path).every((one) => holds(one, {}, view));
     if (!suits) return applies(ladder.otherwise, path);
-    const hasScale = times !== "tolerance" || settings.traffic === undefined;
+    const hasScale = times !== "tolerance" || !hasOnlyTraffic;
     return (values ?? from) !== undefined && hasScale && (!setsRange || hasFreeRange(settings));
   };
   const active = view.all.filter(

@@ -35,6 +35,7 @@ import type { Settings } from "../../scenario/resolved.ts";
 import { diagnoseBeforeRun } from "../diagnoses/before-run.ts";
 import type { NodeDiagnostic } from "../diagnoses/diagnosis.ts";
 import { checkProcessorKeepsUp, droppedWindowWarnings } from "./checks.ts";
+import { checkCarriesDestinations, checkDownlinks } from "./destination-checks.ts";
 import { rangeWarnings } from "./encoder-range.ts";
 import { checkLorawan } from "./lorawan-checks.ts";
 import { describeMachines } from "./machines.ts";
@@ -84,6 +85,7 @@ export function buildProtocol(
   const entry = settings.protocols[name];
   const model = builtInCatalogues.protocols[entry.kind];
   checkCarriesSamples(name, entry.kind, built.context);
+  if (built.context.addressed !== undefined) checkCarriesDestinations(name, entry.kind, built.context);
   if (built.context.trafficBytes !== undefined) checkCarriesTraffic(name, entry);
   const path = entry.encoder === undefined ? ["encoder"] : ["protocols", name, "encoder"];
   const encoding = entry.encoder ?? settings.encoder;
@@ -129,6 +131,9 @@ export function buildProtocol(
   withSetupErrors(["radio"], () => findRadio(medium.kind)?.checkProtocol?.(medium, protocol));
   checkProcessorKeepsUp(name, protocol, nodes);
   checkOwnMac(name, protocol, built.world);
+  // A module may know better, and gets a warning instead.
+  if (built.context.addressed && findCustomKind("protocol", entry.kind) === undefined)
+    checkDownlinks(name, buildProtocolWorld(built, protocol), built);
   checkMessagesFit(name, protocol, built);
   const own = buildProtocolWorld(built, protocol);
   withSetupErrors([], () => (unsmoothed as GuestLimits).checkWorld?.(own.world));

@@ -22,7 +22,9 @@ export function estimateSaturatedMessages(
   { protocols, audience, reporting }: Settings,
 ): number {
   const { nodes } = world;
-  const saturated = [...nodes.keys()].filter((node) => nodes[node].sensor?.traffic?.isSaturated);
+  const saturated = [...nodes.keys()].filter(
+    (node) => nodes[node].sensor?.traffic?.isSaturated && !nodes[node].destinations,
+  );
   if (saturated.length === 0 || world.movement !== undefined || audience.who !== "sink") return 0;
   if (!medium.takesTime) return 0;
   const { graph, meanLoss } = medium.reachability();

@@ -76,6 +76,7 @@ import { readSiteNames, siteAssumptions, withSiteNotes } from "./site-names.ts";
 import { assignSubscribers, NOT_A_SUBSCRIBER } from "./subscribers.ts";
 import { trackWarnings } from "./track-checks.ts";
 import { type AssignedTracks, assignTracks, namesInTracks, readTrackFiles } from "./track-site.ts";
+import { assignSenders, describeAddressedTraffic } from "./traffic-endpoints.ts";
 
 function toAlarmLimits(alarm: AlarmRule | undefined): AlarmLimits | undefined {
   if (alarm === undefined) return undefined;
@@ -147,13 +148,16 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
   checkGroupPowers(settings, plan.vertices);
   const medium = createMedium(plan.medium);
   checkAddresses(medium, plan.vertices);
-  const senders = plan.vertices.flatMap(({ isGateway, groups = [] }) => (isGateway ? [] : [sources.of(groups)]));
+  const groups = namedGroups(settings.nodes, plan.vertices);
+  const network = { medium: plan.medium, positions: plan.positions, groups };
+  const senderOfNode = assignSenders(sources, { ...network, nodes: plan.vertices }, seed);
+  const senders = senderOfNode.filter((one) => one !== undefined);
   checkMessageCount(senders, durationUs);
   checkEpisodeTotal(senders, durationUs);
   const equipmentOf = createEquipmentLookup(settings, (groups) => sources.of(groups).sensor.periodUs);
   /** Builds the nodes with samples for one span, and the faults for another. */
   const populate = (sampledUs: number, calendarUs: number) => {
-    const initialNodes = buildNodes(plan.vertices, sources, equipmentOf, {
+    const initialNodes = buildNodes(plan.vertices, (node) => senderOfNode[node], equipmentOf, {
       seed,
       dataSeed,
       bootSpreadUs: settings.nodes.bootSpread,
@@ -163,17 +167,19 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
       originals: sensing.originals,
       positions: plan.positions,
     });
-    const site = { seed, durationUs: calendarUs, nodes: initialNodes, medium: plan.medium, positions: plan.positions };
+    const site = { ...network, seed, durationUs: calendarUs, nodes: initialNodes };
     const built = buildFaults(scenario, site);
     return { ...built, ...applyJoins(initialNodes, built.faults) };
   };
   const { nodes, faults, drawn, diagnostics: faultWarnings } = populate(durationUs, durationUs);
   const { who, hops } = settings.audience;
-  checkAudience(who, nodes.length, settings.nodes.gateways, hops);
+  const addressed = describeAddressedTraffic(nodes);
+  checkAudience(who, nodes.length, addressed?.isOnlyTraffic ? undefined : settings.nodes.gateways, hops);
   const members = assignSubscribers(who, nodes, seed);
   const nearby = hops === undefined ? undefined : findNearbySubscriptions(medium.reachability().graph, members, hops);
   // The longest, so that no group's regular gaps count as missing data.
-  const samplePeriodUs = Math.max(sensor.periodUs, ...sources.all.map((one) => one.sensor.periodUs));
+  const alike = sources.all.filter((one) => (one.sensor.traffic === undefined) === (sensor.traffic === undefined));
+  const samplePeriodUs = Math.max(sensor.periodUs, ...alike.map((one) => one.sensor.periodUs));
   const rules = { ...buildEvaluationRules(settings.audience, nodes, sensing.originals), ...(nearby && { nearby }) };
   const audience = buildEvaluationSetup(rules, { nodes, durationUs, samplePeriodUs }, members, seed);
   const faultFree = {
@@ -197,11 +203,8 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
   const limits = hasLimit(rules, "alarm")
     ? new Map(nodes.map(({ name }, node) => [name, toAlarmLimits(rulesFor(rules, node).alarm)]))
     : undefined;
-  const bySource = Map.groupBy(
-    nodes,
-    ({ isGateway }, node) => !isGateway && sources.of(plan.vertices[node].groups ?? []),
-  );
-  const nodesOf = (source: NodeSource) => bySource.get(source) ?? [];
+  const bySource = Map.groupBy(nodes, (_, node) => senderOfNode[node]?.path);
+  const nodesOf = (source: NodeSource) => bySource.get(source.path) ?? [];
   const life = planLife(settings, { world, senders, trackFiles, populate });
   let sampled: SampledValues | undefined;
   return {
@@ -213,7 +216,7 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
     members,
     audience,
     roles: rolesInGroups(settings.nodes, plan.vertices),
-    groups: namedGroups(settings.nodes, plan.vertices),
+    groups,
     positions: plan.positions,
     trackFiles,
     diagnostics: [
@@ -249,6 +252,7 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
       ...buildProtocolContext(scenario, world, medium, members, sensor),
       ...(nearby && nearbyContext(nearby, world)),
       ...sourceContext(sources, medium),
+      ...(addressed && { addressed }),
       text,
       samplePeriodUs,
       reportTimes: { apartUs, silenceUs: silence === "off" ? undefined : silence },
@@ -313,7 +317,10 @@ function buildProtocolContext(
 }
 
 /** @throws SetupError for saturated traffic on links without a bit rate */
-function sourceContext({ all }: NodeSources, medium: Medium): Pick<ProtocolContext, "trafficBytes" | "hasNoSamples"> {
+function sourceContext(
+  { main, all }: NodeSources,
+  medium: Medium,
+): Pick<ProtocolContext, "trafficBytes" | "hasNoSamples"> {
   const saturated = all.find(({ sensor }) => sensor.traffic?.isSaturated);
   if (saturated !== undefined && !medium.takesTime)
     throw new SetupError(
@@ -323,7 +330,7 @@ function sourceContext({ all }: NodeSources, medium: Medium): Pick<ProtocolConte
       "write topology.link: { kind: lossy, bitRate: 250 kbit/s }, or add a radio",
     );
   const trafficBytes = Math.max(0, ...all.map(({ sensor }) => sensor.traffic?.sizeBytes ?? 0));
-  if (trafficBytes > 0) return { trafficBytes };
+  if (main.traffic !== undefined) return { trafficBytes };
   return all.length === 0 ? { hasNoSamples: true } : {};
 }
 

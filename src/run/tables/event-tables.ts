@@ -69,7 +69,7 @@ export class EventRows implements Observer {
         timestampMs: record.timestampMs.at(message),
         sample: ordinal === NO_SAMPLE ? Number.NaN : ordinal,
         sentS: sentUs / US_PER_S,
-        expectedDeliveries: record.expectedReceivers[origin],
+        expectedDeliveries: record.expectedOf(message),
         deliveries: record.receiverCount(message),
         latencyS: this.latencyUs.at(row) / US_PER_S,
         hops: this.hops.at(row),

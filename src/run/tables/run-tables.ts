@@ -181,9 +181,9 @@ export class Tabulation {
   ): void {
     const { positions } = this.built;
     const hops = hopsToGateway(world);
+    const expected = record.expectedByNode();
     const { byNode } = collector;
     world.spec.nodes.forEach(({ name, isGateway }, node) => {
-      const dueMessages = byNode.transmissions[node] + record.droppedAtSource[node];
       const { battery } = world.spec.nodes[node];
       const energy = battery && nodeEnergyByState(world, node, record.baseline);
       this.nodes.push({
@@ -196,7 +196,7 @@ export class Tabulation {
         samples: samplesTaken(world, node),
         transmissions: byNode.transmissions[node],
         deliveries: byNode.deliveries[node],
-        expectedDeliveries: dueMessages * record.expectedReceivers[node],
+        expectedDeliveries: expected[node],
         framesOnAir: byNode.frames[node],
         bytesOnAir: byNode.bytes[node],
         airtimeS: byNode.airtimeUs[node] / US_PER_S,

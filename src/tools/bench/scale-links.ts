@@ -32,7 +32,7 @@ export function linkField(nodes: number, minutes: number, seed: string): WorldSp
     },
     { text: () => "" },
   );
-  const sources = { main: sensor, of: () => ({ sensor, path: ["sensor"] }) };
+  const source = { sensor, path: ["sensor"] };
   const battery = createKibam({ capacityC: COULOMBS, availableFraction: 0.625, recoveryPerS: 1e-4 });
   const vertices = Array.from({ length: nodes }, (_, node) => ({
     name: `node-${node + 1}`,
@@ -42,13 +42,18 @@ export function linkField(nodes: number, minutes: number, seed: string): WorldSp
     seed,
     durationUs,
     epochMs: 1_767_225_600_000,
-    nodes: buildNodes(vertices, sources, () => ({ board: nrf52840, battery }), {
-      seed,
-      bootSpreadUs: 10 * US_PER_S,
-      clockDriftPpm: 20,
-      samplingPhase: "random",
-      durationUs,
-    }),
+    nodes: buildNodes(
+      vertices,
+      (node) => (vertices[node].isGateway ? undefined : source),
+      () => ({ board: nrf52840, battery }),
+      {
+        seed,
+        bootSpreadUs: 10 * US_PER_S,
+        clockDriftPpm: 20,
+        samplingPhase: "random",
+        durationUs,
+      },
+    ),
     medium: {
       kind: "links",
       graph: grid(nodes, columns),

@@ -23,8 +23,12 @@ export function withLorawanFallback<G extends Parameters>(
   const settingsOf = (values: Values<G>) => lorawanSettings(values as unknown as MqttValues, deltaOf(values));
   return {
     ...model,
-    build: (values, context) =>
-      isLora(context) ? lorawan.build(settingsOf(values), context) : model.build(values, context),
+    build(values, context) {
+      if (!isLora(context)) return model.build(values, context);
+      if (context.addressed === undefined) return lorawan.build(settingsOf(values), context);
+      const problem = "on LoRa, MQTT runs as LoRaWAN uplinks, which do not support traffic.to";
+      throw new ProtocolSettingError(problem, [], "use mqtt-sn or send-all");
+    },
     notes: (values, context) =>
       isLora(context) ? [LORAWAN_NOTE, ...lorawan.notes(settingsOf(values), context)] : model.notes(values, context),
     diagnosticTraits: (values, context) =>

@@ -24,6 +24,8 @@ interface SnClientPort {
   send(packet: SnPacket): void;
   startTimer(timer: SnTimer, delayUs: number): void;
   stopTimer(timer: SnTimer): void;
+  /** The predefined ID of a topic other than the client's own. */
+  predefinedId?(topic: string): number;
   /** Called after reconnecting with an empty queue, so that the node can republish its state. */
   onReconnected(): void;
   sessionEvent?(event: SessionEvent): void;
@@ -54,13 +56,19 @@ interface PendingRequest {
   readonly retriesLeft: number;
 }
 
+interface QueuedMessage {
+  readonly topic: string;
+  readonly payload: Uint8Array;
+}
+
 interface SessionState {
   phase: Phase;
   /** Connection attempts since the last session was lost. */
   attempts: number;
   request: PendingRequest | null;
-  queue: Uint8Array[];
-  topicId: number | null;
+  queue: QueuedMessage[];
+  /** Of the topics that it has registered to publish on. Replaced, never modified. */
+  topicIds: { readonly [topic: string]: number };
   /** The number of filters acknowledged in this session. */
   subscribed: number;
   messageId: number;
@@ -71,12 +79,14 @@ interface SessionState {
   isResting: boolean;
 }
 
+const NO_TOPICS = {};
+
 const INITIAL_STATE: SessionState = {
   phase: "off",
   attempts: 0,
   request: null,
   queue: [],
-  topicId: null,
+  topicIds: NO_TOPICS,
   subscribed: 0,
   messageId: 0,
   lastSentUs: 0,
@@ -89,7 +99,7 @@ const MESSAGE_ID_MAX = 65_535;
 export class SnClient {
   readonly #settings: SnClientSettings;
   readonly #port: SnClientPort;
-  /** The topic on which it publishes, and its predefined id. */
+  /** The topic on which it publishes by default, and its predefined id. */
   readonly #topic: string;
   readonly #predefinedId: number;
   readonly #topics: Map<number, string>;
@@ -117,8 +127,8 @@ export class SnClient {
   }
 
   /** Queues a message's payload, and sends it as soon as that is possible. */
-  publish(payload: Uint8Array): void {
-    this.#state.queue.push(payload);
+  publish(payload: Uint8Array, topic = this.#topic): void {
+    this.#state.queue.push({ topic, payload });
     this.#advance();
   }
 
@@ -137,10 +147,8 @@ export class SnClient {
         break;
       case "regack":
         if (!this.#completeRequest("register", packet.messageId)) break;
-        if (packet.returnCode === RETURN_CODE.accepted) {
-          this.#state.topicId = packet.topicId;
-          this.#port.sessionEvent?.("connected");
-        } else this.#onSessionLost();
+        if (packet.returnCode === RETURN_CODE.accepted) this.#onRegistered(packet.topicId);
+        else this.#onSessionLost();
         break;
       case "suback":
         if (!this.#completeRequest("subscribe", packet.messageId)) break;
@@ -184,7 +192,7 @@ export class SnClient {
   /** Takes the next step unless a request is outstanding. */
   #advance(): void {
     const { qos, filters, sleepUs } = this.#settings;
-    if (qos === -1) this.#sendAll();
+    if (qos === -1) this.#sendUnacknowledged();
     if (this.#state.request !== null) return;
     const filter = filters.at(this.#state.subscribed);
     const hasWork = this.#state.queue.length > 0 || filter !== undefined;
@@ -193,25 +201,40 @@ export class SnClient {
     if (this.#state.phase !== "active" || this.#state.request !== null) return;
     if (filter !== undefined) {
       this.#sendRequest({ cmd: "subscribe", messageId: this.#nextId(), qos: qos === 1 ? 1 : 0, topic: filter });
-    } else if (qos >= 0 && this.#state.queue.length > 0 && this.#state.topicId === null) {
-      this.#sendRequest({ cmd: "register", topicId: 0, messageId: this.#nextId(), topic: this.#topic });
-    } else if (qos === 1 && this.#state.queue.length > 0)
-      this.#sendRequest(this.#buildPublish(this.#state.queue[0], this.#nextId()));
-    else {
-      this.#sendAll();
-      if (sleepUs !== undefined) this.#sendRequest({ cmd: "disconnect", durationS: Math.ceil(sleepUs / US_PER_S) });
+      return;
     }
+    if (qos === 0) this.#sendUnacknowledged();
+    const next = this.#state.queue.at(0);
+    if (next === undefined) {
+      if (sleepUs !== undefined) this.#sendRequest({ cmd: "disconnect", durationS: Math.ceil(sleepUs / US_PER_S) });
+    } else if (this.#topicIdOf(next.topic) === undefined)
+      this.#sendRequest({ cmd: "register", topicId: 0, messageId: this.#nextId(), topic: next.topic });
+    else this.#sendRequest(this.#buildPublish(next, this.#nextId()));
   }
 
-  #sendAll(): void {
-    for (const payload of this.#state.queue) this.#send(this.#buildPublish(payload, 0));
-    this.#state.queue = [];
+  /** Sends the queued messages, up to the first whose topic is not registered yet. */
+  #sendUnacknowledged(): void {
+    const { queue } = this.#state;
+    while (queue.length > 0 && this.#topicIdOf(queue[0].topic) !== undefined)
+      this.#send(this.#buildPublish(queue.shift()!, 0));
   }
 
-  #buildPublish(payload: Uint8Array, messageId: number): PublishPacket {
+  #topicIdOf(topic: string): number | undefined {
+    if (this.#settings.qos === -1) return topic === this.#topic ? this.#predefinedId : this.#port.predefinedId?.(topic);
+    return Object.hasOwn(this.#state.topicIds, topic) ? this.#state.topicIds[topic] : undefined;
+  }
+
+  /** The topic is that of the next message, which has waited for it. */
+  #onRegistered(topicId: number): void {
+    const { topicIds, queue } = this.#state;
+    this.#state.topicIds = { ...topicIds, [queue.at(0)?.topic ?? this.#topic]: topicId };
+    if (Object.keys(topicIds).length === 0) this.#port.sessionEvent?.("connected");
+  }
+
+  #buildPublish({ topic, payload }: QueuedMessage, messageId: number): PublishPacket {
     const { qos } = this.#settings;
     const topicKind = qos === -1 ? "predefined" : "registered";
-    const topicId = qos === -1 ? this.#predefinedId : this.#state.topicId!;
+    const topicId = this.#topicIdOf(topic)!;
     return { cmd: "publish", topicKind, topicId, messageId, qos, dup: false, payload };
   }
 
@@ -247,7 +270,7 @@ export class SnClient {
    */
   #renewSession(): void {
     if (this.#state.request?.packet.cmd === "subscribe") this.#clearRequest();
-    this.#state.topicId = null;
+    this.#state.topicIds = NO_TOPICS;
     this.#state.subscribed = 0;
   }
 
@@ -360,7 +383,7 @@ export class SnClient {
     this.#port.stopTimer(SN_TIMERS.keepAlive);
     this.#port.stopTimer(SN_TIMERS.reconnect);
     this.#state.phase = "off";
-    this.#state.topicId = null;
+    this.#state.topicIds = NO_TOPICS;
     this.#state.subscribed = 0;
     this.#topics.clear();
   }

@@ -4,12 +4,13 @@ import { type Diagnostic, diagnose } from "../../../../models/base/diagnostics/d
 import { choice, describe, integer, quantity, type Values } from "../../../../models/base/parameters.ts";
 import type { Address, Host, PlainData, Protocol, SessionEvent } from "../../../host.ts";
 import type { Comparison } from "../../mesh/change-comparison.ts";
-import { FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../mesh/counters.ts";
+import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../mesh/counters.ts";
 import type { Heartbeat, ProtocolContext } from "../../mesh/protocol-model.ts";
 import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import { defaultHeartbeatUs, rateLimitSettings } from "../../mesh/report-rate-limit.ts";
 import { batchNotes, batchUs, everySampleHeartbeat } from "../batch.ts";
 import { type BridgeEvent, type BridgeFactory, planBridge } from "../mqtt/bridge.ts";
+import { DestinationTopics, destinationNotes } from "../mqtt/destination-topics.ts";
 import type { KeepAlivePlan } from "../mqtt/keep-alive.ts";
 import { heartbeatGuarantees, planKeepAlive } from "../mqtt/keep-alive.ts";
 import { ReadingReceiver } from "../mqtt/reading-receiver.ts";
@@ -47,6 +48,8 @@ type NodeSnapshot = {
   readonly predefinedId: number;
 };
 
+/** Predefined IDs are kept by node name or, after this prefix, by a destination's topic. */
+const TOPIC_KEY = "\0";
 /** The gateway's only timer. */
 const GATEWAY_TIMER = 0;
 const CLIENT_TIMERS = Object.values(SN_TIMERS);
@@ -57,7 +60,7 @@ abstract class SnNode extends ReportingNode {
 
   constructor(host: Host, { reporter }: SnNetwork, saved: NodeSnapshot | undefined) {
     super(host, reporter, saved?.reporter);
-    this.receiver = new ReadingReceiver(host, reporter.topic, reporter.format, saved?.receiver);
+    this.receiver = new ReadingReceiver(host, reporter.topic, reporter.format, saved?.receiver, reporter.destinations);
   }
 
   compare(value: number): Comparison | undefined {
@@ -74,7 +77,7 @@ class SnClientNode extends SnNode {
   readonly #predefinedId: number;
   protected readonly sink: PayloadSink = {
     hasRoom: () => this.#client.hasRoom,
-    publish: (payload) => this.#client.publish(payload),
+    publish: (payload, topic) => this.#client.publish(payload, topic),
   };
 
   constructor(host: Host, network: SnNetwork, settings: SnClientSettings, state?: PlainData) {
@@ -96,6 +99,7 @@ class SnClientNode extends SnNode {
       },
       sessionEvent: (event: SessionEvent) => host.sessionEvent?.(event),
       restRadio: network.restsLeaves && host.isLeaf ? (isResting: boolean) => host.restRadio?.(isResting) : undefined,
+      predefinedId: (topic: string) => network.predefined.idFor(TOPIC_KEY + topic),
       onReconnected: () => this.reporter.republishLast(this.sink),
       message: (topic: string, payload: Uint8Array) => this.receiver.receive(topic, payload),
     };
@@ -136,7 +140,7 @@ class SnGatewayNode extends SnNode {
     const { predefined, reporter } = network;
     this.sink = {
       hasRoom: () => true,
-      publish: (payload) => this.#gateway.publish(reporter.topic.topicFor(host.name), payload),
+      publish: (payload, topic = reporter.topic.topicFor(host.name)) => this.#gateway.publish(topic, payload),
     };
     const port = {
       clockUs: () => host.clockUs(),
@@ -145,6 +149,7 @@ class SnGatewayNode extends SnNode {
       message: (topic: string, payload: Uint8Array) => this.receiver.receive(topic, payload),
       predefinedTopic: (id: number) => {
         const name = predefined.nameOf(id);
+        if (name?.startsWith(TOPIC_KEY)) return name.slice(TOPIC_KEY.length);
         return name === undefined ? undefined : reporter.topic.topicFor(name);
       },
       overflow: () => host.note("overflow"),
@@ -265,12 +270,19 @@ function build(values: MqttSnValues, context: ProtocolContext): Protocol {
     filters,
   });
   const publisher = clientSettings([]);
-  const subscriber = (node: string) => clientSettings(subscriberFilters([network.reporter.topic], context, node));
+  const client = (node: string) => {
+    const { topic, destinations } = network.reporter;
+    const filters = [
+      ...(isSubscriber(node) ? subscriberFilters([topic], context, node) : []),
+      ...(destinations?.filtersOf(node) ?? []),
+    ];
+    return filters.length === 0 ? publisher : clientSettings(filters);
+  };
   const createBridge = planBridge([network.reporter.topic], context, isSubscriber);
   const createNode = (host: Host, state?: PlainData): SnNode =>
     host.isGateway
       ? new SnGatewayNode(host, network, createBridge, state)
-      : new SnClientNode(host, network, isSubscriber(host.name) ? subscriber(host.name) : publisher, state);
+      : new SnClientNode(host, network, client(host.name), state);
   const sampleWork = reportingWork(values, context);
   const needs = { routes: true };
   return { sampleWork, needs, usesDatagrams: true, frameName: snName, create: createNode, restore: createNode };
@@ -284,6 +296,7 @@ function buildNetworkConfig(values: MqttSnValues, context: ProtocolContext): SnN
   const reporter = {
     qos: 0,
     topic,
+    destinations: DestinationTopics.of(context, { topic }),
     format,
     delta: values.delta,
     batchUs: batchUs(values),
@@ -310,8 +323,10 @@ function notes(values: MqttSnValues, context: ProtocolContext): string[] {
   const payload = encodeReadings([typicalReading(context)], reporter.format);
   const qos = values.qos as SnQos;
   const header = { cmd: "publish", topicKind: "registered", topicId: 1, messageId: 1, qos, dup: false } as const;
-  const lines = [datagramNote("PUBLISH", encodeSn({ ...header, payload }).length, context)];
-  lines.push(...deadbandNotes(values, context), ...batchNotes(values.batch, context));
+  const lines = context.addressed?.isOnlyTraffic
+    ? []
+    : [datagramNote("PUBLISH", encodeSn({ ...header, payload }).length, context)];
+  lines.push(...destinationNotes(context), ...deadbandNotes(values, context), ...batchNotes(values.batch, context));
   if (qos === 1) lines.push("QoS 1: every message is acknowledged by the gateway with a PUBACK of 7 bytes.");
   if (values.sleep !== "off" && qos >= 0)
     lines.push("A sleeping client connects for every message that it publishes, and disconnects again.");
@@ -320,16 +335,23 @@ function notes(values: MqttSnValues, context: ProtocolContext): string[] {
 }
 
 /** Warns of nodes whose receivers `sleep` leaves alone. The run itself reports leaves whose MAC refuses to rest. */
-function diagnostics({ sleep, qos }: MqttSnValues, context: ProtocolContext): Diagnostic[] {
-  const { hearsAfterSending, relays, nodes = 0, gateways = 0, audience } = context;
+function sleepWarnings({ sleep, qos }: MqttSnValues, context: ProtocolContext): Diagnostic[] {
+  const { hearsAfterSending, relays, nodes = 0, gateways = 0, audience, addressed } = context;
   const count = (hearsAfterSending ? nodes : (relays?.size ?? nodes)) - gateways;
-  const hasSessions = qos >= 0 || audience !== "sink";
-  if (sleep === "off" || !hasSessions || count <= 0) return [];
+  const hasSessions = qos >= 0 || audience !== "sink" || Boolean(addressed?.receivers.size);
+  // The poll of a class A destination opens its receive windows.
+  if (sleep === "off" || !hasSessions || count <= 0 || (hearsAfterSending && addressed?.receivers.size)) return [];
   const reason = hearsAfterSending
     ? "class A devices listen only after an uplink anyway. Write sleep: off"
     : "only leaves (nodes.mains, nodes.relays) turn their receivers off, since other nodes may relay. That works on IEEE 802.15.4 with the MAC modes always-on and lpl, and on LoRa";
   const text = `sleep adds packets but saves no listening on ${count} of ${nodes - gateways} nodes: ${reason}.`;
   return [diagnose("saves-no-power", text, { path: "protocols.*.sleep", values: { count } })];
+}
+
+function connectionlessWarnings({ qos }: MqttSnValues, { addressed }: ProtocolContext): Diagnostic[] {
+  if (qos >= 0 || !addressed?.receivers.size) return [];
+  const text = `qos: -1 cannot subscribe, so it applies only to what nodes publish: the ${addressed.receivers.size} destinations connect, and receive with QoS 0. Write qos: 0 or 1 for both directions.`;
+  return [diagnose("ignored-setting", text, { path: "protocols.*.qos" })];
 }
 
 function heartbeats(values: MqttSnValues, context: ProtocolContext): Heartbeat[] {
@@ -351,10 +373,11 @@ export const mqttSn = defineProtocol({
   parameters: MQTT_SN_PARAMETERS,
   build,
   notes,
-  diagnostics,
+  diagnostics: (values, context) => [...sleepWarnings(values, context), ...connectionlessWarnings(values, context)],
   heartbeats,
   carriesTexts: true,
   carriesWindows: true,
   carriesTraffic: true,
-  facts: { duplicate, malformed, ...OVERFLOW_COUNTER },
+  carriesDestinations: true,
+  facts: { duplicate, malformed, ...OVERFLOW_COUNTER, ...CROWDED_OUT_COUNTER },
 });

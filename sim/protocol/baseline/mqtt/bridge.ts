@@ -35,13 +35,14 @@ export function mergeFilters(sessions: Iterable<{ readonly subscriptions: Subscr
 
 export type BridgeFactory = (host: Host) => Bridge;
 
-/** Returns `undefined` if no bridge is needed: there is one gateway, or all gateways feed the same sink. */
+/** Returns `undefined` if no bridge is needed: there is one gateway, or all messages go to the sink, which all gateways feed. */
 export function planBridge(
   templates: readonly TopicTemplate[],
   context: ProtocolContext,
   isSubscriber: (node: string) => boolean,
 ): BridgeFactory | undefined {
-  if ((context.gateways ?? 1) === 1 || context.audience === "sink") return undefined;
+  if ((context.gateways ?? 1) === 1 || (context.audience === "sink" && !context.addressed?.receivers.size))
+    return undefined;
   return (host) => {
     const filters = isSubscriber(host.name) ? subscriberFilters(templates, context, host.name) : [];
     const subscriptions = new SubscriptionSet(filters.map((filter) => ({ filter, qos: 0 })));

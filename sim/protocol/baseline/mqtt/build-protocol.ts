@@ -17,6 +17,7 @@ import { Broker } from "./broker.ts";
 import type { ClientPort, ClientSettings, ClientTimer } from "./client.ts";
 import { CLIENT_TIMERS, ClientSession, TIMER_NAMES } from "./client.ts";
 import { packetName } from "./codec.ts";
+import { DestinationTopics } from "./destination-topics.ts";
 import { connectsPerMessage, planKeepAlive } from "./keep-alive.ts";
 import type { Login, Message, Qos } from "./packet.ts";
 import { ReadingReceiver } from "./reading-receiver.ts";
@@ -57,7 +58,7 @@ export class MqttClientNode extends ReportingNode {
     super(host, settings, saved?.reporter);
     this.sink = {
       hasRoom: () => this.session.hasRoom,
-      publish: (payload) => this.session.publish(buildReportMessage(settings, host.name, payload)),
+      publish: (payload, topic) => this.session.publish(buildReportMessage(settings, host.name, payload, topic)),
     };
     this.#port = new HostClientPort(host, settings, saved, () => this.reporter.republishLast(this.sink));
     this.session = new ClientSession(settings.session, this.#port, saved?.session);
@@ -123,7 +124,7 @@ class HostClientPort implements ClientPort {
 
   constructor(
     host: Host,
-    { port, topic, format, session }: ClientNodeSettings,
+    { port, topic, format, session, destinations }: ClientNodeSettings,
     saved: ClientNodeState | undefined,
     onReconnected: () => void,
   ) {
@@ -131,7 +132,7 @@ class HostClientPort implements ClientPort {
     this.#host = host;
     this.#brokerPort = port;
     this.#status = session.status;
-    this.receiver = new ReadingReceiver(host, topic, format, saved?.receiver);
+    this.receiver = new ReadingReceiver(host, topic, format, saved?.receiver, destinations);
     this.stream = saved?.stream ?? undefined;
   }
 
@@ -216,10 +217,10 @@ export class MqttGatewayNode extends ReportingNode {
   constructor(host: Host, settings: GatewayNodeSettings, state?: PlainData) {
     const saved = state as GatewayNodeState | undefined;
     super(host, settings, saved?.reporter);
-    this.#receiver = new ReadingReceiver(host, settings.topic, settings.format, saved?.receiver);
+    this.#receiver = new ReadingReceiver(host, settings.topic, settings.format, saved?.receiver, settings.destinations);
     this.sink = {
       hasRoom: () => true,
-      publish: (payload) => this.broker.publish(buildReportMessage(settings, host.name, payload)),
+      publish: (payload, topic) => this.broker.publish(buildReportMessage(settings, host.name, payload, topic)),
     };
     const port = {
       clockUs: () => host.clockUs(),
@@ -302,7 +303,9 @@ export function buildMqttProtocol(
   const { keepAliveUs, silenceUs } = planKeepAlive(values, context);
   const brief = connectsPerMessage(values.connection, context) ? { isBrief: true as const } : {};
   checkConnection(values, context);
+  const destinations = DestinationTopics.of(context, { topic, will: status?.topic });
   const reporter: MqttReporterSettings = {
+    destinations,
     qos,
     topic,
     format,
@@ -334,14 +337,19 @@ export function buildMqttProtocol(
   // Shared by all nodes, of which there may be 100,000.
   const gateway = { ...reporter, broker, createBridge, ...(status && { status }) };
   const publisher = { ...reporter, port, session: { ...session, subscriptions: [] } };
-  const subscriber = (node: string): ClientNodeSettings => {
-    const subscriptions = subscriberFilters(templates, context, node).map((filter) => ({ filter, qos }));
+  const client = (node: string): ClientNodeSettings => {
+    const filters = [
+      ...(isSubscriber(node) ? subscriberFilters(templates, context, node) : []),
+      ...(destinations?.filtersOf(node) ?? []),
+    ];
+    if (filters.length === 0 && !isSubscriber(node)) return publisher;
+    const subscriptions = filters.map((filter) => ({ filter, qos }));
     // Subscribers must stay connected.
     return { ...reporter, port, session: { ...session, isBrief: undefined, subscriptions } };
   };
   const createNode = (host: Host, state?: PlainData): ProtocolNode => {
     if (host.isGateway) return new MqttGatewayNode(host, gateway, state);
-    return new MqttClientNode(host, isSubscriber(host.name) ? subscriber(host.name) : publisher, state);
+    return new MqttClientNode(host, client(host.name), state);
   };
   const sampleWork = reportingWork({ ...values, delta }, context);
   const needs = { routes: true, streams: true };

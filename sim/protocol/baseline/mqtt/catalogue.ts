@@ -2,7 +2,7 @@
 
 import { describe } from "../../../../models/base/parameters.ts";
 import type { Facts } from "../../mesh/counters.ts";
-import { FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../mesh/counters.ts";
+import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../mesh/counters.ts";
 import type { ProtocolContext } from "../../mesh/protocol-model.ts";
 import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import { batchNotes, everySampleHeartbeat } from "../batch.ts";
@@ -12,6 +12,7 @@ import { deadbandNotes } from "../report-rule.ts";
 import { DEADBAND_PARAMETERS } from "../window-codec.ts";
 import { buildMqttProtocol } from "./build-protocol.ts";
 import { encodePacket } from "./codec.ts";
+import { destinationNotes } from "./destination-topics.ts";
 import { heartbeatGuarantees, planKeepAlive } from "./keep-alive.ts";
 import type { MqttValues } from "./settings.ts";
 import { DELTA_PARAMETER, MQTT_PARAMETERS, ONLY_PARAMETER } from "./settings.ts";
@@ -102,7 +103,7 @@ function formatBytes(count: number): string {
 const SOURCE = 'OASIS Standard "MQTT Version 3.1.1", 29 October 2014';
 
 const { duplicate, malformed } = FORWARDING_COUNTERS;
-const MQTT_COUNTERS: Facts = { duplicate, malformed, ...OVERFLOW_COUNTER };
+const MQTT_COUNTERS: Facts = { duplicate, malformed, ...OVERFLOW_COUNTER, ...CROWDED_OUT_COUNTER };
 
 /** Every sample is published. */
 export const mqtt = defineProtocol({
@@ -122,6 +123,7 @@ export const mqtt = defineProtocol({
   carriesTexts: true,
   carriesWindows: true,
   carriesTraffic: true,
+  carriesDestinations: true,
   facts: MQTT_COUNTERS,
 });
 
@@ -135,6 +137,7 @@ export const mqttDeadband = defineProtocol({
   heartbeats: (values, context) => heartbeatGuarantees(planKeepAlive(values, context)),
   carriesTexts: true,
   carriesWindows: true,
+  carriesDestinations: true,
   facts: MQTT_COUNTERS,
 });
 
@@ -146,7 +149,8 @@ export const MQTT_PROTOCOLS = {
 
 function commonNotes(values: MqttValues, context: ProtocolContext): string[] {
   const notes = [
-    reportSizeNote(values, context),
+    ...(context.addressed?.isOnlyTraffic ? [] : [reportSizeNote(values, context)]),
+    ...destinationNotes(context),
     "CPU time to compose a message (JSON, MQTT, TCP) is not counted; its bytes and airtime are.",
   ];
   notes.push(...batchNotes(values.batch, context));

@@ -1,7 +1,9 @@
 /** Decodes received MQTT messages, drops duplicates and delivers the readings. */
+
 import type { Host, PlainData } from "../../../host.ts";
 import { decodeReadings, type PayloadFormat, type Reading } from "../payload.ts";
 import { isNewerReading, recoverTimestamp } from "../reading-timestamps.ts";
+import type { DestinationTopics } from "./destination-topics.ts";
 import { type TopicTemplate, topicMatches } from "./topic.ts";
 
 /** Updated in place: a number stored directly in the map would allocate on each update. */
@@ -13,10 +15,18 @@ export class ReadingReceiver {
   readonly #host: Host;
   readonly #topic: TopicTemplate;
   readonly #format: PayloadFormat;
+  readonly #destinations: DestinationTopics | undefined;
   /** By origin. Its timestamps only increase, and TCP preserves their order. */
   readonly #newest: Map<string, LatestTimestamp>;
 
-  constructor(host: Host, topic: TopicTemplate, format: PayloadFormat, state?: PlainData) {
+  constructor(
+    host: Host,
+    topic: TopicTemplate,
+    format: PayloadFormat,
+    state?: PlainData,
+    destinations?: DestinationTopics,
+  ) {
+    this.#destinations = destinations;
     this.#host = host;
     this.#topic = topic;
     this.#format = format;
@@ -26,6 +36,12 @@ export class ReadingReceiver {
 
   /** Counts QoS 1 redeliveries as duplicates, and ignores the node's own readings. */
   receive(topic: string, payload: Uint8Array): void {
+    const destination = this.#destinations?.destinationIn(topic);
+    if (destination !== undefined) {
+      // A broker sees the messages of all destinations.
+      if (this.#destinations!.isOwn(destination, this.#host)) this.#receiveAddressed(payload);
+      return;
+    }
     const readings = decodeReadings(payload, this.#format, this.#topic.parseSender(topic), (origin, value) =>
       recoverTimestamp(this.#host, origin, value, this.#newest.get(origin)?.timestampMs ?? 0),
     );
@@ -36,6 +52,12 @@ export class ReadingReceiver {
 
   snapshot(): PlainData {
     return Array.from(this.#newest, ([origin, { timestampMs }]) => [origin, timestampMs]);
+  }
+
+  #receiveAddressed(payload: Uint8Array): void {
+    const messages = this.#destinations!.decode(payload);
+    if (messages === undefined) this.#host.note("malformed");
+    else for (const message of messages) this.#deliverIfNew(message);
   }
 
   #deliverIfNew({ origin, timestampMs, value }: Reading): void {

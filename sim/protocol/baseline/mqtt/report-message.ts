@@ -10,8 +10,17 @@ export interface MqttReporterSettings extends SampleReporterSettings {
   readonly retain?: true;
 }
 
-/** Builds the message in which a node publishes a payload. */
-export function buildReportMessage(settings: MqttReporterSettings, origin: string, payload: Uint8Array): Message {
+/**
+ * Builds the message in which a node publishes a payload.
+ * @param destinationTopic replaces the origin's. Such a message is not retained, or a new subscription would repeat a command.
+ */
+export function buildReportMessage(
+  settings: MqttReporterSettings,
+  origin: string,
+  payload: Uint8Array,
+  destinationTopic?: string,
+): Message {
   const { qos, topic, retain } = settings;
+  if (destinationTopic !== undefined) return { topic: destinationTopic, qos, payload };
   return { topic: topic.topicFor(origin), qos, payload, ...(retain && { retain }) };
 }

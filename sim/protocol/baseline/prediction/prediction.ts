@@ -156,5 +156,6 @@ export const prediction = defineProtocol({
   diagnostics: routeWarnings,
   diagnosticTraits: routeTraits,
   heartbeats: meshHeartbeats,
+  carriesDestinations: true,
   facts: FORWARDING_COUNTERS,
 });

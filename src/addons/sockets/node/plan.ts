@@ -85,6 +85,8 @@ export function planNode(
     throw new InputError(
       `${selected.name} sends datagrams over several hops, which nodes on real sockets cannot do yet. Simulate it, or name another protocol with --protocol.`,
     );
+  if (built.context.addressed !== undefined)
+    throw new InputError("Nodes on real sockets do not support traffic.to. Simulate the scenario, or leave out to.");
   if (selected.protocol.usesLorawan)
     throw new InputError(
       `${selected.name} needs the network server behind its gateways, which real sockets do not have. Simulate it, or name another protocol with --protocol.`,

@@ -15,7 +15,7 @@ export const DELIVERY_METRICS = {
   }),
   expectedDeliveries: metric("number", "", {
     label: "expected deliveries",
-    doc: "pairs of a message, sent or dropped at its source, and a subscriber that it should reach: every subscriber but its origin, or those within `audience.hops` of it",
+    doc: "pairs of a message, sent or dropped at its source, and a subscriber that it should reach: every subscriber but its origin, those within `audience.hops` of it, or its own [destinations](measurement.md#destinations)",
     compute: ({ expectedDeliveries }) => expectedDeliveries,
     rows: [{ as: "count" }],
   }),
@@ -38,7 +38,7 @@ export const DELIVERY_METRICS = {
   }),
   audienceMembers: metric("number", "", {
     label: "subscribers",
-    doc: "number of subscribers",
+    doc: "number of subscribers, and of the destinations that messages had",
     compute: ({ subscribers }) => subscribers,
     rows: [{ as: "size" }],
   }),

@@ -63,7 +63,7 @@ export function surveySite(
       rpl: protocol.routes === "rpl",
       lorawan: medium.isStar === true && context.symbolUs !== undefined,
       bareRadio: Boolean(protocol.usesPhy || protocol.drivesRadio),
-      sinkOnly: settings.audience.who === "sink",
+      sinkOnly: settings.audience.who === "sink" && !context.addressed?.receivers.size,
       sleepingSubscribers: context.sleepingMembers !== undefined,
       deep: depth > 2,
       moving: world.movement !== undefined,
@@ -115,7 +115,7 @@ function farthestFrom({ neighbours }: Graph, sources: readonly number[]): { node
 }
 
 /** The depth below the gateways (without any: the radius), and the hops to the farthest subscriber. */
-function measurePaths(graph: Graph, { world, scenario }: BuiltScenario): { depth: number; hops: number } {
+function measurePaths(graph: Graph, { world, scenario, context }: BuiltScenario): { depth: number; hops: number } {
   const gateways = world.nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : []));
   const deepest = farthestFrom(graph, gateways.length > 0 ? gateways : [0]);
   // A double sweep, which rarely underestimates the diameter.
@@ -123,7 +123,7 @@ function measurePaths(graph: Graph, { world, scenario }: BuiltScenario): { depth
   const { who, hops = diameter } = scenario.settings.audience;
   return {
     depth: gateways.length > 0 ? deepest.hops : Math.ceil(diameter / 2),
-    hops: Math.max(1, who === "sink" ? deepest.hops : Math.min(hops, diameter)),
+    hops: Math.max(1, context.addressed ? diameter : who === "sink" ? deepest.hops : Math.min(hops, diameter)),
   };
 }
 

@@ -119,11 +119,13 @@ function toWorldFaults(settings: FaultSettings, occurrence: FaultOccurrence): re
   }
 }
 
+function hasReadings({ nodes }: FaultTargetWorld): boolean {
+  return nodes.some(({ sensor }) => sensor !== undefined && sensor.count > 0 && sensor.traffic === undefined);
+}
+
 /** @throws SetupError for generated traffic */
-function requireSensors({ entry, nodes, world }: FaultOccurrence): void {
-  const hasTraffic = ({ sensor }: WorldSpec["nodes"][number]) => sensor?.traffic !== undefined;
-  const hasReadings = world.nodes.some((one) => !hasTraffic(one) && one.sensor?.count);
-  if ((hasReadings ? nodes.map((node) => world.nodes[node]) : world.nodes).some(hasTraffic))
+function requireSensors({ entry, world }: FaultOccurrence): void {
+  if (world.nodes.some(({ sensor }) => sensor?.traffic !== undefined) && !hasReadings(world))
     throw new SetupError(
       ["faults", entry, "kind"],
       "a sensor fault with generated traffic",
@@ -164,7 +166,11 @@ export function buildFaults(scenario: Scenario, world: FaultTargetWorld) {
   const drawn: DrawnFault[] = [];
   const diagnostics: Diagnostic[] = [];
   for (const [entry, fault] of (settings.faults ?? []).entries()) {
-    const candidates = selectNodes(fault.who, world, ["faults", entry, "who"]);
+    // Beside sensors, the senders of commands have no readings to falsify.
+    const needsSensor = fault.kind.startsWith("sensor-") && hasReadings(world);
+    const candidates = selectNodes(fault.who, world, ["faults", entry, "who"]).filter(
+      (node) => !needsSensor || world.nodes[node].destinations === undefined,
+    );
     const occurrences = scheduleFaults(fault, deriveKey(key, `${entry}`), entry, { scenario, world });
     const drawnBefore = drawn.length;
     const { pick, every, ...fixed } = (readable.faults as readonly FreeSettings[])[entry]!;
@@ -206,7 +212,10 @@ function faultWarning(
   const about = (code: DiagnosticCode, text: string) =>
     diagnose(code, `faults[${entry}] ${text}`, { path: `faults.${entry}`, values: { candidates, occurrences } });
   if (candidates === 0)
-    return about("fault-without-target", `affects no node: no node is ${describeTarget(who)}. Change its who.`);
+    return about(
+      "fault-without-target",
+      `affects no node: no node ${fault.kind.startsWith("sensor-") ? "with a sensor " : ""}is ${describeTarget(who)}. Change its who.`,
+    );
   if (occurrences === 0 && at !== undefined)
     return about("fault-after-run", `never occurs: the run ends first. Lengthen ${length}.`);
   if (hits === 0)

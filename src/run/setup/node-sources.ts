@@ -4,6 +4,7 @@ import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
 import { trafficGenerators } from "../../../models/sensor/traffic.ts";
+import type { Destinations } from "../../../sim/destinations.ts";
 import { nodeCurrents } from "../../../sim/energy/ledger.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { Settings } from "../../scenario/resolved.ts";
@@ -16,6 +17,11 @@ import { SetupError, withSetupErrors } from "./setup-error.ts";
 export interface NodeSource extends Partial<Pick<NonNullable<Settings["traffic"]>, "from" | "to">> {
   readonly sensor: Sensor;
   readonly path: SettingPath;
+}
+
+/** What a node sends, and where. */
+export interface Sender extends NodeSource {
+  readonly destinations?: Destinations;
 }
 
 export interface NodeSources {

@@ -8,8 +8,8 @@ import type { Sensor } from "../../../models/sensor/sensor.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { Equipment } from "./equipment.ts";
+import type { Sender } from "./node-sources.ts";
 import { SetupError, withSetupErrors } from "./setup-error.ts";
-import type { Sender } from "./traffic-endpoints.ts";
 
 export interface NodeSettings {
   readonly seed: string;

@@ -7,16 +7,11 @@ import type { AddressedTraffic } from "../../../sim/protocol/mesh/protocol-model
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { sortedIndexOf } from "./nearby-subscriptions.ts";
 import { type SelectableNetwork, selectNodes } from "./node-selectors.ts";
-import type { NodeSource, NodeSources } from "./node-sources.ts";
+import type { NodeSource, NodeSources, Sender } from "./node-sources.ts";
 import type { Vertex } from "./nodes.ts";
 import { SetupError } from "./setup-error.ts";
 
 type Network = SelectableNetwork & { readonly nodes: readonly Vertex[] };
-
-/** What a node sends, and where. */
-export interface Sender extends NodeSource {
-  readonly destinations?: Destinations;
-}
 
 /**
  * Gives each node its source; `undefined` if it has none.

@@ -6,7 +6,10 @@ import { arbitraryRow, FACTORS, PLAIN, removeFiles } from "./scenarios.ts";
 afterAll(removeFiles);
 
 // These take seconds each; the test of all pairs has them.
-const rows = arbitraryRow({ workload: FACTORS.workload.filter((one) => !["bearing", "saturated"].includes(one)) });
+const rows = arbitraryRow({
+  workload: FACTORS.workload.filter((one) => !["bearing", "saturated"].includes(one)),
+  destinations: ["none"],
+});
 
 describe("in any scenario that validate accepts", () => {
   it.each([
@@ -24,6 +27,19 @@ describe("in any scenario that validate accepts", () => {
     });
     fc.assert(property, { numRuns });
   });
+});
+
+// Most protocols refuse destinations, which would crowd those out of the rows above.
+it("with destinations, the run passes its checks and warns of heavy losses", () => {
+  const addressed = arbitraryRow({
+    protocol: ["send-all", "deadband", "mqtt", "mqtt-qos2", "mqtt-sn", "module"],
+    workload: ["episodes", "poisson", "periodic", "on-off"],
+    destinations: FACTORS.destinations.filter((one) => one !== "none"),
+  });
+  const property = fc.property(addressed, (row) => {
+    expect([...LAWS.passesChecks(row)!, ...LAWS.warnsOfLosses(row)!]).toEqual([]);
+  });
+  fc.assert(property, { numRuns: 15 });
 });
 
 describe("the laws catch a simulator", () => {

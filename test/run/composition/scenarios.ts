@@ -41,6 +41,13 @@ const RADIOS = {
   links: undefined,
 };
 
+/** Beside a sensor, they are those of a second, generated workload. */
+const ENDPOINTS = {
+  downlink: { from: "gateways", to: "random" },
+  "node-to-node": { from: "node-1", to: "random" },
+  multicast: { from: "node-2", to: ["node-1", "node-5", "gateway"] },
+};
+
 // The windows of a recording need a model that is trained on it; `bearing` has one, and stands for them.
 const sensors = Object.keys(catalogues.sensors).filter((kind) => kind !== "windows");
 
@@ -55,6 +62,7 @@ export const FACTORS = {
   subscribers: ["sink", "all"],
   security: [...settings.security.options] as string[],
   layout: ["one-hop", "multi-hop"],
+  destinations: ["none", ...Object.keys(ENDPOINTS)],
 };
 export type Factor = keyof typeof FACTORS;
 export type Row = { readonly [factor in Factor]: string };
@@ -62,7 +70,7 @@ export const FACTOR_NAMES = Object.keys(FACTORS) as Factor[];
 
 export const PLAIN: Row = {
   ...{ protocol: "send-all", radio: "always-on", workload: "episodes", routing: "known", mobility: "none" },
-  ...{ fault: "none", gateways: "1", subscribers: "sink", security: "none", layout: "one-hop" },
+  ...{ fault: "none", gateways: "1", subscribers: "sink", security: "none", layout: "one-hop", destinations: "none" },
 };
 
 /** The levels in which a row differs from the plain one. */
@@ -120,6 +128,12 @@ function workloadOf(row: Row) {
     ...own,
   };
   return { sensor, encoder };
+}
+
+function addressedTrafficOf(row: Row) {
+  const commands = { kind: "poisson", every: periods(row, 1), size: "8 B" };
+  const generator = row.workload in trafficGenerators ? workloadOf(row).traffic : commands;
+  return row.destinations !== "none" && { traffic: { ...generator, ...ENDPOINTS[row.destinations] } };
 }
 
 /** A row's protocol, with messages that are small enough for most radios. */
@@ -183,6 +197,7 @@ export function scenarioOf(row: Row) {
     },
     ...site,
     ...workloadOf(row),
+    ...addressedTrafficOf(row),
     ...{ routing: row.routing, security: row.security, audience: row.subscribers },
     ...(row.fault !== "none" && { faults: [faultOf(row)] }),
     protocols: { subject: protocolOf(row) },

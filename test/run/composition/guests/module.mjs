@@ -1,7 +1,7 @@
 import { decodeReading, defineProtocol, encodeReading } from "resonance-sim/protocol";
 
 export default defineProtocol({
-  summary: "Sends every sample to the gateway, hop by hop. It declares no needs.",
+  summary: "Sends every sample to the gateway, hop by hop, or in datagrams to its destinations. It declares no needs.",
   node(host) {
     let timestampMs = 0;
     const newestMs = new Map();
@@ -9,16 +9,31 @@ export default defineProtocol({
       const next = host.nextHopToGateway();
       if (next !== undefined) host.send(next, frame, 0);
     };
+    const accept = (bytes) => {
+      const reading = decodeReading(bytes, host.codec);
+      if (reading === undefined || reading.timestampMs <= (newestMs.get(reading.node) ?? 0)) return undefined;
+      newestMs.set(reading.node, reading.timestampMs);
+      return reading;
+    };
     return {
       onSample(block, index, takenAtUs) {
         timestampMs = Math.max(Math.floor(takenAtUs / 1000), timestampMs + 1);
         host.published(block.firstOrdinal + index, timestampMs);
-        forward(encodeReading({ node: host.name, timestampMs, value: block.values[index], hopsLeft: 0 }, host.codec));
+        const frame = encodeReading(
+          { node: host.name, timestampMs, value: block.values[index], hopsLeft: 0 },
+          host.codec,
+        );
+        const to = host.destinationsOf(block.firstOrdinal + index);
+        if (to === undefined) forward(frame);
+        else for (const one of to) host.sendDatagram(frame, one);
+      },
+      onDatagram(datagram) {
+        const reading = accept(datagram);
+        if (reading !== undefined) host.deliver(reading.node, reading.timestampMs, reading.value, 0);
       },
       onFrame(frame) {
-        const reading = decodeReading(frame, host.codec);
-        if (reading === undefined || reading.timestampMs <= (newestMs.get(reading.node) ?? 0)) return;
-        newestMs.set(reading.node, reading.timestampMs);
+        const reading = accept(frame);
+        if (reading === undefined) return;
         if (host.isGateway) host.deliver(reading.node, reading.timestampMs, reading.value, 0);
         else forward(frame);
       },

@@ -1,4 +1,4 @@
-/** The defaults that hold only under `tune`: routing at its real cost, and placeholders for the filters that the search chooses. */
+/** The defaults that hold only under `tune`: routing at its real cost, reachable destinations, and placeholders for the filters that the search chooses. */
 
 import type { Parameter, Parameters, VariantCatalogue } from "../../models/base/parameters.ts";
 import { findRadio } from "../../sim/radio/medium-factory.ts";
@@ -18,6 +18,7 @@ export function applyTuneDefaults(root: MutableSettings): readonly string[] {
   if (tune === undefined || !isSettings(protocols)) return [];
   const kinds = Object.entries(protocols).map(([name, entry]) => String(kindOf(name, entry)));
   if (root.routing === undefined && offersRpl(root, kinds)) root.routing = "rpl";
+  keepStationsReachable(root);
   const tolerance = isSettings(audience) ? audience.tolerance : undefined;
   const placeholders: string[] = [];
   const fill = (catalogue: VariantCatalogue, usualKind: string, input: unknown, path: string): unknown => {
@@ -41,6 +42,17 @@ export function applyTuneDefaults(root: MutableSettings): readonly string[] {
     Object.entries(protocols).map(([name, entry]) => [name, fill(catalogue, name, entry, `protocols.${name}`)]),
   );
   return placeholders;
+}
+
+/** Wi-Fi's default, deep sleep, has no downlink, so it would be refused before the search could choose a mode that has one. */
+function keepStationsReachable(root: MutableSettings): void {
+  const { radio, nodes } = root;
+  const groups = isSettings(nodes) && Array.isArray(nodes.groups) ? nodes.groups.filter(isSettings) : [];
+  const hasDownlinks = [root, ...groups].some(
+    ({ traffic }) => isSettings(traffic) && (traffic.to ?? "gateways") !== "gateways",
+  );
+  if (hasDownlinks && findRadio(kindOf("link", radio))?.needsAccessPoint)
+    root.radio = { sleep: "off", ...(isSettings(radio) ? radio : { kind: radio }) };
 }
 
 /** A valid value for a filter that must otherwise be written; `undefined` for other settings. */

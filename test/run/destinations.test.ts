@@ -195,6 +195,11 @@ describe("the results", () => {
 });
 
 describe("a scenario", () => {
+  it("leaves Wi-Fi's sleep mode to tune, which starts from one with a downlink", () => {
+    const { context } = built(["radio=wifi", "tune=auto", "verdict.require=[pdr >= 95 %]"], RADIO);
+    expect(context.forgetsConnections).toBe(false);
+  });
+
   it.each([
     ["a protocol without destinations", [protocol("kind: coap")], "protocols.p"],
     ["an audience that no message has", ["audience=all", "nodes.gateways=1"], "audience"],

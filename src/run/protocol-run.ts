@@ -4,6 +4,7 @@ import { aboutProtocol, type Diagnostic } from "../../models/base/diagnostics/di
 import type { Observer } from "../../sim/observer.ts";
 import { World } from "../../sim/world.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
+import { findCustomKind } from "../scenario/custom-kinds.ts";
 import { diagnoseRun } from "./diagnoses/after-run.ts";
 import { diagnoseDestinations } from "./diagnoses/destinations.ts";
 import { toDiagnosis } from "./diagnoses/diagnosis.ts";
@@ -281,6 +282,7 @@ export function* runProtocol(
   const found = diagnoseRun(built, one, world, record);
   const diagnoses = [...one.diagnoses, ...found].map(toDiagnosis);
   const checked = invariants?.end(world, credit?.credited);
+  const isModule = world.guests === undefined && findCustomKind("protocol", one.kind) !== undefined;
   const projection = isProjected ? { trickle: trickle?.estimate(world, record.baseline) } : undefined;
   const diagnostics = [
     ...diagnoseStartup(world, startup, record.energyTimeline, evaluation.firstEstimates, alignment, projection),
@@ -345,7 +347,7 @@ export function* runProtocol(
     diagnostics: [
       ...aboutProtocol(one.name, [
         ...diagnostics,
-        ...diagnoseLosses(totals, radios, [...one.diagnostics, ...diagnostics]),
+        ...diagnoseLosses(totals, radios, [...one.diagnostics, ...diagnostics], isModule),
       ]),
       ...diagnoseHeldOut(built, one),
     ],

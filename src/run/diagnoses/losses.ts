@@ -41,13 +41,19 @@ const EXPLAINING_CODES = new Set<DiagnosticCode>([
 /**
  * Diagnoses one protocol's losses.
  * @param earlier its other diagnostics
+ * @param isModule whether it is a user's module, which can name destinations
  */
-export function diagnoseLosses(totals: RunTotals, radios: RadioActivity, earlier: readonly Diagnostic[]): Diagnostic[] {
+export function diagnoseLosses(
+  totals: RunTotals,
+  radios: RadioActivity,
+  earlier: readonly Diagnostic[],
+  isModule = false,
+): Diagnostic[] {
   const found = [...fullQueues(totals), ...fullCells(totals, radios), ...unsynchronisedNodes(totals, radios)];
   const isExplained = [...earlier, ...found].some(
     ({ level, code }) => level === "warning" && EXPLAINING_CODES.has(code),
   );
-  return isExplained ? found : [...found, ...lowPdr(totals)];
+  return isExplained ? found : [...found, ...lowPdr(totals, isModule)];
 }
 
 function fullQueues({ record: { transmissions, deliveries }, traffic: { losses } }: RunTotals): Diagnostic[] {
@@ -117,7 +123,7 @@ const REMEDIES = {
   "not-routed": "Let warmup cover the forming of routes, and keep the nodes in range",
 } satisfies Record<Exclude<FrameOutcome, "received" | "no-acknowledgement">, string> & Record<string, string>;
 
-function lowPdr({ record, traffic, expectedDeliveries, subscribers }: RunTotals): Diagnostic[] {
+function lowPdr({ record, traffic, expectedDeliveries, subscribers }: RunTotals, isModule: boolean): Diagnostic[] {
   const { deliveries, transmissions, counters } = record;
   if (deliveries >= LOW_PDR * expectedDeliveries) return [];
   const summary = `only ${deliveries} of ${expectedDeliveries} expected deliveries took place, so the other results describe a network that mostly fails.`;
@@ -131,9 +137,10 @@ function lowPdr({ record, traffic, expectedDeliveries, subscribers }: RunTotals)
     : counters.has("ttl-expired") && record.addressingNodes.size > 0
       ? "Few frames were lost, but floods ended at their hop limit. Raise ttl."
       : "Few frames were lost, so the protocol did not send or deliver to all subscribers in time. Let warmup cover its start-up; resonance explain --message follows a message.";
+  const addressing = isModule ? " If each message is for one node, name it in host.published." : "";
   const audience =
     subscribers > 1 && record.addressingNodes.size === 0
-      ? " If the protocol serves only gateways, it needs one, and audience: sink. If a module's messages are each for one node, name it in host.published."
+      ? ` If the protocol serves only gateways, it needs one, and audience: sink.${addressing}`
       : "";
   const values = { deliveries, expectedDeliveries, ...(isKnown && { cause, count }) };
   return [diagnose("low-pdr", `${summary} ${advice}${audience}`, { values })];

@@ -230,6 +230,7 @@ export class World implements HostDependencies {
       effectiveFaults: this.failures.effectiveFaults,
       copies: this.copies,
       frameName: (bytes) => this.protocol.frameName?.(bytes),
+      batteryLeft: (node) => this.depletion.readShareLeft(node) ?? 1,
       detectsCorruption: () => this.protocol.hasIntegrityCode === true,
       kernel: this.kernel,
       ledger: this.ledger,

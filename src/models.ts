@@ -1,6 +1,6 @@
 /**
- * Entry point resonance-sim/models, for custom boards, sensors, encoders, batteries, accelerators, topologies, placements, mobility and radios. Each
- * is the default export of a file that a scenario names: `radio: { from: ./my-radio.ts }`.
+ * Entry point resonance-sim/models, for custom boards, sensors, encoders, batteries, accelerators, topologies, placements, mobility, radios and RPL
+ * objectives. Each is the default export of a file that a scenario names: `radio: { from: ./my-radio.ts }`.
  */
 
 // Unlike those of `Math`, these give identical results on every machine.
@@ -26,4 +26,6 @@ export {
 export type { OwnPart } from "../models/custom/validation.ts";
 export type { Waypoint } from "../models/mobility/track.ts";
 export type { Position } from "../models/placement/placement.ts";
+export { defineObjective, type ObjectiveDefinition } from "../sim/net/rpl/define-objective.ts";
+export type { CandidateLead, ParentCandidate } from "../sim/net/rpl/objective.ts";
 export { defineRadio, type RadioDefinition } from "../sim/radio/catalogue.ts";

@@ -33,6 +33,8 @@ export interface NetworkParts extends FaultParts, Pick<LinkLayerParts, "clocks">
   readonly networkListener: NetworkListener;
   readonly packetArrived: IpNetworkParts["packetArrived"];
   readonly queueWatcher?: IpNetworkParts["queueWatcher"];
+  /** The share of a node's battery that is left, for RPL's objective; 1 without one. */
+  readonly batteryLeft: (node: number) => number;
   /** Whether the protocol detects corruption with an integrity code. */
   readonly detectsCorruption: () => boolean;
   /** The protocol's name for bytes that a node sends; for traces. */
@@ -95,6 +97,7 @@ export function buildNetworkStack(spec: WorldSpec, medium: Medium, baseParts: Ne
         // Of a changing link, a node knows only the direction that it has just received.
         linkEtx: (from, to) =>
           expectedTransmissions(from, to, movement ? () => reachability.meanLoss(to, from) : reachability.meanLoss),
+        batteryLeft: parts.batteryLeft,
         isGateway: (node) => nodes[node].isGateway,
         isLeaf: (node) => nodes[node].isLeaf === true,
         hearsBroadcasts: (node) => medium.hearsBroadcasts?.(node) !== false,

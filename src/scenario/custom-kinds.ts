@@ -1,5 +1,6 @@
 /** Registry of user-defined model kinds. They are found by name like built-in kinds, but are not listed. */
 import { describe, type VariantCatalogue } from "../../models/base/parameters.ts";
+import { objectiveCatalogue } from "../../sim/net/rpl/objective.ts";
 import type { CustomFamily, CustomKind } from "../../sim/protocol/custom/custom-kind.ts";
 import { builtInCatalogues } from "./built-in-catalogues.ts";
 import { REDEFINABLE_SETTINGS, scenarioDescription, sharedProtocolSettings } from "./description.ts";
@@ -28,6 +29,7 @@ const CATALOGUES: { readonly [family in CustomFamily]: readonly [object, object?
   placement: [builtInCatalogues.placements],
   mobility: [builtInCatalogues.mobilities],
   radio: [builtInCatalogues.radios, settings.radio.catalogue],
+  objective: [objectiveCatalogue],
 };
 
 /** As a file setting, the module is copied with the results and is part of their cache key. */

@@ -5,7 +5,7 @@
 
 import { relative, resolve, sep } from "node:path";
 import type { GuestKind } from "../../models/base/parameters.ts";
-import { CUSTOM_FAMILIES, type CustomFamily, isModulePath } from "../../sim/protocol/custom/custom-kind.ts";
+import { type CustomFamily, familyOfKey, isModulePath } from "../../sim/protocol/custom/custom-kind.ts";
 import { type CustomKindEntry, findCustomKind, isBuiltIn, registerCustomKind } from "./custom-kinds.ts";
 import type { MutableSettings } from "./description.ts";
 import { isSettings } from "./shape.ts";
@@ -24,6 +24,9 @@ interface Slot {
 
 /** Pages run no user code. */
 export const NO_MODULES: InvalidValue = { expected: "a built-in kind: web pages do not run custom code" };
+
+/** What a loader expects of a module's export. In a scenario, the setting's family narrows it. */
+export const ANY_DEFINITION = "export default defineProtocol({ … }), or defineBoard, defineSensor and the like";
 
 let loadModule: LoadModule = () => NO_MODULES;
 let guestKinds: { readonly [kind in GuestKind]?: CustomKindEntry } = {};
@@ -58,15 +61,29 @@ export function loadCustomModules(
       return fail({ found: describeValue(from), expected: `the path of a module, such as ./my-${family}.ts` });
     const absolute = resolve(directoryOf(path), from);
     const entry = loadModule(absolute);
-    if (!("model" in entry)) return fail(entry);
+    if (!("model" in entry))
+      return fail(entry.expected === ANY_DEFINITION ? { ...entry, ...expectedDefinition(family) } : entry);
     const { ownKind } = entry.model;
-    if (ownKind !== family) return fail({ found: `a module with a ${ownKind}`, expected: `one with a ${family}` });
+    if (ownKind !== family) return fail({ found: `a module with ${withArticle(ownKind)}`, expected: `one with ${withArticle(family)}` });
     const kind = registerCustomKind(entry);
     const pathIn = (setting: SettingPath) => relative(directoryOf(setting), absolute).split(sep).join("/");
     if (family === "board") Object.assign(owner, { board: kind, boardFrom: pathIn(boardFromPath(slot)) });
     else owner[key] = { ...(isSettings(owner[key]) && owner[key]), kind, from: pathIn([...slot.path, "from"]) };
     return [];
   });
+}
+
+function withArticle(family: CustomFamily): string {
+  return `${/^[aeiou]/.test(family) ? "an" : "a"} ${family}`;
+}
+
+function expectedDefinition(family: CustomFamily): InvalidValue {
+  const define = `define${family[0].toUpperCase()}${family.slice(1)}`;
+  const entry = family === "protocol" ? "protocol" : "models";
+  return {
+    expected: `export default ${define}({ ${family === "objective" ? "summary, cost" : "…"} })`,
+    hint: `import ${define} from resonance-sim/${entry}; resonance new ${family} NAME writes an example`,
+  };
 }
 
 /** A user-defined kind and the setting that uses it. */
@@ -127,7 +144,7 @@ function findSlots(owner: MutableSettings, outer: SettingPath = []): readonly Sl
   return Object.entries(owner).flatMap(([key, value]) => {
     if (outer.length === 0 && (key === "sweep" || key === "tune")) return [];
     const path = [...outer, Array.isArray(owner) ? Number(key) : key];
-    const family = areProtocols ? "protocol" : CUSTOM_FAMILIES.find((one) => one === key && one !== "protocol");
+    const family = areProtocols ? "protocol" : familyOfKey(key, outer.at(-1) === "rpl");
     const inner = typeof value === "object" && value !== null ? findSlots(value as MutableSettings, path) : [];
     // Inner slots first, since a setting with a module is replaced by a copy.
     return family === undefined ? inner : [...inner, { family, path, owner, key }];

@@ -1,12 +1,13 @@
 /** The `rpl` section of a scenario. */
 
 import type { Ladder } from "../../models/base/ladder.ts";
-import { choice, integer, quantity, setting } from "../../models/base/parameters.ts";
+import { choice, integer, quantity, setting, variant } from "../../models/base/parameters.ts";
 import { US_PER_MS, US_PER_S } from "../../models/base/units.ts";
+import { objectiveCatalogue } from "../../sim/net/rpl/objective.ts";
 import { RPL_DEFAULTS } from "../../sim/net/rpl/settings.ts";
 
 const source = "Contiki-NG, os/net/routing/rpl-lite/rpl-conf.h";
-const { objective, trickle, probeIntervalUs, leaveDelayUs, disIntervalUs, disDoublings } = RPL_DEFAULTS;
+const { trickle, probeIntervalUs, leaveDelayUs, disIntervalUs, disDoublings } = RPL_DEFAULTS;
 
 /** Trickle starts within a minute: a longer first interval would move the cost of repairs beyond the end of a run. */
 const TIMER_PRESETS: Ladder = {
@@ -30,10 +31,16 @@ export const rplSetting = setting({
   doc: "Settings of `routing: rpl`.",
   optional: true,
   members: {
-    objective: choice(["mrhof", "of0"], {
+    objective: setting({
+      type: "one-of",
       tuning: { role: "tuned-listed-as-factor", values: ["mrhof", "of0"], site: { rpl: true } },
-      doc: "The objective function. mrhof: least ETX, with hysteresis, over links of at most 4 ETX (RFC 6719); of0: fewest hops over any link, by a constant rank step (RFC 6552).",
-      default: objective,
+      doc: "The objective function. mrhof: least ETX, with hysteresis, over links of at most 4 ETX (RFC 6719); of0: fewest hops over any link, by a constant rank step (RFC 6552). A module of your own is written as ./my-objective.ts, or with settings as { from: ./my-objective.ts, weight: 2 }.",
+      // A built-in objective stays a plain word in stored scenarios and in the results of tuning.
+      options: [
+        choice(["mrhof", "of0"], { doc: "A built-in objective." }),
+        variant(objectiveCatalogue, { doc: "An objective with its settings." }),
+      ],
+      default: "mrhof",
       source,
     }),
     start: choice(["known", "cold"], {

@@ -26,8 +26,13 @@ export function formatExpected(parameter: Parameter): string {
       return `a list, each entry ${formatExpected(parameter.of)}`;
     case "by-node":
       return `a mapping of ${parameter.keys ?? "node"} names, each to ${formatExpected(parameter.of)}`;
-    case "one-of":
-      return parameter.options.map(formatExpected).join(", or ");
+    case "one-of": {
+      const words = parameter.options.flatMap((one: Parameter) => (one.type === "choice" ? one.options : []));
+      // Only modules add to a variant whose kinds are among the words.
+      const addsModules = (one: Parameter) =>
+        one.type === "variant" && Object.keys(one.catalogue).every((kind) => words.includes(kind));
+      return parameter.options.map((one: Parameter) => (addsModules(one) ? "the path of a module" : formatExpected(one))).join(", or ");
+    }
     case "group":
       return `settings (${Object.keys(parameter.members).join(", ")})`;
     case "variant":

@@ -55,21 +55,27 @@ export interface FileRelocation {
 export function withFilePaths(readable: FreeSettings, files: readonly FileRelocation[]): FreeSettings {
   const copy = structuredClone(readable);
   for (const { path, place } of files) {
-    const owner = path.slice(0, -1).reduce<unknown>((at, key) => (at as SettingsContainer)[key], copy);
+    const owner = path.slice(0, -1).reduce<unknown>((at, key) => (at as SettingsContainer | undefined)?.[key], copy);
+    // A protocol's `rpl` inherits the files that it does not name.
+    if (path[2] === "rpl" && (owner as SettingsContainer | undefined)?.[path.at(-1)!] === undefined) continue;
     // The relative path of a folder to itself is empty.
     (owner as SettingsContainer)[path.at(-1)!] = place || ".";
   }
   return copy;
 }
 
-/** Rewrites file paths from overrides, in place, from the working directory to the scenario's directory. */
+/**
+ * Rewrites file paths from overrides, in place, from the working directory to the scenario's directory.
+ * @param writtenAt where the setting at a path was written, if elsewhere
+ */
 export function rebaseFiles(
   settings: object,
   overrides: readonly Override[],
   { directory, workingDirectory }: { readonly directory: string; readonly workingDirectory: string },
+  writtenAt: (path: SettingPath) => SettingPath = (path) => path,
 ): void {
   visitFiles(settings, (path, written) => {
-    const override = findOverrideOf(overrides, path);
+    const override = findOverrideOf(overrides, writtenAt(path));
     if (override === undefined || override.isInFile) return written;
     return relative(directory, resolve(workingDirectory, written)).split(sep).join("/") || ".";
   });

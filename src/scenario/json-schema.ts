@@ -7,10 +7,11 @@ import type {
   Variant,
   VariantCatalogue,
 } from "../../models/base/parameters.ts";
-import { CUSTOM_FAMILIES } from "../../sim/protocol/custom/custom-kind.ts";
+import { familyOfKey } from "../../sim/protocol/custom/custom-kind.ts";
 import { PACKET_RADIO_SETTINGS } from "../../sim/radio/catalogue.ts";
 import { allParameters, type CustomKindEntry } from "./custom-kinds.ts";
 import { PROTOCOLS_DOC, settingDefault } from "./decode.ts";
+import { rplSetting } from "./describe-rpl.ts";
 import { networkOverrideSettings, scenarioDescription } from "./description.ts";
 import { acceptedUnits, dimensionsOf } from "./quantity.ts";
 
@@ -276,7 +277,7 @@ function objectSchema(members: Parameters, extra: { readonly [name: string]: Jso
 function propertySchemas(members: Parameters): { readonly [name: string]: JsonSchema } {
   const schemas = Object.entries(members).map(([name, member]) => {
     if (member === networkOverrideSettings.radio) return [name, radioOverrideSchema()];
-    const mayBeModule = CUSTOM_FAMILIES.some((family) => family === name && family !== "protocol");
+    const mayBeModule = familyOfKey(name, members === rplSetting.members) !== undefined;
     return [name, mayBeModule ? orModule(settingSchema(member)) : settingSchema(member)];
   });
   return Object.fromEntries(schemas);

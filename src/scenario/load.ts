@@ -11,7 +11,7 @@ import { SettingsDecoder } from "./decode.ts";
 import { type DecodedScenario, type MutableSettings, scenarioDescription } from "./description.ts";
 import { encodeScenario } from "./encode.ts";
 import { rebaseFiles } from "./file-references.ts";
-import { resolveNetworkOverrides, takeNetworkOverrides } from "./network-overrides.ts";
+import { type RebaseFiles, resolveNetworkOverrides, takeNetworkOverrides } from "./network-overrides.ts";
 import {
   applyOverride,
   findOverrideOf,
@@ -123,7 +123,8 @@ export class ScenarioLoader {
     const all = problems.concat(shown.map(locate));
     if (all.length > 0) return failure(all);
 
-    rebaseFiles(decoded, overrides, { workingDirectory, directory });
+    const rebase: RebaseFiles = (part, writtenAt) => rebaseFiles(part, overrides, { workingDirectory, directory }, writtenAt);
+    rebase(decoded);
     if (hasWindows(root)) nameTableModels(decoded);
     const unsized = resolveOwnDimensions(ownDimensions, decoded);
     const locateWritten = (error: InvalidSetting) => toProblem(error, written, { file, locator, overrides });
@@ -149,7 +150,7 @@ export class ScenarioLoader {
       repeat,
       ...(tune && { tune, placeholders }),
     };
-    const unmerged = resolveNetworkOverrides(networkOverrides, scenario).slice(0, MAXIMUM_PROBLEMS);
+    const unmerged = resolveNetworkOverrides(networkOverrides, scenario, rebase).slice(0, MAXIMUM_PROBLEMS);
     if (unmerged.length > 0) return failure(unmerged.map(locateWritten));
     return { ok: true, scenario: deepFreeze(scenario) };
   }

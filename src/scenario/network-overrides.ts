@@ -56,10 +56,14 @@ export function takeNetworkOverrides({ protocols }: MutableSettings): ReadonlyMa
   return overrides;
 }
 
+/** `rebaseFiles` with the overrides and directories of one load. */
+export type RebaseFiles = (settings: object, writtenAt?: (path: SettingPath) => SettingPath) => void;
+
 /** Merges overrides with a valid scenario's sections, and adds them to its protocols in place. Returns their errors. */
 export function resolveNetworkOverrides(
   overrides: ReadonlyMap<string, FreeSettings>,
   { written, readable, settings }: Pick<Scenario, "written" | "readable" | "settings">,
+  rebase: RebaseFiles,
 ): InvalidSetting[] {
   return [...overrides].flatMap(([name, own]) =>
     (Object.keys(own) as Section[]).flatMap((section) => {
@@ -72,6 +76,8 @@ export function resolveNetworkOverrides(
       const decoder = new SettingsDecoder();
       const value = decoder.decode(described[section], merged[section], path);
       if (decoder.errors.length > 0) return decoder.errors;
+      const isOwn = (at: SettingPath) => leafPaths(own).some((leaf) => isWithin(at.join("."), leaf.join(".")));
+      rebase({ [section]: value, protocols: {} }, (at) => (isOwn(at) ? ["protocols", name, ...at] : at));
       // Common settings keep their resolved values, whose file paths may have been rebased.
       if (section === "radio")
         for (const [key, common] of Object.entries(settings.radio))

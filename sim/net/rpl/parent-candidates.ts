@@ -1,28 +1,19 @@
 /**
- * A node's candidate parents, and parent selection by MRHOF (minimum ETX with hysteresis, RFC 6719) or OF0 (fewest hops, RFC 6552).
- * OF0 has a constant rank step and, like Contiki-NG's, accepts a link of any quality; it forgets only neighbours that are unreachable.
- * Constants follow Contiki-NG 9f80681d3 (os/net/routing/rpl-lite/rpl-neighbor.c, rpl-mrhof.c and rpl-of0.c; os/net/link-stats.c).
+ * A node's candidate parents, their link estimates, and the choice among them by an objective function.
+ * Constants follow Contiki-NG 9f80681d3 (os/net/routing/rpl-lite/rpl-neighbor.c and rpl-mrhof.c; os/net/link-stats.c).
  * Ranks and link costs are in 1/128 ETX.
  */
 
-import type { Objective } from "./settings.ts";
+import { MRHOF, type Objective, type ParentCandidate } from "./objective.ts";
 
 /** An ETX of 1; also MinHopRankIncrease, the rank of a gateway. */
 export const ETX_UNIT = 128;
 /** The rank of a node without a route. */
 export const INFINITE_RANK = 0xffff;
-/** OF0's rank increase, with the default step of 3, a factor of 1 and no stretch. It exceeds the hysteresis, so OF0 has none. */
-const OF0_RANK_INCREASE = 3 * ETX_UNIT;
-/** OF0 forgets a neighbour after this many lost frames in a row, until its next DIO. Own choice, after the three probes of IPv6 NUD. */
-const OF0_LOSSES_MAX = 3;
-/** Costlier links (with MRHOF) and paths are not used. */
-const LINK_COST_MAX = 4 * ETX_UNIT;
+/** Costlier paths are not used. */
 const PATH_COST_MAX = 32_768;
 /** RPL_MAX_RANKINC: limit on a node's rank above its lowest so far, which bounds count-to-infinity. */
 const RANK_INCREASE_MAX = 8 * ETX_UNIT;
-/** A new parent is chosen at once if it is better by this much, or else after being better for this long. */
-const HYSTERESIS = 192;
-const HYSTERESIS_US = 600_000_000;
 /** Transmissions added for a frame that is never acknowledged (ETX_NOACK_PENALTY). */
 const NO_ACK_PENALTY = 12;
 /** Transmissions of a failed frame if the link layer counts none (CSMA_CONF_MAX_FRAME_RETRIES + 1). */
@@ -38,6 +29,9 @@ const FRESH_US = 600_000_000;
 interface Candidate {
   rank: number;
   linkCost: number;
+  signalStrengthDbm: number | undefined;
+  /** The objective's latest rank increase. It is not rounded, so that its fraction breaks ties. */
+  increase: number;
   /** End time of the last frame to it, and the freshness count then. */
   lastTxUs: number;
   transmissions: number;
@@ -47,37 +41,78 @@ interface Candidate {
   betterSinceUs: number;
 }
 
-/** The rank that a link of this cost adds. */
-export function rankIncrease(objective: Objective, linkCost: number): number {
-  return objective === "of0" ? OF0_RANK_INCREASE : linkCost;
+/** Presents one node's candidates to its objective. It is reused, so that an evaluation allocates nothing. */
+export class CandidateView implements ParentCandidate {
+  rank = 0;
+  etx = 0;
+  signalStrengthDbm: number | undefined = undefined;
+  isChargeRead = false;
+  readonly #readCharge: () => number;
+
+  constructor(readCharge: () => number) {
+    this.#readCharge = readCharge;
+  }
+
+  /** A getter, since a followed life must know whether the charge is read. */
+  get batteryLeft(): number {
+    this.isChargeRead = true;
+    return this.#readCharge();
+  }
+
+  /** What a node adds to this neighbour's rank: at least MinHopRankIncrease, or `Infinity` if it is unusable. */
+  rankIncrease(objective: Objective, neighbour: Pick<Candidate, "rank" | "linkCost" | "signalStrengthDbm">): number {
+    this.rank = neighbour.rank / ETX_UNIT;
+    this.etx = neighbour.linkCost / ETX_UNIT;
+    this.signalStrengthDbm = neighbour.signalStrengthDbm;
+    return ETX_UNIT * Math.max(1, objective.cost(this));
+  }
 }
 
 export class ParentCandidates {
   /** The best candidate, while it awaits a probe because its link estimate is stale. */
   urgentTarget: number | undefined = undefined;
   private readonly objective: Objective;
+  private readonly view: CandidateView;
   private readonly prefersFresh: boolean;
   private readonly all = new Map<number, Candidate>();
   /** The node's lowest rank since it last joined. */
   private lowestRank = INFINITE_RANK;
 
-  /** @param prefersFresh whether the node probes {@link urgentTarget}, and so can wait for a fresh estimate */
-  constructor(objective: Objective = "mrhof", prefersFresh = false) {
+  /**
+   * @param prefersFresh whether the node probes {@link urgentTarget}, and so can wait for a fresh estimate
+   * @param readCharge returns the share of the node's battery that is left
+   */
+  constructor(objective: Objective = MRHOF, prefersFresh = false, readCharge: () => number = () => 1) {
     this.prefersFresh = prefersFresh;
     this.objective = objective;
+    this.view = new CandidateView(readCharge);
+  }
+
+  /** Whether costs can change without a DIO or a frame. */
+  get dependsOnCharge(): boolean {
+    return this.view.isChargeRead;
   }
 
   /**
-   * Records a neighbour's advertised rank.
+   * Records a neighbour's advertised rank. A new neighbour is kept only if it is usable.
    * @param linkCost initial link cost, used for a new neighbour
    */
-  updateRank(neighbour: number, rank: number, linkCost: number): void {
-    const entry = this.all.get(neighbour);
-    if (entry !== undefined) entry.rank = rank;
-    else if (this.isUsable(linkCost)) {
-      const { NEGATIVE_INFINITY: usedUs, POSITIVE_INFINITY: betterSinceUs } = Number;
-      this.all.set(neighbour, { rank, linkCost, lastTxUs: usedUs, transmissions: 0, losses: 0, betterSinceUs });
-    }
+  updateRank(neighbour: number, rank: number, linkCost: number, signalStrengthDbm?: number): void {
+    const known = this.all.get(neighbour);
+    const entry = known ?? {
+      rank,
+      linkCost,
+      signalStrengthDbm,
+      increase: Infinity,
+      lastTxUs: -Infinity,
+      transmissions: 0,
+      losses: 0,
+      betterSinceUs: Infinity,
+    };
+    entry.rank = rank;
+    entry.signalStrengthDbm = signalStrengthDbm;
+    this.evaluate(entry);
+    if (known === undefined && entry.increase !== Infinity) this.all.set(neighbour, entry);
   }
 
   /** Takes a link's estimate for fresh, as that of a precomputed parent is. */
@@ -101,7 +136,7 @@ export class ParentCandidates {
     const entry = this.all.get(neighbour);
     if (entry === undefined) return false;
     entry.losses = isAcknowledged ? 0 : entry.losses + 1;
-    if (this.objective === "of0" && entry.losses === OF0_LOSSES_MAX) return this.all.delete(neighbour);
+    if (entry.losses === this.objective.lossesMax) return this.all.delete(neighbour);
     const oldCost = entry.linkCost;
     const wasFresh = isFresh(entry, nowUs);
     const latest = (transmissions + (isAcknowledged ? 0 : NO_ACK_PENALTY)) * ETX_UNIT;
@@ -109,6 +144,7 @@ export class ParentCandidates {
     entry.lastTxUs = nowUs;
     const weight = EWMA_WEIGHT_PERCENT[isFresh(entry, nowUs) ? "fresh" : "stale"];
     entry.linkCost = Math.floor((oldCost * (100 - weight) + latest * weight) / 100);
+    if (entry.linkCost !== oldCost) this.evaluate(entry);
     return entry.linkCost !== oldCost || !wasFresh;
   }
 
@@ -151,6 +187,7 @@ export class ParentCandidates {
     nowUs: number,
     isDescendant: (neighbour: number) => boolean,
   ): number | undefined {
+    if (this.dependsOnCharge) for (const one of this.all.values()) this.evaluate(one);
     const parentCost = parent === undefined ? INFINITE_RANK : this.rankThrough(parent);
     for (const one of this.all.values())
       one.betterSinceUs = this.costOf(one) < parentCost ? Math.min(one.betterSinceUs, nowUs) : Number.POSITIVE_INFINITY;
@@ -188,7 +225,7 @@ export class ParentCandidates {
     return parent;
   }
 
-  /** Applies the objective function, with hysteresis in favour of `parent`. */
+  /** The candidate that gives the least rank, if the objective leaves `parent` for it. */
   private findBest(
     parent: number | undefined,
     nowUs: number,
@@ -199,30 +236,31 @@ export class ParentCandidates {
     let bestCost = INFINITE_RANK;
     for (const [neighbour, candidate] of this.all) {
       const cost = this.costOf(candidate);
-      if (neighbour === parent || cost > bestCost || cost === INFINITE_RANK) continue;
-      if (cost + HYSTERESIS > parentCost && nowUs - candidate.betterSinceUs <= HYSTERESIS_US) continue;
-      if (cost >= parentCost || (cost === bestCost && this.winsTie(best!, neighbour)) || isExcluded(neighbour))
-        continue;
+      if (cost >= parentCost || cost > bestCost || (cost === bestCost && this.winsTie(best!, neighbour))) continue;
+      if (parentCost !== INFINITE_RANK) {
+        const lead = { gain: (parentCost - cost) / ETX_UNIT, betterForUs: nowUs - candidate.betterSinceUs };
+        if (!this.objective.shouldSwitch(lead)) continue;
+      }
+      if (isExcluded(neighbour)) continue;
       best = neighbour;
       bestCost = cost;
     }
     return best;
   }
 
-  /** Between equal ranks, OF0 prefers the better link; then the lower index wins. */
+  /** Between equal ranks, the one that was lower before rounding wins, and then the lower index. */
   private winsTie(one: number, other: number): boolean {
-    const difference = this.objective === "of0" ? this.all.get(one)!.linkCost - this.all.get(other)!.linkCost : 0;
-    return (difference || one - other) < 0;
+    const [a, b] = [this.all.get(one)!, this.all.get(other)!];
+    return (a.rank + a.increase - (b.rank + b.increase) || one - other) < 0;
   }
 
-  private costOf({ rank, linkCost }: Candidate): number {
-    const cost = rank + rankIncrease(this.objective, linkCost);
-    const costMax = Math.min(PATH_COST_MAX, this.lowestRank + RANK_INCREASE_MAX);
-    return this.isUsable(linkCost) && cost <= costMax ? cost : INFINITE_RANK;
+  private evaluate(candidate: Candidate): void {
+    candidate.increase = this.view.rankIncrease(this.objective, candidate);
   }
 
-  private isUsable(linkCost: number): boolean {
-    return this.objective === "of0" || linkCost <= LINK_COST_MAX;
+  private costOf({ rank, increase }: Candidate): number {
+    const cost = rank + Math.round(increase);
+    return cost <= Math.min(PATH_COST_MAX, this.lowestRank + RANK_INCREASE_MAX) ? cost : INFINITE_RANK;
   }
 }
 

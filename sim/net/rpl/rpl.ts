@@ -21,7 +21,7 @@ import { ALL_NODES } from "../sixlowpan/address-and-checksum.ts";
 import type { Packet, UdpPacket } from "../sixlowpan/iphc.ts";
 import { COMPRESSED_BYTES, INITIAL_HOP_LIMIT, UDP_PORT_BASE } from "../sixlowpan/iphc.ts";
 import type { RplCounters } from "./counters.ts";
-import { ETX_UNIT, INFINITE_RANK, ParentCandidates, rankIncrease } from "./parent-candidates.ts";
+import { CandidateView, ETX_UNIT, INFINITE_RANK, ParentCandidates } from "./parent-candidates.ts";
 import { RPL_DEFAULTS, type RplSettings } from "./settings.ts";
 import { Trickle } from "./trickle.ts";
 
@@ -98,9 +98,9 @@ const PARENT_REQUEST_TIMEOUT_US = 750_000;
  */
 const MAX_BACKOFF_US = 1_200_000_000;
 
-export interface SleepyLeavesParts extends Pick<RplParts, "kernel" | "routes" | "settings" | "counters"> {
+export interface SleepyLeavesParts extends Pick<RplParts, "kernel" | "routes" | "settings" | "counters" | "batteryLeft"> {
   readonly nodes: number;
-  readonly radio: Pick<StochasticLinkLayer, "seekParent" | "changeParent" | "strobeUs">;
+  readonly radio: Pick<StochasticLinkLayer, "seekParent" | "changeParent" | "strobeUs" | "signalStrengthDbm">;
   readonly linkCost: (from: number, to: number) => number;
   readonly sendDis: (leaf: number) => void;
   readonly sendDao: (leaf: number) => void;
@@ -128,15 +128,16 @@ class SleepyLeaves {
   /** Solicits the neighbours, and schedules the choice of a parent. */
   startParentSearch(leaf: number): void {
     if (this.responses.has(leaf)) return;
-    this.responses.set(leaf, new ParentCandidates(this.parts.settings.objective));
+    const { settings, batteryLeft } = this.parts;
+    this.responses.set(leaf, new ParentCandidates(settings.objective, false, () => batteryLeft(leaf)));
     this.parts.sendDis(leaf);
     const { strobeUs = 0 } = this.parts.radio;
     this.parts.kernel.after(2 * strobeUs + PARENT_REQUEST_TIMEOUT_US, leaf, this.chooseKind);
   }
 
   handleDio(leaf: number, from: number, rank: number): void {
-    const { kernel, routes, linkCost } = this.parts;
-    this.responses.get(leaf)?.updateRank(from, rank, linkCost(leaf, from));
+    const { kernel, routes, linkCost, radio } = this.parts;
+    this.responses.get(leaf)?.updateRank(from, rank, linkCost(leaf, from), radio.signalStrengthDbm?.(leaf, from));
     if (from !== routes.nextHopToGateway(leaf)) return;
     if (rank !== INFINITE_RANK) this.lostUs.delete(leaf);
     else if (!this.lostUs.has(leaf)) {
@@ -210,6 +211,8 @@ export interface RplParts {
   /** Each node's RNG key. */
   readonly keys: RngKeyArray;
   readonly linkEtx: (from: number, to: number) => number;
+  /** The share of a node's battery that is left; 1 without one. Called only if the objective reads it. */
+  readonly batteryLeft: (node: number) => number;
   readonly isGateway: (node: number) => boolean;
   /** Whether a node never forwards. */
   readonly isLeaf: (node: number) => boolean;
@@ -292,10 +295,10 @@ export class Rpl implements RoutingCallbacks {
   }
 
   nodeUp(node: number): void {
-    const { isGateway, hearsBroadcasts, routes, settings } = this.parts;
+    const { isGateway, hearsBroadcasts, routes, settings, batteryLeft } = this.parts;
     if (this.parts.radio.isDriven === true) return;
     const rank = isGateway(node) ? ETX_UNIT : INFINITE_RANK;
-    const candidates = new ParentCandidates(settings.objective, settings.probeIntervalUs !== undefined);
+    const candidates = new ParentCandidates(settings.objective, settings.probeIntervalUs !== undefined, () => batteryLeft(node));
     const bootUs = this.parts.kernel.nowUs;
     const state: RplNodeState = {
       candidates,
@@ -311,7 +314,7 @@ export class Rpl implements RoutingCallbacks {
     if (!hearsBroadcasts(node)) return;
     if (this.parts.keepsRoute?.(node)) {
       if (!this.parts.isLeaf(node) && isGateway(routes.gatewayOf(node)))
-        state.rank = Math.min(INFINITE_RANK, this.initialRank(node));
+        state.rank = this.initialRank(node);
       return;
     }
     if (isGateway(node)) {
@@ -327,7 +330,7 @@ export class Rpl implements RoutingCallbacks {
       this.scheduleDis(node, state);
       return;
     }
-    state.candidates.updateRank(parent, this.initialRank(parent), this.linkCost(node, parent));
+    this.updateRank(node, state, parent, this.initialRank(parent));
     state.candidates.markFresh(parent, bootUs);
     state.rank = state.candidates.rankThrough(parent);
     state.lastParent = parent;
@@ -417,8 +420,12 @@ export class Rpl implements RoutingCallbacks {
     }
     if (keepsRoute) return;
     if (readDioRank(message) !== INFINITE_RANK) this.trickle.countConsistent(node);
-    state.candidates.updateRank(from, readDioRank(message), this.linkCost(node, from));
+    this.updateRank(node, state, from, readDioRank(message));
     this.updateParent(node, state);
+  }
+
+  private updateRank(node: number, { candidates }: RplNodeState, from: number, rank: number): void {
+    candidates.updateRank(from, rank, this.linkCost(node, from), this.parts.radio.signalStrengthDbm?.(node, from));
   }
 
   /** Reruns parent selection and acts on any change. */
@@ -480,6 +487,8 @@ export class Rpl implements RoutingCallbacks {
   /** A gateway counts no DIOs, so it suppresses none, as in Contiki-NG. Nor is an infinite rank suppressed: only it warns the children. */
   private broadcastDio(node: number, isRedundant: boolean): void {
     const state = this.states[node]!;
+    // No event marks a change of the charge.
+    if (state.candidates.dependsOnCharge) this.updateParent(node, state);
     if (isRedundant && state.rank !== INFINITE_RANK) return;
     state.advertisedRank = state.rank;
     this.sendToNeighbour(node, undefined, createDio(state.rank));
@@ -576,10 +585,15 @@ export class Rpl implements RoutingCallbacks {
     kernel.afterInto(this.pending, at, delayUs, node, this.kinds[column]);
   }
 
+  /** The rank on the precomputed tree, where a link that the objective refuses counts with its ETX. */
   private initialRank(node: number): number {
-    const parent = this.parts.routes.nextHopToGateway(node);
+    const { routes, radio, settings, batteryLeft } = this.parts;
+    const parent = routes.nextHopToGateway(node);
     if (parent === undefined) return ETX_UNIT;
-    return this.initialRank(parent) + rankIncrease(this.parts.settings.objective, this.linkCost(node, parent));
+    const [rank, linkCost] = [this.initialRank(parent), this.linkCost(node, parent)];
+    const link = { rank, linkCost, signalStrengthDbm: radio.signalStrengthDbm?.(node, parent) };
+    const increase = new CandidateView(() => batteryLeft(node)).rankIncrease(settings.objective, link);
+    return Math.min(INFINITE_RANK, rank + (increase === Infinity ? linkCost : Math.round(increase)));
   }
 
   private linkCost(from: number, to: number): number {

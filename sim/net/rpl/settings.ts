@@ -1,7 +1,6 @@
 /** RPL's settings. The defaults are Contiki-NG's (9f80681d3, os/net/routing/rpl-lite/rpl-conf.h). */
 
-/** MRHOF minimises a path's ETX (RFC 6719); OF0 with a constant rank step minimises its hops (RFC 6552). */
-export type Objective = "mrhof" | "of0";
+import { MRHOF, type Objective } from "./objective.ts";
 
 /** The parameters of RFC 6206 §4.1. */
 export interface TrickleSettings {
@@ -28,7 +27,7 @@ export interface RplSettings {
 }
 
 export const RPL_DEFAULTS: RplSettings = {
-  objective: "mrhof",
+  objective: MRHOF,
   isColdStart: false,
   trickle: { minIntervalUs: 4_096_000, doublings: 8, redundancy: 0 },
   probeIntervalUs: 90_000_000,

@@ -12,9 +12,15 @@ export const CUSTOM_FAMILIES = [
   "placement",
   "mobility",
   "radio",
+  "objective",
 ] as const;
 
 export type CustomFamily = (typeof CUSTOM_FAMILIES)[number];
+
+/** The family of modules that a setting with this key accepts, other than a protocol. Encoders have an `objective` too. */
+export function familyOfKey(key: string, isInRpl: boolean): CustomFamily | undefined {
+  return CUSTOM_FAMILIES.find((one) => one === key && one !== "protocol" && (one !== "objective" || isInRpl));
+}
 
 /** Tag on a user module's export. */
 export interface CustomKind<F extends CustomFamily = CustomFamily> {

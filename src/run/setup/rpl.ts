@@ -1,3 +1,4 @@
+import { type Objective, objectiveCatalogue } from "../../../sim/net/rpl/objective.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 
@@ -9,7 +10,7 @@ export function resolveRouting({ routing, rpl }: Settings): Pick<WorldSpec, "rou
   return {
     routing,
     rpl: {
-      objective: rpl.objective,
+      objective: buildObjective(typeof rpl.objective === "string" ? { kind: rpl.objective } : rpl.objective),
       isColdStart: rpl.start === "cold",
       trickle,
       probeIntervalUs: rpl.probeInterval === "off" ? undefined : rpl.probeInterval,
@@ -18,4 +19,9 @@ export function resolveRouting({ routing, rpl }: Settings): Pick<WorldSpec, "rou
       disDoublings: rpl.disDoublings,
     },
   };
+}
+
+function buildObjective(settings: { readonly kind: keyof typeof objectiveCatalogue }): Objective {
+  const model: { build(settings: object): Objective } = objectiveCatalogue[settings.kind];
+  return model.build(settings);
 }

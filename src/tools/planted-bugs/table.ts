@@ -76,9 +76,9 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     ["Wi-Fi: no collisions within a slot", "idleSlots >= this.slotsLeft[node]", "false"],
   ),
   bugsIn(
-    "sim/net/rpl/parent-candidates.ts",
+    "sim/net/rpl/objective.ts",
     "sim/net/rpl/theory",
-    ["RPL: no hysteresis", "HYSTERESIS = 192", "HYSTERESIS = 0"],
+    ["RPL: no hysteresis", "HYSTERESIS = 1.5", "HYSTERESIS = 0"],
     ["RPL: no hysteresis in time", "HYSTERESIS_US = 600_000_000", "HYSTERESIS_US = 0"],
   ),
   bugsIn(

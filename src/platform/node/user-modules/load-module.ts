@@ -8,6 +8,7 @@ import { isCustomKind, isModulePath } from "../../../../sim/protocol/custom/cust
 import { bundledOrSource, PACKAGE_ROOT } from "../../../bundle/bundled.mjs";
 import { checkKindDescription } from "../../../scenario/check-custom-kind.ts";
 import type { CustomKindEntry } from "../../../scenario/custom-kinds.ts";
+import { ANY_DEFINITION } from "../../../scenario/custom-modules.ts";
 import type { InvalidValue } from "../../../scenario/value-error.ts";
 import { displayPath } from "../display-path.ts";
 import { systemReason } from "../system-reason.ts";
@@ -191,10 +192,7 @@ function importModule(path: string, { files, unsteady }: ModuleCode): CustomKind
   } catch (error) {
     return describeLoadError(path, files, error);
   }
-  if (!isCustomKind(model)) {
-    const expected = "export default defineProtocol({ … }), or defineBoard, defineSensor and the like";
-    return { found: `${basename(path)} without such a default export`, expected };
-  }
+  if (!isCustomKind(model)) return { found: `${basename(path)} without such a default export`, expected: ANY_DEFINITION };
   const name = parse(path).name.replace(/[^\w-]+/g, "-");
   watchMethods(model, displayPath(path));
   return checkKindDescription(model, basename(path)) ?? { model, name, unsteady };

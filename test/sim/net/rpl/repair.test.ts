@@ -1,5 +1,6 @@
 /** RPL's probing, DAO retransmission and rejoining, and its ties to TSCH. */
 import { afterEach, describe, expect, it, vi } from "vitest";
+import { MRHOF } from "../../../../sim/net/rpl/objective.ts";
 import { ETX_UNIT, ParentCandidates } from "../../../../sim/net/rpl/parent-candidates.ts";
 import { Rpl } from "../../../../sim/net/rpl/rpl.ts";
 import { FRAME_TYPE, frameTypeOf } from "../../../../sim/radio/ieee802154/modes/tsch/frames.ts";
@@ -62,7 +63,7 @@ describe("probing", () => {
   });
 
   it("keeps a fresh parent until the estimate of a better one is fresh", () => {
-    const candidates = new ParentCandidates("mrhof", true);
+    const candidates = new ParentCandidates(MRHOF, true);
     candidates.updateRank(1, 5 * ETX_UNIT, ETX_UNIT);
     candidates.markFresh(1, 0);
     candidates.updateRank(2, ETX_UNIT, ETX_UNIT);

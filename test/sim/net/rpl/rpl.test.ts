@@ -5,6 +5,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Routes } from "../../../../sim/net/routes.ts";
+import { OF0 } from "../../../../sim/net/rpl/objective.ts";
 import { ParentCandidates } from "../../../../sim/net/rpl/parent-candidates.ts";
 import { RPL_DEFAULTS } from "../../../../sim/net/rpl/settings.ts";
 import { World } from "../../../../sim/world.ts";
@@ -150,7 +151,7 @@ describe("with random outages", () => {
   // OF0 needs three lost reports to leave a parent, and may then try another dead one.
   it.each([
     ["the defaults", {}, MAX_REPAIR_MIN],
-    ["OF0 from a cold start", { objective: "of0", isColdStart: true }, MAX_REPAIR_MIN + 6],
+    ["OF0 from a cold start", { objective: OF0, isColdStart: true }, MAX_REPAIR_MIN + 6],
     ["suppression", { isColdStart: true, trickle: { ...RPL_DEFAULTS.trickle, redundancy: 1 } }, MAX_REPAIR_MIN + 6],
   ])(
     "exactly the connected nodes deliver soon after the last fault, and routes never loop: %s",

@@ -1,6 +1,7 @@
 /** RPL's objective functions, cold start, Trickle settings and metrics. Node 0 of a graph is its gateway. */
 import fc from "fast-check";
 import { afterEach, describe, expect, it, vi } from "vitest";
+import { OF0, objectiveCatalogue } from "../../../../sim/net/rpl/objective.ts";
 import { ETX_UNIT, ParentCandidates } from "../../../../sim/net/rpl/parent-candidates.ts";
 import { Rpl, rplMessageName } from "../../../../sim/net/rpl/rpl.ts";
 import { RPL_DEFAULTS } from "../../../../sim/net/rpl/settings.ts";
@@ -20,7 +21,7 @@ describe("a DODAG that forms from a cold start over lossless links", () => {
   /** Returns the graph, and each node's parent and last advertised rank. */
   function form(objective, nodes, chords) {
     const spec = worldOf({ ...PLAIN, nodes, chords, samples: 0, bitRate: 250_000, retries: 3 });
-    const rpl = { ...RPL_DEFAULTS, objective, isColdStart: true };
+    const rpl = { ...RPL_DEFAULTS, objective: objectiveCatalogue[objective].build(), isColdStart: true };
     const sent = vi.spyOn(Rpl.prototype, "sendToNeighbour");
     const world = new World(
       { ...spec, durationUs: 60 * MINUTE_US, routing: "rpl", rpl },
@@ -70,21 +71,21 @@ describe("parent selection", () => {
     ["of0", 0],
     ["mrhof", 1],
   ])("by %s between one hop of 3 ETX and two of 1 ETX gives node %d", (objective, expected) => {
-    const candidates = new ParentCandidates(objective);
+    const candidates = new ParentCandidates(objectiveCatalogue[objective].build());
     candidates.updateRank(0, ETX_UNIT, 3 * ETX_UNIT);
     candidates.updateRank(1, (objective === "of0" ? 4 : 2) * ETX_UNIT, ETX_UNIT);
     expect(choose(candidates, undefined)).toBe(expected);
   });
 
   it("by OF0 between equal ranks keeps the parent, and otherwise takes the better link", () => {
-    const candidates = new ParentCandidates("of0");
+    const candidates = new ParentCandidates(OF0);
     candidates.updateRank(1, 512, 9 * ETX_UNIT);
     candidates.updateRank(2, 512, ETX_UNIT);
     expect([choose(candidates, 1), choose(candidates, undefined)]).toEqual([1, 2]);
   });
 
   it("by OF0 drops a parent after three lost frames in a row, until its next DIO", () => {
-    const candidates = new ParentCandidates("of0");
+    const candidates = new ParentCandidates(OF0);
     candidates.updateRank(1, 512, ETX_UNIT);
     const parents = [false, false, true, false, false, false].map((isAcknowledged) => {
       candidates.frameEnded(1, isAcknowledged, 0);

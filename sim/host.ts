@@ -193,10 +193,12 @@ export interface Host extends Partial<Assert> {
   openStream(port: number): StreamId;
   /** Queues bytes, which must not be modified afterwards. Returns the number accepted, fewer if the socket buffer is full. */
   writeStream(stream: StreamId, bytes: Uint8Array): number;
+  /** Closes a stream. */
   closeStream(stream: StreamId): void;
 
   /** (Re)starts a timer, with `delayUs` on the local clock. `timer` is a small integer chosen by the node; traces show `name`. */
   setTimer(timer: number, delayUs: number, name?: string): void;
+  /** Stops a timer, if it is running. */
   cancelTimer(timer: number): void;
   /** Schedules computation beyond the per-sample work; {@link ProtocolNode.onWorkDone} follows with the token. */
   work(work: Work, token: number): void;
@@ -319,8 +321,11 @@ export interface ProtocolNode extends PhyEvents {
   onDatagram?(datagram: Uint8Array, from: Address, ports?: UdpPorts): void;
   /** Handles another gateway's {@link Host.sendBackhaul}. The message must not be modified. */
   onBackhaul?(message: PlainData): void;
+  /** Reports the end of {@link Host.send} or {@link Host.broadcast}: `acknowledged`, `sent` (without acknowledgement), `lost` or `dropped`. */
   onSendOutcome(token: number, outcome: SendOutcome): void;
+  /** A timer of {@link Host.setTimer} has expired. */
   onTimer(timer: number): void;
+  /** A computation of {@link Host.work} has finished. */
   onWorkDone(token: number): void;
   /** An outgoing stream has opened or, at the gateway, an `incoming` one. */
   onStreamOpen(stream: StreamId, incoming: boolean): void;
@@ -331,6 +336,7 @@ export interface ProtocolNode extends PhyEvents {
   onStreamData(stream: StreamId, bytes: Uint8Array): void;
   /** The socket buffer has space again after a short write. */
   onStreamWritable(stream: StreamId): void;
+  /** A stream has ended: `closed`, `reset`, `timed-out` or `refused`. */
   onStreamClosed(stream: StreamId, why: StreamClosure): void;
   /** Returns the complete state, for {@link Protocol.restore}. */
   snapshot(): PlainData;

@@ -54,11 +54,13 @@ export interface PhyFilter {
 
 /** A transceiver. It is off at boot. A call returns false, and changes nothing, if the radio cannot do it or a frame is being sent. */
 export interface Phy {
+  /** The kind of transceiver. */
   readonly radio: "ieee802154" | "lora";
   /** The longest frame, without the CRC. */
   readonly maxFrameBytes: number;
   /** The least time from {@link transmit} to the preamble. */
   readonly turnaroundUs: number;
+  /** µs since the node's boot, on its drifting clock. All times of the transceiver are on this scale. */
   micros(): number;
   /** Changes the given settings, and aborts a reception in progress. */
   configure(config: Partial<PhyConfig>): boolean;
@@ -71,7 +73,9 @@ export interface Phy {
   transmit(frame: Uint8Array, atUs: number): boolean;
   /** Measures the channel for that long, with the receiver on; with 0, {@link status} has the present level at once. */
   sense(forUs: number): boolean;
+  /** Whether it is sending or receiving, and the results of the latest {@link sense}. */
   status(): PhyStatus;
+  /** A frame's time on air with the present settings, including preamble, PHY header and CRC. */
   airtimeUs(frameBytes: number): number;
   /** Frames for other addresses then end without a frame. Omitted addresses all pass. Returns false on LoRa. */
   filter(filter: PhyFilter): boolean;
@@ -83,6 +87,7 @@ export interface PhyEvents {
   onRxStart?(): void;
   /** A reception has ended; without a frame if it was damaged or filtered. */
   onRxEnd?(frame: PhyFrame | undefined): void;
+  /** A transmission has ended. */
   onTxEnd?(): void;
   /** A measurement of more than 0 µs has ended. */
   onSensed?(peakDbm: number, sawPreamble: boolean): void;

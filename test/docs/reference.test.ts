@@ -2,7 +2,8 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { projectFiles, read, root } from "../../src/tools/project.ts";
 import { sweepHere } from "../support/threads-here.ts";
-import { commandHelp, referencePages } from "./reference.ts";
+import { declaredMembers } from "./host-calls.ts";
+import { commandHelp, hostBlocks, referencePages } from "./reference.ts";
 
 sweepHere();
 
@@ -11,6 +12,19 @@ describe("the reference", () => {
     for (const [path, text] of Object.entries(await referencePages())) {
       await expect(text).toMatchFileSnapshot(join(root, path));
     }
+  });
+
+  it("describes every call of the host, and would notice one without a docstring", () => {
+    const rows = hostBlocks().flatMap((block) => block.match(/^\| `.*/gm) ?? []);
+    for (const name of ["signalStrengthDbm", "sendDatagram", "published", "onFrame", "transmit"])
+      expect(rows.filter((row) => new RegExp(`^\\| \`${name}\\??\\(`).test(row))).toHaveLength(1);
+    expect(rows.filter((row) => row.endsWith("|  |"))).toEqual([]);
+    const source =
+      "export interface A {\n/** Calls {@link Host.b}.\n * @param x its size\n */\na(x: 1): void;\nreadonly b?: 2;\n}";
+    expect(declaredMembers(source, "A")).toEqual([
+      { name: "a", signature: "a(x: 1): void", doc: "Calls `b`. `x`: its size." },
+      { name: "b", signature: "b?: 2", doc: "" },
+    ]);
   });
 
   it("has every command and flag that the manual shows", async () => {

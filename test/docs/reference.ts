@@ -10,6 +10,7 @@ import { describeMetric, METRIC_ENTRIES, MISSED_ALARMS } from "../../src/run/met
 import { TABLES } from "../../src/run/tables/table-schemas.ts";
 import { projectFiles, read } from "../../src/tools/project.ts";
 import { called } from "../cli/call.ts";
+import { declaredMembers } from "./host-calls.ts";
 import { type JsonKey, jsonKeys } from "./json-keys.ts";
 import { code, table } from "./markdown.ts";
 import { settingBlocks } from "./settings-page.ts";
@@ -27,6 +28,7 @@ export async function referencePages(): Promise<{ readonly [path: string]: strin
     "docs/reference/diagnostics.md": page(diagnosticBlocks()),
     "docs/reference/tables.md": page(tableBlocks()),
     "docs/reference/json.md": page(jsonBlocks(await jsonKeys([...commands.keys()]))),
+    "docs/reference/host.md": page(hostBlocks()),
     "docs/reference/scenarios.md": page(scenarioBlocks()),
   };
 }
@@ -181,6 +183,49 @@ function scenarioBlocks(): readonly string[] {
         return [`[${basename(path)}](../../${path})`, title, ...(hasSetUp ? [description.trim()] : [])];
       });
       return [`## ${folder}`, table(["File", "Question or subject", ...(hasSetUp ? ["Description"] : [])], rows)];
+    }),
+  ];
+}
+
+/** Each section: its heading, its introduction, and its interfaces by file. */
+const HOST_SECTIONS: readonly (readonly [string, string, { readonly [file: string]: readonly string[] }])[] = [
+  [
+    "Calls",
+    "A member marked `?` is absent where the host lacks it, so call it with `?.`.",
+    { "sim/host.ts": ["Host", "Assert"] },
+  ],
+  [
+    "Callbacks",
+    "`node` returns those that it needs. They are synchronous. Without `scanSamples`, every sample reaches `onSample`.",
+    { "sim/host.ts": ["ProtocolNode"], "sim/protocol/custom/define-protocol.ts": ["NodeReactions"] },
+  ],
+  ["host.codec", "Converts the samples of any workload to bytes and back.", { "sim/host.ts": ["Codec"] }],
+  ["host.timing", "The link layer's timing services.", { "sim/host.ts": ["Timing"] }],
+  [
+    "host.phy",
+    "The transceiver of a [MAC of your own](../guides/custom-macs.md), and its callbacks. A call returns false, and changes nothing, if the radio cannot do it or a frame is being sent.",
+    { "sim/phy.ts": ["Phy", "PhyEvents"] },
+  ],
+];
+
+/** The page on the host. A member that several interfaces of a section declare is listed once. */
+export function hostBlocks(): readonly string[] {
+  // `defineProtocol` supplies the optional members that `NodeHost` names.
+  const nodeHost = /^export type NodeHost = .*?^ {2}};/ms.exec(read("sim/host.ts"))![0];
+  const markPresent = (signature: string) =>
+    signature.replace(/^(\w+)\?/, (optional, name) => (nodeHost.includes(`"${name}"`) ? name : optional));
+  return [
+    "# Host calls",
+    "A [custom protocol](../guides/custom-protocols.md) acts only through its `host`, and reacts in callbacks. `resonance-sim/protocol` exports their types.",
+    ...HOST_SECTIONS.flatMap(([heading, introduction, files]) => {
+      const members = Object.entries(files).flatMap(([file, names]) =>
+        names.flatMap((name) => declaredMembers(read(file), name)),
+      );
+      const rows = [...Map.groupBy(members, ({ name }) => name).values()].map(([{ signature, doc }]) => [
+        code(markPresent(signature)),
+        doc,
+      ]);
+      return [`## ${heading}`, introduction, table(["Member", "Meaning"], rows)];
     }),
   ];
 }

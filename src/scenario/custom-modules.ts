@@ -64,7 +64,8 @@ export function loadCustomModules(
     if (!("model" in entry))
       return fail(entry.expected === ANY_DEFINITION ? { ...entry, ...expectedDefinition(family) } : entry);
     const { ownKind } = entry.model;
-    if (ownKind !== family) return fail({ found: `a module with ${withArticle(ownKind)}`, expected: `one with ${withArticle(family)}` });
+    if (ownKind !== family)
+      return fail({ found: `a module with ${withArticle(ownKind)}`, expected: `one with ${withArticle(family)}` });
     const kind = registerCustomKind(entry);
     const pathIn = (setting: SettingPath) => relative(directoryOf(setting), absolute).split(sep).join("/");
     if (family === "board") Object.assign(owner, { board: kind, boardFrom: pathIn(boardFromPath(slot)) });

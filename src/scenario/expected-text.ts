@@ -31,7 +31,9 @@ export function formatExpected(parameter: Parameter): string {
       // Only modules add to a variant whose kinds are among the words.
       const addsModules = (one: Parameter) =>
         one.type === "variant" && Object.keys(one.catalogue).every((kind) => words.includes(kind));
-      return parameter.options.map((one: Parameter) => (addsModules(one) ? "the path of a module" : formatExpected(one))).join(", or ");
+      return parameter.options
+        .map((one: Parameter) => (addsModules(one) ? "the path of a module" : formatExpected(one)))
+        .join(", or ");
     }
     case "group":
       return `settings (${Object.keys(parameter.members).join(", ")})`;

@@ -123,7 +123,8 @@ export class ScenarioLoader {
     const all = problems.concat(shown.map(locate));
     if (all.length > 0) return failure(all);
 
-    const rebase: RebaseFiles = (part, writtenAt) => rebaseFiles(part, overrides, { workingDirectory, directory }, writtenAt);
+    const rebase: RebaseFiles = (part, writtenAt) =>
+      rebaseFiles(part, overrides, { workingDirectory, directory }, writtenAt);
     rebase(decoded);
     if (hasWindows(root)) nameTableModels(decoded);
     const unsized = resolveOwnDimensions(ownDimensions, decoded);

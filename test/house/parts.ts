@@ -120,7 +120,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   "src/index.mjs": ["src/"],
   "src/formats.ts": ["sim/protocol/resonance/", "sim/protocol/mesh/"],
   "src/formats.mjs": ["src/"],
-  "src/models.ts": ["models/", "sim/radio/catalogue.ts"],
+  "src/models.ts": ["models/", "sim/radio/catalogue.ts", "sim/net/rpl/define-objective.ts", "sim/net/rpl/objective.ts"],
   "src/models.mjs": ["src/"],
   "src/node.ts": ["src/platform/node/guests/program/node-api.ts"],
   "src/node.mjs": ["src/"],

@@ -98,7 +98,8 @@ const PARENT_REQUEST_TIMEOUT_US = 750_000;
  */
 const MAX_BACKOFF_US = 1_200_000_000;
 
-export interface SleepyLeavesParts extends Pick<RplParts, "kernel" | "routes" | "settings" | "counters" | "batteryLeft"> {
+export interface SleepyLeavesParts
+  extends Pick<RplParts, "kernel" | "routes" | "settings" | "counters" | "batteryLeft"> {
   readonly nodes: number;
   readonly radio: Pick<StochasticLinkLayer, "seekParent" | "changeParent" | "strobeUs" | "signalStrengthDbm">;
   readonly linkCost: (from: number, to: number) => number;
@@ -298,7 +299,9 @@ export class Rpl implements RoutingCallbacks {
     const { isGateway, hearsBroadcasts, routes, settings, batteryLeft } = this.parts;
     if (this.parts.radio.isDriven === true) return;
     const rank = isGateway(node) ? ETX_UNIT : INFINITE_RANK;
-    const candidates = new ParentCandidates(settings.objective, settings.probeIntervalUs !== undefined, () => batteryLeft(node));
+    const candidates = new ParentCandidates(settings.objective, settings.probeIntervalUs !== undefined, () =>
+      batteryLeft(node),
+    );
     const bootUs = this.parts.kernel.nowUs;
     const state: RplNodeState = {
       candidates,
@@ -313,8 +316,7 @@ export class Rpl implements RoutingCallbacks {
     this.states[node] = state;
     if (!hearsBroadcasts(node)) return;
     if (this.parts.keepsRoute?.(node)) {
-      if (!this.parts.isLeaf(node) && isGateway(routes.gatewayOf(node)))
-        state.rank = this.initialRank(node);
+      if (!this.parts.isLeaf(node) && isGateway(routes.gatewayOf(node))) state.rank = this.initialRank(node);
       return;
     }
     if (isGateway(node)) {

@@ -192,7 +192,8 @@ function importModule(path: string, { files, unsteady }: ModuleCode): CustomKind
   } catch (error) {
     return describeLoadError(path, files, error);
   }
-  if (!isCustomKind(model)) return { found: `${basename(path)} without such a default export`, expected: ANY_DEFINITION };
+  if (!isCustomKind(model))
+    return { found: `${basename(path)} without such a default export`, expected: ANY_DEFINITION };
   const name = parse(path).name.replace(/[^\w-]+/g, "-");
   watchMethods(model, displayPath(path));
   return checkKindDescription(model, basename(path)) ?? { model, name, unsteady };

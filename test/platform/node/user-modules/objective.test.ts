@@ -142,25 +142,24 @@ describe("a sweep", () => {
     return JSON.parse(stdout).study.arms.map(({ worlds }) => worlds[0].energyJ);
   };
 
-  it("varies objectives in threads, runs an edited module again, and runs no module in its page", () => {
+  it("varies objectives in threads, and runs an edited module again", () => {
     const cwd = folderWith(
       `${ONE}sweep: { rpl.objective: [{ from: ./mine.ts, weight: 0 }, ./mine.ts, mrhof] }`,
       EXAMPLE.replace("default: 6", "default: 40"),
     );
     const before = sweepIn(cwd, "--workers", "2", "--out", "out");
     expect(before.map((energyJ) => energyJ === before[0])).toEqual([true, false, true]);
-    // The page would animate the first arm.
-    expect(readFileSync(join(cwd, "out/report.html"), "utf8").includes(USER_CODE_NOTICE)).toBe(true);
     writeFileSync(join(cwd, "mine.ts"), EXAMPLE.replace("etx + weight", "etx + 0 * weight"));
     const after = sweepIn(cwd, "--workers", "1", "--out", "out");
     expect(after).toEqual([before[0], before[0], before[0]]);
   });
 
-  it("varies a setting of a protocol's module, with the same results in shards", () => {
+  it("varies a setting of a protocol's module, with the same results in shards, and a page that runs no module", () => {
     const cwd = folderWith(`protocols: { a: { kind: send-all, rpl: { objective: ./mine.ts } } }
 sweep: { protocols.a.rpl.objective.weight: [0, 40] }`);
     const whole = sweepIn(cwd, "--workers", "1", "--out", "whole");
     expect(new Set(whole).size).toBe(2);
+    expect(readFileSync(join(cwd, "whole/report.html"), "utf8").includes(USER_CODE_NOTICE)).toBe(true);
     for (const shard of [1, 2])
       resonance(
         ["sweep", "s.yaml", "--seeds", "1", "--workers", "1", "--shard", `${shard}/2`, "--out", `part${shard}`],

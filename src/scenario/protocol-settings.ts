@@ -2,6 +2,7 @@
 
 import type { Ladder } from "../../models/base/ladder.ts";
 import type { Parameter, Parameters, VariantCatalogue } from "../../models/base/parameters.ts";
+import { findCustomKind } from "./custom-kinds.ts";
 import {
   type FreeSettings,
   networkOverrideSettings,
@@ -51,9 +52,14 @@ export function protocolSettings(whole: Scenario, name: string): ProtocolSetting
   const inherits = (key: string) =>
     (Object.hasOwn(networkOverrideSettings, key) || key === "encoder") && parameters[key] === shared[key];
   const radio = (described.radio.catalogue as VariantCatalogue)[settings.radio.kind].parameters;
+  // No catalogue lists a module, so its settings are added here.
+  const objective = findCustomKind("objective", valueAt(readable, ["rpl", "objective", "kind"]))?.model as
+    | { readonly parameters?: Parameters }
+    | undefined;
   const all = [
     ...(inherits("radio") ? listMembers(radio, "radio.", []) : []),
     ...(inherits("rpl") ? listMembers({ rpl: { ...described.rpl, optional: undefined as never } }, "", []) : []),
+    ...(inherits("rpl") ? listMembers(objective?.parameters ?? {}, "rpl.objective.", []) : []),
     ...Object.entries(parameters).flatMap(([key, parameter]) =>
       // `por` is phase locking itself, and refuses a second.
       (inherits(key) && key !== "encoder") || (key === "phase" && entry.kind === "por")

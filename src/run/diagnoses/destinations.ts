@@ -1,16 +1,21 @@
 /** Warns of deliveries at the wrong node, and of destinations that nothing reached. */
 
-import type { BuiltWorld } from "../setup/world.ts";
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { World } from "../../../sim/world.ts";
 import { findCustomKind } from "../../scenario/custom-kinds.ts";
 import type { RunRecord } from "../metrics/run-record.ts";
 import type { BuiltProtocol } from "../setup/protocol.ts";
+import type { BuiltWorld } from "../setup/world.ts";
 import { formatNameList } from "../text/text-format.ts";
 import { LOST_MESSAGES_MIN } from "./silent-nodes.ts";
 
 /** Diagnoses one protocol's run. */
-export function diagnoseDestinations(built: BuiltWorld, one: BuiltProtocol, world: World, record: RunRecord): Diagnostic[] {
+export function diagnoseDestinations(
+  built: BuiltWorld,
+  one: BuiltProtocol,
+  world: World,
+  record: RunRecord,
+): Diagnostic[] {
   return [...wrongReceivers(one, world, record), ...unreachedDestinations(built, one, world, record)];
 }
 
@@ -40,7 +45,8 @@ function wrongReceivers(
   return [diagnose("wrong-receiver", text, { path: "audience", values: first })];
 }
 
-function unreachedDestinations({ context }: BuiltWorld,
+function unreachedDestinations(
+  { context }: BuiltWorld,
   { traits: { hopLimit } }: BuiltProtocol,
   { spec }: World,
   record: RunRecord,
@@ -58,7 +64,9 @@ function unreachedDestinations({ context }: BuiltWorld,
   );
   if (nodes.length === 0) return [];
   const limit = hopLimit === undefined ? "" : `A flood crosses only ${hopLimit.hops} links (${hopLimit.setting}). `;
-  const wait = context.hearsAfterSending ? "A class A device receives only after its own uplinks: give it a sensor, or use mqtt-sn with sleep. " : "";
+  const wait = context.hearsAfterSending
+    ? "A class A device receives only after its own uplinks: give it a sensor, or use mqtt-sn with sleep. "
+    : "";
   const text = `nothing arrived at ${formatNameList(nodes, 5)}, although each was the destination of at least ${LOST_MESSAGES_MIN} messages. ${limit}${wait}resonance explain --message follows one; the table messages lists them.`;
   return [diagnose("unreached-destinations", text, { values: { nodes } })];
 }

@@ -90,10 +90,10 @@ function methodLines(
 export function searchComments({ searches, choosingSeeds }: SearchSummary) {
   const describe = ({ factors, settings, runs, metric, steps, isBudgetSpent }: ProtocolSearch) => {
     const where = Object.entries(factors).map(([path, value]) => `${path} ${value}`);
-    const value = `${describeMetric(metric).label} of ${valueText(metric, steps.at(-1)!.objective)}`;
+    const value = `${describeMetric(metric).label} ${valueText(metric, steps.at(-1)!.objective)}`;
     const tuned = Object.keys(settings).length === 0 ? "Nothing was left to tune" : `Chosen in ${count(runs)} runs`;
     return [
-      `${tuned}${where.length === 0 ? "" : ` for ${where.join(", ")}`}: a ${value} on the search's seeds.`,
+      `${tuned}${where.length === 0 ? "" : ` for ${where.join(", ")}`}: ${value} on the search's seeds.`,
       ...(steps.at(-1)!.hasMargin ? [] : ["No setting that was tried met the limits by a margin; this came nearest."]),
       ...(isBudgetSpent ? ["The budget cut the search short."] : []),
     ].join("\n");

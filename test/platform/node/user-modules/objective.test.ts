@@ -4,6 +4,7 @@ import { join, relative } from "node:path";
 import { describe, expect, it } from "vitest";
 import { USER_CODE_NOTICE } from "../../../../src/addons/browser/embed/page-simulator.ts";
 import { loadScenario, run } from "../../../../src/index.ts";
+import { searchSpace } from "../../../../src/run/setup/search-space.ts";
 import { read } from "../../../../src/tools/project.ts";
 import { calledIn } from "../../../cli/call.ts";
 import { resonance } from "../../../cli/launch.ts";
@@ -152,6 +153,18 @@ describe("a sweep", () => {
     writeFileSync(join(cwd, "mine.ts"), EXAMPLE.replace("etx + weight", "etx + 0 * weight"));
     const after = sweepIn(cwd, "--workers", "1", "--out", "out");
     expect(after).toEqual([before[0], before[0], before[0]]);
+  });
+
+  it("tunes the module's settings that have a ladder and are not written", () => {
+    const module = EXAMPLE.replace("default: 6", "default: 6, tuning: { values: [0, 6, 40] }");
+    const weightsFor = (objective: string) => {
+      const rest = `${ONE}rpl: { objective: ${objective} }\ntune: auto\nverdict: { require: [pdr >= 90 %] }`;
+      const scenario = loadScenario(join(folderWith(rest, module), "s.yaml"));
+      const { knobs } = searchSpace(scenario, () => "", "a", { latencyLimitUs: undefined, narrowed: {} });
+      return knobs.flatMap(({ rungs }) => rungs.flatMap((rung) => rung["protocols.a.rpl.objective.weight"] ?? []));
+    };
+    expect(weightsFor("./mine.ts")).toEqual([0, 6, 40]);
+    expect(weightsFor("{ from: ./mine.ts, weight: 3 }")).toEqual([]);
   });
 
   it("varies a setting of a protocol's module, with the same results in shards, and a page that runs no module", () => {

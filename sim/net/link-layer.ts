@@ -141,6 +141,8 @@ export interface StochasticLinkLayer extends LinkLayer, FrameQueries {
   setServer?(node: number, name: string | undefined): void;
   /** When a node first used the fastest data rate that ADR gave it, if ADR raised its rate. */
   adaptedUs?(node: number): number | undefined;
+  /** The end of a node's latest wait for duty-cycle budget, if it has had one; it may lie in the future. */
+  dutyCycleWaitEndUs?(node: number): number | undefined;
   /** Extra airtime that a node spent because it had to start at a slow data rate. */
   settlingUs?(node: number): number;
   /** When a node first synchronised: its boot time with a warm start, `undefined` until then. Absent if nodes need not join. */

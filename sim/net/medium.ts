@@ -72,6 +72,8 @@ export interface SlowRadio {
   readonly headerBytes: number;
   /** Airtime at the slowest data rate in use; `frameBytes` includes headers. */
   airtimeUs(frameBytes: number): number;
+  /** LoRaWAN class C only: the same for a gateway, which sends in RX2. */
+  readonly downlink?: Pick<SlowRadio, "share" | "airtimeUs">;
 }
 
 /** Conversions between simulation time and the nodes' clocks; see `Clocks`. */

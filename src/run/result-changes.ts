@@ -299,6 +299,10 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       onlyWith: ["windows"],
       text: "A recording's `rate` overrides a guessed unit of time. Edge Impulse's `structured_labels` are read, and so are WAV files with a padded odd chunk.",
     },
+    {
+      onlyWith: ["lora"],
+      text: "A LoRaWAN gateway's downlinks to class C devices count against the duty cycle of RX2's sub-band, not of the uplink channels.",
+    },
   ],
 };
 

@@ -134,6 +134,7 @@ export class LoraLinkLayer
         headerBytes: () => this.headerBytes,
         skipsBackoff: () => this.isDriven,
         channelCount: (node) => this.windows?.channelCount(node),
+        fixedBand: (node) => (spec.isDevice?.[node] === 0 ? spec.downlink?.second.band : undefined),
         txParametersOf: (node, channel, bytes) => txParameters(spec, this.adr, node, channel, bytes),
         ackParameters: (node) => txParameters(spec, undefined, node, 0, ACKNOWLEDGEMENT_BYTES),
         backoffKeys: deriveNodeKeys(parts, parts.seed, "mac-backoff"),
@@ -217,6 +218,10 @@ export class LoraLinkLayer
 
   adaptedUs(node: number): number | undefined {
     return this.adr?.adaptedUs.get(node);
+  }
+
+  dutyCycleWaitEndUs(node: number): number | undefined {
+    return this.mac.budgetWaitEndUs.get(node);
   }
 
   settlingUs(node: number): number {

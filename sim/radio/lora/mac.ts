@@ -69,6 +69,8 @@ export interface LoraMacOptions
   skipsBackoff(): boolean;
   /** A node uses the first n channels; `undefined`: all. */
   channelCount(node: number): number | undefined;
+  /** The band of a node that uses none of the channels: a LoRaWAN gateway sends on RX2's frequency. */
+  fixedBand(node: number): number | undefined;
   /** Transmission parameters for a frame on a channel. */
   txParametersOf(node: number, channel: number, bytes: number): LoraTxParameters;
   /** Transmission parameters for an ACK. */
@@ -96,6 +98,8 @@ const PHASE = { idle: 0, waiting: 1, sending: 2, held: 3 } as const;
 
 export class LoraMac {
   readonly pool = new TransmissionPool();
+  /** By node: the end of its latest wait for duty-cycle budget. Only diagnoses read it. */
+  readonly budgetWaitEndUs = new Map<number, number>();
   private readonly options: LoraMacOptions;
   private readonly listener: LoraMacListener;
   private readonly queues: TransmissionQueues;
@@ -255,6 +259,7 @@ export class LoraMac {
     this.cancelAckTimeout(node);
     this.serial[node]++;
     this.duty.reset(node);
+    this.budgetWaitEndUs.delete(node);
     this.phase[node] = PHASE.idle;
     this.queues.clear(node);
   }
@@ -269,6 +274,7 @@ export class LoraMac {
       const allowedUs = this.chooseChannel(node, this.airtimeUs(node, this.length[node]));
       const isOpen = allowedUs <= kernel.nowUs;
       if (isOpen || (waitsForBudget && allowedUs < Number.POSITIVE_INFINITY)) {
+        if (!isOpen) this.budgetWaitEndUs.set(node, allowedUs);
         this.scheduleAttempt(
           node,
           Math.max(leastWaitUs, allowedUs - kernel.nowUs),
@@ -288,7 +294,8 @@ export class LoraMac {
   private chooseChannel(node: number, durationUs: number): number {
     const { channels, kernel } = this.options;
     const channelCount = this.options.channelCount(node) ?? channels.length;
-    if (channelCount === 1) return this.duty.nextAllowedUs(node, channels[0].band, durationUs, kernel.nowUs);
+    const onlyBand = this.options.fixedBand(node) ?? (channelCount === 1 ? channels[0].band : undefined);
+    if (onlyBand !== undefined) return this.duty.nextAllowedUs(node, onlyBand, durationUs, kernel.nowUs);
     let firstUs = Number.POSITIVE_INFINITY;
     let count = 0;
     for (let pass = 0; pass < 2; pass++) {
@@ -343,7 +350,7 @@ export class LoraMac {
     const durationUs = this.airtimeUs(node, length);
     const channel = this.channel[node];
     this.phase[node] = PHASE.sending;
-    this.duty.recordTx(node, channels[channel].band, durationUs, kernel.nowUs);
+    this.duty.recordTx(node, this.options.fixedBand(node) ?? channels[channel].band, durationUs, kernel.nowUs);
     this.listener.transmit(node, index, txParametersOf(node, channel, length + headerBytes()), durationUs);
   }
 

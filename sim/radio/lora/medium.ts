@@ -11,6 +11,7 @@ import { LoraLinkLayer } from "./link-layer.ts";
 import { loraReachability } from "./reachability.ts";
 import { OBSERVATION_US } from "./regions.ts";
 import type { LoraSpec } from "./spec.ts";
+import { transmissionUs } from "./transmission.ts";
 
 /** Lists the LoRa modelling assumptions that affect all protocols. */
 function describeLoraAssumptions(spec: LoraSpec): string[] {
@@ -83,12 +84,15 @@ const DUTY_RULE = {
   silence: "of the time, enforced by an off time after each frame",
 } as const;
 
-function describeDutyCycle({ dutyRule, shares: dutyCycles, isPatient: waitsForBudget }: LoraSpec): string[] {
+function describeDutyCycle({ dutyRule, shares: dutyCycles, isPatient: waitsForBudget, ...spec }: LoraSpec): string[] {
   const limited = dutyCycles.filter((share) => share < 1);
   if (dutyRule === "none" || limited.length === 0) return ["There is no duty-cycle limit."];
-  const percent = limited.map((share) => `${share * 100} %`).join(" and ");
+  const bands = [...new Set(spec.channels.map(({ band }) => band))];
+  const percent = [...new Set(bands.map((band) => `${dutyCycles[band] * 100} %`))].join(" or ");
+  const where = bands.length > 1 ? `, in each of ${bands.length} sub-bands` : "";
+  const rx2 = spec.downlink ? ` In RX2, a gateway may send for ${dutyCycles[spec.downlink.second.band] * 100} %.` : "";
   return [
-    `A node may send for ${percent} ${DUTY_RULE[dutyRule]}; excess traffic ${waitsForBudget ? "waits" : "is dropped"}.`,
+    `A node may send for ${percent} ${DUTY_RULE[dutyRule]}${where}; excess traffic ${waitsForBudget ? "waits" : "is dropped"}.${rx2}`,
   ];
 }
 
@@ -119,12 +123,18 @@ export function loraMedium(spec: LoraSpec): Medium {
 }
 
 function slowRadio(spec: LoraSpec): SlowRadio {
-  const { modulation, headerBytes, channels, shares: dutyCycles, dutyRule } = spec;
+  const { modulation, headerBytes, channels, shares: dutyCycles, dutyRule, downlink } = spec;
   const spreadingFactor = spec.spreadingFactors.reduce((most, factor) => Math.max(most, factor), 0);
   return {
     share: dutyRule === "none" ? 1 : Math.min(...channels.map(({ band }) => dutyCycles[band])),
     headerBytes,
     airtimeUs: (bytes) => airtimeUs({ ...modulation, spreadingFactor }, bytes),
+    ...(downlink?.deviceClass === "C" && {
+      downlink: {
+        share: dutyRule === "none" ? 1 : dutyCycles[downlink.second.band],
+        airtimeUs: (bytes) => transmissionUs(modulation, { ...downlink.second, channel: 0, isDownlink: true }, bytes),
+      },
+    }),
   };
 }
 

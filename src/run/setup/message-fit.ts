@@ -22,9 +22,11 @@ export interface MessageAirtime {
 export function messageAirtime(
   { protocol, medium }: ProtocolWorld,
   { context }: Pick<BuiltWorld, "context">,
+  direction: "uplink" | "downlink" = "uplink",
 ): MessageAirtime | undefined {
   const { messageBytes, drivesRadio } = protocol;
-  const { slow, payloadBytes } = medium;
+  const { payloadBytes } = medium;
+  const slow = medium.slow && { ...medium.slow, ...(direction === "downlink" && medium.slow.downlink) };
   if (slow === undefined || messageBytes === undefined) return undefined;
   const frames = drivesRadio ? 1 : (context.datagramFrames?.(messageBytes) ?? 1);
   const headerBytes = drivesRadio ? 0 : slow.headerBytes;
@@ -55,14 +57,15 @@ export function messageAirtimeNotes(
     );
   const airtime = messageAirtime(own, { context });
   if (airtime === undefined) return { notes: [], diagnostics: [] };
-  const { frames, airtimeUs, share: dutyCycle } = airtime;
-  const limit =
-    dutyCycle < 1
-      ? `, so that a node may send one every ${formatInUnit(airtimeUs / dutyCycle, 2, ["min", "s"], 2)} on average`
-      : "";
-  const notes = [
-    `A message of ${messageBytes} bytes has an airtime of about ${formatInUnit(airtimeUs, 2, ["min", "s"], 2)} per hop${limit}.`,
-  ];
+  const { frames } = airtime;
+  const time = (us: number) => formatInUnit(us, 2, ["min", "s"], 2);
+  const note = ({ airtimeUs, share }: MessageAirtime, where: string, sender: string) => {
+    const limit = share < 1 ? `, so that ${sender} may send one every ${time(airtimeUs / share)} on average` : "";
+    return `A message of ${messageBytes} bytes has an airtime of about ${time(airtimeUs)} ${where}${limit}.`;
+  };
+  const notes = [note(airtime, slow!.downlink ? "as an uplink" : "per hop", "a node")];
+  if (slow!.downlink && context.addressed?.receivers.size)
+    notes.push(note(messageAirtime(own, { context }, "downlink")!, "as a downlink in RX2", "a gateway"));
   if (frames === 1) return { notes, diagnostics: [] };
   const diagnostics = [
     diagnose(

@@ -16,7 +16,7 @@ interface KindInfo {
 }
 
 const KINDS: { readonly [kind: string]: KindInfo } = {
-  mqtt: { name: "MQTT", meaning: "Every reading is published to a broker at the gateway.", colour: 0 },
+  mqtt: { name: "MQTT", meaning: "Every message is published to a broker at the gateway.", colour: 0 },
   "mqtt-deadband": {
     name: "MQTT with deadband",
     label: "MQTT, deadband",
@@ -51,7 +51,7 @@ const KINDS: { readonly [kind: string]: KindInfo } = {
   },
   "send-all": {
     name: "Raw UDP",
-    meaning: "Every reading, or window of a signal, is sent as bare bytes, without MQTT.",
+    meaning: "Every reading, window of a signal or generated message is sent as bare bytes, without MQTT.",
     colour: 6,
   },
   deadband: {
@@ -160,7 +160,7 @@ export interface NamedProtocol {
   readonly name: string;
   /** Form for table rows: "MQTT, deadband (compact)". */
   readonly label: string;
-  /** Index into the theme's protocol colours; the second protocol of a kind gets the darker variant, further ones a free colour. */
+  /** Index into the theme's protocol colours; the second protocol of a kind gets the darker variant if there are other kinds, further ones a free colour. */
   readonly colour: number;
 }
 
@@ -175,6 +175,8 @@ export function namedProtocols(entries: readonly ProtocolEntry[]): ReadonlyMap<s
   const usedNames = new Set<string>();
   // Unused colours go to custom protocols, which would otherwise be grey like the ground truth.
   const unusedColours = [...Array(KIND_COLOURS).keys()].filter((one) => !hues.includes(one));
+  // Where all have one hue, it tells nothing, and its two shades are hard to tell apart.
+  const isOneHue = new Set(hues).size === 1;
   for (const [i, { protocol, kind, of }] of protocols.entries()) {
     const info = infoOf(protocols[i]);
     const isNamedByMethod =
@@ -195,7 +197,7 @@ export function namedProtocols(entries: readonly ProtocolEntry[]): ReadonlyMap<s
       kind,
       name,
       label,
-      colour: (info === undefined ? unusedColours.shift() : undefined) ?? colour,
+      colour: (info === undefined || (isOneHue && i > 0 && !keepsName) ? unusedColours.shift() : undefined) ?? colour,
     });
   }
   const colours = spreadColours(distinctColours([...named.values()].map(({ colour }) => colour)));

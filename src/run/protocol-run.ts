@@ -10,6 +10,7 @@ import { diagnoseDestinations } from "./diagnoses/destinations.ts";
 import { toDiagnosis } from "./diagnoses/diagnosis.ts";
 import { diagnoseHeldOut } from "./diagnoses/held-out.ts";
 import { diagnoseLosses } from "./diagnoses/losses.ts";
+import { diagnoseObjective } from "./diagnoses/objective.ts";
 import { diagnoseProjection, RelayRecord } from "./diagnoses/projection.ts";
 import { diagnoseStartup } from "./diagnoses/startup.ts";
 import { observeTrickle } from "./diagnoses/trickle.ts";
@@ -293,6 +294,7 @@ export function* runProtocol(
     ...recorded.diagnostics(),
     ...(collector?.rows.diagnostics() ?? []),
     ...creditWarnings(credit),
+    ...diagnoseObjective(world),
     ...diagnoseDestinations(built, one, world, record),
     ...inFlightWarnings(totals),
     ...(invariants?.diagnostics ?? []),

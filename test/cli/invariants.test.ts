@@ -7,7 +7,7 @@ const request = { file: "my mesh.yaml", seed: "7", set: ["duration=1 h"] };
 const isResumed = false;
 const twice = { invariant: "twice", atS: 192.5, node: "node-3", what: "was handed X twice", times: 17 } as const;
 const resultOf = (violations?: ProtocolResult["violations"]) =>
-  ({ protocols: { mine: { violations } as ProtocolResult } }) as const;
+  ({ durationS: 3600, protocols: { mine: { violations } as ProtocolResult } }) as const;
 
 it("names the time and node of a violation, and the commands to inspect it", () => {
   // 192.5 s is 03:12, and the suggested trace starts 60 s earlier.
@@ -16,6 +16,11 @@ it("names the time and node of a violation, and the commands to inspect it", () 
     "What happened there: resonance explain 'my mesh.yaml' --set 'duration=1 h' --set seed=7 --protocol mine --node node-3 --event 03:12",
     "Trace from that time: resonance run 'my mesh.yaml' --seed 7 --set 'duration=1 h' --only mine --trace --trace-from '132 s' --out traced",
   ]);
+});
+
+it("suggests no event at the end of the run, which explain would refuse", () => {
+  const [, explain] = reportInvariants(resultOf([{ ...twice, atS: 3600 }]), request, isResumed).failure!;
+  expect(explain).toMatch(/--node node-3$/);
 });
 
 it("reports no failure without violations or without --check", () => {

@@ -2,6 +2,7 @@
 // `protocol` is the entry's name in the scenario.
 
 import { describe, expect, it } from "vitest";
+import { hueOf } from "../../reports/charts/palette.ts";
 import { glossaryEntries, namedProtocols } from "../../reports/protocol-names.ts";
 
 describe("protocols that carry windows", () => {
@@ -31,4 +32,9 @@ describe("protocols that carry windows", () => {
     const labels = ["MQTT-SN, label (a)", "MQTT-SN, label (b)", "Raw UDP, deadband"];
     expect([...named.values()].map(({ label }) => label)).toEqual(labels);
   });
+});
+
+it("gives two protocols different hues if there is only their kind", () => {
+  const named = namedProtocols(["a", "b"].map((protocol) => ({ protocol, kind: "send-all" })));
+  expect(hueOf(named.get("a")!.colour)).not.toBe(hueOf(named.get("b")!.colour));
 });

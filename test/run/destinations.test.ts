@@ -12,7 +12,7 @@ import { findOpenLadders } from "../../src/run/setup/open-ladders.ts";
 import { surveySite } from "../../src/run/setup/search-space/site.ts";
 import { runText, scenarioOf } from "../support/scenarios.ts";
 
-/** node-1 – … – node-5 over lossless links, with the gateway at node-3. */
+/** node-1 – … – node-5 over lossless links, with the gateway between node-2 and node-3. */
 const LINE = `
 title: Commands
 duration: 30 min
@@ -351,5 +351,102 @@ protocols: { p: send-all }
         LINE,
       ),
     ).toThrow("destinationsOf");
+  });
+});
+
+const LORA = RADIO.replace("radio: ieee802154", "radio: { kind: lora, preset: DR5 }");
+const CLASS_C = "radio.listening=always-on";
+const REBOOT = "faults=[{ who: gateways, at: 5 min, for: 10 s }]";
+
+const diagnosticOf = (code: string, set: readonly string[], text = LINE) =>
+  runText(text, set).diagnostics.find((one) => one.code === code);
+
+/** The survey of a run, and the explanation of one of its lost messages. */
+function explainLoss(set: readonly string[], text = LINE, index = 0) {
+  const scenario = built(set, text);
+  const explain = (message?: string) => runToEnd(explainRun(scenario, scenario.protocols[0], { message }), () => {});
+  const survey = explain().survey!;
+  return { survey, cause: explain(survey.lost!.first[index].message).stories[0].sentences[1] };
+}
+
+describe("commands to LoRaWAN devices", () => {
+  it("of class C may take the 10 % of RX2's sub-band, and no more", () => {
+    // A frame takes 2.138 s, so 168 fit into 360 s.
+    expect(metricsOf([CLASS_C], LORA).deliveryRatio).toBeGreaterThan(0.98);
+    const overload = [CLASS_C, "traffic.every=3 s", "warmup=0 s", "nodes.bootSpread=0 s"];
+    expect(metricsOf(overload, LORA).deliveries).toBe(168);
+    expect(diagnosticOf("queue-full", overload, LORA)).toMatchObject({ values: { nodes: ["gateway"] } });
+    expect(explainLoss(overload, LORA).cause).toContain("duty-cycle");
+  });
+
+  it("of class A never arrive without an uplink, and the user is told", () => {
+    const codes = warningsOf(runText(LORA));
+    expect(codes.filter((code) => /uplink|pdr|queue|unreached/.test(code))).toEqual(["no-uplink"]);
+    expect(diagnosticOf("no-uplink", [SENSOR], LORA)).toBeUndefined();
+    const { survey, cause } = explainLoss([], LORA);
+    expect(survey.lost!.count).toBe(metricsOf([], LORA).transmissions);
+    expect(survey.counts["cut off"]).toBe(5);
+    expect(cause).toContain("class A");
+  });
+});
+
+describe("lost commands", () => {
+  it.each(["mqtt", "mqtt-sn"])("are traced to a restarted broker: %s", (kind) => {
+    const set = [protocol(`kind: ${kind}`), REBOOT];
+    const { diagnostics, protocols } = runText(LINE, set);
+    const { transmissions, deliveries } = protocols.p.metrics;
+    expect(diagnostics.find(({ code }) => code === "no-subscriber")).toMatchObject({
+      path: "protocols.*.keepAlive",
+      values: { dropped: transmissions - deliveries },
+    });
+    expect(warningsOf({ diagnostics })).not.toContain("low-pdr");
+    expect(explainLoss(set).cause).toContain("no subscription");
+    expect(diagnosticOf("no-subscriber", [...set, "protocols.p.keepAlive=20 s"])).toBeUndefined();
+  });
+
+  it.each(["mqtt", "mqtt-sn"])("are followed back down from the broker: %s", (kind) => {
+    const ends = ["traffic.from=node-4", "traffic.to=node-5", "faults=[{ who: node-5, at: 5 min }]"];
+    // TCP holds the second message behind the first.
+    for (const index of [0, 1])
+      expect(explainLoss([protocol(`kind: ${kind}`), ...ends], LINE, index).cause).toMatch(
+        /from node-4 to node-5.*node-5 was down/,
+      );
+  });
+
+  it("name the hop limit that a flood needs", () => {
+    const flood = (ttl: number) => diagnosticOf("ttl-too-low", [protocol(`kind: send-all, route: flood, ttl: ${ttl}`)]);
+    expect(flood(2)?.values).toMatchObject({ nodes: ["node-5"], hops: 3 });
+    expect(flood(3)).toBeUndefined();
+  });
+
+  it("have their destinations in the table of messages", () => {
+    const loaded = loadScenario({
+      title: "Commands",
+      ...{ duration: "2 min", nodes: { count: 3 }, topology: { kind: "line" }, protocols: { "send-all": {} } },
+      traffic: { kind: "periodic", every: "30 s", size: "12 B", from: "gateways", to: ["node-1", "node-3"] },
+    });
+    expect(new Set(run(loaded).tables.messages.destinations)).toEqual(new Set(["node-1 node-3"]));
+  });
+
+  it("are not reported where all arrive", () => {
+    const scenario = built([]);
+    const { survey } = runToEnd(explainRun(scenario, scenario.protocols[0], {}), () => {});
+    expect([survey!.lost!.count, survey!.counts["cut off"]]).toEqual([0, 0]);
+  });
+});
+
+describe("slow commands beside fast readings", () => {
+  const MIXED = ["sensor={ kind: vibration, every: 2 min }", "traffic.every=3 min", "duration=1 h"];
+  const GROUP = "nodes.groups=[{ name: commands, who: [gateway] }]";
+  const limit = (metric: string) => `verdict={ require: [${metric} <= 2 s] }`;
+
+  it("get a warning with their own latency, until the limit is on their group", () => {
+    const grouped = runText(LORA, [...MIXED, GROUP, limit("groups.commands.latencyS.p90")]);
+    const warning = diagnosticOf("mixed-traffic", MIXED, LORA)!;
+    expect(warning).toMatchObject({ level: "warning", values: { kind: "commands" } });
+    expect(warning.values.medianLatencyS).toBeCloseTo(grouped.protocols.p.metrics.groups.commands.latencyS!.p50, 3);
+    expect(warningsOf(grouped)).not.toContain("mixed-traffic");
+    expect(diagnosticOf("mixed-traffic", [...MIXED, GROUP, limit("p90 latency")], LORA)?.level).toBe("warning");
+    expect(diagnosticOf("mixed-traffic", [SENSOR])).toBeUndefined();
   });
 });

@@ -4,12 +4,35 @@ export const LOSS_CODES = {
   "queue-full": {
     level: "warning",
     cause: "Under half of the messages arrived, and frames found their queue full.",
-    remedy: "Send less at once, or raise `radio.queue`. If the overload lasts, send less often.",
+    remedy:
+      "Send less at once, or raise `radio.queue`. If the overload lasts, or a duty-cycle limit causes it, send less often.",
   },
   "unreached-destinations": {
     level: "warning",
     cause: "None of the messages for some destinations arrived.",
     remedy: "Follow one with `explain --message`. For a flood, check `ttl`.",
+  },
+  "no-subscriber": {
+    level: "warning",
+    cause: "The broker dropped over 5 % of the messages with destinations, which had no subscription or connection.",
+    remedy: "If the broker restarts, shorten `keepAlive`. Otherwise lengthen `warmup`.",
+  },
+  "no-uplink": {
+    level: "warning",
+    cause: "Some destinations are LoRaWAN class A devices that never send, so nothing can reach them.",
+    remedy: "Give them a sensor, use `mqtt-sn` with `sleep`, or write `radio.listening: always-on`.",
+  },
+  "mixed-traffic": {
+    level: "warning",
+    cause:
+      "Readings, or messages with destinations, have over twice the pooled median latency, or a PDR over 10 points below the pooled one. It is a note if the scenario asks about their group's metrics, and not about the pooled ones.",
+    remedy: "Name their senders as a group, and put limits on its metrics, such as `groups.commands.latencyS.p90`.",
+  },
+  "objective-refuses": {
+    level: "warning",
+    cause:
+      "Your RPL objective left nodes without a parent: its costs were infinite, or led above the rank limit of 256.",
+    remedy: "Return costs in ETX, where a perfect link costs 1. Divide those in Contiki's units by 128.",
   },
   "cell-full": {
     level: "warning",

@@ -88,7 +88,7 @@ export const PROTOCOL_CODES = {
   },
   "ttl-too-low": {
     level: "warning",
-    cause: "A flood ends before its subscribers.",
+    cause: "A flood ends before its subscribers or destinations.",
     remedy: "Raise `ttl`.",
   },
   "queued-requests": {

@@ -9,6 +9,8 @@ export class RplCounters {
   readonly joinUs: number[] = [];
   /** When each node that booted without a parent first had one. */
   readonly joinedUs = new Map<number, number>();
+  /** By node: the rank and cost, in ETX, of its latest DIO with a route, if their sum was above the rank limit. */
+  readonly refusals = new Map<number, { readonly rank: number; readonly cost: number }>();
   private readonly kernel: Kernel;
   private readonly warmupUs: number;
 

@@ -31,6 +31,8 @@ export interface Objective {
   shouldSwitch(lead: CandidateLead): boolean;
   /** After this many lost frames in a row, a neighbour is forgotten until its next DIO. Default: never. */
   readonly lossesMax?: number | undefined;
+  /** Names a user's module in diagnoses. */
+  readonly moduleName?: string;
 }
 
 const LINK_ETX_MAX = 4;

@@ -11,9 +11,9 @@ export const ETX_UNIT = 128;
 /** The rank of a node without a route. */
 export const INFINITE_RANK = 0xffff;
 /** Costlier paths are not used. */
-const PATH_COST_MAX = 32_768;
+export const PATH_COST_MAX = 32_768;
 /** RPL_MAX_RANKINC: limit on a node's rank above its lowest so far, which bounds count-to-infinity. */
-const RANK_INCREASE_MAX = 8 * ETX_UNIT;
+export const RANK_INCREASE_MAX = 8 * ETX_UNIT;
 /** Transmissions added for a frame that is never acknowledged (ETX_NOACK_PENALTY). */
 const NO_ACK_PENALTY = 12;
 /** Transmissions of a failed frame if the link layer counts none (CSMA_CONF_MAX_FRAME_RETRIES + 1). */
@@ -96,8 +96,9 @@ export class ParentCandidates {
   /**
    * Records a neighbour's advertised rank. A new neighbour is kept only if it is usable.
    * @param linkCost initial link cost, used for a new neighbour
+   * @returns the objective's rank increase
    */
-  updateRank(neighbour: number, rank: number, linkCost: number, signalStrengthDbm?: number): void {
+  updateRank(neighbour: number, rank: number, linkCost: number, signalStrengthDbm?: number): number {
     const known = this.all.get(neighbour);
     const entry = known ?? {
       rank,
@@ -113,6 +114,7 @@ export class ParentCandidates {
     entry.signalStrengthDbm = signalStrengthDbm;
     this.evaluate(entry);
     if (known === undefined && entry.increase !== Infinity) this.all.set(neighbour, entry);
+    return entry.increase;
   }
 
   /** Takes a link's estimate for fresh, as that of a precomputed parent is. */

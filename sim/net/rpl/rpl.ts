@@ -21,7 +21,7 @@ import { ALL_NODES } from "../sixlowpan/address-and-checksum.ts";
 import type { Packet, UdpPacket } from "../sixlowpan/iphc.ts";
 import { COMPRESSED_BYTES, INITIAL_HOP_LIMIT, UDP_PORT_BASE } from "../sixlowpan/iphc.ts";
 import type { RplCounters } from "./counters.ts";
-import { CandidateView, ETX_UNIT, INFINITE_RANK, ParentCandidates } from "./parent-candidates.ts";
+import { CandidateView, ETX_UNIT, INFINITE_RANK, PATH_COST_MAX, ParentCandidates } from "./parent-candidates.ts";
 import { RPL_DEFAULTS, type RplSettings } from "./settings.ts";
 import { Trickle } from "./trickle.ts";
 
@@ -427,7 +427,16 @@ export class Rpl implements RoutingCallbacks {
   }
 
   private updateRank(node: number, { candidates }: RplNodeState, from: number, rank: number): void {
-    candidates.updateRank(from, rank, this.linkCost(node, from), this.parts.radio.signalStrengthDbm?.(node, from));
+    const { radio, counters } = this.parts;
+    const increase = candidates.updateRank(
+      from,
+      rank,
+      this.linkCost(node, from),
+      radio.signalStrengthDbm?.(node, from),
+    );
+    if (rank === INFINITE_RANK) return;
+    if (rank + increase <= PATH_COST_MAX) counters.refusals.delete(node);
+    else counters.refusals.set(node, { rank: rank / ETX_UNIT, cost: increase / ETX_UNIT });
   }
 
   /** Reruns parent selection and acts on any change. */

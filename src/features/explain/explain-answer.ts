@@ -19,13 +19,17 @@ const ALARM_COLUMNS = 3;
 export function explainAnswer(protocols: readonly Explained[], names: readonly string[]): Answer {
   const hasAlarms = protocols.some(({ survey }) => survey !== undefined && survey.alarms > 0);
   const firstColumn = hasAlarms ? 0 : ALARM_COLUMNS;
-  const titles = ["alarms", ...COUNT_TITLES].slice(firstColumn);
+  const hasDestinations = protocols.some(({ survey }) => survey?.lost !== undefined);
+  const titles = ["alarms", ...COUNT_TITLES, ...(hasDestinations ? ["undelivered messages"] : [])].slice(firstColumn);
   const rows = protocols.flatMap(({ protocol, survey }) => {
     if (survey === undefined) return [];
     const counts = [survey.alarms, ...FINDINGS.map((kind) => survey.counts[kind])];
+    if (hasDestinations) counts.push(survey.lost?.count ?? 0);
     return [[protocol, ...counts.slice(firstColumn).map((value) => ({ value }))] as const];
   });
-  const hasFindings = protocols.some(({ survey }) => survey && survey.findings.length + survey.slowest.length > 0);
+  const hasFindings = protocols.some(
+    ({ survey }) => survey && survey.findings.length + survey.slowest.length + (survey.lost?.count ?? 0) > 0,
+  );
   return createAnswer({
     tables: rows.length === 0 ? [] : [simpleTable("incidents", ["", ...titles], rows)],
     method: hasFindings ? "For the causes, repeat the command with the options at the end of a line." : "",
@@ -40,10 +44,10 @@ export function explainAnswer(protocols: readonly Explained[], names: readonly s
 function protocolLines({ survey, stories, remedies, protocol }: Explained, names: readonly string[]): string[] {
   const line = (sentence: string, ...words: string[]) => [sentence, shellCommand("--protocol", protocol, ...words)];
   const worst = FINDINGS.flatMap((kind) => survey?.findings.filter((one) => one.kind === kind).slice(0, SHOWN) ?? []);
-  const findingLine = ({ sentence, event, node, window }: Finding) => {
+  const findingLine = ({ sentence, event, node, window, message }: Finding) => {
     // Times are printed in whole seconds, rounded down.
     const [from, until] = window ? [window.fromUs, window.untilUs + US_PER_S].map(formatElapsedTime) : [];
-    const time = window ? ["--from", from, "--until", until] : ["--event", event];
+    const time = window ? ["--from", from, "--until", until] : message ? ["--message", message] : ["--event", event];
     return line(sentence, ...(node === undefined ? [] : ["--node", names[node]]), ...time);
   };
   const slowest = survey?.slowest.slice(0, SHOWN) ?? [];
@@ -55,8 +59,10 @@ function protocolLines({ survey, stories, remedies, protocol }: Explained, names
   }));
   const list = (rows: readonly string[][], ...title: string[]) =>
     rows.length === 0 ? [] : [...title, ...alignedLines(rows)];
+  const lost = survey?.lost?.first.slice(0, SHOWN).map((one) => line(one.sentence, "--message", one.message)) ?? [];
   const paragraphs = [
     list(measured.findings),
+    list(lost, "First messages that missed a destination:"),
     list(measured.slowest, "Slowest messages:"),
     list([...warmup.findings, ...warmup.slowest], "In the warm-up, which the metrics leave out:"),
     ...stories.map(({ sentences }) => sentences.map((sentence, i) => (i === 0 ? sentence : `  ${sentence}`))),

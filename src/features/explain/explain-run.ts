@@ -26,7 +26,7 @@ import { type Finding, type Survey, surveyRun } from "./incident-survey.ts";
 import { describeOutagesIn } from "./node-outages.ts";
 import { type Inquiry, MAX_TRACE_ROWS, RunRecorder, type Story } from "./run-recorder.ts";
 import { buildSequenceDiagram } from "./sequence.ts";
-import { messageInquiry, SlowestMessages } from "./slow-messages.ts";
+import { messageInquiry, SlowestMessages, type TimedMessage } from "./slow-messages.ts";
 import { describeSendReasons, describeTraffic, listReadings } from "./traffic-causes.ts";
 
 /** What to explain: at most one of an event, a message and a window. Times are simulation time (µs) or dates. */
@@ -89,8 +89,11 @@ export function* explainRun(built: BuiltScenario, protocol: BuiltProtocol, targe
     if (window !== undefined) return inWindow(window);
     return kind === "missed" || kind === "late" ? alarmInquiries(built, { atUs, untilUs: atUs + 1 }, node) : [];
   });
-  const slowest = survey.slowest.slice(0, 1).map((one) => messageInquiry(built, one));
-  return { ...(yield* part(answer([...inquiries, ...slowest]), 1, 2)), survey };
+  const examples = [survey.lost?.first ?? [], survey.slowest].flatMap((some): readonly TimedMessage[] =>
+    some.slice(0, 1),
+  );
+  const messages = examples.map((one) => messageInquiry(built, one));
+  return { ...(yield* part(answer([...inquiries, ...messages]), 1, 2)), survey };
 }
 
 /** Simulates a protocol to the end, and returns its digest; yields progress from 0 to 1. */

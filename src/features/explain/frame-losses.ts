@@ -19,6 +19,10 @@ export interface LossContext {
   readonly hasLostState: (sink: number, atUs: number) => boolean;
   /** Time of a node's first boot, µs. */
   readonly bootUs: (node: number) => number;
+  /** Whether a node has restarted, and lost its memory, by this time. */
+  readonly hasRestarted?: (node: number, atUs: number) => boolean;
+  /** Why a node's link layer still holds a frame at `untilUs`, if that is known. */
+  readonly explainHold?: (from: number, to: number) => string | undefined;
 }
 
 /** A node's queue of messages (in the protocol) or of frames (in the link layer). */
@@ -164,22 +168,41 @@ export function explainStall(node: number, atUs: number, context: LossContext): 
   return mostFrequent(findStalls(node, atUs, context, "earlier data"));
 }
 
+/** The same for a broker's stream to the destination of a message. Its other streams do not hold that message up. */
+export function explainBrokerStall(broker: number, atUs: number, context: LossContext): Cause | undefined {
+  const topics = [...context.sinks].map((node) => `to/${context.names[node]}`);
+  const isOfStream = (row: number) =>
+    context.trace
+      .labelOf(row)
+      ?.text.split(/[ ,]/)
+      .some((word) => topics.includes(word));
+  return mostFrequent(
+    findStalls(broker, atUs, context, "earlier data").filter(({ row }) => row !== undefined && isOfStream(row)),
+  );
+}
+
 /** Lists those reasons, one for each transmission. `data` is the noun for the node's own frames. */
 export function findStalls(node: number, sinceUs: number, context: LossContext, data = "data") {
   const { trace, names, faults } = context;
   const query = { ...context, node, fromUs: Math.max(0, sinceUs - MAX_STALL_US), startsAt: "frame" } as const;
-  return traceJourneys(trace, query).flatMap((journey): (Cause & { readonly atUs: number })[] => {
-    const lost = furthestLoss(journey);
-    if (lost !== undefined) {
-      const { from, to, outcomes } = lost;
-      const what = journey.transfers[0]!.from === node ? `${data} from` : "a reply to";
-      const where = `${what} ${names[node]} was lost on the way from ${names[from]} to ${names[to] ?? "its neighbours"}: `;
-      return outcomes
-        .filter(isLoss)
-        .map((loss) => ({ ...embedCause(where, describeLossReasons([loss], from, context)), atUs: loss.atUs }));
-    }
-    const delayed = [...journey.receptions].find(([at, { atUs, hops }]) => hops > 0 && hasDelayFault(faults, at, atUs));
-    if (delayed === undefined) return [];
-    return [{ text: `a fault delayed a message from ${names[node]} at ${names[delayed[0]]}`, atUs: delayed[1].atUs }];
-  });
+  return traceJourneys(trace, query).flatMap(
+    (journey): (Cause & { readonly atUs: number; readonly row?: number })[] => {
+      const lost = furthestLoss(journey);
+      if (lost !== undefined) {
+        const { from, to, outcomes } = lost;
+        const what = journey.transfers[0]!.from === node ? `${data} from` : "a reply to";
+        const where = `${what} ${names[node]} was lost on the way from ${names[from]} to ${names[to] ?? "its neighbours"}: `;
+        return outcomes.filter(isLoss).map((loss) => ({
+          ...embedCause(where, describeLossReasons([loss], from, context)),
+          atUs: loss.atUs,
+          row: loss.row,
+        }));
+      }
+      const delayed = [...journey.receptions].find(
+        ([at, { atUs, hops }]) => hops > 0 && hasDelayFault(faults, at, atUs),
+      );
+      if (delayed === undefined) return [];
+      return [{ text: `a fault delayed a message from ${names[node]} at ${names[delayed[0]]}`, atUs: delayed[1].atUs }];
+    },
+  );
 }

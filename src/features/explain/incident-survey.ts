@@ -13,6 +13,7 @@ import { headline } from "./alarm-explanation.ts";
 import { type Alarm, evaluateAlarms, findAlarmEvents } from "./alarms.ts";
 import { BurstDetector } from "./bursts.ts";
 import { findFalseDeaths } from "./false-deaths.ts";
+import { findMissedDestinations, type LostMessage } from "./missed-destinations.ts";
 import { describeOutage, findOutages } from "./node-outages.ts";
 import { RunRecorder } from "./run-recorder.ts";
 import { type DeliveredMessage, describeMessage, SlowestMessages } from "./slow-messages.ts";
@@ -128,6 +129,8 @@ export interface Finding {
   readonly event: string;
   /** If present, `--from` and `--until` select it instead. */
   readonly window?: { readonly fromUs: number; readonly untilUs: number };
+  /** If present, `--message` selects it instead. */
+  readonly message?: string;
   /** Set if it lies in the warm-up, which the metrics leave out. */
   readonly isInWarmup?: true;
 }
@@ -143,6 +146,8 @@ export interface Survey {
   readonly findings: readonly Finding[];
   /** The slowest messages delivered, slowest first; those of the warm-up come last. */
   readonly slowest: readonly (DeliveredMessage & Pick<Finding, "sentence" | "isInWarmup">)[];
+  /** If messages have destinations: how many of the measured time missed one, and the first of them. */
+  readonly lost?: { readonly count: number; readonly first: readonly (LostMessage & Pick<Finding, "sentence">)[] };
 }
 
 /** Per kind. Our choice. */
@@ -175,6 +180,8 @@ export function* surveyRun(built: BuiltScenario, one: BuiltProtocol, onlyNode?: 
     const nodes = one.nodes.filter((node) => [undefined, node, one.failedNode].includes(onlyNode));
     return nodes.length === 0 ? [] : [{ ...one, nodes }];
   });
+  const undelivered = findMissedDestinations(world, messages.record, onlyNode);
+  const unreached = undelivered.cutOff.filter(({ node }) => !cutOff.some((one) => one.nodes.includes(node)));
   const scans = nodes.flatMap((node) => findLongestScan(world, node));
   const deaths = nodes.flatMap((node) => findFalseDeaths(recorder, world, one, node));
   const bursts = traffic.findBursts();
@@ -205,6 +212,10 @@ export function* surveyRun(built: BuiltScenario, one: BuiltProtocol, onlyNode?: 
       const sentence = `${who} ${are} cut off ${when.from(fromUs)}, since ${names[failedNode]} is down: ${their} alarms would be missed.`;
       return toFinding("cut off", fromUs, failedNode, sentence);
     }),
+    ...worst(unreached, ({ count }) => count).map(({ node, first: { message, publishedUs }, count }) => {
+      const sentence = `${names[node]} is cut off ${when.from(publishedUs)}: none of the ${count} messages for it arrived.`;
+      return { ...toFinding("cut off", publishedUs, node, sentence), message };
+    }),
     ...worst(scans, ({ window }) => window.untilUs - window.fromUs).map(({ node, window, count }) => {
       const others = count > 1 ? ` (the longest of ${count} scans)` : "";
       const sentence = `${names[node]} is cut off ${when.from(window.fromUs, window.untilUs)}, since it is not synchronised${others}.`;
@@ -232,7 +243,8 @@ export function* surveyRun(built: BuiltScenario, one: BuiltProtocol, onlyNode?: 
     missed: missed.length,
     late: late.length,
     died: outages.length,
-    "cut off": new Set([...cutOff.flatMap(({ nodes }) => nodes), ...scans.map(({ node }) => node)]).size,
+    "cut off": new Set([...cutOff.flatMap(({ nodes }) => nodes), ...[...unreached, ...scans].map(({ node }) => node)])
+      .size,
     "false death": deaths.length,
     storm: bursts.length,
   };
@@ -241,7 +253,11 @@ export function* surveyRun(built: BuiltScenario, one: BuiltProtocol, onlyNode?: 
     sentence: describeMessage(message, names, when),
     ...(message.publishedUs < warmupUs && IN_WARMUP),
   }));
-  return { digest: world.digest.total(), alarms: alarms.length, counts, findings, slowest };
+  const first = undelivered.lost
+    .slice(0, MAX_FINDINGS)
+    .map((one) => ({ ...one, sentence: describeMessage(one, names, when) }));
+  const lost = messages.record.addressingNodes.size > 0 && { lost: { count: undelivered.lost.length, first } };
+  return { digest: world.digest.total(), alarms: alarms.length, counts, findings, slowest, ...lost };
 }
 
 function toFinding(kind: Finding["kind"], atUs: number, node: number | undefined, sentence: string, event?: string) {

@@ -22,7 +22,7 @@ export interface Journey {
   readonly counterEvents: CounterEvent[];
   /** The first delivery to each node's application. */
   readonly deliveries: Map<number, { readonly atUs: number; readonly row: number }>;
-  /** The first reception at each node, in time order. The origin comes first, with 0 hops and no previous hop. */
+  /** The first reception at each node, in time order. The origin comes first, with 0 hops and no previous hop, unless a broker has sent the message on: then they start there. */
   readonly receptions: Map<number, { readonly previousHop?: number; readonly atUs: number; readonly hops: number }>;
 }
 
@@ -63,6 +63,8 @@ interface JourneyQuery {
   readonly untilUs: number;
   /** The destinations of the messages. */
   readonly sinks: ReadonlySet<number>;
+  /** The nodes at which a message for another node may turn back. */
+  readonly brokers?: ReadonlySet<number>;
   /** What starts a journey: a published message (the default), or a unicast frame that the node originated and each reply. */
   readonly startsAt?: "message" | "frame";
 }
@@ -133,9 +135,18 @@ export function traceJourneys(trace: Trace, query: JourneyQuery): readonly Journ
   function recordQueuedFrame(row: number, journey: Journey): Journey | undefined {
     const { node: from, timeUs, about: to, a: bytes } = trace.row(row);
     const { previousHop, hops } = journey.receptions.get(from) ?? {};
-    const isReply = to !== BROADCAST && ((sinks.has(from) && hops !== 0) || previousHop === to);
+    // Only its label tells a broker's PUBLISH from its replies, which may take the same link.
+    const isTurn =
+      query.brokers?.has(from) && previousHop !== undefined && trace.labelOf(row)?.text?.includes("PUBLISH");
+    if (isTurn && journey.receptions.keys().next().value !== from) {
+      // The way down may pass the nodes of the way up again.
+      for (const node of journey.receptions.keys()) if (node !== from) journey.receptions.delete(node);
+      journey.transfers.length = 0;
+    }
+    const isReply = !isTurn && to !== BROADCAST && ((sinks.has(from) && hops !== 0) || previousHop === to);
     const isOld = timeUs - journey.publishedUs > MAX_MESSAGE_AGE_US;
-    if (isReply || (isOld && !journey.transfers.some((earlier) => earlier.bytes === bytes))) return undefined;
+    if (isReply || (isOld && !isTurn && !journey.transfers.some((earlier) => earlier.bytes === bytes)))
+      return undefined;
     const transfer = { from, to, bytes, transmissions: 0, outcomes: [] };
     transferByQueuedRow.set(row, transfer);
     journey.transfers.push(transfer);

@@ -137,7 +137,17 @@ export class RunRecorder {
     const sinks = receiver === undefined || this.sinks.has(receiver) ? this.sinks : new Set([receiver]);
     const { faults, nodes } = world.spec;
     const bootUs = (one: number) => nodes[one]!.bootUs;
-    return { trace: this.trace, names: this.names, sinks, medium: world.medium, faults, untilUs, hasLostState, bootUs };
+    const { trace, names } = this;
+    const hasRestarted = (one: number, atUs: number) => lastColdRestartUs(world, one, atUs) !== undefined;
+    const explainHold = (from: number, to: number) => {
+      if (this.built.context.hearsAfterSending && to >= 0 && world.medium.sleepsUnasked?.(to))
+        return `${names[to]} is a class A device, which receives only after an uplink${nodes[to]!.sensor ? "" : ", and it has no sensor or traffic of its own"}`;
+      const endUs = world.linkLayer.dutyCycleWaitEndUs?.(from) ?? 0;
+      if (endUs < untilUs) return undefined;
+      return `${names[from]} had reached its duty-cycle limit, and could send again ${this.timePhrases.at(endUs)}`;
+    };
+    const { medium } = world;
+    return { trace, names, sinks, medium, faults, untilUs, hasLostState, bootUs, hasRestarted, explainHold };
   }
 
   #probe({ node, beginUs }: AlarmStart, world: World): void {

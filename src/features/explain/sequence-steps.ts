@@ -23,6 +23,8 @@ export interface SequenceScope {
   readonly timestampMs?: number | undefined;
   /** Also shows the other frames from and to the source. */
   readonly hasRelayed?: boolean;
+  /** Nodes that are drawn even if they take part in no step. */
+  readonly participants?: readonly string[] | undefined;
 }
 
 type TracedStep = SequenceStep & { readonly from: string; readonly row: number };
@@ -35,7 +37,7 @@ export function drawSequence(
   maxSteps = MAX_STEPS,
 ): SequenceDiagram {
   const { all, path } = collectSteps(trace, names, scope);
-  const source = scope.source === undefined ? [] : [names[scope.source]];
+  const source = [...(scope.source === undefined ? [] : [names[scope.source]]), ...(scope.participants ?? [])];
   const nodesOf = (some: readonly TracedStep[]) => [...source, ...some.flatMap(({ from, to }) => [from, to ?? from])];
   const nodes = [...new Set(nodesOf(all))];
   const kept = all.length > maxSteps || nodes.length > MAX_PARTICIPANTS ? mergeHops(trace, all) : all;

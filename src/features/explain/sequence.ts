@@ -11,13 +11,14 @@ import { runInSlices, SLICES } from "../../run/slices.ts";
 import { messageName } from "../message-name.ts";
 import { findSinkNodes } from "./alarms.ts";
 import { MAX_TRACE_ROWS } from "./run-recorder.ts";
-import { drawSequence, LEAD_US } from "./sequence-steps.ts";
+import { drawSequence, LEAD_US, type SequenceScope } from "./sequence-steps.ts";
 
 /** `node` is a message's receiver (default: the sink), or the node whose frames a window shows (default: all). */
-export type SequenceQuery = { readonly node?: string | undefined; readonly maxSteps?: number } & (
-  | { readonly message: TracedMessage }
-  | { readonly fromUs: number; readonly untilUs: number }
-);
+export type SequenceQuery = { readonly node?: string | undefined; readonly maxSteps?: number } & Pick<
+  SequenceScope,
+  "participants"
+> &
+  ({ readonly message: TracedMessage } | { readonly fromUs: number; readonly untilUs: number });
 
 /** A message's diagram goes on this long after its delivery, for the acknowledgements. Our choice: LoRaWAN's RX2 opens after 2 s. */
 const REPLY_US = 3e6;
@@ -70,5 +71,5 @@ export function* buildSequenceDiagram(
   const window = `${query.node ?? "all nodes"} from ${fromUs / 1e6} s to ${untilUs / 1e6} s`;
   const title = `${name}, ${message ? `message ${messageName(message.origin, message.timestampMs)}` : window}`;
   const scope = { title, fromUs, untilUs, source, sinks, timestampMs: message?.timestampMs, hasRelayed: !message };
-  return drawSequence(trace, names, scope, query.maxSteps);
+  return drawSequence(trace, names, { ...scope, participants: query.participants }, query.maxSteps);
 }

@@ -45,8 +45,9 @@ export class SlowestMessages implements Observer {
   list: readonly DeliveredMessage[] = [];
   /** The last publication selected. */
   last: TimedMessage | undefined;
+  /** Of all messages, with those of the warm-up. */
+  readonly record: RunRecord;
   readonly #names: readonly string[];
-  readonly #record: RunRecord;
   readonly #selects: Selector;
   readonly #warmupUs: number;
 
@@ -54,7 +55,7 @@ export class SlowestMessages implements Observer {
     this.#names = world.nodes.map(({ name }) => name);
     // With a warm-up, the record would drop the latencies of its messages.
     const gateways = new Set(world.nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : [])));
-    this.#record = new RunRecord(this.#names, members, gateways, undefined, 0, audience.rules.nearby);
+    this.record = new RunRecord(this.#names, members, gateways, undefined, 0, audience.rules.nearby);
     this.#selects = selects;
     this.#warmupUs = world.warmupUs ?? 0;
   }
@@ -67,16 +68,16 @@ export class SlowestMessages implements Observer {
     atUs: number,
     to?: readonly number[],
   ): void {
-    this.#record.published(node, ordinal, timestampMs, takenAtUs, atUs, to);
+    this.record.published(node, ordinal, timestampMs, takenAtUs, atUs, to);
     const origin = this.#names[node]!;
     if (this.#selects(origin, timestampMs))
       this.last = { message: messageName(origin, timestampMs), node, publishedUs: atUs, ...(to && { to }) };
   }
 
   delivered(node: number, origin: string, timestampMs: number, value: number, hops: number, atUs: number): void {
-    const { latencyS, networkLatencyS } = this.#record;
+    const { latencyS, networkLatencyS } = this.record;
     const index = latencyS.length;
-    this.#record.delivered(node, origin, timestampMs, value, hops, atUs);
+    this.record.delivered(node, origin, timestampMs, value, hops, atUs);
     if (latencyS.length === index || !this.#selects(origin, timestampMs, node)) return;
     const latencyUs = Math.round(latencyS.at(index) * US_PER_S);
     const publishedUs = atUs - Math.round(networkLatencyS.at(index) * US_PER_S);
@@ -118,7 +119,9 @@ export function messageInquiry(built: BuiltScenario, one: TimedMessage, receiver
     const context = recorder.lossContext(world, node, untilUs, receiver ?? (one.to && (delivery?.node ?? one.to[0])));
     const story = { node, beginUs: publishedUs, message, sentences: [describeMessage(one, names, when)] };
     if (delivery === undefined) {
-      const journeys = traceJourneys(trace, { ...context, node, fromUs: publishedUs }).slice(0, 1);
+      const isBroker = (at: number) => one.to !== undefined && world.spec.nodes[at].isGateway && !context.sinks.has(at);
+      const brokers = new Set([...names.keys()].filter(isBroker));
+      const journeys = traceJourneys(trace, { ...context, node, fromUs: publishedUs, brokers }).slice(0, 1);
       return { ...story, causes: describeFailures(journeys, context, when) };
     }
     const isIt = ({ origin, timestampMs }: TracedMessage) => messageName(origin, timestampMs) === message;

@@ -93,11 +93,12 @@ export function describeTraffic(recorder: RunRecorder, fromUs: number, untilUs: 
   const forwardedText = forwarded === 0 ? "" : `; others sent ${forwarded.toLocaleString("en")} to forward or reply`;
   const were = (count: number) => (count === 1 ? "was" : "were");
   const otherFrames = frames - dataFrames - empty;
+  const noun = recorder.built.world.nodes.some(({ sensor }) => sensor?.traffic) ? "messages" : "readings";
   const classes = [
-    [dataFrames, `${were(dataFrames)} caused by readings of ${originsText}${forwardedText}`],
+    [dataFrames, `${were(dataFrames)} caused by ${noun} of ${originsText}${forwardedText}`],
     [retransmissions, retransmissions === 1 ? "was a retransmission" : "were retransmissions"],
     [empty, "carried no payload: acknowledgements and polls"],
-    [otherFrames, `${were(otherFrames)} caused not by readings but by: ${formatNameList(rest)}`],
+    [otherFrames, `${were(otherFrames)} caused not by ${noun} but by: ${formatNameList(rest)}`],
   ] as const;
   const sentences = classes.flatMap(([count, what]) => (count === 0 ? [] : `${count.toLocaleString("en")} ${what}.`));
   return [`${formatCountOf(frames, "frame")} went on the air.`, ...sentences];
@@ -129,6 +130,7 @@ export function describeSendReasons(recorder: RunRecorder, readings: readonly Al
   if (readings.length === 0) return [];
   const { node, beginUs: fromUs } = readings[0]!;
   const sensor = built.world.nodes[node]!.sensor!;
+  if (sensor.traffic !== undefined) return [`Its traffic generator made ${formatCountOf(readings.length, "message")}.`];
   const byOrdinal = new Map(readings.map((one) => [sensor.countBefore(one.beginUs), one]));
   const sentences: string[] = [];
   let [uncompared, timed] = [0, 0];

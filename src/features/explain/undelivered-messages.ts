@@ -9,6 +9,7 @@ import {
   type Cause,
   describeLossReasons,
   embedCause,
+  explainBrokerStall,
   explainStall,
   furthestLoss,
   type LossContext,
@@ -86,12 +87,25 @@ function describeUnicastEnd(journey: Journey, context: LossContext): Cause | Del
   );
   const drop = findDrops(journey, context).find((one) => one.node === node);
   if (drop !== undefined) return embedCause(`ended at ${names[node]}, since `, drop);
-  const isWaiting = journey.transfers.some(({ from, outcomes }) => from === node && outcomes.length === 0);
+  const unwanted = journey.counterEvents.find(({ counter }) => counter === "no-subscriber");
+  if (unwanted !== undefined) {
+    const restart = context.hasRestarted?.(unwanted.node, unwanted.atUs)
+      ? " The broker had restarted, which a client that only receives notices at its next keep-alive (keepAlive)"
+      : "";
+    const text = `ended at ${names[unwanted.node]}, since its destination had no subscription or connection there`;
+    return { text: restart === "" ? text : `${text}.${restart}` };
+  }
+  const waiting = journey.transfers.find(({ from, outcomes }) => from === node && outcomes.length === 0);
+  const isWaiting = waiting !== undefined;
+  const hold = waiting?.transmissions === 0 ? context.explainHold?.(node, waiting.to) : undefined;
+  if (hold !== undefined) return { text: `still waited at ${names[node]}${later}, since ${hold}`, groupKey: hold };
   if (hops > 0) {
     if (hasDelayFault(context.faults, node, atUs)) return { text: `reached ${names[node]}, where a fault delayed it` };
     if (isWaiting) return { text: `reached ${names[node]}, but got no further${later}`, groupKey: `waiting ${node}` };
     if (context.sinks.has(node) && context.hasLostState(node, atUs))
       return { text: `reached ${names[node]}, which had been restarted and had lost its state for ${names[origin!]}` };
+    const stall = explainBrokerStall(node, atUs, context);
+    if (stall !== undefined) return embedCause(`waited at ${names[node]}, since `, stall);
     return { text: `reached ${names[node]}; what happened to it there is not known${clockFaultNote(node, context)}` };
   }
   const stall = isWaiting ? undefined : explainStall(node, journey.publishedUs, context);

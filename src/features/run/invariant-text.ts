@@ -15,7 +15,7 @@ const NOT_CHECKED =
 
 /** Fails if any protocol violated an invariant; empty if none was checked. */
 export function reportInvariants(
-  { protocols }: Pick<RunResult, "protocols">,
+  { protocols, durationS }: Pick<RunResult, "protocols" | "durationS">,
   request: Request,
   isResumed: boolean,
 ): Pick<CommandResult, "notes" | "failure"> {
@@ -28,7 +28,7 @@ export function reportInvariants(
       ? []
       : [
           ...violations.map((one) => formatViolation(name, one)),
-          ...debugCommands(name, violations[0], request, isResumed),
+          ...debugCommands(name, violations[0], request, isResumed, durationS),
         ],
   );
   if (sentences.length > 0) return { failure: sentences };
@@ -47,14 +47,17 @@ function debugCommands(
   { atS, node }: Violation,
   request: Request,
   isResumed: boolean,
+  durationS: number,
 ): readonly string[] {
   const { file, seed, set } = request;
   const from = `${Math.max(0, Math.floor(atS - TRACE_LEAD_S))} s`;
   const changes = seed === undefined ? set : [...set, `seed=${seed}`];
   const explain = formatCommand({ file, seed: undefined, set: changes }, "explain");
   const run = isResumed ? formatCommand(request, "resume") : shellCommand(formatCommand(request), "--only", protocol);
+  // A violation found at the end has no moment of its own, so the node's whole run is explained.
+  const event = atS >= durationS ? [] : ["--event", formatClock(atS * US_PER_S)];
   return [
-    `What happened there: ${shellCommand(explain, "--protocol", protocol, "--node", node, "--event", formatClock(atS * US_PER_S))}`,
+    `What happened there: ${shellCommand(explain, "--protocol", protocol, "--node", node, ...event)}`,
     `Trace from that time: ${shellCommand(run, "--trace", "--trace-from", from, "--out", "traced")}`,
   ];
 }

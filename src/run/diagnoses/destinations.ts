@@ -1,13 +1,16 @@
-/** Warns of deliveries at the wrong node, and of destinations that nothing reached. */
+/** Warns of deliveries at the wrong node, and of messages that missed their destinations. */
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { setAndReturn } from "../../../models/base/set-and-return.ts";
 import type { World } from "../../../sim/world.ts";
 import { findCustomKind } from "../../scenario/custom-kinds.ts";
 import type { RunRecord } from "../metrics/run-record.ts";
 import type { BuiltProtocol } from "../setup/protocol.ts";
 import type { BuiltWorld } from "../setup/world.ts";
 import { formatNameList } from "../text/text-format.ts";
-import { LOST_MESSAGES_MIN } from "./silent-nodes.ts";
+import { NOTABLE_SHARE } from "./losses.ts";
+import { diagnoseMixedTraffic } from "./mixed-traffic.ts";
+import { hopsToTargets, LOST_MESSAGES_MIN } from "./silent-nodes.ts";
 
 /** Diagnoses one protocol's run. */
 export function diagnoseDestinations(
@@ -16,7 +19,14 @@ export function diagnoseDestinations(
   world: World,
   record: RunRecord,
 ): Diagnostic[] {
-  return [...wrongReceivers(one, world, record), ...unreachedDestinations(built, one, world, record)];
+  const wrong = wrongReceivers(one, world, record);
+  if (record.addressingNodes.size === 0) return wrong;
+  return [
+    ...wrong,
+    ...missingSubscriptions(world, record),
+    ...unreachedDestinations(built, one, world, record),
+    ...diagnoseMixedTraffic(built, world, record),
+  ];
 }
 
 function wrongReceivers(
@@ -45,28 +55,97 @@ function wrongReceivers(
   return [diagnose("wrong-receiver", text, { path: "audience", values: first })];
 }
 
+function missingSubscriptions(
+  { spec }: World,
+  { counters, origin, warmupMessages, addressingNodes }: RunRecord,
+): Diagnostic[] {
+  const dropped = counters.get("no-subscriber") ?? 0;
+  const addressed = origin
+    .values()
+    .subarray(warmupMessages)
+    .reduce((sum, node) => sum + Number(addressingNodes.has(node)), 0);
+  if (dropped <= NOTABLE_SHARE * addressed) return [];
+  const hasRestarted = spec.faults?.some((one) => one.kind === "up" && spec.nodes[one.node].isGateway);
+  const [path, remedy] = hasRestarted
+    ? [
+        "protocols.*.keepAlive",
+        "A client that only receives notices a broker's restart at its next keep-alive: shorten the protocol's keepAlive, whose default is reporting.silence",
+      ]
+    : ["warmup", "Let warmup cover their connecting, and check that they are up and in range"];
+  const text = `the broker dropped ${dropped} messages, since their destinations had no subscription or connection. ${remedy}.`;
+  return [diagnose("no-subscriber", text, { path, values: { dropped } })];
+}
+
+/** By origin, the destinations that missed a message after the warm-up, and how many each missed. */
+type Misses = ReadonlyMap<number, ReadonlyMap<number, number>>;
+
+/** Names the causes of missed messages that follow from the network's structure, and then the other destinations that nothing reached. */
 function unreachedDestinations(
   { context }: BuiltWorld,
-  { traits: { hopLimit } }: BuiltProtocol,
-  { spec }: World,
+  one: BuiltProtocol,
+  world: World,
   record: RunRecord,
 ): Diagnostic[] {
-  if (record.addressingNodes.size === 0) return [];
-  const due = new Uint32Array(spec.nodes.length);
+  const { nodes: all } = world.spec;
+  const misses = new Map<number, Map<number, number>>();
+  const missed = new Uint32Array(all.length);
+  for (let message = record.warmupMessages; message < record.origin.length; message++)
+    for (const node of record.missedDestinationsOf(message)) {
+      const origin = record.origin.at(message);
+      const counts = misses.get(origin) ?? setAndReturn(misses, origin, new Map());
+      counts.set(node, (counts.get(node) ?? 0) + 1);
+      missed[node]++;
+    }
   const reached = new Set<number>();
-  for (let message = record.warmupMessages; message < record.origin.length; message++) {
-    const to = record.destinationsOf(message);
-    for (const node of to ?? []) due[node]++;
-    if (to !== undefined) for (const receiver of record.receiversOf(message)) reached.add(receiver);
-  }
-  const nodes = spec.nodes.flatMap(({ name }, node) =>
-    due[node] >= LOST_MESSAGES_MIN && !reached.has(record.destinationIndex(node)) ? [name] : [],
+  for (let message = record.warmupMessages; message < record.origin.length; message++)
+    if (record.destinationsOf(message) !== undefined)
+      for (const receiver of record.receiversOf(message)) reached.add(receiver);
+  const unreached = [...all.keys()].filter((node) => missed[node] > 0 && !reached.has(record.destinationIndex(node)));
+  const isMute = (node: number) =>
+    context.hearsAfterSending &&
+    world.medium.sleepsUnasked?.(node) &&
+    world.ledger.isUp(node) &&
+    record.traffic.framesStarted[node] === 0;
+  const mute = unreached.filter(isMute).map((node) => all[node].name);
+  const muteText = `nothing can arrive at ${formatNameList(mute, 5)}: a class A device receives only after its own uplinks, and none was sent after the warm-up. Give it a sensor, use mqtt-sn with sleep, or write radio.listening: always-on (class C).`;
+  const causes = [
+    ...(mute.length === 0
+      ? []
+      : [diagnose("no-uplink", muteText, { path: "radio.listening", values: { nodes: mute } })]),
+    ...beyondHopLimit(one, world, record, misses),
+  ];
+  const explained = new Set(causes.flatMap(({ values }) => values.nodes as readonly string[]));
+  const nodes = unreached.flatMap((node) =>
+    missed[node] >= LOST_MESSAGES_MIN && !explained.has(all[node].name) ? [all[node].name] : [],
   );
-  if (nodes.length === 0) return [];
-  const limit = hopLimit === undefined ? "" : `A flood crosses only ${hopLimit.hops} links (${hopLimit.setting}). `;
-  const wait = context.hearsAfterSending
-    ? "A class A device receives only after its own uplinks: give it a sensor, or use mqtt-sn with sleep. "
-    : "";
-  const text = `nothing arrived at ${formatNameList(nodes, 5)}, although each was the destination of at least ${LOST_MESSAGES_MIN} messages. ${limit}${wait}resonance explain --message follows one; the table messages lists them.`;
-  return [diagnose("unreached-destinations", text, { values: { nodes } })];
+  if (nodes.length === 0) return causes;
+  const text = `nothing arrived at ${formatNameList(nodes, 5)}, although each was the destination of at least ${LOST_MESSAGES_MIN} messages. resonance explain lists some of them, and the table messages all.`;
+  return [...causes, diagnose("unreached-destinations", text, { values: { nodes } })];
+}
+
+function beyondHopLimit(
+  { traits: { hopLimit } }: BuiltProtocol,
+  { spec, medium }: World,
+  { counters }: RunRecord,
+  misses: Misses,
+): Diagnostic[] {
+  // The links of time 0 predict nothing for moving nodes.
+  if (hopLimit === undefined || !counters.has("ttl-expired") || spec.movement !== undefined) return [];
+  const { neighbours } = medium.reachability().graph;
+  const gateways = [...spec.nodes.keys()].filter((node) => spec.nodes[node].isGateway);
+  const beyond = new Set<number>();
+  let [count, hops] = [0, 0];
+  for (const [origin, counts] of misses) {
+    const hopsTo = hopsToTargets(neighbours, [origin], (node) => spec.nodes[node].isLeaf !== true);
+    for (const [node, missed] of counts) {
+      const distance = Math.min(...(spec.nodes[node].isGateway ? gateways : [node]).map((one) => hopsTo[one]));
+      if (distance <= hopLimit.hops || distance === Number.POSITIVE_INFINITY) continue;
+      beyond.add(node);
+      [count, hops] = [count + missed, Math.max(hops, distance)];
+    }
+  }
+  if (count === 0) return [];
+  const nodes = spec.nodes.flatMap(({ name }, node) => (beyond.has(node) ? [name] : []));
+  const text = `${count} messages for ${formatNameList(nodes, 5)} had up to ${hops} links to cross, but a flood ends after ${hopLimit.hops}. Raise ${hopLimit.setting} by at least ${hops - hopLimit.hops}.`;
+  return [diagnose("ttl-too-low", text, { path: `protocols.*.${hopLimit.setting}`, values: { nodes, count, hops } })];
 }

@@ -4,11 +4,12 @@ import { US_PER_S } from "../../../models/base/units.ts";
 import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
 import type { RadioActivity } from "../metrics/radio-activity.ts";
 import type { RunTotals } from "../metrics/run-totals.ts";
+import { formatNameList } from "../text/text-format.ts";
 
 /** Below this PDR, a protocol always has a warning. Our choice. */
 const LOW_PDR = 0.5;
 /** A cause is reported if this share of the deliveries is missing, and it dropped as many frames per message. Our choice. */
-const NOTABLE_SHARE = 0.05;
+export const NOTABLE_SHARE = 0.05;
 /** Below this use of the busiest cell, a backlog is due to retries and not to the schedule. Our choice. */
 const BUSY_CELL_SHARE = 0.5;
 
@@ -36,6 +37,9 @@ const EXPLAINING_CODES = new Set<DiagnosticCode>([
   "hop-limit",
   "ttl-too-low",
   "no-handshake",
+  "no-subscriber",
+  "no-uplink",
+  "objective-refuses",
 ]);
 
 /**
@@ -49,19 +53,39 @@ export function diagnoseLosses(
   earlier: readonly Diagnostic[],
   isModule = false,
 ): Diagnostic[] {
-  const found = [...fullQueues(totals), ...fullCells(totals, radios), ...unsynchronisedNodes(totals, radios)];
+  // A longer queue does not help a device that never asks for its downlinks.
+  const isUnasked = earlier.some(({ code }) => code === "no-uplink");
+  const found = [
+    ...(isUnasked ? [] : fullQueues(totals)),
+    ...fullCells(totals, radios),
+    ...unsynchronisedNodes(totals, radios),
+  ];
   const isExplained = [...earlier, ...found].some(
     ({ level, code }) => level === "warning" && EXPLAINING_CODES.has(code),
   );
   return isExplained ? found : [...found, ...lowPdr(totals, isModule)];
 }
 
-function fullQueues({ record: { transmissions, deliveries }, traffic: { losses } }: RunTotals): Diagnostic[] {
+function fullQueues({ world, record, traffic: { losses } }: RunTotals): Diagnostic[] {
+  const { transmissions, deliveries } = record;
   const dropped = losses.get("queue-full") ?? 0;
   if (dropped <= (losses.get("cell-full") ?? 0) || deliveries >= LOW_PDR * transmissions) return [];
   // Queues also fill behind a receiver that is down, where longer ones would not help.
   if (dropped < (losses.get("receiver-down") ?? 0)) return [];
   const arrived = deliveries === 0 ? "none" : `only ${deliveries}`;
+  const { nodes, warmupUs = 0 } = world.spec;
+  const limited = nodes
+    .filter((_, node) => (world.linkLayer.dutyCycleWaitEndUs?.(node) ?? 0) > warmupUs)
+    .map(({ name }) => name);
+  if (limited.length > 0) {
+    const text = `${arrived} of its ${transmissions} messages arrived: ${formatNameList(limited)} reached the duty-cycle limit (radio.region), and ${dropped} frames found a full queue. Send fewer or shorter messages.`;
+    return [
+      diagnose("queue-full", text, {
+        path: "radio.region",
+        values: { transmissions, deliveries, dropped, nodes: limited },
+      }),
+    ];
+  }
   const text = `${arrived} of its ${transmissions} messages arrived, and ${dropped} frames found their node's queue full. A message that needs more frames than the queue holds is lost entirely: send less at once (a shorter batch or vector), or raise radio.queue. If the overload lasts, send less often.`;
   return [diagnose("queue-full", text, { path: "radio.queue", values: { transmissions, deliveries, dropped } })];
 }

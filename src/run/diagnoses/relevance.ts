@@ -33,6 +33,8 @@ function askedMetrics(question: Question, protocol: string | null): string[] {
 }
 
 const DELIVERY_METRICS = ["deliveryRatio", "settledDeliveryRatio", "throughputBps", "normalisedThroughput"];
+/** The network's PDR and latencies, as opposed to a group's. */
+const POOLED_METRIC = /^\w*(deliveryRatio|latencyS)\b/i;
 /** Two doubt the lifetime, and two report what a study of delivery measures anyway. */
 const NOTES_IN_DELIVERY_STUDIES: readonly Diagnostic["code"][] = [
   "idle-listening",
@@ -51,6 +53,10 @@ export function withLevelsForQuestion(diagnostics: readonly Diagnostic[], questi
       return isAsked((path) => (values.unsound as string[]).some((one) => path.endsWith(one))) ? "warning" : "note";
     if (code === "charge-read" || (code === "not-settled" && values.reason === "trickle"))
       return isAboutDelivery && !isAsked((path) => path.includes("lifeDays.")) ? "note" : "warning";
+    if (code === "mixed-traffic") {
+      const isGroupAsked = isAsked((path) => path.startsWith(`groups.${values.group}.`));
+      return isGroupAsked && !isAsked((path) => POOLED_METRIC.test(path)) ? "note" : "warning";
+    }
     if (!NOTES_IN_DELIVERY_STUDIES.includes(code)) return level;
     return isAboutDelivery ? "note" : "warning";
   };

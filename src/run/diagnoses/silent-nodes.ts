@@ -188,7 +188,7 @@ function structuralCauses(
 }
 
 /** Links from each node to the nearest target other than itself. The search passes a node twice at most, for two different targets. */
-function hopsToTargets(
+export function hopsToTargets(
   neighbours: readonly (readonly number[])[],
   targets: readonly number[],
   forwards: (node: number) => boolean,

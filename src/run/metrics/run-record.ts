@@ -282,6 +282,12 @@ export class RunRecord implements Observer {
     return message < this.destinations.length ? this.destinations[message] : undefined;
   }
 
+  /** The destinations that a message has not reached. */
+  missedDestinationsOf(message: number): number[] {
+    const to = this.destinationsOf(message) ?? [];
+    return to.filter((node) => !this.receivedMessages[this.destinationIndex(node)]?.has(message));
+  }
+
   /** The number of subscribers or destinations that a message should reach. */
   expectedOf(message: number): number {
     return this.destinationsOf(message)?.length ?? this.expectedReceivers[this.origin.at(message)];

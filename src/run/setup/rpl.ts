@@ -1,5 +1,6 @@
 import { type Objective, objectiveCatalogue } from "../../../sim/net/rpl/objective.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
+import { findCustomKind } from "../../scenario/custom-kinds.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 
 /** Converts a scenario's `routing` and `rpl` to the engine's settings. */
@@ -23,5 +24,6 @@ export function resolveRouting({ routing, rpl }: Settings): Pick<WorldSpec, "rou
 
 function buildObjective(settings: { readonly kind: keyof typeof objectiveCatalogue }): Objective {
   const model: { build(settings: object): Objective } = objectiveCatalogue[settings.kind];
-  return model.build(settings);
+  const moduleName = findCustomKind("objective", settings.kind)?.name;
+  return moduleName === undefined ? model.build(settings) : { ...model.build(settings), moduleName };
 }

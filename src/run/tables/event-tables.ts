@@ -74,6 +74,11 @@ export class EventRows implements Observer {
         latencyS: this.latencyUs.at(row) / US_PER_S,
         hops: this.hops.at(row),
         spreadS: spreadUs < 0 ? Number.NaN : spreadUs / US_PER_S,
+        destinations:
+          record
+            .destinationsOf(message)
+            ?.map((node) => this.spec.nodes[node].name)
+            .join(" ") ?? "",
       });
     }
   }

@@ -229,15 +229,19 @@ const messages = {
   timestampMs: required("number", "Its timestamp in ms, which identifies it together with `origin`."),
   sample: optional("integer", "The ordinal of the sample that it carries, from 0; undefined if it has none."),
   sentS: required("number", "When it was published, from the start of the run.", "s"),
-  expectedDeliveries: required("integer", "Subscribers that it should reach."),
-  deliveries: required("integer", "Subscribers that it reached before the end of the run."),
+  expectedDeliveries: required("integer", "Subscribers or destinations that it should reach."),
+  deliveries: required("integer", "Those that it reached before the end of the run."),
   latencyS: optional(
     "number",
-    "Latency to the first subscriber reached, as in the metric `latencyS`; undefined without a delivery.",
+    "Latency to the first of them reached, as in the metric `latencyS`; undefined without a delivery.",
     "s",
   ),
-  hops: optional("integer", "Hops to that subscriber; undefined also where the protocol does not report them."),
-  spreadS: optional("number", "From `sentS` to the last subscriber reached; undefined without a delivery.", "s"),
+  hops: optional("integer", "Hops to that node; undefined also where the protocol does not report them."),
+  spreadS: optional("number", "From `sentS` to the last of them reached; undefined without a delivery.", "s"),
+  destinations: required(
+    "text",
+    "Their names, separated by spaces; empty if it is for the subscribers. The first gateway stands for all.",
+  ),
 } as const satisfies Columns;
 
 /** The nodes that move, at regular times chosen for at most 500,000 rows. The tables `nodes` and `links` have the positions and levels of time 0. */

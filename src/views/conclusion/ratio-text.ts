@@ -44,6 +44,8 @@ export const findingTerms = ({ kind, objective }: GroupFinding): QuantityTerms =
 export function ratioSentence(subject: string, baseline: string, ratio: Measured, terms: QuantityTerms): string {
   const { verb, noun } = terms;
   if (!Number.isFinite(ratio.value)) return `${subject} and ${baseline} have no finite ratio in ${noun}`;
+  const isTie = [ratio.value, ratio.low ?? 1, ratio.high ?? 1].every((one) => one === 1);
+  if (isTie) return `${subject} ${verb} the same ${noun} as ${baseline}`;
   return `${subject} ${verb} ${formatMeasured(ratio).value} times the ${noun} of ${baseline}${intervalClause(ratio)}`;
 }
 

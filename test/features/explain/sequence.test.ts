@@ -152,3 +152,10 @@ describe("the sequence diagram of a time window", () => {
     { fromUs: 0, untilUs: 1e6, node: "nobody" },
   ])("refuses %o", (query) => expect(() => simulate("udp").draw(query)).toThrow(QuestionError));
 });
+
+it("draws a requested node that takes part in no step", () => {
+  const { draw } = simulate("udp", ["faults=[{ who: node-4, at: 1 s }]"]);
+  const window = { fromUs: 60e6, untilUs: 120e6 };
+  expect(draw(window).participants).not.toContain("node-4");
+  expect(draw({ ...window, participants: ["node-4"] }).participants).toContain("node-4");
+});

@@ -71,6 +71,8 @@ export interface SnGatewayPort {
   predefinedTopic(topicId: number): string | undefined;
   /** Reports a message dropped from a client's full queue. */
   overflow(): void;
+  /** Reports a message that no client got. Not called if there are other gateways, whose clients may have. */
+  unsubscribed?(topic: string): void;
   /** Set if there are other gateways. */
   readonly bridge?: Bridge | undefined;
 }
@@ -175,12 +177,14 @@ export class SnGateway {
 
   #publishLocally(topic: string, payload: Uint8Array): void {
     let topicId: number | undefined;
+    let isWanted = this.#port.bridge !== undefined;
     for (const [address, session] of this.#sessions) {
       if (session.subscriptions.qosFor(topic) === undefined) continue;
       if (this.#isLost(session)) {
         this.#sessions.delete(address);
         continue;
       }
+      isWanted = true;
       if (session.queue.length >= this.#settings.queueMessages) {
         this.#port.overflow();
         continue;
@@ -189,6 +193,7 @@ export class SnGateway {
       session.queue.push({ topicId, payload });
       this.#flush(session, address);
     }
+    if (!isWanted) this.#port.unsubscribed?.(topic);
   }
 
   /** Retransmits overdue requests. */

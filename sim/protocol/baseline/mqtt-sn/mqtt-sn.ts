@@ -10,7 +10,7 @@ import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.
 import { defaultHeartbeatUs, rateLimitSettings } from "../../mesh/report-rate-limit.ts";
 import { batchNotes, batchUs, everySampleHeartbeat } from "../batch.ts";
 import { type BridgeEvent, type BridgeFactory, planBridge } from "../mqtt/bridge.ts";
-import { DestinationTopics, destinationNotes } from "../mqtt/destination-topics.ts";
+import { DESTINATION_COUNTERS, DestinationTopics, destinationNotes } from "../mqtt/destination-topics.ts";
 import type { KeepAlivePlan } from "../mqtt/keep-alive.ts";
 import { heartbeatGuarantees, planKeepAlive } from "../mqtt/keep-alive.ts";
 import { ReadingReceiver } from "../mqtt/reading-receiver.ts";
@@ -153,6 +153,7 @@ class SnGatewayNode extends SnNode {
         return name === undefined ? undefined : reporter.topic.topicFor(name);
       },
       overflow: () => host.note("overflow"),
+      unsubscribed: (topic: string) => reporter.destinations?.noteUnsubscribed(host, topic),
       bridge: createBridge?.(host),
     };
     this.#gateway = new SnGateway(network.gateway, port, saved?.session);
@@ -379,5 +380,5 @@ export const mqttSn = defineProtocol({
   carriesWindows: true,
   carriesTraffic: true,
   carriesDestinations: true,
-  facts: { duplicate, malformed, ...OVERFLOW_COUNTER, ...CROWDED_OUT_COUNTER },
+  facts: { duplicate, malformed, ...OVERFLOW_COUNTER, ...CROWDED_OUT_COUNTER, ...DESTINATION_COUNTERS },
 });

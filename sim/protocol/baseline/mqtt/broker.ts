@@ -66,6 +66,8 @@ interface BrokerPort {
   malformed(): void;
   /** Reports a message dropped from a full queue, or not retained for lack of room. */
   overflow(): void;
+  /** Reports a message that no client got. Not called if there are other brokers, whose clients may have. */
+  unsubscribed?(topic: string): void;
   /** Set if there are other brokers. */
   readonly bridge?: Bridge | undefined;
 }
@@ -322,11 +324,14 @@ export class Broker {
   #publishLocally({ topic, payload, qos, retain }: Message): void {
     if (retain && !this.#retained.store({ topic, payload, qos, retain })) this.#port.overflow();
     this.#subscribers ??= [...this.#sessions.values()].filter(({ subscriptions }) => subscriptions.size > 0);
+    let isWanted = this.#port.bridge !== undefined;
     for (const session of this.#subscribers) {
       if (this.#sessions.get(session.clientId) !== session) continue;
       const maxQos = session.subscriptions.qosFor(topic);
-      if (maxQos !== undefined) this.#enqueue(session, { topic, payload, qos: Math.min(maxQos, qos) as Qos });
+      if (maxQos === undefined) continue;
+      if (this.#enqueue(session, { topic, payload, qos: Math.min(maxQos, qos) as Qos })) isWanted = true;
     }
+    if (!isWanted) this.#port.unsubscribed?.(topic);
   }
 
   snapshot(): PlainData {
@@ -453,12 +458,14 @@ export class Broker {
         this.#enqueue(session, { ...stored, qos: Math.min(qos, stored.qos) as Qos });
   }
 
-  #enqueue(session: BrokerSession, message: Message): void {
+  /** Returns false if the client is absent, and nothing is kept for it. */
+  #enqueue(session: BrokerSession, message: Message): boolean {
     const connection = this.#connections.get(session.stream);
     // QoS 0 is not queued for disconnected clients (clause 4.3.1: at most once).
-    if (connection === undefined && message.qos === 0) return;
+    if (connection === undefined && message.qos === 0) return false;
     if (!session.outbox.offer(message)) this.#port.overflow();
     else if (connection !== undefined) this.#flush(session, connection);
+    return true;
   }
 
   #flush(session: BrokerSession, connection: BrokerConnection): void {

@@ -232,6 +232,7 @@ export class MqttGatewayNode extends ReportingNode {
       },
       malformed: () => host.note("malformed"),
       overflow: () => host.note("overflow"),
+      unsubscribed: (topic: string) => settings.destinations?.noteUnsubscribed(host, topic),
       bridge: settings.createBridge?.(host),
     };
     this.broker = new Broker(settings.broker, port, saved?.broker);

@@ -12,7 +12,7 @@ import { deadbandNotes } from "../report-rule.ts";
 import { DEADBAND_PARAMETERS } from "../window-codec.ts";
 import { buildMqttProtocol } from "./build-protocol.ts";
 import { encodePacket } from "./codec.ts";
-import { destinationNotes } from "./destination-topics.ts";
+import { DESTINATION_COUNTERS, destinationNotes } from "./destination-topics.ts";
 import { heartbeatGuarantees, planKeepAlive } from "./keep-alive.ts";
 import type { MqttValues } from "./settings.ts";
 import { DELTA_PARAMETER, MQTT_PARAMETERS, ONLY_PARAMETER } from "./settings.ts";
@@ -103,7 +103,13 @@ function formatBytes(count: number): string {
 const SOURCE = 'OASIS Standard "MQTT Version 3.1.1", 29 October 2014';
 
 const { duplicate, malformed } = FORWARDING_COUNTERS;
-const MQTT_COUNTERS: Facts = { duplicate, malformed, ...OVERFLOW_COUNTER, ...CROWDED_OUT_COUNTER };
+const MQTT_COUNTERS: Facts = {
+  duplicate,
+  malformed,
+  ...OVERFLOW_COUNTER,
+  ...CROWDED_OUT_COUNTER,
+  ...DESTINATION_COUNTERS,
+};
 
 /** Every sample is published. */
 export const mqtt = defineProtocol({

@@ -2,13 +2,17 @@
  * Messages with destinations over MQTT and MQTT-SN. Each destination has a topic, to which it subscribes; the gateways share one. A topic
  * then no longer names the sender, so the sender's address precedes the payload, in two bytes, big-endian.
  */
-import type { Address } from "../../../host.ts";
+import type { Address, Host } from "../../../host.ts";
 import { type AddressedTraffic, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import { decodeReadings, encodeReadings, type Reading, TRAFFIC_FORMAT } from "../payload.ts";
 import { TopicTemplate } from "./topic.ts";
 
 const TEMPLATE = TopicTemplate.parse("to/{node}") as TopicTemplate;
 const ADDRESS_BYTES = 2;
+
+export const DESTINATION_COUNTERS = {
+  "no-subscriber": "the only broker dropped a message, since its destination had no subscription or connection",
+} as const;
 
 export class DestinationTopics {
   readonly #traffic: AddressedTraffic;
@@ -53,6 +57,12 @@ export class DestinationTopics {
   /** Whether a destination's name is that of this node, or of the sink at a gateway. */
   isOwn(destination: string, { name, isGateway }: { readonly name: string; readonly isGateway: boolean }): boolean {
     return destination === (isGateway ? this.#traffic.names[this.#traffic.sink] : name);
+  }
+
+  /** Counts a message that a broker passed to no client, if it was for one. */
+  noteUnsubscribed(host: Host, topic: string): void {
+    const destination = this.destinationIn(topic);
+    if (destination !== undefined && !this.isOwn(destination, host)) host.note("no-subscriber");
   }
 
   encode(sender: Address, message: Reading): Uint8Array {

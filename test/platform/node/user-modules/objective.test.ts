@@ -44,6 +44,16 @@ describe("a module", () => {
     ).toBe(of0);
   });
 
+  it("is named if its costs leave nodes without a parent", () => {
+    const refusal = (cost: string) =>
+      resultOf("./mine.ts", moduleWith(`cost: ({ etx }) => ${cost}`)).diagnostics.find(
+        ({ code }) => code === "objective-refuses",
+      );
+    expect(refusal("256 * etx")?.values).toMatchObject({ objective: "mine", rankMax: 256 });
+    expect(refusal("Infinity")?.values.nodes).toHaveLength(8);
+    expect(refusal("etx")).toBeUndefined();
+  });
+
   it("can avoid weak links", () => {
     const hopsAbove = (dbm: number) =>
       resultOf("./mine.ts", moduleWith(`cost: ({ signalStrengthDbm }) => (signalStrengthDbm > ${dbm} ? 1 : 4)`))
@@ -159,7 +169,7 @@ describe("a sweep", () => {
     const module = EXAMPLE.replace("default: 6", "default: 6, tuning: { values: [0, 6, 40] }");
     const weightsFor = (objective: string) => {
       const rest = `${ONE}rpl: { objective: ${objective} }\ntune: auto\nverdict: { require: [pdr >= 90 %] }`;
-      const scenario = loadScenario(join(folderWith(rest, module), "s.yaml"));
+      const { scenario } = loadScenario(join(folderWith(rest, module), "s.yaml"));
       const { knobs } = searchSpace(scenario, () => "", "a", { latencyLimitUs: undefined, narrowed: {} });
       return knobs.flatMap(({ rungs }) => rungs.flatMap((rung) => rung["protocols.a.rpl.objective.weight"] ?? []));
     };

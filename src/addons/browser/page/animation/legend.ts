@@ -40,7 +40,7 @@ type Shape = keyof typeof SHAPES;
 
 /** Entries that appear once a recording contains their symbol. */
 const DYNAMIC_ENTRIES: readonly (readonly [shape: Shape, text: string, isIn: (recording: Recording) => boolean])[] = [
-  ["message", "reading in flight", ({ has }) => has.readings],
+  ["message", "message in flight", ({ has }) => has.readings],
   ["other", "other radio traffic", ({ has }) => has.others],
   ["cut off", "cut off", ({ has }) => has.cutOff],
   ["lost", "frame lost", ({ losses }) => losses.length > 0],

@@ -24,6 +24,10 @@ sweep:
     - { kind: slim-llama, clock: 25 MHz, load: 10 MB/s } # slow flash
     - { kind: slim-llama, clock: 25 MHz, operationsPerSecond: 6140000000 } # at the efficiency of 200 MHz
     - { kind: slim-llama, clock: 25 MHz, wakeUp: 5 ms }
+    - tcn-cutie # assumed to run these models at its rate for convolutions, and to wake and load as Slim-Llama does
+    - { kind: tcn-cutie, wakeUp: 0.1 ms }
+    - { kind: tcn-cutie, wakeUp: 5 ms }
+    - { kind: tcn-cutie, operationsPerSecond: 56000000000 } # one of its 96 output channels in use
     - memristor # hypothetical
   sensor.machine.every: [100 ms, 1 s, 10 s, 1 min, 10 min]
   # Weights take two bits. The first line of each list scales all-MiniLM-L6-v2 down from its 10.6 million weights in matrices, with
@@ -35,7 +39,13 @@ sweep:
     encoder.size: [
       104 B, 311 B, 1036 B, 3109 B, 10363 B, 31088 B, 103627 B, 310881 B, 2654208 B,
       1250 B, 12500 B, 125000 B, 1000000 B, 2654208 B]
-  except: # the board's processor or a slow variant cannot keep up
+  except:
+    # TCN-CUTIE holds 8 layers of 96 × 96 × 3 × 3 weights (pulp-platform/CUTIE, conf/cutie_conf.sv), which take 165,888 B at two bits.
+    - nodes.accelerator = tcn-cutie and encoder.size > 165888 B
+    - "nodes.accelerator = { kind: tcn-cutie, wakeUp: 0.1 ms } and encoder.size > 165888 B"
+    - "nodes.accelerator = { kind: tcn-cutie, wakeUp: 5 ms } and encoder.size > 165888 B"
+    - "nodes.accelerator = { kind: tcn-cutie, operationsPerSecond: 56000000000 } and encoder.size > 165888 B"
+    # The board's processor or a slow variant cannot keep up.
     - nodes.accelerator = cpu and sensor.machine.every < 1 s and encoder.operations > 3000000
     - nodes.accelerator = cpu and sensor.machine.every < 10 s and encoder.operations > 30000000
     - "nodes.accelerator = { kind: slim-llama, clock: 25 MHz, load: 10 MB/s } and sensor.machine.every < 1 s and encoder.size >= 1000000 B"

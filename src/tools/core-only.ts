@@ -14,6 +14,7 @@ const SCENARIO = ["scenarios/factory-hall.yaml", "--only", "mqtt-sn,resonance", 
 /** These check that links, imports, planted bugs and published studies point to existing code, which holds only in the complete tree. */
 const NEED_COMPLETE_TREE = [
   "test/findings/findings.test.ts",
+  "test/findings/topics.test.ts",
   "test/house/documents.test.ts",
   "test/house/imports.test.ts",
   "test/planted-bugs/table.test.ts",

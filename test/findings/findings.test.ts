@@ -6,10 +6,11 @@ import { renderPages } from "../../src/tools/findings/pages.ts";
 import { findStale, keepActionable } from "../../src/tools/findings/staleness.ts";
 import { QUESTIONS, STUDIES } from "../../src/tools/findings/studies.ts";
 import { readResults, SOURCES, type Sources } from "../../src/tools/findings/summary.ts";
+import { TOPICS } from "../../src/tools/findings/topics/index.ts";
 import { projectFiles, read } from "../../src/tools/project.ts";
 
 describe("the summaries of the findings", () => {
-  const NAMES = ["mains", "skab", "claims", "anchors"];
+  const NAMES = ["mains", "skab-1", "claims", "anchors"];
   const staleWith = (changed: Partial<Sources>) => {
     const sources = { ...SOURCES, changes: [], findRecording: (path: string) => path, ...changed };
     return keepActionable(findStale(NAMES, sources), sources);
@@ -44,8 +45,10 @@ describe("the summaries of the findings", () => {
 
   it("of absent recordings are kept after a change of results, but not of their scenario", () => {
     const findRecording = () => undefined;
-    expect(staleNames({ changes, findRecording })).not.toContain("skab");
-    expect(staleNames({ ...editing(QUESTIONS.skab.file, "seed: ", "seed: new-"), findRecording })).toEqual(["skab"]);
+    expect(staleNames({ changes, findRecording })).not.toContain("skab-1");
+    expect(staleNames({ ...editing(STUDIES["skab-1"].file, "seed: ", "seed: new-"), findRecording })).toEqual([
+      "skab-1",
+    ]);
   });
 
   it.each([
@@ -71,6 +74,10 @@ describe("the options of npm run findings", () => {
     expect(parseOptions(["paper"]).names).toEqual([]);
   });
 
+  it("select a short page's studies by its name", () => {
+    expect(parseOptions(["alignment"]).names.toSorted()).toEqual(["anchors", "hapt-anchors", "no-server"]);
+  });
+
   it.each(["nothing", "--tune --vary", "anchors --tune", "mains --row 50", "mains --only flood", "--workers 0"])(
     "refuse %s",
     (text) => {
@@ -88,7 +95,7 @@ describe("the paper", () => {
 
   it("names the usual version, and each study that another one measured", () => {
     const versions = { one: ["1.0.0"], two: ["1.0.0"], three: ["2.0.0"] };
-    const text = describeVersions({ ...readResults(), versions });
+    const text = describeVersions(versions);
     expect(text.match(/\d\.0\.0|one|two|three/g)).toEqual(["1.0.0", "three", "2.0.0"]);
   });
 
@@ -118,8 +125,10 @@ describe("the paper", () => {
     expect(() => renderPages(results, [], read)).toThrow(/the full stack loses/);
   });
 
-  it("and the README show exactly the stored figures", () => {
-    const shown = (read("docs/findings.md") + read("README.md"))
+  it("and the other pages show exactly the stored figures", () => {
+    const shown = ["docs/findings.md", "README.md", ...TOPICS.map(({ name }) => `docs/findings/${name}.md`)]
+      .map(read)
+      .join("")
       .match(/figures\/[\w-]+\.png/g)!
       .map((path) => `docs/${path}`);
     expect([...new Set(shown)].sort()).toEqual(projectFiles().filter((path) => path.startsWith("docs/figures/")));

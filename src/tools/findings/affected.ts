@@ -8,7 +8,9 @@ import { splitByNetwork } from "../../scenario/network-overrides.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
 import { sampleCells } from "../../scenario/sweep/cells.ts";
 import { loadSweep } from "../../scenario/sweep/load-sweep.ts";
+import { selectInSweep } from "../../study/protocol-selection.ts";
 import { read } from "../project.ts";
+import type { StudyDefinition } from "./definition.ts";
 
 const USES: { readonly [part in ModelPart]: (settings: Settings) => boolean } = {
   radio: ({ radio }) => radio.kind !== "link",
@@ -47,10 +49,11 @@ function hasSetting(settings: unknown, key: string, isUsed = (_: FreeSettings) =
   );
 }
 
-/** The parts that any protocol uses with any swept value of a scenario file. Its protocols must be built in. */
-export function partsUsedBy(file: string): ReadonlySet<string> {
-  const sweep = loadSweep(read(file), { file });
-  assert.ok(sweep.ok, `${file} does not load.`);
+/** The parts that any protocol of a study uses with any swept value. Its protocols must be built in. */
+export function partsUsedBy({ file, set = [], only }: Omit<StudyDefinition, "measure">): ReadonlySet<string> {
+  const whole = loadSweep(read(file), { file, set });
+  assert.ok(whole.ok, `${file} does not load.`);
+  const sweep = selectInSweep(whole, only);
   const scenarios = [...sampleCells(sweep.axes, sweep.except)].map(({ parameters }) => {
     const cell = sweep.scenario(parameters);
     assert.ok(cell.ok, `A cell of ${file} does not load.`);

@@ -2,14 +2,14 @@
 import { duration, formatCountWithNoun } from "../../../reports/number-format.ts";
 import { cellOverrides } from "../../scenario/sweep/cells.ts";
 import { LIFETIME } from "./contest.ts";
+import { code, limitName, limitValue, listAll, ratio, table, whole, wholeWithInterval } from "./format.ts";
 import { CONDITIONS, type Condition, entrantsAt, type Headline, listHeadlines, nameOf } from "./headlines.ts";
 import type { LimitResult } from "./question-summary.ts";
 import { divide, type Entrant, estimateOf, missedLimits } from "./standings.ts";
 import { QUESTIONS } from "./studies.ts";
 import type { Results } from "./summary.ts";
-import { describeMisses, limitName, limitValue, listAll, ratio, table, whole, winnerName } from "./tables.ts";
-
-const code = (text: string) => `\`${text}\``;
+import { describeMisses, winnerName } from "./tables.ts";
+import { renderTopicData } from "./topics/index.ts";
 
 const codes = (texts: readonly string[]) => texts.map(code).join(", ");
 /** Without the prefix of the protocol's own settings. */
@@ -18,12 +18,11 @@ const settingsOfEntrant = ({ protocol, settings }: Entrant) =>
 
 function protocolRow(condition: Condition, entrant: Entrant, own: readonly Entrant[]): readonly string[] {
   const { protocol, limits } = entrant;
-  const { mean, low, high } = estimateOf(entrant);
   const mark = (limit: LimitResult) =>
     missedLimits(entrant).includes(limit) ? " †" : limit.status === "met" ? "" : " ~";
   return [
     nameOf(condition, protocol),
-    whole(low) === whole(high) ? whole(mean) : `${whole(mean)} (${whole(Math.max(0, low))}–${whole(high)})`,
+    wholeWithInterval(estimateOf(entrant)),
     ...own.map((one) => ratio(divide(one, entrant))),
     ...limits.map((limit) => limitValue(limit) + mark(limit)),
   ];
@@ -101,5 +100,7 @@ npx resonance run ${QUESTIONS.battery.file} --only mqtt-sn --seed battery/fresh-
 In a clone, \`src/tools/findings/definitions\` has the settings of each variation, and \`src/tools/findings/summaries\` has every seed's result and the choices under other limits.
 
 ${(Object.keys(CONDITIONS) as Condition[]).map((one) => renderCondition(results, one, headlines)).join("\n\n")}
+
+${renderTopicData(results)}
 `;
 }

@@ -88,14 +88,22 @@ export interface LineChart {
   readonly y: Axis;
   readonly yScale: "log" | "linear";
   readonly legend: string;
-  /** The height of a dashed line. */
+  /** The title of the legend for the points' `dash`, if they have one. */
+  readonly dashLegend?: string;
+  /** The height of a grey line. */
   readonly baseline: number;
-  readonly points: readonly { readonly series: string; readonly x: number; readonly y: number }[];
+  readonly points: readonly {
+    readonly series: string;
+    readonly dash?: string;
+    readonly x: number;
+    readonly y: number;
+  }[];
 }
 
-/** One line per series. */
-export function lineSpec({ x, y, yScale, legend, baseline, points }: LineChart): TopLevelSpec {
+/** One line per series and dash. */
+export function lineSpec({ x, y, yScale, legend, dashLegend, baseline, points }: LineChart): TopLevelSpec {
   const series = { field: "series", type: "nominal", sort: null, title: legend } as const;
+  const dash = { field: "dash", type: "nominal", sort: null, title: dashLegend ?? null } as const;
   const encoding = {
     x: { field: "x", type: "quantitative", scale: { type: "log", nice: false, padding: 10 }, axis: x },
     y: { field: "y", type: "quantitative", scale: { type: yScale, nice: false, padding: 10 }, axis: y },
@@ -107,8 +115,12 @@ export function lineSpec({ x, y, yScale, legend, baseline, points }: LineChart):
     height: 200,
     data: { values: [...points] },
     layer: [
-      { data: { values: [{ y: baseline }] }, mark: { type: "rule", strokeDash: [4, 3] }, encoding: { y: encoding.y } },
-      { mark: "line", encoding },
+      {
+        data: { values: [{ y: baseline }] },
+        mark: { type: "rule", color: COLOURS.other },
+        encoding: { y: encoding.y },
+      },
+      { mark: "line", encoding: { ...encoding, ...(dashLegend && { strokeDash: dash }) } },
       { mark: { type: "point", filled: true, size: 45, opacity: 1 }, encoding: { ...encoding, shape: series } },
     ],
   };

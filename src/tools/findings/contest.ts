@@ -14,6 +14,9 @@ export interface Value {
   readonly high: number;
 }
 
+/** A mean, with its interval if it has one. */
+export type Quantity = Pick<Value, "mean"> & Partial<Value>;
+
 /** @throws if the estimate has no interval */
 export function toValue(estimate: Estimate | undefined): Value {
   assert.ok(estimate?.interval, "A result has no confidence interval.");

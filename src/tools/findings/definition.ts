@@ -1,21 +1,33 @@
-/** How the paper's experiments are declared. A question is tuned, confirmed and varied; a study is one sweep of fixed settings. */
+/** How the paper's experiments are declared. A question is tuned, confirmed and varied; a study is one sweep. */
 import type { TrainedFile } from "../../features/train/index.ts";
 import type { Study } from "../../study/study.ts";
 
-export interface Experiment {
+/** One `resonance sweep`, and what is stored of it. */
+export interface StudyDefinition {
   readonly file: string;
-  /** A public recording under `RESONANCE_DATA`, on which the encoders are trained first. */
+  /** As `--set`, `--only` and `--seeds`. Paths are relative to the project's root. */
+  readonly set?: readonly string[] | undefined;
+  readonly only?: readonly string[];
+  readonly seeds?: number;
+  /** A public recording under `RESONANCE_DATA`, which replaces `sensor.file`. */
   readonly recording?: string;
-}
-
-export interface StudyDefinition extends Experiment {
-  /** As the flags of `sweep`. */
-  readonly flags?: { readonly only: readonly string[]; readonly seeds: number };
+  /** Overrides that put every encoder's model under `out/findings/models/`. They are trained first, without `set`, so that studies can share them. */
+  readonly training?: readonly string[] | undefined;
   readonly measure: (study: Study, models: readonly TrainedFile[]) => object;
 }
 
+/** What a result was measured with. */
+export interface Provenance {
+  /** The hash of the scenario's content, its shipped input files and the flags of the sweep. */
+  readonly scenario: string;
+  readonly version: string;
+  /** The length of the list of result changes, which only grows at its end. It can grow within a version. */
+  readonly changeCount: number;
+}
+
 /** The scenario's `sweep` is the tuning grid, its `repeat` the seeds that choose, and its `verdict` has absolute limits. */
-export interface QuestionDefinition extends Experiment {
+export interface QuestionDefinition {
+  readonly file: string;
   readonly rows: { readonly [name: string]: Row };
   /** Names the fresh seeds, in place of the scenario's `seed`. Change it if their results have influenced the grid. */
   readonly freshSeed?: string;

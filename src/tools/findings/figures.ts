@@ -6,12 +6,12 @@ import { renderPng } from "../../../reports/render/png.ts";
 import { renderSpec } from "../../../reports/render/svg.ts";
 import { DAYS_PER_YEAR } from "../../study/conclusion/index.ts";
 import { root } from "../project.ts";
-import { CLOCKS, listGains } from "./accelerator-gains.ts";
-import { barSpec, COLOURS, forestSpec, lineSpec } from "./charts.ts";
+import { barSpec, COLOURS, forestSpec } from "./charts.ts";
 import { CONDITIONS, type Condition, entrantsAt, listHeadlines, nameOf } from "./headlines.ts";
 import { meanValue } from "./standings.ts";
 import type { Results } from "./summary.ts";
 import { isFragile } from "./tables.ts";
+import { TOPICS } from "./topics/index.ts";
 
 /** Sharp at twice the width at which the pages show a figure. */
 const PNG_SCALE = 2;
@@ -41,39 +41,6 @@ function lifetimeSpec(
   return barSpec("Years until the first battery is empty", rows);
 }
 
-function acceleratorSpec(results: Results): TopLevelSpec {
-  return lineSpec({
-    x: { title: "Operations per sample", values: [1e4, 1e5, 1e6, 1e7, 1e8], format: "~s" },
-    y: { title: "Lifetime, accelerator ÷ processor", values: [0.1, 0.3, 1, 3, 10, 30, 100], format: "~g" },
-    yScale: "log",
-    legend: "Clock, sampling period",
-    baseline: 1,
-    points: Object.entries(CLOCKS).flatMap(([clock, chip]) =>
-      listGains(results, chip)
-        .filter(({ every }) => every === "1 s" || every === "1 min")
-        .map((one) => ({ series: `${clock}, ${one.every}`, x: one.operations, y: one.lifetimeGain })),
-    ),
-  });
-}
-
-const ANCHOR_NAMES: { readonly [kind: string]: string } = {
-  vectors: "random vectors (published)",
-  noise: "noise",
-  recordings: "recorded windows",
-  linear: "recorded, with a linear map",
-};
-
-function anchorsSpec({ anchors: { curves, unaligned } }: Results): TopLevelSpec {
-  return lineSpec({
-    x: { title: "Number of anchors", values: [...new Set(curves.map(({ anchors }) => anchors))], format: "," },
-    y: { title: "Accuracy (dashed: not aligned)", values: [0, 0.25, 0.5, 0.75, 1], format: ".0%" },
-    yScale: "linear",
-    legend: "Anchors",
-    baseline: unaligned.mean,
-    points: curves.map(({ kind, anchors, accuracy }) => ({ series: ANCHOR_NAMES[kind], x: anchors, y: accuracy.mean })),
-  });
-}
-
 /** Rewrites docs/figures. */
 export async function writeFigures(results: Results): Promise<void> {
   const deadbands = { mqtt: "MQTT, deadband", "mqtt-sn": "MQTT-SN, deadband" };
@@ -86,9 +53,8 @@ export async function writeFigures(results: Results): Promise<void> {
       tree: "Resonance, filter only",
     }),
     "one-sink": lifetimeSpec(results, "battery/50", { ...deadbands, resonance: "Resonance, all five parts" }),
-    accelerator: acceleratorSpec(results),
-    anchors: anchorsSpec(results),
   };
-  for (const [name, spec] of Object.entries(specs))
+  const ofTopics = TOPICS.flatMap(({ write }) => Object.entries(write(results).figures ?? {}));
+  for (const [name, spec] of [...Object.entries(specs), ...ofTopics])
     writeFileSync(join(root, `docs/figures/${name}.png`), await renderPng(await renderSpec(spec), PNG_SCALE));
 }

@@ -20,12 +20,6 @@ export const CONDITIONS = {
   "mobility/some-fast": "20 % move at 10 m/s",
   "mobility/all-slow": "All move at 1 m/s",
   "mobility/all-fast": "All move at 10 m/s",
-  "bearings/ieee802154": "Bearings, IEEE 802.15.4",
-  "bearings/ble": "Bearings, Bluetooth LE",
-  "bearings/wifi": "Bearings, Wi-Fi",
-  "bearings/lora": "Bearings, LoRa",
-  "hapt/hapt": "HAPT activities",
-  "skab/skab": "SKAB pump",
 };
 /** "question/row". */
 export type Condition = keyof typeof CONDITIONS;
@@ -34,8 +28,6 @@ export type Condition = keyof typeof CONDITIONS;
 export const conditionsOf = (...questions: readonly string[]) =>
   Object.keys(CONDITIONS).filter((condition) => questions.includes(condition.split("/")[0])) as Condition[];
 
-const ENCODER_CONDITIONS = conditionsOf("bearings", "hapt", "skab");
-
 const PROTOCOL_NAMES: { readonly [protocol: string]: string } = {
   mqtt: "MQTT",
   "mqtt-sn": "MQTT-SN",
@@ -43,14 +35,11 @@ const PROTOCOL_NAMES: { readonly [protocol: string]: string } = {
   "mqtt-periodic": "periodic MQTT",
   "mqtt-sn-periodic": "periodic MQTT-SN",
   flood: "plain flood",
-  labels: "encoder labels",
-  "feature-labels": "feature labels",
 };
 
 /** A protocol's name in the paper. That of `resonance` depends on the parts that it runs with. */
 export function nameOf(condition: Condition, protocol: string): string {
   if (protocol !== "resonance") return PROTOCOL_NAMES[protocol] ?? protocol;
-  if (ENCODER_CONDITIONS.includes(condition)) return "vectors";
   return condition.startsWith("mobility/") ? "gossip" : "full stack";
 }
 
@@ -90,16 +79,14 @@ function buildHeadline(results: Results, condition: Condition, own: string, riva
 
 /** All headlines, by the table that shows them. */
 export function listHeadlines(results: Results) {
-  const build = (conditions: readonly Condition[], own = "resonance", rivals = ["mqtt", "mqtt-sn"]) =>
-    conditions.map((condition) => buildHeadline(results, condition, own, rivals));
+  const build = (conditions: readonly Condition[], own = "resonance") =>
+    conditions.map((condition) => buildHeadline(results, condition, own, ["mqtt", "mqtt-sn"]));
   return {
     tree: build(conditionsOf("mains", "battery"), "tree"),
     fullStack: build(conditionsOf("battery")),
     subscribers: build(["all-subscribe/all", "failure/spare"]),
     flood: build(["all-subscribe/all"], "flood"),
     moving: build(conditionsOf("mobility")),
-    features: build(ENCODER_CONDITIONS, "resonance", ["features"]),
-    labels: build(ENCODER_CONDITIONS, "resonance", ["labels", "feature-labels"]),
   };
 }
 

@@ -1,13 +1,13 @@
 /** The paper's section on the versions that measured it, and on the corrections since. */
 import { changeText } from "../../run/result-changes.ts";
+import { listAll, table } from "./format.ts";
 import type { Stale } from "./staleness.ts";
 import { type Results, SOURCES } from "./summary.ts";
-import { listAll, table } from "./tables.ts";
 
 const listNames = (names: readonly string[]): string => listAll(names.map((name) => `\`${name}\``));
 
 /** Names the version that measured most studies, and then the exceptions. */
-export function describeVersions({ versions }: Results): string {
+export function describeVersions(versions: Results["versions"]): string {
   const studiesByVersion = Map.groupBy(Object.keys(versions), (name) => listAll(versions[name]));
   const [[usual], ...others] = [...studiesByVersion].sort(([, one], [, other]) => other.length - one.length);
   const exceptions = others.map(([version, names]) => `${listNames(names)} (${version})`);

@@ -1,6 +1,6 @@
 /** Reruns the experiments behind docs/findings.md, and rewrites their summaries, the figures and the pages that quote them. */
-import { writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { ThreadPool } from "../../platform/node/thread-pool.ts";
 import { read, root } from "../project.ts";
 import { summariseClaims } from "./claims.ts";
@@ -27,6 +27,8 @@ function readOptions() {
 }
 
 const { names, ...options } = readOptions();
+// Paths in overrides are relative to the working directory.
+process.chdir(root);
 
 async function runStudy(name: SummaryName): Promise<void> {
   if (options.isStaleOnly && findStale([name]).length === 0) return;
@@ -34,6 +36,7 @@ async function runStudy(name: SummaryName): Promise<void> {
   const startS = cpuTimeS();
   const summary = name === "claims" ? await summariseClaims() : await summariseStudy(name, options.workers);
   saveStudy(name, summary, cpuTimeS() - startS);
+  console.error(`${name} took ${Math.round(cpuTimeS() - startS)} s of CPU time.`);
 }
 
 const threads = new ThreadPool();
@@ -57,7 +60,10 @@ if (mismatched.length > 0) {
 const results = readResults();
 const pages = renderPages(results, stale, read);
 await writeFigures(results);
-for (const [path, text] of Object.entries(pages)) writeFileSync(join(root, path), text);
+for (const [path, text] of Object.entries(pages)) {
+  mkdirSync(dirname(join(root, path)), { recursive: true });
+  writeFileSync(join(root, path), text);
+}
 console.log(`Wrote ${Object.keys(pages).join(", ")} and docs/figures/.`);
 
 const lagging = keepActionable(stale);

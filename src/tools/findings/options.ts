@@ -4,8 +4,10 @@ import { read } from "../project.ts";
 import { parseContent } from "./scenario-content.ts";
 import { QUESTIONS } from "./studies.ts";
 import { missingRecording, SUMMARY_NAMES } from "./summary.ts";
+import { TOPICS, topicOf } from "./topics/index.ts";
 
 const QUESTION_NAMES = Object.keys(QUESTIONS);
+const TOPIC_NAMES = TOPICS.map(({ name }) => name);
 
 export const USAGE = `Usage: npm run findings -- [NAME...] [--tune | --vary] [--row A,B] [--only A,B] [--stale] [--workers N]
 Without options, it confirms the stored settings on fresh seeds.
@@ -15,7 +17,8 @@ Without options, it confirms the stored settings on fresh seeds.
   --only    only these protocols
   --stale   keeps the stored results that are up to date
 Questions: ${QUESTION_NAMES.join(", ")}.
-Studies without tuning: ${SUMMARY_NAMES.join(", ")}.
+Studies: ${SUMMARY_NAMES.join(", ")}.
+The name of a page selects its studies: ${TOPIC_NAMES.join(", ")}.
 "paper" only rewrites the pages from the stored summaries.`;
 
 export const needsRecording = (name: string) =>
@@ -41,11 +44,12 @@ export function parseOptions(args: readonly string[]) {
   const isForQuestions = values.tune || values.vary || rows !== undefined || only !== undefined;
   const available = isForQuestions ? QUESTION_NAMES : [...QUESTION_NAMES, ...SUMMARY_NAMES];
   if (isForQuestions) requireKnown("question", positionals, available);
-  else requireKnown("study", positionals, [...available, "paper"]);
+  else requireKnown("study", positionals, [...available, ...TOPIC_NAMES, "paper"]);
   const lacking = positionals.find((name) => missingRecording(name));
   if (lacking !== undefined) throw new Error(needsRecording(lacking));
 
-  const names = available.filter((name) => positionals.length === 0 || positionals.includes(name));
+  const isNamed = (name: string) => positionals.some((one) => one === name || one === topicOf(name)?.name);
+  const names = available.filter((name) => positionals.length === 0 || isNamed(name));
   const questions = names.flatMap((name) => QUESTIONS[name] ?? []);
   requireKnown(
     "row",

@@ -1,9 +1,8 @@
 /** The text of docs/findings.md. Its results come from the summaries, and statements.ts checks its conclusions. */
-import { formatTwoDigits, wholePercent } from "../../../reports/number-format.ts";
+import { wholePercent } from "../../../reports/number-format.ts";
 import { sumOf } from "../../run/statistics/averages.ts";
-import { CLOCKS, findBreakEven, listGains, paysFrom, VARIANTS } from "./accelerator-gains.ts";
-import { claimsTable } from "./claims-table.ts";
 import { LIFETIME, TIE_FACTOR } from "./contest.ts";
+import { listAll, ratio, share, table, times, whole } from "./format.ts";
 import {
   CONDITIONS,
   type Condition,
@@ -22,25 +21,22 @@ import {
 import { describeVersions, renderLaterCorrections } from "./later-corrections.ts";
 import type { Stale } from "./staleness.ts";
 import { divide, meanValue } from "./standings.ts";
-import type { Results, StudyFacts } from "./summary.ts";
-import { headlineTable, listAll, ratio, share, table, times, whole } from "./tables.ts";
+import type { Results } from "./summary.ts";
+import { headlineTable } from "./tables.ts";
+import { TOPICS, topicOf } from "./topics/index.ts";
 
-const link = ({ file }: StudyFacts) => `[\`${file.split("/").at(-1)}\`](../${file})`;
-const source = (study: StudyFacts) => `${link(study)}, ${study.nodes} nodes, ${study.seeds} seeds`;
 const figure = (name: string, alt: string) => `<img src="figures/${name}.png" width="580" alt="${alt}">`;
 
 const renderSummary = (results: Results, isLagging: boolean): string => `# When does Resonance beat MQTT?
 
 A node that runs [Resonance](resonance.md) encodes each sample as a vector, sends it only when its meaning changes, and spreads it by gossip instead of through a broker.
 We tuned it and its rivals, held them to the same limits, and compared how long their batteries last. The [glossary](reference/glossary.md) explains the abbreviations.
-${describeVersions(results)}${isLagging ? " [Later corrections](#later-corrections) can affect them." : ""}
+${describeVersions(Object.fromEntries(Object.entries(results.versions).filter(([name]) => !topicOf(name))))}${isLagging ? " [Later corrections](#later-corrections) can affect them." : ""}
 
 - **Filtering saves energy, and MQTT can filter too.** On a scalar reading, Resonance's semantic filter does no better than a deadband.
 - **Where standing nodes report to gateways, tuned MQTT-SN outlasts Resonance's full stack.** Its lead can vanish if a relay fails, and reverses if RPL keeps Contiki-NG's default timers.
 - **Where every node subscribes, a plain flood without vectors has the longest network lifetime.** With all its parts, Resonance has no clear lead over MQTT-SN, unless readings must arrive within a second.
 - **Where nodes move mostly within one hop of a gateway, MQTT-SN outlasts gossip.** On a wider field, only gossip met the limits.
-- **A trained encoder's vectors slightly beat hand-made features on the recordings HAPT and SKAB,** with one training each, but not on synthetic bearings. Sending only a classifier's label does as well or better on all three.
-- **A ternary accelerator pays from about ${whole(paysFrom(results, CLOCKS["25 MHz"]))} operations per sample at its lower clock,** and from ${whole(paysFrom(results, CLOCKS["200 MHz"]))} at its higher one. Both depend on an assumed wake-up time.
 
 ${figure("winners", "Resonance's network lifetime divided by its rival's under each condition, with 95 % intervals")}
 
@@ -154,124 +150,9 @@ In the urban environment, those settings are too slow on both sides where all no
 We tried only a few settings per side there, so deep moving networks remain an open question.`;
 }
 
-function renderEncoders(results: Results, { features, labels }: Headlines): string {
-  const limitOf = (condition: Condition) => entrantsAt(results, condition).resonance.limits[0].text.split(">= ")[1];
-  return `## Trained encoders
+const RELATED = `## Related findings
 
-A node that classifies a signal can send hand-made features, the vector of a [trained encoder](models/trained-encoders.md), or only a label. Each is sent when it changes, over one hop, and only the filters are tuned.
-The sink must reach an accuracy of ${limitOf("bearings/lora")} on synthetic bearings, ${limitOf("hapt/hapt")} on HAPT (recorded human activities) and ${limitOf("skab/skab")} on SKAB (a recorded water pump). Boards and batteries differ between the radios.
-The variation "48 more machines" adds bearings that neither the training nor the tuning has seen.
-
-**Vectors beat features on HAPT and SKAB, but not on the bearings.** An encoder computes on every window in order to send fewer messages, so it gains where messages are costly or frequent.
-
-${headlineTable(features)}
-
-**Labels tie or win in every row.** A label can be computed from the encoder's vector or from the features, and the rival is the better kind. It answers only the question that the node was trained for.
-On LoRa, labels reach the battery's shelf life, which caps their lead.
-
-${headlineTable(labels)}
-
-These ratios are less certain than they look. Each rests on one training, and fresh seeds replay the held-out machines or people on which the filters were tuned. With further machines, vectors and features both miss the accuracy.
-In a spot check on one seed, a second training kept the vectors' lead over features on SKAB, but cut it to a tie on HAPT.
-
-### Recordings
-
-The results on HAPT and SKAB use IEEE 802.15.4, and hold for these two data sets only. SKAB's encoder has float weights, chosen after ternary ones [missed the features' accuracy](models/trained-encoders.md#training), which favours Resonance.
-Some of its files share rows, so we keep those on one side of the split. We set its limit after a first tuning, two points below the accuracy without a filter.
-
-HAPT (doi:10.24432/C54G7M) was labelled by J. Reyes-Ortiz, D. Anguita, L. Oneto, X. Parra and colleagues, and SKAB (doi:10.34740/KAGGLE/DSV/1693952) by I. Katser and V. Kozitsin. Neither is included.`;
-}
-
-function renderAccelerator(results: Results): string {
-  const [fast, slow] = Object.values(CLOCKS).map(
-    (chip) => listGains(results, chip).findLast(({ every }) => every === "1 min")!,
-  );
-  const periods = [...new Set(results.accelerator.points.map(({ every }) => every))];
-  const worthwhile = Object.entries(CLOCKS).map(([clock, chip]) => [
-    `Fewest simulated operations that gain ${wholePercent(TIE_FACTOR - 1)} at ${clock}`,
-    ...periods.map((period) => {
-      const first = listGains(results, chip).find((one) => one.every === period && one.lifetimeGain > TIE_FACTOR);
-      return first === undefined ? "none" : whole(first.operations);
-    }),
-  ]);
-  const breakEven = (chip: string, gain: "lifetimeGain" | "latencyGain", isDense = false) => {
-    const { low, high } = findBreakEven(listGains(results, chip, isDense), gain);
-    return Number.isFinite(low) ? `${whole(low)} to ${whole(high)}` : `< ${whole(high)}`;
-  };
-  const rows = Object.entries(VARIANTS).map(([label, chip]) => [
-    label,
-    breakEven(chip, "latencyGain"),
-    breakEven(chip, "lifetimeGain"),
-    breakEven(chip, "lifetimeGain", true),
-  ]);
-  return `## Ternary accelerators
-
-**The model's size and the chip's clock decide whether an accelerator pays, and the sampling rate decides by how much.** We compare the Slim-Llama chip, at its [two published operating points](models/energy.md#computation), with the nRF52840's own processor on a coin cell (${link(results.accelerator)}).
-The models are scaled down from all-MiniLM-L6-v2, the published encoder, which takes ${whole(fast.operations / 1e6)} million operations for 12 tokens. The table is for that size and one sample a minute. It is hypothetical, since the model's ${(fast.modelBytes / 1e6).toFixed(1)} MB exceed the board's 1 MB of flash.
-
-${table(
-  ["MiniLM on", "Latency", "Lifetime in days"],
-  Object.entries({ "the processor": fast.cpu, "Slim-Llama at 200 MHz": fast, "Slim-Llama at 25 MHz": slow }).map(
-    ([label, { latencyS, lifeDays }]) => [label, `${formatTwoDigits(latencyS)} s`, whole(lifeDays)],
-  ),
-)}
-
-The lower clock lasts longer, because the chip spends most of a call waking and waiting for flash, at its full power. In the figure, a line ends early where the processor cannot keep up.
-
-${figure("accelerator", "Lifetime with the accelerator divided by that without, against the model's operations, for two clocks and two sampling rates")}
-
-The rarer the samples, the larger a model must be before the gain matters:
-
-${table(["One sample every", ...periods], worthwhile)}
-
-Small models lose, because the chip must wake for every sample. We assume a wake-up of 1 ms, flash at 40 MB/s, and an eighth of the speed at 25 MHz, so the break-even is **fragile**. It lies between these simulated numbers of operations, at every sampling rate:
-
-${table(["Slim-Llama at", "Break-even in latency", "In lifetime", "In lifetime, for a dense network"], rows)}
-
-The chip reloads its weights for every sample, and a dense network uses each only once. At 200 MHz, such a network loses lifetime at every size up to the board's 1 MB.
-We count only the power of the chip's core, which favours it, and did not test whether a ternary MiniLM stays accurate.`;
-}
-
-function renderAlignment({ anchors, "hapt-anchors": hapt, "no-server": noServer }: Results): string {
-  const { aligned, shared, unaligned } = noServer;
-  return `## Procrustes alignment
-
-Nodes with different encoders compare their vectors for some shared inputs, the anchors, and derive a rotation from one space to the other.
-
-**Recorded anchors can align independently trained encoders. The published random vectors cannot,** since they are no encoder's input (${source(anchors)}).
-On synthetic bearings, ${anchors.recordings.anchors} recorded windows raise the accuracy from ${wholePercent(anchors.unaligned.mean)} to ${wholePercent(anchors.recordings.accuracy.mean)}. Noise serves too, since vibration resembles it.
-
-${figure("anchors", "Accuracy against the number of anchors of each kind")}
-
-**On HAPT, a rotation aligns unlike encoders poorly.** Between one encoder trained with labels and one trained without, it gives an accuracy of ${wholePercent(hapt.recordings.mean)} with recorded anchors, and ${wholePercent(hapt.noise.mean)} with noise. A general linear map gives ${wholePercent(hapt.linear.mean)}.
-
-**Alignment works without a server.** Among ${whole(noServer.nodes)} nodes with a factory's shadowing (${link(noServer)}, one seed), three aligned encoders reach an accuracy of ${wholePercent(aligned.accuracy!)}. One shared encoder reaches ${wholePercent(shared.accuracy!)}, and unaligned ones ${wholePercent(unaligned.accuracy!)}.
-The channel is not congested, but the PDR of ${wholePercent(aligned.pdr!)} is below our usual limit, and the first coin cell lasts only ${whole(aligned.lifeDays!)} days. Each node subscribes to those within two hops; for three hops, we found no workable settings.`;
-}
-
-function renderParts({ ablation }: Results): string {
-  const rows = Object.entries(ablation.parts).map(([part, { lifetime, bytes }]) => [
-    part,
-    ratio(lifetime),
-    ratio(bytes),
-  ]);
-  return `## What each part costs
-
-**The filter gains most, and phase locking repays part of gossip's cost.** An ablation removes one part at a time from the full stack (${source(ablation)}). Its settings are not tuned, and its routes are free.
-
-${table(["Part", "Lifetime, with ÷ without", "Bytes on air, with ÷ without"], rows)}
-
-Phase-locked neighbours wake together, so a broadcast need not be repeated for a whole check interval. V-Frames cost little more than Protobuf, and let a receiver reject vectors of an unknown space.
-Alignment lengthens start-up from ${whole(ablation.unalignedStartupS.mean)} to ${whole(ablation.startupS.mean)} seconds here. At the long check intervals of the tuned rows it took up to two hours in version 0.7.0, which their warm-up leaves out. The accelerator gains nothing with so small an encoder.`;
-}
-
-function renderClaims({ claims }: Results): string {
-  return `## Published claims
-
-These are headline claims of the [projects behind the stack](resonance.md). Their benchmark compares with periodic MQTT, and counts no listening. \`npm run claims\` tests these and the rest, with sources and intervals.
-
-${claimsTable(claims)}`;
-}
+${TOPICS.map(({ name, title, question }) => `- [${title}](findings/${name}.md): ${question}`).join("\n")}`;
 
 function renderLimits(results: Results): string {
   const unsettled = (Object.keys(CONDITIONS) as Condition[]).flatMap((condition) =>
@@ -285,10 +166,11 @@ function renderLimits(results: Results): string {
     "A doubled warm-up reverses no row and adds no winner. It leaves the plain flood's win undecided, on fewer seeds.",
     "The first death favours gossip, which spreads the load. By the median node's lifetime, MQTT-SN beats both the full stack and the plain flood where all subscribe.",
     "Where all subscribe, MQTT-SN needed a longer `retryAfter` than the default, with which a late CONNECT left some subscribers deaf in version 0.7.0.",
-    "For the battery nodes and the encoders, grids were revised after a first confirmation, so their fresh seeds were not wholly unseen. Spot checks were run once, and the commands below do not repeat them.",
+    "For the battery nodes, grids were revised after a first confirmation, so their fresh seeds were not wholly unseen. Spot checks were run once, and the commands below do not repeat them.",
+    "At the long check intervals of the tuned rows, alignment took up to two hours in version 0.7.0, which their warm-up leaves out.",
     "Under RPL, a few seeds have far shorter lifetimes than the rest, so intervals from three to five seeds can be too narrow.",
     "Every row with battery-powered relays gives the rival a quiet RPL, but only some were repeated with the default timers.",
-    "The tuned networks are only a few hops deep. All signals but HAPT and SKAB are synthetic.",
+    "The tuned networks are only a few hops deep. All signals are synthetic.",
     ...(unsettled.length > 0 ? [`Despite the warm-up, ${listAll(unsettled)} had not settled.`] : []),
     "The better rival is picked on the fresh seeds, which slightly favours it. Intervals do not cover the [models' limits](models/limits.md), and are not corrected for the number of comparisons.",
   ];
@@ -307,7 +189,7 @@ function renderReproduction({ questions, cpuS }: Results): string {
   const rows = [
     [
       "`npm run findings`",
-      "confirms the stored settings on fresh seeds, and runs the untuned studies",
+      "confirms the stored settings on fresh seeds, and runs the studies of the related pages",
       minutes([...stored.map(({ confirmed }) => confirmed?.cpuS), ...Object.values(cpuS)]),
     ],
     [
@@ -328,13 +210,15 @@ The questions are ${listAll(Object.keys(questions).map((name) => `\`${name}\``))
 
 ${table(["Command", "What it does", "CPU time"], rows)}
 
-The times are from a shared AMD EPYC. They are lower bounds, since they leave out ${listAll(["runs reused from earlier grids", "most training", ...untimed])}. Results do not depend on the hardware.
-HAPT and SKAB run if \`RESONANCE_DATA\` names a folder with their data, prepared as \`CONTRIBUTING.md\` describes. [Further studies](guides/sweeps.md#shipped-studies) are ready to run.`;
+The times are from a shared AMD EPYC. They are lower bounds, since they leave out ${listAll(["runs reused from earlier grids", ...untimed])}. Results do not depend on the hardware.
+[Further studies](guides/sweeps.md#shipped-studies) are ready to run.`;
 }
 
 /** The text of the paper. */
 export function renderPaper(results: Results, stale: readonly Stale[]): string {
-  const corrections = renderLaterCorrections(stale);
+  const corrections = renderLaterCorrections(
+    stale.map((one) => ({ ...one, name: topicOf(one.name)?.name ?? one.name })),
+  );
   const headlines = listHeadlines(results);
   const sections = [
     "<!-- Generated by `npm run findings`; edit src/tools/findings/paper.ts. -->",
@@ -343,12 +227,8 @@ export function renderPaper(results: Results, stale: readonly Stale[]): string {
     renderOneSink(results, headlines),
     renderSubscribers(results, headlines),
     renderMoving(headlines),
-    renderEncoders(results, headlines),
-    renderAccelerator(results),
-    renderAlignment(results),
-    renderParts(results),
-    renderClaims(results),
     renderLimits(results),
+    RELATED,
     ...(corrections === undefined ? [] : [corrections]),
     renderReproduction(results),
   ];

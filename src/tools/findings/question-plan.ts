@@ -94,7 +94,7 @@ export function planMeasurement(
   settings: Parameters,
   { set = [], limit, seeds = plan.row.seeds }: Variation,
 ): { readonly text: string; readonly hash: string; readonly parts: ReadonlySet<string> } {
-  const { file, recording, metrics = [], freshSeed, freshSet = [] } = plan.question;
+  const { file, metrics = [], freshSeed, freshSet = [] } = plan.question;
   const fixed = withOverrides(fixSettings(plan, settings), [...freshSet, ...set]);
   const content = {
     ...fixed,
@@ -104,10 +104,8 @@ export function planMeasurement(
   const text = JSON.stringify({ title: file, ...content }, null, 1);
   const loaded = selectInSweep(load(text, file), [protocol]).scenario({});
   assert.ok(loaded.ok);
-  const inputs =
-    recording ??
-    collectFiles(loaded.scenario.settings, dirname(join(root, file))).map(({ absolute }) =>
-      createHash("sha256").update(readFileSync(absolute)).digest("hex"),
-    );
+  const inputs = collectFiles(loaded.scenario.settings, dirname(join(root, file))).map(({ absolute }) =>
+    createHash("sha256").update(readFileSync(absolute)).digest("hex"),
+  );
   return { text, hash: hashData([ownPart(content, protocol), inputs, metrics]), parts: partsUsedIn([loaded.scenario]) };
 }

@@ -2,17 +2,8 @@
 import type { LimitStatus } from "../../study/conclusion/index.ts";
 import type { Parameters } from "../../study/study.ts";
 import { has, read } from "../project.ts";
-import type { QuestionDefinition, Variation } from "./definition.ts";
+import type { Provenance, QuestionDefinition, Variation } from "./definition.ts";
 import { parseContent } from "./scenario-content.ts";
-
-/** What a result was measured with. */
-export interface Provenance {
-  /** The hash of the scenario's content, its shipped input files and the flags of the sweep. */
-  readonly scenario: string;
-  readonly version: string;
-  /** The length of the list of result changes, which only grows at its end. It can grow within a version. */
-  readonly changeCount: number;
-}
 
 export interface Choice {
   readonly settings: Parameters;
@@ -64,8 +55,6 @@ export interface ProtocolSummary {
 }
 
 export interface QuestionSummary {
-  /** Held-out accuracies of the encoders that were trained on a recording. */
-  encoders?: readonly { readonly weights: string; readonly accuracy: { readonly [input: string]: number | null } }[];
   rows: { [row: string]: { [protocol: string]: ProtocolSummary } };
 }
 

@@ -21,7 +21,6 @@ import {
   questionPath,
   readQuestion,
 } from "./question-summary.ts";
-import { prepareInputs } from "./recordings.ts";
 import { findCauses } from "./staleness.ts";
 import { cpuTimeS, currentProvenance, longest, writeSummary } from "./summary.ts";
 
@@ -39,7 +38,6 @@ interface Task {
   readonly name: string;
   readonly rowName: string;
   readonly protocol: string;
-  /** The scenario, beside its input files. */
   readonly file: string;
   readonly plan: RowPlan;
   readonly options: QuestionOptions;
@@ -58,14 +56,7 @@ const METRICS = [
 
 /** Simulates what `out/findings/NAME/ROW` lacks, and updates the question's summary. */
 export async function runQuestion(name: string, question: QuestionDefinition, options: QuestionOptions): Promise<void> {
-  const { file, models } = await prepareInputs(name, question);
-  if (models.length > 0) {
-    const encoders = models.map(({ settings: { weights }, scores }) => ({
-      weights,
-      accuracy: Object.fromEntries(Object.entries(scores).map(([input, score]) => [input, score?.accuracy ?? null])),
-    }));
-    writeSummary(questionPath(name), { ...readQuestion(name, question), encoders });
-  }
+  const file = join(root, question.file);
   for (const [rowName, row] of Object.entries(question.rows)) {
     if (options.rows?.includes(rowName) === false) continue;
     const plan = planRow(question, row, read(question.file));

@@ -11,12 +11,13 @@ import { currentProvenance, hashStudy, type Summary } from "./summary.ts";
 
 /** Simulates what `out/findings/NAME` lacks, and summarises it. */
 export async function summariseStudy(name: StudyName, workers: number | undefined): Promise<Summary> {
-  const { file, flags, measure }: StudyDefinition = STUDIES[name];
+  const definition: StudyDefinition = STUDIES[name];
+  const { file, set = [], only, seeds, measure } = definition;
   const provenance = currentProvenance(hashStudy(name, [file]));
   const folder = join(root, "out/findings", name);
   mkdirSync(folder, { recursive: true });
-  const inputs = await prepareInputs(name, STUDIES[name]);
-  const request = { file: inputs.file, set: [], seed: undefined, seeds: undefined, ...flags };
+  const inputs = await prepareInputs(definition, workers);
+  const request = { file: join(root, file), set: [...inputs.set, ...set], seed: undefined, only, seeds };
   const { failed, ...swept } = await sweepInFolder(request, folder, { workers, hasPage: false, onNote: console.error });
   const study = swept.study!;
   assert.equal(failed, 0, `${failed} simulations of ${name} failed.`);

@@ -2,9 +2,9 @@
 import type { ResultChange } from "../../run/result-changes.ts";
 import { has } from "../project.ts";
 import { changesAffecting, partsUsedBy } from "./affected.ts";
-import type { Mode, Variation } from "./definition.ts";
+import type { Mode, Provenance, Variation } from "./definition.ts";
 import { hashTuning, planMeasurement, planRow } from "./question-plan.ts";
-import { choiceFor, type Measurement, type Provenance, readQuestion } from "./question-summary.ts";
+import { choiceFor, type Measurement, readQuestion } from "./question-summary.ts";
 import { QUESTIONS, STUDIES } from "./studies.ts";
 import {
   hashStudy,
@@ -51,9 +51,9 @@ function checkStudy(name: SummaryName, sources: Sources): readonly Stale[] {
   if (!has(summaryPath(name))) return [{ name, mode: "confirm", cause: "missing" }];
   const { provenance, files } = readSummary(name);
   // The claims' trials change their scenarios in code, so any change can affect them.
-  const file = name === "claims" ? undefined : STUDIES[name].file;
-  const hash = hashStudy(name, file === undefined ? files : [file], sources);
-  const parts = file === undefined ? undefined : partsUsedBy(file);
+  const study = name === "claims" ? undefined : STUDIES[name];
+  const hash = hashStudy(name, study === undefined ? files : [study.file], sources);
+  const parts = study && partsUsedBy(study);
   return findCauses(provenance, hash, parts, sources).map((cause) => ({ name, mode: "confirm", ...cause }));
 }
 

@@ -1,6 +1,6 @@
 /** What the sentences of the paper and the README assert, as conditions on the results. */
-import { CLOCKS, findBreakEven, listGains, paysFrom, VARIANTS } from "./accelerator-gains.ts";
 import { LIFETIME, TIE_FACTOR, type Value } from "./contest.ts";
+import { isTie, requireStatements, type Statements } from "./guards.ts";
 import {
   DEFAULT_RPL,
   entrantsAt,
@@ -14,10 +14,6 @@ import {
 import { type Contest, compare, divide, isEligible, meanValue, type Winner } from "./standings.ts";
 import type { Results } from "./summary.ts";
 
-type Statements = { readonly [statement: string]: boolean };
-
-const overlap = (a: Value, b: Value) => a.low <= b.high && b.low <= a.high;
-const isTie = ({ low, high }: Value) => low >= 1 / TIE_FACTOR && high <= TIE_FACTOR;
 const endIn = (winner: Winner, ...contests: Contest[]) => contests.every((one) => one.winner === winner);
 const neverWins = (...contests: Contest[]) => contests.every(({ winner }) => winner !== "own");
 /** What the prose calls "hardly changes". */
@@ -87,60 +83,7 @@ function aboutNetworks(results: Results): Statements {
   };
 }
 
-function aboutEncoders(results: Results): Statements {
-  const { features, labels } = listHeadlines(results);
-  const [bearings, recordings] = [features.slice(0, -2), features.slice(-2)];
-  const [skabFloat, skabTernary] = results.questions.skab.encoders!;
-  const chips = Object.values(VARIANTS).flatMap((chip) => [listGains(results, chip), listGains(results, chip, true)]);
-  const [fast, slow] = Object.values(CLOCKS);
-  const breakEvens = chips.flatMap((gains) => [
-    findBreakEven(gains, "lifetimeGain"),
-    findBreakEven(gains, "latencyGain"),
-  ]);
-  return {
-    "vectors beat features on the recordings only": endIn("own", ...recordings) && neverWins(...bearings),
-    "labels tie or win": labels.every(({ winner }) => winner === "tie" || winner === "rival"),
-    "both miss the accuracy on further machines": endIn(
-      "neither",
-      ...bearings.map((one) => variationOf(one, "48 more machines")),
-    ),
-    "ternary weights miss the accuracy on the pump": skabTernary.accuracy.vector! < skabFloat.accuracy.features!,
-    "the lower clock pays sooner": paysFrom(results, slow) < paysFrom(results, fast),
-    "at the lower clock, dense networks that fit the board pay too": paysFrom(results, slow, true) <= 8e6,
-    "the sampling rate does not move the break-even": breakEvens.every(({ low, high }) => low < high),
-    "at the higher clock, dense networks lose up to 1 MB": listGains(results, fast, true).every(
-      (one) => one.modelBytes > 1e6 || one.lifetimeGain < 1,
-    ),
-  };
-}
-
-function aboutParts({ ablation, anchors, claims, "hapt-anchors": hapt, "no-server": noServer }: Results): Statements {
-  const { filter, ...parts } = ablation.parts;
-  const locking = parts["phase locking"].lifetime;
-  const verdictOf = (claim: number) => claims.find(({ number }) => number === claim)?.verdict;
-  return {
-    "a rotation aligns unlike encoders poorly": hapt.recordings.high < hapt.linear.low,
-    "alignment works without a server": noServer.aligned.accuracy! * TIE_FACTOR > noServer.shared.accuracy!,
-    "without congestion, but below the usual PDR": noServer.warnings.length === 0 && noServer.aligned.pdr! < 0.95,
-    "V-Frames cost little": isTie(parts["V-Frames"].lifetime),
-    "recordings and noise align": [anchors.recordings, anchors.noise].every(({ accuracy }) => accuracy.low > 0.9),
-    "random vectors do not": overlap(anchors.vectors.accuracy, anchors.unaligned),
-    "alignment costs only at start-up":
-      isTie(parts.alignment.lifetime) && ablation.startupS.low > ablation.unalignedStartupS.high,
-    "phase locking repays part of gossip's cost": locking.low > 1 && parts.gossip.lifetime.high < 1,
-    "the filter gains most": Object.values(parts).every(({ lifetime }) => lifetime.high < filter.lifetime.low),
-    "the accelerator gains nothing": isTie(parts.accelerator.lifetime) && parts.accelerator.lifetime.low <= 1,
-    "rotated copies align": verdictOf(17) === "holds",
-    "PoR pulls unrelated vectors together": verdictOf(48) === "contradicted by simulation",
-  };
-}
-
 /** @throws with the statements that the results contradict */
 export function checkStatements(results: Results): void {
-  const statements = { ...aboutNetworks(results), ...aboutEncoders(results), ...aboutParts(results) };
-  const contradicted = Object.entries(statements).flatMap(([statement, holds]) => (holds ? [] : statement));
-  if (contradicted.length > 0)
-    throw new Error(
-      `The results contradict: ${contradicted.join("; ")}. Revise paper.ts, pages.ts and statements.ts in src/tools/findings.`,
-    );
+  requireStatements(aboutNetworks(results), "paper.ts, pages.ts and statements.ts");
 }

@@ -4,10 +4,11 @@ import { dirname, join } from "node:path";
 import { loadScenario } from "../../platform/node/load-scenario.ts";
 import { type ResultChange, scopedChangesSince } from "../../run/result-changes.ts";
 import { VERSION } from "../../run/version.ts";
+import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
 import { hashData } from "../../study/store/canonical-json.ts";
 import { has, read, root } from "../project.ts";
-import type { StudyDefinition } from "./definition.ts";
-import { type Provenance, type QuestionSummary, readQuestion } from "./question-summary.ts";
+import type { Provenance, StudyDefinition } from "./definition.ts";
+import { type QuestionSummary, readQuestion } from "./question-summary.ts";
 import { findRecording } from "./recordings.ts";
 import { parseContent } from "./scenario-content.ts";
 import { QUESTIONS, STUDIES, type StudyName } from "./studies.ts";
@@ -32,7 +33,7 @@ type StudyResults = { readonly [N in StudyName]: StudyFacts & ReturnType<(typeof
 export type SummaryName = keyof StudyResults;
 export type Results = StudyResults & {
   readonly questions: { readonly [name: string]: QuestionSummary };
-  /** The CPU time of each study without tuning. */
+  /** The CPU time of each study, with the training that it was the first to need. */
   readonly cpuS: { readonly [name: string]: number | undefined };
   /** The versions that measured each question and study. */
   readonly versions: { readonly [name: string]: readonly string[] };
@@ -79,7 +80,7 @@ export function cpuTimeS(): number {
 export const longest = (cpuS: number, earlier?: { readonly cpuS?: number }) =>
   Math.max(Number(cpuS.toFixed(1)), earlier?.cpuS ?? 0);
 
-/** Stores the summary of a study without tuning. */
+/** Stores the summary of a study. */
 export function saveStudy(name: SummaryName, summary: Summary, cpuS: number): void {
   const earlier = has(summaryPath(name)) ? readSummary(name) : undefined;
   writeSummary(summaryPath(name), { ...summary, cpuS: longest(cpuS, earlier) });
@@ -110,9 +111,12 @@ function listVersions({ rows }: QuestionSummary): readonly string[] {
 
 const studyOf = (name: SummaryName): StudyDefinition | undefined => (name === "claims" ? undefined : STUDIES[name]);
 
+/** The public recording that a study needs, if any. */
+export const recordingOf = (name: string): string | undefined => studyOf(name as SummaryName)?.recording;
+
 /** The public recording that a study needs, if it is absent. */
 export function missingRecording(name: string, sources = SOURCES): string | undefined {
-  const recording = (QUESTIONS[name] ?? studyOf(name as SummaryName))?.recording;
+  const recording = recordingOf(name);
   return recording !== undefined && sources.findRecording(recording) === undefined ? recording : undefined;
 }
 
@@ -123,12 +127,12 @@ export const currentProvenance = (scenario: string): Provenance => ({
   changeCount: SOURCES.changes.length,
 });
 
-/** The hash of what a study without tuning simulates. */
+/** The hash of what a study simulates. */
 export function hashStudy(name: SummaryName, files: readonly string[], sources = SOURCES): string {
-  const study = studyOf(name);
+  const { recording, training, set = [], only, seeds } = studyOf(name) ?? {};
   const contents = files.map((file) => [
     parseContent(sources.read(file)),
-    study?.recording ?? loadScenario(join(root, file)).files.map(({ sha256 }) => sha256),
+    recording ?? loadScenario(join(root, file), { set: singleValueOverrides(set) }).files.map(({ sha256 }) => sha256),
   ]);
-  return hashData([contents, study?.flags ?? null]);
+  return hashData([contents, training ?? null, set, only ?? null, seeds ?? null]);
 }

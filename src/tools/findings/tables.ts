@@ -1,41 +1,10 @@
-/** The paper's formats of numbers, and its tables of headlines. */
-import { count } from "../../../reports/number-format.ts";
-import { TIE_FACTOR, type Value } from "./contest.ts";
+/** The paper's tables of headlines. */
+import { TIE_FACTOR } from "./contest.ts";
+import { limitName, limitValue, ratio, table } from "./format.ts";
 import { CONDITIONS, type Condition, type Headline, nameOf } from "./headlines.ts";
-import type { LimitResult } from "./question-summary.ts";
 import { type Contest, type Entrant, isEligible, missedLimits, type Winner } from "./standings.ts";
 
-/** A ratio, with its interval unless that vanishes in rounding. */
-export function ratio(value: Value): string {
-  // Near the edge of a tie, two decimals would hide on which side it lies.
-  const decimals = ["0.95", "1.05"].includes(value.mean.toFixed(2)) ? 3 : 2;
-  const [mean, low, high] = [value.mean, value.low, value.high].map((one) => one.toFixed(decimals));
-  return low === high ? mean : `${mean} (${low}–${high})`;
-}
-
-export const times = ({ mean }: Value) => `${mean.toFixed(1)} times`;
-export const whole = (value: number) => count(Math.round(value));
-export const listAll = (texts: readonly string[]) => new Intl.ListFormat("en-GB").format(texts);
 const listAny = (texts: readonly string[]) => new Intl.ListFormat("en-GB", { type: "disjunction" }).format(texts);
-
-/** A Markdown table without its empty columns. Numbers are aligned to the right, and stay on one line with their units. */
-export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
-  const rule = head.map((_, i) => (rows.every((cells) => !/[a-z]{4}/i.test(cells[i])) && i > 0 ? "--:" : "---"));
-  const isUsed = (_: string, i: number) => rows.some((cells) => cells[i] !== "");
-  const bindUnit = (cell: string) => cell.replace(/^([\d.]+) (?=[%s]( [~†])?$)/, "$1&nbsp;");
-  return [head, rule, ...rows].map((cells) => `| ${cells.filter(isUsed).map(bindUnit).join(" | ")} |`).join("\n");
-}
-
-export const share = (value: number) => `${(100 * value).toFixed(1)} %`;
-const LIMITED: { readonly [metric: string]: readonly [name: string, format: (value: number) => string] } = {
-  overallNrmse: ["error", (value) => value.toFixed(3)],
-  deliveryRatio: ["PDR", share],
-  missedAlarms: ["missed alarms", share],
-  "latencyS.p90": ["p90 latency", (value) => `${value.toPrecision(3)} s`],
-  accuracy: ["accuracy", share],
-};
-export const limitName = ({ metric }: LimitResult) => LIMITED[metric][0];
-export const limitValue = ({ metric, mean }: LimitResult) => (mean === null ? "n/a" : LIMITED[metric][1](mean));
 
 /** Names the limits that either side's mean is beyond; empty if there are none. */
 export function describeMisses(condition: Condition, entrants: readonly Entrant[]): string {

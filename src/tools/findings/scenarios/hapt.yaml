@@ -30,9 +30,9 @@ protocols:
 # Before bisection, vectors and features have 24 settings each, and each kind of labels 20.
 # Vectors and features were also screened at 50 other settings each, and on a coarser grid with smoothing up to 0.7; the best are included.
 sweep:
-  protocols.resonance.threshold: [0.19, 0.23, 0.45]
+  protocols.resonance.threshold: [0.05, 0.19, 0.45]
   protocols.resonance.vector: [trit5, i8]
-  protocols.features.delta: [0.3, 0.5, 0.58, 0.66, 0.8, 1]
+  protocols.features.delta: [0.15, 0.3, 0.5, 0.66, 0.8, 1]
   protocols.labels.margin: [0.2, 0.45, 0.7, 0.9, 0.99]
   protocols.feature-labels.margin: [0.2, 0.45, 0.7, 0.9, 0.99]
   together:

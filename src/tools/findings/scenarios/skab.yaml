@@ -29,7 +29,6 @@ protocols:
   features: { kind: deadband, of: features, delta: 0.5 }
   labels: { kind: label-on-change, margin: 0.8 } # the classifier reads the encoder's vector
   feature-labels: { kind: label-on-change, of: features, margin: 0.8 } # the node runs no encoder
-  ternary: { kind: resonance, threshold: 0.05, vector: i8, encoder: { kind: trained, model: ternary.json } }
 # Before bisection, vectors and features have 24 settings each, and each kind of labels 20.
 # Vectors and features were also screened at 50 other settings each, which gained under 1 %.
 sweep:

@@ -1,0 +1,37 @@
+/** A stored conclusion as a table of the data page. */
+import { cellOverrides } from "../../scenario/sweep/cells.ts";
+import type { EntrySummary, GroupSummary } from "./conclusion-summary.ts";
+import { code, limitName, limitValue, listAll, ratio, table, wholeWithInterval } from "./format.ts";
+
+const LIMIT_MARKS = { met: "", borderline: " ~", missed: " †" } as const;
+
+type Namer = (protocol: string) => string;
+
+/** The outcome in a few words. */
+export function describeOutcome({ outcome, leaders }: GroupSummary, nameOf: Namer): string {
+  const names = listAll(leaders.map(nameOf));
+  const texts = { winner: `a win for ${names}`, tie: `a tie of ${names}`, none: "no protocol is eligible" };
+  return outcome === "undecided" ? outcome : texts[outcome];
+}
+
+/** Each protocol's lifetime in days, its limits and its chosen settings, in which a leading dot stands for `protocols.KEY.`. */
+export function conclusionTable({ protocols }: GroupSummary, nameOf: Namer): string {
+  const entries = Object.entries(protocols);
+  // Only a protocol that fails the default reliability target lists it.
+  const limits = [...new Map(entries.flatMap(([, one]) => one.limits.map((limit) => [limit.text, limit]))).values()];
+  const limitCells = (entry: EntrySummary) =>
+    limits.map(({ text }) => {
+      const own = entry.limits.find((one) => one.text === text);
+      return own === undefined ? "" : limitValue(own) + LIMIT_MARKS[own.status];
+    });
+  const rows = entries.map(([protocol, entry]) => [
+    nameOf(protocol),
+    entry.objective === null ? "n/a" : wholeWithInterval(entry.objective),
+    entry.ratio === null ? "n/a" : ratio(entry.ratio),
+    ...limitCells(entry),
+    cellOverrides(entry.settings)
+      .map((text) => code(text.replace(`protocols.${protocol}.`, ".")))
+      .join(", "),
+  ]);
+  return table(["Protocol", "Lifetime, days", "÷ first", ...limits.map(limitName), "Chosen settings"], rows);
+}

@@ -1,0 +1,180 @@
+/** docs/findings/accelerators.md, and its paragraph in the README. */
+import type { TopLevelSpec } from "vega-lite";
+import { formatTwoDigits, wholePercent } from "../../../../reports/number-format.ts";
+import { lineSpec } from "../charts.ts";
+import { TIE_FACTOR } from "../contest.ts";
+import { table, whole } from "../format.ts";
+import type { Results } from "../summary.ts";
+import { figure, scenarioLink, type Topic, type TopicContent } from "./topic.ts";
+
+/** Swept values of `nodes.accelerator`. */
+const [SLOW, FAST, CUTIE] = ["{kind: slim-llama, clock: 25 MHz}", "slim-llama", "tcn-cutie"];
+const SLOW_WAKING_LATE = "{kind: slim-llama, clock: 25 MHz, wakeUp: 5 ms}";
+const CUTIE_ONE_CHANNEL = "{kind: tcn-cutie, operationsPerSecond: 56000000000}";
+
+/** The published operating points. */
+const CHIPS = { "Slim-Llama, 25 MHz": SLOW, "TCN-CUTIE": CUTIE, "Slim-Llama, 200 MHz": FAST };
+
+/** Those, and the variations of what is assumed. */
+const VARIANTS = {
+  "Slim-Llama, 25 MHz": SLOW,
+  "Slim-Llama, 25 MHz, waking in 5 ms": SLOW_WAKING_LATE,
+  "Slim-Llama, 25 MHz, with flash at 10 MB/s": "{kind: slim-llama, clock: 25 MHz, load: 10 MB/s}",
+  "Slim-Llama, 25 MHz, at the efficiency of 200 MHz":
+    "{kind: slim-llama, clock: 25 MHz, operationsPerSecond: 6140000000}",
+  "TCN-CUTIE": CUTIE,
+  "TCN-CUTIE, waking in 0.1 ms": "{kind: tcn-cutie, wakeUp: 0.1 ms}",
+  "TCN-CUTIE, waking in 5 ms": "{kind: tcn-cutie, wakeUp: 5 ms}",
+  "TCN-CUTIE, using one of 96 channels": CUTIE_ONE_CHANNEL,
+  "Slim-Llama, 200 MHz": FAST,
+  "Slim-Llama, 200 MHz, waking in 0.1 ms": "{kind: slim-llama, wakeUp: 0.1 ms}",
+  "Slim-Llama, 200 MHz, waking in 5 ms": "{kind: slim-llama, wakeUp: 5 ms}",
+};
+
+/** Eight layers of 96 × 96 × 3 × 3 weights (pulp-platform/CUTIE, conf/cutie_conf.sv). */
+const CUTIE_WEIGHTS = 663_552;
+const BOARD_FLASH_BYTES = 1e6;
+const WEIGHTS_PER_BYTE = 4;
+/** A dense network spends two operations on each weight. */
+const DENSE_OPERATIONS_PER_BYTE = 2 * WEIGHTS_PER_BYTE;
+
+/** Each model and sampling period at which the processor keeps up. Gains above 1 favour the accelerator. */
+function listGains({ accelerator: { points } }: Results, processor: string, isDense = false) {
+  const ofShape = points.filter(
+    (one) => (Math.round(one.operations / one.modelBytes) === DENSE_OPERATIONS_PER_BYTE) === isDense,
+  );
+  return ofShape.flatMap((point) => {
+    const cpu = ofShape.find(
+      (one) => one.processor === "cpu" && one.every === point.every && one.operations === point.operations,
+    );
+    if (point.processor !== processor || cpu === undefined) return [];
+    return { ...point, cpu, lifetimeGain: point.lifeDays / cpu.lifeDays, latencyGain: cpu.latencyS / point.latencyS };
+  });
+}
+
+/** The most operations at which the accelerator loses at any rate, and the fewest at which it gains at any. */
+function findBreakEven(gains: ReturnType<typeof listGains>, gain: "lifetimeGain" | "latencyGain") {
+  const operationsOf = (pays: boolean) => gains.flatMap((one) => (one[gain] > 1 === pays ? one.operations : []));
+  return { low: Math.max(...operationsOf(false)), high: Math.min(...operationsOf(true)) };
+}
+
+/** The fewest simulated operations from which an accelerator extends the lifetime. */
+function paysFrom(results: Results, processor: string, isDense = false): number {
+  return findBreakEven(listGains(results, processor, isDense), "lifetimeGain").high;
+}
+
+function gainSpec(results: Results): TopLevelSpec {
+  return lineSpec({
+    x: { title: "Operations per sample", values: [1e4, 1e5, 1e6, 1e7, 1e8], format: "~s" },
+    y: { title: "Lifetime, accelerator ÷ processor", values: [0.1, 0.3, 1, 3, 10, 30, 100], format: "~g" },
+    yScale: "log",
+    legend: "Accelerator",
+    dashLegend: "One sample every",
+    baseline: 1,
+    points: Object.entries(CHIPS).flatMap(([series, chip]) =>
+      listGains(results, chip)
+        .filter(({ every }) => every === "1 s" || every === "1 min")
+        .map((one) => ({ series, dash: one.every, x: one.operations, y: one.lifetimeGain })),
+    ),
+  });
+}
+
+function renderData(results: Results): string {
+  const breakEven = (chip: string, gain: "lifetimeGain" | "latencyGain", isDense = false) => {
+    const { low, high } = findBreakEven(listGains(results, chip, isDense), gain);
+    return Number.isFinite(low) ? `${whole(low)} to ${whole(high)}` : `< ${whole(high)}`;
+  };
+  const breakEvens = Object.entries(VARIANTS).map(([label, chip]) => [
+    label,
+    breakEven(chip, "lifetimeGain"),
+    breakEven(chip, "lifetimeGain", true),
+    breakEven(chip, "latencyGain"),
+  ]);
+  const periods = [...new Set(results.accelerator.points.map(({ every }) => every))];
+  const worthwhile = Object.entries(CHIPS).map(([label, chip]) => [
+    label,
+    ...periods.map((period) => {
+      const first = listGains(results, chip).find((one) => one.every === period && one.lifetimeGain > TIE_FACTOR);
+      return first === undefined ? "none" : whole(first.operations);
+    }),
+  ]);
+  const [slow, fast] = [SLOW, FAST].map((chip) => listGains(results, chip).findLast(({ every }) => every === "1 min")!);
+  const largest = Object.entries({ processor: fast.cpu, "Slim-Llama, 25 MHz": slow, "Slim-Llama, 200 MHz": fast }).map(
+    ([label, { latencyS, lifeDays }]) => [label, `${formatTwoDigits(latencyS)} s`, whole(lifeDays)],
+  );
+  return `The break-even lies between these simulated numbers of operations per sample, at every sampling rate. The models are transformers, unless they are called dense.
+
+${table(["Accelerator", "Break-even in lifetime", "In lifetime, for a dense network", "In latency"], breakEvens)}
+
+These are the fewest simulated operations that gain ${wholePercent(TIE_FACTOR - 1)} in lifetime:
+
+${table(["One sample every", ...periods], worthwhile)}
+
+The whole of all-MiniLM-L6-v2 takes ${whole(fast.operations / 1e6)} million operations for 12 tokens. These results, at one sample a minute, are hypothetical, since its ${(fast.modelBytes / 1e6).toFixed(1)} MB exceed the board's flash.
+
+${table(["MiniLM on", "Latency", "Lifetime, days"], largest)}`;
+}
+
+/** The README's paragraph, whose statements are those of the page. */
+export function summariseAccelerators(results: Results): string {
+  const [slow, cutie, fast] = Object.values(CHIPS).map((chip) => whole(paysFrom(results, chip)));
+  return `**A ternary accelerator pays only for a large enough encoder.** Slim-Llama extends battery life from about ${slow} operations per sample at 25 MHz, and from ${fast} at 200 MHz; TCN-CUTIE does from ${cutie}. These thresholds rest on an [assumed wake-up time](docs/findings/accelerators.md).`;
+}
+
+function write(results: Results): TopicContent {
+  const [slow, cutie, fast] = Object.values(CHIPS).map((chip) => paysFrom(results, chip));
+  const gainsOf = (chip: string) => [...listGains(results, chip), ...listGains(results, chip, true)];
+  const slowGains = gainsOf(SLOW);
+  const againstSlow = [CUTIE, FAST].flatMap(gainsOf).map((one) => ({
+    ...one,
+    slow: slowGains.find(({ cpu }) => cpu === one.cpu)!,
+  }));
+  const breakEvens = Object.values(VARIANTS)
+    .flatMap((chip) => [listGains(results, chip), listGains(results, chip, true)])
+    .flatMap((gains) => [findBreakEven(gains, "lifetimeGain"), findBreakEven(gains, "latencyGain")]);
+  const [often, rarely] = ["1 s", "1 min"].map((period) =>
+    listGains(results, SLOW).filter(({ every, operations }) => every === period && operations >= slow),
+  );
+  return {
+    advice: `**Encode on the board's processor, unless the encoder takes about ${whole(slow)} operations per sample or more.** From there, Slim-Llama at 25 MHz extends battery life; TCN-CUTIE does from ${whole(cutie)}, and Slim-Llama at 200 MHz from ${whole(fast)}.
+Choose the chip and clock with the lowest power, and expect a large gain only if samples are frequent or the model is far larger.`,
+    evidence: `In ${scenarioLink(results.accelerator)}, an nRF52840 on a coin cell encodes every sample, on its own processor or on an accelerator. The models are transformers, scaled down from all-MiniLM-L6-v2, the published encoder.
+
+${figure("accelerator", "Lifetime with an accelerator divided by that without, against the model's operations, for three chips and two sampling rates")}
+
+An accelerator spends most of a call waking and loading its weights from flash, at its full power. Small models therefore lose, and low power matters more than speed.
+A line ends early where the processor cannot keep up, or the model does not fit the chip. [The data page](../findings-data.md#ternary-accelerators) has the latencies, and the break-even under other assumptions.`,
+    limits: [
+      `Neither chip's wake-up time is published, and it moves the thresholds. We [assume](../models/energy.md#computation) 1 ms; with 5 ms, Slim-Llama at 25 MHz pays only from ${whole(paysFrom(results, SLOW_WAKING_LATE))} operations.`,
+      "We also assume that a chip is switched off between samples, that flash delivers 40 MB/s, and that Slim-Llama has an eighth of its speed at 25 MHz.",
+      `TCN-CUTIE holds ${whole(CUTIE_WEIGHTS)} weights, so larger models are left out. The real chip runs only convolutions with ternary activations. We assume that your network can take that form at the same size; using only one of its 96 channels does not move the threshold.`,
+      `A dense network uses each loaded weight only once, so it gains less. It pays from ${whole(paysFrom(results, SLOW, true))} operations at 25 MHz, and at 200 MHz at no size that fits the board's flash.`,
+      "Only the power of a chip's core counts, which favours it. We did not test whether these models stay accurate with ternary weights.",
+    ],
+    statements: {
+      "the chips pay in the order of their power": slow < cutie && cutie < fast,
+      "the lowest power lasts longest": againstSlow.every((one) => one.slow.lifeDays >= one.lifeDays),
+      "rare samples gain less": often.every((one, i) => one.lifetimeGain > rarely[i].lifetimeGain),
+      "the sampling rate does not move the break-even": breakEvens.every(({ low, high }) => low < high),
+      "a slower wake-up moves it": paysFrom(results, SLOW_WAKING_LATE) > slow,
+      "TCN-CUTIE runs only models that fit it": results.accelerator.points.every(
+        ({ processor, modelBytes }) => !processor.includes(CUTIE) || modelBytes * WEIGHTS_PER_BYTE <= CUTIE_WEIGHTS,
+      ),
+      "its speed does not move the break-even": paysFrom(results, CUTIE_ONE_CHANNEL) === cutie,
+      "dense networks pay later": paysFrom(results, SLOW, true) > slow,
+      "at 200 MHz, they lose at every size that fits the board": listGains(results, FAST, true).every(
+        (one) => one.modelBytes > BOARD_FLASH_BYTES || one.lifetimeGain < 1,
+      ),
+    },
+    figures: { accelerator: gainSpec(results) },
+    data: renderData(results),
+  };
+}
+
+export const ACCELERATORS: Topic = {
+  name: "accelerators",
+  title: "Ternary accelerators",
+  question: "from which model size an accelerator extends battery life",
+  studies: ["accelerator"],
+  write,
+};

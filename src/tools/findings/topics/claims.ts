@@ -1,0 +1,65 @@
+/** docs/findings/claims.md */
+import { count, formatTwoDigits } from "../../../../reports/number-format.ts";
+import { TIE_FACTOR } from "../contest.ts";
+import { table } from "../format.ts";
+import type { Results } from "../summary.ts";
+import type { Topic, TopicContent } from "./topic.ts";
+
+/** What we found for each quoted claim, from its values by trial and case. */
+const EVIDENCE: { readonly [claim: number]: (values: readonly (readonly number[])[]) => string } = {
+  6: ([[oracle, real], [, missed]]) =>
+    `${formatTwoDigits(oracle)} % with the published encoder, which reads the ground truth. A real one saves ${formatTwoDigits(real)} %, but misses ${formatTwoDigits(missed)} % of the anomalies.`,
+  7: ([[anomalies, packets]]) =>
+    `Its benchmark has ${count(anomalies)} separate anomalies to report, and sends ${count(packets)} packets.`,
+  8: ([[published, , trits]]) =>
+    `${formatTwoDigits(-published)} % more by its own result file; ${formatTwoDigits(trits)} % less with ternary vectors and real headers.`,
+  10: ([[formula, alwaysOn, dutyCycled]]) =>
+    `Its own energy formula gives ${formatTwoDigits(formula)} times as long. Simulated: ${alwaysOn.toFixed(1)} times if the radio always listens, and ${dutyCycled.toFixed(1)} times with duty cycling.`,
+  17: () => "Between rotated copies of one encoder.",
+  28: ([[bytes]]) => `${count(bytes)} bytes.`,
+  29: ([[, ternary, , gaussian]]) =>
+    `${count(Math.round(ternary))} bytes for ternary values, ${count(Math.round(gaussian))} for Gaussian ones.`,
+  48: () => "The rule pulls unrelated vectors together too (tested on synthetic vectors).",
+};
+
+function write({ claims }: Results): TopicContent {
+  const claim = (number: number) => claims.find((one) => one.number === number)!;
+  const valuesOf = (number: number) => claim(number).found.map((cases) => cases.map(({ value }) => value));
+  const endIn = (verdict: string, ...numbers: number[]) => numbers.every((one) => claim(one).verdict === verdict);
+  const rows = claims.map(({ number, says, verdict }) => [
+    says,
+    verdict === "holds if" ? "holds conditionally" : verdict,
+    EVIDENCE[number](valuesOf(number)),
+  ]);
+  const [[, alwaysOn, dutyCycled]] = valuesOf(10);
+  const [[, ternary, , gaussian]] = valuesOf(29);
+  return {
+    advice: `**Expect a filter to save most transmissions, but do not size a battery by the published figures.** Those for packets, bytes and battery life contradict their own benchmark.
+A filter extends battery life only if the radio sleeps, so choose duty cycling first, and compress vectors only if their values have few levels.`,
+    evidence: `These are headline claims of the [projects behind the stack](../resonance.md).
+
+${table(["Claim", "Result", "We find"], rows)}`,
+    limits: [
+      "The published benchmark compares with MQTT that sends every sample, and counts no listening. [The findings](../findings.md) let MQTT filter too.",
+      "A claim is contradicted by arithmetic if the published numbers alone rule it out, whatever our models assume.",
+      "`npm run claims` tests these claims and the others, and prints their sources and intervals.",
+    ],
+    statements: {
+      "a filter saves most transmissions": endIn("holds", 6),
+      "packets, bytes and battery life contradict the benchmark": endIn("contradicted by arithmetic", 7, 8, 10),
+      "its result file has more bytes": valuesOf(8)[0][0] < 0,
+      "a filter needs a radio that sleeps": alwaysOn < TIE_FACTOR && dutyCycled > TIE_FACTOR,
+      "compression needs few levels": endIn("holds if", 29) && 2 * ternary < gaussian,
+      "rotated copies align": endIn("holds", 17),
+      "the rule pulls unrelated vectors together": endIn("contradicted by simulation", 48),
+    },
+  };
+}
+
+export const CLAIMS: Topic = {
+  name: "claims",
+  title: "Published claims",
+  question: "which of the published figures hold",
+  studies: ["claims"],
+  write,
+};

@@ -1,0 +1,123 @@
+/** docs/findings/trained-encoders.md, and the table of accuracies in docs/models/trained-encoders.md. */
+import { conclusionTable, describeOutcome } from "../conclusion-table.ts";
+import { TIE_FACTOR } from "../contest.ts";
+import { ENCODER_CASES, ENCODER_STUDIES, type EncoderCaseName, studiesOf } from "../definitions/encoders.ts";
+import { code, listAll, table } from "../format.ts";
+import { studyCommand } from "../study-command.ts";
+import type { Results } from "../summary.ts";
+import type { Topic, TopicContent } from "./topic.ts";
+
+const NAMES: { readonly [protocol: string]: string } = {
+  "feature-labels": "feature labels",
+  labels: "encoder labels",
+  resonance: "vectors",
+  features: "features",
+};
+const nameOf = (protocol: string) => NAMES[protocol];
+
+const CASES = Object.keys(ENCODER_CASES) as readonly EncoderCaseName[];
+const MAIN_CASES = CASES.filter((name) => !("isVariation" in ENCODER_CASES[name]));
+
+/** A case's conclusion for each training. */
+const groupsOf = (results: Results, name: EncoderCaseName) => studiesOf(name).map((one) => results[one].groups[0]);
+
+/** A protocol's lifetime divided by that with features, for each training. Both are paired with the same leader, so this is paired too. */
+const gainsOf = (results: Results, name: EncoderCaseName, protocol: string) =>
+  groupsOf(results, name).map(({ protocols }) => protocols[protocol].ratio!.mean / protocols.features.ratio!.mean);
+
+function range(values: readonly number[], decimals: number): string {
+  const [low, high] = [Math.min(...values), Math.max(...values)].map((one) => one.toFixed(decimals));
+  return low === high ? low : `${low}–${high}`;
+}
+
+/** The held-out accuracy without a filter, in %. */
+export function renderUnfilteredAccuracies(results: Results): string {
+  const cases = { "HAPT, ternary": "hapt", "SKAB, float": "skab", "SKAB, ternary": "skab-ternary" } as const;
+  const rows = Object.entries(cases).map(([label, name]) => {
+    const percents = (sent: string) => studiesOf(name).map((one) => 100 * results[one].unfiltered[sent]!);
+    const cells = ["label", "vector", "features", "channels"].map((sent) => range(percents(sent), 1));
+    return [label, String(studiesOf(name).length), ...cells];
+  });
+  return table(["Data, weights", "Trainings", "Label", "Vector", "Features", "Samples"], rows);
+}
+
+function renderCaseData(results: Results, name: EncoderCaseName): string {
+  const trainings = studiesOf(name).map((study, i) => {
+    const { groups, seeds, freshSeeds, warnings } = results[study];
+    const warned = warnings.length > 0 ? ` It warns of ${listAll(warnings.map(code))}.` : "";
+    return `Training ${i + 1} ends in ${describeOutcome(groups[0], nameOf)}. ${seeds} seeds chose the settings, and ${freshSeeds} fresh ones confirmed them.${warned}
+
+${conclusionTable(groups[0], nameOf)}`;
+  });
+  const commands = studiesOf(name).map((study) => studyCommand(ENCODER_STUDIES[study]));
+  return [`### ${ENCODER_CASES[name].label}`, ...trainings, `\`\`\`sh\n${commands.join("\n")}\n\`\`\``].join("\n\n");
+}
+
+function write(results: Results): TopicContent {
+  const vectors = (name: EncoderCaseName) => gainsOf(results, name, "resonance");
+  const rows = MAIN_CASES.map((name) => [
+    ENCODER_CASES[name].label,
+    groupsOf(results, name)[0].protocols.features.limits[0].text.split(">= ")[1],
+    ...["feature-labels", "labels", "resonance"].map((protocol) => range(gainsOf(results, name, protocol), 2)),
+  ]);
+  const all = CASES.flatMap((name) => groupsOf(results, name));
+  const [[few], [more]] = [groupsOf(results, "bearings"), groupsOf(results, "bearings-machines")];
+  const isFiner = (protocol: string, setting: string) => {
+    const path = `protocols.${protocol}.${setting}`;
+    return Number(more.protocols[protocol].settings[path]) < Number(few.protocols[protocol].settings[path]);
+  };
+  const { unfiltered: ternary } = results["skab-ternary-1"];
+  return {
+    advice: `**If the receiver needs only the state, classify on the node and send a label.** A small classifier on hand-made features is enough: its labels won or tied in every case and training.
+If the receiver needs more, send features, and try an encoder's vectors where messages are costly or features change often.`,
+    evidence: `A node can send hand-made features, the vector of a [trained encoder](../models/trained-encoders.md), or a label that it computes from either. Each is sent when it changes, over one hop, with the filter settings that last longest at the required accuracy.
+The table gives the network lifetime divided by that with features. Ranges span ${studiesOf("hapt").length} trainings, each tuned anew and measured on fresh seeds.
+
+${table(["Signal", "Required accuracy", "Feature labels", "Encoder labels", "Vectors"], rows)}
+
+An encoder computes on every window in order to send fewer messages, so it loses on the cheap radios. On LoRa, labels reach the battery's shelf life, which caps their lead.
+[The data page](../findings-data.md#trained-encoders) has the settings, the intervals, some variations, and a \`sweep\` command for each.`,
+    limits: [
+      "A label answers only the question that the node was trained for.",
+      "Fresh seeds replay the machines or people on which the filters were tuned. With 48 more bearings, features and vectors both need finer filters, so leave a margin.",
+      "In variations with one training, vectors gain more if nodes stay awake after each message, or if LoRa nodes must be more accurate. Feature labels still win or tie.",
+      "The grids were screened with the first training. Boards and batteries differ between the radios, and the bearings are synthetic.",
+      "HAPT (human activities) and SKAB (a water pump) use IEEE 802.15.4, and their results hold for those two recordings only. Some of SKAB's files share rows, so we keep those on one side of the split.",
+      "SKAB's encoder has float weights, chosen after ternary ones [missed the features' accuracy](../models/trained-encoders.md#training), which favours the encoder. We set its limit after a first tuning, two points below the accuracy without a filter.",
+    ],
+    credits:
+      "HAPT (doi:10.24432/C54G7M) was labelled by J. Reyes-Ortiz, D. Anguita, L. Oneto, X. Parra and colleagues, and SKAB (doi:10.34740/KAGGLE/DSV/1693952) by I. Katser and V. Kozitsin. Neither is included.",
+    statements: {
+      "feature labels always win or tie": all.every(({ leaders }) => leaders.includes("feature-labels")),
+      "all reach the required accuracy": MAIN_CASES.flatMap((name) => groupsOf(results, name)).every(({ protocols }) =>
+        Object.values(protocols).every(({ state }) => state === "counts"),
+      ),
+      "vectors gain where messages are costly or frequent": (["bearings-lora", "hapt", "skab"] as const)
+        .flatMap(vectors)
+        .every((gain) => gain > 1),
+      "they lose on the cheap radios": (["bearings", "bearings-ble"] as const)
+        .flatMap(vectors)
+        .every((gain) => gain < 1 / TIE_FACTOR),
+      "on LoRa, both kinds of labels reach one cap": groupsOf(results, "bearings-lora").every(
+        ({ protocols }) => protocols.labels.objective!.mean === protocols["feature-labels"].objective!.mean,
+      ),
+      "more bearings need finer filters": isFiner("features", "delta") && isFiner("resonance", "threshold"),
+      "vectors gain more from time awake or a higher accuracy":
+        vectors("hapt-awake")[0] > vectors("hapt")[0] &&
+        vectors("skab-awake")[0] > vectors("skab")[0] &&
+        vectors("bearings-lora-accurate")[0] > vectors("bearings-lora")[0],
+      "ternary weights miss the features' accuracy on the pump": ternary.vector! < ternary.features!,
+    },
+    data: `Each table is the conclusion of one sweep, with its best protocol first. Vectors have the key \`resonance\`, and encoder labels the key \`labels\`. Intervals cover the seeds, but not the trainings.
+
+${CASES.map((name) => renderCaseData(results, name)).join("\n\n")}`,
+  };
+}
+
+export const TRAINED_ENCODERS: Topic = {
+  name: "trained-encoders",
+  title: "Trained encoders",
+  question: "whether a node should send features, vectors or labels",
+  studies: CASES.flatMap(studiesOf),
+  write,
+};

@@ -1,4 +1,3 @@
-import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { sweepInFolder } from "../../src/features/sweep/index.ts";
 import type { Conclusion } from "../../src/study/conclusion/index.ts";
@@ -10,7 +9,8 @@ import { type Temporary, temporaryFolder } from "../cli/temporary.ts";
 import { sweepHere } from "../support/threads-here.ts";
 
 const SCENARIO = `
-duration: 30 min
+title: A fine and a coarse filter
+duration: 15 min
 nodes: { count: 2, placement: { kind: grid, spacing: 5 m } }
 radio: { kind: ieee802154, listening: { kind: sleepy-leaf, pollInterval: 60 s } }
 battery: cr2032
@@ -43,7 +43,7 @@ describe("the summary of a conclusion", () => {
   it("has what the study's printed command concludes", async () => {
     const command = studyCommand({ file, ...FLAGS, measure: summariseConclusion });
     const words = Array.from(command.matchAll(/"([^"]*)"|\S+/g), ([word, quoted]) => quoted ?? word);
-    const { stdout } = await called(...words.slice(2), "--json", "--out", join(temporary.folder, "command"));
+    const { stdout } = await called(...words.slice(2), "--json");
     const { groups }: Conclusion = JSON.parse(stdout).conclusion;
     const summary = summariseConclusion(study);
     expect(summary).toMatchObject({ freshSeeds: 3, groups: [{ outcome: "winner" }, { outcome: "winner" }] });
@@ -74,11 +74,12 @@ describe("the summary of a conclusion", () => {
   it("has the settings that `tune` chose, and the lifetimes of a followed life", async () => {
     const tuned = await sweepWith([
       "tune={ seeds: 2, budget: 4 }",
+      "protocols.deadband={}",
       "lifetime=followed",
-      "battery={ kind: cr2032, capacity: 1 mAh }",
+      "battery={ kind: cr2032, shelfLife: 10 d }",
     ]);
-    const { deadband } = summariseConclusion(tuned, ["serviceDays"]).groups[0].protocols;
+    const { deadband } = summariseConclusion(tuned, ["serviceDays.tenthLost"]).groups[0].protocols;
     expect(Object.keys(deadband.settings)).toContain("protocols.deadband.delta");
-    expect(deadband.metrics.serviceDays!.mean).toBeGreaterThan(0);
+    expect(deadband.metrics["serviceDays.tenthLost"]!.mean).toBeGreaterThan(0);
   });
 });

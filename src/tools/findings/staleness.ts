@@ -53,7 +53,8 @@ function checkStudy(name: SummaryName, sources: Sources): readonly Stale[] {
   // The claims' trials change their scenarios in code, so any change can affect them.
   const study = name === "claims" ? undefined : STUDIES[name];
   const hash = hashStudy(name, study === undefined ? files : [study.file], sources);
-  const parts = study && partsUsedBy(study);
+  // Loading a grid is slow, and needless without later changes.
+  const parts = study && provenance.changeCount < sources.changes.length ? partsUsedBy(study) : undefined;
   return findCauses(provenance, hash, parts, sources).map((cause) => ({ name, mode: "confirm", ...cause }));
 }
 

@@ -3,7 +3,7 @@ import { summariseConclusion } from "../conclusion-summary.ts";
 import type { StudyDefinition } from "../definition.ts";
 
 /** The seeds of the trainings. */
-const TRAININGS = [1, 2, 3];
+const TRAININGS = [1, 2, 3] as const;
 
 interface Signal extends Pick<StudyDefinition, "file" | "recording"> {
   /** The overrides that train its encoder with a seed; `undefined` if that encoder is shipped. */
@@ -84,7 +84,7 @@ function defineStudy({ signal: { train, ...input }, set }: EncoderCase, seed: nu
     training: train(seed),
     set,
     measure: (study, [model]) => ({
-      ...summariseConclusion(study, ["messagesPerNodeHour"]),
+      ...summariseConclusion(study, ["lowestRecall"]),
       /** The held-out accuracy without a filter, by what is sent; absent for the shipped encoder. */
       unfiltered:
         model && Object.fromEntries(Object.entries(model.scores).map(([sent, score]) => [sent, score?.accuracy])),
@@ -102,4 +102,4 @@ export const ENCODER_STUDIES = Object.fromEntries(
   Object.entries(ENCODER_CASES).flatMap(([name, one]) =>
     trainingsOf(one).map((seed) => [`${name}-${seed}`, defineStudy(one, seed)]),
   ),
-) as { readonly [name in `${EncoderCaseName}-${number}`]: ReturnType<typeof defineStudy> };
+) as { readonly [name in `${EncoderCaseName}-${(typeof TRAININGS)[number]}`]: ReturnType<typeof defineStudy> };

@@ -14,7 +14,7 @@ function write({ ablation }: Results): TopicContent {
   ]);
   return {
     advice: `**Start with the filter, which gains by far the most:** here the batteries last ${times(filter.lifetime)} as long with it.
-Gossip shortens the lifetime, so use it only where a routing tree will not do, and then add phase locking. V-Frames and alignment cost little, so add them if nodes run different encoders.`,
+For reports to a gateway, a routing tree outlasts gossip; if you need gossip, add phase locking. V-Frames and alignment cost little, so add them if nodes run different encoders.`,
     evidence: `An ablation removes one part at a time from the [full Resonance stack](../resonance.md). In ${scenarioLink(ablation)}, ${ablation.nodes} nodes on coin cells report to one gateway.
 The ratios are paired over ${ablation.seeds} seeds, with their 95 % confidence intervals.
 

@@ -147,8 +147,8 @@ A line ends early where the processor cannot keep up, or the model does not fit 
     limits: [
       `Neither chip's wake-up time is published, and it moves the thresholds. We [assume](../models/energy.md#computation) 1 ms; with 5 ms, Slim-Llama at 25 MHz pays only from ${whole(paysFrom(results, SLOW_WAKING_LATE))} operations.`,
       "We also assume that a chip is switched off between samples, that flash delivers 40 MB/s, and that Slim-Llama has an eighth of its speed at 25 MHz.",
-      `TCN-CUTIE holds ${whole(CUTIE_WEIGHTS)} weights, so larger models are left out. The real chip runs only convolutions with ternary activations. We assume that your network can take that form at the same size; using only one of its 96 channels does not move the threshold.`,
-      `A dense network uses each loaded weight only once, so it gains less. It pays from ${whole(paysFrom(results, SLOW, true))} operations at 25 MHz, and at 200 MHz at no size that fits the board's flash.`,
+      `TCN-CUTIE holds ${whole(CUTIE_WEIGHTS)} weights, so larger models are left out. The real chip runs only convolutions with ternary activations. We assume that your network can take that form at the same size; a 96th of its speed, as with one output channel in use, gives the same threshold.`,
+      `A dense network uses each loaded weight only once, so it gains less. On Slim-Llama at 25 MHz, it pays from ${whole(paysFrom(results, SLOW, true))} operations. At 200 MHz, it loses at every size that fits the board's flash.`,
       "Only the power of a chip's core counts, which favours it. We did not test whether these models stay accurate with ternary weights.",
     ],
     statements: {

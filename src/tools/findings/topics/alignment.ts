@@ -30,7 +30,7 @@ function write({ anchors, "hapt-anchors": hapt, "no-server": noServer }: Results
   const { aligned, shared, unaligned } = noServer;
   const minutes = (seconds: number) => duration(60 * Math.round(seconds / 60));
   return {
-    advice: `**If nodes run different encoders, align them with recorded windows as anchors** (\`alignment: { from: recordings }\`). The published method uses random vectors, which cannot align trained encoders, since they are no encoder's input.
+    advice: `**If nodes run different encoders, align them with recorded windows as anchors** (\`from: recordings\`). The published method uses random vectors, which cannot align trained encoders, since they are no encoder's input.
 Where you can, give all nodes the same encoder instead, because alignment delays start-up.`,
     evidence: `Two nodes compare their vectors for some shared inputs, the *anchors*, and derive a rotation from one space to the other (Procrustes alignment).
 In ${scenarioLink(anchors)}, ${anchors.nodes} nodes classify synthetic bearings with three independently trained encoders. The figure gives means over ${anchors.seeds} seeds, each of which draws other anchors.

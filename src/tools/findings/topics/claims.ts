@@ -41,7 +41,7 @@ A filter extends battery life only if the radio sleeps, so choose duty cycling f
 ${table(["Claim", "Result", "We find"], rows)}`,
     limits: [
       "The published benchmark compares with MQTT that sends every sample, and counts no listening. [The findings](../findings.md) let MQTT filter too.",
-      "A claim is contradicted by arithmetic if the published numbers alone rule it out, whatever our models assume.",
+      "A claim is contradicted by arithmetic if the published data and formulas alone rule it out, whatever our models assume.",
       "`npm run claims` tests these claims and the others, and prints their sources and intervals.",
     ],
     statements: {

@@ -1,4 +1,5 @@
 /** docs/findings/trained-encoders.md, and the table of accuracies in docs/models/trained-encoders.md. */
+import { wholePercent } from "../../../../reports/number-format.ts";
 import { conclusionTable, describeOutcome } from "../conclusion-table.ts";
 import { TIE_FACTOR } from "../contest.ts";
 import { ENCODER_CASES, ENCODER_STUDIES, type EncoderCaseName, studiesOf } from "../definitions/encoders.ts";
@@ -66,6 +67,8 @@ function write(results: Results): TopicContent {
     const path = `protocols.${protocol}.${setting}`;
     return Number(more.protocols[protocol].settings[path]) < Number(few.protocols[protocol].settings[path]);
   };
+  const skabEntries = groupsOf(results, "skab").flatMap(({ protocols }) => Object.values(protocols));
+  const skabRecall = Math.max(...skabEntries.map(({ metrics }) => metrics.lowestRecall!.mean));
   const { unfiltered: ternary } = results["skab-ternary-1"];
   return {
     advice: `**If the receiver needs only the state, classify on the node and send a label.** A small classifier on hand-made features is enough: its labels won or tied in every case and training.
@@ -75,13 +78,13 @@ The table gives the network lifetime divided by that with features. Ranges span 
 
 ${table(["Signal", "Required accuracy", "Feature labels", "Encoder labels", "Vectors"], rows)}
 
-An encoder computes on every window in order to send fewer messages, so it loses on the cheap radios. On LoRa, labels reach the battery's shelf life, which caps their lead.
+An encoder computes on every window in order to send fewer messages, so it loses where messages are cheap and rare. On LoRa, labels reach the battery's shelf life, which caps their lead.
 [The data page](../findings-data.md#trained-encoders) has the settings, the intervals, some variations, and a \`sweep\` command for each.`,
     limits: [
-      "A label answers only the question that the node was trained for.",
+      `A label answers only the question that the node was trained for. The accuracy is over all windows: on SKAB, no method recognises more than ${wholePercent(skabRecall)} of its worst state.`,
       "Fresh seeds replay the machines or people on which the filters were tuned. With 48 more bearings, features and vectors both need finer filters, so leave a margin.",
       "In variations with one training, vectors gain more if nodes stay awake after each message, or if LoRa nodes must be more accurate. Feature labels still win or tie.",
-      "The grids were screened with the first training. Boards and batteries differ between the radios, and the bearings are synthetic.",
+      "The grids were screened with the first training, and revised after a look at its fresh seeds. Boards and batteries differ between the radios, and the bearings are synthetic.",
       "HAPT (human activities) and SKAB (a water pump) use IEEE 802.15.4, and their results hold for those two recordings only. Some of SKAB's files share rows, so we keep those on one side of the split.",
       "SKAB's encoder has float weights, chosen after ternary ones [missed the features' accuracy](../models/trained-encoders.md#training), which favours the encoder. We set its limit after a first tuning, two points below the accuracy without a filter.",
     ],
@@ -95,7 +98,7 @@ An encoder computes on every window in order to send fewer messages, so it loses
       "vectors gain where messages are costly or frequent": (["bearings-lora", "hapt", "skab"] as const)
         .flatMap(vectors)
         .every((gain) => gain > 1),
-      "they lose on the cheap radios": (["bearings", "bearings-ble"] as const)
+      "they lose where messages are cheap and rare": (["bearings", "bearings-ble"] as const)
         .flatMap(vectors)
         .every((gain) => gain < 1 / TIE_FACTOR),
       "on LoRa, both kinds of labels reach one cap": groupsOf(results, "bearings-lora").every(

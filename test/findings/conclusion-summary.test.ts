@@ -75,11 +75,20 @@ describe("the summary of a conclusion", () => {
     const tuned = await sweepWith([
       "tune={ seeds: 2, budget: 4 }",
       "protocols.deadband={}",
+      "nodes.count=2,3",
       "lifetime=followed",
       "battery={ kind: cr2032, shelfLife: 10 d }",
     ]);
-    const { deadband } = summariseConclusion(tuned, ["serviceDays.tenthLost"]).groups[0].protocols;
-    expect(Object.keys(deadband.settings)).toContain("protocols.deadband.delta");
-    expect(deadband.metrics["serviceDays.tenthLost"]!.mean).toBeGreaterThan(0);
+    const { freshSeeds, groups } = summariseConclusion(tuned, ["serviceDays.tenthLost"]);
+    expect(freshSeeds).toBe(3);
+    expect(groups).toHaveLength(2);
+    for (const { factors, protocols } of groups) {
+      const { settings } = tuned.search!.searches.find(
+        (one) => one.protocol === "deadband" && one.factors["nodes.count"] === factors["nodes.count"],
+      )!;
+      expect(settings.delta).toBeDefined();
+      expect(protocols.deadband.settings["protocols.deadband.delta"]).toBe(settings.delta);
+      expect(protocols.deadband.metrics["serviceDays.tenthLost"]!.mean).toBeGreaterThan(0);
+    }
   });
 });

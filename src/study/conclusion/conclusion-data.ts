@@ -122,7 +122,7 @@ function toProtocol(entry: DecisionEntry, group: GroupDecision, study: Study): C
   }
   return {
     protocol: arm.protocol,
-    settings: chosenSettings(entry),
+    settings: searchedSettings(study, arm.protocol, group.factors) ?? chosenSettings(entry),
     value: question.hasObjective ? toValue(entry.value) : null,
     ratio: question.hasObjective ? toValue(group.ratios.get(entry)) : null,
     limits,
@@ -131,6 +131,15 @@ function toProtocol(entry: DecisionEntry, group: GroupDecision, study: Study): C
     isChosenByMeans: entry.isChosenByMeans,
     extend: findRangeEnds(entry, group, study),
   };
+}
+
+/** The settings that `tune` chose. Its study runs them as fixed ones, so the arms do not have them. */
+function searchedSettings({ search }: Study, protocol: string, factors: Parameters): Parameters | undefined {
+  const own = search?.searches.find(
+    (one) => one.protocol === protocol && parametersKey(one.factors) === parametersKey(factors),
+  );
+  const entries = Object.entries(own?.settings ?? {});
+  return own && Object.fromEntries(entries.map(([path, value]) => [`protocols.${protocol}.${path}`, value]));
 }
 
 /** An entry's tuned settings, with the interpolated value if it has one. */

@@ -8,7 +8,7 @@ import {
   toConclusion,
 } from "../../study/conclusion/index.ts";
 import { estimateMetric } from "../../study/estimate.ts";
-import { type Parameters, parametersKey, type Study } from "../../study/study.ts";
+import type { Parameters, Study } from "../../study/study.ts";
 import type { Quantity } from "./contest.ts";
 
 export interface LimitSummary {
@@ -62,15 +62,6 @@ export function listWarnings({ diagnostics = [] }: Study): readonly string[] {
   return [...new Set(diagnostics.flatMap(({ level, code }) => (level === "note" ? [] : code)))];
 }
 
-/** The settings that `tune` chose, which the conclusion lacks, since a tuned study runs them as fixed ones. */
-function findTunedSettings({ search }: Study, protocol: string, factors: Parameters): Parameters | undefined {
-  const own = search?.searches.find(
-    (one) => one.protocol === protocol && parametersKey(one.factors) === parametersKey(factors),
-  );
-  const toFullPath = (path: string) => (path.startsWith("protocols.") ? path : `protocols.${protocol}.${path}`);
-  return own && Object.fromEntries(Object.entries(own.settings).map(([path, value]) => [toFullPath(path), value]));
-}
-
 /**
  * Summarises the conclusion of a finished study, whether a grid or `tune` chose its settings.
  * @param metrics the paths of further metrics, such as "latencyS.p50"
@@ -88,7 +79,7 @@ export function summariseConclusion(study: Study, metrics: readonly string[] = [
       const measure = (path: string) => toQuantity(estimateMetric(quoted, path, decision.rule.method));
       const summary: EntrySummary = {
         state,
-        settings: findTunedSettings(study, protocol, factors) ?? settings,
+        settings,
         limits: limits.map(({ text, metric, value, status }) => ({ text, metric, mean: value?.mean ?? null, status })),
         objective: toQuantity(value),
         ratio: toQuantity(ratio),

@@ -5,6 +5,7 @@ nodes:
   count: 5
   placement: { kind: grid, spacing: 25 m }
 radio: { kind: ieee802154, listening: always-on }
+channel: { environment: factory }
 sensor: { kind: vibration, every: 30 s }
 traffic: { kind: poisson, every: 10 s, size: 12 B, from: gateways, to: random }
 reporting: { silence: 1 min }

@@ -4,8 +4,9 @@ seed: first
 duration: 40 min
 warmup: 20 min # at least Trickle's longest interval, so that ranks spread after each skip
 lifetime: followed
-nodes: { count: 16, placement: { kind: grid, spacing: 30 m, columns: 8 } }
+nodes: { count: 16, placement: { kind: grid, spacing: 40 m, columns: 8 } }
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 500 ms } }
+channel: { environment: office }
 routing: rpl
 battery: cr2032
 traffic: { kind: periodic, every: 30 s, jitter: 15 s, size: 40 B }

@@ -1,4 +1,4 @@
-/** The examples of the lifetime guide, for one seed. */
+/** The examples of the lifetime guide, for one seed. On the guide's idealised channels, one seed shows their effect. */
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { loadScenario, run } from "../../src/index.ts";
@@ -10,7 +10,8 @@ const resultOf = (file: string, set: string[] = [], isChecked = false) =>
   run(loadScenario(file, { set }), { isChecked }).result.protocols;
 
 it("the energy-aware objective delays the first death, beyond what the shorter skips of a read charge explain", () => {
-  const set = ["protocols.mrhof.rpl.objective={ from: scenarios/own/my-objective.ts, weight: 0 }"];
+  const control = "protocols.mrhof.rpl.objective={ from: scenarios/own/my-objective.ts, weight: 0 }";
+  const set = ["channel=null", "nodes.placement.spacing=30 m", control];
   const { mrhof, "energy-aware": aware } = resultOf(join(root, "scenarios/own/my-objective.yaml"), set);
   expect(aware.metrics.lifeDays!.firstDead / mrhof.metrics.lifeDays!.firstDead).toBeGreaterThan(1.03);
   expect(aware.metrics.serviceDays!.allLost).toBeGreaterThan(mrhof.metrics.serviceDays!.allLost!);
@@ -19,9 +20,10 @@ it("the energy-aware objective delays the first death, beyond what the shorter s
 
 describe("LEACH", () => {
   const file = join(root, "scenarios/own/leach.yaml");
+  const idealised = ["channel=null", "nodes.placement.gateways=[[6000 m, 0 m]]"];
 
   it("outlives direct transmission to a distant gateway, and fusion costs accuracy instead of deliveries", () => {
-    const { leach, direct } = resultOf(file, [], true);
+    const { leach, direct } = resultOf(file, idealised, true);
     expect([leach.violations, direct.violations]).toEqual([[], []]);
     expect(leach.metrics.lifeDays!.firstDead / direct.metrics.lifeDays!.firstDead).toBeCloseTo(1.5, 1);
     for (const { metrics } of [leach, direct]) expect(metrics.deliveryRatio).toBeGreaterThan(0.98);
@@ -31,7 +33,7 @@ describe("LEACH", () => {
   it("counts readings as lost if their head leaves them out of its aggregate", () => {
     const module = read("scenarios/own/leach.ts").replace("collected.set(field & 0xff, value)", "void value");
     const folder = project({ "leach.ts": module, "s.yaml": read("scenarios/own/leach.yaml") });
-    const { deliveryRatio } = resultOf(join(folder, "s.yaml"), ["lifetime=projected"]).leach.metrics;
+    const { deliveryRatio } = resultOf(join(folder, "s.yaml"), [...idealised, "lifetime=projected"]).leach.metrics;
     // The heads' own readings, and those of rounds without a head.
     expect(deliveryRatio).toBeGreaterThan(0.09);
     expect(deliveryRatio).toBeLessThan(0.4);

@@ -15,6 +15,9 @@ import {
 } from "../conclusion/index.ts";
 import type { Arm } from "../study.ts";
 
+/** The fresh seeds of a scenario without `repeat`. Our choice: intervals of a few per cent. */
+export const FRESH_SEEDS = 12;
+
 /** One setting's runs on the first few seeds of the search. */
 export interface Trial {
   readonly arm: Arm;
@@ -114,14 +117,23 @@ export class Scorer {
     const load = loadOf(estimate.mean, limit);
     if (!needsMargin || estimate.interval === undefined) return { load, margin: 0 };
     const { low, high } = estimate.interval;
-    // With all seeds, this is the conclusion's own rule: the interval must lie within the limit.
-    if (arm.worlds.length >= this.#choosingSeeds)
-      return { load, margin: Math.max(loadOf(low, limit), loadOf(high, limit)) - load };
+    if (arm.worlds.length >= this.#choosingSeeds) {
+      const halfWidth = Math.max(loadOf(low, limit), loadOf(high, limit)) - load;
+      return { load, margin: halfWidth * predictionFactor(this.#choosingSeeds) };
+    }
     const loads = readBySeed(arm, limit).flatMap((value) => (value === undefined ? [] : loadOf(value, limit)));
     const mean = meanOf(loads);
     const variance = (meanOf(loads.map((one) => (one - mean) ** 2)) * loads.length) / Math.max(1, loads.length - 1);
     return { load, margin: STANDARD_ERRORS * Math.sqrt(variance / this.#choosingSeeds) };
   }
+}
+
+/**
+ * Widens a 95 % confidence interval to a one-sided 95 % prediction bound for the mean of the fresh seeds, which varies too. The search moves
+ * settings up to their limits, so with the interval alone about one choice in eight would miss a limit there.
+ */
+function predictionFactor(choosingSeeds: number): number {
+  return Math.max(1, (1.645 / 1.96) * Math.sqrt(1 + choosingSeeds / FRESH_SEEDS));
 }
 
 /** Protocols are tuned separately, so the default target is held against a rival that loses nothing. */

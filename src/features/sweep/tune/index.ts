@@ -18,6 +18,7 @@ import { isSettings } from "../../../scenario/shape.ts";
 import type { Executor } from "../../../study/runner.ts";
 import { screeningSeeds, settingsAt } from "../../../study/search/pattern-search.ts";
 import { planConfirmation } from "../../../study/search/run-lengths.ts";
+import { FRESH_SEEDS } from "../../../study/search/score.ts";
 import type { SearchSummary } from "../../../study/search/summary.ts";
 import type { StudyHeader } from "../../../study/store/read-study.ts";
 import { SEARCH_FOLDER, STUDY_FILES, TUNED_FILE } from "../../../study/store/study-files.ts";
@@ -30,8 +31,6 @@ import { lengthChanges, planSites, type SearchJob, type Site } from "./search-jo
 import { TrialRunner } from "./trial-runner.ts";
 import { type TunedSite, writeTunedScenario } from "./tuned-scenario.ts";
 
-/** The fresh seeds of a scenario without `repeat`. Our choice: intervals of a few per cent. */
-const FRESH_SEEDS = 12;
 /** From this many nodes on, the expected time is announced. Our choice. */
 const LARGE_NETWORK = 200;
 /** The runs of a typical search, per choosing seed: the median of `npm run bench -- tuning`. */

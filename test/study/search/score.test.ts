@@ -1,0 +1,42 @@
+import seedrandom from "seedrandom";
+import { expect, it } from "vitest";
+import { meanOf } from "../../../src/run/statistics/averages.ts";
+import { checkLimit, poseQuestion } from "../../../src/study/conclusion/index.ts";
+import { FRESH_SEEDS, Scorer } from "../../../src/study/search/score.ts";
+import type { Arm } from "../../../src/study/study.ts";
+
+const CHOOSING_SEEDS = 24;
+const STUDIES = 3000;
+
+const armOf = (errors: number[]) =>
+  ({
+    ...{ id: "p", protocol: "p", kind: "deadband", readsTruth: false, choices: {}, circumstances: {} },
+    worlds: errors.map((nrmse) => ({ nrmse, transmissions: 1, lifeDays: { firstDead: 100 } })),
+  }) as unknown as Arm;
+
+/** How often the fresh seeds' mean exceeds a bound that the choosing seeds gave. */
+function missedShare(boundOf: (arm: Arm) => number): number {
+  const random = seedrandom("margin");
+  const draw = (count: number) => Array.from({ length: count }, () => 0.5 + 0.1 * (random() + random() + random()));
+  const misses = Array.from(
+    { length: STUDIES },
+    () => meanOf(draw(FRESH_SEEDS)) > boundOf(armOf(draw(CHOOSING_SEEDS))),
+  );
+  return meanOf(misses.map(Number));
+}
+
+const question = poseQuestion({ arms: [armOf([0.5])], verdict: { by: "lifetime", require: ["nrmse <= 1"] } });
+
+it("a setting at the edge of its margin misses the limit on fresh seeds once in twenty", () => {
+  const share = missedShare((arm) => {
+    const { loads, margins } = new Scorer(question, arm, CHOOSING_SEEDS).score({ arm, diagnostics: [[]] });
+    return loads[0] + margins[0];
+  });
+  expect(share).toBeGreaterThan(0.03);
+  expect(share).toBeLessThan(0.06);
+});
+
+it("but more often at the edge of its confidence interval (negative control)", () => {
+  const share = missedShare((arm) => checkLimit(arm, question.limits[0], "student").estimate!.interval!.high);
+  expect(share).toBeGreaterThan(0.1);
+});

@@ -67,6 +67,8 @@ const DISQUALIFIED_SHARE = 0.25;
 const LOAD_MAX = 20;
 /** Until a candidate has all choosing seeds, its margin is predicted as this many of their standard errors. */
 const STANDARD_ERRORS = 2;
+/** The standard normal quantiles for 95 %. */
+const [Z_ONE_SIDED, Z_TWO_SIDED] = [1.645, 1.96];
 /** Below this share of the start's objective, gains count linearly, so that zero and negative values have one too. */
 const LINEAR_SHARE = 0.01;
 
@@ -133,7 +135,7 @@ export class Scorer {
  * settings up to their limits, so with the interval alone about one choice in eight would miss a limit there.
  */
 function predictionFactor(choosingSeeds: number): number {
-  return Math.max(1, (1.645 / 1.96) * Math.sqrt(1 + choosingSeeds / FRESH_SEEDS));
+  return Math.max(1, (Z_ONE_SIDED / Z_TWO_SIDED) * Math.sqrt(1 + choosingSeeds / FRESH_SEEDS));
 }
 
 /** Protocols are tuned separately, so the default target is held against a rival that loses nothing. */

@@ -43,7 +43,7 @@ export function checkDownlinks(name: string, own: ProtocolWorld, { context }: Bu
         "DTLS is modelled only for sessions that a node opens to its gateway, as in mqtt-sn",
       );
   }
-  // Other protocols over IP are refused on such a radio, whoever listens.
+  // Other protocols over IP are refused on such a radio, even if the destinations listen.
   if (medium.carriesPackets === false && !protocol.needs?.broadcast) return;
   const deaf = findDeafDestinations(own, context);
   if (deaf.length === 0) return;

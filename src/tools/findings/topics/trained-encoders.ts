@@ -74,7 +74,7 @@ function write(results: Results): TopicContent {
     advice: `**If the receiver needs only the state, classify on the node and send a label.** A small classifier on hand-made features is enough: its labels won or tied in every case and training.
 If the receiver needs more, send features, and try an encoder's vectors where messages are costly or features change often.`,
     evidence: `A node can send hand-made features, the vector of a [trained encoder](../models/trained-encoders.md), or a label that it computes from either. Each is sent when it changes, over one hop, with the filter settings that last longest at the required accuracy.
-The table gives the network lifetime divided by that with features. Ranges span ${studiesOf("hapt").length} trainings, each tuned anew and measured on fresh seeds.
+The table gives the network lifetime divided by that with features. Ranges span ${studiesOf("hapt").length} trainings, each tuned separately and measured on fresh seeds.
 
 ${table(["Signal", "Required accuracy", "Feature labels", "Encoder labels", "Vectors"], rows)}
 

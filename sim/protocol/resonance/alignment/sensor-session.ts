@@ -43,8 +43,8 @@ export type SensorState = {
   readonly session: string | null;
   /** Whether the gateway has confirmed alignment. */
   readonly isAligned: boolean;
-  /** Encoder generation at the last anchor request. */
-  readonly generation: number;
+  /** Encoder generation at the session's last anchor request, if any. */
+  readonly generation: number | null;
   /** Chunks to send; probe chunks are numbered after the set's. */
   readonly queue: readonly Range[];
   /** Whether a chunk is being encoded or sent. */
@@ -58,7 +58,7 @@ const INITIAL_STATE: SensorState = {
   initiator: { phase: "idle" },
   session: null,
   isAligned: false,
-  generation: 0,
+  generation: null,
   queue: [],
   isBusy: false,
   probes: 0,
@@ -149,7 +149,7 @@ export class SensorSession {
   }
 
   #begin(): void {
-    this.#update({ session: null, isAligned: false, queue: [] });
+    this.#update({ session: null, isAligned: false, generation: null, queue: [] });
     this.#host.note("aligning");
     this.#initiator.begin();
   }
@@ -182,12 +182,22 @@ export class SensorSession {
 
   #onSessionTimer(): void {
     const { session, isAligned } = this.#state;
-    if (session === null) this.#begin();
+    if (session === null || this.#needsNewSession()) this.#begin();
     else {
       if (this.#state.queue.length === 0 && isAligned) this.#sendProbe();
       else if (this.#state.queue.length === 0) this.#sendControl(readyDocument(session));
       this.#armSessionTimer();
     }
+  }
+
+  /**
+   * A gateway that has given up a session ignores its reminders, and only another encoder can give another solution. So once the back-off
+   * is at its longest, a sensor that detects drift starts a new session if its encoder has changed.
+   */
+  #needsNewSession(): boolean {
+    const { isAligned, generation, waits } = this.#state;
+    if (isAligned || generation === null || waits < DOUBLINGS_MAX) return false;
+    return this.#network.settings.probeEveryUs !== undefined && generation !== this.#network.generationOf(this.#host);
   }
 
   #handleRequest({ session, count, chunkComponents, missing }: AnchorRequest): void {
@@ -221,7 +231,8 @@ export class SensorSession {
 
   #recordTrueError(): void {
     const { isAligned, generation } = this.#state;
-    if (isAligned) this.#network.recordTrueError(this.#host, this.#network.solveAtGateway(this.#host.name, generation));
+    if (!isAligned) return;
+    this.#network.recordTrueError(this.#host, this.#network.solveAtGateway(this.#host.name, generation ?? 0));
   }
 
   #encodeNextChunk(): void {

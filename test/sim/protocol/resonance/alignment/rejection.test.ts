@@ -44,6 +44,16 @@ describe("one anchor per dimension", () => {
     expect(facts.aligning).toBe(6);
   });
 
+  it("is sent to the gateway again for a replaced encoder, unless probes are off", () => {
+    // With this seed, the anchors of one node's first encoder are rejected, and those of its second are not.
+    const settings = "{ with: gateway, anchors: 16, replaced: 90 min }";
+    const set = ["seed=23", "duration=4 h", "encoder.dimensions=16", `protocols.resonance.alignment=${settings}`];
+    const { facts, alignedShare } = resultOf(...set).metrics;
+    expect([facts["alignment-rejected"], facts.agreed, alignedShare]).toEqual([1, 4, 1]);
+    expect(resultOf(...set, alignment("probe=off")).metrics.facts.agreed).toBe(3);
+    expect(resultOf(...set, alignment("replaced=never")).metrics.facts.agreed).toBe(3);
+  });
+
   it("is sent to the gateway twice at most", () => {
     const bytesOf = (...set: string[]) => resultOf(alignment("with=gateway"), ...set).metrics.setUp.bytes;
     expect(bytesOf()).toBeLessThan(2.5 * bytesOf(alignment("anchors=98")));

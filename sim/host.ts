@@ -386,6 +386,8 @@ export interface Protocol {
     readonly sleepOf: (node: string) => "none" | "phone" | "light" | "deep";
     /** Set if it does no channel activity detection before sending. */
     readonly detectsFrames?: false;
+    /** Set if a frame over the duty-cycle limit waits. */
+    readonly waitsForBudget?: true;
   };
   /** Over LoRa, its nodes are LoRaWAN devices and gateways, even if other protocols form a mesh. */
   readonly usesLorawan?: true;

@@ -121,6 +121,7 @@ function buildSpec(radio: Settings, config: LoraConfig, site: RadioSite): LoraSp
     shares: config.dutyCycles,
     dutyRule: config.dutyRule,
     isPatient: config.waitsForBudget,
+    ...(radio.overLimit === undefined && { isOverLimitLeft: true as const }),
     access: config.access,
     ...(radio.access === undefined && { isAccessLeft: true as const }),
     retries: radio.retries === 0 ? undefined : radio.retries,
@@ -247,8 +248,10 @@ export const lora = defineRadio({
     lorawanFrameBytes: () => lorawanServer.mediumOf(spec).longestFrameBytes,
   }),
   isDrivable: true,
-  withFirmware: (spec, { detectsFrames }): LoraSpec =>
-    detectsFrames === false && spec.isAccessLeft ? { ...spec, access: "receiving" } : spec,
+  withFirmware(spec, { detectsFrames, waitsForBudget }): LoraSpec {
+    const sensing: LoraSpec = detectsFrames === false && spec.isAccessLeft ? { ...spec, access: "receiving" } : spec;
+    return waitsForBudget && spec.isOverLimitLeft ? { ...sensing, isPatient: true } : sensing;
+  },
   // LoRaWAN devices, including their processors, sleep between messages.
   defaultFirmware: ({ downlink }) => (downlink === undefined ? DEFAULT_MESH_FIRMWARE : undefined),
   server: lorawanServer,

@@ -119,7 +119,7 @@ export const parameters = describe({
     optional: true,
   }),
   overLimit: choice(["wait", "drop"], {
-    doc: "handling of a frame over the duty-cycle limit; default: drop in meshes, wait in LoRaWAN",
+    doc: "handling of a frame over the duty-cycle limit; default: wait in LoRaWAN and MeshCore, drop in other meshes",
     optional: true,
   }),
   capture: choice(["goursaud", "croce", "lorasim", "none"], {

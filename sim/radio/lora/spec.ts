@@ -37,6 +37,8 @@ export interface LoraSpec {
   readonly dutyRule: DutyRule;
   /** Whether a frame over the duty-cycle limit waits rather than being dropped. */
   readonly isPatient: boolean;
+  /** The scenario does not set `overLimit`, so a firmware may override it. */
+  readonly isOverLimitLeft?: true;
   readonly access: AccessMode;
   /** The scenario does not set `access`, so a firmware may override it. */
   readonly isAccessLeft?: true;

@@ -162,6 +162,8 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
       },
       // `cad_enabled` in examples/simple_repeater/MyMesh.cpp
       detectsFrames: false,
+      // `checkSend` in src/Dispatcher.cpp
+      waitsForBudget: true,
     },
     hasIntegrityCode: true,
     frameName: packetName,
@@ -188,7 +190,7 @@ function notes(settings: Settings, context: ProtocolContext): string[] {
     `A ${isTraffic ? "message" : "reading"} is a packet of ${frameBytes({ path: [], payload })} bytes, plus one per repeater on its path. It goes ${routeText}.`,
     ...reportNotes(settings.report, context),
     LISTENING_NOTE,
-    "Regional duty-cycle limits, such as Europe's 10 % per hour, apply here. The firmware ships with 50 %: set dutycycle 10 on your nodes.",
+    "Regional duty-cycle limits, such as Europe's 10 % per hour, apply here, and its frames wait for them unless radio.overLimit is drop. The firmware ships with 50 %: set dutycycle 10 on your nodes.",
     "Its nodes defer sending only while receiving a frame: they do not otherwise sense the channel, unless radio.access is cad.",
   ];
 }

@@ -6,6 +6,7 @@ import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { formatNameList, formatTimes } from "../../run/text/text-format.ts";
 import { findLinkFault, hasDelayFault } from "./active-faults.ts";
 import { type Journey, type Outcome, type Transfer, traceJourneys } from "./message-journeys.ts";
+import type { MovementText } from "./movement.ts";
 
 export interface LossContext {
   readonly trace: Trace;
@@ -23,6 +24,8 @@ export interface LossContext {
   readonly hasRestarted?: (node: number, atUs: number) => boolean;
   /** Why a node's link layer still holds a frame at `untilUs`, if that is known. */
   readonly explainHold?: (from: number, to: number) => string | undefined;
+  /** Set if nodes move. */
+  readonly describeMovement?: MovementText | undefined;
 }
 
 /** A node's queue of messages (in the protocol) or of frames (in the link layer). */
@@ -88,6 +91,11 @@ export function furthestLoss({ transfers, receptions }: Journey): Transfer | und
 /** Whether an outcome gives the cause of a frame loss. */
 function isLoss({ kind }: Outcome): boolean {
   return kind !== "received" && kind !== NO_ACK;
+}
+
+/** Whether distance alone can account for the outcomes: a receiver far out of range has none. */
+export function isLostToDistance(outcomes: readonly Outcome[]): boolean {
+  return outcomes.filter(isLoss).every(({ kind }) => kind === "below-sensitivity");
 }
 
 /** "a collision with node-9, and node-7 was asleep (twice)" */

@@ -12,6 +12,7 @@ import type { TimedCallback } from "../../run/slices.ts";
 import { createTimePhrases, findRunDates, type TimePhrases } from "../../run/text/run-dates.ts";
 import { type Alarm, buildEvaluationCase, createEstimateRecord, findSinkNodes, SINK_SLOT } from "./alarms.ts";
 import type { Cause, LossContext, Queue } from "./frame-losses.ts";
+import { createMovementText } from "./movement.ts";
 import { lastColdRestartUs } from "./node-outages.ts";
 
 /** Trace rows (38 bytes each); bounds the extra memory of an explanation. Our choice. */
@@ -135,7 +136,7 @@ export class RunRecorder {
       return last < 0 || estimates.atUs(last) < restartedUs;
     };
     const sinks = receiver === undefined || this.sinks.has(receiver) ? this.sinks : new Set([receiver]);
-    const { faults, nodes } = world.spec;
+    const { faults, nodes, movement } = world.spec;
     const bootUs = (one: number) => nodes[one]!.bootUs;
     const { trace, names } = this;
     const hasRestarted = (one: number, atUs: number) => lastColdRestartUs(world, one, atUs) !== undefined;
@@ -147,7 +148,9 @@ export class RunRecorder {
       return `${names[from]} had reached its duty-cycle limit, and could send again ${this.timePhrases.at(endUs)}`;
     };
     const { medium } = world;
-    return { trace, names, sinks, medium, faults, untilUs, hasLostState, bootUs, hasRestarted, explainHold };
+    const describeMovement = movement && createMovementText(movement, this.built.positions!, names);
+    const lookups = { hasLostState, bootUs, hasRestarted, explainHold, describeMovement };
+    return { trace, names, sinks, medium, faults, untilUs, ...lookups };
   }
 
   #probe({ node, beginUs }: AlarmStart, world: World): void {

@@ -12,6 +12,7 @@ import {
   explainBrokerStall,
   explainStall,
   furthestLoss,
+  isLostToDistance,
   type LossContext,
   limitSentences,
   mostFrequent,
@@ -137,11 +138,17 @@ function describeLoss(
   const later = firstUs - publishedUs < MIN_REPORTED_US ? "" : ` ${formatRoundedDuration(firstUs - publishedUs)} later`;
   const within = lastUs - firstUs < MIN_REPORTED_US ? "" : ` within ${formatRoundedDuration(lastUs - firstUs)}`;
   const attemptsText = transmissions > 1 ? `, ${formatTimes(transmissions)}${within}` : "";
-  return { ...embedCause(`was lost${later} ${way}${attemptsText}: `, why), groupKey: `${way}: ${why.text}` };
+  const moved = isLostToDistance(outcomes) ? context.describeMovement?.(from, to, lastUs) : undefined;
+  const cause = embedCause(`was lost${later} ${way}${attemptsText}: `, why, moved && `; ${moved}`);
+  return { ...cause, groupKey: `${way}: ${why.text}` };
 }
 
 /** For a flooded message. */
-function describeFloodEnd(journey: Journey, floods: readonly Transfer[], context: LossContext): Cause {
+function describeFloodEnd(
+  journey: Journey,
+  floods: readonly Transfer[],
+  context: LossContext,
+): Cause | DeliveryFailure {
   const { names, sinks } = context;
   const reached = [...journey.receptions.keys()].filter((node) => journey.receptions.get(node)!.hops > 0);
   const drops = findDrops(journey, context);
@@ -152,7 +159,11 @@ function describeFloodEnd(journey: Journey, floods: readonly Transfer[], context
   if (reachedSink !== undefined)
     return { text: `reached ${names[reachedSink]}, which rejected it for an unknown reason` };
   const [{ from }] = floods as [Transfer];
-  if (reached.length === 0 && nodesInRange(context.medium, from).length === 0)
+  const moved = reached.length === 0 ? context.describeMovement?.(from, BROADCAST, journey.publishedUs) : undefined;
+  if (moved !== undefined && floods.every(({ outcomes }) => isLostToDistance(outcomes)))
+    return { text: `reached no node: ${moved}`, groupKey: `moved ${from}` };
+  // The medium has the links of time 0.
+  if (reached.length === 0 && moved === undefined && nodesInRange(context.medium, from).length === 0)
     return { text: `reached no node: none is in range of ${names[from]}` };
   const forwarderCount = new Set(floods.map((one) => one.from)).size - 1;
   const forwardersText = forwarderCount === 0 ? "none" : forwarderCount.toLocaleString("en");

@@ -18,7 +18,9 @@ export type MapData = NonNullable<ReturnType<typeof buildMapData>>;
 export type MapNode = MapData["nodes"][number];
 
 /** Coordinates are in m, or in hops for the ring layout. Links are pairs of node indices; `routes` are those of the routing tree. */
-export function buildMapData({ nodes, links }: RunTables, isFollowed = false) {
+export function buildMapData({ nodes, links, positions: tracks }: RunTables, isFollowed = false) {
+  // Positions and links are those of time 0, which the routes at the end do not fit if nodes move.
+  const hasMovement = tracks.node.length > 0;
   const byProtocol = groupRowIndices(nodes.protocol);
   const first = [...byProtocol.values()][0];
   if (first === undefined) return undefined;
@@ -35,15 +37,17 @@ export function buildMapData({ nodes, links }: RunTables, isFollowed = false) {
       node: nodes.node[row]!,
       x: roundSignificant(position.x) ?? 0,
       y: roundSignificant(position.y) ?? 0,
-      hops: roundSignificant(nodes.hopsToGateway[row]),
+      hops: hasMovement ? null : roundSignificant(nodes.hopsToGateway[row]),
       isGateway: nodes.isGateway[row] === 1,
     };
   });
   const indices = new Map(mapNodes.map(({ node }, index) => [node, index]));
-  const all = uniqueLinks(links, indices);
+  const all = uniqueLinks(links, indices, !hasMovement);
   const routes = mapNodes.length > ROUTED_NODES_MAX ? [] : all.routes;
-  const others =
-    all.routes.length + all.others.length > LINKS_MAX || routes.length < all.routes.length ? [] : all.others;
+  // The table of a large, dense network has only the routes' links, which must not pass for all links.
+  const isTreeOnly = first.length > NUMBERED_MAX && !links.isRoute.includes(0);
+  const isCrowded = isTreeOnly || all.routes.length + all.others.length > LINKS_MAX;
+  const others = isCrowded || routes.length < all.routes.length ? [] : all.others;
   return {
     nodes: mapNodes,
     /** The node whose battery runs out first, for each protocol that has one. */
@@ -56,12 +60,14 @@ export function buildMapData({ nodes, links }: RunTables, isFollowed = false) {
       mapNodes.length <= NUMBERED_MAX && mapNodes.some(({ hops, isGateway }) => hops !== null && !isGateway),
     shade: chooseColourMetric(nodes, isFollowed),
     hasPositions,
+    hasMovement,
     /** Without gateways. */
     totalNodes: first.filter((row) => nodes.isGateway[row] !== 1).length,
-    /** Drawn or not; 0 if there is no gateway. */
-    unroutedNodes: first.some((row) => nodes.isGateway[row] === 1)
-      ? first.filter((row) => Number.isNaN(nodes.hopsToGateway[row])).length
-      : 0,
+    /** Drawn or not; 0 if there is no gateway, or if nodes move. */
+    unroutedNodes:
+      !hasMovement && first.some((row) => nodes.isGateway[row] === 1)
+        ? first.filter((row) => Number.isNaN(nodes.hopsToGateway[row])).length
+        : 0,
     areLinksLeftOut: routes.length + others.length < all.routes.length + all.others.length,
     /** Table rows by protocol and node index; `undefined` if a protocol lacks the node. */
     rows: new Map([...byProtocol].map(([protocol, rows]) => [protocol, rowsInNodeOrder(nodes.node, rows, indices)])),
@@ -100,14 +106,14 @@ function ringPositions(nodes: RunTables["nodes"], links: RunTables["links"], row
 }
 
 /** Each pair of neighbours once, regardless of direction. */
-function uniqueLinks(links: RunTables["links"], indices: ReadonlyMap<string, number>) {
+function uniqueLinks(links: RunTables["links"], indices: ReadonlyMap<string, number>, marksRoutes: boolean) {
   const pairs = new Map<number, { readonly ends: readonly [number, number]; isRoute: boolean }>();
   links.from.forEach((from, row) => {
     const a = indices.get(from);
     const b = indices.get(links.to[row]!);
     if (a === undefined || b === undefined || a === b) return;
     const key = Math.min(a, b) * indices.size + Math.max(a, b);
-    const isRoute = links.isRoute[row] === 1;
+    const isRoute = marksRoutes && links.isRoute[row] === 1;
     const existing = pairs.get(key);
     if (existing === undefined) pairs.set(key, { ends: [a, b], isRoute });
     else existing.isRoute ||= isRoute;

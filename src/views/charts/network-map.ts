@@ -19,10 +19,9 @@ export function mapChart(result: RunResult, tables: RunTables): Chart | undefine
   if (data === undefined || data.nodes.length < 2) return undefined;
   const protocols = Object.keys(result.protocols).filter((protocol) => data.rows.has(protocol));
   if (protocols.length === 0) return undefined;
-  const hasMovement = tables.positions.node.length > 0;
   const drawn = data.nodes.filter(({ isGateway }) => !isGateway).length;
   const sample = drawn < data.totalNodes ? `a sample of ${count(drawn)} of ${count(data.totalNodes)} nodes` : undefined;
-  const title = `Network map${hasMovement ? " at time 0" : ""}${sample === undefined ? "" : `: ${sample}`}`;
+  const title = `Network map${data.hasMovement ? " at time 0" : ""}${sample === undefined ? "" : `: ${sample}`}`;
   const shadings = protocols.map((protocol) => collectNodeValues(tables.nodes, data, protocol));
   return {
     id: "map",
@@ -30,7 +29,7 @@ export function mapChart(result: RunResult, tables: RunTables): Chart | undefine
     description: joinSentences(
       describeMarks(data, sample),
       describeColours(data, shadings, tables.nodes),
-      describeLimits(data, hasMovement),
+      describeLimits(data),
     ),
     spec: mapSpec(title, data, shadings),
     signals: { protocol: protocols },
@@ -77,12 +76,9 @@ function describeColours(
   );
 }
 
-function describeLimits(
-  { nodes, routes, hasPositions, unroutedNodes, areLinksLeftOut }: MapData,
-  hasMovement: boolean,
-): string {
+function describeLimits({ nodes, routes, hasPositions, unroutedNodes, areLinksLeftOut, hasMovement }: MapData): string {
   return sentenceOf(
-    hasMovement && "nodes move, so positions and links are those of time 0, and routes those at the end",
+    hasMovement && "nodes move, so positions and links are those of time 0, and routes are left out",
     !hasPositions && "without positions, nodes are placed on rings by hop count",
     !nodes.some(({ isGateway }) => isGateway) && "there is no gateway to route to",
     unroutedNodes > 0 && `${count(unroutedNodes)} ${unroutedNodes === 1 ? "node has" : "nodes have"} no route`,

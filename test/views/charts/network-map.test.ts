@@ -25,6 +25,22 @@ it("the map is dated only if nodes move", () => {
   expect(title(madeTables(hall))).not.toContain("time 0");
 });
 
+it("the map of moving nodes has the links of time 0, without the routes and hop counts of the end", () => {
+  const tables = madeTables(hall);
+  tables.nodes.hopsToGateway[3] = Number.NaN;
+  const zero = Float64Array.of(0);
+  const standing = buildMapData(tables)!;
+  const positions = { node: ["node-1"], atS: zero, xM: zero, yM: zero };
+  const moving = buildMapData({ ...tables, positions })!;
+  expect(standing).toMatchObject({ routes: { length: 12 }, hasHopCounts: true, unroutedNodes: 1 });
+  expect(moving).toMatchObject({ routes: [], hasHopCounts: false, unroutedNodes: 0 });
+  expect(moving.others).toHaveLength(standing.routes.length + standing.others.length);
+  // A table that lists only the routes' links leaves none to draw.
+  const dense = madeTables({ protocols: ["mqtt"], nodes: 300 });
+  dense.links.isRoute.fill(1);
+  expect(buildMapData({ ...dense, positions })).toMatchObject({ routes: [], others: [], areLinksLeftOut: true });
+});
+
 const mapOf = (nodes: number) => {
   const made = { protocols: ["mqtt"], nodes };
   const tables = madeTables(made);

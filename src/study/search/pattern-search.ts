@@ -91,6 +91,8 @@ class PatternSearch {
   readonly #problem: SearchProblem;
   readonly #steps: SearchStep[] = [];
   #leader!: Candidate;
+  /** Of each step. */
+  readonly #points: Point[] = [];
   /** The points that have been tried against a leader on its number of seeds. */
   #tried = new Set<string>();
   #isChoosing = false;
@@ -104,10 +106,7 @@ class PatternSearch {
     const { knobs, seeds } = this.#problem;
     const all = [...knobs.keys()];
     const dials = all.filter((knob) => knobs[knob].dial !== undefined);
-    await this.#restart(
-      knobs.map(({ start }) => start),
-      screeningSeeds(seeds),
-    );
+    await this.#restart([knobs.map(({ start }) => start)], screeningSeeds(seeds));
     // The dials come first, or other knobs would use up a limit's slack for smaller gains.
     await this.#climb(dials, 4);
     await this.#climb(dials, 2);
@@ -116,14 +115,19 @@ class PatternSearch {
     if (excessOf(this.#leader) > 0) await this.#climb(ordered, 2);
     await this.#climb(all, 2);
     this.#isChoosing = true;
-    await this.#restart(this.#leader.point, seeds);
+    // A setting that fails on a later seed yields to the leaders before it.
+    if (await this.#restart(this.#points.toReversed(), seeds)) await this.#choose(all, dials);
+    return { settings: settingsAt(knobs, this.#leader.point), steps: this.#steps, isBudgetSpent: this.#isBudgetSpent };
+  }
+
+  /** The steps on all seeds. */
+  async #choose(all: readonly number[], dials: readonly number[]): Promise<void> {
     const screened = this.#leader;
     await this.#repair(dials);
     await this.#stepBack(screened);
     await this.#climb(dials, 2);
     await this.#climb(dials, 1);
     if (excessOf(this.#leader) > 0) await this.#climb(all, 2);
-    return { settings: settingsAt(knobs, this.#leader.point), steps: this.#steps, isBudgetSpent: this.#isBudgetSpent };
   }
 
   #merit(score: Score): number {
@@ -155,16 +159,24 @@ class PatternSearch {
 
   #lead(candidate: Candidate): void {
     this.#leader = candidate;
+    this.#points.push(candidate.point);
     const { objective } = candidate;
     const step = { runs: this.#problem.runsSpent(), objective, hasMargin: excessOf(candidate) === 0 };
     this.#steps.push(step);
     this.#problem.onLeader?.(step);
   }
 
-  /** A setting that fails on a later seed keeps its earlier score. */
-  async #restart(point: Point, seeds: number): Promise<void> {
-    this.#tried = new Set([this.#keyOf(point)]);
-    this.#lead((await this.#measure(point, seeds)) ?? this.#leader);
+  /** Gives the lead to the first of some points that is valid on these seeds. Returns whether there is one. */
+  async #restart(points: readonly Point[], seeds: number): Promise<boolean> {
+    this.#tried = new Set();
+    for (const point of points) {
+      this.#tried.add(this.#keyOf(point));
+      const candidate = await this.#measure(point, seeds);
+      if (candidate === undefined) continue;
+      this.#lead(candidate);
+      return true;
+    }
+    return false;
   }
 
   /** Steps each of some knobs while that gains. @param dialStride the rungs of one step of a dial */

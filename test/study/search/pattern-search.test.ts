@@ -93,6 +93,18 @@ describe("the pattern search", () => {
     expect((await searchSettings(problem)).settings).toEqual({ mode: "waits", wait: 1 });
   });
 
+  it("returns to an earlier leader if the screened one fails on a later seed", async () => {
+    const { problem, scoreOf } = problemOf({ limit: 100, modes: [...ONE_MODE, { gain: 2, latency: 1 }] });
+    const failed = new Set();
+    // As in a sweep, a setting that has failed once has no result on any number of seeds.
+    const measure = async (settings, seeds) => {
+      if (settings.mode === 1 && seeds === problem.seeds) failed.add(settings.interval);
+      return settings.mode === 1 && failed.has(settings.interval) ? undefined : problem.measure(settings, seeds);
+    };
+    const { settings } = await searchSettings({ ...problem, measure });
+    expect([failed.size > 0, settings.mode, scoreOf(settings).objective]).toEqual([true, 0, 100]);
+  });
+
   it("passes over invalid settings", async () => {
     const modes = [...ONE_MODE, { gain: 9, latency: 1 }, { gain: 2, latency: 1 }];
     expect((await searchSettings(problemOf({ limit: 100, modes, invalidMode: 1 }).problem)).settings.mode).toBe(2);

@@ -19,6 +19,8 @@ export type ModelPart =
   | "faults"
   | "accelerator"
   | "alignment"
+  | "replaced-encoders"
+  | "meshcore"
   | "mqtt-sn";
 
 /** A change that can affect any scenario, or only those that use all of some parts. */
@@ -302,6 +304,14 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     {
       onlyWith: ["lora"],
       text: "A LoRaWAN gateway's downlinks to class C devices count against the duty cycle of RX2's sub-band, not of the uplink channels.",
+    },
+    {
+      onlyWith: ["replaced-encoders"],
+      text: "With `alignment.with: gateway`, a sensor whose anchors stay unconfirmed for an hour starts a new session once its encoder is replaced.",
+    },
+    {
+      onlyWith: ["meshcore"],
+      text: "MeshCore's frames over the duty-cycle limit wait instead of being dropped, unless `radio.overLimit` is set.",
     },
   ],
 };

@@ -38,6 +38,8 @@ const USES: { readonly [part in ModelPart]: (settings: Settings) => boolean } = 
   accelerator: (settings) =>
     hasSetting(settings, "accelerator", ({ kind }) => kind !== "cpu") || hasSetting(settings, "energy"),
   alignment: ({ protocols }) => hasSetting(protocols, "alignment"),
+  "replaced-encoders": ({ protocols }) => hasSetting(protocols, "replaced", (value) => typeof value === "number"),
+  meshcore: ({ protocols }) => Object.values(protocols).some(({ kind }) => kind === "meshcore"),
   "mqtt-sn": ({ protocols }) => Object.values(protocols).some(({ kind }) => kind === "mqtt-sn"),
 };
 

@@ -31,6 +31,8 @@ const REPAIR_LOSS_MAX = 0.1;
 const RUNGS_PER_DECADE = 20;
 /** How far one adjustment may turn a dial down and up, in rungs. */
 const [TURN_DOWN_MAX, TURN_UP_MAX] = [8, 4];
+/** How many rungs without any effect a dial crosses. */
+const PLATEAU_MAX = 8;
 const PASSES_MAX = 4;
 /** The share of the budget after which the search goes on to all seeds. */
 const SCREENING_SHARE = 0.7;
@@ -87,6 +89,11 @@ function excessOf({ loads, margins }: Score): number {
   return sumOf(loads.map((load, bound) => ln(Math.max(1, load + margins[bound]))));
 }
 
+/** Equal gains alone are not enough: lifetimes are equal wherever the shelf life caps them. */
+function isSameResult(one: Score | undefined, other: Score): boolean {
+  return one?.gain === other.gain && one.loads.every((load, bound) => load === other.loads[bound]);
+}
+
 class PatternSearch {
   readonly #problem: SearchProblem;
   readonly #steps: SearchStep[] = [];
@@ -95,6 +102,8 @@ class PatternSearch {
   readonly #points: Point[] = [];
   /** The points that have been tried against a leader on its number of seeds. */
   #tried = new Set<string>();
+  /** The points that have run on all of a leader's seeds. */
+  readonly #raced = new Map<string, Score | undefined>();
   #isChoosing = false;
   #isBudgetSpent = false;
 
@@ -188,11 +197,20 @@ class PatternSearch {
         const { rungs, isUnordered, dial } = knobs[knob];
         if (isUnordered)
           for (const rung of rungs.keys()) await this.#attempt(this.#leader.point.with(knob, rung), knob);
-        else
-          for (const by of dial ? [dialStride, -dialStride] : [1, -1])
-            while (await this.#attempt(this.#moved(this.#leader.point, knob, by), knob));
+        else if (dial) for (const by of [dialStride, -dialStride]) while (await this.#turn(knob, by));
+        else for (const by of [1, -1]) while (await this.#attempt(this.#moved(this.#leader.point, knob, by), knob));
       }
     }
+  }
+
+  /** Tries a step of a dial, and longer ones while it changes nothing: a quantised vector makes neighbouring thresholds equal. */
+  async #turn(knob: number, stride: number): Promise<boolean> {
+    for (let by = stride; Math.abs(by) <= PLATEAU_MAX; by += stride) {
+      const point = this.#moved(this.#leader.point, knob, by);
+      if (await this.#attempt(point, knob)) return true;
+      if (!isSameResult(this.#raced.get(this.#keyOf(point)), this.#leader)) break;
+    }
+    return false;
   }
 
   /** Tries a step of one knob, if need be with the dials adjusted to it. Returns whether it took the lead. */
@@ -223,7 +241,9 @@ class PatternSearch {
       const estimate = { ...leader, point, seeds, loads, gain: leader.gain + own.gain - other.gain };
       if (this.#merit(estimate) < this.#merit(leader) - TRAIL / seeds) return estimate;
     }
-    return this.#measure(point, leader.seeds);
+    const complete = await this.#measure(point, leader.seeds);
+    this.#raced.set(key, complete);
+    return complete;
   }
 
   /** The largest load, with its margin, of the limits that a dial spends. */

@@ -105,6 +105,14 @@ describe("the pattern search", () => {
     expect([failed.size > 0, settings.mode, scoreOf(settings).objective]).toEqual([true, 0, 100]);
   });
 
+  it("crosses rungs that all give the same result", async () => {
+    const { problem, scoreOf } = problemOf({ limit: 100, modes: ONE_MODE });
+    const quantise = ({ interval, mode }) => ({ interval: 2 ** Math.floor(Math.log2(interval)), mode });
+    const measure = (settings, seeds) => problem.measure(quantise(settings), seeds);
+    const { settings } = await searchSettings({ ...problem, measure });
+    expect(scoreOf(quantise(settings)).objective).toBe(64);
+  });
+
   it("passes over invalid settings", async () => {
     const modes = [...ONE_MODE, { gain: 9, latency: 1 }, { gain: 2, latency: 1 }];
     expect((await searchSettings(problemOf({ limit: 100, modes, invalidMode: 1 }).problem)).settings.mode).toBe(2);

@@ -41,7 +41,7 @@ export function settingBlocks(): readonly string[] {
   return [
     "# Settings",
     "This page lists every key of a [scenario file](../guides/scenarios.md). `npx resonance list NAME` adds the source of each default and the figures of the hardware.",
-    'A setting that several kinds share is described once. The other kinds name it in a line that begins with "As", with any default or ladder of their own.',
+    'A setting that several kinds share is described once. The other kinds name it in a line that begins with "As", with any default or ladder of their own. "Under `from`" there means that a key such as `to.near` is described as `from.near`.',
     "A protocol may [override](../guides/scenarios.md#per-protocol-radio-and-routing) the settings marked (tuned) or (factor), and those inside them. A [sweep](../guides/sweeps.md) tunes those marked (tuned) and the protocols' own settings; all others are factors. A *ladder* holds the values that [`tune`](../guides/tuning.md) tries.",
     catalogueNames.map(sectionLink).join(" · "),
     ...catalogueNames.flatMap((name) => sections.get(name)!),

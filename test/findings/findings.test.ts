@@ -1,18 +1,17 @@
 import { describe, expect, it } from "vitest";
-import { CONDITIONS, listHeadlines } from "../../src/tools/findings/headlines.ts";
 import { describeVersions, renderLaterCorrections } from "../../src/tools/findings/later-corrections.ts";
 import { parseOptions } from "../../src/tools/findings/options.ts";
 import { renderPages } from "../../src/tools/findings/pages.ts";
 import { findStale, keepActionable } from "../../src/tools/findings/staleness.ts";
-import { QUESTIONS, STUDIES } from "../../src/tools/findings/studies.ts";
+import { STUDIES } from "../../src/tools/findings/studies.ts";
 import { readResults, SOURCES, type Sources } from "../../src/tools/findings/summary.ts";
 import { TOPICS } from "../../src/tools/findings/topics/index.ts";
 import { projectFiles, read } from "../../src/tools/project.ts";
 
 describe("the summaries of the findings", () => {
-  const NAMES = ["mains", "skab-1", "claims", "anchors"];
+  const NAMES = ["near-outage", "skab-1", "claims", "anchors"];
   const staleWith = (changed: Partial<Sources>) => {
-    const sources = { ...SOURCES, changes: [], findRecording: (path: string) => path, ...changed };
+    const sources = { ...SOURCES, changes: [], findRecording: () => "present", ...changed };
     return keepActionable(findStale(NAMES, sources), sources);
   };
   const staleNames = (sources: Partial<Sources>) => [...new Set(staleWith(sources).map(({ name }) => name))];
@@ -20,7 +19,7 @@ describe("the summaries of the findings", () => {
     read: (path: string) => (path === file ? read(path).replace(from, to) : read(path)),
   });
   // The real changes become ones that affect only the claims, so that these tests hold whether or not the paper lags.
-  const earlier = SOURCES.changes.map(() => ({ text: "TSCH scans longer.", onlyWith: ["tsch"] as const }));
+  const earlier = SOURCES.changes.map(() => ({ text: "Wi-Fi scans longer.", onlyWith: ["wifi"] as const }));
   const changes = [...earlier, "Radios draw less."];
 
   it("survive a new comment, title or layout", () => {
@@ -33,14 +32,16 @@ describe("the summaries of the findings", () => {
     expect(staleNames(editing(STUDIES.anchors.file, "seed: ", "seed: new-"))).toEqual(["anchors"]);
   });
 
-  it("need new tuning only for the protocol whose grid has changed", () => {
-    const stale = staleWith(editing(QUESTIONS.mains.file, "tree.threshold: [0.", "tree.threshold: [0.0"));
-    expect(stale).toEqual([{ name: "mains", mode: "tune", cause: "scenario", part: "hall, tree" }]);
+  it("are stale in every study that runs a row's chosen settings, if those have changed", () => {
+    const sources = { ...SOURCES, ...editing(STUDIES["near-outage"].file, "retries: 15", "retries: 14") };
+    const names = ["near", "near-outage", "near-loss", "near-outage-loss", "large", "deep-outage"];
+    expect(findStale(names, sources).flatMap(({ name, cause }) => (cause === "scenario" ? name : []))).toEqual(
+      names.slice(1, -1),
+    );
   });
 
-  it("are all stale after a change of results, but keep their tuning", () => {
+  it("are all stale after a change of results", () => {
     expect(staleNames({ changes })).toEqual(NAMES);
-    expect(new Set(staleWith({ changes }).map(({ mode }) => mode))).toEqual(new Set(["confirm", "vary"]));
   });
 
   it("of absent recordings are kept after a change of results, but not of their scenario", () => {
@@ -52,9 +53,9 @@ describe("the summaries of the findings", () => {
   });
 
   it.each([
-    [["rpl"], ["mains", "claims"]],
+    [["rpl"], ["near-outage", "claims"]],
     [["rpl", "mobility"], ["claims"]],
-    [["tsch"], ["claims"]],
+    [["wifi"], ["claims"]],
   ] as const)("are stale after a change to %j only if they use it", (onlyWith, names) => {
     expect(staleNames({ changes: [...earlier, { text: "Radios draw less.", onlyWith }] })).toEqual(names);
   });
@@ -63,27 +64,29 @@ describe("the summaries of the findings", () => {
     const changes = [...earlier, { text: "Routes are repaired sooner.", onlyWith: ["rpl"] as const }];
     const row = renderLaterCorrections(staleWith({ changes }), changes)!.split("\n").at(-1)!;
     expect(row).toContain("Routes are repaired sooner.");
-    expect(NAMES.filter((name) => row.includes(name))).toEqual(["mains", "claims"]);
+    expect(NAMES.filter((name) => row.includes(name))).toEqual(["near-outage", "claims"]);
     expect(renderLaterCorrections([], changes)).toBeUndefined();
   });
 });
 
 describe("the options of npm run findings", () => {
-  it("select only questions for tuning, and nothing for the paper", () => {
-    expect(parseOptions(["--tune"])).toMatchObject({ mode: "tune", names: Object.keys(QUESTIONS) });
+  it("select nothing for the paper", () => {
     expect(parseOptions(["paper"]).names).toEqual([]);
+  });
+
+  it("select a row's studies, each after the one whose settings it takes", () => {
+    const { names } = parseOptions(["row-deep"]);
+    expect(names.slice(0, 2)).toEqual(["deep", "deep-outage"]);
+    expect(names).toHaveLength(8);
   });
 
   it("select a short page's studies by its name", () => {
     expect(parseOptions(["alignment"]).names.toSorted()).toEqual(["anchors", "hapt-anchors", "no-server"]);
   });
 
-  it.each(["nothing", "--tune --vary", "anchors --tune", "mains --row 50", "mains --only flood", "--workers 0"])(
-    "refuse %s",
-    (text) => {
-      expect(() => parseOptions(text.split(" "))).toThrow();
-    },
-  );
+  it.each(["nothing", "--tune", "--workers 0"])("refuse %s", (text) => {
+    expect(() => parseOptions(text.split(" "))).toThrow();
+  });
 });
 
 describe("the paper", () => {
@@ -94,35 +97,14 @@ describe("the paper", () => {
   });
 
   it("names the usual version, and each study that another one measured", () => {
-    const versions = { one: ["1.0.0"], two: ["1.0.0"], three: ["2.0.0"] };
+    const versions = { one: "1.0.0", two: "1.0.0", three: "2.0.0" };
     const text = describeVersions(versions);
     expect(text.match(/\d\.0\.0|one|two|three/g)).toEqual(["1.0.0", "three", "2.0.0"]);
   });
 
-  it("drops no row", () => {
-    const rows = Object.entries(QUESTIONS).flatMap(([name, { rows }]) =>
-      Object.keys(rows).map((row) => `${name}/${row}`),
-    );
-    expect(Object.keys(CONDITIONS).sort()).toEqual(rows.sort());
-  });
-
-  it("varies each headline against its best rival", () => {
-    for (const { condition, rival, variations } of Object.values(listHeadlines(readResults())).flat()) {
-      const [name, row] = condition.split("/");
-      for (const { label } of variations)
-        expect(
-          QUESTIONS[name].rows[row].variations![label].only ?? [rival.protocol],
-          `${condition}, ${label}`,
-        ).toContain(rival.protocol);
-    }
-  });
-
   it("is refused if the results contradict a sentence", () => {
     const results = readResults();
-    const row = results.questions.battery.rows["50"];
-    row.resonance = row["mqtt-sn-free"];
-    row.resonance.varied = row.tree.varied!;
-    expect(() => renderPages(results, [], read)).toThrow(/the full stack loses/);
+    expect(() => renderPages({ ...results, moving: results.near }, [], read)).toThrow(/only floods serve/);
   });
 
   it("and the other pages show exactly the stored figures", () => {

@@ -35,7 +35,7 @@ describe("the short pages", () => {
   });
 
   it("link to the later corrections only if one can affect their own studies", () => {
-    const stale: Stale[] = [{ name: "no-server", mode: "confirm", cause: "resultChanges", changes: [] }];
+    const stale: Stale[] = [{ name: "no-server", cause: "resultChanges", changes: [] }];
     const lagging = TOPICS.filter((topic) => renderTopic(topic, results, stale).includes("#later-corrections"));
     expect(lagging.map(({ name }) => name)).toEqual(["alignment"]);
   });

@@ -16,7 +16,7 @@ export { errorFigures, ratioFigures } from "./ratio-figures.ts";
 export { compareWithCurves } from "./reference-comparison.ts";
 export { runSurvivalPicture } from "./run-survival.ts";
 export { searchFigure } from "./search-figure.ts";
-export { survivalPageFigure } from "./survival-plot.ts";
+export { buildSurvivalPlot, survivalPageFigure } from "./survival-plot.ts";
 
 /** Whether a folder holds a sweep rather than one run. */
 export const isSweep = (folder: string): boolean => existsSync(join(folder, RESULTS_FILE));

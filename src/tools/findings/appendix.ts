@@ -1,105 +1,174 @@
 /** The text of docs/findings-data.md: every protocol's settings and results, and every variation. */
-import { duration, formatCountWithNoun } from "../../../reports/number-format.ts";
-import { cellOverrides } from "../../scenario/sweep/cells.ts";
-import { LIFETIME } from "./contest.ts";
-import { code, limitName, limitValue, listAll, ratio, table, whole, wholeWithInterval } from "./format.ts";
-import { CONDITIONS, type Condition, entrantsAt, type Headline, listHeadlines, nameOf } from "./headlines.ts";
-import type { LimitResult } from "./question-summary.ts";
-import { divide, type Entrant, estimateOf, missedLimits } from "./standings.ts";
-import { QUESTIONS } from "./studies.ts";
-import type { Results } from "./summary.ts";
-import { describeMisses, winnerName } from "./tables.ts";
+import type { ConclusionSummary, GroupSummary } from "./conclusion-summary.ts";
+import { conclusionTable, settingsTable } from "./conclusion-table.ts";
+import { byHand, HAND_SETTINGS } from "./definitions/follow-ups.ts";
+import { type CellName, cellsOf, ROW_NAMES, ROWS, type RowName, variationsOf } from "./definitions/map.ts";
+import { capitalise, code, limitName, limitValue, listAll, ratio, table, whole, wholeWithInterval } from "./format.ts";
+import { describeLeaders } from "./map-table.ts";
+import { DIS_INTERVALS, downtimePercent } from "./outage-scenario.ts";
+import { groupOf, listMissedLimits, PROTOCOL_NAMES } from "./standings.ts";
+import type { StudyName } from "./studies.ts";
+import { studyCommand } from "./study-command.ts";
+import { type Results, resolveStudy } from "./summary.ts";
 import { renderTopicData } from "./topics/index.ts";
+import { ROUTE_HOPS, SERVICE_LIFETIME } from "./tuned-summary.ts";
 
-const codes = (texts: readonly string[]) => texts.map(code).join(", ");
-/** Without the prefix of the protocol's own settings. */
-const settingsOfEntrant = ({ protocol, settings }: Entrant) =>
-  codes(cellOverrides(settings).map((text) => text.replace(`protocols.${protocol}.`, ".")));
+const nameOf = (protocol: string): string => (PROTOCOL_NAMES[protocol] ?? protocol).replace(/^the /, "");
 
-function protocolRow(condition: Condition, entrant: Entrant, own: readonly Entrant[]): readonly string[] {
-  const { protocol, limits } = entrant;
-  const mark = (limit: LimitResult) =>
-    missedLimits(entrant).includes(limit) ? " †" : limit.status === "met" ? "" : " ~";
-  return [
-    nameOf(condition, protocol),
-    wholeWithInterval(estimateOf(entrant)),
-    ...own.map((one) => ratio(divide(one, entrant))),
-    ...limits.map((limit) => limitValue(limit) + mark(limit)),
-  ];
+const commands = (...names: readonly StudyName[]): string =>
+  `\`\`\`sh\n${names.map((name) => studyCommand(resolveStudy(name))).join("\n")}\n\`\`\``;
+
+const describeWarnings = ({ warnings }: ConclusionSummary): string =>
+  warnings.length > 0 ? ` The sweep warns of ${listAll(warnings.map(code))}.` : "";
+
+function listMisses({ protocols }: GroupSummary, protocol: string): string {
+  const missed = listMissedLimits(protocols[protocol]);
+  return listAll(missed.map((limit) => `${limitName(limit)} ${limitValue(limit)}`));
 }
 
-function variationRows({ condition, variations }: Headline): readonly (readonly string[])[] {
-  return variations.map((one) => [
-    one.label,
-    [one.own, one.rival].map(({ protocol }) => nameOf(condition, protocol)).join(" ÷ "),
-    ratio(one.ratio),
-    String(one.own.bySeed[LIFETIME].length),
-    winnerName(condition, one),
-    describeMisses(condition, [one.own, one.rival]),
-  ]);
+function renderVariations(results: Results, row: RowName, cell: CellName): string {
+  const variations = variationsOf(row, cell);
+  const rows = variations.flatMap(({ name, label }) => {
+    const group = groupOf(results[name]);
+    return Object.entries(group.protocols).map(([protocol, entry], rank) => [
+      rank === 0 ? label : "",
+      nameOf(protocol),
+      entry.objective === null ? "n/a" : wholeWithInterval(entry.objective),
+      entry.ratio === null ? "n/a" : ratio(entry.ratio),
+      listMisses(group, protocol),
+    ]);
+  });
+  return `The attempts to overturn it keep these settings, and have ${results[variations[0].name].seeds} seeds each:
+
+${table(["With", "Protocol", "Lifetime, days", "÷ first", "Mean beyond a limit"], rows)}
+
+${commands(cell, ...variations.map(({ name }) => name))}`;
 }
 
-function renderCondition(results: Results, condition: Condition, headlines: readonly Headline[]): string {
-  const [name, row] = condition.split("/");
-  const { file, rows, freshSeed, freshSet = [] } = QUESTIONS[name];
-  const { settingsOf, seeds } = rows[row];
-  const set = [...(rows[row].set ?? []), ...freshSet];
-  const stored = results.questions[name].rows[row];
-  const entrants = Object.values(entrantsAt(results, condition));
-  const [{ protocol, nodes, warmupS, durationS, limits }] = entrants;
-  const own = entrants.filter((one) => ["resonance", "tree"].includes(one.protocol));
-  const origin =
-    settingsOf === undefined
-      ? `Settings were chosen on ${formatCountWithNoun(stored[protocol].tuning!.seeds, "other seed")}`
-      : `Settings are those of "${CONDITIONS[`${name}/${settingsOf}` as Condition]}"`;
-  const variations = headlines.filter((one) => one.condition === condition).flatMap(variationRows);
-  return [
-    `## ${CONDITIONS[condition]}`,
-    `[${code(file)}](../${file}), row ${code(row)}: ${whole(nodes)} nodes, ${duration(durationS - warmupS)} measured after a warm-up of ${duration(warmupS)}, on ${seeds} fresh seeds${freshSeed ? `, from ${code(`${freshSeed}/fresh-1`)}` : ""}. ${origin}.
-The limits are ${listAll(limits.map(({ text }) => code(text)))}.${set.length > 0 ? ` The row sets ${codes(set)}.` : ""}`,
-    table(
-      [
-        "Protocol",
-        "Lifetime, days",
-        ...own.map((one) => `${nameOf(condition, one.protocol)} ÷ this`),
-        ...limits.map(limitName),
-      ],
-      entrants.map((one) => protocolRow(condition, one, own)),
-    ),
-    table(
-      ["Key", "Candidates", "Chosen settings", "Warnings"],
-      entrants.map((one) => [
-        code(one.protocol),
-        String(stored[one.protocol].tuning?.tried ?? ""),
-        settingsOfEntrant(one),
-        codes(one.warnings),
-      ]),
-    ),
-    ...(variations.length > 0
-      ? [table(["With", "Lifetimes", "Ratio", "Seeds", "Winner", "Beyond a limit"], variations)]
-      : []),
-  ].join("\n\n");
+function renderRow(results: Results, row: RowName): string {
+  const [reliable, outage] = cellsOf(row).map((cell) => results[cell]);
+  const { file, nodes, choosingSeeds, searches } = results[row];
+  const lives = searches.map(({ protocol, runs, isBudgetSpent }) => {
+    const { [SERVICE_LIFETIME]: service, [ROUTE_HOPS]: hops } = groupOf(reliable).protocols[protocol].metrics;
+    const spent = `${whole(runs)}${isBudgetSpent ? ", the whole budget" : ""}`;
+    return [nameOf(protocol), service ? wholeWithInterval(service) : "n/a", hops?.mean.toFixed(2) ?? "n/a", spent];
+  });
+  const link = (path: string) => `[${code(path.split("/").at(-1)!)}](../${path})`;
+  return `## ${ROWS[row].label}
+
+### With a reliable gateway
+
+${link(file)} has ${nodes} nodes. The settings were chosen on ${choosingSeeds} seeds, and ${reliable.seeds} fresh ones were followed to the last death. ${capitalise(describeLeaders(groupOf(reliable)))}.${describeWarnings(reliable)}
+
+${conclusionTable(groupOf(reliable), nameOf, false)}
+
+${settingsTable(groupOf(reliable), nameOf)}
+
+${table(["Protocol", "Service lifetime, days", "Hops of a route", "Runs of the search"], lives)}
+
+${renderVariations(results, row, row)}
+
+### With outages
+
+${link(outage.file)} has the settings above, for the protocols that met the limits. ${outage.freshSeeds > 0 ? `The DIS interval was chosen on ${outage.seeds} seeds, and confirmed on ${outage.freshSeeds} fresh ones` : `It has ${outage.seeds} seeds`}. ${capitalise(describeLeaders(groupOf(outage)))}.${describeWarnings(outage)}
+
+${conclusionTable(groupOf(outage), nameOf)}
+
+${renderVariations(results, row, `${row}-outage`)}`;
 }
 
+function renderDowntime({ downtime: { points, seeds } }: Results): string {
+  const rows = Array.from(
+    Map.groupBy(points, ({ outageMin }) => outageMin),
+    ([outageMin, all]) => [
+      `${outageMin} min (${downtimePercent(outageMin).toPrecision(2)} %)`,
+      ...all.map((one) => ratio(one.ratio)),
+    ],
+  );
+  return `## The gateway's downtime
+
+The table gives MQTT-SN's lifetime divided by the full stack's, at the first row's settings and on ${seeds} seeds. No limits apply.
+
+${table(["Outage in two days", ...DIS_INTERVALS.map((text) => `DIS every ${text}`)], rows)}
+
+${commands("downtime")}`;
+}
+
+function renderFiltering({ filtering }: Results): string {
+  const tables = filtering.groups.map(
+    (group) => `A sample every ${group.factors["sensor.every"]}:\n\n${conclusionTable(group, nameOf)}`,
+  );
+  return `## The sampling rate
+
+${filtering.nodes} sleepy nodes reach the gateway directly. Each protocol was tuned at each rate, and its lifetime is projected from ${filtering.seeds} fresh seeds. \`every-sample\` is MQTT-SN without a filter.
+
+${tables.join("\n\n")}
+
+${commands("filtering")}`;
+}
+
+function renderLarge({ large }: Results): string {
+  return `## ${whole(large.nodes)} nodes
+
+The first row's settings run on the same grid, with a gateway for every 25 nodes, and ${large.seeds} seeds. ${capitalise(describeLeaders(groupOf(large)))}.${describeWarnings(large)}
+
+${conclusionTable(groupOf(large), nameOf)}
+
+${commands("large")}`;
+}
+
+function renderHandSettings(results: Results): string {
+  const rows = Object.keys(HAND_SETTINGS) as (keyof typeof HAND_SETTINGS)[];
+  const lines = rows.flatMap((row) => {
+    const study = results[`${row}-by-hand`];
+    const group = groupOf(study);
+    return Object.entries(study.gains).map(([protocol, gain], i) => {
+      const own = group.protocols[byHand(protocol)];
+      const doubtful = own.limits.filter(({ status }) => status !== "met");
+      return [
+        i === 0 ? ROWS[row].label : "",
+        nameOf(protocol),
+        ...[group.protocols[protocol], own].map(({ objective }) => wholeWithInterval(objective!)),
+        ratio(gain),
+        listAll(doubtful.map((limit) => `${limitName(limit)} ${limitValue(limit)} (${limit.status})`)),
+      ];
+    });
+  });
+  const files = rows.map(
+    (row) => `[${code(HAND_SETTINGS[row].file.split("/").at(-1)!)}](../${HAND_SETTINGS[row].file})`,
+  );
+  return `## Settings chosen by hand
+
+Version 0.7.0 published settings that were chosen by hand for ${listAll(files)}. Those networks have about 50 nodes, 25 m apart, and otherwise match two rows.
+Here they run on the rows' own networks, beside the tuned settings, on ${results["near-by-hand"].seeds} further seeds. [The benchmark](benchmarks.md#tuning) does the reverse, and tunes on the network of 50 nodes.
+
+${table(["Row", "Protocol", "Tuned, days", "By hand, days", "Tuned ÷ by hand", "Limits not met by hand"], lines)}
+
+${commands(...rows.map((row) => `${row}-by-hand` as const))}`;
+}
+
+/** The text of the data page. */
 export function renderAppendix(results: Results): string {
-  const headlines = Object.values(listHeadlines(results)).flat();
-  const example = cellOverrides(entrantsAt(results, "battery/50")["mqtt-sn"].settings);
   return `<!-- Generated by \`npm run findings\`; edit src/tools/findings/appendix.ts. -->
 
 # Data behind the findings
 
-This page lists the settings, results and variations behind each row of [the findings](findings.md). Ranges are 95 % confidence intervals. † marks a missed limit, and ~ an interval that spans its limit.
-"Candidates" counts the settings of the shipped grid and its bisection; each scenario's comments count those screened outside it. [Diagnostics](reference/diagnostics.md) explains the warnings.
+This page lists the settings, results and variations behind [the findings](findings.md). Lifetimes are times to the first death. Ranges are 95 % confidence intervals, and "÷ first" is the geometric mean of the ratios by seed.
+† marks a missed limit, and ~ an interval that spans its limit. In a setting, a leading dot stands for \`protocols.KEY.\`. [Diagnostics](reference/diagnostics.md) explains the warnings.
 
-To repeat one run, give the scenario the row's settings and the chosen ones. A leading dot stands for \`protocols.KEY.\`, and fresh seeds are by default the scenario's seed with \`/fresh-1\`, \`/fresh-2\` and so on:
+In the attempts to overturn a cell, bursty loss is 10 % in bursts of 200 ms, and frequent alarms come every 30 min. A failed relay takes its own alarms with it, so 9 % may then be missed.
 
-\`\`\`sh
-npx resonance run ${QUESTIONS.battery.file} --only mqtt-sn --seed battery/fresh-1 ${example.map((text) => `--set "${text}"`).join(" ")}
-\`\`\`
+The commands run in a clone. Those for Grenoble read the trace that \`npm run findings -- grenoble\` extracts, as [\`CONTRIBUTING.md\`](../CONTRIBUTING.md#public-recordings) describes.
 
-In a clone, \`src/tools/findings/definitions\` has the settings of each variation, and \`src/tools/findings/summaries\` has every seed's result and the choices under other limits.
+${ROW_NAMES.map((row) => renderRow(results, row)).join("\n\n")}
 
-${(Object.keys(CONDITIONS) as Condition[]).map((one) => renderCondition(results, one, headlines)).join("\n\n")}
+${renderDowntime(results)}
+
+${renderFiltering(results)}
+
+${renderLarge(results)}
+
+${renderHandSettings(results)}
 
 ${renderTopicData(results)}
 `;

@@ -16,6 +16,8 @@ export interface LimitSummary {
   readonly metric: string;
   readonly mean: number | null;
   readonly status: LimitStatus;
+  /** Present if the limit is borderline, but its mean lies beyond it. */
+  readonly isMeanBeyond?: true;
 }
 
 /** A protocol at its chosen settings. Its figures are from fresh seeds, if the sweep had a choice. `null` is not known. */
@@ -52,6 +54,11 @@ export interface ConclusionSummary {
   readonly groups: readonly GroupSummary[];
 }
 
+/** The protocols that meet the limits, the longest-lived first. */
+export function listEligible({ protocols }: GroupSummary): readonly string[] {
+  return Object.keys(protocols).filter((name) => protocols[name].state === "counts");
+}
+
 type Estimated = { readonly mean: number; readonly interval?: { readonly low: number; readonly high: number } | null };
 
 const toQuantity = (value: Estimated | null | undefined): Quantity | null =>
@@ -75,12 +82,15 @@ export function summariseConclusion(study: Study, metrics: readonly string[] = [
   const groups = conclusion.groups.map(({ factors, outcome, protocols }, group): GroupSummary => {
     const { entries, leaders } = decision.groups[group];
     const summaries = protocols.map(({ protocol, settings, limits, value, ratio }, rank) => {
-      const { state, quoted } = entries[rank];
+      const { state, quoted, limits: checked } = entries[rank];
       const measure = (path: string) => toQuantity(estimateMetric(quoted, path, decision.rule.method));
       const summary: EntrySummary = {
         state,
         settings,
-        limits: limits.map(({ text, metric, value, status }) => ({ text, metric, mean: value?.mean ?? null, status })),
+        limits: limits.map(({ text, metric, value, status }, i) => ({
+          ...{ text, metric, mean: value?.mean ?? null, status },
+          ...(status === "borderline" && checked[i]?.isMetByMean === false && { isMeanBeyond: true as const }),
+        })),
         objective: toQuantity(value),
         ratio: toQuantity(ratio),
         metrics: Object.fromEntries(metrics.map((path) => [path, measure(path)])),

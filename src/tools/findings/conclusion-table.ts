@@ -14,8 +14,20 @@ export function describeOutcome({ outcome, leaders }: GroupSummary, nameOf: Name
   return outcome === "undecided" ? outcome : texts[outcome];
 }
 
-/** Each protocol's lifetime in days, its limits and its chosen settings, in which a leading dot stands for `protocols.KEY.`. */
-export function conclusionTable({ protocols }: GroupSummary, nameOf: Namer): string {
+/** In a setting, a leading dot stands for `protocols.KEY.`. */
+const listSettings = (protocol: string, { settings }: EntrySummary): string =>
+  cellOverrides(settings)
+    .map((text) => code(text.replace(`protocols.${protocol}.`, ".")))
+    .join(", ");
+
+/** For settings that are too many for a column of {@link conclusionTable}. */
+export function settingsTable({ protocols }: GroupSummary, nameOf: Namer): string {
+  const rows = Object.entries(protocols).map(([protocol, entry]) => [nameOf(protocol), listSettings(protocol, entry)]);
+  return table(["Protocol", "Chosen settings"], rows);
+}
+
+/** Each protocol's lifetime in days, its limits and its chosen settings. */
+export function conclusionTable({ protocols }: GroupSummary, nameOf: Namer, hasSettings = true): string {
   const entries = Object.entries(protocols);
   // Only a protocol that fails the default reliability target lists it.
   const limits = [...new Map(entries.flatMap(([, one]) => one.limits.map((limit) => [limit.text, limit]))).values()];
@@ -29,9 +41,7 @@ export function conclusionTable({ protocols }: GroupSummary, nameOf: Namer): str
     entry.objective === null ? "n/a" : wholeWithInterval(entry.objective),
     entry.ratio === null ? "n/a" : ratio(entry.ratio),
     ...limitCells(entry),
-    cellOverrides(entry.settings)
-      .map((text) => code(text.replace(`protocols.${protocol}.`, ".")))
-      .join(", "),
+    hasSettings ? listSettings(protocol, entry) : "",
   ]);
   return table(["Protocol", "Lifetime, days", "÷ first", ...limits.map(limitName), "Chosen settings"], rows);
 }

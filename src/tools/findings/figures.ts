@@ -2,58 +2,82 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { TopLevelSpec } from "vega-lite";
+import { survivalSpec } from "../../../reports/figure/survival-spec.ts";
 import { renderPng } from "../../../reports/render/png.ts";
 import { renderSpec } from "../../../reports/render/svg.ts";
 import { DAYS_PER_YEAR } from "../../study/conclusion/index.ts";
 import { root } from "../project.ts";
-import { barSpec, COLOURS, forestSpec } from "./charts.ts";
-import { CONDITIONS, type Condition, entrantsAt, listHeadlines, nameOf } from "./headlines.ts";
-import { meanValue } from "./standings.ts";
+import { lineSpec } from "./charts.ts";
+import { capitalise } from "./format.ts";
+import { downtimePercent } from "./outage-scenario.ts";
+import { PROTOCOL_NAMES } from "./standings.ts";
 import type { Results } from "./summary.ts";
-import { isFragile } from "./tables.ts";
 import { TOPICS } from "./topics/index.ts";
 
 /** Sharp at twice the width at which the pages show a figure. */
 const PNG_SCALE = 2;
 
-function winnersSpec(results: Results): TopLevelSpec {
-  const { tree, fullStack, subscribers, moving } = listHeadlines(results);
-  const rows = [...tree, ...fullStack, ...subscribers, ...moving].map((one) => ({
-    ...one.ratio,
-    label: `${CONDITIONS[one.condition]}, ${nameOf(one.condition, one.own.protocol)}${isFragile(one) ? " *" : one.variations.length === 0 ? " (not varied)" : ""}`,
-    colour: COLOURS[one.winner === "own" ? "resonance" : one.winner === "rival" ? "rival" : "other"],
-  }));
-  return forestSpec(["Lifetime, Resonance ÷ the better of MQTT and MQTT-SN"], rows);
+function downtimeSpec({ downtime }: Results): TopLevelSpec {
+  return lineSpec({
+    x: { title: "The gateway's downtime, %", values: [0.1, 0.3, 1, 3], format: "~g" },
+    y: { title: "Lifetime, MQTT-SN ÷ the full stack", values: [0.1, 0.2, 0.3, 0.5, 0.7, 1, 1.5, 2], format: "~g" },
+    yScale: "log",
+    legend: "RPL's DIS interval",
+    baseline: 1,
+    points: downtime.points.map(({ disInterval, outageMin, ratio: { mean, ...interval } }) => ({
+      series: disInterval,
+      x: downtimePercent(outageMin),
+      y: mean,
+      ...interval,
+    })),
+  });
 }
 
-/** @param labels by protocol */
-function lifetimeSpec(
-  results: Results,
-  condition: Condition,
-  labels: { readonly [protocol: string]: string },
-): TopLevelSpec {
-  const entrants = entrantsAt(results, condition);
-  const rows = Object.entries(labels).map(([protocol, label]) => ({
-    label,
-    value: meanValue(entrants[protocol]) / DAYS_PER_YEAR,
-    colour: COLOURS[["resonance", "tree"].includes(protocol) ? "resonance" : "rival"],
-  }));
-  return barSpec("Years until the first battery is empty", rows);
+function filteringSpec({ filtering }: Results): TopLevelSpec {
+  const periodsS = [...new Set(filtering.points.map(({ everyS }) => everyS))];
+  return lineSpec({
+    x: { title: "Time between samples, s", values: periodsS, format: "~g" },
+    y: { title: "Lifetime, filtered ÷ every sample", values: [1, 1.5, 2, 3, 5, 7, 10], format: "~g" },
+    yScale: "log",
+    legend: "Filter",
+    baseline: 1,
+    points: filtering.points.map(({ protocol, everyS, gain: { mean, ...interval } }) => ({
+      series: protocol === "tree" ? "semantic" : "deadband",
+      x: everyS,
+      y: mean,
+      ...interval,
+    })),
+  });
+}
+
+/** The figure that `report --metric alive --by time` draws. */
+function lifeSpec({ near: { livingNodes } }: Results): TopLevelSpec {
+  const nameOf = (protocol: string) => capitalise(PROTOCOL_NAMES[protocol].replace(/^the /, ""));
+  const marks = livingNodes.flatMap(({ protocol, days, mean, low, high }) =>
+    days.map((day, i) => ({
+      panel: "",
+      line: nameOf(protocol),
+      x: day / DAYS_PER_YEAR,
+      mean: 100 * mean[i],
+      low: 100 * low[i],
+      high: 100 * high[i],
+    })),
+  );
+  return survivalSpec({
+    xTitle: "Time, years",
+    yTitle: "Living nodes, %",
+    panels: [""],
+    panelsPerCase: 1,
+    lines: livingNodes.map(({ protocol }) => nameOf(protocol)),
+    marks,
+    note: "",
+    size: { width: 330, height: 140 },
+  });
 }
 
 /** Rewrites docs/figures. */
 export async function writeFigures(results: Results): Promise<void> {
-  const deadbands = { mqtt: "MQTT, deadband", "mqtt-sn": "MQTT-SN, deadband" };
-  const specs = {
-    winners: winnersSpec(results),
-    filtering: lifetimeSpec(results, "mains/hall", {
-      "mqtt-periodic": "MQTT, every sample",
-      "mqtt-sn-periodic": "MQTT-SN, every sample",
-      ...deadbands,
-      tree: "Resonance, filter only",
-    }),
-    "one-sink": lifetimeSpec(results, "battery/50", { ...deadbands, resonance: "Resonance, all five parts" }),
-  };
+  const specs = { downtime: downtimeSpec(results), filtering: filteringSpec(results), life: lifeSpec(results) };
   const ofTopics = TOPICS.flatMap(({ write }) => Object.entries(write(results).figures ?? {}));
   for (const [name, spec] of [...Object.entries(specs), ...ofTopics])
     writeFileSync(join(root, `docs/figures/${name}.png`), await renderPng(await renderSpec(spec), PNG_SCALE));

@@ -19,6 +19,7 @@ export function wholeWithInterval({ mean, low = mean, high = mean }: Quantity): 
   return whole(low) === whole(high) ? whole(mean) : `${whole(mean)} (${whole(Math.max(0, low))}–${whole(high)})`;
 }
 
+export const capitalise = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 export const code = (text: string) => `\`${text}\``;
 export const listAll = (texts: readonly string[]) => new Intl.ListFormat("en-GB").format(texts);
 

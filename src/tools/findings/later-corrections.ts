@@ -8,7 +8,7 @@ const listNames = (names: readonly string[]): string => listAll(names.map((name)
 
 /** Names the version that measured most studies, and then the exceptions. */
 export function describeVersions(versions: Results["versions"]): string {
-  const studiesByVersion = Map.groupBy(Object.keys(versions), (name) => listAll(versions[name]));
+  const studiesByVersion = Map.groupBy(Object.keys(versions), (name) => versions[name]);
   const [[usual], ...others] = [...studiesByVersion].sort(([, one], [, other]) => other.length - one.length);
   const exceptions = others.map(([version, names]) => `${listNames(names)} (${version})`);
   return `The results were measured with resonance-sim ${usual}${others.length > 0 ? `, except for ${listAll(exceptions)}` : ""}.`;

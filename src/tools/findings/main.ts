@@ -1,16 +1,13 @@
 /** Reruns the experiments behind docs/findings.md, and rewrites their summaries, the figures and the pages that quote them. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { ThreadPool } from "../../platform/node/thread-pool.ts";
 import { read, root } from "../project.ts";
 import { summariseClaims } from "./claims.ts";
 import { writeFigures } from "./figures.ts";
 import { needsRecording, parseOptions, USAGE } from "./options.ts";
 import { renderPages } from "./pages.ts";
-import { runQuestion } from "./run-question.ts";
 import { summariseStudy } from "./run-study.ts";
-import { findStale, keepActionable, remedies } from "./staleness.ts";
-import { QUESTIONS } from "./studies.ts";
+import { findStale, keepActionable, remedy } from "./staleness.ts";
 import { cpuTimeS, missingRecording, readResults, type SummaryName, saveStudy } from "./summary.ts";
 
 function readOptions() {
@@ -39,21 +36,17 @@ async function runStudy(name: SummaryName): Promise<void> {
   console.error(`${name} took ${Math.round(cpuTimeS() - startS)} s of CPU time.`);
 }
 
-const threads = new ThreadPool();
 for (const name of names) {
   if (missingRecording(name)) console.error(`${needsRecording(name)} Its stored summary is kept.`);
-  else if (name in QUESTIONS) await runQuestion(name, QUESTIONS[name], { ...options, threads });
-  else await runStudy(name as SummaryName);
+  else await runStudy(name);
 }
-await threads.end();
 console.log(`Used ${Math.round(cpuTimeS())} s of CPU time.`);
 
 const stale = findStale();
 const mismatched = stale.filter(({ cause }) => cause !== "resultChanges");
 if (mismatched.length > 0) {
-  const commands = remedies(mismatched).join("\n");
   console.error(
-    `The paper is unchanged, since summaries are missing or their scenarios have changed. Run:\n${commands}`,
+    `The paper is unchanged, since summaries are missing or their scenarios have changed. Run:\n${remedy(mismatched)}`,
   );
   process.exit(1);
 }
@@ -68,9 +61,8 @@ console.log(`Wrote ${Object.keys(pages).join(", ")} and docs/figures/.`);
 
 const lagging = keepActionable(stale);
 if (lagging.length > 0) {
-  const commands = remedies(lagging).join("\n");
   console.error(
-    `Some results predate corrections of the models, which the paper lists. To measure them again, run:\n${commands}`,
+    `Some results predate corrections of the models, which the paper lists. To measure them again, run:\n${remedy(lagging)}`,
   );
-  if (lagging.some(({ name }) => names.includes(name))) process.exitCode = 1;
+  if (lagging.some(({ name }) => names.includes(name as SummaryName))) process.exitCode = 1;
 }

@@ -2,32 +2,31 @@
 import { wholePercent } from "../../../reports/number-format.ts";
 import { renderAppendix } from "./appendix.ts";
 import { times } from "./format.ts";
-import { entrantsAt } from "./headlines.ts";
+import { renderMap } from "./map-table.ts";
 import { renderPaper } from "./paper.ts";
 import type { Stale } from "./staleness.ts";
-import { divide } from "./standings.ts";
+import { filterGain, groupOf, leadOver } from "./standings.ts";
 import { checkStatements } from "./statements.ts";
 import type { Results } from "./summary.ts";
-import { summariseAccelerators } from "./topics/accelerators.ts";
 import { TOPICS } from "./topics/index.ts";
 import { renderTopic } from "./topics/topic.ts";
 import { renderUnfilteredAccuracies } from "./topics/trained-encoders.ts";
 
 function renderMainFindings(results: Results): string {
-  const [hall, campus] = [entrantsAt(results, "mains/hall"), entrantsAt(results, "battery/50")];
-  return `**Filtering saves energy, and MQTT can filter too.** In a factory hall with mains-powered relays, Resonance's filter makes the batteries last ${times(divide(hall.tree, hall["mqtt-sn-periodic"]))} as long as sending every sample by MQTT-SN, at a higher error. A simple deadband does the same for MQTT.
+  const near = groupOf(results.near);
+  return `The simulator tuned each protocol within the same limits on error, loss and latency.
 
-<img src="docs/figures/filtering.png" width="470" alt="Lifetimes of two protocols that send every sample, and of three that filter">
+${renderMap(results, false)}
 
-**Gossip costs battery life where nodes only report to a gateway.** With both sides tuned, the full stack lasts ${wholePercent(divide(campus.resonance, campus["mqtt-sn"]).mean)} as long as MQTT-SN. MQTT-SN's lead can vanish if a relay fails, and reverses if its routing (RPL) keeps Contiki-NG's default timers. A plain flood does win where every node needs every reading.
+1. **Near a reliable gateway, MQTT-SN lasts ${times(leadOver(near, "full-stack"))} as long as Resonance's full stack.** A gateway that is down 1 % of the time takes most of that lead, and one failed relay can reverse it.
+2. **Where nodes move in and out of the gateway's range, only floods meet the limits.** On a scalar reading, they need no vectors for that.
+3. **A filter pays if samples are frequent, and MQTT can filter too.** With a deadband, sleepy nodes last ${times(filterGain(results, "mqtt-sn", 1))} as long at one sample per second, but only ${wholePercent(filterGain(results, "mqtt-sn", 60).mean - 1)} longer at one per minute.
 
-<img src="docs/figures/one-sink.png" width="470" alt="Lifetimes of MQTT, MQTT-SN and the full Resonance stack on 50 nodes">
+This is the whole life of the first network, with a reliable gateway:
 
-${summariseAccelerators(results)}
+<img src="docs/figures/life.png" width="480" alt="The share of living nodes against time, for six protocols near a gateway">
 
-<img src="docs/figures/accelerator.png" width="470" alt="The accelerator's gain in lifetime against the size of the encoder">
-
-[When does Resonance beat MQTT?](docs/findings.md) has all findings, their intervals, the assumptions that reverse them, and the version that measured them.
+[When does Resonance beat MQTT?](docs/findings.md) has the method, and the conditions that overturn each cell.
 
 `;
 }

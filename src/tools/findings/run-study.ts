@@ -3,24 +3,27 @@ import assert from "node:assert/strict";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { sweepInFolder } from "../../features/sweep/index.ts";
-import { root } from "../project.ts";
-import type { StudyDefinition } from "./definition.ts";
+import { writeAtomically } from "../../platform/node/atomic-file.ts";
+import { TUNED_FILE } from "../../study/store/study-files.ts";
+import { read, root } from "../project.ts";
 import { prepareInputs } from "./recordings.ts";
-import { STUDIES, type StudyName } from "./studies.ts";
-import { currentProvenance, hashStudy, type Summary } from "./summary.ts";
+import type { StudyName } from "./studies.ts";
+import { currentProvenance, hashStudy, resolveStudy, type Summary } from "./summary.ts";
 
-/** Simulates what `out/findings/NAME` lacks, and summarises it. */
+/** Simulates what `out/findings/NAME` lacks, and summarises it. It also rewrites the scenario that derives from the study, if there is one. */
 export async function summariseStudy(name: StudyName, workers: number | undefined): Promise<Summary> {
-  const definition: StudyDefinition = STUDIES[name];
-  const { file, set = [], only, seeds, measure } = definition;
+  const definition = resolveStudy(name);
+  const { file, set = [], only, seeds, measure, derived } = definition;
   const provenance = currentProvenance(hashStudy(name, [file]));
-  const folder = join(root, "out/findings", name);
-  mkdirSync(folder, { recursive: true });
+  const folder = `out/findings/${name}`;
+  mkdirSync(join(root, folder), { recursive: true });
   const inputs = await prepareInputs(definition, workers);
   const request = { file: join(root, file), set: [...inputs.set, ...set], seed: undefined, only, seeds };
-  const { failed, ...swept } = await sweepInFolder(request, folder, { workers, hasPage: false, onNote: console.error });
+  const options = { workers, hasPage: false, onNote: console.error };
+  const { failed, ...swept } = await sweepInFolder(request, join(root, folder), options);
   const study = swept.study!;
   assert.equal(failed, 0, `${failed} simulations of ${name} failed.`);
+  if (derived) await writeAtomically(join(root, derived.file), [derived.write(read(`${folder}/${TUNED_FILE}`), study)]);
   const results = { file, nodes: study.nodes, seeds: study.seeds.length, ...measure(study, inputs.models) };
   return { provenance, files: [file], results };
 }

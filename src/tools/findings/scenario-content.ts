@@ -2,9 +2,7 @@
 import { parse } from "yaml";
 
 export interface ScenarioContent {
-  readonly protocols: { readonly [name: string]: unknown };
-  readonly verdict?: { readonly require?: readonly string[] };
-  readonly sweep?: { readonly except?: unknown };
+  readonly protocols: { readonly [name: string]: object | null };
   readonly [setting: string]: unknown;
 }
 

@@ -2,14 +2,13 @@
 import type { ResultChange } from "../../run/result-changes.ts";
 import { has } from "../project.ts";
 import { changesAffecting, partsUsedBy } from "./affected.ts";
-import type { Mode, Provenance, Variation } from "./definition.ts";
-import { hashTuning, planMeasurement, planRow } from "./question-plan.ts";
-import { choiceFor, type Measurement, readQuestion } from "./question-summary.ts";
-import { QUESTIONS, STUDIES } from "./studies.ts";
+import type { Provenance, StudyDefinition } from "./definition.ts";
+import { STUDIES } from "./studies.ts";
 import {
   hashStudy,
   missingRecording,
   readSummary,
+  resolveStudy,
   SOURCES,
   type Sources,
   SUMMARY_NAMES,
@@ -21,19 +20,13 @@ type Cause =
   | { readonly cause: "missing" | "scenario" }
   | { readonly cause: "resultChanges"; readonly changes: readonly ResultChange[] };
 
-export type Stale = Cause & {
-  readonly name: string;
-  /** What brings it up to date. */
-  readonly mode: Mode;
-  /** The row and protocol of a question. */
-  readonly part?: string;
-};
+export type Stale = Cause & { readonly name: string };
 
 /**
  * Why a stored result is stale; empty if it is not.
  * @param parts the parts of the models that it uses; `undefined` if any change can affect it
  */
-export function findCauses(
+function findCauses(
   stored: Provenance,
   scenarioHash: string,
   parts: ReadonlySet<string> | undefined,
@@ -48,53 +41,21 @@ export function findCauses(
 }
 
 function checkStudy(name: SummaryName, sources: Sources): readonly Stale[] {
-  if (!has(summaryPath(name))) return [{ name, mode: "confirm", cause: "missing" }];
+  const definition: StudyDefinition | undefined = name === "claims" ? undefined : STUDIES[name];
+  const needed = [name, definition?.settingsOf ?? name] as readonly SummaryName[];
+  if (!needed.map(summaryPath).every(has)) return [{ name, cause: "missing" }];
   const { provenance, files } = readSummary(name);
   // The claims' trials change their scenarios in code, so any change can affect them.
-  const study = name === "claims" ? undefined : STUDIES[name];
+  const study = name === "claims" ? undefined : resolveStudy(name);
   const hash = hashStudy(name, study === undefined ? files : [study.file], sources);
   // Loading a grid is slow, and needless without later changes.
   const parts = study && provenance.changeCount < sources.changes.length ? partsUsedBy(study) : undefined;
-  return findCauses(provenance, hash, parts, sources).map((cause) => ({ name, mode: "confirm", ...cause }));
-}
-
-function checkQuestion(name: string, sources: Sources): readonly Stale[] {
-  const [question, { rows }] = [QUESTIONS[name], readQuestion(name, QUESTIONS[name])];
-  return Object.entries(question.rows).flatMap(([rowName, row]) => {
-    const plan = planRow(question, row, sources.read(question.file));
-    return plan.protocols.flatMap((protocol) => {
-      const stale = (mode: Mode, cause: Cause): Stale => ({ name, mode, ...cause, part: `${rowName}, ${protocol}` });
-      const { tuning } = rows[row.settingsOf ?? rowName]?.[protocol] ?? {};
-      const { confirmed, varied } = rows[rowName]?.[protocol] ?? {};
-      const check = (mode: Mode, variation: Variation, stored: Measurement | undefined) => {
-        const choice = choiceFor(tuning, variation);
-        if (choice === undefined) return [stale("tune", { cause: "missing" }), stale(mode, { cause: "missing" })];
-        if (stored === undefined) return [stale(mode, { cause: "missing" })];
-        const { hash, parts } = planMeasurement(plan, protocol, choice.settings, variation);
-        return findCauses(stored.provenance, hash, parts, sources).map((cause) => stale(mode, cause));
-      };
-      // The stored settings may not even load with a changed scenario.
-      if (tuning !== undefined && row.settingsOf === undefined && tuning.hash !== hashTuning(plan, protocol))
-        return [stale("tune", { cause: "scenario" })];
-      const variations = Object.entries(row.variations ?? {}).filter(
-        ([, { only }]) => only?.includes(protocol) ?? true,
-      );
-      return [
-        ...check("confirm", {}, confirmed),
-        ...variations.flatMap(([label, one]) => check("vary", one, varied?.[label])),
-      ];
-    });
-  });
+  return findCauses(provenance, hash, parts, sources).map((cause) => ({ name, ...cause }));
 }
 
 /** The results that are missing or stale, each with the cause. */
-export function findStale(
-  names: readonly string[] = [...Object.keys(QUESTIONS), ...SUMMARY_NAMES],
-  sources = SOURCES,
-): readonly Stale[] {
-  return names.flatMap((name) =>
-    name in QUESTIONS ? checkQuestion(name, sources) : checkStudy(name as SummaryName, sources),
-  );
+export function findStale(names: readonly string[] = SUMMARY_NAMES, sources = SOURCES): readonly Stale[] {
+  return names.flatMap((name) => checkStudy(name as SummaryName, sources));
 }
 
 /** Leaves out what a contributor without the recording cannot rerun, unless its scenario has changed. */
@@ -102,10 +63,7 @@ export function keepActionable(stale: readonly Stale[], sources = SOURCES): read
   return stale.filter(({ name, cause }) => cause !== "resultChanges" || !missingRecording(name, sources));
 }
 
-/** The commands that bring stale results up to date, in their order. */
-export function remedies(stale: readonly Stale[]): readonly string[] {
-  return Object.entries({ tune: " --tune", confirm: "", vary: " --vary" }).flatMap(([mode, flag]) => {
-    const names = new Set(stale.flatMap((one) => (one.mode === mode ? one.name : [])));
-    return names.size === 0 ? [] : `npm run findings -- ${[...names].join(" ")}${flag} --stale`;
-  });
+/** The command that brings stale results up to date. */
+export function remedy(stale: readonly Stale[]): string {
+  return `npm run findings -- ${[...new Set(stale.map(({ name }) => name))].join(" ")} --stale`;
 }

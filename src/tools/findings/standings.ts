@@ -1,140 +1,82 @@
-/** Compares the stored runs of a row's protocols, by the rules of docs/guides/comparison.md. */
-import assert from "node:assert/strict";
-import { meanOf } from "../../run/statistics/averages.ts";
-import { type DecisionEntry, type DecisionRule, decideField, STUDY_ALPHA } from "../../study/conclusion/index.ts";
-import { meanEstimate, ratioEstimate } from "../../study/estimate.ts";
-import type { Measures } from "../../study/study.ts";
-import { LIFETIME, toValue, type Value } from "./contest.ts";
-import type { QuestionDefinition } from "./definition.ts";
+/** Reads the stored results of the paper: who leads, by how much, and what another condition changes. */
 import {
-  type Choice,
-  choiceFor,
-  type LimitResult,
-  type Measurement,
-  type QuestionSummary,
-} from "./question-summary.ts";
+  type ConclusionSummary,
+  type EntrySummary,
+  type GroupSummary,
+  type LimitSummary,
+  listEligible,
+} from "./conclusion-summary.ts";
+import { type Quantity, TIE_FACTOR, type Value } from "./contest.ts";
+import { type CellName, type RowName, variationsOf } from "./definitions/map.ts";
+import type { Results } from "./summary.ts";
 
-/** A protocol at its chosen settings. */
-export interface Entrant extends Choice, Pick<Measurement, "limits" | "bySeed" | "warnings"> {
-  readonly protocol: string;
-}
-
-export type Entrants = { readonly [protocol: string]: Entrant & Measurement };
-
-/** The protocols that ran in a row, or in one of its variations. */
-export function entrantsOf(
-  question: QuestionDefinition,
-  { rows }: QuestionSummary,
-  name: string,
-  label?: string,
-): Entrants {
-  const row = question.rows[name];
-  const variation = label === undefined ? {} : row.variations![label];
-  const entrants = Object.entries(rows[name]).flatMap(([protocol, { confirmed, varied }]) => {
-    const measured = label === undefined ? confirmed : varied?.[label];
-    const choice = choiceFor(rows[row.settingsOf ?? name][protocol]?.tuning, variation);
-    return measured === undefined ? [] : [[protocol, { protocol, ...choice, ...measured }]];
-  });
-  return Object.fromEntries(entrants);
-}
-
-const valuesOf = ({ bySeed }: Entrant, metric = LIFETIME) => bySeed[metric].map((value) => value ?? undefined);
-
-/** An entrant's mean over the seeds. */
-export const meanValue = (entrant: Entrant, metric = LIFETIME): number =>
-  meanOf(valuesOf(entrant, metric).filter((value) => value !== undefined));
-
-export const estimateOf = (entrant: Entrant, metric = LIFETIME): Value =>
-  toValue(meanEstimate(valuesOf(entrant, metric), "student"));
-
-/** One entrant's metric divided by another's, paired by seed. */
-export const divide = (a: Entrant, b: Entrant, metric = LIFETIME): Value =>
-  toValue(ratioEstimate(valuesOf(a, metric), valuesOf(b, metric), "student"));
-
-/** The limits that exclude an entrant. A setting that did not qualify while tuning does not profit from a wide interval. */
-export function missedLimits({ limits, qualifies }: Entrant): readonly LimitResult[] {
-  return limits.filter(({ status, isMetByMean }) => status === "missed" || !(qualifies || isMetByMean));
-}
-
-export const isEligible = (entrant: Entrant): boolean => missedLimits(entrant).length === 0;
-
-/** The longest-lived of those within the limits, or else of all. */
-function bestOf(entrants: readonly Entrant[]): Entrant {
-  assert.ok(entrants.length > 0, "A comparison has no rival.");
-  return entrants.toSorted((a, b) => Number(isEligible(b)) - Number(isEligible(a)) || meanValue(b) - meanValue(a))[0];
-}
-
-/** `neither` meets the limits. */
-export type Winner = "own" | "rival" | "tie" | "undecided" | "neither";
-
-export interface Contest {
-  readonly own: Entrant;
-  readonly rival: Entrant;
-  /** Of their lifetimes. */
-  readonly ratio: Value;
-  readonly winner: Winner;
-}
-
-/** Compares an entrant with the best of its rivals, by the product's own decision. */
-export function compare(own: Entrant, rivals: readonly Entrant[]): Contest {
-  const rival = bestOf(rivals);
-  const isOwnFirst = bestOf([own, rival]) === own;
-  const ranked = isOwnFirst ? new Set([own, rival, ...rivals]) : [rival, own];
-  const tuning = { choices: [], choosingSeeds: 0, judging: [...valuesOf(own).keys()] };
-  const { outcome, entries } = decideField({
-    entries: Array.from(ranked, toEntry),
-    rule: RULE,
-    tuning,
-    isPending: false,
-  });
-  const winners = {
-    winner: isOwnFirst ? "own" : "rival",
-    tie: "tie",
-    undecided: "undecided",
-    none: "neither",
-  } as const;
-  // The paper reports that both miss a limit, even where other settings might not.
-  return { own, rival, ratio: divide(own, rival), winner: entries[0].state === "out" ? "neither" : winners[outcome] };
-}
-
-/** The limits were checked when the runs were stored. */
-const RULE: DecisionRule = {
-  question: {
-    objective: { kind: "firstBattery", metric: LIFETIME, isMoreBetter: true },
-    hasObjective: true,
-    limits: [],
-    mayMiss: 1,
-    checksPdr: false,
-  },
-  isSequential: false,
-  method: "student",
-  alpha: STUDY_ALPHA,
+/** The contenders, by their keys in the scenarios. */
+export const PROTOCOL_NAMES: { readonly [protocol: string]: string } = {
+  mqtt: "MQTT",
+  "mqtt-sn": "MQTT-SN",
+  "mqtt-sn-tsch": "MQTT-SN on TSCH",
+  tree: "the tree",
+  "full-stack": "the full stack",
+  flood: "the plain flood",
 };
 
-/** An entrant as an entry whose runs hold only their lifetimes. */
-function toEntry(entrant: Entrant): DecisionEntry {
-  const { protocol, settings, qualifies } = entrant;
-  const worlds = valuesOf(entrant).map((firstDead) => ({ lifeDays: { firstDead } }) as Measures);
-  const arm = {
-    id: protocol,
-    protocol,
-    kind: protocol,
-    readsTruth: false,
-    choices: settings,
-    circumstances: {},
-    worlds,
-  };
-  const state = isEligible(entrant) ? "counts" : "out";
-  return {
-    arm,
-    simulated: arm,
-    quoted: arm,
-    value: meanEstimate(valuesOf(entrant), RULE.method),
-    limits: [],
-    target: { state: "counts", missedShare: 0, failure: undefined },
-    state,
-    hasLapsed: qualifies && state === "out",
-    isChosenByMeans: false,
-    choice: undefined,
-  };
+export const isFlood = (protocol: string): boolean => protocol === "full-stack" || protocol === "flood";
+
+/** The conclusion of a study without factors. */
+export const groupOf = ({ groups: [group] }: ConclusionSummary): GroupSummary => group;
+
+/** As in docs/statistics.md: by over 5 %, with an interval that excludes equality. */
+const isBeaten = ({ ratio }: EntrySummary): boolean =>
+  ratio?.high !== undefined && ratio.high < 1 && ratio.mean < 1 / TIE_FACTOR;
+
+/** The winner, or else the longest-lived eligible protocol and those that it does not beat. */
+export function listLeaders(group: GroupSummary): readonly string[] {
+  return listEligible(group).filter((name) => !isBeaten(group.protocols[name]));
+}
+
+/** The first protocol's lifetime divided by another's. */
+export function leadOver(group: GroupSummary, protocol: string): Quantity {
+  const { mean, low = mean, high = mean } = group.protocols[protocol].ratio!;
+  return { mean: 1 / mean, low: 1 / high, high: 1 / low };
+}
+
+/** The best eligible flood if the first protocol has routes, and the reverse. */
+export function findRival(group: GroupSummary): string | undefined {
+  const [first, ...others] = listEligible(group);
+  return others.find((name) => isFlood(name) !== isFlood(first));
+}
+
+/** The limits that a protocol's means miss. On a variation's few seeds, an interval can span a limit that the mean misses by far. */
+export const listMissedLimits = ({ limits }: EntrySummary): readonly LimitSummary[] =>
+  limits.filter(({ status, isMeanBeyond }) => status === "missed" || isMeanBeyond);
+
+export const meetsLimits = (entry: EntrySummary): boolean => listMissedLimits(entry).length === 0;
+
+export interface Upset {
+  /** Completes "with …". */
+  readonly label: string;
+  /** The limits that the cell's best protocol misses; none if it only loses its lead. */
+  readonly missed: readonly LimitSummary[];
+}
+
+/** The conditions under which a cell's leaders all miss a limit, or lose their lead over the other kind of protocol. */
+export function findUpsets(results: Results, row: RowName, cell: CellName): readonly Upset[] {
+  const own = listLeaders(groupOf(results[cell]));
+  const isOtherKind = (name: string) => own.every((leader) => isFlood(leader) !== isFlood(name));
+  return variationsOf(row, cell).flatMap(({ name, label }): Upset[] => {
+    const group = groupOf(results[name]);
+    const isWithin = (protocol: string) => protocol in group.protocols && meetsLimits(group.protocols[protocol]);
+    if (!own.some(isWithin)) return [{ label, missed: listMissedLimits(group.protocols[own[0]]) }];
+    return listLeaders(group).filter(isWithin).some(isOtherKind) ? [{ label, missed: [] }] : [];
+  });
+}
+
+/** MQTT-SN's lifetime divided by the full stack's, with one outage in two days. */
+export function downtimeRatio({ downtime }: Results, disInterval: string, outageMin: number): Value {
+  return downtime.points.find((one) => one.disInterval === disInterval && one.outageMin === outageMin)!.ratio;
+}
+
+/** A filtering protocol's lifetime divided by that of sending every sample. */
+export function filterGain({ filtering }: Results, protocol: string, everyS: number): Value {
+  return filtering.points.find((one) => one.protocol === protocol && one.everyS === everyS)!.gain;
 }

@@ -1,89 +1,87 @@
-/** What the sentences of the paper and the README assert, as conditions on the results. */
-import { LIFETIME, TIE_FACTOR, type Value } from "./contest.ts";
-import { isTie, requireStatements, type Statements } from "./guards.ts";
+/** The conditions on which the sentences of the paper and the README hold. */
+import { type GroupSummary, listEligible } from "./conclusion-summary.ts";
+import { TIE_FACTOR } from "./contest.ts";
+import { cellsOf, ROW_NAMES, ROWS } from "./definitions/map.ts";
+import { requireStatements } from "./guards.ts";
 import {
-  DEFAULT_RPL,
-  entrantsAt,
-  FAILED_RELAY,
-  LISTENING_LEAVES,
-  listHeadlines,
-  TIGHT_LIMIT,
-  variationOf,
-  WIDE_FIELD,
-} from "./headlines.ts";
-import { type Contest, compare, divide, isEligible, meanValue, type Winner } from "./standings.ts";
+  downtimeRatio,
+  filterGain,
+  findRival,
+  groupOf,
+  isFlood,
+  leadOver,
+  listLeaders,
+  meetsLimits,
+} from "./standings.ts";
 import type { Results } from "./summary.ts";
 
-const endIn = (winner: Winner, ...contests: Contest[]) => contests.every((one) => one.winner === winner);
-const neverWins = (...contests: Contest[]) => contests.every(({ winner }) => winner !== "own");
-/** What the prose calls "hardly changes". */
-const isNear = ({ mean }: Value) => Math.abs(mean - 1) < 0.15;
+const daysOf = ({ protocols }: GroupSummary, protocol: string): number => protocols[protocol].objective!.mean;
+const isLevel = (a: number, b: number): boolean => Math.max(a / b, b / a) <= TIE_FACTOR;
 
-function aboutNetworks(results: Results): Statements {
-  const headlines = listHeadlines(results);
-  const {
-    tree,
-    fullStack,
-    subscribers,
-    flood: [flood],
-    moving: [standing, ...moving],
-  } = headlines;
-  const all = entrantsAt(results, "all-subscribe/all");
-  const [, , largest] = fullStack;
-  const [, , allSlow, allFast] = moving;
-  const wide = variationOf(allSlow, WIDE_FIELD);
-  const [hall, noGateway] = [entrantsAt(results, "mains/hall"), entrantsAt(results, "failure/both")];
-  return {
-    "filtering saves energy": divide(hall.tree, hall["mqtt-sn-periodic"]).low > TIE_FACTOR,
-    "a deadband saves as much": endIn("tie", tree[0]) && isTie(divide(hall.tree, hall.mqtt)) && neverWins(...tree),
-    "the full stack loses to MQTT-SN":
-      endIn("rival", ...fullStack.slice(0, 2)) && fullStack.every(({ rival }) => rival.protocol === "mqtt-sn"),
-    "on 2,000 nodes it is behind in every seed, but undecided":
-      endIn("undecided", largest) &&
-      largest.own.bySeed[LIFETIME].every((days, seed) => days! < largest.rival.bySeed[LIFETIME][seed]!),
-    "it wins against default timers": endIn("own", ...fullStack.map((one) => variationOf(one, DEFAULT_RPL))),
-    "a failed relay leaves the row open": endIn("undecided", variationOf(fullStack[0], FAILED_RELAY)),
-    "vectors add nothing on a scalar": fullStack.every(
-      ({ flood }) => flood!.ratio.low < TIE_FACTOR && neverWins(flood!),
-    ),
-    "parents have many children": fullStack.slice(1).every(({ rival }) => rival.warnings.includes("children")),
-    "a plain flood wins where all subscribe": endIn("own", flood),
-    "its undecided variations show a similar lead": flood.variations.every(
-      ({ winner, ratio }) => winner !== "undecided" || Math.abs(ratio.mean - flood.ratio.mean) < 0.1,
-    ),
-    "it has no candidate for 1 s": !variationOf(flood, TIGHT_LIMIT).own.qualifies,
-    "the full stack beats MQTT over TCP there": endIn("own", compare(all.resonance, [all.mqtt])),
-    "no side leads where all subscribe": endIn("undecided", ...subscribers),
-    "gossip wins there within a second": endIn("own", variationOf(subscribers[0], TIGHT_LIMIT)),
-    "vectors cost lifetime there": endIn("rival", subscribers[0].flood!),
-    "a spare gateway saves MQTT": isEligible(subscribers[1].rival),
-    "only gossip works without a gateway":
-      meanValue(noGateway.mqtt, "deliveryRatio") === 0 && isEligible(noGateway.resonance),
-    "MQTT-SN wins whether or not nodes move": [standing, ...moving].every(
-      ({ winner, rival }) => winner === "rival" && rival.protocol === "mqtt-sn",
-    ),
-    "only gossip meets the limits on a wider field":
-      isEligible(wide.own) && !isEligible(wide.rival) && wide.ratio.high < 1,
-    "neither leads after a failure if leaves listen": endIn("undecided", variationOf(fullStack[0], LISTENING_LEAVES)),
-    "the rival wins by the median node": [subscribers[0], flood].every(
-      ({ own, rival }) => divide(rival, own, "lifeDays.median").low > TIE_FACTOR,
-    ),
-    "a doubled warm-up keeps each winner but the flood, and adds none": Object.values(headlines)
-      .flat()
-      .every((one) => {
-        const { winner } = variationOf(one, "a doubled warm-up");
-        return one === flood
-          ? winner === "undecided"
-          : winner === one.winner || (one.winner === "undecided" && winner === "tie");
-      }),
-    "the fastest row holds in town only through MQTT":
-      variationOf(allFast, "the urban environment").rival.protocol === "mqtt",
-    "movement narrows the rival's lead": moving.every(({ ratio }) => ratio.mean > standing.ratio.mean),
-    "movement hardly changes gossip's cost": moving.every(({ own }) => isNear(divide(own, standing.own))),
-  };
+/** The days from the first tenth of the deaths to the last, as a share of the latter. */
+function spreadOfDeaths({ near }: Results, protocol: string): number {
+  const { days, mean } = near.livingNodes.find((one) => one.protocol === protocol)!;
+  const [first, last] = [0.9, 0.1].map((share) => days[mean.findIndex((alive) => alive <= share)]);
+  return 1 - first / last;
 }
 
-/** @throws with the statements that the results contradict */
+/** @throws if the results contradict a sentence */
 export function checkStatements(results: Results): void {
-  requireStatements(aboutNetworks(results), "paper.ts, pages.ts and statements.ts");
+  const [near, deep, subscribers, moving, grenoble] = ROW_NAMES.map((row) => groupOf(results[row]));
+  const onChannel26 = groupOf(results["grenoble-channel"]).protocols;
+  const [nearByHand, subscribersByHand] = [results["near-by-hand"], results["subscribers-by-hand"]];
+  const large = groupOf(results.large);
+  const isVaried = (row: (typeof ROW_NAMES)[number]) =>
+    cellsOf(row).every((cell) => {
+      const group = groupOf(results[cell]);
+      const rival = findRival(group);
+      const contenders: readonly string[] = ROWS[row].contenders;
+      return [listEligible(group)[0], rival ?? []].flat().every((name) => contenders.includes(name));
+    });
+  const statements = {
+    "the attempts to overturn a cell include its best protocol and its rival": ROW_NAMES.every(isVaried),
+    "near a gateway, MQTT-SN leads": [near, subscribers].every((group) => listLeaders(group).includes("mqtt-sn")),
+    "only floods serve moving nodes": listEligible(moving).length > 0 && listEligible(moving).every(isFlood),
+    "along a tunnel, a flood leads narrowly": isFlood(deep.leaders[0]) && leadOver(deep, "mqtt-sn").mean < 1.17,
+    "depth matters more": daysOf(near, "mqtt-sn") > 2 * daysOf(deep, "mqtt-sn"),
+    "the tree ties with MQTT-SN": [near, deep].every((one) => isLevel(daysOf(one, "tree"), daysOf(one, "mqtt-sn"))),
+    "the full stack at best ties with the plain flood": [near, deep, subscribers, moving].every(
+      (group) => daysOf(group, "full-stack") < TIE_FACTOR * daysOf(group, "flood"),
+    ),
+    "on the best channel, low-power listening wins": grenoble.leaders.join() === "mqtt-sn",
+    "on channel 26, only TSCH meets the limits": Object.entries(onChannel26).every(
+      ([protocol, entry]) => meetsLimits(entry) === (protocol === "mqtt-sn-tsch"),
+    ),
+    "1 % of downtime takes most of the lead":
+      downtimeRatio(results, "1 h", 30).mean - 1 < (leadOver(near, "full-stack").mean - 1) / 2,
+    "the default DIS interval reverses it": downtimeRatio(results, "30 s", 30).high < 1,
+    "5 min does as well as an hour": isLevel(
+      downtimeRatio(results, "5 min", 30).mean,
+      downtimeRatio(results, "1 h", 30).mean,
+    ),
+    "a filter pays if samples are frequent":
+      filterGain(results, "mqtt-sn", 1).low > 2 && filterGain(results, "mqtt-sn", 60).high < 1.2,
+    "the semantic filter gains no more": results.filtering.points.every(
+      ({ everyS, gain }) => gain.mean < TIE_FACTOR * filterGain(results, "mqtt-sn", everyS).mean,
+    ),
+    "flooding nodes die together": 2 * spreadOfDeaths(results, "full-stack") < spreadOfDeaths(results, "mqtt-sn"),
+    "MQTT-SN is first on the large network, and both meet the limits":
+      listEligible(large).join() === "mqtt-sn,full-stack",
+    "the tuner beats the hand for MQTT and MQTT-SN": [nearByHand, subscribersByHand].every(
+      ({ gains }) => gains.mqtt.mean > 1 && gains["mqtt-sn"].mean > 1,
+    ),
+    "the tuned flood loses to the old one, which meets the limits":
+      subscribersByHand.gains.flood.high < 1 && meetsLimits(groupOf(subscribersByHand).protocols["flood-by-hand"]),
+    "near a gateway, the old full stack lasts longer, at too high an error":
+      nearByHand.gains["full-stack"].high < 1 && !meetsLimits(groupOf(nearByHand).protocols["full-stack-by-hand"]),
+    "on the large network, the full stack lasts half as long": isLevel(
+      2 * daysOf(large, "full-stack"),
+      daysOf(near, "full-stack"),
+    ),
+    "a failed relay can reverse the lead": listEligible(groupOf(results["near-relay"]))[0] === "full-stack",
+    "the old settings change one winner":
+      listLeaders(groupOf(subscribersByHand)).includes("flood-by-hand") &&
+      listLeaders(groupOf(nearByHand)).every((name) => !isFlood(name.replace("-by-hand", ""))),
+  };
+  requireStatements(statements, "paper.ts and pages.ts");
 }

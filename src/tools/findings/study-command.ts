@@ -1,12 +1,26 @@
 /** The overrides of a study, and the command that repeats it. */
-import type { StudyDefinition } from "./definition.ts";
+import { basename } from "node:path";
+import { stringify } from "yaml";
+import type { Recording, StudyDefinition } from "./definition.ts";
+
+/** A value as `--set` takes it. */
+export const formatOverride = (path: string, value: unknown): string =>
+  `${path}=${stringify(value, { collectionStyle: "flow", lineWidth: 0 }).trim()}`;
+
+/** Where the selected lines of a recording are written. */
+export const extractPath = ({ file }: Recording): string => `out/findings/${basename(file, ".gz")}`;
 
 /**
  * The overrides that name a study's recording and its trained encoders.
- * @param dataFolder holds the public recordings
+ * @param folderOf the folder that an environment variable names
  */
-export function inputOverrides({ recording, training = [] }: StudyDefinition, dataFolder: string): readonly string[] {
-  return [...(recording === undefined ? [] : [`sensor.file=${dataFolder}/${recording}`]), ...training];
+export function inputOverrides(
+  { recording, training = [] }: StudyDefinition,
+  folderOf: (variable: string) => string,
+): readonly string[] {
+  if (recording === undefined) return training;
+  const path = recording.keepsLine ? extractPath(recording) : `${folderOf(recording.variable)}/${recording.file}`;
+  return [`${recording.setting}=${path}`, ...training];
 }
 
 /** The shell command that repeats a study in a clone. It trains missing encoders itself. */
@@ -16,7 +30,7 @@ export function studyCommand(study: StudyDefinition): string {
   const quote = (text: string) => (/^[\w./=-]+$/.test(text) ? text : `"${text.replaceAll('"', '\\"')}"`);
   return [
     `npx resonance sweep ${file}`,
-    ...[...inputOverrides(study, "$RESONANCE_DATA"), ...set].map((text) => `--set ${quote(text)}`),
+    ...[...inputOverrides(study, (variable) => `$${variable}`), ...set].map((text) => `--set ${quote(text)}`),
     ...(only === undefined ? [] : [`--only ${only.join(",")}`]),
     ...(seeds === undefined ? [] : [`--seeds ${seeds}`]),
   ].join(" ");

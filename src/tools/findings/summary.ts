@@ -4,14 +4,15 @@ import { dirname, join } from "node:path";
 import { loadScenario } from "../../platform/node/load-scenario.ts";
 import { type ResultChange, scopedChangesSince } from "../../run/result-changes.ts";
 import { VERSION } from "../../run/version.ts";
+import { cellOverrides } from "../../scenario/sweep/cells.ts";
 import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
 import { hashData } from "../../study/store/canonical-json.ts";
 import { has, read, root } from "../project.ts";
-import type { Provenance, StudyDefinition } from "./definition.ts";
-import { type QuestionSummary, readQuestion } from "./question-summary.ts";
+import type { ConclusionSummary } from "./conclusion-summary.ts";
+import type { Provenance, Recording, StudyDefinition } from "./definition.ts";
 import { findRecording } from "./recordings.ts";
 import { parseContent } from "./scenario-content.ts";
-import { QUESTIONS, STUDIES, type StudyName } from "./studies.ts";
+import { STUDIES, type StudyName } from "./studies.ts";
 
 export interface ClaimResult {
   readonly number: number;
@@ -32,13 +33,12 @@ type StudyResults = { readonly [N in StudyName]: StudyFacts & ReturnType<(typeof
 };
 export type SummaryName = keyof StudyResults;
 export type Results = StudyResults & {
-  readonly questions: { readonly [name: string]: QuestionSummary };
   /** The CPU time of each study, with the training that it was the first to need. */
   readonly cpuS: { readonly [name: string]: number | undefined };
-  /** The versions that measured each question and study. */
-  readonly versions: { readonly [name: string]: readonly string[] };
+  /** The version that measured each study. */
+  readonly versions: { readonly [name: string]: string };
 };
-export const SUMMARY_NAMES = ["claims", ...Object.keys(STUDIES)] as readonly SummaryName[];
+export const SUMMARY_NAMES = [...Object.keys(STUDIES), "claims"] as readonly SummaryName[];
 
 export interface Summary {
   readonly provenance: Provenance;
@@ -60,7 +60,7 @@ export const summaryPath = (name: SummaryName) => `src/tools/findings/summaries/
 export const readSummary = (name: SummaryName): Summary => JSON.parse(read(summaryPath(name)));
 
 /** Writes a summary with each list of numbers on one line. Results lose the digits that only add noise to a diff. */
-export function writeSummary(path: string, summary: object): void {
+function writeSummary(path: string, summary: object): void {
   const round = (key: string, value: unknown) =>
     typeof value === "number" && !key.startsWith("protocols.") ? Number(value.toPrecision(6)) : value;
   const text = JSON.stringify(summary, round, 2).replace(/\[\n[-+\d\s.,enul]+\]/g, (list) => list.replace(/\s/g, ""));
@@ -76,46 +76,39 @@ export function cpuTimeS(): number {
   return (user + system) / 1e6;
 }
 
-/** A resumed sweep takes almost no time, so the longest time seen is kept. */
-export const longest = (cpuS: number, earlier?: { readonly cpuS?: number }) =>
-  Math.max(Number(cpuS.toFixed(1)), earlier?.cpuS ?? 0);
-
-/** Stores the summary of a study. */
+/** Stores the summary of a study. A resumed sweep takes almost no time, so the longest time seen for its scenario is kept. */
 export function saveStudy(name: SummaryName, summary: Summary, cpuS: number): void {
   const earlier = has(summaryPath(name)) ? readSummary(name) : undefined;
-  writeSummary(summaryPath(name), { ...summary, cpuS: longest(cpuS, earlier) });
+  const earlierS = earlier?.provenance.scenario === summary.provenance.scenario ? (earlier.cpuS ?? 0) : 0;
+  writeSummary(summaryPath(name), { ...summary, cpuS: Math.max(Number(cpuS.toFixed(1)), earlierS) });
 }
 
 /** All stored results. */
 export function readResults(): Results {
   const byStudy = <T>(pick: (summary: Summary) => T) =>
     Object.fromEntries(SUMMARY_NAMES.map((name) => [name, pick(readSummary(name))]));
-  const questions = Object.keys(QUESTIONS).map((name) => [name, readQuestion(name, QUESTIONS[name])] as const);
   return {
     ...(byStudy(({ results }) => results) as StudyResults),
-    questions: Object.fromEntries(questions),
     cpuS: byStudy(({ cpuS }) => cpuS),
-    versions: {
-      ...Object.fromEntries(questions.map(([name, summary]) => [name, listVersions(summary)])),
-      ...byStudy(({ provenance }) => [provenance.version]),
-    },
+    versions: byStudy(({ provenance }) => provenance.version),
   };
 }
 
-function listVersions({ rows }: QuestionSummary): readonly string[] {
-  const measurements = Object.values(rows)
-    .flatMap((row) => Object.values(row))
-    .flatMap(({ confirmed, varied = {} }) => [confirmed ?? [], Object.values(varied)].flat());
-  return [...new Set(measurements.map(({ provenance }) => provenance.version))].sort();
+/** A study's definition, with the settings that it takes from an earlier study among its overrides. */
+export function resolveStudy(name: StudyName): StudyDefinition {
+  const study: StudyDefinition = STUDIES[name];
+  if (study.settingsOf === undefined) return study;
+  const [{ protocols }] = (readSummary(study.settingsOf as StudyName).results as ConclusionSummary).groups;
+  const chosen = Object.values(protocols).flatMap(({ settings }) => cellOverrides(settings));
+  return { ...study, set: [...chosen.toSorted(), ...(study.set ?? [])] };
 }
 
-const studyOf = (name: SummaryName): StudyDefinition | undefined => (name === "claims" ? undefined : STUDIES[name]);
-
 /** The public recording that a study needs, if any. */
-export const recordingOf = (name: string): string | undefined => studyOf(name as SummaryName)?.recording;
+export const recordingOf = (name: string): Recording | undefined =>
+  (STUDIES[name as StudyName] as StudyDefinition | undefined)?.recording;
 
 /** The public recording that a study needs, if it is absent. */
-export function missingRecording(name: string, sources = SOURCES): string | undefined {
+export function missingRecording(name: string, sources = SOURCES): Recording | undefined {
   const recording = recordingOf(name);
   return recording !== undefined && sources.findRecording(recording) === undefined ? recording : undefined;
 }
@@ -127,12 +120,14 @@ export const currentProvenance = (scenario: string): Provenance => ({
   changeCount: SOURCES.changes.length,
 });
 
+function hashInputs(file: string, set: readonly string[]): readonly string[] {
+  return loadScenario(join(root, file), { set: singleValueOverrides(set) }).files.map(({ sha256 }) => sha256);
+}
+
 /** The hash of what a study simulates. */
 export function hashStudy(name: SummaryName, files: readonly string[], sources = SOURCES): string {
-  const { recording, training, set = [], only, seeds } = studyOf(name) ?? {};
-  const contents = files.map((file) => [
-    parseContent(sources.read(file)),
-    recording ?? loadScenario(join(root, file), { set: singleValueOverrides(set) }).files.map(({ sha256 }) => sha256),
-  ]);
+  const study: Partial<StudyDefinition> = name === "claims" ? {} : resolveStudy(name);
+  const { recording, training, set = [], only, seeds } = study;
+  const contents = files.map((file) => [parseContent(sources.read(file)), recording?.file ?? hashInputs(file, set)]);
   return hashData([contents, training ?? null, set, only ?? null, seeds ?? null]);
 }

@@ -1,4 +1,4 @@
-# By site and protocol: the best settings that earlier searches found. Those of `paper` were tuned by hand for the findings.
+# By site and protocol: the best settings that earlier searches found. Those of `paper` were tuned by hand.
 hall:
   mqtt-sn:
     kind: mqtt-sn

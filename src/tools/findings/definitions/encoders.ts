@@ -1,6 +1,6 @@
 /** Features, vectors or labels: a sweep for each signal, radio and training. */
 import { summariseConclusion } from "../conclusion-summary.ts";
-import type { StudyDefinition } from "../definition.ts";
+import type { Recording, StudyDefinition } from "../definition.ts";
 
 /** The seeds of the trainings. */
 const TRAININGS = [1, 2, 3] as const;
@@ -9,6 +9,13 @@ interface Signal extends Pick<StudyDefinition, "file" | "recording"> {
   /** The overrides that train its encoder with a seed; `undefined` if that encoder is shipped. */
   readonly train: (seed: number) => readonly string[] | undefined;
 }
+
+/** A public recording of labelled windows. */
+export const recordedWindows = (name: string): Recording => ({
+  variable: "RESONANCE_DATA",
+  file: `windows/${name}.csv.gz`,
+  setting: "sensor.file",
+});
 
 const trainingOf = (name: string, seed: number) => [
   `encoder.seed=${seed}`,
@@ -22,7 +29,7 @@ const BEARINGS: Signal = {
 const [HAPT, SKAB] = ["hapt", "skab"].map(
   (name): Signal => ({
     file: `src/tools/findings/scenarios/${name}.yaml`,
-    recording: `windows/${name}.csv.gz`,
+    recording: recordedWindows(name),
     train: (seed) => trainingOf(name, seed),
   }),
 );

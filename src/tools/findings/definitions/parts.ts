@@ -3,6 +3,7 @@ import { valuesBySeed } from "../../../study/estimate.ts";
 import { listWarnings } from "../conclusion-summary.ts";
 import { findArm, meanOf, ratioOf } from "../contest.ts";
 import type { Studies } from "../definition.ts";
+import { recordedWindows } from "./encoders.ts";
 
 export const PART_STUDIES = {
   anchors: {
@@ -85,7 +86,7 @@ export const PART_STUDIES = {
   },
   "hapt-anchors": {
     file: "src/tools/findings/scenarios/hapt-anchors.yaml",
-    recording: "windows/hapt.csv.gz",
+    recording: recordedWindows("hapt"),
     training: ["labels", "reconstruction"].map(
       (objective, i) => `encoder[${i}].model=out/findings/models/hapt-${objective}.json`,
     ),

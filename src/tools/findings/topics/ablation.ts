@@ -21,12 +21,12 @@ The ratios are paired over ${ablation.seeds} seeds, with their 95 % confidence i
 ${table(["Part", "Network lifetime, with ÷ without", "Bytes on air, with ÷ without"], rows)}
 
 Phase-locked neighbours wake together, so a broadcast need not be repeated for a whole check interval. That repays part of gossip's cost.
-V-Frames cost little more than Protobuf, and let a receiver reject vectors of an unknown space. The accelerator gains nothing, because the encoder is too small for it to [pay](accelerators.md).`,
+V-Frames cost little more than Protobuf, and let a receiver reject vectors of an unknown encoder. The accelerator gains nothing, because the encoder is too small for it to [pay](accelerators.md).`,
     limits: [
       "Without the filter, a node sends every change of its vector. The filter's gain depends on the sampling rate, and comes at the price of a higher error.",
       "Without gossip, messages follow a tree whose routes cost nothing, and no node fails. Both favour the tree.",
       "The settings are not tuned, and no limit on error or latency applies. [The findings](../findings.md) compare tuned protocols within equal limits.",
-      `The lifetimes leave out start-up, which [alignment](alignment.md) lengthens from ${whole(ablation.unalignedStartupS.mean)} to ${whole(ablation.startupS.mean)} seconds.`,
+      `The lifetimes charge start-up once, which [alignment](alignment.md) lengthens from ${whole(ablation.unalignedStartupS.mean)} to ${whole(ablation.startupS.mean)} seconds.`,
     ],
     statements: {
       "the filter gains by far the most": Object.values(others).every(

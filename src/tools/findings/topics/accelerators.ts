@@ -115,12 +115,6 @@ The whole of all-MiniLM-L6-v2 takes ${whole(fast.operations / 1e6)} million oper
 ${table(["MiniLM on", "Latency", "Lifetime, days"], largest)}`;
 }
 
-/** The README's paragraph, whose statements are those of the page. */
-export function summariseAccelerators(results: Results): string {
-  const [slow, cutie, fast] = Object.values(CHIPS).map((chip) => whole(paysFrom(results, chip)));
-  return `**A ternary accelerator pays only for a large enough encoder.** Slim-Llama extends battery life from about ${slow} operations per sample at 25 MHz, and from ${fast} at 200 MHz; TCN-CUTIE does from ${cutie}. These thresholds rest on an [assumed wake-up time](docs/findings/accelerators.md).`;
-}
-
 function write(results: Results): TopicContent {
   const [slow, cutie, fast] = Object.values(CHIPS).map((chip) => paysFrom(results, chip));
   const gainsOf = (chip: string) => [...listGains(results, chip), ...listGains(results, chip, true)];
@@ -138,9 +132,9 @@ function write(results: Results): TopicContent {
   return {
     advice: `**Encode on the board's processor, unless the encoder takes about ${whole(slow)} operations per sample or more.** From there, Slim-Llama at 25 MHz extends battery life; TCN-CUTIE does from ${whole(cutie)}, and Slim-Llama at 200 MHz from ${whole(fast)}.
 Choose the chip and clock with the lowest power, and expect a large gain only if samples are frequent or the model is far larger.`,
-    evidence: `In ${scenarioLink(results.accelerator)}, an nRF52840 on a coin cell encodes every sample, on its own processor or on an accelerator. The models are transformers, scaled down from all-MiniLM-L6-v2, the published encoder.
+    evidence: `Slim-Llama and TCN-CUTIE are research chips for networks whose weights are −1, 0 or 1. In ${scenarioLink(results.accelerator)}, an nRF52840 on a coin cell encodes every sample, on its own processor or on an accelerator. Only the models' cost is simulated: that of transformers scaled down from all-MiniLM-L6-v2, Resonance's published encoder.
 
-${figure("accelerator", "Lifetime with an accelerator divided by that without, against the model's operations, for three chips and two sampling rates")}
+${figure("accelerator", "Lifetime with an accelerator divided by that without, against the model's operations, for two chips, one of them at two clocks, and two sampling rates")}
 
 An accelerator spends most of a call waking and loading its weights from flash, at its full power. Small models therefore lose, and low power matters more than speed.
 A line ends early where the processor cannot keep up, or the model does not fit the chip. [The data page](../findings-data.md#ternary-accelerators) has the latencies, and the break-even under other assumptions.`,

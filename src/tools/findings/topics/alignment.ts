@@ -30,19 +30,19 @@ function write({ anchors, "hapt-anchors": hapt, "no-server": noServer }: Results
   const { aligned, shared, unaligned } = noServer;
   const minutes = (seconds: number) => duration(60 * Math.round(seconds / 60));
   return {
-    advice: `**If nodes run different encoders, align them with recorded windows as anchors** (\`from: recordings\`). The published method uses random vectors, which cannot align trained encoders, since they are no encoder's input.
+    advice: `**If nodes run different encoders, align them with recorded windows as anchors** (\`from: recordings\`). The published method uses random vectors, which cannot align trained encoders, since they do not pass through the encoders.
 Where you can, give all nodes the same encoder instead, because alignment delays start-up.`,
     evidence: `Two nodes compare their vectors for some shared inputs, the *anchors*, and derive a rotation from one space to the other (Procrustes alignment).
-In ${scenarioLink(anchors)}, ${anchors.nodes} nodes classify synthetic bearings with three independently trained encoders. The figure gives means over ${anchors.seeds} seeds, each of which draws other anchors.
+In ${scenarioLink(anchors)}, ${anchors.nodes} nodes classify faults of synthetic bearings with three independently trained encoders. The figure gives means over ${anchors.seeds} seeds, each of which draws other anchors.
 
 ${figure("anchors", "Accuracy against the number of anchors of each kind")}
 
 With ${anchors.recordings.anchors} recorded windows, the accuracy rises from ${wholePercent(anchors.unaligned.mean)} to ${wholePercent(anchors.recordings.accuracy.mean)}. Noise serves too, since vibration resembles it.`,
     limits: [
       "The figure rests on one set of three encoders, all trained with labels. Its links lose nothing, and its anchors are already in flash.",
-      `Unlike encoders can align poorly, so check the accuracy on your own data. On [HAPT](trained-encoders.md#recordings), we aligned one encoder trained with labels and one trained without.
+      `Encoders that were trained differently can align poorly, so check the accuracy on your own data. On [HAPT](trained-encoders.md#recordings), we aligned one encoder trained with labels and one trained without.
   A rotation reached ${wholePercent(hapt.recordings.mean)} with recorded anchors, and ${wholePercent(hapt.noise.mean)} with noise. A general linear map (\`map: linear\`) reached ${wholePercent(hapt.linear.mean)}.`,
-      `Alignment needs no server. Among the ${whole(noServer.nodes)} nodes of ${scenarioLink(noServer)}, aligned encoders reach ${wholePercent(aligned.accuracy!)}, one shared encoder ${wholePercent(shared.accuracy!)}, and unaligned ones ${wholePercent(unaligned.accuracy!)}.
+      `Alignment needs no server. Among the ${whole(noServer.nodes)} nodes of ${scenarioLink(noServer)}, aligned encoders reach an accuracy of ${wholePercent(aligned.accuracy!)}, one shared encoder ${wholePercent(shared.accuracy!)}, and unaligned ones ${wholePercent(unaligned.accuracy!)}.
   Start-up takes ${minutes(aligned.startupS!)}, against ${minutes(shared.startupS!)} with the shared encoder.`,
       `That network ran on one seed. Its channel is not congested, but its PDR is only ${wholePercent(aligned.pdr!)}, and its first coin cell lasts ${whole(aligned.lifeDays!)} days.
   Each node subscribes to those within two hops; for three hops, we found no workable settings.`,

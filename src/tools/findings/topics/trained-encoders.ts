@@ -22,7 +22,7 @@ const MAIN_CASES = CASES.filter((name) => !("isVariation" in ENCODER_CASES[name]
 /** A case's conclusion for each training. */
 const groupsOf = (results: Results, name: EncoderCaseName) => studiesOf(name).map((one) => results[one].groups[0]);
 
-/** A protocol's lifetime divided by that with features, for each training. Both are paired with the same leader, so this is paired too. */
+/** A protocol's lifetime divided by that of sending the features, for each training. Both are paired with the same leader, so this is paired too. */
 const gainsOf = (results: Results, name: EncoderCaseName, protocol: string) =>
   groupsOf(results, name).map(({ protocols }) => protocols[protocol].ratio!.mean / protocols.features.ratio!.mean);
 
@@ -84,9 +84,9 @@ An encoder computes on every window in order to send fewer messages, so it loses
       `A label answers only the question that the node was trained for. The accuracy is over all windows: on SKAB, no method recognises more than ${wholePercent(skabRecall)} of its worst state.`,
       "Fresh seeds replay the machines or people on which the filters were tuned. With 48 more bearings, features and vectors both need finer filters, so leave a margin.",
       "In variations with one training, vectors gain more if nodes stay awake after each message, or if LoRa nodes must be more accurate. Feature labels still win or tie.",
-      "The grids were screened with the first training, and revised after a look at its fresh seeds. Boards and batteries differ between the radios, and the bearings are synthetic.",
+      "The swept values were chosen with the first training's results, so its seeds are not strictly fresh. Boards and batteries differ between the radios, and the bearings are synthetic.",
       "HAPT (human activities) and SKAB (a water pump) use IEEE 802.15.4, and their results hold for those two recordings only. Some of SKAB's files share rows, so we keep those on one side of the split.",
-      "SKAB's encoder has float weights, chosen after ternary ones [missed the features' accuracy](../models/trained-encoders.md#training), which favours the encoder. We set its limit after a first tuning, two points below the accuracy without a filter.",
+      "SKAB's encoder has float weights, chosen after ternary ones [missed the features' accuracy](../models/trained-encoders.md#training), which favours the encoder. We set SKAB's required accuracy after a first tuning, two points below the accuracy without a filter.",
     ],
     credits:
       "HAPT (doi:10.24432/C54G7M) was labelled by J. Reyes-Ortiz, D. Anguita, L. Oneto, X. Parra and colleagues, and SKAB (doi:10.34740/KAGGLE/DSV/1693952) by I. Katser and V. Kozitsin. Neither is included.",

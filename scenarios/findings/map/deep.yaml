@@ -1,0 +1,28 @@
+title: Reporting to a gateway over about six hops
+description: >
+  Twenty-four sensors on coin cells line a tunnel, and report to a gateway at its entrance. Which protocol lasts longest within
+  the limits, with each one tuned?
+seed: deep
+duration: 6 h
+warmup: 2 h
+lifetime: followed
+nodes: { count: 24, gateways: 1, clockDrift: 20 ppm, placement: { kind: line, spacing: 65 m, gateway: end } }
+outOfRange: simulate # at the default power, which the search raises
+radio: { kind: ieee802154 }
+channel: { environment: office, pathLoss: { shadowing: 3 dB } } # an office's 7 dB would cut the line in some seeds
+battery: cr2032
+sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 4 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
+encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
+audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
+verdict:
+  by: lifetime
+  require: [overallNrmse <= 0.05, pdr >= 95 %, missedAlarms <= 5 %, p90 latency <= 3 s]
+protocols:
+  mqtt: { kind: mqtt-deadband }
+  mqtt-sn:
+  mqtt-sn-tsch: { kind: mqtt-sn, radio: { listening: tsch } }
+  tree: { kind: resonance, route: tree }
+  full-stack: { kind: resonance, route: flood, framing: v-frame, alignment: { anchors: 104, encoders: 3, with: neighbour } }
+  flood: { kind: deadband, route: flood }
+tune: auto
+repeat: { seeds: 12 }

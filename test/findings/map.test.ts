@@ -56,6 +56,9 @@ describe.each(ROW_NAMES)("the outage scenario of %s", (row) => {
     expect(Object.keys(outage.protocols).sort()).toEqual(listEligible(group).toSorted());
     for (const protocol of listEligible(group))
       for (const [path, value] of Object.entries(group.protocols[protocol].settings))
-        expect(String(path.split(".").reduce((part, key) => part[key], outage)), path).toBe(String(value));
+        expect(
+          path.split(".").reduce((part, key) => part[key], outage),
+          path,
+        ).toEqual(parse(String(value)));
   });
 });

@@ -139,7 +139,7 @@ function renderHandSettings(results: Results): string {
   );
   return `## Settings chosen by hand
 
-Version 0.7.0 published settings that were chosen by hand for ${listAll(files)}. Those networks have about 50 nodes, 25 m apart, and otherwise match two rows.
+Version 0.7.0 published settings that were chosen by hand for ${listAll(files)}. Those networks have about 50 nodes, 25 m apart, and ask the questions of two rows.
 Here they run on the rows' own networks, beside the tuned settings, on ${results["near-by-hand"].seeds} further seeds. [The benchmark](benchmarks.md#tuning) does the reverse, and tunes on the network of 50 nodes.
 
 ${table(["Row", "Protocol", "Tuned, days", "By hand, days", "Tuned ÷ by hand", "Limits not met by hand"], lines)}

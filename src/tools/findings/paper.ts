@@ -53,7 +53,7 @@ function renderChecks(results: Results): string {
   const gains = [near, subscribers].flatMap(({ gains }) => [gains.mqtt.mean, gains["mqtt-sn"].mean]);
   return `## At scale, and by hand
 
-On ${whole(results.large.nodes)} nodes with 80 gateways, the first row's settings give MQTT-SN ${ratio(leadOver(large, "full-stack"))} times the full stack's projected lifetime, because the full stack, not tuned again, lasts half as long as on 24.
+On ${whole(results.large.nodes)} nodes, most of them one hop from one of 80 gateways, the first row's settings give MQTT-SN ${ratio(leadOver(large, "full-stack"))} times the full stack's projected lifetime. The full stack, which was not tuned again, lasts half as long as on 24 nodes.
 
 Version 0.7.0's settings were chosen by hand, for networks like the first and third rows. There, the tuner's choices last ${wholePercent(Math.min(...gains) - 1)} to ${wholePercent(Math.max(...gains) - 1)} longer for MQTT and MQTT-SN.
 But its floods can be worse. Near a gateway, the old full stack lasts ${wholePercent(1 / near.gains["full-stack"].mean - 1)} longer, at too high an error. Where every node subscribes, the old plain flood lasts ${wholePercent(1 / subscribers.gains.flood.mean - 1)} longer and draws level with MQTT-SN, so that winner is not certain.`;

@@ -78,6 +78,8 @@ export function checkStatements(results: Results): void {
       2 * daysOf(large, "full-stack"),
       daysOf(near, "full-stack"),
     ),
+    "most of its nodes need no relay, whose check interval would delay them":
+      large.protocols["mqtt-sn"].limits.find(({ metric }) => metric === "latencyS.p90")!.mean! < 0.1,
     "a failed relay can reverse the lead": listEligible(groupOf(results["near-relay"]))[0] === "full-stack",
     "the old settings change one winner":
       listLeaders(groupOf(subscribersByHand)).includes("flood-by-hand") &&

@@ -65,7 +65,7 @@ export function partsUsedBy({ file, set = [], only }: Omit<StudyDefinition, "mea
 }
 
 /** The parts that any protocol of these scenarios uses. */
-export function partsUsedIn(scenarios: readonly Scenario[]): ReadonlySet<string> {
+function partsUsedIn(scenarios: readonly Scenario[]): ReadonlySet<string> {
   const networks = scenarios.flatMap(splitByNetwork).map(({ settings }) => settings);
   return new Set(Object.entries(USES).flatMap(([part, isUsed]) => (networks.some(isUsed) ? [part] : [])));
 }

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { type Estimate, estimateMetric, estimateRatio } from "../../study/estimate.ts";
 import { type Arm, type Parameters, parametersOf, type Study } from "../../study/study.ts";
 
-export const LIFETIME = "lifeDays.firstDead";
+const LIFETIME = "lifeDays.firstDead";
 /** Lifetimes within this factor count as equal, as in docs/statistics.md. */
 export const TIE_FACTOR = 1.05;
 
@@ -18,7 +18,7 @@ export interface Value {
 export type Quantity = Pick<Value, "mean"> & Partial<Value>;
 
 /** @throws if the estimate has no interval */
-export function toValue(estimate: Estimate | undefined): Value {
+function toValue(estimate: Estimate | undefined): Value {
   assert.ok(estimate?.interval, "A result has no confidence interval.");
   return { mean: estimate.mean, ...estimate.interval };
 }

@@ -13,7 +13,7 @@ const listNames = (protocols: readonly string[]): string => listAll(protocols.ma
 export const years = ({ mean }: Quantity): string => (mean / DAYS_PER_YEAR).toFixed(1);
 
 /** The mean length of MQTT-SN's routes. */
-export const hopsOf = (results: Results, row: RowName): number =>
+const hopsOf = (results: Results, row: RowName): number =>
   groupOf(results[row]).protocols["mqtt-sn"].metrics[ROUTE_HOPS]!.mean;
 
 /** The outcome and the protocols that it concerns. */

@@ -70,7 +70,7 @@ const LIMITS = `## Limits
 
 - Our TSCH is handicapped: its leaves must listen, and its gateway has one receiving cell.
 - The tuner makes RPL far quieter than Contiki-NG's defaults, and can miss a better setting.
-- Where nodes move, it found no routed setting within the limits. Our RPL has no extension for mobility.
+- Where nodes move, it found no routed setting within the limits, so only the floods ran with outages and under the further conditions. Our RPL has no extension for mobility.
 - A tree reaches only the gateway, so it does not compete where every node subscribes.
 - [Grenoble's row](../src/tools/findings/scenarios/grenoble.yaml) has only MQTT-SN, TSCH and the plain flood, and averages one day of the [Mercator project's trace](https://github.com/keomabrun/dense_connectivity_datasets) (K. Brun-Laguna). All other links, and all signals, are synthetic.
 - The attempts to overturn have four or six seeds, and some miss a limit only narrowly. Intervals do not cover the [models' limits](models/limits.md), and are not corrected for the number of comparisons.`;

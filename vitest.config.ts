@@ -15,7 +15,7 @@ const END_TO_END = [
   /^test\/features\/(calibrate|capture\/end-to-end|explain|hunt|run|sweep|train)\//,
   /^test\/addons\/(advise\/(logs|mesh)|[\w-]+\/(cli|cluster|neural|page|transport|end-to-end))\//,
   /^test\/run\/(all-pairs|congestion|diagnoses|lorawan-beside-mesh|random-worlds|scenarios|studies)\.test\.ts$/,
-  /\/(disturbed-links|inference\/questions|mqtt-js|old-and-wrong-frames|search-space\/laws|study-page)\.test\.ts$/,
+  /\/(disturbed-links|inference\/questions|mqtt-js|old-and-wrong-frames|search\/space\/laws|study-page)\.test\.ts$/,
 ];
 
 const root = import.meta.dirname;

@@ -1,4 +1,4 @@
-/** How a setting declares the values that `tune` tries. Plain data: `src/run/setup/search-space.ts` fits it to a site. */
+/** How a setting declares the values that `tune` tries. Plain data: `src/study/search/space/search-space.ts` fits it to a site. */
 
 /**
  * How a sweep treats a network setting that an operator configures. `tuned`: each protocol is compared at its best value.

@@ -2,12 +2,12 @@
 
 import type { Parameter, Parameters } from "../../models/base/parameters.ts";
 import type { CustomKind } from "../../sim/protocol/custom/custom-kind.ts";
-import { checkTuning } from "./check-ladder.ts";
 import { inheritedParameters } from "./custom-kinds.ts";
 import { SettingsDecoder } from "./decode.ts";
 import { scenarioDescription } from "./description.ts";
 import { formatExpected } from "./expected-text.ts";
 import { isSettings } from "./shape.ts";
+import { checkTuning } from "./tune/check-ladder.ts";
 import { DIMENSIONS } from "./units.ts";
 import { describeValue, formatAlternatives, type InvalidValue } from "./value-error.ts";
 

@@ -28,7 +28,7 @@ import { deepFreeze, type Scenario, type Settings, type TopologySettings } from 
 import { isSettings } from "./shape.ts";
 import { expandScenario, expandShortForm, hasWindows } from "./short-forms.ts";
 import { nameTableModels, shortEncoderPath } from "./trained-encoders.ts";
-import { applyTuneDefaults } from "./tune-defaults.ts";
+import { applyTuneDefaults } from "./tune/tune-defaults.ts";
 import { describeValue, formatAlternatives, type InvalidSetting, type SettingPath } from "./value-error.ts";
 import { YamlLocator } from "./yaml-locator.ts";
 

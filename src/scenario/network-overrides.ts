@@ -15,7 +15,7 @@ import { encodeSetting } from "./encode.ts";
 import type { Scenario } from "./resolved.ts";
 import { isSettings } from "./shape.ts";
 import { expandRadio } from "./short-forms.ts";
-import { findTuning } from "./tuning.ts";
+import { findTuning } from "./tune/tuning.ts";
 import { formatAlternatives, type InvalidSetting, type SettingPath } from "./value-error.ts";
 
 type Section = keyof typeof networkOverrideSettings;

@@ -9,7 +9,7 @@ import type { Scenario } from "../scenario/resolved.ts";
 import type { Parameters, SweptAxis } from "../scenario/sweep/axis.ts";
 import { pathsIn } from "../scenario/sweep/exclusion.ts";
 import type { LoadedSweep } from "../scenario/sweep/load-sweep.ts";
-import { placeholdersIn } from "../scenario/tune-defaults.ts";
+import { placeholdersIn } from "../scenario/tune/tune-defaults.ts";
 
 /**
  * Removes the other protocols from a loaded scenario. Defaults that depend on them keep their values, and so do the cache keys.

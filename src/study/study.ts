@@ -5,11 +5,11 @@
 
 import type { Diagnostic } from "../../models/base/diagnostics/diagnostic.ts";
 import type { AlarmOutcome, Metrics, Reference, ReferenceCurve, VerdictSettings } from "../run/result.ts";
-import type { OpenLadders } from "../run/setup/open-ladders.ts";
 import type { Validation } from "../run/validation/statement.ts";
 import type { Parameters, SweptAxis, SweptValue } from "../scenario/sweep/axis.ts";
 import type { UnequalSettings } from "../scenario/unequal-settings.ts";
 import type { UnspecifiedInput } from "../scenario/unspecified.ts";
+import type { OpenLadders } from "./search/space/open-ladders.ts";
 import type { SearchSummary } from "./search/summary.ts";
 
 export type { Parameters, SweptAxis, SweptValue } from "../scenario/sweep/axis.ts";

@@ -8,8 +8,8 @@ import { explainRun } from "../../src/features/explain/explain-run.ts";
 import { runToEnd } from "../../src/features/simulation/simulation.ts";
 import { loadScenario, run } from "../../src/index.ts";
 import { build } from "../../src/run/setup/build.ts";
-import { findOpenLadders } from "../../src/run/setup/open-ladders.ts";
-import { surveySite } from "../../src/run/setup/search-space/site.ts";
+import { findOpenLadders } from "../../src/study/search/space/open-ladders.ts";
+import { surveySite } from "../../src/study/search/space/site.ts";
 import { runText, scenarioOf } from "../support/scenarios.ts";
 
 /** node-1 – … – node-5 over lossless links, with the gateway between node-2 and node-3. */

@@ -6,9 +6,9 @@ import { defineProtocol } from "../../sim/protocol/custom/define-protocol.ts";
 import { VERSION } from "../../sim/protocol/resonance/vframe/frame-format.ts";
 import { loadScenario, run } from "../../src/index.ts";
 import { SetupError } from "../../src/run/setup/setup-error.ts";
+import { spaceOf } from "../study/search/space/support.ts";
 import { ifKind } from "../support/kinds.ts";
 import { runText } from "../support/scenarios.ts";
-import { spaceOf } from "./setup/search-space/support.ts";
 
 const TEXT = `
 title: Phase locking for all

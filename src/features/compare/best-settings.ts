@@ -1,6 +1,6 @@
 import type { Parameters } from "../../scenario/sweep/axis.ts";
 import { formatAssignment } from "../../scenario/sweep/format-value.ts";
-import { findTuning } from "../../scenario/tuning.ts";
+import { findTuning } from "../../scenario/tune/tuning.ts";
 import { ownerOf, ownSettings, parametersOf } from "../../study/study.ts";
 import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 

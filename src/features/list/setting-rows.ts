@@ -2,7 +2,7 @@
 
 import type { Group, Parameter, Parameters, Variant } from "../../../models/base/parameters.ts";
 import { formatExpected } from "../../scenario/expected-text.ts";
-import { statedRole } from "../../scenario/tuning.ts";
+import { statedRole } from "../../scenario/tune/tuning.ts";
 import { formatLadder } from "./ladder-text.ts";
 
 /** One setting, as `resonance list` shows it. */

@@ -10,7 +10,7 @@ import { rplProbingDutyCycle } from "../../../sim/net/rpl/rpl.ts";
 import { valueAt } from "../../scenario/load.ts";
 import { isWithin, overriddenPaths, splitByNetwork } from "../../scenario/network-overrides.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
-import { placeholdersIn } from "../../scenario/tune-defaults.ts";
+import { placeholdersIn } from "../../scenario/tune/tune-defaults.ts";
 import { referenceCurves, referenceValues } from "../reference-values.ts";
 import { burstOverflowWarnings } from "./burst-overflow.ts";
 import { capacityNotes } from "./capacity-notes.ts";

@@ -7,7 +7,7 @@ import { isNetworkOverride } from "../network-overrides.ts";
 import { readOverrides } from "../overrides.ts";
 import type { Settings } from "../resolved.ts";
 import { isSettings } from "../shape.ts";
-import { declaresFilter, describePath, findTuning } from "../tuning.ts";
+import { declaresFilter, describePath, findTuning } from "../tune/tuning.ts";
 import { isFilterSetting, type SweptAxis } from "./axis.ts";
 import { formatAssignment } from "./format-value.ts";
 

@@ -5,12 +5,12 @@ import { MAXIMUM_PROBLEMS } from "../parse-yaml.ts";
 import { formatProblem, type ProblemLocation, problemAt, type ScenarioProblem, sortProblems } from "../problem.ts";
 import type { Scenario } from "../resolved.ts";
 import { isSettings } from "../shape.ts";
+import { readTune, type TuneDefinition } from "../tune/read-tune.ts";
 import type { Parameters } from "./axis.ts";
 import { cellOverrides, firstCell, sampleCells } from "./cells.ts";
 import { classifyAxis } from "./classify-axis.ts";
 import { formatAssignment } from "./format-value.ts";
 import { readSweep, type SweepDefinition } from "./read-sweep.ts";
-import { readTune, type TuneDefinition } from "./read-tune.ts";
 import { expandSeeds, MAXIMUM_SEEDS, readRepeat } from "./seeds.ts";
 import { singleValueOverrides } from "./set-options.ts";
 

@@ -9,10 +9,10 @@
  */
 
 import { ln, log10 } from "../../../models/base/maths.ts";
-import type { SearchParameter } from "../../run/setup/search-space.ts";
 import { meanOf, sumOf } from "../../run/statistics/averages.ts";
 import { type Parameters, parametersKey } from "../study.ts";
 import type { Score, Spent } from "./score.ts";
+import type { SearchParameter } from "./space/search-space.ts";
 import type { SearchStep } from "./summary.ts";
 
 // All constants are our choice. `npm run bench -- tuning` measures their effect.

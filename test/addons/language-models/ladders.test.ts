@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { parametersOf } from "../../run/setup/search-space/support.ts";
+import { parametersOf } from "../../study/search/space/support.ts";
 
 it("tune steps a stream's loss recovery, but neither its state nor its precision", () => {
   const parameters = parametersOf(["protocols.p=latent-stream"]);

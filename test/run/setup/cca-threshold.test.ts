@@ -1,7 +1,7 @@
 import { globSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { run } from "../../../src/run/run.ts";
-import { searchSpace } from "../../../src/run/setup/search-space.ts";
+import { searchSpace } from "../../../src/study/search/space/search-space.ts";
 import { read, root } from "../../../src/tools/project.ts";
 import { codesOf } from "../../support/diagnostics.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { searchSpace } from "../../../src/run/setup/search-space.ts";
+import { searchSpace } from "../../../src/study/search/space/search-space.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 
 const LOCKED = `

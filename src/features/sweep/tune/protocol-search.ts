@@ -7,7 +7,7 @@ import { LIFETIME } from "../../../run/metrics/registry.ts";
 import { isNeverProjected } from "../../../run/metrics/unprojected-lifetimes.ts";
 import type { Settings } from "../../../scenario/resolved.ts";
 import { cellOverrides } from "../../../scenario/sweep/cells.ts";
-import type { TuneDefinition } from "../../../scenario/sweep/read-tune.ts";
+import type { TuneDefinition } from "../../../scenario/tune/read-tune.ts";
 import { poseQuestion } from "../../../study/conclusion/index.ts";
 import { dependsOnRange, withRanges } from "../../../study/search/error-range.ts";
 import { screeningSeeds, searchSettings, settingsAt } from "../../../study/search/pattern-search.ts";

@@ -7,7 +7,6 @@ import { type OpenedScenario, setupProblem } from "../../../platform/node/scenar
 import { parseLimits, parseObjective, verdictField } from "../../../run/expect/parse-verdict.ts";
 import { boundedBy } from "../../../run/metrics/registry.ts";
 import { build } from "../../../run/setup/build.ts";
-import { type SearchParameter, searchSpace } from "../../../run/setup/search-space.ts";
 import { isWithin, overriddenPaths } from "../../../scenario/network-overrides.ts";
 import type { ScenarioProblem } from "../../../scenario/problem.ts";
 import { printQuantity } from "../../../scenario/quantity.ts";
@@ -16,6 +15,7 @@ import type { Parameters, SweptAxis } from "../../../scenario/sweep/axis.ts";
 import { firstCells } from "../../../scenario/sweep/cells.ts";
 import { toSweptValue } from "../../../scenario/sweep/format-value.ts";
 import { coversFault, planSearchLength, type SearchLength } from "../../../study/search/run-lengths.ts";
+import { type SearchParameter, searchSpace } from "../../../study/search/space/search-space.ts";
 import { omitPaths } from "../../../study/study.ts";
 import { planStudy, type StudyPlan, type StudyRequest } from "../study-plan.ts";
 

@@ -13,7 +13,7 @@ import { isSettings } from "../../../scenario/shape.ts";
 import type { Parameters, SweptAxis } from "../../../scenario/sweep/axis.ts";
 import { toSweptValue } from "../../../scenario/sweep/format-value.ts";
 import { shortEncoderPath } from "../../../scenario/trained-encoders.ts";
-import { placeholdersIn } from "../../../scenario/tune-defaults.ts";
+import { placeholdersIn } from "../../../scenario/tune/tune-defaults.ts";
 import { canonicalJson } from "../../../study/store/canonical-json.ts";
 import type { StudyPlan } from "../study-plan.ts";
 

@@ -4,7 +4,7 @@ import { join, relative } from "node:path";
 import { describe, expect, it } from "vitest";
 import { USER_CODE_NOTICE } from "../../../../src/addons/browser/embed/page-simulator.ts";
 import { loadScenario, run } from "../../../../src/index.ts";
-import { searchSpace } from "../../../../src/run/setup/search-space.ts";
+import { searchSpace } from "../../../../src/study/search/space/search-space.ts";
 import { read } from "../../../../src/tools/project.ts";
 import { calledIn } from "../../../cli/call.ts";
 import { resonance } from "../../../cli/launch.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { searchSpace } from "../../../../src/run/setup/search-space.ts";
 import { parseTimeUs } from "../../../../src/scenario/quantity.ts";
+import { searchSpace } from "../../../../src/study/search/space/search-space.ts";
 import { runText, scenarioOf } from "../../../support/scenarios.ts";
 
 const UPWARDS = `

@@ -1,6 +1,6 @@
 /** Reads from the descriptions which settings an operator configures. */
 
-import type { TuningRole } from "../../models/base/ladder.ts";
+import type { TuningRole } from "../../../models/base/ladder.ts";
 import type {
   Numeric,
   Parameter,
@@ -8,10 +8,10 @@ import type {
   Quantity,
   Tuning,
   VariantCatalogue,
-} from "../../models/base/parameters.ts";
-import { scenarioDescription } from "./description.ts";
-import { parseQuantity } from "./quantity.ts";
-import type { Settings } from "./resolved.ts";
+} from "../../../models/base/parameters.ts";
+import { scenarioDescription } from "../description.ts";
+import { parseQuantity } from "../quantity.ts";
+import type { Settings } from "../resolved.ts";
 
 /** The members of a setting: one set for each of its kinds or forms that has any. */
 function memberSets(parameter: Parameter): readonly Parameters[] {

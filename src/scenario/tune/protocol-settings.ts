@@ -1,18 +1,18 @@
 /** Lists the settings that one protocol may have of its own, its radio's included, and finds which of them the user wrote. */
 
-import type { Ladder } from "../../models/base/ladder.ts";
-import type { Parameter, Parameters, VariantCatalogue } from "../../models/base/parameters.ts";
-import { findCustomKind } from "./custom-kinds.ts";
+import type { Ladder } from "../../../models/base/ladder.ts";
+import type { Parameter, Parameters, VariantCatalogue } from "../../../models/base/parameters.ts";
+import { findCustomKind } from "../custom-kinds.ts";
 import {
   type FreeSettings,
   networkOverrideSettings,
   scenarioDescription,
   sharedProtocolSettings,
-} from "./description.ts";
-import { valueAt } from "./load.ts";
-import { scenarioOfProtocols } from "./network-overrides.ts";
-import type { Scenario } from "./resolved.ts";
-import { isSettings } from "./shape.ts";
+} from "../description.ts";
+import { valueAt } from "../load.ts";
+import { scenarioOfProtocols } from "../network-overrides.ts";
+import type { Scenario } from "../resolved.ts";
+import { isSettings } from "../shape.ts";
 import { OWN_SECTION } from "./tuning.ts";
 
 /** What another setting must be. Without `values`: a group that is present. */

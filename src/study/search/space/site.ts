@@ -5,12 +5,12 @@ import { US_PER_S } from "../../../../models/base/units.ts";
 import type { RadioFigures } from "../../../../models/board/board.ts";
 import type { Graph } from "../../../../models/topology/topology.ts";
 import { isLabel } from "../../../../sim/protocol/baseline/window-codec.ts";
+import { type BuiltScenario, build } from "../../../run/setup/build.ts";
+import type { FileTexts } from "../../../run/setup/file-texts.ts";
+import { SetupError } from "../../../run/setup/setup-error.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import type { Scenario, Settings } from "../../../scenario/resolved.ts";
-import { mayTuneRange } from "../../../scenario/tuning.ts";
-import { type BuiltScenario, build } from "../build.ts";
-import type { FileTexts } from "../file-texts.ts";
-import { SetupError } from "../setup-error.ts";
+import { mayTuneRange } from "../../../scenario/tune/tuning.ts";
 import type { LadderFacts } from "./select-ladder.ts";
 
 export interface Site extends LadderFacts {

@@ -1,6 +1,6 @@
 import { run } from "../../../../src/run/run.ts";
-import { type SearchParameter, searchSpace } from "../../../../src/run/setup/search-space.ts";
 import type { Parameters } from "../../../../src/scenario/sweep/axis.ts";
+import { type SearchParameter, searchSpace } from "../../../../src/study/search/space/search-space.ts";
 import { scenarioOf } from "../../../support/scenarios.ts";
 
 /** Two hops deep at full power. Its one protocol is `p`. */

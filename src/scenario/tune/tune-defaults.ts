@@ -1,11 +1,11 @@
 /** The defaults that hold only under `tune`: routing at its real cost, reachable destinations, and placeholders for the filters that the search chooses. */
 
-import type { Parameter, Parameters, VariantCatalogue } from "../../models/base/parameters.ts";
-import { findRadio } from "../../sim/radio/medium-factory.ts";
-import { type FreeSettings, type MutableSettings, scenarioDescription } from "./description.ts";
-import type { Scenario } from "./resolved.ts";
-import { isSettings } from "./shape.ts";
-import { JSON_PROTOCOLS, kindOf, MESH_PROTOCOLS, SERVER_PROTOCOLS } from "./short-forms.ts";
+import type { Parameter, Parameters, VariantCatalogue } from "../../../models/base/parameters.ts";
+import { findRadio } from "../../../sim/radio/medium-factory.ts";
+import { type FreeSettings, type MutableSettings, scenarioDescription } from "../description.ts";
+import type { Scenario } from "../resolved.ts";
+import { isSettings } from "../shape.ts";
+import { JSON_PROTOCOLS, kindOf, MESH_PROTOCOLS, SERVER_PROTOCOLS } from "../short-forms.ts";
 
 const FILTER_NAMES = ["threshold", "delta", "margin"];
 

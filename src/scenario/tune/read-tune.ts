@@ -4,16 +4,16 @@ import type { LoadResult } from "../load.ts";
 import { isWithin } from "../network-overrides.ts";
 import { MAXIMUM_PROBLEMS } from "../parse-yaml.ts";
 import { formatProblem, type ProblemLocation, type ScenarioProblem } from "../problem.ts";
-import { holds, protocolSettings } from "../protocol-settings.ts";
 import type { Scenario, Settings } from "../resolved.ts";
 import { isSettings } from "../shape.ts";
+import type { Parameters, SweptValue } from "../sweep/axis.ts";
+import { classifyAxis } from "../sweep/classify-axis.ts";
+import { toComparisonKeys } from "../sweep/comparison-keys.ts";
+import { TUNE_COUNTS } from "../sweep/describe-sweep.ts";
+import type { SweepDefinition } from "../sweep/read-sweep.ts";
+import { checkSweptPath, type LocateSetting, ProblemCollector, readSweptValues } from "../sweep/swept-settings.ts";
 import { describeValue, didYouMean, type InvalidValue } from "../value-error.ts";
-import type { Parameters, SweptValue } from "./axis.ts";
-import { classifyAxis } from "./classify-axis.ts";
-import { toComparisonKeys } from "./comparison-keys.ts";
-import { TUNE_COUNTS } from "./describe-sweep.ts";
-import type { SweepDefinition } from "./read-sweep.ts";
-import { checkSweptPath, type LocateSetting, ProblemCollector, readSweptValues } from "./swept-settings.ts";
+import { holds, protocolSettings } from "./protocol-settings.ts";
 
 export interface TuneDefinition {
   /** By path, the distinct values to try in place of a setting's own ladder, in the order of the file. */

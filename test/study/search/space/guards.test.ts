@@ -2,8 +2,8 @@
 
 import { describe, expect, it } from "vitest";
 import { planFaults } from "../../../../src/features/variations/impact.ts";
-import { searchSpace } from "../../../../src/run/setup/search-space.ts";
 import { parseTimeUs } from "../../../../src/scenario/quantity.ts";
+import { searchSpace } from "../../../../src/study/search/space/search-space.ts";
 import { scenarioOf } from "../../../support/scenarios.ts";
 import { parametersOf, SITE, settingsAt, spaceOf } from "./support.ts";
 

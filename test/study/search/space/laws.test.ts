@@ -4,7 +4,6 @@ import { afterAll, describe, expect, it } from "vitest";
 import type { Parameters as Descriptions } from "../../../../models/base/parameters.ts";
 import { openLoaded } from "../../../../src/platform/node/scenario-file.ts";
 import { build } from "../../../../src/run/setup/build.ts";
-import { type SearchParameter, searchSpace } from "../../../../src/run/setup/search-space.ts";
 import { SetupError } from "../../../../src/run/setup/setup-error.ts";
 import { builtInCatalogues } from "../../../../src/scenario/built-in-catalogues.ts";
 import { checkKindDescription } from "../../../../src/scenario/check-custom-kind.ts";
@@ -12,7 +11,16 @@ import { scenarioDescription } from "../../../../src/scenario/description.ts";
 import { ScenarioLoader } from "../../../../src/scenario/load.ts";
 import { parseQuantity } from "../../../../src/scenario/quantity.ts";
 import type { Parameters } from "../../../../src/scenario/sweep/axis.ts";
-import { FACTORS, fileOf, PLAIN, protocolOf, type Row, removeFiles, scenarioOf } from "../../composition/scenarios.ts";
+import { type SearchParameter, searchSpace } from "../../../../src/study/search/space/search-space.ts";
+import {
+  FACTORS,
+  fileOf,
+  PLAIN,
+  protocolOf,
+  type Row,
+  removeFiles,
+  scenarioOf,
+} from "../../../run/composition/scenarios.ts";
 import { assignments, settingsAt } from "./support.ts";
 
 afterAll(removeFiles);

@@ -1,14 +1,14 @@
 /** Turns the values that the user lists under `tune` into parameters of the search. */
 
+import { SetupError } from "../../../run/setup/setup-error.ts";
 import { SettingsDecoder } from "../../../scenario/decode.ts";
 import { isWithin } from "../../../scenario/network-overrides.ts";
 import { readOverrides } from "../../../scenario/overrides.ts";
-import type { ProtocolSetting, ProtocolSettings } from "../../../scenario/protocol-settings.ts";
 import { isSettings } from "../../../scenario/shape.ts";
 import type { SweptValue } from "../../../scenario/sweep/axis.ts";
 import { formatAssignment } from "../../../scenario/sweep/format-value.ts";
-import { findTuning, statedRole, toNumber } from "../../../scenario/tuning.ts";
-import { SetupError } from "../setup-error.ts";
+import type { ProtocolSetting, ProtocolSettings } from "../../../scenario/tune/protocol-settings.ts";
+import { findTuning, statedRole, toNumber } from "../../../scenario/tune/tuning.ts";
 import { type DraftParameter, declaredParameter, type Patch } from "./declared-parameters.ts";
 import { nearestIndex } from "./fit-ladder.ts";
 import { isPowerIgnored } from "./select-ladder.ts";

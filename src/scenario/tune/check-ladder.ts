@@ -1,13 +1,13 @@
 /** Validates the `tuning` of a user module's settings, since Node does not check its types. */
 
-import { LADDER_SCALES, type Ladder, SITE_SERIES, SITE_TRAITS, TUNING_ROLES } from "../../models/base/ladder.ts";
-import type { Parameter, Parameters } from "../../models/base/parameters.ts";
-import { SettingsDecoder } from "./decode.ts";
-import { formatExpected } from "./expected-text.ts";
-import { parseQuantity } from "./quantity.ts";
-import { isSettings } from "./shape.ts";
+import { LADDER_SCALES, type Ladder, SITE_SERIES, SITE_TRAITS, TUNING_ROLES } from "../../../models/base/ladder.ts";
+import type { Parameter, Parameters } from "../../../models/base/parameters.ts";
+import { SettingsDecoder } from "../decode.ts";
+import { formatExpected } from "../expected-text.ts";
+import { parseQuantity } from "../quantity.ts";
+import { isSettings } from "../shape.ts";
+import { describeValue, formatAlternatives } from "../value-error.ts";
 import { describePath, hasMembers, numericForm, OWN_SECTION, toNumber } from "./tuning.ts";
-import { describeValue, formatAlternatives } from "./value-error.ts";
 
 /** An error in a declaration: the path below `tuning`, what is there, and what should be. */
 type LadderError = readonly [member: string, value: unknown, expected: string];

@@ -4,7 +4,7 @@ import { type Ladder, type LadderValue, R20 } from "../../../../models/base/ladd
 import type { Numeric, Parameter, Quantity } from "../../../../models/base/parameters.ts";
 import { SettingsDecoder } from "../../../scenario/decode.ts";
 import { parseTimeUs, printQuantity } from "../../../scenario/quantity.ts";
-import { numericForm, toNumber } from "../../../scenario/tuning.ts";
+import { numericForm, toNumber } from "../../../scenario/tune/tuning.ts";
 import type { Site } from "./site.ts";
 
 export interface FittedLadder {

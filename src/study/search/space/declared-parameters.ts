@@ -8,8 +8,8 @@ import {
   type SettingCondition,
   siblingPrefix,
   usualValue,
-} from "../../../scenario/protocol-settings.ts";
-import { hasMembers, OWN_SECTION, toNumber } from "../../../scenario/tuning.ts";
+} from "../../../scenario/tune/protocol-settings.ts";
+import { hasMembers, OWN_SECTION, toNumber } from "../../../scenario/tune/tuning.ts";
 import { fitLadder, limitTimer } from "./fit-ladder.ts";
 import { selectLadder } from "./select-ladder.ts";
 import type { Site } from "./site.ts";

@@ -1,25 +1,25 @@
 /** The settings that `tune` may change for one protocol on one site, from the ladders that their descriptions declare. */
 
-import { aboutProtocol, type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
-import { findCustomKind } from "../../scenario/custom-kinds.ts";
-import { SettingsDecoder } from "../../scenario/decode.ts";
-import { isWithin } from "../../scenario/network-overrides.ts";
+import { aboutProtocol, type Diagnostic, diagnose } from "../../../../models/base/diagnostics/diagnostic.ts";
+import type { FileTexts } from "../../../run/setup/file-texts.ts";
+import { findInactiveSettings } from "../../../run/setup/inactive-settings.ts";
+import { findCustomKind } from "../../../scenario/custom-kinds.ts";
+import { SettingsDecoder } from "../../../scenario/decode.ts";
+import { isWithin } from "../../../scenario/network-overrides.ts";
+import type { Scenario } from "../../../scenario/resolved.ts";
+import { isSettings } from "../../../scenario/shape.ts";
+import type { Parameters } from "../../../scenario/sweep/axis.ts";
+import { toSweptValue } from "../../../scenario/sweep/format-value.ts";
 import {
   holds,
   type ProtocolSettings,
   protocolSettings,
   type SettingCondition,
-} from "../../scenario/protocol-settings.ts";
-import type { Scenario } from "../../scenario/resolved.ts";
-import { isSettings } from "../../scenario/shape.ts";
-import type { Parameters } from "../../scenario/sweep/axis.ts";
-import { toSweptValue } from "../../scenario/sweep/format-value.ts";
-import type { FileTexts } from "./file-texts.ts";
-import { findInactiveSettings } from "./inactive-settings.ts";
-import { type DraftParameter, declaredParameter } from "./search-space/declared-parameters.ts";
-import { entriesFor, type NarrowedLadders, narrowedParameters } from "./search-space/narrowed-parameters.ts";
-import { isPowerIgnored } from "./search-space/select-ladder.ts";
-import { type Site, surveySite } from "./search-space/site.ts";
+} from "../../../scenario/tune/protocol-settings.ts";
+import { type DraftParameter, declaredParameter } from "./declared-parameters.ts";
+import { entriesFor, type NarrowedLadders, narrowedParameters } from "./narrowed-parameters.ts";
+import { isPowerIgnored } from "./select-ladder.ts";
+import { type Site, surveySite } from "./site.ts";
 
 /** One parameter of the search, with the values that it may take. */
 export interface SearchParameter {

@@ -7,7 +7,7 @@ import {
   ladderConditions,
   type ProtocolSetting,
   type ProtocolSettings,
-} from "../../../scenario/protocol-settings.ts";
+} from "../../../scenario/tune/protocol-settings.ts";
 
 /** The facts about a site that decide whether a ladder applies. */
 export interface LadderFacts {

@@ -1,15 +1,15 @@
 /** Finds what a scenario without `tune` leaves untried. It builds no network, so it omits ladders that depend on one. */
 
-import { findRadio } from "../../../sim/radio/medium-factory.ts";
-import { surveySources } from "../../scenario/describe-traffic.ts";
-import { isWithin } from "../../scenario/network-overrides.ts";
-import { holds, ladderConditions, protocolSettings } from "../../scenario/protocol-settings.ts";
-import type { Scenario } from "../../scenario/resolved.ts";
-import { hasWindows } from "../../scenario/short-forms.ts";
-import { isFilterSetting } from "../../scenario/sweep/axis.ts";
-import { declaresFilter, mayTuneRange } from "../../scenario/tuning.ts";
-import { findInactiveSettings } from "./inactive-settings.ts";
-import { type LadderFacts, selectLadder } from "./search-space/select-ladder.ts";
+import { findRadio } from "../../../../sim/radio/medium-factory.ts";
+import { findInactiveSettings } from "../../../run/setup/inactive-settings.ts";
+import { surveySources } from "../../../scenario/describe-traffic.ts";
+import { isWithin } from "../../../scenario/network-overrides.ts";
+import type { Scenario } from "../../../scenario/resolved.ts";
+import { hasWindows } from "../../../scenario/short-forms.ts";
+import { isFilterSetting } from "../../../scenario/sweep/axis.ts";
+import { holds, ladderConditions, protocolSettings } from "../../../scenario/tune/protocol-settings.ts";
+import { declaresFilter, mayTuneRange } from "../../../scenario/tune/tuning.ts";
+import { type LadderFacts, selectLadder } from "./select-ladder.ts";
 
 /** Paths are within the protocol. */
 export interface OpenLadders {

@@ -10,13 +10,19 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse, stringify } from "yaml";
 import { codeIdentity } from "../../bundle/code-identity.ts";
-import { sweep } from "../../features/sweep/index.ts";
-import { sweep as sweepGrid } from "../../features/sweep/run-sweep.ts";
+import { sweep } from "../../features/sweep/run-sweep.ts";
 import { planStudy } from "../../features/sweep/study-plan.ts";
 import { tuneStudy } from "../../features/sweep/tune/index.ts";
 import { ThreadPool } from "../../platform/node/thread-pool.ts";
 import { TUNE_COUNTS } from "../../scenario/sweep/describe-sweep.ts";
-import { checkLimit, estimateQuantity, poseQuestion } from "../../study/conclusion/index.ts";
+import {
+  checkLimit,
+  concludeStudy,
+  decideWithin,
+  estimateQuantity,
+  poseQuestion,
+} from "../../study/conclusion/index.ts";
+import type { Study } from "../../study/study.ts";
 import { root } from "../project.ts";
 import { cpuSeconds } from "./measure.ts";
 import { choiceOf, numberOf, optionsOf } from "./options.ts";
@@ -62,6 +68,24 @@ async function search(
   }
 }
 
+/** Lets the conclusion decide between each two searches of one protocol. Any winner among them is a false one. */
+function countFalseWinners(study: Study) {
+  const arms = study.arms.filter(({ protocol }) => protocol.includes("--search-"));
+  const pairs = [...Map.groupBy(arms, ({ protocol }) => protocol.split("--")[0]).values()].flatMap((own) =>
+    own.flatMap((first, at) => own.slice(at + 1).map((second) => [first, second])),
+  );
+  const decision = concludeStudy(study);
+  const winners = (searched: ReadonlySet<string>): number =>
+    pairs.filter(
+      (pair) => decideWithin({ ...decision, rule: { ...decision.rule, searched } }, pair).outcome === "winner",
+    ).length;
+  return {
+    pairs: pairs.length,
+    falseWinners: winners(new Set(arms.map(({ protocol }) => protocol))),
+    falseWinnersAtFivePercent: winners(new Set()),
+  };
+}
+
 async function measureSite(site: string, folder: string) {
   const names = Array.from({ length: searchCount }, (_, i) => `search-${i + 1}`);
   const searchS: number[] = [];
@@ -71,10 +95,6 @@ async function measureSite(site: string, folder: string) {
     scenarios.push({ name, scenario });
     searchS.push(cpuS);
   }
-  // The search is stored by now.
-  const [, confirmS] = await timed(() =>
-    sweep(fileOf(site), { seed: `${site}/${names[0]}`, out: join(folder, names[0]) }),
-  );
   if (values.large && stored[site] !== undefined) {
     const set = (["seeds", "budget"] as const).map((key) => `tune.${key}=${LARGE_FACTOR * TUNE_COUNTS[key].default}`);
     const scenario = await search(site, join(folder, "large"), `${site}/large`, set, Object.keys(stored[site]));
@@ -98,7 +118,7 @@ async function measureSite(site: string, folder: string) {
     seeds: freshSeeds,
     simulatesOutOfRange: true,
   };
-  const { study } = await sweepGrid(request, join(folder, "fresh"), code);
+  const { study } = await sweep(request, join(folder, "fresh"), code);
   const { objective, limits } = poseQuestion(study);
   const results = study.arms.map((arm) => ({
     name: arm.protocol,
@@ -114,7 +134,7 @@ async function measureSite(site: string, folder: string) {
     ]);
     return [protocol, Object.fromEntries(rows)];
   });
-  return { site, searchS, confirmS, ...Object.fromEntries(shares) };
+  return { site, searchS, ...countFalseWinners(study), ...Object.fromEntries(shares) };
 }
 
 const out = values.out ?? mkdtempSync(join(tmpdir(), "resonance-tuning-"));

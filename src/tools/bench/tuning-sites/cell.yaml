@@ -3,7 +3,7 @@ description: Sixteen machines on coin cells each want the readings of all others
 seed: cell
 duration: 4 h
 warmup: 2 h
-nodes: { count: 16, gateways: 1, placement: { kind: grid, spacing: 35 m } }
+nodes: { count: 16, gateways: 1, placement: { kind: grid, spacing: 19 m } }
 radio: { kind: ieee802154 }
 channel: { environment: office }
 battery: cr2032

@@ -3,7 +3,7 @@ description: Eighteen drives on coin cells, in two rows, each want the current o
 seed: conveyor
 duration: 4 h
 warmup: 2 h
-nodes: { count: 18, gateways: 1, placement: { kind: grid, spacing: 30 m, columns: 9 } }
+nodes: { count: 18, gateways: 1, placement: { kind: grid, spacing: 16 m, columns: 9 } }
 radio: { kind: ieee802154 }
 channel: { environment: office }
 battery: cr2032

@@ -3,7 +3,7 @@ description: Twenty vibration sensors on coin cells, one or two hops from a gate
 seed: hall
 duration: 6 h
 warmup: 2 h
-nodes: { count: 20, gateways: 1, placement: { kind: grid, spacing: 40 m } }
+nodes: { count: 20, gateways: 1, placement: { kind: grid, spacing: 22 m } }
 radio: { kind: ieee802154 }
 channel: { environment: office }
 battery: cr2032

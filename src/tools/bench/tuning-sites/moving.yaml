@@ -4,7 +4,7 @@ duration: 4 h
 warmup: 2 h
 nodes:
   count: 12
-  placement: { kind: grid, spacing: 35 m }
+  placement: { kind: grid, spacing: 19 m }
   mobility: { kind: gauss-markov, speed: 0.5 m/s, share: 25 % }
 radio: ieee802154
 channel: { environment: office }

@@ -1,4 +1,5 @@
 # By site and protocol: the best settings that earlier searches found. Those of `paper` were tuned by hand.
+# RPL's timers and the beacon interval are the longest that the ladders allow.
 hall:
   mqtt-sn:
     kind: mqtt-sn
@@ -10,7 +11,7 @@ hall:
         leaves: { kind: sleepy-leaf, pollInterval: 3600 s },
         retries: 15,
       }
-    rpl: { minInterval: 16 s, doublings: 10, redundancy: 1, probeInterval: 30 min, objective: mrhof }
+    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: off, routeLifetime: off }
     payload: binary
     qos: -1
   gossip:
@@ -22,7 +23,7 @@ hall:
     encoder: { dimensions: 96 }
     ttl: 2
     forward: { kind: counter, threshold: 2, backoff: 6000 ms }
-    phase: { beacon: 3600 s, search: 30 s, guard: 2 ms }
+    phase: { beacon: 15 min, search: 30 s, guard: 2 ms }
 tunnel:
   mqtt-sn:
     kind: mqtt-sn
@@ -34,7 +35,7 @@ tunnel:
         leaves: { kind: sleepy-leaf, pollInterval: 3600 s },
         retries: 15,
       }
-    rpl: { minInterval: 60 s, doublings: 10, redundancy: 1, probeInterval: off, objective: mrhof }
+    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: off, routeLifetime: off }
     payload: binary
     qos: -1
   gossip:
@@ -46,13 +47,13 @@ tunnel:
     encoder: { dimensions: 96 }
     ttl: 4
     forward: { kind: counter, threshold: 2, backoff: 1500 ms }
-    phase: { beacon: 3600 s, search: 30 s, guard: 2 ms }
+    phase: { beacon: 15 min, search: 30 s, guard: 2 ms }
 cell:
   mqtt-sn:
     kind: mqtt-sn
     delta: 8 Hz
     radio: { listening: { interval: 1000 ms, guard: 2 ms }, txPower: 8 dBm, retries: 15 }
-    rpl: { minInterval: 60 s, doublings: 10, redundancy: 1, probeInterval: off, objective: mrhof }
+    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: off, routeLifetime: off }
     payload: binary
     qos: 0
     retryAfter: 2 min
@@ -64,13 +65,13 @@ cell:
     encoder: { dimensions: 48 }
     ttl: 2
     forward: { kind: counter, threshold: 2, backoff: 6000 ms }
-    phase: { beacon: 1800 s, search: 30 s, guard: 2 ms }
+    phase: { beacon: 15 min, search: 30 s, guard: 2 ms }
 conveyor:
   mqtt-sn:
     kind: mqtt-sn
     delta: 1.6 A
     radio: { listening: { interval: 500 ms, guard: 2 ms }, txPower: 8 dBm, retries: 15 }
-    rpl: { minInterval: 60 s, doublings: 10, redundancy: 1, probeInterval: off, objective: mrhof }
+    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: off, routeLifetime: off }
     payload: binary
     qos: 0
     retryAfter: 2 min
@@ -82,7 +83,7 @@ conveyor:
     encoder: { dimensions: 96 }
     ttl: 3
     forward: { kind: counter, threshold: 2, backoff: 4500 ms }
-    phase: { beacon: 1800 s, search: 30 s, guard: 2 ms }
+    phase: { beacon: 15 min, search: 30 s, guard: 2 ms }
 meadow:
   mqtt-deadband:
     kind: mqtt-deadband
@@ -104,7 +105,7 @@ paper:
     payload: binary
     radio:
       { txPower: 8 dBm, listening: { interval: 2 s, guard: 2 ms }, leaves: { kind: sleepy-leaf, pollInterval: 1 h } }
-    rpl: { minInterval: 60 s, doublings: 10, redundancy: 1, probeInterval: off }
+    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: off, routeLifetime: off }
   full-stack:
     kind: resonance
     threshold: 0.2
@@ -114,5 +115,5 @@ paper:
     route: flood
     ttl: 2
     forward: { kind: probabilistic, probability: 0.3 }
-    phase: { beacon: 2 h, search: 60 s, guard: 2 ms }
+    phase: { beacon: 15 min, search: 60 s, guard: 2 ms }
     radio: { txPower: 4 dBm, ccaThreshold: 10 dB, listening: { interval: 1600 ms, phase: steered, guard: 2 ms } }

@@ -118,7 +118,17 @@ export interface ProtocolRunOptions {
   /** Read-only callbacks at given times, ascending. */
   readonly instants?: readonly TimedCallback[];
   /** Read-only callback after each slice. */
-  readonly sliceEnds?: (world: World) => void;
+  readonly sliceEnds?: ((world: World) => void) | undefined;
+  /** Receives the figures that only a search needs. */
+  readonly onSearchFigures?: ((figures: SearchFigures) => void) | undefined;
+}
+
+/** What a search reads from a run beside its metrics. */
+export interface SearchFigures {
+  /** The number of events that the kernel fired, which measures the run's cost on any machine. */
+  readonly kernelEvents: number;
+  /** The projected first death with RPL's DIOs at their long-run rate; `null` if there is none. */
+  readonly steadyFirstDeathDays: number | null;
 }
 
 /** An observer that also reads the world, which is set before the first event. */
@@ -182,7 +192,7 @@ export function* runProtocol(
   const payload = hasSensors ? undefined : new PayloadRecord(spec, hasOwnHeaders);
   const isProjected = lifePlan === undefined;
   const relays = new RelayRecord(nodes, one.protocol.usesLorawan !== true);
-  const trickle = isProjected ? observeTrickle(spec) : undefined;
+  const trickle = isProjected ? observeTrickle(spec, options.onSearchFigures !== undefined) : undefined;
 
   const invariants = isChecked === true ? new Invariants(spec, one.protocol, { ...one, members, check }) : undefined;
   const observation = observe?.(spec, one);
@@ -285,6 +295,10 @@ export function* runProtocol(
   const checked = invariants?.end(world, credit?.credited);
   const isModule = world.guests === undefined && findCustomKind("protocol", one.kind) !== undefined;
   const projection = isProjected ? { trickle: trickle?.estimate(world, record.baseline) } : undefined;
+  options.onSearchFigures?.({
+    kernelEvents: world.kernel.fired,
+    steadyFirstDeathDays: trickle?.steadyFirstDeathDays(world, record.baseline) ?? null,
+  });
   const diagnostics = [
     ...diagnoseStartup(world, startup, record.energyTimeline, evaluation.firstEstimates, alignment, projection),
     ...(isProjected ? diagnoseProjection(totals, lifetimes, relays) : []),

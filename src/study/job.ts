@@ -1,6 +1,7 @@
 /** The unit of work of a study, and its results. Both are plain data, since they cross threads. */
 
 import type { Diagnostic, DiagnosticCode } from "../../models/base/diagnostics/diagnostic.ts";
+import type { SearchFigures } from "../run/protocol-run.ts";
 import type { AlarmOutcome } from "../run/result.ts";
 import type { DelegatedOutcome, TabulatedRun } from "../run/run.ts";
 
@@ -53,7 +54,24 @@ export interface SweepJob extends Job {
   readonly prepared?: readonly PreparedArm[];
   /** Whether to collect the run's tables too. A job and its shares must agree. */
   readonly collectsTables?: boolean;
+  /** Present if the job is one candidate of a search. Its result then has {@link SEARCH_COLUMNS}. */
+  readonly search?: {
+    /** A run that fires more events fails with {@link TOO_MANY_EVENTS}. */
+    readonly eventLimit: number | undefined;
+  };
 }
+
+export const TOO_MANY_EVENTS = "the search ended this run, which took several times the events of its best candidate";
+
+/** These figures are stored beside the metrics of a search's runs. */
+export const SEARCH_COLUMNS: readonly {
+  readonly path: keyof SearchFigures;
+  readonly unit: string;
+  readonly doc: string;
+}[] = [
+  { path: "kernelEvents", unit: "", doc: "events that the simulator processed" },
+  { path: "steadyFirstDeathDays", unit: "d", doc: "projected first death with RPL's DIOs at their long-run rate" },
+];
 
 /** Stored beside the metrics of a run in which nodes out of range delivered nothing: their number. */
 export const OUT_OF_RANGE_COLUMN = "nodesOutOfRange";

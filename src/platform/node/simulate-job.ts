@@ -5,7 +5,7 @@ import { BoundedCache } from "../../../models/base/bounded-cache.ts";
 import type { Diagnostic, DiagnosticCode } from "../../../models/base/diagnostics/diagnostic.ts";
 import { problemText } from "../../../models/base/setting-error.ts";
 import { MS_PER_S } from "../../../models/base/units.ts";
-import { runProtocol } from "../../run/protocol-run.ts";
+import { runProtocol, type SearchFigures } from "../../run/protocol-run.ts";
 import type { ProtocolResult, RunResult } from "../../run/result.ts";
 import { runStepwise } from "../../run/run.ts";
 import { type BuiltScenario, build } from "../../run/setup/build.ts";
@@ -24,6 +24,7 @@ import {
   type PreparedArm,
   type SimulationOutcome,
   type SweepJob,
+  TOO_MANY_EVENTS,
 } from "../../study/job.ts";
 import { openLoaded, type ReadFile, readInputFile, setupProblem } from "./scenario-file.ts";
 
@@ -35,6 +36,8 @@ const loaderCache = new BoundedCache<ScenarioLoader>(16);
 
 /** Scenarios that reproduced their digest in this thread. Further seeds run only once, unless user code may be nondeterministic. */
 const verifiedLoaders = new WeakSet<ScenarioLoader>();
+
+class EventLimitError extends Error {}
 
 /** Formats problems without machine-specific paths, and without locations in the generated text. */
 function formatProblems(problems: readonly ScenarioProblem[], directory: string): string {
@@ -57,7 +60,7 @@ export function* simulateJobStepwise(
   job: SweepJob,
   read: ReadFile,
 ): Generator<{ readonly done: number }, readonly JobResult[]> {
-  const { shareOf, prepared = [], collectsTables = false, directory } = job;
+  const { shareOf, prepared = [], collectsTables = false, directory, search } = job;
   const arms = shareOf ?? job.arms;
   const startMs = performance.now();
   const fail = (failure: string) => [failedJob(job, (performance.now() - startMs) / MS_PER_S, failure)];
@@ -80,7 +83,12 @@ export function* simulateJobStepwise(
       const namedArms = job.arms.map(({ id }) => ({ id, name: names[arms.findIndex((arm) => arm.id === id)] }));
       return [{ outcomes: [], prepared: yield* prepareArms(build(scenario, opened.text), namedArms, collectsTables) }];
     }
+    let figures: SearchFigures | undefined;
     const { result, tables } = yield* runStepwise(scenario, opened.text, {
+      onSearchFigures: search && ((own) => (figures = own)),
+      sliceEnds({ kernel }) {
+        if (kernel.fired > (search?.eventLimit ?? Infinity)) throw new EventLimitError();
+      },
       tables: collectsTables,
       ownCode: isTrusted ? "trusted" : "repeated",
       labelOf: (name) => arms[names.indexOf(name)].protocol,
@@ -101,7 +109,7 @@ export function* simulateJobStepwise(
         seed: job.seed,
         tookS,
         digest,
-        metrics,
+        metrics: { ...metrics, ...figures },
         notes,
         readsTruth,
         diagnostics,
@@ -113,6 +121,7 @@ export function* simulateJobStepwise(
     return [{ outcomes, metadata, ...(tables && { tabulated: { result, tables } }) }];
   } catch (error) {
     if (shareOf !== undefined) return [];
+    if (error instanceof EventLimitError) return fail(TOO_MANY_EVENTS);
     if (arms.length > 1) {
       const results: JobResult[] = [];
       for (const arm of arms)

@@ -1,4 +1,4 @@
-/** Estimates how much RPL's Trickle timers distort a projected lifetime while their intervals still double. */
+/** Estimates how much RPL's Trickle timers distort a lifetime that is projected from a short run. */
 import { ln } from "../../../models/base/maths.ts";
 import { POWER_STATE } from "../../../sim/energy/ledger.ts";
 import { TO_ALL } from "../../../sim/net/air/channel-types.ts";
@@ -7,7 +7,7 @@ import { RPL_DEFAULTS } from "../../../sim/net/rpl/settings.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { nodeLifetimeDays } from "../metrics/battery-lifetime.ts";
+import { networkLifetimeDays, nodeLifetimeDays } from "../metrics/battery-lifetime.ts";
 import { splitFrameByLayer } from "../metrics/layer-breakdown.ts";
 import { lifetimeInput, type WarmupTotals } from "../metrics/node-energy.ts";
 
@@ -19,12 +19,17 @@ export interface SlowingTimer {
   readonly effect: number;
 }
 
-/** Returns an observer if the timers reach their longest interval only after the warm-up. */
-export function observeTrickle(spec: WorldSpec): TrickleRecord | undefined {
+/**
+ * Returns an observer if RPL's timers reach their longest interval only after the warm-up.
+ * @param isWanted returns one for any run with RPL
+ */
+export function observeTrickle(spec: WorldSpec, isWanted = false): TrickleRecord | undefined {
   const { minIntervalUs, doublings } = (spec.rpl ?? RPL_DEFAULTS).trickle;
   const maxIntervalUs = minIntervalUs * (1 << doublings);
-  const isSlowing = spec.routing === "rpl" && maxIntervalUs - minIntervalUs > (spec.warmupUs ?? 0);
-  return isSlowing ? new TrickleRecord(spec, minIntervalUs, maxIntervalUs) : undefined;
+  const isSlowing = maxIntervalUs - minIntervalUs > (spec.warmupUs ?? 0);
+  return spec.routing === "rpl" && (isSlowing || isWanted)
+    ? new TrickleRecord(spec, minIntervalUs, maxIntervalUs)
+    : undefined;
 }
 
 /** Records each node's radio time for RPL's broadcasts. */
@@ -33,13 +38,19 @@ class TrickleRecord implements Observer {
   private readonly minIntervalUs: number;
   private readonly maxIntervalUs: number;
   /** `latestUs` is the airtime of the node's latest frame, or 0 if that was no RPL broadcast. */
-  private readonly nodes: { latestUs: number; sent: number; totalUs: number; measuredUs: number }[];
+  private readonly nodes: {
+    latestUs: number;
+    sent: number;
+    measuredSent: number;
+    totalUs: number;
+    measuredUs: number;
+  }[];
 
   constructor({ nodes, warmupUs = 0 }: WorldSpec, minIntervalUs: number, maxIntervalUs: number) {
     this.warmupUs = warmupUs;
     this.minIntervalUs = minIntervalUs;
     this.maxIntervalUs = maxIntervalUs;
-    this.nodes = nodes.map(() => ({ latestUs: 0, sent: 0, totalUs: 0, measuredUs: 0 }));
+    this.nodes = nodes.map(() => ({ latestUs: 0, sent: 0, measuredSent: 0, totalUs: 0, measuredUs: 0 }));
   }
 
   frameOnAir(node: number, startUs: number, airtimeUs: number, bytes: number, to: number, frame: Uint8Array): void {
@@ -47,6 +58,7 @@ class TrickleRecord implements Observer {
     this.nodes[node].latestUs = isRpl ? airtimeUs : 0;
     if (!isRpl) return;
     this.nodes[node].sent++;
+    if (startUs >= this.warmupUs) this.nodes[node].measuredSent++;
     this.add(node, startUs, airtimeUs);
   }
 
@@ -74,21 +86,42 @@ class TrickleRecord implements Observer {
    * `undefined` without batteries, and if the first death was observed.
    */
   estimate(world: World, baseline: WarmupTotals): SlowingTimer | undefined {
-    const { maxIntervalUs, warmupUs } = this;
+    const lives = this.listLives(world, baseline);
+    if (lives.length === 0) return undefined;
+    const first = lives
+      .map((one) => ({ ...one, days: nodeLifetimeDays(one) }))
+      .reduce((a, b) => (b.days < a.days ? b : a));
+    return { maxIntervalUs: this.maxIntervalUs, effect: first.excessC / first.steadyC };
+  }
+
+  /**
+   * Projects the first death with each node's DIOs at their long-run rate. Trickle lets only a few nodes send in each interval, and a run
+   * of about one interval would charge those for a DIO in every interval of their life.
+   */
+  steadyFirstDeathDays(world: World, baseline: WarmupTotals): number | undefined {
+    const expectedMax = Math.ceil(this.intervalsUntil(world.spec.durationUs) - this.intervalsUntil(this.warmupUs)) + 1;
+    // Further broadcasts come from resets of the timer or from a lost route, which are real costs of the settings.
+    const lives = this.listLives(world, baseline).map((one) =>
+      this.nodes[one.node].measuredSent > expectedMax ? one : { ...one, drawnC: one.steadyC },
+    );
+    return networkLifetimeDays(lives)?.firstDead;
+  }
+
+  /** Lists each battery's consumption, with its steady value and the expected excess. The list is empty if a death was observed. */
+  private listLives(world: World, baseline: WarmupTotals) {
     const { nodes, durationUs } = world.spec;
+    const intervals = this.intervalsUntil(durationUs);
+    const steadyIntervals = (durationUs - this.warmupUs) / this.maxIntervalUs;
+    const excessIntervals = intervals - this.intervalsUntil(this.warmupUs) - steadyIntervals;
     const lives = nodes.flatMap((_, node) => {
       const source = lifetimeInput(world, node, true, baseline);
-      return source === undefined ? [] : { ...source, node, days: nodeLifetimeDays(source) };
+      if (source === undefined) return [];
+      const { sent, totalUs, measuredUs } = this.nodes[node];
+      const chargeC = (radioUs: number) => world.ledger.chargeOfC(node, POWER_STATE.transmit, radioUs);
+      const intervalC = chargeC(totalUs) / Math.max(sent, intervals);
+      const steadyC = Math.max(0, source.drawnC - chargeC(measuredUs)) + steadyIntervals * intervalC;
+      return { ...source, node, steadyC, excessC: excessIntervals * intervalC };
     });
-    if (lives.length === 0 || lives.some(({ diedUs }) => Number.isFinite(diedUs))) return undefined;
-    const { node, drawnC } = lives.reduce((a, b) => (b.days < a.days ? b : a));
-    const { sent, totalUs, measuredUs } = this.nodes[node];
-    const chargeC = (radioUs: number) => world.ledger.chargeOfC(node, POWER_STATE.transmit, radioUs);
-    const intervals = this.intervalsUntil(durationUs);
-    const intervalC = chargeC(totalUs) / Math.max(sent, intervals);
-    const steadyIntervals = (durationUs - warmupUs) / maxIntervalUs;
-    const steadyC = Math.max(0, drawnC - chargeC(measuredUs)) + steadyIntervals * intervalC;
-    const excessC = (intervals - this.intervalsUntil(warmupUs) - steadyIntervals) * intervalC;
-    return { maxIntervalUs, effect: excessC / steadyC };
+    return lives.some(({ diedUs }) => Number.isFinite(diedUs)) ? [] : lives;
   }
 }

@@ -3,6 +3,7 @@
 import type { Diagnostic, DiagnosticCode } from "../../../models/base/diagnostics/diagnostic.ts";
 import { ln } from "../../../models/base/maths.ts";
 import { boundedBy, describeMetric, MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import type { SearchFigures } from "../../run/protocol-run.ts";
 import { meanOf } from "../../run/statistics/averages.ts";
 import {
   checkLimit,
@@ -27,6 +28,15 @@ export interface Trial {
   readonly arm: Arm;
   /** The diagnostics of each seed. */
   readonly diagnostics: readonly (readonly Diagnostic[])[];
+}
+
+/** Replaces each run's first death with the one that RPL's DIOs give at their long-run rate. A short run would favour a low power. */
+export function withSteadyLifetimes(arm: Arm): Arm {
+  const worlds = arm.worlds.map((run) => {
+    const firstDead = (run as Partial<SearchFigures> | undefined)?.steadyFirstDeathDays;
+    return run?.lifeDays && typeof firstDead === "number" ? { ...run, lifeDays: { ...run.lifeDays, firstDead } } : run;
+  });
+  return { ...arm, worlds };
 }
 
 /** The quantity that a trade-off parameter increases. */

@@ -4,6 +4,7 @@ import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts"
 import type { AlarmOutcome } from "../../run/result.ts";
 import { DiagnosticTally } from "../diagnostic-tally.ts";
 import { type HeaderDiagnostics, withDiagnostics } from "../diagnostics.ts";
+import { SEARCH_COLUMNS } from "../job.ts";
 import type { PlannedFlip } from "../sensitivity-plan.ts";
 import { type Arm, armKey, type Measures, type Study } from "../study.ts";
 import { createAlarmOutcomeReader } from "./alarm-outcomes.ts";
@@ -54,7 +55,7 @@ export function readStudy(store: SweepStore, stored: StudyHeader, extraMetrics: 
 }
 
 /**
- * Reads one cell as a study, with the diagnostics of its runs by seed.
+ * Reads one cell of a search as a study, with the diagnostics of its runs by seed.
  * @throws {DamagedResultsError} on a checksum mismatch
  */
 export function readCell(store: SweepStore, stored: StudyHeader, cell: number) {
@@ -63,7 +64,10 @@ export function readCell(store: SweepStore, stored: StudyHeader, cell: number) {
   const readDiagnostics = createDiagnosticReader(store);
   const onResult = ({ code, seed_id, arm, seed }: ResultRow) =>
     diagnostics[header.seeds.indexOf(seed)].push(...(readDiagnostics?.({ code, seed: seed_id, arm }) ?? []));
-  const arms = readArms(store, stored, [cell, cell + 1], { extraMetrics: [], onResult });
+  const arms = readArms(store, stored, [cell, cell + 1], {
+    extraMetrics: SEARCH_COLUMNS.map(({ path }) => path),
+    onResult,
+  });
   return { study: { ...header, arms, failures: [] } satisfies Study, diagnostics };
 }
 

@@ -16,7 +16,7 @@ import {
 } from "../../run/metrics/metric-columns.ts";
 import { MAXIMUM_CELLS } from "../../scenario/sweep/cell-grid.ts";
 import { countCells } from "../../scenario/sweep/cells.ts";
-import { OUT_OF_RANGE_COLUMN } from "../job.ts";
+import { OUT_OF_RANGE_COLUMN, SEARCH_COLUMNS } from "../job.ts";
 import type { Parameters as Settings, SweptValue } from "../study.ts";
 import { listArmUses } from "./arms.ts";
 import { checkPlan, isResultIntact, translateCorruptionError } from "./checksums.ts";
@@ -185,8 +185,8 @@ function mapColumns(stored: readonly string[]): readonly ColumnMapping[] {
   current.push(...METRIC_COLUMNS.filter(({ isLater }) => isLater).map((one) => toMapping(one, Number.NaN)));
   for (const name of Object.keys(METRICS)) indices.delete(name); // a whole group that was null
   const doc = "nodes out of range that delivered nothing; undefined if there were none";
-  const column = { path: OUT_OF_RANGE_COLUMN, unit: "", doc, isFlag: false };
-  if (indices.has(column.path)) current.push(toMapping(column, Number.NaN));
+  for (const column of [{ path: OUT_OF_RANGE_COLUMN, unit: "", doc }, ...SEARCH_COLUMNS])
+    if (indices.has(column.path)) current.push(toMapping({ ...column, isFlag: false }, Number.NaN));
   const obsolete = [...indices.keys()].sort();
   const all = [
     ...current,

@@ -9,7 +9,7 @@ import { sortOuterFirst } from "../../../scenario/sweep/cells.ts";
 import type { AddedCell } from "../../../study/conclusion/index.ts";
 import { type Executor, runStudy } from "../../../study/runner.ts";
 import { measureRanges } from "../../../study/search/error-range.ts";
-import type { Trial } from "../../../study/search/score.ts";
+import { type Trial, withSteadyLifetimes } from "../../../study/search/score.ts";
 import { DamagedResultsError, deleteResults } from "../../../study/store/damaged-results.ts";
 import { formatPlanIdentity, PLAN_KEY } from "../../../study/store/plan-identity.ts";
 import type { CellRange } from "../../../study/store/plan-parts.ts";
@@ -80,8 +80,9 @@ export class TrialRunner {
    * Returns a cell's runs on the first seeds, and simulates those that are not stored.
    * @throws the signal's reason when aborted
    */
-  async run(cell: AddedCell, seedCount: number): Promise<TrialOutcome> {
-    const { code, executor, signal } = this.#options;
+  async run(cell: AddedCell, seedCount: number, eventLimit?: number): Promise<TrialOutcome> {
+    const { code, executor: shared, signal } = this.#options;
+    const executor: Executor = { ...shared, run: (job, own) => shared.run({ ...job, search: { eventLimit } }, own) };
     const stored = this.#cellOf(cell);
     if (stored === undefined) return { failure: "the scenario refuses these settings", isRefused: true };
     const seeds = this.#options.seeds.slice(0, seedCount);
@@ -92,7 +93,7 @@ export class TrialRunner {
       ...toStudyStore(this.#file, this.#plan, code, { added: range, savesMetadata: true }),
       read: (header: StudyHeader) => {
         const { study, diagnostics } = readCell(this.#file, header, range[0]);
-        trial ??= { arm: study.arms[0], diagnostics };
+        trial ??= { arm: withSteadyLifetimes(study.arms[0]), diagnostics };
         return study;
       },
     };
@@ -103,7 +104,7 @@ export class TrialRunner {
     } catch (error) {
       if (!(error instanceof DamagedResultsError)) throw error;
       deleteResults(this.#file, error.ids);
-      return this.run(cell, seedCount);
+      return this.run(cell, seedCount, eventLimit);
     }
     signal?.throwIfAborted();
     stored.seeds = Math.max(stored.seeds, seedCount);

@@ -228,11 +228,8 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
   bugsIn(
     "sim/protocol/resonance/por/rate-consensus.ts",
     "sim/protocol/resonance/por/rate-consensus",
-    [
-      "clock rates: a faster one is not adopted",
-      "measured < rate - FASTER_BY ? 1",
-      "measured < rate - FASTER_BY ? SLOWER_WEIGHT",
-    ],
+    ["clock rates: a faster one is not adopted", "rate - fasterBy", "rate - SLOWER_WEIGHT * fasterBy"],
+    ["clock rates: errors of measurement are adopted", "rate - measured - error", "rate - measured"],
     ["clock rates: a neighbour's clock is not unwrapped", "elapsedUs) | 0)", "elapsedUs))"],
   ),
   bugsIn("sim/protocol/resonance/alignment/space-election.ts", "sim/protocol/resonance/alignment/space-election", [

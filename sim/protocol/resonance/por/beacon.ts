@@ -48,6 +48,12 @@ function decodeRate(code: number): number {
   return (fine + (code - fine) * coarseFactor) * fineStep;
 }
 
+/** The largest rounding error of a correction that was read from a beacon. */
+export function rateRoundingError(rate: number): number {
+  const { fineStep, fineMax, coarseFactor } = RATE_CODE;
+  return (fineStep / 2) * (Math.abs(rate) < fineMax * fineStep ? 1 : coarseFactor);
+}
+
 /** The space hash for a period; beacons of other periods are rejected. */
 export function beaconSpaceHash(periodUs: number): number {
   return spaceHash32({ spaceId: "por", arch: "cycles", dataSig: `${periodUs}` });

@@ -1,11 +1,13 @@
 /**
  * Agreement on a clock rate. As in GTSP (P. Sommer, R. Wattenhofer, IPSN 2009), two beacons of a neighbour give the ratio of the two
  * uncorrected clocks, and with its correction the rate at which it counts. Phases never enter, so a phase error is not mistaken for drift.
- * A node adopts a clearly faster rate, as in MTS (J. He et al., IEEE Trans. Autom. Control 59(3), 2014), and moves a little towards any
- * other. Averaging alone evens out distant regions only slowly. Each new rate lies between two existing ones, so the
- * spread of the rates cannot grow, whatever the size of the network and the length of the rounds.
+ * A node adopts a faster rate, as in MTS (J. He et al., IEEE Trans. Autom. Control 59(3), 2014), and moves a little towards a slower one.
+ * Averaging would stall between distant regions once beacons are rare. A difference counts only as far as it exceeds the measurement's
+ * error, which would otherwise ratchet the common rate up. Each new rate thus lies between two existing ones, so the spread of the rates
+ * cannot grow, whatever the size of the network and the length of the rounds.
  */
 import type { Address } from "../../../host.ts";
+import { rateRoundingError } from "./beacon.ts";
 
 /**
  * The last reading of each neighbour, oldest first, as four numbers: its address, its clock and the local one at the same instant in µs,
@@ -16,10 +18,9 @@ const FIELDS = 4;
 /** Stands for the skew after a first reading; checkpoints cannot hold NaN. */
 const NO_SKEW = Number.MAX_VALUE;
 
-/** Our choice: a rate is clearly faster from here on, above the error of a measurement, which would otherwise ratchet the rate up. */
-const FASTER_BY = 2e-6;
-/** Our choice: the part of the way that a node moves towards a rate that is about equal, and towards a clearly slower one. */
-const SIMILAR_WEIGHT = 0.5;
+/** The largest error of a skew over the shortest baseline: a reading combines three times, each uncertain by a millionth of it. */
+const BASELINE_ERROR = 3e-6;
+/** Our choice: the part of the way that a node moves towards a slower rate. */
 const SLOWER_WEIGHT = 0.02;
 /** Our choices: the largest skew, that between crystals of ±500 ppm; and the largest correction, with room for a common rate raised by a fault. */
 const SKEW_MAX = 1000e-6;
@@ -56,9 +57,11 @@ export function updateRate(
   moveToEnd(readings, at, neighbour, theirUs, ownUs, skew);
   if (Math.abs(skew) > SKEW_MAX || (lastSkew !== NO_SKEW && Math.abs(skew - lastSkew) > SKEW_CHANGE_MAX)) return rate;
   const measured = 1 - (1 - theirRate) * (1 + skew);
+  const error = (BASELINE_ERROR * baselineUs) / elapsedUs + rateRoundingError(theirRate);
   // The correction is subtracted, so a smaller one counts faster.
-  const weight = measured < rate - FASTER_BY ? 1 : measured > rate + FASTER_BY ? SLOWER_WEIGHT : SIMILAR_WEIGHT;
-  return Math.max(-RATE_MAX, Math.min(RATE_MAX, rate + weight * (measured - rate)));
+  const fasterBy = Math.max(0, rate - measured - error);
+  const slowerBy = Math.max(0, measured - rate - error);
+  return Math.max(-RATE_MAX, Math.min(RATE_MAX, rate - fasterBy + SLOWER_WEIGHT * slowerBy));
 }
 
 /** Removes the reading at an index, if there is one, and appends a new one. */

@@ -10,12 +10,12 @@ import { runText } from "../../../../support/scenarios.ts";
 const EPOCH_US = 1.7e15;
 const drifts = fc.array(fc.integer({ min: -100, max: 100 }), { minLength: 2, maxLength: 8 });
 
-/** Nodes in a line send a beacon every 10 s, in the order of `senders`. Returns the range of corrected rates after each, ppm. */
-function rateRanges(driftsPpm, senders, update = updateRate) {
+/** Nodes in a line send a beacon every `stepUs`, in the order of `senders`. Returns the range of corrected rates after each, ppm. */
+function rateRanges(driftsPpm, senders, update = updateRate, stepUs = 10e6) {
   const nodes = driftsPpm.map((ppm) => ({ speed: 1 + ppm / 1e6, rate: 0, pairs: [] }));
   return senders.map((number, step) => {
     const from = number % nodes.length;
-    const clockUs = ({ speed }) => EPOCH_US + Math.round(speed * 10e6 * step);
+    const clockUs = ({ speed }) => EPOCH_US + Math.round(speed * stepUs * step);
     const sent = { us: clockUs(nodes[from]), rate: nodes[from].rate };
     const { clock } = decodeBeacon(encodeBeacon({ cycles: 0, wantsReply: false, ordinal: 0, clock: sent }, 1), 1);
     for (const node of [nodes[from - 1], nodes[from + 1]].filter(Boolean))
@@ -30,6 +30,17 @@ const staysInRange = (update) =>
     rateRanges(ppm, senders, update).every(([low, high]) => low > Math.min(...ppm) - 1 && high < Math.max(...ppm) + 1),
   );
 
+/** Crystals that differ by little matter too: 0.6 ppm use up a guard of 2 ms within an hour. */
+const closeDrifts = drifts.map((ppm) => ppm.map((one) => one / 100));
+
+const agrees = (update) =>
+  fc.property(fc.oneof(drifts, closeDrifts), (ppm) => {
+    // The fastest rate needs a round per hop, and the pull of the slower nodes on it then has to fade.
+    const senders = Array.from({ length: 2 * ppm.length ** 2 }, (_, i) => i);
+    const [low, high] = rateRanges(ppm, senders, update, 300e6).at(-1);
+    return high - low <= 0.02 * (ppm.length - 1);
+  });
+
 describe("clock rates", () => {
   it("stay within those of the crystals, in any order of beacons", () => {
     fc.assert(staysInRange(updateRate));
@@ -40,22 +51,30 @@ describe("clock rates", () => {
     expect(fc.check(staysInRange(overreact)).failed).toBe(true);
   });
 
-  it("agree within 2.1 ppm per hop after one round more than the network has hops", () => {
-    fc.assert(
-      fc.property(drifts, (ppm) => {
-        const senders = Array.from({ length: ppm.length * (ppm.length + 1) }, (_, i) => i);
-        const [low, high] = rateRanges(ppm, senders).at(-1);
-        expect(high - low).toBeLessThanOrEqual(2.1 * (ppm.length - 1));
-      }),
-    );
+  it("agree within 0.02 ppm per hop after two rounds of rare beacons per node", () => {
+    fc.assert(agrees(updateRate));
+  });
+
+  it("do not agree by then if small differences are averaged", () => {
+    const average = (rate, ...rest) => {
+      const step = updateRate(rate, ...rest) - rate;
+      return rate + (Math.abs(step) < 2e-6 ? step / 2 : step);
+    };
+    expect(fc.check(agrees(average)).failed).toBe(true);
+  });
+
+  it("are not ratcheted up by the rounding of frequent beacons", () => {
+    const senders = Array.from({ length: 2000 }, (_, i) => i);
+    const [, high] = rateRanges([3.37, -11.71, 7.13], senders, updateRate, 0.7e6).at(-1);
+    expect(high).toBeLessThan(7.131);
   });
 
   it.each([0, 2 ** 32 - 5e6])("follow a faster neighbour whose 32-bit clock starts at %i µs", (startUs) => {
     const pairs = [];
     updateRate(0, pairs, [1, startUs, 0], 0, 1e6);
-    // It gains 500 µs in 10 s, which is 50 ppm.
+    // It gains 500 µs in 10 s, which is 50 ppm. Of those, 0.305 ppm may be errors of measurement.
     const laterUs = (startUs + 10e6 + 500) % 2 ** 32;
-    expect(updateRate(0, pairs, [1, laterUs, 10e6], 0, 1e6)).toBeCloseTo(-50e-6, 9);
+    expect(updateRate(0, pairs, [1, laterUs, 10e6], 0, 1e6)).toBeCloseTo(-49.695e-6, 9);
   });
 
   it("ignore a replayed beacon, and remember a bounded number of neighbours", () => {

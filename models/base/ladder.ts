@@ -50,6 +50,8 @@ export const SITE_TRAITS = [
   "batchable",
   /** The scenario names the relays, so the other nodes are leaves. */
   "leaves",
+  /** The limits must hold without the main relay, whose place any node may take. */
+  "relayFails",
 ] as const;
 export type SiteTrait = (typeof SITE_TRAITS)[number];
 

@@ -58,6 +58,8 @@ export interface Quantity extends ParameterBase {
   readonly or?: Dimension;
   /** Marks a time over which a model's behaviour repeats or decorrelates. A followed life simulates several before it skips. */
   readonly isTimeScale?: boolean;
+  /** Marks the gap between events or messages, or their probability. The usual condition with more events scales it. */
+  readonly setsEventRate?: boolean;
   readonly default?: string;
   readonly minimum?: number;
   readonly exclusiveMinimum?: number;
@@ -138,6 +140,12 @@ export interface ByNode extends ParameterBase {
   readonly default?: never;
 }
 
+/** Named sets of changes to a scenario, each a mapping from paths to values. They are validated when a sweep applies them. */
+export interface NamedChanges extends ParameterBase {
+  readonly type: "named-changes";
+  readonly default?: never;
+}
+
 /** A union: the first option that matches the value's shape applies. */
 export interface OneOf<P extends readonly Parameter[] = readonly Parameter[]> extends ParameterBase {
   readonly type: "one-of";
@@ -171,6 +179,7 @@ export type Parameter =
   | Interval
   | List<any>
   | ByNode
+  | NamedChanges
   | OneOf<any>
   | Group<any>
   | Variant<any>;
@@ -209,7 +218,9 @@ type Base<P> = P extends Quantity | Numeric
                     ? Values<G>
                     : P extends Variant<infer C>
                       ? { [K in keyof C & string]: { readonly kind: K } & Values<C[K]["parameters"]> }[keyof C & string]
-                      : never;
+                      : P extends NamedChanges
+                        ? { readonly [name: string]: { readonly [path: string]: unknown } }
+                        : never;
 
 /** The type of the value that a description decodes to. */
 export type Value<P> = P extends { readonly optional: true } ? Base<P> | undefined : Base<P>;

@@ -19,6 +19,7 @@ export interface EpisodeProcess {
 export const episodeTimingSettings = describe({
   every: quantity("time", {
     isTimeScale: true,
+    setsEventRate: true,
     minimum: 1,
     doc: "Mean gap between anomalies, or before the first (exponential, end to start).",
   }),

@@ -97,6 +97,7 @@ export const episodesParameters = describe({
     doc: "When episodes begin, how long they last and how far they shift the value.",
     members: {
       every: quantity("time", {
+        setsEventRate: true,
         isTimeScale: true,
         minimum: 1,
         doc: "Mean of the exponential time from the end of an episode (or the start of the run) to the next one's start.",

@@ -23,6 +23,7 @@ const size = quantity("size", {
 });
 
 const interval = <const D extends string>(doc: D) => quantity("time", { doc, minimum: 1, isTimeScale: true });
+const messageGap = <const D extends string>(doc: D) => ({ ...interval(doc), setsEventRate: true });
 
 /** @param periodUs the mean time between messages */
 function trafficSource(
@@ -52,7 +53,7 @@ function trafficSource(
 const poisson = defineModel({
   summary: "Messages with exponential gaps: a Poisson process.",
   source: "the traffic of Abramson's analysis of ALOHA (1970) and of LoRaSim (Bor et al., 2016)",
-  parameters: describe({ every: interval("Mean time between the messages of one node."), size }),
+  parameters: describe({ every: messageGap("Mean time between the messages of one node."), size }),
   build: ({ every, size: sizeBytes }): Sensor =>
     trafficSource({ sizeBytes }, every, (key, span) => arrivalTimes({ every, arrivals: "poisson" }, key, span)),
 });
@@ -61,8 +62,9 @@ const periodic = defineModel({
   summary: "Messages at a constant rate, with optional jitter. nodes.samplingPhase sets the first one.",
   source: "own definition",
   parameters: describe({
-    every: interval("Time between the messages of one node."),
-    jitter: arrivalParameters.jitter,
+    every: messageGap("Time between the messages of one node."),
+    // The jitter may not exceed the gap, so it shrinks with it.
+    jitter: { ...arrivalParameters.jitter, setsEventRate: true },
     size,
   }),
   build: (settings): Sensor =>
@@ -73,7 +75,7 @@ const onOff = defineModel({
   summary: "Bursts of messages at a constant rate, separated by exponential pauses.",
   source: "own definition: a geometric number of messages per burst",
   parameters: describe({
-    every: interval("Time between messages within a burst."),
+    every: messageGap("Time between messages within a burst."),
     onTime: interval("Mean duration of a burst, which has onTime ÷ every messages on average."),
     offTime: interval("Mean duration of a pause."),
     size,

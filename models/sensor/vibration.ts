@@ -27,6 +27,7 @@ export const vibrationParameters = describe({
     source: PUBLISHED_PROCESS,
   }),
   probability: quantity("fraction", {
+    setsEventRate: true,
     minimum: 0,
     maximum: 1,
     default: "5 %",

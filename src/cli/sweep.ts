@@ -164,7 +164,6 @@ export const sweep = Command.make(
       else if (output === undefined || isFigure(output.format)) yield* printConclusion(report, { isFull: flags.full });
       yield* writeReportPage(folder, report, {
         logsOf: flags.withLog ? flags.file : undefined,
-        hasNewFaults: flags.faults || study!.search !== undefined,
       });
       yield* printToStderr(
         `Report: ${join(folder, "report.html")}    Details: ${shellCommand("npx resonance report", folder)} --full`,

@@ -3,7 +3,7 @@
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import { approveCode, codeFlags } from "./code-gate.ts";
-import { wrongInput } from "./failure.ts";
+import { attempt, wrongInput } from "./failure.ts";
 import { backend, changesOf, file, json, set, switchFlag } from "./flags.ts";
 import { runBlocking } from "./interruption.ts";
 import { print, printResult, printToStderr } from "./terminal.ts";
@@ -20,20 +20,28 @@ export const validate = Command.make(
     const set = yield* changesOf(options);
     const { validateScenario } = yield* Effect.promise(() => import("../features/validate/index.ts"));
     const warnEarly = json ? undefined : (warning: string) => void process.stderr.write(`Warning: ${warning}\n`);
-    const checkSearch = yield* Effect.promise(async () =>
-      (await import("../features/sweep/index.ts")).loadSearchCheck(),
-    );
+    const { estimateSweepTime, loadSearchCheck } = yield* Effect.promise(() => import("../features/sweep/index.ts"));
+    const checkSearch = yield* Effect.promise(loadSearchCheck);
     const {
       isValid,
       scenario,
+      canSearch,
       notes = [],
       ...result
     } = runBlocking(() => validateScenario(file, set, warnEarly, checkSearch));
-    if (!json) yield* printToStderr(...notes);
+    const expected =
+      canSearch && !resolved
+        ? yield* attempt((signal) => estimateSweepTime({ file, set, seed: undefined }, signal))
+        : undefined;
+    if (!json) yield* printToStderr(...notes, ...(expected ? [expected.note] : []));
     if (resolved && scenario !== undefined) {
       const { stringify } = yield* Effect.promise(() => import("yaml"));
       yield* print(stringify(scenario.readable));
-    } else yield* printResult(json, result);
+    } else
+      yield* printResult(
+        json,
+        expected ? { ...result, data: { ...(result.data as object), expectedTime: expected.time } } : result,
+      );
     if (!isValid) return yield* wrongInput();
   }),
 ).pipe(

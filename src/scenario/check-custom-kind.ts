@@ -22,6 +22,7 @@ const REQUIRED_MEMBER: { readonly [type in Parameter["type"]]: string } = {
   interval: "of",
   list: "of",
   "by-node": "of",
+  "named-changes": "type",
   "one-of": "options",
   group: "members",
   variant: "catalogue",
@@ -74,6 +75,16 @@ function checkParameter(parameter: Parameter, location: string): readonly Invali
   const isTime = parameter.type === "quantity" && parameter.dimension === "time";
   if (isTimeScale !== false && !(isTimeScale === true && isTime))
     return invalid(".isTimeScale", isTimeScale, 'true or false, on a quantity of the dimension "time"');
+  const { setsEventRate = false, dimension } = parameter as {
+    readonly setsEventRate?: unknown;
+    readonly dimension?: unknown;
+  };
+  if (setsEventRate !== false && !(setsEventRate === true && (isTime || dimension === "fraction")))
+    return invalid(
+      ".setsEventRate",
+      setsEventRate,
+      'true or false, on a quantity of the dimension "time" or "fraction"',
+    );
   const needed = REQUIRED_MEMBER[parameter.type];
   if (!(needed in parameter)) return invalid(`.${needed}`, undefined, `what every ${parameter.type} has`);
   if (parameter.type === "group") return checkParameters(parameter.members, `${location}.members`);

@@ -118,6 +118,14 @@ export class SettingsDecoder {
         return this.#interval(parameter, input, path);
       case "list":
         return this.#list(parameter, input, path);
+      case "named-changes":
+        if (!isSettings(input)) return this.#mismatch(parameter, path);
+        for (const [name, changes] of Object.entries(input))
+          if (!isSettings(changes) || Object.keys(changes).length === 0)
+            this.#fail([...path, name], {
+              expected: "changes under a name, such as busy season: { sensor.episode.every: 40 min }",
+            });
+        return input;
       case "by-node":
         if (!isSettings(input)) return this.#mismatch(parameter, path);
         return Object.fromEntries(

@@ -24,6 +24,18 @@ export const verdictSetting = setting({
       maximumLength: MAX_LIMITS,
       optional: true,
     },
+    also: {
+      type: "one-of",
+      doc: "Conditions under which the limits must hold too. A sweep tests its chosen settings under them, and tune searches for settings that meet them. A single run ignores them.",
+      options: [
+        choice(["usual"], { doc: "Weak links, three times the events or traffic, and a failed relay." }),
+        {
+          type: "named-changes",
+          doc: "Each condition's changes to the site, by path. Its faults join the scenario's.",
+        },
+      ],
+      optional: true,
+    },
     mayMiss: {
       type: "one-of",
       doc: "Reliability target: the share of alarms that a protocol may miss. Left out: 2 % more than the best protocol misses, and no more than 10 %.",

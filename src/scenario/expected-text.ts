@@ -24,6 +24,8 @@ export function formatExpected(parameter: Parameter): string {
       return `a pair [low, high], each ${formatExpected(parameter.of)}`;
     case "list":
       return `a list, each entry ${formatExpected(parameter.of)}`;
+    case "named-changes":
+      return "named changes such as { busy season: { sensor.episode.every: 40 min } }";
     case "by-node":
       return `a mapping of ${parameter.keys ?? "node"} names, each to ${formatExpected(parameter.of)}`;
     case "one-of": {

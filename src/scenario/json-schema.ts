@@ -148,6 +148,8 @@ function typeSchema(parameter: Parameter): JsonSchema {
         ...(parameter.minimumLength !== undefined && { minItems: parameter.minimumLength }),
         ...(parameter.maximumLength !== undefined && { maxItems: parameter.maximumLength }),
       };
+    case "named-changes":
+      return { type: "object", additionalProperties: { type: "object", minProperties: 1 } };
     case "by-node":
       return { type: "object", additionalProperties: settingSchema(parameter.of) };
     case "one-of":

@@ -30,6 +30,7 @@ export function acceptsShape(parameter: Parameter, input: unknown): boolean {
       return Array.isArray(input);
     case "one-of":
       return parameter.options.some((option: Parameter) => acceptsShape(option, input));
+    case "named-changes":
     case "by-node":
     case "group":
       return isSettings(input) || input === null;

@@ -215,6 +215,44 @@ export interface Flip {
   readonly arms: readonly Arm[];
 }
 
+/** How one protocol's chosen setting fares under a condition. */
+export interface ConditionOutcome extends Pick<Arm, "id" | "protocol"> {
+  /** `failed`: it could not be simulated there, and has no figures. */
+  readonly status: "met" | "missed" | "failed";
+  /** The limits that its means miss. A value is `null` if it is unlimited or not known. */
+  readonly missed: readonly { readonly text: string; readonly metric: string; readonly value: number | null }[];
+  /** The mean of the objective. */
+  readonly objective?: number | null;
+  /** The number of seeds, and of those that miss a stated limit. */
+  readonly seeds?: number;
+  readonly seedsMissing?: number;
+  /** Its search did not meet the condition, and chose this setting without it. */
+  readonly isUnmetInSearch?: true;
+}
+
+/** A condition at one combination of factors. */
+export interface TestedCondition {
+  readonly name: string;
+  readonly factors: Parameters;
+  /** Its changes in the syntax of `--set`. Its faults join the scenario's. */
+  readonly changes: Parameters;
+  /** Whether `verdict.also` requires the limits to hold under it. */
+  readonly isRequired: boolean;
+  /** Every protocol that is otherwise eligible fails it, so it bars none. */
+  readonly isWaived?: true;
+  /** If it does not apply, this clause says why. */
+  readonly leftOut?: string;
+  /** The number of nodes on which it ran, if they are a part of the site. */
+  readonly cutOutNodes?: number;
+  /** A protocol to which it does not apply has no outcome. */
+  readonly outcomes: readonly ConditionOutcome[];
+}
+
+/** Whether a protocol fails a condition, in the test or already in its search. */
+export function failsCondition({ status, isUnmetInSearch }: ConditionOutcome): boolean {
+  return status !== "met" || isUnmetInSearch === true;
+}
+
 /** Names of two protocols that differ only in their reporting policy. */
 export interface SilencePair {
   readonly everyReading: string;
@@ -246,6 +284,8 @@ export interface Study {
   readonly added?: AddedRuns;
   /** Present if `tune` chose the protocols' settings. */
   readonly search?: SearchSummary;
+  /** Present once the chosen settings have run under conditions. */
+  readonly conditions?: readonly TestedCondition[];
   /** Description of the missing results, if any. */
   readonly missing?: string;
   /** One message per failed run. */

@@ -66,9 +66,9 @@ export function diagnosticFields(diagnostics: readonly Diagnostic[]) {
   return { warnings: listed.map(diagnosticText), diagnostics };
 }
 
-/** Whether it is a note that nearly every run has. Scripts test `warnings` for being empty, so that field leaves it out. */
+/** Whether it is a note that many sound runs have. Scripts test `warnings` for being empty, so that field leaves it out. */
 export function isRoutine({ code, level }: Diagnostic): boolean {
-  return code === "deaths-projected" && level === "note";
+  return (code === "deaths-projected" || code === "relays-surveyed") && level === "note";
 }
 
 /** Drops exact repetitions. */

@@ -21,6 +21,12 @@ export const SETUP_CODES = {
     cause: "A filter is left to `tune`, which only a sweep carries out.",
     remedy: "Run `resonance sweep`, and then its `tuned.yaml`; or write a value.",
   },
+  "relays-surveyed": {
+    level: "note",
+    cause:
+      "Leaves sleep, and the simulator picked the relays from the seed's true links. A real site needs a survey for that.",
+    remedy: "Name the relays in `nodes.relays`, or let the leaves listen.",
+  },
   "heavy-workload": {
     level: "warning",
     cause: "An interval asks for a billion events or more, or a run needs much of the machine's memory.",

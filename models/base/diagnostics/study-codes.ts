@@ -73,7 +73,13 @@ export const STUDY_CODES = {
     cause:
       "Without its busiest relay, a leading protocol's worst seed keeps under a third of its lifetime, or under half of its PDR.",
     remedy:
-      "Add relays, set `routing: rpl`, or put the relay's loss under `faults` to choose settings that survive it.",
+      "Add relays, set `routing: rpl`, or let the leaves listen. With `verdict.also: usual`, `tune` takes the failure into account.",
+  },
+  "condition-not-applied": {
+    level: "warning",
+    cause: "The result ignores a condition of `verdict.also`: every eligible protocol fails it, or it has not run yet.",
+    remedy:
+      "Add relays or gateways, or loosen the limit. After `merge` or an interruption, repeat the sweep in that folder.",
   },
   "flip-not-shown": {
     level: "warning",

@@ -48,6 +48,7 @@ const parameters = describe({
     doc: "From one burst to the next; at least window.",
   }),
   lasts: quantity("time", {
+    setsEventRate: true,
     isTimeScale: true,
     minimum: 1,
     default: "5 min",

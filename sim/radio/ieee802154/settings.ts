@@ -18,7 +18,7 @@ export const listening = variant(macModes, {
 /** TSCH applies to all nodes or to none. */
 const { tsch: _, ...leafModes } = macModes;
 
-/** Sleeping leaves miss broadcasts, and those with CSL need a parent that is always on. */
+/** Sleeping leaves miss broadcasts and cannot replace a failed relay. Those with CSL need a parent that is always on. */
 function leafLadder(start: number, site: Ladder["site"], otherwise?: Ladder): Ladder {
   const common = { start, unordered: true, site: { routed: true, ...site } } as const;
   const presets = [{}, { kind: "sleepy-leaf" }];
@@ -26,7 +26,13 @@ function leafLadder(start: number, site: Ladder["site"], otherwise?: Ladder): La
     ...common,
     presets: [...presets, { kind: "csl" }],
     when: { "listening.kind": "always-on" },
-    otherwise: { ...common, presets, when: { "listening.kind": "lpl" }, ...(otherwise && { otherwise }) },
+    otherwise: {
+      ...common,
+      presets,
+      site: { ...common.site, relayFails: false },
+      when: { "listening.kind": "lpl" },
+      ...(otherwise && { otherwise }),
+    },
   };
 }
 

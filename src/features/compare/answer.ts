@@ -13,6 +13,7 @@ import { aggregateLoggedAlarms } from "../../study/missed-alarms.ts";
 import { runAsStudy } from "../../study/single-run-study.ts";
 import { hasTraffic, ownerOf, type Study } from "../../study/study.ts";
 import { alarmLines } from "../../views/conclusion/alarm-lines.ts";
+import { conditionWarnings, limitSections } from "../../views/conclusion/condition-text.ts";
 import { causesSentence } from "../../views/conclusion/explanation.ts";
 import { writeHeadline, writeQuestion } from "../../views/conclusion/headline.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
@@ -77,6 +78,7 @@ export function bareComparison(study: Study, decision: Decision, comparison: Stu
       withHeldOutCaveats(methodText(decision.rule.method, columns, hasRatios), decision) +
       (columns.includes(LATENCY) && !hasStatedLimits(study) ? " Latency is the median." : ""),
     sections: [
+      ...limitSections(decision),
       ...section("causes", "From MQTT to Resonance", [causesSentence(decision) ?? []].flat(), true),
       ...section("alarms", `Alarms in the log, with ${best?.protocol}`, alarms, true),
     ],
@@ -85,6 +87,7 @@ export function bareComparison(study: Study, decision: Decision, comparison: Stu
       ...uninformedWarnings(study),
       ...interpolationWarnings(decision),
       ...stateWarnings(decision),
+      ...conditionWarnings(decision),
       ...(equalError ? unreachedWarnings(study, equalError.matched).swept : []),
       ...(study.hasExampleAlarms === true
         ? [

@@ -17,6 +17,7 @@ import {
 import { chooseErrorMetric } from "../../study/error-metric.ts";
 import { statisticOf } from "../../study/estimate.ts";
 import { type Arm, parametersOf, type Study } from "../../study/study.ts";
+import { surveyNotes } from "../../views/conclusion/condition-text.ts";
 import { hasFollowedLife, lifeNotes } from "../../views/conclusion/life-notes.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import {
@@ -159,6 +160,10 @@ function chooseColumns(
     if (metric && !isShown(metric) && arms.some((arm) => checkLimit(arm, limit, rule.method).decidedBy === metric))
       columns.push(toColumn({ metric }, limitColumn({ ...limit, metric })));
   }
+  // A required lifetime is a promise, which the worst case may break.
+  const worstCase = toQuantity("lifeAtWorstDays.firstDead");
+  if (limits.some(({ metric }) => metric === LIFETIME) && !isShown(worstCase.metric) && meansOf(worstCase).length > 0)
+    columns.push(toColumn(worstCase));
   // The end of service is what a followed life adds, so a narrow terminal keeps it.
   const service = toQuantity(SERVICE_LIFETIME);
   if (hasFollowedLife(study) && !isShown(SERVICE_LIFETIME) && meansOf(service).length > 0)
@@ -230,6 +235,7 @@ function bestTable(decision: Decision, metrics: readonly string[]): Table {
       ...(hasRatios ? ratioNotes(decision) : []),
       ...chosenSettingNotes(decision),
       ...searchNotes(study),
+      ...surveyNotes(decision),
       ...stateNotes(decision, names),
       ...lifeNotes(study, [...new Set(all.map(({ arm }) => arm))]),
     ],

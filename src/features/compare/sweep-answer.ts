@@ -7,6 +7,7 @@ import { defineContest } from "../../study/candidates.ts";
 import { compareStudy } from "../../study/comparison.ts";
 import { concludeStudy, type Decision } from "../../study/conclusion/index.ts";
 import { completedRuns, type Study } from "../../study/study.ts";
+import { conditionTables } from "../../views/conclusion/condition-text.ts";
 import { writeHeadline } from "../../views/conclusion/headline.ts";
 import { leaderText } from "../../views/conclusion/result-text.ts";
 import { untunedNotes } from "../../views/conclusion/untuned-note.ts";
@@ -55,7 +56,13 @@ export function sweepAnswer(
       references.headline.length > 0
         ? [...(statesQuestion ? bare.headline.slice(0, 1) : []), ...references.headline]
         : bare.headline,
-    tables: [...bare.tables, ...references.tables, ...searchTables(study), ...leaderSettingTables(decision)],
+    tables: [
+      ...bare.tables,
+      ...references.tables,
+      ...searchTables(study),
+      ...leaderSettingTables(decision),
+      ...conditionTables(decision),
+    ],
     sections: [
       ...section("filtering", "Where filtering pays", filtering ? [filtering.headline, ...filtering.sentences] : []),
       ...section("sensitivity", "Sensitivity", sensitivity),
@@ -68,7 +75,7 @@ export function sweepAnswer(
     next: outliers.slice(0, 1).map(({ purpose, command }) => ({ purpose: `Outlier ${purpose}`, command })),
     diagnostics: [
       ...bare.diagnostics!,
-      ...collapseWarnings(view.sites, view.broken),
+      ...collapseWarnings(view.sites, view.broken, study),
       ...unanalysed,
       ...references.diagnostics,
     ],

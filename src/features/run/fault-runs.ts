@@ -3,11 +3,12 @@
 import { namedProtocols } from "../../../reports/protocol-names.ts";
 import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
 import type { RunResult } from "../../run/result.ts";
+import { cellOverrides } from "../../scenario/sweep/cells.ts";
 import { formatAssignment } from "../../scenario/sweep/format-value.ts";
 import { runAsStudy } from "../../study/single-run-study.ts";
 import type { Study } from "../../study/study.ts";
 import { type OpenedRun, scenarioRun } from "../simulation/index.ts";
-import { faultRunOverrides, faultVariation, impactsOn, planFaults } from "../variations/index.ts";
+import { faultRunChanges, faultVariation, impactsOn, planFaults } from "../variations/index.ts";
 
 /**
  * Repeats a run once per common fault.
@@ -20,7 +21,7 @@ export async function runWithFaults(
   simulate: (run: OpenedRun) => RunResult | Promise<RunResult>,
 ): Promise<FaultImpactReport> {
   const { scenario, text } = opened;
-  const changes = faultRunOverrides(scenario);
+  const changes = cellOverrides(faultRunChanges(scenario));
   const runWith = async (...more: readonly string[]) =>
     runAsStudy(await simulate(scenarioRun({ ...request, set: [...request.set, ...changes, ...more] })));
   const given = runAsStudy(result);

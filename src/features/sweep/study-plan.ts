@@ -22,7 +22,7 @@ import { inCell } from "../../scenario/problem.ts";
 import { type Scenario, simulatingOutOfRange } from "../../scenario/resolved.ts";
 import type { Parameters, SweptAxis } from "../../scenario/sweep/axis.ts";
 import { CellGrid } from "../../scenario/sweep/cell-grid.ts";
-import { type Cell, firstCell, parametersAt, sampleCells } from "../../scenario/sweep/cells.ts";
+import { type Cell, firstCell, parametersAt, sampleCells, withChanges } from "../../scenario/sweep/cells.ts";
 import { type LoadedSweep, loadSweep } from "../../scenario/sweep/load-sweep.ts";
 import { assignAxes, axisGroups } from "../../scenario/sweep/protocol-axes.ts";
 import type { SweepDefinition } from "../../scenario/sweep/read-sweep.ts";
@@ -67,11 +67,12 @@ export interface StudyPlan extends RunnablePlan {
   cells(onProgress?: (done: number, total: number) => void): Iterable<PlannedCell>;
   /**
    * Loads the scenario with these values of the axes, and of any other settings.
+   * @param changes those of a variation, which may replace swept values
    * @throws {ScenarioError}
    */
-  open(parameters: Parameters): OpenedScenario;
+  open(parameters: Parameters, changes?: Parameters, seed?: string): OpenedScenario;
   /** The settings of one protocol at any values of the axes and of other settings; `undefined` if they are excluded or invalid. */
-  addedCell(cell: AddedCell): KeyedSettings | undefined;
+  addedCell(cell: AddedCell, changes?: Parameters): KeyedSettings | undefined;
   /** Warns if a cell needs very much work. */
   workloadWarnings(): readonly string[];
 }
@@ -107,15 +108,16 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
   const study = selectInSweep(whole, request.only);
   const { axes, except } = study;
   const inputFiles = new InputFiles(file, read);
-  const tryOpen = (parameters: Parameters): OpenResult => openLoaded(study.scenario(parameters), base, inputFiles.read);
+  const tryOpen = (parameters: Parameters, seed?: string): OpenResult =>
+    openLoaded(study.scenario(parameters, seed), base, inputFiles.read);
   const grid = new CellGrid(axes, except);
   const protocolAxes = assignAxes(axes, except);
   const planned = grid.firstCells(axisGroups(protocolAxes));
   const cellAt = (index: number): Cell => ({ index, parameters: parametersAt(axes, grid.stepsAt(index)) });
   const first = cellAt(0);
   const openFirst = (changes: Parameters) => tryOpen({ ...first.parameters, ...changes });
-  const openCell = (cell: Cell, changes: Parameters = {}): OpenedScenario => {
-    const opened = tryOpen({ ...cell.parameters, ...changes });
+  const openCell = (cell: Cell, values: Parameters = {}, changes: Parameters = {}, seed?: string): OpenedScenario => {
+    const opened = tryOpen(withChanges({ ...cell.parameters, ...values }, changes), seed);
     if (!opened.ok) throw new ScenarioError(opened.problems.map((one) => inCell(one, cell)));
     return simulatesOutOfRange ? { ...opened, scenario: simulatingOutOfRange(opened.scenario) } : opened;
   };
@@ -131,6 +133,11 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
     computeCacheKeys(
       scenario,
       files.map((file) => ({ ...file, place: inputFiles.relativeName(file.absolute) })),
+    );
+  const findCell = (parameters: Parameters) =>
+    firstCell(
+      axes.map((axis) => narrowAxis(axis, parameters)),
+      except,
     );
   let found: ReturnType<typeof surveyCells> | undefined;
   const survey = () => (found ??= surveyCells(study));
@@ -151,14 +158,12 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
       const header = { ...buildStudyHeader(this, seeds, code, metadata), validation };
       return settingDiagnostics.length === 0 ? header : { ...header, settingDiagnostics };
     },
-    open: (parameters) => openCell(first, parameters),
-    addedCell({ protocol, parameters }) {
-      const cell = firstCell(
-        axes.map((axis) => narrowAxis(axis, parameters)),
-        except,
-      );
-      if (cell === undefined || !tryOpen({ ...cell.parameters, ...parameters }).ok) return undefined;
-      const { world, arms } = keysOf(openCell(cell, parameters));
+    open: (parameters, changes, seed) => openCell(findCell(parameters) ?? first, parameters, changes, seed),
+    addedCell({ protocol, parameters }, changes = {}) {
+      const cell = findCell(parameters);
+      if (cell === undefined || !tryOpen(withChanges({ ...cell.parameters, ...parameters }, changes)).ok)
+        return undefined;
+      const { world, arms } = keysOf(openCell(cell, parameters, changes));
       return { world, arms: arms.filter((arm) => arm.protocol === protocol) };
     },
     *cells(onProgress) {

@@ -30,7 +30,7 @@ export function validateScenario(
   set: readonly string[],
   warnEarly?: (warning: string) => void,
   checkSearch?: SearchCheck,
-): CommandResult & { readonly isValid: boolean; readonly scenario?: Scenario } {
+): CommandResult & { readonly isValid: boolean; readonly scenario?: Scenario; readonly canSearch?: boolean } {
   const checked = checkScenario({ file, set, seed: undefined }, warnEarly);
   if (!checked.ok) {
     const { problems } = checked;
@@ -67,6 +67,7 @@ export function validateScenario(
   return {
     isValid,
     scenario,
+    canSearch: scenario.tune !== undefined && found.length === 0,
     data: {
       file,
       valid: isValid,
@@ -104,9 +105,13 @@ interface StudySize {
   readonly notes: readonly string[];
 }
 
-/** Checks a scenario's study; it has none without `sweep`, `repeat` or `tune`. */
-function checkStudy({ text, sweep, repeat, tune }: Scenario, options: LoadSweepOptions, checkSearch?: SearchCheck) {
-  if (sweep === undefined && repeat === undefined && tune === undefined) return { problems: [] };
+/** Checks a scenario's study; it has none without `sweep`, `repeat`, `tune` or conditions. */
+function checkStudy(
+  { text, sweep, repeat, tune, settings }: Scenario,
+  options: LoadSweepOptions,
+  checkSearch?: SearchCheck,
+) {
+  if ((sweep ?? repeat ?? tune ?? settings.verdict?.also) === undefined) return { problems: [] };
   const study = loadSweep(text, options);
   if (!study.ok) return { problems: study.problems };
   const { problems: ofCells, checked, needs } = checkCells({ text, ...options });

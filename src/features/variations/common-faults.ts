@@ -1,7 +1,9 @@
 /** The common faults: gateway outage, jamming and relay loss, injected at drawn times. */
 
 import { streamKey, uniform } from "../../../models/base/random.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import type { FaultName } from "../../run/common-faults/fault-impact.ts";
+import type { FreeSettings } from "../../scenario/description.ts";
 
 /** A common fault in scenario form. */
 export interface CommonFault {
@@ -9,7 +11,7 @@ export interface CommonFault {
   /** Occurrences per run. */
   readonly occurrences: number;
   /** The scenario's `faults`. */
-  readonly faults: readonly object[];
+  readonly faults: readonly FreeSettings[];
 }
 
 interface FaultTemplate {
@@ -18,8 +20,11 @@ interface FaultTemplate {
   readonly lastsS?: number;
   /** One occurrence is drawn per interval of this length, long enough for recovery. */
   readonly everyS: number;
-  readonly entries: readonly object[];
+  readonly entries: readonly FreeSettings[];
 }
+
+/** The permanent loss of the relay with the most descendants. */
+export const RELAY_FAULT = { kind: "down", who: "main-relay" };
 
 /** In order of interest. The intervals are our choice. */
 const TEMPLATES: readonly FaultTemplate[] = [
@@ -33,7 +38,7 @@ const TEMPLATES: readonly FaultTemplate[] = [
       { kind: "jammed", who: "gateways" },
     ],
   },
-  { name: "relay", everyS: 0, entries: [{ kind: "down", who: "main-relay" }] },
+  { name: "relay", everyS: 0, entries: [RELAY_FAULT] },
 ];
 
 /** Keeps the scenario readable. Our choice. */
@@ -44,19 +49,9 @@ const RECOVERY_MARGIN_S = 7200;
 /** The measured time that the gateway's outage needs. */
 export const OUTAGE_RUN_S = RECOVERY_MARGIN_S + 2 * TEMPLATES[0].lastsS!;
 
-/**
- * The faults of the stress test: the gateway's outage, and the relay's loss halfway through the warm-up. Routes have then formed, and the
- * lifetime is projected from the repaired network alone.
- */
-export function stressFaults(
-  ...[durationS, network, warmupS = 0]: Parameters<typeof commonFaults>
-): readonly CommonFault[] {
-  const { name, entries } = TEMPLATES.find((one) => one.name === "relay")!;
-  const faults = entries.map((entry) => ({ ...entry, at: `${Math.floor(warmupS / 2)} s` }));
-  return [
-    ...commonFaults(durationS, network, warmupS).filter((one) => one.name === "gateway"),
-    ...(network.hasRelays ? [{ name, occurrences: 1, faults }] : []),
-  ];
+/** The relay's loss halfway through the warm-up. Routes have then formed, and the lifetime is that of the repaired network alone. */
+export function relayFaultInWarmup(warmupUs = 0): FreeSettings {
+  return { ...RELAY_FAULT, at: `${Math.floor(warmupUs / US_PER_S / 2)} s` };
 }
 
 /**

@@ -2,8 +2,9 @@
 
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { FaultImpact, ProtocolFaultImpact, WorstSeed } from "../../run/common-faults/fault-impact.ts";
-import { relayLoss } from "../../run/common-faults/relay-loss.ts";
+import { isMainRelayDestroyed, relayLoss } from "../../run/common-faults/relay-loss.ts";
 import type { AlarmOutcome } from "../../run/result.ts";
+import type { FileTexts } from "../../run/setup/file-texts.ts";
 import { buildWorld } from "../../run/setup/world.ts";
 import { sumOf } from "../../run/statistics/averages.ts";
 import { collectFiles } from "../../scenario/file-references.ts";
@@ -12,8 +13,10 @@ import { parseTimeUs } from "../../scenario/quantity.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import { toSweptValue } from "../../scenario/sweep/format-value.ts";
 import { countRunMisses } from "../../study/miss-count.ts";
-import type { Arm, Measures, Study } from "../../study/study.ts";
-import { type CommonFault, commonFaults, OUTAGE_RUN_S, stressFaults } from "./common-faults.ts";
+import type { Arm, Measures, Parameters, Study } from "../../study/study.ts";
+import { type CommonFault, commonFaults, OUTAGE_RUN_S, relayFaultInWarmup } from "./common-faults.ts";
+import { losesRelay } from "./conditions.ts";
+import { faultsOf } from "./run-variations.ts";
 import { armsUnder, type Variation } from "./variation.ts";
 
 /** Seeds per fault and protocol. Our choice: a fault recurs many times in each run. */
@@ -21,19 +24,20 @@ export const MAX_FAULT_SEEDS = 3;
 
 /**
  * Returns the common faults that fit one protocol's own network, and the facts about that network that a report needs.
- * @param isStress selects the faults of the stress test
+ * @param isRelayEarly whether the relay fails in the warm-up, as in the usual conditions
  */
-export function planFaults(
-  scenario: Scenario,
-  text: Parameters<typeof buildWorld>[1],
-  protocol: string,
-  isStress = false,
-) {
+export function planFaults(scenario: Scenario, text: FileTexts, protocol: string, isRelayEarly = false) {
   const { world } = buildWorld(scenarioOfProtocols(scenario, [protocol]), text);
   const [durationS, warmupS] = [world.durationUs / US_PER_S, (scenario.settings.warmup ?? 0) / US_PER_S];
   const gateways = world.nodes.filter((one) => one.isGateway).length;
   const loss = relayLoss(world);
-  const faults = (isStress ? stressFaults : commonFaults)(durationS, { gateways, hasRelays: loss.relays > 0 }, warmupS);
+  // A relay that the scenario destroys by its name cannot fail again.
+  const hasRelays = loss.relays > 0 && (losesRelay(faultsOf(scenario)) || !isMainRelayDestroyed(world));
+  const early: CommonFault = { name: "relay", occurrences: 1, faults: [relayFaultInWarmup(world.warmupUs)] };
+  const faults = [
+    ...commonFaults(durationS, { gateways, hasRelays: hasRelays && !isRelayEarly }, warmupS),
+    ...(hasRelays && isRelayEarly ? [early] : []),
+  ];
   const relay = faults.find(({ name }) => name === "relay")?.faults[0] as { readonly at: string } | undefined;
   const share = relay && {
     relayDownShare: Math.min(1, (durationS - parseTimeUs(relay.at) / US_PER_S) / (durationS - warmupS)),
@@ -44,14 +48,15 @@ export function planFaults(
 
 /**
  * The overrides for the runs with faults and for their baseline, which is the study's own run only if there are none. Following a life
- * would cost many times more, and the stress test lengthens a run that is too short for the outage, unless its sensor's series may end.
+ * would cost many times more.
+ * @param mayLengthen whether a run that is too short for the outage is lengthened, unless its sensor's series may end
  */
-export function faultRunOverrides({ settings }: Scenario, isStress = false): readonly string[] {
+export function faultRunChanges({ settings }: Scenario, mayLengthen = false): Parameters {
   const { lifetime, duration, warmup = 0 } = settings;
   const neededS = Math.ceil(warmup / US_PER_S) + OUTAGE_RUN_S;
   const hasSeries = collectFiles(settings, "").some(({ path }) => path.includes("sensor"));
-  const isShort = isStress && duration !== undefined && duration < neededS * US_PER_S && !hasSeries;
-  return [...(lifetime?.kind === "followed" ? ["lifetime=null"] : []), ...(isShort ? [`duration=${neededS} s`] : [])];
+  const isShort = mayLengthen && duration !== undefined && duration < neededS * US_PER_S && !hasSeries;
+  return { ...(lifetime?.kind === "followed" && { lifetime: null }), ...(isShort && { duration: `${neededS} s` }) };
 }
 
 /** The variation that adds a fault to a scenario's own. Recovery is measured only for the added one. */
@@ -134,6 +139,20 @@ export function impactsOn(
 
 /** Results by seed index. */
 type ArmRuns = Pick<Arm, "worlds" | "fates">;
+
+/** The impact of a common fault, from runs with and without it on the same seeds. */
+export function impactOf(
+  { name, occurrences }: CommonFault,
+  faulted: ArmRuns,
+  faultFree: ArmRuns,
+  { durationS, warmupS = 0 }: Pick<Study, "durationS" | "warmupS">,
+): FaultImpact | undefined {
+  return measureFaultImpact(faulted, faultFree, {
+    strikes: occurrences,
+    durationS: durationS - warmupS,
+    isPermanent: name === "relay",
+  });
+}
 
 /** Computes the impact of a fault that occurs `strikes` times per run; `undefined` if no seed has both runs. */
 export function measureFaultImpact(

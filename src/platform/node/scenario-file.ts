@@ -214,7 +214,8 @@ export type CheckResult =
 
 /** The sections of a scenario that a single run ignores. */
 export function sweepOnlyKeys(scenario: Scenario): readonly string[] {
-  return (["sweep", "repeat", "tune"] as const).filter((part) => scenario[part] !== undefined);
+  const sections = (["sweep", "repeat", "tune"] as const).filter((part) => scenario[part] !== undefined);
+  return scenario.settings.verdict?.also === undefined ? sections : [...sections, "verdict.also"];
 }
 
 /**

@@ -53,6 +53,8 @@ export interface FaultImpactReport {
   readonly relayDownShare?: number;
   /** The scenario follows lives, but these runs project them. */
   readonly isProjected?: true;
+  /** The runs had only `nodes` nodes of a larger site. */
+  readonly isCutOut?: true;
   /** Its combination of factors, for display, if the study has any. */
   readonly factors?: string;
   /** The reports of further combinations, and the number of those without one. */

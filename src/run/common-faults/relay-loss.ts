@@ -52,6 +52,14 @@ export function routingTree({ nodes, medium }: Pick<WorldSpec, "medium"> & { rea
   return { parents: etxTree(graph, gateways, meanLoss, isLeaf), without };
 }
 
+/** Whether a fault of the world destroys its main relay. */
+export function isMainRelayDestroyed({ nodes, medium }: Pick<WorldSpec, "nodes" | "medium">): boolean {
+  if (nodes.every(({ destroyedUs }) => destroyedUs === undefined)) return false;
+  return mainRelay(routingTree({ nodes, medium }).parents, (node) => nodes[node].isGateway).some(
+    (node) => nodes[node].destroyedUs !== undefined,
+  );
+}
+
 export function relayLoss({ nodes, medium, routing }: Pick<WorldSpec, "nodes" | "medium" | "routing">): RelayLoss {
   const { parents, without } = routingTree({ nodes, medium });
   const descendants = descendantCounts(parents);

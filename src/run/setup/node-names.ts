@@ -9,6 +9,17 @@ import { SetupError } from "./setup-error.ts";
 const namesNodes = (one: Parameter) =>
   (one.type === "by-node" && one.keys === undefined) || (one.type === "text" && one.names === "node");
 
+/** Whether any setting names a single node, rather than a role or a group. */
+export function namesAnyNode(settings: Settings): boolean {
+  const groups = (settings.nodes.groups ?? []).flatMap(({ name }) => name ?? []);
+  let isFound = false;
+  visitSettings(settings, (parameter, path, owner) => {
+    const keywords = parameter.type === "text" && parameter.beside ? [...parameter.beside, ...groups] : [];
+    isFound ||= namesNodes(parameter) && !keywords.includes(String(owner[path.at(-1)!]));
+  });
+  return isFound;
+}
+
 /**
  * Checks every setting that names a node.
  * @param nodes returns all node names; called only if needed

@@ -135,6 +135,16 @@ export function mainsWarnings(
   return [diagnose("relays-on-battery", text, { path: "nodes.mains", values: { listening, total: onBattery.length } })];
 }
 
+/** Notes that sleeping leaves rely on relays which the simulator picked, since the scenario names none. */
+export function surveyNotes({ nodes, seed }: WorldSpec, medium: Medium): readonly Diagnostic[] {
+  const listens = (node: number): boolean => medium.hearsBroadcasts?.(node) !== false;
+  if (medium.isStar || nodes.some(({ isLeaf }) => isLeaf) || nodes.every((_, node) => listens(node))) return [];
+  const relays = nodes.flatMap(({ name, isGateway }, node) => (!isGateway && listens(node) ? name : []));
+  if (relays.length === 0) return [];
+  const text = "Sleeping leaves assume a site survey: the relays are picked from the seed's true links.";
+  return [diagnose("relays-surveyed", text, { path: "radio.leaves", values: { seed, relays, total: relays.length } })];
+}
+
 /** Describes which nodes are mains-powered and which relay. */
 export function mainsAssumptions(
   { mains = "none", relays }: RoleSettings,

@@ -56,7 +56,7 @@ import { findNearbySubscriptions, type NearbySubscriptions } from "./nearby-subs
 import { checkGroups, groupAssumptions, namedGroups, rolesInGroups } from "./node-groups.ts";
 import { checkNodeNames } from "./node-names.ts";
 import { radioRemedies, terrainWarnings } from "./node-placement.ts";
-import { mainsAssumptions, mainsWarnings, withRolesOverLinks } from "./node-roles.ts";
+import { mainsAssumptions, mainsWarnings, surveyNotes, withRolesOverLinks } from "./node-roles.ts";
 import {
   buildNodeSources,
   checkEpisodeTotal,
@@ -226,6 +226,7 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
       ...terrainWarnings(settings),
       ...groupWarnings,
       ...mainsWarnings(nodes, medium, radioRemedies(settings.radio).dutyCycling),
+      ...surveyNotes(world, medium),
       // Faults that a followed life meets may lie beyond the ordinary run.
       ...(life && settings.faults ? populate(durationUs, life.horizonUs).diagnostics : faultWarnings),
       ...faultLifetimeWarnings(settings, durationUs),

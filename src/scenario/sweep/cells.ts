@@ -57,3 +57,22 @@ export function parametersAt(axes: readonly SweptAxis[], steps: readonly number[
   }
   return parameters;
 }
+
+/** Applies changes to a cell's values. A changed section replaces the values inside it too. */
+export function withChanges(parameters: Parameters, changes: Parameters): Parameters {
+  const isInside = (path: string) =>
+    Object.keys(changes).some((outer) => [".", "["].some((next) => path.startsWith(outer + next)));
+  return { ...Object.fromEntries(Object.entries(parameters).filter(([path]) => !isInside(path))), ...changes };
+}
+
+/** Returns one axis for each setting of some cells that form no grid. */
+export function listAxes(cells: readonly Pick<Cell, "parameters">[], isChoice: boolean): SweptAxis[] {
+  const byPath = Map.groupBy(
+    cells.flatMap(({ parameters }) => Object.entries(parameters)),
+    ([path]) => path,
+  );
+  return sortOuterFirst([...byPath.keys()].sort()).map((path) => {
+    const values = new Set(byPath.get(path)!.map(([, value]) => value));
+    return { paths: [path], steps: Array.from(values, (value) => [value]), isChoice };
+  });
+}

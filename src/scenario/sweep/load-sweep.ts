@@ -5,9 +5,10 @@ import { MAXIMUM_PROBLEMS } from "../parse-yaml.ts";
 import { formatProblem, type ProblemLocation, problemAt, type ScenarioProblem, sortProblems } from "../problem.ts";
 import type { Scenario } from "../resolved.ts";
 import { isSettings } from "../shape.ts";
-import { readTune, type TuneDefinition } from "../tune/read-tune.ts";
+import { readTune, type TuneContext, type TuneDefinition } from "../tune/read-tune.ts";
 import type { Parameters } from "./axis.ts";
-import { cellOverrides, firstCell, sampleCells } from "./cells.ts";
+import { cellOverrides, firstCell, sampleCells, withChanges } from "./cells.ts";
+import { checkConditions, writtenConditions } from "./check-conditions.ts";
 import { classifyAxis } from "./classify-axis.ts";
 import { formatAssignment } from "./format-value.ts";
 import { readSweep, type SweepDefinition } from "./read-sweep.ts";
@@ -60,26 +61,31 @@ export function loadSweep(input: string | Uint8Array, options: LoadSweepOptions)
       ? loaded
       : { ok: false, problems: sortProblems(loaded.problems.map((one) => relocateProblem(locations, one))) };
   };
-  const scenario = (parameters: Parameters, seed = seeds[0]) => loadCell(parameters, seed, sweep.locations);
+  const locations = { ...sweep.locations };
+  const scenario = (parameters: Parameters, seed = seeds[0]) => loadCell(parameters, seed, locations);
   const invalid = checkSweptValues(sweep, scenario);
   if (invalid.length > 0) return { ok: false, problems: invalid };
   // Modules describe their own settings, and are known only once a cell is loaded.
   const { parameters } = firstCell(sweep.axes, sweep.except)!;
   const first = scenario(parameters);
   if (!first.ok) return first;
-  const tune =
-    first.scenario.tune &&
-    readTune(first.scenario.tune, {
-      sweep,
-      fixed: singleValueOverrides(set).map((text) => text.split("=")[0].trim()),
-      scenario: first.scenario,
-      locate: (path, about) => loader.originOf(path, about),
-      loadWith: (values, location) =>
-        loadCell({ ...parameters, ...values }, seeds[0], {
-          ...sweep.locations,
-          ...Object.fromEntries(Object.keys(values).map((path) => [path, location])),
-        }),
-    });
+  const context: TuneContext = {
+    sweep,
+    fixed: singleValueOverrides(set).map((text) => text.split("=")[0].trim()),
+    scenario: first.scenario,
+    locate: (path, about) => loader.originOf(path, about),
+    loadWith: (values, location) =>
+      loadCell(withChanges(parameters, values), seeds[0], {
+        ...sweep.locations,
+        ...Object.fromEntries(Object.keys(values).map((path) => [path, location])),
+      }),
+  };
+  const ofConditions = checkConditions(context);
+  if (ofConditions.length > 0) return { ok: false, problems: sortProblems(ofConditions) };
+  // The files that a condition names are relative to the scenario, as those of the sweep are.
+  for (const [name, changes] of writtenConditions(first.scenario.settings))
+    for (const path of Object.keys(changes)) locations[path] ??= loader.originOf(["verdict", "also", name, path]);
+  const tune = first.scenario.tune && readTune(first.scenario.tune, context);
   if (tune !== undefined && !("narrowed" in tune)) return { ok: false, problems: sortProblems(tune) };
   const axes = sweep.axes.map((axis) => classifyAxis(axis, first.scenario.settings));
   return {

@@ -6,11 +6,28 @@ import type { Interval } from "../../run/statistics/confidence-sequence.ts";
 import { type Estimate, estimateMetric } from "../estimate.ts";
 import { numericSteps, toSweptValue } from "../numeric-steps.ts";
 import { runAsStudy } from "../single-run-study.ts";
-import { type Arm, omitPaths, ownSettings, type Parameters, parametersKey, type Study } from "../study.ts";
+import {
+  type Arm,
+  completedRuns,
+  omitPaths,
+  ownSettings,
+  type Parameters,
+  parametersKey,
+  type Study,
+} from "../study.ts";
 import { concludeStudy, type Decision, type GroupDecision } from "./conclusion.ts";
 import { type ConclusionOutcome, type DecisionEntry, decideField, isEligible } from "./decision.ts";
 import { factorsOf, groupByFactors } from "./factor-groups.ts";
-import { checkLimit, estimateQuantity, type Limit, type LimitStatus, type RunQuantity, toCost } from "./question.ts";
+import {
+  checkLimit,
+  countSeedsMissing,
+  estimateQuantity,
+  hasStatedLimits,
+  type Limit,
+  type LimitStatus,
+  type RunQuantity,
+  toCost,
+} from "./question.ts";
 
 /** A mean over seeds with its 95 % interval; with `--until certain`, a median. */
 export interface ConcludedValue {
@@ -39,6 +56,11 @@ export interface ConcludedProtocol {
     readonly status: LimitStatus;
     readonly value: ConcludedValue | null;
   })[];
+  /** With stated limits: the number of its seeds, and of those that miss one. */
+  readonly seeds?: number;
+  readonly seedsMissing?: number;
+  /** The required conditions that make it ineligible, if any do. */
+  readonly failedConditions?: readonly string[];
   readonly isEligible: boolean;
   readonly isInterpolated: boolean;
   /** None of its settings had all intervals within the limits. */
@@ -102,7 +124,8 @@ function bestPerFactors(group: GroupDecision, study: Study): readonly GroupDecis
 const toValue = (estimate: Estimate | undefined): ConcludedValue | null =>
   estimate === undefined ? null : { mean: estimate.mean, interval: estimate.interval ?? null };
 
-const TARGET_METRICS = { silent: "transmissions", undelivered: "deliveryRatio", missed: MISSED_ALARMS } as const;
+/** The metric that shows each way to fail the reliability target. */
+export const TARGET_METRICS = { silent: "transmissions", undelivered: "deliveryRatio", missed: MISSED_ALARMS } as const;
 
 function toProtocol(entry: DecisionEntry, group: GroupDecision, study: Study): ConcludedProtocol {
   const { arm, quoted, target } = entry;
@@ -126,6 +149,11 @@ function toProtocol(entry: DecisionEntry, group: GroupDecision, study: Study): C
     value: question.hasObjective ? toValue(entry.value) : null,
     ratio: question.hasObjective ? toValue(group.ratios.get(entry)) : null,
     limits,
+    ...(hasStatedLimits(study) && {
+      seeds: completedRuns(quoted).length,
+      seedsMissing: countSeedsMissing(quoted, question.limits),
+    }),
+    ...(entry.failedConditions.length > 0 && { failedConditions: entry.failedConditions.map(({ name }) => name) }),
     isEligible: isEligible(entry),
     isInterpolated: arm.match?.between !== undefined,
     isChosenByMeans: entry.isChosenByMeans,

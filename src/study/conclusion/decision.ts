@@ -10,9 +10,18 @@ import {
 } from "../../run/statistics/paired-comparison.ts";
 import { pairBySeed, type ValuesBySeed } from "../comparison-policies.ts";
 import { type Estimate, estimateRatio, type IntervalMethod, ratioEstimate } from "../estimate.ts";
-import { type Arm, completedRuns, onSeeds } from "../study.ts";
+import {
+  type Arm,
+  type ConditionOutcome,
+  completedRuns,
+  failsCondition,
+  onSeeds,
+  parametersKey,
+  type TestedCondition,
+} from "../study.ts";
 import { EQUIVALENCE_MARGIN } from "./cost-metric.ts";
 import { type Eligibility, testEligibility } from "./eligibility.ts";
+import { factorsOf } from "./factor-groups.ts";
 import {
   type CheckedLimit,
   checkLimit,
@@ -45,6 +54,8 @@ export interface DecisionRule extends TuningRule {
   readonly alpha: number;
   /** The protocols whose settings `tune` chose. */
   readonly searched?: ReadonlySet<string>;
+  /** The conditions that bar the protocols which fail them. */
+  readonly conditions?: readonly TestedCondition[];
 }
 
 /** A setting on the seeds that chose it. */
@@ -65,6 +76,8 @@ export interface DecisionEntry {
   readonly limits: readonly CheckedLimit[];
   /** Its result on the default reliability target. */
   readonly target: Eligibility;
+  /** The required conditions that it fails. */
+  readonly failedConditions: readonly { readonly name: string; readonly outcome: ConditionOutcome }[];
   /** Whether it competes: `doubt` if it does not, but more seeds may change that. */
   readonly state: Eligibility["state"];
   /** It qualified on the seeds that chose it, and missed a limit on the fresh ones. */
@@ -98,6 +111,8 @@ export function enterCandidates(
   const { objective } = rule.question;
   const tuning = tuneCandidates(arms, rule);
   const chosen = [...(tuning.choices.at(-1)?.chosen ?? [])];
+  const conditions =
+    rule.conditions?.filter(({ factors }) => parametersKey(factors) === parametersKey(factorsOf(arms))) ?? [];
   const entries = chosen.map(([name, { arm }]): DecisionEntry => {
     const quoted = tuning.judging.some((seed) => arm.worlds[seed]) ? onSeeds(arm, tuning.judging) : arm;
     const value = estimateQuantity(quoted, objective, rule.method);
@@ -110,6 +125,11 @@ export function enterCandidates(
     // A mean beyond a limit must not profit from a wide interval.
     const isInDoubt = hasMeanBeyond(limits) || (!wasEligible && target.state === "doubt");
     const state = isOut || target.state === "out" ? "out" : isInDoubt ? "doubt" : "counts";
+    const failedConditions = conditions.flatMap(({ name, outcomes }) =>
+      outcomes.flatMap((outcome) =>
+        outcome.protocol === arm.protocol && failsCondition(outcome) ? { name, outcome } : [],
+      ),
+    );
     return {
       arm,
       simulated: before?.arm ?? arm.match?.simulated ?? arm,
@@ -117,7 +137,8 @@ export function enterCandidates(
       value,
       limits,
       target,
-      state,
+      failedConditions,
+      state: failedConditions.length > 0 ? "out" : state,
       hasLapsed: wasEligible && state !== "counts",
       isChosenByMeans: wasEligible && !before.hasMargin,
       choice: before,

@@ -24,6 +24,7 @@ export {
   quotedSetting,
   toConclusion,
 } from "./conclusion-data.ts";
+export { judgeCondition } from "./conditions.ts";
 export {
   type CostMetric,
   chooseCostMetric,
@@ -60,6 +61,7 @@ export { type FactorPoint, type FactorSeries, findFactorSeries, findRejectedEntr
 export { chooseMatchTarget, type Matching, type MatchTarget, matchCurves } from "./matching.ts";
 export {
   checkLimit,
+  countSeedsMissing,
   estimateQuantity,
   hasStatedLimits,
   type Limit,

@@ -292,3 +292,15 @@ function checkEstimate(arm: Arm, limit: Limit, estimate: Estimate | undefined, m
   const mayHold = holds(low) || holds(high) || (low < limit.value && limit.value < high);
   return checked(mayHold ? "borderline" : "missed", isMet);
 }
+
+/** Whether a mean is beyond its limit. Runs without alarms miss none, which matters where they are few or short. */
+export function isViolated({ limit, estimate, isMetByMean }: CheckedLimit): boolean {
+  return !isMetByMean && !(estimate === undefined && MISS_METRICS.includes(limit.metric));
+}
+
+/** Counts the seeds that miss any of some limits. Each seed is another site, and a user has only one. */
+export function countSeedsMissing(arm: Arm, limits: readonly Limit[]): number {
+  const misses = (run: Measures) =>
+    limits.some((limit) => isViolated(checkLimit({ ...arm, worlds: [run] }, limit, "none")));
+  return completedRuns(arm).filter(misses).length;
+}

@@ -61,11 +61,11 @@ export interface SearchProblem {
   readonly seeds: number;
   /** The most runs. */
   readonly budget: number;
-  /** Scores settings on the first seeds; `undefined` if they are invalid. */
-  measure(settings: Parameters, seeds: number): Promise<Score | undefined>;
+  /** Scores settings on the first seeds; `undefined` if they are invalid. Once it is choosing, a score may have further constraints. */
+  measure(settings: Parameters, seeds: number, isChoosing: boolean): Promise<Score | undefined>;
   /** The number of distinct runs that have been measured. */
   runsSpent(): number;
-  onLeader?(step: SearchStep): void;
+  onLeader?(step: SearchStep, settings: Parameters): void;
 }
 
 export interface SearchResult {
@@ -91,6 +91,17 @@ export function settingsAt(
   return settings;
 }
 
+/** Lets parameters start at the values that an earlier search chose. One that the choice does not use keeps its own start. */
+export function startingFrom(parameters: readonly SearchParameter[], settings: Parameters): readonly SearchParameter[] {
+  return parameters.map((parameter) => {
+    const sizes = parameter.patches.map((patch) =>
+      Object.entries(patch).every(([path, value]) => settings[path] === value) ? Object.keys(patch).length : -1,
+    );
+    const largest = Math.max(...sizes);
+    return largest < 0 ? parameter : { ...parameter, start: sizes.indexOf(largest) };
+  });
+}
+
 /** Searches from the parameters' starting values, which must be valid. */
 export function searchSettings(problem: SearchProblem): Promise<SearchResult> {
   return new PatternSearch(problem).run();
@@ -112,7 +123,7 @@ function isGainOutOfReach(candidate: Score, leader: Score): boolean {
 }
 
 /** The total violation of the constraints with their margins; 0 if all hold. */
-function violationOf({ loads, margins }: Score): number {
+export function violationOf({ loads, margins }: Score): number {
   return sumOf(loads.map((usage, constraint) => ln(Math.max(1, usage + margins[constraint]))));
 }
 
@@ -187,7 +198,7 @@ class PatternSearch {
   }
 
   async #measure(point: Point, seeds: number): Promise<Candidate | undefined> {
-    const score = await this.#problem.measure(settingsAt(this.#problem.parameters, point), seeds);
+    const score = await this.#problem.measure(settingsAt(this.#problem.parameters, point), seeds, this.#isChoosing);
     return score && { ...score, point, seeds };
   }
 
@@ -206,7 +217,7 @@ class PatternSearch {
     const { objective } = candidate;
     const step = { runs: this.#problem.runsSpent(), objective, hasMargin: violationOf(candidate) === 0 };
     this.#steps.push(step);
-    this.#problem.onLeader?.(step);
+    this.#problem.onLeader?.(step, settingsAt(this.#problem.parameters, candidate.point));
   }
 
   /** Gives the lead to the first of some points that is valid on these seeds. Returns whether there is one. */

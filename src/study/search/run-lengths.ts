@@ -4,6 +4,7 @@ import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts"
 import { US_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
 import { type Expectation, parseExpectations } from "../../run/expect/parse-expectation.ts";
 import { parseLimits } from "../../run/expect/parse-verdict.ts";
+import { describeMetric } from "../../run/metrics/registry.ts";
 import { isTotal } from "../../run/metrics/total-metrics.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
 import { faultTimeUs } from "../../run/setup/faults.ts";
@@ -77,12 +78,25 @@ function findLaterFaultTimes(built: Pick<BuiltScenario, "scenario" | "world">): 
     if (fault.at === undefined) continue;
     const atUs = faultTimeUs(fault.at, entry, built);
     const lastsUs = "for" in fault ? fault.for : undefined;
-    // A permanent fault at time 0 describes the network, even if no warm-up is written.
-    if (atUs === 0 && lastsUs === undefined) continue;
-    if (atUs >= warmupUs) timesUs.set(`faults[${entry}].at`, atUs);
-    else if (lastsUs !== undefined && atUs + lastsUs > warmupUs) timesUs.set(`faults[${entry}].for`, lastsUs);
+    const key = findShiftedKey(atUs, lastsUs, warmupUs);
+    if (key !== undefined) timesUs.set(`faults[${entry}].${key}`, key === "at" ? atUs : lastsUs!);
   }
   return timesUs;
+}
+
+/** The setting of a fault that must grow with the warm-up, if any must. */
+export function findShiftedKey(atUs: number, lastsUs: number | undefined, warmupUs: number): "at" | "for" | undefined {
+  // A permanent fault at time 0 describes the network, even if no warm-up is written.
+  if (atUs === 0 && lastsUs === undefined) return undefined;
+  if (atUs >= warmupUs) return "at";
+  return lastsUs !== undefined && atUs + lastsUs > warmupUs ? "for" : undefined;
+}
+
+/** Whether a limit concerns a total or a lifetime, which a shorter, smaller or projected run would change. */
+export function limitsWholeRun({ verdict }: Settings): boolean {
+  return parseLimits(verdict?.require).some(
+    (limit) => limitsTotal(limit) || describeMetric(limit.metric.paths[0]).unit === "d",
+  );
 }
 
 /** Returns the overrides with which faults cover the same part of the measured time after a longer warm-up. */
@@ -104,7 +118,7 @@ export function longerWarmupUs(base: SearchLength, warmupUs: number, { diagnosti
 export interface ChosenRuns {
   readonly base: SearchLength;
   readonly warmupUs: number;
-  readonly trial: Trial;
+  readonly trial: Pick<Trial, "diagnostics">;
 }
 
 /**

@@ -39,6 +39,22 @@ export function withSteadyLifetimes(arm: Arm): Arm {
   return { ...arm, worlds };
 }
 
+/** The most events that any of an arm's runs fired. */
+export function mostEvents({ worlds }: Arm): number {
+  return Math.max(...worlds.map((run) => (run as Partial<SearchFigures> | undefined)?.kernelEvents ?? 0));
+}
+
+/** The seeds of the written site and of each condition, which divide the choosing seeds among them. A margin needs two. */
+export function seedsPerPart(choosingSeeds: number, parts: number): number {
+  return Math.max(2, Math.floor(choosingSeeds / parts));
+}
+
+/** The objective stays that of the written site, and each condition adds its constraints. The worst mean thus counts for each limit. */
+export function joinScores(written: Score, conditions: readonly Score[]): Score {
+  const all = [written, ...conditions];
+  return { ...written, loads: all.flatMap(({ loads }) => loads), margins: all.flatMap(({ margins }) => margins) };
+}
+
 /** The quantity that a trade-off parameter increases. */
 export type Spent = "latency" | "error";
 
@@ -95,10 +111,15 @@ export class Scorer {
   readonly #question: StudyQuestion;
   readonly #constraints: readonly Constraint[];
   readonly #choosingSeeds: number;
+  readonly #hasFewSeeds: boolean;
   readonly #scale: number;
 
-  /** @param start the runs of the starting values */
-  constructor(question: StudyQuestion, start: Arm, choosingSeeds: number) {
+  /**
+   * @param start the runs of the starting values
+   * @param hasFewSeeds selects the normal quantile for the margins, since Student's is 12.7 for two seeds and would reserve any limit
+   */
+  constructor(question: StudyQuestion, start: Arm, choosingSeeds: number, hasFewSeeds = false) {
+    this.#hasFewSeeds = hasFewSeeds;
     this.#question = question;
     this.#constraints = listConstraints(question, start);
     this.#choosingSeeds = choosingSeeds;
@@ -125,15 +146,18 @@ export class Scorer {
     };
   }
 
-  /** The number of alarms in some runs, if it is too small to test the limit on missed ones: a single miss would violate it. */
-  countIfFewAlarms(arm: Arm): number | undefined {
+  /**
+   * The number of alarms in some runs, if it is too small to test the limit on missed ones: a single miss would violate it.
+   * @param parts the runs are one of this many equal parts of the seeds
+   */
+  countIfFewAlarms(arm: Arm, parts = 1): number | undefined {
     const allowed = this.#constraints.flatMap(({ limit }) => (limit.metric === MISSED_ALARMS ? limit.value : []));
     if (
       allowed.length === 0 ||
       !arm.worlds.some((run) => typeof (run?.missedEvents ?? run?.unheardEvents) === "number")
     )
       return undefined;
-    const alarms = Math.round(sumReliability(arm).distinctEvents);
+    const alarms = Math.round(parts * sumReliability(arm).distinctEvents);
     // No number of alarms proves a limit of zero, so the default limit stands in for it.
     return alarms * (Math.min(...allowed) || MAX_EXTRA_MISS_RATE) < 1 ? alarms : undefined;
   }
@@ -147,7 +171,7 @@ export class Scorer {
     const values = readBySeed(arm, limit);
     const overSeeds = meanEstimate(values, "student");
     if (overSeeds?.interval === undefined) return { usage, margin: 0 };
-    if (arm.worlds.length >= this.#choosingSeeds) {
+    if (arm.worlds.length >= this.#choosingSeeds && !this.#hasFewSeeds) {
       const radius = overSeeds.interval.high - overSeeds.mean;
       const [low, high] = [estimate.mean - radius, estimate.mean + radius];
       const halfWidth = Math.max(usageOf(low, limit), usageOf(high, limit)) - usage;
@@ -156,7 +180,8 @@ export class Scorer {
     const usages = values.flatMap((value) => (value === undefined ? [] : usageOf(value, limit)));
     const mean = meanOf(usages);
     const variance = (meanOf(usages.map((one) => (one - mean) ** 2)) * usages.length) / Math.max(1, usages.length - 1);
-    return { usage, margin: STANDARD_ERRORS * Math.sqrt(variance / this.#choosingSeeds) };
+    const errors = this.#hasFewSeeds ? Z_TWO_SIDED * predictionFactor(this.#choosingSeeds) : STANDARD_ERRORS;
+    return { usage, margin: errors * Math.sqrt(variance / this.#choosingSeeds) };
   }
 }
 

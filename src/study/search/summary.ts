@@ -36,6 +36,12 @@ export interface ProtocolSearch {
   readonly fewAlarms?: number;
   /** The number of candidates whose runs failed, if any did, with the values and the error of the first. */
   readonly failed?: { readonly candidates: number; readonly settings: Parameters; readonly failure: string };
+  /** The required conditions that it could not meet, and chose without. */
+  readonly unmetConditions?: readonly string[];
+  /** On a large site: the size and the seeds of each stage, and whose choice was taken. */
+  readonly stages?: readonly { readonly nodes: number; readonly seeds: number; readonly isChosen: boolean }[];
+  /** On a large site: the candidates whose runs were ended for their number of events. */
+  readonly endedCandidates?: number;
 }
 
 export interface SearchSummary {

@@ -281,10 +281,10 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     "withAllDiagnostics(bareComparison(study, decision, comparison), study, decision)",
     "bareComparison(study, decision, comparison)",
   ]),
-  bugsIn("src/features/sweep/tune/index.ts", "study/search/seeds", [
+  bugsIn("src/features/sweep/tune/search-jobs.ts", "study/search/seeds", [
     "search: it chooses on the seeds that confirm",
-    "{ length: tune.seeds }, (_, i) =>",
-    "{ length: tune.seeds }, (_, i) => plan.seeds[i] ??",
+    "{ length: count }, (_, i) =>",
+    "{ length: count }, (_, i) => plan.seeds[i] ??",
   ]),
   bugsIn("src/study/search/score.ts", "study/search/score", [
     "search: warnings such as no-route never disqualify",

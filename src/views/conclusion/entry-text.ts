@@ -3,6 +3,7 @@
 import { threeDigits } from "../../../reports/answer/cell-text.ts";
 import { describeMetric } from "../../run/metrics/registry.ts";
 import { type DecisionEntry, estimateQuantity, type StudyObjective } from "../../study/conclusion/index.ts";
+import type { ConditionOutcome } from "../../study/study.ts";
 import { limitColumn, valueText } from "../protocols/metric-column.ts";
 import { joinList } from "../protocols/metric-text.ts";
 import { objectiveTerms } from "./ratio-text.ts";
@@ -23,7 +24,7 @@ export function objectiveText({ value }: DecisionEntry, { metric }: StudyObjecti
 }
 
 /** Why an entry is not eligible, as the rest of a sentence after its name. */
-export function reasonClause({ arm, limits, target }: DecisionEntry): string {
+export function reasonClause({ arm, limits, target, failedConditions }: DecisionEntry): string {
   if (arm.readsTruth) return "reads the ground truth";
   const missed = limits
     .filter(({ isMetByMean }) => !isMetByMean)
@@ -34,9 +35,28 @@ export function reasonClause({ arm, limits, target }: DecisionEntry): string {
       return `${label} ${Number.isFinite(estimate.mean) ? `${threeDigits(estimate.mean * perBase)} ${unit}`.trimEnd() : "unlimited"}`;
     });
   if (missed.length > 0) return `has ${joinList(missed)}`;
+  if (target.failure === undefined && failedConditions.length > 0)
+    return `misses the limits ${joinList(failedConditions.map(conditionClause))}`;
   return target.failure === undefined
     ? "has no value for the objective"
     : failureClause({ arm, ...target, missedLimits: [] });
+}
+
+/** "with a failed relay (PDR 70 %)". */
+export function conditionClause({ name, outcome }: DecisionEntry["failedConditions"][number]): string {
+  return `with ${name} (${missedText(outcome)})`;
+}
+
+/** Why a protocol fails a condition: "PDR 70 %, p90 latency 4.1 s". */
+export function missedText({ status, missed }: ConditionOutcome): string {
+  if (status === "failed") return "its runs failed";
+  if (status === "met") return "on the search's seeds";
+  return missed
+    .map(
+      ({ metric, value }) =>
+        `${describeMetric(metric).label} ${value === null ? "not known" : valueText(metric, value)}`,
+    )
+    .join(", ");
 }
 
 /** Without a rival, nothing else shows that a protocol loses more than this. Our choice. */

@@ -4,7 +4,8 @@ import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diag
 import { formatTwoDigits, wholePercent } from "../../../reports/number-format.ts";
 import type { FaultImpactReport, ProtocolFaultImpact } from "../../run/common-faults/fault-impact.ts";
 import { isEligible } from "../../study/conclusion/index.ts";
-import { armKey } from "../../study/study.ts";
+import { diagnosticsOfArms } from "../../study/diagnostics.ts";
+import { type Arm, armKey, type Study } from "../../study/study.ts";
 import { joinList } from "../protocols/metric-text.ts";
 import type { FactorGroup } from "../study/factor-groups.ts";
 
@@ -17,7 +18,11 @@ const COLLAPSED_PDR_SHARE = 1 / 2;
  * Warns of each winner or tied leader that collapses; leaders with the same remedy share a warning.
  * Where the ranking is undecided, the first eligible protocol leads.
  */
-export function collapseWarnings(sites: readonly FactorGroup[], broken: FaultImpactReport | undefined): Diagnostic[] {
+export function collapseWarnings(
+  sites: readonly FactorGroup[],
+  broken: FaultImpactReport | undefined,
+  study: Study,
+): Diagnostic[] {
   const reports = broken === undefined ? [] : [broken, ...(broken.others ?? [])];
   return sites.flatMap(({ decision: { leaders, entries }, best, label }) => {
     const leading = leaders.length > 0 ? leaders : entries.slice(0, 1).filter(isEligible);
@@ -25,9 +30,9 @@ export function collapseWarnings(sites: readonly FactorGroup[], broken: FaultImp
     const collapsed = best.flatMap(({ arm }) => {
       const impact = reports.flatMap(({ protocols }) => protocols).find(({ id }) => id === arm.id);
       const collapses = impact && keys.includes(armKey(arm)) && describeLosses(impact).length > 0;
-      return collapses ? [{ ...impact, protocol: arm.protocol }] : [];
+      return collapses ? [{ ...impact, protocol: arm.protocol, remedy: remedyFor(impact, arm, study) }] : [];
     });
-    return Array.from(Map.groupBy(collapsed, remedyFor).values(), (group) => warn(group, label));
+    return Array.from(Map.groupBy(collapsed, ({ remedy }) => remedy).values(), (group) => warn(group, label));
   });
 }
 
@@ -44,14 +49,23 @@ function describeLosses({ harms }: ProtocolFaultImpact): readonly string[] {
   ].filter((one) => typeof one === "string");
 }
 
-function remedyFor({ relayLoss }: ProtocolFaultImpact): string {
-  return relayLoss?.isRepaired === false && relayLoss.stranded < relayLoss.behind
-    ? "Routes are static here: set routing: rpl."
-    : "Add relays, or put { who: main-relay, at: 0 s } under faults to choose settings that survive it.";
+function remedyFor({ relayLoss }: ProtocolFaultImpact, arm: Arm, study: Study): string {
+  if (relayLoss?.isRepaired === false && relayLoss.stranded < relayLoss.behind)
+    return "Routes are static here: set routing: rpl.";
+  const leavesSleep = diagnosticsOfArms(study, [arm]).some(({ code }) => code === "relays-surveyed");
+  const remedy = leavesSleep
+    ? "Sleeping leaves cannot take over: let them listen (radio.leaves: lpl), or add relays."
+    : "Add relays or gateways, so that every node has a second path.";
+  return study.search === undefined || study.verdict?.also !== undefined
+    ? remedy
+    : `${remedy} With verdict.also: usual, the search takes this failure into account.`;
 }
 
 /** Quotes the first protocol's figures; the table of faults has the others'. */
-function warn(group: readonly (ProtocolFaultImpact & { readonly protocol: string })[], factors: string): Diagnostic {
+function warn(
+  group: readonly (ProtocolFaultImpact & { readonly protocol: string; readonly remedy: string })[],
+  factors: string,
+): Diagnostic {
   const first = group[0]!;
   const { worstLifetimeDays: lifetime, worstPdr: pdr, strikes } = first.harms.relay!;
   const isAlone = group.length === 1;
@@ -61,7 +75,7 @@ function warn(group: readonly (ProtocolFaultImpact & { readonly protocol: string
     : `${joinList(group.map(({ label }) => label))} lead${where}, but collapse when their`;
   const scope = strikes === 1 ? "" : `in the worst of ${strikes} seeds, `;
   const losses = `${isAlone ? "its" : `${first.label}'s`} ${describeLosses(first).join(", and its ")}`;
-  const text = `${claim} busiest relay fails: ${scope}${losses}. ${remedyFor(first)}`;
+  const text = `${claim} busiest relay fails: ${scope}${losses}. ${first.remedy}`;
   const values = {
     protocol: first.protocol,
     ...(!isAlone && { protocols: group.map(({ protocol }) => protocol) }),

@@ -143,6 +143,7 @@ export function faultCaveats(report: FaultImpactReport): readonly string[] {
     hasWorstLifetimes(harms) &&
       relayDownShare < 1 &&
       `The relay is down for ${wholePercent(relayDownShare)} of the measured time, so lifetime and PDR understate a permanent loss.`,
+    report.isCutOut === true && `These faults ran on a cut-out of ${count(report.nodes)} nodes.`,
     lacksOutage && "The gateway's outage was not simulated: it needs a run of four hours after the warm-up.",
     isProjected === true && harms.length > 0 && "These lifetimes are projected from mean currents, not followed.",
     untestedCombinations !== undefined &&

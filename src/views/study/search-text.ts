@@ -22,7 +22,10 @@ export function searchNotes({ search }: Study): readonly string[] {
   return [
     `Each protocol was tuned on other seeds, in ${count(runs)} short runs altogether; ${TUNED_FILE} has the settings.`,
     "The intervals do not cover the search, which can miss a better setting.",
-    ...(search.choosingSeeds < STEADY_SEEDS
+    ...(search.searches.some(({ stages }) => stages)
+      ? ["On a site this large, the search used few seeds; --full describes its stages."]
+      : []),
+    ...(search.choosingSeeds < STEADY_SEEDS && search.searches.some(({ stages }) => !stages)
       ? [`It chose on only ${search.choosingSeeds} seeds (tune.seeds), whose noise can hide a gain or a broken limit.`]
       : []),
   ];
@@ -110,11 +113,12 @@ function methodLines(
   const isFollowed = study.arms.some(({ worlds }) => worlds.some((run) => typeof run?.followedDays === "number"));
   const standIn = searches.find(({ metric }) => metric !== objective && metric === LIFETIME);
   return [
-    `A pattern search screened settings on ${screeningSeeds} seeds, and chose on ${choosingSeeds} with a margin to each limit. It used ${range(
+    `A pattern search screened settings on ${screeningSeeds} seeds, and chose on ${choosingSeeds}, where it sought a margin to each limit. It used ${range(
       searches.map(({ runs }) => runs),
       count,
     )} runs for each protocol, of a budget of ${count(budget)}.`,
     `The chosen settings' runs there lasted ${length}, with a warm-up of ${warmup}. The results are from fresh seeds and runs of ${duration(study.durationS)}, with a warm-up of ${duration(study.warmupS ?? 0)}.`,
+    ...searches.flatMap((one) => describeCourse(one, new ArmNames(study))),
     isFollowed &&
       (searches.some((one) => one.isFollowed)
         ? "Where a projection could not answer the question, the search followed each life too."
@@ -122,6 +126,27 @@ function methodLines(
     standIn &&
       `The search took the first death in place of the ${describeMetric(objective).label}, which is never projected.`,
   ].filter((line) => typeof line === "string");
+}
+
+/** Describes a search that gave up conditions, or that had stages. */
+function describeCourse(
+  { protocol, factors, unmetConditions, stages = [], endedCandidates = 0 }: ProtocolSearch,
+  names: ArmNames,
+): string[] {
+  const name = [names.name({ protocol, settings: {} }), names.factors(factors)].filter(Boolean).join(" with ");
+  const course = stages
+    .map(({ nodes, seeds }) => `on ${count(nodes)} nodes with ${count(seeds)} seeds`)
+    .join(", and then ");
+  const sentences = [
+    unmetConditions &&
+      `The search for ${name} met the limits with no setting under ${joinList(unmetConditions)}, and chose again without.`,
+    stages.length > 0 && `${name} was searched ${course}.`,
+    stages.length > 1 &&
+      `At full size, the ${stages[0].isChosen ? "first choice did better" : "second choice did no worse"}, and was taken.`,
+    endedCandidates > 0 &&
+      `The runs of ${formatCountWithNoun(endedCandidates, "candidate")} were ended for far too many events.`,
+  ].filter((one) => typeof one === "string");
+  return sentences.length === 0 ? [] : [sentences.join(" ")];
 }
 
 /** The comments of `tuned.yaml`. */

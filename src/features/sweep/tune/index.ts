@@ -10,38 +10,46 @@ import {
   diagnose,
   distinctDiagnostics,
 } from "../../../../models/base/diagnostics/diagnostic.ts";
-import { formatRoundedDuration } from "../../../../models/base/durations.ts";
-import { US_PER_MS } from "../../../../models/base/units.ts";
+import { US_PER_S } from "../../../../models/base/units.ts";
 import { claimFiles, toWriteError, writeManaged } from "../../../platform/node/managed-files.ts";
 import { sumOf } from "../../../run/statistics/averages.ts";
 import { isWithin } from "../../../scenario/network-overrides.ts";
 import { readOverrides } from "../../../scenario/overrides.ts";
 import { isSettings } from "../../../scenario/shape.ts";
 import type { Executor } from "../../../study/runner.ts";
+import { FINAL_SEEDS } from "../../../study/search/large-sites.ts";
 import { screeningSeeds, settingsAt } from "../../../study/search/pattern-search.ts";
 import { planConfirmation, shiftFaults } from "../../../study/search/run-lengths.ts";
-import { FRESH_SEEDS } from "../../../study/search/score.ts";
+import { seedsPerPart } from "../../../study/search/score.ts";
 import type { SearchSummary } from "../../../study/search/summary.ts";
 import type { StudyHeader } from "../../../study/store/read-study.ts";
 import { SEARCH_FOLDER, STUDY_FILES, TUNED_FILE } from "../../../study/store/study-files.ts";
+import type { Parameters } from "../../../study/study.ts";
 import { valueText } from "../../../views/protocols/metric-column.ts";
 import { searchComments, searchDiagnostics } from "../../../views/study/search-text.ts";
+import { namedConditions, OUTAGE_RUN_S, withWarmup } from "../../variations/index.ts";
 import { removeOutdated } from "../outdated-files.ts";
 import { prepareSweep, type SweepOptions } from "../run-sweep.ts";
-import type { StudyPlan, StudyRequest } from "../study-plan.ts";
+import { planStudy, type StudyPlan, type StudyRequest } from "../study-plan.ts";
+import type { ShortRuns } from "../variation-study.ts";
+import { estimateTime, expectedTimeNote } from "./expected-time.ts";
 import { type FinishedSearch, ProtocolSearcher } from "./protocol-search.ts";
-import { lengthChanges, planSites, type SearchJob, type Site } from "./search-jobs.ts";
+import {
+  countFreshSeeds,
+  isLargeSite,
+  lengthChanges,
+  planSites,
+  type SearchJob,
+  type Site,
+  searchSeeds,
+} from "./search-jobs.ts";
 import { TrialRunner } from "./trial-runner.ts";
 import { type TunedSite, writeTunedScenario } from "./tuned-scenario.ts";
-
-/** From this many nodes on, the expected time is announced. Our choice. */
-const LARGE_NETWORK = 200;
-/** A typical search needs this many runs for each of `tune.seeds`: the median of `npm run bench -- tuning`. */
-const TYPICAL_RUNS_PER_SEED = 11;
 
 /** The sweep that confirms the chosen settings. */
 export interface TunedSweep {
   readonly request: StudyRequest;
+  readonly shortRuns: ShortRuns;
   /** Adds the summary and the warnings of the searches to the sweep's header. */
   amendHeader(header: StudyHeader): StudyHeader;
 }
@@ -66,13 +74,14 @@ export async function tuneStudy(
     claimFiles(folder, [...STUDY_FILES, TUNED_FILE], request.file);
     const finished = await runSearches(plan, sites, folder, { ...options, code, executor });
     if (options.shard !== undefined) return undefined;
-    const { seeds, budget } = varied.tune!;
+    const { budget } = varied.tune!;
+    const seeds = Math.max(...sites.map(({ jobs }) => jobs[0].stages[0].seeds));
     const searches = sites.flatMap(({ jobs, factors }) =>
       jobs.map((job) => ({ ...finished.get(job)!.summary, factors })),
     );
     const search: SearchSummary = { screeningSeeds: screeningSeeds(seeds), choosingSeeds: seeds, budget, searches };
     const tuned = sites.map((site) => toTunedSite(site, finished));
-    const fresh = freshSeeds(plan);
+    const fresh = freshSeeds(plan, sites);
     const write = (directory: string) =>
       writeTunedScenario(plan, tuned, { directory, seeds: fresh, ...searchComments(search) });
     writeManaged(folder, { [TUNED_FILE]: write(resolve(folder)).text });
@@ -86,6 +95,13 @@ export async function tuneStudy(
     ]);
     return {
       request: { ...request, text, set: [], seed: undefined, seeds: undefined, only: undefined },
+      shortRuns: {
+        isLarge: sites.some(isLargeSite),
+        changesFor: (parameters) =>
+          tuned.find(({ factors }) =>
+            Object.entries(factors).every(([path, value]) => (parameters[path] ?? value) === value),
+          )?.shortRun ?? {},
+      },
       amendHeader: (header) => ({
         ...header,
         axes: [...varied.axes.filter(({ isChoice }) => !isChoice), ...(tunedAxis ? [tunedAxis] : [])],
@@ -100,26 +116,33 @@ export async function tuneStudy(
 }
 
 /** The value of `repeat.seeds` for the confirmation. */
-function freshSeeds({ request, opened, seeds }: StudyPlan): number | readonly string[] {
-  const { repeat } = opened.scenario;
-  if (isSettings(repeat) && Array.isArray(repeat.seeds)) return seeds;
-  return repeat === undefined && request.seeds === undefined ? FRESH_SEEDS : seeds.length;
+function freshSeeds(plan: StudyPlan, sites: readonly Site[]): number | readonly string[] {
+  const { repeat } = plan.opened.scenario;
+  return isSettings(repeat) && Array.isArray(repeat.seeds) ? plan.seeds : countFreshSeeds(plan, sites);
 }
 
 function toTunedSite(
-  { factors, cell, jobs, settings }: Site,
+  { factors, cell, jobs, settings, parts }: Site,
   finished: ReadonlyMap<SearchJob, FinishedSearch>,
-): TunedSite {
+): TunedSite & { readonly shortRun: Parameters } {
   const own = jobs.map((job) => finished.get(job)!);
   const { warmupUs, measuredUs } = planConfirmation(own, settings);
   const [{ length }] = jobs;
   const timing = { ...lengthChanges({ ...length, measuredUs }, warmupUs), ...shiftFaults(length, warmupUs) };
   // Results are labelled with the factors' values, so a sweep over one of these times keeps them all as written.
   const isSwept = (path: string) => Object.keys(factors).some((factor) => isWithin(dotted(path), dotted(factor)));
+  const keepsTimes = length.isRecorded || Object.keys(timing).some(isSwept);
+  // The usual conditions need time for the start-up, a repair and the outage, but not for RPL's timers to slow down.
+  const short = lengthChanges(
+    { ...length, measuredUs: Math.min(measuredUs, Math.max(length.measuredUs, OUTAGE_RUN_S * US_PER_S)) },
+    Math.min(warmupUs, Math.max(length.written.warmupUs, ...own.map((one) => 2 * one.warmupUs))),
+  );
   return {
     factors,
     cell,
-    timing: Object.keys(timing).some(isSwept) ? {} : timing,
+    timing: keepsTimes ? {} : timing,
+    conditions: namedConditions(settings).map((one) => (keepsTimes ? one : withWarmup(one, length.written, warmupUs))),
+    shortRun: { ...(!keepsTimes && length.faultTimesUs.size === 0 && short), ...parts.neighbourhood?.cutOut },
     chosen: new Map(jobs.map(({ protocol }, i) => [protocol, own[i].chosen])),
   };
 }
@@ -158,9 +181,9 @@ type SearchOptions = TuneOptions & { readonly code: string; readonly executor: E
 async function runSearches(plan: StudyPlan, sites: readonly Site[], folder: string, options: SearchOptions) {
   const { code, executor, shard, onNote, onProgress } = options;
   const tune = plan.varied.tune!;
-  const seeds = Array.from({ length: tune.seeds }, (_, i) => `${plan.seeds[0]}/search-${i + 1}`);
-  const all = sites.flatMap(({ jobs, settings }) => jobs.map((job) => ({ job, settings })));
-  const distinct = [...Map.groupBy(all, ({ job }) => searchKey(plan, job)).values()];
+  const all = sites.flatMap(({ jobs }) => jobs);
+  const seeds = searchSeeds(plan, Math.max(...all.map(countSearchSeeds)));
+  const distinct = [...Map.groupBy(all, (job) => searchKey(plan, job)).values()];
   const own = distinct.filter((_, at) => shard === undefined || at % shard.of === shard.part - 1);
   // One search's error ends the others.
   const failed = new AbortController();
@@ -175,21 +198,21 @@ async function runSearches(plan: StudyPlan, sites: readonly Site[], folder: stri
       simulations: searchers.length * tune.budget,
       leader: leaderText(sites.length === 1 ? searchers : [...active]),
     });
-  const searchers = own.map(([{ job, settings }]) => new ProtocolSearcher(job, settings, tune, runner, report));
+  const searchers = own.map(([job]) => new ProtocolSearcher(job, tune.budget, runner, report));
   const waiting = searchers.entries();
   const work = async (): Promise<void> => {
     for (const [at, searcher] of waiting) {
       active.add(searcher);
       const result = await searcher.search();
       active.delete(searcher);
-      for (const { job } of own[at]) finished.set(job, result);
+      for (const job of own[at]) finished.set(job, result);
     }
   };
   try {
     // An interrupted search must not leave another scenario's answer.
     if (!runner.isResumed) removeOutdated(folder, ["page", "figures", "tuned"], { input: plan.request.file, onNote });
-    if (sites.some(({ nodes }) => nodes > LARGE_NETWORK))
-      onNote?.(await expectedTimeNote(searchers, tune, executor.workers));
+    const time = onNote && !runner.isResumed && (await estimateTime(plan, sites, options));
+    if (time) onNote?.(expectedTimeNote(time));
     const lanes = Math.max(executor.workers, sites[0].jobs.length);
     await Promise.all(Array.from({ length: lanes }, () => work().catch((error) => failed.abort(error))));
     signal.throwIfAborted();
@@ -197,6 +220,13 @@ async function runSearches(plan: StudyPlan, sites: readonly Site[], folder: stri
     runner.close();
   }
   return finished;
+}
+
+function countSearchSeeds({ stages, conditions }: SearchJob): number {
+  const parts = conditions.length + 1;
+  return Math.max(
+    ...stages.map(({ seeds }, at) => Math.max(seeds, parts * seedsPerPart(seeds, parts)) + (at > 0 ? FINAL_SEEDS : 0)),
+  );
 }
 
 function searchKey(plan: StudyPlan, { protocol, factors, parameters }: SearchJob): string {
@@ -211,15 +241,10 @@ function leaderText(searchers: readonly ProtocolSearcher[]): string | undefined 
   return texts.length === 0 ? undefined : texts.join(", ");
 }
 
-/** Estimates the time of the searches from one run of each. */
-async function expectedTimeNote(
-  searchers: readonly ProtocolSearcher[],
-  { seeds, budget }: { seeds: number; budget: number },
-  workers: number,
-) {
-  const startMs = performance.now();
-  for (const searcher of searchers) await searcher.probe();
-  const timeOf = (runs: number) => formatRoundedDuration(((performance.now() - startMs) * US_PER_MS * runs) / workers);
-  const typical = Math.min(budget, TYPICAL_RUNS_PER_SEED * seeds);
-  return `By its first runs, the search will take about ${timeOf(typical)}, and at most ${timeOf(budget)}, less what the folder already holds. tune.seeds and tune.budget shorten it.`;
+/** Estimates the time of a tuned sweep without starting it; `undefined` if it ends within a few minutes. */
+export async function estimateTunedSweep(request: StudyRequest, coreCode: string, options: TuneOptions) {
+  const plan = planStudy(request);
+  const prepared = await prepareSweep(plan, coreCode, options.threads, options);
+  const time = await estimateTime(plan, planSites(plan), { ...options, ...prepared });
+  return time && { time, note: expectedTimeNote(time) };
 }

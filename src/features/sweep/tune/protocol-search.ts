@@ -1,26 +1,32 @@
-/** Searches one protocol's settings at one combination of factors. */
+/**
+ * Searches one protocol's settings at one combination of factors. A small site has one stage. On a large one, each stage continues from the
+ * choice of the one before, and runs at full size then decide between those choices.
+ */
 
 import { US_PER_S } from "../../../../models/base/units.ts";
 import { withLevelsForQuestion } from "../../../run/diagnoses/relevance.ts";
 import { InputError } from "../../../run/input-error.ts";
 import { LIFETIME } from "../../../run/metrics/registry.ts";
 import { isNeverProjected } from "../../../run/metrics/unprojected-lifetimes.ts";
-import type { Settings } from "../../../scenario/resolved.ts";
 import { cellOverrides } from "../../../scenario/sweep/cells.ts";
-import type { TuneDefinition } from "../../../scenario/tune/read-tune.ts";
-import { poseQuestion } from "../../../study/conclusion/index.ts";
-import { dependsOnRange, withRanges } from "../../../study/search/error-range.ts";
-import { screeningSeeds, searchSettings, settingsAt } from "../../../study/search/pattern-search.ts";
+import { poseQuestion, type StudyQuestion } from "../../../study/conclusion/index.ts";
+import { dependsOnRange } from "../../../study/search/error-range.ts";
+import { FINAL_SEEDS, type Stage } from "../../../study/search/large-sites.ts";
 import {
-  type ChosenRuns,
-  longerWarmupUs,
-  planConfirmation,
-  type RunLength,
-} from "../../../study/search/run-lengths.ts";
-import { Scorer, type Trial } from "../../../study/search/score.ts";
+  screeningSeeds,
+  searchSettings,
+  settingsAt,
+  startingFrom,
+  violationOf,
+} from "../../../study/search/pattern-search.ts";
+import { type ChosenRuns, planConfirmation, type RunLength } from "../../../study/search/run-lengths.ts";
+import { joinScores, mostEvents, type Score, Scorer, seedsPerPart, type Trial } from "../../../study/search/score.ts";
+import type { SearchParameter } from "../../../study/search/space/search-space.ts";
 import type { ProtocolSearch, SearchStep } from "../../../study/search/summary.ts";
 import { type Parameters, parametersKey } from "../../../study/study.ts";
-import { lengthChanges, type SearchJob } from "./search-jobs.ts";
+import type { Condition } from "../../variations/index.ts";
+import { CandidateRuns, type RunRequest } from "./candidate-runs.ts";
+import type { SearchJob } from "./search-jobs.ts";
 import type { TrialOutcome, TrialRunner } from "./trial-runner.ts";
 
 export interface FinishedSearch extends ChosenRuns {
@@ -29,190 +35,293 @@ export interface FinishedSearch extends ChosenRuns {
   readonly summary: ProtocolSearch;
 }
 
+/** The choice of one stage. */
+interface Proposal extends ChosenRuns {
+  readonly stage: Stage;
+  readonly settings: Parameters;
+  readonly steps: readonly SearchStep[];
+  readonly scorer: Scorer;
+  readonly trial: Trial;
+  /** The conditions under which its means miss a limit. */
+  readonly unmet: readonly Condition[];
+}
+
 /** The service lifetime is never projected. It mostly ends with the first deaths, so the search optimises the first death instead. */
 const SERVICE_LIFETIME = "serviceDays.tenthLost";
+/** A large run ends after this many times its leader's events. Our choice: a storm has 30 times as many or more. */
+const EVENT_FACTOR = 4;
+/** The first stage of several may use this share of the budget. Our choice. */
+const FIRST_STAGE_SHARE = 0.75;
+/** A later stage needs a budget for this many candidates: its start with every doubled warm-up, and one more. */
+const STAGE_CANDIDATES_MIN = 5;
 
 export class ProtocolSearcher {
-  /** The distinct runs that it has used, whether simulated or stored. */
-  runs = 0;
   leader: SearchStep | undefined;
-  /** The path of the metric that it optimises, once known. */
-  metric: string | undefined;
   readonly job: SearchJob;
-  readonly #settings: Settings;
-  readonly #tune: TuneDefinition;
+  readonly #budget: number;
   readonly #runner: TrialRunner;
-  readonly #onProgress: () => void;
-  /** The outcome with the most seeds, by the overrides of its runs. */
-  readonly #outcomes = new Map<string, TrialOutcome>();
-  /** Each candidate's warm-up, by its values. */
-  readonly #warmupsUs = new Map<string, number>();
-  #isFollowed = false;
-  /** Whether a run was refused because it would have exceeded the budget. */
+  readonly #runs: CandidateRuns;
+  #question: StudyQuestion | undefined;
+  /** The required conditions that the search has not given up. */
+  #conditions: readonly Condition[];
   #isBudgetSpent = false;
-  /** Whether any candidate has run on all seeds. */
-  #hasFullTrial = false;
-  #failed: ProtocolSearch["failed"];
 
-  constructor(job: SearchJob, settings: Settings, tune: TuneDefinition, runner: TrialRunner, onProgress: () => void) {
+  constructor(job: SearchJob, budget: number, runner: TrialRunner, onProgress: () => void) {
     this.job = job;
-    this.#settings = settings;
-    this.#tune = tune;
+    this.#budget = budget;
     this.#runner = runner;
-    this.#onProgress = onProgress;
+    this.#runs = new CandidateRuns(job, runner, onProgress);
+    this.#conditions = job.conditions;
   }
 
-  /** Runs the starting values on one seed, so that a caller can time the search. */
-  async probe(): Promise<void> {
-    await this.#run(settingsAt(this.job.parameters), this.job.length.warmupUs, 1);
+  /** The distinct runs that it has used, whether simulated or stored. */
+  get runs(): number {
+    return this.#runs.count;
+  }
+
+  /** The path of the metric that it optimises, once known. */
+  get metric(): string | undefined {
+    return this.#question?.objective.metric;
   }
 
   /** @throws {InputError} if the starting values cannot be simulated */
   async search(): Promise<FinishedSearch> {
-    const { protocol, factors, parameters, length, faultsLeftOut } = this.job;
-    const { seeds, budget } = this.#tune;
-    const { question, start } = await this.#pose();
-    this.metric = question.objective.metric;
-    const scorer = new Scorer(question, start.arm, seeds);
-    // The confirmation's length depends on the choices, so the starting values stand in for them.
-    const startRuns = { base: length, warmupUs: this.#warmupUsOf(settingsAt(parameters)), trial: start };
-    const confirmation = planConfirmation([startRuns], this.#settings);
-    const convertsErrors = dependsOnRange(question) && !length.isRecorded;
-    const { settings, steps, isBudgetSpent } = await searchSettings({
-      ...{ parameters, seeds, budget, spent: scorer.spent },
-      measure: async (settings, count) => {
-        const outcome = await this.#measure(settings, count);
-        if (!("arm" in outcome)) return undefined;
-        return scorer.score(convertsErrors ? this.#withRangesOf(confirmation, outcome, settings) : outcome);
-      },
-      runsSpent: () => this.runs,
-      onLeader: (step) => (this.leader = step),
-    });
-    const trial = this.#require(await this.#measure(settings, seeds), settings);
-    const warmupUs = this.#warmupUsOf(settings);
-    const fewAlarms = parameters.length === 0 || length.isRecorded ? undefined : scorer.countIfFewAlarms(trial.arm);
-    const prefix = `protocols.${protocol}.`;
-    const own = Object.entries(settings).map(([path, value]) => [
-      path.startsWith(prefix) ? path.slice(prefix.length) : path,
-      value,
-    ]);
-    const summary: ProtocolSearch = {
-      ...{
-        protocol,
-        factors,
-        settings: Object.fromEntries(own),
-        metric: this.metric,
-        runs: this.runs,
-        isBudgetSpent: isBudgetSpent || this.#isBudgetSpent,
-        steps,
-      },
-      durationS: (warmupUs + length.measuredUs) / US_PER_S,
-      warmupS: warmupUs / US_PER_S,
-      isFollowed: this.#isFollowed,
-      faultsLeftOut,
-      ...(fewAlarms !== undefined && { fewAlarms }),
-      ...(this.#failed && { failed: this.#failed }),
+    const { stages } = this.job;
+    const [first, later] = stages;
+    const proposals = [await this.#searchStage(first, later ? FIRST_STAGE_SHARE * this.#budget : this.#budget)];
+    if (later !== undefined) {
+      const parts = this.#conditions.length + 1;
+      const runsMax = this.#budget - stages.length * FINAL_SEEDS * parts;
+      if (this.runs + STAGE_CANDIDATES_MIN * later.seeds * parts > runsMax) this.#isBudgetSpent = true;
+      else proposals.push(await this.#searchStage(later, runsMax, proposals[0].settings));
+    }
+    const chosen = await this.#chooseAtFullSize(proposals);
+    // The largest stage knows best how long the site takes to start.
+    const { base, warmupUs, trial } = proposals.at(-1)!;
+    return {
+      chosen: chosen.settings,
+      summary: this.#summarise(chosen, proposals),
+      base,
+      warmupUs: Math.max(warmupUs, chosen.warmupUs),
+      trial,
     };
-    return { chosen: settings, summary, base: length, warmupUs, trial };
   }
 
-  #warmupUsOf(settings: Parameters): number {
-    return this.#warmupsUs.get(parametersKey(settings))!;
+  /** A search that cannot meet a condition would trade any lifetime for a smaller violation, so it chooses again without that one. */
+  async #searchStage(stage: Stage, runsMax: number, start?: Parameters): Promise<Proposal> {
+    for (;;) {
+      const conditions = this.#conditions;
+      const own = this.job.parametersUnder(conditions);
+      // Half of the remaining runs are kept for choosing again.
+      const limit = conditions.length === 0 ? runsMax : (this.runs + runsMax) / 2;
+      const proposal = await this.#propose(stage, start ? startingFrom(own, start) : own, Math.floor(limit));
+      if (proposal.unmet.length === 0) return proposal;
+      this.#conditions = conditions.filter((one) => !proposal.unmet.includes(one));
+    }
   }
 
-  /** Divides a candidate's errors by the range that each seed's readings have in a run of the confirmation's length. */
-  #withRangesOf(confirmation: RunLength, trial: Trial, settings: Parameters): Trial {
-    const { factors, parameters, changes, length } = this.job;
-    const site = { ...factors, ...settingsAt(parameters), ...changes };
-    const own = { ...site, ...lengthChanges(length, this.#warmupUsOf(settings)) };
-    const wanted = { ...site, ...lengthChanges({ ...length, ...confirmation }, confirmation.warmupUs) };
-    const worlds = trial.arm.worlds.map(
-      (run, seed) =>
-        run && withRanges(run, this.#runner.readingRanges(own, seed), this.#runner.readingRanges(wanted, seed)),
-    );
-    return { ...trial, arm: { ...trial.arm, worlds } };
+  /** Runs one pattern search. */
+  async #propose(stage: Stage, parameters: readonly SearchParameter[], runsMax: number): Promise<Proposal> {
+    const { cutOut, isLarge } = stage;
+    const conditions = this.#conditions;
+    const parts = conditions.length + 1;
+    const share = seedsPerPart(stage.seeds, parts);
+    const [screening, before] = [screeningSeeds(stage.seeds), this.runs];
+    const start = { settings: settingsAt(parameters), cutOut, firstSeed: 0, seeds: screening, runsMax: Infinity };
+    this.#question ??= await this.#pose(start);
+    const question = this.#question;
+    const startTrial = await this.#require(start);
+    const scorer = new Scorer(question, startTrial.arm, stage.seeds, isLarge);
+    const partScorer = parts === 1 ? scorer : new Scorer(question, startTrial.arm, share, true);
+    // The confirmation's length depends on the choices, so the starting values stand in for them.
+    const confirmation = this.#planConfirmation([
+      { base: this.job.length, ...this.#runs.lengthOf(start), trial: startTrial },
+    ]);
+    /** By candidate, the most events per µs in its runs, and its scores under the conditions. */
+    const [eventRates, underConditions] = [
+      new Map<string, number>(),
+      new Map<string, readonly (Score | undefined)[]>(),
+    ];
+    let leaderKey = parametersKey(start.settings);
+    // Until a candidate has run on all seeds, the budget must still cover those that the screened leader lacks.
+    const reserved = parts * share - Math.min(share, screening);
+    const measure = async (settings: Parameters, seeds: number, isChoosing: boolean): Promise<Score | undefined> => {
+      const key = parametersKey(settings);
+      // The starting values always run, so that there is a result.
+      const isStart = key === parametersKey(start.settings);
+      const request = {
+        ...start,
+        settings,
+        seeds,
+        runsMax: isStart ? Infinity : runsMax - (isChoosing ? 0 : reserved),
+      };
+      const eventRateMax =
+        isLarge && !isStart && key !== leaderKey ? EVENT_FACTOR * eventRates.get(leaderKey)! : undefined;
+      const own = isChoosing ? { ...request, seeds: Math.ceil((seeds * share) / stage.seeds) } : request;
+      const written = await this.#measure({ ...own, eventRateMax }, confirmation);
+      if (written === undefined) return undefined;
+      eventRates.set(key, this.#eventRate(written, request));
+      if (!isChoosing || parts === 1) return scorer.score(written);
+      const others = await this.#scoreConditions(own, share, partScorer, confirmation);
+      underConditions.set(key, others);
+      return others.every((one) => one !== undefined) ? joinScores(partScorer.score(written), others) : undefined;
+    };
+    const result = await searchSettings({
+      parameters,
+      seeds: stage.seeds,
+      budget: runsMax - before,
+      spent: Array.from({ length: parts }, () => scorer.spent).flat(),
+      measure,
+      runsSpent: () => this.runs - before,
+      onLeader: (step, settings) => {
+        this.leader = step;
+        leaderKey = parametersKey(settings);
+      },
+    });
+    const { settings } = result;
+    const isUnmet = (_: Condition, at: number) =>
+      underConditions.get(leaderKey)?.[at]?.loads.some((usage) => usage > 1) ?? true;
+    const unmet = conditions.filter(isUnmet);
+    this.#isBudgetSpent ||= result.isBudgetSpent;
+    const chosen = { ...start, settings, seeds: parts === 1 || unmet.length === 0 ? share : 1 };
+    const trial = await this.#require(chosen);
+    const steps = result.steps.map((step) => ({ ...step, runs: before + step.runs }));
+    return {
+      stage,
+      settings,
+      steps,
+      scorer,
+      unmet,
+      base: this.job.length,
+      warmupUs: this.#runs.lengthOf(chosen).warmupUs,
+      trial,
+    };
+  }
+
+  /** Scores a candidate under each condition, on that condition's share of the seeds. */
+  async #scoreConditions(request: RunRequest, share: number, scorer: Scorer, confirmation: RunLength) {
+    const scores: (Score | undefined)[] = [];
+    for (const [at, condition] of this.#conditions.entries()) {
+      const trial = await this.#measure(
+        { ...request, condition, firstSeed: request.firstSeed + (at + 1) * share },
+        confirmation,
+      );
+      // A condition may cause warnings such as `no-route`. As in the conclusion, only the limits count there.
+      scores.push(trial && scorer.score({ ...trial, diagnostics: trial.diagnostics.map(() => []) }));
+    }
+    return scores;
+  }
+
+  /** The first death is one rare node, which a part of the site or a short run can lack, so the stages only propose. */
+  async #chooseAtFullSize(proposals: readonly Proposal[]): Promise<Proposal> {
+    if (new Set(proposals.map(({ settings }) => parametersKey(settings))).size === 1) return proposals.at(-1)!;
+    const length = this.#planConfirmation(proposals);
+    const { stage, scorer } = proposals.at(-1)!;
+    const parts = this.job.conditions.length + 1;
+    // The last stage has not seen these seeds, which would favour its choice.
+    const common = {
+      cutOut: {},
+      firstSeed: parts * seedsPerPart(stage.seeds, parts),
+      seeds: FINAL_SEEDS,
+      runsMax: this.#budget,
+      length,
+    };
+    const ranked: { readonly proposal: Proposal; readonly violation: number; readonly gain: number }[] = [];
+    let eventRateMax: number | undefined;
+    for (const proposal of proposals.toReversed()) {
+      const request = { ...common, settings: proposal.settings };
+      const trial = await this.#measure({ ...request, eventRateMax }, length);
+      if (trial === undefined) continue;
+      eventRateMax ??= EVENT_FACTOR * this.#eventRate(trial, request);
+      const others = await this.#scoreConditions(request, 0, scorer, length);
+      if (!others.every((one) => one !== undefined)) continue;
+      const score = joinScores(scorer.score(trial), others);
+      ranked.push({ proposal, violation: violationOf(score), gain: score.gain });
+    }
+    return ranked.sort((a, b) => a.violation - b.violation || b.gain - a.gain)[0]?.proposal ?? proposals.at(-1)!;
+  }
+
+  #planConfirmation(chosen: readonly ChosenRuns[]): RunLength {
+    return planConfirmation(chosen, this.job.scenario.settings);
+  }
+
+  #eventRate({ arm }: Trial, request: RunRequest): number {
+    const { warmupUs, measuredUs } = this.#runs.lengthOf(request);
+    return mostEvents(arm) / (warmupUs + measuredUs);
+  }
+
+  /** Returns a candidate's runs, with their errors divided by the range that each seed has at the confirmation's length. */
+  async #measure(request: RunRequest, confirmation: RunLength): Promise<Trial | undefined> {
+    const trial = await this.#runs.measure(request);
+    if (!("arm" in trial)) return undefined;
+    const { factors, parameters, length } = this.job;
+    if (!dependsOnRange(this.#question!) || length.isRecorded || request.length === confirmation) return trial;
+    const [own, wanted] = [this.#runs.lengthOf(request), confirmation].map((one) => ({
+      ...factors,
+      ...settingsAt(parameters),
+      ...this.#runs.changesOf(request, one),
+    }));
+    const { ranges, seeds } = this.#runner;
+    return { ...trial, arm: ranges.convert(trial.arm, seeds.slice(request.firstSeed), own, wanted) };
   }
 
   /** Poses the question on the start's runs. Lives are followed only if the scenario says so, and a projection cannot answer it. */
-  async #pose() {
-    const settings = settingsAt(this.job.parameters);
-    const seeds = screeningSeeds(this.#tune.seeds);
-    const { asked } = this.job;
-    const projected = this.#require(await this.#measure(settings, seeds), settings);
+  async #pose(start: RunRequest): Promise<StudyQuestion> {
+    const { asked, scenario } = this.job;
+    const projected = await this.#require(start);
     const question = poseQuestion({ arms: [projected.arm], ...asked });
     const isProxied = question.objective.metric === SERVICE_LIFETIME;
     const metrics = [...(isProxied ? [] : [question.objective]), ...question.limits].map(({ metric }) => metric);
     const isUnsound = withLevelsForQuestion(projected.diagnostics.flat(), asked).some(
       ({ code, level }) => level === "warning" && (code === "charge-read" || code === "deaths-projected"),
     );
-    this.#isFollowed = this.#settings.lifetime?.kind === "followed" && (isUnsound || metrics.some(isNeverProjected));
-    if (this.#isFollowed) return { question, start: this.#require(await this.#measure(settings, seeds), settings) };
-    const objective = isProxied
-      ? ({ kind: "firstBattery", metric: LIFETIME, isMoreBetter: true } as const)
-      : question.objective;
-    return { question: { ...question, objective }, start: projected };
+    this.#runs.followsLives =
+      scenario.settings.lifetime?.kind === "followed" && (isUnsound || metrics.some(isNeverProjected));
+    if (this.#runs.followsLives || !isProxied) return question;
+    return { ...question, objective: { kind: "firstBattery", metric: LIFETIME, isMoreBetter: true } };
   }
 
-  #require(outcome: TrialOutcome, settings: Parameters): Trial {
+  async #require(request: RunRequest): Promise<Trial> {
+    const outcome: TrialOutcome = await this.#runs.measure(request);
     if ("arm" in outcome) return outcome;
-    const overrides = cellOverrides(settings).join(", ");
+    const overrides = cellOverrides(request.settings).join(", ");
     throw new InputError(
       `${this.job.protocol} cannot be tuned: ${outcome.failure}. The settings were ${overrides || "the scenario's"}. Write a value for the one that does not suit this site, or list its values under tune.`,
     );
   }
 
-  /** Runs a candidate with a warm-up that covers its start-up. Its first runs decide how long that is. */
-  async #measure(settings: Parameters, seeds: number): Promise<TrialOutcome> {
-    const key = parametersKey(settings);
-    const known = this.#warmupsUs.get(key);
-    for (let warmupUs = known ?? this.job.length.warmupUs; ; ) {
-      const outcome = await this.#run(settings, warmupUs, seeds);
-      const longerUs =
-        known === undefined && "arm" in outcome ? longerWarmupUs(this.job.length, warmupUs, outcome) : undefined;
-      this.#warmupsUs.set(key, warmupUs);
-      if (longerUs === undefined) return outcome;
-      warmupUs = longerUs;
-    }
-  }
-
-  async #run(settings: Parameters, warmupUs: number, seeds: number): Promise<TrialOutcome> {
-    const { protocol, factors, changes, length } = this.job;
-    const projects = this.#settings.lifetime !== undefined && !this.#isFollowed;
-    const overrides = {
-      ...factors,
-      ...settings,
-      ...changes,
-      ...lengthChanges(length, warmupUs),
-      ...(projects && { lifetime: null }),
+  #summarise(chosen: Proposal, proposals: readonly Proposal[]): ProtocolSearch {
+    const { settings, steps, scorer, trial, warmupUs } = chosen;
+    const { protocol, factors, parameters, length, faultsLeftOut, conditions, stages } = this.job;
+    const { failed, ended, followsLives } = this.#runs;
+    const parts = this.#conditions.length + 1;
+    const fewAlarms =
+      parameters.length === 0 || length.isRecorded ? undefined : scorer.countIfFewAlarms(trial.arm, parts);
+    const prefix = `protocols.${protocol}.`;
+    const own = Object.entries(settings).map(([path, value]) => [
+      path.startsWith(prefix) ? path.slice(prefix.length) : path,
+      value,
+    ]);
+    const unmetConditions = conditions.flatMap((one) => (this.#conditions.includes(one) ? [] : one.name));
+    return {
+      protocol,
+      factors,
+      settings: Object.fromEntries(own),
+      metric: this.metric!,
+      runs: this.runs,
+      isBudgetSpent: this.#isBudgetSpent || this.#runs.isBudgetSpent,
+      steps,
+      durationS: (warmupUs + length.measuredUs) / US_PER_S,
+      warmupS: warmupUs / US_PER_S,
+      isFollowed: followsLives,
+      faultsLeftOut,
+      ...(fewAlarms !== undefined && { fewAlarms }),
+      ...(failed && { failed }),
+      ...(unmetConditions.length > 0 && { unmetConditions }),
+      ...(stages.some(({ isLarge }) => isLarge) && {
+        stages: proposals.map((one) => ({ nodes: one.stage.nodes, seeds: one.stage.seeds, isChosen: one === chosen })),
+        endedCandidates: ended,
+      }),
     };
-    const key = parametersKey(overrides);
-    let outcome = this.#outcomes.get(key);
-    if (outcome === undefined || ("arm" in outcome && outcome.diagnostics.length < seeds)) {
-      const added = seeds - (outcome?.diagnostics.length ?? 0);
-      // The pattern search cannot foresee the runs that a longer warm-up repeats. The starting values always run, so that there is a result.
-      const isStart = parametersKey(settings) === parametersKey(settingsAt(this.job.parameters));
-      // Until a candidate has run on all seeds, the budget must still cover those that the screened leader lacks.
-      const allSeeds = this.#tune.seeds;
-      const reserved = this.#hasFullTrial || seeds === allSeeds ? 0 : allSeeds - screeningSeeds(allSeeds);
-      if (!isStart && this.runs + added + reserved > this.#tune.budget) {
-        this.#isBudgetSpent = true;
-        return { failure: "the budget is spent", isRefused: true };
-      }
-      outcome = await this.#runner.run({ protocol, parameters: overrides }, seeds);
-      this.#outcomes.set(key, outcome);
-      this.#hasFullTrial ||= "arm" in outcome && seeds === allSeeds;
-      if ("arm" in outcome || !outcome.isRefused) this.runs += added;
-      if ("failure" in outcome && !outcome.isRefused) {
-        const first = this.#failed ?? { candidates: 0, settings, failure: outcome.failure };
-        this.#failed = { ...first, candidates: first.candidates + 1 };
-      }
-      this.#onProgress();
-    }
-    return "arm" in outcome ? firstSeeds(outcome, seeds) : outcome;
   }
-}
-
-function firstSeeds({ arm, diagnostics }: Trial, count: number): Trial {
-  const cut = { worlds: arm.worlds.slice(0, count), ...(arm.fates && { fates: arm.fates.slice(0, count) }) };
-  return { arm: { ...arm, ...cut }, diagnostics: diagnostics.slice(0, count) };
 }

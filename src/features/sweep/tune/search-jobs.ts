@@ -4,19 +4,33 @@ import { aboutProtocol, type Diagnostic, diagnose } from "../../../../models/bas
 import { US_PER_S } from "../../../../models/base/units.ts";
 import { ScenarioError } from "../../../platform/node/load-scenario.ts";
 import { type OpenedScenario, setupProblem } from "../../../platform/node/scenario-file.ts";
+import { relayLoss } from "../../../run/common-faults/relay-loss.ts";
 import { parseLimits, parseObjective, verdictField } from "../../../run/expect/parse-verdict.ts";
 import { boundedBy } from "../../../run/metrics/registry.ts";
-import { build } from "../../../run/setup/build.ts";
-import { isWithin, overriddenPaths } from "../../../scenario/network-overrides.ts";
+import { type BuiltScenario, build } from "../../../run/setup/build.ts";
+import { SetupError } from "../../../run/setup/setup-error.ts";
+import { buildWorld } from "../../../run/setup/world.ts";
+import { isWithin, overriddenPaths, scenarioOfProtocols } from "../../../scenario/network-overrides.ts";
 import type { ScenarioProblem } from "../../../scenario/problem.ts";
 import { printQuantity } from "../../../scenario/quantity.ts";
-import type { Settings } from "../../../scenario/resolved.ts";
+import type { Scenario, Settings } from "../../../scenario/resolved.ts";
 import type { Parameters, SweptAxis } from "../../../scenario/sweep/axis.ts";
 import { firstCells } from "../../../scenario/sweep/cells.ts";
 import { toSweptValue } from "../../../scenario/sweep/format-value.ts";
+import {
+  cutSite,
+  LARGE_FRESH_SEEDS,
+  planStages,
+  type SiteParts,
+  SMALL_NODES_MAX,
+  type Stage,
+} from "../../../study/search/large-sites.ts";
+import { settingsAt } from "../../../study/search/pattern-search.ts";
 import { coversFault, planSearchLength, type SearchLength } from "../../../study/search/run-lengths.ts";
+import { FRESH_SEEDS } from "../../../study/search/score.ts";
 import { type SearchParameter, searchSpace } from "../../../study/search/space/search-space.ts";
 import { omitPaths } from "../../../study/study.ts";
+import { type Condition, faultsOf, losesRelay, namedConditions, usualConditions } from "../../variations/index.ts";
 import { planStudy, type StudyPlan, type StudyRequest } from "../study-plan.ts";
 
 /** One combination of factors. */
@@ -25,7 +39,7 @@ export interface Site {
   /** The first cell of the sweep with these factors. It also has a value for each tuned axis. */
   readonly cell: Parameters;
   readonly settings: Settings;
-  readonly nodes: number;
+  readonly parts: SiteParts;
   readonly jobs: readonly SearchJob[];
 }
 
@@ -35,6 +49,13 @@ export interface SearchJob {
   readonly asked: ReturnType<typeof verdictField>;
   /** The parameters to search, with the swept ones first. */
   readonly parameters: readonly SearchParameter[];
+  /** The same if only some of its conditions are required. */
+  parametersUnder(conditions: readonly Condition[]): readonly SearchParameter[];
+  /** The conditions under which the limits must hold too. */
+  readonly conditions: readonly Condition[];
+  readonly stages: readonly Stage[];
+  /** The site's scenario, with only the faults that the search covers. */
+  readonly scenario: Scenario;
   readonly length: SearchLength;
   /** The overrides that leave out the faults which the runs do not cover. */
   readonly changes: Parameters;
@@ -80,7 +101,10 @@ function planSite(plan: StudyPlan, opened: OpenedScenario, cell: Parameters, fac
   const built = build(opened.scenario, opened.text);
   const length = planSearchLength(built);
   // A swept path such as `faults[1].for` would name another fault, or none, in a shorter list.
-  const sweepsOneFault = Object.keys(cell).some((path) => /^faults[.[]/u.test(path));
+  const named = namedConditions(settings);
+  const sweepsOneFault = [cell, ...named.map((one) => one.changes)]
+    .flatMap(Object.keys)
+    .some((path) => /^faults[.[]/u.test(path));
   const faultsLeftOut = (settings.faults ?? []).flatMap((fault, entry) =>
     sweepsOneFault || coversFault(fault, length) ? [] : entry,
   );
@@ -90,32 +114,93 @@ function planSite(plan: StudyPlan, opened: OpenedScenario, cell: Parameters, fac
   const changes = faultsLeftOut.length === 0 ? {} : { faults: toSweptValue(covered) };
   const short = plan.open({ ...cell, ...lengthChanges(length, length.warmupUs) });
   const asked = verdictField(opened.scenario);
-  const { narrowed } = plan.varied.tune!;
+  const { narrowed, seeds } = plan.varied.tune!;
   const boundsError = isErrorBounded(settings);
+  const { scenario } = plan.open(cell, changes);
+  // The usual relay then fails within every candidate's warm-up, and never after the written one.
+  const early = { ...built, world: { ...built.world, warmupUs: Math.min(length.warmupUs, length.written.warmupUs) } };
+  const required = settings.verdict?.also === "usual" ? usualConditions(opened.scenario, early) : named;
+  const conditions = required.filter(({ leftOut }) => leftOut === undefined);
+  const parts = cutValidSite(plan, cell, built);
   const jobs = Object.keys(settings.protocols).map((protocol): SearchJob => {
-    const space = searchSpace(short.scenario, short.text, protocol, {
-      latencyLimitUs: latencyLimitUs(settings),
-      boundsError,
-      narrowed,
-    });
     const own = overriddenPaths(opened.scenario, protocol);
     const swept = plan.varied.axes.flatMap((axis) => sweptParameter(axis, cell, protocol, own) ?? []);
     const isHeld = ({ isFilter }: SearchParameter) => isFilter && !boundsError;
-    const parameters = space.parameters.map((one) => (isHeld(one) ? fixAtStart(one) : one));
-    const held = space.parameters.some(isHeld) ? [FILTER_HELD] : [];
-    const diagnostics = [...space.diagnostics, ...aboutProtocol(protocol, held)];
+    const planSpace = (relayFails: boolean) => {
+      const options = { latencyLimitUs: latencyLimitUs(settings), boundsError, relayFails, narrowed };
+      const space = searchSpace(short.scenario, short.text, protocol, options);
+      const held = space.parameters.some(isHeld) ? [FILTER_HELD] : [];
+      return {
+        floods: space.floods,
+        parameters: [...swept, ...space.parameters.map((one) => (isHeld(one) ? fixAtStart(one) : one))],
+        diagnostics: [...space.diagnostics, ...aboutProtocol(protocol, held)],
+      };
+    };
+    const intact = planSpace(false);
+    const stages = planStages(parts, intact.floods, {
+      count: seeds,
+      isWritten: opened.scenario.tune?.seeds !== undefined,
+    });
+    const failsRelay = (some: readonly Condition[]) =>
+      losesRelay(faultsOf(opened.scenario)) || some.some(({ faults }) => losesRelay(faults));
+    const start = { ...cell, ...settingsAt(intact.parameters) };
+    const space =
+      failsRelay(conditions) && needsRelays(plan, start, protocol, stages[0].seeds) ? planSpace(true) : intact;
     return {
       protocol,
       factors,
       asked,
-      parameters: [...swept, ...parameters],
+      parameters: space.parameters,
+      parametersUnder: (some) => (failsRelay(some) ? space : intact).parameters,
+      conditions,
+      stages,
+      scenario,
       length,
       changes,
       faultsLeftOut,
-      diagnostics,
+      diagnostics: space.diagnostics,
     };
   });
-  return { factors, cell, settings, nodes: built.world.nodes.length, jobs };
+  return { factors, cell, settings, parts, jobs };
+}
+
+/** Whether a protocol's network has a relay in any seed of the search. */
+function needsRelays(plan: StudyPlan, parameters: Parameters, protocol: string, seeds: number): boolean {
+  return searchSeeds(plan, seeds).some((seed) => {
+    const { scenario, text } = plan.open(parameters, { outOfRange: "simulate" }, seed);
+    return relayLoss(buildWorld(scenarioOfProtocols(scenario, [protocol]), text).world).relays > 0;
+  });
+}
+
+/** A site is searched whole if its parts cannot be set up, as when a group needs more nodes than they have. */
+function cutValidSite(plan: StudyPlan, cell: Parameters, built: BuiltScenario): SiteParts {
+  const parts = cutSite(built);
+  try {
+    for (const part of [parts.cell, parts.neighbourhood].filter((one) => one !== undefined)) {
+      const { scenario, text } = plan.open(cell, part.cutOut);
+      build(scenario, text);
+    }
+    return parts;
+  } catch (error) {
+    if (error instanceof ScenarioError || error instanceof SetupError) return { whole: parts.whole };
+    throw error;
+  }
+}
+
+/** The first seeds of the search. None is a seed of the study. */
+export function searchSeeds(plan: StudyPlan, count: number): readonly string[] {
+  return Array.from({ length: count }, (_, i) => `${plan.seeds[0]}/search-${i + 1}`);
+}
+
+/** Whether a site is tuned in stages or with few seeds. */
+export function isLargeSite({ parts }: Site): boolean {
+  return parts.whole.nodes > SMALL_NODES_MAX;
+}
+
+/** The number of seeds that confirm the chosen settings. */
+export function countFreshSeeds({ request, opened, seeds }: StudyPlan, sites: readonly Site[]): number {
+  if (opened.scenario.repeat !== undefined || request.seeds !== undefined) return seeds.length;
+  return sites.some(isLargeSite) ? LARGE_FRESH_SEEDS : FRESH_SEEDS;
 }
 
 const FILTER_HELD = diagnose(

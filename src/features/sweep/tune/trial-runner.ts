@@ -3,12 +3,9 @@
 import { join } from "node:path";
 import { claimFiles, writeManaged } from "../../../platform/node/managed-files.ts";
 import { saveStudyHeader } from "../../../platform/node/study-header.ts";
-import { buildWorld } from "../../../run/setup/world.ts";
-import { splitByNetwork } from "../../../scenario/network-overrides.ts";
-import { sortOuterFirst } from "../../../scenario/sweep/cells.ts";
+import { listAxes, withChanges } from "../../../scenario/sweep/cells.ts";
 import type { AddedCell } from "../../../study/conclusion/index.ts";
 import { type Executor, runStudy } from "../../../study/runner.ts";
-import { measureRanges } from "../../../study/search/error-range.ts";
 import { type Trial, withSteadyLifetimes } from "../../../study/search/score.ts";
 import { DamagedResultsError, deleteResults } from "../../../study/store/damaged-results.ts";
 import { formatPlanIdentity, PLAN_KEY } from "../../../study/store/plan-identity.ts";
@@ -18,12 +15,22 @@ import { RESULTS_FILE } from "../../../study/store/store-file.ts";
 import { SCENARIO_FILE, STUDY_FILES } from "../../../study/store/study-files.ts";
 import { type PlannedCell, SweepStore } from "../../../study/store/sweep-store.ts";
 import { readWorldInfo } from "../../../study/store/world-facts.ts";
-import { type Parameters, parametersKey, type SweptAxis } from "../../../study/study.ts";
+import { type Parameters, parametersKey } from "../../../study/study.ts";
+import { ReadingRanges } from "../reading-ranges.ts";
 import { toStudyStore } from "../run-sweep.ts";
 import type { StudyPlan } from "../study-plan.ts";
 
 /** A trial, or why there is none: a run failed, or the candidate was refused before any ran. */
 export type TrialOutcome = Trial | { readonly failure: string; readonly isRefused?: true };
+
+export interface TrialRequest {
+  /** The position of the first seed, and the number of seeds. */
+  readonly firstSeed: number;
+  readonly seeds: number;
+  /** The overrides of the run's length, its cut-out and its condition. */
+  readonly changes: Parameters;
+  readonly eventLimit: number | undefined;
+}
 
 interface StoredCell {
   readonly planned: PlannedCell;
@@ -46,13 +53,15 @@ export class TrialRunner {
   readonly #options: TrialRunnerOptions;
   /** The cells by protocol and parameters; `undefined` for invalid ones. */
   readonly #cells = new Map<string, StoredCell | undefined>();
-  /** The ranges of the readings, by parameters and seed. */
-  readonly #ranges = new Map<string, readonly number[]>();
+  readonly ranges: ReadingRanges;
+  readonly seeds: readonly string[];
   #cellCount = 0;
 
   private constructor(file: SweepStore, plan: StudyPlan, options: TrialRunnerOptions) {
     this.#file = file;
     this.#plan = plan;
+    this.ranges = new ReadingRanges(plan);
+    this.seeds = options.seeds;
     this.isResumed =
       file.getMeta(PLAN_KEY) === formatPlanIdentity({ fingerprint: plan.fingerprint, code: options.code });
     this.#options = { ...options, executor: sharedExecutor(options.executor) };
@@ -77,15 +86,17 @@ export class TrialRunner {
   }
 
   /**
-   * Returns a cell's runs on the first seeds, and simulates those that are not stored.
+   * Returns a cell's runs on some seeds, and simulates those that are not stored.
    * @throws the signal's reason when aborted
    */
-  async run(cell: AddedCell, seedCount: number, eventLimit?: number): Promise<TrialOutcome> {
+  async run(cell: AddedCell, request: TrialRequest): Promise<TrialOutcome> {
+    const { firstSeed, changes, eventLimit } = request;
+    const seedCount = firstSeed + request.seeds;
     const { code, executor: shared, signal } = this.#options;
     const executor: Executor = { ...shared, run: (job, own) => shared.run({ ...job, search: { eventLimit } }, own) };
-    const stored = this.#cellOf(cell);
+    const stored = this.#cellOf(cell, changes);
     if (stored === undefined) return { failure: "the scenario refuses these settings", isRefused: true };
-    const seeds = this.#options.seeds.slice(0, seedCount);
+    const seeds = this.#options.seeds.slice(firstSeed, seedCount);
     const range: CellRange = [stored.planned.index, stored.planned.index + 1];
     let trial: Trial | undefined;
     const failures: string[] = [];
@@ -104,35 +115,19 @@ export class TrialRunner {
     } catch (error) {
       if (!(error instanceof DamagedResultsError)) throw error;
       deleteResults(this.#file, error.ids);
-      return this.run(cell, seedCount, eventLimit);
+      return this.run(cell, request);
     }
     signal?.throwIfAborted();
     stored.seeds = Math.max(stored.seeds, seedCount);
     return failures.length > 0 ? { failure: failures.sort()[0] } : trial!;
   }
 
-  /** The ranges by which a run with these parameters would divide its errors. */
-  readingRanges(parameters: Parameters, seedIndex: number): readonly number[] {
-    // A protocol's values do not change the readings, so the searches share the ranges. Swept values stay, since `except` may need them.
-    const isSwept = (path: string) => this.#plan.varied.axes.some(({ paths }) => paths.includes(path));
-    const site = Object.fromEntries(
-      Object.entries(parameters).filter(([path]) => !path.startsWith("protocols.") || isSwept(path)),
-    );
-    const key = `${seedIndex} ${parametersKey(site)}`;
-    if (!this.#ranges.has(key)) {
-      const { scenario, text } = this.#plan.open(site);
-      const [network] = splitByNetwork(scenario);
-      const settings = { ...network.settings, seed: this.#options.seeds[seedIndex], outOfRange: "simulate" as const };
-      this.#ranges.set(key, measureRanges(buildWorld({ ...network, settings }, text)));
-    }
-    return this.#ranges.get(key)!;
-  }
-
-  #cellOf(cell: AddedCell): StoredCell | undefined {
-    const key = `${cell.protocol} ${parametersKey(cell.parameters)}`;
+  #cellOf(cell: AddedCell, changes: Parameters): StoredCell | undefined {
+    const parameters = withChanges(cell.parameters, changes);
+    const key = `${cell.protocol} ${parametersKey(parameters)}`;
     if (this.#cells.has(key)) return this.#cells.get(key);
-    const keys = this.#plan.addedCell(cell);
-    const stored = keys && { planned: { index: this.#cellCount++, parameters: cell.parameters, ...keys }, seeds: 0 };
+    const keys = this.#plan.addedCell(cell, changes);
+    const stored = keys && { planned: { index: this.#cellCount++, parameters, ...keys }, seeds: 0 };
     this.#cells.set(key, stored);
     if (stored !== undefined) {
       const cells = this.#plan.files.updateStoredPaths(this.#file, [stored.planned], true);
@@ -156,25 +151,14 @@ export class TrialRunner {
       saveStudyHeader(this.#file, {
         ...this.#plan.header(seeds, code, readWorldInfo(this.#file)),
         command: this.#plan.header(this.#plan.seeds, code, undefined).command,
-        axes: [...factors, ...triedAxes(cells, factors)],
+        axes: [
+          ...factors,
+          ...listAxes(cells, true).filter(({ paths: [path] }) => !factors.some(({ paths }) => paths.includes(path))),
+        ],
         dropped: Object.fromEntries(dropped.filter(([, count]) => count < seeds.length)),
       });
     });
   }
-}
-
-/** One axis for each setting that the cells have beside the factors. */
-function triedAxes(cells: readonly PlannedCell[], factors: readonly SweptAxis[]): SweptAxis[] {
-  const tried = Map.groupBy(
-    cells.flatMap(({ parameters }) => Object.entries(parameters)),
-    ([path]) => path,
-  );
-  return sortOuterFirst([...tried.keys()].sort())
-    .filter((path) => !factors.some(({ paths }) => paths.includes(path)))
-    .map((path) => {
-      const values = new Set(tried.get(path)!.map(([, value]) => value));
-      return { paths: [path], steps: Array.from(values, (value) => [value]), isChoice: true };
-    });
 }
 
 /** Lets several studies at once share an executor's workers, in the order of their jobs. */

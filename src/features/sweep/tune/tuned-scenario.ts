@@ -9,12 +9,14 @@ import { collectFiles, withFilePaths } from "../../../scenario/file-references.t
 import { valueAt } from "../../../scenario/load.ts";
 import { isWithin } from "../../../scenario/network-overrides.ts";
 import { applyOverride, readOverrides } from "../../../scenario/overrides.ts";
+import type { Scenario } from "../../../scenario/resolved.ts";
 import { isSettings } from "../../../scenario/shape.ts";
 import type { Parameters, SweptAxis } from "../../../scenario/sweep/axis.ts";
 import { toSweptValue } from "../../../scenario/sweep/format-value.ts";
 import { shortEncoderPath } from "../../../scenario/trained-encoders.ts";
 import { placeholdersIn } from "../../../scenario/tune/tune-defaults.ts";
 import { canonicalJson } from "../../../study/store/canonical-json.ts";
+import type { Condition } from "../../variations/index.ts";
 import type { StudyPlan } from "../study-plan.ts";
 
 /** One combination of factors after its searches. */
@@ -24,6 +26,8 @@ export interface TunedSite {
   readonly cell: Parameters;
   /** The overrides that set the length of the confirming runs and the times of their faults. */
   readonly timing: Parameters;
+  /** The named conditions, with their faults fitted to that length. */
+  readonly conditions: readonly Condition[];
   /** The chosen values by protocol, with paths from the scenario's root. */
   readonly chosen: ReadonlyMap<string, Parameters>;
 }
@@ -54,8 +58,7 @@ export function writeTunedScenario(
   options: TunedScenarioOptions,
 ): TunedScenario {
   const all = sites.map((site) => writtenSettings(plan, site, options.directory));
-  const valuesAt = (path: string) =>
-    all.map((one) => valueAt(one, readOverrides([`${path}=0`], undefined).overrides[0].path));
+  const valuesAt = (path: string) => all.map((one) => valueAt(one, parsePath(path)));
   const differing = (path: string): string[] => {
     const values = valuesAt(path);
     if (new Set(values.map((value) => canonicalJson(value ?? null))).size === 1) return [];
@@ -71,7 +74,13 @@ export function writeTunedScenario(
   const together = Object.fromEntries(
     [...factors, ...tuned].map((path) => [path, valuesAt(path).map((one) => one ?? null)]),
   );
-  const scenario = { ...all[0], ...(sites.length > 1 && { sweep: { together } }), repeat: { seeds: options.seeds } };
+  const also = writeConditions(plan, sites[0], options.directory);
+  const scenario = {
+    ...all[0],
+    ...(also && { verdict: { ...(all[0].verdict as object), also } }),
+    ...(sites.length > 1 && { sweep: { together } }),
+    repeat: { seeds: options.seeds },
+  };
   const steps = sites.map((_, site) => tuned.map((path) => toSweptValue(together[path][site])));
   return {
     text: formatScenario(scenario, options),
@@ -90,14 +99,7 @@ function writtenSettings(plan: StudyPlan, { cell, timing, chosen }: TunedSite, d
   );
   const { scenario, text } = plan.open({ ...cell, ...timing, ...Object.fromEntries(own) });
   const { settings, readable } = scenario;
-  const files = collectFiles(settings, resolve(dirname(plan.request.file)));
-  const places = files.map(({ path, absolute }) => ({ path, place: portableRelativePath(directory, absolute) }));
-  const isWritten = ({ path }: (typeof places)[number]) =>
-    [path, shortEncoderPath(path)].some((form) => valueAt(scenario.written, form) !== undefined);
-  const { tune, sweep, repeat, ...written } = withFilePaths(
-    scenario.written,
-    places.filter(isWritten),
-  ) as MutableSettings;
+  const { tune, sweep, repeat, ...written } = withFilesFrom(directory, plan, scenario) as MutableSettings;
   // A filter without a ladder keeps the value with which it was searched.
   for (const path of placeholdersIn(scenario))
     applyOverride(
@@ -108,6 +110,31 @@ function writtenSettings(plan: StudyPlan, { cell, timing, chosen }: TunedSite, d
   const usesRpl =
     settings.routing === "rpl" && build(scenario, text).protocols.some(({ protocol }) => protocol.routes === "rpl");
   return { ...others, ...(usesRpl && { routing: "rpl" }), protocols };
+}
+
+/** Returns the named conditions with their new times, and with their files relative to a directory; `undefined` if there are none. */
+function writeConditions(
+  plan: StudyPlan,
+  { cell, conditions }: TunedSite,
+  directory: string,
+): FreeSettings | undefined {
+  if (conditions.length === 0) return undefined;
+  const entries = conditions.map(({ name, changes, faults }) => {
+    const written = withFilesFrom(directory, plan, plan.open(cell, changes).scenario);
+    const values = Object.keys(changes).map((path) => [path, valueAt(written, parsePath(path)) ?? null]);
+    return [name, { ...Object.fromEntries(values), ...(faults && { faults }) }];
+  });
+  return Object.fromEntries(entries);
+}
+
+const parsePath = (path: string) => readOverrides([`${path}=0`], undefined).overrides[0].path;
+
+/** Returns a scenario as written, with its files relative to a directory. */
+function withFilesFrom(directory: string, { request }: StudyPlan, { settings, written }: Scenario): FreeSettings {
+  const places = collectFiles(settings, resolve(dirname(request.file)))
+    .filter(({ path }) => [path, shortEncoderPath(path)].some((form) => valueAt(written, form) !== undefined))
+    .map(({ path, absolute }) => ({ path, place: portableRelativePath(directory, absolute) }));
+  return withFilePaths(written, places);
 }
 
 /** Mappings and lists that fit in this many characters stand on one line. */

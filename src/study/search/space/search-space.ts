@@ -40,6 +40,7 @@ export interface SearchParameter {
 
 export interface SearchSpace {
   readonly parameters: readonly SearchParameter[];
+  readonly floods: boolean;
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -47,6 +48,8 @@ export interface SearchSpaceOptions {
   readonly latencyLimitUs: number | undefined;
   /** Whether the objective or a limit bounds the error. Default: true. */
   readonly boundsError?: boolean;
+  /** Whether the limits must hold without the main relay. */
+  readonly relayFails?: boolean;
   /** The values that replace ladders, by path: `radio.txPower` for all protocols, `protocols.NAME.qos` for one. */
   readonly narrowed: NarrowedLadders;
 }
@@ -65,7 +68,7 @@ export function searchSpace(
   scenario: Scenario,
   text: FileTexts,
   protocol: string,
-  { latencyLimitUs, boundsError = true, narrowed }: SearchSpaceOptions,
+  { latencyLimitUs, boundsError = true, relayFails = false, narrowed }: SearchSpaceOptions,
 ): SearchSpace {
   const view = protocolSettings(scenario, protocol);
   const entries = entriesFor(narrowed, protocol);
@@ -81,7 +84,12 @@ export function searchSpace(
     const isReduced = surveyed.sendsRawWindows && listedForms?.includes("channels") === false;
     const site = {
       ...surveyed,
-      traits: { ...surveyed.traits, boundsError, ...(isReduced && { reducedWindows: true }) },
+      traits: {
+        ...surveyed.traits,
+        boundsError,
+        relayFails: relayFails && !surveyed.traits.leaves,
+        ...(isReduced && { reducedWindows: true }),
+      },
     };
     const listed = [...entries].flatMap(([path, key]) => narrowedParameters(path, key, narrowed[key], view, site));
     const taken = new Set(listed.flatMap(pathsOf));
@@ -112,6 +120,7 @@ export function searchSpace(
       : "this protocol here";
   return {
     parameters: drafts.map((one) => toParameter(one, view, protocol)),
+    floods: site.traits.floods,
     diagnostics: aboutProtocol(protocol, [
       ...(isUndeclared ? [NO_LADDERS] : []),
       ...(site.sendsRawWindows && listedForms === undefined && !view.isWritten("of") ? [RAW_WINDOWS] : []),

@@ -117,7 +117,12 @@ function readIntents(content: string, path: string, notes: string[]): readonly Q
 }
 
 export const questionParameters = describe({
-  every: quantity("time", { isTimeScale: true, minimum: 1, doc: "Interval between questions of a node." }),
+  every: quantity("time", {
+    isTimeScale: true,
+    setsEventRate: true,
+    minimum: 1,
+    doc: "Interval between questions of a node.",
+  }),
   file: {
     type: "file",
     optional: true,

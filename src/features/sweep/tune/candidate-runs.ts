@@ -1,0 +1,132 @@
+/** Runs the candidates of one protocol's search. It fits each one's warm-up to its start-up, repeats no run, and counts the runs. */
+
+import { TOO_MANY_EVENTS } from "../../../study/job.ts";
+import { longerWarmupUs, type RunLength } from "../../../study/search/run-lengths.ts";
+import { mostEvents, type Trial } from "../../../study/search/score.ts";
+import type { ProtocolSearch } from "../../../study/search/summary.ts";
+import { type Parameters, parametersKey } from "../../../study/study.ts";
+import { type Condition, overridesOf, withWarmup } from "../../variations/index.ts";
+import { lengthChanges, type SearchJob } from "./search-jobs.ts";
+import type { TrialOutcome, TrialRunner } from "./trial-runner.ts";
+
+/** A candidate's runs on some consecutive seeds of the search. */
+export interface RunRequest {
+  readonly settings: Parameters;
+  /** The changes that cut out a part of the site; `{}` for all of it. */
+  readonly cutOut: Parameters;
+  readonly condition?: Condition | undefined;
+  /** The position of the first seed, and the number of seeds. */
+  readonly firstSeed: number;
+  readonly seeds: number;
+  /** The request is refused if it would take the search beyond this many runs. */
+  readonly runsMax: number;
+  /** A run ends once it has fired this many events for each µs of its duration. */
+  readonly eventRateMax?: number | undefined;
+  /** By default, the runs have the search's length. */
+  readonly length?: RunLength;
+}
+
+export class CandidateRuns {
+  /** The distinct runs so far, whether simulated or stored. */
+  count = 0;
+  /** The candidates whose runs were ended for their number of events. */
+  ended = 0;
+  /** Whether a request was refused for its `runsMax`. */
+  isBudgetSpent = false;
+  failed: ProtocolSearch["failed"];
+  /** Whether a scenario's followed lives are kept. Otherwise they are projected. */
+  followsLives = false;
+  readonly #job: SearchJob;
+  readonly #runner: TrialRunner;
+  readonly #onProgress: () => void;
+  /** The outcome with the most seeds, by first seed and overrides. */
+  readonly #outcomes = new Map<string, TrialOutcome>();
+  /** Each candidate's warm-up, by its values and cut-out. */
+  readonly #warmupsUs = new Map<string, number>();
+
+  constructor(job: SearchJob, runner: TrialRunner, onProgress: () => void) {
+    this.#job = job;
+    this.#runner = runner;
+    this.#onProgress = onProgress;
+  }
+
+  /** The length of the runs of a candidate that has been measured. */
+  lengthOf({ settings, cutOut, length }: Pick<RunRequest, "settings" | "cutOut" | "length">): RunLength {
+    const warmupUs = this.#warmupsUs.get(parametersKey({ ...settings, ...cutOut }))!;
+    return length ?? { warmupUs, measuredUs: this.#job.length.measuredUs };
+  }
+
+  /** The overrides that a request's runs have beside the factors and the candidate's values. */
+  changesOf(
+    { cutOut, condition }: Pick<RunRequest, "cutOut" | "condition">,
+    { warmupUs, measuredUs }: RunLength,
+  ): Parameters {
+    const { changes, length, scenario } = this.#job;
+    return {
+      ...changes,
+      ...cutOut,
+      ...lengthChanges({ ...length, measuredUs }, warmupUs),
+      ...(scenario.settings.lifetime !== undefined && !this.followsLives && { lifetime: null }),
+      ...(condition &&
+        overridesOf(length.isRecorded ? condition : withWarmup(condition, length.written, warmupUs), scenario)),
+    };
+  }
+
+  /** Runs a candidate with a warm-up that covers its start-up. Its first runs decide how long that is. */
+  async measure(request: RunRequest): Promise<TrialOutcome> {
+    const key = parametersKey({ ...request.settings, ...request.cutOut });
+    if (request.length !== undefined || this.#warmupsUs.has(key)) return this.#run(request, this.lengthOf(request));
+    const base = this.#job.length;
+    for (let { warmupUs } = base; ; ) {
+      const outcome = await this.#run(request, { ...base, warmupUs });
+      const longerUs = "arm" in outcome ? longerWarmupUs(base, warmupUs, outcome) : undefined;
+      if (longerUs === undefined) {
+        if ("arm" in outcome) this.#warmupsUs.set(key, warmupUs);
+        return outcome;
+      }
+      warmupUs = longerUs;
+    }
+  }
+
+  async #run(request: RunRequest, length: RunLength): Promise<TrialOutcome> {
+    const { settings, firstSeed, seeds, runsMax, eventRateMax } = request;
+    const { protocol, factors } = this.#job;
+    const changes = this.changesOf(request, length);
+    const key = `${firstSeed} ${parametersKey({ ...settings, ...changes })}`;
+    let outcome = this.#outcomes.get(key);
+    if (outcome === undefined || ("arm" in outcome && outcome.diagnostics.length < seeds)) {
+      const added = seeds - (outcome?.diagnostics.length ?? 0);
+      if (this.count + added > runsMax) {
+        this.isBudgetSpent = true;
+        return { failure: "the budget is spent", isRefused: true };
+      }
+      const eventLimit = eventRateMax && eventRateMax * (length.warmupUs + length.measuredUs);
+      outcome = await this.#runner.run(
+        { protocol, parameters: { ...factors, ...settings } },
+        { firstSeed, seeds, changes, eventLimit },
+      );
+      // The folder may hold a run that an earlier search let finish.
+      if ("arm" in outcome && mostEvents(outcome.arm) > (eventLimit ?? Infinity))
+        outcome = { failure: TOO_MANY_EVENTS };
+      this.#outcomes.set(key, outcome);
+      if ("arm" in outcome || !outcome.isRefused) this.count += added;
+      if ("failure" in outcome && !outcome.isRefused) this.#noteFailure(settings, outcome.failure);
+      this.#onProgress();
+    }
+    return "arm" in outcome ? firstSeeds(outcome, seeds) : outcome;
+  }
+
+  #noteFailure(settings: Parameters, failure: string): void {
+    if (failure === TOO_MANY_EVENTS) {
+      this.ended++;
+      return;
+    }
+    const first = this.failed ?? { candidates: 0, settings, failure };
+    this.failed = { ...first, candidates: first.candidates + 1 };
+  }
+}
+
+function firstSeeds({ arm, diagnostics }: Trial, count: number): Trial {
+  const cut = { worlds: arm.worlds.slice(0, count), ...(arm.fates && { fates: arm.fates.slice(0, count) }) };
+  return { arm: { ...arm, ...cut }, diagnostics: diagnostics.slice(0, count) };
+}

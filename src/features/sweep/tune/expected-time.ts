@@ -1,0 +1,175 @@
+/** Estimates the time of a tuned sweep's stages, from one timed run of each protocol's starting values. */
+
+import { formatRoundedDuration } from "../../../../models/base/durations.ts";
+import { MS_PER_S, US_PER_DAY, US_PER_S } from "../../../../models/base/units.ts";
+import { sumOf } from "../../../run/statistics/averages.ts";
+import type { SweepJob } from "../../../study/job.ts";
+import type { Executor } from "../../../study/runner.ts";
+import { FINAL_SEEDS } from "../../../study/search/large-sites.ts";
+import { settingsAt } from "../../../study/search/pattern-search.ts";
+import { planConfirmation, type RunLength } from "../../../study/search/run-lengths.ts";
+import { seedsPerPart } from "../../../study/search/score.ts";
+import type { StudyPlan } from "../study-plan.ts";
+import { USUAL_SEEDS } from "../variation-study.ts";
+import { countFreshSeeds, isLargeSite, lengthChanges, type SearchJob, type Site } from "./search-jobs.ts";
+
+/** Smaller studies, counted in nodes over all searches, end within minutes unless they follow lives. Our choice, as are the next three. */
+const TIMED_NODES_MIN = 100;
+/** The time is stated from this many processor seconds on. */
+const STATED_FROM_S = 300;
+/** A timed run ends after this long, and the estimate is then a lower bound. */
+const PROBE_MAX_S = 30;
+/** A quicker run is timed again, since the first one also compiled the code. */
+const REPEATED_BELOW_S = 3;
+/** A typical search takes this many runs for each choosing seed and parameter, with many seeds and with few (docs/benchmarks.md). */
+const [RUNS_PER_SEED_AND_PARAMETER, LARGE_RUNS_PER_SEED_AND_PARAMETER] = [0.8, 1.5];
+/** A followed life simulates about this long, whatever the network's size (docs/guides/lifetime.md). */
+const FOLLOWED_LIFE_US = 20 * US_PER_DAY;
+/** The three usual conditions, the gateway's outage and their baseline. */
+const USUAL_RUNS = 5;
+
+/** Processor seconds, by stage. */
+export interface ExpectedTime {
+  readonly searchS: number;
+  readonly confirmationS: number;
+  readonly followedLivesS: number;
+  readonly conditionsS: number;
+  readonly totalS: number;
+  /** Whether a timed run was cut short. */
+  readonly isLowerBound: boolean;
+}
+
+interface TimingOptions {
+  readonly code: string;
+  readonly executor: Executor;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Returns `undefined` for a study that ends within a few minutes. */
+export async function estimateTime(
+  plan: StudyPlan,
+  sites: readonly Site[],
+  options: TimingOptions,
+): Promise<ExpectedTime | undefined> {
+  const nodes = sumOf(sites.map(({ parts, jobs }) => parts.whole.nodes * jobs.length));
+  if (nodes < TIMED_NODES_MIN && sites.every(({ settings }) => settings.lifetime?.kind !== "followed"))
+    return undefined;
+  // The largest site takes most of the time, so its runs stand for those of the others.
+  const largest = sites.reduce((a, b) => (b.parts.whole.nodes > a.parts.whole.nodes ? b : a));
+  const costs = new Map<string, number>();
+  let isLowerBound = false;
+  for (const job of largest.jobs) {
+    const part = largest.parts.neighbourhood ?? largest.parts.whole;
+    const tookS = await timeStart(plan, job, part.cutOut, options);
+    isLowerBound ||= tookS >= PROBE_MAX_S;
+    costs.set(job.protocol, tookS / (part.nodes * durationUs(job.length)));
+  }
+  const fresh = countFreshSeeds(plan, sites);
+  const work = sites.flatMap((site) =>
+    site.jobs.map((job) => ({ job, ...countWork(site, job, fresh, plan.varied.tune!.budget) })),
+  );
+  const stagesS = (["search", "confirmation", "lives", "conditions"] as const).map((stage) =>
+    Math.round(sumOf(work.map((one) => one[stage] * (costs.get(one.job.protocol) ?? 0)))),
+  );
+  const [searchS, confirmationS, followedLivesS, conditionsS] = stagesS;
+  const totalS = sumOf(stagesS);
+  return totalS < STATED_FROM_S
+    ? undefined
+    : { searchS, confirmationS, followedLivesS, conditionsS, totalS, isLowerBound };
+}
+
+const durationUs = ({ warmupUs, measuredUs }: RunLength): number => warmupUs + measuredUs;
+
+/** The simulated time of all nodes in each stage of one protocol, in µs. */
+export function countWork(
+  site: Site,
+  { stages, length, parameters, conditions }: SearchJob,
+  freshSeeds: number,
+  budget: number,
+) {
+  const { whole, neighbourhood = whole } = site.parts;
+  const { lifetime, verdict } = site.settings;
+  const parts = conditions.length + 1;
+  const fullUs =
+    whole.nodes *
+    durationUs(
+      planConfirmation([{ base: length, warmupUs: length.warmupUs, trial: { diagnostics: [[]] } }], site.settings),
+    );
+  const open = parameters.filter(({ patches }) => patches.length > 1).length;
+  const searched = stages.map(({ nodes, seeds, isLarge }) => {
+    const runs =
+      parts *
+      seedsPerPart(seeds, parts) *
+      (1 + open * (isLarge ? LARGE_RUNS_PER_SEED_AND_PARAMETER : RUNS_PER_SEED_AND_PARAMETER));
+    return nodes * durationUs(length) * Math.min(budget, runs);
+  });
+  const usualSeeds = isLargeSite(site) || verdict?.also !== undefined ? freshSeeds : USUAL_SEEDS;
+  return {
+    search: sumOf(searched) + (stages.length > 1 ? stages.length * FINAL_SEEDS * parts * fullUs : 0),
+    confirmation: freshSeeds * fullUs,
+    lives:
+      lifetime?.kind === "followed"
+        ? freshSeeds * whole.nodes * Math.min(FOLLOWED_LIFE_US, lifetime.horizon ?? Infinity)
+        : 0,
+    conditions:
+      freshSeeds * conditions.length * fullUs + usualSeeds * USUAL_RUNS * neighbourhood.nodes * durationUs(length),
+  };
+}
+
+/** Times one run, without storing it. */
+async function timeStart(
+  plan: StudyPlan,
+  job: SearchJob,
+  cutOut: SearchJob["changes"],
+  { code, executor, signal }: TimingOptions,
+): Promise<number> {
+  const { protocol, factors, parameters, changes, length } = job;
+  const cell = { protocol, parameters: { ...factors, ...settingsAt(parameters) } };
+  const keys = plan.addedCell(cell, {
+    ...changes,
+    ...cutOut,
+    ...lengthChanges(length, length.warmupUs),
+    lifetime: null,
+  });
+  if (keys === undefined) return 0;
+  const probe: SweepJob = {
+    code,
+    seed: plan.seeds[0],
+    worldPlace: 0,
+    world: JSON.stringify(keys.world.settings),
+    arms: keys.arms.map((arm, id) => ({ ...arm, id, entry: JSON.stringify(arm.entry) })),
+    directory: plan.files.directory,
+    hashes: plan.files.hashes,
+    simulatesOutOfRange: true,
+  };
+  const time = async (): Promise<number> => {
+    const [result] = await executor.run(
+      probe,
+      AbortSignal.any([AbortSignal.timeout(PROBE_MAX_S * MS_PER_S), ...(signal ? [signal] : [])]),
+    );
+    signal?.throwIfAborted();
+    return result?.outcomes[0].tookS ?? PROBE_MAX_S;
+  };
+  const firstS = await time();
+  return firstS < REPEATED_BELOW_S ? Math.min(firstS, await time()) : firstS;
+}
+
+/** States the expected time, and what shortens it. */
+export function expectedTimeNote({
+  searchS,
+  confirmationS,
+  followedLivesS,
+  conditionsS,
+  totalS,
+  isLowerBound,
+}: ExpectedTime): string {
+  const format = (timeS: number): string => formatRoundedDuration(Math.max(1, timeS) * US_PER_S);
+  const stages = [
+    `${format(searchS)} for the search`,
+    `${format(confirmationS)} for the confirmation`,
+    ...(followedLivesS > 0 ? [`${format(followedLivesS)} for the followed lives`] : []),
+    `${format(conditionsS)} for the conditions`,
+  ];
+  const projecting = followedLivesS > 0 ? "lifetime: projected saves the followed lives, and " : "";
+  return `A new sweep will take ${isLowerBound ? "at least" : "roughly"} ${format(totalS)} of processor time, which the workers share: ${stages.join(", ")}. To shorten it: ${projecting}--shard divides the search among machines.`;
+}

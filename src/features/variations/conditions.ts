@@ -1,0 +1,128 @@
+/** The conditions under which limits are tested: the usual ones, and those that `verdict.also` names. */
+
+import { isMainRelayDestroyed } from "../../run/common-faults/relay-loss.ts";
+import type { BuiltWorld } from "../../run/setup/world.ts";
+import type { FreeSettings } from "../../scenario/description.ts";
+import { parseQuantity, printQuantity } from "../../scenario/quantity.ts";
+import type { Scenario, Settings } from "../../scenario/resolved.ts";
+import { toChanges, writtenConditions } from "../../scenario/sweep/check-conditions.ts";
+import { toSweptValue } from "../../scenario/sweep/format-value.ts";
+import { visitSettings } from "../../scenario/visit-settings.ts";
+import { findShiftedKey, type RunLength } from "../../study/search/run-lengths.ts";
+import type { Parameters, SweptValue } from "../../study/study.ts";
+import { RELAY_FAULT, relayFaultInWarmup } from "./common-faults.ts";
+import { faultsOf, isSameFault, type Variation } from "./run-variations.ts";
+
+export interface Condition extends Variation {
+  /** Whether `verdict.also` requires the limits to hold under it. */
+  readonly isRequired: boolean;
+  /** If it does not apply to the scenario, this clause says why. */
+  readonly leftOut?: string;
+}
+
+// These are our choice: what a user who knows the site only roughly should expect.
+const EXTRA_LOSS_DB = 4;
+const [BURST_SHARE, BURST_US] = [0.1, 200_000];
+const EVENT_FACTOR = 3;
+
+export const NO_RELAY = "no node relays";
+
+type ConditionedWorld = Pick<BuiltWorld, "world" | "medium" | "givenLinks" | "context">;
+
+/** Lists the usual conditions of a scenario, whether they apply or not. */
+export function usualConditions(scenario: Scenario, built: ConditionedWorld): readonly Condition[] {
+  const { settings } = scenario;
+  const isRequired = settings.verdict?.also === "usual";
+  return [weakLinks(settings, built), moreEvents(settings, built), failedRelay(scenario, built)].map((one) => ({
+    ...one,
+    isRequired,
+  }));
+}
+
+/** Lists the conditions that a scenario names. */
+export function namedConditions(settings: Settings): readonly Condition[] {
+  return writtenConditions(settings).map(([name, written]) => {
+    const { faults, ...others } = written;
+    // An empty list removes the scenario's faults.
+    const addsFaults = Array.isArray(faults) && faults.length > 0;
+    return { name, changes: toChanges(addsFaults ? others : written), ...(addsFaults && { faults }), isRequired: true };
+  });
+}
+
+/** Whether some faults destroy the relay with the most descendants. */
+export function losesRelay(faults: readonly FreeSettings[] = []): boolean {
+  return faults.some((one) => isSameFault(one, RELAY_FAULT));
+}
+
+type UsualCondition = Omit<Condition, "isRequired">;
+
+function weakLinks({ radio, channel, topology }: Settings, { world, givenLinks }: ConditionedWorld): UsualCondition {
+  const name = "weak links";
+  if (radio.kind === "link") return { name, changes: {}, leftOut: "the links are not radios" };
+  const ofTopology = topology !== undefined && "loss" in topology.link ? topology.link.loss : undefined;
+  const loss: { readonly kind?: string; readonly rate?: number; readonly burst?: number } =
+    (channel !== undefined && channel.loss.kind !== "none" ? channel.loss : ofTopology) ?? {};
+  const bursts = {
+    kind: "gilbert-elliott",
+    rate: printQuantity("fraction", round(1 - (1 - (loss.rate ?? 0)) * (1 - BURST_SHARE))),
+    burst: printQuantity("time", Math.max(loss.burst ?? 0, BURST_US)),
+  };
+  const decibels = (db: number): SweptValue => printQuantity("decibel", round(db));
+  // Given links ignore the path loss, but not the gains at their two ends.
+  const gains = () =>
+    world.nodes.map(({ name }) => [name, decibels((channel?.gains?.[name] ?? 0) - EXTRA_LOSS_DB / 2)]);
+  const weaker: Parameters =
+    topology === undefined && givenLinks === undefined
+      ? { "channel.pathLoss.referenceLoss": decibels(channel!.pathLoss.referenceLoss + EXTRA_LOSS_DB) }
+      : { "channel.gains": toSweptValue(Object.fromEntries(gains())) };
+  return { name, changes: { ...weaker, "channel.loss": toSweptValue(bursts) } };
+}
+
+const round = (value: number): number => Number(value.toPrecision(9));
+
+function moreEvents(settings: Settings, { context }: ConditionedWorld): UsualCondition {
+  const changes: { [path: string]: SweptValue } = {};
+  visitSettings(settings, (parameter, path, owner) => {
+    const value = owner[path.at(-1)!];
+    if (parameter.type !== "quantity" || !parameter.setsEventRate || typeof value !== "number" || value === 0) return;
+    const scaled =
+      parameter.dimension === "time" ? Math.ceil(value / EVENT_FACTOR) : Math.min(1, round(value * EVENT_FACTOR));
+    changes[path.join(".")] = printQuantity(parameter.dimension, scaled);
+  });
+  const name = `three times the ${context.trafficBytes === undefined ? "events" : "traffic"}`;
+  return { name, changes, ...(Object.keys(changes).length === 0 && { leftOut: "no setting gives their rate" }) };
+}
+
+function failedRelay(scenario: Scenario, { world, medium }: ConditionedWorld): UsualCondition {
+  const common = { name: "a failed relay", changes: {} };
+  if (losesRelay(faultsOf(scenario)) || isMainRelayDestroyed(world))
+    return { ...common, leftOut: "the scenario has that fault already" };
+  if (!world.nodes.some(({ isGateway }) => isGateway)) return { ...common, leftOut: "no gateway defines the routes" };
+  return medium.isStar ? { ...common, leftOut: NO_RELAY } : { ...common, faults: [relayFaultInWarmup(world.warmupUs)] };
+}
+
+/**
+ * Fits a condition to a run with another warm-up. As with the scenario's own faults, a fault after the written warm-up keeps its distance
+ * from the warm-up's end, and the run then measures the written time. A condition that changes the run's length keeps all times as written.
+ */
+export function withWarmup(condition: Condition, written: RunLength, warmupUs: number): Condition {
+  const { changes, faults = [] } = condition;
+  const lengthAfter = (us: number): Parameters => ({
+    duration: printQuantity("time", us + written.measuredUs),
+    warmup: printQuantity("time", us),
+  });
+  if ("duration" in changes || "warmup" in changes)
+    return { ...condition, changes: { ...lengthAfter(written.warmupUs), ...changes } };
+  const ownUs = Math.max(warmupUs, written.warmupUs);
+  const shift = (us: number): SweptValue => printQuantity("time", us + ownUs - written.warmupUs);
+  const shifted = faults.map((fault) => {
+    const [atUs, lastsUs] = [fault.at, fault.for].map((text) => {
+      const parsed = parseQuantity("time", String(text));
+      return parsed.ok ? parsed.value : undefined;
+    });
+    const key = atUs === undefined ? undefined : findShiftedKey(atUs, lastsUs, written.warmupUs);
+    return key === undefined ? fault : { ...fault, [key]: shift(key === "at" ? atUs! : lastsUs!) };
+  });
+  if (shifted.every((fault, at) => fault === faults[at])) return condition;
+  return { ...condition, changes: { ...lengthAfter(ownUs), ...changes }, faults: shifted };
+}

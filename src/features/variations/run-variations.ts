@@ -1,0 +1,101 @@
+/** The one way to vary a result: each variation runs at the chosen settings, and the conclusion's rules judge it. */
+
+import type { FreeSettings } from "../../scenario/description.ts";
+import type { Scenario } from "../../scenario/resolved.ts";
+import { listAxes, withChanges } from "../../scenario/sweep/cells.ts";
+import { toSweptValue } from "../../scenario/sweep/format-value.ts";
+import type { AddedCell } from "../../study/conclusion/index.ts";
+import type { RunnablePlan } from "../../study/runner.ts";
+import type { KeyedSettings } from "../../study/store/cache-keys.ts";
+import { canonicalJson, hashData } from "../../study/store/canonical-json.ts";
+import { type Arm, armKey, type Parameters, parametersOf, type Study } from "../../study/study.ts";
+
+/** A named set of changes to a scenario. */
+export interface Variation {
+  /** It completes "with …". */
+  readonly name: string;
+  readonly changes: Parameters;
+  /** These faults join the scenario's own. */
+  readonly faults?: readonly FreeSettings[];
+}
+
+/** Whether two faults do the same to the same nodes, whenever they start. */
+export function isSameFault(one: FreeSettings, other: FreeSettings): boolean {
+  const identify = ({ kind = "down", who = "all", pick = null, for: lasts }: FreeSettings) =>
+    canonicalJson([kind, who, pick, lasts === undefined]);
+  return identify(one) === identify(other);
+}
+
+/** A scenario's faults in their written form. */
+export function faultsOf({ readable }: Pick<Scenario, "readable">): readonly FreeSettings[] {
+  return (readable.faults ?? []) as readonly FreeSettings[];
+}
+
+const faultsBeside = (added: readonly FreeSettings[], scenario: Pick<Scenario, "readable">): readonly FreeSettings[] =>
+  faultsOf(scenario).filter((own) => !added.some((one) => isSameFault(own, one)));
+
+/** The overrides of a variation. Its faults replace the same ones of the scenario, and recovery is measured only from them. */
+export function overridesOf({ changes, faults }: Variation, scenario: Pick<Scenario, "readable">): Parameters {
+  if (faults === undefined) return changes;
+  const kept = faultsBeside(faults, scenario).map((one) => ({ ...one, recovery: "ignored" }));
+  return { ...changes, faults: toSweptValue([...kept, ...faults]) };
+}
+
+/** The overrides of the run against which a variation's faults are measured: it has none of them, even if the scenario does. */
+export function baselineOverridesOf(
+  { changes, faults = [] }: Variation,
+  scenario: Pick<Scenario, "readable">,
+): Parameters {
+  const kept = faultsBeside(faults, scenario);
+  return kept.length === faultsOf(scenario).length ? changes : { ...changes, faults: toSweptValue(kept) };
+}
+
+/** One protocol at its chosen settings, with the overrides of a variation. */
+export interface VariedRun {
+  readonly arm: Arm;
+  readonly overrides: Parameters;
+}
+
+/** What the mechanism needs of a sweep's plan. */
+interface VariablePlan extends RunnablePlan {
+  readonly fingerprint: string;
+  addedCell(cell: AddedCell, changes?: Parameters): KeyedSettings | undefined;
+}
+
+/**
+ * Simulates all runs as one sweep, in which equal runs are one.
+ * @returns each run's arm with the new results; a run that the scenario refuses has none
+ */
+export async function runVariations<Plan extends VariablePlan>(
+  plan: Plan,
+  runs: readonly VariedRun[],
+  simulate: (plan: Plan) => Promise<Study>,
+): Promise<ReadonlyMap<VariedRun, Arm>> {
+  const planned = runs.flatMap((run) => {
+    const { arm, overrides } = run;
+    const keys = plan.addedCell({ protocol: arm.protocol, parameters: parametersOf(arm) }, overrides);
+    if (keys === undefined) return [];
+    const cell = { parameters: withChanges(parametersOf(arm), overrides), ...keys };
+    return { run, cell, key: armKey({ id: keys.arms[0].key, protocol: arm.protocol }) };
+  });
+  if (planned.length === 0) return new Map();
+  const cells = Array.from(new Map(planned.map(({ key, cell }) => [key, cell])).values(), (cell, index) => ({
+    index,
+    ...cell,
+  }));
+  const study = await simulate({
+    ...plan,
+    grid: undefined,
+    cellCount: cells.length,
+    fingerprint: hashData([plan.fingerprint, planned.map(({ key }) => key)]),
+    cells: () => cells,
+    header: (...all) => ({ ...plan.header(...all), axes: listAxes(cells, false) }),
+  } as Plan);
+  const results = new Map(study.arms.map((arm) => [armKey(arm), arm]));
+  return new Map(
+    planned.map(({ run, key }) => {
+      const { id, choices, circumstances } = run.arm;
+      return [run, { ...results.get(key)!, id, choices, circumstances }];
+    }),
+  );
+}

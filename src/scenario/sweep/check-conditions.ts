@@ -1,0 +1,81 @@
+/** Validates the conditions that `verdict.also` names. */
+
+import type { FreeSettings } from "../description.ts";
+import { isWithin } from "../network-overrides.ts";
+import type { ScenarioProblem } from "../problem.ts";
+import type { Settings } from "../resolved.ts";
+import type { TuneContext } from "../tune/read-tune.ts";
+import type { InvalidValue } from "../value-error.ts";
+import type { Parameters, SweptValue } from "./axis.ts";
+import { classifyAxis } from "./classify-axis.ts";
+import { toSweptValue } from "./format-value.ts";
+import { checkSweptPath, ProblemCollector } from "./swept-settings.ts";
+
+/** The search divides its default seeds among the conditions, and each needs two. */
+const MAX_CONDITIONS = 11;
+const MAX_NAME_LENGTH = 60;
+
+/** The conditions that a scenario names, each with its changes as they were written. */
+export function writtenConditions({ verdict }: Settings): readonly (readonly [name: string, changes: FreeSettings])[] {
+  return typeof verdict?.also === "object" ? Object.entries(verdict.also) : [];
+}
+
+/** Converts written changes to the syntax of swept values. */
+export function toChanges(written: FreeSettings): Parameters {
+  return Object.fromEntries(Object.entries(written).map(([path, value]) => [path, toSweptValue(value)]));
+}
+
+/** Returns the errors of the conditions, which it applies to the sweep's first cell. */
+export function checkConditions({
+  scenario: { settings },
+  locate,
+  loadWith,
+}: Pick<TuneContext, "scenario" | "locate" | "loadWith">): readonly ScenarioProblem[] {
+  const { also, require = [] } = settings.verdict ?? {};
+  if (also === undefined) return [];
+  const report = new ProblemCollector();
+  const fail = (inner: readonly string[], error: InvalidValue): void => {
+    const path = ["verdict", "also", ...inner];
+    report.add(locate(path, "key"), path.join("."), error);
+  };
+  const conditions = writtenConditions(settings);
+  if (require.length === 0)
+    fail([], {
+      found: "conditions without limits",
+      expected: "limits that must hold under them",
+      hint: "add require: [pdr >= 95 %] to verdict",
+    });
+  if (also !== "usual" && (conditions.length === 0 || conditions.length > MAX_CONDITIONS))
+    fail([], {
+      found: `${conditions.length} conditions`,
+      expected: `usual, or 1 to ${MAX_CONDITIONS} named conditions`,
+    });
+  for (const [name, written] of conditions.slice(0, MAX_CONDITIONS)) {
+    if (name.trim() === "" || name.length > MAX_NAME_LENGTH || /\p{Cc}/u.test(name))
+      fail([], {
+        found: "a name that does not fit a table",
+        expected: `names of 1 to ${MAX_NAME_LENGTH} characters on one line`,
+      });
+    const changes = toChanges(written);
+    const before = report.problems.length;
+    for (const [path, value] of Object.entries(changes)) {
+      const error = checkSweptPath(path) ?? checkSitePath(path, value, settings);
+      if (error !== undefined) fail([name, path], error);
+    }
+    if (report.problems.length > before) continue;
+    const loaded = loadWith(changes, locate(["verdict", "also", name], "value"));
+    if (!loaded.ok) report.problems.push(...loaded.problems);
+  }
+  return report.problems;
+}
+
+/** A protocol's chosen value would silently replace a change to a tuned parameter. */
+function checkSitePath(path: string, value: SweptValue, settings: Settings): InvalidValue | undefined {
+  const isOwn = ["protocols", "radio", "rpl", "routing", "encoder"].includes(path) || isWithin(path, "protocols");
+  if (!isOwn && !classifyAxis({ paths: [path], steps: [[value]] }, settings).isChoice) return undefined;
+  return {
+    found: "a setting that is chosen for each protocol",
+    expected: "a change to the site, such as its channel, sensor, nodes or faults",
+    hint: "to compare its values, move it to sweep",
+  };
+}

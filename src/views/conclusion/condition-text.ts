@@ -1,0 +1,224 @@
+/** Words where the limits hold: in how many seeds of the written site, and under which conditions. */
+
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { type Section, section, type Table, textColumn } from "../../../reports/answer/answer.ts";
+import { count, formatCountWithNoun } from "../../../reports/number-format.ts";
+import { describeMetric } from "../../run/metrics/registry.ts";
+import {
+  countSeedsMissing,
+  type Decision,
+  type DecisionEntry,
+  type GroupDecision,
+  hasStatedLimits,
+  isEligible,
+} from "../../study/conclusion/index.ts";
+import { diagnosticsOfArms } from "../../study/diagnostics.ts";
+import {
+  type ConditionOutcome,
+  completedRuns,
+  failsCondition,
+  parametersKey,
+  type Study,
+  type TestedCondition,
+} from "../../study/study.ts";
+import { ArmNames } from "../protocols/arm-names.ts";
+import { valueText } from "../protocols/metric-column.ts";
+import { joinList } from "../protocols/metric-text.ts";
+import { conditionClause, missedText, objectiveText } from "./entry-text.ts";
+
+/** The summary has at most this many lines on single protocols. Our choice. */
+const MAX_LINES = 4;
+const MAX_RELAYS = 8;
+
+function conditionsOf({ conditions = [] }: Study, { factors }: GroupDecision): readonly TestedCondition[] {
+  return conditions.filter((one) => parametersKey(one.factors) === parametersKey(factors));
+}
+
+function outcomeOf({ outcomes }: TestedCondition, { simulated }: DecisionEntry): ConditionOutcome | undefined {
+  return outcomes.find(({ id }) => id === simulated.id);
+}
+
+/** Counts an entry's seeds, and those that miss a stated limit. */
+function countSeeds({ quoted, limits }: DecisionEntry) {
+  const stated = limits.flatMap(({ limit }) => (limit.isMatched ? [] : limit));
+  const missed = stated.filter((limit) => countSeedsMissing(quoted, [limit]) > 0);
+  const labels = [...new Set(missed.map(({ metric }) => describeMetric(metric).label))];
+  return { seeds: completedRuns(quoted).length, seedsMissing: countSeedsMissing(quoted, missed), labels };
+}
+
+function nameOf({ arm }: DecisionEntry, { rule }: Decision, names: ArmNames): string {
+  return names.label({ protocol: arm.protocol, settings: rule.comparesSettings ? arm.choices : {} });
+}
+
+/** The note below the conclusion. It covers the eligible protocols, the leaders first. */
+export function limitSections(decision: Decision): readonly Section[] {
+  const { study, groups } = decision;
+  const names = new ArmNames(study);
+  const eligible = groups
+    .flatMap((group) => group.entries.filter(isEligible).map((entry, rank) => ({ group, entry, rank })))
+    .sort((a, b) => a.rank - b.rank);
+  const lines = eligible.flatMap(({ group, entry }) => {
+    const where = groups.length === 1 ? "" : `, with ${names.factors(group.factors)}`;
+    const text = describeEntry(entry, conditionsOf(study, group), hasStatedLimits(study));
+    return text === undefined ? [] : `${nameOf(entry, decision, names)}${where}: ${text}`;
+  });
+  const failsUsual = eligible.some(({ group, entry }) =>
+    conditionsOf(study, group).some((one) => !one.isRequired && outcomeOf(one, entry)?.status === "missed"),
+  );
+  const remedy = `Add ${hasStatedLimits(study) ? "" : "limits and "}\`also: usual\` to verdict to choose settings that survive these.`;
+  return section("limits", "", [
+    ...lines.slice(0, MAX_LINES),
+    ...(lines.length > MAX_LINES ? [`The details (--full) have ${count(lines.length - MAX_LINES)} more.`] : []),
+    ...(failsUsual && study.verdict?.also === undefined ? [remedy] : []),
+    ...(lines.length > 0 ? scopeNotes(decision) : []),
+  ]);
+}
+
+/** Returns one or two sentences; `undefined` if every seed meets the limits and no condition was tested. */
+function describeEntry(
+  entry: DecisionEntry,
+  conditions: readonly TestedCondition[],
+  hasLimits: boolean,
+): string | undefined {
+  const tested = conditions.flatMap((one) => {
+    const outcome = outcomeOf(one, entry);
+    return outcome === undefined ? [] : { name: one.name, outcome };
+  });
+  const failures = joinList(tested.filter(({ outcome }) => failsCondition(outcome)).map(conditionClause));
+  if (!hasLimits) return failures === "" ? undefined : `the reliability target fails ${failures}.`;
+  const { seeds, seedsMissing, labels } = countSeeds(entry);
+  if (seedsMissing === 0 && tested.length === 0) return undefined;
+  const others =
+    seedsMissing === 0 ? "" : ` (${joinList(labels)} ${labels.length === 1 ? "fails" : "fail"} in the rest)`;
+  const written = `the limits hold in ${count(seeds - seedsMissing)} of ${formatCountWithNoun(seeds, "seed")}${others}.`;
+  if (tested.length === 0) return written;
+  if (failures !== "") return `${written} They fail ${failures}.`;
+  return `${written} On average, they also hold with ${joinList(tested.map(({ name }) => name))}.`;
+}
+
+/** Says which conditions were left out, and whether the others ran on a part of the site. */
+function scopeNotes({ study: { conditions = [] }, groups }: Decision): readonly string[] {
+  const leftOut = Map.groupBy(
+    conditions.filter((one) => one.leftOut !== undefined),
+    ({ name, leftOut }) => `${name}, since ${leftOut}`,
+  );
+  const clauses = Array.from(leftOut, ([text, { length }]) =>
+    length === groups.length ? text : `${text} (${count(length)} of ${count(groups.length)} combinations)`,
+  );
+  const cutOuts = [...new Set(conditions.flatMap(({ cutOutNodes }) => cutOutNodes ?? []))];
+  return [
+    ...(clauses.length > 0 ? [`Not tested: ${clauses.join("; ")}.`] : []),
+    ...(cutOuts.length > 0
+      ? [`The usual conditions ran on a cut-out of ${joinList(cutOuts.map(count))} nodes, not on the whole site.`]
+      : []),
+  ];
+}
+
+/** The table of protocols by conditions; none if it would only show that every seed meets the limits. */
+export function conditionTables(decision: Decision): readonly Table[] {
+  const { study, groups, rule } = decision;
+  const { objective } = rule.question;
+  const tested = [
+    ...Map.groupBy(study.conditions?.filter(({ leftOut }) => leftOut === undefined) ?? [], ({ name }) => name),
+  ];
+  const hasMisses = () =>
+    groups.some(({ entries }) => entries.some((one) => isEligible(one) && countSeeds(one).seedsMissing > 0));
+  if (tested.length === 0 && !hasMisses()) return [];
+  const names = new ArmNames(study);
+  const share = ({ seeds = 0, seedsMissing = 0 }) =>
+    hasStatedLimits(study) ? ` (${count(seeds - seedsMissing)} of ${count(seeds)})` : "";
+  const cellOf = (outcome: ConditionOutcome | undefined): string => {
+    if (outcome === undefined) return "–";
+    if (outcome.status === "failed") return missedText(outcome);
+    if (failsCondition(outcome)) return `missed${share(outcome)}: ${missedText(outcome)}`;
+    return `met${share(outcome)}${typeof outcome.objective === "number" ? `, ${valueText(objective.metric, outcome.objective)}` : ""}`;
+  };
+  const rowsOf = (group: GroupDecision) =>
+    group.entries.map((entry) => {
+      const isMet = entry.limits.every(({ isMetByMean }) => isMetByMean) && entry.target.failure === undefined;
+      const own = tested.map(([name]) => conditionsOf(study, group).find((one) => one.name === name));
+      const written = `${isMet ? "met" : "missed"}${share(countSeeds(entry))}, ${objectiveText(entry, objective)}`;
+      return {
+        id: entry.arm.protocol,
+        label: nameOf(entry, decision, names),
+        cells: [written, ...own.map((one) => cellOf(one && outcomeOf(one, entry)))],
+      };
+    });
+  const rows = groups.map((group) => ({
+    heading: groups.length === 1 ? "" : names.factors(group.factors),
+    rows: rowsOf(group),
+  }));
+  const notes = [
+    hasStatedLimits(study)
+      ? "The limits are met if the means over the seeds are within them. Brackets count the single seeds that meet all limits."
+      : "The scenario states no limits, so the default reliability target applies.",
+    tested.some(([, [{ isRequired }]]) => !isRequired) &&
+      "A condition that is not required has shorter runs, which can understate a projected lifetime.",
+    rows.some((one) => one.rows.some(({ cells }) => cells.includes("–"))) &&
+      "– marks a condition that does not apply, as where no node relays.",
+    ...scopeNotes(decision),
+  ].filter((note) => note !== false);
+  const columns = [
+    "as written",
+    ...tested.map(([name, [{ isRequired }]]) => (isRequired ? `${name} (required)` : name)),
+  ];
+  return [
+    {
+      id: "conditions",
+      caption: "Where the limits hold",
+      columns: columns.map((title) => textColumn(title)),
+      groups: rows,
+      notes,
+      isDetail: true,
+    },
+  ];
+}
+
+/** Warns of required conditions that did not take part in the decision. */
+export function conditionWarnings({ study }: Decision): readonly Diagnostic[] {
+  const warn = (text: string, values: Diagnostic["values"] = {}) =>
+    diagnose("condition-not-applied", text, { path: "verdict.also", values });
+  // A single run has no `code`, and says itself what it ignores.
+  if (study.verdict?.also === undefined || study.code === "") return [];
+  if (study.conditions === undefined)
+    return [
+      warn(
+        "The conditions of verdict.also have not run yet, so this result ignores them. Repeat the sweep without --shard, with this folder as --out; its runs are reused.",
+      ),
+    ];
+  const names = new ArmNames(study);
+  return Array.from(
+    Map.groupBy(
+      study.conditions.filter(({ isWaived }) => isWaived),
+      ({ name }) => name,
+    ),
+    ([condition, all]) => {
+      const where = all
+        .map(({ factors }) => names.factors(factors))
+        .filter(Boolean)
+        .join("; ");
+      const text = `No eligible protocol meets the limits with ${condition}${where && ` (${where})`}, so the result is decided without that condition. Add relays or gateways, or loosen the limit that fails.`;
+      return warn(text, { condition });
+    },
+  );
+}
+
+/** Says that sleeping leaves assume a site survey, for the first protocol that has them. */
+export function surveyNotes({ study, groups }: Decision): readonly string[] {
+  if (!study.diagnostics?.some(({ code }) => code === "relays-surveyed")) return [];
+  const entries = groups.flatMap((group) => group.entries);
+  const surveyed = entries.flatMap(({ arm }) =>
+    diagnosticsOfArms(study, [arm]).flatMap(({ code, values }) =>
+      code === "relays-surveyed" ? { protocol: arm.protocol, values } : [],
+    ),
+  );
+  if (surveyed.length === 0) return [];
+  const names = new ArmNames(study);
+  const owners = [...new Set(surveyed.map(({ protocol }) => names.name({ protocol, settings: {} })))];
+  const { seed, relays, total } = surveyed[0].values as { seed: string; relays: readonly string[]; total: number };
+  const shown = relays.slice(0, MAX_RELAYS);
+  const list = joinList([...shown, ...(total > shown.length ? [`${count(total - shown.length)} more`] : [])]);
+  return [
+    `The sleeping leaves of ${joinList(owners)} assume a site survey: each seed's relays are picked from its true links. In seed ${seed}, ${owners[0]} relays through ${list}.`,
+  ];
+}

@@ -304,7 +304,7 @@ export function* runProtocol(
     ...(isProjected ? diagnoseProjection(totals, lifetimes, relays) : []),
     ...(world.guests?.diagnostics() ?? []),
     ...collectRunWarnings(world, record, isProjected),
-    ...guard.diagnostics(spec, coherence.lockedUs),
+    ...guard.diagnostics(world, coherence.lockedUs, record.counters.get("out-of-step") ?? 0),
     ...recorded.diagnostics(),
     ...(collector?.rows.diagnostics() ?? []),
     ...creditWarnings(credit),

@@ -105,7 +105,7 @@ export const RESULT_CODES = {
   },
   "outside-guard": {
     level: "warning",
-    cause: "Nodes that count as phase-locked wake outside the guard time.",
+    cause: "Nodes that count as phase-locked wake outside the guard time, or static nodes often lose their lock.",
     remedy: "Lengthen `guard`, or shorten `beacon`.",
   },
   "ineffective-faults": {

@@ -1,6 +1,7 @@
 /** Measures how many nodes really wake within the guard time of their neighbours, whatever the nodes themselves conclude. */
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { US_PER_DAY } from "../../../models/base/units.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { wrapPhaseDifference } from "../../../sim/protocol/resonance/por/phase-math.ts";
 import type { World } from "../../../sim/world.ts";
@@ -10,6 +11,11 @@ const SAMPLES = 20;
 
 /** Our choice: below this share, the lock does not hold. */
 const SHARE_MIN = 0.9;
+/**
+ * The lost locks per node that are tolerated in any run, and per day of a long one. Our choice: each costs several strobes of a whole
+ * interval, which is a few per cent of a coin cell's daily charge.
+ */
+const LOST_LOCKS_MAX = { perRun: 0.05, perDay: 0.5 };
 
 export class GuardRecord implements Observer {
   readonly #beatUs: Float64Array;
@@ -56,18 +62,35 @@ export class GuardRecord implements Observer {
   }
 
   /**
-   * Warns if the nodes believe in a lock that does not hold.
+   * Warns if the nodes believe in a lock that does not hold, or lose it often.
    * @param lockedUs when 95 % first considered themselves locked; after a long start-up, a low share has its own warning
+   * @param lostLocks how often a node lost its lock after the warm-up
    */
-  diagnostics({ durationUs, warmupUs = 0 }: World["spec"], lockedUs: number): Diagnostic[] {
+  diagnostics(world: World, lockedUs: number, lostLocks: number): Diagnostic[] {
+    const { durationUs, warmupUs = 0 } = world.spec;
     const { share } = this;
-    if (share === null || share >= SHARE_MIN || !(lockedUs <= Math.max(warmupUs, durationUs / SAMPLES))) return [];
+    if (share === null || !(lockedUs <= Math.max(warmupUs, durationUs / SAMPLES))) return [];
+    const values = { share, lostLocks };
+    if (share >= SHARE_MIN) {
+      // Groups that merge during start-up lose their locks too.
+      if (lockedUs > warmupUs || !areLossesNotable(world, lostLocks)) return [];
+      const text = `nodes lost their phase lock ${lostLocks === 1 ? "once" : `${lostLocks} times`} after the warm-up. They strobe whole intervals until they lock again, which shortens the lifetime. Write a longer phase.guard, or else a shorter phase.beacon.`;
+      return [diagnose("outside-guard", text, { values })];
+    }
     const text = `only ${Math.round(100 * share)} % of the nodes are within the guard time of their neighbours, so strobes miss their receivers. Write a longer phase.guard or a shorter phase.beacon.`;
-    return [diagnose("outside-guard", text, { values: { share } })];
+    return [diagnose("outside-guard", text, { values })];
   }
 
   /** The mean over the samples; `null` without oscillators. */
   get share(): number | null {
     return this.#running === 0 ? null : this.#within / this.#running;
   }
+}
+
+/** Lost locks cost little without strobes, and are expected under faults and movement. */
+function areLossesNotable({ spec, linkLayer }: World, lostLocks: number): boolean {
+  const { nodes, faults = [], movement, durationUs, warmupUs = 0 } = spec;
+  if (!linkLayer.strobeUs || faults.length > 0 || movement !== undefined) return false;
+  const days = (durationUs - warmupUs) / US_PER_DAY;
+  return lostLocks > nodes.length * Math.max(LOST_LOCKS_MAX.perRun, LOST_LOCKS_MAX.perDay * days);
 }

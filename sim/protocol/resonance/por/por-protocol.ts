@@ -79,7 +79,7 @@ export const PHASE_GROUP = {
 export const PHASE_COUNTERS = {
   beacon: "a node broadcast its phase",
   "in-step": "its neighbours' phases came within its guard time",
-  "out-of-step": "its neighbours' phases drifted outside its guard time",
+  "out-of-step": "a node lost its lock: its neighbours' phases left its guard time, or it no longer heard them",
 } as const satisfies Facts;
 
 /** Builds the configuration shared by all nodes. */

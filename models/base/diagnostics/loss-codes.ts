@@ -5,7 +5,7 @@ export const LOSS_CODES = {
     level: "warning",
     cause: "Under half of the messages arrived, and frames found their queue full.",
     remedy:
-      "Send less at once, or raise `radio.queue`. If the overload lasts, or a duty-cycle limit causes it, send less often.",
+      "Send less at once, or raise `radio.queue`. If the overload lasts, or a duty-cycle limit causes it, send less often. If DIS fill the channel, lengthen `rpl.disInterval`.",
   },
   "burst-overflow": {
     level: "warning",

@@ -39,7 +39,7 @@ export const RESULT_CODES = {
   "no-route": {
     level: "warning",
     cause: "RPL had no route for some nodes at the end of the run.",
-    remedy: "Lengthen `duration`, or write `routing: known`.",
+    remedy: "Lengthen `duration`, or write `routing: known`. If DIS fill the channel, lengthen `rpl.disInterval`.",
   },
   "no-handshake": {
     level: "warning",
@@ -74,7 +74,7 @@ export const RESULT_CODES = {
   congestion: {
     level: "warning",
     cause: "The offered load exceeds half of the channel.",
-    remedy: "Send less, or use fewer nodes or a faster radio.",
+    remedy: "Send less, or use fewer nodes or a faster radio. If DIS fill the channel, lengthen `rpl.disInterval`.",
   },
   "idle-listening": {
     level: "warning",

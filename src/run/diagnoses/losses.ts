@@ -5,6 +5,7 @@ import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
 import type { RadioActivity } from "../metrics/radio-activity.ts";
 import type { RunTotals } from "../metrics/run-totals.ts";
 import { formatNameList } from "../text/text-format.ts";
+import { DIS_STORM, hasDisStorm } from "./dis-storm.ts";
 
 /** Below this PDR, a protocol always has a warning. Our choice. */
 const LOW_PDR = 0.5;
@@ -72,6 +73,12 @@ function findDutyLimited({ spec: { nodes, warmupUs = 0 }, linkLayer }: RunTotals
   return nodes.filter((_, node) => (linkLayer.dutyCycleWaitEndUs?.(node) ?? 0) > warmupUs).map(({ name }) => name);
 }
 
+const SHORT_QUEUE = {
+  path: "radio.queue",
+  remedy:
+    "A message that needs more frames than the queue holds is lost entirely: send less at once (a shorter batch or vector), or raise radio.queue. If the overload lasts, send less often",
+} as const;
+
 function fullQueues({ world, record, traffic: { losses } }: RunTotals, earlier: readonly Diagnostic[]): Diagnostic[] {
   const { transmissions, deliveries } = record;
   const dropped = losses.get("queue-full") ?? 0;
@@ -90,8 +97,9 @@ function fullQueues({ world, record, traffic: { losses } }: RunTotals, earlier: 
     ];
   }
   if (earlier.some(({ code }) => code === "burst-overflow")) return [];
-  const text = `${arrived} of its ${transmissions} messages arrived, and ${dropped} frames found their node's queue full. A message that needs more frames than the queue holds is lost entirely: send less at once (a shorter batch or vector), or raise radio.queue. If the overload lasts, send less often.`;
-  return [diagnose("queue-full", text, { path: "radio.queue", values: { transmissions, deliveries, dropped } })];
+  const { path, remedy } = hasDisStorm(world, record.traffic) ? DIS_STORM : SHORT_QUEUE;
+  const text = `${arrived} of its ${transmissions} messages arrived, and ${dropped} frames found their node's queue full. ${remedy}.`;
+  return [diagnose("queue-full", text, { path, values: { transmissions, deliveries, dropped } })];
 }
 
 function isNotable(dropped: number, { record, expectedDeliveries }: RunTotals): boolean {

@@ -8,6 +8,7 @@ import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
 import type { BuiltWorld } from "../setup/world.ts";
 import { formatNameList } from "../text/text-format.ts";
 import { type NodeDiagnostic, PREDICTED_CAUSES, silenceDiagnosis } from "./diagnosis.ts";
+import { DIS_STORM, hasDisStorm } from "./dis-storm.ts";
 
 /** Fewer messages may all be lost by chance, or still be under way. Our choice: at 50 % loss, 3 % of the nodes lose 5 in a row. */
 export const LOST_MESSAGES_MIN = 5;
@@ -57,13 +58,12 @@ export function diagnoseSilentNodes(
     applies: (node) => isCollided && lost.applies(node) && isPeriodic(nodes[node].sensor),
     reason: `nodes send on the same strict period, so the same frames collide every time. Write ${source === "sensor" ? "sensor.arrivals" : "traffic.kind"}: poisson, or ${source}.jitter`,
   };
-  return [...structuralCauses(built, one, world, subscribers), locked, lost].flatMap(
-    ({ applies, reason, ...cause }) => {
-      const names = silent.filter(applies).map((node) => nodes[node].name);
-      silent = silent.filter((node) => !applies(node));
-      return silenceDiagnosis(cause, names, reason);
-    },
-  );
+  const structural = structuralCauses(built, one, world, subscribers, hasDisStorm(world, record.traffic));
+  return [...structural, locked, lost].flatMap(({ applies, reason, ...cause }) => {
+    const names = silent.filter(applies).map((node) => nodes[node].name);
+    silent = silent.filter((node) => !applies(node));
+    return silenceDiagnosis(cause, names, reason);
+  });
 }
 
 function mostlyCollisions({ traffic: { losses } }: RunRecord): boolean {
@@ -109,6 +109,7 @@ function structuralCauses(
   { protocol, traits: { hopLimit, relays } }: BuiltProtocol,
   { spec, medium, network }: World,
   subscribers: readonly number[],
+  isDisStorm: boolean,
 ): Cause[] {
   const { nodes, movement } = spec;
   if (movement !== undefined) return [];
@@ -174,9 +175,9 @@ function structuralCauses(
     },
     {
       code: "no-route",
-      path: "routing",
+      path: isDisStorm ? DIS_STORM.path : "routing",
       applies: (node) => isRouted && spec.routing === "rpl" && routeHops(node) === undefined,
-      reason: "RPL had no route to a gateway at the end of the run (routing)",
+      reason: `RPL had no route to a gateway at the end of the run${isDisStorm ? `. ${DIS_STORM.remedy}` : " (routing)"}`,
     },
     {
       code: "hop-limit",

@@ -6,7 +6,7 @@ import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { TrafficCounters } from "./traffic-counters.ts";
 
 /** Contention dominates above this load (pure ALOHA peaks at 0.5; Abramson 1970). */
-const CONGESTION_LOAD = 0.5;
+export const CONGESTION_LOAD = 0.5;
 
 export interface ChannelLoad {
   readonly mean: number;
@@ -43,15 +43,23 @@ export function computeChannelLoad(spec: WorldSpec, traffic: TrafficCounters): C
   return { mean: sum / nodes.length / measuredUs, max: loadUs[busiest] / measuredUs, busiest };
 }
 
-/** Returns a warning if congestion, not the protocol, dominates the result. */
-export function loadWarnings(spec: WorldSpec, load: ChannelLoad | undefined): Diagnostic[] {
+/**
+ * Returns a warning if congestion, not the protocol, dominates the result.
+ * @param cause the setting responsible and the advice, if they are known
+ */
+export function loadWarnings(
+  spec: WorldSpec,
+  load: ChannelLoad | undefined,
+  cause?: { readonly path: string; readonly remedy: string },
+): Diagnostic[] {
   if (load === undefined || load.max <= CONGESTION_LOAD) return [];
   // With generated traffic, the load is the subject of the study.
   if (spec.nodes.some(({ sensor }) => sensor?.traffic !== undefined)) return [];
   const { name } = spec.nodes[load.busiest];
   const percent = Math.floor(load.max * 100);
-  const text = `it needs ${percent} % of the channel around ${name}: above 50 % this compares congestion, not protocols. Send less, or use fewer nodes or a faster radio.`;
-  return [diagnose("congestion", text, { values: { load: load.max, node: name } })];
+  const { path, remedy } = cause ?? { path: null, remedy: "Send less, or use fewer nodes or a faster radio" };
+  const text = `it needs ${percent} % of the channel around ${name}: above 50 % this compares congestion, not protocols. ${remedy}.`;
+  return [diagnose("congestion", text, { path, values: { load: load.max, node: name } })];
 }
 
 function droppedUs(traffic: TrafficCounters, node: number): number {

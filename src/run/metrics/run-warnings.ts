@@ -10,6 +10,7 @@ import type { WorldFault } from "../../../sim/faults/fault.ts";
 import { MTU_BYTES } from "../../../sim/net/sixlowpan/fragmentation.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
+import { DIS_STORM, hasDisStorm } from "../diagnoses/dis-storm.ts";
 import { meanOf, sumOf } from "../statistics/averages.ts";
 import { nodeLifetimeDays, nodeSolarShortfall } from "./battery-lifetime.ts";
 import { computeChannelLoad, loadWarnings } from "./channel-load.ts";
@@ -30,8 +31,9 @@ import type { RunTotals } from "./run-totals.ts";
  * @param isProjected false if the life is followed, which needs no doubts about the projection
  */
 export function collectRunWarnings(world: World, record: RunRecord, isProjected: boolean): Diagnostic[] {
+  const loadCause = hasDisStorm(world, record.traffic) ? DIS_STORM : undefined;
   return [
-    ...loadWarnings(world.spec, computeChannelLoad(world.spec, record.traffic)),
+    ...loadWarnings(world.spec, computeChannelLoad(world.spec, record.traffic), loadCause),
     ...unmeasuredWarning(record),
     ...dutyCycleWarning(record),
     ...(isProjected ? randomCountWarning(world, record.baseline) : []),

@@ -1,0 +1,21 @@
+/** Recognises a collapse of RPL in which nodes without a parent strobe so many DIS that they cannot get one. */
+import type { World } from "../../../sim/world.ts";
+import { CONGESTION_LOAD, computeChannelLoad } from "../metrics/channel-load.ts";
+import type { TrafficCounters } from "../metrics/traffic-counters.ts";
+
+/** DIS are blamed once their strobes would take this share of all transmitting time; the DIOs that they trigger come on top. Our choice. */
+const DIS_SHARE = 0.25;
+
+/** The setting and the advice for each warning that such a storm causes. */
+export const DIS_STORM = {
+  path: "rpl.disInterval",
+  remedy:
+    "Nodes without a parent fill the channel with strobed DIS: make rpl.disInterval about ten times as long, and let warmup cover the slower joining",
+} as const;
+
+/** Whether DIS congested the channel after the warm-up. */
+export function hasDisStorm({ spec, linkLayer, rplCounters }: World, traffic: TrafficCounters): boolean {
+  const disUs = (rplCounters?.counts.dis ?? 0) * (linkLayer.strobeUs ?? 0);
+  const occupiedUs = traffic.occupiedUs.reduce((sum, timeUs) => sum + timeUs, 0);
+  return disUs > DIS_SHARE * occupiedUs && (computeChannelLoad(spec, traffic)?.max ?? 0) > CONGESTION_LOAD;
+}

@@ -14,12 +14,12 @@ afterAll(() => temporary.remove());
 const intervals = (stepMs: number) => Array.from({ length: 1800 / stepMs + 1 }, (_, i) => `${100 + i * stepMs} ms`);
 
 let sweeps = 0;
-async function tune({ group = "far", protocol = "udp", pdr = "50 %", latency = "1 s", nrmse = 0.08, stepMs = 300 }) {
+async function tune({ latency = "1 s", nrmse = 0.08, stepMs = 300 }) {
   const scenario = {
     title: "A sensor behind a relay",
     duration: "190 min",
     warmup: "70 min",
-    nodes: { count: 2, groups: [{ name: group, who: ["node-2"] }] },
+    nodes: { count: 2, groups: [{ name: "far", who: ["node-2"] }] },
     topology: "line",
     routing: "known",
     radio: { kind: "ieee802154", listening: "lpl", leaves: "lpl", txPower: "0 dBm", retries: 3, ccaThreshold: "8 dB" },
@@ -29,10 +29,10 @@ async function tune({ group = "far", protocol = "udp", pdr = "50 %", latency = "
       episode: { every: "1 h", lasts: "10 min", magnitude: [15, 30] },
     },
     audience: { tolerance: 6 },
-    protocols: { [protocol]: { kind: "deadband" } },
+    protocols: { udp: { kind: "deadband" } },
     verdict: {
       by: "lifetime",
-      require: [`overallNrmse <= ${nrmse}`, `groups.${group}.deliveryRatio >= ${pdr}`, `p90 latency <= ${latency}`],
+      require: [`overallNrmse <= ${nrmse}`, "groups.far.deliveryRatio >= 50 %", `p90 latency <= ${latency}`],
     },
     tune: { seeds: 4, "radio.listening.interval": intervals(stepMs) },
     repeat: { seeds: 4 },
@@ -54,13 +54,6 @@ describe("the choice of tune", () => {
   beforeAll(async () => {
     usual = await tune({});
   }, 120_000);
-
-  it.each([
-    ["other names", { group: "recalled-goods", protocol: "low-latency" }],
-    ["a looser limit that was never near", { pdr: "20 %" }],
-  ])("stays the same with %s", async (_, changes) => {
-    expect((await tune(changes)).settings).toEqual(usual.settings);
-  });
 
   it.each([
     ["a finer ladder", { stepMs: 10 }],

@@ -1,119 +1,170 @@
-// `tune` chooses settings, and leaves the scenario's question as it is.
-import { readFileSync } from "node:fs";
+// `tune` chooses settings, and changes nothing else. Each law returns its violations.
+import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import { crc32 } from "node:zlib";
 import fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
-import { parse, stringify } from "yaml";
-import { meanOf } from "../../../src/run/statistics/averages.ts";
-import { called } from "../../cli/call.ts";
+import { parse } from "yaml";
+import { sweep } from "../../../src/features/sweep/run-sweep.ts";
+import { planStudy, type StudyRequest } from "../../../src/features/sweep/study-plan.ts";
+import { tuneStudy } from "../../../src/features/sweep/tune/index.ts";
+import { validateScenario } from "../../../src/features/validate/index.ts";
+import { ThreadPool } from "../../../src/platform/node/thread-pool.ts";
+import { meanEstimate } from "../../../src/study/estimate.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
+import { fileOf, PLAIN, removeFiles } from "../../run/composition/scenarios.ts";
+import { arbitraryStudyRow, FEATURES, type Levels, type StudyRow, studyOf } from "../../run/composition/studies.ts";
 import { sweepHere } from "../../support/threads-here.ts";
+
+/** The number of cases in each test. One takes about a second. */
+const CASES = 1;
 
 sweepHere();
 const temporary = temporaryFolder();
-afterAll(() => temporary.remove());
+const options = { threads: new ThreadPool(), workers: 1 };
+afterAll(async () => {
+  await options.threads.end();
+  temporary.remove();
+  removeFiles();
+});
 
-const SITE = {
-  title: "Two senders",
-  duration: "40 min",
-  warmup: "10 min",
-  nodes: { count: 2, placement: { kind: "grid", spacing: "10 m" } },
-  radio: {
-    kind: "ieee802154",
-    listening: "always-on",
-    leaves: "always-on",
-    txPower: "0 dBm",
-    retries: 3,
-    ccaThreshold: "8 dB",
-  },
-  routing: "known",
-  battery: "cr2032",
-  traffic: { kind: "periodic", every: "1 min", size: "20 B" },
-  protocols: ["send-all"],
-  verdict: { by: "lifetime", require: ["pdr >= 95 %"] },
-  repeat: { seeds: 2 },
-};
-const tune = { seeds: 2, budget: 8 };
-const outage = (atMin: number) => ({ who: "gateways", at: `${atMin} min`, for: "10 min" });
+const newFolder = () => mkdtempSync(join(temporary.folder, "out-"));
+const requestOf = (file: string): StudyRequest => ({
+  file,
+  set: [],
+  seed: undefined,
+  seeds: undefined,
+  simulatesOutOfRange: true,
+});
 
-let sweeps = 0;
-async function sweep(scenario: object | string, ...flags: string[]) {
-  const folder = join(temporary.folder, "out", `${sweeps++}`);
-  const file = typeof scenario === "string" ? scenario : temporary.write(`${sweeps}.yaml`, stringify(scenario));
-  const { code, stdout, stderr } = await called("sweep", file, "--out", folder, "--json", "--workers", "1", ...flags);
-  expect(code, stderr).toBe(0);
-  const runs = JSON.parse(stdout).study.arms.map(({ worlds }) => worlds);
-  const means = (metric: string): number[] => runs.map((seeds) => meanOf(seeds.map((one) => one[metric])));
-  return { runs, means, tunedFile: join(folder, "tuned.yaml") };
+/** Searches a scenario. Returns the chosen protocols, the sweep that confirms them, and the path of `tuned.yaml`. */
+async function tune(scenario, budget: number) {
+  const folder = newFolder();
+  const plan = planStudy(requestOf(fileOf({ ...scenario, tune: { seeds: 2, budget } })));
+  const { request } = (await tuneStudy(plan, folder, "code", options))!;
+  return { protocols: parse(request.text!).protocols, request, file: join(folder, "tuned.yaml") };
 }
 
-/** The tolerances are one message of each node. */
-async function expectLaws(changes: object): Promise<void> {
-  const plain = await sweep({ ...SITE, ...changes });
-  const tuned = await sweep({ ...SITE, ...changes, tune });
-  for (const [metric, tolerance] of Object.entries({ transmissions: 2, deliveryRatio: 1 / 30 }))
-    for (const [arm, mean] of plain.means(metric).entries())
-      expect(Math.abs(tuned.means(metric)[arm] - mean), metric).toBeLessThanOrEqual(tolerance);
-  expect((await sweep(tuned.tunedFile)).runs).toEqual(tuned.runs);
+/** Returns the metrics of each seed, and the measured time. */
+async function measure(request: StudyRequest) {
+  const { study, counts } = await sweep(request, newFolder(), "code", options);
+  expect(counts.failed).toBe(0);
+  return { runs: study.arms[0].worlds, measuredS: study.durationS - study.warmupS };
 }
 
-describe("tune gives the plain sweep's PDR and totals, and tuned.yaml repeats them", () => {
-  it("for any fault that reaches beyond the warm-up", async () => {
-    const faults = fc.tuple(fc.constantFrom("down", "jammed", "partition"), fc.integer({ min: 1, max: 50 }));
-    await fc.assert(
-      fc.asyncProperty(faults, ([kind, atMin]) => expectLaws({ faults: [{ kind, ...outage(atMin) }] })),
-      { numRuns: 4, examples: [[["down", 5]], [["down", 10]]] },
-    );
+/** Leaves the filter to the search. */
+function withOpenFilter(scenario) {
+  const [[name, { delta, threshold, ...entry }]] = Object.entries<Record<string, unknown>>(scenario.protocols);
+  return { ...scenario, protocols: { [name]: entry } };
+}
+
+/** A difference of this share counts as none: it is about two messages of a run. */
+const MARGIN = 0.02;
+
+async function keepsFigures(row: StudyRow, tuner = tune): Promise<string[]> {
+  // The starting values of a search supply the settings to write.
+  const { protocols } = await tune(studyOf(row), 1);
+  const scenario = { ...studyOf(row), protocols, repeat: { seeds: 6 } };
+  const plain = await measure(requestOf(fileOf(scenario)));
+  const confirmation = await tuner(scenario, 1);
+  expect(confirmation.protocols).toEqual(protocols);
+  const tuned = await measure(confirmation.request);
+  // Without a fault the confirmation may measure for longer, and its totals grow in proportion.
+  const growth = row.fault === "none" ? tuned.measuredS / plain.measuredS : 1;
+  return Object.entries({ deliveryRatio: 1, transmissions: growth, deliveries: growth }).flatMap(([metric, scale]) => {
+    const before = plain.runs.map((run) => Number(run![metric]));
+    const changes = tuned.runs.map((run, seed) => Number(run![metric]) / scale - before[seed]);
+    const { mean, interval } = meanEstimate(changes, "student")!;
+    // Twice the radius of the 95 % interval covers 99.6 % on six seeds.
+    const noise = 2 * (interval!.high - mean);
+    return Math.abs(mean) <= MARGIN * Math.max(...before) + noise ? [] : metric;
+  });
+}
+
+/** The law that some changes to a study leave its choice as it is. */
+const keepsChoice =
+  (changes: Parameters<typeof studyOf>[1], budget = 20) =>
+  async (row: StudyRow, tuner = tune): Promise<string[]> => {
+    const choose = async (scenario) => Object.values((await tuner(withOpenFilter(scenario), budget)).protocols);
+    const choices = [await choose(studyOf(row)), await choose(studyOf(row, changes))];
+    return isDeepStrictEqual(choices[0], choices[1]) ? [] : [JSON.stringify(choices)];
+  };
+
+const ignoresNamesAndFarLimit = keepsChoice({ group: "recalled-goods", protocol: "low-latency", farLimit: 1e6 });
+/** Messages carry their node's name, so the new one is as long as the old. */
+const OTHER_NODES = { prefix: "miss" };
+
+/** The scenario, `tuned.yaml` and the working directory are in three different folders. */
+async function repeatsFigures(row: StudyRow, tuner = tune): Promise<string[]> {
+  const { routing, ...scenario } = withOpenFilter(studyOf(row));
+  const { request, file } = await tuner(
+    { ...scenario, ...(routing !== "rpl" && { routing }), repeat: { seeds: 1 } },
+    8,
+  );
+  if (!validateScenario(file, []).isValid) return ["invalid"];
+  return isDeepStrictEqual(await measure(requestOf(file)), await measure(request)) ? [] : ["figures"];
+}
+
+/** Each test derives a seed from its name. With the common one, all would draw the same protocol and radio. */
+async function expectLaw(law: (row: StudyRow) => Promise<string[]>, levels: Levels) {
+  const seed = (fc.readConfigureGlobal().seed ?? Date.now()) ^ crc32(expect.getState().currentTestName!);
+  const property = fc.asyncProperty(arbitraryStudyRow(levels), async (row) => {
+    expect(await law(row)).toEqual([]);
+  });
+  await fc.assert(property, { seed, numRuns: CASES, unbiased: true });
+}
+
+describe.each(Object.entries(FEATURES))("with %s", (_, levels) => {
+  it.each([
+    ["tune gives the plain sweep's PDR and totals if every setting is written", keepsFigures],
+    ["renaming a group or protocol, or loosening a far limit, changes no choice", ignoresNamesAndFarLimit],
+    ["tuned.yaml is valid in another folder, and repeats the figures", repeatsFigures],
+  ])("%s", (_, law) => expectLaw(law, levels));
+});
+
+// Random draws are keyed by the nodes' names, so other names act like another seed, and can change a close choice.
+describe("renaming the nodes", () => {
+  it("changes no starting value", () => expectLaw(keepsChoice(OTHER_NODES, 1), {}));
+
+  it("changes no choice for a module on lossless links with periodic traffic", () => {
+    const levels = { radio: ["links"], workload: ["periodic"], routing: ["known"], fault: ["none"], links: ["none"] };
+
+    return expectLaw(keepsChoice(OTHER_NODES), { ...levels, protocol: ["module"] });
+  });
+});
+
+describe("the laws catch a tuner", () => {
+  const row = { ...PLAIN, protocol: "module", radio: "links", workload: "periodic", links: "none", group: "named" };
+
+  it("whose warm-up grows over a fault", async () => {
+    const broken = (scenario, budget) => tune({ ...scenario, warmup: "10 min", duration: "21 min" }, budget);
+    expect(await keepsFigures({ ...row, fault: "gateway-down" }, broken)).toEqual([
+      "deliveryRatio",
+      "transmissions",
+      "deliveries",
+    ]);
   });
 
   it.each([
-    ["a limit on a total", { verdict: { by: "lifetime", require: ["messages <= 70"] } }],
-    ["a dated fault", { epoch: "2026-03-01T00:00:00Z", faults: [{ ...outage(0), at: "2026-03-01 00:12" }] }],
-    ["swept faults", { sweep: { faults: [[outage(12)], [outage(35)]] } }],
-    ["a fault's swept start", { faults: [outage(12)], sweep: { "faults[0].at": ["12 min", "35 min"] } }],
-    ["a fault's swept length", { faults: [outage(12)], sweep: { "faults[0].for": ["5 min", "20 min"] } }],
-    ["a swept duration", { sweep: { duration: ["40 min", "50 min"] } }],
-  ])("with %s", (_, changes) => expectLaws(changes));
-});
-
-describe("tuned.yaml", () => {
-  it("leaves earlier faults in place, and then measures for longer", async () => {
-    const faults = [outage(0)];
-    const { tunedFile, means } = await sweep({ ...SITE, faults, tune });
-    expect(parse(readFileSync(tunedFile, "utf8")).faults).toMatchObject(faults);
-    expect(means("transmissions")[0]).toBeCloseTo(180, -1);
+    ["recall", ignoresNamesAndFarLimit],
+    ["low-latency", ignoresNamesAndFarLimit],
+    ["1000000", ignoresNamesAndFarLimit],
+    ["miss-1", keepsChoice(OTHER_NODES)],
+  ])("that stops early if the scenario contains %s", async (text, law) => {
+    const broken = (scenario, budget) => tune(scenario, JSON.stringify(scenario).includes(text) ? 1 : budget);
+    expect(await law(row, broken)).toHaveLength(1);
   });
 
-  it("moves a fault by the warm-up of each combination of factors", async () => {
-    const { traffic, ...site } = SITE;
-    const sensor = { kind: "vibration", every: "1 min" };
-    const factors = { "sensor.every": ["1 min", "2 min"] };
-    const timing = { warmup: "8 h", duration: "9 h", faults: [outage(490)] };
-    const { tunedFile, means } = await sweep({ ...site, ...timing, sensor, sweep: factors, tune });
-    expect(new Set(parse(readFileSync(tunedFile, "utf8")).sweep.together["faults[0].at"]).size).toBe(2);
-    expect(means("deliveryRatio")).toEqual([expect.closeTo(5 / 6, 1), expect.closeTo(5 / 6, 1)]);
-  });
-
-  it.each(["scenario", "protocol"])("finds the files in a %s's list of encoders", async (owner) => {
-    temporary.write("model.json", readFileSync("scenarios/data/bearing-encoder.json", "utf8"));
-    const trained = { kind: "trained", dimensions: 16, weights: "ternary", model: "model.json" };
-    const list = { encoder: [{ ...trained }, { ...trained }] };
-    const resonance = { threshold: 0.3, vector: "i8", ttl: 1, forward: "flood", ...(owner === "protocol" && list) };
-    const tuned = await sweep({
-      title: "Two encoders",
-      duration: "2 min",
-      nodes: { count: 2, gateways: 0 },
-      topology: "complete",
-      sensor: { kind: "bearing", every: "20 s" },
-      ...(owner === "scenario" ? list : { encoder: trained }),
-      audience: "all",
-      reporting: { silence: "off" },
-      verdict: { by: "bytes", require: ["pdr >= 50 %"] },
-      protocols: { resonance },
-      repeat: { seeds: 1 },
-      tune,
-    });
-    expect((await called("validate", tuned.tunedFile)).code).toBe(0);
-    expect((await sweep(tuned.tunedFile, "--only", "resonance")).runs).toEqual(tuned.runs);
+  it.each([
+    ["keeps a path as written", /[^\s"]*readings\.csv/, "./readings.csv", "invalid"],
+    ["has another value than the chosen one", /copies: \d/, "copies: 3", "figures"],
+  ])("whose tuned.yaml %s", async (_, pattern, replacement, violation) => {
+    const broken = async (scenario, budget) => {
+      const tuned = await tune(scenario, budget);
+      writeFileSync(tuned.file, readFileSync(tuned.file, "utf8").replace(pattern, replacement));
+      return tuned;
+    };
+    expect(await repeatsFigures({ ...row, workload: "csv" }, broken)).toEqual([violation]);
   });
 });

@@ -223,13 +223,16 @@ function createInputs(): string {
   return made;
 }
 
-/** Writes a scenario beside its input files, in place of the previous one. */
-export function fileOf(scenario: object): string {
+/** Writes a file beside the input files, and returns its path. */
+export function writeInput(name: string, text: string): string {
   folder ??= createInputs();
-  const file = join(folder, "scenario.yaml");
-  writeFileSync(file, JSON.stringify(scenario));
+  const file = join(folder, name);
+  writeFileSync(file, text);
   return file;
 }
+
+/** Writes a scenario in place of the previous one. */
+export const fileOf = (scenario: object) => writeInput("scenario.yaml", JSON.stringify(scenario));
 
 export function removeFiles(): void {
   if (folder !== undefined) rmSync(folder, { recursive: true });

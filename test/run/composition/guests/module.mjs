@@ -2,7 +2,10 @@ import { decodeReading, defineProtocol, encodeReading } from "resonance-sim/prot
 
 export default defineProtocol({
   summary: "Sends every sample to the gateway, hop by hop, or in datagrams to its destinations. It declares no needs.",
-  node(host) {
+  parameters: {
+    copies: { type: "integer", doc: "Frames per sample.", default: 1, tuning: { values: [1, 2], start: 2 } },
+  },
+  node(host, { copies }) {
     let timestampMs = 0;
     const newestMs = new Map();
     const forward = (frame) => {
@@ -24,7 +27,7 @@ export default defineProtocol({
           host.codec,
         );
         const to = host.destinationsOf(block.firstOrdinal + index);
-        if (to === undefined) forward(frame);
+        if (to === undefined) for (let copy = 0; copy < copies; copy++) forward(frame);
         else for (const one of to) host.sendDatagram(frame, one);
       },
       onDatagram(datagram) {

@@ -8,8 +8,9 @@ import { type ProtocolContext, ProtocolSettingError } from "./protocol-model.ts"
 export const SMOOTHING_PARAMETER = real({
   // Without a bound on the error, the strongest smoothing would always win.
   tuning: {
-    values: [0, 0.15, 0.35, 0.6, 0.85],
-    start: 0.35,
+    values: [0, 0.1, 0.2, 0.35, 0.6, 0.85],
+    // The search follows more smoothing with a lower threshold, but rarely finds the higher threshold that less smoothing allows.
+    start: 0,
     site: { reducedWindows: true, boundsError: true },
     source: "own choice: the application decides",
   },

@@ -73,7 +73,7 @@ const parameters = describe({
       start: "binary",
       site: { readings: true },
       when: { "encoder.kind": ["level-hdc", "level-bundle"], alignment: "off" },
-      otherwise: { values: ["trit5", "i8"], start: "i8", site: { reducedWindows: true, boundsError: true } },
+      otherwise: { values: ["trit5", "i8"], start: "trit5", site: { reducedWindows: true, boundsError: true } },
     },
     doc: "How an event's vector is packed, the same in the whole network. `trit5`, `ternary2` and `sparse` carry ternary vectors.",
     default: "trit5",

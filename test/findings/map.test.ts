@@ -2,44 +2,46 @@ import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { listEligible } from "../../src/tools/findings/conclusion-summary.ts";
 import { ROW_NAMES } from "../../src/tools/findings/definitions/map.ts";
-import { findRival, findUpsets, groupOf, listLeaders } from "../../src/tools/findings/standings.ts";
+import { findRival, findUpsets, groupOf } from "../../src/tools/findings/standings.ts";
 import { STUDIES } from "../../src/tools/findings/studies.ts";
 import { readResults } from "../../src/tools/findings/summary.ts";
 import { read } from "../../src/tools/project.ts";
 
-const entry = (mean, high = mean, more = {}) => ({ state: "counts", limits: [], ratio: { mean, high }, ...more });
-const study = (protocols) => ({ groups: [{ protocols }] });
+const entry = (more = {}) => ({ state: "counts", limits: [], ...more });
+/** It has no ratios, so the paper cannot test a lead again. */
+const study = (outcome, leaders, protocols = { "mqtt-sn": entry(), mqtt: entry(), flood: entry() }) => ({
+  groups: [{ outcome, leaders, protocols }],
+});
 
-describe("the leaders of a cell", () => {
-  it("are the eligible protocols that the first does not beat by 5 % and by its interval", () => {
-    const [group] = study({
-      "mqtt-sn": entry(1),
-      tree: entry(0.97, 0.98),
-      mqtt: entry(0.8, 1.1),
-      flood: entry(0.7, 0.9),
-      "full-stack": entry(1.2, 1.3, { state: "out" }),
-    }).groups;
-    expect(listLeaders(group)).toEqual(["mqtt-sn", "tree", "mqtt"]);
-    expect(findRival(group)).toBe("flood");
-  });
-
-  const held = study({ "mqtt-sn": entry(1), flood: entry(0.6, 0.7) });
-  const upsetsWith = (varied) =>
-    findUpsets({ near: held, "near-relay": held, "near-loss": study(varied), "near-alarms": held }, "near", "near").map(
-      ({ missed }) => missed.length,
+describe("a cell of the map", () => {
+  const upsetsWith = (varied, held = study("winner", ["mqtt-sn"])) =>
+    findUpsets({ near: held, "near-relay": held, "near-loss": varied, "near-alarms": held }, "near", "near").map(
+      ({ cause }) => cause,
     );
 
-  it("hold under a condition that changes only the order within their kind", () => {
-    expect(upsetsWith({ mqtt: entry(1), "mqtt-sn": entry(0.9), flood: entry(0.6) })).toEqual([]);
+  it("has the best eligible protocol of the other kind as its rival", () => {
+    const protocols = { "mqtt-sn": entry(), tree: entry(), "full-stack": entry({ state: "out" }), flood: entry() };
+    expect(findRival(groupOf(study("winner", ["mqtt-sn"], protocols)))).toBe("flood");
   });
 
-  it("are overturned if a protocol of the other kind draws level", () => {
-    expect(upsetsWith({ "mqtt-sn": entry(1), flood: entry(0.9, 1.1) })).toEqual([0]);
+  it("holds if the stored leaders are of the same kind", () => {
+    expect(upsetsWith(study("winner", ["mqtt"]))).toEqual([]);
   });
 
-  it("are overturned if their mean misses a limit, however wide its interval is", () => {
+  it("is overturned if a protocol of the other kind ties or comes first", () => {
+    expect(upsetsWith(study("tie", ["mqtt-sn", "flood"]))).toEqual(["lost"]);
+    expect(upsetsWith(study("undecided", [], { flood: entry(), "mqtt-sn": entry() }))).toEqual(["lost"]);
+  });
+
+  it("is overturned by an undecided outcome, unless it was undecided itself", () => {
+    const open = study("undecided", []);
+    expect(upsetsWith(open)).toEqual(["undecided"]);
+    expect(upsetsWith(open, open)).toEqual([]);
+  });
+
+  it("is overturned if the conclusion marks its winner's mean as beyond a limit", () => {
     const limits = [{ status: "borderline", isMeanBeyond: true }];
-    expect(upsetsWith({ "mqtt-sn": entry(1, 1, { limits }), flood: entry(0.6) })).toEqual([1]);
+    expect(upsetsWith(study("winner", ["mqtt-sn"], { "mqtt-sn": entry({ limits }) }))).toEqual(limits);
   });
 });
 

@@ -1,6 +1,6 @@
 /** The text of docs/findings-data.md: every protocol's settings and results, and every variation. */
 import type { ConclusionSummary, GroupSummary } from "./conclusion-summary.ts";
-import { conclusionTable, settingsTable } from "./conclusion-table.ts";
+import { conclusionTable, describeOutcome, settingsTable } from "./conclusion-table.ts";
 import { byHand, HAND_SETTINGS } from "./definitions/follow-ups.ts";
 import { type CellName, cellsOf, ROW_NAMES, ROWS, type RowName, variationsOf } from "./definitions/map.ts";
 import { capitalise, code, limitName, limitValue, listAll, ratio, table, whole, wholeWithInterval } from "./format.ts";
@@ -31,7 +31,7 @@ function renderVariations(results: Results, row: RowName, cell: CellName): strin
   const rows = variations.flatMap(({ name, label }) => {
     const group = groupOf(results[name]);
     return Object.entries(group.protocols).map(([protocol, entry], rank) => [
-      rank === 0 ? label : "",
+      ...(rank === 0 ? [label, describeOutcome(group, (one) => PROTOCOL_NAMES[one])] : ["", ""]),
       nameOf(protocol),
       entry.objective === null ? "n/a" : wholeWithInterval(entry.objective),
       entry.ratio === null ? "n/a" : ratio(entry.ratio),
@@ -40,7 +40,7 @@ function renderVariations(results: Results, row: RowName, cell: CellName): strin
   });
   return `The attempts to overturn it keep these settings, and have ${results[variations[0].name].seeds} seeds each:
 
-${table(["With", "Protocol", "Lifetime, days", "÷ first", "Mean beyond a limit"], rows)}
+${table(["With", "Outcome", "Protocol", "Lifetime, days", "÷ first", "Mean beyond a limit"], rows)}
 
 ${commands(cell, ...variations.map(({ name }) => name))}`;
 }
@@ -157,6 +157,7 @@ This page lists the settings, results and variations behind [the findings](findi
 † marks a missed limit, and ~ an interval that spans its limit. In a setting, a leading dot stands for \`protocols.KEY.\`. [Diagnostics](reference/diagnostics.md) explains the warnings.
 
 In the attempts to overturn a cell, bursty loss is 10 % in bursts of 200 ms, and frequent alarms come every 30 min. A failed relay takes its own alarms with it, so 9 % may then be missed.
+Version 0.8.0 could name a winner whose mean lay beyond a limit, if its interval spanned the limit. The last column shows such means.
 
 The commands run in a clone. Those for Grenoble read the trace that \`npm run findings -- grenoble\` extracts, as [\`CONTRIBUTING.md\`](../CONTRIBUTING.md#public-recordings) describes.
 

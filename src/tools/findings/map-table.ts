@@ -35,8 +35,8 @@ function describeLifetime(group: GroupSummary): string {
 }
 
 function describeUpsets(results: Results, row: RowName, cell: CellName): string {
-  const texts = findUpsets(results, row, cell).map(({ label, missed: [limit] }) =>
-    limit === undefined ? label : `${label} (${limitName(limit)})`,
+  const texts = findUpsets(results, row, cell).map(({ label, cause }) =>
+    cause === "lost" ? label : `${label} (${cause === "undecided" ? cause : limitName(cause)})`,
   );
   return texts.length === 0
     ? "Not overturned."

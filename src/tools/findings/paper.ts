@@ -19,7 +19,7 @@ We let the simulator tune each protocol within the same limits, and compared how
 
 ${renderMap(results)}
 
-We reran each cell's leaders and nearest rival under three further conditions, without tuning again. A condition overturns the cell if the lead is lost, or the limit in brackets is missed.`;
+We reran each cell's leaders and nearest rival under three further conditions, without tuning again. A condition overturns the cell if the lead is lost or becomes undecided, or if the mean misses the limit in brackets.`;
 
 function renderAdvice(results: Results): string {
   const [near, deep] = [results.near, results.deep].map(groupOf);
@@ -64,7 +64,7 @@ const METHOD = `## Method
 Each cell is [a scenario](../scenarios/findings/map) that one \`sweep\` repeats. It has 16 to 47 nRF52840 nodes on CR2032 cells, which sample a noisy scalar every minute, have an alarm every 4 h (moving nodes: 1 h), and send over IEEE 802.15.4 with low-power listening.
 Routes come from RPL, and a row's hops are the mean of MQTT-SN's. Each protocol must keep the NRMSE within 0.05, deliver 95 % of its messages, miss at most 5 % of the alarms, and have a p90 latency of at most 3 s.
 [\`tune\`](guides/tuning.md) chooses the settings, and 8 or 12 fresh seeds [follow each life](guides/lifetime.md). The second column keeps them, and tunes only the DIS interval.
-A [winner](statistics.md#decision-rules) leads by over 5 %, with a 95 % interval that excludes equality; the figures show such intervals as bands. [The data page](findings-data.md) has all settings, intervals and commands, and the [glossary](reference/glossary.md) the terms.`;
+Each outcome is the sweep's own. In version 0.8.0, a winner led by over 5 %, with a 95 % interval that excluded equality; [today's rule](statistics.md#decision-rules) also requires means within the limits, and 12 % after a search. The figures show intervals as bands. [The data page](findings-data.md) has all settings, intervals and commands, and the [glossary](reference/glossary.md) the terms.`;
 
 const LIMITS = `## Limits
 

@@ -1,4 +1,4 @@
-/** Reads the stored results of the paper: who leads, by how much, and what another condition changes. */
+/** Looks up who leads in the stored conclusions, by how much, and what another condition changes. It tests no lead and no limit. */
 import {
   type ConclusionSummary,
   type EntrySummary,
@@ -6,7 +6,7 @@ import {
   type LimitSummary,
   listEligible,
 } from "./conclusion-summary.ts";
-import { type Quantity, TIE_FACTOR, type Value } from "./contest.ts";
+import type { Quantity, Value } from "./contest.ts";
 import { type CellName, type RowName, variationsOf } from "./definitions/map.ts";
 import type { Results } from "./summary.ts";
 
@@ -25,14 +25,9 @@ export const isFlood = (protocol: string): boolean => protocol === "full-stack" 
 /** The conclusion of a study without factors. */
 export const groupOf = ({ groups: [group] }: ConclusionSummary): GroupSummary => group;
 
-/** The rule under which the summaries were measured: by over 5 %, with an interval that excludes equality. */
-const isBeaten = ({ ratio }: EntrySummary): boolean =>
-  ratio?.high !== undefined && ratio.high < 1 && ratio.mean < 1 / TIE_FACTOR;
-
-/** The winner, or else the longest-lived eligible protocol and those that it does not beat. */
-export function listLeaders(group: GroupSummary): readonly string[] {
-  return listEligible(group).filter((name) => !isBeaten(group.protocols[name]));
-}
+/** The protocols that a cell names: the conclusion's leaders or, if it is undecided, its first eligible protocol. */
+const listNamed = (group: GroupSummary): readonly string[] =>
+  group.outcome === "undecided" ? listEligible(group).slice(0, 1) : group.leaders;
 
 /** The first protocol's lifetime divided by another's. */
 export function leadOver(group: GroupSummary, protocol: string): Quantity {
@@ -46,7 +41,7 @@ export function findRival(group: GroupSummary): string | undefined {
   return others.find((name) => isFlood(name) !== isFlood(first));
 }
 
-/** The limits that a protocol's means miss. On a variation's few seeds, an interval can span a limit that the mean misses by far. */
+/** The limits that the conclusion marks as missed, by the interval or by the mean. */
 export const listMissedLimits = ({ limits }: EntrySummary): readonly LimitSummary[] =>
   limits.filter(({ status, isMeanBeyond }) => status === "missed" || isMeanBeyond);
 
@@ -55,19 +50,21 @@ export const meetsLimits = (entry: EntrySummary): boolean => listMissedLimits(en
 export interface Upset {
   /** Completes "with …". */
   readonly label: string;
-  /** The limits that the cell's best protocol misses; none if it only loses its lead. */
-  readonly missed: readonly LimitSummary[];
+  /** A limit that the cell's best protocol misses, or else what became of its lead. */
+  readonly cause: LimitSummary | "lost" | "undecided";
 }
 
-/** The conditions under which a cell's leaders all miss a limit, or lose their lead over the other kind of protocol. */
+/** The conditions under which a cell's protocols all miss a limit, the other kind of protocol leads, or the outcome becomes undecided. */
 export function findUpsets(results: Results, row: RowName, cell: CellName): readonly Upset[] {
-  const own = listLeaders(groupOf(results[cell]));
+  const original = groupOf(results[cell]);
+  const own = listNamed(original);
   const isOtherKind = (name: string) => own.every((leader) => isFlood(leader) !== isFlood(name));
   return variationsOf(row, cell).flatMap(({ name, label }): Upset[] => {
     const group = groupOf(results[name]);
-    const isWithin = (protocol: string) => protocol in group.protocols && meetsLimits(group.protocols[protocol]);
-    if (!own.some(isWithin)) return [{ label, missed: listMissedLimits(group.protocols[own[0]]) }];
-    return listLeaders(group).filter(isWithin).some(isOtherKind) ? [{ label, missed: [] }] : [];
+    const entries = own.flatMap((protocol) => group.protocols[protocol] ?? []);
+    if (!entries.some(meetsLimits)) return [{ label, cause: listMissedLimits(entries[0])[0] }];
+    if (listNamed(group).some(isOtherKind)) return [{ label, cause: "lost" }];
+    return group.outcome === "undecided" && original.outcome !== "undecided" ? [{ label, cause: "undecided" }] : [];
   });
 }
 

@@ -3,16 +3,7 @@ import { type GroupSummary, listEligible } from "./conclusion-summary.ts";
 import { TIE_FACTOR } from "./contest.ts";
 import { cellsOf, ROW_NAMES, ROWS } from "./definitions/map.ts";
 import { requireStatements } from "./guards.ts";
-import {
-  downtimeRatio,
-  filterGain,
-  findRival,
-  groupOf,
-  isFlood,
-  leadOver,
-  listLeaders,
-  meetsLimits,
-} from "./standings.ts";
+import { downtimeRatio, filterGain, findRival, groupOf, isFlood, leadOver, meetsLimits } from "./standings.ts";
 import type { Results } from "./summary.ts";
 
 const daysOf = ({ protocols }: GroupSummary, protocol: string): number => protocols[protocol].objective!.mean;
@@ -40,7 +31,8 @@ export function checkStatements(results: Results): void {
     });
   const statements = {
     "the attempts to overturn a cell include its best protocol and its rival": ROW_NAMES.every(isVaried),
-    "near a gateway, MQTT-SN leads": [near, subscribers].every((group) => listLeaders(group).includes("mqtt-sn")),
+    "version 0.8.0 decided the map": ROW_NAMES.flatMap(cellsOf).every((cell) => results.versions[cell] === "0.8.0"),
+    "near a gateway, MQTT-SN leads": [near, subscribers].every(({ leaders }) => leaders.includes("mqtt-sn")),
     "only floods serve moving nodes": listEligible(moving).length > 0 && listEligible(moving).every(isFlood),
     "along a tunnel, a flood leads narrowly": isFlood(deep.leaders[0]) && leadOver(deep, "mqtt-sn").mean < 1.17,
     "depth matters more": daysOf(near, "mqtt-sn") > 2 * daysOf(deep, "mqtt-sn"),
@@ -82,8 +74,10 @@ export function checkStatements(results: Results): void {
       large.protocols["mqtt-sn"].limits.find(({ metric }) => metric === "latencyS.p90")!.mean! < 0.1,
     "a failed relay can reverse the lead": listEligible(groupOf(results["near-relay"]))[0] === "full-stack",
     "the old settings change one winner":
-      listLeaders(groupOf(subscribersByHand)).includes("flood-by-hand") &&
-      listLeaders(groupOf(nearByHand)).every((name) => !isFlood(name.replace("-by-hand", ""))),
+      groupOf(subscribersByHand).outcome === "undecided" &&
+      listEligible(groupOf(subscribersByHand)).slice(0, 2).includes("flood-by-hand") &&
+      groupOf(nearByHand).outcome === "tie" &&
+      groupOf(nearByHand).leaders.every((name) => !isFlood(name.replace("-by-hand", ""))),
   };
   requireStatements(statements, "paper.ts and pages.ts");
 }

@@ -92,6 +92,8 @@ function defineStudy({ signal: { train, ...input }, set }: EncoderCase, seed: nu
     set,
     measure: (study, [model]) => ({
       ...summariseConclusion(study, ["lowestRecall"]),
+      /** The number of seeds of the search; absent for a grid. */
+      choosingSeeds: study.search?.choosingSeeds,
       /** The held-out accuracy without a filter, by what is sent; absent for the shipped encoder. */
       unfiltered:
         model && Object.fromEntries(Object.entries(model.scores).map(([sent, score]) => [sent, score?.accuracy])),

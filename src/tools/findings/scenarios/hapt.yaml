@@ -3,7 +3,14 @@ description: The radio and protocols of scenarios/findings/bearings.yaml. Each n
 seed: hapt
 warmup: 1 min
 nodes: { count: 2, gateways: 1, placement: { kind: grid, spacing: 5 m } }
-radio: { kind: ieee802154, listening: { kind: sleepy-leaf, pollInterval: 60 s } }
+# The network's defaults are written out, so that only the filters and the vector's format are tuned, as for the other signals.
+radio:
+  kind: ieee802154
+  txPower: 0 dBm
+  ccaThreshold: 8 dB
+  retries: 15
+  listening: { kind: sleepy-leaf, pollInterval: 60 s }
+routing: known
 channel: { environment: factory }
 battery: cr2032
 sensor:
@@ -23,21 +30,9 @@ verdict: # accuracy takes the place of the limits on error and missed alarms
   by: lifetime
   require: [accuracy >= 85 %, pdr >= 95 %, p90 latency <= 3 s]
 protocols:
-  resonance: { threshold: 0.5 }
-  features: { kind: deadband, of: features, delta: 0.5 }
-  labels: { kind: label-on-change, margin: 0.8 } # the classifier reads the encoder's vector
-  feature-labels: { kind: label-on-change, of: features, margin: 0.8 } # the node runs no encoder
-# Before bisection, vectors and features have 24 settings each, and each kind of labels 20.
-# Vectors and features were also screened at 50 other settings each, and on a coarser grid with smoothing up to 0.7; the best are included.
-sweep:
-  protocols.resonance.threshold: [0.05, 0.19, 0.45]
-  protocols.resonance.vector: [trit5, i8]
-  protocols.features.delta: [0.15, 0.3, 0.5, 0.66, 0.8, 1]
-  protocols.labels.margin: [0.2, 0.45, 0.7, 0.9, 0.99]
-  protocols.feature-labels.margin: [0.2, 0.45, 0.7, 0.9, 0.99]
-  together:
-    protocols.resonance.filter.smoothing: [0, 0.1, 0.3, 0.35]
-    protocols.features.filter.smoothing: [0, 0.1, 0.3, 0.35]
-    protocols.labels.filter.smoothing: [0, 0.1, 0.3, 0.35]
-    protocols.feature-labels.filter.smoothing: [0, 0.1, 0.3, 0.35]
+  resonance:
+  features: { kind: deadband, of: features }
+  labels: { kind: label-on-change } # the classifier reads the encoder's vector
+  feature-labels: { kind: label-on-change, of: features } # the node runs no encoder
+tune: { seeds: 12 } # half the default, since all seeds replay the same people
 repeat: { seeds: 3 }

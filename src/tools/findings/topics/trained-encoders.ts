@@ -1,5 +1,6 @@
 /** docs/findings/trained-encoders.md, and the table of accuracies in docs/models/trained-encoders.md. */
 import { wholePercent } from "../../../../reports/number-format.ts";
+import { SEARCH_SCATTER } from "../../../study/conclusion/index.ts";
 import { conclusionTable, describeOutcome } from "../conclusion-table.ts";
 import { TIE_FACTOR } from "../contest.ts";
 import { ENCODER_CASES, ENCODER_STUDIES, type EncoderCaseName, studiesOf } from "../definitions/encoders.ts";
@@ -44,9 +45,9 @@ export function renderUnfilteredAccuracies(results: Results): string {
 
 function renderCaseData(results: Results, name: EncoderCaseName): string {
   const trainings = studiesOf(name).map((study, i) => {
-    const { groups, seeds, freshSeeds, warnings } = results[study];
+    const { groups, seeds, choosingSeeds = seeds, freshSeeds, warnings } = results[study];
     const warned = warnings.length > 0 ? ` It warns of ${listAll(warnings.map(code))}.` : "";
-    return `Training ${i + 1} ends in ${describeOutcome(groups[0], nameOf)}. ${seeds} seeds chose the settings, and ${freshSeeds} fresh ones confirmed them.${warned}
+    return `Training ${i + 1} ends in ${describeOutcome(groups[0], nameOf)}. ${choosingSeeds} seeds chose the settings, and ${freshSeeds} fresh ones confirmed them.${warned}
 
 ${conclusionTable(groups[0], nameOf)}`;
   });
@@ -73,7 +74,7 @@ function write(results: Results): TopicContent {
   return {
     advice: `**If the receiver needs only the state, classify on the node and send a label.** A small classifier on hand-made features is enough: its labels won or tied in every case and training.
 If the receiver needs more, send features, and try an encoder's vectors where messages are costly or features change often.`,
-    evidence: `A node can send hand-made features, the vector of a [trained encoder](../models/trained-encoders.md), or a label that it computes from either. Each is sent when it changes, over one hop, with the filter settings that last longest at the required accuracy.
+    evidence: `A node can send hand-made features, the vector of a [trained encoder](../models/trained-encoders.md), or a label that it computes from either. Each is sent when it changes, over one hop, with its filter tuned for the longest life at the required accuracy: by [\`tune\`](../guides/tuning.md) on HAPT, and on a grid elsewhere.
 The table gives the network lifetime divided by that with features. Ranges span ${studiesOf("hapt").length} trainings, each tuned separately and measured on fresh seeds.
 
 ${table(["Signal", "Required accuracy", "Feature labels", "Encoder labels", "Vectors"], rows)}
@@ -84,7 +85,8 @@ An encoder computes on every window in order to send fewer messages, so it loses
       `A label answers only the question that the node was trained for. The accuracy is over all windows: on SKAB, no method recognises more than ${wholePercent(skabRecall)} of its worst state.`,
       "Fresh seeds replay the machines or people on which the filters were tuned. With 48 more bearings, features and vectors both need finer filters, so leave a margin.",
       "In variations with one training, vectors gain more if nodes stay awake after each message, or if LoRa nodes must be more accurate. Feature labels still win or tie.",
-      "The swept values were chosen with the first training's results, so its seeds are not strictly fresh. Boards and batteries differ between the radios, and the bearings are synthetic.",
+      "On HAPT, accuracy does not fall steadily as a threshold rises, so the search can miss a better setting. The vectors' lead over features there is about as large as the search's [scatter](../guides/tuning.md#how-far-to-trust-it). These studies also shaped the ladders of `filter.smoothing` and `vector`.",
+      "The grids' values were chosen with the first training's results, so its seeds are not strictly fresh. Boards and batteries differ between the radios, and the bearings are synthetic.",
       "HAPT (human activities) and SKAB (a water pump) use IEEE 802.15.4, and their results hold for those two recordings only. Some of SKAB's files share rows, so we keep those on one side of the split.",
       "SKAB's encoder has float weights, chosen after ternary ones [missed the features' accuracy](../models/trained-encoders.md#training), which favours the encoder. We set SKAB's required accuracy after a first tuning, two points below the accuracy without a filter.",
     ],
@@ -98,6 +100,9 @@ An encoder computes on every window in order to send fewer messages, so it loses
       "vectors gain where messages are costly or frequent": (["bearings-lora", "hapt", "skab"] as const)
         .flatMap(vectors)
         .every((gain) => gain > 1),
+      "on HAPT, they lead by about the search's scatter": vectors("hapt").every(
+        (gain) => Math.abs(gain - 1 - SEARCH_SCATTER) < TIE_FACTOR - 1,
+      ),
       "they lose where messages are cheap and rare": (["bearings", "bearings-ble"] as const)
         .flatMap(vectors)
         .every((gain) => gain < 1 / TIE_FACTOR),

@@ -14,6 +14,8 @@ import type { LinkLoss } from "./etx-tree.ts";
 const MIN_LINK_PRR = 0.5;
 /** The same for a weak link and a short frame. Own choice: below it, even retries deliver almost nothing. */
 export const MIN_WEAK_PRR = 0.05;
+/** No fading lifts half of the frames by 6 dB, so the many links below this share of the wake threshold need no further test. */
+const HOPELESS_SHARE = 1 / 4;
 /** The frame size of the sensitivity in IEEE 802.15.4. */
 const SHORT_FRAME_BYTES = 20;
 
@@ -139,9 +141,14 @@ export function isUsable(field: RadioField, from: number, edge: number): boolean
 
 function reaches(field: RadioField, from: number, edge: number): boolean {
   if (edge < 0) return false;
-  const { receiver, power, fading, usesWeakLinks } = field.rows;
+  const { receiver, power, noise, fading, usesWeakLinks } = field.rows;
   const to = receiver[edge];
-  if (fading === undefined && power[edge] < (field.wakeUnits?.(to) ?? 0)) return false;
-  if (!usesWeakLinks?.[from] && !usesWeakLinks?.[to]) return noiseOnlyPrr(field, from, edge) >= MIN_LINK_PRR;
+  const wakeUnits = field.wakeUnits?.(to) ?? 0;
+  if (fading === undefined && power[edge] < wakeUnits) return false;
+  if (!usesWeakLinks?.[from] && !usesWeakLinks?.[to])
+    return (
+      power[edge] / noise[to] >= (HOPELESS_SHARE * wakeUnits) / NOISE_UNITS &&
+      noiseOnlyPrr(field, from, edge) >= MIN_LINK_PRR
+    );
   return noiseOnlyPrr(field, from, edge, Math.min(SHORT_FRAME_BYTES, field.layer.longestFrameBytes)) >= MIN_WEAK_PRR;
 }

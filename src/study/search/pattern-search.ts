@@ -23,6 +23,8 @@ const GAIN_MIN = 0.01;
 const PENALTY = 4;
 /** On all seeds, a candidate that violates any constraint gets this further penalty. */
 const INFEASIBLE = 0.3;
+/** If even its mean does, it could not win, so no gain may outweigh this one. */
+const INELIGIBLE = 100;
 /** A candidate is dropped if it trails by this much ÷ the number of its seeds. */
 const TRAIL = 0.1;
 /** A step that loses more than this is not tried again with adjusted trade-off parameters. */
@@ -59,6 +61,8 @@ export interface SearchProblem {
   readonly spent: readonly (Spent | undefined)[];
   /** The number of choosing seeds. */
   readonly seeds: number;
+  /** Whether the starting values are the choice of a search on a part of the site. */
+  readonly isContinued?: boolean;
   /** The most runs. */
   readonly budget: number;
   /** Scores settings on the first seeds; `undefined` if they are invalid. Once it is choosing, a score may have further constraints. */
@@ -150,17 +154,19 @@ class PatternSearch {
   }
 
   async run(): Promise<SearchResult> {
-    const { parameters, seeds } = this.#problem;
+    const { parameters, seeds, isContinued } = this.#problem;
     const all = [...parameters.keys()];
     const tradeOffs = all.filter((parameter) => parameters[parameter].tradeOff !== undefined);
     await this.#restart([parameters.map(({ start }) => start)], screeningSeeds(seeds));
     // The trade-off parameters come first, or the others would use up a constraint's slack for smaller gains.
-    await this.#climb(tradeOffs, 4);
+    if (!isContinued) await this.#climb(tradeOffs, 4);
     await this.#climb(tradeOffs, 2);
     // If the starting mode violates a constraint, its own parameters get a chance first. They no longer apply once another mode leads.
     const ordered = all.filter((parameter) => !parameters[parameter].isUnordered);
     if (violationOf(this.#leader) > 0) await this.#climb(ordered, 2);
-    await this.#climb(all, 2);
+    // A larger site mostly needs another range and other timers, so the rest is searched again only if a constraint is violated.
+    const bySize = all.filter((parameter) => parameters[parameter].tradeOff ?? parameters[parameter].setsRange);
+    await this.#climb(isContinued && violationOf(this.#leader) === 0 ? bySize : all, 2);
     this.#isChoosing = true;
     // If the leader's run fails on a later seed, an earlier leader replaces it.
     if (await this.#restart(this.#points.toReversed(), seeds)) await this.#choose(all, tradeOffs);
@@ -183,7 +189,8 @@ class PatternSearch {
 
   #merit(score: Score): number {
     const violation = violationOf(score);
-    return score.gain - PENALTY * violation - (violation > 0 && this.#isChoosing ? INFEASIBLE : 0);
+    const further = score.loads.some((usage) => usage > 1) ? INELIGIBLE : INFEASIBLE;
+    return score.gain - PENALTY * violation - (violation > 0 && this.#isChoosing ? further : 0);
   }
 
   #keyOf(point: Point): string {

@@ -21,8 +21,8 @@ const STATED_FROM_S = 300;
 const PROBE_MAX_S = 30;
 /** A quicker run is timed again, since the first one also compiled the code. */
 const REPEATED_BELOW_S = 3;
-/** A typical search takes this many runs for each choosing seed and parameter, with many seeds and with few (docs/benchmarks.md). */
-const [RUNS_PER_SEED_AND_PARAMETER, LARGE_RUNS_PER_SEED_AND_PARAMETER] = [0.8, 1.5];
+/** A typical search takes this many runs for each choosing seed and parameter (docs/benchmarks.md). */
+const RUNS_PER_SEED_AND_PARAMETER = 0.9;
 /** A followed life simulates about this long, whatever the network's size (docs/guides/lifetime.md). */
 const FOLLOWED_LIFE_US = 20 * US_PER_DAY;
 /** The three usual conditions, the gateway's outage and their baseline. */
@@ -96,16 +96,15 @@ export function countWork(
       planConfirmation([{ base: length, warmupUs: length.warmupUs, trial: { diagnostics: [[]] } }], site.settings),
     );
   const open = parameters.filter(({ patches }) => patches.length > 1).length;
-  const searched = stages.map(({ nodes, seeds, isLarge }) => {
-    const runs =
-      parts *
-      seedsPerPart(seeds, parts) *
-      (1 + open * (isLarge ? LARGE_RUNS_PER_SEED_AND_PARAMETER : RUNS_PER_SEED_AND_PARAMETER));
+  const searched = stages.map(({ nodes, seeds }) => {
+    const runs = parts * seedsPerPart(seeds, parts) * (1 + open * RUNS_PER_SEED_AND_PARAMETER);
     return nodes * durationUs(length) * Math.min(budget, runs);
   });
   const usualSeeds = isLargeSite(site) || verdict?.also !== undefined ? freshSeeds : USUAL_SEEDS;
   return {
-    search: sumOf(searched) + (stages.length > 1 ? stages.length * FINAL_SEEDS * parts * fullUs : 0),
+    search:
+      sumOf(searched) +
+      (stages.length > 1 ? stages.length * FINAL_SEEDS * parts * whole.nodes * durationUs(length) : 0),
     confirmation: freshSeeds * fullUs,
     lives:
       lifetime?.kind === "followed"

@@ -169,6 +169,7 @@ export class ProtocolSearcher {
     const result = await searchSettings({
       parameters,
       seeds: stage.seeds,
+      isContinued: stage !== this.job.stages[0],
       budget: runsMax - before,
       spent: Array.from({ length: parts }, () => scorer.spent).flat(),
       measure,
@@ -212,10 +213,11 @@ export class ProtocolSearcher {
     return scores;
   }
 
-  /** The first death is one rare node, which a part of the site or a short run can lack, so the stages only propose. */
+  /** The first death is one rare node, which a part of the site or another seed can lack, so the stages only propose. */
   async #chooseAtFullSize(proposals: readonly Proposal[]): Promise<Proposal> {
     if (new Set(proposals.map(({ settings }) => parametersKey(settings))).size === 1) return proposals.at(-1)!;
-    const length = this.#planConfirmation(proposals);
+    const confirmation = this.#planConfirmation(proposals);
+    const length = { ...this.job.length, warmupUs: Math.max(...proposals.map(({ warmupUs }) => warmupUs)) };
     const { stage, scorer } = proposals.at(-1)!;
     const parts = this.job.conditions.length + 1;
     // The last stage has not seen these seeds, which would favour its choice.
@@ -230,10 +232,10 @@ export class ProtocolSearcher {
     let eventRateMax: number | undefined;
     for (const proposal of proposals.toReversed()) {
       const request = { ...common, settings: proposal.settings };
-      const trial = await this.#measure({ ...request, eventRateMax }, length);
+      const trial = await this.#measure({ ...request, eventRateMax }, confirmation);
       if (trial === undefined) continue;
       eventRateMax ??= EVENT_FACTOR * this.#eventRate(trial, request);
-      const others = await this.#scoreConditions(request, 0, scorer, length);
+      const others = await this.#scoreConditions(request, 0, scorer, confirmation);
       if (!others.every((one) => one !== undefined)) continue;
       const score = joinScores(scorer.score(trial), others);
       ranked.push({ proposal, violation: violationOf(score), gain: score.gain });
@@ -255,7 +257,7 @@ export class ProtocolSearcher {
     const trial = await this.#runs.measure(request);
     if (!("arm" in trial)) return undefined;
     const { factors, parameters, length } = this.job;
-    if (!dependsOnRange(this.#question!) || length.isRecorded || request.length === confirmation) return trial;
+    if (!dependsOnRange(this.#question!) || length.isRecorded) return trial;
     const [own, wanted] = [this.#runs.lengthOf(request), confirmation].map((one) => ({
       ...factors,
       ...settingsAt(parameters),

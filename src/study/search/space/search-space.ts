@@ -30,6 +30,8 @@ export interface SearchParameter {
   /** The index of the starting value. */
   readonly start: number;
   readonly isUnordered?: true;
+  /** It decides how far a node reaches. */
+  readonly setsRange?: true;
   /** Its ladder spends error, however few values it has. */
   readonly isFilter?: true;
   /** Marks a fine ladder that the search adjusts to meet a constraint. Latency or error grows about as value ^ `elasticity`. */
@@ -199,7 +201,7 @@ function keepApplicable(drafts: readonly DraftParameter[], view: ProtocolSetting
 }
 
 function toParameter(draft: DraftParameter, view: ProtocolSettings, protocol: string): SearchParameter {
-  const { name, patches, start, isUnordered, spends, conditions } = draft;
+  const { name, patches, start, isUnordered, setsRange, spends, conditions } = draft;
   const prefix = `protocols.${protocol}.`;
   const within = (settings: Parameters) =>
     Object.fromEntries(
@@ -214,6 +216,7 @@ function toParameter(draft: DraftParameter, view: ProtocolSettings, protocol: st
     ),
     start,
     ...(spends === "error" && { isFilter: true }),
+    ...(setsRange && { setsRange }),
     ...(isUnordered && { isUnordered }),
     ...(spends &&
       !isUnordered &&

@@ -9,9 +9,9 @@ import { runPageJob as drawAgain } from "../../../src/features/run/page-job.ts";
 import { runScenarioJob as run } from "../../../src/features/run/run-job.ts";
 import { scenarioRun } from "../../../src/features/simulation/opened-run.ts";
 import { simulation } from "../../../src/features/simulation/simulation.ts";
-import { runFaultStudy } from "../../../src/features/sweep/fault-study.ts";
 import { loadFaultSummary, saveFaultSummary } from "../../../src/features/sweep/fault-summary-file.ts";
 import { sweep } from "../../../src/features/sweep/run-sweep.ts";
+import { runVariationStudy } from "../../../src/features/sweep/variation-study.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import { buildStudyView } from "../../../src/views/study/view.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
@@ -37,6 +37,11 @@ function resultOf(run) {
   let step = steps.next();
   while (!step.done) step = steps.next();
   return step.value.result;
+}
+
+async function runFaultStudy({ study, sites }, request, options) {
+  const decision = concludeStudy(study, { isSpent: true });
+  return (await runVariationStudy(decision, sites, request, { ...options, faults: true })).broken;
 }
 
 function writeScenario(name, text) {
@@ -101,9 +106,6 @@ it.each(["2", "[hall, yard]"])("a sweep pairs runs with and without faults by se
   expect(loadFaultSummary(folder, { ...view, study: { ...study, code: "2" } })).toBeUndefined();
   expect(loadFaultSummary(folder, { ...view, sites: [{ best: view.sites[0].best.slice(1) }] })).toBeUndefined();
   expect(protocols.map(({ harms }) => harms.relay.strikes)).toEqual([2, 2]);
-  const others = { ...study, seeds: study.seeds.map((seed) => `not ${seed}`) };
-  const unpaired = await runFaultStudy({ ...view, study: others }, request, { folder, code: "1" });
-  expect(unpaired.protocols.map(({ harms }) => harms)).toEqual([{}, {}]);
 });
 
 it("a sweep injects faults with each protocol's best radio settings", async () => {
@@ -140,4 +142,22 @@ it("a sweep injects faults with each protocol's best radio settings", async () =
       expect(Math.abs(harms.jam.energyS)).toBeLessThan(600);
     }
   }
+});
+
+it("a relay that the scenario has lost is measured against the intact network, in a run and in a sweep", async () => {
+  const file = writeScenario("lost.yaml", SCENARIO);
+  const relayHarms = async (faults) => {
+    const request = { file, seed: undefined, set: [`faults=${faults}`, "protocols.mqtt=null"], seeds: undefined };
+    const folder = join(temporary.folder, "lost");
+    const { study } = await sweep(request, folder, "1");
+    const view = buildStudyView(study, concludeStudy(study, { isSpent: true }));
+    const reports = [
+      await runWithFaults(scenarioRun(request), resultOf(scenarioRun(request)), resultOf),
+      await runFaultStudy(view, request, { folder, code: "1" }),
+    ];
+    return reports.map(({ protocols }) => protocols[0].harms.relay);
+  };
+  const harms = await relayHarms("[{ who: main-relay, at: 0 s }]");
+  for (const { worstPdr } of harms) expect(worstPdr.faulted).toBeLessThan(worstPdr.undisturbed);
+  expect(harms).toEqual(await relayHarms("[]"));
 });

@@ -3,9 +3,9 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { sweepAnswer } from "../../../src/features/compare/index.ts";
-import { runFaultStudy } from "../../../src/features/sweep/fault-study.ts";
 import { loadFaultSummary, saveFaultSummary } from "../../../src/features/sweep/fault-summary-file.ts";
 import { sweep } from "../../../src/features/sweep/run-sweep.ts";
+import { runVariationStudy, USUAL_SEEDS } from "../../../src/features/sweep/variation-study.ts";
 import { measureFaultImpact } from "../../../src/features/variations/impact.ts";
 import type { FaultImpact, FaultImpactReport } from "../../../src/run/common-faults/fault-impact.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
@@ -33,25 +33,35 @@ protocols:
 repeat: { seeds: 2 }
 `;
 
-async function stressTest(name: string, set: string[], stress: { seeds: number } | undefined) {
+/** The options after a search. A large site keeps the study's own seeds. */
+const afterSearch = (isLarge = true) => ({ shortRuns: { isLarge, changesFor: () => ({}) } });
+
+async function stressTest(name: string, set: string[], options: object = afterSearch()) {
   const [file, folder] = [`${name}.yaml`, name].map((one) => join(temporary.folder, one));
   writeFileSync(file, SCENARIO);
   const request = { file, seed: undefined, set, seeds: undefined };
   const { study } = await sweep(request, folder, "1");
   const decision = concludeStudy(study, { isSpent: true });
   const view = buildStudyView(study, decision);
-  const broken = (await runFaultStudy(view, request, { folder, code: "1", stress }))!;
+  const broken = (await runVariationStudy(decision, view.sites, request, { folder, code: "1", ...options })).broken!;
   const harmsOf = (protocol: string, { protocols } = broken) =>
     protocols.find(({ id }) => study.arms.some((arm) => arm.id === id && arm.protocol === protocol))!.harms;
   return { study, decision, view, broken, folder, harmsOf };
 }
 
-it("tests each protocol's own relay and the outage on the given seeds, in each combination of factors", async () => {
-  const { view, broken, folder, harmsOf } = await stressTest("factors", ["sensor.every=5 min,10 min"], { seeds: 3 });
+it("tests each protocol's own relay and the outage on the usual seeds, in each combination of factors", async () => {
+  const { view, broken, folder, harmsOf } = await stressTest(
+    "factors",
+    ["sensor.every=5 min,10 min"],
+    afterSearch(false),
+  );
   const reports = [broken, ...broken.others!];
   expect(reports.map(({ factors }) => factors)).toEqual(view.sites.map(({ label }) => label));
   for (const report of reports) {
-    expect(harmsOf("weak", report)).toMatchObject({ gateway: { strikes: 3 }, relay: { strikes: 3 } });
+    expect(harmsOf("weak", report)).toMatchObject({
+      gateway: { strikes: USUAL_SEEDS },
+      relay: { strikes: USUAL_SEEDS },
+    });
     expect(Object.keys(harmsOf("weak", report))).toEqual(["gateway", "relay"]);
     expect(Object.keys(harmsOf("strong", report))).toEqual(["gateway"]);
     const { faulted, undisturbed } = harmsOf("weak", report).relay!.worstPdr!;
@@ -64,24 +74,35 @@ it("tests each protocol's own relay and the outage on the given seeds, in each c
 });
 
 it("says how many combinations the common faults leave out", async () => {
-  const { broken } = await stressTest("first", ["sensor.every=5 min,10 min"], undefined);
+  const { broken } = await stressTest("first", ["sensor.every=5 min,10 min"], { faults: true });
   expect([broken.others, broken.untestedCombinations]).toEqual([undefined, 1]);
 });
 
+it("adds jamming with --faults, and keeps the other results of every combination", async () => {
+  const set = ["sensor.every=5 min,10 min"];
+  const plain = await stressTest("added", set);
+  const { broken, harmsOf } = await stressTest("added", set, { ...afterSearch(), faults: true });
+  expect(broken.untestedCombinations).toBeUndefined();
+  for (const [before, after] of [
+    [plain.broken, broken],
+    [plain.broken.others![0], broken.others![0]],
+  ]) {
+    const { jam, ...others } = harmsOf("weak", after);
+    expect(jam).toBeDefined();
+    expect(others).toEqual(harmsOf("weak", before));
+  }
+});
+
 it("compares projections where the scenario follows lives", async () => {
-  const projected = await stressTest("projected", ["duration=5 h"], { seeds: 2 });
-  const followed = await stressTest("followed", ["duration=5 h", "lifetime={ kind: followed, horizon: 1 d }"], {
-    seeds: 2,
-  });
+  const projected = await stressTest("projected", ["duration=5 h"]);
+  const followed = await stressTest("followed", ["duration=5 h", "lifetime={ kind: followed, horizon: 1 d }"]);
   expect([projected.broken.isProjected, followed.broken.isProjected]).toEqual([undefined, true]);
   expect(projected.harmsOf("weak").relay!.worstLifetimeDays).toBeDefined();
   expect(followed.harmsOf("weak")).toEqual(projected.harmsOf("weak"));
 });
 
 it("warns only of a leader that collapses", async () => {
-  const { study, decision, view, broken } = await stressTest("warning", ["protocols.strong.payload=binary"], {
-    seeds: 2,
-  });
+  const { study, decision, view, broken } = await stressTest("warning", ["protocols.strong.payload=binary"]);
   const warningsWith = (position: number | "all", harm: Partial<FaultImpact>, leaders = 1) => {
     const protocols = broken.protocols.map((one, i) => ({
       ...one,

@@ -30,11 +30,10 @@ import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
 import type { AddedCell } from "../../study/conclusion/index.ts";
 import { selectInSweep } from "../../study/protocol-selection.ts";
 import type { RunnablePlan } from "../../study/runner.ts";
-import type { SensitivityPlan } from "../../study/sensitivity-plan.ts";
 import { computeCacheKeys, type KeyedSettings } from "../../study/store/cache-keys.ts";
 import type { PlanGrid } from "../../study/store/plan-cells.ts";
 import type { PlannedCell } from "../../study/store/sweep-store.ts";
-import { planFlip } from "../sensitivity/index.ts";
+import { type FlipPlan, planFlip, UNCHANGED } from "../variations/index.ts";
 
 export interface StudyRequest extends Request, Pick<RunnablePlan, "simulatesOutOfRange"> {
   /** `path=value`, or several values: `path=v1,v2`. */
@@ -43,6 +42,8 @@ export interface StudyRequest extends Request, Pick<RunnablePlan, "simulatesOutO
   readonly seeds: number | undefined;
   /** Adds a one-at-a-time sensitivity analysis. */
   readonly flip?: boolean;
+  /** The paths of the settings that a search chose, which that analysis leaves alone. */
+  readonly tuned?: readonly string[];
   /** The protocols to run; by default, all. */
   readonly only?: readonly string[] | undefined;
 }
@@ -53,7 +54,7 @@ export interface StudyPlan extends RunnablePlan {
   readonly opened: OpenedScenario;
   readonly varied: SweepDefinition & Pick<LoadedSweep, "tune">;
   /** The sensitivity analysis, if requested. */
-  readonly flip: SensitivityPlan | undefined;
+  readonly flip: FlipPlan | undefined;
   /** Input files of the cells generated so far. */
   readonly files: InputFiles;
   /** Hash of the plan's inputs: the same fingerprint and files give the same plan. */
@@ -115,7 +116,7 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
   const planned = grid.firstCells(axisGroups(protocolAxes));
   const cellAt = (index: number): Cell => ({ index, parameters: parametersAt(axes, grid.stepsAt(index)) });
   const first = cellAt(0);
-  const openFirst = (changes: Parameters) => tryOpen({ ...first.parameters, ...changes });
+  const openFirst = (changes: Parameters) => tryOpen(withChanges(first.parameters, changes));
   const openCell = (cell: Cell, values: Parameters = {}, changes: Parameters = {}, seed?: string): OpenedScenario => {
     const opened = tryOpen(withChanges({ ...cell.parameters, ...values }, changes), seed);
     if (!opened.ok) throw new ScenarioError(opened.problems.map((one) => inCell(one, cell)));
@@ -123,8 +124,8 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
   };
   const opened = openCell(first);
   const { scenario, files } = opened;
-  const flip = request.flip ? planFlip(file, axes, grid.count, openFirst) : undefined;
-  const variations = flip?.steps ?? [{ changes: {}, listed: {} }];
+  const flip = request.flip ? planFlip(file, axes, grid.count, openFirst, request.tuned) : undefined;
+  const variations = flip?.steps ?? [UNCHANGED];
   const cellCount = grid.count * variations.length;
   const hashes = files.map(({ sha256 }) => sha256);
   const fingerprintInputs: unknown[] = [scenario.sha256, scenario.readable, axes, except, hashes];
@@ -167,12 +168,13 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
       return { world, arms: arms.filter((arm) => arm.protocol === protocol) };
     },
     *cells(onProgress) {
-      for (const [step, { changes, listed }] of variations.entries()) {
+      for (const [step, { changes }] of variations.entries()) {
         for (const [position, index] of planned.entries()) {
           onProgress?.(step * planned.length + position, variations.length * planned.length);
           const cell = cellAt(index);
-          const keys = keysOf(openCell(cell, changes));
-          yield { index: step * grid.count + index, parameters: { ...cell.parameters, ...listed }, ...keys };
+          const keys = keysOf(openCell(cell, {}, changes));
+          const parameters = { ...cell.parameters, ...flip?.ownValues, ...changes };
+          yield { index: step * grid.count + index, parameters, ...keys };
         }
       }
     },

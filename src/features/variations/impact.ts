@@ -1,7 +1,7 @@
 /** Common faults as variations: measures their impact on protocols from paired runs with and without each. */
 
 import { US_PER_S } from "../../../models/base/units.ts";
-import type { FaultImpact, ProtocolFaultImpact, WorstSeed } from "../../run/common-faults/fault-impact.ts";
+import type { FaultImpact, WorstSeed } from "../../run/common-faults/fault-impact.ts";
 import { isMainRelayDestroyed, relayLoss } from "../../run/common-faults/relay-loss.ts";
 import type { AlarmOutcome } from "../../run/result.ts";
 import type { FileTexts } from "../../run/setup/file-texts.ts";
@@ -11,13 +11,11 @@ import { collectFiles } from "../../scenario/file-references.ts";
 import { scenarioOfProtocols } from "../../scenario/network-overrides.ts";
 import { parseTimeUs } from "../../scenario/quantity.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
-import { toSweptValue } from "../../scenario/sweep/format-value.ts";
 import { countRunMisses } from "../../study/miss-count.ts";
 import type { Arm, Measures, Parameters, Study } from "../../study/study.ts";
 import { type CommonFault, commonFaults, OUTAGE_RUN_S, relayFaultInWarmup } from "./common-faults.ts";
 import { losesRelay } from "./conditions.ts";
 import { faultsOf } from "./run-variations.ts";
-import { armsUnder, type Variation } from "./variation.ts";
 
 /** Seeds per fault and protocol. Our choice: a fault recurs many times in each run. */
 export const MAX_FAULT_SEEDS = 3;
@@ -57,84 +55,6 @@ export function faultRunChanges({ settings }: Scenario, mayLengthen = false): Pa
   const hasSeries = collectFiles(settings, "").some(({ path }) => path.includes("sensor"));
   const isShort = mayLengthen && duration !== undefined && duration < neededS * US_PER_S && !hasSeries;
   return { ...(lifetime?.kind === "followed" && { lifetime: null }), ...(isShort && { duration: `${neededS} s` }) };
-}
-
-/** The variation that adds a fault to a scenario's own. Recovery is measured only for the added one. */
-export function faultVariation({ faults }: CommonFault, scenario?: Scenario): Variation {
-  const existing = (scenario?.readable.faults ?? []) as readonly object[];
-  const ignored = existing.map((one) => ({ ...one, recovery: "ignored" }));
-  return { path: "faults", value: toSweptValue([...ignored, ...faults]) };
-}
-
-/** An arm of a study, and the faults to inject into it. */
-export interface FaultTrial {
-  readonly arm: Arm;
-  readonly label: string;
-  readonly faults: readonly CommonFault[];
-}
-
-/**
- * Measures each arm under its faults. Arms share a sweep where they can, so that threads start less often.
- * @param simulate sweeps the arms over the faults' variations; `undefined` abandons the measurement
- * @param simulateBaseline runs the arms without faults, where the study's own runs cannot serve
- */
-export async function measureFaults(
-  study: Study,
-  trials: readonly FaultTrial[],
-  simulate: (arms: readonly Arm[], faults: readonly CommonFault[]) => Promise<Study | undefined>,
-  simulateBaseline?: (arms: readonly Arm[]) => Promise<Study>,
-): Promise<readonly ProtocolFaultImpact[] | undefined> {
-  const impactsByArm = new Map<Arm, ProtocolFaultImpact["harms"]>();
-  for (const group of groupCompatible(trials.filter(({ faults }) => faults.length > 0))) {
-    const [arms, { faults }] = [group.map(({ arm }) => arm), group[0]!];
-    const baseline = await simulateBaseline?.(arms);
-    const faulted = await simulate(arms, faults);
-    if (faulted === undefined) return undefined;
-    const variations = faults.map((fault) => faultVariation(fault));
-    const results = variations.map((one) => ({ ...faulted, arms: armsUnder(faulted, variations, one) }));
-    for (const arm of arms) {
-      const undisturbed =
-        baseline === undefined ? arm : baseline.arms.find(({ protocol }) => protocol === arm.protocol);
-      if (undisturbed !== undefined) impactsByArm.set(arm, impactsOn(undisturbed, baseline ?? study, faults, results));
-    }
-  }
-  return trials.map(({ arm, label }) => ({ id: arm.id, label, harms: impactsByArm.get(arm) ?? {} }));
-}
-
-/** Groups trials that have the same faults and no conflicting tuned parameters. */
-function groupCompatible(trials: readonly FaultTrial[]): readonly (readonly FaultTrial[])[] {
-  const faultNames = ({ faults }: FaultTrial) => faults.map(({ name }) => name).join();
-  const areCompatible = (a: FaultTrial, b: FaultTrial) =>
-    faultNames(a) === faultNames(b) &&
-    Object.entries(a.arm.choices).every(([path, value]) => (b.arm.choices[path] ?? value) === value);
-  const groups: FaultTrial[][] = [];
-  for (const trial of trials) {
-    const group = groups.find((members) => members.every((other) => areCompatible(trial, other)));
-    if (group === undefined) groups.push([trial]);
-    else group.push(trial);
-  }
-  return groups;
-}
-
-/**
- * Returns the impact of each fault on an arm of a study.
- * @param results one for each fault, on some of the study's seeds
- */
-export function impactsOn(
-  arm: Arm,
-  { seeds, durationS, warmupS = 0 }: Study,
-  faults: readonly CommonFault[],
-  results: readonly Pick<Study, "arms" | "seeds">[],
-): ProtocolFaultImpact["harms"] {
-  const impacts = faults.flatMap(({ name, occurrences: strikes }, i) => {
-    const faulted = results[i]!.arms.find(({ protocol }) => protocol === arm.protocol);
-    const indices = results[i]!.seeds.map((seed) => seeds.indexOf(seed));
-    const baseline = { worlds: indices.map((at) => arm.worlds[at]), fates: indices.map((at) => arm.fates?.[at]) };
-    const timing = { strikes, durationS: durationS - warmupS, isPermanent: name === "relay" };
-    const impact = faulted && measureFaultImpact(faulted, baseline, timing);
-    return impact === undefined ? [] : [[name, impact]];
-  });
-  return Object.fromEntries(impacts);
 }
 
 /** Results by seed index. */

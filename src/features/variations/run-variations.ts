@@ -12,12 +12,15 @@ import { type Arm, armKey, type Parameters, parametersOf, type Study } from "../
 
 /** A named set of changes to a scenario. */
 export interface Variation {
-  /** It completes "with …". */
+  /** The name of a condition completes "with …". Advice names a variation by a whole phrase: "on TelosB boards". */
   readonly name: string;
   readonly changes: Parameters;
   /** These faults join the scenario's own. */
   readonly faults?: readonly FreeSettings[];
 }
+
+/** The scenario itself, for lists that need a baseline. */
+export const UNCHANGED: Variation = { name: "no change", changes: {} };
 
 /** Whether two faults do the same to the same nodes, whenever they start. */
 export function isSameFault(one: FreeSettings, other: FreeSettings): boolean {

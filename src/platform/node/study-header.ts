@@ -12,7 +12,7 @@ import { findUnspecifiedInputs } from "../../scenario/unspecified.ts";
 import type { RunMetadata } from "../../study/job.ts";
 import { selectionOverrides } from "../../study/protocol-selection.ts";
 import { findOpenLadders } from "../../study/search/space/open-ladders.ts";
-import type { SensitivityPlan } from "../../study/sensitivity-plan.ts";
+import type { PlannedFlip } from "../../study/sensitivity-plan.ts";
 import { canonicalJson } from "../../study/store/canonical-json.ts";
 import { addJsonChecksum, verifyJsonChecksum } from "../../study/store/checksums.ts";
 import { STUDY_KEY } from "../../study/store/plan-identity.ts";
@@ -29,7 +29,7 @@ interface HeaderSource {
   readonly request: Request & { readonly flip?: boolean; readonly only?: readonly string[] | undefined };
   readonly opened: OpenedScenario;
   readonly varied: Pick<StudyHeader, "axes">;
-  readonly flip: SensitivityPlan | undefined;
+  readonly flip: { readonly planned: PlannedFlip } | undefined;
 }
 
 /** Builds the header of a study over these seeds. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
 import type { VariantCatalogue } from "../../../models/base/parameters.ts";
-import { planFlip } from "../../../src/features/sensitivity/index.ts";
-import { findAcceleratorRanges } from "../../../src/features/sensitivity/ranges.ts";
+import { planFlip } from "../../../src/features/variations/flip.ts";
+import { findAcceleratorRanges } from "../../../src/features/variations/flip-ranges.ts";
 import { run } from "../../../src/run/run.ts";
 import { findAssumedFigures } from "../../../src/run/setup/assumed-figures.ts";
 import { describeAssumedFigure } from "../../../src/run/setup/assumptions.ts";

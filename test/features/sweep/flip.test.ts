@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { codeIdentity } from "../../../src/bundle/code-identity.ts";
 import { loadStoredStudy } from "../../../src/features/stored-sweep/stored-study.ts";
+import { sweepInFolder } from "../../../src/features/sweep/index.ts";
 import { sweep } from "../../../src/features/sweep/run-sweep.ts";
 import { planStudy } from "../../../src/features/sweep/study-plan.ts";
 import { called } from "../../cli/call.ts";
@@ -68,6 +69,32 @@ describe("a sensitivity sweep (--flip)", () => {
     const { flip, cellCount } = planStudy(request(["protocols.resonance.threshold=0.1,0.2"]));
     expect(cellCount).toBe(2 * flip.steps.length);
     expect(flip.planned.cells).toBe(2);
+  });
+
+  it("leaves tuned settings alone, and adds up with conditions and faults", async () => {
+    const text = `title: tuned
+duration: 30 min
+routing: known
+nodes: { count: 2, placement: { kind: line, spacing: 10 m } }
+radio: { kind: ieee802154, listening: lpl }
+sensor: { kind: vibration, every: 5 min }
+protocols: [mqtt-sn]
+verdict: { by: lifetime, require: [overallNrmse <= 0.5, p90 latency <= 2 s], also: { losses: { channel.loss: 5 % } } }
+tune: { seeds: 2, budget: 8 }
+`;
+    const tuned = { ...request(), text, seeds: 2 };
+    const options = { workers: 1, faults: true, hasPage: false };
+    const { study, report } = await sweepInFolder(tuned, join(folder, "tuned"), options);
+    const namesOf = (all) => all.map(({ name }) => name);
+    expect(namesOf(planStudy(tuned).flip.planned.ranges)).toEqual(
+      expect.arrayContaining(["listening interval", "payload"]),
+    );
+    const varied = namesOf(study.flip.ranges);
+    expect(varied).toContain("frame loss");
+    for (const name of ["listening interval", "poll interval", "payload"]) expect(varied).not.toContain(name);
+    expect(namesOf(study.conditions)).toEqual(expect.arrayContaining(["losses", "weak links"]));
+    expect(report.view.flip).toBeDefined();
+    expect(Object.keys(report.view.broken.protocols[0].harms)).toEqual(["gateway", "jam"]);
   });
 
   it("leaves the plan unchanged without the flag", () => {

@@ -1,25 +1,16 @@
 /** Tests a recommendation's protocols under faults of the gateway, a relay and the channel. */
 
-import {
-  type CommonFault,
-  commonFaults,
-  faultVariation,
-  MAX_FAULT_SEEDS,
-  measureFaults,
-  oneAtATime,
-} from "../../../features/variations/index.ts";
+import { type CommonFault, commonFaults, impactOf, MAX_FAULT_SEEDS } from "../../../features/variations/index.ts";
 import { openScenarioText } from "../../../platform/node/scenario-file.ts";
 import type { FaultImpactReport } from "../../../run/common-faults/fault-impact.ts";
 import { relayLoss } from "../../../run/common-faults/relay-loss.ts";
 import { buildWorld } from "../../../run/setup/world.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
-import type { Arm } from "../../../study/study.ts";
 import type { AdviceEvaluation } from "./evaluation.ts";
 import { topologyScenario } from "./power-plan.ts";
 import { tableColumns } from "./recommendation.ts";
-import { renderScenario, type StagePlan } from "./scenario.ts";
-import { appliesTo } from "./search-space.ts";
 import type { StageRunner } from "./stages.ts";
+import { runVariationStage } from "./variations.ts";
 
 /** Simulation budget, as a share of the runs so far. */
 const BUDGET_SHARE = 0.1;
@@ -40,17 +31,16 @@ export async function runFaultStage(
   const protocols = tableColumns(evaluation).toSorted((a, b) => Number(b === selected) - Number(a === selected));
   const { seedCount, pairs } = planFaultRuns(protocols, faults, Math.floor(BUDGET_SHARE * runsSoFar));
   const seeds = study.seeds.slice(0, seedCount);
-  const trials = protocols.map((protocol) => ({
-    ...protocol,
-    faults: pairs.filter((pair) => pair.protocol === protocol).map(({ fault }) => fault),
-  }));
-  const impacts = await measureFaults(study, trials, async (arms, faultSubset) => {
-    if (runner.isExpired) return undefined;
-    const scenario = renderScenario(question, { ...faultPlan(plan, arms, faultSubset), seeds });
-    const result = await runner.run("break", scenario);
-    return result.isWhole ? result.study : undefined;
+  const trials = pairs.map(({ protocol: { arm }, fault }) => ({ arm, variation: { ...fault, changes: {} } }));
+  const results = await runVariationStage("break", { question, plan: { ...plan, seeds } }, trials, runner);
+  if (results === undefined) return undefined;
+  const impacts = protocols.map(({ arm, label }) => {
+    const harms = pairs.flatMap(({ protocol, fault }, at) => {
+      const impact = protocol.arm === arm && results[at] && impactOf(fault, results[at], arm, study);
+      return impact ? [[fault.name, impact]] : [];
+    });
+    return { id: arm.id, label, harms: Object.fromEntries(harms) };
   });
-  if (impacts === undefined) return undefined;
   const losses = (question.relays === 0 ? [] : seeds).flatMap((seed) => {
     const topology = topologyScenario(question.world, question.nodes);
     const opened = openScenarioText(topology, { file: runner.scenarioPath("judge"), seed, set: [] });
@@ -74,15 +64,4 @@ export function planFaultRuns<Protocol>(
     protocols.flatMap((protocol) => faultSubset.map((fault) => ({ protocol, fault }))),
   );
   return { seedCount, pairs: candidates.slice(0, Math.floor(simulations / seedCount)) };
-}
-
-/** The confirmation stage's plan, reduced to some arms at their own settings and swept over faults. */
-function faultPlan(plan: StagePlan, arms: readonly Arm[], faults: readonly CommonFault[]): StagePlan {
-  const protocols = arms.map(({ protocol }) => protocol);
-  const settings: StagePlan["fixed"] = Object.assign({}, plan.fixed, ...arms.map(({ choices }) => choices));
-  const applicable = Object.entries(settings).filter(([path]) => protocols.some((name) => appliesTo(path, name)));
-  const variations = faults.map((fault) => faultVariation(fault));
-  // A single fault makes no axis.
-  const fixed = { ...Object.fromEntries(applicable), faults: variations[0]!.value };
-  return { ...plan, protocols, fixed, varied: oneAtATime(variations).varied };
 }

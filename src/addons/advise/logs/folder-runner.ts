@@ -94,11 +94,15 @@ export class FolderRunner implements StageRunner {
   }
 
   /** Runs a scenario with its sweep, reusing stored results. */
-  async run(stage: Stage, scenario: string, { seeds, isEnough, isNeeded }: StageRequest = {}): Promise<StageResult> {
+  async run(
+    stage: Stage,
+    scenario: string,
+    { seeds, isEnough, isNeeded, plan }: StageRequest = {},
+  ): Promise<StageResult> {
     const { folder, code, onProgress, signal } = this.options;
     const request = { file: this.write(stage, scenario), seed: undefined, set: [], seeds };
     const deadline = this.controller.signal;
-    return await sweep(request, join(folder, this.stagePaths(stage)[1]), code, {
+    return await sweep(plan ?? request, join(folder, this.stagePaths(stage)[1]), code, {
       threads: this.threads,
       isEnough,
       ...(isNeeded && this.name === undefined ? { signal, deadline } : { signal: deadline }),

@@ -1,7 +1,9 @@
 /** Generates editable scenario files for the stages of a question. */
 import { parse, stringify } from "yaml";
 import type { FreeSettings } from "../../../scenario/description.ts";
+import { valueAt } from "../../../scenario/load.ts";
 import type { Parameters, SweptValue } from "../../../scenario/sweep/axis.ts";
+import { toSweptValue } from "../../../scenario/sweep/format-value.ts";
 import type { LogParts } from "./log-parts.ts";
 import type { AdviceQuestion } from "./question.ts";
 import type { TunedParameter } from "./search-space.ts";
@@ -13,8 +15,8 @@ export interface StagePlan {
   readonly fixed: Parameters;
   /** Settings that are varied. */
   readonly varied: readonly TunedParameter[];
-  /** Conditions that exclude combinations. */
-  readonly except?: readonly string[];
+  /** Combinations to sweep, which all have the same paths. */
+  readonly rows?: readonly Parameters[];
   /** Parts of the log; `undefined` for all of it. */
   readonly parts: LogParts | undefined;
   readonly seed: string;
@@ -25,7 +27,36 @@ export interface StagePlan {
 const COMMENT = ` Written by "resonance advise". Adjust it to your deployment, then: npx resonance run FILE, or npx resonance sweep FILE`;
 
 /** Renders a stage's scenario as YAML. */
-export function renderScenario({ world, protocols }: AdviceQuestion, plan: StagePlan): string {
+export function renderScenario(question: AdviceQuestion, plan: StagePlan): string {
+  const rows = [...new Map(plan.rows?.map((row) => [JSON.stringify(row), row])).values()];
+  const columns = Object.keys(rows[0] ?? {}).map((path) => ({ path, values: rows.map((row) => row[path]) }));
+  const toLists = (axes: StagePlan["varied"]) =>
+    Object.fromEntries(
+      axes.flatMap(({ path, values }) => (new Set(values).size > 1 ? [[path, values.map(parseValue)]] : [])),
+    );
+  const together = toLists(columns);
+  const sweep = { ...toLists(plan.varied), ...(Object.keys(together).length > 1 ? { together } : together) };
+  const common = Object.entries(rows[0] ?? {}).filter(([path]) => !(path in together));
+  const document = {
+    ...stageSettings(question, { ...plan, fixed: { ...plan.fixed, ...Object.fromEntries(common) } }),
+    ...(Object.keys(sweep).length > 0 && { sweep }),
+    ...(plan.seeds && { repeat: { seeds: plan.seeds } }),
+  };
+  return `#${COMMENT}\n${stringify(document, { lineWidth: 120, flowCollectionPadding: true })}`;
+}
+
+/** Gives all rows the same paths. A row gets the stage's own value where it has none, or `null` for the default. */
+export function completeRows(
+  question: AdviceQuestion,
+  plan: StagePlan,
+  rows: readonly Parameters[],
+): readonly Parameters[] {
+  const settings = stageSettings(question, plan);
+  const own = rows.flatMap(Object.keys).map((path) => [path, toSweptValue(valueAt(settings, path.split(".")))]);
+  return rows.map((row) => ({ ...Object.fromEntries(own), ...row }));
+}
+
+function stageSettings({ world, protocols }: AdviceQuestion, plan: StagePlan): FreeSettings {
   const { title, description, seed: _seed, sensor, nodes, ...others } = world;
   let settings: FreeSettings = {
     title,
@@ -41,17 +72,7 @@ export function renderScenario({ world, protocols }: AdviceQuestion, plan: Stage
   };
   for (const [path, value] of Object.entries(plan.fixed))
     settings = withSetting(settings, path.split("."), parseValue(value));
-  const varied = plan.varied.filter(({ values }) => values.length > 1);
-  const sweep = {
-    ...Object.fromEntries(varied.map(({ path, values }) => [path, values.map(parseValue)])),
-    ...(plan.except !== undefined && plan.except.length > 0 && { except: plan.except }),
-  };
-  const document = {
-    ...settings,
-    ...(varied.length > 0 && { sweep }),
-    ...(plan.seeds && { repeat: { seeds: plan.seeds } }),
-  };
-  return `#${COMMENT}\n${stringify(document, { lineWidth: 120, flowCollectionPadding: true })}`;
+  return settings;
 }
 
 /** Parses swept values that are groups ("{kind: csl, period: 1 s}") or lists. */

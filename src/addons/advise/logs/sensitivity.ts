@@ -1,24 +1,17 @@
 /** Sensitivity analysis: checks whether the recommendation holds when a default assumption changes. */
 
-import {
-  armsUnder,
-  type DescribedVariation,
-  doubleSpacing,
-  oneAtATime,
-  siteExponents,
-} from "../../../features/variations/index.ts";
+import type { Variation } from "../../../features/variations/index.ts";
 import { builtInCatalogues } from "../../../scenario/built-in-catalogues.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import { compare, POLICIES } from "../../../study/comparison-policies.ts";
-import { findIneligibleArms, runCost } from "../../../study/conclusion/index.ts";
-import { type Arm, completedRuns } from "../../../study/study.ts";
+import { judgeCondition } from "../../../study/conclusion/index.ts";
+import type { ConditionOutcome } from "../../../study/study.ts";
 import type { Deployment } from "./deployment.ts";
 import type { AdviceEvaluation } from "./evaluation.ts";
 import { selectParts } from "./log-parts.ts";
 import { minKeepAliveUs } from "./power-plan.ts";
-import type { AdviceQuestion } from "./question.ts";
-import { renderScenario } from "./scenario.ts";
 import type { StageRunner } from "./stages.ts";
+import { doubleSpacing, runVariationStage, siteExponents } from "./variations.ts";
 
 /** A variation, and whether the recommended protocol still matches the best under it. */
 export interface AdviceVariation {
@@ -33,42 +26,36 @@ const SAMPLES = 10_000;
 
 /** Tries each change separately with one seed. Skips boards that cannot be simulated. */
 export async function testSensitivity(
-  { answer, best, question, plan }: AdviceEvaluation,
-  deployment: Deployment,
+  { answer, best, conclusion, question, plan }: AdviceEvaluation,
+  { areaM, board }: Deployment,
   runner: StageRunner,
 ): Promise<readonly AdviceVariation[]> {
-  const variations = listVariations(question, deployment);
-  const [leader] = best;
-  if (variations.length === 0 || leader === undefined || answer.recommended.length === 0) return [];
-  const { readings, nodes, power } = question;
-  const fixed = { ...plan.fixed, ...Object.assign({}, ...best.map(({ arm }) => arm.choices), leader.arm.choices) };
-  const keepAliveUs = minKeepAliveUs(power, [fixed[power.radio.path]]);
-  const parts = selectParts(readings, { samples: SAMPLES, nodes, keepAliveUs });
-  const scenario = renderScenario(question, { ...plan, fixed, parts, ...oneAtATime(variations) });
-  const { study, isWhole } = await runner.run("vary", scenario);
-  if (!isWhole) return [];
-  const cost = ({ worlds }: Arm) => runCost(worlds[0]!, "firstBattery");
+  const { world, readings, nodes, power } = question;
+  const ofRange = [...(areaM === undefined ? doubleSpacing(world) : []), ...siteExponents(world)];
+  const variations = [...ofRange, ...(board === undefined ? [otherBoard(world)] : [])];
+  if (best.length === 0 || answer.recommended.length === 0) return [];
+  const radios = best.map(({ arm }) => ({ ...plan.fixed, ...arm.choices })[power.radio.path]);
+  const parts = selectParts(readings, { samples: SAMPLES, nodes, keepAliveUs: minKeepAliveUs(power, radios) });
+  const trials = variations.flatMap((variation) => best.map(({ arm }) => ({ arm, variation })));
+  const results = await runVariationStage("vary", { question, plan: { ...plan, parts } }, trials, runner);
+  if (results === undefined) return [];
+  const betterSign = conclusion.rule.question.objective.isMoreBetter ? 1 : -1;
   return variations.flatMap((variation): AdviceVariation | AdviceVariation[] => {
-    const arms = armsUnder(study, variations, variation).filter((arm) => completedRuns(arm).length > 0);
-    if (arms.length === 0 && variation.changesRange)
-      return { words: variation.words, holds: false, isOutOfReach: true };
-    const leaderArm = arms.find(({ protocol }) => protocol === leader.arm.protocol);
-    if (leaderArm === undefined) return [];
-    const failures = findIneligibleArms(arms, question.mayMiss);
-    const isBetter = (arm: Arm) =>
-      !failures.has(arm) && compare(cost(arm), cost(leaderArm), POLICIES.protocolVariation) < 0;
-    return { words: variation.words, holds: !failures.has(leaderArm) && !arms.some(isBetter) };
+    const words = variation.name;
+    const arms = results.flatMap((arm, at) => (arm && trials[at].variation === variation ? arm : []));
+    const outcomes = judgeCondition(conclusion, arms).filter(({ status }) => status !== "failed");
+    if (outcomes.length === 0 && ofRange.includes(variation)) return { words, holds: false, isOutOfReach: true };
+    const leader = outcomes.find(({ id }) => id === best[0].arm.id);
+    if (leader === undefined) return [];
+    // One seed allows no paired test, so a wider margin takes its place.
+    const isBetter = ({ status, objective }: ConditionOutcome) =>
+      status === "met" &&
+      compare(objective ?? Infinity, leader.objective ?? Infinity, POLICIES.protocolVariation) === betterSign;
+    return { words, holds: leader.status === "met" && !outcomes.some(isBetter) };
   });
 }
 
-/** Plausible alternatives to the settings that the user left open. */
-function listVariations({ world }: AdviceQuestion, { areaM, board }: Deployment): readonly DescribedVariation[] {
-  const isTelosB = (world.nodes as FreeSettings).board === "telosb";
-  const [usual, value] = isTelosB ? (["telosb", "nrf52840"] as const) : (["nrf52840", "telosb"] as const);
-  const words = `with another board (${builtInCatalogues.boards[value].name})`;
-  return [
-    ...(areaM === undefined ? doubleSpacing(world) : []),
-    ...siteExponents(world),
-    ...(board === undefined ? [{ path: "nodes.board", usual, value, words }] : []),
-  ];
+function otherBoard({ nodes }: FreeSettings): Variation {
+  const board = (nodes as FreeSettings).board === "telosb" ? "nrf52840" : "telosb";
+  return { name: `with another board (${builtInCatalogues.boards[board].name})`, changes: { "nodes.board": board } };
 }

@@ -1,4 +1,5 @@
 /** Interface for running the simulation stages of a recommendation, in a folder or in memory. */
+import type { StudyPlan } from "../../../features/sweep/study-plan.ts";
 import type { StudyOutcome } from "../../../study/runner.ts";
 import type { Study } from "../../../study/study.ts";
 
@@ -11,6 +12,8 @@ export interface StageRequest {
   readonly isEnough?: (study: Study) => boolean;
   /** Run at least one seed regardless of the time limit, since the answer depends on it. */
   readonly isNeeded?: boolean;
+  /** The cells to run, if not the scenario's whole sweep. */
+  readonly plan?: StudyPlan;
 }
 
 /** The results, and whether all requested runs finished. */

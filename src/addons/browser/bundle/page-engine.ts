@@ -44,7 +44,7 @@ const SOURCE_SUBSTITUTES: { readonly [source: string]: string } = {
 /** Result pages cover only their own scenario, so they omit the log adviser and the sensitivity analysis. */
 const RESULTS_PAGE_SUBSTITUTES: typeof SOURCE_SUBSTITUTES = {
   [here("../page/engine/upload-requests.ts")]: here("../platform/substitutes/upload-requests.ts"),
-  [here("../../../features/sensitivity/index.ts")]: here("../platform/substitutes/sensitivity.ts"),
+  [here("../../../features/variations/flip.ts")]: here("../platform/substitutes/sensitivity.ts"),
   [here("../../../study/sensitivity-analysis.ts")]: here("../platform/substitutes/sensitivity.ts"),
 };
 

@@ -3,7 +3,6 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { planFaultRuns, runFaultStage } from "../../../../src/addons/advise/logs/fault-stage.ts";
 import { noFaultsNote } from "../../../../src/addons/advise/logs/hints.ts";
-import { planStudyFromText } from "../../../../src/features/sweep/study-plan.ts";
 import { commonFaults } from "../../../../src/features/variations/common-faults.ts";
 
 /** The standard faults for a run of one day. The first two are a gateway outage ("gateway") and jamming ("jam"). */
@@ -53,27 +52,26 @@ async function runStage({ hasSameSettings, isComplete = true }) {
   const best = arms.map((arm) => ({ arm, label: arm.protocol }));
   const protocols = Object.fromEntries(names.map((name) => [name, {}]));
   const studySizes = [];
-  const run = async (_stage, text) => {
-    const { varied, opened, cellCount, seeds } = planStudyFromText(text, { file: "faults.yaml", set: [] });
-    const ran = Object.keys(opened.scenario.settings.protocols);
-    studySizes.push(ran.length * cellCount);
-    const faultArms = ran.flatMap((protocol) =>
-      varied.axes[0].steps.map(([faults]) => ({ protocol, circumstances: { faults }, worlds: [{ energyJ: 2 }] })),
-    );
-    return { study: { axes: varied.axes, arms: faultArms, seeds }, isWhole: isComplete };
+  const run = async (_stage, _text, { plan }) => {
+    const ran = plan.cells().map(({ arms: [{ key, protocol }] }) => ({ id: key, protocol, worlds: [{ energyJ: 2 }] }));
+    studySizes.push(ran.length);
+    return { study: { arms: ran }, isWhole: isComplete };
   };
   const recommendation = {
     ...{ best, selected: best[1], answer: { recommended: names }, study: { durationS: 86_400, seeds: ["1"], arms } },
-    ...{ question: { world: SCENARIO, protocols, relays: 0, nodes: 3 }, plan: { fixed: {}, varied: [], seed: "1" } },
+    ...{
+      question: { world: SCENARIO, protocols, relays: 0, nodes: 3 },
+      plan: { protocols: names, fixed: {}, varied: [], seed: "1" },
+    },
   };
   // The budget is a tenth of the 40 runs so far: 4 runs, or two protocols with two faults each.
-  return { result: await runFaultStage(recommendation, 40, { run, isExpired: false }), studySizes };
+  return { result: await runFaultStage(recommendation, 40, { run, scenarioPath: () => "faults.yaml" }), studySizes };
 }
 
-it("simulates protocols with the same radio settings together", async () => {
+it("simulates all protocols in one study, whatever their settings", async () => {
   const alike = await runStage({ hasSameSettings: true });
   expect(alike.studySizes).toEqual([4]);
-  expect((await runStage({ hasSameSettings: false })).studySizes).toEqual([2, 2]);
+  expect((await runStage({ hasSameSettings: false })).studySizes).toEqual([4]);
   expect(alike.result.protocols.map(({ id }) => id)).toEqual(["resonance", "mqtt"]);
   for (const { harms } of alike.result.protocols) expect(Object.keys(harms)).toEqual(["gateway", "jam"]);
 });

@@ -112,7 +112,7 @@ function reversalLines({ trials, selected, reversals }: RadioRanking): readonly 
     if (trial === first) return trial.variations.filter(({ life }) => life.meetsTarget);
     return selected.includes(trial) ? [] : trial.variations.filter(({ variation }) => !variation.isCommon);
   });
-  const labels = new Set(relevant.map(({ variation }) => variation.words));
+  const labels = new Set(relevant.map(({ variation }) => variation.name));
   const conditions = joinList([`in each of ${trials[0]!.lives.length} simulations`, ...labels]);
   return [`The choice of radio also holds ${conditions}.`];
 }

@@ -47,7 +47,11 @@ function byRadioChange([first, ...tied]: readonly RadioTrial[], rivals: readonly
   const reversalsOf = (varied: RadioTrial, winner: RadioTrial, isReversed: (life: Lifetime) => boolean) =>
     varied.variations
       .filter(({ variation, life }) => !variation.isCommon && isReversed(life))
-      .map(({ variation: { words } }) => ({ words, radio: varied.technology.name, better: winner.technology.name }));
+      .map(({ variation: { name } }) => ({
+        words: name,
+        radio: varied.technology.name,
+        better: winner.technology.name,
+      }));
   return [
     ...(second === undefined ? [] : reversalsOf(first!, second, (life) => isClearlyBetter(second.baseline, life))),
     ...rivals.flatMap((rival) => reversalsOf(rival, rival, (life) => isClearlyBetter(life, first!.baseline))),
@@ -56,8 +60,8 @@ function byRadioChange([first, ...tied]: readonly RadioTrial[], rivals: readonly
 
 function byCommonChange(trials: readonly RadioTrial[], [first]: readonly RadioTrial[]): readonly Reversal[] {
   const common = trials.flatMap(({ variations }) => variations.filter(({ variation }) => variation.isCommon));
-  return [...new Set(common.map(({ variation }) => variation.words))].flatMap((one) => {
-    const changedIn = ({ variations }: RadioTrial) => variations.find(({ variation }) => variation.words === one);
+  return [...new Set(common.map(({ variation }) => variation.name))].flatMap((one) => {
+    const changedIn = ({ variations }: RadioTrial) => variations.find(({ variation }) => variation.name === one);
     const lifeOf = (technology: RadioTrial): Lifetime => changedIn(technology)?.life ?? NO_LIFETIME;
     const [best] = trials.toSorted((a, b) => compareLifetimes(lifeOf(a), lifeOf(b), POLICIES.exact));
     if (best === undefined || !isClearlyBetter(lifeOf(best), lifeOf(first!))) return [];

@@ -1,12 +1,6 @@
 /** Evaluates one radio on a log: finds its best protocol, then varies one assumption at a time. */
 
-import {
-  armsUnder,
-  type DescribedVariation,
-  doubleSpacing,
-  oneAtATime,
-  siteExponents,
-} from "../../../../features/variations/index.ts";
+import { UNCHANGED, type Variation } from "../../../../features/variations/index.ts";
 import { builtInCatalogues } from "../../../../scenario/built-in-catalogues.ts";
 import type { FreeSettings } from "../../../../scenario/description.ts";
 import type { Parameters } from "../../../../scenario/sweep/axis.ts";
@@ -22,9 +16,10 @@ import { renderScenario } from "../scenario.ts";
 import { searchSettings } from "../search.ts";
 import type { StageRunner } from "../stages.ts";
 import { safeThresholds } from "../thresholds.ts";
+import { doubleSpacing, runVariationStage, siteExponents } from "../variations.ts";
 import { armLifetime, compareLifetimes, type Lifetime, NO_LIFETIME } from "./lifetime.ts";
 
-interface RadioVariation extends DescribedVariation {
+interface RadioVariation extends Variation {
   /** Whether it applies to all radios alike. */
   readonly isCommon?: true;
   /** What the radio needs then, and did not before: ", if relays are mains-powered". */
@@ -41,16 +36,16 @@ function listVariations(
   const board = questionBoard(question);
   const otherBoards = Object.entries(builtInCatalogues.boards)
     .filter(([name, { radios }]) => name !== board && technology.radio in radios)
-    .map(([value]) => ({ path: "nodes.board", usual: board, value, words: `on ${boardName(value)} boards` }));
+    .map(([value]) => ({ name: `on ${boardName(value)} boards`, changes: { "nodes.board": value } }));
   const { path, values, labels } = power.radio;
-  const dutyCycles = values
-    .slice(1)
-    .map((value, i) => ({ path, usual: values[i]!, value, words: `if nodes ${labels![i + 1]}` }));
+  const next = values.indexOf(fixed[path]) + 1;
   const proviso = technology.devices === undefined && power.kind === "direct" ? ", if relays are mains-powered" : "";
   return [
     ...otherBoards.slice(0, 1),
-    ...dutyCycles.filter(({ usual }) => usual === fixed[path]),
-    ...(technology.others ?? []),
+    ...(next > 0 && next < values.length
+      ? [{ name: `if nodes ${labels![next]}`, changes: { [path]: values[next] } }]
+      : []),
+    ...(technology.others ?? []).map(({ words, path, value }) => ({ name: words, changes: { [path]: value } })),
     ...[...doubleSpacing(world), ...siteExponents(world)].map((one) => ({ ...one, isCommon: true as const, proviso })),
   ];
 }
@@ -102,12 +97,10 @@ export async function runRadioTrial(candidate: RadioCandidate, runner: StageRunn
   if (best === undefined) return undefined;
   const { question, plan, recommendation, summary } = best;
   const variations = listVariations(technology, question, plan.fixed);
-  const scenario = renderScenario(question, { ...plan, seeds: 1, ...oneAtATime(variations, true) });
-  const varied = await runner.run("vary", scenario);
-  const lifetimeWith = (variation?: RadioVariation): Lifetime => {
-    const [arm] = armsUnder(varied.study, variations, variation);
-    return arm === undefined ? NO_LIFETIME : armLifetime(arm, mayMiss);
-  };
+  const trials = [UNCHANGED, ...variations].map((variation) => ({ arm: summary.arm, variation }));
+  const results = await runVariationStage("vary", { question, plan: { ...plan, seeds: 1 } }, trials, runner);
+  const [baseline = NO_LIFETIME, ...varied] =
+    results?.map((arm) => (arm ? armLifetime(arm, mayMiss) : NO_LIFETIME)) ?? [];
   return {
     ...candidate,
     question,
@@ -115,8 +108,8 @@ export async function runRadioTrial(candidate: RadioCandidate, runner: StageRunn
     summary,
     life: armLifetime(summary.arm, mayMiss),
     lives: recommendation.study.seeds.map((_, i) => armLifetime(summary.arm, mayMiss, i)),
-    baseline: lifetimeWith(),
-    variations: varied.isWhole ? variations.map((variation) => ({ variation, life: lifetimeWith(variation) })) : [],
+    baseline,
+    variations: varied.map((life, at) => ({ variation: variations[at], life })),
     scenario: runner.scenarioPath("judge"),
   };
 }

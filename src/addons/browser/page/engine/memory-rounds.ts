@@ -49,11 +49,13 @@ export class MemoryStageRunner implements StageRunner {
     return new MemoryStageRunner(this.#options, `${name}-`);
   }
 
-  async run(stage: Stage, scenario: string, { seeds, isEnough, isNeeded }: StageRequest = {}): Promise<StageResult> {
+  async run(stage: Stage, scenario: string, request: StageRequest = {}): Promise<StageResult> {
+    const { seeds, isEnough, isNeeded } = request;
     const { executor, cache, end, onProgress } = this.#options;
     const isAside = this.#prefix !== "";
     this.write(stage, scenario);
-    const plan = planStudyFromText(scenario, { file: this.scenarioPath(stage), seed: undefined, set: [], seeds });
+    const plan =
+      request.plan ?? planStudyFromText(scenario, { file: this.scenarioPath(stage), seed: undefined, set: [], seeds });
     return await runStudy(plan, {
       store: new MemoryStore(plan, cache),
       executor,

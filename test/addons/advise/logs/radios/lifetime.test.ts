@@ -27,7 +27,7 @@ const radioResults = (name: string, { yearsBySeed, variations = [] }) =>
     lives: yearsBySeed.map((years) => life(years)),
     baseline: life(yearsBySeed[0]!),
     variations: variations.map(({ words, years, isCommon = false }) => ({
-      variation: { words, isCommon },
+      variation: { name: words, isCommon },
       life: life(years),
     })),
   }) as never;

@@ -1,4 +1,4 @@
-/** Plans the cells of `--flip`, which repeats a study's cells for each value of each varied setting. */
+/** Lists the variations of `--flip`. They join the study's own cells, so that shards and `--until certain` cover them. */
 
 import { shellCommand } from "../../../models/base/shell-command.ts";
 import { requireOpened, ScenarioError } from "../../platform/node/load-scenario.ts";
@@ -6,15 +6,28 @@ import type { OpenResult } from "../../platform/node/scenario-file.ts";
 import { type AssumedFigure, findAssumedFigures } from "../../run/setup/assumed-figures.ts";
 import { build } from "../../run/setup/build.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
+import { isWithin } from "../../scenario/network-overrides.ts";
 import { problemAt } from "../../scenario/problem.ts";
 import type { SweptAxis } from "../../scenario/sweep/axis.ts";
-import type { SensitivityPlan } from "../../study/sensitivity-plan.ts";
+import type { PlannedFlip } from "../../study/sensitivity-plan.ts";
 import type { Parameters, SweptValue } from "../../study/study.ts";
-import { findAcceleratorRanges, findSensitivityRanges, type SensitivityRange } from "./ranges.ts";
+import { findAcceleratorRanges, findSensitivityRanges, type SensitivityRange } from "./flip-ranges.ts";
+import { UNCHANGED, type Variation } from "./run-variations.ts";
+
+export interface FlipPlan {
+  readonly planned: PlannedFlip;
+  /** The variations, the unchanged scenario first. */
+  readonly steps: readonly Variation[];
+  /** The scenario's own values of the varied settings, which every cell lists. */
+  readonly ownValues: Parameters;
+  /** Notes on values that cannot be tried. */
+  readonly notes: readonly string[];
+}
 
 /**
  * Plans `--flip`.
  * @param open opens the first cell with overrides
+ * @param tuned the paths of the settings that a search chose, which are not varied
  * @throws {ScenarioError} if factors are already swept, or nothing can be varied
  */
 export function planFlip(
@@ -22,7 +35,8 @@ export function planFlip(
   axes: readonly SweptAxis[],
   cells: number,
   open: (changes: Parameters) => OpenResult,
-) {
+  tuned: readonly string[] = [],
+): FlipPlan {
   const place = { file, line: undefined, column: undefined };
   const factor = axes.find(({ isChoice }) => !isChoice);
   if (factor !== undefined) {
@@ -36,10 +50,13 @@ export function planFlip(
   // A variation that puts most nodes out of range says nothing about the protocols, unless the scenario has them too.
   const isOutOfRange = findSetupProblem(open({})) !== undefined;
   const openAnyway = (changes: Parameters) => open(isOutOfRange ? { ...changes, outOfRange: "simulate" } : changes);
+  // A protocol inherits the network's value where its search kept that.
+  const kept = tuned.flatMap((path) => [path, path.replace(/^protocols\.[^.]+\./u, "")]);
+  const isTuned = (path: string) => kept.some((one) => isWithin(path, one) || isWithin(one, path));
   const ranges = [
     ...findSensitivityRanges(own.scenario, swept),
     ...findAcceleratorRanges(assumedFiguresOf(openAnyway({})), swept),
-  ];
+  ].filter(({ steps }) => !Object.keys(steps[0].changes).some(isTuned));
   const plan = planSensitivity(ranges, cells, (changes) => {
     const problem = findSetupProblem(openAnyway(changes));
     return problem && `${problem.cause}.`;
@@ -77,20 +94,20 @@ function planSensitivity(
   ranges: readonly SensitivityRange[],
   cells: number,
   whyInfeasible: (changes: Parameters) => string | undefined,
-): SensitivityPlan {
-  const listed = Object.assign({}, ...ranges.map(({ steps, own }) => steps[own]!.parameters)) as Parameters;
-  const steps: SensitivityPlan["steps"][number][] = [{ changes: {}, listed }];
+): FlipPlan {
+  const ownValues = Object.assign({}, ...ranges.map(({ steps, own }) => steps[own]!.changes)) as Parameters;
+  const steps: Variation[] = [UNCHANGED];
   const notes: string[] = [];
   const planned = ranges.flatMap((range) => {
     const infeasible: { readonly value: SweptValue; readonly reason: string }[] = [];
     const feasibleSteps = range.steps.flatMap((step, position) => {
       if (position === range.own) return [{ value: step.value, from: 0 }];
-      const reason = whyInfeasible(step.parameters);
+      const reason = whyInfeasible(step.changes);
       if (reason !== undefined) {
         infeasible.push({ value: step.value, reason });
         return [];
       }
-      steps.push({ changes: step.parameters, listed: { ...listed, ...step.parameters } });
+      steps.push({ name: `${range.name} ${step.value}`, changes: step.changes });
       return [{ value: step.value, from: cells * (steps.length - 1) }];
     });
     if (infeasible.length > 0) {
@@ -101,5 +118,5 @@ function planSensitivity(
     const { name, source, isOrdered } = range;
     return feasibleSteps.length < 2 ? [] : [{ name, source, isOrdered, own, steps: feasibleSteps }];
   });
-  return { planned: { cells, ranges: planned }, steps, notes };
+  return { planned: { cells, ranges: planned }, steps, ownValues, notes };
 }

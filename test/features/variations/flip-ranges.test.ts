@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { findSensitivityRanges, PLAUSIBLE_RANGES } from "../../../src/features/sensitivity/ranges.ts";
+import { findSensitivityRanges, PLAUSIBLE_RANGES } from "../../../src/features/variations/flip-ranges.ts";
 import { parseScenario } from "../../../src/scenario/load.ts";
 
 const HALL = `title: hall
@@ -47,14 +47,14 @@ describe("the ranges of the sensitivity analysis", () => {
     const two = variedIn(HALL.replace("resonance:", "other: { kind: mqtt, payload: compact }, resonance:"));
     expect(two.payload!.steps[0]).toEqual({
       value: null,
-      parameters: { "protocols.mqtt.payload": "json", "protocols.other.payload": "compact" },
+      changes: { "protocols.mqtt.payload": "json", "protocols.other.payload": "compact" },
     });
     expect(variedIn(HALL, new Set(["radio.listening.interval"]))["listening interval"]).toBeUndefined();
     expect(variedIn(HALL.replace("{ kind: lpl, interval: 1 s }", "always-on"))["listening interval"]).toBeUndefined();
     const leaves = variedIn(HALL.replace("interval: 1 s }", "interval: 1 s }, leaves: csl"));
     expect(leaves["CSL period"]!.steps[leaves["CSL period"]!.own]).toEqual({
       value: "1 s",
-      parameters: { "radio.leaves.period": "1 s" },
+      changes: { "radio.leaves.period": "1 s" },
     });
   });
 });

@@ -6,10 +6,11 @@ import { type FoundSetting, findSetting } from "../../run/setup/find-setting.ts"
 import { scenarioDescription } from "../../scenario/description.ts";
 import { isWithin, overriddenPaths, scenarioOfProtocols } from "../../scenario/network-overrides.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
-import type { Parameters, SweptValue } from "../../scenario/sweep/axis.ts";
+import type { SweptValue } from "../../scenario/sweep/axis.ts";
 import { toComparisonKeys } from "../../scenario/sweep/comparison-keys.ts";
 import { toSweptValue } from "../../scenario/sweep/format-value.ts";
 import type { FlipRange, FlipStep } from "../../study/study.ts";
+import type { Variation } from "./run-variations.ts";
 
 /** Paths of World settings, or the name of a per-protocol setting. */
 type SettingLocation = { readonly paths: readonly string[] } | { readonly ofProtocols: string };
@@ -82,7 +83,7 @@ export const PLAUSIBLE_RANGES: readonly PlausibleRange[] = [
 
 /** A setting that is varied while all others keep the scenario's values. Per-protocol settings change together. */
 export interface SensitivityRange extends Omit<FlipRange, "steps"> {
-  readonly steps: readonly (Pick<FlipStep, "value"> & { readonly parameters: Parameters })[];
+  readonly steps: readonly (Pick<FlipStep, "value"> & Pick<Variation, "changes">)[];
 }
 
 type Entries = { readonly [protocol: string]: { readonly kind: string } };
@@ -158,7 +159,7 @@ function buildSteps(range: PlausibleRange, settings: readonly Located[]): Sensit
   if (others.length === 0) return undefined;
   const step = (value: SweptValue, values = paths.map(() => value)) => ({
     value,
-    parameters: Object.fromEntries(paths.map((path, i) => [path, values[i]!])),
+    changes: Object.fromEntries(paths.map((path, i) => [path, values[i]!])),
   });
   const steps = others.map((one) => step(one));
   const index = isOrdered ? baselineIndex(range, keys, others.length) : 0;

@@ -1,5 +1,7 @@
 /** The map of winners: a tuned scenario for each row, its outage scenario, and the attempts to overturn each of the two. */
 import { basename } from "node:path";
+import type { Variation } from "../../../features/variations/index.ts";
+import { cellOverrides } from "../../../scenario/sweep/cells.ts";
 import type { Study } from "../../../study/study.ts";
 import { type ConclusionSummary, listEligible, summariseConclusion } from "../conclusion-summary.ts";
 import type { Recording, StudyDefinition } from "../definition.ts";
@@ -7,28 +9,21 @@ import { OUTAGE, writeOutageScenario } from "../outage-scenario.ts";
 import { formatOverride } from "../study-command.ts";
 import { summariseTunedStudy } from "../tuned-summary.ts";
 
-/** A condition that a cell did not use. The cell's settings are kept. */
-interface Condition {
-  /** Completes "with …". */
-  readonly label: string;
-  readonly set?: readonly string[];
-  readonly faults?: readonly object[];
-}
-
+/** The conditions that the cells did not use. Each runs at a cell's chosen settings. */
 const CONDITIONS = {
   relay: {
-    label: "a failed relay",
+    name: "a failed relay",
     // The repair lies in the warm-up, or its cost would be projected as if it recurred.
     faults: [{ who: "main-relay", at: "2 h" }],
     // Every protocol misses the relay's own alarms, which are 4 % of those of 24 nodes.
-    set: ["verdict.require[2]=missedAlarms <= 9 %"],
+    changes: { "verdict.require[2]": "missedAlarms <= 9 %" },
   },
-  loss: { label: "bursty loss", set: ["channel.loss={ kind: gilbert-elliott, rate: 10 %, burst: 200 ms }"] },
-  alarms: { label: "frequent alarms", set: ["sensor.episode.every=30 min"] },
-  crowd: { label: "twice as many nodes", set: ["nodes.count=48", "nodes.placement.spacing=15 m"] },
-  fast: { label: "a speed of 5 m/s", set: ["nodes.mobility.speed=5 m/s"] },
-  channel: { label: "channel 26", set: ["radio.channel=26"] },
-} as const satisfies { readonly [name: string]: Condition };
+  loss: { name: "bursty loss", changes: { "channel.loss": "{ kind: gilbert-elliott, rate: 10 %, burst: 200 ms }" } },
+  alarms: { name: "frequent alarms", changes: { "sensor.episode.every": "30 min" } },
+  crowd: { name: "twice as many nodes", changes: { "nodes.count": 48, "nodes.placement.spacing": "15 m" } },
+  fast: { name: "a speed of 5 m/s", changes: { "nodes.mobility.speed": "5 m/s" } },
+  channel: { name: "channel 26", changes: { "radio.channel": 26 } },
+} as const satisfies { readonly [name: string]: Variation };
 
 /** The receivers of these two nodes fail during the trace, which the importer would average into poor links. */
 const FAILED_NODES = ["7", "35"];
@@ -93,7 +88,10 @@ export const cellsOf = (row: RowName) => [row, `${row}-outage`] as const;
 
 /** The studies that try to overturn a cell. */
 export function variationsOf(row: RowName, cell: CellName) {
-  return ROWS[row].conditions.map((key) => ({ name: `${cell}-${key}` as const, ...(CONDITIONS[key] as Condition) }));
+  return ROWS[row].conditions.map((key) => {
+    const { name: label, changes, faults = [] }: Variation = CONDITIONS[key];
+    return { name: `${cell}-${key}` as const, label, set: cellOverrides(changes), faults };
+  });
 }
 
 /** A row's studies, in their order. */
@@ -105,8 +103,13 @@ const outageFile = (row: RowName): string => `${ROWS[row].folder}/${row}-outage.
  * A sweep of a cell's chosen settings on seeds that the cell did not use, with projected lifetimes.
  * @param faults in addition to the cell's
  */
-export function atSettingsOf(row: RowName, cell: CellName, { set = [], faults = [] }: Omit<Condition, "label"> = {}) {
+export function atSettingsOf(
+  row: RowName,
+  cell: CellName,
+  { set = [], faults = [] }: Pick<StudyDefinition, "set"> & Pick<Variation, "faults"> = {},
+) {
   const { recording }: Row = ROWS[row];
+  // The stored summaries hash these overrides as text, which `overridesOf` would spell differently.
   const all = cell === row ? faults : [OUTAGE, ...faults];
   // Without an outage, one interval of the slowest Trickle timer is long enough.
   const length = cell === row ? ["duration=36 h"] : [];

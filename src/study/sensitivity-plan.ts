@@ -1,5 +1,5 @@
 /** The plan of `--flip`, which repeats a study's cells for each value of each varied setting. */
-import type { FlipRange, FlipStep, Parameters } from "./study.ts";
+import type { FlipRange, FlipStep } from "./study.ts";
 
 /** Stored form: each step by its first cell. The scenario's own settings start at cell 0. */
 export interface PlannedFlip {
@@ -8,12 +8,4 @@ export interface PlannedFlip {
   readonly ranges: readonly (Omit<FlipRange, "steps"> & {
     readonly steps: readonly (Pick<FlipStep, "value"> & { readonly from: number })[];
   })[];
-}
-
-export interface SensitivityPlan {
-  readonly planned: PlannedFlip;
-  /** Each step's overrides and displayed settings, the unchanged scenario first. */
-  readonly steps: readonly { readonly changes: Parameters; readonly listed: Parameters }[];
-  /** Notes on values that cannot be tried. */
-  readonly notes: readonly string[];
 }

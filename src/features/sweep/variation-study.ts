@@ -219,6 +219,7 @@ function reportFaults(
   });
   const [{ network, isProjected, isCutOut }] = trials;
   return {
+    ...trials.find((one) => one.network.relayDownShare !== undefined)?.network,
     ...network,
     protocols: trials.some(({ pairs }) => pairs.length > 0) ? protocols : [],
     ...(isProjected && { isProjected }),

@@ -1,6 +1,7 @@
 /** The one way to vary a result: each variation runs at the chosen settings, and the conclusion's rules judge it. */
 
 import type { FreeSettings } from "../../scenario/description.ts";
+import { parseTimeUs } from "../../scenario/quantity.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import { listAxes, withChanges } from "../../scenario/sweep/cells.ts";
 import { toSweptValue } from "../../scenario/sweep/format-value.ts";
@@ -22,10 +23,15 @@ export interface Variation {
 /** The scenario itself, for lists that need a baseline. */
 export const UNCHANGED: Variation = { name: "no change", changes: {} };
 
-/** Whether two faults do the same to the same nodes, whenever they start. */
+/** Whether two faults do the same to the same nodes for as long, whenever they start. */
 export function isSameFault(one: FreeSettings, other: FreeSettings): boolean {
-  const identify = ({ kind = "down", who = "all", pick = null, for: lasts }: FreeSettings) =>
-    canonicalJson([kind, who, pick, lasts === undefined]);
+  const identify = ({ kind = "down", who = "all", pick = null, for: lasts, every }: FreeSettings) =>
+    canonicalJson([
+      kind,
+      who,
+      pick,
+      ...[lasts, every].map((time) => (time === undefined ? null : parseTimeUs(String(time)))),
+    ]);
   return identify(one) === identify(other);
 }
 

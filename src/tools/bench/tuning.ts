@@ -3,6 +3,7 @@
  * Usage: npm run bench -- tuning [--only SITE] [--searches 2] [--fresh 12] [--large] [--out FOLDER]
  * Each site is searched with several seeds. All choices, and the site's stored settings, then run on common fresh seeds. `--large` adds a
  * search with five times the seeds and budget, for the protocols with stored settings. `--out` keeps the runs, and resumes.
+ * The last four sites are searched once without and once with `also: usual` instead, and both choices run on held-out sites.
  * Prints one line of JSON per site.
  */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -26,8 +27,22 @@ import type { Study } from "../../study/study.ts";
 import { root } from "../project.ts";
 import { cpuSeconds } from "./measure.ts";
 import { choiceOf, numberOf, optionsOf } from "./options.ts";
+import { measureHeldOut } from "./tuning-sites/held-out.ts";
 
-const SITES = ["hall", "tunnel", "cell", "conveyor", "meadow", "paper", "tsch", "wifi", "bluetooth", "moving"] as const;
+const HELD_OUT = ["short-tunnel", "small-hall", "yard", "aisle"];
+const SITES = [
+  "hall",
+  "tunnel",
+  "cell",
+  "conveyor",
+  "meadow",
+  "paper",
+  "tsch",
+  "wifi",
+  "bluetooth",
+  "moving",
+  ...HELD_OUT,
+];
 const LARGE_FACTOR = 5;
 
 const values = optionsOf({
@@ -50,7 +65,7 @@ async function timed<T>(work: () => Promise<T>): Promise<readonly [T, number]> {
   return [await work(), Math.round(cpuSeconds() - startS)];
 }
 
-/** Returns the tuned scenario. */
+/** Returns the plan of the tuned scenario, and the summaries of its searches. */
 async function search(
   site: string,
   folder: string,
@@ -62,7 +77,8 @@ async function search(
   try {
     const plan = planStudy({ file: fileOf(site), seed, set, seeds: undefined, only, simulatesOutOfRange: true });
     const tuned = await tuneStudy(plan, folder, code, { threads });
-    return planStudy(tuned!.request).opened.scenario;
+    const { searches } = tuned!.amendHeader(plan.header(plan.seeds, code, undefined)).search!;
+    return { plan: planStudy(tuned!.request), searches };
   } finally {
     await threads.end();
   }
@@ -91,14 +107,14 @@ async function measureSite(site: string, folder: string) {
   const searchS: number[] = [];
   const scenarios = [];
   for (const name of names) {
-    const [scenario, cpuS] = await timed(() => search(site, join(folder, name), `${site}/${name}`));
-    scenarios.push({ name, scenario });
+    const [{ plan }, cpuS] = await timed(() => search(site, join(folder, name), `${site}/${name}`));
+    scenarios.push({ name, scenario: plan.opened.scenario });
     searchS.push(cpuS);
   }
   if (values.large && stored[site] !== undefined) {
     const set = (["seeds", "budget"] as const).map((key) => `tune.${key}=${LARGE_FACTOR * TUNE_COUNTS[key].default}`);
-    const scenario = await search(site, join(folder, "large"), `${site}/large`, set, Object.keys(stored[site]));
-    scenarios.push({ name: "large", scenario });
+    const { plan } = await search(site, join(folder, "large"), `${site}/large`, set, Object.keys(stored[site]));
+    scenarios.push({ name: "large", scenario: plan.opened.scenario });
   }
 
   const entries = [
@@ -137,10 +153,25 @@ async function measureSite(site: string, folder: string) {
   return { site, searchS, ...countFalseWinners(study), ...Object.fromEntries(shares) };
 }
 
+async function measureConditions(site: string, folder: string) {
+  const measure = async (set: readonly string[]) => {
+    const { plan, searches } = await search(site, folder, `${site}/search-1`, set);
+    return measureHeldOut(plan, site, freshSeeds).map((one, at) => ({
+      ...one,
+      runs: searches[at].runs,
+      unmet: searches[at].unmetConditions,
+    }));
+  };
+  return { site, without: await measure([]), withUsual: await measure(["verdict.also=usual"]) };
+}
+
 const out = values.out ?? mkdtempSync(join(tmpdir(), "resonance-tuning-"));
 try {
   mkdirSync(out, { recursive: true });
-  for (const site of sites) console.log(JSON.stringify(await measureSite(site, join(out, site))));
+  for (const site of sites) {
+    const measure = HELD_OUT.includes(site) ? measureConditions : measureSite;
+    console.log(JSON.stringify(await measure(site, join(out, site))));
+  }
 } finally {
   if (values.out === undefined) rmSync(out, { recursive: true, force: true });
 }

@@ -127,11 +127,13 @@ export function conditionTables(decision: Decision): readonly Table[] {
   const names = new ArmNames(study);
   const share = ({ seeds = 0, seedsMissing = 0 }) =>
     hasStatedLimits(study) ? ` (${count(seeds - seedsMissing)} of ${count(seeds)})` : "";
-  const cellOf = (outcome: ConditionOutcome | undefined): string => {
+  const cellOf = (condition: TestedCondition | undefined, entry: DecisionEntry): string => {
+    const outcome = condition && outcomeOf(condition, entry);
     if (outcome === undefined) return "–";
     if (outcome.status === "failed") return missedText(outcome);
     if (failsCondition(outcome)) return `missed${share(outcome)}: ${missedText(outcome)}`;
-    return `met${share(outcome)}${typeof outcome.objective === "number" ? `, ${valueText(objective.metric, outcome.objective)}` : ""}`;
+    // Only a required condition has runs as long and as large as those of the written site.
+    return `met${share(outcome)}${condition!.isRequired && typeof outcome.objective === "number" ? `, ${valueText(objective.metric, outcome.objective)}` : ""}`;
   };
   const rowsOf = (group: GroupDecision) =>
     group.entries.map((entry) => {
@@ -141,7 +143,7 @@ export function conditionTables(decision: Decision): readonly Table[] {
       return {
         id: entry.arm.protocol,
         label: nameOf(entry, decision, names),
-        cells: [written, ...own.map((one) => cellOf(one && outcomeOf(one, entry)))],
+        cells: [written, ...own.map((one) => cellOf(one, entry))],
       };
     });
   const rows = groups.map((group) => ({
@@ -152,8 +154,6 @@ export function conditionTables(decision: Decision): readonly Table[] {
     hasStatedLimits(study)
       ? "The limits are met if the means over the seeds are within them. Brackets count the single seeds that meet all limits."
       : "The scenario states no limits, so the default reliability target applies.",
-    tested.some(([, [{ isRequired }]]) => !isRequired) &&
-      "A condition that is not required has shorter runs, which can understate a projected lifetime.",
     rows.some((one) => one.rows.some(({ cells }) => cells.includes("–"))) &&
       "– marks a condition that does not apply, as where no node relays.",
     ...scopeNotes(decision),

@@ -93,8 +93,11 @@ export async function tuneStudy(
         sites.every(({ settings }) => settings.lifetime?.kind === "followed"),
       ),
     ]);
+    const searched = [...finished].flatMap(([{ parameters }, { chosen }]) =>
+      [chosen, ...parameters.flatMap(({ patches }) => patches)].flatMap(Object.keys),
+    );
     return {
-      request: { ...request, text, set: [], seed: undefined, seeds: undefined, only: undefined },
+      request: { ...request, text, set: [], seed: undefined, seeds: undefined, only: undefined, tuned: searched },
       shortRuns: {
         isLarge: sites.some(isLargeSite),
         changesFor: (parameters) =>

@@ -40,7 +40,6 @@ export interface RadioUseCase {
 /** A setting (path from the scenario root) with its default and an alternative value. */
 export interface AlternativeSetting {
   readonly path: string;
-  readonly usual: string;
   readonly value: string;
   /** Description: "with a fixed address". */
   readonly words: string;

@@ -316,6 +316,9 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
   ],
   "0.9.0": [
     {
+      text: "Phase-locked nodes adopt any faster clock rate, so static networks of hundreds of nodes keep their lock and last longer.",
+    },
+    {
       onlyWith: ["radio"],
       text: "On IEEE 802.15.4, the default CCA threshold and its ladder start at the board's lowest: -92 dBm on the nRF52840, instead of -95 and -100 dBm.",
     },

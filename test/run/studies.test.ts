@@ -31,6 +31,7 @@ describe("a shipped study", () => {
       ...(["ablation", "all-subscribe", "filters", "mobility", "scale", "server-failure", "tsch"].includes(name)
         ? ["warmup=1 min", "nodes.count=4"]
         : []),
+      ...(name === "campus" ? ["warmup=1 min", "nodes.count=4", "nodes.gateways=1", "nodes.bootSpread=10 s"] : []),
     ]);
     // Sensor studies take samples; language-model studies generate tokens.
     for (const { metrics } of Object.values(protocols))

@@ -227,7 +227,6 @@ export const ble = defineRadio({
         others: [
           {
             path: "radio.scanWindow",
-            usual: "30 ms",
             value: "3 ms",
             words: "with a gateway that listens a tenth of the time, as ESP32s do alongside Wi-Fi",
           },

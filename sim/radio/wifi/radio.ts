@@ -343,7 +343,7 @@ export const wifi = defineRadio({
         gateway: "a Wi-Fi router",
         carries: usesIp,
         devices: DEVICES,
-        others: [{ path: "radio.address", usual: "dhcp", value: "fixed", words: "with a fixed address" }],
+        others: [{ path: "radio.address", value: "fixed", words: "with a fixed address" }],
       },
       {
         name: "ESP-NOW",

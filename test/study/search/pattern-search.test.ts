@@ -81,6 +81,16 @@ describe("the pattern search", () => {
     expect([settings.mode, scoreOf(settings).objective]).toEqual([0, 100]);
   });
 
+  it("gives up any gain for a mean within the limit", async () => {
+    const parameters = [{ name: "days", patches: [{ days: 60 }, { days: 120 }], start: 1 }];
+    const measure = async ({ days }, seeds) => {
+      const gain = Math.log(days);
+      return { gain, gainsBySeed: Array(seeds).fill(gain), objective: days, loads: [days / 118], margins: [0] };
+    };
+    const problem = { parameters, spent: [undefined], seeds: 8, budget: 100, measure, runsSpent: () => 0 };
+    expect((await searchSettings(problem)).settings).toEqual({ days: 60 });
+  });
+
   it("mends a mode by its own setting before it gives the mode up", async () => {
     const parameters = [
       { name: "mode", patches: [{ mode: "waits" }, { mode: "plain" }], start: 0, isUnordered: true },

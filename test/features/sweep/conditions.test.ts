@@ -1,0 +1,114 @@
+// `verdict.also` and the usual conditions, from the scenario to the stored conclusion.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, describe, expect, it } from "vitest";
+import { parse } from "yaml";
+import { loadStoredStudy } from "../../../src/features/stored-sweep/index.ts";
+import { sweepInFolder } from "../../../src/features/sweep/index.ts";
+import { concludeStudy, toConclusion } from "../../../src/study/conclusion/index.ts";
+import { conditionWarnings } from "../../../src/views/conclusion/condition-text.ts";
+import { temporaryFolder } from "../../cli/temporary.ts";
+import { sweepHere } from "../../support/threads-here.ts";
+
+sweepHere();
+const temporary = temporaryFolder();
+afterAll(() => temporary.remove());
+
+// At -20 dBm the node just reaches the gateway, and 15 dB more loss cut it off.
+const SITE = `
+title: One link
+duration: 30 min
+warmup: 5 min
+nodes: { count: 1, placement: { kind: points, nodes: [[10 m, 0 m]], gateways: [[0 m, 0 m]] } }
+radio: { kind: ieee802154, retries: 3, ccaThreshold: 8 dB, listening: { kind: sleepy-leaf, pollInterval: 5 min } }
+routing: known
+battery: cr2032
+traffic: { kind: periodic, every: 5 s, size: 60 B }
+protocols:
+  quiet: { kind: send-all, radio: { txPower: -20 dBm } }
+  loud: { kind: send-all, radio: { txPower: 8 dBm } }
+verdict: { by: lifetime, require: [pdr >= 95 %] }
+repeat: { seeds: 3 }
+`;
+const wall = (lossDb) => `verdict.also={ a wall: { channel.pathLoss.referenceLoss: ${40 + lossDb} dB } }`;
+const TUNED = ["protocols={ send-all: {} }", "tune={ seeds: 4, radio.txPower: [-20 dBm, 8 dBm] }"];
+
+async function study(name, set, file = temporary.write("site.yaml", SITE)) {
+  const folder = join(temporary.folder, name);
+  const { study, report } = await sweepInFolder({ file, set, seed: undefined, seeds: undefined }, folder, {
+    workers: 1,
+    hasPage: false,
+  });
+  const [group] = toConclusion(report.decision).groups;
+  const codes = report.answer.diagnostics.map(({ code }) => code);
+  return { ...study, folder, group, codes, answer: report.answer, search: study.search?.searches[0] };
+}
+
+describe("without tune", () => {
+  it("a required condition bars the protocol that fails it, in the stored study too", async () => {
+    expect((await study("plain", [])).group.winner).toBe("quiet");
+    const { group, folder } = await study("plain", [wall(15)]);
+    expect(group.winner).toBe("loud");
+    expect(group.protocols[1]).toMatchObject({ isEligible: false, failedConditions: ["a wall"], seedsMissing: 0 });
+    expect(group.protocols[1].value.mean).toBeGreaterThan(group.protocols[0].value.mean);
+    const { conditions, ...untested } = await loadStoredStudy(folder);
+    expect(toConclusion(concludeStudy({ ...untested, conditions })).groups).toEqual([group]);
+    expect(conditionWarnings(concludeStudy(untested))).toHaveLength(1);
+  });
+
+  it("a condition that all protocols fail bars none, and gives a warning", async () => {
+    const { group, conditions, codes } = await study("plain", [wall(60)]);
+    expect([group.winner, conditions[0].isWaived]).toEqual(["quiet", true]);
+    expect(codes).toContain("condition-not-applied");
+  });
+
+  it("counts the seeds that miss a limit which the mean meets", async () => {
+    const set = ["channel.pathLoss.shadowing=10 dB", "repeat.seeds=12", "verdict.require=[pdr >= 50 %]"];
+    const { group, arms, answer } = await study("seeds", set);
+    const missing = arms[0].worlds.filter(({ deliveryRatio }) => deliveryRatio < 0.5).length;
+    expect(missing).toBeGreaterThan(0);
+    expect(group.protocols.find(({ protocol }) => protocol === "quiet")).toMatchObject({
+      isEligible: true,
+      seeds: 12,
+      seedsMissing: missing,
+    });
+    expect(answer.sections.map(({ id }) => id)).toContain("limits");
+  });
+});
+
+describe("with tune", () => {
+  it("the usual conditions are tested, and decide nothing", async () => {
+    const { search, conditions, group } = await study("tuned", [...TUNED, "channel.pathLoss.referenceLoss=48 dB"]);
+    expect(search.settings["radio.txPower"]).toBe("-20 dBm");
+    expect(conditions.map(({ outcomes }) => outcomes[0]?.status)).toEqual(["missed", "met", undefined]);
+    expect(group.outcome).toBe("winner");
+  });
+
+  it("the search meets a condition that it can meet", async () => {
+    const { search, conditions } = await study("tuned", [...TUNED, wall(15)]);
+    expect([search.settings["radio.txPower"], search.unmetConditions]).toEqual(["8 dBm", undefined]);
+    expect(conditions[0]).toMatchObject({ isRequired: true, outcomes: [{ status: "met" }] });
+  });
+
+  it("an unreachable condition leaves the choice of a search without it", async () => {
+    // The higher power would reduce the violation.
+    const lossy = "verdict.also={ jammed: { channel.pathLoss.referenceLoss: 55 dB, channel.loss: 60 % } }";
+    const { search, codes } = await study("tuned", [...TUNED, lossy]);
+    expect(search).toMatchObject({
+      settings: (await study("tuned", TUNED)).search.settings,
+      unmetConditions: ["jammed"],
+    });
+    expect(codes).toContain("condition-not-applied");
+  });
+
+  it("a condition's outage keeps its share of the measured time, also in tuned.yaml", async () => {
+    const outage = "verdict.also={ an outage: { faults: [{ who: gateways, at: 6 min, for: 5 min }] } }";
+    const { conditions, folder, warmupS } = await study("outage", [...TUNED, outage]);
+    expect(warmupS).toBeGreaterThan(6 * 60);
+    const [asWritten] = (await study("plain", [outage])).conditions[0].outcomes[0].missed;
+    expect(conditions[0].outcomes[0].missed[0].value).toBeCloseTo(asWritten.value, 1);
+    const file = join(folder, "tuned.yaml");
+    expect(parse(readFileSync(file, "utf8")).tune).toBeUndefined();
+    expect((await study("again", [], file)).conditions[0].outcomes[0].missed).toEqual(conditions[0].outcomes[0].missed);
+  });
+});

@@ -1,0 +1,90 @@
+import { expect, it } from "vitest";
+import { planStudyFromText } from "../../../src/features/sweep/study-plan.ts";
+import { planSites } from "../../../src/features/sweep/tune/search-jobs.ts";
+import { overridesOf, usualConditions } from "../../../src/features/variations/index.ts";
+import { buildWorld } from "../../../src/run/setup/world.ts";
+import { loadSweep } from "../../../src/scenario/sweep/load-sweep.ts";
+
+const SITE = `
+title: Line
+duration: 3 h
+warmup: 1 h
+nodes: { count: 4, placement: { kind: line, spacing: 50 m, gateway: end } }
+radio: ieee802154
+sensor: { kind: episodes, every: 1 min, episode: { every: 90 min, lasts: 2 min } }
+protocols: [mqtt-sn]
+verdict: { require: [pdr >= 95 %] }
+`;
+const planOf = (...set) => planStudyFromText(SITE, { file: "line.yaml", set, simulatesOutOfRange: true });
+const worldOf = ({ scenario, text }) => buildWorld(scenario, text);
+
+/** The settings under each usual condition; `undefined` for one that is left out. */
+function underUsual(...set) {
+  const plan = planOf(...set);
+  const { scenario } = plan.opened;
+  return usualConditions(scenario, worldOf(plan.opened)).map((one) => {
+    const opened = plan.open({}, overridesOf(one, scenario));
+    return one.leftOut === undefined ? { ...opened.scenario.settings, built: worldOf(opened) } : undefined;
+  });
+}
+
+it("the usual conditions add to the scenario's own loss, events and faults", () => {
+  const [weak, busy, relay] = underUsual(
+    "channel={ loss: 20 %, pathLoss: { referenceLoss: 38 dB } }",
+    "faults=[{ kind: jammed, at: 2 h, for: 1 min }]",
+  );
+  expect(weak.channel).toMatchObject({ pathLoss: { referenceLoss: 42 }, loss: { rate: 0.28 } });
+  expect(busy.sensor).toMatchObject({ every: 60e6, episode: { every: 1800e6 } });
+  expect(relay.faults.map(({ kind }) => kind)).toEqual(["jammed", "down"]);
+});
+
+it("more traffic scales a group's gap and its jitter", () => {
+  const [, busy] = underUsual(
+    "sensor=none",
+    "nodes.groups=[{ who: [node-1], traffic: { kind: periodic, every: 30 s, jitter: 30 s, size: 8 B } }]",
+  );
+  expect(busy.nodes.groups[0].traffic).toMatchObject({ every: 10e6, jitter: 10e6 });
+});
+
+it.each([
+  ["links without radios", ["radio=null", "nodes.placement=null", "topology=line"], 0],
+  ["a sensor without a rate of events", ["sensor=published-vibration", "nodes.count=1"], 1],
+  ["a scenario that has lost its relay", ["faults=[{ who: main-relay, at: 0 s }]"], 2],
+  ["a scenario that has lost it by name", ["faults=[{ who: [node-1], at: 0 s }]"], 2],
+  ["radios on a topology", ["nodes.placement=null", "topology=line"], -1],
+])("only the condition that does not apply is left out: %s", (_, set, leftOut) => {
+  expect(underUsual(...set).map((one) => one === undefined)).toEqual([0, 1, 2].map((at) => at === leftOut));
+});
+
+it.each([
+  [["verdict.also=always"], "verdict.also"],
+  [["verdict.also={}"], "verdict.also"],
+  [["verdict={ also: usual }"], "verdict.also"],
+  [["verdict.also={ busy: 3 }"], "verdict.also.busy"],
+  [["verdict.also={ low: { radio.txPower: 0 dBm } }"], "verdict.also.low.radio.txPower"],
+  [["verdict.also={ busy: { sensor.episode.evry: 1 h } }"], "sensor.episode.evry"],
+])("a sweep refuses %s", (set, path) => {
+  expect(loadSweep(SITE, { file: "line.yaml", set }).problems.map((one) => one.path)).toEqual([path]);
+});
+
+it.each([
+  [[], true],
+  [["verdict.also=usual"], false],
+  [["faults=[{ who: main-relay, at: 0 s }]"], false],
+  [["verdict.also=usual", "nodes.placement.spacing=1 m"], true],
+  [["verdict.also=usual", "radio.leaves=sleepy-leaf"], true],
+])("with %s, the search may let leaves sleep: %s", (set, maySleep) => {
+  const [{ parameters }] = planSites(planOf("tune={ seeds: 2 }", ...set))[0].jobs;
+  expect(parameters.some(({ name }) => name.startsWith("radio.leaves"))).toBe(maySleep);
+});
+
+it("names the relays that the simulator picked for sleeping leaves", () => {
+  const relaysOf = (...set) =>
+    worldOf(planOf(...set).opened).diagnostics.find(({ code }) => code === "relays-surveyed")?.values.relays;
+  const relays = ["node-1", "node-2", "node-3"];
+  expect(relaysOf("radio.leaves=sleepy-leaf")).toEqual(relays);
+  expect([relaysOf(), relaysOf("radio.leaves=sleepy-leaf", `nodes.relays=[${relays}]`)]).toEqual([
+    undefined,
+    undefined,
+  ]);
+});

@@ -33,6 +33,7 @@ export type RngPurpose =
   | "destination"
   | "faults"
   | "routing"
+  | "site"
   | "clouds"
   | "ties";
 

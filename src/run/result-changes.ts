@@ -316,9 +316,6 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
   ],
   "0.9.0": [
     {
-      text: "Phase-locked nodes adopt any faster clock rate, so static networks of hundreds of nodes keep their lock and last longer.",
-    },
-    {
       onlyWith: ["radio"],
       text: "On IEEE 802.15.4, the default CCA threshold and its ladder start at the board's lowest: -92 dBm on the nRF52840, instead of -95 and -100 dBm.",
     },
@@ -386,6 +383,8 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       text: "A node that a fault destroys has no readings or alarms from then on, and does not hold up the start-up.",
     },
     "A tuned sweep keeps faults at their place in the measured time, and judges limits on totals over the written time.",
+    { onlyWith: ["rpl"], text: "The search counts RPL's DIOs at their long-run rate." },
+    "Phase-locked nodes adopt any faster clock rate, so static networks of hundreds of nodes keep their lock and last longer.",
   ],
 };
 

@@ -46,8 +46,8 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
   },
   "por-locking": {
     resonance: "c1f3d09622959785",
-    "resonance-por": "29172b69c66368fa",
-    "beacons-only": "cbfe2babaa989d29",
+    "resonance-por": "ea8636ee6904e7f1",
+    "beacons-only": "59a61ffab55aead0",
   },
   "burst-parity": {
     neither: "f1ffc652c8fa488a",
@@ -113,9 +113,9 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
     "resonance-tree": "0f43590b3c79729b",
   },
   "no-gateway": {
-    "shared-encoder": "3ca7b635dc49c906",
-    aligned: "f262af5f8894fbcb",
-    "not-aligned": "5b098c6bb09559d4",
+    "shared-encoder": "416375cfbc8071b0",
+    aligned: "f504930b81ef286f",
+    "not-aligned": "5cfcead2058f5b25",
   },
   "machine-temperature, shortened": {
     mqtt: "bad8b4268347f627",
@@ -148,8 +148,8 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
   },
   "por-locking, shortened": {
     resonance: "1ec7ecf5786d4737",
-    "resonance-por": "9b0dc67cc9e4f588",
-    "beacons-only": "6d11fc119e0db0b3",
+    "resonance-por": "555b1469f83c3c16",
+    "beacons-only": "ea84796f25f367f8",
   },
   "burst-parity, shortened": {
     neither: "0d74ec5ee4822724",

@@ -22,6 +22,9 @@ import { outlierCommands, type RunCommands } from "./outliers.ts";
 const COARSE_GRID =
   "The results of --flip are not shown: its variations repeat the grid, which is too coarse to give this conclusion. Add the chosen values to the sweep.";
 
+const CONDITIONS_CARRIED =
+  "The conditions of verdict.also did not run again at these values: each protocol keeps its outcome from the written site.";
+
 /** The comparison with a scenario's reference curves. */
 type ReferenceParts = Required<Pick<Answer, "headline" | "tables" | "diagnostics">>;
 
@@ -45,7 +48,8 @@ export function sweepAnswer(
   const unanalysed =
     study.flip && flip === undefined && decision.groups.length > 0 ? [diagnose("flip-not-shown", COARSE_GRID)] : [];
   const { headline = "", turning = [], others = [], confidence = "" } = flip?.data ?? {};
-  const sensitivity = [headline, ...turning, ...others, confidence].filter((line) => line !== "");
+  const carried = flip !== undefined && study.verdict?.also !== undefined ? CONDITIONS_CARRIED : "";
+  const sensitivity = [headline, carried, ...turning, ...others, confidence].filter((line) => line !== "");
   const outlierLines = outliers.map(({ purpose, command }) => `${purpose}: ${command}`);
   const { verdict } = study;
   const statesQuestion = verdict && (!verdict.isByDefault || (verdict.require ?? verdict.mayMiss) !== undefined);

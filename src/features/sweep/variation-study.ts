@@ -174,7 +174,9 @@ function conditionBase(arm: Arm, isRequired: boolean, { plan, shortRuns }: Conte
 function planFaultTrial({ arm, label }: FactorGroup["best"][number], context: Context) {
   const { plan, testsUsual, faults: wantsAll, shortRuns, decision } = context;
   const parameters = parametersOf(arm);
-  const short = shortRuns?.changesFor(parameters) ?? {};
+  // A required relay fails at full size, where a collapse must show too.
+  const isWhole = shortRuns?.isLarge && decision.study.verdict?.also === "usual";
+  const short = isWhole ? {} : (shortRuns?.changesFor(parameters) ?? {});
   const { scenario } = plan.open(parameters, short);
   const changes = { ...short, ...faultRunChanges(scenario, testsUsual) };
   const planOn = (seed: string) => {
@@ -237,11 +239,11 @@ function planConditions(arm: Arm, trial: FaultTrial | undefined, context: Contex
   const listUsual = () => {
     const opened = plan.open(parameters, conditionBase(arm, decision.study.verdict?.also === "usual", context));
     const built = buildWorld(scenarioOfProtocols(opened.scenario, [arm.protocol]), opened.text);
-    // A cut-out without relays says nothing about the whole site, on which a required condition runs.
-    const hasRelay = (isRequired: boolean) => trial!.network.relayLoss.relays > 0 || (isRequired && trial!.isCutOut);
     return usualConditions(opened.scenario, built)
       .filter(({ name }) => !named.some((one) => one.name === name))
-      .map((one) => (losesRelay(one.faults) && !hasRelay(one.isRequired) ? { ...one, leftOut: NO_RELAY } : one));
+      .map((one) =>
+        losesRelay(one.faults) && trial!.network.relayLoss.relays === 0 ? { ...one, leftOut: NO_RELAY } : one,
+      );
   };
   return [...named, ...(testsUsual ? listUsual() : [])].map((condition) => {
     const base = conditionBase(arm, condition.isRequired, context);
@@ -286,7 +288,9 @@ function reportCondition(
   const isWaived =
     isRequired &&
     eligible.length > 0 &&
-    eligible.every(({ arm }) => outcomes.some((one) => one.protocol === arm.protocol && failsCondition(one)));
+    eligible.every(({ arm }) =>
+      outcomes.some((one) => one.protocol === arm.protocol && one.status !== "failed" && failsCondition(one)),
+    );
   return {
     ...common,
     outcomes,

@@ -45,7 +45,12 @@ export function namedConditions(settings: Settings): readonly Condition[] {
     const { faults, ...others } = written;
     // An empty list removes the scenario's faults.
     const addsFaults = Array.isArray(faults) && faults.length > 0;
-    return { name, changes: toChanges(addsFaults ? others : written), ...(addsFaults && { faults }), isRequired: true };
+    return {
+      name,
+      changes: toChanges(addsFaults ? others : written),
+      ...(addsFaults && { faults, hasWrittenTimes: true }),
+      isRequired: true,
+    };
   });
 }
 

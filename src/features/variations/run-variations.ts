@@ -18,6 +18,8 @@ export interface Variation {
   readonly changes: Parameters;
   /** These faults join the scenario's own. */
   readonly faults?: readonly FreeSettings[];
+  /** Whether the user wrote their times. A fault that ends is then a further occurrence, and replaces none. */
+  readonly hasWrittenTimes?: boolean;
 }
 
 /** The scenario itself, for lists that need a baseline. */
@@ -44,9 +46,13 @@ const faultsBeside = (added: readonly FreeSettings[], scenario: Pick<Scenario, "
   faultsOf(scenario).filter((own) => !added.some((one) => isSameFault(own, one)));
 
 /** The overrides of a variation. Its faults replace the same ones of the scenario, and recovery is measured only from them. */
-export function overridesOf({ changes, faults }: Variation, scenario: Pick<Scenario, "readable">): Parameters {
+export function overridesOf(
+  { changes, faults, hasWrittenTimes }: Variation,
+  scenario: Pick<Scenario, "readable">,
+): Parameters {
   if (faults === undefined) return changes;
-  const kept = faultsBeside(faults, scenario).map((one) => ({ ...one, recovery: "ignored" }));
+  const replacing = faults.filter((one) => !hasWrittenTimes || one.for === undefined);
+  const kept = faultsBeside(replacing, scenario).map((one) => ({ ...one, recovery: "ignored" }));
   return { ...changes, faults: toSweptValue([...kept, ...faults]) };
 }
 

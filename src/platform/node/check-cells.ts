@@ -2,14 +2,17 @@
 import { BoundedCache } from "../../../models/base/bounded-cache.ts";
 import { checkMemory, estimateMemory, type MemoryNeed } from "../../run/diagnoses/memory.ts";
 import { build } from "../../run/setup/build.ts";
+import { SetupError } from "../../run/setup/setup-error.ts";
 import { formatProblem, inCell, type ScenarioProblem } from "../../scenario/problem.ts";
 import { simulatingOutOfRange } from "../../scenario/resolved.ts";
-import { type Cell, countCells, firstCells, sampleCells } from "../../scenario/sweep/cells.ts";
+import { type Cell, countCells, firstCells, sampleCells, withChanges } from "../../scenario/sweep/cells.ts";
+import { toChanges, writtenConditions } from "../../scenario/sweep/check-conditions.ts";
 import { type LoadedSweep, type LoadSweepOptions, loadSweep } from "../../scenario/sweep/load-sweep.ts";
 import { assignAxes, axesOf, axisGroups, restrictToAxes } from "../../scenario/sweep/protocol-axes.ts";
 import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
 import type { Count } from "../../study/progress.ts";
 import { selectInSweep, selectProtocols } from "../../study/protocol-selection.ts";
+import type { Request } from "./command.ts";
 import { machineMemoryBytes } from "./machine-memory.ts";
 import { openLoaded, type ReadFile, readInputFile, setupProblem } from "./scenario-file.ts";
 
@@ -99,8 +102,41 @@ export function checkCells(
       if (!problems.has(formatProblem(one))) problems.set(formatProblem(one), inCell(one, cell));
     if (++checked === cells.length || nodes >= MAX_NODES || problems.size >= MAX_PROBLEMS) break;
   }
+  const ofConditions = problems.size === 0 ? checkConditionRuns(sweep, cells[0], request, read) : [];
+  for (const one of ofConditions) problems.set(formatProblem(one), one);
   const isWhole = checked === cells.length && checked < MAX_CELLS;
   return { problems: [...problems.values()], checked: isWhole ? countCells(sweep.axes, sweep.except) : checked, needs };
+}
+
+/** Sets up a cell under each named condition, so that a mistyped name, file or time is an error and not a result. */
+function checkConditionRuns(
+  sweep: LoadedSweep,
+  { parameters }: Cell,
+  request: Request,
+  read: ReadFile,
+): readonly ScenarioProblem[] {
+  const written = sweep.scenario(parameters);
+  if (!written.ok) return [];
+  return writtenConditions(written.scenario.settings).flatMap(([name, changes]) => {
+    const refuse = (found: string, expected: string, hint?: string) =>
+      setupProblem(request, written.scenario, new SetupError(["verdict", "also", name], found, expected, hint));
+    const inCondition = ({ found, expected, hint }: ScenarioProblem) => refuse(found, expected, hint);
+    const opened = openLoaded(sweep.scenario(withChanges(parameters, toChanges(changes))), request, read);
+    if (!opened.ok) return opened.problems.map(inCondition);
+    try {
+      const { diagnostics } = build(simulatingOutOfRange(opened.scenario), opened.text);
+      const isLate = "faults" in changes && diagnostics.some(({ code }) => code === "fault-after-run");
+      return isLate
+        ? refuse(
+            "a fault after the end of the run",
+            "faults within it",
+            "move it, or give the condition a longer duration",
+          )
+        : [];
+    } catch (error) {
+      return inCondition(setupProblem(request, opened.scenario, error));
+    }
+  });
 }
 
 /** The cells in which some protocol has new settings, starting with those in which a swept value first occurs. */

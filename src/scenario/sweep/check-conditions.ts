@@ -28,9 +28,10 @@ export function toChanges(written: FreeSettings): Parameters {
 /** Returns the errors of the conditions, which it applies to the sweep's first cell. */
 export function checkConditions({
   scenario: { settings },
+  sweep,
   locate,
   loadWith,
-}: Pick<TuneContext, "scenario" | "locate" | "loadWith">): readonly ScenarioProblem[] {
+}: Pick<TuneContext, "scenario" | "sweep" | "locate" | "loadWith">): readonly ScenarioProblem[] {
   const { also, require = [] } = settings.verdict ?? {};
   if (also === undefined) return [];
   const report = new ProblemCollector();
@@ -59,7 +60,7 @@ export function checkConditions({
     const changes = toChanges(written);
     const before = report.problems.length;
     for (const [path, value] of Object.entries(changes)) {
-      const error = checkSweptPath(path) ?? checkSitePath(path, value, settings);
+      const error = checkSweptPath(path) ?? checkSitePath(path, value, settings) ?? checkFreePath(path, sweep);
       if (error !== undefined) fail([name, path], error);
     }
     if (report.problems.length > before) continue;
@@ -77,5 +78,22 @@ function checkSitePath(path: string, value: SweptValue, settings: Settings): Inv
     found: "a setting that is chosen for each protocol",
     expected: "a change to the site, such as its channel, sensor, nodes or faults",
     hint: "to compare its values, move it to sweep",
+  };
+}
+
+/** The faults of a condition join swept ones, and `tuned.yaml` may give it a length of its own beside swept lengths. */
+function checkFreePath(path: string, { axes }: TuneContext["sweep"]): InvalidValue | undefined {
+  if (/^faults[.[]/u.test(path))
+    return {
+      found: "a part of one fault",
+      expected: "a list under faults",
+      hint: "write the whole fault; it joins the scenario's",
+    };
+  const swept = axes.flatMap(({ paths }) => paths).find((one) => isWithin(one, path));
+  if (swept === undefined || ["faults", "duration", "warmup"].includes(path)) return undefined;
+  return {
+    found: `${swept}, which is also swept`,
+    expected: "a setting that is not swept",
+    hint: "add the value to the sweep instead",
   };
 }

@@ -1,7 +1,7 @@
 /** The lengths of the short runs on which settings are searched, and of the longer one that confirms them. */
 
 import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
-import { US_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
+import { US_PER_DAY, US_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
 import { type Expectation, parseExpectations } from "../../run/expect/parse-expectation.ts";
 import { parseLimits } from "../../run/expect/parse-verdict.ts";
 import { describeMetric } from "../../run/metrics/registry.ts";
@@ -118,7 +118,7 @@ export function longerWarmupUs(base: SearchLength, warmupUs: number, { diagnosti
 export interface ChosenRuns {
   readonly base: SearchLength;
   readonly warmupUs: number;
-  readonly trial: Pick<Trial, "diagnostics">;
+  readonly trial: Pick<Trial, "diagnostics"> & Partial<Trial>;
 }
 
 /**
@@ -147,7 +147,16 @@ export function planConfirmation(
   const longest = (key: keyof RunLength) => roundUp(Math.max(...lengths.map((one) => one[key])));
   const limits = [...parseLimits(verdict?.require), ...parseExpectations(expect)];
   const isFixed = base.faultTimesUs.size > 0 || limits.some(limitsTotal);
-  return { warmupUs: longest("warmupUs"), measuredUs: isFixed ? base.written.measuredUs : longest("measuredUs") };
+  const planned = {
+    warmupUs: longest("warmupUs"),
+    measuredUs: isFixed ? base.written.measuredUs : longest("measuredUs"),
+  };
+  // A run that outlasts the batteries would judge the limits on a dead network.
+  const runs = chosen.flatMap(({ trial }) => trial.arm?.worlds ?? []);
+  const isTooLong = runs.some(
+    (run) => (run?.lifeDays?.firstDead ?? Infinity) * US_PER_DAY < planned.warmupUs + planned.measuredUs,
+  );
+  return isTooLong ? base.written : planned;
 }
 
 const isNotSettled = ({ code }: Diagnostic): boolean => code === "not-settled";

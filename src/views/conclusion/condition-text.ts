@@ -131,6 +131,7 @@ export function conditionTables(decision: Decision): readonly Table[] {
     const outcome = condition && outcomeOf(condition, entry);
     if (outcome === undefined) return "–";
     if (outcome.status === "failed") return missedText(outcome);
+    if (outcome.status === "met" && outcome.isUnmetInSearch) return `met${share(outcome)}, but missed in the search`;
     if (failsCondition(outcome)) return `missed${share(outcome)}: ${missedText(outcome)}`;
     // Only a required condition has runs as long and as large as those of the written site.
     return `met${share(outcome)}${condition!.isRequired && typeof outcome.objective === "number" ? `, ${valueText(objective.metric, outcome.objective)}` : ""}`;
@@ -197,7 +198,7 @@ export function conditionWarnings({ study }: Decision): readonly Diagnostic[] {
         .map(({ factors }) => names.factors(factors))
         .filter(Boolean)
         .join("; ");
-      const text = `No eligible protocol meets the limits with ${condition}${where && ` (${where})`}, so the result is decided without that condition. Add relays or gateways, or loosen the limit that fails.`;
+      const text = `Every protocol that meets the limits as written misses them with ${condition}${where && ` (${where})`}, so the result is decided without that condition. The details (--full) name the limits that fail.`;
       return warn(text, { condition });
     },
   );

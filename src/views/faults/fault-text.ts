@@ -152,7 +152,7 @@ export function faultCaveats(report: FaultImpactReport): readonly string[] {
 }
 
 const RUN_TOO_SHORT_NOTE =
-  'No fault was simulated: the run must exceed two hours, so that nodes have time to recover. Extend it with --set "duration=1 d".';
+  'No fault was simulated: the run must exceed two hours after its warm-up, so that nodes have time to recover. Extend it with --set "duration=1 d".';
 
 const WORST_SEED_NOTE =
   "The lifetime lost is that of all batteries together, and the worst seed's that of the first to run out. Without the relay, the worst seed is the one that loses the largest share; its lifetime stands beside its undisturbed one.";

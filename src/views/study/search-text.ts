@@ -139,7 +139,7 @@ function describeCourse(
     .join(", and then ");
   const sentences = [
     unmetConditions &&
-      `The search for ${name} met the limits with no setting under ${joinList(unmetConditions)}, and chose again without.`,
+      `The search for ${name} found no setting that meets the limits with ${joinList(unmetConditions)}, so its choice ignores that.`,
     stages.length > 0 && `${name} was searched ${course}.`,
     stages.length > 1 &&
       `At full size, the ${stages[0].isChosen ? "first choice did better" : "second choice did no worse"}, and was taken.`,
@@ -151,13 +151,18 @@ function describeCourse(
 
 /** The comments of `tuned.yaml`. */
 export function searchComments({ searches, choosingSeeds }: SearchSummary) {
-  const describe = ({ factors, settings, runs, metric, steps, isBudgetSpent }: ProtocolSearch) => {
+  const describe = ({ factors, settings, runs, metric, steps, isBudgetSpent, unmetConditions }: ProtocolSearch) => {
     const where = Object.entries(factors).map(([path, value]) => `${path} ${value}`);
     const value = `${describeMetric(metric).label} ${valueText(metric, steps.at(-1)!.objective)}`;
     const tuned = Object.keys(settings).length === 0 ? "Nothing was left to tune" : `Chosen in ${count(runs)} runs`;
     return [
       `${tuned}${where.length === 0 ? "" : ` for ${where.join(", ")}`}: ${value} on the search's seeds.`,
       ...(steps.at(-1)!.hasMargin ? [] : ["No setting that was tried met the limits by a margin; this came nearest."]),
+      ...(unmetConditions
+        ? [
+            `The search missed the limits with ${joinList(unmetConditions)}. A sweep of this file judges that by its own seeds alone.`,
+          ]
+        : []),
       ...(isBudgetSpent ? ["The budget cut the search short."] : []),
     ].join("\n");
   };

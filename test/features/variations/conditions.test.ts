@@ -1,7 +1,8 @@
 import { expect, it } from "vitest";
 import { planStudyFromText } from "../../../src/features/sweep/study-plan.ts";
 import { planSites } from "../../../src/features/sweep/tune/search-jobs.ts";
-import { overridesOf, usualConditions } from "../../../src/features/variations/index.ts";
+import { namedConditions, overridesOf, usualConditions } from "../../../src/features/variations/index.ts";
+import { checkCells } from "../../../src/platform/node/check-cells.ts";
 import { buildWorld } from "../../../src/run/setup/world.ts";
 import { loadSweep } from "../../../src/scenario/sweep/load-sweep.ts";
 
@@ -58,6 +59,8 @@ it.each([
 
 it.each([
   [["verdict.also=always"], "verdict.also"],
+  [['verdict.also={ long: { "faults[0].for": 1 h } }'], "verdict.also.long.faults[0].for"],
+  [["sensor.every=1 min,2 min", "verdict.also={ slow: { sensor.every: 3 min } }"], "verdict.also.slow.sensor.every"],
   [["verdict.also={}"], "verdict.also"],
   [["verdict={ also: usual }"], "verdict.also"],
   [["verdict.also={ busy: 3 }"], "verdict.also.busy"],
@@ -87,4 +90,25 @@ it("names the relays that the simulator picked for sleeping leaves", () => {
     undefined,
     undefined,
   ]);
+});
+
+it.each(["{ who: [node-99], at: 0 s }", "{ who: gateways, at: 80 h, for: 1 h }"])(
+  "a condition with the fault %s is refused",
+  (fault) => {
+    const { problems } = checkCells({
+      text: SITE,
+      file: "line.yaml",
+      set: [`verdict.also={ lost: { faults: [${fault}] } }`],
+    });
+    expect(problems.map(({ path }) => path)).toEqual(["verdict.also.lost"]);
+  },
+);
+
+it("a condition's outage joins an equally long one of the scenario", () => {
+  const outage = (at) => `[{ who: gateways, at: ${at}, for: 10 min }]`;
+  const plan = planOf(`faults=${outage("80 min")}`, `verdict.also={ again: { faults: ${outage("2 h")} } }`);
+  const { scenario } = plan.opened;
+  expect(
+    plan.open({}, overridesOf(namedConditions(scenario.settings)[0], scenario)).scenario.settings.faults,
+  ).toHaveLength(2);
 });

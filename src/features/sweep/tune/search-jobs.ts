@@ -101,10 +101,7 @@ function planSite(plan: StudyPlan, opened: OpenedScenario, cell: Parameters, fac
   const built = build(opened.scenario, opened.text);
   const length = planSearchLength(built);
   // A swept path such as `faults[1].for` would name another fault, or none, in a shorter list.
-  const named = namedConditions(settings);
-  const sweepsOneFault = [cell, ...named.map((one) => one.changes)]
-    .flatMap(Object.keys)
-    .some((path) => /^faults[.[]/u.test(path));
+  const sweepsOneFault = Object.keys(cell).some((path) => /^faults[.[]/u.test(path));
   const faultsLeftOut = (settings.faults ?? []).flatMap((fault, entry) =>
     sweepsOneFault || coversFault(fault, length) ? [] : entry,
   );
@@ -119,7 +116,8 @@ function planSite(plan: StudyPlan, opened: OpenedScenario, cell: Parameters, fac
   const { scenario } = plan.open(cell, changes);
   // The usual relay then fails within every candidate's warm-up, and never after the written one.
   const early = { ...built, world: { ...built.world, warmupUs: Math.min(length.warmupUs, length.written.warmupUs) } };
-  const required = settings.verdict?.also === "usual" ? usualConditions(opened.scenario, early) : named;
+  const required =
+    settings.verdict?.also === "usual" ? usualConditions(opened.scenario, early) : namedConditions(settings);
   const conditions = required.filter(({ leftOut }) => leftOut === undefined);
   const parts = cutValidSite(plan, cell, built);
   const jobs = Object.keys(settings.protocols).map((protocol): SearchJob => {
@@ -145,7 +143,9 @@ function planSite(plan: StudyPlan, opened: OpenedScenario, cell: Parameters, fac
       losesRelay(faultsOf(opened.scenario)) || some.some(({ faults }) => losesRelay(faults));
     const start = { ...cell, ...settingsAt(intact.parameters) };
     const space =
-      failsRelay(conditions) && needsRelays(plan, start, protocol, stages[0].seeds) ? planSpace(true) : intact;
+      failsRelay(conditions) && needsRelays(plan, start, protocol, Math.max(FRESH_SEEDS, seeds))
+        ? planSpace(true)
+        : intact;
     return {
       protocol,
       factors,

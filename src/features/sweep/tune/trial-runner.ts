@@ -34,7 +34,7 @@ export interface TrialRequest {
 
 interface StoredCell {
   readonly planned: PlannedCell;
-  /** The most seeds that it was asked for. */
+  /** The most seeds, from the first one on, that it was asked for. */
   seeds: number;
 }
 
@@ -118,7 +118,7 @@ export class TrialRunner {
       return this.run(cell, request);
     }
     signal?.throwIfAborted();
-    stored.seeds = Math.max(stored.seeds, seedCount);
+    if (firstSeed === 0) stored.seeds = Math.max(stored.seeds, seedCount);
     return failures.length > 0 ? { failure: failures.sort()[0] } : trial!;
   }
 
@@ -140,7 +140,11 @@ export class TrialRunner {
   #savePlan(): void {
     const { code, seeds } = this.#options;
     const { fingerprint, files, varied } = this.#plan;
-    const stored = [...this.#cells.keys()].sort().flatMap((key) => this.#cells.get(key) ?? []);
+    // A sweep compares its cells on the same first seeds, so those that skipped them keep only their results.
+    const stored = [...this.#cells.keys()]
+      .sort()
+      .flatMap((key) => this.#cells.get(key) ?? [])
+      .filter((one) => one.seeds > 0);
     const cells = stored.map(({ planned }, index) => ({ ...planned, index }));
     const seedsRun = Map.groupBy(stored, ({ planned }) => planned.arms[0].key);
     const dropped = Array.from(seedsRun, ([key, all]) => [key, Math.max(...all.map((one) => one.seeds))] as const);

@@ -26,6 +26,11 @@ export function written(parameter: Parameter): fc.Arbitrary<unknown> {
       return pair(parameter.of, parameter.strict === true);
     case "list":
       return fc.array(written(parameter.of), lengthsOf(parameter));
+    case "named-changes":
+      return fc.dictionary(fc.stringMatching(/^[a-z]{1,9}$/), fc.constant({ "nodes.bootSpread": "1 s" }), {
+        minKeys: 1,
+        maxKeys: 3,
+      });
     case "by-node":
       return fc.dictionary(fc.stringMatching(/^[a-z][a-z0-9-]{0,9}$/), written(parameter.of), { maxKeys: 3 });
     case "one-of":

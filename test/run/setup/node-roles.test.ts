@@ -166,6 +166,7 @@ describe("MAC modes with mains-powered relays", () => {
     expect(warningsWith(", listening: always-on", { mains: "none" })).toEqual([]);
     expect(warningsWith(", ccaThreshold: 0 dB, listening: lpl, leaves: sleepy-leaf", { mains: "none" })).toMatchObject([
       { code: "cca-below-board" },
+      { code: "relays-surveyed", level: "note" },
     ]);
   });
 

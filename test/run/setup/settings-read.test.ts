@@ -239,7 +239,7 @@ const READ_ELSEWHERE = [
   "faults.down.recovery",
   "check.recovery",
   "check.eventBudget",
-  ...["by", "require", "mayMiss"].map((key) => `verdict.${key}`),
+  ...["by", "require", "also", "mayMiss"].map((key) => `verdict.${key}`),
   ...["radio", "routing", "rpl"].map((key) => `protocols.p.resonance.${key}`),
 ];
 

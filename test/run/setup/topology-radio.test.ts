@@ -97,7 +97,7 @@ describe("a generated topology with a radio", () => {
       { code: "neighbours-asleep", values: { count: 9, total: 11 } },
     ]);
     expect(built(["radio=wifi", "topology.kind=complete"]).diagnostics).toEqual([]);
-    expect(built(["radio.leaves=sleepy-leaf"]).diagnostics).toEqual([]);
+    expect(built(["radio.leaves=sleepy-leaf"]).diagnostics).toMatchObject([{ code: "relays-surveyed", level: "note" }]);
   });
 
   it("is rejected if it is not connected", () => {

@@ -32,9 +32,9 @@ describe("the ladders of a long run", () => {
   });
 });
 
-it("the stress test takes down the gateway and a relay", () => {
+it("the faults after a search take down the gateway and a relay", () => {
   const { faults } = planFaults(scenarioOf(SITE, ["duration=6 h"]), () => "", "p", true);
-  expect(faults.map(({ name }) => name)).toEqual(["gateway", "relay"]);
+  expect(faults.map(({ name }) => name)).toEqual(["gateway", "jam", "relay"]);
 });
 
 it("a ladder whose values all exceed the latency limit keeps its lowest", () => {

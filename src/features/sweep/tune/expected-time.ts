@@ -21,9 +21,9 @@ const STATED_FROM_S = 300;
 const PROBE_MAX_S = 30;
 /** A quicker run is timed again, since the first one also compiled the code. */
 const REPEATED_BELOW_S = 3;
-/** A typical search takes this many runs for each choosing seed and parameter (docs/benchmarks.md). */
+/** A typical search takes this many runs for each choosing seed and parameter. Our estimate. */
 const RUNS_PER_SEED_AND_PARAMETER = 0.9;
-/** A followed life simulates about this long, whatever the network's size (docs/guides/lifetime.md). */
+/** A followed life simulates about this long, whatever the network's size. Our estimate. */
 const FOLLOWED_LIFE_US = 20 * US_PER_DAY;
 /** The three usual conditions, the gateway's outage and their baseline. */
 const USUAL_RUNS = 5;
@@ -81,7 +81,7 @@ export async function estimateTime(
 const durationUs = ({ warmupUs, measuredUs }: RunLength): number => warmupUs + measuredUs;
 
 /** The simulated time of all nodes in each stage of one protocol, in µs. */
-export function countWork(
+function countWork(
   site: Site,
   { stages, length, parameters, conditions }: SearchJob,
   freshSeeds: number,

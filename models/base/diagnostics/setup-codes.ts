@@ -144,8 +144,8 @@ export const SETUP_CODES = {
   },
   "unequal-roles": {
     level: "warning",
-    cause: "A protocol's own radio settings change which nodes are mains-powered or fail.",
-    remedy: "Name the nodes in `nodes.mains` and `faults`.",
+    cause: "A protocol's own radio settings change which nodes are mains-powered, fail or subscribe.",
+    remedy: "Name the nodes in `nodes.mains` and `faults`. With `audience.hops`, give all protocols the same range.",
   },
   "events-undefined": {
     level: "warning",

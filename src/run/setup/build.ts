@@ -95,6 +95,12 @@ export function joinParts(scenario: Scenario, parts: readonly BuiltScenario[]): 
     "its radio settings change which nodes are mains-powered or fail, compared with the first protocol. Name those nodes (nodes.mains, faults) to keep them equal.",
     { path: "nodes.mains" },
   );
+  const subscriptions = ({ audience }: BuiltScenario) => audience.rules.nearby?.subscribersOf.join(";");
+  const unequalAudience = diagnose(
+    "unequal-roles",
+    "its radio settings change which nodes lie within audience.hops, compared with the first protocol. Give all protocols the same range.",
+    { path: "audience.hops" },
+  );
   const meshes = parts.flatMap((part) =>
     part.context.hearsAfterSending ? [] : part.protocols.filter(({ protocol }) => !protocol.usesLorawan),
   );
@@ -107,6 +113,7 @@ export function joinParts(scenario: Scenario, parts: readonly BuiltScenario[]): 
     ),
     ...mixedNetworkWarnings(part, [...part.protocols, ...meshes]),
     ...(roles(part) === roles(parts[0]) ? [] : [unequal]),
+    ...(subscriptions(part) === subscriptions(parts[0]) ? [] : [unequalAudience]),
   ]);
   return { ...parts[0], scenario, parts, protocols, diagnostics };
 }

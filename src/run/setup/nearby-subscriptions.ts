@@ -1,4 +1,4 @@
-/** The pairs of an origin and a subscriber under `audience.hops`, the same for every protocol. */
+/** The pairs of an origin and a subscriber under `audience.hops`. */
 
 import type { Graph } from "../../../models/topology/topology.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";

@@ -88,7 +88,10 @@ export function declaresFilter({ tuning }: Parameter): boolean | undefined {
   return hasLadder ? tuning.spends === "error" : undefined;
 }
 
-/** Whether a radio's range may be tuned. Given links would survive any power, and a shorter range would put more relays on mains. */
-export function mayTuneRange({ topology, nodes }: Settings): boolean {
-  return topology === undefined && nodes.mains !== "relays";
+/**
+ * Whether a radio's range may be tuned. Given links would survive any power. A shorter range would put more relays on mains, and leave
+ * fewer subscribers within `audience.hops`.
+ */
+export function mayTuneRange({ topology, nodes, audience }: Settings): boolean {
+  return topology === undefined && nodes.mains !== "relays" && audience.hops === undefined;
 }

@@ -122,6 +122,13 @@ export const MQTT_PARAMETERS = describe({
     source: "default of max_inflight_messages in mosquitto.conf(5)",
   }),
   responseTimeout: quantity("time", {
+    // Behind a slow link, a client with a short timeout gives up each connection before its CONNACK arrives.
+    tuning: {
+      values: ["30 s", "5 min"],
+      start: "5 min",
+      site: { lorawan: false },
+      source: "connectTimeout in MQTT.js; 5 min is our choice",
+    },
     exclusiveMinimum: 0,
     default: "30 s",
     doc: "CONNACK timeout. PINGRESP has until the next keep-alive, if that is later.",

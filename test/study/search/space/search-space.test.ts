@@ -52,9 +52,12 @@ describe("the ladders", () => {
     ]);
   });
 
-  it.each([[["nodes.mains=relays"]], [["nodes.placement=", "channel=", "topology=line", "radio=ieee802154"]]])(
-    "leave the range alone where a shorter one would cost nothing: %j",
-    (set) => expect(namesOf(set)).not.toContain("radio.txPower"),
+  it.each([
+    [["nodes.mains=relays"]],
+    [["audience.who=all", "audience.hops=2"]],
+    [["nodes.placement=", "channel=", "topology=line", "radio=ieee802154"]],
+  ])("leave the range alone where a shorter one would cost nothing: %j", (set) =>
+    expect(namesOf(set)).not.toContain("radio.txPower"),
   );
 
   it("offer batches only where the latency limit spans two samples", () => {

@@ -212,7 +212,8 @@ export class Polling implements DataListener {
         this.start(receiver);
       } else if (!this.onIndirectFrame(receiver)) return;
     }
-    this.parts.listener.deliver(receiver, frame, from);
+    // A poll that was queued before its leaf changed parents reaches the former one. It is a MAC command, and carries no packet.
+    if (frame !== this.dataRequest) this.parts.listener.deliver(receiver, frame, from);
   }
 
   sendEnded(node: number, token: number, outcome: SendOutcome, transmissions?: number): void {

@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { createMedium } from "../../../../sim/radio/medium-factory.ts";
 import { World } from "../../../../sim/world.ts";
 import { radioWorldOf } from "../../../support/radio-worlds.ts";
+import { runText } from "../../../support/scenarios.ts";
 import { toyProtocol } from "../../../support/toy-protocols.ts";
 import { PLAIN } from "../../../support/worlds.ts";
 
@@ -106,4 +107,21 @@ describe("a sleepy leaf", () => {
     const { received } = minutesOf({ ...spec, medium: { ...spec.medium, listening } });
     expect(missing(received).length).toBeLessThan(10);
   });
+});
+
+it("a poll that reaches a leaf's former parent is no malformed packet", () => {
+  const { metrics } = runText(`
+title: Leaves that change parents while their polls are queued
+seed: 2
+duration: 20 min
+nodes: { count: 16, placement: { kind: grid, spacing: 45 m } }
+channel: { environment: office, loss: 10 % }
+outOfRange: simulate
+radio: { kind: ieee802154, listening: { kind: lpl, interval: 1 s }, leaves: { kind: sleepy-leaf, pollInterval: 2 s } }
+routing: rpl
+sensor: { kind: vibration, every: 1 min }
+protocols: [send-all]
+`).protocols["send-all"];
+  expect(metrics.deliveries).toBeGreaterThan(0);
+  expect(metrics.facts.malformed).toBeUndefined();
 });

@@ -102,12 +102,14 @@ class FaultyClocks extends Clocks {
   }
 
   override simTimeUs(node: number, localUs: number): number {
+    if (this.isUndisturbed(node)) return super.simTimeUs(node, localUs);
     const { nowUs } = this.kernel;
     return nowUs + (localUs - this.localUs(node, nowUs)) / this.rate(node);
   }
 
   /** Takes the latest recurrence, since the clock may have had another rate at an earlier one. */
   override recurringSimTimeUs(node: number, localUs: number, periodUs: number): number {
+    if (this.isUndisturbed(node)) return super.simTimeUs(node, localUs);
     const periods = Math.floor((this.localUs(node, this.kernel.nowUs) - localUs) / periodUs);
     return this.simTimeUs(node, localUs + periods * periodUs);
   }
@@ -120,6 +122,11 @@ class FaultyClocks extends Clocks {
       if (fault.aheadUs !== 0) this.effectiveFaults.add(fault);
     }
     return localUs + aheadUs - Math.round(this.gainedUs[node]);
+  }
+
+  /** Whether an oscillator runs as it would without faults. Its times must then be rounded in the same way too. */
+  private isUndisturbed(node: number): boolean {
+    return this.activeFaults.at(node).every(({ fault }) => fault.driftPpm === 0) && this.gainedUs[node] === 0;
   }
 }
 

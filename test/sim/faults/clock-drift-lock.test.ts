@@ -20,6 +20,12 @@ it("a drift that stays within the guard between beacons costs a phase-locked flo
   expect(runText(LOCKED, [fault]).protocols.flood.metrics.deliveryRatio).toBe(1);
 });
 
+it("a drift changes nothing before it starts", () => {
+  const energyJ = (faults: string) =>
+    runText(LOCKED, ["duration=20 min", "warmup=0 s", `faults=[${faults}]`]).protocols.flood.metrics.energyJ;
+  expect(energyJ("{ kind: clock, who: node-3, drift: 0.5 ppm, at: 1199.999 s }")).toBe(energyJ(""));
+});
+
 it("the beacon's ladder ends at 15 min, however long the run is", () => {
   const scenario = scenarioOf(LOCKED.replace(", beacon: 5 min", ""), ["warmup=1 h"]);
   const { parameters } = searchSpace(scenario, () => "", "flood", { latencyLimitUs: undefined, narrowed: {} });

@@ -127,3 +127,8 @@ function readAssignment(assignment: string): Override | ScenarioProblem[] {
   }
   return plain.problems.map((one) => ({ ...one, line: undefined, column: undefined, path }));
 }
+
+/** Splits a valid path, such as `faults[0].at`, into its keys. */
+export function splitPath(path: string): SettingPath {
+  return readOverrides([`${path}=0`], undefined).overrides[0].path;
+}

@@ -1,6 +1,8 @@
 /** The one way to vary a result: each variation runs at the chosen settings, and the conclusion's rules judge it. */
 
 import type { FreeSettings } from "../../scenario/description.ts";
+import { valueAt } from "../../scenario/load.ts";
+import { splitPath } from "../../scenario/overrides.ts";
 import { parseTimeUs } from "../../scenario/quantity.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import { listAxes, withChanges } from "../../scenario/sweep/cells.ts";
@@ -9,7 +11,7 @@ import type { AddedCell } from "../../study/conclusion/index.ts";
 import type { RunnablePlan } from "../../study/runner.ts";
 import type { KeyedSettings } from "../../study/store/cache-keys.ts";
 import { canonicalJson, hashData } from "../../study/store/canonical-json.ts";
-import { type Arm, armKey, type Parameters, parametersOf, type Study } from "../../study/study.ts";
+import { type Arm, armKey, omitPaths, type Parameters, parametersOf, type Study } from "../../study/study.ts";
 
 /** A named set of changes to a scenario. */
 export interface Variation {
@@ -75,6 +77,18 @@ export interface VariedRun {
 interface VariablePlan extends RunnablePlan {
   readonly fingerprint: string;
   addedCell(cell: AddedCell, changes?: Parameters): KeyedSettings | undefined;
+  open(parameters: Parameters, changes?: Parameters): { readonly scenario: Scenario };
+}
+
+/** A run's values, with its scenario's own for the paths that only other runs vary. A cell without a path would match all its values. */
+function cellParameters(plan: VariablePlan, { arm, overrides }: VariedRun, varied: readonly string[]): Parameters {
+  const given = withChanges(parametersOf(arm), overrides);
+  const { readable } = plan.open(parametersOf(arm), overrides).scenario;
+  const own = varied
+    .filter((path) => !(path in given))
+    .map((path) => [path, toSweptValue(valueAt(readable, splitPath(path)))]);
+  // A shortened label keeps its two ends, so the factors come first and the changes last.
+  return { ...omitPaths(given, Object.keys(overrides)), ...Object.fromEntries(own), ...overrides };
 }
 
 /**
@@ -86,11 +100,12 @@ export async function runVariations<Plan extends VariablePlan>(
   runs: readonly VariedRun[],
   simulate: (plan: Plan) => Promise<Study>,
 ): Promise<ReadonlyMap<VariedRun, Arm>> {
+  const varied = [...new Set(runs.flatMap(({ overrides }) => Object.keys(overrides)))];
   const planned = runs.flatMap((run) => {
     const { arm, overrides } = run;
     const keys = plan.addedCell({ protocol: arm.protocol, parameters: parametersOf(arm) }, overrides);
     if (keys === undefined) return [];
-    const cell = { parameters: withChanges(parametersOf(arm), overrides), ...keys };
+    const cell = { parameters: cellParameters(plan, run, varied), ...keys };
     return { run, cell, key: armKey({ id: keys.arms[0].key, protocol: arm.protocol }) };
   });
   if (planned.length === 0) return new Map();
@@ -102,7 +117,7 @@ export async function runVariations<Plan extends VariablePlan>(
     ...plan,
     grid: undefined,
     cellCount: cells.length,
-    fingerprint: hashData([plan.fingerprint, planned.map(({ key }) => key)]),
+    fingerprint: hashData([plan.fingerprint, planned.map(({ key }) => key), varied]),
     cells: () => cells,
     header: (...all) => ({ ...plan.header(...all), axes: listAxes(cells, false) }),
   } as Plan);

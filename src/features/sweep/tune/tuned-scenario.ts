@@ -8,7 +8,7 @@ import type { FreeSettings, MutableSettings } from "../../../scenario/descriptio
 import { collectFiles, withFilePaths } from "../../../scenario/file-references.ts";
 import { valueAt } from "../../../scenario/load.ts";
 import { isWithin } from "../../../scenario/network-overrides.ts";
-import { applyOverride, readOverrides } from "../../../scenario/overrides.ts";
+import { applyOverride, readOverrides, splitPath } from "../../../scenario/overrides.ts";
 import type { Scenario } from "../../../scenario/resolved.ts";
 import { isSettings } from "../../../scenario/shape.ts";
 import type { Parameters, SweptAxis } from "../../../scenario/sweep/axis.ts";
@@ -58,7 +58,7 @@ export function writeTunedScenario(
   options: TunedScenarioOptions,
 ): TunedScenario {
   const all = sites.map((site) => writtenSettings(plan, site, options.directory));
-  const valuesAt = (path: string) => all.map((one) => valueAt(one, parsePath(path)));
+  const valuesAt = (path: string) => all.map((one) => valueAt(one, splitPath(path)));
   const differing = (path: string): string[] => {
     const values = valuesAt(path);
     if (new Set(values.map((value) => canonicalJson(value ?? null))).size === 1) return [];
@@ -121,13 +121,11 @@ function writeConditions(
   if (conditions.length === 0) return undefined;
   const entries = conditions.map(({ name, changes, faults }) => {
     const written = withFilesFrom(directory, plan, plan.open(cell, changes).scenario);
-    const values = Object.keys(changes).map((path) => [path, valueAt(written, parsePath(path)) ?? null]);
+    const values = Object.keys(changes).map((path) => [path, valueAt(written, splitPath(path)) ?? null]);
     return [name, { ...Object.fromEntries(values), ...(faults && { faults }) }];
   });
   return Object.fromEntries(entries);
 }
-
-const parsePath = (path: string) => readOverrides([`${path}=0`], undefined).overrides[0].path;
 
 /** Returns a scenario as written, with its files relative to a directory. */
 function withFilesFrom(directory: string, { request }: StudyPlan, { settings, written }: Scenario): FreeSettings {

@@ -8,7 +8,8 @@ export const STUDY_CODES = {
   },
   "search-budget-spent": {
     level: "warning",
-    cause: "A protocol's search used up its runs, so better settings may exist.",
+    cause:
+      "A protocol's search reached its limit of runs, so better settings may exist. With `verdict.also`, half of the budget is reserved for choosing again.",
     remedy: "Raise `tune.budget`. The runs so far are reused.",
   },
   "filter-not-tuned": {

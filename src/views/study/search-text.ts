@@ -139,7 +139,7 @@ function describeCourse(
     .join(", and then ");
   const sentences = [
     unmetConditions &&
-      `The search for ${name} found no setting that meets the limits with ${joinList(unmetConditions)}, so its choice ignores that.`,
+      `The search for ${name} found no setting that meets the limits with ${joinList(unmetConditions)}, so its choice ignores that. This counts as a miss here, but not in a sweep of ${TUNED_FILE}.`,
     stages.length > 0 && `${name} was searched ${course}.`,
     stages.length > 1 &&
       `At full size, the ${stages[0].isChosen ? "first choice did better" : "second choice did no worse"}, and was taken.`,
@@ -167,19 +167,36 @@ export function searchComments({ searches, choosingSeeds }: SearchSummary) {
     ].join("\n");
   };
   const byProtocol = Map.groupBy(searches, ({ protocol }) => protocol);
+  const caveat = searches.some(({ unmetConditions }) => unmetConditions)
+    ? "\nIts conclusion can differ: a protocol that missed a condition only in its search is eligible there."
+    : "";
   return {
-    heading: `The settings that \`tune\` chose on ${choosingSeeds} other seeds, and the run that confirms them.\nThis is an ordinary scenario: a sweep of it gives the same results, without a search.`,
+    heading: `The settings that \`tune\` chose on ${choosingSeeds} other seeds, and the run that confirms them.\nThis is an ordinary scenario: a sweep of it gives the same figures, without a search.${caveat}`,
     comments: new Map(Array.from(byProtocol, ([protocol, own]) => [protocol, own.map(describe).join("\n")])),
   };
 }
 
-/** @param isFollowed whether the results follow each life */
-export function searchDiagnostics({ searches, budget }: SearchSummary, isFollowed: boolean): Diagnostic[] {
+/**
+ * Returns the warnings of the searches.
+ * @param isFollowed whether the results follow each life
+ * @param withConditions the protocols whose searches had required conditions
+ */
+export function searchDiagnostics(
+  { searches, budget }: SearchSummary,
+  isFollowed: boolean,
+  withConditions: ReadonlySet<string>,
+): Diagnostic[] {
   const cutShort = new Set(searches.flatMap(({ protocol, isBudgetSpent }) => (isBudgetSpent ? protocol : [])));
   const leftOut = [...new Set(searches.flatMap(({ faultsLeftOut }) => faultsLeftOut))].map(
     (entry) => `faults[${entry}]`,
   );
-  const budgetText = `its budget of ${count(budget)} runs cut the search short, so better settings may exist. Raise tune.budget; the runs so far are reused.`;
+  const budgetWarning = (protocol: string): Diagnostic => {
+    const hasReserve = withConditions.has(protocol);
+    const reserve = hasReserve ? ", half of which verdict.also reserves for choosing again without a condition," : "";
+    const text = `its budget of ${count(budget)} runs${reserve} cut the search short, so better settings may exist. Raise tune.budget; the runs so far are reused.`;
+    const values = { budget, ...(hasReserve && { hasReserve }) };
+    return { ...diagnose("search-budget-spent", text, { path: "tune.budget", values }), protocol };
+  };
   const counted = isFollowed
     ? "The followed lives count them."
     : "The results count them only within their own runs; lifetime: followed counts them at their real rate.";
@@ -188,10 +205,7 @@ export function searchDiagnostics({ searches, budget }: SearchSummary, isFollowe
     ...[...Map.groupBy(searches, ({ protocol }) => protocol)].flatMap(([protocol, own]) =>
       choiceWarnings(own).map((one) => ({ ...one, protocol })),
     ),
-    ...Array.from(cutShort, (protocol) => ({
-      ...diagnose("search-budget-spent", budgetText, { path: "tune.budget", values: { budget } }),
-      protocol,
-    })),
+    ...Array.from(cutShort, budgetWarning),
     ...(leftOut.length === 0
       ? []
       : [diagnose("faults-not-tuned", faultsText, { path: "faults", values: { faults: leftOut } })]),

@@ -105,6 +105,19 @@ describe("a sweep", () => {
     });
   });
 
+  it("does not say that it starts over where only the choices of a search are new", async () => {
+    const confirm = (value) => {
+      const request = {
+        ...requestOf({ set: [`${threshold}=${value}`], seeds: 1 }),
+        only: ["resonance"],
+        tuned: [threshold],
+      };
+      return sweep(request, join(folder, "retuned"), code, { workers: 1 });
+    };
+    await confirm(0.1);
+    expect((await confirm(0.2)).notes[0]).toContain("reused");
+  });
+
   it("runs protocols without an encoder once for all encoder settings", async () => {
     const { counts } = await sweep(
       requestOf({ set: ["encoder.range=[20, 80],[0, 100]"], seeds: 1 }),

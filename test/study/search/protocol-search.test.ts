@@ -43,7 +43,8 @@ async function search(set = [], change = (outcome) => outcome) {
   const plan = planStudy({ file: temporary.write("site.yaml", SITE), set, seed: undefined, seeds: undefined });
   const tuned = await tuneStudy(plan, join(temporary.folder, "out"), "code", { threads, workers: 1 });
   const header = tuned.amendHeader(plan.header(plan.seeds, "code", undefined));
-  return { ...header.search.searches[0], codes: header.settingDiagnostics.map(({ code }) => code) };
+  const diagnostics = header.settingDiagnostics;
+  return { ...header.search.searches[0], diagnostics, codes: diagnostics.map(({ code }) => code) };
 }
 
 it("divides the error by the range of the confirmation, whose episodes its own runs lack", async () => {
@@ -64,4 +65,13 @@ it("keeps its budget when a slow start-up repeats a candidate's runs", async () 
   }));
   expect(isBudgetSpent).toBe(true);
   expect(runs).toBeLessThanOrEqual(8);
+});
+
+it("names the reserve for choosing again, if that leaves a part of its budget unused", async () => {
+  const { runs, diagnostics } = await search(["tune.budget=8", "verdict.also={ loss: { channel.loss: 1 % } }"]);
+  expect(runs).toBeLessThan(8);
+  expect(diagnostics.find(({ code }) => code === "search-budget-spent").values).toEqual({
+    budget: 8,
+    hasReserve: true,
+  });
 });

@@ -14,7 +14,7 @@ import { US_PER_S } from "../../../../models/base/units.ts";
 import { claimFiles, toWriteError, writeManaged } from "../../../platform/node/managed-files.ts";
 import { sumOf } from "../../../run/statistics/averages.ts";
 import { isWithin } from "../../../scenario/network-overrides.ts";
-import { readOverrides } from "../../../scenario/overrides.ts";
+import { splitPath } from "../../../scenario/overrides.ts";
 import { isSettings } from "../../../scenario/shape.ts";
 import type { Executor } from "../../../study/runner.ts";
 import { FINAL_SEEDS } from "../../../study/search/large-sites.ts";
@@ -91,6 +91,7 @@ export async function tuneStudy(
       ...searchDiagnostics(
         search,
         sites.every(({ settings }) => settings.lifetime?.kind === "followed"),
+        new Set([...finished.keys()].flatMap(({ protocol, conditions }) => (conditions.length > 0 ? protocol : []))),
       ),
     ]);
     const searched = [...finished].flatMap(([{ parameters }, { chosen }]) =>
@@ -152,7 +153,7 @@ function toTunedSite(
 
 /** Turns `faults[0].at` into `faults.0.at`. */
 function dotted(path: string): string {
-  return readOverrides([`${path}=0`], undefined).overrides[0].path.join(".");
+  return splitPath(path).join(".");
 }
 
 const SAME_DATA = diagnose(

@@ -8,10 +8,10 @@ const US_PER_HOUR = 3600e6;
 const SLOW_TRICKLE = diagnose("not-settled", "", { values: { reason: "trickle", maxIntervalS: 9 * 3600 } });
 
 /** Returns the confirmation's warm-up and measured time, after a search with one hour of each. */
-function confirmationHours(diagnostics: Diagnostic[][], kind = "projected", settings = {}): number[] {
+function confirmationHours(diagnostics: Diagnostic[][], kind = "projected", settings = {}, arm = {}): number[] {
   const written = { warmupUs: US_PER_HOUR, measuredUs: US_PER_HOUR };
   const base = { ...written, written, isRecorded: false, faultTimesUs: new Map() };
-  const chosen = { base, warmupUs: base.warmupUs, trial: { arm: {} as Arm, diagnostics } };
+  const chosen = { base, warmupUs: base.warmupUs, trial: { arm: arm as Arm, diagnostics } };
   const { warmupUs, measuredUs } = planConfirmation([chosen], { lifetime: { kind }, ...settings } as Settings);
   return [warmupUs / US_PER_HOUR, measuredUs / US_PER_HOUR];
 }
@@ -34,6 +34,15 @@ describe("the confirmation of a search", () => {
   ])("keeps the written measured time only for a limit on a total: %s", (limit, hours) => {
     for (const settings of [{ verdict: { require: [limit] } }, { expect: [limit] }])
       expect(confirmationHours([[]], "projected", settings)).toEqual([2, hours]);
+  });
+
+  it("keeps the written length if a battery of any seed would not outlast the longer one", () => {
+    const withLife = (hours: number) => {
+      const worlds = [1000, null, hours / 24].map((firstDead) => ({ lifeDays: { firstDead } }));
+      return confirmationHours([[SLOW_TRICKLE]], "projected", {}, { worlds });
+    };
+    expect(withLife(26)).toEqual([1, 1]);
+    expect(withLife(28)).toEqual([9, 18]);
   });
 
   it("stays short if all seeds have settled, or if the life is followed", () => {

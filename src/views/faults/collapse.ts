@@ -6,6 +6,7 @@ import type { FaultImpactReport, ProtocolFaultImpact } from "../../run/common-fa
 import { isEligible } from "../../study/conclusion/index.ts";
 import { diagnosticsOfArms } from "../../study/diagnostics.ts";
 import { type Arm, armKey, type Study } from "../../study/study.ts";
+import { armNames } from "../protocols/arm-names.ts";
 import { joinList } from "../protocols/metric-text.ts";
 import type { FactorGroup } from "../study/factor-groups.ts";
 
@@ -30,7 +31,10 @@ export function collapseWarnings(
     const collapsed = best.flatMap(({ arm }) => {
       const impact = reports.flatMap(({ protocols }) => protocols).find(({ id }) => id === arm.id);
       const collapses = impact && keys.includes(armKey(arm)) && describeLosses(impact).length > 0;
-      return collapses ? [{ ...impact, protocol: arm.protocol, remedy: remedyFor(impact, arm, study) }] : [];
+      // The label of a row omits the protocol where there is only one.
+      return collapses
+        ? [{ ...impact, label: armNames(study)(arm), protocol: arm.protocol, remedy: remedyFor(impact, arm, study) }]
+        : [];
     });
     return Array.from(Map.groupBy(collapsed, ({ remedy }) => remedy).values(), (group) => warn(group, label));
   });

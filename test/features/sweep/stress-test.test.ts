@@ -106,6 +106,7 @@ it("warns only of a leader that collapses", async () => {
   const warningsWith = (position: number | "all", harm: Partial<FaultImpact>, leaders = 1) => {
     const protocols = broken.protocols.map((one, i) => ({
       ...one,
+      label: "only its settings",
       harms: position === "all" || i === position ? { relay: { strikes: 2, ...harm } } : {},
     }));
     const sites = view.sites.map((site) => ({
@@ -117,7 +118,9 @@ it("warns only of a leader that collapses", async () => {
       sites,
       broken: { ...broken, protocols } as FaultImpactReport,
     });
-    return answer.diagnostics!.filter(({ code }) => code === "winner-collapses").length;
+    const warnings = answer.diagnostics!.filter(({ code }) => code === "winner-collapses");
+    for (const { text } of warnings) expect(text).toContain("MQTT-SN");
+    return warnings.length;
   };
   const collapsed = { worstLifetimeDays: { faulted: 7, undisturbed: 1800 } };
   expect(warningsWith(0, collapsed)).toBe(1);

@@ -29,7 +29,7 @@ export function renderReport(content: ReportContent): string {
   const { answer, colours, simulator } = content;
   const [summary, ...others] = orderedTables(answer).filter(({ followsHeadline }) => !followsHeadline);
   const sections = Object.groupBy(answer.sections, ({ id, isDetail }) =>
-    WHY_SECTIONS.has(id) ? "why" : isDetail ? "method" : "table",
+    id === "limits" ? "answer" : WHY_SECTIONS.has(id) ? "why" : isDetail ? "method" : "table",
   );
   const table = html`${summary === undefined ? "" : tableHtml(summary, colours)}
 ${others.map(foldedTable)}${content.tables}${(sections.table ?? []).map(openSection)}`;
@@ -39,7 +39,7 @@ ${others.map(foldedTable)}${content.tables}${(sections.table ?? []).map(openSect
 ${(sections.method ?? []).map((one) => folded(one.title, sectionHtml(one)))}${content.method}`;
   return renderInteractivePage({
     ...content,
-    main: html`${answerPart(content)}
+    main: html`${answerPart(content, sections.answer ?? [])}
 ${part("table", "Table", table)}
 ${part("why", "Why", why)}
 ${part("explore", "Explore", html`${simulatorSection(simulator)}${content.explore}`, "rest")}
@@ -47,13 +47,14 @@ ${part("method", "Method", method, "rest")}`,
   });
 }
 
-function answerPart({ answer, reasons, chart }: ReportContent): Html {
+/** @param notes the sections that qualify the headline */
+function answerPart({ answer, reasons, chart }: ReportContent, notes: readonly Section[]): Html {
   const { question, headline, warnings, footer = answer.validation } = answer;
   const tables = answer.tables.filter(({ followsHeadline }) => followsHeadline).map((table) => tableHtml(table));
   const [first = "", ...more] = headline.map(keepUnitsTogether);
   return html`<section class="verdict lead${chart === undefined ? "" : " split"}" aria-labelledby="verdict"><div><h2 id="verdict">Answer</h2>
 ${question === undefined ? "" : html`<p class="question">${keepUnitsTogether(question)}</p>`}
-<p class="headline">${first}${more.length === 0 ? "" : html` <span>${more.join(" ")}</span>`}</p>${tables}</div>
+<p class="headline">${first}${more.length === 0 ? "" : html` <span>${more.join(" ")}</span>`}</p>${notes.map((one) => html`<div class="limits">${sectionHtml(one)}</div>`)}${tables}</div>
 ${chart === undefined ? "" : html`<div class="lead-chart">${chart}</div>`}
 <div>${warnings.length === 0 ? "" : html`<div class="warnings">${renderBulletList(warnings.map((one) => `Warning: ${one}`))}</div>`}
 ${footer === undefined ? "" : html`<p class="confidence validation">${keepUnitsTogether(footer)}</p>`}</div>

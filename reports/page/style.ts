@@ -119,7 +119,8 @@ ${themedSvgStyle(":is(.paper,.plot)")}
 .question{margin:.1rem 0 .7rem;line-height:1.4}
 .lead .confidence{margin-top:.8rem;font-size:.85rem;line-height:1.45}
 .warnings{border-left:3px solid var(--c1);padding-left:.8rem;font-size:.88rem;line-height:1.4}
-.warnings ul{list-style:none;padding:0}
+.limits{margin-top:.6rem;font-size:.88rem;line-height:1.4}
+.warnings ul,.limits ul{list-style:none;padding:0}
 .reasons{grid-column:1/-1;margin-top:.8rem}
 .reasons li{max-width:none}
 .part>details{margin:.1rem 0}

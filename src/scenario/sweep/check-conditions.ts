@@ -14,6 +14,7 @@ import { checkSweptPath, ProblemCollector } from "./swept-settings.ts";
 /** The search divides its default seeds among the conditions, and each needs two. */
 const MAX_CONDITIONS = 11;
 const MAX_NAME_LENGTH = 60;
+const SITE_CHANGE = "a change to the site, such as its channel, sensor, nodes or faults";
 
 /** The conditions that a scenario names, each with its changes as they were written. */
 export function writtenConditions({ verdict }: Settings): readonly (readonly [name: string, changes: FreeSettings])[] {
@@ -60,7 +61,8 @@ export function checkConditions({
     const changes = toChanges(written);
     const before = report.problems.length;
     for (const [path, value] of Object.entries(changes)) {
-      const error = checkSweptPath(path) ?? checkSitePath(path, value, settings) ?? checkFreePath(path, sweep);
+      const error =
+        checkSweptPath(path, SITE_CHANGE) ?? checkSitePath(path, value, settings) ?? checkFreePath(path, sweep);
       if (error !== undefined) fail([name, path], error);
     }
     if (report.problems.length > before) continue;
@@ -76,7 +78,7 @@ function checkSitePath(path: string, value: SweptValue, settings: Settings): Inv
   if (!isOwn && !classifyAxis({ paths: [path], steps: [[value]] }, settings).isChoice) return undefined;
   return {
     found: "a setting that is chosen for each protocol",
-    expected: "a change to the site, such as its channel, sensor, nodes or faults",
+    expected: SITE_CHANGE,
     hint: "to compare its values, move it to sweep",
   };
 }

@@ -34,11 +34,13 @@ export function readSweptValues(input: unknown): readonly SweptValue[] | Invalid
   return { expected: `from 1 to ${MAXIMUM_VALUES} values: a list, or ${RANGE_EXPECTED}` };
 }
 
-/** Returns an error if a path cannot be swept. */
-export function checkSweptPath(path: string): InvalidValue | undefined {
+/**
+ * Returns an error if a path cannot be swept.
+ * @param expected what the error asks for in place of a setting of the whole study
+ */
+export function checkSweptPath(path: string, expected = "network or protocol settings"): InvalidValue | undefined {
   const [problem] = readOverrides([`${path}=0`], undefined).problems;
   if (problem !== undefined) return { found: problem.found, expected: problem.expected };
-  const expected = "network or protocol settings";
   if (path === "seed") return { found: "seeds", expected, hint: "name seeds by repeat: { seeds: [hall-1, hall-2] }" };
   return isStudyLevelPath(path) ? { found: path, expected } : undefined;
 }

@@ -124,6 +124,9 @@ function bestPerFactors(group: GroupDecision, study: Study): readonly GroupDecis
 const toValue = (estimate: Estimate | undefined): ConcludedValue | null =>
   estimate === undefined ? null : { mean: estimate.mean, interval: estimate.interval ?? null };
 
+/** The `text` that marks the reliability target in a list of limits. */
+export const TARGET_TEXT = "reliability target";
+
 /** The metric that shows each way to fail the reliability target. */
 export const TARGET_METRICS = { silent: "transmissions", undelivered: "deliveryRatio", missed: MISSED_ALARMS } as const;
 
@@ -141,7 +144,7 @@ function toProtocol(entry: DecisionEntry, group: GroupDecision, study: Study): C
   if (target.failure !== undefined) {
     const metric = TARGET_METRICS[target.failure.failing];
     const value = toValue(estimateMetric(quoted, metric, method));
-    limits.push({ text: "reliability target", metric, status: isEligible(entry) ? "borderline" : "missed", value });
+    limits.push({ text: TARGET_TEXT, metric, status: isEligible(entry) ? "borderline" : "missed", value });
   }
   return {
     protocol: arm.protocol,

@@ -2,7 +2,7 @@
 
 import { type Arm, type ConditionOutcome, completedRuns } from "../study.ts";
 import { type Decision, decideWithin } from "./conclusion.ts";
-import { TARGET_METRICS } from "./conclusion-data.ts";
+import { TARGET_METRICS, TARGET_TEXT } from "./conclusion-data.ts";
 import { countSeedsMissing, isViolated } from "./question.ts";
 
 /**
@@ -34,7 +34,7 @@ export function judgeCondition(decision: Decision, arms: readonly Arm[]): readon
     const { failure } = entry.target;
     if (failure !== undefined)
       missed.push({
-        text: "reliability target",
+        text: TARGET_TEXT,
         metric: TARGET_METRICS[failure.failing],
         value: failure.failing === "silent" ? 0 : failure.share,
       });

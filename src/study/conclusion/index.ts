@@ -22,6 +22,7 @@ export {
   concludeRun,
   findRangeEnds,
   quotedSetting,
+  TARGET_TEXT,
   toConclusion,
 } from "./conclusion-data.ts";
 export { judgeCondition } from "./conditions.ts";

@@ -24,7 +24,7 @@ import {
 import { ArmNames } from "../protocols/arm-names.ts";
 import { valueText } from "../protocols/metric-column.ts";
 import { joinList } from "../protocols/metric-text.ts";
-import { conditionClause, missedText, objectiveText } from "./entry-text.ts";
+import { conditionClause, missedText, missesOnlyTarget, objectiveText } from "./entry-text.ts";
 
 /** The summary has at most this many lines on single protocols. Our choice. */
 const MAX_LINES = 4;
@@ -84,15 +84,19 @@ function describeEntry(
     const outcome = outcomeOf(one, entry);
     return outcome === undefined ? [] : { name: one.name, outcome };
   });
-  const failures = joinList(tested.filter(({ outcome }) => failsCondition(outcome)).map(conditionClause));
-  if (!hasLimits) return failures === "" ? undefined : `the reliability target fails ${failures}.`;
+  const failed = tested.filter(({ outcome }) => failsCondition(outcome));
+  const list = (some: typeof failed) => joinList(some.map(conditionClause));
+  if (!hasLimits) return failed.length === 0 ? undefined : `the reliability target fails ${list(failed)}.`;
   const { seeds, seedsMissing, labels } = countSeeds(entry);
   if (seedsMissing === 0 && tested.length === 0) return undefined;
   const others =
     seedsMissing === 0 ? "" : ` (${joinList(labels)} ${labels.length === 1 ? "fails" : "fail"} in the rest)`;
   const written = `the limits hold in ${count(seeds - seedsMissing)} of ${formatCountWithNoun(seeds, "seed")}${others}.`;
   if (tested.length === 0) return written;
-  if (failures !== "") return `${written} They fail ${failures}.`;
+  const { limits, target } = Object.groupBy(failed, (one) => (missesOnlyTarget(one) ? "target" : "limits"));
+  const ofTarget = target && `reliability target, which applies beside them, fails ${list(target)}`;
+  if (limits) return `${written} They fail ${list(limits)}${ofTarget ? `; the ${ofTarget}` : ""}.`;
+  if (ofTarget) return `${written} The ${ofTarget}.`;
   return `${written} On average, they also hold with ${joinList(tested.map(({ name }) => name))}.`;
 }
 
@@ -132,6 +136,7 @@ export function conditionTables(decision: Decision): readonly Table[] {
     if (outcome === undefined) return "–";
     if (outcome.status === "failed") return missedText(outcome);
     if (outcome.status === "met" && outcome.isUnmetInSearch) return `met${share(outcome)}, but missed in the search`;
+    if (missesOnlyTarget({ outcome })) return `reliability target missed: ${missedText(outcome)}`;
     if (failsCondition(outcome)) return `missed${share(outcome)}: ${missedText(outcome)}`;
     // Only a required condition has runs as long and as large as those of the written site.
     return `met${share(outcome)}${condition!.isRequired && typeof outcome.objective === "number" ? `, ${valueText(objective.metric, outcome.objective)}` : ""}`;
@@ -198,7 +203,7 @@ export function conditionWarnings({ study }: Decision): readonly Diagnostic[] {
         .map(({ factors }) => names.factors(factors))
         .filter(Boolean)
         .join("; ");
-      const text = `Every protocol that meets the limits as written misses them with ${condition}${where && ` (${where})`}, so the result is decided without that condition. The details (--full) name the limits that fail.`;
+      const text = `Every protocol that meets the limits as written fails with ${condition}${where && ` (${where})`}${study.search ? ", in its search or on the fresh seeds" : ""}, so the result is decided without that condition. The details (--full) show how each fails.`;
       return warn(text, { condition });
     },
   );

@@ -2,7 +2,12 @@
 
 import { threeDigits } from "../../../reports/answer/cell-text.ts";
 import { describeMetric } from "../../run/metrics/registry.ts";
-import { type DecisionEntry, estimateQuantity, type StudyObjective } from "../../study/conclusion/index.ts";
+import {
+  type DecisionEntry,
+  estimateQuantity,
+  type StudyObjective,
+  TARGET_TEXT,
+} from "../../study/conclusion/index.ts";
 import type { ConditionOutcome } from "../../study/study.ts";
 import { limitColumn, valueText } from "../protocols/metric-column.ts";
 import { joinList } from "../protocols/metric-text.ts";
@@ -36,10 +41,15 @@ export function reasonClause({ arm, limits, target, failedConditions }: Decision
     });
   if (missed.length > 0) return `has ${joinList(missed)}`;
   if (target.failure === undefined && failedConditions.length > 0)
-    return `misses the limits ${joinList(failedConditions.map(conditionClause))}`;
+    return `misses the ${failedConditions.every(missesOnlyTarget) ? "reliability target" : "limits"} ${joinList(failedConditions.map(conditionClause))}`;
   return target.failure === undefined
     ? "has no value for the objective"
     : failureClause({ arm, ...target, missedLimits: [] });
+}
+
+/** Whether the stated limits hold under a condition, and only the reliability target fails. */
+export function missesOnlyTarget({ outcome }: { readonly outcome: ConditionOutcome }): boolean {
+  return outcome.status === "missed" && outcome.missed.every(({ text }) => text === TARGET_TEXT);
 }
 
 /** "with a failed relay (PDR 70 %)". */
@@ -53,8 +63,8 @@ export function missedText({ status, missed }: ConditionOutcome): string {
   if (status === "met") return "on the search's seeds";
   return missed
     .map(
-      ({ metric, value }) =>
-        `${describeMetric(metric).label} ${value === null ? "not known" : valueText(metric, value)}`,
+      ({ text, metric, value }) =>
+        `${describeMetric(metric).label} ${value === null ? "not known" : valueText(metric, value)}${text === TARGET_TEXT && missed.length > 1 ? " against the reliability target" : ""}`,
     )
     .join(", ");
 }

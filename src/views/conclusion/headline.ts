@@ -39,7 +39,13 @@ export function writeQuestion({ rule: { question }, groups }: Decision): string 
   if (!hasObjective) return undefined;
   // The default target is named only where it bars a protocol.
   const barred = groups.flatMap(({ entries }) => entries.filter((entry) => !isEligible(entry)));
-  const conditions = [...limits.map(limitLabel), ...new Set(barred.flatMap(failedTargetLabel))];
+  const target = [...new Set(barred.flatMap(failedTargetLabel))];
+  // Beside stated limits, it would read as one of them.
+  const isMixed = target.length > 0 && limits.some(({ isMatched }) => !isMatched);
+  const conditions = [
+    ...limits.map(limitLabel),
+    ...(isMixed ? [`the reliability target (${target.join(", ")})`] : target),
+  ];
   return capital(goalText(objective)) + (conditions.length === 0 ? "" : ` with ${joinList(conditions)}`);
 }
 

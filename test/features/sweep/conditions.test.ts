@@ -3,10 +3,14 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
+import { html } from "../../../reports/page/html.ts";
+import { renderReport } from "../../../reports/page/report-layout.ts";
 import { loadStoredStudy } from "../../../src/features/stored-sweep/index.ts";
 import { sweepInFolder } from "../../../src/features/sweep/index.ts";
 import { concludeStudy, toConclusion } from "../../../src/study/conclusion/index.ts";
 import { conditionWarnings } from "../../../src/views/conclusion/condition-text.ts";
+import { missesOnlyTarget } from "../../../src/views/conclusion/entry-text.ts";
+import { searchComments } from "../../../src/views/study/search-text.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 
@@ -62,6 +66,24 @@ describe("without tune", () => {
     expect(codes).toContain("condition-not-applied");
   });
 
+  it("tells a miss of the reliability target from a miss of a stated limit", async () => {
+    const onlyTarget = async (limit) => {
+      const { conditions } = await study("plain", [wall(15), `verdict.require=[${limit}]`]);
+      return conditions[0].outcomes
+        .filter(({ status }) => status === "missed")
+        .map((outcome) => missesOnlyTarget({ outcome }));
+    };
+    expect(await onlyTarget("lifetime >= 1 d")).toEqual([true]);
+    expect(await onlyTarget("pdr >= 95 %")).toEqual([false]);
+  });
+
+  it("asks for a change to the site in place of a setting of the study or of a protocol", async () => {
+    const { problems } = await study("plain", ["verdict.also={ other: { title: x, routing: rpl } }"]).catch(
+      (error) => error,
+    );
+    expect(problems[0].expected).toBe(problems[1].expected);
+  });
+
   it("counts the seeds that miss a limit which the mean meets", async () => {
     const set = ["channel.pathLoss.shadowing=10 dB", "repeat.seeds=12", "verdict.require=[pdr >= 50 %]"];
     const { group, arms, answer } = await study("seeds", set);
@@ -73,15 +95,36 @@ describe("without tune", () => {
       seedsMissing: missing,
     });
     expect(answer.sections.map(({ id }) => id)).toContain("limits");
+    const parts = { tables: html``, why: html``, explore: html``, method: html`` };
+    const page = renderReport({
+      ...parts,
+      title: "",
+      about: "",
+      facts: [],
+      chartData: {},
+      answer,
+      chart: undefined,
+      colours: new Map(),
+    } as never);
+    const [lead, rest] = page.split('id="table"');
+    expect([lead, rest].map((part) => part.includes(`in ${12 - missing} of 12`))).toEqual([true, false]);
   });
 });
 
 describe("with tune", () => {
   it("the usual conditions are tested, and decide nothing", async () => {
-    const { search, conditions, group } = await study("tuned", [...TUNED, "channel.pathLoss.referenceLoss=48 dB"]);
+    const { search, conditions, group, folder } = await study("tuned", [
+      ...TUNED,
+      "channel.pathLoss.referenceLoss=48 dB",
+    ]);
     expect(search.settings["radio.txPower"]).toBe("-20 dBm");
     expect(conditions.map(({ outcomes }) => outcomes[0]?.status)).toEqual(["missed", "met", undefined]);
     expect(group.outcome).toBe("winner");
+    // In the folder of the variations, no run joins the group of another.
+    const varied = await loadStoredStudy(join(folder, "faults"));
+    expect(concludeStudy(varied).groups.map(({ factors }) => factors)).toEqual(
+      varied.arms.map(({ circumstances }) => circumstances),
+    );
   });
 
   it("the search meets a condition that it can meet", async () => {
@@ -98,6 +141,8 @@ describe("with tune", () => {
       settings: (await study("tuned", TUNED)).search.settings,
       unmetConditions: ["jammed"],
     });
+    const headingOf = (one) => searchComments({ searches: [one] } as never).heading;
+    expect(headingOf(search)).not.toBe(headingOf({ ...search, unmetConditions: undefined }));
     expect(codes).toContain("condition-not-applied");
   });
 

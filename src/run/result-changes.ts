@@ -387,6 +387,11 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     "Phase-locked nodes adopt any faster clock rate, so static networks of hundreds of nodes keep their lock and last longer.",
     "With `audience.hops`, the search leaves the range alone, since that decides who subscribes.",
     { onlyWith: ["tcp"], text: "The search covers MQTT's CONNACK timeout." },
+    { onlyWith: ["leaves"], text: "A poll that reaches a sleepy leaf's former parent does not count as `malformed`." },
+    {
+      onlyWith: ["faults"],
+      text: "A clock fault does not change the rounding of times before it starts, or on other nodes.",
+    },
   ],
 };
 

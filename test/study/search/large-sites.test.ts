@@ -130,3 +130,13 @@ it("the expected time counts followed lives, and is stated only for a long study
   expect(followed.totalS).toBeGreaterThan(2 * projected.totalS);
   expect(await estimate(0.1)).toBeUndefined();
 });
+
+it("the expected time charges a followed life for the start-up only once", async () => {
+  const plan = planOf("lifetime=followed");
+  const livesS = async (...timesS) => {
+    const executor = { run: async () => [{ outcomes: [{ tookS: timesS.reverse()[1] }] }] };
+    return (await estimateTime(plan, planSites(plan), { code: "", executor })).followedLivesS;
+  };
+  // The whole run is timed first, and then its warm-up.
+  expect(await livesS(10, 8)).toBeLessThan(0.3 * (await livesS(10, 1)));
+});

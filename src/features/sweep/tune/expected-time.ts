@@ -1,4 +1,4 @@
-/** Estimates the time of a tuned sweep's stages, from one timed run of each protocol's starting values. */
+/** Estimates the time of a tuned sweep's stages, from timed runs of each protocol's starting values. */
 
 import { formatRoundedDuration } from "../../../../models/base/durations.ts";
 import { MS_PER_S, US_PER_DAY, US_PER_S } from "../../../../models/base/units.ts";
@@ -7,7 +7,7 @@ import type { SweepJob } from "../../../study/job.ts";
 import type { Executor } from "../../../study/runner.ts";
 import { FINAL_SEEDS } from "../../../study/search/large-sites.ts";
 import { settingsAt } from "../../../study/search/pattern-search.ts";
-import { planConfirmation, type RunLength } from "../../../study/search/run-lengths.ts";
+import { planConfirmation, type RunLength, type SearchLength } from "../../../study/search/run-lengths.ts";
 import { seedsPerPart } from "../../../study/search/score.ts";
 import type { StudyPlan } from "../study-plan.ts";
 import { USUAL_SEEDS } from "../variation-study.ts";
@@ -23,6 +23,10 @@ const PROBE_MAX_S = 30;
 const REPEATED_BELOW_S = 3;
 /** A typical search takes this many runs for each choosing seed and parameter. Our estimate. */
 const RUNS_PER_SEED_AND_PARAMETER = 0.9;
+/** With fewer seeds, a first search takes as many runs as with these, since no race ends early. Our estimate. */
+const RACED_SEEDS_MIN = 4;
+/** The measured time takes at least this share of a timed run, whatever the noise of the timing. Our choice. */
+const MEASURED_SHARE_MIN = 0.1;
 /** A followed life simulates about this long, whatever the network's size. Our estimate. */
 const FOLLOWED_LIFE_US = 20 * US_PER_DAY;
 /** The three usual conditions, the gateway's outage and their baseline. */
@@ -38,6 +42,9 @@ export interface ExpectedTime {
   /** Whether a timed run was cut short. */
   readonly isLowerBound: boolean;
 }
+
+/** Returns the processor seconds of one run. */
+type RunCost = (nodes: number, durationUs: number) => number;
 
 interface TimingOptions {
   readonly code: string;
@@ -56,20 +63,32 @@ export async function estimateTime(
     return undefined;
   // The largest site takes most of the time, so its runs stand for those of the others.
   const largest = sites.reduce((a, b) => (b.parts.whole.nodes > a.parts.whole.nodes ? b : a));
-  const costs = new Map<string, number>();
+  const costs = new Map<string, RunCost>();
   let isLowerBound = false;
   for (const job of largest.jobs) {
     const part = largest.parts.neighbourhood ?? largest.parts.whole;
-    const tookS = await timeStart(plan, job, part.cutOut, options);
-    isLowerBound ||= tookS >= PROBE_MAX_S;
-    costs.set(job.protocol, tookS / (part.nodes * durationUs(job.length)));
+    const { warmupUs, measuredUs, isRecorded } = job.length;
+    const time = (length: SearchLength) => timeStart(plan, { ...job, length }, part.cutOut, options);
+    const firstS = await time(job.length);
+    const tookS = firstS < REPEATED_BELOW_S ? Math.min(firstS, await time(job.length)) : firstS;
+    const isCutShort = tookS >= PROBE_MAX_S;
+    isLowerBound ||= isCutShort;
+    // The start-up often takes most of a short run, and a longer run does not repeat it.
+    const warmupS = isRecorded || isCutShort ? 0 : await time({ ...job.length, measuredUs: US_PER_S });
+    const measuredS = Math.max(tookS - warmupS, MEASURED_SHARE_MIN * tookS);
+    costs.set(
+      job.protocol,
+      (nodes, us) => (nodes / part.nodes) * (tookS - measuredS + (measuredS * Math.max(0, us - warmupUs)) / measuredUs),
+    );
   }
   const fresh = countFreshSeeds(plan, sites);
   const work = sites.flatMap((site) =>
-    site.jobs.map((job) => ({ job, ...countWork(site, job, fresh, plan.varied.tune!.budget) })),
+    site.jobs.map((job) =>
+      estimateStages(site, job, fresh, plan.varied.tune!.budget, costs.get(job.protocol) ?? (() => 0)),
+    ),
   );
   const stagesS = (["search", "confirmation", "lives", "conditions"] as const).map((stage) =>
-    Math.round(sumOf(work.map((one) => one[stage] * (costs.get(one.job.protocol) ?? 0)))),
+    Math.round(sumOf(work.map((one) => one[stage]))),
   );
   const [searchS, confirmationS, followedLivesS, conditionsS] = stagesS;
   const totalS = sumOf(stagesS);
@@ -80,38 +99,35 @@ export async function estimateTime(
 
 const durationUs = ({ warmupUs, measuredUs }: RunLength): number => warmupUs + measuredUs;
 
-/** The simulated time of all nodes in each stage of one protocol, in µs. */
-function countWork(
+/** The processor seconds of each stage of one protocol. */
+function estimateStages(
   site: Site,
   { stages, length, parameters, conditions }: SearchJob,
   freshSeeds: number,
   budget: number,
+  costOf: RunCost,
 ) {
   const { whole, neighbourhood = whole } = site.parts;
   const { lifetime, verdict } = site.settings;
   const parts = conditions.length + 1;
-  const fullUs =
-    whole.nodes *
-    durationUs(
-      planConfirmation([{ base: length, warmupUs: length.warmupUs, trial: { diagnostics: [[]] } }], site.settings),
-    );
+  const start = { base: length, warmupUs: length.warmupUs, trial: { diagnostics: [[]] } };
+  const fullS = costOf(whole.nodes, durationUs(planConfirmation([start], site.settings)));
+  const shortS = (nodes: number): number => costOf(nodes, durationUs(length));
   const open = parameters.filter(({ patches }) => patches.length > 1).length;
-  const searched = stages.map(({ nodes, seeds }) => {
-    const runs = parts * seedsPerPart(seeds, parts) * (1 + open * RUNS_PER_SEED_AND_PARAMETER);
-    return nodes * durationUs(length) * Math.min(budget, runs);
+  const searched = stages.map(({ nodes, seeds }, at) => {
+    const raced = at === 0 ? Math.max(seeds, RACED_SEEDS_MIN) : seeds;
+    const runs = parts * seedsPerPart(raced, parts) * (1 + open * RUNS_PER_SEED_AND_PARAMETER);
+    return shortS(nodes) * Math.min(budget, runs);
   });
   const usualSeeds = isLargeSite(site) || verdict?.also !== undefined ? freshSeeds : USUAL_SEEDS;
   return {
-    search:
-      sumOf(searched) +
-      (stages.length > 1 ? stages.length * FINAL_SEEDS * parts * whole.nodes * durationUs(length) : 0),
-    confirmation: freshSeeds * fullUs,
+    search: sumOf(searched) + (stages.length > 1 ? stages.length * FINAL_SEEDS * parts * shortS(whole.nodes) : 0),
+    confirmation: freshSeeds * fullS,
     lives:
       lifetime?.kind === "followed"
-        ? freshSeeds * whole.nodes * Math.min(FOLLOWED_LIFE_US, lifetime.horizon ?? Infinity)
+        ? freshSeeds * costOf(whole.nodes, Math.min(FOLLOWED_LIFE_US, lifetime.horizon ?? Infinity))
         : 0,
-    conditions:
-      freshSeeds * conditions.length * fullUs + usualSeeds * USUAL_RUNS * neighbourhood.nodes * durationUs(length),
+    conditions: freshSeeds * conditions.length * fullS + usualSeeds * USUAL_RUNS * shortS(neighbourhood.nodes),
   };
 }
 
@@ -141,16 +157,12 @@ async function timeStart(
     hashes: plan.files.hashes,
     simulatesOutOfRange: true,
   };
-  const time = async (): Promise<number> => {
-    const [result] = await executor.run(
-      probe,
-      AbortSignal.any([AbortSignal.timeout(PROBE_MAX_S * MS_PER_S), ...(signal ? [signal] : [])]),
-    );
-    signal?.throwIfAborted();
-    return result?.outcomes[0].tookS ?? PROBE_MAX_S;
-  };
-  const firstS = await time();
-  return firstS < REPEATED_BELOW_S ? Math.min(firstS, await time()) : firstS;
+  const [result] = await executor.run(
+    probe,
+    AbortSignal.any([AbortSignal.timeout(PROBE_MAX_S * MS_PER_S), ...(signal ? [signal] : [])]),
+  );
+  signal?.throwIfAborted();
+  return result?.outcomes[0].tookS ?? PROBE_MAX_S;
 }
 
 /** States the expected time, and what shortens it. */

@@ -144,8 +144,10 @@ function readParameterColumns(store: SweepStore): readonly ListedParameter[] {
   const types = store.statement(`SELECT path, iif(count(DISTINCT type) = 1, min(type), 'text') type FROM (
       SELECT j.key path, CASE WHEN j.type IN ('integer', 'real') THEN 'number' WHEN j.type IN ('true', 'false')
         THEN 'boolean' ELSE 'text' END type FROM cells, json_each(cells.parameters) j) GROUP BY path`);
-  const typeByPath = new Map(types.all().map(({ path, type }) => [path, type as ListedParameter["type"]]));
-  return Object.keys(parseParameters(first.parameters)).map((path) => ({ path, type: typeByPath.get(path)! }));
+  const typeByPath = new Map(types.all().map(({ path, type }) => [String(path), type as ListedParameter["type"]]));
+  // The cells of a search set different paths.
+  const paths = new Set([...Object.keys(parseParameters(first.parameters)), ...typeByPath.keys()]);
+  return Array.from(paths, (path) => ({ path, type: typeByPath.get(path)! }));
 }
 
 interface ColumnMapping {

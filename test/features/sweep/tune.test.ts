@@ -60,6 +60,7 @@ describe("a tuned sweep", () => {
     for (const { steps } of tuned.study.search.searches) expect(steps.at(-1).hasMargin).toBe(true);
     const { stdout } = await called("results", join(folderOf("first"), "search"), "--format", "csv");
     expect(stdout).toContain("1/search-4");
+    for (const name of ["mqtt-sn", "mqtt-deadband"]) expect(stdout.split(",")).toContain(`protocols.${name}.delta`);
     expect(tuned.study.seeds).toEqual(["1", "1/2", "1/3"]);
     expect(tuned.study.durationS).toBeGreaterThan(2 * 190 * 60);
     expect(codesOf(tuned.diagnostics)).not.toContain("untuned");

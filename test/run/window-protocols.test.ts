@@ -163,7 +163,11 @@ describe("the search space for windows", () => {
     expect(spaceOf({ kind: "mqtt-sn", of: "channels" }).codes).toEqual([]);
     const of = ["features", "label"];
     expect(spaceOf("mqtt-sn", { narrowed: { "protocols.p.of": of } })).toMatchObject({
-      values: { of, "filter.smoothing": expect.any(Array) },
+      values: {
+        of,
+        "filter.smoothing": expect.any(Array),
+        delta: spaceOf({ kind: "mqtt-sn", of: "label" }).values.delta,
+      },
       codes: [],
     });
   });

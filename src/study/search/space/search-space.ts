@@ -1,6 +1,7 @@
 /** The settings that `tune` may change for one protocol on one site, from the ladders that their descriptions declare. */
 
 import { aboutProtocol, type Diagnostic, diagnose } from "../../../../models/base/diagnostics/diagnostic.ts";
+import { isLabel } from "../../../../sim/protocol/baseline/window-codec.ts";
 import type { FileTexts } from "../../../run/setup/file-texts.ts";
 import { findInactiveSettings } from "../../../run/setup/inactive-settings.ts";
 import { findCustomKind } from "../../../scenario/custom-kinds.ts";
@@ -91,6 +92,8 @@ export function searchSpace(
         boundsError,
         relayFails: relayFails && !surveyed.traits.leaves,
         ...(isReduced && { reducedWindows: true }),
+        // All listed values share one ladder, and a label refuses a margin above 1.
+        ...(listedForms?.some(isLabel) && { unitThreshold: true }),
       },
     };
     const listed = [...entries].flatMap(([path, key]) => narrowedParameters(path, key, narrowed[key], view, site));

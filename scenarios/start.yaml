@@ -15,8 +15,8 @@ audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grac
 verdict:
   by: lifetime
   require: [nrmse <= 0.06, pdr >= 95 %, p90 latency <= 500 ms]
-# `tune` chose these settings on other seeds, for a hall with the same link margins. The full stack's power and check interval come from
-# a grid on other seeds. To be quick, this scenario has precomputed routes instead of RPL, whose timers need hours to settle.
+# `tune` chose these settings on 12 other seeds. To be quick, this scenario has precomputed routes instead of RPL, whose timers need
+# hours to settle.
 protocols:
   mqtt-periodic:
     kind: mqtt
@@ -24,18 +24,25 @@ protocols:
     keepAlive: 1 h
     topic: "{node}"
     payload: binary
-    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, retries: 3, listening: { interval: 500 ms, guard: 2 ms } }
+    responseTimeout: 5 min
+    radio:
+      txPower: 8 dBm
+      ccaThreshold: 8 dB
+      retries: 15
+      listening: { interval: 500 ms, guard: 2 ms }
+      leaves: { kind: sleepy-leaf, pollInterval: 30 min }
   mqtt-deadband:
     qos: 0
     keepAlive: 1 h
     topic: "{node}"
     payload: binary
-    delta: 8 Hz
+    responseTimeout: 5 min
+    delta: 10 Hz
     radio:
       txPower: 8 dBm
       ccaThreshold: 8 dB
       retries: 15
-      listening: { interval: 355 ms, guard: 12.4 ms }
+      listening: { interval: 500 ms, guard: 2 ms }
       leaves: { kind: sleepy-leaf, pollInterval: 30 min }
   mqtt-sn:
     qos: -1
@@ -50,10 +57,10 @@ protocols:
   resonance-tree:
     kind: resonance
     route: tree
-    threshold: 0.125
+    threshold: 0.16
     vector: binary
     radio:
-      txPower: 4 dBm
+      txPower: 8 dBm
       ccaThreshold: 8 dB
       retries: 15
       listening: { interval: 500 ms, guard: 2 ms }
@@ -63,9 +70,9 @@ protocols:
     route: flood
     framing: v-frame
     alignment: { anchors: 192, encoders: 3, with: neighbour }
-    threshold: 0.112
+    threshold: 0.16
     ttl: 2
-    radio: { txPower: 0 dBm, ccaThreshold: 10 dB, listening: { interval: 315 ms, phase: steered } }
-    forward: { kind: counter, threshold: 2, backoff: 1.5 s }
+    radio: { txPower: 0 dBm, ccaThreshold: 10 dB, listening: { interval: 224 ms, phase: steered } }
+    forward: { kind: counter, threshold: 2, backoff: 5 s }
     phase: { search: 30 s, guard: 2 ms, beacon: 15 min }
 repeat: { seeds: 5 }

@@ -385,7 +385,7 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     "A tuned sweep keeps faults at their place in the measured time, and judges limits on totals over the written time.",
     { onlyWith: ["rpl"], text: "The search counts RPL's DIOs at their long-run rate." },
     "Phase-locked nodes adopt any faster clock rate, so static networks of hundreds of nodes keep their lock and last longer.",
-    "With `audience.hops`, the search leaves the range alone, since that decides who subscribes.",
+    "With `audience.hops`, the search leaves the range alone, since that decides who subscribes. A flood over many hops starts from reliable forwarding.",
     { onlyWith: ["tcp"], text: "The search covers MQTT's CONNACK timeout." },
     { onlyWith: ["leaves"], text: "A poll that reaches a sleepy leaf's former parent does not count as `malformed`." },
     {

@@ -173,3 +173,17 @@ describe("a swept setting", () => {
     });
   });
 });
+
+it.each([
+  ["radio.txPower=8 dBm", ["other"]],
+  ["radio.retries=1", []],
+])("with audience.hops, a protocol's own %s gives other subscribers to %j", (change, warned) => {
+  const site = [
+    "nodes.placement={ kind: line, spacing: 30 m }",
+    "channel.pathLoss.shadowing=0 dB",
+    "radio.listening=lpl",
+  ];
+  const scenario = scenarioOf(TEXT, [...site, "audience={ who: all, hops: 1 }", ...asOwn([change])]);
+  const found = build(scenario, noFiles).diagnostics.filter(({ code }) => code === "unequal-roles");
+  expect(found.map(({ protocol }) => protocol)).toEqual(warned);
+});

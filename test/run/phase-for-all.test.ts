@@ -102,3 +102,15 @@ describe("phase locking", () => {
     expect(() => resultOf(`${entry}, phase: {}`, change)).toThrow(SetupError);
   });
 });
+
+it("a sleepy leaf seeks a new parent among relays whose steered intervals are no whole microseconds", () => {
+  const { metrics } = resultOf(
+    "kind: send-all, phase: {}",
+    "routing=rpl",
+    "radio.leaves=sleepy-leaf",
+    "nodes.placement={ kind: line, spacing: 25 m, gateway: end }",
+    "channel.pathLoss.shadowing=0 dB",
+    "faults=[{ who: main-relay, at: 6 min, for: 5 min }]",
+  );
+  expect(metrics.disMessages).toBeGreaterThan(0);
+});

@@ -413,7 +413,7 @@ export class Rpl implements RoutingCallbacks {
       message[0] === RPL_CODE.solicitation &&
       (keepsRoute ? state.rank !== INFINITE_RANK : this.trickle.isRunning(node))
     ) {
-      const deafUs = hearsBroadcasts(from) ? 0 : (this.parts.radio.strobeUs ?? 0);
+      const deafUs = hearsBroadcasts(from) ? 0 : Math.ceil(this.parts.radio.strobeUs ?? 0);
       if (hearsBroadcasts(from) && !keepsRoute) this.trickle.reset(node);
       else kernel.after(deafUs + Math.floor(this.random(node) * PARENT_RESPONSE_MAX_US), node, this.responseKind, from);
     }

@@ -45,7 +45,13 @@ const forwardCatalogue = {
     summary: "A node waits, and cancels forwarding if it hears enough copies meanwhile.",
     parameters: describe({
       threshold: integer({
-        tuning: { values: [2, 3, 4], start: 2, site: { floods: true } },
+        // Over many hops, a threshold of 2 loses messages, and the search would make up for that with a finer filter.
+        tuning: {
+          values: [2, 3, 4],
+          start: 2,
+          site: { floods: true, deep: false },
+          otherwise: { values: [2, 3, 4], start: 3, site: { floods: true } },
+        },
         doc: "Copies heard, the first included, at which a node cancels forwarding.",
         minimum: 2,
         default: 3,
@@ -57,7 +63,7 @@ const forwardCatalogue = {
           ...BACKOFFS,
           start: 3,
           site: { floods: true, deep: false },
-          otherwise: { ...BACKOFFS, start: 0.3, site: { floods: true } },
+          otherwise: { ...BACKOFFS, start: 0.03, site: { floods: true } },
         },
         doc: "Maximum random back-off before a node decides; replaces the jitter.",
         exclusiveMinimum: 0,

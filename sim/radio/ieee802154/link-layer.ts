@@ -46,7 +46,7 @@ export class RadioLinkLayer extends BaseRadioLinkLayer<Ieee802154Spec> implement
       isSecured: parts.isSecured,
       parentSought: (leaf) => this.parentSought?.(leaf),
       canSolicit: () => this.parentSought !== undefined,
-      responseDelayUs: () => (this.parentSought === undefined ? 0 : 2 * this.strobeUs),
+      responseDelayUs: () => (this.parentSought === undefined ? 0 : Math.ceil(2 * this.strobeUs)),
     });
     const { listening } = this.mac;
     this.strobeUs = listening.longestIntervalUs;

@@ -161,7 +161,7 @@ function caveatClause(first: DecisionEntry, rival: DecisionEntry, { rule }: Grou
   const near = first.limits.flatMap(({ decidedBy, status }) =>
     status === "borderline" ? describeMetric(decidedBy).label : [],
   );
-  const borderline = near.length === 0 ? "" : `, with a borderline ${joinList(near)}`;
+  const borderline = near.length === 0 ? "" : `, with borderline ${joinList(near)}`;
   return borderline + errors + cappedClause([first, rival], objective) + failed;
 }
 

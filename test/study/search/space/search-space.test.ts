@@ -287,3 +287,10 @@ describe("a user's module", () => {
     expect(found!.split(" in own.ts, ")[1]).toBe(`parameters.outer.members.copies.tuning${member}`);
   });
 });
+
+it("a flood over many hops starts from settings that deliver", () => {
+  const set = [GOSSIP, "nodes.count=16", "nodes.placement.gateway=end", "duration=100 min"];
+  const { deliveryRatio, latencyS } = runAt(set, settingsAt(spaceOf(set).parameters));
+  expect(deliveryRatio).toBeGreaterThan(0.95);
+  expect(latencyS.p90).toBeLessThan(2);
+});

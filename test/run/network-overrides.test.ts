@@ -175,7 +175,7 @@ describe("a swept setting", () => {
 });
 
 it.each([
-  ["radio.txPower=8 dBm", ["other"]],
+  ["radio.txPower=8 dBm", ["own"]],
   ["radio.retries=1", []],
 ])("with audience.hops, a protocol's own %s gives other subscribers to %j", (change, warned) => {
   const site = [

@@ -133,7 +133,7 @@ class SleepyLeaves {
     this.responses.set(leaf, new ParentCandidates(settings.objective, false, () => batteryLeft(leaf)));
     this.parts.sendDis(leaf);
     const { strobeUs = 0 } = this.parts.radio;
-    this.parts.kernel.after(2 * strobeUs + PARENT_REQUEST_TIMEOUT_US, leaf, this.chooseKind);
+    this.parts.kernel.after(Math.ceil(2 * strobeUs) + PARENT_REQUEST_TIMEOUT_US, leaf, this.chooseKind);
   }
 
   handleDio(leaf: number, from: number, rank: number): void {

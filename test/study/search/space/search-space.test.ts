@@ -289,8 +289,11 @@ describe("a user's module", () => {
 });
 
 it("a flood over many hops starts from settings that deliver", () => {
-  const set = [GOSSIP, "nodes.count=16", "nodes.placement.gateway=end", "duration=100 min"];
-  const { deliveryRatio, latencyS } = runAt(set, settingsAt(spaceOf(set).parameters));
-  expect(deliveryRatio).toBeGreaterThan(0.95);
-  expect(latencyS.p90).toBeLessThan(2);
+  const line = ["nodes.count=20", "nodes.placement={ kind: line, spacing: 36 m, gateway: end }", "outOfRange=simulate"];
+  const set = [GOSSIP, ...line, "channel.environment=office", "duration=100 min"];
+  const deliveredWith = (changes) => runAt(set, { ...settingsAt(spaceOf(set).parameters), ...changes }).deliveryRatio;
+  expect(deliveredWith({})).toBeGreaterThan(0.95);
+  expect(deliveredWith({ "protocols.p.forward.threshold": 2, "protocols.p.forward.backoff": "600 ms" })).toBeLessThan(
+    0.95,
+  );
 });

@@ -20,7 +20,7 @@ const STATED_FROM_S = 300;
 /** A timed run ends after this long, and the estimate is then a lower bound. */
 const PROBE_MAX_S = 30;
 /** A quicker run is timed again, since the first one also compiled the code. */
-const REPEATED_BELOW_S = 3;
+const REPEATED_BELOW_S = 6;
 /** A typical search takes this many runs for each choosing seed and parameter. Our estimate. */
 const RUNS_PER_SEED_AND_PARAMETER = 0.9;
 /** With fewer seeds, a first search takes as many runs as with these, since no race ends early. Our estimate. */

@@ -113,7 +113,7 @@ function scopeNotes({ study: { conditions = [] }, groups }: Decision): readonly 
   return [
     ...(clauses.length > 0 ? [`Not tested: ${clauses.join("; ")}.`] : []),
     ...(cutOuts.length > 0
-      ? [`The usual conditions ran on a cut-out of ${joinList(cutOuts.map(count))} nodes, not on the whole site.`]
+      ? [`The usual conditions ran on a cut-out of ${joinList(cutOuts.map(count))} nodes in place of a larger site.`]
       : []),
   ];
 }

@@ -36,7 +36,8 @@ export function collapseWarnings(
         ? [{ ...impact, label: armNames(study)(arm), protocol: arm.protocol, remedy: remedyFor(impact, arm, study) }]
         : [];
     });
-    return Array.from(Map.groupBy(collapsed, ({ remedy }) => remedy).values(), (group) => warn(group, label));
+    const isCutOut = reports.some((one) => one.isCutOut && (one.factors ?? "") === label);
+    return Array.from(Map.groupBy(collapsed, ({ remedy }) => remedy).values(), (group) => warn(group, label, isCutOut));
   });
 }
 
@@ -69,6 +70,7 @@ function remedyFor({ relayLoss }: ProtocolFaultImpact, arm: Arm, study: Study): 
 function warn(
   group: readonly (ProtocolFaultImpact & { readonly protocol: string; readonly remedy: string })[],
   factors: string,
+  isCutOut: boolean,
 ): Diagnostic {
   const first = group[0]!;
   const { worstLifetimeDays: lifetime, worstPdr: pdr, strikes } = first.harms.relay!;
@@ -79,7 +81,8 @@ function warn(
     : `${joinList(group.map(({ label }) => label))} lead${where}, but collapse when their`;
   const scope = strikes === 1 ? "" : `in the worst of ${strikes} seeds, `;
   const losses = `${isAlone ? "its" : `${first.label}'s`} ${describeLosses(first).join(", and its ")}`;
-  const text = `${claim} busiest relay fails: ${scope}${losses}. ${first.remedy}`;
+  const caveat = isCutOut ? " This test ran on a cut-out, and the whole site may offer other paths." : "";
+  const text = `${claim} busiest relay fails: ${scope}${losses}.${caveat} ${first.remedy}`;
   const values = {
     protocol: first.protocol,
     ...(!isAlone && { protocols: group.map(({ protocol }) => protocol) }),

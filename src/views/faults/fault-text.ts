@@ -142,8 +142,12 @@ export function faultCaveats(report: FaultImpactReport): readonly string[] {
     ...describeUntestedFaults(report),
     hasWorstLifetimes(harms) &&
       relayDownShare < 1 &&
-      `The relay is down for ${wholePercent(relayDownShare)} of the measured time, so lifetime and PDR understate a permanent loss.`,
-    report.isCutOut === true && `These faults ran on a cut-out of ${count(report.nodes)} nodes.`,
+      `The relay is down for ${wholePercent(relayDownShare)} of the measured time, so lifetime and PDR understate a permanent loss. The lifetime also counts the repair as if it recurred.`,
+    ...[report, ...(report.others ?? [])].map(
+      (one) =>
+        one.isCutOut === true &&
+        `These faults ran on a cut-out of ${count(one.nodes)} nodes${one.factors ? ` for ${one.factors}` : ""}.`,
+    ),
     lacksOutage && "The gateway's outage was not simulated: it needs a run of four hours after the warm-up.",
     isProjected === true && harms.length > 0 && "These lifetimes are projected from mean currents, not followed.",
     untestedCombinations !== undefined &&

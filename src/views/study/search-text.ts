@@ -23,7 +23,9 @@ export function searchNotes({ search }: Study): readonly string[] {
     `Each protocol was tuned on other seeds, in ${count(runs)} short runs altogether; ${TUNED_FILE} has the settings.`,
     "The intervals do not cover the search, which can miss a better setting.",
     ...(search.searches.some(({ stages }) => stages)
-      ? ["On a site this large, the search used few seeds; --full describes its stages."]
+      ? [
+          "On a site this large, the search used few seeds; --full describes its stages. If a choice narrowly misses a limit, raise tune.seeds.",
+        ]
       : []),
     ...(search.choosingSeeds < STEADY_SEEDS && search.searches.some(({ stages }) => !stages)
       ? [`It chose on only ${search.choosingSeeds} seeds (tune.seeds), whose noise can hide a gain or a broken limit.`]
@@ -113,7 +115,7 @@ function methodLines(
   const isFollowed = study.arms.some(({ worlds }) => worlds.some((run) => typeof run?.followedDays === "number"));
   const standIn = searches.find(({ metric }) => metric !== objective && metric === LIFETIME);
   return [
-    `A pattern search screened settings on ${screeningSeeds} seeds, and chose on ${choosingSeeds}, where it sought a margin to each limit. It used ${range(
+    `A pattern search screened settings on ${formatCountWithNoun(screeningSeeds, "seed")}, and chose on ${choosingSeeds}, where it sought a margin to each limit. It used ${range(
       searches.map(({ runs }) => runs),
       count,
     )} runs for each protocol, of a budget of ${count(budget)}.`,
@@ -150,7 +152,7 @@ function describeCourse(
 }
 
 /** The comments of `tuned.yaml`. */
-export function searchComments({ searches, choosingSeeds }: SearchSummary) {
+export function searchComments({ searches }: SearchSummary) {
   const describe = ({ factors, settings, runs, metric, steps, isBudgetSpent, unmetConditions }: ProtocolSearch) => {
     const where = Object.entries(factors).map(([path, value]) => `${path} ${value}`);
     const value = `${describeMetric(metric).label} ${valueText(metric, steps.at(-1)!.objective)}`;
@@ -171,7 +173,7 @@ export function searchComments({ searches, choosingSeeds }: SearchSummary) {
     ? "\nIts conclusion can differ: a protocol that missed a condition only in its search is eligible there."
     : "";
   return {
-    heading: `The settings that \`tune\` chose on ${choosingSeeds} other seeds, and the run that confirms them.\nThis is an ordinary scenario: a sweep of it gives the same figures, without a search.${caveat}`,
+    heading: `The settings that \`tune\` chose on other seeds, and the run that confirms them.\nThis is an ordinary scenario: a sweep of it gives the same figures, without a search.${caveat}`,
     comments: new Map(Array.from(byProtocol, ([protocol, own]) => [protocol, own.map(describe).join("\n")])),
   };
 }

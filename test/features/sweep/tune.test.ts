@@ -79,6 +79,12 @@ describe("a tuned sweep", () => {
     expect(runsOf(await swept("again", join(folderOf("first"), "tuned.yaml")))).toEqual(runsOf(tuned));
   });
 
+  it("confirms merged shards on the default number of fresh seeds", async () => {
+    await swept("unrepeated", "--shard", "3/3", "--set", "repeat=null");
+    const { stdout, stderr } = await called("merge", folderOf("unrepeated-merged"), folderOf("unrepeated"));
+    expect(stdout + stderr).toContain("--seeds 12");
+  });
+
   it("does not depend on the workers, or on shards", async () => {
     const tuned = await reference();
     expect((await swept("parallel", "--workers", "3")).study.search).toEqual(tuned.study.search);

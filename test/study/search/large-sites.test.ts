@@ -140,3 +140,13 @@ it("the expected time charges a followed life for the start-up only once", async
   // The whole run is timed first, and then its warm-up.
   expect(await livesS(10, 8)).toBeLessThan(0.3 * (await livesS(10, 1)));
 });
+
+it("the expected time does not depend on the order of a factor's values", async () => {
+  const run = async ({ world }) => [{ outcomes: [{ tookS: JSON.parse(world).nodes.clockDrift === "5 ppm" ? 1 : 4 }] }];
+  const totalS = async (values) => {
+    const plan = planOf("lifetime=followed", `nodes.clockDrift=${values}`);
+    return (await estimateTime(plan, planSites(plan), { code: "", executor: { run } })).totalS;
+  };
+  expect(await totalS("5 ppm,9 ppm")).toBe(await totalS("9 ppm,5 ppm"));
+  expect(await totalS("5 ppm,9 ppm")).toBeLessThan(await totalS("8 ppm,9 ppm"));
+});

@@ -2,7 +2,7 @@
 
 import { formatRoundedDuration } from "../../../../models/base/durations.ts";
 import { MS_PER_S, US_PER_DAY, US_PER_S } from "../../../../models/base/units.ts";
-import { sumOf } from "../../../run/statistics/averages.ts";
+import { meanOf, sumOf } from "../../../run/statistics/averages.ts";
 import type { SweepJob } from "../../../study/job.ts";
 import type { Executor } from "../../../study/runner.ts";
 import { FINAL_SEEDS } from "../../../study/search/large-sites.ts";
@@ -17,12 +17,12 @@ import { countFreshSeeds, isLargeSite, lengthChanges, type SearchJob, type Site 
 const TIMED_NODES_MIN = 100;
 /** The time is stated from this many processor seconds on. */
 const STATED_FROM_S = 300;
-/** A timed run ends after this long, and the estimate is then a lower bound. */
+/** A timed run ends after this long, and the estimate is then a lower bound. Further sites are timed for as long. */
 const PROBE_MAX_S = 30;
-/** A quicker run is timed again, since the first one also compiled the code. */
-const REPEATED_BELOW_S = 6;
+/** The first runs also compile the code, so a run is timed this often, or until that has taken this long. */
+const [REPEATS, REPEATED_FOR_S] = [4, 5];
 /** A typical search takes this many runs for each choosing seed and parameter. Our estimate. */
-const RUNS_PER_SEED_AND_PARAMETER = 0.9;
+const RUNS_PER_SEED_AND_PARAMETER = 0.7;
 /** With fewer seeds, a first search takes as many runs as with these, since no race ends early. Our estimate. */
 const RACED_SEEDS_MIN = 4;
 /** The measured time takes at least this share of a timed run, whatever the noise of the timing. Our choice. */
@@ -46,6 +46,13 @@ export interface ExpectedTime {
 /** Returns the processor seconds of one run. */
 type RunCost = (nodes: number, durationUs: number) => number;
 
+interface TimedStart {
+  readonly costOf: RunCost;
+  /** The time that the timing itself took. */
+  readonly spentS: number;
+  readonly isCutShort: boolean;
+}
+
 interface TimingOptions {
   readonly code: string;
   readonly executor: Executor;
@@ -61,32 +68,21 @@ export async function estimateTime(
   const nodes = sumOf(sites.map(({ parts, jobs }) => parts.whole.nodes * jobs.length));
   if (nodes < TIMED_NODES_MIN && sites.every(({ settings }) => settings.lifetime?.kind !== "followed"))
     return undefined;
-  // The largest site takes most of the time, so its runs stand for those of the others.
-  const largest = sites.reduce((a, b) => (b.parts.whole.nodes > a.parts.whole.nodes ? b : a));
-  const costs = new Map<string, RunCost>();
-  let isLowerBound = false;
-  for (const job of largest.jobs) {
-    const part = largest.parts.neighbourhood ?? largest.parts.whole;
-    const { warmupUs, measuredUs, isRecorded } = job.length;
-    const time = (length: SearchLength) => timeStart(plan, { ...job, length }, part.cutOut, options);
-    const firstS = await time(job.length);
-    const tookS = firstS < REPEATED_BELOW_S ? Math.min(firstS, await time(job.length)) : firstS;
-    const isCutShort = tookS >= PROBE_MAX_S;
-    isLowerBound ||= isCutShort;
-    // The start-up often takes most of a short run, and a longer run does not repeat it.
-    const warmupS = isRecorded || isCutShort ? 0 : await time({ ...job.length, measuredUs: US_PER_S });
-    const measuredS = Math.max(tookS - warmupS, MEASURED_SHARE_MIN * tookS);
-    costs.set(
-      job.protocol,
-      (nodes, us) => (nodes / part.nodes) * (tookS - measuredS + (measuredS * Math.max(0, us - warmupUs)) / measuredUs),
-    );
-  }
   const fresh = countFreshSeeds(plan, sites);
-  const work = sites.flatMap((site) =>
-    site.jobs.map((job) =>
-      estimateStages(site, job, fresh, plan.varied.tune!.budget, costs.get(job.protocol) ?? (() => 0)),
-    ),
-  );
+  const timed: (TimedStart & { readonly protocol: string })[] = [];
+  const work: ReturnType<typeof estimateStages>[] = [];
+  // The largest sites take most of the time. Once the timing has taken long enough, their mean cost stands for the others'.
+  for (const site of sites.toSorted((a, b) => b.parts.whole.nodes - a.parts.whole.nodes))
+    for (const job of site.jobs) {
+      let known = timed.filter(({ protocol }) => protocol === job.protocol);
+      if (known.length === 0 || sumOf(timed.map(({ spentS }) => spentS)) < PROBE_MAX_S) {
+        known = [{ protocol: job.protocol, ...(await timeStart(plan, site, job, options)) }];
+        timed.push(...known);
+      }
+      const costOf: RunCost = (count, us) => meanOf(known.map((one) => one.costOf(count, us)));
+      work.push(estimateStages(site, job, fresh, plan.varied.tune!.budget, costOf));
+    }
+  const isLowerBound = timed.some(({ isCutShort }) => isCutShort);
   const stagesS = (["search", "confirmation", "lives", "conditions"] as const).map((stage) =>
     Math.round(sumOf(work.map((one) => one[stage]))),
   );
@@ -131,8 +127,33 @@ function estimateStages(
   };
 }
 
-/** Times one run, without storing it. */
+/** Times a protocol's starting values at a site. */
 async function timeStart(
+  plan: StudyPlan,
+  { parts }: Site,
+  job: SearchJob,
+  options: TimingOptions,
+): Promise<TimedStart> {
+  const part = parts.neighbourhood ?? parts.whole;
+  const { warmupUs, measuredUs, isRecorded } = job.length;
+  const time = (length: SearchLength) => timeRun(plan, { ...job, length }, part.cutOut, options);
+  const timesS: number[] = [];
+  while (timesS.length < REPEATS && sumOf(timesS) < REPEATED_FOR_S) timesS.push(await time(job.length));
+  const tookS = Math.min(...timesS);
+  const isCutShort = tookS >= PROBE_MAX_S;
+  // The start-up often takes most of a short run, and a longer run does not repeat it.
+  const warmupS = isRecorded || isCutShort ? 0 : await time({ ...job.length, measuredUs: US_PER_S });
+  const measuredS = Math.max(tookS - warmupS, MEASURED_SHARE_MIN * tookS);
+  return {
+    costOf: (nodes, us) =>
+      (nodes / part.nodes) * (tookS - measuredS + (measuredS * Math.max(0, us - warmupUs)) / measuredUs),
+    spentS: sumOf(timesS) + warmupS,
+    isCutShort,
+  };
+}
+
+/** Times one run, without storing it. */
+async function timeRun(
   plan: StudyPlan,
   job: SearchJob,
   cutOut: SearchJob["changes"],
@@ -166,14 +187,10 @@ async function timeStart(
 }
 
 /** States the expected time, and what shortens it. */
-export function expectedTimeNote({
-  searchS,
-  confirmationS,
-  followedLivesS,
-  conditionsS,
-  totalS,
-  isLowerBound,
-}: ExpectedTime): string {
+export function expectedTimeNote(
+  { searchS, confirmationS, followedLivesS, conditionsS, totalS, isLowerBound }: ExpectedTime,
+  sites: readonly Site[],
+): string {
   const format = (timeS: number): string => formatRoundedDuration(Math.max(1, timeS) * US_PER_S);
   const stages = [
     `${format(searchS)} for the search`,
@@ -181,6 +198,10 @@ export function expectedTimeNote({
     ...(followedLivesS > 0 ? [`${format(followedLivesS)} for the followed lives`] : []),
     `${format(conditionsS)} for the conditions`,
   ];
-  const projecting = followedLivesS > 0 ? "lifetime: projected saves the followed lives, and " : "";
-  return `A new sweep will take ${isLowerBound ? "at least" : "roughly"} ${format(totalS)} of processor time, which the workers share: ${stages.join(", ")}. To shorten it: ${projecting}--shard divides the search among machines.`;
+  const remedies = [
+    ...(followedLivesS > 0 ? ["lifetime: projected saves the followed lives"] : []),
+    ...(sites.flatMap(({ jobs }) => jobs).length > 1 ? ["--shard divides the searches among machines"] : []),
+  ];
+  const advice = remedies.length > 0 ? ` To shorten it: ${remedies.join(", and ")}.` : "";
+  return `A new sweep will take ${isLowerBound ? "at least" : "roughly"} ${format(totalS)} of processor time, which the workers share: ${stages.join(", ")}.${advice}`;
 }

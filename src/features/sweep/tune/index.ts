@@ -192,7 +192,9 @@ async function runSearches(plan: StudyPlan, sites: readonly Site[], folder: stri
   // One search's error ends the others.
   const failed = new AbortController();
   const signal = AbortSignal.any([failed.signal, ...(options.signal ? [options.signal] : [])]);
-  const runner = await TrialRunner.open(join(folder, SEARCH_FOLDER), plan, { code, seeds, executor, signal });
+  // The command states only the number of its seeds.
+  const { command } = plan.header(searchSeeds(plan, countFreshSeeds(plan, sites)), code, undefined);
+  const runner = await TrialRunner.open(join(folder, SEARCH_FOLDER), plan, { code, command, seeds, executor, signal });
   const finished = new Map<SearchJob, FinishedSearch>();
   const active = new Set<ProtocolSearcher>();
   const report = (): void =>
@@ -215,8 +217,9 @@ async function runSearches(plan: StudyPlan, sites: readonly Site[], folder: stri
   try {
     // An interrupted search must not leave another scenario's answer.
     if (!runner.isResumed) removeOutdated(folder, ["page", "figures", "tuned"], { input: plan.request.file, onNote });
-    const time = onNote && !runner.isResumed && (await estimateTime(plan, sites, options));
-    if (time) onNote?.(expectedTimeNote(time));
+    // The estimate is that of the whole study, so a shard does not state it.
+    const time = onNote && !runner.isResumed && shard === undefined && (await estimateTime(plan, sites, options));
+    if (time) onNote?.(expectedTimeNote(time, sites));
     const lanes = Math.max(executor.workers, sites[0].jobs.length);
     await Promise.all(Array.from({ length: lanes }, () => work().catch((error) => failed.abort(error))));
     signal.throwIfAborted();
@@ -249,6 +252,7 @@ function leaderText(searchers: readonly ProtocolSearcher[]): string | undefined 
 export async function estimateTunedSweep(request: StudyRequest, coreCode: string, options: TuneOptions) {
   const plan = planStudy(request);
   const prepared = await prepareSweep(plan, coreCode, options.threads, options);
-  const time = await estimateTime(plan, planSites(plan), { ...options, ...prepared });
-  return time && { time, note: expectedTimeNote(time) };
+  const sites = planSites(plan);
+  const time = await estimateTime(plan, sites, { ...options, ...prepared });
+  return time && { time, note: expectedTimeNote(time, sites) };
 }

@@ -40,6 +40,8 @@ interface StoredCell {
 
 export interface TrialRunnerOptions {
   readonly code: string;
+  /** The command of the whole study, which `merge` prints. */
+  readonly command: string;
   readonly seeds: readonly string[];
   readonly executor: Executor;
   readonly signal: AbortSignal | undefined;
@@ -138,7 +140,7 @@ export class TrialRunner {
 
   /** Stores the cells as a sweep whose losing arms were eliminated. */
   #savePlan(): void {
-    const { code, seeds } = this.#options;
+    const { code, command, seeds } = this.#options;
     const { fingerprint, files, varied } = this.#plan;
     // A sweep compares its cells on the same first seeds, so those that skipped them keep only their results.
     const stored = [...this.#cells.keys()]
@@ -154,7 +156,7 @@ export class TrialRunner {
       files.saveTo(this.#file);
       saveStudyHeader(this.#file, {
         ...this.#plan.header(seeds, code, readWorldInfo(this.#file)),
-        command: this.#plan.header(this.#plan.seeds, code, undefined).command,
+        command,
         axes: [
           ...factors,
           ...listAxes(cells, true).filter(({ paths: [path] }) => !factors.some(({ paths }) => paths.includes(path))),

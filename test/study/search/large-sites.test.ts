@@ -122,7 +122,12 @@ it("the expected time counts followed lives, and is stated only for a long study
     const plan = planOf(...set);
     return estimateTime(plan, planSites(plan), {
       code: "",
-      executor: { run: async () => [{ outcomes: [{ tookS }] }] },
+      // A run of the warm-up alone ends one second after it.
+      executor: {
+        run: async ({ world }) => [
+          { outcomes: [{ tookS: /01(\.\d+)? s$/.test(JSON.parse(world).duration) ? tookS / 3 : tookS }] },
+        ],
+      },
     });
   };
   const [projected, followed] = [await estimate(10), await estimate(10, "lifetime=followed")];

@@ -13,6 +13,7 @@ import {
   REPORTED_PACKETS,
   resonanceMah,
   SAMPLES,
+  SLEEPING,
   savedPercent,
   TABLE_PACKETS,
   VECTOR_BYTES,
@@ -52,7 +53,7 @@ const energySaved: Trial = {
 
 const FILTERS = [
   ["the filter is told which samples are anomalies, as published", "resonance-oracle"],
-  ["the filter knows the readings alone", "resonance"],
+  ["the filter knows the readings alone, and θ is tuned for its encoder", "resonance"],
 ] as const;
 
 const claims: readonly Claim[] = [
@@ -169,6 +170,7 @@ const claims: readonly Claim[] = [
             [
               ["a real radio always listens", ALWAYS_ON],
               ["a real radio listens every 125 ms", CHECKING],
+              ["a real radio sleeps, and polls every 10 min", SLEEPING],
             ] as const
           ).map(([when, setting]) =>
             simulation(when, [setting], (found) => lifeRatio(found, "mqtt"), { isBeside: true }),

@@ -21,9 +21,12 @@ export const resonanceMah = (packets: number): number =>
 export const ORACLE =
   "resonance-oracle: { kind: resonance, threshold: 0.35, route: tree, encoder: { kind: oracle-label } }";
 
+/** `tune` chooses this in findings/published-hour.yaml. The published 0.35 belongs to another encoder, and would mean 21 Hz with ours. */
+const TUNED_THRESHOLD = 0.1;
+
 export const LINKS: Setting = {
   file: "published-benchmark.yaml",
-  set: [`protocols={ mqtt: { decimals: 2 }, ${ORACLE}, resonance: { threshold: 0.35, route: tree } }`],
+  set: [`protocols={ mqtt: { decimals: 2 }, ${ORACLE}, resonance: { threshold: ${TUNED_THRESHOLD}, route: tree } }`],
 };
 const byRadio = (listening: string): Setting => ({
   file: "studies/published-claims.yaml",
@@ -31,6 +34,7 @@ const byRadio = (listening: string): Setting => ({
 });
 export const ALWAYS_ON = byRadio("always-on");
 export const CHECKING = byRadio("{ kind: lpl, interval: 125 ms }");
+export const SLEEPING = byRadio("{ kind: sleepy-leaf, pollInterval: 10 min }");
 
 export const firstDead = ({ lifeDays }: Metrics): number => lifeDays?.firstDead ?? Number.NaN;
 

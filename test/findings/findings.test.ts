@@ -4,16 +4,16 @@ import { parseOptions } from "../../src/tools/findings/options.ts";
 import { renderPages } from "../../src/tools/findings/pages.ts";
 import { findStale, keepActionable } from "../../src/tools/findings/staleness.ts";
 import { STUDIES } from "../../src/tools/findings/studies.ts";
-import { hashStudy, readResults, resolveStudy, SOURCES, type Sources } from "../../src/tools/findings/summary.ts";
+import { hashStudy, readResults, SOURCES, type Sources } from "../../src/tools/findings/summary.ts";
 import { TOPICS } from "../../src/tools/findings/topics/index.ts";
 import { projectFiles, read } from "../../src/tools/project.ts";
 
 describe("the summaries of the findings", () => {
-  const NAMES = ["near-outage", "skab-1", "claims", "anchors"];
+  const NAMES = ["outages", "skab-1", "claims", "anchors"];
   // The summaries get the present scenarios' hashes, so that these tests hold after a scenario's revision too.
   const readSummary = (name) => {
     const stored = SOURCES.readSummary(name);
-    const scenario = hashStudy(name, name === "claims" ? stored.files : [resolveStudy(name).file]);
+    const scenario = hashStudy(name, name === "claims" ? stored.files : [STUDIES[name].file]);
     return { ...stored, provenance: { ...stored.provenance, scenario } };
   };
   const staleWith = (changed: Partial<Sources>) => {
@@ -39,8 +39,8 @@ describe("the summaries of the findings", () => {
   });
 
   it("are stale in every study that runs a row's chosen settings, if those have changed", () => {
-    const sources = { ...SOURCES, readSummary, ...editing(STUDIES["near-outage"].file, "retries: 15", "retries: 14") };
-    const names = ["near", "near-outage", "near-loss", "near-outage-loss", "large", "deep-outage"];
+    const sources = { ...SOURCES, readSummary, ...editing(STUDIES.outages.file, "retries: 15", "retries: 14") };
+    const names = ["near", "outages", "life", "near-by-hand", "sizes"];
     expect(findStale(names, sources).flatMap(({ name, cause }) => (cause === "scenario" ? name : []))).toEqual(
       names.slice(1, -1),
     );
@@ -59,7 +59,7 @@ describe("the summaries of the findings", () => {
   });
 
   it.each([
-    [["rpl"], ["near-outage", "claims"]],
+    [["rpl"], ["outages", "claims"]],
     [["rpl", "mobility"], ["claims"]],
     [["wifi"], ["claims"]],
   ] as const)("are stale after a change to %j only if they use it", (onlyWith, names) => {
@@ -76,7 +76,7 @@ describe("the summaries of the findings", () => {
     const changes = [...earlier, { text: "Routes are repaired sooner.", onlyWith: ["rpl"] as const }];
     const row = renderLaterCorrections(staleWith({ changes }), changes)!.split("\n").at(-1)!;
     expect(row).toContain("Routes are repaired sooner.");
-    expect(NAMES.filter((name) => row.includes(name))).toEqual(["near-outage", "claims"]);
+    expect(NAMES.filter((name) => row.includes(name))).toEqual(["outages", "claims"]);
     expect(renderLaterCorrections([], changes)).toBeUndefined();
   });
 });
@@ -86,10 +86,8 @@ describe("the options of npm run findings", () => {
     expect(parseOptions(["paper"]).names).toEqual([]);
   });
 
-  it("select a row's studies, each after the one whose settings it takes", () => {
-    const { names } = parseOptions(["row-deep"]);
-    expect(names.slice(0, 2)).toEqual(["deep", "deep-outage"]);
-    expect(names).toHaveLength(8);
+  it("run a study after the one whose settings it takes", () => {
+    expect(parseOptions(["sizes", "campus"]).names).toEqual(["campus", "sizes"]);
   });
 
   it("select a short page's studies by its name", () => {
@@ -116,7 +114,7 @@ describe("the paper", () => {
 
   it("is refused if the results contradict a sentence", () => {
     const results = readResults();
-    expect(() => renderPages({ ...results, moving: results.near }, [], read)).toThrow(/only floods serve/);
+    expect(() => renderPages({ ...results, deep: results.near }, [], read)).toThrow(/failed relay/);
   });
 
   it("and the other pages show exactly the stored figures", () => {

@@ -1,69 +1,59 @@
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import { listEligible } from "../../src/tools/findings/conclusion-summary.ts";
-import { ROW_NAMES } from "../../src/tools/findings/definitions/map.ts";
-import { findRival, findUpsets, groupOf } from "../../src/tools/findings/standings.ts";
+import { isHeadline } from "../../src/tools/findings/headline-rule.ts";
+import { groupOf, ratioBetween } from "../../src/tools/findings/standings.ts";
 import { STUDIES } from "../../src/tools/findings/studies.ts";
 import { readResults } from "../../src/tools/findings/summary.ts";
 import { read } from "../../src/tools/project.ts";
 
-const entry = (more = {}) => ({ state: "counts", limits: [], ...more });
-/** It has no ratios, so the paper cannot test a lead again. */
-const study = (outcome, leaders, protocols = { "mqtt-sn": entry(), mqtt: entry(), flood: entry() }) => ({
-  groups: [{ outcome, leaders, protocols }],
+/** `a` leads `b`. `under` has the status and the lifetime of each under one condition. */
+const study = ({ mean = 2, low = 1.6, a = {}, b = {}, under = ["met", 2, "met", 1] }) => ({
+  groups: [{ protocols: { a: { limits: [a] }, b: { limits: [b] } } }],
+  ratios: [{ of: "a", to: "b", mean, low, high: 2.5 }],
+  conditions: [
+    {
+      name: "weak links",
+      outcomes: ["a", "b"].map((protocol, i) => ({ protocol, status: under[2 * i], objective: under[2 * i + 1] })),
+    },
+  ],
 });
 
-describe("a cell of the map", () => {
-  const upsetsWith = (varied, held = study("winner", ["mqtt-sn"])) =>
-    findUpsets({ near: held, "near-relay": held, "near-loss": varied, "near-alarms": held }, "near", "near").map(
-      ({ cause }) => cause,
-    );
+describe("a lead", () => {
+  const NARROW_MISS = { status: "borderline", isMeanBeyond: true };
 
-  it("has the best eligible protocol of the other kind as its rival", () => {
-    const protocols = { "mqtt-sn": entry(), tree: entry(), "full-stack": entry({ state: "out" }), flood: entry() };
-    expect(findRival(groupOf(study("winner", ["mqtt-sn"], protocols)))).toBe("flood");
-  });
+  it.each([
+    ["it is large", {}],
+    ["the rival clearly misses a limit", { mean: 1.1, b: { status: "missed" } }],
+    ["the rival lasts longer under a condition only by missing a limit", { under: ["met", 1, "missed", 2] }],
+  ])("is a headline if %s", (_, changes) => expect(isHeadline(study(changes), "a", "b")).toBe(true));
 
-  it("holds if the stored leaders are of the same kind", () => {
-    expect(upsetsWith(study("winner", ["mqtt"]))).toEqual([]);
-  });
+  it.each([
+    ["it is small", { mean: 1.49 }],
+    ["its interval includes equality", { low: 0.9 }],
+    ["it is small, and the rival misses a limit narrowly", { mean: 1.1, b: NARROW_MISS }],
+    ["the leader misses a limit", { a: NARROW_MISS }],
+    ["the rival lasts longer under a condition", { under: ["missed", 1, "missed", 2] }],
+    ["only the rival meets a condition", { under: ["missed", 2, "met", 1] }],
+  ])("is no headline if %s", (_, changes) => expect(isHeadline(study(changes), "a", "b")).toBe(false));
 
-  it("is overturned if a protocol of the other kind ties or comes first", () => {
-    expect(upsetsWith(study("tie", ["mqtt-sn", "flood"]))).toEqual(["lost"]);
-    expect(upsetsWith(study("undecided", [], { flood: entry(), "mqtt-sn": entry() }))).toEqual(["lost"]);
-  });
-
-  it("is overturned by an undecided outcome, unless it was undecided itself", () => {
-    const open = study("undecided", []);
-    expect(upsetsWith(open)).toEqual(["undecided"]);
-    expect(upsetsWith(open, open)).toEqual([]);
-  });
-
-  it("is overturned if the conclusion marks its winner's mean as beyond a limit", () => {
-    const limits = [{ status: "borderline", isMeanBeyond: true }];
-    expect(upsetsWith(study("winner", ["mqtt-sn"], { "mqtt-sn": entry({ limits }) }))).toEqual(limits);
-  });
+  it("is inverted with its interval", () =>
+    expect(ratioBetween(study({}), "b", "a")).toEqual({ mean: 0.5, low: 0.4, high: 0.625 }));
 });
 
-describe.each(ROW_NAMES)("the outage scenario of %s", (row) => {
-  const group = groupOf(readResults()[row]);
-  const [reliable, outage] = [row, `${row}-outage`].map((name) => parse(read(STUDIES[name].file)));
+describe.each(["near", "moving", "neighbours", "campus"])("the tuned scenario of %s", (site) => {
+  const [written, tuned] = [STUDIES[site].file, STUDIES[site].tunedFile].map((file) => parse(read(file)));
 
-  it("has its row's network and limits", () => {
-    for (const key of ["nodes", "topology", "radio", "channel", "battery", "sensor", "audience", "verdict"])
-      expect(outage[key], key).toEqual(reliable[key]);
+  it("has its site's network and limits", () => {
+    for (const key of ["nodes", "radio", "channel", "battery", "sensor", "audience", "verdict"])
+      expect(tuned[key], key).toEqual(written[key]);
   });
 
-  it("has the settings that were tuned for each eligible protocol", () => {
-    expect(Object.keys(outage.protocols).sort()).toEqual(listEligible(group).toSorted());
-    for (const protocol of listEligible(group))
-      for (const [path, value] of Object.entries(group.protocols[protocol].settings)) {
-        // A shipped scenario leaves out a stored CCA threshold that the chip lacks.
-        const isBelowChip = path.endsWith(".ccaThreshold") && Number.parseFloat(value) < 8;
+  it("has the stored settings", () => {
+    for (const { settings } of Object.values(groupOf(readResults()[site]).protocols))
+      for (const [path, value] of Object.entries(settings))
         expect(
-          path.split(".").reduce((part, key) => part[key], outage),
+          path.split(".").reduce((part, key) => part[key], tuned),
           path,
-        ).toEqual(isBelowChip ? undefined : parse(String(value)));
-      }
+        ).toEqual(parse(String(value)));
   });
 });

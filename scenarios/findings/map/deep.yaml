@@ -23,6 +23,7 @@ protocols:
   mqtt-sn-tsch: { kind: mqtt-sn, radio: { listening: tsch } }
   tree: { kind: resonance, route: tree }
   full-stack: { kind: resonance, route: flood, framing: v-frame, alignment: { anchors: 104, encoders: 3, with: neighbour } }
-  flood: { kind: deadband, route: flood }
+  flood: { kind: deadband, route: flood } # the search gives it phase locking
+  unlocked-flood: { kind: deadband, route: flood, phase: off }
 tune: auto
 repeat: { seeds: 12 }

@@ -1,4 +1,4 @@
-title: Moving nodes over several hops
+title: Nodes that move in and out of their gateway's range
 description: >
   Sixteen sensors on coin cells wander over a field at walking pace, and report to a gateway at its centre. Which protocol
   lasts longest within the limits, with each one tuned?
@@ -29,6 +29,7 @@ protocols:
   mqtt-sn-tsch: { kind: mqtt-sn, radio: { listening: tsch } }
   tree: { kind: resonance, route: tree }
   full-stack: { kind: resonance, route: flood, framing: v-frame, alignment: { anchors: 104, encoders: 3, with: neighbour } }
-  flood: { kind: deadband, route: flood }
+  flood: { kind: deadband, route: flood } # the search gives it phase locking
+  unlocked-flood: { kind: deadband, route: flood, phase: off }
 tune: auto
 repeat: { seeds: 8 }

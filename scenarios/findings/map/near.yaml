@@ -6,7 +6,7 @@ seed: near
 duration: 6 h
 warmup: 2 h
 lifetime: followed
-nodes: { count: 24, gateways: 1, clockDrift: 20 ppm, placement: { kind: grid, spacing: 40 m } }
+nodes: { count: 24, gateways: 1, clockDrift: 20 ppm, placement: { kind: grid, spacing: 22 m } }
 radio: { kind: ieee802154 }
 channel: { environment: office }
 battery: cr2032
@@ -22,6 +22,7 @@ protocols:
   mqtt-sn-tsch: { kind: mqtt-sn, radio: { listening: tsch } }
   tree: { kind: resonance, route: tree }
   full-stack: { kind: resonance, route: flood, framing: v-frame, alignment: { anchors: 104, encoders: 3, with: neighbour } }
-  flood: { kind: deadband, route: flood }
+  flood: { kind: deadband, route: flood } # the search gives it phase locking
+  unlocked-flood: { kind: deadband, route: flood, phase: off }
 tune: auto
 repeat: { seeds: 12 }

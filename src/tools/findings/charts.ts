@@ -1,4 +1,4 @@
-/** The line charts of the findings. */
+/** The charts of the findings. */
 import type { TopLevelSpec } from "vega-lite";
 import { PALETTES } from "../../../reports/charts/palette.ts";
 
@@ -70,5 +70,50 @@ export function lineSpec({ x, y, yScale, legend, dashLegend, colours, baseline, 
       { mark: "line", encoding: { ...encoding, ...(dashLegend && { strokeDash: dash }) } },
       { mark: { type: "point", filled: true, size: 45, opacity: 1 }, encoding: { ...encoding, shape: series } },
     ],
+  };
+}
+
+export interface Bar {
+  readonly panel: string;
+  readonly name: string;
+  /** An index into the protocols' palette. */
+  readonly colour: number;
+  readonly value: number;
+  readonly low: number;
+  readonly high: number;
+  readonly label: string;
+  readonly isPale: boolean;
+}
+
+/** Horizontal bars with their intervals, in panels that share one scale. */
+export function barSpec(title: string, bars: readonly Bar[]): TopLevelSpec {
+  const scale = { domain: [0, Math.ceil(Math.max(...bars.map(({ high }) => high)))] };
+  const x = (field: string) =>
+    ({ field, type: "quantitative", scale, title, axis: { tickMinStep: 1, format: "d" } }) as const;
+  const panels = Map.groupBy(bars, ({ panel }) => panel);
+  return {
+    ...COMMON,
+    columns: 2,
+    concat: Array.from(panels, ([panel, own]) => ({
+      title: { text: panel, anchor: "start", frame: "group", fontSize: 12 },
+      width: 220,
+      height: 90,
+      data: { values: own.map((one) => ({ ...one, colour: COLOURS[one.colour], opacity: one.isPale ? 0.3 : 1 })) },
+      encoding: {
+        y: { field: "name", type: "nominal", sort: null, title: null, axis: { ticks: false, labelPadding: 5 } },
+      },
+      layer: [
+        {
+          mark: { type: "bar", size: 13 },
+          encoding: {
+            x: x("value"),
+            color: { field: "colour", type: "nominal", scale: null },
+            opacity: { field: "opacity", type: "quantitative", scale: null },
+          },
+        },
+        { mark: "rule", encoding: { x: x("low"), x2: { field: "high" } } },
+        { mark: { type: "text", align: "left", dx: 4 }, encoding: { x: x("high"), text: { field: "label" } } },
+      ],
+    })),
   };
 }

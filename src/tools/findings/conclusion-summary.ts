@@ -54,11 +54,6 @@ export interface ConclusionSummary {
   readonly groups: readonly GroupSummary[];
 }
 
-/** The protocols that meet the limits, the longest-lived first. */
-export function listEligible({ protocols }: GroupSummary): readonly string[] {
-  return Object.keys(protocols).filter((name) => protocols[name].state === "counts");
-}
-
 type Estimated = { readonly mean: number; readonly interval?: { readonly low: number; readonly high: number } | null };
 
 const toQuantity = (value: Estimated | null | undefined): Quantity | null =>

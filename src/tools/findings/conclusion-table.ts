@@ -1,7 +1,8 @@
 /** A stored conclusion as a table of the data page. */
 import { cellOverrides } from "../../scenario/sweep/cells.ts";
 import type { EntrySummary, GroupSummary } from "./conclusion-summary.ts";
-import { code, limitName, limitValue, listAll, ratio, table, wholeWithInterval } from "./format.ts";
+import { code, limitName, limitValue, listAll, ratio, table, whole, wholeWithInterval } from "./format.ts";
+import { MEDIAN_LIFE } from "./tuned-summary.ts";
 
 const LIMIT_MARKS = { met: "", borderline: " ~", missed: " †" } as const;
 
@@ -34,14 +35,18 @@ export function conclusionTable({ protocols }: GroupSummary, nameOf: Namer, hasS
   const limitCells = (entry: EntrySummary) =>
     limits.map(({ text }) => {
       const own = entry.limits.find((one) => one.text === text);
-      return own === undefined ? "" : limitValue(own) + LIMIT_MARKS[own.status];
+      return own === undefined ? "" : limitValue(own) + LIMIT_MARKS[own.isMeanBeyond ? "missed" : own.status];
     });
   const rows = entries.map(([protocol, entry]) => [
     nameOf(protocol),
     entry.objective === null ? "n/a" : wholeWithInterval(entry.objective),
     entry.ratio === null ? "n/a" : ratio(entry.ratio),
+    entry.metrics[MEDIAN_LIFE] ? whole(entry.metrics[MEDIAN_LIFE]!.mean) : "",
     ...limitCells(entry),
     hasSettings ? listSettings(protocol, entry) : "",
   ]);
-  return table(["Protocol", "Lifetime, days", "÷ first", ...limits.map(limitName), "Chosen settings"], rows);
+  return table(
+    ["Protocol", "Lifetime, days", "÷ first", "Median node, days", ...limits.map(limitName), "Chosen settings"],
+    rows,
+  );
 }

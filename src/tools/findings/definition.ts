@@ -20,14 +20,12 @@ export interface StudyDefinition {
   readonly set?: readonly string[] | undefined;
   readonly only?: readonly string[] | undefined;
   readonly seeds?: number;
-  /** An earlier sweep of the same file. The settings that it chose replace the file's grid. */
-  readonly settingsOf?: string;
   readonly recording?: Recording | undefined;
   /** Overrides that put every encoder's model under `out/findings/models/`. They are trained first, without `set`, so that studies can share them. */
   readonly training?: readonly string[] | undefined;
   readonly measure: (study: Study, models: readonly TrainedFile[]) => object;
-  /** The scenario of later studies, which is written from this one's `tuned.yaml`. */
-  readonly derived?: { readonly file: string; readonly write: (tuned: string, study: Study) => string };
+  /** Where its `tuned.yaml` is kept, if later studies run it. */
+  readonly tunedFile?: string;
 }
 
 /** What a result was measured with. */

@@ -1,5 +1,6 @@
 /** The formats of numbers and tables in the findings. */
 import { count } from "../../../reports/number-format.ts";
+import { DAYS_PER_YEAR } from "../../study/conclusion/index.ts";
 import type { LimitSummary } from "./conclusion-summary.ts";
 import type { Quantity } from "./contest.ts";
 
@@ -12,6 +13,8 @@ export function ratio({ mean, low = mean, high = mean }: Quantity): string {
 }
 
 export const times = ({ mean }: Quantity) => `${mean.toFixed(1)} times`;
+/** A lifetime in days, as years. */
+export const years = ({ mean }: Quantity) => (mean / DAYS_PER_YEAR).toFixed(2);
 export const whole = (value: number) => count(Math.round(value));
 
 /** A whole number, with its interval unless that vanishes in rounding. */
@@ -25,7 +28,9 @@ export const listAll = (texts: readonly string[]) => new Intl.ListFormat("en-GB"
 
 /** A Markdown table without its empty columns. Numbers are aligned to the right, and stay on one line with their units. */
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
-  const rule = head.map((_, i) => (rows.every((cells) => !/[a-z]{4}/i.test(cells[i])) && i > 0 ? "--:" : "---"));
+  const rule = head.map((_, i) =>
+    rows.every((cells) => !/[a-z]{4}/i.test(cells[i].split("<br>")[0])) && i > 0 ? "--:" : "---",
+  );
   const isUsed = (_: string, i: number) => rows.some((cells) => cells[i] !== "");
   const bindUnit = (cell: string) => cell.replace(/^([\d.]+) (?=[%s]( [~†])?$)/, "$1&nbsp;");
   return [head, rule, ...rows].map((cells) => `| ${cells.filter(isUsed).map(bindUnit).join(" | ")} |`).join("\n");

@@ -1,4 +1,4 @@
-/** The paper's section on the versions that measured it, and on the corrections since. */
+/** The text on the versions that measured the findings, and on the corrections since. */
 import { changeText } from "../../run/result-changes.ts";
 import { listAll, table } from "./format.ts";
 import type { Stale } from "./staleness.ts";

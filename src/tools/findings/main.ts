@@ -43,7 +43,7 @@ for (const name of names) {
 console.log(`Used ${Math.round(cpuTimeS())} s of CPU time.`);
 
 const stale = findStale();
-// A corrected model can call for a revised scenario, and the paper then lists both.
+// A corrected model can call for a revised scenario, and the data page then lists both.
 const corrected = new Set(stale.flatMap(({ name, cause }) => (cause === "resultChanges" ? name : [])));
 const mismatched = stale.filter(({ name }) => !corrected.has(name));
 if (mismatched.length > 0) {
@@ -64,7 +64,7 @@ console.log(`Wrote ${Object.keys(pages).join(", ")} and docs/figures/.`);
 const lagging = keepActionable(stale);
 if (lagging.length > 0) {
   console.error(
-    `Some results predate corrections of the models, which the paper lists. To measure them again, run:\n${remedy(lagging)}`,
+    `Some results predate corrections of the models, which the data page lists. To measure them again, run:\n${remedy(lagging)}`,
   );
   if (lagging.some(({ name }) => names.includes(name as SummaryName))) process.exitCode = 1;
 }

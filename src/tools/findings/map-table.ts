@@ -1,59 +1,68 @@
-/** The map of winners, as the paper shows it. */
-import { DAYS_PER_YEAR } from "../../study/conclusion/index.ts";
-import { type GroupSummary, listEligible } from "./conclusion-summary.ts";
-import type { Quantity } from "./contest.ts";
-import { type CellName, cellsOf, ROW_NAMES, ROWS, type RowName } from "./definitions/map.ts";
-import { capitalise, limitName, listAll, table } from "./format.ts";
-import { findRival, findUpsets, groupOf, leadOver, PROTOCOL_NAMES } from "./standings.ts";
+/** The paper's tables of sites: each protocol's lifetime, and the leads between routing and flooding. */
+import { SEARCH_SCATTER } from "../../study/conclusion/index.ts";
+import type { EntrySummary } from "./conclusion-summary.ts";
+import { byHand, HAND_SITES } from "./definitions/follow-ups.ts";
+import { COLUMNS, ROWS, SITE_LABELS, type SiteName } from "./definitions/map.ts";
+import { capitalise, limitName, limitValue, listAll, ratio, table, years } from "./format.ts";
+import { listReversals } from "./headline-rule.ts";
+import { entryOf, groupOf, listMissedLimits, meetsLimits, nameOf, ratioBetween } from "./standings.ts";
 import type { Results } from "./summary.ts";
-import { ROUTE_HOPS, SERVICE_LIFETIME } from "./tuned-summary.ts";
+import type { TunedSummary } from "./tuned-summary.ts";
 
-const listNames = (protocols: readonly string[]): string => listAll(protocols.map((one) => PROTOCOL_NAMES[one]));
-
-export const years = ({ mean }: Quantity): string => (mean / DAYS_PER_YEAR).toFixed(1);
-
-/** The mean length of MQTT-SN's routes. */
-const hopsOf = (results: Results, row: RowName): number =>
-  groupOf(results[row]).protocols["mqtt-sn"].metrics[ROUTE_HOPS]!.mean;
-
-/** The outcome and the protocols that it concerns. */
-export function describeLeaders(group: GroupSummary): string {
-  const [first] = listEligible(group);
-  if (first === undefined) return "none meets the limits";
-  if (group.outcome === "tie") return `${listNames(group.leaders)} tie`;
-  return `${PROTOCOL_NAMES[first]} ${group.outcome === "winner" ? "wins" : "leads, undecided"}`;
+function describeLifetime(entry: EntrySummary | undefined): string {
+  if (entry === undefined) return "not run";
+  const missed = listMissedLimits(entry).map((limit) => `${limitName(limit)} ${limitValue(limit)}`);
+  return missed.length === 0 ? years(entry.objective!) : `(${years(entry.objective!)})<br>${missed.join(", ")}`;
 }
 
-function describeLifetime(group: GroupSummary): string {
-  const [first] = listEligible(group);
-  if (first === undefined) return "";
-  const { objective, metrics } = group.protocols[first];
-  const service = metrics[SERVICE_LIFETIME];
-  const rival = findRival(group);
-  const lead = rival && `, ${leadOver(group, rival).mean.toFixed(2)} × ${PROTOCOL_NAMES[rival]}`;
-  return `: ${years(objective!)} years${service ? ` (service ${years(service)})` : ""}${lead ?? ""}`;
+/** A protocol's result with settings by hand, if those meet the limits and clearly beat the search's. */
+function findBetterByHand(results: Results, site: SiteName, protocol: string): EntrySummary | undefined {
+  const checked = HAND_SITES.find((one) => one === site);
+  const study = checked && results[`${checked}-by-hand`];
+  if (study?.shares[protocol] === undefined) return undefined;
+  const entry = entryOf(study, byHand(protocol));
+  return meetsLimits(entry) && study.shares[protocol].mean < 1 / (1 + SEARCH_SCATTER) ? entry : undefined;
 }
 
-function describeUpsets(results: Results, row: RowName, cell: CellName): string {
-  const texts = findUpsets(results, row, cell).map(({ label, cause }) =>
-    cause === "lost" ? label : `${label} (${cause === "undecided" ? cause : limitName(cause)})`,
-  );
-  return texts.length === 0
-    ? "Not overturned."
-    : `Overturned by ${new Intl.ListFormat("en-GB", { type: "disjunction" }).format(texts)}.`;
-}
-
-const KEY = `Four protocols route: MQTT, MQTT-SN and MQTT-SN on TSCH, each with a deadband, and *the tree*, which is Resonance's semantic filter alone. Two flood: *the full stack*, with all five parts of Resonance, and *the plain flood*, with a deadband and Resonance's phase locking.
-A cell gives the years until the first battery is empty, those until a tenth of the service is lost, and the lead over the best protocol of the other kind.`;
-
-/** The map, after its key. */
-export function renderMap(results: Results): string {
-  const rows = ROW_NAMES.map((row) => [
-    `${ROWS[row].label}, ${hopsOf(results, row).toFixed(1)}&nbsp;hops`,
-    ...cellsOf(row).map((cell) => {
-      const group = groupOf(results[cell]);
-      return `**${capitalise(describeLeaders(group))}**${describeLifetime(group)}.<br>${describeUpsets(results, row, cell)}`;
+/** The main table. */
+export function lifetimeTable(results: Results): string {
+  const rows = ROWS.map((site) => [
+    SITE_LABELS[site],
+    ...COLUMNS.map((protocol) => {
+      const better = findBetterByHand(results, site, protocol);
+      return (
+        describeLifetime(entryOf(results[site], protocol)) + (better ? `<br>by hand ${years(better.objective!)}` : "")
+      );
     }),
   ]);
-  return `${KEY}\n\n${table(["Network", "Reliable gateway", "Gateway down 30 min in two days (projected)"], rows)}`;
+  return table(["Site", ...COLUMNS.map((protocol) => capitalise(nameOf(protocol)))], rows);
+}
+
+/** The better of MQTT and MQTT-SN, and the best flood. The longer-lived one comes first. */
+function findContenders(study: TunedSummary): readonly string[] {
+  const { protocols } = groupOf(study);
+  const rank = (names: readonly string[]) =>
+    names
+      .filter((name) => name in protocols)
+      .sort((a, b) => protocols[b].objective!.mean - protocols[a].objective!.mean);
+  return rank([COLUMNS.slice(0, 2), COLUMNS.slice(2)].map((names) => rank(names)[0]));
+}
+
+/** The ratio between each site's contenders, and the conditions that reverse it. */
+export function leadTable(results: Results, sites: readonly SiteName[]): string {
+  const rows = sites.map((site) => {
+    const study = results[site];
+    const [leader, rival] = findContenders(study);
+    const label = (name: string) => nameOf(name) + (meetsLimits(entryOf(study, name)) ? "" : "†");
+    return [
+      SITE_LABELS[site],
+      `${label(leader)} ÷ ${label(rival)}`,
+      ratio(ratioBetween(study, leader, rival)),
+      listAll([
+        ...listReversals(study, leader, rival),
+        ...(findBetterByHand(results, site, rival) ? ["the rival's settings by hand"] : []),
+      ]) || "none of the conditions",
+    ];
+  });
+  return table(["Site", "Protocols", "Ratio of lifetimes", "The lead ends with"], rows);
 }

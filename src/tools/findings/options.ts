@@ -1,19 +1,17 @@
 /** The command line of `npm run findings`. */
 import { parseArgs } from "node:util";
-import { ROW_NAMES, studiesOfRow } from "./definitions/map.ts";
 import { missingRecording, SUMMARY_NAMES } from "./summary.ts";
 import { TOPICS } from "./topics/index.ts";
 
 /** Names that select several studies. */
-const GROUPS: { readonly [name: string]: readonly string[] } = {
-  ...Object.fromEntries(ROW_NAMES.map((row) => [`row-${row}`, studiesOfRow(row)])),
-  ...Object.fromEntries(TOPICS.map(({ name, studies }) => [name, studies])),
-};
+const GROUPS: { readonly [name: string]: readonly string[] } = Object.fromEntries(
+  TOPICS.map(({ name, studies }) => [name, studies]),
+);
 
 export const USAGE = `Usage: npm run findings -- [NAME...] [--stale] [--workers N]
 Runs the named studies, or all, and rewrites the pages. An interrupted command resumes.
   --stale   keeps the stored results that are up to date
-Rows of the map, and short pages: ${Object.keys(GROUPS).join(", ")}.
+Short pages: ${Object.keys(GROUPS).join(", ")}.
 Single studies: ${SUMMARY_NAMES.join(", ")}.
 "paper" only rewrites the pages from the stored summaries.`;
 

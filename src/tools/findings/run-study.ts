@@ -6,14 +6,15 @@ import { sweepInFolder } from "../../features/sweep/index.ts";
 import { writeAtomically } from "../../platform/node/atomic-file.ts";
 import { TUNED_FILE } from "../../study/store/study-files.ts";
 import { read, root } from "../project.ts";
+import type { StudyDefinition } from "./definition.ts";
 import { prepareInputs } from "./recordings.ts";
-import type { StudyName } from "./studies.ts";
-import { currentProvenance, hashStudy, resolveStudy, type Summary } from "./summary.ts";
+import { STUDIES, type StudyName } from "./studies.ts";
+import { currentProvenance, hashStudy, type Summary } from "./summary.ts";
 
-/** Simulates what `out/findings/NAME` lacks, and summarises it. It also rewrites the scenario that derives from the study, if there is one. */
+/** Simulates what `out/findings/NAME` lacks, and summarises it. It also keeps the chosen settings, if later studies run them. */
 export async function summariseStudy(name: StudyName, workers: number | undefined): Promise<Summary> {
-  const definition = resolveStudy(name);
-  const { file, set = [], only, seeds, measure, derived } = definition;
+  const definition: StudyDefinition = STUDIES[name];
+  const { file, set = [], only, seeds, measure, tunedFile } = definition;
   const provenance = currentProvenance(hashStudy(name, [file]));
   const folder = `out/findings/${name}`;
   mkdirSync(join(root, folder), { recursive: true });
@@ -23,7 +24,7 @@ export async function summariseStudy(name: StudyName, workers: number | undefine
   const { failed, ...swept } = await sweepInFolder(request, join(root, folder), options);
   const study = swept.study!;
   assert.equal(failed, 0, `${failed} simulations of ${name} failed.`);
-  if (derived) await writeAtomically(join(root, derived.file), [derived.write(read(`${folder}/${TUNED_FILE}`), study)]);
+  if (tunedFile) await writeAtomically(join(root, tunedFile), [read(`${folder}/${TUNED_FILE}`)]);
   const results = { file, nodes: study.nodes, seeds: study.seeds.length, ...measure(study, inputs.models) };
   return { provenance, files: [file], results };
 }

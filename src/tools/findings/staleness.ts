@@ -2,12 +2,11 @@
 import type { ResultChange } from "../../run/result-changes.ts";
 import { has } from "../project.ts";
 import { changesAffecting, partsUsedBy } from "./affected.ts";
-import type { Provenance, StudyDefinition } from "./definition.ts";
+import type { Provenance } from "./definition.ts";
 import { STUDIES } from "./studies.ts";
 import {
   hashStudy,
   missingRecording,
-  resolveStudy,
   SOURCES,
   type Sources,
   SUMMARY_NAMES,
@@ -40,12 +39,10 @@ function findCauses(
 }
 
 function checkStudy(name: SummaryName, sources: Sources): readonly Stale[] {
-  const definition: StudyDefinition | undefined = name === "claims" ? undefined : STUDIES[name];
-  const needed = [name, definition?.settingsOf ?? name] as readonly SummaryName[];
-  if (!needed.map(summaryPath).every(has)) return [{ name, cause: "missing" }];
+  if (!has(summaryPath(name))) return [{ name, cause: "missing" }];
   const { provenance, files } = sources.readSummary(name);
   // The claims' trials change their scenarios in code, so any change can affect them.
-  const study = name === "claims" ? undefined : resolveStudy(name);
+  const study = name === "claims" ? undefined : STUDIES[name];
   const hash = hashStudy(name, study === undefined ? files : [study.file], sources);
   // Loading a grid is slow, and needless without later changes.
   const parts = study && provenance.changeCount < sources.changes.length ? partsUsedBy(study) : undefined;

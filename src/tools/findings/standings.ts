@@ -1,44 +1,45 @@
-/** Looks up who leads in the stored conclusions, by how much, and what another condition changes. It tests no lead and no limit. */
-import {
-  type ConclusionSummary,
-  type EntrySummary,
-  type GroupSummary,
-  type LimitSummary,
-  listEligible,
-} from "./conclusion-summary.ts";
-import type { Quantity, Value } from "./contest.ts";
-import { type CellName, type RowName, variationsOf } from "./definitions/map.ts";
+/** Looks up lifetimes, ratios and missed limits in the stored conclusions. It tests no lead and no limit itself. */
+import type { ConclusionSummary, EntrySummary, GroupSummary, LimitSummary } from "./conclusion-summary.ts";
+import type { Value } from "./contest.ts";
 import type { Results } from "./summary.ts";
+import type { TunedSummary } from "./tuned-summary.ts";
 
-/** The contenders, by their keys in the scenarios. */
-export const PROTOCOL_NAMES: { readonly [protocol: string]: string } = {
+const PROTOCOL_NAMES: { readonly [protocol: string]: string } = {
   mqtt: "MQTT",
+  "mqtt-deadband": "MQTT with a deadband",
   "mqtt-sn": "MQTT-SN",
   "mqtt-sn-tsch": "MQTT-SN on TSCH",
-  tree: "the tree",
-  "full-stack": "the full stack",
-  flood: "the plain flood",
+  resonance: "Resonance",
+  tree: "tree",
+  "framed-tree": "tree with V-Frames",
+  "full-stack": "full stack",
+  flood: "phase-locked flood",
+  "unlocked-flood": "unlocked flood",
+  "ftsp-flood": "flood with FTSP",
+  "semantic-flood": "flood of vectors",
+  "aligned-flood": "flood of aligned vectors",
+  "feature-flood": "flood of features",
 };
 
-export const isFlood = (protocol: string): boolean => protocol === "full-stack" || protocol === "flood";
+/** A contender's name, from its key in the scenarios. */
+export const nameOf = (protocol: string): string => PROTOCOL_NAMES[protocol] ?? protocol;
+
+/** In the published benchmark, unlike at the sites, `mqtt` has no filter. */
+export const publishedNameOf = (protocol: string): string =>
+  ({ mqtt: "MQTT, every sample", "mqtt-sn": "MQTT-SN with a deadband" })[protocol] ?? nameOf(protocol);
 
 /** The conclusion of a study without factors. */
 export const groupOf = ({ groups: [group] }: ConclusionSummary): GroupSummary => group;
 
-/** The protocols that a cell names: the conclusion's leaders or, if it is undecided, its first eligible protocol. */
-const listNamed = (group: GroupSummary): readonly string[] =>
-  group.outcome === "undecided" ? listEligible(group).slice(0, 1) : group.leaders;
+/** A protocol's result in a study without factors. */
+export const entryOf = (study: ConclusionSummary, protocol: string): EntrySummary => groupOf(study).protocols[protocol];
 
-/** The first protocol's lifetime divided by another's. */
-export function leadOver(group: GroupSummary, protocol: string): Quantity {
-  const { mean, low = mean, high = mean } = group.protocols[protocol].ratio!;
-  return { mean: 1 / mean, low: 1 / high, high: 1 / low };
-}
-
-/** The best eligible flood if the first protocol has routes, and the reverse. */
-export function findRival(group: GroupSummary): string | undefined {
-  const [first, ...others] = listEligible(group);
-  return others.find((name) => isFlood(name) !== isFlood(first));
+/** One protocol's lifetime divided by another's, paired by seed. */
+export function ratioBetween({ ratios }: TunedSummary, protocol: string, other: string): Value {
+  const { of, mean, low, high } = ratios.find(({ of, to }) =>
+    [of, to].every((one) => [protocol, other].includes(one)),
+  )!;
+  return of === protocol ? { mean, low, high } : { mean: 1 / mean, low: 1 / high, high: 1 / low };
 }
 
 /** The limits that the conclusion marks as missed, by the interval or by the mean. */
@@ -46,32 +47,6 @@ export const listMissedLimits = ({ limits }: EntrySummary): readonly LimitSummar
   limits.filter(({ status, isMeanBeyond }) => status === "missed" || isMeanBeyond);
 
 export const meetsLimits = (entry: EntrySummary): boolean => listMissedLimits(entry).length === 0;
-
-export interface Upset {
-  /** Completes "with …". */
-  readonly label: string;
-  /** A limit that the cell's best protocol misses, or else what became of its lead. */
-  readonly cause: LimitSummary | "lost" | "undecided";
-}
-
-/** The conditions under which a cell's protocols all miss a limit, the other kind of protocol leads, or the outcome becomes undecided. */
-export function findUpsets(results: Results, row: RowName, cell: CellName): readonly Upset[] {
-  const original = groupOf(results[cell]);
-  const own = listNamed(original);
-  const isOtherKind = (name: string) => own.every((leader) => isFlood(leader) !== isFlood(name));
-  return variationsOf(row, cell).flatMap(({ name, label }): Upset[] => {
-    const group = groupOf(results[name]);
-    const entries = own.flatMap((protocol) => group.protocols[protocol] ?? []);
-    if (!entries.some(meetsLimits)) return [{ label, cause: listMissedLimits(entries[0])[0] }];
-    if (listNamed(group).some(isOtherKind)) return [{ label, cause: "lost" }];
-    return group.outcome === "undecided" && original.outcome !== "undecided" ? [{ label, cause: "undecided" }] : [];
-  });
-}
-
-/** MQTT-SN's lifetime divided by the full stack's, with one outage in two days. */
-export function downtimeRatio({ downtime }: Results, disInterval: string, outageMin: number): Value {
-  return downtime.points.find((one) => one.disInterval === disInterval && one.outageMin === outageMin)!.ratio;
-}
 
 /** A filtering protocol's lifetime divided by that of sending every sample. */
 export function filterGain({ filtering }: Results, protocol: string, everyS: number): Value {

@@ -3,9 +3,9 @@
 import type { Studies } from "./definition.ts";
 import { ENCODER_STUDIES } from "./definitions/encoders.ts";
 import { FOLLOW_UP_STUDIES } from "./definitions/follow-ups.ts";
-import { MAP_STUDIES } from "./definitions/map.ts";
+import { SITE_STUDIES } from "./definitions/map.ts";
 import { PART_STUDIES } from "./definitions/parts.ts";
 
-export const STUDIES = { ...MAP_STUDIES, ...FOLLOW_UP_STUDIES, ...PART_STUDIES, ...ENCODER_STUDIES } satisfies Studies;
+export const STUDIES = { ...SITE_STUDIES, ...FOLLOW_UP_STUDIES, ...PART_STUDIES, ...ENCODER_STUDIES } satisfies Studies;
 
 export type StudyName = keyof typeof STUDIES;

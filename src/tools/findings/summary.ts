@@ -4,11 +4,9 @@ import { dirname, join } from "node:path";
 import { loadScenario } from "../../platform/node/load-scenario.ts";
 import { type ResultChange, scopedChangesSince } from "../../run/result-changes.ts";
 import { VERSION } from "../../run/version.ts";
-import { cellOverrides } from "../../scenario/sweep/cells.ts";
 import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
 import { hashData } from "../../study/store/canonical-json.ts";
 import { has, read, root } from "../project.ts";
-import type { ConclusionSummary } from "./conclusion-summary.ts";
 import type { Provenance, Recording, StudyDefinition } from "./definition.ts";
 import { findRecording } from "./recordings.ts";
 import { parseContent } from "./scenario-content.ts";
@@ -95,15 +93,6 @@ export function readResults(): Results {
   };
 }
 
-/** A study's definition, with the settings that it takes from an earlier study among its overrides. */
-export function resolveStudy(name: StudyName): StudyDefinition {
-  const study: StudyDefinition = STUDIES[name];
-  if (study.settingsOf === undefined) return study;
-  const [{ protocols }] = (readSummary(study.settingsOf as StudyName).results as ConclusionSummary).groups;
-  const chosen = Object.values(protocols).flatMap(({ settings }) => cellOverrides(settings));
-  return { ...study, set: [...chosen.toSorted(), ...(study.set ?? [])] };
-}
-
 /** The public recording that a study needs, if any. */
 export const recordingOf = (name: string): Recording | undefined =>
   (STUDIES[name as StudyName] as StudyDefinition | undefined)?.recording;
@@ -127,7 +116,7 @@ function hashInputs(file: string, set: readonly string[]): readonly string[] {
 
 /** The hash of what a study simulates. */
 export function hashStudy(name: SummaryName, files: readonly string[], sources = SOURCES): string {
-  const study: Partial<StudyDefinition> = name === "claims" ? {} : resolveStudy(name);
+  const study: Partial<StudyDefinition> = name === "claims" ? {} : STUDIES[name];
   const { recording, training, set = [], only, seeds } = study;
   const contents = files.map((file) => [parseContent(sources.read(file)), recording?.file ?? hashInputs(file, set)]);
   return hashData([contents, training ?? null, set, only ?? null, seeds ?? null]);

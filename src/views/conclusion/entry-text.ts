@@ -58,7 +58,7 @@ export function conditionClause({ name, outcome }: DecisionEntry["failedConditio
 }
 
 /** Why a protocol fails a condition: "PDR 70 %, p90 latency 4.1 s". */
-export function missedText({ status, missed }: ConditionOutcome): string {
+export function missedText({ status, missed }: Pick<ConditionOutcome, "status" | "missed">): string {
   if (status === "failed") return "its runs failed";
   if (status === "met") return "on the search's seeds";
   return missed

@@ -1,104 +1,138 @@
-/** The paper's studies beside the map: two curves, a large network, and the settings that were once chosen by hand. */
+/** The paper's studies beside the sites: the published benchmark, four figures, and a check of the tuner. */
 import type { Study } from "../../../study/study.ts";
-import { read } from "../../project.ts";
 import { summariseConclusion } from "../conclusion-summary.ts";
 import { findArm, ratioOf } from "../contest.ts";
 import type { Studies } from "../definition.ts";
-import { DIS_INTERVALS } from "../outage-scenario.ts";
-import { parseContent } from "../scenario-content.ts";
 import { formatOverride } from "../study-command.ts";
-import { atSettingsOf, type RowName } from "./map.ts";
+import { summariseLivingNodes, summariseTunedStudy } from "../tuned-summary.ts";
+import { COLUMNS, type SiteName, tunedFile } from "./map.ts";
 
-/** Of one outage in two days. */
-const OUTAGES_MIN = [2, 8, 30, 60, 120];
+/** The keys in the scenario of the published benchmark. */
+export const PUBLISHED_PROTOCOLS = ["mqtt", "resonance", "mqtt-deadband", "mqtt-sn"] as const;
 
-/** The settings that version 0.7.0 published: a released scenario's protocols, with the best column of its grid. */
-interface HandSettings {
-  readonly file: string;
-  /** The scenario's own radio settings, which each protocol inherits. */
-  readonly shared: readonly string[];
-  /** By the row's name of the protocol. */
-  readonly protocols: { readonly [name: string]: { readonly key: string; readonly set: readonly string[] } };
-}
+/** Each run measures this many days, which hold one outage. */
+export const DAYS_PER_OUTAGE = [30, 7, 2, 1];
+/** The gateway is down for 1 % of the time. */
+const DOWN_S_PER_DAY = 864;
+/** The warm-up outlasts RPL's slowest Trickle timer on the ladder. */
+const WARMUP_H = 6;
 
-const radio = (intervalMs: number, txPowerDbm: number, ccaThresholdDb = 8) => [
-  `radio.listening.interval=${intervalMs} ms`,
-  `radio.txPower=${txPowerDbm} dBm`,
-  `radio.ccaThreshold=${ccaThresholdDb} dB`,
-];
+const OUTAGES = {
+  file: tunedFile("near"),
+  set: [
+    `warmup=${WARMUP_H} h`,
+    formatOverride("faults", [{ who: "gateways", at: `${WARMUP_H + 1} h`, for: "1 h" }]),
+    formatOverride("sweep.together", {
+      duration: DAYS_PER_OUTAGE.map((days) => `${WARMUP_H + 24 * days} h`),
+      "faults[0].for": DAYS_PER_OUTAGE.map((days) => `${DOWN_S_PER_DAY * days} s`),
+    }),
+  ],
+  only: ["mqtt-sn", "flood"],
+  seeds: 6,
+  measure: (study: Study) => summariseConclusion(study),
+};
 
-export const HAND_SETTINGS = {
-  near: {
-    file: "scenarios/findings/battery.yaml",
-    shared: ["radio.listening.guard=2 ms"],
-    protocols: {
-      mqtt: { key: "mqtt", set: radio(1250, 4) },
-      "mqtt-sn": { key: "mqtt-sn", set: radio(2000, 8) },
-      tree: { key: "tree", set: radio(2000, 8) },
-      "full-stack": {
-        key: "resonance",
-        set: [...radio(1600, 4, 10), "forward={ kind: probabilistic, probability: 0.3 }"],
-      },
-      flood: { key: "flood", set: [...radio(1000, 0, 10), "forward={ kind: counter, threshold: 2, backoff: 4 s }"] },
+/** The campus's own study gives the point at 2,000 nodes. */
+const SIZES = [25, 100, 400];
+const NODES_PER_GATEWAY = 25;
+
+const GOSSIP = { route: "flood", ttl: 3, forward: { kind: "counter", threshold: 3, backoff: "300 ms" } };
+const LOCKED = {
+  radio: { listening: { interval: "800 ms", phase: "steered" } },
+  phase: { search: "30 s", guard: "2 ms", beacon: "30 min" },
+};
+/** These settings for the neighbours were chosen by hand, before any search. Some of their timers are beyond the ladders. */
+const NEIGHBOURS_BY_HAND = {
+  "mqtt-sn": {
+    ...{ kind: "mqtt-sn", qos: 0, delta: "8 Hz", keepAlive: "1 h", payload: "binary", retryAfter: "2 min" },
+    radio: { retries: 15, listening: { interval: "112 ms", guard: "2 ms" } },
+    rpl: { minInterval: "60 s", doublings: 10, redundancy: 1, probeInterval: "off" },
+  },
+  "unlocked-flood": { kind: "deadband", delta: "8 Hz", ...GOSSIP, radio: { listening: { interval: "280 ms" } } },
+  flood: { kind: "deadband", delta: "8 Hz", ...GOSSIP, ...LOCKED },
+  "full-stack": {
+    ...{ kind: "resonance", threshold: 0.14, framing: "v-frame", ...GOSSIP, ...LOCKED },
+    alignment: { anchors: 104, encoders: 3, with: "neighbour" },
+  },
+};
+/** This setting was found after the search, on other seeds. All its values are on the ladders. */
+const NEAR_BY_HAND = {
+  "full-stack": {
+    ...NEIGHBOURS_BY_HAND["full-stack"],
+    ttl: 2,
+    radio: { txPower: "0 dBm", listening: { interval: "1.4 s", phase: "steered" } },
+    forward: { kind: "counter", threshold: 2, backoff: "9 s" },
+    phase: { ...LOCKED.phase, beacon: "15 min" },
+  },
+};
+/** This setting was also found after the search, and lies on the ladders. */
+const MOVING_BY_HAND = {
+  "mqtt-sn": {
+    ...{ kind: "mqtt-sn", qos: -1, delta: "4 Hz", payload: "binary" },
+    radio: { txPower: "8 dBm", ccaThreshold: "10 dB", retries: 15, listening: { interval: "500 ms", guard: "2 ms" } },
+    rpl: {
+      minInterval: "32768 ms",
+      doublings: 9,
+      redundancy: 1,
+      probeInterval: "off",
+      disInterval: "512 s",
+      routeLifetime: "off",
+      objective: "of0",
     },
   },
-  subscribers: {
-    file: "scenarios/findings/all-subscribe.yaml",
-    shared: [],
-    protocols: {
-      mqtt: { key: "mqtt", set: radio(600, 8) },
-      "mqtt-sn": { key: "mqtt-sn", set: radio(900, 8) },
-      "full-stack": { key: "resonance", set: [...radio(900, 8), "ttl=2", "forward.backoff=30 s"] },
-      flood: { key: "flood", set: [...radio(900, 8), "ttl=2", "forward.backoff=30 s"] },
-    },
-  },
-} as const satisfies { readonly [row in RowName]?: HandSettings };
+};
+
+/** The sites at which the search is checked against settings by hand. */
+export const HAND_SITES = ["near", "moving", "neighbours"] as const;
 
 /** The name under which a protocol runs with the settings that were chosen by hand. */
 export const byHand = (protocol: string): string => `${protocol}-by-hand`;
 
-/** Runs each protocol on a row's site twice: as it was tuned there, and with the settings that were chosen by hand. */
-function defineHandStudy(row: keyof typeof HAND_SETTINGS) {
-  const { file, shared, protocols }: HandSettings = HAND_SETTINGS[row];
-  const written = parseContent(read(file)).protocols;
-  const names = Object.keys(protocols);
-  const set = Object.entries(protocols).flatMap(([name, { key, set }]) => [
-    formatOverride(`protocols.${byHand(name)}`, { kind: key, ...written[key] }),
-    ...[...shared, ...set].map((text) => `protocols.${byHand(name)}.${text}`),
-  ]);
+/** Runs some protocols twice at a site: as they were tuned there, and with the settings that were chosen by hand. */
+function defineHandStudy(site: SiteName, protocols: { readonly [name: string]: object }) {
   return {
-    ...atSettingsOf(row, row, { set }),
-    only: [...names, ...names.map(byHand)],
+    file: tunedFile(site),
+    set: Object.entries(protocols).map(([name, settings]) => formatOverride(`protocols.${byHand(name)}`, settings)),
+    only: Object.keys(protocols).flatMap((name) => [name, byHand(name)]),
+    seeds: 8,
     measure: (study: Study) => ({
       ...summariseConclusion(study),
       /** The tuned lifetime divided by that with the settings by hand. */
-      gains: Object.fromEntries(
-        names.map((name) => [name, ratioOf(findArm(study, name), findArm(study, byHand(name)))]),
+      shares: Object.fromEntries(
+        Object.keys(protocols).map((name) => [name, ratioOf(findArm(study, name), findArm(study, byHand(name)))]),
       ),
     }),
   };
 }
 
 export const FOLLOW_UP_STUDIES = {
-  downtime: {
-    ...atSettingsOf("near", "near-outage", {
-      set: [
-        // The curve shows every DIS interval, so nothing is chosen.
-        "verdict=null",
-        `faults[0].for=${OUTAGES_MIN.map((min) => `${min} min`).join(",")}`,
-        `protocols.mqtt-sn.rpl.disInterval=${DIS_INTERVALS.join(",")}`,
-      ],
-    }),
-    only: ["mqtt-sn", "full-stack"],
-    measure: (study) => ({
-      points: DIS_INTERVALS.flatMap((disInterval) =>
-        OUTAGES_MIN.map((outageMin) => {
-          const where = { "faults[0].for": `${outageMin} min` };
-          const routed = findArm(study, "mqtt-sn", { ...where, "protocols.mqtt-sn.rpl.disInterval": disInterval });
-          return { disInterval, outageMin, ratio: ratioOf(routed, findArm(study, "full-stack", where)) };
-        }),
-      ),
-    }),
+  published: {
+    file: "scenarios/findings/published-hour.yaml",
+    measure: summariseTunedStudy,
+  },
+  life: {
+    file: tunedFile("near"),
+    set: ["lifetime=followed"],
+    only: COLUMNS,
+    seeds: 6,
+    measure: (study) => ({ ...summariseConclusion(study), livingNodes: summariseLivingNodes(study) }),
+  },
+  outages: OUTAGES,
+  "outages-fixed-routes": {
+    ...OUTAGES,
+    set: [...OUTAGES.set, "routing=known", "protocols.mqtt-sn.rpl=null"],
+    only: ["mqtt-sn"],
+  },
+  sizes: {
+    file: tunedFile("campus"),
+    set: [
+      formatOverride("sweep.together", {
+        "nodes.count": SIZES,
+        "nodes.gateways": SIZES.map((count) => count / NODES_PER_GATEWAY),
+      }),
+    ],
+    seeds: 6,
+    measure: (study) => summariseConclusion(study),
   },
   filtering: {
     file: "src/tools/findings/scenarios/filtering.yaml",
@@ -114,12 +148,8 @@ export const FOLLOW_UP_STUDIES = {
       return { ...summary, points };
     },
   },
-  large: {
-    ...atSettingsOf("near", "near", { set: ["nodes.count=2000", "nodes.gateways=80"] }),
-    only: ["mqtt-sn", "full-stack"],
-    seeds: 4,
-    measure: (study) => summariseConclusion(study),
-  },
-  "near-by-hand": defineHandStudy("near"),
-  "subscribers-by-hand": defineHandStudy("subscribers"),
+  "neighbours-by-hand": defineHandStudy("neighbours", NEIGHBOURS_BY_HAND),
+  "near-by-hand": defineHandStudy("near", NEAR_BY_HAND),
+  // Rare repairs make these lifetimes vary widely.
+  "moving-by-hand": { ...defineHandStudy("moving", MOVING_BY_HAND), seeds: 24 },
 } satisfies Studies;

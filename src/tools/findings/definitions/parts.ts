@@ -1,7 +1,7 @@
-/** What each part of the stack costs and saves, at fixed settings. */
+/** The studies of alignment and of accelerators, at fixed settings. */
 import { valuesBySeed } from "../../../study/estimate.ts";
 import { listWarnings } from "../conclusion-summary.ts";
-import { findArm, meanOf, ratioOf } from "../contest.ts";
+import { findArm, meanOf } from "../contest.ts";
 import type { Studies } from "../definition.ts";
 import { recordedWindows } from "./encoders.ts";
 
@@ -22,28 +22,6 @@ export const PART_STUDIES = {
           const anchors = arm.choices[`protocols.${arm.protocol}.alignment.anchors`];
           return anchors === undefined ? [] : { kind: arm.protocol, ...accuracyWith(arm.protocol, Number(anchors)) };
         }),
-      };
-    },
-  },
-  ablation: {
-    file: "scenarios/studies/ablation.yaml",
-    measure(study) {
-      const full = findArm(study, "full");
-      const effectOf = (part: string) => {
-        const without = findArm(study, `no-${part}`);
-        return { lifetime: ratioOf(full, without), bytes: ratioOf(full, without, "bytesOnAir") };
-      };
-      return {
-        parts: {
-          filter: effectOf("filter"),
-          gossip: effectOf("gossip"),
-          "V-Frames": effectOf("v-frames"),
-          alignment: effectOf("alignment"),
-          "phase locking": effectOf("phase-locking"),
-          accelerator: effectOf("accelerator"),
-        },
-        startupS: meanOf(full, "startupS"),
-        unalignedStartupS: meanOf(findArm(study, "no-alignment"), "startupS"),
       };
     },
   },

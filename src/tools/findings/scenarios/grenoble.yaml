@@ -5,7 +5,6 @@ description: >
 seed: grenoble
 duration: 6 h
 warmup: 2 h
-lifetime: followed
 nodes: { clockDrift: 20 ppm }
 topology: { kind: file, path: first-day.k7.gz, gatewayNodes: ["0"] }
 radio:

@@ -2,19 +2,21 @@
 import { count, formatTwoDigits } from "../../../../reports/number-format.ts";
 import { TIE_FACTOR } from "../contest.ts";
 import { table } from "../format.ts";
+import { STUDIES } from "../studies.ts";
+import { studyCommand } from "../study-command.ts";
 import type { Results } from "../summary.ts";
 import type { Topic, TopicContent } from "./topic.ts";
 
 /** What we found for each quoted claim, from its values by trial and case. */
 const EVIDENCE: { readonly [claim: number]: (values: readonly (readonly number[])[]) => string } = {
   6: ([[oracle, real], [, missed]]) =>
-    `${formatTwoDigits(oracle)} % with the published encoder, which reads the ground truth. An encoder that sees only the readings saves ${formatTwoDigits(real)} %, but misses ${formatTwoDigits(missed)} % of the anomalies.`,
+    `${formatTwoDigits(oracle)} % with the published encoder, which reads the ground truth. Ours sees only the readings. With a tuned threshold, it saves ${formatTwoDigits(real)} %, and misses ${missed === 0 ? "none" : `${formatTwoDigits(missed)} %`} of the anomalies.`,
   7: ([[anomalies, packets]]) =>
     `Its benchmark has ${count(anomalies)} separate anomalies to report, and sends ${count(packets)} packets.`,
   8: ([[published, , trits]]) =>
     `${formatTwoDigits(-published)} % more by its own result file; ${formatTwoDigits(trits)} % less with ternary vectors and real headers.`,
-  10: ([[formula, alwaysOn, dutyCycled]]) =>
-    `Its own energy formula gives ${formatTwoDigits(formula)} times as long. Simulated: ${alwaysOn.toFixed(1)} times if the radio always listens, and ${dutyCycled.toFixed(1)} times with duty cycling.`,
+  10: ([[formula, alwaysOn, dutyCycled, sleepy]]) =>
+    `Its own energy formula gives ${formatTwoDigits(formula)} times as long. Simulated: ${alwaysOn.toFixed(1)} times if the radio always listens, ${dutyCycled.toFixed(1)} times if it checks the channel every 125 ms, and ${sleepy.toFixed(1)} times if it sleeps between its messages. [Tuning](../findings.md#the-published-benchmark) raises that further.`,
   17: () => "It does so between rotated copies of one encoder; trained encoders need [other anchors](alignment.md).",
   28: ([[bytes]]) => `${count(bytes)} bytes.`,
   29: ([[, ternary, , gaussian]]) =>
@@ -31,12 +33,16 @@ function write({ claims }: Results): TopicContent {
     verdict === "holds if" ? "holds conditionally" : verdict,
     EVIDENCE[number](valuesOf(number)),
   ]);
-  const [[, alwaysOn, dutyCycled]] = valuesOf(10);
+  const [[, alwaysOn, dutyCycled, sleepy]] = valuesOf(10);
   const [[, ternary, , gaussian]] = valuesOf(29);
   return {
     advice: `**Expect a filter to save most transmissions, but do not size a battery by the published figures.** Those for packets, bytes and battery life contradict their own benchmark.
-A filter extends battery life only if the radio sleeps, so choose duty cycling first, and compress vectors only if their values have few levels.`,
-    evidence: `These are headline claims of the [projects behind the stack](../resonance.md).
+A filter extends battery life only if the radio sleeps, and it can then gain more than was claimed. Compress vectors only if their values have few levels.`,
+    evidence: `These are headline claims of the [projects behind the stack](../resonance.md). This command prints the published table beside a simulated one:
+
+\`\`\`sh
+${studyCommand(STUDIES.published)}
+\`\`\`
 
 ${table(["Claim", "Result", "We find"], rows)}`,
     limits: [
@@ -49,6 +55,7 @@ ${table(["Claim", "Result", "We find"], rows)}`,
       "packets, bytes and battery life contradict the benchmark": endIn("contradicted by arithmetic", 7, 8, 10),
       "its result file has more bytes": valuesOf(8)[0][0] < 0,
       "a filter needs a radio that sleeps": alwaysOn < TIE_FACTOR && dutyCycled > TIE_FACTOR,
+      "a sleepy node gains more than the published 10.5": sleepy > 10.5,
       "compression needs few levels": endIn("holds if", 29) && 2 * ternary < gaussian,
       "rotated copies align": endIn("holds", 17),
       "the rule pulls unrelated vectors together": endIn("contradicted by simulation", 48),

@@ -1,13 +1,12 @@
 /** The short pages beside the paper. */
 import type { Results } from "../summary.ts";
-import { ABLATION } from "./ablation.ts";
 import { ACCELERATORS } from "./accelerators.ts";
 import { ALIGNMENT } from "./alignment.ts";
 import { CLAIMS } from "./claims.ts";
 import type { Topic } from "./topic.ts";
 import { TRAINED_ENCODERS } from "./trained-encoders.ts";
 
-export const TOPICS: readonly Topic[] = [ACCELERATORS, TRAINED_ENCODERS, ALIGNMENT, ABLATION, CLAIMS];
+export const TOPICS: readonly Topic[] = [ACCELERATORS, TRAINED_ENCODERS, ALIGNMENT, CLAIMS];
 
 /** The page that reports a study, if one does. */
 export const topicOf = (study: string): Topic | undefined =>

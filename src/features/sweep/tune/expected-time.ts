@@ -28,7 +28,7 @@ const RACED_SEEDS_MIN = 4;
 /** The measured time takes at least this share of a timed run, whatever the noise of the timing. Our choice. */
 const MEASURED_SHARE_MIN = 0.1;
 /** A followed life simulates about this long, whatever the network's size. Our estimate. */
-const FOLLOWED_LIFE_US = 20 * US_PER_DAY;
+const FOLLOWED_LIFE_US = 40 * US_PER_DAY;
 /** The three usual conditions, the gateway's outage and their baseline. */
 const USUAL_RUNS = 5;
 

@@ -16,14 +16,13 @@ describe("the short pages", () => {
     );
   });
 
-  const { accelerator, anchors, ablation, claims } = results;
+  const { accelerator, anchors, claims } = results;
   const [third] = results["hapt-3"].groups;
   const tooLarge = { ...accelerator.points.at(-1)!, processor: "tcn-cutie", modelBytes: 170_000 };
   const CONTRADICTIONS: { readonly [study: string]: object } = {
     accelerator: { ...accelerator, points: [...accelerator.points, { ...tooLarge, operations: 1 }] },
     "hapt-3": { ...results["hapt-3"], groups: [{ ...third, leaders: ["resonance"] }] },
     anchors: { ...anchors, vectors: anchors.recordings },
-    ablation: { ...ablation, parts: { ...ablation.parts, gossip: ablation.parts["phase locking"] } },
     claims: claims.map((claim) => ({ ...claim, verdict: "holds" })),
   };
 

@@ -65,7 +65,11 @@ describe("an environment", () => {
       globSync("scenarios/**/*.yaml", { cwd: root })
         .filter((file) => isIdealised(read(file)))
         .sort(),
-    ).toEqual(["scenarios/resonance-stack.yaml", "scenarios/studies/published-claims.yaml"]);
+    ).toEqual([
+      "scenarios/findings/published-hour.yaml",
+      "scenarios/resonance-stack.yaml",
+      "scenarios/studies/published-claims.yaml",
+    ]);
   });
 });
 

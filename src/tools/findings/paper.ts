@@ -66,7 +66,7 @@ function renderBenchmark({ published }: Results): string {
   });
   return `## The published benchmark
 
-In Resonance's own benchmark, one node takes 12,000 vibration samples in an hour, and MQTT sends all of them. We give those samples to a node beside its gateway, whose radio sleeps between messages. This command tunes each filter, and prints the published table beside ours:
+In Resonance's own benchmark, one node takes 12,000 vibration samples in an hour, and MQTT sends all of them. We give those samples to a node beside its gateway, on a link without fading. Its radio sleeps between messages. This command tunes each filter, and prints the published table beside ours:
 
 \`\`\`sh
 ${studyCommand(STUDIES.published)}

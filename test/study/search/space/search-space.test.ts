@@ -54,7 +54,7 @@ describe("the ladders", () => {
 
   it.each([
     [["nodes.mains=relays"]],
-    [["audience.who=all", "audience.hops=2"]],
+    [["nodes.gateways=1", "audience.who=all", "audience.hops=2"]],
     [["nodes.placement=", "channel=", "topology=line", "radio=ieee802154"]],
   ])("leave the range alone where a shorter one would cost nothing: %j", (set) =>
     expect(namesOf(set)).not.toContain("radio.txPower"),

@@ -35,5 +35,5 @@ export function renderHeadlines(results: Results, docs = ""): string {
 
 <img src="${docs}figures/headlines.png" width="760" alt="Each protocol's lifetime in the published benchmark, on the campus, and among neighbours with one and two brokers">
 
-Lines are 95 % intervals, and a pale bar misses a limit.`;
+Lines are 95 % intervals, and a pale bar narrowly misses the latency limit of 3 s.`;
 }

@@ -74,7 +74,7 @@ ${studyCommand(STUDIES.published)}
 
 ${table(["Figures", "Protocol", "Messages", "kB", "Lifetime, days", "÷ every sample"], [...claimed, ...simulated])}
 
-The published lifetimes come from a formula and a battery of 2,000 mAh, so compare only the ratios. Our bytes include all headers and acknowledgements. The unfiltered MQTT sends JSON, as published, while the tuned protocols chose binary payloads.
+The published lifetimes come from a formula and a battery of 2,000 mAh, so compare only the ratios. Our bytes include all headers and acknowledgements. The unfiltered MQTT sends JSON, while the tuned protocols chose binary payloads.
 
 Once MQTT may filter too, Resonance lasts ${times(ratioBetween(published, "resonance", "mqtt-deadband"))} as long. That remainder is the cost of TCP and its session: all three filters send the same number of messages, and MQTT-SN, which needs no connection at QoS −1, ties with Resonance.
 None of them misses an anomaly, but each was tuned on these same samples. [Published claims](findings/claims.md) tests the other figures.`;
@@ -85,7 +85,7 @@ function renderLifetimes(results: Results): string {
 
 MQTT and MQTT-SN send along routes to a broker, which runs on the gateway. Their nodes may sleep if they relay for nobody. Every flooding node checks the channel regularly.
 
-The table gives the years until the first battery is empty, projected from runs of less than a day. A lifetime is in brackets if a mean lies beyond its limit, and that mean follows it.
+The table gives the years until the first battery is empty, projected from runs of less than a day. Brackets mark a protocol that misses a limit on average; the measured value follows.
 
 ${lifetimeTable(results)}
 
@@ -98,8 +98,14 @@ A condition ends a lead if only the rival meets the limits there. If both meet t
 ${leadTable(results, [...ROWS, "near-listening", "moving-near", "two-brokers"])}
 
 A ratio is the geometric mean over the seeds, so it can differ from that of the lifetimes above. Brackets hold 95 % intervals, and † marks a missed limit. After a search, a ratio below ${(1 + SEARCH_SCATTER).toFixed(2)} is no win. The last three rows each change one assumption, and were tuned again.
-**With weak links, most chosen settings miss a limit,** including the leaders in all four headlines. The kinds fail differently: among the neighbours, MQTT-SN is late, while the floods lose messages. Near a gateway, the full stack still meets every limit, and MQTT-SN does not.
-Along the tunnel, a failed relay costs MQTT-SN most of its messages, while the floods meet every limit. On TSCH, MQTT-SN passes both of those tests, at a somewhat shorter life. To choose settings for a real site, require those conditions with \`also: usual\`.`;
+
+**With weak links, most chosen settings miss a limit,** including the leaders in all four headlines. Routes and floods fail in different ways:
+
+- Among the neighbours, weak links make MQTT-SN late, while the floods lose messages.
+- Near a gateway, the full stack meets every limit with weak links. MQTT-SN does so only with the time slots of TSCH.
+- Along the tunnel, the floods meet every limit after a relay fails. MQTT-SN loses most of its messages, unless it uses TSCH.
+
+To choose settings for a real site, require those conditions with \`also: usual\`.`;
 }
 
 function renderParts(results: Results): string {
@@ -201,7 +207,7 @@ Among moving nodes, a few seeds with a costly route repair can mislead the searc
 const LIMITS = `## Limits
 
 - Near a gateway, along the tunnel and on the campus, nodes that relay for nobody sleep under MQTT and MQTT-SN. That assumes a site survey, since the simulator picks the relays from the true links. We know of no stack that combines such leaves with low-power listening.
-- The search never tries a network without relays, in which all nodes sleep. If every node reaches a gateway directly, that lasts far longer with either filter: see [the six sleepy nodes](findings-data.md#the-sampling-rate).
+- The search keeps the relays that the survey picks, and never makes all nodes sleep instead. If every node reaches a gateway directly, that lasts far longer with either filter: see [the six sleepy nodes](findings-data.md#the-sampling-rate).
 - The search makes RPL far quieter than Contiki-NG's defaults. Among moving nodes, our RPL also [delivers more](models/validation.md#rpl-and-tsch) than that stack's.
 - A projection treats a rare route repair as if it recurred on the same node, which understates the lifetime of routed protocols.
 - Gateways have mains power and an ideal backhaul. A board has no load besides its processor, radio and accelerator; any other load would bring the ratios nearer to 1.

@@ -28,6 +28,8 @@ const FIXTURES: readonly Fixture[] = [
   { name: "sizes", command: "sweep", since: "0.2.0" },
   { name: "axes", command: "sweep", since: "0.2.0" },
   { name: "tuned", command: "sweep", since: "0.8.0" },
+  { name: "conditions", command: "sweep", since: "0.9.0" },
+  { name: "barred", command: "sweep", since: "0.9.0" },
 ];
 
 /** Pages and charts are large, and `report` derives them from the other files. */

@@ -29,6 +29,7 @@ it("the fixtures of each release have rows in all the tables of that release", (
     "0.6.0": 18,
     "0.7.0": 19,
     "0.8.0": 19,
+    "0.9.0": 19,
   });
 });
 

@@ -79,12 +79,9 @@ it.each([
   ["campus", "--nodes 20 --duration 1min"],
   ["errors", "--studies 2"],
   ["lora-town", "--nodes 10 --hours 1"],
-  ["memory", "--nodes 100 --minutes 1"],
   ["mobility", "--nodes 10 --pairs 1"],
   ["observing", "--scenario line-of-ten --trace"],
   ["programs", "--nodes 3 --minutes 1"],
-  ["sweep-results", "--cells 2 --seeds 2"],
-  ["trials", "--runs 1"],
   ["vframe-soak", "--cases 100 --seed 1"],
 ])("%s %s prints results", (name, options) => {
   const { code, stdout, stderr } = start(name, ...options.split(" "));

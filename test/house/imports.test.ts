@@ -142,7 +142,6 @@ describe("files", () => {
     ...code.filter((path) =>
       /^(scenarios\/(classics|programs)|test\/(features\/hunt\/mqtt-js|run\/composition\/guests))\//.test(path),
     ), // scenarios name these
-    "src/tools/answers/check.ts",
     "test/fuzz/main.ts",
     "src/tools/fuzz/child.ts",
     "test/fuzz/broken-targets.ts",

@@ -7,7 +7,6 @@ interface Benchmark {
 }
 
 export const BENCHMARKS: { readonly [name: string]: Benchmark } = {
-  allocation: { summary: "bytes allocated in the steady state" },
   "burst-parity": { summary: "parity frames against bursts of loss" },
   campus: { summary: "time and memory of large scenarios" },
   errors: { summary: "error rates of the statistics" },
@@ -16,17 +15,13 @@ export const BENCHMARKS: { readonly [name: string]: Benchmark } = {
   ieee802154: { summary: "an IEEE 802.15.4 grid, as compared with ns-3" },
   life: { summary: "followed lives against direct simulation", runsFromSource: true },
   "lora-town": { summary: "a town of Meshtastic or MeshCore nodes" },
-  memory: { summary: "live memory per node" },
   mobility: { summary: "walking against standing nodes" },
   observing: { summary: "overhead of tracing and profiling" },
   phold: { summary: "the event queue" },
-  "por-locking": { summary: "time and energy of phase locking" },
   programs: { summary: "MQTT.js against the built-in MQTT", runsFromSource: true },
   "real-pairs": { summary: "regenerates the paired results that errors resamples" },
   scale: { summary: "the engine with up to a million nodes" },
-  "sweep-results": { summary: "planning, resuming and exporting a large sweep" },
   "sweep-soak": { summary: "kills sweeps and checks their results", runsFromSource: true },
-  trials: { summary: "throughput of small checked runs" },
   tuning: { summary: "the search of tune against the best known settings", runsFromSource: true },
   vframe: { summary: "encoding and decoding of V-Frames" },
   "vframe-compression": { summary: "sizes of V-Frames with zstd" },

@@ -1,7 +1,4 @@
-/**
- * Turns a decision into a recommendation and claims with confidence intervals. Text is generated from the claims, and `npm run
- * check:answers` tests them on unseen seeds.
- */
+/** Turns a decision into a recommendation and claims with confidence intervals. Text is generated from the claims. */
 
 import { anytimeValidInterval, type Interval, summarizeSample } from "../../../run/statistics/confidence-sequence.ts";
 import { type Comparison, toRatioInterval } from "../../../run/statistics/paired-comparison.ts";

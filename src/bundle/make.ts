@@ -14,9 +14,11 @@ const firstLineOf = (error: Error) => error.message.split("\n")[0];
 
 exitOnSignals();
 const isOptional = process.argv.includes("--if-possible");
+const isCleanInstall = isOptional && process.env.npm_command === "ci";
+/** The declarations take half of the build. A clone needs them only once another project links to it, and they then stay current. */
+const needsTypes = !isCleanInstall || existsSync(TYPES);
 /** npm prepares twice when packing or installing from a git URL. `npm ci` always rebuilds, to repair a clone. */
-const isUpToDate =
-  isOptional && process.env.npm_command !== "ci" && [BUNDLE, TYPES].every(existsSync) && isToRun(BUNDLE);
+const isUpToDate = isOptional && !isCleanInstall && [BUNDLE, TYPES].every(existsSync) && isToRun(BUNDLE);
 if (!isUpToDate) await make();
 
 async function make(): Promise<void> {
@@ -26,7 +28,7 @@ async function make(): Promise<void> {
     process.exitCode = 1;
     return;
   }
-  const types = makeTypes(TYPES).catch((error: Error) => {
+  const types = (needsTypes ? makeTypes(TYPES) : undefined)?.catch((error: Error) => {
     if (!isOptional) throw error;
     console.error(`Types not made: ${firstLineOf(error)}`);
   });

@@ -11,7 +11,7 @@ import { replaceFolder, temporaryFolder } from "./folders.ts";
 export const TYPES = join(PACKAGE_ROOT, "dist/types");
 const ENTRIES = ["src/index.d.ts", "src/formats.d.ts", "src/models.d.ts", "src/node.d.ts", "src/protocol.d.ts"];
 /** Replaces `effect`, which is not installed with the package. */
-const EFFECT = join(import.meta.dirname, "effect-types.d.ts");
+const EFFECT = join(PACKAGE_ROOT, "src/bundle/effect-types.d.ts");
 /** Users may lack Node's types, so `Buffer` becomes `Uint8Array`. */
 const BUFFER = /\bBuffer\b/g;
 /** Node and chart types share files with public types but are not part of them. */
@@ -32,6 +32,11 @@ export async function makeTypes(folder: string): Promise<void> {
   for (const entry of ENTRIES) copyWithImports(entry, emitted, staging);
   cpSync(EFFECT, join(staging, "effect.d.ts"));
   replaceFolder(folder, staging);
+}
+
+/** Builds the declarations of a clone that has none, since `npm ci` leaves them out. An installed package always has them. */
+export async function ensureTypes(): Promise<void> {
+  if (!existsSync(TYPES)) await makeTypes(TYPES);
 }
 
 /** Copies a declaration file and all that it imports. */

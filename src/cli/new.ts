@@ -16,6 +16,8 @@ export const create = Command.make("new", { what, folder, json }, ({ what, folde
   runFeature(json, async () => {
     const { scaffoldProject } = await import("../platform/node/user-modules/scaffold-project.ts");
     const [module, ...others] = scaffoldProject(what, folder);
+    // The project links to this installation, and its tests check the types.
+    if (what !== "firmware") await (await import("../bundle/types.ts")).ensureTypes();
     const next =
       what === "firmware"
         ? [shellCommand("make", "-C", folder), shellCommand("npx", "resonance", "run", `${folder}/${others[0]}`)]

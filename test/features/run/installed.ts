@@ -1,11 +1,11 @@
 /** Installs and packs the package with npm, from this clone's files and without a network. */
 import { execFile } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { BUNDLE, isToRun } from "../../../src/bundle/bundled.mjs";
-import { TYPES } from "../../../src/bundle/types.ts";
+import { ensureTypes, TYPES } from "../../../src/bundle/types.ts";
 import { projectFiles, read, root } from "../../../src/tools/project.ts";
 
 const run = promisify(execFile);
@@ -31,7 +31,8 @@ export async function installedByGit(folder: string): Promise<readonly string[]>
     const npm = npmWith(join(workshop, "cache"));
     const packed = async () => {
       // The git install already shows that npm can build the package, so an up-to-date local build is reused.
-      const isBuilt = isToRun(BUNDLE) && existsSync(TYPES);
+      const isBuilt = isToRun(BUNDLE);
+      if (isBuilt) await ensureTypes();
       if (isBuilt) for (const folder of [BUNDLE, TYPES]) cpSync(folder, join(clone, relative(root, folder)), COPY);
       const how = isBuilt ? ["--ignore-scripts"] : [];
       const { stdout } = await npm(clone, "pack", "--silent", "--dry-run", "--json", ...how);

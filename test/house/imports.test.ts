@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { ADDONS } from "../../src/addons/assembled.ts";
 import { has, isCode, projectFiles, read, resolveFrom } from "../../src/tools/project.ts";
-import { circular, featureGraph, forbiddenImports, importsOf, unreachable } from "./imports.ts";
+import { circular, featureGraph, forbiddenImports, importsOf, loadedWith, unreachable } from "./imports.ts";
 import { MAY_IMPORT, TOP_LEVEL } from "./parts.ts";
 
 const code = projectFiles().filter(isCode);
@@ -103,6 +103,15 @@ describe("imports", () => {
       ["src/d.ts", ""],
     ]);
     expect(circular(withCycle)).toEqual(["src/b.ts", "src/c.ts"]);
+  });
+
+  it("of the command line reach neither the engine nor the add-ons' models before a command runs", () => {
+    const heavy = (files) =>
+      loadedWith(files, "src/cli/main.ts").filter((path) => ["sim/world.ts", "src/addons/list.ts"].includes(path));
+    expect(heavy(sources)).toEqual([]);
+    expect(loadedWith(sources, "src/cli/main.ts").length).toBeLessThan(120);
+    const eager = new Map(sources).set("src/addons/advise/cli/log-options.ts", `import "../../importers/api.ts";`);
+    expect(heavy(eager)).toContain("src/addons/list.ts");
   });
 
   it("resolve to existing files", () => {

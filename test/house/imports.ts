@@ -9,6 +9,8 @@ export interface Import {
   readonly line: number;
   /** `import type …`: nothing of it is left when the program runs. */
   readonly typeOnly: boolean;
+  /** `import(…)`: the file loads when the call runs. */
+  readonly isLazy: boolean;
 }
 
 /** By source text: several rules ask about every file, and tokenising is most of their time. */
@@ -35,9 +37,9 @@ function importsAmong(tokens: readonly Token[]): readonly Import[] {
     const before = tokens[i - 1]?.text;
     if (token.text === "import" || token.text === "export") typeOnly = tokens[i + 1]?.text === "type";
     if (token.kind !== "string") return;
-    const isDynamic = before === "(" && tokens[i - 2]?.text === "import";
-    if (before === "from" || before === "import") found.push({ specifier: token.text, line: token.line, typeOnly });
-    else if (isDynamic) found.push({ specifier: token.text, line: token.line, typeOnly: false });
+    const isLazy = before === "(" && tokens[i - 2]?.text === "import";
+    if (isLazy || before === "from" || before === "import")
+      found.push({ specifier: token.text, line: token.line, typeOnly: typeOnly && !isLazy, isLazy });
   });
   return found;
 }
@@ -167,6 +169,15 @@ export function unreachable(files: ReadonlyMap<string, string>, entries: readonl
   };
   entries.forEach(visit);
   return [...files.keys()].filter((path) => !reached.has(path));
+}
+
+/** The files that load with an entry. Lazy imports and imports of types do not count. */
+export function loadedWith(files: ReadonlyMap<string, string>, entry: string): readonly string[] {
+  const loaded = new Set([entry]);
+  for (const path of loaded)
+    for (const { specifier, typeOnly, isLazy } of importsOf(files.get(path) ?? ""))
+      if (specifier.startsWith(".") && !typeOnly && !isLazy) loaded.add(resolveFrom(path, specifier));
+  return [...loaded];
 }
 
 /** Files in an import cycle. Lazy imports and imports of types count. */

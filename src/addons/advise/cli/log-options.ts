@@ -2,7 +2,7 @@
 
 import * as Flag from "effect/cli/Flag";
 import { type FlagValues, optional, textFlag } from "../../../cli/flags.ts";
-import { DATE_ORDERS, type LogHints } from "../../importers/api.ts";
+import { DATE_ORDERS, type LogHints } from "../../../input/log/log-hints.ts";
 
 const column = (name: string, description: string) => textFlag(name, "column", description);
 

@@ -296,6 +296,16 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     "0 : US_PER_S * timerS",
     "0 : timerS",
   ]),
+  bugsIn("src/study/search/large-sites.ts", "study/search/large-sites", [
+    "search: it starts on the lightest cell",
+    "=> -Math.round(sumOf(",
+    "=> Math.round(sumOf(",
+  ]),
+  bugsIn("src/features/variations/conditions.ts", "features/variations/conditions", [
+    "conditions: weak links make given links stronger",
+    "?? 0) - EXTRA_LOSS_DB / 2",
+    "?? 0) + EXTRA_LOSS_DB / 2",
+  ]),
   bugsIn("src/run/life/follow-life.ts", "run/life/charge-reading", [
     "followed life: skips ignore that a protocol reads its charge",
     "isSteady && !world.depletion.isChargeRead ?",

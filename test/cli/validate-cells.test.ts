@@ -1,7 +1,8 @@
 // A cell is one combination of swept values. Cells are numbered from 0, with the last setting varying fastest.
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
+import { checkCells } from "../../src/platform/node/check-cells.ts";
 import { called } from "./call.ts";
 import { temporaryFolder } from "./temporary.ts";
 
@@ -57,14 +58,17 @@ it("validate accepts excluded cells and nodes out of range", async () => {
   expect(await validate(scenario(apart))).toMatchObject({ code: 0, study: { checked: 2 } });
 });
 
-it("validate checks each value of a large sweep first, and stops at its limit", async () => {
-  const large = (warmups) => `{ warmup: ${warmups}, nodes.count: [999], nodes.clockDrift: 1 ppm..120 ppm:1 ppm }`;
-  const { code, study } = await validate(scenario(large("1 s..50 s:1 s")));
-  // 50 warm-ups × 120 drifts, of which the limit allows 250 to be checked.
-  expect(code).toBe(0);
-  expect(study.combinations).toBe(6000);
-  expect(study.checked).toBe(250);
-  const few = "{ warmup: [1 s, 2 s, 2 min], nodes.count: 900..939, nodes.clockDrift: 1 ppm..40 ppm:1 ppm }";
+it("the check takes each value of a large sweep first, and stops at its limit", async () => {
+  const check = (sweep) => {
+    const file = scenario(sweep);
+    return checkCells({ text: readFileSync(file, "utf8"), file, maxNodes: 1000 });
+  };
+  // Of 50 warm-ups × 120 drifts with ten nodes each, the limit allows 100 to be checked.
+  const large = check("{ warmup: 1 s..50 s:1 s, nodes.clockDrift: 1 ppm..120 ppm:1 ppm }");
+  expect(large).toMatchObject({ problems: [], checked: 100 });
+  const few = "{ warmup: [1 s, 2 s, 2 min], nodes.bootSpread: 1 s..40 s:1 s, nodes.clockDrift: 1 ppm..40 ppm:1 ppm }";
   // 3200 = 2 × 40 × 40 is the first cell whose warm-up (2 min) exceeds the duration.
-  expect(await validate(scenario(few))).toMatchObject({ code: 2, problems: [{ cell: { index: 3200 } }] });
+  expect(check(few).problems[0].cell.index).toBe(3200);
+  const { study } = await validate(scenario("{ warmup: 1 s..5 s:1 s, nodes.clockDrift: [1 ppm, 2 ppm] }"));
+  expect(study).toMatchObject({ combinations: 10, checked: 10 });
 });

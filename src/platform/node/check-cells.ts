@@ -34,6 +34,8 @@ export interface CellCheckJob extends LoadSweepOptions {
   readonly text: string;
   /** The protocols to check; by default, all. */
   readonly only?: readonly string[] | undefined;
+  /** The check ends after this many nodes in all cells. */
+  readonly maxNodes?: number;
 }
 
 export interface CellCheck {
@@ -50,7 +52,7 @@ export interface CellCheck {
  * @param onProgress called before each cell
  */
 export function checkCells(
-  { text, only, ...options }: CellCheckJob,
+  { text, only, maxNodes = MAX_NODES, ...options }: CellCheckJob,
   onProgress?: (progress: Count) => void,
 ): CellCheck {
   const whole = loadSweep(text, options);
@@ -100,7 +102,7 @@ export function checkCells(
     const isInvalid = found.length > 0 && otherSeeds.every((seed) => findProblems(cell, seed).length > 0);
     for (const one of isInvalid ? found : [])
       if (!problems.has(formatProblem(one))) problems.set(formatProblem(one), inCell(one, cell));
-    if (++checked === cells.length || nodes >= MAX_NODES || problems.size >= MAX_PROBLEMS) break;
+    if (++checked === cells.length || nodes >= maxNodes || problems.size >= MAX_PROBLEMS) break;
   }
   const ofConditions = problems.size === 0 ? checkConditionRuns(sweep, cells[0], request, read) : [];
   for (const one of ofConditions) problems.set(formatProblem(one), one);

@@ -19,7 +19,7 @@ it("a test run without tools and data sets names them in one line", () => {
   expect(warn.mock.calls).toEqual([[expect.stringMatching(/^.* mosquitto-clients texlive-.*RESONANCE_LOGS.*$/)]]);
 });
 
-describe.runIf(existsSync("/bin/bash"))(".ci/run with a tool missing", () => {
+describe.runIf(existsSync("/bin/bash"))(".ci/run", () => {
   const INSTALLS = 'case "$*" in *install*tshark) : > "$STUBS/missing";; esac';
 
   function runWithStubs(aptGet: string, variables: object) {
@@ -30,13 +30,24 @@ describe.runIf(existsSync("/bin/bash"))(".ci/run with a tool missing", () => {
       "apt-get": `echo apt-get >> "$STUBS/calls"; ${aptGet}`,
       sudo: '"$@"',
       npx: 'cat "$STUBS/missing"',
-      npm: 'echo "$1" >> "$STUBS/calls"',
+      npm: 'echo "$*" >> "$STUBS/calls"; [ "$*" != "$FAILS" ]',
     };
     for (const [name, script] of Object.entries(stubs)) chmodSync(write(name, `#!/bin/sh\n${script}\n`), 0o755);
     const env = { ...variables, STUBS: folder, PATH: [folder, "/usr/bin", "/bin"].join(delimiter) };
     const ended = spawnSync("/bin/bash", [join(root, ".ci/run")], { env, encoding: "utf8" });
     return { ...ended, calls: readFileSync(join(folder, "calls"), "utf8").trim().split("\n") };
   }
+
+  const failuresOf = ({ stdout }) => stdout.match(/(?<=^ {2})\S.*(?= \(exit code)/gm) ?? [];
+
+  it("runs the steps after a failed one, and lists it at the end", () => {
+    const ended = runWithStubs(INSTALLS, { CI: "true", FAILS: "test" });
+    expect([ended.status, failuresOf(ended), ended.calls.at(-1)]).toEqual([1, ["npm test"], "run test:determinism"]);
+  });
+
+  it("ends if the packages cannot be installed", () => {
+    expect(runWithStubs(INSTALLS, { CI: "true", FAILS: "ci" })).toMatchObject({ status: 1, calls: ["ci"] });
+  });
 
   it.each([
     { outcome: "fails", aptGet: "exit 100", status: 1 },
@@ -45,13 +56,13 @@ describe.runIf(existsSync("/bin/bash"))(".ci/run with a tool missing", () => {
   ])("exits with $status where CI is set and apt-get $outcome", ({ aptGet, status }) => {
     const ended = runWithStubs(aptGet, { CI: "true" });
     expect(ended.status).toBe(status);
-    expect(ended.calls.includes("test")).toBe(status === 0);
+    expect(failuresOf(ended)).toEqual(status === 0 ? [] : ["require_system_packages"]);
   });
 
   it("names the package and installs nothing where CI is not set", () => {
     expect(runWithStubs(INSTALLS, {})).toMatchObject({
       status: 1,
-      calls: ["ci"],
+      calls: expect.not.arrayContaining(["apt-get"]),
       stderr: expect.stringContaining("tshark"),
     });
   });

@@ -30,4 +30,9 @@ export type LorawanHost = Host & {
    * the default channels and gets later responses. Absent on hosts without these rules.
    */
   setServer?(name: string | undefined): void;
+  /**
+   * On a gateway: the time until the last receive window after this uplink opens. It is negative if the uplink reached the protocol too late.
+   * Absent, or `undefined`, if devices need no windows.
+   */
+  windowsLeftUs?(device: Address, uplink: Uint8Array): number | undefined;
 };

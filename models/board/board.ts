@@ -72,7 +72,7 @@ export interface Ieee802154Figures extends RadioFigures {
   readonly rampUpUs: number;
   /** Duration of one CCA. */
   readonly assessmentUs: number;
-  /** Processor time per CCA. */
+  /** Processor time per CCA. An idle channel check takes twice this, and so does an empty TSCH cell. */
   readonly assessmentWorkUs: number;
   /** Processor time per wake-up for a frame; 0 if unpublished. */
   readonly frameWorkUs: number;
@@ -98,6 +98,8 @@ export interface BleFigures extends RadioFigures, Pick<Ieee802154Figures, "cryst
   readonly sensitivityDbm: number;
   /** Time from a stable oscillator to transmission. */
   readonly rampUpUs: number;
+  /** Processor time per advertising event. Default: 0. */
+  readonly frameWorkUs?: number;
 }
 
 export interface LoraFigures extends RadioFigures {

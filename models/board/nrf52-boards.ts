@@ -7,11 +7,13 @@ import type { Board } from "./board.ts";
  * Sleep: RTC running and all 256 kB of RAM retained for the node's state (ION_RAMON_RTC).
  * Radio wake-up: Nordic's driver allows 300 µs for the crystal to start. The crystal current is that of one 1 MHz timer on that clock
  * (ITIMER2). The crystal stays on in the pause of a channel check, since a restart would take most of it. Fast ramp-up takes 40 µs
- * (tRXEN,FAST), a CCA 8 symbols, and receive setup 110 µs of CPU time.
- * CPU time per frame is the only fitted value, from Nordic's Thread measurement on this board. An empty reception takes 14.2 µC. Ramp-up,
+ * (tRXEN,FAST), and a CCA 8 symbols.
+ * CPU time per wake-up is the only fitted value, from Nordic's Thread measurement on this board. An empty reception takes 14.2 µC. Ramp-up,
  * crystal start and the receive window explain 9.5 µC (mean window 1,384 µs: OpenThread's guard time for ±20 ppm clocks synchronised up to
  * 19 s earlier, 2 × 120 µs of uncertainty either way, and 104 µs). The rest equals 1,430 µs of CPU time. A Thread data poll then costs 17.3
  * µC; Nordic measured 18.0 µC, and 15.3 µC with later software.
+ * Channel checks, TSCH cells and Bluetooth events take the same time, which costs 4.7 µC. That is an assumption: we found no measured
+ * channel check on this chip. Five measurements of other wake-ups give 1.9 to 7.3 µC (docs/models/energy.md).
  * Sensitivity: from the radio's electrical specification; for BLE 1 Mbit/s as quoted in jpconstantineau/BlueMicro_BLE,
  * documentation/docs/supported_hardware.md.
  * The CCA threshold is an unsigned register whose zero is −92 dBm (ED_RSSIOFFS in Nordic's nrf_802154_nrfx_addons.h and RIOT's
@@ -33,14 +35,14 @@ const transmitA = [
   [4, 11.2e-3],
   [8, 16.4e-3],
 ] as const;
-const crystal = { crystalStartUs: 300, crystalA: 646e-6, rampUpUs: 40 };
+const wakeUp = { crystalStartUs: 300, crystalA: 646e-6, rampUpUs: 40, frameWorkUs: 1430 };
 
 export const nrf52840 = {
   name: "Nordic nRF52840",
   summary: "Nordic nRF52840: Cortex-M4F at 64 MHz and 2.4 GHz radio on one chip.",
   source:
     "Nordic nRF52840 Product Specification v1.1, Current consumption, RADIO; Nordic nRF IEEE 802.15.4 radio driver " +
-    "(PREC_RAMP_UP_TIME, RX_SETUP_TIME, ED_RSSIOFFS); nRF Connect SDK, OpenThread power consumption; Arm Cortex-M4 TRM, instruction timings; MLPerf Tiny v1.1",
+    "(PREC_RAMP_UP_TIME, ED_RSSIOFFS); nRF Connect SDK, OpenThread power consumption; Arm Cortex-M4 TRM, instruction timings; MLPerf Tiny v1.1",
   supplyV: 3,
   minimumV: 1.7,
   sleepA: 3.16e-6,
@@ -51,12 +53,12 @@ export const nrf52840 = {
       sensitivityDbm: -100,
       lowestCcaDbm: -92,
       transmitA,
-      ...crystal,
+      ...wakeUp,
       assessmentUs: 128,
-      assessmentWorkUs: 110,
-      frameWorkUs: 1430,
+      // A channel check has two CCAs.
+      assessmentWorkUs: wakeUp.frameWorkUs / 2,
     },
-    ble: { receiveA: 6.26e-3, sensitivityDbm: -95, transmitA, ...crystal },
+    ble: { receiveA: 6.26e-3, sensitivityDbm: -95, transmitA, ...wakeUp },
   },
   operationsPerS: 128e6,
   memoryBytesPerS: 256e6,

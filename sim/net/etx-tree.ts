@@ -9,6 +9,8 @@ export interface LinkLoss {
   (from: number, to: number): number;
   /** Whether the losses are means over fades. */
   readonly isFaded?: boolean;
+  /** 1 for each node whose MAC mode depends on a parent, so that no path leads through it. Omitted if there is none. */
+  readonly isPolling?: Uint8Array;
   /** Mean received power, in any unit, which ranks links of equal loss. Omitted for links without a signal. */
   readonly strength?: ((from: number, to: number) => number) | undefined;
 }
@@ -40,7 +42,7 @@ export function etxTree(
     paths.relax(root, 0, 0, NO_PARENT);
   }
   for (let from = paths.settle(); from !== undefined; from = paths.settle()) {
-    if (isLeaf?.[from] === 1) continue;
+    if (isLeaf?.[from] === 1 || linkLoss.isPolling?.[from] === 1) continue;
     for (const vertex of graph.neighbours[from]) {
       if (paths.isSettled(vertex)) continue;
       const cost = paths.cost[from] + expectedTransmissions(vertex, from, linkLoss);
@@ -56,7 +58,9 @@ function attachLeaves(graph: Graph, linkLoss: LinkLoss, isLeaf: ArrayLike<number
   for (let leaf = 0; leaf < graph.order; leaf++) {
     if (isLeaf[leaf] !== 1 || parent[leaf] === NO_PARENT) continue;
     const offers = graph.neighbours[leaf]
-      .filter((relay) => isLeaf[relay] !== 1 && cost[relay] < Number.POSITIVE_INFINITY)
+      .filter(
+        (relay) => isLeaf[relay] !== 1 && linkLoss.isPolling?.[relay] !== 1 && cost[relay] < Number.POSITIVE_INFINITY,
+      )
       .map((relay) => ({ relay, etx: expectedTransmissions(leaf, relay, linkLoss) }));
     const limit = offers.reduce((least, { etx }) => Math.min(least, etx), Number.POSITIVE_INFINITY) + LEAF_ETX_MARGIN;
     if (expectedTransmissions(leaf, parent[leaf], linkLoss) <= limit) continue;

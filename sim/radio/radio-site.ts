@@ -22,10 +22,10 @@ export interface RadioSite extends Destinations {
   readonly loss: LossModel;
   /** Computes the received power of every link. */
   rowsOf(radios: RadioPowers): RadioRows;
-  /** Warns about nodes that reach no gateway, and throws if most do not. Call it before assigning roles. */
+  /** Warns about nodes that reach no gateway, and throws if most do not. */
   checkReach(reachability: Reachability): void;
   /** Assigns node roles; `undefined` if every node is battery-powered and may relay. */
-  rolesIn(reachability: Reachability): SiteRoles | undefined;
+  rolesIn(reachability: () => Reachability): SiteRoles | undefined;
 }
 
 /** Role flags (0 or 1), indexed by vertex. */

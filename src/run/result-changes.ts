@@ -393,6 +393,23 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       text: "A clock fault does not change the rounding of times before it starts, or on other nodes.",
     },
   ],
+  "0.10.0": [
+    {
+      onlyWith: ["radio"],
+      text: "An nRF52's channel checks, TSCH cells and Bluetooth events cost the 4.7 µC of processor time that its other wake-ups do.",
+    },
+    {
+      onlyWith: ["radio"],
+      text: "The CCA threshold limits only links to nodes that wake on a CCA. A sleeping leaf that can poll a gateway gets no battery relay, and with `listening: sleepy-leaf` no battery node relays.",
+    },
+    "Phase-locked nodes strobe a beacon for discovery every 6 h instead of every fourth beacon, and a clock rate that a passing change raised returns.",
+    { onlyWith: ["ble"], text: "A Bluetooth beacon's first advertising event has the standard's random delay too." },
+    {
+      onlyWith: ["lora", "faults"],
+      text: "A LoRaWAN server does not answer an uplink whose receive windows have passed.",
+    },
+    { onlyWith: ["rpl"], text: "A sleeping leaf renews its route at half of the route lifetime." },
+  ],
 };
 
 const order = new Intl.Collator("en", { numeric: true });

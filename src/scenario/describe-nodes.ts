@@ -204,7 +204,7 @@ export const nodesSetting = setting({
     relays: {
       type: "one-of",
       doc: "Which nodes relay on battery power, in addition to mains-powered ones. Left out: none where nodes are mains-powered, else all.",
-      options: [choice(["all"], { doc: "Every node." }), NODE_LIST],
+      options: [choice(["all"], { doc: "Every node." }), { ...NODE_LIST, minimumLength: 0 }],
       optional: true,
     },
     groups: groupsSetting,

@@ -107,7 +107,7 @@ export const rplSetting = setting({
     routeLifetime: setting({
       type: "one-of",
       tuning: "tuned-listed-as-factor",
-      doc: "How long the gateway keeps a downward route. Each node, a sleeping leaf too, renews its route with a DAO 1 to 2 min earlier. With off, routes never expire.",
+      doc: "How long the gateway keeps a downward route. A node renews its route with a DAO 1 to 2 min earlier. A sleeping leaf gets no DAO-ACK, so it renews at half of that time. With off, routes never expire.",
       options: [
         choice(["off"], { doc: "A node sends a DAO only when it has a new parent." }),
         quantity("time", { doc: "The lifetime of a route.", minimum: 3 * US_PER_MIN }),

@@ -5,12 +5,12 @@ import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../support/scenarios.ts";
 
 /** Relays have large batteries and use low-power listening; leaves have coin cells, sleep and measure CO2. */
-const deployment = (groups: string, mains = "none") =>
+const deployment = (groups: string) =>
   scenarioOf(`title: mixed plant
 duration: 2 h
 nodes:
   count: 4
-  mains: ${mains}
+  relays: [node-2, node-3]
   placement: { kind: line, spacing: 40 m }
   groups: ${groups}
 radio: { kind: ieee802154, ccaThreshold: 0 dB, leaves: sleepy-leaf }

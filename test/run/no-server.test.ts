@@ -115,7 +115,9 @@ describe("nodes without a gateway", () => {
       radio,
       "protocols.p.phase={}",
       "protocols.p.ttl=1",
-      "duration=30 min",
+      // Each of the twelve nodes strobes a beacon for discovery once in 6 h.
+      "duration=3 h",
+      "sensor.every=5 min",
     ]);
     expect(run.introducers.length).toBe(2);
     expect(run.metrics.commonSpaces).toBe(1);

@@ -115,7 +115,7 @@ describe("notes and assumptions of a result", () => {
     };
     const [short, middle, long] = ["336 us", "672 us", "1008 us"].map(idleJ);
     expect((long - middle) / (middle - short)).toBeCloseTo(1, 6);
-    // On an nRF52840 the receiver accounts for two thirds of the energy of a check.
-    expect((middle - short) / short).toBeCloseTo(0.64, 2);
+    // On an nRF52840 the receiver accounts for three tenths of the energy of a check.
+    expect((middle - short) / short).toBeCloseTo(0.295, 2);
   });
 });

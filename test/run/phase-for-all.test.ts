@@ -62,7 +62,7 @@ describe("phase locking", () => {
     const [without, locked] = ["", ", phase: {}"].map(
       (more) => resultOf(`kind: send-all, route: flood${more}`).metrics,
     );
-    expect(locked.energyJ).toBeLessThan(0.5 * without.energyJ);
+    expect(locked.energyWithoutIdleListeningJ).toBeLessThan(0.5 * without.energyWithoutIdleListeningJ);
   });
 
   it("does not collide with CoAP's timer IDs, which are numbered by node", () => {
@@ -108,7 +108,7 @@ it("a sleepy leaf seeks a new parent among relays whose steered intervals are no
     "kind: send-all, phase: {}",
     "routing=rpl",
     "radio.leaves=sleepy-leaf",
-    "nodes.placement={ kind: line, spacing: 25 m, gateway: end }",
+    "nodes.placement={ kind: line, spacing: 45 m, gateway: end }",
     "channel.pathLoss.shadowing=0 dB",
     "faults=[{ who: main-relay, at: 6 min, for: 5 min }]",
   );

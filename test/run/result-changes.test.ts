@@ -11,8 +11,8 @@ describe("the list of result changes", () => {
   });
 
   it("compares versions numerically, not alphabetically", () => {
-    for (const version of ["0.1.0", "0.1.10", VERSION]) expect(isNewer(version), version).toBe(false);
-    for (const version of ["0.10.0", "10.0.0"]) expect(isNewer(version), version).toBe(true);
+    for (const version of ["0.1.0", "0.1.10", "0.9.0", VERSION]) expect(isNewer(version), version).toBe(false);
+    for (const version of ["0.100.0", "10.0.0"]) expect(isNewer(version), version).toBe(true);
   });
 
   it("is mentioned only for results written by another version", () => {

@@ -118,4 +118,9 @@ export const STUDY_CODES = {
     cause: "A protocol's module declares no ladders, so `tune` changes only its radio and routing.",
     remedy: "Give its settings a `tuning`, or list their values under `tune`.",
   },
+  "relays-in-some-seeds": {
+    level: "warning",
+    cause: "Only some seeds need a battery relay, which dies long before the sleeping leaves.",
+    remedy: "Move the farthest nodes closer, add a gateway, or set `nodes.mains: relays`.",
+  },
 } as const satisfies CodeTable;

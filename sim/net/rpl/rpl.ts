@@ -570,13 +570,15 @@ export class Rpl implements RoutingCallbacks {
 
   /** Replaces the pending DAO by the route's renewal, or by none if routes never expire. */
   private scheduleRenewal(node: number): void {
-    const { kernel, settings } = this.parts;
+    const { kernel, settings, hearsBroadcasts } = this.parts;
     if (settings.routeLifetimeUs === undefined) {
       kernel.cancelIn(this.pending, node * TIMERS_PER_NODE + DAO_TIMER.column);
       return;
     }
-    const toUs = settings.routeLifetimeUs - RENEWAL_MARGIN_US;
-    this.startTimer(node, { ...DAO_TIMER, fromUs: toUs - RENEWAL_MARGIN_US, toUs });
+    // Without a DAO-ACK, a sleeping leaf needs two chances in each lifetime.
+    const dueUs = hearsBroadcasts(node) ? settings.routeLifetimeUs : Math.floor(settings.routeLifetimeUs / 2);
+    const marginUs = dueUs > 2 * RENEWAL_MARGIN_US ? RENEWAL_MARGIN_US : 0;
+    this.startTimer(node, { ...DAO_TIMER, fromUs: dueUs - 2 * marginUs, toUs: dueUs - marginUs });
   }
 
   private scheduleProbe(node: number): void {

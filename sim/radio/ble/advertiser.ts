@@ -1,8 +1,8 @@
 /**
  * The Bluetooth LE MAC: advertising, without CCA or acknowledgements.
  *
- * `push` queues a message, and an idle node starts an advertising event at once: one packet on each of the three channels (`begin`, `end`).
- * The event repeats after the interval plus a random delay, up to the set number or until a newer message waits. A scanner listens on one
+ * `push` queues a message, and an idle node starts an advertising event after a random delay: one packet on each of the three channels
+ * (`begin`, `end`). The event repeats after the interval plus such a delay, up to the set number or until a newer message waits. A scanner listens on one
  * channel at a time, and `link-layer.ts` delivers the first copy that it receives.
  */
 
@@ -97,8 +97,15 @@ export class Advertiser {
     const waiting = this.queues.length(node);
     if (waiting >= this.parts.queueFrames) return false;
     this.queues.push(node, this.pool.allocate(node, to, frame, token, 0));
-    if (waiting === 0) this.begin(node);
+    if (waiting > 0) return true;
+    if (this.isDriven) this.begin(node);
+    else this.parts.kernel.after(this.drawDelayUs(node), node, this.beginKind, this.serial[node]);
     return true;
+  }
+
+  /** The standard's advDelay. Without it, two periodic beacons that collide once would always collide. */
+  private drawDelayUs(node: number): number {
+    return uniformBelow(this.delayKeys.at(node), this.draws[node]++, LONGEST_DELAY_US + 1);
   }
 
   /** On node failure: aborts the transmission and empties the queue. */
@@ -155,8 +162,7 @@ export class Advertiser {
     const serial = this.serial[node];
     if (isDone) this.finish(node);
     if (serial !== this.serial[node] || this.queues.length(node) === 0) return;
-    const delayUs = uniformBelow(this.delayKeys.at(node), this.draws[node]++, LONGEST_DELAY_US + 1);
-    const afterUs = this.isDriven ? INTER_FRAME_SPACE_US : intervalUs + delayUs - eventUs;
+    const afterUs = this.isDriven ? INTER_FRAME_SPACE_US : intervalUs + this.drawDelayUs(node) - eventUs;
     this.parts.kernel.after(afterUs, node, this.beginKind, serial);
   }
 

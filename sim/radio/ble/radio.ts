@@ -63,13 +63,14 @@ function bleMedium(spec: BleSpec): Medium {
   };
 }
 
-/** Charge per advertising event, excluding its packets: crystal start-up, crystal on between packets, and radio ramp-up for each. */
+/** Charge per advertising event, excluding its packets: crystal start-up, crystal on between packets, radio ramp-up for each, and CPU time. */
 function wakeC(board: Board, transmitPowerDbm: number): number {
   const figures = boardRadio(board, "ble");
-  const { crystalStartUs, crystalA, rampUpUs } = figures;
+  const { crystalStartUs, crystalA, rampUpUs, frameWorkUs = 0 } = figures;
   const crystalUs = crystalStartUs + (CHANNELS - 1) * (INTER_FRAME_SPACE_US - rampUpUs);
   const rampA = transmitCurrentA(figures, transmitPowerDbm) - board.sleepA;
-  return (crystalUs * (crystalA - board.sleepA) + CHANNELS * rampUpUs * rampA) / US_PER_S;
+  const workAUs = frameWorkUs * (board.cpuA - board.sleepA);
+  return (crystalUs * (crystalA - board.sleepA) + CHANNELS * rampUpUs * rampA + workAUs) / US_PER_S;
 }
 
 /** Scenario settings under `radio`. */
@@ -161,7 +162,7 @@ function planBle(radio: Values<typeof parameters>, site: RadioSite): BleSpec {
   const gatewayScans = Uint8Array.from(vertices, ({ isGateway }) => (isGateway ? SCAN.always : SCAN.never));
   const draft = { rows: links, loss, ...(radio.scan === "gateways" && { scans: gatewayScans }) };
   const [{ rows }, reachability] = withWeakLinks(draft, site, bleReachability);
-  const isLeaf = radio.scan === "gateways" ? undefined : site.rolesIn(reachability)?.isLeaf;
+  const isLeaf = radio.scan === "gateways" ? undefined : site.rolesIn(() => reachability)?.isLeaf;
   const mayRelay = (vertex: number) => radio.scan !== "gateways" && isLeaf?.[vertex] !== 1;
   const spec: BleSpec = {
     kind: "ble",

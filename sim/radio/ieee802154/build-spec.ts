@@ -1,21 +1,18 @@
-/** Builds an IEEE 802.15.4 network spec from the settings: received powers and each node's MAC mode. */
+/** Builds an IEEE 802.15.4 network spec from the settings: received powers and the MAC's attributes. */
 
 import { DEFAULT_CHANNEL } from "../../../models/base/channel-numbers.ts";
 import type { Values } from "../../../models/base/parameters.ts";
-import { type Board, boardRadio } from "../../../models/board/board.ts";
+import { boardRadio } from "../../../models/board/board.ts";
 import { aboveNoiseDb, noiseFloorDbm } from "../../net/air/physical-layer.ts";
 import { rowsOnChannel } from "../../net/air/power-rows.ts";
-import { etxTree, NO_PARENT } from "../../net/etx-tree.ts";
-import { type Reachability, radioReachability, withWeakLinks } from "../../net/reachability.ts";
 import { RadioError, type RadioSite } from "../radio-site.ts";
 import { ccaThresholdDb, lowestCcaThreshold } from "./cca-threshold.ts";
-import { radioField } from "./medium.ts";
 import { ALWAYS_ON } from "./modes/always-on/mode.ts";
 import { modeOf } from "./modes/catalogue.ts";
-import type { ModeRole } from "./modes/mac-mode.ts";
+import { assignModes, checkParents } from "./node-modes.ts";
 import { layer } from "./phy.ts";
 import type { parameters } from "./settings.ts";
-import type { Ieee802154Spec, ListeningSpec, ModeSpec } from "./spec.ts";
+import type { Ieee802154Spec, ModeSpec } from "./spec.ts";
 import { type CsmaAttributes, MAX_FRAME_RETRIES } from "./standard.ts";
 
 type RadioSettings = Values<typeof parameters>;
@@ -38,7 +35,7 @@ const GATEWAY_QUEUE_FRAMES = 300;
 export function planIeee802154(radio: RadioSettings, site: RadioSite): Ieee802154Spec {
   const { vertices, boards, loss } = site;
   checkModes(radio);
-  // Roles follow from the usable links, which depend only on whether any mode wakes on a CCA.
+  // Until the roles are known, any battery node may have to wake on a CCA.
   const provisional = [radio.listening, radio.leaves].find((one) => one && modeOf(one).wakesOnCca) ?? ALWAYS_ON;
   const ccaAboveNoiseDb = boards.map((board) => aboveNoiseDb(layer, ccaThresholdDb(radio, board)));
   const overAllChannels = site.rowsOf({
@@ -72,10 +69,12 @@ export function planIeee802154(radio: RadioSettings, site: RadioSite): Ieee80215
       isGateway ? Math.max(GATEWAY_QUEUE_FRAMES, radio.queue) : radio.queue,
     ),
   };
-  const [spec, reachability] = withWeakLinks(draft, site, (each) => radioReachability(radioField(each), loss));
+  const { spec, reachability, weakNodes, roles } = assignModes(radio, site, draft);
+  if (weakNodes.length > 0) site.warnOfWeakLinks?.(weakNodes);
   site.checkReach(reachability);
+  checkParents(radio, site, spec.listening, reachability, roles);
   // The specs of a mode with its own MAC never reach the built-in one.
-  return { ...spec, listening: listeningByRole(radio, site, reachability) as ListeningSpec[] };
+  return spec as Ieee802154Spec;
 }
 
 function csmaAttributes({ minBackoffExponent, maxBackoffExponent, maxBackoffs }: RadioSettings): CsmaAttributes {
@@ -106,75 +105,4 @@ function checkModes({ listening, leaves }: RadioSettings): void {
       `write \`listening: ${own}\` without \`leaves\``,
     );
   if (leaves.kind === listening.kind) modeOf(listening).checkRoles?.(listening, leaves);
-}
-
-/** With the built-in MAC, gateways are always on; relays and leaves follow their respective settings. */
-function listeningByRole(radio: RadioSettings, site: RadioSite, reachability: Reachability): ModeSpec[] {
-  const { graph, meanLoss } = reachability;
-  const { vertices } = site;
-  const roles = site.rolesIn(reachability);
-  const specs = { listening: new Map<Board, ModeSpec>(), leaves: new Map<Board, ModeSpec>() };
-  const sharedSpec = (role: ModeRole, board: Board): ModeSpec => {
-    const spec = specs[role].get(board) ?? modeOf(radio[role]!).plan(radio[role]!, { role, board, site });
-    specs[role].set(board, spec);
-    return spec;
-  };
-  const relayMode = modeOf(radio.listening);
-  if (relayMode.mac !== undefined) return vertices.map((_, vertex) => sharedSpec("listening", site.boards[vertex]));
-  const leaves = roles?.isLeaf;
-  const areAllOnMains = roles?.isLeaf.every((isLeaf, vertex) => isLeaf !== roles.isOnMains[vertex]);
-  const hasMainsRelay = vertices.some(({ isGateway }, vertex) => !isGateway && roles?.isOnMains[vertex] === 1);
-  if (hasMainsRelay && areAllOnMains && !relayMode.isAlwaysOn) throw sleepingOnMainsError(radio);
-  const gateways = vertices.flatMap(({ isGateway }, vertex) => (isGateway ? [vertex] : []));
-  const tree = etxTree(graph, gateways, meanLoss, leaves);
-  const parents = new Set(tree);
-  const isPowered = (vertex: number) => vertices[vertex].isGateway || roles?.isOnMains[vertex] === 1;
-  const mayBeOrphan = site.simulatesOutOfRange === true && gateways.length > 0;
-  return vertices.map(({ name }, vertex) => {
-    if (isPowered(vertex)) return ALWAYS_ON;
-    const isRelay = leaves === undefined ? parents.has(vertex) : leaves[vertex] === 0;
-    const role = isRelay || radio.leaves === undefined ? "listening" : "leaves";
-    const settings = radio[role]!;
-    const { leaf } = modeOf(settings);
-    const parent = tree[vertex];
-    if (leaf !== undefined && (isRelay || (parent === NO_PARENT && !mayBeOrphan))) {
-      throw new RadioError(
-        [role],
-        `${leaf.name}, while ${isRelay ? `others reach the gateway through ${name}` : `${name} has no parent in range to poll`}`,
-        "relays that listen, and a parent in range of every leaf",
-        isRelay
-          ? `keep ${leaf.needsAwakeParent ? "" : "lpl or "}always-on here, and write \`leaves: ${settings.kind}\` for nodes that do not relay`
-          : "parents lead to a gateway: add one (nodes.gateways), make more nodes mains-powered (nodes.mains), or place the nodes closer",
-      );
-    }
-    if (leaf?.needsAwakeParent && parent !== NO_PARENT && !isPowered(parent) && !relayMode.isAlwaysOn)
-      throw sleepingParentError(name, vertices[parent].name, settings, radio);
-    return sharedSpec(role, site.boards[vertex]);
-  });
-}
-
-/** A sleeping relay keeps its neighbours waiting, which drains their batteries only to save mains power. */
-function sleepingOnMainsError({ listening, leaves }: RadioSettings): RadioError {
-  const leafMode = modeOf(listening).leaf === undefined ? (leaves?.kind ?? "sleepy-leaf") : listening.kind;
-  return new RadioError(
-    ["listening"],
-    `${listening.kind}, while the nodes that relay are mains-powered (nodes.mains)`,
-    "always-on, the default in that case",
-    `write \`listening: always-on, leaves: ${leafMode}\`, which sets the MAC mode of all others`,
-  );
-}
-
-/** A sleeping parent would miss most of its leaves' unscheduled frames. */
-function sleepingParentError(
-  leaf: string,
-  parent: string,
-  { kind }: ModeSpec,
-  { listening }: RadioSettings,
-): RadioError {
-  return new RadioError(
-    ["leaves"],
-    `${kind}, but ${parent}, the parent of ${leaf}, uses ${listening.kind}`,
-    "parents that are always on, as Thread's routers are",
-    "write `listening: always-on`, or `leaves: sleepy-leaf`, whose parents may sleep",
-  );
 }

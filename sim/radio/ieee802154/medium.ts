@@ -2,8 +2,7 @@
 
 import { radioMediumBase, thresholdUnits } from "../../net/air/power-rows.ts";
 import type { Medium } from "../../net/medium.ts";
-import type { RadioField } from "../../net/reachability.ts";
-import { radioReachability } from "../../net/reachability.ts";
+import { type RadioField, type Reachability, radioReachability } from "../../net/reachability.ts";
 import { RadioLinkLayer } from "./link-layer.ts";
 import { modeOf, modesInUse } from "./modes/catalogue.ts";
 import { packetUs } from "./packet-time.ts";
@@ -33,7 +32,7 @@ function percent(fraction: number): string {
 }
 
 export function ieee802154Medium(spec: Ieee802154Spec): Medium {
-  const { rows, listening, loss } = spec;
+  const { rows, listening } = spec;
   const field = radioField(spec);
   const meanBackoffUs = longestFirstBackoffUs(spec.csma ?? DEFAULT_CSMA) / 2;
   const { mac } = modeOf(listening[0]);
@@ -41,7 +40,7 @@ export function ieee802154Medium(spec: Ieee802154Spec): Medium {
     payloadBytes: mac?.payloadBytes ?? MAX_PAYLOAD_BYTES,
     needsParents: mac !== undefined || listening.some((one) => modeOf(one).leaf !== undefined),
     queueFrames: spec.queueFrames,
-    reachability: () => radioReachability(field, loss),
+    reachability: () => ieee802154Reachability(spec),
     ...radioMediumBase(rows),
     isAlwaysOn: (node) => modeOf(listening[node]).isAlwaysOn === true,
     hearsBroadcasts: (node) => modeOf(listening[node]).leaf === undefined,
@@ -53,12 +52,16 @@ export function ieee802154Medium(spec: Ieee802154Spec): Medium {
   };
 }
 
-/**
- * With LPL, a link to a duty-cycled node is usable only if it exceeds the CCA threshold. This applies to all duty-cycled nodes, because LPL
- * and polling roles are assigned later, from this graph.
- */
+/** A link to a node that wakes on a CCA is usable only if it exceeds that node's threshold. */
 export function radioField({ rows, listening, ccaAboveNoiseDb }: Ieee802154Spec<ModeSpec>): RadioField {
   const ccaUnits = thresholdUnits(rows.nodes, ccaAboveNoiseDb);
-  const wakesOnCca = listening.some((spec) => modeOf(spec).wakesOnCca);
-  return { layer, rows, wakeUnits: (to) => (wakesOnCca && !modeOf(listening[to]).isAlwaysOn ? ccaUnits[to] : 0) };
+  const wakeUnits = ccaUnits.map((units, node) => (modeOf(listening[node]).wakesOnCca ? units : 0));
+  return { layer, rows, wakeUnits: (to) => wakeUnits[to] };
+}
+
+/** Computes the usable links. No route leads through a node that depends on a parent. */
+export function ieee802154Reachability(spec: Ieee802154Spec<ModeSpec>): Reachability {
+  const { graph, meanLoss } = radioReachability(radioField(spec), spec.loss);
+  const isPolling = Uint8Array.from(spec.listening, (one) => Number(modeOf(one).leaf !== undefined));
+  return { graph, meanLoss: isPolling.includes(1) ? Object.assign(meanLoss, { isPolling }) : meanLoss };
 }

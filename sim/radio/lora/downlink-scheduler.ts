@@ -3,6 +3,7 @@
  * uplink. If several gateways have a frame, the one that received the uplink best sends it, as a network server would choose.
  */
 
+import { isSameBytes } from "../../../models/base/bytes.ts";
 import { setAndReturn } from "../../../models/base/set-and-return.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { RECEIVE_DELAYS_US } from "./class-a-timing.ts";
@@ -19,6 +20,8 @@ interface DownlinkQueue {
   /** Frame indices, oldest first. */
   readonly waiting: number[];
   uplinkEndUs: number;
+  /** The uplink's bytes, if a protocol builds the frames. */
+  uplink?: Uint8Array | undefined;
   spreadingFactor: number;
   channel: number;
   quality: number;
@@ -68,6 +71,13 @@ export class DownlinkScheduler {
     return this.queueFor(gateway, device).waiting.length > 1;
   }
 
+  /** The time until RX2 of an uplink; negative once that has passed, or the device has sent another frame. */
+  windowsLeftUs(gateway: number, device: number, bytes: Uint8Array): number {
+    const { uplink, uplinkEndUs } = this.queueFor(gateway, device);
+    if (uplink === undefined || !isSameBytes(uplink, bytes)) return -1;
+    return uplinkEndUs + RECEIVE_DELAYS_US[1] - this.parts.kernel.nowUs;
+  }
+
   /** Queues a frame. Returns false if the queue is full. */
   enqueue(gateway: number, device: number, index: number): boolean {
     const queue = this.queueFor(gateway, device);
@@ -81,8 +91,10 @@ export class DownlinkScheduler {
     gateway: number,
     { transmitter, endUs, spreadingFactor, channel }: LoraTransmission,
     needsAnswer = false,
+    uplink?: Uint8Array,
   ): void {
     const queue = this.queueFor(gateway, transmitter);
+    queue.uplink = uplink;
     queue.uplinkEndUs = endUs + this.parts.windows.laterUs(transmitter);
     queue.spreadingFactor = spreadingFactor;
     queue.channel = channel;

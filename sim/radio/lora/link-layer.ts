@@ -216,6 +216,10 @@ export class LoraLinkLayer
     this.windows?.setServer(node, name);
   }
 
+  windowsLeftUs(gateway: number, device: Address, uplink: Uint8Array): number | undefined {
+    return this.downlinks?.windowsLeftUs(gateway, device, uplink);
+  }
+
   adaptedUs(node: number): number | undefined {
     return this.adr?.adaptedUs.get(node);
   }
@@ -346,10 +350,10 @@ export class LoraLinkLayer
       uplinkSession.addReception(tx.startUs, { gateway: receiver, signalToNoiseDb });
       return;
     }
-    if (this.isClassADevice(receiver)) this.windows!.onFrameReceived(receiver);
-    else if (this.isClassADevice(tx.transmitter)) this.downlinks!.onUplink(receiver, tx);
-    else if (this.isAcknowledged(tx) && !this.mac.receiveUnicast(receiver, tx)) return;
     const { frame, sender } = this.mac.pool.at(tx.frame);
+    if (this.isClassADevice(receiver)) this.windows!.onFrameReceived(receiver);
+    else if (this.isClassADevice(tx.transmitter)) this.downlinks!.onUplink(receiver, tx, false, frame.slice());
+    else if (this.isAcknowledged(tx) && !this.mac.receiveUnicast(receiver, tx)) return;
     const session = this.sessionOf(tx.to);
     if (session !== undefined) {
       session.adr.onDownlink(this.commands[tx.frame]);

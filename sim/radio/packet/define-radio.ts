@@ -172,5 +172,5 @@ function buildSpec(
   const draft = { ...radio, kind: settings.kind, settings, rows, loss: site.loss, sleeps: undefined };
   const [spec, reachability] = withWeakLinks(draft, site, (each) => packetMedium(each).reachability());
   site.checkReach(reachability);
-  return settings.leaves === "sleep" ? { ...spec, sleeps: site.rolesIn(reachability)?.isLeaf } : spec;
+  return settings.leaves === "sleep" ? { ...spec, sleeps: site.rolesIn(() => reachability)?.isLeaf } : spec;
 }

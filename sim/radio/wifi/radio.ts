@@ -260,7 +260,7 @@ function planWifi(radio: Values<typeof parameters>, site: RadioSite): WifiSpec {
   });
   const [{ rows }, reachability] = withWeakLinks({ rate: radio.rate, rows: links, loss }, site, wifiReachability);
   site.checkReach(reachability);
-  const isOnMains = site.rolesIn(reachability)?.isOnMains;
+  const isOnMains = site.rolesIn(() => reachability)?.isOnMains;
   const isAlwaysOn = vertices.map(({ isGateway }, at) => isGateway || isOnMains?.[at] === 1 || radio.sleep === "off");
   const sleepingBoards = new Set(boards.filter((_, vertex) => !isAlwaysOn[vertex]));
   return {

@@ -13,7 +13,7 @@ import { aggregateLoggedAlarms } from "../../study/missed-alarms.ts";
 import { runAsStudy } from "../../study/single-run-study.ts";
 import { hasTraffic, ownerOf, type Study } from "../../study/study.ts";
 import { alarmLines } from "../../views/conclusion/alarm-lines.ts";
-import { conditionWarnings, limitSections } from "../../views/conclusion/condition-text.ts";
+import { conditionWarnings, limitSections, relayWarnings } from "../../views/conclusion/condition-text.ts";
 import { causesSentence } from "../../views/conclusion/explanation.ts";
 import { writeHeadline, writeQuestion } from "../../views/conclusion/headline.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
@@ -88,6 +88,7 @@ export function bareComparison(study: Study, decision: Decision, comparison: Stu
       ...interpolationWarnings(decision),
       ...stateWarnings(decision),
       ...conditionWarnings(decision),
+      ...relayWarnings(decision),
       ...(equalError ? unreachedWarnings(study, equalError.matched).swept : []),
       ...(study.hasExampleAlarms === true
         ? [

@@ -31,7 +31,7 @@ export interface RoleSettings extends GroupSettings {
 export function assignRoles(
   { mains = "none", relays }: RoleSettings,
   vertices: readonly Vertex[],
-  reachability: Reachability,
+  reachability: () => Reachability,
   knownRelays?: Uint8Array,
 ): SiteRoles | undefined {
   if (mains === "none" && (relays === undefined || relays === "all")) return undefined;
@@ -45,7 +45,7 @@ export function assignRoles(
       "battery-powered relay nodes",
       "omit it: mains-powered nodes always relay",
     );
-  const inTree = mains === "relays" ? relaysInTree(vertices, reachability) : undefined;
+  const inTree = mains === "relays" ? relaysInTree(vertices, reachability()) : undefined;
   const isOnMains = Uint8Array.from(vertices, ({ name, isGateway }, vertex) => {
     const isChosen = onMains.has(name) || (inTree !== undefined && (inTree.has(vertex) || knownRelays?.[vertex] === 1));
     return isGateway || (isChosen && !onBattery.has(name)) ? 1 : 0;
@@ -99,7 +99,7 @@ export function withRoles(
  */
 export function withRolesOverLinks(plan: NetworkPlan, settings: RoleSettings): NetworkPlan {
   const reachability = createMedium(plan.medium).reachability();
-  const roles = assignRoles(settings, plan.vertices, reachability);
+  const roles = assignRoles(settings, plan.vertices, () => reachability);
   const relays = hasRoleGroups(settings) ? findRelays(roles?.isLeaf, plan.vertices, reachability) : undefined;
   const groups = assignGroups(settings, plan.vertices, relays);
   const vertices = withRoles(plan.vertices, roles, groups);

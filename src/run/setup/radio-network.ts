@@ -274,7 +274,10 @@ function planRoles(settings: SiteRadioSettings, links: SiteLinks): NetworkPlan {
       rolesIn,
       checkReach: (reachability) => {
         const advice = { ...withRelayAdvice(settings, unreachable), simulatesOutOfRange: settings.simulatesOutOfRange };
-        diagnostics.push(...checkReachability(reachability.graph, vertices, advice, rolesIn(reachability)?.isLeaf));
+        // Where such a site is refused, the radio names the leaf without a parent, and a better remedy.
+        const polling = settings.simulatesOutOfRange ? reachability.meanLoss.isPolling : undefined;
+        const leaves = rolesIn(() => reachability)?.isLeaf ?? polling;
+        diagnostics.push(...checkReachability(reachability.graph, vertices, advice, leaves));
       },
     };
     const medium = withSetupErrors(["radio"], () => planRadio(settings.radio, site));

@@ -12,6 +12,8 @@ export interface MeasuredError {
   /** The least and the greatest quotient of simulated and measured value. */
   readonly lowRatio: number;
   readonly highRatio: number;
+  /** The same two with the nodes' published loads, where some were simulated both bare and with those. */
+  readonly loadedRatios?: readonly number[];
   /** Set if all these lifetimes follow from mean currents, and so test no battery. */
   readonly isFromCurrents?: true;
 }

@@ -17,6 +17,8 @@ export interface Validation {
   readonly unmeasured: readonly string[];
   /** Whether radio links are neither measured nor fading, in any cell of a sweep. */
   readonly isChannelIdealised: boolean;
+  /** Set if every scenario states its loads in `nodes.draws`; absent before 0.10.0. */
+  readonly hasLoads?: true;
   /** For a followed life with skips: the largest relative error that was measured against direct simulation in similar networks. */
   readonly skipError?: number;
 }
@@ -69,13 +71,19 @@ export function validationOf(
   const links = unique(scenarios.map(linkErrorText)).join("");
   const skipErrors = scenarios.flatMap((settings) => findSkipError(settings) ?? []);
   const skipError = skipErrors.length > 0 ? Math.max(...skipErrors) : undefined;
-  const text = caveat + links + validationText(errors, unmeasured) + bareBoardText(errors) + skipErrorText(skipError);
-  return { text, errors, unmeasured, isChannelIdealised, ...(skipError !== undefined && { skipError }) };
+  const loads = scenarios.every(statesLoads) && { hasLoads: true as const };
+  const bare = bareBoardText({ errors, ...loads });
+  const text = caveat + links + validationText(errors, unmeasured) + bare + skipErrorText(skipError);
+  return { text, errors, unmeasured, isChannelIdealised, ...loads, ...(skipError !== undefined && { skipError }) };
 }
 
-function bareBoardText(errors: readonly MeasuredError[]): string {
-  return errors.some(({ quantity }) => quantity === "lifetime")
-    ? " Boards are bare unless nodes.draws adds loads."
+function statesLoads({ nodes }: Settings): boolean {
+  return [nodes, ...(nodes.groups ?? [])].some(({ draws }) => draws !== undefined);
+}
+
+function bareBoardText({ errors, hasLoads }: Pick<Validation, "errors" | "hasLoads">): string {
+  return !hasLoads && errors.some(({ quantity }) => quantity === "lifetime")
+    ? " Boards are bare: sampling is free, which favours filters. nodes.draws adds loads."
     : "";
 }
 
@@ -84,8 +92,11 @@ function currentsText(group: readonly MeasuredError[], boards: string): string |
   if (!group.every(({ isFromCurrents }) => isFromCurrents)) return undefined;
   // No node with low-power listening or TSCH has been measured.
   const nodes = group.every(({ radio }) => findRadio(radio)?.hasChildren) ? "polling leaves" : "nodes";
-  const factors = unique(extremeRatios(group).map((ratio) => ratio.toFixed(1)));
-  return `${nodes}${boards} drew ${factors.join(" to ")} times the model's mean current`;
+  const span = (ratios: readonly number[]) =>
+    unique([Math.min(...ratios), Math.max(...ratios)].map((ratio) => ratio.toFixed(1))).join(" to ");
+  const loaded = group.flatMap((one) => one.loadedRatios ?? [one.lowRatio, one.highRatio]);
+  const withLoads = group.some((one) => one.loadedRatios) ? ` (${span(loaded)} with their published loads)` : "";
+  return `${nodes}${boards} drew ${span(extremeRatios(group))} times the model's mean current${withLoads}`;
 }
 
 function extremeRatios(group: readonly MeasuredError[]): readonly [low: number, high: number] {
@@ -99,8 +110,9 @@ function skipErrorText(skipError: number | undefined): string {
 }
 
 /** The error of the first quantity that was measured, and what qualifies it. */
-export function summariseValidation({ errors, unmeasured, isChannelIdealised, skipError }: Validation): string {
-  const ending = `${isChannelIdealised ? "; the channel is idealised" : ""}.${bareBoardText(errors)}${skipErrorText(skipError)}`;
+export function summariseValidation(validation: Validation): string {
+  const { errors, unmeasured, isChannelIdealised, skipError } = validation;
+  const ending = `${isChannelIdealised ? "; the channel is idealised" : ""}.${bareBoardText(validation)}${skipErrorText(skipError)}`;
   if (errors.length === 0) return `The model's error is not known${ending}`;
   const [{ quantity }] = errors;
   const group = errors.filter((one) => one.quantity === quantity);

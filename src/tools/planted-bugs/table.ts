@@ -222,13 +222,14 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
   ]),
   bugsIn("sim/protocol/resonance/por/phase-lock.ts", "run/no-server", [
     "phase locking: no beacon is strobed for a whole interval",
-    "this.#state.beacons % DISCOVERY_BEACONS === 0",
-    "false",
+    "isDiscovery = this.#host.clockUs() >= this.#state.discoveryUs",
+    "isDiscovery = false",
   ]),
   bugsIn(
     "sim/protocol/resonance/por/rate-consensus.ts",
     "sim/protocol/resonance/por/rate-consensus",
     ["clock rates: a faster one is not adopted", "rate - fasterBy", "rate - SLOWER_WEIGHT * fasterBy"],
+    ["clock rates: a raised one never returns", "if (rate >= RESTING_RATE) return 0;", "return 0;"],
     ["clock rates: errors of measurement are adopted", "rate - measured - error", "rate - measured"],
     ["clock rates: a neighbour's clock is not unwrapped", "elapsedUs) | 0)", "elapsedUs))"],
   ),

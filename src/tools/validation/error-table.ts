@@ -18,25 +18,29 @@ const rounded = (ratio: number) => Number(ratio.toPrecision(3));
 /** Simulates the predictions of whole outcomes, and groups their errors by quantity and tags. */
 export function errorTable(models: readonly PublishedModel[]): readonly MeasuredError[] {
   const errors = models.flatMap((model) =>
-    model.rows.flatMap(({ kind, outcome, tags, ours, published }) => {
+    model.rows.flatMap(({ kind, outcome, tags, ours, published, row, loads }) => {
       if (kind !== "measured" || outcome === undefined) return [];
       const [quantity, isInverse] = QUANTITIES[outcome];
       const { radio, board, protocol } = { ...model.tags, ...tags };
       const ratio = ours() / Number(published);
       // Only lifetimes depend much on the board.
       const key = { quantity, radio, board: quantity === "lifetime" ? board : undefined, protocol };
-      return [{ key: JSON.stringify(key), outcome, ratio: isInverse ? 1 / ratio : ratio }];
+      return [{ key: JSON.stringify(key), outcome, row, loads, ratio: isInverse ? 1 / ratio : ratio }];
     }),
   );
   const order = Object.values(QUANTITIES).map(([quantity]) => quantity);
   return [...Map.groupBy(errors, ({ key }) => key)]
     .map(([key, group]): MeasuredError => {
-      const ratios = group.map(({ ratio }) => rounded(ratio));
+      const ratios = group.flatMap(({ ratio, loads }) => (loads === undefined ? rounded(ratio) : []));
+      const loaded = group.flatMap(({ ratio, row }) =>
+        group.some(({ loads }) => loads === row) ? [] : rounded(ratio),
+      );
       return {
         ...JSON.parse(key),
-        count: group.length,
+        count: ratios.length,
         lowRatio: Math.min(...ratios),
         highRatio: Math.max(...ratios),
+        ...(ratios.length < group.length && { loadedRatios: [Math.min(...loaded), Math.max(...loaded)] }),
         ...(group.every(({ outcome }) => outcome === "current") && { isFromCurrents: true }),
       };
     })

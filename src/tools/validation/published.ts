@@ -51,6 +51,8 @@ export interface PublishedRow {
   readonly tags?: Tags;
   /** Set if the value is a whole outcome. Results then quote the error of a prediction; give it once for each measurement. */
   readonly outcome?: Outcome | undefined;
+  /** The name of the row that this one repeats with the node's published loads. */
+  readonly loads?: string;
   /** For a whole node on a battery. */
   readonly range?: () => LifetimeRange;
   /** Set if a constant of either end of the range came from the same source, which therefore cannot test the range. */

@@ -3,7 +3,8 @@
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { type Section, section, type Table, textColumn } from "../../../reports/answer/answer.ts";
 import { count, formatCountWithNoun } from "../../../reports/number-format.ts";
-import { describeMetric } from "../../run/metrics/registry.ts";
+import { describeMetric, LIFETIME } from "../../run/metrics/registry.ts";
+import { meanOf } from "../../run/statistics/averages.ts";
 import {
   countSeedsMissing,
   type Decision,
@@ -227,4 +228,34 @@ export function surveyNotes({ study, groups }: Decision): readonly string[] {
   return [
     `The sleeping leaves of ${joinList(owners)} assume a site survey: each seed's relays are picked from its true links. In seed ${seed}, ${owners[0]} relays through ${list}.`,
   ];
+}
+
+/** Warns where only some seeds need a battery relay, since the mean lifetime then describes neither kind of site. */
+export function relayWarnings({ study, groups, rule }: Decision): readonly Diagnostic[] {
+  const { objective, limits } = rule.question;
+  if (![objective, ...limits].some(({ metric }) => /^(life|service)\w*Days\./.test(metric))) return [];
+  const names = new ArmNames(study);
+  const mixed = groups.flatMap(({ entries, factors }) =>
+    entries.flatMap(({ arm, quoted }) => {
+      if (!diagnosticsOfArms(study, [arm]).some(({ code }) => code === "relays-surveyed")) return [];
+      const runs = completedRuns(quoted).filter(({ routeHops, lifeDays }) => routeHops && lifeDays);
+      const { relayed, direct } = Object.groupBy(runs, ({ routeHops }) => (routeHops!.max > 1 ? "relayed" : "direct"));
+      if (relayed === undefined || direct === undefined) return [];
+      const [withDays, withoutDays] = [relayed, direct].map((some) =>
+        meanOf(some.map(({ lifeDays }) => lifeDays!.firstDead)),
+      );
+      const { protocol } = arm;
+      return { protocol, factors, relayed: relayed.length, seeds: runs.length, withDays, withoutDays };
+    }),
+  );
+  if (mixed.length === 0) return [];
+  const clauses = mixed.slice(0, MAX_LINES).map(({ protocol, factors, relayed, seeds, withDays, withoutDays }) => {
+    const where = groups.length === 1 ? "" : `, with ${names.factors(factors)},`;
+    return `${names.name({ protocol, settings: {} })}${where} lasts ${valueText(LIFETIME, withDays)} with one (${count(relayed)} of ${count(seeds)} seeds) and ${valueText(LIFETIME, withoutDays)} without`;
+  });
+  const more = mixed.length > MAX_LINES ? `; ${count(mixed.length - MAX_LINES)} more are alike` : "";
+  const text = `Only some seeds need a battery relay, so a mean lifetime describes neither kind of site: ${clauses.join("; ")}${more}. Move the farthest nodes closer, add a gateway, or write \`mains: relays\` under nodes.`;
+  const { protocol: _, factors: __, ...first } = mixed[0];
+  const values = { protocols: [...new Set(mixed.map(({ protocol }) => protocol))], ...first };
+  return [diagnose("relays-in-some-seeds", text, { path: "nodes.placement", values })];
 }

@@ -5,9 +5,9 @@ import { runText } from "../../support/scenarios.ts";
 const DYING = `
 title: last wills
 duration: 50 min
-nodes: { count: 4, gateways: 1, placement: { kind: grid, spacing: 8 m, columns: 2 } }
+nodes: { count: 4, gateways: 1, placement: { kind: grid, spacing: 8 m, columns: 2 }, bootSpread: 5 min }
 sensor: { kind: vibration, every: 60 s }
-battery: { kind: linear, capacity: 0.02 mAh }
+battery: { kind: linear, capacity: 0.035 mAh }
 audience: all
 protocols:
   plain: { kind: mqtt-deadband, delta: 1000 Hz, keepAlive: 60 s }

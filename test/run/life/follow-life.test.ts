@@ -17,9 +17,10 @@ warmup: 1 h
 lifetime: followed
 nodes:
   count: 4
-  placement: { kind: points, gateways: [[0 m, 0 m]], nodes: [[47 m, 0 m], [93 m, 0 m], [92 m, 8 m], [92 m, -8 m]] }
+  placement: { kind: points, gateways: [[0 m, 0 m]], nodes: [[6 m, 0 m], [12 m, 0 m], [11.9 m, 1 m], [11.9 m, -1 m]] }
   groups: [{ name: far, who: leaves }]
-radio: { kind: ieee802154, listening: { kind: lpl, interval: 250 ms }, leaves: { kind: sleepy-leaf, pollInterval: 10 min } }
+channel: { pathLoss: { exponent: 6 } }
+radio: { kind: ieee802154, listening: { kind: lpl, interval: 500 ms }, leaves: { kind: sleepy-leaf, pollInterval: 10 min } }
 battery: { kind: linear, capacity: 10 mAh }
 traffic: { kind: periodic, every: 10 min, size: 20 B }
 protocols: { send-all: }

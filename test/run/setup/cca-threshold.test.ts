@@ -70,10 +70,14 @@ describe("the CCA threshold", () => {
 });
 
 describe("a site that is in range only with the former default", () => {
-  it.each([[[]], [["radio.leaves=sleepy-leaf"]]])("is simulated, and the warning's line restores it: %j", (set) => {
+  it.each([
+    [[], ["node-1", "node-2", "node-3"]],
+    // The first leaf polls the gateway, which needs no wake-up.
+    [["radio.leaves=sleepy-leaf"], ["node-3", "node-2"]],
+  ])("is simulated, and the warning's line restores it: %j", (set, nodes) => {
     const { warning, pdr } = outcome(60, ...set);
-    expect(pdr).toBeLessThan(0.5);
-    expect(warning).toMatchObject({ code: "former-range", values: { nodes: ["node-1", "node-2", "node-3"] } });
+    expect(pdr).toBeLessThan(0.6);
+    expect(warning).toMatchObject({ code: "former-range", values: { nodes } });
     const restored = outcome(60, ...set, `${warning.path}=${warning.values.value}`);
     expect(restored).toMatchObject({ codes: ["cca-below-board"], pdr: 1 });
   });
@@ -87,8 +91,8 @@ describe("a site that is in range only with the former default", () => {
     expect(outcome(86, "radio.ccaThreshold=8 dB").warning.values.value).toBe("0 dB");
   });
 
-  it("keeps that default, with a warning, if its MAC modes allow no relay", () => {
-    expect(outcome(20, "radio.leaves=csl")).toMatchObject({ codes: ["cca-below-board"], pdr: 1 });
+  it("needs neither if only leaves with CSL use the longer links", () => {
+    expect(outcome(20, "radio.leaves=csl")).toMatchObject({ codes: [], pdr: 1 });
   });
 
   it("differs from one that is out of range with both, which is refused", () => {

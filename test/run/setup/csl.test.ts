@@ -89,7 +89,7 @@ describe("CSL leaves are rejected", () => {
   it("if they would have to relay, with a remedy", () => {
     const { path, hint } = refusal("listening: csl", line);
     expect(path).toEqual(["radio", "listening"]);
-    expect(hint).toMatch(/always-on.*`leaves: csl`/);
+    expect(hint).toMatch(/`listening: always-on, leaves: csl`/);
     expect(() => built("listening: always-on, leaves: csl", line)).not.toThrow();
   });
 

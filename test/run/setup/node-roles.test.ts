@@ -171,11 +171,12 @@ describe("MAC modes with mains-powered relays", () => {
   });
 
   it("are rejected if mains-powered relays would sleep, with a remedy", () => {
-    expect(setupErrorOf(() => built(radios(", listening: csl")))).toMatchObject({
+    expect(setupErrorOf(() => built(radios(", ccaThreshold: 0 dB, listening: lpl, leaves: csl")))).toMatchObject({
       path: ["radio", "listening"],
       hint: expect.stringContaining("`listening: always-on, leaves: csl`"),
     });
-    expect(() => built(radios(", listening: csl", "none"))).toThrow(/csl.*node-2/);
+    // A leaf's mode cannot be meant for the relays.
+    expect(listening(", listening: csl")).toEqual(listening(", leaves: csl"));
   });
 });
 

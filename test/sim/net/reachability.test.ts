@@ -66,8 +66,8 @@ describe("a radio link", () => {
     expect(neighbours([ON, ON, LPL], { ccaAboveNoiseDb: 3.9 })).toEqual(BOTH_LINKS);
   });
 
-  it("to a polling leaf must reach the CCA threshold only if the network has LPL nodes", () => {
+  it("to a polling leaf need not reach the CCA threshold, unlike those to an LPL node", () => {
     expect(neighbours([ON, ON, LEAF])).toEqual(BOTH_LINKS);
-    expect(neighbours([LPL, ON, LEAF])).toEqual(NO_LINKS);
+    expect(neighbours([LPL, ON, LEAF])).toEqual([[], [2], [1]]);
   });
 });

@@ -85,7 +85,7 @@ const parameters = describe({
       start: 0.5,
       spends: "latency",
       site: { sleepingSubscribers: true },
-      source: "NimBLE's BLE_MESH_LPN_POLL_TIMEOUT takes 1 s to 96 h",
+      source: "Zephyr's BT_MESH_LPN_POLL_TIMEOUT takes 1 s to 6.8 h, and lpn.c polls shortly before it",
     },
     type: "one-of",
     doc: "Interval at which Low Power nodes poll their Friend, the always-on neighbour with the strongest link. Default: 30 s if they are subscribers, off if they only send.",

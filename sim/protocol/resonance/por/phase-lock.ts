@@ -20,7 +20,7 @@ import { FrameError } from "../vframe/frame-error.ts";
 import type { Beacon, BeaconCodec, BeaconCodecs } from "./beacon.ts";
 import { encodeBeacon } from "./beacon.ts";
 import { wrapPhase } from "./phase-math.ts";
-import { type ClockReadings, updateRate } from "./rate-consensus.ts";
+import { type ClockReadings, returnPace, updateRate } from "./rate-consensus.ts";
 
 // Oscillator coupling rules. Each gives a phase shift in cycles from the neighbours' leads, in [−½, ½) cycles.
 
@@ -90,6 +90,8 @@ export type PhaseState = {
   /** The last readings of the neighbours' clocks. */
   clocks: ClockReadings;
   roundEndUs: number;
+  /** Local time from which the next beacon is one for discovery. */
+  discoveryUs: number;
   /** Leads of this round's neighbours within the guard. */
   aheadUs: number[];
   /** Consistent beacons since the round began or a reply was requested. */
@@ -111,10 +113,10 @@ const ROUND_JITTER = 0.5;
 /** Our choice: consistent beacons per round that suppress the node's own. */
 const REDUNDANCY_CONSTANT = 3;
 /**
- * One beacon in this many is strobed for a whole interval, or two locked groups that meet would never hear each other. Our choice: it costs
- * about 1 % of a coin cell's lifetime.
+ * A node strobes a beacon for a whole check interval this often, or two locked groups that meet would never hear each other. Our choice:
+ * with checks every 500 ms, it adds 0.15 µA at 0 dBm and 0.38 µA at 8 dBm on an nRF52840.
  */
-const DISCOVERY_BEACONS = 4;
+export const DISCOVERY_US = 21_600_000_000;
 /** Our choice: steady rounds needed to lock, since one may be luck. */
 const STEADY_ROUNDS = 3;
 /** Enough interval doublings to go from a second to a day. */
@@ -144,7 +146,8 @@ export function usualLockingUs({ rule, searchUs }: PhaseNetwork): number {
 function initialState(host: Host, periodUs: number): PhaseState {
   const nowUs = host.clockUs();
   const originUs = nowUs - host.random() * periodUs;
-  const times = { originUs, asOfUs: nowUs, rate: 0, clocks: [], roundEndUs: nowUs };
+  const discoveryUs = nowUs + Math.floor(host.random() * DISCOVERY_US);
+  const times = { originUs, asOfUs: nowUs, rate: 0, clocks: [], roundEndUs: nowUs, discoveryUs };
   return { ...times, aheadUs: [], agreeing: 0, owesReply: false, steadyRounds: 0, silentRounds: 0, beacons: 0 };
 }
 
@@ -190,6 +193,7 @@ export class PhaseLock {
 
   /** Ends the round, or corrects the radio's schedule for clock drift. */
   onTimer(): void {
+    this.#advance(0);
     if (this.#host.clockUs() < this.#state.roundEndUs) {
       this.#updateWakeSchedule();
       this.#setTimer();
@@ -200,8 +204,9 @@ export class PhaseLock {
     this.#applyCoupling();
     this.#updateLockStatus();
     const wantsReply = !this.isLocked || this.#state.silentRounds > 1;
-    const shouldSend = this.#state.agreeing < REDUNDANCY_CONSTANT;
-    const isDiscovery = this.#state.beacons % DISCOVERY_BEACONS === 0;
+    const isDiscovery = this.#host.clockUs() >= this.#state.discoveryUs;
+    while (this.#state.discoveryUs <= this.#host.clockUs()) this.#state.discoveryUs += DISCOVERY_US;
+    const shouldSend = isDiscovery || this.#state.agreeing < REDUNDANCY_CONSTANT;
     this.#state.owesReply = shouldSend && (wantsReply || isDiscovery || this.#state.owesReply);
     this.#updateWakeSchedule();
     if (shouldSend) this.#sendBeacon(wantsReply);
@@ -301,7 +306,9 @@ export class PhaseLock {
 
   #advance(cycles: number): void {
     const nowUs = this.#host.clockUs();
+    const { guardUs, beaconUs } = this.#network;
     this.#state.originUs = this.#originAt(nowUs) - cycles * this.#periodUs;
+    this.#state.rate += returnPace(this.#state.rate, guardUs, beaconUs) * (nowUs - this.#state.asOfUs);
     this.#state.asOfUs = nowUs;
   }
 

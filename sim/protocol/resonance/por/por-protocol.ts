@@ -25,7 +25,7 @@ export const phaseParameters = describe({
     source: "own choice: halfway; the published chain takes 0.15 of the way, in steps that cost nothing",
   }),
   beacon: quantity("time", {
-    // Every fourth beacon is a long one, so the measured time must hold four.
+    // The measured time must hold several beacons, to show their cost and whether the lock holds.
     tuning: {
       values: [1 / 64, 1 / 16, 1 / 4],
       times: "measured",

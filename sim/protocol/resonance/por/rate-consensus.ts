@@ -64,6 +64,25 @@ export function updateRate(
   return Math.max(-RATE_MAX, Math.min(RATE_MAX, rate - fasterBy + SLOWER_WEIGHT * slowerBy));
 }
 
+/** Our choices: the correction to which a raised rate returns, and the part of the guard time that this may use up in a beacon interval. */
+const RESTING_RATE = -100e-6;
+const RETURN_GUARD_SHARE = 1 / 16;
+/** Our choice: the time constant with which a correction decays while no pair of crystals explains it. */
+const EXCESS_DECAY_US = 86_400_000_000;
+
+/**
+ * The change of a correction per µs. A crystal that runs fast for a while raises the common rate, and adopting the fastest rate never lowers
+ * it again. All nodes therefore give the excess back at the same pace, which keeps their phases together. A crystal that stays fast holds the
+ * rate up, so the pace is one that its next beacon can undo within the guard time.
+ */
+export function returnPace(rate: number, guardUs: number, beaconUs: number): number {
+  if (rate >= RESTING_RATE) return 0;
+  const withinGuard = (2 * RETURN_GUARD_SHARE * guardUs) / (beaconUs * beaconUs);
+  // Frequent beacons would allow any pace, but lost ones stretch the interval.
+  const safePace = Math.min(withinGuard, -RESTING_RATE / EXCESS_DECAY_US);
+  return Math.max(safePace, (-rate - SKEW_MAX) / EXCESS_DECAY_US);
+}
+
 /** Removes the reading at an index, if there is one, and appends a new one. */
 function moveToEnd(
   readings: ClockReadings,

@@ -1,6 +1,4 @@
 /** RPL and TSCH against unedited Contiki-NG, run as firmware on the bare radio, and against TSCH-Sim. */
-import { nrf52840 } from "../../../../models/board/nrf52-boards.ts";
-import { emptyCellC, emptyWindowC } from "../../../../sim/radio/ieee802154/wake-up-charge.ts";
 import type { RunResult } from "../../../run/result.ts";
 import { meanOf } from "../../../run/statistics/averages.ts";
 import { cited, once, type PublishedModel } from "../published.ts";
@@ -72,12 +70,6 @@ const medianLatencyS = mean(grid, (one) => one.latencyS!.p50);
 const meanLatencyS = mean(grid, (one) => one.latencyS!.mean);
 const joinS = mean(grid, (one) => one.rplJoinS!.mean);
 
-/** Contiki-NG's energy comes from our bare radio, which charges a frame's CPU time for every wake-up. This prices our empty cells alike. */
-function bareRadioEnergyJ({ energyJ, energyByStateJ }: Metrics): number {
-  const ratio = emptyWindowC(nrf52840, WINDOW_US) / emptyCellC(nrf52840, WINDOW_US);
-  return energyJ + (ratio - 1) * energyByStateJ.idleListening;
-}
-
 const contiki = (unit: string) => cited("Own runs of Contiki-NG 9f80681d3 on the bare IEEE 802.15.4 radio", unit);
 const tschSim = (unit: string) => cited("Own runs of TSCH-Sim 20890b2", unit);
 
@@ -115,10 +107,10 @@ export const contikiNg: PublishedModel = {
     contiki("s")("TSCH grid: median latency", "0.29", "measured", medianLatencyS),
     contiki("s")("TSCH grid: mean latency", "0.35", "measured", meanLatencyS),
     contiki("J")(
-      "TSCH grid: energy at the bare radio's cost per wake-up",
+      "TSCH grid: time in each radio state, as energy at our prices",
       "16.18",
       "measured",
-      mean(grid, bareRadioEnergyJ),
+      mean(grid, (one) => one.energyJ),
     ),
     tschSim("s")("TSCH-Sim's grid: time to a parent", "73", "fitted", joinS),
     tschSim("%")("TSCH-Sim's grid: PDR", "93.5", "measured", pdr(grid)),

@@ -43,8 +43,13 @@ const SWITCH_MQTT = "protocols={ mqtt: { qos: 1, keepAlive: 10 min, payload: jso
 const pressedSwitch = reporter(SWITCH_MQTT);
 const idleSwitch = reporter(SWITCH_MQTT, "sensor.every=100 d", "radio.listening.pollInterval=716 s");
 /** Its transmit power is not published; the peak of 19 mA suggests the highest. */
-const soilSensor = reporter("radio.txPower=8 dBm", "protocols.mqtt-sn.payload=binary");
-const dongle = reporter("radio.txPower=8 dBm", "protocols.mqtt-sn.payload=json");
+const SOIL = ["radio.txPower=8 dBm", "protocols.mqtt-sn.payload=binary"];
+const soilSensor = reporter(...SOIL);
+/** The board's Bluetooth trace has 369.87 µC, of which ten advertisements and sleep leave 86 µC for its sensors. */
+const loadedSoilSensor = reporter(...SOIL, "nodes.draws=[{ sample: 2.867 mA, for: 30 ms }]");
+const JSON_REPORTS = ["radio.txPower=8 dBm", "protocols.mqtt-sn.payload=json"];
+const dongle = reporter(...JSON_REPORTS);
+const loadedDongle = reporter(...JSON_REPORTS, "nodes.currents.sleep=12 uA");
 
 const sleepA = ({ simulate }: WholeNode) => simulate().spec.board.sleepA;
 
@@ -58,6 +63,7 @@ const SOIL_SENSOR =
   "github.com/rbaron/b-parasite at 37237a4, code/nrf-connect/samples/zigbee: README.md and its power profiles";
 const DONGLE =
   "github.com/Brezensalzer/ot-sensor-lp at 7b78fa0: 17.25 µA over a cycle of one minute (ppk-20230317T112846.png), and 12 µA asleep (README.md)";
+const DONGLE_CURRENT = "Thread dongle with a BME280, a report a minute: mean current";
 const SLEEPS_DEEPER = "it sleeps below the board's 3.16 µA";
 const WITH_SENSORS = "the measurement includes its sensors and the processor's work for them, and our board is bare";
 
@@ -73,7 +79,7 @@ const BARE_BOARD_ROWS: readonly PublishedRow[] = [
       "Thread switch with MQTT: one report",
       "291",
       "measured",
-      "it polls every 10 ms until the PUBACK arrives, and we do not count its processor's work unless nodes.awake is set",
+      "it scans its button and polls every 10 ms until the PUBACK arrives; no load that it publishes explains the gap",
     ),
   ),
   // Its polls were not measured, so its mean current is not known.
@@ -94,12 +100,7 @@ const BARE_BOARD_ROWS: readonly PublishedRow[] = [
   currentRow(
     dongle,
     MICRO,
-    citedNode(DONGLE, "µA")(
-      "Thread dongle with a BME280, a report a minute: mean current",
-      "17.25",
-      "measured",
-      `it sleeps at 12 µA; ${WITH_SENSORS}`,
-    ),
+    citedNode(DONGLE, "µA")(DONGLE_CURRENT, "17.25", "measured", `it sleeps at 12 µA; ${WITH_SENSORS}`),
   ),
   reportRow(
     dongle,
@@ -112,13 +113,36 @@ const BARE_BOARD_ROWS: readonly PublishedRow[] = [
   ),
 ];
 
+/** The switch has no such row, since its loads are not published. */
+const LOADED_ROWS: readonly PublishedRow[] = [
+  reportRow(
+    loadedSoilSensor,
+    citedNode(`${SOIL_SENSOR}; the sensors' charge is from the power profiles of its sample ble`, "µC")(
+      "Zigbee soil sensor with its sensors' 86 µC: one report",
+      "128",
+      "measured",
+    ),
+  ),
+  currentRow(loadedDongle, MICRO, {
+    ...citedNode(DONGLE, "µA")(
+      "Thread dongle with its 12 µA asleep: mean current",
+      "17.25",
+      "measured",
+      "it also powers and initialises its BME280 for each sample, whose charge is not published",
+    ),
+    loads: DONGLE_CURRENT,
+    // The bare row already tests the range with this node.
+    setsRange: true,
+  }),
+];
+
 const IN_ITS_PLACE = "an nRF52840 stands for its TLSR825x, which no board here has";
 
 export const leaves: PublishedModel = {
   name: "leaves",
   title: "Leaves of Thread and Zigbee: whole nodes",
   about:
-    "Nodes that people built and measured, simulated with the settings that are published, and nothing fitted. What is not published is at its default, above all the time for which processors stay awake (`nodes.awake`): most of what is missing. The switch, the soil sensor and the dongle are simulated as bare boards, as a scenario without `nodes.draws` would be.",
+    "Nodes that people built and measured, simulated with the settings that are published, and nothing fitted. What is not published is at its default. The switch, the soil sensor and the dongle are simulated as bare boards, as a scenario without `nodes.draws` would be, and the last two also with their published loads. Most of their gaps are sensors and sleep current, which a node pays whether or not it sends.",
   rows: [
     currentRow(sensorTag, MICRO, {
       row: "Thread SensorTag, a report every 20 s: mean current",
@@ -141,6 +165,7 @@ export const leaves: PublishedModel = {
       reason: `its processor is awake for 35 ms around each poll, ours for 1.4 ms; and ${IN_ITS_PLACE}`,
     }),
     ...BARE_BOARD_ROWS,
+    ...LOADED_ROWS,
     lifetimeRow(button, 1 / DAYS_A_MONTH, {
       row: "Zigbee button on a CR2032, polls every 20 s: life",
       published: "6",

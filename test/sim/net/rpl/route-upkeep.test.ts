@@ -18,12 +18,12 @@ protocols: { udp: { kind: send-all, route: tree } }
 
 describe("rpl.routeLifetime", () => {
   it.each([
-    ["30 min", 8],
-    ["2 h", 2],
-    ["off", 0],
-  ])("of %s makes each relay and leaf renew %i times in four hours", (lifetime, renewals) => {
+    ["30 min", 8, 18],
+    ["2 h", 2, 4],
+    ["off", 0, 0],
+  ])("of %s makes each relay renew %i times in four hours, and the leaf %i times", (lifetime, ofRelay, ofLeaf) => {
     const { metrics } = runText(UPWARDS, [`rpl={ probeInterval: off, routeLifetime: ${lifetime} }`]).protocols.udp;
-    expect(metrics).toMatchObject({ daoMessages: 3 * renewals, deliveryRatio: 1 });
+    expect(metrics).toMatchObject({ daoMessages: 2 * ofRelay + ofLeaf, deliveryRatio: 1 });
   });
 });
 

@@ -9,8 +9,8 @@ import { radioKeys } from "../ieee802154/ns3-grid.ts";
 const ADV_INTERVAL_US = 20_000;
 const MAX_ADV_DELAY_US = 10_000;
 
-// Bluetooth Core Specification, volume 6, part B, 4.4.2.2.1: T_advEvent runs from start to start.
-it("advertising events start advInterval plus an advDelay of 0 to 10 ms apart", () => {
+/** An advertiser of one node, with the times at which its events start. */
+function createAdvertiser(events: number) {
   const kernel = new Kernel();
   const startsUs: number[] = [];
   // An event starts with its packet on the first of the three advertising channels.
@@ -19,12 +19,27 @@ it("advertising events start advInterval plus an advDelay of 0 to 10 ms apart", 
   const nodeCount = 1;
   const parts = { kernel, channels, delayKeys: radioKeys("ble", nodeCount).backoff, queueFrames: 1 };
   const listener = { setTransmitting() {}, packetOnAir() {}, packetEnded() {}, messageEnded() {}, sendEnded() {} };
-  const advertiser = new Advertiser(nodeCount, parts, { events: 1000, intervalUs: ADV_INTERVAL_US }, listener);
-
+  const advertiser = new Advertiser(nodeCount, parts, { events, intervalUs: ADV_INTERVAL_US }, listener);
   const [sender, token] = [0, 0];
-  advertiser.push(sender, TO_ALL, new Uint8Array(27), token);
+  return { kernel, startsUs, push: () => advertiser.push(sender, TO_ALL, new Uint8Array(27), token) };
+}
+
+// Bluetooth Core Specification, volume 6, part B, 4.4.2.2.1: T_advEvent runs from start to start.
+it("advertising events start advInterval plus an advDelay of 0 to 10 ms apart", () => {
+  const { kernel, startsUs, push } = createAdvertiser(1000);
+  push();
   kernel.runUntil(40_000_000);
 
   const gapsUs = startsUs.slice(1).map((us, i) => us - startsUs[i]);
   expectUniform(gapsUs, ADV_INTERVAL_US, ADV_INTERVAL_US + MAX_ADV_DELAY_US);
+});
+
+it("a message's first event has an advDelay too, so that periodic beacons do not collide for good", () => {
+  const { kernel, startsUs, push } = createAdvertiser(1);
+  for (let message = 1; message <= 1000; message++) {
+    push();
+    kernel.runUntil(message * ADV_INTERVAL_US);
+  }
+  const delaysUs = startsUs.map((us) => us % ADV_INTERVAL_US);
+  expectUniform(delaysUs, 0, MAX_ADV_DELAY_US);
 });

@@ -14,15 +14,15 @@ test("a channel check keeps the receiver on for two CCAs of 8 symbols, each afte
   expect(checkOnUs(telosb)).toBe(2 * (192 + 128));
 });
 
-test("a whole check costs an nRF52840 3.4 µC: receiver 2.2, crystal 0.5, processor 0.7", () => {
+test("a whole check costs an nRF52840 7.4 µC: receiver 2.2, crystal 0.5, processor 4.7", () => {
   // µs × A = µC.
-  const [receiverUs, crystalUs, processorUs] = [336, 300 + PAUSE_US, 2 * 110];
+  const [receiverUs, crystalUs, processorUs] = [336, 300 + PAUSE_US, 1430];
   const receiverUc = receiverUs * 6.53e-3;
   const crystalUc = crystalUs * 0.646e-3;
   const processorUc = processorUs * 3.3e-3;
   expect(receiverUc).toBeCloseTo(2.2, 1);
   expect(crystalUc).toBeCloseTo(0.5, 1);
-  expect(processorUc).toBeCloseTo(0.7, 1);
+  expect(processorUc).toBeCloseTo(4.7, 1);
   // `checkC` is the charge beyond that of sleeping for the same time.
   const asleepUc = (receiverUs + crystalUs + processorUs) * nrf52840.sleepA;
   expect(checkC(nrf52840, PAUSE_US) * US_PER_S).toBeCloseTo(receiverUc + crystalUc + processorUc - asleepUc, 9);

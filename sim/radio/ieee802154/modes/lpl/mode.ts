@@ -109,7 +109,7 @@ export const lpl = defineMacMode({
   wakeC: (_, board) => frameWakeC(board, 0),
   checksA: (spec, board) => (checkC(board, CCA_GAP_US, spec.checkOnUs) * US_PER_S) / spec.intervalUs,
   assumptions: ({ intervalUs, checkOnUs, phase }) => [
-    "Routes, even to a gateway, use only links where each end's channel checks detect the other.",
+    "A node with low-power listening uses only links whose signal its channel checks detect, even to a gateway.",
     `Low-power listening: channel checks every ${intervalUs / 1000} ms keep the receiver on ${Number((samplingFraction(intervalUs, checkOnUs) * 100).toPrecision(2))} % of the time and each cost a full chip wake-up; a unicast sender predicts a neighbour's wake-up from its last acknowledgement; a broadcast is repeated ${BROADCAST_REPEATED[phase]}.${phase === "independent" ? "" : SHORTER_GUARD}`,
   ],
   inactiveSettings({ phase }, role, { leaves, minBackoffExponent }) {

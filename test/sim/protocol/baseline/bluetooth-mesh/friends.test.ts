@@ -42,8 +42,8 @@ describe("Low Power nodes", () => {
 
   it("do not poll by default if only the sink subscribes, and listen only for responses if they do", () => {
     const sink = ["audience=sink", "nodes.count=1"];
-    // Radio ramp-up before a transmission counts as receive time.
-    expect(metricsOf(...sink).energyByStateJ.receive).toBeLessThan(0.001);
+    // The wake-up before a transmission counts as receive time.
+    expect(metricsOf(...sink).energyByStateJ.receive).toBeLessThan(0.005);
     const { receive, idleListening } = metricsOf(...sink, "protocols.bluetooth-mesh.poll=30 s").energyByStateJ;
     const { supplyV, sleepA, radios } = boardCatalogue.nrf52840;
     // Listening time per poll: energy ÷ receive power ÷ the number of polls (120 per hour for 6 h).

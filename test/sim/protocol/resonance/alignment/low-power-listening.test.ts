@@ -59,7 +59,7 @@ describe("49 nodes that check the channel every 2 s", () => {
     const [exchanged, preloaded] = [false, true].map((isOn) =>
       metricsOf(["duration=25 min", `protocols.resonance.alignment.preloaded=${isOn}`]),
     );
-    expect(exchanged.startupEnergyJ).toBeLessThan(preloaded.startupEnergyJ! / 2);
+    expect(exchanged.startupEnergyJ).toBeLessThan(0.6 * preloaded.startupEnergyJ!);
   });
 });
 

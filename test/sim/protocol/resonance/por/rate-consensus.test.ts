@@ -4,7 +4,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeBeacon, encodeBeacon } from "../../../../../sim/protocol/resonance/por/beacon.ts";
-import { updateRate } from "../../../../../sim/protocol/resonance/por/rate-consensus.ts";
+import { returnPace, updateRate } from "../../../../../sim/protocol/resonance/por/rate-consensus.ts";
 import { runText } from "../../../../support/scenarios.ts";
 
 const EPOCH_US = 1.7e15;
@@ -88,6 +88,62 @@ describe("clock rates", () => {
   });
 });
 
+describe("the common rate of crystals that follow a daily temperature cycle", () => {
+  const [NODES, DAY_US, BEACON_US, GUARD_US] = [6, 86_400e6, 900e6, 2000];
+  /** A watch crystal loses 0.034 ppm/K² away from 25 °C. Each node sees 12 ±6 °C, up to 6 h after the first. */
+  const speedOf = (node, atUs) => {
+    const celsius = 12 + 6 * Math.sin(2 * Math.PI * (atUs / DAY_US + node / NODES / 4));
+    return 1 + (8 * node - 20) * 1e-6 - 0.034e-6 * (celsius - 25) ** 2;
+  };
+
+  /** Nodes in a line send a beacon each in turn for two years. Returns the largest correction, ppm. */
+  function largestCorrectionPpm(pace) {
+    const nodes = Array.from({ length: NODES }, () => ({ clockUs: 0, rate: 0, pairs: [] }));
+    const stepUs = BEACON_US / NODES;
+    let largest = 0;
+    for (let step = 0; step * stepUs < 730 * DAY_US; step++) {
+      for (const [at, node] of nodes.entries()) {
+        node.clockUs += stepUs * speedOf(at, step * stepUs);
+        node.rate += pace(node.rate, GUARD_US, BEACON_US) * stepUs;
+        largest = Math.max(largest, -node.rate);
+      }
+      const from = step % NODES;
+      const { clockUs, rate } = nodes[from];
+      for (const node of [nodes[from - 1], nodes[from + 1]].filter(Boolean))
+        node.rate = updateRate(node.rate, node.pairs, [from, clockUs % 2 ** 32, node.clockUs], rate, 1e6);
+    }
+    return largest * 1e6;
+  }
+
+  it("stays near the crystals' own for two years", () => {
+    expect(largestCorrectionPpm(returnPace)).toBeLessThan(160);
+  });
+
+  it("reaches the limit if no node gives the excess back", () => {
+    expect(largestCorrectionPpm(() => 0)).toBeCloseTo(1600);
+  });
+});
+
+it("a flood keeps its lock and its lifetime after twenty passing clock faults", () => {
+  const text = `
+title: A clock that runs fast for half of each hour
+duration: 30 h
+warmup: 24 h
+nodes: { count: 4, placement: { kind: line, spacing: 20 m } }
+radio: { kind: ieee802154, listening: { kind: lpl, interval: 500 ms, phase: steered } }
+sensor: { kind: vibration, every: 30 min }
+audience: all
+protocols: { send-all: { route: flood, phase: { search: 30 s, guard: 2 ms, beacon: 15 min } } }
+`;
+  const faults = Array.from(
+    { length: 20 },
+    (_, hour) => `{ kind: clock, who: node-3, at: ${hour + 1} h, for: 30 min, drift: 100 ppm, recovery: ignored }`,
+  );
+  const [sound, struck] = [[], faults].map((list) => runText(text, [`faults=[${list}]`]).protocols["send-all"].metrics);
+  expect(struck.facts["out-of-step"]).toBeUndefined();
+  expect(struck.lifeDays.firstDead / sound.lifeDays.firstDead).toBeGreaterThan(0.97);
+});
+
 describe("the share of nodes within the guard time", () => {
   const TEXT = `
 title: Poor clocks
@@ -115,7 +171,7 @@ protocols: { por: {} }
   });
 
   it("reveals a loss of lock that the nodes do not detect", () => {
-    const fault = "faults=[{ kind: clock, who: [node-2], drift: 100 ppm, at: 55 min }]";
+    const fault = "faults=[{ kind: clock, who: [node-2], drift: 100 ppm, at: 57 min }]";
     const { protocols } = runWithDriftPpm(20, fault, "protocols.por.beacon=1 h", "warmup=58 min");
     // `lockedShare` is each node's own criterion; `withinGuardShare` compares their true phases.
     const { lockedShare, withinGuardShare } = protocols.por.metrics;

@@ -26,9 +26,9 @@ describe("an idle wake-up", () => {
   const TSCH = "kind: tsch, beaconInterval: 4 min, keepAlive: 5 min, schedule: { kind: minimal, slotframe: 101 }";
 
   it.each([
-    [3.4, "kind: lpl, interval: 1010 ms"],
-    [15.5, TSCH],
-    [7.7, `${TSCH}, receiveWindow: 1 ms`],
+    [7.4, "kind: lpl, interval: 1010 ms"],
+    [19.5, TSCH],
+    [11.7, `${TSCH}, receiveWindow: 1 ms`],
   ])("costs %f µC with %s", (chargeUc, mode) => {
     const set = [`radio.listening={ ${mode} }`, "traffic.every=30 min", "duration=70 min", "warmup=10 min"];
     const eachUc = (1e6 * simulate(...set).energyByStateJ.idleListening) / 3 / (3600 / 1.01);
@@ -67,7 +67,7 @@ describe("the root rule", () => {
     const world = new World(spec, protocols[0].protocol, []);
     world.run();
     spec.nodes.forEach(({ isGateway, bootUs }, node) => {
-      const cells = world.stateChargeC(node, POWER_STATE.sample, spec.durationUs) / 15.5e-6;
+      const cells = world.stateChargeC(node, POWER_STATE.sample, spec.durationUs) / 19.5e-6;
       expect(cells / ((spec.durationUs - bootUs) / 10_000)).toBeCloseTo(isGateway ? 1 : 0.091, 2);
     });
   });

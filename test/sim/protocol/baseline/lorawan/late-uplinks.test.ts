@@ -1,0 +1,30 @@
+// A slow backhaul delays uplinks on their way to the network server, whose answers must still meet the device's receive windows.
+import { expect, it } from "vitest";
+import { runText } from "../../../../support/scenarios.ts";
+
+const SITE = `
+title: One device
+duration: 30 min
+nodes: { count: 1, placement: { kind: line, spacing: 100 m } }
+radio: { kind: lora, preset: DR5 }
+sensor: { kind: vibration, every: 1 min }
+protocols: { lorawan: { confirmed: true, transmissions: 1 } }
+`;
+
+/** The frames beyond the uplinks, as a share of those. */
+function answeredShare(delay) {
+  const faults = `faults=[{ kind: delayed, who: gateways, at: 0 s, by: ${delay}, share: 100 % }]`;
+  const { framesOnAir, transmissions } = runText(SITE, [faults]).protocols.lorawan.metrics;
+  return framesOnAir / transmissions - 1;
+}
+
+it.each([
+  ["500 ms", 1],
+  ["1.5 s", 1],
+  ["1.9 s", 0],
+  ["20 s", 0],
+  // The server then answers just as the windows of the next uplink open.
+  ["60 s", 0],
+])("with a delay of %s, a share of %i of the uplinks is acknowledged", (delay, share) => {
+  expect(answeredShare(delay)).toBeCloseTo(share, 1);
+});

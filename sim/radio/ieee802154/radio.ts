@@ -27,10 +27,12 @@ function leafSettings(leaves: unknown): unknown {
   return { kind: "sleepy-leaf", ...leaves };
 }
 
-/** Whether the settings, which are not validated yet, name a mode that replaces the built-in MAC. */
-function hasOwnMac({ listening }: RawRadioSettings): boolean {
+/** Whether the settings, which are not validated yet, name a mode for all battery nodes: one with its own MAC, or a leaf's alone. */
+function hasOneMode({ listening, leaves }: RawRadioSettings): boolean {
   const kind = (listening as RawRadioSettings | undefined)?.kind ?? listening;
-  return Object.entries(macModes).some(([name, mode]) => name === kind && mode.mac !== undefined);
+  return Object.entries(macModes).some(
+    ([name, mode]) => name === kind && (mode.mac !== undefined || (mode.leaf !== undefined && leaves === undefined)),
+  );
 }
 
 export const ieee802154 = defineRadio({
@@ -42,7 +44,7 @@ export const ieee802154 = defineRadio({
   displayName: () => "802.15.4",
   defaultFrequencyHz: () => layer.frequencyHz,
   withLeafDefaults: (raw, onBatteries) =>
-    hasOwnMac(raw)
+    hasOneMode(raw)
       ? raw
       : { ...(!onBatteries && { listening: "always-on" }), ...raw, leaves: leafSettings(raw.leaves) },
   plan: planIeee802154,

@@ -10,6 +10,8 @@ import { jsonText, print, printAll, printToStderr } from "./terminal.ts";
 
 const folder = argument("folder", "A folder written by `resonance sweep`");
 const names = ["csv", "json", "parquet"] as const satisfies readonly ExportFormat[];
+/** A spreadsheet would report text under these names as a damaged file. */
+const SPREADSHEETS = [".xlsx", ".xlsm", ".xlsb", ".xls", ".ods", ".numbers"];
 const format = optional(Flag.Literals("format", names), "Format (default: from the extension of --out, else csv)");
 const out = textFlag("out", "file", "Write to this file instead of stdout");
 const distinct = switchFlag("distinct", "One row per simulation; settings that do not apply to it are left empty");
@@ -21,7 +23,12 @@ export const results = Command.make(
   Effect.fnUntraced(function* ({ folder, format, out: file, distinct, json }) {
     if (json && (format ?? "json") !== "json")
       return yield* wrongInput(`--json and --format ${format} cannot be combined.`);
-    const extension = names.find((name) => extname(file ?? "").toLowerCase() === `.${name}`);
+    const suffix = extname(file ?? "").toLowerCase();
+    if (SPREADSHEETS.includes(suffix))
+      return yield* wrongInput(
+        `results cannot write ${suffix} files. Spreadsheets open CSV: use --out ${file!.slice(0, -suffix.length)}.csv.`,
+      );
+    const extension = names.find((name) => suffix === `.${name}`);
     const form = json ? "json" : (format ?? extension ?? "csv");
     if (form === "parquet" && file === undefined && process.stdout.isTTY)
       return yield* wrongInput("Parquet is a binary format: add --out results.parquet.");

@@ -270,4 +270,12 @@ describe("resonance results", () => {
     expect(await called("results", place, "--out", join(own, "x.csv"))).toMatchObject({ code: 2 });
     expect(readFileSync(own).equals(before)).toBe(true);
   });
+
+  it("writes no text under the name of a spreadsheet", async () => {
+    const place = mkdtempSync(join(folder, "sweep-"));
+    (await madeStore(join(place, "results.sqlite"), madeCells(1), madeSeeds(1))).close();
+    const file = join(place, "table.XLSX");
+    expect(await called("results", place, "--out", file)).toMatchObject({ code: 2 });
+    expect(() => readFileSync(file)).toThrow("ENOENT");
+  });
 });

@@ -1,7 +1,7 @@
 /**
  * Log-distance path loss with per-link shadowing.
  * PL(d) = PL(d0) + 10 n log10(d / d0) + X_ab, where X_ab ~ N(0, σ²) is drawn once per node pair and applies to both directions. Optionally
- * the directions differ by N(0, σ_asym²).
+ * the directions differ by N(0, σ_asym²). Each floor between the two nodes adds a fixed loss.
  * Draws are keyed by the two nodes' RNG keys, so a link's shadowing does not depend on the other nodes.
  */
 
@@ -13,13 +13,15 @@ import { memoiseByDistance } from "./distance-cache.ts";
 /** Each node's RNG key for the "shadowing" stream. */
 export interface PathLossContext {
   readonly nodeKeys: readonly RngKey[];
+  /** Each node's floor, if the site has floors. */
+  readonly floors?: readonly number[] | undefined;
 }
 
 /** A configured path-loss model. */
 export interface PathLoss {
   /** `from` and `to` are node indices. */
   lossDb(from: number, to: number, distanceM: number): number;
-  /** Loss without shadowing. */
+  /** Loss on one floor, without shadowing. */
   meanLossDb(distanceM: number): number;
   /** Standard deviation of the total shadowing in one direction. */
   readonly fadeDb: number;
@@ -44,6 +46,9 @@ export function freeSpaceLossDb(distanceM: number, frequencyHz: number = BAND_HZ
 export function defaultReferenceLoss(distanceM: number, frequencyHz?: number): string {
   return `${freeSpaceLossDb(distanceM, frequencyHz).toFixed(2)} dB`;
 }
+
+/** ITU-R P.1238 charges this for the first floor of an office, and 4 dB for each further one. */
+export const DEFAULT_FLOOR_LOSS_DB = 15;
 
 /** Indices of the normal draws under a pair's key. */
 const SHADOWING_DRAW = 0;
@@ -77,6 +82,18 @@ export const logDistance = defineModel({
       minimum: 0,
       source: "none, as in ns-3; Castalia's default for sensor networks is 4 dB",
     }),
+    floorHeight: quantity("length", {
+      doc: "height of a storey, which divides the nodes' heights into floors; floor 0 starts at z = 0. Left out: there are no floors, unless the file of positions has a column floor; then the rise of its heights per floor, or else 3 m",
+      optional: true,
+      minimum: 1,
+      source: "3GPP TR 38.901 spaces indoor terminals 3 m apart",
+    }),
+    floorLoss: quantity("decibel", {
+      doc: "loss for each floor between two nodes",
+      default: `${DEFAULT_FLOOR_LOSS_DB} dB`,
+      minimum: 0,
+      source: "ITU-R P.1238 for the first floor of an office, as in ns-3's ItuR1238PropagationLossModel",
+    }),
     asymmetry: quantity("decibel", {
       doc: "standard deviation of the difference between a link's two directions",
       default: "0 dB",
@@ -85,8 +102,8 @@ export const logDistance = defineModel({
     }),
   },
   build(values, context: PathLossContext): PathLoss {
-    const { exponent, referenceLoss, referenceDistance, shadowing, asymmetry } = values;
-    const { nodeKeys } = context;
+    const { exponent, referenceLoss, referenceDistance, shadowing, asymmetry, floorLoss } = values;
+    const { nodeKeys, floors } = context;
     const meanLossDb = memoiseByDistance((distanceM) => {
       if (distanceM <= referenceDistance) return referenceLoss;
       return referenceLoss + 10 * exponent * log10(distanceM / referenceDistance);
@@ -96,7 +113,8 @@ export const logDistance = defineModel({
       isSymmetric: asymmetry === 0,
       fadeDb: Math.sqrt(shadowing * shadowing + (asymmetry * asymmetry) / 4),
       lossDb(from, to, distanceM) {
-        const mean = meanLossDb(distanceM);
+        const mean =
+          meanLossDb(distanceM) + (floors === undefined ? 0 : floorLoss * Math.abs(floors[from] - floors[to]));
         if (shadowing === 0 && asymmetry === 0) return mean;
         const isForward = !keyPrecedes(nodeKeys[to], nodeKeys[from]);
         const pair = isForward

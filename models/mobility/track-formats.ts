@@ -13,7 +13,7 @@ import { WAYPOINTS_MAX } from "./listed-track.ts";
 import { SPEED_MAX_MPS, type Waypoint } from "./track.ts";
 import type { TrackFile, TrackImporter } from "./track-file.ts";
 
-export const NO_HEIGHTS = "z is not used; nodes keep the heights of their placement.";
+export const NO_HEIGHTS = "z is not used; nodes keep the heights and floors of their placement.";
 /** A statement of ns-2, or a row that has numbers between spaces, behind a #. BonnMotion writes pauses as comments with speed 0. */
 const COMMENTED_ROW = /^#\s*(?:\$n.*node_(?!.* 0\.0"$)|\S+(?:\s+-?\d[\d.eE+-]*){2,}$|\d\S*\s+\S+(?:\s+-?[\d.]+){2}$)/;
 

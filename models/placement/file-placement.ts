@@ -7,6 +7,7 @@ import { SettingError } from "../base/setting-error.ts";
 import type { MeshPosition } from "../data/site/mesh.ts";
 import { type NamedPosition, parsePositions } from "../data/site/position-table.ts";
 import { quoted } from "../data/table/name-text.ts";
+import { heightsOnFloors } from "./floors.ts";
 import { centredGateways, distanceM, type Placement, type PlacementContext, type Position } from "./placement.ts";
 
 /** The catalogue entry `file`. */
@@ -16,7 +17,7 @@ export const file = defineModel({
   parameters: describe({
     path: {
       type: "file",
-      doc: "A CSV table whose first line names its columns: name, latitude, longitude and (if known) altitude in m, or name, x and y in m, unless a heading has another unit, as in x (km); or GeoJSON with a point for each node. A column or property role marks gateways: gateway, root or sink. If nodes.count is omitted, the nodes are those of the file.",
+      doc: "A CSV table whose first line names its columns: name, latitude, longitude and (if known) altitude in m, or name, x and y in m, unless a heading has another unit, as in x (km); or GeoJSON with a point for each node. Rows without a name are numbered. A column or property floor puts the nodes on floors (channel.pathLoss.floorLoss), and one named role marks gateways: gateway, root or sink. If nodes.count is omitted, the nodes are those of the file.",
     },
     gatewayNodes: {
       type: "list",
@@ -27,7 +28,7 @@ export const file = defineModel({
   }),
   build({ path }, context: PlacementContext): Placement {
     const { names = [], gatewayNames = [], gateways } = context;
-    const positions = readNodePositions(context.text?.(path) ?? "", path);
+    const { positions, floorHeightM } = readPlacedSite(context.text?.(path) ?? "", path, context.floorHeightM);
     const positionOf = (name: string) => {
       const position = positions.get(name);
       if (position !== undefined) return position;
@@ -40,7 +41,11 @@ export const file = defineModel({
     };
     const nodes = names.map(positionOf);
     const isPlaced = gateways > 0 && gatewayNames.every((name) => positions.has(name));
-    return { nodes, gateways: isPlaced ? gatewayNames.map(positionOf) : centredGateways(nodes, gateways) };
+    return {
+      nodes,
+      gateways: isPlaced ? gatewayNames.map(positionOf) : centredGateways(nodes, gateways),
+      floorHeightM,
+    };
   },
 });
 
@@ -57,8 +62,23 @@ export function readPlacedNodeNames(text: string, path: string): readonly string
  * @throws SettingError if the file is invalid
  */
 export function readNodePositions(text: string, path: string): ReadonlyMap<string, Position> {
-  const positions = parseValidPositions(text, path);
-  return new Map(toPositions(positions).map((position, i) => [positions[i]!.name, position]));
+  return readPlacedSite(text, path).positions;
+}
+
+/**
+ * Returns the positions by node name, and the height of a storey if the file has floors.
+ * @param floorHeightM the one that the user states
+ * @throws SettingError if the file is invalid
+ */
+export function readPlacedSite(
+  text: string,
+  path: string,
+  floorHeightM?: number,
+): { readonly positions: ReadonlyMap<string, Position>; readonly floorHeightM: number | undefined } {
+  const places = parseValidPositions(text, path);
+  const floors = places[0].floor === undefined ? undefined : heightsOnFloors(places, floorHeightM);
+  const positions = toPositions(floors ? places.map((one, i) => ({ ...one, heightM: floors.heightsM[i] })) : places);
+  return { positions: new Map(positions.map((one, i) => [places[i].name, one])), floorHeightM: floors?.floorHeightM };
 }
 
 function parseValidPositions(text: string, path: string): readonly NamedPosition[] {

@@ -17,6 +17,8 @@ export interface PlacementContext {
   readonly gatewayNames?: readonly string[];
   /** Reads a file named in the settings. */
   text?(path: string): string;
+  /** The height of a storey, if the scenario states it. */
+  readonly floorHeightM?: number | undefined;
   /** Sequential uniform draws in [0, 1). */
   readonly random: () => number;
 }
@@ -35,6 +37,8 @@ export interface Placement {
   readonly gateways: readonly Position[];
   /** The rectangle around all positions that could have been drawn. Default: around these. */
   readonly area?: Area;
+  /** The height of a storey, if the placement has floors of its own. */
+  readonly floorHeightM?: number | undefined;
 }
 
 /** Returns the Euclidean distance between two positions. */
@@ -46,11 +50,12 @@ export function distanceM(a: Position, b: Position): number {
   return Math.sqrt(dx * dx + dy * dy + dz * dz);
 }
 
-/** Default gateway positions: divides the nodes' bounding box into equal cells, row by row, with one gateway at each centre. */
+/** Default gateway positions: divides the nodes' bounding box into equal cells, row by row, with one gateway at each centre, at mid-height. */
 export function centredGateways(nodes: readonly Position[], gateways: number): readonly Position[] {
   const bounds = boundingBox(nodes);
   const columns = Math.ceil(Math.sqrt(gateways));
   const rows = columns === 0 ? 0 : Math.ceil(gateways / columns);
+  const heights = nodes.some(({ z }) => z !== undefined) && boundingBox(nodes.map(({ z = 0 }) => ({ x: z, y: 0 })));
   const positions: Position[] = [];
   for (let i = 0; i < gateways; i++) {
     const row = Math.floor(i / columns);
@@ -58,6 +63,7 @@ export function centredGateways(nodes: readonly Position[], gateways: number): r
     positions.push({
       x: bounds.left + ((bounds.right - bounds.left) * ((i % columns) + 0.5)) / inRow,
       y: bounds.bottom + ((bounds.top - bounds.bottom) * (row + 0.5)) / rows,
+      ...(heights && { z: (heights.left + heights.right) / 2 }),
     });
   }
   return positions;

@@ -63,8 +63,14 @@ export const line = defineModel({
   },
 });
 
-const coordinate = quantity("coordinate", { doc: "Along x, then along y." }) satisfies Quantity;
-const point = { type: "list", of: coordinate, doc: "A point, [x, y].", minimumLength: 2, maximumLength: 2 } as const;
+const coordinate = quantity("coordinate", { doc: "Along x, along y, and the height." }) satisfies Quantity;
+const point = {
+  type: "list",
+  of: coordinate,
+  doc: "A point, [x, y] or [x, y, z].",
+  minimumLength: 2,
+  maximumLength: 3,
+} as const;
 
 /** Positions listed explicitly in the scenario. */
 export const points = defineModel({
@@ -96,7 +102,7 @@ function pointsToPositions(
   coordinates: readonly (readonly number[])[],
   path: string,
 ): readonly Position[] {
-  if (coordinates.length === count) return coordinates.map(([x, y]) => ({ x: x!, y: y! }));
+  if (coordinates.length === count) return coordinates.map(([x, y, z]) => ({ x, y, ...(z !== undefined && { z }) }));
   throw new SettingError({
     path,
     found: `${coordinates.length} ${coordinates.length === 1 ? "point" : "points"} for ${count} ${path}`,

@@ -14,7 +14,7 @@ const flags = {
   set: listFlag(
     "set",
     "path=value",
-    'Describe the radio that measured with radio.* or nodes.board, e.g. --set "radio.txPower=3 dBm"; may be given several times',
+    'Describe the radio that measured with radio.* or nodes.board, e.g. --set "radio.txPower=3 dBm", or divide heights into floors with channel.pathLoss.floorHeight; may be given several times',
   ),
   out: textFlag("out", "file", "Write the scenario fragment, e.g. channel.yaml, and its link table and plot beside it"),
   json,

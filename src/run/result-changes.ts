@@ -409,6 +409,14 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       text: "A LoRaWAN server does not answer an uplink whose receive windows have passed.",
     },
     { onlyWith: ["rpl"], text: "A sleeping leaf renews its route at half of the route lifetime." },
+    {
+      onlyWith: ["tables"],
+      text: "A site's file supplies its gateways and mains-powered nodes, and a column `floor` adds a loss per floor. A word that all of a file's nodes share marks no gateway.",
+    },
+    {
+      onlyWith: ["tables"],
+      text: "An added gateway stands at the middle of the nodes' heights, and the parts on which a large site is tuned keep their heights.",
+    },
   ],
 };
 

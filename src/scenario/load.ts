@@ -8,7 +8,7 @@ import { shellCommand } from "../../models/base/shell-command.ts";
 import { checkSettings, checkStructure, parseEpochMs, reportIncompatibleEncoders } from "./cross-checks.ts";
 import { findCustomKindUses, loadCustomModules } from "./custom-modules.ts";
 import { SettingsDecoder } from "./decode.ts";
-import { type DecodedScenario, type MutableSettings, scenarioDescription } from "./description.ts";
+import { type DecodedScenario, type FreeSettings, type MutableSettings, scenarioDescription } from "./description.ts";
 import { encodeScenario } from "./encode.ts";
 import { rebaseFiles } from "./file-references.ts";
 import { type RebaseFiles, resolveNetworkOverrides, takeNetworkOverrides } from "./network-overrides.ts";
@@ -50,7 +50,12 @@ export interface LoadOptions {
 
 /** A scenario, or all its problems in source order. */
 export type LoadResult =
-  | { readonly ok: true; readonly scenario: Scenario }
+  | {
+      readonly ok: true;
+      readonly scenario: Scenario;
+      /** Loads it again with further settings under `nodes`, on which other defaults depend. */
+      readonly withNodes?: (supplied: FreeSettings) => LoadResult;
+    }
   | { readonly ok: false; readonly problems: readonly ScenarioProblem[] };
 
 /** YAML text, or plain data that the program made, which is not parsed and whose problems have no line. */
@@ -92,6 +97,16 @@ export class ScenarioLoader {
    * @param isInFile identifies overrides from the file itself, whose file names are relative to it
    */
   load(set: readonly string[] = [], seed = this.#options.seed, isInFile?: (text: string) => boolean): LoadResult {
+    const loaded = this.#load(set, seed, isInFile);
+    return loaded.ok ? { ...loaded, withNodes: (supplied) => this.#load(set, seed, isInFile, supplied) } : loaded;
+  }
+
+  #load(
+    set: readonly string[],
+    seed: string | undefined,
+    isInFile?: (text: string) => boolean,
+    suppliedNodes?: FreeSettings,
+  ): LoadResult {
     const { file } = this.#options;
     const { overrides, problems } = this.#overridesOf(set, seed, isInFile);
     if (!this.#parsed.ok) return failure([...this.#parsed.problems, ...problems]);
@@ -107,6 +122,7 @@ export class ScenarioLoader {
     if (root.protocols !== undefined) root.protocols = expandShortForm(["protocols"], root.protocols);
     const moduleErrors = loadCustomModules(root, directoryOf);
     if (moduleErrors.length > 0) return failure(moduleErrors.map(locate));
+    if (suppliedNodes !== undefined) root.nodes = { ...(root.nodes as object | undefined), ...suppliedNodes };
     const written = { ...root };
     countNamedGateways(root);
     expandScenario(root);
@@ -163,7 +179,8 @@ export class ScenarioLoader {
     // A user's module may have changed by the next call.
     if (loaded.ok && findCustomKindUses(loaded.scenario.settings, { withGuests: true }).length === 0)
       this.#anySeed = loaded.scenario;
-    return loaded;
+    // Its callers load resolved scenarios, which have the roles of their files already.
+    return loaded.ok ? { ok: true, scenario: loaded.scenario } : loaded;
   }
 
   /** Returns an unvalidated top-level section, with overrides applied. */

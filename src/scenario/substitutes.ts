@@ -49,8 +49,10 @@ const LEVELS = new Map([
 ]);
 
 const KEYS: Hints = {
-  "floors walls obstacles":
-    "floors and walls are not modelled. For a typical building with weaker nodes, write `channel: { environment: office, gains: { node-1: -10 dB } }`. Measured links go in channel.links",
+  "walls obstacles":
+    "walls are not modelled one by one: `channel: { environment: office }` gives their typical effect. For your own building, measure some links and fit the channel with resonance calibrate, or give a link table in channel.links",
+  "floors floor storeys":
+    "give the file of positions a column floor, or give the nodes heights and write `channel: { pathLoss: { floorHeight: 3 m } }`",
   "interference interferers coexistence":
     "other networks are modelled only as frame loss, which CCA does not sense: write `channel: { loss: 10 % }`. For a limited time, write `faults: [{ kind: jammed, at: 10 min, for: 5 min, share: 30 % }]`",
 };

@@ -5,6 +5,7 @@ import { parseExpectations } from "../run/expect/parse-expectation.ts";
 import { InputError } from "../run/input-error.ts";
 import type { FreeSettings } from "../scenario/description.ts";
 import { collectFiles, withFilePaths } from "../scenario/file-references.ts";
+import type { LoadResult } from "../scenario/load.ts";
 import type { Scenario } from "../scenario/resolved.ts";
 import type { Parameters, SweptAxis } from "../scenario/sweep/axis.ts";
 import { pathsIn } from "../scenario/sweep/exclusion.ts";
@@ -85,9 +86,18 @@ export function selectInSweep(sweep: LoadedSweep, names: readonly string[] | und
     scenario(parameters, seed) {
       // A required setting may have its only values in the sweep.
       const complete = Object.assign({}, ...sweep.axes.map((axis) => firstMatchingStep(axis, parameters)), parameters);
-      const loaded = sweep.scenario(complete, seed);
-      return loaded.ok ? { ...loaded, scenario: selectProtocols(loaded.scenario, names) } : loaded;
+      return selectInLoaded(sweep.scenario(complete, seed), names);
     },
+  };
+}
+
+function selectInLoaded(loaded: LoadResult, names: readonly string[]): LoadResult {
+  if (!loaded.ok) return loaded;
+  const { scenario, withNodes } = loaded;
+  return {
+    ok: true,
+    scenario: selectProtocols(scenario, names),
+    ...(withNodes && { withNodes: (supplied) => selectInLoaded(withNodes(supplied), names) }),
   };
 }
 

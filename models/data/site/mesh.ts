@@ -7,6 +7,8 @@ export interface MeshPosition {
   readonly y: number;
   readonly isGeographic: boolean;
   readonly heightM: number | undefined;
+  /** If one position of a file has a floor, all have. */
+  readonly floor?: number;
 }
 
 /** A gateway collects readings, a relay forwards messages, a leaf does neither. */

@@ -37,7 +37,7 @@ export interface NamedTable<Column extends string> {
 
 const HASH_LINES = /^[^\S\r\n]*#.*$/gmu;
 
-const SEPARATORS: readonly Separator[] = [",", ";", "\t", "|"];
+const SEPARATORS: readonly Separator[] = [",", ";", "\t", "|", " "];
 
 /** Lines allowed above the header, such as a title or "sep=;". Our choice. */
 const MAX_PREAMBLE = 30;
@@ -148,10 +148,12 @@ function findHeader<Column extends string>(
 ): Header<Column> | undefined {
   let best: Header<Column> | undefined;
   for (const separator of SEPARATORS) {
+    // Headings and titles contain spaces, so these separate only a table that has no other separator.
+    if (separator === " " && count(best?.columns ?? []) > 1) break;
     let linesSeen = 0;
     forEachRecord([text], separator, file, (headings, line) => {
       const matched = matchColumns(headings, aliases);
-      if (count(matched) > count(best?.columns ?? []))
+      if (count(matched) > Math.max(count(best?.columns ?? []), separator === " " ? 1 : 0))
         best = { separator, line, columns: matched, headings, hasPreamble: linesSeen > 0 };
       return ++linesSeen <= MAX_PREAMBLE;
     });

@@ -23,7 +23,7 @@ export interface NamedPosition extends MeshPosition {
   readonly role?: string;
 }
 
-type Column = "name" | "latitude" | "longitude" | "height" | "x" | "y";
+type Column = "name" | "latitude" | "longitude" | "height" | "floor" | "x" | "y";
 
 /** Metres per unit. */
 export const LENGTH_UNITS: { readonly [unit: string]: number } = {
@@ -40,6 +40,12 @@ const UNIT_IN_HEADING = /(?:[([]\s*|[_ ])(m|km|cm|mm|ft|feet|deg|°)(?:rees?)?\s
 const withUnits = (...names: readonly string[]) =>
   ["", "deg", ...Object.keys(LENGTH_UNITS)].flatMap((unit) => names.map((name) => name + unit));
 
+/** "x", "posX", "x_coordinate". */
+const axisHeadings = (axis: string) => [
+  axis,
+  ...["pos", "position", "coord", "coordinate", "loc", "location"].flatMap((word) => [word + axis, axis + word]),
+];
+
 /** Headings used by mesh maps, Meshtastic tools and spreadsheets. Our collection. */
 export const POSITION_ALIASES: ColumnAliases<Column> = {
   name: [
@@ -49,11 +55,26 @@ export const POSITION_ALIASES: ColumnAliases<Column> = {
   ],
   latitude: ["latitude", "lat", "breite", "breitengrad", "latitud"],
   longitude: ["longitude", "lon", "lng", "long", "länge", "längengrad", "longitud"],
-  height: withUnits("altitude", "alt", "elevation", "height", "z", "höhe"),
-  x: withUnits("x"),
-  y: withUnits("y"),
+  height: withUnits("altitude", "alt", "elevation", "height", ...axisHeadings("z"), "höhe"),
+  floor: [
+    /^(floor|storey|story)(id|no|nr|number|level)?$/u,
+    "etage",
+    "étage",
+    "stockwerk",
+    "geschoss",
+    "piso",
+    "planta",
+  ],
+  x: withUnits(...axisHeadings("x")),
+  y: withUnits(...axisHeadings("y")),
 };
-const EXPECTED = "columns named name, latitude and longitude (or name, x and y in m), or GeoJSON with named points";
+const ROLE_HEADINGS = ["role", "noderole", "devicerole"];
+/** Spreadsheets add such a row below a table. */
+const SUMMARY_ROW = /^((grand )?totals?|sum|summe|gesamt|average):?$/iu;
+/** Our choice: above the highest building, so that a room's number is noticed. */
+const FLOORS_MAX = 200;
+
+const EXPECTED = "columns named latitude and longitude, or x and y in m, or GeoJSON with named points";
 
 /**
  * Parses positions from CSV or GeoJSON.
@@ -62,15 +83,23 @@ const EXPECTED = "columns named name, latitude and longitude (or name, x and y i
  */
 export function parsePositions(text: string, path: string, notes: string[] = []): readonly NamedPosition[] {
   const positions = /^\uFEFF?\s*\{/u.test(text) ? fromGeoJson(text, path, notes) : fromTable(text, path, notes);
+  const unfloored =
+    positions.some(({ floor }) => floor !== undefined) && positions.find(({ floor }) => floor === undefined);
+  if (unfloored)
+    throw new SettingError({
+      path: "path",
+      found: `no floor for ${quoted(unfloored.name)} (${path}, ${unfloored.where})`,
+      expected: "a floor for every node, since others have one",
+    });
   if (positions.length > 0) return positions;
   throw new SettingError({ path: "path", found: `no position in ${path}`, expected: "a position for each node" });
 }
 
-/** Whether a table has name and position columns. */
+/** Whether a table has position columns, and names or nothing else. Beside other columns, unnamed x and y are a sensor's axes. */
 export function hasPositions(text: string): boolean {
-  const columns = namedColumns(text, POSITION_ALIASES);
+  const columns = namedColumns(text, { ...POSITION_ALIASES, role: ROLE_HEADINGS });
   const has = (...names: readonly Column[]) => names.every((name) => columns.has(name));
-  return has("name", "latitude", "longitude") || has("name", "x", "y");
+  return (has("latitude", "longitude") || has("x", "y")) && (has("name") || !columns.has(undefined));
 }
 
 /** Whether a table has no columns besides names and positions. */
@@ -83,7 +112,7 @@ function fromTable(text: string, path: string, notes: string[]): readonly NamedP
   const table = readNamedTable(text, path, POSITION_ALIASES);
   const columns = table?.columns ?? new Map<Column, string>();
   const isGeographic = columns.has("latitude") && columns.has("longitude");
-  if (table === undefined || !columns.has("name") || !(isGeographic || (columns.has("x") && columns.has("y")))) {
+  if (table === undefined || !(isGeographic || (columns.has("x") && columns.has("y")))) {
     const present =
       columns.size === 0 ? "none of the required columns" : `only the columns ${[...columns.keys()].join(", ")}`;
     throw new SettingError({
@@ -99,10 +128,15 @@ function fromTable(text: string, path: string, notes: string[]): readonly NamedP
   const converted = [xColumn, yColumn, "height" as const].filter((column) => factorOf(column) !== 1);
   if (converted.length > 0) notes.push(`Converted to metres: ${converted.map((one) => columns.get(one)).join(", ")}.`);
   const unplaced: string[] = [];
-  const [roleHeading] = spareHeadings(table, ["role", "noderole", "devicerole"]);
+  const [roleHeading] = spareHeadings(table, ROLE_HEADINGS);
   const roles = roleHeading === undefined ? [] : cellsUnder(table, roleHeading);
+  let numbered = 0;
   const positions = table.rows.flatMap(({ line, cells }, row) => {
     const where = `line ${line}`;
+    if (row === table.rows.length - 1 && SUMMARY_ROW.test(cells.name)) {
+      notes.push(`The last row, ${quoted(cells.name)}, is read as a summary and not as a node.`);
+      return [];
+    }
     // Many lists include nodes without a GPS fix.
     if (isGap(cells[xColumn]) && isGap(cells[yColumn])) {
       if (cells.name !== "") unplaced.push(cells.name);
@@ -117,15 +151,21 @@ function fromTable(text: string, path: string, notes: string[]): readonly NamedP
         expected: isGeographic ? "decimal degrees such as 48.137" : "metres such as 120.5",
       });
     };
-    if (cells.name === "")
-      throw new SettingError({ path: "path", found: `no name (${path}, ${where})`, expected: EXPECTED });
+    const name = columns.has("name") ? cells.name : `node-${++numbered}`;
+    if (name === "")
+      throw new SettingError({ path: "path", found: `no name (${path}, ${where})`, expected: "a name in each row" });
     const heightM = isGap(cells.height) ? undefined : read("height");
-    const role = roles[row];
-    return [
-      { name: cells.name, where, x: read(xColumn), y: read(yColumn), isGeographic, heightM, ...(role && { role }) },
-    ];
+    const optional = { ...(roles[row] && { role: roles[row] }), ...readFloor(cells.floor, `${path}, ${where}`) };
+    return [{ name, where, x: read(xColumn), y: read(yColumn), isGeographic, heightM, ...optional }];
   });
   notes.push(...table.notes, ...rowNumberNotes(table), ...unplacedNotes(unplaced));
+  const spare = table.headings.filter((one) => one.trim() !== "" && ![...columns.values(), roleHeading].includes(one));
+  if (!columns.has("name"))
+    notes.push(
+      `No column has names, so the rows are node-1 to node-${numbered}.${spare.length > 0 ? ` If ${shortList(spare.map(quoted))} names them, call that column name.` : ""}`,
+    );
+  const [level] = columns.has("floor") ? [] : spareHeadings(table, [/^(level|lvl|deck)$|floor|storey/u]);
+  if (level !== undefined) notes.push(`${quoted(level)} is not used. If it gives the floors, call that column floor.`);
   const unit = unitOf("x") ?? unitOf("y") ?? /[°m]$/u.exec(table.rows[0]?.cells.x ?? "")?.[0];
   if (isGeographic || (unit === undefined ? !looksLikeDegrees(positions) : unit in LENGTH_UNITS)) return positions;
   if (unit === undefined)
@@ -135,10 +175,23 @@ function fromTable(text: string, path: string, notes: string[]): readonly NamedP
   return positions.map((position) => ({ ...position, isGeographic: true }));
 }
 
+/** @throws SettingError unless the cell is empty or a whole number */
+function readFloor(cell: string, where: string): { readonly floor?: number } {
+  if (isGap(cell)) return {};
+  const floor = parseDecimal(cell.replace("\u2212", "-"), true);
+  if (Number.isInteger(floor) && Math.abs(floor) <= FLOORS_MAX) return { floor };
+  throw new SettingError({
+    path: "path",
+    found: `floor ${quoted(cell)} (${where})`,
+    expected: `a whole number up to ${FLOORS_MAX}, such as 0 for the ground floor and -1 for the basement`,
+  });
+}
+
 /** Links may refer to nodes by number, so row numbers stay their names even if the table suggests otherwise. */
 function rowNumberNotes(table: NamedTable<Column>): readonly string[] {
   const [other] = spareHeadings(table, [...POSITION_ALIASES.name, "t", /^time/u]);
-  if (other === undefined || !countsRows(table.rows.map(({ cells }) => cells.name))) return [];
+  if (other === undefined || !table.columns.has("name") || !countsRows(table.rows.map(({ cells }) => cells.name)))
+    return [];
   const heading = quoted(table.columns.get("name")!);
   return [
     `Each row is a node named by ${heading}, and ${quoted(other)} is not used. If ${heading} only numbers the rows, remove it.`,
@@ -176,7 +229,8 @@ function fromGeoJson(text: string, path: string, notes: string[]): readonly Name
     }
     const heightM = typeof z === "number" ? z : undefined;
     const role = typeof properties?.role === "string" ? properties.role : undefined;
-    return [{ name: String(name), where, x, y, isGeographic: true, heightM, ...(role && { role }) }];
+    const floor = readFloor(String(properties?.floor ?? ""), `${path}, ${where}`);
+    return [{ name: String(name), where, x, y, isGeographic: true, heightM, ...(role && { role }), ...floor }];
   });
   const others = features.length - points.length;
   if (others > 0) notes.push(`Features that are not points are left out (${others}).`);

@@ -30,6 +30,8 @@ export interface MovingChannel {
   readonly shadowingDb: number;
   readonly asymmetryDb: number;
   readonly correlationM: number;
+  /** Each node's floor, which tracks never leave, and the loss for each floor between two nodes. */
+  readonly floors?: { readonly ofNode: readonly number[]; readonly lossDb: number } | undefined;
 }
 
 /** Builds the rows at time 0, with {@link RadioRows.follow}. Links between standing nodes have the field's path loss. */
@@ -48,15 +50,22 @@ function placeInCells(positions: readonly Position[], { key, names, correlationM
 }
 
 function initialPathLoss({ pathLoss, positions }: PositionedField, channel: MovingChannel): PathLoss {
-  const { movement, gainsDb, shadowingDb, asymmetryDb } = channel;
+  const { movement, gainsDb, shadowingDb, asymmetryDb, floors } = channel;
   const { words } = placeInCells(positions, channel);
   const [commonDb, ownDb] = [shadowingDb, asymmetryDb / 2].map((db) => logNormalGains(db).map(toDecibel));
   const lossDb = (from: number, to: number, distanceM: number) => {
     if ((movement.tracks[from] ?? movement.tracks[to]) === undefined) return pathLoss.lossDb(from, to, distanceM);
     const fadeDb = commonDb[shadowingIndex(words[from], words[to])] + ownDb[asymmetryIndex(words[from], words[to])];
-    return pathLoss.meanLossDb(distanceM) - fadeDb - (gainsDb[from] + gainsDb[to]);
+    const floorsDb = floors === undefined ? 0 : floors.lossDb * Math.abs(floors.ofNode[from] - floors.ofNode[to]);
+    return pathLoss.meanLossDb(distanceM) + floorsDb - fadeDb - (gainsDb[from] + gainsDb[to]);
   };
   return { ...pathLoss, lossDb };
+}
+
+function tabulateFloors({ ofNode, lossDb }: NonNullable<MovingChannel["floors"]>) {
+  const sorted = Int32Array.from(ofNode).sort();
+  const gains = Float64Array.from({ length: sorted.at(-1)! - sorted[0] + 1 }, (_, i) => fromDecibel(-lossDb * i));
+  return { ofNode: Int32Array.from(ofNode), gains };
 }
 
 /** Path gains are tabulated by the exponent and first 8 fraction bits of the squared distance: within 0.1 % of the distance. */
@@ -94,6 +103,8 @@ class MovingRows {
   private readonly pathGains: Float32Array;
   /** Four values per node: x, y, z, and its units per mW received, which is 0 if it is no receiver. */
   private readonly places: Float64Array;
+  /** Each node's floor, and the gain by the number of floors between two nodes. */
+  private readonly floors: { readonly ofNode: Int32Array; readonly gains: Float64Array } | undefined;
   private readonly transmitMw: Float64Array;
   /** By node: the time steps of its position (`Infinity` if it stands) and of its row. */
   private readonly placeSteps: Float64Array;
@@ -128,6 +139,7 @@ class MovingRows {
     this.asymmetry = channel.asymmetryDb === 0 ? undefined : logNormalGains(channel.asymmetryDb / 2);
     const unitsPerMw = (node: number) =>
       (isReceiver?.[node] ?? 1) * NOISE_UNITS * fromDecibel(gainsDb[node] - field.noiseDbm[node]);
+    this.floors = channel.floors && tabulateFloors(channel.floors);
     this.places = Float64Array.from(field.positions.flatMap(({ x, y, z = 0 }, node) => [x, y, z, unitsPerMw(node)]));
     this.transmitMw = Float64Array.from(gainsDb, (db, node) =>
       fromDecibel(db + (field.ownPowersDbm?.get(node) ?? field.transmitPowerDbm)),
@@ -195,6 +207,7 @@ class MovingRows {
     const { places, placeSteps, pathGains, shadowing, asymmetry, fixedUnits, foundNodes, foundUnits, leastUnits } =
       this;
     const { words } = this.cells;
+    const { floors } = this;
     const x = places[4 * transmitter];
     const y = places[4 * transmitter + 1];
     const z = places[4 * transmitter + 2];
@@ -215,6 +228,7 @@ class MovingRows {
         const pathGain = pathGains[squareBits[0] >> TABLE_SHIFT];
         units = transmitMw * pathGain * places[4 * node + 3] * shadowing[shadowingIndex(word, words[node])];
         if (asymmetry !== undefined) units *= asymmetry[asymmetryIndex(word, words[node])];
+        if (floors !== undefined) units *= floors.gains[Math.abs(floors.ofNode[node] - floors.ofNode[transmitter])];
       }
       foundNodes[count] = node;
       foundUnits[count] = units;

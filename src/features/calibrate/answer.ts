@@ -42,6 +42,7 @@ export function calibrationAnswer({ radio, channel, checks, diagnostics }: Calib
     [
       row("Path loss at 1 m", pathLoss?.referenceLossDb, " dB", intervals.referenceLossDb),
       row("Exponent", pathLoss?.exponent, "", intervals.exponent),
+      row("Loss per floor", pathLoss?.floorLossDb, " dB", intervals.floorLossDb),
       row("Shadowing", pathLoss?.shadowingDb, " dB", intervals.shadowingDb),
       row("Fading per frame", fadingDb || undefined, " dB", intervals.fadingDb),
       row("Loss at any level", loss, " %", intervals.loss, 100),

@@ -34,6 +34,11 @@ function dispersionOf(bursts: MeasuredLink["samples"], delivery: number): number
   return Math.max(1, squares / (delivery * (1 - delivery) * (bursts.length - 1)));
 }
 
+/** The field of a channel that gives the site its floors, if it has any. */
+export function floorsOf({ measurements: { floorHeightM } }: TestSite): Pick<FittedChannel, "floorHeightM"> {
+  return floorHeightM === undefined ? {} : { floorHeightM };
+}
+
 /** Fits a channel to these links, each of which has samples. */
 export function fitChannel(links: readonly MeasuredLink[], site: TestSite): FittedChannel {
   // In large tables most links have the same few counts and levels. Those share one array, and are fitted once.
@@ -54,10 +59,16 @@ export function fitChannel(links: readonly MeasuredLink[], site: TestSite): Fitt
   const omitsLinks = kind === "link-table" && diagnostics.some(({ code }) => code === "assumed");
   const cutOff = omitsLinks ? cutOffOf(totals, first, shared, hasLosses) : undefined;
   const names = new Set(links.map(({ from, to }) => `${from}\n${to}`));
-  const placed = links.flatMap(({ from, to, distanceM }, i) => {
+  const placed = links.flatMap(({ from, to, distanceM, floors }, i) => {
     if (distanceM === undefined) return [];
     const estimate = first[i].censored === 1 ? (cutOff ?? first[i]) : first[i];
-    return { ...estimate, distanceM, budgetDb: totals[i][0].budgetDb, weight: names.has(`${to}\n${from}`) ? 0.5 : 1 };
+    return {
+      ...estimate,
+      distanceM,
+      floors,
+      budgetDb: totals[i][0].budgetDb,
+      weight: names.has(`${to}\n${from}`) ? 0.5 : 1,
+    };
   });
   const lacksScale = signal === undefined && shared.fadingDb === 0;
   const usable =
@@ -65,8 +76,13 @@ export function fitChannel(links: readonly MeasuredLink[], site: TestSite): Fitt
   const regression = fitPathLoss(usable, freeSpaceDb + shared.offsetDb, lacksScale ? widthDb : undefined);
   const { pathLoss, fadingDb = shared.fadingDb } = regression ?? {};
   const fitted = (lacksScale ? estimatesWith({ ...shared, fadingDb }) : first).map((one, i) => {
-    const { from, to, distanceM } = links[i];
-    return { from, to, pathLossDb: expectedLossDb({ ...one, distanceM }, pathLoss), deviationDb: one.deviationDb };
+    const { from, to, distanceM, floors } = links[i];
+    return {
+      from,
+      to,
+      pathLossDb: expectedLossDb({ ...one, distanceM, floors }, pathLoss),
+      deviationDb: one.deviationDb,
+    };
   });
   const intervals = { ...shared.intervals, ...regression?.intervals };
   if (pathLoss && intervals.referenceLossDb && intervals.offsetDb) {
@@ -74,7 +90,7 @@ export function fitChannel(links: readonly MeasuredLink[], site: TestSite): Fitt
     const margins = [intervals.referenceLossDb, intervals.offsetDb].map(({ low, high }) => (high - low) / 2);
     intervals.referenceLossDb = around(pathLoss.referenceLossDb, Math.hypot(...margins));
   }
-  return { ...shared, fadingDb, pathLoss, intervals, links: fitted };
+  return { ...shared, fadingDb, pathLoss, intervals, links: fitted, ...floorsOf(site) };
 }
 
 /** Own choices: the reserve, in deviations, at which 90 % of the frames arrive; and enough such links for a regression. */

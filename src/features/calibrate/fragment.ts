@@ -15,6 +15,8 @@ export interface FittedLink {
 export interface FittedChannel extends SharedFit {
   /** `undefined` without positions, or if too few links determine it. */
   readonly pathLoss?: PathLossFit | undefined;
+  /** Present if the positions are on floors. */
+  readonly floorHeightM?: number;
   readonly links: readonly FittedLink[];
 }
 
@@ -35,14 +37,22 @@ export function linkTable(links: readonly FittedLink[]): string {
  * The scenario sections that describe a channel.
  * @param isPlaced whether nodes have positions; if not, the table is the topology
  */
-export function channelSections({ pathLoss, fadingDb, loss }: FittedChannel, tableFile: string, isPlaced: boolean) {
+export function channelSections(
+  { pathLoss, fadingDb, loss, floorHeightM }: FittedChannel,
+  tableFile: string,
+  isPlaced: boolean,
+) {
+  const floors = isPlaced && floorHeightM !== undefined && { floorHeight: `${floorHeightM} m` };
   const channel = {
+    ...(floors && { pathLoss: floors }),
     ...(pathLoss && {
       pathLoss: {
         kind: "log-distance",
         referenceLoss: `${rounded(pathLoss.referenceLossDb)} dB`,
         exponent: rounded(pathLoss.exponent),
         shadowing: `${rounded(pathLoss.shadowingDb)} dB`,
+        ...floors,
+        ...(pathLoss.floorLossDb !== undefined && { floorLoss: `${rounded(pathLoss.floorLossDb)} dB` }),
       },
     }),
     fading: rounded(fadingDb) > 0 ? { kind: "log-normal", deviation: `${rounded(fadingDb)} dB` } : "none",

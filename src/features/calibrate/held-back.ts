@@ -1,6 +1,6 @@
 /** Checks a calibration: fits one half of the measurements, and simulates the other. */
 import { meanOf, medianOf, sumOf } from "../../run/statistics/averages.ts";
-import { fitChannel, totalsOf } from "./channel-fit.ts";
+import { fitChannel, floorsOf, totalsOf } from "./channel-fit.ts";
 import type { FittedChannel } from "./fragment.ts";
 import { simulateLinkTest } from "./link-test.ts";
 import type { MeasuredLink } from "./measurements.ts";
@@ -93,7 +93,7 @@ function uncalibrated(site: TestSite, links: readonly MeasuredLink[]): FittedCha
     const meanDb = levels === 0 ? 0 : sumOf(totals.map((one) => one.levels * one.meanDb)) / levels;
     return { from: link.from, to: link.to, pathLossDb: isHeard(link) ? meanDb : Number.POSITIVE_INFINITY };
   });
-  return { offsetDb: 0, fadingDb: 0, loss: 0, links: constant };
+  return { offsetDb: 0, fadingDb: 0, loss: 0, links: constant, ...floorsOf(site) };
 }
 
 function simulate(

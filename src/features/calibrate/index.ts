@@ -1,7 +1,9 @@
 /** Calibrates a channel from measured links, and states its error on held-back data. */
+
 import { stringify } from "yaml";
 import { type Diagnostic, type DiagnosticCode, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { InputError, inputErrorLines, QuestionError } from "../../run/input-error.ts";
+import { parseQuantity } from "../../scenario/quantity.ts";
 import { fitChannel, totalsOf } from "./channel-fit.ts";
 import { channelSections, type FittedChannel, linkTable } from "./fragment.ts";
 import { type CalibrationCheck, checkCalibration } from "./held-back.ts";
@@ -46,11 +48,26 @@ const WEAK_SHARE = 0.01;
  */
 export function calibrate(file: string, options: CalibrateOptions = {}): Calibration {
   try {
-    return calibrateMeasurements(readMeasurements(file, options.places), options);
+    const { height = [], set = [] } = Object.groupBy(options.set ?? [], (one) =>
+      one.split("=")[0].trim() === FLOOR_HEIGHT ? "height" : "set",
+    );
+    const floorHeightM = height.length === 0 ? undefined : parseFloorHeightM(height.at(-1)!, options);
+    return calibrateMeasurements(readMeasurements(file, options.places, floorHeightM), { ...options, set });
   } catch (error) {
     const lines = inputErrorLines(error);
     throw lines === undefined ? error : new QuestionError(lines.join("\n"), { cause: error });
   }
+}
+
+const FLOOR_HEIGHT = "channel.pathLoss.floorHeight";
+
+/** @throws {InputError} unless the assignment gives a length, and there are positions */
+function parseFloorHeightM(assignment: string, { places }: CalibrateOptions): number {
+  const parsed = parseQuantity("length", assignment.slice(assignment.indexOf("=") + 1).trim());
+  if (!parsed.ok || parsed.value < 1)
+    throw new InputError(`${FLOOR_HEIGHT} must be a length of at least 1 m, such as 3.5 m.`);
+  if (places === undefined) throw new InputError(`${FLOOR_HEIGHT} needs the nodes' heights.`, "Add --places.");
+  return parsed.value;
 }
 
 /** {@link calibrate} for measurements that have been read. */

@@ -1,7 +1,8 @@
 /** Reads the measurements that a channel is calibrated from. */
 
 import { diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
-import { readNodePositions } from "../../../models/placement/file-placement.ts";
+import { readPlacedSite } from "../../../models/placement/file-placement.ts";
+import { floorOf } from "../../../models/placement/floors.ts";
 import { distanceM, type Position } from "../../../models/placement/placement.ts";
 import { importers } from "../../addons/assembled.ts";
 import { byDistance } from "../../input/links/link-distances.ts";
@@ -14,11 +15,15 @@ import { openLog } from "../../platform/node/open-log.ts";
 export interface MeasuredLink extends SampledLink {
   /** `undefined` unless both ends have a position, or the file states it. */
   readonly distanceM: number | undefined;
+  /** The floors between its ends, if the positions are on floors. */
+  readonly floors?: number | undefined;
 }
 
 export interface Measurements extends LinkLog<MeasuredLink> {
   /** In metres, by node name; empty without a file of positions. */
   readonly positions: ReadonlyMap<string, Position>;
+  /** The height of a storey, if they are on floors. */
+  readonly floorHeightM?: number | undefined;
   /** Whether a sender moved, so that the links are its stops and describe no network. */
   readonly isRangeTest?: boolean;
 }
@@ -27,14 +32,18 @@ export interface Measurements extends LinkLog<MeasuredLink> {
  * Reads a link table, a K7 trace or a LoRaWAN uplink log, packed or not.
  * @throws SettingError if a file is unreadable or invalid, or no link has both ends among the positions
  */
-export function readMeasurements(file: string, positionsFile?: string): Measurements {
+export function readMeasurements(file: string, positionsFile?: string, statedFloorHeightM?: number): Measurements {
   const log = parseLinkLog(readText(file, "measurements"), file, importers?.linkLog ?? refuseLinkLog);
-  const positions: Measurements["positions"] =
-    positionsFile === undefined ? new Map() : readNodePositions(readText(positionsFile, "positions"), positionsFile);
+  const site =
+    positionsFile === undefined
+      ? undefined
+      : readPlacedSite(readText(positionsFile, "positions"), positionsFile, statedFloorHeightM);
+  const { positions = new Map<string, Position>(), floorHeightM = statedFloorHeightM } = site ?? {};
   const links = log.links.flatMap((link) => {
     if (positionsFile === undefined) return byDistance(link);
     const [from, to] = [positions.get(link.from), positions.get(link.to)];
-    return { ...link, distanceM: from && to && distanceM(from, to) };
+    const floors = from && to && floorHeightM && Math.abs(floorOf(from, floorHeightM) - floorOf(to, floorHeightM));
+    return { ...link, distanceM: from && to && distanceM(from, to), floors };
   });
   const unplaced = links.flatMap(({ from, to }) => [from, to]).filter((name) => positionsFile && !positions.has(name));
   const diagnostics = warningAbout("left-out", "Without a position, and so not used for path loss", unplaced);
@@ -45,6 +54,7 @@ export function readMeasurements(file: string, positionsFile?: string): Measurem
       ...log,
       links,
       positions,
+      floorHeightM,
       isRangeTest: links.length > log.links.length,
       diagnostics: [...log.diagnostics, ...clippedLinks(log), ...diagnostics],
     };

@@ -45,7 +45,8 @@ const FRAME_BYTES = 20;
 export function createTestSite(measurements: Measurements, set: readonly string[]): TestSite {
   const given = new Map(set.map((one) => [one.split("=")[0].trim(), one.slice(one.indexOf("=") + 1).trim()]));
   const other = [...given.keys()].find((path) => !path.startsWith("radio.") && path !== "nodes.board");
-  if (other !== undefined) throw new InputError(`${other} cannot be set here.`, "Set radio.* or nodes.board.");
+  if (other !== undefined)
+    throw new InputError(`${other} cannot be set here.`, "Set radio.*, nodes.board or channel.pathLoss.floorHeight.");
   const isLora = measurements.isLora || measurements.kind === "lorawan" || measurements.signal === "snr";
   const kind = given.get("radio.kind") ?? (isLora ? "lora" : "ieee802154");
   if (!Object.hasOwn(SETUPS, kind))

@@ -1,5 +1,5 @@
 /** One run's results for each node or hop count, as a table, as CSV and as a figure. */
-import { type Answer, type Cell, createAnswer, type Table } from "../../../reports/answer/answer.ts";
+import { type Answer, type Cell, createAnswer, type Table, textColumn } from "../../../reports/answer/answer.ts";
 import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import { groupRowIndices } from "../../../reports/charts/chart-values.ts";
 import { shortenLabels } from "../../../reports/charts/short-labels.ts";
@@ -31,6 +31,8 @@ interface NodePoint {
   readonly node: string;
   /** NaN without a route. */
   readonly hops: number;
+  /** That of the first node; NaN without floors. */
+  readonly floor: number;
   readonly nodes: number;
   readonly values: { readonly [metric: string]: NodeSummary | undefined };
 }
@@ -64,6 +66,7 @@ export function buildNodePlot({ result, tables, sweep }: NodeSource, by: NodePlo
       line,
       node: nodes.node[own[0]],
       hops: nodes.hopsToGateway[own[0]],
+      floor: nodes.floor[own[0]],
       nodes: own.length,
       values: Object.fromEntries(metrics.map((path) => [path, summariseNodes(nodes, own, path)])),
     }));
@@ -84,6 +87,9 @@ const METRIC_NOTES: { readonly [metric: string]: string | undefined } = {
   [LIFETIME]: "A node has no lifetime if it is mains-powered, was kept down by a fault, or never runs out.",
 };
 
+const showsFloors = ({ by, points }: Pick<NodePlot, "by" | "points">): boolean =>
+  by === "node" && points.some(({ floor }) => !Number.isNaN(floor));
+
 /** A table with a group of rows for each protocol. */
 export function nodeAnswer({ name, by, run, sweep, columns, points }: NodePlot): Answer {
   const isSingle = columns.length === 1;
@@ -91,11 +97,13 @@ export function nodeAnswer({ name, by, run, sweep, columns, points }: NodePlot):
   const shown = columns.flatMap((column) => statistics.map((statistic) => ({ ...column, statistic })));
   const cell = (value = Number.NaN, perBase = 1): Cell => (Number.isNaN(value) ? null : { value: value * perBase });
   const metrics = columns.map(({ metric }) => metric);
+  const hasFloors = showsFloors({ by, points });
   const table: Table = {
     id: name,
     caption: `Results${isSingle ? ` for ${columnTitle(columns[0])}` : ""} by ${by === "node" ? by : HOPS_TITLE}`,
     labelTitle: by,
     columns: [
+      ...(hasFloors ? [textColumn("floor")] : []),
       { title: by === "node" ? "hops" : "nodes", unit: "" },
       ...shown.map(({ title, unit, statistic }) => ({ title: statistic === "mean" ? title : statistic, unit })),
     ],
@@ -103,9 +111,10 @@ export function nodeAnswer({ name, by, run, sweep, columns, points }: NodePlot):
       Map.groupBy(points, ({ line }) => line),
       ([heading, own]) => ({
         heading,
-        rows: own.map(({ node, hops, nodes, values }) => ({
+        rows: own.map(({ node, hops, floor, nodes, values }) => ({
           label: by === "node" ? printable(node) : Number.isNaN(hops) ? "no route" : String(hops),
           cells: [
+            ...(hasFloors ? [String(floor)] : []),
             cell(by === "node" ? hops : nodes),
             ...shown.map(({ metric, statistic, perBase }) => cell(values[metric]?.[statistic], perBase)),
           ],
@@ -140,6 +149,7 @@ export function nodeCsv({ by, columns, points }: NodePlot): CsvTable {
       ? { ...fields("protocol", "node", "hops", "metric"), value: ({ mean }) => mean }
       : fields("protocol", "hops", "metric", "mean", "min", "max", "n")),
     unit: ({ metric }) => describeMetric(metric).unit,
+    ...(showsFloors({ by, points }) && fields("floor")),
   });
 }
 

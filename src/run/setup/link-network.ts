@@ -25,6 +25,8 @@ export interface NetworkPlan {
   readonly medium: MediumSpec;
   /** Each vertex's position; `undefined` with a topology. */
   readonly positions: readonly Position[] | undefined;
+  /** The height of a storey, if the site has floors. */
+  readonly floorHeightM?: number | undefined;
   readonly movement?: Movement | undefined;
   readonly diagnostics: readonly Diagnostic[];
   /** How a file or a topology gives the strength of radio links; absent if positions alone decide it. */

@@ -3,8 +3,9 @@
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { RadioRemedies } from "../../../models/base/radio-remedies.ts";
 import { deriveKey, setupStream, streamKey } from "../../../models/base/random.ts";
-import { pathLosses } from "../../../models/channel/path-loss.ts";
+import { DEFAULT_FLOOR_LOSS_DB, pathLosses } from "../../../models/channel/path-loss.ts";
 import type { QualityKind } from "../../../models/data/site/link-quality.ts";
+import { floorOf } from "../../../models/placement/floors.ts";
 import { boundingBox } from "../../../models/placement/placement.ts";
 import { placements } from "../../../models/placement/placements.ts";
 import type { Graph } from "../../../models/topology/topology.ts";
@@ -31,7 +32,7 @@ export interface PlacementOptions {
   readonly placement: { readonly kind: keyof typeof placements } | undefined;
   readonly trackFiles?: readonly AssignedTracks[];
   /** A path loss model's kind together with its settings. */
-  readonly pathLoss: { readonly kind: keyof typeof pathLosses };
+  readonly pathLoss: { readonly kind: keyof typeof pathLosses; readonly floorHeight?: number | undefined };
 }
 
 /** Advice on unreachable nodes, and the setting responsible. */
@@ -93,18 +94,29 @@ export function placeNodes({ seed, names, gateways, placement, text, ...options 
     ...names.map((name) => ({ name, isGateway: false })),
     ...gatewayNames.map((name) => ({ name, isGateway: true })),
   ];
-  const context = { count: names.length, gateways, names, gatewayNames, text, random: setupStream(seed, "placement") };
+  const context = {
+    count: names.length,
+    gateways,
+    names,
+    gatewayNames,
+    text,
+    random: setupStream(seed, "placement"),
+    floorHeightM: options.pathLoss.floorHeight,
+  };
   const placed = withSetupErrors(["nodes", "placement"], () =>
     placement
       ? placements[placement.kind].build(placement as never, context)
       : placeOnTracks(options.trackFiles!, names, gatewayNames),
   );
+  const positions = [...placed.nodes, ...placed.gateways];
+  const floorHeightM = placed.floorHeightM ?? options.pathLoss.floorHeight;
+  const floors = floorHeightM === undefined ? undefined : positions.map((one) => floorOf(one, floorHeightM));
   const shadowingKey = streamKey(seed, "shadowing");
   const pathLoss = pathLosses[options.pathLoss.kind].build(options.pathLoss as never, {
     nodeKeys: vertices.map(({ name }) => deriveKey(shadowingKey, name)),
+    floors,
   });
-  const positions = [...placed.nodes, ...placed.gateways];
-  return { vertices, positions, pathLoss, area: placed.area ?? boundingBox(positions) };
+  return { vertices, positions, pathLoss, floors, floorHeightM, area: placed.area ?? boundingBox(positions) };
 }
 
 /**
@@ -141,6 +153,25 @@ export function checkReachability(
   return [
     diagnose("unreachable-nodes", text, { path: path.join("."), values: { nodes: unreachable, total: sensing } }),
   ];
+}
+
+/** States the floors of a site, or warns that the settings for them have no effect. */
+export function floorDiagnostics(
+  { floors, floorHeightM }: Pick<ReturnType<typeof placeNodes>, "floors" | "floorHeightM">,
+  floorLossDb: number,
+): readonly Diagnostic[] {
+  const count = new Set(floors).size;
+  if (count > 1) {
+    const text = `The nodes are on ${count} floors of ${floorHeightM} m, and each floor between two nodes costs ${floorLossDb} dB (channel.pathLoss.floorHeight and floorLoss).`;
+    return [diagnose("site-reading", text, { path: "channel.pathLoss.floorLoss", values: { floors: count } })];
+  }
+  if (count === 0 && floorLossDb === DEFAULT_FLOOR_LOSS_DB) return [];
+  const [key, reason] =
+    count === 0
+      ? ["floorLoss", "there are no floors: set floorHeight, or give the file of positions a column floor"]
+      : ["floorHeight", "all nodes are on one floor: give them heights, as a column z or as points [x, y, z]"];
+  const path = `channel.pathLoss.${key}`;
+  return [diagnose("no-effect", `${path} has no effect, since ${reason}.`, { path })];
 }
 
 const { exponent: usualExponent } = pathLosses["log-distance"].parameters;

@@ -24,7 +24,13 @@ import {
 import { buildMovement, findMobility, type MovementSettings, movementAssumptions } from "./movement.ts";
 import { assignGroups, findRelays, groupPowerDbm, hasRoleGroups, ownPowersDbm } from "./node-groups.ts";
 import type { UnreachableAdvice } from "./node-placement.ts";
-import { checkReachability, type PlacementOptions, placementAdvice, placeNodes } from "./node-placement.ts";
+import {
+  checkReachability,
+  floorDiagnostics,
+  type PlacementOptions,
+  placementAdvice,
+  placeNodes,
+} from "./node-placement.ts";
 import { assignRoles, type RoleSettings, withRelayAdvice, withRoles } from "./node-roles.ts";
 import { RecentRows } from "./recent-rows.ts";
 import { SetupError, withSetupErrors } from "./setup-error.ts";
@@ -129,7 +135,7 @@ function checkLinksStand(graph: MeasuredGraph, { vertices }: PlacedNodes, { trac
 }
 
 function planPlaced(settings: PlacedSettings, placed: PlacedNodes, movement?: Movement): NetworkPlan {
-  const { vertices, positions, pathLoss } = placed;
+  const { vertices, positions, pathLoss, floors, floorHeightM } = placed;
   const { radio, channel, text } = settings;
   const links = channel?.links && { ...channel.links, ...readChannelLinks(channel.links.file, text, vertices) };
   const fading = buildFading(settings, vertices, links?.graph);
@@ -143,6 +149,7 @@ function planPlaced(settings: PlacedSettings, placed: PlacedNodes, movement?: Mo
     key: streamKey(settings.seed, "shadowing"),
     shadowingDb: channel!.pathLoss.shadowing,
     asymmetryDb: channel!.pathLoss.asymmetry,
+    floors: floors && { ofNode: floors, lossDb: channel!.pathLoss.floorLoss },
     correlationM: channel!.correlationDistance ?? CORRELATION_DISTANCE_M,
   };
   const powersIn = (graph: MeasuredGraph) =>
@@ -165,7 +172,7 @@ function planPlaced(settings: PlacedSettings, placed: PlacedNodes, movement?: Mo
       // Links of moving nodes also depend on their tracks, and each run recomputes them anyway.
       const rows = moving
         ? buildMovingRows(field, moving)
-        : recentRows.get(field, [settings.seed, settings.pathLoss, names, gainsDb, measuredDb]);
+        : recentRows.get(field, [settings.seed, settings.pathLoss, names, gainsDb, measuredDb, floors]);
       return withResidualLoss(rows, edges, radios);
     };
   };
@@ -182,7 +189,9 @@ function planPlaced(settings: PlacedSettings, placed: PlacedNodes, movement?: Mo
   const standing = new Set(names.filter((_, node) => movement?.tracks[node] === undefined));
   const losesRange = nodesNamedBy(site, "former-range").some((name) => standing.has(name));
   const holds = (one: Diagnostic) => (one.code === "former-range" ? losesRange : !isAboutReach(one));
-  const plan = moving ? { ...site, diagnostics: site.diagnostics.filter(holds) } : site;
+  const ofFloors = channel === undefined ? [] : floorDiagnostics(placed, channel.pathLoss.floorLoss);
+  const diagnostics = [...ofFloors, ...(moving ? site.diagnostics.filter(holds) : site.diagnostics)];
+  const plan = { ...site, floorHeightM, diagnostics };
   if (links === undefined || powers === undefined) return plan;
   const asMeasured = `The links in channel.links have their measured strength${powers.followsPower ? "" : ", regardless of radio.txPower"}; path loss serves the others.`;
   return {

@@ -7,6 +7,7 @@ import { shortList } from "../../../models/data/table/name-text.ts";
 import { readPlacedNodeNames } from "../../../models/placement/file-placement.ts";
 import { file, readTopologyNodeNames } from "../../../models/topology/file-topology.ts";
 import { largestComponent } from "../../../models/topology/graph.ts";
+import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { defaultGatewayNames, placeGateways } from "./gateways.ts";
 import { requireNode } from "./node-names.ts";
@@ -45,6 +46,42 @@ export function withSiteNotes<T>({ diagnostics = [] }: SiteNames, build: () => T
   }
 }
 
+/** What a site's files state besides links and positions. */
+interface SiteHeaders {
+  readonly links: MeshHeader;
+  readonly positions: MeshHeader;
+  /** The nodes that either marks as gateways. */
+  readonly gateways: readonly string[];
+}
+
+/**
+ * Reads the headers of the topology's and the placement's files.
+ * @throws SetupError if a file is unusable
+ */
+export function readSiteHeaders({ nodes, topology }: Settings, text: (path: string) => string): SiteHeaders {
+  const read = (
+    source: Settings["topology"] | Settings["nodes"]["placement"],
+    part: "links" | "positions",
+  ): MeshHeader =>
+    source?.kind !== "file"
+      ? {}
+      : (parseMeshHeader(text(source.path)) ??
+        meshHeader(parseMeshTable(text(source.path), source.path, { [part]: true })));
+  const links = withSetupErrors(["topology"], () => read(topology, "links"));
+  const positions = withSetupErrors(["nodes", "placement"], () => read(nodes.placement, "positions"));
+  return { links, positions, gateways: [...new Set([...(links.gateways ?? []), ...(positions.gateways ?? [])])] };
+}
+
+/** The nodes that the files put on mains power. The routers of Thread and Zigbee are, and their end devices never relay. */
+export function poweredByFiles(
+  { links, positions }: SiteHeaders,
+  { radio }: Settings,
+): { readonly mains: readonly string[]; readonly othersRelay: boolean } {
+  const othersRelay = !findRadio(radio.kind)?.hasChildren;
+  const key = othersRelay ? "mains" : "routers";
+  return { mains: [...new Set([...(links[key] ?? []), ...(positions[key] ?? [])])], othersRelay };
+}
+
 /**
  * Reads the names.
  * @param ownNames the names that the sensing nodes already have, if any, which the file must then match
@@ -59,13 +96,8 @@ export function readSiteNames(
   const [linksPath, positionsPath] = [topology, nodes.placement].map((one) =>
     one?.kind === "file" ? one.path : undefined,
   );
-  const read = (path: string | undefined, part: "links" | "positions"): MeshHeader =>
-    path === undefined
-      ? {}
-      : (parseMeshHeader(text(path)) ?? meshHeader(parseMeshTable(text(path), path, { [part]: true })));
-  const links = withSetupErrors(["topology"], () => read(linksPath, "links"));
-  const positions = withSetupErrors(["nodes", "placement"], () => read(positionsPath, "positions"));
-  const marked = [...new Set([...(links.gateways ?? []), ...(positions.gateways ?? [])])];
+  const headers = readSiteHeaders(settings, text);
+  const { links, positions, gateways: marked } = headers;
   const sensing = new Set(ownNames);
   const eligible = marked.filter((name) => !sensing.has(name));
   const site = chooseNames(settings, text, ownNames !== undefined, eligible);
@@ -78,6 +110,9 @@ export function readSiteNames(
       diagnose("site-reading", `${positionsPath}: ${note}`, { path: "nodes.placement.path" }),
     ),
   ];
+  const sensingNames = new Set(site.names);
+  const powered = poweredByFiles(headers, settings).mains.filter((name) => sensingNames.has(name));
+  if (powered.length > 0) diagnostics.push(mainsNote((linksPath ?? positionsPath)!, powered, nodes.mains));
   const demoted = marked.filter((name) => sensing.has(name) || site.names?.includes(name));
   if (demoted.length > 0)
     diagnostics.push(
@@ -114,6 +149,19 @@ export function readSiteNames(
       );
   }
   return { ...site, diagnostics };
+}
+
+/** Says which of the nodes that a file puts on mains power are simulated so. */
+function mainsNote(file: string, powered: readonly string[], mains: Settings["nodes"]["mains"]): Diagnostic {
+  const listed = new Set(typeof mains === "object" ? mains : []);
+  const [used, unused] = [true, false].map((is) => powered.filter((name) => listed.has(name) === is));
+  const sentences = [
+    ...(used.length > 0 ? [`Mains-powered, as the file states (nodes.mains): ${shortList(used)}.`] : []),
+    ...(unused.length > 0
+      ? [`Mains-powered in the file, but the scenario's own roles apply: ${shortList(unused)}.`]
+      : []),
+  ];
+  return diagnose("site-reading", `${file}: ${sentences.join(" ")}`, { path: "nodes.mains", values: { nodes: used } });
 }
 
 /** @param marked the nodes that the files mark as gateways */

@@ -106,6 +106,8 @@ export interface BuiltWorld extends Pick<NetworkPlan, "givenLinks"> {
   readonly groups: NamedGroups;
   /** `undefined` with a topology. */
   readonly positions: readonly Position[] | undefined;
+  /** The height of a storey, if the site has floors. */
+  readonly floorHeightM: number | undefined;
   readonly trackFiles: readonly AssignedTracks[];
   readonly diagnostics: readonly Diagnostic[];
   /** Modelling assumptions of the sensor and nodes. */
@@ -217,6 +219,7 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
     audience,
     roles: rolesInGroups(settings.nodes, plan.vertices),
     groups,
+    floorHeightM: plan.floorHeightM,
     positions: plan.positions,
     trackFiles,
     diagnostics: [

@@ -1,6 +1,8 @@
 /** Builds a run's result tables, one protocol at a time. */
+
 import { formatSampleValue } from "../../../models/base/symbolic-samples.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
+import { floorOf } from "../../../models/placement/floors.ts";
 import type { World } from "../../../sim/world.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { EstimateRecord, type RecordedUpdates } from "../estimates/estimate-record.ts";
@@ -179,7 +181,7 @@ export class Tabulation {
     world: World,
     { record, collector, evaluation, lifetimes }: RunObservations,
   ): void {
-    const { positions } = this.built;
+    const { positions, floorHeightM } = this.built;
     const hops = hopsToGateway(world);
     const expected = record.expectedByNode();
     const { byNode } = collector;
@@ -192,6 +194,8 @@ export class Tabulation {
         isGateway,
         xM: positions?.[node].x ?? Number.NaN,
         yM: positions?.[node].y ?? Number.NaN,
+        zM: positions?.[node].z ?? Number.NaN,
+        floor: floorHeightM === undefined ? Number.NaN : floorOf(positions![node], floorHeightM),
         hopsToGateway: hops[node],
         samples: samplesTaken(world, node),
         transmissions: byNode.transmissions[node],

@@ -65,6 +65,8 @@ const nodes = {
   events: optional("integer", "Its ground-truth events, counted per subscriber; undefined where no alarm is defined."),
   missedEvents: optional("integer", "Of these, the ones that a subscriber did not detect."),
   falseAlarms: optional("integer", "Alarms that subscribers raised about it outside every event; undefined as above."),
+  zM: { ...optional("number", "Height; undefined where the placement has none.", "m"), isLater: true },
+  floor: { ...optional("integer", "Floor; undefined where the site has none."), isLater: true },
 } as const satisfies Columns;
 
 /** Per protocol and interval of the run: 200 intervals of equal width; fewer above 5,000 nodes. */

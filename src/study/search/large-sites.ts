@@ -64,7 +64,7 @@ export function cutSite(built: BuiltScenario): SiteParts {
   const taken = [
     leastOf(innerFirst, ({ gateway, nodes }) => -Math.round(sumOf(nodes.map((one) => distanceM(one, gateway))))),
   ];
-  const cell = toPart(taken);
+  const cell = toPart(taken, built);
   if (cell.nodes === whole.nodes) return { whole };
   while (taken.length < 2 || sumOf(taken.map(({ nodes }) => nodes.length)) < NEIGHBOURHOOD_NODES)
     taken.push(
@@ -73,7 +73,7 @@ export function cutSite(built: BuiltScenario): SiteParts {
         (one) => spreadM(one, taken),
       ),
     );
-  return { whole, cell, neighbourhood: taken.length === all.length ? whole : toPart(taken) };
+  return { whole, cell, neighbourhood: taken.length === all.length ? whole : toPart(taken, built) };
 }
 
 /** A cut-out places other nodes under the first names, so nothing may depend on a node's name or on the whole layout. */
@@ -96,12 +96,19 @@ function leastOf(cells: readonly Cell[], costOf: (cell: Cell) => number): Cell {
   return cells[costs.indexOf(Math.min(...costs))];
 }
 
-function toPart(cells: readonly Cell[]): SitePart {
-  const toPoint = ({ x, y }: Position) => [x, y].map((one) => `${Number(one.toFixed(2))} m`);
+function toPart(cells: readonly Cell[], { floorHeightM }: BuiltScenario): SitePart {
+  // Heights are rounded less, since that could change a node's floor.
+  const toPoint = ({ x, y, z }: Position) =>
+    [x.toFixed(2), y.toFixed(2), ...(z === undefined ? [] : [z.toFixed(6)])].map((one) => `${Number(one)} m`);
   const nodes = cells.flatMap((cell) => cell.nodes.map(toPoint));
   const placement = { kind: "points", nodes, gateways: cells.map(({ gateway }) => toPoint(gateway)) };
   return {
-    cutOut: { "nodes.count": nodes.length, "nodes.gateways": cells.length, "nodes.placement": toSweptValue(placement) },
+    cutOut: {
+      "nodes.count": nodes.length,
+      "nodes.gateways": cells.length,
+      "nodes.placement": toSweptValue(placement),
+      ...(floorHeightM !== undefined && { "channel.pathLoss.floorHeight": `${floorHeightM} m` }),
+    },
     nodes: nodes.length,
   };
 }

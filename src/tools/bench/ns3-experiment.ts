@@ -28,7 +28,15 @@ export function gridRows(options: Pick<GridOptions, "nodes" | "spacingM" | "cull
     { count: options.nodes, gateways: 0, random: () => 0 },
   );
   const pathLoss = logDistance.build(
-    { exponent: 3, referenceLoss: 46.6777, referenceDistance: 1, shadowing: 0, asymmetry: 0 },
+    {
+      exponent: 3,
+      referenceLoss: 46.6777,
+      referenceDistance: 1,
+      shadowing: 0,
+      asymmetry: 0,
+      floorHeight: undefined,
+      floorLoss: 0,
+    },
     { nodeKeys: [] },
   );
   return buildRowsFromPositions({

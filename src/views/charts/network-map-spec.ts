@@ -23,7 +23,11 @@ const NODE_AREA_MIN_PX2 = 4;
 const LOG_SCALE_RATIO = 20;
 
 export function mapSpec(title: string, data: MapData, shadings: readonly NodeValues[]) {
-  const box = boundingBox(data.nodes);
+  const corners = data.floors.flatMap(({ x, x2, y2, top }) => [
+    { x, y: y2 },
+    { x: x2, y: top },
+  ]);
+  const box = boundingBox([...data.nodes, ...corners]);
   const { x, y } = squareAxes(data, box);
   const isMany = data.nodes.length > NUMBERED_MAX;
   const areaPerNodePx2 = `${(box.width * box.height) / data.nodes.length} / pow(${unitsPerPx(box)}, 2)`;
@@ -36,7 +40,7 @@ export function mapSpec(title: string, data: MapData, shadings: readonly NodeVal
   // Columns take a third of the space of rows.
   const fields = ["node", "x", "y", "hops", "isGateway"] as const;
   const columns = Object.fromEntries(fields.map((field) => [field, nodes.map((node) => node[field])]));
-  const heightMax = nodes.length > LARGE_NODES ? LARGE_HEIGHT_MAX : HEIGHT_MAX;
+  const heightMax = nodes.length > LARGE_NODES || data.floors.length > 0 ? LARGE_HEIGHT_MAX : HEIGHT_MAX;
   const linkLayer = (links: MapData["routes"], mark: object) => {
     const column = (end: 0 | 1, axis: "x" | "y") => links.map((ends) => nodes[ends[end]]![axis]);
     return {
@@ -46,6 +50,19 @@ export function mapSpec(title: string, data: MapData, shadings: readonly NodeVal
       encoding: { x, y, x2: { field: "x2" }, y2: { field: "y2" } },
     };
   };
+  const panels = [
+    {
+      data: { values: data.floors },
+      mark: { type: "rect", fill: null, stroke: SOFT_INK, strokeOpacity: 0.5, tooltip: null },
+      encoding: { x, y, x2: { field: "x2" }, y2: { field: "y2" } },
+    },
+    {
+      data: { values: data.floors },
+      transform: [{ calculate: "'floor ' + datum.floor", as: "label" }],
+      mark: { type: "text", align: "left", baseline: "bottom", dy: -2, color: INK, tooltip: null },
+      encoding: { x, y, text: { field: "label", type: "nominal" } },
+    },
+  ];
   const hopCounts = {
     data: { values: nodes.filter(({ hops, isGateway }) => hops !== null && !isGateway) },
     mark: { type: "text", fontSize: 10, fontWeight: "bold", color: "#16181d", tooltip: null },
@@ -71,6 +88,7 @@ export function mapSpec(title: string, data: MapData, shadings: readonly NodeVal
     ),
     params: [selectParam("protocol", "protocol ", protocols), { name: "nodes", value: columns }],
     layer: [
+      ...(data.floors.length > 0 ? panels : []),
       linkLayer(data.others, { strokeWidth: 0.75, strokeOpacity: 0.2 }),
       linkLayer(data.routes, isMany ? { strokeWidth: 1, strokeOpacity: 0.3 } : { strokeWidth: 2, strokeOpacity: 0.75 }),
       {
@@ -147,7 +165,7 @@ function tooltipFields({ shade }: MapData) {
   return [...fields, { field: "shade", type: "quantitative", format, title: shade.title }];
 }
 
-function boundingBox(nodes: readonly MapNode[]) {
+function boundingBox(nodes: readonly Pick<MapNode, "x" | "y">[]) {
   const range = (values: readonly number[]) => {
     const min = values.reduce((a, b) => Math.min(a, b));
     const max = values.reduce((a, b) => Math.max(a, b));
@@ -167,7 +185,7 @@ function unitsPerPx({ width, height }: BoundingBox): string {
 }
 
 /** Axes with equal scale at any chart width. */
-function squareAxes({ hasPositions }: MapData, box: BoundingBox) {
+function squareAxes({ hasPositions, floors }: MapData, box: BoundingBox) {
   const { centreX, centreY } = box;
   const perPx = unitsPerPx(box);
   const encoding = (field: string, centre: number, length: string, tickPx: number) => ({
@@ -179,9 +197,10 @@ function squareAxes({ hasPositions }: MapData, box: BoundingBox) {
       nice: false,
       domain: ["-", "+"].map((sign) => ({ expr: `${centre} ${sign} ${perPx} * ${length} / 2` })),
     },
-    axis: hasPositions
-      ? { grid: false, tickCount: { expr: `max(2, floor(${length} / ${tickPx}))` }, format: ",~f" }
-      : null,
+    axis:
+      hasPositions && floors.length === 0
+        ? { grid: false, tickCount: { expr: `max(2, floor(${length} / ${tickPx}))` }, format: ",~f" }
+        : null,
   });
   return { x: encoding("x", centreX, "width", 80), y: encoding("y", centreY, "height", 60) };
 }

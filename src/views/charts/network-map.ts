@@ -43,10 +43,11 @@ function sentenceOf(...clauses: readonly (string | false)[]): string {
   return text && `${text[0].toUpperCase()}${text.slice(1)}.`;
 }
 
-function describeMarks({ nodes, routes, others, hasHopCounts }: MapData, sample: string | undefined): string {
+function describeMarks({ nodes, routes, others, hasHopCounts, floors }: MapData, sample: string | undefined): string {
   const gateways = nodes.filter(({ isGateway }) => isGateway).length;
   const routeLines = others.length > 0 ? "thick lines" : "lines";
   return sentenceOf(
+    floors.length > 0 && `each frame is a floor, and is ${count(Math.round(floors[0].x2 - floors[0].x))} m wide`,
     sample === undefined
       ? "each circle is a node"
       : `the circles are ${sample}, even by index, so gaps are not dead nodes`,

@@ -145,6 +145,7 @@ function meshAnswer(mesh: MeshSummary): Answer {
     nodes: formatNames(nodes),
     position: placed === nodes.length ? "known for all" : placed === 0 ? "not known" : `known for ${count(placed)}`,
     extent: mesh.extentM?.map((spanM) => `${formatFigure(spanM)} m`).join(" × ") ?? "",
+    floors: formatNames(mesh.floors?.map(String) ?? []),
     links: links === 0 ? "not known" : `${count(links)}, by ${QUALITY_LABELS[quality ?? ""] ?? "no quality"}${scope}`,
     gateway: formatNames(roles.gateway) || "not named (gatewayNodes names one)",
     relays: formatNames(roles.relay),

@@ -21,6 +21,8 @@ export interface MeshSummary {
   readonly placed: number;
   /** Width and height of the field; `null` without positions. */
   readonly extentM: readonly [x: number, y: number] | null;
+  /** The floors that the file names, in ascending order; absent if it names none. */
+  readonly floors?: readonly number[];
   /** Number of node pairs with a link in either direction. */
   readonly links: number;
   /** Set if only this node's neighbours are known. */
@@ -54,9 +56,11 @@ export function summarizeMesh({ kind, ...mesh }: ParsedMesh, file: string): Mesh
     const sorted = Float64Array.from(positions, (position) => position[axis]).sort();
     return sorted.at(-1)! - sorted[0]!;
   };
+  const floors = [...new Set(meshPositions.flatMap(({ floor }) => floor ?? []))].sort((a, b) => a - b);
   return {
     ...{ file, kind, nodes: names, placed: meshPositions.length },
     extentM: meshPositions.length === 0 ? null : [span("x"), span("y")],
+    ...(floors.length > 0 && { floors }),
     roles: { gateway: withRole("gateway"), relay: withRole("relay"), leaf: withRole("leaf") },
     links: graph.neighbours.reduce((sum, adjacent) => sum + adjacent.length, 0) / 2,
     quality: links.find(({ quality }) => quality !== undefined)?.quality?.kind ?? null,

@@ -85,7 +85,6 @@ export function renderMeshScenario(plan: MeshPlan, options: MeshScenarioOptions)
     "",
     `nodes: ${toSweptValue({
       ...equipmentSettings(plan),
-      ...(gateways.length > 1 && { gateways: gateways.length }),
       ...(isPlaced && { placement: hasLinks ? placement : { ...placement, ...gatewayNodes } }),
     })}`,
     `battery: ${toSweptValue(plan.battery)}`,
@@ -106,18 +105,15 @@ export function renderMeshScenario(plan: MeshPlan, options: MeshScenarioOptions)
   return `${lines.join("\n")}\n`;
 }
 
-/** Board and mains settings from the mesh file. */
+/** The boards of the mesh file. The file itself supplies its mains-powered nodes; a Thread mesh without routers gets those that it needs. */
 function equipmentSettings({ system, gateways, nodes }: MeshPlan): object {
   const sensing = nodes.filter(({ name }) => !gateways.includes(name));
   const groups = Map.groupBy(sensing, (node) => meshNodeBoard(system, node));
   const [mostCommon, ...others] = [...groups].toSorted(([, a], [, b]) => b.length - a.length);
-  const mains = sensing.filter((node) => (system === "thread" ? node.role === "relay" : node.isOnMains === true));
-  const hasMains = mains.length > 0;
   return {
     board: mostCommon?.[0] ?? DEFAULT_BOARDS[system],
     ...(others.length > 0 && { groups: others.map(([board, own]) => ({ who: namesOf(own), board })) }),
-    ...(hasMains && { mains: namesOf(mains), ...(system !== "thread" && { relays: "all" }) }),
-    ...(!hasMains && system === "thread" && { mains: "relays" }),
+    ...(system === "thread" && !sensing.some(({ role }) => role === "relay") && { mains: "relays" }),
   };
 }
 

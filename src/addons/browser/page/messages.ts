@@ -179,6 +179,10 @@ export interface SiteNode {
   /** Metres; unitless layout coordinates for topologies defined by links. */
   readonly x: number;
   readonly y: number;
+  /** The height in metres, which the plan view does not show. */
+  readonly z?: number | undefined;
+  /** The height of a storey, if the site has floors. */
+  readonly floorHeightM?: number | undefined;
 }
 
 /** The most influential settings, for sliders and switches. */

@@ -19,7 +19,7 @@ export interface WhatIfState {
 }
 
 /** In metres. */
-export type NodePosition = Pick<SiteNode, "role" | "x" | "y">;
+export type NodePosition = Pick<SiteNode, "role" | "x" | "y" | "z" | "floorHeightM">;
 
 /** Returns the state without changes. */
 export function baselineState(spec: RunSpec, adjustable: AdjustableSettings): WhatIfState {
@@ -153,14 +153,17 @@ function positionOverrides({ placed, adjustable, brought = [] }: WhatIfState): r
   if (placed === undefined) return brought;
   const [left, low] = [Math.min(...placed.map(({ x }) => x)), Math.min(...placed.map(({ y }) => y))];
   const formatMetres = (metres: number) => `${Math.round(metres * CM_PER_M) / CM_PER_M}m`;
+  // Heights are rounded less, since that could change a node's floor.
+  const formatHeight = (z: number | undefined) => (z === undefined ? "" : `,${Number(z.toFixed(6))}m`);
   const listOf = (some: readonly NodePosition[]) =>
-    `[${some.map(({ x, y }) => `[${formatMetres(x - left)},${formatMetres(y - low)}]`).join(",")}]`;
+    `[${some.map(({ x, y, z }) => `[${formatMetres(x - left)},${formatMetres(y - low)}${formatHeight(z)}]`).join(",")}]`;
   const gateways = placed.filter(({ role }) => role === "gateway");
   const nodes = placed.filter(({ role }) => role !== "gateway");
   return [
     // The count came from a file that is no longer read.
     ...(adjustable.nodes === null ? [`nodes.count=${nodes.length}`] : []),
     `nodes.gateways=${gateways.length}`,
+    ...(placed[0].floorHeightM === undefined ? [] : [`channel.pathLoss.floorHeight=${placed[0].floorHeightM}m`]),
     `${PLACEMENT_PREFIX}{kind: points,nodes: ${listOf(nodes)},gateways: ${listOf(gateways)}}`,
   ];
 }

@@ -29,8 +29,19 @@ export function buildSiteLayout(built: BuiltScenario): SiteLayout {
   const nodes = world.nodes.map(({ name, isGateway, isLeaf, battery, board }, node): SiteNode => {
     const role = isGateway ? "gateway" : isLeaf === true ? "leaf" : hasLeaves ? "relay" : "node";
     const { x, y } = coordinates[node]!;
+    const z = positions?.[node].z;
+    const height = z !== undefined && { z, floorHeightM: built.floorHeightM };
     const machine = writes && CATALOGUE_BOARDS.has(board) && { machine: board.name };
-    return { name, ...machine, role, isOnMains: battery === undefined, listens: dutyCycleMode(medium, node), x, y };
+    return {
+      name,
+      ...machine,
+      role,
+      isOnMains: battery === undefined,
+      listens: dutyCycleMode(medium, node),
+      x,
+      y,
+      ...height,
+    };
   });
   const firstAlarmUs = new AlarmTracker(built).firstUs;
   const log = buildLogTime(built);

@@ -51,7 +51,8 @@ describe.each(SWEEPS)("$name of $version", ({ version, unpack }) => {
   it("is reported with the means of its stored values", async () => {
     const folder = unpack();
     await expectCompleteReport(folder, version);
-    const stored = csvRows(readFileSync(`${folder}.csv`, "utf8"));
+    // That table has the grid, without the fresh seeds that confirm a choice.
+    const stored = csvRows(readFileSync(`${folder}.csv`, "utf8")).filter(({ seed }) => !seed.includes("/fresh-"));
     const means = Object.values(Object.groupBy(stored, ({ cell, protocol }) => `${cell} ${protocol}`)).map(
       (seeds) => seeds.reduce((sum, { bytesOnAir }) => sum + Number(bytesOnAir), 0) / seeds.length,
     );

@@ -52,10 +52,10 @@ describe("the errors that results quote", () => {
   });
 });
 
-it("three published nodes spend 2.3 to 4.4 times a bare board's charge per report", () => {
+it("three published nodes spend 2.3 to 4.4 times a bare board's charge per report, and 1.03 times with a load", () => {
   const reports = publishedModels.find(({ name }) => name === "leaves")!.rows.filter(({ unit }) => unit === "µC");
   expect(reports.map(({ published, ours }) => Number(published) / ours())).toEqual(
-    [2.35, 3.35, 4.36].map((ratio) => expect.closeTo(ratio, 1)),
+    [2.35, 3.35, 4.36, 1.03].map((ratio) => expect.closeTo(ratio, 1)),
   );
 });
 

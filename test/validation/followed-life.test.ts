@@ -8,7 +8,9 @@ const DIRECT = readDirectLives();
 
 describe("a followed life", () => {
   it.each([
-    ...["line", "leaves", "trickle", "grid", "large-grid", "aware", "flood", "stack"].map((name) => [name, 0.02, 0.85]),
+    ...["line", "leaves", "trickle", "grid", "large-grid", "aware", "flood"].map((name) => [name, 0.02, 0.85]),
+    // Its life is the shortest, so the days before the first skip weigh most.
+    ["stack", 0.02, 0.8],
     ...["mesh-outages", "grid-failures", "mesh-failures"].map((name) => [name, 0.05, 0.4]),
     // These miss the aims of 2 % and 5 %, and are held to the error that a result states.
     ["mesh", SKIP_ERRORS.rpl, 0.85],

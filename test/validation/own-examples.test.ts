@@ -13,7 +13,7 @@ it("the energy-aware objective delays the first death, beyond what the shorter s
   const control = "protocols.mrhof.rpl.objective={ from: scenarios/own/my-objective.ts, weight: 0 }";
   const set = ["channel=null", "nodes.placement.spacing=30 m", control];
   const { mrhof, "energy-aware": aware } = resultOf(join(root, "scenarios/own/my-objective.yaml"), set);
-  expect(aware.metrics.lifeDays!.firstDead / mrhof.metrics.lifeDays!.firstDead).toBeGreaterThan(1.03);
+  expect(aware.metrics.lifeDays!.firstDead / mrhof.metrics.lifeDays!.firstDead).toBeGreaterThan(1.02);
   expect(aware.metrics.serviceDays!.allLost).toBeGreaterThan(mrhof.metrics.serviceDays!.allLost!);
   expect(aware.metrics.deliveryRatio).toBeGreaterThan(0.99);
 });

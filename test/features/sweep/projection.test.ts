@@ -59,7 +59,7 @@ describe.each(["service lifetime", "lifeDays.lastDead"])("the objective %s", (by
   });
 
   it("does not let a protocol win because only its network died within the run", async () => {
-    const result = await sweep({ ...line, duration: "200 min", verdict: { by } });
+    const result = await sweep({ ...line, duration: "120 min", verdict: { by } });
     expect(warnings(result).filter(({ code }) => code === "life-not-observed")).toMatchObject([
       { protocol: "send-all" },
     ]);

@@ -163,9 +163,9 @@ describe("a tuned sweep", () => {
 
   it("searches on the projection without rare faults, and confirms on a followed life with them", async () => {
     const faults =
-      "faults=[{ who: gateways, every: 10 d, for: 1 h }, { kind: jammed, who: all, every: 1 h, for: 1 s }]";
+      "faults=[{ who: gateways, every: 1 d, for: 1 h }, { kind: jammed, who: all, every: 1 h, for: 1 s }]";
     // Hourly faults allow no skips, so the battery is small.
-    const battery = "battery={ kind: linear, capacity: 3 mAh }";
+    const battery = "battery={ kind: linear, capacity: 0.5 mAh }";
     const set = ["lifetime=followed", "verdict.by=service lifetime", battery, faults].flatMap((one) => ["--set", one]);
     const { study, diagnostics } = await swept("followed", ...set, "--seeds", "1", "--only", "mqtt-sn");
     expect(study.search.searches[0]).toMatchObject({
@@ -173,10 +173,10 @@ describe("a tuned sweep", () => {
       metric: "lifeDays.firstDead",
       faultsLeftOut: [0],
     });
-    expect(study.arms[0].worlds[0].serviceDays.tenthLost).toBeGreaterThan(10);
+    expect(study.arms[0].worlds[0].serviceDays.tenthLost).toBeGreaterThan(1);
     expect(codesOf(diagnostics)).toContain("faults-not-tuned");
     expect(parse(tunedText("followed")).faults).toHaveLength(2);
-  }, 360_000);
+  });
 
   it("holds a filter that no limit bounds, with a warning", async () => {
     const result = await swept("unbounded", "--set", "verdict.require=[p90 latency <= 2 s]", "--only", "mqtt-sn");

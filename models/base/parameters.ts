@@ -60,6 +60,8 @@ export interface Quantity extends ParameterBase {
   readonly isTimeScale?: boolean;
   /** Marks the gap between events or messages, or their probability. The usual condition with more events scales it. */
   readonly setsEventRate?: boolean;
+  /** Marks a time since the start of the run. `tune` then confirms its choices on the scenario's own times. */
+  readonly isInstant?: boolean;
   readonly default?: string;
   readonly minimum?: number;
   readonly exclusiveMinimum?: number;

@@ -25,25 +25,28 @@ export const validate = Command.make(
     const {
       isValid,
       scenario,
-      canSearch,
+      canSweep,
       notes = [],
       ...result
     } = runBlocking(() => validateScenario(file, set, warnEarly, checkSearch));
     const expected =
-      canSearch && !resolved
+      canSweep && !resolved
         ? yield* attempt((signal) => estimateSweepTime({ file, set, seed: undefined }, signal))
         : undefined;
-    if (!json) yield* printToStderr(...notes, ...(expected ? [expected.note] : []));
+    if (!json) yield* printToStderr(...notes, ...(expected ? [expected.note.text] : []));
     if (resolved && scenario !== undefined) {
       const { stringify } = yield* Effect.promise(() => import("yaml"));
       yield* print(stringify(scenario.readable));
     } else
-      yield* printResult(
-        json,
-        expected ? { ...result, data: { ...(result.data as object), expectedTime: expected.time } } : result,
-      );
+      yield* printResult(json, expected ? { ...result, data: withTime(result.data as Validated, expected) } : result);
     if (!isValid) return yield* wrongInput();
   }),
 ).pipe(
   Command.withDescription("Check a scenario, the files it refers to and the cells of its sweep, without running it"),
 );
+
+type Validated = { readonly diagnostics: readonly object[] };
+
+function withTime(data: Validated, { time, note }: { readonly time: object; readonly note: object }): object {
+  return { ...data, diagnostics: [...data.diagnostics, note], expectedTime: time };
+}

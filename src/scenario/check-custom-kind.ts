@@ -71,10 +71,12 @@ function checkParameter(parameter: Parameter, location: string): readonly Invali
     return invalid(".dimension", parameter.dimension, formatAlternatives(DIMENSIONS));
   if (parameter.type === "quantity" && parameter.or !== undefined && !DIMENSIONS.includes(parameter.or))
     return invalid(".or", parameter.or, formatAlternatives(DIMENSIONS));
-  const { isTimeScale = false } = parameter as { readonly isTimeScale?: unknown };
   const isTime = parameter.type === "quantity" && parameter.dimension === "time";
-  if (isTimeScale !== false && !(isTimeScale === true && isTime))
-    return invalid(".isTimeScale", isTimeScale, 'true or false, on a quantity of the dimension "time"');
+  for (const mark of ["isTimeScale", "isInstant"]) {
+    const { [mark]: value = false } = parameter as unknown as { readonly [key: string]: unknown };
+    if (value !== false && !(value === true && isTime))
+      return invalid(`.${mark}`, value, 'true or false, on a quantity of the dimension "time"');
+  }
   const { setsEventRate = false, dimension } = parameter as {
     readonly setsEventRate?: unknown;
     readonly dimension?: unknown;

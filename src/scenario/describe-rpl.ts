@@ -39,8 +39,7 @@ export const rplSetting = setting({
     role: "tuned-listed-as-factor",
     ...TIMER_PRESETS,
     start: 2,
-    site: { rpl: true, moving: false },
-    otherwise: { ...TIMER_PRESETS, site: { rpl: true } },
+    site: { rpl: true },
     source:
       "Imin is a power of two in ms by RFC 6550, 6.7.6; on the nRF52840, Contiki-NG's rpl-timers.c overflows above a Trickle interval of 2^24 ms, and spreads probes and DIS over at most 512 s",
   },
@@ -52,6 +51,7 @@ export const rplSetting = setting({
       tuning: {
         role: "tuned-listed-as-factor",
         values: ["mrhof", "of0"],
+        unordered: true,
         site: { rpl: true },
         source: "Contiki-NG's RPL_CONF_OF_OCP",
       },

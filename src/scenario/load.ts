@@ -246,7 +246,11 @@ function applyOverrides(root: object, overrides: readonly Override[]) {
 }
 
 export function valueAt(root: object, path: SettingPath): unknown {
-  return path.reduce<unknown>((at, key) => (at as { [key: string]: unknown } | null)?.[key], root);
+  // A word such as `off` has no settings, although a string has members such as `search`.
+  return path.reduce<unknown>(
+    (at, key) => (typeof at === "object" ? (at as { [key: string]: unknown } | null)?.[key] : undefined),
+    root,
+  );
 }
 
 function parseText(input: string | Uint8Array, file: string) {

@@ -32,6 +32,11 @@ export const SETUP_CODES = {
     cause: "An interval asks for a billion events or more, or a run needs much of the machine's memory.",
     remedy: "Check the interval's unit, or reduce `duration`, `nodes.count` or `--workers`.",
   },
+  "long-sweep": {
+    level: "note",
+    cause: "By the timing of a few runs, the sweep takes over five minutes of processor time.",
+    remedy: "Use fewer seeds or values, `lifetime: projected`, or `--shard`.",
+  },
   "unreachable-nodes": {
     level: "warning",
     cause: "Some nodes have no path to a gateway.",

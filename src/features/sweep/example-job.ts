@@ -25,7 +25,7 @@ export function keepingFirstRun(
   const isFirstRun = ({ seed, arms: own, shareOf: arms = own }: SweepJob): boolean =>
     seed === plan.seeds[0] && arms.length === names.length && arms.every(({ protocol }, i) => protocol === names[i]);
   return async (job, signal) => {
-    if (!isFirstRun(job)) return run(job, signal);
+    if (job.probe || !isFirstRun(job)) return run(job, signal);
     const results = await run({ ...job, collectsTables: true }, signal);
     if (job.shareOf !== undefined) return results;
     // Tables need more memory, which must not cost the sweep a result.

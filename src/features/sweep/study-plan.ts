@@ -28,6 +28,7 @@ import { assignAxes, axisGroups } from "../../scenario/sweep/protocol-axes.ts";
 import type { SweepDefinition } from "../../scenario/sweep/read-sweep.ts";
 import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
 import type { AddedCell } from "../../study/conclusion/index.ts";
+import type { SweepJob } from "../../study/job.ts";
 import { selectInSweep } from "../../study/protocol-selection.ts";
 import type { RunnablePlan } from "../../study/runner.ts";
 import { computeCacheKeys, type KeyedSettings } from "../../study/store/cache-keys.ts";
@@ -117,10 +118,12 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
   const cellAt = (index: number): Cell => ({ index, parameters: parametersAt(axes, grid.stepsAt(index)) });
   const first = cellAt(0);
   const openFirst = (changes: Parameters) => tryOpen(withChanges(first.parameters, changes));
+  const asSimulated = (one: OpenedScenario): OpenedScenario =>
+    simulatesOutOfRange ? { ...one, scenario: simulatingOutOfRange(one.scenario) } : one;
   const openCell = (cell: Cell, values: Parameters = {}, changes: Parameters = {}, seed?: string): OpenedScenario => {
     const opened = tryOpen(withChanges({ ...cell.parameters, ...values }, changes), seed);
     if (!opened.ok) throw new ScenarioError(opened.problems.map((one) => inCell(one, cell)));
-    return simulatesOutOfRange ? { ...opened, scenario: simulatingOutOfRange(opened.scenario) } : opened;
+    return asSimulated(opened);
   };
   const opened = openCell(first);
   const { scenario, files } = opened;
@@ -162,9 +165,9 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
     open: (parameters, changes, seed) => openCell(findCell(parameters) ?? first, parameters, changes, seed),
     addedCell({ protocol, parameters }, changes = {}) {
       const cell = findCell(parameters);
-      if (cell === undefined || !tryOpen(withChanges({ ...cell.parameters, ...parameters }, changes)).ok)
-        return undefined;
-      const { world, arms } = keysOf(openCell(cell, parameters, changes));
+      const added = cell && tryOpen(withChanges({ ...cell.parameters, ...parameters }, changes));
+      if (!added?.ok) return undefined;
+      const { world, arms } = keysOf(asSimulated(added));
       return { world, arms: arms.filter((arm) => arm.protocol === protocol) };
     },
     *cells(onProgress) {
@@ -178,6 +181,16 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
         }
       }
     },
+  };
+}
+
+/** The job of an added cell on one seed, outside the plan. Its arms are numbered from 0. */
+export function toJob(plan: StudyPlan, { world, arms }: KeyedSettings, seed: string, code: string): SweepJob {
+  const { files, simulatesOutOfRange } = plan;
+  return {
+    ...{ code, seed, worldPlace: 0, world: JSON.stringify(world.settings) },
+    arms: arms.map((arm, id) => ({ ...arm, id, entry: JSON.stringify(arm.entry) })),
+    ...{ directory: files.directory, hashes: files.hashes, simulatesOutOfRange },
   };
 }
 

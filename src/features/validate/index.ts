@@ -30,7 +30,7 @@ export function validateScenario(
   set: readonly string[],
   warnEarly?: (warning: string) => void,
   checkSearch?: SearchCheck,
-): CommandResult & { readonly isValid: boolean; readonly scenario?: Scenario; readonly canSearch?: boolean } {
+): CommandResult & { readonly isValid: boolean; readonly scenario?: Scenario; readonly canSweep?: boolean } {
   const checked = checkScenario({ file, set, seed: undefined }, warnEarly);
   if (!checked.ok) {
     const { problems } = checked;
@@ -67,7 +67,7 @@ export function validateScenario(
   return {
     isValid,
     scenario,
-    canSearch: scenario.tune !== undefined && found.length === 0,
+    canSweep: sweepOnlyKeys(scenario).length > 0 && found.length === 0,
     data: {
       file,
       valid: isValid,

@@ -229,8 +229,8 @@ export function planSite(settings: SiteRadioSettings, links: SiteLinks): Network
   const before = tryWith({ radio: former.settings as RadioChoice });
   if (before === undefined) return strict ?? planRoles(settings, links);
   const plan = strict ?? tryWith({ simulatesOutOfRange: true });
-  // Shorter links can call for relays that the MAC modes rule out. The former default then stays, with the radio's warning.
-  if (plan === undefined) return before;
+  // Shorter links can call for relays that the MAC modes rule out. Unless a value is written, the former default then stays.
+  if (plan === undefined) return Object.hasOwn(settings.radio, former.key) ? planRoles(settings, links) : before;
   const nodes = (["unreachable-nodes", "weak-links"] as const).flatMap((code) => {
     const known = new Set(nodesNamedBy(before, code));
     return nodesNamedBy(plan, code).filter((name) => !known.has(name));

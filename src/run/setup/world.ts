@@ -109,6 +109,8 @@ export interface BuiltWorld extends Pick<NetworkPlan, "givenLinks"> {
   /** The height of a storey, if the site has floors. */
   readonly floorHeightM: number | undefined;
   readonly trackFiles: readonly AssignedTracks[];
+  /** Whether the sensor's series ends by itself. */
+  readonly hasFiniteSeries: boolean;
   readonly diagnostics: readonly Diagnostic[];
   /** Modelling assumptions of the sensor and nodes. */
   readonly assumptions: readonly string[];
@@ -222,6 +224,8 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
     floorHeightM: plan.floorHeightM,
     positions: plan.positions,
     trackFiles,
+    hasFiniteSeries:
+      settings.duration === undefined || (sensor.durationUs !== undefined && sensor.signal === undefined),
     diagnostics: [
       ...(site.diagnostics ?? []),
       ...trackWarnings(trackFiles, plan, settings.nodes, durationUs),

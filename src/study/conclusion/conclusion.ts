@@ -9,6 +9,8 @@
  * (`matching.ts`), which serves as the limit.
  */
 
+import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
+import { diagnosticsOfArms } from "../diagnostics.ts";
 import { isSequentialStudy } from "../estimate.ts";
 import { type AddedRuns, type Arm, armKey, type Parameters, parametersKey, type Study } from "../study.ts";
 import {
@@ -74,6 +76,7 @@ export function concludeStudy(study: Study, options: ConclusionOptions = {}): De
     method: isSequential ? "anytime-valid" : seeds.length < 2 ? "none" : "student",
     alpha: isSequential ? STUDY_ALPHA / byFactors.length : STUDY_ALPHA,
     conditions: study.conditions?.filter(({ isRequired, isWaived }) => isRequired && !isWaived) ?? [],
+    ...(study.search?.keepsTimes && { unsettled: findUnsettledArms(study) }),
     searched: new Set(
       study.search?.searches.flatMap(({ protocol, settings }) => (Object.keys(settings).length > 0 ? protocol : [])),
     ),
@@ -93,6 +96,12 @@ export function concludeStudy(study: Study, options: ConclusionOptions = {}): De
     };
   });
   return { study, rule, matching, isUnconfirmed, groups };
+}
+
+function findUnsettledArms(study: Study): NonNullable<DecisionRule["unsettled"]> {
+  const isLate = ({ code, level }: Diagnostic) => code === "not-settled" && level === "warning";
+  const warnings = study.arms.map((arm) => [arm.id, diagnosticsOfArms(study, [arm]).find(isLate)] as const);
+  return new Map(warnings.flatMap(([id, warning]) => (warning ? [[id, warning]] : [])));
 }
 
 /**

@@ -1,5 +1,6 @@
 /** The one rule that names a winner: each candidate enters at its chosen setting, and the best eligible one is tested against the others. */
 
+import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
 import { ln } from "../../../models/base/maths.ts";
 import { meanOf } from "../../run/statistics/averages.ts";
 import {
@@ -54,6 +55,8 @@ export interface DecisionRule extends TuningRule {
   readonly alpha: number;
   /** The protocols whose settings `tune` chose. */
   readonly searched?: ReadonlySet<string>;
+  /** By arm, the warning that its start-up reaches into written times, which a search would otherwise have lengthened. */
+  readonly unsettled?: ReadonlyMap<string, Diagnostic>;
   /** The conditions that bar the protocols which fail them. */
   readonly conditions?: readonly TestedCondition[];
 }
@@ -164,8 +167,8 @@ export interface PairTest extends Comparison {
   readonly gaps: readonly number[];
   /** The first's objective divided by the second's; `undefined` where differences are tested. */
   readonly ratio: Estimate | undefined;
-  /** Whether the lead is too large for a tie, but below {@link SEARCH_SCATTER}. The outcome is then open. */
-  readonly isWithinScatter: boolean;
+  /** A tie lies within this share, and a winner leads by more. */
+  readonly margin: number;
   /** Estimates the further seeds that would settle it; `undefined` if it is settled or unpredictable. */
   readonly forecastSeeds: () => number | undefined;
 }
@@ -174,9 +177,6 @@ export interface PairTest extends Comparison {
 function hasRatios({ quoted }: DecisionEntry, objective: StudyObjective): boolean {
   return readBySeed(quoted, objective).every((value) => value === undefined || (value > 0 && Number.isFinite(value)));
 }
-
-/** A factor of 1.05 as a share of the larger value, so that a tie lies within 5 % whichever way its ratio is read. */
-const MARGIN_OF_LARGER = EQUIVALENCE_MARGIN / (1 + EQUIVALENCE_MARGIN);
 
 /** Compares two entries on the evaluation seeds. */
 export function testPair(a: DecisionEntry, b: DecisionEntry, { entries, rule, tuning }: Field): PairTest {
@@ -190,23 +190,19 @@ export function testPair(a: DecisionEntry, b: DecisionEntry, { entries, rule, tu
   const share = alphaShare(tuning, ({ chosen }) => [a, b].map(({ arm }) => chosen.get(candidateOf(arm, rule))?.arm));
   // A wrong winner must beat the truly best candidate, and any of the others might.
   const alpha = isSequential ? (rule.alpha * share) / Math.max(1, entries.length - 1) : rule.alpha;
-  const pairRule = { margin: MARGIN_OF_LARGER, alpha, isFixed: !isSequential };
+  const margin = [a, b].some(({ arm }) => rule.searched?.has(arm.protocol)) ? SEARCH_SCATTER : EQUIVALENCE_MARGIN;
+  // As a share of the larger value, so that a tie lies within the margin whichever way its ratio is read.
+  const pairRule = { margin: margin / (1 + margin), alpha, isFixed: !isSequential };
   const ratio = isRatio ? objectiveRatio(a.quoted, b.quoted, objective, method) : undefined;
   // The quoted interval decides, since it is wider than Student's for counted shares.
   const ends = isSequential ? undefined : ratio?.interval && [ratio.interval.low, ratio.interval.high];
   const logs = ends?.map((end) => sign * ln(end));
   const comparison = comparePaired(gaps, pairRule, logs && { low: Math.min(...logs), high: Math.max(...logs) });
-  const lead = Math.abs(comparison.mean);
-  const isWithinScatter =
-    [a, b].some(({ arm }) => rule.searched?.has(arm.protocol)) &&
-    comparison.outcome !== "equal" &&
-    lead > ln(1 + EQUIVALENCE_MARGIN) &&
-    lead < ln(1 + SEARCH_SCATTER);
   const forecastSeeds = () => {
-    const extra = isWithinScatter ? undefined : forecastExtraSeeds(gaps, pairRule);
+    const extra = forecastExtraSeeds(gaps, pairRule);
     return extra ? seedsNeededFor(extra, tuning, [a.arm, b.arm]) : undefined;
   };
-  return { ...comparison, ...(isWithinScatter && { outcome: "open" }), gaps, ratio, isWithinScatter, forecastSeeds };
+  return { ...comparison, gaps, ratio, margin, forecastSeeds };
 }
 
 function objectiveRatio(a: Arm, b: Arm, objective: StudyObjective, method: IntervalMethod): Estimate | undefined {
@@ -225,7 +221,7 @@ function relativeDifferences(first: ValuesBySeed, second: ValuesBySeed): readonl
 
 /**
  * - `winner`: better than every eligible rival by over 5 % (12 % after a search), with paired intervals that exclude equality
- * - `tie`: the interval of the leaders' ratio lies within 5 %
+ * - `tie`: the interval of the leaders' ratio lies within that margin
  * - `none`: no protocol is eligible
  * - `undecided`: otherwise
  */
@@ -253,6 +249,11 @@ export interface DecidedField extends Field, Ruling {
   readonly ratios: ReadonlyMap<DecisionEntry, Estimate | undefined>;
 }
 
+/** The margin within which a field's leaders tie. */
+export function tieMargin({ leaders, leads }: DecidedField): number {
+  return Math.max(EQUIVALENCE_MARGIN, ...leaders.map((entry) => leads.get(entry)!.margin));
+}
+
 /** Tests a field's first entry against the others, once, and decides by those tests. */
 export function decideField(field: Field): DecidedField {
   const { entries, rule } = field;
@@ -265,6 +266,15 @@ export function decideField(field: Field): DecidedField {
       : undefined;
   const ratios = new Map(entries.map((entry) => [entry, toFirst(entry)]));
   return { ...field, ...decide(field, entries, (entry) => leads.get(entry)!), leads, ratios };
+}
+
+/** The warning of an entry that a longer warm-up might let win. RPL's timers cost only energy, so they bar no protocol. */
+export function findUnsettled(
+  { simulated, state }: DecisionEntry,
+  { unsettled }: DecisionRule,
+): Diagnostic | undefined {
+  const warning = unsettled?.get(simulated.id);
+  return state === "out" && warning?.values.reason === "trickle" ? undefined : warning;
 }
 
 /** Decides among some of a field's entries, in the same order. */
@@ -281,6 +291,8 @@ export function decide(
   });
   if (field.isPending || !question.hasObjective) return undecided();
   const [first, ...others] = entries;
+  const unsettled = entries.find((entry) => findUnsettled(entry, field.rule));
+  if (unsettled !== undefined && others.length > 0) return undecided(unsettled);
   if (!isEligible(first)) {
     const mayQualify = ({ state, limits, choice }: DecisionEntry) =>
       state === "doubt" && (isSequential || (choice === undefined && hasMeanBeyond(limits)));

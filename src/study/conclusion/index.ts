@@ -43,9 +43,11 @@ export {
   type DecisionEntry,
   type DecisionRule,
   decideField,
+  findUnsettled,
   isEligible,
   mayLeadByMargin,
   SEARCH_SCATTER,
+  tieMargin,
 } from "./decision.ts";
 export { findDifferences, type SavingCause } from "./differences.ts";
 export { findBeatenArms } from "./elimination.ts";

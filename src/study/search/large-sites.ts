@@ -27,7 +27,7 @@ export interface SitePart {
 export interface Stage extends SitePart {
   /** The number of choosing seeds. */
   readonly seeds: number;
-  /** Whether its runs are so costly that it has few seeds, and ends those with far too many events. */
+  /** Whether its runs are so costly that it has few seeds. */
   readonly isLarge: boolean;
 }
 

@@ -2,10 +2,11 @@
  * A pattern search on ladders, with common random numbers and racing over seeds. It draws no random numbers, and each step follows from
  * complete earlier results, so a repeated search takes the same steps.
  *
- * A trade-off parameter (one with `tradeOff`) improves the objective at the cost of latency or error, as a check interval or a deadband does.
- * On half of the seeds, the search first optimises these, and then all parameters. If a step changes the slack of a constraint, it is tried
- * again with a trade-off parameter adjusted to that slack. On all seeds, the search then adjusts the trade-off parameters until every
- * constraint holds by its margin. The best candidate so far is the leader.
+ * A mode is a parameter whose values have no order. A trade-off parameter (one with `tradeOff`) improves the objective at the cost of latency
+ * or error, as a check interval or a deadband does. On a part of the seeds, the search races the combinations of modes, optimises the
+ * trade-off parameters, and then all parameters. If a step changes the slack of a constraint, it is tried again with a trade-off parameter
+ * adjusted to that slack. On all seeds, the search then adjusts the trade-off parameters until every constraint holds by its margin. The best
+ * candidate so far is the leader.
  */
 
 import { ln, log10 } from "../../../models/base/maths.ts";
@@ -35,15 +36,18 @@ const REPAIR_LOSS_MAX = 0.1;
 const VALUES_PER_DECADE = 20;
 /** One adjustment lowers or raises a trade-off parameter by at most this many values. */
 const [LOWER_MAX, RAISE_MAX] = [8, 4];
-/** A step grows to at most this many values while it has no effect. */
-const PLATEAU_MAX = 8;
-/** The first stride on a ladder is at most this share of its length. */
-const STRIDE_SHARE = 1 / 8;
+/** Before the other parameters are fitted, a combination of modes must gain this much. */
+const MODE_GAIN_MIN = 0.1;
+/** The race of modes has at most this many combinations. Further modes are tried one at a time. */
+const COMBINATIONS_MAX = 48;
 /** A race ends if the paired gain is below `GAIN_MIN` by this many standard errors. */
 const FUTILE_STANDARD_ERRORS = 2;
 /** That test needs this many seeds. A trade-off parameter gets more, since it may act only in the few seeds that need a relay. */
 const [FUTILE_SEEDS, FUTILE_TRADE_OFF_SEEDS] = [3, 6];
-const PASSES_MAX = 4;
+/** A pass over the parameters is repeated if it gained this much, up to this many passes. */
+const [PASS_GAIN_MIN, PASSES_MAX] = [0.03, 4];
+/** Settings are screened on half of the seeds, up to this many, and at least on a quarter. */
+const SCREENING_SEEDS = 6;
 /** The share of the budget after which the search goes on to all seeds. */
 const SCREENING_SHARE = 0.7;
 
@@ -81,7 +85,7 @@ export interface SearchResult {
 
 /** The number of seeds on which settings are screened. */
 export function screeningSeeds(choosingSeeds: number): number {
-  return Math.ceil(choosingSeeds / 2);
+  return Math.max(Math.min(Math.ceil(choosingSeeds / 2), SCREENING_SEEDS), Math.ceil(choosingSeeds / 4));
 }
 
 /** The settings at a point, or at the start. */
@@ -111,13 +115,6 @@ export function searchSettings(problem: SearchProblem): Promise<SearchResult> {
   return new PatternSearch(problem).run();
 }
 
-/** The strides for a ladder, which halve down to 1. On a fine ladder, a step to the next value would gain less than `GAIN_MIN`. */
-function listStrides(valueCount: number): readonly number[] {
-  const strides = [1];
-  for (let stride = 2; stride <= STRIDE_SHARE * valueCount; stride *= 2) strides.unshift(stride);
-  return strides;
-}
-
 /** Whether more seeds are unlikely to show that a candidate gains enough over the leader. Both scores are of the same seeds. */
 function isGainOutOfReach(candidate: Score, leader: Score): boolean {
   const gains = candidate.gainsBySeed.map((gain, seed) => gain - leader.gainsBySeed[seed]);
@@ -131,21 +128,12 @@ export function violationOf({ loads, margins }: Score): number {
   return sumOf(loads.map((usage, constraint) => ln(Math.max(1, usage + margins[constraint]))));
 }
 
-/** Equal gains alone are not enough: lifetimes are equal wherever the shelf life caps them. */
-function isSameResult(one: Score | undefined, other: Score): boolean {
-  return one?.gain === other.gain && one.loads.every((usage, constraint) => usage === other.loads[constraint]);
-}
-
 class PatternSearch {
   readonly #problem: SearchProblem;
   readonly #steps: SearchStep[] = [];
   #leader!: Candidate;
   /** The point of each leader so far. */
   readonly #points: Point[] = [];
-  /** The points that have been tried against a leader on its number of seeds. */
-  #tried = new Set<string>();
-  /** The scores of the points that finished a race. One that repeated the leader's results has the leader's score. */
-  readonly #raced = new Map<string, Score | undefined>();
   #isChoosing = false;
   #isBudgetSpent = false;
 
@@ -158,8 +146,9 @@ class PatternSearch {
     const all = [...parameters.keys()];
     const tradeOffs = all.filter((parameter) => parameters[parameter].tradeOff !== undefined);
     await this.#restart([parameters.map(({ start }) => start)], screeningSeeds(seeds));
-    // The trade-off parameters come first, or the others would use up a constraint's slack for smaller gains.
-    if (!isContinued) await this.#climb(tradeOffs, 4);
+    // A mode can change what all other parameters do, as when it ends a routing storm.
+    if (!isContinued) await this.#raceModes();
+    // The trade-off parameters come next, or the others would use up a constraint's slack for smaller gains.
     await this.#climb(tradeOffs, 2);
     // If the starting mode violates a constraint, its own parameters get a chance first. They no longer apply once another mode leads.
     const ordered = all.filter((parameter) => !parameters[parameter].isUnordered);
@@ -182,7 +171,6 @@ class PatternSearch {
     const screened = this.#leader;
     await this.#repair(tradeOffs);
     await this.#stepBack(screened);
-    await this.#climb(tradeOffs, 2);
     await this.#climb(tradeOffs, 1);
     if (violationOf(this.#leader) > 0) await this.#climb(all, 2);
   }
@@ -229,9 +217,7 @@ class PatternSearch {
 
   /** Gives the lead to the first of some points that is valid on these seeds. Returns whether there is one. */
   async #restart(points: readonly Point[], seeds: number): Promise<boolean> {
-    this.#tried = new Set();
     for (const point of points) {
-      this.#tried.add(this.#keyOf(point));
       const candidate = await this.#measure(point, seeds);
       if (candidate === undefined) continue;
       this.#lead(candidate);
@@ -240,61 +226,105 @@ class PatternSearch {
     return false;
   }
 
-  /** Steps each active parameter for as long as that improves the leader. */
+  /** Lists the distinct combinations of modes, with the other parameters at the leader's values. */
+  #listCombinations(): readonly Point[] {
+    let points = [this.#leader.point];
+    for (const [parameter, { patches, isUnordered }] of this.#problem.parameters.entries()) {
+      if (!isUnordered) continue;
+      const others = points.flatMap((point) => patches.map((_, index) => point.with(parameter, index)));
+      const distinct = Map.groupBy([...points, ...others], (point) => this.#keyOf(point));
+      if (distinct.size <= COMBINATIONS_MAX) points = Array.from(distinct.values(), ([first]) => first);
+    }
+    return points;
+  }
+
+  /** Races the combinations of modes by successive halving, since two modes may pay only together. */
+  async #raceModes(): Promise<void> {
+    const start = this.#leader;
+    let points = this.#listCombinations();
+    for (let seeds = 1; points.length > 0; seeds = Math.min(points.length > 1 ? 2 * seeds : Infinity, start.seeds)) {
+      const { gain } = (await this.#measure(start.point, seeds))!;
+      const rivals: Candidate[] = [];
+      for (const point of points) {
+        const rival = this.#canAfford() && (await this.#measure(point, seeds));
+        if (rival && rival.gain > gain + MODE_GAIN_MIN) rivals.push(rival);
+      }
+      rivals.sort((a, b) => this.#merit(b) - this.#merit(a));
+      if (seeds === start.seeds) {
+        if (this.#wins(rivals.at(0))) this.#lead(rivals[0]);
+        return;
+      }
+      points = rivals.slice(0, Math.ceil(rivals.length / 2)).map(({ point }) => point);
+    }
+  }
+
+  /** Tries each active parameter in turn, and again while that gains enough. */
   async #climb(active: readonly number[], tradeOffStride: number): Promise<void> {
-    const { parameters } = this.#problem;
-    for (let [pass, before] = [0, -1]; pass < PASSES_MAX && before < this.#steps.length; pass++) {
-      before = this.#steps.length;
+    for (let pass = 0; pass < PASSES_MAX; pass++) {
+      const before = this.#merit(this.#leader);
       for (const parameter of active) {
-        const { patches, isUnordered, tradeOff } = parameters[parameter];
+        const { patches, isUnordered, tradeOff } = this.#problem.parameters[parameter];
+        const stride = tradeOff ? tradeOffStride : 1;
         if (isUnordered)
           for (const index of patches.keys()) await this.#attempt(this.#leader.point.with(parameter, index), parameter);
-        else if (tradeOff)
-          for (const by of [tradeOffStride, -tradeOffStride]) while (await this.#stepTradeOff(parameter, by));
-        else
-          for (const by of listStrides(patches.length).flatMap((stride) => [stride, -stride]))
-            while (await this.#attempt(this.#moved(this.#leader.point, parameter, by), parameter));
+        else if (!(await this.#walk(parameter, 1, stride))) await this.#walk(parameter, -1, stride);
       }
+      if (this.#merit(this.#leader) < before + PASS_GAIN_MIN) return;
     }
   }
 
-  /** Steps a trade-off parameter, and further while that changes nothing: a quantised vector makes neighbouring thresholds equal. */
-  async #stepTradeOff(parameter: number, stride: number): Promise<boolean> {
-    for (let by = stride; Math.abs(by) <= PLATEAU_MAX; by += stride) {
-      const point = this.#moved(this.#leader.point, parameter, by);
-      if (await this.#attempt(point, parameter)) return true;
-      if (!isSameResult(this.#raced.get(this.#keyOf(point)), this.#leader)) break;
+  /**
+   * Searches a ladder in one direction. The distance doubles until a value is worse than the leader, and is then bisected, so that neither
+   * a plateau nor a fine ladder ends the walk. Returns whether the leader changed.
+   */
+  async #walk(parameter: number, direction: 1 | -1, stride: number): Promise<boolean> {
+    const before = this.#leader;
+    const origin = before.point[parameter];
+    const room = direction > 0 ? this.#problem.parameters[parameter].patches.length - 1 - origin : origin;
+    for (let [level, worse] = [0, Infinity]; level < room && worse - level > stride; ) {
+      const distance = worse < Infinity ? Math.floor((level + worse) / 2) : Math.min(room, 2 * level || stride);
+      const lead = await this.#attempt(this.#leader.point.with(parameter, origin + direction * distance), parameter);
+      if (lead > -GAIN_MIN) level = distance;
+      else worse = distance;
     }
-    return false;
+    return this.#leader !== before;
   }
 
-  /** Tries a step of one parameter, and then again with the trade-off parameters adjusted. Returns whether it took the lead. */
-  async #attempt(point: Point, parameter: number): Promise<boolean> {
-    const wins = (rival: Candidate | undefined): rival is Candidate =>
-      rival?.seeds === this.#leader.seeds && this.#merit(rival) > this.#merit(this.#leader) + GAIN_MIN;
+  /** A candidate's merit less the leader's. */
+  #leadOf(rival: Candidate | undefined): number {
+    return rival === undefined ? -Infinity : this.#merit(rival) - this.#merit(this.#leader);
+  }
+
+  #wins(rival: Candidate | undefined): boolean {
+    return rival?.seeds === this.#leader.seeds && this.#leadOf(rival) > GAIN_MIN;
+  }
+
+  /** Tries a step of one parameter, and then again with the trade-off parameters adjusted. Returns the better of their leads. */
+  async #attempt(point: Point, parameter: number): Promise<number> {
     const plain = await this.#race(point);
     const isPromising = plain !== undefined && plain.gain > this.#leader.gain - LOSS_MAX;
-    const rival = isPromising && !wins(plain) ? await this.#race(this.#adjustTradeOffs(plain, parameter)) : plain;
-    if (!wins(rival)) return false;
-    this.#lead(rival);
-    return true;
+    const rival = isPromising && !this.#wins(plain) ? await this.#race(this.#adjustTradeOffs(plain, parameter)) : plain;
+    const lead = Math.max(this.#leadOf(plain), this.#leadOf(rival));
+    if (this.#wins(rival)) this.#lead(rival!);
+    return lead;
   }
 
   /**
    * Adds seeds while a candidate can still win. Until it has all, it is estimated as the leader plus their paired difference.
-   * @returns `undefined` for a point that is not new, not valid, or beyond the budget
+   * @returns `undefined` for a point that is the leader's, not valid, or beyond the budget
    */
   async #race(point: Point): Promise<Candidate | undefined> {
     const leader = this.#leader;
-    const key = this.#keyOf(point);
-    if (this.#tried.has(key) || !this.#canAfford()) return undefined;
-    this.#tried.add(key);
+    if (this.#keyOf(point) === this.#keyOf(leader.point) || !this.#canAfford()) return undefined;
     const movesTradeOff = this.#problem.parameters.some(
       ({ tradeOff }, parameter) => tradeOff && point[parameter] !== leader.point[parameter],
     );
     const futileSeeds = movesTradeOff ? FUTILE_TRADE_OFF_SEEDS : FUTILE_SEEDS;
     for (let seeds = Math.ceil(leader.seeds / 4); seeds < leader.seeds; seeds *= 2) {
-      const [own, other] = [await this.#measure(point, seeds), (await this.#measure(leader.point, seeds))!];
+      const other = (await this.#measure(leader.point, seeds))!;
+      // Seeds that do not show the leader's violation cannot show its repair either.
+      if (leader.loads.some((usage, constraint) => usage > 1 && other.loads[constraint] === 0)) continue;
+      const own = await this.#measure(point, seeds);
       if (own === undefined) return undefined;
       const loads = leader.loads.map((usage, constraint) =>
         Math.max(0, usage + own.loads[constraint] - other.loads[constraint]),
@@ -302,14 +332,9 @@ class PatternSearch {
       const estimate = { ...leader, point, seeds, loads, gain: leader.gain + own.gain - other.gain };
       if (this.#merit(estimate) < this.#merit(leader) - TRAIL / seeds) return estimate;
       // A leader that violates a constraint can be beaten without any gain.
-      if (seeds >= futileSeeds && violationOf(leader) === 0 && isGainOutOfReach(own, other)) {
-        if (isSameResult(own, other)) this.#raced.set(key, leader);
-        return estimate;
-      }
+      if (seeds >= futileSeeds && violationOf(leader) === 0 && isGainOutOfReach(own, other)) return estimate;
     }
-    const complete = await this.#measure(point, leader.seeds);
-    this.#raced.set(key, complete);
-    return complete;
+    return this.#measure(point, leader.seeds);
   }
 
   /** The used share, with its margin, of the tightest constraint that a trade-off parameter affects. */
@@ -357,7 +382,7 @@ class PatternSearch {
         ? point.with(parameter, start)
         : this.#moved(point, parameter, Math.sign(start - point[parameter]));
       const rival = await this.#measure(back, seeds);
-      if (rival && this.#merit(rival) > this.#merit(this.#leader) + GAIN_MIN) this.#lead(rival);
+      if (this.#wins(rival)) this.#lead(rival!);
     }
   }
 

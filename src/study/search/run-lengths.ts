@@ -7,11 +7,9 @@ import { parseLimits } from "../../run/expect/parse-verdict.ts";
 import { describeMetric } from "../../run/metrics/registry.ts";
 import { isTotal } from "../../run/metrics/total-metrics.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
-import { faultTimeUs } from "../../run/setup/faults.ts";
 import { medianOf } from "../../run/statistics/averages.ts";
-import { printQuantity } from "../../scenario/quantity.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import type { Parameters } from "../../scenario/sweep/axis.ts";
+import { visitSettings } from "../../scenario/visit-settings.ts";
 import type { Trial } from "./score.ts";
 
 // All constants are our choice.
@@ -38,21 +36,25 @@ export interface SearchLength extends RunLength {
   readonly written: RunLength;
   /** Whether recorded data set the length, so that it cannot change. */
   readonly isRecorded: boolean;
-  /** The times of faults that must follow the end of the warm-up, by the path of their setting. */
-  readonly faultTimesUs: ReadonlyMap<string, number>;
+  /** Whether the question depends on time, so that the confirmation keeps the written length. */
+  readonly keepsTimes: boolean;
 }
 
-/** The length of a search's runs, before a slow start-up lengthens them. */
-export function planSearchLength({ world, audience, trackFiles, context, scenario }: BuiltScenario): SearchLength {
+/**
+ * The length of a search's runs, before a slow start-up lengthens them.
+ * @param swept the paths of the factors
+ */
+export function planSearchLength(built: BuiltScenario, swept: readonly string[] = []): SearchLength {
+  const { world, audience, trackFiles, context, scenario } = built;
+  const { verdict, expect = [] } = scenario.settings;
   const { durationUs, warmupUs = 0, nodes } = world;
   const written = { warmupUs, measuredUs: durationUs - warmupUs };
-  const isRecorded =
-    scenario.settings.duration === undefined || trackFiles.length > 0 || nodes.some(({ sensor }) => sensor?.log);
-  if (isRecorded) return { ...written, written, isRecorded, faultTimesUs: new Map() };
+  const isRecorded = built.hasFiniteSeries || trackFiles.length > 0 || nodes.some(({ sensor }) => sensor?.log);
+  if (isRecorded) return { ...written, written, isRecorded, keepsTimes: true };
   const hasSensors = context.trafficBytes === undefined && !context.hasNoSamples;
   const heartbeatUs = (hasSensors && context.reportTimes?.silenceUs) || 0;
   const longestUs = Math.max(SEARCH_MAX_US, SEARCH_PERIODS * audience.samplePeriodUs);
-  const measuredUs = parseLimits(scenario.settings.verdict?.require).some(limitsTotal)
+  const measuredUs = parseLimits(verdict?.require).some(limitsTotal)
     ? written.measuredUs
     : Math.max(Math.min(written.measuredUs, longestUs), 2 * heartbeatUs);
   const ownUs = Math.min(warmupUs || WARMUP_SHARE * measuredUs, longestUs);
@@ -61,7 +63,10 @@ export function planSearchLength({ world, audience, trackFiles, context, scenari
     measuredUs,
     written,
     isRecorded,
-    faultTimesUs: findLaterFaultTimes({ scenario, world }),
+    keepsTimes:
+      swept.some(isRunLength) ||
+      findTimedSettings(scenario.settings).length > 0 ||
+      [...parseLimits(verdict?.require), ...parseExpectations(expect)].some(limitsTotal),
   };
 }
 
@@ -70,26 +75,21 @@ function limitsTotal({ metric, isShare }: Expectation): boolean {
   return !isShare && metric.paths.some(isTotal);
 }
 
-/** Finds the start of each fault after the written warm-up, and the length of each earlier one that ends after it. */
-function findLaterFaultTimes(built: Pick<BuiltScenario, "scenario" | "world">): Map<string, number> {
-  const { warmupUs = 0 } = built.world;
-  const timesUs = new Map<string, number>();
-  for (const [entry, fault] of (built.scenario.settings.faults ?? []).entries()) {
-    if (fault.at === undefined) continue;
-    const atUs = faultTimeUs(fault.at, entry, built);
-    const lastsUs = "for" in fault ? fault.for : undefined;
-    const key = findShiftedKey(atUs, lastsUs, warmupUs);
-    if (key !== undefined) timesUs.set(`faults[${entry}].${key}`, key === "at" ? atUs : lastsUs!);
-  }
-  return timesUs;
-}
+/** Whether a path is that of a run's duration or warm-up. */
+export const isRunLength = (path: string): boolean => path === "duration" || path === "warmup";
 
-/** The setting of a fault that must grow with the warm-up, if any must. */
-export function findShiftedKey(atUs: number, lastsUs: number | undefined, warmupUs: number): "at" | "for" | undefined {
-  // A permanent fault at time 0 describes the network, even if no warm-up is written.
-  if (atUs === 0 && lastsUs === undefined) return undefined;
-  if (atUs >= warmupUs) return "at";
-  return lastsUs !== undefined && atUs + lastsUs > warmupUs ? "for" : undefined;
+/** Finds the settings whose effect depends on the length of a run, by their paths: events at a written time, and failures that add up. */
+export function findTimedSettings(settings: Settings): readonly string[] {
+  const paths = (settings.faults ?? []).flatMap((fault, entry) => {
+    const isPermanent = !("for" in fault) || fault.for === undefined;
+    // A permanent fault at time 0 describes the network.
+    const isTimed = fault.at === undefined ? isPermanent : fault.at !== 0 || !isPermanent;
+    return isTimed ? `faults.${entry}` : [];
+  });
+  visitSettings(settings, (parameter, path) => {
+    if (parameter.type === "quantity" && parameter.isInstant) paths.push(path.join("."));
+  });
+  return paths;
 }
 
 /** Whether a limit concerns a total or a lifetime, which a shorter, smaller or projected run would change. */
@@ -97,12 +97,6 @@ export function limitsWholeRun({ verdict }: Settings): boolean {
   return parseLimits(verdict?.require).some(
     (limit) => limitsTotal(limit) || describeMetric(limit.metric.paths[0]).unit === "d",
   );
-}
-
-/** Returns the overrides with which faults cover the same part of the measured time after a longer warm-up. */
-export function shiftFaults({ written, faultTimesUs }: SearchLength, warmupUs: number): Parameters {
-  const shiftUs = warmupUs - written.warmupUs;
-  return Object.fromEntries(Array.from(faultTimesUs, ([path, us]) => [path, printQuantity("time", us + shiftUs)]));
 }
 
 /** Doubles the warm-up of a candidate whose start-up reaches into the measured time of most runs; `undefined` if it stays. */
@@ -123,14 +117,11 @@ export interface ChosenRuns {
 
 /**
  * Plans one length for the confirming runs of all protocols. Its warm-up covers the slowest start-up among them and, unless the life
- * is followed, RPL's Trickle timers. The measured time stays as written if a longer one would dilute a fault or raise a limited total.
+ * is followed, RPL's Trickle timers.
  */
-export function planConfirmation(
-  chosen: readonly ChosenRuns[],
-  { lifetime, verdict, expect = [] }: Settings,
-): RunLength {
+export function planConfirmation(chosen: readonly ChosenRuns[], { lifetime }: Settings): RunLength {
   const [{ base }] = chosen;
-  if (base.isRecorded) return base.written;
+  if (base.keepsTimes) return base.written;
   const lengths = chosen.flatMap(({ base, warmupUs, trial }): RunLength[] => {
     const bySeed = trial.diagnostics.map((all) => all.find(isNotSettled)?.values ?? {});
     const timerS = Math.max(...bySeed.map(({ maxIntervalS = 0 }) => Number(maxIntervalS)));
@@ -145,12 +136,7 @@ export function planConfirmation(
     ];
   });
   const longest = (key: keyof RunLength) => roundUp(Math.max(...lengths.map((one) => one[key])));
-  const limits = [...parseLimits(verdict?.require), ...parseExpectations(expect)];
-  const isFixed = base.faultTimesUs.size > 0 || limits.some(limitsTotal);
-  const planned = {
-    warmupUs: longest("warmupUs"),
-    measuredUs: isFixed ? base.written.measuredUs : longest("measuredUs"),
-  };
+  const planned = { warmupUs: longest("warmupUs"), measuredUs: longest("measuredUs") };
   // A run that outlasts the batteries would judge the limits on a dead network.
   const runs = chosen.flatMap(({ trial }) => trial.arm?.worlds ?? []);
   const isTooLong = runs.some(

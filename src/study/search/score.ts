@@ -18,6 +18,7 @@ import {
   targetLimits,
 } from "../conclusion/index.ts";
 import { meanEstimate } from "../estimate.ts";
+import { OUT_OF_RANGE_KINDS } from "../job.ts";
 import type { Arm } from "../study.ts";
 
 /** The fresh seeds of a scenario without `repeat`. Our choice: intervals of a few per cent. */
@@ -28,6 +29,15 @@ export interface Trial {
   readonly arm: Arm;
   /** The diagnostics of each seed. */
   readonly diagnostics: readonly (readonly Diagnostic[])[];
+  /** Whether it cuts off a node that the starting values reach, in any seed. */
+  readonly abandonsNodes?: boolean;
+}
+
+/** The nodes of a run that no path of links connects to a receiver. */
+export function nodesCutOff(diagnostics: readonly Diagnostic[]): readonly string[] {
+  return diagnostics.flatMap(({ code, values }) =>
+    code === "unreachable-nodes" || OUT_OF_RANGE_KINDS.includes(code) ? (values.nodes as string[]) : [],
+  );
 }
 
 /** Replaces each run's first death with the one that RPL's DIOs give at their long-run rate. A short run would favour a low power. */
@@ -128,7 +138,7 @@ export class Scorer {
     this.#scale = LINEAR_SHARE * (mean > 0 && Number.isFinite(mean) ? mean : 1);
   }
 
-  score({ arm, diagnostics }: Trial): Score {
+  score({ arm, diagnostics, abandonsNodes }: Trial): Score {
     const { objective } = this.#question;
     const sign = objective.isMoreBetter ? 1 : -1;
     const values = readBySeed(arm, objective);
@@ -136,7 +146,7 @@ export class Scorer {
     const used = this.#constraints.map((constraint) => this.#evaluate(arm, constraint));
     const isDisqualified = (all: readonly Diagnostic[]) =>
       all.some(({ code, level }) => level === "warning" && DISQUALIFYING.includes(code));
-    const disqualified = diagnostics.filter(isDisqualified).length / diagnostics.length;
+    const disqualified = abandonsNodes ? 1 : diagnostics.filter(isDisqualified).length / diagnostics.length;
     return {
       gain: meanOf(gains),
       gainsBySeed: gains,

@@ -40,7 +40,7 @@ export interface ProtocolSearch {
   readonly unmetConditions?: readonly string[];
   /** On a large site: the size and the seeds of each stage, and whose choice was taken. */
   readonly stages?: readonly { readonly nodes: number; readonly seeds: number; readonly isChosen: boolean }[];
-  /** On a large site: the candidates whose runs were ended for their number of events. */
+  /** The candidates whose runs were ended for their number of events. */
   readonly endedCandidates?: number;
 }
 
@@ -51,4 +51,6 @@ export interface SearchSummary {
   /** The most runs of one search. */
   readonly budget: number;
   readonly searches: readonly ProtocolSearch[];
+  /** The question depends on time, so the confirmation has the written duration and warm-up. */
+  readonly keepsTimes?: true;
 }

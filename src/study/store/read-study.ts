@@ -54,21 +54,39 @@ export function readStudy(store: SweepStore, stored: StudyHeader, extraMetrics: 
   return withDiagnostics(study, tally);
 }
 
+/** One run of a search. It has neither measures nor a failure until it is stored. */
+export interface StoredRun {
+  readonly measures?: Measures;
+  readonly failure?: string;
+  readonly readsTruth: boolean;
+  readonly diagnostics: readonly Diagnostic[];
+}
+
 /**
- * Reads one cell of a search as a study, with the diagnostics of its runs by seed.
+ * Reads the runs of one arm on the header's seeds, by the index of results. The arm need not be planned.
  * @throws {DamagedResultsError} on a checksum mismatch
  */
-export function readCell(store: SweepStore, stored: StudyHeader, cell: number) {
-  const { flip, dropped, added, ...header } = stored;
-  const diagnostics = header.seeds.map((): Diagnostic[] => []);
+export function readSearchRuns(store: SweepStore, header: StudyHeader, key: string): readonly StoredRun[] {
+  const searchMetrics = SEARCH_COLUMNS.map(({ path }) => path);
+  const measuresOf = createMeasuresReader(store.columnNames(), header, searchMetrics);
   const readDiagnostics = createDiagnosticReader(store);
-  const onResult = ({ code, seed_id, arm, seed }: ResultRow) =>
-    diagnostics[header.seeds.indexOf(seed)].push(...(readDiagnostics?.({ code, seed: seed_id, arm }) ?? []));
-  const arms = readArms(store, stored, [cell, cell + 1], {
-    extraMetrics: SEARCH_COLUMNS.map(({ path }) => path),
-    onResult,
+  const select = store.statement(
+    `SELECT r.id, r.code, r.seed seed_id, r.arm, s.seed, r.digest, r.metrics, r.failure, a.reads_truth truth, ${store.sum} sum
+     FROM codes k CROSS JOIN seeds s CROSS JOIN arms a CROSS JOIN results r
+     WHERE k.code = ? AND s.seed = ? AND a.key = ? AND r.code = k.id AND r.seed = s.id AND r.arm = a.id`,
+  );
+  return header.seeds.map((seed): StoredRun => {
+    const row = select.get(header.code, seed, key) as
+      | (ResultRow & { failure: string | null; truth: number })
+      | undefined;
+    if (row?.failure !== null) return { ...(row && { failure: row.failure }), readsTruth: false, diagnostics: [] };
+    if (!isResultIntact(row)) throw new DamagedResultsError(store, [row.id]);
+    return {
+      measures: measuresOf(decodeMetricValues(row.metrics)),
+      readsTruth: row.truth === 1,
+      diagnostics: readDiagnostics?.({ code: row.code, seed: row.seed_id, arm: row.arm }) ?? [],
+    };
   });
-  return { study: { ...header, arms, failures: [] } satisfies Study, diagnostics };
 }
 
 interface ReadOptions {

@@ -2,10 +2,11 @@
  * Measures the search of `tune`: its processor time, and how near it comes to the best known lifetime.
  * Usage: npm run bench -- tuning [--only SITE] [--searches 2] [--fresh 12] [--large] [--out FOLDER]
  * Each site is searched with several seeds. All choices, and the site's stored settings, then run on common fresh seeds. `--large` adds a
- * search with five times the seeds and budget, for the protocols with stored settings. `--out` keeps the runs, and resumes.
+ * search with five times the seeds and budget. `--out` keeps the runs, and resumes.
  * The last four sites are searched once without and once with `also: usual` instead, and both choices run on held-out sites.
  * Prints one line of JSON per site.
  */
+
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -15,6 +16,7 @@ import { sweep } from "../../features/sweep/run-sweep.ts";
 import { planStudy } from "../../features/sweep/study-plan.ts";
 import { tuneStudy } from "../../features/sweep/tune/index.ts";
 import { ThreadPool } from "../../platform/node/thread-pool.ts";
+import { sumOf } from "../../run/statistics/averages.ts";
 import { TUNE_COUNTS } from "../../scenario/sweep/describe-sweep.ts";
 import {
   checkLimit,
@@ -41,6 +43,11 @@ const SITES = [
   "wifi",
   "bluetooth",
   "moving",
+  "roaming",
+  "near",
+  "labels",
+  "direct",
+  "wander",
   ...HELD_OUT,
 ];
 const LARGE_FACTOR = 5;
@@ -66,16 +73,10 @@ async function timed<T>(work: () => Promise<T>): Promise<readonly [T, number]> {
 }
 
 /** Returns the plan of the tuned scenario, and the summaries of its searches. */
-async function search(
-  site: string,
-  folder: string,
-  seed: string,
-  set: readonly string[] = [],
-  only?: readonly string[],
-) {
+async function search(site: string, folder: string, seed: string, set: readonly string[] = []) {
   const threads = new ThreadPool();
   try {
-    const plan = planStudy({ file: fileOf(site), seed, set, seeds: undefined, only, simulatesOutOfRange: true });
+    const plan = planStudy({ file: fileOf(site), seed, set, seeds: undefined, simulatesOutOfRange: true });
     const tuned = await tuneStudy(plan, folder, code, { threads });
     const { searches } = tuned!.amendHeader(plan.header(plan.seeds, code, undefined)).search!;
     return { plan: planStudy(tuned!.request), searches };
@@ -104,16 +105,17 @@ function countFalseWinners(study: Study) {
 
 async function measureSite(site: string, folder: string) {
   const names = Array.from({ length: searchCount }, (_, i) => `search-${i + 1}`);
-  const searchS: number[] = [];
+  const [searchS, runs]: number[][] = [[], []];
   const scenarios = [];
   for (const name of names) {
-    const [{ plan }, cpuS] = await timed(() => search(site, join(folder, name), `${site}/${name}`));
+    const [{ plan, searches }, cpuS] = await timed(() => search(site, join(folder, name), `${site}/${name}`));
     scenarios.push({ name, scenario: plan.opened.scenario });
     searchS.push(cpuS);
+    runs.push(sumOf(searches.map((one) => one.runs)));
   }
-  if (values.large && stored[site] !== undefined) {
+  if (values.large) {
     const set = (["seeds", "budget"] as const).map((key) => `tune.${key}=${LARGE_FACTOR * TUNE_COUNTS[key].default}`);
-    const { plan } = await search(site, join(folder, "large"), `${site}/large`, set, Object.keys(stored[site]));
+    const { plan } = await search(site, join(folder, "large"), `${site}/large`, set);
     scenarios.push({ name: "large", scenario: plan.opened.scenario });
   }
 
@@ -150,7 +152,7 @@ async function measureSite(site: string, folder: string) {
     ]);
     return [protocol, Object.fromEntries(rows)];
   });
-  return { site, searchS, ...countFalseWinners(study), ...Object.fromEntries(shares) };
+  return { site, searchS, runs, ...countFalseWinners(study), ...Object.fromEntries(shares) };
 }
 
 async function measureConditions(site: string, folder: string) {

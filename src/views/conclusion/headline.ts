@@ -1,21 +1,23 @@
 /** A decision in words: its outcome, the protocols that miss a limit, and what explains the result. */
 
+import { US_PER_S } from "../../../models/base/units.ts";
 import { count, formatCountWithNoun, wholePercent } from "../../../reports/number-format.ts";
 import { describeMetric, LIFETIME } from "../../run/metrics/registry.ts";
+import { quantityText } from "../../scenario/quantity.ts";
 import { eventNoun } from "../../study/candidates.ts";
 import {
   type Decision,
   type DecisionEntry,
-  EQUIVALENCE_MARGIN,
+  findUnsettled,
   type GroupDecision,
   isEligible,
   isNeverProjected,
   LIFE_HORIZON_YEARS,
   MIN_RELATIVE_PDR,
   mayLeadByMargin,
-  SEARCH_SCATTER,
   type StudyObjective,
   sumReliability,
+  tieMargin,
   toCost,
 } from "../../study/conclusion/index.ts";
 import { isErrorMetric } from "../../study/error-metric.ts";
@@ -126,7 +128,7 @@ function outcomeClause(group: GroupDecision, nameOf: EntryNamer): string {
   const value = valueClause(nameOf(first), first, objective) + (lowPdr ? `, at ${lowPdr}` : "");
   const figures = rival === undefined ? value : pairClause(first, rival, group, nameOf);
   if (outcome === "tie")
-    return `${listSome(leaders.map(nameOf))} tie within ${wholePercent(EQUIVALENCE_MARGIN)}${caveatClause(first, rival!, group)}`;
+    return `${listSome(leaders.map(nameOf))} tie within ${wholePercent(tieMargin(group))}${caveatClause(first, rival!, group)}`;
   if (outcome === "winner") {
     if (rival !== undefined)
       return `${nameOf(first)} wins: ${pairClause(first, rival, group, (one) => (one === first ? "it" : nameOf(one)))}`;
@@ -176,24 +178,29 @@ function cappedClause(pair: readonly DecisionEntry[], { metric, read }: StudyObj
 
 /** What would settle undecided groups that have a contender. */
 function remedyClause(groups: readonly GroupDecision[], nameOf: EntryNamer): string {
+  const late = groups.flatMap(({ entries, rule }) =>
+    entries.flatMap((entry) => {
+      const values = findUnsettled(entry, rule)?.values;
+      return values ? { name: nameOf(entry), warmupS: Number(values.suggestedWarmupS) } : [];
+    }),
+  );
+  if (late.length > 0) {
+    const warmup = quantityText("time", US_PER_S * Math.max(...late.map(({ warmupS }) => warmupS)));
+    const names = [...new Set(late.map(({ name }) => name))];
+    return `${listSome(names)} ${names.length === 1 ? "has" : "have"} not settled within the written warm-up, so write warmup: ${warmup}, and move the duration and the timed events by as much`;
+  }
   const lapsed = groups.find(({ contender }) => contender!.hasLapsed)?.contender;
   if (lapsed !== undefined)
     return `${nameOf(lapsed)} missed a limit on the fresh seeds, and more seeds would choose its setting more safely`;
   const uneven = groups.find(({ entries, contender }) => mayLeadByMargin(entries[0], contender!));
   if (uneven !== undefined)
     return `${nameOf(uneven.entries[0])} has no setting safely within the limits, unlike its rival, so add safer values or more seeds`;
-  const others = groups.filter(
-    ({ leads, contender }) => !isEligible(contender!) || !leads.get(contender!)!.isWithinScatter,
-  );
-  if (others.length < groups.length) {
-    const scatter = `a lead below ${wholePercent(SEARCH_SCATTER)} can come from the search itself, so more seeds will not settle it`;
-    return others.length === 0 ? scatter : `${scatter}; elsewhere, ${remedyClause(others, nameOf)}`;
-  }
   const isNarrow = groups.every((group) => {
     const { outcome, interval } = group.leads.get(group.contender!)!;
     return outcome === "open" && interval.high < 0;
   });
-  const cause = isNarrow ? `the lead is close to the margin of ${wholePercent(EQUIVALENCE_MARGIN)}, and ` : "";
+  const { margin } = groups[0].leads.get(groups[0].contender!)!;
+  const cause = isNarrow ? `the lead is close to the margin of ${wholePercent(margin)}, and ` : "";
   const needed = Math.max(
     ...groups.map(({ leads, contender }) => leads.get(contender!)!.forecastSeeds() ?? Number.NaN),
   );

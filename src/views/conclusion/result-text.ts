@@ -25,6 +25,7 @@ import {
   STUDY_ALPHA,
   type StudyVerdict,
   sumReliability,
+  tieMargin,
   toComparableStudy,
   toVerdict,
 } from "../../study/conclusion/index.ts";
@@ -102,7 +103,7 @@ export function findingSentence(finding: GroupFinding, nameOf: ArmNamer): string
     ? `, at ${describeMetric(at.metric).label} ${errorText(at.metric, [at.value])}`
     : unequalErrorClause(rivals[0].arm, rivals[1].arm);
   const ratio = `${comparisonText(first, second, comparison, terms)} over ${formatSeeds(comparison.worlds)}${errors}`;
-  if (outcome === "equal") return `${ratio}, so they are within ${percentOf(EQUIVALENCE_MARGIN)}`;
+  if (outcome === "equal") return `${ratio}, so they tie`;
   if (isSettled(finding)) return ratio;
   const doubts = failures("doubt");
   const few =
@@ -155,9 +156,10 @@ function findingRemarks(finding: GroupFinding, nameOf: ArmNamer): readonly strin
   return remarks;
 }
 
-function outcomeClause({ outcome, leaders }: GroupDecision, nameOf: ArmNamer): string {
+function outcomeClause(group: GroupDecision, nameOf: ArmNamer): string {
+  const { outcome, leaders } = group;
   if (outcome === "winner") return `${nameOf({ ...leaders[0].arm, choices: {} })} is best`;
-  if (outcome === "tie") return `the best are within ${percentOf(EQUIVALENCE_MARGIN)}`;
+  if (outcome === "tie") return `the best are within ${percentOf(tieMargin(group))}`;
   return outcome === "none" ? "none is eligible" : "the ranking is not certain";
 }
 

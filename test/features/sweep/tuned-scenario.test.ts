@@ -41,9 +41,10 @@ async function sweep(scenario: object | string, ...flags: string[]) {
   const file = typeof scenario === "string" ? scenario : temporary.write(`${sweeps}.yaml`, stringify(scenario));
   const { code, stdout, stderr } = await called("sweep", file, "--out", folder, "--json", "--workers", "1", ...flags);
   expect(code, stderr).toBe(0);
-  const runs = JSON.parse(stdout).study.arms.map(({ worlds }) => worlds);
+  const { study, conclusion } = JSON.parse(stdout);
+  const runs = study.arms.map(({ worlds }) => worlds);
   const means = (metric: string): number[] => runs.map((seeds) => meanOf(seeds.map((one) => one[metric])));
-  return { runs, means, tunedFile: join(folder, "tuned.yaml") };
+  return { runs, means, conclusion, study, folder, tunedFile: join(folder, "tuned.yaml") };
 }
 
 /** The tolerances are one message of each node. */
@@ -65,26 +66,29 @@ describe("tune gives the plain sweep's PDR and totals, and tuned.yaml repeats th
     ["swept faults", { sweep: { faults: [[outage(12)], [outage(35)]] } }],
     ["a fault's swept start", { faults: [outage(12)], sweep: { "faults[0].at": ["12 min", "35 min"] } }],
     ["a fault's swept length", { faults: [outage(12)], sweep: { "faults[0].for": ["5 min", "20 min"] } }],
+    ["failures that add up", { faults: [{ who: "all", pick: 1, every: "1 h" }] }],
     ["a swept duration", { sweep: { duration: ["40 min", "50 min"] } }],
   ])("with %s", (_, changes) => expectLaws(changes));
 });
 
 describe("tuned.yaml", () => {
-  it("leaves earlier faults in place, and then measures for longer", async () => {
-    const faults = [outage(0)];
-    const { tunedFile, means } = await sweep({ ...SITE, faults, tune });
-    expect(parse(readFileSync(tunedFile, "utf8")).faults).toMatchObject(faults);
-    expect(means("transmissions")[0]).toBeCloseTo(180, -1);
+  it("keeps the written times of a timed fault, and lengthens the runs without one", async () => {
+    const timesWith = async (faults) => parse(readFileSync((await sweep({ ...SITE, faults, tune })).tunedFile, "utf8"));
+    expect(await timesWith([outage(0)])).toMatchObject({ duration: "40 min", warmup: "10 min", faults: [outage(0)] });
+    expect(await timesWith([])).toMatchObject({ duration: "110 min", warmup: "20 min" });
   });
 
-  it("moves a fault by the warm-up of each combination of factors", async () => {
-    const { traffic, ...site } = SITE;
-    const sensor = { kind: "vibration", every: "1 min" };
-    const factors = { "sensor.every": ["1 min", "2 min"] };
-    const timing = { warmup: "8 h", duration: "9 h", faults: [outage(490)] };
-    const { tunedFile, means } = await sweep({ ...site, ...timing, sensor, sweep: factors, tune });
-    expect(new Set(parse(readFileSync(tunedFile, "utf8")).sweep.together["faults[0].at"]).size).toBe(2);
-    expect(means("deliveryRatio")).toEqual([expect.closeTo(5 / 6, 1), expect.closeTo(5 / 6, 1)]);
+  it("gives a timed condition the written times, and the written site the same ones as without it", async () => {
+    const dated = { ...outage(0), at: "2026-03-01 00:12" };
+    const also = { timed: { faults: [outage(12)] }, dated: { faults: [dated] }, lossy: { "channel.loss": "5 %" } };
+    const { tunedFile } = await sweep({ ...SITE, epoch: "2026-03-01T00:00:00Z", verdict: { ...SITE.verdict, also }, tune });
+    const { duration, verdict } = parse(readFileSync(tunedFile, "utf8"));
+    expect([duration, ...Object.values(verdict.also).map((one) => one.duration)]).toEqual([
+      "110 min",
+      "40 min",
+      "40 min",
+      undefined,
+    ]);
   });
 
   it.each(["scenario", "protocol"])("finds the files in a %s's list of encoders", async (owner) => {
@@ -108,5 +112,33 @@ describe("tuned.yaml", () => {
     });
     expect((await called("validate", tuned.tunedFile)).code).toBe(0);
     expect((await sweep(tuned.tunedFile, "--only", "resonance")).runs).toEqual(tuned.runs);
+  });
+});
+
+describe("RPL against a flood, with a timed fault", () => {
+  const rivals = (warmupMin: number) => ({
+    ...SITE,
+    ...{
+      duration: `${3 * warmupMin} min`,
+      warmup: `${warmupMin} min`,
+      faults: [{ ...outage(warmupMin + 2), for: "10 s" }],
+    },
+    radio: { ...SITE.radio, listening: { kind: "lpl", interval: "1 s" }, leaves: "lpl" },
+    routing: "rpl",
+    rpl: { minInterval: "4096 ms", doublings: 8, redundancy: 1, probeInterval: "off", routeLifetime: "off" },
+    traffic: { ...SITE.traffic, every: "3 min" },
+    protocols: { routed: { kind: "send-all" }, flood: { kind: "send-all", route: "flood", ttl: 1, phase: "off" } },
+    verdict: { by: "lifetime", require: ["pdr >= 50 %"] },
+    repeat: { seeds: 6 },
+    tune,
+  });
+
+  it("has no winner until the warm-up that the warning names lets RPL's timers settle", async () => {
+    const short = await sweep(rivals(3));
+    expect(short.conclusion.groups[0].outcome).toBe("undecided");
+    const { protocol, values } = short.study.diagnostics.find(({ code }) => code === "not-settled");
+    expect(protocol).toBe("routed");
+    const long = await sweep(rivals(Math.ceil(values.suggestedWarmupS / 60)));
+    expect(long.conclusion.groups[0]).toMatchObject({ outcome: "winner", winner: "routed" });
   });
 });

@@ -26,6 +26,11 @@ function outcome(spacingM: number, ...set: string[]) {
 }
 
 describe("the CCA threshold", () => {
+  it("is never replaced if it is written", () => {
+    const set = ["nodes.mains=relays", "radio.ccaThreshold=8 dB"];
+    expect(() => outcome(30, ...set)).toThrow(expect.objectContaining({ path: ["radio", "listening"] }));
+  });
+
   it("lets a signal above −92 dBm wake an nRF52840", () => {
     expect(outcome(50)).toMatchObject({ codes: [], pdr: 1 });
   });

@@ -16,8 +16,8 @@ const outcomeOf = (study) => concludeStudy(study).groups[0].outcome;
 
 it.each([
   [1.04, "tie", "tie"],
-  [1.06, "winner", "undecided"],
-  [1.11, "winner", "undecided"],
+  [1.06, "winner", "tie"],
+  [1.09, "winner", "tie"],
   [1.13, "winner", "winner"],
 ])("a ratio of %f gives %s with written settings, and %s after a search", (ratio, written, tuned) => {
   expect(outcomeOf(searched(pairOf(ratio), {}))).toBe(written);

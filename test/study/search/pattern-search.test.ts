@@ -161,8 +161,29 @@ describe("the pattern search", () => {
     expect(Math.abs(x - 300)).toBeLessThanOrEqual(4);
   });
 
+  it("goes on beyond a level step", async () => {
+    expect((await searchLadder(5, (x) => [0, -0.002, 0.15, 0.1, -1][x])).x).toBe(2);
+  });
+
+  it("finds modes that pay only together, before it fits the other parameters", async () => {
+    const { problem, scoreOf } = problemOf({ limit: 100, modes: ONE_MODE });
+    const modeOf = (name) => ({ name, patches: [{ [name]: 0 }, { [name]: 1 }], start: 0, isUnordered: true });
+    const leaders = [];
+    const { settings } = await searchSettings({
+      ...problem,
+      parameters: [...problem.parameters, modeOf("timers"), modeOf("objective")],
+      async measure(one, seeds) {
+        const gain = scoreOf(one).gain + [0, -0.5, 2][one.timers + one.objective];
+        return { ...scoreOf(one), gain, gainsBySeed: Array(seeds).fill(gain) };
+      },
+      onLeader: (_, one) => leaders.push(one),
+    });
+    expect(leaders[1]).toEqual({ ...leaders[0], timers: 1, objective: 1 });
+    expect(settings).toMatchObject({ timers: 1, objective: 1, interval: 100 });
+  });
+
   it("ends a race once a gain is out of reach, but not while noise may hide one", async () => {
-    expect(await searchLadder(2, (x, seed) => seed + 0.001 * x)).toEqual({ x: 0, seedsRun: [24, 3] });
+    expect(await searchLadder(2, (x, seed) => seed + 0.001 * x)).toEqual({ x: 0, seedsRun: [24, 4] });
     expect((await searchLadder(2, (x, seed) => x * ([-0.05, 0, 0.05][seed] ?? 0.05))).x).toBe(1);
   });
 

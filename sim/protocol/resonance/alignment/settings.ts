@@ -113,7 +113,7 @@ export const alignmentParameters = describe({
     doc: "When the encoders of all sensors are replaced without notice.",
     options: [
       choice(["never"], { doc: "They are not replaced." }),
-      quantity("time", { doc: "Time from the start of the run.", exclusiveMinimum: 0 }),
+      quantity("time", { doc: "Time from the start of the run.", exclusiveMinimum: 0, isInstant: true }),
     ],
     default: "never",
     source: "own choice",

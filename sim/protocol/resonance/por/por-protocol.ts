@@ -47,6 +47,8 @@ export const phaseParameters = describe({
     source: "own choice: a strobe of 125 ms then takes a fortieth of a node's time",
   }),
   guard: quantity("time", {
+    // Clocks whose rate wanders need more, and every strobe then costs more.
+    tuning: { values: ["2 ms", "5 ms", "10 ms", "20 ms"], start: "2 ms", source: "own choice" },
     doc: "Guard time: the largest neighbour offset that counts as phase-locked; frames are strobed for this long around a wake-up.",
     exclusiveMinimum: 0,
     default: "5 ms",
@@ -69,7 +71,7 @@ export const PHASE_GROUP = {
   members: phaseParameters,
   // It pays where broadcasts would otherwise be strobed for a whole interval.
   tuning: {
-    presets: [{}, { search: "30 s", guard: "2 ms", "radio.listening.phase": "steered" }],
+    presets: [{}, { search: "30 s", "radio.listening.phase": "steered" }],
     start: 1,
     site: { floods: true, bareRadio: false },
     when: { "radio.listening.kind": "lpl" },

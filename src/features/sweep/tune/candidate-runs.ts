@@ -5,7 +5,7 @@ import { longerWarmupUs, type RunLength } from "../../../study/search/run-length
 import { mostEvents, type Trial } from "../../../study/search/score.ts";
 import type { ProtocolSearch } from "../../../study/search/summary.ts";
 import { type Parameters, parametersKey } from "../../../study/study.ts";
-import { type Condition, overridesOf, withWarmup } from "../../variations/index.ts";
+import { type Condition, overridesOf } from "../../variations/index.ts";
 import { lengthChanges, type SearchJob } from "./search-jobs.ts";
 import type { TrialOutcome, TrialRunner } from "./trial-runner.ts";
 
@@ -25,6 +25,9 @@ export interface RunRequest {
   /** By default, the runs have the search's length. */
   readonly length?: RunLength;
 }
+
+/** A run with fewer events is too cheap to be ended, and a leader that hardly sends must not bar those that do. Our choice. */
+const EVENT_LIMIT_MIN = 20_000;
 
 export class CandidateRuns {
   /** The distinct runs so far, whether simulated or stored. */
@@ -67,8 +70,7 @@ export class CandidateRuns {
       ...cutOut,
       ...lengthChanges({ ...length, measuredUs }, warmupUs),
       ...(scenario.settings.lifetime !== undefined && !this.followsLives && { lifetime: null }),
-      ...(condition &&
-        overridesOf(length.isRecorded ? condition : withWarmup(condition, length.written, warmupUs), scenario)),
+      ...(condition && overridesOf(condition, scenario)),
     };
   }
 
@@ -100,7 +102,8 @@ export class CandidateRuns {
         this.isBudgetSpent = true;
         return { failure: "the budget is spent", isRefused: true };
       }
-      const eventLimit = eventRateMax && eventRateMax * (length.warmupUs + length.measuredUs);
+      const eventLimit =
+        eventRateMax && Math.max(EVENT_LIMIT_MIN, Math.ceil(eventRateMax * (length.warmupUs + length.measuredUs)));
       outcome = await this.#runner.run(
         { protocol, parameters: { ...factors, ...settings } },
         { firstSeed, seeds, changes, eventLimit },
@@ -127,6 +130,5 @@ export class CandidateRuns {
 }
 
 function firstSeeds({ arm, diagnostics }: Trial, count: number): Trial {
-  const cut = { worlds: arm.worlds.slice(0, count), ...(arm.fates && { fates: arm.fates.slice(0, count) }) };
-  return { arm: { ...arm, ...cut }, diagnostics: diagnostics.slice(0, count) };
+  return { arm: { ...arm, worlds: arm.worlds.slice(0, count) }, diagnostics: diagnostics.slice(0, count) };
 }

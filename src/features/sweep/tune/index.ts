@@ -13,13 +13,11 @@ import {
 import { US_PER_S } from "../../../../models/base/units.ts";
 import { claimFiles, toWriteError, writeManaged } from "../../../platform/node/managed-files.ts";
 import { sumOf } from "../../../run/statistics/averages.ts";
-import { isWithin } from "../../../scenario/network-overrides.ts";
-import { splitPath } from "../../../scenario/overrides.ts";
 import { isSettings } from "../../../scenario/shape.ts";
 import type { Executor } from "../../../study/runner.ts";
 import { FINAL_SEEDS } from "../../../study/search/large-sites.ts";
 import { screeningSeeds, settingsAt } from "../../../study/search/pattern-search.ts";
-import { planConfirmation, shiftFaults } from "../../../study/search/run-lengths.ts";
+import { planConfirmation } from "../../../study/search/run-lengths.ts";
 import { seedsPerPart } from "../../../study/search/score.ts";
 import type { SearchSummary } from "../../../study/search/summary.ts";
 import type { StudyHeader } from "../../../study/store/read-study.ts";
@@ -27,12 +25,13 @@ import { SEARCH_FOLDER, STUDY_FILES, TUNED_FILE } from "../../../study/store/stu
 import type { Parameters } from "../../../study/study.ts";
 import { valueText } from "../../../views/protocols/metric-column.ts";
 import { searchComments, searchDiagnostics } from "../../../views/study/search-text.ts";
-import { namedConditions, OUTAGE_RUN_S, withWarmup } from "../../variations/index.ts";
+import { OUTAGE_RUN_S } from "../../variations/index.ts";
+import { expectedTimeNote } from "../expected-time.ts";
 import { removeOutdated } from "../outdated-files.ts";
 import { prepareSweep, type SweepOptions } from "../run-sweep.ts";
-import { planStudy, type StudyPlan, type StudyRequest } from "../study-plan.ts";
+import type { StudyPlan, StudyRequest } from "../study-plan.ts";
 import type { ShortRuns } from "../variation-study.ts";
-import { estimateTime, expectedTimeNote } from "./expected-time.ts";
+import { estimateSearchTime } from "./expected-search-time.ts";
 import { type FinishedSearch, ProtocolSearcher } from "./protocol-search.ts";
 import {
   countFreshSeeds,
@@ -79,7 +78,10 @@ export async function tuneStudy(
     const searches = sites.flatMap(({ jobs, factors }) =>
       jobs.map((job) => ({ ...finished.get(job)!.summary, factors })),
     );
-    const search: SearchSummary = { screeningSeeds: screeningSeeds(seeds), choosingSeeds: seeds, budget, searches };
+    const search: SearchSummary = {
+      ...{ screeningSeeds: screeningSeeds(seeds), choosingSeeds: seeds, budget, searches },
+      ...(sites.some(({ jobs }) => jobs[0].length.keepsTimes) && { keepsTimes: true }),
+    };
     const tuned = sites.map((site) => toTunedSite(site, finished));
     const fresh = freshSeeds(plan, sites);
     const write = (directory: string) =>
@@ -126,16 +128,12 @@ function freshSeeds(plan: StudyPlan, sites: readonly Site[]): number | readonly 
 }
 
 function toTunedSite(
-  { factors, cell, jobs, settings, parts }: Site,
+  { factors, cell, jobs, settings, parts, conditions }: Site,
   finished: ReadonlyMap<SearchJob, FinishedSearch>,
 ): TunedSite & { readonly shortRun: Parameters } {
   const own = jobs.map((job) => finished.get(job)!);
   const { warmupUs, measuredUs } = planConfirmation(own, settings);
   const [{ length }] = jobs;
-  const timing = { ...lengthChanges({ ...length, measuredUs }, warmupUs), ...shiftFaults(length, warmupUs) };
-  // Results are labelled with the factors' values, so a sweep over one of these times keeps them all as written.
-  const isSwept = (path: string) => Object.keys(factors).some((factor) => isWithin(dotted(path), dotted(factor)));
-  const keepsTimes = length.isRecorded || Object.keys(timing).some(isSwept);
   // The usual conditions need time for the start-up, a repair and the outage, but not for RPL's timers to slow down.
   const short = lengthChanges(
     { ...length, measuredUs: Math.min(measuredUs, Math.max(length.measuredUs, OUTAGE_RUN_S * US_PER_S)) },
@@ -144,16 +142,11 @@ function toTunedSite(
   return {
     factors,
     cell,
-    timing: keepsTimes ? {} : timing,
-    conditions: namedConditions(settings).map((one) => (keepsTimes ? one : withWarmup(one, length.written, warmupUs))),
-    shortRun: { ...(!keepsTimes && length.faultTimesUs.size === 0 && short), ...parts.neighbourhood?.cutOut },
+    timing: length.keepsTimes ? {} : lengthChanges({ ...length, measuredUs }, warmupUs),
+    conditions,
+    shortRun: { ...(!length.keepsTimes && short), ...parts.neighbourhood?.cutOut },
     chosen: new Map(jobs.map(({ protocol }, i) => [protocol, own[i].chosen])),
   };
-}
-
-/** Turns `faults[0].at` into `faults.0.at`. */
-function dotted(path: string): string {
-  return splitPath(path).join(".");
 }
 
 const SAME_DATA = diagnose(
@@ -218,8 +211,8 @@ async function runSearches(plan: StudyPlan, sites: readonly Site[], folder: stri
     // An interrupted search must not leave another scenario's answer.
     if (!runner.isResumed) removeOutdated(folder, ["page", "figures", "tuned"], { input: plan.request.file, onNote });
     // The estimate is that of the whole study, so a shard does not state it.
-    const time = onNote && !runner.isResumed && shard === undefined && (await estimateTime(plan, sites, options));
-    if (time) onNote?.(expectedTimeNote(time, sites));
+    const time = onNote && !runner.isResumed && shard === undefined && (await estimateSearchTime(plan, sites, options));
+    if (time) onNote?.(expectedTimeNote(time).text);
     const lanes = Math.max(executor.workers, sites[0].jobs.length);
     await Promise.all(Array.from({ length: lanes }, () => work().catch((error) => failed.abort(error))));
     signal.throwIfAborted();
@@ -246,13 +239,4 @@ function leaderText(searchers: readonly ProtocolSearcher[]): string | undefined 
     leader === undefined ? [] : `${job.protocol} ${valueText(metric!, leader.objective)}`,
   );
   return texts.length === 0 ? undefined : texts.join(", ");
-}
-
-/** Estimates the time of a tuned sweep without starting it; `undefined` if it ends within a few minutes. */
-export async function estimateTunedSweep(request: StudyRequest, coreCode: string, options: TuneOptions) {
-  const plan = planStudy(request);
-  const prepared = await prepareSweep(plan, coreCode, options.threads, options);
-  const sites = planSites(plan);
-  const time = await estimateTime(plan, sites, { ...options, ...prepared });
-  return time && { time, note: expectedTimeNote(time, sites) };
 }

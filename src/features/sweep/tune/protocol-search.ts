@@ -20,7 +20,15 @@ import {
   violationOf,
 } from "../../../study/search/pattern-search.ts";
 import { type ChosenRuns, planConfirmation, type RunLength } from "../../../study/search/run-lengths.ts";
-import { joinScores, mostEvents, type Score, Scorer, seedsPerPart, type Trial } from "../../../study/search/score.ts";
+import {
+  joinScores,
+  mostEvents,
+  nodesCutOff,
+  type Score,
+  Scorer,
+  seedsPerPart,
+  type Trial,
+} from "../../../study/search/score.ts";
 import type { SearchParameter } from "../../../study/search/space/search-space.ts";
 import type { ProtocolSearch, SearchStep } from "../../../study/search/summary.ts";
 import { type Parameters, parametersKey } from "../../../study/study.ts";
@@ -48,8 +56,8 @@ interface Proposal extends ChosenRuns {
 
 /** The service lifetime is never projected. It mostly ends with the first deaths, so the search optimises the first death instead. */
 const SERVICE_LIFETIME = "serviceDays.tenthLost";
-/** A large run ends after this many times its leader's events. Our choice: a storm has 30 times as many or more. */
-const EVENT_FACTOR = 4;
+/** A run ends after this many times its leader's events. Our choice: a storm has 30 times as many or more. */
+const EVENT_FACTOR = 8;
 /** The first stage of several may use this share of the budget. Our choice. */
 const FIRST_STAGE_SHARE = 0.75;
 /** A later stage needs a budget for this many candidates: its start with every doubled warm-up, and one more. */
@@ -155,11 +163,11 @@ export class ProtocolSearcher {
         seeds,
         runsMax: isStart ? Infinity : runsMax - (isChoosing ? 0 : reserved),
       };
-      const eventRateMax =
-        isLarge && !isStart && key !== leaderKey ? EVENT_FACTOR * eventRates.get(leaderKey)! : undefined;
+      const eventRateMax = isStart || key === leaderKey ? undefined : EVENT_FACTOR * eventRates.get(leaderKey)!;
       const own = isChoosing ? { ...request, seeds: Math.ceil((seeds * share) / stage.seeds) } : request;
-      const written = await this.#measure({ ...own, eventRateMax }, confirmation);
-      if (written === undefined) return undefined;
+      const measured = await this.#measure({ ...own, eventRateMax }, confirmation);
+      if (measured === undefined) return undefined;
+      const written = { ...measured, abandonsNodes: !isStart && (await this.#abandonsNodes(measured, start)) };
       eventRates.set(key, this.#eventRate(written, request));
       if (!isChoosing || parts === 1) return scorer.score(written);
       const others = await this.#scoreConditions(own, share, partScorer, confirmation);
@@ -197,6 +205,16 @@ export class ProtocolSearcher {
       warmupUs: this.#runs.lengthOf(chosen).warmupUs,
       trial,
     };
+  }
+
+  /** Whether a candidate cuts off a node that the starting values reach in the same seed. */
+  async #abandonsNodes({ diagnostics }: Trial, start: RunRequest): Promise<boolean> {
+    const cutOff = diagnostics.map(nodesCutOff);
+    const seeds = cutOff.findLastIndex((nodes) => nodes.length > 0) + 1;
+    if (seeds === 0) return false;
+    const before = await this.#runs.measure({ ...start, seeds, runsMax: this.#budget });
+    const known = "arm" in before ? before.diagnostics.map(nodesCutOff) : [];
+    return cutOff.some((nodes, seed) => nodes.some((node) => !known[seed]?.includes(node)));
   }
 
   /** Scores a candidate under each condition, on that condition's share of the seeds. */
@@ -322,8 +340,8 @@ export class ProtocolSearcher {
       ...(unmetConditions.length > 0 && { unmetConditions }),
       ...(stages.some(({ isLarge }) => isLarge) && {
         stages: proposals.map((one) => ({ nodes: one.stage.nodes, seeds: one.stage.seeds, isChosen: one === chosen })),
-        endedCandidates: ended,
       }),
+      ...((ended > 0 || stages.some(({ isLarge }) => isLarge)) && { endedCandidates: ended }),
     };
   }
 }

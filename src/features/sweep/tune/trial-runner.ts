@@ -1,24 +1,29 @@
-/** Runs the candidates of the searches, with the sweep's runner and in a sweep folder of their own. */
+/**
+ * Runs the candidates of the searches, and stores their runs in a sweep folder of their own. A trial reads and writes only its own rows, and
+ * the folder gets its plan at the end, so a trial costs the same however long the search is.
+ */
 
 import { join } from "node:path";
 import { claimFiles, writeManaged } from "../../../platform/node/managed-files.ts";
 import { saveStudyHeader } from "../../../platform/node/study-header.ts";
+import { VERSION } from "../../../run/version.ts";
 import { listAxes, withChanges } from "../../../scenario/sweep/cells.ts";
 import type { AddedCell } from "../../../study/conclusion/index.ts";
-import { type Executor, runStudy } from "../../../study/runner.ts";
+import { endedAfter, type JobResult, TOO_MANY_EVENTS } from "../../../study/job.ts";
+import type { Executor } from "../../../study/runner.ts";
 import { type Trial, withSteadyLifetimes } from "../../../study/search/score.ts";
+import type { KeyedSettings } from "../../../study/store/cache-keys.ts";
 import { DamagedResultsError, deleteResults } from "../../../study/store/damaged-results.ts";
 import { formatPlanIdentity, PLAN_KEY } from "../../../study/store/plan-identity.ts";
-import type { CellRange } from "../../../study/store/plan-parts.ts";
-import { readCell, type StudyHeader } from "../../../study/store/read-study.ts";
+import { readSearchRuns, type StoredRun, type StudyHeader } from "../../../study/store/read-study.ts";
 import { RESULTS_FILE } from "../../../study/store/store-file.ts";
 import { SCENARIO_FILE, STUDY_FILES } from "../../../study/store/study-files.ts";
 import { type PlannedCell, SweepStore } from "../../../study/store/sweep-store.ts";
 import { readWorldInfo } from "../../../study/store/world-facts.ts";
 import { type Parameters, parametersKey } from "../../../study/study.ts";
 import { ReadingRanges } from "../reading-ranges.ts";
-import { toStudyStore } from "../run-sweep.ts";
-import type { StudyPlan } from "../study-plan.ts";
+import { requireOwnPlan, SAVE_INTERVAL_MS } from "../run-sweep.ts";
+import { type StudyPlan, toJob } from "../study-plan.ts";
 
 /** A trial, or why there is none: a run failed, or the candidate was refused before any ran. */
 export type TrialOutcome = Trial | { readonly failure: string; readonly isRefused?: true };
@@ -33,8 +38,8 @@ export interface TrialRequest {
 }
 
 interface StoredCell {
-  readonly planned: PlannedCell;
-  /** The most seeds, from the first one on, that it was asked for. */
+  readonly planned: Omit<PlannedCell, "index">;
+  /** The number of the search's first seeds on which it has run. */
   seeds: number;
 }
 
@@ -55,13 +60,15 @@ export class TrialRunner {
   readonly #options: TrialRunnerOptions;
   /** The cells by protocol and parameters; `undefined` for invalid ones. */
   readonly #cells = new Map<string, StoredCell | undefined>();
+  /** It says which metrics the question needs. */
+  readonly #header: StudyHeader;
   readonly ranges: ReadingRanges;
   readonly seeds: readonly string[];
-  #cellCount = 0;
 
   private constructor(file: SweepStore, plan: StudyPlan, options: TrialRunnerOptions) {
     this.#file = file;
     this.#plan = plan;
+    this.#header = plan.header(options.seeds, options.code, undefined);
     this.ranges = new ReadingRanges(plan);
     this.seeds = options.seeds;
     this.isResumed =
@@ -92,50 +99,75 @@ export class TrialRunner {
    * @throws the signal's reason when aborted
    */
   async run(cell: AddedCell, request: TrialRequest): Promise<TrialOutcome> {
-    const { firstSeed, changes, eventLimit } = request;
-    const seedCount = firstSeed + request.seeds;
-    const { code, executor: shared, signal } = this.#options;
-    const executor: Executor = { ...shared, run: (job, own) => shared.run({ ...job, search: { eventLimit } }, own) };
+    const { firstSeed, changes, eventLimit = Infinity } = request;
     const stored = this.#cellOf(cell, changes);
     if (stored === undefined) return { failure: "the scenario refuses these settings", isRefused: true };
-    const seeds = this.#options.seeds.slice(firstSeed, seedCount);
-    const range: CellRange = [stored.planned.index, stored.planned.index + 1];
-    let trial: Trial | undefined;
-    const failures: string[] = [];
-    const store = {
-      ...toStudyStore(this.#file, this.#plan, code, { added: range, savesMetadata: true }),
-      read: (header: StudyHeader) => {
-        const { study, diagnostics } = readCell(this.#file, header, range[0]);
-        trial ??= { arm: withSteadyLifetimes(study.arms[0]), diagnostics };
-        return study;
-      },
+    const [arm] = stored.planned.arms;
+    const seeds = this.seeds.slice(firstSeed, firstSeed + request.seeds);
+    let runs = this.#read(arm.key, seeds);
+    // Other failures are tried again, since their cause may have passed.
+    const missing = seeds.filter((_, at) => !runs[at].measures && !(endedAfter(runs[at].failure) >= eventLimit));
+    if (missing.length > 0) {
+      await this.#simulate(stored.planned, missing, request.eventLimit);
+      runs = this.#read(arm.key, seeds);
+    }
+    if (firstSeed === 0) stored.seeds = Math.max(stored.seeds, seeds.length);
+    const failure = runs.find(({ measures }) => measures === undefined)?.failure;
+    if (failure !== undefined) return { failure: endedAfter(failure) > 0 ? TOO_MANY_EVENTS : failure };
+    const { key: id, protocol, kind } = arm;
+    const worlds = runs.map(({ measures }) => measures);
+    return {
+      arm: withSteadyLifetimes({
+        ...{ id, protocol, kind, readsTruth: runs[0].readsTruth },
+        ...{ choices: {}, circumstances: cell.parameters, worlds },
+      }),
+      diagnostics: runs.map(({ diagnostics }) => diagnostics),
     };
+  }
+
+  /** A damaged result counts as missing. */
+  #read(key: string, seeds: readonly string[]): readonly StoredRun[] {
     try {
-      // Which seed fails first depends on the workers' timing, so the seed is left out and the errors are sorted.
-      const onFailure = (sentence: string) => failures.push(sentence.replace(/^seed .*?: /u, ""));
-      await runStudy({ ...this.#plan, seeds, cellCount: 1 }, { store, executor, signal, onFailure });
+      return readSearchRuns(this.#file, { ...this.#header, seeds }, key);
     } catch (error) {
       if (!(error instanceof DamagedResultsError)) throw error;
       deleteResults(this.#file, error.ids);
-      return this.run(cell, request);
+      return this.#read(key, seeds);
     }
-    signal?.throwIfAborted();
-    if (firstSeed === 0) stored.seeds = Math.max(stored.seeds, seedCount);
-    return failures.length > 0 ? { failure: failures.sort()[0] } : trial!;
+  }
+
+  async #simulate(cell: KeyedSettings, seeds: readonly string[], eventLimit: number | undefined): Promise<void> {
+    const { code, executor, signal = new AbortController().signal } = this.#options;
+    const unsaved: JobResult[] = [];
+    let savedMs = performance.now();
+    const save = (): void => {
+      this.#file.transaction(() => {
+        const arm = this.#file.ensureArm(cell.arms[0], this.#file.ensureWorld(cell.world));
+        for (const { outcomes, metadata } of unsaved.splice(0))
+          this.#file.saveResults(code, VERSION, [{ ...outcomes[0], arm }], metadata);
+      });
+      savedMs = performance.now();
+    };
+    const jobs = seeds.map(async (seed) => {
+      unsaved.push(...(await executor.run({ ...toJob(this.#plan, cell, seed, code), search: { eventLimit } }, signal)));
+      if (performance.now() - savedMs > SAVE_INTERVAL_MS) save();
+    });
+    // A job that throws must not take the results of others with it.
+    await Promise.allSettled(jobs);
+    save();
+    await Promise.all(jobs);
+    signal.throwIfAborted();
+    requireOwnPlan(this.#file, { fingerprint: this.#plan.fingerprint, code });
   }
 
   #cellOf(cell: AddedCell, changes: Parameters): StoredCell | undefined {
     const parameters = withChanges(cell.parameters, changes);
     const key = `${cell.protocol} ${parametersKey(parameters)}`;
-    if (this.#cells.has(key)) return this.#cells.get(key);
-    const keys = this.#plan.addedCell(cell, changes);
-    const stored = keys && { planned: { index: this.#cellCount++, parameters, ...keys }, seeds: 0 };
-    this.#cells.set(key, stored);
-    if (stored !== undefined) {
-      const cells = this.#plan.files.updateStoredPaths(this.#file, [stored.planned], true);
-      this.#file.replaceCells(stored.planned.index, cells);
+    if (!this.#cells.has(key)) {
+      const keys = this.#plan.addedCell(cell, changes);
+      this.#cells.set(key, keys && { planned: { parameters, ...keys }, seeds: 0 });
     }
-    return stored;
+    return this.#cells.get(key);
   }
 
   /** Stores the cells as a sweep whose losing arms were eliminated. */
@@ -152,7 +184,7 @@ export class TrialRunner {
     const dropped = Array.from(seedsRun, ([key, all]) => [key, Math.max(...all.map((one) => one.seeds))] as const);
     const factors = varied.axes.filter(({ isChoice }) => !isChoice);
     this.#file.transaction(() => {
-      this.#file.plan(cells, { fingerprint, code });
+      this.#file.plan(files.updateStoredPaths(this.#file, cells, true), { fingerprint, code });
       files.saveTo(this.#file);
       saveStudyHeader(this.#file, {
         ...this.#plan.header(seeds, code, readWorldInfo(this.#file)),
@@ -167,7 +199,7 @@ export class TrialRunner {
   }
 }
 
-/** Lets several studies at once share an executor's workers, in the order of their jobs. */
+/** Lets several trials at once share an executor's workers, in the order of their jobs. */
 function sharedExecutor({ workers, run }: Executor): Executor {
   const waiting: (() => void)[] = [];
   let free = workers;

@@ -24,9 +24,9 @@ export interface TunedSite {
   readonly factors: Parameters;
   /** A cell of the sweep with these factors. */
   readonly cell: Parameters;
-  /** The overrides that set the length of the confirming runs and the times of their faults. */
+  /** The overrides that set the length of the confirming runs. */
   readonly timing: Parameters;
-  /** The named conditions, with their faults fitted to that length. */
+  /** The named conditions. One that depends on time states the written length. */
   readonly conditions: readonly Condition[];
   /** The chosen values by protocol, with paths from the scenario's root. */
   readonly chosen: ReadonlyMap<string, Parameters>;
@@ -112,7 +112,7 @@ function writtenSettings(plan: StudyPlan, { cell, timing, chosen }: TunedSite, d
   return { ...others, ...(usesRpl && { routing: "rpl" }), protocols };
 }
 
-/** Returns the named conditions with their new times, and with their files relative to a directory; `undefined` if there are none. */
+/** Returns the named conditions with their files relative to a directory; `undefined` if there are none. */
 function writeConditions(
   plan: StudyPlan,
   { cell, conditions }: TunedSite,

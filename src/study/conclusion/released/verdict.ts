@@ -8,7 +8,15 @@ import { compare, POLICIES } from "../../comparison-policies.ts";
 import type { Arm, Parameters } from "../../study.ts";
 import type { Decision, GroupDecision } from "../conclusion.ts";
 import { logCostRatios, offPeakCost } from "../cost-metric.ts";
-import { type DecisionEntry, decide, isEligible, type PairTest, type Ruling, testPair } from "../decision.ts";
+import {
+  type DecisionEntry,
+  decide,
+  findUnsettled,
+  isEligible,
+  type PairTest,
+  type Ruling,
+  testPair,
+} from "../decision.ts";
 import type { Eligibility } from "../eligibility.ts";
 import type { MatchTarget } from "../matching.ts";
 import type { StudyObjective } from "../question.ts";
@@ -94,21 +102,11 @@ export function isCertain(decision: Decision): boolean {
     entries.length === 1 && Number.isFinite(entries[0].value?.mean) && !entries[0].value!.interval;
   if (rule.comparesSettings && groups.length > 1 && groups.some(lacksInterval)) return false;
   const isFinal = (group: GroupDecision) => {
-    const { pair, ruling } = narrowToPair(group);
-    const isPairFinal = isSettled(toFinding(group)) || isLeftOpenBySearch(pair[0], ruling, group);
-    return (
-      isPairFinal &&
-      (isSettled(group) || !rule.question.hasObjective || isLeftOpenBySearch(group.entries[0], group, group))
-    );
+    // More seeds do not lengthen a warm-up.
+    if (group.contender !== undefined && findUnsettled(group.contender, rule)) return true;
+    return isSettled(toFinding(group)) && (isSettled(group) || !rule.question.hasObjective);
   };
   return decision.study.missing === undefined && groups.every(isFinal);
-}
-
-/** Whether a lead is significant, but within the scatter of the search, which more seeds do not reduce. */
-function isLeftOpenBySearch(first: DecisionEntry, { contender }: Ruling, group: GroupDecision): boolean {
-  if (contender === undefined || !isEligible(contender)) return false;
-  const { isWithinScatter, interval } = testPair(first, contender, group);
-  return isWithinScatter && interval.high < 0;
 }
 
 /** Derives the finding of one factor combination. */

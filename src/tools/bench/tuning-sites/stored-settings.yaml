@@ -1,4 +1,4 @@
-# By site and protocol: the best settings that earlier searches found. Those of `paper` were tuned by hand.
+# By site and protocol: the best settings that earlier searches found. From `paper` on, they were chosen by hand.
 # RPL's timers and the beacon interval are the longest that the ladders allow.
 hall:
   mqtt-sn:
@@ -117,3 +117,50 @@ paper:
     forward: { kind: probabilistic, probability: 0.3 }
     phase: { beacon: 15 min, search: 60 s, guard: 2 ms }
     radio: { txPower: 4 dBm, ccaThreshold: 10 dB, listening: { interval: 1600 ms, phase: steered, guard: 2 ms } }
+roaming:
+  mqtt-sn:
+    kind: mqtt-sn
+    delta: 4 Hz
+    qos: -1
+    payload: binary
+    radio: { txPower: 8 dBm, ccaThreshold: 10 dB, retries: 15, listening: { interval: 500 ms, guard: 2 ms } }
+    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: off, disInterval: 512 s, routeLifetime: off, objective: of0 }
+near:
+  full-stack:
+    kind: resonance
+    threshold: 0.14
+    framing: v-frame
+    alignment: { anchors: 104, encoders: 3, with: neighbour }
+    route: flood
+    ttl: 2
+    forward: { kind: counter, threshold: 2, backoff: 9 s }
+    phase: { beacon: 15 min, search: 30 s, guard: 2 ms }
+    radio: { txPower: 0 dBm, listening: { interval: 1.4 s, phase: steered } }
+labels:
+  flood:
+    kind: deadband
+    delta: 0.99
+    of: label
+    route: flood
+    ttl: 2
+    forward: flood
+    phase: off
+    filter: { smoothing: 0 }
+    radio: { listening: { interval: 500 ms } }
+direct:
+  mqtt-sn:
+    kind: mqtt-sn
+    delta: 8 Hz
+    qos: -1
+    payload: binary
+    radio: { txPower: 8 dBm, retries: 15, listening: { kind: sleepy-leaf, pollInterval: 1 h } }
+    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: off, disInterval: 512 s, routeLifetime: off }
+wander:
+  flood:
+    kind: deadband
+    delta: 10 Hz
+    route: flood
+    ttl: 3
+    forward: flood
+    phase: { beacon: 15 min, search: 30 s, guard: 10 ms }
+    radio: { listening: { interval: 630 ms, phase: steered } }

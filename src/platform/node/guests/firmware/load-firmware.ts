@@ -40,6 +40,7 @@ export const FIRMWARE_PARAMETERS = describe({
         at: quantity("time", {
           doc: "Time since the start of the run. A node that is down gets the line at its next boot.",
           minimum: 0,
+          isInstant: true,
         }),
         who: {
           type: "one-of",

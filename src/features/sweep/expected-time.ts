@@ -1,0 +1,151 @@
+/** Estimates the processor time of a sweep, by timing the beginning of some of its runs. */
+
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { formatRoundedDuration } from "../../../models/base/durations.ts";
+import { MS_PER_S, US_PER_DAY, US_PER_S } from "../../../models/base/units.ts";
+import { sumOf } from "../../run/statistics/averages.ts";
+import type { Settings } from "../../scenario/resolved.ts";
+import { CellGrid } from "../../scenario/sweep/cell-grid.ts";
+import { parametersAt } from "../../scenario/sweep/cells.ts";
+import { writtenConditions } from "../../scenario/sweep/check-conditions.ts";
+import type { JobTiming } from "../../study/job.ts";
+import type { Executor } from "../../study/runner.ts";
+import type { KeyedSettings } from "../../study/store/cache-keys.ts";
+import { ownerOf } from "../../study/study.ts";
+import { type StudyPlan, toJob } from "./study-plan.ts";
+
+/** The time is stated from this many processor seconds on. Our choice, as are the next three. */
+export const STATED_FROM_S = 300;
+/** A run is timed for this many processor seconds. The first runs also compile the code, so a shorter one is repeated, up to this often. */
+const [PROBE_S, REPEATS] = [3, 4];
+/** A run that has not got far enough after this long is ended, and the estimate is then a lower bound. */
+export const PROBE_MAX_S = 30;
+/** The places in a grid of the cells that are timed. */
+const TIMED_PLACES = [1 / 6, 1 / 2, 5 / 6];
+/** A followed life simulates about this long, whatever the network's size. Our estimate. */
+const FOLLOWED_LIFE_US = 40 * US_PER_DAY;
+/** The three usual conditions, the gateway's outage and their baseline. */
+export const USUAL_RUNS = 5;
+
+/** Processor seconds, by stage. */
+export interface StageTimes {
+  /** The runs of a sweep without `tune`. */
+  readonly gridS: number;
+  readonly searchS: number;
+  readonly confirmationS: number;
+  readonly followedLivesS: number;
+  readonly conditionsS: number;
+}
+
+export interface ExpectedTime extends StageTimes {
+  readonly totalS: number;
+  /** Whether a timed run was cut short. */
+  readonly isLowerBound: boolean;
+}
+
+const STAGES: { readonly [stage in keyof StageTimes]: string } = {
+  gridS: "the runs",
+  searchS: "the search",
+  confirmationS: "the confirmation",
+  followedLivesS: "the followed lives",
+  conditionsS: "the conditions",
+};
+
+export interface TimingOptions {
+  readonly code: string;
+  readonly executor: Executor;
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface TimedRun {
+  /** The processor seconds of a run that is this many times as long. A longer run does not repeat the start-up. */
+  costOf(multiple: number): number;
+  /** The time that the timing itself took. */
+  readonly spentS: number;
+  readonly isCutShort: boolean;
+}
+
+/**
+ * Times one run, without storing it.
+ * @param enoughS below this, the run's exact time does not matter
+ */
+export async function timeRun(
+  plan: StudyPlan,
+  cell: KeyedSettings | undefined,
+  enoughS: number,
+  { code, executor, signal }: TimingOptions,
+): Promise<TimedRun> {
+  if (cell === undefined) return { costOf: () => 0, spentS: 0, isCutShort: false };
+  const job = { ...toJob(plan, cell, plan.seeds[0], code), probe: { enoughS, maxS: PROBE_S } };
+  for (let [spentS, repeats] = [0, 1]; ; repeats++) {
+    const limit = AbortSignal.timeout(PROBE_MAX_S * MS_PER_S);
+    const [result] = await executor.run(job, signal ? AbortSignal.any([limit, signal]) : limit);
+    signal?.throwIfAborted();
+    const timing: JobTiming = result?.timing ?? { done: 1, spentS: result ? 0 : PROBE_MAX_S, steadyS: 0 };
+    const costOf = (multiple: number): number => timing.spentS + timing.steadyS * Math.max(0, multiple - timing.done);
+    spentS += timing.spentS;
+    if (timing.done < 1 || costOf(1) < enoughS || spentS > PROBE_S || repeats === REPEATS)
+      return { costOf, spentS, isCutShort: result === undefined };
+  }
+}
+
+/** The simulated time of a followed life; 0 if lifetimes are projected. */
+export function followedUs({ lifetime }: Settings): number {
+  return lifetime?.kind === "followed" ? Math.min(FOLLOWED_LIFE_US, lifetime.horizon ?? Infinity) : 0;
+}
+
+/** The sum over all stages. */
+export const totalOf = (times: Partial<StageTimes>): number => sumOf(Object.values(times));
+
+/** Adds up the times of some parts of a sweep; `undefined` if it ends within a few minutes. */
+export function toExpectedTime(parts: readonly Partial<StageTimes>[], isLowerBound: boolean): ExpectedTime | undefined {
+  const stages = Object.keys(STAGES) as (keyof StageTimes)[];
+  const sums = stages.map((stage) => [stage, Math.round(sumOf(parts.map((one) => one[stage] ?? 0)))]);
+  const times: StageTimes = Object.fromEntries(sums);
+  const totalS = totalOf(times);
+  return totalS < STATED_FROM_S && !isLowerBound ? undefined : { ...times, totalS, isLowerBound };
+}
+
+/** Estimates the time of a sweep without `tune`; `undefined` if it ends within a few minutes. */
+export async function estimateGridTime(plan: StudyPlan, options: TimingOptions): Promise<ExpectedTime | undefined> {
+  const { axes, except } = plan.varied;
+  const grid = new CellGrid(axes, except);
+  const cells = Array.from(new Set(TIMED_PLACES.map((place) => Math.floor(place * grid.count))), (index) =>
+    parametersAt(axes, grid.stepsAt(index)),
+  );
+  const protocols = Object.keys(plan.opened.scenario.settings.protocols);
+  const parts: Partial<StageTimes>[] = [];
+  let isLowerBound = false;
+  for (const protocol of protocols) {
+    const unread = axes.filter(({ paths }) => paths.every((path) => (ownerOf(path) ?? protocol) !== protocol));
+    const countOf = (some: typeof axes): number => some.reduce((product, { steps }) => product * steps.length, 1);
+    const runs = (plan.seeds.length * plan.cellCount) / countOf(unread);
+    const chosenRuns = plan.seeds.length * countOf(axes.filter((one) => !one.isChoice && !unread.includes(one)));
+    for (const parameters of cells) {
+      const { settings } = plan.open(parameters).scenario;
+      const conditions = settings.verdict?.also === "usual" ? USUAL_RUNS : writtenConditions(settings).length;
+      const lifeInRuns = followedUs(settings) / (settings.duration ?? Infinity);
+      const timesAt = (costOf: TimedRun["costOf"]): Partial<StageTimes> => ({
+        [lifeInRuns > 0 ? "followedLivesS" : "gridS"]: (runs * costOf(Math.max(1, lifeInRuns))) / cells.length,
+        conditionsS: (chosenRuns * conditions * costOf(1)) / cells.length,
+      });
+      const enoughS = STATED_FROM_S / (protocols.length * cells.length * totalOf(timesAt((multiple) => multiple)));
+      const timed = await timeRun(plan, plan.addedCell({ protocol, parameters }, { lifetime: null }), enoughS, options);
+      parts.push(timesAt(timed.costOf));
+      isLowerBound ||= timed.isCutShort;
+    }
+  }
+  return toExpectedTime(parts, isLowerBound);
+}
+
+/** States the expected time, and what shortens it. */
+export function expectedTimeNote(time: ExpectedTime): Diagnostic {
+  const format = (timeS: number): string => formatRoundedDuration(Math.max(1, timeS) * US_PER_S);
+  const stages = Object.entries(STAGES).flatMap(([stage, name]) => {
+    const timeS = time[stage as keyof StageTimes];
+    return timeS > 0 ? `${format(timeS)} for ${name}` : [];
+  });
+  const remedy = time.followedLivesS > 0 ? ", and lifetime: projected saves the followed lives" : "";
+  const text = `A new sweep will take ${time.isLowerBound ? "at least" : "roughly"} ${format(time.totalS)} of processor time, which the workers share${stages.length > 1 ? `: ${stages.join(", ")}` : ""}. --shard divides it among machines${remedy}.`;
+  return diagnose("long-sweep", text, { values: { totalS: time.totalS } });
+}

@@ -162,8 +162,7 @@ describe("a tuned sweep", () => {
   });
 
   it("searches on the projection without rare faults, and confirms on a followed life with them", async () => {
-    const faults =
-      "faults=[{ who: gateways, every: 1 d, for: 1 h }, { kind: jammed, who: all, every: 1 h, for: 1 s }]";
+    const faults = "faults=[{ who: gateways, every: 1 d, for: 1 h }, { kind: jammed, who: all, every: 1 h, for: 1 s }]";
     // Hourly faults allow no skips, so the battery is small.
     const battery = "battery={ kind: linear, capacity: 0.5 mAh }";
     const set = ["lifetime=followed", "verdict.by=service lifetime", battery, faults].flatMap((one) => ["--set", one]);

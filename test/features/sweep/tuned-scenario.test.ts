@@ -81,7 +81,12 @@ describe("tuned.yaml", () => {
   it("gives a timed condition the written times, and the written site the same ones as without it", async () => {
     const dated = { ...outage(0), at: "2026-03-01 00:12" };
     const also = { timed: { faults: [outage(12)] }, dated: { faults: [dated] }, lossy: { "channel.loss": "5 %" } };
-    const { tunedFile } = await sweep({ ...SITE, epoch: "2026-03-01T00:00:00Z", verdict: { ...SITE.verdict, also }, tune });
+    const { tunedFile } = await sweep({
+      ...SITE,
+      epoch: "2026-03-01T00:00:00Z",
+      verdict: { ...SITE.verdict, also },
+      tune,
+    });
     const { duration, verdict } = parse(readFileSync(tunedFile, "utf8"));
     expect([duration, ...Object.values(verdict.also).map((one) => one.duration)]).toEqual([
       "110 min",

@@ -16,11 +16,22 @@ sensor: { kind: bearing, every: 60 s }
 encoder:
   kind: trained
   model: ../../../../scenarios/data/bearing-envelope.json
-  features: { statistics: false, bands: [[16 Hz, 39 Hz]], envelope: [[23 Hz, 30 Hz], [83 Hz, 108 Hz], [126 Hz, 162 Hz]] }
+  features:
+    { statistics: false, bands: [[16 Hz, 39 Hz]], envelope: [[23 Hz, 30 Hz], [83 Hz, 108 Hz], [126 Hz, 162 Hz]] }
 audience: { who: all, hops: 2 }
 verdict:
   by: lifetime
   require: [accuracy >= 85 %, pdr >= 95 %, p90 latency <= 3 s]
 protocols:
-  flood: { kind: deadband, route: flood, of: label, phase: off, ttl: 2, forward: flood, filter: { smoothing: 0 }, radio: { listening: { interval: 500 ms } } }
+  flood:
+    {
+      kind: deadband,
+      route: flood,
+      of: label,
+      phase: off,
+      ttl: 2,
+      forward: flood,
+      filter: { smoothing: 0 },
+      radio: { listening: { interval: 500 ms } },
+    }
 tune: { seeds: 6 }

@@ -124,7 +124,16 @@ roaming:
     qos: -1
     payload: binary
     radio: { txPower: 8 dBm, ccaThreshold: 10 dB, retries: 15, listening: { interval: 500 ms, guard: 2 ms } }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: off, disInterval: 512 s, routeLifetime: off, objective: of0 }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: off,
+        disInterval: 512 s,
+        routeLifetime: off,
+        objective: of0,
+      }
 near:
   full-stack:
     kind: resonance
@@ -154,7 +163,8 @@ direct:
     qos: -1
     payload: binary
     radio: { txPower: 8 dBm, retries: 15, listening: { kind: sleepy-leaf, pollInterval: 1 h } }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: off, disInterval: 512 s, routeLifetime: off }
+    rpl:
+      { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: off, disInterval: 512 s, routeLifetime: off }
 wander:
   flood:
     kind: deadband

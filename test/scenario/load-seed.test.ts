@@ -3,12 +3,13 @@ import { expect, it } from "vitest";
 import { stringify } from "yaml";
 import { ScenarioLoader } from "../../src/scenario/load.ts";
 import { scenarios } from "./arbitrary.ts";
+import { loadedData } from "./loaded-data.ts";
 
 it("a further seed gives the scenario or the problems that loading it anew gives", () => {
   const seeds = fc.array(fc.oneof(fc.string(), fc.constantFrom("", "1e3", "a/2")), { minLength: 2, maxLength: 3 });
   const property = fc.property(scenarios(), seeds, (scenario, all) => {
     const loader = new ScenarioLoader(stringify(scenario), { file: "any.yaml" });
-    for (const seed of all) expect(loader.loadSeed(seed)).toEqual(loader.load([], seed));
+    for (const seed of all) expect(loadedData(loader.loadSeed(seed))).toEqual(loadedData(loader.load([], seed)));
   });
   fc.assert(property, { numRuns: 20 });
 });

@@ -1,11 +1,12 @@
 // A sweep reuses one `ScenarioLoader`, which parses the file once, for many sets of overrides (as `--set` takes them).
 // `scenarios()` generates random valid scenarios.
+
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ScenarioLoader } from "../../src/scenario/load.ts";
 import { hasKind } from "../support/kinds.ts";
-
 import { scenarios } from "./arbitrary.ts";
+import { loadedData } from "./loaded-data.ts";
 
 /** Assorted overrides: valid, invalid, short forms, whole groups, files and conflicting units. */
 const CHANGES = [
@@ -59,7 +60,9 @@ describe("a reused ScenarioLoader", () => {
           new ScenarioLoader(text, { file, set: [...set, ...more] }).load([], seed),
         );
         for (let round = 0; round < 2; round++) {
-          expect(requests.map(([more, seed]) => reused.load(more, seed))).toStrictEqual(fresh);
+          expect(requests.map(([more, seed]) => loadedData(reused.load(more, seed)))).toStrictEqual(
+            fresh.map(loadedData),
+          );
         }
       }),
       { numRuns: 15 },

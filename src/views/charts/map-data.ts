@@ -1,6 +1,5 @@
 /** Data of the network map: node positions, links, and per-node results of each protocol. */
 
-import { boundingBox } from "../../../models/placement/placement.ts";
 import { groupRowIndices, roundSignificant } from "../../../reports/charts/chart-values.ts";
 import { ringLayout } from "../../../reports/charts/ring-layout.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
@@ -86,7 +85,8 @@ const [MAP_ASPECT, PANEL_MARGIN, PANEL_LABEL] = [1.4, 0.06, 0.08];
 function layOutFloors({ floor, xM, yM }: RunTables["nodes"], rows: readonly number[]) {
   const floors = [...new Set(rows.map((row) => floor[row]))].sort((a, b) => a - b);
   if (floors.length < 2) return [];
-  const plan = boundingBox(rows.map((row) => ({ x: xM[row], y: yM[row] })));
+  const [xs, ys] = [xM, yM].map((column) => rows.map((row) => column[row]));
+  const plan = { left: Math.min(...xs), right: Math.max(...xs), bottom: Math.min(...ys), top: Math.max(...ys) };
   const sideM = Math.max(1, plan.right - plan.left, plan.top - plan.bottom);
   const [marginM, labelM] = [PANEL_MARGIN * sideM, PANEL_LABEL * sideM];
   const [pitchX, pitchY] = [plan.right - plan.left + 3 * marginM, plan.top - plan.bottom + 3 * marginM + labelM];

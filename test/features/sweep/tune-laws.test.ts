@@ -139,11 +139,7 @@ describe("the laws catch a tuner", () => {
 
   it("whose warm-up grows over a fault", async () => {
     const broken = (scenario, budget) => tune({ ...scenario, warmup: "10 min", duration: "21 min" }, budget);
-    expect(await keepsFigures({ ...row, fault: "gateway-down" }, broken)).toEqual([
-      "deliveryRatio",
-      "transmissions",
-      "deliveries",
-    ]);
+    expect(await keepsFigures({ ...row, fault: "gateway-down" }, broken)).toEqual(["deliveryRatio", "deliveries"]);
   });
 
   it.each([

@@ -151,6 +151,9 @@ export function protocolOf(row: Row): object {
       inference: { model: "tinyllama-1.1b", prompt: 1, answer: 1, handling: "1 s" },
       asking: { who: "gateway", weights: 256 },
     }[entry.kind],
+    // The default timers would fire far too often in the hours of a LoRa run.
+    ...(row.radio.startsWith("lora") &&
+      { por: { period: "2.5 s" }, "latent-stream": { retryAfter: "20 s" } }[entry.kind]),
     ...entry,
   };
 }

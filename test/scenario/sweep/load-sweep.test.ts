@@ -9,6 +9,7 @@ import { cellOverrides, firstCells } from "../../../src/scenario/sweep/cells.ts"
 import { type LoadSweepOptions, loadSweep } from "../../../src/scenario/sweep/load-sweep.ts";
 import { readSweep } from "../../../src/scenario/sweep/read-sweep.ts";
 import { hasKind } from "../../support/kinds.ts";
+import { loadedData } from "../loaded-data.ts";
 import { type ProblemDetails, problemAt, problemsIn } from "../support.ts";
 
 const HALL = `title: Ten machines
@@ -116,8 +117,8 @@ describe("a sweep", () => {
     for (const { parameters } of enumerateCells(axes, except)) {
       for (const seed of seeds) {
         const overrides = ["radio.txPower=4 dBm", ...cellOverrides(parameters)];
-        expect(scenario(parameters, seed)).toStrictEqual(
-          parseScenario(HALL, { file: "hall.yaml", set: overrides, seed }),
+        expect(loadedData(scenario(parameters, seed))).toStrictEqual(
+          loadedData(parseScenario(HALL, { file: "hall.yaml", set: overrides, seed })),
         );
       }
     }

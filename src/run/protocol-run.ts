@@ -246,11 +246,13 @@ export function* runProtocol(
   const endWarmup = () => {
     warmupRadios = snapshotRadios(world);
     record.baseline = snapshotNodeTotals(world);
+    collector?.warmupEnds(world);
     observation?.intervalEnds();
     // The residual jitter counts from here on.
     coherence.squaresUs2 = 0;
     coherence.offsetCount = 0;
   };
+  if (warmupUs === undefined) collector?.warmupEnds(world);
   const meterCallbacks = [
     ...(warmupUs === undefined ? [] : [{ atUs: warmupUs, reached: endWarmup }]),
     ...record.energyTimeline.instants(spec, bytesSoFar),

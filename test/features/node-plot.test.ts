@@ -6,7 +6,7 @@ import { nodeGrouping } from "../../src/features/plot/output.ts";
 import { simulateTables } from "../../src/platform/node/tables-job.ts";
 import { sumOf } from "../../src/run/statistics/averages.ts";
 
-function runOf(count: number) {
+function runOf(count: number, set: string[] = []) {
   const text = `title: A lossy grid
 duration: 6 min
 warmup: 1 min
@@ -17,7 +17,7 @@ routing: known
 battery: cr2032
 traffic: { kind: periodic, every: 10 s, size: 20 B }
 protocols: [send-all]`;
-  return simulateTables({ code: "", request: { file: "a.yaml", text, seed: "1", set: [] }, tablesOf: ["send-all"] });
+  return simulateTables({ code: "", request: { file: "a.yaml", text, seed: "1", set }, tablesOf: ["send-all"] });
 }
 
 const run = runOf(8);
@@ -48,10 +48,24 @@ it("draws the table's PDR, which falls with the hops", () => {
 
 it("lists nodes without a route last, and does not draw them", () => {
   const { nodes } = run.tables;
-  const tables = { ...run.tables, nodes: { ...nodes, hopsToGateway: nodes.hopsToGateway.with(0, Number.NaN) } };
+  const [hopsToGateway, hopsAfterWarmup] = [nodes.hopsToGateway, nodes.hopsAfterWarmup].map((one) =>
+    one.with(0, Number.NaN),
+  );
+  const tables = { ...run.tables, nodes: { ...nodes, hopsToGateway, hopsAfterWarmup } };
   const plot = buildNodePlot({ ...run, tables }, "hops", "pdr");
   expect(plot.points.at(-1)).toMatchObject({ hops: Number.NaN, nodes: 1 });
   expect(nodeFigure(plot).marks).toHaveLength(plot.points.length - 1);
+});
+
+it("keeps the nodes behind a relay that fails after the warm-up at their hops", () => {
+  const failed = runOf(4, [
+    "topology=line",
+    "routing=rpl",
+    "duration=30 min",
+    "faults=[{ who: main-relay, at: 2 min }]",
+  ]);
+  expect(failed.tables.nodes.hopsToGateway.some(Number.isNaN)).toBe(true);
+  expect(buildNodePlot(failed, "hops", "pdr").points.some(({ hops }) => Number.isNaN(hops))).toBe(false);
 });
 
 it("draws the percentiles of many nodes", () => {

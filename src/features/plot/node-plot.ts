@@ -55,7 +55,9 @@ export function buildNodePlot({ result, tables, sweep }: NodeSource, by: NodePlo
   const metrics = resolveNodeMetrics(metric, by);
   const run = { ...runAsStudy(result), ...(sweep && { title: sweep.study.title }) };
   const names = new ArmNames(sweep?.study ?? run);
-  const depthOf = (row: number) => (nodes.hopsToGateway[row] >= 0 ? nodes.hopsToGateway[row] : nodes.node.length);
+  // Older folders have only the hops at the end of the run.
+  const hopsOf = (row: number) => (nodes.hopsAfterWarmup[row] >= 0 ? nodes.hopsAfterWarmup : nodes.hopsToGateway)[row];
+  const depthOf = (row: number) => (hopsOf(row) >= 0 ? hopsOf(row) : nodes.node.length);
   const points = [...groupRowIndices(nodes.protocol)].flatMap(([protocol, all]) => {
     // A gateway is listed only as a source of messages.
     const rows = all.filter((row) => nodes.isGateway[row] !== 1 || nodes.expectedDeliveries[row] > 0);
@@ -65,7 +67,7 @@ export function buildNodePlot({ result, tables, sweep }: NodeSource, by: NodePlo
       protocol,
       line,
       node: nodes.node[own[0]],
-      hops: nodes.hopsToGateway[own[0]],
+      hops: hopsOf(own[0]),
       floor: nodes.floor[own[0]],
       nodes: own.length,
       values: Object.fromEntries(metrics.map((path) => [path, summariseNodes(nodes, own, path)])),
@@ -80,7 +82,8 @@ export function buildNodePlot({ result, tables, sweep }: NodeSource, by: NodePlo
 }
 
 const HOPS_TITLE = "hops to the gateway";
-const HOPS_NOTE = "Hops are those of the routing tree at the end of the run; floods may take other paths.";
+const HOPS_NOTE =
+  "Hops are those of the routing tree at the end of the warm-up, or at the end of the run for a node that joins later; floods may take other paths.";
 const METHOD = "These are the values of one run, so they have no confidence intervals.";
 const METRIC_NOTES: { readonly [metric: string]: string | undefined } = {
   deliveryRatio: "The PDR is that of the messages that the nodes originated.",

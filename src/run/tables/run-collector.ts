@@ -42,6 +42,7 @@ export interface BatterySample {
 }
 
 export class RunCollector implements Observer {
+  hopsAfterWarmup: Float64Array | undefined;
   /** Excludes the warm-up, like the metrics; intervals cover the whole run. */
   readonly byNode: ActivityCounters;
   readonly byInterval: ActivityCounters;
@@ -93,6 +94,11 @@ export class RunCollector implements Observer {
     if (!this.spec.nodes[node].isGateway) this.aliveNodes--;
   }
 
+  /** Called when the measured time begins. */
+  warmupEnds(world: World): void {
+    this.hopsAfterWarmup = hopsToGateway(world);
+  }
+
   /** Called after each slice; samples the batteries at interval ends. */
   sliceEnds(slice: number, world: World): void {
     if (slice % this.slicesPerInterval !== 0) return;
@@ -120,4 +126,18 @@ export function batteryShareLeft(world: World, node: number): number {
   const { battery } = world.spec.nodes[node];
   if (battery === undefined) return Number.NaN;
   return (world.depletion.remainingC(node) ?? battery.capacityC) / battery.capacityC;
+}
+
+/** Hops along the routing tree: 0 at gateways, NaN where there is no route. */
+export function hopsToGateway(world: World): Float64Array {
+  const { nodes } = world.spec;
+  const hops = Float64Array.from(nodes, ({ isGateway }) => (isGateway ? 0 : -1));
+  for (let node = 0; node < nodes.length; node++) {
+    const path: number[] = [];
+    let at: number | undefined = node;
+    for (; at !== undefined && hops[at] === -1; at = world.network.nextHopToGateway(at)) path.push(at);
+    let hopCount = at === undefined ? Number.NaN : hops[at];
+    for (const passed of path.reverse()) hops[passed] = ++hopCount;
+  }
+  return hops;
 }

@@ -17,7 +17,7 @@ import type { CoherenceRecord } from "../metrics/phase-coherence.ts";
 import type { RunRecord } from "../metrics/run-record.ts";
 import type { BuiltScenario } from "../setup/build.ts";
 import { buildPositionsTable } from "./positions-table.ts";
-import { batteryShareLeft, RunCollector } from "./run-collector.ts";
+import { batteryShareLeft, hopsToGateway, RunCollector } from "./run-collector.ts";
 import { appendStateRows, buildSignalTable, type SignalExcerpt, selectExcerpt } from "./state-tables.ts";
 import { TableBuilder } from "./table-builder.ts";
 import type { RunTables, Table } from "./table-schemas.ts";
@@ -197,6 +197,7 @@ export class Tabulation {
         zM: positions?.[node].z ?? Number.NaN,
         floor: floorHeightM === undefined ? Number.NaN : floorOf(positions![node], floorHeightM),
         hopsToGateway: hops[node],
+        hopsAfterWarmup: collector.hopsAfterWarmup?.[node] ?? Number.NaN,
         samples: samplesTaken(world, node),
         transmissions: byNode.transmissions[node],
         deliveries: byNode.deliveries[node],
@@ -263,20 +264,6 @@ export function intervalsFor(nodes: number, slices: number): number {
 
 function nanIfNever(time: number): number {
   return time === Number.POSITIVE_INFINITY ? Number.NaN : time;
-}
-
-/** Hops along the routing tree: 0 at gateways, NaN where there is no route. */
-function hopsToGateway(world: World): Float64Array {
-  const { nodes } = world.spec;
-  const hops = Float64Array.from(nodes, ({ isGateway }) => (isGateway ? 0 : -1));
-  for (let node = 0; node < nodes.length; node++) {
-    const path: number[] = [];
-    let at: number | undefined = node;
-    for (; at !== undefined && hops[at] === -1; at = world.network.nextHopToGateway(at)) path.push(at);
-    let hopCount = at === undefined ? Number.NaN : hops[at];
-    for (const passed of path.reverse()) hops[passed] = ++hopCount;
-  }
-  return hops;
 }
 
 /** Our choice: more than anybody reads. */

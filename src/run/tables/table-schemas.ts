@@ -31,7 +31,10 @@ const nodes = {
   isGateway: required("boolean", "Whether it is a mains-powered gateway."),
   xM: optional("number", "Position; undefined over a topology.", "m"),
   yM: optional("number", "Position; undefined over a topology.", "m"),
-  hopsToGateway: optional("integer", "Hops to its gateway along the routing tree; undefined where there is no route."),
+  hopsToGateway: optional(
+    "integer",
+    "Hops to its gateway along the routing tree at the end of the run; undefined where there is no route.",
+  ),
   samples: required("integer", "Samples taken."),
   transmissions: required("integer", "Messages originated."),
   deliveries: required("integer", "Of these, deliveries to subscribers."),
@@ -67,6 +70,10 @@ const nodes = {
   falseAlarms: optional("integer", "Alarms that subscribers raised about it outside every event; undefined as above."),
   zM: { ...optional("number", "Height; undefined where the placement has none.", "m"), isLater: true },
   floor: { ...optional("integer", "Floor; undefined where the site has none."), isLater: true },
+  hopsAfterWarmup: {
+    ...optional("integer", "Hops to its gateway when the measured time begins; undefined where there is no route."),
+    isLater: true,
+  },
 } as const satisfies Columns;
 
 /** Per protocol and interval of the run: 200 intervals of equal width; fewer above 5,000 nodes. */

@@ -3,6 +3,7 @@
 import { RECORDED_NAME } from "../../sim/host.ts";
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
 import { builtInCatalogues } from "./built-in-catalogues.ts";
+import { CHANNEL_KEYS } from "./describe-channel.ts";
 import { surveySources } from "./describe-traffic.ts";
 import type { DecodedScenario, FreeSettings } from "./description.ts";
 import { isSettings } from "./shape.ts";
@@ -120,7 +121,7 @@ function checkTopologyOrPlacement(root: FreeSettings): InvalidSetting[] {
       "for distances, even of a single node, write `nodes: { placement: { kind: line, spacing: 10 m } }`. For links alone, write `topology: { kind: line }`";
     return [{ path: [], about: "value", found: describeValue(topology), expected, hint }];
   }
-  return hasPlacement ? checkPlacedRadio(root) : checkTopologyChannel(root);
+  return hasPlacement ? checkPlacedRadio(root) : CHANNEL_KEYS.flatMap((section) => checkTopologyChannel(root, section));
 }
 
 function checkPlacedRadio({ radio }: FreeSettings): InvalidSetting[] {
@@ -131,17 +132,18 @@ function checkPlacedRadio({ radio }: FreeSettings): InvalidSetting[] {
 }
 
 /** A topology's edges replace propagation, and only a radio has a signal that can fade. */
-function checkTopologyChannel({ channel, radio }: FreeSettings): InvalidSetting[] {
+function checkTopologyChannel(root: FreeSettings, section: string): InvalidSetting[] {
+  const { [section]: channel, radio } = root;
   if (channel === undefined) return [];
   if ((kindOf(radio) ?? "link") === "link") {
     const expected = "no channel, since the links of a topology carry the frames";
     const hint = "add a radio, or for frame loss write topology.link: { kind: lossy, loss: 5 % }";
-    return [{ path: ["channel"], about: "key", found: "a channel", expected, hint }];
+    return [{ path: [section], about: "key", found: "a channel", expected, hint }];
   }
   const expected = "nodes.placement with it, since a topology determines the links itself";
   return ["pathLoss", "links"]
     .filter((key) => isSettings(channel) && Object.hasOwn(channel, key))
-    .map((key) => ({ path: ["channel", key], about: "key", found: "a topology", expected, hint: "leave it out" }));
+    .map((key) => ({ path: [section, key], about: "key", found: "a topology", expected, hint: "leave it out" }));
 }
 
 function checkProtocolNames({ protocols }: FreeSettings): InvalidSetting[] {

@@ -77,3 +77,6 @@ export const channelSetting = setting({
     }),
   },
 });
+
+/** The sections that describe a channel. */
+export const CHANNEL_KEYS = ["channel", "plannedChannel"] as const;

@@ -8,6 +8,7 @@ import { shellCommand } from "../../models/base/shell-command.ts";
 import { checkSettings, checkStructure, parseEpochMs, reportIncompatibleEncoders } from "./cross-checks.ts";
 import { findCustomKindUses, loadCustomModules } from "./custom-modules.ts";
 import { SettingsDecoder } from "./decode.ts";
+import { CHANNEL_KEYS } from "./describe-channel.ts";
 import { type DecodedScenario, type FreeSettings, type MutableSettings, scenarioDescription } from "./description.ts";
 import { encodeScenario } from "./encode.ts";
 import { rebaseFiles } from "./file-references.ts";
@@ -152,7 +153,8 @@ export class ScenarioLoader {
     const { tune, ...untuned } = decoded;
     const readable = encodeScenario(untuned, sensorUnit);
     // The default path loss would be invalid beside a topology.
-    if (decoded.topology !== undefined) delete (readable.channel as MutableSettings | undefined)?.pathLoss;
+    if (decoded.topology !== undefined)
+      for (const key of CHANNEL_KEYS) delete (readable[key] as MutableSettings | undefined)?.pathLoss;
     const { epoch, sweep, repeat, ...rest } = untuned;
     const settings = { ...rest, epochMs: parseEpochMs(epoch), topology: withLatencyPair(decoded.topology) } as Settings;
     const scenario = {

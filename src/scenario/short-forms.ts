@@ -7,6 +7,7 @@ import { findEnvironment } from "../../models/channel/environments.ts";
 import { BAND_HZ, defaultReferenceLoss } from "../../models/channel/path-loss.ts";
 import { DEFAULT_RADIO } from "../../sim/radio/catalogue.ts";
 import { findRadio } from "../../sim/radio/medium-factory.ts";
+import { CHANNEL_KEYS } from "./describe-channel.ts";
 import { expandExpect } from "./describe-expect.ts";
 import { type FreeSettings, type MutableSettings, scenarioDescription } from "./description.ts";
 import { parseQuantity } from "./quantity.ts";
@@ -74,8 +75,12 @@ export function expandScenario(root: MutableSettings): void {
     expandLoss(topology.link);
     if (topology.link.loss !== undefined) (topology.link as MutableSettings).kind ??= "lossy";
   }
-  if (isSettings(root.channel)) expandLoss(root.channel);
-  if (isSettings(root.channel)) root.channel = withEnvironment(root.channel, topology !== undefined);
+  for (const key of CHANNEL_KEYS) {
+    const channel = root[key];
+    if (!isSettings(channel)) continue;
+    expandLoss(channel);
+    root[key] = withEnvironment(channel, topology !== undefined);
+  }
   if (root.expect !== undefined) root.expect = expandExpect(root.expect);
   expandEncoderLists(root);
   inferGateways(root);
@@ -83,7 +88,8 @@ export function expandScenario(root: MutableSettings): void {
   inferBoard(root);
   inferPayloads(root);
   inferAlignment(root);
-  if (isSettings(root.channel) && topology === undefined) inferReferenceLoss(root.channel, root.radio);
+  for (const channel of CHANNEL_KEYS.map((key) => root[key]))
+    if (isSettings(channel) && topology === undefined) inferReferenceLoss(channel, root.radio);
 }
 
 /** Fills in the radio's defaults that depend on other settings. It replaces sections of `root`, and changes none in place. */

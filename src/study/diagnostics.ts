@@ -155,6 +155,11 @@ function mergeGroup(
   return { ...example, values: { ...example.values, runs, ofRuns, ...subset }, text: sentences.join(" ") };
 }
 
+/** A merged diagnostic without the sentences on the runs for which it holds. */
+export function withoutScope({ values: { swept: _, arms: __, ...values }, text, ...one }: Diagnostic): Diagnostic {
+  return { ...one, values, text: text.replace(/( This holds (with|in) .*)?( The figures are one example\.)?$/u, "") };
+}
+
 /** The combinations of swept values that tell some arms from the others, without the settings that make no difference. */
 function describeSubset(affected: readonly Arm[], all: readonly Arm[]): string[] {
   const isAffected = new Set(affected);
@@ -218,7 +223,7 @@ function describeNetwork(arm: Arm): string {
 
 function describeValues(arm: Arm, isShown = (_path: string) => true): string {
   return Object.entries(parametersOf(arm))
-    .filter(([path]) => isShown(path))
+    .filter(([path]) => isShown(path) && !path.startsWith("plannedChannel"))
     .map(([path, value]) => {
       const text = typeof value === "string" ? value : JSON.stringify(value);
       return `${path.replace(`protocols.${arm.protocol}.`, "")}=${text}`;

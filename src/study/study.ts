@@ -215,12 +215,26 @@ export interface Flip {
   readonly arms: readonly Arm[];
 }
 
-/** How one protocol's chosen setting fares under a condition. */
+/** A limit, or the reliability target, as it was checked under a condition. */
+export interface LimitOutcome {
+  readonly text: string;
+  /** The metric that decided. */
+  readonly metric: string;
+  readonly status: "met" | "borderline" | "missed";
+  readonly isMetByMean: boolean;
+  /** The mean and its 95 % interval; `null` if they are unlimited or not known. */
+  readonly value: number | null;
+  readonly interval: { readonly low: number; readonly high: number } | null;
+}
+
+/** How one setting of a protocol fares under a condition. */
 export interface ConditionOutcome extends Pick<Arm, "id" | "protocol"> {
-  /** `failed`: it could not be simulated there, and has no figures. */
+  /** By its means. `failed`: it could not be simulated there, and has no figures. */
   readonly status: "met" | "missed" | "failed";
-  /** The limits that its means miss. A value is `null` if it is unlimited or not known. */
-  readonly missed: readonly { readonly text: string; readonly metric: string; readonly value: number | null }[];
+  /** The limits that its means miss. */
+  readonly missed: readonly Pick<LimitOutcome, "text" | "metric" | "value">[];
+  /** Every limit, and the reliability target if it fails that; absent in folders from before 0.10.0. */
+  readonly limits?: readonly LimitOutcome[];
   /** The mean of the objective. */
   readonly objective?: number | null;
   /** The number of seeds, and of those that miss a stated limit. */
@@ -238,19 +252,16 @@ export interface TestedCondition {
   readonly changes: Parameters;
   /** Whether `verdict.also` requires the limits to hold under it. */
   readonly isRequired: boolean;
-  /** Every protocol that is otherwise eligible fails it, so it bars none. */
-  readonly isWaived?: true;
-  /** If it does not apply, this clause says why. */
+  /** If it was not tested, this clause says why. */
   readonly leftOut?: string;
+  /** Says how to have it tested, if the scenario can change that. */
+  readonly remedy?: string;
   /** The number of nodes on which it ran, if they are a part of the site. */
   readonly cutOutNodes?: number;
   /** A protocol to which it does not apply has no outcome. */
   readonly outcomes: readonly ConditionOutcome[];
-}
-
-/** Whether a protocol fails a condition, in the test or already in its search. */
-export function failsCondition({ status, isUnmetInSearch }: ConditionOutcome): boolean {
-  return status !== "met" || isUnmetInSearch === true;
+  /** The warnings of its runs that the written site does not have. */
+  readonly diagnostics?: readonly Diagnostic[];
 }
 
 /** Names of two protocols that differ only in their reporting policy. */
@@ -286,6 +297,8 @@ export interface Study {
   readonly search?: SearchSummary;
   /** Present once the chosen settings have run under conditions. */
   readonly conditions?: readonly TestedCondition[];
+  /** The required conditions on the seeds that chose among a grid's settings, for the settings that were tried. */
+  readonly gridConditions?: readonly TestedCondition[];
   /** Description of the missing results, if any. */
   readonly missing?: string;
   /** One message per failed run. */

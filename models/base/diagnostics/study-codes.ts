@@ -78,9 +78,15 @@ export const STUDY_CODES = {
   },
   "condition-not-applied": {
     level: "warning",
-    cause: "The result ignores a condition of `verdict.also`: every eligible protocol fails it, or it has not run yet.",
+    cause:
+      "The result ignores a condition of `verdict.also`: its fault never struck, its setting is never read, routes are static by default, or it has not run yet.",
     remedy:
-      "Add relays or gateways, or loosen the limit. After `merge` or an interruption, repeat the sweep in that folder.",
+      "Give the fault a time with `at`, change another setting, or set `routing`. After `merge` or an interruption, repeat the sweep in that folder.",
+  },
+  "condition-drops-settings": {
+    level: "warning",
+    cause: "A condition replaces a whole section, and so drops settings that the scenario writes there.",
+    remedy: "Write each change as a dotted path, such as `channel.pathLoss.exponent: 3.3`.",
   },
   "flip-not-shown": {
     level: "warning",

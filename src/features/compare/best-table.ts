@@ -13,6 +13,7 @@ import {
   type LimitStatus,
   type RunQuantity,
   toQuantity,
+  writtenLimits,
 } from "../../study/conclusion/index.ts";
 import { chooseErrorMetric } from "../../study/error-metric.ts";
 import { statisticOf } from "../../study/estimate.ts";
@@ -211,7 +212,9 @@ function bestTable(decision: Decision, metrics: readonly string[]): Table {
     return MARKS[status];
   };
   const rowOf = ({ label, arm, entry, ratio = null }: SummaryRow): Row => {
-    const limits = entry?.limits ?? rule.question.limits.map((limit) => checkLimit(arm, limit, rule.method));
+    const limits = entry
+      ? writtenLimits(entry)
+      : rule.question.limits.map((limit) => checkLimit(arm, limit, rule.method));
     const cells = columns.map(({ metric, quantity, perBase }) => {
       const cell = estimateCell(estimateQuantity(arm, quantity, rule.method), perBase) as Measured | null;
       const unmet = limits.find(({ decidedBy, status }) => decidedBy === metric && status !== "met");

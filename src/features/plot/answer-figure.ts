@@ -5,7 +5,13 @@ import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import { type BarFigure, barSpec } from "../../../reports/figure/bar-spec.ts";
 import { type CurveFigure, curveSpec, type Figure, figureSpec } from "../../../reports/figure/vega-specs.ts";
 import { compareStudy } from "../../study/comparison.ts";
-import { type Decision, estimateQuantity, findFactorSeries, isEligible } from "../../study/conclusion/index.ts";
+import {
+  type Decision,
+  estimateQuantity,
+  findFactorSeries,
+  isEligible,
+  writtenLimits,
+} from "../../study/conclusion/index.ts";
 import { buildCurves } from "../../study/curves.ts";
 import { chooseErrorMetric } from "../../study/error-metric.ts";
 import { numericSteps } from "../../study/numeric-steps.ts";
@@ -42,7 +48,7 @@ export function chooseAnswerFigure(decision: Decision): Figure | CurveFigure | B
   const reference = firstReferenceFigure(study, chosenArms(decision));
   if (reference !== undefined) return reference;
   const deciding = findFactorSeries(decision)
-    .flatMap(({ points }) => points.flatMap(({ entry }) => entry.limits))
+    .flatMap(({ points }) => points.flatMap(({ entry }) => writtenLimits(entry)))
     .find(
       ({ isMetByMean, limit }) => !isMetByMean && !limit.isShare && limit.metric !== rule.question.objective.metric,
     )?.limit;

@@ -23,6 +23,7 @@ import { type Scenario, simulatingOutOfRange } from "../../scenario/resolved.ts"
 import type { Parameters, SweptAxis } from "../../scenario/sweep/axis.ts";
 import { CellGrid } from "../../scenario/sweep/cell-grid.ts";
 import { type Cell, firstCell, parametersAt, sampleCells, withChanges } from "../../scenario/sweep/cells.ts";
+import { droppedSettingWarnings } from "../../scenario/sweep/check-conditions.ts";
 import { type LoadedSweep, loadSweep } from "../../scenario/sweep/load-sweep.ts";
 import { assignAxes, axisGroups } from "../../scenario/sweep/protocol-axes.ts";
 import type { SweepDefinition } from "../../scenario/sweep/read-sweep.ts";
@@ -215,6 +216,7 @@ function surveyCells({ axes, except, scenario }: LoadedSweep) {
   const unused = [
     ...unusedSettingWarnings(scenarios),
     ...distinctDiagnostics(scenarios.flatMap(inferredNetworkWarnings)),
+    ...distinctDiagnostics(scenarios.flatMap(droppedSettingWarnings)),
   ];
   return { unused, workload: diagnosticLines(workloadWarnings(...scenarios)), validation };
 }

@@ -1,18 +1,25 @@
 /** Collects the variations that a sweep asks for (conditions and common faults), and runs its chosen settings under them. */
 
 import { join } from "node:path";
+import { US_PER_S } from "../../../models/base/units.ts";
 import { toWriteError } from "../../platform/node/managed-files.ts";
 import { loadStudyHeader, saveStudyHeader } from "../../platform/node/study-header.ts";
 import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
 import { buildWorld } from "../../run/setup/world.ts";
+import { sumOf } from "../../run/statistics/averages.ts";
 import { scenarioOfProtocols } from "../../scenario/network-overrides.ts";
 import {
   type ConclusionOptions,
   concludeStudy,
   type Decision,
-  isEligible,
+  factorsOf,
+  groupByFactors,
   judgeCondition,
+  needsAddedRuns,
+  type TrySettings,
+  tryUntilMet,
 } from "../../study/conclusion/index.ts";
+import { diagnosticsOfArms, withoutScope } from "../../study/diagnostics.ts";
 import { dependsOnRange } from "../../study/search/error-range.ts";
 import { limitsWholeRun } from "../../study/search/run-lengths.ts";
 import { RESULTS_FILE } from "../../study/store/store-file.ts";
@@ -20,7 +27,6 @@ import { SweepStore } from "../../study/store/sweep-store.ts";
 import {
   type Arm,
   type ConditionOutcome,
-  failsCondition,
   type Parameters,
   parametersKey,
   parametersOf,
@@ -31,8 +37,11 @@ import { primaryMetric } from "../../views/protocols/primary-metric.ts";
 import { type FactorGroup, factorGroups } from "../../views/study/factor-groups.ts";
 import {
   baselineOverridesOf,
+  conditionOverrides,
   faultRunChanges,
+  findUntested,
   impactOf,
+  isRepeatOf,
   losesRelay,
   MAX_FAULT_SEEDS,
   NO_RELAY,
@@ -41,6 +50,7 @@ import {
   planFaults,
   runVariations,
   usualConditions,
+  type VariedArm,
   type VariedRun,
 } from "../variations/index.ts";
 import { FAULTS_FOLDER, saveFaultSummary } from "./fault-summary-file.ts";
@@ -81,19 +91,26 @@ interface Context extends Pick<VariationStudyOptions, "faults" | "shortRuns"> {
   readonly plan: StudyPlan;
   /** Whether the usual conditions and the gateway's outage are tested. */
   readonly testsUsual: boolean;
+  /** How many of those tests are left out for their cost: first the outage, and then the conditions from the last. */
+  readonly omitted: number;
 }
 
-type Results = ReadonlyMap<VariedRun, Arm>;
+type Results = ReadonlyMap<VariedRun, VariedArm>;
 
 /**
  * Runs the conditions and faults of a finished study, and stores their outcomes in its folder.
  * @throws {ScenarioError | SweepStoreError} or the signal's reason
  */
 export async function withVariations(
-  study: Study,
+  finished: Study,
   request: StudyRequest,
   { at, ...options }: VariationStudyOptions & Pick<ConclusionOptions, "at">,
 ): Promise<{ readonly study: Study; readonly broken: FaultImpactReport | undefined }> {
+  // A single seed adds no runs to the grid, so its settings have not been tried yet.
+  const isUntried = finished.verdict?.also !== undefined && finished.added === undefined && needsAddedRuns(finished);
+  const study = isUntried
+    ? await tryUntilMet(finished, finished.seeds.length, settingsTrier(request, options))
+    : finished;
   const decision = concludeStudy(study, { isSpent: true, at });
   const { conditions, broken } = await runVariationStudy(
     decision,
@@ -101,13 +118,38 @@ export async function withVariations(
     request,
     options,
   );
+  const outcomes = { conditions, ...(study.gridConditions && { gridConditions: study.gridConditions }) };
   try {
     if (broken !== undefined) saveFaultSummary(options.folder, { code: study.code, broken });
-    if (conditions.length > 0) await saveConditions(options.folder, conditions);
+    if (conditions.length > 0) await saveConditions(options.folder, outcomes);
   } catch (error) {
     throw toWriteError(error, options.folder);
   }
-  return { study: conditions.length > 0 ? { ...study, conditions } : study, broken };
+  return { study: conditions.length > 0 ? { ...study, ...outcomes } : study, broken };
+}
+
+/** Returns the function that runs settings of a grid under the required conditions. */
+export function settingsTrier(request: StudyRequest, options: VariationStudyOptions): TrySettings {
+  let own: StudyPlan | undefined;
+  return async (study, arms, seeds) => {
+    own ??= planStudy({ ...request, flip: false, seeds: USUAL_SEEDS });
+    const context: Context = {
+      // A limit relative to the best setting follows from the seeds that choose.
+      decision: concludeStudy({ ...study, added: { refined: [], seeds: [], confirmed: [], choosingSeeds: seeds } }),
+      plan: { ...own, seeds: study.seeds.slice(0, seeds) },
+      testsUsual: study.verdict?.also === "usual",
+      omitted: 0,
+    };
+    const planned = groupByFactors(arms).map((group) => {
+      const trials = context.testsUsual ? group.map((arm) => planFaultTrial({ arm, label: "" }, context)) : [];
+      return {
+        factors: factorsOf(group),
+        conditions: group.flatMap((arm, at) => planConditions(arm, trials[at], context)),
+      };
+    });
+    const results = await simulate(planned.flatMap(conditionRuns), context.plan, options);
+    return reportConditions(planned, results, context);
+  };
 }
 
 /** Runs the best settings of some groups under all variations that the study and the options ask for. */
@@ -115,46 +157,106 @@ export async function runVariationStudy(
   decision: Decision,
   groups: readonly FactorGroup[],
   request: StudyRequest,
-  { folder, code, faults, shortRuns, ...options }: VariationStudyOptions,
+  options: VariationStudyOptions,
 ): Promise<VariationResults> {
   const { study } = decision;
+  const { faults, shortRuns } = options;
   const testsUsual = shortRuns !== undefined || study.verdict?.also === "usual";
   const own = planStudy({ ...request, flip: false, seeds: USUAL_SEEDS });
   const plan = { ...own, seeds: chooseSeeds(study, shortRuns?.isLarge === false ? own.seeds : undefined) };
-  const context: Context = { decision, plan, testsUsual, faults, shortRuns };
-  const planned = groups
-    .filter(({ best }) => best.length > 0)
-    .map((group, at) => {
-      const trials = testsUsual || (faults && at === 0) ? group.best.map((one) => planFaultTrial(one, context)) : [];
-      return { group, trials, conditions: group.best.flatMap(({ arm }, i) => planConditions(arm, trials[i], context)) };
-    });
-  const runs = planned.flatMap(({ trials, conditions }) => [
-    ...conditions.flatMap(({ run }) => run ?? []),
-    ...trials.flatMap(({ pairs }) => pairs.flatMap(({ run, baseline }) => (baseline ? [run, baseline] : run))),
-  ]);
-  const results = await runVariations(
-    plan,
-    runs,
-    async (varied) => (await sweep(varied, join(folder, FAULTS_FOLDER), code, options)).study,
+  const { context, planned } = planWithinCost(groups, { decision, plan, testsUsual, faults, shortRuns, omitted: 0 });
+  const results = await simulate(
+    planned.flatMap((one) => [...conditionRuns(one), ...faultRuns(one)]),
+    context.plan,
+    options,
   );
-  options.signal?.throwIfAborted();
-  const ranges = new ReadingRanges(plan);
   const [first, ...others] = planned.flatMap(({ group, trials }) =>
     trials.length === 0 ? [] : reportFaults(group, trials, results),
   );
   const untested = groups.length - 1 - others.length;
   return {
-    conditions: planned.flatMap(({ group, conditions }) =>
-      Array.from(Map.groupBy(conditions, ({ condition }) => condition.name).values(), (same) =>
-        reportCondition(group, same, results, ranges, context),
-      ),
-    ),
+    conditions: reportConditions(planned, results, context),
     broken: first && {
       ...first,
       ...(others.length > 0 && { others }),
       ...(untested > 0 && { untestedCombinations: untested }),
     },
   };
+}
+
+async function simulate(
+  runs: readonly VariedRun[],
+  plan: StudyPlan,
+  { folder, code, onProgress, onFailure, signal, workers, threads }: VariationStudyOptions,
+): Promise<Results> {
+  const options = { onProgress, onFailure, signal, workers, ...(threads && { threads }) };
+  const results = await runVariations(
+    plan,
+    runs,
+    async (varied) => (await sweep(varied, join(folder, FAULTS_FOLDER), code, options)).study,
+  );
+  signal?.throwIfAborted();
+  return results;
+}
+
+/** The conditions of some settings at one combination of factors. */
+interface PlannedConditions {
+  readonly factors: Parameters;
+  readonly conditions: ReturnType<typeof planConditions>;
+}
+
+interface PlannedGroup extends PlannedConditions {
+  readonly group: FactorGroup;
+  readonly trials: readonly FaultTrial[];
+}
+
+const conditionRuns = ({ conditions }: Pick<PlannedConditions, "conditions">): readonly VariedRun[] =>
+  conditions.flatMap(({ run }) => run ?? []);
+
+const faultRuns = ({ trials }: PlannedGroup): readonly VariedRun[] =>
+  trials.flatMap(({ pairs }) => pairs.flatMap(({ run, baseline }) => (baseline ? [run, baseline] : run)));
+
+function planGroups(groups: readonly FactorGroup[], context: Context): readonly PlannedGroup[] {
+  const { testsUsual, faults, omitted } = context;
+  return groups
+    .filter(({ best }) => best.length > 0)
+    .map((group, at) => {
+      const trials = testsUsual || (faults && at === 0) ? group.best.map((one) => planFaultTrial(one, context)) : [];
+      const conditions = group.best.flatMap(({ arm }, i) => planConditions(arm, trials[i], context));
+      return { group, factors: group.decision.factors, trials: omitted > 0 && !faults ? [] : trials, conditions };
+    });
+}
+
+/** An interval needs two seeds. */
+const USUAL_SEEDS_MIN = 2;
+
+/** Keeps the tests that nobody required within the time that the search and the confirmation simulate: by fewer seeds, and then fewer tests. */
+function planWithinCost(
+  groups: readonly FactorGroup[],
+  whole: Context,
+): { readonly context: Context; readonly planned: readonly PlannedGroup[] } {
+  const { search, arms, seeds, durationS, verdict } = whole.decision.study;
+  const allowedS =
+    search === undefined
+      ? Infinity
+      : sumOf(search.searches.map((one) => one.runs * one.durationS)) + arms.length * seeds.length * durationS;
+  const lengthS = ({ arm, overrides }: VariedRun): number =>
+    (whole.plan.open(parametersOf(arm), overrides).scenario.settings.duration ?? durationS * US_PER_S) / US_PER_S;
+  for (let context = whole; ; ) {
+    const { plan, faults, omitted } = context;
+    const planned = planGroups(groups, context);
+    const optional = planned.flatMap((one) => [
+      ...conditionRuns({ conditions: one.conditions.filter(({ condition }) => !condition.isRequired) }),
+      ...(faults ? [] : faultRuns(one)),
+    ]);
+    const distinct = new Map(optional.map((run) => [`${run.arm.id} ${parametersKey(run.overrides)}`, run]));
+    const affordable = Math.floor(allowedS / sumOf([...distinct.values()].map(lengthS)));
+    if (affordable >= plan.seeds.length) return { context, planned };
+    context =
+      verdict?.also === undefined && plan.seeds.length > USUAL_SEEDS_MIN
+        ? { ...context, plan: { ...plan, seeds: plan.seeds.slice(0, Math.max(USUAL_SEEDS_MIN, affordable)) } }
+        : { ...context, omitted: omitted + 1 };
+  }
 }
 
 /** Required conditions decide, so they get the seeds that the conclusion quotes. */
@@ -171,7 +273,7 @@ function conditionBase(arm: Arm, isRequired: boolean, { plan, shortRuns }: Conte
 }
 
 /** Plans one setting's common faults, each with the run that it is measured against. */
-function planFaultTrial({ arm, label }: FactorGroup["best"][number], context: Context) {
+function planFaultTrial({ arm, label }: Pick<FactorGroup["best"][number], "arm" | "label">, context: Context) {
   const { plan, testsUsual, faults: wantsAll, shortRuns, decision } = context;
   const parameters = parametersOf(arm);
   // A required relay fails at full size, where a collapse must show too.
@@ -230,9 +332,11 @@ function reportFaults(
   };
 }
 
-/** Plans one setting's conditions. A named one replaces the usual one of its name. */
+const TOO_COSTLY = "it would simulate more than the search and the confirmation";
+
+/** Plans one setting's conditions. A named one replaces the usual one that it repeats. */
 function planConditions(arm: Arm, trial: FaultTrial | undefined, context: Context) {
-  const { plan, testsUsual, decision } = context;
+  const { plan, testsUsual, decision, omitted } = context;
   const parameters = parametersOf(arm);
   const { scenario } = plan.open(parameters);
   const named = namedConditions(scenario.settings);
@@ -240,34 +344,50 @@ function planConditions(arm: Arm, trial: FaultTrial | undefined, context: Contex
     const opened = plan.open(parameters, conditionBase(arm, decision.study.verdict?.also === "usual", context));
     const built = buildWorld(scenarioOfProtocols(opened.scenario, [arm.protocol]), opened.text);
     return usualConditions(opened.scenario, built)
-      .filter(({ name }) => !named.some((one) => one.name === name))
-      .map((one) =>
-        losesRelay(one.faults) && trial!.network.relayLoss.relays === 0 ? { ...one, leftOut: NO_RELAY } : one,
-      );
+      .filter((usual) => !named.some((one) => isRepeatOf(usual, one)))
+      .map((one, at, { length }) => {
+        if (losesRelay(one.faults) && trial!.network.relayLoss.relays === 0) return { ...one, leftOut: NO_RELAY };
+        return !one.isRequired && at > length - omitted ? { leftOut: TOO_COSTLY, ...one } : one;
+      });
   };
-  return [...named, ...(testsUsual ? listUsual() : [])].map((condition) => {
-    const base = conditionBase(arm, condition.isRequired, context);
-    const run =
-      condition.leftOut === undefined
-        ? { arm, overrides: { ...base, ...overridesOf(condition, scenario) } }
-        : undefined;
-    return { arm, condition, base, run };
+  return [...named, ...(testsUsual ? listUsual() : [])].map((written) => {
+    const base = conditionBase(arm, written.isRequired, context);
+    const overrides = conditionOverrides(written, scenario, base);
+    const open = (seed: string) => plan.open(parameters, overrides, seed);
+    const isValid = () => plan.addedCell({ protocol: arm.protocol, parameters }, overrides) !== undefined;
+    const condition = {
+      ...written,
+      ...(written.leftOut === undefined && isValid() && findUntested(written, plan.seeds, open)),
+    };
+    return { arm, condition, base, run: condition.leftOut === undefined ? { arm, overrides } : undefined };
   });
 }
 
-/** @param planned the same condition for each chosen setting */
+function reportConditions(
+  planned: readonly PlannedConditions[],
+  results: Results,
+  context: Context,
+): readonly TestedCondition[] {
+  const ranges = new ReadingRanges(context.plan);
+  return planned.flatMap(({ factors, conditions }) =>
+    Array.from(Map.groupBy(conditions, ({ condition }) => condition.name).values(), (same) =>
+      reportCondition({ factors, conditions: same }, results, ranges, context),
+    ),
+  );
+}
+
+/** Reports one condition, which is planned once for each setting. */
 function reportCondition(
-  { decision: { factors, entries } }: FactorGroup,
-  planned: ReturnType<typeof planConditions>,
+  { factors, conditions: planned }: PlannedConditions,
   results: Results,
   ranges: ReadingRanges,
   { decision, plan }: Context,
 ): TestedCondition {
   const applied = planned.filter(({ run }) => run !== undefined);
-  const { condition, base } = applied[0] ?? planned[0];
-  const { name, isRequired, leftOut } = condition;
+  const { condition, base } = applied[0] ?? planned.find((one) => one.condition.remedy) ?? planned[0];
+  const { name, isRequired, leftOut, remedy } = condition;
   const common = { name, factors, isRequired, changes: overridesOf(condition, { readable: {} }) };
-  if (leftOut !== undefined) return { ...common, leftOut, outcomes: [] };
+  if (leftOut !== undefined) return { ...common, leftOut, ...(remedy && { remedy }), outcomes: [] };
   const arms = applied.map(({ arm, run, base, condition }) => {
     const result = results.get(run!) ?? { ...arm, worlds: [] };
     const isShortened = "duration" in base || "nodes.count" in base;
@@ -284,26 +404,27 @@ function reportCondition(
     );
     return wasDropped ? { ...one, isUnmetInSearch: true } : one;
   });
-  const eligible = entries.filter(isEligible);
-  const isWaived =
-    isRequired &&
-    eligible.length > 0 &&
-    eligible.every(({ arm }) =>
-      outcomes.some((one) => one.protocol === arm.protocol && one.status !== "failed" && failsCondition(one)),
-    );
+  const diagnostics = applied.flatMap(({ arm, run }) => {
+    const known = new Set(diagnosticsOfArms(decision.study, [arm]).map(({ code }) => code));
+    const own = isRequired ? (results.get(run!)?.diagnostics ?? []) : [];
+    // The count of seeds out of range covers the runs of all conditions.
+    return own
+      .filter(({ code, level }) => level === "warning" && !known.has(code) && code !== "seeds-out-of-range")
+      .map(withoutScope);
+  });
   return {
     ...common,
     outcomes,
-    ...(isWaived && { isWaived }),
+    ...(diagnostics.length > 0 && { diagnostics }),
     ...("nodes.count" in base && { cutOutNodes: Number(base["nodes.count"]) }),
   };
 }
 
 /** Adds the tested conditions to the header in a study's folder, so that every later conclusion has them. */
-async function saveConditions(folder: string, conditions: readonly TestedCondition[]): Promise<void> {
+async function saveConditions(folder: string, outcomes: Pick<Study, "conditions" | "gridConditions">): Promise<void> {
   const file = await SweepStore.open(join(folder, RESULTS_FILE));
   try {
-    saveStudyHeader(file, { ...loadStudyHeader(file)!, conditions });
+    saveStudyHeader(file, { ...loadStudyHeader(file)!, ...outcomes });
   } finally {
     file.close();
   }

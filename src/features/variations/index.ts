@@ -1,6 +1,14 @@
 /** Variations of a scenario, common faults among them, and their impact. Pages load this file too, so it must not reach files or threads. */
 export { type CommonFault, commonFaults, OUTAGE_RUN_S } from "./common-faults.ts";
-export { type Condition, losesRelay, NO_RELAY, namedConditions, usualConditions } from "./conditions.ts";
+export {
+  type Condition,
+  conditionOverrides,
+  isRepeatOf,
+  losesRelay,
+  NO_RELAY,
+  namedConditions,
+  usualConditions,
+} from "./conditions.ts";
 export { type FlipPlan, planFlip } from "./flip.ts";
 export { faultRunChanges, impactOf, MAX_FAULT_SEEDS, planFaults } from "./impact.ts";
 export {
@@ -10,5 +18,7 @@ export {
   runVariations,
   UNCHANGED,
   type Variation,
+  type VariedArm,
   type VariedRun,
 } from "./run-variations.ts";
+export { findUntested, hasRoutesStaticByDefault } from "./untested.ts";

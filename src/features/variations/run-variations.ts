@@ -1,5 +1,6 @@
 /** The one way to vary a result: each variation runs at the chosen settings, and the conclusion's rules judge it. */
 
+import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { valueAt } from "../../scenario/load.ts";
 import { splitPath } from "../../scenario/overrides.ts";
@@ -8,6 +9,7 @@ import type { Scenario } from "../../scenario/resolved.ts";
 import { listAxes, withChanges } from "../../scenario/sweep/cells.ts";
 import { toSweptValue } from "../../scenario/sweep/format-value.ts";
 import type { AddedCell } from "../../study/conclusion/index.ts";
+import { diagnosticsOfArms } from "../../study/diagnostics.ts";
 import type { RunnablePlan } from "../../study/runner.ts";
 import type { KeyedSettings } from "../../study/store/cache-keys.ts";
 import { canonicalJson, hashData } from "../../study/store/canonical-json.ts";
@@ -73,6 +75,9 @@ export interface VariedRun {
   readonly overrides: Parameters;
 }
 
+/** An arm with the results and diagnostics of a variation. */
+export type VariedArm = Arm & { readonly diagnostics: readonly Diagnostic[] };
+
 /** What the mechanism needs of a sweep's plan. */
 interface VariablePlan extends RunnablePlan {
   readonly fingerprint: string;
@@ -99,7 +104,7 @@ export async function runVariations<Plan extends VariablePlan>(
   plan: Plan,
   runs: readonly VariedRun[],
   simulate: (plan: Plan) => Promise<Study>,
-): Promise<ReadonlyMap<VariedRun, Arm>> {
+): Promise<ReadonlyMap<VariedRun, VariedArm>> {
   const varied = [...new Set(runs.flatMap(({ overrides }) => Object.keys(overrides)))];
   const planned = runs.flatMap((run) => {
     const { arm, overrides } = run;
@@ -125,7 +130,8 @@ export async function runVariations<Plan extends VariablePlan>(
   return new Map(
     planned.map(({ run, key }) => {
       const { id, choices, circumstances } = run.arm;
-      return [run, { ...results.get(key)!, id, choices, circumstances }];
+      const result = results.get(key)!;
+      return [run, { ...result, id, choices, circumstances, diagnostics: diagnosticsOfArms(study, [result]) }];
     }),
   );
 }

@@ -31,6 +31,8 @@ export interface NetworkPlan {
   readonly diagnostics: readonly Diagnostic[];
   /** How a file or a topology gives the strength of radio links; absent if positions alone decide it. */
   readonly givenLinks?: QualityKind | "uniform" | undefined;
+  /** Whether measured links replace the path loss between all nodes. */
+  readonly isFullyMeasured?: boolean | undefined;
   /** Assumptions specific to this network. */
   readonly assumptions?: readonly string[];
 }

@@ -135,11 +135,19 @@ export function mainsWarnings(
   return [diagnose("relays-on-battery", text, { path: "nodes.mains", values: { listening, total: onBattery.length } })];
 }
 
+/** The names of the relays that the simulator picked among sleeping leaves; `undefined` if the scenario gives the roles, or no node sleeps. */
+export function findSurveyedRelays(
+  nodes: readonly Pick<Vertex, "name" | "isGateway" | "isLeaf">[],
+  medium: Medium,
+): readonly string[] | undefined {
+  const listens = (node: number): boolean => medium.hearsBroadcasts?.(node) !== false;
+  if (medium.isStar || nodes.some(({ isLeaf }) => isLeaf) || nodes.every((_, node) => listens(node))) return undefined;
+  return nodes.flatMap(({ name, isGateway }, node) => (!isGateway && listens(node) ? name : []));
+}
+
 /** Notes that sleeping leaves rely on relays which the simulator picked, since the scenario names none. */
 export function surveyNotes({ nodes, seed }: WorldSpec, medium: Medium): readonly Diagnostic[] {
-  const listens = (node: number): boolean => medium.hearsBroadcasts?.(node) !== false;
-  if (medium.isStar || nodes.some(({ isLeaf }) => isLeaf) || nodes.every((_, node) => listens(node))) return [];
-  const relays = nodes.flatMap(({ name, isGateway }, node) => (!isGateway && listens(node) ? name : []));
+  const relays = findSurveyedRelays(nodes, medium) ?? [];
   if (relays.length === 0) return [];
   const text = "Sleeping leaves assume a site survey: the relays are picked from the seed's true links.";
   return [diagnose("relays-surveyed", text, { path: "radio.leaves", values: { seed, relays, total: relays.length } })];

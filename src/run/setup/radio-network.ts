@@ -197,6 +197,7 @@ function planPlaced(settings: PlacedSettings, placed: PlacedNodes, movement?: Mo
   return {
     ...plan,
     givenLinks: links.graph.measured?.kind,
+    isFullyMeasured: links.graph.neighbours.every(({ length }) => length === vertices.length - 1),
     diagnostics: [...links.diagnostics, ...unmeasuredChannelWarnings(links.graph, radio), ...plan.diagnostics],
     assumptions: [asMeasured, ...powers.assumptions],
   };

@@ -33,6 +33,7 @@ import {
 } from "../estimates/evaluation-setup.ts";
 import type { FirstBattery } from "../metrics/first-depleted-node.ts";
 import type { NamedGroups } from "../metrics/group-metrics.ts";
+import { planBuiltSite } from "./built-site.ts";
 import {
   checkAddressCount,
   checkAddresses,
@@ -87,7 +88,7 @@ function toAlarmLimits(alarm: AlarmRule | undefined): AlarmLimits | undefined {
 const WINDOWS_MAX = 5_300_000;
 
 /** A scenario's network with everything that protocols and results need. Independent of the protocols. */
-export interface BuiltWorld extends Pick<NetworkPlan, "givenLinks"> {
+export interface BuiltWorld extends Pick<NetworkPlan, "givenLinks" | "isFullyMeasured"> {
   readonly world: WorldSpec;
   /** The medium of `world`, before a protocol changes it. */
   readonly medium: Medium;
@@ -147,7 +148,10 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
   const allNames = () => [...names, ...(site.gatewayNames ?? defaultGatewayNames(settings.nodes.gateways))];
   checkNodeNames(settings, allNames);
   const trackFiles = trackSources.map((source) => assignTracks(source, allNames(), trackNames !== undefined, site));
-  const plan = withSiteNotes(site, () => planNetwork(settings, { ...site, ...sensing, trackFiles }, text, durationUs));
+  const planFor = (some: Settings) =>
+    withSiteNotes(site, () => planNetwork(some, { ...site, ...sensing, trackFiles }, text, durationUs));
+  const asPlanned = planBuiltSite(settings, planFor);
+  const plan = planFor(asPlanned?.settings ?? settings);
   const groupWarnings = checkGroups(settings.nodes, plan.vertices);
   checkGroupPowers(settings, plan.vertices);
   const medium = createMedium(plan.medium);
@@ -180,7 +184,10 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
   const addressed = describeAddressedTraffic(nodes);
   checkAudience(who, nodes.length, addressed?.isOnlyTraffic ? undefined : settings.nodes.gateways, hops);
   const members = assignSubscribers(who, nodes, seed);
-  const nearby = hops === undefined ? undefined : findNearbySubscriptions(medium.reachability().graph, members, hops);
+  const nearby =
+    hops === undefined
+      ? undefined
+      : findNearbySubscriptions((asPlanned?.medium ?? medium).reachability().graph, members, hops);
   // The longest, so that no group's regular gaps count as missing data.
   const alike = sources.all.filter((one) => (one.sensor.traffic === undefined) === (sensor.traffic === undefined));
   const samplePeriodUs = Math.max(sensor.periodUs, ...alike.map((one) => one.sensor.periodUs));
@@ -247,6 +254,7 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
       ),
     ],
     givenLinks: plan.givenLinks,
+    isFullyMeasured: plan.isFullyMeasured,
     assumptions: [
       ...new Set(sources.all.flatMap((one) => one.sensor.assumptions?.(nodesOf(one).length) ?? [])),
       ...copyAssumptions(sensing),

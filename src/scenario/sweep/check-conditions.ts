@@ -1,9 +1,13 @@
 /** Validates the conditions that `verdict.also` names. */
 
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { FreeSettings } from "../description.ts";
+import { valueAt } from "../load.ts";
 import { isWithin } from "../network-overrides.ts";
+import { splitPath } from "../overrides.ts";
 import type { ScenarioProblem } from "../problem.ts";
-import type { Settings } from "../resolved.ts";
+import type { Scenario, Settings } from "../resolved.ts";
+import { isSettings } from "../shape.ts";
 import type { TuneContext } from "../tune/read-tune.ts";
 import type { InvalidValue } from "../value-error.ts";
 import type { Parameters, SweptValue } from "./axis.ts";
@@ -24,6 +28,32 @@ export function writtenConditions({ verdict }: Settings): readonly (readonly [na
 /** Converts written changes to the syntax of swept values. */
 export function toChanges(written: FreeSettings): Parameters {
   return Object.fromEntries(Object.entries(written).map(([path, value]) => [path, toSweptValue(value)]));
+}
+
+/** Warns of each mapping in a condition that drops written settings, since it replaces its whole section. */
+export function droppedSettingWarnings({ settings, written }: Scenario): readonly Diagnostic[] {
+  return writtenConditions(settings).flatMap(([condition, changes]) =>
+    Object.entries(changes).flatMap(([path, value]) => {
+      const dropped = findDropped(valueAt(written, splitPath(path)), value, path);
+      if (dropped.length === 0) return [];
+      const dotted = listLeaves(value, path).join(", ");
+      const text = `The condition "${condition}" replaces all of ${path}, and so drops ${dropped.join(", ")}. To keep them, write \`{ ${dotted} }\`.`;
+      return diagnose("condition-drops-settings", text, { path: "verdict.also", values: { condition, dropped } });
+    }),
+  );
+}
+
+/** The paths of the written settings that a mapping lacks. One of another kind is meant to replace them. */
+function findDropped(written: unknown, mapping: unknown, path: string): readonly string[] {
+  if (!isSettings(written) || !isSettings(mapping) || (mapping.kind ?? written.kind) !== written.kind) return [];
+  return Object.keys(written).flatMap((key) =>
+    key in mapping ? findDropped(written[key], mapping[key], `${path}.${key}`) : `${path}.${key}`,
+  );
+}
+
+function listLeaves(value: unknown, path: string): readonly string[] {
+  if (!isSettings(value)) return [`${path}: ${toSweptValue(value)}`];
+  return Object.entries(value).flatMap(([key, inner]) => listLeaves(inner, `${path}.${key}`));
 }
 
 /** Returns the errors of the conditions, which it applies to the sweep's first cell. */

@@ -85,6 +85,8 @@ export function loadSweep(input: string | Uint8Array, options: LoadSweepOptions)
   // The files that a condition names are relative to the scenario, as those of the sweep are.
   for (const [name, changes] of writtenConditions(first.scenario.settings))
     for (const path of Object.keys(changes)) locations[path] ??= loader.originOf(["verdict", "also", name, path]);
+  // So are those of the resolved channel, which a condition keeps as the planned one.
+  locations.plannedChannel ??= { file: options.file, line: 1, column: 1 };
   const tune = first.scenario.tune && readTune(first.scenario.tune, context);
   if (tune !== undefined && !("narrowed" in tune)) return { ok: false, problems: sortProblems(tune) };
   const axes = sweep.axes.map((axis) => classifyAxis(axis, first.scenario.settings));

@@ -1,6 +1,7 @@
 /**
- * The runs that stated limits add to a grid. Each filter is bisected towards the limit, on the seeds that choose; the chosen settings then
- * run once on fresh seeds. Every step follows from complete earlier results, so a repeated sweep takes the same steps.
+ * The runs that stated limits add to a grid. Each filter is bisected towards the limit, and the best settings are tried under the required conditions,
+ * on the seeds that choose. The chosen settings then run once on fresh seeds.
+ * Every step follows from complete earlier results, so a repeated sweep takes the same steps.
  */
 
 import { isFilterSetting } from "../../scenario/sweep/axis.ts";
@@ -16,6 +17,7 @@ import {
   type Study,
   type SweptAxis,
   type SweptValue,
+  type TestedCondition,
 } from "../study.ts";
 import { groupByFactors } from "./factor-groups.ts";
 import { poseQuestion } from "./question.ts";
@@ -41,34 +43,80 @@ export interface AddedRunner {
   refine(cells: readonly AddedCell[]): Promise<Study | undefined>;
   /** Runs cells on fresh seeds. */
   confirm(cells: readonly AddedCell[]): Promise<unknown>;
+  /** Present if the scenario requires conditions. */
+  readonly trySettings?: TrySettings | undefined;
 }
 
-/** Refines and confirms the choice in a complete grid. */
-export async function addRuns(grid: Study, choosingSeeds: number, runner: AddedRunner): Promise<void> {
-  const question = poseQuestion({ ...grid, added: { choosingSeeds } });
+/** Runs some settings under the required conditions, on the first seeds of their study. */
+export type TrySettings = (study: Study, arms: readonly Arm[], seeds: number) => Promise<readonly TestedCondition[]>;
+
+/** Ranks each protocol's settings at each combination of factors. */
+function rankByProtocol(study: Study, choosingSeeds: number): readonly (readonly RankedArm[])[] {
+  const question = poseQuestion({ ...study, added: { choosingSeeds } });
   const seeds = [...Array(choosingSeeds).keys()];
-  const rankByProtocol = ({ arms, added }: Study) =>
-    groupByFactors([...arms, ...(added?.refined ?? [])]).flatMap((group) => {
-      const ranked = rankArms(
-        group.filter((arm) => completedRuns(arm).length > 0),
-        question,
-        seeds,
-      );
-      return [...Map.groupBy(ranked, ({ arm }) => arm.protocol).values()];
+  return groupByFactors([...study.arms, ...(study.added?.refined ?? [])]).flatMap((group) => {
+    const ranked = rankArms(
+      group.filter((arm) => completedRuns(arm).length > 0),
+      question,
+      seeds,
+    );
+    return [...Map.groupBy(ranked, ({ arm }) => arm.protocol).values()];
+  });
+}
+
+/** Every round of trials lists all earlier ones again, so their number grows by this share. Our choice. */
+const ROUND_GROWTH = 0.25;
+
+/**
+ * Tries each protocol's qualifying settings under the required conditions, in the order of their objective, until one meets them.
+ * @param tried the ids of the settings that have been tried; it gains the new ones
+ */
+export async function tryUntilMet(
+  study: Study,
+  choosingSeeds: number,
+  trySettings: TrySettings,
+  tried = new Set<string>(),
+): Promise<Study> {
+  for (let current = study; ; ) {
+    const ranked = rankByProtocol(current, choosingSeeds);
+    const next = ranked.flatMap((own) => {
+      const qualifying = qualifyingSettings(own).map(({ arm }) => arm.id);
+      if (qualifying.length === 0 || tried.has(qualifying[0])) return [];
+      const count = Math.max(1, ROUND_GROWTH * own.filter(({ arm }) => tried.has(arm.id)).length);
+      return qualifying.filter((id) => !tried.has(id)).slice(0, count);
     });
-  const tried = new Set<string>();
-  const isNew = (cell: AddedCell) => !tried.has(cellKey(cell)) && runner.isAllowed(cell);
-  let ranked = rankByProtocol(grid);
-  for (let step = 0; step < MAX_STEPS; step++) {
-    const cells = distinct(ranked.flatMap((own) => bisectFilter(own, grid.axes, isNew)));
-    if (cells.length === 0) break;
-    for (const cell of cells) tried.add(cellKey(cell));
-    const study = await runner.refine(cells);
-    if (study === undefined) return;
-    ranked = rankByProtocol(study);
+    if (next.length === 0) return current;
+    for (const id of next) tried.add(id);
+    const arms = new Set(ranked.flat().flatMap(({ arm }) => (tried.has(arm.id) ? arm : [])));
+    current = { ...current, gridConditions: await trySettings(study, [...arms], choosingSeeds) };
   }
-  const chosen = ranked.map((own) => toCell((qualifyingSettings(own)[0] ?? own[0]).arm));
-  if (chosen.length > 0) await runner.confirm(distinct(chosen));
+}
+
+/** Refines and confirms the choice in a complete grid. Returns the outcomes of the settings that were tried under conditions. */
+export async function addRuns(
+  grid: Study,
+  choosingSeeds: number,
+  runner: AddedRunner,
+): Promise<Pick<Study, "gridConditions">> {
+  const { trySettings } = runner;
+  const [refined, tried] = [new Set<string>(), new Set<string>()];
+  const isNew = (cell: AddedCell) => !refined.has(cellKey(cell)) && runner.isAllowed(cell);
+  let [study, outcomes] = [grid, {}];
+  for (let step = 0; ; step++) {
+    if (trySettings) study = await tryUntilMet({ ...study, ...outcomes }, choosingSeeds, trySettings, tried);
+    if (study.gridConditions) outcomes = { gridConditions: study.gridConditions };
+    const ranked = rankByProtocol(study, choosingSeeds);
+    const cells = step < MAX_STEPS ? distinct(ranked.flatMap((own) => bisectFilter(own, grid.axes, isNew))) : [];
+    if (cells.length === 0) {
+      const chosen = ranked.map((own) => toCell((qualifyingSettings(own)[0] ?? own[0]).arm));
+      if (chosen.length > 0) await runner.confirm(distinct(chosen));
+      return outcomes;
+    }
+    for (const cell of cells) refined.add(cellKey(cell));
+    const next = await runner.refine(cells);
+    if (next === undefined) return {};
+    study = next;
+  }
 }
 
 const toCell = (arm: Arm, changes: Parameters = {}): AddedCell => ({

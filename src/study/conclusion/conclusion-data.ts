@@ -16,7 +16,13 @@ import {
   type Study,
 } from "../study.ts";
 import { concludeStudy, type Decision, type GroupDecision } from "./conclusion.ts";
-import { type ConclusionOutcome, type DecisionEntry, decideField, isEligible } from "./decision.ts";
+import {
+  type ConclusionOutcome,
+  type DecisionEntry,
+  decideField,
+  findFailedConditions,
+  isEligible,
+} from "./decision.ts";
 import { factorsOf, groupByFactors } from "./factor-groups.ts";
 import {
   checkLimit,
@@ -26,6 +32,7 @@ import {
   type Limit,
   type LimitStatus,
   type RunQuantity,
+  TARGET_TEXT,
   toCost,
 } from "./question.ts";
 
@@ -47,8 +54,10 @@ export interface ConcludedProtocol {
   readonly value: ConcludedValue | null;
   /** To the first protocol, paired by seed; `null` where values are zero, negative or unlimited. */
   readonly ratio: ConcludedValue | null;
-  /** One for each limit of the conclusion, and one more if it fails the default reliability target. */
+  /** One for each limit of the conclusion, one more if it fails the default reliability target, and then the same under each required condition. */
   readonly limits: readonly (Pick<Limit, "text" | "metric"> & {
+    /** The name of that condition. */
+    readonly condition?: string;
     /** The value of a relative limit, where it differs between combinations of factors. */
     readonly limit?: number;
     /** The metric that `value` belongs to, if it is not `metric`: the latency of the updates, where that is worse. */
@@ -124,28 +133,34 @@ function bestPerFactors(group: GroupDecision, study: Study): readonly GroupDecis
 const toValue = (estimate: Estimate | undefined): ConcludedValue | null =>
   estimate === undefined ? null : { mean: estimate.mean, interval: estimate.interval ?? null };
 
-/** The `text` that marks the reliability target in a list of limits. */
-export const TARGET_TEXT = "reliability target";
-
 /** The metric that shows each way to fail the reliability target. */
 export const TARGET_METRICS = { silent: "transmissions", undelivered: "deliveryRatio", missed: MISSED_ALARMS } as const;
 
 function toProtocol(entry: DecisionEntry, group: GroupDecision, study: Study): ConcludedProtocol {
   const { arm, quoted, target } = entry;
   const { question, method } = group.rule;
-  const limits = entry.limits.map(({ limit: { text, metric, value, valueAt }, decidedBy, status, estimate }) => ({
-    text,
-    metric,
-    ...(valueAt && { limit: value }),
-    status,
-    value: toValue(estimate),
-    ...(decidedBy !== metric && { decidedBy }),
-  }));
+  const limits = entry.limits.map(
+    ({ limit: { text, metric, value, valueAt }, decidedBy, status, estimate, condition }) => ({
+      ...(condition !== undefined && { condition }),
+      text,
+      metric,
+      ...(valueAt && { limit: value }),
+      status,
+      value: toValue(estimate),
+      ...(decidedBy !== metric && { decidedBy }),
+    }),
+  );
   if (target.failure !== undefined) {
     const metric = TARGET_METRICS[target.failure.failing];
     const value = toValue(estimateMetric(quoted, metric, method));
-    limits.push({ text: TARGET_TEXT, metric, status: isEligible(entry) ? "borderline" : "missed", value });
+    limits.splice(question.limits.length, 0, {
+      text: TARGET_TEXT,
+      metric,
+      status: isEligible(entry) ? "borderline" : "missed",
+      value,
+    });
   }
+  const failedConditions = [...findFailedConditions(entry).keys()];
   return {
     protocol: arm.protocol,
     settings: searchedSettings(study, arm.protocol, group.factors) ?? chosenSettings(entry),
@@ -156,7 +171,7 @@ function toProtocol(entry: DecisionEntry, group: GroupDecision, study: Study): C
       seeds: completedRuns(quoted).length,
       seedsMissing: countSeedsMissing(quoted, question.limits),
     }),
-    ...(entry.failedConditions.length > 0 && { failedConditions: entry.failedConditions.map(({ name }) => name) }),
+    ...(failedConditions.length > 0 && { failedConditions }),
     isEligible: isEligible(entry),
     isInterpolated: arm.match?.between !== undefined,
     isChosenByMeans: entry.isChosenByMeans,
@@ -213,6 +228,8 @@ export function findRangeEnds(
     const siblings = arms.filter((arm) => arm.id !== simulated.id && restOf(arm) === restOf(simulated));
     // If a value further in does as well, only a limit or a tie keeps the setting at this end.
     if (isEligible(entry) && siblings.some((arm) => costOf(arm) <= costOf(simulated))) return [];
+    // The grid's other settings have no results under the conditions to compare with.
+    if (findFailedConditions(entry).size > 0) return [];
     const missed = isEligible(entry) ? [] : entry.limits.filter(({ isMetByMean }) => !isMetByMean);
     const { failure } = entry.target;
     const unmet: RunQuantity[] = missed.map(({ limit, decidedBy }) => ({ ...limit, metric: decidedBy }));

@@ -75,7 +75,7 @@ export function concludeStudy(study: Study, options: ConclusionOptions = {}): De
     comparesSettings: isOneProtocol && !isStated && at === undefined,
     method: isSequential ? "anytime-valid" : seeds.length < 2 ? "none" : "student",
     alpha: isSequential ? STUDY_ALPHA / byFactors.length : STUDY_ALPHA,
-    conditions: study.conditions?.filter(({ isRequired, isWaived }) => isRequired && !isWaived) ?? [],
+    conditions: study.conditions?.filter(({ isRequired }) => isRequired) ?? [],
     ...(study.search?.keepsTimes && { unsettled: findUnsettledArms(study) }),
     searched: new Set(
       study.search?.searches.flatMap(({ protocol, settings }) => (Object.keys(settings).length > 0 ? protocol : [])),

@@ -1,22 +1,24 @@
-/** Judges the chosen settings under a condition, by the rules that judged them on the written site. */
+/** Checks settings under a condition, by the rules that check them on the written site. */
 
-import { type Arm, type ConditionOutcome, completedRuns } from "../study.ts";
-import { type Decision, decideWithin } from "./conclusion.ts";
-import { TARGET_METRICS, TARGET_TEXT } from "./conclusion-data.ts";
-import { countSeedsMissing, isViolated } from "./question.ts";
+import { type Arm, type ConditionOutcome, completedRuns, type LimitOutcome } from "../study.ts";
+import { concludeStudy, type Decision, decideWithin } from "./conclusion.ts";
+import { TARGET_METRICS } from "./conclusion-data.ts";
+import { type DecisionEntry, findFailedConditions, isEligible } from "./decision.ts";
+import { countSeedsMissing, isViolated, TARGET_TEXT } from "./question.ts";
 
 /**
- * Returns each arm's outcome. A limit is missed if the mean over the seeds is beyond it.
- * @param arms the chosen settings of one combination of factors, with their runs under the condition
+ * Returns each arm's outcome.
+ * @param arms settings of one combination of factors, with their runs under the condition
  */
 export function judgeCondition(decision: Decision, arms: readonly Arm[]): readonly ConditionOutcome[] {
-  const { question } = decision.rule;
+  const { underConditions: _, ...question } = decision.rule.question;
   const limits = question.limits.filter(({ isMatched }) => !isMatched);
   const rule = {
     ...decision.rule,
     question: { ...question, limits },
     isSequential: false,
-    method: "student",
+    comparesSettings: true,
+    method: arms.some(({ worlds }) => worlds.length > 1) ? "student" : "none",
     conditions: [],
   } as const;
   const complete = arms.filter((arm) => !arm.hasFailed && completedRuns(arm).length > 0);
@@ -26,23 +28,16 @@ export function judgeCondition(decision: Decision, arms: readonly Arm[]): readon
     const { id, protocol } = arm;
     const entry = entries.find((one) => one.arm.id === id);
     if (entry === undefined) return { id, protocol, status: "failed", missed: [] };
-    const missed = entry.limits.filter(isViolated).map(({ limit, decidedBy, estimate }) => ({
-      text: limit.text,
-      metric: decidedBy,
-      value: finite(estimate?.mean),
-    }));
-    const { failure } = entry.target;
-    if (failure !== undefined)
-      missed.push({
-        text: TARGET_TEXT,
-        metric: TARGET_METRICS[failure.failing],
-        value: failure.failing === "silent" ? 0 : failure.share,
-      });
+    const checked = listLimitOutcomes(entry);
+    const missed = checked.flatMap(({ text, metric, value, isMetByMean }) =>
+      isMetByMean ? [] : { text, metric, value },
+    );
     return {
       id,
       protocol,
       status: missed.length === 0 ? "met" : "missed",
       missed,
+      limits: checked,
       objective: finite(entry.value?.mean),
       seeds: completedRuns(arm).length,
       seedsMissing: countSeedsMissing(arm, limits),
@@ -50,5 +45,34 @@ export function judgeCondition(decision: Decision, arms: readonly Arm[]): readon
   });
 }
 
+function listLimitOutcomes({ limits, target: { failure, state } }: DecisionEntry): readonly LimitOutcome[] {
+  const stated = limits
+    .filter((one) => one.isMetByMean || isViolated(one))
+    .map(({ limit: { text }, decidedBy, status, isMetByMean, estimate }): LimitOutcome => {
+      const { low = Number.NaN, high = Number.NaN } = estimate?.interval ?? {};
+      const interval = Number.isFinite(low + high) ? { low, high } : null;
+      return { text, metric: decidedBy, status, isMetByMean, value: finite(estimate?.mean), interval };
+    });
+  if (failure === undefined) return stated;
+  const [metric, value] = [TARGET_METRICS[failure.failing], failure.failing === "silent" ? 0 : failure.share];
+  const status = state === "out" ? "missed" : "borderline";
+  return [...stated, { text: TARGET_TEXT, metric, status, isMetByMean: false, value, interval: null }];
+}
+
 /** Outcomes are stored as JSON, which has no infinity. */
 const finite = (value: number | undefined): number | null => (Number.isFinite(value) ? value! : null);
+
+/** If no protocol meets some required conditions, returns their names and the conclusion without them, unless that has nothing eligible either. */
+export function concludeWithoutUnmet({
+  study,
+  groups,
+}: Decision): { readonly unmet: readonly string[]; readonly decision: Decision } | undefined {
+  const failed = groups.flatMap(({ entries }) => entries.map(findFailedConditions));
+  const unmet = [...(failed[0]?.keys() ?? [])].filter((name) => failed.every((own) => own.has(name)));
+  if (unmet.length === 0) return undefined;
+  const [conditions, gridConditions] = [study.conditions, study.gridConditions].map((all = []) =>
+    all.filter(({ name }) => !unmet.includes(name)),
+  );
+  const decision = concludeStudy({ ...study, conditions, gridConditions }, { isSpent: true });
+  return decision.groups.some(({ entries }) => entries.some(isEligible)) ? { unmet, decision } : undefined;
+}

@@ -11,15 +11,7 @@ import {
 } from "../../run/statistics/paired-comparison.ts";
 import { pairBySeed, type ValuesBySeed } from "../comparison-policies.ts";
 import { type Estimate, estimateRatio, type IntervalMethod, ratioEstimate } from "../estimate.ts";
-import {
-  type Arm,
-  type ConditionOutcome,
-  completedRuns,
-  failsCondition,
-  onSeeds,
-  parametersKey,
-  type TestedCondition,
-} from "../study.ts";
+import { type Arm, completedRuns, onSeeds, parametersKey, type TestedCondition } from "../study.ts";
 import { EQUIVALENCE_MARGIN } from "./cost-metric.ts";
 import { type Eligibility, testEligibility } from "./eligibility.ts";
 import { factorsOf } from "./factor-groups.ts";
@@ -27,6 +19,7 @@ import {
   type CheckedLimit,
   checkLimit,
   estimateQuantity,
+  limitsUnder,
   readBySeed,
   type StudyObjective,
   toCost,
@@ -57,7 +50,7 @@ export interface DecisionRule extends TuningRule {
   readonly searched?: ReadonlySet<string>;
   /** By arm, the warning that its start-up reaches into written times, which a search would otherwise have lengthened. */
   readonly unsettled?: ReadonlyMap<string, Diagnostic>;
-  /** The conditions that bar the protocols which fail them. */
+  /** The required conditions, whose limits count beside those of the written site. */
   readonly conditions?: readonly TestedCondition[];
 }
 
@@ -76,11 +69,10 @@ export interface DecisionEntry {
   /** {@link arm} without the seeds that only choose, once there are others. */
   readonly quoted: Arm;
   readonly value: Estimate | undefined;
+  /** Those of the written site, and then those under each required condition. */
   readonly limits: readonly CheckedLimit[];
   /** Its result on the default reliability target. */
   readonly target: Eligibility;
-  /** The required conditions that it fails. */
-  readonly failedConditions: readonly { readonly name: string; readonly outcome: ConditionOutcome }[];
   /** Whether it competes: `doubt` if it does not, but more seeds may change that. */
   readonly state: Eligibility["state"];
   /** It qualified on the seeds that chose it, and missed a limit on the fresh ones. */
@@ -119,7 +111,12 @@ export function enterCandidates(
   const entries = chosen.map(([name, { arm }]): DecisionEntry => {
     const quoted = tuning.judging.some((seed) => arm.worlds[seed]) ? onSeeds(arm, tuning.judging) : arm;
     const value = estimateQuantity(quoted, objective, rule.method);
-    const limits = rule.question.limits.map((limit) => checkLimit(quoted, limit, rule.method));
+    const limits = [
+      ...rule.question.limits.map((limit) => checkLimit(quoted, limit, rule.method)),
+      ...conditions.flatMap(({ name, outcomes }) =>
+        outcomes.flatMap((one) => (one.protocol === arm.protocol ? limitsUnder(name, one, rule.question.limits) : [])),
+      ),
+    ];
     // Any candidate may be wrongly excluded, so a sequential test shares alpha among them.
     const target = testEligibility(arm, tuning, rule, rule.alpha / (rule.isSequential ? chosen.length : 1));
     const before = earlier?.get(name);
@@ -128,11 +125,6 @@ export function enterCandidates(
     // A mean beyond a limit must not profit from a wide interval.
     const isInDoubt = hasMeanBeyond(limits) || (!wasEligible && target.state === "doubt");
     const state = isOut || target.state === "out" ? "out" : isInDoubt ? "doubt" : "counts";
-    const failedConditions = conditions.flatMap(({ name, outcomes }) =>
-      outcomes.flatMap((outcome) =>
-        outcome.protocol === arm.protocol && failsCondition(outcome) ? { name, outcome } : [],
-      ),
-    );
     return {
       arm,
       simulated: before?.arm ?? arm.match?.simulated ?? arm,
@@ -140,8 +132,7 @@ export function enterCandidates(
       value,
       limits,
       target,
-      failedConditions,
-      state: failedConditions.length > 0 ? "out" : state,
+      state,
       hasLapsed: wasEligible && state !== "counts",
       isChosenByMeans: wasEligible && !before.hasMargin,
       choice: before,
@@ -157,6 +148,16 @@ export function enterCandidates(
 }
 
 const hasMeanBeyond = (limits: readonly CheckedLimit[]): boolean => limits.some(({ isMetByMean }) => !isMetByMean);
+
+/** An entry's limits on the written site. */
+export const writtenLimits = ({ limits }: DecisionEntry): readonly CheckedLimit[] =>
+  limits.filter(({ condition }) => condition === undefined);
+
+/** By required condition, the limits that an entry's means miss under it. */
+export function findFailedConditions({ limits }: DecisionEntry): ReadonlyMap<string, readonly CheckedLimit[]> {
+  const missed = limits.filter(({ condition, isMetByMean }) => condition !== undefined && !isMetByMean);
+  return Map.groupBy(missed, ({ condition }) => condition!);
+}
 
 /** Whether an entry can win. */
 export const isEligible = ({ state }: DecisionEntry): boolean => state === "counts";

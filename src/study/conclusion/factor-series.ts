@@ -8,6 +8,8 @@ import { hasStatedLimits, type LimitStatus } from "./question.ts";
 
 export interface FactorPoint {
   readonly value: SweptValue;
+  /** The values of the settings that move together with it. */
+  readonly together: Parameters;
   readonly entry: DecisionEntry;
   /** The worst over its limits and the reliability target. */
   readonly status: LimitStatus;
@@ -43,6 +45,7 @@ export function findFactorSeries({ study, groups, rule }: Decision): readonly Fa
       const step = axis.steps.findIndex(([value]) => value === at[path]);
       return {
         value: at[path],
+        together: Object.fromEntries(axis.paths.slice(1).flatMap((one) => (one in at ? [[one, at[one]]] : []))),
         entry,
         status: statusOf(entry),
         place: numbers?.[step] ?? step,

@@ -3,7 +3,7 @@
  * itself stays inside. `toConclusion` gives it as plain data, and `released/` derives the older JSON fields from it.
  */
 export { isNeverProjected } from "../../run/metrics/unprojected-lifetimes.ts";
-export { type AddedCell, addRuns, CHOOSING_SEEDS, freshSeeds } from "./added-runs.ts";
+export { type AddedCell, addRuns, CHOOSING_SEEDS, freshSeeds, type TrySettings, tryUntilMet } from "./added-runs.ts";
 export {
   type ConclusionOptions,
   concludeStudy,
@@ -22,10 +22,9 @@ export {
   concludeRun,
   findRangeEnds,
   quotedSetting,
-  TARGET_TEXT,
   toConclusion,
 } from "./conclusion-data.ts";
-export { judgeCondition } from "./conditions.ts";
+export { concludeWithoutUnmet, judgeCondition } from "./conditions.ts";
 export {
   type CostMetric,
   chooseCostMetric,
@@ -43,11 +42,13 @@ export {
   type DecisionEntry,
   type DecisionRule,
   decideField,
+  findFailedConditions,
   findUnsettled,
   isEligible,
   mayLeadByMargin,
   SEARCH_SCATTER,
   tieMargin,
+  writtenLimits,
 } from "./decision.ts";
 export { findDifferences, type SavingCause } from "./differences.ts";
 export { findBeatenArms } from "./elimination.ts";
@@ -59,7 +60,7 @@ export {
   type StudyExpectation,
   seedsToDecide,
 } from "./expectations.ts";
-export { listedFactors, listedGroups, toComparableStudy } from "./factor-groups.ts";
+export { factorsOf, groupByFactors, listedFactors, listedGroups, toComparableStudy } from "./factor-groups.ts";
 export { type FactorPoint, type FactorSeries, findFactorSeries, findRejectedEntries } from "./factor-series.ts";
 export { chooseMatchTarget, type Matching, type MatchTarget, matchCurves } from "./matching.ts";
 export {
@@ -75,6 +76,7 @@ export {
   readBySeed,
   type StudyObjective,
   type StudyQuestion,
+  TARGET_TEXT,
   toCost,
   toQuantity,
 } from "./question.ts";

@@ -18,8 +18,10 @@ import {
 import {
   type AddedRuns,
   type Arm,
+  type ConditionOutcome,
   completedRuns,
   hasTraffic,
+  type LimitOutcome,
   type Measures,
   onSeeds,
   type Parameters,
@@ -76,6 +78,8 @@ export interface StudyQuestion {
   /** The parts of the default reliability target that no limit replaces. */
   readonly mayMiss: MayMiss;
   readonly checksPdr: boolean;
+  /** By the id of a grid's setting, its limits under the required conditions, once it has been tried under them. */
+  readonly underConditions?: ReadonlyMap<string, readonly ConditionLimit[]>;
 }
 
 const PDR_METRICS = ["deliveryRatio", "settledDeliveryRatio"];
@@ -89,7 +93,9 @@ export function hasStatedLimits({ verdict }: Pick<Study, "verdict">): boolean {
   return (verdict?.require ?? []).length > 0;
 }
 
-type PosedStudy = Pick<Study, "arms" | "verdict"> & { readonly added?: Pick<AddedRuns, "choosingSeeds"> | undefined };
+type PosedStudy = Pick<Study, "arms" | "verdict" | "gridConditions"> & {
+  readonly added?: Pick<AddedRuns, "choosingSeeds"> | undefined;
+};
 
 /** Reads the question from a study's `verdict`, with defaults that suit its workload. */
 export function poseQuestion(study: PosedStudy): StudyQuestion {
@@ -109,10 +115,41 @@ export function poseQuestion(study: PosedStudy): StudyQuestion {
     // Such an objective already counts what was lost.
     checksPdr: !isLimited(PDR_METRICS) && ![THROUGHPUT, ...PDR_METRICS].includes(objective.metric),
   };
-  return {
-    ...absolute,
-    limits: limits.map((one, at) => (stated[at].isBelowBest ? belowBest(one, study, absolute) : one)),
-  };
+  const resolved = limits.map((one, at) => (stated[at].isBelowBest ? belowBest(one, study, absolute) : one));
+  const underConditions = new Map<string, readonly ConditionLimit[]>();
+  for (const { name, outcomes } of study.gridConditions ?? [])
+    for (const outcome of outcomes)
+      underConditions.set(outcome.id, [
+        ...(underConditions.get(outcome.id) ?? []),
+        ...limitsUnder(name, outcome, resolved),
+      ]);
+  return { ...absolute, limits: resolved, ...(underConditions.size > 0 && { underConditions }) };
+}
+
+/** A limit of a setting under a required condition. */
+export type ConditionLimit = CheckedLimit & { readonly condition: string };
+
+/** The `text` that marks the reliability target in a list of limits. */
+export const TARGET_TEXT = "reliability target";
+
+/** Turns a stored outcome into checked limits. Runs that failed miss every limit, and older folders kept only the missed ones. */
+export function limitsUnder(
+  condition: string,
+  outcome: ConditionOutcome,
+  stated: readonly Limit[],
+): readonly ConditionLimit[] {
+  const missed =
+    outcome.status === "failed" ? stated.map(({ text, metric }) => ({ text, metric, value: null })) : outcome.missed;
+  const checked: readonly LimitOutcome[] =
+    outcome.limits ?? missed.map((one) => ({ ...one, status: "missed", isMetByMean: false, interval: null }));
+  return checked.map(({ text, metric, status, isMetByMean, value, interval }) => ({
+    condition,
+    limit: stated.find((one) => one.text === text) ?? { text, metric, comparison: "=", value: Number.NaN },
+    decidedBy: metric,
+    estimate: value === null ? undefined : { mean: value, ...(interval && { interval }), n: outcome.seeds ?? 1 },
+    status,
+    isMetByMean,
+  }));
 }
 
 /** Why pooled totals fail what a question keeps of the reliability target. */
@@ -240,7 +277,7 @@ export function toCost(estimate: Estimate | undefined, { isMoreBetter }: StudyOb
 }
 
 /** `borderline`: the interval has values on both sides of the limit. */
-export type LimitStatus = "met" | "borderline" | "missed";
+export type LimitStatus = LimitOutcome["status"];
 
 export interface CheckedLimit {
   readonly limit: Limit;
@@ -249,6 +286,8 @@ export interface CheckedLimit {
   readonly estimate: Estimate | undefined;
   readonly status: LimitStatus;
   readonly isMetByMean: boolean;
+  /** The required condition under which it was checked; absent for the written site. */
+  readonly condition?: string;
 }
 
 const STATUS_ORDER: readonly LimitStatus[] = ["met", "borderline", "missed"];

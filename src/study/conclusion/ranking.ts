@@ -30,8 +30,10 @@ export interface RankedArm {
   readonly failure: IneligibleReason | undefined;
   /** Whether the intervals lie within all limits too, and not only the means. */
   readonly hasMargin: boolean;
-  /** The distance from the limits and the reliability target; 0 if it meets them. */
+  /** The distance from the limits and the reliability target on the written site; 0 if it meets them. */
   readonly shortfall: number;
+  /** The number of required conditions under which it misses a limit. */
+  readonly missedConditions: number;
 }
 
 /** `limit`: a mean is beyond a limit. */
@@ -54,23 +56,27 @@ export function rankArms(
   const ranked = arms.map((arm, i): RankedArm => {
     const [counted, reliability] = [seeds === undefined ? arm : onSeeds(arm, seeds), totals[i]];
     const limits = question.limits.map((limit) => checkLimit(counted, limit, "student"));
-    const missed = limits.filter(({ status, isMetByMean }) =>
-      question.admitsBorderline ? status === "missed" : !isMetByMean,
-    );
+    const isMissed = ({ status, isMetByMean }: CheckedLimit) =>
+      question.admitsBorderline ? status === "missed" : !isMetByMean;
+    const missed = limits.filter(isMissed);
+    const underConditions = question.underConditions?.get(arm.id) ?? [];
+    const missedConditions = new Set(underConditions.filter(isMissed).map(({ condition }) => condition)).size;
     const failure = arm.readsTruth ? "reads truth" : checkTarget(reliability, best, question);
     return {
       arm,
       cost: toCost(estimateQuantity(counted, objective, "none"), objective),
       reliability,
-      failure: failure ?? (missed.length > 0 ? "limit" : undefined),
-      hasMargin: limits.every(({ limit, status }) => limit.isMatched || status === "met"),
+      failure: failure ?? (missed.length + missedConditions > 0 ? "limit" : undefined),
+      hasMargin: [...limits, ...underConditions].every(({ limit, status }) => limit.isMatched || status === "met"),
       shortfall: sumOf(missed.map(relativeExcess)) + targetShortfall(failure, reliability),
+      missedConditions,
     };
   });
   return ranked.sort(
     (a, b) =>
       Number(a.failure !== undefined) - Number(b.failure !== undefined) ||
       a.shortfall - b.shortfall ||
+      a.missedConditions - b.missedConditions ||
       a.cost - b.cost ||
       pooledMissRate(a.reliability) - pooledMissRate(b.reliability) ||
       compareByName(a.arm, b.arm),

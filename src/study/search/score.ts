@@ -54,9 +54,9 @@ export function mostEvents({ worlds }: Arm): number {
   return Math.max(...worlds.map((run) => (run as Partial<SearchFigures> | undefined)?.kernelEvents ?? 0));
 }
 
-/** The seeds of the written site and of each condition, which divide the choosing seeds among them. A margin needs two. */
+/** The number of seeds that the written site and its conditions share. All together take at most twice the runs, but a margin needs two seeds. */
 export function seedsPerPart(choosingSeeds: number, parts: number): number {
-  return Math.max(2, Math.floor(choosingSeeds / parts));
+  return Math.max(2, Math.min(choosingSeeds, Math.floor((2 * choosingSeeds) / parts)));
 }
 
 /** The objective stays that of the written site, and each condition adds its constraints. The worst mean thus counts for each limit. */
@@ -156,18 +156,15 @@ export class Scorer {
     };
   }
 
-  /**
-   * The number of alarms in some runs, if it is too small to test the limit on missed ones: a single miss would violate it.
-   * @param parts the runs are one of this many equal parts of the seeds
-   */
-  countIfFewAlarms(arm: Arm, parts = 1): number | undefined {
+  /** The number of alarms in some runs, if it is too small to test the limit on missed ones: a single miss would violate it. */
+  countIfFewAlarms(arm: Arm): number | undefined {
     const allowed = this.#constraints.flatMap(({ limit }) => (limit.metric === MISSED_ALARMS ? limit.value : []));
     if (
       allowed.length === 0 ||
       !arm.worlds.some((run) => typeof (run?.missedEvents ?? run?.unheardEvents) === "number")
     )
       return undefined;
-    const alarms = Math.round(parts * sumReliability(arm).distinctEvents);
+    const alarms = Math.round(sumReliability(arm).distinctEvents);
     // No number of alarms proves a limit of zero, so the default limit stands in for it.
     return alarms * (Math.min(...allowed) || MAX_EXTRA_MISS_RATE) < 1 ? alarms : undefined;
   }

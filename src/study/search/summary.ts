@@ -21,7 +21,7 @@ export interface ProtocolSearch {
   /** The path of the metric that was optimised, which may stand in for the objective. */
   readonly metric: string;
   readonly runs: number;
-  /** Whether the budget cut it short. With required conditions, the half that it reserves may be left over. */
+  /** Whether the budget cut it short. With required conditions, the quarter that it reserves may be left over. */
   readonly isBudgetSpent: boolean;
   /** The best candidates in their order. The last one was chosen. */
   readonly steps: readonly SearchStep[];

@@ -307,6 +307,21 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     "?? 0) - EXTRA_LOSS_DB / 2",
     "?? 0) + EXTRA_LOSS_DB / 2",
   ]),
+  bugsIn("src/study/search/run-lengths.ts", "study/search/run-lengths", [
+    "search: the confirmation's warm-up grows over a timed fault",
+    "findTimedSettings(scenario.settings).length > 0",
+    "findTimedSettings(scenario.settings).length > 1",
+  ]),
+  bugsIn("src/features/sweep/tune/candidate-runs.ts", "features/variations/conditions", [
+    "conditions: the search runs one on the unchanged site",
+    "condition ? conditionOverrides(condition, scenario, base) : base",
+    "base",
+  ]),
+  bugsIn("src/study/conclusion/decision.ts", "features/sweep/condition-laws", [
+    "conditions: a protocol gets its rival's limits",
+    "one.protocol === arm.protocol ? limitsUnder",
+    "one.protocol !== arm.protocol ? limitsUnder",
+  ]),
   bugsIn("src/run/life/follow-life.ts", "run/life/charge-reading", [
     "followed life: skips ignore that a protocol reads its charge",
     "isSteady && !world.depletion.isChargeRead ?",

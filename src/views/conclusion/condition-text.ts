@@ -9,15 +9,21 @@ import {
   countSeedsMissing,
   type Decision,
   type DecisionEntry,
+  estimateQuantity,
+  findRejectedEntries,
   type GroupDecision,
   hasStatedLimits,
   isEligible,
+  poseQuestion,
+  toCost,
+  writtenLimits,
 } from "../../study/conclusion/index.ts";
 import { diagnosticsOfArms } from "../../study/diagnostics.ts";
 import {
+  type Arm,
   type ConditionOutcome,
   completedRuns,
-  failsCondition,
+  ownSettings,
   parametersKey,
   type Study,
   type TestedCondition,
@@ -40,8 +46,9 @@ function outcomeOf({ outcomes }: TestedCondition, { simulated }: DecisionEntry):
 }
 
 /** Counts an entry's seeds, and those that miss a stated limit. */
-function countSeeds({ quoted, limits }: DecisionEntry) {
-  const stated = limits.flatMap(({ limit }) => (limit.isMatched ? [] : limit));
+function countSeeds(entry: DecisionEntry) {
+  const { quoted } = entry;
+  const stated = writtenLimits(entry).flatMap(({ limit }) => (limit.isMatched ? [] : limit));
   const missed = stated.filter((limit) => countSeedsMissing(quoted, [limit]) > 0);
   const labels = [...new Set(missed.map(({ metric }) => describeMetric(metric).label))];
   return { seeds: completedRuns(quoted).length, seedsMissing: countSeedsMissing(quoted, missed), labels };
@@ -61,7 +68,9 @@ export function limitSections(decision: Decision): readonly Section[] {
   const lines = eligible.flatMap(({ group, entry }) => {
     const where = groups.length === 1 ? "" : `, with ${names.factors(group.factors)}`;
     const text = describeEntry(entry, conditionsOf(study, group), hasStatedLimits(study));
-    return text === undefined ? [] : `${nameOf(entry, decision, names)}${where}: ${text}`;
+    return text === undefined
+      ? []
+      : `${nameOf(entry, decision, names)}${where}: ${text}${passedOverSentence(entry, study, names)}`;
   });
   const failsUsual = eligible.some(({ group, entry }) =>
     conditionsOf(study, group).some((one) => !one.isRequired && outcomeOf(one, entry)?.status === "missed"),
@@ -83,9 +92,9 @@ function describeEntry(
 ): string | undefined {
   const tested = conditions.flatMap((one) => {
     const outcome = outcomeOf(one, entry);
-    return outcome === undefined ? [] : { name: one.name, outcome };
+    return outcome === undefined ? [] : { name: one.name, ...outcome };
   });
-  const failed = tested.filter(({ outcome }) => failsCondition(outcome));
+  const failed = tested.filter(({ status }) => status !== "met");
   const list = (some: typeof failed) => joinList(some.map(conditionClause));
   if (!hasLimits) return failed.length === 0 ? undefined : `the reliability target fails ${list(failed)}.`;
   const { seeds, seedsMissing, labels } = countSeeds(entry);
@@ -98,13 +107,39 @@ function describeEntry(
   const ofTarget = target && `reliability target, which applies beside them, fails ${list(target)}`;
   if (limits) return `${written} They fail ${list(limits)}${ofTarget ? `; the ${ofTarget}` : ""}.`;
   if (ofTarget) return `${written} The ${ofTarget}.`;
-  return `${written} On average, they also hold with ${joinList(tested.map(({ name }) => name))}.`;
+  const held = tested.map((one) => `${one.name}${isBorderline(one) ? " (borderline)" : ""}`);
+  return `${written} On average, they also hold with ${joinList(held)}.`;
 }
+
+/** Names the best setting of a grid that a condition kept from being chosen, if there is one. */
+function passedOverSentence({ simulated }: DecisionEntry, study: Study, names: ArmNames): string {
+  const own = [...study.arms, ...(study.added?.refined ?? [])].filter(
+    (arm) =>
+      arm.protocol === simulated.protocol &&
+      arm.id !== simulated.id &&
+      parametersKey(arm.circumstances) === parametersKey(simulated.circumstances),
+  );
+  const { objective } = poseQuestion(study);
+  const costOf = (arm: Arm) => toCost(estimateQuantity(arm, objective, "none"), objective);
+  const [best] = (study.gridConditions ?? [])
+    .flatMap(({ name, outcomes }) =>
+      outcomes.flatMap((outcome) => {
+        const arm = own.find(({ id }) => id === outcome.id);
+        return arm === undefined || outcome.status === "met" ? [] : { name, ...outcome, arm };
+      }),
+    )
+    .sort((a, b) => costOf(a.arm) - costOf(b.arm));
+  if (best === undefined || costOf(best.arm) >= costOf(simulated)) return "";
+  return ` It would do better at ${names.factors(ownSettings(best.arm))}, but then fails ${conditionClause(best)}.`;
+}
+
+const isBorderline = ({ limits = [] }: ConditionOutcome): boolean =>
+  limits.some(({ status }) => status === "borderline") && limits.every(({ status }) => status !== "missed");
 
 /** Says which conditions were left out, and whether the others ran on a part of the site. */
 function scopeNotes({ study: { conditions = [] }, groups }: Decision): readonly string[] {
   const leftOut = Map.groupBy(
-    conditions.filter((one) => one.leftOut !== undefined),
+    conditions.filter((one) => one.leftOut !== undefined && !isWarnedOf(one)),
     ({ name, leftOut }) => `${name}, since ${leftOut}`,
   );
   const clauses = Array.from(leftOut, ([text, { length }]) =>
@@ -136,15 +171,15 @@ export function conditionTables(decision: Decision): readonly Table[] {
     const outcome = condition && outcomeOf(condition, entry);
     if (outcome === undefined) return "–";
     if (outcome.status === "failed") return missedText(outcome);
-    if (outcome.status === "met" && outcome.isUnmetInSearch) return `met${share(outcome)}, but missed in the search`;
-    if (missesOnlyTarget({ outcome })) return `reliability target missed: ${missedText(outcome)}`;
-    if (failsCondition(outcome)) return `missed${share(outcome)}: ${missedText(outcome)}`;
+    if (missesOnlyTarget(outcome)) return `reliability target missed: ${missedText(outcome)}`;
+    const narrowly = isBorderline(outcome) ? "narrowly " : "";
+    if (outcome.status === "missed") return `${narrowly}missed${share(outcome)}: ${missedText(outcome)}`;
     // Only a required condition has runs as long and as large as those of the written site.
-    return `met${share(outcome)}${condition!.isRequired && typeof outcome.objective === "number" ? `, ${valueText(objective.metric, outcome.objective)}` : ""}`;
+    return `${narrowly}met${share(outcome)}${condition!.isRequired && typeof outcome.objective === "number" ? `, ${valueText(objective.metric, outcome.objective)}` : ""}`;
   };
   const rowsOf = (group: GroupDecision) =>
     group.entries.map((entry) => {
-      const isMet = entry.limits.every(({ isMetByMean }) => isMetByMean) && entry.target.failure === undefined;
+      const isMet = writtenLimits(entry).every(({ isMetByMean }) => isMetByMean) && entry.target.failure === undefined;
       const own = tested.map(([name]) => conditionsOf(study, group).find((one) => one.name === name));
       const written = `${isMet ? "met" : "missed"}${share(countSeeds(entry))}, ${objectiveText(entry, objective)}`;
       return {
@@ -159,7 +194,7 @@ export function conditionTables(decision: Decision): readonly Table[] {
   }));
   const notes = [
     hasStatedLimits(study)
-      ? "The limits are met if the means over the seeds are within them. Brackets count the single seeds that meet all limits."
+      ? "The limits are met if the means over the seeds are within them, and narrowly if an interval contains a limit. Brackets count the single seeds that meet all limits."
       : "The scenario states no limits, so the default reliability target applies.",
     rows.some((one) => one.rows.some(({ cells }) => cells.includes("–"))) &&
       "– marks a condition that does not apply, as where no node relays.",
@@ -181,8 +216,11 @@ export function conditionTables(decision: Decision): readonly Table[] {
   ];
 }
 
-/** Warns of required conditions that did not take part in the decision. */
-export function conditionWarnings({ study }: Decision): readonly Diagnostic[] {
+const isWarnedOf = ({ isRequired, remedy }: TestedCondition): boolean => isRequired && remedy !== undefined;
+
+/** Warns of required conditions that were not tested, and passes on the warnings of the others' runs. */
+export function conditionWarnings(decision: Decision): readonly Diagnostic[] {
+  const { study, groups } = decision;
   const warn = (text: string, values: Diagnostic["values"] = {}) =>
     diagnose("condition-not-applied", text, { path: "verdict.also", values });
   // A single run has no `code`, and says itself what it ignores.
@@ -194,20 +232,30 @@ export function conditionWarnings({ study }: Decision): readonly Diagnostic[] {
       ),
     ];
   const names = new ArmNames(study);
-  return Array.from(
-    Map.groupBy(
-      study.conditions.filter(({ isWaived }) => isWaived),
-      ({ name }) => name,
-    ),
-    ([condition, all]) => {
-      const where = all
-        .map(({ factors }) => names.factors(factors))
-        .filter(Boolean)
-        .join("; ");
-      const text = `Every protocol that meets the limits as written fails with ${condition}${where && ` (${where})`}${study.search ? ", in its search or on the fresh seeds" : ""}, so the result is decided without that condition. The details (--full) show how each fails.`;
-      return warn(text, { condition });
-    },
+  const rejected = new Set(findRejectedEntries(decision));
+  const quoted = groups.flatMap((group) =>
+    group.entries.every((one) => rejected.has(one)) ? [] : conditionsOf(study, group),
   );
+  return [...Map.groupBy(study.conditions, ({ name }) => name)].flatMap(([condition, all]) => {
+    const untested = Array.from(Map.groupBy(all.filter(isWarnedOf), ({ leftOut }) => leftOut).values(), (same) => {
+      const [{ leftOut, remedy }] = same;
+      const where =
+        same.length === all.length ? "" : ` with ${same.map(({ factors }) => names.factors(factors)).join("; ")}`;
+      return warn(`The condition "${condition}" was not tested${where}, since ${leftOut}. ${remedy}`, { condition });
+    });
+    const ofRuns = Map.groupBy(
+      all.flatMap((one) => (quoted.includes(one) && one.diagnostics) || []),
+      ({ code, protocol }) => `${code} ${protocol}`,
+    );
+    return [
+      ...untested,
+      ...Array.from(ofRuns.values(), ([one]) => ({
+        ...one,
+        text: `${one.text} This holds with ${condition}.`,
+        values: { ...one.values, condition },
+      })),
+    ];
+  });
 }
 
 /** Says that sleeping leaves assume a site survey, for the first protocol that has them. */

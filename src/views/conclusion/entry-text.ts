@@ -5,8 +5,10 @@ import { describeMetric } from "../../run/metrics/registry.ts";
 import {
   type DecisionEntry,
   estimateQuantity,
+  findFailedConditions,
   type StudyObjective,
   TARGET_TEXT,
+  writtenLimits,
 } from "../../study/conclusion/index.ts";
 import type { ConditionOutcome } from "../../study/study.ts";
 import { limitColumn, valueText } from "../protocols/metric-column.ts";
@@ -29,9 +31,10 @@ export function objectiveText({ value }: DecisionEntry, { metric }: StudyObjecti
 }
 
 /** Why an entry is not eligible, as the rest of a sentence after its name. */
-export function reasonClause({ arm, limits, target, failedConditions }: DecisionEntry): string {
+export function reasonClause(entry: DecisionEntry): string {
+  const { arm, target } = entry;
   if (arm.readsTruth) return "reads the ground truth";
-  const missed = limits
+  const missed = writtenLimits(entry)
     .filter(({ isMetByMean }) => !isMetByMean)
     .map(({ limit, decidedBy, estimate }) => {
       const { label } = describeMetric(decidedBy);
@@ -40,27 +43,36 @@ export function reasonClause({ arm, limits, target, failedConditions }: Decision
       return `${label} ${Number.isFinite(estimate.mean) ? `${threeDigits(estimate.mean * perBase)} ${unit}`.trimEnd() : "unlimited"}`;
     });
   if (missed.length > 0) return `has ${joinList(missed)}`;
-  if (target.failure === undefined && failedConditions.length > 0)
-    return `misses the ${failedConditions.every(missesOnlyTarget) ? "reliability target" : "limits"} ${joinList(failedConditions.map(conditionClause))}`;
+  const failed = Array.from(findFailedConditions(entry), ([name, limits]) => ({
+    name,
+    missed: limits.map(({ limit, decidedBy, estimate }) => ({
+      text: limit.text,
+      metric: decidedBy,
+      value: estimate?.mean ?? null,
+    })),
+  }));
+  if (target.failure === undefined && failed.length > 0)
+    return `misses the ${failed.every(missesOnlyTarget) ? "reliability target" : "limits"} ${joinList(failed.map(conditionClause))}`;
   return target.failure === undefined
     ? "has no value for the objective"
     : failureClause({ arm, ...target, missedLimits: [] });
 }
 
 /** Whether the stated limits hold under a condition, and only the reliability target fails. */
-export function missesOnlyTarget({ outcome }: { readonly outcome: ConditionOutcome }): boolean {
-  return outcome.status === "missed" && outcome.missed.every(({ text }) => text === TARGET_TEXT);
+export function missesOnlyTarget({ missed }: Misses): boolean {
+  return missed.length > 0 && missed.every(({ text }) => text === TARGET_TEXT);
 }
 
+type Misses = Pick<ConditionOutcome, "missed">;
+
 /** "with a failed relay (PDR 70 %)". */
-export function conditionClause({ name, outcome }: DecisionEntry["failedConditions"][number]): string {
-  return `with ${name} (${missedText(outcome)})`;
+export function conditionClause(failed: Misses & { readonly name: string }): string {
+  return `with ${failed.name} (${missedText(failed)})`;
 }
 
 /** Why a protocol fails a condition: "PDR 70 %, p90 latency 4.1 s". */
-export function missedText({ status, missed }: Pick<ConditionOutcome, "status" | "missed">): string {
-  if (status === "failed") return "its runs failed";
-  if (status === "met") return "on the search's seeds";
+export function missedText({ missed }: Misses): string {
+  if (missed.length === 0) return "its runs failed";
   return missed
     .map(
       ({ text, metric, value }) =>

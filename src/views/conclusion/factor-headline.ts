@@ -89,7 +89,16 @@ class SeriesWording {
   }
 
   /** "2 and 8 gateways", "loss 1 % to 5 %". @param isBound whether a range that reaches one end of the sweep is open: "4 or more" */
-  #values({ path, isNumeric, points }: FactorSeries, some: readonly FactorPoint[], isBound = false): string {
+  #values(series: FactorSeries, some: readonly FactorPoint[], isBound = false): string {
+    const { path, isNumeric, points } = series;
+    if (some.some(({ together }) => Object.keys(together).length > 0)) {
+      const steps = some.map(
+        (one) => `${this.#values(series, [{ ...one, together: {} }])} (${this.#settings.list(one.together)})`,
+      );
+      const isRange =
+        isNumeric && some.length > 2 && points.indexOf(some.at(-1)!) - points.indexOf(some[0]) + 1 === some.length;
+      return isRange ? `${steps[0]} to ${steps.at(-1)}` : joinList(steps);
+    }
     if (!isNumeric) return joinList(some.map(({ value }) => this.#settings.list({ [path]: value })));
     const texts = some.map(({ value }) => this.#settings.value(path, value));
     const [from, to] = [some[0], some.at(-1)!].map((one) => points.indexOf(one));
@@ -117,7 +126,7 @@ function nearestMiss({ points }: FactorSeries): FactorPoint | undefined {
     Math.max(
       0,
       ...entry.limits.map(({ isMetByMean, estimate, limit }) =>
-        isMetByMean ? 0 : Math.abs(((estimate?.mean ?? Infinity) - limit.value) / (limit.value || 1)),
+        isMetByMean ? 0 : Math.abs(((estimate?.mean ?? Infinity) - limit.value) / (limit.value || 1)) || 0,
       ),
     );
   return (

@@ -1,11 +1,10 @@
 /** A decision in words: its outcome, the protocols that miss a limit, and what explains the result. */
 
-import { US_PER_S } from "../../../models/base/units.ts";
 import { count, formatCountWithNoun, wholePercent } from "../../../reports/number-format.ts";
 import { describeMetric, LIFETIME } from "../../run/metrics/registry.ts";
-import { quantityText } from "../../scenario/quantity.ts";
 import { eventNoun } from "../../study/candidates.ts";
 import {
+  concludeWithoutUnmet,
   type Decision,
   type DecisionEntry,
   findUnsettled,
@@ -19,9 +18,11 @@ import {
   sumReliability,
   tieMargin,
   toCost,
+  writtenLimits,
 } from "../../study/conclusion/index.ts";
 import { isErrorMetric } from "../../study/error-metric.ts";
 import { metricValue } from "../../study/estimate.ts";
+import { warmupText } from "../../study/settling.ts";
 import { completedRuns } from "../../study/study.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 import { endsAtShelfLife } from "../protocols/arm-summary.ts";
@@ -51,8 +52,14 @@ export function writeQuestion({ rule: { question }, groups }: Decision): string 
   return capital(goalText(objective)) + (conditions.length === 0 ? "" : ` with ${joinList(conditions)}`);
 }
 
-function failedTargetLabel({ arm, target: { failure }, limits }: DecisionEntry): readonly string[] {
-  if (failure === undefined || failure.failing === "silent" || limits.some(({ isMetByMean }) => !isMetByMean))
+function failedTargetLabel(entry: DecisionEntry): readonly string[] {
+  const { arm } = entry;
+  const { failure } = entry.target;
+  if (
+    failure === undefined ||
+    failure.failing === "silent" ||
+    writtenLimits(entry).some(({ isMetByMean }) => !isMetByMean)
+  )
     return [];
   if (failure.failing === "undelivered") return [`PDR ≥ ${wholePercent(MIN_RELATIVE_PDR)} of the best`];
   const missed = `missed ${sumReliability(arm).holdsStates ? "changes" : eventNoun(arm.kind)}`;
@@ -74,8 +81,20 @@ function goalText(objective: StudyObjective): string {
   return `${objective.isMoreBetter ? more : less} ${objectiveTerms(objective).noun}`;
 }
 
-/** Answers the question in at most three sentences: the outcome, a further comparison, and who cannot win. */
+/** Answers the question. If no protocol meets a required condition, the outcome without it follows. */
 export function writeHeadline(decision: Decision): readonly string[] {
+  const without = concludeWithoutUnmet(decision);
+  if (without === undefined) return writeOutcome(decision);
+  const [ranking] = writeOutcome(without.decision);
+  const label = `Without the condition${without.unmet.length === 1 ? "" : "s"} ${joinList(without.unmet.map((name) => `"${name}"`))}`;
+  return [
+    ...writeOutcome(decision),
+    `${label}, ${ranking.replace(/^(The|No|Only|At) /u, (word) => word.toLowerCase())}`,
+  ];
+}
+
+/** Returns at most three sentences: the outcome, a further comparison, and who cannot win. */
+function writeOutcome(decision: Decision): readonly string[] {
   const { study, rule, matching, isUnconfirmed } = decision;
   const { hasObjective, objective } = rule.question;
   const groups = decision.groups.filter(({ entries }) => entries.length > 0);
@@ -132,7 +151,9 @@ function outcomeClause(group: GroupDecision, nameOf: EntryNamer): string {
   if (outcome === "winner") {
     if (rival !== undefined)
       return `${nameOf(first)} wins: ${pairClause(first, rival, group, (one) => (one === first ? "it" : nameOf(one)))}`;
-    return entries.length === 1 ? value : `only ${nameOf(first)} is eligible; ${valueClause("it", first, objective)}`;
+    const alone =
+      entries.length === 1 ? value : `only ${nameOf(first)} is eligible; ${valueClause("it", first, objective)}`;
+    return alone + borderlineClause(first);
   }
   if (rule.method === "none" && !group.isPending) return `${figures}; naming a winner takes a sweep over several seeds`;
   return `the result is undecided: ${figures}${contender === undefined ? "" : `; ${remedyClause([group], nameOf)}`}`;
@@ -160,11 +181,16 @@ function caveatClause(first: DecisionEntry, rival: DecisionEntry, { rule }: Grou
   const isErrorLimited = limits.some(({ metric, isMatched }) => isErrorMetric(metric) && !isMatched);
   const errors = isErrorLimited ? "" : unequalErrorClause(first.quoted, rival.quoted);
   const failed = first.arm.hasFailed || rival.arm.hasFailed ? ", but some runs failed and are left out" : "";
-  const near = first.limits.flatMap(({ decidedBy, status }) =>
-    status === "borderline" ? describeMetric(decidedBy).label : [],
+  return borderlineClause(first) + errors + cappedClause([first, rival], objective) + failed;
+}
+
+function borderlineClause({ limits }: DecisionEntry): string {
+  const near = limits.flatMap(({ decidedBy, status, condition }) =>
+    status === "borderline"
+      ? `${describeMetric(decidedBy).label}${condition === undefined ? "" : ` under ${condition}`}`
+      : [],
   );
-  const borderline = near.length === 0 ? "" : `, with borderline ${joinList(near)}`;
-  return borderline + errors + cappedClause([first, rival], objective) + failed;
+  return near.length === 0 ? "" : `, with borderline ${joinList(near)}`;
 }
 
 /** A ratio of two lifetimes that both end at a cap says nothing about the protocols. */
@@ -185,7 +211,7 @@ function remedyClause(groups: readonly GroupDecision[], nameOf: EntryNamer): str
     }),
   );
   if (late.length > 0) {
-    const warmup = quantityText("time", US_PER_S * Math.max(...late.map(({ warmupS }) => warmupS)));
+    const warmup = warmupText(Math.max(...late.map(({ warmupS }) => warmupS)));
     const names = [...new Set(late.map(({ name }) => name))];
     return `${listSome(names)} ${names.length === 1 ? "has" : "have"} not settled within the written warm-up, so write warmup: ${warmup}, and move the duration and the timed events by as much`;
   }

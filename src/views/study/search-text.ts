@@ -141,7 +141,7 @@ function describeCourse(
     .join(", and then ");
   const sentences = [
     unmetConditions &&
-      `The search for ${name} found no setting that meets the limits with ${joinList(unmetConditions)}, so its choice ignores that. This counts as a miss here, but not in a sweep of ${TUNED_FILE}.`,
+      `The search for ${name} found no setting that meets the limits with ${joinList(unmetConditions)}, so its choice ignores that.`,
     stages.length > 0 && `${name} was searched ${course}.`,
     stages.length > 1 &&
       `At full size, the ${stages[0].isChosen ? "first choice did better" : "second choice did no worse"}, and was taken.`,
@@ -160,20 +160,13 @@ export function searchComments({ searches }: SearchSummary) {
     return [
       `${tuned}${where.length === 0 ? "" : ` for ${where.join(", ")}`}: ${value} on the search's seeds.`,
       ...(steps.at(-1)!.hasMargin ? [] : ["No setting that was tried met the limits by a margin; this came nearest."]),
-      ...(unmetConditions
-        ? [
-            `The search missed the limits with ${joinList(unmetConditions)}. A sweep of this file judges that by its own seeds alone.`,
-          ]
-        : []),
+      ...(unmetConditions ? [`The search missed the limits with ${joinList(unmetConditions)}.`] : []),
       ...(isBudgetSpent ? ["The budget cut the search short."] : []),
     ].join("\n");
   };
   const byProtocol = Map.groupBy(searches, ({ protocol }) => protocol);
-  const caveat = searches.some(({ unmetConditions }) => unmetConditions)
-    ? "\nIts conclusion can differ: a protocol that missed a condition only in its search is eligible there."
-    : "";
   return {
-    heading: `The settings that \`tune\` chose on other seeds, and the run that confirms them.\nThis is an ordinary scenario: a sweep of it gives the same figures, without a search.${caveat}`,
+    heading: `The settings that \`tune\` chose on other seeds, and the run that confirms them.\nThis is an ordinary scenario: a sweep of it gives the same figures, without a search.`,
     comments: new Map(Array.from(byProtocol, ([protocol, own]) => [protocol, own.map(describe).join("\n")])),
   };
 }

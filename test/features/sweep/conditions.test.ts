@@ -1,4 +1,5 @@
 // `verdict.also` and the usual conditions, from the scenario to the stored conclusion.
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
@@ -7,10 +8,10 @@ import { html } from "../../../reports/page/html.ts";
 import { renderReport } from "../../../reports/page/report-layout.ts";
 import { loadStoredStudy } from "../../../src/features/stored-sweep/index.ts";
 import { sweepInFolder } from "../../../src/features/sweep/index.ts";
-import { concludeStudy, toConclusion } from "../../../src/study/conclusion/index.ts";
+import { parseTimeUs } from "../../../src/scenario/quantity.ts";
+import { concludeStudy, concludeWithoutUnmet, toConclusion } from "../../../src/study/conclusion/index.ts";
 import { conditionWarnings } from "../../../src/views/conclusion/condition-text.ts";
 import { missesOnlyTarget } from "../../../src/views/conclusion/entry-text.ts";
-import { searchComments } from "../../../src/views/study/search-text.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 
@@ -45,7 +46,15 @@ async function study(name, set, file = temporary.write("site.yaml", SITE)) {
   });
   const [group] = toConclusion(report.decision).groups;
   const codes = report.answer.diagnostics.map(({ code }) => code);
-  return { ...study, folder, group, codes, answer: report.answer, search: study.search?.searches[0] };
+  return {
+    ...study,
+    folder,
+    group,
+    codes,
+    answer: report.answer,
+    decision: report.decision,
+    search: study.search?.searches[0],
+  };
 }
 
 describe("without tune", () => {
@@ -60,10 +69,85 @@ describe("without tune", () => {
     expect(conditionWarnings(concludeStudy(untested))).toHaveLength(1);
   });
 
-  it("a condition that all protocols fail bars none, and gives a warning", async () => {
-    const { group, conditions, codes } = await study("plain", [wall(60)]);
-    expect([group.winner, conditions[0].isWaived]).toEqual(["quiet", true]);
-    expect(codes).toContain("condition-not-applied");
+  it("a condition that all protocols fail leaves none eligible, and the ranking without it follows", async () => {
+    const { group, decision } = await study("plain", [wall(60)]);
+    expect(group.outcome).toBe("none");
+    const without = concludeWithoutUnmet(decision);
+    expect([without.unmet, toConclusion(without.decision).groups[0].winner]).toEqual([["a wall"], "quiet"]);
+    expect(concludeWithoutUnmet((await study("plain", [wall(15)])).decision)).toBeUndefined();
+  });
+
+  it.each([3, 1])(
+    "a grid on %i seeds tries its settings in the order of their objective, until one passes",
+    async (seeds) => {
+      const set = [wall(15), "protocols=[send-all]", "radio.txPower=-20 dBm,0 dBm,8 dBm", `repeat.seeds=${seeds}`];
+      const { group, gridConditions, folder } = await study(`grid-${seeds}`, set);
+      expect(group.protocols).toMatchObject([{ settings: { "radio.txPower": "0 dBm" }, isEligible: true }]);
+      expect(gridConditions[0].outcomes.map(({ status }) => status).sort()).toEqual(["met", "missed"]);
+      expect(toConclusion(concludeStudy(await loadStoredStudy(folder))).groups).toEqual([group]);
+    },
+  );
+
+  it("a factor's value is eligible only if it meets the condition", async () => {
+    const set = [wall(15), "protocols=[send-all]", "radio.txPower=-20 dBm", "channel.pathLoss.exponent=1.2,3"];
+    const { groups } = toConclusion((await study("factor", set)).decision);
+    expect(groups.map(({ protocols }) => protocols[0].isEligible)).toEqual([true, false]);
+  });
+
+  it.each([
+    ["a fault that never strikes", "faults: [{ who: gateways, every: 3000 d, for: 300 d }]", []],
+    ["a setting that is never read", "rpl.start: cold", []],
+    ["a path loss between measured links", "channel.pathLoss.exponent: 6", ["channel.links.file=LINKS"]],
+  ])("%s is not tested, and bars nothing", async (_, changes, set) => {
+    const links = temporary.write("links.csv", "from,to,pathLoss\ngateway,node-1,60\n");
+    const { conditions, group, codes } = await study("untested", [
+      `verdict.also={ idle: { ${changes} } }`,
+      ...set.map((one) => one.replace("LINKS", links)),
+    ]);
+    expect(conditions).toMatchObject([{ outcomes: [], leftOut: expect.any(String), remedy: expect.any(String) }]);
+    expect([group.winner, codes.includes("condition-not-applied")]).toEqual(["quiet", true]);
+  });
+
+  it("a mapping that drops written settings gets a warning, unlike the dotted form", async () => {
+    const droppedBy = async (changes) => {
+      const { answer } = await study("mapping", ["channel.loss=1 %", `verdict.also={ wet: { ${changes} } }`]);
+      return answer.diagnostics.flatMap(({ values }) => values.dropped ?? []);
+    };
+    expect(await droppedBy("channel: { pathLoss: { exponent: 3.1 } }")).toEqual(["channel.loss"]);
+    expect(await droppedBy("channel.pathLoss.exponent: 3.1")).toEqual([]);
+  });
+
+  describe("on a line of nodes that relay", () => {
+    const line = (more) =>
+      temporary.write(
+        "line.yaml",
+        `{ title: A line, duration: 20 min, warmup: 5 min, battery: cr2032, traffic: { kind: periodic, every: 1 min, size: 20 B }, protocols: [send-all],
+           repeat: { seeds: 2 }, verdict: { by: lifetime, require: [pdr >= 95 %] }, ${more} }`,
+      );
+    const nodes = (more = "") =>
+      `nodes: { count: 10, placement: { kind: line, spacing: 12 m, gateway: end }, ${more} }`;
+
+    it("weaker links give no further node mains power, and the runs keep their warnings", async () => {
+      const file = line(
+        `${nodes("mains: relays")}, outOfRange: refuse, radio: { kind: ieee802154, leaves: sleepy-leaf }`,
+      );
+      const { conditions, codes } = await study(
+        "mains",
+        ["verdict.also={ shelves: { channel.pathLoss.exponent: 4 } }"],
+        file,
+      );
+      expect(conditions[0].outcomes[0].missed[0].value).toBeLessThan(0.5);
+      expect(codes).toContain("unreachable-nodes");
+      expect((await study("mains", ["channel.pathLoss.exponent=4"], file)).group.protocols[0].isEligible).toBe(true);
+    });
+
+    it("a failed relay is tested only if the scenario says how routes are found", async () => {
+      const also = "verdict.also={ lost: { faults: [{ who: main-relay, at: 1 min }] } }";
+      const outcomesWith = async (...set) =>
+        (await study("routes", [also, ...set], line(nodes()))).conditions[0].outcomes;
+      expect(await outcomesWith()).toEqual([]);
+      expect(await outcomesWith("routing=known")).toMatchObject([{ status: "missed" }]);
+    });
   });
 
   it("tells a miss of the reliability target from a miss of a stated limit", async () => {
@@ -71,7 +155,7 @@ describe("without tune", () => {
       const { conditions } = await study("plain", [wall(15), `verdict.require=[${limit}]`]);
       return conditions[0].outcomes
         .filter(({ status }) => status === "missed")
-        .map((outcome) => missesOnlyTarget({ outcome }));
+        .map((outcome) => missesOnlyTarget(outcome));
     };
     expect(await onlyTarget("lifetime >= 1 d")).toEqual([true]);
     expect(await onlyTarget("pdr >= 95 %")).toEqual([false]);
@@ -127,6 +211,23 @@ describe("with tune", () => {
     );
   });
 
+  it("the tests that nobody required simulate no more than the search and the confirmation", async () => {
+    const { folder, search, seeds, durationS } = await study("long", [
+      ...TUNED,
+      "duration=10 h",
+      "traffic.every=5 min",
+      "verdict.require=[lifetime >= 1 d]",
+    ]);
+    const varied = await loadStoredStudy(join(folder, "faults"));
+    const simulatedS = varied.arms
+      .map(({ circumstances }) => (circumstances.duration ? parseTimeUs(circumstances.duration) / 1e6 : durationS))
+      .reduce((a, b) => a + b);
+    expect(varied.seeds.length).toBeLessThan(8);
+    expect(varied.seeds.length * simulatedS).toBeLessThanOrEqual(
+      search.runs * search.durationS + seeds.length * durationS,
+    );
+  });
+
   it("the search meets a condition that it can meet", async () => {
     const { search, conditions } = await study("tuned", [...TUNED, wall(15)]);
     expect([search.settings["radio.txPower"], search.unmetConditions]).toEqual(["8 dBm", undefined]);
@@ -136,14 +237,12 @@ describe("with tune", () => {
   it("an unreachable condition leaves the choice of a search without it", async () => {
     // The higher power would reduce the violation.
     const lossy = "verdict.also={ jammed: { channel.pathLoss.referenceLoss: 55 dB, channel.loss: 60 % } }";
-    const { search, codes } = await study("tuned", [...TUNED, lossy]);
+    const { search, group } = await study("tuned", [...TUNED, lossy]);
     expect(search).toMatchObject({
       settings: (await study("tuned", TUNED)).search.settings,
       unmetConditions: ["jammed"],
     });
-    const headingOf = (one) => searchComments({ searches: [one] } as never).heading;
-    expect(headingOf(search)).not.toBe(headingOf({ ...search, unmetConditions: undefined }));
-    expect(codes).toContain("condition-not-applied");
+    expect(group.outcome).toBe("none");
   });
 
   it("a condition's outage keeps its share of the measured time, also in tuned.yaml", async () => {

@@ -108,6 +108,19 @@ describe("one protocol over numbers of gateways", () => {
     expect(resultOf(study).report.headline[0].match(/\d+/g)!.map(Number)).toEqual(numbers);
   });
 
+  it("names every setting of a step that moves several", () => {
+    const study = sweep((n) => 12 / n);
+    const together = {
+      ...study,
+      axes: [{ paths: ["nodes.gateways", "nodes.count"], steps: COUNTS.map((n) => [n, 100 + n]), isChoice: false }],
+      arms: study.arms.map((arm) => ({
+        ...arm,
+        circumstances: { ...arm.circumstances, "nodes.count": 100 + arm.circumstances["nodes.gateways"] },
+      })),
+    };
+    expect(resultOf(together).report.headline[0].match(/\d+/g)!.map(Number)).toEqual([4, 104, 8, 108, 2, 102, 6]);
+  });
+
   it("draws the limited metric where a value misses it, and the objective otherwise", () => {
     const titleOf = (errorAt) => chooseAnswerFigure(concludeStudy(sweep(errorAt)))!.yTitle;
     expect(titleOf((n) => 12 / n)).toMatch(/NRMSE/);

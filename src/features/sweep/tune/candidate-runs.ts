@@ -5,7 +5,7 @@ import { longerWarmupUs, type RunLength } from "../../../study/search/run-length
 import { mostEvents, type Trial } from "../../../study/search/score.ts";
 import type { ProtocolSearch } from "../../../study/search/summary.ts";
 import { type Parameters, parametersKey } from "../../../study/study.ts";
-import { type Condition, overridesOf } from "../../variations/index.ts";
+import { type Condition, conditionOverrides } from "../../variations/index.ts";
 import { lengthChanges, type SearchJob } from "./search-jobs.ts";
 import type { TrialOutcome, TrialRunner } from "./trial-runner.ts";
 
@@ -65,13 +65,13 @@ export class CandidateRuns {
     { warmupUs, measuredUs }: RunLength,
   ): Parameters {
     const { changes, length, scenario } = this.#job;
-    return {
+    const base = {
       ...changes,
       ...cutOut,
       ...lengthChanges({ ...length, measuredUs }, warmupUs),
       ...(scenario.settings.lifetime !== undefined && !this.followsLives && { lifetime: null }),
-      ...(condition && overridesOf(condition, scenario)),
     };
+    return condition ? conditionOverrides(condition, scenario, base) : base;
   }
 
   /** Runs a candidate with a warm-up that covers its start-up. Its first runs decide how long that is. */

@@ -222,11 +222,8 @@ async function runSearches(plan: StudyPlan, sites: readonly Site[], folder: stri
   return finished;
 }
 
-function countSearchSeeds({ stages, conditions }: SearchJob): number {
-  const parts = conditions.length + 1;
-  return Math.max(
-    ...stages.map(({ seeds }, at) => Math.max(seeds, parts * seedsPerPart(seeds, parts)) + (at > 0 ? FINAL_SEEDS : 0)),
-  );
+function countSearchSeeds({ stages }: SearchJob): number {
+  return Math.max(...stages.map(({ seeds }, at) => seedsPerPart(seeds, 1) + (at > 0 ? FINAL_SEEDS : 0)));
 }
 
 function searchKey(plan: StudyPlan, { protocol, factors, parameters }: SearchJob): string {

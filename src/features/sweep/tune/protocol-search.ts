@@ -60,6 +60,8 @@ const SERVICE_LIFETIME = "serviceDays.tenthLost";
 const EVENT_FACTOR = 8;
 /** The first stage of several may use this share of the budget. Our choice. */
 const FIRST_STAGE_SHARE = 0.75;
+/** With conditions, this share of the remaining runs is kept for choosing again, which reuses the screening. Our choice. */
+const RESERVED_SHARE = 0.25;
 /** A later stage needs a budget for this many candidates: its start with every doubled warm-up, and one more. */
 const STAGE_CANDIDATES_MIN = 5;
 
@@ -120,8 +122,7 @@ export class ProtocolSearcher {
     for (;;) {
       const conditions = this.#conditions;
       const own = this.job.parametersUnder(conditions);
-      // Half of the remaining runs are kept for choosing again.
-      const limit = conditions.length === 0 ? runsMax : (this.runs + runsMax) / 2;
+      const limit = conditions.length === 0 ? runsMax : runsMax - RESERVED_SHARE * (runsMax - this.runs);
       const proposal = await this.#propose(stage, start ? startingFrom(own, start) : own, Math.floor(limit));
       if (proposal.unmet.length === 0) return proposal;
       this.#conditions = conditions.filter((one) => !proposal.unmet.includes(one));
@@ -170,7 +171,7 @@ export class ProtocolSearcher {
       const written = { ...measured, abandonsNodes: !isStart && (await this.#abandonsNodes(measured, start)) };
       eventRates.set(key, this.#eventRate(written, request));
       if (!isChoosing || parts === 1) return scorer.score(written);
-      const others = await this.#scoreConditions(own, share, partScorer, confirmation);
+      const others = await this.#scoreConditions(own, partScorer, confirmation);
       underConditions.set(key, others);
       return others.every((one) => one !== undefined) ? joinScores(partScorer.score(written), others) : undefined;
     };
@@ -217,14 +218,11 @@ export class ProtocolSearcher {
     return cutOff.some((nodes, seed) => nodes.some((node) => !known[seed]?.includes(node)));
   }
 
-  /** Scores a candidate under each condition, on that condition's share of the seeds. */
-  async #scoreConditions(request: RunRequest, share: number, scorer: Scorer, confirmation: RunLength) {
+  /** Scores a candidate under each condition, all on the same seeds, so that their order does not matter. */
+  async #scoreConditions(request: RunRequest, scorer: Scorer, confirmation: RunLength) {
     const scores: (Score | undefined)[] = [];
-    for (const [at, condition] of this.#conditions.entries()) {
-      const trial = await this.#measure(
-        { ...request, condition, firstSeed: request.firstSeed + (at + 1) * share },
-        confirmation,
-      );
+    for (const condition of this.#conditions) {
+      const trial = await this.#measure({ ...request, condition }, confirmation);
       // A condition may cause warnings such as `no-route`. As in the conclusion, only the limits count there.
       scores.push(trial && scorer.score({ ...trial, diagnostics: trial.diagnostics.map(() => []) }));
     }
@@ -237,11 +235,10 @@ export class ProtocolSearcher {
     const confirmation = this.#planConfirmation(proposals);
     const length = { ...this.job.length, warmupUs: Math.max(...proposals.map(({ warmupUs }) => warmupUs)) };
     const { stage, scorer } = proposals.at(-1)!;
-    const parts = this.job.conditions.length + 1;
     // The last stage has not seen these seeds, which would favour its choice.
     const common = {
       cutOut: {},
-      firstSeed: parts * seedsPerPart(stage.seeds, parts),
+      firstSeed: seedsPerPart(stage.seeds, 1),
       seeds: FINAL_SEEDS,
       runsMax: this.#budget,
       length,
@@ -253,7 +250,7 @@ export class ProtocolSearcher {
       const trial = await this.#measure({ ...request, eventRateMax }, confirmation);
       if (trial === undefined) continue;
       eventRateMax ??= EVENT_FACTOR * this.#eventRate(trial, request);
-      const others = await this.#scoreConditions(request, 0, scorer, confirmation);
+      const others = await this.#scoreConditions(request, scorer, confirmation);
       if (!others.every((one) => one !== undefined)) continue;
       const score = joinScores(scorer.score(trial), others);
       ranked.push({ proposal, violation: violationOf(score), gain: score.gain });
@@ -314,9 +311,7 @@ export class ProtocolSearcher {
     const { settings, steps, scorer, trial, warmupUs } = chosen;
     const { protocol, factors, parameters, length, faultsLeftOut, conditions, stages } = this.job;
     const { failed, ended, followsLives } = this.#runs;
-    const parts = this.#conditions.length + 1;
-    const fewAlarms =
-      parameters.length === 0 || length.isRecorded ? undefined : scorer.countIfFewAlarms(trial.arm, parts);
+    const fewAlarms = parameters.length === 0 || length.isRecorded ? undefined : scorer.countIfFewAlarms(trial.arm);
     const prefix = `protocols.${protocol}.`;
     const own = Object.entries(settings).map(([path, value]) => [
       path.startsWith(prefix) ? path.slice(prefix.length) : path,

@@ -183,7 +183,9 @@ function narrowToPair(group: GroupDecision): { pair: readonly DecisionEntry[]; r
 }
 
 function toRival({ arm, target, state, limits }: DecisionEntry): Rival {
-  const missedLimits = limits.flatMap(({ limit, status }) => (status === "missed" ? limit.text : []));
+  const missedLimits = limits.flatMap(({ limit, status, condition }) =>
+    status === "missed" && condition === undefined ? limit.text : [],
+  );
   return { side: sideOf(arm), arm: arm.match?.simulated ?? arm, ...target, state, missedLimits };
 }
 

@@ -48,6 +48,8 @@ const SITES = [
   "labels",
   "direct",
   "wander",
+  "orchard",
+  "stairwell",
   ...HELD_OUT,
 ];
 const LARGE_FACTOR = 5;

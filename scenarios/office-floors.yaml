@@ -2,6 +2,7 @@ title: Which sensors of a three-storey office are badly covered?
 description: >
   Sleeping sensors on three floors report straight to a gateway on the ground floor. What changes if room 209 on the top floor gets a
   second gateway instead of its sensor?
+# To list the sensors with one gateway: resonance run scenarios/office-floors.yaml --out out/office, then report out/office --by node
 seed: office
 duration: 130 min
 warmup: 10 min

@@ -96,6 +96,7 @@ export function expandScenario(root: MutableSettings): void {
 export function expandRadio(root: MutableSettings): void {
   inferRadio(root);
   inferListening(root);
+  inferSteeredInterval(root);
   inferNetworkMode(root);
 }
 
@@ -242,6 +243,15 @@ function inferListening(root: MutableSettings): void {
   const model = findRadio(settings.kind);
   if (hasLeaves && model?.withLeafDefaults !== undefined)
     root.radio = model.withLeafDefaults(settings, relays !== undefined);
+}
+
+/** Steered leaves must check when their relays do. */
+function inferSteeredInterval(root: MutableSettings): void {
+  if (!isSettings(root.radio)) return;
+  const { listening, leaves } = root.radio;
+  if (!isSettings(listening) || !isSettings(leaves) || listening.interval === undefined) return;
+  if (listening.phase === "steered" && leaves.phase === "steered")
+    root.radio = { ...root.radio, leaves: { ...leaves, interval: leaves.interval ?? listening.interval } };
 }
 
 function expandLoss(link: MutableSettings): void {

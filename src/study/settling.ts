@@ -66,9 +66,9 @@ function testDrift({ figure, keys, runs }: DriftTest, alpha: number, isLifeFollo
     });
   const [{ midpointS }] = runs;
   const suggestedWarmupS = midpointS < 300 ? Math.ceil(midpointS) : 60 * Math.ceil(midpointS / 60);
-  const text = `${finding}, beyond the noise between seeds. Set warmup to ${warmupText(suggestedWarmupS)}, and measure an even number of any long cycle, such as the heartbeat or a duty-cycle limit's hour. If that does not help, look for growing queues.`;
+  const text = `${finding}, beyond the noise between seeds. Set warmup to ${lengthText(suggestedWarmupS)}, and measure an even number of any long cycle, such as the heartbeat or a duty-cycle limit's hour. If that does not help, look for growing queues.`;
   return diagnose("not-settled", text, { path: "warmup", values: { ...values, suggestedWarmupS } });
 }
 
-/** A warm-up as a scenario writes it. */
-export const warmupText = (warmupS: number): string => quantityText("time", warmupS * US_PER_S);
+/** A warm-up or a duration as a scenario writes it. */
+export const lengthText = (lengthS: number): string => quantityText("time", lengthS * US_PER_S);

@@ -9,7 +9,7 @@ export const STUDY_CODES = {
   "search-budget-spent": {
     level: "warning",
     cause:
-      "A protocol's search reached its limit of runs, so better settings may exist. With `verdict.also`, half of the budget is reserved for choosing again.",
+      "A protocol's search reached its limit of runs, so better settings may exist. With `verdict.also`, a quarter of the budget is reserved for choosing again.",
     remedy: "Raise `tune.budget`. The runs so far are reused.",
   },
   "filter-not-tuned": {

@@ -133,7 +133,10 @@ export function comparisonTable(context: ComparisonContext, scaledBy = context.c
     if (comparison.primary !== "tokensPerS") notes.push(`† Fails the reliability target: ${targetText(study)}.`);
     else notes.push("† Generates no token in the simulated time: set a longer duration.");
   }
-  if (arms.some(({ failing }) => failing === "limit")) notes.push("§ Its mean misses a limit of verdict.require.");
+  if (arms.some(({ failing }) => failing === "limit"))
+    notes.push(
+      `§ Its mean misses a limit of verdict.require${study.gridConditions ? ", as written or under a required condition" : ""}.`,
+    );
   if (arms.some(({ failing }) => failing === "oracle"))
     notes.push("* Its encoder reads the ground truth, which no real node can do.");
   if (arms.some(({ hasFailed }) => hasFailed)) notes.push(FAILED_NOTE);

@@ -242,6 +242,7 @@ function planWithinCost(
       : sumOf(search.searches.map((one) => one.runs * one.durationS)) + arms.length * seeds.length * durationS;
   const lengthS = ({ arm, overrides }: VariedRun): number =>
     (whole.plan.open(parametersOf(arm), overrides).scenario.settings.duration ?? durationS * US_PER_S) / US_PER_S;
+  const keyOf = ({ arm, overrides }: VariedRun): string => `${arm.id} ${parametersKey(overrides)}`;
   for (let context = whole; ; ) {
     const { plan, faults, omitted } = context;
     const planned = planGroups(groups, context);
@@ -249,7 +250,9 @@ function planWithinCost(
       ...conditionRuns({ conditions: one.conditions.filter(({ condition }) => !condition.isRequired) }),
       ...(faults ? [] : faultRuns(one)),
     ]);
-    const distinct = new Map(optional.map((run) => [`${run.arm.id} ${parametersKey(run.overrides)}`, run]));
+    const distinct = new Map(optional.map((run) => [keyOf(run), run]));
+    for (const { condition, run } of planned.flatMap(({ conditions }) => conditions))
+      if (run && condition.isRequired) distinct.delete(keyOf(run));
     const affordable = Math.floor(allowedS / sumOf([...distinct.values()].map(lengthS)));
     if (affordable >= plan.seeds.length) return { context, planned };
     context =
@@ -276,8 +279,8 @@ function conditionBase(arm: Arm, isRequired: boolean, { plan, shortRuns }: Conte
 function planFaultTrial({ arm, label }: Pick<FactorGroup["best"][number], "arm" | "label">, context: Context) {
   const { plan, testsUsual, faults: wantsAll, shortRuns, decision } = context;
   const parameters = parametersOf(arm);
-  // A required relay fails at full size, where a collapse must show too.
-  const isWhole = shortRuns?.isLarge && decision.study.verdict?.also === "usual";
+  // A required relay fails at full size and length, where a collapse must show too.
+  const isWhole = decision.study.verdict?.also === "usual";
   const short = isWhole ? {} : (shortRuns?.changesFor(parameters) ?? {});
   const { scenario } = plan.open(parameters, short);
   const changes = { ...short, ...faultRunChanges(scenario, testsUsual) };
@@ -376,6 +379,10 @@ function reportConditions(
   );
 }
 
+/** The first counts the runs of all conditions. The second concerns the defaults of the written site. */
+const NOT_OF_CONDITION = ["seeds-out-of-range", "former-range"];
+const NO_RELAY_IN_SOME = "In some seeds no node relays, so none failed there.";
+
 /** Reports one condition, which is planned once for each setting. */
 function reportCondition(
   { factors, conditions: planned }: PlannedConditions,
@@ -405,11 +412,13 @@ function reportCondition(
     return wasDropped ? { ...one, isUnmetInSearch: true } : one;
   });
   const diagnostics = applied.flatMap(({ arm, run }) => {
-    const known = new Set(diagnosticsOfArms(decision.study, [arm]).map(({ code }) => code));
+    const known = new Set([...NOT_OF_CONDITION, ...diagnosticsOfArms(decision.study, [arm]).map(({ code }) => code)]);
     const own = isRequired ? (results.get(run!)?.diagnostics ?? []) : [];
-    // The count of seeds out of range covers the runs of all conditions.
     return own
-      .filter(({ code, level }) => level === "warning" && !known.has(code) && code !== "seeds-out-of-range")
+      .filter(({ code, level }) => level === "warning" && !known.has(code))
+      .map((one) =>
+        one.code === "fault-without-target" && losesRelay(condition.faults) ? { ...one, text: NO_RELAY_IN_SOME } : one,
+      )
       .map(withoutScope);
   });
   return {

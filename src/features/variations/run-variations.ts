@@ -124,7 +124,12 @@ export async function runVariations<Plan extends VariablePlan>(
     cellCount: cells.length,
     fingerprint: hashData([plan.fingerprint, planned.map(({ key }) => key), varied]),
     cells: () => cells,
-    header: (...all) => ({ ...plan.header(...all), axes: listAxes(cells, false) }),
+    header: (...all) => {
+      const { verdict, ...header } = plan.header(...all);
+      // These runs are the conditions, and have none of their own.
+      const { also: _, ...asked } = verdict ?? {};
+      return { ...header, ...(verdict && { verdict: asked }), axes: listAxes(cells, false) };
+    },
   } as Plan);
   const results = new Map(study.arms.map((arm) => [armKey(arm), arm]));
   return new Map(

@@ -43,7 +43,7 @@ export function findUntested(
   const { scenario } = open(seeds[0]);
   const unused = findUnusedSettings([scenario]).find(({ path }) => paths.some((own) => isWithin(own, path)));
   if (unused !== undefined) return unread(unused.path, unused.reason);
-  const pathLoss = scenario.settings.channel?.links && paths.find((path) => isWithin(path, "channel.pathLoss"));
+  const pathLoss = paths.find((path) => isWithin(path, "channel.pathLoss"));
   if (faults.length === 0 && pathLoss === undefined) return undefined;
   const first = faultsOf(scenario).length - faults.length;
   const unstruck = new Map<number, Untested | undefined>(faults.map((_, at) => [first + at, undefined]));
@@ -52,6 +52,8 @@ export function findUntested(
       const opened = open(seed);
       const built = build(opened.scenario, opened.text);
       if (pathLoss !== undefined && built.isFullyMeasured) return unread(pathLoss, "all links are measured");
+      const idle = built.diagnostics.find(({ code, path }) => code === "no-effect" && paths.includes(path ?? ""));
+      if (idle !== undefined) return unread(idle.path!, idle.text.replace(/^.*?, since |\.$/gu, ""));
       for (const entry of unstruck.keys()) {
         // A warning with a protocol holds only in that protocol's network.
         const warning = built.diagnostics.find(
@@ -79,5 +81,5 @@ export function hasRoutesStaticByDefault({ scenario, protocols }: BuiltScenario)
 }
 
 function unread(path: string, reason: string): Untested {
-  return { leftOut: `${path} has no effect: ${reason}`, remedy: "Let it change a setting that the site uses." };
+  return { leftOut: `${path} has no effect (${reason})`, remedy: "Let it change a setting that the site uses." };
 }

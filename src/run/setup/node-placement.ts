@@ -149,7 +149,7 @@ export function checkReachability(
   }
   const listed =
     unreachable.length > NAMES_SHOWN ? `${unreachable.slice(0, NAMES_SHOWN).join(", ")} …` : unreachable.join(", ");
-  const text = `${unreachable.length} of ${sensing} nodes cannot reach ${target} (${listed}), and what they send counts as not delivered: ${advice}.`;
+  const text = `${unreachable.length} of ${sensing} nodes cannot reach ${target} over reliable links (${listed}), and what gets lost counts as not delivered: ${advice}.`;
   return [
     diagnose("unreachable-nodes", text, { path: path.join("."), values: { nodes: unreachable, total: sensing } }),
   ];

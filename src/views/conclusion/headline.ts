@@ -22,7 +22,7 @@ import {
 } from "../../study/conclusion/index.ts";
 import { isErrorMetric } from "../../study/error-metric.ts";
 import { metricValue } from "../../study/estimate.ts";
-import { warmupText } from "../../study/settling.ts";
+import { lengthText } from "../../study/settling.ts";
 import { completedRuns } from "../../study/study.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 import { endsAtShelfLife } from "../protocols/arm-summary.ts";
@@ -155,6 +155,8 @@ function outcomeClause(group: GroupDecision, nameOf: EntryNamer): string {
       entries.length === 1 ? value : `only ${nameOf(first)} is eligible; ${valueClause("it", first, objective)}`;
     return alone + borderlineClause(first);
   }
+  if (!isEligible(first) && contender !== undefined && findUnsettled(contender, rule) === undefined)
+    return `the result is undecided: no protocol is eligible, but ${nameOf(contender)} may yet meet the limits; ${remedyClause([group], nameOf)}`;
   if (rule.method === "none" && !group.isPending) return `${figures}; naming a winner takes a sweep over several seeds`;
   return `the result is undecided: ${figures}${contender === undefined ? "" : `; ${remedyClause([group], nameOf)}`}`;
 }
@@ -185,12 +187,15 @@ function caveatClause(first: DecisionEntry, rival: DecisionEntry, { rule }: Grou
 }
 
 function borderlineClause({ limits }: DecisionEntry): string {
-  const near = limits.flatMap(({ decidedBy, status, condition }) =>
-    status === "borderline"
-      ? `${describeMetric(decidedBy).label}${condition === undefined ? "" : ` under ${condition}`}`
-      : [],
+  const near = Map.groupBy(
+    limits.filter(({ status }) => status === "borderline"),
+    ({ condition }) => condition,
   );
-  return near.length === 0 ? "" : `, with borderline ${joinList(near)}`;
+  const parts = Array.from(near, ([condition, own]) => {
+    const labels = joinList(own.map(({ decidedBy }) => describeMetric(decidedBy).label));
+    return `borderline ${labels}${condition === undefined ? "" : ` under ${condition}`}`;
+  });
+  return parts.length === 0 ? "" : `, with ${joinList(parts)}`;
 }
 
 /** A ratio of two lifetimes that both end at a cap says nothing about the protocols. */
@@ -207,13 +212,16 @@ function remedyClause(groups: readonly GroupDecision[], nameOf: EntryNamer): str
   const late = groups.flatMap(({ entries, rule }) =>
     entries.flatMap((entry) => {
       const values = findUnsettled(entry, rule)?.values;
-      return values ? { name: nameOf(entry), warmupS: Number(values.suggestedWarmupS) } : [];
+      return values ? { name: nameOf(entry), values } : [];
     }),
   );
   if (late.length > 0) {
-    const warmup = warmupText(Math.max(...late.map(({ warmupS }) => warmupS)));
+    const [warmupS, durationS] = ["suggestedWarmupS", "suggestedDurationS"].map((key) =>
+      Math.max(...late.map(({ values }) => Number(values[key] ?? 0))),
+    );
+    const duration = durationS > 0 ? `duration: ${lengthText(durationS)}` : "a longer duration";
     const names = [...new Set(late.map(({ name }) => name))];
-    return `${listSome(names)} ${names.length === 1 ? "has" : "have"} not settled within the written warm-up, so write warmup: ${warmup}, and move the duration and the timed events by as much`;
+    return `${listSome(names)} ${names.length === 1 ? "has" : "have"} not settled within the written warm-up, so write warmup: ${lengthText(warmupS)} and ${duration}, and move the timed events with the warm-up`;
   }
   const lapsed = groups.find(({ contender }) => contender!.hasLapsed)?.contender;
   if (lapsed !== undefined)
@@ -243,11 +251,14 @@ export function whereClause(some: readonly GroupDecision[], all: readonly GroupD
 
 /** Over several combinations of factors: each outcome, where it holds, and one range of ratios. */
 function overviewClause(groups: readonly GroupDecision[], nameOf: EntryNamer, names: ArmNames): string {
-  const undecided = groups.filter(({ outcome }) => outcome === "undecided");
+  const hasNoLeader = ({ entries, isPending }: GroupDecision) => !isEligible(entries[0]) && !isPending;
+  const undecided = groups.filter((group) => group.outcome === "undecided" && !hasNoLeader(group));
   const hasOneOpenLeader = new Set(undecided.map(({ entries }) => nameOf(entries[0]))).size === 1;
-  const claimOf = ({ outcome, leaders, entries }: GroupDecision): string => {
+  const claimOf = (group: GroupDecision): string => {
+    const { outcome, leaders, entries } = group;
     const [first] = entries;
     if (outcome === "none") return "no protocol is eligible";
+    if (hasNoLeader(group)) return "no protocol is eligible so far";
     if (outcome === "tie") return `${listSome(leaders.map(nameOf).sort())} tie`;
     if (outcome === "winner") return `${nameOf(first)} ${entries.length === 1 ? "is eligible" : "wins"}`;
     return hasOneOpenLeader ? `the result is undecided, with ${nameOf(first)} first,` : "the result is undecided";

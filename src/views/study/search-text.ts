@@ -187,7 +187,9 @@ export function searchDiagnostics(
   );
   const budgetWarning = (protocol: string): Diagnostic => {
     const hasReserve = withConditions.has(protocol);
-    const reserve = hasReserve ? ", half of which verdict.also reserves for choosing again without a condition," : "";
+    const reserve = hasReserve
+      ? ", a quarter of which verdict.also reserves for choosing again without a condition,"
+      : "";
     const text = `its budget of ${count(budget)} runs${reserve} cut the search short, so better settings may exist. Raise tune.budget; the runs so far are reused.`;
     const values = { budget, ...(hasReserve && { hasReserve }) };
     return { ...diagnose("search-budget-spent", text, { path: "tune.budget", values }), protocol };

@@ -97,6 +97,7 @@ describe("without tune", () => {
   it.each([
     ["a fault that never strikes", "faults: [{ who: gateways, every: 3000 d, for: 300 d }]", []],
     ["a setting that is never read", "rpl.start: cold", []],
+    ["a floor's loss on a flat site", "channel.pathLoss.floorLoss: 40 dB", []],
     ["a path loss between measured links", "channel.pathLoss.exponent: 6", ["channel.links.file=LINKS"]],
   ])("%s is not tested, and bars nothing", async (_, changes, set) => {
     const links = temporary.write("links.csv", "from,to,pathLoss\ngateway,node-1,60\n");

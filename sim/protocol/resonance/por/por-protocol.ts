@@ -126,7 +126,7 @@ export function phaseWarnings(settings: PhaseSettings, context: ProtocolContext)
     messages.push(
       diagnose(
         "phase-not-followed",
-        "phase locking costs beacons and shortens no strobe, because the radios' channel checks do not follow it. Turn it off, or write `radio.listening: { kind: lpl, phase: steered }` on IEEE 802.15.4. Sleepy leaves make no checks, so only their relays can gain.",
+        "phase locking costs beacons and shortens no strobe, because the radios' channel checks do not follow it. Turn it off, or write `{ kind: lpl, phase: steered }` for radio.listening and for any radio.leaves on IEEE 802.15.4. Sleepy leaves make no checks, so only their relays can gain.",
         { path: "protocols.*.phase" },
       ),
     );

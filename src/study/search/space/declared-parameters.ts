@@ -46,7 +46,11 @@ export function declaredParameter(
     name: path,
     spends,
     setsRange,
-    conditions: [...setting.conditions, ...ladderConditions(ladder, path)],
+    conditions: [
+      ...setting.conditions,
+      ...ladderConditions(ladder, path),
+      ...(path === LEAF_INTERVAL && canSteerLeaves(view) ? [{ path: LEAF_PHASE, values: ["independent"] }] : []),
+    ],
   };
   if (ladder.presets !== undefined) {
     const presets = fitPresets(setting, ladder, view, site, isTaken);
@@ -59,6 +63,13 @@ export function declaredParameter(
   if (fitted === undefined) return undefined;
   const { values, start, isUnordered } = fitted;
   return { ...common, patches: values.map((value) => ({ [target]: value })), start, isUnordered };
+}
+
+const [LEAF_PHASE, LEAF_INTERVAL] = ["radio.leaves.phase", "radio.leaves.interval"];
+
+/** A phase lock pays only if listening leaves follow it too. They then take the relays' interval, so they must not have their own. */
+function canSteerLeaves(view: ProtocolSettings): boolean {
+  return view.resolved(LEAF_PHASE) === "independent" && !view.isWritten(LEAF_PHASE) && !view.isWritten(LEAF_INTERVAL);
 }
 
 /** Removes the slotframe lengths that divide a written one, since their cells would always collide in the same slots. */
@@ -95,11 +106,15 @@ function fitPresets(
     return type === undefined || type === "choice" || type === "boolean" || view.resolved(at) === undefined;
   };
   const fitted = presets.map((preset) => {
-    const entries = Object.entries(preset).map(([key, value]) => {
-      const at = OWN_SECTION.test(key) ? key : prefix + key;
-      const described = describe(at);
-      return [at, described ? limitTimer(described, value, site) : value] as const;
-    });
+    const steersLeaves =
+      preset["radio.listening.phase"] === "steered" && canSteerLeaves(view) && !isTaken(LEAF_INTERVAL);
+    const entries = Object.entries({ ...preset, ...(steersLeaves && { [LEAF_PHASE]: "steered" }) }).map(
+      ([key, value]) => {
+        const at = OWN_SECTION.test(key) ? key : prefix + key;
+        const described = describe(at);
+        return [at, described ? limitTimer(described, value, site) : value] as const;
+      },
+    );
     if (entries.some(contradicts)) return undefined;
     const open = entries.filter(([at]) => !view.isWritten(at) && !isTaken(at));
     return { patch: Object.fromEntries(open), effect: JSON.stringify(open.filter((one) => !isUsual(one))) };

@@ -37,7 +37,7 @@ export const lpl = defineMacMode({
         source:
           "Contiki's CONTIKIMAC_CONF_CYCLE_TIME takes timer ticks, and TinyOS's setLocalWakeupInterval up to 65,535 ms",
       },
-      doc: "channel check interval",
+      doc: "channel check interval; steered leaves take that of steered relays",
       default: "125 ms",
       minimum: 10_000,
       source: "A. Dunkels, SICS T2011:13; Contiki 3.0, NETSTACK_RDC_CHANNEL_CHECK_RATE 8",

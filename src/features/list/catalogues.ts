@@ -17,7 +17,9 @@ const { settings } = scenarioDescription;
 /** The scalar settings at the top level of a scenario. */
 function topLevel(): Parameters {
   const isScalar = ([, { type }]: [string, Parameter]) => !["group", "variant", "one-of"].includes(type);
-  return Object.fromEntries(Object.entries<Parameter>(settings).filter(isScalar));
+  // Its members are those of `channel`, which has a list of its own.
+  const plannedChannel = { ...settings.plannedChannel, members: {} };
+  return { ...Object.fromEntries(Object.entries<Parameter>(settings).filter(isScalar)), plannedChannel };
 }
 
 function groupCatalogue(name: string, { doc, members, tuning }: Group): Catalogue {

@@ -131,10 +131,14 @@ it("a sweep injects faults with each protocol's best radio settings", async () =
     ["0 dBm", "-8 dBm"],
     ["-8 dBm", "-8 dBm"],
   ]) {
-    const { protocols } = await runFaultStudy({ study, sites: [{ best: bestWith(...powers) }] }, request, {
-      folder,
-      code: "1",
-    });
+    const { protocols } = await runFaultStudy(
+      { study, sites: [{ best: bestWith(...powers), decision: { factors: {} } }] },
+      request,
+      {
+        folder,
+        code: "1",
+      },
+    );
     for (const { harms } of protocols) {
       expect(Object.keys(harms)).toEqual(["gateway", "jam"]);
       // The baseline has the same radio settings, so a minute of jamming changes the energy little.

@@ -50,7 +50,9 @@ function findUnusedDocs(node: ESTree.Node | null, unused: typeof UNUSED): readon
   const find = (name: string) => findProperty(node, name);
   const keys = unused.flatMap(({ markers, texts }) => (markers.every(find) ? texts : []));
   const partDocs = PART_KEYS.flatMap((key) => describedIn(find(key))).map((part) => findProperty(part, "doc"));
-  const texts = [...keys.map(find), ...partDocs].filter(
+  // Only the reference cites the source of a ladder.
+  const ladderSources = describedIn(find("tuning")).map((ladder) => findProperty(ladder, "source"));
+  const texts = [...keys.map(find), ...partDocs, ...ladderSources].filter(
     (value) => value?.type === "Literal" || value?.type === "TemplateLiteral",
   );
   return [...inner, ...texts];

@@ -46,8 +46,6 @@ const FUTILE_STANDARD_ERRORS = 2;
 const [FUTILE_SEEDS, FUTILE_TRADE_OFF_SEEDS] = [3, 6];
 /** A pass over the parameters is repeated if it gained this much, up to this many passes. */
 const [PASS_GAIN_MIN, PASSES_MAX] = [0.03, 4];
-/** Settings are screened on half of the seeds, up to this many, and at least on a quarter. */
-const SCREENING_SEEDS = 6;
 /** The share of the budget after which the search goes on to all seeds. */
 const SCREENING_SHARE = 0.7;
 
@@ -83,9 +81,9 @@ export interface SearchResult {
   readonly isBudgetSpent: boolean;
 }
 
-/** The number of seeds on which settings are screened. */
+/** The number of seeds on which settings are screened. With a third or a quarter of them, the worst share of the benchmark fell below 85 %. */
 export function screeningSeeds(choosingSeeds: number): number {
-  return Math.max(Math.min(Math.ceil(choosingSeeds / 2), SCREENING_SEEDS), Math.ceil(choosingSeeds / 4));
+  return Math.ceil(choosingSeeds / 2);
 }
 
 /** The settings at a point, or at the start. */

@@ -21,6 +21,10 @@ export interface FigureMark {
   readonly mark?: string;
   /** A point of a reference curve, which is drawn as a line only. */
   readonly isReference?: true;
+  /** The limit on its metric, which is drawn as a horizontal line. */
+  readonly limit?: number;
+  /** The answer changes at this point, which gets a vertical line. */
+  readonly isBoundary?: true;
 }
 
 export interface FigureStyle {
@@ -42,6 +46,8 @@ export interface Figure extends FigureStyle {
     | { readonly categories: readonly string[] }
   );
   readonly yTitle: string;
+  /** Each panel has its own metric, and so its own scale. */
+  readonly hasOwnY?: boolean;
   readonly panels: readonly string[];
   readonly lines: readonly string[];
   readonly marks: readonly FigureMark[];
@@ -72,6 +78,7 @@ export function isLogarithmic(values: readonly number[]): boolean {
 /** Name of a figure's data set, so that a page can replace it. */
 export const MARKS = "marks";
 const POINT = { type: "point", filled: true, size: 26, opacity: 1 };
+const GUIDE = { type: "rule", strokeWidth: 0.7, strokeDash: [3, 2] };
 /** Hides the points of reference curves. */
 const pointMark = (marks: readonly Pick<FigureMark, "isReference">[]) =>
   marks.some(({ isReference }) => isReference) ? { ...POINT, opacity: { expr: "datum.isReference ? 0 : 1" } } : POINT;
@@ -139,7 +146,10 @@ export function figureSpec({ x, yTitle, lines, ...frame }: Figure): TopLevelSpec
   const { width } = panelGrid(frame);
   const { color, strokeDash, shape } = lineStyles(lines, frame);
   const isAxisOfLines = marks.every((mark) => mark.x === mark.line);
-  const isLogY = isLogarithmic(marks.map(({ mean }) => mean)) && marks.every(({ low = 1 }) => low > 0);
+  const isLogY =
+    !frame.hasOwnY &&
+    isLogarithmic(marks.map(({ mean }) => mean)) &&
+    marks.every(({ low = 1, limit = 1 }) => low > 0 && limit > 0);
   const y = (field: string) => valueAxis(field, yTitle, isLogY);
   const interval = { y: y("low"), y2: { field: "high" }, color };
   const varying = [{ filter: "datum.x !== null" }];
@@ -176,6 +186,13 @@ export function figureSpec({ x, yTitle, lines, ...frame }: Figure): TopLevelSpec
   const hollowLayers = marks.some(({ x, mark }) => mark && x !== null)
     ? [hollowLayer({ ...position, y: y("mean"), shape })]
     : [];
+  const guideLayers = (["limit", "isBoundary"] as const)
+    .filter((field) => marks.some((mark) => field in mark))
+    .map((field) => ({
+      transform: [{ filter: `isValid(datum.${field})` }],
+      mark: GUIDE,
+      encoding: field === "limit" ? { y: y(field) } : { ...position, color },
+    }));
   const entries = lines.map((line) => ({
     line,
     hasShape: varyingLines.has(line) && isSimulated(line, marks),
@@ -184,7 +201,13 @@ export function figureSpec({ x, yTitle, lines, ...frame }: Figure): TopLevelSpec
   return framedSpec({
     ...frame,
     entries: isAxisOfLines ? [] : entries,
-    layer: [minimumSpanLayer({ y: y("mean") }), ...layer.filter(hasMarks), ...hollowLayers, ...footnoteLayers],
+    layer: [
+      minimumSpanLayer({ y: y("mean") }),
+      ...guideLayers,
+      ...layer.filter(hasMarks),
+      ...hollowLayers,
+      ...footnoteLayers,
+    ],
   });
 }
 
@@ -491,7 +514,7 @@ function limitLayer(limit: AxisLimit, x: object) {
     data: { values: [limit] },
     encoding: { x },
     layer: [
-      { mark: { type: "rule", strokeWidth: 0.7, strokeDash: [3, 2] } },
+      { mark: GUIDE },
       { mark: { type: "text", y: -2, baseline: "bottom" }, encoding: { text: { field: "label" } } },
     ],
   };

@@ -6,6 +6,7 @@ import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import { shellCommand } from "../../models/base/shell-command.ts";
 import type { MergeResult } from "../features/sweep/merge-shards.ts";
+import { hasFind } from "../study/study.ts";
 import { requireExpectationsMet } from "./expectation-status.ts";
 import { attempt, wrongResult } from "./failure.ts";
 import { argument, json } from "./flags.ts";
@@ -41,11 +42,15 @@ export const merge = Command.make(
       }),
     );
     const { study, report } = merged;
+    const command = shellCommand(study.command, "--out", out);
     yield* json ? printStudyJson(report, study) : printConclusion(report);
     yield* writeReportPage(out, report);
     yield* printToStderr(
       `The page is ${join(out, "report.html")}; all results: ${shellCommand("npx resonance results", out)}`,
-      ...missingSentences(merged, shellCommand(study.command, "--out", out)),
+      ...missingSentences(merged, command),
+      ...(merged.gaps.missing === 0 && hasFind(study) && !study.isFindFinished
+        ? [`The shards ran the first values of find. To finish it: ${command}`]
+        : []),
     );
     if (merged.differences.length > 0) return yield* wrongResult(...differenceSentences(merged));
     yield* requireExpectationsMet(report.view.expectations.map(({ outcome }) => outcome));

@@ -15,6 +15,7 @@ import { checkBounds, formatExpected, formatKinds } from "./expected-text.ts";
 import { dimensionsOf, findDimension, parseQuantity } from "./quantity.ts";
 import { acceptsShape, isOption, isSettings, meansOff } from "./shape.ts";
 import { substituteForKey, substituteForKind } from "./substitutes.ts";
+import { FIND_EXPECTED } from "./sweep/describe-sweep.ts";
 import {
   describeValue,
   didYouMean,
@@ -32,6 +33,7 @@ export const SWEEP_EXPECTED = "settings to vary, such as { protocols.resonance.t
 /** Sections that a single run only passes on, and what they should hold. */
 const STUDY_SECTIONS = {
   sweep: SWEEP_EXPECTED,
+  find: FIND_EXPECTED,
   repeat: "settings (seeds), such as { seeds: 10 }",
   tune: "auto, or values to try, such as { radio.txPower: [0 dBm, 4 dBm] }",
 };

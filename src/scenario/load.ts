@@ -155,7 +155,7 @@ export class ScenarioLoader {
     // The default path loss would be invalid beside a topology.
     if (decoded.topology !== undefined)
       for (const key of CHANNEL_KEYS) delete (readable[key] as MutableSettings | undefined)?.pathLoss;
-    const { epoch, sweep, repeat, ...rest } = untuned;
+    const { epoch, sweep, find, repeat, ...rest } = untuned;
     const settings = { ...rest, epochMs: parseEpochMs(epoch), topology: withLatencyPair(decoded.topology) } as Settings;
     const scenario = {
       text,
@@ -166,6 +166,7 @@ export class ScenarioLoader {
       settings,
       sensorUnit,
       sweep,
+      ...(find && { find }),
       repeat,
       ...(tune && { tune, placeholders }),
     };

@@ -32,7 +32,7 @@ export type AudienceSettings = DecodedAudience;
 export interface Settings
   extends Omit<
     DecodedScenario,
-    "nodes" | "topology" | "audience" | "epoch" | "sweep" | "repeat" | "tune" | "protocols"
+    "nodes" | "topology" | "audience" | "epoch" | "sweep" | "find" | "repeat" | "tune" | "protocols"
   > {
   /** ms since the Unix epoch at the start of the run. */
   readonly epochMs: number;
@@ -60,6 +60,7 @@ export interface Scenario {
   readonly sensorUnit: string | undefined;
   /** As written in the file; ignored by a single run. */
   readonly sweep: FreeSettings | undefined;
+  readonly find?: FreeSettings | undefined;
   readonly repeat: FreeSettings | undefined;
   /** Empty for `auto`. */
   readonly tune?: FreeSettings | undefined;

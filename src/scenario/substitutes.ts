@@ -57,13 +57,13 @@ const KEYS: Hints = {
     "other networks are modelled only as frame loss, which CCA does not sense: write `channel: { loss: 10 % }`. For a limited time, write `faults: [{ kind: jammed, at: 10 min, for: 5 min, share: 30 % }]`",
 };
 
-const sweepInstead = (axis: string) =>
-  `to see which values meet your limits, write \`sweep: { ${axis} }\` and \`verdict: { by: lifetime, require: [pdr >= 95 %] }\``;
+const findInstead = (range: string) =>
+  `to find the values that meet your limits, write \`find: { ${range} }\` and \`verdict: { by: lifetime, require: [pdr >= 95 %] }\``;
 
 const OBJECTIVES: Hints = {
-  "nodesgateways gateways": sweepInstead("nodes.gateways: [1, 2, 4, 8]"),
-  nodescount: sweepInstead("nodes.count: [25, 50, 100]"),
-  radiotxpower: sweepInstead("radio.txPower: [-8 dBm, 0 dBm, 8 dBm]"),
+  "nodesgateways gateways": findInstead("nodes.gateways: [1, 8]"),
+  nodescount: findInstead("nodes.count: [25, 100]"),
+  radiotxpower: findInstead("radio.txPower: [-8 dBm, 8 dBm]"),
 };
 
 /** The hint for an unknown kind of the radio, sensor or protocol at `path`, if it has a substitute. */

@@ -2,8 +2,8 @@
 import { exp, ln } from "../../models/base/maths.ts";
 import { meanOf } from "../run/statistics/averages.ts";
 import type { Interval } from "../run/statistics/confidence-sequence.ts";
+import { numericSteps } from "../scenario/sweep/numeric-steps.ts";
 import { estimateMetric, metricValue } from "./estimate.ts";
-import { numericSteps } from "./numeric-steps.ts";
 import {
   type Arm,
   completedRuns,

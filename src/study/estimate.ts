@@ -140,7 +140,7 @@ export function metricMethod(
 }
 
 /** Each seed's share as hits. Seeds weigh equally, as in the mean; the harmonic mean of their trials keeps its variance. */
-function hitCounts({ worlds }: Pick<Arm, "worlds">, metric: string): readonly HitCount[] {
+export function hitCounts({ worlds }: Pick<Arm, "worlds">, metric: string): readonly HitCount[] {
   const runs = worlds.flatMap((measures) => {
     const share = measures && metricValue(measures, metric);
     const [own, path] = withinGroup(measures, metric);

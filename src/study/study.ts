@@ -293,6 +293,8 @@ export interface Study {
   readonly flip?: Flip;
   /** Present if stated limits added runs to the grid. */
   readonly added?: AddedRuns;
+  /** Present once `find` has tried all the values that it needs. */
+  readonly isFindFinished?: true;
   /** Present if `tune` chose the protocols' settings. */
   readonly search?: SearchSummary;
   /** Present once the chosen settings have run under conditions. */
@@ -334,6 +336,11 @@ export interface Study {
   readonly set?: readonly string[];
   /** The command that repeats the study. */
   readonly command: string;
+}
+
+/** Whether `find` bisects one of the factors. */
+export function hasFind({ axes }: Pick<Study, "axes">): boolean {
+  return axes.some(({ isBisected }) => isBisected);
 }
 
 /** Returns the results of an arm's simulated seeds. */

@@ -1,6 +1,6 @@
 /** Swept values as plain data and as the cells of a table. Studies store them in `--set` syntax. */
 import { parseDocument } from "yaml";
-import { toCommonUnit } from "./numeric-steps.ts";
+import { toCommonUnit } from "../scenario/sweep/numeric-steps.ts";
 import type { Arm, Parameters, SweptAxis, SweptValue } from "./study.ts";
 
 /** The distinct values of each swept path, in the order of the sweep. */

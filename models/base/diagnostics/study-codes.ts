@@ -49,6 +49,11 @@ export const STUDY_CODES = {
     cause: "Subscribers have no estimate for part of the time, which the NRMSE leaves out.",
     remedy: "Compare by `overallNrmse`.",
   },
+  "poor-reliability": {
+    level: "warning",
+    cause: "A single protocol meets the written limits, but loses over 10 % of its messages or alarms.",
+    remedy: "If that matters, add a limit on `pdr` or `missed alarms` to `verdict.require`.",
+  },
   "coarse-interpolation": {
     level: "warning",
     cause: "An interpolated setting lies between two with very different results.",

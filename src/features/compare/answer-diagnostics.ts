@@ -9,10 +9,25 @@ import {
 import { type Answer, section, showDiagnostics } from "../../../reports/answer/answer.ts";
 import { count, formatCountWithNoun, wholePercent } from "../../../reports/number-format.ts";
 import { withLevelsForQuestion } from "../../run/diagnoses/relevance.ts";
-import { type Decision, findRejectedEntries, isCertain } from "../../study/conclusion/index.ts";
+import {
+  bestReliability,
+  checkReliabilityTarget,
+  type Decision,
+  findRejectedEntries,
+  hasCompetition,
+  hasStatedLimits,
+  isCertain,
+  isEligible,
+  MAX_MISS_RATE,
+  pooledMissRate,
+  pooledPdr,
+  poseQuestion,
+  sumReliability,
+} from "../../study/conclusion/index.ts";
 import { diagnosticsOfArms, unobservedDiagnostics } from "../../study/diagnostics.ts";
 import { estimateMetric } from "../../study/estimate.ts";
 import { type Arm, hasTraffic, type Study } from "../../study/study.ts";
+import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { CONGESTED, joinList } from "../../views/protocols/metric-text.ts";
 import { gapWarnings } from "./study-text.ts";
 
@@ -52,6 +67,7 @@ export function withAllDiagnostics(answer: Answer, study: Study, decision: Decis
   const beside = [
     ...answerDiagnostics(study, answer.diagnostics!, chosen.length > 0 ? chosen : study.arms).diagnostics,
     ...exhaustionWarnings(study, decision),
+    ...reliabilityWarnings(decision),
   ];
   const unchosen = (study.diagnostics ?? [])
     .filter((one) => !beside.includes(one))
@@ -67,6 +83,33 @@ export function withAllDiagnostics(answer: Answer, study: Study, decision: Decis
     ...section("other-warnings", "Warnings about other settings", lines, isFolded),
   ];
   return { ...all, sections: [...answer.sections, ...others], warnings: diagnosticLines(beside, "warning") };
+}
+
+/** Without competition the reliability target bars nothing, so the worst loss that no written limit covers is a warning. */
+function reliabilityWarnings({ study, groups }: Decision): Diagnostic[] {
+  if (hasCompetition(study) || !hasStatedLimits(study)) return [];
+  // Without its axes, the study gets the parts of the target that would apply among rivals.
+  const { mayMiss, checksPdr } = poseQuestion({ arms: study.arms, verdict: study.verdict! });
+  const rows = groups.flatMap(({ entries, factors }) =>
+    entries.filter(isEligible).map(({ quoted }) => {
+      const totals = sumReliability(quoted);
+      const missesMany =
+        mayMiss === undefined && checkReliabilityTarget(totals, bestReliability([totals]), mayMiss) === "missed";
+      const lost = checksPdr && totals.expectedDeliveries > 0 ? 1 - pooledPdr(totals) : 0;
+      return { factors, lost, missed: missesMany ? pooledMissRate(totals) : 0 };
+    }),
+  );
+  const [worst] = rows.sort((a, b) => Math.max(b.lost, b.missed) - Math.max(a.lost, a.missed));
+  if (worst === undefined || Math.max(worst.lost, worst.missed) <= MAX_MISS_RATE) return [];
+  const { factors, lost, missed } = worst;
+  const losses = [
+    ...(lost > MAX_MISS_RATE ? [`${wholePercent(lost)} of the messages are lost`] : []),
+    ...(missed > MAX_MISS_RATE ? [`${wholePercent(missed)} of the alarms are missed`] : []),
+  ];
+  const where = groups.length > 1 ? ` with ${new ArmNames(study).factors(factors)}` : "";
+  const limit = lost > MAX_MISS_RATE ? "pdr >= 95 %" : "missed alarms <= 5 %";
+  const text = `Only the written limits decide, although ${joinList(losses)}${where}. If that matters, add a limit such as ${limit} to verdict.require.`;
+  return [diagnose("poor-reliability", text, { path: "verdict.require", values: { lost, missed } })];
 }
 
 function exhaustionWarnings(study: Study, decision: Decision): Diagnostic[] {

@@ -11,6 +11,7 @@ import {
   hasChoice,
   isEligible,
   type LimitStatus,
+  lacksFirstPass,
   type RunQuantity,
   toQuantity,
   writtenLimits,
@@ -220,7 +221,12 @@ function bestTable(decision: Decision, metrics: readonly string[]): Table {
       const unmet = limits.find(({ decidedBy, status }) => decidedBy === metric && status !== "met");
       return cell && { ...cell, ...(unmet && { mark: mark(unmet.status) }) };
     });
-    const status = entry && !isEligible(entry) ? "missed" : entry?.target.failure ? "borderline" : "met";
+    const status =
+      entry && !isEligible(entry)
+        ? "missed"
+        : entry && (entry.target.failure || lacksFirstPass(decision, entry))
+          ? "borderline"
+          : "met";
     const parts = [label, mark(status), arm.hasFailed && FAILED_MARK];
     return { id: arm.protocol, label: parts.filter(Boolean).join(" "), cells: withRatio<Cell>(cells, ratio) };
   };
@@ -260,8 +266,8 @@ function ratioNotes({ groups, rule }: Decision): readonly string[] {
   return [`÷ best is the ${ofRatios} of the ratios on each seed, not the ratio of the ${statistic}s.`];
 }
 
-function footnotes({ groups }: Decision, usedMarks: ReadonlySet<string>, names: ArmNames): readonly string[] {
-  const entries = groups.flatMap((group) => group.entries);
+function footnotes(decision: Decision, usedMarks: ReadonlySet<string>, names: ArmNames): readonly string[] {
+  const entries = decision.groups.flatMap((group) => group.entries);
   const byMeans = new Set(
     entries.flatMap(({ isChosenByMeans, arm: { protocol } }) =>
       isChosenByMeans ? names.name({ protocol, settings: {} }) : [],
@@ -273,6 +279,7 @@ function footnotes({ groups }: Decision, usedMarks: ReadonlySet<string>, names: 
     usedMarks.has(MARKS.missed) && `${MARKS.missed} Not eligible.`,
     entries.some(({ arm }) => arm.hasFailed) && FAILED_NOTE,
     byMeans.size > 0 &&
+      hasChoice(decision) &&
       `No setting of ${joinList([...byMeans])} had all intervals within the limits, so it was chosen by its means.`,
   ].filter((note) => note !== false);
 }

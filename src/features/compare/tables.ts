@@ -7,7 +7,7 @@ import { LATENCY, LIFETIME, MISSED_ALARMS } from "../../run/metrics/registry.ts"
 import type { Reference } from "../../run/result.ts";
 import { eventNoun } from "../../study/candidates.ts";
 import { type ComparedArm, type ComparedGroup, compareEntries, type StudyComparison } from "../../study/comparison.ts";
-import { type Decision, hasStatedLimits } from "../../study/conclusion/index.ts";
+import { type Decision, endsAtShelfLife, hasStatedLimits } from "../../study/conclusion/index.ts";
 import { estimateMetric, estimateRatio } from "../../study/estimate.ts";
 import type { MatchedComparison } from "../../study/matched-comparison.ts";
 import { type Arm, completedRuns, type Measures, type Study } from "../../study/study.ts";
@@ -15,7 +15,6 @@ import { simulatedReferences } from "../../views/conclusion/explanation.ts";
 import { hasFollowedLife } from "../../views/conclusion/life-notes.ts";
 import { targetText } from "../../views/conclusion/target-text.ts";
 import type { ArmNames } from "../../views/protocols/arm-names.ts";
-import { endsAtShelfLife } from "../../views/protocols/arm-summary.ts";
 import {
   columnFor,
   estimateCell,

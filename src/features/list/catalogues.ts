@@ -99,6 +99,7 @@ export const CATALOGUES: { readonly [name in CatalogueName]: Catalogue } = {
   verdict: groupCatalogue("verdict", settings.verdict),
   studies: {
     sweep: { summary: STUDY_SECTION_DOCS.sweep, ...STUDY_SYNTAX_EXAMPLES.sweep },
+    find: { summary: STUDY_SECTION_DOCS.find, ...STUDY_SYNTAX_EXAMPLES.find },
     repeat: { summary: STUDY_SECTION_DOCS.repeat, ...STUDY_SYNTAX_EXAMPLES.repeat },
     tune: { summary: STUDY_SECTION_DOCS.tune, ...STUDY_SYNTAX_EXAMPLES.tune },
   },

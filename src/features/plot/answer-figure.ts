@@ -4,21 +4,23 @@ import type { TopLevelSpec } from "vega-lite";
 import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import { type BarFigure, barSpec } from "../../../reports/figure/bar-spec.ts";
 import { type CurveFigure, curveSpec, type Figure, figureSpec } from "../../../reports/figure/vega-specs.ts";
+import { numericSteps } from "../../scenario/sweep/numeric-steps.ts";
 import { compareStudy } from "../../study/comparison.ts";
 import {
   type Decision,
   estimateQuantity,
   findFactorSeries,
+  hasRivals,
   isEligible,
   writtenLimits,
 } from "../../study/conclusion/index.ts";
 import { buildCurves } from "../../study/curves.ts";
 import { chooseErrorMetric } from "../../study/error-metric.ts";
-import { numericSteps } from "../../study/numeric-steps.ts";
 import { type Arm, type Parameters, parametersOf, type Study } from "../../study/study.ts";
 import { SettingNames } from "../../views/study/setting-names.ts";
 import { columnFor } from "../compare/index.ts";
-import { AnswerMarks, hasOneProtocol, scaleEstimate } from "./answer-marks.ts";
+import { AnswerMarks, scaleEstimate } from "./answer-marks.ts";
+import { boundaryFigure } from "./boundary-figure.ts";
 import { firstReferenceFigure } from "./reference-comparison.ts";
 
 /** Our choices, so that the figure fits the first screen and a phone. */
@@ -30,7 +32,7 @@ const STEPS_MIN = 3;
 
 /**
  * The figure of a conclusion, with the values of its summary table. It is the first of these that applies: the scenario's reference
- * curves; the objective against the limited error; against the only factor; as a bar for each contender. Without an objective, the first
+ * curves; the boundaries along a number; the objective against the limited error; against the only factor; as a bar for each contender. Without an objective, the first
  * recorded metric takes its place. So does the limited metric that rules out some values of a single protocol.
  * @returns `undefined` if there is neither an objective nor a recorded metric, or no finite value of it
  */
@@ -47,7 +49,10 @@ export function chooseAnswerFigure(decision: Decision): Figure | CurveFigure | B
   if (groups.length === 0) return undefined;
   const reference = firstReferenceFigure(study, chosenArms(decision));
   if (reference !== undefined) return reference;
-  const deciding = findFactorSeries(decision)
+  const boundary = boundaryFigure(decision);
+  const steps = new Set(boundary?.marks.map(({ x }) => x)).size;
+  if (boundary !== undefined && steps >= STEPS_MIN && boundary.lines.length <= CURVES_MAX) return boundary;
+  const deciding = (hasRivals(decision) ? [] : findFactorSeries(decision))
     .flatMap(({ points }) => points.flatMap(({ entry }) => writtenLimits(entry)))
     .find(
       ({ isMetByMean, limit }) => !isMetByMean && !limit.isShare && limit.metric !== rule.question.objective.metric,
@@ -146,7 +151,7 @@ function againstFactor(decision: Decision, marks: AnswerMarks): Figure | CurveFi
   }
   const [{ entries }] = groups;
   const axis =
-    hasOneProtocol(decision) &&
+    !hasRivals(decision) &&
     onlyNumericAxis(
       study,
       entries.map(({ arm }) => parametersOf(arm)),

@@ -8,6 +8,7 @@ import {
   type DecisionEntry,
   estimateQuantity,
   hasChoice,
+  hasRivals,
   isEligible,
 } from "../../study/conclusion/index.ts";
 import type { Estimate } from "../../study/estimate.ts";
@@ -40,7 +41,7 @@ export class AnswerMarks {
     const { objective } = rule.question;
     this.#decision = decision;
     this.names = new ArmNames(study);
-    this.otherSettings = hasOneProtocol(decision) && hasChoice(decision) ? study.arms : [];
+    this.otherSettings = !hasRivals(decision) && hasChoice(decision) ? study.arms : [];
     const listed = [...groups.flatMap(({ entries }) => entries.map(({ quoted }) => quoted)), ...this.otherSettings];
     const means = listed.flatMap((arm) => estimateQuantity(arm, objective, "none")?.mean ?? []);
     this.#column = studyColumn(study, objective.metric, means);
@@ -92,9 +93,4 @@ export class AnswerMarks {
       note: notes.filter(Boolean).join(" "),
     };
   }
-}
-
-/** Whether a study compares only the settings of one protocol. */
-export function hasOneProtocol({ study: { arms } }: Decision): boolean {
-  return arms.every(({ protocol }) => protocol === arms[0].protocol);
 }

@@ -2,9 +2,9 @@
 import { shellCommand } from "../../../models/base/shell-command.ts";
 import { readMetricValue } from "../../run/expect/parse-expectation.ts";
 import { describeMetric, findMetric, isRecorded, metricParts, suggestMetric } from "../../run/metrics/registry.ts";
+import { numericSteps } from "../../scenario/sweep/numeric-steps.ts";
 import { didYouMean } from "../../scenario/value-error.ts";
 import type { MatchTarget } from "../../study/conclusion/index.ts";
-import { numericSteps } from "../../study/numeric-steps.ts";
 import type { SweptAxis } from "../../study/study.ts";
 
 /** A table or figure that cannot be made as requested. The message gives cause and remedy. */

@@ -8,8 +8,8 @@ import type { Figure, FigureMark } from "../../../reports/figure/vega-specs.ts";
 import { formatCountWithNoun } from "../../../reports/number-format.ts";
 import { freeColours, namedProtocols } from "../../../reports/protocol-names.ts";
 import { isNeverProjected } from "../../run/metrics/unprojected-lifetimes.ts";
+import { numericSteps } from "../../scenario/sweep/numeric-steps.ts";
 import { type Estimate, intervalMethod } from "../../study/estimate.ts";
-import { numericSteps } from "../../study/numeric-steps.ts";
 import {
   axisCombinations,
   buildSeries,

@@ -78,9 +78,12 @@ export function storedVersion({ manifest, checkpoint }: OpenedRun): string | und
 /** A note on the sections of a scenario that a single run ignores, if there are any. */
 export function ignoredSectionNotes(scenario: OpenedScenario["scenario"]): readonly string[] {
   const keys = sweepOnlyKeys(scenario);
+  const [sought] = Object.keys(scenario.find ?? {});
   return keys.length === 0
     ? []
-    : [`A single run ignores ${new Intl.ListFormat("en-GB").format(keys)} in the scenario.`];
+    : [
+        `A single run ignores ${new Intl.ListFormat("en-GB").format(keys)} in the scenario${sought ? `, and uses the written ${sought}` : ""}.`,
+      ];
 }
 
 /** The forks of a run: its parts after the first. */

@@ -6,10 +6,16 @@ import { namedProtocols } from "../../../reports/protocol-names.ts";
 import { loadFileHashes } from "../../platform/node/sweep-inputs.ts";
 import { tryRead } from "../../platform/node/try-read.ts";
 import { formatAssignment } from "../../scenario/sweep/format-value.ts";
-import { type Decision, findRejectedEntries, type GroupDecision } from "../../study/conclusion/index.ts";
+import {
+  type Decision,
+  findFactorSeries,
+  findRejectedEntries,
+  findSafeEnds,
+  type GroupDecision,
+} from "../../study/conclusion/index.ts";
 import { OUT_OF_RANGE_COLUMN } from "../../study/job.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
-import { type Arm, armKey, ownSettings, type Study } from "../../study/study.ts";
+import { type Arm, armKey, hasFind, ownSettings, type Study } from "../../study/study.ts";
 import { whyCharts } from "../../views/charts/run-charts.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { primaryMetric } from "../../views/protocols/primary-metric.ts";
@@ -34,7 +40,7 @@ function isFaultFree({ factors }: GroupDecision): boolean {
 }
 
 /**
- * Picks the first combination of factors with results (and faults), each protocol's best simulated setting, and the first seed that all of them ran.
+ * Picks the value that `find` quotes, or the first combination of factors with results (and faults), each protocol's best simulated setting, and the first seed that all of them ran.
  * @param rejected combinations that have only these entries come last
  */
 export function planExampleRun(decision: Decision, rejected = findRejectedEntries(decision)): ExamplePlan | undefined {
@@ -43,7 +49,8 @@ export function planExampleRun(decision: Decision, rejected = findRejectedEntrie
   const groups = decision.groups
     .filter(({ entries }) => entries.length > 0)
     .sort((a, b) => isRejected(a) - isRejected(b));
-  const group = groups.find((one) => !isFaultFree(one)) ?? groups.at(0);
+  const found = hasFind(study) ? findFactorSeries(decision).flatMap(findSafeEnds).at(0)?.group : undefined;
+  const group = found ?? groups.find((one) => !isFaultFree(one)) ?? groups.at(0);
   if (group === undefined) return undefined;
   const [{ label, best }] = factorGroups(study, { ...decision, groups: [group] }, primaryMetric(study));
   const chosen = Array.from(Map.groupBy(best, ({ arm }) => arm.protocol).values(), ([first]) => first);

@@ -8,6 +8,7 @@ import type { Settings } from "../../scenario/resolved.ts";
 import { CellGrid } from "../../scenario/sweep/cell-grid.ts";
 import { parametersAt } from "../../scenario/sweep/cells.ts";
 import { writtenConditions } from "../../scenario/sweep/check-conditions.ts";
+import { FIND_VALUES_MAX } from "../../scenario/sweep/find.ts";
 import type { JobTiming } from "../../study/job.ts";
 import type { Executor } from "../../study/runner.ts";
 import type { KeyedSettings } from "../../study/store/cache-keys.ts";
@@ -41,6 +42,8 @@ export interface ExpectedTime extends StageTimes {
   readonly totalS: number;
   /** Whether a timed run was cut short. */
   readonly isLowerBound: boolean;
+  /** Present if it counts this many values of `find`. */
+  readonly findValues?: number;
 }
 
 const STAGES: { readonly [stage in keyof StageTimes]: string } = {
@@ -98,12 +101,25 @@ export function followedUs({ lifetime }: Settings): number {
 export const totalOf = (times: Partial<StageTimes>): number => sumOf(Object.values(times));
 
 /** Adds up the times of some parts of a sweep; `undefined` if it ends within a few minutes. */
-export function toExpectedTime(parts: readonly Partial<StageTimes>[], isLowerBound: boolean): ExpectedTime | undefined {
+export function toExpectedTime(
+  { varied }: StudyPlan,
+  parts: readonly Partial<StageTimes>[],
+  isLowerBound: boolean,
+): ExpectedTime | undefined {
   const stages = Object.keys(STAGES) as (keyof StageTimes)[];
-  const sums = stages.map((stage) => [stage, Math.round(sumOf(parts.map((one) => one[stage] ?? 0)))]);
+  const bisected = varied.axes.find(({ isBisected }) => isBisected);
+  // Each value of `find` is searched once, and runs on two sets of seeds.
+  const multipleOf = (stage: keyof StageTimes): number =>
+    bisected ? ((stage === "searchS" ? 1 : 2) * FIND_VALUES_MAX) / bisected.steps.length : 1;
+  const sums = stages.map((stage) => [
+    stage,
+    Math.round(multipleOf(stage) * sumOf(parts.map((one) => one[stage] ?? 0))),
+  ]);
   const times: StageTimes = Object.fromEntries(sums);
   const totalS = totalOf(times);
-  return totalS < STATED_FROM_S && !isLowerBound ? undefined : { ...times, totalS, isLowerBound };
+  return totalS < STATED_FROM_S && !isLowerBound
+    ? undefined
+    : { ...times, totalS, isLowerBound, ...(bisected && { findValues: FIND_VALUES_MAX }) };
 }
 
 /** Estimates the time of a sweep without `tune`; `undefined` if it ends within a few minutes. */
@@ -135,7 +151,7 @@ export async function estimateGridTime(plan: StudyPlan, options: TimingOptions):
       isLowerBound ||= timed.isCutShort;
     }
   }
-  return toExpectedTime(parts, isLowerBound);
+  return toExpectedTime(plan, parts, isLowerBound);
 }
 
 /** States the expected time, and what shortens it. */
@@ -146,6 +162,7 @@ export function expectedTimeNote(time: ExpectedTime): Diagnostic {
     return timeS > 0 ? `${format(timeS)} for ${name}` : [];
   });
   const remedy = time.followedLivesS > 0 ? ", and lifetime: projected saves the followed lives" : "";
-  const text = `A new sweep will take ${time.isLowerBound ? "at least" : "roughly"} ${format(time.totalS)} of processor time, which the workers share${stages.length > 1 ? `: ${stages.join(", ")}` : ""}. --shard divides it among machines${remedy}.`;
+  const subject = time.findValues ? `If find needs all its ${time.findValues} values, a new sweep` : "A new sweep";
+  const text = `${subject} will take ${time.isLowerBound ? "at least" : "roughly"} ${format(time.totalS)} of processor time, which the workers share${stages.length > 1 ? `: ${stages.join(", ")}` : ""}. --shard divides it among machines${remedy}.`;
   return diagnose("long-sweep", text, { values: { totalS: time.totalS } });
 }

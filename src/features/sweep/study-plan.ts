@@ -24,7 +24,8 @@ import type { Parameters, SweptAxis } from "../../scenario/sweep/axis.ts";
 import { CellGrid } from "../../scenario/sweep/cell-grid.ts";
 import { type Cell, firstCell, parametersAt, sampleCells, withChanges } from "../../scenario/sweep/cells.ts";
 import { droppedSettingWarnings } from "../../scenario/sweep/check-conditions.ts";
-import { type LoadedSweep, loadSweep } from "../../scenario/sweep/load-sweep.ts";
+import { withAddedValues } from "../../scenario/sweep/find.ts";
+import { checkFind, type LoadedSweep, loadSweep } from "../../scenario/sweep/load-sweep.ts";
 import { assignAxes, axisGroups } from "../../scenario/sweep/protocol-axes.ts";
 import type { SweepDefinition } from "../../scenario/sweep/read-sweep.ts";
 import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
@@ -46,6 +47,8 @@ export interface StudyRequest extends Request, Pick<RunnablePlan, "simulatesOutO
   readonly flip?: boolean;
   /** The paths of the settings that a search chose, which that analysis leaves alone. */
   readonly tuned?: readonly string[];
+  /** The values that `find` has added so far, each with the other factors at which it runs. */
+  readonly bisected?: readonly Parameters[];
   /** The protocols to run; by default, all. */
   readonly only?: readonly string[] | undefined;
 }
@@ -59,7 +62,7 @@ export interface StudyPlan extends RunnablePlan {
   readonly flip: FlipPlan | undefined;
   /** Input files of the cells generated so far. */
   readonly files: InputFiles;
-  /** Hash of the plan's inputs: the same fingerprint and files give the same plan. */
+  /** Hash of the plan's inputs: the same fingerprint and files give the same plan, but for the values that `find` adds. */
   readonly fingerprint: string;
   /** What the cells that `cells` leaves out follow from; `undefined` if it leaves out none. */
   readonly grid: PlanGrid | undefined;
@@ -108,7 +111,8 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
   const options = { file, set, ...(seed !== undefined && { seed }), ...(seeds !== undefined && { seeds }) };
   const whole = loadSweep(input, options);
   if (!whole.ok) throw new ScenarioError(whole.problems);
-  const study = selectInSweep(whole, request.only);
+  const selected = selectInSweep(whole, request.only);
+  const study = withAddedValues(selected, request.bisected ?? []);
   const { axes, except } = study;
   const inputFiles = new InputFiles(file, read);
   const tryOpen = (parameters: Parameters, seed?: string): OpenResult =>
@@ -128,11 +132,13 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
   };
   const opened = openCell(first);
   const { scenario, files } = opened;
+  const unanswerable = checkFind(study, scenario);
+  if (unanswerable.length > 0) throw new ScenarioError(unanswerable);
   const flip = request.flip ? planFlip(file, axes, grid.count, openFirst, request.tuned) : undefined;
   const variations = flip?.steps ?? [UNCHANGED];
   const cellCount = grid.count * variations.length;
   const hashes = files.map(({ sha256 }) => sha256);
-  const fingerprintInputs: unknown[] = [scenario.sha256, scenario.readable, axes, except, hashes];
+  const fingerprintInputs: unknown[] = [scenario.sha256, scenario.readable, selected.axes, selected.except, hashes];
   if (flip !== undefined) fingerprintInputs.push(flip.planned);
   const keysOf = ({ scenario, files }: OpenedScenario): KeyedSettings =>
     computeCacheKeys(

@@ -3,7 +3,6 @@
 import { join } from "node:path";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { toWriteError } from "../../platform/node/managed-files.ts";
-import { loadStudyHeader, saveStudyHeader } from "../../platform/node/study-header.ts";
 import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
 import { buildWorld } from "../../run/setup/world.ts";
 import { sumOf } from "../../run/statistics/averages.ts";
@@ -22,8 +21,6 @@ import {
 import { diagnosticsOfArms, withoutScope } from "../../study/diagnostics.ts";
 import { dependsOnRange } from "../../study/search/error-range.ts";
 import { limitsWholeRun } from "../../study/search/run-lengths.ts";
-import { RESULTS_FILE } from "../../study/store/store-file.ts";
-import { SweepStore } from "../../study/store/sweep-store.ts";
 import {
   type Arm,
   type ConditionOutcome,
@@ -55,7 +52,7 @@ import {
 } from "../variations/index.ts";
 import { FAULTS_FOLDER, saveFaultSummary } from "./fault-summary-file.ts";
 import { ReadingRanges } from "./reading-ranges.ts";
-import { type SweepOptions, sweep } from "./run-sweep.ts";
+import { amendStoredHeader, type SweepOptions, sweep } from "./run-sweep.ts";
 import { planStudy, type StudyPlan, type StudyRequest } from "./study-plan.ts";
 
 /** The usual conditions run on this many seeds. Our choice: tuned networks have collapsed in one of eight. */
@@ -121,7 +118,7 @@ export async function withVariations(
   const outcomes = { conditions, ...(study.gridConditions && { gridConditions: study.gridConditions }) };
   try {
     if (broken !== undefined) saveFaultSummary(options.folder, { code: study.code, broken });
-    if (conditions.length > 0) await saveConditions(options.folder, outcomes);
+    if (conditions.length > 0) await amendStoredHeader(options.folder, outcomes);
   } catch (error) {
     throw toWriteError(error, options.folder);
   }
@@ -427,14 +424,4 @@ function reportCondition(
     ...(diagnostics.length > 0 && { diagnostics }),
     ...("nodes.count" in base && { cutOutNodes: Number(base["nodes.count"]) }),
   };
-}
-
-/** Adds the tested conditions to the header in a study's folder, so that every later conclusion has them. */
-async function saveConditions(folder: string, outcomes: Pick<Study, "conditions" | "gridConditions">): Promise<void> {
-  const file = await SweepStore.open(join(folder, RESULTS_FILE));
-  try {
-    saveStudyHeader(file, { ...loadStudyHeader(file)!, ...outcomes });
-  } finally {
-    file.close();
-  }
 }

@@ -12,6 +12,7 @@ import { memoryWarnings } from "../../run/diagnoses/memory.ts";
 import { formatTrackSummary } from "../../run/text/track-summary.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import { countCells } from "../../scenario/sweep/cells.ts";
+import { FIND_VALUES_MAX } from "../../scenario/sweep/find.ts";
 import { type LoadSweepOptions, loadSweep } from "../../scenario/sweep/load-sweep.ts";
 import type { CommandResult } from "../command-result.ts";
 import {
@@ -46,7 +47,7 @@ export function validateScenario(
   const signal = summariseSignalSensor(scenario, text);
   const { problems: found, size } = checkStudy(scenario, { file, set }, checkSearch);
   // A malformed section has no cells, and does not affect a single run.
-  const problems = found.filter(({ path }) => !/^(sweep|repeat|tune)\b/.test(path));
+  const problems = found.filter(({ path }) => !/^(sweep|find|repeat|tune)\b/.test(path));
   const isValid = problems.length === 0;
   // The notes that say how the input was read.
   const ofInput = diagnostics.filter(
@@ -63,6 +64,7 @@ export function validateScenario(
     ...new Set(diagnostics.flatMap((one) => (one.code === "vector-columns" && one.level === "note" ? one.text : []))),
     `${file} can be run.`,
     size && (scenario.tune === undefined ? formatStudySize(size) : TUNED_SIZE),
+    size && scenario.find && FIND_SIZE,
   ].filter((line) => line !== undefined);
   return {
     isValid,
@@ -96,6 +98,8 @@ type SearchCheck = Awaited<ReturnType<typeof loadSearchCheck>>;
 
 const TUNED_SIZE = "A sweep searches each protocol's settings, and confirms them on fresh seeds.";
 
+const FIND_SIZE = `It then bisects the range of find, up to ${FIND_VALUES_MAX} values, and repeats each on fresh seeds.`;
+
 /** The size of a study, and how many of its combinations were checked. */
 interface StudySize {
   readonly combinations: number;
@@ -105,13 +109,13 @@ interface StudySize {
   readonly notes: readonly string[];
 }
 
-/** Checks a scenario's study; it has none without `sweep`, `repeat`, `tune` or conditions. */
+/** Checks a scenario's study; it has none without `sweep`, `find`, `repeat`, `tune` or conditions. */
 function checkStudy(
-  { text, sweep, repeat, tune, settings }: Scenario,
+  { text, sweep, find, repeat, tune, settings }: Scenario,
   options: LoadSweepOptions,
   checkSearch?: SearchCheck,
 ) {
-  if ((sweep ?? repeat ?? tune ?? settings.verdict?.also) === undefined) return { problems: [] };
+  if ((sweep ?? find ?? repeat ?? tune ?? settings.verdict?.also) === undefined) return { problems: [] };
   const study = loadSweep(text, options);
   if (!study.ok) return { problems: study.problems };
   const { problems: ofCells, checked, needs } = checkCells({ text, ...options });

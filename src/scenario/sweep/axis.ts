@@ -20,6 +20,8 @@ export interface SweptAxis {
    * rate).
    */
   readonly isChoice: boolean;
+  /** Set on the factor of `find`, whose values follow from the results. */
+  readonly isBisected?: true;
   /** Set on a tuned axis that released CSV files list as a factor. */
   readonly isListedAsFactor?: true;
   /** Set on a factor that released CSV files list as tuned. */

@@ -1,8 +1,11 @@
-/** Help texts and JSON Schemas of the `sweep`, `repeat` and `tune` sections. */
+/** Help texts and JSON Schemas of the `sweep`, `find`, `repeat` and `tune` sections. */
 import { MAXIMUM_SEEDS } from "./seeds.ts";
+
+export const FIND_EXPECTED = "one numeric setting and two ends, such as { traffic.every: [1 s, 10 min] }";
 
 export const STUDY_SECTION_DOCS = {
   sweep: "Settings to vary: path → list of values, or a range. A single run ignores it.",
+  find: "One numeric setting and two ends: a sweep finds the values between them at which the limits of verdict.require stop holding, or the winner changes. A single run uses the written value.",
   repeat:
     "The number of seeds to run, or a list of seeds, which --seed replaces with as many others. A single run ignores it.",
   tune: "auto: a sweep first searches for each protocol's best unwritten settings within verdict.require. A map from paths to values narrows their ladders. An unwritten routing is then rpl where the radio has it. A single run does not search.",
@@ -35,6 +38,7 @@ export const STUDY_SYNTAX_EXAMPLES = {
     "settings varied together": "together: { nodes.count: [20, 50], duration: [6 h, 3 h] }",
     "combinations to leave out": "except: [nodes.count > 100 and sensor.every < 30 s]",
   },
+  find: { "a setting and two ends": "traffic.every: [1 s, 10 min]" },
   repeat: {
     "number of seeds": "seeds: 10",
     "seeds by name": "seeds: [hall-1, hall-2]",
@@ -73,6 +77,13 @@ export const STUDY_SCHEMAS = {
     },
     additionalProperties: VALUES_SCHEMA,
     examples: [{ "protocols.resonance.threshold": [0.05, 0.1, 0.2], "sensor.every": "10 s..60 s:10 s" }],
+  },
+  find: {
+    description: STUDY_SECTION_DOCS.find,
+    type: "object",
+    minProperties: 1,
+    maxProperties: 1,
+    additionalProperties: { type: "array", minItems: 2, maxItems: 2, items: { type: ["string", "number"] } },
   },
   repeat: {
     description: STUDY_SECTION_DOCS.repeat,

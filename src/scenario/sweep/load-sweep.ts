@@ -10,6 +10,7 @@ import type { Parameters } from "./axis.ts";
 import { cellOverrides, firstCell, sampleCells, withChanges } from "./cells.ts";
 import { checkConditions, writtenConditions } from "./check-conditions.ts";
 import { classifyAxis } from "./classify-axis.ts";
+import { FIND_SEEDS, FIND_SERIES_MAX, firstValues, listOtherFactors } from "./find.ts";
 import { formatAssignment } from "./format-value.ts";
 import { readSweep, type SweepDefinition } from "./read-sweep.ts";
 import { expandSeeds, MAXIMUM_SEEDS, readRepeat } from "./seeds.ts";
@@ -42,8 +43,15 @@ const MAX_PRECHECKED_CELLS = 1000;
 export function loadSweep(input: string | Uint8Array, options: LoadSweepOptions): LoadedSweepResult {
   const { set = [] } = options;
   const loader = new ScenarioLoader(input, { ...options, set: singleValueOverrides(set) });
-  const sweep = readSweep(loader.rawSection("sweep"), set, (path, about) => loader.originOf(path, about));
-  const repeat = readRepeat(repeatWithLiteralSeeds(loader));
+  const sweep = readSweep(
+    loader.rawSection("sweep"),
+    set,
+    (path, about) => loader.originOf(path, about),
+    loader.rawSection("find"),
+  );
+  const repeat = readRepeat(
+    repeatWithLiteralSeeds(loader) ?? (loader.rawSection("find") === undefined ? undefined : { seeds: FIND_SEEDS }),
+  );
   const problems = [...(sweep.ok ? [] : sweep.problems), ...repeatProblems(repeat, loader, options.seeds)];
   if (!sweep.ok || "expected" in repeat || problems.length > 0) return { ok: false, problems: sortProblems(problems) };
   const baseSeed = String(loader.rawSection("seed") ?? "1");
@@ -89,7 +97,13 @@ export function loadSweep(input: string | Uint8Array, options: LoadSweepOptions)
   locations.plannedChannel ??= { file: options.file, line: 1, column: 1 };
   const tune = first.scenario.tune && readTune(first.scenario.tune, context);
   if (tune !== undefined && !("narrowed" in tune)) return { ok: false, problems: sortProblems(tune) };
-  const axes = sweep.axes.map((axis) => classifyAxis(axis, first.scenario.settings));
+  const axes = sweep.axes.map((axis) => {
+    if (!axis.isBisected) return classifyAxis(axis, first.scenario.settings);
+    const values = firstValues(axis.steps.flat(), (value) => scenario({ ...parameters, [axis.paths[0]]: value }).ok);
+    return { ...axis, steps: values.map((value) => [value]) };
+  });
+  const unanswerable = checkFind({ ...sweep, axes }, first.scenario);
+  if (unanswerable.length > 0) return { ok: false, problems: unanswerable };
   return {
     ...sweep,
     axes,
@@ -98,6 +112,25 @@ export function loadSweep(input: string | Uint8Array, options: LoadSweepOptions)
     tune,
     scenario,
   };
+}
+
+/** Checks that the scenario asks something to which `find` can give a value. */
+export function checkFind(sweep: SweepDefinition, { settings }: Scenario): readonly ScenarioProblem[] {
+  const [path] = sweep.axes.find(({ isBisected }) => isBisected)?.paths ?? [];
+  if (path === undefined) return [];
+  const refuse = (found: string, expected: string, hint: string) => [
+    problemAt(sweep.locations[path], ["find"], { found, expected, hint }, ""),
+  ];
+  const { length } = listOtherFactors(sweep);
+  if (length > FIND_SERIES_MAX)
+    return refuse(`${length} combinations of other factors`, `at most ${FIND_SERIES_MAX}`, "sweep fewer values");
+  const comparesFixed = Object.keys(settings.protocols).length > 1 && !sweep.axes.some(({ isChoice }) => isChoice);
+  if (comparesFixed || settings.verdict?.require?.length) return [];
+  return refuse(
+    "no limits",
+    "limits in verdict.require, or several protocols with one setting each",
+    "add verdict: { require: [lifetime >= 3 years] }, with your limits",
+  );
 }
 
 function overriddenAxisNotes({ axes }: SweepDefinition, scenario: Scenario): readonly string[] {

@@ -1,4 +1,4 @@
-/** Validates a scenario's `sweep` section and the command line's `--set` options, and turns them into axes. */
+/** Validates a scenario's `sweep` and `find` sections and the command line's `--set` options, and turns them into axes. */
 
 import { SWEEP_EXPECTED } from "../decode.ts";
 import type { ProblemLocation, ScenarioProblem } from "../problem.ts";
@@ -10,6 +10,7 @@ import { countCells } from "./cells.ts";
 import { classifyAxis } from "./classify-axis.ts";
 import { toComparisonKeys } from "./comparison-keys.ts";
 import { type Exclusion, indexAxisColumns, readExclusion } from "./exclusion.ts";
+import { readFind } from "./find.ts";
 import { assignAxes, axisGroups } from "./protocol-axes.ts";
 import { applySetOptions } from "./set-options.ts";
 import type { LocateSetting, ZippedSettings } from "./swept-settings.ts";
@@ -83,15 +84,36 @@ const DEFAULT_LOCATOR: LocateSetting = () => ({ file: "sweep", line: undefined, 
  * Reads a sweep's definition. The command line overrides the scenario: several values vary a setting, one value fixes it.
  * @param sweep the raw `sweep` section
  * @param set `path=value` texts
+ * @param find the raw `find` section; its axis comes last, and has only its two ends
  */
 export function readSweep(
   sweep: unknown,
   set: readonly string[] = [],
   locate: LocateSetting = DEFAULT_LOCATOR,
+  find?: unknown,
 ): SweepDefinitionResult {
   const report = new ProblemCollector();
   const assigned = applySetOptions(readGroups(sweep ?? {}, locate, report), set, report);
   const { axes, fixed, notes } = buildAxes(assigned.groups, report);
+  const settings = assigned.groups.flat();
+  const sought = readFind(
+    find,
+    settings.map(({ path }) => path),
+    locate,
+    report,
+  );
+  if (sought !== undefined && sought.path in assigned.fixed)
+    notes.push(`--set fixes ${sought.path}, so find does not vary it.`);
+  else if (sought !== undefined) {
+    settings.push(sought);
+    axes.push({
+      paths: [sought.path],
+      steps: sought.values.map((value) => [value]),
+      isChoice: false,
+      isBisected: true,
+      filters: [],
+    });
+  }
   const scope = { swept: axes.flatMap(({ paths }) => paths), fixed: { ...assigned.fixed, ...fixed } };
   // After an error, conditions could name a dropped setting.
   const conditions = report.problems.length === 0 && isSettings(sweep) ? sweep.except : undefined;
@@ -109,7 +131,7 @@ export function readSweep(
     report.add(locate(["sweep", "except"], "key"), "sweep.except", { found: "all of them excluded", expected });
   }
   if (report.problems.length > 0) return { ok: false, problems: report.problems };
-  const locations = Object.fromEntries(assigned.groups.flat().map(({ path, location }) => [path, location]));
+  const locations = Object.fromEntries(settings.map(({ path, location }) => [path, location]));
   return { ok: true, axes, except, fixed, locations, notes };
 }
 

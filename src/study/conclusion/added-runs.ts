@@ -5,7 +5,8 @@
  */
 
 import { isFilterSetting } from "../../scenario/sweep/axis.ts";
-import { splitUnit, toCommonUnit, toSweptValue } from "../numeric-steps.ts";
+import { ascending } from "../../scenario/sweep/find.ts";
+import { splitUnit, toCommonUnit, toSweptValue } from "../../scenario/sweep/numeric-steps.ts";
 import {
   type Arm,
   completedRuns,
@@ -160,13 +161,6 @@ function bisectFilter(
       return cells.find(isNew) ?? [];
     });
   });
-}
-
-/** The numeric ones among some values, in ascending order. */
-function ascending(written: readonly SweptValue[]): readonly SweptValue[] {
-  const { values = [] } = toCommonUnit(written) ?? {};
-  const numeric = values.flatMap((value, i) => (value === undefined ? [] : { value, written: written[i] }));
-  return numeric.sort((a, b) => a.value - b.value).map((one) => one.written);
 }
 
 /** The middle of two values, geometric where both are positive; then the nearest whole number, for a setting that takes no other. */

@@ -3,8 +3,8 @@
 import { MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
+import { numericSteps, toSweptValue } from "../../scenario/sweep/numeric-steps.ts";
 import { type Estimate, estimateMetric } from "../estimate.ts";
-import { numericSteps, toSweptValue } from "../numeric-steps.ts";
 import { runAsStudy } from "../single-run-study.ts";
 import {
   type Arm,
@@ -14,6 +14,7 @@ import {
   type Parameters,
   parametersKey,
   type Study,
+  type SweptValue,
 } from "../study.ts";
 import { concludeStudy, type Decision, type GroupDecision } from "./conclusion.ts";
 import {
@@ -24,6 +25,7 @@ import {
   isEligible,
 } from "./decision.ts";
 import { factorsOf, groupByFactors } from "./factor-groups.ts";
+import { type FactorSeries, findFactorSeries, leadersKey, mergeProtocols, splitStretches } from "./factor-series.ts";
 import {
   checkLimit,
   countSeedsMissing,
@@ -86,6 +88,22 @@ export interface ConcludedGroup {
   readonly protocols: readonly ConcludedProtocol[];
 }
 
+/** The tried values from one to another, in `--set` syntax. A boundary lies between two such ranges. */
+interface ConcludedRange {
+  readonly from: SweptValue;
+  readonly to: SweptValue;
+}
+
+/** The conclusion along a numeric factor, at one combination of the others. */
+export interface ConcludedSeries {
+  readonly path: string;
+  readonly factors: Parameters;
+  /** For each protocol, the ranges in which it meets the limits, is borderline, or misses them. */
+  readonly limits: readonly (ConcludedRange & { readonly protocol: string; readonly status: LimitStatus })[];
+  /** The ranges with their winner, or with the protocols that no other has beaten. */
+  readonly leaders: readonly (ConcludedRange & { readonly protocols: readonly string[] })[];
+}
+
 export interface Conclusion {
   /** The path of the objective's metric; `null` if the scenario has neither a workload nor `verdict.by`. */
   readonly by: string | null;
@@ -93,10 +111,14 @@ export interface Conclusion {
   readonly limits: readonly ConcludedLimit[];
   /** One for each combination of factors. */
   readonly groups: readonly ConcludedGroup[];
+  /** Present with `find`, or with a swept numeric factor. */
+  readonly series?: readonly ConcludedSeries[];
 }
 
 /** Converts a decision to plain data. */
-export function toConclusion({ study, rule, groups }: Decision): Conclusion {
+export function toConclusion(decision: Decision): Conclusion {
+  const { study, rule, groups } = decision;
+  const series = findFactorSeries(decision).filter(({ isNumeric }) => isNumeric);
   const { objective, hasObjective, limits } = rule.question;
   const byFactors = rule.comparesSettings ? groups.flatMap((group) => bestPerFactors(group, study)) : groups;
   return {
@@ -109,7 +131,27 @@ export function toConclusion({ study, rule, groups }: Decision): Conclusion {
       winner: group.outcome === "winner" ? group.leaders[0].arm.protocol : null,
       protocols: group.entries.map((entry) => toProtocol(entry, group, study)),
     })),
+    ...(series.length > 0 && { series: toSeries(series) }),
   };
+}
+
+function toSeries(all: readonly FactorSeries[]): readonly ConcludedSeries[] {
+  const toRange = (points: FactorSeries["points"]) => ({ from: points[0].value, to: points.at(-1)!.value });
+  return Array.from(Map.groupBy(all, ({ others }) => parametersKey(others)).values(), (own) => ({
+    path: own[0].path,
+    factors: own[0].others,
+    limits: own.flatMap(({ protocol, points }) =>
+      splitStretches(points, ({ status }) => status).map((some) => ({
+        protocol,
+        status: some[0].status,
+        ...toRange(some),
+      })),
+    ),
+    leaders: splitStretches(mergeProtocols(own)[0].points, leadersKey).map((some) => ({
+      protocols: some[0].leaders,
+      ...toRange(some),
+    })),
+  }));
 }
 
 /** The conclusion of a single run. One seed gives no intervals, so several eligible protocols leave it undecided. */

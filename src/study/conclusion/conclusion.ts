@@ -12,7 +12,7 @@
 import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
 import { diagnosticsOfArms } from "../diagnostics.ts";
 import { isSequentialStudy } from "../estimate.ts";
-import { type AddedRuns, type Arm, armKey, type Parameters, parametersKey, type Study } from "../study.ts";
+import { type AddedRuns, type Arm, armKey, hasFind, type Parameters, parametersKey, type Study } from "../study.ts";
 import {
   type DecidedField,
   type DecisionRule,
@@ -63,7 +63,8 @@ export function concludeStudy(study: Study, options: ConclusionOptions = {}): De
   const { added, seeds, missing } = study;
   const posed = poseQuestion(study);
   const isStated = hasStatedLimits(study);
-  const at = isStated || options.at === null ? undefined : (options.at ?? chooseMatchTarget(study, posed));
+  const at =
+    isStated || hasFind(study) || options.at === null ? undefined : (options.at ?? chooseMatchTarget(study, posed));
   const matching = at && matchCurves(study, at, posed.objective);
   const isSequential = options.isSequential ?? isSequentialStudy(study);
   const arms = matching ? matchedEntrants(study, matching) : [...study.arms, ...(added?.refined ?? [])];
@@ -127,10 +128,10 @@ export function hasChoice({ groups }: Decision): boolean {
   return groups.some(({ arms, entries }) => arms.length > entries.length);
 }
 
-/** Whether a study has stated limits, and settings to choose from within them. */
+/** Whether a study has stated limits, and settings to choose from within them, or values of `find` to confirm. */
 export function needsAddedRuns(study: Study): boolean {
   const hasSettings = (arms: readonly Arm[]) => new Set(arms.map(({ protocol }) => protocol)).size < arms.length;
-  return hasStatedLimits(study) && groupByFactors(study.arms).some(hasSettings);
+  return hasFind(study) || (hasStatedLimits(study) && groupByFactors(study.arms).some(hasSettings));
 }
 
 /** Enters the chosen settings with their runs on the fresh seeds. */

@@ -95,3 +95,8 @@ export function logCostRatios(
   const costs = ({ worlds }: Arm) => seedIndices.map((seed) => worlds[seed] && cost(worlds[seed], kind));
   return logRatios(costs(a), costs(b));
 }
+
+/** All batteries reach their shelf life together, so the first death was there if it equals the median. */
+export function endsAtShelfLife({ lifeDays }: Measures): boolean {
+  return lifeDays?.atShelfLife === true && lifeDays.firstDead === lifeDays.median;
+}

@@ -15,6 +15,7 @@ import { type Arm, completedRuns, onSeeds, parametersKey, type TestedCondition }
 import { EQUIVALENCE_MARGIN } from "./cost-metric.ts";
 import { type Eligibility, testEligibility } from "./eligibility.ts";
 import { factorsOf } from "./factor-groups.ts";
+import { compareLosses, isByLosses, type LossComparison } from "./losses.ts";
 import {
   type CheckedLimit,
   checkLimit,
@@ -24,7 +25,7 @@ import {
   type StudyObjective,
   toCost,
 } from "./question.ts";
-import { compareByName, type RankedArm } from "./ranking.ts";
+import { compareByDraw, compareByName, type RankedArm } from "./ranking.ts";
 import {
   alphaShare,
   candidateOf,
@@ -140,7 +141,12 @@ export function enterCandidates(
   });
   const eligible = entries
     .filter(isEligible)
-    .sort((a, b) => toCost(a.value, objective) - toCost(b.value, objective) || compareByName(a.arm, b.arm));
+    .sort(
+      (a, b) =>
+        toCost(a.value, objective) - toCost(b.value, objective) ||
+        compareByDraw(a.quoted, b.quoted, objective) ||
+        compareByName(a.arm, b.arm),
+    );
   // An eliminated arm was beaten on its own seeds, whatever its mean over those few.
   const leader = eligible.filter(({ arm }) => isRunning(arm)).slice(0, 1);
   const isPending = chosen.length === 0 || arms.some((arm) => !arm.hasFailed && completedRuns(arm).length === 0);
@@ -168,6 +174,8 @@ export interface PairTest extends Comparison {
   readonly gaps: readonly number[];
   /** The first's objective divided by the second's; `undefined` where differences are tested. */
   readonly ratio: Estimate | undefined;
+  /** Present if the objective is delivery. The losses then decide the outcome. */
+  readonly losses?: LossComparison["losses"];
   /** A tie lies within this share, and a winner leads by more. */
   readonly margin: number;
   /** Estimates the further seeds that would settle it; `undefined` if it is settled or unpredictable. */
@@ -184,7 +192,8 @@ export function testPair(a: DecisionEntry, b: DecisionEntry, { entries, rule, tu
   const { isSequential, method } = rule;
   const { objective } = rule.question;
   const sign = objective.isMoreBetter ? -1 : 1;
-  const [own, other] = [a, b].map(({ arm }) => readBySeed(onSeeds(arm, tuning.judging), objective));
+  const arms = [a, b].map(({ arm }) => onSeeds(arm, tuning.judging));
+  const [own, other] = arms.map((arm) => readBySeed(arm, objective));
   const isRatio = hasRatios(a, objective) && hasRatios(b, objective);
   const toGaps = isRatio ? logRatios : relativeDifferences;
   const gaps = objective.isMoreBetter ? toGaps(other, own) : toGaps(own, other);
@@ -199,11 +208,15 @@ export function testPair(a: DecisionEntry, b: DecisionEntry, { entries, rule, tu
   const ends = isSequential ? undefined : ratio?.interval && [ratio.interval.low, ratio.interval.high];
   const logs = ends?.map((end) => sign * ln(end));
   const comparison = comparePaired(gaps, pairRule, logs && { low: Math.min(...logs), high: Math.max(...logs) });
+  const byLosses = isByLosses(objective) ? compareLosses(arms[0], arms[1], objective.metric) : undefined;
   const forecastSeeds = () => {
-    const extra = forecastExtraSeeds(gaps, pairRule);
+    const extra = forecastExtraSeeds(byLosses?.gaps ?? gaps, pairRule);
     return extra ? seedsNeededFor(extra, tuning, [a.arm, b.arm]) : undefined;
   };
-  return { ...comparison, gaps, ratio, margin, forecastSeeds };
+  const test = { ...comparison, gaps, ratio, margin, forecastSeeds };
+  if (byLosses === undefined) return test;
+  const { losses } = byLosses;
+  return { ...test, losses, outcome: losses === "unknown" ? "open" : comparePaired(byLosses.gaps, pairRule).outcome };
 }
 
 function objectiveRatio(a: Arm, b: Arm, objective: StudyObjective, method: IntervalMethod): Estimate | undefined {

@@ -1,21 +1,36 @@
-/** A single protocol along a factor. It has no rival, so the result is where the limits hold, and how the objective varies. */
+/** A decision along one swept setting: at which of its values each protocol meets the limits, and which protocols lead. */
 
-import { numericSteps } from "../numeric-steps.ts";
-import { omitPaths, type Parameters, parametersKey, parametersOf, type SweptValue } from "../study.ts";
-import type { Decision } from "./conclusion.ts";
+import { numericSteps } from "../../scenario/sweep/numeric-steps.ts";
+import {
+  hasFind,
+  omitPaths,
+  type Parameters,
+  parametersKey,
+  parametersOf,
+  type SweptAxis,
+  type SweptValue,
+} from "../study.ts";
+import { type Decision, decideWithin, type GroupDecision } from "./conclusion.ts";
 import { type DecisionEntry, isEligible } from "./decision.ts";
 import { hasStatedLimits, type LimitStatus } from "./question.ts";
 
+/** One protocol at one value. */
 export interface FactorPoint {
   readonly value: SweptValue;
+  /** The value as a number, or else its position in the sweep. */
+  readonly place: number;
   /** The values of the settings that move together with it. */
   readonly together: Parameters;
+  readonly group: GroupDecision;
   readonly entry: DecisionEntry;
   /** The worst over its limits and the reliability target. */
   readonly status: LimitStatus;
+  /** The winner at this value, or else the protocols that no other has beaten, sorted. */
+  readonly leaders: readonly string[];
 }
 
 export interface FactorSeries {
+  readonly protocol: string;
   readonly path: string;
   /** Whether the values are numbers. The points then ascend. */
   readonly isNumeric: boolean;
@@ -24,43 +39,130 @@ export interface FactorSeries {
   readonly points: readonly FactorPoint[];
 }
 
-/** The series along the first numeric factor, or else the first; none where protocols or settings compete, or results are missing. */
-export function findFactorSeries({ study, groups, rule }: Decision): readonly FactorSeries[] {
+/**
+ * Each protocol's series along the setting of `find`, or else the first numeric factor, or else the first factor. There are none where
+ * results are missing, or where a protocol's settings compete in more than one way.
+ */
+export function findFactorSeries(decision: Decision): readonly FactorSeries[] {
+  const { study, rule } = decision;
   const varied = study.axes.filter(({ steps }) => steps.length > 1);
   const factors = varied.filter(({ isChoice }) => !isChoice);
-  const axis = factors.find((one) => numericSteps(one, one.paths[0])) ?? factors.at(0);
-  const isOneProtocol = study.arms.every(
-    ({ protocol, readsTruth }) => protocol === study.arms[0].protocol && !readsTruth,
+  const isNumeric = (one: SweptAxis) => numericSteps(one, one.paths[0]) !== undefined;
+  const axis = factors.find(({ isBisected }) => isBisected) ?? factors.find(isNumeric) ?? factors.at(0);
+  // The other values still answer `find` where all runs of one failed.
+  const groups = decision.groups.filter(
+    ({ arms, entries }) => entries.length > 0 || !(hasFind(study) && arms.every((arm) => arm.hasFailed)),
   );
-  if (axis === undefined || !isOneProtocol || groups.some(({ isPending }) => isPending)) return [];
-  const [path] = axis.paths;
-  const numbers = numericSteps(axis, path)?.values;
-  const isAlone = groups.every((group) => group.entries.length === 1 && path in group.factors);
+  if (axis === undefined || groups.some(({ isPending }) => isPending)) return [];
+  const isByFactors = groups.every(
+    (group) => axis.paths[0] in group.factors && (!rule.comparesSettings || group.entries.length === 1),
+  );
+  if (isByFactors) return buildSeries(decision, axis, groups, (group) => group.factors);
   // A sequential test was asked to rank the values.
-  const isCurve = rule.comparesSettings && varied.length === 1 && numbers !== undefined && !rule.isSequential;
-  if (!isAlone && !isCurve) return [];
-  const points = groups.flatMap((group) =>
-    group.entries.map((entry) => {
-      const at = isAlone ? group.factors : parametersOf(entry.arm);
-      const step = axis.steps.findIndex(([value]) => value === at[path]);
-      return {
-        value: at[path],
-        together: Object.fromEntries(axis.paths.slice(1).flatMap((one) => (one in at ? [[one, at[one]]] : []))),
-        entry,
-        status: statusOf(entry),
-        place: numbers?.[step] ?? step,
-        others: omitPaths(at, axis.paths),
-      };
-    }),
+  const isCurve = rule.comparesSettings && varied.length === 1 && isNumeric(axis) && !rule.isSequential;
+  return isCurve ? buildSeries(decision, axis, groups, (_, { arm }) => parametersOf(arm)) : [];
+}
+
+/** The series of a single protocol along its only swept setting, if that is a tuned number and the written limits alone judge each value. */
+export function findSettingSeries(decision: Decision): readonly FactorSeries[] {
+  const { study, groups, rule } = decision;
+  const [axis, ...others] = study.axes;
+  const isJudged = hasStatedLimits(study) && study.verdict?.also === undefined && !rule.isSequential;
+  if (!axis?.isChoice || others.length > 0 || !isJudged || hasRivals(decision) || groups[0].isPending) return [];
+  const [{ simulated }] = groups[0].entries;
+  const arms = [...study.arms, ...(study.added?.refined ?? [])];
+  const all = decideWithin({ ...decision, rule: { ...rule, comparesSettings: true } }, arms);
+  const unchosen = { ...all, entries: all.entries.filter(({ arm }) => arm.id !== simulated.id) };
+  const steps = arms.map(({ choices }) => axis.paths.map((path) => choices[path]));
+  return buildSeries(decision, { ...axis, steps }, [groups[0], unchosen], (_, one) => one.simulated.choices).filter(
+    ({ isNumeric }) => isNumeric,
   );
+}
+
+/** Whether a study has several protocols. */
+export function hasRivals({ study: { arms } }: Decision): boolean {
+  return arms.some(({ protocol }) => protocol !== arms[0].protocol);
+}
+
+function buildSeries(
+  decision: Decision,
+  axis: SweptAxis,
+  groups: readonly GroupDecision[],
+  valuesOf: (group: GroupDecision, entry: DecisionEntry) => Parameters,
+): readonly FactorSeries[] {
+  const [path, ...tied] = axis.paths;
+  const numbers = numericSteps(axis, path)?.values;
+  const places = new Map(axis.steps.map(([value], step) => [value, numbers?.[step] ?? step]));
   // The first of several tied settings must tell the steps apart.
-  if (new Set(axis.steps.map(([value]) => value)).size < axis.steps.length) return [];
-  return Array.from(Map.groupBy(points, ({ others }) => parametersKey(others)).values(), (own) => ({
+  if (places.size < axis.steps.length) return [];
+  const points = groups.flatMap((group) => {
+    const leaders = findLeaders(decision, group);
+    return group.entries
+      .filter(({ arm }) => !arm.readsTruth)
+      .map((entry) => {
+        const at = valuesOf(group, entry);
+        const together = Object.fromEntries(tied.flatMap((one) => (one in at ? [[one, at[one]]] : [])));
+        const status = statusOf(decision, entry);
+        const point = { value: at[path], place: places.get(at[path])!, together, group, entry, status, leaders };
+        return { point, protocol: entry.arm.protocol, others: omitPaths(at, axis.paths) };
+      });
+  });
+  const bySeries = Map.groupBy(points, ({ protocol, others }) => `${protocol} ${parametersKey(others)}`);
+  return Array.from(bySeries.values(), (own) => ({
+    protocol: own[0].protocol,
     path,
     isNumeric: numbers !== undefined,
     others: own[0].others,
-    points: own.toSorted((a, b) => a.place - b.place),
+    points: own.map(({ point }) => point).sort((a, b) => a.place - b.place),
   }));
+}
+
+/** For `find`, a protocol is beaten only if it is on the study's seeds and on the fresh ones. */
+function findLeaders(decision: Decision, group: GroupDecision): readonly string[] {
+  const chosen = hasFind(decision.study) ? group.entries.flatMap(({ choice }) => choice?.arm ?? []) : [];
+  const fields = chosen.length > 0 && isEligible(group.entries[0]) ? [group, decideWithin(decision, chosen)] : [group];
+  const unbeaten = fields.flatMap(({ entries, leads, contender, rule }) => {
+    if (!entries.some(isEligible)) return [];
+    // One seed has no test, so its values decide.
+    if (rule.method === "none") return entries.filter((one) => isEligible(one) && leads.get(one)!.mean === 0);
+    return entries.filter((one) => one === contender || (isEligible(one) && leads.get(one)!.outcome !== "first"));
+  });
+  return [...new Set(unbeaten.map(({ arm }) => arm.protocol))].sort();
+}
+
+/** For each combination of the other factors, one series that has a point at every value, for the leaders there. */
+export function mergeProtocols(all: readonly FactorSeries[]): readonly FactorSeries[] {
+  return Array.from(Map.groupBy(all, ({ others }) => parametersKey(others)).values(), (own) => {
+    const byPlace = new Map(own.flatMap(({ points }) => points.map((point) => [point.place, point] as const)));
+    return { ...own[0], points: [...byPlace.values()].sort((a, b) => a.place - b.place) };
+  });
+}
+
+/** Splits points into the stretches of neighbours with the same key. */
+export function splitStretches(
+  points: readonly FactorPoint[],
+  keyOf: (point: FactorPoint) => unknown,
+): readonly (readonly FactorPoint[])[] {
+  const stretches: FactorPoint[][] = [];
+  for (const [at, point] of points.entries()) {
+    if (at === 0 || keyOf(point) !== keyOf(points[at - 1])) stretches.push([]);
+    stretches.at(-1)!.push(point);
+  }
+  return stretches;
+}
+
+/** A key for the leaders at a point. */
+export const leadersKey = ({ leaders }: FactorPoint): string => JSON.stringify(leaders);
+
+/** Whether a series has neighbours that differ in its protocol's limits, or in the leaders. */
+export function hasBoundary({ points }: FactorSeries): boolean {
+  return points.some((one) => one.status !== points[0].status || leadersKey(one) !== leadersKey(points[0]));
+}
+
+/** The values at which the limits hold, while they do not at a neighbour. */
+export function findSafeEnds({ points }: FactorSeries): readonly FactorPoint[] {
+  const isUnmet = (at: number) => (points[at]?.status ?? "met") !== "met";
+  return points.filter((_, at) => !isUnmet(at) && (isUnmet(at - 1) || isUnmet(at + 1)));
 }
 
 /**
@@ -72,12 +174,18 @@ export function findRejectedEntries(decision: Decision): readonly DecisionEntry[
   if (entries.some(({ arm }) => arm.protocol !== entries[0].arm.protocol)) return [];
   const isSeries = findFactorSeries(decision).length > 0;
   if (isSeries && !hasStatedLimits(decision.study)) return [];
-  const { met, borderline = [], missed = [] } = Object.groupBy(entries, statusOf);
+  const { met, borderline = [], missed = [] } = Object.groupBy(entries, (entry) => statusOf(decision, entry));
   if (missed.length === entries.length) return [];
   return isSeries && met ? [...borderline, ...missed] : missed;
 }
 
-function statusOf(entry: DecisionEntry): LimitStatus {
+/** Whether a value of `find` did not safely meet the limits on the study's seeds, so that its fresh seeds confirm nothing. */
+export function lacksFirstPass({ study }: Decision, { choice }: DecisionEntry): boolean {
+  return hasFind(study) && choice !== undefined && (choice.failure !== undefined || !choice.hasMargin);
+}
+
+function statusOf(decision: Decision, entry: DecisionEntry): LimitStatus {
   if (!isEligible(entry)) return "missed";
-  return entry.target.failure || entry.limits.some(({ status }) => status !== "met") ? "borderline" : "met";
+  const isNear = entry.target.failure !== undefined || entry.limits.some(({ status }) => status !== "met");
+  return isNear || lacksFirstPass(decision, entry) ? "borderline" : "met";
 }

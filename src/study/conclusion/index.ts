@@ -4,6 +4,7 @@
  */
 export { isNeverProjected } from "../../run/metrics/unprojected-lifetimes.ts";
 export { type AddedCell, addRuns, CHOOSING_SEEDS, freshSeeds, type TrySettings, tryUntilMet } from "./added-runs.ts";
+export { nextValues } from "./bisection.ts";
 export {
   type ConclusionOptions,
   concludeStudy,
@@ -30,6 +31,7 @@ export {
   chooseCostMetric,
   DAYS_PER_YEAR,
   EQUIVALENCE_MARGIN,
+  endsAtShelfLife,
   halfLifeYears,
   LIFE_HORIZON_YEARS,
   lifeYears,
@@ -61,12 +63,27 @@ export {
   seedsToDecide,
 } from "./expectations.ts";
 export { factorsOf, groupByFactors, listedFactors, listedGroups, toComparableStudy } from "./factor-groups.ts";
-export { type FactorPoint, type FactorSeries, findFactorSeries, findRejectedEntries } from "./factor-series.ts";
+export {
+  type FactorPoint,
+  type FactorSeries,
+  findFactorSeries,
+  findRejectedEntries,
+  findSafeEnds,
+  findSettingSeries,
+  hasBoundary,
+  hasRivals,
+  lacksFirstPass,
+  leadersKey,
+  mergeProtocols,
+  splitStretches,
+} from "./factor-series.ts";
+export { findNeededMultiple, isByLosses, logLossOdds } from "./losses.ts";
 export { chooseMatchTarget, type Matching, type MatchTarget, matchCurves } from "./matching.ts";
 export {
   checkLimit,
   countSeedsMissing,
   estimateQuantity,
+  hasCompetition,
   hasStatedLimits,
   type Limit,
   type LimitStatus,

@@ -82,7 +82,7 @@ export interface StudyQuestion {
   readonly underConditions?: ReadonlyMap<string, readonly ConditionLimit[]>;
 }
 
-const PDR_METRICS = ["deliveryRatio", "settledDeliveryRatio"];
+export const PDR_METRICS = ["deliveryRatio", "settledDeliveryRatio"];
 const MISS_METRICS = [MISSED_ALARMS, "missedEvents", "settledMissedEvents", "unheardEvents"];
 const THROUGHPUT = "throughputBps";
 /** Replaces energy as the objective where nodes died. It is no field of the results. */
@@ -93,9 +93,10 @@ export function hasStatedLimits({ verdict }: Pick<Study, "verdict">): boolean {
   return (verdict?.require ?? []).length > 0;
 }
 
-type PosedStudy = Pick<Study, "arms" | "verdict" | "gridConditions"> & {
-  readonly added?: Pick<AddedRuns, "choosingSeeds"> | undefined;
-};
+type PosedStudy = Pick<Study, "arms" | "verdict" | "gridConditions" | "search"> &
+  Partial<Pick<Study, "axes">> & {
+    readonly added?: Pick<AddedRuns, "choosingSeeds"> | undefined;
+  };
 
 /** Reads the question from a study's `verdict`, with defaults that suit its workload. */
 export function poseQuestion(study: PosedStudy): StudyQuestion {
@@ -107,13 +108,14 @@ export function poseQuestion(study: PosedStudy): StudyQuestion {
   const isLimited = (metrics: readonly string[]) => limits.some(({ metric }) => metrics.includes(metric));
   const hasWork = (run: Measures) => run.samples !== 0 || run.expectedDeliveries > 0 || hasTraffic(run);
   const runs = arms.flatMap(completedRuns);
+  const needsTarget = limits.length === 0 || hasCompetition(study);
   const absolute: StudyQuestion = {
     objective,
     hasObjective: by !== undefined || runs.length === 0 || runs.some(hasWork) || arms.some(isInference),
     limits: limits.filter((_, at) => !stated[at].isBelowBest),
-    mayMiss: verdict?.mayMiss ?? (isLimited(MISS_METRICS) ? 1 : undefined),
+    mayMiss: verdict?.mayMiss ?? (!needsTarget || isLimited(MISS_METRICS) ? 1 : undefined),
     // Such an objective already counts what was lost.
-    checksPdr: !isLimited(PDR_METRICS) && ![THROUGHPUT, ...PDR_METRICS].includes(objective.metric),
+    checksPdr: needsTarget && !isLimited(PDR_METRICS) && ![THROUGHPUT, ...PDR_METRICS].includes(objective.metric),
   };
   const resolved = limits.map((one, at) => (stated[at].isBelowBest ? belowBest(one, study, absolute) : one));
   const underConditions = new Map<string, readonly ConditionLimit[]>();
@@ -124,6 +126,12 @@ export function poseQuestion(study: PosedStudy): StudyQuestion {
         ...limitsUnder(name, outcome, resolved),
       ]);
   return { ...absolute, limits: resolved, ...(underConditions.size > 0 && { underConditions }) };
+}
+
+/** Whether anything could win by losing messages: another protocol, or another setting. Arms without axes are a part of a study. */
+export function hasCompetition({ arms, axes, search }: PosedStudy): boolean {
+  const hasChoice = axes === undefined || search !== undefined || axes.some(({ isChoice }) => isChoice);
+  return hasChoice || arms.some(({ protocol }) => protocol !== arms[0].protocol);
 }
 
 /** A limit of a setting under a required condition. */

@@ -2,11 +2,13 @@
 
 import { sumOf } from "../../run/statistics/averages.ts";
 import { type Arm, onSeeds, ownSettings, parametersKey } from "../study.ts";
+import { meanCost } from "./cost-metric.ts";
 import {
   type CheckedLimit,
   checkLimit,
   checkTarget,
   estimateQuantity,
+  type StudyObjective,
   type StudyQuestion,
   toCost,
 } from "./question.ts";
@@ -53,8 +55,9 @@ export function rankArms(
   const { objective } = question;
   const totals = arms.map((arm) => sumReliability(arm, seeds));
   const best = bestReliability(totals.filter((_, i) => !arms[i].readsTruth));
+  const onChoosing = (arm: Arm): Arm => (seeds === undefined ? arm : onSeeds(arm, seeds));
   const ranked = arms.map((arm, i): RankedArm => {
-    const [counted, reliability] = [seeds === undefined ? arm : onSeeds(arm, seeds), totals[i]];
+    const [counted, reliability] = [onChoosing(arm), totals[i]];
     const limits = question.limits.map((limit) => checkLimit(counted, limit, "student"));
     const isMissed = ({ status, isMetByMean }: CheckedLimit) =>
       question.admitsBorderline ? status === "missed" : !isMetByMean;
@@ -78,6 +81,7 @@ export function rankArms(
       a.shortfall - b.shortfall ||
       a.missedConditions - b.missedConditions ||
       a.cost - b.cost ||
+      compareByDraw(onChoosing(a.arm), onChoosing(b.arm), objective) ||
       pooledMissRate(a.reliability) - pooledMissRate(b.reliability) ||
       compareByName(a.arm, b.arm),
   );
@@ -91,6 +95,11 @@ function targetShortfall(failure: IneligibleReason | undefined, totals: Reliabil
   if (failure === undefined) return 0;
   if (failure === "reads truth" || failure === "silent") return Number.POSITIVE_INFINITY;
   return 1 - pooledPdr(totals) + pooledMissRate(totals);
+}
+
+/** Lifetimes that end at the shelf life are equal, but the setting that draws less keeps more in reserve. */
+export function compareByDraw(a: Arm, b: Arm, { metric, isMoreBetter }: StudyObjective): number {
+  return isMoreBetter && /^(life|service)\w*Days\./u.test(metric) ? meanCost(a, "power") - meanCost(b, "power") : 0;
 }
 
 /** Breaks exact ties by protocol and settings, so that the order in the scenario does not. */

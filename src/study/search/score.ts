@@ -2,13 +2,16 @@
 
 import type { Diagnostic, DiagnosticCode } from "../../../models/base/diagnostics/diagnostic.ts";
 import { ln } from "../../../models/base/maths.ts";
-import { boundedBy, describeMetric, MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import { boundedBy, describeMetric, LIFETIME, MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import type { SearchFigures } from "../../run/protocol-run.ts";
 import { meanOf } from "../../run/statistics/averages.ts";
 import {
   checkLimit,
+  endsAtShelfLife,
   estimateQuantity,
+  isByLosses,
   type Limit,
+  logLossOdds,
   MAX_EXTRA_MISS_RATE,
   pooledMissRate,
   pooledPdr,
@@ -17,10 +20,11 @@ import {
   sumReliability,
   targetLimits,
 } from "../conclusion/index.ts";
-import { meanEstimate } from "../estimate.ts";
+import { meanEstimate, metricValue } from "../estimate.ts";
 import { OUT_OF_RANGE_KINDS } from "../job.ts";
-import type { Arm } from "../study.ts";
+import type { Arm, Measures } from "../study.ts";
 
+const CURRENT = "meanCurrentA";
 /** The fresh seeds of a scenario without `repeat`. Our choice: intervals of a few per cent. */
 export const FRESH_SEEDS = 12;
 
@@ -123,6 +127,9 @@ export class Scorer {
   readonly #choosingSeeds: number;
   readonly #hasFewSeeds: boolean;
   readonly #scale: number;
+  /** The messages of a run and the mean current, at the starting values. */
+  readonly #messages: number;
+  readonly #startA: number;
 
   /**
    * @param start the runs of the starting values
@@ -136,13 +143,15 @@ export class Scorer {
     this.spent = [...this.#constraints.map(({ limit }) => boundedBy(limit.metric)), undefined];
     const mean = Math.abs(estimateQuantity(start, question.objective, "none")?.mean ?? 1);
     this.#scale = LINEAR_SHARE * (mean > 0 && Number.isFinite(mean) ? mean : 1);
+    this.#messages = Math.max(1, estimateQuantity(start, { metric: "expectedDeliveries" }, "none")?.mean ?? 1);
+    this.#startA = estimateQuantity(start, { metric: CURRENT }, "none")?.mean ?? 0;
   }
 
   score({ arm, diagnostics, abandonsNodes }: Trial): Score {
     const { objective } = this.#question;
-    const sign = objective.isMoreBetter ? 1 : -1;
-    const values = readBySeed(arm, objective);
-    const gains = values.map((value) => (value === undefined ? -USAGE_MAX : sign * signedLog(value / this.#scale)));
+    const gains = readBySeed(arm, objective).map((value, seed) =>
+      value === undefined ? -USAGE_MAX : this.#gainOf(value, arm.worlds[seed]!),
+    );
     const used = this.#constraints.map((constraint) => this.#evaluate(arm, constraint));
     const isDisqualified = (all: readonly Diagnostic[]) =>
       all.some(({ code, level }) => level === "warning" && DISQUALIFYING.includes(code));
@@ -154,6 +163,16 @@ export class Scorer {
       loads: [...used.map(({ usage }) => usage), disqualified / DISQUALIFIED_SHARE],
       margins: [...used.map(({ margin }) => margin), 0],
     };
+  }
+
+  /** As in the conclusion, delivery counts by its losses, and a lifetime at the shelf life by its draw. */
+  #gainOf(value: number, run: Measures): number {
+    const { objective } = this.#question;
+    if (isByLosses(objective)) return -logLossOdds(value, this.#messages);
+    const gain = signedLog(value / this.#scale);
+    if (!objective.isMoreBetter) return -gain;
+    const currentA = objective.metric === LIFETIME && endsAtShelfLife(run) && metricValue(run, CURRENT);
+    return currentA ? gain + ln(1 + this.#startA / currentA) : gain;
   }
 
   /** The number of alarms in some runs, if it is too small to test the limit on missed ones: a single miss would violate it. */

@@ -70,8 +70,21 @@ interface SplitSettings {
 
 /** Drops the keys that affect no result. The encoder is kept only for protocols that encode. */
 function splitSettings(readable: FreeSettings): SplitSettings {
-  const { title, description, seed, sweep, repeat, expect, check, verdict, references, encoder, protocols, ...world } =
-    withoutExampleMarks(readable);
+  const {
+    title,
+    description,
+    seed,
+    sweep,
+    find,
+    repeat,
+    expect,
+    check,
+    verdict,
+    references,
+    encoder,
+    protocols,
+    ...world
+  } = withoutExampleMarks(readable);
   const entries = Object.entries(protocols as { readonly [name: string]: FreeSettings }).map(([name, entry]) => {
     const { encoder: protocolEncoder, ...rest } = entry;
     const used = protocolEncoder ?? encoder;

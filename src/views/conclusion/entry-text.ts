@@ -1,16 +1,18 @@
 /** The figures of one contender, as parts of a sentence. */
 
 import { threeDigits } from "../../../reports/answer/cell-text.ts";
-import { describeMetric } from "../../run/metrics/registry.ts";
+import { describeMetric, LIFETIME } from "../../run/metrics/registry.ts";
 import {
   type DecisionEntry,
+  endsAtShelfLife,
   estimateQuantity,
   findFailedConditions,
+  isNeverProjected,
   type StudyObjective,
   TARGET_TEXT,
   writtenLimits,
 } from "../../study/conclusion/index.ts";
-import type { ConditionOutcome } from "../../study/study.ts";
+import { type ConditionOutcome, completedRuns } from "../../study/study.ts";
 import { limitColumn, valueText } from "../protocols/metric-column.ts";
 import { joinList } from "../protocols/metric-text.ts";
 import { objectiveTerms } from "./ratio-text.ts";
@@ -25,9 +27,37 @@ export function valueClause(name: string, entry: DecisionEntry, objective: Study
 }
 
 /** "1.2 years". */
-export function objectiveText({ value }: DecisionEntry, { metric }: StudyObjective): string {
+export function objectiveText(entry: DecisionEntry, { metric }: StudyObjective): string {
+  const { value } = entry;
   if (value === undefined) return "no known value";
-  return Number.isFinite(value.mean) ? valueText(metric, value.mean) : "no finite value";
+  return Number.isFinite(value.mean) ? valueText(metric, value.mean) + shelfLifeMark(entry, metric) : "no finite value";
+}
+
+function isAtShelfLife({ quoted }: DecisionEntry, metric: string): boolean {
+  return (metric === LIFETIME || isNeverProjected(metric)) && completedRuns(quoted).every(endsAtShelfLife);
+}
+
+const shelfLifeMark = (entry: DecisionEntry, metric: string): string =>
+  isAtShelfLife(entry, metric) ? " (the battery's shelf life)" : "";
+
+/** Explains equal lifetimes that the protocols do not set; otherwise "". */
+export function shelfLifeClause(entries: readonly DecisionEntry[], { metric }: StudyObjective): string {
+  return entries.every((entry) => isAtShelfLife(entry, metric)) ? ", since they reach the battery's shelf life" : "";
+}
+
+/** "PDR 98.2 %", with more digits where three would make a missed limit look met. */
+export function limitFigure(entry: DecisionEntry, checked: DecisionEntry["limits"][number]): string {
+  const { limit, decidedBy, estimate, isMetByMean } = checked;
+  const { label } = describeMetric(decidedBy);
+  if (estimate === undefined) return `no value for ${label}`;
+  if (!Number.isFinite(estimate.mean)) return `${label} unlimited`;
+  const { unit, perBase } = limitColumn({ ...limit, value: estimate.mean });
+  const amount = estimate.mean * perBase;
+  const looksMet = !isMetByMean && threeDigits(amount) === threeDigits(limit.value * perBase);
+  return (
+    `${label} ${looksMet ? Number(amount.toPrecision(5)) : threeDigits(amount)} ${unit}`.trimEnd() +
+    shelfLifeMark(entry, decidedBy)
+  );
 }
 
 /** Why an entry is not eligible, as the rest of a sentence after its name. */
@@ -36,12 +66,7 @@ export function reasonClause(entry: DecisionEntry): string {
   if (arm.readsTruth) return "reads the ground truth";
   const missed = writtenLimits(entry)
     .filter(({ isMetByMean }) => !isMetByMean)
-    .map(({ limit, decidedBy, estimate }) => {
-      const { label } = describeMetric(decidedBy);
-      if (estimate === undefined) return `no value for ${label}`;
-      const { unit, perBase } = limitColumn(limit);
-      return `${label} ${Number.isFinite(estimate.mean) ? `${threeDigits(estimate.mean * perBase)} ${unit}`.trimEnd() : "unlimited"}`;
-    });
+    .map((limit) => limitFigure(entry, limit));
   if (missed.length > 0) return `has ${joinList(missed)}`;
   const failed = Array.from(findFailedConditions(entry), ([name, limits]) => ({
     name,

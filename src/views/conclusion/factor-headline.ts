@@ -1,32 +1,62 @@
-/** The headline of a single protocol along a factor: the values at which the limits hold, and the range of the objective. */
+/** The headline along one setting: the values at which the limits hold, those at which each protocol wins, and the range of the objective. */
 
+import { LIFETIME } from "../../run/metrics/registry.ts";
 import {
   type Decision,
+  estimateQuantity,
   type FactorPoint,
   type FactorSeries,
   findFactorSeries,
+  findNeededMultiple,
+  findSafeEnds,
+  findSettingSeries,
+  hasBoundary,
+  hasRivals,
   hasStatedLimits,
+  leadersKey,
+  mergeProtocols,
+  splitStretches,
+  writtenLimits,
 } from "../../study/conclusion/index.ts";
+import { lengthText } from "../../study/settling.ts";
+import { hasFind } from "../../study/study.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
+import { valueText } from "../protocols/metric-column.ts";
 import { capital, joinList } from "../protocols/metric-text.ts";
 import { SettingNames } from "../study/setting-names.ts";
-import { lowPdrText, objectiveText, reasonClause, valueClause } from "./entry-text.ts";
+import { limitFigure, lowPdrText, objectiveText, reasonClause, shelfLifeClause, valueClause } from "./entry-text.ts";
 
-/** More series than this would make the sentence too long. Our choice. */
+/** An ordinary sweep with more combinations of other factors than this is summarised instead. Our choice. */
 const MAX_SERIES = 4;
 
 const COUNTED: { readonly [path: string]: string | undefined } = { "nodes.count": "node", "nodes.gateways": "gateway" };
+const CURRENT = "meanCurrentA";
 
-/** At most two sentences; none if the study is of another kind. */
+/** Returns no sentence if the study is of another kind. */
 export function factorHeadline(decision: Decision): readonly string[] {
+  const { study } = decision;
   const all = findFactorSeries(decision);
-  if (all.length === 0 || all.length > MAX_SERIES) return [];
+  const merged = mergeProtocols(all);
+  const isFind = hasFind(study);
+  if (all.length === 0 || (merged.length > MAX_SERIES && !isFind)) return [];
   const wording = new SeriesWording(decision, all);
-  const hasMisses = all.some(({ points }) => points.some(({ status }) => status !== "met"));
-  const sentences = hasStatedLimits(decision.study)
-    ? [wording.limits("the limits hold"), wording.objective()]
-    : [wording.objective(), hasMisses && wording.limits("the reliability target is met")];
-  return sentences.filter((one) => typeof one === "string");
+  const unmet = all.filter(({ points }) => points.some(({ status }) => status !== "met"));
+  const ending = [wording.duration(), isFind ? wording.evidence(merged) : undefined].flatMap((one) => one ?? []);
+  if (hasRivals(decision)) {
+    if (!isFind && !all.some((series) => series.isNumeric && hasBoundary(series))) return [];
+    return [...merged.map((one) => wording.leaders(one)), ...unmet.map((one) => wording.limits(one)), ...ending];
+  }
+  const limits = all.map((one) => wording.limits(one));
+  if (!hasStatedLimits(study)) return [wording.objective() ?? [], unmet.length > 0 ? limits : []].flat();
+  const figures = all.flatMap((one) => wording.safeEnds(one));
+  const isObjectiveAsked = study.verdict?.isByDefault !== true || figures.length === 0;
+  return [limits, figures, (isObjectiveAsked && wording.objective()) || [], ending].flat();
+}
+
+/** For a single protocol whose only swept setting is a tuned number: the values at which the limits hold. */
+export function settingHeadline(decision: Decision): readonly string[] {
+  const all = findSettingSeries(decision).filter((series) => findSafeEnds(series).length > 0);
+  return all.map((series) => new SeriesWording(decision, all).limits(series));
 }
 
 class SeriesWording {
@@ -41,27 +71,103 @@ class SeriesWording {
     this.#all = all;
     this.#names = new ArmNames(decision.study);
     this.#settings = new SettingNames(decision.study);
-    this.#protocol = this.#names.name({ protocol: decision.study.arms[0].protocol, settings: {} });
+    this.#protocol = this.#nameOf(all[0].protocol);
   }
 
   /** "The limits hold with 4 or more gateways; with 2 gateways, LoRaWAN has PDR 88 %." */
-  limits(claim: string): string {
-    const clauses = this.#all.flatMap((series) => {
-      const { met = [], borderline = [] } = Object.groupBy(series.points, ({ status }) => status);
-      const where = this.#all.length > 1 ? `at ${this.#names.factors(series.others)}, ` : "";
-      const none = `${borderline.length > 0 ? "for certain " : ""}with no value that was tried`;
-      const missed = this.#all.length > 1 ? undefined : nearestMiss(series);
-      const { objective } = this.#decision.rule.question;
-      const lossy = met.find(({ entry }) => lowPdrText(entry, objective));
-      return [
-        `${where}${claim} ${met.length > 0 ? `with ${this.#values(series, met, true)}` : none}`,
-        borderline.length > 0 && `the result is borderline with ${this.#values(series, borderline)}`,
-        missed && `with ${this.#values(series, [missed])}, ${this.#protocol} ${reasonClause(missed.entry)}`,
-        missed && skipsCounts(series, missed) && "the numbers in between were not tried",
-        lossy && `with ${this.#values(series, [lossy])}, ${this.#protocol} has ${lowPdrText(lossy.entry, objective)}`,
-      ].filter(Boolean);
+  limits(series: FactorSeries): string {
+    const { question } = this.#decision.rule;
+    const { met = [], borderline = [] } = Object.groupBy(series.points, ({ status }) => status);
+    const [name, isRival] = [this.#nameOf(series.protocol), hasRivals(this.#decision)];
+    const [goal, isMet] = question.limits.length > 0 ? ["the limits", "hold"] : ["the reliability target", "is met"];
+    const [claim, subject] = isRival ? [`${name} meets ${goal}`, "it"] : [`${goal} ${isMet}`, name];
+    const none = `${borderline.length > 0 ? "for certain " : ""}with no value that was tried`;
+    const misses = nearestMisses(series);
+    const lossy = !isRival && met.find(({ entry }) => lowPdrText(entry, question.objective));
+    return this.#sentence(series, [
+      `${claim} ${met.length > 0 ? `with ${this.#values(series, met, true)}` : none}`,
+      borderline.length > 0 && `the result is borderline with ${this.#values(series, borderline)}`,
+      ...misses.map((one) => `with ${this.#values(series, [one])}, ${subject} ${reasonClause(one.entry)}`),
+      misses.some((one) => skipsCounts(series, one)) && "the numbers in between were not tried",
+      lossy && `with ${this.#values(series, [lossy])}, ${subject} has ${lowPdrText(lossy.entry, question.objective)}`,
+    ]);
+  }
+
+  /** "A lasts longest with up to 20 nodes; A and B tie with 25 nodes; B lasts longest with 30 or more nodes." */
+  leaders(series: FactorSeries): string {
+    const { question, method } = this.#decision.rule;
+    const { metric, isMoreBetter } = question.objective;
+    const clauses = splitStretches(series.points, leadersKey).map((some) => {
+      const { leaders } = some[0];
+      const [names, where] = [
+        joinList(leaders.map((one) => this.#nameOf(one))),
+        `with ${this.#values(series, some, true)}`,
+      ];
+      if (leaders.length === 0) return `no protocol is eligible ${where}`;
+      const entries = some.flatMap(({ group }) => group.entries);
+      if (leaders.length > 1) {
+        const isTie = some.every(({ group }) => group.leaders.length === leaders.length);
+        const leading = entries.filter(({ arm }) => leaders.includes(arm.protocol));
+        return `${names} ${isTie ? "tie" : "are too close to rank"} ${where}${shelfLifeClause(leading, question.objective)}`;
+      }
+      if (method === "none") return `${names} leads on this seed ${where}`;
+      if (some.some(({ group }) => group.outcome !== "winner")) return `${names} leads so far ${where}`;
+      // A protocol that misses a limit may last longer than the winner.
+      const isLongest = metric === LIFETIME && isMoreBetter && entries.every(({ state }) => state === "counts");
+      return `${names} ${isLongest ? "lasts longest" : "wins"} ${where}`;
     });
-    return `${capital(clauses.join("; "))}.`;
+    return this.#sentence(series, clauses);
+  }
+
+  /** For each value at a boundary, its limited metrics, and the current that an engineer would measure. */
+  safeEnds(series: FactorSeries): readonly string[] {
+    return (series.isNumeric ? findSafeEnds(series) : []).map((point) => {
+      const { entry } = point;
+      const limits = writtenLimits(entry);
+      const current = estimateQuantity(entry.quoted, { metric: CURRENT }, this.#decision.rule.method);
+      const isNew = current !== undefined && limits.every(({ decidedBy }) => decidedBy !== CURRENT);
+      const draw = isNew ? `, and the first node to die draws ${valueText(CURRENT, current.mean)}` : "";
+      const figures = joinList([...new Set(limits.map((limit) => limitFigure(entry, limit)))]);
+      return this.#sentence(series, [`with ${this.#values(series, [point])}, ${this.#protocol} has ${figures}${draw}`]);
+    });
+  }
+
+  /** Names the duration that would settle the borderline values which have too few messages. */
+  duration(): string | undefined {
+    const { durationS, warmupS = 0, search, axes } = this.#decision.study;
+    const multiples = this.#all
+      .flatMap(({ points }) => points.filter(({ status }) => status === "borderline"))
+      .flatMap(({ entry }) => entry.limits.flatMap((limit) => findNeededMultiple(entry.quoted, limit) ?? []));
+    if (multiples.length === 0) return undefined;
+    const multiple = Math.max(...multiples);
+    const isFixed = search === undefined && axes.every(({ paths }) => !paths.includes("duration"));
+    const remedy = isFixed
+      ? `write duration: ${lengthText(Math.ceil(warmupS + multiple * (durationS - warmupS)))}`
+      : `measure ${multiple} times as long`;
+    return `Too few messages leave the PDR in doubt; ${remedy}.`;
+  }
+
+  /** States what `find` has tried, since the answer claims nothing beyond that. */
+  evidence(merged: readonly FactorSeries[]): string {
+    const { study, isUnconfirmed } = this.#decision;
+    const [{ path }] = merged;
+    const { steps } = study.axes.find(({ isBisected }) => isBisected)!;
+    const [from, to] = [steps[0], steps.at(-1)!].map(([value]) => this.#settings.value(path, value));
+    const tried = `The sweep tried ${steps.length} values from ${from} to ${to}`;
+    if (!study.isFindFinished || isUnconfirmed) return `${tried}, and has not finished; the same command resumes it.`;
+    const seeds = study.added ? "each again on fresh seeds" : "on one seed, which confirms nothing";
+    const failed = study.failures.length > 0 ? "; some runs failed and are left out" : "";
+    return `${tried}, ${seeds}${this.#all.some(hasBoundary) ? "" : ", and saw no boundary"}${failed}.`;
+  }
+
+  #nameOf(protocol: string): string {
+    return this.#names.name({ protocol, settings: {} });
+  }
+
+  /** Joins clauses after the other factors. A protocol's name keeps its case. */
+  #sentence({ others }: FactorSeries, clauses: readonly (string | false | undefined)[]): string {
+    const where = Object.keys(others).length > 0 ? `At ${this.#names.factors(others)}, ` : "";
+    return `${where}${clauses.filter(Boolean).join("; ")}.`.replace(/^(the|no|with) /u, capital);
   }
 
   /** The highest and the lowest objective of the values that meet the stated limits, or else of the borderline ones. */
@@ -100,13 +206,18 @@ class SeriesWording {
       return isRange ? `${steps[0]} to ${steps.at(-1)}` : joinList(steps);
     }
     if (!isNumeric) return joinList(some.map(({ value }) => this.#settings.list({ [path]: value })));
-    const texts = some.map(({ value }) => this.#settings.value(path, value));
-    const [from, to] = [some[0], some.at(-1)!].map((one) => points.indexOf(one));
-    const isRange = some.length > 1 && to - from + 1 === some.length;
-    const isOpen = isBound && isRange && some.length < points.length;
-    let text = isRange && some.length > 2 ? `${texts[0]} to ${texts.at(-1)}` : joinList(texts);
-    if (isOpen && from === 0) text = `up to ${texts.at(-1)}`;
-    if (isOpen && to === points.length - 1) text = `${texts[0]} or more`;
+    const members = new Set(some.map(({ value }) => value));
+    const stretches = splitStretches(points, ({ value }) => members.has(value)).filter(([{ value }]) =>
+      members.has(value),
+    );
+    const parts = stretches.flatMap((stretch) => {
+      const texts = stretch.map(({ value }) => this.#settings.value(path, value));
+      const isOpen = isBound && stretch.length > 1 && stretch.length < points.length;
+      if (isOpen && stretch[0] === points[0]) return `up to ${texts.at(-1)}`;
+      if (isOpen && stretch.at(-1) === points.at(-1)) return `${texts[0]} or more`;
+      return stretch.length > 2 ? `${texts[0]} to ${texts.at(-1)}` : texts;
+    });
+    const text = joinList(parts);
     const noun = COUNTED[path];
     return noun === undefined ? `${this.#settings.name(path)} ${text}` : `${text} ${noun}${text === "1" ? "" : "s"}`;
   }
@@ -119,8 +230,8 @@ function skipsCounts({ path, points }: FactorSeries, missed: FactorPoint): boole
   return path in COUNTED && accepted.some(({ value }) => Math.abs(Number(value) - Number(missed.value)) > 1);
 }
 
-/** A rejected value beside an accepted one, or else the one whose means come nearest to the limits. */
-function nearestMiss({ points }: FactorSeries): FactorPoint | undefined {
+/** The rejected values beside an accepted one, or else the one whose means come nearest to the limits. */
+function nearestMisses({ points, isNumeric }: FactorSeries): readonly FactorPoint[] {
   const isAccepted = (at: number) => (points[at]?.status ?? "missed") !== "missed";
   const excess = ({ entry }: FactorPoint) =>
     Math.max(
@@ -129,8 +240,11 @@ function nearestMiss({ points }: FactorSeries): FactorPoint | undefined {
         isMetByMean ? 0 : Math.abs(((estimate?.mean ?? Infinity) - limit.value) / (limit.value || 1)) || 0,
       ),
     );
-  return (
-    points.find((_, at) => !isAccepted(at) && (isAccepted(at - 1) || isAccepted(at + 1))) ??
-    points.filter((_, at) => !isAccepted(at)).sort((a, b) => excess(a) - excess(b))[0]
-  );
+  const beside = points.filter((_, at) => !isAccepted(at) && (isAccepted(at - 1) || isAccepted(at + 1)));
+  // A range has two ends, whose causes may differ.
+  if (beside.length > 0) return [...new Set([beside[0], beside.at(isNumeric ? -1 : 0)!])];
+  return points
+    .filter((_, at) => !isAccepted(at))
+    .sort((a, b) => excess(a) - excess(b))
+    .slice(0, 1);
 }

@@ -9,6 +9,8 @@ import {
   type DecisionEntry,
   findUnsettled,
   type GroupDecision,
+  hasRivals,
+  isByLosses,
   isEligible,
   isNeverProjected,
   LIFE_HORIZON_YEARS,
@@ -23,21 +25,26 @@ import {
 import { isErrorMetric } from "../../study/error-metric.ts";
 import { metricValue } from "../../study/estimate.ts";
 import { lengthText } from "../../study/settling.ts";
-import { completedRuns } from "../../study/study.ts";
+import { completedRuns, hasFind } from "../../study/study.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
-import { endsAtShelfLife } from "../protocols/arm-summary.ts";
 import { limitLabel } from "../protocols/metric-column.ts";
 import { capital, joinList } from "../protocols/metric-text.ts";
-import { lowPdrText, objectiveText, reasonClause, valueClause } from "./entry-text.ts";
+import { SettingNames } from "../study/setting-names.ts";
+import { lowPdrText, objectiveText, reasonClause, shelfLifeClause, valueClause } from "./entry-text.ts";
 import { contrastSentence, referenceSentence } from "./explanation.ts";
-import { factorHeadline } from "./factor-headline.ts";
-import { objectiveTerms, rangeText, ratioSentence, unequalErrorClause } from "./ratio-text.ts";
+import { factorHeadline, settingHeadline } from "./factor-headline.ts";
+import { objectiveTerms, percentOf, rangeText, ratioSentence, unequalErrorClause } from "./ratio-text.ts";
 
 /** Most protocols that a sentence names. */
 const MAX_LISTED = 4;
 
 /** "Longest lifetime with NRMSE ≤ 0.06 and PDR ≥ 95 %"; `undefined` without an objective. */
-export function writeQuestion({ rule: { question }, groups }: Decision): string | undefined {
+export function writeQuestion(decision: Decision): string | undefined {
+  const {
+    study,
+    rule: { question },
+    groups,
+  } = decision;
   const { hasObjective, objective, limits } = question;
   if (!hasObjective) return undefined;
   // The default target is named only where it bars a protocol.
@@ -49,7 +56,9 @@ export function writeQuestion({ rule: { question }, groups }: Decision): string 
     ...limits.map(limitLabel),
     ...(isMixed ? [`the reliability target (${target.join(", ")})`] : target),
   ];
-  return capital(goalText(objective)) + (conditions.length === 0 ? "" : ` with ${joinList(conditions)}`);
+  const [sought] = study.axes.find(({ isBisected }) => isBisected)?.paths ?? [];
+  const goal = sought && !hasRivals(decision) ? new SettingNames(study).name(sought) : goalText(objective);
+  return capital(goal) + (conditions.length === 0 ? "" : ` with ${joinList(conditions)}`);
 }
 
 function failedTargetLabel(entry: DecisionEntry): readonly string[] {
@@ -93,7 +102,7 @@ export function writeHeadline(decision: Decision): readonly string[] {
   ];
 }
 
-/** Returns at most three sentences: the outcome, a further comparison, and who cannot win. */
+/** Returns the values that answer the question, or else the outcome, a further comparison, and who cannot win. */
 function writeOutcome(decision: Decision): readonly string[] {
   const { study, rule, matching, isUnconfirmed } = decision;
   const { hasObjective, objective } = rule.question;
@@ -110,11 +119,22 @@ function writeOutcome(decision: Decision): readonly string[] {
         : `No protocol has a value for ${objectiveTerms(objective).noun}; choose another metric in verdict.by.`,
     ];
   if (matching?.target.metric === objective.metric) return [];
-  const alongFactor = factorHeadline(decision);
-  if (alongFactor.length > 0) return [...alongFactor, referenceSentence(study) ?? []].flat();
   const names = new ArmNames(study);
+  const alongSetting = settingHeadline(decision);
+  const namesSettings = rule.comparesSettings || alongSetting.length > 0;
   const nameOf: EntryNamer = (entry) =>
-    names.name({ protocol: entry.arm.protocol, settings: rule.comparesSettings ? entry.arm.choices : {} });
+    names.name({ protocol: entry.arm.protocol, settings: namesSettings ? entry.arm.choices : {} });
+  const alongFactor = factorHeadline(decision);
+  if (alongFactor.length > 0) {
+    // Beside a boundary, `find` is bound to meet values that no number of seeds would decide.
+    const open = groups.filter(
+      ({ contender }) => contender && hasRivals(decision) && (!hasFind(study) || findUnsettled(contender, rule)),
+    );
+    const remedy = open.length === 0 ? [] : `Where the result is undecided, ${remedyClause(open, nameOf)}.`;
+    return [...alongFactor, remedy, referenceSentence(study) ?? []].flat();
+  }
+  if (hasFind(study) && !study.isFindFinished)
+    return ["The sweep has not finished the values of find; the same command resumes it in this folder."];
   const outcome = groups.length === 1 ? outcomeClause(groups[0], nameOf) : overviewClause(groups, nameOf, names);
   const end = isUnconfirmed
     ? "; the chosen settings have yet to run on fresh seeds, which the same sweep adds to this folder"
@@ -122,6 +142,7 @@ function writeOutcome(decision: Decision): readonly string[] {
   // A protocol's name keeps its case.
   const first = outcome.replace(/^(the|no|only) /u, capital);
   return [
+    ...alongSetting,
     `${first}${end}.`,
     referenceSentence(study) ?? contrastSentence(groups, nameOf),
     missedSentence(groups, nameOf, names, study),
@@ -146,8 +167,12 @@ function outcomeClause(group: GroupDecision, nameOf: EntryNamer): string {
   const lowPdr = entries.length === 1 && lowPdrText(first, objective);
   const value = valueClause(nameOf(first), first, objective) + (lowPdr ? `, at ${lowPdr}` : "");
   const figures = rival === undefined ? value : pairClause(first, rival, group, nameOf);
-  if (outcome === "tie")
-    return `${listSome(leaders.map(nameOf))} tie within ${wholePercent(tieMargin(group))}${caveatClause(first, rival!, group)}`;
+  if (outcome === "tie") {
+    const { losses } = group.leads.get(rival!)!;
+    const within = ` within ${wholePercent(tieMargin(group))}${losses ? " in their losses" : ""}`;
+    const least = shelfLifeClause(leaders, objective) && `; none draws less than ${nameOf(first)}`;
+    return `${listSome(leaders.map(nameOf))} tie${losses === "small" ? ", with losses too small to measure" : within}${caveatClause(first, rival!, group)}${least}`;
+  }
   if (outcome === "winner") {
     if (rival !== undefined)
       return `${nameOf(first)} wins: ${pairClause(first, rival, group, (one) => (one === first ? "it" : nameOf(one)))}`;
@@ -169,7 +194,15 @@ function rivalOf({ entries, contender }: GroupDecision): DecisionEntry | undefin
 function pairClause(first: DecisionEntry, rival: DecisionEntry, group: GroupDecision, nameOf: EntryNamer): string {
   const { objective } = group.rule.question;
   const terms = objectiveTerms(objective);
-  const { ratio } = group.leads.get(rival)!;
+  const { ratio, losses } = group.leads.get(rival)!;
+  if (losses !== undefined && first.value && rival.value) {
+    const lost = ({ value }: DecisionEntry) => percentOf(1 - value!.mean);
+    const others = Array.from(
+      new Set([rival, ...group.entries.slice(1).filter(isEligible)]),
+      (one) => `${lost(one)} for ${nameOf(one)}`,
+    );
+    return `${nameOf(first)} loses ${lost(first)} of the messages, against ${listSome(others)}${caveatClause(first, rival, group)}`;
+  }
   const figures =
     ratio === undefined
       ? `${valueClause(nameOf(first), first, objective)}, against ${objectiveText(rival, objective)} for ${nameOf(rival)}`
@@ -199,12 +232,12 @@ function borderlineClause({ limits }: DecisionEntry): string {
 }
 
 /** A ratio of two lifetimes that both end at a cap says nothing about the protocols. */
-function cappedClause(pair: readonly DecisionEntry[], { metric, read }: StudyObjective): string {
+function cappedClause(pair: readonly DecisionEntry[], objective: StudyObjective): string {
+  const { metric, read } = objective;
   if (metric !== LIFETIME && !isNeverProjected(metric)) return "";
   const runs = pair.flatMap(({ quoted }) => completedRuns(quoted));
-  if (runs.every(endsAtShelfLife)) return ", since they reach the battery's shelf life (compare their energy)";
   const isCapped = read !== undefined && runs.some((run) => read(run) !== metricValue(run, metric));
-  return isCapped ? `, counting up to ${LIFE_HORIZON_YEARS} years` : "";
+  return shelfLifeClause(pair, objective) || (isCapped ? `, counting up to ${LIFE_HORIZON_YEARS} years` : "");
 }
 
 /** What would settle undecided groups that have a contender. */
@@ -229,6 +262,8 @@ function remedyClause(groups: readonly GroupDecision[], nameOf: EntryNamer): str
   const uneven = groups.find(({ entries, contender }) => mayLeadByMargin(entries[0], contender!));
   if (uneven !== undefined)
     return `${nameOf(uneven.entries[0])} has no setting safely within the limits, unlike its rival, so add safer values or more seeds`;
+  if (groups.every(({ leads, contender }) => leads.get(contender!)!.losses === "unknown"))
+    return "too few messages were sent to compare losses, so write a longer duration";
   const isNarrow = groups.every((group) => {
     const { outcome, interval } = group.leads.get(group.contender!)!;
     return outcome === "open" && interval.high < 0;
@@ -293,7 +328,7 @@ function overviewClause(groups: readonly GroupDecision[], nameOf: EntryNamer, na
     const [name, ...others] = new Set(pairs.map((pair) => pair.name));
     const rival = others.length === 0 ? name : "its strongest rival";
     const ratios =
-      pairs.length === 0 || claim !== quoted[0]
+      pairs.length === 0 || isByLosses(objective) || claim !== quoted[0]
         ? ""
         : ` (${rangeText(pairs.map(({ ratio }) => ratio))} times the ${noun} of ${rival})`;
     const capped =

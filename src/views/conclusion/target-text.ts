@@ -12,9 +12,10 @@ import {
 import type { Study } from "../../study/study.ts";
 
 /** The conditions under which a row fails the target, without a final full stop. */
-export function targetText({ verdict, arms }: Study): string {
+export function targetText(study: Study): string {
+  const { verdict, arms } = study;
   const { mayMiss } = verdict ?? {};
-  const question = poseQuestion({ arms, ...(verdict && { verdict }) });
+  const question = poseQuestion(study);
   const pdr = !question.checksPdr
     ? "it reports no messages"
     : `its PDR is below ${wholePercent(MIN_RELATIVE_PDR)} of the best`;

@@ -3,6 +3,7 @@
 import { type NamedProtocol, namedProtocols } from "../../../reports/protocol-names.ts";
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
 import {
+  endsAtShelfLife,
   type GroupDecision,
   LIFE_HORIZON_YEARS,
   lifetimeInterval,
@@ -88,9 +89,4 @@ export function summariserOf(study: Study, metric: PrimaryMetric): Summariser {
       isAtShelfLife: 2 * runs.filter(endsAtShelfLife).length > runs.length,
     };
   };
-}
-
-/** All batteries reach their shelf life together, so the first death was there if it equals the median. */
-export function endsAtShelfLife({ lifeDays }: Measures): boolean {
-  return lifeDays?.atShelfLife === true && lifeDays.firstDead === lifeDays.median;
 }

@@ -4,8 +4,8 @@ import { type CsvTable, csvTable } from "../../../reports/csv.ts";
 import { count, formatCountWithNoun } from "../../../reports/number-format.ts";
 import { dataLink } from "../../../reports/page/data-figure.ts";
 import { type Html, html, keepUnitsTogether, renderBulletList } from "../../../reports/page/html.ts";
+import { toCommonUnit } from "../../scenario/sweep/numeric-steps.ts";
 import { type Decision, type GroupFinding, STUDY_ALPHA } from "../../study/conclusion/index.ts";
-import { toCommonUnit } from "../../study/numeric-steps.ts";
 import type {
   RangeEffect,
   RangeResult,

@@ -9,6 +9,7 @@ import { faultLabels, keyWords, valueLabels } from "./value-labels.ts";
 const NAME_OVERRIDES: ReadonlyMap<string, string> = new Map([
   ["nodes.count", "number of nodes"],
   ["nodes.gateways", "number of gateways"],
+  ["traffic.every", "message interval"],
   ["sensor.every", "sampling interval"],
   ["radio.leaves.pollInterval", "polling interval"],
   ["radio.listening.pollInterval", "polling interval"],

@@ -1,6 +1,6 @@
 /** Labels of swept values, without YAML: "grid", "lpl 125 ms", "(20 Hz; 80 Hz)". */
 import { printable } from "../../../reports/terminal-text.ts";
-import { splitUnit } from "../../study/numeric-steps.ts";
+import { splitUnit } from "../../scenario/sweep/numeric-steps.ts";
 import type { SweptValue } from "../../study/study.ts";
 import { parseSweptValue } from "../../study/swept-values.ts";
 

@@ -98,7 +98,7 @@ describe("one protocol over numbers of gateways", () => {
     ["met met met met", () => 1, [1, 8]],
     ["missed missed met met", (n) => 12 / n, [4, 2, 6]],
     ["met met missed missed", (n) => 2 * n, [2, 4, 8]],
-    ["met missed met missed", (n) => (n === 1 || n === 4 ? 1 : 7), [1, 4, 2, 7]],
+    ["met missed met missed", (n) => (n === 1 || n === 4 ? 1 : 7), [1, 4, 2, 7, 8, 7]],
     ["borderline met met met", (n, seed) => (n === 1 ? 4 + seed : 1), [2, 1]],
     ["missed missed missed missed", (n) => 48 / n, [8, 6]],
   ])("quotes the bounds and the nearest miss: %s", (statuses, errorAt, numbers) => {

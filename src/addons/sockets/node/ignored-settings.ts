@@ -20,7 +20,7 @@ const SIMULATED = [
     "expect",
     "verdict",
   ],
-  ...["check", "sweep", "repeat", "tune", "nodes.currents", "nodes.draws", "nodes.awake", "nodes.segmentSize"],
+  ...["check", "sweep", "find", "repeat", "tune", "nodes.currents", "nodes.draws", "nodes.awake", "nodes.segmentSize"],
 ];
 /** A stepped clock applies them; the machine's clock does not. */
 const STEPPED = ["epoch", "nodes.clockDrift", "nodes.accelerator", "topology.link"];

@@ -66,6 +66,7 @@ export async function estimateSearchTime(
       parts.push(timesAt((nodes, us) => meanOf(known.map(({ cost }) => cost(nodes, us)))));
     }
   return toExpectedTime(
+    plan,
     parts,
     timed.some(({ isCutShort }) => isCutShort),
   );

@@ -99,7 +99,7 @@ function writtenSettings(plan: StudyPlan, { cell, timing, chosen }: TunedSite, d
   );
   const { scenario, text } = plan.open({ ...cell, ...timing, ...Object.fromEntries(own) });
   const { settings, readable } = scenario;
-  const { tune, sweep, repeat, ...written } = withFilesFrom(directory, plan, scenario) as MutableSettings;
+  const { tune, sweep, find, repeat, ...written } = withFilesFrom(directory, plan, scenario) as MutableSettings;
   // A filter without a ladder keeps the value with which it was searched.
   for (const path of placeholdersIn(scenario))
     applyOverride(

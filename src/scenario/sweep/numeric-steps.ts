@@ -1,6 +1,6 @@
 /** Converts the values of a swept parameter to plain numbers in one unit. */
-import { UNITS } from "../scenario/units.ts";
-import type { SweptAxis, SweptValue } from "./study.ts";
+import { UNITS } from "../units.ts";
+import type { SweptAxis, SweptValue } from "./axis.ts";
 
 type Factors = { readonly [unit: string]: string };
 

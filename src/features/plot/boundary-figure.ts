@@ -1,0 +1,101 @@
+/** The figure of an answer along one number: the metrics that decide against that setting, with their limits and the boundaries. */
+
+import { columnTitle } from "../../../reports/answer/cell-text.ts";
+import type { Figure, FigureMark } from "../../../reports/figure/vega-specs.ts";
+import { numericSteps } from "../../scenario/sweep/numeric-steps.ts";
+import {
+  type Decision,
+  type FactorPoint,
+  type FactorSeries,
+  findFactorSeries,
+  findSafeEnds,
+  hasBoundary,
+  hasRivals,
+  leadersKey,
+  writtenLimits,
+} from "../../study/conclusion/index.ts";
+import type { Estimate } from "../../study/estimate.ts";
+import { hasFind } from "../../study/study.ts";
+import { ArmNames } from "../../views/protocols/arm-names.ts";
+import { limitColumn, type ScaledColumn, studyColumn } from "../../views/protocols/metric-column.ts";
+import { SettingNames } from "../../views/study/setting-names.ts";
+import { scaleEstimate } from "./answer-marks.ts";
+import { lineColours } from "./plot.ts";
+import { INELIGIBLE, markField, marksKey } from "./point-marks.ts";
+
+interface Panel {
+  readonly column: ScaledColumn;
+  read(point: FactorPoint): { readonly estimate: Estimate | undefined; readonly limit?: { readonly value: number } };
+}
+
+/** Returns `undefined` unless the study has `find`, or a boundary along a numeric factor. */
+export function boundaryFigure(decision: Decision): Figure | undefined {
+  const { study } = decision;
+  const all = findFactorSeries(decision).filter(({ isNumeric }) => isNumeric);
+  if (all.length === 0 || !(hasFind(study) || all.some(hasBoundary))) return undefined;
+  const [{ path }] = all;
+  const [names, panels] = [new ArmNames(study), listPanels(decision, all)];
+  const hasOthers = all.some(({ others }) => Object.keys(others).length > 0);
+  const marks = all.flatMap((series) => {
+    const { protocol, others, points } = series;
+    const parts = [
+      (hasRivals(decision) || !hasOthers) && names.label({ protocol, settings: {} }),
+      names.factors(others),
+    ];
+    const ends = new Set([...findSafeEnds(series), ...(hasRivals(decision) ? findWinningEnds(series) : [])]);
+    const toMark = ({ column, read }: Panel, point: FactorPoint): FigureMark & { readonly protocol: string } => {
+      const { estimate, limit } = read(point);
+      return {
+        ...{ protocol, panel: columnTitle(column), line: parts.filter(Boolean).join(", "), x: point.place },
+        ...scaleEstimate(estimate, column.perBase),
+        ...markField(point.status === "missed" ? INELIGIBLE : "", point.entry.arm.hasFailed),
+        ...(limit && { limit: limit.value * column.perBase }),
+        ...(ends.has(point) && { isBoundary: true }),
+      };
+    };
+    return panels
+      .flatMap((panel) => points.map((point) => toMark(panel, point)))
+      .filter(({ mean }) => Number.isFinite(mean));
+  });
+  if (marks.length === 0) return undefined;
+  const titles = [...new Set(marks.map(({ panel }) => panel))];
+  const { unit, values } = numericSteps(study.axes.find(({ paths }) => paths.includes(path))!, path)!;
+  const notes = [
+    marks.some(({ limit }) => limit !== undefined) && "A horizontal line is a limit.",
+    marks.some(({ isBoundary }) => isBoundary) && "A vertical line is a boundary.",
+    marks.some(({ low }) => low !== undefined) && "Bands are 95 % intervals.",
+    marksKey(marks, true),
+  ];
+  return {
+    x: { title: columnTitle({ title: new SettingNames(study).title(path), unit }), values },
+    ...(titles.length === 1 ? { yTitle: titles[0] } : { yTitle: "", hasOwnY: true }),
+    panels: titles,
+    lines: [...new Set(marks.map(({ line }) => line))],
+    colours: hasOthers ? undefined : lineColours(study, marks),
+    marks,
+    note: notes.filter(Boolean).join(" "),
+  };
+}
+
+/** The objective where it decides, and each limited metric. */
+function listPanels(decision: Decision, all: readonly FactorSeries[]): readonly Panel[] {
+  const { objective, limits } = decision.rule.question;
+  const limited = limits.flatMap((limit, at): Panel[] =>
+    limit.isMatched ? [] : [{ column: limitColumn(limit), read: ({ entry }) => writtenLimits(entry)[at] }],
+  );
+  if ((limited.length > 0 && !hasRivals(decision)) || limited.some(({ column }) => column.metric === objective.metric))
+    return limited;
+  const means = all.flatMap(({ points }) => points.flatMap(({ entry }) => entry.value?.mean ?? []));
+  const column = studyColumn(decision.study, objective.metric, means);
+  return [{ column, read: ({ entry }) => ({ estimate: entry.value }) }, ...limited];
+}
+
+/** The values at which a protocol wins, while it does not at a neighbour. */
+function findWinningEnds({ protocol, points }: FactorSeries): readonly FactorPoint[] {
+  return points.filter(
+    (point, at) =>
+      point.leaders.length === 1 &&
+      point.leaders[0] === protocol &&
+      [points[at - 1], points[at + 1]].some((other) => other && leadersKey(other) !== leadersKey(point)),
+  );
+}

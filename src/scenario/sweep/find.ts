@@ -1,0 +1,144 @@
+/** The `find` section: one numeric setting, whose range becomes a factor that gains values as it is bisected. */
+
+import { pow } from "../../../models/base/maths.ts";
+import { isWithin } from "../network-overrides.ts";
+import { isSettings } from "../shape.ts";
+import { UNITS } from "../units.ts";
+import { describeValue } from "../value-error.ts";
+import type { Parameters, SweptAxis, SweptValue } from "./axis.ts";
+import { firstCells } from "./cells.ts";
+import { FIND_EXPECTED } from "./describe-sweep.ts";
+import type { Exclusion } from "./exclusion.ts";
+import { splitUnit, toCommonUnit } from "./numeric-steps.ts";
+import { checkSweptPath, type LocateSetting, type ProblemCollector, type SweptSetting } from "./swept-settings.ts";
+
+/** The most values for each combination of the other factors. Our choice, as are the next four. */
+export const FIND_VALUES_MAX = 20;
+/** The seeds of a scenario without `repeat`. */
+export const FIND_SEEDS = 5;
+/** The most combinations of the other factors. Each gets its own sentence. */
+export const FIND_SERIES_MAX = 32;
+/** The range is halved this often before any run. */
+const FIRST_HALVINGS = 2;
+/** Fractions of these units read badly, so they serve only from this amount on: "150 s", but "4 min". */
+const [CLOCK_UNITS, CLOCK_AMOUNT_MIN] = [["min", "h", "d"], 3] as const;
+
+/**
+ * Reads the section as a setting with its two ends.
+ * @param swept the paths that are swept
+ */
+export function readFind(
+  find: unknown,
+  swept: readonly string[],
+  locate: LocateSetting,
+  report: ProblemCollector,
+): SweptSetting | undefined {
+  if (find === undefined) return undefined;
+  const entries = isSettings(find) ? Object.entries(find) : [];
+  if (entries.length !== 1) {
+    const several = entries.length > 1 && { found: `${entries.length} settings`, hint: "list the others under sweep" };
+    report.add(locate(["find"], "value"), "find", { found: describeValue(find), expected: FIND_EXPECTED, ...several });
+    return undefined;
+  }
+  const [[path, ends]] = entries;
+  const location = locate(["find", path], "value");
+  const [low, high] = (Array.isArray(ends) && ends.length === 2 && toCommonUnit(ends)?.values) || [];
+  const isRange = low !== undefined && high !== undefined && low !== high;
+  const error =
+    checkSweptPath(path) ??
+    (swept.some((one) => isWithin(one, path))
+      ? { found: "a swept setting", expected: "one that is not swept", hint: "remove it from the sweep, or from find" }
+      : undefined);
+  if (isRange && error === undefined) return { path, values: ascending(ends as SweptValue[]), location };
+  const hint = isSettings(ends) ? "join names with dots, as in traffic.every" : "list other values under sweep";
+  const expected = "two different numbers or quantities of one kind, such as [1 s, 10 min]";
+  report.add(location, `find.${path}`, error ?? { found: describeValue(ends), expected, hint });
+  return undefined;
+}
+
+/** The numeric ones among some values, in ascending order. */
+export function ascending(written: readonly SweptValue[]): readonly SweptValue[] {
+  const { values = [] } = toCommonUnit(written) ?? {};
+  const numeric = values.flatMap((value, i) => (value === undefined ? [] : { value, written: written[i] }));
+  return numeric.sort((a, b) => a.value - b.value).map((one) => one.written);
+}
+
+/**
+ * Returns the roundest value in the middle half between two, on a logarithmic scale if both are positive. An answer can thus quote a value
+ * that was simulated.
+ * @param isAllowed refuses a fraction of a count, for example
+ */
+export function roundMiddle(
+  low: SweptValue,
+  high: SweptValue,
+  isAllowed: (value: SweptValue) => boolean,
+): SweptValue | undefined {
+  const written = [low, high].flatMap((one) => splitUnit(one)!.unit || []);
+  const units = written.some((unit) => unit in UNITS.time.factors) ? UNITS.time.printed : written.toReversed();
+  const scales = (units.length === 0 ? [""] : units).map((unit) => {
+    const [, a, b] = toCommonUnit([`1 ${unit}`, low, high])!.values as readonly number[];
+    const isLogarithmic = a > 0 && !unit.startsWith("dB");
+    return { unit, at: (share: number) => (isLogarithmic ? a * pow(b / a, share) : a + (b - a) * share) };
+  });
+  const { unit, at } =
+    scales.find(
+      (one) => Math.abs(one.at(0.5)) >= (CLOCK_UNITS.some((name) => name === one.unit) ? CLOCK_AMOUNT_MIN : 1),
+    ) ?? scales.at(-1)!;
+  // Radios set their levels in whole decibels.
+  const rounded = unit === "dBm" ? [] : [1, 2, 3, 4, 5, 6].map((digits) => Number(at(0.5).toPrecision(digits)));
+  const whole = [Math.round(at(0.5)) + 0].filter((one) => one > at(0.01) && one < at(0.99));
+  return [...rounded.filter((one) => one >= at(0.25) && one <= at(0.75)), ...whole]
+    .map((value) => (unit === "" ? value : `${value} ${unit}`))
+    .find(isAllowed);
+}
+
+/** The two ends of a range, and a few values between them. */
+export function firstValues(ends: readonly SweptValue[], isAllowed: (value: SweptValue) => boolean): SweptValue[] {
+  let values = [...ends];
+  for (let round = 0; round < FIRST_HALVINGS; round++)
+    values = values.flatMap((value, at, all) =>
+      at === 0 ? [value] : [roundMiddle(all[at - 1], value, isAllowed) ?? [], value].flat(),
+    );
+  return values;
+}
+
+interface Grid {
+  readonly axes: readonly SweptAxis[];
+  readonly except: readonly Exclusion[];
+}
+
+/** The combinations of the factors other than the bisected one. */
+export function listOtherFactors({ axes, except }: Grid): readonly Parameters[] {
+  const others = [...axes.keys()].filter((at) => !axes[at].isChoice && !axes[at].isBisected);
+  return Array.from(firstCells(axes, except, [others]), ({ parameters }) =>
+    Object.fromEntries(others.flatMap((at) => axes[at].paths.map((path) => [path, parameters[path]]))),
+  );
+}
+
+/**
+ * Adds values to the bisected axis. Each runs only at the other factors that need it.
+ * @param added each has a value of that axis, and those of the other factors
+ */
+export function withAddedValues<G extends Grid>(grid: G, added: readonly Parameters[]): G {
+  const axis = grid.axes.find(({ isBisected }) => isBisected);
+  if (axis === undefined || added.length === 0) return grid;
+  const [path] = axis.paths;
+  const valuesOf = (some: readonly Parameters[]) => {
+    const all = ascending([...axis.steps.flat(), ...some.map((one) => one[path])]);
+    const { values } = toCommonUnit(all)!;
+    return all.filter((_, at) => values[at] !== values[at - 1]);
+  };
+  const combinations = listOtherFactors(grid).map((factors) => Object.entries(factors));
+  const unneeded = combinations.map((factors): Exclusion => {
+    const own = added.filter((one) => factors.every(([key, value]) => !(key in one) || one[key] === value));
+    return [
+      ...factors.map(([key, value]) => ({ left: { path: key }, relation: "=" as const, right: { value } })),
+      ...valuesOf(own).map((value) => ({ left: { path }, relation: "!=" as const, right: { value } })),
+    ];
+  });
+  return {
+    ...grid,
+    axes: grid.axes.map((one) => (one === axis ? { ...axis, steps: valuesOf(added).map((value) => [value]) } : one)),
+    except: [...grid.except, ...(combinations.length > 1 ? unneeded : [])],
+  };
+}

@@ -1,0 +1,110 @@
+// The bisection of `find`, on made-up results whose boundaries are known.
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { chooseAnswerFigure } from "../../../src/features/plot/answer-figure.ts";
+import { FIND_VALUES_MAX, firstValues, roundMiddle } from "../../../src/scenario/sweep/find.ts";
+import { concludeStudy, nextValues, toConclusion } from "../../../src/study/conclusion/index.ts";
+import { axisOf } from "../../support/studies.ts";
+import { studyOf } from "./made-study.ts";
+
+const PATH = "channel.pathLoss.exponent";
+
+/** @param protocols for each, its measures at a value, a seed and a set of seeds */
+function bisect(protocols, { require = ["nrmse <= 5"], isAllowed = () => true, rounds = Infinity } = {}) {
+  const values = firstValues([1, 1000], isAllowed);
+  for (let round = 0; ; round++) {
+    values.sort((a, b) => a - b);
+    const [grid, fresh] = [false, true].map((isFresh) =>
+      studyOf(
+        values.flatMap((x) =>
+          Object.entries(protocols).map(([protocol, measure]) => ({
+            ...{ protocol, circumstances: { [PATH]: x }, energyJ: 1 },
+            world: (seed) => measure(x, seed, isFresh),
+          })),
+        ),
+        3,
+      ),
+    );
+    const decision = concludeStudy({
+      ...grid,
+      axes: [{ ...axisOf(PATH, values, false), isBisected: true }],
+      verdict: { by: "energy", require },
+      added: { choosingSeeds: 3, refined: [], seeds: fresh.seeds, confirmed: fresh.arms },
+    });
+    const next = nextValues(decision, (one) => isAllowed(one[PATH]));
+    if (next.length === 0 || round === rounds) return { ...toConclusion(decision).series[0], values, decision };
+    values.push(...next.map((one) => one[PATH]));
+  }
+}
+
+const statuses = ({ limits }) => limits.map(({ status }) => status);
+
+describe("a boundary of the limits", () => {
+  const isFound = (boundary, isRising, options) => {
+    const { limits } = bisect({ mqtt: (x) => ({ nrmse: x > boundary === isRising ? 9 : 1 }) }, options);
+    const [{ to, status }, { from }] = limits;
+    return (status === "met") === isRising && to <= boundary && boundary < from && to >= 0.95 * from;
+  };
+
+  it("is bracketed within 5 %", () => {
+    fc.assert(
+      fc.property(fc.double({ min: 1, max: 999, noNaN: true }), fc.boolean(), (x, isRising) => isFound(x, isRising)),
+      { numRuns: 30 },
+    );
+  });
+
+  it("is not bracketed so by a bisection that stops early", () => {
+    expect(isFound(77, true, { rounds: 1 })).toBe(false);
+  });
+
+  it("is found at both ends of a window, and drawn there", () => {
+    const found = bisect({ mqtt: (x) => ({ nrmse: x >= 7 && x <= 42 ? 1 : 9 }) }, { isAllowed: Number.isInteger });
+    expect(statuses(found)).toEqual(["missed", "met", "missed"]);
+    expect(found.limits[1]).toMatchObject({ from: 7, to: 42 });
+    const marks = chooseAnswerFigure(found.decision).marks.filter(({ isBoundary }) => isBoundary);
+    expect(marks).toMatchObject([7, 42].map((x) => ({ x, limit: 5 })));
+  });
+
+  it.each([true, false])("moves to the safe side if one set of seeds is worse (the fresh one: %s)", (isWorse) => {
+    const { limits } = bisect({ mqtt: (x, _, isFresh) => ({ nrmse: x > (isFresh === isWorse ? 50 : 100) ? 9 : 1 }) });
+    expect(limits[0]).toMatchObject({ status: "met", to: 50 });
+  });
+});
+
+describe("the bisection stops", () => {
+  it("at once without a boundary", () => {
+    expect(bisect({ mqtt: () => ({ nrmse: 1 }) }).values).toHaveLength(5);
+  });
+
+  it("where the seeds cannot tell two values apart", () => {
+    const found = bisect({ mqtt: (x, seed) => ({ nrmse: (x > 50 ? 4.1 : 3.9) + seed }) });
+    expect(statuses(found)).toEqual(["borderline", "missed"]);
+    expect(found.values).toHaveLength(5);
+  });
+
+  it("after its most values", () => {
+    const { values } = bisect({ mqtt: (x) => ({ nrmse: (x > 2 && x < 11) || (x > 70 && x < 555) ? 1 : 9 }) });
+    expect(values).toHaveLength(FIND_VALUES_MAX);
+  });
+});
+
+it("gives a break-even as the range of a tie, between two winners", () => {
+  const { leaders } = bisect({ mqtt: (x) => ({ energyJ: x }), coap: () => ({ energyJ: 153 }) }, { require: [] });
+  expect(leaders.map(({ protocols }) => protocols)).toEqual([["mqtt"], ["coap", "mqtt"], ["coap"]]);
+  for (const share of [(1.05 * leaders[0].to) / 153, (1.05 * 153) / leaders[2].from]) {
+    expect(share).toBeGreaterThan(0.95);
+    expect(share).toBeLessThan(1);
+  }
+});
+
+it.each([
+  ["1 s", "10 min", "20 s"],
+  ["2 s", "2.4 s", "2.2 s"],
+  ["100 s", "15 min", "5 min"],
+  ["500 m", "8 km", "2 km"],
+  ["0 %", "40 %", "20 %"],
+  ["-8 dBm", "8 dBm", "0 dBm"],
+  ["3 dBm", "4 dBm", undefined],
+])("the round middle of %s and %s is %s", (low, high, middle) => {
+  expect(roundMiddle(low, high, () => true)).toBe(middle);
+});

@@ -3,6 +3,8 @@ import { parseDocument } from "yaml";
 import { toCommonUnit } from "../scenario/sweep/numeric-steps.ts";
 import type { Arm, Parameters, SweptAxis, SweptValue } from "./study.ts";
 
+export { splitUnit, toCommonUnit } from "../scenario/sweep/numeric-steps.ts";
+
 /** The distinct values of each swept path, in the order of the sweep. */
 export function valuesByPath(
   axes: readonly SweptAxis[],

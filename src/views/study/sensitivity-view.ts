@@ -4,7 +4,6 @@ import { type CsvTable, csvTable } from "../../../reports/csv.ts";
 import { count, formatCountWithNoun } from "../../../reports/number-format.ts";
 import { dataLink } from "../../../reports/page/data-figure.ts";
 import { type Html, html, keepUnitsTogether, renderBulletList } from "../../../reports/page/html.ts";
-import { toCommonUnit } from "../../scenario/sweep/numeric-steps.ts";
 import { type Decision, type GroupFinding, STUDY_ALPHA } from "../../study/conclusion/index.ts";
 import type {
   RangeEffect,
@@ -15,7 +14,7 @@ import type {
 } from "../../study/sensitivity-analysis.ts";
 import { analyseSensitivity, changesResult } from "../../study/sensitivity-analysis.ts";
 import type { FlipRange, SweptValue } from "../../study/study.ts";
-import { sweptCell } from "../../study/swept-values.ts";
+import { sweptCell, toCommonUnit } from "../../study/swept-values.ts";
 import { findingTerms, percentOf, ratioLabel } from "../conclusion/ratio-text.ts";
 import { findingSentence } from "../conclusion/result-text.ts";
 import { type ArmNamer, armNames } from "../protocols/arm-names.ts";

@@ -1,8 +1,7 @@
 /** Labels of swept values, without YAML: "grid", "lpl 125 ms", "(20 Hz; 80 Hz)". */
 import { printable } from "../../../reports/terminal-text.ts";
-import { splitUnit } from "../../scenario/sweep/numeric-steps.ts";
 import type { SweptValue } from "../../study/study.ts";
-import { parseSweptValue } from "../../study/swept-values.ts";
+import { parseSweptValue, splitUnit } from "../../study/swept-values.ts";
 
 /** How much a label shows of a list or mapping: what differs between the values, also their kinds, or everything. */
 type Detail = "differences" | "kinds" | "all";

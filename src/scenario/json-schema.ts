@@ -43,6 +43,9 @@ export function scenarioJsonSchema(
   const properties = {
     ...propertySchemas(settings),
     ...(settings.nodes && { nodes: withSharedSources(settingSchema(settings.nodes)) }),
+    ...(settings.plannedChannel && {
+      plannedChannel: { description: settings.plannedChannel.doc, $ref: "#/properties/channel" },
+    }),
     // A numeric seed is taken as written.
     seed: { ...settingSchema(settings.seed!), type: ["string", "number"] },
     ...(settings.expect && { expect: withShortForms(settingSchema(settings.expect)) }),

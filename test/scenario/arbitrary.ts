@@ -103,7 +103,13 @@ function pair(of: Quantity | Numeric, strict: boolean): fc.Arbitrary<unknown> {
 
 /** Valid scenarios, with either a topology or a placement. */
 export function scenarios(): fc.Arbitrary<Scenario> {
-  const { topology: _topology, radio: _radio, channel: _channel, ...settings } = scenarioDescription.settings;
+  const {
+    topology: _topology,
+    radio: _radio,
+    channel: _channel,
+    plannedChannel: _planned,
+    ...settings
+  } = scenarioDescription.settings;
   const protocols = fc.dictionary(fc.stringMatching(/^[a-z][a-z0-9-]{0,9}$/), written(scenarioDescription.protocol), {
     minKeys: 1,
     maxKeys: 3,
@@ -130,7 +136,11 @@ function onGraph(): fc.Arbitrary<Place> {
 
 function inField(): fc.Arbitrary<Place> {
   const { nodes, channel } = scenarioDescription.settings;
-  const channels = fc.oneof(fc.constant({}), fc.constant({ channel: null }), wrapped("channel", written(channel)));
+  const channels = fc.oneof(
+    fc.constant({}),
+    fc.constant({ channel: null }),
+    ...["channel", "plannedChannel"].map((key) => wrapped(key, written(channel))),
+  );
   return fc.tuple(written(nodes.members.placement), radioOf("ieee802154"), channels).map(([placement, ...parts]) => ({
     placement,
     settings: Object.assign({}, ...parts),

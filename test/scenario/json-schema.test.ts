@@ -65,6 +65,8 @@ function keywordAccepts(keyword: string, bound: unknown, value: unknown, rule: J
       return !isObject || (bound as string[]).every((key) => Object.hasOwn(settings, key));
     case "minProperties":
       return !isObject || Object.keys(settings).length >= limit;
+    case "maxProperties":
+      return !isObject || Object.keys(settings).length <= limit;
     case "pattern":
       return typeof value !== "string" || new RegExp(String(bound), "u").test(value);
     case "minLength":

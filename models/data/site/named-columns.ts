@@ -28,6 +28,7 @@ export interface NamedTable<Column extends string> {
   readonly headings: readonly string[];
   /** Number of header columns, recognised or not. */
   readonly width: number;
+  readonly separator: Separator;
   /** Whether other records precede the header. */
   readonly hasPreamble: boolean;
   readonly rows: readonly NamedRow<Column>[];
@@ -90,6 +91,7 @@ export function readNamedTable<Column extends string>(
   return {
     headings: header.headings,
     width: header.headings.length,
+    separator: header.separator,
     hasPreamble: header.hasPreamble,
     columns: new Map(
       header.columns.flatMap((column, i) => (column === undefined ? [] : [[column, header.headings[i]!]])),

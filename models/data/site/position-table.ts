@@ -69,6 +69,7 @@ export const POSITION_ALIASES: ColumnAliases<Column> = {
   y: withUnits(...axisHeadings("y")),
 };
 const ROLE_HEADINGS = ["role", "noderole", "devicerole"];
+const LIKE_FLOOR = /^(level|lvl|deck)$|floor|storey/iu;
 /** Spreadsheets add such a row below a table. */
 const SUMMARY_ROW = /^((grand )?totals?|sum|summe|gesamt|average):?$/iu;
 /** Our choice: above the highest building, so that a room's number is noticed. */
@@ -122,6 +123,7 @@ function fromTable(text: string, path: string, notes: string[]): readonly NamedP
       hint: "name them in the first line",
     });
   }
+  if (table.separator === " ") checkRowWidths(table, path);
   const [xColumn, yColumn] = isGeographic ? (["longitude", "latitude"] as const) : (["x", "y"] as const);
   const unitOf = (column: Column) => UNIT_IN_HEADING.exec(columns.get(column)?.trim() ?? "")?.[1]?.toLowerCase();
   const factorOf = (column: Column) => LENGTH_UNITS[unitOf(column) ?? "m"] ?? 1;
@@ -164,7 +166,7 @@ function fromTable(text: string, path: string, notes: string[]): readonly NamedP
     notes.push(
       `No column has names, so the rows are node-1 to node-${numbered}.${spare.length > 0 ? ` If ${shortList(spare.map(quoted))} names them, call that column name.` : ""}`,
     );
-  const [level] = columns.has("floor") ? [] : spareHeadings(table, [/^(level|lvl|deck)$|floor|storey/u]);
+  const [level] = columns.has("floor") ? [] : spareHeadings(table, [LIKE_FLOOR]);
   if (level !== undefined) notes.push(`${quoted(level)} is not used. If it gives the floors, call that column floor.`);
   const unit = unitOf("x") ?? unitOf("y") ?? /[°m]$/u.exec(table.rows[0]?.cells.x ?? "")?.[0];
   if (isGeographic || (unit === undefined ? !looksLikeDegrees(positions) : unit in LENGTH_UNITS)) return positions;
@@ -173,6 +175,21 @@ function fromTable(text: string, path: string, notes: string[]): readonly NamedP
       'x and y are read as longitude and latitude: as metres, all nodes would lie within 1 m. For metres, write the heading "x (m)".',
     );
   return positions.map((position) => ({ ...position, isGeographic: true }));
+}
+
+/**
+ * Where spaces separate the columns, one in a name or heading would shift the numbers. Some rows may lack their last cells, such as a role.
+ * @throws SettingError if the rows do not match the headings
+ */
+function checkRowWidths({ rows, width }: NamedTable<Column>, path: string): void {
+  const odd = rows.some((row) => row.width >= width) ? rows.find((row) => row.width > width) : rows[0];
+  if (odd === undefined) return;
+  throw new SettingError({
+    path: "path",
+    found: `${odd.width} values under ${width} headings (${path}, line ${odd.line})`,
+    expected: "one value per heading",
+    hint: "put names and headings that contain spaces in double quotes, or use commas",
+  });
 }
 
 /** @throws SettingError unless the cell is empty or a whole number */
@@ -216,6 +233,7 @@ const NAME_KEYS = ["name", "id", "node", "node_id", "title", "short_name", "shor
 
 function fromGeoJson(text: string, path: string, notes: string[]): readonly NamedPosition[] {
   const features = parseFeatures(text, path);
+  let level: string | undefined;
   const points = features.flatMap((feature, i) => {
     const where = `feature ${i + 1}`;
     const { geometry, properties, id } = feature as { readonly [key: string]: Record<string, unknown> | undefined };
@@ -229,9 +247,12 @@ function fromGeoJson(text: string, path: string, notes: string[]): readonly Name
     }
     const heightM = typeof z === "number" ? z : undefined;
     const role = typeof properties?.role === "string" ? properties.role : undefined;
+    if (properties?.floor === undefined) level ??= Object.keys(properties ?? {}).find((key) => LIKE_FLOOR.test(key));
     const floor = readFloor(String(properties?.floor ?? ""), `${path}, ${where}`);
     return [{ name: String(name), where, x, y, isGeographic: true, heightM, ...(role && { role }), ...floor }];
   });
+  if (level !== undefined)
+    notes.push(`${quoted(level)} is not used. If it gives the floors, call that property floor.`);
   const others = features.length - points.length;
   if (others > 0) notes.push(`Features that are not points are left out (${others}).`);
   return points;

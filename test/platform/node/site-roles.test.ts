@@ -81,10 +81,27 @@ describe("a table of positions", () => {
     ["x,y,z\n0,0,1\n20,5,1\n", ["node-1", "node-2"]],
     ["nodeId,posX,posY,posZ\n7,0,0,1\n8,20,5,1\n", ["7", "8"]],
     ["name x y\na 0 0\nb  20\t5\n", ["a", "b"]],
+    ['name x y role\na 0 0 gateway\n"room 1" 20 5\n', ["a", "room 1"]],
     ["x_coord y_coord\n0 0\n20 5\n", ["node-1", "node-2"]],
   ])("is read from %j", (text, names) => {
     expect(hasPositions(text)).toBe(true);
     expect(parsePositions(text, "a.csv")).toMatchObject([{ name: names[0] }, { name: names[1], x: 20, y: 5 }]);
+  });
+
+  it.each([
+    ["name x y floor\na 0 0 0\nroom 1 20 5 1\n", /5 values.*line 3/],
+    ["name x (m) y (m) floor\na 0 0 0\n", /6 headings/],
+    ["node id x y floor\n1 0 0 0\n2 20 5 1\n", /4 values.*line 2/],
+  ])("is refused where a space would shift its columns: %j", (text, message) => {
+    expect(() => parsePositions(text, "a.txt")).toThrow(message);
+  });
+
+  it.each(["Floor", "level"])("in GeoJSON gets a note on the unused property %s", (key) => {
+    const geometry = { type: "Point", coordinates: [11, 48] };
+    const text = JSON.stringify({ type: "Feature", geometry, properties: { name: "a", [key]: 2 } });
+    const notes = [];
+    parsePositions(text, "a.geojson", notes);
+    expect(notes).toEqual([expect.stringContaining(key)]);
   });
 
   it("is not mistaken for the axes of a sensor", () => {

@@ -22,7 +22,7 @@ export function parseMeshFile(text: string, fileName: string): ParsedMesh | unde
   const isGeoJson = /^\uFEFF?\s*\{[^{}]*"type"\s*:\s*"Feature/u.test(text);
   const parts = { positions: isGeoJson || hasPositions(text), links: !isGeoJson && isNeighbourTable(text) };
   if (!parts.positions && !parts.links) return parseLinkList(text);
-  if (!isGeoJson && !parts.links && isUnnamedLog(text, fileName)) return undefined;
+  if (!isGeoJson && !parts.links && isLogOfAxes(text, fileName)) return undefined;
   const mesh = parseMeshTable(text, fileName, parts);
   const nodes = [...new Map(mesh.nodes.map((node) => [node.name, node])).values()];
   const hasRepeats = nodes.length < mesh.nodes.length && !parts.links;
@@ -34,11 +34,12 @@ export function parseMeshFile(text: string, fileName: string): ParsedMesh | unde
   return { ...mesh, kind: isGeoJson ? "GeoJSON" : parts.links ? "a neighbour table" : "a list of positions", nodes };
 }
 
-/** With times and without any name, x and y are a sensor's axes. */
-function isUnnamedLog(text: string, fileName: string): boolean {
+/** With times, x and y are a sensor's axes if no row has a name, or if a space splits each time in two. */
+function isLogOfAxes(text: string, fileName: string): boolean {
   const aliases = { ...POSITION_ALIASES, time: ["t", /^time/u] };
   if (!namedColumns(text, aliases).has("time")) return false;
-  return readNamedTable(text, fileName, aliases)!.rows.every(({ cells }) => cells.name === "");
+  const { rows, separator, width } = readNamedTable(text, fileName, aliases)!;
+  return rows.every((row) => row.cells.name === "" || (separator === " " && row.width > width));
 }
 
 /** Combines a mesh with a file of positions. Links come from `mesh` and names from `positions`; on other conflicts `mesh` wins. */

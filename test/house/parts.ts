@@ -104,6 +104,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   "src/addons/browser/page/animation/": [
     "src/addons/browser/page/animation/",
     "reports/sequence/",
+    "reports/charts/floor-layout.ts",
     "src/run/text/time-format.ts",
     ...PAGE_UI,
   ],

@@ -1,6 +1,7 @@
 /** Data of the network map: node positions, links, and per-node results of each protocol. */
 
 import { groupRowIndices, roundSignificant } from "../../../reports/charts/chart-values.ts";
+import { layOutFloors } from "../../../reports/charts/floor-layout.ts";
 import { ringLayout } from "../../../reports/charts/ring-layout.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 import { chooseLifetimeUnit, rowsByLifetime } from "./lifetimes.ts";
@@ -31,7 +32,8 @@ export function buildMapData({ nodes, links, positions: tracks }: RunTables, isF
   const drawn = subsampleNodes(nodes, first, marked);
   const hasPositions = drawn.every((row) => Number.isFinite(nodes.xM[row]) && Number.isFinite(nodes.yM[row]));
   const positions = hasPositions ? undefined : ringPositions(nodes, links, drawn);
-  const floors = hasPositions ? layOutFloors(nodes, drawn) : [];
+  const points = drawn.map((row) => ({ x: nodes.xM[row], y: nodes.yM[row] }));
+  const floors = layOutFloors(hasPositions ? drawn.map((row) => nodes.floor[row]) : [], points);
   const mapNodes = drawn.map((row) => {
     const { shiftX = 0, shiftY = 0 } = floors.find(({ floor }) => floor === nodes.floor[row]) ?? {};
     const position = positions?.get(nodes.node[row]!) ?? { x: nodes.xM[row] + shiftX, y: nodes.yM[row] + shiftY };
@@ -76,27 +78,6 @@ export function buildMapData({ nodes, links, positions: tracks }: RunTables, isF
     /** Table rows by protocol and node index; `undefined` if a protocol lacks the node. */
     rows: new Map([...byProtocol].map(([protocol, rows]) => [protocol, rowsInNodeOrder(nodes.node, rows, indices)])),
   };
-}
-
-/** The map's usual width ÷ height; and a panel's margin and its room for a label, as shares of the plan's longer side. */
-const [MAP_ASPECT, PANEL_MARGIN, PANEL_LABEL] = [1.4, 0.06, 0.08];
-
-/** Gives each floor a panel with the same plan. They fill rows from the bottom, so that upper floors lie higher. */
-function layOutFloors({ floor, xM, yM }: RunTables["nodes"], rows: readonly number[]) {
-  const floors = [...new Set(rows.map((row) => floor[row]))].sort((a, b) => a - b);
-  if (floors.length < 2) return [];
-  const [xs, ys] = [xM, yM].map((column) => rows.map((row) => column[row]));
-  const plan = { left: Math.min(...xs), right: Math.max(...xs), bottom: Math.min(...ys), top: Math.max(...ys) };
-  const sideM = Math.max(1, plan.right - plan.left, plan.top - plan.bottom);
-  const [marginM, labelM] = [PANEL_MARGIN * sideM, PANEL_LABEL * sideM];
-  const [pitchX, pitchY] = [plan.right - plan.left + 3 * marginM, plan.top - plan.bottom + 3 * marginM + labelM];
-  const columns = Math.max(1, Math.floor(Math.sqrt((MAP_ASPECT * floors.length * pitchY) / pitchX)));
-  return floors.map((one, i) => {
-    const [shiftX, shiftY] = [(i % columns) * pitchX, Math.floor(i / columns) * pitchY];
-    const [x, x2] = [plan.left - marginM + shiftX, plan.right + marginM + shiftX];
-    const [y, y2] = [plan.top + marginM + shiftY, plan.bottom - marginM + shiftY];
-    return { floor: one, shiftX, shiftY, x, x2, y, y2, top: y + labelM };
-  });
 }
 
 /** The name of the node with the shortest lifetime; `undefined` if there is none, or a tie, as at the shelf life. */

@@ -181,6 +181,7 @@ export interface SiteNode {
   readonly y: number;
   /** The height in metres, which the plan view does not show. */
   readonly z?: number | undefined;
+  readonly floor?: number | undefined;
   /** The height of a storey, if the site has floors. */
   readonly floorHeightM?: number | undefined;
 }

@@ -67,13 +67,15 @@ export class LayoutEditor {
   }
 }
 
-/** Adds a gateway next to the node that is farthest from any gateway. */
+/** Adds a gateway next to the node that is farthest from any gateway, at that node's height. */
 export function withGateway(nodes: readonly SiteNode[]): readonly SiteNode[] {
   const gateways = nodes.filter(({ role }) => role === "gateway");
-  const gatewayDistance = (node: SiteNode) => distanceToNearest(node, gateways);
+  const gatewayDistance = (node: SiteNode) =>
+    Math.min(...gateways.map(({ x, y, z = 0 }) => Math.hypot(node.x - x, node.y - y, (node.z ?? 0) - z)));
   const farthest = nodes.reduce((best, node) => (gatewayDistance(node) > gatewayDistance(best) ? node : best));
   const gateway = { name: "gateway", role: "gateway", isOnMains: true, listens: "always" } as const;
-  return [...nodes, { ...gateway, ...freePositionNear(farthest, nodes) }];
+  const { z, floor, floorHeightM } = farthest;
+  return [...nodes, { ...gateway, z, floor, floorHeightM, ...freePositionNear(farthest, nodes) }];
 }
 
 const distanceToNearest = ({ x, y }: Point, others: readonly Point[]) =>

@@ -1,5 +1,6 @@
 /** Node positions on the canvas, in px. */
-import type { Point, SiteMovement } from "../messages.ts";
+import { layOutFloors } from "../../../../../reports/charts/floor-layout.ts";
+import type { Point, SiteLayout, SiteMovement } from "../messages.ts";
 
 export interface MapProjection {
   readonly x: Float32Array;
@@ -10,6 +11,11 @@ export interface MapProjection {
   readonly width: number;
   /** 0 if all nodes are at one point. */
   readonly pxPerMetre: number;
+  /** A frame for each floor, if there are several. */
+  readonly floors?: readonly {
+    readonly floor: number;
+    readonly box: readonly [x: number, y: number, width: number, height: number];
+  }[];
 }
 
 /** Height over width. Our choice. */
@@ -63,6 +69,36 @@ export function projectNodes(
     width: widthPx,
     pxPerMetre,
   };
+}
+
+/** Fits a site with its tracks into a canvas of a given width, with each floor apart. */
+export function projectSite(
+  { nodes, movement }: SiteLayout,
+  widthPx: number,
+): { readonly projection: MapProjection; readonly heightPx: number } {
+  const tracks = movement?.corners ?? [];
+  const panels = layOutFloors(
+    nodes.map(({ floor = 0 }) => floor),
+    [...nodes, ...tracks],
+  );
+  const shifted = nodes.map(({ x, y, floor }) => {
+    const { shiftX = 0, shiftY = 0 } = panels.find((panel) => panel.floor === floor) ?? {};
+    return { x: x + shiftX, y: y + shiftY };
+  });
+  const corners = [
+    ...panels.flatMap(({ x, x2, y2, top }) => [
+      { x, y: top },
+      { x: x2, y: y2 },
+    ]),
+    ...tracks,
+  ];
+  const heightPx = mapHeightPx([...shifted, ...corners], widthPx);
+  const { x, y } = projectNodes(corners, widthPx, heightPx, shifted);
+  const floors = panels.map(({ floor }, i) => {
+    const [from, to] = [2 * i, 2 * i + 1];
+    return { floor, box: [x[from], y[from], x[to] - x[from], y[to] - y[from]] as const };
+  });
+  return { projection: { ...projectNodes(shifted, widthPx, heightPx, corners), floors }, heightPx };
 }
 
 /**

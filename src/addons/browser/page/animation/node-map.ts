@@ -4,7 +4,7 @@ import type { SiteLayout } from "../messages.ts";
 import { type AnimationColours, readColours } from "./colours.ts";
 import { findCutOffNodes } from "./cut-off.ts";
 import { drawDynamicLayer } from "./dynamic-layer.ts";
-import { type MapProjection, mapHeightPx, nodeAt, projectMovement, projectNodes } from "./map-projection.ts";
+import { type MapProjection, nodeAt, projectMovement, projectSite } from "./map-projection.ts";
 import type { Recording } from "./recording.ts";
 import type { Snapshot } from "./snapshots.ts";
 import { appearanceHash, drawStaticLayer } from "./static-layer.ts";
@@ -129,9 +129,7 @@ export class NodeMap {
   fit(): void {
     const width = this.element.clientWidth;
     if (width === 0) return;
-    const { nodes, movement } = this.#site;
-    const corners = movement?.corners ?? [];
-    const height = mapHeightPx([...nodes, ...corners], width);
+    const { projection, heightPx: height } = projectSite(this.#site, width);
     const scale = Math.min(MAX_PIXEL_RATIO, devicePixelRatio);
     this.element.style.height = `${height}px`;
     for (const canvas of [this.#staticCanvas, this.#dynamicCanvas]) {
@@ -139,7 +137,7 @@ export class NodeMap {
       canvas.height = Math.round(height * scale);
       canvas.getContext("2d")!.setTransform(scale, 0, 0, scale, 0, 0);
     }
-    this.#layout = { projection: projectNodes(nodes, width, height, corners), colours: readColours(this.element) };
+    this.#layout = { projection, colours: readColours(this.element) };
     this.#drawnSnapshot = null;
   }
 

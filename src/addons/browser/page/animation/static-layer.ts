@@ -1,4 +1,4 @@
-/** Draws a map's static layer: links, nodes and battery gauges. */
+/** Draws a map's static layer: floors, links, nodes and battery gauges. */
 import type { SiteLayout, SiteNode } from "../messages.ts";
 import { type AnimationColours, phaseColour } from "./colours.ts";
 import type { MapProjection } from "./map-projection.ts";
@@ -28,9 +28,15 @@ export function drawStaticLayer(
   snapshot: Snapshot | undefined,
 ): void {
   const { links = [] } = site;
-  const { x, y, radius } = projection;
+  const { x, y, radius, floors = [] } = projection;
   context.strokeStyle = colours.faint;
   context.lineWidth = 1;
+  context.fillStyle = colours.soft;
+  context.font = "11px system-ui, sans-serif";
+  for (const { floor, box } of floors) {
+    context.strokeRect(...box);
+    context.fillText(`floor ${floor}`, box[0] + 4, box[1] + 12);
+  }
   context.beginPath();
   for (let i = 0; i < Math.min(links.length, 2 * MAX_LINKS); i += 2) {
     context.moveTo(x[links[i]!]!, y[links[i]!]!);

@@ -1,6 +1,7 @@
 /** Extracts node positions, roles, links and faults from a built world, for the animation. */
 import type { Board } from "../../../../../models/board/board.ts";
 import { boardCatalogue } from "../../../../../models/board/catalogue.ts";
+import { floorOf } from "../../../../../models/placement/floors.ts";
 import { hopDistances } from "../../../../../models/topology/graph.ts";
 import { ringLayout } from "../../../../../reports/charts/ring-layout.ts";
 import { namedProtocols } from "../../../../../reports/protocol-names.ts";
@@ -18,7 +19,7 @@ import { AlarmTracker } from "./alarm-tracker.ts";
 const CATALOGUE_BOARDS = new Set<Board>(Object.values(boardCatalogue));
 
 export function buildSiteLayout(built: BuiltScenario): SiteLayout {
-  const { world, positions, scenario, protocols } = built;
+  const { world, positions, floorHeightM, scenario, protocols } = built;
   const hasLeaves = world.nodes.some(({ isLeaf }) => isLeaf === true);
   const medium = createMedium(world.medium);
   // Also true for measured links with positions from a map.
@@ -30,7 +31,7 @@ export function buildSiteLayout(built: BuiltScenario): SiteLayout {
     const role = isGateway ? "gateway" : isLeaf === true ? "leaf" : hasLeaves ? "relay" : "node";
     const { x, y } = coordinates[node]!;
     const z = positions?.[node].z;
-    const height = z !== undefined && { z, floorHeightM: built.floorHeightM };
+    const floor = floorHeightM !== undefined && { floor: floorOf(coordinates[node], floorHeightM), floorHeightM };
     const machine = writes && CATALOGUE_BOARDS.has(board) && { machine: board.name };
     return {
       name,
@@ -40,7 +41,8 @@ export function buildSiteLayout(built: BuiltScenario): SiteLayout {
       listens: dutyCycleMode(medium, node),
       x,
       y,
-      ...height,
+      ...(z !== undefined && { z }),
+      ...floor,
     };
   });
   const firstAlarmUs = new AlarmTracker(built).firstUs;

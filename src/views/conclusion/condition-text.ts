@@ -292,6 +292,8 @@ export function relayWarnings({ study, groups, rule }: Decision): readonly Diagn
       const [withDays, withoutDays] = [relayed, direct].map((some) =>
         meanOf(some.map(({ lifeDays }) => lifeDays!.firstDead)),
       );
+      // A relay that failed leaves only direct routes at the end of its run.
+      if (withDays >= withoutDays) return [];
       const { protocol } = arm;
       return { protocol, factors, relayed: relayed.length, seeds: runs.length, withDays, withoutDays };
     }),

@@ -25,8 +25,9 @@ export function pageScenario(
   const loaded = parseScenario(text, { file, set, ...(seed !== undefined && { seed }) });
   if (!loaded.ok) return undefined;
   const { settings } = loaded.scenario;
-  const { sweep: _sweep, find: _find, repeat: _repeat, ...root } = parse(text) as { [name: string]: unknown };
+  const root = parse(text) as { [name: string]: unknown };
   for (const override of readOverrides(set, undefined).overrides) applyOverride(root, override);
+  for (const section of ["sweep", "find", "repeat"]) delete root[section];
   const files: { [name: string]: string } = {};
   const missing: string[] = [];
   const names = new Map<string, string>();

@@ -111,7 +111,9 @@ async function loadNodeSource(folder: string): Promise<NodeSource> {
     );
   const { plan, stored } = example;
   const facts = [`example run with ${plan.settings}`, plan.factors].filter(Boolean);
-  return { ...stored, sweep: { study, facts } };
+  const { withLaterNodeColumns } = await import("../run/tables/table-builder.ts");
+  const tables = { ...stored.tables, nodes: withLaterNodeColumns(stored.tables.nodes) };
+  return { ...stored, tables, sweep: { study, facts } };
 }
 
 /**

@@ -21,6 +21,7 @@ import { followLife } from "./life/follow-life.ts";
 import { observeLife } from "./life/life-history.ts";
 import { ServiceRecord } from "./life/service-record.ts";
 import { AlignmentRecord } from "./metrics/alignment-record.ts";
+import { firstDeadCurrentA, networkLifetimeDays } from "./metrics/battery-lifetime.ts";
 import { OBSERVED_METRICS } from "./metrics/catalogue.ts";
 import { CLASSIFICATION_METRICS } from "./metrics/declared/classification-metrics.ts";
 import { LOADING_METRICS } from "./metrics/declared/compute-metrics.ts";
@@ -29,6 +30,7 @@ import {
   SETTLED_DELIVERY_METRICS,
   UPDATE_LATENCY_METRICS,
 } from "./metrics/declared/delivery-metrics.ts";
+import { CURRENT_METRICS } from "./metrics/declared/energy-metrics.ts";
 import { GROUP_METRICS } from "./metrics/declared/group-metrics.ts";
 import { LIFE_METRICS } from "./metrics/declared/life-metrics.ts";
 import { MOBILITY_METRICS } from "./metrics/declared/mobility-metrics.ts";
@@ -129,6 +131,8 @@ export interface SearchFigures {
   readonly kernelEvents: number;
   /** The projected first death with RPL's DIOs at their long-run rate; `null` if there is none. */
   readonly steadyFirstDeathDays: number | null;
+  /** The mean current of that node, at that rate. */
+  readonly steadyCurrentA: number | null;
 }
 
 /** An observer that also reads the world, which is set before the first event. */
@@ -297,10 +301,14 @@ export function* runProtocol(
   const checked = invariants?.end(world, credit?.credited);
   const isModule = world.guests === undefined && findCustomKind("protocol", one.kind) !== undefined;
   const projection = isProjected ? { trickle: trickle?.estimate(world, record.baseline) } : undefined;
-  options.onSearchFigures?.({
-    kernelEvents: world.kernel.fired,
-    steadyFirstDeathDays: trickle?.steadyFirstDeathDays(world, record.baseline) ?? null,
-  });
+  if (options.onSearchFigures !== undefined) {
+    const steady = trickle?.steadyInputs(world, record.baseline) ?? [];
+    options.onSearchFigures({
+      kernelEvents: world.kernel.fired,
+      steadyFirstDeathDays: networkLifetimeDays(steady)?.firstDead ?? null,
+      steadyCurrentA: firstDeadCurrentA(steady),
+    });
+  }
   const diagnostics = [
     ...diagnoseStartup(world, startup, record.energyTimeline, evaluation.firstEstimates, alignment, projection),
     ...(isProjected ? diagnoseProjection(totals, lifetimes, relays) : []),
@@ -354,6 +362,7 @@ export function* runProtocol(
         ...computeMetricGroup(LOADING_METRICS, totals),
         ...computeMetricGroup(UPDATE_LATENCY_METRICS, totals),
         ...computeMetricGroup(LIFE_METRICS, life),
+        ...computeMetricGroup(CURRENT_METRICS, totals),
       },
       ...(evaluation.alarms && { alarms: evaluation.alarms }),
       ...(firstBattery && { firstBattery }),

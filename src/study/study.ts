@@ -98,6 +98,7 @@ const OPTIONAL_METRICS = [
   "simulatedDays",
   "deadByDays",
   "unservedByDays",
+  "meanCurrentA",
 ] as const;
 
 export const MEASURES: readonly string[] = [...CORE_METRICS, ...OPTIONAL_METRICS];

@@ -1,7 +1,7 @@
 /** The summary of a decision: one row for each contender. */
 
 import type { Cell, Column, Measured, Row, Table } from "../../../reports/answer/answer.ts";
-import { LATENCY, LIFETIME, MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import { LATENCY, LIFETIME, MEAN_CURRENT, MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import {
   checkLimit,
   type Decision,
@@ -170,6 +170,9 @@ function chooseColumns(
   const service = toQuantity(SERVICE_LIFETIME);
   if (hasFollowedLife(study) && !isShown(SERVICE_LIFETIME) && meansOf(service).length > 0)
     columns.push(toColumn(service));
+  // The current tells apart lifetimes that end at the shelf life, and a meter can check it.
+  const current = toQuantity(MEAN_CURRENT);
+  if (isShown(LIFETIME) && !isShown(MEAN_CURRENT) && meansOf(current).length > 0) columns.push(toColumn(current));
   const ofFaults = [
     ...(meansOf(toQuantity("recoveryS")).length > 0 ? ["recoveryS"] : []),
     ...(meansOf({ metric: "deaths" }).some((mean) => mean > 0) ? ["deaths"] : []),

@@ -7,7 +7,7 @@ import { RPL_DEFAULTS } from "../../../sim/net/rpl/settings.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { networkLifetimeDays, nodeLifetimeDays } from "../metrics/battery-lifetime.ts";
+import { type LifetimeInput, nodeLifetimeDays } from "../metrics/battery-lifetime.ts";
 import { splitFrameByLayer } from "../metrics/layer-breakdown.ts";
 import { lifetimeInput, type WarmupTotals } from "../metrics/node-energy.ts";
 
@@ -95,16 +95,15 @@ class TrickleRecord implements Observer {
   }
 
   /**
-   * Projects the first death with each node's DIOs at their long-run rate. Trickle lets only a few nodes send in each interval, and a run
+   * Lists each battery's consumption with its DIOs at their long-run rate. Trickle lets only a few nodes send in each interval, and a run
    * of about one interval would charge those for a DIO in every interval of their life.
    */
-  steadyFirstDeathDays(world: World, baseline: WarmupTotals): number | undefined {
+  steadyInputs(world: World, baseline: WarmupTotals): readonly LifetimeInput[] {
     const expectedMax = Math.ceil(this.intervalsUntil(world.spec.durationUs) - this.intervalsUntil(this.warmupUs)) + 1;
     // Further broadcasts come from resets of the timer or from a lost route, which are real costs of the settings.
-    const lives = this.listLives(world, baseline).map((one) =>
+    return this.listLives(world, baseline).map((one) =>
       this.nodes[one.node].measuredSent > expectedMax ? one : { ...one, drawnC: one.steadyC },
     );
-    return networkLifetimeDays(lives)?.firstDead;
   }
 
   /** Lists each battery's consumption, with its steady value and the expected excess. The list is empty if a death was observed. */

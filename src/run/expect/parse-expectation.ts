@@ -67,6 +67,11 @@ const ENERGIES: UnitFactors = {
   kWh: [1000 * J_PER_WH, 1],
 };
 
+/** Divides by whole numbers, so that 20 uA is exactly 2e-5. */
+const CURRENTS: UnitFactors = Object.fromEntries(
+  Object.entries(unitsOf("current").factors).map(([word, one]) => [word, [1, Math.round(1 / Number(one))]]),
+);
+
 function unitFactors(dimension: "time" | "size" | "data-rate", per: number): UnitFactors {
   return Object.fromEntries(
     Object.entries(unitsOf(dimension).factors).map(([word, one]) => [word, [Number(one), per]]),
@@ -78,6 +83,7 @@ const UNITS_BY_METRIC: { readonly [unit in MetricUnit]: { readonly words: UnitFa
   µs: { words: unitFactors("time", 1), example: "a time such as 10 ms" },
   d: { words: unitFactors("time", US_PER_DAY), example: "a time such as 2 years" },
   J: { words: ENERGIES, example: "an energy such as 40 J" },
+  A: { words: CURRENTS, example: "a current such as 20 uA" },
   B: { words: unitFactors("size", 1), example: "a size such as 20 kB" },
   "bit/s": { words: unitFactors("data-rate", 1), example: "a rate such as 20 kbit/s" },
   share: { words: PERCENT, example: "a share such as 95 % or 0.95" },

@@ -180,8 +180,15 @@ function totalUptimeUs({ aliveUs, warmup }: LifetimeInput): number {
   return aliveUs + (warmup?.aliveUs ?? 0);
 }
 
-/** Falls back to the warm-up current for a node whose battery has been empty since. */
-function steadyCurrentA(source: LifetimeInput): number {
+/** The mean current of the node that dies first, A; of several, as at the shelf life, the highest. `null` without batteries. */
+export function firstDeadCurrentA(sources: readonly LifetimeInput[]): number | null {
+  const nodes = sources.map((source) => ({ days: nodeLifetimeDays(source), currentA: steadyCurrentA(source) }));
+  if (nodes.length === 0) return null;
+  return nodes.reduce((a, b) => (b.days < a.days || (b.days === a.days && b.currentA > a.currentA) ? b : a)).currentA;
+}
+
+/** A node's mean current while it is up, A. Falls back to the warm-up current for a node whose battery has been empty since. */
+export function steadyCurrentA(source: LifetimeInput): number {
   return meanCurrentA(source.aliveUs > 0 ? source : (source.warmup ?? source));
 }
 

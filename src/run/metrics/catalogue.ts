@@ -9,7 +9,7 @@ import {
   SETTLED_DELIVERY_METRICS,
   UPDATE_LATENCY_METRICS,
 } from "./declared/delivery-metrics.ts";
-import { ENERGY_METRICS } from "./declared/energy-metrics.ts";
+import { CURRENT_METRICS, ENERGY_METRICS } from "./declared/energy-metrics.ts";
 import {
   ESTIMATION_METRICS,
   OVERALL_ESTIMATION_METRICS,
@@ -79,6 +79,7 @@ export const DECLARED_METRICS = {
   ...LOADING_METRICS,
   ...UPDATE_LATENCY_METRICS,
   ...LIFE_METRICS,
+  ...CURRENT_METRICS,
 };
 
 export type MetricName = keyof typeof DECLARED_METRICS;

@@ -98,11 +98,16 @@ export const SUMMARY_PARTS = ["count", "mean", "p50", "p90", "p99", "min", "max"
 const METRIC_NAMES = Object.keys(METRICS) as MetricName[];
 /** The metrics since 0.7.0, whose tables end with later components and the columns of groups. */
 const APPENDED_METRICS = METRIC_NAMES.slice(METRIC_NAMES.indexOf("messagesPerNodeHour") + 1);
+/** The metrics since 0.9.0, whose tables may end with the appended columns of groups. */
+const LAST_METRICS = METRIC_NAMES.slice(METRIC_NAMES.indexOf("meanCurrentA"));
 
 /** Moves the columns of appended metrics behind all others, so that released columns keep their positions. */
 export function withAppendedLast<T>(columns: readonly T[], pathOf: (column: T) => string): readonly T[] {
-  const isAppended = (column: T) => metricColumn(pathOf(column))?.isAppended === true;
-  return [...columns.filter((one) => !isAppended(one)), ...columns.filter(isAppended)];
+  const byRank = Map.groupBy(columns, (one): number => {
+    const column = metricColumn(pathOf(one));
+    return !column?.isAppended ? 0 : LAST_METRICS.includes(column.metric) ? 2 : 1;
+  });
+  return [0, 1, 2].flatMap((rank) => byRank.get(rank) ?? []);
 }
 
 /** All columns known before a run, in result order but for later additions. Excludes counters whose names arise at run time. */

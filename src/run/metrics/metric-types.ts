@@ -155,7 +155,7 @@ export interface MetricDescription {
   /** Whether it is a fraction of a whole, shown in per cent. */
   readonly isShare?: true;
   /** Absent for counts and shares. */
-  readonly unit?: "B" | "J" | "s" | "d" | "µs" | "bit/s";
+  readonly unit?: "B" | "J" | "A" | "s" | "d" | "µs" | "bit/s";
   /** Its definition, in Markdown. */
   readonly doc: string;
   /** Whether the value may be `null`. */

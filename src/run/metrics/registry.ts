@@ -31,6 +31,7 @@ export interface MetricEntry {
 /** The share of the alarms that were missed. It is no field of the results: it is pooled over the seeds. */
 export const MISSED_ALARMS = "missedAlarms";
 export const LIFETIME = "lifeDays.firstDead";
+export const MEAN_CURRENT = "meanCurrentA";
 export const LATENCY = "latencyS.p50";
 
 /** Aliases of components; those of whole metrics are in their declarations. */

@@ -4,7 +4,7 @@ import type { World } from "../../../sim/world.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { subscriberCount } from "../setup/subscribers.ts";
 import { sumOf } from "../statistics/averages.ts";
-import { type LifetimeInput, networkLife, networkLifetimeDays } from "./battery-lifetime.ts";
+import { firstDeadCurrentA, type LifetimeInput, networkLife, networkLifetimeDays } from "./battery-lifetime.ts";
 import { computeChannelLoad } from "./channel-load.ts";
 import type { EnergyByState } from "./metric-types.ts";
 import { countMissedAnomalies, samplesTaken } from "./missed-anomalies.ts";
@@ -63,6 +63,7 @@ export function collectRunTotals(
     lifeDays: networkLife(lifetimes),
     lifeWithoutIdleListeningDays: networkLifetimeDays(nonIdleInputs(world, baseline)),
     lifeAtWorstDays: networkLifetimeDays(worstCaseInputs(world, record)),
+    meanCurrentA: firstDeadCurrentA(nodes.flatMap((_, node) => lifetimeInput(world, node, true, baseline) ?? [])),
     aliveUs: nodes.reduce((sum, { battery }, node) => sum + (battery ? measuredUptimeUs(world, node, baseline) : 0), 0),
     harvestedJ: sumOver(
       solar,

@@ -10,9 +10,9 @@ import { buildEstimateTrace } from "../estimates/estimate-trace.ts";
 import { SHOWN_SLOT } from "../estimates/evaluate.ts";
 import type { Evaluation } from "../estimates/evaluation-result.ts";
 import type { AlignmentRecord } from "../metrics/alignment-record.ts";
-import type { NodeLifetimes } from "../metrics/battery-lifetime.ts";
+import { type NodeLifetimes, steadyCurrentA } from "../metrics/battery-lifetime.ts";
 import { samplesTaken } from "../metrics/missed-anomalies.ts";
-import { nodeEnergyByState } from "../metrics/node-energy.ts";
+import { lifetimeInput, nodeEnergyByState } from "../metrics/node-energy.ts";
 import type { CoherenceRecord } from "../metrics/phase-coherence.ts";
 import type { RunRecord } from "../metrics/run-record.ts";
 import type { BuiltScenario } from "../setup/build.ts";
@@ -188,6 +188,7 @@ export class Tabulation {
     world.spec.nodes.forEach(({ name, isGateway }, node) => {
       const { battery } = world.spec.nodes[node];
       const energy = battery && nodeEnergyByState(world, node, record.baseline);
+      const consumption = lifetimeInput(world, node, true, record.baseline);
       this.nodes.push({
         protocol,
         node: name,
@@ -212,6 +213,7 @@ export class Tabulation {
         idleListeningJ: energy?.idleListening ?? Number.NaN,
         partsJ: energy?.parts ?? Number.NaN,
         lifeDays: nanIfNever(lifetimes[node]?.days ?? Number.NaN),
+        meanCurrentA: consumption === undefined ? Number.NaN : steadyCurrentA(consumption),
         batteryLeft: batteryShareLeft(world, node),
         diedS: nanIfNever(world.diedUs[node]) / US_PER_S,
         events: evaluation.events[node],

@@ -44,3 +44,10 @@ export class TableBuilder<Name extends TableName> {
     return Object.fromEntries(columns) as Table<Name>;
   }
 }
+
+/** Completes a table of nodes from an earlier version: the columns that it lacks read as NaN. */
+export function withLaterNodeColumns(nodes: Table<"nodes">): Table<"nodes"> {
+  const later = Object.entries(TABLES.nodes).filter(([, column]) => "isLater" in column);
+  const unknown = new Float64Array(nodes.node.length).fill(Number.NaN);
+  return { ...Object.fromEntries(later.map(([name]) => [name, unknown])), ...nodes };
+}

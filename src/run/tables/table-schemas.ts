@@ -4,7 +4,7 @@ export interface ColumnDescription {
   readonly type: "text" | "integer" | "number" | "boolean";
   readonly doc: string;
   /** "sensor" is the unit of the scenario's sensor; absent for names, counts and shares. */
-  readonly unit?: "s" | "d" | "m" | "B" | "J" | "dBm" | "sensor";
+  readonly unit?: "s" | "d" | "m" | "B" | "J" | "A" | "dBm" | "sensor";
   /** Nullable: NaN in memory, null in a file. Other columns never hold NaN. */
   readonly isOptional?: true;
   /** Folders of earlier versions may lack the column; it then reads as NaN, or as empty text. */
@@ -72,6 +72,14 @@ const nodes = {
   floor: { ...optional("integer", "Floor; undefined where the site has none."), isLater: true },
   hopsAfterWarmup: {
     ...optional("integer", "Hops to its gateway when the measured time begins; undefined where there is no route."),
+    isLater: true,
+  },
+  meanCurrentA: {
+    ...optional(
+      "number",
+      "Mean current while it is up; undefined for mains-powered nodes and for those that faults kept down.",
+      "A",
+    ),
     isLater: true,
   },
 } as const satisfies Columns;

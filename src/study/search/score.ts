@@ -44,11 +44,16 @@ export function nodesCutOff(diagnostics: readonly Diagnostic[]): readonly string
   );
 }
 
-/** Replaces each run's first death with the one that RPL's DIOs give at their long-run rate. A short run would favour a low power. */
+/** Replaces each run's first death and mean current with those that RPL's DIOs give at their long-run rate. A short run would favour a low power. */
 export function withSteadyLifetimes(arm: Arm): Arm {
   const worlds = arm.worlds.map((run) => {
-    const firstDead = (run as Partial<SearchFigures> | undefined)?.steadyFirstDeathDays;
-    return run?.lifeDays && typeof firstDead === "number" ? { ...run, lifeDays: { ...run.lifeDays, firstDead } } : run;
+    const { steadyFirstDeathDays: firstDead, steadyCurrentA } = (run ?? {}) as Partial<SearchFigures>;
+    if (!run?.lifeDays || typeof firstDead !== "number") return run;
+    return {
+      ...run,
+      lifeDays: { ...run.lifeDays, firstDead },
+      meanCurrentA: steadyCurrentA ?? run.meanCurrentA ?? null,
+    };
   });
   return { ...arm, worlds };
 }

@@ -186,6 +186,7 @@ function mapColumns(stored: readonly string[]): readonly ColumnMapping[] {
   });
   current.push(...METRIC_COLUMNS.filter(({ isLater }) => isLater).map((one) => toMapping(one, Number.NaN)));
   for (const name of Object.keys(METRICS)) indices.delete(name); // a whole group that was null
+  for (const { path, isUnlisted } of SEARCH_COLUMNS) if (isUnlisted) indices.delete(path);
   const doc = "nodes out of range that delivered nothing; undefined if there were none";
   for (const column of [{ path: OUT_OF_RANGE_COLUMN, unit: "", doc }, ...SEARCH_COLUMNS])
     if (indices.has(column.path)) current.push(toMapping({ ...column, isFlag: false }, Number.NaN));

@@ -65,7 +65,7 @@ export function followedLifeNotes(shown: readonly Arm[]): readonly string[] {
   return [
     `The life was followed${some} for ${followed} days, of which ${simulated} were simulated${nameSpans(simulated + followed)}.`,
     ...(runs.some(({ lifeDays }) => lifeDays?.projected) ? ["Deaths after that are projected."] : []),
-    "PDR, latency, error, energy and the digest describe the ordinary run, not the whole life.",
+    "PDR, latency, error, energy, current and the digest describe the ordinary run, not the whole life.",
   ];
 }
 

@@ -15,6 +15,7 @@ const SCALES: { readonly [unit: string]: readonly UnitScale[] } = {
   s: TIME_UNITS,
   J: ENERGY_UNITS,
   W: POWER_UNITS,
+  A: ["A", "mA", "µA"].map((unit, i) => ({ unit, perBase: 1000 ** i })),
   B: ["GB", "MB", "kB", "B"].map((unit, i) => ({ unit, perBase: 1000 ** (i - 3) })),
   "bit/s": ["Gbit/s", "Mbit/s", "kbit/s", "bit/s"].map((unit, i) => ({ unit, perBase: 1000 ** (i - 3) })),
   d: [

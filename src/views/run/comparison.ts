@@ -149,6 +149,7 @@ function energyGroup(all: readonly Metrics[]): MetricGroup {
         "acceleratorJ",
         "acceleratorShare",
         "radioDutyCycle",
+        "meanCurrentA",
       ),
     ),
   };

@@ -166,7 +166,17 @@ describe("an invalid expectation", () => {
 
 describe("the names of metrics", () => {
   it("include every label of the tables", () => {
-    const values = { share: "1 %", "": "1", B: "1 B", J: "1 J", s: "1 s", d: "1 d", µs: "1 s", "bit/s": "1 kbit/s" };
+    const values = {
+      share: "1 %",
+      "": "1",
+      B: "1 B",
+      A: "1 uA",
+      J: "1 J",
+      s: "1 s",
+      d: "1 d",
+      µs: "1 s",
+      "bit/s": "1 kbit/s",
+    };
     for (const { path, label, unit } of METRIC_ENTRIES.filter(({ path }) => path !== "missedAlarms"))
       expect(parse(`${label} < ${values[unit]}`).metric.paths).toEqual([path]);
   });

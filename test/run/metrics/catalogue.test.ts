@@ -120,6 +120,7 @@ const NEWER = [
   "simulatedDays",
   "deadByDays",
   "unservedByDays",
+  "meanCurrentA",
 ];
 
 describe("the declared metrics", () => {

@@ -39,6 +39,7 @@ const everything: Metrics = {
   normalisedThroughput: 1,
   joinS: quantiles,
   unjoined: 1,
+  meanCurrentA: 1e-5,
   radioDutyCycle: 0.01,
   tschJoinS: quantiles,
   tschUnjoined: 1,

@@ -104,3 +104,14 @@ export const ENERGY_METRICS = {
     rows: [{ as: "time" }],
   }),
 } satisfies MetricDeclarations<RunTotals>;
+
+export const CURRENT_METRICS = {
+  meanCurrentA: optionalMetric("number", "A", {
+    label: "mean current",
+    aliases: ["current", "average current"],
+    better: "less",
+    doc: "[mean current](measurement.md#mean-current) of the battery-powered node that dies first, while it is up and without self-discharge; of nodes that last equally long, as at the shelf life, the highest",
+    compute: ({ meanCurrentA }) => meanCurrentA,
+    rows: [{ as: "number" }],
+  }),
+} satisfies MetricDeclarations<RunTotals>;

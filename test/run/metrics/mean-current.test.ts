@@ -1,0 +1,84 @@
+import { describe, expect, it } from "vitest";
+import { runAnswer } from "../../../src/features/compare/index.ts";
+import { groupPaths, METRIC_COLUMNS, withAppendedLast } from "../../../src/run/metrics/metric-columns.ts";
+import { run } from "../../../src/run/run.ts";
+import { withLaterNodeColumns } from "../../../src/run/tables/table-builder.ts";
+import { poseQuestion } from "../../../src/study/conclusion/index.ts";
+import { runAsStudy } from "../../../src/study/single-run-study.ts";
+import { valueText } from "../../../src/views/protocols/metric-column.ts";
+import { scenarioOf } from "../../support/scenarios.ts";
+
+const TEXT = `title: Beacons
+duration: 11 min
+warmup: 1 min
+nodes: { count: 3, placement: { kind: line, spacing: 2 m } }
+radio: ble
+battery: 2-aa-alkaline
+traffic: { kind: periodic, every: 1 min, size: 8 B }
+protocols: [send-all]
+`;
+const BUSY = "{ who: [node-2], traffic: { kind: periodic, every: 20 s, size: 8 B } }";
+
+function simulate(...set: string[]) {
+  const { result, tables } = run(scenarioOf(TEXT, set), () => "", { tables: true });
+  const currentOf = (node: string): number => tables.nodes.meanCurrentA[tables.nodes.node.indexOf(node)];
+  return { ...result.protocols["send-all"].metrics, result, tables, currentOf };
+}
+
+describe("the mean current", () => {
+  it("is a node's energy over the supply voltage and the measured time", () => {
+    const { meanCurrentA, energyJ } = simulate("nodes.count=1");
+    expect(meanCurrentA / (energyJ / 3 / 600)).toBeCloseTo(1, 9);
+  });
+
+  it("is the highest among the nodes that reach the shelf life", () => {
+    const { meanCurrentA, lifeDays, currentOf } = simulate(`nodes.groups=[${BUSY}]`);
+    expect(lifeDays).toMatchObject({ atShelfLife: true, firstDead: lifeDays.median });
+    expect(meanCurrentA).toBe(currentOf("node-2"));
+  });
+
+  it("is that of the first node to die, even if another draws more", () => {
+    const { meanCurrentA, currentOf } = simulate(
+      `nodes.groups=[${BUSY}, { who: [node-3], battery: { kind: linear, capacity: 5 mAh } }]`,
+    );
+    expect(meanCurrentA).toBe(currentOf("node-3"));
+    expect(meanCurrentA).toBeLessThan(currentOf("node-2"));
+  });
+
+  it("has no value on mains power", () => {
+    const { meanCurrentA, currentOf } = simulate("nodes.count=1", "nodes.mains=[node-1]");
+    expect([meanCurrentA, currentOf("node-1")]).toEqual([null, Number.NaN]);
+  });
+
+  it.each(["20 uA", "20 µA", "0.02 mA"])("is an objective, and a limit of %s", (amount) => {
+    const { result } = simulate(`verdict={ by: current, require: [mean current <= ${amount}] }`);
+    expect(poseQuestion(runAsStudy(result))).toMatchObject({
+      objective: { metric: "meanCurrentA", isMoreBetter: false },
+      limits: [{ metric: "meanCurrentA", value: 2e-5 }],
+    });
+  });
+
+  it.each([
+    ["{ by: lifetime }", 1],
+    ["{ by: pdr, require: [lifetime >= 1 year] }", 1],
+    ["{ by: lifetime, require: [current <= 20 uA] }", 1],
+    ["{ by: pdr }", 0],
+  ])("accompanies a lifetime that is asked for in the summary: %s", (verdict, count) => {
+    const { columns } = runAnswer(simulate(`verdict=${verdict}`).result).tables.find(({ isSummary }) => isSummary);
+    expect(columns.filter(({ unit }) => unit === "µA")).toHaveLength(count);
+  });
+
+  it("is not known in an older table of nodes", () => {
+    const { meanCurrentA, ...older } = simulate().tables.nodes;
+    expect(withLaterNodeColumns(older)).toEqual({ ...older, meanCurrentA: meanCurrentA.map(() => Number.NaN) });
+  });
+
+  it("gets a fitting unit", () => {
+    expect([1.85e-5, 0.0123].map((currentA) => valueText("meanCurrentA", currentA))).toEqual(["18.5 µA", "12.3 mA"]);
+  });
+
+  it("follows the released columns of groups", () => {
+    const paths = withAppendedLast([...METRIC_COLUMNS.map(({ path }) => path), ...groupPaths(["far"])], String);
+    expect(paths.indexOf("meanCurrentA")).toBeGreaterThan(paths.findLastIndex((path) => path.startsWith("groups.")));
+  });
+});

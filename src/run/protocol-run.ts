@@ -190,7 +190,8 @@ export function* runProtocol(
   }));
   const recorded = new RecordedValues(warmupUs);
   const recovery = built.faults && new RecoveryRecord(built.faults, spec, members, nearby);
-  const hasSensors = built.context.trafficBytes === undefined && !built.context.hasNoSamples;
+  const hasTraffic = built.context.trafficBytes !== undefined;
+  const hasSensors = !hasTraffic && !built.context.hasNoSamples;
   const airtime = hasSensors ? undefined : new AirtimeRecord(nodes.length, warmupUs);
   const hasOwnHeaders = (): boolean => world.linkLayer.isDriven === true || one.protocol.usesPhy === true;
   const payload = hasSensors ? undefined : new PayloadRecord(spec, hasOwnHeaders);
@@ -240,6 +241,7 @@ export function* runProtocol(
   }
   record.traffic.layers.isRouting = one.protocol.isRouting;
   if (built.groups.size > 0) record.latencyOrigins = new NumberColumn();
+  if (hasTraffic) record.receiptUs = new NumberColumn();
   record.processors = world.processors;
   record.inference.workload = one.answers;
   const digestCallbacks = marks.map(({ atUs, reached }) => ({
@@ -289,7 +291,11 @@ export function* runProtocol(
   const outages = (node: number) => depletion.outages.of(node);
   const input = { ...audience, nodes, durationUs, warmupUs, heartbeats: one.heartbeats, diedUs, outages };
   const settlingUs = settlingTimeUs(record, world, "sample");
-  const evaluation = evaluateEstimates(estimates, { ...input, settlingUs, encoderOfNode: one.encoderOfNode });
+  const evaluation = evaluateEstimates(
+    estimates,
+    { ...input, settlingUs, encoderOfNode: one.encoderOfNode },
+    hasTraffic ? record : undefined,
+  );
   const totals = collectRunTotals(world, record, members, lifetimes);
   const radios = measureRadios(world, warmupRadios);
   if (collector !== undefined)

@@ -28,7 +28,7 @@ describe("generated traffic", () => {
       expect(metrics.offeredLoadBps).toBe(800);
       expect(metrics.throughputBps / 800).toBeCloseTo(1, 1.5);
       expect(metrics.fairness).toBeCloseTo(1, 3);
-      expect(metrics).toMatchObject({ nrmse: null, aoiS: null });
+      expect(metrics).toMatchObject({ nrmse: null, aoiiS: null, aoiS: { mean: expect.any(Number) } });
     }
   });
 

@@ -52,6 +52,11 @@ export const SETUP_CODES = {
     cause: "Only links that lose most long frames connect some nodes.",
     remedy: "Move them closer, or add relays or gateways.",
   },
+  unmeasurable: {
+    level: "warning",
+    cause: "The objective or a limit names a metric that the scenario cannot measure, such as NRMSE with `traffic`.",
+    remedy: "Add what the metric needs, or name another one in `verdict`.",
+  },
   "former-range": {
     level: "warning",
     cause: "Some nodes are in range only with a former default that the board cannot be set to.",

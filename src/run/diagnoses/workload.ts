@@ -5,6 +5,7 @@ import { formatRoundedDuration } from "../../../models/base/durations.ts";
 import { US_PER_DAY, US_PER_S } from "../../../models/base/units.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { findDirectSpan } from "../setup/life-plan.ts";
+import { unmeasurableWarnings } from "./unmeasurable.ts";
 
 /** Samples are the cheapest work, at some ten million a second, so this many take minutes. Our choice. */
 const MANY_EVENTS = 1e9;
@@ -35,11 +36,12 @@ export function estimateWorkload({ duration, nodes, sensor, reporting, radio, pr
   return most;
 }
 
-/** Warns of the largest workload among scenarios, if it is very large, and of a life that is followed without skips. */
+/** Warns, before any simulation, of work that may be wasted: a very large workload, a life without skips, or an unmeasurable `verdict`. */
 export function workloadWarnings(...scenarios: readonly { readonly settings: Settings }[]): Diagnostic[] {
   return [
     ...eventWarnings(scenarios),
     ...scenarios.flatMap(({ settings }) => directLifeWarnings(settings)).slice(0, 1),
+    ...unmeasurableWarnings(scenarios),
   ];
 }
 

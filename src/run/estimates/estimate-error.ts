@@ -6,11 +6,19 @@ import type { UpdateSeries } from "./estimate-record.ts";
 import type { ReadingErrors } from "./reading-errors.ts";
 import type { StateTally } from "./state-tally.ts";
 
+/** A change in the number of repeated ramps that cover a value. */
+interface RampStep {
+  readonly value: number;
+  readonly change: number;
+}
+
 /** Exact time-weighted distribution of a sawtooth quantity such as AoI, from its zero stretches and unit-slope ramps. */
 export class TimeDistribution {
   readonly #low = new NumberColumn();
   readonly #high = new NumberColumn();
   #zero = 0;
+  /** Ramps that occur several times are stored once. */
+  readonly #repeated: { readonly low: number; readonly high: number; readonly count: number }[] = [];
 
   addZero(length: number): void {
     this.#zero += length;
@@ -23,6 +31,13 @@ export class TimeDistribution {
     this.#high.push(high);
   }
 
+  /** Adds `count` equal ramps, in constant time and memory. */
+  addRamps(low: number, high: number, count: number): void {
+    if (high <= low || count <= 0) return;
+    this.addRamp(low, high);
+    if (count > 1) this.#repeated.push({ low, high, count: count - 1 });
+  }
+
   /** Statistics divided by `unit`; `null` if no time passed. Quantile p is the smallest value not exceeded for a fraction p of the time. */
   quantiles(unit: number): TimeQuantiles | null {
     const low = this.#low.values().toSorted();
@@ -33,22 +48,33 @@ export class TimeDistribution {
       total += high[i] - low[i];
       area += ((high[i] - low[i]) * (high[i] + low[i])) / 2;
     }
+    const steps: RampStep[] = [];
+    for (const ramp of this.#repeated) {
+      total += ramp.count * (ramp.high - ramp.low);
+      area += (ramp.count * (ramp.high - ramp.low) * (ramp.high + ramp.low)) / 2;
+      steps.push({ value: ramp.low, change: ramp.count }, { value: ramp.high, change: -ramp.count });
+    }
+    steps.sort((a, b) => a.value - b.value);
     if (total === 0) return null;
-    const at = (share: number) => this.#quantile(low, high, share * total) / unit;
+    const at = (share: number) => this.#quantile(low, high, steps, share * total) / unit;
     const max = high.length === 0 ? 0 : high[high.length - 1] / unit;
     return { mean: area / total / unit, p50: at(0.5), p90: at(0.9), p99: at(0.99), max };
   }
 
   /** The least value v for which the time spent at or below v is `target`. */
-  #quantile(low: Float64Array, high: Float64Array, target: number): number {
+  #quantile(low: Float64Array, high: Float64Array, steps: readonly RampStep[], target: number): number {
     let cumulative = this.#zero;
     if (target <= cumulative) return 0;
     let value = 0;
     let begun = 0;
     let ended = 0;
+    let step = 0;
+    let repeated = 0;
     while (ended < high.length) {
+      // One copy of each repeated ramp is in `low` and `high`, so the loop stops at every step.
+      while (step < steps.length && steps[step].value <= value) repeated += steps[step++].change;
       const next = begun < low.length && low[begun] <= high[ended] ? low[begun] : high[ended];
-      const activeRamps = begun - ended;
+      const activeRamps = begun - ended + repeated;
       const gain = activeRamps * (next - value);
       if (cumulative + gain >= target && activeRamps > 0) return value + (target - cumulative) / activeRamps;
       cumulative += gain;

@@ -6,6 +6,7 @@ import {
   STATE_METRICS,
 } from "../metrics/declared/estimation-metrics.ts";
 import { computeMetricGroup } from "../metrics/metric-types.ts";
+import type { RunRecord } from "../metrics/run-record.ts";
 import { bisectFirst } from "../statistics/bisect.ts";
 import { type AlarmDetection, AlarmOutcomeCollector } from "./alarm-outcomes.ts";
 import { type EventIntervals, firstAfterWarmup } from "./detection.ts";
@@ -29,9 +30,13 @@ import {
 import { heartbeatGuarantee } from "./failure-detection.ts";
 import { EventFinder, GroundTruth, type TruthStep } from "./ground-truth.ts";
 import { SharedEvents } from "./shared-events.ts";
+import { addTrafficAges } from "./traffic-age.ts";
 
-/** Evaluates every recorded subscriber's estimates of the nodes that it subscribes to. Pure. */
-export function evaluateEstimates(record: EstimateRecord, input: EvaluationInput): Evaluation {
+/**
+ * Evaluates every recorded subscriber's estimates of the nodes that it subscribes to. Pure.
+ * @param traffic the messages of a run that has generated traffic instead of sensors
+ */
+export function evaluateEstimates(record: EstimateRecord, input: EvaluationInput, traffic?: RunRecord): Evaluation {
   const symbols = input.nodes.find(({ sensor }) => sensor !== undefined)?.sensor;
   const totals = new EvaluationTotals(input.nodes.length, input.rules, input.warmupUs, symbols);
   for (const errors of [totals.errors, totals.readingErrors])
@@ -45,6 +50,7 @@ export function evaluateEstimates(record: EstimateRecord, input: EvaluationInput
   for (let node = 0; node < input.nodes.length; node++)
     evaluateNode(record, input, node, nodeOfSlot, totals, outcomes, shared);
   shared.addTo(totals);
+  if (traffic !== undefined) addTrafficAges(totals.errors.aoiUs, traffic, input);
   return {
     metrics: computeMetricGroup(ESTIMATION_METRICS, totals),
     overallMetrics: computeMetricGroup(OVERALL_ESTIMATION_METRICS, totals),

@@ -141,6 +141,22 @@ export interface MetricValueTypes {
   readonly onAir: { readonly frames: number; readonly bytes: number; readonly airtimeS: number };
 }
 
+/** Something that a scenario must have for a metric to have a value. */
+export type MetricNeed =
+  | "alarm"
+  | "battery"
+  | "faults"
+  | "mobility"
+  | "readings"
+  | "rpl"
+  | "sensor"
+  | "solar"
+  | "states"
+  | "tolerance"
+  | "traffic"
+  | "tsch"
+  | "no-sensor";
+
 /** A metric's metadata, without its computation. */
 export interface MetricDescription {
   readonly type: keyof MetricValueTypes;
@@ -150,6 +166,8 @@ export interface MetricDescription {
   readonly aliases?: readonly string[];
   /** What a limit on it bounds. `tune` adjusts the parameters whose ladders spend the same. */
   readonly bounds?: "latency" | "error";
+  /** Without this, it never has a value, and a `verdict` that names it gets a warning before the simulation. */
+  readonly needs?: MetricNeed;
   /** The desirable direction; absent where neither is. */
   readonly better?: "more" | "less";
   /** Whether it is a fraction of a whole, shown in per cent. */

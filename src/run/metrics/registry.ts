@@ -77,6 +77,12 @@ export function boundedBy(path: string): MetricDescription["bounds"] {
   return type === "quantiles" && column.path === `${column.metric}.count` ? undefined : bounds;
 }
 
+/** What a scenario must have to measure the metric at a path, by its declaration. */
+export function neededFor(path: string): MetricDescription["needs"] {
+  const column = splitGroupPath(path)?.column ?? metricColumn(path === MISSED_ALARMS ? "events" : path);
+  return column && METRICS[column.metric].needs;
+}
+
 /** "Missed alarms", "missedAlarms" and "missed-alarms" are equivalent. */
 const normalise = (name: string): string => name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, "");
 

@@ -130,6 +130,8 @@ function deliveryGroup(all: readonly Metrics[]): MetricGroup {
       ...(all.some((m) => (m.encodingLatencyS?.max ?? 0) > 0) ? metricRows(all, ...LATENCY_PARTS) : []),
       // With one sink, the spread time equals the latency.
       ...(sinks === 1 ? [] : metricRows(all, "spreadS")),
+      // With sensors, it is among the costs of suppression.
+      ...(all.some(hasTraffic) ? defined(metricRows(all, "aoiS")) : []),
       ...metricRows(all, "hops"),
       ...defined(metricRows(all, "roundingError")),
     ],

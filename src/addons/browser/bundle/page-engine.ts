@@ -41,13 +41,14 @@ const SOURCE_SUBSTITUTES: { readonly [source: string]: string } = {
   ),
 };
 
-/** Result pages cover only their own scenario, so they omit the log adviser, swept settings and the sensitivity analysis. */
+/** Result pages cover only their own scenario, so they omit the log adviser, swept settings, the sensitivity analysis and advice on new scenarios. */
 const RESULTS_PAGE_SUBSTITUTES: typeof SOURCE_SUBSTITUTES = {
   [here("../page/engine/upload-requests.ts")]: here("../platform/substitutes/upload-requests.ts"),
   [here("../../../scenario/sweep/read-sweep.ts")]: here("../platform/substitutes/swept-settings.ts"),
   [here("../../../scenario/tune/read-tune.ts")]: here("../platform/substitutes/swept-settings.ts"),
   [here("../../../views/conclusion/factor-headline.ts")]: here("../platform/substitutes/swept-settings.ts"),
   [here("../../../features/variations/flip.ts")]: here("../platform/substitutes/sensitivity.ts"),
+  [here("../../../run/diagnoses/workload.ts")]: here("../platform/substitutes/workload.ts"),
   [here("../../../study/sensitivity-analysis.ts")]: here("../platform/substitutes/sensitivity.ts"),
 };
 

@@ -5,6 +5,7 @@ import { metric, optionalMetric } from "./constructors.ts";
 
 export const CLASSIFICATION_METRICS = {
   recall: metric("byName", "", {
+    needs: "states",
     bounds: "error",
     label: "recall",
     better: "more",
@@ -13,6 +14,7 @@ export const CLASSIFICATION_METRICS = {
     compute: (scores) => scores?.recall ?? {},
   }),
   lowestRecall: optionalMetric("number", "", {
+    needs: "states",
     bounds: "error",
     label: "lowest recall",
     better: "more",
@@ -28,12 +30,14 @@ export const CLASSIFICATION_METRICS = {
     compute: (scores) => scores?.confusion ?? {},
   }),
   commonestStateShare: optionalMetric("number", "", {
+    needs: "states",
     label: "commonest state",
     isShare: true,
     doc: "the `accuracy` of always answering the commonest state",
     compute: (scores) => scores?.commonestShare ?? null,
   }),
   accuracyOverGroups: optionalMetric("interval", "", {
+    needs: "states",
     bounds: "error",
     label: "group CI",
     better: "more",

@@ -172,6 +172,7 @@ export const DIRECT_MESSAGE_METRICS = {
 
 export const RECOVERY_METRICS = {
   recoveryS: optionalMetric("number", "s", {
+    needs: "faults",
     label: "recovery time",
     better: "less",
     doc: "from the end of a fault (`faults`) until the subscribers had heard from every node with a sensor that is up at the end of the run, at worst; `null` where some were never heard, and where no fault ended within the run. A permanent fault counts as ending when it starts; time during which a node or all gateways are down is excluded",
@@ -179,6 +180,7 @@ export const RECOVERY_METRICS = {
     rows: [{ as: "time" }],
   }),
   unheardAfterFaults: optionalMetric("number", "", {
+    needs: "faults",
     label: "nodes not heard again",
     better: "less",
     doc: "of these nodes, those that were not heard again; `null` where no fault ended within the run",

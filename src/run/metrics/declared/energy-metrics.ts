@@ -41,6 +41,7 @@ export const ENERGY_METRICS = {
     compute: ({ record }) => record.energyTimeline.busiestTenthJ,
   }),
   lifeDays: optionalMetric("networkLife", "d", {
+    needs: "battery",
     label: "lifetime",
     better: "more",
     doc: "network lifetime: time until the first node is dead or, with a solar panel, down for the first time (`firstDead`), a tenth of them (`tenthDead`), half of them (`median`) and, where observed or followed, all (`lastDead`); `projected` says whether any of the first three is projected from the mean current rather than observed or followed, `atShelfLife` whether any is the shelf life of a battery whose charge would last longer",
@@ -53,6 +54,7 @@ export const ENERGY_METRICS = {
     ],
   }),
   lifeWithoutIdleListeningDays: optionalMetric("life", "d", {
+    needs: "battery",
     label: "non-idle life",
     better: "more",
     doc: "the same, always projected, if idle listening cost nothing",
@@ -64,6 +66,7 @@ export const ENERGY_METRICS = {
     ],
   }),
   lifeAtWorstDays: optionalMetric("life", "d", {
+    needs: "battery",
     label: "worst-case lifetime",
     better: "more",
     doc: "the same, always projected, if the unspecified parameters were as unfavourable as in published nodes: the cell and its temperature, the quiescent current of parts and regulators, and how long processors boot and stay awake around messages",
@@ -83,12 +86,14 @@ export const ENERGY_METRICS = {
     compute: ({ aliveUs }) => aliveUs / US_PER_S,
   }),
   harvestedJ: optionalMetric("number", "J", {
+    needs: "solar",
     label: "solar energy",
     doc: "energy that solar panels supplied to nodes and their batteries, excluding the surplus when batteries were full",
     compute: ({ harvestedJ }) => harvestedJ,
     rows: [{ as: "energy" }],
   }),
   lowestCharge: optionalMetric("number", "", {
+    needs: "solar",
     label: "lowest charge",
     better: "more",
     isShare: true,
@@ -97,6 +102,7 @@ export const ENERGY_METRICS = {
     rows: [{ as: "percent" }],
   }),
   downS: optionalMetric("number", "s", {
+    needs: "solar",
     label: "downtime",
     better: "less",
     doc: "total time for which nodes with a solar panel were down, because their batteries were empty and not yet recharged",
@@ -107,6 +113,7 @@ export const ENERGY_METRICS = {
 
 export const CURRENT_METRICS = {
   meanCurrentA: optionalMetric("number", "A", {
+    needs: "battery",
     label: "mean current",
     aliases: ["current", "average current"],
     better: "less",

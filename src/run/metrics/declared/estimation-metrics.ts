@@ -14,17 +14,20 @@ export const UNKNOWN_SHARE_MAX = 0.02;
 
 export const ESTIMATION_METRICS = {
   events: optionalMetric("number", "", {
+    needs: "sensor",
     label: "events × subscribers",
     doc: "ground-truth events, counted once for each subscriber that should detect them",
     compute: (totals) => sumDefined(totals.events),
     rows: [{ as: "size" }],
   }),
   trueEvents: optionalMetric("number", "", {
+    needs: "sensor",
     label: "true events",
     doc: "the same, each counted once, however many subscribers should detect it",
     compute: (totals) => (sumDefined(totals.events) === null ? null : totals.trueEvents),
   }),
   missedEvents: optionalMetric("number", "", {
+    needs: "alarm",
     bounds: "error",
     label: "missed events",
     better: "less",
@@ -33,6 +36,7 @@ export const ESTIMATION_METRICS = {
     rows: [{ as: "events" }, { as: "percent", per: "events" }],
   }),
   unheardEvents: optionalMetric("number", "", {
+    needs: "sensor",
     bounds: "error",
     label: "events unheard",
     better: "less",
@@ -44,6 +48,7 @@ export const ESTIMATION_METRICS = {
     rows: [{ as: "events" }, { as: "percent", per: "events" }],
   }),
   falseAlarms: optionalMetric("number", "", {
+    needs: "alarm",
     bounds: "error",
     label: "false alarms",
     better: "less",
@@ -52,6 +57,7 @@ export const ESTIMATION_METRICS = {
     rows: [{ as: "events" }],
   }),
   detectionDelayS: optionalMetric("quantiles", "s", {
+    needs: "alarm",
     bounds: "latency",
     label: "detection delay",
     better: "less",
@@ -60,6 +66,7 @@ export const ESTIMATION_METRICS = {
     rows: quantileRows("time", ["p50", "p99"]),
   }),
   staleAlarmS: optionalMetric("quantiles", "s", {
+    needs: "alarm",
     bounds: "error",
     label: "clearing delay",
     better: "less",
@@ -70,11 +77,12 @@ export const ESTIMATION_METRICS = {
   aoiS: optionalMetric("timeQuantiles", "s", {
     label: "age of information",
     better: "less",
-    doc: "age of information: time since the newest sample known to the subscriber was taken (before the first message: since the first sample)",
+    doc: "age of information: time since the newest sample known to the subscriber was taken (before the first message: since the first sample); with `traffic`, since the newest received message was generated",
     compute: ({ errors }) => errors.aoiUs.quantiles(US_PER_S),
     rows: quantileRows("time", ["mean", "p99"]),
   }),
   aoiiS: optionalMetric("timeQuantiles", "s", {
+    needs: "tolerance",
     bounds: "error",
     label: "AoII",
     better: "less",
@@ -83,6 +91,7 @@ export const ESTIMATION_METRICS = {
     rows: quantileRows("time", ["mean", "p99"]),
   }),
   nrmse: optionalMetric("number", "", {
+    needs: "readings",
     bounds: "error",
     label: "NRMSE",
     better: "less",
@@ -91,6 +100,7 @@ export const ESTIMATION_METRICS = {
     rows: [{ as: "number" }],
   }),
   unknownShare: optionalMetric("number", "", {
+    needs: "sensor",
     label: "time without estimate",
     better: "less",
     isShare: true,
@@ -99,6 +109,7 @@ export const ESTIMATION_METRICS = {
     rows: [{ as: "percent" }],
   }),
   changes: optionalMetric("number", "", {
+    needs: "tolerance",
     label: "estimates out of tolerance",
     better: "less",
     doc: "times at which an estimate left the tolerance",
@@ -106,6 +117,7 @@ export const ESTIMATION_METRICS = {
     rows: [{ as: "events" }],
   }),
   unfollowedChanges: optionalMetric("number", "", {
+    needs: "tolerance",
     bounds: "error",
     label: "not corrected by a message",
     better: "less",
@@ -114,6 +126,7 @@ export const ESTIMATION_METRICS = {
     rows: [{ as: "events" }],
   }),
   changeLatencyS: optionalMetric("quantiles", "s", {
+    needs: "tolerance",
     bounds: "latency",
     label: "correction delay",
     better: "less",
@@ -122,6 +135,7 @@ export const ESTIMATION_METRICS = {
     rows: quantileRows("time", ["p50", "p99"]),
   }),
   deathNoticeS: optionalMetric("quantiles", "s", {
+    needs: "sensor",
     label: "failure detection delay",
     better: "less",
     doc: "failure detection delay: from the death of a node until a subscriber detects it",
@@ -129,6 +143,7 @@ export const ESTIMATION_METRICS = {
     rows: quantileRows("time", ["p50", "max"]),
   }),
   unnoticedDeaths: optionalMetric("number", "", {
+    needs: "sensor",
     label: "deaths undetected",
     better: "less",
     doc: "pairs of a dead node and a subscriber that did not detect its death; `null` where no node died",
@@ -136,6 +151,7 @@ export const ESTIMATION_METRICS = {
     rows: [{ as: "events" }],
   }),
   falseDeathNotices: optionalMetric("number", "", {
+    needs: "sensor",
     label: "falsely declared dead",
     better: "less",
     doc: "how often a subscriber declared a live node dead; `null` where the protocol guarantees no heartbeat and no broker reports lost nodes",
@@ -147,6 +163,7 @@ export const ESTIMATION_METRICS = {
 /** Variants that correct for the start and the end of a run. */
 export const OVERALL_ESTIMATION_METRICS = {
   overallNrmse: optionalMetric("number", "", {
+    needs: "readings",
     bounds: "error",
     label: "overall NRMSE",
     better: "less",
@@ -158,12 +175,14 @@ export const OVERALL_ESTIMATION_METRICS = {
     rows: [{ as: "number" }],
   }),
   settledEvents: optionalMetric("number", "", {
+    needs: "sensor",
     label: "settled events",
     doc: "`events` without those that began too late to be detected before the run ended, detected or not",
     compute: (totals) => (sumDefined(totals.events) === null ? null : totals.settledEvents),
     rows: [{ as: "size" }],
   }),
   settledMissedEvents: optionalMetric("number", "", {
+    needs: "sensor",
     bounds: "error",
     label: "settled events missed",
     better: "less",
@@ -179,6 +198,7 @@ export const OVERALL_ESTIMATION_METRICS = {
 /** Metrics of sensors whose windows have states. */
 export const STATE_METRICS = {
   accuracy: optionalMetric("number", "", {
+    needs: "states",
     bounds: "error",
     label: "accuracy",
     better: "more",
@@ -189,6 +209,7 @@ export const STATE_METRICS = {
     rows: [{ as: "percent" }],
   }),
   accuracyByEncoders: optionalMetric("byName", "", {
+    needs: "states",
     bounds: "error",
     label: "accuracy by encoders",
     better: "more",
@@ -209,12 +230,14 @@ function sumDefined(values: Float64Array): number | null {
 
 export const SUPPRESSION_METRICS = {
   anomalousSamples: optionalMetric("number", "", {
+    needs: "sensor",
     label: "anomalous samples",
     doc: "samples labelled anomalous in the ground truth",
     compute: ({ anomalies }) => anomalies?.samples ?? null,
     rows: [{ as: "size" }],
   }),
   missedAnomalousSamples: optionalMetric("number", "", {
+    needs: "sensor",
     bounds: "error",
     label: "anomalous samples not sent",
     better: "less",
@@ -223,12 +246,14 @@ export const SUPPRESSION_METRICS = {
     rows: [{ as: "events" }, { as: "percent", per: "anomalousSamples" }],
   }),
   anomalousWindows: optionalMetric("number", "", {
+    needs: "sensor",
     label: "alarm windows",
     doc: "ground-truth alarm windows with at least one sample",
     compute: ({ anomalies }) => anomalies?.windows ?? null,
     rows: [{ as: "size" }],
   }),
   missedAnomalousWindows: optionalMetric("number", "", {
+    needs: "sensor",
     bounds: "error",
     label: "windows without a message",
     better: "less",

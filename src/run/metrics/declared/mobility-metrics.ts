@@ -6,12 +6,14 @@ import { optionalMetric } from "./constructors.ts";
 
 export const MOBILITY_METRICS = {
   linkChangesPerMin: optionalMetric("number", "", {
+    needs: "mobility",
     label: "link changes per node and minute",
     doc: "neighbours that a node gains or loses, over links that deliver half of the frames in both directions; `null` if no node moves, as the following",
     compute: (links) => links?.changesPerMin ?? null,
     rows: [{ as: "number" }],
   }),
   outOfRangeShare: optionalMetric("number", "", {
+    needs: "mobility",
     label: "time out of range",
     better: "less",
     isShare: true,
@@ -20,6 +22,7 @@ export const MOBILITY_METRICS = {
     rows: [{ as: "percent" }],
   }),
   surveyedSteps: optionalMetric("number", "", {
+    needs: "mobility",
     label: "time steps surveyed for links",
     doc: "time steps behind those two: all where few nodes move briefly, otherwise an evenly spaced sample of 100,000 ÷ (nodes + links), at least 2, which can miss rare changes",
     compute: (links) => links?.steps ?? null,

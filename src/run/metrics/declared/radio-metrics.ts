@@ -6,6 +6,7 @@ import { optionalMetric, quantileRows } from "./constructors.ts";
 
 export const RADIO_METRICS = {
   radioDutyCycle: optionalMetric("number", "", {
+    needs: "battery",
     label: "radio duty cycle",
     better: "less",
     isShare: true,
@@ -14,6 +15,7 @@ export const RADIO_METRICS = {
     rows: [{ as: "percent" }],
   }),
   tschJoinS: optionalMetric("quantiles", "s", {
+    needs: "tsch",
     label: "TSCH join time",
     better: "less",
     doc: "from a node's first boot until it has synchronised, warm-up included; `null` if none joined by scanning",
@@ -21,6 +23,7 @@ export const RADIO_METRICS = {
     rows: quantileRows("time", ["p50", "max"]),
   }),
   tschUnjoined: optionalMetric("number", "", {
+    needs: "tsch",
     label: "scanning at the end",
     better: "less",
     doc: "nodes that are not synchronised when the run ends; `null` without TSCH, as the following",
@@ -28,6 +31,7 @@ export const RADIO_METRICS = {
     rows: [{ as: "events" }],
   }),
   tschSyncLosses: optionalMetric("number", "", {
+    needs: "tsch",
     label: "lost synchronisations",
     better: "less",
     doc: "how often a node lost its time source and scanned again; reboots do not count",
@@ -35,6 +39,7 @@ export const RADIO_METRICS = {
     rows: [{ as: "events" }],
   }),
   tschBusiestCellShare: optionalMetric("number", "", {
+    needs: "tsch",
     label: "use of the busiest cell",
     better: "less",
     isShare: true,

@@ -7,6 +7,7 @@ import { optionalMetric, quantileRows } from "./constructors.ts";
 
 const rplCount = (event: keyof RplCounters["counts"], label: string, doc: string) =>
   optionalMetric<Routing, "number">("number", "", {
+    needs: "rpl",
     label,
     better: "less",
     doc,
@@ -22,6 +23,7 @@ export const ROUTING_METRICS = {
     rows: quantileRows("number", ["mean", "max"]),
   }),
   unrouted: optionalMetric("number", "", {
+    needs: "rpl",
     label: "without a route at the end",
     better: "less",
     doc: "running nodes without a route to a gateway at the end of the run; `null` without RPL, as the following",
@@ -29,6 +31,7 @@ export const ROUTING_METRICS = {
     rows: [{ as: "count" }],
   }),
   rplJoinS: optionalMetric("quantiles", "s", {
+    needs: "rpl",
     label: "RPL join time",
     better: "less",
     doc: "from a boot without a parent (`rpl.start: cold`, or a reboot) until the node has one, also during the warm-up; `null` if no node joined",

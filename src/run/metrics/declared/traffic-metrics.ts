@@ -138,12 +138,14 @@ export const MESSAGE_RATE_METRICS = {
 /** Metrics of scenarios without sensors: those with generated traffic, or whose protocols make their own messages. */
 export const THROUGHPUT_METRICS = {
   offeredLoadBps: optionalMetric("number", "bit/s", {
+    needs: "traffic",
     label: "offered load",
     doc: "payload that the `traffic` generators of all nodes made, per second; `null` without them",
     compute: ({ offeredLoadBps }) => offeredLoadBps,
     rows: [{ as: "number" }],
   }),
   throughputBps: optionalMetric("number", "bit/s", {
+    needs: "traffic",
     label: "throughput",
     aliases: ["goodput"],
     better: "more",
@@ -152,6 +154,7 @@ export const THROUGHPUT_METRICS = {
     rows: [{ as: "number" }],
   }),
   fairness: optionalMetric("number", "", {
+    needs: "no-sensor",
     label: "fairness",
     aliases: ["Jain's fairness", "Jain's index"],
     better: "more",
@@ -160,12 +163,14 @@ export const THROUGHPUT_METRICS = {
     rows: [{ as: "number" }],
   }),
   normalisedLoad: optionalMetric("number", "", {
+    needs: "no-sensor",
     label: "normalised load",
     doc: "G: the airtime of all data frames, retries included, divided by the measured time; `null` with sensors or point-to-point links",
     compute: ({ normalisedLoad }) => normalisedLoad,
     rows: [{ as: "number" }],
   }),
   normalisedThroughput: optionalMetric("number", "", {
+    needs: "no-sensor",
     label: "normalised throughput",
     better: "more",
     doc: "S: the same for the frames that their destination or, for a broadcast, any node received. It can exceed 1 with several channels or collision domains",
@@ -173,6 +178,7 @@ export const THROUGHPUT_METRICS = {
     rows: [{ as: "number" }],
   }),
   reach: optionalMetric("tenths", "", {
+    needs: "no-sensor",
     label: "reach",
     isShare: true,
     doc: "the share of messages that reached less than a given share of their subscribers by the end of the run; `null` with sensors, or if no message has several subscribers",

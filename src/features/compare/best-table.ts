@@ -17,8 +17,8 @@ import {
   writtenLimits,
 } from "../../study/conclusion/index.ts";
 import { chooseErrorMetric } from "../../study/error-metric.ts";
-import { statisticOf } from "../../study/estimate.ts";
-import { type Arm, parametersOf, type Study } from "../../study/study.ts";
+import { metricValue, statisticOf } from "../../study/estimate.ts";
+import { type Arm, completedRuns, parametersOf, type Study } from "../../study/study.ts";
 import { surveyNotes } from "../../views/conclusion/condition-text.ts";
 import { hasFollowedLife, lifeNotes } from "../../views/conclusion/life-notes.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
@@ -37,6 +37,7 @@ import { stateNotes } from "./state-tables.ts";
 import { missedTitle } from "./tables.ts";
 
 const MARKS: { readonly [status in LimitStatus]: string } = { met: "", borderline: "~", missed: "†" };
+const SHELF_LIFE_MARK = "*";
 
 /** Adds the summary to a comparison's tables, which become details unless they hold reference values. It goes last, so that they keep their places in JSON. */
 export function withBestTable(
@@ -157,10 +158,10 @@ function chooseColumns(
     : [];
   const isShown = (metric: string) => columns.some((column) => column.metric === metric);
   for (const limit of limits) {
-    if (!isShown(limit.metric)) columns.push(toColumn(limit, limitColumn(limit)));
+    if (!isShown(limit.metric)) columns.push(toColumn(limit, limitColumn(limit, meansOf(limit))));
     const metric = limit.updateMetric;
     if (metric && !isShown(metric) && arms.some((arm) => checkLimit(arm, limit, rule.method).decidedBy === metric))
-      columns.push(toColumn({ metric }, limitColumn({ ...limit, metric })));
+      columns.push(toColumn({ metric }, limitColumn({ ...limit, metric }, meansOf({ metric }))));
   }
   // A required lifetime is a promise, which the worst case may break.
   const worstCase = toQuantity("lifeAtWorstDays.firstDead");
@@ -196,6 +197,14 @@ function chooseColumns(
   );
 }
 
+/** Whether a metric is a lifetime that ends at the shelf life in any of an arm's runs. */
+function isCappedByShelfLife(arm: Arm, metric: string): boolean {
+  const [name] = metric.split(".");
+  if (name !== "lifeDays" && name !== "lifeAtWorstDays") return false;
+  // The flag is set as soon as the median node reaches it.
+  return completedRuns(arm).some((run) => run[name]?.atShelfLife && metricValue(run, metric) === run[name].median);
+}
+
 function bestTable(decision: Decision, metrics: readonly string[]): Table {
   const { study, rule } = decision;
   const names = new ArmNames(study);
@@ -222,7 +231,11 @@ function bestTable(decision: Decision, metrics: readonly string[]): Table {
     const cells = columns.map(({ metric, quantity, perBase }) => {
       const cell = estimateCell(estimateQuantity(arm, quantity, rule.method), perBase) as Measured | null;
       const unmet = limits.find(({ decidedBy, status }) => decidedBy === metric && status !== "met");
-      return cell && { ...cell, ...(unmet && { mark: mark(unmet.status) }) };
+      if (cell === null) return null;
+      const isCapped = isCappedByShelfLife(arm, metric);
+      if (isCapped) usedMarks.add(SHELF_LIFE_MARK);
+      const marks = (isCapped ? SHELF_LIFE_MARK : "") + (unmet ? mark(unmet.status) : "");
+      return { ...cell, ...(marks !== "" && { mark: marks }) };
     });
     const status =
       entry && !isEligible(entry)
@@ -277,6 +290,7 @@ function footnotes(decision: Decision, usedMarks: ReadonlySet<string>, names: Ar
     ),
   );
   return [
+    usedMarks.has(SHELF_LIFE_MARK) && `${SHELF_LIFE_MARK} Capped by the battery's shelf life.`,
     usedMarks.has(MARKS.borderline) &&
       `${MARKS.borderline} Borderline: too near a limit to tell on which side it lies.`,
     usedMarks.has(MARKS.missed) && `${MARKS.missed} Not eligible.`,

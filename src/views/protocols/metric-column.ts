@@ -1,8 +1,9 @@
 /** How a metric is titled and scaled in tables and on axes. */
 
+import { S_PER_DAY } from "../../../models/base/units.ts";
 import type { Cell, Column } from "../../../reports/answer/answer.ts";
 import { threeDigits } from "../../../reports/answer/cell-text.ts";
-import { fittingScale, type UnitScale } from "../../../reports/number-format.ts";
+import type { UnitScale } from "../../../reports/number-format.ts";
 import { describeMetric, LIFETIME } from "../../run/metrics/registry.ts";
 import { medianOf } from "../../run/statistics/averages.ts";
 import { DAYS_PER_YEAR, type Limit, POWER } from "../../study/conclusion/index.ts";
@@ -11,9 +12,19 @@ import type { Study } from "../../study/study.ts";
 import { hasFollowedLife, markProjected } from "../conclusion/life-notes.ts";
 import { ENERGY_UNITS, POWER_UNITS, TIME_UNITS } from "../run/row-builder.ts";
 
-const SCALES: { readonly [unit: string]: readonly UnitScale[] } = {
-  s: TIME_UNITS,
-  J: ENERGY_UNITS,
+/** A unit, which is used from this many of it. Default: 1. */
+type Scale = UnitScale & { readonly from?: number };
+
+/** From large to small. Seconds and joules are the familiar units, so they give way late. */
+const SCALES: { readonly [unit: string]: readonly Scale[] } = {
+  s: [
+    { unit: "years", perBase: 1 / S_PER_DAY / DAYS_PER_YEAR },
+    { unit: "days", perBase: 1 / S_PER_DAY, from: 2 },
+    { unit: "h", perBase: 1 / 3600, from: 2 },
+    { unit: "min", perBase: 1 / 60, from: 20 },
+    ...TIME_UNITS,
+  ],
+  J: [{ unit: "MJ", perBase: 1e-6 }, { unit: "kJ", perBase: 1e-3, from: 10 }, ...ENERGY_UNITS],
   W: POWER_UNITS,
   A: ["A", "mA", "µA"].map((unit, i) => ({ unit, perBase: 1000 ** i })),
   B: ["GB", "MB", "kB", "B"].map((unit, i) => ({ unit, perBase: 1000 ** (i - 3) })),
@@ -21,22 +32,43 @@ const SCALES: { readonly [unit: string]: readonly UnitScale[] } = {
   d: [
     { unit: "years", perBase: 1 / DAYS_PER_YEAR },
     { unit: "days", perBase: 1 },
+    { unit: "h", perBase: 24 },
+    { unit: "min", perBase: 24 * 60 },
   ],
 };
+
+/** Numbers in this range have neither leading zeros nor more than four digits. */
+const [READABLE_MIN, READABLE_MAX] = [0.1, 10_000];
+
+/** The first unit in which all values are readable, of the limit's, their median's and the rest; or else their median's. */
+function chooseScale(scales: readonly Scale[], values: readonly number[], limit: number): UnitScale {
+  const scaleOf = (size: number): Scale =>
+    scales.find(({ perBase, from = 1 }) => size * perBase >= from) ?? scales.at(-1)!;
+  const sizes = values.filter((value) => value > 0 && Number.isFinite(value));
+  const usual = scaleOf(sizes.length === 0 ? 1 : medianOf(sizes));
+  const isReadable = ({ perBase }: Scale): boolean =>
+    sizes.every((size) => size * perBase >= READABLE_MIN && size * perBase < READABLE_MAX);
+  const distance = (scale: Scale): number => Math.abs(scales.indexOf(scale) - scales.indexOf(usual));
+  const nearest = scales.toSorted((a, b) => distance(a) - distance(b));
+  const { unit, perBase } = [...(limit > 0 ? [scaleOf(limit)] : []), ...nearest].find(isReadable) ?? usual;
+  return { unit, perBase };
+}
 
 /** A column with the factor from the metric's own unit to the column's. */
 export interface ScaledColumn extends Column, UnitScale {
   readonly metric: string;
 }
 
-/** @param values that the column will hold: the unit suits their median */
-export function columnFor(metric: string, values: readonly number[]): ScaledColumn {
+/**
+ * A metric's column, in a unit that suits the values that it will hold.
+ * @param limit a value whose unit is preferred
+ */
+export function columnFor(metric: string, values: readonly number[], limit = 0): ScaledColumn {
   const { label, unit: baseUnit } = metric === POWER ? { label: "power", unit: "W" } : describeMetric(metric);
-  const sizes = values.filter((value) => value > 0 && Number.isFinite(value));
   const scale =
     baseUnit === "share"
       ? { unit: "%", perBase: 100 }
-      : fittingScale([sizes.length === 0 ? 1 : medianOf(sizes)], SCALES[baseUnit] ?? [{ unit: baseUnit, perBase: 1 }]);
+      : chooseScale(SCALES[baseUnit] ?? [{ unit: baseUnit, perBase: 1 }], values, limit);
   const showsIntervals = ["deliveryRatio", "settledDeliveryRatio", LIFETIME, "tokensPerS", "throughputBps"].includes(
     metric,
   );
@@ -80,9 +112,9 @@ export function targetLabel({ metric, value }: { readonly metric: string; readon
   return `${title} ${Number((value * perBase).toPrecision(3))} ${unit}`.trimEnd();
 }
 
-/** The column of a limited metric, in a unit that suits the limit. */
-export function limitColumn({ metric, value, isShare }: Limit): ScaledColumn {
-  return { ...columnFor(metric, [value]), ...(isShare && { unit: "%", perBase: 100 }) };
+/** The column of a limited metric, in a unit that suits the limit, unless the values are far from it. */
+export function limitColumn({ metric, value, isShare }: Limit, values: readonly number[] = []): ScaledColumn {
+  return { ...columnFor(metric, values, value), ...(isShare && { unit: "%", perBase: 100 }) };
 }
 
 /** "NRMSE ≤ 0.04". */

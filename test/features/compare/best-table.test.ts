@@ -22,6 +22,18 @@ describe("the summary", () => {
     expect(fixedColumns({ world })).toHaveLength(2);
   });
 
+  it("marks the lifetimes that end at the shelf life", () => {
+    const lasting = (protocol: string, firstDead: number) => ({
+      protocol,
+      energyJ: 1,
+      world: () => ({ lifeDays: { firstDead, tenthDead: 3650, median: 3650, projected: true, atShelfLife: true } }),
+    });
+    const study = { ...studyOf([lasting("mqtt", 3650), lasting("resonance", 900)], 3), verdict: { by: "lifetime" } };
+    const { groups, notes } = comparisonAnswer(study).tables.find(({ isSummary }) => isSummary);
+    expect(groups[0].rows.map(({ cells }) => cells[0].mark)).toEqual(["*", undefined]);
+    expect(notes.filter((note) => note.startsWith("*"))).toHaveLength(1);
+  });
+
   it("has a note if a ratio is far from the quotient of the means", () => {
     expect(summaryWith({}).notes).toHaveLength(0);
     expect(summaryWith({ energyJ: (seed) => (seed % 2 ? 2 : 20) }).notes).toHaveLength(1);

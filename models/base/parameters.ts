@@ -62,6 +62,8 @@ export interface Quantity extends ParameterBase {
   readonly setsEventRate?: boolean;
   /** Marks a time since the start of the run. `tune` then confirms its choices on the scenario's own times. */
   readonly isInstant?: boolean;
+  /** The remedy for a value beyond the bounds. */
+  readonly boundsHint?: string;
   readonly default?: string;
   readonly minimum?: number;
   readonly exclusiveMinimum?: number;

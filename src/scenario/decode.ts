@@ -161,7 +161,8 @@ export class SettingsDecoder {
     const parsed = parseQuantity(dimension, input, accepted);
     if (!parsed.ok) return this.#fail(path, parsed.fault);
     const allowedRange = checkBounds({ ...parameter, dimension }, parsed.value);
-    if (allowedRange !== undefined) return this.#fail(path, { expected: allowedRange });
+    if (allowedRange !== undefined)
+      return this.#fail(path, { expected: allowedRange, ...(parameter.boundsHint && { hint: parameter.boundsHint }) });
     if (dimension !== parameter.dimension) return { [dimension]: parsed.value };
     if (parameter.dimension !== "sensor" || parsed.unit === undefined) return parsed.value;
     this.sensorUnit ??= parsed.unit;

@@ -37,6 +37,11 @@ const PROTOCOLS: Hints = {
   "udp rawudp": "raw UDP is the kind send-all: write `protocols: [send-all]`",
 };
 
+const TOPOLOGIES: Hints = {
+  "star singlehop":
+    "for nodes that all reach the gateway directly, and also hear each other, write `topology: complete`. To let the radio's range decide, replace topology with a nodes.placement of the kind disc",
+};
+
 const PERIODIC = "`traffic: { kind: periodic, every: 5 min, size: 20 B }`";
 
 /** The baseline, the noise and an episode's magnitude, for quantities that vary around a level. */
@@ -66,10 +71,11 @@ const OBJECTIVES: Hints = {
   radiotxpower: findInstead("radio.txPower: [-8 dBm, 8 dBm]"),
 };
 
-/** The hint for an unknown kind of the radio, sensor or protocol at `path`, if it has a substitute. */
+/** The hint for an unknown kind of the radio, topology, sensor or protocol at `path`, if it has a substitute. */
 export function substituteForKind(path: SettingPath, kind: string): string | undefined {
   if (path.length === 2 && path[0] === "protocols") return findHint(PROTOCOLS, kind);
   if (path.at(-1) === "radio") return findHint(RADIOS, kind);
+  if (path.at(-1) === "topology") return findHint(TOPOLOGIES, kind);
   return path.at(-1) === "sensor" ? sensorHint(normalise(kind)) : undefined;
 }
 

@@ -99,6 +99,7 @@ const OPTIONAL_METRICS = [
   "deadByDays",
   "unservedByDays",
   "meanCurrentA",
+  "downS",
 ] as const;
 
 export const MEASURES: readonly string[] = [...CORE_METRICS, ...OPTIONAL_METRICS];

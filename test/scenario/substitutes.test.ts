@@ -43,6 +43,7 @@ it.each([
   ...["min nodes.gateways", "max nodes.count", "min radio.txPower"].map((by) => `verdict: { by: ${by} }`),
   "channel: { walls: 3 }",
   "interference: wifi",
+  "battery: { kind: cr2032, temperature: -20 °C }",
 ])("shows lines that run in place of %s", (line) => {
   expectRemedyToRun(SITE, parse(line));
 });
@@ -58,6 +59,10 @@ it.each(["thread", "lorawan"])("shows lines that run on a topology in place of t
   expectRemedyToRun({ ...SITE, nodes: { count: 2 }, topology: "line" }, { radio });
 });
 
+it.each(["star", { kind: "star" }])("shows lines that run in place of the topology %j", (topology) => {
+  expectRemedyToRun({ ...SITE, nodes: { count: 2 } }, { topology });
+});
+
 it("shows lines that place a single node", () => {
   expectRemedyToRun({ ...SITE, nodes: { count: 1 }, radio: "wifi", protocols: ["mqtt"] });
 });
@@ -67,4 +72,10 @@ it("shows the names that a pattern stands for", () => {
   const names = '["node-1","node-2"]';
   expect(withGroup("[node-*]")).toThrow(names);
   expect(withGroup(names)).not.toThrow();
+});
+
+it("names the largest traffic.size that fits an advertisement", () => {
+  const withSize = (bytes: number) => () => runText(stringify(SITE), ["radio=ble", `traffic.size=${bytes} B`]);
+  for (const bytes of [13, 20]) expect(withSize(bytes)).toThrow("12 B");
+  expect(withSize(12)).not.toThrow();
 });

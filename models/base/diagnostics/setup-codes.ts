@@ -59,8 +59,8 @@ export const SETUP_CODES = {
   },
   "former-range": {
     level: "warning",
-    cause: "Some nodes are in range only with a former default that the board cannot be set to.",
-    remedy: "Move them closer, or write that default.",
+    cause: "Some nodes are in range only with a CCA threshold that the board cannot be set to.",
+    remedy: "Move them closer, raise `radio.txPower`, or write that threshold.",
   },
   "cca-below-board": {
     level: "warning",

@@ -35,6 +35,8 @@ function askedMetrics(question: Question, protocol: string | null): string[] {
 const DELIVERY_METRICS = ["deliveryRatio", "settledDeliveryRatio", "throughputBps", "normalisedThroughput"];
 /** The network's PDR and latencies, as opposed to a group's. */
 const POOLED_METRIC = /^\w*(deliveryRatio|latencyS)\b/i;
+/** The default objective, the lifetimes, and the current from which they are projected. */
+const PROJECTED_METRIC = /^$|\blife\w*Days\.|^meanCurrentA$/;
 /** Two doubt the lifetime, and two report what a study of delivery measures anyway. */
 const NOTES_IN_DELIVERY_STUDIES: readonly Diagnostic["code"][] = [
   "idle-listening",
@@ -53,6 +55,9 @@ export function withLevelsForQuestion(diagnostics: readonly Diagnostic[], questi
       return isAsked((path) => (values.unsound as string[]).some((one) => path.endsWith(one))) ? "warning" : "note";
     if (code === "charge-read" || (code === "not-settled" && values.reason === "trickle"))
       return isAboutDelivery && !isAsked((path) => path.includes("lifeDays.")) ? "note" : "warning";
+    if (code === "in-flight" && values.outstanding === 1)
+      return isAsked((path) => path.endsWith("deliveryRatio")) ? "warning" : "note";
+    if (code === "brief-uptime") return isAsked((path) => PROJECTED_METRIC.test(path)) ? "warning" : "note";
     if (code === "mixed-traffic") {
       const isGroupAsked = isAsked((path) => path.startsWith(`groups.${values.group}.`));
       return isGroupAsked && !isAsked((path) => POOLED_METRIC.test(path)) ? "note" : "warning";

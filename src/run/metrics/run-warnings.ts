@@ -67,6 +67,8 @@ export function inFlightWarnings({ inFlight, expectedDeliveries }: RunTotals): D
   const text = `${outstanding} of ${expectedDeliveries} deliveries may still be under way when the run ends. The PDR counts them as lost; the settled PDR and the reliability target leave out the messages of the last ${formatWholeDuration(inFlight.settlingUs)}. Lengthen duration.`;
   return [
     diagnose("in-flight", text, {
+      // Any run may end during one message, however long it is.
+      ...(outstanding === 1 && { level: "note" }),
       path: "duration",
       values: { outstanding, expectedDeliveries, settlingUs: inFlight.settlingUs },
     }),
@@ -158,8 +160,11 @@ function briefUptimeWarning(world: World, baseline: WarmupTotals): Diagnostic[] 
   const shortest = days.reduce((least, one) => Math.min(least, one));
   const setters = [...days.keys()].filter((node) => days[node] === shortest);
   if (!Number.isFinite(shortest) || setters.some((node) => shares[node] >= BRIEF_UPTIME_SHARE)) return [];
-  const [{ name }, share] = [world.spec.nodes[setters[0]], shares[setters[0]]];
-  const text = `${name} sets the network lifetime, but faults left it up for only ${Math.round(100 * share)} % of the measured time, so any start-up in that time is projected as if it recurred. Lengthen duration, or end its faults within the warm-up.`;
+  const [{ name, destroyedUs }, share] = [world.spec.nodes[setters[0]], shares[setters[0]]];
+  const text =
+    destroyedUs !== undefined && destroyedUs < world.spec.durationUs
+      ? `the network lifetime is that which ${name} would have had, but a fault destroyed it after it was up for ${Math.round(100 * share)} % of the measured time. For the lifetime of the other nodes, move the fault into the warm-up.`
+      : `${name} sets the network lifetime, but faults left it up for only ${Math.round(100 * share)} % of the measured time, so any start-up in that time is projected as if it recurred. Lengthen duration, or end its faults within the warm-up.`;
   return [diagnose("brief-uptime", text, { path: "faults", values: { node: name, share } })];
 }
 
@@ -171,7 +176,7 @@ function outageWarning({ spec, depletion }: World): Diagnostic[] {
   const share =
     down.reduce((sum, node) => sum + depletion.outages.downtimeUs(node, spec.durationUs), 0) / spec.durationUs;
   const percent = Number(((100 * share) / down.length).toPrecision(2));
-  const text = `${down.length} of ${solarNodes.length} nodes ran out of solar energy and were down for ${percent} % of the time; their events during that time count as missed. Enlarge battery.solar or battery.capacity.`;
+  const text = `${down.length} of ${solarNodes.length} nodes ran out of solar energy and were down for ${percent} % of the time; the PDR leaves that time out, and any events in it count as missed. Enlarge battery.solar or battery.capacity.`;
   return [
     diagnose("solar-outage", text, {
       path: "battery.solar",

@@ -105,10 +105,14 @@ export function checkMessagesFit(name: string, protocol: Protocol, { world, medi
   if (routing !== "known") throw new SetupError(["routing"], routing, "known", reason);
   const longest = world.nodes.reduce((max, node) => Math.max(max, messageBytesOf?.(node.name) ?? 0), messageBytes ?? 0);
   if (longest <= payloadBytes) return;
+  const trafficBytes = world.nodes.reduce((max, { sensor }) => Math.max(max, sensor?.traffic?.sizeBytes ?? 0), 0);
+  const fittingBytes = trafficBytes - (longest - payloadBytes);
   const remedy = hasWindows
     ? "send less (labels, features or a few trits, without batches), or give nodes shorter names"
     : world.nodes.some(({ sensor }) => sensor?.traffic)
-      ? "reduce traffic.size, or give nodes shorter names"
+      ? fittingBytes > 0
+        ? `the protocol adds ${longest - trafficBytes} bytes, including the node's name: reduce traffic.size to ${fittingBytes} B`
+        : "reduce traffic.size, and give nodes shorter names"
       : messageBytesOf === undefined
         ? "use send-all, deadband or bluetooth-mesh, which send single values"
         : "give nodes shorter names, and send each reading separately (batch: off)";

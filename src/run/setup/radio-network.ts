@@ -238,7 +238,7 @@ export function planSite(settings: SiteRadioSettings, links: SiteLinks): Network
   });
   if (nodes.length === 0) return plan;
   const { key, value, reason } = former;
-  const text = `${shortList(nodes, 5)} ${nodes.length === 1 ? "is" : "are"} in range only with a value that earlier versions chose, since ${reason}. Move the nodes closer, or restore it with \`${key}: ${value}\` under radio, and in each protocol's own radio that has this key.`;
+  const text = `${shortList(nodes, 5)} ${nodes.length === 1 ? "is" : "are"} out of range or on weak links, since ${reason}. Move the nodes closer, or raise radio.txPower. To model a more sensitive board, write \`${key}: ${value}\` under radio, and in each protocol's own radio that has this key.`;
   const warning = diagnose("former-range", text, { path: `radio.${key}`, values: { nodes, value } });
   return { ...plan, diagnostics: [warning, ...plan.diagnostics] };
 }

@@ -43,11 +43,17 @@ function formatTimeSpan(days: readonly number[]): string {
 }
 
 /**
- * Sentences on a followed life, and on the nodes that died in the ordinary run.
+ * Sentences on a followed life, and on the nodes that died or were down in the ordinary run.
  * @param shown the settings whose figures are quoted
  */
 export function lifeNotes(study: Study, shown: readonly Arm[]): readonly string[] {
-  return [...followedLifeNotes(shown), ...deathNotes(study, shown)];
+  return [...followedLifeNotes(shown), ...deathNotes(study, shown), ...downtimeNotes(shown)];
+}
+
+/** Like dead nodes, those that wait for the sun send nothing and so lose nothing. */
+function downtimeNotes(shown: readonly Arm[]): readonly string[] {
+  const wereDown = shown.flatMap(completedRuns).some(({ downS }) => (downS ?? 0) > 0);
+  return wereDown ? ["Solar nodes were down at times. The PDR counts only what they sent while they were up."] : [];
 }
 
 /** Sentences on how much of the lives was simulated, and which figures do not come from them; none without a followed life. */

@@ -34,6 +34,10 @@ describe("the summary", () => {
     expect(notes.filter((note) => note.startsWith("*"))).toHaveLength(1);
   });
 
+  it("has a note on the PDR if solar nodes were down", () => {
+    expect([0, 60].map((downS) => summaryWith({ world: () => ({ downS }) }).notes.length)).toEqual([0, 1]);
+  });
+
   it("has a note if a ratio is far from the quotient of the means", () => {
     expect(summaryWith({}).notes).toHaveLength(0);
     expect(summaryWith({ energyJ: (seed) => (seed % 2 ? 2 : 20) }).notes).toHaveLength(1);

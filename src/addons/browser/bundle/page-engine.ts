@@ -33,6 +33,7 @@ const SOURCE_SUBSTITUTES: { readonly [source: string]: string } = {
   [here("../../importers/links/link-log.ts")]: here("../platform/substitutes/link-log.ts"),
   [here("../../importers/log/sensor-summary.ts")]: here("../platform/substitutes/sensor-summary.ts"),
   [here("../../../run/tables/run-tables.ts")]: here("../platform/substitutes/run-tables.ts"),
+  [here("../../../run/checkpoint/fork.ts")]: here("../platform/substitutes/fork.ts"),
   [here("../../../run/invariants/invariants.ts")]: here("../platform/substitutes/invariants.ts"),
   [here("../../../../models/base/hashes.ts")]: here("../platform/substitutes/hashes.ts"),
   [here("../../../../sim/radio/lora/bare/link-layer.ts")]: here("../platform/substitutes/bare-lora.ts"),
@@ -49,6 +50,8 @@ const RESULTS_PAGE_SUBSTITUTES: typeof SOURCE_SUBSTITUTES = {
   [here("../../../views/conclusion/factor-headline.ts")]: here("../platform/substitutes/swept-settings.ts"),
   [here("../../../features/variations/flip.ts")]: here("../platform/substitutes/sensitivity.ts"),
   [here("../../../run/diagnoses/workload.ts")]: here("../platform/substitutes/workload.ts"),
+  [here("../../../scenario/substitutes.ts")]: here("../platform/substitutes/name-hints.ts"),
+  [here("../../../input/log/unsupported-formats.ts")]: here("../platform/substitutes/unsupported-formats.ts"),
   [here("../../../study/sensitivity-analysis.ts")]: here("../platform/substitutes/sensitivity.ts"),
 };
 

@@ -420,6 +420,7 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     "The search of `tune` races the combinations of modes, and can choose other settings. It confirms a question that depends on time on the written times, and tuned protocols within 12 % tie.",
     "A limit under a required condition is judged as any other limit, on the site as it was planned. A condition that no protocol meets leaves none eligible, and one that never took effect is not tested.",
     "Delivery ratios are compared by their losses, and lifetimes at the shelf life by their draw. A single protocol without settings to choose from is judged only by the written limits.",
+    { onlyWith: ["traffic"], text: "The age of information is measured for generated traffic." },
   ],
 };
 

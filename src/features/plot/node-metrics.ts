@@ -1,5 +1,5 @@
 /** The metrics that a run's table of nodes has for each node. */
-import { describeMetric, LIFETIME } from "../../run/metrics/registry.ts";
+import { describeMetric, LIFETIME, MEAN_CURRENT } from "../../run/metrics/registry.ts";
 import { sumOf } from "../../run/statistics/averages.ts";
 import type { Table } from "../../run/tables/table-schemas.ts";
 import { PlotError, resolveMetric } from "./layout.ts";
@@ -24,6 +24,7 @@ const COUNTS = [
 const NODE_METRICS = new Map<string, NodeMetric>([
   ["deliveryRatio", { parts: ["deliveries"], per: "expectedDeliveries" }],
   [LIFETIME, { parts: ["lifeDays"] }],
+  [MEAN_CURRENT, { parts: ["meanCurrentA"] }],
   ["energyJ", { parts: ENERGIES }],
   ["energyWithoutIdleListeningJ", { parts: ENERGIES.filter((column) => column !== "idleListeningJ") }],
   ...STATES.map((state, i) => [`energyByStateJ.${state}`, { parts: [ENERGIES[i]] }] as const),
@@ -31,7 +32,7 @@ const NODE_METRICS = new Map<string, NodeMetric>([
 ]);
 
 /** The columns of a table without `--metric`. */
-const MAIN_METRICS = ["deliveryRatio", LIFETIME, "energyJ", "transmissions", "framesOnAir"];
+const MAIN_METRICS = ["deliveryRatio", LIFETIME, "energyJ", "transmissions", "framesOnAir", MEAN_CURRENT];
 
 /** Whether the table of nodes has a metric. */
 export const isNodeMetric = (metric: string): boolean => NODE_METRICS.has(resolveMetric(metric));

@@ -12,7 +12,7 @@ import { FIND_VALUES_MAX } from "../../scenario/sweep/find.ts";
 import type { JobTiming } from "../../study/job.ts";
 import type { Executor } from "../../study/runner.ts";
 import type { KeyedSettings } from "../../study/store/cache-keys.ts";
-import { ownerOf } from "../../study/study.ts";
+import { hasFind, ownerOf } from "../../study/study.ts";
 import { type StudyPlan, toJob } from "./study-plan.ts";
 
 /** The time is stated from this many processor seconds on. Our choice, as are the next three. */
@@ -100,6 +100,16 @@ export function followedUs({ lifetime }: Settings): number {
 /** The sum over all stages. */
 export const totalOf = (times: Partial<StageTimes>): number => sumOf(Object.values(times));
 
+/** Extends the times of the first values of `find` to all. Each is searched once, and runs on two sets of seeds. */
+export function withAllValues({ varied }: StudyPlan, times: Partial<StageTimes>): Partial<StageTimes> {
+  const bisected = varied.axes.find(({ isBisected }) => isBisected);
+  if (bisected === undefined) return times;
+  const multiple = FIND_VALUES_MAX / bisected.steps.length;
+  return Object.fromEntries(
+    Object.entries(times).map(([stage, timeS]) => [stage, timeS * multiple * (stage === "searchS" ? 1 : 2)]),
+  );
+}
+
 /** Adds up the times of some parts of a sweep; `undefined` if it ends within a few minutes. */
 export function toExpectedTime(
   { varied }: StudyPlan,
@@ -107,19 +117,12 @@ export function toExpectedTime(
   isLowerBound: boolean,
 ): ExpectedTime | undefined {
   const stages = Object.keys(STAGES) as (keyof StageTimes)[];
-  const bisected = varied.axes.find(({ isBisected }) => isBisected);
-  // Each value of `find` is searched once, and runs on two sets of seeds.
-  const multipleOf = (stage: keyof StageTimes): number =>
-    bisected ? ((stage === "searchS" ? 1 : 2) * FIND_VALUES_MAX) / bisected.steps.length : 1;
-  const sums = stages.map((stage) => [
-    stage,
-    Math.round(multipleOf(stage) * sumOf(parts.map((one) => one[stage] ?? 0))),
-  ]);
+  const sums = stages.map((stage) => [stage, Math.round(sumOf(parts.map((one) => one[stage] ?? 0)))]);
   const times: StageTimes = Object.fromEntries(sums);
   const totalS = totalOf(times);
   return totalS < STATED_FROM_S && !isLowerBound
     ? undefined
-    : { ...times, totalS, isLowerBound, ...(bisected && { findValues: FIND_VALUES_MAX }) };
+    : { ...times, totalS, isLowerBound, ...(hasFind(varied) && { findValues: FIND_VALUES_MAX }) };
 }
 
 /** Estimates the time of a sweep without `tune`; `undefined` if it ends within a few minutes. */
@@ -141,10 +144,11 @@ export async function estimateGridTime(plan: StudyPlan, options: TimingOptions):
       const { settings } = plan.open(parameters).scenario;
       const conditions = settings.verdict?.also === "usual" ? USUAL_RUNS : writtenConditions(settings).length;
       const lifeInRuns = followedUs(settings) / (settings.duration ?? Infinity);
-      const timesAt = (costOf: TimedRun["costOf"]): Partial<StageTimes> => ({
-        [lifeInRuns > 0 ? "followedLivesS" : "gridS"]: (runs * costOf(Math.max(1, lifeInRuns))) / cells.length,
-        conditionsS: (chosenRuns * conditions * costOf(1)) / cells.length,
-      });
+      const timesAt = (costOf: TimedRun["costOf"]): Partial<StageTimes> =>
+        withAllValues(plan, {
+          [lifeInRuns > 0 ? "followedLivesS" : "gridS"]: (runs * costOf(Math.max(1, lifeInRuns))) / cells.length,
+          conditionsS: (chosenRuns * conditions * costOf(1)) / cells.length,
+        });
       const enoughS = STATED_FROM_S / (protocols.length * cells.length * totalOf(timesAt((multiple) => multiple)));
       const timed = await timeRun(plan, plan.addedCell({ protocol, parameters }, { lifetime: null }), enoughS, options);
       parts.push(timesAt(timed.costOf));

@@ -2,7 +2,7 @@
 
 import type { Diagnostic, DiagnosticCode } from "../../../models/base/diagnostics/diagnostic.ts";
 import { ln } from "../../../models/base/maths.ts";
-import { boundedBy, describeMetric, LIFETIME, MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import { boundedBy, describeMetric, LIFETIME, MEAN_CURRENT, MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import type { SearchFigures } from "../../run/protocol-run.ts";
 import { meanOf } from "../../run/statistics/averages.ts";
 import {
@@ -24,7 +24,6 @@ import { meanEstimate, metricValue } from "../estimate.ts";
 import { OUT_OF_RANGE_KINDS } from "../job.ts";
 import type { Arm, Measures } from "../study.ts";
 
-const CURRENT = "meanCurrentA";
 /** The fresh seeds of a scenario without `repeat`. Our choice: intervals of a few per cent. */
 export const FRESH_SEEDS = 12;
 
@@ -149,7 +148,7 @@ export class Scorer {
     const mean = Math.abs(estimateQuantity(start, question.objective, "none")?.mean ?? 1);
     this.#scale = LINEAR_SHARE * (mean > 0 && Number.isFinite(mean) ? mean : 1);
     this.#messages = Math.max(1, estimateQuantity(start, { metric: "expectedDeliveries" }, "none")?.mean ?? 1);
-    this.#startA = estimateQuantity(start, { metric: CURRENT }, "none")?.mean ?? 0;
+    this.#startA = estimateQuantity(start, { metric: MEAN_CURRENT }, "none")?.mean ?? 0;
   }
 
   score({ arm, diagnostics, abandonsNodes }: Trial): Score {
@@ -176,7 +175,7 @@ export class Scorer {
     if (isByLosses(objective)) return -logLossOdds(value, this.#messages);
     const gain = signedLog(value / this.#scale);
     if (!objective.isMoreBetter) return -gain;
-    const currentA = objective.metric === LIFETIME && endsAtShelfLife(run) && metricValue(run, CURRENT);
+    const currentA = objective.metric === LIFETIME && endsAtShelfLife(run) && metricValue(run, MEAN_CURRENT);
     return currentA ? gain + ln(1 + this.#startA / currentA) : gain;
   }
 

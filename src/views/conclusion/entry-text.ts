@@ -51,7 +51,7 @@ export function limitFigure(entry: DecisionEntry, checked: DecisionEntry["limits
   const { label } = describeMetric(decidedBy);
   if (estimate === undefined) return `no value for ${label}`;
   if (!Number.isFinite(estimate.mean)) return `${label} unlimited`;
-  const { unit, perBase } = limitColumn({ ...limit, value: estimate.mean });
+  const { unit, perBase } = limitColumn(limit, [estimate.mean]);
   const amount = estimate.mean * perBase;
   const looksMet = !isMetByMean && threeDigits(amount) === threeDigits(limit.value * perBase);
   return (

@@ -1,6 +1,6 @@
 /** The headline along one setting: the values at which the limits hold, those at which each protocol wins, and the range of the objective. */
 
-import { LIFETIME } from "../../run/metrics/registry.ts";
+import { LIFETIME, MEAN_CURRENT } from "../../run/metrics/registry.ts";
 import {
   type Decision,
   estimateQuantity,
@@ -30,7 +30,6 @@ import { limitFigure, lowPdrText, objectiveText, reasonClause, shelfLifeClause, 
 const MAX_SERIES = 4;
 
 const COUNTED: { readonly [path: string]: string | undefined } = { "nodes.count": "node", "nodes.gateways": "gateway" };
-const CURRENT = "meanCurrentA";
 
 /** Returns no sentence if the study is of another kind. */
 export function factorHeadline(decision: Decision): readonly string[] {
@@ -124,9 +123,9 @@ class SeriesWording {
     return (series.isNumeric ? findSafeEnds(series) : []).map((point) => {
       const { entry } = point;
       const limits = writtenLimits(entry);
-      const current = estimateQuantity(entry.quoted, { metric: CURRENT }, this.#decision.rule.method);
-      const isNew = current !== undefined && limits.every(({ decidedBy }) => decidedBy !== CURRENT);
-      const draw = isNew ? `, and the first node to die draws ${valueText(CURRENT, current.mean)}` : "";
+      const current = estimateQuantity(entry.quoted, { metric: MEAN_CURRENT }, this.#decision.rule.method);
+      const isNew = current !== undefined && limits.every(({ decidedBy }) => decidedBy !== MEAN_CURRENT);
+      const draw = isNew ? `, and the first node to die draws ${valueText(MEAN_CURRENT, current.mean)}` : "";
       const figures = joinList([...new Set(limits.map((limit) => limitFigure(entry, limit)))]);
       return this.#sentence(series, [`with ${this.#values(series, [point])}, ${this.#protocol} has ${figures}${draw}`]);
     });

@@ -17,6 +17,7 @@ import {
   toExpectedTime,
   totalOf,
   USUAL_RUNS,
+  withAllValues,
 } from "../expected-time.ts";
 import type { StudyPlan } from "../study-plan.ts";
 import { USUAL_SEEDS } from "../variation-study.ts";
@@ -46,7 +47,8 @@ export async function estimateSearchTime(
   for (const site of sites.toSorted((a, b) => b.parts.whole.nodes - a.parts.whole.nodes))
     for (const job of site.jobs) {
       const { protocol, factors, parameters, changes, length } = job;
-      const timesAt = (cost: RunCost) => estimateStages(site, job, fresh, plan.varied.tune!.budget, cost);
+      const timesAt = (cost: RunCost) =>
+        withAllValues(plan, estimateStages(site, job, fresh, plan.varied.tune!.budget, cost));
       let known = timed.filter((one) => one.protocol === protocol);
       if (known.length === 0 || sumOf(timed.map(({ spentS }) => spentS)) < PROBE_MAX_S) {
         const part = site.parts.neighbourhood ?? site.parts.whole;

@@ -43,11 +43,12 @@ export function factorHeadline(decision: Decision): readonly string[] {
   const ending = [wording.duration(), isFind ? wording.evidence(merged) : undefined].flatMap((one) => one ?? []);
   if (hasRivals(decision)) {
     if (!isFind && !all.some((series) => series.isNumeric && hasBoundary(series))) return [];
-    return [...merged.map((one) => wording.leaders(one)), ...unmet.map((one) => wording.limits(one)), ...ending];
+    const leaders = toSentences(merged.map((one) => wording.leaders(one)));
+    return [...leaders, ...toSentences(unmet.map((one) => wording.limits(one))), ...ending];
   }
-  const limits = all.map((one) => wording.limits(one));
+  const limits = toSentences(all.map((one) => wording.limits(one)));
   if (!hasStatedLimits(study)) return [wording.objective() ?? [], unmet.length > 0 ? limits : []].flat();
-  const figures = all.flatMap((one) => wording.safeEnds(one));
+  const figures = toSentences(all.flatMap((one) => wording.safeEnds(one)));
   const isObjectiveAsked = study.verdict?.isByDefault !== true || figures.length === 0;
   return [limits, figures, (isObjectiveAsked && wording.objective()) || [], ending].flat();
 }
@@ -55,7 +56,13 @@ export function factorHeadline(decision: Decision): readonly string[] {
 /** For a single protocol whose only swept setting is a tuned number: the values at which the limits hold. */
 export function settingHeadline(decision: Decision): readonly string[] {
   const all = findSettingSeries(decision).filter((series) => findSafeEnds(series).length > 0);
-  return all.map((series) => new SeriesWording(decision, all).limits(series));
+  return toSentences(all.map((series) => new SeriesWording(decision, all).limits(series)));
+}
+
+/** Joins the statements of a few series, and gives each of many its own sentence. A protocol's name keeps its case. */
+function toSentences(statements: readonly string[]): readonly string[] {
+  const joined = statements.length > MAX_SERIES ? statements : [statements.join("; ")].filter(Boolean);
+  return joined.map((text) => `${text.replace(/^(at|the|no|with) /u, capital)}.`);
 }
 
 class SeriesWording {
@@ -81,9 +88,10 @@ class SeriesWording {
     const [goal, isMet] = question.limits.length > 0 ? ["the limits", "hold"] : ["the reliability target", "is met"];
     const [claim, subject] = isRival ? [`${name} meets ${goal}`, "it"] : [`${goal} ${isMet}`, name];
     const none = `${borderline.length > 0 ? "for certain " : ""}with no value that was tried`;
-    const misses = nearestMisses(series);
+    // With other factors, only the table has room for the figures that miss.
+    const misses = Object.keys(series.others).length > 0 && met.length > 0 ? [] : nearestMisses(series);
     const lossy = !isRival && met.find(({ entry }) => lowPdrText(entry, question.objective));
-    return this.#sentence(series, [
+    return this.#statement(series, [
       `${claim} ${met.length > 0 ? `with ${this.#values(series, met, true)}` : none}`,
       borderline.length > 0 && `the result is borderline with ${this.#values(series, borderline)}`,
       ...misses.map((one) => `with ${this.#values(series, [one])}, ${subject} ${reasonClause(one.entry)}`),
@@ -115,7 +123,7 @@ class SeriesWording {
       const isLongest = metric === LIFETIME && isMoreBetter && entries.every(({ state }) => state === "counts");
       return `${names} ${isLongest ? "lasts longest" : "wins"} ${where}`;
     });
-    return this.#sentence(series, clauses);
+    return this.#statement(series, clauses);
   }
 
   /** For each value at a boundary, its limited metrics, and the current that an engineer would measure. */
@@ -127,7 +135,9 @@ class SeriesWording {
       const isNew = current !== undefined && limits.every(({ decidedBy }) => decidedBy !== MEAN_CURRENT);
       const draw = isNew ? `, and the first node to die draws ${valueText(MEAN_CURRENT, current.mean)}` : "";
       const figures = joinList([...new Set(limits.map((limit) => limitFigure(entry, limit)))]);
-      return this.#sentence(series, [`with ${this.#values(series, [point])}, ${this.#protocol} has ${figures}${draw}`]);
+      return this.#statement(series, [
+        `with ${this.#values(series, [point])}, ${this.#protocol} has ${figures}${draw}`,
+      ]);
     });
   }
 
@@ -163,10 +173,10 @@ class SeriesWording {
     return this.#names.name({ protocol, settings: {} });
   }
 
-  /** Joins clauses after the other factors. A protocol's name keeps its case. */
-  #sentence({ others }: FactorSeries, clauses: readonly (string | false | undefined)[]): string {
-    const where = Object.keys(others).length > 0 ? `At ${this.#names.factors(others)}, ` : "";
-    return `${where}${clauses.filter(Boolean).join("; ")}.`.replace(/^(the|no|with) /u, capital);
+  /** Joins clauses after the other factors. */
+  #statement({ others }: FactorSeries, clauses: readonly (string | false | undefined)[]): string {
+    const where = Object.keys(others).length > 0 ? `at ${this.#names.factors(others)}, ` : "";
+    return where + clauses.filter(Boolean).join("; ");
   }
 
   /** The highest and the lowest objective of the values that meet the stated limits, or else of the borderline ones. */

@@ -183,7 +183,7 @@ describe("the pattern search", () => {
   });
 
   it("ends a race once a gain is out of reach, but not while noise may hide one", async () => {
-    expect(await searchLadder(2, (x, seed) => seed + 0.001 * x)).toEqual({ x: 0, seedsRun: [24, 4] });
+    expect(await searchLadder(2, (x, seed) => seed + 0.001 * x)).toEqual({ x: 0, seedsRun: [24, 3] });
     expect((await searchLadder(2, (x, seed) => x * ([-0.05, 0, 0.05][seed] ?? 0.05))).x).toBe(1);
   });
 

@@ -68,10 +68,11 @@ it("keeps its budget when a slow start-up repeats a candidate's runs", async () 
 });
 
 it("names the reserve for choosing again, if that leaves a part of its budget unused", async () => {
-  const { runs, diagnostics } = await search(["tune.budget=8", "verdict.also={ loss: { channel.loss: 1 % } }"]);
-  expect(runs).toBeLessThan(8);
+  // The starting values take eight runs: four seeds on the site, and under the condition.
+  const { runs, diagnostics } = await search(["tune.budget=12", "verdict.also={ loss: { channel.loss: 1 % } }"]);
+  expect(runs).toBeLessThan(12);
   expect(diagnostics.find(({ code }) => code === "search-budget-spent").values).toEqual({
-    budget: 8,
+    budget: 12,
     hasReserve: true,
   });
 });

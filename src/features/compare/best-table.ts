@@ -11,7 +11,6 @@ import {
   hasChoice,
   isEligible,
   type LimitStatus,
-  lacksFirstPass,
   type RunQuantity,
   toQuantity,
   writtenLimits,
@@ -102,7 +101,10 @@ function listSettings(decision: Decision, names: ArmNames): readonly SummaryGrou
       entry,
     })),
   );
-  const swept = decision.study.arms.map((arm) => ({ label: names.settings(parametersOf(arm)), arm }));
+  const swept = decision.study.arms.map((arm) => ({
+    label: names.settings(decision.study.search ? arm.circumstances : parametersOf(arm)),
+    arm,
+  }));
   if (hasChoice(decision))
     return [
       { heading: "Chosen", contenders: chosen },
@@ -237,12 +239,7 @@ function bestTable(decision: Decision, metrics: readonly string[]): Table {
       const marks = (isCapped ? SHELF_LIFE_MARK : "") + (unmet ? mark(unmet.status) : "");
       return { ...cell, ...(marks !== "" && { mark: marks }) };
     });
-    const status =
-      entry && !isEligible(entry)
-        ? "missed"
-        : entry && (entry.target.failure || lacksFirstPass(decision, entry))
-          ? "borderline"
-          : "met";
+    const status = entry && !isEligible(entry) ? "missed" : entry?.target.failure ? "borderline" : "met";
     const parts = [label, mark(status), arm.hasFailed && FAILED_MARK];
     return { id: arm.protocol, label: parts.filter(Boolean).join(" "), cells: withRatio<Cell>(cells, ratio) };
   };

@@ -6,7 +6,7 @@ import { MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import { summariseValidation } from "../../run/validation/statement.ts";
 import { findUninformedArms } from "../../study/error-metric.ts";
 import { estimateMetric, type IntervalMethod, metricMethod } from "../../study/estimate.ts";
-import type { Study } from "../../study/study.ts";
+import { hasFind, type Study } from "../../study/study.ts";
 import { variesNodeCount } from "../../study/swept-values.ts";
 import { percentOf } from "../../views/conclusion/ratio-text.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
@@ -30,11 +30,10 @@ export function methodText(method: IntervalMethod, metrics: readonly string[], h
 }
 
 /** The two uncertainties of a summary: between seeds, and of the models. */
-export function footerText({ seeds, added, search, validation }: Study): string {
-  const intervals =
-    seeds.length < 2
-      ? "One seed gives no intervals."
-      : `± is the 95 % interval over ${added?.confirmed.length || search ? "fresh " : ""}seeds.`;
+export function footerText({ seeds, added, search, validation, axes }: Study): string {
+  const which =
+    added && hasFind({ axes }) ? "the worse of two sets of " : added?.confirmed.length || search ? "fresh " : "";
+  const intervals = seeds.length < 2 ? "One seed gives no intervals." : `± is the 95 % interval over ${which}seeds.`;
   return validation === undefined ? intervals : `${intervals} ${summariseValidation(validation)}`;
 }
 

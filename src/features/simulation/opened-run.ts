@@ -82,7 +82,7 @@ export function ignoredSectionNotes(scenario: OpenedScenario["scenario"]): reado
   return keys.length === 0
     ? []
     : [
-        `A single run ignores ${new Intl.ListFormat("en-GB").format(keys)} in the scenario${sought ? `, and uses the written ${sought}` : ""}.`,
+        `A single run ignores ${new Intl.ListFormat("en-GB").format(keys)} in the scenario${sought ? `, and keeps ${sought} as it is set` : ""}.`,
       ];
 }
 

@@ -8,14 +8,13 @@ import { tryRead } from "../../platform/node/try-read.ts";
 import { formatAssignment } from "../../scenario/sweep/format-value.ts";
 import {
   type Decision,
-  findFactorSeries,
+  findQuotedGroup,
   findRejectedEntries,
-  findSafeEnds,
   type GroupDecision,
 } from "../../study/conclusion/index.ts";
 import { OUT_OF_RANGE_COLUMN } from "../../study/job.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
-import { type Arm, armKey, hasFind, ownSettings, type Study } from "../../study/study.ts";
+import { type Arm, armKey, ownSettings, type Study } from "../../study/study.ts";
 import { whyCharts } from "../../views/charts/run-charts.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { primaryMetric } from "../../views/protocols/primary-metric.ts";
@@ -49,8 +48,7 @@ export function planExampleRun(decision: Decision, rejected = findRejectedEntrie
   const groups = decision.groups
     .filter(({ entries }) => entries.length > 0)
     .sort((a, b) => isRejected(a) - isRejected(b));
-  const found = hasFind(study) ? findFactorSeries(decision).flatMap(findSafeEnds).at(0)?.group : undefined;
-  const group = found ?? groups.find((one) => !isFaultFree(one)) ?? groups.at(0);
+  const group = findQuotedGroup(decision) ?? groups.find((one) => !isFaultFree(one)) ?? groups.at(0);
   if (group === undefined) return undefined;
   const [{ label, best }] = factorGroups(study, { ...decision, groups: [group] }, primaryMetric(study));
   const chosen = Array.from(Map.groupBy(best, ({ arm }) => arm.protocol).values(), ([first]) => first);

@@ -14,7 +14,9 @@ import {
 import { buildStudyHeader } from "../../platform/node/study-header.ts";
 import { InputFiles } from "../../platform/node/sweep-inputs.ts";
 import { workloadWarnings } from "../../run/diagnoses/workload.ts";
+import { build } from "../../run/setup/build.ts";
 import { inferredNetworkWarnings } from "../../run/setup/lorawan-checks.ts";
+import { SetupError } from "../../run/setup/setup-error.ts";
 import { unusedSettingWarnings } from "../../run/setup/unused-settings.ts";
 import { validationOf } from "../../run/validation/statement.ts";
 import { ScenarioLoader } from "../../scenario/load.ts";
@@ -24,7 +26,7 @@ import type { Parameters, SweptAxis } from "../../scenario/sweep/axis.ts";
 import { CellGrid } from "../../scenario/sweep/cell-grid.ts";
 import { type Cell, firstCell, parametersAt, sampleCells, withChanges } from "../../scenario/sweep/cells.ts";
 import { droppedSettingWarnings } from "../../scenario/sweep/check-conditions.ts";
-import { withAddedValues } from "../../scenario/sweep/find.ts";
+import { firstValues, withAddedValues } from "../../scenario/sweep/find.ts";
 import { checkFind, type LoadedSweep, loadSweep } from "../../scenario/sweep/load-sweep.ts";
 import { assignAxes, axisGroups } from "../../scenario/sweep/protocol-axes.ts";
 import type { SweepDefinition } from "../../scenario/sweep/read-sweep.ts";
@@ -58,6 +60,10 @@ export interface StudyPlan extends RunnablePlan {
   readonly request: StudyRequest;
   readonly opened: OpenedScenario;
   readonly varied: SweepDefinition & Pick<LoadedSweep, "tune">;
+  /** The values of `find`: those of the request, or else the first ones. */
+  readonly bisected: readonly Parameters[];
+  /** Whether a network can be set up with these values of some axes, and `except` allows them. */
+  accepts(values: Parameters): boolean;
   /** The sensitivity analysis, if requested. */
   readonly flip: FlipPlan | undefined;
   /** Input files of the cells generated so far. */
@@ -112,11 +118,19 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
   const whole = loadSweep(input, options);
   if (!whole.ok) throw new ScenarioError(whole.problems);
   const selected = selectInSweep(whole, request.only);
-  const study = withAddedValues(selected, request.bisected ?? []);
-  const { axes, except } = study;
   const inputFiles = new InputFiles(file, read);
   const tryOpen = (parameters: Parameters, seed?: string): OpenResult =>
-    openLoaded(study.scenario(parameters, seed), base, inputFiles.read);
+    openLoaded(selected.scenario(parameters, seed), base, inputFiles.read);
+  const accepts = (values: Parameters): boolean => {
+    const cell = firstCell(
+      selected.axes.map((axis) => narrowAxis(axis, values)),
+      selected.except,
+    );
+    return cell !== undefined && canSetUp(tryOpen(cell.parameters));
+  };
+  const bisected = request.bisected ?? planFirstValues(selected, accepts);
+  const study = withAddedValues(selected, bisected);
+  const { axes, except } = study;
   const grid = new CellGrid(axes, except);
   const protocolAxes = assignAxes(axes, except);
   const planned = grid.firstCells(axisGroups(protocolAxes));
@@ -157,6 +171,8 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
     opened,
     simulatesOutOfRange,
     varied: study,
+    bisected,
+    accepts,
     seeds: study.seeds,
     cellCount,
     grid: planned.length === grid.count ? undefined : { axes, except, protocolAxes, cellCount },
@@ -189,6 +205,24 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
       }
     },
   };
+}
+
+function planFirstValues({ axes }: SweepDefinition, accepts: StudyPlan["accepts"]): readonly Parameters[] {
+  return axes
+    .filter(({ isBisected }) => isBisected)
+    .flatMap(({ paths: [path], steps }) =>
+      firstValues(steps.flat(), (value) => accepts({ [path]: value })).map((value) => ({ [path]: value })),
+    );
+}
+
+function canSetUp(opened: OpenResult): boolean {
+  try {
+    if (opened.ok) build(simulatingOutOfRange(opened.scenario), opened.text);
+    return opened.ok;
+  } catch (error) {
+    // The value's own runs report any other error, with its place.
+    return !(error instanceof SetupError);
+  }
 }
 
 /** The job of an added cell on one seed, outside the plan. Its arms are numbered from 0. */

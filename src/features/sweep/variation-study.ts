@@ -12,6 +12,7 @@ import {
   concludeStudy,
   type Decision,
   factorsOf,
+  findQuotedGroup,
   groupByFactors,
   judgeCondition,
   needsAddedRuns,
@@ -109,9 +110,12 @@ export async function withVariations(
     ? await tryUntilMet(finished, finished.seeds.length, settingsTrier(request, options))
     : finished;
   const decision = concludeStudy(study, { isSpent: true, at });
+  // The faults are tested on the first group.
+  const quoted = findQuotedGroup(decision);
+  const groups = [...new Set([quoted ?? [], decision.groups].flat())];
   const { conditions, broken } = await runVariationStudy(
     decision,
-    factorGroups(study, decision, primaryMetric(study)),
+    factorGroups(study, { ...decision, groups }, primaryMetric(study)),
     request,
     options,
   );

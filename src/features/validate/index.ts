@@ -98,7 +98,7 @@ type SearchCheck = Awaited<ReturnType<typeof loadSearchCheck>>;
 
 const TUNED_SIZE = "A sweep searches each protocol's settings, and confirms them on fresh seeds.";
 
-const FIND_SIZE = `It then bisects the range of find, up to ${FIND_VALUES_MAX} values, and repeats each on fresh seeds.`;
+const FIND_SIZE = `Those are the two ends of find. It bisects between them, up to ${FIND_VALUES_MAX} values, and repeats each on fresh seeds.`;
 
 /** The size of a study, and how many of its combinations were checked. */
 interface StudySize {

@@ -87,7 +87,7 @@ const UNITS_BY_METRIC: { readonly [unit in MetricUnit]: { readonly words: UnitFa
   B: { words: unitFactors("size", 1), example: "a size such as 20 kB" },
   "bit/s": { words: unitFactors("data-rate", 1), example: "a rate such as 20 kbit/s" },
   share: { words: PERCENT, example: "a share such as 95 % or 0.95" },
-  "": { words: {}, example: "a number" },
+  "": { words: {}, example: "a number without a unit, such as 0.03" },
 };
 
 /**

@@ -12,12 +12,16 @@ import type { Exclusion } from "./exclusion.ts";
 import { splitUnit, toCommonUnit } from "./numeric-steps.ts";
 import { checkSweptPath, type LocateSetting, type ProblemCollector, type SweptSetting } from "./swept-settings.ts";
 
-/** The most values for each combination of the other factors. Our choice, as are the next four. */
+/** The most values for each combination of the other factors. Our choice, as are the following. */
 export const FIND_VALUES_MAX = 20;
 /** The seeds of a scenario without `repeat`. */
 export const FIND_SEEDS = 5;
 /** The most combinations of the other factors. Each gets its own sentence. */
 export const FIND_SERIES_MAX = 32;
+/** The longest value of an interval must fit this often into the measured time. */
+export const FIND_INTERVALS_MIN = 5;
+/** Whole numbers this far from the middle are tried too, for a setting such as a slotframe's length, which refuses some. */
+const OFFSETS = [0, 1, -1, 2, -2, 3, -3];
 /** The range is halved this often before any run. */
 const FIRST_HALVINGS = 2;
 /** Fractions of these units read badly, so they serve only from this amount on: "150 s", but "4 min". */
@@ -52,7 +56,15 @@ export function readFind(
   if (isRange && error === undefined) return { path, values: ascending(ends as SweptValue[]), location };
   const hint = isSettings(ends) ? "join names with dots, as in traffic.every" : "list other values under sweep";
   const expected = "two different numbers or quantities of one kind, such as [1 s, 10 min]";
-  report.add(location, `find.${path}`, error ?? { found: describeValue(ends), expected, hint });
+  report.add(
+    location,
+    `find.${path}`,
+    error ?? {
+      found: Array.isArray(ends) && ends.length === 2 ? ends.map(describeValue).join(" and ") : describeValue(ends),
+      expected,
+      hint,
+    },
+  );
   return undefined;
 }
 
@@ -86,7 +98,7 @@ export function roundMiddle(
     ) ?? scales.at(-1)!;
   // Radios set their levels in whole decibels.
   const rounded = unit === "dBm" ? [] : [1, 2, 3, 4, 5, 6].map((digits) => Number(at(0.5).toPrecision(digits)));
-  const whole = [Math.round(at(0.5)) + 0].filter((one) => one > at(0.01) && one < at(0.99));
+  const whole = OFFSETS.map((offset) => Math.round(at(0.5)) + offset).filter((one) => one > at(0.01) && one < at(0.99));
   return [...rounded.filter((one) => one >= at(0.25) && one <= at(0.75)), ...whole]
     .map((value) => (unit === "" ? value : `${value} ${unit}`))
     .find(isAllowed);

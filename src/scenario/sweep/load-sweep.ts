@@ -3,6 +3,7 @@ import { type LoadOptions, type LoadResult, ScenarioLoader } from "../load.ts";
 import { isWithin, overriddenPaths } from "../network-overrides.ts";
 import { MAXIMUM_PROBLEMS } from "../parse-yaml.ts";
 import { formatProblem, type ProblemLocation, problemAt, type ScenarioProblem, sortProblems } from "../problem.ts";
+import { parseQuantity, quantityText } from "../quantity.ts";
 import type { Scenario } from "../resolved.ts";
 import { isSettings } from "../shape.ts";
 import { readTune, type TuneContext, type TuneDefinition } from "../tune/read-tune.ts";
@@ -10,7 +11,7 @@ import type { Parameters } from "./axis.ts";
 import { cellOverrides, firstCell, sampleCells, withChanges } from "./cells.ts";
 import { checkConditions, writtenConditions } from "./check-conditions.ts";
 import { classifyAxis } from "./classify-axis.ts";
-import { FIND_SEEDS, FIND_SERIES_MAX, firstValues, listOtherFactors } from "./find.ts";
+import { FIND_INTERVALS_MIN, FIND_SEEDS, FIND_SERIES_MAX, listOtherFactors } from "./find.ts";
 import { formatAssignment } from "./format-value.ts";
 import { readSweep, type SweepDefinition } from "./read-sweep.ts";
 import { expandSeeds, MAXIMUM_SEEDS, readRepeat } from "./seeds.ts";
@@ -97,11 +98,7 @@ export function loadSweep(input: string | Uint8Array, options: LoadSweepOptions)
   locations.plannedChannel ??= { file: options.file, line: 1, column: 1 };
   const tune = first.scenario.tune && readTune(first.scenario.tune, context);
   if (tune !== undefined && !("narrowed" in tune)) return { ok: false, problems: sortProblems(tune) };
-  const axes = sweep.axes.map((axis) => {
-    if (!axis.isBisected) return classifyAxis(axis, first.scenario.settings);
-    const values = firstValues(axis.steps.flat(), (value) => scenario({ ...parameters, [axis.paths[0]]: value }).ok);
-    return { ...axis, steps: values.map((value) => [value]) };
-  });
+  const axes = sweep.axes.map((axis) => (axis.isBisected ? axis : classifyAxis(axis, first.scenario.settings)));
   const unanswerable = checkFind({ ...sweep, axes }, first.scenario);
   if (unanswerable.length > 0) return { ok: false, problems: unanswerable };
   return {
@@ -115,15 +112,25 @@ export function loadSweep(input: string | Uint8Array, options: LoadSweepOptions)
 }
 
 /** Checks that the scenario asks something to which `find` can give a value. */
-export function checkFind(sweep: SweepDefinition, { settings }: Scenario): readonly ScenarioProblem[] {
-  const [path] = sweep.axes.find(({ isBisected }) => isBisected)?.paths ?? [];
-  if (path === undefined) return [];
+export function checkFind(sweep: SweepDefinition, { settings, tune }: Scenario): readonly ScenarioProblem[] {
+  const axis = sweep.axes.find(({ isBisected }) => isBisected);
+  if (axis === undefined) return [];
+  const [[path], [end]] = [axis.paths, axis.steps.at(-1)!];
   const refuse = (found: string, expected: string, hint: string) => [
     problemAt(sweep.locations[path], ["find"], { found, expected, hint }, ""),
   ];
   const { length } = listOtherFactors(sweep);
   if (length > FIND_SERIES_MAX)
     return refuse(`${length} combinations of other factors`, `at most ${FIND_SERIES_MAX}`, "sweep fewer values");
+  const interval = /(\.every|interval)$/iu.test(path) ? parseQuantity("time", String(end)) : undefined;
+  const neededUs = interval?.ok ? (settings.warmup ?? 0) + FIND_INTERVALS_MIN * interval.value : 0;
+  // A search chooses the length of its runs.
+  if (tune === undefined && neededUs > (settings.duration ?? Infinity))
+    return refuse(
+      `an interval of ${end}`,
+      `one that fits ${FIND_INTERVALS_MIN} times into the measured time, since fewer give no reliable rate`,
+      `lower that end, or write duration: ${quantityText("time", neededUs)}`,
+    );
   const comparesFixed = Object.keys(settings.protocols).length > 1 && !sweep.axes.some(({ isChoice }) => isChoice);
   if (comparesFixed || settings.verdict?.require?.length) return [];
   return refuse(

@@ -68,8 +68,7 @@ function differInLimits(a: FactorPoint, b: FactorPoint): boolean {
   if (own.length !== other.length || a.entry.target.failure || b.entry.target.failure) return true;
   const pairs = own.map((limit, at) => [limit, other[at]]);
   const binding = pairs.filter((pair) => pair.some(({ status }) => status !== "met"));
-  // If no limit binds on the fresh seeds, the first ones made the difference.
-  return binding.length === 0 || binding.some(([x, y]) => !areAlike(x.estimate, y.estimate));
+  return binding.some(([x, y]) => !areAlike(x.estimate, y.estimate));
 }
 
 /** Tests the points' protocol against each leader. A protocol that is not eligible at one end differs in its limits instead. */
@@ -77,9 +76,11 @@ function differInLeaders(a: FactorPoint, b: FactorPoint): boolean {
   const { protocol } = a.entry.arm;
   if (leadersKey(a) === leadersKey(b) || a.leaders.includes(protocol) === b.leaders.includes(protocol)) return false;
   return [...a.leaders, ...b.leaders].some((leader) => {
-    const [x, y] = [a, b].map(({ entry, group }) => {
-      const rival = group.entries.find(({ arm }) => arm.protocol === leader);
-      return rival && rival !== entry && [entry, rival].every(isEligible) ? testPair(entry, rival, group) : undefined;
+    const [x, y] = [a, b].map(({ group }) => {
+      const [entry, rival] = [protocol, leader].map((name) => group.entries.find(({ arm }) => arm.protocol === name));
+      return entry && rival && rival !== entry && [entry, rival].every(isEligible)
+        ? testPair(entry, rival, group)
+        : undefined;
     });
     return x !== undefined && y !== undefined && !areAlike(x, y);
   });

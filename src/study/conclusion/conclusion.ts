@@ -10,6 +10,7 @@
  */
 
 import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
+import { sumOf } from "../../run/statistics/averages.ts";
 import { diagnosticsOfArms } from "../diagnostics.ts";
 import { isSequentialStudy } from "../estimate.ts";
 import { type AddedRuns, type Arm, armKey, hasFind, type Parameters, parametersKey, type Study } from "../study.ts";
@@ -20,6 +21,7 @@ import {
   type EarlierChoice,
   enterCandidates,
   type Field,
+  statusRank,
 } from "./decision.ts";
 import { factorsOf, groupByFactors, keepsReleasedRows, listedGroups, toComparableStudy } from "./factor-groups.ts";
 import { chooseMatchTarget, type Matching, type MatchTarget, matchCurves, matchedEntrants } from "./matching.ts";
@@ -36,6 +38,8 @@ export interface GroupDecision extends DecidedField {
   readonly arms: readonly Arm[];
   /** No more seeds will follow. */
   readonly isSpent: boolean;
+  /** For a value of `find`, the decision on the set of seeds that is not quoted. */
+  readonly otherSeeds?: DecidedField;
 }
 
 /** A conclusion with the runs and tests behind it. */
@@ -90,13 +94,32 @@ export function concludeStudy(study: Study, options: ConclusionOptions = {}): De
     const field = isUnconfirmed ? { ...entered, isPending: true } : entered;
     const hasLastSeed = group.some(({ worlds }) => worlds[seeds.length - 1] !== undefined);
     return {
-      ...decideField(field),
+      ...(isConfirmed && hasFind(study) ? decideOnBothSeeds(field, study) : decideField(field)),
       factors: factorsOf(group),
       arms: group.filter((arm) => arm.match === undefined && !refined.has(arm)),
       isSpent: missing === undefined && (options.isSpent ?? hasLastSeed),
     };
   });
   return { study, rule, matching, isUnconfirmed, groups };
+}
+
+/** A value of `find` must hold on the first seeds and on the fresh ones. The worse set is quoted, so that the figures show why it does not. */
+function decideOnBothSeeds(
+  confirmed: Field,
+  { gridConditions = [] }: Study,
+): DecidedField & Pick<GroupDecision, "otherSeeds"> {
+  const arms = confirmed.entries.map(({ simulated }) => simulated);
+  const conditions = gridConditions
+    .filter(({ isRequired }) => isRequired)
+    .map((one) => ({ ...one, outcomes: one.outcomes.filter(({ id }) => arms.some((arm) => arm.id === id)) }));
+  const [worse, better] = [confirmed, enterCandidates(arms, { ...confirmed.rule, conditions })]
+    .map(decideField)
+    .sort(
+      (a, b) =>
+        sumOf(b.entries.map(statusRank)) - sumOf(a.entries.map(statusRank)) ||
+        Number(a.outcome === "winner") - Number(b.outcome === "winner"),
+    );
+  return { ...worse, otherSeeds: better };
 }
 
 function findUnsettledArms(study: Study): NonNullable<DecisionRule["unsettled"]> {
@@ -125,7 +148,7 @@ export function decideAt({ study: { added: _, ...study }, rule: stated }: Decisi
 
 /** Whether any protocol had several settings to choose from. */
 export function hasChoice({ groups }: Decision): boolean {
-  return groups.some(({ arms, entries }) => arms.length > entries.length);
+  return groups.some(({ arms, entries }) => entries.length > 0 && arms.length > entries.length);
 }
 
 /** Whether a study has stated limits, and settings to choose from within them, or values of `find` to confirm. */

@@ -20,8 +20,10 @@ import {
   type CheckedLimit,
   checkLimit,
   estimateQuantity,
+  type LimitStatus,
   limitsUnder,
   readBySeed,
+  STATUS_ORDER,
   type StudyObjective,
   toCost,
 } from "./question.ts";
@@ -167,6 +169,15 @@ export function findFailedConditions({ limits }: DecisionEntry): ReadonlyMap<str
 
 /** Whether an entry can win. */
 export const isEligible = ({ state }: DecisionEntry): boolean => state === "counts";
+
+/** The worst status over an entry's limits and the reliability target. */
+export function statusOf(entry: DecisionEntry): LimitStatus {
+  if (!isEligible(entry)) return "missed";
+  return entry.target.failure || entry.limits.some(({ status }) => status !== "met") ? "borderline" : "met";
+}
+
+/** Orders entries by their status: 0 if it is `met`, and more if it is worse. */
+export const statusRank = (entry: DecisionEntry): number => STATUS_ORDER.indexOf(statusOf(entry));
 
 /** The paired test of two entries. Its `mean` and `interval` are negative where the first is better. */
 export interface PairTest extends Comparison {

@@ -11,7 +11,7 @@ import {
   type SweptValue,
 } from "../study.ts";
 import { type Decision, decideWithin, type GroupDecision } from "./conclusion.ts";
-import { type DecisionEntry, isEligible } from "./decision.ts";
+import { type DecisionEntry, isEligible, statusOf, statusRank } from "./decision.ts";
 import { hasStatedLimits, type LimitStatus } from "./question.ts";
 
 /** One protocol at one value. */
@@ -57,10 +57,10 @@ export function findFactorSeries(decision: Decision): readonly FactorSeries[] {
   const isByFactors = groups.every(
     (group) => axis.paths[0] in group.factors && (!rule.comparesSettings || group.entries.length === 1),
   );
-  if (isByFactors) return buildSeries(decision, axis, groups, (group) => group.factors);
+  if (isByFactors) return buildSeries(axis, groups, (group) => group.factors);
   // A sequential test was asked to rank the values.
   const isCurve = rule.comparesSettings && varied.length === 1 && isNumeric(axis) && !rule.isSequential;
-  return isCurve ? buildSeries(decision, axis, groups, (_, { arm }) => parametersOf(arm)) : [];
+  return isCurve ? buildSeries(axis, groups, (_, { arm }) => parametersOf(arm)) : [];
 }
 
 /** The series of a single protocol along its only swept setting, if that is a tuned number and the written limits alone judge each value. */
@@ -74,7 +74,7 @@ export function findSettingSeries(decision: Decision): readonly FactorSeries[] {
   const all = decideWithin({ ...decision, rule: { ...rule, comparesSettings: true } }, arms);
   const unchosen = { ...all, entries: all.entries.filter(({ arm }) => arm.id !== simulated.id) };
   const steps = arms.map(({ choices }) => axis.paths.map((path) => choices[path]));
-  return buildSeries(decision, { ...axis, steps }, [groups[0], unchosen], (_, one) => one.simulated.choices).filter(
+  return buildSeries({ ...axis, steps }, [groups[0], unchosen], (_, one) => one.simulated.choices).filter(
     ({ isNumeric }) => isNumeric,
   );
 }
@@ -85,7 +85,6 @@ export function hasRivals({ study: { arms } }: Decision): boolean {
 }
 
 function buildSeries(
-  decision: Decision,
   axis: SweptAxis,
   groups: readonly GroupDecision[],
   valuesOf: (group: GroupDecision, entry: DecisionEntry) => Parameters,
@@ -96,13 +95,15 @@ function buildSeries(
   // The first of several tied settings must tell the steps apart.
   if (places.size < axis.steps.length) return [];
   const points = groups.flatMap((group) => {
-    const leaders = findLeaders(decision, group);
+    const leaders = findLeaders(group);
     return group.entries
       .filter(({ arm }) => !arm.readsTruth)
-      .map((entry) => {
+      .map((quoted) => {
+        const other = group.otherSeeds?.entries.find(({ arm }) => arm.protocol === quoted.arm.protocol);
+        const entry = other !== undefined && statusRank(other) > statusRank(quoted) ? other : quoted;
         const at = valuesOf(group, entry);
         const together = Object.fromEntries(tied.flatMap((one) => (one in at ? [[one, at[one]]] : [])));
-        const status = statusOf(decision, entry);
+        const status = statusOf(entry);
         const point = { value: at[path], place: places.get(at[path])!, together, group, entry, status, leaders };
         return { point, protocol: entry.arm.protocol, others: omitPaths(at, axis.paths) };
       });
@@ -118,9 +119,8 @@ function buildSeries(
 }
 
 /** For `find`, a protocol is beaten only if it is on the study's seeds and on the fresh ones. */
-function findLeaders(decision: Decision, group: GroupDecision): readonly string[] {
-  const chosen = hasFind(decision.study) ? group.entries.flatMap(({ choice }) => choice?.arm ?? []) : [];
-  const fields = chosen.length > 0 && isEligible(group.entries[0]) ? [group, decideWithin(decision, chosen)] : [group];
+function findLeaders(group: GroupDecision): readonly string[] {
+  const fields = group.otherSeeds && group.entries.some(isEligible) ? [group, group.otherSeeds] : [group];
   const unbeaten = fields.flatMap(({ entries, leads, contender, rule }) => {
     if (!entries.some(isEligible)) return [];
     // One seed has no test, so its values decide.
@@ -165,6 +165,11 @@ export function findSafeEnds({ points }: FactorSeries): readonly FactorPoint[] {
   return points.filter((_, at) => !isUnmet(at) && (isUnmet(at - 1) || isUnmet(at + 1)));
 }
 
+/** The decision at the first value that `find` quotes, which an example run or a test of faults should use. */
+export function findQuotedGroup(decision: Decision): GroupDecision | undefined {
+  return hasFind(decision.study) ? findFactorSeries(decision).flatMap(findSafeEnds).at(0)?.group : undefined;
+}
+
 /**
  * The values of a single protocol that the answer advises against: those that miss a limit, or are borderline while others are not. There
  * are none if all fare alike, or if the answer is the range over all of them.
@@ -174,18 +179,7 @@ export function findRejectedEntries(decision: Decision): readonly DecisionEntry[
   if (entries.some(({ arm }) => arm.protocol !== entries[0].arm.protocol)) return [];
   const isSeries = findFactorSeries(decision).length > 0;
   if (isSeries && !hasStatedLimits(decision.study)) return [];
-  const { met, borderline = [], missed = [] } = Object.groupBy(entries, (entry) => statusOf(decision, entry));
+  const { met, borderline = [], missed = [] } = Object.groupBy(entries, statusOf);
   if (missed.length === entries.length) return [];
   return isSeries && met ? [...borderline, ...missed] : missed;
-}
-
-/** Whether a value of `find` did not safely meet the limits on the study's seeds, so that its fresh seeds confirm nothing. */
-export function lacksFirstPass({ study }: Decision, { choice }: DecisionEntry): boolean {
-  return hasFind(study) && choice !== undefined && (choice.failure !== undefined || !choice.hasMargin);
-}
-
-function statusOf(decision: Decision, entry: DecisionEntry): LimitStatus {
-  if (!isEligible(entry)) return "missed";
-  const isNear = entry.target.failure !== undefined || entry.limits.some(({ status }) => status !== "met");
-  return isNear || lacksFirstPass(decision, entry) ? "borderline" : "met";
 }

@@ -52,13 +52,15 @@ export function compareLosses(a: Arm, b: Arm, metric: string): LossComparison {
   return { losses, gaps: pairs.map(([own, other]) => toOdds(own) - toOdds(other)) };
 }
 
-/** A mean that needs more than the last of these lies on its limit for all practical purposes. Our choice. */
-const MULTIPLES = [1, 2, 3, 5, 10, 20, 30, 50, 100];
+/** The multiples of the messages that are suggested. */
+const MULTIPLES = [1, 2, 3, 5, 10, 20, 30, 50, 100, 300, 1000];
 
 /** Returns how many times the messages would settle a borderline limit on delivery; `undefined` if their number is not the cause. */
 export function findNeededMultiple(arm: Arm, { limit, status, condition }: CheckedLimit): number | undefined {
   if (status !== "borderline" || condition !== undefined || !isDeliveryRatio(limit.metric)) return undefined;
   const { hits, of } = poolCounts(arm, limit.metric);
+  // Nearer to the limit, the doubt is that of any boundary, and no duration ends it.
+  if (1 - hits / of > (1 - limit.value) / 2) return undefined;
   const multiple = MULTIPLES.find((times) =>
     HOLDS[limit.comparison](wilsonInterval([{ hits: times * hits, of: times * of }])!.low, limit.value),
   );

@@ -298,7 +298,7 @@ export interface CheckedLimit {
   readonly condition?: string;
 }
 
-const STATUS_ORDER: readonly LimitStatus[] = ["met", "borderline", "missed"];
+export const STATUS_ORDER: readonly LimitStatus[] = ["met", "borderline", "missed"];
 
 /**
  * Checks a limit by the arm's interval, or by its mean where it has none. A value that is not known misses it. For latency, the worse of
@@ -336,6 +336,8 @@ function checkEstimate(arm: Arm, limit: Limit, estimate: Estimate | undefined, m
   }
   const { low, high } = estimate.interval;
   if (holds(low) && holds(high)) return checked("met", isMet);
+  // An interval that is cut off at a limit such as 0 s or 100 % leaves no doubt: one run has already broken it.
+  if (method === "student" && !isMet && [low, high].includes(limit.value)) return checked("missed", false);
   const mayHold = holds(low) || holds(high) || (low < limit.value && limit.value < high);
   return checked(mayHold ? "borderline" : "missed", isMet);
 }

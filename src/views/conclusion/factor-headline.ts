@@ -1,5 +1,6 @@
 /** The headline along one setting: the values at which the limits hold, those at which each protocol wins, and the range of the objective. */
 
+import { wholePercent } from "../../../reports/number-format.ts";
 import { LIFETIME, MEAN_CURRENT } from "../../run/metrics/registry.ts";
 import {
   type Decision,
@@ -15,6 +16,7 @@ import {
   hasStatedLimits,
   leadersKey,
   mergeProtocols,
+  STUDY_ALPHA,
   splitStretches,
   writtenLimits,
 } from "../../study/conclusion/index.ts";
@@ -49,7 +51,7 @@ export function factorHeadline(decision: Decision): readonly string[] {
   const limits = toSentences(all.map((one) => wording.limits(one)));
   if (!hasStatedLimits(study)) return [wording.objective() ?? [], unmet.length > 0 ? limits : []].flat();
   const figures = toSentences(all.flatMap((one) => wording.safeEnds(one)));
-  const isObjectiveAsked = study.verdict?.isByDefault !== true || figures.length === 0;
+  const isObjectiveAsked = study.verdict?.isByDefault !== true || (figures.length === 0 && !isFind);
   return [limits, figures, (isObjectiveAsked && wording.objective()) || [], ending].flat();
 }
 
@@ -126,19 +128,22 @@ class SeriesWording {
     return this.#statement(series, clauses);
   }
 
-  /** For each value at a boundary, its limited metrics, and the current that an engineer would measure. */
+  /** For the first and the last value at a boundary, its limited metrics, and the current that an engineer would measure. */
   safeEnds(series: FactorSeries): readonly string[] {
-    return (series.isNumeric ? findSafeEnds(series) : []).map((point) => {
-      const { entry } = point;
-      const limits = writtenLimits(entry);
-      const current = estimateQuantity(entry.quoted, { metric: MEAN_CURRENT }, this.#decision.rule.method);
-      const isNew = current !== undefined && limits.every(({ decidedBy }) => decidedBy !== MEAN_CURRENT);
-      const draw = isNew ? `, and the first node to die draws ${valueText(MEAN_CURRENT, current.mean)}` : "";
-      const figures = joinList([...new Set(limits.map((limit) => limitFigure(entry, limit)))]);
-      return this.#statement(series, [
-        `with ${this.#values(series, [point])}, ${this.#protocol} has ${figures}${draw}`,
-      ]);
-    });
+    const ends = series.isNumeric ? findSafeEnds(series) : [];
+    return ends
+      .filter((point) => point === ends[0] || point === ends.at(-1))
+      .map((point) => {
+        const { entry } = point;
+        const limits = writtenLimits(entry);
+        const current = estimateQuantity(entry.quoted, { metric: MEAN_CURRENT }, this.#decision.rule.method);
+        const isNew = current !== undefined && limits.every(({ decidedBy }) => decidedBy !== MEAN_CURRENT);
+        const draw = isNew ? `, and the first node to die draws ${valueText(MEAN_CURRENT, current.mean)}` : "";
+        const figures = joinList([...new Set(limits.map((limit) => limitFigure(entry, limit)))]);
+        return this.#statement(series, [
+          `with ${this.#values(series, [point])}, ${this.#protocol} has ${figures}${draw}`,
+        ]);
+      });
   }
 
   /** Names the duration that would settle the borderline values which have too few messages. */
@@ -163,10 +168,26 @@ class SeriesWording {
     const { steps } = study.axes.find(({ isBisected }) => isBisected)!;
     const [from, to] = [steps[0], steps.at(-1)!].map(([value]) => this.#settings.value(path, value));
     const tried = `The sweep tried ${steps.length} values from ${from} to ${to}`;
-    if (!study.isFindFinished || isUnconfirmed) return `${tried}, and has not finished; the same command resumes it.`;
+    if (!study.isFindFinished || isUnconfirmed)
+      return `${tried}, and has not finished; a sweep resumes it in this folder.`;
     const seeds = study.added ? "each again on fresh seeds" : "on one seed, which confirms nothing";
     const failed = study.failures.length > 0 ? "; some runs failed and are left out" : "";
-    return `${tried}, ${seeds}${this.#all.some(hasBoundary) ? "" : ", and saw no boundary"}${failed}.`;
+    return `${tried}, ${seeds}${this.#all.some(hasBoundary) ? "" : ", and saw no boundary"}${failed}${this.#doubt()}.`;
+  }
+
+  /** What more seeds would add to the answer of `find`. */
+  #doubt(): string {
+    const { study, rule } = this.#decision;
+    const runs = 2 * study.seeds.length;
+    const statuses = new Set(this.#all.flatMap(({ points }) => points.map(({ status }) => status)));
+    // Runs that all give zero have an interval without width, so the exact binomial bound takes its place.
+    if (
+      study.added &&
+      statuses.has("met") &&
+      rule.question.limits.some(({ value, comparison }) => value === 0 && !comparison.startsWith(">"))
+    )
+      return `; a limit of zero that held in ${runs} runs may still fail in up to ${wholePercent(1 - STUDY_ALPHA ** (1 / runs))} of others, so leave a reserve or raise --seeds`;
+    return statuses.has("borderline") ? `; --seeds ${runs} would narrow the borderline range` : "";
   }
 
   #nameOf(protocol: string): string {

@@ -76,6 +76,17 @@ it("finishes in the folder of merged shards", async () => {
   expect(bracketsOf((await run("merged")).study)).toEqual([[6, 7]]);
 });
 
+it("passes over values with which no network can be set up", () => {
+  const tsch = {
+    radio: { kind: "ieee802154", listening: { kind: "tsch", schedule: "orchestra" } },
+    find: { "radio.listening.schedule.unicastSlotframe": [7, 499] },
+  };
+  // A multiple of the four channels, such as the round middle 60, would never hop.
+  expect(planStudy(requestOf(tsch)).varied.axes[0].steps.map(([length]) => length % 4 > 0)).toEqual(
+    Array(5).fill(true),
+  );
+});
+
 it("yields to one value from the command line, and refuses sequential stopping", async () => {
   expect(planStudy(requestOf({}, ["nodes.count=3"])).varied).toMatchObject({ axes: [], notes: [expect.any(String)] });
   await expect(run("certain", {}, { until: "certain" })).rejects.toThrow(QuestionError);
@@ -88,6 +99,7 @@ it.each([
   [{ find: { "traffic.every": ["1 s", "5 m"] } }, "find.traffic.every"],
   [{ find: { battery: ["cr2032", "cr2477"] } }, "find.battery"],
   [{ find: { "nodes.count": [1, 9], "nodes.gateways": [1, 4] } }, "find"],
+  [{ find: { "traffic.every": ["1 s", "21 s"] } }, "find"],
   [{ verdict: { by: "lifetime" } }, "find"],
   [{ sweep: { "traffic.every": "1 s..40 s" } }, "find"],
 ])("refuses %j", (changes, path) => {

@@ -66,8 +66,12 @@ describe("a boundary of the limits", () => {
   });
 
   it.each([true, false])("moves to the safe side if one set of seeds is worse (the fresh one: %s)", (isWorse) => {
-    const { limits } = bisect({ mqtt: (x, _, isFresh) => ({ nrmse: x > (isFresh === isWorse ? 50 : 100) ? 9 : 1 }) });
+    const { limits, decision } = bisect({
+      mqtt: (x, _, isFresh) => ({ nrmse: x > (isFresh === isWorse ? 50 : 100) ? 9 : 1 }),
+    });
     expect(limits[0]).toMatchObject({ status: "met", to: 50 });
+    const rejected = decision.groups.find(({ factors }) => factors[PATH] === limits[1].from);
+    expect(rejected.entries[0].limits[0].estimate.mean).toBe(9);
   });
 });
 

@@ -83,3 +83,8 @@ it("lets missed alarms bar a protocol only where it has a rival, and otherwise w
     [false, undefined],
   ]);
 });
+
+it("counts a limit of zero as missed once one run has broken it", () => {
+  const asked = study({ by: "energy", require: ["nrmse <= 0"] }, (seed) => ({ nrmse: Number(seed === 0) }));
+  expect(concludeStudy(asked).groups[0].outcome).toBe("none");
+});

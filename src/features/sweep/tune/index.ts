@@ -100,7 +100,16 @@ export async function tuneStudy(
       [chosen, ...parameters.flatMap(({ patches }) => patches)].flatMap(Object.keys),
     );
     return {
-      request: { ...request, text, set: [], seed: undefined, seeds: undefined, only: undefined, tuned: searched },
+      request: {
+        ...request,
+        text,
+        set: [],
+        seed: undefined,
+        seeds: undefined,
+        only: undefined,
+        bisected: [],
+        tuned: searched,
+      },
       shortRuns: {
         isLarge: sites.some(isLargeSite),
         changesFor: (parameters) =>

@@ -31,9 +31,10 @@ export function methodText(method: IntervalMethod, metrics: readonly string[], h
 
 /** The two uncertainties of a summary: between seeds, and of the models. */
 export function footerText({ seeds, added, search, validation, axes }: Study): string {
-  const which =
-    added && hasFind({ axes }) ? "the worse of two sets of " : added?.confirmed.length || search ? "fresh " : "";
-  const intervals = seeds.length < 2 ? "One seed gives no intervals." : `± is the 95 % interval over ${which}seeds.`;
+  const which = added?.confirmed.length || search ? "fresh seeds" : "seeds";
+  const others = added && hasFind({ axes }) ? ", or over the first ones where those decide" : "";
+  const intervals =
+    seeds.length < 2 ? "One seed gives no intervals." : `± is the 95 % interval over ${which}${others}.`;
   return validation === undefined ? intervals : `${intervals} ${summariseValidation(validation)}`;
 }
 

@@ -53,7 +53,7 @@ export function limitFigure(entry: DecisionEntry, checked: DecisionEntry["limits
   if (!Number.isFinite(estimate.mean)) return `${label} unlimited`;
   const { unit, perBase } = limitColumn(limit, [estimate.mean]);
   const amount = estimate.mean * perBase;
-  const looksMet = !isMetByMean && threeDigits(amount) === threeDigits(limit.value * perBase);
+  const looksMet = !isMetByMean && amount.toPrecision(3) === (limit.value * perBase).toPrecision(3);
   return (
     `${label} ${looksMet ? Number(amount.toPrecision(5)) : threeDigits(amount)} ${unit}`.trimEnd() +
     shelfLifeMark(entry, decidedBy)

@@ -163,7 +163,8 @@ export function buildFaults(scenario: Scenario, world: FaultTargetWorld) {
   const key = streamKey(world.seed, "faults");
   const length = settings.lifetime?.kind === "followed" ? "lifetime.horizon" : "duration";
   const faults: WorldFault[] = [];
-  const drawn: DrawnFault[] = [];
+  // A followed life draws years of faults, and never lists them. Printing their times would take most of its set-up.
+  const drawn: (() => DrawnFault)[] = [];
   const diagnostics: Diagnostic[] = [];
   for (const [entry, fault] of (settings.faults ?? []).entries()) {
     // Beside sensors, the senders of commands have no readings to falsify.
@@ -179,7 +180,7 @@ export function buildFaults(scenario: Scenario, world: FaultTargetWorld) {
       if (nodes.length === 0) continue;
       faults.push(...toWorldFaults(fault, { entry, nodes, atUs, world }));
       const who = nodes.map((node) => world.nodes[node]!.name);
-      drawn.push({ ...fixed, kind: fault.kind, who, at: String(printQuantity("time", atUs)) });
+      drawn.push(() => ({ ...fixed, kind: fault.kind, who, at: String(printQuantity("time", atUs)) }));
     }
     const warning = faultWarning(
       entry,
@@ -192,7 +193,7 @@ export function buildFaults(scenario: Scenario, world: FaultTargetWorld) {
     if (warning !== undefined) diagnostics.push(warning);
   }
   const byTime = (a: WorldFault, b: WorldFault) => a.atUs - b.atUs;
-  return { faults: faults.sort(byTime), drawn, diagnostics };
+  return { faults: faults.sort(byTime), listDrawn: () => drawn.map((describe) => describe()), diagnostics };
 }
 
 /**

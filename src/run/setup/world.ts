@@ -179,7 +179,8 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
     const built = buildFaults(scenario, site);
     return { ...built, ...applyJoins(markDestroyed(initialNodes, built.faults), built.faults) };
   };
-  const { nodes, faults, drawn, diagnostics: faultWarnings } = populate(durationUs, durationUs);
+  const { nodes, faults, listDrawn, diagnostics: faultWarnings } = populate(durationUs, durationUs);
+  const drawn = listDrawn();
   const { who, hops } = settings.audience;
   const addressed = describeAddressedTraffic(nodes);
   checkAudience(who, nodes.length, addressed?.isOnlyTraffic ? undefined : settings.nodes.gateways, hops);

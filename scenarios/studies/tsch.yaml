@@ -21,9 +21,9 @@ protocols:
 sweep:
   radio.listening:
     - { kind: lpl, phase: steered, interval: 125 ms }
-    - { kind: tsch, schedule: { kind: orchestra, unicastSlotframe: 997, broadcastSlotframe: 71 } }
-    - { kind: tsch, schedule: { kind: orchestra, unicastSlotframe: 71, broadcastSlotframe: 997 } }
-    - { kind: lpl, phase: steered, interval: 24 ms }
+    - { kind: tsch, schedule: { kind: orchestra, unicastSlotframe: 997, broadcastSlotframe: 37 } }
+    - { kind: tsch, schedule: { kind: orchestra, unicastSlotframe: 37, broadcastSlotframe: 997 } }
+    - { kind: lpl, phase: steered, interval: 42 ms }
     - { kind: tsch, schedule: orchestra }
   faults:
     - []

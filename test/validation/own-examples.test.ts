@@ -1,4 +1,4 @@
-/** The examples of the lifetime guide, for one seed. On the guide's idealised channels, one seed shows their effect. */
+/** The example modules, for one seed. On the lifetime guide's idealised channels, one seed shows their effect. */
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { loadScenario, run } from "../../src/index.ts";
@@ -37,5 +37,26 @@ describe("LEACH", () => {
     // The heads' own readings, and those of rounds without a head.
     expect(deliveryRatio).toBeGreaterThan(0.09);
     expect(deliveryRatio).toBeLessThan(0.4);
+  });
+});
+
+describe("gossip by unicast", () => {
+  const file = join(root, "scenarios/own/unicast-gossip.yaml");
+
+  it("serves the neighbours, and outlives a flood whose broadcasts take whole intervals", () => {
+    const { unicast, flood } = resultOf(file, [], true);
+    expect(unicast.violations).toEqual([]);
+    expect(unicast.metrics.deliveryRatio).toBeGreaterThan(0.95);
+    expect(unicast.metrics.lifeDays!.firstDead).toBeGreaterThan(1.5 * flood.metrics.lifeDays!.firstDead);
+  });
+
+  it("knows no neighbour without its hellos", () => {
+    const module = read("scenarios/own/unicast-gossip.ts").replace("host.broadcast(encodeFrame([]), 0);", "");
+    const folder = project({ "unicast-gossip.ts": module, "s.yaml": read("scenarios/own/unicast-gossip.yaml") });
+    expect(resultOf(join(folder, "s.yaml")).unicast.metrics.deliveryRatio).toBe(0);
+  });
+
+  it("is the remedy where a built-in unicast strategy is refused on a radio", () => {
+    expect(() => resultOf(file, ["protocols.flood.forward=fanout"])).toThrow("scenarios/own/unicast-gossip.yaml");
   });
 });

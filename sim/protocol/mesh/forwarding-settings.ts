@@ -185,9 +185,9 @@ export function checkForward(
 ): void {
   if (route === "tree" || sharedMedium !== true || !UNICAST_STRATEGIES.includes(forward.kind)) return;
   throw new ProtocolSettingError(
-    `${forward.kind} sends to individual neighbours, but here each transmission reaches them all`,
+    `${forward.kind} sends to individual neighbours, but does not discover them, so on a radio it would know them at no cost`,
     ["forward", "kind"],
-    "write forward: counter or forward: probabilistic, or use a topology of point-to-point links",
+    "write forward: counter or forward: probabilistic, or use a topology of point-to-point links; for gossip by unicast on a radio, start from scenarios/own/unicast-gossip.yaml",
   );
 }
 

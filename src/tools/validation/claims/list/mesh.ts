@@ -1,4 +1,4 @@
-/** Claims about meshes: coverage and latency. */
+/** Claims about meshes: coverage, latency and failures. */
 import { MS_PER_S } from "../../../../../models/base/units.ts";
 import type { Metrics } from "../../../../run/result.ts";
 import type { Case, Chapter, Claim } from "../claim.ts";
@@ -11,14 +11,19 @@ const byLinks = (ttl: number): Setting => ({
   set: ["nodes.bootSpread=0 s", `protocols={ resonance: { threshold: 0.35, ttl: ${ttl} } }`],
 });
 
+const FLOOD = "resonance: { threshold: 0.1, ttl: 6 }";
+/** The control: a broker on the gateway, among the nodes. */
+const LOCAL_BROKER = "mqtt-sn: { qos: 0, delta: 6 Hz, payload: binary }";
+
 /** Ten nodes, 25 m apart, on one radio channel. */
-const byRadio = (listening: string): Setting => ({
+const byRadio = (listening: string, protocol = FLOOD, ...more: readonly string[]): Setting => ({
   file: "por-locking.yaml",
   set: [
     "nodes.count=10",
     "nodes.placement.columns=5",
     `radio.listening=${listening}`,
-    "protocols={ resonance: { threshold: 0.1, ttl: 6 } }",
+    `protocols={ ${protocol} }`,
+    ...more,
   ],
 });
 
@@ -79,8 +84,22 @@ const claims: readonly Claim[] = [
         claimed: { is: "at most", printed: "10" },
         cases: byListening(latencyMs),
       },
+      {
+        what: "mean latency among the same nodes, by MQTT-SN through a local broker",
+        unit: "ms",
+        cases: [
+          simulation("receivers are always on", [byRadio("always-on", LOCAL_BROKER)], (found) =>
+            latencyMs(found["mqtt-sn"]!),
+          ),
+          simulation(
+            "receivers are on every 125 ms",
+            [byRadio("{ kind: lpl, interval: 125 ms }", LOCAL_BROKER)],
+            (found) => latencyMs(found["mqtt-sn"]!),
+          ),
+        ],
+      },
     ],
-    remark: "Only the local mesh is tried: no cloud is modelled.",
+    remark: "No cloud is modelled, since its round trip would be an input and not a result.",
   },
   {
     number: 16,
@@ -121,3 +140,49 @@ const claims: readonly Claim[] = [
 ];
 
 export const mesh: Chapter = { title: "Mesh and latency", claims };
+
+/** The failed gateway still counts as one of a message's ten subscribers. */
+const LIVING_SHARE = 9 / 10;
+
+/** The PDR among the remaining nodes, in percent. The gateway fails for good in the warm-up. */
+function withoutGateway(when: string, protocol: string, ...more: readonly string[]): Case {
+  const failure = ["warmup=10 min", "faults=[{ who: gateways, at: 5 min }]"];
+  const setting = byRadio("always-on", protocol, ...failure, ...more);
+  return simulation(when, [setting], (found) => (100 * Object.values(found)[0]!.deliveryRatio!) / LIVING_SHARE);
+}
+
+const CHAIN_POSITIONS = [-5, -4, -3, -2, -1, 1, 2, 3, 4, 5].map((step) => `[${70 * step} m, 0 m]`);
+/** Each node hears only the next, so the gateway in the middle is the only path between the halves. */
+const CHAIN = [`nodes.placement={ kind: points, gateways: [[0 m, 0 m]], nodes: [${CHAIN_POSITIONS.join(", ")}] }`, "channel={ pathLoss: { exponent: 3, shadowing: 0 dB } }", "protocols.resonance.ttl=10"];
+
+export const failures: Chapter = {
+  title: "Failures",
+  claims: [
+    {
+      number: 51,
+      says: "The mesh has no server, and no single point of failure.",
+      source: SOURCES.earlyReference,
+      conditions: "none",
+      later: "The sentence was removed on 2 December 2025. ROADMAP.md has it as a long-term aim.",
+      trials: [
+        {
+          what: "PDR among ten nodes after their gateway has failed",
+          unit: "%",
+          within: [0, 100],
+          claimed: { is: "at least", printed: "95", isReading: true },
+          cases: [
+            withoutGateway("other paths exist", FLOOD),
+            withoutGateway("it stood in the middle of a chain", FLOOD, ...CHAIN),
+          ],
+        },
+        {
+          what: "the same by MQTT-SN, whose only broker ran on that gateway",
+          unit: "%",
+          within: [0, 100],
+          cases: [withoutGateway("other paths exist", LOCAL_BROKER)],
+        },
+      ],
+      remark: "The nodes subscribe to each other. Readings for a gateway are lost with it, under any protocol.",
+    },
+  ],
+};

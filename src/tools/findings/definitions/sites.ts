@@ -1,0 +1,33 @@
+/** The sites at which the protocols are compared. Each scenario has the best known settings, and seeds on which none was chosen. */
+import type { Studies } from "../definition.ts";
+import { summariseSite } from "../site-summary.ts";
+
+export const SITE_LABELS = {
+  near: "Near a gateway",
+  campus: "A campus of 2,000 nodes",
+  deep: "Along a tunnel",
+  moving: "Moving",
+  neighbours: "Neighbours share readings",
+  "two-brokers": "Neighbours with two brokers",
+  machines: "Machines share their state",
+} as const;
+
+export type SiteName = keyof typeof SITE_LABELS;
+export const SITES = Object.keys(SITE_LABELS) as readonly SiteName[];
+
+/** The protocols whose settings are exactly those that `tune` chose. All others were changed by hand. */
+export const FOUND_BY_TUNE: { readonly [site in SiteName]?: readonly string[] } = { near: ["mqtt", "mqtt-sn"] };
+
+/** The scenario with a site's best known settings. */
+export const siteFile = (site: SiteName): string => `src/tools/findings/scenarios/sites/${site}.yaml`;
+
+const compareAt = (file: string) => ({ file, measure: summariseSite });
+
+export const SITE_STUDIES = {
+  ...(Object.fromEntries(SITES.map((site) => [site, compareAt(siteFile(site))])) as {
+    readonly [site in SiteName]: ReturnType<typeof compareAt>;
+  }),
+  // These two are small enough to tune each time.
+  published: compareAt("scenarios/findings/published-hour.yaml"),
+  corruption: compareAt("src/tools/findings/scenarios/corruption.yaml"),
+} satisfies Studies;

@@ -1,0 +1,69 @@
+# These are the best known settings. None was chosen on the seeds of this file.
+title: Reporting to a gateway over about six hops
+seed: confirm-deep
+duration: 16 h
+warmup: 4 h
+nodes: { count: 24, gateways: 1, clockDrift: 20 ppm, placement: { kind: line, spacing: 36 m, gateway: end } }
+outOfRange: simulate
+radio: { kind: ieee802154 }
+channel: { environment: office, pathLoss: { shadowing: 3 dB } }
+battery: cr2032
+sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 4 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
+encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
+audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
+verdict:
+  by: lifetime
+  require: [overallNrmse <= 0.05, pdr >= 95 %, missedAlarms <= 5 %, p90 latency <= 3 s]
+faults: [{ kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored }]
+routing: rpl
+protocols:
+  mqtt-tsch:
+    kind: mqtt-deadband
+    qos: 0
+    keepAlive: 1 h
+    topic: "{node}"
+    payload: binary
+    responseTimeout: 5 min
+    delta: 10 Hz
+    radio: { txPower: 8 dBm, retries: 15, listening: { kind: tsch, receiveWindow: 1 ms, beaconInterval: 1 min, keepAlive: 2 min, schedule: { beaconSlotframe: 6397, unicastSlotframe: 53, broadcastSlotframe: 2459, rootRule: true } } }
+    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+  mqtt-sn:
+    kind: mqtt-sn
+    qos: -1
+    payload: binary
+    delta: 10 Hz
+    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, retries: 15, listening: { interval: 240 ms, guard: 2 ms }, leaves: { kind: sleepy-leaf, pollInterval: 1 h } }
+    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+  mqtt-sn-tsch:
+    kind: mqtt-sn
+    qos: -1
+    payload: binary
+    delta: 10 Hz
+    radio: { txPower: 8 dBm, retries: 15, listening: { kind: tsch, receiveWindow: 1 ms, beaconInterval: 1 min, keepAlive: 2 min, schedule: { beaconSlotframe: 6397, unicastSlotframe: 53, broadcastSlotframe: 2459, rootRule: true } } }
+    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+  tree-tsch:
+    kind: resonance
+    route: tree
+    threshold: 0.16
+    vector: binary
+    radio: { txPower: 8 dBm, retries: 15, listening: { kind: tsch, receiveWindow: 1 ms, beaconInterval: 1 min, keepAlive: 2 min, schedule: { beaconSlotframe: 6397, unicastSlotframe: 53, broadcastSlotframe: 2459, rootRule: true } } }
+    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+  flood:
+    kind: deadband
+    route: flood
+    delta: 10 Hz
+    ttl: 14
+    forward: { kind: counter, threshold: 3, backoff: 90 ms }
+    phase: { search: 30 s, beacon: 15 min, guard: 5 ms }
+    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, listening: { interval: 260 ms, phase: steered } }
+  full-stack:
+    kind: resonance
+    route: flood
+    framing: v-frame
+    alignment: { anchors: 104, encoders: 3, with: neighbour }
+    threshold: 0.16
+    ttl: 14
+    forward: { kind: counter, threshold: 3, backoff: 90 ms }
+    phase: { search: 30 s, beacon: 15 min, guard: 5 ms }
+    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, listening: { interval: 250 ms, phase: steered } }
+repeat: { seeds: 8 }

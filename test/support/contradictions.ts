@@ -141,7 +141,7 @@ function chartChecks(conclusion, { charts, metric }, figure) {
   const values = objectiveValues(conclusion);
   const { perBase } = objectiveColumn(conclusion);
   const bars = charts.find(({ chart }) => chart.id === "battery")?.chart.spec.data.values;
-  const barScale = metric.perBase / (metric.kind === "life" ? 365.25 : 1);
+  const barScale = metric.perBase / (metric.kind === "life" ? 365 : 1);
   return {
     "answer's figure": values.every((value) => figure.marks.some(({ mean }) => isClose(mean, value * perBase))),
     // Its data are rounded.

@@ -14,7 +14,8 @@ export type CostMetric = "energy" | "power" | "bytes" | "firstBattery" | "batter
 /** Costs within this share count as equal. */
 export const EQUIVALENCE_MARGIN = POLICIES.conclusion.margin;
 
-export const DAYS_PER_YEAR = 365.25;
+/** As in a scenario, so that a written shelf life or limit prints as it was written. */
+export const DAYS_PER_YEAR = 365;
 
 /** Longer lifetimes are reported and compared as this value. */
 export const LIFE_HORIZON_YEARS = 10;

@@ -118,6 +118,6 @@ describe("the order of protocols", () => {
 });
 
 function lifetimeYears(years: number) {
-  const days = 365.25 * years;
+  const days = 365 * years;
   return () => ({ lifeDays: { firstDead: days, tenthDead: days, median: days, projected: true, atShelfLife: false } });
 }

@@ -25,7 +25,7 @@ export function resultOf(protocols: { readonly [name: string]: Made }): RunResul
 
 /** Lifetime metrics of a network whose nodes all last this many years. */
 export const lives = (years: number) => {
-  const days = 365.25 * years;
+  const days = 365 * years;
   return { lifeDays: { firstDead: days, tenthDead: days, median: days, projected: true, atShelfLife: false } };
 };
 

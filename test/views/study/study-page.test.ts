@@ -119,7 +119,7 @@ describe("the page of a study", () => {
     const capped = madeUp({
       change: (world) => ({
         ...world,
-        lifeDays: { firstDead: 3652.5, tenthDead: 3652.5, median: 3652.5, projected: true, atShelfLife: true },
+        lifeDays: { firstDead: 3650, tenthDead: 3650, median: 3650, projected: true, atShelfLife: true },
       }),
     });
     const page = await pageOf(capped);
@@ -152,7 +152,7 @@ describe("the data of a study", () => {
     study.arms.forEach((arm, i) => {
       const row = rows[i]!;
       const runs = arm.worlds.map((run) => run!);
-      const lives = runs.map(({ lifeDays }) => lifeDays!.firstDead / 365.25).sort((a, b) => a - b);
+      const lives = runs.map(({ lifeDays }) => lifeDays!.firstDead / 365).sort((a, b) => a - b);
       expect(row.protocol).toBe(arm.protocol);
       expect(Number(row[`protocols.${arm.protocol}.threshold`])).toBe(Object.values(arm.choices)[0]);
       expect(Number(row.missedEvents)).toBe(runs.reduce((sum, { missedEvents }) => sum + missedEvents!, 0));

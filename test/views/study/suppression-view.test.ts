@@ -29,7 +29,7 @@ function studyOf(years: Years, { seeds = 3, missed = 0 } = {}): Study {
     change: (measures, { protocol, circumstances }, seed) => {
       const isSendOnDelta = protocol === "changes";
       const life = isSendOnDelta ? years(String(circumstances["sensor.every"]), seed) : 2;
-      const lifeDays = { ...measures.lifeDays!, firstDead: 365.25 * life };
+      const lifeDays = { ...measures.lifeDays!, firstDead: 365 * life };
       return { ...measures, lifeDays, missedEvents: isSendOnDelta ? missed : 0 };
     },
   });
@@ -60,7 +60,7 @@ describe("the map of lifetime gains from suppression", () => {
 
   it("shows no gain if both lifetimes exceed the 10-year horizon", () => {
     const long = studyOf(() => 30);
-    const change = (life: number) => ({ firstDead: 365.25 * life, tenthDead: 0, median: 0, projected: true });
+    const change = (life: number) => ({ firstDead: 365 * life, tenthDead: 0, median: 0, projected: true });
     const arms = long.arms.map((arm) => ({
       ...arm,
       worlds: arm.worlds.map((world) => ({

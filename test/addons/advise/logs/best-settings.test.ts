@@ -12,7 +12,7 @@ const armWith = ({ delta, interval, years, missed = 0 }): MadeArm => ({
   choices: { "radio.listening.interval": interval, "protocols.resonance.delta": delta },
   energyJ: 1,
   world: () => ({
-    lifeDays: { firstDead: years * 365.25, median: years * 365.25, atShelfLife: false },
+    lifeDays: { firstDead: years * 365, median: years * 365, atShelfLife: false },
     events: 1000,
     trueEvents: 1000,
     missedEvents: missed,
@@ -58,7 +58,7 @@ it("chooses the fewest missed alarms if no setting meets the reliability target"
 it("is not misled by one lucky seed", () => {
   const armBySeed = ({ interval, yearsBySeed }): MadeArm => ({
     ...armWith({ delta: 0.5, interval, years: 1 }),
-    world: (seed) => ({ lifeDays: { firstDead: yearsBySeed[seed]! * 365.25, median: 3650, atShelfLife: false } }),
+    world: (seed) => ({ lifeDays: { firstDead: yearsBySeed[seed]! * 365, median: 3650, atShelfLife: false } }),
   });
   // The first seed, the mean lifetime and the order of settings all favour the lucky arm.
   const lucky = armBySeed({ interval: "2 s", yearsBySeed: [10, 0.3] });

@@ -25,8 +25,8 @@ const armWith = (
   choices: protocol === "mqtt" ? {} : { [`protocols.${protocol}.delta`]: 0.5 },
   energyJ: 1,
   world: (i) => ({
-    lifeDays: { firstDead: (years + i / 1000) * 365.25, median: medianYears * 365.25, atShelfLife: false },
-    lifeAtWorstDays: { firstDead: worstYears * 365.25, median: worstYears * 365.25, atShelfLife: false },
+    lifeDays: { firstDead: (years + i / 1000) * 365, median: medianYears * 365, atShelfLife: false },
+    lifeAtWorstDays: { firstDead: worstYears * 365, median: worstYears * 365, atShelfLife: false },
     events: ALARMS,
     trueEvents: ALARMS,
     detectionDelayS: { p50: 1, max: slowestS } as never,

@@ -7,7 +7,7 @@ import { questionFor } from "./fixtures.ts";
 const lasting = (protocol: string, years: number): MadeArm => ({
   protocol,
   energyJ: 1,
-  world: () => ({ lifeDays: { firstDead: years * 365.25, median: years * 365.25, atShelfLife: false } }),
+  world: () => ({ lifeDays: { firstDead: years * 365, median: years * 365, atShelfLife: false } }),
 });
 
 it("always keeps MQTT, MQTT with a deadband and Resonance in the search, plus the two longest-lived others", () => {

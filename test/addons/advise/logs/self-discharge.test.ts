@@ -22,7 +22,7 @@ it.each([25e-6, 70e-6, 1e-3])("agrees with the model of a battery at %d A", (cur
 });
 
 it("gives an upper bound where the life ends at the shelf life", () => {
-  expect(yearsWithLoss(3650 / 365.25, DEFAULT_RATE, LI_ION_RATE)).toBeGreaterThanOrEqual(modelYears(1e-6, LI_ION_RATE));
+  expect(yearsWithLoss(3650 / 365, DEFAULT_RATE, LI_ION_RATE)).toBeGreaterThanOrEqual(modelYears(1e-6, LI_ION_RATE));
 });
 
 it("names only the radios whose lifetime a Li-ion cell shortens", () => {

@@ -58,14 +58,18 @@ export function padEnd(text: string, width: number): string {
   return text + " ".repeat(Math.max(0, width - displayWidth(text)));
 }
 
+const UNITS = "%|[mµ]?[JsAW]|min|h|d|days|years|B|[kM]B|[kM]?bit/s|dBm?|Hz|messages|times";
+/** Matches the space between a number and its unit, where no line should break. */
+export const BEFORE_UNIT = new RegExp(`(?<=\\d) (?=(?:${UNITS})(?![\\p{L}\\p{N}]))`, "gu");
+const BREAKABLE_SPACE = new RegExp(`(?!${BEFORE_UNIT.source}) `, "u");
+
 /** Word-wraps text to `width` columns, indenting continuation lines. Long words are not split. */
 export function wrap(text: string, width: number, indent = ""): readonly string[] {
   const lines: string[] = [];
   let line = "";
-  // A per cent sign stays with its number.
   for (const word of text
     .replace(/\s+/g, " ")
-    .split(/(?<!\d) | (?!%)/)
+    .split(BREAKABLE_SPACE)
     .filter((part) => part !== "")) {
     if (line !== "" && displayWidth(line) + 1 + displayWidth(word) > width) {
       lines.push(line);

@@ -1,5 +1,5 @@
 /** HTML templates with automatic escaping. */
-import { printable } from "../terminal-text.ts";
+import { BEFORE_UNIT, printable } from "../terminal-text.ts";
 
 /** Trusted markup, inserted without escaping. */
 export class Html {
@@ -57,9 +57,6 @@ export function renderInlineCode(text: string): Html {
 export function line(text: string): string {
   return printable(text);
 }
-
-const UNITS = "%|[mµ]?J|[mµ]?s|min|h|d|B|[kM]B|Hz|messages|times";
-const BEFORE_UNIT = new RegExp(`(?<=\\d) (?=(?:${UNITS})(?![\\p{L}\\p{N}]))`, "gu");
 
 /** Puts a no-break space between each number and its unit. */
 export function keepUnitsTogether(sentence: string): string {

@@ -174,6 +174,6 @@ describe("user text", () => {
   });
 
   it("has non-breaking spaces between numbers and units", () => {
-    expect(keepUnitsTogether("124.2 J against 3 % of 5 days")).toBe("124.2\u00a0J against 3\u00a0% of 5 days");
+    expect(keepUnitsTogether("124.2 J against 3 % of 5 seeds")).toBe("124.2\u00a0J against 3\u00a0% of 5 seeds");
   });
 });

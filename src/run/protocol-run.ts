@@ -300,7 +300,11 @@ export function* runProtocol(
   const radios = measureRadios(world, warmupRadios);
   if (collector !== undefined)
     tabulation?.add(one.name, world, { record, collector, evaluation, estimates, coherence, alignment, lifetimes });
-  const firstBattery = built.roles && findFirstDepleted(world, built.roles, lifetimes);
+  relays.readRoutes(world);
+  const { needs, routes } = one.protocol;
+  const routing = needs?.broadcast ? "broadcast" : needs?.routes && routes;
+  const relayNodes = new Set([...relays.forwarders, ...(needs?.routes ? relays.parents : [])]);
+  const firstBattery = findFirstDepleted(world, record.baseline, lifetimes, relayNodes, built.roles);
   const credit = payload && computeCredit(world, record, payload);
   const found = diagnoseRun(built, one, world, record);
   const diagnoses = [...one.diagnoses, ...found].map(toDiagnosis);
@@ -372,6 +376,7 @@ export function* runProtocol(
       },
       ...(evaluation.alarms && { alarms: evaluation.alarms }),
       ...(firstBattery && { firstBattery }),
+      ...(routing && { routing }),
       ...world.guests?.result(),
       ...checked,
       ...(diagnoses.length > 0 && { diagnoses }),

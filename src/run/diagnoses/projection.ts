@@ -9,7 +9,9 @@ import type { RunTotals } from "../metrics/run-totals.ts";
 
 /** Finds out whether any node depends on a battery-powered relay. */
 export class RelayRecord implements Observer {
-  hasBatteryRelays = false;
+  /** The battery-powered nodes that forwarded a message, and those on a route, which a flood does not use. */
+  readonly forwarders = new Set<number>();
+  readonly parents = new Set<number>();
   private readonly nodes: WorldSpec["nodes"];
   private readonly mayRelay: boolean;
 
@@ -20,17 +22,16 @@ export class RelayRecord implements Observer {
   }
 
   noted(node: number, fact: Fact): void {
-    if (fact === "forwarded" && this.nodes[node].battery !== undefined) this.hasBatteryRelays = true;
+    if (fact === "forwarded" && this.nodes[node].battery !== undefined) this.forwarders.add(node);
   }
 
   /** Call it before the run and after it: a dead relay is on no route, and moving nodes find theirs later. */
   readRoutes({ network }: World): void {
-    this.hasBatteryRelays ||=
-      this.mayRelay &&
-      this.nodes.some((_, node) => {
-        const parent = network.nextHopToGateway(node);
-        return parent !== undefined && this.nodes[parent].battery !== undefined;
-      });
+    if (!this.mayRelay) return;
+    for (const node of this.nodes.keys()) {
+      const parent = network.nextHopToGateway(node);
+      if (parent !== undefined && this.nodes[parent].battery !== undefined) this.parents.add(parent);
+    }
   }
 }
 
@@ -56,10 +57,10 @@ export function diagnoseProjection(
   // On links without airtime, lifetimes are not compared.
   const hasAirtime = record.traffic.airtimeUs + (record.warmupTraffic?.airtimeUs ?? 0) > 0;
   if (median === firstDead || !hasAirtime) return [];
-  relays.readRoutes(world);
-  const cause = relays.hasBatteryRelays
-    ? "nodes depend on battery-powered relays, whose deaths change the load on the others"
-    : isChargeRead && "the protocol reads its battery's charge";
+  const cause =
+    relays.forwarders.size + relays.parents.size > 0
+      ? "nodes depend on battery-powered relays, whose deaths change the load on the others"
+      : isChargeRead && "the protocol reads its battery's charge";
   const later = [...(tenthDead > firstDead && depleted < 0.1 ? ["lifeDays.tenthDead"] : []), "lifeDays.median"];
   const text = `deaths after the first are projected as if no node's current ever changed${cause ? `, but ${cause}` : ""}. To simulate them, set lifetime: followed.`;
   return [diagnose("deaths-projected", text, { path: "lifetime", values: { unsound: cause ? later : [] } })];

@@ -1,29 +1,68 @@
-/** Finds the node whose battery is depleted first in a heterogeneous network. */
+/** Finds the node that sets the network lifetime, and what drains its battery. */
+import { US_PER_S } from "../../../models/base/units.ts";
 import type { World } from "../../../sim/world.ts";
-import type { NodeLifetimes } from "./battery-lifetime.ts";
+import { sumOf } from "../statistics/averages.ts";
+import { type LifetimeInput, type NodeLifetimes, steadyCurrentA } from "./battery-lifetime.ts";
+import type { EnergyByState } from "./metric-types.ts";
+import { lifetimeInput, nodeEnergyByState, type WarmupTotals } from "./node-energy.ts";
 
-/** A node and its role. */
+/** All that drains a battery, J. */
+export interface BatteryDrain extends EnergyByState {
+  readonly selfDischarge: number;
+}
+
+/** The first node to die. Results from before 0.10.0 have only `node` and `among`. */
 export interface FirstBattery {
   readonly node: string;
   /** The node's role group; absent if it is in neither. */
   readonly among?: "relays" | "leaves";
+  /** Whether it forwarded a message, or is on another node's route. */
+  readonly isRelay?: boolean;
+  /** Whether its charge would outlast the battery. */
+  readonly isAtShelfLife?: boolean;
+  /** Over the part of the ordinary run that gives its mean current. */
+  readonly drainJ?: BatteryDrain;
 }
 
 /**
- * Returns the node with the shortest lifetime; `undefined` without batteries or on a tie between groups.
+ * Returns the node with the shortest lifetime, and of several the one with the highest current; `undefined` without batteries.
  * @param groups role of each node
  */
 export function findFirstDepleted(
   world: World,
-  groups: readonly FirstBattery["among"][],
-  byNode: NodeLifetimes,
+  baseline: WarmupTotals,
+  lifetimes: NodeLifetimes,
+  relays: ReadonlySet<number>,
+  groups: readonly FirstBattery["among"][] = [],
 ): FirstBattery | undefined {
-  const lifetimes = world.spec.nodes.flatMap(({ name }, node) => {
-    const days = byNode[node]?.days;
-    return days === undefined ? [] : [{ name, among: groups[node], days }];
+  const shortest = lifetimes.reduce((min, one) => Math.min(min, one?.days ?? min), Number.POSITIVE_INFINITY);
+  const candidates = lifetimes.flatMap((one, node) => {
+    const source = one?.days === shortest && lifetimeInput(world, node, true, baseline);
+    return source ? { node, source, isAtShelfLife: one.isAtShelfLife } : [];
   });
-  const shortest = lifetimes.reduce((min, { days }) => Math.min(min, days), Number.POSITIVE_INFINITY);
-  const [first, ...others] = lifetimes.filter(({ days }) => days === shortest);
-  if (first === undefined || others.some(({ among }) => among !== first.among)) return undefined;
-  return { node: first.name, ...(first.among && { among: first.among }) };
+  if (candidates.length === 0) return undefined;
+  const { node, source, isAtShelfLife } = candidates.reduce((a, b) =>
+    steadyCurrentA(b.source) > steadyCurrentA(a.source) ? b : a,
+  );
+  const among = groups[node];
+  const drainJ = measureDrain(world, node, source, baseline);
+  return {
+    node: world.spec.nodes[node].name,
+    ...(among && { among }),
+    isRelay: relays.has(node),
+    isAtShelfLife,
+    drainJ,
+  };
+}
+
+function measureDrain(world: World, node: number, source: LifetimeInput, baseline: WarmupTotals): BatteryDrain {
+  const { supplyV } = world.spec.nodes[node].board;
+  // A node that died in the warm-up has drawn nothing since.
+  const warmup = source.aliveUs > 0 ? undefined : source.warmup;
+  const { aliveUs, drawnC } = warmup ?? source;
+  const energy = nodeEnergyByState(world, node, warmup ? [] : baseline);
+  // The lifetime leaves out the slow transmissions before the data rate has adapted.
+  const settlingJ = sumOf(Object.values(energy)) - drawnC * supplyV;
+  const selfDischarge = (source.battery.leakA * supplyV * aliveUs) / US_PER_S;
+  return { ...energy, transmit: Math.max(0, energy.transmit - settlingJ), selfDischarge };
 }

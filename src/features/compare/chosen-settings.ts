@@ -4,6 +4,7 @@ import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diag
 import { significant } from "../../../reports/answer/cell-text.ts";
 import { wholePercent } from "../../../reports/number-format.ts";
 import { cellOverrides } from "../../scenario/sweep/cells.ts";
+import { describeTunedSetting } from "../../scenario/sweep/classify-axis.ts";
 import {
   chosenSettings,
   type Decision,
@@ -30,8 +31,8 @@ export function shownSettings(entry: DecisionEntry): Parameters {
   return { ...chosenSettings(entry), ...near };
 }
 
-/** The notes on the chosen settings that stand below the summary. */
-export function chosenSettingNotes(decision: Decision): readonly string[] {
+/** The notes on the chosen settings that stand below the summary. The short form only points to the settings. */
+export function chosenSettingNotes(decision: Decision, isBrief = false): readonly string[] {
   if (!hasChoice(decision)) return rangeNotes(decision);
   const { study, groups } = decision;
   const names = new ArmNames(study);
@@ -45,8 +46,10 @@ export function chosenSettingNotes(decision: Decision): readonly string[] {
   });
   const isInterpolated = groups.some(({ entries }) => entries.some(({ arm }) => arm.match?.between));
   return [
-    ...(lines.length > MAX_LISTED_GROUPS ? ["Each protocol is at its best setting; --full lists them."] : lines),
-    ...(isInterpolated ? ["Settings with ≈ are interpolated between two simulated ones."] : []),
+    ...(lines.length > (isBrief ? 0 : MAX_LISTED_GROUPS)
+      ? ["Each protocol is at its best setting; --full lists them."]
+      : lines),
+    ...(isInterpolated ? ["Some settings (≈) are interpolated between two simulated ones."] : []),
     ...rangeNotes(decision),
   ];
 }
@@ -65,18 +68,27 @@ export function bestSettingLines(decision: Decision): readonly string[] {
   return lines.length === 0 ? [] : [...lines, choiceText(decision)];
 }
 
+/** Whether a setting allows values beyond an arm's. Only the bounds of plain numbers are checked. */
+function canExtend({ kind, choices }: Arm, path: string, direction: "above" | "below", radio?: string): boolean {
+  const parameter = describeTunedSetting(path, kind, radio);
+  if (parameter?.type !== "number" && parameter?.type !== "integer") return true;
+  return Number(choices[path]) !== (direction === "above" ? parameter.maximum : parameter.minimum);
+}
+
 /** The swept ranges at whose end a protocol's best setting lies. */
 function rangeNotes({ study, rule, groups }: Decision): readonly string[] {
   if (!rule.question.hasObjective) return [];
   const names = new ArmNames(study);
   const ends = groups.flatMap((group) =>
     (rule.comparesSettings ? group.entries.slice(0, 1) : group.entries).flatMap((entry) =>
-      findRangeEnds(entry, group, study).map(({ path, direction }) => ({
-        group,
-        isEligible: isEligible(entry),
-        range: `${path} ${direction} ${entry.simulated.choices[path]}`,
-        name: names.name({ protocol: entry.arm.protocol, settings: {} }),
-      })),
+      findRangeEnds(entry, group, study)
+        .filter(({ path, direction }) => canExtend(entry.simulated, path, direction, study.radio))
+        .map(({ path, direction }) => ({
+          group,
+          isEligible: isEligible(entry),
+          range: `${path} ${direction} ${entry.simulated.choices[path]}`,
+          name: names.name({ protocol: entry.arm.protocol, settings: {} }),
+        })),
     ),
   );
   return Array.from(

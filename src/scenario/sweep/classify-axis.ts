@@ -1,7 +1,7 @@
 /** Decides from the settings' descriptions whether an axis is a tuned parameter or a factor. */
 
 import type { TuningRole } from "../../../models/base/ladder.ts";
-import type { VariantCatalogue } from "../../../models/base/parameters.ts";
+import type { Parameter, VariantCatalogue } from "../../../models/base/parameters.ts";
 import { scenarioDescription } from "../description.ts";
 import { isNetworkOverride } from "../network-overrides.ts";
 import { readOverrides } from "../overrides.ts";
@@ -40,11 +40,19 @@ export function classifyAxis({ paths, steps }: Pick<SweptAxis, "paths" | "steps"
 }
 
 function isDeclaredFilter(path: string, settings: Settings | undefined): boolean | undefined {
-  const [section, name, ...inner] = path.split(".");
-  const kind = section === "protocols" ? settings?.protocols[name]?.kind : undefined;
-  const { parameters = {} } = (scenarioDescription.protocol.catalogue as VariantCatalogue)[kind ?? ""] ?? {};
-  const along = describePath([parameters], inner);
-  return along.length > 0 && along.length === inner.length ? declaresFilter(along.at(-1)!) : undefined;
+  const parameter = describeTunedSetting(path, settings?.protocols[path.split(".")[1]]?.kind);
+  return parameter && declaresFilter(parameter);
+}
+
+/** The description of a protocol's or radio's setting; `undefined` for any other path, or without the kind that it belongs to. */
+export function describeTunedSetting(path: string, protocolKind = "", radioKind = ""): Parameter | undefined {
+  const keys = path.replace(/^protocols\.[^.]+\.(?=radio\.)/u, "").split(".");
+  const { protocol, settings } = scenarioDescription;
+  if (keys[0] !== "radio" && keys[0] !== "protocols") return undefined;
+  const [{ catalogue }, kind, inner] =
+    keys[0] === "radio" ? [settings.radio, radioKind, keys.slice(1)] : [protocol, protocolKind, keys.slice(2)];
+  const along = describePath([(catalogue as VariantCatalogue)[kind]?.parameters ?? {}], inner);
+  return along.length === inner.length ? along.at(-1) : undefined;
 }
 
 interface VariedSetting {

@@ -31,6 +31,8 @@ export interface Column {
   readonly hasBars?: true;
   /** A summary that is too wide loses the lowest priority first; bars have 0. Without one, the column stays. */
   readonly priority?: number;
+  /** Whether a terminal shows it only with `--full`. */
+  readonly isDetail?: true;
 }
 
 export interface Row {
@@ -60,6 +62,8 @@ export interface Table {
   readonly groups: readonly RowGroup[];
   /** Footnotes, one sentence each. */
   readonly notes: readonly string[];
+  /** Stand for `notes` in the short form: only what could change the answer. */
+  readonly briefNotes?: readonly string[];
   /** It is its answer's main table, and has three significant digits. A terminal gives each row one line. */
   readonly isSummary?: true;
   /** It is part of the conclusion, so a page shows it below the headline. */
@@ -102,6 +106,8 @@ export interface Answer {
   readonly tables: readonly Table[];
   /** The conclusion, in at most three sentences. */
   readonly headline: readonly string[];
+  /** The sentences that give the reason for it, if that is known. */
+  readonly reason?: readonly string[];
   /** The name of the method behind the intervals, or why there are none. */
   readonly method: string;
   readonly sections: readonly Section[];

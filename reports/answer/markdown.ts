@@ -18,7 +18,7 @@ export function answerMarkdown(answer: Answer): string {
     markdownText(answer.facts.join(", ")),
     markdownText(answer.question ?? ""),
     main === undefined ? "" : tableMarkdown(main),
-    markdownText(answer.headline.join(" ")),
+    markdownText([...answer.headline, ...(answer.reason ?? [])].join(" ")),
     markdownText(answer.method),
     ...others.map(tableMarkdown),
     ...answer.figures.map(

@@ -29,10 +29,11 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
   const groups = isFull ? table.groups : firstGroups(table.groups);
   const rows = groups.flatMap((group) => group.rows);
   const hiddenRows = table.groups.reduce((sum, group) => sum + group.rows.length, -rows.length);
-  const columns = table.columns.flatMap((column, i) => [
-    ...(column.hasBars ? printBars(rows, i) : []),
-    printColumn(column, rows, i, !isSummary),
-  ]);
+  const columns = table.columns.flatMap((column, i) =>
+    column.isDetail && !isFull
+      ? []
+      : [...(column.hasBars ? printBars(rows, i) : []), printColumn(column, rows, i, !isSummary)],
+  );
   const labelWidths = rows.map(({ label }) => displayWidth(printable(label)));
   const longestLabel = labelWidths.reduce((a, b) => Math.max(a, b), displayWidth(labelTitle));
   const { blocks, gap, labelWidth } = isSummary
@@ -60,7 +61,7 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
       ]),
     ];
   });
-  const notes = isSummary ? table.notes : [table.notes.join(" ")];
+  const notes = isSummary ? (!isFull && table.briefNotes) || table.notes : [table.notes.join(" ")];
   return [
     ...proseLines(table.caption, "", width),
     ...body,

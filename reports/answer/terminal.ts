@@ -11,7 +11,7 @@ export interface TerminalOptions extends TableOptions {
   readonly appendix?: string;
 }
 
-/** The answer, ending with a newline. Its warnings are included. */
+/** The answer, ending with a newline. Its warnings are included. One with a footer has a short form, which ends on the conclusion. */
 export function answerText(
   answer: Answer,
   { isFull = false, appendix = "", ...options }: TerminalOptions = {},
@@ -20,26 +20,38 @@ export function answerText(
   const isShown = ({ isDetail }: { readonly isDetail?: true }) => isFull || isDetail !== true;
   const [main, ...others] = orderedTables(answer).filter(isShown);
   const table = (one: Table) => tableLines(one, width, style, isFull);
-  const isBrief = !isFull && answer.footer !== undefined;
   const title = [...prose(titleLine(answer)).map(style.bold), ...prose(answer.question ?? "")];
   const headline = main?.isSummary ? answer.headline : [answer.headline.join(" ")];
-  const paragraphs = [
-    ...(main?.isSummary ? [title, table(main)] : [[...title, ...(main === undefined ? [] : table(main))]]),
-    [...headline.flatMap(prose).map(style.bold), ...prose(isBrief ? "" : answer.method).map(style.dim)],
-    ...others.map(table),
+  const opening = [...title, ...(main?.isSummary ? [""] : []), ...(main === undefined ? [] : table(main))];
+  const conclusion = [...headline.flatMap(prose).map(style.bold), ...prose(answer.reason?.join(" ") ?? "")];
+  const remarks = [
     ...answer.sections.filter(isShown).map((section) => sectionLines(section, width, style)),
     answer.warnings.flatMap((one) => prose(`Warning: ${one}`)),
-  ].filter((paragraph) => paragraph.length > 0);
-  const lines = [
-    ...paragraphs.flatMap((paragraph, i) => (i === 0 ? paragraph : ["", ...paragraph])),
-    ...answer.figures.map(({ title, path }) => printable(`${title}: ${path}`)),
-    // Commands are not wrapped, so that they can be copied.
-    ...(isBrief ? [] : answer.next).map(({ purpose, command }) => printable(`${purpose}: ${command}`)),
   ];
-  const closing = isBrief
-    ? ["", ...prose(answer.footer!).map(style.dim)]
-    : prose(answer.validation ?? "").map(style.dim);
-  return [lines, closing].map((part) => part.map((line) => `${line}\n`).join("")).join(appendix);
+  const figures = answer.figures.map(({ title, path }) => printable(`${title}: ${path}`));
+  // A terminal shows the end of the output.
+  if (!isFull && answer.footer !== undefined) {
+    const footer = proseLines(answer.footer, "  ", width).map(style.dim);
+    const body = joinParagraphs([[...opening, ...footer], ...remarks]) + appendix;
+    return [body, joinLines([...conclusion, ...figures])].filter(Boolean).join("\n");
+  }
+  const method = prose(answer.method).map(style.dim);
+  // Commands are not wrapped, so that they can be copied.
+  const commands = answer.next.map(({ purpose, command }) => printable(`${purpose}: ${command}`));
+  return (
+    joinParagraphs([opening, [...conclusion, ...method], ...others.map(table), ...remarks]) +
+    joinLines([...figures, ...commands]) +
+    appendix +
+    joinLines(prose(answer.validation ?? "").map(style.dim))
+  );
+}
+
+function joinLines(lines: readonly string[]): string {
+  return lines.map((line) => `${line}\n`).join("");
+}
+
+function joinParagraphs(paragraphs: readonly (readonly string[])[]): string {
+  return paragraphs.map(joinLines).filter(Boolean).join("\n");
 }
 
 /** Lines are indented below a title. */

@@ -33,7 +33,7 @@ export function renderReport(content: ReportContent): string {
   );
   const table = html`${summary === undefined ? "" : tableHtml(summary, colours)}
 ${others.map(foldedTable)}${content.tables}${(sections.table ?? []).map(openSection)}`;
-  const why = html`${renderBulletList((sections.why ?? []).flatMap(({ lines }) => lines))}${content.why}`;
+  const why = html`${renderBulletList([...(answer.reason ?? []), ...(sections.why ?? []).flatMap(({ lines }) => lines)])}${content.why}`;
   const statistics = [answer.method, answer.footer && answer.validation].flatMap((text) => text || []);
   const method = html`${folded("Intervals and model error", renderBulletList(statistics))}
 ${(sections.method ?? []).map((one) => folded(one.title, sectionHtml(one)))}${content.method}`;

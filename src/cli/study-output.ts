@@ -28,13 +28,17 @@ export function writeReportPage(
   });
 }
 
-/** Prints the comparison table and its conclusion. */
-export const printConclusion = ({ answer, view }: StudyReport, { isFull = false } = {}): Effect.Effect<void, Failure> =>
+/** Prints the comparison table and its conclusion. The table of faults is a detail, unless it was asked for. */
+export const printConclusion = (
+  { answer, view }: StudyReport,
+  { isFull = false, withFaults = false } = {},
+): Effect.Effect<void, Failure> =>
   Effect.gen(function* () {
     const { answerText } = yield* Effect.promise(() => import("../../reports/answer/terminal.ts"));
     const { renderFaultTable } = yield* Effect.promise(() => import("../views/faults/fault-table.ts"));
     const style = yield* terminalStyle;
-    yield* print(answerText(answer, { ...style, isFull, appendix: renderFaultTable(view.broken, { isFull }) }));
+    const appendix = isFull || withFaults ? renderFaultTable(view.broken, { isFull }) : "";
+    yield* print(answerText(answer, { ...style, isFull, appendix }));
   });
 
 /** Prints a study's result as JSON. @param output of `--at`, which replaces the report and the comparison at equal error */

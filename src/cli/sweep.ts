@@ -161,7 +161,8 @@ export const sweep = Command.make(
     if (report !== undefined) {
       if (flags.json)
         yield* printStudyJson(report, study!, output && (yield* loadOutput(folder, output.request)).output);
-      else if (output === undefined || isFigure(output.format)) yield* printConclusion(report, { isFull: flags.full });
+      else if (output === undefined || isFigure(output.format))
+        yield* printConclusion(report, { isFull: flags.full, withFaults: flags.faults });
       yield* writeReportPage(folder, report, {
         logsOf: flags.withLog ? flags.file : undefined,
       });

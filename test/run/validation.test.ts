@@ -123,8 +123,9 @@ describe("the validation statement of a result", () => {
       const statement = statementFor({ boards: ["boardA"], protocols: ["protoQ"] }, table);
       return [statement.text, summariseValidation(statement)];
     };
-    for (const line of linesOf(currents)) expect(line).toMatch(/0\.2 .*0\.5 .*nodes\.draws/);
-    for (const line of linesOf(currents, lifetimeAP)) expect(line).toMatch(/5\.0 .*nodes\.draws/);
+    for (const line of linesOf(currents)) expect(line).toMatch(/0\.2 .*0\.5 /);
+    for (const line of linesOf(currents, lifetimeAP)) expect(line).toMatch(/5\.0 /);
+    expect(linesOf(currents)[0]).toContain("nodes.draws");
   });
 
   it("names boards as products, and lists what was not measured", () => {
@@ -143,13 +144,13 @@ protocols: { mqtt: }
 `;
   const squeezed = (text) => text.replace(/\s+/g, " ").trim();
 
-  it("ends every output format of a result, and is absent from older results", () => {
+  it("is in every output format of a result, and is absent from older results", () => {
     const result = runText(SCENARIO);
     const { validation, ...older } = result;
     expect(validation!.errors).toEqual(MEASURED_ERRORS.filter((one) => one.board === "esp8266"));
     expect(validation!.errors).not.toEqual([]);
     const worst = Math.max(...validation!.errors.map(({ highRatio }) => highRatio));
-    expect(renderSummary(result).split("\n\n").at(-1)).toContain(worst.toFixed(1));
+    expect(renderSummary(result).split("\n\n")[1]).toContain(worst.toFixed(1));
     for (const render of [renderTable, renderMarkdown])
       expect(squeezed(render(result))).toBe(`${squeezed(render(older))} ${validation!.text}`);
     expect(answerLatex(runAnswer(result))).toContain(validation!.text);

@@ -16,6 +16,7 @@ import { alarmLines } from "../../views/conclusion/alarm-lines.ts";
 import { conditionWarnings, limitSections, relayWarnings } from "../../views/conclusion/condition-text.ts";
 import { causesSentence } from "../../views/conclusion/explanation.ts";
 import { writeHeadline, writeQuestion } from "../../views/conclusion/headline.ts";
+import { type GroupRun, writeReason } from "../../views/conclusion/reason.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { joinList } from "../../views/protocols/metric-text.ts";
 import { encoderTables } from "../../views/run/encoder-tables.ts";
@@ -50,7 +51,7 @@ export function notesSection(id: string, { diagnostics = [] }: Answer): readonly
 }
 
 /** The part of the answer that runs and sweeps share. {@link withAllDiagnostics} must complete it. */
-export function bareComparison(study: Study, decision: Decision, comparison: StudyComparison): Answer {
+export function bareComparison(study: Study, decision: Decision, comparison: StudyComparison, run?: GroupRun): Answer {
   const context: ComparisonContext = { study, comparison, names: new ArmNames(study) };
   const { groups, columns } = comparison;
   const equalError = decision.matching && compareMatched(study, decision.matching);
@@ -67,13 +68,19 @@ export function bareComparison(study: Study, decision: Decision, comparison: Stu
     tables:
       groups.length === 0
         ? []
-        : withBestTable(decision, columns, [
-            ...mainTables(context, atEqualError),
-            ...referenceTables(context),
-            ...explainingTables(context, decision),
-            ...stateTables(context, decision),
-          ]),
+        : withBestTable(
+            decision,
+            columns,
+            [
+              ...mainTables(context, atEqualError),
+              ...referenceTables(context),
+              ...explainingTables(context, decision),
+              ...stateTables(context, decision),
+            ],
+            run?.result,
+          ),
     headline: writeHeadline(decision),
+    reason: writeReason(decision, run),
     method:
       withHeldOutCaveats(methodText(decision.rule.method, columns, hasRatios), decision) +
       (columns.includes(LATENCY) && !hasStatedLimits(study) ? " Latency is the median." : ""),
@@ -106,7 +113,7 @@ export function bareComparison(study: Study, decision: Decision, comparison: Stu
     ]),
     next: [],
     validation: study.validation?.text,
-    footer: withHeldOutCaveats(footerText(study), decision),
+    footer: withHeldOutCaveats(footerText(decision), decision),
   };
 }
 
@@ -124,7 +131,8 @@ function mainTables(context: ComparisonContext, atEqualError: MatchedContext | u
 export function runAnswer(result: RunResult): Answer {
   const study = runAsStudy(result);
   const decision = concludeStudy(study);
-  const answer = withAllDiagnostics(bareComparison(study, decision, compareStudy(study)), study, decision);
+  const [run] = decision.groups.map((group) => ({ group, result }));
+  const answer = withAllDiagnostics(bareComparison(study, decision, compareStudy(study), run), study, decision);
   return {
     ...answer,
     tables: [...answer.tables, ...groupTables(result), ...encoderTables(result), metricsTable(result)],
@@ -157,10 +165,12 @@ export function printedRunAnswer(result: RunResult): Answer {
 
 const ROLE_LABELS = { relays: "a relay", leaves: "a leaf" } as const;
 
-/** Names the node whose battery empties first, if nodes differ. */
+/** Names the node whose battery empties first. */
 function firstBatteries({ protocols }: RunResult): readonly string[] {
   const entries = Object.entries(protocols).flatMap(([name, { firstBattery: first }]) =>
-    first === undefined ? [] : [{ name, node: first.among === undefined ? first.node : ROLE_LABELS[first.among] }],
+    first === undefined || first.isAtShelfLife
+      ? []
+      : [{ name, node: first.among === undefined ? first.node : ROLE_LABELS[first.among] }],
   );
   return [...Map.groupBy(entries, ({ node }) => node)].map(([node, group]) => {
     const names = group.map(({ name }) => name);

@@ -2,8 +2,10 @@
 
 import type { Cell, Column, Measured, Row, Table } from "../../../reports/answer/answer.ts";
 import { LATENCY, LIFETIME, MEAN_CURRENT, MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import type { RunResult } from "../../run/result.ts";
 import {
   checkLimit,
+  chooseCostMetric,
   type Decision,
   type DecisionEntry,
   estimateQuantity,
@@ -18,7 +20,8 @@ import {
 import { chooseErrorMetric } from "../../study/error-metric.ts";
 import { metricValue, statisticOf } from "../../study/estimate.ts";
 import { type Arm, completedRuns, parametersOf, type Study } from "../../study/study.ts";
-import { surveyNotes } from "../../views/conclusion/condition-text.ts";
+import { isSurveyDecisive, limitNotes, surveyNotes } from "../../views/conclusion/condition-text.ts";
+import { differenceNotes } from "../../views/conclusion/explanation.ts";
 import { hasFollowedLife, lifeNotes } from "../../views/conclusion/life-notes.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import {
@@ -26,6 +29,7 @@ import {
   FAILED_MARK,
   FAILED_NOTE,
   limitColumn,
+  limitLabel,
   type ScaledColumn,
   studyColumn,
 } from "../../views/protocols/metric-column.ts";
@@ -43,6 +47,7 @@ export function withBestTable(
   decision: Decision,
   metrics: readonly string[],
   tables: readonly Table[],
+  example?: RunResult,
 ): readonly Table[] {
   const { study, rule, matching } = decision;
   if (matching?.target.metric === rule.question.objective.metric) return withLifeNotes(study, tables);
@@ -55,7 +60,7 @@ export function withBestTable(
     (table): Table =>
       table.id === "references" ? table : { ...table, caption: table.caption || caption, isDetail: true },
   );
-  return [...details, bestTable(decision, metrics)];
+  return [...details, bestTable(decision, metrics, example)];
 }
 
 /** Adds the notes on lifetimes and deaths to the first table, for a comparison without a summary. */
@@ -133,14 +138,14 @@ const TWIN_METRICS = [
   [LIFETIME, "energyJ"],
   ["messagesPerNodeHour", "transmissions"],
 ];
-/** The columns that show why the reliability target bars a row, and so are never dropped. */
+/** The columns that show why the reliability target marks a row, and so are never dropped. */
 const BARRING_METRICS = { silent: [], undelivered: ["deliveryRatio", "settledDeliveryRatio"], missed: [MISSED_ALARMS] };
 
 interface SummaryColumn extends ScaledColumn {
   readonly quantity: RunQuantity;
 }
 
-/** The objective, the limited metrics, and then the usual metrics of the workload. */
+/** The objective, the limited metrics and the mean current, and then as details the usual metrics of the workload. */
 function chooseColumns(
   { study, rule, groups }: Decision,
   usual: readonly string[],
@@ -162,20 +167,27 @@ function chooseColumns(
   for (const limit of limits) {
     if (!isShown(limit.metric)) columns.push(toColumn(limit, limitColumn(limit, meansOf(limit))));
     const metric = limit.updateMetric;
-    if (metric && !isShown(metric) && arms.some((arm) => checkLimit(arm, limit, rule.method).decidedBy === metric))
-      columns.push(toColumn({ metric }, limitColumn({ ...limit, metric }, meansOf({ metric }))));
+    if (metric === undefined || isShown(metric)) continue;
+    const decided = arms
+      .map((arm) => checkLimit(arm, limit, rule.method))
+      .filter(({ decidedBy }) => decidedBy === metric);
+    if (decided.length === 0) continue;
+    const column = toColumn({ metric }, limitColumn({ ...limit, metric }, meansOf({ metric })));
+    columns.push(decided.every(({ status }) => status === "met") ? { ...column, isDetail: true } : column);
   }
   // A required lifetime is a promise, which the worst case may break.
   const worstCase = toQuantity("lifeAtWorstDays.firstDead");
   if (limits.some(({ metric }) => metric === LIFETIME) && !isShown(worstCase.metric) && meansOf(worstCase).length > 0)
     columns.push(toColumn(worstCase));
-  // The end of service is what a followed life adds, so a narrow terminal keeps it.
+  // The end of service is what a followed life adds, so `--full` keeps it in a narrow terminal.
   const service = toQuantity(SERVICE_LIFETIME);
   if (hasFollowedLife(study) && !isShown(SERVICE_LIFETIME) && meansOf(service).length > 0)
-    columns.push(toColumn(service));
+    columns.push({ ...toColumn(service), isDetail: true });
   // The current tells apart lifetimes that end at the shelf life, and a meter can check it.
   const current = toQuantity(MEAN_CURRENT);
-  if (isShown(LIFETIME) && !isShown(MEAN_CURRENT) && meansOf(current).length > 0) columns.push(toColumn(current));
+  const hasRadio = !["bytes", "tokenTime"].includes(chooseCostMetric(study));
+  if ((hasRadio || isShown(LIFETIME)) && !isShown(MEAN_CURRENT) && meansOf(current).length > 0)
+    columns.push(toColumn(current));
   const ofFaults = [
     ...(meansOf(toQuantity("recoveryS")).length > 0 ? ["recoveryS"] : []),
     ...(meansOf({ metric: "deaths" }).some((mean) => mean > 0) ? ["deaths"] : []),
@@ -183,7 +195,7 @@ function chooseColumns(
   const ofStates = meansOf(toQuantity("lowestRecall")).length > 0 ? ["lowestRecall", "messagesPerNodeHour"] : [];
   const metrics = [chooseErrorMetric(study) ?? [], ofStates, ofFaults, usual].flat();
   const barring = groups
-    .flatMap(({ entries }) => entries.filter((entry) => !isEligible(entry)))
+    .flatMap(({ entries }) => entries)
     .flatMap(({ target: { failure } }) => (failure ? BARRING_METRICS[failure.failing] : []));
   const rankOf = (metric: string) =>
     MINOR_METRICS.includes(metric) ? MINOR_METRICS.indexOf(metric) - MINOR_METRICS.length : 1;
@@ -192,7 +204,9 @@ function chooseColumns(
     if (metric === LATENCY && columns.some((column) => column.metric.startsWith("latencyS."))) continue;
     // Among the major columns, the last goes first.
     const priority = rankOf(metric) < 0 ? rankOf(metric) : metrics.length - metrics.indexOf(metric);
-    columns.push({ ...toColumn(toQuantity(metric)), ...(!barring.includes(metric) && { priority }) });
+    const column = toColumn(toQuantity(metric));
+    // Without an objective, the usual metrics are all that there is to show.
+    columns.push(barring.includes(metric) ? column : { ...column, priority, ...(hasObjective && { isDetail: true }) });
   }
   return columns.map((one) =>
     one.metric === MISSED_ALARMS ? { ...one, title: missedTitle(usual, arms[0].kind) } : one,
@@ -207,7 +221,7 @@ function isCappedByShelfLife(arm: Arm, metric: string): boolean {
   return completedRuns(arm).some((run) => run[name]?.atShelfLife && metricValue(run, metric) === run[name].median);
 }
 
-function bestTable(decision: Decision, metrics: readonly string[]): Table {
+function bestTable(decision: Decision, metrics: readonly string[], example: RunResult | undefined): Table {
   const { study, rule } = decision;
   const names = new ArmNames(study);
   const [{ protocol }, ...otherArms] = study.arms;
@@ -221,10 +235,10 @@ function bestTable(decision: Decision, metrics: readonly string[]): Table {
   );
   const hasRatios = rule.question.hasObjective && all.some(({ ratio }) => ratio && typeof ratio !== "string");
   const withRatio = <T>(items: readonly T[], ratio: T) => (hasRatios ? items.toSpliced(1, 0, ratio) : items);
-  const usedMarks = new Set<string>();
-  const mark = (status: LimitStatus) => {
-    usedMarks.add(MARKS[status]);
-    return MARKS[status];
+  const reasons = new Map<string, readonly string[]>();
+  const mark = (sign: string, ...causes: string[]) => {
+    reasons.set(sign, [...new Set([...(reasons.get(sign) ?? []), ...causes])]);
+    return sign;
   };
   const rowOf = ({ label, arm, entry, ratio = null }: SummaryRow): Row => {
     const limits = entry
@@ -234,34 +248,57 @@ function bestTable(decision: Decision, metrics: readonly string[]): Table {
       const cell = estimateCell(estimateQuantity(arm, quantity, rule.method), perBase) as Measured | null;
       const unmet = limits.find(({ decidedBy, status }) => decidedBy === metric && status !== "met");
       if (cell === null) return null;
-      const isCapped = isCappedByShelfLife(arm, metric);
-      if (isCapped) usedMarks.add(SHELF_LIFE_MARK);
-      const marks = (isCapped ? SHELF_LIFE_MARK : "") + (unmet ? mark(unmet.status) : "");
+      const marks =
+        (isCappedByShelfLife(arm, metric) ? mark(SHELF_LIFE_MARK) : "") +
+        (unmet ? mark(MARKS[unmet.status], limitLabel(unmet.limit)) : "");
       return { ...cell, ...(marks !== "" && { mark: marks }) };
     });
     const status = entry && !isEligible(entry) ? "missed" : entry?.target.failure ? "borderline" : "met";
-    const parts = [label, mark(status), arm.hasFailed && FAILED_MARK];
+    const parts = [label, entry && mark(MARKS[status], ...unmetDemands(entry)), arm.hasFailed && FAILED_MARK];
     return { id: arm.protocol, label: parts.filter(Boolean).join(" "), cells: withRatio<Cell>(cells, ratio) };
   };
   const rows = groups.map(({ heading, contenders }) => ({ heading, rows: contenders.map(rowOf) }));
-  const heads = columns.map(({ metric: _, perBase: __, quantity: ___, ...head }): Column => head);
+  // A mean within its limit is marked for its interval, so that must be visible.
+  const isBorderline = (cell: Cell) => typeof cell === "object" && cell?.mark?.includes(MARKS.borderline);
+  const heads = withRatio<Column>(
+    columns.map(({ metric: _, perBase: __, quantity: ___, ...head }) => head),
+    { title: "÷ best", unit: "", priority: metrics.length, isDetail: true },
+  ).map(
+    (head, i): Column =>
+      rows.some((group) => group.rows.some(({ cells }) => isBorderline(cells[i])))
+        ? { ...head, showsIntervals: true }
+        : head,
+  );
+  const notes = (isBrief: boolean) => [
+    ...footnotes(decision, reasons, names),
+    ...(hasRatios && !isBrief ? ratioNotes(decision) : []),
+    ...differenceNotes(decision, example),
+    ...chosenSettingNotes(decision, isBrief),
+    ...searchNotes(study),
+    ...(!isBrief || isSurveyDecisive(decision) ? surveyNotes(decision) : []),
+    ...stateNotes(decision, names),
+    ...lifeNotes(study, [...new Set(all.map(({ arm }) => arm))]),
+    ...(isBrief ? limitNotes(decision) : []),
+  ];
   return {
     id: "best",
     isSummary: true,
     caption: "",
     ...(isOneProtocol && { labelTitle: names.label({ protocol, settings: {} }) }),
-    columns: withRatio(heads, { title: "÷ best", unit: "", priority: metrics.length }),
+    columns: heads,
     groups: rows,
-    notes: [
-      ...footnotes(decision, usedMarks, names),
-      ...(hasRatios ? ratioNotes(decision) : []),
-      ...chosenSettingNotes(decision),
-      ...searchNotes(study),
-      ...surveyNotes(decision),
-      ...stateNotes(decision, names),
-      ...lifeNotes(study, [...new Set(all.map(({ arm }) => arm))]),
-    ],
+    notes: notes(false),
+    briefNotes: notes(true),
   };
+}
+
+/** The requirements for which an entry's label is marked. */
+function unmetDemands({ limits, target, arm }: DecisionEntry): readonly string[] {
+  if (arm.readsTruth) return ["the ban on reading the ground truth"];
+  const missed = limits
+    .filter(({ isMetByMean }) => !isMetByMean)
+    .map(({ limit, condition }) => (condition === undefined ? limitLabel(limit) : `the condition "${condition}"`));
+  return missed.length > 0 ? missed : [target.failure ? "the reliability target" : "to give a value for the objective"];
 }
 
 /** A ratio that is further than this share from the quotient of the shown values looks like a mistake. Our choice. */
@@ -279,7 +316,13 @@ function ratioNotes({ groups, rule }: Decision): readonly string[] {
   return [`÷ best is the ${ofRatios} of the ratios on each seed, not the ratio of the ${statistic}s.`];
 }
 
-function footnotes(decision: Decision, usedMarks: ReadonlySet<string>, names: ArmNames): readonly string[] {
+/** @param reasons by each mark in the table, the requirements that caused it */
+function footnotes(
+  decision: Decision,
+  reasons: ReadonlyMap<string, readonly string[]>,
+  names: ArmNames,
+): readonly string[] {
+  const list = (mark: string) => joinList(reasons.get(mark)!, "or");
   const entries = decision.groups.flatMap((group) => group.entries);
   const byMeans = new Set(
     entries.flatMap(({ isChosenByMeans, arm: { protocol } }) =>
@@ -287,10 +330,10 @@ function footnotes(decision: Decision, usedMarks: ReadonlySet<string>, names: Ar
     ),
   );
   return [
-    usedMarks.has(SHELF_LIFE_MARK) && `${SHELF_LIFE_MARK} Capped by the battery's shelf life.`,
-    usedMarks.has(MARKS.borderline) &&
-      `${MARKS.borderline} Borderline: too near a limit to tell on which side it lies.`,
-    usedMarks.has(MARKS.missed) && `${MARKS.missed} Not eligible.`,
+    reasons.has(SHELF_LIFE_MARK) && `${SHELF_LIFE_MARK} Capped by the battery's shelf life.`,
+    reasons.has(MARKS.borderline) &&
+      `${MARKS.borderline} Borderline: the results leave ${list(MARKS.borderline)} in doubt.`,
+    reasons.has(MARKS.missed) && `${MARKS.missed} Not eligible: the row fails ${list(MARKS.missed)}.`,
     entries.some(({ arm }) => arm.hasFailed) && FAILED_NOTE,
     byMeans.size > 0 &&
       hasChoice(decision) &&

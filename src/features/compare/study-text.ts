@@ -4,11 +4,14 @@ import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diag
 import { count, duration, formatCountWithNoun } from "../../../reports/number-format.ts";
 import { MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import { summariseValidation } from "../../run/validation/statement.ts";
+import type { Decision } from "../../study/conclusion/index.ts";
 import { findUninformedArms } from "../../study/error-metric.ts";
 import { estimateMetric, type IntervalMethod, metricMethod } from "../../study/estimate.ts";
 import { hasFind, type Study } from "../../study/study.ts";
 import { variesNodeCount } from "../../study/swept-values.ts";
+import { findFilterGain } from "../../views/conclusion/explanation.ts";
 import { percentOf } from "../../views/conclusion/ratio-text.ts";
+import { isAboutEnergy } from "../../views/conclusion/reason.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { joinList } from "../../views/protocols/metric-text.ts";
 
@@ -30,12 +33,24 @@ export function methodText(method: IntervalMethod, metrics: readonly string[], h
 }
 
 /** The two uncertainties of a summary: between seeds, and of the models. */
-export function footerText({ seeds, added, search, validation, axes }: Study): string {
+export function footerText(decision: Decision): string {
+  const { seeds, added, search, validation, axes } = decision.study;
   const which = added?.confirmed.length || search ? "fresh seeds" : "seeds";
   const others = added && hasFind({ axes }) ? ", or over the first ones where those decide" : "";
   const intervals =
     seeds.length < 2 ? "One seed gives no intervals." : `± is the 95 % interval over ${which}${others}.`;
-  return validation === undefined ? intervals : `${intervals} ${summariseValidation(validation)}`;
+  return validation === undefined
+    ? intervals
+    : `${intervals} ${summariseValidation(validation)}${bareBoardText(decision)}`;
+}
+
+function bareBoardText(decision: Decision): string {
+  const { validation, leavesOpen } = decision.study;
+  // Results from before 0.10.0 have only `leavesOpen`, which ignores the loads of groups.
+  if (validation?.hasLoads || !leavesOpen?.includes("parts") || !isAboutEnergy(decision)) return "";
+  return findFilterGain(decision)
+    ? " Boards are bare: sampling was free, which favours filters. nodes.draws adds loads."
+    : " Boards are bare; nodes.draws adds loads.";
 }
 
 const RADIO_NAMES: ReadonlyMap<string, string> = new Map([

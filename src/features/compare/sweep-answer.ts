@@ -41,7 +41,7 @@ export function sweepAnswer(
 ): Answer {
   const { silence, flip, expected } = view;
   const comparison = compareStudy(study);
-  const bare = bareComparison(study, decision, comparison);
+  const bare = bareComparison(study, decision, comparison, view.example?.run);
   const checked = [comparison.primary, "transmissions", "deliveryRatio", LATENCY, "latencyS.max"];
   const outliers = runs === undefined ? [] : outlierCommands(study, checked, runs);
   const filtering = silence?.words;
@@ -60,6 +60,7 @@ export function sweepAnswer(
       references.headline.length > 0
         ? [...(statesQuestion ? bare.headline.slice(0, 1) : []), ...references.headline]
         : bare.headline,
+    ...(references.headline.length > 0 && !statesQuestion && { reason: [] }),
     tables: [
       ...bare.tables,
       ...references.tables,

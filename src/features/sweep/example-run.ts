@@ -27,6 +27,7 @@ import { readExampleFile, type StoredExample } from "./example-file.ts";
 export interface ExamplePlan extends Pick<ExampleRun, "seed" | "factors" | "settings"> {
   /** Identifies the code, seed, settings and input files. */
   readonly key: string;
+  readonly group: GroupDecision;
   /** One for each protocol, best first. */
   readonly arms: readonly Arm[];
   /** The overrides that follow the study's own. */
@@ -60,7 +61,7 @@ export function planExampleRun(decision: Decision, rejected = findRejectedEntrie
   if (arms.some(({ worlds }) => Reflect.get(worlds[position]!, OUT_OF_RANGE_COLUMN) > 0))
     set.push("outOfRange=simulate");
   const key = JSON.stringify([study.code, seed, study.verdict, arms.map(armKey).toSorted()]);
-  return { key, seed, factors: label, settings: describeSettings(study, group), arms, set };
+  return { key, seed, factors: label, settings: describeSettings(study, group), group, arms, set };
 }
 
 /** An interpolated setting was never simulated, so the run has its neighbour. */
@@ -101,7 +102,10 @@ export async function loadExampleRun(folder: string, decision: Decision): Promis
   const original = (await readsFiles(folder)) ? shellQuote(scenarioArgument(study) ?? SCENARIO_FILE) : undefined;
   // Another version may have stored other tables.
   const charts = tryRead(() => whyCharts(stored.result, stored.tables, namedProtocols(study.arms)));
-  return charts && { seed, factors, settings, original, options, charts: charts.map((one) => withSource(one, plan)) };
+  const run = { group: plan.group, result: stored.result };
+  return (
+    charts && { run, seed, factors, settings, original, options, charts: charts.map((one) => withSource(one, plan)) }
+  );
 }
 
 /** A sweep's latency CDF could be taken for that of all its runs, so its caption names the one that it shows. */

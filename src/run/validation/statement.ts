@@ -112,7 +112,7 @@ function skipErrorText(skipError: number | undefined): string {
 /** The error of the first quantity that was measured, and what qualifies it. */
 export function summariseValidation(validation: Validation): string {
   const { errors, unmeasured, isChannelIdealised, skipError } = validation;
-  const ending = `${isChannelIdealised ? "; the channel is idealised" : ""}.${bareBoardText(validation)}${skipErrorText(skipError)}`;
+  const ending = `${isChannelIdealised ? "; the channel is idealised" : ""}.${skipErrorText(skipError)}`;
   if (errors.length === 0) return `The model's error is not known${ending}`;
   const [{ quantity }] = errors;
   const group = errors.filter((one) => one.quantity === quantity);

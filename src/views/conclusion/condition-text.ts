@@ -33,7 +33,7 @@ import { valueText } from "../protocols/metric-column.ts";
 import { joinList } from "../protocols/metric-text.ts";
 import { conditionClause, missedText, missesOnlyTarget, objectiveText } from "./entry-text.ts";
 
-/** The summary has at most this many lines on single protocols. Our choice. */
+/** A note has at most this many lines on single protocols. Our choice. */
 const MAX_LINES = 4;
 const MAX_RELAYS = 8;
 
@@ -58,7 +58,7 @@ function nameOf({ arm }: DecisionEntry, { rule }: Decision, names: ArmNames): st
   return names.label({ protocol: arm.protocol, settings: rule.comparesSettings ? arm.choices : {} });
 }
 
-/** The note below the conclusion. It covers the eligible protocols, the leaders first. */
+/** The details on where the limits hold, which a page shows below the conclusion. It covers the eligible protocols, the leaders first. */
 export function limitSections(decision: Decision): readonly Section[] {
   const { study, groups } = decision;
   const names = new ArmNames(study);
@@ -72,16 +72,79 @@ export function limitSections(decision: Decision): readonly Section[] {
       ? []
       : `${nameOf(entry, decision, names)}${where}: ${text}${passedOverSentence(entry, study, names)}`;
   });
-  const failsUsual = eligible.some(({ group, entry }) =>
-    conditionsOf(study, group).some((one) => !one.isRequired && outcomeOf(one, entry)?.status === "missed"),
-  );
   const remedy = `Add ${hasStatedLimits(study) ? "" : "limits and "}\`also: usual\` to verdict to choose settings that survive these.`;
-  return section("limits", "", [
-    ...lines.slice(0, MAX_LINES),
-    ...(lines.length > MAX_LINES ? [`The details (--full) have ${count(lines.length - MAX_LINES)} more.`] : []),
-    ...(failsUsual && study.verdict?.also === undefined ? [remedy] : []),
-    ...(lines.length > 0 ? scopeNotes(decision) : []),
-  ]);
+  return section(
+    "limits",
+    "",
+    [
+      ...lines.slice(0, MAX_LINES),
+      ...(lines.length > MAX_LINES ? [`The table of conditions has ${count(lines.length - MAX_LINES)} more.`] : []),
+      ...(mayRequireUsual(decision) ? [remedy] : []),
+      ...(lines.length > 0 ? scopeNotes(decision) : []),
+    ],
+    true,
+  );
+}
+
+/** The outcome of each eligible entry under each tested condition. */
+function listOutcomes({ study, groups }: Decision): (ConditionOutcome & Pick<TestedCondition, "name">)[] {
+  return groups.flatMap((group) =>
+    conditionsOf(study, group).flatMap((condition) =>
+      group.entries.filter(isEligible).flatMap((entry) => {
+        const outcome = outcomeOf(condition, entry);
+        return outcome ? { ...outcome, name: condition.name } : [];
+      }),
+    ),
+  );
+}
+
+function mayRequireUsual(decision: Decision): boolean {
+  return decision.study.verdict?.also === undefined && listOutcomes(decision).some(({ status }) => status === "missed");
+}
+
+/** The short form of {@link limitSections}: a sentence on the leader that misses a limit in most seeds, and one on the conditions. */
+export function limitNotes(decision: Decision): readonly string[] {
+  const { study, groups } = decision;
+  const names = new ArmNames(study);
+  const rejected = findRejectedEntries(decision);
+  const [worst] = groups
+    .flatMap(({ leaders, entries, factors }) =>
+      (leaders.length > 0 ? leaders : entries.slice(0, 1)).map((entry) => ({ entry, factors, ...countSeeds(entry) })),
+    )
+    .filter(({ entry, seedsMissing }) => seedsMissing > 0 && isEligible(entry) && !rejected.includes(entry))
+    .sort((a, b) => b.seedsMissing - a.seedsMissing);
+  if (worst === undefined) return conditionNotes(decision, names);
+  const { entry, factors, labels, seeds, seedsMissing } = worst;
+  const name = names.name({ protocol: entry.arm.protocol, settings: {} });
+  const where = groups.length === 1 ? "" : ` with ${names.factors(factors)}`;
+  return [
+    `${name} misses the limit on ${joinList(labels, "or")} in ${count(seedsMissing)} of ${count(seeds)} seeds${where}.`,
+    ...conditionNotes(decision, names),
+  ];
+}
+
+function conditionNotes(decision: Decision, names: ArmNames): readonly string[] {
+  const { study, groups } = decision;
+  const outcomes = listOutcomes(decision);
+  const failed = outcomes.filter(({ status }) => status !== "met");
+  if (failed.length === 0) {
+    const held = [...new Set(outcomes.map(({ name }) => name))];
+    return held.length > 0 && hasStatedLimits(study)
+      ? [`On average, the limits also hold with ${joinList(held)}.`]
+      : [];
+  }
+  const eligible = groups.flatMap(({ entries }) => entries.filter(isEligible));
+  const clauses = Array.from(
+    Map.groupBy(failed, ({ name }) => name),
+    ([name, own]) => {
+      const protocols = new Set(own.map(({ protocol }) => names.name({ protocol, settings: {} })));
+      const which = groups.length === 1 ? joinList([...protocols]) : formatCountWithNoun(own.length, "row");
+      return `with ${name}${own.length === eligible.length ? "" : ` (${which})`}`;
+    },
+  );
+  const claim = failed.every(missesOnlyTarget) ? "The reliability target fails" : "The limits fail";
+  const remedy = mayRequireUsual(decision) ? "; see verdict.also" : "";
+  return [`${claim} ${joinList(clauses)}${remedy}.`];
 }
 
 /** Returns one or two sentences; `undefined` if every seed meets the limits and no condition was tested. */
@@ -256,6 +319,13 @@ export function conditionWarnings(decision: Decision): readonly Diagnostic[] {
       })),
     ];
   });
+}
+
+/** Whether a site survey could decide the ranking, because a leader relies on one and its runner-up does not. */
+export function isSurveyDecisive({ study, groups }: Decision): boolean {
+  const isSurveyed = ({ arm }: DecisionEntry) =>
+    diagnosticsOfArms(study, [arm]).some(({ code }) => code === "relays-surveyed");
+  return groups.some(({ entries: [first, second] }) => second && isSurveyed(first) && !isSurveyed(second));
 }
 
 /** Says that sleeping leaves assume a site survey, for the first protocol that has them. */

@@ -1,7 +1,7 @@
 /** The sentences that explain a result: whether it reproduces reference values, and what causes its differences. */
 import { significant } from "../../../reports/answer/cell-text.ts";
 import { wholePercent } from "../../../reports/number-format.ts";
-import type { Reference } from "../../run/result.ts";
+import type { Reference, RunResult } from "../../run/result.ts";
 import { meanOf, sumOf } from "../../run/statistics/averages.ts";
 import { type ComparedArm, type ComparedGroup, compareEntries, compareStudy } from "../../study/comparison.ts";
 import {
@@ -98,6 +98,56 @@ function isPeriodic({ quoted }: DecisionEntry): boolean {
   return completedRuns(quoted).every(
     (run) => !hasTraffic(run) && (run.updates ?? 0) >= PERIODIC_SHARE * (run.samples ?? Infinity),
   );
+}
+
+/** The protocols that send every sample, and those that send far fewer updates; `undefined` unless there are both. */
+export function findFilterGain({ groups }: Decision): { periodic: string[]; filtered: string[] } | undefined {
+  const isFiltered = ({ quoted }: DecisionEntry) =>
+    completedRuns(quoted).every(
+      (run) => !hasTraffic(run) && run.updates && isMuchLess(run.updates / (run.samples ?? 0)),
+    );
+  const byProtocol = [
+    ...Map.groupBy(
+      groups.flatMap(({ entries }) => entries),
+      ({ arm }) => arm.protocol,
+    ),
+  ];
+  const [periodic, filtered] = [isPeriodic, isFiltered].map((holds) =>
+    byProtocol.flatMap(([protocol, own]) => (own.every((entry) => entry.value && holds(entry)) ? protocol : [])),
+  );
+  return periodic.length > 0 && filtered.length > 0 ? { periodic, filtered } : undefined;
+}
+
+/**
+ * The differences that the protocols' names do not show: which of them filter, and which get free routes against a flood.
+ * @param result a run of the chosen settings
+ */
+export function differenceNotes(decision: Decision, result: RunResult | undefined): readonly string[] {
+  const { arms, ladders } = decision.study;
+  const names = new ArmNames(decision.study);
+  const kinds = new Map(arms.map(({ protocol, kind }) => [protocol, kind]));
+  const clause = (some: readonly string[], singular: string, plural: string, named: readonly string[] = []) => {
+    const isRest = some.length > 1 && some.length + named.length === kinds.size;
+    const subject = isRest ? "the others" : joinList(some.map((protocol) => names.name({ protocol, settings: {} })));
+    return `${subject} ${some.length === 1 ? singular : plural}`;
+  };
+  const { periodic = [], filtered = [] } = findFilterGain(decision) ?? {};
+  const deadbands = filtered.filter(
+    (one) => ladders?.[one]?.filter?.path === "delta" && !kinds.get(one)!.endsWith("deadband"),
+  );
+  const runs = Object.entries(result?.protocols ?? {});
+  const floods = runs.flatMap(([name, { routing, metrics }]) =>
+    routing === "broadcast" && metrics.forwards > 0 ? name : [],
+  );
+  const routed = runs.flatMap(([name, { routing }]) => (routing === "precomputed" ? name : []));
+  const deadbandText = deadbands.length === 0 ? "" : ` ${clause(deadbands, "has", "have")} a deadband.`;
+  return [
+    periodic.length > 0 &&
+      `${clause(periodic, "sends", "send")} every sample, while ${clause(filtered, "filters", "filter", periodic)} them.${deadbandText}`,
+    floods.length > 0 &&
+      routed.length > 0 &&
+      `${clause(floods, "floods", "flood")} the network, while ${clause(routed, "gets", "get", floods)} precomputed routes for free.`,
+  ].filter((note) => note !== false);
 }
 
 /** The log ratio that each cause, or inseparable set of causes, accounts for. */

@@ -261,7 +261,7 @@ function skipsCounts({ path, points }: FactorSeries, missed: FactorPoint): boole
 }
 
 /** The rejected values beside an accepted one, or else the one whose means come nearest to the limits. */
-function nearestMisses({ points, isNumeric }: FactorSeries): readonly FactorPoint[] {
+export function nearestMisses({ points, isNumeric }: FactorSeries): readonly FactorPoint[] {
   const isAccepted = (at: number) => (points[at]?.status ?? "missed") !== "missed";
   const excess = ({ entry }: FactorPoint) =>
     Math.max(

@@ -18,6 +18,7 @@ import {
 } from "../../study/conclusion/index.ts";
 import type { Study } from "../../study/study.ts";
 import { variesNodeCount } from "../../study/swept-values.ts";
+import type { GroupRun } from "../conclusion/reason.ts";
 import { describeSavings, describeTestResult, type Saving } from "../conclusion/result-text.ts";
 import { summariserOf } from "../protocols/arm-summary.ts";
 import { formatSeeds } from "../protocols/metric-text.ts";
@@ -126,6 +127,7 @@ export function studySubtitle({ seeds, nodes, durationS, warmupS, version, axes,
 
 /** One seed of the chosen settings, whose charts explain the result. */
 export interface ExampleRun {
+  readonly run: GroupRun;
   readonly seed: string;
   /** Its combination of factors, for display; "" if the sweep has none. */
   readonly factors: string;

@@ -22,6 +22,44 @@ describe("the summary", () => {
     expect(fixedColumns({ world })).toHaveLength(2);
   });
 
+  it("shows the objective, the limits and the current, and the interval behind a borderline mark", () => {
+    const shownWith = (limit: string) => {
+      const world = (seed) => ({ nrmse: 0.04 + 0.01 * seed, meanCurrentA: 1e-5 });
+      const study = studyOf(
+        ["mqtt", "resonance"].map((protocol) => ({ protocol, energyJ: 1, world })),
+        3,
+      );
+      const { tables } = comparisonAnswer({ ...study, verdict: { by: "energy", require: [limit] } });
+      const { columns, briefNotes } = tables.find(({ isSummary }) => isSummary);
+      const shown = columns.filter(({ isDetail }) => !isDetail);
+      expect(shown.map(({ unit }) => unit)).toEqual(["J", "", "µA"]);
+      expect(columns.length).toBeGreaterThan(shown.length);
+      return [shown[1].showsIntervals, briefNotes];
+    };
+    expect(shownWith("nrmse <= 0.5")).toEqual([undefined, []]);
+    const notes = [/^~.*0\.055/, /\b1\D+3\b/].map((pattern) => expect.stringMatching(pattern));
+    expect(shownWith("nrmse <= 0.055")).toEqual([true, notes]);
+  });
+
+  it("gives the conditions one note, which names those that fail and for which protocol", () => {
+    const study = studyOf(
+      ["mqtt", "coap"].map((protocol) => ({ protocol, energyJ: 1 })),
+      3,
+    );
+    const condition = (name: string, failing?: string) => ({
+      ...{ name, factors: {}, changes: {}, isRequired: false },
+      outcomes: study.arms.map(({ id, protocol }) => ({
+        id,
+        protocol,
+        status: protocol === failing ? "missed" : "met",
+        missed: [],
+      })),
+    });
+    const { tables } = comparisonAnswer({ ...study, conditions: [condition("rain", "coap"), condition("frost")] });
+    const { briefNotes } = tables.find(({ isSummary }) => isSummary);
+    expect(briefNotes.map((note) => note.match(/rain|frost|CoAP|MQTT/g))).toEqual([["rain", "CoAP"]]);
+  });
+
   it("marks the lifetimes that end at the shelf life", () => {
     const lasting = (protocol: string, firstDead: number) => ({
       protocol,
@@ -31,6 +69,7 @@ describe("the summary", () => {
     const study = { ...studyOf([lasting("mqtt", 3650), lasting("resonance", 900)], 3), verdict: { by: "lifetime" } };
     const { groups, notes } = comparisonAnswer(study).tables.find(({ isSummary }) => isSummary);
     expect(groups[0].rows.map(({ cells }) => cells[0].mark)).toEqual(["*", undefined]);
+    expect(groups[0].rows[0].cells[0].value).toBeCloseTo(10, 6);
     expect(notes.filter((note) => note.startsWith("*"))).toHaveLength(1);
   });
 

@@ -59,13 +59,13 @@ describe("the mean current", () => {
   });
 
   it.each([
-    ["{ by: lifetime }", 1],
-    ["{ by: pdr, require: [lifetime >= 1 year] }", 1],
-    ["{ by: lifetime, require: [current <= 20 uA] }", 1],
-    ["{ by: pdr }", 0],
-  ])("accompanies a lifetime that is asked for in the summary: %s", (verdict, count) => {
+    "{ by: lifetime }",
+    "{ by: pdr, require: [lifetime >= 1 year] }",
+    "{ by: lifetime, require: [current <= 20 uA] }",
+    "{ by: pdr }",
+  ])("has one column in the summary: %s", (verdict) => {
     const { columns } = runAnswer(simulate(`verdict=${verdict}`).result).tables.find(({ isSummary }) => isSummary);
-    expect(columns.filter(({ unit }) => unit === "µA")).toHaveLength(count);
+    expect(columns.filter(({ unit }) => unit === "µA")).toHaveLength(1);
   });
 
   it("is not known in an older table of nodes", () => {

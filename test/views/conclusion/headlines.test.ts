@@ -161,7 +161,7 @@ it.each([
   expect(/PDR/.test(resultOf(study).report.headline[0])).toBe(isQuoted);
 });
 
-it("the winner's tuned settings follow the summary", () => {
+it("the winner's tuned settings are the first of the details", () => {
   const study = studyOf(
     NAMES.map((protocol, i) => ({ protocol, energyJ: 2 - i })),
     3,
@@ -172,7 +172,8 @@ it("the winner's tuned settings follow the summary", () => {
   }));
   const { report } = resultOf({ ...study, search: { screeningSeeds: 1, choosingSeeds: 2, budget: 3, searches } });
   expect(orderedTables(report)[1].groups[0].rows).toEqual([{ label: "radio.txPower", cells: ["1 dBm"] }]);
-  expect(answerText(report).match(/\d dBm/g)).toEqual(["1 dBm"]);
+  expect(answerText(report).match(/\d dBm/g)).toBeNull();
+  expect(answerText(report, { isFull: true }).match(/\d dBm/)[0]).toBe("1 dBm");
 });
 
 it("--at gives LaTeX one table, with each protocol at that error instead of the stated limit", async () => {

@@ -38,7 +38,7 @@ const SENSOR_TERMS = /alarm|missed|batter|bytes|arrive|deliver/i;
 describe("the conclusion for language models", () => {
   it("gives the token rate, and does not mention alarms, bytes or batteries", () => {
     const result = resultOf({ pipeline: generator(14.2), alone: generator(23.4) });
-    expect(renderSummary(result)).toMatch(/alone\D+23\.4 /);
+    expect(renderSummary(result)).toMatch(/alone\D+23\.4\s/);
     expect(conclusionText(result)).not.toMatch(SENSOR_TERMS);
   });
 

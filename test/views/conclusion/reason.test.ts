@@ -1,0 +1,112 @@
+/** The reason for an answer, and the notes that could change it. */
+import { describe, expect, it } from "vitest";
+import { runAnswer } from "../../../src/features/compare/index.ts";
+import { sumOf } from "../../../src/run/statistics/averages.ts";
+import { concludeStudy } from "../../../src/study/conclusion/index.ts";
+import { runAsStudy } from "../../../src/study/single-run-study.ts";
+import { differenceNotes, findFilterGain } from "../../../src/views/conclusion/explanation.ts";
+import { findReason } from "../../../src/views/conclusion/reason.ts";
+import { studyOf } from "../../study/conclusion/made-study.ts";
+import { runText } from "../../support/scenarios.ts";
+
+const LINE = `
+title: A line
+duration: 20 min
+warmup: 5 min
+nodes: { count: 3 }
+topology: line
+radio: { kind: ieee802154, listening: { kind: lpl, interval: 1 s } }
+battery: cr2032
+sensor: { kind: vibration, every: 10 s }
+protocols: { mqtt: }
+verdict: { by: lifetime, mayMiss: 100 % }
+`;
+const simulate = (...set: string[]) => runText(LINE, set);
+const decide = (result) => concludeStudy(runAsStudy(result));
+
+function reasonOf(result) {
+  const decision = decide(result);
+  return findReason(decision, { group: decision.groups[0], result });
+}
+
+describe("the reason for a lifetime", () => {
+  it("is the ledger of the node whose current is quoted", () => {
+    const result = simulate();
+    const [{ isRelay, isAtShelfLife, drainJ, loads }] = reasonOf(result).deaths;
+    const { selfDischarge, ...ledger } = drainJ;
+    expect([isRelay, isAtShelfLife]).toEqual([true, false]);
+    const [supplyV, measuredS] = [3, 900];
+    const currentA = sumOf(Object.values(ledger)) / supplyV / measuredS;
+    expect(currentA / result.protocols.mqtt.metrics.meanCurrentA).toBeCloseTo(1, 6);
+    expect(drainJ[loads[0].load]).toBe(Math.max(...Object.values(drainJ)));
+    expect(sumOf(loads.map(({ share }) => share))).toBeGreaterThan(0.5);
+  });
+
+  const smallLeaf = "nodes.groups=[{ who: [node-3], battery: { capacity: 1 mAh } }]";
+  it.each([
+    [[smallLeaf], { node: "node-3", isRelay: false }],
+    [[smallLeaf, "lifetime=followed", "battery={ capacity: 0.2 mAh }"], { isRelay: true }],
+    [["nodes.mains=relays", "radio={ kind: ieee802154, leaves: sleepy-leaf }"], { node: "node-3", isRelay: false }],
+    [["nodes.count=1"], { node: "node-1", isRelay: false }],
+    [["battery={ capacity: 100 Ah }"], { isAtShelfLife: true, isRelay: true }],
+    [["battery={ capacity: 3 Ah, solar: { panel: 5 W, latitude: 0 } }"], { isAtShelfLife: true }],
+    [
+      ["battery={ capacity: 100 Ah, selfDischarge: 50 % }"],
+      { isAtShelfLife: false, loads: [{ load: "selfDischarge" }] },
+    ],
+  ])("follows the site: %j", (set, death) => {
+    expect(reasonOf(simulate(...set)).deaths).toMatchObject([death]);
+  });
+
+  it("covers the last protocol only if it clearly loses", () => {
+    const explained = (rival) => reasonOf(simulate(`protocols.rival=${rival}`)).deaths.map(({ protocol }) => protocol);
+    expect(explained("{ kind: mqtt, radio: { listening: always-on } }")).toEqual(["mqtt", "rival"]);
+    expect(explained("{ kind: mqtt }")).toHaveLength(1);
+  });
+
+  it("is not known for an older result", () => {
+    const result = simulate();
+    for (const firstBattery of [undefined, { node: "node-1", among: "relays" }])
+      expect(runAnswer({ ...result, protocols: { mqtt: { ...result.protocols.mqtt, firstBattery } } }).reason).toEqual(
+        [],
+      );
+  });
+
+  it("gives way to the missed limit if no protocol is eligible", () => {
+    const result = simulate("verdict.require=[pdr >= 1 %, p90 latency <= 1 ms]");
+    expect(reasonOf(result)).toMatchObject({ deaths: [], limits: [{ metric: "latencyS.p90" }] });
+  });
+});
+
+it("a limit binds only if it bars a protocol that would win", () => {
+  const bindingWith = (bytesOnAir: number) => {
+    const arms = [
+      { protocol: "mqtt", energyJ: 1, world: () => ({ bytesOnAir: 100, nrmse: 0.01 }) },
+      { protocol: "resonance", energyJ: 1, world: () => ({ bytesOnAir, nrmse: 0.5 }) },
+    ];
+    const verdict = { by: "min bytesOnAir", require: ["pdr >= 50 %", "nrmse <= 0.1"] };
+    return findReason(concludeStudy({ ...studyOf(arms, 3), verdict }), undefined).limits.map(({ metric }) => metric);
+  };
+  expect([50, 200].map(bindingWith)).toEqual([["nrmse"], []]);
+});
+
+describe("the notes of a summary", () => {
+  it("mention free routes only against a flood", () => {
+    const notesWith = (route: string, ...set: string[]) => {
+      const result = simulate(`protocols.send-all={ route: ${route} }`, ...set);
+      return differenceNotes(decide(result), result).length;
+    };
+    expect([notesWith("flood"), notesWith("tree"), notesWith("flood", "routing=rpl")]).toEqual([1, 0, 0]);
+  });
+
+  it("tell filters from periodic reports", () => {
+    const gain = findFilterGain(decide(simulate("protocols.mqtt-sn={ delta: 5 Hz }")));
+    expect(gain).toEqual({ periodic: ["mqtt"], filtered: ["mqtt-sn"] });
+    expect(findFilterGain(decide(simulate("protocols.send-all={}")))).toBeUndefined();
+  });
+
+  it("name nodes.draws only for bare boards and a question about energy", () => {
+    const isNamed = (set: string[]) => runAnswer(simulate(...set)).footer.includes("nodes.draws");
+    expect([[], ["nodes.draws=[sht4x]"], ["verdict.by=pdr"]].map(isNamed)).toEqual([true, false, false]);
+  });
+});

@@ -1,7 +1,7 @@
 title: The published hour
 description: >
   One sleepy node beside its gateway takes the 12,000 samples of Resonance's published benchmark. MQTT sends each of them, as
-  published. How much of the saving remains if MQTT may filter too, with each filter tuned?
+  published. How much of the saving is due to the transport, and how much to the filter, with each filter tuned?
 seed: published-hour
 nodes: { count: 1, bootSpread: 0 s, samplingPhase: aligned, placement: { kind: grid, spacing: 10 m } }
 radio: { kind: ieee802154, txPower: 0 dBm, listening: { kind: sleepy-leaf, pollInterval: 10 min } }
@@ -13,6 +13,7 @@ audience: { who: sink, tolerance: 6 Hz }
 verdict: { by: lifetime, require: [overallNrmse <= 0.05, missedAlarms <= 5 %, p90 latency <= 100 ms] }
 protocols:
   mqtt: { qos: 0, payload: json, topic: "sensors/{node}", keepAlive: 1 h, decimals: 2 }
+  every-sample: { kind: mqtt-sn, delta: 0 Hz } # changes only the transport and the payload
   mqtt-deadband:
   mqtt-sn:
   resonance:

@@ -9,7 +9,7 @@ import { TOPICS } from "../../src/tools/findings/topics/index.ts";
 import { projectFiles, read } from "../../src/tools/project.ts";
 
 describe("the summaries of the findings", () => {
-  const NAMES = ["outages", "skab-1", "claims", "anchors"];
+  const NAMES = ["deep", "skab-1", "claims", "anchors"];
   // The summaries get the present scenarios' hashes, so that these tests hold after a scenario's revision too.
   const readSummary = (name) => {
     const stored = SOURCES.readSummary(name);
@@ -39,8 +39,8 @@ describe("the summaries of the findings", () => {
   });
 
   it("are stale in every study that runs a row's chosen settings, if those have changed", () => {
-    const sources = { ...SOURCES, readSummary, ...editing(STUDIES.outages.file, "retries: 15", "retries: 14") };
-    const names = ["near", "outages", "life", "near-by-hand", "sizes"];
+    const sources = { ...SOURCES, readSummary, ...editing(STUDIES.deep.file, "retries: 15", "retries: 14") };
+    const names = ["near", "deep", "deep-latency", "new-tunnel"];
     expect(findStale(names, sources).flatMap(({ name, cause }) => (cause === "scenario" ? name : []))).toEqual(
       names.slice(1, -1),
     );
@@ -59,7 +59,7 @@ describe("the summaries of the findings", () => {
   });
 
   it.each([
-    [["rpl"], ["outages", "claims"]],
+    [["rpl"], ["deep", "claims"]],
     [["rpl", "mobility"], ["claims"]],
     [["wifi"], ["claims"]],
   ] as const)("are stale after a change to %j only if they use it", (onlyWith, names) => {
@@ -76,7 +76,7 @@ describe("the summaries of the findings", () => {
     const changes = [...earlier, { text: "Routes are repaired sooner.", onlyWith: ["rpl"] as const }];
     const row = renderLaterCorrections(staleWith({ changes }), changes)!.split("\n").at(-1)!;
     expect(row).toContain("Routes are repaired sooner.");
-    expect(NAMES.filter((name) => row.includes(name))).toEqual(["outages", "claims"]);
+    expect(NAMES.filter((name) => row.includes(name))).toEqual(["deep", "claims"]);
     expect(renderLaterCorrections([], changes)).toBeUndefined();
   });
 });
@@ -84,10 +84,6 @@ describe("the summaries of the findings", () => {
 describe("the options of npm run findings", () => {
   it("select nothing for the paper", () => {
     expect(parseOptions(["paper"]).names).toEqual([]);
-  });
-
-  it("run a study after the one whose settings it takes", () => {
-    expect(parseOptions(["sizes", "campus"]).names).toEqual(["campus", "sizes"]);
   });
 
   it("select a short page's studies by its name", () => {
@@ -114,7 +110,9 @@ describe("the paper", () => {
 
   it("is refused if the results contradict a sentence", () => {
     const results = readResults();
-    expect(() => renderPages({ ...results, deep: results.near }, [], read)).toThrow(/failed relay/);
+    expect(() => renderPages({ ...results, "deep-latency": results["neighbours-latency"] }, [], read)).toThrow(
+      /contradict/,
+    );
   });
 
   it("and the other pages show exactly the stored figures", () => {

@@ -1,4 +1,4 @@
-title: Reporting to a gateway over about six hops
+title: Reporting to a gateway along a tunnel
 description: >
   Twenty-four sensors on coin cells line a tunnel, and report to a gateway at its entrance. Which protocol lasts longest within
   the limits, with each one tuned?

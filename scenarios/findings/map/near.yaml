@@ -1,4 +1,4 @@
-title: Reporting to a gateway over one or two hops
+title: Reporting to a nearby gateway
 description: >
   Twenty-four sensors on coin cells stand around a gateway, and report to it. Which protocol lasts longest within the limits, with
   each one tuned?

@@ -51,7 +51,7 @@ function hasSetting(settings: unknown, key: string, isUsed = (_: FreeSettings) =
   );
 }
 
-/** The parts that any protocol of a study uses with any swept value. Its protocols must be built in. */
+/** The parts that any protocol of a study uses with any swept value. */
 export function partsUsedBy({ file, set = [], only }: Omit<StudyDefinition, "measure">): ReadonlySet<string> {
   const whole = loadSweep(read(file), { file, set });
   assert.ok(whole.ok, `${file} does not load.`);

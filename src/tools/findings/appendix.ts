@@ -1,112 +1,119 @@
-/** The text of docs/findings-data.md: every protocol's settings and results, and the commands that repeat them. */
-import { missedText } from "../../views/conclusion/entry-text.ts";
-import type { ConclusionSummary } from "./conclusion-summary.ts";
-import { conclusionTable, describeOutcome, settingsTable } from "./conclusion-table.ts";
-import { SITE_LABELS, type SiteName } from "./definitions/map.ts";
-import { code, listAll, table, whole } from "./format.ts";
+/** The text of docs/findings-data.md: the results behind the paper, and the commands that repeat them. */
+import { LOADS } from "./budget-cells.ts";
+import { conclusionTable } from "./conclusion-table.ts";
+import { CURVE_SITES, type CurveSite, LOAD_LABELS, LOAD_STUDIES, PRICES_UC, USUAL_UC } from "./definitions/curves.ts";
+import { NEW_SITES, type NewSiteName } from "./definitions/predictions.ts";
+import { SITE_LABELS, SITES, type SiteName, VARIANT_LABELS, VARIANTS, type VariantName } from "./definitions/sites.ts";
+import { code, listAll, ratio, table, whole } from "./format.ts";
 import { renderLaterCorrections } from "./later-corrections.ts";
 import type { Stale } from "./staleness.ts";
-import { groupOf, nameOf, publishedNameOf } from "./standings.ts";
+import { filterGain, groupOf, nameOf, publishedNameOf } from "./standings.ts";
 import { STUDIES, type StudyName } from "./studies.ts";
 import { studyCommand } from "./study-command.ts";
-import type { Results, StudyFacts } from "./summary.ts";
+import type { Results } from "./summary.ts";
 import { renderTopicData, topicOf } from "./topics/index.ts";
-import type { TunedSummary } from "./tuned-summary.ts";
 
-const command = (name: StudyName): string => `\`\`\`sh\n${studyCommand(STUDIES[name])}\n\`\`\``;
-
-const describeWarnings = ({ warnings }: ConclusionSummary): string =>
-  warnings.length > 0 ? ` The sweep warns of ${listAll(warnings.map(code))}.` : "";
-
-function renderConditions(study: TunedSummary, name: typeof nameOf): string {
-  const tested = study.conditions.filter(({ leftOut }) => leftOut === undefined);
-  const rows = Object.keys(groupOf(study).protocols).map((protocol) => [
-    name(protocol),
-    ...tested.map(({ outcomes }) => {
-      const own = outcomes.find((one) => one.protocol === protocol);
-      if (own === undefined) return "does not apply";
-      const days = typeof own.objective === "number" ? `${whole(own.objective)} days` : "n/a";
-      return own.status === "met" ? days : `${days} † ${missedText(own)}`;
-    }),
-  ]);
-  const nodes = tested[0].cutOutNodes;
-  const place = nodes === undefined ? "" : `\n\nThese conditions ran on a part of the site with ${nodes} nodes.`;
-  return table(["Protocol", ...tested.map((one) => `With ${one.name}`)], rows) + place;
-}
-
-function renderTunedStudy(results: Results, key: SiteName | "published", title: string, name = nameOf): string {
-  const study = results[key];
-  const { file, choosingSeeds, seeds, searches } = study;
-  const runs = searches.map((one) => one.runs);
-  return `## ${title}
-
-The scenario is [${code(file.split("/").at(-1)!)}](../${file}). Each search took ${Math.min(...runs)} to ${Math.max(...runs)} runs on ${choosingSeeds} seeds, and ${seeds} fresh seeds give the results. Outcome: ${describeOutcome(groupOf(study), name)}.${describeWarnings(study)}
-
-${conclusionTable(groupOf(study), name, false)}
-
-${renderConditions(study, name)}
-
-${settingsTable(groupOf(study), name)}
-
-${command(key)}`;
-}
-
-const FOLLOW_UPS = {
-  sizes: ["Smaller campuses", "These sites have the settings that were tuned for 2,000 nodes."],
-  outages: [
-    "Outages",
-    "The site near a gateway keeps its settings. Each run holds one outage, which is 1 % of its measured time.",
-  ],
-  "outages-fixed-routes": [
-    "Outages with fixed routes",
-    "MQTT-SN has the same outages, but its routes cost nothing and never change.",
-  ],
-  life: ["A whole life", "The site near a gateway keeps its settings, and each life is followed to the last death."],
-  filtering: ["The sampling rate", "Each protocol was tuned at each rate. `every-sample` is MQTT-SN without a filter."],
-  "neighbours-by-hand": ["The neighbours, with settings by hand", "The command lists those settings."],
-  "moving-by-hand": ["Moving, with settings by hand", "The command lists those settings."],
-  "near-by-hand": ["Near a gateway, with settings by hand", "The command lists those settings."],
-} as const;
-
-function renderFollowUp(results: Results, key: keyof typeof FOLLOW_UPS): string {
-  const study: ConclusionSummary & StudyFacts = results[key];
-  const [title, introduction] = FOLLOW_UPS[key];
-  const tables = study.groups.map((group) => {
-    const factors = Object.entries(group.factors).map(([path, value]) => code(`${path}: ${value}`));
-    return (factors.length > 0 ? `With ${listAll(factors)}:\n\n` : "") + conclusionTable(group, nameOf);
-  });
-  return `## ${title}
-
-${introduction} The study has ${study.seeds} seeds.${describeWarnings(study)}
-
-${tables.join("\n\n")}
-
-${command(key)}`;
-}
+const commands = (...names: readonly StudyName[]): string =>
+  `\`\`\`sh\n${names.map((name) => studyCommand(STUDIES[name])).join("\n")}\n\`\`\``;
 
 const INTRODUCTION = `<!-- Generated by \`npm run findings\`; edit src/tools/findings/appendix.ts. -->
 
 # Data behind the findings
 
-This page lists the settings and results behind [the findings](findings.md). Lifetimes are times to the first death. Ranges are 95 % confidence intervals, and "÷ first" is the geometric mean of the ratios by seed.
-† marks a missed limit, and ~ an interval that spans its limit. In a setting, a leading dot stands for \`protocols.KEY.\`. [Diagnostics](reference/diagnostics.md) explains the warnings.
+This page lists the results behind [the findings](findings.md), and the commands that repeat them in a clone. Lifetimes are times to the first death. Ranges are 95 % confidence intervals, and "÷ first" is the geometric mean of the ratios by seed.
+† marks a missed limit, and ~ an interval that spans its limit. In a setting, a leading dot stands for \`protocols.KEY.\`. [Diagnostics](reference/diagnostics.md) explains the warnings.`;
 
-It also has protocols and sites that the main table lacks:
+function renderLoads(): string {
+  const loads = [
+    ...SITES.flatMap((site) =>
+      Object.entries(LOADS[site]).map(([by, load]) => ({ label: SITE_LABELS[site], by, load })),
+    ),
+    ...Object.values(NEW_SITES).flatMap(({ label, protocols }) =>
+      Object.entries(protocols).map(([name, { load }]) => ({ label, by: name === "mqtt-sn" ? "routes" : name, load })),
+    ),
+  ];
+  const rows = loads.map(({ label, by, load }) => [
+    label,
+    by,
+    ...[load.framesPerHour, load.peers, load.sleepingHops].map(String),
+  ]);
+  return `## The budget's inputs
 
-- **The tree** is Resonance's semantic filter alone, on the routes that MQTT uses.
-- **TSCH** replaces low-power listening with a schedule of time slots.
-- **Every node subscribes** is the site near a gateway, but each node needs all others' readings.
-- **Grenoble** averages one day of the [Mercator project's trace](https://github.com/keomabrun/dense_connectivity_datasets) (K. Brun-Laguna). Low-power listening uses the trace's best channel.
+These are estimates from each site's geometry, with hops of 72 m. A node originates 1.3 messages an hour, or more with a finer filter or more alarms, and a machine 11. A flood of three hops brings a node the messages of nine origins, and a broker sends a copy to each subscriber.
+The check intervals, guard times and beacon intervals are those of the scenarios.
 
-The commands run in a clone. That for Grenoble reads the trace that \`npm run findings -- grenoble\` extracts, as [\`CONTRIBUTING.md\`](../CONTRIBUTING.md#public-recordings) describes.`;
+${table(["Site", "Messages travel by", "Frames an hour, without beacons", "Sleeping peers P", "Sleeping hops H"], rows)}`;
+}
+
+function renderSite(
+  results: Results,
+  key: SiteName | VariantName | NewSiteName | "published" | "corruption",
+  title: string,
+): string {
+  const study = results[key];
+  const { file, seeds, warnings } = study;
+  const warning = warnings.length > 0 ? ` The sweep warns of ${listAll(warnings.map(code))}.` : "";
+  return `## ${title}
+
+[${code(file.split("/").at(-1)!)}](../${file}) has the site and the fixed settings, and ran on ${seeds} seeds.${warning}
+
+${conclusionTable(groupOf(study), key === "published" ? publishedNameOf : nameOf)}
+
+${commands(key)}`;
+}
+
+function renderLatencyCurves(results: Results, site: CurveSite): string {
+  const { points, seeds } = results[`${site}-latency`];
+  const settings = Map.groupBy(points, ({ protocol, settings }) => `${protocol} ${Object.values(settings)}`);
+  const rows = [...settings.values()]
+    .map((own) => ({ own, ...own.find(({ priceUc }) => priceUc === USUAL_UC)! }))
+    .sort((a, b) => a.protocol.localeCompare(b.protocol, "en") || a.latencyS - b.latencyS)
+    .map(({ own, protocol, settings, latencyS, meetsOtherLimits }) => [
+      nameOf(protocol) + (meetsOtherLimits ? "" : " †"),
+      Object.entries(settings)
+        .map(([path, value]) => `${path.split(".").at(-1)} ${value}`)
+        .join(", "),
+      latencyS.toFixed(2),
+      ...PRICES_UC.map((priceUc) => whole(own.find((one) => one.priceUc === priceUc)!.days)),
+    ]);
+  return `## Latency curves: ${SITE_LABELS[site].toLowerCase()}
+
+These are means over ${seeds} seeds. The curves leave out a setting that misses another limit than that on latency (†).
+
+${table(["Protocol", "Setting", "p90 latency, s", ...PRICES_UC.map((priceUc) => `Days at ${priceUc} µC`)], rows)}
+
+${commands(`${site}-latency`)}`;
+}
+
+function renderSampling(results: Results): string {
+  const rows = LOAD_STUDIES.flatMap((load) =>
+    Array.from(new Set(results[load].points.map(({ everyS }) => everyS)), (everyS) => [
+      LOAD_LABELS[load],
+      String(everyS),
+      ...PRICES_UC.map((priceUc) => ratio(filterGain(results, load, everyS, priceUc))),
+    ]),
+  );
+  return `## The sampling rate
+
+The gain is the lifetime with a deadband divided by that with every sample, on ${results.filtering.seeds} seeds.
+
+${table(["Load", "Time between samples, s", ...PRICES_UC.map((priceUc) => `Gain at ${priceUc} µC`)], rows)}
+
+${commands(...LOAD_STUDIES)}`;
+}
 
 /** The text of the data page. */
 export function renderAppendix(results: Results, stale: readonly Stale[]): string {
   const sections = [
     INTRODUCTION,
-    renderTunedStudy(results, "published", "The published benchmark", publishedNameOf),
-    ...Object.entries(SITE_LABELS).map(([site, label]) => renderTunedStudy(results, site as SiteName, label)),
-    ...Object.keys(FOLLOW_UPS).map((key) => renderFollowUp(results, key as keyof typeof FOLLOW_UPS)),
+    renderLoads(),
+    ...Object.entries(NEW_SITES).map(([site, { label }]) => renderSite(results, site as NewSiteName, label)),
+    ...CURVE_SITES.map((site) => renderLatencyCurves(results, site)),
+    renderSampling(results),
+    renderSite(results, "published", "The published benchmark"),
+    ...SITES.map((site) => renderSite(results, site, SITE_LABELS[site])),
+    ...VARIANTS.map((site) => renderSite(results, site, VARIANT_LABELS[site])),
+    renderSite(results, "corruption", "Undetected corruption"),
     renderTopicData(results),
     renderLaterCorrections(stale.map((one) => ({ ...one, name: topicOf(one.name)?.name ?? one.name }))) ?? [],
   ];

@@ -36,7 +36,7 @@ export interface LineChart {
     readonly dash?: string;
     readonly x: number;
     readonly y: number;
-    /** The ends of its confidence interval, if that is drawn. */
+    /** The ends of its band, if one is drawn. */
     readonly low?: number;
     readonly high?: number;
   }[];
@@ -73,47 +73,54 @@ export function lineSpec({ x, y, yScale, legend, dashLegend, colours, baseline, 
   };
 }
 
-export interface Bar {
-  readonly panel: string;
-  readonly name: string;
-  /** An index into the protocols' palette. */
-  readonly colour: number;
-  readonly value: number;
-  readonly low: number;
-  readonly high: number;
-  readonly label: string;
-  readonly isPale: boolean;
+/** Charts side by side, by their titles. They share the y axis and the legend. */
+export function panelsSpec(panels: { readonly [title: string]: TopLevelSpec }): TopLevelSpec {
+  const hconcat = Object.entries(panels).map(([text, { background: _, padding: __, config: ___, ...panel }]) => ({
+    ...panel,
+    width: 260,
+    title: { text, fontSize: 12 },
+  }));
+  return { ...COMMON, hconcat, resolve: { scale: { y: "shared" } } } as TopLevelSpec;
 }
 
-/** Horizontal bars with their intervals, in panels that share one scale. */
-export function barSpec(title: string, bars: readonly Bar[]): TopLevelSpec {
-  const scale = { domain: [0, Math.ceil(Math.max(...bars.map(({ high }) => high)))] };
-  const x = (field: string) =>
-    ({ field, type: "quantitative", scale, title, axis: { tickMinStep: 1, format: "d" } }) as const;
-  const panels = Map.groupBy(bars, ({ panel }) => panel);
+/** Points on logarithmic axes, with a band in which y is within a share of x. */
+export function agreementSpec({
+  x,
+  y,
+  points,
+  tolerance,
+}: Pick<LineChart, "x" | "y" | "points"> & { readonly tolerance: number }): TopLevelSpec {
+  const scale = { type: "log", nice: false, padding: 10 } as const;
+  const encoding = {
+    x: { field: "x", type: "quantitative", scale, axis: x },
+    y: { field: "y", type: "quantitative", scale, axis: y },
+  } as const;
+  const series = { field: "series", type: "nominal", sort: null, title: null } as const;
+  const xs = points.map((point) => point.x);
+  const band = [Math.min(...xs), Math.max(...xs)].map((x) => ({
+    x,
+    y: x * (1 - tolerance),
+    high: x * (1 + tolerance),
+  }));
   return {
     ...COMMON,
-    columns: 2,
-    concat: Array.from(panels, ([panel, own]) => ({
-      title: { text: panel, anchor: "start", frame: "group", fontSize: 12 },
-      width: 220,
-      height: 90,
-      data: { values: own.map((one) => ({ ...one, colour: COLOURS[one.colour], opacity: one.isPale ? 0.3 : 1 })) },
-      encoding: {
-        y: { field: "name", type: "nominal", sort: null, title: null, axis: { ticks: false, labelPadding: 5 } },
+    width: 260,
+    height: 260,
+    layer: [
+      {
+        data: { values: band },
+        mark: { type: "area", opacity: 0.2, color: COLOURS[GREY] },
+        encoding: { ...encoding, y2: { field: "high" } },
       },
-      layer: [
-        {
-          mark: { type: "bar", size: 13 },
-          encoding: {
-            x: x("value"),
-            color: { field: "colour", type: "nominal", scale: null },
-            opacity: { field: "opacity", type: "quantitative", scale: null },
-          },
+      {
+        data: { values: [...points] },
+        mark: { type: "point", filled: true, size: 35, opacity: 0.8 },
+        encoding: {
+          ...encoding,
+          shape: series,
+          color: { ...series, scale: { range: [0, 2, 1].map((i) => COLOURS[i]) } },
         },
-        { mark: "rule", encoding: { x: x("low"), x2: { field: "high" } } },
-        { mark: { type: "text", align: "left", dx: 4 }, encoding: { x: x("high"), text: { field: "label" } } },
-      ],
-    })),
+      },
+    ],
   };
 }

@@ -4,7 +4,7 @@ import { judged } from "../validation/claims/judge.ts";
 import { type ClaimResult, currentProvenance, hashStudy, type Summary } from "./summary.ts";
 
 /** Headline claims about each part of the stack. None depends on the speed of the machine. */
-const QUOTED = [6, 7, 8, 10, 17, 28, 29, 48];
+const QUOTED = [6, 7, 8, 10, 14, 15, 17, 28, 29, 48, 51];
 
 export async function summariseClaims(): Promise<Summary> {
   const claims = chapters.flatMap(({ claims }) => claims).filter(({ number }) => QUOTED.includes(number));

@@ -2,7 +2,7 @@
 import { cellOverrides } from "../../scenario/sweep/cells.ts";
 import type { EntrySummary, GroupSummary } from "./conclusion-summary.ts";
 import { code, limitName, limitValue, listAll, ratio, table, whole, wholeWithInterval } from "./format.ts";
-import { MEDIAN_LIFE } from "./tuned-summary.ts";
+import { MEDIAN_LIFE } from "./site-summary.ts";
 
 const LIMIT_MARKS = { met: "", borderline: " ~", missed: " †" } as const;
 
@@ -21,14 +21,8 @@ const listSettings = (protocol: string, { settings }: EntrySummary): string =>
     .map((text) => code(text.replace(`protocols.${protocol}.`, ".")))
     .join(", ");
 
-/** For settings that are too many for a column of {@link conclusionTable}. */
-export function settingsTable({ protocols }: GroupSummary, nameOf: Namer): string {
-  const rows = Object.entries(protocols).map(([protocol, entry]) => [nameOf(protocol), listSettings(protocol, entry)]);
-  return table(["Protocol", "Chosen settings"], rows);
-}
-
 /** Each protocol's lifetime in days, its limits and its chosen settings. */
-export function conclusionTable({ protocols }: GroupSummary, nameOf: Namer, hasSettings = true): string {
+export function conclusionTable({ protocols }: GroupSummary, nameOf: Namer): string {
   const entries = Object.entries(protocols);
   // Only a protocol that fails the default reliability target lists it.
   const limits = [...new Map(entries.flatMap(([, one]) => one.limits.map((limit) => [limit.text, limit]))).values()];
@@ -43,7 +37,7 @@ export function conclusionTable({ protocols }: GroupSummary, nameOf: Namer, hasS
     entry.ratio === null ? "n/a" : ratio(entry.ratio),
     entry.metrics[MEDIAN_LIFE] ? whole(entry.metrics[MEDIAN_LIFE]!.mean) : "",
     ...limitCells(entry),
-    hasSettings ? listSettings(protocol, entry) : "",
+    listSettings(protocol, entry),
   ]);
   return table(
     ["Protocol", "Lifetime, days", "÷ first", "Median node, days", ...limits.map(limitName), "Chosen settings"],

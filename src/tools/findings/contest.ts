@@ -4,7 +4,7 @@ import { type Estimate, estimateMetric, estimateRatio } from "../../study/estima
 import { type Arm, type Parameters, parametersOf, type Study } from "../../study/study.ts";
 
 const LIFETIME = "lifeDays.firstDead";
-/** Lifetimes within this factor count as equal, as in docs/statistics.md. */
+/** Lifetimes within this factor count as equal, as in docs/reference/conclusion.md. */
 export const TIE_FACTOR = 1.05;
 
 /** A mean over seeds with its 95 % confidence interval. */

@@ -5,12 +5,10 @@ import type { Study } from "../../study/study.ts";
 /** Public data that we may not ship. */
 export interface Recording {
   /** The environment variable that names its folder. */
-  readonly variable: "RESONANCE_DATA" | "RESONANCE_DEPLOYMENTS";
+  readonly variable: "RESONANCE_DATA";
   readonly file: string;
   /** The setting that takes its path. */
   readonly setting: string;
-  /** Selects the lines that the study uses, which are copied to `out/findings/`. Default: the file is used as it is. */
-  readonly keepsLine?: (line: string) => boolean;
 }
 
 /** One `resonance sweep`, and what is stored of it. */
@@ -24,8 +22,6 @@ export interface StudyDefinition {
   /** Overrides that put every encoder's model under `out/findings/models/`. They are trained first, without `set`, so that studies can share them. */
   readonly training?: readonly string[] | undefined;
   readonly measure: (study: Study, models: readonly TrainedFile[]) => object;
-  /** Where its `tuned.yaml` is kept, if later studies run it. */
-  readonly tunedFile?: string;
 }
 
 /** What a result was measured with. */

@@ -2,159 +2,101 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { TopLevelSpec } from "vega-lite";
-import { survivalSpec } from "../../../reports/figure/survival-spec.ts";
 import { renderPng } from "../../../reports/render/png.ts";
 import { renderSpec } from "../../../reports/render/svg.ts";
 import { DAYS_PER_YEAR } from "../../study/conclusion/index.ts";
 import { root } from "../project.ts";
-import { type Bar, barSpec, lineSpec } from "./charts.ts";
-import type { EntrySummary, GroupSummary } from "./conclusion-summary.ts";
-import { DAYS_PER_OUTAGE, PUBLISHED_PROTOCOLS } from "./definitions/follow-ups.ts";
-import { COLUMNS, SITE_LABELS } from "./definitions/map.ts";
-import { capitalise, limitName, limitValue } from "./format.ts";
-import { HEADLINE_SITES } from "./headlines.ts";
-import { groupOf, listMissedLimits, nameOf, publishedNameOf } from "./standings.ts";
+import { HIT_SHARE, listBudgetCells } from "./budget-cells.ts";
+import { agreementSpec, lineSpec, panelsSpec } from "./charts.ts";
+import {
+  CHEAP_UC,
+  COSTLY_UC,
+  type CurveSite,
+  LATENCY_LIMITS_S,
+  LOAD_LABELS,
+  LOAD_STUDIES,
+  USUAL_UC,
+} from "./definitions/curves.ts";
+import { filterGain } from "./standings.ts";
 import type { Results } from "./summary.ts";
 import { TOPICS } from "./topics/index.ts";
 
 /** Sharp at twice the width at which the pages show a figure. */
 const PNG_SCALE = 2;
 
-/** Indices into the protocols' palette. Each protocol has the hue of its kind in the reports. */
-const COLOURS: { readonly [protocol: string]: number } = {
-  mqtt: 5,
-  "mqtt-deadband": 5,
-  "mqtt-sn": 3,
-  tree: 1,
-  resonance: 1,
-  "full-stack": 9,
-  flood: 2,
-  "unlocked-flood": 4,
-};
-const [UNFILTERED_COLOUR, FIXED_ROUTES_COLOUR] = [0, 11];
+/** Each curve's name, and its index in the protocols' palette. */
+const CURVES = {
+  "mqtt-sn": ["MQTT-SN", 3],
+  "mqtt-sn-tsch": ["MQTT-SN on TSCH", 0],
+  flood: ["Resonance's flood", 1],
+  unicast: ["Gossip by unicast", 2],
+} as const;
 
-const coloursOf = (points: readonly { readonly protocol: string }[]): readonly number[] =>
-  Array.from(new Set(points.map(({ protocol }) => protocol)), (protocol) => COLOURS[protocol]);
-
-function inYears({ objective }: EntrySummary) {
-  const { mean, low = mean, high = mean } = objective!;
-  return { y: mean / DAYS_PER_YEAR, low: Math.max(0, low) / DAYS_PER_YEAR, high: high / DAYS_PER_YEAR };
-}
-
-const LIFETIME_TITLE = "Years until the first battery is empty";
-
-function headlinesSpec(results: Results): TopLevelSpec {
-  const bars = HEADLINE_SITES.flatMap((site) => {
-    const { protocols } = groupOf(results[site]);
-    const isPublished = site === "published";
-    const names: readonly string[] = isPublished ? PUBLISHED_PROTOCOLS : COLUMNS.filter((one) => one in protocols);
-    return names.map((protocol): Bar => {
-      const { y: value, ...interval } = inYears(protocols[protocol]);
-      const missed = listMissedLimits(protocols[protocol]).map((limit) => `${limitName(limit)} ${limitValue(limit)}`);
-      return {
-        panel: isPublished ? "The published benchmark" : SITE_LABELS[site],
-        name: capitalise((isPublished ? publishedNameOf : nameOf)(protocol)),
-        colour: isPublished && protocol === "mqtt" ? UNFILTERED_COLOUR : COLOURS[protocol],
-        value,
-        ...interval,
-        label: value.toFixed(2) + (missed.length > 0 ? `, but ${missed.at(-1)}` : ""),
-        isPale: missed.length > 0,
-      };
-    });
-  });
-  return barSpec(LIFETIME_TITLE, bars);
-}
-
-/** The lifetimes of some combinations of factors, in the order of the paper's columns. */
-function lifetimePoints(groups: readonly GroupSummary[], xs: readonly number[]) {
-  return COLUMNS.filter((one) => one in groups[0].protocols).flatMap((protocol) =>
-    groups.map(({ protocols }, at) => ({
-      protocol,
-      series: capitalise(nameOf(protocol)),
-      x: xs[at],
-      ...inYears(protocols[protocol]),
-    })),
-  );
-}
-
-const LIFETIME_CHART = {
-  y: { title: LIFETIME_TITLE, values: [0, 1, 2, 3, 4, 5, 6, 7], format: "d" },
-  yScale: "linear" as const,
-  legend: "",
-  baseline: 0,
-};
-
-function sizesSpec({ sizes, campus }: Results): TopLevelSpec {
-  const counts = [...sizes.groups.map(({ factors }) => Number(factors["nodes.count"])), campus.nodes];
-  const points = lifetimePoints([...sizes.groups, groupOf(campus)], counts);
-  const x = { title: "Nodes, with a gateway for every 25", values: counts, format: ",d" };
-  return lineSpec({ ...LIFETIME_CHART, x, colours: coloursOf(points), points });
-}
-
-function outagesSpec(results: Results): TopLevelSpec {
-  const counts = DAYS_PER_OUTAGE.map((days) => Math.round(DAYS_PER_YEAR / days));
-  const [points, fixed] = [results.outages, results["outages-fixed-routes"]].map(({ groups }) =>
-    lifetimePoints(groups, counts),
+function latencySpec(results: Results, site: CurveSite): TopLevelSpec {
+  const points = Object.entries(CURVES).flatMap(([protocol, [series]]) =>
+    results[`${site}-latency`].best
+      .filter((one) => one.protocol === protocol && one.priceUc === USUAL_UC)
+      .map(({ limitS, days }) => {
+        const [y, low, high] = [days.mean, days.low, days.high].map((one) => one / DAYS_PER_YEAR);
+        return { series, x: limitS, y, low, high };
+      }),
   );
   return lineSpec({
-    ...LIFETIME_CHART,
-    x: { title: "Outages a year, which add up to 1 % of the time", values: counts, format: "d" },
-    colours: [FIXED_ROUTES_COLOUR, ...coloursOf(points)],
-    points: [...fixed.map((one) => ({ ...one, series: `${one.series}, fixed routes` })), ...points],
+    x: { title: "Limit on the p90 latency, s", values: LATENCY_LIMITS_S, format: "d" },
+    y: { title: "Years until the first battery is empty", values: [0, 0.5, 1, 1.5, 2, 2.5, 3], format: "~g" },
+    yScale: "linear",
+    legend: "",
+    colours: Object.values(CURVES).map(([, colour]) => colour),
+    baseline: 0,
+    points,
   });
 }
 
-function filteringSpec({ filtering }: Results): TopLevelSpec {
-  const periodsS = [...new Set(filtering.points.map(({ everyS }) => everyS))];
+function filteringSpec(results: Results): TopLevelSpec {
+  const periodsS = [...new Set(results.filtering.points.map(({ everyS }) => everyS))];
+  const points = LOAD_STUDIES.flatMap((load) =>
+    periodsS.map((x) => {
+      const [low, y, high] = [CHEAP_UC, USUAL_UC, COSTLY_UC].map(
+        (priceUc) => filterGain(results, load, x, priceUc).mean,
+      );
+      return { series: LOAD_LABELS[load], x, y, low, high };
+    }),
+  );
   return lineSpec({
     x: { title: "Time between samples, s", values: periodsS, format: "~g" },
-    y: { title: "Lifetime, filtered ÷ every sample", values: [1, 1.5, 2, 3, 5, 7, 10], format: "~g" },
+    y: { title: "Lifetime, deadband ÷ every sample", values: [1, 1.5, 2, 3, 5, 10, 15], format: "~g" },
     yScale: "log",
-    legend: "Filter",
-    colours: coloursOf(filtering.points),
+    legend: "",
     baseline: 1,
-    points: filtering.points.map(({ protocol, everyS, gain: { mean, ...interval } }) => ({
-      series: protocol === "tree" ? "semantic" : "deadband",
-      x: everyS,
-      y: mean,
-      ...interval,
-    })),
+    points,
   });
 }
 
-/** The figure that `report --metric alive --by time` draws. */
-function lifeSpec({ life: { livingNodes } }: Results): TopLevelSpec {
-  const marks = livingNodes.flatMap(({ protocol, days, mean, low, high }) =>
-    days.map((day, i) => ({
-      panel: "",
-      line: capitalise(nameOf(protocol)),
-      x: day / DAYS_PER_YEAR,
-      mean: 100 * mean[i],
-      low: 100 * low[i],
-      high: 100 * high[i],
+const SOURCE_LABELS = { site: "sites", curve: "latency curves", prediction: "predicted beforehand" };
+
+function budgetSpec(results: Results): TopLevelSpec {
+  const values = [100, 200, 500, 1000, 2000];
+  return agreementSpec({
+    x: { title: "Simulated lifetime, days", values, format: ",d" },
+    y: { title: "Lifetime by the budget, days", values, format: ",d" },
+    tolerance: HIT_SHARE,
+    points: listBudgetCells(results).map(({ source, simulatedDays, budgetDays }) => ({
+      series: SOURCE_LABELS[source],
+      x: simulatedDays,
+      y: budgetDays,
     })),
-  );
-  return survivalSpec({
-    xTitle: "Time, years",
-    yTitle: "Living nodes, %",
-    panels: [""],
-    panelsPerCase: 1,
-    lines: livingNodes.map(({ protocol }) => capitalise(nameOf(protocol))),
-    colours: coloursOf(livingNodes),
-    marks,
-    note: "",
-    size: { width: 330, height: 140 },
   });
 }
 
 /** Rewrites docs/figures. */
 export async function writeFigures(results: Results): Promise<void> {
   const specs = {
-    headlines: headlinesSpec(results),
-    sizes: sizesSpec(results),
-    outages: outagesSpec(results),
+    budget: budgetSpec(results),
+    latency: panelsSpec({
+      "Readings go to the gateway": latencySpec(results, "deep"),
+      "Neighbours share their readings": latencySpec(results, "neighbours"),
+    }),
     filtering: filteringSpec(results),
-    life: lifeSpec(results),
   };
   const ofTopics = TOPICS.flatMap(({ write }) => Object.entries(write(results).figures ?? {}));
   for (const [name, spec] of [...Object.entries(specs), ...ofTopics])

@@ -1,11 +1,10 @@
 /** A sentence that depends on results has a condition on them, and its page is not written while that fails. */
-import { TIE_FACTOR, type Value } from "./contest.ts";
+import type { Value } from "./contest.ts";
 
 /** Whether each statement holds. */
 export type Statements = { readonly [statement: string]: boolean };
 
 export const overlap = (a: Value, b: Value): boolean => a.low <= b.high && b.low <= a.high;
-export const isTie = ({ low, high }: Value): boolean => low >= 1 / TIE_FACTOR && high <= TIE_FACTOR;
 
 /**
  * @param source the files that hold the sentences

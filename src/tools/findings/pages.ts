@@ -1,7 +1,6 @@
 /** The pages that are written from the summaries, wholly or in part. */
 import { renderAppendix } from "./appendix.ts";
-import { renderHeadlines } from "./headlines.ts";
-import { renderPaper } from "./paper.ts";
+import { ANSWER, latencyFigure, renderPaper } from "./paper.ts";
 import type { Stale } from "./staleness.ts";
 import { checkStatements } from "./statements.ts";
 import type { Results } from "./summary.ts";
@@ -26,7 +25,7 @@ export function renderPages(
     "docs/findings.md": renderPaper(results, stale),
     "docs/findings-data.md": renderAppendix(results, stale),
     ...Object.fromEntries(TOPICS.map((one) => [`docs/findings/${one.name}.md`, renderTopic(one, results, stale)])),
-    ...insert("README.md", `${renderHeadlines(results, "docs/")}\n\n`),
+    ...insert("README.md", `${ANSWER}\n\n${latencyFigure("docs/")}\n\n`),
     ...insert("docs/models/trained-encoders.md", `${renderUnfilteredAccuracies(results)}\n\n`),
   };
 }

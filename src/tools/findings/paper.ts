@@ -1,219 +1,230 @@
 /** The text of docs/findings.md. `statements.ts` has the conditions on which its sentences hold. */
-import { threeDigits } from "../../../reports/answer/cell-text.ts";
-import { sumOf } from "../../run/statistics/averages.ts";
+import { medianOf, sumOf } from "../../run/statistics/averages.ts";
 import { SEARCH_SCATTER } from "../../study/conclusion/index.ts";
-import { read } from "../project.ts";
-import { HAND_SITES, PUBLISHED_PROTOCOLS } from "./definitions/follow-ups.ts";
-import { ROWS, SITE_LABELS } from "./definitions/map.ts";
-import { ratio, table, times, whole } from "./format.ts";
-import { HEADLINE_RATIO } from "./headline-rule.ts";
-import { renderHeadlines } from "./headlines.ts";
+import {
+  AIRTIME_S,
+  CHECK_RADIO_C,
+  cheapestIntervalS,
+  DISCOVERY_S,
+  DRIFT,
+  FLOOD_SENDERS,
+  RECEIVE_A,
+  REST_A,
+  TRANSMIT_A,
+} from "./budget.ts";
+import { errorOf, HIT_SHARE, isHit, listBudgetCells } from "./budget-cells.ts";
+import { CHEAP_UC, COSTLY_UC, USUAL_UC } from "./definitions/curves.ts";
+import { SITE_LABELS, type SiteName } from "./definitions/sites.ts";
+import { table, times, whole, years } from "./format.ts";
 import { describeVersions } from "./later-corrections.ts";
-import { leadTable, lifetimeTable } from "./map-table.ts";
-import { partsTable } from "./parts-table.ts";
-import { parseContent } from "./scenario-content.ts";
+import { benchmarkTable, leadTable, lifetimeTable, partsTable, predictionTable } from "./paper-tables.ts";
 import type { Stale } from "./staleness.ts";
-import { entryOf, filterGain, nameOf, publishedNameOf, ratioBetween } from "./standings.ts";
+import { entryOf, filterGain, listMissedLimits, ratioBetween } from "./standings.ts";
 import { STUDIES } from "./studies.ts";
 import { studyCommand } from "./study-command.ts";
 import type { Results } from "./summary.ts";
 import { TOPICS, topicOf } from "./topics/index.ts";
-import { BYTES, MESSAGES } from "./tuned-summary.ts";
 
-const figure = (name: string, alt: string): string => `<img src="figures/${name}.png" width="520" alt="${alt}">`;
+const percent = (share: number): string => `${whole(100 * share)} %`;
 
-function renderSummary(results: Results): string {
-  return `# When does Resonance beat MQTT?
+/** The answer to the title, which the README repeats. */
+export const ANSWER = `**Resonance's filter saves what any deadband saves, so it does not beat MQTT-SN where fixed nodes report to a gateway; its gossip can win where nodes need each other's readings quickly, or move far from the gateway.**`;
 
-We let the simulator tune each protocol within the same limits, and compared how long their coin cells last. [Resonance](resonance.md)'s *full stack* has five parts: a semantic filter, gossip, phase locking, alignment and V-Frames. Gossip is a *flood*, in which nodes repeat each other's broadcasts. With *phase locking*, neighbours wake at the same moment, which makes a broadcast short.
-The other protocols filter with a *deadband*: a node sends a reading only if it has changed enough.
+/** The main figure, which the README repeats. @param docs the path from the page to the manual's folder */
+export const latencyFigure = (docs = ""): string =>
+  `<img src="${docs}figures/latency.png" width="760" alt="Lifetime against the latency limit. MQTT-SN leads where readings go to the gateway; gossip leads among neighbours, up to a limit of about 10 s.">`;
 
-${renderHeadlines(results)}`;
+const SUMMARY = `# When does Resonance beat MQTT?
+
+${ANSWER} Any filter gains much only if messages would otherwise be frequent or costly. Once nodes filter, their charge is spent on sleep and on listening. They must listen more often if more hops have to fit into the latency limit, so gossip's lead grows with a tighter limit and a farther broker.
+
+With a *deadband*, a node sends a reading only if it has changed enough. [Resonance](resonance.md)'s *full stack* has five parts: a semantic filter, gossip, phase locking, alignment and V-Frames. Its gossip is a *flood* of broadcasts, and *phase locking* makes them short by waking the neighbours together. Below, *the flood* has these two parts and a deadband.
+All results are for nRF52840 nodes with IEEE 802.15.4 on CR2032 cells, and *lifetime* is the time until the first cell is empty.`;
+
+function renderBudget(results: Results): string {
+  const cells = listBudgetCells(results).filter(({ source }) => source !== "prediction");
+  const predictions = listBudgetCells(results).filter(({ source }) => source === "prediction");
+  const hits = predictions.filter(
+    (cell) => isHit(cell) && listMissedLimits(entryOf(results[cell.site], cell.protocol)).length === 0,
+  );
+  const medianError = medianOf(cells.map((cell) => Math.abs(errorOf(cell))));
+  const inputs = [
+    ["I₀", "sleep, and the cell's self-discharge", `${(REST_A * 1e6).toFixed(2)} µA`, "data sheets"],
+    [
+      "Itx, Irx",
+      "transmitting at 8 dBm, and receiving",
+      `${(TRANSMIT_A * 1e3).toFixed(1)} and ${(RECEIVE_A * 1e3).toFixed(2)} mA`,
+      "data sheet",
+    ],
+    [
+      "Qc",
+      "the radio and crystal during one check",
+      `${(CHECK_RADIO_C * 1e6).toFixed(1)} µC`,
+      "data sheet, with ContikiMAC's timing",
+    ],
+    [
+      "Qw",
+      "the price of a wake-up",
+      `${USUAL_UC} µC`,
+      `[assumed](models/energy.md#the-price-of-a-wake-up); other wake-ups measure ${CHEAP_UC} to ${COSTLY_UC}`,
+    ],
+    ["a", "a frame's airtime", `${AIRTIME_S * 1e3} ms`, "assumed"],
+    ["n", "receptions for each frame sent", `1, or ${FLOOD_SENDERS} in a flood`, "assumed"],
+    ["g", "the strobe's extra length", "the guard time; twice that in the flood, or T without its lock", "a setting"],
+    [
+      "D",
+      "the time between broadcasts that find neighbours",
+      `${DISCOVERY_S / 3600} h`,
+      "that of the lock; assumed for RPL",
+    ],
+    ["θ", "the drift for which a unicast starts early", `${whole(DRIFT * 1e6)} ppm`, "twice the clocks' tolerance"],
+    [
+      "F, P, H",
+      "the rate of frames and beacons, the sleeping peers that get unicasts, and the sleeping hops",
+      "[by site](findings-data.md#the-budgets-inputs)",
+      "estimated from the geometry",
+    ],
+  ];
+  return `## The energy budget
+
+A node that must receive checks the channel once per interval T, and a sender repeats (*strobes*) its frame until that check. This is low-power listening. The busiest node then draws:
+
+    I  = I₀ + (Qc + Qw) / T + F Qf + Itx (T / D + θ P)     rest, checks, frames, staying in touch
+    Qf = Qw + Itx (g + 2a) + n (Qw + 2a Irx)               sending and receiving one frame
+    T  ≤ latency limit / H
+
+${table(["Input", "Meaning", "Value", "Source"], inputs)}
+
+The lifetime is 225 mAh divided by I. A filter lowers only F. After that, the checks dominate under a tight limit, which favours the protocol with fewer sleeping hops. With this D, beyond T = ${whole(cheapestIntervalS(USUAL_UC * 1e-6))} s, finding neighbours costs more than the checks save.
+If every node reaches a gateway and none subscribes, H is 0: no node checks the channel, and little more than I₀ remains.
+
+<img src="figures/budget.png" width="460" alt="The budget's lifetime against the simulated one, with a band of 20 %">
+
+**Given the check interval, the budget is within ${percent(HIT_SHARE)} of ${cells.filter(isHit).length} of ${cells.length} simulated lifetimes,** with a median error of ${percent(medianError)}. We estimated its inputs with some of those results in view.
+It has no retries, lost locks or route repairs, so it can fail at check intervals of over a second, where it is up to ${(1 + Math.max(...cells.map(errorOf))).toFixed(1)} times too long. It ignores the length of frames, and so overrates the full stack. It underrates the machines' MQTT-SN, which has by far the most frames. It does not cover TCP or TSCH's time slots.
+
+As a test, the budget chose the interval and predicted the lifetime at three new sites, before we ran them. A hit is within ${percent(HIT_SHARE)}, and meets all limits.
+
+${predictionTable(results)}
+
+Of these ${predictions.length} predictions, ${predictions.filter(isHit).length} have the right lifetime, but only ${hits.length} also meet the limits. The budget ranks MQTT-SN and the flood correctly at all three sites. Do not rely on its latency, which has no retries or queues, such as a broker's copies for many subscribers.`;
 }
 
-/** A row of the published table, as the scenario states it in kB and days. */
-interface Reference {
-  readonly protocol: string;
-  readonly messages: number;
-  readonly bytes: string;
-  readonly lifetime: string;
+function renderLatency(results: Results): string {
+  return `## Lifetime against the latency limit
+
+Twenty-four nodes line a tunnel. On the left, they report to a gateway at its end, over up to about 12 hops. On the right, each needs the readings of the nodes within two hops: that takes 3 or 4 hops by gossip, and up to about 12 through the broker in the middle.
+
+${latencyFigure()}
+
+Bands are 95 % intervals. The table divides the flood's lifetime by that of the better MQTT-SN, at three prices of a wake-up. TSCH has longer links than low-power listening, whose checks miss weak signals. It therefore has fewer hops to cross, but more subscribers within two hops.
+
+${leadTable(results)}
+
+- **For readings to this tunnel's gateway, MQTT-SN leads at every limit from 1 to 30 s.** Gossip cannot shorten that path. Up to 3 s, its lead comes from TSCH; with low-power listening, it ties with the flood.
+- **Among neighbours, the flood leads under a tight limit, and the order reverses between 10 and 20 s.** That point belongs to these 24 nodes, since a longer tunnel lengthens only the path through the broker. With a second broker and TSCH, MQTT-SN [ties](#lifetimes-by-site) already at 3 s.
+- **Hops are not the only cause.** If the neighbours and their broker share [one room](findings-data.md#neighbours-in-one-room), the full stack still lasts ${times(ratioBetween(results.room, "full-stack", "mqtt-sn-tsch"))} as long as MQTT-SN on TSCH, at a limit of 1 s.`;
 }
 
-function renderBenchmark({ published }: Results): string {
-  const references = parseContent(read(published.file)).references as readonly Reference[];
-  const claimed = references.map(({ protocol, messages, bytes, lifetime }) => {
-    const [kilobytes, days, baselineDays] = [bytes, lifetime, references[0].lifetime].map(Number.parseFloat);
-    return [
-      "published",
-      publishedNameOf(protocol),
-      whole(messages),
-      whole(kilobytes),
-      String(days),
-      (days / baselineDays).toFixed(1),
-    ];
-  });
-  const simulated = PUBLISHED_PROTOCOLS.map((protocol) => {
-    const { metrics, objective } = entryOf(published, protocol);
-    const gain = protocol === "mqtt" ? 1 : ratioBetween(published, protocol, "mqtt").mean;
-    return [
-      "simulated",
-      publishedNameOf(protocol),
-      whole(metrics[MESSAGES]!.mean),
-      whole(metrics[BYTES]!.mean / 1000),
-      threeDigits(objective!.mean),
-      gain.toFixed(1),
-    ];
-  });
+function renderFilter(results: Results): string {
+  const gain = (everyS: number) => filterGain(results, "filtering", everyS);
+  return `## The filter's gain
+
+Six nodes sleep beside their gateway, and use MQTT-SN with or without a deadband. Without one, they may batch their samples within the latency limit of 3 s, and tuning lowers their power from 8 to −4 dBm.
+
+<img src="figures/filtering.png" width="600" alt="The lifetime with a deadband divided by that without, against the time between samples, for three loads">
+
+**A filter pays as far as messages, and not samples or sleep, drain the cell.** On a bare board, it gains ${times(gain(1))} at one sample a second, and ${percent(gain(60).mean - 1)} at one a minute.
+A sensor's charge per sample lowers the gain, while time awake per message raises it. If samples are under 3 s apart, batching saves messages without a filter too. The gain does not reverse in this range, and the bands span wake-ups of ${CHEAP_UC} to ${COSTLY_UC} µC.
+This signal changes about once in four hours; a busier one leaves less to filter. These nodes relay nothing, whereas a relay saves its descendants' messages too.`;
+}
+
+function renderBenchmark(results: Results): string {
+  const gain = (protocol: string, other: string) => times(ratioBetween(results.published, protocol, other));
   return `## The published benchmark
 
-In Resonance's own benchmark, one node takes 12,000 vibration samples in an hour, and MQTT sends all of them. We give those samples to a node beside its gateway, on a link without fading. Its radio sleeps between messages. This command tunes each filter, and prints the published table beside ours:
+In Resonance's own benchmark, one node takes 12,000 vibration samples in an hour, and MQTT sends all of them as JSON. We give those samples to a bare node that sleeps beside its gateway, with a latency limit of 100 ms, which rules out batches.
+
+${benchmarkTable(results)}
+
+**Dropping TCP and JSON gains ${gain("every-sample", "mqtt")}, and the filter another ${gain("resonance", "every-sample")}, where a deadband gains ${gain("mqtt-sn", "every-sample")}.** No filter misses an anomaly, but each was tuned on these same samples.
+The published lifetimes come from a formula and a battery of 2,000 mAh, so compare only the ratios. Our bytes include all headers and acknowledgements. [Published claims](findings/claims.md) tests the other figures, and this command prints these:
 
 \`\`\`sh
-${studyCommand(STUDIES.published)}
-\`\`\`
-
-${table(["Figures", "Protocol", "Messages", "kB", "Lifetime, days", "÷ every sample"], [...claimed, ...simulated])}
-
-The published lifetimes come from a formula and a battery of 2,000 mAh, so compare only the ratios. Our bytes include all headers and acknowledgements. The unfiltered MQTT sends JSON, while the tuned protocols chose binary payloads.
-
-Once MQTT may filter too, Resonance lasts ${times(ratioBetween(published, "resonance", "mqtt-deadband"))} as long. That remainder is the cost of TCP and its session: all three filters send the same number of messages, and MQTT-SN, which needs no connection at QoS −1, ties with Resonance.
-None of them misses an anomaly, but each was tuned on these same samples. [Published claims](findings/claims.md) tests the other figures.`;
-}
-
-function renderLifetimes(results: Results): string {
-  return `## Lifetimes at six sites
-
-MQTT and MQTT-SN send along routes to a broker, which runs on the gateway. Their nodes may sleep if they relay for nobody. Every flooding node checks the channel regularly.
-
-The table gives the years until the first battery is empty, projected from runs of less than a day. Brackets mark a protocol that misses a limit on average; the measured value follows.
-
-${lifetimeTable(results)}
-
-The search can miss a better setting, so the table adds those that we [found by hand](#how-good-the-tuning-is). With them, the full stack matches the phase-locked flood near a gateway, and **MQTT-SN matches it among moving nodes.**
-The misses in brackets are narrow, and a shorter check interval would trade lifetime for latency. MQTT's figure on the campus is very uncertain.
-
-The next table compares the longer-lived of MQTT and MQTT-SN with the longest-lived flood, as tuned. We also ran the chosen settings under three [usual conditions](guides/tuning.md#settings-that-hold-on-the-real-site): weak links, three times the events, and a failed relay.
-A condition ends a lead if only the rival meets the limits there. If both meet them, or both miss them, the longer life decides.
-
-${leadTable(results, [...ROWS, "near-listening", "moving-near", "two-brokers"])}
-
-A ratio is the geometric mean over the seeds, so it can differ from that of the lifetimes above. Brackets hold 95 % intervals, and † marks a missed limit. After a search, a ratio below ${(1 + SEARCH_SCATTER).toFixed(2)} is no win. The last three rows each change one assumption, and were tuned again.
-
-**With weak links, most chosen settings miss a limit,** including the leaders in all four headlines. Routes and floods fail in different ways:
-
-- Among the neighbours, weak links make MQTT-SN late, while the floods lose messages.
-- Near a gateway, the full stack meets every limit with weak links. MQTT-SN does so only with the time slots of TSCH.
-- Along the tunnel, the floods meet every limit after a relay fails. MQTT-SN loses most of its messages, unless it uses TSCH.
-
-To choose settings for a real site, require those conditions with \`also: usual\`.`;
+${studyCommand(STUDIES.published)} --full
+\`\`\``;
 }
 
 function renderParts(results: Results): string {
-  const gains = ROWS.filter((site) => site !== "campus").map(
-    (site) => ratioBetween(results[site], "flood", "unlocked-flood").mean,
-  );
-  const atMachines = (protocol: string, other: string) => ratioBetween(results.machines, protocol, other);
+  const lockGain = (rival: string) => times(ratioBetween(results.neighbours, "flood", rival));
+  const framingCost = 1 - ratioBetween(results.machines, "full-stack", "aligned-flood").mean;
   return `## What each part is worth
 
-Each part competes with a simple alternative, at the site that we expected to suit it best. Both sides are tuned. Two searches [can differ](guides/tuning.md#how-far-to-trust-it) by ${whole(100 * SEARCH_SCATTER)} %, and sometimes by far more, so a ratio near 1 is a tie.
+Each part meets its best simple rival, with a latency limit of 3 s. **Gossip adds most. Phase locking ties with gossip by unicast here, and does better with a tighter limit or more neighbours.** We found no site where the other parts add lifetime. Brackets hold 95 % intervals.
 
 ${partsTable(results)}
 
-- **Gossip outlasts MQTT-SN where neighbours subscribe, the broker is far, and wake-ups are synchronised.** Its row is the phase-locked flood. The unlocked flood trails MQTT-SN at all five sites where it ran.
-- **Phase locking** makes a flood last ${Math.min(...gains).toFixed(1)} to ${Math.max(...gains).toFixed(1)} times as long as no synchronisation at those sites. FTSP ran only among the neighbours, with the same beacon interval.
-- **We found no site where the semantic filter beats the best simple filter.** On scalar readings, it ties with a deadband. Against sending the machines' features, its ratio is ${ratio(atMachines("semantic-flood", "feature-flood"))}. Where a label is not enough, [vectors can pay](findings/trained-encoders.md).
-- **Alignment makes no clear difference to the lifetime.** It is [needed](findings/alignment.md) if nodes with different encoders must exchange vectors.
-- **We found no site where V-Frames extend the life.** Their row has six sleepy nodes beside a gateway. There, 1 % of the messages have four flipped bits, which the vectors tolerate. Among the machines, the stack lasts ${whole(100 * (1 - atMachines("full-stack", "aligned-flood").mean))} % less with V-Frames than without.`;
+- **Phase locking** makes the tunnel's flood last ${lockGain("unlocked-flood")} as long as no synchronisation, and ${lockGain("ftsp-flood")} as long as following the gateway's clock (FTSP). But a unicast needs no lock, since its sender learns when the receiver wakes. On the curves, the flood beats it at 1 s, ties from 2 to 5 s, and falls behind after that. [Gossip by unicast](../scenarios/own/unicast-gossip.ts) pays for finding its neighbours, and delivers fewer messages than the flood. Each neighbour costs it a frame, so it does worse in a [grid](findings-data.md#neighbours-in-a-grid).
+- **The semantic filter** also ties with a deadband on scalar readings. Where a label is not enough, [vectors can pay](findings/trained-encoders.md).
+- **Alignment** is [needed](findings/alignment.md) if nodes with different encoders must exchange vectors.
+- **V-Frames** detect corruption. In their row, 1 % of the messages of six sleeping nodes have four flipped bits, which the vectors tolerate. Among the machines, their header costs ${percent(framingCost)} of the lifetime.`;
 }
 
-function renderCurves(results: Results): string {
-  return `## Size, outages, old age and sampling
+function renderLifetimes(results: Results): string {
+  return `## Lifetimes by site
 
-**With a gateway for every 25 nodes, the order of the mean lifetimes is the same from 25 to 2,000 nodes.** Each size has the settings that were tuned for 2,000. A single node can die far earlier than the rest, which makes MQTT's interval wide there. Bands are 95 % intervals.
+Each cell has the years with the best setting that we know, at a latency limit of 3 s. MQTT and MQTT-SN have a deadband.
 
-${figure("sizes", "The lifetime of MQTT, MQTT-SN and the full stack against the number of nodes")}
+${lifetimeTable(results)}
 
-**Near a gateway, many short outages cost MQTT-SN more than a few long ones.** At one a day, it has no clear lead over a flood. The gateway is down for 1 % of the time throughout, and the settings were tuned without outages. Most of the cost is RPL's, which rebuilds the routes after each outage. Fixed routes avoid that part, but never recover from a failed relay.
+ᵀ uses TSCH. ° is the setting that [\`tune\`](guides/tuning.md) found; **all others were set or improved by hand.** [The data page](findings-data.md) has the intervals.
 
-${figure("outages", "The lifetime of MQTT-SN and the phase-locked flood against the gateway's outages a year")}
+In the first two rows, every node reaches a gateway, so all sleep, and the network's size does not matter to datagrams. The flood is then a single broadcast without a lock, and the full stack has its anchors preloaded. \`tune\` does not try that. On the campus, MQTT's first death is an outlier, and uncertain by over a year: its median node lasts as long as the others'.
 
-**Near a gateway, flooding nodes die together.** MQTT-SN's few relays die first, and its other nodes live on for years. These lives were [followed](guides/lifetime.md) to the last death.
-
-${figure("life", "The share of living nodes against time, for five protocols")}
-
-**For six sleepy nodes beside their gateway, a filter pays if samples are frequent.** A deadband makes them last ${times(filterGain(results, "mqtt-sn", 1))} as long at one sample a second, but only ${whole(100 * (filterGain(results, "mqtt-sn", 60).mean - 1))} % longer at one a minute. These nodes relay nothing, so the curve does not apply to the other sites.
-
-${figure("filtering", "The lifetime with a filter divided by that without, against the time between samples")}`;
+The tie among moving nodes ends on a [wider field](findings-data.md#moving-over-a-wider-field) of 360 m. The flood lasts ${years(entryOf(results["wide-field"], "flood").objective!)} years there, while we found no setting of MQTT-SN within the limits. We did not try TSCH for moving nodes.`;
 }
 
-/** The layout, the subscribers, and whatever else differs from the common description. */
-const DIFFERENCES: { readonly [site in (typeof ROWS)[number]]: readonly [string, string, string] } = {
-  near: ["grid, 22 m apart", "gateway", "none"],
-  deep: ["line, 36 m apart, with the gateway at one end", "gateway", "3 dB of shadowing"],
-  moving: ["walking at 1 m/s in a square of 270 m", "gateway", "an alarm every hour; shorter runs"],
-  neighbours: [
-    "line, 36 m apart, with the gateway in the middle",
-    "all within two hops",
-    "3 dB of shadowing; fixed power (8 dBm) and CCA threshold",
-  ],
+const SITE_FACTS: { readonly [site in SiteName]: readonly [layout: string, subscribers: string] } = {
+  near: ["grid, 22 m apart", "gateway"],
+  campus: ["the same, with 80 gateways; nodes boot within 30 min", "any gateway"],
+  deep: ["line, 36 m apart, with the gateway at one end", "gateway"],
+  moving: ["walking at 1 m/s in a square of 270 m; an alarm every hour", "gateway"],
+  neighbours: ["line, 36 m apart, with the gateway in the middle", "all within two hops"],
+  "two-brokers": ["the same, with two gateways", "all within two hops"],
   machines: [
-    "as the neighbours",
+    "as the neighbours; each classifies its vibration every 20 s on a ternary accelerator, and an accuracy of 90 % replaces the limits on error and alarms",
     "all within two hops",
-    "as the neighbours; a window of vibration every 20 s; trained encoders; a ternary accelerator; an accuracy of 90 % replaces the limits on error and alarms",
-  ],
-  campus: [
-    "grid, 22 m apart, with 80 gateways",
-    "any gateway",
-    "nodes boot within 30 min; a [staged search](guides/tuning.md#large-sites); conditions tested on a part",
   ],
 };
 
 function renderMethod(results: Results): string {
-  const rows = ROWS.map((site) => {
-    const { file, nodes, choosingSeeds, seeds } = results[site];
-    return [`[${SITE_LABELS[site]}](../${file})`, whole(nodes), ...DIFFERENCES[site], `${choosingSeeds}, ${seeds}`];
+  const rows = Object.entries(SITE_FACTS).map(([site, facts]) => {
+    const { file, nodes, seeds } = results[site as SiteName];
+    return [`[${SITE_LABELS[site as SiteName]}](../${file})`, whole(nodes), ...facts, String(seeds)];
   });
   return `## Method
 
-At the six sites, each node is an nRF52840 on a CR2032 cell. It samples a noisy scalar every minute, and has an alarm every 4 h on average. It sends over IEEE 802.15.4 with low-power listening, through an office's path loss with 7 dB of shadowing. Routes come from RPL.
-Each protocol must keep the error (NRMSE) within 0.05, deliver 95 % of its messages, miss at most 5 % of the alarms, and have a p90 latency of at most 3 s. [\`tune\`](guides/tuning.md) chooses the settings on some seeds, and fresh seeds give the results.
+Each node samples a noisy scalar every minute, and has an alarm every 4 h on average. Links have an office's path loss with 7 dB of shadowing, or 3 dB in a tunnel. Routes come from RPL, and brokers run on the gateways.
+On average over the seeds, a setting must keep the error (NRMSE) within 0.05, deliver 95 % of its messages, miss at most 5 % of the alarms, and keep the p90 latency within its limit. Lifetimes are projected from runs of about a day or less.
 
-${table(["Site", "Nodes", "Layout", "Subscribers", "Other differences", "Seeds: choosing, fresh"], rows)}
+${table(["Site", "Nodes", "Layout", "Subscribers", "Seeds"], rows)}
 
-Only the full stack has to align encoders. For scalar readings, its nodes run three rotations of one encoder. The machines run three trained ones, one of which has 8-bit weights and cannot use the accelerator.
-The other protocols there could send features, vectors or labels, and all chose labels.
+**Clocks** differ by up to 20 ppm, and wander. Every 10 min, a \`clock\` fault speeds up a third of them by 0.4 ppm for an hour, which gives a standard deviation of about 0.5 ppm. That is our assumption for a steady indoor temperature.
 
-A headline needs a ratio of at least ${HEADLINE_RATIO}, or a limit that the rival clearly misses, and no usual condition may end it. The lead among moving nodes is no headline, because settings by hand end it. [The data page](findings-data.md) has all settings, intervals and commands. It also has TSCH, the semantic filter on routes, a site where every node subscribes, and the measured links of a testbed.`;
-}
+**Settings** began with \`tune\` on [these scenarios](../scenarios/findings/map), or with those of a similar site or protocol. We improved them by hand, mostly by using up the search's margin on latency, and then ran them on fresh seeds. If a setting missed a limit there, we tightened it and drew new seeds. Two searches can differ by ${percent(SEARCH_SCATTER)}, so we call a smaller lead a tie.
 
-function renderTunerCheck(results: Results): string {
-  const rows = HAND_SITES.flatMap((site) =>
-    Object.entries(results[`${site}-by-hand`].shares).map(([protocol, share]) => [
-      SITE_LABELS[site],
-      nameOf(protocol),
-      ratio(share),
-    ]),
-  );
-  return `## How good the tuning is
-
-We ran settings that were chosen by hand beside the tuned ones. The intervals above do not cover such gaps.
-
-${table(["Site", "Protocol", "Lifetime, tuned ÷ by hand"], rows)}
-
-The neighbours' phase-locked settings by hand send a beacon every 30 min. The search allows at most 15 min, since real clocks change their drift with the temperature. MQTT-SN's settings by hand there were chosen for a broker at the tunnel's end, so they are a weak test.
-Among moving nodes, a few seeds with a costly route repair can mislead the search. MQTT's lifetime there is probably too short as well, and TSCH was not run.`;
+**A latency curve** varies the interval at which receivers wake, and the lock's guard time with it. It has seeds of its own, and is interpolated to the limit, so it can lie above the table of lifetimes.`;
 }
 
 const LIMITS = `## Limits
 
-- Near a gateway, along the tunnel and on the campus, nodes that relay for nobody sleep under MQTT and MQTT-SN. That assumes a site survey, since the simulator picks the relays from the true links. We know of no stack that combines such leaves with low-power listening.
-- The search keeps the relays that the survey picks, and never makes all nodes sleep instead. If every node reaches a gateway directly, that lasts far longer with either filter: see [the six sleepy nodes](findings-data.md#the-sampling-rate).
-- The search makes RPL far quieter than Contiki-NG's defaults. Among moving nodes, our RPL also [delivers more](models/validation.md#rpl-and-tsch) than that stack's.
-- A projection treats a rare route repair as if it recurred on the same node, which understates the lifetime of routed protocols.
-- Gateways have mains power and an ideal backhaul. A board has no load besides its processor, radio and accelerator; any other load would bring the ratios nearer to 1.
-- Weak links also shrink the two hops within which neighbours and machines subscribe.
-- The links and signals of these sites are synthetic. The tunnel also shaped the starting values of the search for floods.
-- Intervals do not cover the [models' limits](models/limits.md), and are not corrected for the number of comparisons.`;
+- The settings fit these sites as written, and leave almost no margin. Settings that [survive weak links or a failed relay](benchmarks.md#held-out-sites) cost MQTT-SN more lifetime than a flood.
+- All nodes of a protocol share one check interval, and all relays run on batteries. A relay on mains power is no sleeping hop.
+- RPL and TSCH are far quieter than at Contiki-NG's defaults, and TSCH starts synchronised. Among moving nodes, our RPL [delivers more](models/validation.md#rpl-and-tsch) than that stack's.
+- A curve becomes flat beyond its best simulated setting. Under loose limits, other timers than the check interval matter too, and we did not tune those again.
+- A projection treats a rare repair or lost lock as if it recurred on the same node.
+- Gateways have mains power and an ideal backhaul. Boards are bare, except in the filter's curves, and links and signals are synthetic.
+- Intervals cover neither better settings nor the [models' limits](models/limits.md).`;
 
 const RELATED = `## Related findings
 
@@ -225,20 +236,21 @@ function renderReproduction({ cpuS, versions }: Results, stale: readonly Stale[]
   const isLagging = stale.some(({ name, cause }) => name in own && cause === "resultChanges");
   return `## Reproduce
 
-In a clone, \`npm run findings\` repeats these pages in about ${hours.toFixed(1)} hours of CPU time on an AMD EPYC, and resumes if it is interrupted. \`npm run findings -- machines\` repeats one site. ${describeVersions(own)}${isLagging ? " [Later corrections](findings-data.md#later-corrections) can affect them." : ""}`;
+In a clone, \`npm run findings\` repeats these pages in about ${hours.toFixed(1)} hours of CPU time on an Intel Xeon at 2 GHz, and resumes if it is interrupted. \`npm run findings -- machines\` repeats one site. ${describeVersions(own)}${isLagging ? " [Later corrections](findings-data.md#later-corrections) can affect them." : ""}`;
 }
 
 /** The text of the paper. */
 export function renderPaper(results: Results, stale: readonly Stale[]): string {
   const sections = [
     "<!-- Generated by `npm run findings`; edit src/tools/findings/paper.ts. -->",
-    renderSummary(results),
+    SUMMARY,
+    renderBudget(results),
+    renderLatency(results),
+    renderFilter(results),
     renderBenchmark(results),
-    renderLifetimes(results),
     renderParts(results),
-    renderCurves(results),
+    renderLifetimes(results),
     renderMethod(results),
-    renderTunerCheck(results),
     LIMITS,
     RELATED,
     renderReproduction(results, stale),

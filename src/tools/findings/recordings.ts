@@ -2,7 +2,6 @@
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { gunzipSync } from "node:zlib";
 import { type TrainedFile, train } from "../../features/train/index.ts";
 import { writeAtomically } from "../../platform/node/atomic-file.ts";
 import { scopedChangesSince } from "../../run/result-changes.ts";
@@ -11,7 +10,7 @@ import { read, root } from "../project.ts";
 import { changesAffecting } from "./affected.ts";
 import type { Recording, StudyDefinition } from "./definition.ts";
 import { parseContent } from "./scenario-content.ts";
-import { extractPath, inputOverrides } from "./study-command.ts";
+import { inputOverrides } from "./study-command.ts";
 
 /** The path of a recording, if it is there. */
 export function findRecording({ variable, file }: Recording): string | undefined {
@@ -19,21 +18,13 @@ export function findRecording({ variable, file }: Recording): string | undefined
   return folder !== undefined && existsSync(resolve(folder, file)) ? resolve(folder, file) : undefined;
 }
 
-async function writeExtract(recording: Recording): Promise<void> {
-  const lines = gunzipSync(readFileSync(findRecording(recording)!))
-    .toString()
-    .split("\n");
-  await writeAtomically(join(root, extractPath(recording)), [lines.filter(recording.keepsLine!).join("\n")]);
-}
-
-/** Extracts a study's data, trains its encoders unless an earlier call has, and returns them with the overrides that name its inputs. */
+/** Trains a study's encoders unless an earlier call has, and returns them with the overrides that name its inputs. */
 export async function prepareInputs(
   study: StudyDefinition,
   workers: number | undefined,
 ): Promise<{ readonly set: readonly string[]; readonly models: readonly TrainedFile[] }> {
   const { file, recording, training } = study;
   const set = inputOverrides(study, (variable) => process.env[variable]!);
-  if (recording?.keepsLine) await writeExtract(recording);
   if (training === undefined) return { set, models: [] };
 
   const { sensor, encoder } = parseContent(read(file));

@@ -3,18 +3,16 @@ import assert from "node:assert/strict";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { sweepInFolder } from "../../features/sweep/index.ts";
-import { writeAtomically } from "../../platform/node/atomic-file.ts";
-import { TUNED_FILE } from "../../study/store/study-files.ts";
-import { read, root } from "../project.ts";
+import { root } from "../project.ts";
 import type { StudyDefinition } from "./definition.ts";
 import { prepareInputs } from "./recordings.ts";
 import { STUDIES, type StudyName } from "./studies.ts";
 import { currentProvenance, hashStudy, type Summary } from "./summary.ts";
 
-/** Simulates what `out/findings/NAME` lacks, and summarises it. It also keeps the chosen settings, if later studies run them. */
+/** Simulates what `out/findings/NAME` lacks, and summarises it. */
 export async function summariseStudy(name: StudyName, workers: number | undefined): Promise<Summary> {
   const definition: StudyDefinition = STUDIES[name];
-  const { file, set = [], only, seeds, measure, tunedFile } = definition;
+  const { file, set = [], only, seeds, measure } = definition;
   const provenance = currentProvenance(hashStudy(name, [file]));
   const folder = `out/findings/${name}`;
   mkdirSync(join(root, folder), { recursive: true });
@@ -24,7 +22,6 @@ export async function summariseStudy(name: StudyName, workers: number | undefine
   const { failed, ...swept } = await sweepInFolder(request, join(root, folder), options);
   const study = swept.study!;
   assert.equal(failed, 0, `${failed} simulations of ${name} failed.`);
-  if (tunedFile) await writeAtomically(join(root, tunedFile), [read(`${folder}/${TUNED_FILE}`)]);
   const results = { file, nodes: study.nodes, seeds: study.seeds.length, ...measure(study, inputs.models) };
   return { provenance, files: [file], results };
 }

@@ -1,24 +1,28 @@
 /** Looks up lifetimes, ratios and missed limits in the stored conclusions. It tests no lead and no limit itself. */
 import type { ConclusionSummary, EntrySummary, GroupSummary, LimitSummary } from "./conclusion-summary.ts";
 import type { Value } from "./contest.ts";
+import { type CurveSite, type LoadStudy, USUAL_UC } from "./definitions/curves.ts";
+import type { SiteSummary } from "./site-summary.ts";
 import type { Results } from "./summary.ts";
-import type { TunedSummary } from "./tuned-summary.ts";
 
 const PROTOCOL_NAMES: { readonly [protocol: string]: string } = {
   mqtt: "MQTT",
   "mqtt-deadband": "MQTT with a deadband",
   "mqtt-sn": "MQTT-SN",
   "mqtt-sn-tsch": "MQTT-SN on TSCH",
+  "mqtt-tsch": "MQTT on TSCH",
+  "tree-tsch": "semantic filter on TSCH's routes",
+  "every-sample": "MQTT-SN, every sample",
   resonance: "Resonance",
-  tree: "tree",
-  "framed-tree": "tree with V-Frames",
+  tree: "semantic filter",
+  "framed-tree": "semantic filter with V-Frames",
   "full-stack": "full stack",
-  flood: "phase-locked flood",
+  flood: "flood",
   "unlocked-flood": "unlocked flood",
   "ftsp-flood": "flood with FTSP",
   "semantic-flood": "flood of vectors",
   "aligned-flood": "flood of aligned vectors",
-  "feature-flood": "flood of features",
+  unicast: "gossip by unicast",
 };
 
 /** A contender's name, from its key in the scenarios. */
@@ -35,7 +39,7 @@ export const groupOf = ({ groups: [group] }: ConclusionSummary): GroupSummary =>
 export const entryOf = (study: ConclusionSummary, protocol: string): EntrySummary => groupOf(study).protocols[protocol];
 
 /** One protocol's lifetime divided by another's, paired by seed. */
-export function ratioBetween({ ratios }: TunedSummary, protocol: string, other: string): Value {
+export function ratioBetween({ ratios }: SiteSummary, protocol: string, other: string): Value {
   const { of, mean, low, high } = ratios.find(({ of, to }) =>
     [of, to].every((one) => [protocol, other].includes(one)),
   )!;
@@ -46,9 +50,33 @@ export function ratioBetween({ ratios }: TunedSummary, protocol: string, other: 
 export const listMissedLimits = ({ limits }: EntrySummary): readonly LimitSummary[] =>
   limits.filter(({ status, isMeanBeyond }) => status === "missed" || isMeanBeyond);
 
-export const meetsLimits = (entry: EntrySummary): boolean => listMissedLimits(entry).length === 0;
+/**
+ * The key of a protocol's longest-lived variant within the limits: itself, or the one on TSCH.
+ * @throws if neither meets the limits
+ */
+export function bestVariant(study: ConclusionSummary, protocol: string): string {
+  const [best] = Object.entries(groupOf(study).protocols)
+    .filter(([name, entry]) => [protocol, `${protocol}-tsch`].includes(name) && listMissedLimits(entry).length === 0)
+    .sort(([, a], [, b]) => b.objective!.mean - a.objective!.mean);
+  if (best === undefined)
+    throw new Error(`${protocol} misses a limit. Tighten its setting, and change the site's seed.`);
+  return best[0];
+}
 
-/** A filtering protocol's lifetime divided by that of sending every sample. */
-export function filterGain({ filtering }: Results, protocol: string, everyS: number): Value {
-  return filtering.points.find((one) => one.protocol === protocol && one.everyS === everyS)!.gain;
+/** On the latency curves, the flood's lifetime divided by that of its best rival. */
+export function floodLead(
+  results: Results,
+  site: CurveSite,
+  limitS: number,
+  priceUc: number,
+  rivals: readonly string[] = ["mqtt-sn", "mqtt-sn-tsch"],
+): number {
+  const points = results[`${site}-latency`].best.filter((one) => one.limitS === limitS && one.priceUc === priceUc);
+  const daysOf = (protocol: string) => points.find((one) => one.protocol === protocol)!.days.mean;
+  return daysOf("flood") / Math.max(...rivals.map(daysOf));
+}
+
+/** The lifetime with a deadband divided by that of sending every sample. */
+export function filterGain(results: Results, load: LoadStudy, everyS: number, priceUc = USUAL_UC): Value {
+  return results[load].points.find((one) => one.everyS === everyS && one.priceUc === priceUc)!.gain;
 }

@@ -1,14 +1,10 @@
 /** The overrides of a study, and the command that repeats it. */
-import { basename } from "node:path";
 import { stringify } from "yaml";
-import type { Recording, StudyDefinition } from "./definition.ts";
+import type { StudyDefinition } from "./definition.ts";
 
 /** A value as `--set` takes it. */
 export const formatOverride = (path: string, value: unknown): string =>
   `${path}=${stringify(value, { collectionStyle: "flow", lineWidth: 0 }).trim()}`;
-
-/** Where the selected lines of a recording are written. */
-export const extractPath = ({ file }: Recording): string => `out/findings/${basename(file, ".gz")}`;
 
 /**
  * The overrides that name a study's recording and its trained encoders.
@@ -19,7 +15,7 @@ export function inputOverrides(
   folderOf: (variable: string) => string,
 ): readonly string[] {
   if (recording === undefined) return training;
-  const path = recording.keepsLine ? extractPath(recording) : `${folderOf(recording.variable)}/${recording.file}`;
+  const path = `${folderOf(recording.variable)}/${recording.file}`;
   return [`${recording.setting}=${path}`, ...training];
 }
 

@@ -15,18 +15,36 @@ export const SITE_LABELS = {
 export type SiteName = keyof typeof SITE_LABELS;
 export const SITES = Object.keys(SITE_LABELS) as readonly SiteName[];
 
-/** The protocols whose settings are exactly those that `tune` chose. All others were changed by hand. */
-export const FOUND_BY_TUNE: { readonly [site in SiteName]?: readonly string[] } = { near: ["mqtt", "mqtt-sn"] };
+/** Each of these sites shows where a result of the others ends, with two protocols that were set by hand. */
+export const VARIANT_LABELS = {
+  room: "Neighbours in one room",
+  grid: "Neighbours in a grid",
+  "wide-field": "Moving over a wider field",
+} as const;
 
-/** The scenario with a site's best known settings. */
-export const siteFile = (site: SiteName): string => `src/tools/findings/scenarios/sites/${site}.yaml`;
+export type VariantName = keyof typeof VARIANT_LABELS;
+export const VARIANTS = Object.keys(VARIANT_LABELS) as readonly VariantName[];
+
+/** The protocols whose settings are exactly those that `tune` chose. All others were changed by hand. */
+export const FOUND_BY_TUNE: { readonly [site in SiteName]?: readonly string[] } = {
+  near: ["mqtt", "mqtt-sn"],
+  moving: ["mqtt-sn"],
+  neighbours: ["ftsp-flood"],
+};
+
+/** The scenario with a site's fixed settings. */
+export const siteFile = (site: string): string => `src/tools/findings/scenarios/sites/${site}.yaml`;
 
 const compareAt = (file: string) => ({ file, measure: summariseSite });
 
+/** A study for each site. */
+export const defineSites = <Name extends string>(sites: readonly Name[]) =>
+  Object.fromEntries(sites.map((site) => [site, compareAt(siteFile(site))])) as {
+    readonly [site in Name]: ReturnType<typeof compareAt>;
+  };
+
 export const SITE_STUDIES = {
-  ...(Object.fromEntries(SITES.map((site) => [site, compareAt(siteFile(site))])) as {
-    readonly [site in SiteName]: ReturnType<typeof compareAt>;
-  }),
+  ...defineSites([...SITES, ...VARIANTS]),
   // These two are small enough to tune each time.
   published: compareAt("scenarios/findings/published-hour.yaml"),
   corruption: compareAt("src/tools/findings/scenarios/corruption.yaml"),

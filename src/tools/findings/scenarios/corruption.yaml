@@ -19,7 +19,9 @@ sensor:
   }
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
 audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
-faults: [{ kind: corrupted, who: gateways, at: 0 s, share: 1 % }]
+faults:
+  - { kind: corrupted, who: gateways, at: 0 s, share: 1 % }
+  - { kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored }
 verdict:
   by: lifetime
   require: [overallNrmse <= 0.05, pdr >= 95 %, missedAlarms <= 5 %, p90 latency <= 3 s]

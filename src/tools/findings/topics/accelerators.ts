@@ -1,4 +1,4 @@
-/** docs/findings/accelerators.md, and its paragraph in the README. */
+/** docs/findings/accelerators.md */
 import type { TopLevelSpec } from "vega-lite";
 import { formatTwoDigits, wholePercent } from "../../../../reports/number-format.ts";
 import { lineSpec } from "../charts.ts";

@@ -1,7 +1,7 @@
 /** docs/findings/claims.md */
 import { count, formatTwoDigits } from "../../../../reports/number-format.ts";
 import { TIE_FACTOR } from "../contest.ts";
-import { table } from "../format.ts";
+import { table, whole } from "../format.ts";
 import { STUDIES } from "../studies.ts";
 import { studyCommand } from "../study-command.ts";
 import type { Results } from "../summary.ts";
@@ -16,12 +16,18 @@ const EVIDENCE: { readonly [claim: number]: (values: readonly (readonly number[]
   8: ([[published, , trits]]) =>
     `${formatTwoDigits(-published)} % more by its own result file; ${formatTwoDigits(trits)} % less with ternary vectors and real headers.`,
   10: ([[formula, alwaysOn, dutyCycled, sleepy]]) =>
-    `Its own energy formula gives ${formatTwoDigits(formula)} times as long. Simulated: ${alwaysOn.toFixed(1)} times if the radio always listens, ${dutyCycled.toFixed(1)} times if it checks the channel every 125 ms, and ${sleepy.toFixed(1)} times if it sleeps between its messages. [Tuning](../findings.md#the-published-benchmark) raises that further.`,
+    `Its own energy formula gives ${formatTwoDigits(formula)} times as long. Simulated: ${alwaysOn.toFixed(1)} times if the radio always listens, ${dutyCycled.toFixed(1)} times if it checks the channel every 125 ms, and ${sleepy.toFixed(1)} times if it sleeps between its messages. [The findings](../findings.md#the-published-benchmark) tune it, and split the gain between transport and filter.`,
+  14: ([[threeHops], [, alwaysOn, dutyCycled]]) =>
+    `Ten nodes take ${whole(alwaysOn)} ms if their radios always listen, and ${whole(dutyCycled)} ms if they check the channel every 125 ms. On the published mesh, the published limit of three hops reaches only ${whole(threeHops)} % of the nodes.`,
+  15: ([[flood, sleepingFlood], [broker, sleepingBroker]]) =>
+    `If radios always listen, a flood among ten nodes takes ${whole(flood)} ms, and MQTT-SN through a local broker ${whole(broker)} ms. With checks every 125 ms, they take ${whole(sleepingFlood)} and ${whole(sleepingBroker)} ms. The 500 ms are a cloud's round trip, which a local broker avoids too.`,
   17: () => "It does so between rotated copies of one encoder; trained encoders need [other anchors](alignment.md).",
   28: ([[bytes]]) => `${count(bytes)} bytes.`,
   29: ([[, ternary, , gaussian]]) =>
     `${count(Math.round(ternary))} bytes for ternary values, ${count(Math.round(gaussian))} for Gaussian ones.`,
   48: () => "Proof-of-Resonance's rule pulls unrelated vectors together too (tested on synthetic vectors).",
+  51: ([[mesh, chain], [broker]]) =>
+    `After their gateway has failed, ten nodes still get ${whole(mesh)} % of each other's messages by a flood, and ${whole(broker)} % through its broker. If it was the only link between two halves of a chain, the flood delivers ${whole(chain)} %.`,
 };
 
 function write({ claims }: Results): TopicContent {
@@ -41,7 +47,7 @@ A filter extends battery life only if the radio sleeps, and it can then gain mor
     evidence: `These are headline claims of the [projects behind the stack](../resonance.md). This command prints the published table beside a simulated one:
 
 \`\`\`sh
-${studyCommand(STUDIES.published)}
+${studyCommand(STUDIES.published)} --full
 \`\`\`
 
 ${table(["Claim", "Result", "We find"], rows)}`,
@@ -57,6 +63,7 @@ ${table(["Claim", "Result", "We find"], rows)}`,
       "a filter needs a radio that sleeps": alwaysOn < TIE_FACTOR && dutyCycled > TIE_FACTOR,
       "a sleepy node gains more than the published 10.5": sleepy > 10.5,
       "compression needs few levels": endIn("holds if", 29) && 2 * ternary < gaussian,
+      "latency and failures depend on the site": endIn("holds if", 14, 15, 51),
       "rotated copies align": endIn("holds", 17),
       "the rule pulls unrelated vectors together": endIn("contradicted by simulation", 48),
     },

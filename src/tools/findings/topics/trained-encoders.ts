@@ -85,7 +85,7 @@ An encoder computes on every window in order to send fewer messages, so it loses
       `A label answers only the question that the node was trained for. The accuracy is over all windows: on SKAB, no method recognises more than ${wholePercent(skabRecall)} of its worst state.`,
       "Fresh seeds replay the machines or people on which the filters were tuned. With 48 more bearings, features and vectors both need finer filters, so leave a margin.",
       "In variations with one training, vectors gain more if nodes stay awake after each message, or if LoRa nodes must be more accurate. Feature labels still win or tie.",
-      "On HAPT, accuracy does not fall steadily as a threshold rises, so the search can miss a better setting. The vectors' lead over features there is about as large as the search's [scatter](../guides/tuning.md#how-far-to-trust-it). These studies also shaped the ladders of `filter.smoothing` and `vector`.",
+      "On HAPT, accuracy does not fall steadily as a threshold rises, so the search can miss a better setting. The vectors' lead over features there is within the search's [scatter](../guides/tuning.md#how-far-to-trust-it). These studies also shaped the ladders of `filter.smoothing` and `vector`.",
       "The grids' values were chosen with the first training's results, so its seeds are not strictly fresh. Boards and batteries differ between the radios, and the bearings are synthetic.",
       "HAPT (human activities) and SKAB (a water pump) use IEEE 802.15.4, and their results hold for those two recordings only. Some of SKAB's files share rows, so we keep those on one side of the split.",
       "SKAB's encoder has float weights, chosen after ternary ones [missed the features' accuracy](../models/trained-encoders.md#training), which favours the encoder. We set SKAB's required accuracy after a first tuning, two points below the accuracy without a filter.",
@@ -100,9 +100,7 @@ An encoder computes on every window in order to send fewer messages, so it loses
       "vectors gain where messages are costly or frequent": (["bearings-lora", "hapt", "skab"] as const)
         .flatMap(vectors)
         .every((gain) => gain > 1),
-      "on HAPT, they lead by about the search's scatter": vectors("hapt").every(
-        (gain) => Math.abs(gain - 1 - SEARCH_SCATTER) < TIE_FACTOR - 1,
-      ),
+      "on HAPT, their lead is within the search's scatter": vectors("hapt").every((gain) => gain < 1 + SEARCH_SCATTER),
       "they lose where messages are cheap and rare": (["bearings", "bearings-ble"] as const)
         .flatMap(vectors)
         .every((gain) => gain < 1 / TIE_FACTOR),

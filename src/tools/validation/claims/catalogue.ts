@@ -8,4 +8,13 @@ import { proofOfResonance } from "./list/proof-of-resonance.ts";
 import { silence } from "./list/silence.ts";
 import { vectors } from "./list/vectors.ts";
 
-export const chapters: readonly Chapter[] = [silence, benchmark, mesh, vectors, frames, models, proofOfResonance, failures];
+export const chapters: readonly Chapter[] = [
+  silence,
+  benchmark,
+  mesh,
+  vectors,
+  frames,
+  models,
+  proofOfResonance,
+  failures,
+];

@@ -1,6 +1,6 @@
 # These are the best known settings. None was chosen on the seeds of this file.
-title: Reporting to a gateway over about six hops
-seed: confirm-deep
+title: Reporting to a gateway along a tunnel
+seed: confirm-deep-2
 duration: 16 h
 warmup: 4 h
 nodes: { count: 24, gateways: 1, clockDrift: 20 ppm, placement: { kind: line, spacing: 36 m, gateway: end } }
@@ -25,7 +25,7 @@ protocols:
     payload: binary
     responseTimeout: 5 min
     delta: 10 Hz
-    radio: { txPower: 8 dBm, retries: 15, listening: { kind: tsch, receiveWindow: 1 ms, beaconInterval: 1 min, keepAlive: 2 min, schedule: { beaconSlotframe: 6397, unicastSlotframe: 53, broadcastSlotframe: 2459, rootRule: true } } }
+    radio: { txPower: 8 dBm, retries: 15, listening: { kind: tsch, receiveWindow: 1 ms, beaconInterval: 1 min, keepAlive: 2 min, schedule: { beaconSlotframe: 6397, unicastSlotframe: 47, broadcastSlotframe: 2459, rootRule: true } } }
     rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
   mqtt-sn:
     kind: mqtt-sn

@@ -1,6 +1,6 @@
 # These are the best known settings. None was chosen on the seeds of this file.
 title: Machines in a tunnel share their state (synthetic data)
-seed: confirm-machines
+seed: confirm-machines-3
 duration: 16 h
 warmup: 4 h
 nodes:
@@ -44,45 +44,54 @@ protocols:
     delta: 0.9
     radio: { retries: 15, listening: { interval: 500 ms, guard: 2 ms } }
     rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+  mqtt-sn-tsch:
+    kind: mqtt-sn
+    qos: 0
+    keepAlive: 1 h
+    retryAfter: 2 min
+    of: label
+    delta: 0.9
+    radio: { retries: 15, listening: { kind: tsch, receiveWindow: 1 ms, beaconInterval: 1 min, keepAlive: 2 min, schedule: { beaconSlotframe: 6397, unicastSlotframe: 101, broadcastSlotframe: 2459, rootRule: true } } }
+    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
   flood:
     kind: deadband
     route: flood
     of: label
     delta: 0.9
-    ttl: 3
-    forward: { kind: counter, threshold: 2, backoff: 90 ms }
-    phase: { search: 30 s, beacon: 15 min, guard: 5 ms }
-    radio: { listening: { interval: 900 ms, phase: steered } }
+    ttl: 2
+    forward: { kind: counter, threshold: 3, backoff: 90 ms }
+    phase: { search: 30 s, beacon: 450 s, guard: 3 ms }
+    radio: { listening: { interval: 850 ms, phase: steered } }
   semantic-flood:
     kind: resonance
     route: flood
     vector: trit5
-    threshold: 0.63
-    ttl: 3
-    forward: { kind: counter, threshold: 2, backoff: 90 ms }
-    phase: { search: 30 s, beacon: 15 min, guard: 5 ms }
-    radio: { listening: { interval: 900 ms, phase: steered } }
+    threshold: 0.8
+    ttl: 2
+    forward: { kind: counter, threshold: 3, backoff: 90 ms }
+    phase: { search: 30 s, beacon: 450 s, guard: 3 ms }
+    radio: { listening: { interval: 850 ms, phase: steered } }
   aligned-flood:
     kind: resonance
     route: flood
     vector: trit5
-    threshold: 0.63
+    threshold: 0.32
     alignment: { anchors: 16 }
-    ttl: 3
-    forward: { kind: counter, threshold: 2, backoff: 90 ms }
-    phase: { search: 30 s, beacon: 15 min, guard: 5 ms }
-    radio: { listening: { interval: 900 ms, phase: steered } }
+    ttl: 2
+    forward: { kind: counter, threshold: 3, backoff: 90 ms }
+    phase: { search: 30 s, beacon: 450 s, guard: 3 ms }
+    radio: { listening: { interval: 850 ms, phase: steered } }
     encoder: [{ kind: trained, dimensions: 16, weights: ternary, model: ../../../../../scenarios/data/bearing-encoder.json }, { kind: trained, dimensions: 32, weights: int8, seed: 2, filters: [12, 12], hidden: [48], steps: 1500, model: ../../../../../scenarios/data/bearing-encoder-2.json }, { kind: trained, dimensions: 24, weights: ternary, seed: 3, filters: [8, 12, 12], steps: 2000, model: ../../../../../scenarios/data/bearing-encoder-3.json }]
   full-stack:
     kind: resonance
     route: flood
     vector: trit5
-    threshold: 0.63
+    threshold: 0.32
     framing: v-frame
     alignment: { anchors: 16 }
-    ttl: 3
-    forward: { kind: counter, threshold: 2, backoff: 90 ms }
-    phase: { search: 30 s, beacon: 15 min, guard: 5 ms }
-    radio: { listening: { interval: 900 ms, phase: steered } }
+    ttl: 2
+    forward: { kind: counter, threshold: 3, backoff: 90 ms }
+    phase: { search: 30 s, beacon: 450 s, guard: 3 ms }
+    radio: { listening: { interval: 850 ms, phase: steered } }
     encoder: [{ kind: trained, dimensions: 16, weights: ternary, model: ../../../../../scenarios/data/bearing-encoder.json }, { kind: trained, dimensions: 32, weights: int8, seed: 2, filters: [12, 12], hidden: [48], steps: 1500, model: ../../../../../scenarios/data/bearing-encoder-2.json }, { kind: trained, dimensions: 24, weights: ternary, seed: 3, filters: [8, 12, 12], steps: 2000, model: ../../../../../scenarios/data/bearing-encoder-3.json }]
 repeat: { seeds: 6 }

@@ -1,7 +1,7 @@
 # These are the best known settings. None was chosen on the seeds of this file.
 title: Nodes that move in and out of their gateway's range
 seed: confirm-moving
-duration: 9 h
+duration: 15 h
 warmup: 3 h
 nodes:
   count: 16
@@ -30,31 +30,31 @@ protocols:
     payload: binary
     responseTimeout: 5 min
     delta: 6.3 Hz
-    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, retries: 15, listening: { interval: 500 ms, guard: 2 ms } }
+    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, retries: 15, listening: { interval: 224 ms, guard: 2 ms } }
     rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: of0 }
   mqtt-sn:
     kind: mqtt-sn
     qos: -1
     payload: binary
-    delta: 4 Hz
-    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, retries: 15, listening: { interval: 500 ms, guard: 2 ms } }
+    delta: 6.3 Hz
+    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, retries: 15, listening: { interval: 630 ms, guard: 2 ms } }
     rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: of0 }
   flood:
     kind: deadband
     route: flood
-    delta: 10 Hz
+    delta: 8 Hz
     ttl: 4
-    forward: { kind: counter, threshold: 3, backoff: 90 ms }
-    phase: { search: 30 s, beacon: 15 min, guard: 10 ms }
-    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, listening: { interval: 1 s, phase: steered } }
+    forward: { kind: counter, threshold: 2, backoff: 90 ms }
+    phase: { search: 30 s, beacon: 15 min, guard: 7 ms }
+    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, listening: { interval: 1.4 s, phase: steered } }
   full-stack:
     kind: resonance
     route: flood
     framing: v-frame
     alignment: { anchors: 104, encoders: 3, with: neighbour }
-    threshold: 0.16
+    threshold: 0.112
     ttl: 4
-    forward: { kind: counter, threshold: 3, backoff: 90 ms }
-    phase: { search: 30 s, beacon: 15 min, guard: 10 ms }
-    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, listening: { interval: 1 s, phase: steered } }
+    forward: { kind: counter, threshold: 2, backoff: 90 ms }
+    phase: { search: 30 s, beacon: 15 min, guard: 7 ms }
+    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, listening: { interval: 1.25 s, phase: steered } }
 repeat: { seeds: 12 }

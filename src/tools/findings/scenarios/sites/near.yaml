@@ -1,5 +1,5 @@
 # These are the best known settings. None was chosen on the seeds of this file.
-title: Reporting to a gateway over one or two hops
+title: Reporting to a nearby gateway
 seed: confirm-near
 duration: 16 h
 warmup: 4 h

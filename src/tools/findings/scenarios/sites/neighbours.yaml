@@ -1,6 +1,6 @@
 # These are the best known settings. None was chosen on the seeds of this file.
 title: Neighbours in a tunnel need each other's readings
-seed: confirm-neighbours
+seed: confirm-neighbours-2
 duration: 16 h
 warmup: 4 h
 nodes: { count: 24, gateways: 1, clockDrift: 20 ppm, placement: { kind: line, spacing: 36 m, gateway: middle } }
@@ -25,7 +25,7 @@ protocols:
     responseTimeout: 5 min
     retain: true
     delta: 10 Hz
-    radio: { retries: 7, listening: { interval: 180 ms, guard: 2 ms } }
+    radio: { retries: 7, listening: { interval: 212 ms, guard: 2 ms } }
     rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
   mqtt-sn:
     kind: mqtt-sn
@@ -34,7 +34,7 @@ protocols:
     payload: binary
     retryAfter: 2 min
     delta: 10 Hz
-    radio: { retries: 15, listening: { interval: 212 ms, guard: 2 ms } }
+    radio: { retries: 15, listening: { interval: 250 ms, guard: 2 ms } }
     rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
   mqtt-sn-tsch:
     kind: mqtt-sn
@@ -67,15 +67,15 @@ protocols:
     from: ../../../../../scenarios/own/unicast-gossip.ts
     delta: 10 Hz
     ttl: 4
-    weakest: -86
+    weakest: -87
     radio: { listening: { interval: 950 ms, guard: 2 ms } }
   ftsp-flood:
     kind: deadband
     route: flood
-    delta: 10 Hz
+    delta: 8 Hz
     ttl: 3
-    forward: { kind: counter, threshold: 2, backoff: 90 ms }
-    phase: { coupling: root, search: 30 s, beacon: 15 min, guard: 10 ms }
+    forward: { kind: counter, threshold: 3, backoff: 90 ms }
+    phase: { coupling: root, search: 30 s, beacon: 15 min, guard: 2 ms }
     radio: { listening: { interval: 630 ms, phase: steered } }
   unlocked-flood:
     kind: deadband

@@ -1,6 +1,6 @@
 # These are the best known settings. None was chosen on the seeds of this file.
 title: Neighbours in a tunnel with two brokers
-seed: confirm-two-brokers
+seed: confirm-two-brokers-2
 duration: 16 h
 warmup: 4 h
 nodes: { count: 24, gateways: 2, clockDrift: 20 ppm, placement: { kind: line, spacing: 36 m } }
@@ -25,7 +25,18 @@ protocols:
     responseTimeout: 5 min
     retain: true
     delta: 10 Hz
-    radio: { retries: 7, listening: { interval: 450 ms, guard: 2 ms } }
+    radio: { retries: 7, listening: { interval: 425 ms, guard: 2 ms } }
+    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+  mqtt-tsch:
+    kind: mqtt-deadband
+    qos: 0
+    keepAlive: 1 h
+    topic: "{node}"
+    payload: binary
+    responseTimeout: 5 min
+    retain: true
+    delta: 10 Hz
+    radio: { retries: 15, listening: { kind: tsch, receiveWindow: 1 ms, beaconInterval: 1 min, keepAlive: 2 min, schedule: { beaconSlotframe: 6397, unicastSlotframe: 71, broadcastSlotframe: 2459, rootRule: true } } }
     rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
   mqtt-sn:
     kind: mqtt-sn
@@ -34,7 +45,16 @@ protocols:
     payload: binary
     retryAfter: 2 min
     delta: 10 Hz
-    radio: { retries: 15, listening: { interval: 500 ms, guard: 2 ms } }
+    radio: { retries: 15, listening: { interval: 475 ms, guard: 2 ms } }
+    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+  mqtt-sn-tsch:
+    kind: mqtt-sn
+    qos: 0
+    keepAlive: 1 h
+    payload: binary
+    retryAfter: 2 min
+    delta: 10 Hz
+    radio: { retries: 15, listening: { kind: tsch, receiveWindow: 1 ms, beaconInterval: 1 min, keepAlive: 2 min, schedule: { beaconSlotframe: 6397, unicastSlotframe: 109, broadcastSlotframe: 2459, rootRule: true } } }
     rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
   flood:
     kind: deadband

@@ -62,7 +62,7 @@ const claims: readonly Claim[] = [
         ),
       },
       {
-        what: "mean time until the last node that learns of an event has",
+        what: "mean time until an event has reached its last receiver",
         unit: "ms",
         claimed: { is: "at most", printed: "100" },
         cases: [
@@ -153,7 +153,11 @@ function withoutGateway(when: string, protocol: string, ...more: readonly string
 
 const CHAIN_POSITIONS = [-5, -4, -3, -2, -1, 1, 2, 3, 4, 5].map((step) => `[${70 * step} m, 0 m]`);
 /** Each node hears only the next, so the gateway in the middle is the only path between the halves. */
-const CHAIN = [`nodes.placement={ kind: points, gateways: [[0 m, 0 m]], nodes: [${CHAIN_POSITIONS.join(", ")}] }`, "channel={ pathLoss: { exponent: 3, shadowing: 0 dB } }", "protocols.resonance.ttl=10"];
+const CHAIN = [
+  `nodes.placement={ kind: points, gateways: [[0 m, 0 m]], nodes: [${CHAIN_POSITIONS.join(", ")}] }`,
+  "channel={ pathLoss: { exponent: 3, shadowing: 0 dB } }",
+  "protocols.resonance.ttl=10",
+];
 
 export const failures: Chapter = {
   title: "Failures",

@@ -1,0 +1,33 @@
+# These are the best known settings. None was chosen on the seeds of this file.
+title: Neighbours in a grid share their readings
+seed: confirm-grid-2
+duration: 10 h
+warmup: 4 h
+nodes: { count: 24, gateways: 1, clockDrift: 20 ppm, placement: { kind: grid, spacing: 36 m } }
+radio: { kind: ieee802154, txPower: 8 dBm }
+channel: { environment: office, pathLoss: { shadowing: 3 dB } }
+battery: cr2032
+sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 4 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
+encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
+audience: { who: all, hops: 2, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
+verdict:
+  by: lifetime
+  require: [overallNrmse <= 0.05, pdr >= 95 %, missedAlarms <= 5 %, p90 latency <= 3 s]
+faults: [{ kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored }]
+routing: rpl
+protocols:
+  flood:
+    kind: deadband
+    route: flood
+    delta: 10 Hz
+    ttl: 2
+    forward: { kind: counter, threshold: 2, backoff: 90 ms }
+    phase: { search: 30 s, beacon: 15 min, guard: 5 ms }
+    radio: { listening: { interval: 530 ms, phase: steered } }
+  unicast:
+    from: ../../../../../scenarios/own/unicast-gossip.ts
+    delta: 10 Hz
+    ttl: 5
+    weakest: -84
+    radio: { listening: { interval: 800 ms, guard: 2 ms } }
+repeat: { seeds: 6 }

@@ -1,0 +1,41 @@
+# The budget chose the check intervals. The other settings were those of neighbours.yaml at that time.
+title: Neighbours in a longer tunnel
+seed: new-neighbours
+duration: 16 h
+warmup: 4 h
+nodes: { count: 36, gateways: 1, clockDrift: 20 ppm, placement: { kind: line, spacing: 36 m, gateway: middle } }
+radio: { kind: ieee802154, txPower: 8 dBm }
+channel: { environment: office, pathLoss: { shadowing: 3 dB } }
+battery: cr2032
+sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 4 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
+audience: { who: all, hops: 2, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
+verdict:
+  by: lifetime
+  require: [overallNrmse <= 0.05, pdr >= 95 %, missedAlarms <= 5 %, p90 latency <= 6 s]
+faults: [{ kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored }]
+routing: rpl
+protocols:
+  mqtt-sn:
+    kind: mqtt-sn
+    qos: 0
+    keepAlive: 1 h
+    payload: binary
+    retryAfter: 2 min
+    delta: 10 Hz
+    radio: { retries: 15, listening: { interval: 333 ms, guard: 2 ms } }
+    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+  flood:
+    kind: deadband
+    route: flood
+    delta: 10 Hz
+    ttl: 3
+    forward: { kind: counter, threshold: 2, backoff: 90 ms }
+    phase: { search: 30 s, beacon: 15 min, guard: 10 ms }
+    radio: { listening: { interval: 2 s, phase: steered } }
+  unicast:
+    from: ../../../../../scenarios/own/unicast-gossip.ts
+    delta: 10 Hz
+    ttl: 4
+    weakest: -86
+    radio: { listening: { interval: 2 s, guard: 2 ms } }
+repeat: { seeds: 5 }

@@ -1,0 +1,40 @@
+# These are the best known settings. None was chosen on the seeds of this file.
+title: Nodes that move far from their gateway
+seed: confirm-wide-field
+duration: 9 h
+warmup: 3 h
+nodes:
+  count: 16
+  gateways: 1
+  clockDrift: 20 ppm
+  placement: { kind: random, width: 360 m, height: 360 m }
+  mobility: { kind: gauss-markov, speed: 1 m/s, every: 10 s }
+outOfRange: simulate
+radio: { kind: ieee802154 }
+channel: { environment: office }
+battery: cr2032
+sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 1 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
+encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
+audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
+verdict:
+  by: lifetime
+  require: [overallNrmse <= 0.05, pdr >= 95 %, missedAlarms <= 5 %, p90 latency <= 3 s]
+faults: [{ kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored }]
+routing: rpl
+protocols:
+  mqtt-sn:
+    kind: mqtt-sn
+    qos: -1
+    payload: binary
+    delta: 6.3 Hz
+    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, retries: 15, listening: { interval: 200 ms, guard: 2 ms } }
+    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: of0 }
+  flood:
+    kind: deadband
+    route: flood
+    delta: 5.6 Hz
+    ttl: 6
+    forward: { kind: counter, threshold: 2, backoff: 90 ms }
+    phase: { search: 30 s, beacon: 15 min, guard: 7 ms }
+    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, listening: { interval: 1 s, phase: steered } }
+repeat: { seeds: 6 }

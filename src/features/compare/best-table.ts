@@ -178,7 +178,7 @@ function chooseColumns(
   // A required lifetime is a promise, which the worst case may break.
   const worstCase = toQuantity("lifeAtWorstDays.firstDead");
   if (limits.some(({ metric }) => metric === LIFETIME) && !isShown(worstCase.metric) && meansOf(worstCase).length > 0)
-    columns.push(toColumn(worstCase));
+    columns.push({ ...toColumn(worstCase), isDetail: true });
   // The end of service is what a followed life adds, so `--full` keeps it in a narrow terminal.
   const service = toQuantity(SERVICE_LIFETIME);
   if (hasFollowedLife(study) && !isShown(SERVICE_LIFETIME) && meansOf(service).length > 0)
@@ -197,6 +197,8 @@ function chooseColumns(
   const barring = groups
     .flatMap(({ entries }) => entries)
     .flatMap(({ target: { failure } }) => (failure ? BARRING_METRICS[failure.failing] : []));
+  // A scenario with faults asks what they cost.
+  const kept = ofFaults.length > 0 ? ["recoveryS", ...BARRING_METRICS.undelivered] : [];
   const rankOf = (metric: string) =>
     MINOR_METRICS.includes(metric) ? MINOR_METRICS.indexOf(metric) - MINOR_METRICS.length : 1;
   for (const metric of metrics.toSorted((a, b) => rankOf(b) - rankOf(a))) {
@@ -206,7 +208,8 @@ function chooseColumns(
     const priority = rankOf(metric) < 0 ? rankOf(metric) : metrics.length - metrics.indexOf(metric);
     const column = toColumn(toQuantity(metric));
     // Without an objective, the usual metrics are all that there is to show.
-    columns.push(barring.includes(metric) ? column : { ...column, priority, ...(hasObjective && { isDetail: true }) });
+    const isDetail = hasObjective && !kept.includes(metric);
+    columns.push(barring.includes(metric) ? column : { ...column, priority, ...(isDetail && { isDetail }) });
   }
   return columns.map((one) =>
     one.metric === MISSED_ALARMS ? { ...one, title: missedTitle(usual, arms[0].kind) } : one,

@@ -31,7 +31,7 @@ export function shownSettings(entry: DecisionEntry): Parameters {
   return { ...chosenSettings(entry), ...near };
 }
 
-/** The notes on the chosen settings that stand below the summary. The short form only points to the settings. */
+/** The notes on the chosen settings that stand below the summary. The short form lists them only if there are no factors. */
 export function chosenSettingNotes(decision: Decision, isBrief = false): readonly string[] {
   if (!hasChoice(decision)) return rangeNotes(decision);
   const { study, groups } = decision;
@@ -46,7 +46,7 @@ export function chosenSettingNotes(decision: Decision, isBrief = false): readonl
   });
   const isInterpolated = groups.some(({ entries }) => entries.some(({ arm }) => arm.match?.between));
   return [
-    ...(lines.length > (isBrief ? 0 : MAX_LISTED_GROUPS)
+    ...(lines.length > (isBrief ? 1 : MAX_LISTED_GROUPS)
       ? ["Each protocol is at its best setting; --full lists them."]
       : lines),
     ...(isInterpolated ? ["Some settings (≈) are interpolated between two simulated ones."] : []),

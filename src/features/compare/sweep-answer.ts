@@ -70,6 +70,7 @@ export function sweepAnswer(
     ],
     sections: [
       ...section("filtering", "Where filtering pays", filtering ? [filtering.headline, ...filtering.sentences] : []),
+      ...section("faults", "Faults in the example run", view.example?.run.result.happened ?? []),
       ...section("sensitivity", "Sensitivity", sensitivity),
       ...section("expectations", "Expectations", expected),
       ...searchSections(study, decision.rule.question.objective.metric),

@@ -91,7 +91,7 @@ function bareBoardText({ errors, hasLoads }: Pick<Validation, "errors" | "hasLoa
 function currentsText(group: readonly MeasuredError[], boards: string): string | undefined {
   if (!group.every(({ isFromCurrents }) => isFromCurrents)) return undefined;
   // No node with low-power listening or TSCH has been measured.
-  const nodes = group.every(({ radio }) => findRadio(radio)?.hasChildren) ? "polling leaves" : "nodes";
+  const nodes = group.every(({ radio }) => findRadio(radio)?.hasChildren) ? "polling nodes" : "nodes";
   const span = (ratios: readonly number[]) =>
     unique([Math.min(...ratios), Math.max(...ratios)].map((ratio) => ratio.toFixed(1))).join(" to ");
   const loaded = group.flatMap((one) => one.loadedRatios ?? [one.lowRatio, one.highRatio]);

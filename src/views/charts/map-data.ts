@@ -61,6 +61,10 @@ export function buildMapData({ nodes, links, positions: tracks }: RunTables, isF
       mapNodes.filter(({ node }) => node === name).map(({ node, x, y }) => ({ protocol, node, x, y })),
     ),
     routes,
+    /** Whether another protocol's hop counts differ from those drawn, since the table has only the first one's links. */
+    hasOtherRoutes: [...byProtocol.values()].some((rows) =>
+      rows.some((row, i) => !Object.is(nodes.hopsToGateway[row], nodes.hopsToGateway[first[i]])),
+    ),
     others,
     hasHopCounts:
       mapNodes.length <= NUMBERED_MAX && mapNodes.some(({ hops, isGateway }) => hops !== null && !isGateway),

@@ -43,7 +43,10 @@ function sentenceOf(...clauses: readonly (string | false)[]): string {
   return text && `${text[0].toUpperCase()}${text.slice(1)}.`;
 }
 
-function describeMarks({ nodes, routes, others, hasHopCounts, floors }: MapData, sample: string | undefined): string {
+function describeMarks(
+  { nodes, routes, others, hasHopCounts, hasOtherRoutes, floors }: MapData,
+  sample: string | undefined,
+): string {
   const gateways = nodes.filter(({ isGateway }) => isGateway).length;
   const routeLines = others.length > 0 ? "thick lines" : "lines";
   return sentenceOf(
@@ -52,7 +55,8 @@ function describeMarks({ nodes, routes, others, hasHopCounts, floors }: MapData,
       ? "each circle is a node"
       : `the circles are ${sample}, even by index, so gaps are not dead nodes`,
     gateways > 0 && (gateways === 1 ? "the square is the gateway" : "squares are gateways"),
-    routes.length > 0 && `${routeLines} are routes`,
+    routes.length > 0 &&
+      `${routeLines} are ${hasOtherRoutes ? "the routes of the scenario's first protocol" : "routes"}`,
     others.length > 0 && (routes.length > 0 ? "thin lines are other links" : "lines are links"),
     hasHopCounts && "numbers are hop counts",
   );

@@ -80,7 +80,7 @@ export function contrastSentence(
   // The first sentence has the ratio to the runner-up.
   if (ratio === undefined || periodic === others[0]) return undefined;
   const advantage = ratioSentence(nameOf(first), nameOf(periodic!), { value: ratio.mean }, objectiveTerms(objective));
-  return `${advantage}.`;
+  return `${advantage}, and sends ${percentOf(trafficShare(group, periodic, "updates"))} as many updates.`;
 }
 
 const isMuchLess = (share: number): boolean => share < 1 / TRAFFIC_FACTOR;

@@ -2,7 +2,7 @@
 
 import { wholePercent } from "../../../reports/number-format.ts";
 import type { BatteryDrain, FirstBattery } from "../../run/metrics/first-depleted-node.ts";
-import { describeMetric } from "../../run/metrics/registry.ts";
+import { describeMetric, MEAN_CURRENT } from "../../run/metrics/registry.ts";
 import type { RunResult } from "../../run/result.ts";
 import { sumOf } from "../../run/statistics/averages.ts";
 import {
@@ -31,8 +31,8 @@ export interface GroupRun {
   readonly result: RunResult;
 }
 
-/** A protocol's first node to die. */
-export interface FirstDeath extends FirstBattery {
+/** What drains a protocol's first node to die, or without `node`, all its nodes together. */
+export interface Drain extends Partial<FirstBattery> {
   readonly protocol: string;
   /** The largest loads that together take most of its energy. */
   readonly loads: readonly { readonly load: keyof BatteryDrain; readonly share: number }[];
@@ -41,7 +41,7 @@ export interface FirstDeath extends FirstBattery {
 /** At most one of the two has entries. */
 export interface Reason {
   /** That of the leader, and then that of a clear loser. */
-  readonly deaths: readonly FirstDeath[];
+  readonly drains: readonly Drain[];
   readonly limits: readonly Limit[];
 }
 
@@ -67,25 +67,32 @@ export function findReason(decision: Decision, run: GroupRun | undefined): Reaso
   const isRanked =
     groups.some(({ entries }) => entries.some(isEligible)) && (hasRivals(decision) || !study.verdict?.isByDefault);
   const deciding = isRanked || limits.length === 0 ? [rule.question.objective] : limits;
-  if (!rule.question.hasObjective || !deciding.every(isEnergy)) return { deaths: [], limits };
+  if (!rule.question.hasObjective || !deciding.every(isEnergy)) return { drains: [], limits };
   // The first node to die need not be in the group that the question is about.
   if (run === undefined || deciding.some(({ metric }) => metric.startsWith("groups.")))
-    return { deaths: [], limits: [] };
+    return { drains: [], limits: [] };
   const { entries, ratios } = run.group;
   const [first] = entries;
-  if (!isEligible(first) && (isRanked || limits.length === 0)) return { deaths: [], limits };
+  if (!isEligible(first) && (isRanked || limits.length === 0)) return { drains: [], limits };
   const last = entries.findLast((one) => isEligible(one) && one.arm.protocol !== first.arm.protocol);
   const ratio = (last && ratios.get(last)?.mean) ?? 1;
   const explained = Math.max(ratio, 1 / ratio) >= CLEAR_FACTOR ? [first, last!] : [first];
-  return { deaths: explained.flatMap((entry) => readFirstDeath(entry, run.result) ?? []), limits: [] };
+  // One node explains neither a total nor a later death.
+  const isOfFirst = deciding.every(({ metric }) => metric === MEAN_CURRENT || metric.endsWith(".firstDead"));
+  return { drains: explained.flatMap((entry) => readDrain(entry, run.result, isOfFirst) ?? []), limits: [] };
 }
 
-function readFirstDeath({ arm: { protocol } }: DecisionEntry, { protocols }: RunResult): FirstDeath | undefined {
-  const first = protocols[protocol]?.firstBattery;
-  const drains = (Object.entries(first?.drainJ ?? {}) as [keyof BatteryDrain, number][]).sort((a, b) => b[1] - a[1]);
-  const totalJ = sumOf(drains.map(([, energyJ]) => energyJ));
-  if (first === undefined || !(totalJ > 0)) return undefined;
-  const loads = drains
+function readDrain(
+  { arm: { protocol } }: DecisionEntry,
+  { protocols }: RunResult,
+  isOfFirst: boolean,
+): Drain | undefined {
+  const first = isOfFirst ? protocols[protocol]?.firstBattery : undefined;
+  const byLoadJ = isOfFirst ? first?.drainJ : protocols[protocol]?.metrics.energyByStateJ;
+  const sorted = (Object.entries(byLoadJ ?? {}) as [keyof BatteryDrain, number][]).sort((a, b) => b[1] - a[1]);
+  const totalJ = sumOf(sorted.map(([, energyJ]) => energyJ));
+  if (!(totalJ > 0)) return undefined;
+  const loads = sorted
     .map(([load, energyJ]) => ({ load, share: energyJ / totalJ }))
     .filter((_, i, all) => sumOf(all.slice(0, i).map(({ share }) => share)) < EXPLAINED_SHARE);
   return { ...first, protocol, loads };
@@ -135,20 +142,23 @@ const LOAD_TEXTS: { readonly [load in keyof BatteryDrain]-?: string } = {
 
 /** Words what {@link findReason} finds; there is no sentence if it finds nothing. */
 export function writeReason(decision: Decision, run: GroupRun | undefined): readonly string[] {
-  const { deaths, limits } = findReason(decision, run);
+  const { drains, limits } = findReason(decision, run);
   if (limits.length > 0)
     return [
       `The ${limits.length === 1 ? "limit that binds is" : "limits that bind are"} ${joinList(limits.map(limitLabel))}.`,
     ];
   const { study, groups } = decision;
   const names = new ArmNames(study);
-  return deaths.map(({ protocol, node, isRelay, isAtShelfLife, loads }, i) => {
+  return drains.map(({ protocol, node, isRelay, isAtShelfLife, loads }, i) => {
     const { group, result } = run!;
     const scope = [
       ...(hasRivals(decision) ? [names.name({ protocol, settings: {} })] : []),
       ...(groups.length > 1 && i === 0 ? [names.factors(group.factors)] : []),
     ];
-    const opening = [study.seeds.length > 1 && i === 0 && "in one seed", scope.length > 0 && `with ${joinList(scope)}`];
+    const opening = [
+      study.seeds.length > 1 && i === 0 && "in the example run",
+      scope.length > 0 && `with ${joinList(scope)}`,
+    ];
     // The ledger is that of the ordinary run, and a node's load may change later in its life.
     const verb = isFollowed(result.protocols[protocol].metrics) ? "at first spends" : "spends";
     const shares = loads.map(
@@ -156,8 +166,9 @@ export function writeReason(decision: Decision, run: GroupRun | undefined): read
     );
     const name = isRelay ? "a relay" : node;
     const claim = isAtShelfLife ? "the shelf life sets the lifetime; the busiest node" : "the first node to die";
-    const subject = i > 0 && !isAtShelfLife && !deaths[0].isAtShelfLife ? "it" : claim;
-    const clauses = [opening.filter(Boolean).join(" "), `${subject} is ${name}`, `which ${verb} ${joinList(shares)}.`];
+    const subject = i > 0 && !isAtShelfLife && !drains[0].isAtShelfLife ? "it" : claim;
+    const spender = node === undefined ? "the network" : `${subject} is ${name}, which`;
+    const clauses = [opening.filter(Boolean).join(" "), `${spender} ${verb} ${joinList(shares)}.`];
     return capital(clauses.filter(Boolean).join(", "));
   });
 }

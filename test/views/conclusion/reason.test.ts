@@ -32,7 +32,7 @@ function reasonOf(result) {
 describe("the reason for a lifetime", () => {
   it("is the ledger of the node whose current is quoted", () => {
     const result = simulate();
-    const [{ isRelay, isAtShelfLife, drainJ, loads }] = reasonOf(result).deaths;
+    const [{ isRelay, isAtShelfLife, drainJ, loads }] = reasonOf(result).drains;
     const { selfDischarge, ...ledger } = drainJ;
     expect([isRelay, isAtShelfLife]).toEqual([true, false]);
     const [supplyV, measuredS] = [3, 900];
@@ -55,11 +55,19 @@ describe("the reason for a lifetime", () => {
       { isAtShelfLife: false, loads: [{ load: "selfDischarge" }] },
     ],
   ])("follows the site: %j", (set, death) => {
-    expect(reasonOf(simulate(...set)).deaths).toMatchObject([death]);
+    expect(reasonOf(simulate(...set)).drains).toMatchObject([death]);
+  });
+
+  it.each(["energy", "median lifetime"])("is the whole network's ledger if the objective is the %s", (by) => {
+    const result = simulate("nodes.groups=[{ who: [node-3], draws: [0.15 mA] }]", `verdict.by=${by}`);
+    const [{ node, loads }] = reasonOf(result).drains;
+    const { energyByStateJ, energyJ } = result.protocols.mqtt.metrics;
+    expect(node).toBeUndefined();
+    expect(loads[0].share).toBeCloseTo(energyByStateJ[loads[0].load] / energyJ, 6);
   });
 
   it("covers the last protocol only if it clearly loses", () => {
-    const explained = (rival) => reasonOf(simulate(`protocols.rival=${rival}`)).deaths.map(({ protocol }) => protocol);
+    const explained = (rival) => reasonOf(simulate(`protocols.rival=${rival}`)).drains.map(({ protocol }) => protocol);
     expect(explained("{ kind: mqtt, radio: { listening: always-on } }")).toEqual(["mqtt", "rival"]);
     expect(explained("{ kind: mqtt }")).toHaveLength(1);
   });
@@ -74,7 +82,7 @@ describe("the reason for a lifetime", () => {
 
   it("gives way to the missed limit if no protocol is eligible", () => {
     const result = simulate("verdict.require=[pdr >= 1 %, p90 latency <= 1 ms]");
-    expect(reasonOf(result)).toMatchObject({ deaths: [], limits: [{ metric: "latencyS.p90" }] });
+    expect(reasonOf(result)).toMatchObject({ drains: [], limits: [{ metric: "latencyS.p90" }] });
   });
 });
 

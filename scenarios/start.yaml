@@ -1,23 +1,40 @@
-title: Vibration monitoring
+title: Coin-cell sensors in a plant
 description: >
-  Fifty vibration sensors in a factory hall report to one gateway. All run on coin cells, the relays too, and have a ternary
-  accelerator. The full Resonance stack has all five parts: semantic filter, gossip, V-Frames, Procrustes alignment and phase locking.
+  Twenty-four vibration sensors stand in three rows, and report to a gateway in the middle. The far ones need relays, which run on
+  coin cells too. Each node has an accelerometer and a ternary accelerator. The full Resonance stack has all five parts: semantic
+  filter, gossip, V-Frames, Procrustes alignment and phase locking. Only the gateway needs the readings, so gossip has nothing to gain.
 seed: start
-duration: 200 min
-warmup: 80 min # until a heartbeat has replaced the first readings that the full stack loses while it starts
-nodes: { count: 50, gateways: 1, board: nrf52840, accelerator: slim-llama, clockDrift: 20 ppm, placement: { kind: grid, spacing: 13 m, columns: 10 } }
-radio: { kind: ieee802154, listening: lpl }
-channel: { environment: factory }
+duration: 190 min
+warmup: 70 min # until a heartbeat has replaced the first readings that the full stack loses while it starts
+nodes:
+  count: 24
+  gateways: 1
+  board: nrf52840
+  draws: [adxl362]
+  accelerator: { kind: slim-llama, clock: 25 MHz }
+  clockDrift: 20 ppm
+  placement: { kind: grid, spacing: 70 m, columns: 8 }
+radio: { kind: ieee802154, txPower: 8 dBm, listening: lpl }
+routing: known # precomputed routes cost nothing; RPL's timers would need hours to settle
+channel: { environment: factory, pathLoss: { shadowing: 0 dB } } # without random obstacles, every seed needs the same relays
 battery: cr2032
-sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 4 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
+sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 2 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
 audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
 verdict:
   by: lifetime
-  require: [nrmse <= 0.06, pdr >= 95 %, p90 latency <= 500 ms]
-# `tune` chose these settings on 12 other seeds. To be quick, this scenario has precomputed routes instead of RPL, whose timers need
-# hours to settle.
+  require: [overallNrmse <= 0.06, pdr >= 95 %, p90 latency <= 5 s]
+# `tune` chose these settings on 12 other seeds. All had tighter limits there, 0.05 and 3 s, so that four short runs can prove the above.
 protocols:
+  mqtt-sn:
+    qos: -1
+    delta: 6.3 Hz
+    payload: binary
+    radio:
+      ccaThreshold: 8 dB
+      retries: 15
+      listening: { interval: 900 ms, guard: 2 ms }
+      leaves: { kind: sleepy-leaf, pollInterval: 30 min }
   mqtt-periodic:
     kind: mqtt
     qos: 0
@@ -25,54 +42,37 @@ protocols:
     topic: "{node}"
     payload: binary
     responseTimeout: 5 min
-    radio:
-      txPower: 8 dBm
-      ccaThreshold: 8 dB
-      retries: 15
-      listening: { interval: 500 ms, guard: 2 ms }
-      leaves: { kind: sleepy-leaf, pollInterval: 30 min }
+    radio: { ccaThreshold: 8 dB, retries: 15, listening: { interval: 900 ms, guard: 2 ms } }
   mqtt-deadband:
     qos: 0
     keepAlive: 1 h
     topic: "{node}"
     payload: binary
     responseTimeout: 5 min
-    delta: 10 Hz
-    radio:
-      txPower: 8 dBm
-      ccaThreshold: 8 dB
-      retries: 15
-      listening: { interval: 500 ms, guard: 2 ms }
-      leaves: { kind: sleepy-leaf, pollInterval: 30 min }
-  mqtt-sn:
-    qos: -1
     delta: 6.3 Hz
-    payload: binary
     radio:
-      txPower: 8 dBm
       ccaThreshold: 8 dB
       retries: 15
-      listening: { interval: 500 ms, guard: 2 ms }
+      listening: { interval: 800 ms, guard: 2 ms }
       leaves: { kind: sleepy-leaf, pollInterval: 30 min }
   resonance-tree:
     kind: resonance
     route: tree
-    threshold: 0.16
+    threshold: 0.1
     vector: binary
     radio:
-      txPower: 8 dBm
       ccaThreshold: 8 dB
       retries: 15
-      listening: { interval: 500 ms, guard: 2 ms }
+      listening: { interval: 900 ms, guard: 2 ms }
       leaves: { kind: sleepy-leaf, pollInterval: 30 min }
   resonance-full:
     kind: resonance
     route: flood
     framing: v-frame
-    alignment: { anchors: 192, encoders: 3, with: neighbour }
-    threshold: 0.16
-    ttl: 2
-    radio: { txPower: 0 dBm, ccaThreshold: 10 dB, listening: { interval: 224 ms, phase: steered } }
-    forward: { kind: counter, threshold: 2, backoff: 5 s }
-    phase: { search: 30 s, guard: 2 ms, beacon: 15 min }
-repeat: { seeds: 5 }
+    alignment: { anchors: 104, encoders: 3, with: neighbour }
+    threshold: 0.14
+    ttl: 4
+    radio: { ccaThreshold: 8 dB, listening: { interval: 800 ms, phase: steered } }
+    forward: { kind: counter, threshold: 2, backoff: 90 ms }
+    phase: { search: 30 s, beacon: 15 min, guard: 2 ms }
+repeat: { seeds: 4 }

@@ -60,6 +60,7 @@ it.each(["start", "thread-sensors", "lorawan-gateways", "study"])(
       out,
     );
     expect(fitsScreen(stdout), stdout).toBe(true);
+    if (name === "start") expect(read("README.md")).toContain(stdout);
     expect(fitsScreen((await called("report", out, "--full")).stdout)).toBe(false);
 
     const { headline, reason } = (await buildStudyReport(out, await loadStoredStudy(out))).answer;

@@ -18,9 +18,10 @@ describe("the README", () => {
     for (const text of [scenario, ...uses]) expect(read("docs/getting-started.md")).toContain(text);
   });
 
-  it("has a study that is tuned, and leaves every protocol's settings to the search", () => {
+  it("has an example that finds a value for one protocol, without tuning", () => {
     const [, scenario] = /^```yaml\n([\s\S]*?)^```/m.exec(readme)!;
-    expect(parse(scenario!)).toMatchObject({ tune: "auto", protocols: ["mqtt-deadband", "mqtt-sn", "resonance"] });
+    const { protocols, find, tune } = parse(scenario!);
+    expect([protocols.length, Object.keys(find).length, tune]).toEqual([1, 1, undefined]);
   });
 
   it("shows a PNG figure below 200 kB", () => {

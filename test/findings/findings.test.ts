@@ -110,9 +110,7 @@ describe("the paper", () => {
 
   it("is refused if the results contradict a sentence", () => {
     const results = readResults();
-    expect(() => renderPages({ ...results, "deep-latency": results["neighbours-latency"] }, [], read)).toThrow(
-      /contradict/,
-    );
+    expect(() => renderPages({ ...results, filtering: results["filtering-awake"] }, [], read)).toThrow(/contradict/);
   });
 
   it("and the other pages show exactly the stored figures", () => {

@@ -162,6 +162,8 @@ describe("files", () => {
     "src/tools/planted-bugs/plant.ts",
     "src/tools/core-only.ts",
     "src/tools/findings/main.ts",
+    "src/tools/findings/scenarios/cheap-wake-up.ts",
+    "src/tools/findings/scenarios/costly-wake-up.ts",
     ...ADDONS.flatMap(({ name, workers = [] }) => workers.map((path) => `src/addons/${name}/${path}`)),
     "test/determinism/run.ts",
     "test/determinism/digests-of.ts",

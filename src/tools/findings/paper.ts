@@ -15,7 +15,7 @@ import {
 import { errorOf, HIT_SHARE, isHit, listBudgetCells } from "./budget-cells.ts";
 import { CHEAP_UC, COSTLY_UC, USUAL_UC } from "./definitions/curves.ts";
 import { SITE_LABELS, type SiteName } from "./definitions/sites.ts";
-import { table, times, whole, years } from "./format.ts";
+import { ratio, table, times, whole, years } from "./format.ts";
 import { describeVersions } from "./later-corrections.ts";
 import { benchmarkTable, leadTable, lifetimeTable, partsTable, predictionTable } from "./paper-tables.ts";
 import type { Stale } from "./staleness.ts";
@@ -28,7 +28,7 @@ import { TOPICS, topicOf } from "./topics/index.ts";
 const percent = (share: number): string => `${whole(100 * share)} %`;
 
 /** The answer to the title, which the README repeats. */
-export const ANSWER = `**Resonance's filter saves what any deadband saves, so it does not beat MQTT-SN where fixed nodes report to a gateway; its gossip can win where nodes need each other's readings quickly, or move far from the gateway.**`;
+export const ANSWER = `**Resonance did not beat MQTT-SN with a deadband where fixed nodes report to a gateway, but its gossip can win where nodes need each other's readings quickly, or move far from the gateway.**`;
 
 /** The main figure, which the README repeats. @param docs the path from the page to the manual's folder */
 export const latencyFigure = (docs = ""): string =>
@@ -36,7 +36,7 @@ export const latencyFigure = (docs = ""): string =>
 
 const SUMMARY = `# When does Resonance beat MQTT?
 
-${ANSWER} Any filter gains much only if messages would otherwise be frequent or costly. Once nodes filter, their charge is spent on sleep and on listening. They must listen more often if more hops have to fit into the latency limit, so gossip's lead grows with a tighter limit and a farther broker.
+${ANSWER} Against MQTT that sends every sample, its filter saves as many messages as a deadband does, which matters if messages are frequent or costly. Once messages are rare, bare nodes spend their charge on sleep and on listening. They must listen more often if more hops have to fit into the latency limit, so gossip's lead grows with a tighter limit and a farther broker.
 
 With a *deadband*, a node sends a reading only if it has changed enough. [Resonance](resonance.md)'s *full stack* has five parts: a semantic filter, gossip, phase locking, alignment and V-Frames. Its gossip is a *flood* of broadcasts, and *phase locking* makes them short by waking the neighbours together. Below, *the flood* has these two parts and a deadband.
 All results are for nRF52840 nodes with IEEE 802.15.4 on CR2032 cells, and *lifetime* is the time until the first cell is empty.`;
@@ -121,7 +121,7 @@ Bands are 95 % intervals. The table divides the flood's lifetime by that of the 
 
 ${leadTable(results)}
 
-- **For readings to this tunnel's gateway, MQTT-SN leads at every limit from 1 to 30 s.** Gossip cannot shorten that path. Up to 3 s, its lead comes from TSCH; with low-power listening, it ties with the flood.
+- **For readings to this tunnel's gateway, MQTT-SN leads at every limit from 1 to 30 s.** Gossip cannot shorten that path. Up to 3 s, MQTT-SN's lead comes from TSCH; with low-power listening, it ties with the flood.
 - **Among neighbours, the flood leads under a tight limit, and the order reverses between 10 and 20 s.** That point belongs to these 24 nodes, since a longer tunnel lengthens only the path through the broker. With a second broker and TSCH, MQTT-SN [ties](#lifetimes-by-site) already at 3 s.
 - **Hops are not the only cause.** If the neighbours and their broker share [one room](findings-data.md#neighbours-in-one-room), the full stack still lasts ${times(ratioBetween(results.room, "full-stack", "mqtt-sn-tsch"))} as long as MQTT-SN on TSCH, at a limit of 1 s.`;
 }
@@ -147,7 +147,7 @@ In Resonance's own benchmark, one node takes 12,000 vibration samples in an hour
 
 ${benchmarkTable(results)}
 
-**Dropping TCP and JSON gains ${gain("every-sample", "mqtt")}, and the filter another ${gain("resonance", "every-sample")}, where a deadband gains ${gain("mqtt-sn", "every-sample")}.** No filter misses an anomaly, but each was tuned on these same samples.
+**Dropping TCP and JSON gains ${gain("every-sample", "mqtt")}, and the filter another ${gain("resonance", "every-sample")}, where a deadband gains ${gain("mqtt-sn", "every-sample")}.** No filter misses an anomaly, but each was tuned on these same samples. Tuning also shortened Resonance's vector to ${entryOf(results.published, "resonance").settings["protocols.resonance.encoder.dimensions"]} bits; longer vectors gain less.
 The published lifetimes come from a formula and a battery of 2,000 mAh, so compare only the ratios. Our bytes include all headers and acknowledgements. [Published claims](findings/claims.md) tests the other figures, and this command prints these:
 
 \`\`\`sh
@@ -157,17 +157,17 @@ ${studyCommand(STUDIES.published)} --full
 
 function renderParts(results: Results): string {
   const lockGain = (rival: string) => times(ratioBetween(results.neighbours, "flood", rival));
-  const framingCost = 1 - ratioBetween(results.machines, "full-stack", "aligned-flood").mean;
+  const framed = ratio(ratioBetween(results.machines, "full-stack", "aligned-flood"));
   return `## What each part is worth
 
-Each part meets its best simple rival, with a latency limit of 3 s. **Gossip adds most. Phase locking ties with gossip by unicast here, and does better with a tighter limit or more neighbours.** We found no site where the other parts add lifetime. Brackets hold 95 % intervals.
+Each part meets its best simple rival, with a latency limit of 3 s. **Gossip adds most. Phase locking ties with gossip by unicast here, and wins under a limit of 1 s.** We found no site where the other parts beat their rivals. Brackets hold 95 % intervals.
 
 ${partsTable(results)}
 
-- **Phase locking** makes the tunnel's flood last ${lockGain("unlocked-flood")} as long as no synchronisation, and ${lockGain("ftsp-flood")} as long as following the gateway's clock (FTSP). But a unicast needs no lock, since its sender learns when the receiver wakes. On the curves, the flood beats it at 1 s, ties from 2 to 5 s, and falls behind after that. [Gossip by unicast](../scenarios/own/unicast-gossip.ts) pays for finding its neighbours, and delivers fewer messages than the flood. Each neighbour costs it a frame, so it does worse in a [grid](findings-data.md#neighbours-in-a-grid).
+- **Phase locking** makes the tunnel's flood last ${lockGain("unlocked-flood")} as long as no synchronisation, and ${lockGain("ftsp-flood")} as long as following the gateway's clock (FTSP). But a unicast needs no lock, since its sender learns when the receiver wakes. On the curves, the flood beats it at 1 s, ties from 2 to 5 s, and falls behind after that. [Gossip by unicast](../scenarios/own/unicast-gossip.ts) pays for finding its neighbours, and delivers fewer messages than the flood. Each neighbour costs it a frame, and it falls slightly behind in a [grid](findings-data.md#neighbours-in-a-grid).
 - **The semantic filter** also ties with a deadband on scalar readings. Where a label is not enough, [vectors can pay](findings/trained-encoders.md).
-- **Alignment** is [needed](findings/alignment.md) if nodes with different encoders must exchange vectors.
-- **V-Frames** detect corruption. In their row, 1 % of the messages of six sleeping nodes have four flipped bits, which the vectors tolerate. Among the machines, their header costs ${percent(framingCost)} of the lifetime.`;
+- **Alignment** is [needed](findings/alignment.md) if nodes with different encoders must exchange vectors. The two sides of its row also differ in their encoders and thresholds.
+- **V-Frames** detect corruption. In their row, 1 % of the messages of six sleeping nodes have four flipped bits. Bare Protobuf rejects most of these as malformed too, and the limits allow that loss. Among the machines, where messages are frequent, the lifetime with V-Frames is ${framed} times that without.`;
 }
 
 function renderLifetimes(results: Results): string {
@@ -179,7 +179,7 @@ ${lifetimeTable(results)}
 
 ᵀ uses TSCH. ° is the setting that [\`tune\`](guides/tuning.md) found; **all others were set or improved by hand.** [The data page](findings-data.md) has the intervals.
 
-In the first two rows, every node reaches a gateway, so all sleep, and the network's size does not matter to datagrams. The flood is then a single broadcast without a lock, and the full stack has its anchors preloaded. \`tune\` does not try that. On the campus, MQTT's first death is an outlier, and uncertain by over a year: its median node lasts as long as the others'.
+In the first two rows, all nodes sleep and send straight to a gateway, so the network's size hardly matters. In an occasional layout, one node barely reaches it, and then loses messages or dies early. The flood is then a single broadcast without a lock, and the full stack has its anchors preloaded. \`tune\` does not try that. On the campus, MQTT's worst node dies early, at a time that is uncertain by over a year, while its median node lasts as long as the others'.
 
 The tie among moving nodes ends on a [wider field](findings-data.md#moving-over-a-wider-field) of 360 m. The flood lasts ${years(entryOf(results["wide-field"], "flood").objective!)} years there, while we found no setting of MQTT-SN within the limits. We did not try TSCH for moving nodes.`;
 }

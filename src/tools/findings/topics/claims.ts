@@ -18,16 +18,16 @@ const EVIDENCE: { readonly [claim: number]: (values: readonly (readonly number[]
   10: ([[formula, alwaysOn, dutyCycled, sleepy]]) =>
     `Its own energy formula gives ${formatTwoDigits(formula)} times as long. Simulated: ${alwaysOn.toFixed(1)} times if the radio always listens, ${dutyCycled.toFixed(1)} times if it checks the channel every 125 ms, and ${sleepy.toFixed(1)} times if it sleeps between its messages. [The findings](../findings.md#the-published-benchmark) tune it, and split the gain between transport and filter.`,
   14: ([[threeHops], [, alwaysOn, dutyCycled]]) =>
-    `Ten nodes take ${whole(alwaysOn)} ms if their radios always listen, and ${whole(dutyCycled)} ms if they check the channel every 125 ms. On the published mesh, the published limit of three hops reaches only ${whole(threeHops)} % of the nodes.`,
+    `Ten nodes take ${whole(alwaysOn)} ms if their radios always listen, and ${whole(dutyCycled)} ms if they check the channel every 125 ms. On the published mesh, the published limit of three hops reaches only about ${whole(threeHops)} % of the nodes.`,
   15: ([[flood, sleepingFlood], [broker, sleepingBroker]]) =>
-    `If radios always listen, a flood among ten nodes takes ${whole(flood)} ms, and MQTT-SN through a local broker ${whole(broker)} ms. With checks every 125 ms, they take ${whole(sleepingFlood)} and ${whole(sleepingBroker)} ms. The 500 ms are a cloud's round trip, which a local broker avoids too.`,
+    `If radios always listen, a flood among ten nodes that mostly hear each other takes ${whole(flood)} ms, and MQTT-SN through a local broker ${whole(broker)} ms. With checks every 125 ms, they take ${whole(sleepingFlood)} and ${whole(sleepingBroker)} ms. The 500 ms are a cloud's round trip, which a local broker avoids too.`,
   17: () => "It does so between rotated copies of one encoder; trained encoders need [other anchors](alignment.md).",
   28: ([[bytes]]) => `${count(bytes)} bytes.`,
   29: ([[, ternary, , gaussian]]) =>
     `${count(Math.round(ternary))} bytes for ternary values, ${count(Math.round(gaussian))} for Gaussian ones.`,
   48: () => "Proof-of-Resonance's rule pulls unrelated vectors together too (tested on synthetic vectors).",
   51: ([[mesh, chain], [broker]]) =>
-    `After their gateway has failed, ten nodes still get ${whole(mesh)} % of each other's messages by a flood, and ${whole(broker)} % through its broker. If it was the only link between two halves of a chain, the flood delivers ${whole(chain)} %.`,
+    `After their gateway has failed, ten nodes still get ${whole(mesh)} % of each other's messages by a flood, and ${whole(broker)} % through its broker, if there is no second one. If it was the only link between two halves of a chain, the flood delivers ${whole(chain)} %.`,
 };
 
 function write({ claims }: Results): TopicContent {

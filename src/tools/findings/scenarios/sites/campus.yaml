@@ -35,21 +35,48 @@ protocols:
     responseTimeout: 5 min
     delta: 8 Hz
     radio: { txPower: 8 dBm, retries: 15, listening: { kind: sleepy-leaf, pollInterval: 1 h } }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: "off",
+        disInterval: 512 s,
+        routeLifetime: "off",
+        objective: mrhof,
+      }
   mqtt-sn:
     kind: mqtt-sn
     qos: -1
     payload: binary
     delta: 6.3 Hz
     radio: { txPower: 8 dBm, retries: 15, listening: { kind: sleepy-leaf, pollInterval: 1 h } }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: "off",
+        disInterval: 512 s,
+        routeLifetime: "off",
+        objective: mrhof,
+      }
   flood:
     kind: deadband
     route: flood
     delta: 6.3 Hz
     ttl: 1
     radio: { txPower: 8 dBm, retries: 15, listening: { kind: sleepy-leaf, pollInterval: 1 h } }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: "off",
+        disInterval: 512 s,
+        routeLifetime: "off",
+        objective: mrhof,
+      }
   full-stack:
     kind: resonance
     route: flood
@@ -58,5 +85,14 @@ protocols:
     threshold: 0.125
     ttl: 1
     radio: { txPower: 8 dBm, retries: 15, listening: { kind: sleepy-leaf, pollInterval: 1 h } }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: "off",
+        disInterval: 512 s,
+        routeLifetime: "off",
+        objective: mrhof,
+      }
 repeat: { seeds: 3 }

@@ -8,7 +8,14 @@ outOfRange: simulate
 radio: { kind: ieee802154 }
 channel: { environment: office, pathLoss: { shadowing: 3 dB } }
 battery: cr2032
-sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 4 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
+sensor:
+  {
+    kind: episodes,
+    every: 60 s,
+    baseline: 50 Hz,
+    noise: 2 Hz,
+    episode: { every: 4 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] },
+  }
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
 audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
 verdict:
@@ -25,29 +32,108 @@ protocols:
     payload: binary
     responseTimeout: 5 min
     delta: 10 Hz
-    radio: { txPower: 8 dBm, retries: 15, listening: { kind: tsch, receiveWindow: 1 ms, beaconInterval: 1 min, keepAlive: 2 min, schedule: { beaconSlotframe: 6397, unicastSlotframe: 47, broadcastSlotframe: 2459, rootRule: true } } }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+    radio:
+      {
+        txPower: 8 dBm,
+        retries: 15,
+        listening:
+          {
+            kind: tsch,
+            receiveWindow: 1 ms,
+            beaconInterval: 1 min,
+            keepAlive: 2 min,
+            schedule: { beaconSlotframe: 6397, unicastSlotframe: 47, broadcastSlotframe: 2459, rootRule: true },
+          },
+      }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: "off",
+        disInterval: 512 s,
+        routeLifetime: "off",
+        objective: mrhof,
+      }
   mqtt-sn:
     kind: mqtt-sn
     qos: -1
     payload: binary
     delta: 10 Hz
-    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, retries: 15, listening: { interval: 240 ms, guard: 2 ms }, leaves: { kind: sleepy-leaf, pollInterval: 1 h } }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+    radio:
+      {
+        txPower: 8 dBm,
+        ccaThreshold: 8 dB,
+        retries: 15,
+        listening: { interval: 240 ms, guard: 2 ms },
+        leaves: { kind: sleepy-leaf, pollInterval: 1 h },
+      }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: "off",
+        disInterval: 512 s,
+        routeLifetime: "off",
+        objective: mrhof,
+      }
   mqtt-sn-tsch:
     kind: mqtt-sn
     qos: -1
     payload: binary
     delta: 10 Hz
-    radio: { txPower: 8 dBm, retries: 15, listening: { kind: tsch, receiveWindow: 1 ms, beaconInterval: 1 min, keepAlive: 2 min, schedule: { beaconSlotframe: 6397, unicastSlotframe: 53, broadcastSlotframe: 2459, rootRule: true } } }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+    radio:
+      {
+        txPower: 8 dBm,
+        retries: 15,
+        listening:
+          {
+            kind: tsch,
+            receiveWindow: 1 ms,
+            beaconInterval: 1 min,
+            keepAlive: 2 min,
+            schedule: { beaconSlotframe: 6397, unicastSlotframe: 53, broadcastSlotframe: 2459, rootRule: true },
+          },
+      }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: "off",
+        disInterval: 512 s,
+        routeLifetime: "off",
+        objective: mrhof,
+      }
   tree-tsch:
     kind: resonance
     route: tree
     threshold: 0.16
     vector: binary
-    radio: { txPower: 8 dBm, retries: 15, listening: { kind: tsch, receiveWindow: 1 ms, beaconInterval: 1 min, keepAlive: 2 min, schedule: { beaconSlotframe: 6397, unicastSlotframe: 53, broadcastSlotframe: 2459, rootRule: true } } }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+    radio:
+      {
+        txPower: 8 dBm,
+        retries: 15,
+        listening:
+          {
+            kind: tsch,
+            receiveWindow: 1 ms,
+            beaconInterval: 1 min,
+            keepAlive: 2 min,
+            schedule: { beaconSlotframe: 6397, unicastSlotframe: 53, broadcastSlotframe: 2459, rootRule: true },
+          },
+      }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: "off",
+        disInterval: 512 s,
+        routeLifetime: "off",
+        objective: mrhof,
+      }
   flood:
     kind: deadband
     route: flood

@@ -16,7 +16,8 @@ sensor: { kind: bearing, every: 20 s }
 encoder:
   kind: trained
   model: ../../../../../scenarios/data/bearing-envelope.json
-  features: { statistics: false, bands: [[16 Hz, 39 Hz]], envelope: [[23 Hz, 30 Hz], [83 Hz, 108 Hz], [126 Hz, 162 Hz]] }
+  features:
+    { statistics: false, bands: [[16 Hz, 39 Hz]], envelope: [[23 Hz, 30 Hz], [83 Hz, 108 Hz], [126 Hz, 162 Hz]] }
 audience: { who: all, hops: 2 }
 verdict:
   by: lifetime
@@ -34,7 +35,16 @@ protocols:
     of: label
     delta: 0.9
     radio: { retries: 7, listening: { interval: 450 ms, guard: 2 ms } }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: "off",
+        disInterval: 512 s,
+        routeLifetime: "off",
+        objective: mrhof,
+      }
   mqtt-sn:
     kind: mqtt-sn
     qos: 0
@@ -43,7 +53,16 @@ protocols:
     of: label
     delta: 0.9
     radio: { retries: 15, listening: { interval: 500 ms, guard: 2 ms } }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: "off",
+        disInterval: 512 s,
+        routeLifetime: "off",
+        objective: mrhof,
+      }
   mqtt-sn-tsch:
     kind: mqtt-sn
     qos: 0
@@ -51,8 +70,28 @@ protocols:
     retryAfter: 2 min
     of: label
     delta: 0.9
-    radio: { retries: 15, listening: { kind: tsch, receiveWindow: 1 ms, beaconInterval: 1 min, keepAlive: 2 min, schedule: { beaconSlotframe: 6397, unicastSlotframe: 101, broadcastSlotframe: 2459, rootRule: true } } }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+    radio:
+      {
+        retries: 15,
+        listening:
+          {
+            kind: tsch,
+            receiveWindow: 1 ms,
+            beaconInterval: 1 min,
+            keepAlive: 2 min,
+            schedule: { beaconSlotframe: 6397, unicastSlotframe: 101, broadcastSlotframe: 2459, rootRule: true },
+          },
+      }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: "off",
+        disInterval: 512 s,
+        routeLifetime: "off",
+        objective: mrhof,
+      }
   flood:
     kind: deadband
     route: flood
@@ -81,7 +120,29 @@ protocols:
     forward: { kind: counter, threshold: 3, backoff: 90 ms }
     phase: { search: 30 s, beacon: 450 s, guard: 3 ms }
     radio: { listening: { interval: 850 ms, phase: steered } }
-    encoder: [{ kind: trained, dimensions: 16, weights: ternary, model: ../../../../../scenarios/data/bearing-encoder.json }, { kind: trained, dimensions: 32, weights: int8, seed: 2, filters: [12, 12], hidden: [48], steps: 1500, model: ../../../../../scenarios/data/bearing-encoder-2.json }, { kind: trained, dimensions: 24, weights: ternary, seed: 3, filters: [8, 12, 12], steps: 2000, model: ../../../../../scenarios/data/bearing-encoder-3.json }]
+    encoder:
+      [
+        { kind: trained, dimensions: 16, weights: ternary, model: ../../../../../scenarios/data/bearing-encoder.json },
+        {
+          kind: trained,
+          dimensions: 32,
+          weights: int8,
+          seed: 2,
+          filters: [12, 12],
+          hidden: [48],
+          steps: 1500,
+          model: ../../../../../scenarios/data/bearing-encoder-2.json,
+        },
+        {
+          kind: trained,
+          dimensions: 24,
+          weights: ternary,
+          seed: 3,
+          filters: [8, 12, 12],
+          steps: 2000,
+          model: ../../../../../scenarios/data/bearing-encoder-3.json,
+        },
+      ]
   full-stack:
     kind: resonance
     route: flood
@@ -93,5 +154,27 @@ protocols:
     forward: { kind: counter, threshold: 3, backoff: 90 ms }
     phase: { search: 30 s, beacon: 450 s, guard: 3 ms }
     radio: { listening: { interval: 850 ms, phase: steered } }
-    encoder: [{ kind: trained, dimensions: 16, weights: ternary, model: ../../../../../scenarios/data/bearing-encoder.json }, { kind: trained, dimensions: 32, weights: int8, seed: 2, filters: [12, 12], hidden: [48], steps: 1500, model: ../../../../../scenarios/data/bearing-encoder-2.json }, { kind: trained, dimensions: 24, weights: ternary, seed: 3, filters: [8, 12, 12], steps: 2000, model: ../../../../../scenarios/data/bearing-encoder-3.json }]
+    encoder:
+      [
+        { kind: trained, dimensions: 16, weights: ternary, model: ../../../../../scenarios/data/bearing-encoder.json },
+        {
+          kind: trained,
+          dimensions: 32,
+          weights: int8,
+          seed: 2,
+          filters: [12, 12],
+          hidden: [48],
+          steps: 1500,
+          model: ../../../../../scenarios/data/bearing-encoder-2.json,
+        },
+        {
+          kind: trained,
+          dimensions: 24,
+          weights: ternary,
+          seed: 3,
+          filters: [8, 12, 12],
+          steps: 2000,
+          model: ../../../../../scenarios/data/bearing-encoder-3.json,
+        },
+      ]
 repeat: { seeds: 6 }

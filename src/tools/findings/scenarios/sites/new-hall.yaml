@@ -7,7 +7,14 @@ nodes: { count: 16, gateways: 1, clockDrift: 20 ppm, placement: { kind: grid, sp
 radio: { kind: ieee802154, txPower: 8 dBm }
 channel: { environment: office }
 battery: cr2032
-sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 4 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
+sensor:
+  {
+    kind: episodes,
+    every: 60 s,
+    baseline: 50 Hz,
+    noise: 2 Hz,
+    episode: { every: 4 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] },
+  }
 audience: { who: all, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
 verdict:
   by: lifetime
@@ -23,7 +30,16 @@ protocols:
     retryAfter: 2 min
     delta: 10 Hz
     radio: { retries: 15, listening: { interval: 750 ms, guard: 2 ms } }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: "off",
+        disInterval: 512 s,
+        routeLifetime: "off",
+        objective: mrhof,
+      }
   flood:
     kind: deadband
     route: flood

@@ -8,7 +8,14 @@ outOfRange: simulate
 radio: { kind: ieee802154 }
 channel: { environment: office, pathLoss: { shadowing: 3 dB } }
 battery: cr2032
-sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 30 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
+sensor:
+  {
+    kind: episodes,
+    every: 60 s,
+    baseline: 50 Hz,
+    noise: 2 Hz,
+    episode: { every: 30 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] },
+  }
 audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
 verdict:
   by: lifetime
@@ -21,8 +28,24 @@ protocols:
     qos: -1
     payload: binary
     delta: 10 Hz
-    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, retries: 15, listening: { interval: 500 ms, guard: 2 ms }, leaves: { kind: sleepy-leaf, pollInterval: 1 h } }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+    radio:
+      {
+        txPower: 8 dBm,
+        ccaThreshold: 8 dB,
+        retries: 15,
+        listening: { interval: 500 ms, guard: 2 ms },
+        leaves: { kind: sleepy-leaf, pollInterval: 1 h },
+      }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: "off",
+        disInterval: 512 s,
+        routeLifetime: "off",
+        objective: mrhof,
+      }
   flood:
     kind: deadband
     route: flood

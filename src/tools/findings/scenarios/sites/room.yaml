@@ -7,7 +7,14 @@ nodes: { count: 24, gateways: 1, clockDrift: 20 ppm, placement: { kind: grid, sp
 radio: { kind: ieee802154, txPower: 8 dBm }
 channel: { environment: office, pathLoss: { shadowing: 3 dB } }
 battery: cr2032
-sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 4 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
+sensor:
+  {
+    kind: episodes,
+    every: 60 s,
+    baseline: 50 Hz,
+    noise: 2 Hz,
+    episode: { every: 4 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] },
+  }
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
 audience: { who: all, hops: 2, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
 verdict:
@@ -23,8 +30,28 @@ protocols:
     payload: binary
     retryAfter: 2 min
     delta: 10 Hz
-    radio: { retries: 15, listening: { kind: tsch, receiveWindow: 1 ms, beaconInterval: 1 min, keepAlive: 2 min, schedule: { beaconSlotframe: 6397, unicastSlotframe: 89, broadcastSlotframe: 2459, rootRule: true } } }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+    radio:
+      {
+        retries: 15,
+        listening:
+          {
+            kind: tsch,
+            receiveWindow: 1 ms,
+            beaconInterval: 1 min,
+            keepAlive: 2 min,
+            schedule: { beaconSlotframe: 6397, unicastSlotframe: 89, broadcastSlotframe: 2459, rootRule: true },
+          },
+      }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: "off",
+        disInterval: 512 s,
+        routeLifetime: "off",
+        objective: mrhof,
+      }
   full-stack:
     kind: resonance
     route: flood

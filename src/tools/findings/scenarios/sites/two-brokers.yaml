@@ -7,7 +7,14 @@ nodes: { count: 24, gateways: 2, clockDrift: 20 ppm, placement: { kind: line, sp
 radio: { kind: ieee802154, txPower: 8 dBm }
 channel: { environment: office, pathLoss: { shadowing: 3 dB } }
 battery: cr2032
-sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 4 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
+sensor:
+  {
+    kind: episodes,
+    every: 60 s,
+    baseline: 50 Hz,
+    noise: 2 Hz,
+    episode: { every: 4 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] },
+  }
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
 audience: { who: all, hops: 2, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
 verdict:
@@ -26,7 +33,16 @@ protocols:
     retain: true
     delta: 10 Hz
     radio: { retries: 7, listening: { interval: 425 ms, guard: 2 ms } }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: "off",
+        disInterval: 512 s,
+        routeLifetime: "off",
+        objective: mrhof,
+      }
   mqtt-tsch:
     kind: mqtt-deadband
     qos: 0
@@ -36,8 +52,28 @@ protocols:
     responseTimeout: 5 min
     retain: true
     delta: 10 Hz
-    radio: { retries: 15, listening: { kind: tsch, receiveWindow: 1 ms, beaconInterval: 1 min, keepAlive: 2 min, schedule: { beaconSlotframe: 6397, unicastSlotframe: 71, broadcastSlotframe: 2459, rootRule: true } } }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+    radio:
+      {
+        retries: 15,
+        listening:
+          {
+            kind: tsch,
+            receiveWindow: 1 ms,
+            beaconInterval: 1 min,
+            keepAlive: 2 min,
+            schedule: { beaconSlotframe: 6397, unicastSlotframe: 71, broadcastSlotframe: 2459, rootRule: true },
+          },
+      }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: "off",
+        disInterval: 512 s,
+        routeLifetime: "off",
+        objective: mrhof,
+      }
   mqtt-sn:
     kind: mqtt-sn
     qos: 0
@@ -46,7 +82,16 @@ protocols:
     retryAfter: 2 min
     delta: 10 Hz
     radio: { retries: 15, listening: { interval: 475 ms, guard: 2 ms } }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: "off",
+        disInterval: 512 s,
+        routeLifetime: "off",
+        objective: mrhof,
+      }
   mqtt-sn-tsch:
     kind: mqtt-sn
     qos: 0
@@ -54,8 +99,28 @@ protocols:
     payload: binary
     retryAfter: 2 min
     delta: 10 Hz
-    radio: { retries: 15, listening: { kind: tsch, receiveWindow: 1 ms, beaconInterval: 1 min, keepAlive: 2 min, schedule: { beaconSlotframe: 6397, unicastSlotframe: 109, broadcastSlotframe: 2459, rootRule: true } } }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: mrhof }
+    radio:
+      {
+        retries: 15,
+        listening:
+          {
+            kind: tsch,
+            receiveWindow: 1 ms,
+            beaconInterval: 1 min,
+            keepAlive: 2 min,
+            schedule: { beaconSlotframe: 6397, unicastSlotframe: 109, broadcastSlotframe: 2459, rootRule: true },
+          },
+      }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: "off",
+        disInterval: 512 s,
+        routeLifetime: "off",
+        objective: mrhof,
+      }
   flood:
     kind: deadband
     route: flood

@@ -13,7 +13,14 @@ outOfRange: simulate
 radio: { kind: ieee802154 }
 channel: { environment: office }
 battery: cr2032
-sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 1 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
+sensor:
+  {
+    kind: episodes,
+    every: 60 s,
+    baseline: 50 Hz,
+    noise: 2 Hz,
+    episode: { every: 1 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] },
+  }
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
 audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
 verdict:
@@ -28,7 +35,16 @@ protocols:
     payload: binary
     delta: 6.3 Hz
     radio: { txPower: 8 dBm, ccaThreshold: 8 dB, retries: 15, listening: { interval: 200 ms, guard: 2 ms } }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: "off", disInterval: 512 s, routeLifetime: "off", objective: of0 }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: "off",
+        disInterval: 512 s,
+        routeLifetime: "off",
+        objective: of0,
+      }
   flood:
     kind: deadband
     route: flood

@@ -20,6 +20,8 @@ const byRadio = (listening: string, protocol = FLOOD, ...more: readonly string[]
   file: "por-locking.yaml",
   set: [
     "nodes.count=10",
+    // A broker's clients are slow while they connect.
+    "warmup=10 min",
     "nodes.placement.columns=5",
     `radio.listening=${listening}`,
     `protocols={ ${protocol} }`,
@@ -146,8 +148,8 @@ const LIVING_SHARE = 9 / 10;
 
 /** The PDR among the remaining nodes, in percent. The gateway fails for good in the warm-up. */
 function withoutGateway(when: string, protocol: string, ...more: readonly string[]): Case {
-  const failure = ["warmup=10 min", "faults=[{ who: gateways, at: 5 min }]"];
-  const setting = byRadio("always-on", protocol, ...failure, ...more);
+  const failure = "faults=[{ who: gateways, at: 5 min }]";
+  const setting = byRadio("always-on", protocol, failure, ...more);
   return simulation(when, [setting], (found) => (100 * Object.values(found)[0]!.deliveryRatio!) / LIVING_SHARE);
 }
 

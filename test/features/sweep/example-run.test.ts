@@ -31,7 +31,14 @@ afterAll(() => {
 });
 
 const countExampleRuns = () => calls.mock.calls.filter(([job]) => "tablesOf" in job).length;
-const load = async (folder: string) => loadExampleRun(folder, concludeStudy(await loadStoredStudy(folder)));
+
+/** Of the run, this keeps what an answer reads: its group has closures, and a job gives it another title. */
+async function load(folder: string) {
+  const example = await loadExampleRun(folder, concludeStudy(await loadStoredStudy(folder)));
+  if (example === undefined) return undefined;
+  const { group, result } = example.run;
+  return { ...example, run: { factors: group.factors, protocols: result.protocols, happened: result.happened } };
+}
 
 async function swept(name: string, set: string[] = [], options: FolderSweepOptions = {}) {
   const folder = join(temporary.folder, name);

@@ -15,7 +15,7 @@ function cellsPerRow(markdown: string): readonly number[] {
 
 describe("Markdown", () => {
   const markdown = renderMarkdown(sample);
-  const { headline } = runAnswer(sample);
+  const { headline, reason } = runAnswer(sample);
 
   it("has the same numbers as the table", () => {
     expect(markdown).toContain("|  | resonance | ÷ mqtt | mqtt |\n| --- | ---: | ---: | ---: |");
@@ -24,7 +24,7 @@ describe("Markdown", () => {
     expect(markdown).toContain("| PDR (%) | n/a |  | 100.0 |");
     // The digest (a hash of the run's events), the headline and the sample's warning.
     expect(markdown).toContain("- mqtt: fedcba9876543210");
-    expect(markdown).toContain(`\n\n${headline.join(" ")}\n\n`);
+    expect(markdown).toContain(`\n\n${[...headline, ...reason].join(" ")}\n\n`);
     expect(markdown).toContain("- The series has 3 gaps.");
   });
 

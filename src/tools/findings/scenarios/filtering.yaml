@@ -22,7 +22,7 @@ verdict:
   by: lifetime
   require: [overallNrmse <= 0.05, pdr >= 95 %, missedAlarms <= 5 %, p90 latency <= 3 s]
 routing: known # there is only one hop
-# `tune` chose these settings at 1 s and 10 s, on other seeds.
+# `tune` chose these powers and this deadband at 1 s, on other seeds. The batches were set by hand, to fill the latency limit.
 protocols:
   every-sample: { kind: mqtt-sn, qos: -1, payload: binary, radio: { txPower: -4 dBm } }
   mqtt-sn: { qos: -1, payload: binary, delta: 10 Hz, radio: { txPower: 8 dBm } }

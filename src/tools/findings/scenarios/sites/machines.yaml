@@ -1,4 +1,4 @@
-# These are the best known settings. None was chosen on the seeds of this file.
+# These are the best known settings, chosen on other seeds. A TSCH slotframe of 113 also ran on these, and missed the latency limit.
 title: Machines in a tunnel share their state (synthetic data)
 seed: confirm-machines-3
 duration: 16 h

@@ -15,6 +15,8 @@ interface Fixture {
   readonly command: "run" | "sweep" | "train";
   /** The first release that writes this fixture. */
   readonly since: string;
+  /** Further flags of a sweep. */
+  readonly flags?: readonly string[];
 }
 
 /** No single run has every table, since a scenario has one kind of sensor. */
@@ -30,6 +32,9 @@ const FIXTURES: readonly Fixture[] = [
   { name: "tuned", command: "sweep", since: "0.8.0" },
   { name: "conditions", command: "sweep", since: "0.9.0" },
   { name: "barred", command: "sweep", since: "0.9.0" },
+  { name: "found", command: "sweep", since: "0.10.0" },
+  { name: "limited", command: "sweep", since: "0.10.0" },
+  { name: "flipped", command: "sweep", since: "0.10.0", flags: ["--flip"] },
 ];
 
 /** Pages and charts are large, and `report` derives them from the other files. */
@@ -40,13 +45,13 @@ const checkout = resolve(process.argv[2] ?? root);
 const version: string = JSON.parse(readFileSync(join(checkout, "package.json"), "utf8")).version;
 const archive = join(releases, `${version}.zip`);
 
-function writeFixture(cwd: string, { name, command }: Fixture): void {
+function writeFixture(cwd: string, { name, command, flags = [] }: Fixture): void {
   const resonance = (...words: string[]) =>
     execFileSync(process.execPath, [join(checkout, "src/cli/resonance.mjs"), ...words], { cwd, stdio: "pipe" });
   if (command === "train") resonance("train", `${name}.yaml`);
   if (command === "run") resonance("run", `${name}.yaml`, "--trace", "--out", `out/runs/${name}`);
   if (command === "sweep") {
-    resonance("sweep", `${name}.yaml`, "--out", `out/sweeps/${name}`);
+    resonance("sweep", `${name}.yaml`, ...flags, "--out", `out/sweeps/${name}`);
     // Later versions must export the same values as the release itself.
     resonance("results", `out/sweeps/${name}`, "--out", `out/sweeps/${name}.csv`);
   }

@@ -47,12 +47,16 @@ describe.each(RUNS)("$name of $version", ({ version, unpack }) => {
   });
 });
 
-describe.each(SWEEPS)("$name of $version", ({ version, unpack }) => {
+const GRID_CELLS = { "sweeps/limited": 4, "sweeps/flipped": 1 };
+
+describe.each(SWEEPS)("$name of $version", ({ name, version, unpack }) => {
   it("is reported with the means of its stored values", async () => {
     const folder = unpack();
     await expectCompleteReport(folder, version);
-    // That table has the grid, without the fresh seeds that confirm a choice.
-    const stored = csvRows(readFileSync(`${folder}.csv`, "utf8")).filter(({ seed }) => !seed.includes("/fresh-"));
+    // That table has the grid, whose cells precede those that refine or confirm a choice, and those of `--flip`.
+    const stored = csvRows(readFileSync(`${folder}.csv`, "utf8")).filter(
+      ({ cell, seed }) => !seed.includes("/fresh-") && Number(cell) < (GRID_CELLS[name] ?? Infinity),
+    );
     const means = Object.values(Object.groupBy(stored, ({ cell, protocol }) => `${cell} ${protocol}`)).map(
       (seeds) => seeds.reduce((sum, { bytesOnAir }) => sum + Number(bytesOnAir), 0) / seeds.length,
     );

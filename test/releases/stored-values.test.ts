@@ -30,6 +30,7 @@ it("the fixtures of each release have rows in all the tables of that release", (
     "0.7.0": 19,
     "0.8.0": 19,
     "0.9.0": 19,
+    "0.10.0": 19,
   });
 });
 

@@ -59,6 +59,11 @@ const STATE_BITS = 3;
 const STATE_MASK = (1 << STATE_BITS) - 1;
 /** The other integer counts radio wake-ups. */
 const WAKE_UPS = 15;
+/** Offsets in a node's record of transmitter start-ups: its wake-ups, its total ramp-up time, and the end of the last ramp-up. */
+const TX_WAKE_UPS = 0;
+const RAMP_US = 1;
+const RAMP_END_US = 2;
+const TX_START_FIELDS = 3;
 
 export class EnergyLedger {
   /** One cache line per node: completed time in each state (µs), then the fields above. */
@@ -67,6 +72,8 @@ export class EnergyLedger {
   private readonly words: Int32Array;
   /** Read for every frame, so it is stored apart from the colder data. */
   private readonly up: Uint8Array;
+  /** The total charge does not depend on these records, so they stay out of `lines`. */
+  private readonly txStarts: Float64Array;
   /** One row per distinct hardware configuration: each state's current above the floor, then {@link WAKE_UP}. */
   private readonly incrementA: Float64Array;
   /** Each node's transmit current by output power. */
@@ -92,6 +99,7 @@ export class EnergyLedger {
     this.transmitA = nodes.map(({ transmitA }) => transmitA);
     this.lines = allocateCacheLines(nodes.length);
     this.up = new Uint8Array(nodes.length);
+    this.txStarts = new Float64Array(nodes.length * TX_START_FIELDS);
     this.words = new Int32Array(this.lines.buffer, this.lines.byteOffset);
     const rows: number[] = [];
     const rowOfKind = new Map<string, number>();
@@ -120,6 +128,7 @@ export class EnergyLedger {
   /** Stops all of the node's currents. */
   powerDown(node: number, atUs: number): void {
     this.up[node] = 0;
+    this.attributeRampUp(node, atUs, 0);
     this.setRadio(node, POWER_STATE.off, atUs);
     this.lines[(node << LINE_BITS) + POWER_STATE.sleep] += atUs - this.lines[(node << LINE_BITS) + UP_SINCE];
     this.lines[(node << LINE_BITS) + UP_SINCE] = Number.NaN;
@@ -171,9 +180,26 @@ export class EnergyLedger {
     this.lines[(node << LINE_BITS) + state] += durationUs;
   }
 
-  /** Counts a radio wake-up; its charge is attributed to `listen`. */
+  /** Counts a radio wake-up; its charge is part of `listen`. */
   bookWakeUp(node: number): void {
     this.words[(node << WORDS_BITS) + WAKE_UPS]++;
+  }
+
+  /** Attributes a booked wake-up to the transmission that the radio woke for. */
+  attributeWakeUp(node: number): void {
+    this.txStarts[node * TX_START_FIELDS + TX_WAKE_UPS]++;
+  }
+
+  /** Attributes past or coming time in `listen` to the transmitter's ramp-up. An unfinished ramp-up ends at `fromUs`. */
+  attributeRampUp(node: number, fromUs: number, durationUs: number): void {
+    this.txStarts[node * TX_START_FIELDS + RAMP_US] = this.rampUpUs(node, fromUs) + durationUs;
+    this.txStarts[node * TX_START_FIELDS + RAMP_END_US] = fromUs + durationUs;
+  }
+
+  /** The part of the charge of `listen` that started the transmitter: the attributed wake-ups and ramp-ups. Pure. */
+  transmitterStartC(node: number, atUs: number): number {
+    const wakeUps = this.txStarts[node * TX_START_FIELDS + TX_WAKE_UPS];
+    return this.chargeOfC(node, POWER_STATE.listen, this.rampUpUs(node, atUs)) + wakeUps * this.wakeUpC(node);
   }
 
   /** Charge of one radio wake-up. */
@@ -245,6 +271,11 @@ export class EnergyLedger {
       this.incrementA[row + POWER_STATE.transmit],
     );
     return this.incrementA[row + POWER_STATE.sleep] + this.incrementA[row + POWER_STATE.cpu] + radioA;
+  }
+
+  private rampUpUs(node: number, atUs: number): number {
+    const record = node * TX_START_FIELDS;
+    return this.txStarts[record + RAMP_US] - Math.max(0, this.txStarts[record + RAMP_END_US] - atUs);
   }
 
   /** Charge saved by reduced power, including the current transmission. */

@@ -3,7 +3,7 @@
 import { toDecibel } from "../../models/base/maths.ts";
 import { type RngKeyArray, uniformAt } from "../../models/base/random.ts";
 import type { LossModel } from "../../models/link/loss-model.ts";
-import type { PowerState } from "../energy/ledger.ts";
+import { POWER_STATE, type PowerState } from "../energy/ledger.ts";
 import type { Address, SendOutcome } from "../host.ts";
 import { TO_ALL } from "./air/channel-types.ts";
 import type { RadioRows } from "./air/power-rows.ts";
@@ -101,12 +101,16 @@ export abstract class BaseRadioLinkLayer<Spec extends { readonly rows: RadioRows
     this.parts.listener.sendEnded(node, token, outcome, transmissions);
   }
 
-  /** @param hasToWake whether to charge a radio wake-up */
-  protected setRadioState(node: number, state: PowerState, hasToWake = false): void {
+  /**
+   * @param hasToWake whether to charge a radio wake-up
+   * @param wakesFor the state that the radio wakes for, if it only passes through `state`
+   */
+  protected setRadioState(node: number, state: PowerState, hasToWake = false, wakesFor: PowerState = state): void {
     const { kernel, ledger, listener } = this.parts;
     if (!ledger.isUp(node)) return;
     listener.beforeLoadChange(node);
     if (hasToWake) ledger.bookWakeUp(node);
+    if (hasToWake && wakesFor === POWER_STATE.transmit) ledger.attributeWakeUp(node);
     ledger.setRadio(node, state, kernel.nowUs);
     listener.afterLoadChange(node);
   }

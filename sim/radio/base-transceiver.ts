@@ -48,6 +48,8 @@ export abstract class BaseTransceiver<Port extends BasePort> {
   protected readonly node: number;
   protected peakDbm = Number.NEGATIVE_INFINITY;
   protected sawPreamble = false;
+  /** A radio that receives a frame before it sends one has woken to receive. */
+  protected hasReceivedSinceWakeUp = false;
   private isUp = false;
   /** The local time of the boot. All other times are simulation time. */
   private bootUs = 0;
@@ -192,6 +194,8 @@ export abstract class BaseTransceiver<Port extends BasePort> {
     const { ledger } = this.port.parts;
     this.sendOverheadC += ledger.chargeOfC(this.node, POWER_STATE.listen, this.startUs - this.turnSinceUs);
     if (!this.hasSentSinceWakeUp) this.sendOverheadC += ledger.wakeUpC(this.node);
+    ledger.attributeRampUp(this.node, this.turnSinceUs, this.startUs - this.turnSinceUs);
+    if (!this.hasSentSinceWakeUp && !this.hasReceivedSinceWakeUp) ledger.attributeWakeUp(this.node);
     this.hasSentSinceWakeUp = true;
     this.stopReceiving(SENDING.onAir);
   }
@@ -223,7 +227,7 @@ export abstract class BaseTransceiver<Port extends BasePort> {
     if (state === this.state) return;
     // A radio that is turned on again at the same instant has not slept.
     const hasToWake = this.state === POWER_STATE.off && this.offSinceUs < nowUs;
-    if (hasToWake) this.hasSentSinceWakeUp = false;
+    if (hasToWake) this.hasSentSinceWakeUp = this.hasReceivedSinceWakeUp = false;
     if (!isOn) this.offSinceUs = nowUs;
     this.state = state;
     port.setPowerState(node, state, hasToWake);

@@ -422,6 +422,12 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     "Delivery ratios are compared by their losses, and lifetimes at the shelf life by their draw. A single protocol without settings to choose from is judged only by the written limits.",
     { onlyWith: ["traffic"], text: "The age of information is measured for generated traffic." },
   ],
+  "0.11.0": [
+    {
+      onlyWith: ["radio"],
+      text: "A radio's wake-up to transmit and its transmitter's ramp-up count as transmit energy, not as receive energy. Total energy and lifetimes are the same.",
+    },
+  ],
 };
 
 const order = new Intl.Collator("en", { numeric: true });

@@ -18,8 +18,9 @@ export interface RadioListener extends Pick<LinkLayerListener, "frameOnAir" | "i
   /**
    * The radio changes state now.
    * @param hasWoken whether the wake-up is already included in the sampling current
+   * @param wakesFor the state that a sleeping radio wakes for, if it only passes through `state`
    */
-  radioState(node: number, state: RadioState, hasWoken?: boolean): void;
+  radioState(node: number, state: RadioState, hasWoken?: boolean, wakesFor?: RadioState): void;
   /** Adjusts the time that a radio spent in a state; `durationUs` may be negative. */
   book(node: number, state: Exclude<RadioState, "off">, durationUs: number): void;
   /** A train has ended after `lastedUs`, with `copies` repetitions after the first. */

@@ -16,7 +16,7 @@ import { SHORTEST_WINDOW_US } from "./csl-timing.ts";
 import { samplingFraction } from "./lpl-timing.ts";
 import { Mac } from "./mac.ts";
 import type { Ieee802154Spec, ListeningSpec } from "./spec.ts";
-import { MAX_PAYLOAD_BYTES } from "./standard.ts";
+import { MAX_PAYLOAD_BYTES, TURNAROUND_US } from "./standard.ts";
 import type { ListeningPolicy } from "./wake-schedule.ts";
 
 export class RadioLinkLayer extends BaseRadioLinkLayer<Ieee802154Spec> implements StochasticLinkLayer, RadioListener {
@@ -128,12 +128,19 @@ export class RadioLinkLayer extends BaseRadioLinkLayer<Ieee802154Spec> implement
     this.mac.rekey(frameError, backoff);
   }
 
-  radioState(node: number, state: RadioState, hasWoken = false): void {
+  radioState(node: number, state: RadioState, hasWoken = false, wakesFor: RadioState = state): void {
     const { kernel, ledger, listener } = this.parts;
     if (!ledger.isUp(node)) return;
     const next = toLedgerState(state);
     listener.beforeLoadChange(node);
-    if (!hasWoken && isAsleep(ledger.radio(node)) && !isAsleep(next)) ledger.bookWakeUp(node);
+    if (!hasWoken && isAsleep(ledger.radio(node)) && !isAsleep(next)) {
+      ledger.bookWakeUp(node);
+      if (wakesFor === "transmit") ledger.attributeWakeUp(node);
+    } else if (next === POWER_STATE.transmit && ledger.radio(node) === POWER_STATE.listen) {
+      // Without CSMA-CA, a frame starts without a turnaround.
+      const turnaroundUs = Math.min(TURNAROUND_US, kernel.nowUs - ledger.radioSince(node));
+      ledger.attributeRampUp(node, kernel.nowUs - turnaroundUs, turnaroundUs);
+    }
     ledger.setRadio(node, next, kernel.nowUs);
     listener.afterLoadChange(node);
   }

@@ -568,7 +568,7 @@ export class Mac implements WirelessChannelListener {
    * @param isLast whether this is the event's last action
    */
   private scheduleTransmit(node: number, afterUs: number, isLast = true): void {
-    if (this.listening.isDutyCycled(node)) this.listener.radioState(node, "listen");
+    if (this.listening.isDutyCycled(node)) this.listener.radioState(node, "listen", false, "transmit");
     this.phase[node] = PHASE.turning;
     this.air.mode[node] = RADIO_MODE.turning;
     if (isLast && this.canFastForward && this.kernel.skip(afterUs)) this.transmit(node);

@@ -69,7 +69,7 @@ export class PollFastPath {
     const { kernel, air, listener, account } = this.parts;
     const airtimeUs = phy.airtimeUs(mpduBytes);
     account.book(leaf, phy.CCA_US);
-    listener.radioState(leaf, "listen");
+    listener.radioState(leaf, "listen", false, "transmit");
     kernel.pass(phy.TURNAROUND_US);
     listener.radioState(leaf, "transmit");
     listener.frameOnAir(leaf, airtimeUs, mpduBytes + phy.PHY_OVERHEAD_BYTES, to, frame);

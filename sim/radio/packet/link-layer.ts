@@ -170,6 +170,7 @@ export class PacketLinkLayer extends BaseRadioLinkLayer<PacketSpec> implements S
     const bytes = headerBytes + frame.bytes.length;
     this.air.dropLock(node, "half-duplex");
     this.air.mode[node] = RADIO_MODE.turning;
+    this.parts.ledger.attributeRampUp(node, this.parts.kernel.nowUs, Math.ceil(turnaroundUs));
     this.schedule(node, turnaroundUs, () => {
       if (!this.setMode(node, RADIO_MODE.turning)) return;
       this.stations[node].onAir = frame;
@@ -259,7 +260,9 @@ export class PacketLinkLayer extends BaseRadioLinkLayer<PacketSpec> implements S
     const whenNotSending = mode === RADIO_MODE.listening ? POWER_STATE.listen : POWER_STATE.off;
     this.air.mode[node] = mode;
     if (wakes) this.stations[node].framePending = false;
-    this.setRadioState(node, mode === RADIO_MODE.turning ? POWER_STATE.transmit : whenNotSending, wakes);
+    const state = mode === RADIO_MODE.turning ? POWER_STATE.transmit : whenNotSending;
+    // A leaf wakes only for a frame of its own.
+    this.setRadioState(node, state, wakes, POWER_STATE.transmit);
     return this.parts.ledger.isUp(node);
   }
 }

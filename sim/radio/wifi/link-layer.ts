@@ -254,8 +254,9 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     const stage = this.stage[node];
     if (stage === STAGE.down || stage === STAGE.starting || stage === STAGE.joining) return;
     if (stage === STAGE.asleep) {
-      this.setRadioState(node, POWER_STATE.listen);
       const startUs = this.recentFailure(node) === undefined ? this.spec.waking[node].startUs : 0;
+      this.parts.ledger.attributeRampUp(node, this.parts.kernel.nowUs, startUs);
+      this.setRadioState(node, POWER_STATE.listen);
       this.scheduleStage(node, STAGE.starting, this.startedKind, startUs);
     } else this.onRadioStarted(node);
   }

@@ -22,10 +22,11 @@ export type TimeQuantiles = Omit<Quantiles, "count">;
 export interface EnergyByState {
   readonly sleep: number;
   readonly cpu: number;
+  /** Frames on the air and, for duty-cycled radios, the wake-ups to send them and the transmitter's ramp-up. */
   readonly transmit: number;
   /**
    * Receiver on because of traffic: frames (including overheard ones) and, for duty-cycled radios, waiting for the channel, ACKs and the
-   * frame that woke it. Includes radio wake-up.
+   * frame that woke it. Includes the wake-ups to receive.
    */
   readonly receive: number;
   /** Receiver on without traffic: periodic channel checks or, if always on, all time without a frame. */

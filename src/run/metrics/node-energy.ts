@@ -56,13 +56,15 @@ function energySinceStart(world: World, node: number): EnergyByState {
   const { nowUs } = world.kernel;
   const stateJ = (state: PowerState) => world.stateChargeC(node, state, nowUs) * supplyV;
   const idleC = idleListeningC(world, node);
+  const trafficC = listeningC(world, node) - idleC;
+  const startC = transmitterStartC(world, node, trafficC);
   const { parts = [] } = world.spec.nodes[node];
   const bootsC = world.bootsChargeC(node);
   return {
     sleep: stateJ(POWER_STATE.sleep),
     cpu: stateJ(POWER_STATE.cpu) + bootsC * supplyV,
-    transmit: stateJ(POWER_STATE.transmit),
-    receive: (listeningC(world, node) - idleC) * supplyV,
+    transmit: stateJ(POWER_STATE.transmit) + startC * supplyV,
+    receive: (trafficC - startC) * supplyV,
     idleListening: idleC * supplyV,
     ...(parts.length > 0 && { parts: (world.partsChargeC(node) - bootsC) * supplyV }),
   };
@@ -168,6 +170,18 @@ export function worstCaseLifetimeInput(
 function listeningC(world: World, node: number): number {
   const { nowUs } = world.kernel;
   return world.stateChargeC(node, POWER_STATE.listen, nowUs) + world.stateChargeC(node, POWER_STATE.sample, nowUs);
+}
+
+/**
+ * Charge for waking the radio to transmit and for the transmitter's ramp-up, C.
+ * @param trafficC the receiver's charge without idle listening, of which this is a part
+ */
+function transmitterStartC({ medium, ledger, kernel }: World, node: number, trafficC: number): number {
+  // Without a duty cycle, all but the frames themselves is already counted as idle listening.
+  if (medium.isAlwaysOn(node)) return 0;
+  const startC = ledger.transmitterStartC(node, kernel.nowUs);
+  // Rounding must not show as reception.
+  return trafficC > startC * (1 + 1e-9) ? startC : trafficC;
 }
 
 /**

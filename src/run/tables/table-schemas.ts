@@ -44,7 +44,11 @@ const nodes = {
   airtimeS: required("number", "Their airtime.", "s"),
   sleepJ: optional("number", "Energy asleep; undefined for mains-powered nodes.", "J"),
   cpuJ: optional("number", "Energy of the processor; undefined for mains-powered nodes.", "J"),
-  transmitJ: optional("number", "Energy of the transmitter; undefined for mains-powered nodes.", "J"),
+  transmitJ: optional(
+    "number",
+    "Energy of the transmitter, with a duty-cycled radio's wake-ups to transmit; undefined for mains-powered nodes.",
+    "J",
+  ),
   receiveJ: optional("number", "Energy of the receiver because of traffic; undefined for mains-powered nodes.", "J"),
   idleListeningJ: optional("number", "Energy of the receiver without traffic; undefined for mains-powered nodes.", "J"),
   partsJ: {

@@ -107,6 +107,17 @@ test("a wake-up adds its charge to the listen state and takes no time", () => {
   expect(listeningOfNode1([{ ...wake, node: 0 }])).toEqual({ listenC: 0, listenUs: 0 });
 });
 
+test("a ramp-up counts as it passes, and ends when the node goes down", () => {
+  const zero = () => 0;
+  const ledger = new EnergyLedger(BOARDS, [PROCESSOR, PROCESSOR], zero, zero);
+  ledger.powerUp(1, 0);
+  ledger.setRadio(1, POWER_STATE.listen, 100);
+  ledger.attributeRampUp(1, 100, 50);
+  expect(ledger.transmitterStartC(1, 120)).toBe(ledger.chargeOfC(1, POWER_STATE.listen, 20));
+  ledger.powerDown(1, 130);
+  expect(ledger.transmitterStartC(1, 200)).toBe(ledger.chargeOfC(1, POWER_STATE.listen, 30));
+});
+
 test("transmit current follows the transmit power setting", () => {
   const ledger = new EnergyLedger(
     BOARDS,

@@ -103,6 +103,7 @@ export class Transceiver extends BaseTransceiver<TransceiverPort> implements Phy
   }
 
   endReception(): void {
+    this.hasReceivedSinceWakeUp = true;
     if (this.isSensing()) this.sawPreamble = true;
     this.refresh();
   }

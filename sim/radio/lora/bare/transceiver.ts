@@ -69,6 +69,7 @@ export class LoraTransceiver extends BaseTransceiver<LoraPort> implements Phy {
   }
 
   endReception(tx: LoraTransmission): void {
+    this.hasReceivedSinceWakeUp = true;
     if (this.isSensing()) this.notice(tx);
     this.searchUs = this.port.parts.kernel.nowUs;
     this.refresh();

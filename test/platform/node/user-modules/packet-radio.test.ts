@@ -83,11 +83,16 @@ describe("one leaf", () => {
     [ACKNOWLEDGED, "0 s", wake + (0.1 + 0.1 + 0.36) * listen + send],
     ["listenBeforeTalk: { backoffUs: [400, 400], listenUs: 50, attempts: 1 }", "0 s", wake + 0.55 * listen + send],
   ])("draws the hand-calculated charge per message: %s, linger %s", (members, linger, microC) => {
-    const { energyJ, facts } = metricsOf(members, `radio.linger=${linger}`, "duration=1.019 s");
+    const { energyJ, energyByStateJ, facts } = metricsOf(members, `radio.linger=${linger}`, "duration=1.019 s");
     // The board's and the radio's sleep currents; the supply is 3 V.
     const asleepC = 1.019 * (3.16e-6 + 1e-6);
     const perMessageMicroC = (1e6 * (energyJ! / 3 - asleepC)) / facts.sent!;
     expect(perMessageMicroC).toBeCloseTo(microC, 6);
+    expect((1e6 * energyByStateJ.transmit) / 3 / facts.sent!).toBeCloseTo(wake + 0.1 * listen + send, 6);
+  });
+
+  it("has no receive energy if it only sends, even if the run ends in a turnaround", () => {
+    expect(metricsOf("", "radio.linger=0 s", "duration=1.00205 s").energyByStateJ.receive).toBe(0);
   });
 
   /** Free space over the first metre, then an exponent of 3. */

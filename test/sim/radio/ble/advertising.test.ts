@@ -45,13 +45,14 @@ describe("a beacon", () => {
     expect(airtimeS).toBeCloseTo((framesOnAir * packetUs) / 1e6, 9);
   });
 
-  it("draws the transmit current of the board's data sheet", () => {
+  it("draws the transmit current of the board's data sheet, and a wake-up", () => {
     const { transmissions, energyByStateJ } = metricsOf(beacons({ radio: "events: 1, txPower: 0 dBm" }));
     const { supplyV, sleepA, radios } = boardCatalogue.nrf52840;
     const transmitA = new Map(radios.ble.transmitA).get(0)!;
     const packetS = 304e-6;
     const packetsJ = 3 * packetS * (transmitA - sleepA) * supplyV;
-    expect(energyByStateJ.transmit / transmissions).toBeCloseTo(packetsJ, 9);
+    const wakeUpJ = 5.8164e-6 * supplyV;
+    expect(energyByStateJ.transmit / transmissions).toBeCloseTo(packetsJ + wakeUpJ, 9);
   });
 
   it("is replaced by a newer one once it has been sent at least once", () => {

@@ -55,7 +55,16 @@ describe("a bare transceiver", () => {
     const [listening, sending, both] = [[window], frames, [window, ...frames]].map(energyOf);
     expect([listening.receive, sending.idleListening]).toEqual([0, 0]);
     expect(both.idleListening).toBeCloseTo(listening.idleListening, 12);
-    expect(both.receive).toBeCloseTo(sending.receive, 12);
+    expect([sending.receive, both.receive]).toEqual([0, 0]);
+    expect(both.transmit).toBeCloseTo(sending.transmit, 12);
+  });
+
+  it("has woken to receive if a frame arrives before it sends one", () => {
+    const [alone, answering] = [[], [send(1000, 0xff)]].map(
+      (other) => runScripts([[on, send(5000, 0xff)], other]).world,
+    );
+    const wakeUpJ = alone.ledger.wakeUpC(0) * alone.spec.nodes[0].board.supplyV;
+    expect(nodeEnergyByState(alone, 0).transmit - nodeEnergyByState(answering, 0).transmit).toBeCloseTo(wakeUpJ, 12);
   });
 
   it("draws a wake-up for each time that it comes on, and the transmit current of each frame's power", () => {

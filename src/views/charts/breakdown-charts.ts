@@ -168,7 +168,7 @@ const STATES: readonly (readonly [keyof EnergyByState, string])[] = [
  * the same for all nodes that empty their batteries.
  */
 function firstToDieBars(result: RunResult, nodes: RunTables["nodes"], states: typeof STATES): Bar[] | undefined {
-  const rows = rowsByLifetime(nodes);
+  const rows = rowsByLifetime(nodes, result.protocols);
   const bars: Bar[] = [];
   for (const protocol of Object.keys(result.protocols)) {
     const row = rows.get(protocol)?.[0];

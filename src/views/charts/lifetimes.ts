@@ -1,14 +1,22 @@
 /** What the charts of lifetimes share: the order in which nodes die, and one unit. */
 
 import { groupRowIndices } from "../../../reports/charts/chart-values.ts";
+import type { RunResult } from "../../run/result.ts";
 import { medianOf } from "../../run/statistics/averages.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 import { DAYS_PER_YEAR } from "../../study/conclusion/index.ts";
 
-/** For each protocol, the rows of the nodes with a finite lifetime, the shortest first. */
-export function rowsByLifetime({ protocol, lifeDays }: RunTables["nodes"]): ReadonlyMap<string, readonly number[]> {
+/**
+ * For each protocol, the rows of the nodes with a finite lifetime, the shortest first.
+ * @param results the node that a result names as the first to die leads, since lifetimes tie at the shelf life
+ */
+export function rowsByLifetime(
+  { protocol, node, lifeDays }: RunTables["nodes"],
+  results: RunResult["protocols"] = {},
+): ReadonlyMap<string, readonly number[]> {
+  const rank = (row: number): number => (node[row] === results[protocol[row]]?.firstBattery?.node ? 0 : 1);
   const sort = (rows: readonly number[]) =>
-    rows.filter((row) => Number.isFinite(lifeDays[row])).sort((a, b) => lifeDays[a] - lifeDays[b]);
+    rows.filter((row) => Number.isFinite(lifeDays[row])).sort((a, b) => rank(a) - rank(b) || lifeDays[a] - lifeDays[b]);
   return new Map(Array.from(groupRowIndices(protocol), ([name, rows]) => [name, sort(rows)]));
 }
 

@@ -3,7 +3,9 @@
 import { groupRowIndices, roundSignificant } from "../../../reports/charts/chart-values.ts";
 import { layOutFloors } from "../../../reports/charts/floor-layout.ts";
 import { ringLayout } from "../../../reports/charts/ring-layout.ts";
+import type { RunResult } from "../../run/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
+import { isFollowed } from "../conclusion/life-notes.ts";
 import { chooseLifetimeUnit, rowsByLifetime } from "./lifetimes.ts";
 
 /** Without gateways. More nodes cannot be distinguished on a map. */
@@ -19,14 +21,17 @@ export type MapData = NonNullable<ReturnType<typeof buildMapData>>;
 export type MapNode = MapData["nodes"][number];
 
 /** Coordinates are in m, or in hops for the ring layout. Links are pairs of node indices; `routes` are those of the routing tree. */
-export function buildMapData({ nodes, links, positions: tracks }: RunTables, isFollowed = false) {
+export function buildMapData({ nodes, links, positions: tracks }: RunTables, results: RunResult["protocols"] = {}) {
   // Positions and links are those of time 0, which the routes at the end do not fit if nodes move.
   const hasMovement = tracks.node.length > 0;
   const byProtocol = groupRowIndices(nodes.protocol);
   const first = [...byProtocol.values()][0];
   if (first === undefined) return undefined;
   const firstToDie = new Map(
-    [...rowsByLifetime(nodes)].map(([protocol, rows]) => [protocol, findFirstToDie(nodes, rows)]),
+    [...rowsByLifetime(nodes)].map(([protocol, rows]) => [
+      protocol,
+      results[protocol]?.firstBattery?.node ?? findFirstToDie(nodes, rows),
+    ]),
   );
   const marked = new Set(firstToDie.values());
   const drawn = subsampleNodes(nodes, first, marked);
@@ -68,7 +73,10 @@ export function buildMapData({ nodes, links, positions: tracks }: RunTables, isF
     others,
     hasHopCounts:
       mapNodes.length <= NUMBERED_MAX && mapNodes.some(({ hops, isGateway }) => hops !== null && !isGateway),
-    shade: chooseColourMetric(nodes, isFollowed),
+    shade: chooseColourMetric(
+      nodes,
+      Object.values(results).some(({ metrics }) => isFollowed(metrics)),
+    ),
     hasPositions,
     hasMovement,
     /** Without gateways. */
@@ -84,7 +92,7 @@ export function buildMapData({ nodes, links, positions: tracks }: RunTables, isF
   };
 }
 
-/** The name of the node with the shortest lifetime; `undefined` if there is none, or a tie, as at the shelf life. */
+/** For results without `firstBattery`, the node with the shortest lifetime; `undefined` if there is none, or a tie, as at the shelf life. */
 function findFirstToDie(
   { node, lifeDays }: RunTables["nodes"],
   [first, second]: readonly number[],
@@ -137,10 +145,10 @@ function uniqueLinks(links: RunTables["links"], indices: ReadonlyMap<string, num
 const VISIBLE_SHARE = 0.02;
 
 /** The quantity that nodes are coloured by: remaining charge if it differs visibly and the life was not followed, otherwise lifetime, otherwise energy used. */
-function chooseColourMetric(nodes: RunTables["nodes"], isFollowed: boolean) {
+function chooseColourMetric(nodes: RunTables["nodes"], isLifeFollowed: boolean) {
   const left = [...nodes.batteryLeft].filter(Number.isFinite);
   const max = left.reduce((a, b) => Math.max(a, b), 0);
-  if (!isFollowed && left.some((one) => max - one >= VISIBLE_SHARE))
+  if (!isLifeFollowed && left.some((one) => max - one >= VISIBLE_SHARE))
     return { column: "batteryLeft", title: "battery left at the end" } as const;
   const longestDays = nodes.lifeDays.filter(Number.isFinite).reduce((a, b) => Math.max(a, b), 0);
   const { unit, days } = chooseLifetimeUnit(nodes);

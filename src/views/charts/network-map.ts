@@ -6,16 +6,12 @@ import { count } from "../../../reports/number-format.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 import { DAYS_PER_YEAR, LIFE_HORIZON_YEARS } from "../../study/conclusion/index.ts";
-import { isFollowed } from "../conclusion/life-notes.ts";
 import { buildMapData, type MapData } from "./map-data.ts";
 import { mapSpec, type NodeValues } from "./network-map-spec.ts";
 
 /** Builds the network map, which shows one protocol at a time. */
 export function mapChart(result: RunResult, tables: RunTables): Chart | undefined {
-  const data = buildMapData(
-    tables,
-    Object.values(result.protocols).some(({ metrics }) => isFollowed(metrics)),
-  );
+  const data = buildMapData(tables, result.protocols);
   if (data === undefined || data.nodes.length < 2) return undefined;
   const protocols = Object.keys(result.protocols).filter((protocol) => data.rows.has(protocol));
   if (protocols.length === 0) return undefined;

@@ -5,6 +5,7 @@ import { energyChart, latencyPartsChart } from "../../../src/views/charts/breakd
 import { estimateChart } from "../../../src/views/charts/estimate-chart.ts";
 import { chooseLifetimeUnit } from "../../../src/views/charts/lifetimes.ts";
 import { buildMapData } from "../../../src/views/charts/map-data.ts";
+import { mapChart } from "../../../src/views/charts/network-map.ts";
 import { whyCharts } from "../../../src/views/charts/run-charts.ts";
 import { madeTables } from "../../reports/charts/synthetic.ts";
 
@@ -45,7 +46,23 @@ it("the alignment curve crosses 95 % at alignTimeS", () => {
   expect(alignedShare.at(-1)).toBe(metrics.alignedShare);
 });
 
-it("the map marks the first node to die, even among too many to draw, and none in a tie", () => {
+it("in a tie, the energy chart and the ring describe the node that the result names", () => {
+  const [[name, own]] = Object.entries(result.protocols);
+  const nodes = structuredClone(tables.nodes);
+  const row = nodes.protocol.lastIndexOf(name);
+  const node = nodes.node[row];
+  nodes.lifeDays.fill(3652.5);
+  nodes.sleepJ[row] = 600;
+  const protocols = { [name]: { ...own, firstBattery: { node } } };
+  const named = { ...result, protocols, warmupS: 0, verdict: { by: "max lifetime" } };
+  const layersOf = (chart) => chart(named, { ...tables, nodes }).spec.layer;
+  expect(layersOf(energyChart)[0].data.values[0].value).toBe(0.5);
+  expect(layersOf(mapChart).map(({ data }) => data?.values)).toContainEqual([
+    expect.objectContaining({ protocol: name, node }),
+  ]);
+});
+
+it("without `firstBattery`, the map marks the first node to die, even among too many to draw, and none in a tie", () => {
   const made = madeTables({ protocols: ["mqtt"], nodes: 10_500 });
   made.nodes.lifeDays.fill(100);
   const tie = buildMapData(made)!;
@@ -58,8 +75,11 @@ it("the map marks the first node to die, even among too many to draw, and none i
 
 it("the energy is that of the first node to die only if lifetime is the objective", () => {
   const [[name, { metrics }]] = Object.entries(result.protocols);
+  // Older results do not name that node.
+  const older = structuredClone(result);
+  for (const one of Object.values(older.protocols)) delete one.firstBattery;
   const sleepBy = (by: string, nodes: typeof tables.nodes) =>
-    Reflect.get(energyChart({ ...result, warmupS: 200, verdict: { by } }, { ...tables, nodes })!.spec, "layer")[0].data
+    Reflect.get(energyChart({ ...older, warmupS: 200, verdict: { by } }, { ...tables, nodes })!.spec, "layer")[0].data
       .values[0].value;
   const nodes = structuredClone(tables.nodes);
   const row = nodes.protocol.lastIndexOf(name);

@@ -6,12 +6,13 @@ import * as Flag from "effect/cli/Flag";
 import { TerminalCapabilities } from "effect/cli/TerminalCapabilities";
 import * as Effect from "effect/Effect";
 import { shellCommand } from "../../../../models/base/shell-command.ts";
+import type { Answer } from "../../../../reports/answer/answer.ts";
 import { beginSweepThread } from "../../../cli/early-thread.ts";
 import { attempt, wrongInput } from "../../../cli/failure.ts";
 import { argument, type FlagValues, json, optional, textFlag, withLog } from "../../../cli/flags.ts";
 import { attemptRead, withAbortSignal } from "../../../cli/interruption.ts";
 import { progressLine } from "../../../cli/progress.ts";
-import { print, printResult, printToStderr, programName } from "../../../cli/terminal.ts";
+import { print, printResult, printToStderr, programName, terminalStyle } from "../../../cli/terminal.ts";
 import type { SweepProgress } from "../../../study/progress.ts";
 import type { ParsedMesh } from "../../importers/api.ts";
 import type { Stage } from "../logs/stages.ts";
@@ -97,7 +98,7 @@ const adviseOnLog = Effect.fnUntraced(function* (log: string, folder: string, ty
     yield* attempt(() => save(given.withLog));
     const program = programName();
     const longer = longerCommand(program, log, given, parsed.timeS);
-    yield* printResult(given.json, { data: document, answer: present({ prices, program, longerCommand: longer }) });
+    yield* printAdvice(given.json, document, present({ prices, program, longerCommand: longer }));
   }).pipe(Effect.uninterruptible);
 });
 
@@ -133,7 +134,13 @@ const adviseOnMesh = Effect.fnUntraced(function* (file: string, mesh: ParsedMesh
   if (args.json && findings?.isSettled === false)
     yield* printToStderr(`The time ran out, so the answer is preliminary. For a final answer: ${longer}`);
   const answer = simulationAnswer(analysis, findings, folder, programName(), longer);
-  yield* printResult(args.json, { data: meshJson(analysis, findings, folder), answer });
+  yield* printAdvice(args.json, meshJson(analysis, findings, folder), answer);
+});
+
+const printAdvice = Effect.fnUntraced(function* (isJson: boolean, data: unknown, answer: Answer) {
+  if (isJson) return yield* printResult(true, { data });
+  const { adviceText } = yield* Effect.promise(() => import("../terminal-text.ts"));
+  yield* print(adviceText(answer, yield* terminalStyle));
 });
 
 /** A failure names the invalid flag. */

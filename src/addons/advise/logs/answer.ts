@@ -2,7 +2,6 @@
 
 import { join } from "node:path";
 import { type Answer, createAnswer, type Table, textColumn } from "../../../../reports/answer/answer.ts";
-import { answerText } from "../../../../reports/answer/terminal.ts";
 import { count, duration } from "../../../../reports/number-format.ts";
 import { sweepAgain } from "../../../features/sweep/sweep-again.ts";
 import { halfLifeYears } from "../../../study/conclusion/index.ts";
@@ -16,6 +15,7 @@ import {
 } from "../../../views/protocols/metric-text.ts";
 import { short } from "../../../views/protocols/primary-metric.ts";
 import type { StudyAdvice } from "../../../views/study/advice.ts";
+import { adviceText } from "../terminal-text.ts";
 import type { Prices } from "./advice-options.ts";
 import { assumedLines } from "./assumptions.ts";
 import { adviceHints, noFaultsNote } from "./hints.ts";
@@ -53,7 +53,7 @@ export function adviceAnswer(advice: AdviceResult, folder: string, options: Answ
       title: `Protocols for ${count(question.nodes)} ${question.nodes === 1 ? "node" : "nodes"}, best first`,
       tables: [adviceTable(advice, prices)],
       headline: [fullHeadline(advice)],
-      method: settingSentences(advice).join(" "),
+      reason: settingSentences(advice),
       sections: [{ id: "notes", title: "Notes", lines: notes(hints) }],
       figures: [{ title: "Report", path: join(folder, "report.html") }],
       next: [
@@ -63,10 +63,10 @@ export function adviceAnswer(advice: AdviceResult, folder: string, options: Answ
     });
   const hints: string[] = [];
   for (const hint of adviceHints(advice)) {
-    const text = answerText(answerWith([...hints, hint])).trimEnd();
+    const text = adviceText(answerWith([...hints, hint])).trimEnd();
     if (text.split("\n").length <= TERMINAL.lines) hints.push(hint);
   }
-  // The closing line displaces no hint.
+  // The note on validation displaces no hint.
   return { ...answerWith(hints), validation: study.validation?.text };
 }
 

@@ -59,11 +59,16 @@ describe("the advice for a log", () => {
     advice = JSON.parse(readFileSync(join(out, "advice.json"), "utf8"));
   }, 240_000);
 
-  it("fits 25 lines, followed by the note on validation", () => {
+  it("fits 25 lines, apart from the note on validation", () => {
     const note = `${proseLines(advice.validation.text).join("\n")}\n`;
-    expect(stdout.slice(-note.length)).toBe(note);
-    const linesBeforeNote = stdout.slice(0, -note.length).trimEnd().split("\n");
-    expect(linesBeforeNote.length).toBeLessThanOrEqual(25);
+    expect(stdout).toContain(note);
+    expect(stdout.replace(note, "").trimEnd().split("\n").length).toBeLessThanOrEqual(25);
+  });
+
+  it("ends on the answer and the report's path", () => {
+    const closing = stdout.split("\n\n").at(-1).trimEnd().split("\n");
+    expect(closing.pop()).toContain(join(out, "report.html"));
+    expect(closing).toEqual(proseLines(advice.headline));
   });
 
   it("reports that neither of the two alarms is missed", () => {

@@ -66,6 +66,10 @@ describe("advise for a mesh", () => {
     expect(oneLine(stdout)).toMatch(/a reading every 15 min \d+ %/u);
     expect(oneLine(stdout)).toMatch(/December\b.* 50° north .* RAK4631 .*, 4 nodes: /u);
     expect(readFileSync(`${temporary.folder}/out/answers.txt`, "utf8")).toContain("Without Tower");
+    const closing = stdout.split("\n\n").at(-1).trimEnd().split("\n");
+    const { headline } = JSON.parse(readFileSync(`${temporary.folder}/out/advice.json`, "utf8"));
+    expect(closing.pop()).toContain("answers.txt");
+    expect(oneLine(closing.join(" "))).toBe(oneLine(headline));
     expect((await called("report", `${temporary.folder}/out`)).code).toBe(0);
     const page = oneLine(readFileSync(`${temporary.folder}/out/report.html`, "utf8"));
     expect(page).toMatch(/class="headline">With the preset \w+, the PDR is \d+ %/u);

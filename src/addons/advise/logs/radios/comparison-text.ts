@@ -56,7 +56,7 @@ export function comparisonAnswer(ranking: RadioRanking, program: string): Answer
     headline: [radioHeadline(ranking)],
     sections: [{ id: "notes", title: "Notes", lines: notes }],
     next: first === undefined ? [] : nextCommands(first, program),
-    // Radios differ in their errors, so the closing line names the one that it is about.
+    // Radios differ in their errors, so the note names the one that it is about.
     validation: validation && `${first.technology.name}: ${validation.text}`,
   });
 }

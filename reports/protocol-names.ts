@@ -5,8 +5,8 @@ import { printable } from "./terminal-text.ts";
 
 interface KindInfo {
   readonly name: string;
-  /** Shorter form for table rows. */
-  readonly label?: string;
+  /** What sets it apart from the kind of the same name. It stands in brackets. */
+  readonly variant?: string;
   /** One sentence for the glossary. */
   readonly meaning: string;
   /** Index into the theme's protocol colours. */
@@ -15,11 +15,21 @@ interface KindInfo {
   readonly isCalledByScenario?: true;
 }
 
+const RAW_UDP = "Raw UDP";
+/** Stands for the radio of a study that varies it. */
+export const SWEPT_RADIO = "swept";
+/** What bare messages are called on the radios that carry them without UDP. */
+const RAW_NAMES: ReadonlyMap<string | undefined, string> = new Map([
+  ["wifi", "ESP-NOW"],
+  ["ble", "Raw BLE"],
+  [SWEPT_RADIO, "Raw data"],
+]);
+
 const KINDS: { readonly [kind: string]: KindInfo } = {
   mqtt: { name: "MQTT", meaning: "Every message is published to a broker at the gateway.", colour: 0 },
   "mqtt-deadband": {
-    name: "MQTT with deadband",
-    label: "MQTT, deadband",
+    name: "MQTT",
+    variant: "deadband",
     meaning: "MQTT, but a reading is published only when it differs enough from the last one.",
     colour: 5,
   },
@@ -50,13 +60,13 @@ const KINDS: { readonly [kind: string]: KindInfo } = {
     colour: 5,
   },
   "send-all": {
-    name: "Raw UDP",
+    name: RAW_UDP,
     meaning: "Every reading, window of a signal or generated message is sent as bare bytes, without MQTT.",
     colour: 6,
   },
   deadband: {
-    name: "Raw UDP with deadband",
-    label: "Raw UDP, deadband",
+    name: RAW_UDP,
+    variant: "deadband",
     meaning:
       "A reading, or the channels or features of a window, is sent as bare bytes, without MQTT, and only when it differs enough from the last one.",
     colour: 2,
@@ -146,14 +156,27 @@ interface ProtocolEntry {
   readonly of?: string | undefined;
 }
 
-/** A kind's names and colour; with a method, "Raw UDP with features" and "Raw UDP, features". */
-function infoOf({ kind, of = "" }: ProtocolEntry): KindInfo | undefined {
-  const info = Object.hasOwn(KINDS, kind) ? KINDS[kind] : undefined;
-  if (info === undefined || !Object.hasOwn(METHODS, of)) return info;
+/** A kind's name and colour, on a radio and with its method. */
+function infoOf({ kind, of = "" }: Omit<ProtocolEntry, "protocol">, radio?: string): KindInfo | undefined {
+  if (!Object.hasOwn(KINDS, kind)) return undefined;
+  const name = (KINDS[kind].name === RAW_UDP && RAW_NAMES.get(radio)) || KINDS[kind].name;
+  const info = { ...KINDS[kind], name };
+  if (!Object.hasOwn(METHODS, of)) return info;
   if (kind === "label-on-change") return of === "features" ? { ...info, name: "Label from features" } : info;
-  const transport = info.name.replace(" with deadband", "");
-  const method = METHODS[of]!;
-  return { ...method, name: `${transport} with ${method.name}`, label: `${transport}, ${method.name}` };
+  return { ...METHODS[of], name, variant: METHODS[of].name };
+}
+
+/** "MQTT (deadband, compact)". */
+function fullName({ name, variant }: KindInfo, suffix = ""): string {
+  const variants = [variant, suffix].filter(Boolean);
+  return variants.length === 0 ? name : `${name} (${variants.join(", ")})`;
+}
+
+/** The kind's name where the scenario's name builds on the kind, as "resonance-tree" does; otherwise the scenario's. */
+function displayName({ protocol, kind }: ProtocolEntry, info: KindInfo | undefined): string {
+  if (info?.isCalledByScenario) return titleCase(protocol);
+  const isAfterKind = info !== undefined && `${protocol}-`.startsWith(`${kind}-`);
+  return isAfterKind ? fullName(info, printable(protocol.slice(kind.length + 1))) : printable(protocol);
 }
 
 /** Number of protocol colours in a theme; as many darker variants follow. */
@@ -167,16 +190,14 @@ export interface NamedProtocol {
   /** Its name in the scenario. */
   readonly protocol: string;
   readonly kind: string;
-  /** Display name, unique within the set: "MQTT with deadband (compact)". */
+  /** Its one name in tables, charts and sentences, unique within the set: "MQTT (deadband, compact)". */
   readonly name: string;
-  /** Form for table rows: "MQTT, deadband (compact)". */
-  readonly label: string;
   /** Index into the theme's protocol colours; the second protocol of a kind gets the darker variant if there are other kinds, further ones a free colour. */
   readonly colour: number;
 }
 
 /** Maps scenario names to display names. Variants of a kind get a suffix in brackets. */
-export function namedProtocols(entries: readonly ProtocolEntry[]): ReadonlyMap<string, NamedProtocol> {
+export function namedProtocols(entries: readonly ProtocolEntry[], radio?: string): ReadonlyMap<string, NamedProtocol> {
   // A method that differs between a protocol's arms is a swept setting, and no part of its name.
   const protocols = Array.from(Map.groupBy(entries, ({ protocol }) => protocol).values(), ([first, ...others]) =>
     others.every(({ of }) => of === first.of) ? first : { ...first, of: undefined },
@@ -189,25 +210,19 @@ export function namedProtocols(entries: readonly ProtocolEntry[]): ReadonlyMap<s
   // Where all have one hue, it tells nothing, and its two shades are hard to tell apart.
   const isOneHue = new Set(hues).size === 1;
   for (const [i, { protocol, kind, of }] of protocols.entries()) {
-    const info = infoOf(protocols[i]);
+    const info = infoOf(protocols[i], radio);
     const isNamedByMethod =
       of !== undefined && protocols.filter((one) => one.kind === kind && one.of === of).length === 1;
     const keepsName = info?.isCalledByScenario === true;
-    const baseName = keepsName
-      ? titleCase(protocol)
-      : info === undefined
-        ? printable(protocol)
-        : `${info.name}${isNamedByMethod ? "" : variantSuffix(protocol, kind)}`;
+    const baseName = info && isNamedByMethod ? fullName(info) : displayName(protocols[i], info);
     const name = usedNames.has(baseName) ? `${baseName} [${printable(protocol)}]` : baseName;
     usedNames.add(name);
     const sameHueCount = hues.slice(0, i).filter((hue) => hue === hues[i]).length;
     const colour = keepsName ? (hues[i] + sameHueCount) % KIND_COLOURS : hues[i] + KIND_COLOURS * (sameHueCount % 2);
-    const label = info?.label === undefined ? name : info.label + name.slice(info.name.length);
     named.set(protocol, {
       protocol,
       kind,
       name,
-      label,
       colour: (info === undefined || (isOneHue && i > 0 && !keepsName) ? unusedColours.shift() : undefined) ?? colour,
     });
   }
@@ -244,30 +259,18 @@ export function matchesScenarioName(label: string, { protocol, kind, name }: Nam
   return label === protocol || (label === name && KINDS[kind]?.isCalledByScenario === true);
 }
 
-/** The suffix of a variant: " (tree)" for "resonance-tree". */
-function variantSuffix(protocol: string, kind: string): string {
-  const plain = kindName(kind)
-    .toLowerCase()
-    .replace(/[^a-z]+/g, "-");
-  if (protocol === kind || protocol === plain) return "";
-  const variant = protocol.startsWith(`${kind}-`) ? protocol.slice(kind.length + 1) : protocol;
-  return ` (${printable(variant)})`;
-}
-
 /** Name and description of each kind or method; unknown ones are omitted. */
 export function glossaryEntries(
   kinds: readonly string[],
+  radio?: string,
 ): readonly { readonly name: string; readonly meaning: string }[] {
-  const terms = { ...KINDS, ...METHODS };
-  return [...new Set(kinds)].flatMap((kind) => (Object.hasOwn(terms, kind) ? [terms[kind]!] : []));
+  return [...new Set(kinds)].flatMap((kind) => {
+    const info = Object.hasOwn(METHODS, kind) ? METHODS[kind] : infoOf({ kind }, radio);
+    return info === undefined ? [] : { name: fullName(info), meaning: info.meaning };
+  });
 }
 
 /** A kind's index into the theme's protocol colours. */
 export function kindColour(kind: string): number {
   return Object.hasOwn(KINDS, kind) ? KINDS[kind]!.colour : OTHER_COLOUR;
-}
-
-/** A kind's display name. */
-export function kindName(kind: string): string {
-  return Object.hasOwn(KINDS, kind) ? KINDS[kind]!.name : printable(kind);
 }

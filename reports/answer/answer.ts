@@ -16,6 +16,8 @@ export interface Measured {
 export type Cell = Measured | string | null;
 
 export interface Column {
+  /** In a summary, the path of its metric. Unlike the title, it is stable. */
+  readonly id?: string;
   readonly title: string;
   /** "" for counts and text. */
   readonly unit: string;
@@ -27,11 +29,11 @@ export interface Column {
   readonly isText?: true;
   /** A terminal does not start a new block with it. */
   readonly staysWithPrevious?: true;
-  /** A terminal draws its values as bars too. */
+  /** A terminal draws its values as bars too, if they fit. */
   readonly hasBars?: true;
-  /** A summary that is too wide loses the lowest priority first; bars have 0. Without one, the column stays. */
-  readonly priority?: number;
-  /** Whether a terminal shows it only with `--full`. */
+  /** A summary keeps all its digits before the point. */
+  readonly isCount?: true;
+  /** Whether the short form leaves it out. */
   readonly isDetail?: true;
 }
 
@@ -39,10 +41,14 @@ export interface Row {
   /** Stable, for programs. */
   readonly id?: string;
   readonly label: string;
+  /** One for each of the table's `keyTitles`. If there are fewer, the last one spans the rest. */
+  readonly keys?: readonly string[];
   /** One for each column. */
   readonly cells: readonly Cell[];
   /** Its numbers are quotients, and have no unit. */
   readonly isRatio?: true;
+  /** Whether the short form leaves it out. */
+  readonly isDetail?: true;
 }
 
 /** Rows under one heading; the heading is "" where a table has only one group. */
@@ -58,14 +64,18 @@ export interface Table {
   readonly caption: string;
   /** The heading above the rows' labels. */
   readonly labelTitle?: string;
+  /** The columns that identify a row: its settings, and "" for its protocol. They are printed in place of headings and labels. */
+  readonly keyTitles?: readonly string[];
   readonly columns: readonly Column[];
   readonly groups: readonly RowGroup[];
   /** Footnotes, one sentence each. */
   readonly notes: readonly string[];
   /** Stand for `notes` in the short form: only what could change the answer. */
   readonly briefNotes?: readonly string[];
-  /** It is its answer's main table, and has three significant digits. A terminal gives each row one line. */
+  /** It is its answer's main table, and has three significant digits. */
   readonly isSummary?: true;
+  /** The short form has it below the summary: always, or where a terminal's screen has the room. */
+  readonly followsSummary?: "always" | "if-room";
   /** It is part of the conclusion, so a page shows it below the headline. */
   readonly followsHeadline?: true;
   /** Whether a terminal shows it only with `--full`. */
@@ -102,9 +112,11 @@ export interface Answer {
   readonly facts: readonly string[];
   /** The objective and its limits: "Longest lifetime with NRMSE ≤ 0.06". */
   readonly question?: string | undefined;
+  /** The line that states the limits, in the units of the summary. */
+  readonly limits?: string | undefined;
   /** The main one is the summary, or else the first. */
   readonly tables: readonly Table[];
-  /** The conclusion, in at most three sentences. */
+  /** The lines of the conclusion. */
   readonly headline: readonly string[];
   /** The sentences that give the reason for it, if that is known. */
   readonly reason?: readonly string[];
@@ -122,9 +134,9 @@ export interface Answer {
   readonly footer?: string | undefined;
 }
 
-/** An answer's tables, the main one first, and then those that follow the headline. */
+/** An answer's tables, the main one first, and then those that follow it or the headline. */
 export function orderedTables({ tables }: Pick<Answer, "tables">): readonly Table[] {
-  const rankOf = ({ isSummary, followsHeadline }: Table) => (isSummary ? 0 : followsHeadline ? 1 : 2);
+  const rankOf = (one: Table) => (one.isSummary ? 0 : one.followsSummary ? 1 : one.followsHeadline ? 2 : 3);
   return tables.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 

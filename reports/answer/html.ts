@@ -1,8 +1,10 @@
 /** Renders an answer as HTML sections. */
+
 import { folded, type Html, html, keepUnitsTogether, line, renderBulletList } from "../page/html.ts";
 import { sequenceHtml } from "../sequence/html.ts";
 import { type Answer, type Cell, type Column, orderedTables, type Row, type Section, type Table } from "./answer.ts";
 import { cellText, formatMeasured } from "./cell-text.ts";
+import { isPrecise, withKeyColumns } from "./short-form.ts";
 
 /** The top of a page: the main table, the conclusion and the method. */
 export function answerHtml({ tables, headline, method, warnings, validation }: Answer): Html {
@@ -51,7 +53,7 @@ export function foldedTable(table: Table): Html {
 
 /** A table with each interval below its value. On a phone, each row of a summary becomes a block. */
 export function tableHtml(table: Table, colours?: RowColours): Html {
-  const { id, caption, labelTitle = "", columns, groups, notes, isSummary } = table;
+  const { id, caption, labelTitle = "", columns, groups, notes, isSummary, keyTitles = [""] } = withKeyColumns(table);
   const head = columns.map(
     ({ title, unit, isText }) =>
       html`<th scope="col"${isText ? html` class="text"` : ""}>${title}${unit === "" ? "" : html`<small>${unit}</small>`}</th>`,
@@ -63,7 +65,7 @@ export function tableHtml(table: Table, colours?: RowColours): Html {
         : html`<tr class="group"><th scope="rowgroup" colspan="${String(columns.length + 1)}">${heading}</th></tr>`;
     const lines = rows.map(
       ({ id: rowId, label, cells, isRatio }) =>
-        html`<tr${isRatio ? html` class="ratio"` : ""}><th scope="row">${labelHtml(label, colours?.get(rowId))}</th>${cells.map((cell, i) => cellHtml(cell, columns[i], isSummary))}</tr>\n`,
+        html`<tr${isRatio ? html` class="ratio"` : ""}><th scope="row">${labelHtml(label, keyTitles[0] === "" ? colours?.get(rowId) : undefined)}</th>${cells.map((cell, i) => cellHtml(cell, columns[i], table))}</tr>\n`,
     );
     return html`<tbody>${top}${lines}</tbody>`;
   });
@@ -77,11 +79,11 @@ function labelHtml(label: string, colour: number | undefined): Html {
   return html`<span class="name"><span class="swatch c${String(colour)}"></span><bdi>${line(label)}</bdi></span>`;
 }
 
-function cellHtml(cell: Cell, column: Column | undefined, isSummary = false): Html {
-  const title = isSummary ? html` data-title="${[column?.title, column?.unit].filter(Boolean).join(", ")}"` : "";
+function cellHtml(cell: Cell, column: Column | undefined, table: Table): Html {
+  const title = table.isSummary ? html` data-title="${[column?.title, column?.unit].filter(Boolean).join(", ")}"` : "";
   if (column?.isText) return html`<td class="text"${title}>${cellText(cell, "none")}</td>`;
   if (cell === null || typeof cell === "string")
     return html`<td${title}>${keepUnitsTogether(cellText(cell, "none"))}</td>`;
-  const { value, low, high } = formatMeasured(cell, !isSummary);
+  const { value, low, high } = formatMeasured(cell, isPrecise(table, column));
   return html`<td${title}>${value}${low === undefined ? "" : html`<small>[${low}, ${high!}]</small>`}</td>`;
 }

@@ -1,8 +1,10 @@
 /** An answer's tables as LaTeX, to be `\input` into a paper that uses the packages booktabs and graphicx. */
+
 import { printable } from "../terminal-text.ts";
 import { type Answer, type Cell, orderedTables, type Row, type Table, titleLine } from "./answer.ts";
 import { cellText, formatMeasured } from "./cell-text.ts";
 import { latexText, substitutionComments } from "./latex-text.ts";
+import { isPrecise, withKeyColumns } from "./short-form.ts";
 
 /**
  * One float for each table but the details, ending with a newline. A caption has at most three sentences: the title and the question, for
@@ -10,11 +12,14 @@ import { latexText, substitutionComments } from "./latex-text.ts";
  */
 export function answerLatex(answer: Answer): string {
   const shown = orderedTables(answer).filter(({ isDetail }, i) => i === 0 || !isDetail);
-  const tables = shown.map((table, i) => {
-    const caption = [...(i === 0 ? [titleLine(answer), answer.question] : []), table.caption].filter(Boolean);
-    const notes = [...table.notes, ...(i === 0 ? [answer.method, answer.validation] : [])].filter(Boolean);
-    return tableLatex(table, caption.map((part) => `${part}.`).join(" "), notes.join(" "));
-  });
+  const tables = shown
+    .map(withKeyColumns)
+    .flatMap(splitIntoPages)
+    .map((table, i) => {
+      const caption = [...(i === 0 ? [titleLine(answer), answer.question] : []), table.caption].filter(Boolean);
+      const notes = [...table.notes, ...(i === 0 ? [answer.method, answer.validation] : [])].filter(Boolean);
+      return tableLatex(table, caption.map((part) => `${part}.`).join(" "), notes.join(" "));
+    });
   const comments = [...answer.headline, ...answer.warnings.map((one) => `Warning: ${one}`)].map(
     (one) => `% ${printable(one)}`,
   );
@@ -22,14 +27,25 @@ export function answerLatex(answer: Answer): string {
   return `${[...head, ...comments, ...tables].join("\n")}\n`;
 }
 
+/** A float cannot break, so a long grid continues in further ones. */
+function splitIntoPages(table: Table): readonly Table[] {
+  if (table.keyTitles === undefined) return [table];
+  const pages = Map.groupBy(table.groups[0].rows, (_, i) => Math.floor(i / PAGE_LINES));
+  return Array.from(pages, ([page, rows]) => ({
+    ...table,
+    groups: [{ heading: "", rows }],
+    ...(page > 0 && { id: `${table.id}-${page + 1}`, caption: "Continued", notes: [] }),
+  }));
+}
+
 function tableLatex(table: Table, caption: string, notes: string): string {
-  const { id, columns, groups } = table;
+  const { id, labelTitle = "", columns, groups } = table;
   const row = (cells: readonly string[]) => `    ${cells.join(" & ")} \\\\`;
   const stackedLines = groups.reduce((sum, { rows }) => sum + 1 + 2 * rows.length, 0);
   const isStacked = stackedLines <= PAGE_LINES && isTooWide(table);
   const linesOf = ({ label, cells }: Row) => {
-    const values = cells.map((cell) => latexText(cellParts(cell, table)[0]));
-    const intervals = cells.map((cell) => intervalLatex(cellParts(cell, table)[1]));
+    const values = cells.map((cell, i) => latexText(cellParts(cell, table, i)[0]));
+    const intervals = cells.map((cell, i) => intervalLatex(cellParts(cell, table, i)[1]));
     if (isStacked && intervals.some((one) => one !== ""))
       return [row([latexText(label), ...values]), row(["", ...intervals])];
     return [row([latexText(label), ...values.map((value, i) => `${value} ${intervals[i]}`.trimEnd())])];
@@ -42,9 +58,9 @@ function tableLatex(table: Table, caption: string, notes: string): string {
     `  \\label{tab:${id.replace(/[^\w.-]/g, "-")}}`,
     "  \\smallskip\\footnotesize\\setlength{\\tabcolsep}{4pt}",
     "  \\resizebox{\\ifdim\\width>\\linewidth\\linewidth\\else\\width\\fi}{!}{%",
-    `  \\begin{tabular}{l${"r".repeat(columns.length)}}`,
+    `  \\begin{tabular}{l${columns.map(({ isText }) => (isText ? "l" : "r")).join("")}}`,
     "    \\toprule",
-    row(["", ...columns.map(({ title }) => latexText(title))]),
+    row([latexText(labelTitle), ...columns.map(({ title }) => latexText(title))]),
     ...(hasUnits ? [row(["", ...columns.map(({ unit }) => (unit === "" ? "" : latexText(`(${unit})`)))])] : []),
     ...groups.flatMap(({ heading, rows }) => [
       "    \\midrule",
@@ -59,9 +75,9 @@ function tableLatex(table: Table, caption: string, notes: string): string {
 }
 
 /** A cell's value, and its interval or "". */
-function cellParts(cell: Cell, { isSummary }: Table): readonly [value: string, interval: string] {
+function cellParts(cell: Cell, table: Table, column: number): readonly [value: string, interval: string] {
   if (cell === null || typeof cell === "string") return [cellText(cell, "none"), ""];
-  const { value, low, high } = formatMeasured(cell, !isSummary);
+  const { value, low, high } = formatMeasured(cell, isPrecise(table, table.columns[column]));
   return [value, low === undefined ? "" : `${low}, ${high}`];
 }
 
@@ -80,7 +96,7 @@ function isTooWide(table: Table): boolean {
   const rows = groups.flatMap((group) => group.rows);
   const longest = (texts: readonly string[]) => texts.reduce((most, { length }) => Math.max(most, length), 0) + 2;
   const widths = columns.map(({ title }, i) =>
-    longest([title, ...rows.map(({ cells }) => cellParts(cells[i], table).join("  "))]),
+    longest([title, ...rows.map(({ cells }) => cellParts(cells[i], table, i).join("  "))]),
   );
   return widths.reduce((sum, width) => sum + width, longest(rows.map(({ label }) => label))) > LINE_CHARACTERS;
 }

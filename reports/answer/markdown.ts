@@ -1,8 +1,10 @@
 /** An answer as Markdown, with GitHub's tables. */
+
 import { sequenceMermaid } from "../sequence/mermaid.ts";
 import { printable } from "../terminal-text.ts";
-import { type Answer, orderedTables, type Table } from "./answer.ts";
+import type { Answer, Section, Table } from "./answer.ts";
 import { cellText, columnTitle } from "./cell-text.ts";
+import { isPrecise, toShortForm, withKeyColumns } from "./short-form.ts";
 
 /** Escapes text for Markdown. */
 export function markdownText(text: string): string {
@@ -11,39 +13,45 @@ export function markdownText(text: string): string {
 
 /** The whole answer, ending with a newline. */
 export function answerMarkdown(answer: Answer): string {
-  const [main, ...others] = orderedTables(answer);
-  const list = (lines: readonly string[]) => lines.map((line) => `- ${markdownText(line)}`).join("\n");
+  const { tables, footnote, details } = toShortForm(answer);
   const blocks = [
     `# ${markdownText(answer.title)}`,
     markdownText(answer.facts.join(", ")),
-    markdownText(answer.question ?? ""),
-    main === undefined ? "" : tableMarkdown(main),
-    markdownText([...answer.headline, ...(answer.reason ?? [])].join(" ")),
-    markdownText(answer.method),
-    ...others.map(tableMarkdown),
+    markdownText(answer.limits ?? ""),
+    ...tables.map(tableMarkdown),
+    markdownText(footnote),
+    list(answer.warnings.map((one) => `Warning: ${one}`)),
+    ...[...answer.headline, ...(answer.reason ?? [])].map(markdownText),
     ...answer.figures.map(
       ({ title, path }) => `![${markdownText(title)}](${encodeURI(path).replace(/[()]/g, "\\$&")})`,
     ),
-    ...answer.sections.map(({ title, lines, isPreformatted, diagram }) => {
-      if (diagram) return ["```mermaid", ...sequenceMermaid(diagram), "```"].join("\n");
-      const body = isPreformatted
-        ? lines.map((line) => `    ${line.replace(/\p{Cc}+/gu, " ")}`).join("\n")
-        : list(lines);
-      return title === "" ? body : `## ${markdownText(title)}\n\n${body}`;
-    }),
-    answer.warnings.length === 0 ? "" : `## Warnings\n\n${list(answer.warnings)}`,
+    ...answer.sections.filter(({ isDetail }) => !isDetail).map(sectionMarkdown),
+    ...details.map(tableMarkdown),
+    ...answer.sections.filter(({ isDetail }) => isDetail).map(sectionMarkdown),
     ...answer.next.map(({ purpose, command }) => `${markdownText(purpose)}:\n\n    ${printable(command)}`),
+    markdownText(answer.method),
     markdownText(answer.validation ?? ""),
   ];
   return `${blocks.filter((block) => block !== "").join("\n\n")}\n`;
 }
 
-function tableMarkdown({ caption, labelTitle = "", columns, groups, notes, isSummary }: Table): string {
+const list = (lines: readonly string[]): string => lines.map((line) => `- ${markdownText(line)}`).join("\n");
+
+function sectionMarkdown({ title, lines, isPreformatted, diagram }: Section): string {
+  if (diagram) return ["```mermaid", ...sequenceMermaid(diagram), "```"].join("\n");
+  const body = isPreformatted ? lines.map((line) => `    ${line.replace(/\p{Cc}+/gu, " ")}`).join("\n") : list(lines);
+  return title === "" ? body : `## ${markdownText(title)}\n\n${body}`;
+}
+
+function tableMarkdown(table: Table): string {
+  const { caption, labelTitle = "", columns, groups, notes } = withKeyColumns(table);
   const rows = groups.flatMap(({ heading, rows }) => [
     ...(heading === "" ? [] : [[`**${markdownText(heading)}**`, ...columns.map(() => "")]]),
     ...rows.map(({ label, cells }) => [
       markdownText(label),
-      ...cells.map((cell) => (typeof cell === "string" ? markdownText(cell) : cellText(cell, "full", !isSummary))),
+      ...cells.map((cell, i) =>
+        typeof cell === "string" ? markdownText(cell) : cellText(cell, "full", isPrecise(table, columns[i])),
+      ),
     ]),
   ]);
   const lines = [
@@ -51,8 +59,8 @@ function tableMarkdown({ caption, labelTitle = "", columns, groups, notes, isSum
     ["---", ...columns.map(({ isText }) => (isText ? "---" : "---:"))],
     ...rows,
   ];
-  const table = lines.map((line) => `| ${line.join(" | ")} |`).join("\n");
-  return [caption === "" ? "" : `## ${markdownText(caption)}`, table, markdownText(notes.join(" "))]
+  const grid = lines.map((line) => `| ${line.join(" | ")} |`).join("\n");
+  return [caption === "" ? "" : `## ${markdownText(caption)}`, grid, markdownText(notes.join(" "))]
     .filter((block) => block !== "")
     .join("\n\n");
 }

@@ -1,17 +1,24 @@
-/** Lays a table out for a terminal. A summary drops what does not fit; any other table continues below. */
+/** Lays a table out for a terminal. Columns that do not fit continue in a block below. */
+
 import { displayWidth, padEnd, padStart, printable, proseLines, type Style } from "../terminal-text.ts";
 import type { Column, Row, Table } from "./answer.ts";
 import { cellText } from "./cell-text.ts";
+import { isPrecise, rowsWithoutRepeats } from "./short-form.ts";
 
 /** Row limit of the short form: about one screen. Our choice. */
 const ROWS_MAX = 48;
 const LABEL_WIDTH_MIN = 20;
+/** Keys that take more of the width than this get lines of their own. Our choice. */
+const KEYS_SHARE_MAX = 0.7;
+/** A first key that is longer stands above its rows. Our choice. */
+const FIRST_KEY_WIDTH_MAX = 28;
 const BAR_WIDTH = 12;
 const GAP = "  ";
 
 /** A column as text. */
-interface PrintedColumn extends Pick<Column, "priority" | "staysWithPrevious"> {
-  readonly head: readonly [string, string];
+interface PrintedColumn extends Partial<Pick<Column, "title" | "unit" | "staysWithPrevious">> {
+  readonly isBars?: true;
+  readonly head: readonly string[];
   readonly cells: ReadonlyMap<Row, string>;
   readonly pad: typeof padStart;
   readonly width: number;
@@ -25,43 +32,50 @@ interface Layout {
 
 /** A table's lines. */
 export function tableLines(table: Table, width: number, style: Style, isFull = true): readonly string[] {
-  const { labelTitle = "", isSummary } = table;
-  const groups = isFull ? table.groups : firstGroups(table.groups);
+  const shown = isFull ? table.groups : firstGroups(table.groups);
+  const { titles, groups } = printLabels({ ...table, groups: shown });
   const rows = groups.flatMap((group) => group.rows);
   const hiddenRows = table.groups.reduce((sum, group) => sum + group.rows.length, -rows.length);
-  const columns = table.columns.flatMap((column, i) =>
-    column.isDetail && !isFull
-      ? []
-      : [...(column.hasBars ? printBars(rows, i) : []), printColumn(column, rows, i, !isSummary)],
-  );
-  const labelWidths = rows.map(({ label }) => displayWidth(printable(label)));
-  const longestLabel = labelWidths.reduce((a, b) => Math.max(a, b), displayWidth(labelTitle));
-  const { blocks, gap, labelWidth } = isSummary
-    ? dropColumns(columns, longestLabel, width)
-    : wrapColumns(columns, longestLabel, labelWidths, width);
-  const fitLabel = (label: string) => (isSummary ? shorten(printable(label), labelWidth) : printable(label));
+  const columns = table.columns.flatMap((column, i) => [
+    ...(column.hasBars ? printBars(rows, i) : []),
+    printColumn(column, rows, i, isPrecise(table, column)),
+  ]);
+  const labelWidths = rows.map(({ label }) => displayWidth(label));
+  const longestLabel = labelWidths.reduce((a, b) => Math.max(a, b), widest(titles));
+  const fits = (some: readonly PrintedColumn[], gap = GAP): boolean => roomBeside(some, gap, width) >= longestLabel;
+  const plain = fits(columns) ? columns : columns.filter(({ isBars }) => !isBars);
+  const kept = table.keyTitles && !fits(plain) && fits(plain.map(narrow), " ") ? plain.map(narrow) : plain;
+  const { blocks, gap, labelWidth } =
+    table.keyTitles && longestLabel <= KEYS_SHARE_MAX * width
+      ? layOutBesideKeys(kept, longestLabel, width)
+      : wrapColumns(kept, longestLabel, labelWidths, width);
+  const isLongTitle = widest(titles) > labelWidth;
+  const labelHead = isLongTitle ? [] : kept === plain ? titles : ["", ...titles];
   const body = blocks.flatMap((block, i) => {
     const line = (label: string, text: (column: PrintedColumn) => string) =>
-      (
-        padEnd(fitLabel(label), labelWidth) + block.map((one) => gap + one.pad(text(one), one.width)).join("")
-      ).trimEnd();
+      (padEnd(label, labelWidth) + block.map((one) => gap + one.pad(text(one), one.width)).join("")).trimEnd();
     return [
       ...(i === 0 ? [] : [""]),
-      ...[0, 1]
-        .map((index) => line(index === 0 ? labelTitle : "", ({ head }) => head[index]))
+      ...(isLongTitle
+        ? proseLines((table.keyTitles ?? titles).filter(Boolean).join(", "), "", width).map(style.dim)
+        : []),
+      ...[0, 1, 2]
+        .map((index) => line(labelHead[index] ?? "", ({ head }) => head[index] ?? ""))
         .filter((one) => one !== "")
         .map(style.dim),
       ...groups.flatMap(({ heading, rows }) => [
         ...(heading === "" ? [] : proseLines(heading, "", width).map(style.bold)),
         ...rows.flatMap((row) => {
-          const isLong = displayWidth(fitLabel(row.label)) > labelWidth;
+          if (row.isRatio && block.every(({ cells }) => cells.get(row)!.trim() === "")) return [];
+          const isLong = displayWidth(row.label) > labelWidth;
           const numbers = line(isLong ? "" : row.label, ({ cells }) => cells.get(row)!);
           return isLong ? [...proseLines(row.label, "", width), numbers] : [numbers];
         }),
       ]),
     ];
   });
-  const notes = isSummary ? (!isFull && table.briefNotes) || table.notes : [table.notes.join(" ")];
+  const { isSummary } = table;
+  const notes = isSummary ? table.notes : [table.notes.join(" ")];
   return [
     ...proseLines(table.caption, "", width),
     ...body,
@@ -70,13 +84,43 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
   ];
 }
 
-function printColumn(column: Column, rows: readonly Row[], index: number, isPrecise: boolean): PrintedColumn {
-  const { title, unit, showsIntervals, hasPlainRatios, isText, hasBars } = column;
-  const intervals = ({ isRatio }: Row) => (showsIntervals && !(isRatio && hasPlainRatios) ? "short" : "none");
-  const plain = rows.map((row) =>
-    printable(cellText(row.cells[index] ?? null, hasBars ? "short" : intervals(row), isPrecise)),
+/** Makes the labels printable. A table's keys become its labels, aligned below their titles. */
+function printLabels(table: Table): Pick<Table, "groups"> & { readonly titles: readonly string[] } {
+  const { keyTitles, labelTitle = "", groups } = table;
+  if (keyTitles === undefined) {
+    const print = (row: Row): Row => ({ ...row, label: printable(row.label) });
+    return { titles: [printable(labelTitle)], groups: groups.map((one) => ({ ...one, rows: one.rows.map(print) })) };
+  }
+  const rows = rowsWithoutRepeats(table);
+  const isHeading =
+    keyTitles.length > 1 && widest(rows.map(({ keys }) => (keys!.length > 1 ? keys![0] : ""))) > FIRST_KEY_WIDTH_MAX;
+  const body = rows.map(({ keys }) =>
+    keys!.map((key, i) => (isHeading && i === 0 && keys!.length > 1 ? "" : printable(key))),
   );
-  const texts = hasBars ? alignValues(plain) : plain;
+  const heads = keyTitles.map((title, i) => headLines(printable(title), "", widest(body.map((keys) => keys[i] ?? ""))));
+  const lines = [...[0, 1].map((line) => heads.map((head) => head[line])), ...body];
+  // A last key may run on into the columns after it.
+  const widths = keyTitles.map((_, i) => widest(lines.map((keys) => (i < keys.length - 1 ? keys[i] : ""))));
+  const [top, bottom, ...labels] = lines.map((keys) =>
+    keys
+      .map((key, i) => (i < keys.length - 1 ? padEnd(key, widths[i]) : key))
+      .join(GAP)
+      .trimEnd(),
+  );
+  return {
+    titles: [top, bottom],
+    groups: rows.map((row, i) => ({
+      heading: body[i][0] === "" ? row.keys![0] : "",
+      rows: [{ ...row, label: labels[i] }],
+    })),
+  };
+}
+
+function printColumn(column: Column, rows: readonly Row[], index: number, isPrecise: boolean): PrintedColumn {
+  const { title, unit, showsIntervals, hasPlainRatios, isText, id } = column;
+  const intervals = ({ isRatio }: Row) => (showsIntervals && !(isRatio && hasPlainRatios) ? "short" : "none");
+  const plain = rows.map((row) => printable(cellText(row.cells[index] ?? null, intervals(row), isPrecise)));
+  const texts = id !== undefined && showsIntervals ? alignValues(plain) : plain;
   const cellWidth = widest(texts);
   const head = headLines(printable(title), printable(unit), cellWidth);
   const cells = new Map(rows.map((row, i) => [row, texts[i]]));
@@ -96,7 +140,9 @@ const EIGHTHS = ["", "▏", "▎", "▍", "▌", "▋", "▊", "▉"];
 
 /** Bars start at zero, so there are none if a value is negative. */
 function printBars(rows: readonly Row[], index: number): PrintedColumn[] {
-  const values = rows.map(({ cells: { [index]: cell } }) => (cell && typeof cell !== "string" ? cell.value : 0));
+  const values = rows.map(({ isRatio, cells: { [index]: cell } }) =>
+    !isRatio && cell && typeof cell !== "string" ? cell.value : 0,
+  );
   const largest = values.filter(Number.isFinite).reduce((a, b) => Math.max(a, b), 0);
   if (rows.length < 2 || largest === 0 || values.some((value) => !(value >= 0))) return [];
   const bar = (value: number) => {
@@ -104,32 +150,26 @@ function printBars(rows: readonly Row[], index: number): PrintedColumn[] {
     return "█".repeat(Math.floor(eighths / 8)) + EIGHTHS[eighths % 8];
   };
   const cells = new Map(rows.map((row, i) => [row, bar(values[i])]));
-  return [{ head: ["", ""], cells, pad: padEnd, width: BAR_WIDTH, priority: 0 }];
+  return [{ head: ["", ""], cells, pad: padEnd, width: BAR_WIDTH, isBars: true }];
 }
 
 const roomBeside = (columns: readonly PrintedColumn[], gap: string, width: number): number =>
   columns.reduce((rest, one) => rest - gap.length - one.width, width);
 
-/** Drops columns by priority until the labels fit. After that, the labels are shortened. */
-function dropColumns(columns: readonly PrintedColumn[], longestLabel: number, width: number): Layout {
-  const optional = columns.filter(({ priority }) => priority !== undefined).sort((a, b) => a.priority! - b.priority!);
-  let kept = columns;
-  for (const column of optional)
-    if (roomBeside(kept, GAP, width) < longestLabel) kept = kept.filter((one) => one !== column);
-  const gap = roomBeside(kept, GAP, width) < longestLabel ? " " : GAP;
-  const labelWidth = Math.min(longestLabel, Math.max(LABEL_WIDTH_MIN / 2, roomBeside(kept, gap, width)));
-  return { blocks: splitIntoBlocks(kept, gap, width - labelWidth), gap, labelWidth };
+/** Gives a column's unit a third line of its own. */
+function narrow(column: PrintedColumn): PrintedColumn {
+  const cellWidth = widest([...column.cells.values()]);
+  const [first, second] = headLines(printable(column.title ?? ""), "", cellWidth);
+  const head = [...(second === "" ? ["", first] : [first, second]), printable(column.unit ?? "")];
+  return { ...column, head, width: Math.max(cellWidth, widest(head)) };
 }
 
-/** Cuts the middle, since variants of a protocol differ at the end. */
-function shorten(label: string, width: number): string {
-  const characters = [...label];
-  if (characters.length <= width) return label;
-  const start = Math.floor(width / 3);
-  return [...characters.slice(0, start), "…", ...characters.slice(start + 1 - width)].join("");
+/** Narrow gaps are better than a second block. */
+function layOutBesideKeys(columns: readonly PrintedColumn[], labelWidth: number, width: number): Layout {
+  const gap = [GAP, " "].find((one) => roomBeside(columns, one, width) >= labelWidth) ?? GAP;
+  return { blocks: splitIntoBlocks(columns, gap, width - labelWidth), gap, labelWidth };
 }
 
-/** Keeps all columns. */
 function wrapColumns(
   columns: readonly PrintedColumn[],
   longestLabel: number,
@@ -162,7 +202,7 @@ function splitIntoBlocks(columns: readonly PrintedColumn[], gap: string, width: 
 /** Two header lines: title, then unit. If the title is wider than the cells, its last word moves down. */
 function headLines(title: string, unit: string, cellWidth: number): readonly [string, string] {
   const at = title.lastIndexOf(" ");
-  if (at < 2 || displayWidth(title) <= cellWidth) return [title, unit];
+  if (at < 3 || displayWidth(title) <= cellWidth) return [title, unit];
   return [title.slice(0, at), `${title.slice(at + 1)} ${unit}`.trim()];
 }
 

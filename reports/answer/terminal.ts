@@ -1,7 +1,9 @@
 /** An answer as text for a terminal. */
+
 import { sequenceText } from "../sequence/text.ts";
 import { printable, proseLines, resolveTerminal, type Style, type TableOptions } from "../terminal-text.ts";
 import { type Answer, orderedTables, type Section, type Table, titleLine } from "./answer.ts";
+import { toShortForm } from "./short-form.ts";
 import { tableLines } from "./terminal-table.ts";
 
 export interface TerminalOptions extends TableOptions {
@@ -10,6 +12,9 @@ export interface TerminalOptions extends TableOptions {
   /** Text that goes before the closing lines. */
   readonly appendix?: string;
 }
+
+/** The height of a terminal's default window. */
+const SCREEN_LINES = 24;
 
 /** The answer, ending with a newline. Its warnings are included. One with a footer has a short form, which ends on the conclusion. */
 export function answerText(
@@ -20,9 +25,11 @@ export function answerText(
   const isShown = ({ isDetail }: { readonly isDetail?: true }) => isFull || isDetail !== true;
   const [main, ...others] = orderedTables(answer).filter(isShown);
   const table = (one: Table) => tableLines(one, width, style, isFull);
-  const title = [...prose(titleLine(answer)).map(style.bold), ...prose(answer.question ?? "")];
-  const headline = main?.isSummary ? answer.headline : [answer.headline.join(" ")];
-  const opening = [...title, ...(main?.isSummary ? [""] : []), ...(main === undefined ? [] : table(main))];
+  const title =
+    answer.footer === undefined
+      ? prose(titleLine(answer)).map(style.bold)
+      : [...prose(answer.title).map(style.bold), ...prose(answer.facts.join(", ")), ...prose(answer.limits ?? "")];
+  const headline = main?.isSummary || answer.footer ? answer.headline : [answer.headline.join(" ")];
   const conclusion = [...headline.flatMap(prose).map(style.bold), ...prose(answer.reason?.join(" ") ?? "")];
   const remarks = [
     ...answer.sections.filter(isShown).map((section) => sectionLines(section, width, style)),
@@ -31,10 +38,19 @@ export function answerText(
   const figures = answer.figures.map(({ title, path }) => printable(`${title}: ${path}`));
   // A terminal shows the end of the output.
   if (!isFull && answer.footer !== undefined) {
-    const footer = proseLines(answer.footer, "  ", width).map(style.dim);
-    const body = joinParagraphs([[...opening, ...footer], ...remarks]) + appendix;
-    return [body, joinLines([...conclusion, ...figures])].filter(Boolean).join("\n");
+    const { tables, footnote } = toShortForm(answer);
+    const print = (shown: readonly Table[]): string => {
+      const measured = joinParagraphs([title, ...shown.map(table)]) + joinLines(prose(footnote).map(style.dim));
+      const body = [measured, joinParagraphs(remarks)].filter(Boolean).join("\n") + appendix;
+      return [body, joinLines([...conclusion, ...figures])].filter(Boolean).join("\n");
+    };
+    const whole = print(tables);
+    // The empty line after the last newline leaves room for the report's path.
+    return whole.split("\n").length <= SCREEN_LINES
+      ? whole
+      : print(tables.filter((one) => one.followsSummary !== "if-room"));
   }
+  const opening = [...title, ...(main?.isSummary ? [""] : []), ...(main === undefined ? [] : table(main))];
   const method = prose(answer.method).map(style.dim);
   // Commands are not wrapped, so that they can be copied.
   const commands = answer.next.map(({ purpose, command }) => printable(`${purpose}: ${command}`));

@@ -1,7 +1,8 @@
-/** The layout of run and sweep pages: Answer, Table, Why, Explore and Method. */
+/** The layout of run and sweep pages: Answer (if one was asked for), Measurements, Why, Explore and Method. */
 
-import { type Answer, orderedTables, type Section } from "../answer/answer.ts";
+import type { Answer, Section } from "../answer/answer.ts";
 import { foldedTable, type RowColours, sectionHtml, tableHtml } from "../answer/html.ts";
+import { toShortForm } from "../answer/short-form.ts";
 import { simulatorSection } from "./embedded-simulator.ts";
 import { folded, type Html, html, keepUnitsTogether, renderBulletList } from "./html.ts";
 import { type PageContent, renderInteractivePage } from "./page-template.ts";
@@ -13,6 +14,8 @@ export interface ReportContent extends Omit<PageContent, "main"> {
   readonly reasons?: Html | undefined;
   /** The one chart beside the conclusion. */
   readonly chart: Html | undefined;
+  /** A sweep's metrics against its swept number. */
+  readonly curves?: Html | undefined;
   readonly colours: RowColours;
   readonly tables: Html;
   readonly why: Html;
@@ -27,20 +30,26 @@ const WHY_SECTIONS = new Set(["causes", "energy", "batteries"]);
 /** Renders a complete page; empty parts are left out. */
 export function renderReport(content: ReportContent): string {
   const { answer, colours, simulator } = content;
-  const [summary, ...others] = orderedTables(answer).filter(({ followsHeadline }) => !followsHeadline);
+  const { tables, footnote, details } = toShortForm(answer);
+  const hasAnswer = answer.headline.length > 0;
   const sections = Object.groupBy(answer.sections, ({ id, isDetail }) =>
-    id === "limits" ? "answer" : WHY_SECTIONS.has(id) ? "why" : isDetail ? "method" : "table",
+    id === "limits" && hasAnswer ? "answer" : WHY_SECTIONS.has(id) ? "why" : isDetail ? "method" : "table",
   );
-  const table = html`${summary === undefined ? "" : tableHtml(summary, colours)}
-${others.map(foldedTable)}${content.tables}${(sections.table ?? []).map(openSection)}`;
-  const why = html`${renderBulletList([...(answer.reason ?? []), ...(sections.why ?? []).flatMap(({ lines }) => lines)])}${content.why}`;
+  const folds = details.filter(({ followsHeadline }) => !followsHeadline).map(foldedTable);
+  const { curves = "", chart = "" } = content;
+  const measured = html`${tables.map((one) => tableHtml(one, colours))}${paragraph("table-notes validation", footnote || answer.validation)}`;
+  const opening = hasAnswer
+    ? html`${measured}${curves}`
+    : html`${curves}${measured}${warningList(answer)}${paragraph("reason", answer.reason?.join(" "))}${chart}`;
+  const table = html`${opening}${(sections.table ?? []).map(openSection)}${folds}${content.tables}`;
+  const why = html`${renderBulletList((sections.why ?? []).flatMap(({ lines }) => lines))}${content.why}`;
   const statistics = [answer.method, answer.footer && answer.validation].flatMap((text) => text || []);
   const method = html`${folded("Intervals and model error", renderBulletList(statistics))}
 ${(sections.method ?? []).map((one) => folded(one.title, sectionHtml(one)))}${content.method}`;
   return renderInteractivePage({
     ...content,
-    main: html`${answerPart(content, sections.answer ?? [])}
-${part("table", "Table", table)}
+    main: html`${hasAnswer ? answerPart(content, sections.answer ?? []) : ""}
+${part("table", "Measurements", table)}
 ${part("why", "Why", why)}
 ${part("explore", "Explore", html`${simulatorSection(simulator)}${content.explore}`, "rest")}
 ${part("method", "Method", method, "rest")}`,
@@ -49,16 +58,23 @@ ${part("method", "Method", method, "rest")}`,
 
 /** @param notes the sections that qualify the headline */
 function answerPart({ answer, reasons, chart }: ReportContent, notes: readonly Section[]): Html {
-  const { question, headline, warnings, footer = answer.validation } = answer;
+  const { limits, headline, reason } = answer;
   const tables = answer.tables.filter(({ followsHeadline }) => followsHeadline).map((table) => tableHtml(table));
-  const [first = "", ...more] = headline.map(keepUnitsTogether);
   return html`<section class="verdict lead${chart === undefined ? "" : " split"}" aria-labelledby="verdict"><div><h2 id="verdict">Answer</h2>
-${question === undefined ? "" : html`<p class="question">${keepUnitsTogether(question)}</p>`}
-<p class="headline">${first}${more.length === 0 ? "" : html` <span>${more.join(" ")}</span>`}</p>${notes.map((one) => html`<div class="limits">${sectionHtml(one)}</div>`)}${tables}</div>
+${paragraph("question", limits)}
+<p class="headline">${headline.map((line) => html`<span>${keepUnitsTogether(line)} </span>`)}</p>${paragraph("reason", reason?.join(" "))}${notes.map((one) => html`<div class="limits">${sectionHtml(one)}</div>`)}${tables}</div>
 ${chart === undefined ? "" : html`<div class="lead-chart">${chart}</div>`}
-<div>${warnings.length === 0 ? "" : html`<div class="warnings">${renderBulletList(warnings.map((one) => `Warning: ${one}`))}</div>`}
-${footer === undefined ? "" : html`<p class="confidence validation">${keepUnitsTogether(footer)}</p>`}</div>
+<div>${warningList(answer)}</div>
 ${reasons === undefined ? "" : html`<div class="reasons">${reasons}</div>`}</section>`;
+}
+
+function paragraph(kind: string, text: string | undefined): Html {
+  return text ? html`<p class="${kind}">${keepUnitsTogether(text)}</p>` : html``;
+}
+
+function warningList({ warnings }: Answer): Html {
+  if (warnings.length === 0) return html``;
+  return html`<div class="warnings">${renderBulletList(warnings.map((one) => `Warning: ${one}`))}</div>`;
 }
 
 /** @param kind "rest" is printed only on request */

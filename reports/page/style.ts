@@ -42,7 +42,7 @@ header{position:relative}
 .verdict,figure,.scroll,.controls{background:var(--background);border:1px solid var(--grid);border-radius:.75rem}
 .verdict{padding:clamp(1.2rem,3vw,2.2rem);margin-top:2rem}
 .estimates .group th{font-weight:600}
-.estimates small{display:block;font-weight:400;color:var(--soft-ink)}
+.estimates small{display:block;white-space:nowrap;font-weight:400;color:var(--soft-ink)}
 .estimates .ratio th,.estimates .ratio td{font-weight:600}
 .estimates .text{text-align:left;white-space:normal;min-width:6rem}
 .table-notes{max-width:none;font-size:.9rem;color:var(--soft-ink)}
@@ -64,7 +64,7 @@ tr>:last-child{padding-right:.9rem}
 th:first-child,td:first-child{text-align:left;position:sticky;left:0;background:var(--background);z-index:1}
 tbody th{font-weight:400;white-space:normal;overflow-wrap:anywhere;min-width:8.5rem}
 .estimates:has(thead th:nth-child(7)) th[scope=row]{width:15rem}
-.estimates.arms td:not(.text){min-width:0}
+.estimates.arms td{min-width:0}
 td small{display:block;font-size:.8em;white-space:normal}
 .none{color:var(--soft-ink)}
 details{margin:.6rem 0}
@@ -114,7 +114,7 @@ code{font-family:ui-monospace,SFMono-Regular,Menlo,Consolas,"DejaVu Sans Mono",m
 ${themedSvgStyle(":is(.paper,.plot)")}
 .paper svg{display:block;width:100%;height:auto;max-height:32rem}
 .lead{display:grid;grid-template-columns:minmax(0,1fr);gap:.2rem 2rem;margin-top:1.2rem;padding:clamp(1rem,2vw,1.5rem)}
-.lead .headline span{display:block;margin-top:.5rem;font-size:1rem;font-weight:400}
+.lead .headline span{display:block;margin-top:.5rem}
 .split .headline{font-size:clamp(1.05rem,1rem + .4vw,1.25rem)}
 .question{margin:.1rem 0 .7rem;line-height:1.4}
 .lead .confidence{margin-top:.8rem;font-size:.85rem;line-height:1.45}
@@ -130,8 +130,9 @@ ${themedSvgStyle(":is(.paper,.plot)")}
 .lead .figures{display:block}
 .lead .save{top:0;right:0}
 .lead .paper svg{max-width:33rem;max-height:28rem;margin:auto}
+#paper-answer svg{max-width:33rem;margin:auto}
 #paper-answer h3{display:none}
-#paper-alive{margin-bottom:1rem}
+#table~:is(figure,.scroll),#paper-alive{margin-bottom:1rem}
 #paper-alive svg{max-width:52rem;max-height:none;margin:auto}
 .part>h2{margin-top:2.2rem}
 .part>h3,.part>section>h3,.part>figure{margin-top:1.5rem}

@@ -1,4 +1,5 @@
 /** `--metric`, `--by`, `--facet`, `--at` and `--format`: tables and figures for `report` and `sweep`. */
+
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import { titleLine } from "../../reports/answer/answer.ts";
@@ -7,6 +8,7 @@ import type { StudyRequest } from "../features/sweep/study-plan.ts";
 import { attempt, type Failure, wrongInput } from "./failure.ts";
 import { printFigure, toPlotFailure } from "./figure-output.ts";
 import { type FlagValues, listFlag, optional, textFlag } from "./flags.ts";
+import { analyseStudy } from "./study-output.ts";
 import { jsonText, print, printToStderr, terminalStyle } from "./terminal.ts";
 
 const TABLE_FORMATS = ["table", "markdown", "latex"] as const;
@@ -45,6 +47,8 @@ export const outputFlags = {
 export interface MetricOutput {
   readonly request: OutputRequest;
   readonly format: Format;
+  /** Whether a table has its details. `--at` alone ends on its answer instead. */
+  readonly isFull: boolean;
 }
 
 /** Whether a format is written to a file. */
@@ -67,7 +71,11 @@ export function parseOutputFlags(
   if (plotFlag && metric === undefined && !isNodeTable)
     return Effect.fail(wrongInput(`${plotFlag} needs a metric for the y axis: add --metric lifetime, for example.`));
   if ((metric ?? by ?? at ?? format) === undefined) return Effect.succeed(undefined);
-  return Effect.succeed({ request: { metric, by, facets: facet, at }, format: format ?? "table" });
+  return Effect.succeed({
+    request: { metric, by, facets: facet, at },
+    format: format ?? "table",
+    isFull: at === undefined || (format ?? metric) !== undefined,
+  });
 }
 
 /** Checks the metric and the parameters against a sweep's plan, before anything is simulated. */
@@ -122,7 +130,7 @@ async function loadNodeSource(folder: string): Promise<NodeSource> {
  */
 export const printOutput = Effect.fnUntraced(function* (
   folder: string,
-  { request, format }: MetricOutput,
+  { request, format, isFull }: MetricOutput,
   isJson = false,
   printed: readonly string[] = [],
 ) {
@@ -134,7 +142,10 @@ export const printOutput = Effect.fnUntraced(function* (
     const source = titleLine({ ...answer, facts: answer.facts.slice(0, -1) });
     const warnings = answer.warnings.filter((one) => !printed.includes(one));
     yield* printFigure(folder, { picture: { ...figure, title: answer.tables[0].caption }, source, warnings }, format);
-  } else yield* printTable(output, format, isJson);
+  } else if (format === "markdown" && study?.code && (request.metric ?? request.at) === undefined) {
+    // Only a sweep has a code. Its reason, expectations and reference curves need the rest of its folder.
+    yield* printTable({ ...output, answer: (yield* analyseStudy(folder, study)).answer }, format, isJson, isFull);
+  } else yield* printTable(output, format, isJson, isFull);
   if (request.metric === undefined || study === undefined) return;
   const outliers = yield* attempt(async () => {
     const { outlierCommands } = await import("../features/compare/index.ts");
@@ -144,7 +155,7 @@ export const printOutput = Effect.fnUntraced(function* (
   yield* printToStderr(...outliers.map(({ purpose, command }) => `Outlier ${purpose}: ${command}`));
 });
 
-const printTable = Effect.fnUntraced(function* (output: StudyOutput, format: Format, isJson: boolean) {
+const printTable = Effect.fnUntraced(function* (output: StudyOutput, format: Format, isJson: boolean, isFull: boolean) {
   const { answer, at, conclusion } = output;
   const terminal = yield* terminalStyle;
   const { text, warnings } = yield* attempt(async () => {
@@ -158,7 +169,10 @@ const printTable = Effect.fnUntraced(function* (output: StudyOutput, format: For
     if (isJson) return { text: jsonText({ ...answer, ...(at && { at, conclusion }) }), warnings: [] };
     // In LaTeX, warnings are only comments.
     if (format === "latex") return { text: answerLatex(answer), warnings: answer.warnings };
-    const text = format === "markdown" ? answerMarkdown(answer) : answerText(answer, { ...terminal, isFull: true });
+    const text =
+      format === "markdown"
+        ? answerMarkdown(answer)
+        : answerText(answer, { ...terminal, isFull: isFull || answer.footer === undefined });
     return { text, warnings: [] };
   }, toPlotFailure);
   yield* printToStderr(...warnings.map((warning) => `Warning: ${warning}`));

@@ -67,7 +67,7 @@ function idleListeningDiagnostics({ arms, radio }: Study): Diagnostic[] {
   return warningsOf(affected).map((one) => ({
     ...one,
     values: { ...one.values, swept, arms: affected.map(({ id }) => id).sort(compare) },
-    text: `${one.text} This holds with ${listSome(swept)}.`,
+    text: `${one.text} This occurs with ${listSome(swept)}.`,
   }));
 }
 
@@ -89,7 +89,12 @@ interface CountedArm {
   readonly runs: number;
 }
 
-function mergeOccurrences({ arms, added, flip }: Study, tally: DiagnosticTally): Diagnostic[] {
+function mergeOccurrences({ arms, axes, verdict, added, flip }: Study, tally: DiagnosticTally): Diagnostic[] {
+  // An answer that sizes a site names one value, whose warnings must have its own figures.
+  const isSized =
+    verdict?.require !== undefined &&
+    axes.some(({ isChoice }) => !isChoice) &&
+    arms.every(({ protocol }) => protocol === arms[0].protocol);
   const freshRuns = new Map(added?.confirmed.map((arm) => [armKey(arm), completedRuns(arm).length]));
   const toRows = (all: readonly Arm[]): CountedArm[] =>
     all
@@ -104,7 +109,8 @@ function mergeOccurrences({ arms, added, flip }: Study, tally: DiagnosticTally):
     const found = rows.flatMap((row) =>
       Array.from(tally.of(row.arm.sameAs ?? row.arm.id), ([subject, occurrence]) => {
         const protocol = occurrence.example.protocol && row.arm.protocol;
-        return { row, occurrence, protocol, key: `${subject} ${protocol}` };
+        const figures = isSized && occurrence.example.level === "warning" ? occurrence.example.text : "";
+        return { row, occurrence, protocol, key: `${subject} ${protocol}${figures}` };
       }),
     );
     return Map.groupBy(
@@ -122,7 +128,7 @@ function mergeOccurrences({ arms, added, flip }: Study, tally: DiagnosticTally):
   });
   const ofVariations = [...groupOccurrences(toRows(flip?.arms ?? []))].flatMap(([key, [{ protocol, occurrence }]]) => {
     const { example } = occurrence;
-    const text = `${example.text} This holds only with some variations of --flip.`;
+    const text = `${example.text} This occurs only with some variations of --flip.`;
     return groups.has(key) ? [] : { ...example, protocol, values: { ...example.values, arms: [] }, text };
   });
   // A setting has an effect if any row uses it.
@@ -148,7 +154,7 @@ function mergeGroup(
   const isVaried = group.some(({ occurrence }) => occurrence.isVaried || occurrence.example.text !== example.text);
   const sentences = [
     example.text,
-    ...(scope.length > 0 ? [`This holds ${scope.join(", ")}.`] : []),
+    ...(scope.length > 0 ? [`This occurs ${scope.join(", ")}.`] : []),
     ...(isVaried ? ["The figures are one example."] : []),
   ];
   const subset = swept.length > 0 && { swept, arms: affected.map(({ id }) => id) };
@@ -157,7 +163,7 @@ function mergeGroup(
 
 /** A merged diagnostic without the sentences on the runs for which it holds. */
 export function withoutScope({ values: { swept: _, arms: __, ...values }, text, ...one }: Diagnostic): Diagnostic {
-  return { ...one, values, text: text.replace(/( This holds (with|in) .*)?( The figures are one example\.)?$/u, "") };
+  return { ...one, values, text: text.replace(/( This occurs (with|in) .*)?( The figures are one example\.)?$/u, "") };
 }
 
 /** The combinations of swept values that tell some arms from the others, without the settings that make no difference. */
@@ -186,11 +192,11 @@ function describeSubset(affected: readonly Arm[], all: readonly Arm[]): string[]
 const PROTOCOL = "protocols";
 
 /** Combinations that a text lists. Our choice. */
-const MAX_LISTED = 6;
+const MAX_LISTED = 3;
 
 function listSome(texts: readonly string[]): string {
-  const more = texts.length > MAX_LISTED ? [`${texts.length - MAX_LISTED} more combinations`] : [];
-  return [...texts.slice(0, MAX_LISTED), ...more].join("; ");
+  if (texts.length <= MAX_LISTED + 1) return texts.join("; ");
+  return [...texts.slice(0, MAX_LISTED), `${texts.length - MAX_LISTED} more combinations`].join("; ");
 }
 
 /** Replaces the runs' diagnostics of nodes out of range by one that counts the seeds, for each combination of the World's settings. */

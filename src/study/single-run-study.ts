@@ -7,7 +7,7 @@ import type { Arm, Study } from "./study.ts";
 /** Returns a one-seed study whose arm ids are the protocol names. */
 export function runAsStudy(result: RunResult): Study {
   const { scenario, seed, version, sensorUnit, nodes, durationS, warnings, assumptions } = result;
-  const { hasExampleAlarms, leavesOpen, warmupS, references, radio, validation } = result;
+  const { hasExampleAlarms, leavesOpen, warmupS, references, radio, validation, hardware, show } = result;
   const isQuestionAnswering = Object.values(result.protocols).every(({ kind }) => eventNoun(kind) === "questions");
   return {
     title: scenario,
@@ -17,25 +17,28 @@ export function runAsStudy(result: RunResult): Study {
     sensorUnit,
     nodes,
     ...(radio !== undefined && { radio }),
+    ...(hardware && { hardware }),
+    ...(show && { show }),
     durationS,
     ...(warmupS !== undefined && { warmupS }),
     seeds: [seed],
     axes: [],
     arms: Object.entries(result.protocols).map(
-      ([name, { kind, of, readsTruth, metrics, alarms }]): Arm => ({
+      ([name, { kind, of, readsTruth, metrics, alarms, filter }]): Arm => ({
         id: name,
         protocol: name,
         kind,
         ...(of && { of }),
         readsTruth,
+        ...(filter && { filter }),
         choices: {},
         circumstances: {},
-        worlds: [metrics],
+        worlds: [filter?.deadband === undefined ? metrics : { ...metrics, filterDeadband: filter.deadband }],
         ...(alarms !== undefined && { fates: [alarms] }),
       }),
     ),
     // No protocol answers every question correctly, so the target is relative to the best.
-    ...(isQuestionAnswering && { verdict: { by: "energy", mayMiss: "as-the-best" } }),
+    ...(isQuestionAnswering && { verdict: { by: "energy", mayMiss: "as-the-best", isImplied: true } }),
     ...(result.verdict && { verdict: result.verdict }),
     ...(result.unequalSettings && { unequalSettings: result.unequalSettings }),
     failures: [],

@@ -5,6 +5,7 @@
 
 import type { Diagnostic } from "../../models/base/diagnostics/diagnostic.ts";
 import type { AlarmOutcome, Metrics, Reference, ReferenceCurve, VerdictSettings } from "../run/result.ts";
+import type { FilterSetting, SiteHardware } from "../run/stated-settings.ts";
 import type { Validation } from "../run/validation/statement.ts";
 import type { Parameters, SweptAxis, SweptValue } from "../scenario/sweep/axis.ts";
 import type { UnequalSettings } from "../scenario/unequal-settings.ts";
@@ -100,13 +101,20 @@ const OPTIONAL_METRICS = [
   "unservedByDays",
   "meanCurrentA",
   "downS",
+  "droppedAtSource",
+  "lockTimeS",
+  "alignTimeS",
+  "alignmentError",
 ] as const;
 
 export const MEASURES: readonly string[] = [...CORE_METRICS, ...OPTIONAL_METRICS];
 
 /** The metrics kept for one protocol and seed. */
 export type Measures = Pick<Metrics, (typeof CORE_METRICS)[number]> &
-  Partial<Pick<Metrics, (typeof OPTIONAL_METRICS)[number]>>;
+  Partial<Pick<Metrics, (typeof OPTIONAL_METRICS)[number]>> & {
+    /** The `deadband` of the run's filter, which an encoder's automatic range makes differ between seeds. */
+    readonly filterDeadband?: number | null;
+  };
 
 /** Whether a run had generated traffic instead of sensors, and so neither alarms nor estimates. */
 export function hasTraffic(run: Measures | undefined): boolean {
@@ -123,6 +131,8 @@ export interface Arm {
   /** What it sends of a window, if its setting `of` is given. */
   readonly of?: string;
   readonly readsTruth: boolean;
+  /** Absent if it has no filter, or is interpolated. */
+  readonly filter?: FilterSetting;
   /** Tuned parameters; only those that the protocol reads. */
   readonly choices: Parameters;
   /** Factors: swept World settings. Arms are comparable if these are equal. */
@@ -284,6 +294,8 @@ export interface Study {
   readonly nodes: number;
   /** Radio kind; absent in older folders. */
   readonly radio?: string;
+  /** Absent before 0.11.0. */
+  readonly hardware?: SiteHardware | undefined;
   readonly durationS: number;
   /** Warm-up of the first World, if any. */
   readonly warmupS?: number;
@@ -330,6 +342,8 @@ export interface Study {
   readonly curves?: readonly ReferenceCurve[];
   /** Present if sequential stopping was used (`--until certain`); absent in older folders. */
   readonly isUntilCertain?: true;
+  /** The paths of the metrics under the scenario's `show`, if it has any. */
+  readonly show?: readonly string[];
   /** The scenario's expectations, if any. */
   readonly expect?: readonly string[];
   /** UTC offsets of the log's clock and their start times (`null`: always), if known. */

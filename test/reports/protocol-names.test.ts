@@ -29,7 +29,7 @@ describe("protocols that carry windows", () => {
       { protocol: "deadband", kind: "deadband", of: "label" },
       { protocol: "deadband", kind: "deadband", of: "features" },
     ]);
-    const labels = ["MQTT-SN, label (a)", "MQTT-SN, label (b)", "Raw UDP, deadband"];
+    const labels = ["MQTT-SN, label (a)", "MQTT-SN, label (b)", "Raw UDP (deadband)"];
     expect([...named.values()].map(({ label }) => label)).toEqual(labels);
   });
 });

@@ -44,6 +44,11 @@ export const STUDY_CODES = {
     cause: "Some values of a table or figure lack some of the seeds.",
     remedy: "See their number with `--format csv`, and lengthen `duration` if runs had nothing to measure.",
   },
+  "unequal-filters": {
+    level: "warning",
+    cause: "A threshold that was left at its default stands for over twice a rival's deadband.",
+    remedy: "Write the equal threshold, which the warning names, or any other that you intend.",
+  },
   "no-estimate": {
     level: "warning",
     cause: "Subscribers have no estimate for part of the time, which the NRMSE leaves out.",

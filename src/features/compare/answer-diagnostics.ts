@@ -2,18 +2,21 @@
 
 import {
   type Diagnostic,
+  type DiagnosticCode,
   diagnose,
   diagnosticLines,
   distinctDiagnostics,
 } from "../../../models/base/diagnostics/diagnostic.ts";
-import { type Answer, section, showDiagnostics } from "../../../reports/answer/answer.ts";
+import { type Answer, section } from "../../../reports/answer/answer.ts";
 import { count, formatCountWithNoun, wholePercent } from "../../../reports/number-format.ts";
 import { withLevelsForQuestion } from "../../run/diagnoses/relevance.ts";
 import {
   bestReliability,
   checkReliabilityTarget,
   type Decision,
+  findAnswerGroups,
   findRejectedEntries,
+  findSizingSeries,
   hasCompetition,
   hasStatedLimits,
   isCertain,
@@ -30,6 +33,7 @@ import { type Arm, hasTraffic, type Study } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { CONGESTED, joinList } from "../../views/protocols/metric-text.ts";
 import { gapWarnings } from "./study-text.ts";
+import { comparesFilters } from "./summary.ts";
 
 /**
  * The diagnostics of an answer: missing results, its own, and those of the simulations.
@@ -44,7 +48,7 @@ export function answerDiagnostics(
   requested: readonly string[] = [],
 ): Required<Pick<Answer, "warnings" | "diagnostics">> {
   const stored = diagnosticsOfArms(study, shown);
-  return showDiagnostics([
+  const diagnostics = [
     ...gapWarnings(study),
     ...own,
     ...(requested.length === 0
@@ -54,18 +58,76 @@ export function answerDiagnostics(
           ...unobservedDiagnostics(study.arms, { requested }),
         ])),
     ...congestionWarnings(study),
-  ]);
+  ];
+  return { diagnostics, warnings: warningLines(study, diagnostics) };
+}
+
+/** Each warning once, after the names that its protocols have in the table. */
+function warningLines(study: Study, diagnostics: readonly Diagnostic[]): string[] {
+  const names = new ArmNames(study);
+  return diagnosticLines(
+    diagnostics.map((one) => ({ ...one, protocol: one.protocol && names.protocol(one.protocol) })),
+    "warning",
+  );
+}
+
+/** These codes have texts of any kind, so two of one code need not share a cause. */
+const MIXED_CODES: readonly DiagnosticCode[] = ["uncoded", "invariant-violated", "simulations-failed"];
+
+/** These codes describe one cause if they name the same nodes. */
+const COVERAGE_CODES: readonly DiagnosticCode[] = ["relays-asleep", "unreachable-nodes", "weak-links"];
+
+function causeOf({ code, path, values, text }: Diagnostic): string {
+  if (COVERAGE_CODES.includes(code)) return `${values.nodes} ${values.condition}`;
+  return MIXED_CODES.includes(code) ? text : `${code} ${path} ${values.reason} ${values.condition}`;
+}
+
+/** Gives the warnings of one cause the text of one of them. Returns them, and those whose own texts are thus left out. */
+function mergeByCause(
+  study: Study,
+  diagnostics: readonly Diagnostic[],
+): { merged: Diagnostic[]; leftOut: Diagnostic[] } {
+  const warnings = diagnostics.filter(({ level }) => level === "warning");
+  const warmupOf = ({ values }: Diagnostic): number => Number(values.suggestedWarmupS ?? 0);
+  // Two warnings of one code about the same rows have different subjects.
+  const scopeOf = ({ code, protocol, values }: Diagnostic): string => `${code} ${protocol} ${values.arms}`;
+  const leftOut: Diagnostic[] = [];
+  const merged = [...Map.groupBy(warnings, causeOf).values()].flatMap((alike) => {
+    // The longest warm-up serves all protocols.
+    const example = alike.reduce((a, b) => (warmupOf(b) > warmupOf(a) ? b : a));
+    const others = alike.filter((one) => one.text !== example.text && scopeOf(one) !== scopeOf(example));
+    if (others.length === 0) return alike;
+    leftOut.push(...others);
+    const isShared =
+      example.protocol !== null && others.some(({ protocol }) => protocol !== null && protocol !== example.protocol);
+    const source = isShared ? ` This text describes ${new ArmNames(study).protocol(example.protocol)}.` : "";
+    const text = `${example.text}${source} --full has ${formatCountWithNoun(warningLines(study, others).length, "similar warning")}.`;
+    return alike.map((one) =>
+      one.text === example.text || others.includes(one)
+        ? { ...one, protocol: one.protocol ?? example.protocol, text }
+        : one,
+    );
+  });
+  return { merged, leftOut };
+}
+
+/** The settings whose warnings stand in the summary: those that the answer quotes or, without a question, all. */
+function summarisedArms(study: Study, decision: Decision): readonly Arm[] {
+  const rejected = new Set(findRejectedEntries(decision));
+  const named =
+    findSizingSeries(decision).length > 0 ? findAnswerGroups(decision).flatMap(({ entries }) => entries) : [];
+  const chosen =
+    named.length > 0 ? named : decision.groups.flatMap(({ entries }) => entries.filter((one) => !rejected.has(one)));
+  return decision.isAsked && chosen.length > 0 ? chosen.map(({ arm }) => arm) : study.arms;
 }
 
 /**
  * Completes a comparison that has only its own diagnostics. It lists all settings, so those of the unchosen ones follow.
- * @param setsApart whether their warnings get a section, which LaTeX and CSV would leave out
+ * @param setsApart whether their warnings, and those that repeat a cause, go into a section of details, which LaTeX and CSV would leave out
  */
 export function withAllDiagnostics(answer: Answer, study: Study, decision: Decision, setsApart = false): Answer {
-  const rejected = new Set(findRejectedEntries(decision));
-  const chosen = decision.groups.flatMap(({ entries }) => entries.flatMap((one) => (rejected.has(one) ? [] : one.arm)));
   const beside = [
-    ...answerDiagnostics(study, answer.diagnostics!, chosen.length > 0 ? chosen : study.arms).diagnostics,
+    ...answerDiagnostics(study, answer.diagnostics!, summarisedArms(study, decision)).diagnostics,
     ...exhaustionWarnings(study, decision),
     ...reliabilityWarnings(decision),
   ];
@@ -73,16 +135,23 @@ export function withAllDiagnostics(answer: Answer, study: Study, decision: Decis
     .filter((one) => !beside.includes(one))
     // A filter that sends nothing is the natural end of a range.
     .map((one): Diagnostic => (one.code === "nothing-measured" ? { ...one, level: "note" } : one));
-  const all = { ...answer, ...showDiagnostics([...beside, ...unchosen]) };
-  if (!setsApart) return all;
-  const lines = diagnosticLines(unchosen, "warning");
-  const isFolded = rejected.size > 0 && lines.length > 0;
-  const pointer = `The details (--full) have ${formatCountWithNoun(lines.length, "warning")} about the rejected values.`;
-  const others = [
-    ...section("rejected", "", isFolded ? [pointer] : []),
-    ...section("other-warnings", "Warnings about other settings", lines, isFolded),
-  ];
-  return { ...all, sections: [...answer.sections, ...others], warnings: diagnosticLines(beside, "warning") };
+  const diagnostics = [...beside, ...unchosen];
+  if (!setsApart) return { ...answer, diagnostics, warnings: warningLines(study, diagnostics) };
+  // Without a question, the summary gives no advice on ranges, and interpolates only filters.
+  const isAside = ({ code }: Diagnostic): boolean =>
+    !decision.isAsked &&
+    (code === "target-not-reached" || (code === "coarse-interpolation" && !comparesFilters(decision)));
+  const { merged, leftOut } = mergeByCause(
+    study,
+    beside.filter((one) => !isAside(one)),
+  );
+  const others = section(
+    "other-warnings",
+    "Further warnings",
+    warningLines(study, [...leftOut, ...beside.filter(isAside), ...unchosen]),
+    true,
+  );
+  return { ...answer, diagnostics, sections: [...answer.sections, ...others], warnings: warningLines(study, merged) };
 }
 
 /** Without competition the reliability target bars nothing, so the worst loss that no written limit covers is a warning. */
@@ -106,7 +175,7 @@ function reliabilityWarnings({ study, groups }: Decision): Diagnostic[] {
     ...(lost > MAX_MISS_RATE ? [`${wholePercent(lost)} of the messages are lost`] : []),
     ...(missed > MAX_MISS_RATE ? [`${wholePercent(missed)} of the alarms are missed`] : []),
   ];
-  const where = groups.length > 1 ? ` with ${new ArmNames(study).factors(factors)}` : "";
+  const where = groups.length > 1 ? ` with ${new ArmNames(study).values(factors)}` : "";
   const limit = lost > MAX_MISS_RATE ? "pdr >= 95 %" : "missed alarms <= 5 %";
   const text = `Only the written limits decide, although ${joinList(losses)}${where}. If that matters, add a limit such as ${limit} to verdict.require.`;
   return [diagnose("poor-reliability", text, { path: "verdict.require", values: { lost, missed } })];

@@ -4,7 +4,7 @@ import { diagnose, diagnosticLines } from "../../../models/base/diagnostics/diag
 import { type Answer, type Section, section, showDiagnostics, type Table } from "../../../reports/answer/answer.ts";
 import { wholePercent } from "../../../reports/number-format.ts";
 import { LATENCY } from "../../run/metrics/registry.ts";
-import type { EnergyByState, RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result.ts";
 import { compareStudy, type StudyComparison } from "../../study/comparison.ts";
 import { chooseCostMetric, concludeStudy, type Decision, hasStatedLimits } from "../../study/conclusion/index.ts";
 import { compareMatched } from "../../study/matched-comparison.ts";
@@ -14,22 +14,24 @@ import { runAsStudy } from "../../study/single-run-study.ts";
 import { hasTraffic, ownerOf, type Study } from "../../study/study.ts";
 import { alarmLines } from "../../views/conclusion/alarm-lines.ts";
 import { conditionWarnings, limitSections, relayWarnings } from "../../views/conclusion/condition-text.ts";
-import { causesSentence } from "../../views/conclusion/explanation.ts";
-import { writeHeadline, writeQuestion } from "../../views/conclusion/headline.ts";
-import { type GroupRun, writeReason } from "../../views/conclusion/reason.ts";
+import { causesSentence, referenceSentence } from "../../views/conclusion/explanation.ts";
+import { writeHeadline } from "../../views/conclusion/headline.ts";
+import { type GroupRun, LOAD_NAMES, writeReason } from "../../views/conclusion/reason.ts";
+import { writeQuestion } from "../../views/conclusion/target-text.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { joinList } from "../../views/protocols/metric-text.ts";
 import { encoderTables } from "../../views/run/encoder-tables.ts";
 import { expectationLines } from "../../views/run/expectation-text.ts";
 import { formatRunNotes } from "../../views/run/run-notes.ts";
+import { unequalFilterWarnings } from "../../views/summary/filters.ts";
 import { withAllDiagnostics } from "./answer-diagnostics.ts";
-import { withBestTable } from "./best-table.ts";
 import { interpolationWarnings } from "./chosen-settings.ts";
 import { groupTables } from "./group-table.ts";
 import { type MatchedContext, matchedContext, matchedTable, unreachedWarnings } from "./matched-answer.ts";
 import { metricsTable } from "./metrics-table.ts";
 import { stateTables, stateWarnings, withHeldOutCaveats } from "./state-tables.ts";
-import { footerText, methodText, studyFacts, uninformedWarnings } from "./study-text.ts";
+import { methodText, siteFacts, uninformedWarnings } from "./study-text.ts";
+import { withSummary } from "./summary.ts";
 import { type ComparisonContext, comparisonTable, explainingTables, referenceTables } from "./tables.ts";
 
 /** Most logged alarms listed. */
@@ -61,25 +63,21 @@ export function bareComparison(study: Study, decision: Decision, comparison: Stu
   const simulated = new Set(study.arms.map(({ protocol }) => protocol));
   const unknown = (study.references ?? []).map(({ protocol }) => protocol).filter((name) => !simulated.has(name));
   const hasRatios = groups.some(({ pairs }) => pairs.length > 0);
+  const details = (): Table[] => [
+    ...mainTables(context, atEqualError),
+    ...referenceTables(context),
+    ...explainingTables(context, decision),
+    ...stateTables(context, decision),
+  ];
   return {
     title: study.title,
-    facts: studyFacts(study),
-    question: writeQuestion(decision),
-    tables:
-      groups.length === 0
-        ? []
-        : withBestTable(
-            decision,
-            columns,
-            [
-              ...mainTables(context, atEqualError),
-              ...referenceTables(context),
-              ...explainingTables(context, decision),
-              ...stateTables(context, decision),
-            ],
-            run?.result,
-          ),
-    headline: writeHeadline(decision),
+    facts: siteFacts(study),
+    question: decision.isAsked ? writeQuestion(decision) : undefined,
+    ...(groups.length === 0 ? { tables: [] } : withSummary(decision, comparison, details(), run?.result)),
+    headline: [
+      decision.isAsked || groups.length === 0 ? writeHeadline(decision) : [],
+      referenceSentence(study) ?? [],
+    ].flat(),
     reason: writeReason(decision, run),
     method:
       withHeldOutCaveats(methodText(decision.rule.method, columns, hasRatios), decision) +
@@ -91,6 +89,7 @@ export function bareComparison(study: Study, decision: Decision, comparison: Stu
     ],
     figures: [],
     ...showDiagnostics([
+      ...unequalFilterWarnings(study),
       ...uninformedWarnings(study),
       ...interpolationWarnings(decision),
       ...stateWarnings(decision),
@@ -113,7 +112,6 @@ export function bareComparison(study: Study, decision: Decision, comparison: Stu
     ]),
     next: [],
     validation: study.validation?.text,
-    footer: withHeldOutCaveats(footerText(decision), decision),
   };
 }
 
@@ -132,7 +130,7 @@ export function runAnswer(result: RunResult): Answer {
   const study = runAsStudy(result);
   const decision = concludeStudy(study);
   const [run] = decision.groups.map((group) => ({ group, result }));
-  const answer = withAllDiagnostics(bareComparison(study, decision, compareStudy(study), run), study, decision);
+  const answer = withAllDiagnostics(bareComparison(study, decision, compareStudy(study), run), study, decision, true);
   return {
     ...answer,
     tables: [...answer.tables, ...groupTables(result), ...encoderTables(result), metricsTable(result)],
@@ -195,27 +193,21 @@ function shareRange(shares: readonly number[]): string {
   return [...new Set([Math.min(...shares), Math.max(...shares)].map(wholePercent))].join(" to ");
 }
 
-const STATES: { readonly [state in Exclude<keyof EnergyByState, "parts">]: string } = {
-  sleep: "Sleep",
-  cpu: "The CPU",
-  transmit: "Transmitting",
-  receive: "Receiving",
-  idleListening: "Idle listening",
-};
+const STATES = ["sleep", "cpu", "transmit", "receive", "idleListening"] as const;
 
 /** The states that take at least half of a protocol's energy. */
 function dominantStates(result: RunResult): readonly string[] {
   const { protocols } = result;
   const armNames = new ArmNames(runAsStudy(result));
-  return (Object.keys(STATES) as (keyof typeof STATES)[]).flatMap((state) => {
+  return STATES.flatMap((state) => {
     const group = Object.entries(protocols)
       .map(([name, { metrics }]) => ({ name, share: metrics.energyByStateJ[state] / metrics.energyJ }))
       .filter(({ share }) => share >= 0.5 && share <= 1);
     const [range, names] = [
       shareRange(group.map(({ share }) => share)),
-      group.map(({ name }) => armNames.name({ protocol: name, settings: {} })),
+      group.map(({ name }) => armNames.protocol(name)),
     ];
-    return group.length === 0 ? [] : [`${STATES[state]} takes ${range} of the energy with ${joinList(names)}.`];
+    return group.length === 0 ? [] : [`${LOAD_NAMES[state]} takes ${range} of the energy with ${joinList(names)}.`];
   });
 }
 

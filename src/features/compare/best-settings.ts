@@ -20,10 +20,15 @@ export function bestSettingOverrides(best: readonly ArmSummary[]): readonly stri
 }
 
 /** The further overrides for protocols whose best radio or RPL settings differ from those of the overall best. */
-export function ownNetworkOverrides([first, ...others]: readonly ArmSummary[]): readonly string[] {
+function ownNetworkOverrides([first, ...others]: readonly ArmSummary[]): readonly string[] {
   return others.flatMap(({ arm }) =>
     Object.entries(arm.protocol === first.arm.protocol ? {} : ownSettings(arm))
       .filter(([path, value]) => findTuning(path.split(".")) !== undefined && value !== first.arm.choices[path])
       .map(([path, value]) => formatAssignment(`protocols.${arm.protocol}.${path}`, value)),
   );
+}
+
+/** The overrides that repeat a sweep's runs of these settings. A sweep simulates nodes that are out of range, which `run` would refuse. */
+export function chosenRunOverrides(best: readonly ArmSummary[]): readonly string[] {
+  return [...bestSettingOverrides(best), ...ownNetworkOverrides(best), "outOfRange=simulate"];
 }

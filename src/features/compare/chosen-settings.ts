@@ -1,7 +1,6 @@
 /** The settings that a decision chose, and the caveats on that choice. */
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
-import { significant } from "../../../reports/answer/cell-text.ts";
 import { wholePercent } from "../../../reports/number-format.ts";
 import { cellOverrides } from "../../scenario/sweep/cells.ts";
 import { describeTunedSetting } from "../../scenario/sweep/classify-axis.ts";
@@ -11,48 +10,13 @@ import {
   type DecisionEntry,
   estimateQuantity,
   findRangeEnds,
-  hasChoice,
   isEligible,
 } from "../../study/conclusion/index.ts";
-import { type Arm, type Parameters, parametersOf } from "../../study/study.ts";
-import { whereClause } from "../../views/conclusion/headline.ts";
+import { type Arm, parametersOf } from "../../study/study.ts";
 import { choiceText } from "../../views/conclusion/result-text.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { valueText } from "../../views/protocols/metric-column.ts";
 import { joinList } from "../../views/protocols/metric-text.ts";
-
-/** With more combinations of factors, the settings would take more room than their table. Our choice. */
-const MAX_LISTED_GROUPS = 4;
-
-/** An entry's settings, with ≈ before an interpolated one. */
-export function shownSettings(entry: DecisionEntry): Parameters {
-  const { between, setting } = entry.arm.match ?? {};
-  const near = between && setting && { [setting.path]: `≈ ${significant(setting.value)} ${setting.unit}`.trimEnd() };
-  return { ...chosenSettings(entry), ...near };
-}
-
-/** The notes on the chosen settings that stand below the summary. The short form lists them only if there are no factors. */
-export function chosenSettingNotes(decision: Decision, isBrief = false): readonly string[] {
-  if (!hasChoice(decision)) return rangeNotes(decision);
-  const { study, groups } = decision;
-  const names = new ArmNames(study);
-  const lines = groups.flatMap(({ factors, entries }) => {
-    const chosen = entries
-      .map((entry) => ({ protocol: entry.arm.protocol, settings: shownSettings(entry) }))
-      .filter(({ settings }) => Object.keys(settings).length > 0)
-      .map((arm) => names.name(arm));
-    const where = groups.length > 1 ? ` with ${names.factors(factors)}` : "";
-    return chosen.length === 0 ? [] : `Chosen${where}: ${chosen.join("; ")}.`;
-  });
-  const isInterpolated = groups.some(({ entries }) => entries.some(({ arm }) => arm.match?.between));
-  return [
-    ...(lines.length > (isBrief ? 1 : MAX_LISTED_GROUPS)
-      ? ["Each protocol is at its best setting; --full lists them."]
-      : lines),
-    ...(isInterpolated ? ["Some settings (≈) are interpolated between two simulated ones."] : []),
-    ...rangeNotes(decision),
-  ];
-}
 
 /** The chosen settings as overrides, for each combination of factors; none if there was no choice. */
 export function bestSettingLines(decision: Decision): readonly string[] {
@@ -76,7 +40,7 @@ function canExtend({ kind, choices }: Arm, path: string, direction: "above" | "b
 }
 
 /** The swept ranges at whose end a protocol's best setting lies. */
-function rangeNotes({ study, rule, groups }: Decision): readonly string[] {
+export function rangeNotes({ study, rule, groups }: Decision): readonly string[] {
   if (!rule.question.hasObjective) return [];
   const names = new ArmNames(study);
   const ends = groups.flatMap((group) =>
@@ -84,19 +48,17 @@ function rangeNotes({ study, rule, groups }: Decision): readonly string[] {
       findRangeEnds(entry, group, study)
         .filter(({ path, direction }) => canExtend(entry.simulated, path, direction, study.radio))
         .map(({ path, direction }) => ({
-          group,
           isEligible: isEligible(entry),
           range: `${path} ${direction} ${entry.simulated.choices[path]}`,
-          name: names.name({ protocol: entry.arm.protocol, settings: {} }),
+          name: names.protocol(entry.arm.protocol),
         })),
     ),
   );
   return Array.from(
     Map.groupBy(ends, ({ range }) => range),
     ([range, some]) => {
-      const where = whereClause([...new Set(some.map(({ group }) => group))], groups, names);
       const merit = some.some((end) => end.isEligible) ? "is best" : "comes nearest to the limits";
-      return `Extend ${range}: that end of the range ${merit} for ${joinList([...new Set(some.map(({ name }) => name))])}${where}.`;
+      return `Extend ${range}: that end of the range ${merit} for ${joinList([...new Set(some.map(({ name }) => name))])}.`;
     },
   );
 }
@@ -130,7 +92,7 @@ export function interpolationWarnings({ study, rule, groups }: Decision): Diagno
   const ends = between!.map(
     (arm) => `${valueText(objective.metric, meanOfArm(arm))} at ${parametersOf(arm)[setting!.path]}`,
   );
-  const name = new ArmNames(study).name({ protocol: worst.arm.protocol, settings: {} });
+  const name = new ArmNames(study).protocol(worst.arm.protocol);
   return [
     diagnose(
       "coarse-interpolation",

@@ -20,7 +20,7 @@ const MEASURED = [
 ];
 
 /** One table with the protocols under each group; none without named groups. */
-export function groupTables({ protocols }: RunResult): Table[] {
+export function groupTables({ protocols, radio }: RunResult): Table[] {
   const results = Object.entries(protocols);
   // Stored results may lack the metric.
   const names = Object.keys(results[0]?.[1].metrics.groups ?? {});
@@ -31,11 +31,14 @@ export function groupTables({ protocols }: RunResult): Table[] {
     const known = names.flatMap((name) => valuesOf(name, path)).filter((value) => value !== undefined);
     return known.length === 0 ? [] : [columnFor(path, known)];
   });
-  const named = namedProtocols(results.map(([protocol, { kind, of }]) => ({ protocol, kind, of })));
+  const named = namedProtocols(
+    results.map(([protocol, { kind, of }]) => ({ protocol, kind, of })),
+    radio,
+  );
   const groups = names.map((name) => ({
     heading: name,
     rows: results.map(([protocol], i) => ({
-      label: named.get(protocol)!.label,
+      label: named.get(protocol)!.name,
       cells: columns.map(({ metric, perBase }) => {
         const value = valuesOf(name, metric)[i];
         if (value === undefined) return null;

@@ -13,6 +13,8 @@ import {
   toConclusion,
 } from "../../study/conclusion/index.ts";
 import { runAsStudy } from "../../study/single-run-study.ts";
+import { referenceSentence } from "../../views/conclusion/explanation.ts";
+import { writeHeadline } from "../../views/conclusion/headline.ts";
 import { lifeNotes } from "../../views/conclusion/life-notes.ts";
 import { describeSavings } from "../../views/conclusion/result-text.ts";
 import { armNames } from "../../views/protocols/arm-names.ts";
@@ -28,7 +30,7 @@ export {
 } from "../../views/protocols/metric-column.ts";
 export { comparisonAnswer, runAnswer } from "./answer.ts";
 export { answerDiagnostics } from "./answer-diagnostics.ts";
-export { bestSettingOverrides, ownNetworkOverrides } from "./best-settings.ts";
+export { chosenRunOverrides } from "./best-settings.ts";
 export { matchedAnswer, unreachedWarnings } from "./matched-answer.ts";
 export { findMissedAlarmScene } from "./missed-alarm-scene.ts";
 export { outlierCommands, type RunCommands } from "./outliers.ts";
@@ -70,7 +72,7 @@ export interface Verdict {
   readonly best: string | undefined;
   /** The data from which the other fields are derived. */
   readonly conclusion: Conclusion;
-  /** The conclusion, in at most three sentences. */
+  /** The conclusion, also where the scenario asks for none. */
   readonly headline: string;
   /** Sentences that explain the result. */
   readonly reasons: readonly string[];
@@ -87,13 +89,13 @@ export function verdictOf(result: RunResult): Verdict {
   const [group] = decision.groups;
   const eligible = decision.rule.question.hasObjective ? group.entries.filter(isEligible) : [];
   const nameOf = armNames(study);
-  const { headline, method, sections, warnings, validation } = runAnswer(result);
+  const { method, sections, warnings, validation } = runAnswer(result);
   const linesOf = (...ids: string[]) => sections.flatMap(({ id, lines }) => (ids.includes(id) ? lines : []));
   return {
     outcome: betterFamily(group),
     best: group.entries.length > 1 ? eligible.at(0)?.arm.protocol : undefined,
     conclusion: toConclusion(decision),
-    headline: headline.join(" "),
+    headline: [...writeHeadline(decision), referenceSentence(study) ?? []].flat().join(" "),
     reasons: [
       ...describeSavings(decision, attributeSavings(decision)).map(({ sentence }) => sentence),
       ...linesOf("energy", "batteries", "alarms"),
@@ -107,7 +109,7 @@ export function verdictOf(result: RunResult): Verdict {
             `${nameOf(arm)} is not counted, because it misses a limit or the reliability target, or reads the ground truth.`,
         ),
       ...lifeNotes(study, study.arms),
-      ...linesOf("caveats", "notes"),
+      ...linesOf("caveats", "notes", "other-warnings"),
       ...warnings,
       ...(validation === undefined ? [] : [validation]),
     ],

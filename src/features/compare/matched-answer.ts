@@ -8,16 +8,17 @@ import type { StudyComparison } from "../../study/comparison.ts";
 import { type Decision, decideAt } from "../../study/conclusion/index.ts";
 import type { MatchedComparison, MatchedStudy, UnreachedCurve } from "../../study/matched-comparison.ts";
 import { ownerOf, type Study } from "../../study/study.ts";
-import { writeHeadline, writeQuestion } from "../../views/conclusion/headline.ts";
+import { writeHeadline } from "../../views/conclusion/headline.ts";
+import { writeQuestion } from "../../views/conclusion/target-text.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { targetLabel, valueText } from "../../views/protocols/metric-column.ts";
 import { joinList } from "../../views/protocols/metric-text.ts";
 import { SettingNames } from "../../views/study/setting-names.ts";
 import { answerDiagnostics } from "./answer-diagnostics.ts";
-import { withBestTable, withLifeNotes } from "./best-table.ts";
 import { interpolationWarnings } from "./chosen-settings.ts";
 import { stateWarnings, withHeldOutCaveats } from "./state-tables.ts";
-import { methodText, studyFacts, uninformedWarnings } from "./study-text.ts";
+import { methodText, siteFacts, uninformedWarnings } from "./study-text.ts";
+import { withLifeNotes, withSummary } from "./summary.ts";
 import { type ComparisonContext, comparisonTable } from "./tables.ts";
 
 export type MatchedContext = ComparisonContext & { readonly matched: MatchedComparison };
@@ -58,8 +59,6 @@ export function matchedAnswer(original: Study, result: MatchedStudy, decision: D
   const { metric, value } = result.matched;
   const summarised = decision.matching ? decision : decideAt(decision, { metric, value });
   const hasSummary = columns.includes(primary);
-  // Stated limits have their own conclusion, from simulated figures.
-  const concludes = hasSummary && decision.matching !== undefined;
   const aside = decision.matching
     ? ""
     : " This table is interpolated from the grid; for the conclusion within the stated limits, use report --format table.";
@@ -71,10 +70,12 @@ export function matchedAnswer(original: Study, result: MatchedStudy, decision: D
   ];
   return createAnswer({
     title: original.title,
-    facts: studyFacts(grid),
+    facts: siteFacts(grid),
     question: hasSummary ? writeQuestion(summarised) : undefined,
-    tables: hasSummary ? withBestTable(summarised, columns, tables) : withLifeNotes(result.study, tables),
-    headline: concludes ? writeHeadline(decision) : [],
+    ...(hasSummary
+      ? withSummary(summarised, context.comparison, tables)
+      : { tables: withLifeNotes(result.study, tables) }),
+    headline: hasSummary ? writeHeadline(summarised) : [],
     method: withHeldOutCaveats(methodText(method, columns, hasRatios), decision) + aside,
     ...answerDiagnostics(original, own, result.study.arms, columns),
     validation: original.validation?.text,
@@ -128,7 +129,7 @@ export function unreachedWarnings(
         ]
       : [];
   const fixed = new Set(unreached.flatMap(({ protocol, path }) => (path === null ? protocol : [])));
-  const list = joinList([...fixed].map((protocol) => names.name({ protocol, settings: {} })));
+  const list = joinList([...fixed].map((protocol) => names.protocol(protocol)));
   return {
     swept: [...swept.slice(0, UNREACHED_MAX).map(explain), ...more],
     fixed:

@@ -79,7 +79,8 @@ function confusionTable({ groups }: Decision, states: readonly string[], names: 
   };
 }
 
-function baselineNotes(arms: readonly Arm[]): string[] {
+/** States the accuracy of a constant answer; nothing without states. */
+export function baselineNotes(arms: readonly Arm[]): string[] {
   const byFactors = Map.groupBy(arms, ({ circumstances }) => JSON.stringify(circumstances));
   const shares = [...byFactors.values()]
     .map((some) => meanOf(some.flatMap((arm) => meanMetric(arm, BASELINE) ?? [])))
@@ -104,14 +105,14 @@ function changeRateNotes(arms: readonly Arm[]): string[] {
   ];
 }
 
-/** The notes below the summary: the baseline, the rate of changes, and the first row's interval over groups. */
+/** The notes below the summary: the rate of changes, and the first row's interval over groups. */
 export function stateNotes({ groups }: Decision, names: ArmNames): string[] {
   const arms = groups.flatMap(({ entries }) => entries.map(({ quoted }) => quoted));
   const [low, high] = ["low", "high"].map((end) => arms[0] && meanMetric(arms[0], `accuracyOverGroups.${end}`));
-  if (groups.length > 1) return baselineNotes(arms);
-  const notes = [...baselineNotes(arms), ...changeRateNotes(arms)];
+  if (groups.length > 1) return [];
+  const notes = changeRateNotes(arms);
   if (low === undefined || high === undefined) return notes;
-  const name = names.name({ protocol: arms[0].protocol, settings: {} });
+  const name = names.protocol(arms[0].protocol);
   const range = `${Math.floor(100 * low)} to ${Math.ceil(100 * high)} %`;
   return [...notes, `Over groups, the accuracy of ${name} is ${range} (95 % CI).`];
 }
@@ -142,8 +143,8 @@ function unrecognisedStateWarnings({ study, groups }: Decision): Diagnostic[] {
       arms.some((arm) => (meanMetric(arm, `recall.${state}`) ?? 1) < MIN_RECALL),
     );
     if (states.length === 0) return [];
-    const name = new ArmNames(study).name({ protocol, settings: {} });
-    const text = `${name} comes first, but almost never recognises ${quotedList(states)}. If that matters, limit the lowest recall in verdict.require.`;
+    const name = new ArmNames(study).protocol(protocol);
+    const text = `${name} almost never recognises ${quotedList(states)}. If that matters, limit the lowest recall in verdict.require.`;
     return diagnose("state-not-recognised", text, { values: { protocol, states } });
   });
 }
@@ -156,7 +157,7 @@ function baselineWarnings({ study, groups }: Decision): Diagnostic[] {
   if (useless.length === 0) return [];
   const protocols = [...new Set(useless.map(({ arm }) => arm.protocol))];
   const names = new ArmNames(study);
-  const list = joinList(protocols.map((protocol) => names.name({ protocol, settings: {} })));
+  const list = joinList(protocols.map((protocol) => names.protocol(protocol)));
   const text = `Always answering the commonest state is at least as accurate as ${list}${groups.length > 1 ? ", in some rows" : ""}. Filter less, train a better model, or limit the lowest recall in verdict.require.`;
   return [diagnose("no-better-than-commonest", text, { values: { protocols } })];
 }

@@ -1,19 +1,18 @@
 /** What every table and figure of a study states: its size, the method of its intervals, and its gaps. */
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { count, duration, formatCountWithNoun } from "../../../reports/number-format.ts";
 import { MISSED_ALARMS } from "../../run/metrics/registry.ts";
-import { summariseValidation } from "../../run/validation/statement.ts";
-import type { Decision } from "../../study/conclusion/index.ts";
+import { isInference } from "../../study/candidates.ts";
 import { findUninformedArms } from "../../study/error-metric.ts";
 import { estimateMetric, type IntervalMethod, metricMethod } from "../../study/estimate.ts";
-import { hasFind, type Study } from "../../study/study.ts";
+import { completedRuns, type Study } from "../../study/study.ts";
 import { variesNodeCount } from "../../study/swept-values.ts";
-import { findFilterGain } from "../../views/conclusion/explanation.ts";
 import { percentOf } from "../../views/conclusion/ratio-text.ts";
-import { isAboutEnergy } from "../../views/conclusion/reason.ts";
-import { ArmNames } from "../../views/protocols/arm-names.ts";
+import { ArmNames, radioOf } from "../../views/protocols/arm-names.ts";
 import { joinList } from "../../views/protocols/metric-text.ts";
+import { isOneProtocolSwept } from "../../views/summary/rows.ts";
 
 /**
  * The method of the intervals, so that it can be cited.
@@ -30,27 +29,6 @@ export function methodText(method: IntervalMethod, metrics: readonly string[], h
   const shares = isCounted ? ", widened to Wilson's for shares" : "";
   const alarms = metrics.includes(MISSED_ALARMS) ? "; missed alarms: pooled, Wilson's interval with design effect" : "";
   return `${name}${shares}${ratios}${alarms}.`;
-}
-
-/** The two uncertainties of a summary: between seeds, and of the models. */
-export function footerText(decision: Decision): string {
-  const { seeds, added, search, validation, axes } = decision.study;
-  const which = added?.confirmed.length || search ? "fresh seeds" : "seeds";
-  const others = added && hasFind({ axes }) ? ", or over the first ones where those decide" : "";
-  const intervals =
-    seeds.length < 2 ? "One seed gives no intervals." : `± is the 95 % interval over ${which}${others}.`;
-  return validation === undefined
-    ? intervals
-    : `${intervals} ${summariseValidation(validation)}${bareBoardText(decision)}`;
-}
-
-function bareBoardText(decision: Decision): string {
-  const { validation, leavesOpen } = decision.study;
-  // Results from before 0.10.0 have only `leavesOpen`, which ignores the loads of groups.
-  if (validation?.hasLoads || !leavesOpen?.includes("parts") || !isAboutEnergy(decision)) return "";
-  return findFilterGain(decision)
-    ? " Boards are bare: sampling was free, which favours filters. nodes.draws adds loads."
-    : " Boards are bare; nodes.draws adds loads.";
 }
 
 const RADIO_NAMES: ReadonlyMap<string, string> = new Map([
@@ -88,6 +66,57 @@ export function studyFacts({
   ];
 }
 
+/** {@link studyFacts} with the hardware, the depth of the network, and a sweep's only protocol. */
+export function siteFacts(study: Study): readonly string[] {
+  const { axes, arms, nodes, hardware } = study;
+  const isFixed = (what: RegExp): boolean =>
+    !axes.some(({ paths, steps }) => steps.length > 1 && paths.some((path) => what.test(path)));
+  const { boards = [], batteries = [], hasSolarPanels = false, gateways = 1 } = hardware ?? {};
+  const hasBoards = radioOf(study) !== "link" || arms.every(isInference);
+  const isOne = nodes === 1 && !variesNodeCount(axes);
+  const equipment = [
+    !variesNodeCount(axes) && count(nodes),
+    hasBoards &&
+      isFixed(/^nodes(\.board|\.groups)?$/u) &&
+      boards.length <= BOARDS_MAX &&
+      joinList(boards.map(boardName)),
+    isOne ? "node" : "nodes",
+    radioOf(study) !== "link" &&
+      batteries.length > 0 &&
+      isFixed(/^battery(\.kind|\.capacity)?$/u) &&
+      `on ${joinList(batteries.map(batteryName))}`,
+    hasSolarPanels && "with solar power",
+  ].filter(Boolean);
+  const hops = arms.flatMap(completedRuns).reduce((most, run) => Math.max(most, run.routeHops?.max ?? 0), 0);
+  const rest = studyFacts(study).slice(variesNodeCount(axes) ? 0 : 1);
+  return [
+    isOneProtocolSwept(study) && new ArmNames(study).protocol(arms[0].protocol),
+    equipment.length > 1 && equipment.join(" "),
+    gateways !== 1 &&
+      !arms.every(isInference) &&
+      isFixed(/^nodes(\.gateway.*|\.placement.*)?$/u) &&
+      (gateways === 0 ? "no gateway" : `${count(gateways)} gateways`),
+    hops > 0 && (hops === 1 ? "1 hop" : `up to ${hops} hops`),
+    ...rest,
+  ].filter((fact) => fact !== false);
+}
+
+/** More kinds of board would not fit on the line. */
+const BOARDS_MAX = 2;
+
+/** Of a product's name, only the word that its kind spells: "nRF52840". */
+function boardName(kind: string): string {
+  const { name = kind } = Object.hasOwn(boardCatalogue, kind)
+    ? boardCatalogue[kind as keyof typeof boardCatalogue]
+    : {};
+  return name.split(" ").find((word) => word.toLowerCase() === kind) ?? name;
+}
+
+/** A part number is written in capitals. */
+function batteryName(kind: string): string {
+  return /^[a-z]{2}\d+$/u.test(kind) ? kind.toUpperCase() : kind;
+}
+
 /** Warns of missing and failed simulations. */
 export function gapWarnings({ missing, failures }: Study): Diagnostic[] {
   return [
@@ -107,7 +136,7 @@ export function uninformedWarnings(study: Study): Diagnostic[] {
   const shares = [...byProtocol].map(([protocol, arms]) => {
     const highest = arms.reduce((most, { share }) => Math.max(most, share), 0);
     const isVaried = study.arms.filter((arm) => arm.protocol === protocol).length > 1;
-    return `${isVaried ? "up to " : ""}${percentOf(highest)} with ${names.name({ protocol, settings: {} })}`;
+    return `${isVaried ? "up to " : ""}${percentOf(highest)} with ${names.protocol(protocol)}`;
   });
   const isMeasured = study.arms.some((arm) => estimateMetric(arm, "overallNrmse", "none") !== undefined);
   const remedy = isMeasured

@@ -51,16 +51,9 @@ export function sweepAnswer(
   const carried = flip !== undefined && study.verdict?.also !== undefined ? CONDITIONS_CARRIED : "";
   const sensitivity = [headline, carried, ...turning, ...others, confidence].filter((line) => line !== "");
   const outlierLines = outliers.map(({ purpose, command }) => `${purpose}: ${command}`);
-  const { verdict } = study;
-  const statesQuestion = verdict && (!verdict.isByDefault || (verdict.require ?? verdict.mayMiss) !== undefined);
   const parts: Answer = {
     ...bare,
-    // A sweep with reference curves is about them, unless it states a question too.
-    headline:
-      references.headline.length > 0
-        ? [...(statesQuestion ? bare.headline.slice(0, 1) : []), ...references.headline]
-        : bare.headline,
-    ...(references.headline.length > 0 && !statesQuestion && { reason: [] }),
+    headline: [...bare.headline, ...references.headline],
     tables: [
       ...bare.tables,
       ...references.tables,
@@ -76,7 +69,7 @@ export function sweepAnswer(
       ...searchSections(study, decision.rule.question.objective.metric),
       ...bare.sections,
       ...section("outliers", "Outliers (modified z-score above 3.5, or 3 times the median)", outlierLines, true),
-      ...section("best", "Best settings", bestSettingLines(decision), true),
+      ...section("best", "Best settings", decision.isAsked ? bestSettingLines(decision) : [], true),
     ],
     next: outliers.slice(0, 1).map(({ purpose, command }) => ({ purpose: `Outlier ${purpose}`, command })),
     diagnostics: [
@@ -88,16 +81,11 @@ export function sweepAnswer(
   };
   const answer = withAllDiagnostics(parts, study, decision, true);
   const assumptions = section("assumptions", "Assumptions", study.assumptions, true);
-  // It qualifies the conclusion, so unlike other notes it stands in the summary.
   const untuned = untunedNotes(decision);
   return {
     ...answer,
     sections: [
-      ...section(
-        "untuned",
-        "",
-        untuned.map(({ text }) => text),
-      ),
+      ...section("untuned", "Untried settings", decision.isAsked ? untuned.map(({ text }) => text) : [], true),
       ...answer.sections,
       ...notesSection("diagnostic-notes", answer),
       ...assumptions,

@@ -5,7 +5,6 @@ import { significant } from "../../../reports/answer/cell-text.ts";
 import { count } from "../../../reports/number-format.ts";
 import { LATENCY, LIFETIME, MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import type { Reference } from "../../run/result.ts";
-import { eventNoun } from "../../study/candidates.ts";
 import { type ComparedArm, type ComparedGroup, compareEntries, type StudyComparison } from "../../study/comparison.ts";
 import { type Decision, endsAtShelfLife, hasStatedLimits } from "../../study/conclusion/index.ts";
 import { estimateMetric, estimateRatio } from "../../study/estimate.ts";
@@ -24,6 +23,7 @@ import {
   studyColumn,
 } from "../../views/protocols/metric-column.ts";
 import { formatSeeds, joinList, lifeAssumptions } from "../../views/protocols/metric-text.ts";
+import { missedTitle } from "../../views/summary/columns.ts";
 
 /** The input of the tables and the conclusion. */
 export interface ComparisonContext {
@@ -61,11 +61,6 @@ function earlyStopNotes({ study, comparison, names }: ComparisonContext): readon
   return [
     `--until certain stopped ${subject} ${when}, as clearly beaten. A ratio uses only the seeds of both rows, and too few give no interval.`,
   ];
-}
-
-/** The title of the column of missed alarms, in the workload's words. */
-export function missedTitle(metrics: readonly string[], kind: string): string {
-  return `missed ${metrics.includes("accuracy") ? "changes" : eventNoun(kind)}`;
 }
 
 /** Explains the columns that replace or join the usual ones. */
@@ -305,7 +300,7 @@ export function referenceTables({ study, comparison, names }: ComparisonContext)
     if (metric === "energyJ") return { ...column, ...asCharge };
     return metric === "bytesOnAir" ? { ...column, unit: "kB", perBase: 1e-3 } : column;
   });
-  const label = ({ protocol }: Reference) => names.label({ protocol, settings: {} });
+  const label = ({ protocol }: Reference) => names.protocol(protocol);
   const published = [...Map.groupBy(references, ({ source }) => source)].map(([source, [first, ...others]]) => ({
     heading: `Reference: ${source}`,
     rows: [
@@ -335,7 +330,7 @@ export function referenceTables({ study, comparison, names }: ComparisonContext)
       heading: ["Simulated", names.settings(factors)].filter((part) => part !== "").join(": "),
       rows: [
         ...matching.map((arm) => ({
-          label: names.label(arm) + footnoteMark(arm),
+          label: names.label(arm) + (arm.failing === "oracle" ? " §" : ""),
           cells: columns.map(({ metric, perBase }) =>
             estimateCell(estimateMetric(runsOf(arm), metric, method), perBase),
           ),
@@ -350,10 +345,6 @@ export function referenceTables({ study, comparison, names }: ComparisonContext)
       ],
     };
   });
-  const isMarked = comparison.groups.some(({ arms }) => arms.some(({ kind, failing }) => kinds.has(kind) && failing));
-  const notes = isMarked
-    ? ["Marked rows fail the reliability target (†) or read the ground truth (*): see the first table."]
-    : [];
   const caption = "Reference values beside simulated ones";
-  return [{ id: "references", caption, columns: plain(columns), groups: [...published, ...simulated], notes }];
+  return [{ id: "references", caption, columns: plain(columns), groups: [...published, ...simulated], notes: [] }];
 }

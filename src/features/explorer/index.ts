@@ -190,7 +190,7 @@ class ViewBuilder {
     if (facet !== undefined) return [];
     return [...Map.groupBy(study.arms, ({ protocol }) => protocol)].flatMap(([protocol, arms]) => {
       const view = this.#linesOf(restrictToArms(study, arms), x);
-      return view === undefined ? [] : { ...view, variant: this.names.label({ protocol, settings: {} }) };
+      return view === undefined ? [] : { ...view, variant: this.names.protocol(protocol) };
     });
   }
 
@@ -319,7 +319,7 @@ class ViewBuilder {
       this.points.map((point) => ({
         point,
         panel: this.names.settings(panelOf(point)),
-        line: this.names.label({ protocol: point.protocol, settings: {} }),
+        line: this.names.protocol(point.protocol),
         x: null,
         y: labelOf(point),
       })),

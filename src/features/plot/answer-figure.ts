@@ -12,12 +12,16 @@ import {
   findFactorSeries,
   hasRivals,
   isEligible,
+  toQuantity,
   writtenLimits,
 } from "../../study/conclusion/index.ts";
 import { buildCurves } from "../../study/curves.ts";
 import { chooseErrorMetric } from "../../study/error-metric.ts";
 import { type Arm, type Parameters, parametersOf, type Study } from "../../study/study.ts";
+import { inSummary } from "../../views/protocols/metric-column.ts";
 import { SettingNames } from "../../views/study/setting-names.ts";
+import { workloadMetrics } from "../../views/summary/columns.ts";
+import { GRID_ROWS_MAX, isOneProtocolSwept, listGrid } from "../../views/summary/rows.ts";
 import { columnFor } from "../compare/index.ts";
 import { AnswerMarks, scaleEstimate } from "./answer-marks.ts";
 import { boundaryFigure } from "./boundary-figure.ts";
@@ -49,6 +53,7 @@ export function chooseAnswerFigure(decision: Decision): Figure | CurveFigure | B
   if (groups.length === 0) return undefined;
   const reference = firstReferenceFigure(study, chosenArms(decision));
   if (reference !== undefined) return reference;
+  if (!decision.isAsked && decision.matching === undefined) return gridBars(decision);
   const boundary = boundaryFigure(decision);
   const steps = new Set(boundary?.marks.map(({ x }) => x)).size;
   if (boundary !== undefined && steps >= STEPS_MIN && boundary.lines.length <= CURVES_MAX) return boundary;
@@ -65,16 +70,38 @@ export function chooseAnswerFigure(decision: Decision): Figure | CurveFigure | B
     } as const;
     return objectiveFigure({ ...decision, rule: { ...rule, question: { ...rule.question, objective } } });
   }
-  if (rule.question.hasObjective) return objectiveFigure(decision);
-  const metric = compareStudy(study).columns.find((path) => path.startsWith("recorded."));
+  return rule.question.hasObjective ? objectiveFigure(decision) : gridBars(decision);
+}
+
+/** Without a question, the first metric under `show`, or else the workload's cost, has a bar for each row of the table. */
+function gridBars(decision: Decision): BarFigure | undefined {
+  const { study, rule } = decision;
+  const comparison = compareStudy(study);
+  const [metric] = [...(study.show ?? []), ...workloadMetrics(study, comparison.columns).main];
   if (metric === undefined) return undefined;
-  const objective = { metric, kind: "other", isMoreBetter: false } as const;
-  return objectiveFigure({ ...decision, rule: { ...rule, question: { ...rule.question, objective } } });
+  const objective = { ...toQuantity(metric), kind: "other", isMoreBetter: false } as const;
+  const marks = new AnswerMarks({
+    ...decision,
+    rule: { ...rule, question: { ...rule.question, objective, hasObjective: false } },
+  });
+  const bars = listGrid(study, comparison).flatMap(({ factors, rows }) =>
+    rows.map(({ arm, settings }) => {
+      const mark = marks.ofSetting(arm);
+      const label = [!isOneProtocolSwept(study) && mark.line, marks.names.values(settings)].filter(Boolean).join(", ");
+      return { ...mark, heading: marks.names.values(factors), label };
+    }),
+  );
+  if (!bars.some(({ mean }) => Number.isFinite(mean))) return undefined;
+  const shown = bars.slice(0, GRID_ROWS_MAX);
+  return marks.frame(
+    shown,
+    shown.length < bars.length ? `${shown.length} of the table's ${bars.length} rows are drawn.` : "",
+  );
 }
 
 /** The best eligible setting of each protocol that has several, for each combination of factors. */
-function chosenArms({ rule, groups }: Decision): readonly Arm[] {
-  if (!rule.question.hasObjective) return [];
+function chosenArms({ rule, groups, isAsked }: Decision): readonly Arm[] {
+  if (!isAsked || !rule.question.hasObjective) return [];
   return groups.flatMap(({ arms, entries }) =>
     [...Map.groupBy(arms, ({ protocol }) => protocol)]
       .filter(([, own]) => own.length > 1)
@@ -103,7 +130,7 @@ function againstError({ study, rule, groups }: Decision, marks: AnswerMarks): Cu
   const error = chooseErrorMetric(study);
   const limit = limits.find(({ metric, isMatched }) => isMatched || metric === error);
   if (groups.length > 1 || limit === undefined || limit.isShare || limit.metric === objective.metric) return undefined;
-  const column = columnFor(limit.metric, [limit.value]);
+  const column = inSummary(columnFor(limit.metric, [limit.value]));
   const place = (arm: Arm, order: number) => {
     const { mean, low, high } = scaleEstimate(estimateQuantity(arm, limit, rule.method), column.perBase);
     return { order, x: mean, ...(low !== undefined && { xLow: low, xHigh: high! }) };
@@ -186,15 +213,15 @@ function asBars({ groups, rule }: Decision, marks: AnswerMarks): BarFigure {
   const chosen = groups.map(({ factors, entries }) =>
     entries.map((entry) => {
       const mark = marks.ofEntry(entry);
-      const settings = rule.comparesSettings ? names.settings(entry.arm.choices) : "";
-      const heading = groups.length > 1 ? names.settings(factors) : otherSettings.length > 0 ? "Chosen" : "";
+      const settings = rule.comparesSettings ? names.values(entry.arm.choices) : "";
+      const heading = groups.length > 1 ? names.values(factors) : otherSettings.length > 0 ? "Chosen" : "";
       return { ...mark, heading, label: settings || mark.line };
     }),
   );
   const others = otherSettings.map((arm) => ({
     ...marks.ofSetting(arm),
     heading: "All simulated settings",
-    label: names.settings(parametersOf(arm)),
+    label: names.values(parametersOf(arm)),
   }));
   const all = [...chosen.flat(), ...others];
   if (all.length <= BARS_MAX) return marks.frame(all);

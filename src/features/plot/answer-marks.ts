@@ -68,7 +68,7 @@ export class AnswerMarks {
     return {
       panel: "",
       protocol,
-      line: this.names.label({ protocol, settings: {} }),
+      line: this.names.protocol(protocol),
       ...scaleEstimate(estimateQuantity(arm, question.objective, method), this.#column.perBase),
       ...markField(status, hasFailed),
       isFaded: status === INELIGIBLE,

@@ -17,7 +17,7 @@ import {
 import type { Estimate } from "../../study/estimate.ts";
 import { hasFind } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
-import { limitColumn, type ScaledColumn, studyColumn } from "../../views/protocols/metric-column.ts";
+import { inSummary, limitColumn, type ScaledColumn, studyColumn } from "../../views/protocols/metric-column.ts";
 import { SettingNames } from "../../views/study/setting-names.ts";
 import { scaleEstimate } from "./answer-marks.ts";
 import { lineColours } from "./plot.ts";
@@ -38,10 +38,7 @@ export function boundaryFigure(decision: Decision): Figure | undefined {
   const hasOthers = all.some(({ others }) => Object.keys(others).length > 0);
   const marks = all.flatMap((series) => {
     const { protocol, others, points } = series;
-    const parts = [
-      (hasRivals(decision) || !hasOthers) && names.label({ protocol, settings: {} }),
-      names.factors(others),
-    ];
+    const parts = [(hasRivals(decision) || !hasOthers) && names.protocol(protocol), names.factors(others)];
     const ends = new Set([...findSafeEnds(series), ...(hasRivals(decision) ? findWinningEnds(series) : [])]);
     const toMark = ({ column, read }: Panel, point: FactorPoint): FigureMark & { readonly protocol: string } => {
       const { estimate, limit } = read(point);
@@ -80,8 +77,12 @@ export function boundaryFigure(decision: Decision): Figure | undefined {
 /** The objective where it decides, and each limited metric. */
 function listPanels(decision: Decision, all: readonly FactorSeries[]): readonly Panel[] {
   const { objective, limits } = decision.rule.question;
+  const meansAt = (at: number): number[] =>
+    all.flatMap(({ points }) => points.flatMap(({ entry }) => writtenLimits(entry)[at].estimate?.mean ?? []));
   const limited = limits.flatMap((limit, at): Panel[] =>
-    limit.isMatched ? [] : [{ column: limitColumn(limit), read: ({ entry }) => writtenLimits(entry)[at] }],
+    limit.isMatched
+      ? []
+      : [{ column: inSummary(limitColumn(limit, meansAt(at))), read: ({ entry }) => writtenLimits(entry)[at] }],
   );
   if ((limited.length > 0 && !hasRivals(decision)) || limited.some(({ column }) => column.metric === objective.metric))
     return limited;

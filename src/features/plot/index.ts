@@ -27,6 +27,7 @@ export { compareWithCurves } from "./reference-comparison.ts";
 export { runSurvivalPicture } from "./run-survival.ts";
 export { searchFigure } from "./search-figure.ts";
 export { buildSurvivalPlot, survivalPageFigure } from "./survival-plot.ts";
+export { curvesFigure } from "./sweep-curves.ts";
 
 /** Whether a folder holds a sweep rather than one run. */
 export const isSweep = (folder: string): boolean => existsSync(join(folder, RESULTS_FILE));

@@ -62,7 +62,7 @@ export function buildNodePlot({ result, tables, sweep }: NodeSource, by: NodePlo
     // A gateway is listed only as a source of messages.
     const rows = all.filter((row) => nodes.isGateway[row] !== 1 || nodes.expectedDeliveries[row] > 0);
     const groups = [...Map.groupBy(rows, by === "node" ? (row) => row : depthOf)].sort(([a], [b]) => a - b);
-    const line = names.label({ protocol, settings: {} });
+    const line = names.protocol(protocol);
     return groups.map(([, own]) => ({
       protocol,
       line,

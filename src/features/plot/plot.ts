@@ -255,7 +255,7 @@ export function fittedFigure(plot: Plot, ineligibleIds?: ReadonlySet<string>): F
   const panels = layout.panels.filter(isReadIn(points));
   const figure = plotFigure(placeSeries(study, { ...series, points }, { ...layout, panels }), ineligibleIds);
   const names = new ArmNames(study);
-  const list = omitted.map((protocol) => names.name({ protocol, settings: {} })).join(", ");
+  const list = omitted.map((protocol) => names.protocol(protocol)).join(", ");
   return { ...figure, note: `${figure.note} Protocols that the x axis does not affect are left out: ${list}.` };
 }
 

@@ -43,7 +43,7 @@ export function ratioFigures(decision: Decision): { readonly [name: string]: Top
   });
   // A ratio to the baseline alone could hide the leader. Each rival is drawn everywhere, so that its line has no gaps.
   const rivals = [...new Set(pairs.flatMap(({ group, subject }) => strongestRival(group, subject) ?? []))];
-  const label = (protocol: string) => names.label({ protocol, settings: {} });
+  const label = (protocol: string) => names.protocol(protocol);
   const allMarks = pairs.flatMap(({ group: { factors, entries }, subject, baseline, ratio: toBaseline }) => {
     const quoted = (protocol: string) => entries.find(({ arm }) => arm.protocol === protocol)?.quoted;
     const place = { x: settingNames.step(x, factors), y: y && settingNames.step(y, factors) };

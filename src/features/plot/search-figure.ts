@@ -25,7 +25,7 @@ export function searchFigure(study: Study): TopLevelSpec | undefined {
         ...step,
         protocol,
         panel: names.factors(factors),
-        line: names.label({ protocol, settings: {} }),
+        line: names.protocol(protocol),
       })),
   );
   if (steps.length === 0) return undefined;

@@ -1,11 +1,11 @@
 /** Repeats a run under common faults and measures their effect on each protocol. */
 
-import { namedProtocols } from "../../../reports/protocol-names.ts";
 import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
 import type { RunResult } from "../../run/result.ts";
 import { cellOverrides } from "../../scenario/sweep/cells.ts";
 import { runAsStudy } from "../../study/single-run-study.ts";
 import type { Parameters, Study } from "../../study/study.ts";
+import { protocolsOf } from "../../views/protocols/arm-names.ts";
 import { type OpenedRun, scenarioRun } from "../simulation/index.ts";
 import { baselineOverridesOf, faultRunChanges, impactOf, overridesOf, planFaults } from "../variations/index.ts";
 
@@ -39,7 +39,7 @@ export async function runWithFaults(
       baseline: await runWith(baselineOverridesOf({ ...fault, changes }, scenario)),
       faulted: await runWith(overridesOf({ ...fault, changes }, scenario)),
     });
-  const names = namedProtocols(given.arms);
+  const names = protocolsOf(given);
   const protocols = given.arms.map(({ id, protocol }, i) => {
     const armIn = ({ arms }: Study) => arms.find((arm) => arm.protocol === protocol);
     const harms = plans[i].faults.flatMap((fault, at) => {

@@ -2,25 +2,24 @@
 
 import { shellCommand, shellQuote } from "../../../models/base/shell-command.ts";
 import type { Chart } from "../../../reports/charts/chart.ts";
-import { namedProtocols } from "../../../reports/protocol-names.ts";
 import { loadFileHashes } from "../../platform/node/sweep-inputs.ts";
 import { tryRead } from "../../platform/node/try-read.ts";
 import { formatAssignment } from "../../scenario/sweep/format-value.ts";
 import {
   type Decision,
+  findAnswerGroups,
   findQuotedGroup,
   findRejectedEntries,
   type GroupDecision,
 } from "../../study/conclusion/index.ts";
-import { OUT_OF_RANGE_COLUMN } from "../../study/job.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import { type Arm, armKey, ownSettings, type Study } from "../../study/study.ts";
 import { whyCharts } from "../../views/charts/run-charts.ts";
-import { ArmNames } from "../../views/protocols/arm-names.ts";
+import { ArmNames, protocolsOf } from "../../views/protocols/arm-names.ts";
 import { primaryMetric } from "../../views/protocols/primary-metric.ts";
 import { factorGroups } from "../../views/study/factor-groups.ts";
 import type { ExampleRun } from "../../views/study/view.ts";
-import { bestSettingOverrides, ownNetworkOverrides } from "../compare/index.ts";
+import { chosenRunOverrides } from "../compare/index.ts";
 import { openResults, scenarioArgument } from "../stored-sweep/index.ts";
 import { readExampleFile, type StoredExample } from "./example-file.ts";
 
@@ -40,16 +39,20 @@ function isFaultFree({ factors }: GroupDecision): boolean {
 }
 
 /**
- * Picks the value that `find` quotes, or the first combination of factors with results (and faults), each protocol's best simulated setting, and the first seed that all of them ran.
+ * Picks the value that the answer quotes, or the first combination of factors with results (and faults), each protocol's best simulated setting, and the first seed that all of them ran.
  * @param rejected combinations that have only these entries come last
  */
-export function planExampleRun(decision: Decision, rejected = findRejectedEntries(decision)): ExamplePlan | undefined {
+export function planExampleRun(
+  decision: Decision,
+  rejected = findRejectedEntries(decision),
+  quoted = findAnswerGroups(decision),
+): ExamplePlan | undefined {
   const { study } = decision;
   const isRejected = ({ entries }: GroupDecision) => Number(entries.every((one) => rejected.includes(one)));
   const groups = decision.groups
     .filter(({ entries }) => entries.length > 0)
     .sort((a, b) => isRejected(a) - isRejected(b));
-  const group = findQuotedGroup(decision) ?? groups.find((one) => !isFaultFree(one)) ?? groups.at(0);
+  const group = quoted.at(0) ?? findQuotedGroup(decision) ?? groups.find((one) => !isFaultFree(one)) ?? groups.at(0);
   if (group === undefined) return undefined;
   const [{ label, best }] = factorGroups(study, { ...decision, groups: [group] }, primaryMetric(study));
   const chosen = Array.from(Map.groupBy(best, ({ arm }) => arm.protocol).values(), ([first]) => first);
@@ -57,11 +60,27 @@ export function planExampleRun(decision: Decision, rejected = findRejectedEntrie
   const position = study.seeds.findIndex((_, i) => arms.every(({ worlds }) => worlds[i] !== undefined));
   if (position < 0) return undefined;
   const seed = study.seeds[position];
-  const set = [...bestSettingOverrides(chosen), ...ownNetworkOverrides(chosen)];
-  if (arms.some(({ worlds }) => Reflect.get(worlds[position]!, OUT_OF_RANGE_COLUMN) > 0))
-    set.push("outOfRange=simulate");
+  const set = chosenRunOverrides(chosen);
   const key = JSON.stringify([study.code, seed, study.verdict, arms.map(armKey).toSorted()]);
-  return { key, seed, factors: label, settings: describeSettings(study, group), group, arms, set };
+  return {
+    key,
+    seed,
+    factors: label,
+    settings: decision.isAsked ? describeSettings(study, group) : listSettings(study, arms),
+    group,
+    arms,
+    set,
+  };
+}
+
+/** Without a question, nothing was chosen, so the settings are named. */
+function listSettings(study: Study, arms: readonly Arm[]): string {
+  const names = new ArmNames(study);
+  const swept = arms.filter((arm) => Object.keys(ownSettings(arm)).length > 0);
+  return (
+    swept.map((arm) => names.name({ protocol: arm.protocol, settings: ownSettings(arm) })).join("; ") ||
+    "the scenario's settings"
+  );
 }
 
 /** An interpolated setting was never simulated, so the run has its neighbour. */
@@ -80,8 +99,12 @@ export function readExampleRun(
   folder: string,
   decision: Decision,
 ): { readonly plan: ExamplePlan; readonly stored: StoredExample } | undefined {
-  // A folder of version 0.8.0 or earlier may hold the run of a rejected combination.
-  for (const plan of [planExampleRun(decision), planExampleRun(decision, [])]) {
+  // A folder of version 0.10.0 or earlier may hold the run of another value, and one of 0.8.0 that of a rejected one.
+  for (const plan of [
+    planExampleRun(decision),
+    planExampleRun(decision, undefined, []),
+    planExampleRun(decision, [], []),
+  ]) {
     const stored = plan && readExampleFile(folder, plan.key);
     if (plan && stored) return { plan, stored };
   }
@@ -101,7 +124,7 @@ export async function loadExampleRun(folder: string, decision: Decision): Promis
   const options = shellCommand("--seed", seed, ...set, ...only);
   const original = (await readsFiles(folder)) ? shellQuote(scenarioArgument(study) ?? SCENARIO_FILE) : undefined;
   // Another version may have stored other tables.
-  const charts = tryRead(() => whyCharts(stored.result, stored.tables, namedProtocols(study.arms)));
+  const charts = tryRead(() => whyCharts(stored.result, stored.tables, protocolsOf(study)));
   const run = { group: plan.group, result: stored.result };
   return (
     charts && { run, seed, factors, settings, original, options, charts: charts.map((one) => withSource(one, plan)) }

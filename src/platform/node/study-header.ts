@@ -2,6 +2,7 @@
 
 import { shellCommand } from "../../../models/base/shell-command.ts";
 import { parseZoneOffsets } from "../../../models/data/table/timestamp.ts";
+import { showField } from "../../run/expect/parse-expectation.ts";
 import { verdictField } from "../../run/expect/parse-verdict.ts";
 import { referenceCurves, referenceValues } from "../../run/reference-values.ts";
 import { VERSION } from "../../run/version.ts";
@@ -62,6 +63,7 @@ export function buildStudyHeader(
     ...verdictField(opened.scenario),
     ...unequalSettingsField(settings),
     ...(settings.expect && { expect: settings.expect }),
+    ...showField(settings),
     ...referenceValues(settings),
     ...referenceCurves(settings),
     ...(pairs.length > 0 && { silencePairs: pairs }),
@@ -100,9 +102,17 @@ function logClock(sensor: object): Pick<StudyHeader, "clock"> {
 
 /** Picks the header's fields from one run's metadata. */
 export function pickRunMetadata(metadata: Partial<RunMetadata> = {}) {
-  const { nodes = 0, durationS = 0, warmupS, warnings = [], assumptions = [], diagnoses } = metadata;
+  const { nodes = 0, durationS = 0, warmupS, warnings = [], assumptions = [], diagnoses, hardware } = metadata;
   const warmup = warmupS !== undefined && { warmupS };
-  return { nodes, durationS, ...warmup, warnings, assumptions, ...(diagnoses && { diagnoses }) };
+  return {
+    nodes,
+    durationS,
+    ...warmup,
+    ...(hardware && { hardware }),
+    warnings,
+    assumptions,
+    ...(diagnoses && { diagnoses }),
+  };
 }
 
 /** The command that sweeps a scenario as it is written, for a shell. */

@@ -228,7 +228,7 @@ function buildClaim(
   return { metric, isShare: isCounted && Object.hasOwn(PERCENT, unit.word), comparison, limit: amount, unit };
 }
 
-function resolveMetric(name: string): NamedMetric | ExpectationError {
+function resolveMetric(name: string, example = excerpt(EXAMPLE)): NamedMetric | ExpectationError {
   const entry = findMetric(name);
   // Not arithmetic, such as "energy / 2", unless it is a label, such as "tokens/s".
   const isName = NAME.test(name) || name === entry?.label;
@@ -237,7 +237,7 @@ function resolveMetric(name: string): NamedMetric | ExpectationError {
   const parts = NAME.test(name) ? metricParts(name) : [];
   if (parts.length > 0) return { found, expected: `one of its numbers: ${formatAlternatives(parts)}` };
   const hint = suggestMetric(name) ?? "all metrics are listed in docs/reference/metrics.md";
-  return { found, expected: `a metric, ${excerpt(EXAMPLE)}`, hint };
+  return { found, expected: `a metric, ${example}`, hint };
 }
 
 /** Validates all expectations against the scenario's protocols and named groups; an error has the index of its entry. */
@@ -251,6 +251,19 @@ export function expectationErrors(
     const error = "expected" in parsed ? parsed : groupError(parsed.metric.paths[0], groups);
     return error === undefined ? [] : [{ ...error, index }];
   });
+}
+
+/** Validates an entry of `show`. */
+export function metricNameError(name: string, groups: readonly string[]): ExpectationError | undefined {
+  const metric = resolveMetric(name, "such as p99 latency");
+  return "expected" in metric ? metric : groupError(metric.paths[0], groups);
+}
+
+/** The `show` field of a result or study, from names that were validated earlier. */
+export function showField({ show }: { readonly show?: readonly string[] | undefined }): {
+  readonly show?: readonly string[];
+} {
+  return show === undefined ? {} : { show: [...new Set(show.flatMap((name) => findMetric(name)?.path ?? []))] };
 }
 
 /** The error for a metric of a group that the scenario does not name. */

@@ -22,6 +22,8 @@ export interface FirstBattery {
   readonly isAtShelfLife?: boolean;
   /** Over the part of the ordinary run that gives its mean current. */
   readonly drainJ?: BatteryDrain;
+  /** With a solar panel, what that supplied, as a share of what the node needs to stay up. The surplus of a full battery is left out. */
+  readonly solarShare?: number;
 }
 
 /**
@@ -46,13 +48,21 @@ export function findFirstDepleted(
   );
   const among = groups[node];
   const drainJ = measureDrain(world, node, source, baseline);
+  const { name, panel } = world.spec.nodes[node];
   return {
-    node: world.spec.nodes[node].name,
+    node: name,
     ...(among && { among }),
     isRelay: relays.has(node),
     isAtShelfLife,
     drainJ,
+    ...(panel && { solarShare: measureSolarShare(world, node, source, baseline) }),
   };
+}
+
+function measureSolarShare(world: World, node: number, source: LifetimeInput, baseline: WarmupTotals): number {
+  const harvestedC = world.depletion.harvestedC(node) - (baseline[node]?.harvestedC ?? 0);
+  const measuredS = (world.kernel.nowUs - (world.spec.warmupUs ?? 0)) / US_PER_S;
+  return harvestedC / ((steadyCurrentA(source) + source.battery.leakA) * measuredS);
 }
 
 function measureDrain(world: World, node: number, source: LifetimeInput, baseline: WarmupTotals): BatteryDrain {

@@ -109,20 +109,6 @@ function skipErrorText(skipError: number | undefined): string {
     : ` In similar networks, followed lives were within ${Math.round(100 * skipError)} % of direct simulation.`;
 }
 
-/** The error of the first quantity that was measured, and what qualifies it. */
-export function summariseValidation(validation: Validation): string {
-  const { errors, unmeasured, isChannelIdealised, skipError } = validation;
-  const ending = `${isChannelIdealised ? "; the channel is idealised" : ""}.${skipErrorText(skipError)}`;
-  if (errors.length === 0) return `The model's error is not known${ending}`;
-  const [{ quantity }] = errors;
-  const group = errors.filter((one) => one.quantity === quantity);
-  const other = unmeasured.some((name) => Object.hasOwn(boardCatalogue, name)) ? " with other boards" : "";
-  const currents = currentsText(group, other);
-  if (currents !== undefined) return `Real ${currents}${ending}`;
-  const [low, high] = extremeRatios(group);
-  return `Real ${WORDS[quantity][0]}${other} have differed from the model by up to ${Math.max(high, 1 / low).toFixed(1)} times${ending}`;
-}
-
 const HELD_BACK = {
   time: "on the held-back later half",
   nodes: "on held-back nodes",

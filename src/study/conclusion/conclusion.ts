@@ -25,7 +25,7 @@ import {
 } from "./decision.ts";
 import { factorsOf, groupByFactors, keepsReleasedRows, listedGroups, toComparableStudy } from "./factor-groups.ts";
 import { chooseMatchTarget, type Matching, type MatchTarget, matchCurves, matchedEntrants } from "./matching.ts";
-import { hasStatedLimits, poseQuestion, toMatchedLimit } from "./question.ts";
+import { hasQuestion, hasStatedLimits, poseQuestion, toMatchedLimit } from "./question.ts";
 import { qualifyingSettings, rankArms } from "./ranking.ts";
 
 /** Error probability per question; in a sequential test, over all looks and all factor combinations. */
@@ -46,6 +46,8 @@ export interface GroupDecision extends DecidedField {
 export interface Decision {
   readonly study: Study;
   readonly rule: DecisionRule;
+  /** Whether the scenario or the command asks a question. If not, only programs get the conclusion. */
+  readonly isAsked: boolean;
   /** The curves at the error that serves as the limit, if one does. */
   readonly matching: Matching | undefined;
   /** The chosen settings have yet to run on fresh seeds. */
@@ -100,7 +102,7 @@ export function concludeStudy(study: Study, options: ConclusionOptions = {}): De
       isSpent: missing === undefined && (options.isSpent ?? hasLastSeed),
     };
   });
-  return { study, rule, matching, isUnconfirmed, groups };
+  return { study, rule, isAsked: hasQuestion(study) || Boolean(options.at), matching, isUnconfirmed, groups };
 }
 
 /** A value of `find` must hold on the first seeds and on the fresh ones. The worse set is quoted, so that the figures show why it does not. */
@@ -143,7 +145,7 @@ export function decideAt({ study: { added: _, ...study }, rule: stated }: Decisi
     arms: group.filter(({ match }) => match === undefined),
     isSpent: true,
   }));
-  return { study, rule, matching, isUnconfirmed: false, groups };
+  return { study, rule, isAsked: true, matching, isUnconfirmed: false, groups };
 }
 
 /** Whether any protocol had several settings to choose from. */

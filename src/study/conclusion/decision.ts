@@ -27,7 +27,7 @@ import {
   type StudyObjective,
   toCost,
 } from "./question.ts";
-import { compareByDraw, compareByName, type RankedArm } from "./ranking.ts";
+import { compareByDraw, compareByName, type RankedArm, relativeExcess } from "./ranking.ts";
 import {
   alphaShare,
   candidateOf,
@@ -165,6 +165,12 @@ export const writtenLimits = ({ limits }: DecisionEntry): readonly CheckedLimit[
 export function findFailedConditions({ limits }: DecisionEntry): ReadonlyMap<string, readonly CheckedLimit[]> {
   const missed = limits.filter(({ condition, isMetByMean }) => condition !== undefined && !isMetByMean);
   return Map.groupBy(missed, ({ condition }) => condition!);
+}
+
+/** The limit that an entry's mean misses by most, on the written site or under a condition; `undefined` if it misses none. */
+export function findWorstMiss({ limits }: Pick<DecisionEntry, "limits">): CheckedLimit | undefined {
+  const missed = limits.filter(({ isMetByMean }) => !isMetByMean);
+  return missed.sort((a, b) => relativeExcess(b) - relativeExcess(a) || 0).at(0);
 }
 
 /** Whether an entry can win. */

@@ -11,8 +11,11 @@ import {
   type SweptValue,
 } from "../study.ts";
 import { type Decision, decideWithin, type GroupDecision } from "./conclusion.ts";
-import { type DecisionEntry, isEligible, statusOf, statusRank } from "./decision.ts";
-import { hasStatedLimits, type LimitStatus } from "./question.ts";
+import { EQUIVALENCE_MARGIN } from "./cost-metric.ts";
+import { type DecisionEntry, findWorstMiss, isEligible, statusOf, statusRank } from "./decision.ts";
+import { isByLosses } from "./losses.ts";
+import { hasStatedLimits, type LimitStatus, toCost } from "./question.ts";
+import { relativeExcess } from "./ranking.ts";
 
 /** One protocol at one value. */
 export interface FactorPoint {
@@ -163,6 +166,63 @@ export function hasBoundary({ points }: FactorSeries): boolean {
 export function findSafeEnds({ points }: FactorSeries): readonly FactorPoint[] {
   const isUnmet = (at: number) => (points[at]?.status ?? "met") !== "met";
   return points.filter((_, at) => !isUnmet(at) && (isUnmet(at - 1) || isUnmet(at + 1)));
+}
+
+/** The rejected values beside an accepted one, or else the one whose means come nearest to the limits. */
+export function findNearestMisses({ points }: FactorSeries): readonly FactorPoint[] {
+  const isAccepted = (at: number) => (points[at]?.status ?? "missed") !== "missed";
+  if (points.some((_, at) => isAccepted(at)))
+    return points.filter((_, at) => !isAccepted(at) && (isAccepted(at - 1) || isAccepted(at + 1)));
+  const excess = ({ entry }: FactorPoint): number => {
+    const worst = findWorstMiss(entry);
+    return worst === undefined ? 0 : relativeExcess(worst);
+  };
+  return points.toSorted((a, b) => excess(a) - excess(b) || 0).slice(0, 1);
+}
+
+/** The series of a single protocol along a number, where the question is at which values its limits hold. */
+export function findSizingSeries(decision: Decision): readonly FactorSeries[] {
+  if (hasRivals(decision) || !hasStatedLimits(decision.study)) return [];
+  return findFactorSeries(decision).filter(({ isNumeric }) => isNumeric);
+}
+
+/** The values that the answer along a series names: its boundaries, or else those that come nearest; none if the limits always hold. */
+export function findAnswerPoints(series: FactorSeries): readonly FactorPoint[] {
+  const { met, borderline } = Object.groupBy(series.points, ({ status }) => status);
+  return met ? findSafeEnds(series) : (borderline ?? findNearestMisses(series));
+}
+
+/**
+ * Ranks the combinations of a single protocol within its limits, if the scenario names an objective. The `best` end before the first one that
+ * is behind by the margin, with intervals apart.
+ */
+export function rankCombinations({ study, rule, groups }: Decision): {
+  readonly best: GroupDecision[];
+  readonly beaten: GroupDecision[];
+} {
+  const { objective } = rule.question;
+  const isAsked =
+    study.verdict !== undefined && !study.verdict.isByDefault && groups.every(({ entries }) => entries.length < 2);
+  const costOf = ({ entries }: GroupDecision): number => toCost(entries[0].value, objective);
+  const ranked = groups
+    .filter(({ entries }) => isAsked && entries.length === 1 && statusOf(entries[0]) === "met")
+    .sort((a, b) => costOf(a) - costOf(b) || 0);
+  const isBeaten = (group: GroupDecision): boolean => {
+    const [a, b] = [ranked[0], group].map(({ entries }) => entries[0].value!.interval);
+    const margin = isByLosses(objective)
+      ? 0
+      : EQUIVALENCE_MARGIN * Math.min(...[ranked[0], group].map(costOf).map(Math.abs));
+    return costOf(group) - costOf(ranked[0]) > margin && !(a && b && a.low <= b.high && b.low <= a.high);
+  };
+  const at = ranked.findIndex(isBeaten);
+  return at < 0 ? { best: ranked, beaten: [] } : { best: ranked.slice(0, at), beaten: ranked.slice(at) };
+}
+
+/** The combinations that the answer for a single protocol names: its boundaries, and then its best one. */
+export function findAnswerGroups(decision: Decision): readonly GroupDecision[] {
+  const { best, beaten } = rankCombinations(decision);
+  const points = findSizingSeries(decision).flatMap(findAnswerPoints);
+  return [...points.map(({ group }) => group), ...(beaten.length > 0 ? best : [])];
 }
 
 /** The decision at the first value that `find` quotes, which an example run or a test of faults should use. */

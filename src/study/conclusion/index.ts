@@ -2,6 +2,7 @@
  * The entry to the conclusion. `concludeStudy` returns a `Decision`, which holds every choice and test that outputs quote; the paired test
  * itself stays inside. `toConclusion` gives it as plain data, and `released/` derives the older JSON fields from it.
  */
+
 export { isNeverProjected } from "../../run/metrics/unprojected-lifetimes.ts";
 export { type AddedCell, addRuns, CHOOSING_SEEDS, freshSeeds, type TrySettings, tryUntilMet } from "./added-runs.ts";
 export { nextValues } from "./bisection.ts";
@@ -23,6 +24,7 @@ export {
   concludeRun,
   findRangeEnds,
   quotedSetting,
+  TARGET_METRICS,
   toConclusion,
 } from "./conclusion-data.ts";
 export { concludeWithoutUnmet, judgeCondition } from "./conditions.ts";
@@ -46,9 +48,11 @@ export {
   decideField,
   findFailedConditions,
   findUnsettled,
+  findWorstMiss,
   isEligible,
   mayLeadByMargin,
   SEARCH_SCATTER,
+  statusOf,
   tieMargin,
   writtenLimits,
 } from "./decision.ts";
@@ -66,27 +70,35 @@ export { factorsOf, groupByFactors, listedFactors, listedGroups, toComparableStu
 export {
   type FactorPoint,
   type FactorSeries,
+  findAnswerGroups,
+  findAnswerPoints,
   findFactorSeries,
+  findNearestMisses,
   findQuotedGroup,
   findRejectedEntries,
   findSafeEnds,
   findSettingSeries,
+  findSizingSeries,
   hasBoundary,
   hasRivals,
   leadersKey,
   mergeProtocols,
+  rankCombinations,
   splitStretches,
 } from "./factor-series.ts";
 export { findNeededMultiple, isByLosses, logLossOdds } from "./losses.ts";
 export { chooseMatchTarget, type Matching, type MatchTarget, matchCurves } from "./matching.ts";
 export {
+  type CheckedLimit,
   checkLimit,
   countSeedsMissing,
   estimateQuantity,
   hasCompetition,
+  hasQuestion,
   hasStatedLimits,
   type Limit,
   type LimitStatus,
+  PDR_METRICS,
   POWER,
   poseQuestion,
   type RunQuantity,
@@ -97,7 +109,7 @@ export {
   toCost,
   toQuantity,
 } from "./question.ts";
-export { findIneligibleArms, qualifyingSettings, rankArms } from "./ranking.ts";
+export { compareByDraw, findIneligibleArms, qualifyingSettings, rankArms } from "./ranking.ts";
 export {
   type AnswerClaim,
   buildAnswer,

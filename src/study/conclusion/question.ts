@@ -11,6 +11,7 @@ import {
   type Estimate,
   estimateMetric,
   type IntervalMethod,
+  isSequentialStudy,
   meanEstimate,
   metricValue,
   valuesBySeed,
@@ -20,6 +21,7 @@ import {
   type Arm,
   type ConditionOutcome,
   completedRuns,
+  hasFind,
   hasTraffic,
   type LimitOutcome,
   type Measures,
@@ -60,6 +62,8 @@ export interface Limit extends RunQuantity {
   readonly value: number;
   /** The value with its unit, as it was written. */
   readonly amount?: string;
+  /** Set if it is a distance from the best setting, which only `amount` shows. */
+  readonly isRelative?: true;
   /** Set for a limit relative to the best setting, which differs between combinations of factors; `value` is then the highest. */
   readonly valueAt?: (factors: Parameters) => number;
   /** Whether a count is limited as a share of its total. */
@@ -91,6 +95,16 @@ export const POWER = "powerW";
 /** Whether the scenario states limits. */
 export function hasStatedLimits({ verdict }: Pick<Study, "verdict">): boolean {
   return (verdict?.require ?? []).length > 0;
+}
+
+/** Whether a study asks a question: by `verdict`, `find`, `tune`, `--until` or `--flip`. */
+export function hasQuestion(study: Study): boolean {
+  const { verdict, search, flip } = study;
+  const isWritten =
+    verdict !== undefined &&
+    !verdict.isImplied &&
+    (!verdict.isByDefault || (verdict.require ?? verdict.mayMiss ?? verdict.also) !== undefined);
+  return isWritten || hasFind(study) || isSequentialStudy(study) || search !== undefined || flip !== undefined;
 }
 
 type PosedStudy = Pick<Study, "arms" | "verdict" | "gridConditions" | "search"> &
@@ -257,8 +271,8 @@ function belowBest(distance: Limit, { arms, added }: PosedStudy, rest: StudyQues
   const value = [...values.values()].reduce((a, b) => Math.max(a, b), 0);
   const valueAt = (factors: Parameters) => values.get(keyOf(factors)) ?? value;
   const relative = `best − ${Number((100 * distance.value).toPrecision(6))} points`;
-  if (values.size > 1) return { ...distance, value, valueAt, amount: relative };
-  return { ...distance, value, amount: `${(100 * value).toFixed(1)} % (${relative})` };
+  if (values.size > 1) return { ...distance, isRelative: true, value, valueAt, amount: relative };
+  return { ...distance, isRelative: true, value, amount: `${(100 * value).toFixed(1)} % (${relative})` };
 }
 
 /** The limit that a comparison at one value stands for: an upper one on an error, a lower one on an accuracy, or else equality. */

@@ -87,7 +87,8 @@ export function rankArms(
   );
 }
 
-function relativeExcess({ limit, estimate }: CheckedLimit): number {
+/** The distance of a mean from its limit, as a share of the limit. */
+export function relativeExcess({ limit, estimate }: CheckedLimit): number {
   return estimate === undefined ? 1 : Math.abs(estimate.mean - limit.value) / (Math.abs(limit.value) || 1);
 }
 

@@ -3,8 +3,9 @@
 import { metricsRead } from "../../run/expect/parse-expectation.ts";
 import { parseObjective } from "../../run/expect/parse-verdict.ts";
 import { findMetric } from "../../run/metrics/registry.ts";
+import { findFilter } from "../../run/stated-settings.ts";
 import { isSettings } from "../../scenario/shape.ts";
-import { type JobArm, OUT_OF_RANGE_COLUMN } from "../job.ts";
+import { DEADBAND_COLUMN, type JobArm, OUT_OF_RANGE_COLUMN, REJECTED_COLUMN } from "../job.ts";
 import { type Arm, armKey, MEASURES, type Measures, type Study, type SweptValue } from "../study.ts";
 import type { EliminatedArms } from "./completeness.ts";
 import { unflattenMetrics } from "./flat-metrics.ts";
@@ -12,11 +13,11 @@ import type { CellArm } from "./plan-cells.ts";
 
 /**
  * Returns a function that reads one result's measures from numbers in these columns.
- * @param extraMetrics metrics to include besides the standard ones and those that the verdict, expectations and reference curves need
+ * @param extraMetrics metrics to include besides the standard ones and those that the verdict, `show`, expectations and reference curves need
  */
 export function createMeasuresReader(
   columns: readonly string[],
-  { expect = [], verdict, curves = [] }: Pick<Study, "expect" | "verdict" | "curves">,
+  { expect = [], verdict, curves = [], show = [] }: Pick<Study, "expect" | "verdict" | "curves" | "show">,
   extraMetrics: readonly string[] = [],
 ): (numbers: ArrayLike<number>) => Measures {
   const drawn = curves
@@ -24,10 +25,13 @@ export function createMeasuresReader(
     .map((path) => path.split(".")[0]);
   const asked = [
     ...metricsRead([...expect, ...(verdict?.require ?? [])]),
+    ...show.map((path) => path.split(".")[0]),
     parseObjective(verdict?.by)?.metric.split(".")[0],
   ];
-  const requested = new Set([...MEASURES, OUT_OF_RANGE_COLUMN, ...asked, ...drawn, ...extraMetrics]);
-  const indices = columns.flatMap((name, index) => (requested.has(name.split(".")[0]!) ? [index] : []));
+  const requested = new Set([...MEASURES, OUT_OF_RANGE_COLUMN, DEADBAND_COLUMN, ...asked, ...drawn, ...extraMetrics]);
+  const indices = columns.flatMap((name, index) =>
+    requested.has(name.split(".")[0]!) || name === REJECTED_COLUMN ? [index] : [],
+  );
   const names = indices.map((index) => columns[index]!);
   return (numbers) => unflattenMetrics(names, (index) => numbers[indices[index]!] ?? Number.NaN) as unknown as Measures;
 }
@@ -71,7 +75,12 @@ export interface ArmRecord extends JobArm, Pick<Arm, "readsTruth" | "worlds"> {
 export function buildArms(
   records: readonly ArmRecord[],
   cellArms: Iterable<CellArm>,
-  { axes, flip, dropped }: Pick<Study, "axes"> & { readonly flip?: object; readonly dropped?: EliminatedArms },
+  {
+    axes,
+    ladders,
+    flip,
+    dropped,
+  }: Pick<Study, "axes" | "ladders"> & { readonly flip?: object; readonly dropped?: EliminatedArms },
 ): readonly Arm[] {
   const byId = new Map(records.map((record) => [record.id, record]));
   const swept = new Set(axes.flatMap(({ paths }) => paths));
@@ -82,6 +91,8 @@ export function buildArms(
     const entries = Object.entries(own).filter(([path]) => flip === undefined || swept.has(path));
     const settings = JSON.parse(entry) as Pick<Arm, "of">;
     const { of } = settings;
+    const open = ladders?.[protocol];
+    const filter = findFilter(settings, open?.filter?.path);
     const overridden = entries.flatMap(([path]) => (tuned.has(path) && hasScalarAt(settings, path) ? path : []));
     const droppedAfter = dropped?.[key];
     // Discard results that workers finished after the arm was eliminated.
@@ -93,6 +104,7 @@ export function buildArms(
       kind,
       ...(typeof of === "string" && { of }),
       readsTruth,
+      ...(filter && { filter: open?.untried.includes(filter.path) ? { ...filter, isDefault: true } : filter }),
       choices: Object.fromEntries(entries.filter(([path]) => tuned.has(path))),
       circumstances: Object.fromEntries(entries.filter(([path]) => !tuned.has(path))),
       ...(overridden.length > 0 && { overridden }),

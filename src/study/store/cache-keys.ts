@@ -77,6 +77,7 @@ function splitSettings(readable: FreeSettings): SplitSettings {
     sweep,
     find,
     repeat,
+    show,
     expect,
     check,
     verdict,

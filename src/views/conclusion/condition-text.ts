@@ -15,6 +15,7 @@ import {
   hasStatedLimits,
   isEligible,
   poseQuestion,
+  TARGET_TEXT,
   toCost,
   writtenLimits,
 } from "../../study/conclusion/index.ts";
@@ -31,7 +32,7 @@ import {
 import { ArmNames } from "../protocols/arm-names.ts";
 import { valueText } from "../protocols/metric-column.ts";
 import { joinList } from "../protocols/metric-text.ts";
-import { conditionClause, missedText, missesOnlyTarget, objectiveText } from "./entry-text.ts";
+import { objectiveTexts } from "./entry-text.ts";
 
 /** A note has at most this many lines on single protocols. Our choice. */
 const MAX_LINES = 4;
@@ -115,8 +116,8 @@ export function limitNotes(decision: Decision): readonly string[] {
     .sort((a, b) => b.seedsMissing - a.seedsMissing);
   if (worst === undefined) return conditionNotes(decision, names);
   const { entry, factors, labels, seeds, seedsMissing } = worst;
-  const name = names.name({ protocol: entry.arm.protocol, settings: {} });
-  const where = groups.length === 1 ? "" : ` with ${names.factors(factors)}`;
+  const name = names.protocol(entry.arm.protocol);
+  const where = groups.length === 1 ? "" : ` with ${names.values(factors)}`;
   return [
     `${name} misses the limit on ${joinList(labels, "or")} in ${count(seedsMissing)} of ${count(seeds)} seeds${where}.`,
     ...conditionNotes(decision, names),
@@ -137,7 +138,7 @@ function conditionNotes(decision: Decision, names: ArmNames): readonly string[] 
   const clauses = Array.from(
     Map.groupBy(failed, ({ name }) => name),
     ([name, own]) => {
-      const protocols = new Set(own.map(({ protocol }) => names.name({ protocol, settings: {} })));
+      const protocols = new Set(own.map(({ protocol }) => names.protocol(protocol)));
       const which = groups.length === 1 ? joinList([...protocols]) : formatCountWithNoun(own.length, "row");
       return `with ${name}${own.length === eligible.length ? "" : ` (${which})`}`;
     },
@@ -244,7 +245,7 @@ export function conditionTables(decision: Decision): readonly Table[] {
     group.entries.map((entry) => {
       const isMet = writtenLimits(entry).every(({ isMetByMean }) => isMetByMean) && entry.target.failure === undefined;
       const own = tested.map(([name]) => conditionsOf(study, group).find((one) => one.name === name));
-      const written = `${isMet ? "met" : "missed"}${share(countSeeds(entry))}, ${objectiveText(entry, objective)}`;
+      const written = `${isMet ? "met" : "missed"}${share(countSeeds(entry))}, ${objectiveTexts([entry], objective)[0]}`;
       return {
         id: entry.arm.protocol,
         label: nameOf(entry, decision, names),
@@ -314,18 +315,11 @@ export function conditionWarnings(decision: Decision): readonly Diagnostic[] {
       ...untested,
       ...Array.from(ofRuns.values(), ([one]) => ({
         ...one,
-        text: `${one.text} This holds with ${condition}.`,
+        text: `${one.text} This occurs with ${condition}.`,
         values: { ...one.values, condition },
       })),
     ];
   });
-}
-
-/** Whether a site survey could decide the ranking, because a leader relies on one and its runner-up does not. */
-export function isSurveyDecisive({ study, groups }: Decision): boolean {
-  const isSurveyed = ({ arm }: DecisionEntry) =>
-    diagnosticsOfArms(study, [arm]).some(({ code }) => code === "relays-surveyed");
-  return groups.some(({ entries: [first, second] }) => second && isSurveyed(first) && !isSurveyed(second));
 }
 
 /** Says that sleeping leaves assume a site survey, for the first protocol that has them. */
@@ -339,7 +333,7 @@ export function surveyNotes({ study, groups }: Decision): readonly string[] {
   );
   if (surveyed.length === 0) return [];
   const names = new ArmNames(study);
-  const owners = [...new Set(surveyed.map(({ protocol }) => names.name({ protocol, settings: {} })))];
+  const owners = [...new Set(surveyed.map(({ protocol }) => names.protocol(protocol)))];
   const { seed, relays, total } = surveyed[0].values as { seed: string; relays: readonly string[]; total: number };
   const shown = relays.slice(0, MAX_RELAYS);
   const list = joinList([...shown, ...(total > shown.length ? [`${count(total - shown.length)} more`] : [])]);
@@ -371,11 +365,34 @@ export function relayWarnings({ study, groups, rule }: Decision): readonly Diagn
   if (mixed.length === 0) return [];
   const clauses = mixed.slice(0, MAX_LINES).map(({ protocol, factors, relayed, seeds, withDays, withoutDays }) => {
     const where = groups.length === 1 ? "" : `, with ${names.factors(factors)},`;
-    return `${names.name({ protocol, settings: {} })}${where} lasts ${valueText(LIFETIME, withDays)} with one (${count(relayed)} of ${count(seeds)} seeds) and ${valueText(LIFETIME, withoutDays)} without`;
+    return `${names.protocol(protocol)}${where} lasts ${valueText(LIFETIME, withDays)} with one (${count(relayed)} of ${count(seeds)} seeds) and ${valueText(LIFETIME, withoutDays)} without`;
   });
   const more = mixed.length > MAX_LINES ? `; ${count(mixed.length - MAX_LINES)} more are alike` : "";
   const text = `Only some seeds need a battery relay, so a mean lifetime describes neither kind of site: ${clauses.join("; ")}${more}. Move the farthest nodes closer, add a gateway, or write \`mains: relays\` under nodes.`;
   const { protocol: _, factors: __, ...first } = mixed[0];
   const values = { protocols: [...new Set(mixed.map(({ protocol }) => protocol))], ...first };
   return [diagnose("relays-in-some-seeds", text, { path: "nodes.placement", values })];
+}
+
+/** Whether the stated limits hold under a condition, and only the reliability target fails. */
+export function missesOnlyTarget({ missed }: Misses): boolean {
+  return missed.length > 0 && missed.every(({ text }) => text === TARGET_TEXT);
+}
+
+type Misses = Pick<ConditionOutcome, "missed">;
+
+/** "with a failed relay (PDR 70 %)". */
+function conditionClause(failed: Misses & { readonly name: string }): string {
+  return `with ${failed.name} (${missedText(failed)})`;
+}
+
+/** Why a protocol fails a condition: "PDR 70 %, p90 latency 4.1 s". */
+function missedText({ missed }: Misses): string {
+  if (missed.length === 0) return "its runs failed";
+  return missed
+    .map(
+      ({ text, metric, value }) =>
+        `${describeMetric(metric).label} ${value === null ? "not known" : valueText(metric, value)}${text === TARGET_TEXT && missed.length > 1 ? " against the reliability target" : ""}`,
+    )
+    .join(", ");
 }

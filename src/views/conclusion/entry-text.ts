@@ -1,118 +1,97 @@
-/** The figures of one contender, as parts of a sentence. */
+/** The names and figures that fill the slots of an answer's forms. */
 
 import { threeDigits } from "../../../reports/answer/cell-text.ts";
-import { describeMetric, LIFETIME } from "../../run/metrics/registry.ts";
+import { isRecorded, LIFETIME } from "../../run/metrics/registry.ts";
 import {
   type DecisionEntry,
-  endsAtShelfLife,
-  estimateQuantity,
-  findFailedConditions,
-  isNeverProjected,
+  findWorstMiss,
+  type Limit,
   type StudyObjective,
-  TARGET_TEXT,
-  writtenLimits,
+  TARGET_METRICS,
 } from "../../study/conclusion/index.ts";
-import { type ConditionOutcome, completedRuns } from "../../study/study.ts";
-import { limitColumn, valueText } from "../protocols/metric-column.ts";
-import { joinList } from "../protocols/metric-text.ts";
-import { objectiveTerms } from "./ratio-text.ts";
-import { failureClause } from "./result-text.ts";
+import { columnFor, inSummary, limitColumn, type ScaledColumn } from "../protocols/metric-column.ts";
+import { withoutUnit } from "../protocols/metric-text.ts";
 
-/** "MQTT has a network lifetime of 1.2 years". */
-export function valueClause(name: string, entry: DecisionEntry, objective: StudyObjective): string {
-  const { verb, noun } = objectiveTerms(objective);
-  if (!Number.isFinite(entry.value?.mean)) return `${name} has no finite ${noun}`;
-  const amount = objectiveText(entry, objective);
-  return `${name} ${verb} ${verb === "has" ? `${/^[aeiouN]/u.test(noun) ? "an" : "a"} ${noun} of ${amount}` : amount}`;
+/** The nouns of the metrics whose titles do not fit into a sentence. */
+const NOUNS: { readonly [metric: string]: string | undefined } = {
+  bytesOnAir: "number of bytes on air",
+  tokensPerS: "token rate",
+  lockTimeS: "time to lock",
+  alignTimeS: "time to align",
+  droppedAtSource: "number of messages dropped at their source",
+  unfollowedChanges: "number of uncorrected estimates",
+  falseDeathNotices: "number of false death notices",
+  unjoined: "number of unjoined nodes",
+  tschUnjoined: "number of unjoined nodes",
+  unrouted: "number of nodes without a route",
+  lowestRecall: "recall of the worst state",
+  lowestCharge: "minimum charge",
+};
+
+/** A metric as a singular noun: "p90 latency", "number of messages", "share of missed alarms". */
+export function metricNoun(metric: string): string {
+  const { title, unit } = inSummary(columnFor(metric, []));
+  const isPlural = /[^su]s( |$)/u.test(title) && !isRecorded(metric);
+  const amount = { "": "number of ", B: "number of ", "%": "share of " }[unit] ?? "";
+  return NOUNS[metric] ?? (isPlural ? amount + title : title);
 }
 
-/** "1.2 years". */
-export function objectiveText(entry: DecisionEntry, { metric }: StudyObjective): string {
-  const { value } = entry;
-  if (value === undefined) return "no known value";
-  return Number.isFinite(value.mean) ? valueText(metric, value.mean) + shelfLifeMark(entry, metric) : "no finite value";
+/** The slots that describe an objective. */
+export function objectiveSlots({ metric, isMoreBetter }: StudyObjective): {
+  readonly noun: string;
+  readonly best: string;
+} {
+  return { noun: metricNoun(metric), best: isMoreBetter ? "highest" : "lowest" };
 }
 
-function isAtShelfLife({ quoted }: DecisionEntry, metric: string): boolean {
-  return (metric === LIFETIME || isNeverProjected(metric)) && completedRuns(quoted).every(endsAtShelfLife);
-}
+/** Whether an objective asks for the longest lifetime, which has forms of its own. */
+export const isLongestLife = ({ metric, isMoreBetter }: StudyObjective): boolean => metric === LIFETIME && isMoreBetter;
 
-const shelfLifeMark = (entry: DecisionEntry, metric: string): string =>
-  isAtShelfLife(entry, metric) ? " (the battery's shelf life)" : "";
-
-/** Explains equal lifetimes that the protocols do not set; otherwise "". */
-export function shelfLifeClause(entries: readonly DecisionEntry[], { metric }: StudyObjective): string {
-  return entries.every((entry) => isAtShelfLife(entry, metric)) ? ", since they reach the battery's shelf life" : "";
-}
-
-/** "PDR 98.2 %", with more digits where three would make a missed limit look met. */
-export function limitFigure(entry: DecisionEntry, checked: DecisionEntry["limits"][number]): string {
-  const { limit, decidedBy, estimate, isMetByMean } = checked;
-  const { label } = describeMetric(decidedBy);
-  if (estimate === undefined) return `no value for ${label}`;
-  if (!Number.isFinite(estimate.mean)) return `${label} unlimited`;
-  const { unit, perBase } = limitColumn(limit, [estimate.mean]);
-  const amount = estimate.mean * perBase;
-  const looksMet = !isMetByMean && amount.toPrecision(3) === (limit.value * perBase).toPrecision(3);
-  return (
-    `${label} ${looksMet ? Number(amount.toPrecision(5)) : threeDigits(amount)} ${unit}`.trimEnd() +
-    shelfLifeMark(entry, decidedBy)
+/** Writes values in one unit. They get more than three digits where those would hide a difference that decides. */
+function amountTexts({ unit, perBase }: ScaledColumn, values: readonly number[], decides: boolean): string[] {
+  const texts = values.map((value) => threeDigits(value * perBase));
+  const isHidden = decides && new Set(texts.map(Number)).size < new Set(values).size && !texts.join("").includes(",");
+  return values.map((value, i) =>
+    `${isHidden ? Number((value * perBase).toPrecision(5)) : texts[i]} ${unit}`.trimEnd(),
   );
 }
 
-/** Why an entry is not eligible, as the rest of a sentence after its name. */
-export function reasonClause(entry: DecisionEntry): string {
-  const { arm, target } = entry;
-  if (arm.readsTruth) return "reads the ground truth";
-  const missed = writtenLimits(entry)
-    .filter(({ isMetByMean }) => !isMetByMean)
-    .map((limit) => limitFigure(entry, limit));
-  if (missed.length > 0) return `has ${joinList(missed)}`;
-  const failed = Array.from(findFailedConditions(entry), ([name, limits]) => ({
-    name,
-    missed: limits.map(({ limit, decidedBy, estimate }) => ({
-      text: limit.text,
-      metric: decidedBy,
-      value: estimate?.mean ?? null,
-    })),
-  }));
-  if (target.failure === undefined && failed.length > 0)
-    return `misses the ${failed.every(missesOnlyTarget) ? "reliability target" : "limits"} ${joinList(failed.map(conditionClause))}`;
-  return target.failure === undefined
-    ? "has no value for the objective"
-    : failureClause({ arm, ...target, missedLimits: [] });
+/** The objectives of some entries, in one unit: "1.2 years". @param decides whether their difference does */
+export function objectiveTexts(
+  entries: readonly DecisionEntry[],
+  { metric }: StudyObjective,
+  decides = false,
+): string[] {
+  const means = entries.map(({ value }) => value?.mean ?? Number.NaN);
+  const texts = amountTexts(inSummary(columnFor(metric, means)), means, decides);
+  return means.map((mean, i) => (Number.isFinite(mean) ? texts[i] : Number.isNaN(mean) ? "not known" : "unlimited"));
 }
 
-/** Whether the stated limits hold under a condition, and only the reliability target fails. */
-export function missesOnlyTarget({ missed }: Misses): boolean {
-  return missed.length > 0 && missed.every(({ text }) => text === TARGET_TEXT);
+/** "700 to 950 ms"; one value if both are the same. */
+export function spanText(from: string, to: string): string {
+  return from === to ? from : `${withoutUnit(from, to)} to ${to}`;
 }
 
-type Misses = Pick<ConditionOutcome, "missed">;
-
-/** "with a failed relay (PDR 70 %)". */
-export function conditionClause(failed: Misses & { readonly name: string }): string {
-  return `with ${failed.name} (${missedText(failed)})`;
+/** "a PDR of 91 %". @param limit a missed one, which the figure must not seem to meet */
+export function figureText(metric: string, value: number | undefined, limit?: Limit): string {
+  const noun = metricNoun(metric);
+  if (value === undefined) return `no measured ${noun}`;
+  if (!Number.isFinite(value)) return `an unlimited ${noun}`;
+  const column = inSummary(limit ? limitColumn(limit, [value]) : columnFor(metric, [value]));
+  const [amount] = amountTexts(column, [value, limit?.value ?? value], true);
+  if (noun.startsWith("number of ") && column.unit === "") return noun.replace("number of", amount);
+  return `${/^([aeio]|up|A|R)/u.test(noun) ? "an" : "a"} ${noun} of ${amount}`;
 }
 
-/** Why a protocol fails a condition: "PDR 70 %, p90 latency 4.1 s". */
-export function missedText({ missed }: Misses): string {
-  if (missed.length === 0) return "its runs failed";
-  return missed
-    .map(
-      ({ text, metric, value }) =>
-        `${describeMetric(metric).label} ${value === null ? "not known" : valueText(metric, value)}${text === TARGET_TEXT && missed.length > 1 ? " against the reliability target" : ""}`,
-    )
-    .join(", ");
-}
-
-/** Without a rival, nothing else shows that a protocol loses more than this. Our choice. */
-const NOTABLE_PDR = 0.9;
-
-/** "a PDR of only 72 %"; `undefined` if the PDR is high or not known, or if the question is about it. */
-export function lowPdrText({ arm, limits }: DecisionEntry, objective: StudyObjective): string | undefined {
-  const metric = "deliveryRatio";
-  if (objective.metric === metric || limits.some(({ limit }) => limit.metric === metric)) return undefined;
-  const pdr = estimateQuantity(arm, { metric }, "none")?.mean ?? 1;
-  return pdr < NOTABLE_PDR ? `a PDR of only ${valueText(metric, pdr)}` : undefined;
+/** The figure that bars an entry. */
+export function barringFigure(entry: DecisionEntry, objective: StudyObjective): string {
+  const { failure } = entry.target;
+  const worst = findWorstMiss(entry);
+  if (entry.arm.readsTruth) return "an encoder that reads the ground truth";
+  if (worst !== undefined) {
+    const figure = figureText(worst.decidedBy, worst.estimate?.mean, worst.limit);
+    return worst.condition === undefined ? figure : `${figure} (${worst.condition})`;
+  }
+  if (failure === undefined) return figureText(objective.metric, entry.value?.mean);
+  return failure.failing === "silent" ? "no messages" : figureText(TARGET_METRICS[failure.failing], failure.share);
 }

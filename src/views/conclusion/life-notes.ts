@@ -89,7 +89,7 @@ function deathNotes(study: Study, shown: readonly Arm[]): readonly string[] {
     const runs = arms.flatMap(completedRuns);
     const deaths = runs.map((run) => run.deaths);
     if (!deaths.some((dead) => dead > 0)) return [];
-    const name = names.name({ protocol, settings: {} });
+    const name = names.protocol(protocol);
     return `${formatSpan(deaths, count)} with ${name}${serviceClause(runs)}`;
   });
   if (clauses.length === 0) return [];

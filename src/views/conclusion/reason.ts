@@ -1,16 +1,21 @@
-/** The reason for an answer: what drains the first node to die, or else the limit that binds. */
+/** The reason for an answer: the condition or limit that decides or, where energy does, what drains the battery. */
 
 import { wholePercent } from "../../../reports/number-format.ts";
 import type { BatteryDrain, FirstBattery } from "../../run/metrics/first-depleted-node.ts";
 import { describeMetric, MEAN_CURRENT } from "../../run/metrics/registry.ts";
-import type { RunResult } from "../../run/result.ts";
+import type { ProtocolResult, RunResult } from "../../run/result.ts";
 import { sumOf } from "../../run/statistics/averages.ts";
 import {
+  type CheckedLimit,
   checkLimit,
   type Decision,
   type DecisionEntry,
   estimateQuantity,
-  findFactorSeries,
+  type FactorPoint,
+  findAnswerPoints,
+  findNearestMisses,
+  findSizingSeries,
+  findWorstMiss,
   type GroupDecision,
   hasRivals,
   isEligible,
@@ -20,10 +25,12 @@ import {
   toCost,
 } from "../../study/conclusion/index.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
-import { limitLabel } from "../protocols/metric-column.ts";
-import { capital, joinList } from "../protocols/metric-text.ts";
-import { nearestMisses } from "./factor-headline.ts";
-import { isFollowed } from "./life-notes.ts";
+import { joinList } from "../protocols/metric-text.ts";
+import { atPlace, FORMS } from "./answer-forms.ts";
+import { figureText, metricNoun } from "./entry-text.ts";
+import { factorHeadline } from "./factor-headline.ts";
+import { entryName } from "./headline.ts";
+import { hasFollowedLife } from "./life-notes.ts";
 
 /** One run of the chosen settings at one combination of factors. */
 export interface GroupRun {
@@ -31,81 +38,82 @@ export interface GroupRun {
   readonly result: RunResult;
 }
 
-/** What drains a protocol's first node to die, or without `node`, all its nodes together. */
+/** The largest load of a protocol's first node to die or, without `node`, of all its nodes together. */
 export interface Drain extends Partial<FirstBattery> {
-  readonly protocol: string;
-  /** The largest loads that together take most of its energy. */
-  readonly loads: readonly { readonly load: keyof BatteryDrain; readonly share: number }[];
+  readonly load: keyof BatteryDrain;
+  readonly share: number;
 }
 
-/** At most one of the two has entries. */
+/** At most one field is present. */
 export interface Reason {
-  /** That of the leader, and then that of a clear loser. */
-  readonly drains: readonly Drain[];
-  readonly limits: readonly Limit[];
+  /** The quoted value's figure under the required condition that decides. */
+  readonly underCondition?: CheckedLimit;
+  readonly limits?: readonly Limit[];
+  readonly drain?: Drain | undefined;
 }
 
-/** The last protocol is explained too from this factor behind the leader. Our choice. */
-const CLEAR_FACTOR = 1.5;
-/** Loads are named until they reach this share. Our choice. */
-const EXPLAINED_SHARE = 2 / 3;
+const DOWNTIME = "downS";
 
 function isEnergy({ metric }: RunQuantity): boolean {
-  return metric === POWER || ["d", "J", "A"].includes(describeMetric(metric).unit);
+  return metric === POWER || metric === DOWNTIME || ["d", "J", "A"].includes(describeMetric(metric).unit);
 }
 
-/** Whether the objective or a limit is a lifetime, an energy or a current. */
-export function isAboutEnergy({ rule: { question } }: Decision): boolean {
-  return question.hasObjective && [question.objective, ...question.limits].some(isEnergy);
-}
-
-/** Finds the reason for a decision. Without a run that has the ledger, that for a lifetime is not known. */
+/** Finds the reason for a decision. Without a run of the quoted value, that for a lifetime is not known. */
 export function findReason(decision: Decision, run: GroupRun | undefined): Reason {
-  const { study, rule, groups } = decision;
-  const limits = findBindingLimits(decision);
+  const { study, rule, groups, isAsked } = decision;
+  const { hasObjective, objective } = rule.question;
+  // Without a question, only a single row has a reason; a break-even has no run of its own.
+  if (
+    !hasObjective ||
+    (!isAsked && study.arms.length > 1) ||
+    (hasRivals(decision) && factorHeadline(decision).length > 0)
+  )
+    return {};
+  const stated = rule.question.limits.filter(({ isMatched }) => !isMatched);
+  const { point, misses } = findBoundary(decision);
+  const binding = point ? misses.map(({ limit }) => limit.text) : groups.flatMap(findBarringLimits);
+  const limits = stated.filter(({ text }) => binding.includes(text));
+
+  const [worst] = misses;
+  if (worst?.condition !== undefined && limits.length < 2) {
+    const own = point!.entry.limits.find(
+      ({ limit, condition }) => condition === worst.condition && limit.text === worst.limit.text,
+    );
+    // The nearest miss is quoted with that figure already.
+    return own === undefined || own === worst ? {} : { underCondition: own };
+  }
   // A single protocol with only limits is being sized, whatever the default objective is.
-  const isRanked =
-    groups.some(({ entries }) => entries.some(isEligible)) && (hasRivals(decision) || !study.verdict?.isByDefault);
-  const deciding = isRanked || limits.length === 0 ? [rule.question.objective] : limits;
-  if (!rule.question.hasObjective || !deciding.every(isEnergy)) return { drains: [], limits };
-  // The first node to die need not be in the group that the question is about.
-  if (run === undefined || deciding.some(({ metric }) => metric.startsWith("groups.")))
-    return { drains: [], limits: [] };
-  const { entries, ratios } = run.group;
-  const [first] = entries;
-  if (!isEligible(first) && (isRanked || limits.length === 0)) return { drains: [], limits };
-  const last = entries.findLast((one) => isEligible(one) && one.arm.protocol !== first.arm.protocol);
-  const ratio = (last && ratios.get(last)?.mean) ?? 1;
-  const explained = Math.max(ratio, 1 / ratio) >= CLEAR_FACTOR ? [first, last!] : [first];
+  const isSized = !hasRivals(decision) && study.verdict?.isByDefault && stated.length > 0;
+  const isRanked = !point && !isSized && (!isAsked || groups.some(({ entries }) => entries.some(isEligible)));
+  const deciding = isRanked ? [objective] : limits.length > 0 ? limits : stated;
+  if (deciding.length === 0 || !deciding.every(isEnergy))
+    return limits.length > 0 && stated.length > 1 ? { limits } : {};
+
+  if (run === undefined || (point !== undefined && point.group !== run.group)) return {};
+  const [first] = run.group.entries;
+  // The run is of the written site, and its first node to die need not be in the group that the question is about.
+  if (findWorstMiss(first)?.condition || deciding.some(({ metric }) => metric.startsWith("groups."))) return {};
   // One node explains neither a total nor a later death.
-  const isOfFirst = deciding.every(({ metric }) => metric === MEAN_CURRENT || metric.endsWith(".firstDead"));
-  return { drains: explained.flatMap((entry) => readDrain(entry, run.result, isOfFirst) ?? []), limits: [] };
+  const isOfFirst = deciding.every(
+    ({ metric }) => [MEAN_CURRENT, DOWNTIME].includes(metric) || metric.endsWith(".firstDead"),
+  );
+  return { drain: readDrain(run.result.protocols[first.arm.protocol], isOfFirst) };
 }
 
-function readDrain(
-  { arm: { protocol } }: DecisionEntry,
-  { protocols }: RunResult,
-  isOfFirst: boolean,
-): Drain | undefined {
-  const first = isOfFirst ? protocols[protocol]?.firstBattery : undefined;
-  const byLoadJ = isOfFirst ? first?.drainJ : protocols[protocol]?.metrics.energyByStateJ;
+/** The first value that the answer names along a number, and the limit that each nearest rejected value misses by most. */
+function findBoundary(decision: Decision): { readonly point?: FactorPoint; readonly misses: readonly CheckedLimit[] } {
+  const series = findSizingSeries(decision).find((one) => findAnswerPoints(one).length > 0);
+  if (series === undefined) return { misses: [] };
+  const misses = findNearestMisses(series).flatMap(({ entry }) => findWorstMiss(entry) ?? []);
+  return { point: findAnswerPoints(series)[0], misses };
+}
+
+function readDrain(result: ProtocolResult | undefined, isOfFirst: boolean): Drain | undefined {
+  const first = isOfFirst ? result?.firstBattery : undefined;
+  const byLoadJ = isOfFirst ? first?.drainJ : result?.metrics.energyByStateJ;
   const sorted = (Object.entries(byLoadJ ?? {}) as [keyof BatteryDrain, number][]).sort((a, b) => b[1] - a[1]);
   const totalJ = sumOf(sorted.map(([, energyJ]) => energyJ));
-  if (!(totalJ > 0)) return undefined;
-  const loads = sorted
-    .map(([load, energyJ]) => ({ load, share: energyJ / totalJ }))
-    .filter((_, i, all) => sumOf(all.slice(0, i).map(({ share }) => share)) < EXPLAINED_SHARE);
-  return { ...first, protocol, loads };
-}
-
-/** The stated limits that bar the next value of a series, or else a better protocol or setting. */
-function findBindingLimits(decision: Decision): readonly Limit[] {
-  const series = hasRivals(decision) ? [] : findFactorSeries(decision);
-  const missed =
-    series.length > 0
-      ? series.flatMap(nearestMisses).flatMap(({ entry }) => missedLimits(entry))
-      : decision.groups.flatMap(findBarringLimits);
-  return decision.rule.question.limits.filter(({ text, isMatched }) => !isMatched && missed.includes(text));
+  return totalJ > 0 ? { ...first, load: sorted[0][0], share: sorted[0][1] / totalJ } : undefined;
 }
 
 function missedLimits({ limits }: Pick<DecisionEntry, "limits">): string[] {
@@ -130,45 +138,46 @@ function findBarringLimits({ entries, arms, rule }: GroupDecision): string[] {
   return fewest;
 }
 
-const LOAD_TEXTS: { readonly [load in keyof BatteryDrain]-?: string } = {
-  sleep: "asleep",
-  cpu: "computing",
-  transmit: "transmitting",
-  receive: "receiving",
-  idleListening: "on idle listening",
-  parts: "on sensors and other parts",
-  selfDischarge: "on self-discharge",
+/** The loads as subjects of a sentence. */
+export const LOAD_NAMES: { readonly [load in keyof BatteryDrain]-?: string } = {
+  sleep: "Sleep",
+  cpu: "Computing",
+  transmit: "Transmitting",
+  receive: "Receiving",
+  idleListening: "Idle listening",
+  parts: "Powering sensors and other parts",
+  selfDischarge: "Self-discharge",
 };
 
-/** Words what {@link findReason} finds; there is no sentence if it finds nothing. */
+/** Words what {@link findReason} finds, in at most one line. */
 export function writeReason(decision: Decision, run: GroupRun | undefined): readonly string[] {
-  const { drains, limits } = findReason(decision, run);
-  if (limits.length > 0)
-    return [
-      `The ${limits.length === 1 ? "limit that binds is" : "limits that bind are"} ${joinList(limits.map(limitLabel))}.`,
-    ];
+  const { underCondition, limits, drain } = findReason(decision, run);
   const { study, groups } = decision;
   const names = new ArmNames(study);
-  return drains.map(({ protocol, node, isRelay, isAtShelfLife, loads }, i) => {
-    const { group, result } = run!;
-    const scope = [
-      ...(hasRivals(decision) ? [names.name({ protocol, settings: {} })] : []),
-      ...(groups.length > 1 && i === 0 ? [names.factors(group.factors)] : []),
-    ];
-    const opening = [
-      study.seeds.length > 1 && i === 0 && "in the example run",
-      scope.length > 0 && `with ${joinList(scope)}`,
-    ];
+  if (underCondition !== undefined) {
+    const { condition = "", decidedBy, estimate, limit } = underCondition;
+    const value = names.values(findBoundary(decision).point!.group.factors);
+    return [FORMS.conditionDecides({ condition, figure: figureText(decidedBy, estimate?.mean, limit), value })];
+  }
+  if (limits !== undefined) {
+    const noun = joinList(limits.map(({ metric }) => metricNoun(metric)));
+    return [limits.length === 1 ? FORMS.limitDecides({ noun }) : FORMS.limitsDecide({ noun })];
+  }
+  if (drain === undefined) return [];
+  const { group, result } = run!;
+  const places = [
+    groups.length > 1 ? names.values(group.factors) : "",
+    group.arms.length > 1 ? entryName(group.entries[0], decision, names) : "",
+    study.seeds.length > 1 ? `seed ${result.seed}` : "",
     // The ledger is that of the ordinary run, and a node's load may change later in its life.
-    const verb = isFollowed(result.protocols[protocol].metrics) ? "at first spends" : "spends";
-    const shares = loads.map(
-      ({ load, share }, at) => `${wholePercent(share)}${at + i === 0 ? " of its energy" : ""} ${LOAD_TEXTS[load]}`,
-    );
-    const name = isRelay ? "a relay" : node;
-    const claim = isAtShelfLife ? "the shelf life sets the lifetime; the busiest node" : "the first node to die";
-    const subject = i > 0 && !isAtShelfLife && !drains[0].isAtShelfLife ? "it" : claim;
-    const spender = node === undefined ? "the network" : `${subject} is ${name}, which`;
-    const clauses = [opening.filter(Boolean).join(" "), `${spender} ${verb} ${joinList(shares)}.`];
-    return capital(clauses.filter(Boolean).join(", "));
-  });
+    hasFollowedLife(study) ? "early in its life" : "",
+  ];
+  return [atPlace(places, drainLine(drain))];
+}
+
+function drainLine({ node, isRelay, isAtShelfLife, solarShare, load, share }: Drain): string {
+  const slots = { noun: LOAD_NAMES[load], ratio: wholePercent(share) };
+  if (node === undefined) return FORMS.networkLoad(slots);
+  if (solarShare !== undefined) return FORMS.harvest({ name: node, ratio: wholePercent(solarShare) });
+  return isAtShelfLife ? FORMS.shelfLife(slots) : FORMS.diesFirst({ ...slots, name: isRelay ? "A relay" : node });
 }

@@ -6,7 +6,7 @@ import { describeMetric } from "../../run/metrics/registry.ts";
 import { meanOf } from "../../run/statistics/averages.ts";
 import { splitOutliers, unseenShare } from "../../run/statistics/outliers.ts";
 import { ELIMINATION_MIN_SEEDS } from "../../run/statistics/paired-comparison.ts";
-import { eventNoun, isInference, sideOf } from "../../study/candidates.ts";
+import { eventNoun, isInference } from "../../study/candidates.ts";
 import {
   type AttributedSaving,
   concludeStudy,
@@ -231,7 +231,7 @@ export function leaderText(study: Study): string | undefined {
       unequalErrorClause(first.arm, second.arm)
     );
   }
-  const names = led.map(({ entries: [{ arm }] }) => (sideOf(arm) === "other" ? nameOf(arm) : sideOf(arm)));
+  const names = led.map(({ entries: [{ arm }] }) => nameOf(rule.comparesSettings ? arm : { ...arm, choices: {} }));
   const [leader] = [...Map.groupBy(names, (name) => name)].toSorted(([, a], [, b]) => b.length - a.length);
   return `${leader![0]} leads in ${count(leader![1].length)} of ${count(led.length)}`;
 }

@@ -1,7 +1,12 @@
-/** States the reliability target in words. */
+/** States a question in words: its objective, its limits and the reliability target. */
+
 import { wholePercent } from "../../../reports/number-format.ts";
-import { eventNoun } from "../../study/candidates.ts";
+import { eventNoun, isInference } from "../../study/candidates.ts";
 import {
+  type Decision,
+  type DecisionEntry,
+  hasRivals,
+  isEligible,
   MAX_EXTRA_CHANGE_MISS_RATE,
   MAX_EXTRA_MISS_RATE,
   MAX_MISS_RATE,
@@ -10,6 +15,10 @@ import {
   sumReliability,
 } from "../../study/conclusion/index.ts";
 import type { Study } from "../../study/study.ts";
+import { limitLabel, type ScaledColumn } from "../protocols/metric-column.ts";
+import { capital, joinList } from "../protocols/metric-text.ts";
+import { SettingNames } from "../study/setting-names.ts";
+import { objectiveSlots } from "./entry-text.ts";
 
 /** The conditions under which a row fails the target, without a final full stop. */
 export function targetText(study: Study): string {
@@ -33,4 +42,52 @@ export function targetText(study: Study): string {
         : `over ${wholePercent(MAX_MISS_RATE)} of the ${events} (or ${aboveBest})`;
   const tolerance = typeof mayMiss === "number" ? "" : `. One or two such misses pass, if under half of the ${events}`;
   return `${pdr}, or it misses ${limit}${tolerance}`;
+}
+
+/** "Highest lifetime with NRMSE ≤ 0.06 and PDR ≥ 95 %", for captions; `undefined` without an objective. */
+export function writeQuestion(decision: Decision): string | undefined {
+  const { study, rule } = decision;
+  const { hasObjective, objective, limits } = rule.question;
+  if (!hasObjective) return undefined;
+  const conditions = [...limits.map((limit) => limitLabel(limit)), ...targetLabels(decision)];
+  const [sought] = study.axes.find(({ isBisected }) => isBisected)?.paths ?? [];
+  const { best, noun } = objectiveSlots(objective);
+  const goal = sought && !hasRivals(decision) ? new SettingNames(study).name(sought) : `${best} ${noun}`;
+  return capital(goal) + (conditions.length === 0 ? "" : ` with ${joinList(conditions)}`);
+}
+
+/** The line that states the limits in the units of their columns; `undefined` if there are none. */
+export function writeLimits(decision: Decision, columns: readonly ScaledColumn[]): string | undefined {
+  const { question, conditions = [] } = decision.rule;
+  const stated = question.limits.map((limit) =>
+    limitLabel(
+      limit,
+      columns.find(({ metric }) => metric === limit.metric),
+    ),
+  );
+  const all = [...stated, ...targetLabels(decision)];
+  const also = new Set(conditions.flatMap(({ name, leftOut }) => (leftOut === undefined ? name : [])));
+  return all.length === 0
+    ? undefined
+    : `Limits: ${all.join(", ")}${also.size === 0 ? "" : `; also with ${joinList([...also])}`}`;
+}
+
+/** The default reliability target is named only where it bars a protocol. */
+function targetLabels({ groups }: Decision): string[] {
+  const barred = groups.flatMap(({ entries }) => entries.filter((entry) => !isEligible(entry)));
+  return Array.from(new Set(barred.flatMap(failedTargetLabel)), (label) => `${label} (by default)`);
+}
+
+function failedTargetLabel(entry: DecisionEntry): readonly string[] {
+  const { arm } = entry;
+  const { failure } = entry.target;
+  if (failure === undefined) return [];
+  if (failure.failing === "silent") return [isInference(arm) ? "tokens > 0" : "messages > 0"];
+  if (failure.failing === "undelivered") return [`PDR ≥ ${wholePercent(MIN_RELATIVE_PDR)} of the best`];
+  const missed = `missed ${sumReliability(arm).holdsStates ? "changes" : eventNoun(arm.kind)}`;
+  return [
+    failure.allowed === undefined
+      ? `${missed} near the best`
+      : `${missed} ≤ ${Number((100 * failure.allowed).toPrecision(3))} %`,
+  ];
 }

@@ -1,7 +1,9 @@
 /** Display names of a study's arms. */
 
-import { namedProtocols } from "../../../reports/protocol-names.ts";
+import { type NamedProtocol, namedProtocols, SWEPT_RADIO } from "../../../reports/protocol-names.ts";
+import { kindOf } from "../../scenario/short-forms.ts";
 import { type Arm, ownerOf, type Parameters, type Study } from "../../study/study.ts";
+import { parseSweptValue } from "../../study/swept-values.ts";
 import { SettingNames } from "../study/setting-names.ts";
 
 interface ArmKey {
@@ -9,11 +11,27 @@ interface ArmKey {
   readonly settings: Parameters;
 }
 
+type NamedStudy = Pick<Study, "arms" | "axes" | "radio">;
+
+/** The kind of a study's radio, on which some names depend. */
+export function radioOf({ axes, radio }: Omit<NamedStudy, "arms">): string | undefined {
+  const kinds = axes.flatMap(({ paths, steps }) => {
+    const at = paths.findIndex((path) => path === "radio" || path === "radio.kind");
+    return at < 0 ? [] : steps.map((step) => kindOf(radio ?? "", parseSweptValue(step[at])));
+  });
+  return new Set(kinds).size > 1 ? SWEPT_RADIO : radio;
+}
+
+/** The names and colours of a study's protocols. */
+export function protocolsOf(study: NamedStudy): ReadonlyMap<string, NamedProtocol> {
+  return namedProtocols(study.arms, radioOf(study));
+}
+
 /** Names an arm in a sentence. */
 export type ArmNamer = (arm: Arm) => string;
 
 /** Names the arms of a study by protocol and tuned parameters. */
-export function armNames(study: Pick<Study, "arms" | "axes">): ArmNamer {
+export function armNames(study: NamedStudy): ArmNamer {
   const names = new ArmNames(study);
   return ({ protocol, choices }) => names.name({ protocol, settings: choices });
 }
@@ -24,21 +42,26 @@ export class ArmNames {
   /** Paths that `together` ties to a first one, whose value already names the step. */
   readonly #implied: ReadonlyMap<string, string>;
 
-  constructor(study: Pick<Study, "arms" | "axes">) {
-    this.#protocols = namedProtocols(study.arms);
+  constructor(study: NamedStudy) {
+    this.#protocols = protocolsOf(study);
     this.#settingNames = new SettingNames(study);
     const named = study.axes.filter(({ steps }) => new Set(steps.map(([first]) => first)).size === steps.length);
     this.#implied = new Map(named.flatMap(({ paths }) => paths.slice(1).map((path) => [path, paths[0]])));
   }
 
-  /** For a row: "MQTT, deadband, delta 6 Hz". */
+  /** A protocol's display name. */
+  protocol(protocol: string): string {
+    return this.#protocols.get(protocol)?.name ?? protocol;
+  }
+
+  /** For a row of details: "MQTT (deadband), delta 6 Hz". */
   label({ protocol, settings }: ArmKey): string {
-    return [this.#protocols.get(protocol)!.label, this.#own({ protocol, settings })]
+    return [this.#protocols.get(protocol)!.name, this.#own({ protocol, settings })]
       .filter((part) => part !== "")
       .join(", ");
   }
 
-  /** For a sentence: "MQTT with deadband at delta 6 Hz". */
+  /** For a sentence: "MQTT (deadband) at delta 6 Hz". */
   name({ protocol, settings }: ArmKey): string {
     return [this.#protocols.get(protocol)!.name, this.#own({ protocol, settings })]
       .filter((part) => part !== "")
@@ -51,12 +74,23 @@ export class ArmNames {
     return this.settings(Object.fromEntries(own));
   }
 
-  /** The settings that tell one combination of factors from the others. */
-  factors(factors: Parameters): string {
-    const needed = Object.entries(factors).filter(
-      ([path]) => (factors[this.#implied.get(path) ?? ""] ?? null) === null,
+  /** Keeps the settings that tell one combination from the others. */
+  distinguishing(parameters: Parameters): Parameters {
+    return Object.fromEntries(
+      Object.entries(parameters).filter(([path]) => (parameters[this.#implied.get(path) ?? ""] ?? null) === null),
     );
-    return this.settings(Object.fromEntries(needed));
+  }
+
+  /** Those settings with their names. */
+  factors(factors: Parameters): string {
+    return this.settings(this.distinguishing(factors));
+  }
+
+  /** Their values alone, for a sentence below the table whose columns name them: "line / 50 nodes". */
+  values(parameters: Parameters): string {
+    return Object.entries(this.distinguishing(parameters))
+      .map(([path, value]) => this.#settingNames.phrase(path, value))
+      .join(" / ");
   }
 
   /** "topology ring, number of nodes 50"; "" where there are none. */

@@ -1,6 +1,6 @@
 /** A setting with the figures that pages and the adviser show, estimated as the conclusion estimates its own. */
 
-import { type NamedProtocol, namedProtocols } from "../../../reports/protocol-names.ts";
+import type { NamedProtocol } from "../../../reports/protocol-names.ts";
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
 import {
   endsAtShelfLife,
@@ -15,6 +15,7 @@ import { type Estimate, meanEstimate } from "../../study/estimate.ts";
 import { type MissStatistics, missStatistics } from "../../study/missed-alarms.ts";
 import { type Arm, completedRuns, type Measures, type Study } from "../../study/study.ts";
 import { SettingNames } from "../study/setting-names.ts";
+import { protocolsOf } from "./arm-names.ts";
 import type { PrimaryMetric } from "./primary-metric.ts";
 
 export interface ArmSummary {
@@ -58,7 +59,7 @@ const WORST_CASE_GAP_MIN = 0.1;
 /** Returns the function that summarises a study's settings. */
 export function summariserOf(study: Study, metric: PrimaryMetric): Summariser {
   const isLife = metric.kind === "life";
-  const [names, settingNames] = [namedProtocols(study.arms), new SettingNames(study)];
+  const [names, settingNames] = [protocolsOf(study), new SettingNames(study)];
   const labelsBySettings =
     names.size === 1 && new Set(study.arms.map(({ choices }) => settingNames.list(choices))).size > 1;
   return ({ rule, tuning }, arm, quoted = arm) => {

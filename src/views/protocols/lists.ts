@@ -11,9 +11,9 @@ import type { PrimaryMetric } from "./primary-metric.ts";
 const MISSED_MAX = 50;
 
 /** Renders a folded glossary of the known protocol kinds. */
-export function glossary(arms: readonly Arm[]): Html {
+export function glossary(arms: readonly Arm[], radio: string | undefined): Html {
   const kinds = arms.flatMap(({ kind, of }) => [kind, of ?? []].flat());
-  const terms = glossaryEntries(kinds).map(({ name, meaning }) => html`<dt>${name}</dt><dd>${meaning}</dd>`);
+  const terms = glossaryEntries(kinds, radio).map(({ name, meaning }) => html`<dt>${name}</dt><dd>${meaning}</dd>`);
   return terms.length === 0 ? html`` : folded("Protocols", html`<dl class="glossary">${terms}</dl>`);
 }
 

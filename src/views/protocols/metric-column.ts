@@ -81,6 +81,19 @@ export function studyColumn(study: Study, metric: string, values: readonly numbe
   return { ...column, title: markProjected(column.title, metric, hasFollowedLife(study)) };
 }
 
+const AS_PERCENT: UnitScale = { unit: "%", perBase: 100 };
+const SUMMARY_HEADS: { readonly [metric: string]: Partial<ScaledColumn> | undefined } = {
+  nrmse: { title: "error", ...AS_PERCENT },
+  overallNrmse: { title: "overall error", ...AS_PERCENT },
+  meanCurrentA: { title: "current" },
+  bytesOnAir: { title: "on air" },
+};
+
+/** A column with the title and unit that the summary and its sentences use. */
+export function inSummary(column: ScaledColumn): ScaledColumn {
+  return { ...column, ...SUMMARY_HEADS[column.metric] };
+}
+
 /** An estimate as a cell. @param perBase the column's; 1 for a ratio */
 export function estimateCell(
   estimate: Pick<Estimate, "mean" | "interval"> | undefined,
@@ -117,10 +130,10 @@ export function limitColumn({ metric, value, isShare }: Limit, values: readonly 
   return { ...columnFor(metric, values, value), ...(isShare && { unit: "%", perBase: 100 }) };
 }
 
-/** "NRMSE ≤ 0.04". */
-export function limitLabel(limit: Limit): string {
-  const { title, unit, perBase } = limitColumn(limit);
+/** "NRMSE ≤ 0.04", as it was written or in the unit of a column. */
+export function limitLabel(limit: Limit, column?: ScaledColumn): string {
+  const { title, unit, perBase } = column ?? limitColumn(limit);
   const sign = limit.comparison.replace("<=", "≤").replace(">=", "≥");
-  const amount = limit.amount ?? `${Number((limit.value * perBase).toPrecision(6))} ${unit}`;
-  return `${title} ${sign} ${amount}`.trimEnd();
+  const converted = `${Number((limit.value * perBase).toPrecision(6))} ${unit}`;
+  return `${title} ${sign} ${column && !limit.isRelative ? converted : (limit.amount ?? converted)}`.trimEnd();
 }

@@ -161,9 +161,9 @@ export function missedClause({ missed, arm }: ArmSummary): string {
 export const STALE_S = 30 * 60;
 
 /** Drops a unit that the next quantity repeats: "6.7 instead of 3 years". */
-function withoutUnit(text: string, next: string): string {
+export function withoutUnit(text: string, next: string): string {
   const unit = next.slice(next.lastIndexOf(" "));
-  return text.endsWith(unit) ? text.slice(0, -unit.length) : text;
+  return unit.startsWith(" ") && text.endsWith(unit) ? text.slice(0, -unit.length) : text;
 }
 
 /** Channel load above which queues and collisions matter more than the protocol. */

@@ -26,7 +26,7 @@ import {
 import { glossary, missedAlarmList } from "../protocols/lists.ts";
 import { SURVIVAL_TITLE } from "../study/pictures.ts";
 import { type ReproductionFacts, reproduceSection } from "./reproduce-section.ts";
-import { formatRunNotes, formatRunSummary } from "./run-notes.ts";
+import { formatRunNotes } from "./run-notes.ts";
 
 export interface PageInput {
   readonly result: RunResult;
@@ -51,22 +51,26 @@ export function renderPage(input: PageInput): string {
   const protocols = ranked.rows.map(({ named }) => named);
   const main = answerSvg === undefined ? charts.find(({ chart }) => chart.id === "trade-off") : undefined;
   const details = charts.filter((one) => one !== main);
+  const chart =
+    answerSvg === undefined
+      ? main && renderFigures([main])
+      : paperFigure("answer", answer.question ?? "Result", answerSvg);
   return renderReport({
     title: result.scenario,
-    facts: formatRunSummary(result),
+    facts: [...answer.facts, `resonance-sim ${result.version}`],
     about: provenance.description,
     answer,
-    chart:
-      answerSvg === undefined
-        ? main && renderFigures([main])
-        : paperFigure("answer", answer.question ?? "Result", answerSvg),
+    chart,
     colours: new Map(protocols.map(({ protocol, colour }) => [protocol, colour])),
     tables: html`${foldedTable(costTable(ranked))}${faultsSection(result.broken)}
 <p class="data">${dataLink("figures.csv", metricsCsv(result, protocols))}</p>`,
     why: html`${survivalSvg === undefined ? "" : paperFigure("alive", SURVIVAL_TITLE, survivalSvg)}${chartSection(protocols, details, whyIds)}`,
     explore:
       typeof simulator === "object" ? missedAlarmList([{ label: "", best: ranked.rows }], ranked.metric) : html``,
-    method: html`${glossary(ranked.rows.map(({ arm }) => arm))}
+    method: html`${glossary(
+      ranked.rows.map(({ arm }) => arm),
+      result.radio,
+    )}
 ${folded("What the settings mean", renderBulletList(formatRunNotes(result)))}
 ${folded(`Assumptions (${result.assumptions.length})`, renderBulletList(result.assumptions))}
 ${reproduceSection(result, provenance)}`,

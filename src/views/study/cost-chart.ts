@@ -5,10 +5,10 @@ import { joinSentences, roundSignificant } from "../../../reports/charts/chart-v
 import { protocolBarsSpec } from "../../../reports/charts/protocol-bars.ts";
 import { selectParam, tooltipEntries } from "../../../reports/charts/spec-helpers.ts";
 import { count } from "../../../reports/number-format.ts";
-import { namedProtocols } from "../../../reports/protocol-names.ts";
 import { statisticOf } from "../../study/estimate.ts";
 import { missStatistics } from "../../study/missed-alarms.ts";
 import { completedRuns, type Study } from "../../study/study.ts";
+import { protocolsOf } from "../protocols/arm-names.ts";
 import type { ArmSummary } from "../protocols/arm-summary.ts";
 import { barsNote, capital, joinList, missedLabel, shelfLifeNote } from "../protocols/metric-text.ts";
 import type { PrimaryMetric } from "../protocols/primary-metric.ts";
@@ -34,7 +34,7 @@ export function selectChartGroups(
   const withResults = groups.filter(({ best }) => best.length > 0);
   const drawn = withResults.slice(0, GROUPS_MAX).map((group) => ({ group, best: group.best.slice(0, PROTOCOLS_MAX) }));
   const others = Math.max(0, ...withResults.map(({ best }) => best.length - PROTOCOLS_MAX));
-  const named = new Map(namedProtocols(study.arms));
+  const named = new Map(protocolsOf(study));
   for (const arm of study.arms) if (completedRuns(arm).length > 0) named.delete(arm.protocol);
   const leftOut: string[] = [];
   if (named.size > 0) leftOut.push(`No result yet: ${joinList(Array.from(named.values(), ({ name }) => name))}.`);

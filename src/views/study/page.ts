@@ -16,13 +16,14 @@ import { renderPicture } from "../../../reports/render/svg.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import type { Study } from "../../study/study.ts";
 import { faultsSection } from "../faults/fault-table.ts";
+import { radioOf } from "../protocols/arm-names.ts";
 import { answerColumns, costColumns, primaryColumns, settingsColumns, tabulate } from "../protocols/columns.ts";
 import { glossary, missedAlarmList } from "../protocols/lists.ts";
 import { formatMissedCi, joinList } from "../protocols/metric-text.ts";
 import { copyableCommand, localFilePath } from "../run/reproduce-section.ts";
 import type { QuestionAndAnswer } from "./advice.ts";
 import { FACTORS_FILE } from "./factors-csv.ts";
-import { listStudyPictures, SEARCH_TITLE, SURVIVAL_TITLE } from "./pictures.ts";
+import { CURVES_TITLE, listStudyPictures, SEARCH_TITLE, SURVIVAL_TITLE } from "./pictures.ts";
 import { SETTINGS_FILE } from "./settings-csv.ts";
 import { type StudyView, studySubtitle } from "./view.ts";
 
@@ -48,7 +49,10 @@ export function renderStudyPage(
   // The answer's figure and the summary already show the primary metric.
   const shown = rendered.filter(({ chart }) => comparison === undefined || chart.id !== "battery");
   const charts = shown.map((picture) => dataFigure(picture, view.charts[rendered.indexOf(picture)]));
-  const [chart, ...moreCharts] = orderFigures(view, charts, paperSvgs);
+  const ordered = orderFigures(view, charts, paperSvgs);
+  // Without an answer, the curves open the page.
+  const chart = answer.headline.length === 0 && paperSvgs.has("curves") ? undefined : ordered.at(0);
+  const moreCharts = ordered.filter((one) => one !== chart);
   const protocols = view.sites.flatMap(({ best }) => best.map(({ named }) => named));
   const exampleNames = [...new Set(exampleCharts.flatMap(({ chart }) => chart.signals.protocols ?? []))];
   const toggles = exampleNames.map((name) => protocols.find((one) => one.name === name) ?? { name });
@@ -56,11 +60,12 @@ export function renderStudyPage(
     paperSvgs.has(name) ? paperFigure(name, title, paperSvgs.get(name)!) : "";
   return renderReport({
     title: study.title,
-    facts: studySubtitle(study),
+    facts: comparison ? [...comparison.facts, `resonance-sim ${study.version}`] : studySubtitle(study),
     about: study.description ?? "",
     answer: { ...answer, sections: [...section("expected", "Expectations", view.expected), ...answer.sections] },
     reasons: comparison === undefined ? adviceReasons(view) : undefined,
     chart,
+    curves: html`${figure("curves", CURVES_TITLE)}`,
     colours: new Map(protocols.map(({ protocol, colour }) => [protocol, colour])),
     tables: html`${protocols.length === 0 ? html`<p>No run of this study has a result yet.</p>` : ""}${faultsSection(view.broken)}
 ${folded("More charts", html`${moreCharts}`)}`,
@@ -144,7 +149,7 @@ function methodParts(study: Study, confidence: readonly string[]): Html {
   );
   return html`${failures.length === 0 ? "" : failed}
 ${folded("Confidence", sentenceList(confidence))}
-${glossary(arms)}
+${glossary(arms, radioOf(study))}
 ${folded(`Assumptions (${count(assumptions.length)})`, sentenceList(assumptions))}
 ${folded("How to repeat it", repeatSection(study))}`;
 }

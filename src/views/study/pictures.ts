@@ -9,11 +9,13 @@ export const EXAMPLE_PREFIX = "example-";
 
 export const SURVIVAL_TITLE = "Living and served nodes against time";
 export const SEARCH_TITLE = "The search: best setting against runs spent";
+export const CURVES_TITLE = "The main metrics against the swept number";
 const RATIO_TITLE = "Ratio between the protocols";
 const TITLES: { readonly [name: string]: string | undefined } = {
   "trade-off": "Trade-off against missed alarms",
   ratio: RATIO_TITLE,
   map: RATIO_TITLE,
+  curves: CURVES_TITLE,
   alive: SURVIVAL_TITLE,
   search: SEARCH_TITLE,
 };

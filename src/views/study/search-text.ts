@@ -45,9 +45,7 @@ export function searchTables(study: Study): readonly Table[] {
     return { heading, rows: settingRows(chosen) };
   }).filter(({ rows }) => rows.length > 0);
   if (groups.length === 0) return [];
-  const columns = protocols.map(
-    (protocol): Column => ({ title: names.label({ protocol, settings: {} }), unit: "", isText: true }),
-  );
+  const columns = protocols.map((protocol): Column => ({ title: names.protocol(protocol), unit: "", isText: true }));
   return [
     { id: "tuned", caption: "Tuned settings of all protocols", columns, groups, notes: [UNTUNED_NOTE], isDetail: true },
   ];
@@ -80,7 +78,7 @@ export function leaderSettingTables({ study, groups }: Decision): readonly Table
   const rows = settingRows(shown.map(({ settings }) => settings));
   if (rows.length === 0) return [];
   const columns = shown.map(({ protocol, factors }) =>
-    textColumn([names.label({ protocol, settings: {} }), names.factors(factors)].filter(Boolean).join(", ")),
+    textColumn([names.protocol(protocol), names.factors(factors)].filter(Boolean).join(", ")),
   );
   const notes = [
     ...(rows.some(({ cells }) => cells.includes("–")) ? [UNTUNED_NOTE] : []),
@@ -135,7 +133,7 @@ function describeCourse(
   { protocol, factors, unmetConditions, stages = [], endedCandidates = 0 }: ProtocolSearch,
   names: ArmNames,
 ): string[] {
-  const name = [names.name({ protocol, settings: {} }), names.factors(factors)].filter(Boolean).join(" with ");
+  const name = [names.protocol(protocol), names.factors(factors)].filter(Boolean).join(" with ");
   const course = stages
     .map(({ nodes, seeds }) => `on ${count(nodes)} nodes with ${count(seeds)} seeds`)
     .join(", and then ");

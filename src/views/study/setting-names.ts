@@ -1,5 +1,6 @@
 /** Display names of swept settings: "threshold 0.1", "listening interval 125 ms". */
 
+import { formatCountWithNoun } from "../../../reports/number-format.ts";
 import { printable } from "../../../reports/terminal-text.ts";
 import type { Parameters, Study, SweptAxis, SweptValue } from "../../study/study.ts";
 import { valuesByPath } from "../../study/swept-values.ts";
@@ -9,10 +10,18 @@ import { faultLabels, keyWords, valueLabels } from "./value-labels.ts";
 const NAME_OVERRIDES: ReadonlyMap<string, string> = new Map([
   ["nodes.count", "number of nodes"],
   ["nodes.gateways", "number of gateways"],
+  ["nodes.accelerator", "accelerator"],
+  ["nodes.board", "board"],
+  ["radio.txPower", "transmit power"],
   ["traffic.every", "message interval"],
   ["sensor.every", "sampling interval"],
   ["radio.leaves.pollInterval", "polling interval"],
   ["radio.listening.pollInterval", "polling interval"],
+]);
+
+const COUNTED: ReadonlyMap<string, string> = new Map([
+  ["nodes.count", "node"],
+  ["nodes.gateways", "gateway"],
 ]);
 
 const FAULTS = "faults";
@@ -57,6 +66,12 @@ export class SettingNames {
       this.#labels.set(path, new Map(labels.map((label, i) => [values[i], label])));
     }
     return this.#labels.get(path)!.get(value) ?? settingText(value);
+  }
+
+  /** A value that can stand alone: "line", "10 s", "4 gateways", "0.1 (threshold)". */
+  phrase(path: string, value: SweptValue): string {
+    if (COUNTED.has(path) && typeof value === "number") return formatCountWithNoun(value, COUNTED.get(path)!);
+    return this.value(path, value) + (typeof value === "string" ? "" : ` (${this.name(path)})`);
   }
 
   /** The name, or the whole path if several protocols have a swept setting of that name. */

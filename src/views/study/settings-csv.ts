@@ -1,12 +1,12 @@
 /** The CSV table behind a study's charts: one row for each arm. */
 
 import type { CsvCell, CsvTable } from "../../../reports/csv.ts";
-import { namedProtocols } from "../../../reports/protocol-names.ts";
 import { lifeYears, listedGroups, powerW } from "../../study/conclusion/index.ts";
 import { missStatistics } from "../../study/missed-alarms.ts";
 import { quartiles, type Spread } from "../../study/quartiles.ts";
 import { type Arm, armKey, completedRuns, type Measures, type Study } from "../../study/study.ts";
 import { numberColumns, sweptCell, valuesByPath } from "../../study/swept-values.ts";
+import { protocolsOf } from "../protocols/arm-names.ts";
 import type { FactorGroup } from "./factor-groups.ts";
 
 export const SETTINGS_FILE = "settings.csv";
@@ -30,7 +30,7 @@ export function settingsCsv(study: Study, groups: readonly FactorGroup[]): CsvTa
   const numbers = numberColumns(swept);
   const best = new Set(groups.flatMap((group) => group.best.map(({ arm }) => armKey(arm))));
   const byId = new Map(groups.flatMap(({ arms }) => arms.map((arm) => [arm.id, arm])));
-  const named = namedProtocols(study.arms);
+  const named = protocolsOf(study);
   const listed = listedGroups(study).flatMap((arms) => arms.flatMap(({ id }) => byId.get(id) ?? []));
   return {
     columns: [

@@ -126,7 +126,7 @@ describe.skipIf(!hasChromium)(
 
     it("hides a protocol by keyboard, in the charts below the checkbox only", async () => {
       const text = () => drawing("energy").textContent();
-      const name = "Raw UDP with deadband";
+      const name = "Raw UDP (deadband)";
       const box = page.getByRole("checkbox", { name });
       const others = () => Promise.all([drawing("trade-off").textContent(), page.locator("table").allTextContents()]);
       const before = await others();

@@ -34,7 +34,7 @@ describe.skipIf(!found)(
       ];
       const result = madeResult({ protocols, nodes: 3 });
       const label =
-        "Resonance (tree), threshold 0.05, listening interval 125 ms ÷ MQTT, deadband (compact), delta 6 Hz";
+        "Resonance (tree), threshold 0.05, listening interval 125 ms ÷ MQTT (deadband, compact), delta 6 Hz";
       const cells = Array(columnCount).fill({ value: 135_978, low: 125_974, high: 145_982 });
       const rows = [
         { label, cells, isRatio: true },

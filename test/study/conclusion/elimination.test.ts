@@ -57,7 +57,7 @@ describe("early elimination", () => {
   });
 
   it("keeps a protocol whose results show that another misses the reliability target", () => {
-    // Resonance would meet the target relative to MQTT with deadband, but not relative to plain MQTT, which misses nothing.
+    // Resonance would meet the target relative to MQTT (deadband), but not relative to plain MQTT, which misses nothing.
     // The target allows 2 percentage points more misses than the best: 3.3 % is within that of 1.5 %, but not of 0.
     const missing = (share: number) => () => ({ missedEvents: 1000 * share, events: 1000, trueEvents: 1000 });
     const arms = [

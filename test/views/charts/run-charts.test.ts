@@ -32,7 +32,7 @@ const AWKWARD_NAMES = [
 /** The names as charts print them: one line each. */
 const PRINTED_NAMES = AWKWARD_NAMES.map(printable);
 const hall: Made = { protocols: ["mqtt", "deadband", "resonance"], nodes: 12 };
-const HALL_NAMES = ["MQTT", "Raw UDP with deadband", "Resonance"];
+const HALL_NAMES = ["MQTT", "Raw UDP (deadband)", "Resonance"];
 const chartsOf = (made: Made) => buildRunCharts(madeResult(made), madeTables(made));
 const chartById = (made: Made, id: string) => chartsOf(made).find((chart) => chart.id === id)!;
 

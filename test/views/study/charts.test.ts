@@ -43,7 +43,7 @@ describe("the charts of a study", () => {
 
   it("label every protocol that they show", async () => {
     const svg = await pictureOf("nothing missed", "battery");
-    for (const name of ["MQTT", "Raw UDP with deadband", "Resonance"]) expect(svg).toContain(`>${name}</text>`);
+    for (const name of ["MQTT", "Raw UDP (deadband)", "Resonance"]) expect(svg).toContain(`>${name}</text>`);
   });
 
   it.each(["one circumstance", "three circumstances", "odd names"])(

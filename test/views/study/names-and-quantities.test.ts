@@ -22,7 +22,7 @@ describe("names of protocols", () => {
   it("are readable, and distinguish variants", () => {
     expect(
       nameOf(["mqtt", "mqtt"], ["mqtt-compact", "mqtt"], ["mqtt-deadband", "mqtt-deadband"], ["tree", "resonance"]),
-    ).toEqual(["MQTT", "MQTT (compact)", "MQTT with deadband", "Resonance (tree)"]);
+    ).toEqual(["MQTT", "MQTT (compact)", "MQTT (deadband)", "Resonance (tree)"]);
   });
 
   it("keep the spelling of every computer in the board catalogue", () => {

@@ -196,7 +196,7 @@ protocols:
     expect(study.arms.map(({ protocol }) => protocol)).toEqual(["mqtt-deadband", "resonance-tree", "resonance-tree"]);
     const page = markupOf(await pageOf(study));
     expect(page).toContain("Resonance (tree)");
-    expect(page).toContain("MQTT with deadband");
+    expect(page).toContain("MQTT (deadband)");
     expect(page).toMatch(/lifetime[^<]*years/);
     for (const assumption of study.assumptions) expect(page).toContain(escapeHtml(keepUnitsTogether(assumption)));
   });

@@ -17,6 +17,7 @@ const SIMULATED = [
     "warmup",
     "tieShuffle",
     "digestWindow",
+    "show",
     "expect",
     "verdict",
   ],

@@ -49,7 +49,7 @@ function nextStepButton(advice: AdviceView, onScene: AdviceFollowUp["watch"]): H
 const GLOSSARY = {
   "Thread, Zigbee": "IEEE 802.15.4 mesh stacks with mains-powered routers and sleepy end devices.",
   Contiki: "an operating system whose duty-cycled MAC lets battery-powered nodes relay.",
-  "MQTT with deadband": "MQTT that suppresses readings close to the last one sent.",
+  "MQTT (deadband)": "MQTT that suppresses readings close to the last one sent.",
   "MQTT-SN": "MQTT over UDP with short messages, for constrained nodes.",
   CoAP: "a REST protocol over UDP, for constrained nodes.",
   Resonance: "nodes transmit only when the embedding of their reading changes.",

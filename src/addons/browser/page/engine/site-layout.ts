@@ -47,7 +47,10 @@ export function buildSiteLayout(built: BuiltScenario): SiteLayout {
   });
   const firstAlarmUs = new AlarmTracker(built).firstUs;
   const log = buildLogTime(built);
-  const named = namedProtocols(protocols.map(({ name, kind, of }) => ({ protocol: name, kind, of })));
+  const named = namedProtocols(
+    protocols.map(({ name, kind, of }) => ({ protocol: name, kind, of })),
+    scenario.settings.radio.kind,
+  );
   return {
     title: scenario.settings.title,
     durationUs: world.durationUs,

@@ -102,7 +102,7 @@ protocols: { mqtt: , send-all: , deadband: { delta: 2 Hz }, mqtt-json: { kind: m
     const { page, complaints } = opened;
     const buttons = page.locator("[data-column=missed] button");
     expect(await buttons.evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel))).toEqual([
-      "Watch an alarm that Raw UDP with deadband missed",
+      "Watch an alarm that Raw UDP (deadband) missed",
     ]);
     await page.click("[data-live=ask]");
     await page.waitForSelector(".ask input");

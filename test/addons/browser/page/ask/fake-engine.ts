@@ -7,7 +7,7 @@ import type {
   RunSpec,
 } from "../../../../../src/addons/browser/page/messages.ts";
 
-const PROTOCOLS = ["MQTT (compact)", "Raw UDP with deadband", "Resonance (tree)", "CoAP"];
+const PROTOCOLS = ["MQTT (compact)", "Raw UDP (deadband)", "Resonance (tree)", "CoAP"];
 const CERTAIN = 6;
 const FIRST_DAYS = 400;
 const YEAR_DAYS = 365;

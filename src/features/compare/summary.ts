@@ -1,0 +1,167 @@
+/** Assembles the summary of a run or sweep: its tables, limits and footnote. */
+
+import type { Answer, Row, Table } from "../../../reports/answer/answer.ts";
+import { wholePercent } from "../../../reports/number-format.ts";
+import { LIFETIME, MEAN_CURRENT } from "../../run/metrics/registry.ts";
+import type { RunResult } from "../../run/result.ts";
+import type { StudyComparison } from "../../study/comparison.ts";
+import { type Decision, findWorstMiss, hasChoice, hasRivals, STUDY_ALPHA } from "../../study/conclusion/index.ts";
+import type { IntervalMethod } from "../../study/estimate.ts";
+import { hasFind, type Study } from "../../study/study.ts";
+import { limitNotes, surveyNotes } from "../../views/conclusion/condition-text.ts";
+import { freeRouteNotes } from "../../views/conclusion/explanation.ts";
+import { MAX_ANSWER_LINES } from "../../views/conclusion/headline.ts";
+import { lifeNotes } from "../../views/conclusion/life-notes.ts";
+import { writeLimits } from "../../views/conclusion/target-text.ts";
+import { ArmNames } from "../../views/protocols/arm-names.ts";
+import { inSummary, limitColumn, limitLabel } from "../../views/protocols/metric-column.ts";
+import { joinList } from "../../views/protocols/metric-text.ts";
+import { searchNotes } from "../../views/study/search-text.ts";
+import { chooseColumns, workloadMetrics } from "../../views/summary/columns.ts";
+import { crossTables } from "../../views/summary/cross-tables.ts";
+import { filterPathOf } from "../../views/summary/filters.ts";
+import { partsTables } from "../../views/summary/parts-table.ts";
+import { listEntries, listGrid, type SummaryRow } from "../../views/summary/rows.ts";
+import { fillTable } from "../../views/summary/table.ts";
+import { rangeNotes } from "./chosen-settings.ts";
+import { baselineNotes, stateNotes } from "./state-tables.ts";
+
+/**
+ * Adds the summary to a comparison's tables, which become details unless they hold reference values. It goes last, so that they keep their
+ * places in JSON.
+ * @param example a run of the protocols
+ */
+export function withSummary(
+  decision: Decision,
+  comparison: StudyComparison,
+  tables: readonly Table[],
+  example?: RunResult,
+): Pick<Answer, "tables" | "limits" | "footer"> {
+  const { study, rule, matching, isAsked } = decision;
+  if (matching?.target.metric === rule.question.objective.metric) return { tables: withLifeNotes(study, tables) };
+  const atEqualError = isAsked ? [] : equalErrorTables(decision, comparison);
+  const groups = isAsked
+    ? listEntries(decision)
+    : listGrid(study, comparison).map((group) => (atEqualError.length > 0 ? { ...group, pairs: [] } : group));
+  const arms = groups.flatMap(({ rows }) => rows.map(({ arm }) => arm));
+  const columns = chooseColumns(decision, comparison.columns, arms);
+  const filled = fillTable(decision, groups, columns);
+  const briefNotes = [
+    ...filled.notes,
+    ...freeRouteNotes(study, example),
+    ...baselineNotes(arms),
+    ...lifeNotes(study, [...new Set(arms)]),
+    ...(isAsked ? [...rangeNotes(decision), ...searchNotes(study).slice(0, 1)] : []),
+  ];
+  const summary: Table = {
+    ...{ id: "best", isSummary: true, caption: "", ...filled },
+    notes: [...briefNotes, ...methodNotes(decision, filled)],
+    briefNotes: [...briefNotes, ...limitNotes(decision)],
+  };
+  const crossed = isAsked
+    ? []
+    : crossTables(summary, arms, study.show?.length ? study.show : workloadMetrics(study, comparison.columns).main);
+  const hasEnergy = columns.some(({ metric, isDetail }) => !isDetail && [LIFETIME, MEAN_CURRENT].includes(metric));
+  return {
+    tables: [
+      ...tables.map((table) => asDetail(table, decision)),
+      crossed.length > 0 ? { ...summary, isDetail: true } : summary,
+      ...crossed,
+      ...atEqualError,
+      ...partsTables(decision, groups),
+    ],
+    limits: isAsked ? writeLimits(decision, columns) : undefined,
+    footer: [crossed.length === 0 && INTERVAL_NOTES[rule.method], hasEnergy && "Real boards can draw more."]
+      .filter(Boolean)
+      .join(" "),
+  };
+}
+
+const INTERVAL_NOTES: { readonly [method in IntervalMethod]: string } = {
+  none: "One seed has no intervals.",
+  student: "± is the 95 % interval over seeds.",
+  "anytime-valid": "± is the 95 % interval of the median over seeds.",
+};
+
+function asDetail(table: Table, decision: Decision): Table {
+  if (table.id === "references") return { ...table, followsSummary: "always" };
+  const caption = decision.study.added
+    ? "All settings of the grid; one qualifies if its intervals lie within the limits"
+    : hasChoice(decision)
+      ? "All simulated settings"
+      : "Pairwise ratios";
+  return { ...table, caption: table.caption || caption, isDetail: true };
+}
+
+/** Adds the notes on lifetimes and deaths to the first table, for a comparison without a summary. */
+export function withLifeNotes(study: Study, tables: readonly Table[]): readonly Table[] {
+  return tables.map((one, i) => (i === 0 ? { ...one, notes: [...one.notes, ...lifeNotes(study, study.arms)] } : one));
+}
+
+/** Whether a study without stated limits sweeps a filter, and so compares its protocols at one error. */
+export function comparesFilters({ study, matching }: Decision): boolean {
+  return matching !== undefined && study.arms.some((arm) => filterPathOf(arm) in arm.choices);
+}
+
+/** Where a filter is swept, a ratio is fair only at equal error. This table has the protocols that reach one, in the scenario's order. */
+function equalErrorTables(decision: Decision, comparison: StudyComparison): readonly Table[] {
+  const { study, rule } = decision;
+  if (!comparesFilters(decision)) return [];
+  const protocols = [...new Set(study.arms.map(({ protocol }) => protocol))];
+  const reaches = ({ entry }: SummaryRow): boolean => findWorstMiss(entry!) === undefined;
+  const groups = listEntries(decision).map((group) => ({
+    ...group,
+    rows: protocols.flatMap((name) => group.rows.filter((row) => row.arm.protocol === name && reaches(row))),
+    pairs: group.pairs.filter((pair) => pair.every(reaches)),
+  }));
+  const arms = groups.flatMap(({ rows }) => rows.map(({ arm }) => arm));
+  if (arms.length === 0) return [];
+  const columns = chooseColumns(decision, comparison.columns, arms);
+  const [limit] = rule.question.limits;
+  const table = fillTable(decision, groups, columns);
+  const caption = `Each protocol at its best with ${limitLabel(limit, inSummary(limitColumn(limit)))}`;
+  const names = new ArmNames(study);
+  const absent = protocols.flatMap((name) =>
+    arms.some(({ protocol }) => protocol === name) ? [] : names.protocol(name),
+  );
+  const notes = [
+    ...table.notes,
+    ...(absent.length > 0 ? [`No setting of ${joinList(absent, "or")} reaches that quality.`] : []),
+  ];
+  // Over many combinations, the ratios stand for their rows.
+  const isAbridged = groups.length > MAX_ANSWER_LINES && groups.every(({ pairs }) => pairs.length > 0);
+  const abridge = (row: Row): Row =>
+    row.isRatio ? { ...row, keys: row.keys!.with(-1, row.label) } : { ...row, isDetail: true };
+  const rows = table.groups.map((group) => (isAbridged ? { ...group, rows: group.rows.map(abridge) } : group));
+  return [{ id: "equal-error", caption, ...table, groups: rows, notes, briefNotes: notes, followsSummary: "always" }];
+}
+
+/** The notes on how the figures were obtained, which the short form leaves out. */
+function methodNotes(decision: Decision, { columns }: Pick<Table, "columns">): readonly string[] {
+  const { study, rule, groups } = decision;
+  const names = new ArmNames(study);
+  const entries = groups.flatMap((group) => group.entries);
+  const byMeans = new Set(
+    entries.flatMap(({ isChosenByMeans, arm }) => (isChosenByMeans ? names.protocol(arm.protocol) : [])),
+  );
+  const runs = study.seeds.length + (study.added?.seeds.length ?? 0);
+  return [
+    columns.some(({ id }) => id === "nrmse" || id === "overallNrmse") && "The error is the NRMSE.",
+    rule.method !== "none" &&
+      hasRivals(decision) &&
+      "Ratios are taken on each seed, so they can differ from those of the rows.",
+    byMeans.size > 0 &&
+      hasChoice(decision) &&
+      `No setting of ${joinList([...byMeans])} had all intervals within the limits, so it was chosen by its means.`,
+    hasFind(study) &&
+      study.added !== undefined &&
+      "Each value ran again on fresh seeds, and has the figures of its worse set.",
+    // Runs that all give zero have an interval without width, so the exact binomial bound takes its place.
+    hasFind(study) &&
+      rule.question.limits.some(({ value, comparison }) => value === 0 && !comparison.startsWith(">")) &&
+      `A limit of zero that held in ${runs} runs may still fail in up to ${wholePercent(1 - STUDY_ALPHA ** (1 / runs))} of others.`,
+    ...searchNotes(study).slice(1),
+    ...surveyNotes(decision),
+    ...stateNotes(decision, names),
+  ].filter((note) => note !== false);
+}

@@ -1,0 +1,125 @@
+/** The figure with which a sweep's page opens: its main metrics against the swept number. */
+
+import type { TopLevelSpec } from "vega-lite";
+import { columnTitle } from "../../../reports/answer/cell-text.ts";
+import { type Figure, figureSpec } from "../../../reports/figure/vega-specs.ts";
+import type { SweptAxis } from "../../scenario/sweep/axis.ts";
+import { numericSteps } from "../../scenario/sweep/numeric-steps.ts";
+import { compareStudy } from "../../study/comparison.ts";
+import { estimateQuantity, toQuantity } from "../../study/conclusion/index.ts";
+import { intervalMethod } from "../../study/estimate.ts";
+import { type Arm, ownerOf, ownSettings, parametersOf, type Study } from "../../study/study.ts";
+import { ArmNames } from "../../views/protocols/arm-names.ts";
+import { joinList } from "../../views/protocols/metric-text.ts";
+import { SettingNames } from "../../views/study/setting-names.ts";
+import { summaryColumn, workloadMetrics } from "../../views/summary/columns.ts";
+import { deadbandOf, filterPathOf } from "../../views/summary/filters.ts";
+import { isOneProtocolSwept, orderedAxes } from "../../views/summary/rows.ts";
+import { scaleEstimate } from "./answer-marks.ts";
+import { lineColours } from "./plot.ts";
+import { markField, marksKey } from "./point-marks.ts";
+
+/** More lines cannot be told apart. Our choice. */
+const CURVES_MAX = 12;
+
+/** The x axis, with the paths of the settings that move along it. */
+interface CurveAxis {
+  readonly title: string;
+  readonly paths: readonly string[];
+  /** An arm's position; `undefined` if it has none of those settings. */
+  at(arm: Arm): number | undefined;
+}
+
+/** Draws {@link sweepCurves}. */
+export function curvesFigure(study: Study): TopLevelSpec | undefined {
+  const figure = sweepCurves(study);
+  return figure && figureSpec(figure);
+}
+
+/** A panel for each metric, and a line for each protocol and value of the other settings; `undefined` if no number is swept. */
+export function sweepCurves(study: Study): Figure | undefined {
+  const axis = chooseAxis(study);
+  if (axis === undefined) return undefined;
+  const names = new ArmNames(study);
+  const varied = orderedAxes(study).flatMap(({ paths }) => paths);
+  const placed = study.arms.map((arm) => {
+    const own = Object.entries(ownSettings({ ...arm, choices: parametersOf(arm) }));
+    const values = names.values(
+      Object.fromEntries(own.filter(([path]) => varied.includes(path) && !axis.paths.includes(path))),
+    );
+    const line = [!(isOneProtocolSwept(study) && values) && names.protocol(arm.protocol), values]
+      .filter(Boolean)
+      .join(", ");
+    return { arm, protocol: arm.protocol, line, x: axis.at(arm) ?? null };
+  });
+  // The lines that the swept number does not move are the first to go.
+  const all = [...new Set([...placed.filter(({ x }) => x !== null), ...placed].map(({ line }) => line))];
+  const kept = new Set(all.slice(0, CURVES_MAX));
+  const points = placed.filter(({ line }) => kept.has(line));
+
+  const workload = workloadMetrics(study, compareStudy(study).columns);
+  const metrics = [
+    ...new Set([
+      ...(study.show ?? []),
+      ...workload.all.filter((one) => one === "transmissions"),
+      ...workload.main.toReversed(),
+    ]),
+  ];
+  const method = intervalMethod(study);
+  const marks = metrics.flatMap((metric) => {
+    const column = summaryColumn(study, study.arms, toQuantity(metric));
+    return points
+      .map(({ arm, ...point }) => ({
+        ...point,
+        panel: columnTitle(column),
+        ...scaleEstimate(estimateQuantity(arm, column.quantity, method), column.perBase),
+        ...markField("", arm.hasFailed),
+      }))
+      .filter(({ mean }) => Number.isFinite(mean));
+  });
+  if (marks.every(({ x }) => x === null)) return undefined;
+  const panels = [...new Set(marks.map(({ panel }) => panel))];
+  const notes = [
+    method === "none" ? "One seed has no intervals." : "Bands are 95 % intervals over seeds.",
+    marksKey(marks),
+    kept.size < all.length && `${kept.size} of ${all.length} lines are drawn.`,
+  ];
+  return {
+    x: { title: axis.title, values: [...new Set(points.flatMap(({ x }) => x ?? []))].sort((a, b) => a - b) },
+    ...{ yTitle: panels.length === 1 ? panels[0] : "", hasOwnY: true, isWide: true, panels, marks },
+    lines: [...new Set(marks.map(({ line }) => line))],
+    colours: lineColours(study, marks),
+    note: notes.filter(Boolean).join(" "),
+  };
+}
+
+/** Takes the number with the most values. The protocols' filters share one axis, as do their settings of one name. */
+function chooseAxis(study: Study): CurveAxis | undefined {
+  const numeric = orderedAxes(study).filter((axis) => numericSteps(axis, axis.paths[0]) !== undefined);
+  const chosen = numeric.toSorted((a, b) => a.steps.length - b.steps.length).at(-1);
+  if (chosen === undefined) return undefined;
+  const settings = new SettingNames(study);
+  const filters = new Set(study.arms.map(filterPathOf));
+  const nameOf = ({ paths: [path] }: SweptAxis): string => (filters.has(path) ? "filter" : settings.name(path));
+  const axes = numeric.filter((axis) => axis === chosen || (ownerOf(axis.paths[0]) && nameOf(axis) === nameOf(chosen)));
+  const paths = axes.flatMap((axis) => axis.paths);
+  const isFiltered = (arm: Arm): boolean => paths.includes(filterPathOf(arm));
+  const isShared = nameOf(chosen) === "filter" && paths.filter((path) => filters.has(path)).length > 1;
+  if (isShared && study.arms.every((arm) => !isFiltered(arm) || deadbandOf(arm) !== undefined))
+    return {
+      title: columnTitle({ title: "filter", unit: study.sensorUnit ?? "" }),
+      paths,
+      at: (arm) => (isFiltered(arm) ? deadbandOf(arm) : undefined),
+    };
+  const numbers = axes.map((axis) => ({ ...axis, ...numericSteps(axis, axis.paths[0])! }));
+  const titles = new Set(numbers.map(({ paths: [path], unit }) => columnTitle({ title: settings.name(path), unit })));
+  const at = (arm: Arm): number | undefined => {
+    const own = parametersOf(arm);
+    const reads = (path: string): boolean => path in own && (ownerOf(path) ?? arm.protocol) === arm.protocol;
+    const axis = numbers.find((one) => one.paths.some(reads));
+    return axis?.values[
+      axis.steps.findIndex((step) => axis.paths.every((path, i) => !(path in own) || own[path] === step[i]))
+    ];
+  };
+  return { title: joinList([...titles], "or"), paths, at };
+}

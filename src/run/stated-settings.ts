@@ -1,0 +1,91 @@
+/** The settings that a result states beside its figures: the site's hardware, and each protocol's filter. */
+
+import type { Encoder } from "../../models/base/encoder.ts";
+import type { Parameters } from "../../models/base/parameters.ts";
+import { C_PER_MAH } from "../../models/base/units.ts";
+import type { NodeSpec } from "../../sim/world-spec.ts";
+import { builtInCatalogues } from "../scenario/built-in-catalogues.ts";
+import { valueAt } from "../scenario/load.ts";
+import type { Scenario, Settings } from "../scenario/resolved.ts";
+import { declaresFilter } from "../scenario/tune/tuning.ts";
+import { isWritten } from "./setup/unused-settings.ts";
+
+/** What a site is built from. */
+export interface SiteHardware {
+  /** The kinds of board and of battery, each once. A battery with a written capacity goes by that. */
+  readonly boards: readonly string[];
+  readonly batteries: readonly string[];
+  readonly hasSolarPanels: boolean;
+  readonly gateways: number;
+}
+
+/** Lists the hardware of a built network. */
+export function describeHardware({ nodes, battery }: Settings, built: readonly NodeSpec[]): SiteHardware {
+  const { groups = [] } = nodes;
+  const batteries = built.some((node) => node.battery) ? [battery, ...groups.flatMap((one) => one.battery ?? [])] : [];
+  return {
+    boards: [...new Set([nodes.board, ...groups.flatMap(({ board }) => board ?? [])])],
+    batteries: [
+      ...new Set(
+        batteries.map((one) =>
+          "capacity" in one && typeof one.capacity === "number"
+            ? `${Number((one.capacity / C_PER_MAH).toPrecision(4))} mAh`
+            : one.kind,
+        ),
+      ),
+    ],
+    hasSolarPanels: built.some(({ panel }) => panel !== undefined),
+    gateways: built.filter(({ isGateway }) => isGateway).length,
+  };
+}
+
+/** The setting by which a protocol trades messages for error. */
+export interface FilterSetting {
+  /** Its path within the protocol. */
+  readonly path: string;
+  /** Its value in the syntax of `--set`. */
+  readonly value: string | number;
+  /** Present if the scenario leaves it at its default. */
+  readonly isDefault?: true;
+}
+
+/** The filters of the built-in protocols. */
+const FILTER_PATHS = ["threshold", "delta", "margin", "report.threshold", "report.delta"];
+
+/**
+ * Finds the filter in a protocol's entry, which has its defaults filled in.
+ * @param declared the path of a setting whose ladder marks it as the filter
+ */
+export function findFilter(entry: object, declared: string | undefined): FilterSetting | undefined {
+  for (const path of [declared ?? [], FILTER_PATHS].flat()) {
+    const value = valueAt(entry, path.split("."));
+    if (value === undefined || value === null) continue;
+    return { path, value: typeof value === "string" || typeof value === "number" ? value : JSON.stringify(value) };
+  }
+  return undefined;
+}
+
+/** A filter as it ran. */
+export interface RunFilter extends FilterSetting {
+  /** For a threshold on vectors: the change of a reading that it stands for, in the sensor's unit, if the encoder knows that. */
+  readonly deadband?: number;
+}
+
+/** Describes the filter of a scenario's protocol. @param encoder the one that the protocol uses */
+export function describeFilter(
+  scenario: Scenario,
+  protocol: string,
+  encoder: Encoder | undefined,
+): RunFilter | undefined {
+  const at = ["protocols", protocol];
+  const parameters: Parameters = builtInCatalogues.protocols[scenario.settings.protocols[protocol].kind].parameters;
+  const declared = Object.keys(parameters).find((key) => declaresFilter(parameters[key]));
+  const filter = findFilter(valueAt(scenario.readable, at) as object, declared);
+  if (filter === undefined) return undefined;
+  const deadband = filter.path.endsWith("threshold") && encoder?.distanceInSensorUnits(Number(filter.value));
+  return {
+    ...filter,
+    ...(!isWritten(scenario, [...at, ...filter.path.split(".")]) && { isDefault: true }),
+    ...(typeof deadband === "number" && Number.isFinite(deadband) && { deadband }),
+  };
+}

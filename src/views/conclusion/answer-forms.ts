@@ -1,0 +1,106 @@
+/** Every sentence of an answer and its reason. A decision picks a form, which only fills its slots with names and figures. */
+import { capital } from "../protocols/metric-text.ts";
+
+/** The slots that forms can have. */
+interface Slots {
+  /** A protocol, or the swept values where there is only one; some forms take a list of them. */
+  readonly name: string;
+  readonly rival: string;
+  /** A metric, and "lowest" or "highest". */
+  readonly noun: string;
+  readonly best: string;
+  /** Figures with their units. */
+  readonly value: string;
+  readonly other: string;
+  /** A ratio or a share, and its confidence interval. */
+  readonly ratio: string;
+  readonly interval: string;
+  /** The name of a swept setting. */
+  readonly setting: string;
+  /** A figure with its metric: "a PDR of 91 %". */
+  readonly figure: string;
+  readonly condition: string;
+}
+
+type Of<Names extends keyof Slots> = Pick<Slots, Names>;
+type Lead = Of<"name" | "value" | "ratio" | "rival" | "interval">;
+type Pair = Of<"name" | "best" | "noun" | "value" | "other" | "rival">;
+
+export const FORMS = {
+  // Several protocols.
+  lastsLonger: (s: Lead) => `${s.name} lasts ${s.value}, ${s.ratio} longer than ${s.rival} (95 % CI ${s.interval}).`,
+  lastsFarLonger: (s: Lead) =>
+    `${s.name} lasts ${s.value}, ${s.ratio} times as long as ${s.rival} (95 % CI ${s.interval}).`,
+  wins: (s: Pair) => `${s.name} has the ${s.best} ${s.noun}, ${s.value}, against ${s.other} for ${s.rival}.`,
+  winsAlone: (s: Of<"name" | "figure">) => `Only ${s.name} meets the limits, with ${s.figure}.`,
+  lastAlike: (s: Of<"name" | "value">) => `${s.name} tie at ${s.value}.`,
+  tie: (s: Of<"name" | "noun" | "value">) => `${s.name} tie in ${s.noun}, at ${s.value}.`,
+  tooClose: (s: Of<"name">) => `${s.name} are too close to call.`,
+  oneSeed: (s: Pair) => `On this seed, the ${s.noun} is ${s.value} with ${s.name}, and ${s.other} with ${s.rival}.`,
+  inDoubt: (s: Of<"name">) => `It is not certain whether ${s.name} meets the limits.`,
+  unsettled: (s: Of<"name">) => `The result is undecided, because the warm-up is too short for ${s.name}.`,
+  pending: () => "The results so far leave the answer open.",
+  none: (s: Of<"setting" | "name" | "figure">) =>
+    `No ${s.setting} meets the limits. Nearest: ${s.name}, with ${s.figure}.`,
+  winners: (s: Of<"value" | "name">) => `Winners of the ${s.value} combinations: ${s.name}.`,
+  leaders: (s: Of<"value" | "name">) => `Leaders of the ${s.value} combinations on this seed: ${s.name}.`,
+
+  // One protocol.
+  holds: () => "The limits hold.",
+  holdsOnAverage: () => "The limits hold on average, but not for certain.",
+  holdsIn: (s: Of<"value" | "other">) => `The limits hold in ${s.value} of ${s.other} combinations.`,
+  fails: (s: Of<"figure">) => `The limits do not hold, with ${s.figure}.`,
+  lasts: (s: Of<"value">) => `The network lasts ${s.value}.`,
+  measures: (s: Of<"noun" | "value">) => `The ${s.noun} is ${s.value}.`,
+  bestValue: (s: Pair) => `The ${s.noun} is ${s.best} with ${s.name}: ${s.value}, against ${s.other} with ${s.rival}.`,
+  bestWithin: (s: Omit<Pair, "other" | "rival">) =>
+    `Within the limits, the ${s.noun} is ${s.best} with ${s.name}: ${s.value}.`,
+
+  // Along a swept number.
+  bound: (s: Of<"best" | "setting" | "value">) => `${capital(s.best)} ${s.setting} within the limits: ${s.value}.`,
+  window: (s: Of<"setting" | "value">) => `${capital(s.setting)} within the limits: ${s.value}.`,
+  everyValue: (s: Of<"setting" | "value">) => `The limits hold with every ${s.setting} that was tried: ${s.value}.`,
+  noCertainValue: (s: Of<"setting" | "value">) => `No ${s.setting} is certain to meet the limits, but ${s.value} may.`,
+  mayWork: (s: Of<"value">) => `The limits may also hold at ${s.value}.`,
+  notTried: (s: Of<"value" | "other">) => `No value between ${s.value} and ${s.other} was tried.`,
+  lastsLongerUpTo: (s: Pair) => `${s.name} lasts longer up to ${s.value}, and ${s.rival} from ${s.other}.`,
+  winsUpTo: (s: Pair) => `${s.name} wins in ${s.noun} up to ${s.value}, and ${s.rival} from ${s.other}.`,
+  leads: (s: Of<"name" | "noun">) => `${s.name} wins in ${s.noun}.`,
+  share: (s: Of<"name">) => `${s.name} tie.`,
+  noLeader: () => "No protocol meets the limits.",
+
+  // What would settle it.
+  moreSeeds: (s: Of<"value">) => `Try --seeds ${s.value}.`,
+  severalSeeds: () => "One seed proves nothing: try sweep --seeds 5.",
+  saferValues: (s: Of<"name">) => `Add values that keep ${s.name} safely within the limits, or more seeds.`,
+  longerWarmUp: (s: Of<"value" | "other">) =>
+    `Write warmup: ${s.value} and duration: ${s.other}, and move the timed events with the warm-up.`,
+  longerRun: (s: Of<"value">) => `Too few messages leave the PDR in doubt. Write ${s.value}.`,
+  unfinished: () => "The sweep has not finished. The same command resumes it in this folder.",
+
+  // Nothing to rank.
+  noResults: () => "There are no simulation results yet.",
+  noObjective: () =>
+    "Without a workload there is no default objective. Name one, as in verdict: { by: min recorded.NAME.mean }.",
+  notObserved: (s: Of<"noun">) => `Not every run lasted until its ${s.noun} was observed, so nothing is ranked.`,
+  notMeasured: (s: Of<"noun">) => `No run has measured the ${s.noun}. Choose another metric in verdict.by.`,
+  noRecovery: () => "No protocol lets all nodes recover.",
+
+  // Reasons.
+  diesFirst: (s: Of<"name" | "noun" | "ratio">) => `${s.name} dies first. ${s.noun} takes ${s.ratio} of its energy.`,
+  shelfLife: (s: Of<"noun" | "ratio">) =>
+    `The shelf life sets the lifetime. ${s.noun} takes ${s.ratio} of the busiest node's energy.`,
+  harvest: (s: Of<"name" | "ratio">) =>
+    `The solar panel of ${s.name} supplies ${s.ratio} of the energy that this node needs.`,
+  networkLoad: (s: Of<"noun" | "ratio">) => `${s.noun} takes ${s.ratio} of the network's energy.`,
+  limitDecides: (s: Of<"noun">) => `The limit on ${s.noun} decides.`,
+  limitsDecide: (s: Of<"noun">) => `The limits on ${s.noun} decide.`,
+  conditionDecides: (s: Of<"condition" | "figure" | "value">) =>
+    `The condition "${s.condition}" decides, with ${s.figure} at ${s.value}.`,
+} as const;
+
+/** Puts the rows that a line is about before it: "line: …". */
+export function atPlace(places: readonly string[], line: string): string {
+  const place = places.filter(Boolean).join(", ");
+  return place === "" ? line : `${place.replace(/^seed /u, capital)}: ${line}`;
+}

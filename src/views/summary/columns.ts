@@ -1,0 +1,178 @@
+/** Chooses the metrics of the summary and of a sweep's curves. They follow from the workload and the question. */
+
+import type { Column } from "../../../reports/answer/answer.ts";
+import { isRecorded, LIFETIME, MEAN_CURRENT, MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import { isTotal } from "../../run/metrics/total-metrics.ts";
+import { eventNoun, isInference } from "../../study/candidates.ts";
+import {
+  checkLimit,
+  chooseCostMetric,
+  type Decision,
+  estimateQuantity,
+  findWorstMiss,
+  MAX_MISS_RATE,
+  PDR_METRICS,
+  type RunQuantity,
+  sumReliability,
+  toQuantity,
+} from "../../study/conclusion/index.ts";
+import { chooseErrorMetric } from "../../study/error-metric.ts";
+import { metricValue } from "../../study/estimate.ts";
+import { type Arm, completedRuns, hasTraffic, type Study } from "../../study/study.ts";
+import { hasFollowedLife } from "../conclusion/life-notes.ts";
+import { radioOf } from "../protocols/arm-names.ts";
+import { inSummary, limitColumn, type ScaledColumn, studyColumn } from "../protocols/metric-column.ts";
+
+/** A column with the quantity that fills it. */
+export interface SummaryColumn extends ScaledColumn {
+  readonly quantity: RunQuantity;
+  /** Present if it has a limit's figures under this required condition. */
+  readonly condition?: string;
+}
+
+const MESSAGES = "transmissions";
+const THROUGHPUT = "throughputBps";
+const WORST_LIFETIME = "lifeAtWorstDays.firstDead";
+
+/** A limited metric replaces the usual one of its family. */
+function familyOf(metric: string): string {
+  if (metric === "overallNrmse") return "nrmse";
+  return PDR_METRICS.includes(metric) ? "deliveryRatio" : metric.replace(/^latencyS\..*/u, "latencyS");
+}
+
+function meansOf(arms: readonly Arm[], quantity: RunQuantity): number[] {
+  return arms.flatMap((arm) => estimateQuantity(arm, quantity, "none")?.mean ?? []);
+}
+
+/** A metric's column, in a unit that suits these arms. */
+export function summaryColumn(study: Study, arms: readonly Arm[], quantity: RunQuantity): SummaryColumn {
+  const { showsIntervals: _, ...column } = inSummary(studyColumn(study, quantity.metric, meansOf(arms, quantity)));
+  const isCount = column.unit === "" && isTotal(column.metric);
+  return { ...column, quantity, ...(isCount && { isCount }) };
+}
+
+/** The metrics by which a workload is described. */
+export interface WorkloadMetrics {
+  readonly all: readonly string[];
+  /** Its cost and its quality, which a large grid shows alone. */
+  readonly main: readonly string[];
+}
+
+/** Lists the metrics of a study's workload. @param compared the columns of the table of all settings */
+export function workloadMetrics(study: Study, compared: readonly string[]): WorkloadMetrics {
+  const runs = study.arms.flatMap(completedRuns);
+  const isMeasured = (metric: string): boolean => runs.some((run) => metricValue(run, metric) !== undefined);
+  const hasRadio = radioOf(study) !== "link" && chooseCostMetric(study) !== "bytes";
+  // The comparison has the length of routes where a study varies RPL.
+  const recorded = compared.filter((metric) => isRecorded(metric) || metric === "routeHops.mean");
+  if (study.arms.every(isInference) || !runs.some((run) => run.samples !== 0 || hasTraffic(run))) {
+    const all = [...new Set([...recorded, ...compared])].filter((metric) => hasRadio || metric !== LIFETIME);
+    return { all, main: all.slice(0, 2) };
+  }
+  const energy = hasRadio ? [LIFETIME, MEAN_CURRENT].filter(isMeasured) : [];
+  const pdr = compared.find((metric) => PDR_METRICS.includes(metric)) ?? "deliveryRatio";
+  // Texts have no error, so their quality is what they miss.
+  const quality = [chooseErrorMetric(study) ?? [], THROUGHPUT].flat().filter(isMeasured);
+  if (quality.length === 0 && isMeasured(MISSED_ALARMS)) quality.push(MISSED_ALARMS);
+  return {
+    all: [...energy, MESSAGES, "bytesOnAir", pdr, ...quality, "latencyS.p90", ...recorded],
+    main: [energy.at(0) ?? "bytesOnAir", quality.find((metric) => metric !== THROUGHPUT) ?? pdr],
+  };
+}
+
+/** Whether an arm misses more alarms than the reliability target ever allows. Some changes of state are always missed. */
+export function missesManyAlarms(arm: Arm): boolean {
+  return !sumReliability(arm).holdsStates && meansOf([arm], { metric: MISSED_ALARMS })[0] > MAX_MISS_RATE;
+}
+
+/** The metrics that get a column only because their values qualify the result. */
+function qualifyingMetrics({ study, rule, groups, isAsked }: Decision, arms: readonly Arm[]): string[] {
+  const valuesOf = (metric: string) => meansOf(arms, toQuantity(metric));
+  const entries = isAsked ? groups.flatMap((group) => group.entries) : [];
+  const limits = isAsked ? rule.question.limits : [];
+  const checked = arms.flatMap((arm) => limits.map((limit) => ({ arm, ...checkLimit(arm, limit, rule.method) })));
+  const breaksInWorstCase = checked.some(
+    ({ arm, limit, isMetByMean }) =>
+      limit.metric === LIFETIME && isMetByMean && meansOf([arm], { metric: WORST_LIFETIME })[0] < limit.value,
+  );
+  return [
+    ...checked.flatMap(({ decidedBy, status }) => (status === "met" ? [] : decidedBy)),
+    ...entries.flatMap(({ target: { failure } }) => (failure?.failing === "missed" ? MISSED_ALARMS : [])),
+    arms.some(missesManyAlarms) && MISSED_ALARMS,
+    breaksInWorstCase && WORST_LIFETIME,
+    hasFollowedLife(study) && valuesOf("serviceDays.tenthLost").length > 0 && "serviceDays.tenthLost",
+    !arms.every(isInference) && valuesOf("recoveryS").length > 0 && "recoveryS",
+    valuesOf("deaths").some((mean) => mean > 0) && "deaths",
+  ].filter((metric) => metric !== false);
+}
+
+/**
+ * The objective, the workload's metrics, and those that are limited, shown on request or alarming. The other metrics of the comparison
+ * follow as details.
+ */
+export function chooseColumns(decision: Decision, compared: readonly string[], arms: readonly Arm[]): SummaryColumn[] {
+  const { study, rule, isAsked } = decision;
+  const { hasObjective, objective } = rule.question;
+  const limits = isAsked ? rule.question.limits : [];
+  const objectives = isAsked && hasObjective ? [objective] : [];
+  const asked = [...objectives, ...limits].map(({ metric }) => metric);
+  const usual = workloadMetrics(study, compared).all.map(
+    (metric) => asked.find((one) => familyOf(one) === familyOf(metric)) ?? metric,
+  );
+  const { show = [] } = study;
+  const shown = [
+    ...objectives.map(({ metric }) => metric),
+    ...usual,
+    ...asked,
+    ...show,
+    ...qualifyingMetrics(decision, arms),
+  ];
+  const details = [
+    ...limits.flatMap(({ metric, updateMetric }) => updateMetric ?? (metric === LIFETIME ? WORST_LIFETIME : [])),
+    ...(usual.includes("accuracy") ? ["lowestRecall", "messagesPerNodeHour"] : []),
+    ...compared.filter((metric) => metric !== "energyJ" || !shown.includes(LIFETIME)),
+  ].filter((metric) => meansOf(arms, { metric }).length > 0);
+
+  const columns = [...new Set([...shown, ...details])].map((metric, i): SummaryColumn => {
+    const limit = limits.find((one) => one.metric === metric);
+    const quantity = objectives.find((one) => one.metric === metric) ?? limit ?? toQuantity(metric);
+    const column = summaryColumn(study, arms, quantity);
+    const { unit, perBase } = limit === quantity ? inSummary(limitColumn(limit, meansOf(arms, limit))) : column;
+    return {
+      ...{ ...column, unit, perBase },
+      ...(metric === MISSED_ALARMS && { title: missedTitle(compared, study.arms[0].kind) }),
+      ...((i === 0 || show.includes(metric)) && { showsIntervals: true }),
+      ...(quantity === objective && { hasBars: true }),
+      ...(!shown.includes(metric) && { isDetail: true }),
+    };
+  });
+  return [...columns, ...conditionColumns(decision, columns, arms)];
+}
+
+/** A column for each limit that a required condition alone puts in doubt or breaks, or breaks by most. */
+function conditionColumns(
+  { study, groups }: Decision,
+  columns: readonly SummaryColumn[],
+  arms: readonly Arm[],
+): SummaryColumn[] {
+  const deciding = groups
+    .flatMap(({ entries }) => entries)
+    .flatMap((entry) => findWorstMiss(entry) ?? entry.limits.find(({ status }) => status !== "met") ?? []);
+  const distinct = new Map(deciding.map((one) => [`${one.condition} ${one.decidedBy}`, one]));
+  return [...distinct.values()].flatMap(({ condition, decidedBy: metric }) => {
+    if (condition === undefined) return [];
+    const { title, unit, perBase } =
+      columns.find((one) => one.metric === metric) ?? summaryColumn(study, arms, { metric });
+    return { metric, quantity: { metric }, title: `${condition}: ${title}`, unit, perBase, condition };
+  });
+}
+
+/** The title of the column of missed alarms, in the workload's words. */
+export function missedTitle(metrics: readonly string[], kind: string): string {
+  return `missed ${metrics.includes("accuracy") ? "changes" : eventNoun(kind)}`;
+}
+
+/** A column without what only fills it. */
+export function toHead({ metric, condition, perBase: _, quantity: __, ...head }: SummaryColumn): Column {
+  return { id: condition === undefined ? metric : `${condition}: ${metric}`, ...head };
+}

@@ -1,0 +1,89 @@
+/** The table of what Resonance's parts did: filter, encoder, gossip, V-Frames, alignment and phase locking. */
+
+import type { Table } from "../../../reports/answer/answer.ts";
+import { type Decision, estimateQuantity, type RunQuantity, toQuantity } from "../../study/conclusion/index.ts";
+import { REJECTED_COLUMN } from "../../study/job.ts";
+import { completedRuns, type Measures } from "../../study/study.ts";
+import { estimateCell, type ScaledColumn } from "../protocols/metric-column.ts";
+import { summaryColumn, toHead } from "./columns.ts";
+import { GRID_ROWS_MAX, RowKeys, type SummaryGroup } from "./rows.ts";
+
+const quotient = (a: number | undefined, b: number | undefined): number | undefined =>
+  a !== undefined && b ? a / b : undefined;
+
+/** The time to encode one sample. The stored means also count the heartbeats, which encode nothing. */
+function encodingTimeS({ encodingComputeS, encodingWakeUpS, latencyS, updateLatencyS }: Measures): number | undefined {
+  if (!encodingComputeS) return undefined;
+  return (encodingComputeS + (encodingWakeUpS ?? 0)) * (quotient(latencyS?.count, updateLatencyS?.count) ?? 1);
+}
+
+/** Each column has a metric, or is derived from some. Its head replaces the metric's own. */
+const PARTS: readonly (RunQuantity & { readonly head: Partial<ScaledColumn> })[] = [
+  {
+    metric: "sentShare",
+    read: (run) => quotient(run.updates, run.samples),
+    head: { title: "samples sent", unit: "%", perBase: 100 },
+  },
+  {
+    metric: "encodingS",
+    read: encodingTimeS,
+    head: { title: "encoding", unit: "ms", perBase: 1000 },
+  },
+  {
+    metric: "forwardsPerMessage",
+    read: (run) => quotient(run.forwards, run.transmissions),
+    head: { title: "forwards per message" },
+  },
+  { ...toQuantity(REJECTED_COLUMN), head: { title: "frames rejected" } },
+  { metric: "alignedShare", head: { title: "aligned" } },
+  { metric: "alignTimeS", head: { title: "95 % after" } },
+  { metric: "alignmentError.mean", head: { title: "cosine error" } },
+  { metric: "lockedShare", head: { title: "locked" } },
+  { metric: "lockTimeS", head: { title: "95 % after" } },
+];
+
+function hasParts({ alignedShare, lockedShare, acceleratorShare }: Measures): boolean {
+  return typeof alignedShare === "number" || typeof lockedShare === "number" || (acceleratorShare ?? 0) > 0;
+}
+
+/** The rows of the protocols that align, lock their phases or use an accelerator; no table if none does. */
+export function partsTables({ study, rule, isAsked }: Decision, all: readonly SummaryGroup[]): readonly Table[] {
+  const listed = all.flatMap(({ rows }) => rows).filter(({ isDetail }) => !isDetail);
+  const protocols = new Set(listed.flatMap(({ arm }) => (completedRuns(arm).some(hasParts) ? arm.protocol : [])));
+  if (protocols.size === 0) return [];
+  const groups = all.map((group) => ({
+    ...group,
+    rows: group.rows.filter(({ arm, isDetail }) => !isDetail && protocols.has(arm.protocol)),
+  }));
+  const arms = groups.flatMap(({ rows }) => rows.map(({ arm }) => arm));
+  const columns = PARTS.filter((part) => arms.some((arm) => estimateQuantity(arm, part, "none"))).map((part) => ({
+    ...summaryColumn(study, arms, part),
+    ...part.head,
+  }));
+  const keys = new RowKeys(study, groups, false);
+  const rows = groups.flatMap((group) =>
+    group.rows.map((row) => ({
+      id: row.arm.protocol,
+      label: keys.of(group, row).filter(Boolean).join(", "),
+      keys: keys.of(group, row),
+      cells: columns.map(({ quantity, perBase }) =>
+        estimateCell(estimateQuantity(row.arm, quantity, rule.method), perBase),
+      ),
+    })),
+  );
+  const placement: Partial<Table> =
+    listed.length > GRID_ROWS_MAX
+      ? { caption: "The protocols' parts", isDetail: true }
+      : { followsSummary: isAsked ? "if-room" : "always" };
+  return [
+    {
+      id: "parts",
+      caption: "",
+      keyTitles: keys.titles,
+      columns: columns.map(toHead),
+      groups: [{ heading: "", rows }],
+      notes: [],
+      ...placement,
+    },
+  ];
+}

@@ -1,0 +1,242 @@
+/** Chooses the rows of the summary, and the settings that tell them apart. */
+
+import { significant } from "../../../reports/answer/cell-text.ts";
+import { isFilterSetting, type SweptAxis } from "../../scenario/sweep/axis.ts";
+import { numericSteps } from "../../scenario/sweep/numeric-steps.ts";
+import { protocolFamily } from "../../study/candidates.ts";
+import { type ComparedGroup, compareEntries, type StudyComparison } from "../../study/comparison.ts";
+import {
+  chosenSettings,
+  compareByDraw,
+  type Decision,
+  type DecisionEntry,
+  estimateQuantity,
+  type FactorPoint,
+  type FactorSeries,
+  findFactorSeries,
+  findNearestMisses,
+  type GroupDecision,
+  hasRivals,
+  leadersKey,
+  splitStretches,
+  toCost,
+} from "../../study/conclusion/index.ts";
+import {
+  type Arm,
+  hasFind,
+  omitPaths,
+  ownSettings,
+  type Parameters,
+  parametersOf,
+  type Study,
+} from "../../study/study.ts";
+import { ArmNames } from "../protocols/arm-names.ts";
+import { SettingNames } from "../study/setting-names.ts";
+import { filterPathOf, filterText, hasSamples } from "./filters.ts";
+
+/** One protocol at one combination of settings. */
+export interface SummaryRow {
+  /** The runs behind its figures. */
+  readonly arm: Arm;
+  /** Its swept values, without the factors of its group. */
+  readonly settings: Parameters;
+  /** Present if a decision chose or judged it. */
+  readonly entry?: DecisionEntry;
+  readonly isDetail?: true;
+}
+
+/** The rows of one combination of factors. */
+export interface SummaryGroup {
+  readonly factors: Parameters;
+  readonly rows: readonly SummaryRow[];
+  /** Resonance with each MQTT by which it is divided. */
+  readonly pairs: readonly (readonly [SummaryRow, SummaryRow])[];
+  readonly decision?: GroupDecision;
+}
+
+/** A grid with more rows is abridged. Our choice. */
+export const GRID_ROWS_MAX = 30;
+
+function rowOfArm(arm: Arm, factors: Parameters): SummaryRow {
+  return { arm, settings: omitPaths(ownSettings({ ...arm, choices: parametersOf(arm) }), Object.keys(factors)) };
+}
+
+/** Every simulated setting, in the scenario's order. */
+export function listGrid(study: Study, comparison: StudyComparison): readonly SummaryGroup[] {
+  if (study.arms.every(({ protocol }) => protocol === study.arms[0].protocol)) {
+    const axes = orderedAxes(study);
+    const stepsOf = ({ settings }: SummaryRow): number[] =>
+      axes.map(({ paths, steps }) => steps.findIndex((step) => paths.every((path, i) => step[i] === settings[path])));
+    const rows = study.arms.map((arm) => rowOfArm(arm, {})).map((row) => ({ row, steps: stepsOf(row) }));
+    rows.sort((a, b) => a.steps.reduce((order, step, i) => order || step - b.steps[i], 0));
+    return [{ factors: {}, rows: rows.map(({ row }) => row), pairs: [] }];
+  }
+  const arms = new Map(study.arms.map((arm) => [arm.id, arm]));
+  return comparison.groups.map((group) => {
+    const rows = group.arms.map(({ arm }) => rowOfArm(arms.get(arm)!, group.factors));
+    return { factors: group.factors, rows, pairs: findPairs(group, (id) => rows.find(({ arm }) => arm.id === id)!) };
+  });
+}
+
+/** Each protocol at its chosen setting, the best first. A single protocol has its other settings too. */
+export function listEntries(decision: Decision): readonly SummaryGroup[] {
+  const { study } = decision;
+  const series = findFactorSeries(decision);
+  const points = new Map(series.flatMap((one) => one.points.map((point) => [point.entry.simulated.id, point])));
+  const outer = new Set(series.flatMap(findOuterPoints).map(({ group }) => group));
+  const { objective } = decision.rule.question;
+  const costOf = ({ arm }: SummaryRow): number => toCost(estimateQuantity(arm, objective, "none"), objective);
+  const byObjective = (a: SummaryRow, b: SummaryRow): number =>
+    costOf(a) - costOf(b) || compareByDraw(a.arm, b.arm, objective);
+  const listsAll = !hasRivals(decision) && !decision.matching;
+  const groups = hasFind(study)
+    ? new Set([...series.flatMap((one) => one.points.map(({ group }) => group)), ...decision.groups])
+    : decision.groups;
+  return Array.from(groups, (group) => {
+    const { factors, entries, arms } = group;
+    const detail = hasFind(study) &&
+      series.length > 0 &&
+      entries.length > 0 &&
+      !outer.has(group) && { isDetail: true as const };
+    // A value of `find` is judged by the worse of its two sets of seeds.
+    const judged = entries.map((entry) => (hasFind(study) && points.get(entry.simulated.id)?.entry) || entry);
+    const chosen = judged.map((entry) => ({ arm: entry.quoted, settings: shownSettings(entry), entry, ...detail }));
+    const ids = new Set(entries.map(({ simulated }) => simulated.id));
+    const isFolded = entries.length > 0 && (hasFind(study) || study.arms.length > GRID_ROWS_MAX);
+    const others = (listsAll ? arms : [])
+      .filter(({ id }) => !ids.has(id))
+      .map((arm) => ({ ...rowOfArm(arm, factors), ...(isFolded && { isDetail: true as const }) }));
+    const rowOf = (protocol: string) => chosen.find(({ arm }) => arm.protocol === protocol)!;
+    const pairs = listsAll ? [] : findPairs(compareEntries(study, group, entries), rowOf);
+    const rows = others.length === 0 ? chosen : [...chosen, ...others].sort(byObjective);
+    return { factors, rows, pairs, decision: group };
+  });
+}
+
+/** The ends of a range, and the values beside each boundary. */
+function findOuterPoints(series: FactorSeries): readonly FactorPoint[] {
+  const stretches = splitStretches(series.points, (point) => `${point.status} ${leadersKey(point)}`);
+  return [...stretches.flatMap((some) => [some[0], some.at(-1)!]), ...findNearestMisses(series)];
+}
+
+/** An entry's settings, with ≈ before an interpolated one. */
+function shownSettings(entry: DecisionEntry): Parameters {
+  const { between, setting } = entry.arm.match ?? {};
+  const near = between && setting && { [setting.path]: `≈ ${significant(setting.value)} ${setting.unit}`.trimEnd() };
+  return { ...chosenSettings(entry), ...near };
+}
+
+/** Of a comparison's pairs, those of the strongest Resonance with plain MQTT and with the strongest MQTT. */
+function findPairs(compared: ComparedGroup | undefined, rowOf: (id: string) => SummaryRow): SummaryGroup["pairs"] {
+  const { pairs = [] } = compared ?? {};
+  return pairs
+    .filter(({ arm, role }, i) => i === 0 || (arm === pairs[0].arm && role === "strongest"))
+    .slice(0, 2)
+    .map(({ arm, baseline }) => [rowOf(arm), rowOf(baseline)] as const)
+    .filter(
+      ([{ arm }, { arm: mqtt }]) =>
+        !arm.readsTruth && protocolFamily(arm.kind) === "Resonance" && protocolFamily(mqtt.kind) === "MQTT",
+    );
+}
+
+/** The axes that vary, so that a curve's number changes from row to row: words first, and then factors, settings and filters. */
+export function orderedAxes({ axes }: Study): readonly SweptAxis[] {
+  const rankOf = (axis: SweptAxis): number => {
+    const [path] = axis.paths;
+    if (isFilterSetting(path, axis)) return 3;
+    return numericSteps(axis, path) === undefined ? 0 : axis.isChoice || axis.isBisected ? 2 : 1;
+  };
+  return axes.filter(({ steps }) => steps.length > 1).sort((a, b) => rankOf(a) - rankOf(b));
+}
+
+/** The columns that identify a row: the factors, the protocol, its swept settings and its filter. */
+export class RowKeys {
+  readonly titles: readonly string[];
+  readonly #study: Study;
+  readonly #names: ArmNames;
+  readonly #settings: SettingNames;
+  readonly #factors: readonly string[];
+  /** The paths of each further column. Protocols share the column of a setting that has the same name in each. */
+  readonly #own: readonly (readonly string[])[];
+  readonly #hasProtocol: boolean;
+  readonly #hasFilter: boolean;
+
+  /** @param statesFilters whether a filter that is not swept gets its column too */
+  constructor(study: Study, groups: readonly SummaryGroup[], statesFilters = true) {
+    this.#study = study;
+    this.#names = new ArmNames(study);
+    this.#settings = new SettingNames(study);
+    const rows = groups.flatMap((group) => group.rows);
+    const swept = orderedAxes(study).flatMap(({ paths }) => paths);
+    const pathsIn = (all: readonly Parameters[]): string[] => {
+      const used = new Set(all.flatMap((one) => Object.keys(this.#names.distinguishing(one))));
+      return swept.filter((path) => used.has(path));
+    };
+    const filterPaths = new Set(study.arms.map(filterPathOf));
+    const { filters = [], others = [] } = Object.groupBy(pathsIn(rows.map(({ settings }) => settings)), (path) =>
+      filterPaths.has(path) ? "filters" : "others",
+    );
+    const own = Map.groupBy(others, (path) => this.#settings.name(path));
+    this.#factors = pathsIn(groups.map(({ factors }) => factors));
+    this.#own = [...own.values()];
+    this.#hasProtocol = !isOneProtocolSwept(study) || this.#factors.length + own.size + filters.length === 0;
+    this.#hasFilter = filters.length > 0 || (statesFilters && rows.some(({ arm }) => hasSamples(arm)));
+    const filterTitle = this.#hasProtocol || filters.length === 0 ? "filter" : this.#settings.name(filters[0]);
+    const factorTitles = this.#factors.map((path) => this.#settings.title(path));
+    this.titles = this.#arrange(factorTitles, "", [...own.keys()], filterTitle);
+  }
+
+  #arrange(factors: readonly string[], protocol: string, own: readonly string[], filter: string): string[] {
+    return [...factors, ...(this.#hasProtocol ? [protocol] : []), ...own, ...(this.#hasFilter ? [filter] : [])];
+  }
+
+  #values(columns: readonly (readonly string[])[], parameters: Parameters): string[] {
+    return columns.map((paths) => {
+      const path = paths.findLast((one) => one in parameters);
+      return path === undefined ? "" : this.#settings.value(path, parameters[path]);
+    });
+  }
+
+  #ofGroup({ factors }: SummaryGroup): string[] {
+    return this.#values(
+      this.#factors.map((path) => [path]),
+      factors,
+    );
+  }
+
+  /** A row's keys. @param marks follow the last key that names the row */
+  of(group: SummaryGroup, { arm, settings, entry }: SummaryRow, marks = ""): string[] {
+    const simulated = entry?.simulated ?? arm;
+    const filter = filterText(
+      arm,
+      settings[filterPathOf(simulated)] ?? simulated.filter?.value,
+      this.#study.sensorUnit,
+    );
+    const keys = this.#arrange(
+      this.#ofGroup(group),
+      this.#names.protocol(arm.protocol),
+      this.#values(this.#own, settings),
+      filter,
+    );
+    const at = this.#hasProtocol ? this.#factors.length : -1;
+    return keys.with(at, `${keys.at(at)} ${marks}`.trimEnd());
+  }
+
+  /** The keys of a row of ratios. Resonance goes without saying below its only row. */
+  ofPair(group: SummaryGroup, pair: readonly SummaryRow[]): string[] {
+    const [resonance, mqtt] = pair.map(({ arm, settings }) => {
+      const isAmbiguous = group.rows.some((other) => other.arm !== arm && other.arm.protocol === arm.protocol);
+      const values = isAmbiguous
+        ? Object.entries(settings).map(([path, value]) => this.#settings.value(path, value))
+        : [];
+      return [this.#names.protocol(arm.protocol), ...values].join(" ");
+    });
+    const isOnly = group.rows.filter(({ arm }) => protocolFamily(arm.kind) === "Resonance").length === 1;
+    return [...this.#ofGroup(group), `${isOnly && group.rows.at(-1) === pair[0] ? "" : `${resonance} `}÷ ${mqtt}`];
+  }
+}
+
+/** Whether a study varies the settings of a single protocol, which the line of its site then names. */
+export function isOneProtocolSwept({ arms }: Pick<Study, "arms">): boolean {
+  return arms.length > 1 && arms.every(({ protocol }) => protocol === arms[0].protocol);
+}

@@ -1,0 +1,189 @@
+/** Fills the summary's rows and columns with figures, and marks those that need a footnote. */
+
+import {
+  type Cell,
+  type Column,
+  type Measured,
+  type Row,
+  type Table,
+  textColumn,
+} from "../../../reports/answer/answer.ts";
+import { NOT_AVAILABLE } from "../../../reports/number-format.ts";
+import { LIFETIME, MEAN_CURRENT } from "../../run/metrics/registry.ts";
+import {
+  type CheckedLimit,
+  checkLimit,
+  type Decision,
+  type DecisionRule,
+  estimateQuantity,
+  hasChoice,
+  hasRivals,
+  isEligible,
+  PDR_METRICS,
+  readBySeed,
+  TARGET_METRICS,
+} from "../../study/conclusion/index.ts";
+import { estimateRatio, metricValue, ratioEstimate } from "../../study/estimate.ts";
+import { type Arm, completedRuns } from "../../study/study.ts";
+import { factorHeadline } from "../conclusion/factor-headline.ts";
+import { MAX_ANSWER_LINES } from "../conclusion/headline.ts";
+import { ArmNames } from "../protocols/arm-names.ts";
+import { estimateCell, FAILED_MARK, FAILED_NOTE } from "../protocols/metric-column.ts";
+import { type SummaryColumn, toHead } from "./columns.ts";
+import { isOneProtocolSwept, RowKeys, type SummaryGroup, type SummaryRow } from "./rows.ts";
+
+const MARKS = { borderline: "~", missed: "†" } as const;
+const SHELF_LIFE_MARK = "*";
+const ORACLE_MARK = "§";
+const LEGEND: { readonly [mark: string]: string } = {
+  [MARKS.missed]: "† misses its limit.",
+  [MARKS.borderline]: "~ is too near its limit to be certain.",
+  [SHELF_LIFE_MARK]: "* is capped by the battery's shelf life.",
+  [ORACLE_MARK]: "§ reads the ground truth, which no real node can.",
+  "≈": "≈ is interpolated.",
+  [FAILED_MARK]: FAILED_NOTE,
+};
+
+/** The costs that get a ratio, beside the objective. */
+const RATIO_METRICS = [LIFETIME, MEAN_CURRENT, "transmissions", "bytesOnAir"];
+
+/** The table of some rows, whose notes explain its marks. Only a decision that was asked for judges them. */
+export function fillTable(
+  decision: Decision,
+  groups: readonly SummaryGroup[],
+  columns: readonly SummaryColumn[],
+): Omit<Table, "id" | "caption"> {
+  const { study, rule, isAsked } = decision;
+  const [names, keys] = [new ArmNames(study), new RowKeys(study, groups)];
+  const extras = extraColumns(decision, groups);
+
+  const rowOf = (group: SummaryGroup, row: SummaryRow): Row => {
+    const { arm, entry, isDetail } = row;
+    const limits = isAsked
+      ? (entry?.limits ?? rule.question.limits.map((one) => checkLimit(arm, one, rule.method)))
+      : [];
+    const marks = [arm.readsTruth && ORACLE_MARK, arm.hasFailed && FAILED_MARK].filter(Boolean).join(" ");
+    const name = isOneProtocolSwept(study)
+      ? names.settings({ ...group.factors, ...row.settings })
+      : names.protocol(arm.protocol);
+    return {
+      id: arm.protocol,
+      label: [name, isAsked && entry && !isEligible(entry) && MARKS.missed, marks].filter(Boolean).join(" "),
+      keys: keys.of(group, row, marks),
+      cells: [
+        ...columns.map((column) => cellOf(row, column, limits, decision)),
+        ...extras.map(({ read }) => read(group, row)),
+      ],
+      ...(isDetail && { isDetail }),
+    };
+  };
+  const ratioRow = (group: SummaryGroup, pair: readonly [SummaryRow, SummaryRow]): Row => ({
+    label: pair.map(({ arm }) => names.protocol(arm.protocol)).join(" ÷ "),
+    keys: keys.ofPair(group, pair),
+    cells: [...columns.map((column) => ratioCell(pair, column, rule)), ...extras.map(() => "")],
+    isRatio: true,
+    ...(pair[0].isDetail && { isDetail: true }),
+  });
+  const filled = groups.map((group) => ({
+    heading: groups.length === 1 ? "" : names.factors(group.factors),
+    rows: [...group.rows.map((row) => rowOf(group, row)), ...group.pairs.map((pair) => ratioRow(group, pair))],
+  }));
+
+  const rows = filled.flatMap((group) => group.rows);
+  // A mean within its limit is marked for its interval, so that must be visible.
+  const isBorderline = (i: number): boolean => rows.some(({ cells }) => marksOf(cells[i]).includes(MARKS.borderline));
+  const heads = columns.map(
+    (column, i): Column => ({
+      ...toHead(column),
+      hasPlainRatios: true,
+      ...(isBorderline(i) && { showsIntervals: true }),
+    }),
+  );
+  const used = rows
+    .flatMap((row) => [...row.keys!.map((key) => key.replace(/[^§‡≈]/gu, "")), ...row.cells.map(marksOf)])
+    .join("");
+  const notes = Object.keys(LEGEND).flatMap((mark) => (used.includes(mark) ? LEGEND[mark] : []));
+  return { keyTitles: keys.titles, columns: [...heads, ...extras.map(({ head }) => head)], groups: filled, notes };
+}
+
+const marksOf = (cell: Cell): string => (typeof cell === "string" ? cell : (cell?.mark ?? ""));
+
+function cellOf(
+  { arm, entry }: SummaryRow,
+  column: SummaryColumn,
+  limits: readonly CheckedLimit[],
+  { rule, isAsked }: Decision,
+): Cell {
+  const { metric, quantity, condition, perBase } = column;
+  const own = limits.filter((one) => one.decidedBy === metric && one.condition === condition);
+  const estimate = condition === undefined ? estimateQuantity(arm, quantity, rule.method) : own.at(0)?.estimate;
+  const failing = isAsked && condition === undefined && entry?.target.failure?.failing;
+  const failsTarget =
+    failing && (failing === "undelivered" ? PDR_METRICS : [TARGET_METRICS[failing]]).some((one) => one === metric);
+  const states = failsTarget
+    ? [{ status: entry.target.state === "out" ? "missed" : "borderline", isMetByMean: isEligible(entry) }]
+    : own;
+  const mark = [
+    condition === undefined && isCappedByShelfLife(arm, metric) && SHELF_LIFE_MARK,
+    states.some(({ isMetByMean }) => !isMetByMean) && MARKS.missed,
+    states.some(({ status }) => status === "borderline") && MARKS.borderline,
+  ]
+    .filter(Boolean)
+    .join("");
+  const cell = estimateCell(estimate, perBase) as Measured | null;
+  if (mark === "") return cell;
+  return cell === null ? NOT_AVAILABLE + mark : { ...cell, mark };
+}
+
+/** Whether a metric is a lifetime that ends at the shelf life in any of an arm's runs. */
+function isCappedByShelfLife(arm: Arm, metric: string): boolean {
+  const [name] = metric.split(".");
+  if (name !== "lifeDays" && name !== "lifeAtWorstDays") return false;
+  // The flag is set as soon as the median node reaches it.
+  return completedRuns(arm).some((run) => run[name]?.atShelfLife && metricValue(run, metric) === run[name].median);
+}
+
+function ratioCell(
+  pair: readonly SummaryRow[],
+  { metric, quantity, condition }: SummaryColumn,
+  rule: DecisionRule,
+): Cell {
+  if (condition !== undefined || !(RATIO_METRICS.includes(metric) || quantity === rule.question.objective)) return "";
+  const [own, other] = pair.map(({ arm }) => arm);
+  const ratio = quantity.read
+    ? ratioEstimate(readBySeed(own, quantity), readBySeed(other, quantity), rule.method)
+    : estimateRatio(own, other, metric, rule.method);
+  return ratio === undefined ? "" : { ...(estimateCell(ratio) as Measured), mark: "×" };
+}
+
+/** A column that comes from the decision, and not from a metric. */
+interface ExtraColumn {
+  readonly head: Column;
+  read(group: SummaryGroup, row: SummaryRow): Cell;
+}
+
+/** The ratio to the best row as a detail, and the outcomes where they are too many for a line each. */
+function extraColumns(decision: Decision, groups: readonly SummaryGroup[]): readonly ExtraColumn[] {
+  const { rule, isAsked } = decision;
+  if (!rule.question.hasObjective || decision.groups.every(({ entries }) => entries.length < 2)) return [];
+  const ratios = new Map(
+    decision.groups.flatMap((one) => Array.from(one.ratios, ([{ arm }, ratio]) => [arm.id, ratio] as const)),
+  );
+  const toBest: ExtraColumn = {
+    head: { id: "ratioToBest", title: "÷ best", unit: "", isDetail: true },
+    read: (group, { arm, entry }) => estimateCell((entry && group.decision?.ratios.get(entry)) ?? ratios.get(arm.id)),
+  };
+  const outcome: ExtraColumn = {
+    head: { id: "outcome", ...textColumn("outcome") },
+    read: (group, { entry }) => {
+      const { outcome, leaders, entries, contender } = group.decision!;
+      return [entries[0], contender, ...leaders].some((one) => one && one === entry) ? outcome : "";
+    },
+  };
+  return [
+    ...(isAsked && rule.method !== "none" && groups.length > MAX_ANSWER_LINES && factorHeadline(decision).length === 0
+      ? [outcome]
+      : []),
+    ...(hasRivals(decision) && (groups[0].decision || !hasChoice(decision)) ? [toBest] : []),
+  ];
+}

@@ -14,7 +14,7 @@ import { withoutUnit } from "../protocols/metric-text.ts";
 
 /** The nouns of the metrics whose titles do not fit into a sentence. */
 const NOUNS: { readonly [metric: string]: string | undefined } = {
-  bytesOnAir: "number of bytes on air",
+  bytesOnAir: "data volume on air",
   tokensPerS: "token rate",
   lockTimeS: "time to lock",
   alignTimeS: "time to align",
@@ -31,7 +31,8 @@ const NOUNS: { readonly [metric: string]: string | undefined } = {
 /** A metric as a singular noun: "p90 latency", "number of messages", "share of missed alarms". */
 export function metricNoun(metric: string): string {
   const { title, unit } = inSummary(columnFor(metric, []));
-  const isPlural = /[^su]s( |$)/u.test(title) && !isRecorded(metric);
+  if (isRecorded(metric)) return `${metric.split(".").at(-1)} "${metric.split(".").slice(1, -1).join(".")}"`;
+  const isPlural = /[^su]s( |$)/u.test(title);
   const amount = { "": "number of ", B: "number of ", "%": "share of " }[unit] ?? "";
   return NOUNS[metric] ?? (isPlural ? amount + title : title);
 }

@@ -204,7 +204,8 @@ export function namedProtocols(entries: readonly ProtocolEntry[], radio?: string
   );
   const hues = protocols.map((one) => infoOf(one)?.colour ?? OTHER_COLOUR);
   const named = new Map<string, NamedProtocol>();
-  const usedNames = new Set<string>();
+  // Vega looks names up in plain objects, so "constructor" and its like are taken.
+  const usedNames = new Set(Object.getOwnPropertyNames(Object.prototype));
   // Unused colours go to custom protocols, which would otherwise be grey like the ground truth.
   const unusedColours = [...Array(KIND_COLOURS).keys()].filter((one) => !hues.includes(one));
   // Where all have one hue, it tells nothing, and its two shades are hard to tell apart.

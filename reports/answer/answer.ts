@@ -8,6 +8,8 @@ export interface Measured {
   readonly value: number;
   readonly low?: number;
   readonly high?: number;
+  /** It gets five digits, because with three it would seem to meet a limit that it misses. */
+  readonly isNearLimit?: true;
   /** A footnote's mark. */
   readonly mark?: string;
 }

@@ -33,7 +33,10 @@ export function threeDigits(value: number): string {
  */
 export function formatMeasured(measured: Measured, isPrecise = false): MeasuredText {
   const text = formatNumbers(measured, isPrecise);
-  return { ...text, value: text.value + (measured.mark ?? "") };
+  return {
+    ...text,
+    value: (measured.isNearLimit ? Number(measured.value.toPrecision(5)) : text.value) + (measured.mark ?? ""),
+  };
 }
 
 interface MeasuredText {
@@ -91,10 +94,8 @@ function formatNumbers({ value, low, high }: Measured, isPrecise: boolean): Meas
 export function cellText(cell: Cell, intervals: "none" | "short" | "full", isPrecise = false): string {
   if (cell === null) return NOT_AVAILABLE;
   if (typeof cell === "string") return cell;
-  const { value, low, high, margin } = formatMeasured(
-    intervals === "none" ? { value: cell.value, mark: cell.mark ?? "" } : cell,
-    isPrecise,
-  );
+  const { low: _, high: __, ...point } = cell;
+  const { value, low, high, margin } = formatMeasured(intervals === "none" ? point : cell, isPrecise);
   if (low === undefined) return value;
   return intervals !== "full" ? `${value} ${margin}` : `${value} [${low}, ${high}]`;
 }

@@ -44,6 +44,11 @@ export const STUDY_CODES = {
     cause: "Some values of a table or figure lack some of the seeds.",
     remedy: "See their number with `--format csv`, and lengthen `duration` if runs had nothing to measure.",
   },
+  "metric-not-shown": {
+    level: "warning",
+    cause: "No run has a value of a metric under `show`.",
+    remedy: "Check the metric's definition and, for a recorded one, its name.",
+  },
   "unequal-filters": {
     level: "warning",
     cause: "A threshold that was left at its default stands for over twice a rival's deadband.",

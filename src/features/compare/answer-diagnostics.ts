@@ -82,11 +82,12 @@ function causeOf({ code, path, values, text }: Diagnostic): string {
   return MIXED_CODES.includes(code) ? text : `${code} ${path} ${values.reason} ${values.condition}`;
 }
 
-/** Gives the warnings of one cause the text of one of them. Returns them, and those whose own texts are thus left out. */
+/** Keeps one warning of each cause, which names the other protocols that it affects. */
 function mergeByCause(
   study: Study,
   diagnostics: readonly Diagnostic[],
 ): { merged: Diagnostic[]; leftOut: Diagnostic[] } {
+  const names = new ArmNames(study);
   const warnings = diagnostics.filter(({ level }) => level === "warning");
   const warmupOf = ({ values }: Diagnostic): number => Number(values.suggestedWarmupS ?? 0);
   // Two warnings of one code about the same rows have different subjects.
@@ -98,15 +99,17 @@ function mergeByCause(
     const others = alike.filter((one) => one.text !== example.text && scopeOf(one) !== scopeOf(example));
     if (others.length === 0) return alike;
     leftOut.push(...others);
-    const isShared =
-      example.protocol !== null && others.some(({ protocol }) => protocol !== null && protocol !== example.protocol);
-    const source = isShared ? ` This text describes ${new ArmNames(study).protocol(example.protocol)}.` : "";
-    const text = `${example.text}${source} --full has ${formatCountWithNoun(warningLines(study, others).length, "similar warning")}.`;
-    return alike.map((one) =>
-      one.text === example.text || others.includes(one)
-        ? { ...one, protocol: one.protocol ?? example.protocol, text }
-        : one,
+    const kept = alike.filter((one) => !others.includes(one));
+    const also = new Set(
+      others.flatMap(({ protocol }) =>
+        protocol === null || kept.some((one) => one.protocol === protocol) ? [] : names.protocol(protocol),
+      ),
     );
+    const ending =
+      also.size > 0
+        ? `This also affects ${joinList([...also])}; see --full.`
+        : `--full has ${formatCountWithNoun(warningLines(study, others).length, "similar warning")}.`;
+    return kept.map((one) => (one.text === example.text ? { ...one, text: `${one.text} ${ending}` } : one));
   });
   return { merged, leftOut };
 }

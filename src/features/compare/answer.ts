@@ -6,7 +6,14 @@ import { wholePercent } from "../../../reports/number-format.ts";
 import { LATENCY } from "../../run/metrics/registry.ts";
 import type { RunResult } from "../../run/result.ts";
 import { compareStudy, type StudyComparison } from "../../study/comparison.ts";
-import { chooseCostMetric, concludeStudy, type Decision, hasStatedLimits } from "../../study/conclusion/index.ts";
+import {
+  chooseCostMetric,
+  concludeStudy,
+  type Decision,
+  estimateQuantity,
+  hasStatedLimits,
+  toQuantity,
+} from "../../study/conclusion/index.ts";
 import { compareMatched } from "../../study/matched-comparison.ts";
 import { countRunMisses } from "../../study/miss-count.ts";
 import { aggregateLoggedAlarms } from "../../study/missed-alarms.ts";
@@ -81,7 +88,7 @@ export function bareComparison(study: Study, decision: Decision, comparison: Stu
     reason: writeReason(decision, run),
     method:
       withHeldOutCaveats(methodText(decision.rule.method, columns, hasRatios), decision) +
-      (columns.includes(LATENCY) && !hasStatedLimits(study) ? " Latency is the median." : ""),
+      (columns.includes(LATENCY) && !hasStatedLimits(study) ? " A latency without a percentile is the median." : ""),
     sections: [
       ...limitSections(decision),
       ...section("causes", "From MQTT to Resonance", [causesSentence(decision) ?? []].flat(), true),
@@ -103,6 +110,18 @@ export function bareComparison(study: Study, decision: Decision, comparison: Stu
             }),
           ]
         : []),
+      ...(study.show ?? [])
+        .filter(
+          (metric) =>
+            groups.length > 0 && study.arms.every((arm) => !estimateQuantity(arm, toQuantity(metric), "none")),
+        )
+        .map((metric) =>
+          diagnose(
+            "metric-not-shown",
+            `No run has measured ${metric}. Check that the scenario has what this metric describes, or remove it from show.`,
+            { path: "show", values: { metric } },
+          ),
+        ),
       ...unknown.map((name) =>
         diagnose(
           "reference-not-shown",

@@ -51,12 +51,14 @@ export function withSummary(
     ...freeRouteNotes(study, example),
     ...baselineNotes(arms),
     ...lifeNotes(study, [...new Set(arms)]),
-    ...(isAsked ? [...rangeNotes(decision), ...searchNotes(study).slice(0, 1)] : []),
+    ...searchNotes(study).slice(0, 1),
+    ...(study.added && !hasFind(study) && !hasRivals(decision) ? ["The chosen row is from fresh seeds."] : []),
   ];
+  const ranges = isAsked ? rangeNotes(decision) : [];
   const summary: Table = {
     ...{ id: "best", isSummary: true, caption: "", ...filled },
-    notes: [...briefNotes, ...methodNotes(decision, filled)],
-    briefNotes: [...briefNotes, ...limitNotes(decision)],
+    notes: [...briefNotes, ...ranges, ...methodNotes(decision, filled)],
+    briefNotes: [...briefNotes, ...ranges.slice(0, RANGE_NOTES_MAX), ...limitNotes(decision)],
   };
   const crossed = isAsked
     ? []
@@ -77,10 +79,13 @@ export function withSummary(
   };
 }
 
+/** The footnote advises on this many ranges, the leaders' first. Our choice. */
+const RANGE_NOTES_MAX = 2;
+
 const INTERVAL_NOTES: { readonly [method in IntervalMethod]: string } = {
   none: "One seed has no intervals.",
-  student: "± is the 95 % interval over seeds.",
-  "anytime-valid": "± is the 95 % interval of the median over seeds.",
+  student: "Intervals are 95 % CIs over seeds.",
+  "anytime-valid": "Figures are medians over seeds, with anytime-valid 95 % intervals.",
 };
 
 function asDetail(table: Table, decision: Decision): Table {
@@ -115,7 +120,7 @@ function equalErrorTables(decision: Decision, comparison: StudyComparison): read
     pairs: group.pairs.filter((pair) => pair.every(reaches)),
   }));
   const arms = groups.flatMap(({ rows }) => rows.map(({ arm }) => arm));
-  if (arms.length === 0) return [];
+  if (groups.every(({ rows }) => rows.length < 2)) return [];
   const columns = chooseColumns(decision, comparison.columns, arms);
   const [limit] = rule.question.limits;
   const table = fillTable(decision, groups, columns);
@@ -133,7 +138,17 @@ function equalErrorTables(decision: Decision, comparison: StudyComparison): read
   const abridge = (row: Row): Row =>
     row.isRatio ? { ...row, keys: row.keys!.with(-1, row.label) } : { ...row, isDetail: true };
   const rows = table.groups.map((group) => (isAbridged ? { ...group, rows: group.rows.map(abridge) } : group));
-  return [{ id: "equal-error", caption, ...table, groups: rows, notes, briefNotes: notes, followsSummary: "always" }];
+  return [
+    {
+      id: "equal-error",
+      caption,
+      ...table,
+      groups: rows,
+      notes,
+      briefNotes: isAbridged ? notes.slice(table.notes.length) : notes,
+      followsSummary: "always",
+    },
+  ];
 }
 
 /** The notes on how the figures were obtained, which the short form leaves out. */

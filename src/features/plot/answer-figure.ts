@@ -4,7 +4,7 @@ import type { TopLevelSpec } from "vega-lite";
 import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import { type BarFigure, barSpec } from "../../../reports/figure/bar-spec.ts";
 import { type CurveFigure, curveSpec, type Figure, figureSpec } from "../../../reports/figure/vega-specs.ts";
-import { numericSteps } from "../../scenario/sweep/numeric-steps.ts";
+import { numericSteps, toCommonUnit } from "../../scenario/sweep/numeric-steps.ts";
 import { compareStudy } from "../../study/comparison.ts";
 import {
   type Decision,
@@ -177,18 +177,18 @@ function againstFactor(decision: Decision, marks: AnswerMarks): Figure | CurveFi
     return { ...marks.frame(points, isTuned ? "Each point is at its best setting." : ""), x: axis };
   }
   const [{ entries }] = groups;
-  const axis =
-    !hasRivals(decision) &&
-    onlyNumericAxis(
-      study,
-      entries.map(({ arm }) => parametersOf(arm)),
-    );
+  const axis = !hasRivals(decision) && onlyNumericAxis(study, groups[0].arms.map(parametersOf));
   if (!axis) return undefined;
-  const points = entries.map((entry) => {
-    const x = axis.at(parametersOf(entry.arm));
-    return { ...marks.ofEntry(entry), x, order: axis.values.filter((value) => value < x).length };
-  });
-  const best = rule.question.hasObjective && isEligible(entries[0]) ? [{ ...points[0], isChosen: true as const }] : [];
+  const place = (arm: Arm): { x: number; order: number } => {
+    const x = axis.at(parametersOf(arm));
+    return { x, order: axis.values.filter((value) => value < x).length };
+  };
+  const entered = entries.map((entry) => ({ ...marks.ofEntry(entry), ...place(entry.arm) }));
+  const points =
+    marks.otherSettings.length === 0
+      ? entered
+      : marks.otherSettings.map((arm) => ({ ...marks.ofSetting(arm), ...place(arm) }));
+  const best = rule.question.hasObjective && isEligible(entries[0]) ? [{ ...entered[0], isChosen: true as const }] : [];
   return { ...marks.frame([...points, ...best]), xTitle: axis.title };
 }
 
@@ -203,7 +203,8 @@ function onlyNumericAxis(study: Study, combinations: readonly Parameters[]) {
   return {
     title: columnTitle({ title: new SettingNames(study).title(path), unit: numbers.unit }),
     values: numbers.values,
-    at: (parameters: Parameters) => numbers.values[axis.steps.findIndex(([value]) => value === parameters[path])],
+    at: (parameters: Parameters) =>
+      toCommonUnit([...axis.steps.map(([value]) => value), parameters[path]])?.values.at(-1) ?? Number.NaN,
   };
 }
 

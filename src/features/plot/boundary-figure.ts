@@ -4,15 +4,17 @@ import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import type { Figure, FigureMark } from "../../../reports/figure/vega-specs.ts";
 import { numericSteps } from "../../scenario/sweep/numeric-steps.ts";
 import {
+  type CheckedLimit,
   type Decision,
+  type DecisionEntry,
   type FactorPoint,
   type FactorSeries,
   findFactorSeries,
   findSafeEnds,
   hasBoundary,
   hasRivals,
+  type Limit,
   leadersKey,
-  writtenLimits,
 } from "../../study/conclusion/index.ts";
 import type { Estimate } from "../../study/estimate.ts";
 import { hasFind } from "../../study/study.ts";
@@ -58,6 +60,7 @@ export function boundaryFigure(decision: Decision): Figure | undefined {
   const titles = [...new Set(marks.map(({ panel }) => panel))];
   const { unit, values } = numericSteps(study.axes.find(({ paths }) => paths.includes(path))!, path)!;
   const notes = [
+    decision.rule.conditions?.length && "A limited metric has its worst figure under the required conditions.",
     marks.some(({ limit }) => limit !== undefined) && "A horizontal line is a limit.",
     marks.some(({ isBoundary }) => isBoundary) && "A vertical line is a boundary.",
     marks.some(({ low }) => low !== undefined) && "Bands are 95 % intervals.",
@@ -78,17 +81,24 @@ export function boundaryFigure(decision: Decision): Figure | undefined {
 function listPanels(decision: Decision, all: readonly FactorSeries[]): readonly Panel[] {
   const { objective, limits } = decision.rule.question;
   const meansAt = (at: number): number[] =>
-    all.flatMap(({ points }) => points.flatMap(({ entry }) => writtenLimits(entry)[at].estimate?.mean ?? []));
+    all.flatMap(({ points }) => points.flatMap(({ entry }) => tightest(entry, limits[at]).estimate?.mean ?? []));
   const limited = limits.flatMap((limit, at): Panel[] =>
     limit.isMatched
       ? []
-      : [{ column: inSummary(limitColumn(limit, meansAt(at))), read: ({ entry }) => writtenLimits(entry)[at] }],
+      : [{ column: inSummary(limitColumn(limit, meansAt(at))), read: ({ entry }) => tightest(entry, limits[at]) }],
   );
   if ((limited.length > 0 && !hasRivals(decision)) || limited.some(({ column }) => column.metric === objective.metric))
     return limited;
   const means = all.flatMap(({ points }) => points.flatMap(({ entry }) => entry.value?.mean ?? []));
   const column = studyColumn(decision.study, objective.metric, means);
   return [{ column, read: ({ entry }) => ({ estimate: entry.value }) }, ...limited];
+}
+
+/** A limit as it was checked on the written site or, if its figure is worse there, under a required condition. */
+function tightest({ limits }: DecisionEntry, { text, comparison }: Limit): CheckedLimit {
+  const slackOf = ({ estimate }: CheckedLimit): number =>
+    (estimate?.mean ?? Number.NaN) * (comparison.startsWith(">") ? 1 : -1);
+  return limits.filter(({ limit }) => limit.text === text).reduce((a, b) => (slackOf(b) < slackOf(a) ? b : a));
 }
 
 /** The values at which a protocol wins, while it does not at a neighbour. */

@@ -3,6 +3,7 @@
 import type { TopLevelSpec } from "vega-lite";
 import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import { type Figure, figureSpec } from "../../../reports/figure/vega-specs.ts";
+import { MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import type { SweptAxis } from "../../scenario/sweep/axis.ts";
 import { numericSteps } from "../../scenario/sweep/numeric-steps.ts";
 import { compareStudy } from "../../study/comparison.ts";
@@ -12,7 +13,7 @@ import { type Arm, ownerOf, ownSettings, parametersOf, type Study } from "../../
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { joinList } from "../../views/protocols/metric-text.ts";
 import { SettingNames } from "../../views/study/setting-names.ts";
-import { summaryColumn, workloadMetrics } from "../../views/summary/columns.ts";
+import { missesManyAlarms, summaryColumn, workloadMetrics } from "../../views/summary/columns.ts";
 import { deadbandOf, filterPathOf } from "../../views/summary/filters.ts";
 import { isOneProtocolSwept, orderedAxes } from "../../views/summary/rows.ts";
 import { scaleEstimate } from "./answer-marks.ts";
@@ -63,6 +64,7 @@ export function sweepCurves(study: Study): Figure | undefined {
       ...(study.show ?? []),
       ...workload.all.filter((one) => one === "transmissions"),
       ...workload.main.toReversed(),
+      ...(study.arms.some(missesManyAlarms) ? [MISSED_ALARMS] : []),
     ]),
   ];
   const method = intervalMethod(study);

@@ -72,12 +72,14 @@ export function findSettingSeries(decision: Decision): readonly FactorSeries[] {
   const [axis, ...others] = study.axes;
   const isJudged = hasStatedLimits(study) && study.verdict?.also === undefined && !rule.isSequential;
   if (!axis?.isChoice || others.length > 0 || !isJudged || hasRivals(decision) || groups[0].isPending) return [];
-  const [{ simulated }] = groups[0].entries;
+  const [chosen] = groups[0].entries;
   const arms = [...study.arms, ...(study.added?.refined ?? [])];
   const all = decideWithin({ ...decision, rule: { ...rule, comparesSettings: true } }, arms);
-  const unchosen = { ...all, entries: all.entries.filter(({ arm }) => arm.id !== simulated.id) };
+  const unchosen = { ...all, entries: all.entries.filter(({ arm }) => arm.id !== chosen.simulated.id) };
   const steps = arms.map(({ choices }) => axis.paths.map((path) => choices[path]));
-  return buildSeries({ ...axis, steps }, [groups[0], unchosen], (_, one) => one.simulated.choices).filter(
+  // All values are judged on the same seeds, unless the fresh ones have refuted the choice.
+  const judged = isEligible(chosen) ? [all] : [groups[0], unchosen];
+  return buildSeries({ ...axis, steps }, judged, (_, one) => one.simulated.choices).filter(
     ({ isNumeric }) => isNumeric,
   );
 }

@@ -33,8 +33,9 @@ export const FORMS = {
     `${s.name} lasts ${s.value}, ${s.ratio} times as long as ${s.rival} (95 % CI ${s.interval}).`,
   wins: (s: Pair) => `${s.name} has the ${s.best} ${s.noun}, ${s.value}, against ${s.other} for ${s.rival}.`,
   winsAlone: (s: Of<"name" | "figure">) => `Only ${s.name} meets the limits, with ${s.figure}.`,
-  lastAlike: (s: Of<"name" | "value">) => `${s.name} tie at ${s.value}.`,
-  tie: (s: Of<"name" | "noun" | "value">) => `${s.name} tie in ${s.noun}, at ${s.value}.`,
+  lastAlike: (s: Of<"name" | "value" | "ratio">) => `${s.name} tie within ${s.ratio}, at ${s.value}.`,
+  tie: (s: Of<"name" | "noun" | "value" | "ratio">) => `${s.name} tie within ${s.ratio} in ${s.noun}, at ${s.value}.`,
+  loseAlike: (s: Of<"name" | "noun" | "value">) => `${s.name} tie in their losses, at a ${s.noun} of ${s.value}.`,
   tooClose: (s: Of<"name">) => `${s.name} are too close to call.`,
   oneSeed: (s: Pair) => `On this seed, the ${s.noun} is ${s.value} with ${s.name}, and ${s.other} with ${s.rival}.`,
   inDoubt: (s: Of<"name">) => `It is not certain whether ${s.name} meets the limits.`,
@@ -52,6 +53,7 @@ export const FORMS = {
   fails: (s: Of<"figure">) => `The limits do not hold, with ${s.figure}.`,
   lasts: (s: Of<"value">) => `The network lasts ${s.value}.`,
   measures: (s: Of<"noun" | "value">) => `The ${s.noun} is ${s.value}.`,
+  chosen: (s: Of<"name" | "figure">) => `The sweep chose ${s.name}, with ${s.figure}.`,
   bestValue: (s: Pair) => `The ${s.noun} is ${s.best} with ${s.name}: ${s.value}, against ${s.other} with ${s.rival}.`,
   bestWithin: (s: Omit<Pair, "other" | "rival">) =>
     `Within the limits, the ${s.noun} is ${s.best} with ${s.name}: ${s.value}.`,
@@ -67,6 +69,7 @@ export const FORMS = {
   winsUpTo: (s: Pair) => `${s.name} wins in ${s.noun} up to ${s.value}, and ${s.rival} from ${s.other}.`,
   leads: (s: Of<"name" | "noun">) => `${s.name} wins in ${s.noun}.`,
   share: (s: Of<"name">) => `${s.name} tie.`,
+  nearLimit: () => "A leading protocol is too near a limit to name a winner.",
   noLeader: () => "No protocol meets the limits.",
 
   // What would settle it.
@@ -84,10 +87,13 @@ export const FORMS = {
     "Without a workload there is no default objective. Name one, as in verdict: { by: min recorded.NAME.mean }.",
   notObserved: (s: Of<"noun">) => `Not every run lasted until its ${s.noun} was observed, so nothing is ranked.`,
   notMeasured: (s: Of<"noun">) => `No run has measured the ${s.noun}. Choose another metric in verdict.by.`,
+  noRival: (s: Of<"name">) => `Only ${s.name} has results, so nothing is ranked.`,
   noRecovery: () => "No protocol lets all nodes recover.",
 
   // Reasons.
   diesFirst: (s: Of<"name" | "noun" | "ratio">) => `${s.name} dies first. ${s.noun} takes ${s.ratio} of its energy.`,
+  emptiesFirst: (s: Of<"name" | "noun" | "ratio">) =>
+    `${s.name} has the first battery to run out. ${s.noun} takes ${s.ratio} of its energy.`,
   shelfLife: (s: Of<"noun" | "ratio">) =>
     `The shelf life sets the lifetime. ${s.noun} takes ${s.ratio} of the busiest node's energy.`,
   harvest: (s: Of<"name" | "ratio">) =>
@@ -102,5 +108,5 @@ export const FORMS = {
 /** Puts the rows that a line is about before it: "line: …". */
 export function atPlace(places: readonly string[], line: string): string {
   const place = places.filter(Boolean).join(", ");
-  return place === "" ? line : `${place.replace(/^seed /u, capital)}: ${line}`;
+  return place === "" ? line : `${place}: ${line}`;
 }

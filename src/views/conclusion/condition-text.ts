@@ -10,6 +10,7 @@ import {
   type Decision,
   type DecisionEntry,
   estimateQuantity,
+  findFailedConditions,
   findRejectedEntries,
   type GroupDecision,
   hasStatedLimits,
@@ -130,7 +131,9 @@ function conditionNotes(decision: Decision, names: ArmNames): readonly string[] 
   const failed = outcomes.filter(({ status }) => status !== "met");
   if (failed.length === 0) {
     const held = [...new Set(outcomes.map(({ name }) => name))];
-    return held.length > 0 && hasStatedLimits(study)
+    // A row that fails a required condition is marked in the table.
+    const holdsInAll = groups.every(({ entries }) => entries.every((one) => findFailedConditions(one).size === 0));
+    return held.length > 0 && holdsInAll && hasStatedLimits(study)
       ? [`On average, the limits also hold with ${joinList(held)}.`]
       : [];
   }

@@ -19,6 +19,7 @@ import {
   leadersKey,
   mergeProtocols,
   splitStretches,
+  statusOf,
 } from "../../study/conclusion/index.ts";
 import { lengthText } from "../../study/settling.ts";
 import { hasFind, type Study } from "../../study/study.ts";
@@ -144,11 +145,13 @@ function leaderLines({ path, others, points }: FactorSeries, { study, rule }: De
   const place = names.values(others);
   const placeOf = ({ value }: FactorPoint): string => settings.phrase(path, value);
   const nameOf = ({ leaders }: FactorPoint): string => joinList(leaders.map((one) => names.protocol(one)));
-  const isWon = ({ leaders, group }: FactorPoint): boolean =>
-    leaders.length === 1 && (group.outcome === "winner" || rule.method === "none");
-  const stretches = splitStretches(points, (point) => `${leadersKey(point)} ${isWon(point)}`);
+  const isInDoubt = ({ leaders, group }: FactorPoint): boolean =>
+    group.entries.some((entry) => leaders.includes(entry.arm.protocol) && statusOf(entry) !== "met");
+  const isWon = (point: FactorPoint): boolean =>
+    point.leaders.length === 1 && !isInDoubt(point) && (point.group.outcome === "winner" || rule.method === "none");
+  const stretches = splitStretches(points, (point) => isInDoubt(point) || `${leadersKey(point)} ${isWon(point)}`);
   const [last, next] = [stretches[0].at(-1)!, stretches.at(-1)![0]];
-  const isOpenBetween = stretches.slice(1, -1).every(([{ leaders }]) => leaders.length > 1);
+  const isOpenBetween = stretches.slice(1, -1).every(([point]) => point.leaders.length > 1 || isInDoubt(point));
   if (isWon(last) && isWon(next) && nameOf(last) !== nameOf(next) && isOpenBetween) {
     // A protocol that misses a limit may last longer than the winner.
     const isByLife = isLongestLife(objective) && points.every(({ group }) => group.entries.every(isEligible));
@@ -165,6 +168,7 @@ function leaderLines({ path, others, points }: FactorSeries, { study, rule }: De
     const [{ leaders }] = some;
     const slots = { ...objectiveSlots(objective), name: nameOf(some[0]) };
     if (leaders.length === 0) return FORMS.noLeader();
+    if (isInDoubt(some[0])) return FORMS.nearLimit();
     if (leaders.length === 1) return isWon(some[0]) ? FORMS.leads(slots) : FORMS.pending();
     return some.every(({ group }) => group.leaders.length === leaders.length)
       ? FORMS.share(slots)

@@ -12,10 +12,12 @@ import {
   type GroupDecision,
   hasChoice,
   hasRivals,
+  isByLosses,
   isEligible,
   mayLeadByMargin,
   rankCombinations,
   statusOf,
+  tieMargin,
 } from "../../study/conclusion/index.ts";
 import { lengthText } from "../../study/settling.ts";
 import { hasFind } from "../../study/study.ts";
@@ -103,13 +105,20 @@ function outcomeLine(group: GroupDecision, decision: Decision, names: ArmNames):
       name: listSome(leaders.map(nameOf)),
       value: spanText(values[0], values.at(-1)!),
     };
-    return isLongestLife(objective) ? FORMS.lastAlike(slots) : FORMS.tie(slots);
+    if (isByLosses(objective)) return FORMS.loseAlike(slots);
+    return (isLongestLife(objective) ? FORMS.lastAlike : FORMS.tie)({
+      ...slots,
+      ratio: wholePercent(tieMargin(group)),
+    });
   }
   if (outcome === "winner") return entries.length === 1 ? singleLine(group, name) : winnerLine(group, nameOf);
   if (contender === undefined || isPending) return FORMS.pending();
   if (findUnsettled(contender, rule)) return FORMS.unsettled({ name: nameOf(contender) });
   if (!isEligible(contender)) return FORMS.inDoubt({ name: nameOf(contender) });
-  if (rule.method !== "none") return FORMS.tooClose({ name: joinList([name, nameOf(contender)]) });
+  const unbeaten = entries.filter(
+    (one) => one === contender || (isEligible(one) && group.leads.get(one)!.outcome !== "first"),
+  );
+  if (rule.method !== "none") return FORMS.tooClose({ name: listSome(unbeaten.map(nameOf)) });
   const [value, other] = objectiveTexts([first, contender], objective);
   return FORMS.oneSeed({ ...objectiveSlots(objective), name, rival: nameOf(contender), value, other });
 }
@@ -139,11 +148,16 @@ function winnerLine(
 function singleLine({ entries, arms, rule }: GroupDecision, name: string): string {
   const { objective, limits } = rule.question;
   const slots = { ...objectiveSlots(objective), name, value: objectiveTexts(entries, objective)[0] };
-  if (arms.length > 1) return FORMS.bestWithin(slots);
+  const [entry] = entries;
+  if (arms.some(({ protocol }) => protocol !== entry.arm.protocol)) return FORMS.noRival(slots);
+  const status = statusOf(entry) === "met" ? FORMS.holds() : FORMS.holdsOnAverage();
+  // Other seeds chose the setting, so it need not be the best row of the table.
+  if (arms.length > 1)
+    return `${FORMS.chosen({ name, figure: figureText(objective.metric, entry.value?.mean) })} ${status}`;
   const measured =
     isLongestLife(objective) && Number.isFinite(entries[0].value!.mean) ? FORMS.lasts(slots) : FORMS.measures(slots);
   if (limits.length === 0) return measured;
-  return `${statusOf(entries[0]) === "met" ? FORMS.holds() : FORMS.holdsOnAverage()} ${measured}`;
+  return `${status} ${measured}`;
 }
 
 /** The line on the best combination of a single protocol. Beside limits, there is none if all do alike. */

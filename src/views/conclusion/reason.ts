@@ -168,16 +168,18 @@ export function writeReason(decision: Decision, run: GroupRun | undefined): read
   const places = [
     groups.length > 1 ? names.values(group.factors) : "",
     group.arms.length > 1 ? entryName(group.entries[0], decision, names) : "",
-    study.seeds.length > 1 ? `seed ${result.seed}` : "",
+    study.seeds.length > 1 ? (study.arms.length > 1 ? "example run" : "Example run") : "",
     // The ledger is that of the ordinary run, and a node's load may change later in its life.
     hasFollowedLife(study) ? "early in its life" : "",
   ];
-  return [atPlace(places, drainLine(drain))];
+  return [atPlace(places, drainLine(drain, result.faults !== undefined))];
 }
 
-function drainLine({ node, isRelay, isAtShelfLife, solarShare, load, share }: Drain): string {
+function drainLine({ node, isRelay, isAtShelfLife, solarShare, load, share }: Drain, hasFaults: boolean): string {
   const slots = { noun: LOAD_NAMES[load], ratio: wholePercent(share) };
   if (node === undefined) return FORMS.networkLoad(slots);
   if (solarShare !== undefined) return FORMS.harvest({ name: node, ratio: wholePercent(solarShare) });
-  return isAtShelfLife ? FORMS.shelfLife(slots) : FORMS.diesFirst({ ...slots, name: isRelay ? "A relay" : node });
+  if (isAtShelfLife) return FORMS.shelfLife(slots);
+  // A fault may end another node earlier.
+  return (hasFaults ? FORMS.emptiesFirst : FORMS.diesFirst)({ ...slots, name: isRelay ? "A relay" : node });
 }

@@ -85,6 +85,7 @@ const AS_PERCENT: UnitScale = { unit: "%", perBase: 100 };
 const SUMMARY_HEADS: { readonly [metric: string]: Partial<ScaledColumn> | undefined } = {
   nrmse: { title: "error", ...AS_PERCENT },
   overallNrmse: { title: "overall error", ...AS_PERCENT },
+  downS: { title: "total downtime" },
   meanCurrentA: { title: "current" },
   bytesOnAir: { title: "on air" },
 };

@@ -34,7 +34,7 @@ export function crossTables(grid: Table, arms: readonly Arm[], metrics: readonly
           `${ALARMING_MARK} The PDR is below ${wholePercent(ALARMING_PDR)}, or over ${wholePercent(MAX_MISS_RATE)} of the alarms are missed.`,
         ]
       : []),
-    "The other metrics and the intervals: npx resonance report FOLDER --full",
+    "report --full prints the other metrics and the intervals.",
   ];
   return metrics.map((metric, i): Table => {
     const at = grid.columns.findIndex(({ id }) => id === metric);

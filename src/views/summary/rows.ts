@@ -15,6 +15,7 @@ import {
   type FactorSeries,
   findFactorSeries,
   findNearestMisses,
+  findSettingSeries,
   type GroupDecision,
   hasRivals,
   leadersKey,
@@ -88,6 +89,12 @@ export function listEntries(decision: Decision): readonly SummaryGroup[] {
   const costOf = ({ arm }: SummaryRow): number => toCost(estimateQuantity(arm, objective, "none"), objective);
   const byObjective = (a: SummaryRow, b: SummaryRow): number =>
     costOf(a) - costOf(b) || compareByDraw(a.arm, b.arm, objective);
+  const named = new Set(
+    findSettingSeries(decision)
+      .flatMap(findOuterPoints)
+      .map(({ entry }) => entry.simulated.id),
+  );
+  const refined = study.added?.refined.filter(({ id }) => named.has(id)) ?? [];
   const listsAll = !hasRivals(decision) && !decision.matching;
   const groups = hasFind(study)
     ? new Set([...series.flatMap((one) => one.points.map(({ group }) => group)), ...decision.groups])
@@ -103,7 +110,7 @@ export function listEntries(decision: Decision): readonly SummaryGroup[] {
     const chosen = judged.map((entry) => ({ arm: entry.quoted, settings: shownSettings(entry), entry, ...detail }));
     const ids = new Set(entries.map(({ simulated }) => simulated.id));
     const isFolded = entries.length > 0 && (hasFind(study) || study.arms.length > GRID_ROWS_MAX);
-    const others = (listsAll ? arms : [])
+    const others = (listsAll ? [...arms, ...refined] : [])
       .filter(({ id }) => !ids.has(id))
       .map((arm) => ({ ...rowOfArm(arm, factors), ...(isFolded && { isDetail: true as const }) }));
     const rowOf = (protocol: string) => chosen.find(({ arm }) => arm.protocol === protocol)!;
@@ -126,17 +133,21 @@ function shownSettings(entry: DecisionEntry): Parameters {
   return { ...chosenSettings(entry), ...near };
 }
 
-/** Of a comparison's pairs, those of the strongest Resonance with plain MQTT and with the strongest MQTT. */
+/** Of a comparison's pairs, those of the strongest Resonance with plain MQTT and with the strongest MQTT that filters. */
 function findPairs(compared: ComparedGroup | undefined, rowOf: (id: string) => SummaryRow): SummaryGroup["pairs"] {
-  const { pairs = [] } = compared ?? {};
-  return pairs
-    .filter(({ arm, role }, i) => i === 0 || (arm === pairs[0].arm && role === "strongest"))
-    .slice(0, 2)
-    .map(({ arm, baseline }) => [rowOf(arm), rowOf(baseline)] as const)
-    .filter(
-      ([{ arm }, { arm: mqtt }]) =>
-        !arm.readsTruth && protocolFamily(arm.kind) === "Resonance" && protocolFamily(mqtt.kind) === "MQTT",
-    );
+  const { pairs = [], ranking = [] } = compared ?? {};
+  if (pairs.length === 0) return [];
+  const [{ arm, baseline }] = pairs;
+  const isFiltered = (id: string): boolean => {
+    const { kind, filter } = rowOf(id).entry?.simulated ?? rowOf(id).arm;
+    return protocolFamily(kind) === "MQTT" && filter !== undefined;
+  };
+  // Runs from before 0.11.0 do not record their filters.
+  const strongest = ranking.find(isFiltered) ?? pairs.find(({ role }) => role === "strongest")?.baseline ?? baseline;
+  return Array.from(new Set([baseline, strongest]), (mqtt) => [rowOf(arm), rowOf(mqtt)] as const).filter(
+    ([{ arm }, { arm: mqtt }]) =>
+      !arm.readsTruth && protocolFamily(arm.kind) === "Resonance" && protocolFamily(mqtt.kind) === "MQTT",
+  );
 }
 
 /** The axes that vary, so that a curve's number changes from row to row: words first, and then factors, settings and filters. */
@@ -148,6 +159,8 @@ export function orderedAxes({ axes }: Study): readonly SweptAxis[] {
   };
   return axes.filter(({ steps }) => steps.length > 1).sort((a, b) => rankOf(a) - rankOf(b));
 }
+
+const TIED_WIDTH_MAX = 12;
 
 /** The columns that identify a row: the factors, the protocol, its swept settings and its filter. */
 export class RowKeys {
@@ -170,7 +183,10 @@ export class RowKeys {
     const swept = orderedAxes(study).flatMap(({ paths }) => paths);
     const pathsIn = (all: readonly Parameters[]): string[] => {
       const used = new Set(all.flatMap((one) => Object.keys(this.#names.distinguishing(one))));
-      return swept.filter((path) => used.has(path));
+      // A setting that moves together with another has a column too, if its values are short.
+      const isShort = (path: string): boolean =>
+        all.some((one) => path in one) && all.every((one) => String(one[path] ?? "").length <= TIED_WIDTH_MAX);
+      return swept.filter((path) => used.has(path) || isShort(path));
     };
     const filterPaths = new Set(study.arms.map(filterPathOf));
     const { filters = [], others = [] } = Object.groupBy(pathsIn(rows.map(({ settings }) => settings)), (path) =>

@@ -132,7 +132,11 @@ function cellOf(
     .join("");
   const cell = estimateCell(estimate, perBase) as Measured | null;
   if (mark === "") return cell;
-  return cell === null ? NOT_AVAILABLE + mark : { ...cell, mark };
+  if (cell === null) return NOT_AVAILABLE + mark;
+  const isNearLimit = own.some(
+    ({ limit, isMetByMean }) => !isMetByMean && cell.value.toPrecision(3) === (limit.value * perBase).toPrecision(3),
+  );
+  return { ...cell, mark, ...(isNearLimit && { isNearLimit }) };
 }
 
 /** Whether a metric is a lifetime that ends at the shelf life in any of an arm's runs. */

@@ -78,6 +78,7 @@ export const DRIFT_METRICS = {
 export const ALIGNMENT_METRICS = {
   alignedShare: optionalMetric("number", "", {
     label: "nodes aligned",
+    aliases: ["aligned"],
     better: "more",
     isShare: true,
     doc: "share of the living nodes that are aligned at the end: their true cosine error is below a tenth of the threshold or, with trained encoders, the common space's receiver infers the same state as their own for 80 % of held-out windows. Without a gateway, only the most widely used space counts; `null` without alignment",
@@ -156,6 +157,7 @@ export const COHERENCE_METRICS = {
   }),
   lockedShare: optionalMetric("number", "", {
     label: "nodes locked",
+    aliases: ["locked"],
     better: "more",
     isShare: true,
     doc: "share of the living nodes that are phase-locked at the end, by their own criterion",

@@ -43,7 +43,7 @@ export const TRAFFIC_METRICS = {
   }),
   bytesOnAir: metric("number", "B", {
     label: "bytes",
-    aliases: ["bytes sent"],
+    aliases: ["bytes sent", "on air"],
     better: "less",
     doc: "their bytes, headers of every layer included",
     compute: ({ traffic }) => traffic.bytes,

@@ -42,7 +42,8 @@ header{position:relative}
 .verdict,figure,.scroll,.controls{background:var(--background);border:1px solid var(--grid);border-radius:.75rem}
 .verdict{padding:clamp(1.2rem,3vw,2.2rem);margin-top:2rem}
 .estimates .group th{font-weight:600}
-.estimates small{display:block;white-space:nowrap;font-weight:400;color:var(--soft-ink)}
+.estimates small{display:block;font-weight:400;color:var(--soft-ink)}
+.arms:not(:has(thead th:nth-child(11))) small{white-space:nowrap}
 .estimates .ratio th,.estimates .ratio td{font-weight:600}
 .estimates .text{text-align:left;white-space:normal;min-width:6rem}
 .table-notes{max-width:none;font-size:.9rem;color:var(--soft-ink)}
@@ -65,6 +66,8 @@ th:first-child,td:first-child{text-align:left;position:sticky;left:0;background:
 tbody th{font-weight:400;white-space:normal;overflow-wrap:anywhere;min-width:8.5rem}
 .estimates:has(thead th:nth-child(7)) th[scope=row]{width:15rem}
 .estimates.arms td{min-width:0}
+.estimates.arms thead th.text{min-width:6rem}
+.arms:has(thead th:nth-child(13)) table{font-size:.82rem}
 td small{display:block;font-size:.8em;white-space:normal}
 .none{color:var(--soft-ink)}
 details{margin:.6rem 0}

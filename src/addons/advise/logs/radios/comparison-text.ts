@@ -36,13 +36,15 @@ export function comparisonAnswer(ranking: RadioRanking, program: string): Answer
   const [first] = trials;
   const range = first && worstCaseNote([first.summary], first.recommendation.study.leavesOpen);
   const validation = first?.recommendation.study.validation;
-  const glossary = glossaryEntries(trials.map(({ summary }) => summary.named.kind));
+  const glossary = trials.flatMap(({ summary, recommendation }) =>
+    glossaryEntries([summary.named.kind], recommendation.study.radio),
+  );
   const notes = [
     ...reversalLines(ranking),
     ...exclusionLines(leftOut),
     ...radioCaveats(ranking),
     ...trials.map(settingLine),
-    ...glossary.map(({ name, meaning }) => `${name}: ${meaning}`),
+    ...new Set(glossary.map(({ name, meaning }) => `${name}: ${meaning}`)),
     ...relayLines(trials),
     ...priceLines(trials),
     ...basisLines(trials),

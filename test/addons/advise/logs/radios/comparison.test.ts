@@ -167,5 +167,5 @@ it("does not reject a radio because a threshold tuned on the first half fails on
   const text = answerText(comparisonAnswer(found, "resonance"));
   expect(text).toMatch(/\b20\s+alarms/);
   expect(text).toMatch(/^ +.*radio.* holds/m);
-  expect(text).toMatch(new RegExp(`^ +${found.trials[0]!.summary.named.name}: [A-Z]`, "m"));
+  expect(text).toContain(`\n  ${found.trials[0]!.summary.named.name}: A reading`);
 }, 240_000);

@@ -60,15 +60,16 @@ it.each(["start", "thread-sensors", "lorawan-gateways", "study"])(
       out,
     );
     expect(fitsScreen(stdout), stdout).toBe(true);
-    if (name === "start") expect(read("README.md")).toContain(stdout);
     expect(fitsScreen((await called("report", out, "--full")).stdout)).toBe(false);
 
     const { headline, reason } = (await buildStudyReport(out, await loadStoredStudy(out))).answer;
     const plain = (text: string) => text.replace(/\s+/g, " ").trim();
-    expect(reason).not.toEqual([]);
+    // The reason for the number of gateways would only repeat its single limit.
+    expect(reason).toHaveLength(name === "lorawan-gateways" ? 0 : 1);
     expect(plain(stdout.split("\n\n").at(-1))).toBe(plain([...headline, ...reason].join(" ")));
     expect(stderr.trimEnd().split("\n").at(-1)).toContain(join(out, "report.html"));
-    const [, why] = /<h2 id="why">.*?<li>(.*?)<\/li>/s.exec(readFileSync(join(out, "report.html"), "utf8"));
-    expect(plain(why)).toBe(reason[0]);
+    const [, why = ""] = /<p class="reason">(.*?)<\/p>/s.exec(readFileSync(join(out, "report.html"), "utf8")) ?? [];
+    expect(plain(why)).toBe(reason.join(" "));
+    if (name === "start") expect(read("README.md")).toContain(stdout);
   },
 );

@@ -191,6 +191,7 @@ describe("the argument of list", () => {
       "security",
       "routing",
       "faults",
+      "show",
       "expect",
       "references",
     ]);

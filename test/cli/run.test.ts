@@ -40,8 +40,8 @@ describe("run", () => {
     expect(ignored).toContain("ignores sweep");
     expect(rest).toEqual([]);
     expect(hint.match(/--\w+/g)).toEqual(["--full", "--out", "--seeds"]);
-    expect(stdout).toMatch(/^Three nodes in a line: 3 nodes, .*10 min, seed three\n/);
-    expect(stdout).toMatch(/^Raw UDP (deadband) .*\d/m);
+    expect(stdout).toMatch(/^Three nodes in a line\n3 nodes, .*10 min, seed three\n/);
+    expect(stdout).toMatch(/^Raw UDP \(deadband\) .*\d/m);
     expect(stdout.split("\n").length).toBeLessThan(25);
     expect(readdirSync(temporary.folder)).toEqual(["three.yaml"]);
   });

@@ -17,6 +17,7 @@ import { buildPlot, plotFigure } from "../../src/features/plot/plot.ts";
 import { concludeStudy } from "../../src/study/conclusion/conclusion.ts";
 import type { Study } from "../../src/study/study.ts";
 import { studyOf } from "../study/conclusion/made-study.ts";
+import { measuredRows } from "../support/summary.ts";
 import { STUDIES } from "./answer-studies.ts";
 
 const figureOf = (study: Study) => chooseAnswerFigure(concludeStudy(study))!;
@@ -26,12 +27,10 @@ function undrawnRows(study: Study, { marks, yTitle } = figureOf(study)) {
   const [{ groups, columns }] = orderedTables(comparisonAnswer(study));
   expect(yTitle).toBe(columnTitle(columns[0]));
   const drawn = marks.map(({ mean, low, high, mark = "" }) => [mean, low, high, mark.includes("†")].join());
-  return groups
-    .flatMap(({ rows }) => rows)
-    .filter(({ label, cells }) => {
-      const { value, low, high } = cells[0] as Measured;
-      return !drawn.includes([value, low, high, label.includes("†")].join());
-    });
+  return measuredRows({ groups }).filter(({ label, cells }) => {
+    const { value, low, high } = cells[0] as Measured;
+    return !drawn.includes([value, low, high, label.includes("†")].join());
+  });
 }
 
 describe("the answer's figure", () => {
@@ -55,7 +54,8 @@ describe("the answer's figure", () => {
   });
 
   it("shows the limit and the chosen points, the factor, or the reference curve", () => {
-    expect(figureOf(STUDIES.limited)).toMatchObject({ limit: { x: 0.05 } });
+    // The error is in percent, as in the summary.
+    expect(figureOf(STUDIES.limited)).toMatchObject({ limit: { x: 5 } });
     expect(figureOf(STUDIES.limited).marks.filter((mark) => "isChosen" in mark)).toHaveLength(3);
     expect(figureOf(STUDIES.factor)).toMatchObject({ x: { values: [10, 20, 40] } });
     const curve = {
@@ -84,13 +84,13 @@ describe("the answer's figure", () => {
     expect(rings.map(({ x }) => x)).toEqual([0.04, 0.04]);
   });
 
-  it("shows the recorded metric if there is no objective", () => {
+  it("shows the recorded metric if there is no objective, or else the messages", () => {
     const withRecords = (recorded: object) => ({
       ...studyOf([{ protocol: "own", energyJ: 1, world: () => ({ samples: 0, expectedDeliveries: 0, recorded }) }], 1),
       verdict: {},
     });
     expect(figureOf(withRecords({ rounds: { mean: 7 } })).marks).toMatchObject([{ mean: 7 }]);
-    expect(figureOf(withRecords({}))).toBeUndefined();
+    expect(figureOf(withRecords({}))).toMatchObject({ yTitle: "messages", marks: [{ mean: 12_000 }] });
   });
 
   it("survives missing runs and extreme values", async () => {
@@ -111,7 +111,7 @@ describe("the answer's figure", () => {
 it("a protocol has its own colour, the same in charts and figures, whatever its rank", () => {
   const study = STUDIES.bars;
   const named = [...namedProtocols(study.arms).values()];
-  const { domain, range } = protocolColourEncoding(Object.fromEntries(named.map((one) => [one.label, one]))).scale;
+  const { domain, range } = protocolColourEncoding(Object.fromEntries(named.map((one) => [one.name, one]))).scale;
   const inCharts = new Map(
     domain.map((label, i) => [label, PALETTES.light.protocols[Number(/\d+/.exec(range[i].expr))]]),
   );

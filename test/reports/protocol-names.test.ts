@@ -16,8 +16,14 @@ describe("protocols that carry windows", () => {
         { protocol: "d", kind: "label-on-change", of: "features" },
       ]).values(),
     ];
-    const labels = ["Raw UDP, channels", "Raw UDP, features", "MQTT, label", "Label on change", "Label from features"];
-    expect(named.map(({ label }) => label)).toEqual(labels);
+    const labels = [
+      "Raw UDP (channels)",
+      "Raw UDP (features)",
+      "MQTT (label)",
+      "Label on change",
+      "Label from features",
+    ];
+    expect(named.map(({ name }) => name)).toEqual(labels);
     expect(new Set(named.map(({ colour }) => colour)).size).toBe(5);
     expect(glossaryEntries(["deadband", "features", "label"])).toHaveLength(3);
   });
@@ -29,8 +35,8 @@ describe("protocols that carry windows", () => {
       { protocol: "deadband", kind: "deadband", of: "label" },
       { protocol: "deadband", kind: "deadband", of: "features" },
     ]);
-    const labels = ["MQTT-SN, label (a)", "MQTT-SN, label (b)", "Raw UDP (deadband)"];
-    expect([...named.values()].map(({ label }) => label)).toEqual(labels);
+    const labels = ["a", "b", "Raw UDP (deadband)"];
+    expect([...named.values()].map(({ name }) => name)).toEqual(labels);
   });
 });
 

@@ -6,45 +6,48 @@ import { displayWidth, PLAIN } from "../../reports/terminal-text.ts";
 const columns = [
   { title: "objective", unit: "days", showsIntervals: true, hasBars: true },
   { title: "limited", unit: "" },
-  { title: "major", unit: "", priority: 1 },
-  { title: "minor", unit: "", priority: -1 },
+  { title: "third", unit: "" },
+  { title: "fourth", unit: "" },
 ];
 
 function linesOf(rows, width, isSummary = true) {
   const cells = (value) => columns.map(() => ({ value, low: 0.9 * value, high: 1.1 * value }));
-  const groups = [{ heading: "", rows: rows.map(([label, value]) => ({ label, cells: cells(value) })) }];
-  return tableLines({ id: "best", caption: "", columns, groups, notes: [], isSummary }, width, PLAIN);
+  const groups = [{ heading: "", rows: rows.map(([label, value]) => ({ label, keys: [label], cells: cells(value) })) }];
+  const table = { id: "best", caption: "", columns, groups, notes: [] };
+  return tableLines(isSummary ? { ...table, isSummary, keyTitles: [""] } : table, width, PLAIN);
 }
 
 describe("a summary in a terminal", () => {
-  const label = fc.integer({ min: 1, max: 120 }).map((length) => "x".repeat(length));
-  const rows = fc.array(fc.tuple(label, fc.integer({ min: 0, max: 1e6 })), { minLength: 1 });
-  const hasOneLinePerRow = (isSummary) =>
-    fc.property(rows, (some) => {
-      const lines = linesOf(some, 80, isSummary);
-      expect(lines).toHaveLength(2 + some.length);
-      expect(Math.max(...lines.map(displayWidth))).toBeLessThanOrEqual(80);
-      expect(lines[0]).toMatch(/objective +limited/);
-    });
+  const rowsWithLabelsUpTo = (max) => {
+    // A long label wraps between its words.
+    const label = fc.integer({ min: 1, max }).map((length) => `${"x".repeat(64)} `.repeat(2).slice(0, length));
+    return fc.array(fc.tuple(label, fc.integer({ min: 0, max: 1e6 })), { minLength: 1 });
+  };
 
-  it("gives each row one line of at most 80 columns, unlike other tables", () => {
-    fc.assert(hasOneLinePerRow(true));
-    expect(fc.check(hasOneLinePerRow(false)).failed).toBe(true);
+  it("keeps every column within 80 characters, however long the labels are", () => {
+    fc.assert(
+      fc.property(rowsWithLabelsUpTo(120), (rows) => {
+        const lines = linesOf(rows, 80);
+        expect(Math.max(...lines.map(displayWidth))).toBeLessThanOrEqual(80);
+        for (const { title } of columns) expect(lines.join()).toContain(title);
+      }),
+    );
   });
 
-  it("drops minor columns, then the bars, then major columns", () => {
-    const shownAt = (width) => {
-      const text = linesOf(
-        [
-          ["a", 100],
-          ["b", 50],
-        ],
-        width,
-      ).join("");
-      return ["minor", "█", "major"].filter((part) => text.includes(part)).join(" ");
+  it("keeps labels of up to 70 % of the width beside their figures, unlike other tables", () => {
+    const hasNoLoneLabel = (isSummary) =>
+      fc.property(rowsWithLabelsUpTo(56), (rows) => !linesOf(rows, 80, isSummary).some((line) => /^x+$/.test(line)));
+    fc.assert(hasNoLoneLabel(true));
+    expect(fc.check(hasNoLoneLabel(false)).failed).toBe(true);
+  });
+
+  it("drops the bars first, and then continues in a second block", () => {
+    const layoutAt = (width) => {
+      const text = linesOf(Object.entries({ a: 100, b: 50 }), width).join("\n");
+      return `${text.split("\n\n").length} ${text.includes("█") ? "with" : "without"} bars`;
     };
-    const stages = new Set(Array.from({ length: 55 }, (_, i) => shownAt(80 - i)));
-    expect([...stages]).toEqual(["minor █ major", "█ major", "major", ""]);
+    const stages = new Set(Array.from({ length: 55 }, (_, i) => layoutAt(80 - i)));
+    expect([...stages]).toEqual(["1 with bars", "1 without bars", "2 without bars"]);
   });
 
   it("draws bars in proportion to the values", () => {

@@ -6,7 +6,7 @@ import { answerLatex } from "../../reports/answer/latex.ts";
 import { renderMarkdown, renderSummary, renderTable, runAnswer } from "../../src/features/compare/index.ts";
 import { planStudyFromText } from "../../src/features/sweep/study-plan.ts";
 import { MEASURED_ERRORS } from "../../src/run/validation/measured-errors.ts";
-import { summariseValidation, validationOf } from "../../src/run/validation/statement.ts";
+import { validationOf } from "../../src/run/validation/statement.ts";
 import { builtInScenario } from "../../src/scenario/load.ts";
 import { runText } from "../support/scenarios.ts";
 
@@ -109,23 +109,18 @@ describe("the validation statement of a result", () => {
     ["lora", "rak4631", "6.7"],
     ["wifi", "esp8266", "2.8"],
     ["ble", "nrf52840", "18.4"],
-  ])("closes with the same error for every protocol: %s, %s", (radio, board, factor) => {
+  ])("quotes the same largest error for every protocol: %s, %s", (radio, board, factor) => {
     const kinds = [...new Set(MEASURED_ERRORS.map(({ protocol }) => protocol)), "mine"];
-    const lines = kinds.map((kind) =>
-      summariseValidation(statementFor({ radio, boards: [board], protocols: [kind] }, MEASURED_ERRORS)),
-    );
-    expect([...new Set(lines)]).toEqual([expect.stringContaining(factor)]);
+    for (const kind of kinds)
+      expect(statementFor({ radio, boards: [board], protocols: [kind] }, MEASURED_ERRORS).text).toContain(factor);
   });
 
   it("quotes mean currents only if nothing else was measured, and names the setting for loads", () => {
     const currents = { ...lifetimeAQ, lowRatio: 0.2, isFromCurrents: true };
-    const linesOf = (...table) => {
-      const statement = statementFor({ boards: ["boardA"], protocols: ["protoQ"] }, table);
-      return [statement.text, summariseValidation(statement)];
-    };
-    for (const line of linesOf(currents)) expect(line).toMatch(/0\.2 .*0\.5 /);
-    for (const line of linesOf(currents, lifetimeAP)) expect(line).toMatch(/5\.0 /);
-    expect(linesOf(currents)[0]).toContain("nodes.draws");
+    const textOf = (...table) => statementFor({ boards: ["boardA"], protocols: ["protoQ"] }, table).text;
+    expect(textOf(currents)).toMatch(/0\.2 .*0\.5 /);
+    expect(textOf(currents, lifetimeAP)).toMatch(/5\.0 /);
+    expect(textOf(currents)).toContain("nodes.draws");
   });
 
   it("names boards as products, and lists what was not measured", () => {
@@ -144,13 +139,14 @@ protocols: { mqtt: }
 `;
   const squeezed = (text) => text.replace(/\s+/g, " ").trim();
 
-  it("is in every output format of a result, and is absent from older results", () => {
+  it("is in every full output of a result, and is absent from older results", () => {
     const result = runText(SCENARIO);
     const { validation, ...older } = result;
     expect(validation!.errors).toEqual(MEASURED_ERRORS.filter((one) => one.board === "esp8266"));
     expect(validation!.errors).not.toEqual([]);
     const worst = Math.max(...validation!.errors.map(({ highRatio }) => highRatio));
-    expect(renderSummary(result).split("\n\n")[1]).toContain(worst.toFixed(1));
+    expect(validation!.text).toContain(worst.toFixed(1));
+    expect(renderSummary(result)).toBe(renderSummary(older));
     for (const render of [renderTable, renderMarkdown])
       expect(squeezed(render(result))).toBe(`${squeezed(render(older))} ${validation!.text}`);
     expect(answerLatex(runAnswer(result))).toContain(validation!.text);

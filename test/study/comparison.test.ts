@@ -131,13 +131,14 @@ describe("the comparison of a study", () => {
 
 describe("the comparison report", () => {
   it.each(Object.entries(CASES))(
-    "for %s has one to three headline sentences, and no NaN, undefined or Infinity",
+    "for %s answers a question in one to four lines, and has no NaN, undefined or Infinity",
     (_, study) => {
-      const answer = comparisonAnswer(study);
-      expect(answer.headline.length).toBeGreaterThan(0);
-      expect(answer.headline.length).toBeLessThanOrEqual(3);
-      for (const render of [answerText, answerMarkdown, answerLatex])
-        expect(render(answer)).not.toMatch(/NaN|undefined|Infinity/);
+      const asked = comparisonAnswer({ ...study, verdict: { by: "lifetime" } });
+      expect(asked.headline.length).toBeGreaterThan(0);
+      expect(asked.headline.length).toBeLessThanOrEqual(4);
+      for (const answer of [asked, comparisonAnswer(study)])
+        for (const render of [answerText, answerMarkdown, answerLatex])
+          expect(render(answer)).not.toMatch(/NaN|undefined|Infinity/);
     },
   );
 

@@ -21,6 +21,7 @@ import { findBeatenArms } from "../../src/study/conclusion/elimination.ts";
 import { isEqualError } from "../../src/study/error-metric.ts";
 import { compareAt } from "../../src/study/matched-comparison.ts";
 import { UNTIL_CERTAIN } from "../../src/study/until-certain.ts";
+import { cellsOf, summaryOf } from "../support/summary.ts";
 import { studyOf } from "./conclusion/made-study.ts";
 
 const DELTA = "protocols.mqtt-deadband.delta";
@@ -166,7 +167,7 @@ describe("a comparison at equal error", () => {
     expect(parseTarget(text)).toEqual({ metric, value });
   });
 
-  it.each(["nrmse", "nrmse=", "=1", "nrmse=0,03", "nrmse=1=2", "error=1", "lifetime=2", "pdr=95"])(
+  it.each(["nrmse", "nrmse=", "=1", "nrmse=0,03", "nrmse=1=2", "nonsense=1", "lifetime=2", "pdr=95"])(
     "refuses the target %s",
     (text) => {
       expect(() => parseTarget(text)).toThrow(PlotError);
@@ -175,23 +176,27 @@ describe("a comparison at equal error", () => {
 });
 
 describe("the conclusion", () => {
-  // The decimal numbers in the question and the first sentence of its answer.
+  // The errors of the summary's rows in percent, and then its ratio of the energies.
   const numbersIn = (subject) => {
-    const { question, headline } = comparisonAnswer(subject);
-    return `${question} ${headline[0]}`.match(/\d+\.\d+/g).map(Number);
+    const summary = summaryOf(comparisonAnswer(subject));
+    const ratios = summary.groups[0].rows.filter(({ isRatio }) => isRatio);
+    return [...cellsOf(summary, "nrmse"), ...cellsOf(summary, "energyJ", ratios)].map(({ value }) =>
+      Number(value.toPrecision(3)),
+    );
   };
 
   it("compares at a round error inside the common range of the curves", () => {
     expect(atDefault(study).value).toBe(0.03);
-    expect(numbersIn(study).slice(0, 2)).toEqual([0.03, 0.25]);
+    expect(numbersIn(study)).toEqual([3, 3, 0.25]);
+    expect(comparisonAnswer(study).limits).toMatch(/ 3 %/);
   });
 
-  it("states both errors without curves, unless they are within 10 %", () => {
+  it("states both errors without curves", () => {
     const pair = (error) =>
       studyOf([armOf("mqtt-deadband", { error: 0.02, cost: 4 }), armOf("resonance", { error, cost: 1 })], 1);
-    // The energy ratio (1 / 0.05) ÷ (4 / 0.02), and both errors; then only the ratio (1 / 0.021) ÷ (4 / 0.02).
-    expect(numbersIn(pair(0.05))).toEqual([0.1, 0.05, 0.02]);
-    expect(numbersIn(pair(0.021))).toEqual([0.238]);
+    // The energy ratios are (1 / 0.05) ÷ (4 / 0.02) and (1 / 0.021) ÷ (4 / 0.02).
+    expect(numbersIn(pair(0.05))).toEqual([5, 2, 0.1]);
+    expect(numbersIn(pair(0.021))).toEqual([2.1, 2, 0.238]);
   });
 
   it("matches a single curve to the error of an unswept MQTT", () => {
@@ -199,7 +204,7 @@ describe("the conclusion", () => {
       ...studyOf([armOf("mqtt-deadband", { error: 0.025, cost: 4 }), ...curves.slice(3)], 1),
       axes: axes.slice(1),
     };
-    expect(numbersIn(oneCurve).slice(0, 2)).toEqual([0.025, 0.25]);
+    expect(numbersIn(oneCurve)).toEqual([2.5, 2.5, 0.25]);
   });
 
   it("includes an unswept MQTT variant at its own error", () => {

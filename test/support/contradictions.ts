@@ -6,10 +6,11 @@ import { columnFor, pageAnswer } from "../../src/features/compare/index.ts";
 import { chooseAnswerFigure } from "../../src/features/plot/answer-figure.ts";
 import { buildOutput } from "../../src/features/plot/output.ts";
 import { protocolFamily } from "../../src/study/candidates.ts";
-import { concludeStudy } from "../../src/study/conclusion/conclusion.ts";
+import { concludeStudy, hasQuestion } from "../../src/study/conclusion/index.ts";
 import { ArmNames } from "../../src/views/protocols/arm-names.ts";
 import { renderStudyPage } from "../../src/views/study/page.ts";
 import { buildStudyView } from "../../src/views/study/view.ts";
+import { cellsOf, measuredRows } from "./summary.ts";
 
 /** The outputs that contradict the conclusion, for a sweep of MQTT against Resonance by lifetime or energy, on a fixed number of seeds. */
 export function contradictions(result): string[] {
@@ -39,7 +40,10 @@ export function contradictions(result): string[] {
 }
 
 const armsOf = (study) => [...study.arms, ...(study.added?.refined ?? [])];
-const summaryOf = ({ tables }) => tables.find(({ id }) => id === "best");
+/** The table of the protocols at their chosen settings. Without a question, it follows the grid. */
+const chosenTable = ({ tables }) =>
+  tables.find(({ id }) => id === "equal-error") ?? tables.find(({ id }) => id === "best");
+const chosenRows = (report, i) => measuredRows({ groups: [chosenTable(report).groups[i]] });
 const isClose = (a, b, tolerance = 1e-9) => Math.abs(a - b) <= tolerance * Math.abs(b);
 
 /** Whether a printed number is a value, rounded. */
@@ -65,19 +69,20 @@ function nameChecks({ conclusion, verdict, answers, report, study }, { outcome, 
   const allowed = { winner: [side, "alone"], tie: ["equal"], none: ["none"], undecided: ["undecided"] }[outcome];
   const recommended = answers[i].recommended.map((id) => arms.find((arm) => arm.id === id).protocol);
   const leaders = { winner: [winner], tie: order.slice(0, Math.max(2, recommended.length)) }[outcome] ?? [];
-  const rows = summaryOf(report)?.groups[i].rows.map(({ id }) => id) ?? order;
+  const rows = chosenRows(report, i).map(({ id }) => id);
+  const listed = hasQuestion(study) ? order : [...new Set(arms.map(({ protocol }) => protocol))];
   const [first, second] = order.map((protocol) => report.headline[0].indexOf(names.name({ protocol, settings: {} })));
   return {
     verdict: allowed.includes(verdict.circumstances[i].outcome),
     answers: String(recommended) === String(leaders),
-    table: String(rows) === String(order),
+    table: String(rows) === String(listed),
     headline: winner === null || (first >= 0 && (second < 0 || first <= second || conclusion.groups.length > 1)),
   };
 }
 
 function figureChecks({ conclusion, verdict, savings, report, study }, { protocols }, i) {
-  const { columns, groups } = summaryOf(report);
-  const columnOf = (title) => groups[i].rows.map(({ cells }) => cells[columns.findIndex((one) => one.title === title)]);
+  const rows = protocols.map(({ protocol }) => chosenRows(report, i).find(({ id }) => id === protocol));
+  const columnOf = (id) => cellsOf(chosenTable(report), id, rows);
   /** Whether cells hold the values and their intervals, in one unit. */
   const hold = (cells, values, scale = cells[0].value / values[0].mean) =>
     values.every(({ mean, interval }, row) => {
@@ -85,12 +90,12 @@ function figureChecks({ conclusion, verdict, savings, report, study }, { protoco
       const ends = interval === null || (isClose(low, interval.low * scale) && isClose(high, interval.high * scale));
       return isClose(value, mean * scale) && ends;
     });
-  const { title, perBase } = objectiveColumn(conclusion);
+  const { perBase } = objectiveColumn(conclusion);
   const values = protocols.map(({ value }) => value);
   const ratios = protocols.map(({ ratio }) => ratio);
   const holdsLimit = ({ metric }, at) =>
     hold(
-      columnOf(columnFor(metric, []).title),
+      columnOf(metric),
       protocols.map(({ limits }) => limits[at].value),
     );
 
@@ -105,12 +110,10 @@ function figureChecks({ conclusion, verdict, savings, report, study }, { protoco
   const quotedRatios = (sentence) => Array.from(sentence.matchAll(/([\d.,]+) times the/g), ([, number]) => number);
   const { rivals, comparison } = verdict.circumstances[i];
   return {
-    "table's objective": hold(columnOf(title), values, perBase),
-    "table's ratios": hold(columnOf("÷ best").slice(1), ratios.slice(1), 1),
+    "table's objective": hold(columnOf(conclusion.by), values, perBase),
+    "table's ratios": hold(columnOf("ratioToBest").slice(1), ratios.slice(1), 1),
     "table's limits": conclusion.limits.every(holdsLimit),
-    "headline's ratios":
-      conclusion.groups.length > 1 ||
-      quotedRatios(report.headline.join(" ")).every((text) => ratios.some(({ mean }) => isRounded(text, 1 / mean))),
+    "headline's figures": conclusion.groups.length > 1 || quotesOnly(report.headline.join(" "), protocols, conclusion),
     "verdict's ratio": isLogCost(comparison, rivals[0].arm.id, rivals[1].arm.id),
     savings: savings.every(
       ({ from, to, comparison, sentence }) =>
@@ -121,19 +124,49 @@ function figureChecks({ conclusion, verdict, savings, report, study }, { protoco
   };
 }
 
+/** Whether every objective, ratio and lead in a headline is that of a protocol. */
+function quotesOnly(headline, protocols, conclusion) {
+  // The unit suits the leading protocols that are quoted.
+  const means = protocols.map(({ value }) => value.mean);
+  const amounts = means.map((_, i) => {
+    const { unit, perBase } = columnFor(conclusion.by, means.slice(0, i + 1));
+    return [`(?:to [\\d.,]+ )?${unit}`, ({ value }) => value.mean * perBase];
+  });
+  const figures = {
+    ...Object.fromEntries(amounts),
+    times: ({ ratio }) => 1 / ratio.mean,
+    "% longer": ({ ratio }) => 100 / ratio.mean - 100,
+  };
+  return Object.entries(figures).every(([ending, read]) =>
+    [...headline.matchAll(new RegExp(`(\\d[\\d.,]*) ${ending}\\b`, "g"))].every(([, text]) =>
+      protocols.some((one) => isRounded(text, read(one))),
+    ),
+  );
+}
+
 const objectiveValues = ({ groups }) => groups.flatMap(({ protocols }) => protocols.map(({ value }) => value.mean));
 const objectiveColumn = (conclusion) => columnFor(conclusion.by, objectiveValues(conclusion));
 
-/** In every format, each protocol has a line that begins with its name, and whose first number is its value. */
-function printedChecks({ conclusion, study }, { protocols }, i, texts) {
-  const [names, { perBase }] = [new ArmNames(study), objectiveColumn(conclusion)];
-  const isPrinted = (text) =>
-    protocols.every(({ protocol, value }) => {
-      const label = names.label({ protocol, settings: {} }).replace(/[()]/g, "\\$&");
-      const row = new RegExp(`^\\W*${label}[^\\w,]+(?:\\$.*?\\$\\W+)?([\\d.,]+)`, "gm");
-      const number = [...text.matchAll(row)][i]?.[1];
+/** In every format, each protocol has a line that begins with its name and settings, and whose next number is its value. */
+function printedChecks({ conclusion, report }, { protocols }, i, texts) {
+  const { perBase } = objectiveColumn(conclusion);
+  // This drops LaTeX's symbols, and all that separates words and numbers.
+  const wordsOf = (line) => (line.replace(/\$.*?\$/g, "").match(/[\w.,]+/g) ?? []).join(" ");
+  const isPrinted = (text) => {
+    const lines = text.split("\n").map(wordsOf);
+    return protocols.every(({ protocol, value }) => {
+      const start = `${wordsOf(
+        chosenRows(report, i)
+          .find(({ id }) => id === protocol)
+          .keys.join(" "),
+      )} `;
+      const number = lines
+        .find((line) => line.startsWith(start))
+        ?.slice(start.length)
+        .split(" ")[0];
       return number !== undefined && isRounded(number, value.mean * perBase);
     });
+  };
   return Object.fromEntries(Object.entries(texts).map(([format, text]) => [`figures of ${format}`, isPrinted(text)]));
 }
 
@@ -149,16 +182,17 @@ function chartChecks(conclusion, { charts, metric }, figure) {
   };
 }
 
-/** Every format has each warning once, and those about the settings behind the figures stand beside the conclusion. */
+/** Every full format has each warning once. Those about the settings behind the figures stand in the summary too. */
 function warningChecks({ conclusion, diagnostics, report, study }, texts) {
   const plain = (text) => text.replace(/[^a-z\d]/gi, "");
   const isWarning = ({ level, code }) => level === "warning" && code !== "nothing-measured";
   const warnings = [...(study.diagnostics ?? []), ...diagnostics].filter(isWarning);
-  const isOnceIn = (output) => warnings.every(({ text }) => plain(output).split(plain(text)).length === 2);
+  const isOnceIn = (output, some = warnings) => some.every(({ text }) => plain(output).split(plain(text)).length === 2);
   const quoted = conclusion.groups.flatMap(({ protocols }) => protocols.flatMap((one) => settingsBehind(one, study)));
   const concernsQuoted = ({ values }) => quoted.some(({ id }) => values.arms?.includes(id));
   return {
     ...Object.fromEntries(Object.entries(texts).map(([format, text]) => [`warnings of ${format}`, isOnceIn(text)])),
+    "warnings of terminal": isOnceIn(texts.terminal, warnings.filter(concernsQuoted)),
     "warnings beside the conclusion": warnings
       .filter(concernsQuoted)
       .every(({ text }) => report.warnings.some((line) => line.endsWith(text))),

@@ -262,10 +262,10 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     " && startUs >= this.warmupUs",
     "",
   ]),
-  bugsIn("src/features/compare/best-table.ts", OUTPUTS, [
+  bugsIn("src/views/summary/rows.ts", OUTPUTS, [
     "outputs: the summary quotes the seeds that chose",
-    "arm: entry.quoted,\n      entry,\n      ratio:",
-    "arm: entry.simulated,\n      entry,\n      ratio:",
+    "arm: entry.quoted, settings:",
+    "arm: entry.simulated, settings:",
   ]),
   bugsIn("src/views/study/factor-groups.ts", OUTPUTS, [
     "outputs: the cost chart quotes the grid",

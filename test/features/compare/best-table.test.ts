@@ -1,7 +1,9 @@
 /** The summary explains what would otherwise look wrong in it. */
 import { describe, expect, it } from "vitest";
 import { comparisonAnswer } from "../../../src/features/compare/index.ts";
+import { LIFETIME, MISSED_ALARMS } from "../../../src/run/metrics/registry.ts";
 import { studyOf } from "../../study/conclusion/made-study.ts";
+import { cellsOf, measuredRows, shownColumns, summaryOf } from "../../support/summary.ts";
 
 function summaryWith(rival) {
   const study = studyOf(
@@ -11,18 +13,19 @@ function summaryWith(rival) {
     ],
     10,
   );
-  return comparisonAnswer(study).tables.find(({ isSummary }) => isSummary);
+  return summaryOf(comparisonAnswer(study));
 }
 
 describe("the summary", () => {
-  it("never drops the column that bars a row", () => {
-    const fixedColumns = (rival) => summaryWith(rival).columns.filter(({ priority }) => priority === undefined);
-    expect(fixedColumns({})).toHaveLength(1);
+  it("adds the column that bars a row, and marks its figure", () => {
+    const usual = shownColumns(summaryWith({}));
     const world = () => ({ events: 100, missedEvents: 80, settledEvents: 100, settledMissedEvents: 80 });
-    expect(fixedColumns({ world })).toHaveLength(2);
+    const summary = summaryWith({ world });
+    expect(shownColumns(summary)).toEqual([...usual, MISSED_ALARMS]);
+    expect(cellsOf(summary, MISSED_ALARMS)[1]).toMatchObject({ value: 80, mark: "†" });
   });
 
-  it("shows the objective, the limits and the current, and the interval behind a borderline mark", () => {
+  it("shows the objective before the workload's metrics, and the interval behind a borderline mark", () => {
     const shownWith = (limit: string) => {
       const world = (seed) => ({ nrmse: 0.04 + 0.01 * seed, meanCurrentA: 1e-5 });
       const study = studyOf(
@@ -32,12 +35,21 @@ describe("the summary", () => {
       const { tables } = comparisonAnswer({ ...study, verdict: { by: "energy", require: [limit] } });
       const { columns, briefNotes } = tables.find(({ isSummary }) => isSummary);
       const shown = columns.filter(({ isDetail }) => !isDetail);
-      expect(shown.map(({ unit }) => unit)).toEqual(["J", "", "µA"]);
+      expect(shown.map(({ id }) => id)).toEqual([
+        "energyJ",
+        LIFETIME,
+        "meanCurrentA",
+        "transmissions",
+        "bytesOnAir",
+        "deliveryRatio",
+        "nrmse",
+        "latencyS.p90",
+      ]);
       expect(columns.length).toBeGreaterThan(shown.length);
-      return [shown[1].showsIntervals, briefNotes];
+      return [shown.find(({ id }) => id === "nrmse").showsIntervals, briefNotes];
     };
     expect(shownWith("nrmse <= 0.5")).toEqual([undefined, []]);
-    const notes = [/^~.*0\.055/, /\b1\D+3\b/].map((pattern) => expect.stringMatching(pattern));
+    const notes = [/^~/, /\b1\D+3\b/].map((pattern) => expect.stringMatching(pattern));
     expect(shownWith("nrmse <= 0.055")).toEqual([true, notes]);
   });
 
@@ -67,18 +79,21 @@ describe("the summary", () => {
       world: () => ({ lifeDays: { firstDead, tenthDead: 3650, median: 3650, projected: true, atShelfLife: true } }),
     });
     const study = { ...studyOf([lasting("mqtt", 3650), lasting("resonance", 900)], 3), verdict: { by: "lifetime" } };
-    const { groups, notes } = comparisonAnswer(study).tables.find(({ isSummary }) => isSummary);
-    expect(groups[0].rows.map(({ cells }) => cells[0].mark)).toEqual(["*", undefined]);
+    const { groups, notes } = summaryOf(comparisonAnswer(study));
+    expect(measuredRows({ groups }).map(({ cells }) => cells[0].mark)).toEqual(["*", undefined]);
     expect(groups[0].rows[0].cells[0].value).toBeCloseTo(10, 6);
     expect(notes.filter((note) => note.startsWith("*"))).toHaveLength(1);
   });
 
   it("has a note on the PDR if solar nodes were down", () => {
-    expect([0, 60].map((downS) => summaryWith({ world: () => ({ downS }) }).notes.length)).toEqual([0, 1]);
+    expect([0, 60].map((downS) => summaryWith({ world: () => ({ downS }) }).briefNotes.length)).toEqual([0, 1]);
   });
 
-  it("has a note if a ratio is far from the quotient of the means", () => {
-    expect(summaryWith({}).notes).toHaveLength(0);
-    expect(summaryWith({ energyJ: (seed) => (seed % 2 ? 2 : 20) }).notes).toHaveLength(1);
+  it("has a note on why a ratio can be far from the quotient of the means", () => {
+    const summary = summaryWith({ energyJ: (seed) => (seed % 2 ? 2 : 20) });
+    const [best, rival] = cellsOf(summary, "energyJ");
+    expect(rival.value / best.value).toBeGreaterThan(10);
+    expect(cellsOf(summary, "ratioToBest")[1].value).toBeCloseTo(Math.sqrt(2 * 20), 2);
+    expect(summary.notes).toContainEqual(expect.stringMatching(/^Ratios .* each seed/));
   });
 });

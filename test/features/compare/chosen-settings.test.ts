@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { chosenSettingNotes } from "../../../src/features/compare/chosen-settings.ts";
+import { rangeNotes } from "../../../src/features/compare/chosen-settings.ts";
 import { concludeStudy } from "../../../src/study/conclusion/index.ts";
 import { studyOf } from "../../study/conclusion/made-study.ts";
 
@@ -11,6 +11,6 @@ it.each([
 ])("a range is extended only to possible values: %s, best at %d", (path, best, other, isExtended) => {
   const arms = [best, other].map((value, i) => ({ protocol: "resonance", choices: { [path]: value }, energyJ: 1 + i }));
   const axes = [{ paths: [path], steps: [[best], [other]], isChoice: true }];
-  const notes = chosenSettingNotes(concludeStudy({ ...studyOf(arms, 3), axes, radio: "ieee802154" }));
+  const notes = rangeNotes(concludeStudy({ ...studyOf(arms, 3), axes, radio: "ieee802154" }));
   expect(notes.some((note) => note.includes(path))).toBe(isExtended);
 });

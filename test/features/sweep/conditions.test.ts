@@ -10,8 +10,7 @@ import { loadStoredStudy } from "../../../src/features/stored-sweep/index.ts";
 import { sweepInFolder } from "../../../src/features/sweep/index.ts";
 import { parseTimeUs } from "../../../src/scenario/quantity.ts";
 import { concludeStudy, concludeWithoutUnmet, toConclusion } from "../../../src/study/conclusion/index.ts";
-import { conditionWarnings } from "../../../src/views/conclusion/condition-text.ts";
-import { missesOnlyTarget } from "../../../src/views/conclusion/entry-text.ts";
+import { conditionWarnings, missesOnlyTarget } from "../../../src/views/conclusion/condition-text.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 

@@ -2,7 +2,6 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { diagnosticLines } from "../../../models/base/diagnostics/diagnostic.ts";
 import { loadScenario, run, sweep } from "../../../src/index.ts";
 import { called } from "../../cli/call.ts";
 import { sweepHere } from "../../support/threads-here.ts";
@@ -68,7 +67,7 @@ describe("a sweep's diagnostics", () => {
   });
 
   it("stand beside the conclusion only if they concern a chosen setting", async () => {
-    const isBeside = (result) => result.report.warnings.includes(diagnosticLines(blockedIn(result))[0]);
+    const isBeside = (result) => result.report.warnings.some((line) => line.includes(blockedIn(result)[0].text));
     const rivals = {
       ...filtered,
       protocols: { ...filtered.protocols, other: { kind: "deadband", delta: "9 Hz" } },

@@ -144,7 +144,7 @@ protocols: { deadband: { delta: 10 Hz }, resonance: { threshold: 0.15 } }
     expect(await csvIn(joined)).toBe(await csvIn(whole));
     expect(await loadStoredStudy(joined)).toEqual(await loadStoredStudy(whole));
     const again = await called("merge", joined, ...shards);
-    expect(again).toMatchObject({ code: 0, stdout: expect.stringMatching(/^small: .*3 seeds/) });
+    expect(again).toMatchObject({ code: 0, stdout: expect.stringMatching(/^small\n.*3 seeds/) });
     expect(await csvIn(joined)).toBe(await csvIn(whole));
     expect(readdirSync(joined)).toEqual(expect.arrayContaining(["report.html", "results.sqlite", "scenario.yaml"]));
     const notes = [];

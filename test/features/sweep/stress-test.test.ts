@@ -119,7 +119,7 @@ it("warns only of a leader that collapses", async () => {
       broken: { ...broken, protocols } as FaultImpactReport,
     });
     const warnings = answer.diagnostics!.filter(({ code }) => code === "winner-collapses");
-    for (const { text } of warnings) expect(text).toContain("MQTT-SN");
+    for (const { text } of warnings) expect(text.split(" ")[0]).toMatch(/^(strong|weak)$/);
     return warnings.length;
   };
   const collapsed = { worstLifetimeDays: { faulted: 7, undisturbed: 1800 } };

@@ -6,9 +6,11 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { answerText } from "../../../reports/answer/terminal.ts";
 import { sweep } from "../../../src/features/sweep/index.ts";
+import { MISSED_ALARMS } from "../../../src/run/metrics/registry.ts";
 import { concludeStudy, listedDecisions } from "../../../src/study/conclusion/index.ts";
 import { untunedNotes } from "../../../src/views/conclusion/untuned-note.ts";
 import { factorsCsv } from "../../../src/views/study/factors-csv.ts";
+import { cellsOf, measuredRows, shownColumns, summaryOf } from "../../support/summary.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-untuned-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -31,13 +33,16 @@ function sweepOf(name: string, text: string, set: readonly string[] = []) {
 }
 
 describe("a sweep at the defaults", async () => {
-  const { study, report, diagnostics } = await sweepOf("defaults", GREENHOUSE);
+  const { study, report, diagnostics } = await sweepOf("defaults", `${GREENHOUSE}verdict: { by: lifetime }`);
 
   it("names the threshold of a filter that misses every alarm", () => {
-    expect(report.headline.at(-1)).toMatch(/100 %.*threshold 0\.35/);
+    const summary = summaryOf(report);
+    expect(measuredRows(summary)[1].keys).toEqual(["Resonance", "0.35 (10.5 °C)"]);
+    expect(shownColumns(summary)).toContain(MISSED_ALARMS);
+    expect(cellsOf(summary, MISSED_ALARMS)[1]).toMatchObject({ value: 100, mark: "†" });
   });
 
-  it("names the loser's untried ladders in the summary", () => {
+  it("names the loser's untried ladders in the details", () => {
     const notes = diagnostics.filter(({ code }) => code === "untuned");
     expect(notes).toMatchObject([
       {
@@ -46,7 +51,7 @@ describe("a sweep at the defaults", async () => {
       },
     ]);
     expect(notes[0].values.untried).not.toContain("ttl");
-    expect(answerText(report)).toContain("--tune");
+    expect(answerText(report, { isFull: true })).toContain("--tune");
   });
 
   it("has no such note if it was tuned, or the loser has nothing left to try", () => {

@@ -32,8 +32,8 @@ const arms = [
   arm("deadband", { years: 4.5, transmissions: 600 }),
   arm("resonance", { years: 4, transmissions: 560, missedEvents: 1 }),
 ];
-// Without its `verdict: { by: "energy" }`, the study is ranked by lifetime.
-const { verdict: _, ...study } = studyOf(arms, SEEDS);
+// The sweep asks a question, and the run does not.
+const study = { ...studyOf(arms, SEEDS), verdict: { by: "lifetime" } };
 const verdict = concludeStudy(study);
 const sweep = sweepAnswer(study, verdict, buildStudyView(study, verdict));
 const run = runAnswer(

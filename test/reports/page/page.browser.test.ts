@@ -111,7 +111,7 @@ describe.skipIf(!hasChromium)(
 
     it("shows the numbers of the result", async () => {
       const headline = runAnswer(pageResult).headline.join(" ");
-      expect(await page.locator(".headline").textContent()).toBe(keepUnitsTogether(headline));
+      expect((await page.locator(".headline").textContent())!.trim()).toBe(keepUnitsTogether(headline));
       const row = (label: string) =>
         page
           .locator('[data-table="metrics"]')

@@ -10,7 +10,7 @@ import { madeResult, madeTables } from "../charts/synthetic.ts";
 const PROTOCOLS = ["mqtt", "deadband", "resonance"];
 const made = { protocols: PROTOCOLS, nodes: 12, hasPositions: true, shown: 3, changes: 40 };
 
-export const pageResult: RunResult = madeResult(made);
+export const pageResult: RunResult = { ...madeResult(made), verdict: { by: "lifetime" } };
 
 /** The charts of the synthetic run, with a placeholder SVG. */
 export const pageCharts: readonly PageChart[] = buildRunCharts(pageResult, madeTables(made)).map((chart) => ({

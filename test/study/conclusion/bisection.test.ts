@@ -62,7 +62,8 @@ describe("a boundary of the limits", () => {
     expect(statuses(found)).toEqual(["missed", "met", "missed"]);
     expect(found.limits[1]).toMatchObject({ from: 7, to: 42 });
     const marks = chooseAnswerFigure(found.decision).marks.filter(({ isBoundary }) => isBoundary);
-    expect(marks).toMatchObject([7, 42].map((x) => ({ x, limit: 5 })));
+    // The figure has the error in percent.
+    expect(marks).toMatchObject([7, 42].map((x) => ({ x, limit: 500 })));
   });
 
   it.each([true, false])("moves to the safe side if one set of seeds is worse (the fresh one: %s)", (isWorse) => {

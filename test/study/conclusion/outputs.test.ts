@@ -8,10 +8,10 @@ import { anyGrid, anyOptions, NAMES, resultOf, rivals, sweepOf } from "./made-sw
 /** Sends every reading, so that there is a saving to attribute. */
 const PERIODIC = { name: "mqtt", kind: "mqtt", cost: 100, deltas: [0.5] };
 
-/** Gives each setting a warning of its own. */
+/** Gives each setting a warning with a cause of its own, so that the summary merges none. */
 function withWarnings(study) {
   const diagnostics = [...study.arms, ...(study.added?.refined ?? [])].map(({ id, protocol }, i) => ({
-    ...diagnose("not-settled", `Setting ${i} has not settled.`, { values: { arms: [id] } }),
+    ...diagnose("not-settled", `Setting ${i} has not settled.`, { values: { arms: [id], reason: `cause ${i}` } }),
     protocol,
   }));
   return { ...study, diagnostics };
@@ -43,7 +43,7 @@ describe("the conclusion", () => {
     const mixed = { ...(await withCosts(1, 2)), conclusion: (await withCosts(1.5, 4)).conclusion };
     const formats = ["terminal", "--full", "--format table", "--format markdown", "--format latex", "page"];
     expect(contradictions(mixed)).toEqual([
-      ...["table's objective", "table's ratios", "headline's ratios", "verdict's ratio", "savings"],
+      ...["table's objective", "table's ratios", "headline's figures", "verdict's ratio", "savings"],
       ...formats.map((format) => `figures of ${format}`),
       ...["answer's figure", "cost chart"],
     ]);

@@ -7,6 +7,7 @@ import { checkLimit, poseQuestion } from "../../../src/study/conclusion/question
 import { rankArms } from "../../../src/study/conclusion/ranking.ts";
 import { runAsStudy } from "../../../src/study/single-run-study.ts";
 import { runText } from "../../support/scenarios.ts";
+import { cellsOf } from "../../support/summary.ts";
 import { studyOf } from "./made-study.ts";
 
 const SLOW_ENCODER = `title: An encoder that needs ten seconds, under a limit of one
@@ -40,7 +41,7 @@ describe("an encoder that heartbeats hide", () => {
       { status: "missed", decidedBy: "updateLatencyS.p90" },
       { status: "missed", decidedBy: "groups.one.updateLatencyS.p50" },
     ]);
-    expect(summaryOf(study).groups[0].rows[0].cells[2]).toMatchObject({ value: updateLatencyS.p90, mark: "†" });
+    expect(cellsOf(summaryOf(study), "updateLatencyS.p90")[0]).toMatchObject({ value: updateLatencyS.p90, mark: "†" });
     expect(result.expectations).toMatchObject([{ isMet: true }]);
   });
 });
@@ -96,9 +97,17 @@ describe("a limit on latency in a sweep", () => {
     expect(rankArms(study.arms, question)[0].arm.protocol).toBe(status === "met" ? "resonance" : "mqtt");
     const { columns, groups } = summaryOf(study);
     const { cells } = groups[0].rows.find(({ id }) => id === "resonance");
-    const limited = cells.filter((_, at) => columns[at].unit === "s" && columns[at].priority === undefined);
-    expect(limited.at(-1).value).toBeCloseTo(shownS, 9);
-    expect(limited.map(({ mark }) => mark).filter(Boolean)).toEqual(status === "met" ? [] : ["†"]);
+    const limited = columns.flatMap((column, at) =>
+      /^(updateL|l)atencyS\.p90$/.test(column.id) ? { ...column, ...cells[at] } : [],
+    );
+    const valuesS = limited.map(({ value, unit }) => value / { s: 1, ms: 1000 }[unit]);
+    expect(Math.max(...valuesS)).toBeCloseTo(shownS, 9);
+    expect(
+      limited
+        .filter(({ isDetail }) => !isDetail)
+        .map(({ mark }) => mark)
+        .filter(Boolean),
+    ).toEqual(status === "met" ? [] : ["†"]);
   });
 
   it("keeps the objective's values if that is the same metric", () => {

@@ -25,6 +25,7 @@ import { studyOf } from "../../study/conclusion/made-study.ts";
 import { NAMES, resultOf, sweepOf } from "../../study/conclusion/made-sweep.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 import { axisOf } from "../../support/studies.ts";
+import { cellsOf, measuredRows, shownColumns, summaryOf } from "../../support/summary.ts";
 
 const SITE = { title: "Site", nodes: { count: 2 }, topology: "line", radio: { kind: "ieee802154", listening: "lpl" } };
 const PERIODIC = { kind: "periodic", every: "1 s", size: "20 B" };
@@ -94,21 +95,29 @@ describe("one protocol over numbers of gateways", () => {
     verdict: { by: "energy", require },
   });
 
+  // The numbers of each line of the answer: bounds, untried gaps, values in doubt with a number of seeds, or an error in percent.
   it.each([
-    ["met met met met", () => 1, [1, 8]],
-    ["missed missed met met", (n) => 12 / n, [4, 2, 6]],
-    ["met met missed missed", (n) => 2 * n, [2, 4, 8]],
-    ["met missed met missed", (n) => (n === 1 || n === 4 ? 1 : 7), [1, 4, 2, 7, 8, 7]],
-    ["borderline met met met", (n, seed) => (n === 1 ? 4 + seed : 1), [2, 1]],
-    ["missed missed missed missed", (n) => 48 / n, [8, 6]],
-  ])("quotes the bounds and the nearest miss: %s", (statuses, errorAt, numbers) => {
+    ["met met met met", () => 1, ["1 8"]],
+    ["missed missed met met", (n) => 12 / n, ["4", "2 4"]],
+    ["met met missed missed", (n) => 2 * n, ["2", "2 4"]],
+    ["met missed met missed", (n) => (n === 1 || n === 4 ? 1 : 7), ["1 4", "2 4 4 8"]],
+    ["borderline met met met", (n, seed) => (n === 1 ? 4 + seed : 1), ["2", "1 6"]],
+    ["missed missed missed missed", (n) => 48 / n, ["8 600"]],
+  ])("quotes the bounds or the nearest miss, and marks each miss: %s", (statuses, errorAt, numbers) => {
     const study = sweep(errorAt);
     const [{ points }] = findFactorSeries(concludeStudy(study));
     expect(points.map(({ status }) => status)).toEqual(statuses.split(" "));
-    expect(resultOf(study).report.headline[0].match(/\d+/g)!.map(Number)).toEqual(numbers);
+    const { report } = resultOf({ ...study, verdict: { ...study.verdict, isByDefault: true } });
+    expect(report.headline.map((line) => line.match(/\d+/g)!.join(" "))).toEqual(numbers);
+    const summary = summaryOf(report);
+    const rows = measuredRows(summary).sort((a, b) => Number(a.keys[0]) - Number(b.keys[0]));
+    const marked = cellsOf(summary, "nrmse", rows).map(
+      ({ mark }) => ({ "†": "missed", "~": "borderline" })[mark] ?? "met",
+    );
+    expect(marked.join(" ")).toBe(statuses);
   });
 
-  it("names every setting of a step that moves several", () => {
+  it("has a column for every setting of a step that moves several", () => {
     const study = sweep((n) => 12 / n);
     const together = {
       ...study,
@@ -118,12 +127,13 @@ describe("one protocol over numbers of gateways", () => {
         circumstances: { ...arm.circumstances, "nodes.count": 100 + arm.circumstances["nodes.gateways"] },
       })),
     };
-    expect(resultOf(together).report.headline[0].match(/\d+/g)!.map(Number)).toEqual([4, 104, 8, 108, 2, 102, 6]);
+    const rows = measuredRows(summaryOf(resultOf(together).report));
+    expect(rows.map(({ keys }) => keys.slice(0, 2).map(Number))).toEqual(COUNTS.map((n) => [n, 100 + n]));
   });
 
   it("draws the limited metric where a value misses it, and the objective otherwise", () => {
     const titleOf = (errorAt) => chooseAnswerFigure(concludeStudy(sweep(errorAt)))!.yTitle;
-    expect(titleOf((n) => 12 / n)).toMatch(/NRMSE/);
+    expect(titleOf((n) => 12 / n)).toMatch(/error/);
     expect(titleOf(() => 1)).toMatch(/energy/i);
   });
 
@@ -142,23 +152,22 @@ describe("one protocol over numbers of gateways", () => {
     ).toBe(false);
   });
 
-  it("keeps the warnings about rejected values for the details", () => {
+  it("keeps the warnings about all but the quoted value for the details", () => {
     const study = sweep((n) => 12 / n);
     const diagnostics = study.arms.map(({ id }, i) =>
       diagnose("congestion", `<${COUNTS[i]}>`, { values: { arms: [id] } }),
     );
     const { report } = resultOf({ ...study, diagnostics });
-    expect(answerText(report).match(/<\d>/g)).toEqual(["<8>", "<4>"]);
+    expect(answerText(report).match(/<\d>/g)).toEqual(["<4>"]);
     expect(answerText(report, { isFull: true }).match(/<\d>/g)).toHaveLength(4);
   });
 });
 
-it.each([
-  [0.72, true],
-  [0.97, false],
-])("the headline of a single protocol quotes a PDR of %d: %s", (deliveryRatio, isQuoted) => {
+it.each([0.72, 0.97])("the summary of a single protocol shows a PDR of %d", (deliveryRatio) => {
   const study = studyOf([{ protocol: "mqtt", energyJ: 1, world: () => ({ deliveryRatio }) }], 3);
-  expect(/PDR/.test(resultOf(study).report.headline[0])).toBe(isQuoted);
+  const summary = summaryOf(resultOf(study).report);
+  expect(shownColumns(summary)).toContain("deliveryRatio");
+  expect(cellsOf(summary, "deliveryRatio")[0].value).toBeCloseTo(100 * deliveryRatio, 9);
 });
 
 it("the winner's tuned settings are the first of the details", () => {
@@ -179,10 +188,8 @@ it("the winner's tuned settings are the first of the details", () => {
 it("--at gives LaTeX one table, with each protocol at that error instead of the stated limit", async () => {
   const study = await sweepOf(NAMES.map((name) => ({ name, kind: name, cost: 10, deltas: [2, 6] })));
   const { answer } = buildOutput(study, { at: "nrmse=0.03", facets: [] });
-  const [{ columns, groups }] = orderedTables(answer);
-  const error = columns.findIndex(({ title }) => title === "NRMSE");
-  expect(groups[0].rows.map(({ cells }) => cells[error])).toMatchObject(
-    NAMES.map(() => ({ value: expect.closeTo(0.03, 4) })),
+  expect(cellsOf(summaryOf(answer), "nrmse").map(({ value }) => value / 100)).toEqual(
+    NAMES.map(() => expect.closeTo(0.03, 4)),
   );
   expect(answerLatex(answer).match(/begin\{tabular/g)).toHaveLength(1);
 });

@@ -4,10 +4,11 @@ import { runAnswer } from "../../../src/features/compare/index.ts";
 import { sumOf } from "../../../src/run/statistics/averages.ts";
 import { concludeStudy } from "../../../src/study/conclusion/index.ts";
 import { runAsStudy } from "../../../src/study/single-run-study.ts";
-import { differenceNotes, findFilterGain } from "../../../src/views/conclusion/explanation.ts";
+import { freeRouteNotes } from "../../../src/views/conclusion/explanation.ts";
 import { findReason } from "../../../src/views/conclusion/reason.ts";
 import { studyOf } from "../../study/conclusion/made-study.ts";
 import { runText } from "../../support/scenarios.ts";
+import { measuredRows, summaryOf } from "../../support/summary.ts";
 
 const LINE = `
 title: A line
@@ -32,14 +33,14 @@ function reasonOf(result) {
 describe("the reason for a lifetime", () => {
   it("is the ledger of the node whose current is quoted", () => {
     const result = simulate();
-    const [{ isRelay, isAtShelfLife, drainJ, loads }] = reasonOf(result).drains;
+    const { isRelay, isAtShelfLife, drainJ, load, share } = reasonOf(result).drain;
     const { selfDischarge, ...ledger } = drainJ;
     expect([isRelay, isAtShelfLife]).toEqual([true, false]);
     const [supplyV, measuredS] = [3, 900];
     const currentA = sumOf(Object.values(ledger)) / supplyV / measuredS;
     expect(currentA / result.protocols.mqtt.metrics.meanCurrentA).toBeCloseTo(1, 6);
-    expect(drainJ[loads[0].load]).toBe(Math.max(...Object.values(drainJ)));
-    expect(sumOf(loads.map(({ share }) => share))).toBeGreaterThan(0.5);
+    expect(drainJ[load]).toBe(Math.max(...Object.values(drainJ)));
+    expect(share).toBeCloseTo(drainJ[load] / sumOf(Object.values(drainJ)), 9);
   });
 
   const smallLeaf = "nodes.groups=[{ who: [node-3], battery: { capacity: 1 mAh } }]";
@@ -50,26 +51,22 @@ describe("the reason for a lifetime", () => {
     [["nodes.count=1"], { node: "node-1", isRelay: false }],
     [["battery={ capacity: 100 Ah }"], { isAtShelfLife: true, isRelay: true }],
     [["battery={ capacity: 3 Ah, solar: { panel: 5 W, latitude: 0 } }"], { isAtShelfLife: true }],
-    [
-      ["battery={ capacity: 100 Ah, selfDischarge: 50 % }"],
-      { isAtShelfLife: false, loads: [{ load: "selfDischarge" }] },
-    ],
+    [["battery={ capacity: 100 Ah, selfDischarge: 50 % }"], { isAtShelfLife: false, load: "selfDischarge" }],
   ])("follows the site: %j", (set, death) => {
-    expect(reasonOf(simulate(...set)).drains).toMatchObject([death]);
+    expect(reasonOf(simulate(...set)).drain).toMatchObject(death);
   });
 
   it.each(["energy", "median lifetime"])("is the whole network's ledger if the objective is the %s", (by) => {
     const result = simulate("nodes.groups=[{ who: [node-3], draws: [0.15 mA] }]", `verdict.by=${by}`);
-    const [{ node, loads }] = reasonOf(result).drains;
+    const { node, load, share } = reasonOf(result).drain;
     const { energyByStateJ, energyJ } = result.protocols.mqtt.metrics;
     expect(node).toBeUndefined();
-    expect(loads[0].share).toBeCloseTo(energyByStateJ[loads[0].load] / energyJ, 6);
+    expect(share).toBeCloseTo(energyByStateJ[load] / energyJ, 6);
   });
 
-  it("covers the last protocol only if it clearly loses", () => {
-    const explained = (rival) => reasonOf(simulate(`protocols.rival=${rival}`)).drains.map(({ protocol }) => protocol);
-    expect(explained("{ kind: mqtt, radio: { listening: always-on } }")).toEqual(["mqtt", "rival"]);
-    expect(explained("{ kind: mqtt }")).toHaveLength(1);
+  it("describes the leader, wherever the scenario lists it", () => {
+    const result = simulate("protocols={ awake: { kind: mqtt, radio: { listening: always-on } }, mqtt: {} }");
+    expect(reasonOf(result).drain.drainJ).toEqual(result.protocols.mqtt.firstBattery.drainJ);
   });
 
   it("is not known for an older result", () => {
@@ -82,7 +79,7 @@ describe("the reason for a lifetime", () => {
 
   it("gives way to the missed limit if no protocol is eligible", () => {
     const result = simulate("verdict.require=[pdr >= 1 %, p90 latency <= 1 ms]");
-    expect(reasonOf(result)).toMatchObject({ drains: [], limits: [{ metric: "latencyS.p90" }] });
+    expect(reasonOf(result)).toEqual({ limits: [expect.objectContaining({ metric: "latencyS.p90" })] });
   });
 });
 
@@ -93,28 +90,33 @@ it("a limit binds only if it bars a protocol that would win", () => {
       { protocol: "resonance", energyJ: 1, world: () => ({ bytesOnAir, nrmse: 0.5 }) },
     ];
     const verdict = { by: "min bytesOnAir", require: ["pdr >= 50 %", "nrmse <= 0.1"] };
-    return findReason(concludeStudy({ ...studyOf(arms, 3), verdict }), undefined).limits.map(({ metric }) => metric);
+    return findReason(concludeStudy({ ...studyOf(arms, 3), verdict }), undefined).limits?.map(({ metric }) => metric);
   };
-  expect([50, 200].map(bindingWith)).toEqual([["nrmse"], []]);
+  expect([50, 200].map(bindingWith)).toEqual([["nrmse"], undefined]);
 });
 
 describe("the notes of a summary", () => {
   it("mention free routes only against a flood", () => {
     const notesWith = (route: string, ...set: string[]) => {
       const result = simulate(`protocols.send-all={ route: ${route} }`, ...set);
-      return differenceNotes(decide(result), result).length;
+      return freeRouteNotes(runAsStudy(result), result).length;
     };
     expect([notesWith("flood"), notesWith("tree"), notesWith("flood", "routing=rpl")]).toEqual([1, 0, 0]);
   });
 
-  it("tell filters from periodic reports", () => {
-    const gain = findFilterGain(decide(simulate("protocols.mqtt-sn={ delta: 5 Hz }")));
-    expect(gain).toEqual({ periodic: ["mqtt"], filtered: ["mqtt-sn"] });
-    expect(findFilterGain(decide(simulate("protocols.send-all={}")))).toBeUndefined();
+  it("mention real boards, and leave nodes.draws to the details on bare boards", () => {
+    const [bare, loaded] = [[], ["nodes.draws=[sht4x]"]].map((set) => runAnswer(simulate(...set)));
+    expect(bare.footer).toContain("Real boards");
+    expect([bare.footer, bare.validation, loaded.validation].map((text) => text.includes("nodes.draws"))).toEqual([
+      false,
+      true,
+      false,
+    ]);
   });
+});
 
-  it("name nodes.draws only for bare boards and a question about energy", () => {
-    const isNamed = (set: string[]) => runAnswer(simulate(...set)).footer.includes("nodes.draws");
-    expect([[], ["nodes.draws=[sht4x]"], ["verdict.by=pdr"]].map(isNamed)).toEqual([true, false, false]);
-  });
+it("a summary distinguishes filters from periodic reports", () => {
+  const summary = summaryOf(runAnswer(simulate("protocols.mqtt-sn={ delta: 5 Hz }", "protocols.send-all={}")));
+  const filters = Object.fromEntries(measuredRows(summary).map(({ id, keys }) => [id, keys.at(-1)]));
+  expect(filters).toEqual({ mqtt: "none", "mqtt-sn": "5 Hz", "send-all": "none" });
 });

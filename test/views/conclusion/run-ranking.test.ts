@@ -52,7 +52,7 @@ describe("the machine-readable outcome", () => {
   ])("excludes a protocol that %s", (_, metrics) => {
     const verdict = conclusionWithResonance(metrics);
     expect(verdict).toMatchObject({ outcome: "none", best: "m" });
-    expect(verdict.caveats[0]).toMatch(/^Resonance \(r\) /);
+    expect(verdict.caveats[0]).toMatch(/^r /);
   });
 
   it("does not depend on the number of subscribers, and never favours a protocol that misses half of the events", () => {
@@ -88,15 +88,17 @@ describe("the machine-readable outcome", () => {
     );
   });
 
-  it("has the conclusion of the run's answer as its headline", () => {
+  it("has the answer to the default question as its headline, although the run asks none", () => {
     const result = resultOf({ m: mqtt, r: resonance });
-    expect(verdictOf(result).headline).toBe(runAnswer(result).headline.join(" "));
+    expect(runAnswer(result).headline).toEqual([]);
+    expect(verdictOf(result).headline).toMatch(/7 years/);
+    expect(verdictOf(result).headline).toBe(runAnswer({ ...result, verdict: { by: "lifetime" } }).headline.join(" "));
   });
 
   it("has a reason if one radio state dominates the energy, and a caveat if nodes died or no alarms are defined", () => {
     const usual = conclusionWithResonance({});
     const idle = { energyJ: 100, energyByStateJ: { sleep: 10, cpu: 0, transmit: 0, receive: 0, idleListening: 90 } };
-    expect(conclusionWithResonance(idle).reasons.join()).toMatch(/90 %.* Resonance/);
+    expect(conclusionWithResonance(idle).reasons.join()).toMatch(/90 %.* r\./);
     expect(conclusionWithResonance({ deaths: 3 }).caveats).toHaveLength(usual.caveats.length + 1);
     const unknown = {
       events: null,

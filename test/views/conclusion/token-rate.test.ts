@@ -20,6 +20,7 @@ const noSensing = {
   deliveries: 0,
   expectedDeliveries: 9,
   transmissions: 0,
+  samples: 0,
 };
 const generator = (tokensPerS: number | null) => ({ kind: "inference", ...noSensing, tokensPerS, answerTokenJ: 1.4 });
 const arm = (protocol: string, tokenRateOf: (seedIndex: number) => number | null): MadeArm => ({

@@ -14,8 +14,9 @@ function cellsPerRow(markdown: string): readonly number[] {
 }
 
 describe("Markdown", () => {
-  const markdown = renderMarkdown(sample);
-  const { headline, reason } = runAnswer(sample);
+  const asked = { ...sample, verdict: { by: "energy" } };
+  const markdown = renderMarkdown(asked);
+  const { headline, reason } = runAnswer(asked);
 
   it("has the same numbers as the table", () => {
     expect(markdown).toContain("|  | resonance | ÷ mqtt | mqtt |\n| --- | ---: | ---: | ---: |");
@@ -24,8 +25,9 @@ describe("Markdown", () => {
     expect(markdown).toContain("| PDR (%) | n/a |  | 100.0 |");
     // The digest (a hash of the run's events), the headline and the sample's warning.
     expect(markdown).toContain("- mqtt: fedcba9876543210");
-    expect(markdown).toContain(`\n\n${[...headline, ...reason].join(" ")}\n\n`);
-    expect(markdown).toContain("- The series has 3 gaps.");
+    expect(headline).not.toEqual([]);
+    for (const line of [...headline, ...reason]) expect(markdown).toContain(`\n${line}`);
+    expect(markdown).toContain("- Warning: The series has 3 gaps.");
   });
 
   it("is well formed, whatever the names", () => {

@@ -19,7 +19,7 @@ const markupOf = (text: string) => text.replace(/<script[\s\S]*?<\/script>/g, ""
 
 describe("the page of a run", () => {
   it("contains the headline, digests, assumptions, warnings, provenance and captions", () => {
-    const headline = runAnswer(pageResult).headline.join(" ");
+    const [headline] = runAnswer(pageResult).headline;
     expect(markupOf(page)).toContain(escapeHtml(keepUnitsTogether(headline)));
     for (const { digest } of Object.values(pageResult.protocols)) expect(page).toContain(digest);
     for (const assumption of pageResult.assumptions) expect(page).toContain(escapeHtml(keepUnitsTogether(assumption)));
@@ -31,13 +31,22 @@ describe("the page of a run", () => {
       expect(markupOf(page)).toContain(escapeHtml(keepUnitsTogether(chart.description)));
   });
 
-  it("has its parts in order, and every table of the answer and every chart once", () => {
+  it("has its parts in order, the summary in brief and in full, and every other table and chart once", () => {
     const markup = markupOf(samplePage({ answerSvg: "<svg></svg>", simulator: "None." }));
     const all = (pattern: RegExp) => [...markup.matchAll(pattern)].map(([, id]) => id);
     expect(all(/<h2 id="(\w+)"/g)).toEqual(["verdict", "table", "why", "explore", "method"]);
-    const tables = [...runAnswer(pageResult).tables.map(({ id }) => id), "figures", "digests", "files"];
+    const tables = [...runAnswer(pageResult).tables.map(({ id }) => id), "best", "figures", "digests", "files"];
     expect(all(/data-table="([^"]+)"/g).sort()).toEqual(tables.sort());
     expect(all(/data-chart="([^"]+)"/g)).toEqual([...new Set([...whyIds, ...pageCharts.map(({ chart }) => chart.id)])]);
+  });
+
+  it("opens with its measurements, and keeps its warnings, if it has no question", () => {
+    const markup = markupOf(
+      samplePage({ result: { ...pageResult, verdict: undefined, diagnostics: undefined, warnings: ["Beware."] } }),
+    );
+    expect(/<h2 id="(\w+)"/.exec(markup)![1]).toBe("table");
+    expect(markup).not.toContain('class="headline"');
+    expect(markup).toContain("Warning: Beware.");
   });
 
   it("is smaller than 1.5 MB", () => {
@@ -129,7 +138,8 @@ describe("user text", () => {
           ...pageResult,
           scenario: words,
           seed: words,
-          protocols: { [`a${name}`]: { ...mqtt!, notes: [words] }, [`b${name}`]: resonance! },
+          // The first name never equals its display name, so the page always has a column for the scenario's names.
+          protocols: { [`mqtt-a${name}`]: { ...mqtt!, notes: [words] }, [`b${name}`]: resonance! },
           warnings: [words],
           assumptions: [words],
         },

@@ -23,8 +23,15 @@ function cells(table: string, label: string): readonly string[] {
 
 describe("the table", () => {
   it("starts with the scenario, its size and the seed", () => {
-    expect(sampleTable.split("\n")[0]).toBe("Vibration monitoring in a factory hall: 50 nodes, 6 h, seed hall-1");
-    expect(sampleTable.replaceAll("\n", " ")).toContain(runAnswer(sample).headline.join(" "));
+    expect(sampleTable.split("\n").slice(0, 2)).toEqual([
+      "Vibration monitoring in a factory hall",
+      "50 nodes, 6 h, seed hall-1",
+    ]);
+  });
+
+  it("includes the answer to a question", () => {
+    const asked = { ...sample, verdict: { by: "energy" } };
+    expect(renderTable(asked).replaceAll("\n", " ")).toContain(runAnswer(asked).headline[0]);
   });
 
   it("puts protocols side by side, with ratios to MQTT", () => {

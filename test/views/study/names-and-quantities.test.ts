@@ -21,8 +21,14 @@ describe("names of protocols", () => {
 
   it("are readable, and distinguish variants", () => {
     expect(
-      nameOf(["mqtt", "mqtt"], ["mqtt-compact", "mqtt"], ["mqtt-deadband", "mqtt-deadband"], ["tree", "resonance"]),
-    ).toEqual(["MQTT", "MQTT (compact)", "MQTT (deadband)", "Resonance (tree)"]);
+      nameOf(
+        ["mqtt", "mqtt"],
+        ["mqtt-compact", "mqtt"],
+        ["mqtt-deadband", "mqtt-deadband"],
+        ["resonance-tree", "resonance"],
+        ["mine", "resonance"],
+      ),
+    ).toEqual(["MQTT", "MQTT (compact)", "MQTT (deadband)", "Resonance (tree)", "mine"]);
   });
 
   it("keep the spelling of every computer in the board catalogue", () => {
@@ -36,7 +42,7 @@ describe("names of protocols", () => {
   });
 
   it("are unique", () => {
-    const names = nameOf(["x", "mqtt"], ["mqtt-x", "mqtt"], ["other", "new-kind"]);
+    const names = nameOf(["MQTT (x)", "mqtt"], ["mqtt-x", "mqtt"], ["other", "new-kind"]);
     expect(names).toEqual(["MQTT (x)", "MQTT (x) [mqtt-x]", "other"]);
   });
 

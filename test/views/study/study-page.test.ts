@@ -23,7 +23,7 @@ const pageOf = async (study: Study) =>
   String((await renderStudyFiles(buildStudyView(study, concludeStudy(study))))["report.html"]);
 /** The page without its scripts. */
 const markupOf = (page: string) => page.replace(/<script[\s\S]*?<\/script>/g, "");
-const headlineOf = (page: string) => /<p class="headline">([^<]*)</.exec(page)![1]!.replaceAll("\u00a0", " ");
+const headlineOf = (page: string) => /<p class="headline"><span>([^<]*)</.exec(page)![1]!.replaceAll("\u00a0", " ");
 const fileIn = (files: { readonly [path: string]: string | Uint8Array }, path: string) => String(files[path]);
 
 const VOID = new Set(["meta", "input", "br", "path", "line", "rect"]);

@@ -72,7 +72,7 @@ describe("advise for a mesh", () => {
     expect(oneLine(closing.join(" "))).toBe(oneLine(headline));
     expect((await called("report", `${temporary.folder}/out`)).code).toBe(0);
     const page = oneLine(readFileSync(`${temporary.folder}/out/report.html`, "utf8"));
-    expect(page).toMatch(/class="headline">With the preset \w+, the PDR is \d+ %/u);
+    expect(page).toMatch(/class="headline"><span>With the preset \w+, the PDR is \d+ %/u);
     expect(page).toMatch(new RegExp(`<dd>[^<]*${cutOff.source}`));
     const drafted = await called("validate", `${temporary.folder}/out/scenario.yaml`);
     expect(oneLine(drafted.stdout)).toMatch(/\b5 nodes[^.]* Roof [^.]*gateway[^.]* 4 [^.]*links/);

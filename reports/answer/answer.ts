@@ -122,6 +122,8 @@ export interface Answer {
   readonly headline: readonly string[];
   /** The sentences that give the reason for it, if that is known. */
   readonly reason?: readonly string[];
+  /** Without a question, what the answer would add for the one that the scenario implies. Only JSON and the comments of LaTeX have it. */
+  readonly implied?: Pick<Answer, "question" | "headline" | "reason" | "sections">;
   /** The name of the method behind the intervals, or why there are none. */
   readonly method: string;
   readonly sections: readonly Section[];
@@ -134,6 +136,13 @@ export interface Answer {
   readonly validation?: string | undefined;
   /** Stands for `method`, `next` and `validation` in the short form. */
   readonly footer?: string | undefined;
+}
+
+/** An answer as programs get it: with the implied conclusion in the fields of an asked one. */
+export function withImplied({ implied, ...answer }: Answer): Answer {
+  if (implied === undefined) return answer;
+  const headline = [...implied.headline, ...answer.headline];
+  return { ...answer, ...implied, headline, sections: [...implied.sections, ...answer.sections] };
 }
 
 /** An answer's tables, the main one first, and then those that follow it or the headline. */

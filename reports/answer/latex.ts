@@ -1,7 +1,7 @@
 /** An answer's tables as LaTeX, to be `\input` into a paper that uses the packages booktabs and graphicx. */
 
 import { printable } from "../terminal-text.ts";
-import { type Answer, type Cell, orderedTables, type Row, type Table, titleLine } from "./answer.ts";
+import { type Answer, type Cell, orderedTables, type Row, type Table, titleLine, withImplied } from "./answer.ts";
 import { cellText, formatMeasured } from "./cell-text.ts";
 import { latexText, substitutionComments } from "./latex-text.ts";
 import { isPrecise, withKeyColumns } from "./short-form.ts";
@@ -20,7 +20,7 @@ export function answerLatex(answer: Answer): string {
       const notes = [...table.notes, ...(i === 0 ? [answer.method, answer.validation] : [])].filter(Boolean);
       return tableLatex(table, caption.map((part) => `${part}.`).join(" "), notes.join(" "));
     });
-  const comments = [...answer.headline, ...answer.warnings.map((one) => `Warning: ${one}`)].map(
+  const comments = [...withImplied(answer).headline, ...answer.warnings.map((one) => `Warning: ${one}`)].map(
     (one) => `% ${printable(one)}`,
   );
   const head = ["% Needs \\usepackage{booktabs,graphicx}", ...substitutionComments(tables.join(""))];

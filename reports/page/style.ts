@@ -134,6 +134,8 @@ ${themedSvgStyle(":is(.paper,.plot)")}
 .lead .save{top:0;right:0}
 .lead .paper svg{max-width:33rem;max-height:28rem;margin:auto}
 #paper-answer svg{max-width:33rem;margin:auto}
+#paper-curves .paper{overflow-x:auto}
+#paper-curves svg{min-width:40rem;max-width:none;max-height:none}
 #paper-answer h3{display:none}
 #table~:is(figure,.scroll),#paper-alive{margin-bottom:1rem}
 #paper-alive svg{max-width:52rem;max-height:none;margin:auto}

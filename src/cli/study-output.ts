@@ -1,6 +1,7 @@
 /** Prints a study's conclusion and writes its page, for `sweep`, `merge` and `report`. */
+
 import * as Effect from "effect/Effect";
-import type { Answer } from "../../reports/answer/answer.ts";
+import { type Answer, withImplied } from "../../reports/answer/answer.ts";
 import type { StudyOutput } from "../features/plot/index.ts";
 import type { StudyReport } from "../features/sweep/study-report.ts";
 import type { StudyPageOptions } from "../features/sweep/write-page.ts";
@@ -44,7 +45,9 @@ export const printConclusion = (
 /** Prints a study's result as JSON. @param output of `--at`, which replaces the report and the comparison at equal error */
 export const printStudyJson = Effect.fnUntraced(function* (report: StudyReport, study: Study, output?: StudyOutput) {
   const { toStudyResult } = yield* Effect.promise(() => import("../features/sweep/study-report.ts"));
-  yield* print(jsonText({ ...toStudyResult(report, study), ...(output && { at: output.at, report: output.answer }) }));
+  yield* print(
+    jsonText({ ...toStudyResult(report, study), ...(output && { at: output.at, report: withImplied(output.answer) }) }),
+  );
 });
 
 /** Prints the short form to stderr, where stdout has a path that scripts read. */

@@ -10,6 +10,8 @@ import { countRunMisses } from "./miss-count.ts";
 import { missStatistics } from "./missed-alarms.ts";
 import type { Arm, Measures, Study } from "./study.ts";
 
+export { isTotal } from "../run/metrics/total-metrics.ts";
+
 const ALPHA = 0.05;
 
 /**

@@ -3,7 +3,9 @@ import { parseDocument } from "yaml";
 import { toCommonUnit } from "../scenario/sweep/numeric-steps.ts";
 import type { Arm, Parameters, SweptAxis, SweptValue } from "./study.ts";
 
-export { splitUnit, toCommonUnit } from "../scenario/sweep/numeric-steps.ts";
+export { kindOf } from "../scenario/short-forms.ts";
+export { isFilterSetting } from "../scenario/sweep/axis.ts";
+export { numericSteps, splitUnit, toCommonUnit } from "../scenario/sweep/numeric-steps.ts";
 
 /** The distinct values of each swept path, in the order of the sweep. */
 export function valuesByPath(

@@ -160,6 +160,8 @@ describe("a comparison at equal error", () => {
 
   it.each([
     ["nrmse=0.03", "nrmse", 0.03],
+    ["error=3 %", "nrmse", 0.03],
+    ["NRMSE=3", "nrmse", 3],
     ["PDR = 95 %", "deliveryRatio", 0.95],
     ["lifetime=48 h", "lifeDays.firstDead", 2],
     ["energyJ=40", "energyJ", 40],
@@ -167,7 +169,7 @@ describe("a comparison at equal error", () => {
     expect(parseTarget(text)).toEqual({ metric, value });
   });
 
-  it.each(["nrmse", "nrmse=", "=1", "nrmse=0,03", "nrmse=1=2", "nonsense=1", "lifetime=2", "pdr=95"])(
+  it.each(["nrmse", "nrmse=", "=1", "nrmse=0,03", "nrmse=1=2", "nonsense=1", "error=3", "lifetime=2", "pdr=95"])(
     "refuses the target %s",
     (text) => {
       expect(() => parseTarget(text)).toThrow(PlotError);

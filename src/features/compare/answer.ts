@@ -86,6 +86,15 @@ export function bareComparison(study: Study, decision: Decision, comparison: Stu
       referenceSentence(study) ?? [],
     ].flat(),
     reason: writeReason(decision, run),
+    ...(!decision.isAsked &&
+      groups.length > 0 && {
+        implied: {
+          question: writeQuestion(decision),
+          headline: writeHeadline(decision),
+          reason: writeReason({ ...decision, isAsked: true }, run),
+          sections: [],
+        },
+      }),
     method:
       withHeldOutCaveats(methodText(decision.rule.method, columns, hasRatios), decision) +
       (columns.includes(LATENCY) && !hasStatedLimits(study) ? " A latency without a percentile is the median." : ""),

@@ -69,7 +69,6 @@ export function sweepAnswer(
       ...searchSections(study, decision.rule.question.objective.metric),
       ...bare.sections,
       ...section("outliers", "Outliers (modified z-score above 3.5, or 3 times the median)", outlierLines, true),
-      ...section("best", "Best settings", decision.isAsked ? bestSettingLines(decision) : [], true),
     ],
     next: outliers.slice(0, 1).map(({ purpose, command }) => ({ purpose: `Outlier ${purpose}`, command })),
     diagnostics: [
@@ -82,10 +81,20 @@ export function sweepAnswer(
   const answer = withAllDiagnostics(parts, study, decision, true);
   const assumptions = section("assumptions", "Assumptions", study.assumptions, true);
   const untuned = untunedNotes(decision);
+  const advice = [
+    ...section(
+      "untuned",
+      "Untried settings",
+      untuned.map(({ text }) => text),
+      true,
+    ),
+    ...section("best", "Best settings", bestSettingLines(decision), true),
+  ];
   return {
     ...answer,
+    ...(answer.implied && { implied: { ...answer.implied, sections: advice } }),
     sections: [
-      ...section("untuned", "Untried settings", decision.isAsked ? untuned.map(({ text }) => text) : [], true),
+      ...(decision.isAsked ? advice : []),
       ...answer.sections,
       ...notesSection("diagnostic-notes", answer),
       ...assumptions,

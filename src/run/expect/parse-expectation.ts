@@ -122,9 +122,14 @@ function readAmount(
   return { expected, ...(hint !== undefined && { hint }) };
 }
 
+/** The summary calls the NRMSE "error" and shows it in percent, so it is read as a share where it is written in either way. */
+function writtenUnit(name: string, text: string, path: string, unit: MetricUnit): MetricUnit {
+  return /nrmse$/iu.test(path) && (/error/iu.test(name) || text.includes("%")) ? "share" : unit;
+}
+
 /** Parses a value of a metric, such as "95 %" or "2 years", into the metric's own unit. */
 export function readMetricValue(name: string, text: string, { path, unit }: MetricEntry): number | InvalidValue {
-  const parsed = readAmount(text.trim(), unit, false, unit === "B" || name === path);
+  const parsed = readAmount(text.trim(), writtenUnit(name, text, path, unit), false, unit === "B" || name === path);
   return "expected" in parsed ? parsed : (parsed.amount * parsed.unit.times) / parsed.unit.per;
 }
 
@@ -200,7 +205,7 @@ type Claim = Pick<Expectation, "metric" | "isShare" | "comparison" | "limit" | "
 
 function readClaim(claim: string): Claim | ExpectationError {
   const recovers = RECOVERS.exec(claim);
-  if (recovers !== null) return buildClaim(RECOVERY, "<=", recovers[1]!, false);
+  if (recovers !== null) return buildClaim(RECOVERY, "<=", recovers[1]!, "");
   const match = COMPARISON.exec(claim);
   if (match === null) {
     const hint = "comparisons are <, <=, >, >= and =";
@@ -210,19 +215,19 @@ function readClaim(claim: string): Claim | ExpectationError {
   const metric = resolveMetric(name);
   if ("expected" in metric) return metric;
   const comparison = COMPARISONS[match[0].toLowerCase()]!;
-  const nameHasUnit = metric.unit === "B" || metric.paths.includes(name);
-  return buildClaim(metric, comparison, claim.slice(match.index + match[0].length), nameHasUnit);
+  return buildClaim(metric, comparison, claim.slice(match.index + match[0].length), name);
 }
 
 function buildClaim(
   metric: NamedMetric,
   comparison: ComparisonOperator,
   value: string,
-  nameHasUnit: boolean,
+  name: string,
 ): Claim | ExpectationError {
   const isCounted = metric.among !== undefined;
   const text = value.trim();
-  const parsed = readAmount(text, metric.unit, isCounted, nameHasUnit);
+  const nameHasUnit = metric.unit === "B" || metric.paths.includes(name);
+  const parsed = readAmount(text, writtenUnit(name, text, metric.paths[0], metric.unit), isCounted, nameHasUnit);
   if ("expected" in parsed) return { found: describeValue(text), ...parsed };
   const { amount, unit } = parsed;
   return { metric, isShare: isCounted && Object.hasOwn(PERCENT, unit.word), comparison, limit: amount, unit };

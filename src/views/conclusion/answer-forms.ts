@@ -110,3 +110,6 @@ export function atPlace(places: readonly string[], line: string): string {
   const place = places.filter(Boolean).join(", ");
   return place === "" ? line : `${place}: ${line}`;
 }
+
+/** An answer that would need more lines counts the outcomes instead, and they become a column of the table. Our choice. */
+export const MAX_ANSWER_LINES = 4;

@@ -248,7 +248,7 @@ export function conditionTables(decision: Decision): readonly Table[] {
     group.entries.map((entry) => {
       const isMet = writtenLimits(entry).every(({ isMetByMean }) => isMetByMean) && entry.target.failure === undefined;
       const own = tested.map(([name]) => conditionsOf(study, group).find((one) => one.name === name));
-      const written = `${isMet ? "met" : "missed"}${share(countSeeds(entry))}, ${objectiveTexts([entry], objective)[0]}`;
+      const written = `${isMet ? "met" : "missed"}${share(countSeeds(entry))}, ${objectiveTexts([entry], decision)[0]}`;
       return {
         id: entry.arm.protocol,
         label: nameOf(entry, decision, names),

@@ -3,6 +3,7 @@
 import { threeDigits } from "../../../reports/answer/cell-text.ts";
 import { isRecorded, LIFETIME } from "../../run/metrics/registry.ts";
 import {
+  type Decision,
   type DecisionEntry,
   findWorstMiss,
   type Limit,
@@ -15,7 +16,7 @@ import { withoutUnit } from "../protocols/metric-text.ts";
 /** The nouns of the metrics whose titles do not fit into a sentence. */
 const NOUNS: { readonly [metric: string]: string | undefined } = {
   bytesOnAir: "data volume on air",
-  tokensPerS: "token rate",
+  tokensPerS: "number of tokens per second",
   lockTimeS: "time to lock",
   alignTimeS: "time to align",
   droppedAtSource: "number of messages dropped at their source",
@@ -57,14 +58,16 @@ function amountTexts({ unit, perBase }: ScaledColumn, values: readonly number[],
   );
 }
 
-/** The objectives of some entries, in one unit: "1.2 years". @param decides whether their difference does */
-export function objectiveTexts(
-  entries: readonly DecisionEntry[],
-  { metric }: StudyObjective,
-  decides = false,
-): string[] {
+/** The objective in the unit that its column has in the summary. */
+function objectiveColumn({ rule, groups }: Decision): ScaledColumn {
+  const means = groups.flatMap(({ entries }) => entries.flatMap(({ value }) => value?.mean ?? []));
+  return inSummary(columnFor(rule.question.objective.metric, means));
+}
+
+/** The objectives of some entries: "1.2 years". @param decides whether their difference does */
+export function objectiveTexts(entries: readonly DecisionEntry[], decision: Decision, decides = false): string[] {
   const means = entries.map(({ value }) => value?.mean ?? Number.NaN);
-  const texts = amountTexts(inSummary(columnFor(metric, means)), means, decides);
+  const texts = amountTexts(objectiveColumn(decision), means, decides);
   return means.map((mean, i) => (Number.isFinite(mean) ? texts[i] : Number.isNaN(mean) ? "not known" : "unlimited"));
 }
 
@@ -74,14 +77,20 @@ export function spanText(from: string, to: string): string {
 }
 
 /** "a PDR of 91 %". @param limit a missed one, which the figure must not seem to meet */
-export function figureText(metric: string, value: number | undefined, limit?: Limit): string {
+export function figureText(metric: string, value: number | undefined, limit?: Limit, scale?: ScaledColumn): string {
   const noun = metricNoun(metric);
   if (value === undefined) return `no measured ${noun}`;
   if (!Number.isFinite(value)) return `an unlimited ${noun}`;
-  const column = inSummary(limit ? limitColumn(limit, [value]) : columnFor(metric, [value]));
+  const column = scale ?? inSummary(limit ? limitColumn(limit, [value]) : columnFor(metric, [value]));
   const [amount] = amountTexts(column, [value, limit?.value ?? value], true);
   if (noun.startsWith("number of ") && column.unit === "") return noun.replace("number of", amount);
   return `${/^([aeio]|up|A|R)/u.test(noun) ? "an" : "a"} ${noun} of ${amount}`;
+}
+
+/** An entry's objective: "a lifetime of 1.2 years". */
+export function objectiveFigure({ value }: DecisionEntry, decision: Decision): string {
+  const column = objectiveColumn(decision);
+  return figureText(column.metric, value?.mean, undefined, column);
 }
 
 /** The figure that bars an entry. */

@@ -1,7 +1,5 @@
 /** Picks the forms of an answer along one number: the values at which the limits hold, and those at which each protocol wins. */
 
-import type { SweptValue } from "../../scenario/sweep/axis.ts";
-import { splitUnit } from "../../scenario/sweep/numeric-steps.ts";
 import {
   type Decision,
   type FactorPoint,
@@ -22,15 +20,14 @@ import {
   statusOf,
 } from "../../study/conclusion/index.ts";
 import { lengthText } from "../../study/settling.ts";
-import { hasFind, type Study } from "../../study/study.ts";
+import { hasFind, type Study, type SweptValue } from "../../study/study.ts";
+import { splitUnit } from "../../study/swept-values.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 import { joinList } from "../protocols/metric-text.ts";
 import { SettingNames } from "../study/setting-names.ts";
-import { atPlace, FORMS } from "./answer-forms.ts";
+import { atPlace, FORMS, MAX_ANSWER_LINES } from "./answer-forms.ts";
 import { barringFigure, isLongestLife, objectiveSlots, spanText } from "./entry-text.ts";
 
-/** An ordinary sweep with more combinations of other factors than this counts its outcomes instead. Our choice. */
-const MAX_SERIES = 4;
 /** The answer mentions untried values beside a boundary from this share of it on, which is twice the precision of `find`. */
 const GAP_SHARE = 0.1;
 
@@ -39,16 +36,13 @@ export function factorHeadline(decision: Decision): readonly string[] {
   const isFind = hasFind(decision.study);
   const all = findFactorSeries(decision).filter(({ isNumeric }) => isNumeric);
   const merged = mergeProtocols(all);
-  if (merged.length > MAX_SERIES && !isFind) return [];
+  if (merged.length > MAX_ANSWER_LINES && !isFind) return [];
   if (!hasRivals(decision)) return limitLines(findSizingSeries(decision), decision);
-  if (!isFind && !all.some(hasBoundary)) return [];
+  const leaders = merged.flatMap((series) => leaderLines(series, decision));
+  if (!isFind && (!all.some(hasBoundary) || leaders.length > MAX_ANSWER_LINES)) return [];
   const unmet = all.filter(({ points }) => points.some(({ status }) => status !== "met"));
   const caveat = decision.rule.method === "none" && all.length > 0 ? [FORMS.severalSeeds()] : [];
-  return [
-    ...merged.flatMap((series) => leaderLines(series, decision)),
-    ...limitLines(isFind ? unmet : [], decision),
-    ...caveat,
-  ];
+  return [...leaders, ...limitLines(isFind ? unmet : [], decision), ...caveat];
 }
 
 /** For a single protocol whose only swept setting is a tuned number: the values at which the limits hold. */

@@ -2,7 +2,6 @@
 
 import { formatMeasured } from "../../../reports/answer/cell-text.ts";
 import { count, roundOutward, wholePercent } from "../../../reports/number-format.ts";
-import { isNeverProjected } from "../../run/metrics/unprojected-lifetimes.ts";
 import {
   chosenSettings,
   concludeWithoutUnmet,
@@ -14,6 +13,7 @@ import {
   hasRivals,
   isByLosses,
   isEligible,
+  isNeverProjected,
   mayLeadByMargin,
   rankCombinations,
   statusOf,
@@ -23,12 +23,17 @@ import { lengthText } from "../../study/settling.ts";
 import { hasFind } from "../../study/study.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 import { joinList } from "../protocols/metric-text.ts";
-import { atPlace, FORMS } from "./answer-forms.ts";
-import { barringFigure, figureText, isLongestLife, objectiveSlots, objectiveTexts, spanText } from "./entry-text.ts";
+import { atPlace, FORMS, MAX_ANSWER_LINES } from "./answer-forms.ts";
+import {
+  barringFigure,
+  isLongestLife,
+  objectiveFigure,
+  objectiveSlots,
+  objectiveTexts,
+  spanText,
+} from "./entry-text.ts";
 import { factorHeadline, settingHeadline } from "./factor-headline.ts";
 
-/** With more combinations of factors, their outcomes are a column of the table. Our choice. */
-export const MAX_ANSWER_LINES = 4;
 /** A sentence names at most this many protocols. */
 const MAX_LISTED = 4;
 /** A lead is a percentage below this ratio. */
@@ -98,7 +103,7 @@ function outcomeLine(group: GroupDecision, decision: Decision, names: ArmNames):
   if (outcome === "tie") {
     const values = objectiveTexts(
       leaders.toSorted((a, b) => a.value!.mean - b.value!.mean),
-      objective,
+      decision,
     );
     const slots = {
       ...objectiveSlots(objective),
@@ -111,7 +116,8 @@ function outcomeLine(group: GroupDecision, decision: Decision, names: ArmNames):
       ratio: wholePercent(tieMargin(group)),
     });
   }
-  if (outcome === "winner") return entries.length === 1 ? singleLine(group, name) : winnerLine(group, nameOf);
+  if (outcome === "winner")
+    return entries.length === 1 ? singleLine(group, decision, name) : winnerLine(group, decision, nameOf);
   if (contender === undefined || isPending) return FORMS.pending();
   if (findUnsettled(contender, rule)) return FORMS.unsettled({ name: nameOf(contender) });
   if (!isEligible(contender)) return FORMS.inDoubt({ name: nameOf(contender) });
@@ -119,19 +125,20 @@ function outcomeLine(group: GroupDecision, decision: Decision, names: ArmNames):
     (one) => one === contender || (isEligible(one) && group.leads.get(one)!.outcome !== "first"),
   );
   if (rule.method !== "none") return FORMS.tooClose({ name: listSome(unbeaten.map(nameOf)) });
-  const [value, other] = objectiveTexts([first, contender], objective);
+  const [value, other] = objectiveTexts([first, contender], decision);
   return FORMS.oneSeed({ ...objectiveSlots(objective), name, rival: nameOf(contender), value, other });
 }
 
 function winnerLine(
   { entries: [first, ...others], leads, rule }: GroupDecision,
+  decision: Decision,
   nameOf: (entry: DecisionEntry) => string,
 ): string {
   const { objective } = rule.question;
   const second = others.find(isEligible);
   const name = nameOf(first);
-  if (second === undefined) return FORMS.winsAlone({ name, figure: figureText(objective.metric, first.value?.mean) });
-  const [value, other] = objectiveTexts([first, second], objective, true);
+  if (second === undefined) return FORMS.winsAlone({ name, figure: objectiveFigure(first, decision) });
+  const [value, other] = objectiveTexts([first, second], decision, true);
   const slots = { ...objectiveSlots(objective), name, rival: nameOf(second), value, other };
   if (rule.comparesSettings) return FORMS.bestValue(slots);
   const { mean = 0, interval } = leads.get(second)!.ratio ?? {};
@@ -145,15 +152,14 @@ function winnerLine(
 }
 
 /** The line for a protocol without rivals that meets its limits. */
-function singleLine({ entries, arms, rule }: GroupDecision, name: string): string {
+function singleLine({ entries, arms, rule }: GroupDecision, decision: Decision, name: string): string {
   const { objective, limits } = rule.question;
-  const slots = { ...objectiveSlots(objective), name, value: objectiveTexts(entries, objective)[0] };
+  const slots = { ...objectiveSlots(objective), name, value: objectiveTexts(entries, decision)[0] };
   const [entry] = entries;
   if (arms.some(({ protocol }) => protocol !== entry.arm.protocol)) return FORMS.noRival(slots);
   const status = statusOf(entry) === "met" ? FORMS.holds() : FORMS.holdsOnAverage();
   // Other seeds chose the setting, so it need not be the best row of the table.
-  if (arms.length > 1)
-    return `${FORMS.chosen({ name, figure: figureText(objective.metric, entry.value?.mean) })} ${status}`;
+  if (arms.length > 1) return `${FORMS.chosen({ name, figure: objectiveFigure(entry, decision) })} ${status}`;
   const measured =
     isLongestLife(objective) && Number.isFinite(entries[0].value!.mean) ? FORMS.lasts(slots) : FORMS.measures(slots);
   if (limits.length === 0) return measured;
@@ -168,7 +174,7 @@ function bestCombinationLines(decision: Decision, names: ArmNames): string[] {
   if (beaten.length === 0) return limits.length === 0 && best.length > 1 ? [FORMS.tooClose({ name })] : [];
   const values = objectiveTexts(
     [...best, beaten[0]].map(({ entries }) => entries[0]),
-    objective,
+    decision,
   );
   const [from, to] = objective.isMoreBetter ? [values.at(-2)!, values[0]] : [values[0], values.at(-2)!];
   const slots = { ...objectiveSlots(objective), name, value: spanText(from, to) };

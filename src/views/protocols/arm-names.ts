@@ -1,9 +1,8 @@
 /** Display names of a study's arms. */
 
 import { type NamedProtocol, namedProtocols, SWEPT_RADIO } from "../../../reports/protocol-names.ts";
-import { kindOf } from "../../scenario/short-forms.ts";
 import { type Arm, ownerOf, type Parameters, type Study } from "../../study/study.ts";
-import { parseSweptValue } from "../../study/swept-values.ts";
+import { kindOf, parseSweptValue } from "../../study/swept-values.ts";
 import { SettingNames } from "../study/setting-names.ts";
 
 interface ArmKey {

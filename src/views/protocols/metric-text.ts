@@ -163,6 +163,7 @@ export const STALE_S = 30 * 60;
 /** Drops a unit that the next quantity repeats: "6.7 instead of 3 years". */
 export function withoutUnit(text: string, next: string): string {
   const unit = next.slice(next.lastIndexOf(" "));
+  if (`${text}s` === `1${unit}`) return "1";
   return unit.startsWith(" ") && text.endsWith(unit) ? text.slice(0, -unit.length) : text;
 }
 

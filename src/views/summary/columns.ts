@@ -2,7 +2,6 @@
 
 import type { Column } from "../../../reports/answer/answer.ts";
 import { isRecorded, LIFETIME, MEAN_CURRENT, MISSED_ALARMS } from "../../run/metrics/registry.ts";
-import { isTotal } from "../../run/metrics/total-metrics.ts";
 import { eventNoun, isInference } from "../../study/candidates.ts";
 import {
   checkLimit,
@@ -17,7 +16,7 @@ import {
   toQuantity,
 } from "../../study/conclusion/index.ts";
 import { chooseErrorMetric } from "../../study/error-metric.ts";
-import { metricValue } from "../../study/estimate.ts";
+import { isTotal, metricValue } from "../../study/estimate.ts";
 import { type Arm, completedRuns, hasTraffic, type Study } from "../../study/study.ts";
 import { hasFollowedLife } from "../conclusion/life-notes.ts";
 import { radioOf } from "../protocols/arm-names.ts";

@@ -1,11 +1,10 @@
 /** States each protocol's filter, and warns where a default makes the filters unequal. */
 
 import { aboutProtocol, type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
-import type { SweptValue } from "../../scenario/sweep/axis.ts";
-import { splitUnit } from "../../scenario/sweep/numeric-steps.ts";
 import { estimateMetric } from "../../study/estimate.ts";
 import { DEADBAND_COLUMN } from "../../study/job.ts";
-import { type Arm, completedRuns, hasTraffic, type Measures, type Study } from "../../study/study.ts";
+import { type Arm, completedRuns, hasTraffic, type Measures, type Study, type SweptValue } from "../../study/study.ts";
+import { splitUnit } from "../../study/swept-values.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 import { settingText } from "../study/setting-names.ts";
 

@@ -1,8 +1,6 @@
 /** Chooses the rows of the summary, and the settings that tell them apart. */
 
 import { significant } from "../../../reports/answer/cell-text.ts";
-import { isFilterSetting, type SweptAxis } from "../../scenario/sweep/axis.ts";
-import { numericSteps } from "../../scenario/sweep/numeric-steps.ts";
 import { protocolFamily } from "../../study/candidates.ts";
 import { type ComparedGroup, compareEntries, type StudyComparison } from "../../study/comparison.ts";
 import {
@@ -30,7 +28,9 @@ import {
   type Parameters,
   parametersOf,
   type Study,
+  type SweptAxis,
 } from "../../study/study.ts";
+import { isFilterSetting, numericSteps } from "../../study/swept-values.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 import { SettingNames } from "../study/setting-names.ts";
 import { filterPathOf, filterText, hasSamples } from "./filters.ts";

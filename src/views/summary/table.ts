@@ -25,8 +25,8 @@ import {
 } from "../../study/conclusion/index.ts";
 import { estimateRatio, metricValue, ratioEstimate } from "../../study/estimate.ts";
 import { type Arm, completedRuns } from "../../study/study.ts";
+import { MAX_ANSWER_LINES } from "../conclusion/answer-forms.ts";
 import { factorHeadline } from "../conclusion/factor-headline.ts";
-import { MAX_ANSWER_LINES } from "../conclusion/headline.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 import { estimateCell, FAILED_MARK, FAILED_NOTE } from "../protocols/metric-column.ts";
 import { type SummaryColumn, toHead } from "./columns.ts";

@@ -1,0 +1,266 @@
+/** The stages of a sweep, in order. Each simulates only what its folder lacks, so a repeated sweep resumes. */
+
+import type { Table } from "../../../reports/answer/answer.ts";
+import { codeIdentity } from "../../bundle/code-identity.ts";
+import { ThreadPool } from "../../platform/node/thread-pool.ts";
+import { QuestionError } from "../../run/input-error.ts";
+import {
+  type ConclusionOptions,
+  concludeStudy,
+  hasQuestion,
+  type MatchTarget,
+  nextValues,
+} from "../../study/conclusion/index.ts";
+import { hasFind, parametersKey, type Study } from "../../study/study.ts";
+import { isStageEnough, UNTIL_CERTAIN } from "../../study/until-certain.ts";
+import { leaderText } from "../../views/conclusion/result-text.ts";
+import { comparisonAnswer, interimHeadline } from "../compare/index.ts";
+import { parseTarget } from "../plot/index.ts";
+import type { KeptRun } from "./example-job.ts";
+import { amendStoredHeader, type SweepOptions, type SweepOutcome, sweep } from "./run-sweep.ts";
+import { ensureExampleRun } from "./simulate-example.ts";
+import { planStudy, type StudyPlan, type StudyRequest } from "./study-plan.ts";
+import { buildStudyReport, type StudyReport } from "./study-report.ts";
+import { type TunedSweep, type TuneOptions, tuneStudy } from "./tune/index.ts";
+import { settingsTrier, type VariationResults, type VariationStudyOptions, withVariations } from "./variation-study.ts";
+
+export interface FolderSweepOptions
+  extends Pick<SweepOptions, "workers" | "shard" | "signal" | "onProgress" | "onNote" | "onStage"> {
+  readonly until?: "certain" | undefined;
+  readonly faults?: boolean | undefined;
+  /** Whether a page will be written, whose charts need the example run. Default: true. */
+  readonly hasPage?: boolean;
+  /** `--at`, as written. */
+  readonly at?: string | undefined;
+  /** Receives the comparison over the seeds completed so far, and `undefined` when it is out of date. */
+  readonly onProvisional?: ((provisional: ProvisionalTable | undefined) => void) | undefined;
+}
+
+/** The main table of an unfinished sweep. */
+export interface ProvisionalTable {
+  readonly seeds: number;
+  readonly table: Table;
+}
+
+/** A shard has no report, and a shard of a search no study either. */
+export interface FolderSweep {
+  readonly study?: Study;
+  /** The number of failed simulations. */
+  readonly failed: number;
+  readonly report?: StudyReport;
+}
+
+/**
+ * Simulates the results that a folder lacks, and analyses them.
+ * @throws {ScenarioError | SweepStoreError} or the signal's reason
+ */
+export async function runStages(
+  request: StudyRequest,
+  folder: string,
+  options: FolderSweepOptions,
+): Promise<FolderSweep> {
+  const stages = new SweepStages(request, folder, await codeIdentity(), options);
+  try {
+    if (options.shard !== undefined) return await stages.runShard();
+    let round: Round;
+    do {
+      const tuned = await stages.searchSettings();
+      const grid = await stages.runGrid(tuned);
+      round = await stages.testConditions(grid, tuned);
+    } while (stages.addFindValues(round.study));
+    const study = await stages.markFinished(round.study);
+    await stages.runExample({ ...round, study });
+    return await stages.analyse({ ...round, study });
+  } finally {
+    await stages.threads.end();
+  }
+}
+
+/** The results for the values that `find` has so far; without `find`, there is one round. */
+interface Round extends Pick<SweepOutcome, "study" | "counts">, Partial<Pick<VariationResults, "broken">> {
+  /** What was swept. After a search, it has the chosen settings. */
+  readonly request: StudyRequest;
+  /** A run of the grid that may serve as the example. */
+  readonly kept: KeptRun | undefined;
+}
+
+/** Default seed limit for `--until certain`. */
+const SEEDS_UNTIL_CERTAIN = 100;
+
+/** The stages, with what they share. */
+class SweepStages {
+  readonly threads = new ThreadPool();
+  readonly #written: StudyRequest;
+  readonly #folder: string;
+  readonly #code: string;
+  readonly #options: FolderSweepOptions;
+  readonly #at: MatchTarget | undefined;
+  readonly #noted = new Set<string>();
+  #plan: StudyPlan;
+  #isFirstRound = true;
+
+  constructor(request: StudyRequest, folder: string, code: string, options: FolderSweepOptions) {
+    this.#written = { ...request, simulatesOutOfRange: true };
+    this.#folder = folder;
+    this.#code = code;
+    this.#options = options;
+    this.#at = options.at === undefined ? undefined : parseTarget(options.at);
+    this.#plan = planStudy({
+      ...this.#written,
+      seeds: request.seeds ?? (this.#isSequential ? SEEDS_UNTIL_CERTAIN : undefined),
+    });
+    if (this.#isFind && this.#isSequential)
+      throw new QuestionError(
+        "--until certain does not work with find, which needs the same seeds at every value. Use --seeds instead.",
+      );
+  }
+
+  /** A shard runs its share of the first stage that the scenario has. */
+  async runShard(): Promise<FolderSweep> {
+    if (this.#plan.varied.tune !== undefined) {
+      await this.searchSettings();
+      return { failed: 0 };
+    }
+    const { study, counts } = await this.runGrid(undefined);
+    return { study, failed: counts.failed };
+  }
+
+  /** With `tune`, searches each protocol's settings. */
+  async searchSettings(): Promise<TunedSweep | undefined> {
+    return this.#plan.varied.tune && (await tuneStudy(this.#plan, this.#folder, this.#code, this.#simulationOptions()));
+  }
+
+  /** Runs the grid with the variations of `--flip`, and then the runs that choose and confirm its settings (`addRuns`). */
+  async runGrid(tuned: TunedSweep | undefined): Promise<Round> {
+    const { shard, signal, hasPage = true } = this.#options;
+    const request = tuned?.request ?? { ...this.#written, bisected: this.#plan.bisected };
+    const plan = tuned
+      ? { ...planStudy(request), ...(this.#isFind && { fingerprint: this.#plan.fingerprint }) }
+      : this.#plan;
+    let kept: KeptRun | undefined;
+    const { study, counts } = await sweep(plan, this.#folder, this.#code, {
+      ...this.#simulationOptions(),
+      ...this.#interimOptions(),
+      ...(this.#isSequential && this.#stoppingOptions()),
+      ...(hasPage && shard === undefined && { onFirstRun: (run: KeptRun) => (kept = run) }),
+      amendHeader: tuned?.amendHeader,
+      addsRuns: true,
+      trySettings: this.#hasConditions ? settingsTrier(request, this.#variationOptions(tuned)) : undefined,
+      statesTime: tuned === undefined && shard === undefined && !this.#isSequential,
+      removesPage: true,
+      extraMetrics: this.#at?.metric.split(".", 1),
+    });
+    signal?.throwIfAborted();
+    return { study, counts, request, kept };
+  }
+
+  /** Runs the chosen settings under the required conditions, the usual ones after a search, and the faults of `--faults`. */
+  async testConditions(grid: Round, tuned: TunedSweep | undefined): Promise<Round> {
+    if (!(this.#hasConditions || tuned || this.#options.faults)) return grid;
+    this.#options.onProvisional?.(undefined);
+    return { ...grid, ...(await withVariations(grid.study, grid.request, this.#variationOptions(tuned))) };
+  }
+
+  /** Plans the next round of `find`. Returns whether there is one. */
+  addFindValues(study: Study): boolean {
+    const { bisected, accepts } = this.#plan;
+    const known = new Set(bisected.map(parametersKey));
+    const next = this.#isFind ? nextValues(concludeStudy(study), accepts) : [];
+    if (next.every((one) => known.has(parametersKey(one)))) return false;
+    this.#plan = planStudy({ ...this.#written, bisected: [...bisected, ...next] });
+    this.#isFirstRound = false;
+    return true;
+  }
+
+  /** Records that `find` has all its values. */
+  async markFinished(study: Study): Promise<Study> {
+    if (!this.#isFind) return study;
+    await amendStoredHeader(this.#folder, { isFindFinished: true });
+    return { ...study, isFindFinished: true };
+  }
+
+  /** Repeats one seed of the chosen settings, for the page's charts and the answer's reason. */
+  async runExample({ study, request, kept }: Round): Promise<void> {
+    const { onStage, onNote, signal, hasPage = true } = this.#options;
+    onStage?.({ name: "comparing" });
+    if (hasPage)
+      await ensureExampleRun(this.#folder, study, {
+        request,
+        kept,
+        at: this.#at,
+        onNote,
+        signal,
+        threads: this.threads,
+      });
+  }
+
+  async analyse({ study, counts: { failed }, broken }: Round): Promise<FolderSweep> {
+    return { study, failed, report: await buildStudyReport(this.#folder, study, this.#at, broken) };
+  }
+
+  get #isFind(): boolean {
+    return hasFind(this.#plan.varied);
+  }
+
+  get #isSequential(): boolean {
+    return this.#options.until === "certain";
+  }
+
+  get #hasConditions(): boolean {
+    return this.#plan.opened.scenario.settings.verdict?.also !== undefined;
+  }
+
+  #simulationOptions(): TuneOptions {
+    const { workers, shard, signal, onProgress, onStage, onNote } = this.#options;
+    // Every round of `find` would repeat the notes of the first.
+    const noteOnce = (sentence: string): void => {
+      if (this.#isFirstRound || !this.#noted.has(sentence)) onNote?.(sentence);
+      this.#noted.add(sentence);
+    };
+    return {
+      ...{ workers, shard, signal, onProgress, onStage, threads: this.threads },
+      survivesThreads: true,
+      checksCells: this.#isFirstRound,
+      onNote: onNote && noteOnce,
+      onFailure: (sentence) => onNote?.(`Failed: ${sentence}`),
+    };
+  }
+
+  #variationOptions(tuned: TunedSweep | undefined): VariationStudyOptions & Pick<ConclusionOptions, "at"> {
+    const { faults } = this.#options;
+    return {
+      ...this.#simulationOptions(),
+      folder: this.#folder,
+      code: this.#code,
+      at: this.#at,
+      faults,
+      shortRuns: tuned?.shortRuns,
+    };
+  }
+
+  /** What is shown while the grid runs. */
+  #interimOptions(): SweepOptions {
+    const { shard, onProvisional } = this.#options;
+    const onInterim = (study: Study): void => {
+      const [table] = comparisonAnswer(study).tables;
+      onProvisional?.(table && { seeds: study.seeds.length, table });
+    };
+    return {
+      ...(onProvisional && shard === undefined && { onInterim }),
+      leaderOf: (study) => (this.#isSequential || this.#at || hasQuestion(study) ? leaderText(study) : undefined),
+    };
+  }
+
+  /** The rule of `--until certain`. With `--at`, every setting is needed for its curve, so none is eliminated. */
+  #stoppingOptions(): SweepOptions {
+    return {
+      ...(this.#at === undefined && UNTIL_CERTAIN),
+      isEnough: (study) => isStageEnough(study, { at: this.#at }),
+      onFirst: (study) => {
+        const preview = interimHeadline(study);
+        if (preview !== undefined) this.#options.onNote?.(preview);
+        return preview !== undefined;
+      },
+    };
+  }
+}

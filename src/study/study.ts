@@ -171,6 +171,8 @@ export interface AddedRuns {
   readonly choosingSeeds: number;
   /** Settings between those of the grid, on those seeds. */
   readonly refined: readonly Arm[];
+  /** Settings that those seeds left in doubt, on further choosing seeds; absent if there were none, and before 0.11.0. */
+  readonly retried?: readonly { readonly seeds: readonly string[]; readonly arms: readonly Arm[] }[];
   /** The fresh seeds, and the chosen settings on them. */
   readonly seeds: readonly string[];
   readonly confirmed: readonly Arm[];

@@ -4,10 +4,11 @@ import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diag
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { count, duration, formatCountWithNoun } from "../../../reports/number-format.ts";
 import { MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import { sumOf } from "../../run/statistics/averages.ts";
 import { isInference } from "../../study/candidates.ts";
 import { findUninformedArms } from "../../study/error-metric.ts";
 import { estimateMetric, type IntervalMethod, metricMethod } from "../../study/estimate.ts";
-import { completedRuns, type Study } from "../../study/study.ts";
+import { completedRuns, hasFind, type Study } from "../../study/study.ts";
 import { variesNodeCount } from "../../study/swept-values.ts";
 import { percentOf } from "../../views/conclusion/ratio-text.ts";
 import { ArmNames, radioOf } from "../../views/protocols/arm-names.ts";
@@ -54,15 +55,16 @@ export function studyFacts({
   const isVaried = (what: RegExp) =>
     axes.some(({ paths, steps }) => steps.length > 1 && paths.some((path) => what.test(path)));
   const upTo = arms.some(({ droppedAfter }) => droppedAfter !== undefined) ? "up to " : "";
+  const sets = [seeds.length, added?.seeds.length || []].flat();
+  // Without settings to choose from, `find` pools its two sets of seeds.
+  const counted = hasFind({ axes }) && !axes.some(({ isChoice }) => isChoice) ? [sumOf(sets)] : sets;
   const gaps = missing === undefined ? "" : " (incomplete)";
   return [
     ...(variesNodeCount(axes) ? [] : [formatCountWithNoun(nodes, "node")]),
     ...(radio === undefined || isVaried(/^radio(\.kind)?$/) ? [] : [RADIO_NAMES.get(radio) ?? radio]),
     ...(isVaried(/^duration$/) ? [] : [duration(durationS)]),
     ...(warmupS === undefined || isVaried(/^warmup$/) ? [] : [`warm-up ${duration(warmupS)}`]),
-    ...(seeds.length === 1
-      ? [`seed ${seeds[0]}`]
-      : [`${upTo}${count(seeds.length)}${added?.seeds.length ? ` + ${count(added.seeds.length)}` : ""} seeds${gaps}`]),
+    ...(seeds.length === 1 ? [`seed ${seeds[0]}`] : [`${upTo}${counted.map(count).join(" + ")} seeds${gaps}`]),
   ];
 }
 

@@ -7,7 +7,7 @@ import type { RunResult } from "../../run/result.ts";
 import type { StudyComparison } from "../../study/comparison.ts";
 import { type Decision, findWorstMiss, hasChoice, hasRivals, STUDY_ALPHA } from "../../study/conclusion/index.ts";
 import type { IntervalMethod } from "../../study/estimate.ts";
-import { hasFind, type Study } from "../../study/study.ts";
+import { hasFind, parametersOf, type Study } from "../../study/study.ts";
 import { MAX_ANSWER_LINES } from "../../views/conclusion/answer-forms.ts";
 import { limitNotes, surveyNotes } from "../../views/conclusion/condition-text.ts";
 import { freeRouteNotes } from "../../views/conclusion/explanation.ts";
@@ -169,8 +169,12 @@ function methodNotes(decision: Decision, { columns }: Pick<Table, "columns">): r
       hasChoice(decision) &&
       `No setting of ${joinList([...byMeans])} had all intervals within the limits, so it was chosen by its means.`,
     hasFind(study) &&
-      study.added !== undefined &&
-      "Each value ran again on fresh seeds, and has the figures of its worse set.",
+      "A value is judged on all its runs but those that chose its settings, and must hold in nine seeds of ten.",
+    ...entries.flatMap(({ doubtful }) =>
+      doubtful
+        ? `${names.name({ protocol: doubtful.protocol, settings: parametersOf(doubtful) })} does better, but the seeds neither prove it within the limits nor rule it out.`
+        : [],
+    ),
     // Runs that all give zero have an interval without width, so the exact binomial bound takes its place.
     hasFind(study) &&
       rule.question.limits.some(({ value, comparison }) => value === 0 && !comparison.startsWith(">")) &&

@@ -25,6 +25,7 @@ import { limitsWholeRun } from "../../study/search/run-lengths.ts";
 import {
   type Arm,
   type ConditionOutcome,
+  hasFind,
   type Parameters,
   parametersKey,
   parametersOf,
@@ -136,8 +137,16 @@ export function settingsTrier(request: StudyRequest, options: VariationStudyOpti
     own ??= planStudy({ ...request, flip: false, seeds: USUAL_SEEDS });
     const context: Context = {
       // A limit relative to the best setting follows from the seeds that choose.
-      decision: concludeStudy({ ...study, added: { refined: [], seeds: [], confirmed: [], choosingSeeds: seeds } }),
-      plan: { ...own, seeds: study.seeds.slice(0, seeds) },
+      decision: concludeStudy({
+        ...study,
+        added: {
+          refined: [],
+          seeds: [],
+          confirmed: [],
+          choosingSeeds: seeds.filter((seed) => study.seeds.includes(seed)).length,
+        },
+      }),
+      plan: { ...own, seeds },
       testsUsual: study.verdict?.also === "usual",
       omitted: 0,
     };
@@ -264,7 +273,11 @@ function planWithinCost(
 }
 
 /** Required conditions decide, so they get the seeds that the conclusion quotes. */
-function chooseSeeds({ verdict, added, seeds }: Study, usual: readonly string[] | undefined): readonly string[] {
+function chooseSeeds(study: Study, usual: readonly string[] | undefined): readonly string[] {
+  const { verdict, added, seeds, axes } = study;
+  // Without settings to choose from, `find` quotes all its runs.
+  if (verdict?.also !== undefined && hasFind(study) && !axes.some(({ isChoice }) => isChoice))
+    return [...seeds, ...(added?.seeds ?? [])];
   if (verdict?.also !== undefined) return added?.seeds.length ? added.seeds : seeds;
   return usual ?? seeds.slice(0, MAX_FAULT_SEEDS);
 }

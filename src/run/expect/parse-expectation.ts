@@ -136,7 +136,7 @@ export function readMetricValue(name: string, text: string, { path, unit }: Metr
 /** Our choice: several times the longest sensible entry. */
 const MAX_LENGTH = 300;
 /** Default fraction of seeds in which an expectation must hold. Our choice: one exception in ten. */
-const DEFAULT_SEED_SHARE = 0.9;
+export const DEFAULT_SEED_SHARE = 0.9;
 
 const COMPARISONS: { readonly [word: string]: ComparisonOperator } = {
   "<": "<",

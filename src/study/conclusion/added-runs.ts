@@ -1,6 +1,6 @@
 /**
  * The runs that stated limits add to a grid. Each filter is bisected towards the limit, and the best settings are tried under the required conditions,
- * on the seeds that choose. The chosen settings then run once on fresh seeds.
+ * on the seeds that choose. A setting that they leave in doubt gets further ones. The chosen settings then run once on fresh seeds.
  * Every step follows from complete earlier results, so a repeated sweep takes the same steps.
  */
 
@@ -9,6 +9,7 @@ import { ascending } from "../../scenario/sweep/find.ts";
 import { splitUnit, toCommonUnit, toSweptValue } from "../../scenario/sweep/numeric-steps.ts";
 import {
   type Arm,
+  armKey,
   completedRuns,
   omitPaths,
   ownerOf,
@@ -22,13 +23,15 @@ import {
 } from "../study.ts";
 import { groupByFactors } from "./factor-groups.ts";
 import { poseQuestion } from "./question.ts";
-import { qualifyingSettings, type RankedArm, rankArms } from "./ranking.ts";
+import { doubtfulSettings, qualifyingSettings, type RankedArm, rankArms } from "./ranking.ts";
 
 /** Seeds on which `--until certain` chooses. */
 export const CHOOSING_SEEDS = 5;
 /** Bisection stops once the objectives of two neighbours differ by no more than this share, or after this many steps. Our choices. */
 const REFINED_WITHIN = 0.02;
 const MAX_STEPS = 6;
+/** The seeds of a doubtful setting are doubled up to this multiple. Our choice. */
+const MAX_SEED_MULTIPLE = 4;
 
 /** One protocol with all swept settings that it reads. */
 export interface AddedCell {
@@ -42,18 +45,24 @@ export interface AddedRunner {
   isAllowed(cell: AddedCell): boolean;
   /** Runs cells on the choosing seeds; resolves to the study with all added runs so far, or `undefined` if it was aborted. */
   refine(cells: readonly AddedCell[]): Promise<Study | undefined>;
+  /** Runs cells on further choosing seeds, and resolves likewise. */
+  retry(cells: readonly AddedCell[], seeds: readonly string[]): Promise<Study | undefined>;
   /** Runs cells on fresh seeds. */
   confirm(cells: readonly AddedCell[]): Promise<unknown>;
   /** Present if the scenario requires conditions. */
   readonly trySettings?: TrySettings | undefined;
 }
 
-/** Runs some settings under the required conditions, on the first seeds of their study. */
-export type TrySettings = (study: Study, arms: readonly Arm[], seeds: number) => Promise<readonly TestedCondition[]>;
+/** Runs some settings under the required conditions. */
+export type TrySettings = (
+  study: Study,
+  arms: readonly Arm[],
+  seeds: readonly string[],
+) => Promise<readonly TestedCondition[]>;
 
 /** Ranks each protocol's settings at each combination of factors. */
 function rankByProtocol(study: Study, choosingSeeds: number): readonly (readonly RankedArm[])[] {
-  const question = poseQuestion({ ...study, added: { choosingSeeds } });
+  const question = poseQuestion({ ...study, added: { ...study.added, choosingSeeds } });
   const seeds = [...Array(choosingSeeds).keys()];
   return groupByFactors([...study.arms, ...(study.added?.refined ?? [])]).flatMap((group) => {
     const ranked = rankArms(
@@ -65,11 +74,23 @@ function rankByProtocol(study: Study, choosingSeeds: number): readonly (readonly
   });
 }
 
+/** The choosing seeds that a setting has run on. */
+function choosingSeedsOf(arm: Arm, { seeds, added }: Study, count: number): readonly string[] {
+  const own = added?.retried?.filter(({ arms }) => arms.some((one) => armKey(one) === armKey(arm))) ?? [];
+  return [...seeds.slice(0, count), ...own.flatMap((part) => part.seeds)];
+}
+
+/** A protocol's borderline settings that would change its choice, the best first. */
+function findUnproven(own: readonly RankedArm[]): readonly Arm[] {
+  const proven = qualifyingSettings(own).find(({ hasMargin }) => hasMargin);
+  return own.length < 2 ? [] : doubtfulSettings(own, proven).map(({ arm }) => arm);
+}
+
 /** Every round of trials lists all earlier ones again, so their number grows by this share. Our choice. */
 const ROUND_GROWTH = 0.25;
 
 /**
- * Tries each protocol's qualifying settings under the required conditions, in the order of their objective, until one meets them.
+ * Tries each protocol's qualifying settings under the required conditions, in the order of their objective, until one meets them. The better ones that are in doubt are tried too.
  * @param tried the ids of the settings that have been tried; it gains the new ones
  */
 export async function tryUntilMet(
@@ -82,14 +103,18 @@ export async function tryUntilMet(
     const ranked = rankByProtocol(current, choosingSeeds);
     const next = ranked.flatMap((own) => {
       const qualifying = qualifyingSettings(own).map(({ arm }) => arm.id);
-      if (qualifying.length === 0 || tried.has(qualifying[0])) return [];
+      if (qualifying.length === 0 || tried.has(qualifying[0]))
+        return findUnproven(own).flatMap(({ id }) => (tried.has(id) ? [] : id));
       const count = Math.max(1, ROUND_GROWTH * own.filter(({ arm }) => tried.has(arm.id)).length);
       return qualifying.filter((id) => !tried.has(id)).slice(0, count);
     });
     if (next.length === 0) return current;
     for (const id of next) tried.add(id);
     const arms = new Set(ranked.flat().flatMap(({ arm }) => (tried.has(arm.id) ? arm : [])));
-    current = { ...current, gridConditions: await trySettings(study, [...arms], choosingSeeds) };
+    const gridConditions: TestedCondition[] = [];
+    for (const some of Map.groupBy(arms, (arm) => choosingSeedsOf(arm, study, choosingSeeds).length).values())
+      gridConditions.push(...(await trySettings(study, some, choosingSeedsOf(some[0], study, choosingSeeds))));
+    current = { ...current, gridConditions };
   }
 }
 
@@ -103,21 +128,42 @@ export async function addRuns(
   const [refined, tried] = [new Set<string>(), new Set<string>()];
   const isNew = (cell: AddedCell) => !refined.has(cellKey(cell)) && runner.isAllowed(cell);
   let [study, outcomes] = [grid, {}];
-  for (let step = 0; ; step++) {
+  for (;;) {
     if (trySettings) study = await tryUntilMet({ ...study, ...outcomes }, choosingSeeds, trySettings, tried);
     if (study.gridConditions) outcomes = { gridConditions: study.gridConditions };
     const ranked = rankByProtocol(study, choosingSeeds);
-    const cells = step < MAX_STEPS ? distinct(ranked.flatMap((own) => bisectFilter(own, grid.axes, isNew))) : [];
-    if (cells.length === 0) {
+    // Doubt comes first, so that it does not steer a bisection.
+    const retry = planRetry(study, ranked, choosingSeeds);
+    const cells = retry ? [] : distinct(ranked.flatMap((own) => bisectFilter(own, grid.axes, isNew)));
+    if (cells.length === 0 && retry === undefined) {
       const chosen = ranked.map((own) => toCell((qualifyingSettings(own)[0] ?? own[0]).arm));
       if (chosen.length > 0) await runner.confirm(distinct(chosen));
       return outcomes;
     }
     for (const cell of cells) refined.add(cellKey(cell));
-    const next = await runner.refine(cells);
+    for (const { id } of retry?.arms ?? []) tried.delete(id);
+    const next = await (retry
+      ? runner.retry(distinct(retry.arms.map((arm) => toCell(arm))), retry.seeds)
+      : runner.refine(cells));
     if (next === undefined) return {};
     study = next;
   }
+}
+
+/** Doubles the seeds of each protocol's best doubtful setting that may still get more. Those with the fewest go first. */
+function planRetry(
+  study: Study,
+  ranked: readonly (readonly RankedArm[])[],
+  choosingSeeds: number,
+): { readonly arms: readonly Arm[]; readonly seeds: readonly string[] } | undefined {
+  const countOf = (arm: Arm): number => choosingSeedsOf(arm, study, choosingSeeds).length;
+  const open = ranked.flatMap(
+    (own) => findUnproven(own).find((arm) => countOf(arm) < MAX_SEED_MULTIPLE * choosingSeeds) ?? [],
+  );
+  if (open.length === 0) return undefined;
+  const count = Math.min(...open.map(countOf));
+  const seeds = derivedSeeds(study.seeds, "more", 2 * count - choosingSeeds).slice(-count);
+  return { arms: open.filter((arm) => countOf(arm) === count), seeds };
 }
 
 const toCell = (arm: Arm, changes: Parameters = {}): AddedCell => ({
@@ -145,8 +191,10 @@ function bisectFilter(
     const curves = Map.groupBy(own, ({ arm }) => parametersKey(omitPaths(ownSettings(arm), [path])));
     return [...curves.values()].flatMap((curve) => {
       const byValue = new Map(curve.map((one) => [one.arm.choices[path], one]));
+      const listed = steps.flat();
+      if (curve.filter(({ arm }) => !listed.includes(arm.choices[path])).length >= MAX_STEPS) return [];
       // A value of the grid that was excluded or failed leaves a gap, which is not bisected.
-      const points = ascending([...new Set([...steps.flat(), ...byValue.keys()])]).map((value) => byValue.get(value));
+      const points = ascending([...new Set([...listed, ...byValue.keys()])]).map((value) => byValue.get(value));
       const brackets = points.flatMap((good, i) =>
         [points[i - 1], points[i + 1]].flatMap((bad) => {
           if (!good || !bad || !qualifying.has(good) || bad.cost >= best.cost) return [];
@@ -176,7 +224,11 @@ function midpoints(one: SweptValue, other: SweptValue): readonly SweptValue[] {
 
 /** Seeds that no grid has used, and that a larger `--seeds` will not use either. */
 export function freshSeeds(seeds: readonly string[]): readonly string[] {
+  return derivedSeeds(seeds, "fresh", seeds.length);
+}
+
+function derivedSeeds(seeds: readonly string[], name: string, count: number): readonly string[] {
   const all = new Set(seeds);
-  for (let number = 1; all.size < 2 * seeds.length; number++) all.add(`${seeds[0]}/fresh-${number}`);
+  for (let number = 1; all.size < seeds.length + count; number++) all.add(`${seeds[0]}/${name}-${number}`);
   return [...all].slice(seeds.length);
 }

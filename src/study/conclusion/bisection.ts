@@ -6,6 +6,7 @@ import { omitPaths, type Parameters, parametersKey } from "../study.ts";
 import type { Decision } from "./conclusion.ts";
 import { isEligible, testPair } from "./decision.ts";
 import { type FactorPoint, type FactorSeries, findFactorSeries, leadersKey } from "./factor-series.ts";
+import { countSeedsMissing } from "./question.ts";
 
 /** A bracket is narrow enough within this share of its values, or of the whole range if that is smaller. Our choice, as is the next. */
 const BRACKET_SHARE = 0.05;
@@ -62,13 +63,37 @@ function areAlike(a: Figure | undefined, b: Figure | undefined): boolean {
   return a !== undefined && b !== undefined && covers(a, b) && covers(b, a);
 }
 
+/** The limits that reject a value or, for a borderline one, leave it in doubt. */
+function causesOf({ status, entry: { limits, target, value } }: FactorPoint): readonly string[] {
+  const unmet = limits.filter((one) => (status === "missed" ? !one.isMetByMean : one.status !== "met"));
+  return [
+    ...unmet.map(({ limit }) => limit.text),
+    target.failure?.failing ?? [],
+    value === undefined ? "objective" : [],
+  ].flat();
+}
+
 function differInLimits(a: FactorPoint, b: FactorPoint): boolean {
-  if (a.status === b.status) return false;
+  // Values that fail for different reasons may have a window between them.
+  if (
+    a.status === b.status &&
+    (a.status === "met" || a.status === "failed" || causesOf(a).some((one) => causesOf(b).includes(one)))
+  )
+    return false;
+  if (a.status === "failed" || b.status === "failed") return true;
   const [own, other] = [a.entry.limits, b.entry.limits];
   if (own.length !== other.length || a.entry.target.failure || b.entry.target.failure) return true;
   const pairs = own.map((limit, at) => [limit, other[at]]);
   const binding = pairs.filter((pair) => pair.some(({ status }) => status !== "met"));
-  return binding.some(([x, y]) => !areAlike(x.estimate, y.estimate));
+  // A seed that lies far from the others widens the intervals, but has a boundary of its own.
+  const [missingA, missingB] = [a, b].map(({ entry }) =>
+    countSeedsMissing(
+      entry.quoted,
+      binding.map(([{ limit }]) => limit),
+    ),
+  );
+  const isAtAnswer = (a.status === "met" || b.status === "met") && missingA !== missingB;
+  return isAtAnswer || binding.some(([x, y]) => !areAlike(x.estimate, y.estimate));
 }
 
 /** Tests the points' protocol against each leader. A protocol that is not eligible at one end differs in its limits instead. */

@@ -25,7 +25,14 @@ import {
   isEligible,
 } from "./decision.ts";
 import { factorsOf, groupByFactors } from "./factor-groups.ts";
-import { type FactorSeries, findFactorSeries, leadersKey, mergeProtocols, splitStretches } from "./factor-series.ts";
+import {
+  type FactorPoint,
+  type FactorSeries,
+  findFactorSeries,
+  leadersKey,
+  mergeProtocols,
+  splitStretches,
+} from "./factor-series.ts";
 import {
   checkLimit,
   countSeedsMissing,
@@ -76,6 +83,8 @@ export interface ConcludedProtocol {
   readonly isInterpolated: boolean;
   /** None of its settings had all intervals within the limits. */
   readonly isChosenByMeans: boolean;
+  /** A setting that does better by over 5 %, and that the seeds neither prove within the limits nor rule out. */
+  readonly doubtfulSettings?: Parameters;
   /** The swept ranges at whose end its setting lies. */
   readonly extend: readonly RangeEnd[];
 }
@@ -98,8 +107,8 @@ interface ConcludedRange {
 export interface ConcludedSeries {
   readonly path: string;
   readonly factors: Parameters;
-  /** For each protocol, the ranges in which it meets the limits, is borderline, or misses them. */
-  readonly limits: readonly (ConcludedRange & { readonly protocol: string; readonly status: LimitStatus })[];
+  /** For each protocol, the ranges in which it meets the limits, is borderline, misses them, or has only failed runs. */
+  readonly limits: readonly (ConcludedRange & { readonly protocol: string; readonly status: FactorPoint["status"] })[];
   /** The ranges with their winner, or with the protocols that no other has beaten. */
   readonly leaders: readonly (ConcludedRange & { readonly protocols: readonly string[] })[];
 }
@@ -217,6 +226,7 @@ function toProtocol(entry: DecisionEntry, group: GroupDecision, study: Study): C
     isEligible: isEligible(entry),
     isInterpolated: arm.match?.between !== undefined,
     isChosenByMeans: entry.isChosenByMeans,
+    ...(entry.doubtful && { doubtfulSettings: ownSettings(entry.doubtful) }),
     extend: findRangeEnds(entry, group, study),
   };
 }
@@ -257,6 +267,7 @@ export function findRangeEnds(
 ): readonly RangeEnd[] {
   const { objective } = rule.question;
   const { simulated } = entry;
+  if (entry.doubtful !== undefined) return [];
   const settings = entry.arm.match?.between ? ownSettings(entry.arm) : ownSettings(simulated);
   const costOf = (arm: Arm) => toCost(estimateQuantity(arm, objective, "none"), objective);
   return axes.flatMap((axis): RangeEnd[] => {
@@ -268,6 +279,12 @@ export function findRangeEnds(
     if (!isHighest && (value === 0 || !values.every((other) => other >= value))) return [];
     const restOf = (arm: Arm) => `${arm.protocol} ${parametersKey(omitPaths(ownSettings(arm), axis.paths))}`;
     const siblings = arms.filter((arm) => arm.id !== simulated.id && restOf(arm) === restOf(simulated));
+    // A refined filter has no siblings, so the grid's best at this value is held against its best at the others.
+    const isAtEnd = (arm: Arm) => ownSettings(arm)[path] === settings[path];
+    const grid = arms
+      .filter(({ protocol }) => protocol === simulated.protocol)
+      .sort((a, b) => costOf(a) - costOf(b) || 0);
+    if (isEligible(entry) && siblings.length === 0 && !isAtEnd(grid[0])) return [];
     // If a value further in does as well, only a limit or a tie keeps the setting at this end.
     if (isEligible(entry) && siblings.some((arm) => costOf(arm) <= costOf(simulated))) return [];
     // The grid's other settings have no results under the conditions to compare with.

@@ -10,23 +10,34 @@
  */
 
 import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
-import { sumOf } from "../../run/statistics/averages.ts";
+import type { SettingCurve } from "../curves.ts";
 import { diagnosticsOfArms } from "../diagnostics.ts";
 import { isSequentialStudy } from "../estimate.ts";
-import { type AddedRuns, type Arm, armKey, hasFind, type Parameters, parametersKey, type Study } from "../study.ts";
+import {
+  type Arm,
+  armKey,
+  type ConditionOutcome,
+  hasFind,
+  onSeeds,
+  type Parameters,
+  parametersKey,
+  parametersOf,
+  type Study,
+  type TestedCondition,
+} from "../study.ts";
 import {
   type DecidedField,
   type DecisionRule,
   decideField,
-  type EarlierChoice,
   enterCandidates,
   type Field,
-  statusRank,
+  isEligible,
 } from "./decision.ts";
 import { factorsOf, groupByFactors, keepsReleasedRows, listedGroups, toComparableStudy } from "./factor-groups.ts";
 import { chooseMatchTarget, type Matching, type MatchTarget, matchCurves, matchedEntrants } from "./matching.ts";
 import { hasQuestion, hasStatedLimits, poseQuestion, toMatchedLimit } from "./question.ts";
 import { qualifyingSettings, rankArms } from "./ranking.ts";
+import { type ChosenArm, withDoubt } from "./tuning.ts";
 
 /** Error probability per question; in a sequential test, over all looks and all factor combinations. */
 export const STUDY_ALPHA = 0.05;
@@ -38,8 +49,6 @@ export interface GroupDecision extends DecidedField {
   readonly arms: readonly Arm[];
   /** No more seeds will follow. */
   readonly isSpent: boolean;
-  /** For a value of `find`, the decision on the set of seeds that is not quoted. */
-  readonly otherSeeds?: DecidedField;
 }
 
 /** A conclusion with the runs and tests behind it. */
@@ -82,7 +91,8 @@ export function concludeStudy(study: Study, options: ConclusionOptions = {}): De
     comparesSettings: isOneProtocol && !isStated && at === undefined,
     method: isSequential ? "anytime-valid" : seeds.length < 2 ? "none" : "student",
     alpha: isSequential ? STUDY_ALPHA / byFactors.length : STUDY_ALPHA,
-    conditions: study.conditions?.filter(({ isRequired }) => isRequired) ?? [],
+    ...(hasFind(study) && { countsSeeds: true }),
+    conditions: requiredConditions(study),
     ...(study.search?.keepsTimes && { unsettled: findUnsettledArms(study) }),
     searched: new Set(
       study.search?.searches.flatMap(({ protocol, settings }) => (Object.keys(settings).length > 0 ? protocol : [])),
@@ -92,11 +102,11 @@ export function concludeStudy(study: Study, options: ConclusionOptions = {}): De
   const isUnconfirmed = !isConfirmed && (added !== undefined || (rule.method === "student" && needsAddedRuns(study)));
   const refined = new Set(added?.refined);
   const groups = byFactors.map((group): GroupDecision => {
-    const entered = isConfirmed ? enterConfirmed(group, added, rule) : enterCandidates(group, rule);
+    const entered = isConfirmed ? enterConfirmed(group, study, rule) : enterCandidates(group, rule);
     const field = isUnconfirmed ? { ...entered, isPending: true } : entered;
     const hasLastSeed = group.some(({ worlds }) => worlds[seeds.length - 1] !== undefined);
     return {
-      ...(isConfirmed && hasFind(study) ? decideOnBothSeeds(field, study) : decideField(field)),
+      ...decideField(field),
       factors: factorsOf(group),
       arms: group.filter((arm) => arm.match === undefined && !refined.has(arm)),
       isSpent: missing === undefined && (options.isSpent ?? hasLastSeed),
@@ -105,23 +115,23 @@ export function concludeStudy(study: Study, options: ConclusionOptions = {}): De
   return { study, rule, isAsked: hasQuestion(study) || Boolean(options.at), matching, isUnconfirmed, groups };
 }
 
-/** A value of `find` must hold on the first seeds and on the fresh ones. The worse set is quoted, so that the figures show why it does not. */
-function decideOnBothSeeds(
-  confirmed: Field,
-  { gridConditions = [] }: Study,
-): DecidedField & Pick<GroupDecision, "otherSeeds"> {
-  const arms = confirmed.entries.map(({ simulated }) => simulated);
-  const conditions = gridConditions
-    .filter(({ isRequired }) => isRequired)
-    .map((one) => ({ ...one, outcomes: one.outcomes.filter(({ id }) => arms.some((arm) => arm.id === id)) }));
-  const [worse, better] = [confirmed, enterCandidates(arms, { ...confirmed.rule, conditions })]
-    .map(decideField)
-    .sort(
-      (a, b) =>
-        sumOf(b.entries.map(statusRank)) - sumOf(a.entries.map(statusRank)) ||
-        Number(a.outcome === "winner") - Number(b.outcome === "winner"),
-    );
-  return { ...worse, otherSeeds: better };
+/** The required conditions. Where a value of `find` met one on the fresh seeds alone, a miss on the first seeds still counts. */
+function requiredConditions(study: Study): readonly TestedCondition[] {
+  const { conditions = [], gridConditions = [], added } = study;
+  const required = conditions.filter(({ isRequired }) => isRequired);
+  if (!hasFind(study)) return required;
+  const first = new Map(
+    gridConditions.flatMap(({ name, outcomes }) => outcomes.map((one) => [`${name} ${one.id}`, one])),
+  );
+  const isMet = ({ status, limits = [] }: ConditionOutcome): boolean =>
+    status === "met" && limits.every((one) => one.status === "met");
+  return required.map((condition) => ({
+    ...condition,
+    outcomes: condition.outcomes.map((fresh) => {
+      const earlier = fresh.seeds === added?.seeds.length && first.get(`${condition.name} ${fresh.id}`);
+      return earlier && isMet(fresh) && !isMet(earlier) ? earlier : fresh;
+    }),
+  }));
 }
 
 function findUnsettledArms(study: Study): NonNullable<DecisionRule["unsettled"]> {
@@ -134,11 +144,23 @@ function findUnsettledArms(study: Study): NonNullable<DecisionRule["unsettled"]>
  * Chooses each protocol's best curve of the grid at one value of a metric, within the stated limits on the others. It serves a table, and
  * does not replace the conclusion.
  */
-export function decideAt({ study: { added: _, ...study }, rule: stated }: Decision, at: MatchTarget): Decision {
+export function decideAt(
+  { study: { added: _, ...study }, rule: stated, groups: decided }: Decision,
+  at: MatchTarget,
+): Decision {
   const matching = matchCurves(study, at, stated.question.objective);
   const others = stated.question.limits.filter(({ metric }) => metric !== at.metric);
   const limits = [toMatchedLimit(matching.target, matching.isLimit), ...others];
-  const rule = { ...stated, question: { ...stated.question, limits } };
+  // An interpolated point cannot get further seeds, so it shares the proof of the chosen setting on its curve.
+  const proven = decided.flatMap(({ entries }) => entries.filter((one) => one.choice?.hasMargin && isEligible(one)));
+  const isProven = ({ protocol, fixed }: SettingCurve): boolean =>
+    proven.some(
+      ({ simulated }) =>
+        simulated.protocol === protocol &&
+        Object.entries(parametersOf(simulated)).every(([path, value]) => !(path in fixed) || fixed[path] === value),
+    );
+  const provenPoints = new Set(matching.curves.flatMap(({ curve, arm }) => (arm && isProven(curve) ? arm.id : [])));
+  const rule = { ...stated, question: { ...stated.question, limits, provenPoints } };
   const groups = groupByFactors(matchedEntrants(study, matching)).map((group) => ({
     ...decideField(enterCandidates(group, rule)),
     factors: factorsOf(group),
@@ -159,20 +181,32 @@ export function needsAddedRuns(study: Study): boolean {
   return hasFind(study) || (hasStatedLimits(study) && groupByFactors(study.arms).some(hasSettings));
 }
 
-/** Enters the chosen settings with their runs on the fresh seeds. */
-function enterConfirmed(arms: readonly Arm[], added: AddedRuns, rule: DecisionRule): Field {
+/** Enters the chosen settings with their runs on the fresh seeds. Under `find`, the first seeds count too, unless they chose. */
+function enterConfirmed(arms: readonly Arm[], study: Study, rule: DecisionRule): Field {
+  const added = study.added!;
   const fresh = new Map(added.confirmed.map((arm) => [armKey(arm), arm]));
   const ranked = rankArms(arms, rule.question, [...Array(added.choosingSeeds).keys()]);
-  const chosen = new Map<string, EarlierChoice>();
+  const chosen = new Map<string, ChosenArm>();
   for (const [name, own] of Map.groupBy(ranked, ({ arm }) => arm.protocol)) {
     // What was confirmed stays the choice, even for a version that would choose otherwise.
     const choice = [...qualifyingSettings(own), ...own].find(({ arm }) => fresh.has(armKey(arm)));
-    // By the means alone, the optimum lies between the first setting and the next better one, which fails.
-    const better = own.filter(({ cost }) => cost < own[0].cost).sort((a, b) => b.cost - a.cost);
-    if (choice !== undefined) chosen.set(name, { ...choice, costWithoutMargin: (better[0] ?? own[0]).cost });
+    if (choice !== undefined) chosen.set(name, withDoubt(own, choice));
   }
-  const confirmed = Array.from(chosen.values(), ({ arm }) => ({ ...fresh.get(armKey(arm))!, id: arm.id }));
-  return enterCandidates(confirmed, rule, chosen);
+  const confirmed = Array.from(chosen.values(), ({ arm }): Arm => {
+    const later = { ...fresh.get(armKey(arm))!, id: arm.id };
+    if (!hasFind(study)) return later;
+    const hadChoice = ranked.some((other) => other.arm !== arm && other.arm.protocol === arm.protocol);
+    if (!hadChoice) chosen.delete(arm.protocol);
+    const { worlds, fates } = hadChoice ? onSeeds(arm, []) : arm;
+    return {
+      ...later,
+      worlds: [...worlds, ...later.worlds],
+      ...(fates && later.fates && { fates: [...fates, ...later.fates] }),
+    };
+  });
+  const field = enterCandidates(confirmed, rule, chosen);
+  const simulated = new Map(arms.map((arm) => [arm.id, arm]));
+  return { ...field, entries: field.entries.map((entry) => ({ ...entry, simulated: simulated.get(entry.arm.id)! })) };
 }
 
 /**

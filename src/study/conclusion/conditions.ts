@@ -11,7 +11,7 @@ import { countSeedsMissing, isViolated, TARGET_TEXT } from "./question.ts";
  * @param arms settings of one combination of factors, with their runs under the condition
  */
 export function judgeCondition(decision: Decision, arms: readonly Arm[]): readonly ConditionOutcome[] {
-  const { underConditions: _, ...question } = decision.rule.question;
+  const { underConditions: _, retriedRuns: __, ...question } = decision.rule.question;
   const limits = question.limits.filter(({ isMatched }) => !isMatched);
   const rule = {
     ...decision.rule,

@@ -23,13 +23,14 @@ import {
   type LimitStatus,
   limitsUnder,
   readBySeed,
-  STATUS_ORDER,
   type StudyObjective,
   toCost,
 } from "./question.ts";
-import { compareByDraw, compareByName, type RankedArm, relativeExcess } from "./ranking.ts";
+import { compareByDraw, compareByName, relativeExcess } from "./ranking.ts";
+import { judgeBySeeds } from "./single-seeds.ts";
 import {
   alphaShare,
+  type ChosenArm,
   candidateOf,
   isRunning,
   seedsNeededFor,
@@ -49,18 +50,14 @@ export interface DecisionRule extends TuningRule {
   readonly method: IntervalMethod;
   /** Error probability for each of two questions: which is best, and which fails the reliability target. */
   readonly alpha: number;
+  /** Whether the limits must hold in nine seeds of ten too, and not only on average. */
+  readonly countsSeeds?: boolean;
   /** The protocols whose settings `tune` chose. */
   readonly searched?: ReadonlySet<string>;
   /** By arm, the warning that its start-up reaches into written times, which a search would otherwise have lengthened. */
   readonly unsettled?: ReadonlyMap<string, Diagnostic>;
   /** The required conditions, whose limits count beside those of the written site. */
   readonly conditions?: readonly TestedCondition[];
-}
-
-/** A setting on the seeds that chose it. */
-export interface EarlierChoice extends RankedArm {
-  /** The best that its protocol might have reached if only the means had counted. */
-  readonly costWithoutMargin: number;
 }
 
 /** A candidate at its chosen setting. */
@@ -82,8 +79,10 @@ export interface DecisionEntry {
   readonly hasLapsed: boolean;
   /** None of its settings had all intervals within the limits. */
   readonly isChosenByMeans: boolean;
+  /** A clearly better setting that may meet the limits, on the seeds that chose. */
+  readonly doubtful: Arm | undefined;
   /** Present if its figures are from fresh seeds. */
-  readonly choice: EarlierChoice | undefined;
+  readonly choice: ChosenArm | undefined;
 }
 
 /** The candidates of one factor combination. */
@@ -104,18 +103,19 @@ export interface Field {
 export function enterCandidates(
   arms: readonly Arm[],
   rule: DecisionRule,
-  earlier?: ReadonlyMap<string, EarlierChoice>,
+  earlier?: ReadonlyMap<string, ChosenArm>,
 ): Field {
   const { objective } = rule.question;
   const tuning = tuneCandidates(arms, rule);
   const chosen = [...(tuning.choices.at(-1)?.chosen ?? [])];
   const conditions =
     rule.conditions?.filter(({ factors }) => parametersKey(factors) === parametersKey(factorsOf(arms))) ?? [];
-  const entries = chosen.map(([name, { arm }]): DecisionEntry => {
+  const entries = chosen.map(([name, { arm, doubtful }]): DecisionEntry => {
     const quoted = tuning.judging.some((seed) => arm.worlds[seed]) ? onSeeds(arm, tuning.judging) : arm;
     const value = estimateQuantity(quoted, objective, rule.method);
+    const byMeans = rule.question.limits.map((limit) => checkLimit(quoted, limit, rule.method));
     const limits = [
-      ...rule.question.limits.map((limit) => checkLimit(quoted, limit, rule.method)),
+      ...(rule.countsSeeds ? judgeBySeeds(quoted, byMeans) : byMeans),
       ...conditions.flatMap(({ name, outcomes }) =>
         outcomes.flatMap((one) => (one.protocol === arm.protocol ? limitsUnder(name, one, rule.question.limits) : [])),
       ),
@@ -138,6 +138,7 @@ export function enterCandidates(
       state,
       hasLapsed: wasEligible && state !== "counts",
       isChosenByMeans: wasEligible && !before.hasMargin,
+      doubtful: before?.doubtful ?? doubtful,
       choice: before,
     };
   });
@@ -181,9 +182,6 @@ export function statusOf(entry: DecisionEntry): LimitStatus {
   if (!isEligible(entry)) return "missed";
   return entry.target.failure || entry.limits.some(({ status }) => status !== "met") ? "borderline" : "met";
 }
-
-/** Orders entries by their status: 0 if it is `met`, and more if it is worse. */
-export const statusRank = (entry: DecisionEntry): number => STATUS_ORDER.indexOf(statusOf(entry));
 
 /** The paired test of two entries. Its `mean` and `interval` are negative where the first is better. */
 export interface PairTest extends Comparison {
@@ -264,12 +262,8 @@ export interface Ruling {
   readonly leaders: readonly DecisionEntry[];
   /** The entry that leaves it undecided, if one does. */
   readonly contender?: DecisionEntry;
-}
-
-/** Whether an entry may lead only because it was chosen by its means, while its rival kept a margin from the limits. */
-export function mayLeadByMargin({ isChosenByMeans, choice }: DecisionEntry, { choice: rival }: DecisionEntry): boolean {
-  if (!isChosenByMeans || !rival?.hasMargin || rival.costWithoutMargin >= rival.cost) return false;
-  return rival.costWithoutMargin - choice!.cost <= EQUIVALENCE_MARGIN * Math.abs(choice!.cost);
+  /** Present if only the contender's doubtful setting leaves it undecided, which no fresh seed can change. */
+  readonly isByDoubt?: true;
 }
 
 /** A field with its ruling, and every comparison that outputs quote. */
@@ -314,6 +308,31 @@ export function decide(
   entries: readonly DecisionEntry[],
   leadOver = (entry: DecisionEntry): PairTest => testPair(entries[0], entry, field),
 ): Ruling {
+  const ruling = decideOnChosen(field, entries, leadOver);
+  if (ruling.outcome === "undecided") return ruling;
+  // A winner's own doubtful setting could only add to its lead.
+  const contender = entries
+    .slice(ruling.outcome === "winner" ? 1 : 0)
+    .find((entry) => entry.doubtful && (ruling.outcome === "none" || !beatsDoubtful(entries[0], entry, field)));
+  return contender === undefined ? ruling : { outcome: "undecided", leaders: [], contender, isByDoubt: true };
+}
+
+/** Tests a leader against an entry's doubtful setting, on the seeds that chose, since only those have both. */
+function beatsDoubtful(leader: DecisionEntry, entry: DecisionEntry, field: Field): boolean {
+  const [own, other] = [leader.choice?.arm ?? leader.arm, entry.doubtful!];
+  const rule = { ...field.rule, isSequential: false, method: "student" } as const;
+  const tuning = { ...field.tuning, choosingSeeds: 0, judging: [...own.worlds.keys()] };
+  return (
+    testPair({ ...leader, arm: own, quoted: own }, { ...entry, arm: other, quoted: other }, { ...field, rule, tuning })
+      .outcome === "first"
+  );
+}
+
+function decideOnChosen(
+  field: Field,
+  entries: readonly DecisionEntry[],
+  leadOver: (entry: DecisionEntry) => PairTest,
+): Ruling {
   const { isSequential, question } = field.rule;
   const undecided = (contender?: DecisionEntry): Ruling => ({
     outcome: "undecided",
@@ -345,9 +364,7 @@ export function decide(
   const tied = rivals.filter(({ entry, outcome }) => isEligible(entry) && outcome === "equal");
   if (tied.length > 0 && tied[0] === rivals[0])
     return { outcome: "tie", leaders: [first, ...tied.map(({ entry }) => entry)] };
-  const unbeaten = rivals.find(
-    ({ entry, outcome }) => entry.state !== "out" && (outcome !== "first" || mayLeadByMargin(first, entry)),
-  );
+  const unbeaten = rivals.find(({ entry, outcome }) => entry.state !== "out" && outcome !== "first");
   if (unbeaten !== undefined) return undecided(unbeaten.entry);
   const isTooEarly =
     isSequential && first.limits.some(({ estimate }) => Number.isFinite(estimate!.mean) && !estimate!.interval);

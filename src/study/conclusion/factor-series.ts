@@ -12,9 +12,9 @@ import {
 } from "../study.ts";
 import { type Decision, decideWithin, type GroupDecision } from "./conclusion.ts";
 import { EQUIVALENCE_MARGIN } from "./cost-metric.ts";
-import { type DecisionEntry, findWorstMiss, isEligible, statusOf, statusRank } from "./decision.ts";
+import { type DecisionEntry, findWorstMiss, isEligible, statusOf } from "./decision.ts";
 import { isByLosses } from "./losses.ts";
-import { hasStatedLimits, type LimitStatus, toCost } from "./question.ts";
+import { checkLimit, hasStatedLimits, type LimitStatus, toCost } from "./question.ts";
 import { relativeExcess } from "./ranking.ts";
 
 /** One protocol at one value. */
@@ -26,8 +26,8 @@ export interface FactorPoint {
   readonly together: Parameters;
   readonly group: GroupDecision;
   readonly entry: DecisionEntry;
-  /** The worst over its limits and the reliability target. */
-  readonly status: LimitStatus;
+  /** The worst over its limits and the reliability target; `failed` if all its runs failed. */
+  readonly status: LimitStatus | "failed";
   /** The winner at this value, or else the protocols that no other has beaten, sorted. */
   readonly leaders: readonly string[];
 }
@@ -47,16 +47,13 @@ export interface FactorSeries {
  * results are missing, or where a protocol's settings compete in more than one way.
  */
 export function findFactorSeries(decision: Decision): readonly FactorSeries[] {
-  const { study, rule } = decision;
+  const { study, rule, groups } = decision;
   const varied = study.axes.filter(({ steps }) => steps.length > 1);
   const factors = varied.filter(({ isChoice }) => !isChoice);
   const isNumeric = (one: SweptAxis) => numericSteps(one, one.paths[0]) !== undefined;
   const axis = factors.find(({ isBisected }) => isBisected) ?? factors.find(isNumeric) ?? factors.at(0);
-  // The other values still answer `find` where all runs of one failed.
-  const groups = decision.groups.filter(
-    ({ arms, entries }) => entries.length > 0 || !(hasFind(study) && arms.every((arm) => arm.hasFailed)),
-  );
-  if (axis === undefined || groups.some(({ isPending }) => isPending)) return [];
+  const hasFailed = ({ arms }: GroupDecision): boolean => hasFind(study) && arms.every((arm) => arm.hasFailed);
+  if (axis === undefined || groups.some((group) => group.isPending && !hasFailed(group))) return [];
   const isByFactors = groups.every(
     (group) => axis.paths[0] in group.factors && (!rule.comparesSettings || group.entries.length === 1),
   );
@@ -101,14 +98,13 @@ function buildSeries(
   if (places.size < axis.steps.length) return [];
   const points = groups.flatMap((group) => {
     const leaders = findLeaders(group);
-    return group.entries
+    const failed = listFailedEntries(group);
+    return [...group.entries, ...failed]
       .filter(({ arm }) => !arm.readsTruth)
-      .map((quoted) => {
-        const other = group.otherSeeds?.entries.find(({ arm }) => arm.protocol === quoted.arm.protocol);
-        const entry = other !== undefined && statusRank(other) > statusRank(quoted) ? other : quoted;
+      .map((entry) => {
         const at = valuesOf(group, entry);
         const together = Object.fromEntries(tied.flatMap((one) => (one in at ? [[one, at[one]]] : [])));
-        const status = statusOf(entry);
+        const status: FactorPoint["status"] = failed.includes(entry) ? "failed" : statusOf(entry);
         const point = { value: at[path], place: places.get(at[path])!, together, group, entry, status, leaders };
         return { point, protocol: entry.arm.protocol, others: omitPaths(at, axis.paths) };
       });
@@ -123,15 +119,26 @@ function buildSeries(
   }));
 }
 
-/** For `find`, a protocol is beaten only if it is on the study's seeds and on the fresh ones. */
-function findLeaders(group: GroupDecision): readonly string[] {
-  const fields = group.otherSeeds && group.entries.some(isEligible) ? [group, group.otherSeeds] : [group];
-  const unbeaten = fields.flatMap(({ entries, leads, contender, rule }) => {
-    if (!entries.some(isEligible)) return [];
-    // One seed has no test, so its values decide.
-    if (rule.method === "none") return entries.filter((one) => isEligible(one) && leads.get(one)!.mean === 0);
-    return entries.filter((one) => one === contender || (isEligible(one) && leads.get(one)!.outcome !== "first"));
-  });
+/** An entry without figures for each protocol whose runs all failed, so that its value stays a point. */
+function listFailedEntries({ arms, entries, rule }: GroupDecision): readonly DecisionEntry[] {
+  const lacking = arms.filter(
+    ({ protocol, hasFailed }) => hasFailed && entries.every(({ arm }) => arm.protocol !== protocol),
+  );
+  return Array.from(Map.groupBy(lacking, ({ protocol }) => protocol).values(), ([arm]) => ({
+    ...{ arm, simulated: arm, quoted: arm, value: undefined, choice: undefined, doubtful: undefined },
+    ...{ state: "out" as const, hasLapsed: false, isChosenByMeans: false },
+    limits: rule.question.limits.map((limit) => checkLimit(arm, limit, rule.method)),
+    target: { state: "counts", missedShare: 0, failure: undefined },
+  }));
+}
+
+function findLeaders({ entries, leads, contender, rule }: GroupDecision): readonly string[] {
+  if (!entries.some(isEligible)) return [];
+  // One seed has no test, so its values decide.
+  const unbeaten =
+    rule.method === "none"
+      ? entries.filter((one) => isEligible(one) && leads.get(one)!.mean === 0)
+      : entries.filter((one) => one === contender || (isEligible(one) && leads.get(one)!.outcome !== "first"));
   return [...new Set(unbeaten.map(({ arm }) => arm.protocol))].sort();
 }
 
@@ -171,7 +178,8 @@ export function findSafeEnds({ points }: FactorSeries): readonly FactorPoint[] {
 }
 
 /** The rejected values beside an accepted one, or else the one whose means come nearest to the limits. */
-export function findNearestMisses({ points }: FactorSeries): readonly FactorPoint[] {
+export function findNearestMisses(series: FactorSeries): readonly FactorPoint[] {
+  const points = series.points.filter(({ status }) => status !== "failed");
   const isAccepted = (at: number) => (points[at]?.status ?? "missed") !== "missed";
   if (points.some((_, at) => isAccepted(at)))
     return points.filter((_, at) => !isAccepted(at) && (isAccepted(at - 1) || isAccepted(at + 1)));

@@ -50,7 +50,6 @@ export {
   findUnsettled,
   findWorstMiss,
   isEligible,
-  mayLeadByMargin,
   SEARCH_SCATTER,
   statusOf,
   tieMargin,
@@ -141,6 +140,7 @@ export {
   type TargetFailure,
   targetLimits,
 } from "./reliability-target.ts";
+export { findSamplingMultiple, isMeanWithin } from "./single-seeds.ts";
 export { buildSuppressionMap, type SilenceCell, type SilenceMap, type SuppressionEffect } from "./suppression-map.ts";
 export { factorBetween, trafficProfile } from "./traffic.ts";
 export { isRunning } from "./tuning.ts";

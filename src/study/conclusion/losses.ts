@@ -10,7 +10,8 @@ import { hitCounts, valuesBySeed } from "../estimate.ts";
 import type { Arm } from "../study.ts";
 import { type CheckedLimit, PDR_METRICS, type StudyObjective } from "./question.ts";
 
-const isDeliveryRatio = (metric: string): boolean =>
+/** Whether a metric is a PDR, of the network or of a group. */
+export const isDeliveryRatio = (metric: string): boolean =>
   PDR_METRICS.includes(splitGroupPath(metric)?.column.path ?? metric);
 
 /** Whether an objective asks for the highest delivery ratio. */
@@ -53,7 +54,7 @@ export function compareLosses(a: Arm, b: Arm, metric: string): LossComparison {
 }
 
 /** The multiples of the messages that are suggested. */
-const MULTIPLES = [1, 2, 3, 5, 10, 20, 30, 50, 100, 300, 1000];
+export const MULTIPLES = [1, 2, 3, 5, 10, 20, 30, 50, 100, 300, 1000];
 
 /** Returns how many times the messages would settle a borderline limit on delivery; `undefined` if their number is not the cause. */
 export function findNeededMultiple(arm: Arm, { limit, status, condition }: CheckedLimit): number | undefined {

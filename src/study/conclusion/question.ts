@@ -19,6 +19,7 @@ import {
 import {
   type AddedRuns,
   type Arm,
+  armKey,
   type ConditionOutcome,
   completedRuns,
   hasFind,
@@ -84,6 +85,10 @@ export interface StudyQuestion {
   readonly checksPdr: boolean;
   /** By the id of a grid's setting, its limits under the required conditions, once it has been tried under them. */
   readonly underConditions?: ReadonlyMap<string, readonly ConditionLimit[]>;
+  /** By `armKey`, the further choosing runs of the settings that were in doubt. */
+  readonly retriedRuns?: ReadonlyMap<string, Arm["worlds"]>;
+  /** The ids of points on the curves of settings that a sweep has proven. For them, it suffices that the means meet the limits. */
+  readonly provenPoints?: ReadonlySet<string>;
 }
 
 export const PDR_METRICS = ["deliveryRatio", "settledDeliveryRatio"];
@@ -109,7 +114,7 @@ export function hasQuestion(study: Study): boolean {
 
 type PosedStudy = Pick<Study, "arms" | "verdict" | "gridConditions" | "search"> &
   Partial<Pick<Study, "axes">> & {
-    readonly added?: Pick<AddedRuns, "choosingSeeds"> | undefined;
+    readonly added?: Pick<AddedRuns, "choosingSeeds" | "retried"> | undefined;
   };
 
 /** Reads the question from a study's `verdict`, with defaults that suit its workload. */
@@ -139,7 +144,14 @@ export function poseQuestion(study: PosedStudy): StudyQuestion {
         ...(underConditions.get(outcome.id) ?? []),
         ...limitsUnder(name, outcome, resolved),
       ]);
-  return { ...absolute, limits: resolved, ...(underConditions.size > 0 && { underConditions }) };
+  const retried = Map.groupBy(study.added?.retried?.flatMap((part) => part.arms) ?? [], armKey);
+  const retriedRuns = new Map(Array.from(retried, ([key, own]) => [key, own.flatMap(({ worlds }) => worlds)]));
+  return {
+    ...absolute,
+    limits: resolved,
+    ...(retried.size > 0 && { retriedRuns }),
+    ...(underConditions.size > 0 && { underConditions }),
+  };
 }
 
 /** Whether anything could win by losing messages: another protocol, or another setting. Arms without axes are a part of a study. */

@@ -1,8 +1,8 @@
 /** Ranks settings by a question. A protocol's first setting in this order represents it. */
 
 import { sumOf } from "../../run/statistics/averages.ts";
-import { type Arm, onSeeds, ownSettings, parametersKey } from "../study.ts";
-import { meanCost } from "./cost-metric.ts";
+import { type Arm, armKey, completedRuns, onSeeds, ownSettings, parametersKey } from "../study.ts";
+import { EQUIVALENCE_MARGIN, meanCost } from "./cost-metric.ts";
 import {
   type CheckedLimit,
   checkLimit,
@@ -22,6 +22,7 @@ import {
   sumReliability,
   type TargetFailure,
 } from "./reliability-target.ts";
+import { isMeanWithin } from "./single-seeds.ts";
 
 /** An arm with what its rank depends on. */
 export interface RankedArm {
@@ -32,6 +33,8 @@ export interface RankedArm {
   readonly failure: IneligibleReason | undefined;
   /** Whether the intervals lie within all limits too, and not only the means. */
   readonly hasMargin: boolean;
+  /** Whether an interval contains a limit, while nothing rules the arm out. */
+  readonly isBorderline: boolean;
   /** The distance from the limits and the reliability target on the written site; 0 if it meets them. */
   readonly shortfall: number;
   /** The number of required conditions under which it misses a limit. */
@@ -58,19 +61,31 @@ export function rankArms(
   const onChoosing = (arm: Arm): Arm => (seeds === undefined ? arm : onSeeds(arm, seeds));
   const ranked = arms.map((arm, i): RankedArm => {
     const [counted, reliability] = [onChoosing(arm), totals[i]];
-    const limits = question.limits.map((limit) => checkLimit(counted, limit, "student"));
+    // Further seeds count for the limits only, so that all settings are compared on the same ones.
+    const worlds = [...counted.worlds, ...(question.retriedRuns?.get(armKey(arm)) ?? [])];
+    const limits = question.limits.map((limit) => checkLimit({ ...counted, worlds }, limit, "student"));
     const isMissed = ({ status, isMetByMean }: CheckedLimit) =>
       question.admitsBorderline ? status === "missed" : !isMetByMean;
     const missed = limits.filter(isMissed);
     const underConditions = question.underConditions?.get(arm.id) ?? [];
     const missedConditions = new Set(underConditions.filter(isMissed).map(({ condition }) => condition)).size;
     const failure = arm.readsTruth ? "reads truth" : checkTarget(reliability, best, question);
+    const all = [...limits, ...underConditions];
+    const isProven = question.provenPoints?.has(arm.id) === true;
+    const hasMargin = all.every(
+      ({ limit, status, isMetByMean }) => limit.isMatched || status === "met" || (isProven && isMetByMean),
+    );
     return {
       arm,
       cost: toCost(estimateQuantity(counted, objective, "none"), objective),
       reliability,
       failure: failure ?? (missed.length + missedConditions > 0 ? "limit" : undefined),
-      hasMargin: [...limits, ...underConditions].every(({ limit, status }) => limit.isMatched || status === "met"),
+      hasMargin,
+      isBorderline:
+        !hasMargin &&
+        failure === undefined &&
+        completedRuns(counted).length > 1 &&
+        all.every(({ status }) => status !== "missed"),
       shortfall: sumOf(missed.map(relativeExcess)) + targetShortfall(failure, reliability),
       missedConditions,
     };
@@ -89,6 +104,7 @@ export function rankArms(
 
 /** The distance of a mean from its limit, as a share of the limit. */
 export function relativeExcess({ limit, estimate }: CheckedLimit): number {
+  if (isMeanWithin({ limit, estimate })) return 0;
   return estimate === undefined ? 1 : Math.abs(estimate.mean - limit.value) / (Math.abs(limit.value) || 1);
 }
 
@@ -113,6 +129,15 @@ export function compareByName(a: Arm, b: Arm): number {
 export function qualifyingSettings(own: readonly RankedArm[]): readonly RankedArm[] {
   const eligible = own.filter(({ failure }) => failure === undefined);
   return eligible.some(({ hasMargin }) => hasMargin) ? eligible.filter(({ hasMargin }) => hasMargin) : eligible;
+}
+
+/** The borderline settings that beat a protocol's chosen one by more than the margin, the best first. Without a choice, all count. */
+export function doubtfulSettings(own: readonly RankedArm[], chosen: RankedArm | undefined): readonly RankedArm[] {
+  const isBetter = ({ cost }: RankedArm): boolean =>
+    chosen === undefined ||
+    chosen.failure !== undefined ||
+    chosen.cost - cost > EQUIVALENCE_MARGIN * Math.min(Math.abs(cost), Math.abs(chosen.cost));
+  return own.filter((one) => one !== chosen && one.isBorderline && isBetter(one)).sort((a, b) => a.cost - b.cost || 0);
 }
 
 /**

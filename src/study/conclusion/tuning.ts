@@ -6,13 +6,24 @@
 import { compare, POLICIES } from "../comparison-policies.ts";
 import { type Arm, completedRuns } from "../study.ts";
 import type { StudyQuestion } from "./question.ts";
-import { qualifyingSettings, type RankedArm, rankArms } from "./ranking.ts";
+import { doubtfulSettings, qualifyingSettings, type RankedArm, rankArms } from "./ranking.ts";
 import { pooledMissRate, pooledPdr } from "./reliability-target.ts";
+
+/** A setting on the seeds that chose it. */
+export interface ChosenArm extends RankedArm {
+  /** A clearly better setting of its protocol, which those seeds neither prove nor rule out. */
+  readonly doubtful: Arm | undefined;
+}
+
+/** Completes the choice among a protocol's settings. */
+export function withDoubt(own: readonly RankedArm[], chosen: RankedArm): ChosenArm {
+  return { ...chosen, doubtful: doubtfulSettings(own, chosen).at(0)?.arm };
+}
 
 /** Each candidate's best arm, and the reference arms for the reliability target. */
 export interface TuningChoice {
   /** By candidate: its best arm that qualifies, or else the one that comes nearest. */
-  readonly chosen: ReadonlyMap<string, RankedArm>;
+  readonly chosen: ReadonlyMap<string, ChosenArm>;
   readonly fewestMisses: Arm;
   readonly bestDelivery: Arm;
 }
@@ -70,7 +81,7 @@ function chooseArms(arms: readonly Arm[], rule: TuningRule, seeds?: readonly num
   const references = preferring(ranked, ({ arm }) => isRunning(arm) && !arm.readsTruth);
   const withEvents = preferring(references, ({ reliability }) => reliability.events > 0);
   return {
-    chosen: new Map(Array.from(byCandidate, ([name, own]) => [name, chooseSetting(own, rule)])),
+    chosen: new Map(Array.from(byCandidate, ([name, own]) => [name, withDoubt(own, chooseSetting(own, rule))])),
     fewestMisses: minBy(withEvents, ({ reliability }) => pooledMissRate(reliability)).arm,
     bestDelivery: minBy(references, ({ reliability }) => -pooledPdr(reliability)).arm,
   };

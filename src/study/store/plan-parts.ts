@@ -15,15 +15,18 @@ export interface AddedPlan extends Pick<AddedRuns, "choosingSeeds" | "seeds"> {
   /** The first cell of the refinement, and the first of the confirmation. */
   readonly refinedFrom: number;
   readonly confirmedFrom: number;
+  /** The cells between those two that repeat a setting on further choosing seeds, in order. */
+  readonly retried?: readonly PlanPart[];
 }
 
 /** Cells that run on the same seeds. */
 export interface PlanPart {
+  readonly stage: "grid" | "refining" | "retrying" | "confirming";
   readonly cells: CellRange;
   readonly seeds: readonly string[];
 }
 
-/** The grid, followed by the refinement and the confirmation if the plan has added cells. */
+/** The grid, followed by the refinements and retries and then the confirmation, if the plan has added cells. */
 export function planParts({
   seeds,
   added,
@@ -31,10 +34,21 @@ export function planParts({
   readonly seeds: readonly string[];
   readonly added?: AddedPlan;
 }): readonly PlanPart[] {
-  if (added === undefined) return [{ cells: ALL_CELLS, seeds }];
+  if (added === undefined) return [{ stage: "grid", cells: ALL_CELLS, seeds }];
+  const { refinedFrom, confirmedFrom, choosingSeeds, retried = [] } = added;
+  const later: readonly PlanPart[] = [
+    ...retried,
+    { stage: "confirming", cells: [confirmedFrom, ALL_CELLS[1]], seeds: added.seeds },
+  ];
   return [
-    { cells: [0, added.refinedFrom], seeds },
-    { cells: [added.refinedFrom, added.confirmedFrom], seeds: seeds.slice(0, added.choosingSeeds) },
-    { cells: [added.confirmedFrom, ALL_CELLS[1]], seeds: added.seeds },
+    { stage: "grid", cells: [0, refinedFrom], seeds },
+    ...later.flatMap((part, at): PlanPart[] => [
+      {
+        stage: "refining",
+        cells: [later[at - 1]?.cells[1] ?? refinedFrom, part.cells[0]],
+        seeds: seeds.slice(0, choosingSeeds),
+      },
+      part,
+    ]),
   ];
 }

@@ -40,15 +40,29 @@ export function readStudy(store: SweepStore, stored: StudyHeader, extraMetrics: 
   const readDiagnostics = createDiagnosticReader(store);
   const onResult = ({ code, seed_id, arm, key, seed }: ResultRow) =>
     tally.add(key, seedOrder.get(seed)!, readDiagnostics?.({ code, seed: seed_id, arm }) ?? []);
-  const [arms, refined, confirmed] = planParts(stored).map((part) =>
-    readArms(store, { ...stored, seeds: part.seeds }, part.cells, { extraMetrics, onResult }),
+  const parts = planParts(stored).map(({ stage, seeds, cells }) => {
+    // No figure is quoted from a retry, so its warnings are not counted.
+    const options = { extraMetrics, onResult: stage === "retrying" ? () => {} : onResult };
+    return { stage, seeds, arms: cells[0] < cells[1] ? readArms(store, { ...stored, seeds }, cells, options) : [] };
+  });
+  const [arms, refined, confirmed] = ["grid", "refining", "confirming"].map((stage) =>
+    parts.flatMap((part) => (part.stage === stage ? part.arms : [])),
   );
+  const retried = parts.flatMap(({ stage, ...part }) => (stage === "retrying" ? part : []));
   const study = {
     ...header,
     // A search's choices may differ between combinations of factors, but span no range.
     ...(header.search && { axes: header.axes.filter(({ isChoice }) => !isChoice) }),
     ...(flip === undefined ? { arms } : splitSensitivityArms(store, flip, arms)),
-    ...(added && { added: { choosingSeeds: added.choosingSeeds, refined, seeds: added.seeds, confirmed } }),
+    ...(added && {
+      added: {
+        choosingSeeds: added.choosingSeeds,
+        refined,
+        ...(retried.length > 0 && { retried }),
+        seeds: added.seeds,
+        confirmed,
+      },
+    }),
     failures: readFailures(store, header.code),
   };
   return withDiagnostics(study, tally);

@@ -24,7 +24,7 @@ import { createSurplusTable } from "./completeness.ts";
 import { DamagedResultsError } from "./damaged-results.ts";
 import { type ListedCell, listCells, listStoredCells, readCellArms, readPlanGrid } from "./plan-cells.ts";
 import { readPlanIdentity, STUDY_KEY } from "./plan-identity.ts";
-import type { AddedPlan } from "./plan-parts.ts";
+import { type AddedPlan, type PlanPart, planParts } from "./plan-parts.ts";
 import { decodeMetricValues, type StudyHeader } from "./read-study.ts";
 import { SweepStoreError } from "./store-connection.ts";
 import type { SweepStore } from "./sweep-store.ts";
@@ -74,7 +74,7 @@ export interface ResultList {
 /** SQL condition for the study's seeds. Results that workers finished after the study stopped depend on timing and are excluded. */
 const IS_IN_STUDY = `(NOT EXISTS (SELECT 1 FROM about WHERE name = '${STUDY_KEY}')
   OR seed IN (SELECT j.value FROM about, json_each(about.value, '$.seeds') j WHERE name = '${STUDY_KEY}')
-  OR seed IN (SELECT j.value FROM about, json_each(about.value, '$.added.seeds') j WHERE name = '${STUDY_KEY}'))`;
+  OR seed IN (SELECT j.value FROM about, json_tree(about.value, '$.added') j WHERE name = '${STUDY_KEY}' AND j.path LIKE '%.seeds'))`;
 
 /** Failure text for a checksum mismatch. */
 const DAMAGED = "The stored result is damaged. Run the same sweep again: it is simulated again.";
@@ -213,19 +213,21 @@ function* results(
   const seedsStep = Math.max(1, Math.floor(BLOCK / armsMax));
   const cellsStep = Math.max(1, Math.floor(BLOCK / armsMax / Math.max(1, seeds)));
   const applicable = isDistinct ? applicableSettings(store) : undefined;
-  const fresh = JSON.stringify(added?.seeds ?? []);
+  const seedSets = JSON.stringify(
+    Object.fromEntries(partsWithOwnSeeds(added).flatMap((part) => part.seeds.map((seed) => [seed, part.seeds[0]]))),
+  );
   const block = store.statement(`
     SELECT m.key position, o.seed, a.kind, r.id, r.arm, r.digest, r.failure, r.metrics, ${store.sum} sum, a.key
-    FROM (SELECT key, value ->> 0 cell, value ->> 1 arm, value ->> 2 confirms FROM json_each(?) LIMIT -1) m
+    FROM (SELECT key, value ->> 0 cell, value ->> 1 arm, value ->> 2 seed_set FROM json_each(?) LIMIT -1) m
       CROSS JOIN seed_order o CROSS JOIN results r ON r.code = ? AND r.seed = o.id AND r.arm = m.arm JOIN arms a ON a.id = m.arm
     WHERE o.place BETWEEN ? AND ? AND r.id NOT IN (SELECT id FROM temp.ahead)
-      AND m.confirms = (o.seed IN (SELECT value FROM json_each(?)))
+      AND m.seed_set IS (SELECT value FROM json_each(?) WHERE key = o.seed)
     ORDER BY m.cell, o.place, m.key`);
   for (const cells of inBlocks(listEntries(isDistinct ? listStoredCells(store) : listCells(store), added), cellsStep)) {
     const entries = cells.flat().filter(({ isRepeat }) => !(isDistinct && isRepeat));
-    const json = JSON.stringify(entries.map(({ cell, arm, confirms }) => [cell, arm, confirms]));
+    const json = JSON.stringify(entries.map(({ cell, arm, seedSet }) => [cell, arm, seedSet]));
     for (let seed = 0; seed < seeds; seed += seedsStep) {
-      for (const row of block.all(json, Number(codeId), seed, seed + seedsStep - 1, fresh)) {
+      for (const row of block.all(json, Number(codeId), seed, seed + seedsStep - 1, seedSets)) {
         const { cell, parameters, protocol, isRepeat } = entries[Number(row.position)];
         const { failure, numbers } =
           row.failure === null ? readRowNumbers(row, mappings, tally.damaged) : failedNumbers(row.failure, mappings);
@@ -246,29 +248,33 @@ function* results(
   }
 }
 
+/** The retries and the confirmation. */
+function partsWithOwnSeeds(added: AddedPlan | undefined): readonly PlanPart[] {
+  return planParts({ seeds: [], ...(added && { added }) }).filter(({ seeds }) => seeds.length > 0);
+}
+
 /** A protocol in a cell. */
 interface ListedEntry extends Pick<ListedResult, "cell" | "parameters" | "protocol"> {
   readonly arm: number;
-  /** The cells that confirm a choice have the fresh seeds, and only they have. */
-  readonly confirms: boolean;
+  /** If the cell has other seeds than the grid, the first of them. */
+  readonly seedSet: string | null;
   /** Whether an earlier entry has the same runs. */
   readonly isRepeat: boolean;
 }
 
 /** Yields the entries of each cell. */
 function* listEntries(cells: Iterable<ListedCell>, added: AddedPlan | undefined): Generator<readonly ListedEntry[]> {
-  const [seen, seenFresh] = [new Set<number>(), new Set<number>()];
+  const [seen, parts] = [new Set<string>(), partsWithOwnSeeds(added)];
   let parameters: Settings = {};
   for (const { index, arms, parameters: swept } of cells) {
     // An added cell has only the settings that its protocol reads.
     const unread = added && index >= added.refinedFrom ? Object.keys(parameters).map((path) => [path, null]) : [];
     parameters = { ...Object.fromEntries(unread), ...swept };
-    const confirms = added !== undefined && index >= added.confirmedFrom;
-    const earlier = confirms ? seenFresh : seen;
+    const seedSet = parts.find(({ cells: [from, to] }) => from <= index && index < to)?.seeds[0] ?? null;
     yield arms.map(({ arm, protocol }) => {
-      const isRepeat = earlier.has(arm);
-      earlier.add(arm);
-      return { cell: index, parameters, protocol, arm, confirms, isRepeat };
+      const isRepeat = seen.has(`${arm} ${seedSet}`);
+      seen.add(`${arm} ${seedSet}`);
+      return { cell: index, parameters, protocol, arm, seedSet, isRepeat };
     });
   }
 }

@@ -262,6 +262,41 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     " && startUs >= this.warmupUs",
     "",
   ]),
+  bugsIn("src/study/conclusion/conclusion.ts", "study/conclusion/bisection", [
+    "find: one set of seeds decides",
+    "worlds: [...worlds, ...later.worlds]",
+    "worlds: later.worlds",
+  ]),
+  bugsIn("src/study/conclusion/bisection.ts", "study/conclusion/bisection", [
+    "find: all combinations share the values",
+    "FIND_VALUES_MAX - used",
+    "FIND_VALUES_MAX - decision.groups.length",
+  ]),
+  bugsIn(
+    "src/study/conclusion/decision.ts",
+    "study/conclusion/doubt",
+    [
+      "conditions: one failure bars every combination",
+      "parametersKey(factors) === parametersKey(factorsOf(arms))",
+      "true",
+    ],
+    ["choice: a doubtful setting counts as beaten", "!beatsDoubtful(entries[0], entry, field)", "false"],
+  ),
+  bugsIn("src/features/sweep/variation-study.ts", "features/sweep/condition-laws", [
+    "conditions: the seeds that chose judge them",
+    "added?.seeds.length ? added.seeds : seeds",
+    "seeds",
+  ]),
+  bugsIn("models/channel/path-loss.ts", "models/channel/path-loss", [
+    "floors: a link upwards gains",
+    "Math.abs(floors[from] - floors[to])",
+    "(floors[from] - floors[to])",
+  ]),
+  bugsIn("src/views/conclusion/reason.ts", "views/conclusion/reason", [
+    "reason: the first protocol explains all",
+    "run.result.protocols[first.arm.protocol]",
+    "Object.values(run.result.protocols)[0]",
+  ]),
   bugsIn("src/views/summary/rows.ts", OUTPUTS, [
     "outputs: the summary quotes the seeds that chose",
     "arm: entry.quoted, settings:",

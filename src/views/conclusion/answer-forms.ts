@@ -39,6 +39,8 @@ export const FORMS = {
   tooClose: (s: Of<"name">) => `${s.name} are too close to call.`,
   oneSeed: (s: Pair) => `On this seed, the ${s.noun} is ${s.value} with ${s.name}, and ${s.other} with ${s.rival}.`,
   inDoubt: (s: Of<"name">) => `It is not certain whether ${s.name} meets the limits.`,
+  betterInDoubt: (s: Of<"name">) =>
+    `The result is undecided, because a better setting of ${s.name} may meet the limits.`,
   unsettled: (s: Of<"name">) => `The result is undecided, because the warm-up is too short for ${s.name}.`,
   pending: () => "The results so far leave the answer open.",
   none: (s: Of<"setting" | "name" | "figure">) =>
@@ -64,6 +66,7 @@ export const FORMS = {
   everyValue: (s: Of<"setting" | "value">) => `The limits hold with every ${s.setting} that was tried: ${s.value}.`,
   noCertainValue: (s: Of<"setting" | "value">) => `No ${s.setting} is certain to meet the limits, but ${s.value} may.`,
   mayWork: (s: Of<"value">) => `The limits may also hold at ${s.value}.`,
+  failed: (s: Of<"value">) => `The runs failed at ${s.value}, so nothing is known there.`,
   notTried: (s: Of<"value" | "other">) => `No value between ${s.value} and ${s.other} was tried.`,
   lastsLongerUpTo: (s: Pair) => `${s.name} lasts longer up to ${s.value}, and ${s.rival} from ${s.other}.`,
   winsUpTo: (s: Pair) => `${s.name} wins in ${s.noun} up to ${s.value}, and ${s.rival} from ${s.other}.`,
@@ -75,10 +78,9 @@ export const FORMS = {
   // What would settle it.
   moreSeeds: (s: Of<"value">) => `Try --seeds ${s.value}.`,
   severalSeeds: () => "One seed proves nothing: try sweep --seeds 5.",
-  saferValues: (s: Of<"name">) => `Add values that keep ${s.name} safely within the limits, or more seeds.`,
   longerWarmUp: (s: Of<"value" | "other">) =>
     `Write warmup: ${s.value} and duration: ${s.other}, and move the timed events with the warm-up.`,
-  longerRun: (s: Of<"value">) => `Too few messages leave the PDR in doubt. Write ${s.value}.`,
+  longerRun: (s: Of<"value">) => `The runs have too few messages to tell. Write ${s.value}.`,
   unfinished: () => "The sweep has not finished. The same command resumes it in this folder.",
 
   // Nothing to rank.

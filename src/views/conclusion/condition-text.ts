@@ -25,6 +25,7 @@ import {
   type Arm,
   type ConditionOutcome,
   completedRuns,
+  hasFind,
   ownSettings,
   parametersKey,
   type Study,
@@ -115,7 +116,8 @@ export function limitNotes(decision: Decision): readonly string[] {
     )
     .filter(({ entry, seedsMissing }) => seedsMissing > 0 && isEligible(entry) && !rejected.includes(entry))
     .sort((a, b) => b.seedsMissing - a.seedsMissing);
-  if (worst === undefined) return conditionNotes(decision, names);
+  // The table of `find` counts the seeds itself.
+  if (worst === undefined || hasFind(study)) return conditionNotes(decision, names);
   const { entry, factors, labels, seeds, seedsMissing } = worst;
   const name = names.protocol(entry.arm.protocol);
   const where = groups.length === 1 ? "" : ` with ${names.values(factors)}`;

@@ -6,6 +6,7 @@ import {
   type Decision,
   type DecisionEntry,
   findWorstMiss,
+  isMeanWithin,
   type Limit,
   type StudyObjective,
   TARGET_METRICS,
@@ -99,7 +100,9 @@ export function barringFigure(entry: DecisionEntry, objective: StudyObjective): 
   const worst = findWorstMiss(entry);
   if (entry.arm.readsTruth) return "an encoder that reads the ground truth";
   if (worst !== undefined) {
-    const figure = figureText(worst.decidedBy, worst.estimate?.mean, worst.limit);
+    const figure = isMeanWithin(worst)
+      ? `too many seeds beyond the limit on ${metricNoun(worst.decidedBy)}`
+      : figureText(worst.decidedBy, worst.estimate?.mean, worst.limit);
     return worst.condition === undefined ? figure : `${figure} (${worst.condition})`;
   }
   if (failure === undefined) return figureText(objective.metric, entry.value?.mean);

@@ -8,16 +8,17 @@ import {
   findNearestMisses,
   findNeededMultiple,
   findSafeEnds,
+  findSamplingMultiple,
   findSettingSeries,
   findSizingSeries,
   hasBoundary,
   hasRivals,
   isEligible,
-  type LimitStatus,
   leadersKey,
   mergeProtocols,
   splitStretches,
   statusOf,
+  writtenLimits,
 } from "../../study/conclusion/index.ts";
 import { lengthText } from "../../study/settling.ts";
 import { hasFind, type Study, type SweptValue } from "../../study/study.ts";
@@ -58,13 +59,19 @@ function limitLines(all: readonly FactorSeries[], decision: Decision): readonly 
   const [names, settings] = [new ArmNames(decision.study), new SettingNames(decision.study)];
   return all.flatMap((series) => {
     const places = [names.values(series.others), hasRivals(decision) ? names.protocol(series.protocol) : ""];
-    const lines = [boundaryLine(series, decision, settings), doubtLine(series, decision, settings)];
+    const failed = valuesWith("failed", series, settings);
+    const hasResults = series.points.some(({ status }) => status !== "failed");
+    const lines = [
+      hasResults ? boundaryLine(series, decision, settings) : "",
+      doubtLine(series, decision, settings),
+      failed && FORMS.failed({ value: failed }),
+    ];
     return lines.filter(Boolean).map((line) => atPlace(places, line));
   });
 }
 
 /** The stretches of a series that have a status: "700 to 950 ms"; "" if there are none. */
-function valuesWith(status: LimitStatus, { path, points }: FactorSeries, settings: SettingNames): string {
+function valuesWith(status: FactorPoint["status"], { path, points }: FactorSeries, settings: SettingNames): string {
   const stretches = splitStretches(points, (point) => point.status).filter(([first]) => first.status === status);
   return joinList(
     stretches.map((some) => spanText(settings.value(path, some[0].value), settings.value(path, some.at(-1)!.value))),
@@ -125,6 +132,13 @@ function findRemedy(
   const multiples = borderline.flatMap(({ entry }) =>
     entry.limits.flatMap((limit) => findNeededMultiple(entry.quoted, limit) ?? []),
   );
+  const bySampling = hasFind({ axes })
+    ? borderline.flatMap(({ entry }) =>
+        writtenLimits(entry).flatMap((limit) => findSamplingMultiple(entry.quoted, limit) ?? []),
+      )
+    : [];
+  // Nearer to the limit, ever longer runs are needed, so the advice is for the value that needs least.
+  if (bySampling.length > 0) multiples.push(Math.min(...bySampling));
   if (multiples.length === 0) return FORMS.moreSeeds({ value: String(2 * seeds.length) });
   const multiple = Math.max(...multiples);
   const isFixed = search === undefined && axes.every(({ paths }) => !paths.includes("duration"));

@@ -14,7 +14,6 @@ import {
   isByLosses,
   isEligible,
   isNeverProjected,
-  mayLeadByMargin,
   rankCombinations,
   statusOf,
   tieMargin,
@@ -66,11 +65,11 @@ function writeAnswer(decision: Decision): readonly string[] {
   if (best.length > 0 && limits.length === 0) return [...best, ...ending];
   const outcomes =
     groups.length > MAX_ANSWER_LINES
-      ? [[countOutcomes(groups, decision, names), ...findRemedy(groups, decision, names)].join(" ")]
+      ? [[countOutcomes(groups, decision, names), ...findRemedy(groups, decision)].join(" ")]
       : groups.map((group) =>
           atPlace(
             [groups.length > 1 ? names.values(group.factors) : ""],
-            [outcomeLine(group, decision, names), ...findRemedy([group], decision, names)].join(" "),
+            [outcomeLine(group, decision, names), ...findRemedy([group], decision)].join(" "),
           ),
         );
   return [...settingHeadline(decision), ...outcomes, ...best, ...ending];
@@ -120,6 +119,7 @@ function outcomeLine(group: GroupDecision, decision: Decision, names: ArmNames):
     return entries.length === 1 ? singleLine(group, decision, name) : winnerLine(group, decision, nameOf);
   if (contender === undefined || isPending) return FORMS.pending();
   if (findUnsettled(contender, rule)) return FORMS.unsettled({ name: nameOf(contender) });
+  if (group.isByDoubt) return FORMS.betterInDoubt({ name: names.protocol(contender.arm.protocol) });
   if (!isEligible(contender)) return FORMS.inDoubt({ name: nameOf(contender) });
   const unbeaten = entries.filter(
     (one) => one === contender || (isEligible(one) && group.leads.get(one)!.outcome !== "first"),
@@ -201,11 +201,11 @@ function countOutcomes(groups: readonly GroupDecision[], decision: Decision, nam
 /** Along a number, only a short warm-up needs a remedy: no number of seeds decides the values beside a boundary. */
 function unsettledLines(groups: readonly GroupDecision[], decision: Decision, names: ArmNames): string[] {
   const open = groups.filter(({ contender, rule }) => contender && findUnsettled(contender, rule));
-  return open.length === 0 ? [] : [outcomeLine(open[0], decision, names), ...findRemedy(open, decision, names)];
+  return open.length === 0 ? [] : [outcomeLine(open[0], decision, names), ...findRemedy(open, decision)];
 }
 
 /** The sentence on what would settle the undecided ones of some groups; none if all are decided. */
-function findRemedy(groups: readonly GroupDecision[], decision: Decision, names: ArmNames): string[] {
+function findRemedy(groups: readonly GroupDecision[], decision: Decision): string[] {
   const { study, rule } = decision;
   const open = groups.filter(({ contender }) => contender !== undefined);
   if (open.length === 0) return [];
@@ -217,8 +217,6 @@ function findRemedy(groups: readonly GroupDecision[], decision: Decision, names:
     const measuredS = study.durationS - (study.warmupS ?? 0);
     return [FORMS.longerWarmUp({ value: lengthText(warmupS), other: lengthText(durationS || warmupS + measuredS) })];
   }
-  const uneven = open.find(({ entries, contender }) => mayLeadByMargin(entries[0], contender!));
-  if (uneven !== undefined) return [FORMS.saferValues({ name: entryName(uneven.entries[0], decision, names) })];
   // A sequential test adds its own seeds, and warns when they run out.
   if (rule.method !== "student") return rule.isSequential ? [] : [FORMS.severalSeeds()];
   const tests = open.map(({ leads, contender }) => leads.get(contender!)!);

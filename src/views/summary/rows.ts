@@ -83,7 +83,6 @@ export function listGrid(study: Study, comparison: StudyComparison): readonly Su
 export function listEntries(decision: Decision): readonly SummaryGroup[] {
   const { study } = decision;
   const series = findFactorSeries(decision);
-  const points = new Map(series.flatMap((one) => one.points.map((point) => [point.entry.simulated.id, point])));
   const outer = new Set(series.flatMap(findOuterPoints).map(({ group }) => group));
   const { objective } = decision.rule.question;
   const costOf = ({ arm }: SummaryRow): number => toCost(estimateQuantity(arm, objective, "none"), objective);
@@ -105,9 +104,7 @@ export function listEntries(decision: Decision): readonly SummaryGroup[] {
       series.length > 0 &&
       entries.length > 0 &&
       !outer.has(group) && { isDetail: true as const };
-    // A value of `find` is judged by the worse of its two sets of seeds.
-    const judged = entries.map((entry) => (hasFind(study) && points.get(entry.simulated.id)?.entry) || entry);
-    const chosen = judged.map((entry) => ({ arm: entry.quoted, settings: shownSettings(entry), entry, ...detail }));
+    const chosen = entries.map((entry) => ({ arm: entry.quoted, settings: shownSettings(entry), entry, ...detail }));
     const ids = new Set(entries.map(({ simulated }) => simulated.id));
     const isFolded = entries.length > 0 && (hasFind(study) || study.arms.length > GRID_ROWS_MAX);
     const others = (listsAll ? [...arms, ...refined] : [])

@@ -13,6 +13,7 @@ import { LIFETIME, MEAN_CURRENT } from "../../run/metrics/registry.ts";
 import {
   type CheckedLimit,
   checkLimit,
+  countSeedsMissing,
   type Decision,
   type DecisionRule,
   estimateQuantity,
@@ -35,11 +36,13 @@ import { isOneProtocolSwept, RowKeys, type SummaryGroup, type SummaryRow } from 
 const MARKS = { borderline: "~", missed: "†" } as const;
 const SHELF_LIFE_MARK = "*";
 const ORACLE_MARK = "§";
+const DOUBT_MARK = "?";
 const LEGEND: { readonly [mark: string]: string } = {
   [MARKS.missed]: "† misses its limit.",
   [MARKS.borderline]: "~ is too near its limit to be certain.",
   [SHELF_LIFE_MARK]: "* is capped by the battery's shelf life.",
   [ORACLE_MARK]: "§ reads the ground truth, which no real node can.",
+  [DOUBT_MARK]: "? has a better setting that may meet the limits; --full names it.",
   "≈": "≈ is interpolated.",
   [FAILED_MARK]: FAILED_NOTE,
 };
@@ -55,14 +58,21 @@ export function fillTable(
 ): Omit<Table, "id" | "caption"> {
   const { study, rule, isAsked } = decision;
   const [names, keys] = [new ArmNames(study), new RowKeys(study, groups)];
-  const extras = extraColumns(decision, groups);
+  const extras = [...seedColumns(decision), ...extraColumns(decision, groups)];
 
   const rowOf = (group: SummaryGroup, row: SummaryRow): Row => {
     const { arm, entry, isDetail } = row;
-    const limits = isAsked
-      ? (entry?.limits ?? rule.question.limits.map((one) => checkLimit(arm, one, rule.method)))
-      : [];
-    const marks = [arm.readsTruth && ORACLE_MARK, arm.hasFailed && FAILED_MARK].filter(Boolean).join(" ");
+    const limits =
+      isAsked && completedRuns(arm).length > 0
+        ? (entry?.limits ?? rule.question.limits.map((one) => checkLimit(arm, one, rule.method)))
+        : [];
+    const marks = [
+      arm.readsTruth && ORACLE_MARK,
+      isAsked && entry?.doubtful && DOUBT_MARK,
+      arm.hasFailed && FAILED_MARK,
+    ]
+      .filter(Boolean)
+      .join(" ");
     const name = isOneProtocolSwept(study)
       ? names.settings({ ...group.factors, ...row.settings })
       : names.protocol(arm.protocol);
@@ -100,7 +110,7 @@ export function fillTable(
     }),
   );
   const used = rows
-    .flatMap((row) => [...row.keys!.map((key) => key.replace(/[^§‡≈]/gu, "")), ...row.cells.map(marksOf)])
+    .flatMap((row) => [...row.keys!.map((key) => key.replace(/[^§‡≈?]/gu, "")), ...row.cells.map(marksOf)])
     .join("");
   const notes = Object.keys(LEGEND).flatMap((mark) => (used.includes(mark) ? LEGEND[mark] : []));
   return { keyTitles: keys.titles, columns: [...heads, ...extras.map(({ head }) => head)], groups: filled, notes };
@@ -164,6 +174,19 @@ function ratioCell(
 interface ExtraColumn {
   readonly head: Column;
   read(group: SummaryGroup, row: SummaryRow): Cell;
+}
+
+/** Where single seeds judge a value and disagree, the number of those that meet all limits. */
+function seedColumns({ rule, groups }: Decision): readonly ExtraColumn[] {
+  const countOf = (arm: Arm): readonly number[] => {
+    const { length } = completedRuns(arm);
+    return [length - countSeedsMissing(arm, rule.question.limits), length];
+  };
+  const counts = rule.countsSeeds ? groups.flatMap(({ entries }) => entries.map(({ quoted }) => countOf(quoted))) : [];
+  if (counts.every(([holds, all]) => holds === 0 || holds === all)) return [];
+  return [
+    { head: { id: "seedsWithin", title: "seeds within", unit: "" }, read: (_, { arm }) => countOf(arm).join(" of ") },
+  ];
 }
 
 /** The ratio to the best row as a detail, and the outcomes where they are too many for a line each. */

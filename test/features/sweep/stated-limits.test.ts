@@ -56,7 +56,7 @@ describe("a sweep within limits", () => {
     const { settings, value } = entryOf(whole, "mqtt");
     expect(scenario.sweep[DELTA]).not.toContain(settings[DELTA]);
     const fresh = (await rowsIn(out, "--distinct")).filter(
-      (row) => row.protocol === "mqtt" && !whole.study.seeds.includes(row.seed),
+      (row) => row.protocol === "mqtt" && whole.study.added.seeds.includes(row.seed),
     );
     expect(fresh.map((row) => row[DELTA])).toEqual(Array(5).fill(settings[DELTA]));
     expect(value.mean).toBeCloseTo(
@@ -173,7 +173,8 @@ describe("the added runs", () => {
 
   it("are reproduced by cell and seed", async () => {
     const rows = await rowsIn(out);
-    for (const { cell, seed, protocol, digest } of [rows.find((row) => row.cell === "4"), rows.at(-1)]) {
+    const retried = rows.find(({ seed }) => seed === whole.study.added.retried[0].seeds[0]);
+    for (const { cell, seed, protocol, digest } of [rows.find((row) => row.cell === "4"), retried, rows.at(-1)]) {
       const { code, stdout } = await called("run", out, "--cell", cell, "--seed", seed, "--json");
       expect([code, JSON.parse(stdout).protocols[protocol].digest]).toEqual([0, digest]);
     }

@@ -37,6 +37,11 @@ describe("log-distance loss", () => {
     expect(logDistance.parameters.referenceLoss.default).toBe("40.05 dB");
   });
 
+  test("adds each floor between two nodes, upwards as downwards", () => {
+    const loss = logDistance.build({ ...NS3, floorLoss: 15 }, { nodeKeys: KEYS, floors: [0, 2] });
+    expect([loss.lossDb(0, 1, 1), loss.lossDb(1, 0, 1)]).toEqual(Array(2).fill(NS3.referenceLoss + 30));
+  });
+
   test("grows with distance", () => {
     const metres = fc.double({ min: 1, max: 1e4, noNaN: true });
     fc.assert(

@@ -10,7 +10,7 @@ import { studyOf } from "./made-study.ts";
 const PATH = "channel.pathLoss.exponent";
 
 /** @param protocols for each, its measures at a value, a seed and a set of seeds */
-function bisect(protocols, { require = ["nrmse <= 5"], isAllowed = () => true, rounds = Infinity } = {}) {
+function bisect(protocols, { require = ["nrmse <= 5"], isAllowed = () => true, rounds = Infinity, seeds = 3 } = {}) {
   const values = firstValues([1, 1000], isAllowed);
   for (let round = 0; ; round++) {
     values.sort((a, b) => a - b);
@@ -22,14 +22,20 @@ function bisect(protocols, { require = ["nrmse <= 5"], isAllowed = () => true, r
             world: (seed) => measure(x, seed, isFresh),
           })),
         ),
-        3,
+        seeds,
       ),
     );
     const decision = concludeStudy({
       ...grid,
+      arms: grid.arms.map((arm) => (arm.worlds.some(Boolean) ? arm : { ...arm, hasFailed: true })),
       axes: [{ ...axisOf(PATH, values, false), isBisected: true }],
       verdict: { by: "energy", require },
-      added: { choosingSeeds: 3, refined: [], seeds: fresh.seeds, confirmed: fresh.arms },
+      added: {
+        choosingSeeds: seeds,
+        refined: [],
+        seeds: fresh.seeds,
+        confirmed: fresh.arms.filter(({ worlds }) => worlds.some(Boolean)),
+      },
     });
     const next = nextValues(decision, (one) => isAllowed(one[PATH]));
     if (next.length === 0 || round === rounds) return { ...toConclusion(decision).series[0], values, decision };
@@ -72,7 +78,46 @@ describe("a boundary of the limits", () => {
     });
     expect(limits[0]).toMatchObject({ status: "met", to: 50 });
     const rejected = decision.groups.find(({ factors }) => factors[PATH] === limits[1].from);
-    expect(rejected.entries[0].limits[0].estimate.mean).toBe(9);
+    expect(rejected.entries[0].limits[0].estimate.mean).toBe((9 + 1) / 2);
+  });
+
+  it("is found at a window between two values that different limits reject", () => {
+    const mqtt = (x) => ({ nrmse: x < 300 ? 9 : 1, transmissions: x > 400 ? 9 : 1 });
+    expect(firstValues([1, 1000], () => true).filter((x) => x >= 300 && x <= 400)).toEqual([]);
+    const { limits } = bisect({ mqtt }, { require: ["nrmse <= 5", "messages <= 5"] });
+    expect(limits[1]).toMatchObject({ status: "met", from: 300, to: 400 });
+    expect(bisect({ mqtt }, { require: ["nrmse <= 0.5", "messages <= 5"] }).values).toHaveLength(5);
+  });
+
+  it.each([
+    [2, "met"],
+    [3, "borderline"],
+    [8, "missed"],
+  ])("with %i of 20 seeds beyond it and the mean well within it is %s", (missing, status) => {
+    const mqtt = (_, seed, isFresh) => ({ nrmse: 2 * seed + isFresh < missing ? 5.1 : 1 });
+    expect(statuses(bisect({ mqtt }, { seeds: 10 }))).toEqual([status]);
+  });
+
+  it.each([
+    [20, "borderline"],
+    [20_000, "missed"],
+  ])("that half the seeds miss with %i messages each is %s", (sent, status) => {
+    const mqtt = (_, seed) => {
+      const deliveryRatio = seed % 2 ? 1 : 0.85;
+      return { expectedDeliveries: sent, deliveries: sent * deliveryRatio, deliveryRatio };
+    };
+    expect(statuses(bisect({ mqtt }, { seeds: 10, require: ["pdr >= 87 %"] }))).toEqual([status]);
+  });
+
+  it("is found beyond a value whose runs fail", () => {
+    const failing = firstValues([1, 1000], () => true).sort((a, b) => a - b)[3];
+    const { limits } = bisect({ mqtt: (x) => (x === failing ? undefined : { nrmse: x > 400 ? 9 : 1 }) });
+    expect(limits).toMatchObject([
+      { status: "met" },
+      { status: "failed", from: failing },
+      { status: "met", to: 400 },
+      { status: "missed" },
+    ]);
   });
 });
 
@@ -91,6 +136,32 @@ describe("the bisection stops", () => {
     const { values } = bisect({ mqtt: (x) => ({ nrmse: (x > 2 && x < 11) || (x > 70 && x < 555) ? 1 : 9 }) });
     expect(values).toHaveLength(FIND_VALUES_MAX);
   });
+});
+
+it.each([true, false])("names no winner that leads on one set of seeds alone (the fresh one: %s)", (isAhead) => {
+  const mqtt = (_, __, isFresh) => ({ energyJ: isFresh === isAhead ? 1 : 4 });
+  const { leaders } = bisect({ mqtt, coap: () => ({ energyJ: 2 }) }, { require: [] });
+  expect(leaders.map(({ protocols }) => protocols)).toEqual([["coap", "mqtt"]]);
+});
+
+it("counts the tried values for each combination of the other factors", () => {
+  const tried = { line: Array.from({ length: FIND_VALUES_MAX }, (_, i) => 2 ** i), grid: [1, 64] };
+  const arms = Object.entries(tried).flatMap(([topology, values]) =>
+    values.map((x) => ({
+      protocol: "mqtt",
+      circumstances: { topology, [PATH]: x },
+      energyJ: 1,
+      world: () => ({ nrmse: x }),
+    })),
+  );
+  const grid = studyOf(arms, 3);
+  const decision = concludeStudy({
+    ...grid,
+    axes: [axisOf("topology", Object.keys(tried), false), { ...axisOf(PATH, tried.line, false), isBisected: true }],
+    verdict: { by: "energy", require: ["nrmse <= 5"] },
+    added: { choosingSeeds: 3, refined: [], seeds: grid.seeds, confirmed: grid.arms },
+  });
+  expect(nextValues(decision, () => true)).toEqual([{ topology: "grid", [PATH]: 8 }]);
 });
 
 it("gives a break-even as the range of a tie, between two winners", () => {

@@ -35,10 +35,10 @@ const figuresOf = (study, names) =>
 const holds = (law) => fc.assert(fc.asyncProperty(rivals(anyGrid), anyOptions, law), { numRuns: 50 });
 
 /** The concluded groups of many independent studies. */
-const manyGroups = (protocols, options) =>
+const manyGroups = (protocols, options, numRuns = 200) =>
   Promise.all(
     fc
-      .sample(protocols, { numRuns: 200, seed: 1 })
+      .sample(protocols, { numRuns, seed: 1 })
       .map(async (drawn, i) => ({ drawn, ...groupOf(await sweepOf(drawn, { seed: `many ${i}`, ...options })) })),
   );
 const shareOf = (list, test) => list.filter(test).length / list.length;
@@ -80,8 +80,10 @@ describe("the conclusion", () => {
       [2, 8],
       [3.6, 8],
     ].map((deltas, i) => ({ name: `grid-${i}`, kind: "deadband", cost: 10, deltas, change }));
-    // Where 3.6 fails even by its mean, that grid rightly has no eligible setting.
-    const groups = (await manyGroups(fc.constant(twins))).filter(({ protocols }) => protocols[0].isChosenByMeans);
+    // Where 3.6 fails even by its mean, that grid rightly has no eligible setting. Further seeds leave it unproven in one study of five.
+    const groups = (await manyGroups(fc.constant(twins), {}, 400)).filter(
+      ({ protocols }) => protocols[0].isChosenByMeans,
+    );
     expect(groups.length).toBeGreaterThan(50);
     expect(shareOf(groups, ({ winner }) => winner !== null)).toBeLessThanOrEqual(0.05);
   });
@@ -158,7 +160,7 @@ describe("stated limits", () => {
   });
 
   it("choose by the means only if no interval lies within them", async () => {
-    const change = (delta, seed) => (delta === 3 ? { nrmse: 0.033 + Number(seed.at(-1)) / 500 } : {});
+    const change = (delta, seed) => (delta === 3 ? { nrmse: 0.0355 + (Number(seed.at(-1)) % 5) / 500 } : {});
     const chosenFrom = async (deltas) =>
       groupOf(await sweepOf([{ ...mqtt, deltas, change }], { refines: false })).protocols[0];
     expect(await chosenFrom([2, 3])).toMatchObject({ settings: { [pathOf("mqtt")]: 2 }, isChosenByMeans: false });

@@ -46,7 +46,7 @@ export async function sweepOf(
     verdict: { by: "energy", require },
   });
   if (!needsAddedRuns(grid)) return grid;
-  const added = { choosingSeeds: seeds.length, refined: [], seeds: confirmsOn(seeds), confirmed: [] };
+  const added = { choosingSeeds: seeds.length, refined: [], retried: [], seeds: confirmsOn(seeds), confirmed: [] };
   const simulate = (cells, on) =>
     cells.map(({ protocol, parameters }) =>
       armOf(
@@ -59,6 +59,10 @@ export async function sweepOf(
     isAllowed: () => refines,
     async refine(cells) {
       added.refined.push(...simulate(cells, seeds));
+      return { ...grid, added };
+    },
+    async retry(cells, on) {
+      added.retried.push({ seeds: on, arms: simulate(cells, on) });
       return { ...grid, added };
     },
     confirm: async (cells) => added.confirmed.push(...simulate(cells, added.seeds)),

@@ -31,6 +31,11 @@ function reasonOf(result) {
 }
 
 describe("the reason for a lifetime", () => {
+  it("is the ledger of the leader, wherever the scenario lists it", () => {
+    const result = simulate("protocols={ awake: { kind: mqtt, radio: { listening: always-on } }, mqtt: {} }");
+    expect(reasonOf(result).drain.drainJ).toEqual(result.protocols.mqtt.firstBattery.drainJ);
+  });
+
   it("is the ledger of the node whose current is quoted", () => {
     const result = simulate();
     const { isRelay, isAtShelfLife, drainJ, load, share } = reasonOf(result).drain;

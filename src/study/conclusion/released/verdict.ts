@@ -102,9 +102,12 @@ export function isCertain(decision: Decision): boolean {
     entries.length === 1 && Number.isFinite(entries[0].value?.mean) && !entries[0].value!.interval;
   if (rule.comparesSettings && groups.length > 1 && groups.some(lacksInterval)) return false;
   const isFinal = (group: GroupDecision) => {
-    // More seeds do not lengthen a warm-up.
-    if (group.contender !== undefined && findUnsettled(group.contender, rule)) return true;
-    return isSettled(toFinding(group)) && (isSettled(group) || !rule.question.hasObjective);
+    // More fresh seeds neither lengthen a warm-up nor choose another setting.
+    if (group.isByDoubt || (group.contender !== undefined && findUnsettled(group.contender, rule))) return true;
+    return (
+      (isSettled(toFinding(group)) || narrowToPair(group).ruling.isByDoubt === true) &&
+      (isSettled(group) || !rule.question.hasObjective)
+    );
   };
   return decision.study.missing === undefined && groups.every(isFinal);
 }

@@ -1,0 +1,69 @@
+/** A user sizes one site, and each seed is one. A value of `find` must therefore hold in nine seeds of ten, and not only on average. */
+
+import { HOLDS } from "../../run/expect/check.ts";
+import { DEFAULT_SEED_SHARE } from "../../run/expect/parse-expectation.ts";
+import { MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import { meanOf } from "../../run/statistics/averages.ts";
+import { type HitCount, wilsonInterval } from "../../run/statistics/wilson-interval.ts";
+import { hitCounts } from "../estimate.ts";
+import { countRunMisses } from "../miss-count.ts";
+import { type Arm, completedRuns } from "../study.ts";
+import { isDeliveryRatio, MULTIPLES } from "./losses.ts";
+import { type CheckedLimit, countSeedsMissing } from "./question.ts";
+
+/**
+ * Where over a tenth of the seeds miss the limits, those that they miss are borderline. They are missed if that is significant, and too
+ * few messages do not explain it.
+ */
+export function judgeBySeeds(arm: Arm, byMeans: readonly CheckedLimit[]): readonly CheckedLimit[] {
+  const worlds = completedRuns(arm).length;
+  const holdsIn = (some: readonly CheckedLimit[]): number =>
+    worlds -
+    countSeedsMissing(
+      arm,
+      some.map(({ limit }) => limit),
+    );
+  if (holdsIn(byMeans) / worlds >= DEFAULT_SEED_SHARE) return byMeans;
+  return byMeans.map((checked) => {
+    const holds = holdsIn([checked]);
+    if (holds === worlds || checked.status === "missed") return checked;
+    const isMissed =
+      wilsonInterval([{ hits: holds, of: worlds }])!.high < DEFAULT_SEED_SHARE &&
+      findSamplingMultiple(arm, checked) === undefined;
+    return isMissed ? { ...checked, status: "missed", isMetByMean: false } : { ...checked, status: "borderline" };
+  });
+}
+
+/**
+ * If sampling explains why single seeds miss a limit on a counted share that their mean meets, returns how many times the messages or
+ * alarms each seed would need.
+ */
+export function findSamplingMultiple(arm: Arm, { limit, estimate, isMetByMean }: CheckedLimit): number | undefined {
+  if (!isMetByMean || estimate === undefined) return undefined;
+  const counts = countsBySeed(arm, limit.metric);
+  const holds = (share: number): boolean => HOLDS[limit.comparison](share, limit.value);
+  const missing = counts.filter(({ hits, of }) => !holds(hits / of));
+  const unexplained = missing
+    .map((one) => wilsonInterval([one])!)
+    .filter(({ low, high }) => !holds(low) && !holds(high));
+  if (missing.length === 0 || (counts.length - unexplained.length) / counts.length < DEFAULT_SEED_SHARE)
+    return undefined;
+  const trials = meanOf(counts.map(({ of }) => of));
+  const isEnough = (times: number): boolean => {
+    const { low, high } = wilsonInterval([{ hits: times * trials * estimate.mean, of: times * trials }])!;
+    return holds(low) && holds(high);
+  };
+  return MULTIPLES.slice(1).find(isEnough) ?? MULTIPLES.at(-1);
+}
+
+function countsBySeed(arm: Arm, metric: string): readonly HitCount[] {
+  if (metric !== MISSED_ALARMS) return isDeliveryRatio(metric) ? hitCounts(arm, metric) : [];
+  return completedRuns(arm)
+    .flatMap((run) => countRunMisses(run) ?? [])
+    .map(({ missed, total }) => ({ hits: missed, of: total }));
+}
+
+/** Whether the mean meets a limit, even if single seeds have rejected it. */
+export function isMeanWithin({ limit, estimate }: Pick<CheckedLimit, "limit" | "estimate">): boolean {
+  return estimate !== undefined && HOLDS[limit.comparison](estimate.mean, limit.value);
+}

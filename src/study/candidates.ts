@@ -1,4 +1,4 @@
-/** Groups arms into candidates. Settings of the same candidate are tuned, not compared. */
+/** Classifies protocol kinds. */
 import type { Arm } from "./study.ts";
 
 /** The two sides of "MQTT or Resonance?". */
@@ -24,20 +24,4 @@ export function isInference({ kind }: Pick<Arm, "kind">): boolean {
 
 export function sideOf({ kind }: Pick<Arm, "kind">): Side {
   return protocolFamily(kind) ?? "other";
-}
-
-export interface CandidateSet {
-  /** Whether the candidates are MQTT, Resonance and others, rather than protocols or settings. */
-  readonly isByFamily: boolean;
-  /** Returns an arm's candidate. */
-  readonly candidateOf: (arm: Arm) => string;
-  readonly candidates: readonly string[];
-}
-
-/** Chooses the candidates: sides if there are several, else protocols, else settings. */
-export function defineContest(arms: readonly Arm[]): CandidateSet {
-  const realisable = arms.filter(({ readsTruth }) => !readsTruth);
-  const classifier = [sideOf, ({ protocol }: Arm) => protocol].find((name) => new Set(realisable.map(name)).size > 1);
-  const nameOf = classifier ?? (({ id }) => id);
-  return { isByFamily: classifier === sideOf, candidateOf: nameOf, candidates: [...new Set(realisable.map(nameOf))] };
 }

@@ -3,7 +3,6 @@
 import { diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { type Answer, section } from "../../../reports/answer/answer.ts";
 import { LATENCY } from "../../run/metrics/registry.ts";
-import { defineContest } from "../../study/candidates.ts";
 import { compareStudy } from "../../study/comparison.ts";
 import { concludeStudy, type Decision } from "../../study/conclusion/index.ts";
 import { completedRuns, type Study } from "../../study/study.ts";
@@ -12,6 +11,8 @@ import { writeHeadline } from "../../views/conclusion/headline.ts";
 import { leaderText } from "../../views/conclusion/result-text.ts";
 import { untunedNotes } from "../../views/conclusion/untuned-note.ts";
 import { collapseWarnings } from "../../views/faults/collapse.ts";
+import { ArmNames } from "../../views/protocols/arm-names.ts";
+import { joinList } from "../../views/protocols/metric-text.ts";
 import { leaderSettingTables, searchSections, searchTables } from "../../views/study/search-text.ts";
 import type { StudyView } from "../../views/study/view.ts";
 import { bareComparison, notesSection } from "./answer.ts";
@@ -103,14 +104,16 @@ export function sweepAnswer(
   };
 }
 
-/** The leader so far; `undefined` before every side has a protocol with results for all of its settings. */
+/** The leader so far; `undefined` before two protocols have results for all of their settings. */
 export function interimHeadline(study: Study): string | undefined {
   const pending = new Set(study.arms.filter((arm) => completedRuns(arm).length === 0).map(({ protocol }) => protocol));
   const arms = study.arms.filter(({ protocol }) => !pending.has(protocol));
-  if (arms.length === 0 || defineContest(arms).candidates.length < defineContest(study.arms).candidates.length)
-    return undefined;
+  if (new Set(arms.flatMap((arm) => (arm.readsTruth ? [] : arm.protocol))).size < 2) return undefined;
+  // Any of those still running may win.
+  const names = new ArmNames(study);
+  const without = pending.size === 0 ? "" : `, without ${joinList([...pending].map((one) => names.protocol(one)))}`;
   const leader = leaderText({ ...study, arms });
-  return `First look: ${leader === undefined ? writeHeadline(concludeStudy({ ...study, arms }))[0] : `${leader}.`}`;
+  return `First look${without}: ${leader === undefined ? writeHeadline(concludeStudy({ ...study, arms }))[0] : `${leader}.`}`;
 }
 
 /** The answer without sensitivity, expectations and assumptions, for which the page has its own sections. */

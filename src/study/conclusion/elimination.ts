@@ -1,6 +1,6 @@
 /** Early elimination: finds arms so clearly beaten that more seeds would change neither the conclusion nor a reported figure. */
 import { isClearlyWorse } from "../../run/statistics/paired-comparison.ts";
-import { type CandidateSet, defineContest } from "../candidates.ts";
+import { type Side, sideOf } from "../candidates.ts";
 import type { Arm, Study } from "../study.ts";
 import { type CostMetric, logCostRatios, meanCost } from "./cost-metric.ts";
 import { groupByFactors, toComparableStudy } from "./factor-groups.ts";
@@ -17,6 +17,8 @@ import { buildSuppressionMap } from "./suppression-map.ts";
 
 const PERFECT: BestReliability = { pdr: 1, missed: 0 };
 const CANDIDATES_COMPARED = 2;
+/** Outputs quote the ratio between the first two of these that a study has, however far behind they are. */
+const SIDES: readonly Side[] = ["MQTT", "Resonance", "other"];
 
 /**
  * Returns the ids of arms that need no more seeds.
@@ -47,17 +49,19 @@ export function findBeatenArms(study: Study, minSeeds: number): ReadonlySet<stri
 }
 
 function beatenAmong(arms: readonly Arm[], kind: CostMetric, mayMiss: MayMiss, minSeeds: number): readonly string[] {
-  const contest = defineContest(arms);
+  const isOneProtocol = arms.every(({ protocol }) => protocol === arms[0].protocol);
+  const candidateOf = ({ id, protocol }: Arm): string => (isOneProtocol ? id : protocol);
+  const quotedSides = SIDES.filter((side) => arms.some((arm) => sideOf(arm) === side)).slice(0, 2);
   const meetsTarget = (arm: Arm, best: BestReliability) => !checkReliabilityTarget(sumReliability(arm), best, mayMiss);
   const eligible = arms.filter((arm) => meetsTarget(arm, PERFECT));
-  const best = bestPerCandidate(eligible, contest, kind);
+  const best = bestPerCandidate(eligible, candidateOf, kind);
   const isOutclassed = (arm: Arm): boolean => {
-    const candidate = contest.candidateOf(arm);
+    const candidate = candidateOf(arm);
     const isBetter = (other: Arm) => isClearlyWorse(logCostRatios(arm, other, [...arm.worlds.keys()], kind), minSeeds);
-    if (best.some((other) => contest.candidateOf(other) === candidate && isBetter(other))) return true;
-    // MQTT and Resonance are compared however far apart they are.
-    if (contest.isByFamily && candidate !== "other") return false;
-    const rivals = best.filter((other) => contest.candidateOf(other) !== candidate).slice(0, CANDIDATES_COMPARED);
+    if (best.some((other) => candidateOf(other) === candidate && isBetter(other))) return true;
+    const side = sideOf(arm);
+    if (quotedSides.includes(side) && !best.some((other) => sideOf(other) === side && isBetter(other))) return false;
+    const rivals = best.filter((other) => candidateOf(other) !== candidate).slice(0, CANDIDATES_COMPARED);
     return rivals.length === CANDIDATES_COMPARED && rivals.every(isBetter);
   };
   const beaten = new Set(arms.filter(isOutclassed));
@@ -75,7 +79,7 @@ function missesNoMore(one: Arm, other: Arm): boolean {
 }
 
 /** The cheapest arm of each candidate, cheapest first. */
-function bestPerCandidate(arms: readonly Arm[], { candidateOf }: CandidateSet, kind: CostMetric): readonly Arm[] {
+function bestPerCandidate(arms: readonly Arm[], candidateOf: (arm: Arm) => string, kind: CostMetric): readonly Arm[] {
   const costs = arms.map((arm) => ({ arm, cost: meanCost(arm, kind) }));
   const sorted = costs.toSorted((a, b) => a.cost - b.cost).map(({ arm }) => arm);
   return [...Map.groupBy(sorted, candidateOf).values()].map(([first]) => first!);

@@ -6,6 +6,7 @@
 export { isNeverProjected } from "../../run/metrics/unprojected-lifetimes.ts";
 export { type AddedCell, addRuns, CHOOSING_SEEDS, freshSeeds, type TrySettings, tryUntilMet } from "./added-runs.ts";
 export { nextValues } from "./bisection.ts";
+export { isCertain, isSettled, lacksRival } from "./certainty.ts";
 export {
   type ConclusionOptions,
   concludeStudy,
@@ -120,8 +121,7 @@ export { type AttributedSaving, attributeSavings, type SavingSource } from "./re
 export {
   betterFamily,
   type GroupFinding,
-  isCertain,
-  isSettled,
+  isFindingSettled,
   type Rival,
   type StudyVerdict,
   toFinding,

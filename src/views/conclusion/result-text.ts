@@ -17,8 +17,8 @@ import {
   hasChoice,
   hasStatedLimits,
   isEligible,
+  isFindingSettled,
   isRunning,
-  isSettled,
   LIFE_HORIZON_YEARS,
   type Rival,
   type SavingSource,
@@ -69,7 +69,7 @@ export function describeTestResult(study: Study, decision: Decision): ResultText
   const circumstances = verdict.circumstances.map((finding) => ({
     ...finding,
     rivals: finding.rivals.map((rival) => ({ ...rival, reason: failureClause(rival) })),
-    isSettled: isSettled(finding),
+    isSettled: isFindingSettled(finding),
     headline: `${findingSentence(finding, nameOf)}.${finding.moreWorlds ? ` About ${formatCountWithNoun(finding.moreWorlds, "more seed")} may settle it.` : ""}`,
     remarks: findingRemarks(finding, nameOf),
   }));
@@ -104,7 +104,7 @@ export function findingSentence(finding: GroupFinding, nameOf: ArmNamer): string
     : unequalErrorClause(rivals[0].arm, rivals[1].arm);
   const ratio = `${comparisonText(first, second, comparison, terms)} over ${formatSeeds(comparison.worlds)}${errors}`;
   if (outcome === "equal") return `${ratio}, so they tie`;
-  if (isSettled(finding)) return ratio;
+  if (isFindingSettled(finding)) return ratio;
   const doubts = failures("doubt");
   const few =
     finding.ratios.length > 0 && quantityRatio(comparison, terms).low === undefined ? ", too few for an interval" : "";
@@ -136,7 +136,7 @@ function findingRemarks(finding: GroupFinding, nameOf: ArmNamer): readonly strin
   const ratio = (logs: readonly number[]) => significant(quantityRatio({ mean: meanOf(logs) }, terms).value);
   const shift = (logs: readonly number[]) => Math.abs(comparison.mean - meanOf(logs));
   const isThirdAsGood = third !== undefined && (third.comparison.outcome === "equal" || third.comparison.mean < 0);
-  if (isThirdAsGood && isSettled(finding)) {
+  if (isThirdAsGood && isFindingSettled(finding)) {
     const best = rivals.find(({ state }) => state === "counts")!;
     remarks.push(
       `${comparisonText(nameOf(third.arm), nameOf(best.arm), third.comparison, terms)}${unequalErrorClause(third.arm, best.arm)}.`,

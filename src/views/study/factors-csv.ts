@@ -1,7 +1,13 @@
 /** The verdict at each combination of factors, as CSV. */
 
 import type { CsvTable } from "../../../reports/csv.ts";
-import { type Decision, isSettled, listedDecisions, listedFactors, toFinding } from "../../study/conclusion/index.ts";
+import {
+  type Decision,
+  isFindingSettled,
+  listedDecisions,
+  listedFactors,
+  toFinding,
+} from "../../study/conclusion/index.ts";
 import { numberColumns, sweptCell, valuesByPath } from "../../study/swept-values.ts";
 
 export const FACTORS_FILE = "circumstances.csv";
@@ -23,7 +29,7 @@ export function factorsCsv(decision: Decision): CsvTable | undefined {
         return [
           ...paths.map((path) => sweptCell(circumstances[path])),
           outcome,
-          isSettled(finding),
+          isFindingSettled(finding),
           rivals[0]?.arm.protocol,
           rivals[1]?.arm.protocol,
           comparison === undefined || Number.isNaN(comparison.mean) ? undefined : Math.exp(comparison.mean),

@@ -36,13 +36,20 @@ function withDrops(study: Study): Study {
 }
 
 describe("early elimination", () => {
-  it("drops a protocol that costs far more than another of its family on every seed, after the minimum number of seeds", () => {
+  it("drops a protocol that costs far more than two others on every seed, after the minimum number of seeds", () => {
     const arms = [periodic, deadband, resonance];
     expect(eliminated(studyOf(arms, { seeds: 1 }))).toEqual([]);
     expect(eliminated(studyOf(arms, { seeds: 1 }), { minSeeds: 1 })).toEqual(["mqtt"]);
     expect(eliminated(studyOf(arms, { seeds: 2 }))).toEqual(["mqtt"]);
     const cheapOnOneSeed = { ...periodic, energyJ: (position: number) => (position === 2 ? 11 : 30) };
     expect(eliminated(studyOf([cheapOnOneSeed, deadband, resonance], { seeds: 3 }))).toEqual([]);
+  });
+
+  it.each([
+    [12, ["mqtt"]],
+    [90, []],
+  ])("keeps the runner-up, even in the winner's family (Resonance at %d J)", (energyJ, expected) => {
+    expect(eliminated(studyOf([periodic, deadband, { ...resonance, energyJ }], { seeds: 4 }))).toEqual(expected);
   });
 
   it("never drops the only MQTT or the only Resonance variant", () => {
@@ -63,10 +70,16 @@ describe("early elimination", () => {
     const arms = [
       periodic,
       { ...deadband, world: missing(0.015) },
+      { protocol: "mqtt-sn", energyJ: 11, world: missing(0.015) },
       { ...resonance, energyJ: 8, world: missing(0.033) },
     ];
     expect(eliminated(studyOf(arms, { seeds: 4 }))).toEqual([]);
-    const reliable = [periodic, deadband, { ...resonance, energyJ: 8, world: missing(0.033) }];
+    const reliable = [
+      periodic,
+      deadband,
+      { protocol: "mqtt-sn", energyJ: 11 },
+      { ...resonance, energyJ: 8, world: missing(0.033) },
+    ];
     expect(eliminated(studyOf(reliable, { seeds: 4 }))).toEqual(["mqtt"]);
   });
 

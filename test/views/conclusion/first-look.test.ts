@@ -17,7 +17,16 @@ describe("the interim headline", () => {
     expect(headline).toMatch(/^First look: Resonance .*0\.33\d times/);
   });
 
-  it("is undefined until both MQTT and Resonance have a result", () => {
+  it.each([
+    ["mqtt-sn", /without MQTT-SN: Resonance /],
+    ["resonance", /without Resonance: MQTT-SN /],
+  ])("names %s as missing while it runs", (running, expected) => {
+    const all = [...arms, { protocol: "mqtt-sn", energyJ: 5 }];
+    const made = all.map((arm) => (arm.protocol === running ? { ...arm, world: () => undefined } : arm));
+    expect(interimHeadline(studyOf(made, seeds))).toMatch(expected);
+  });
+
+  it("is undefined until two protocols have a result", () => {
     const study = studyOf(arms, seeds);
     const [mqtt, resonance] = study.arms;
     expect(interimHeadline({ ...study, arms: [{ ...mqtt!, worlds: [undefined] }, resonance!] })).toBeUndefined();

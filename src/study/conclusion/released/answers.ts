@@ -5,11 +5,12 @@ import { type Comparison, toRatioInterval } from "../../../run/statistics/paired
 import { missStatistics } from "../../missed-alarms.ts";
 import { medianOverRuns } from "../../quartiles.ts";
 import { type Arm, completedRuns } from "../../study.ts";
+import { isSettled } from "../certainty.ts";
 import { type GroupDecision, STUDY_ALPHA } from "../conclusion.ts";
 import { EQUIVALENCE_MARGIN, halfLifeYears, LIFE_HORIZON_YEARS, lifeYears } from "../cost-metric.ts";
 import type { MatchTarget } from "../matching.ts";
 import type { StudyObjective } from "../question.ts";
-import { isSettled, toFinding } from "./verdict.ts";
+import { toFinding } from "./verdict.ts";
 
 /**
  * The quantity claimed, as a median over runs:

@@ -6,21 +6,13 @@ import type { Comparison } from "../../../run/statistics/paired-comparison.ts";
 import { type ProtocolFamily, protocolFamily, type Side, sideOf } from "../../candidates.ts";
 import { compare, POLICIES } from "../../comparison-policies.ts";
 import type { Arm, Parameters } from "../../study.ts";
+import { isSettled, lacksRival } from "../certainty.ts";
 import type { Decision, GroupDecision } from "../conclusion.ts";
 import { logCostRatios, offPeakCost } from "../cost-metric.ts";
-import {
-  type DecisionEntry,
-  decide,
-  findUnsettled,
-  isEligible,
-  type PairTest,
-  type Ruling,
-  testPair,
-} from "../decision.ts";
+import { type DecisionEntry, decide, isEligible, type PairTest, type Ruling, testPair } from "../decision.ts";
 import type { Eligibility } from "../eligibility.ts";
 import type { MatchTarget } from "../matching.ts";
 import type { StudyObjective } from "../question.ts";
-import { candidateOf } from "../tuning.ts";
 
 /**
  * A side that is cheaper (`other` is neither MQTT nor Resonance), or: `equal` within the margin; `alone`, only one meets the target;
@@ -80,7 +72,7 @@ export function toVerdict({ study: { missing, added }, rule, groups }: Decision)
     ...toFinding(group),
     ...(added && { choosingWorlds: added.choosingSeeds }),
   }));
-  const isFinal = missing === undefined && circumstances.every(isSettled);
+  const isFinal = missing === undefined && circumstances.every(isFindingSettled);
   return {
     kind: rule.question.objective.kind,
     circumstances,
@@ -89,27 +81,9 @@ export function toVerdict({ study: { missing, added }, rule, groups }: Decision)
   };
 }
 
-/** Whether more seeds are unlikely to change a finding or a ruling. */
-export function isSettled({ outcome }: GroupFinding | Ruling): boolean {
+/** Whether more seeds are unlikely to change a finding. */
+export function isFindingSettled({ outcome }: GroupFinding): boolean {
   return outcome !== "open" && outcome !== "undecided";
-}
-
-/** Whether a sequential study can stop: both the best protocol and the better side are known, or there is no question. */
-export function isCertain(decision: Decision): boolean {
-  const { groups, rule } = decision;
-  // The sizes of a network have no rivals, so their figures are the answer, and need intervals.
-  const lacksInterval = ({ entries }: GroupDecision) =>
-    entries.length === 1 && Number.isFinite(entries[0].value?.mean) && !entries[0].value!.interval;
-  if (rule.comparesSettings && groups.length > 1 && groups.some(lacksInterval)) return false;
-  const isFinal = (group: GroupDecision) => {
-    // More fresh seeds neither lengthen a warm-up nor choose another setting.
-    if (group.isByDoubt || (group.contender !== undefined && findUnsettled(group.contender, rule))) return true;
-    return (
-      (isSettled(toFinding(group)) || narrowToPair(group).ruling.isByDoubt === true) &&
-      (isSettled(group) || !rule.question.hasObjective)
-    );
-  };
-  return decision.study.missing === undefined && groups.every(isFinal);
 }
 
 /** Derives the finding of one factor combination. */
@@ -137,9 +111,7 @@ export function toFinding(group: GroupDecision): GroupFinding {
       moreWorlds: undefined,
       third: undefined,
     };
-    const lacksResults =
-      new Set(group.arms.flatMap((arm) => (arm.readsTruth ? [] : candidateOf(arm, group.rule)))).size > 1;
-    return { ...common, ...empty, outcome: hasObjective && lacksResults ? unsettled : "none" };
+    return { ...common, ...empty, outcome: hasObjective && lacksRival(group) ? unsettled : "none" };
   }
   const [a, b] = testPair(pair[0], pair[1], group).mean > 0 ? pair.toReversed() : pair;
   const test = testPair(a, b, group);

@@ -1,7 +1,7 @@
 /** Formats the ratio between two protocols, with the same wording everywhere. */
 
 import type { Measured } from "../../../reports/answer/answer.ts";
-import { formatMeasured, significant, threeDigits } from "../../../reports/answer/cell-text.ts";
+import { formatMeasured, threeDigits } from "../../../reports/answer/cell-text.ts";
 import { describeMetric } from "../../run/metrics/registry.ts";
 import { type Comparison, toRatioInterval } from "../../run/statistics/paired-comparison.ts";
 import {
@@ -69,11 +69,6 @@ export function quantityRatio({ mean, interval }: CostComparison, terms: Quantit
 /** {@link ratioSentence} for a comparison of the sequential test. */
 export function comparisonText(subject: string, baseline: string, costs: CostComparison, terms: QuantityTerms): string {
   return ratioSentence(subject, baseline, quantityRatio(costs, terms), terms);
-}
-
-/** "1.25× network lifetime", for labels. @param mean the logarithm of the ratio of costs */
-export function ratioLabel(mean: number, terms: QuantityTerms): string {
-  return `${significant(quantityRatio({ mean }, terms).value)}× ${terms.noun}`;
 }
 
 /** A share with two digits: "2.8 %", "22 %". */

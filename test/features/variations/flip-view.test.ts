@@ -1,5 +1,5 @@
 // `range(name, ...energies)` varies a setting from 1 s (Resonance uses 80 J) to 2 s, 3 s … with these energies; MQTT always uses 100 J.
-// `varied(ranges, seeds = 12)` is the study. A setting "turns" the conclusion if the other side wins at some value, "ends" it if neither
+// `varied(ranges, seeds = 12)` is the study. A setting "turns" the conclusion if another protocol wins at some value, "ends" it if none
 // does, and "holds" if no value changes it; "may" and "open" are a change and its absence that are not yet significant.
 
 import { describe, expect, it } from "vitest";
@@ -63,7 +63,7 @@ describe("the sensitivity analysis", () => {
     const [first] = study.flip!.ranges;
     const steps = first.steps.map((step, i) => ({ ...step, value: ["500 ms", "2 s"][i] }));
     const { columns, rows } = flipOf({ ...study, flip: { ...study.flip!, ranges: [{ ...first, steps }] } }).table;
-    expect([columns, ...rows].map((row) => row.slice(-2).join())).toEqual(["number,unit", "500,ms", "2000,ms"]);
+    expect([columns, ...rows].map((row) => row.slice(-3, -1).join())).toEqual(["number,unit", "500,ms", "2000,ms"]);
   });
 
   it("appears on the page, in a CSV file and in the terminal", async () => {

@@ -10,7 +10,7 @@ import { concludeStudy } from "../../src/study/conclusion/index.ts";
 import { runAsStudy } from "../../src/study/single-run-study.ts";
 import { batteryChart } from "../../src/views/charts/battery-charts.ts";
 import { lifeNotes } from "../../src/views/conclusion/life-notes.ts";
-import { describeTestResult } from "../../src/views/conclusion/result-text.ts";
+import { describeTestResult } from "../../src/views/conclusion/released/verdict-text.ts";
 import { studyOf } from "../study/conclusion/made-study.ts";
 
 const simulate = (capacity: string, duration: string, lifetime = "projected") =>

@@ -6,7 +6,6 @@ import type { TableOptions } from "../../../reports/terminal-text.ts";
 import type { RunResult } from "../../run/result.ts";
 import {
   attributeSavings,
-  betterFamily,
   type Conclusion,
   concludeStudy,
   isEligible,
@@ -36,6 +35,8 @@ export { findMissedAlarmScene } from "./missed-alarm-scene.ts";
 export { outlierCommands, type RunCommands } from "./outliers.ts";
 export { methodText, studyFacts, uninformedWarnings } from "./study-text.ts";
 export { interimHeadline, pageAnswer, sweepAnswer } from "./sweep-answer.ts";
+
+import { betterFamily } from "../../study/conclusion/released/verdict.ts";
 
 /** A run's result as text, in full with all metrics. @param appendix goes before the closing line */
 export function resultText(result: RunResult, options: TerminalOptions, appendix = ""): string {

@@ -1,6 +1,6 @@
 /**
  * The entry to the conclusion. `concludeStudy` returns a `Decision`, which holds every choice and test that outputs quote; the paired test
- * itself stays inside. `toConclusion` gives it as plain data, and `released/` derives the older JSON fields from it.
+ * itself stays inside. `toConclusion` gives it as plain data. `released/` derives the older JSON fields, and is open only to their writers.
  */
 
 export { isNeverProjected } from "../../run/metrics/unprojected-lifetimes.ts";
@@ -38,7 +38,9 @@ export {
   halfLifeYears,
   LIFE_HORIZON_YEARS,
   lifeYears,
+  logCostRatios,
   meanCost,
+  offPeakCost,
   powerW,
   runCost,
   worstLifeYears,
@@ -86,6 +88,7 @@ export {
   rankCombinations,
   splitStretches,
 } from "./factor-series.ts";
+export { lifetimeInterval } from "./lifetime-interval.ts";
 export { findNeededMultiple, isByLosses, logLossOdds } from "./losses.ts";
 export { chooseMatchTarget, type Matching, type MatchTarget, matchCurves } from "./matching.ts";
 export {
@@ -111,23 +114,6 @@ export {
 } from "./question.ts";
 export { compareByDraw, findIneligibleArms, qualifyingSettings, rankArms } from "./ranking.ts";
 export {
-  type AnswerClaim,
-  buildAnswer,
-  type ClaimedQuantity,
-  lifetimeInterval,
-  type SupportedChoice,
-} from "./released/answers.ts";
-export { type AttributedSaving, attributeSavings, type SavingSource } from "./released/savings.ts";
-export {
-  betterFamily,
-  type GroupFinding,
-  isFindingSettled,
-  type Rival,
-  type StudyVerdict,
-  toFinding,
-  toVerdict,
-} from "./released/verdict.ts";
-export {
   bestReliability,
   checkReliabilityTarget,
   MAX_EXTRA_CHANGE_MISS_RATE,
@@ -140,6 +126,7 @@ export {
   type TargetFailure,
   targetLimits,
 } from "./reliability-target.ts";
+export { type AttributedSaving, attributeSavings, type SavingSource } from "./savings.ts";
 export { findSamplingMultiple, isMeanWithin } from "./single-seeds.ts";
 export { buildSuppressionMap, type SilenceCell, type SilenceMap, type SuppressionEffect } from "./suppression-map.ts";
 export { factorBetween, trafficProfile } from "./traffic.ts";

@@ -4,12 +4,7 @@ import type { Measured } from "../../../reports/answer/answer.ts";
 import { formatMeasured, threeDigits } from "../../../reports/answer/cell-text.ts";
 import { describeMetric } from "../../run/metrics/registry.ts";
 import { type Comparison, toRatioInterval } from "../../run/statistics/paired-comparison.ts";
-import {
-  type CostMetric,
-  EQUIVALENCE_MARGIN,
-  type GroupFinding,
-  type StudyObjective,
-} from "../../study/conclusion/index.ts";
+import { type CostMetric, EQUIVALENCE_MARGIN, type StudyObjective } from "../../study/conclusion/index.ts";
 import { chooseErrorMetric, isEqualError } from "../../study/error-metric.ts";
 import { estimateMetric } from "../../study/estimate.ts";
 import type { Arm } from "../../study/study.ts";
@@ -35,10 +30,6 @@ export const QUANTITIES: { readonly [kind in CostMetric]: QuantityTerms } = {
 export function objectiveTerms({ kind, metric, isMoreBetter }: StudyObjective): QuantityTerms {
   return kind === "other" ? { verb: "has", noun: describeMetric(metric).label, isMoreBetter } : QUANTITIES[kind];
 }
-
-/** The wording for a finding's objective. */
-export const findingTerms = ({ kind, objective }: GroupFinding): QuantityTerms =>
-  objectiveTerms({ ...objective, kind });
 
 /** "Resonance has 1.25 times the network lifetime of MQTT (95 % CI 1.21 to 1.29)". */
 export function ratioSentence(subject: string, baseline: string, ratio: Measured, terms: QuantityTerms): string {

@@ -1,8 +1,7 @@
-/** The sentences of the released `verdict` and `savings`, and of a running study's leader. */
+/** The sentences beside an answer: the leader's ratio, why others are barred, the method, and the savings. */
 
 import { significant } from "../../../reports/answer/cell-text.ts";
 import { count, formatCountWithNoun } from "../../../reports/number-format.ts";
-import { describeMetric } from "../../run/metrics/registry.ts";
 import { meanOf } from "../../run/statistics/averages.ts";
 import { splitOutliers, unseenShare } from "../../run/statistics/outliers.ts";
 import { ELIMINATION_MIN_SEEDS } from "../../run/statistics/paired-comparison.ts";
@@ -11,108 +10,66 @@ import {
   type AttributedSaving,
   concludeStudy,
   type Decision,
+  type DecisionEntry,
   EQUIVALENCE_MARGIN,
   type GroupDecision,
-  type GroupFinding,
   hasChoice,
   hasStatedLimits,
   isEligible,
-  isFindingSettled,
   isRunning,
+  isSettled,
   LIFE_HORIZON_YEARS,
-  type Rival,
+  logCostRatios,
+  offPeakCost,
   type SavingSource,
   STUDY_ALPHA,
-  type StudyVerdict,
   sumReliability,
-  tieMargin,
   toComparableStudy,
-  toVerdict,
 } from "../../study/conclusion/index.ts";
-import type { Study } from "../../study/study.ts";
+import type { Arm, Study } from "../../study/study.ts";
 import { type ArmNamer, armNames } from "../protocols/arm-names.ts";
 import { CONGESTED, formatSeeds, joinList } from "../protocols/metric-text.ts";
 import { lifeNotes, quotedArms } from "./life-notes.ts";
 import {
   comparisonText,
-  errorText,
-  findingTerms,
   objectiveTerms,
   percentOf,
+  type QuantityTerms,
   quantityRatio,
   ratioSentence,
   unequalErrorClause,
 } from "./ratio-text.ts";
 
-/** A finding with its sentences. */
-export interface FindingText extends GroupFinding {
-  /** Each with the reason why it misses the reliability target; "" where it meets it. */
-  readonly rivals: readonly (Rival & { readonly reason: string })[];
-  /** Whether no more seeds are needed. */
-  readonly isSettled: boolean;
-  readonly headline: string;
-  readonly remarks: readonly string[];
+type BarredArm = DecisionEntry["target"] & { readonly arm: Arm; readonly missedLimits: readonly string[] };
+
+/** Why an entry is not eligible, as a sentence. */
+export function barredSentence({ arm, target, state, limits }: DecisionEntry, nameOf: ArmNamer): string {
+  const missedLimits = [...new Set(limits.flatMap(({ limit, status }) => (status === "missed" ? limit.text : [])))];
+  const doubt = state === "doubt" ? ", which is not significant" : "";
+  return `${nameOf(arm)} ${failureClause({ ...target, arm, state, missedLimits })}${doubt}.`;
 }
 
-export interface ResultText extends Omit<StudyVerdict, "circumstances"> {
-  readonly circumstances: readonly FindingText[];
-  /** The result; over several combinations of factors, how often each outcome occurs. */
-  readonly headline: string;
-  /** The method and its limits, each a sentence. */
-  readonly confidence: readonly string[];
-}
-
-/** The verdict of a decision, with its sentences. */
-export function describeTestResult(study: Study, decision: Decision): ResultText {
-  const verdict = toVerdict(decision);
-  const nameOf = armNames(study);
-  const circumstances = verdict.circumstances.map((finding) => ({
-    ...finding,
-    rivals: finding.rivals.map((rival) => ({ ...rival, reason: failureClause(rival) })),
-    isSettled: isFindingSettled(finding),
-    headline: `${findingSentence(finding, nameOf)}.${finding.moreWorlds ? ` About ${formatCountWithNoun(finding.moreWorlds, "more seed")} may settle it.` : ""}`,
-    remarks: findingRemarks(finding, nameOf),
-  }));
-  return {
-    ...verdict,
-    circumstances,
-    headline: circumstances.length === 1 ? circumstances[0].headline : overviewSentence(decision.groups, nameOf),
-    confidence: methodNotes(decision, verdict.circumstances),
-  };
-}
-
-/** A finding as a sentence without its full stop. */
-export function findingSentence(finding: GroupFinding, nameOf: ArmNamer): string {
-  const { outcome, rivals, comparison, at } = finding;
-  const terms = findingTerms(finding);
-  if (outcome === "none" && rivals.length === 0) return "There is nothing to compare";
-  if (comparison === undefined) return "No seed has a result for every protocol";
-  const [first, second] = rivals.map(({ arm }) => nameOf(at ? { ...arm, choices: {} } : arm));
-  const failures = (state: Rival["state"]) =>
-    rivals
-      .filter((rival) => rival.state === state)
-      .map((rival) => `${nameOf(rival.arm)} ${failureClause(rival)}`)
-      .join("; ");
-  if (outcome === "none" || outcome === "alone") {
-    const eligible = rivals.find(({ state }) => state !== "out");
-    const start = eligible === undefined ? `Neither ${first} nor ${second}` : nameOf(eligible.arm);
-    return `${start} is eligible${eligible === undefined ? ":" : ", but"} ${failures("out")}`;
-  }
-  if (comparison.worlds === 0) return `${first} and ${second} were chosen, but no seed has compared them yet`;
-  const errors = at
-    ? `, at ${describeMetric(at.metric).label} ${errorText(at.metric, [at.value])}`
-    : unequalErrorClause(rivals[0].arm, rivals[1].arm);
-  const ratio = `${comparisonText(first, second, comparison, terms)} over ${formatSeeds(comparison.worlds)}${errors}`;
-  if (outcome === "equal") return `${ratio}, so they tie`;
-  if (isFindingSettled(finding)) return ratio;
-  const doubts = failures("doubt");
-  const few =
-    finding.ratios.length > 0 && quantityRatio(comparison, terms).low === undefined ? ", too few for an interval" : "";
-  return `${ratio}${few}; ${doubts === "" ? "the ranking is not certain" : `${doubts}, which is not significant`}`;
+/** The best entry against the runner-up, and what that ratio hides; or else why there is no such pair. */
+export function leadSentences({ entries, leads, rule, tuning }: GroupDecision, nameOf: ArmNamer): readonly string[] {
+  const { objective, hasObjective } = rule.question;
+  const rivals = entries.filter(({ arm }) => !arm.readsTruth).slice(0, 2);
+  if (rivals.length < 2 || !hasObjective) return [];
+  if (!rivals.every(isEligible)) return rivals.flatMap((one) => (isEligible(one) ? [] : barredSentence(one, nameOf)));
+  const { ratio, gaps, worlds } = leads.get(rivals[1])!;
+  if (ratio === undefined || worlds === 0) return [];
+  const [a, b] = rivals.map(({ arm }) => arm);
+  const terms = objectiveTerms(objective);
+  const lead = ratioSentence(nameOf(a), nameOf(b), { value: ratio.mean, ...ratio.interval }, terms);
+  const quietRatios =
+    objective.kind === "other" ? [] : logCostRatios(a, b, tuning.judging, objective.kind, offPeakCost);
+  return [
+    `${lead} over ${formatSeeds(worlds)}${unequalErrorClause(a, b)}.`,
+    ...pairRemarks({ rivals, ratios: gaps, quietRatios }, terms, nameOf),
+  ];
 }
 
 /** Why a protocol is not eligible, as the rest of a sentence after its name. */
-export function failureClause({ failure, arm, missedLimits, state }: Omit<Rival, "side">): string {
+export function failureClause({ failure, arm, missedLimits, state }: BarredArm): string {
   if (missedLimits.length > 0) return `misses ${joinList(missedLimits)}`;
   if (failure === undefined)
     return state === "out" ? "has no value for the objective" : state === "doubt" ? "seems to miss a limit" : "";
@@ -127,25 +84,27 @@ export function failureClause({ failure, arm, missedLimits, state }: Omit<Rival,
 /** Outliers and busy hours are mentioned if they move the log ratio by this much. Our choice. */
 const NOTABLE_SHIFT = 0.2 * EQUIVALENCE_MARGIN;
 
-/** What the ratio hides: a better third protocol, outliers, busy hours, and congestion in a minority of the seeds. */
-function findingRemarks(finding: GroupFinding, nameOf: ArmNamer): readonly string[] {
-  const { rivals, third, comparison, ratios, quietRatios } = finding;
-  const terms = findingTerms(finding);
-  if (comparison === undefined) return [];
+/** Two compared arms, with the logarithms of their cost ratios by seed: over whole runs, and without their busiest tenth. */
+interface ComparedPair {
+  readonly rivals: readonly Pick<DecisionEntry, "arm">[];
+  readonly ratios: readonly number[];
+  readonly quietRatios: readonly number[];
+}
+
+/** What a ratio hides: outliers, busy hours, and congestion in a minority of the seeds. */
+export function pairRemarks(
+  { rivals, ratios, quietRatios }: ComparedPair,
+  terms: QuantityTerms,
+  nameOf: ArmNamer,
+): readonly string[] {
+  const mean = meanOf(ratios);
   const remarks: string[] = [];
   const ratio = (logs: readonly number[]) => significant(quantityRatio({ mean: meanOf(logs) }, terms).value);
-  const shift = (logs: readonly number[]) => Math.abs(comparison.mean - meanOf(logs));
-  const isThirdAsGood = third !== undefined && (third.comparison.outcome === "equal" || third.comparison.mean < 0);
-  if (isThirdAsGood && isFindingSettled(finding)) {
-    const best = rivals.find(({ state }) => state === "counts")!;
-    remarks.push(
-      `${comparisonText(nameOf(third.arm), nameOf(best.arm), third.comparison, terms)}${unequalErrorClause(third.arm, best.arm)}.`,
-    );
-  }
+  const shift = (logs: readonly number[]) => Math.abs(mean - meanOf(logs));
   const { ordinary, outliers } = splitOutliers(ratios);
   if (outliers.length > 0 && shift(ordinary) >= NOTABLE_SHIFT)
     remarks.push(`Without ${formatCountWithNoun(outliers.length, "outlier")}, the ratio is ${ratio(ordinary)}.`);
-  if (quietRatios.length > 0 && shift(quietRatios) >= Math.max(NOTABLE_SHIFT, Math.abs(comparison.mean) / 2))
+  if (quietRatios.length > 0 && shift(quietRatios) >= Math.max(NOTABLE_SHIFT, Math.abs(mean) / 2))
     remarks.push(`Without the busiest tenth of the time, the ratio is ${ratio(quietRatios)}.`);
   for (const { arm } of rivals) {
     const loads = arm.worlds.flatMap((run) => run?.channelLoad?.max ?? []);
@@ -154,13 +113,6 @@ function findingRemarks(finding: GroupFinding, nameOf: ArmNamer): readonly strin
       remarks.push(`The channel is congested with ${nameOf(arm)} in ${congested} of ${formatSeeds(loads.length)}.`);
   }
   return remarks;
-}
-
-function outcomeClause(group: GroupDecision, nameOf: ArmNamer): string {
-  const { outcome, leaders } = group;
-  if (outcome === "winner") return `${nameOf({ ...leaders[0].arm, choices: {} })} is best`;
-  if (outcome === "tie") return `the best are within ${percentOf(tieMargin(group))}`;
-  return outcome === "none" ? "none is eligible" : "the ranking is not certain";
 }
 
 /** Which seeds chose the settings, and which gave the figures. */
@@ -175,29 +127,24 @@ export function choiceText({ study, groups, isUnconfirmed }: Decision): string {
   return `The same seeds chose the settings and gave the figures${hasStatedLimits(study) ? "" : "; verdict.require confirms a choice on fresh ones"}.`;
 }
 
-/** "Of 3 combinations, MQTT is best in 1, Resonance is best in 2." */
-function overviewSentence(findings: readonly GroupDecision[], nameOf: ArmNamer): string {
-  if (findings.length === 0) return "Nothing was run.";
-  const byOutcome = Map.groupBy(findings, (finding) => outcomeClause(finding, nameOf));
-  const parts = [...byOutcome].map(([words, group]) => `${words} in ${count(group.length)}`);
-  return `Of ${count(findings.length)} combinations, ${parts.join(", ")}.`;
-}
-
 /** Events in a smaller share of the seeds than this are called rare. */
 const RARE_SHARE = 0.1;
 
-function methodNotes(decision: Decision, findings: readonly GroupFinding[]): readonly string[] {
+/** The method and its limits, each a sentence. */
+export function methodNotes(decision: Decision): readonly string[] {
   const {
     study: { arms },
     rule,
+    groups,
   } = decision;
   const { kind, read } = rule.question.objective;
-  const counts = findings.flatMap(({ outcome, comparison }) => (outcome !== "open" && comparison?.worlds) || []);
+  const final = groups.filter((group) => rule.question.hasObjective && (group.isSpent || isSettled(group)));
+  const counts = final.flatMap(({ entries, leads }) => leads.get(entries[1])?.worlds || []);
   const seeds = Math.min(...counts);
   const method = [
     !rule.isSequential
       ? `Protocols are compared by paired ${percentOf(1 - STUDY_ALPHA)} t intervals.`
-      : `The sequential test uses anytime-valid ${percentOf(1 - STUDY_ALPHA)} confidence sequences for the median${findings.length === 1 ? "" : ", jointly over all combinations"}.`,
+      : `The sequential test uses anytime-valid ${percentOf(1 - STUDY_ALPHA)} confidence sequences for the median${groups.length === 1 ? "" : ", jointly over all combinations"}.`,
     kind === "firstBattery" && read !== undefined && `Lifetimes count up to ${LIFE_HORIZON_YEARS} years.`,
     hasChoice(decision) && choiceText(decision),
     unseenShare(seeds, STUDY_ALPHA) > RARE_SHARE &&

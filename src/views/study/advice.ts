@@ -2,7 +2,8 @@
 
 import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
 import type { Validation } from "../../run/validation/statement.ts";
-import type { ConclusionOptions, SupportedChoice } from "../../study/conclusion/index.ts";
+import type { ConclusionOptions } from "../../study/conclusion/index.ts";
+import type { SupportedChoice } from "../../study/conclusion/released/answers.ts";
 import type { LoggedAlarm } from "../../study/missed-alarms.ts";
 import type { Study } from "../../study/study.ts";
 import type { Summariser } from "../protocols/arm-summary.ts";

@@ -1,13 +1,8 @@
 /** The verdict at each combination of factors, as CSV. */
 
 import type { CsvTable } from "../../../reports/csv.ts";
-import {
-  type Decision,
-  isFindingSettled,
-  listedDecisions,
-  listedFactors,
-  toFinding,
-} from "../../study/conclusion/index.ts";
+import { type Decision, listedDecisions, listedFactors } from "../../study/conclusion/index.ts";
+import { isFindingSettled, toFinding } from "../../study/conclusion/released/verdict.ts";
 import { numberColumns, sweptCell, valuesByPath } from "../../study/swept-values.ts";
 
 export const FACTORS_FILE = "circumstances.csv";

@@ -2,7 +2,8 @@
 
 import { type CsvTable, csvTable } from "../../../reports/csv.ts";
 import { type Side, sideOf } from "../../study/candidates.ts";
-import { type DecisionEntry, type GroupFinding, toFinding } from "../../study/conclusion/index.ts";
+import type { DecisionEntry } from "../../study/conclusion/index.ts";
+import { type GroupFinding, toFinding } from "../../study/conclusion/released/verdict.ts";
 import {
   changesResult,
   hasCertainLeaders,

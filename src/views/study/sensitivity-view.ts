@@ -5,7 +5,7 @@ import type { CsvTable } from "../../../reports/csv.ts";
 import { count, formatCountWithNoun } from "../../../reports/number-format.ts";
 import { dataLink } from "../../../reports/page/data-figure.ts";
 import { type Html, html, keepUnitsTogether, renderBulletList } from "../../../reports/page/html.ts";
-import { type Decision, isEligible, STUDY_ALPHA } from "../../study/conclusion/index.ts";
+import { type Decision, type DecisionEntry, isEligible, STUDY_ALPHA } from "../../study/conclusion/index.ts";
 import type { RangeResult, Sensitivity, StepResult } from "../../study/sensitivity-analysis.ts";
 import {
   analyseSensitivity,
@@ -17,7 +17,8 @@ import type { SweptValue } from "../../study/study.ts";
 import { atPlace } from "../conclusion/answer-forms.ts";
 import { entryName, writeHeadline } from "../conclusion/headline.ts";
 import { objectiveTerms, percentOf } from "../conclusion/ratio-text.ts";
-import { ArmNames } from "../protocols/arm-names.ts";
+import { barredSentence } from "../conclusion/result-text.ts";
+import { ArmNames, armNames } from "../protocols/arm-names.ts";
 import { capital, joinList } from "../protocols/metric-text.ts";
 import { type SensitivityData, type SensitivityText, sensitivityCsv, sensitivityData } from "./sensitivity-data.ts";
 import { settingText } from "./setting-names.ts";
@@ -87,7 +88,12 @@ function changeText(range: RangeResult, decision: Decision): string {
 /** The answer at a value. An undecided one quotes its likely leaders, since "too close to call" would hide what may change. */
 function stepAnswer({ group, leaders = [] }: StepResult, decision: Decision): string {
   const outcome = leaders.length === 0 ? "none" : leaders.length === 1 ? "winner" : "tie";
-  return writeHeadline({ ...decision, rule: group.rule, groups: [{ ...group, outcome, leaders }] }).at(0) ?? "";
+  const [answer] = writeHeadline({ ...decision, rule: group.rule, groups: [{ ...group, outcome, leaders }] });
+  const hasLed = ({ arm }: DecisionEntry): boolean =>
+    decision.groups[0].leaders.some((one) => one.arm.protocol === arm.protocol);
+  // Without leaders, the answer has its own reason.
+  const barred = outcome === "none" ? [] : group.entries.filter((entry) => !isEligible(entry) && hasLed(entry));
+  return [answer, ...barred.map((entry) => barredSentence(entry, armNames(decision.study)))].join(" ");
 }
 
 function leaderNames({ leaders = [] }: StepResult, decision: Decision): readonly string[] {

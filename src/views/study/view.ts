@@ -18,8 +18,9 @@ import {
 } from "../../study/conclusion/index.ts";
 import type { Study } from "../../study/study.ts";
 import { variesNodeCount } from "../../study/swept-values.ts";
+import { writeHeadline } from "../conclusion/headline.ts";
 import type { GroupRun } from "../conclusion/reason.ts";
-import { describeSavings, describeTestResult, type Saving } from "../conclusion/result-text.ts";
+import { describeSavings, methodNotes, type Saving } from "../conclusion/result-text.ts";
 import { summariserOf } from "../protocols/arm-summary.ts";
 import { formatSeeds } from "../protocols/metric-text.ts";
 import { type PrimaryMetric, primaryMetric } from "../protocols/primary-metric.ts";
@@ -80,14 +81,13 @@ export function buildStudyView(fullStudy: Study, decision: Decision, advice?: St
   const all = factorGroups(study, decision, metric);
   const groups =
     advice === undefined ? all : all.map((group) => orderByAdvice(group, advice, summariserOf(study, metric)));
-  const resultText = describeTestResult(study, decision);
   const savings = advice === undefined ? attributeSavings(decision) : [];
   const suppression = advice === undefined ? suppressionView(study, settingNames) : undefined;
-  const answer = advice ?? { headline: resultText.headline, sentences: [] };
+  const answer = advice ?? { headline: writeHeadline(decision).join(" "), sentences: [] };
   const { drawn, leftOut } = selectChartGroups(groups, study);
   const settings = settingsCsv(study, groups);
   const costs = costChart(drawn, metric, settingNames);
-  const { confidence } = advice ?? resultText;
+  const confidence = advice?.confidence ?? methodNotes(decision);
   const expectations = evaluateExpectations(fullStudy);
   const sensitivity = advice === undefined ? sensitivityView(decision) : undefined;
   return {

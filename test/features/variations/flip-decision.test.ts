@@ -93,6 +93,16 @@ describe("a varied setting", () => {
     expect(text).toMatch(/1: MQTT [^:]* for Resonance[^:]* 2: Resonance [^:]* for MQTT/);
   });
 
+  it("names the limit that bars the former winner, and no other protocol's", () => {
+    const study = flipped(THREE, [
+      [10, 100, 500],
+      [300, 100, 500],
+    ]);
+    const [text] = viewOf({ ...study, verdict: { by: "energy", require: ["energy <= 200 J"] } }).flip!.data.turning;
+    expect(text).toMatch(/Raw UDP misses energy/);
+    expect(text).not.toContain("Resonance");
+  });
+
   it("tells the settings of a single protocol apart", () => {
     const settings = [0, 1].map((qos) => ({ protocol: "mqtt", choices: { "protocols.mqtt.qos": qos } }));
     expect(

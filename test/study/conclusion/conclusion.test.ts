@@ -7,7 +7,8 @@
 import { describe, expect, it } from "vitest";
 import { type ConclusionOptions, concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import type { Study } from "../../../src/study/study.ts";
-import { describeTestResult, leaderText } from "../../../src/views/conclusion/result-text.ts";
+import { describeTestResult } from "../../../src/views/conclusion/released/verdict-text.ts";
+import { leaderText } from "../../../src/views/conclusion/result-text.ts";
 import { type MadeArm, studyOf } from "./made-study.ts";
 
 const conclusionOf = (study: Study, options?: ConclusionOptions) =>

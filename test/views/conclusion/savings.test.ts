@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from "vitest";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
-import { attributeSavings } from "../../../src/study/conclusion/released/savings.ts";
+import { attributeSavings } from "../../../src/study/conclusion/savings.ts";
 import type { Study } from "../../../src/study/study.ts";
 import { describeSavings } from "../../../src/views/conclusion/result-text.ts";
 import { mqttMetrics } from "../../reports/sample.ts";

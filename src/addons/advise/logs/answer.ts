@@ -5,6 +5,7 @@ import { type Answer, createAnswer, type Table, textColumn } from "../../../../r
 import { count, duration } from "../../../../reports/number-format.ts";
 import { sweepAgain } from "../../../features/sweep/sweep-again.ts";
 import { halfLifeYears } from "../../../study/conclusion/index.ts";
+import { buildAnswer } from "../../../study/conclusion/released/answers.ts";
 import { alarmLines } from "../../../views/conclusion/alarm-lines.ts";
 import type { ArmSummary } from "../../../views/protocols/arm-summary.ts";
 import {
@@ -102,7 +103,8 @@ export function adviceTable(advice: AdviceResult, prices?: Prices): Table {
 
 /** The recommendation as stored beside its results, which is also what `--json` prints. */
 export function buildPageAdvice(advice: AdviceResult): StudyAdvice {
-  const { answer, alarms, best, selected, question, missing, adviceFor } = advice;
+  const { decision, alarms, best, selected, question, missing, adviceFor } = advice;
+  const answer = buildAnswer(decision);
   return {
     headline: fullHeadline(advice),
     sentences: [

@@ -72,9 +72,7 @@ export async function evaluateQuestion(
   const searched = await search(false);
   const confirmed = await confirm(searched, question, runner, listeners);
   const { unbeatable } = searched;
-  const isConfirmed = confirmed.best.some(
-    ({ arm }) => arm.protocol === unbeatable?.protocol && confirmed.answer.recommended.includes(arm.id),
-  );
+  const isConfirmed = confirmed.decision.leaders.some(({ arm }) => arm.protocol === unbeatable?.protocol);
   if (unbeatable === undefined || confirmed.missing !== undefined || isConfirmed) return confirmed;
   return await confirm(await search(true), question, runner, listeners);
 }

@@ -5,7 +5,7 @@ import { US_PER_S } from "../../../../models/base/units.ts";
 import { count, duration } from "../../../../reports/number-format.ts";
 import { commonFaults } from "../../../features/variations/index.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
-import { attributeSavings, EQUIVALENCE_MARGIN } from "../../../study/conclusion/index.ts";
+import { attributeSavings, EQUIVALENCE_MARGIN, isSettled } from "../../../study/conclusion/index.ts";
 import { describeSavings } from "../../../views/conclusion/result-text.ts";
 import { faultSentences } from "../../../views/faults/fault-text.ts";
 import { formatSeeds, joinList } from "../../../views/protocols/metric-text.ts";
@@ -147,10 +147,10 @@ function reachNotes({ variations }: AdviceResult): readonly string[] {
   return words.length === 0 ? [] : [`Most nodes would be out of reach ${joinList(words, "or")}.`];
 }
 
-function seedNotes({ finding, missing, armCount, answer: { isSettled } }: AdviceResult): readonly string[] {
+function seedNotes({ decision, missing, armCount }: AdviceResult): readonly string[] {
   const settings = `${count(armCount)} combinations of protocol and settings were tried`;
   if (missing !== undefined) return [`${settings}.`];
-  const seeds = formatSeeds(finding.judging.length);
-  if (isSettled) return [`${settings}, and the best compared over ${seeds}, at 95 % confidence.`];
+  const seeds = formatSeeds(decision.tuning.judging.length);
+  if (isSettled(decision)) return [`${settings}, and the best compared over ${seeds}, at 95 % confidence.`];
   return [`${settings}. After ${seeds}, the best do not differ significantly.`];
 }

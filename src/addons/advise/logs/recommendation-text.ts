@@ -6,7 +6,7 @@ import { sideOf } from "../../../study/candidates.ts";
 import { isSettled } from "../../../study/conclusion/index.ts";
 import { medianOverRuns } from "../../../study/quartiles.ts";
 import type { Study } from "../../../study/study.ts";
-import { findingSentence } from "../../../views/conclusion/result-text.ts";
+import { leadSentences } from "../../../views/conclusion/result-text.ts";
 import type { ArmSummary } from "../../../views/protocols/arm-summary.ts";
 import {
   CONGESTED,
@@ -37,24 +37,25 @@ function changeText(delta: number | undefined, { sensorUnit, isTextLog }: Advice
 
 /** The recommended protocol with its settings and results; the table has the others. */
 export function formatHeadline(recommendation: Recommendation, question: AdviceQuestion, missing?: string): string {
-  const { selected, finding, metric, study, best, unable } = recommendation;
+  const { selected, decision, metric, study, best, unable } = recommendation;
   const start = interimPrefix(missing, study);
   if (selected === undefined) return `${start}There are no results yet.`;
   const results = `${costClause(selected, metric)}, and ${missedClause(selected)}`;
   const tied = isTie(recommendation) ? tieText(recommendation, question) : undefined;
   const summaryOf = (id: string) => best.find(({ arm }) => arm.id === id)!;
-  const comparison = `${findingSentence(finding, ({ id }) => summaryOf(id).label)}.`;
+  const lead = leadSentences(decision, ({ id }) => summaryOf(id).label);
   const end = listWarnings(selected);
   if (tied !== undefined) {
-    const choice = isSettled(recommendation.decision) ? capital(tied) : `So far, ${tied}`;
+    const choice = isSettled(decision) ? capital(tied) : `So far, ${tied}`;
     return [`${start}${choice}: ${results}.`, ...delayNotes(tiedProtocols(recommendation)), ...end].join(" ");
   }
-  if (recommendedSummaries(recommendation).length === 0)
-    return [start + comparison, `With ${selected.label}, ${results}.`, ...end].join(" ");
-  const others = finding.rivals.flatMap(({ arm }) => (arm.id === selected.arm.id ? [] : [summaryOf(arm.id)]));
-  const describeOther = (one: ArmSummary) =>
-    `With ${one.label} it is ${formatCostRange(one, metric)}${unable.has(one) ? `, and ${missedClause(one)}` : ""}.`;
-  const comparisons = finding.outcome === "alone" ? [comparison] : others.map(describeOther);
+  if (recommendedSummaries(recommendation).length === 0) {
+    const outcome =
+      decision.outcome === "none" ? "No protocol meets the reliability target." : "The ranking is not certain.";
+    return [start + outcome, ...lead, `With ${selected.label}, ${results}.`, ...end].join(" ");
+  }
+  const runnerUp = best.find((one) => one !== selected && !unable.has(one));
+  const comparisons = runnerUp ? [`With ${runnerUp.label} it is ${formatCostRange(runnerUp, metric)}.`] : lead;
   const use = `${start}Use ${selected.label}${setupText(selected, recommendation, question)}: ${results}.`;
   return [use, ...comparisons, ...end].join(" ");
 }
@@ -147,11 +148,11 @@ export function shortLogNote({ readings, isTextLog }: AdviceQuestion): string {
 
 /** "take MQTT-SN: the network lifetime is 5 years": the rest of a sentence. */
 function choiceText(evaluation: AdviceEvaluation): string {
-  const { best, finding, metric } = evaluation;
+  const { best, decision, metric } = evaluation;
   const first = best[0]!;
   const cost = costClause(first, metric);
   if (settingText(evaluation) !== undefined) return `take ${first.label}: ${cost}`;
-  if (finding.outcome === "none") return "no protocol meets the reliability target";
+  if (decision.outcome === "none") return "no protocol meets the reliability target";
   return `it is not certain which is best; with ${first.label}, ${cost}`;
 }
 

@@ -2,13 +2,7 @@
 
 import type { Parameters } from "../../../scenario/sweep/axis.ts";
 import { sideOf } from "../../../study/candidates.ts";
-import {
-  buildAnswer,
-  concludeStudy,
-  type Decision,
-  type SupportedChoice,
-  toFinding,
-} from "../../../study/conclusion/index.ts";
+import { concludeStudy, type Decision } from "../../../study/conclusion/index.ts";
 import { aggregateLoggedAlarms, type LoggedAlarm } from "../../../study/missed-alarms.ts";
 import type { Arm, Study } from "../../../study/study.ts";
 import type { ArmSummary } from "../../../views/protocols/arm-summary.ts";
@@ -17,7 +11,7 @@ import { ADVICE_RULE } from "../../../views/study/advice.ts";
 import { factorGroups } from "../../../views/study/factor-groups.ts";
 import type { AdviceQuestion } from "./question.ts";
 import { type TunedParameter, thresholdParameter } from "./search-space.ts";
-import { pickProtocol, type Ranking } from "./tie-breaking.ts";
+import { pickProtocol, type Ranking, recommendedSummaries } from "./tie-breaking.ts";
 
 /** Recommended settings of one protocol. */
 export interface AdvisedSettings {
@@ -32,7 +26,6 @@ export interface AdvisedSettings {
 export interface Recommendation extends Ranking {
   readonly study: Study;
   readonly conclusion: Decision;
-  readonly answer: SupportedChoice;
   readonly adviceFor: (one: ArmSummary) => AdvisedSettings;
   /** The recommended protocol; `undefined` if there are no results. */
   readonly selected: ArmSummary | undefined;
@@ -53,9 +46,7 @@ export function recommend(study: Study, { question, fixed, isSpent }: RecommendO
   const conclusion = concludeStudy(study, { ...ADVICE_RULE, isSpent });
   const metric = primaryMetric(study);
   // Advice names missed alarms of the log one by one, so the seeds that chose a setting count too.
-  const [entries] = factorGroups(study, conclusion, metric, ({ arm }) => arm);
-  const group = { ...entries, finding: toFinding(entries.decision) };
-  const answer = buildAnswer(group.decision);
+  const [group] = factorGroups(study, conclusion, metric, ({ arm }) => arm);
   const selected = pickProtocol({ ...group, metric });
   return {
     ...group,
@@ -64,7 +55,6 @@ export function recommend(study: Study, { question, fixed, isSpent }: RecommendO
     metric,
     study,
     conclusion,
-    answer,
     adviceFor: ({ arm }) => armAdvice(arm, fixed, question),
     selected,
     alarms: selected === undefined ? [] : aggregateLoggedAlarms(selected.arm),
@@ -88,8 +78,9 @@ function armAdvice({ protocol, choices }: Arm, fixed: Parameters, question: Advi
 }
 
 /** The protocols shown in the table, best first. */
-export function tableColumns({ best, answer }: Pick<Recommendation, "best" | "answer">): readonly ArmSummary[] {
-  return best.filter(({ arm }) => sideOf(arm) !== "other" || answer.recommended.includes(arm.id));
+export function tableColumns(ranking: Ranking): readonly ArmSummary[] {
+  const recommended = recommendedSummaries(ranking);
+  return ranking.best.filter((one) => sideOf(one.arm) !== "other" || recommended.includes(one));
 }
 
 /** Counts the seeds simulated for all arms. */

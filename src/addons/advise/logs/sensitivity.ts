@@ -26,14 +26,14 @@ const SAMPLES = 10_000;
 
 /** Tries each change separately with one seed. Skips boards that cannot be simulated. */
 export async function testSensitivity(
-  { answer, best, conclusion, question, plan }: AdviceEvaluation,
+  { decision, best, conclusion, question, plan }: AdviceEvaluation,
   { areaM, board }: Deployment,
   runner: StageRunner,
 ): Promise<readonly AdviceVariation[]> {
   const { world, readings, nodes, power } = question;
   const ofRange = [...(areaM === undefined ? doubleSpacing(world) : []), ...siteExponents(world)];
   const variations = [...ofRange, ...(board === undefined ? [otherBoard(world)] : [])];
-  if (best.length === 0 || answer.recommended.length === 0) return [];
+  if (best.length === 0 || decision.leaders.length === 0) return [];
   const radios = best.map(({ arm }) => ({ ...plan.fixed, ...arm.choices })[power.radio.path]);
   const parts = selectParts(readings, { samples: SAMPLES, nodes, keepAliveUs: minKeepAliveUs(power, radios) });
   const trials = variations.flatMap((variation) => best.map(({ arm }) => ({ arm, variation })));

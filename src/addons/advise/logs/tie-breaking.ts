@@ -1,7 +1,7 @@
 /** Tie-breaking between equally good protocols. */
 
 import { sideOf } from "../../../study/candidates.ts";
-import { type GroupFinding, halfLifeYears, isSettled, LIFE_HORIZON_YEARS } from "../../../study/conclusion/index.ts";
+import { halfLifeYears, isSettled, LIFE_HORIZON_YEARS } from "../../../study/conclusion/index.ts";
 import type { ArmSummary } from "../../../views/protocols/arm-summary.ts";
 import { countMissed } from "../../../views/protocols/metric-text.ts";
 import { isEquivalent, type PrimaryMetric } from "../../../views/protocols/primary-metric.ts";
@@ -9,7 +9,6 @@ import type { FactorGroup } from "../../../views/study/factor-groups.ts";
 
 /** The ranked protocols of a study, and what they are compared by. */
 export interface Ranking extends Pick<FactorGroup, "decision" | "best" | "unable"> {
-  readonly finding: GroupFinding;
   readonly metric: PrimaryMetric;
 }
 

@@ -1,13 +1,14 @@
 /** Turns a decision into a recommendation and claims with confidence intervals. Text is generated from the claims. */
 
-import { anytimeValidInterval, type Interval, summarizeSample } from "../../../run/statistics/confidence-sequence.ts";
+import type { Interval } from "../../../run/statistics/confidence-sequence.ts";
 import { type Comparison, toRatioInterval } from "../../../run/statistics/paired-comparison.ts";
 import { missStatistics } from "../../missed-alarms.ts";
 import { medianOverRuns } from "../../quartiles.ts";
 import { type Arm, completedRuns } from "../../study.ts";
 import { isSettled } from "../certainty.ts";
 import { type GroupDecision, STUDY_ALPHA } from "../conclusion.ts";
-import { EQUIVALENCE_MARGIN, halfLifeYears, LIFE_HORIZON_YEARS, lifeYears } from "../cost-metric.ts";
+import { halfLifeYears, lifeYears } from "../cost-metric.ts";
+import { lifetimeInterval, widenForLogs } from "../lifetime-interval.ts";
 import type { MatchTarget } from "../matching.ts";
 import type { StudyObjective } from "../question.ts";
 import { toFinding } from "./verdict.ts";
@@ -103,21 +104,4 @@ function armClaims(arm: Arm, seedIndices: readonly number[]): readonly AnswerCla
     ...lifetime("halfLife", halfLifeYears),
     ...claim("missed", completedRuns(arm).length, missed?.share, missed?.interval),
   ];
-}
-
-/**
- * Confidence interval of the typical lifetime in years, unbounded above if it reaches the planning horizon; `undefined` with too few runs.
- */
-export function lifetimeInterval(arm: Arm, seedIndices: readonly number[], getYears = lifeYears): Interval | undefined {
-  const runs = seedIndices.flatMap((seedIndex) => arm.worlds[seedIndex] ?? []);
-  const years = runs.flatMap((run) => getYears(run) ?? []).map((life) => Math.min(life, LIFE_HORIZON_YEARS));
-  const { low, high } = widenForLogs(anytimeValidInterval(summarizeSample(years), STUDY_ALPHA), arm);
-  if (years.length === 0 || !Number.isFinite(high)) return undefined;
-  return { low: Math.max(0, low), high: high >= LIFE_HORIZON_YEARS ? Number.POSITIVE_INFINITY : high };
-}
-
-/** All runs replay the same log but future data will differ, so widen by the margin. */
-function widenForLogs({ low, high }: Interval, arm: Arm): Interval {
-  const margin = arm.fates === undefined ? 0 : EQUIVALENCE_MARGIN;
-  return { low: low * (1 - margin), high: high * (1 + margin) };
 }

@@ -58,7 +58,7 @@ async function runStage({ hasSameSettings, isComplete = true }) {
     return { study: { arms: ran, warnings: [] }, isWhole: isComplete };
   };
   const recommendation = {
-    ...{ best, selected: best[1], answer: { recommended: names }, study: { durationS: 86_400, seeds: ["1"], arms } },
+    ...{ best, selected: best[1], decision: { leaders: best }, study: { durationS: 86_400, seeds: ["1"], arms } },
     ...{
       question: { world: SCENARIO, protocols, relays: 0, nodes: 3 },
       plan: { protocols: names, fixed: {}, varied: [], seed: "1" },

@@ -9,6 +9,7 @@ import {
   fullHeadline,
   settingSentences,
 } from "../../../../src/addons/advise/logs/recommendation-text.ts";
+import { recommendedSummaries } from "../../../../src/addons/advise/logs/tie-breaking.ts";
 import { concludeStudy } from "../../../../src/study/conclusion/conclusion.ts";
 import { type MadeArm, studyOf } from "../../../study/conclusion/made-study.ts";
 import { logOf, questionFor } from "./fixtures.ts";
@@ -43,7 +44,7 @@ function recommendFor(protocols: readonly MadeArm[], { mayMiss = 0.01, seeds = 1
   return {
     ...found,
     headline: formatHeadline(found, question),
-    byAdvise: found.best.filter(({ arm }) => found.answer.recommended.includes(arm.id)).map(({ arm }) => arm.protocol),
+    byAdvise: recommendedSummaries(found).map(({ arm }) => arm.protocol),
     bySweep: concludeStudy(study, { isSpent, isSequential: true }).groups[0].leaders.map(({ arm }) => arm.protocol),
   };
 }
@@ -61,6 +62,15 @@ describe("the advice", () => {
   it("excludes protocols that miss more alarms than mayMiss allows", () => {
     expect(recommendFor([unreliable, reliable]).byAdvise).toEqual(["mqtt-sn"]);
     expect(recommendFor([unreliable, reliable], { mayMiss: 0.05 }).byAdvise).toEqual(["resonance"]);
+  });
+
+  it.each([
+    [4, /With MQTT it is 4 years\.$/],
+    [2, /With Resonance it is 3 years\.$/],
+  ])("quotes the runner-up of any family (MQTT lasts %d years)", (years, expected) => {
+    expect(recommendFor([reliable, armWith("mqtt", { years }), armWith("resonance", { years: 3 })]).headline).toMatch(
+      expected,
+    );
   });
 
   // Lifetimes within 5 % of each other are a tie.
@@ -81,7 +91,7 @@ describe("the advice", () => {
     recommendFor([armWith("resonance", { years: 8 }), reliable], { seeds: 3, isSpent: false });
 
   it("recommends nothing until enough seeds agree", () => {
-    expect(afterThreeSeeds().answer).toMatchObject({ isSettled: false, recommended: [] });
+    expect(afterThreeSeeds()).toMatchObject({ decision: { outcome: "undecided" }, byAdvise: [] });
   });
 
   it("has the wording of its golden file", async () => {

@@ -18,7 +18,8 @@ import { MemoryStore, type ResultCache } from "../../../../study/store/memory-st
 import type { Study } from "../../../../study/study.ts";
 import { UNTIL_CERTAIN } from "../../../../study/until-certain.ts";
 import { writeHeadline } from "../../../../views/conclusion/headline.ts";
-import { describeTestResult } from "../../../../views/conclusion/result-text.ts";
+import { leadSentences, methodNotes } from "../../../../views/conclusion/result-text.ts";
+import { armNames } from "../../../../views/protocols/arm-names.ts";
 import type { ArmSummary } from "../../../../views/protocols/arm-summary.ts";
 import {
   countMissed,
@@ -124,7 +125,6 @@ function buildUpdate(study: Study, isSpent: boolean, spec: RunSpec): Omit<Compar
   const metric = primaryMetric(study);
   const best = factorGroups(study, decision, metric)[0]?.best ?? [];
   const conclusion = writeHeadline(decision);
-  const { circumstances, confidence } = describeTestResult(study, decision);
   const rangeNote = worstCaseNote(best, study.leavesOpen);
   return {
     worlds: study.seeds.length,
@@ -133,9 +133,9 @@ function buildUpdate(study: Study, isSpent: boolean, spec: RunSpec): Omit<Compar
     isSettled: isCertain(decision),
     headline: [...conclusion, ...(study.hasExampleAlarms === true ? ["The alarm limits are examples."] : [])].join(" "),
     sentences: [
-      ...circumstances.flatMap(({ headline, remarks }) => [headline, ...remarks]),
+      ...decision.groups.flatMap((group) => leadSentences(group, armNames(study))),
       ...[rangeNote ?? []].flat().map((range) => `Lifetimes in the table are ${range}.`),
-      ...confidence,
+      ...methodNotes(decision),
       ...studyExpectationLines(evaluateExpectations(study), new SettingNames(study)),
       ...(study.validation === undefined ? [] : [study.validation.text]),
     ],

@@ -3,14 +3,14 @@
  * conclusion that, judging by kind and traffic, differ in that respect. It lists any further difference between their settings.
  */
 
-import { UNBOUNDED } from "../../../run/statistics/confidence-sequence.ts";
-import { type Comparison, isClearlyWorse } from "../../../run/statistics/paired-comparison.ts";
-import { isInference } from "../../candidates.ts";
-import { type Arm, completedRuns } from "../../study.ts";
-import type { Decision, GroupDecision } from "../conclusion.ts";
-import { quotedSetting } from "../conclusion-data.ts";
-import { type DecisionEntry, testPair } from "../decision.ts";
-import { findDifferences, type SavingCause } from "../differences.ts";
+import { UNBOUNDED } from "../../run/statistics/confidence-sequence.ts";
+import { type Comparison, isClearlyWorse } from "../../run/statistics/paired-comparison.ts";
+import { isInference } from "../candidates.ts";
+import { type Arm, completedRuns } from "../study.ts";
+import type { Decision, GroupDecision } from "./conclusion.ts";
+import { quotedSetting } from "./conclusion-data.ts";
+import { type DecisionEntry, testPair } from "./decision.ts";
+import { findDifferences, type SavingCause } from "./differences.ts";
 import {
   bestReliability,
   checkReliabilityTarget,
@@ -18,9 +18,9 @@ import {
   pooledMissRate,
   pooledPdr,
   sumReliability,
-} from "../reliability-target.ts";
-import { factorBetween, type TrafficProfile, trafficProfile } from "../traffic.ts";
-import { isRunning } from "../tuning.ts";
+} from "./reliability-target.ts";
+import { factorBetween, type TrafficProfile, trafficProfile } from "./traffic.ts";
+import { isRunning } from "./tuning.ts";
 
 /** Message counts within this fraction imply the same suppression. */
 const COUNT_TOLERANCE = 0.05;

@@ -1,5 +1,5 @@
 import { globSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, relative } from "node:path";
 import { setFlagsFromString } from "node:v8";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
@@ -8,42 +8,39 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 // holds 400 MB of modules and results: such a test takes nearly twice as long. Threads take no flags of V8, so it is set for the process.
 setFlagsFromString("--external-memory-accounted-in-global-limit");
 
-/** Browsers, processes, packaging, published figures, large networks and full-length scenarios. */
-const END_TO_END = [
-  /\.browser\.test\.ts$/,
-  /^test\/(bench|bundle|cli|docs|platform|scale|validation)\//,
-  /^test\/features\/(calibrate|capture\/end-to-end|explain|hunt|run|sweep|train)\//,
-  /^test\/addons\/(advise\/(logs|mesh)|[\w-]+\/(cli|cluster|neural|page|transport|end-to-end))\//,
-  /^test\/run\/(all-pairs|congestion|diagnoses|lorawan-beside-mesh|random-worlds|scenarios|studies)\.test\.ts$/,
-  /\/(disturbed-links|inference\/questions|mqtt-js|old-and-wrong-frames|search\/space\/laws|study-page)\.test\.ts$/,
-];
-
 const root = import.meta.dirname;
 
-/** The test files of `npm test` or of `npm run test:slow`. A file with property tests is always in the quick one. */
-function filesOfSuite(suite: "quick" | "slow"): string[] {
-  const isSlow = (path: string) =>
-    END_TO_END.some((pattern) => pattern.test(path)) &&
-    !readFileSync(join(root, path), "utf8").includes('"fast-check"');
-  const all = globSync("test/**/*.test.ts", { cwd: root }).map((path) => path.replaceAll("\\", "/"));
-  return all.filter((path) => isSlow(path) === (suite === "slow"));
-}
+/** The seconds that each costly file took. `npm run test:costs` measures them again. */
+const COSTS_S: { readonly [path: string]: number } = JSON.parse(readFileSync(join(root, "test/costs.json"), "utf8"));
 
-/** Tests that start browsers, processes or many simulations, however short their files are. */
-const LONG = /\.browser\.test\.ts$|\/test\/(cli|features\/run|validation|run)\/[^/]+$/;
+/** The property tests of the kernel, the radios, the energy models and Resonance's parts are quick whatever they cost. */
+const CORE = /^test\/(sim\/(kernel|radio|net\/(air|radio)|energy|protocol\/(mesh|resonance))|models\/battery)/;
 
-/** Without times of an earlier run Vitest begins with the largest files: a short one that takes long would leave other cores idle at the end. */
+const toPosix = (path: string): string => path.replaceAll("\\", "/");
+
+const hasProperties = (path: string): boolean => readFileSync(join(root, path), "utf8").includes('"fast-check"');
+const isQuick = (path: string): boolean => !(path in COSTS_S) || (CORE.test(path) && hasProperties(path));
+
+/** By Vitest's mode, whether a file belongs to `npm test`, `npm run test:slow` or `npm run test:random`. */
+const SUITES: { readonly [mode: string]: (path: string) => boolean } = {
+  quick: isQuick,
+  slow: (path) => !isQuick(path),
+  properties: hasProperties,
+};
+const ALL_TESTS = "test/**/*.test.ts";
+
+/** A costly file that started last would leave the other cores idle at the end. */
 class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const isLong = ({ moduleId }: TestSpecification) => Number(LONG.test(moduleId));
-    return (await super.sort(files)).sort((one, other) => isLong(other) - isLong(one));
+    const costOf = ({ moduleId }: TestSpecification) => COSTS_S[toPosix(relative(root, moduleId))] ?? 0;
+    return (await super.sort(files)).sort((one, other) => costOf(other) - costOf(one));
   }
 }
 
 // Without a mode, any test can be run by its path.
 export default defineConfig(({ mode }) => ({
   test: {
-    include: mode === "quick" || mode === "slow" ? filesOfSuite(mode) : ["test/**/*.test.ts"],
+    include: mode in SUITES ? globSync(ALL_TESTS, { cwd: root }).map(toPosix).filter(SUITES[mode]) : [ALL_TESTS],
     globalSetup: ["test/node-version.ts", "test/support/skip-notice.ts"],
     setupFiles: ["test/property-seed.ts"],
     testTimeout: 120_000,

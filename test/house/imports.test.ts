@@ -144,6 +144,7 @@ describe("files", () => {
     "test/node-version.ts",
     "test/support/skip-notice.ts",
     "src/tools/missing-packages.ts",
+    "src/tools/test-costs.ts",
     "test/property-seed.ts",
     "test/support/pin-direct-lives.ts",
     "test/support/pin-random-worlds.ts",

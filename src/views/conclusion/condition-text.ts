@@ -32,7 +32,7 @@ import {
   type TestedCondition,
 } from "../../study/study.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
-import { valueText } from "../protocols/metric-column.ts";
+import { columnFor, inSummary, valueText } from "../protocols/metric-column.ts";
 import { joinList } from "../protocols/metric-text.ts";
 import { objectiveTexts } from "./entry-text.ts";
 
@@ -53,7 +53,7 @@ function countSeeds(entry: DecisionEntry) {
   const { quoted } = entry;
   const stated = writtenLimits(entry).flatMap(({ limit }) => (limit.isMatched ? [] : limit));
   const missed = stated.filter((limit) => countSeedsMissing(quoted, [limit]) > 0);
-  const labels = [...new Set(missed.map(({ metric }) => describeMetric(metric).label))];
+  const labels = [...new Set(missed.map(({ metric }) => inSummary(columnFor(metric, [])).title))];
   return { seeds: completedRuns(quoted).length, seedsMissing: countSeedsMissing(quoted, missed), labels };
 }
 

@@ -39,8 +39,8 @@ export const FORMS = {
   tooClose: (s: Of<"name">) => `${s.name} are too close to call.`,
   oneSeed: (s: Pair) => `On this seed, the ${s.noun} is ${s.value} with ${s.name}, and ${s.other} with ${s.rival}.`,
   inDoubt: (s: Of<"name">) => `It is not certain whether ${s.name} meets the limits.`,
-  betterInDoubt: (s: Of<"name">) =>
-    `The result is undecided, because a better setting of ${s.name} may meet the limits.`,
+  betterInDoubt: (s: Of<"name" | "rival">) =>
+    `${s.name} leads, but a better setting of ${s.rival} may meet the limits.`,
   unsettled: (s: Of<"name">) => `The result is undecided, because the warm-up is too short for ${s.name}.`,
   pending: () => "The results so far leave the answer open.",
   none: (s: Of<"setting" | "name" | "figure">) =>

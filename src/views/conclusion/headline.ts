@@ -119,11 +119,11 @@ function outcomeLine(group: GroupDecision, decision: Decision, names: ArmNames):
     return entries.length === 1 ? singleLine(group, decision, name) : winnerLine(group, decision, nameOf);
   if (contender === undefined || isPending) return FORMS.pending();
   if (findUnsettled(contender, rule)) return FORMS.unsettled({ name: nameOf(contender) });
-  if (group.isByDoubt) return FORMS.betterInDoubt({ name: names.protocol(contender.arm.protocol) });
+  const isBehind = (one: DecisionEntry): boolean => !isEligible(one) || group.leads.get(one)!.outcome === "first";
+  if (group.isByDoubt && isEligible(first) && entries.slice(1).every(isBehind))
+    return FORMS.betterInDoubt({ name, rival: nameOf(contender) });
   if (!isEligible(contender)) return FORMS.inDoubt({ name: nameOf(contender) });
-  const unbeaten = entries.filter(
-    (one) => one === contender || (isEligible(one) && group.leads.get(one)!.outcome !== "first"),
-  );
+  const unbeaten = entries.filter((one) => one === contender || !isBehind(one));
   if (rule.method !== "none") return FORMS.tooClose({ name: listSome(unbeaten.map(nameOf)) });
   const [value, other] = objectiveTexts([first, contender], decision);
   return FORMS.oneSeed({ ...objectiveSlots(objective), name, rival: nameOf(contender), value, other });

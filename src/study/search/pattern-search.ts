@@ -79,6 +79,8 @@ export interface SearchResult {
   readonly steps: readonly SearchStep[];
   /** Whether the budget cut the search short. */
   readonly isBudgetSpent: boolean;
+  /** Continues the search with another one's choice as a candidate. A value that its own ladders lack stays the leader's. */
+  challenge(settings: Parameters): Promise<SearchResult>;
 }
 
 /** The number of seeds on which settings are screened. With a third or a quarter of them, the worst share of the benchmark fell below 85 %. */
@@ -157,11 +159,25 @@ class PatternSearch {
     this.#isChoosing = true;
     // If the leader's run fails on a later seed, an earlier leader replaces it.
     if (await this.#restart(this.#points.toReversed(), seeds)) await this.#choose(all, tradeOffs);
+    return this.#result();
+  }
+
+  #result(): SearchResult {
     return {
-      settings: settingsAt(parameters, this.#leader.point),
-      steps: this.#steps,
+      settings: settingsAt(this.#problem.parameters, this.#leader.point),
+      steps: [...this.#steps],
       isBudgetSpent: this.#isBudgetSpent,
+      challenge: (settings) => this.#challenge(settings),
     };
+  }
+
+  async #challenge(settings: Parameters): Promise<SearchResult> {
+    const { parameters, seeds } = this.#problem;
+    // A leader that failed on the choosing seeds has no score to compare with.
+    if (this.#leader.seeds < seeds) return this.#result();
+    const atLeader = parameters.map((one, parameter) => ({ ...one, start: this.#leader.point[parameter] }));
+    await this.#attempt(startingFrom(atLeader, settings).map(({ start }) => start));
+    return this.#result();
   }
 
   /** Refines the screened leader on all seeds. */
@@ -297,11 +313,11 @@ class PatternSearch {
     return rival?.seeds === this.#leader.seeds && this.#leadOf(rival) > GAIN_MIN;
   }
 
-  /** Tries a step of one parameter, and then again with the trade-off parameters adjusted. Returns the better of their leads. */
-  async #attempt(point: Point, parameter: number): Promise<number> {
+  /** Tries a point, and then again with the trade-off parameters adjusted, except the one that was stepped. Returns the better of their leads. */
+  async #attempt(point: Point, stepped?: number): Promise<number> {
     const plain = await this.#race(point);
     const isPromising = plain !== undefined && plain.gain > this.#leader.gain - LOSS_MAX;
-    const rival = isPromising && !this.#wins(plain) ? await this.#race(this.#adjustTradeOffs(plain, parameter)) : plain;
+    const rival = isPromising && !this.#wins(plain) ? await this.#race(this.#adjustTradeOffs(plain, stepped)) : plain;
     const lead = Math.max(this.#leadOf(plain), this.#leadOf(rival));
     if (this.#wins(rival)) this.#lead(rival!);
     return lead;
@@ -347,7 +363,7 @@ class PatternSearch {
   }
 
   /** Moves one trade-off parameter per constraint to where that is predicted to bind, so that a step which only saves latency can gain. */
-  #adjustTradeOffs(candidate: Candidate, stepped: number): Point {
+  #adjustTradeOffs(candidate: Candidate, stepped: number | undefined): Point {
     const { parameters } = this.#problem;
     const settings = settingsAt(parameters, candidate.point);
     const tradeOffs = [...parameters.keys()].filter(

@@ -42,8 +42,10 @@ export class CandidateRuns {
   readonly #job: SearchJob;
   readonly #runner: TrialRunner;
   readonly #onProgress: () => void;
-  /** The outcome with the most seeds, by first seed and overrides. */
-  readonly #outcomes = new Map<string, TrialOutcome>();
+  /** The trial with the most seeds, by first seed and overrides. */
+  readonly #trials = new Map<string, Trial>();
+  /** The failures on further seeds. They replace no trial, since a search that is continued may have it as its leader. */
+  readonly #failures = new Map<string, TrialOutcome>();
   /** Each candidate's warm-up, by its values and cut-out. */
   readonly #warmupsUs = new Map<string, number>();
 
@@ -95,9 +97,11 @@ export class CandidateRuns {
     const { protocol, factors } = this.#job;
     const changes = this.changesOf(request, length);
     const key = `${firstSeed} ${parametersKey({ ...settings, ...changes })}`;
-    let outcome = this.#outcomes.get(key);
-    if (outcome === undefined || ("arm" in outcome && outcome.diagnostics.length < seeds)) {
-      const added = seeds - (outcome?.diagnostics.length ?? 0);
+    const known = this.#trials.get(key);
+    if (known !== undefined && known.diagnostics.length >= seeds) return firstSeeds(known, seeds);
+    let outcome = this.#failures.get(key);
+    if (outcome === undefined) {
+      const added = seeds - (known?.diagnostics.length ?? 0);
       if (this.count + added > runsMax) {
         this.isBudgetSpent = true;
         return { failure: "the budget is spent", isRefused: true };
@@ -111,12 +115,13 @@ export class CandidateRuns {
       // The folder may hold a run that an earlier search let finish.
       if ("arm" in outcome && mostEvents(outcome.arm) > (eventLimit ?? Infinity))
         outcome = { failure: TOO_MANY_EVENTS };
-      this.#outcomes.set(key, outcome);
+      if ("arm" in outcome) this.#trials.set(key, outcome);
+      else this.#failures.set(key, outcome);
       if ("arm" in outcome || !outcome.isRefused) this.count += added;
       if ("failure" in outcome && !outcome.isRefused) this.#noteFailure(settings, outcome.failure);
       this.#onProgress();
     }
-    return "arm" in outcome ? firstSeeds(outcome, seeds) : outcome;
+    return outcome;
   }
 
   #noteFailure(settings: Parameters, failure: string): void {

@@ -22,7 +22,7 @@ import { seedsPerPart } from "../../../study/search/score.ts";
 import type { SearchSummary } from "../../../study/search/summary.ts";
 import type { StudyHeader } from "../../../study/store/read-study.ts";
 import { SEARCH_FOLDER, STUDY_FILES, TUNED_FILE } from "../../../study/store/study-files.ts";
-import type { Parameters } from "../../../study/study.ts";
+import { type Parameters, parametersKey } from "../../../study/study.ts";
 import { valueText } from "../../../views/protocols/metric-column.ts";
 import { searchComments, searchDiagnostics } from "../../../views/study/search-text.ts";
 import { OUTAGE_RUN_S } from "../../variations/index.ts";
@@ -35,6 +35,7 @@ import { estimateSearchTime } from "./expected-search-time.ts";
 import { type FinishedSearch, ProtocolSearcher } from "./protocol-search.ts";
 import {
   countFreshSeeds,
+  findNeighbours,
   isLargeSite,
   lengthChanges,
   planSites,
@@ -207,14 +208,19 @@ async function runSearches(plan: StudyPlan, sites: readonly Site[], folder: stri
       leader: leaderText(sites.length === 1 ? searchers : [...active]),
     });
   const searchers = own.map(([job]) => new ProtocolSearcher(job, tune.budget, runner, report));
-  const waiting = searchers.entries();
-  const work = async (): Promise<void> => {
-    for (const [at, searcher] of waiting) {
-      active.add(searcher);
-      const result = await searcher.search();
-      active.delete(searcher);
-      for (const job of own[at]) finished.set(job, result);
-    }
+  const lanes = Math.max(executor.workers, sites[0].jobs.length);
+  const advanceAll: AdvanceAll = async (advance) => {
+    const waiting = searchers.entries();
+    const work = async (): Promise<void> => {
+      for (const [at, searcher] of waiting) {
+        active.add(searcher);
+        const result = await advance(searcher, own[at]);
+        active.delete(searcher);
+        for (const job of own[at]) finished.set(job, result);
+      }
+    };
+    await Promise.all(Array.from({ length: lanes }, () => work().catch((error) => failed.abort(error))));
+    signal.throwIfAborted();
   };
   try {
     // An interrupted search must not leave another scenario's answer.
@@ -222,13 +228,36 @@ async function runSearches(plan: StudyPlan, sites: readonly Site[], folder: stri
     // The estimate is that of the whole study, so a shard does not state it.
     const time = onNote && !runner.isResumed && shard === undefined && (await estimateSearchTime(plan, sites, options));
     if (time) onNote?.(expectedTimeNote(time).text);
-    const lanes = Math.max(executor.workers, sites[0].jobs.length);
-    await Promise.all(Array.from({ length: lanes }, () => work().catch((error) => failed.abort(error))));
-    signal.throwIfAborted();
+    await advanceAll((searcher) => searcher.search());
+    // A shard lacks the neighbours' choices, so the sweep of the merged folder tries them.
+    if (shard === undefined) await tryNeighbours(findNeighbours(plan.varied.axes, all), finished, advanceAll);
   } finally {
     runner.close();
   }
   return finished;
+}
+
+/** Takes one step with every searcher, and records the result for the jobs that share it. */
+type AdvanceAll = (
+  advance: (searcher: ProtocolSearcher, jobs: readonly SearchJob[]) => Promise<FinishedSearch>,
+) => Promise<void>;
+
+/**
+ * A search can end at a local optimum, for which `find` would reject its value. Each therefore tries its neighbours' choices, until none
+ * changes. A pass offers only the choices of the pass before, so the workers' timing does not matter.
+ */
+async function tryNeighbours(
+  neighbours: ReadonlyMap<SearchJob, readonly SearchJob[]>,
+  finished: ReadonlyMap<SearchJob, FinishedSearch>,
+  advanceAll: AdvanceAll,
+): Promise<void> {
+  for (let hasChanged = neighbours.size > 0; hasChanged; ) {
+    const before = new Map(Array.from(finished, ([job, { chosen }]) => [job, chosen]));
+    await advanceAll((searcher, jobs) =>
+      searcher.challenge(jobs.flatMap((job) => neighbours.get(job)!).map((job) => before.get(job)!)),
+    );
+    hasChanged = [...finished].some(([job, { chosen }]) => parametersKey(chosen) !== parametersKey(before.get(job)!));
+  }
 }
 
 function countSearchSeeds({ stages }: SearchJob): number {

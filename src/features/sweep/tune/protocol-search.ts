@@ -13,6 +13,7 @@ import { poseQuestion, type StudyQuestion } from "../../../study/conclusion/inde
 import { dependsOnRange } from "../../../study/search/error-range.ts";
 import { FINAL_SEEDS, type Stage } from "../../../study/search/large-sites.ts";
 import {
+  type SearchResult,
   screeningSeeds,
   searchSettings,
   settingsAt,
@@ -50,8 +51,11 @@ interface Proposal extends ChosenRuns {
   readonly steps: readonly SearchStep[];
   readonly scorer: Scorer;
   readonly trial: Trial;
-  /** The conditions under which its means miss a limit. */
+  /** The conditions that it was chosen for, and those of them under which its means miss a limit. */
+  readonly conditions: readonly Condition[];
   readonly unmet: readonly Condition[];
+  /** Continues its search with other settings as a candidate. */
+  challenge(settings: Parameters): Promise<Proposal>;
 }
 
 /** The service lifetime is never projected. It mostly ends with the first deaths, so the search optimises the first death instead. */
@@ -75,6 +79,12 @@ export class ProtocolSearcher {
   /** The required conditions that the search has not given up. */
   #conditions: readonly Condition[];
   #isBudgetSpent = false;
+  /** The choice of each stage. */
+  #proposals: readonly Proposal[] = [];
+  /** The searches of the last stage, each with fewer conditions than the one before. */
+  #attempts: Proposal[] = [];
+  /** The keys of the settings that have challenged its choice. */
+  readonly #challengers = new Set<string>();
 
   constructor(job: SearchJob, budget: number, runner: TrialRunner, onProgress: () => void) {
     this.job = job;
@@ -105,6 +115,28 @@ export class ProtocolSearcher {
       if (this.runs + STAGE_CANDIDATES_MIN * later.seeds * parts > runsMax) this.#isBudgetSpent = true;
       else proposals.push(await this.#searchStage(later, runsMax, proposals[0].settings));
     }
+    return this.#finish(proposals);
+  }
+
+  /** After {@link search}, tries the choices of other searches, each only once, and takes any that does better here. */
+  async challenge(choices: readonly Parameters[]): Promise<FinishedSearch> {
+    let last = this.#proposals.at(-1)!;
+    for (const settings of choices) {
+      if (this.#challengers.has(parametersKey(settings))) continue;
+      this.#challengers.add(parametersKey(settings));
+      // The settings may meet a condition that the search has given up.
+      for (const attempt of this.#attempts) {
+        const proposal = await attempt.challenge(settings);
+        if (proposal.unmet.length === 0) last = proposal;
+        if (last.conditions === attempt.conditions) break;
+      }
+    }
+    this.#conditions = last.conditions;
+    return this.#finish(this.#proposals.with(-1, last));
+  }
+
+  async #finish(proposals: readonly Proposal[]): Promise<FinishedSearch> {
+    this.#proposals = proposals;
     const chosen = await this.#chooseAtFullSize(proposals);
     // The largest stage knows best how long the site takes to start.
     const { base, warmupUs, trial } = proposals.at(-1)!;
@@ -119,11 +151,13 @@ export class ProtocolSearcher {
 
   /** A search that cannot meet a condition would trade any lifetime for a smaller violation, so it chooses again without that one. */
   async #searchStage(stage: Stage, runsMax: number, start?: Parameters): Promise<Proposal> {
+    this.#attempts = [];
     for (;;) {
       const conditions = this.#conditions;
       const own = this.job.parametersUnder(conditions);
       const limit = conditions.length === 0 ? runsMax : runsMax - RESERVED_SHARE * (runsMax - this.runs);
       const proposal = await this.#propose(stage, start ? startingFrom(own, start) : own, Math.floor(limit));
+      this.#attempts.push(proposal);
       if (proposal.unmet.length === 0) return proposal;
       this.#conditions = conditions.filter((one) => !proposal.unmet.includes(one));
     }
@@ -171,11 +205,12 @@ export class ProtocolSearcher {
       const written = { ...measured, abandonsNodes: !isStart && (await this.#abandonsNodes(measured, start)) };
       eventRates.set(key, this.#eventRate(written, request));
       if (!isChoosing || parts === 1) return scorer.score(written);
-      const others = await this.#scoreConditions(own, partScorer, confirmation);
-      underConditions.set(key, others);
+      const others = await this.#scoreConditions(conditions, own, partScorer, confirmation);
+      // A race measures the leader again on a few seeds, which must not decide whether it meets a condition.
+      if (seeds >= stage.seeds) underConditions.set(key, others);
       return others.every((one) => one !== undefined) ? joinScores(partScorer.score(written), others) : undefined;
     };
-    const result = await searchSettings({
+    const searched = await searchSettings({
       parameters,
       seeds: stage.seeds,
       isContinued: stage !== this.job.stages[0],
@@ -188,24 +223,29 @@ export class ProtocolSearcher {
         leaderKey = parametersKey(settings);
       },
     });
-    const { settings } = result;
-    const isUnmet = (_: Condition, at: number) =>
-      underConditions.get(leaderKey)?.[at]?.loads.some((usage) => usage > 1) ?? true;
-    const unmet = conditions.filter(isUnmet);
-    this.#isBudgetSpent ||= result.isBudgetSpent;
-    const chosen = { ...start, settings, seeds: parts === 1 || unmet.length === 0 ? share : 1 };
-    const trial = await this.#require(chosen);
-    const steps = result.steps.map((step) => ({ ...step, runs: before + step.runs }));
-    return {
-      stage,
-      settings,
-      steps,
-      scorer,
-      unmet,
-      base: this.job.length,
-      warmupUs: this.#runs.lengthOf(chosen).warmupUs,
-      trial,
+    const toProposal = async (result: SearchResult): Promise<Proposal> => {
+      const { settings } = result;
+      const isUnmet = (_: Condition, at: number) =>
+        underConditions.get(leaderKey)?.[at]?.loads.some((usage) => usage > 1) ?? true;
+      const unmet = conditions.filter(isUnmet);
+      this.#isBudgetSpent ||= result.isBudgetSpent;
+      const chosen = { ...start, settings, seeds: parts === 1 || unmet.length === 0 ? share : 1 };
+      const trial = await this.#require(chosen);
+      const steps = result.steps.map((step) => ({ ...step, runs: before + step.runs }));
+      return {
+        stage,
+        settings,
+        steps,
+        scorer,
+        conditions,
+        unmet,
+        base: this.job.length,
+        warmupUs: this.#runs.lengthOf(chosen).warmupUs,
+        trial,
+        challenge: async (other) => toProposal(await result.challenge(other)),
+      };
     };
+    return toProposal(searched);
   }
 
   /** Whether a candidate cuts off a node that the starting values reach in the same seed. */
@@ -219,9 +259,14 @@ export class ProtocolSearcher {
   }
 
   /** Scores a candidate under each condition, all on the same seeds, so that their order does not matter. */
-  async #scoreConditions(request: RunRequest, scorer: Scorer, confirmation: RunLength) {
+  async #scoreConditions(
+    conditions: readonly Condition[],
+    request: RunRequest,
+    scorer: Scorer,
+    confirmation: RunLength,
+  ) {
     const scores: (Score | undefined)[] = [];
-    for (const condition of this.#conditions) {
+    for (const condition of conditions) {
       const trial = await this.#measure({ ...request, condition }, confirmation);
       // A condition may cause warnings such as `no-route`. As in the conclusion, only the limits count there.
       scores.push(trial && scorer.score({ ...trial, diagnostics: trial.diagnostics.map(() => []) }));
@@ -250,7 +295,7 @@ export class ProtocolSearcher {
       const trial = await this.#measure({ ...request, eventRateMax }, confirmation);
       if (trial === undefined) continue;
       eventRateMax ??= EVENT_FACTOR * this.#eventRate(trial, request);
-      const others = await this.#scoreConditions(request, scorer, confirmation);
+      const others = await this.#scoreConditions(this.#conditions, request, scorer, confirmation);
       if (!others.every((one) => one !== undefined)) continue;
       const score = joinScores(scorer.score(trial), others);
       ranked.push({ proposal, violation: violationOf(score), gain: score.gain });

@@ -129,3 +129,11 @@ export function planStages(
     ? [first]
     : [first, { ...(floods ? neighbourhood! : whole), isLarge: true, seeds: FEW_SEEDS }];
 }
+
+/** The seeds of a doubtful candidate are doubled up to this multiple, as in a grid. */
+const MAX_SEED_MULTIPLE = 4;
+
+/** The most seeds of a stage's candidates. A large stage adds none: its runs are costly, and the next seed decides between the stages. */
+export function mostSeeds({ seeds, isLarge }: Stage): number {
+  return isLarge ? seeds : MAX_SEED_MULTIPLE * seeds;
+}

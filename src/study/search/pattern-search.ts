@@ -5,16 +5,17 @@
  * A mode is a parameter whose values have no order. A trade-off parameter (one with `tradeOff`) improves the objective at the cost of latency
  * or error, as a check interval or a deadband does. On a part of the seeds, the search races the combinations of modes, optimises the
  * trade-off parameters, and then all parameters. If a step changes the slack of a constraint, it is tried again with a trade-off parameter
- * adjusted to that slack. On all seeds, the search then adjusts the trade-off parameters until every constraint holds by its margin. The best
- * candidate so far is the leader.
+ * adjusted to that slack. On all seeds, the search then adjusts the trade-off parameters until every constraint holds by its margin. A clearly
+ * better candidate that may lack its margin only by chance gets more seeds. The best candidate so far is the leader.
  */
 
 import { ln, log10 } from "../../../models/base/maths.ts";
 import { meanOf, sumOf } from "../../run/statistics/averages.ts";
+import { SEARCH_SCATTER } from "../conclusion/index.ts";
 import { type Parameters, parametersKey } from "../study.ts";
 import type { Score, Spent } from "./score.ts";
 import type { SearchParameter } from "./space/search-space.ts";
-import type { SearchStep } from "./summary.ts";
+import type { DoubtfulCandidate, SearchStep } from "./summary.ts";
 
 // All constants are our choice. `npm run bench -- tuning` measures their effect.
 
@@ -63,6 +64,8 @@ export interface SearchProblem {
   readonly spent: readonly (Spent | undefined)[];
   /** The number of choosing seeds. */
   readonly seeds: number;
+  /** The most seeds of a doubtful candidate; by default, the choosing seeds. */
+  readonly seedsMax?: number;
   /** Whether the starting values are the choice of a search on a part of the site. */
   readonly isContinued?: boolean;
   /** The most runs. */
@@ -79,6 +82,7 @@ export interface SearchResult {
   readonly steps: readonly SearchStep[];
   /** Whether the budget cut the search short. */
   readonly isBudgetSpent: boolean;
+  readonly doubtful: DoubtfulCandidate | undefined;
   /** Continues the search with another one's choice as a candidate. A value that its own ladders lack stays the leader's. */
   challenge(settings: Parameters): Promise<SearchResult>;
 }
@@ -128,12 +132,27 @@ export function violationOf({ loads, margins }: Score): number {
   return sumOf(loads.map((usage, constraint) => ln(Math.max(1, usage + margins[constraint]))));
 }
 
+/**
+ * Whether more seeds may show that every constraint holds by its margin. On the choosing seeds, a mean is uncertain by about that margin,
+ * so it must meet the limit. On fewer seeds, it may exceed the limit by its further uncertainty. A pooled count has no margin, and
+ * one missed alarm can exceed its limit on a few seeds, so it rules a candidate out only if the remaining seeds could not make up for it.
+ */
+function mayMeetLimits({ loads, margins, seeds }: Candidate, choosingSeeds: number): boolean {
+  const multiple = Math.max(1, choosingSeeds / seeds);
+  return loads.every(
+    (usage, constraint) =>
+      usage <= (margins[constraint] > 0 ? 1 + (Math.sqrt(multiple) - 1) * margins[constraint] : multiple),
+  );
+}
+
 class PatternSearch {
   readonly #problem: SearchProblem;
   readonly #steps: SearchStep[] = [];
   #leader!: Candidate;
   /** The point of each leader so far. */
   readonly #points: Point[] = [];
+  /** Each valid candidate on its most seeds, by its settings. */
+  readonly #measured = new Map<string, Candidate>();
   #isChoosing = false;
   #isBudgetSpent = false;
 
@@ -163,10 +182,15 @@ class PatternSearch {
   }
 
   #result(): SearchResult {
+    const doubtful = this.#listDoubtful().find(({ seeds }) => seeds >= this.#problem.seeds);
     return {
       settings: settingsAt(this.#problem.parameters, this.#leader.point),
       steps: [...this.#steps],
       isBudgetSpent: this.#isBudgetSpent,
+      doubtful: doubtful && {
+        settings: settingsAt(this.#problem.parameters, doubtful.point),
+        gain: this.#gainOverLeader(doubtful),
+      },
       challenge: (settings) => this.#challenge(settings),
     };
   }
@@ -177,6 +201,7 @@ class PatternSearch {
     if (this.#leader.seeds < seeds) return this.#result();
     const atLeader = parameters.map((one, parameter) => ({ ...one, start: this.#leader.point[parameter] }));
     await this.#attempt(startingFrom(atLeader, settings).map(({ start }) => start));
+    await this.#resolveDoubt();
     return this.#result();
   }
 
@@ -187,6 +212,37 @@ class PatternSearch {
     await this.#stepBack(screened);
     await this.#climb(tradeOffs, 1);
     if (violationOf(this.#leader) > 0) await this.#climb(all, 2);
+    await this.#resolveDoubt();
+  }
+
+  /** Doubles the seeds of the best doubtful candidate, until each has taken the lead, has been ruled out, or has the most seeds. */
+  async #resolveDoubt(): Promise<void> {
+    const { seeds, seedsMax = seeds } = this.#problem;
+    for (;;) {
+      const doubtful = this.#listDoubtful().find((one) => one.seeds < seedsMax);
+      if (doubtful === undefined || !this.#canAfford()) return;
+      const longer = await this.#measure(
+        doubtful.point,
+        Math.min(2 * doubtful.seeds, doubtful.seeds < seeds ? seeds : seedsMax),
+      );
+      if (longer === undefined || longer.seeds < seeds) continue;
+      // Further seeds count for the limits only, so that all gains are those of the same seeds.
+      const rival = { ...(await this.#measure(longer.point, seeds))!, loads: longer.loads, margins: longer.margins };
+      if (this.#wins(rival)) this.#lead(rival);
+    }
+  }
+
+  /** The candidates that may meet the limits, and beat the leader by more than the conclusion allows for a search; the best first. */
+  #listDoubtful(): readonly Candidate[] {
+    return [...this.#measured.values()]
+      .filter((one) => this.#gainOverLeader(one) > ln(1 + SEARCH_SCATTER) && mayMeetLimits(one, this.#problem.seeds))
+      .sort((a, b) => this.#gainOverLeader(b) - this.#gainOverLeader(a));
+  }
+
+  /** The mean gain on the seeds that both have. */
+  #gainOverLeader({ gainsBySeed }: Candidate): number {
+    const leader = this.#leader.gainsBySeed;
+    return meanOf(gainsBySeed.slice(0, leader.length).map((gain, seed) => gain - leader[seed]));
   }
 
   #merit(score: Score): number {
@@ -208,7 +264,10 @@ class PatternSearch {
 
   async #measure(point: Point, seeds: number): Promise<Candidate | undefined> {
     const score = await this.#problem.measure(settingsAt(this.#problem.parameters, point), seeds, this.#isChoosing);
-    return score && { ...score, point, seeds };
+    const [key, candidate] = [this.#keyOf(point), score && { ...score, point, seeds }];
+    if (candidate === undefined) this.#measured.delete(key);
+    else if (seeds >= (this.#measured.get(key)?.seeds ?? 0)) this.#measured.set(key, candidate);
+    return candidate;
   }
 
   /** Whether the budget covers another candidate, and still lets the leader run on all choosing seeds. */

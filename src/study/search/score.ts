@@ -201,17 +201,18 @@ export class Scorer {
     const values = readBySeed(arm, limit);
     const overSeeds = meanEstimate(values, "student");
     if (overSeeds?.interval === undefined) return { usage, margin: 0 };
+    const seeds = Math.max(this.#choosingSeeds, arm.worlds.length);
     if (arm.worlds.length >= this.#choosingSeeds && !this.#hasFewSeeds) {
       const radius = overSeeds.interval.high - overSeeds.mean;
       const [low, high] = [estimate.mean - radius, estimate.mean + radius];
       const halfWidth = Math.max(usageOf(low, limit), usageOf(high, limit)) - usage;
-      return { usage, margin: halfWidth * predictionFactor(this.#choosingSeeds) };
+      return { usage, margin: halfWidth * predictionFactor(seeds) };
     }
     const usages = values.flatMap((value) => (value === undefined ? [] : usageOf(value, limit)));
     const mean = meanOf(usages);
     const variance = (meanOf(usages.map((one) => (one - mean) ** 2)) * usages.length) / Math.max(1, usages.length - 1);
-    const errors = this.#hasFewSeeds ? Z_TWO_SIDED * predictionFactor(this.#choosingSeeds) : STANDARD_ERRORS;
-    return { usage, margin: errors * Math.sqrt(variance / this.#choosingSeeds) };
+    const errors = this.#hasFewSeeds ? Z_TWO_SIDED * predictionFactor(seeds) : STANDARD_ERRORS;
+    return { usage, margin: errors * Math.sqrt(variance / seeds) };
   }
 }
 

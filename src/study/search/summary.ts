@@ -12,6 +12,13 @@ export interface SearchStep {
   readonly hasMargin: boolean;
 }
 
+/** A candidate that is clearly better than the choice, and whose means meet the limits, but not by their margins. */
+export interface DoubtfulCandidate {
+  readonly settings: Parameters;
+  /** The natural logarithm of the factor by which its objective is better. */
+  readonly gain: number;
+}
+
 /** The search for one protocol at one combination of factors. */
 export interface ProtocolSearch {
   readonly protocol: string;
@@ -25,6 +32,8 @@ export interface ProtocolSearch {
   readonly isBudgetSpent: boolean;
   /** The best candidates in their order. The last one was chosen. */
   readonly steps: readonly SearchStep[];
+  /** The best candidate that further seeds left in doubt, with paths as in {@link settings}. */
+  readonly doubtful?: DoubtfulCandidate;
   /** The length of the choice's runs in the search, and their warm-up. */
   readonly durationS: number;
   readonly warmupS: number;

@@ -197,3 +197,30 @@ describe("the pattern search", () => {
     );
   });
 });
+
+describe("a better candidate without a margin", () => {
+  it.each([
+    ["is taken once twice the seeds prove it", 125, (seeds) => [seeds < 48 ? 0.9 : 0.7, 0.2], [125, 48, undefined]],
+    ["is named if four times the seeds do not", 125, () => [0.9, 0.2], [100, 96, 125]],
+    ["is dropped once its mean misses the limit", 125, (seeds) => [seeds < 48 ? 0.9 : 1.05, 0.2], [100, 48, undefined]],
+    ["is dropped if a further seed fails", 125, (seeds) => (seeds < 48 ? [0.9, 0.2] : []), [100, 48, undefined]],
+    ["outlasts three unlucky seeds", 125, (seeds) => [seeds < 6 ? 1.2 : 0.7, 0.2], [125, 24, undefined]],
+    ["outlasts one early miss in a pooled count", 125, (seeds) => [6 / seeds, 0], [125, 24, undefined]],
+    ["gets no more seeds if it is far beyond the limit", 125, () => [2, 0.2], [100, 3, undefined]],
+    ["gets no more seeds for a small gain", 110, () => [0.9, 0.2], [100, 3, undefined]],
+  ])("%s", async (_, betterDays, usageOn, expected) => {
+    let mostSeeds = 0;
+    const measure = async ({ days }, seeds) => {
+      if (days === betterDays) mostSeeds = Math.max(mostSeeds, seeds);
+      const [usage, margin] = days === betterDays ? usageOn(seeds) : [0.5, 0.2];
+      const gain = Math.log(days);
+      return (
+        usage && { gain, gainsBySeed: Array(seeds).fill(gain), objective: days, loads: [usage], margins: [margin] }
+      );
+    };
+    const parameters = [{ name: "days", patches: [{ days: 100 }, { days: betterDays }], start: 0 }];
+    const problem = { parameters, spent: [undefined], seeds: 24, seedsMax: 96, budget: 500, runsSpent: () => 0 };
+    const { settings, doubtful } = await searchSettings({ ...problem, measure });
+    expect([settings.days, mostSeeds, doubtful?.settings.days]).toEqual(expected);
+  });
+});

@@ -29,12 +29,12 @@ tune: { seeds: 4 }
 `;
 
 /** @param change alters the outcomes of the candidates with the wider deadband */
-async function search(set = [], change = (outcome) => outcome) {
+async function search(set = [], change = (outcome) => outcome, changeOthers = (outcome) => outcome) {
   const threads = new ThreadPool();
   const { run } = TrialRunner.prototype;
   const spy = vi.spyOn(TrialRunner.prototype, "run").mockImplementation(async function (cell, seeds) {
     const outcome = await run.call(this, cell, seeds);
-    return Number(cell.parameters[DELTA]) === 6 ? change(outcome) : outcome;
+    return Number(cell.parameters[DELTA]) === 6 ? change(outcome) : changeOthers(outcome);
   });
   onTestFinished(() => {
     spy.mockRestore();
@@ -75,4 +75,30 @@ it("names the reserve for choosing again, if that leaves a part of its budget un
     budget: 12,
     hasReserve: true,
   });
+});
+
+it.each([
+  ["takes a candidate that only further seeds prove", 0.06, 6, undefined],
+  [
+    "records a candidate that they leave in doubt",
+    0.095,
+    1,
+    { settings: { delta: 6 }, gain: expect.closeTo(Math.log(1.25), 1) },
+  ],
+])("%s", async (_, loss, delta, doubtful) => {
+  const withRuns = (transmissions, pdrOf) => (trial) => {
+    const worlds = trial.arm.worlds.map((run, seed) => ({
+      ...run,
+      ...{ transmissions, deliveryRatio: pdrOf(seed), settledDeliveryRatio: pdrOf(seed) },
+      ...{ deliveries: 1000 * pdrOf(seed), expectedDeliveries: 1000 },
+    }));
+    return { ...trial, arm: { ...trial.arm, worlds } };
+  };
+  const scattered = withRuns(80, (seed) => 1 - loss + (seed % 2 ? 0.04 : -0.04));
+  const found = await search(
+    ["verdict={ by: min messages, require: [pdr >= 90 %] }"],
+    scattered,
+    withRuns(100, () => 1),
+  );
+  expect([found.settings.delta, found.doubtful]).toEqual([delta, doubtful]);
 });

@@ -15,7 +15,7 @@ import { claimFiles, toWriteError, writeManaged } from "../../../platform/node/m
 import { sumOf } from "../../../run/statistics/averages.ts";
 import { isSettings } from "../../../scenario/shape.ts";
 import type { Executor } from "../../../study/runner.ts";
-import { FINAL_SEEDS } from "../../../study/search/large-sites.ts";
+import { FINAL_SEEDS, mostSeeds } from "../../../study/search/large-sites.ts";
 import { screeningSeeds, settingsAt } from "../../../study/search/pattern-search.ts";
 import { planConfirmation } from "../../../study/search/run-lengths.ts";
 import { seedsPerPart } from "../../../study/search/score.ts";
@@ -190,6 +190,9 @@ async function runSearches(plan: StudyPlan, sites: readonly Site[], folder: stri
   const tune = plan.varied.tune!;
   const all = sites.flatMap(({ jobs }) => jobs);
   const seeds = searchSeeds(plan, Math.max(...all.map(countSearchSeeds)));
+  const furtherSeeds = searchSeeds(plan, Math.max(...all.flatMap(({ stages }) => stages.map(mostSeeds)))).slice(
+    seeds.length,
+  );
   const distinct = [...Map.groupBy(all, (job) => searchKey(plan, job)).values()];
   const own = distinct.filter((_, at) => shard === undefined || at % shard.of === shard.part - 1);
   // One search's error ends the others.
@@ -197,7 +200,14 @@ async function runSearches(plan: StudyPlan, sites: readonly Site[], folder: stri
   const signal = AbortSignal.any([failed.signal, ...(options.signal ? [options.signal] : [])]);
   // The command states only the number of its seeds.
   const { command } = plan.header(searchSeeds(plan, countFreshSeeds(plan, sites)), code, undefined);
-  const runner = await TrialRunner.open(join(folder, SEARCH_FOLDER), plan, { code, command, seeds, executor, signal });
+  const runner = await TrialRunner.open(join(folder, SEARCH_FOLDER), plan, {
+    code,
+    command,
+    seeds,
+    furtherSeeds,
+    executor,
+    signal,
+  });
   const finished = new Map<SearchJob, FinishedSearch>();
   const active = new Set<ProtocolSearcher>();
   const report = (): void =>

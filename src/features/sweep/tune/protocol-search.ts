@@ -11,7 +11,7 @@ import { isNeverProjected } from "../../../run/metrics/unprojected-lifetimes.ts"
 import { cellOverrides } from "../../../scenario/sweep/cells.ts";
 import { poseQuestion, type StudyQuestion } from "../../../study/conclusion/index.ts";
 import { dependsOnRange } from "../../../study/search/error-range.ts";
-import { FINAL_SEEDS, type Stage } from "../../../study/search/large-sites.ts";
+import { FINAL_SEEDS, mostSeeds, type Stage } from "../../../study/search/large-sites.ts";
 import {
   type SearchResult,
   screeningSeeds,
@@ -31,7 +31,7 @@ import {
   type Trial,
 } from "../../../study/search/score.ts";
 import type { SearchParameter } from "../../../study/search/space/search-space.ts";
-import type { ProtocolSearch, SearchStep } from "../../../study/search/summary.ts";
+import type { DoubtfulCandidate, ProtocolSearch, SearchStep } from "../../../study/search/summary.ts";
 import { type Parameters, parametersKey } from "../../../study/study.ts";
 import type { Condition } from "../../variations/index.ts";
 import { CandidateRuns, type RunRequest } from "./candidate-runs.ts";
@@ -49,6 +49,7 @@ interface Proposal extends ChosenRuns {
   readonly stage: Stage;
   readonly settings: Parameters;
   readonly steps: readonly SearchStep[];
+  readonly doubtful: DoubtfulCandidate | undefined;
   readonly scorer: Scorer;
   readonly trial: Trial;
   /** The conditions that it was chosen for, and those of them under which its means miss a limit. */
@@ -213,6 +214,7 @@ export class ProtocolSearcher {
     const searched = await searchSettings({
       parameters,
       seeds: stage.seeds,
+      seedsMax: mostSeeds(stage),
       isContinued: stage !== this.job.stages[0],
       budget: runsMax - before,
       spent: Array.from({ length: parts }, () => scorer.spent).flat(),
@@ -224,7 +226,7 @@ export class ProtocolSearcher {
       },
     });
     const toProposal = async (result: SearchResult): Promise<Proposal> => {
-      const { settings } = result;
+      const { settings, doubtful } = result;
       const isUnmet = (_: Condition, at: number) =>
         underConditions.get(leaderKey)?.[at]?.loads.some((usage) => usage > 1) ?? true;
       const unmet = conditions.filter(isUnmet);
@@ -236,6 +238,7 @@ export class ProtocolSearcher {
         stage,
         settings,
         steps,
+        doubtful,
         scorer,
         conditions,
         unmet,
@@ -353,20 +356,20 @@ export class ProtocolSearcher {
   }
 
   #summarise(chosen: Proposal, proposals: readonly Proposal[]): ProtocolSearch {
-    const { settings, steps, scorer, trial, warmupUs } = chosen;
+    const { settings, steps, doubtful, scorer, trial, warmupUs } = chosen;
     const { protocol, factors, parameters, length, faultsLeftOut, conditions, stages } = this.job;
     const { failed, ended, followsLives } = this.#runs;
     const fewAlarms = parameters.length === 0 || length.isRecorded ? undefined : scorer.countIfFewAlarms(trial.arm);
     const prefix = `protocols.${protocol}.`;
-    const own = Object.entries(settings).map(([path, value]) => [
-      path.startsWith(prefix) ? path.slice(prefix.length) : path,
-      value,
-    ]);
+    const withinProtocol = (all: Parameters): Parameters =>
+      Object.fromEntries(
+        Object.entries(all).map(([path, value]) => [path.startsWith(prefix) ? path.slice(prefix.length) : path, value]),
+      );
     const unmetConditions = conditions.flatMap((one) => (this.#conditions.includes(one) ? [] : one.name));
     return {
       protocol,
       factors,
-      settings: Object.fromEntries(own),
+      settings: withinProtocol(settings),
       metric: this.metric!,
       runs: this.runs,
       isBudgetSpent: this.#isBudgetSpent || this.#runs.isBudgetSpent,
@@ -376,6 +379,7 @@ export class ProtocolSearcher {
       isFollowed: followsLives,
       faultsLeftOut,
       ...(fewAlarms !== undefined && { fewAlarms }),
+      ...(doubtful && { doubtful: { ...doubtful, settings: withinProtocol(doubtful.settings) } }),
       ...(failed && { failed }),
       ...(unmetConditions.length > 0 && { unmetConditions }),
       ...(stages.some(({ isLarge }) => isLarge) && {

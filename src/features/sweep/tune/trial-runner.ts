@@ -48,6 +48,8 @@ export interface TrialRunnerOptions {
   /** The command of the whole study, which `merge` prints. */
   readonly command: string;
   readonly seeds: readonly string[];
+  /** The seeds that follow those, for doubtful candidates. The plan omits them, or it would list every other candidate as eliminated. */
+  readonly furtherSeeds?: readonly string[];
   readonly executor: Executor;
   readonly signal: AbortSignal | undefined;
 }
@@ -70,7 +72,7 @@ export class TrialRunner {
     this.#plan = plan;
     this.#header = plan.header(options.seeds, options.code, undefined);
     this.ranges = new ReadingRanges(plan);
-    this.seeds = options.seeds;
+    this.seeds = [...options.seeds, ...(options.furtherSeeds ?? [])];
     this.isResumed =
       file.getMeta(PLAN_KEY) === formatPlanIdentity({ fingerprint: plan.fingerprint, code: options.code });
     this.#options = { ...options, executor: sharedExecutor(options.executor) };

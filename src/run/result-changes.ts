@@ -427,6 +427,7 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       onlyWith: ["radio"],
       text: "A radio's wake-up to transmit and its transmitter's ramp-up count as transmit energy, not as receive energy. Total energy and lifetimes are the same.",
     },
+    "A grid and the search of `tune` give a better setting that is in doubt more seeds, and can choose it. Under `find`, each value also tries its neighbours' settings.",
   ],
 };
 

@@ -29,7 +29,7 @@ import {
 } from "../../study/conclusion/index.ts";
 import { diagnosticsOfArms, unobservedDiagnostics } from "../../study/diagnostics.ts";
 import { estimateMetric } from "../../study/estimate.ts";
-import { type Arm, hasTraffic, type Study } from "../../study/study.ts";
+import { type Arm, hasFind, hasTraffic, type Study } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { CONGESTED, joinList } from "../../views/protocols/metric-text.ts";
 import { gapWarnings } from "./study-text.ts";
@@ -140,10 +140,11 @@ export function withAllDiagnostics(answer: Answer, study: Study, decision: Decis
     .map((one): Diagnostic => (one.code === "nothing-measured" ? { ...one, level: "note" } : one));
   const diagnostics = [...beside, ...unchosen];
   if (!setsApart) return { ...answer, diagnostics, warnings: warningLines(study, diagnostics) };
-  // Without a question, the summary gives no advice on ranges, and interpolates only filters.
+  // Without a question, the summary gives no advice on ranges, and interpolates only filters. `find` tries values that no search can save.
   const isAside = ({ code }: Diagnostic): boolean =>
-    !decision.isAsked &&
-    (code === "target-not-reached" || (code === "coarse-interpolation" && !comparesFilters(decision)));
+    decision.isAsked
+      ? code === "search-without-margin" && hasFind(study)
+      : code === "target-not-reached" || (code === "coarse-interpolation" && !comparesFilters(decision));
   const { merged, leftOut } = mergeByCause(
     study,
     beside.filter((one) => !isAside(one)),

@@ -31,7 +31,7 @@ export const CHOOSING_SEEDS = 5;
 const REFINED_WITHIN = 0.02;
 const MAX_STEPS = 6;
 /** The seeds of a doubtful setting are doubled up to this multiple. Our choice. */
-const MAX_SEED_MULTIPLE = 4;
+export const MAX_SEED_MULTIPLE = 4;
 
 /** One protocol with all swept settings that it reads. */
 export interface AddedCell {

@@ -13,6 +13,7 @@ import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts"
 import type { SettingCurve } from "../curves.ts";
 import { diagnosticsOfArms } from "../diagnostics.ts";
 import { isSequentialStudy } from "../estimate.ts";
+import type { DoubtfulCandidate } from "../search/summary.ts";
 import {
   type Arm,
   armKey,
@@ -94,6 +95,7 @@ export function concludeStudy(study: Study, options: ConclusionOptions = {}): De
     ...(hasFind(study) && { countsSeeds: true }),
     conditions: requiredConditions(study),
     ...(study.search?.keepsTimes && { unsettled: findUnsettledArms(study) }),
+    ...(study.search && { searchDoubts: findSearchDoubts(study) }),
     searched: new Set(
       study.search?.searches.flatMap(({ protocol, settings }) => (Object.keys(settings).length > 0 ? protocol : [])),
     ),
@@ -132,6 +134,16 @@ function requiredConditions(study: Study): readonly TestedCondition[] {
       return earlier && isMet(fresh) && !isMet(earlier) ? earlier : fresh;
     }),
   }));
+}
+
+function findSearchDoubts({ arms, search }: Study): NonNullable<DecisionRule["searchDoubts"]> {
+  const doubts = new Map<string, DoubtfulCandidate>();
+  for (const { protocol, factors, doubtful } of search!.searches) {
+    const isOwn = (arm: Arm): boolean =>
+      arm.protocol === protocol && Object.entries(arm.circumstances).every(([path, value]) => factors[path] === value);
+    if (doubtful !== undefined) for (const { id } of arms.filter(isOwn)) doubts.set(id, doubtful);
+  }
+  return doubts;
 }
 
 function findUnsettledArms(study: Study): NonNullable<DecisionRule["unsettled"]> {

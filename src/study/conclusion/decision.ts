@@ -11,6 +11,7 @@ import {
 } from "../../run/statistics/paired-comparison.ts";
 import { pairBySeed, type ValuesBySeed } from "../comparison-policies.ts";
 import { type Estimate, estimateRatio, type IntervalMethod, ratioEstimate } from "../estimate.ts";
+import type { DoubtfulCandidate } from "../search/summary.ts";
 import { type Arm, completedRuns, onSeeds, parametersKey, type TestedCondition } from "../study.ts";
 import { EQUIVALENCE_MARGIN } from "./cost-metric.ts";
 import { type Eligibility, testEligibility } from "./eligibility.ts";
@@ -54,6 +55,8 @@ export interface DecisionRule extends TuningRule {
   readonly countsSeeds?: boolean;
   /** The protocols whose settings `tune` chose. */
   readonly searched?: ReadonlySet<string>;
+  /** By arm, a clearly better candidate that its search left in doubt. */
+  readonly searchDoubts?: ReadonlyMap<string, DoubtfulCandidate>;
   /** By arm, the warning that its start-up reaches into written times, which a search would otherwise have lengthened. */
   readonly unsettled?: ReadonlyMap<string, Diagnostic>;
   /** The required conditions, whose limits count beside those of the written site. */
@@ -138,7 +141,7 @@ export function enterCandidates(
       state,
       hasLapsed: wasEligible && state !== "counts",
       isChosenByMeans: wasEligible && !before.hasMargin,
-      doubtful: before?.doubtful ?? doubtful,
+      doubtful: before?.doubtful ?? doubtful ?? toDoubtfulArm(arm, rule),
       choice: before,
     };
   });
@@ -154,6 +157,14 @@ export function enterCandidates(
   const leader = eligible.filter(({ arm }) => isRunning(arm)).slice(0, 1);
   const isPending = chosen.length === 0 || arms.some((arm) => !arm.hasFailed && completedRuns(arm).length === 0);
   return { entries: [...new Set([...leader, ...eligible, ...entries])], rule, tuning, isPending };
+}
+
+/** A search's doubtful candidate as an arm without runs. */
+function toDoubtfulArm(arm: Arm, { searchDoubts }: DecisionRule): Arm | undefined {
+  const { settings } = searchDoubts?.get(arm.id) ?? {};
+  if (settings === undefined) return undefined;
+  const choices = Object.entries(settings).map(([path, value]) => [`protocols.${arm.protocol}.${path}`, value]);
+  return { ...arm, choices: Object.fromEntries(choices), worlds: [] };
 }
 
 const hasMeanBeyond = (limits: readonly CheckedLimit[]): boolean => limits.some(({ isMetByMean }) => !isMetByMean);
@@ -319,6 +330,12 @@ export function decide(
 
 /** Tests a leader against an entry's doubtful setting, on the seeds that chose, since only those have both. */
 function beatsDoubtful(leader: DecisionEntry, entry: DecisionEntry, field: Field): boolean {
+  const { gain } = field.rule.searchDoubts?.get(entry.arm.id) ?? {};
+  if (gain !== undefined) {
+    // A search's runs are shorter than the leader's, so only the candidate's gain carries over.
+    const { mean, interval, margin } = testPair(leader, entry, field);
+    return mean + gain < -ln(1 + margin) && interval.high + gain < 0;
+  }
   const [own, other] = [leader.choice?.arm ?? leader.arm, entry.doubtful!];
   const rule = { ...field.rule, isSequential: false, method: "student" } as const;
   const tuning = { ...field.tuning, choosingSeeds: 0, judging: [...own.worlds.keys()] };

@@ -4,7 +4,15 @@
  */
 
 export { isNeverProjected } from "../../run/metrics/unprojected-lifetimes.ts";
-export { type AddedCell, addRuns, CHOOSING_SEEDS, freshSeeds, type TrySettings, tryUntilMet } from "./added-runs.ts";
+export {
+  type AddedCell,
+  addRuns,
+  CHOOSING_SEEDS,
+  freshSeeds,
+  MAX_SEED_MULTIPLE,
+  type TrySettings,
+  tryUntilMet,
+} from "./added-runs.ts";
 export { nextValues } from "./bisection.ts";
 export { isCertain, isSettled, lacksRival } from "./certainty.ts";
 export {

@@ -1,6 +1,7 @@
 /** Ranks settings by a question. A protocol's first setting in this order represents it. */
 
 import { sumOf } from "../../run/statistics/averages.ts";
+import { wilsonInterval } from "../../run/statistics/wilson-interval.ts";
 import { type Arm, armKey, completedRuns, onSeeds, ownSettings, parametersKey } from "../study.ts";
 import { EQUIVALENCE_MARGIN, meanCost } from "./cost-metric.ts";
 import {
@@ -15,12 +16,14 @@ import {
 import {
   bestReliability,
   checkReliabilityTarget,
+  countSettledMisses,
   type MayMiss,
   pooledMissRate,
   pooledPdr,
   type ReliabilityTotals,
   sumReliability,
   type TargetFailure,
+  targetLimits,
 } from "./reliability-target.ts";
 import { isMeanWithin } from "./single-seeds.ts";
 
@@ -33,7 +36,7 @@ export interface RankedArm {
   readonly failure: IneligibleReason | undefined;
   /** Whether the intervals lie within all limits too, and not only the means. */
   readonly hasMargin: boolean;
-  /** Whether an interval contains a limit, while nothing rules the arm out. */
+  /** Whether an interval contains a limit or a failed reliability target, while nothing rules the arm out. */
   readonly isBorderline: boolean;
   /** The distance from the limits and the reliability target on the written site; 0 if it meets them. */
   readonly shortfall: number;
@@ -58,12 +61,16 @@ export function rankArms(
   const { objective } = question;
   const totals = arms.map((arm) => sumReliability(arm, seeds));
   const best = bestReliability(totals.filter((_, i) => !arms[i].readsTruth));
+  // Only stated limits add the seeds that would settle a doubt about the target.
+  const hasStated = question.limits.some(({ isMatched }) => !isMatched);
   const onChoosing = (arm: Arm): Arm => (seeds === undefined ? arm : onSeeds(arm, seeds));
   const ranked = arms.map((arm, i): RankedArm => {
-    const [counted, reliability] = [onChoosing(arm), totals[i]];
+    const counted = onChoosing(arm);
     // Further seeds count for the limits only, so that all settings are compared on the same ones.
     const worlds = [...counted.worlds, ...(question.retriedRuns?.get(armKey(arm)) ?? [])];
-    const limits = question.limits.map((limit) => checkLimit({ ...counted, worlds }, limit, "student"));
+    const retried = { ...counted, worlds };
+    const reliability = worlds.length > counted.worlds.length ? sumReliability(retried) : totals[i];
+    const limits = question.limits.map((limit) => checkLimit(retried, limit, "student"));
     const isMissed = ({ status, isMetByMean }: CheckedLimit) =>
       question.admitsBorderline ? status === "missed" : !isMetByMean;
     const missed = limits.filter(isMissed);
@@ -82,8 +89,9 @@ export function rankArms(
       failure: failure ?? (missed.length + missedConditions > 0 ? "limit" : undefined),
       hasMargin,
       isBorderline:
-        !hasMargin &&
-        failure === undefined &&
+        (failure === undefined
+          ? !hasMargin
+          : hasStated && mayMeetTarget(retried, failure, targetLimits(reliability, best, question.mayMiss))) &&
         completedRuns(counted).length > 1 &&
         all.every(({ status }) => status !== "missed"),
       shortfall: sumOf(missed.map(relativeExcess)) + targetShortfall(failure, reliability),
@@ -100,6 +108,22 @@ export function rankArms(
       pooledMissRate(a.reliability) - pooledMissRate(b.reliability) ||
       compareByName(a.arm, b.arm),
   );
+}
+
+/** Whether the interval of the figure that fails the reliability target reaches it. */
+function mayMeetTarget(
+  arm: Arm,
+  failure: IneligibleReason,
+  { minPdr, maxMissRate }: ReturnType<typeof targetLimits>,
+): boolean {
+  if (failure === "undelivered")
+    return (estimateQuantity(arm, { metric: "deliveryRatio" }, "student")?.interval?.high ?? 0) >= minPdr;
+  const misses = completedRuns(arm).flatMap((run) => countSettledMisses(run) ?? []);
+  const counts = misses.map(({ missed, total, countsPerEvent }) => ({
+    hits: missed / countsPerEvent,
+    of: total / countsPerEvent,
+  }));
+  return failure === "missed" && wilsonInterval(counts)!.low <= maxMissRate;
 }
 
 /** The distance of a mean from its limit, as a share of the limit. */

@@ -6,6 +6,7 @@ import { namesAnyNode } from "../../run/setup/node-names.ts";
 import { sumOf } from "../../run/statistics/averages.ts";
 import { writtenConditions } from "../../scenario/sweep/check-conditions.ts";
 import { toSweptValue } from "../../scenario/sweep/format-value.ts";
+import { MAX_SEED_MULTIPLE } from "../conclusion/index.ts";
 import type { Parameters } from "../study.ts";
 
 // All constants are our choice. One run of a large site holds as many messages as all seeds of a small one.
@@ -129,9 +130,6 @@ export function planStages(
     ? [first]
     : [first, { ...(floods ? neighbourhood! : whole), isLarge: true, seeds: FEW_SEEDS }];
 }
-
-/** The seeds of a doubtful candidate are doubled up to this multiple, as in a grid. */
-const MAX_SEED_MULTIPLE = 4;
 
 /** The most seeds of a stage's candidates. A large stage adds none: its runs are costly, and the next seed decides between the stages. */
 export function mostSeeds({ seeds, isLarge }: Stage): number {

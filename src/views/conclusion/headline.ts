@@ -209,6 +209,8 @@ function findRemedy(groups: readonly GroupDecision[], decision: Decision): strin
   const { study, rule } = decision;
   const open = groups.filter(({ contender }) => contender !== undefined);
   if (open.length === 0) return [];
+  if (study.search && open.every(({ isByDoubt }) => isByDoubt))
+    return [FORMS.moreSearchSeeds({ value: String(2 * study.search.choosingSeeds) })];
   const late = open.flatMap(({ entries }) => entries.flatMap((entry) => findUnsettled(entry, rule) ?? []));
   if (late.length > 0) {
     const [warmupS, durationS] = ["suggestedWarmupS", "suggestedDurationS"].map((key) =>

@@ -4,10 +4,10 @@ import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diag
 import { type Column, type Section, section, type Table, textColumn } from "../../../reports/answer/answer.ts";
 import { count, duration, formatCountWithNoun } from "../../../reports/number-format.ts";
 import { describeMetric, LIFETIME } from "../../run/metrics/registry.ts";
-import { type Decision, isEligible } from "../../study/conclusion/index.ts";
+import { type Decision, findAnswerPoints, findSizingSeries, isEligible } from "../../study/conclusion/index.ts";
 import type { ProtocolSearch, SearchSummary } from "../../study/search/summary.ts";
 import { TUNED_FILE } from "../../study/store/study-files.ts";
-import { parametersKey, type Study } from "../../study/study.ts";
+import { hasFind, parametersKey, type Study } from "../../study/study.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 import { valueText } from "../protocols/metric-column.ts";
 import { joinList } from "../protocols/metric-text.ts";
@@ -63,8 +63,11 @@ function settingRows(chosen: readonly ProtocolSearch["settings"][]) {
 /** Most columns of settings that follow the headline. Our choice. */
 const MAX_LEADERS = 3;
 
-/** The settings of each winner, of those that tie, or of the leader of an undecided result. */
-export function leaderSettingTables({ study, groups }: Decision): readonly Table[] {
+/** The settings of each winner, of those that tie, or of the leader of an undecided result. A value of `find` holds only with its own, so they follow the summary. */
+export function leaderSettingTables(decision: Decision): readonly Table[] {
+  const { study } = decision;
+  const found = hasFind(study) ? findSizingSeries(decision).flatMap(findAnswerPoints) : [];
+  const groups = found.length > 0 ? found.map(({ group }) => group) : decision.groups;
   const names = new ArmNames(study);
   const all = groups.flatMap(({ leaders, entries, factors }) =>
     (leaders.length > 0 ? leaders : entries.slice(0, 1).filter(isEligible)).flatMap(
@@ -78,14 +81,22 @@ export function leaderSettingTables({ study, groups }: Decision): readonly Table
   const rows = settingRows(shown.map(({ settings }) => settings));
   if (rows.length === 0) return [];
   const columns = shown.map(({ protocol, factors }) =>
-    textColumn([names.protocol(protocol), names.factors(factors)].filter(Boolean).join(", ")),
+    textColumn([names.protocol(protocol), names.values(factors)].filter(Boolean).join(", ")),
   );
   const notes = [
     ...(rows.some(({ cells }) => cells.includes("–")) ? [UNTUNED_NOTE] : []),
     ...(shown.length < all.length ? [`These are ${shown.length} of ${count(all.length)}; ${TUNED_FILE} has all.`] : []),
   ];
   const table = { columns, groups: [{ heading: "", rows }], notes };
-  return [{ id: "leader-settings", caption: "", labelTitle: "Tuned settings", ...table, followsHeadline: true }];
+  return [
+    {
+      id: "leader-settings",
+      caption: "",
+      labelTitle: "Tuned settings",
+      ...table,
+      ...(found.length > 0 ? { followsSummary: "always" } : { followsHeadline: true }),
+    },
+  ];
 }
 
 /** The method. */

@@ -77,3 +77,37 @@ it.each([4, 9])("a condition that fails with %d nodes bars nothing at the other 
   });
   expect(groups.map(({ entries }) => isEligible(entries[0]))).toEqual(sizes.map((size) => size !== failing));
 });
+
+it.each([
+  [1, "mqtt"],
+  [20, "rival"],
+])("a setting that misses %i of 30 alarms on each of the first seeds leaves the win to %s", async (misses, winner) => {
+  const change = (delta, seed) => ({
+    events: 30,
+    trueEvents: 30,
+    missedEvents: delta === 3 && /^s\/\d$/.test(seed) ? misses : 0,
+  });
+  const protocols = [
+    { name: "mqtt", kind: "mqtt-deadband", cost: 10, deltas: [2, 3], change },
+    { name: "rival", kind: "resonance", cost: 8, deltas: [1, 2], change },
+  ];
+  expect(groupOf(await sweepOf(protocols, { refines: false })).winner).toBe(winner);
+});
+
+it("a winner must beat the candidate that its rival's search left in doubt, at the same factors", () => {
+  const gains = { 4: 1.2, 9: 1.9 };
+  const factorsOf = (size) => ({ "nodes.count": Number(size) });
+  const arms = Object.keys(gains).flatMap((size) =>
+    ["mqtt", "coap"].map((protocol, i) => ({ protocol, circumstances: factorsOf(size), energyJ: 1 + i })),
+  );
+  const searches = Object.entries(gains).map(([size, gain]) => ({
+    ...{ protocol: "coap", factors: factorsOf(size), settings: { delta: 1 } },
+    doubtful: { settings: { delta: 2 }, gain: Math.log(gain) },
+  }));
+  const { groups } = concludeStudy({
+    ...studyOf(arms, 5),
+    axes: [axisOf("nodes.count", [4, 9], false)],
+    search: { searches },
+  });
+  expect(groups.map(({ outcome }) => outcome)).toEqual(["winner", "undecided"]);
+});

@@ -21,6 +21,7 @@ export const CHART_IDS = [
   "coherence",
   "phases",
   "map",
+  "delivery-map",
 ] as const;
 
 export type Theme = "light" | "dark";

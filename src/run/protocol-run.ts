@@ -52,6 +52,7 @@ import {
   SIZE_METRICS,
   THROUGHPUT_METRICS,
 } from "./metrics/declared/traffic-metrics.ts";
+import { WORST_NODE_METRICS } from "./metrics/declared/worst-node-metrics.ts";
 import { totalBatteryEnergyJ } from "./metrics/energy-timeline.ts";
 import { NO_FAULTS, RecoveryRecord } from "./metrics/fault-recovery.ts";
 import { findFirstDepleted } from "./metrics/first-depleted-node.ts";
@@ -73,6 +74,7 @@ import { settlingTimeUs } from "./metrics/settling.ts";
 import { SetUpRecord } from "./metrics/setup-overhead.ts";
 import { StartupRecord } from "./metrics/startup-cost.ts";
 import { AirtimeRecord, computeCredit, computeThroughput, creditWarnings } from "./metrics/throughput.ts";
+import { worstNodeNotes } from "./metrics/worst-node.ts";
 import type { DeliveryEvent } from "./observer-events.ts";
 import type { ProtocolResult } from "./result.ts";
 import { partOf } from "./setup/build.ts";
@@ -299,7 +301,16 @@ export function* runProtocol(
   const totals = collectRunTotals(world, record, members, lifetimes);
   const radios = measureRadios(world, warmupRadios);
   if (collector !== undefined)
-    tabulation?.add(one.name, world, { record, collector, evaluation, estimates, coherence, alignment, lifetimes });
+    tabulation?.add(one.name, world, {
+      record,
+      collector,
+      evaluation,
+      estimates,
+      coherence,
+      alignment,
+      lifetimes,
+      totals,
+    });
   relays.readRoutes(world);
   const { needs, routes } = one.protocol;
   const routing = needs?.broadcast ? "broadcast" : needs?.routes && routes;
@@ -334,6 +345,7 @@ export function* runProtocol(
     ...(invariants?.diagnostics ?? []),
     ...found,
     ...(followed?.diagnostics ?? []),
+    ...worstNodeNotes(totals.worstNode, nodes),
   ];
   return {
     result: {
@@ -362,7 +374,14 @@ export function* runProtocol(
         ...computeMetricGroup(ROUTING_METRICS, summariseRouting(world)),
         ...computeMetricGroup(
           GROUP_METRICS,
-          computeGroupMetrics({ groups: built.groups, world, record, credit, lifetimes }),
+          computeGroupMetrics({
+            groups: built.groups,
+            world,
+            record,
+            credit,
+            lifetimes,
+            settledByNode: totals.settledByNode,
+          }),
         ),
         ...computeMetricGroup(MOBILITY_METRICS, surveyLinks(world.spec)),
         ...computeMetricGroup(RADIO_METRICS, radios),
@@ -373,6 +392,8 @@ export function* runProtocol(
         ...computeMetricGroup(UPDATE_LATENCY_METRICS, totals),
         ...computeMetricGroup(LIFE_METRICS, life),
         ...computeMetricGroup(CURRENT_METRICS, totals),
+        ...computeMetricGroup(WORST_NODE_METRICS, totals),
+        ...evaluation.absoluteErrors,
       },
       ...(evaluation.alarms && { alarms: evaluation.alarms }),
       ...(firstBattery && { firstBattery }),

@@ -428,6 +428,11 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       text: "A radio's wake-up to transmit and its transmitter's ramp-up count as transmit energy, not as receive energy. Total energy and lifetimes are the same.",
     },
     "A grid and the search of `tune` give a better setting that is in doubt more seeds, and can choose it. Under `find`, each value also tries its neighbours' settings.",
+    "A limit on the PDR reads the settled PDR, in which a growing backlog counts as lost. A limit on current holds for every battery node, and `tune` does not sacrifice a node.",
+    {
+      onlyWith: ["tables"],
+      text: "A file of positions supplies its routers, relays and leaves, and a JSON file also its floors and gateways.",
+    },
   ],
 };
 

@@ -64,6 +64,8 @@ export const UNITS: { readonly [D in Exclude<Dimension, "sensor">]: DimensionUni
       w: "604800000000",
       week: "604800000000",
       weeks: "604800000000",
+      month: "2628000000000", // a twelfth of a year
+      months: "2628000000000",
       y: "31536000000000", // 365 d
       year: "31536000000000",
       years: "31536000000000",
@@ -77,7 +79,16 @@ export const UNITS: { readonly [D in Exclude<Dimension, "sensor">]: DimensionUni
     ...DEFAULTS,
     noun: "an age",
     example: "10 y",
-    factors: { d: "1", day: "1", days: "1", y: "365", year: "365", years: "365" },
+    factors: {
+      d: "1",
+      day: "1",
+      days: "1",
+      month: "30.4166666666667",
+      months: "30.4166666666667",
+      y: "365",
+      year: "365",
+      years: "365",
+    },
     printed: ["y", "d"],
   },
   frequency: {

@@ -237,7 +237,7 @@ export function compareStudy(study: Study, options: ComparisonOptions = {}): Stu
     primary,
     ...question.limits.map(({ metric }) => metric),
     ...question.limits.flatMap((limit) =>
-      limit.updateMetric ? study.arms.map((arm) => checkLimit(arm, limit, method).decidedBy) : [],
+      limit.alsoMetric ? study.arms.map((arm) => checkLimit(arm, limit, method).decidedBy) : [],
     ),
   ].filter(isDefined);
   const columns = [...new Set([options.columns ?? usual, options.matched ?? []].flat())].filter(isDefined);

@@ -1,7 +1,7 @@
 import { exp, ln } from "../../models/base/maths.ts";
 import { confusionKey } from "../run/estimates/state-tally.ts";
 import { splitGroupPath } from "../run/metrics/metric-columns.ts";
-import { describeMetric, MISSED_ALARMS } from "../run/metrics/registry.ts";
+import { describeMetric, judgedPath, MISSED_ALARMS } from "../run/metrics/registry.ts";
 import { meanOf, medianOf, sumOf } from "../run/statistics/averages.ts";
 import { anytimeValidInterval, type Interval, summarizeSample } from "../run/statistics/confidence-sequence.ts";
 import { logRatios, studentInterval } from "../run/statistics/paired-comparison.ts";
@@ -104,6 +104,12 @@ export function valuesBySeed({ worlds }: Pick<Arm, "worlds">, metric: string): r
   return worlds.map((measures) => measures && metricValue(measures, metric));
 }
 
+/** The path that judges a metric in an arm's runs. */
+export function judgedPathIn({ worlds }: Pick<Arm, "worlds">, metric: string): string {
+  const path = judgedPath(metric);
+  return path !== metric && worlds.some((run) => run && metricValue(run, path) !== undefined) ? path : metric;
+}
+
 /** The subscribers of one message tend to miss it together, so a message is one trial. */
 const messages = ({ expectedDeliveries, transmissions }: Measures): number =>
   Math.min(expectedDeliveries, Math.max(1, transmissions));
@@ -122,6 +128,7 @@ function windowsOfWorstState({ recall, confusion, samples = 1 }: Measures): numb
 const TRIALS: { readonly [metric: string]: ((measures: Measures) => number) | undefined } = {
   deliveryRatio: messages,
   settledDeliveryRatio: messages,
+  worstDeliveryRatio: ({ worstNodeMessages }) => worstNodeMessages ?? 1,
   accuracy: ({ samples = 1 }) => samples,
   lowestRecall: windowsOfWorstState,
   unknownShare: nodes,

@@ -1,5 +1,7 @@
 /** Wraps a single run as a study, so that the same rules evaluate both. */
+
 import { type Diagnostic, storedDiagnostics } from "../../models/base/diagnostics/diagnostic.ts";
+import { worstNodeField } from "../run/metrics/worst-node.ts";
 import type { RunResult } from "../run/result.ts";
 import { eventNoun } from "./candidates.ts";
 import type { Arm, Study } from "./study.ts";
@@ -33,7 +35,13 @@ export function runAsStudy(result: RunResult): Study {
         ...(filter && { filter }),
         choices: {},
         circumstances: {},
-        worlds: [filter?.deadband === undefined ? metrics : { ...metrics, filterDeadband: filter.deadband }],
+        worlds: [
+          {
+            ...metrics,
+            ...(filter?.deadband !== undefined && { filterDeadband: filter.deadband }),
+            ...worstNodeField(result.diagnostics?.filter(({ protocol }) => protocol === name) ?? []),
+          },
+        ],
         ...(alarms !== undefined && { fates: [alarms] }),
       }),
     ),

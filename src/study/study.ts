@@ -105,6 +105,11 @@ const OPTIONAL_METRICS = [
   "lockTimeS",
   "alignTimeS",
   "alignmentError",
+  "worstDeliveryRatio",
+  "worstDeliveryBound",
+  "worstNodeMessages",
+  "highestCurrentA",
+  "solarLoadCycles",
 ] as const;
 
 export const MEASURES: readonly string[] = [...CORE_METRICS, ...OPTIONAL_METRICS];
@@ -114,6 +119,8 @@ export type Measures = Pick<Metrics, (typeof CORE_METRICS)[number]> &
   Partial<Pick<Metrics, (typeof OPTIONAL_METRICS)[number]>> & {
     /** The `deadband` of the run's filter, which an encoder's automatic range makes differ between seeds. */
     readonly filterDeadband?: number | null;
+    /** The node that has `worstDeliveryRatio`, unless all fare alike. */
+    readonly worstNode?: string;
   };
 
 /** Whether a run had generated traffic instead of sensors, and so neither alarms nor estimates. */
@@ -236,6 +243,8 @@ export interface LimitOutcome {
   readonly metric: string;
   readonly status: "met" | "borderline" | "missed";
   readonly isMetByMean: boolean;
+  /** Present if the runs are too short to judge it: the multiple of the measured time that they need. */
+  readonly lackingMultiple?: number;
   /** The mean and its 95 % interval; `null` if they are unlimited or not known. */
   readonly value: number | null;
   readonly interval: { readonly low: number; readonly high: number } | null;

@@ -4,7 +4,7 @@ import { findBestWithin } from "../../src/tools/findings/latency-curve.ts";
 import { bestVariant, ratioBetween } from "../../src/tools/findings/standings.ts";
 
 const LIMITS = [
-  { text: "latency", metric: "latencyS.p90", updateMetric: "updateLatencyS.p90", comparison: "<=", value: 3 },
+  { text: "latency", metric: "latencyS.p90", alsoMetric: "updateLatencyS.p90", comparison: "<=", value: 3 },
   { text: "error", metric: "overallNrmse", comparison: "<=", value: 0.05 },
 ];
 

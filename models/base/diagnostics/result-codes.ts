@@ -87,9 +87,15 @@ export const RESULT_CODES = {
     cause: "Most messages are heartbeats.",
     remedy: "Lengthen `reporting.silence`, or write `off`.",
   },
+  "worst-node": {
+    level: "note",
+    cause: "The nodes differ in their PDR, and this one has the lowest.",
+    remedy: "To hold every node to a limit, write `worst pdr` under `verdict.require`.",
+  },
   "in-flight": {
-    level: "warning",
-    cause: "The PDR counts messages as lost that may still be under way.",
+    level: "note",
+    cause:
+      "`deliveryRatio` counts messages as lost that may still be under way. This is a warning where `--metric` names it.",
     remedy: "Lengthen `duration`.",
   },
   "uneven-arrivals": {

@@ -23,6 +23,7 @@ const COUNTS = [
 
 const NODE_METRICS = new Map<string, NodeMetric>([
   ["deliveryRatio", { parts: ["deliveries"], per: "expectedDeliveries" }],
+  ["settledDeliveryRatio", { parts: ["settledDeliveryRatio"] }],
   [LIFETIME, { parts: ["lifeDays"] }],
   [MEAN_CURRENT, { parts: ["meanCurrentA"] }],
   ["energyJ", { parts: ENERGIES }],

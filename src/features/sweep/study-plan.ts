@@ -1,7 +1,7 @@
 /** Expands a scenario with `sweep` and `repeat` into the plan of a study. */
 
 import { createHash } from "node:crypto";
-import { diagnosticLines, distinctDiagnostics } from "../../../models/base/diagnostics/diagnostic.ts";
+import { type Diagnostic, distinctDiagnostics } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Request } from "../../platform/node/command.ts";
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
 import {
@@ -86,7 +86,7 @@ export interface StudyPlan extends RunnablePlan {
   /** The settings of one protocol at any values of the axes and of other settings; `undefined` if they are excluded or invalid. */
   addedCell(cell: AddedCell, changes?: Parameters): KeyedSettings | undefined;
   /** Warns if a cell needs very much work. */
-  workloadWarnings(): readonly string[];
+  workloadWarnings(): readonly Diagnostic[];
 }
 
 /** The overrides of `--tune`: a request's own, and `tune=auto` unless its scenario has that section. */
@@ -258,7 +258,7 @@ function surveyCells({ axes, except, scenario }: LoadedSweep) {
     ...distinctDiagnostics(scenarios.flatMap(inferredNetworkWarnings)),
     ...distinctDiagnostics(scenarios.flatMap(droppedSettingWarnings)),
   ];
-  return { unused, workload: diagnosticLines(workloadWarnings(...scenarios)), validation };
+  return { unused, workload: workloadWarnings(...scenarios), validation };
 }
 
 /** More than the values of all but long numeric ranges, and loaded in a fraction of a second. Our choice. */

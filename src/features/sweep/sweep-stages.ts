@@ -113,6 +113,10 @@ class SweepStages {
       throw new QuestionError(
         "--until certain does not work with find, which needs the same seeds at every value. Use --seeds instead.",
       );
+    const unmeasurable =
+      this.#isFind &&
+      this.#plan.workloadWarnings().find(({ code, path }) => code === "unmeasurable" && path === "verdict.require");
+    if (unmeasurable) throw new QuestionError(`No value can be found, because ${unmeasurable.text}`);
   }
 
   /** A shard runs its share of the first stage that the scenario has. */

@@ -4,7 +4,7 @@ import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diag
 import { numberAt } from "../expect/check.ts";
 import { parseExpectations } from "../expect/parse-expectation.ts";
 import { parseLimits, parseObjective } from "../expect/parse-verdict.ts";
-import { describeMetric } from "../metrics/registry.ts";
+import { describeMetric, WORST_PDR } from "../metrics/registry.ts";
 import { isNeverProjected } from "../metrics/unprojected-lifetimes.ts";
 import type { VerdictSettings } from "../result.ts";
 
@@ -32,11 +32,11 @@ function askedMetrics(question: Question, protocol: string | null): string[] {
   ];
 }
 
-const DELIVERY_METRICS = ["deliveryRatio", "settledDeliveryRatio", "throughputBps", "normalisedThroughput"];
+const DELIVERY_METRICS = ["deliveryRatio", "settledDeliveryRatio", WORST_PDR, "throughputBps", "normalisedThroughput"];
 /** The network's PDR and latencies, as opposed to a group's. */
 const POOLED_METRIC = /^\w*(deliveryRatio|latencyS)\b/i;
 /** The default objective, the lifetimes, and the current from which they are projected. */
-const PROJECTED_METRIC = /^$|\blife\w*Days\.|^meanCurrentA$/;
+const PROJECTED_METRIC = /^$|\blife\w*Days\.|^\w+CurrentA$/;
 /** Two doubt the lifetime, and two report what a study of delivery measures anyway. */
 const NOTES_IN_DELIVERY_STUDIES: readonly Diagnostic["code"][] = [
   "idle-listening",
@@ -55,8 +55,8 @@ export function withLevelsForQuestion(diagnostics: readonly Diagnostic[], questi
       return isAsked((path) => (values.unsound as string[]).some((one) => path.endsWith(one))) ? "warning" : "note";
     if (code === "charge-read" || (code === "not-settled" && values.reason === "trickle"))
       return isAboutDelivery && !isAsked((path) => path.includes("lifeDays.")) ? "note" : "warning";
-    if (code === "in-flight" && values.outstanding === 1)
-      return isAsked((path) => path.endsWith("deliveryRatio")) ? "warning" : "note";
+    if (code === "in-flight")
+      return question.requested?.some((path) => path.endsWith("deliveryRatio")) ? "warning" : "note";
     if (code === "brief-uptime") return isAsked((path) => PROJECTED_METRIC.test(path)) ? "warning" : "note";
     if (code === "mixed-traffic") {
       const isGroupAsked = isAsked((path) => path.startsWith(`groups.${values.group}.`));

@@ -1,6 +1,7 @@
 /** Evaluates subscribers' estimates against the ground truth, by the same rules for every protocol. */
 
 import {
+  ABSOLUTE_ERROR_METRICS,
   ESTIMATION_METRICS,
   OVERALL_ESTIMATION_METRICS,
   STATE_METRICS,
@@ -53,6 +54,7 @@ export function evaluateEstimates(record: EstimateRecord, input: EvaluationInput
   if (traffic !== undefined) addTrafficAges(totals.errors.aoiUs, traffic, input);
   return {
     metrics: computeMetricGroup(ESTIMATION_METRICS, totals),
+    absoluteErrors: computeMetricGroup(ABSOLUTE_ERROR_METRICS, totals),
     overallMetrics: computeMetricGroup(OVERALL_ESTIMATION_METRICS, totals),
     stateMetrics: computeMetricGroup(STATE_METRICS, totals),
     stateScores: totals.isCompared ? totals.errors.states?.scores() : undefined,

@@ -1,5 +1,10 @@
 /** The result of evaluating subscribers' estimates against the ground truth. */
-import type { OVERALL_ESTIMATION_METRICS, STATE_METRICS } from "../metrics/declared/estimation-metrics.ts";
+
+import type {
+  ABSOLUTE_ERROR_METRICS,
+  OVERALL_ESTIMATION_METRICS,
+  STATE_METRICS,
+} from "../metrics/declared/estimation-metrics.ts";
 import type { MetricsOf } from "../metrics/metric-types.ts";
 import type { AlarmOutcome, BeliefMetrics } from "../result.ts";
 import type { FirstEstimates } from "./error-settling.ts";
@@ -41,6 +46,7 @@ export interface EstimateTrace {
 export interface Evaluation {
   readonly metrics: BeliefMetrics;
   readonly overallMetrics: MetricsOf<typeof OVERALL_ESTIMATION_METRICS>;
+  readonly absoluteErrors: MetricsOf<typeof ABSOLUTE_ERROR_METRICS>;
   readonly stateMetrics: MetricsOf<typeof STATE_METRICS>;
   readonly stateScores: StateScores;
   /** The error in each half of the measured time. */

@@ -94,4 +94,11 @@ export class ReadingErrors {
     if (totalUs === 0 || errors.length === 0) return null;
     return Math.sqrt(errors.reduce((sum, error) => sum + error * error, 0) / errors.length);
   }
+
+  /** The RMS error in the sensor's unit; `null` without time, or with several quantities. */
+  rmse(estimatedUs: number, unknownUs = 0): number | null {
+    if (this.#quantities.length !== 1 || estimatedUs + unknownUs === 0) return null;
+    const [{ squareUs, variance }] = this.#quantities;
+    return Math.sqrt((squareUs + 2 * variance * unknownUs) / (estimatedUs + unknownUs));
+  }
 }

@@ -1,5 +1,6 @@
 /** Checks a scenario's expectations against results. */
-import { isRecorded } from "../metrics/registry.ts";
+
+import { isRecorded, judgedPath } from "../metrics/registry.ts";
 import { isNeverProjected } from "../metrics/unprojected-lifetimes.ts";
 import type { CheckedExpectation, FoundValue } from "../result.ts";
 import { type NamedMetric, RECOVERY, UNHEARD } from "./expected-metric.ts";
@@ -17,9 +18,16 @@ export const HOLDS: { readonly [comparison in ComparisonOperator]: (value: numbe
 /** Evaluates an expectation on one run's metrics. An unknown metric does not meet it. */
 export function evaluateExpectation(expected: Expectation, metrics: object): FoundValue {
   const { metric, isShare, comparison, limit, unit } = expected;
-  const nominal = metric.paths.map((path) => numberAt(metrics, path)).find((value) => typeof value === "number");
+  const nominal = metric.paths
+    .flatMap((path) => [judgedPath(path), path])
+    .map((path) => numberAt(metrics, path))
+    .find((value) => typeof value === "number");
   const worst = metric.atWorst === undefined ? undefined : numberAt(metrics, metric.atWorst);
-  const isAtWorst = nominal !== undefined && typeof worst === "number" && worst < nominal && comparison.startsWith(">");
+  const isAtWorst =
+    nominal !== undefined &&
+    typeof worst === "number" &&
+    worst !== nominal &&
+    comparison.startsWith(worst < nominal ? ">" : "<");
   const value = isAtWorst ? worst : nominal;
   const total = metric.among === undefined ? undefined : numberAt(metrics, metric.among);
   const hasNoTotal = total === null || total === 0 || (isShare && total === undefined);

@@ -1,7 +1,14 @@
 /** How an expectation reads its metric from a result. */
+
 import { METRICS } from "../metrics/catalogue.ts";
 import { metricColumn, splitGroupPath } from "../metrics/metric-columns.ts";
-import { type MetricEntry, type MetricUnit, MISSED_ALARMS } from "../metrics/registry.ts";
+import {
+  HIGHEST_CURRENT,
+  MEAN_CURRENT,
+  type MetricEntry,
+  type MetricUnit,
+  MISSED_ALARMS,
+} from "../metrics/registry.ts";
 import { isNeverProjected } from "../metrics/unprojected-lifetimes.ts";
 
 /** A numeric metric of a result. */
@@ -11,7 +18,7 @@ export interface NamedMetric {
   readonly unit: MetricUnit;
   /** The total that this metric is a part of, so that expectations can use percentages. */
   readonly among?: string;
-  /** Its worst-case variant, with all unspecified settings unfavourable. */
+  /** Its worst-case variant: with all unspecified settings unfavourable, or of the worst node. */
   readonly atWorst?: string;
   /** Why it is unknown if the total is zero. */
   readonly withoutAny?: string;
@@ -26,6 +33,7 @@ export function expectedMetric({ path, unit }: MetricEntry): NamedMetric {
   if (path === MISSED_ALARMS)
     return { paths: ["missedEvents", "unheardEvents"], unit: "", among: "events", withoutAny: "no alarm happened" };
   if (path === RECOVERY.paths[0]) return RECOVERY;
+  if (path === MEAN_CURRENT) return { paths: [path], unit, atWorst: HIGHEST_CURRENT };
   // The worst case is a projection.
   if (isNeverProjected(path)) return { paths: [path], unit };
   const { metric } = metricColumn(path)!;

@@ -10,7 +10,9 @@ import type { InvalidValue } from "../../scenario/value-error.ts";
 import { describeValue, didYouMean, excerpt, formatAlternatives } from "../../scenario/value-error.ts";
 import { splitGroupPath } from "../metrics/metric-columns.ts";
 import {
+  ABSOLUTE_ERRORS,
   findMetric,
+  isAbsoluteError,
   isNamedCounter,
   type MetricEntry,
   type MetricUnit,
@@ -226,6 +228,17 @@ function buildClaim(
 ): Claim | ExpectationError {
   const isCounted = metric.among !== undefined;
   const text = value.trim();
+  const [, digits, word = ""] = NUMBER_AND_UNIT.exec(text) ?? [];
+  const absolute = ABSOLUTE_ERRORS.get(metric.paths[0]) ?? metric.paths[0];
+  // Any word may be the sensor's unit, which `contextError` checks.
+  if (
+    isAbsoluteError(absolute) &&
+    /^[^\d.,]/u.test(word) &&
+    (absolute === metric.paths[0] || !Object.hasOwn(PERCENT, word))
+  ) {
+    const unit = { word, times: 1, per: 1 };
+    return { metric: { paths: [absolute], unit: "" }, isShare: false, comparison, limit: Number(digits), unit };
+  }
   const nameHasUnit = metric.unit === "B" || metric.paths.includes(name);
   const parsed = readAmount(text, writtenUnit(name, text, metric.paths[0], metric.unit), isCounted, nameHasUnit);
   if ("expected" in parsed) return { found: describeValue(text), ...parsed };
@@ -250,12 +263,36 @@ export function expectationErrors(
   texts: readonly string[] = [],
   protocols: readonly string[],
   groups: readonly string[] = [],
+  sensorUnit?: string,
 ): readonly (ExpectationError & { readonly index: number })[] {
   return texts.flatMap((text, index) => {
     const parsed = readExpectation(text, protocols);
-    const error = "expected" in parsed ? parsed : groupError(parsed.metric.paths[0], groups);
+    const error = "expected" in parsed ? parsed : contextError(parsed, groups, sensorUnit);
     return error === undefined ? [] : [{ ...error, index }];
   });
+}
+
+/** Validates the group and the sensor's unit that an entry names. */
+export function contextError(
+  {
+    metric: {
+      paths: [path],
+    },
+    unit: { word },
+    limit,
+  }: Expectation,
+  groups: readonly string[],
+  sensorUnit: string | undefined,
+): ExpectationError | undefined {
+  if (ABSOLUTE_ERRORS.has(path) && word === "%" && sensorUnit === word) {
+    const hint = `write ${ABSOLUTE_ERRORS.get(path)} for the sensor's unit, or ${limit / 100} for a share of the range`;
+    return { found: `${limit} %`, expected: "an unambiguous error, since the sensor's unit is % too", hint };
+  }
+  if (!isAbsoluteError(path) || word === "" || word === sensorUnit) return groupError(path, groups);
+  const expected = sensorUnit
+    ? `an error in the sensor's unit, ${sensorUnit}, or error <= 3 %`
+    : "a share, such as error <= 3 %, since no setting gives the sensor a unit";
+  return { found: describeValue(`${limit} ${word}`), expected };
 }
 
 /** Validates an entry of `show`. */

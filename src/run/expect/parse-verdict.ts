@@ -6,6 +6,7 @@ import { findMetric, metricParts, suggestMetric } from "../metrics/registry.ts";
 import type { VerdictSettings } from "../result.ts";
 import { isWritten } from "../setup/unused-settings.ts";
 import {
+  contextError,
   type Expectation,
   type ExpectationError,
   groupError,
@@ -67,11 +68,12 @@ function readObjective(by: string): StatedObjective | ExpectationError {
 export function verdictErrors(
   { by, require = [] }: NonNullable<Settings["verdict"]>,
   groups: readonly string[],
+  sensorUnit?: string,
 ): readonly (ExpectationError & { readonly path: readonly (string | number)[] })[] {
   const objective = by === undefined ? undefined : readObjective(by);
   const objectiveError = objective && ("expected" in objective ? objective : groupError(objective.metric, groups));
   const limitErrors = require.flatMap((text, index) => {
-    const error = limitError(text, groups);
+    const error = limitError(text, groups, sensorUnit);
     return error === undefined ? [] : { ...error, path: ["require", index] };
   });
   return [...(objectiveError ? [{ ...objectiveError, path: ["by"] }] : []), ...limitErrors];
@@ -101,7 +103,11 @@ function readLimit(text: string): StatedLimit | ExpectationError {
   return { found: describeValue(text), expected: "a relative limit of the form accuracy >= best - 2 %", hint };
 }
 
-function limitError(text: string, groups: readonly string[]): ExpectationError | undefined {
+function limitError(
+  text: string,
+  groups: readonly string[],
+  sensorUnit: string | undefined,
+): ExpectationError | undefined {
   const parsed = readLimit(text);
   if ("expected" in parsed) return parsed;
   const found = describeValue(text);
@@ -113,5 +119,5 @@ function limitError(text: string, groups: readonly string[]): ExpectationError |
       expected: "a limit on the mean over seeds",
       hint: "remove the share of seeds, or move it to expect",
     };
-  return groupError(parsed.metric.paths[0], groups);
+  return contextError(parsed, groups, sensorUnit);
 }

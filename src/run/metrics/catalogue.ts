@@ -11,6 +11,7 @@ import {
 } from "./declared/delivery-metrics.ts";
 import { CURRENT_METRICS, ENERGY_METRICS } from "./declared/energy-metrics.ts";
 import {
+  ABSOLUTE_ERROR_METRICS,
   ESTIMATION_METRICS,
   OVERALL_ESTIMATION_METRICS,
   STATE_METRICS,
@@ -38,6 +39,7 @@ import {
   THROUGHPUT_METRICS,
   TRAFFIC_METRICS,
 } from "./declared/traffic-metrics.ts";
+import { WORST_NODE_METRICS } from "./declared/worst-node-metrics.ts";
 import type { MetricDescription } from "./metric-types.ts";
 
 /** The metrics computed from a run's totals. */
@@ -80,6 +82,8 @@ export const DECLARED_METRICS = {
   ...UPDATE_LATENCY_METRICS,
   ...LIFE_METRICS,
   ...CURRENT_METRICS,
+  ...WORST_NODE_METRICS,
+  ...ABSOLUTE_ERROR_METRICS,
 };
 
 export type MetricName = keyof typeof DECLARED_METRICS;

@@ -7,6 +7,7 @@ import type { GroupMetrics, MetricValueTypes } from "./metric-types.ts";
 import { nodeEnergyByState, worstCaseLifetimeInput } from "./node-energy.ts";
 import { computeQuantiles } from "./number-column.ts";
 import type { RunRecord } from "./run-record.ts";
+import type { SettledFlow } from "./settling.ts";
 import { type Credit, measureRates } from "./throughput.ts";
 
 /** The node indices of each named group. Groups may overlap. */
@@ -20,6 +21,7 @@ export interface GroupInput {
   /** `undefined` if nodes have sensors. */
   readonly credit: Credit | undefined;
   readonly lifetimes: NodeLifetimes;
+  readonly settledByNode: readonly SettledFlow[];
 }
 
 /** One node's messages after the warm-up. */
@@ -53,6 +55,7 @@ function measureGroup(members: readonly number[], messages: readonly NodeMessage
   const total = (of: (node: number) => number) => sumOf(members.map(of));
   const latenciesS = Float64Array.from(members.flatMap((node) => messages[node].latenciesS));
   const expected = total((node) => messages[node].expected);
+  const settled = total((node) => input.settledByNode[node].expected);
   const onBattery = members.filter((node) => world.spec.nodes[node].battery !== undefined);
   return {
     nodes: members.length,
@@ -68,5 +71,6 @@ function measureGroup(members: readonly number[], messages: readonly NodeMessage
       members.flatMap((node) => worstCaseLifetimeInput(world, node, messages[node].published, baseline) ?? []),
     ),
     updateLatencyS: computeQuantiles(Float64Array.from(members.flatMap((node) => messages[node].updateLatenciesS))),
+    settledDeliveryRatio: settled === 0 ? null : total((node) => input.settledByNode[node].delivered) / settled,
   };
 }

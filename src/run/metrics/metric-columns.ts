@@ -104,10 +104,12 @@ const LAST_METRICS = METRIC_NAMES.slice(METRIC_NAMES.indexOf("meanCurrentA"));
 /** Moves the columns of appended metrics behind all others, so that released columns keep their positions. */
 export function withAppendedLast<T>(columns: readonly T[], pathOf: (column: T) => string): readonly T[] {
   const byRank = Map.groupBy(columns, (one): number => {
+    // Groups have had this metric since 0.11.0.
+    if (splitGroupPath(pathOf(one))?.column.metric === "settledDeliveryRatio") return 3;
     const column = metricColumn(pathOf(one));
     return !column?.isAppended ? 0 : LAST_METRICS.includes(column.metric) ? 2 : 1;
   });
-  return [0, 1, 2].flatMap((rank) => byRank.get(rank) ?? []);
+  return [0, 1, 2, 3].flatMap((rank) => byRank.get(rank) ?? []);
 }
 
 /** All columns known before a run, in result order but for later additions. Excludes counters whose names arise at run time. */

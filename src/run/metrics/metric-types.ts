@@ -97,6 +97,7 @@ export interface GroupMetrics {
   readonly lifeAtWorstDays: Life | null;
   /** Absent in results of earlier versions. */
   readonly updateLatencyS?: Quantiles | null;
+  readonly settledDeliveryRatio?: number | null;
 }
 
 export const GROUP_METRIC_NAMES: readonly (keyof GroupMetrics)[] = [
@@ -113,6 +114,7 @@ export const GROUP_METRIC_NAMES: readonly (keyof GroupMetrics)[] = [
   "lifeDays",
   "lifeAtWorstDays",
   "updateLatencyS",
+  "settledDeliveryRatio",
 ];
 
 // Types for declaring a metric once; its type, value, table rows, columns and documentation are derived from that.

@@ -33,6 +33,22 @@ export const MISSED_ALARMS = "missedAlarms";
 export const LIFETIME = "lifeDays.firstDead";
 export const MEAN_CURRENT = "meanCurrentA";
 export const LATENCY = "latencyS.p50";
+export const HIGHEST_CURRENT = "highestCurrentA";
+export const WORST_PDR = "worstDeliveryRatio";
+export const DOWNTIME = "downS";
+/** The paths of the errors in the sensor's unit, by those of their normalised twins. */
+export const ABSOLUTE_ERRORS: ReadonlyMap<string, string> = new Map([
+  ["nrmse", "rmse"],
+  ["overallNrmse", "overallRmse"],
+]);
+
+/** Whether a metric has the sensor's unit. */
+export const isAbsoluteError = (path: string): boolean => [...ABSOLUTE_ERRORS.values()].includes(path);
+
+/** The path that judges a metric: a PDR leaves out the messages that had no time to arrive. Results before 0.11.0 may lack it. */
+export function judgedPath(path: string): string {
+  return path.replace(/(?<=^|^groups\.[^.]+\.)deliveryRatio$/u, "settledDeliveryRatio");
+}
 
 /** Aliases of components; those of whole metrics are in their declarations. */
 const PART_ALIASES: { readonly [path: string]: readonly string[] } = {

@@ -4,7 +4,13 @@ import type { World } from "../../../sim/world.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { subscriberCount } from "../setup/subscribers.ts";
 import { sumOf } from "../statistics/averages.ts";
-import { firstDeadCurrentA, type LifetimeInput, networkLife, networkLifetimeDays } from "./battery-lifetime.ts";
+import {
+  firstDeadCurrentA,
+  type LifetimeInput,
+  networkLife,
+  networkLifetimeDays,
+  steadyCurrentA,
+} from "./battery-lifetime.ts";
 import { computeChannelLoad } from "./channel-load.ts";
 import type { EnergyByState } from "./metric-types.ts";
 import { countMissedAnomalies, samplesTaken } from "./missed-anomalies.ts";
@@ -18,7 +24,8 @@ import {
   worstCaseLifetimeInput,
 } from "./node-energy.ts";
 import type { RunRecord } from "./run-record.ts";
-import { countInFlight } from "./settling.ts";
+import { countInFlight, countSettledFlows } from "./settling.ts";
+import { findWorstNode } from "./worst-node.ts";
 
 const STATES = ["sleep", "cpu", "transmit", "receive", "idleListening"] as const satisfies (keyof EnergyByState)[];
 
@@ -41,6 +48,9 @@ export function collectRunTotals(
   const accelerated = nodes.flatMap(({ battery, accelerator }, node) => (battery && accelerator ? [node] : []));
   const solar = nodes.flatMap(({ panel }, node) => (panel === undefined ? [] : [node]));
   const energy = energyByState(world, baseline);
+  const inFlight = countInFlight(record, world);
+  const { sent, addressed } = countSettledFlows(record, world.spec, inFlight.settlingUs);
+  const onBattery = nodes.flatMap((_, node) => lifetimeInput(world, node, true, baseline) ?? []);
   return {
     world,
     record,
@@ -49,7 +59,10 @@ export function collectRunTotals(
     load: computeChannelLoad(world.spec, traffic),
     subscribers: record.addressingNodes.size === 0 ? subscriberCount(members) : record.countReceivers(),
     expectedDeliveries: sumOf(record.expectedByNode()),
-    inFlight: countInFlight(record, world),
+    inFlight,
+    settledByNode: sent,
+    addressedByNode: addressed,
+    worstNode: findWorstNode([...addressed, ...sent]),
     energyByStateJ: energy,
     energyJ: totalJ(energy),
     acceleratorJ: sumOver(accelerated, (node) => acceleratorJ(world, node, baseline)),
@@ -63,7 +76,13 @@ export function collectRunTotals(
     lifeDays: networkLife(lifetimes),
     lifeWithoutIdleListeningDays: networkLifetimeDays(nonIdleInputs(world, baseline)),
     lifeAtWorstDays: networkLifetimeDays(worstCaseInputs(world, record)),
-    meanCurrentA: firstDeadCurrentA(nodes.flatMap((_, node) => lifetimeInput(world, node, true, baseline) ?? [])),
+    meanCurrentA: firstDeadCurrentA(onBattery),
+    highestCurrentA: highestOf(onBattery.map(steadyCurrentA)),
+    solarLoadCycles: highestOf(
+      onBattery.flatMap(({ panel, battery, drawnC, warmup }) =>
+        panel ? (drawnC + (warmup?.drawnC ?? 0)) / battery.capacityC : [],
+      ),
+    ),
     aliveUs: nodes.reduce((sum, { battery }, node) => sum + (battery ? measuredUptimeUs(world, node, baseline) : 0), 0),
     harvestedJ: sumOver(
       solar,
@@ -82,6 +101,10 @@ export function collectRunTotals(
 /** `null` without nodes. */
 function sumOver(nodes: readonly number[], amount: (node: number) => number): number | null {
   return nodes.length === 0 ? null : sumOf(nodes.map(amount));
+}
+
+function highestOf(values: readonly number[]): number | null {
+  return values.length === 0 ? null : values.reduce((a, b) => Math.max(a, b));
 }
 
 function lowestCharge({ spec, depletion }: World): number | null {

@@ -64,11 +64,9 @@ const OUTSTANDING_SHARE = 0.01;
 export function inFlightWarnings({ inFlight, expectedDeliveries }: RunTotals): Diagnostic[] {
   const outstanding = inFlight.expected - inFlight.delivered;
   if (outstanding <= OUTSTANDING_SHARE * expectedDeliveries) return [];
-  const text = `${outstanding} of ${expectedDeliveries} deliveries may still be under way when the run ends. The PDR counts them as lost; the settled PDR and the reliability target leave out the messages of the last ${formatWholeDuration(inFlight.settlingUs)}. Lengthen duration.`;
+  const text = `${outstanding} of ${expectedDeliveries} deliveries may still be under way when the run ends. The summary and the limits leave out the messages of the last ${formatWholeDuration(inFlight.settlingUs)}, while deliveryRatio counts them as lost. Lengthen duration.`;
   return [
     diagnose("in-flight", text, {
-      // Any run may end during one message, however long it is.
-      ...(outstanding === 1 && { level: "note" }),
       path: "duration",
       values: { outstanding, expectedDeliveries, settlingUs: inFlight.settlingUs },
     }),

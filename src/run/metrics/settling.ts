@@ -20,7 +20,8 @@ const USUAL_LATENCY_FACTOR = 2;
 
 /**
  * The age from which a message should have arrived: the longest latency, but at most twice the usual one and half the measured time. The
- * usual latency is the median of the longest in each interval with arrivals. 0 if nothing arrived.
+ * usual latency is the median of the longest in each interval with arrivals. A backlog that grows would
+ * pass for latency, so only its first interval counts. 0 if nothing arrived.
  * @param from whether latency counts from a message's publication or from its sample
  */
 export function settlingTimeUs(
@@ -42,8 +43,20 @@ export function settlingTimeUs(
     const interval = Math.min(INTERVALS - 1, Math.floor((INTERVALS * (arrivedUs - warmupUs)) / measuredUs));
     longestUs[interval] = Math.max(longestUs[interval], arrivedUs - startUs.at(message));
   }
-  const { p50, max } = computeQuantiles(longestUs.filter((us) => us >= 0)) ?? { p50: 0, max: 0 };
+  const arrivalsUs = longestUs.filter((us) => us >= 0);
+  if (isGrowing(arrivalsUs)) return Math.min(arrivalsUs[0], measuredUs / 2);
+  const { p50, max } = computeQuantiles(arrivalsUs) ?? { p50: 0, max: 0 };
   return Math.min(max, USUAL_LATENCY_FACTOR * p50, measuredUs / 2);
+}
+
+/** By chance, four latencies all exceed four others once in 70 times. */
+const MIN_COMPARED = 4;
+
+/** Whether all of the last quarter exceed all of the first. */
+function isGrowing(latenciesUs: Float64Array): boolean {
+  const count = Math.max(MIN_COMPARED, Math.floor(latenciesUs.length / 4));
+  if (latenciesUs.length < 2 * count) return false;
+  return Math.min(...latenciesUs.subarray(-count)) > Math.max(...latenciesUs.subarray(0, count));
 }
 
 /** The deliveries of the messages that are younger than the settling time at the end. */
@@ -66,4 +79,41 @@ export function countInFlight(record: RunRecord, world: SettlingWorld): InFlight
   for (let drop = droppedUs.length - 1; drop >= 0 && droppedUs.at(drop) > cutoffUs; drop--)
     expected += expectedReceivers[droppedBy.at(drop)];
   return { settlingUs, expected, delivered };
+}
+
+/** The settled messages of one node, in one direction. */
+export interface SettledFlow {
+  readonly node: number;
+  messages: number;
+  expected: number;
+  delivered: number;
+}
+
+/** By node, the settled messages that it originated, and those that a gateway addressed to it. */
+export function countSettledFlows(
+  record: RunRecord,
+  { nodes, durationUs }: Pick<WorldSpec, "nodes" | "durationUs">,
+  settlingUs: number,
+): { readonly sent: readonly SettledFlow[]; readonly addressed: readonly SettledFlow[] } {
+  const createFlows = (): SettledFlow[] => nodes.map((_, node) => ({ node, messages: 0, expected: 0, delivered: 0 }));
+  const [sent, addressed] = [createFlows(), createFlows()];
+  const add = (flow: SettledFlow, expected: number, delivered: number, messages = 1): void => {
+    flow.messages += messages;
+    flow.expected += messages * expected;
+    flow.delivered += delivered;
+  };
+  const cutoffUs = durationUs - settlingUs;
+  const { origin, publishedUs, droppedBy, droppedUs, expectedReceivers } = record;
+  for (let message = record.warmupMessages; message < origin.length && publishedUs.at(message) <= cutoffUs; message++) {
+    const node = origin.at(message);
+    add(sent[node], record.expectedOf(message), record.receiverCount(message));
+    if (!nodes[node].isGateway) continue;
+    const missed = new Set(record.missedDestinationsOf(message));
+    for (const to of record.destinationsOf(message) ?? []) add(addressed[to], 1, missed.has(to) ? 0 : 1);
+  }
+  const dropped = [...record.droppedAtSource];
+  for (let drop = droppedUs.length - 1; drop >= 0 && droppedUs.at(drop) > cutoffUs; drop--)
+    dropped[droppedBy.at(drop)]--;
+  for (const flow of sent) add(flow, expectedReceivers[flow.node], 0, dropped[flow.node]);
+  return { sent, addressed };
 }

@@ -15,6 +15,8 @@ import { samplesTaken } from "../metrics/missed-anomalies.ts";
 import { lifetimeInput, nodeEnergyByState } from "../metrics/node-energy.ts";
 import type { CoherenceRecord } from "../metrics/phase-coherence.ts";
 import type { RunRecord } from "../metrics/run-record.ts";
+import type { RunTotals } from "../metrics/run-totals.ts";
+import { findWorstNode } from "../metrics/worst-node.ts";
 import type { BuiltScenario } from "../setup/build.ts";
 import { buildPositionsTable } from "./positions-table.ts";
 import { batteryShareLeft, hopsToGateway, RunCollector } from "./run-collector.ts";
@@ -42,6 +44,7 @@ interface RunObservations {
   readonly coherence: CoherenceRecord;
   readonly alignment: AlignmentRecord;
   readonly lifetimes: NodeLifetimes;
+  readonly totals: RunTotals;
 }
 
 /** The tables in which a protocol's rows do not depend on the other protocols. */
@@ -179,7 +182,7 @@ export class Tabulation {
   private addNodes(
     protocol: string,
     world: World,
-    { record, collector, evaluation, lifetimes }: RunObservations,
+    { record, collector, evaluation, lifetimes, totals }: RunObservations,
   ): void {
     const { positions, floorHeightM } = this.built;
     const hops = hopsToGateway(world);
@@ -203,6 +206,8 @@ export class Tabulation {
         transmissions: byNode.transmissions[node],
         deliveries: byNode.deliveries[node],
         expectedDeliveries: expected[node],
+        settledDeliveryRatio:
+          findWorstNode([totals.settledByNode[node], totals.addressedByNode[node]])?.pdr ?? Number.NaN,
         framesOnAir: byNode.frames[node],
         bytesOnAir: byNode.bytes[node],
         airtimeS: byNode.airtimeUs[node] / US_PER_S,

@@ -86,6 +86,13 @@ const nodes = {
     ),
     isLater: true,
   },
+  settledDeliveryRatio: {
+    ...optional(
+      "number",
+      "Settled PDR of its messages, or of those that a gateway addressed to it if that is lower; undefined without either.",
+    ),
+    isLater: true,
+  },
 } as const satisfies Columns;
 
 /** Per protocol and interval of the run: 200 intervals of equal width; fewer above 5,000 nodes. */

@@ -83,7 +83,7 @@ function choosingSeedsOf(arm: Arm, { seeds, added }: Study, count: number): read
 /** A protocol's borderline settings that would change its choice, the best first. */
 function findUnproven(own: readonly RankedArm[]): readonly Arm[] {
   const proven = qualifyingSettings(own).find(({ hasMargin }) => hasMargin);
-  return own.length < 2 ? [] : doubtfulSettings(own, proven).map(({ arm }) => arm);
+  return own.length < 2 ? [] : doubtfulSettings(own, proven).flatMap(({ arm, isTooShort }) => (isTooShort ? [] : arm));
 }
 
 /** Every round of trials lists all earlier ones again, so their number grows by this share. Our choice. */

@@ -2,7 +2,7 @@
 
 import type { Arm } from "../study.ts";
 import type { Decision, GroupDecision } from "./conclusion.ts";
-import { findUnsettled, type Ruling } from "./decision.ts";
+import { findUnsettled, needsLongerRuns, type Ruling } from "./decision.ts";
 import { candidateOf } from "./tuning.ts";
 
 /** Whether more seeds are unlikely to change a ruling. */
@@ -24,8 +24,12 @@ export function isCertain({ study, groups, rule }: Decision): boolean {
     entries.length === 1 && Number.isFinite(entries[0].value?.mean) && !entries[0].value!.interval;
   if (rule.comparesSettings && groups.length > 1 && groups.some(lacksInterval)) return false;
   const isFinal = (group: GroupDecision): boolean => {
-    // More fresh seeds neither lengthen a warm-up nor choose another setting.
-    if (group.isByDoubt || (group.contender !== undefined && findUnsettled(group.contender, rule))) return true;
+    // More fresh seeds neither lengthen the runs nor choose another setting.
+    if (
+      group.isByDoubt ||
+      (group.contender !== undefined && (findUnsettled(group.contender, rule) || needsLongerRuns(group.contender)))
+    )
+      return true;
     return !rule.question.hasObjective || (isSettled(group) && !lacksRival(group));
   };
   return study.missing === undefined && groups.every(isFinal);

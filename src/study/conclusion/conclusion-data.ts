@@ -69,7 +69,7 @@ export interface ConcludedProtocol {
     readonly condition?: string;
     /** The value of a relative limit, where it differs between combinations of factors. */
     readonly limit?: number;
-    /** The metric that `value` belongs to, if it is not `metric`: the latency of the updates, where that is worse. */
+    /** The metric that `value` belongs to, if it is not `metric`: the latency of the updates or the highest current, where that is worse. */
     readonly decidedBy?: string;
     readonly status: LimitStatus;
     readonly value: ConcludedValue | null;

@@ -29,8 +29,8 @@ export function judgeCondition(decision: Decision, arms: readonly Arm[]): readon
     const entry = entries.find((one) => one.arm.id === id);
     if (entry === undefined) return { id, protocol, status: "failed", missed: [] };
     const checked = listLimitOutcomes(entry);
-    const missed = checked.flatMap(({ text, metric, value, isMetByMean }) =>
-      isMetByMean ? [] : { text, metric, value },
+    const missed = checked.flatMap(({ text, metric, value, isMetByMean, lackingMultiple }) =>
+      isMetByMean || lackingMultiple ? [] : { text, metric, value },
     );
     return {
       id,
@@ -47,11 +47,19 @@ export function judgeCondition(decision: Decision, arms: readonly Arm[]): readon
 
 function listLimitOutcomes({ limits, target: { failure, state } }: DecisionEntry): readonly LimitOutcome[] {
   const stated = limits
-    .filter((one) => one.isMetByMean || isViolated(one))
-    .map(({ limit: { text }, decidedBy, status, isMetByMean, estimate }): LimitOutcome => {
+    .filter((one) => one.isMetByMean || one.lackingMultiple || isViolated(one))
+    .map(({ limit: { text }, decidedBy, status, isMetByMean, estimate, lackingMultiple }): LimitOutcome => {
       const { low = Number.NaN, high = Number.NaN } = estimate?.interval ?? {};
       const interval = Number.isFinite(low + high) ? { low, high } : null;
-      return { text, metric: decidedBy, status, isMetByMean, value: finite(estimate?.mean), interval };
+      return {
+        text,
+        metric: decidedBy,
+        status,
+        isMetByMean,
+        value: finite(estimate?.mean),
+        interval,
+        ...(lackingMultiple !== undefined && { lackingMultiple }),
+      };
     });
   if (failure === undefined) return stated;
   const [metric, value] = [TARGET_METRICS[failure.failing], failure.failing === "silent" ? 0 : failure.share];

@@ -10,7 +10,7 @@ import {
   logRatios,
 } from "../../run/statistics/paired-comparison.ts";
 import { pairBySeed, type ValuesBySeed } from "../comparison-policies.ts";
-import { type Estimate, estimateRatio, type IntervalMethod, ratioEstimate } from "../estimate.ts";
+import { type Estimate, estimateRatio, type IntervalMethod, judgedPathIn, ratioEstimate } from "../estimate.ts";
 import type { DoubtfulCandidate } from "../search/summary.ts";
 import { type Arm, completedRuns, onSeeds, parametersKey, type TestedCondition } from "../study.ts";
 import { EQUIVALENCE_MARGIN } from "./cost-metric.ts";
@@ -175,22 +175,30 @@ export const writtenLimits = ({ limits }: DecisionEntry): readonly CheckedLimit[
 
 /** By required condition, the limits that an entry's means miss under it. */
 export function findFailedConditions({ limits }: DecisionEntry): ReadonlyMap<string, readonly CheckedLimit[]> {
-  const missed = limits.filter(({ condition, isMetByMean }) => condition !== undefined && !isMetByMean);
+  const missed = limits.filter(
+    ({ condition, isMetByMean, lackingMultiple }) => condition !== undefined && !isMetByMean && !lackingMultiple,
+  );
   return Map.groupBy(missed, ({ condition }) => condition!);
 }
 
 /** The limit that an entry's mean misses by most, on the written site or under a condition; `undefined` if it misses none. */
 export function findWorstMiss({ limits }: Pick<DecisionEntry, "limits">): CheckedLimit | undefined {
-  const missed = limits.filter(({ isMetByMean }) => !isMetByMean);
+  const missed = limits.filter(({ isMetByMean, lackingMultiple }) => !isMetByMean && !lackingMultiple);
   return missed.sort((a, b) => relativeExcess(b) - relativeExcess(a) || 0).at(0);
 }
 
 /** Whether an entry can win. */
 export const isEligible = ({ state }: DecisionEntry): boolean => state === "counts";
 
+/** Whether an entry is barred only by limits that its runs are too short to judge. */
+export function needsLongerRuns({ state, limits }: DecisionEntry): boolean {
+  const unmet = limits.filter(({ isMetByMean }) => !isMetByMean);
+  return state === "doubt" && unmet.length > 0 && unmet.every(({ lackingMultiple }) => lackingMultiple !== undefined);
+}
+
 /** The worst status over an entry's limits and the reliability target. */
 export function statusOf(entry: DecisionEntry): LimitStatus {
-  if (!isEligible(entry)) return "missed";
+  if (!isEligible(entry)) return needsLongerRuns(entry) ? "borderline" : "missed";
   return entry.target.failure || entry.limits.some(({ status }) => status !== "met") ? "borderline" : "met";
 }
 
@@ -234,7 +242,9 @@ export function testPair(a: DecisionEntry, b: DecisionEntry, { entries, rule, tu
   const ends = isSequential ? undefined : ratio?.interval && [ratio.interval.low, ratio.interval.high];
   const logs = ends?.map((end) => sign * ln(end));
   const comparison = comparePaired(gaps, pairRule, logs && { low: Math.min(...logs), high: Math.max(...logs) });
-  const byLosses = isByLosses(objective) ? compareLosses(arms[0], arms[1], objective.metric) : undefined;
+  const byLosses = isByLosses(objective)
+    ? compareLosses(arms[0], arms[1], judgedPathIn(arms[0], objective.metric))
+    : undefined;
   const forecastSeeds = () => {
     const extra = forecastExtraSeeds(byLosses?.gaps ?? gaps, pairRule);
     return extra ? seedsNeededFor(extra, tuning, [a.arm, b.arm]) : undefined;
@@ -363,7 +373,7 @@ function decideOnChosen(
   if (!isEligible(first)) {
     const mayQualify = ({ state, limits, choice }: DecisionEntry) =>
       state === "doubt" && (isSequential || (choice === undefined && hasMeanBeyond(limits)));
-    const open = entries.find((entry) => entry.hasLapsed || mayQualify(entry));
+    const open = entries.find((entry) => entry.hasLapsed || mayQualify(entry) || needsLongerRuns(entry));
     return open === undefined ? { outcome: "none", leaders: [] } : undecided(open);
   }
   // A curve that does not cross a value has not been beaten there.

@@ -101,3 +101,8 @@ function evaluateArm(expected: Expectation, arm: Arm, errors: BoundErrors): Expe
     ...(why !== undefined && { why }),
   };
 }
+
+/** The paths of the metrics that a study's expectations name. */
+export function expectedMetrics({ expect }: Pick<Study, "expect">): readonly string[] {
+  return parseExpectations(expect).flatMap(({ metric }) => metric.paths);
+}

@@ -61,6 +61,7 @@ export {
   findUnsettled,
   findWorstMiss,
   isEligible,
+  needsLongerRuns,
   SEARCH_SCATTER,
   statusOf,
   tieMargin,
@@ -73,6 +74,7 @@ export {
   type ExpectedOfArm,
   type ExpectedOutcome,
   evaluateExpectations,
+  expectedMetrics,
   type StudyExpectation,
   seedsToDecide,
 } from "./expectations.ts";
@@ -97,7 +99,7 @@ export {
   splitStretches,
 } from "./factor-series.ts";
 export { lifetimeInterval } from "./lifetime-interval.ts";
-export { findNeededMultiple, isByLosses, logLossOdds } from "./losses.ts";
+export { ALARMING_PDR, findNeededMultiple, isByLosses, logLossOdds, pooledPdrLimit } from "./losses.ts";
 export { chooseMatchTarget, type Matching, type MatchTarget, matchCurves } from "./matching.ts";
 export {
   type CheckedLimit,

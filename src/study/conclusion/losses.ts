@@ -3,16 +3,18 @@
 import { ln } from "../../../models/base/maths.ts";
 import { HOLDS } from "../../run/expect/check.ts";
 import { splitGroupPath } from "../../run/metrics/metric-columns.ts";
+import { WORST_PDR } from "../../run/metrics/registry.ts";
 import { sumOf } from "../../run/statistics/averages.ts";
 import { type HitCount, wilsonInterval } from "../../run/statistics/wilson-interval.ts";
 import { pairBySeed } from "../comparison-policies.ts";
-import { hitCounts, valuesBySeed } from "../estimate.ts";
+import { hitCounts, judgedPathIn, valuesBySeed } from "../estimate.ts";
 import type { Arm } from "../study.ts";
-import { type CheckedLimit, PDR_METRICS, type StudyObjective } from "./question.ts";
+import { type CheckedLimit, type Limit, PDR_METRICS, type StudyObjective } from "./question.ts";
+import { MULTIPLES } from "./short-runs.ts";
 
-/** Whether a metric is a PDR, of the network or of a group. */
+/** Whether a metric is a PDR, of the network, a group or the worst node. */
 export const isDeliveryRatio = (metric: string): boolean =>
-  PDR_METRICS.includes(splitGroupPath(metric)?.column.path ?? metric);
+  metric === WORST_PDR || PDR_METRICS.includes(splitGroupPath(metric)?.column.path ?? metric);
 
 /** Whether an objective asks for the highest delivery ratio. */
 export function isByLosses({ metric, isMoreBetter }: StudyObjective): boolean {
@@ -53,17 +55,22 @@ export function compareLosses(a: Arm, b: Arm, metric: string): LossComparison {
   return { losses, gaps: pairs.map(([own, other]) => toOdds(own) - toOdds(other)) };
 }
 
-/** The multiples of the messages that are suggested. */
-export const MULTIPLES = [1, 2, 3, 5, 10, 20, 30, 50, 100, 300, 1000];
-
 /** Returns how many times the messages would settle a borderline limit on delivery; `undefined` if their number is not the cause. */
 export function findNeededMultiple(arm: Arm, { limit, status, condition }: CheckedLimit): number | undefined {
   if (status !== "borderline" || condition !== undefined || !isDeliveryRatio(limit.metric)) return undefined;
-  const { hits, of } = poolCounts(arm, limit.metric);
+  const { hits, of } = poolCounts(arm, judgedPathIn(arm, limit.metric));
   // Nearer to the limit, the doubt is that of any boundary, and no duration ends it.
   if (1 - hits / of > (1 - limit.value) / 2) return undefined;
   const multiple = MULTIPLES.find((times) =>
     HOLDS[limit.comparison](wilsonInterval([{ hits: times * hits, of: times * of }])!.low, limit.value),
   );
   return multiple === 1 ? undefined : multiple;
+}
+
+/** Without a limit, a PDR below this is alarming. Our choice. */
+export const ALARMING_PDR = 0.9;
+
+/** The lowest PDR that some limits allow the whole network. */
+export function pooledPdrLimit(limits: readonly Limit[]): number | undefined {
+  return limits.find(({ metric, comparison }) => PDR_METRICS.includes(metric) && comparison.startsWith(">"))?.value;
 }

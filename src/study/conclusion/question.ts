@@ -4,7 +4,14 @@ import { evaluateExpectation, HOLDS } from "../../run/expect/check.ts";
 import type { ComparisonOperator, Expectation } from "../../run/expect/parse-expectation.ts";
 import { BATTERY_TRAFFIC_OBJECTIVE, parseLimits, parseObjective } from "../../run/expect/parse-verdict.ts";
 import { isZeroIfAbsent } from "../../run/metrics/metric-columns.ts";
-import { LIFETIME, MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import {
+  HIGHEST_CURRENT,
+  isAbsoluteError,
+  LIFETIME,
+  MEAN_CURRENT,
+  MISSED_ALARMS,
+  WORST_PDR,
+} from "../../run/metrics/registry.ts";
 import { isNeverProjected } from "../../run/metrics/unprojected-lifetimes.ts";
 import { isInference } from "../candidates.ts";
 import {
@@ -12,6 +19,7 @@ import {
   estimateMetric,
   type IntervalMethod,
   isSequentialStudy,
+  judgedPathIn,
   meanEstimate,
   metricValue,
   valuesBySeed,
@@ -40,6 +48,7 @@ import {
   sumReliability,
   type TargetFailure,
 } from "./reliability-target.ts";
+import { findLackingMultiple } from "./short-runs.ts";
 
 /** A number that each run has. */
 export interface RunQuantity {
@@ -71,8 +80,10 @@ export interface Limit extends RunQuantity {
   readonly isShare?: boolean;
   /** Set for the value at which curves are interpolated, which is held against means instead of intervals. */
   readonly isMatched?: true;
-  /** For a limit on latency, the same statistic of the updates. It must hold too, since heartbeats can hide slow updates. */
-  readonly updateMetric?: string;
+  /** The unit of an error that is written in the sensor's. */
+  readonly sensorUnit?: string;
+  /** A metric that must meet it too: the latency of the updates, which heartbeats can hide, or the highest current of any node. */
+  readonly alsoMetric?: string;
 }
 
 export interface StudyQuestion {
@@ -134,7 +145,10 @@ export function poseQuestion(study: PosedStudy): StudyQuestion {
     limits: limits.filter((_, at) => !stated[at].isBelowBest),
     mayMiss: verdict?.mayMiss ?? (!needsTarget || isLimited(MISS_METRICS) ? 1 : undefined),
     // Such an objective already counts what was lost.
-    checksPdr: needsTarget && !isLimited(PDR_METRICS) && ![THROUGHPUT, ...PDR_METRICS].includes(objective.metric),
+    checksPdr:
+      needsTarget &&
+      !isLimited([...PDR_METRICS, WORST_PDR]) &&
+      ![THROUGHPUT, WORST_PDR, ...PDR_METRICS].includes(objective.metric),
   };
   const resolved = limits.map((one, at) => (stated[at].isBelowBest ? belowBest(one, study, absolute) : one));
   const underConditions = new Map<string, readonly ConditionLimit[]>();
@@ -176,8 +190,9 @@ export function limitsUnder(
     outcome.status === "failed" ? stated.map(({ text, metric }) => ({ text, metric, value: null })) : outcome.missed;
   const checked: readonly LimitOutcome[] =
     outcome.limits ?? missed.map((one) => ({ ...one, status: "missed", isMetByMean: false, interval: null }));
-  return checked.map(({ text, metric, status, isMetByMean, value, interval }) => ({
+  return checked.map(({ text, metric, status, isMetByMean, value, interval, lackingMultiple }) => ({
     condition,
+    ...(lackingMultiple !== undefined && { lackingMultiple }),
     limit: stated.find((one) => one.text === text) ?? { text, metric, comparison: "=", value: Number.NaN },
     decidedBy: metric,
     estimate: value === null ? undefined : { mean: value, ...(interval && { interval }), n: outcome.seeds ?? 1 },
@@ -241,7 +256,10 @@ function toLimit(expectation: Expectation): Limit {
   const bound = { text, comparison, value: toOwnUnit(limit), amount: `${limit} ${unit.word}` };
   const [path] = metric.paths;
   if (LATENCY_STATISTIC.test(path))
-    return { ...bound, metric: path, updateMetric: path.replace(LATENCY_STATISTIC, "updateLatencyS") };
+    return { ...bound, metric: path, alsoMetric: path.replace(LATENCY_STATISTIC, "updateLatencyS") };
+  if (path === MEAN_CURRENT && comparison.startsWith("<"))
+    return { ...bound, metric: path, alsoMetric: HIGHEST_CURRENT };
+  if (isAbsoluteError(path)) return { ...bound, metric: path, sensorUnit: unit.word };
   if (metric.among === undefined) return { ...bound, ...toQuantity(path) };
   if (isShare && path === "missedEvents") return { ...bound, metric: MISSED_ALARMS };
   const read = (run: Measures) => {
@@ -295,12 +313,12 @@ export function toMatchedLimit({ metric, value }: Pick<Limit, "metric" | "value"
 
 /** A quantity's value by the position of the seed. */
 export function readBySeed(arm: Arm, { metric, read }: RunQuantity): readonly (number | undefined)[] {
-  return read === undefined ? valuesBySeed(arm, metric) : arm.worlds.map((run) => run && read(run));
+  return read === undefined ? valuesBySeed(arm, judgedPathIn(arm, metric)) : arm.worlds.map((run) => run && read(run));
 }
 
 /** An arm's estimate of a quantity; `undefined` if no seed has a value. */
 export function estimateQuantity(arm: Arm, quantity: RunQuantity, method: IntervalMethod): Estimate | undefined {
-  if (quantity.read === undefined) return estimateMetric(arm, quantity.metric, method);
+  if (quantity.read === undefined) return estimateMetric(arm, judgedPathIn(arm, quantity.metric), method);
   return meanEstimate(readBySeed(arm, quantity), method);
 }
 
@@ -315,11 +333,13 @@ export type LimitStatus = LimitOutcome["status"];
 
 export interface CheckedLimit {
   readonly limit: Limit;
-  /** The path of the metric that decided, and its estimate: the limit's own, or its `updateMetric`. */
+  /** The path of the metric that decided, and its estimate: the limit's own, or its `alsoMetric`. */
   readonly decidedBy: string;
   readonly estimate: Estimate | undefined;
   readonly status: LimitStatus;
   readonly isMetByMean: boolean;
+  /** Present if the runs are too short to judge it: the multiple of the measured time that they need. */
+  readonly lackingMultiple?: number;
   /** The required condition under which it was checked; absent for the written site. */
   readonly condition?: string;
 }
@@ -333,8 +353,8 @@ export const STATUS_ORDER: readonly LimitStatus[] = ["met", "borderline", "misse
 export function checkLimit(arm: Arm, stated: Limit, method: IntervalMethod): CheckedLimit {
   const limit = stated.valueAt ? { ...stated, value: stated.valueAt(arm.circumstances) } : stated;
   const own = checkEstimate(arm, limit, estimateQuantity(arm, limit, method), method);
-  const { updateMetric } = limit;
-  const estimate = updateMetric === undefined ? undefined : estimateMetric(arm, updateMetric, method);
+  const { alsoMetric } = limit;
+  const estimate = alsoMetric === undefined ? undefined : estimateMetric(arm, alsoMetric, method);
   if (estimate === undefined || own.estimate === undefined) return own;
   // If one of a fixed number of seeds has updates, no interval will follow, so its value decides as in a single run.
   const isOnlySeed = method === "student" && estimate.n === 1 && own.estimate.n > 1;
@@ -343,7 +363,7 @@ export function checkLimit(arm: Arm, stated: Limit, method: IntervalMethod): Che
     STATUS_ORDER.indexOf(updates.status) - STATUS_ORDER.indexOf(own.status) ||
     (estimate.mean - own.estimate.mean) * (limit.comparison.startsWith(">") ? -1 : 1);
   const isMetByMean = own.isMetByMean && updates.isMetByMean;
-  return worseBy > 0 ? { ...updates, decidedBy: updateMetric!, isMetByMean } : { ...own, isMetByMean };
+  return worseBy > 0 ? { ...updates, decidedBy: alsoMetric!, isMetByMean } : { ...own, isMetByMean };
 }
 
 function checkEstimate(arm: Arm, limit: Limit, estimate: Estimate | undefined, method: IntervalMethod): CheckedLimit {
@@ -356,6 +376,8 @@ function checkEstimate(arm: Arm, limit: Limit, estimate: Estimate | undefined, m
     if (isMet || arm.match?.between !== undefined) return checked("met", true);
     return arm.match === undefined ? checked("missed", false) : checked("borderline", true);
   }
+  const lackingMultiple = findLackingMultiple(arm, limit, isMet);
+  if (lackingMultiple !== undefined) return { ...checked("borderline", false), lackingMultiple };
   if (estimate.interval === undefined) {
     const isFinal = method === "none" || !Number.isFinite(estimate.mean);
     return checked(!isFinal ? "borderline" : isMet ? "met" : "missed", isMet);
@@ -369,7 +391,8 @@ function checkEstimate(arm: Arm, limit: Limit, estimate: Estimate | undefined, m
 }
 
 /** Whether a mean is beyond its limit. Runs without alarms miss none, which matters where they are few or short. */
-export function isViolated({ limit, estimate, isMetByMean }: CheckedLimit): boolean {
+export function isViolated({ limit, estimate, isMetByMean, lackingMultiple }: CheckedLimit): boolean {
+  if (lackingMultiple !== undefined) return !HOLDS[limit.comparison](estimate!.mean, limit.value);
   return !isMetByMean && !(estimate === undefined && MISS_METRICS.includes(limit.metric));
 }
 

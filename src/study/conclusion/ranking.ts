@@ -38,6 +38,8 @@ export interface RankedArm {
   readonly hasMargin: boolean;
   /** Whether an interval contains a limit or a failed reliability target, while nothing rules the arm out. */
   readonly isBorderline: boolean;
+  /** Whether its runs are too short to judge a limit. */
+  readonly isTooShort: boolean;
   /** The distance from the limits and the reliability target on the written site; 0 if it meets them. */
   readonly shortfall: number;
   /** The number of required conditions under which it misses a limit. */
@@ -94,6 +96,7 @@ export function rankArms(
           : hasStated && mayMeetTarget(retried, failure, targetLimits(reliability, best, question.mayMiss))) &&
         completedRuns(counted).length > 1 &&
         all.every(({ status }) => status !== "missed"),
+      isTooShort: all.some(({ lackingMultiple }) => lackingMultiple !== undefined),
       shortfall: sumOf(missed.map(relativeExcess)) + targetShortfall(failure, reliability),
       missedConditions,
     };

@@ -2,14 +2,15 @@
 
 import { HOLDS } from "../../run/expect/check.ts";
 import { DEFAULT_SEED_SHARE } from "../../run/expect/parse-expectation.ts";
-import { MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import { MISSED_ALARMS, WORST_PDR } from "../../run/metrics/registry.ts";
 import { meanOf } from "../../run/statistics/averages.ts";
 import { type HitCount, wilsonInterval } from "../../run/statistics/wilson-interval.ts";
-import { hitCounts } from "../estimate.ts";
+import { hitCounts, judgedPathIn } from "../estimate.ts";
 import { countRunMisses } from "../miss-count.ts";
 import { type Arm, completedRuns } from "../study.ts";
-import { isDeliveryRatio, MULTIPLES } from "./losses.ts";
-import { type CheckedLimit, countSeedsMissing } from "./question.ts";
+import { isDeliveryRatio } from "./losses.ts";
+import { type CheckedLimit, checkLimit, countSeedsMissing, type Limit } from "./question.ts";
+import { MULTIPLES } from "./short-runs.ts";
 
 /**
  * Where over a tenth of the seeds miss the limits, those that they miss are borderline. They are missed if that is significant, and too
@@ -30,7 +31,8 @@ export function judgeBySeeds(arm: Arm, byMeans: readonly CheckedLimit[]): readon
     const isMissed =
       wilsonInterval([{ hits: holds, of: worlds }])!.high < DEFAULT_SEED_SHARE &&
       findSamplingMultiple(arm, checked) === undefined;
-    return isMissed ? { ...checked, status: "missed", isMetByMean: false } : { ...checked, status: "borderline" };
+    const { lackingMultiple: _, ...judged } = checked;
+    return isMissed ? { ...judged, status: "missed", isMetByMean: false } : { ...checked, status: "borderline" };
   });
 }
 
@@ -39,6 +41,7 @@ export function judgeBySeeds(arm: Arm, byMeans: readonly CheckedLimit[]): readon
  * alarms each seed would need.
  */
 export function findSamplingMultiple(arm: Arm, { limit, estimate, isMetByMean }: CheckedLimit): number | undefined {
+  if (limit.metric === WORST_PDR) return findWorstNodeMultiple(arm, limit);
   if (!isMetByMean || estimate === undefined) return undefined;
   const counts = countsBySeed(arm, limit.metric);
   const holds = (share: number): boolean => HOLDS[limit.comparison](share, limit.value);
@@ -56,8 +59,16 @@ export function findSamplingMultiple(arm: Arm, { limit, estimate, isMetByMean }:
   return MULTIPLES.slice(1).find(isEnough) ?? MULTIPLES.at(-1);
 }
 
+/** Each run tells by itself whether sampling explains its worst node. */
+function findWorstNodeMultiple(arm: Arm, limit: Limit): number | undefined {
+  const bySeed = completedRuns(arm).map((run) => checkLimit({ ...arm, worlds: [run] }, limit, "none"));
+  const multiples = bySeed.flatMap(({ lackingMultiple }) => lackingMultiple ?? []).sort((a, b) => a - b);
+  const possible = bySeed.filter(({ status }) => status !== "missed");
+  return possible.length / bySeed.length < DEFAULT_SEED_SHARE ? undefined : multiples[multiples.length >> 1];
+}
+
 function countsBySeed(arm: Arm, metric: string): readonly HitCount[] {
-  if (metric !== MISSED_ALARMS) return isDeliveryRatio(metric) ? hitCounts(arm, metric) : [];
+  if (metric !== MISSED_ALARMS) return isDeliveryRatio(metric) ? hitCounts(arm, judgedPathIn(arm, metric)) : [];
   return completedRuns(arm)
     .flatMap((run) => countRunMisses(run) ?? [])
     .map(({ missed, total }) => ({ hits: missed, of: total }));

@@ -21,7 +21,6 @@ import {
   targetLimits,
 } from "../conclusion/index.ts";
 import { meanEstimate, metricValue } from "../estimate.ts";
-import { OUT_OF_RANGE_KINDS } from "../job.ts";
 import type { Arm, Measures } from "../study.ts";
 
 /** The fresh seeds of a scenario without `repeat`. Our choice: intervals of a few per cent. */
@@ -32,15 +31,8 @@ export interface Trial {
   readonly arm: Arm;
   /** The diagnostics of each seed. */
   readonly diagnostics: readonly (readonly Diagnostic[])[];
-  /** Whether it cuts off a node that the starting values reach, in any seed. */
+  /** Whether it serves a node far worse than the starting values do. */
   readonly abandonsNodes?: boolean;
-}
-
-/** The nodes of a run that no path of links connects to a receiver. */
-export function nodesCutOff(diagnostics: readonly Diagnostic[]): readonly string[] {
-  return diagnostics.flatMap(({ code, values }) =>
-    code === "unreachable-nodes" || OUT_OF_RANGE_KINDS.includes(code) ? (values.nodes as string[]) : [],
-  );
 }
 
 /** Replaces each run's first death and mean current with those that RPL's DIOs give at their long-run rate. A short run would favour a low power. */
@@ -52,6 +44,7 @@ export function withSteadyLifetimes(arm: Arm): Arm {
       ...run,
       lifeDays: { ...run.lifeDays, firstDead },
       meanCurrentA: steadyCurrentA ?? run.meanCurrentA ?? null,
+      ...(run.highestCurrentA === run.meanCurrentA && { highestCurrentA: steadyCurrentA ?? null }),
     };
   });
   return { ...arm, worlds };
@@ -229,9 +222,9 @@ function predictionFactor(choosingSeeds: number): number {
  * tolerates are not granted, since they would become many in its longer runs.
  */
 function listConstraints({ limits, checksPdr, mayMiss }: StudyQuestion, start: Arm): Constraint[] {
-  const stated = limits.flatMap(({ updateMetric, ...limit }): Constraint[] => [
+  const stated = limits.flatMap(({ alsoMetric, ...limit }): Constraint[] => [
     { limit, isMetIfUnknown: limit.metric === MISSED_ALARMS },
-    ...(updateMetric ? [{ limit: { ...limit, metric: updateMetric }, isMetIfUnknown: true }] : []),
+    ...(alsoMetric ? [{ limit: { ...limit, metric: alsoMetric }, isMetIfUnknown: true }] : []),
   ]);
   const { minPdr, maxMissRate } = targetLimits(sumReliability(start), { pdr: 1, missed: 0 }, mayMiss);
   const delivery: Constraint = {

@@ -1,6 +1,7 @@
 /** Reads a study from a sweep store. */
 
 import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
+import { worstNodeField } from "../../run/metrics/worst-node.ts";
 import type { AlarmOutcome } from "../../run/result.ts";
 import { DiagnosticTally } from "../diagnostic-tally.ts";
 import { type HeaderDiagnostics, withDiagnostics } from "../diagnostics.ts";
@@ -37,9 +38,8 @@ export function readStudy(store: SweepStore, stored: StudyHeader, extraMetrics: 
   const { flip, dropped, added, ...header } = stored;
   const tally = new DiagnosticTally();
   const seedOrder = new Map([...stored.seeds, ...(added?.seeds ?? [])].map((seed, index) => [seed, index]));
-  const readDiagnostics = createDiagnosticReader(store);
-  const onResult = ({ code, seed_id, arm, key, seed }: ResultRow) =>
-    tally.add(key, seedOrder.get(seed)!, readDiagnostics?.({ code, seed: seed_id, arm }) ?? []);
+  const onResult = ({ key, seed }: ResultRow, diagnostics: readonly Diagnostic[]) =>
+    tally.add(key, seedOrder.get(seed)!, diagnostics);
   const parts = planParts(stored).map(({ stage, seeds, cells }) => {
     // No figure is quoted from a retry, so its warnings are not counted.
     const options = { extraMetrics, onResult: stage === "retrying" ? () => {} : onResult };
@@ -106,7 +106,7 @@ export function readSearchRuns(store: SweepStore, header: StudyHeader, key: stri
 interface ReadOptions {
   readonly extraMetrics: readonly string[];
   /** Called for each result that counts. */
-  readonly onResult: (row: ResultRow) => void;
+  readonly onResult: (row: ResultRow, diagnostics: readonly Diagnostic[]) => void;
 }
 
 function readArms(store: SweepStore, header: StudyHeader, cells: CellRange, options: ReadOptions): readonly Arm[] {
@@ -143,6 +143,7 @@ function readResultsByArm(
   const seedIndices = new Map(seeds.map((seed, seedIndex) => [seed, seedIndex]));
   const runsByArm = new Map<number, (Measures | undefined)[]>();
   const outcomesByArm = new Map<number, (readonly AlarmOutcome[] | undefined)[]>();
+  const readDiagnostics = createDiagnosticReader(store);
   const readOutcomes = createAlarmOutcomeReader(store);
   const damaged: number[] = [];
   const listFor = <A>(lists: Map<number, (A | undefined)[]>, arm: number) =>
@@ -158,8 +159,12 @@ function readResultsByArm(
     const seedIndex = seedIndices.get(seed);
     if (!isResultIntact(row)) damaged.push(row.id);
     if (seedIndex === undefined) continue;
-    listFor(runsByArm, arm)[seedIndex] = measuresOf(decodeMetricValues(row.metrics));
-    if (seedIndex < (header.dropped?.[row.key] ?? seeds.length)) onResult(row);
+    const diagnostics = readDiagnostics?.({ code: row.code, seed: row.seed_id, arm }) ?? [];
+    listFor(runsByArm, arm)[seedIndex] = Object.assign(
+      measuresOf(decodeMetricValues(row.metrics)),
+      worstNodeField(diagnostics),
+    );
+    if (seedIndex < (header.dropped?.[row.key] ?? seeds.length)) onResult(row, diagnostics);
     const outcomes = readOutcomes?.({ code: row.code, seed: row.seed_id, arm });
     if (outcomes !== undefined) listFor(outcomesByArm, arm)[seedIndex] = outcomes;
   }

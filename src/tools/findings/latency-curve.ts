@@ -21,8 +21,8 @@ export function isWithin(arm: Arm, limits: readonly Limit[], latencyS: number): 
  */
 export function findBestWithin(curve: SettingCurve, limits: readonly Limit[], latencyS: number): Arm | undefined {
   const points = curve.points.filter(({ arm }) => isWithin(arm, limits, Number.POSITIVE_INFINITY));
-  const { metric, updateMetric = metric } = limits.find((limit) => limit.metric === P90_LATENCY)!;
-  const atLimit = [metric, updateMetric].flatMap((one) => interpolateMeans({ ...curve, points }, one, latencyS) ?? []);
+  const { metric, alsoMetric = metric } = limits.find((limit) => limit.metric === P90_LATENCY)!;
+  const atLimit = [metric, alsoMetric].flatMap((one) => interpolateMeans({ ...curve, points }, one, latencyS) ?? []);
   return [...points.map(({ arm }) => arm), ...atLimit]
     .filter((arm) => isWithin(arm, limits, latencyS))
     .sort((a, b) => meanOf(b).mean - meanOf(a).mean)

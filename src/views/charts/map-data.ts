@@ -141,19 +141,32 @@ function uniqueLinks(links: RunTables["links"], indices: ReadonlyMap<string, num
   return { routes: endsOf(true), others: endsOf(false) };
 }
 
-/** Smallest difference in charge, as a fraction of capacity, that is worth colouring. */
+/** The quantity that the colours of the nodes show. */
+interface Shade {
+  readonly column: "batteryLeft" | "lifeDays" | "energyJ" | "settledDeliveryRatio";
+  readonly title: string;
+  readonly unitDays?: number;
+  readonly isShare?: true;
+}
+
+/** Smallest difference in a share that is worth colouring. */
 const VISIBLE_SHARE = 0.02;
 
+/** Whether any two of some shares differ enough to colour them. */
+export function differVisibly(shares: Float64Array): boolean {
+  const known = shares.filter(Number.isFinite);
+  const max = known.reduce((a, b) => Math.max(a, b), 0);
+  return known.some((one) => max - one >= VISIBLE_SHARE);
+}
+
 /** The quantity that nodes are coloured by: remaining charge if it differs visibly and the life was not followed, otherwise lifetime, otherwise energy used. */
-function chooseColourMetric(nodes: RunTables["nodes"], isLifeFollowed: boolean) {
-  const left = [...nodes.batteryLeft].filter(Number.isFinite);
-  const max = left.reduce((a, b) => Math.max(a, b), 0);
-  if (!isLifeFollowed && left.some((one) => max - one >= VISIBLE_SHARE))
-    return { column: "batteryLeft", title: "battery left at the end" } as const;
+function chooseColourMetric(nodes: RunTables["nodes"], isLifeFollowed: boolean): Shade | undefined {
+  if (!isLifeFollowed && differVisibly(nodes.batteryLeft))
+    return { column: "batteryLeft", title: "battery left at the end", isShare: true };
   const longestDays = nodes.lifeDays.filter(Number.isFinite).reduce((a, b) => Math.max(a, b), 0);
   const { unit, days } = chooseLifetimeUnit(nodes);
-  if (longestDays > 0) return { column: "lifeDays", title: `lifetime, ${unit}`, unitDays: days } as const;
-  return nodes.sleepJ.some(Number.isFinite) ? ({ column: "energyJ", title: "energy, J" } as const) : undefined;
+  if (longestDays > 0) return { column: "lifeDays", title: `lifetime, ${unit}`, unitDays: days };
+  return nodes.sleepJ.some(Number.isFinite) ? { column: "energyJ", title: "energy, J" } : undefined;
 }
 
 function rowsInNodeOrder(names: readonly string[], rows: readonly number[], indices: ReadonlyMap<string, number>) {

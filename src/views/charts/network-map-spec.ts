@@ -132,12 +132,12 @@ function fillEncoding({ shade }: MapData, shadings: readonly NodeValues[]) {
   const values = shadings.flatMap((one) => one.shade.filter((value) => value !== null));
   const min = values.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
   const max = values.reduce((a, b) => Math.max(a, b), Number.NEGATIVE_INFINITY);
-  const isLog = min > 0 && max > LOG_SCALE_RATIO * min;
+  const isLog = shade!.column !== "settledDeliveryRatio" && min > 0 && max > LOG_SCALE_RATIO * min;
   // Shared by all protocols, so that colours are comparable.
   const domain = min < max ? [min, max] : [min - Math.abs(min) / 2 - 1e-9, min + Math.abs(min) / 2 + 1e-9];
   const range =
     shade!.column === "energyJ" ? { range: COLOUR_RANGE.ramp, reverse: true } : { range: COLOUR_RANGE.ramp };
-  const format = shade!.column === "batteryLeft" ? { format: "~%" } : { format: ",.3~r" };
+  const format = shade!.isShare ? { format: "~%" } : { format: ",.3~r" };
   const ticks = isLog ? { values: [...logTicks([min, max])] } : {};
   // No legend if all values are equal.
   const legend =
@@ -161,7 +161,7 @@ function tooltipFields({ shade }: MapData) {
     { field: "missed", type: "quantitative", format: ",", title: "events missed" },
   ];
   if (shade === undefined || shade.column === "energyJ") return fields;
-  const format = shade.column === "batteryLeft" ? ".4~%" : ".4~r";
+  const format = shade.isShare ? ".4~%" : ".4~r";
   return [...fields, { field: "shade", type: "quantitative", format, title: shade.title }];
 }
 

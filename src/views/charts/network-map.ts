@@ -1,4 +1,4 @@
-/** Network map: node positions, links, hop counts and battery state. */
+/** Network map: node positions, links, hop counts, and battery state or PDR. */
 
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { joinSentences, orZero, roundSignificant } from "../../../reports/charts/chart-values.ts";
@@ -6,21 +6,41 @@ import { count } from "../../../reports/number-format.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 import { DAYS_PER_YEAR, LIFE_HORIZON_YEARS } from "../../study/conclusion/index.ts";
-import { buildMapData, type MapData } from "./map-data.ts";
+import { buildMapData, differVisibly, type MapData } from "./map-data.ts";
 import { mapSpec, type NodeValues } from "./network-map-spec.ts";
 
 /** Builds the network map, which shows one protocol at a time. */
 export function mapChart(result: RunResult, tables: RunTables): Chart | undefined {
   const data = buildMapData(tables, result.protocols);
-  if (data === undefined || data.nodes.length < 2) return undefined;
+  return data && drawMap({ id: "map", title: "Network map" }, data, result, tables);
+}
+
+/** Builds the same map with the nodes coloured by their PDR, if they differ in it. */
+export function deliveryMapChart(result: RunResult, tables: RunTables): Chart | undefined {
+  if (!differVisibly(tables.nodes.settledDeliveryRatio)) return undefined;
+  const data: MapData = {
+    ...buildMapData(tables)!,
+    firstToDie: [],
+    shade: { column: "settledDeliveryRatio", title: "PDR", isShare: true },
+  };
+  return drawMap({ id: "delivery-map", title: "PDR by node, on the map" }, data, result, tables);
+}
+
+function drawMap(
+  head: Pick<Chart, "id" | "title">,
+  data: MapData,
+  result: RunResult,
+  tables: RunTables,
+): Chart | undefined {
+  if (data.nodes.length < 2) return undefined;
   const protocols = Object.keys(result.protocols).filter((protocol) => data.rows.has(protocol));
   if (protocols.length === 0) return undefined;
   const drawn = data.nodes.filter(({ isGateway }) => !isGateway).length;
   const sample = drawn < data.totalNodes ? `a sample of ${count(drawn)} of ${count(data.totalNodes)} nodes` : undefined;
-  const title = `Network map${data.hasMovement ? " at time 0" : ""}${sample === undefined ? "" : `: ${sample}`}`;
+  const title = `${head.title}${data.hasMovement ? " at time 0" : ""}${sample === undefined ? "" : `: ${sample}`}`;
   const shadings = protocols.map((protocol) => collectNodeValues(tables.nodes, data, protocol));
   return {
-    id: "map",
+    id: head.id,
     title,
     description: joinSentences(
       describeMarks(data, sample),
@@ -71,10 +91,15 @@ function describeColours(
       ? `colours show ${quantity}${shadings.length > 1 ? " with one protocol" : ""}, and orange nodes fare worst`
       : `the coloured nodes do not differ in ${quantity}`,
     firstToDie.length > 0 && "the ring marks the first node to die",
-    shade.column === "lifeDays" && hasUnknownLifetimes(nodes)
-      ? "grey nodes have no lifetime: they are mains-powered, never run empty, or were kept down by faults"
-      : hasNodesOnMains(nodes) && "grey nodes are mains-powered",
+    describeGrey(shade, nodes),
   );
+}
+
+function describeGrey({ column }: NonNullable<MapData["shade"]>, nodes: RunTables["nodes"]): string | false {
+  if (column === "settledDeliveryRatio") return nodes[column].some(Number.isNaN) && "grey nodes have no messages";
+  if (column === "lifeDays" && hasUnknownLifetimes(nodes))
+    return "grey nodes have no lifetime: they are mains-powered, never run empty, or were kept down by faults";
+  return hasNodesOnMains(nodes) && "grey nodes are mains-powered";
 }
 
 function describeLimits({ nodes, routes, hasPositions, unroutedNodes, areLinksLeftOut, hasMovement }: MapData): string {
@@ -93,11 +118,10 @@ function collectNodeValues(nodes: RunTables["nodes"], { rows, shade }: MapData, 
   const mapColumn = (value: (row: number) => number) => index.map((i) => roundSignificant(value(protocolRows[i]!)));
   const awake = [nodes.cpuJ, nodes.transmitJ, nodes.receiveJ, nodes.idleListeningJ, nodes.partsJ];
   const energyJ = (row: number) => awake.reduce((sum, column) => sum + orZero(column[row]), nodes.sleepJ[row]!);
-  const column = shade?.column;
+  const column = shade?.column ?? "energyJ";
   const unitDays = shade?.unitDays ?? DAYS_PER_YEAR;
   const life = (row: number) => Math.min(nodes.lifeDays[row]!, LIFE_HORIZON_YEARS * DAYS_PER_YEAR) / unitDays;
-  const value =
-    column === "lifeDays" ? life : column === "batteryLeft" ? (row: number) => nodes[column][row]! : energyJ;
+  const value = column === "lifeDays" ? life : column === "energyJ" ? energyJ : (row: number) => nodes[column][row]!;
   return {
     protocol,
     index,

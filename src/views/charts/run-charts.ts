@@ -11,7 +11,7 @@ import { bytesChart, energyChart, latencyPartsChart, lossesChart } from "./break
 import { deliveriesChart } from "./deliveries-chart.ts";
 import { estimateChart } from "./estimate-chart.ts";
 import { latencyChart } from "./latency-chart.ts";
-import { mapChart } from "./network-map.ts";
+import { deliveryMapChart, mapChart } from "./network-map.ts";
 import { coherenceChart, phasesChart } from "./phase-charts.ts";
 import { statesChart } from "./states-chart.ts";
 import { textEventsChart } from "./text-events-chart.ts";
@@ -35,6 +35,7 @@ const DETAIL_CHARTS: readonly ((result: RunResult, tables: RunTables) => Chart |
   coherenceChart,
   phasesChart,
   mapChart,
+  deliveryMapChart,
 ];
 
 /** Below this PDR, the causes of loss are part of the explanation. Our choice. */
@@ -52,6 +53,7 @@ const WHY_CHARTS: typeof DETAIL_CHARTS = [
   energyChart,
   batteryChart,
   mapChart,
+  deliveryMapChart,
   estimateChart,
   statesChart,
   textEventsChart,

@@ -11,7 +11,7 @@ import {
   type StudyObjective,
   TARGET_METRICS,
 } from "../../study/conclusion/index.ts";
-import { columnFor, inSummary, limitColumn, type ScaledColumn } from "../protocols/metric-column.ts";
+import { columnFor, inSummary, limitColumn, type ScaledColumn, studyColumn } from "../protocols/metric-column.ts";
 import { withoutUnit } from "../protocols/metric-text.ts";
 
 /** The nouns of the metrics whose titles do not fit into a sentence. */
@@ -27,6 +27,8 @@ const NOUNS: { readonly [metric: string]: string | undefined } = {
   tschUnjoined: "number of unjoined nodes",
   unrouted: "number of nodes without a route",
   lowestRecall: "recall of the worst state",
+  worstDeliveryRatio: "worst-node PDR",
+  highestCurrentA: "worst-node current",
   lowestCharge: "minimum charge",
 };
 
@@ -60,9 +62,9 @@ function amountTexts({ unit, perBase }: ScaledColumn, values: readonly number[],
 }
 
 /** The objective in the unit that its column has in the summary. */
-function objectiveColumn({ rule, groups }: Decision): ScaledColumn {
+function objectiveColumn({ study, rule, groups }: Decision): ScaledColumn {
   const means = groups.flatMap(({ entries }) => entries.flatMap(({ value }) => value?.mean ?? []));
-  return inSummary(columnFor(rule.question.objective.metric, means));
+  return inSummary(studyColumn(study, rule.question.objective.metric, means));
 }
 
 /** The objectives of some entries: "1.2 years". @param decides whether their difference does */

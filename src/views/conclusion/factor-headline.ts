@@ -6,9 +6,7 @@ import {
   type FactorSeries,
   findFactorSeries,
   findNearestMisses,
-  findNeededMultiple,
   findSafeEnds,
-  findSamplingMultiple,
   findSettingSeries,
   findSizingSeries,
   hasBoundary,
@@ -16,18 +14,18 @@ import {
   isEligible,
   leadersKey,
   mergeProtocols,
+  needsLongerRuns,
   splitStretches,
   statusOf,
-  writtenLimits,
 } from "../../study/conclusion/index.ts";
-import { lengthText } from "../../study/settling.ts";
-import { hasFind, type Study, type SweptValue } from "../../study/study.ts";
+import { hasFind, type SweptValue } from "../../study/study.ts";
 import { splitUnit } from "../../study/swept-values.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 import { joinList } from "../protocols/metric-text.ts";
 import { SettingNames } from "../study/setting-names.ts";
 import { atPlace, FORMS, MAX_ANSWER_LINES } from "./answer-forms.ts";
 import { barringFigure, isLongestLife, objectiveSlots, spanText } from "./entry-text.ts";
+import { longerRunLine } from "./longer-runs.ts";
 
 /** The answer mentions untried values beside a boundary from this share of it on, which is twice the precision of `find`. */
 const GAP_SHARE = 0.1;
@@ -111,7 +109,11 @@ function doubtLine(series: FactorSeries, { study }: Decision, settings: SettingN
   const { path, points } = series;
   const { met, borderline } = Object.groupBy(points, ({ status }) => status);
   if (borderline !== undefined) {
-    const remedy = findRemedy(borderline, study);
+    const remedy =
+      longerRunLine(
+        borderline.map(({ entry }) => entry),
+        study,
+      ) ?? FORMS.moreSeeds({ value: String(2 * study.seeds.length) });
     return met ? `${FORMS.mayWork({ value: valuesWith("borderline", series, settings) })} ${remedy}` : remedy;
   }
   const gaps = points.slice(1).flatMap((high, at) => {
@@ -122,28 +124,6 @@ function doubtLine(series: FactorSeries, { study }: Decision, settings: SettingN
     return FORMS.notTried({ value: settings.value(path, low.value), other: settings.value(path, high.value) });
   });
   return gaps.join(" ");
-}
-
-/** More seeds settle borderline values, unless these have too few messages. */
-function findRemedy(
-  borderline: readonly FactorPoint[],
-  { durationS, warmupS = 0, search, axes, seeds }: Study,
-): string {
-  const multiples = borderline.flatMap(({ entry }) =>
-    entry.limits.flatMap((limit) => findNeededMultiple(entry.quoted, limit) ?? []),
-  );
-  const bySampling = hasFind({ axes })
-    ? borderline.flatMap(({ entry }) =>
-        writtenLimits(entry).flatMap((limit) => findSamplingMultiple(entry.quoted, limit) ?? []),
-      )
-    : [];
-  // Nearer to the limit, ever longer runs are needed, so the advice is for the value that needs least.
-  if (bySampling.length > 0) multiples.push(Math.min(...bySampling));
-  if (multiples.length === 0) return FORMS.moreSeeds({ value: String(2 * seeds.length) });
-  const multiple = Math.max(...multiples);
-  const isFixed = search === undefined && axes.every(({ paths }) => !paths.includes("duration"));
-  const neededS = Math.ceil(warmupS + multiple * (durationS - warmupS));
-  return FORMS.longerRun({ value: isFixed ? `duration: ${lengthText(neededS)}` : `${multiple} times the duration` });
 }
 
 /** One line for a break-even of two protocols; otherwise one for each stretch with the same leaders. */
@@ -175,7 +155,7 @@ function leaderLines({ path, others, points }: FactorSeries, { study, rule }: De
   const lineOf = (some: readonly FactorPoint[]): string => {
     const [{ leaders }] = some;
     const slots = { ...objectiveSlots(objective), name: nameOf(some[0]) };
-    if (leaders.length === 0) return FORMS.noLeader();
+    if (leaders.length === 0) return some[0].group.entries.some(needsLongerRuns) ? FORMS.nearLimit() : FORMS.noLeader();
     if (isInDoubt(some[0])) return FORMS.nearLimit();
     if (leaders.length === 1) return isWon(some[0]) ? FORMS.leads(slots) : FORMS.pending();
     return some.every(({ group }) => group.leaders.length === leaders.length)

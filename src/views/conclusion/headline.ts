@@ -3,6 +3,7 @@
 import { formatMeasured } from "../../../reports/answer/cell-text.ts";
 import { count, roundOutward, wholePercent } from "../../../reports/number-format.ts";
 import {
+  checkLimit,
   chosenSettings,
   concludeWithoutUnmet,
   type Decision,
@@ -14,6 +15,7 @@ import {
   isByLosses,
   isEligible,
   isNeverProjected,
+  needsLongerRuns,
   rankCombinations,
   statusOf,
   tieMargin,
@@ -32,6 +34,7 @@ import {
   spanText,
 } from "./entry-text.ts";
 import { factorHeadline, settingHeadline } from "./factor-headline.ts";
+import { longerRunLine } from "./longer-runs.ts";
 
 /** A sentence names at most this many protocols. */
 const MAX_LISTED = 4;
@@ -219,6 +222,13 @@ function findRemedy(groups: readonly GroupDecision[], decision: Decision): strin
     const measuredS = study.durationS - (study.warmupS ?? 0);
     return [FORMS.longerWarmUp({ value: lengthText(warmupS), other: lengthText(durationS || warmupS + measuredS) })];
   }
+  const tooShort = open.flatMap(({ contender }) => {
+    const { doubtful } = contender!;
+    if (needsLongerRuns(contender!)) return contender!;
+    const limits = doubtful ? rule.question.limits.map((one) => checkLimit(doubtful, one, "none")) : [];
+    return limits.some(({ lackingMultiple }) => lackingMultiple) ? { ...contender!, limits } : [];
+  });
+  if (tooShort.length > 0) return [longerRunLine(tooShort, study)!];
   // A sequential test adds its own seeds, and warns when they run out.
   if (rule.method !== "student") return rule.isSequential ? [] : [FORMS.severalSeeds()];
   const tests = open.map(({ leads, contender }) => leads.get(contender!)!);

@@ -2,7 +2,7 @@
 
 import { wholePercent } from "../../../reports/number-format.ts";
 import type { BatteryDrain, FirstBattery } from "../../run/metrics/first-depleted-node.ts";
-import { describeMetric, MEAN_CURRENT } from "../../run/metrics/registry.ts";
+import { DOWNTIME, describeMetric, HIGHEST_CURRENT, MEAN_CURRENT } from "../../run/metrics/registry.ts";
 import type { ProtocolResult, RunResult } from "../../run/result.ts";
 import { sumOf } from "../../run/statistics/averages.ts";
 import {
@@ -52,8 +52,6 @@ export interface Reason {
   readonly drain?: Drain | undefined;
 }
 
-const DOWNTIME = "downS";
-
 function isEnergy({ metric }: RunQuantity): boolean {
   return metric === POWER || metric === DOWNTIME || ["d", "J", "A"].includes(describeMetric(metric).unit);
 }
@@ -93,6 +91,11 @@ export function findReason(decision: Decision, run: GroupRun | undefined): Reaso
   const [first] = run.group.entries;
   // The run is of the written site, and its first node to die need not be in the group that the question is about.
   if (findWorstMiss(first)?.condition || deciding.some(({ metric }) => metric.startsWith("groups."))) return {};
+  // With unequal batteries, another node may draw most.
+  if (
+    first.limits.some(({ decidedBy, limit }) => decidedBy === HIGHEST_CURRENT && deciding.some((one) => one === limit))
+  )
+    return {};
   // One node explains neither a total nor a later death.
   const isOfFirst = deciding.every(
     ({ metric }) => [MEAN_CURRENT, DOWNTIME].includes(metric) || metric.endsWith(".firstDead"),

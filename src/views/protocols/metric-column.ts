@@ -4,7 +4,7 @@ import { S_PER_DAY } from "../../../models/base/units.ts";
 import type { Cell, Column } from "../../../reports/answer/answer.ts";
 import { threeDigits } from "../../../reports/answer/cell-text.ts";
 import type { UnitScale } from "../../../reports/number-format.ts";
-import { describeMetric, LIFETIME } from "../../run/metrics/registry.ts";
+import { describeMetric, isAbsoluteError, LIFETIME } from "../../run/metrics/registry.ts";
 import { medianOf } from "../../run/statistics/averages.ts";
 import { DAYS_PER_YEAR, type Limit, POWER } from "../../study/conclusion/index.ts";
 import type { Estimate } from "../../study/estimate.ts";
@@ -78,13 +78,16 @@ export function columnFor(metric: string, values: readonly number[], limit = 0):
 /** {@link columnFor}, with a title that marks a projection among a study's followed lifetimes. */
 export function studyColumn(study: Study, metric: string, values: readonly number[]): ScaledColumn {
   const column = columnFor(metric, values);
-  return { ...column, title: markProjected(column.title, metric, hasFollowedLife(study)) };
+  const unit = isAbsoluteError(metric) ? (study.sensorUnit ?? "") : column.unit;
+  return { ...column, unit, title: markProjected(column.title, metric, hasFollowedLife(study)) };
 }
 
 const AS_PERCENT: UnitScale = { unit: "%", perBase: 100 };
 const SUMMARY_HEADS: { readonly [metric: string]: Partial<ScaledColumn> | undefined } = {
   nrmse: { title: "error", ...AS_PERCENT },
   overallNrmse: { title: "overall error", ...AS_PERCENT },
+  rmse: { title: "error" },
+  overallRmse: { title: "overall error" },
   downS: { title: "total downtime" },
   meanCurrentA: { title: "current" },
   bytesOnAir: { title: "on air" },
@@ -127,8 +130,15 @@ export function targetLabel({ metric, value }: { readonly metric: string; readon
 }
 
 /** The column of a limited metric, in a unit that suits the limit, unless the values are far from it. */
-export function limitColumn({ metric, value, isShare }: Limit, values: readonly number[] = []): ScaledColumn {
-  return { ...columnFor(metric, values, value), ...(isShare && { unit: "%", perBase: 100 }) };
+export function limitColumn(
+  { metric, value, isShare, sensorUnit }: Limit,
+  values: readonly number[] = [],
+): ScaledColumn {
+  return {
+    ...columnFor(metric, values, value),
+    ...(isShare && { unit: "%", perBase: 100 }),
+    ...(sensorUnit && { unit: sensorUnit }),
+  };
 }
 
 /** "NRMSE ≤ 0.04", as it was written or in the unit of a column. */

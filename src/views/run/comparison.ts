@@ -120,6 +120,9 @@ function deliveryGroup(all: readonly Metrics[]): MetricGroup {
       ...(all.some((m) => m.inFlightDeliveries > 0)
         ? metricRows(all, "inFlightDeliveries", "settledDeliveries", "settledDeliveryRatio")
         : []),
+      ...(all.some((m) => (m.worstDeliveryRatio ?? 1) < 1)
+        ? metricRows(all, "worstDeliveryRatio", "worstDeliveryBound", "worstNodeMessages")
+        : []),
       ...metricRows(all, "audienceMembers", "membersReached"),
       ...metricRows(all, "latencyS"),
       // Without heartbeats, the two are equal.
@@ -152,6 +155,8 @@ function energyGroup(all: readonly Metrics[]): MetricGroup {
         "acceleratorShare",
         "radioDutyCycle",
         "meanCurrentA",
+        "highestCurrentA",
+        "solarLoadCycles",
       ),
     ),
   };
@@ -204,6 +209,7 @@ function suppressionGroup(all: readonly Metrics[]): MetricGroup {
     "aoiS",
     "aoiiS",
     "nrmse",
+    "rmse",
     "overallNrmse",
     "accuracy",
     "accuracyByEncoders",

@@ -1,16 +1,26 @@
 /** Chooses the metrics of the summary and of a sweep's curves. They follow from the workload and the question. */
 
 import type { Column } from "../../../reports/answer/answer.ts";
-import { isRecorded, LIFETIME, MEAN_CURRENT, MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import {
+  isAbsoluteError,
+  isRecorded,
+  LIFETIME,
+  MEAN_CURRENT,
+  MISSED_ALARMS,
+  WORST_PDR,
+} from "../../run/metrics/registry.ts";
 import { eventNoun, isInference } from "../../study/candidates.ts";
 import {
+  ALARMING_PDR,
   checkLimit,
   chooseCostMetric,
   type Decision,
   estimateQuantity,
+  expectedMetrics,
   findWorstMiss,
   MAX_MISS_RATE,
   PDR_METRICS,
+  pooledPdrLimit,
   type RunQuantity,
   sumReliability,
   toQuantity,
@@ -29,13 +39,14 @@ export interface SummaryColumn extends ScaledColumn {
   readonly condition?: string;
 }
 
+const PDR = "deliveryRatio";
 const MESSAGES = "transmissions";
 const THROUGHPUT = "throughputBps";
 const WORST_LIFETIME = "lifeAtWorstDays.firstDead";
 
 /** A limited metric replaces the usual one of its family. */
 function familyOf(metric: string): string {
-  if (metric === "overallNrmse") return "nrmse";
+  if (metric === "overallNrmse" || isAbsoluteError(metric)) return "nrmse";
   return PDR_METRICS.includes(metric) ? "deliveryRatio" : metric.replace(/^latencyS\..*/u, "latencyS");
 }
 
@@ -69,19 +80,30 @@ export function workloadMetrics(study: Study, compared: readonly string[]): Work
     return { all, main: all.slice(0, 2) };
   }
   const energy = hasRadio ? [LIFETIME, MEAN_CURRENT].filter(isMeasured) : [];
-  const pdr = compared.find((metric) => PDR_METRICS.includes(metric)) ?? "deliveryRatio";
   // Texts have no error, so their quality is what they miss.
   const quality = [chooseErrorMetric(study) ?? [], THROUGHPUT].flat().filter(isMeasured);
   if (quality.length === 0 && isMeasured(MISSED_ALARMS)) quality.push(MISSED_ALARMS);
   return {
-    all: [...energy, MESSAGES, "bytesOnAir", pdr, ...quality, "latencyS.p90", ...recorded],
-    main: [energy.at(0) ?? "bytesOnAir", quality.find((metric) => metric !== THROUGHPUT) ?? pdr],
+    all: [...energy, MESSAGES, "bytesOnAir", PDR, ...quality, "latencyS.p90", ...recorded],
+    main: [energy.at(0) ?? "bytesOnAir", quality.find((metric) => metric !== THROUGHPUT) ?? PDR],
   };
 }
 
 /** Whether an arm misses more alarms than the reliability target ever allows. Some changes of state are always missed. */
 export function missesManyAlarms(arm: Arm): boolean {
   return !sumReliability(arm).holdsStates && meansOf([arm], { metric: MISSED_ALARMS })[0] > MAX_MISS_RATE;
+}
+
+/** Whether a node is significantly below a PDR in a tenth of an arm's runs. Sampling alone causes that in under a twentieth. */
+function hasWeakNode(arm: Arm, pdr: number): boolean {
+  const runs = completedRuns(arm);
+  const weak = runs.filter(({ worstNode, worstDeliveryBound }) => worstNode !== undefined && worstDeliveryBound! < pdr);
+  return weak.length > 0 && 10 * weak.length >= runs.length;
+}
+
+/** Whether an arm's PDR, or that of one node, is alarming. */
+export function losesManyMessages(arm: Arm): boolean {
+  return meansOf([arm], { metric: PDR })[0] < ALARMING_PDR || hasWeakNode(arm, ALARMING_PDR);
 }
 
 /** The metrics that get a column only because their values qualify the result. */
@@ -94,8 +116,12 @@ function qualifyingMetrics({ study, rule, groups, isAsked }: Decision, arms: rea
     ({ arm, limit, isMetByMean }) =>
       limit.metric === LIFETIME && isMetByMean && meansOf([arm], { metric: WORST_LIFETIME })[0] < limit.value,
   );
+  const isWorstShown =
+    expectedMetrics(study).includes(WORST_PDR) ||
+    arms.some((arm) => hasWeakNode(arm, pooledPdrLimit(limits) ?? ALARMING_PDR));
   return [
     ...checked.flatMap(({ decidedBy, status }) => (status === "met" ? [] : decidedBy)),
+    isWorstShown && WORST_PDR,
     ...entries.flatMap(({ target: { failure } }) => (failure?.failing === "missed" ? MISSED_ALARMS : [])),
     arms.some(missesManyAlarms) && MISSED_ALARMS,
     breaksInWorstCase && WORST_LIFETIME,
@@ -127,7 +153,7 @@ export function chooseColumns(decision: Decision, compared: readonly string[], a
     ...qualifyingMetrics(decision, arms),
   ];
   const details = [
-    ...limits.flatMap(({ metric, updateMetric }) => updateMetric ?? (metric === LIFETIME ? WORST_LIFETIME : [])),
+    ...limits.flatMap(({ metric, alsoMetric }) => alsoMetric ?? (metric === LIFETIME ? WORST_LIFETIME : [])),
     ...(usual.includes("accuracy") ? ["lowestRecall", "messagesPerNodeHour"] : []),
     ...compared.filter((metric) => metric !== "energyJ" || !shown.includes(LIFETIME)),
   ].filter((metric) => meansOf(arms, { metric }).length > 0);

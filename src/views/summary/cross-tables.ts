@@ -4,18 +4,15 @@ import type { Cell, Row, Table } from "../../../reports/answer/answer.ts";
 import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import { wholePercent } from "../../../reports/number-format.ts";
 import { sumOf } from "../../run/statistics/averages.ts";
-import { MAX_MISS_RATE } from "../../study/conclusion/index.ts";
-import { estimateMetric } from "../../study/estimate.ts";
+import { ALARMING_PDR, MAX_MISS_RATE } from "../../study/conclusion/index.ts";
 import type { Arm } from "../../study/study.ts";
 import { capital, joinList } from "../protocols/metric-text.ts";
-import { missesManyAlarms } from "./columns.ts";
+import { losesManyMessages, missesManyAlarms } from "./columns.ts";
 import { GRID_ROWS_MAX } from "./rows.ts";
 
 /** About this many characters fit beside the keys, and a figure takes about this many. */
 const [BLOCK_WIDTH, FIGURE_WIDTH] = [60, 6];
 const ALARMING_MARK = "!";
-/** A lower PDR is alarming. Our choice. */
-const ALARMING_PDR = 0.9;
 
 /**
  * Returns a table for each metric; none if the grid is small, or if no setting would shorten it.
@@ -31,7 +28,7 @@ export function crossTables(grid: Table, arms: readonly Arm[], metrics: readonly
   const notes = [
     ...(alarming.size > 0
       ? [
-          `${ALARMING_MARK} The PDR is below ${wholePercent(ALARMING_PDR)}, or over ${wholePercent(MAX_MISS_RATE)} of the alarms are missed.`,
+          `${ALARMING_MARK} A node's PDR is below ${wholePercent(ALARMING_PDR)}, or over ${wholePercent(MAX_MISS_RATE)} of the alarms are missed.`,
         ]
       : []),
     "report --full prints the other metrics and the intervals.",
@@ -91,5 +88,5 @@ function layOut(rows: readonly Row[], key: number): Layout {
 }
 
 function isAlarming(arm: Arm): boolean {
-  return missesManyAlarms(arm) || (estimateMetric(arm, "deliveryRatio", "none")?.mean ?? 1) < ALARMING_PDR;
+  return missesManyAlarms(arm) || losesManyMessages(arm);
 }

@@ -9,7 +9,7 @@ import {
   textColumn,
 } from "../../../reports/answer/answer.ts";
 import { NOT_AVAILABLE } from "../../../reports/number-format.ts";
-import { LIFETIME, MEAN_CURRENT } from "../../run/metrics/registry.ts";
+import { LIFETIME, MEAN_CURRENT, WORST_PDR } from "../../run/metrics/registry.ts";
 import {
   type CheckedLimit,
   checkLimit,
@@ -24,7 +24,7 @@ import {
   readBySeed,
   TARGET_METRICS,
 } from "../../study/conclusion/index.ts";
-import { estimateRatio, metricValue, ratioEstimate } from "../../study/estimate.ts";
+import { estimateRatio, judgedPathIn, metricValue, ratioEstimate } from "../../study/estimate.ts";
 import { type Arm, completedRuns } from "../../study/study.ts";
 import { MAX_ANSWER_LINES } from "../conclusion/answer-forms.ts";
 import { factorHeadline } from "../conclusion/factor-headline.ts";
@@ -39,7 +39,7 @@ const ORACLE_MARK = "§";
 const DOUBT_MARK = "?";
 const LEGEND: { readonly [mark: string]: string } = {
   [MARKS.missed]: "† misses its limit.",
-  [MARKS.borderline]: "~ is too near its limit to be certain.",
+  [MARKS.borderline]: "~ may lie on either side of its limit.",
   [SHELF_LIFE_MARK]: "* is capped by the battery's shelf life.",
   [ORACLE_MARK]: "§ reads the ground truth, which no real node can.",
   [DOUBT_MARK]: "? has a better setting that may meet the limits; --full names it.",
@@ -58,7 +58,7 @@ export function fillTable(
 ): Omit<Table, "id" | "caption"> {
   const { study, rule, isAsked } = decision;
   const [names, keys] = [new ArmNames(study), new RowKeys(study, groups)];
-  const extras = [...seedColumns(decision), ...extraColumns(decision, groups)];
+  const extras = [...worstNodeColumns(groups, columns), ...seedColumns(decision), ...extraColumns(decision, groups)];
 
   const rowOf = (group: SummaryGroup, row: SummaryRow): Row => {
     const { arm, entry, isDetail } = row;
@@ -135,7 +135,7 @@ function cellOf(
     : own;
   const mark = [
     condition === undefined && isCappedByShelfLife(arm, metric) && SHELF_LIFE_MARK,
-    states.some(({ isMetByMean }) => !isMetByMean) && MARKS.missed,
+    states.some((one) => !one.isMetByMean && !("lackingMultiple" in one)) && MARKS.missed,
     states.some(({ status }) => status === "borderline") && MARKS.borderline,
   ]
     .filter(Boolean)
@@ -166,7 +166,7 @@ function ratioCell(
   const [own, other] = pair.map(({ arm }) => arm);
   const ratio = quantity.read
     ? ratioEstimate(readBySeed(own, quantity), readBySeed(other, quantity), rule.method)
-    : estimateRatio(own, other, metric, rule.method);
+    : estimateRatio(own, other, judgedPathIn(own, metric), rule.method);
   return ratio === undefined ? "" : { ...(estimateCell(ratio) as Measured), mark: "×" };
 }
 
@@ -174,6 +174,18 @@ function ratioCell(
 interface ExtraColumn {
   readonly head: Column;
   read(group: SummaryGroup, row: SummaryRow): Cell;
+}
+
+/** Beside the worst PDR, the node that has it in the seed where it is lowest. */
+function worstNodeColumns(groups: readonly SummaryGroup[], columns: readonly SummaryColumn[]): readonly ExtraColumn[] {
+  const nameOf = ({ arm }: SummaryRow): string => {
+    const named = completedRuns(arm).filter(({ worstNode }) => worstNode !== undefined);
+    return named.sort((a, b) => a.worstDeliveryRatio! - b.worstDeliveryRatio!).at(0)?.worstNode ?? "";
+  };
+  if (!columns.some(({ metric }) => metric === WORST_PDR) || !groups.some(({ rows }) => rows.some(nameOf))) return [];
+  return [
+    { head: { id: "worstNode", ...textColumn("worst node"), staysWithPrevious: true }, read: (_, row) => nameOf(row) },
+  ];
 }
 
 /** Where single seeds judge a value and disagree, the number of those that meet all limits. */

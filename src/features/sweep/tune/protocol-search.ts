@@ -10,6 +10,7 @@ import { LIFETIME } from "../../../run/metrics/registry.ts";
 import { isNeverProjected } from "../../../run/metrics/unprojected-lifetimes.ts";
 import { cellOverrides } from "../../../scenario/sweep/cells.ts";
 import { poseQuestion, type StudyQuestion } from "../../../study/conclusion/index.ts";
+import { abandonsNodes } from "../../../study/search/abandoned-nodes.ts";
 import { dependsOnRange } from "../../../study/search/error-range.ts";
 import { FINAL_SEEDS, mostSeeds, type Stage } from "../../../study/search/large-sites.ts";
 import {
@@ -21,15 +22,7 @@ import {
   violationOf,
 } from "../../../study/search/pattern-search.ts";
 import { type ChosenRuns, planConfirmation, type RunLength } from "../../../study/search/run-lengths.ts";
-import {
-  joinScores,
-  mostEvents,
-  nodesCutOff,
-  type Score,
-  Scorer,
-  seedsPerPart,
-  type Trial,
-} from "../../../study/search/score.ts";
+import { joinScores, mostEvents, type Score, Scorer, seedsPerPart, type Trial } from "../../../study/search/score.ts";
 import type { SearchParameter } from "../../../study/search/space/search-space.ts";
 import type { DoubtfulCandidate, ProtocolSearch, SearchStep } from "../../../study/search/summary.ts";
 import { type Parameters, parametersKey } from "../../../study/study.ts";
@@ -203,7 +196,11 @@ export class ProtocolSearcher {
       const own = isChoosing ? { ...request, seeds: Math.ceil((seeds * share) / stage.seeds) } : request;
       const measured = await this.#measure({ ...own, eventRateMax }, confirmation);
       if (measured === undefined) return undefined;
-      const written = { ...measured, abandonsNodes: !isStart && (await this.#abandonsNodes(measured, start)) };
+      const written = {
+        ...measured,
+        abandonsNodes:
+          !isStart && (await abandonsNodes(measured, question.limits, (count) => this.#measureStart(start, count))),
+      };
       eventRates.set(key, this.#eventRate(written, request));
       if (!isChoosing || parts === 1) return scorer.score(written);
       const others = await this.#scoreConditions(conditions, own, partScorer, confirmation);
@@ -251,14 +248,10 @@ export class ProtocolSearcher {
     return toProposal(searched);
   }
 
-  /** Whether a candidate cuts off a node that the starting values reach in the same seed. */
-  async #abandonsNodes({ diagnostics }: Trial, start: RunRequest): Promise<boolean> {
-    const cutOff = diagnostics.map(nodesCutOff);
-    const seeds = cutOff.findLastIndex((nodes) => nodes.length > 0) + 1;
-    if (seeds === 0) return false;
-    const before = await this.#runs.measure({ ...start, seeds, runsMax: this.#budget });
-    const known = "arm" in before ? before.diagnostics.map(nodesCutOff) : [];
-    return cutOff.some((nodes, seed) => nodes.some((node) => !known[seed]?.includes(node)));
+  /** The starting values' runs on the first few seeds; `undefined` if the budget is spent. */
+  async #measureStart(start: RunRequest, seeds: number): Promise<Trial | undefined> {
+    const measured = await this.#runs.measure({ ...start, seeds, runsMax: this.#budget });
+    return "arm" in measured ? measured : undefined;
   }
 
   /** Scores a candidate under each condition, all on the same seeds, so that their order does not matter. */

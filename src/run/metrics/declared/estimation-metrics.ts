@@ -271,3 +271,27 @@ export const SUPPRESSION_METRICS = {
     rows: [{ as: "count" }, { as: "percent", per: "transmissions" }],
   }),
 } satisfies MetricDeclarations<RunTotals>;
+
+/** The errors in the sensor's unit. */
+export const ABSOLUTE_ERROR_METRICS = {
+  rmse: optionalMetric("number", "", {
+    needs: "readings",
+    bounds: "error",
+    label: "RMSE",
+    better: "less",
+    doc: "`nrmse` before it is normalised, in the sensor's unit; `null` with several quantities",
+    compute: ({ readingErrors: { readings, estimatedUs } }) => readings?.rmse(estimatedUs) ?? null,
+    rows: [{ as: "number" }],
+  }),
+  overallRmse: optionalMetric("number", "", {
+    needs: "readings",
+    bounds: "error",
+    label: "overall RMSE",
+    better: "less",
+    doc: "`overallNrmse` before it is normalised, likewise",
+    compute: ({ isReadable, readingErrors: { readings, estimatedUs, evaluatedUs } }) => {
+      const overall = readings?.rmse(estimatedUs, evaluatedUs - estimatedUs) ?? null;
+      return overall === null || !isReadable ? null : Math.max(overall, readings!.rmse(estimatedUs) ?? 0);
+    },
+  }),
+} satisfies MetricDeclarations<EvaluationTotals>;

@@ -1,0 +1,50 @@
+/** Tells whether a candidate of the search gains at the cost of single nodes, which pooled limits do not show. */
+
+import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
+import { WORST_PDR } from "../../run/metrics/registry.ts";
+import { meanOf } from "../../run/statistics/averages.ts";
+import { upperShareBound } from "../../run/statistics/share-bound.ts";
+import { ALARMING_PDR, type Limit, pooledPdrLimit } from "../conclusion/index.ts";
+import { OUT_OF_RANGE_KINDS } from "../job.ts";
+import { completedRuns, type Measures } from "../study.ts";
+import type { Trial } from "./score.ts";
+
+/** The nodes of a run that no path of links connects to a receiver. */
+export function nodesCutOff(diagnostics: readonly Diagnostic[]): readonly string[] {
+  return diagnostics.flatMap(({ code, values }) =>
+    code === "unreachable-nodes" || OUT_OF_RANGE_KINDS.includes(code) ? (values.nodes as string[]) : [],
+  );
+}
+
+/**
+ * Whether a candidate cuts off a node that the starting values reach, or lets its worst node fall far behind the others.
+ * @param measureStart runs the starting values on the first few seeds; it is called only where a node fares badly
+ */
+export async function abandonsNodes(
+  candidate: Trial,
+  limits: readonly Limit[],
+  measureStart: (seeds: number) => Promise<Trial | undefined>,
+): Promise<boolean> {
+  const cutOff = candidate.diagnostics.map(nodesCutOff);
+  const isStated = limits.some(({ metric }) => metric === WORST_PDR);
+  const keptShare = isStated ? 0 : Math.min(ALARMING_PDR, pooledPdrLimit(limits) ?? 1);
+  const own = meanEvenness(candidate);
+  const seeds = own < keptShare ? cutOff.length : cutOff.findLastIndex((nodes) => nodes.length > 0) + 1;
+  if (seeds === 0) return false;
+  const start = await measureStart(seeds);
+  if (start === undefined) return true;
+  const known = start.diagnostics.map(nodesCutOff);
+  return (
+    own < keptShare * meanEvenness(start) ||
+    cutOff.some((nodes, seed) => nodes.some((node) => !known[seed]?.includes(node)))
+  );
+}
+
+const meanEvenness = ({ arm }: Trial): number => meanOf(completedRuns(arm).map(evenness));
+
+/** The worst node's PDR, as a share of what the unluckiest node could have if all were equally good. */
+function evenness({ nodes = 1, settledDeliveryRatio, worstDeliveryRatio, worstNodeMessages }: Measures): number {
+  if (!settledDeliveryRatio || !worstNodeMessages) return 1;
+  const unluckiest = 1 - upperShareBound(1 - settledDeliveryRatio, worstNodeMessages, 1 / nodes);
+  return worstDeliveryRatio! < unluckiest ? worstDeliveryRatio! / unluckiest : 1;
+}

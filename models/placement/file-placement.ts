@@ -12,12 +12,12 @@ import { centredGateways, distanceM, type Placement, type PlacementContext, type
 
 /** The catalogue entry `file`. */
 export const file = defineModel({
-  summary: "positions from a file: latitude and longitude from CSV or GeoJSON, or metres",
+  summary: "positions from a file: latitude and longitude, or metres, from CSV, JSON or GeoJSON",
   source: "own definition; GeoJSON as in RFC 7946",
   parameters: describe({
     path: {
       type: "file",
-      doc: "A CSV table whose first line names its columns: name, latitude, longitude and (if known) altitude in m, or name, x and y in m, unless a heading has another unit, as in x (km); or GeoJSON with a point for each node. Rows without a name are numbered. A column or property floor puts the nodes on floors (channel.pathLoss.floorLoss), and one named role marks gateways: gateway, root or sink. If nodes.count is omitted, the nodes are those of the file.",
+      doc: "A CSV table whose first line names its columns: name, latitude, longitude and (if known) altitude in m, or name, x and y in m, unless a heading has another unit, as in x (km); a JSON list with the same keys; or GeoJSON with a point for each node. Rows without a name are numbered. A column or property floor puts the nodes on floors (channel.pathLoss.floorLoss), and one named role gives their roles: gateway, router, relay, leaf or sensor. If nodes.count is omitted, the nodes are those of the file.",
     },
     gatewayNodes: {
       type: "list",

@@ -19,7 +19,8 @@ export const INPUT_CODES = {
   },
   "rows-skipped": {
     level: "warning",
-    cause: "Rows of a table are unreadable or commented out. Missing readings and unneeded rows get a note.",
+    cause:
+      "Rows of a table are unreadable or commented out, or parts of a site's file are not read. Missing readings and unneeded rows get a note.",
     remedy: "Correct them, or check `sensor.format`.",
   },
   "unreadable-times": {
@@ -200,7 +201,7 @@ export const INPUT_CODES = {
   },
   "site-reading": {
     level: "note",
-    cause: "The reader of a file of links or positions dropped, assumed or converted something.",
+    cause: "The reader of a file of links or positions assumed or converted something, or dropped a link.",
     remedy: "Check it against the file.",
   },
   "unmeasured-channel": {
@@ -225,8 +226,28 @@ export const INPUT_CODES = {
   },
   "unlinked-nodes": {
     level: "warning",
-    cause: "Placed nodes without a link are left out.",
+    cause: "Nodes of a site's file have no usable link, and are left out.",
     remedy: "Add their links.",
+  },
+  "unplaced-nodes": {
+    level: "warning",
+    cause: "Nodes of a site's file have no position, and are left out.",
+    remedy: "Add their positions, or a topology with their links.",
+  },
+  "nodes-unused": {
+    level: "warning",
+    cause: "Nodes of a site's file are left out, since `nodes.count`, a log or another file names the nodes.",
+    remedy: "Omit `nodes.count`, match the names, or remove them from the file.",
+  },
+  "roles-unknown": {
+    level: "warning",
+    cause: "A site's file has a word for a role that has no meaning here.",
+    remedy: "Write gateway, router, relay, leaf or sensor.",
+  },
+  "roles-unused": {
+    level: "warning",
+    cause: "Routers, relays, leaves or mains-powered nodes of a site's file have another role in the simulation.",
+    remedy: "List them in the setting that the warning names, or change the file.",
   },
   "regular-gaps": {
     level: "warning",
@@ -255,7 +276,7 @@ export const INPUT_CODES = {
   },
   "unused-columns": {
     level: "note",
-    cause: "Some columns of a file are not used.",
+    cause: "Some columns of a file are not used. A warning if they may give floors or roles.",
     remedy: "Rename those that should be.",
   },
   "clipped-snr": {

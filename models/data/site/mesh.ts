@@ -1,4 +1,5 @@
 /** A mesh network as described by a file: nodes, positions and link qualities. */
+import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { Quality } from "./link-quality.ts";
 
 export interface MeshPosition {
@@ -23,6 +24,10 @@ export interface MeshNode {
   /** Absent if unknown, e.g. without a GPS fix. */
   readonly place?: MeshPosition | undefined;
   readonly role?: MeshRole | undefined;
+  /** Set for a relay that the file does not call a router, and that thus implies no mains power. */
+  readonly keepsBattery?: boolean | undefined;
+  /** The file's word for a role that has no meaning here. */
+  readonly unknownRole?: string | undefined;
   /** Hardware name as in the file: "RAK4631". */
   readonly hardware?: string | undefined;
   readonly isOnMains?: boolean | undefined;
@@ -47,6 +52,9 @@ export interface MeasuredLink extends MeshLink {
   readonly quality: Quality;
 }
 
+/** A sentence on what was assumed or converted, or a warning if a node, floor or role may be lost. */
+export type SiteNote = string | Diagnostic;
+
 export interface Mesh {
   readonly nodes: readonly MeshNode[];
   readonly links: readonly MeshLink[];
@@ -55,6 +63,6 @@ export interface Mesh {
   /** The frame length at which loss was measured, if the file states it. */
   readonly frameBytes?: number | undefined;
   /** What reading dropped, assumed or converted. Every command reports these. */
-  readonly linkNotes?: readonly string[] | undefined;
-  readonly positionNotes?: readonly string[] | undefined;
+  readonly linkNotes?: readonly SiteNote[] | undefined;
+  readonly positionNotes?: readonly SiteNote[] | undefined;
 }

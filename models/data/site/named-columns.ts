@@ -136,8 +136,9 @@ export function namedColumns<Column extends string>(
   text: string,
   aliases: ColumnAliases<Column>,
 ): ReadonlySet<Column | undefined> {
-  const beginning =
-    text.length <= PREFIX_LENGTH ? text : text.slice(0, text.lastIndexOf(lineEndOf(text), PREFIX_LENGTH) + 1);
+  // The first comment of a converted mesh lists its nodes, and may be longer than the prefix.
+  const end = PREFIX_LENGTH + (/^#.*/u.exec(text)?.[0].length ?? 0);
+  const beginning = text.length <= end ? text : text.slice(0, text.lastIndexOf(lineEndOf(text), end) + 1);
   const content = beginning.replace(/^\uFEFF/u, "").replace(HASH_LINES, "");
   return new Set(findHeader(content, "", aliases)?.columns);
 }
@@ -184,9 +185,13 @@ function matchNames(normalized: readonly string[], aliases: Aliases): readonly s
 /** The headings that match the aliases and have no role, most likely first. */
 export function spareHeadings({ headings, columns }: Omit<NamedTable<string>, "rows">, aliases: Aliases): string[] {
   const taken = [...columns.values()];
-  const normalized = headings.map(normalizeName);
-  const matched = matchNames(normalized, aliases).map((name) => headings[normalized.indexOf(name)]);
-  return [...new Set(matched)].filter((heading) => !taken.includes(heading));
+  return matchHeadings(headings, aliases).filter((heading) => !taken.includes(heading));
+}
+
+/** The headings that match the aliases, most likely first. */
+export function matchHeadings(headings: readonly string[], aliases: Aliases): string[] {
+  const byName = Map.groupBy(headings, normalizeName);
+  return [...new Set(matchNames([...byName.keys()], aliases).flatMap((name) => byName.get(name)!))];
 }
 
 /** The cells under a heading. */

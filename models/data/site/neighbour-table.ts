@@ -1,6 +1,7 @@
 /** Reads a neighbour table: the links and link qualities reported by mesh nodes. */
 
 import { isChannel } from "../../base/channel-numbers.ts";
+import { diagnose } from "../../base/diagnostics/diagnostic.ts";
 import { SettingError } from "../../base/setting-error.ts";
 import { detectDateOrders } from "../table/date-order.ts";
 import { shortList } from "../table/name-text.ts";
@@ -9,9 +10,12 @@ import { isGap, parseDecimal } from "../table/number.ts";
 import { dropRepeatedRows } from "../table/repeated-rows.ts";
 import { SKIP_REASONS, skippedNotes, startsWithNumber } from "../table/skipped-rows.ts";
 import { anyTimeReader } from "../table/time-format.ts";
+import { isJson } from "./json-nodes.ts";
 import { isUnknownSnr, LQI_NOTE, MEASURE_HINTS, type Measure, parseMeasure } from "./link-quality.ts";
-import type { MeshLink } from "./mesh.ts";
+import type { Mesh, MeshLink, SiteNote } from "./mesh.ts";
 import { type ColumnAliases, type NamedRow, type NamedTable, namedColumns, readNamedTable } from "./named-columns.ts";
+import { hasPositions } from "./position-table.ts";
+import { unusedColumnWarnings } from "./site-notes.ts";
 
 type Column = "receiver" | "heard" | "time" | "hopsAtStart" | "hopsLeft" | "deviation" | "channel" | "level" | Measure;
 
@@ -49,26 +53,44 @@ const BROADCAST = /^(?:\^all|!ffffffff|4294967295|0xffff(?:ffff)?|broadcast|all)
 
 /**
  * Parses a neighbour table, or an edge list with a header.
- * @param notes receives what is dropped or converted
  * @returns `undefined` if the text is neither
  * @throws SettingError for missing columns or invalid cells
  */
-export function neighbourTable(text: string, path: string, notes: string[] = []): readonly MeshLink[] | undefined {
+export function neighbourTable(text: string, path: string): readonly MeshLink[] | undefined {
   const table = readNamedTable(text, path, ALIASES);
+  return table && linksOfTable(table, path, []);
+}
+
+/** Like {@link neighbourTable}, with the notes, and with the nodes of the rows that give no link too. */
+export function neighbourMesh(text: string, path: string): Mesh {
+  const table = readNamedTable(text, path, ALIASES);
+  const notes: string[] = [];
   const links = table && linksOfTable(table, path, notes);
-  notes.push(...(table && links ? table.notes : commentedLinkNotes(text)));
-  return links;
+  if (!table || !links) return { nodes: [], links: [], linkNotes: commentedLinkNotes(text) };
+  const spelling = nameNormalizer(table.rows);
+  const lines = new Map<string, string>();
+  const add = (name: string, where: string) => name === "" || lines.has(name) || lines.set(name, where);
+  for (const { where, receiver, heard } of links) for (const name of [receiver, heard]) add(name, where);
+  for (const { line, cells } of table.rows)
+    for (const name of [cells.receiver, cells.heard]) if (!lines.has(name)) add(spelling(name), `line ${line}`);
+  const skipped = table.notes.map((note) => diagnose("rows-skipped", note));
+  const unused = hasPositions(text) ? [] : unusedColumnWarnings(table, "role");
+  return {
+    nodes: Array.from(lines, ([name, where]) => ({ name, where })),
+    links,
+    linkNotes: [...notes, ...skipped, ...unused],
+  };
 }
 
 /** Notes the comments in a list without a header that may be links: `#7 pump`, if another line has `pump` too. */
-export function commentedLinkNotes(text: string): readonly string[] {
+export function commentedLinkNotes(text: string): readonly SiteNote[] {
   const rows = text.split(/\r\n?|\n/u).map((one, at) => ({ words: one.trim().split(/[\s,]+/u), line: at + 1 }));
   const names = new Set(rows.flatMap(({ words }) => (words[0].startsWith("#") ? [] : words.slice(0, 2))));
   const links = rows.filter(
     ({ words: [first, second, quality = "0"] }) =>
       /^#[^#]/u.test(first) && names.has(second) && startsWithNumber(quality),
   );
-  return skippedNotes(SKIP_REASONS.comment, links);
+  return skippedNotes(SKIP_REASONS.comment, links).map((note) => diagnose("rows-skipped", note));
 }
 
 /** Like {@link neighbourTable}, for a table that is already read. */
@@ -203,6 +225,7 @@ function nameNormalizer(rows: readonly Row[]): (name: string) => string {
 
 /** Whether a text is a neighbour table or an edge list, as opposed to a message log. */
 export function isNeighbourTable(text: string): boolean {
+  if (isJson(text)) return false;
   const columns = namedColumns(text, ALIASES);
   const isMeasured = MEASURES.some((one) => columns.has(one));
   if (!columns.has("receiver") || !columns.has("heard") || columns.has("time")) return false;

@@ -222,6 +222,13 @@ const MAX_DEPTH = 200;
  * @throws SettingError if it is nested too deeply
  */
 export function flatten(text: string): Map<string, string> | undefined {
+  // Quotes are doubled inside a quoted CSV cell.
+  const object = tryParseJson(text) ?? (text.includes('""') ? tryParseJson(text.replaceAll('""', '"')) : undefined);
+  return object === undefined ? undefined : flattenValue(object);
+}
+
+/** Like {@link flatten}, for JSON that is already parsed. */
+export function flattenValue(object: unknown): Map<string, string> {
   const values = new Map<string, string>();
   const walk = (value: unknown, path: string, depth = 0): void => {
     if (depth > MAX_DEPTH)
@@ -235,11 +242,17 @@ export function flatten(text: string): Map<string, string> | undefined {
     else if (typeof value !== "object" || value === null) values.set(path, String(value));
     else for (const [key, inner] of Object.entries(value)) walk(inner, path === "" ? key : `${path}.${key}`, depth + 1);
   };
-  // Quotes are doubled inside a quoted CSV cell.
-  const object = tryParseJson(text) ?? (text.includes('""') ? tryParseJson(text.replaceAll('""', '"')) : undefined);
-  if (object === undefined) return undefined;
   walk(object, "");
   return values;
+}
+
+export interface JsonObject {
+  readonly [key: string]: unknown;
+}
+
+/** Whether a value is an object, and not a list. */
+export function isObject(value: unknown): value is JsonObject {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 /** Parses JSON; `undefined` if invalid. */

@@ -3,7 +3,12 @@ export interface ProtocolTraits {
   /** The most links that a flooded message crosses, and the setting that limits them. Omitted for routed messages. */
   readonly hopLimit?: { readonly hops: number; readonly setting: string };
   /** The nodes that forward, and the setting that selects them. Default: all but leaves. */
-  readonly relays?: { includes(node: string): boolean; readonly setting: string };
+  readonly relays?: {
+    includes(node: string): boolean;
+    /** Whether a node has the role of a router, where ordinary nodes forward too. */
+    isDedicated?(node: string): boolean;
+    readonly setting: string;
+  };
   /** Nodes deliver nothing before a handshake with a neighbour, in frames longer than an advertisement. */
   readonly needsHandshake?: boolean;
   /** The fixed load per sample, the longest packet, and whether the real transport has a congestion window. */

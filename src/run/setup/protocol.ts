@@ -45,6 +45,7 @@ import { checkOwnMac } from "./own-mac.ts";
 import { powerSavingWarnings } from "./power-saving.ts";
 import { buildProtocolWorld, type ProtocolWorld } from "./protocol-world.ts";
 import { SetupError, withSetupErrors } from "./setup-error.ts";
+import { unusedRoleWarnings } from "./stated-roles.ts";
 import type { BuiltWorld } from "./world.ts";
 
 /** One protocol of a scenario, ready to run. */
@@ -202,6 +203,7 @@ export function buildProtocol(
         ...diagnoses,
         ...diagnostics,
         ...ofPowerSaving,
+        ...unusedRoleWarnings(built.statedRoles, own, traits),
         ...unusedAcceleratorWarnings(workOf, nodes),
         ...(hasTable ? reloadWarnings(workOf, nodes) : []),
         ...(smoothing > 0 && sendsSamples ? [SMOOTHED_SAMPLES] : []),

@@ -1,10 +1,11 @@
 /** Applies the `channel` section to a site's nodes: fading, gains, and measured links between placed nodes. */
 
-import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
 import { deriveKey, RngKeyArray, streamKey } from "../../../models/base/random.ts";
 import { createFading, type Fading, fadings, selectiveFading, slowFading } from "../../../models/channel/fading.ts";
 import type { PathLoss } from "../../../models/channel/path-loss.ts";
 import { parseMeshTable } from "../../../models/data/site/mesh-table.ts";
+import { fileDiagnostics, leftOutWarnings } from "../../../models/data/site/site-notes.ts";
 import { shortList } from "../../../models/data/table/name-text.ts";
 import { distanceM, type Position } from "../../../models/placement/placement.ts";
 import { graphFromTable } from "../../../models/topology/file-topology.ts";
@@ -74,15 +75,11 @@ export function readChannelLinks(
       "a table with the columns from, to, and pathLoss, rssi, snr, loss or pdr",
       `the nodes are ${shortList([...indices.keys()])}`,
     );
-  const others = new Set(
-    mesh.links.flatMap(({ receiver, heard }) => [receiver, heard]).filter((one) => !indices.has(one)),
-  );
-  const unused = others.size === 0 ? [] : [`Not nodes here, so their links are left out: ${shortList([...others])}.`];
+  const others = mesh.nodes.flatMap(({ name }) => (indices.has(name) ? [] : name));
+  const notes = [...(mesh.linkNotes ?? []), ...leftOutWarnings("nodes-unused", others)];
   return {
     graph: graphFromTable(links, vertices.length, (name) => indices.get(name)!, mesh.frameBytes),
-    diagnostics: [...(mesh.linkNotes ?? []), ...unused].map((note) =>
-      diagnose("site-reading", `${path}: ${note}`, { path: "channel.links.file", values: { file: path } }),
-    ),
+    diagnostics: fileDiagnostics(path, "channel.links.file", notes),
   };
 }
 

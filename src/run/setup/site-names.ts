@@ -3,15 +3,17 @@
 import { type Diagnostic, diagnose, diagnosticText } from "../../../models/base/diagnostics/diagnostic.ts";
 import { type MeshHeader, meshHeader, parseMeshHeader, parseMeshTable } from "../../../models/data/site/mesh-table.ts";
 import { isNeighbourTable } from "../../../models/data/site/neighbour-table.ts";
+import { hasPositions } from "../../../models/data/site/position-table.ts";
+import { fileDiagnostics, leftOutWarnings } from "../../../models/data/site/site-notes.ts";
 import { shortList } from "../../../models/data/table/name-text.ts";
 import { readPlacedNodeNames } from "../../../models/placement/file-placement.ts";
 import { file, readTopologyNodeNames } from "../../../models/topology/file-topology.ts";
 import { largestComponent } from "../../../models/topology/graph.ts";
-import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { defaultGatewayNames, placeGateways } from "./gateways.ts";
 import { requireNode } from "./node-names.ts";
 import { PartitionError, SetupError, withSetupErrors } from "./setup-error.ts";
+import { type StatedRoles, statedRoles } from "./stated-roles.ts";
 
 export interface SiteNames {
   /** Sensing nodes; `undefined` if they are named elsewhere. */
@@ -20,6 +22,7 @@ export interface SiteNames {
   readonly gatewayNames: readonly string[] | undefined;
   /** The names in the placement's file, in its order, if it places the nodes. */
   readonly placedNames?: readonly string[];
+  readonly statedRoles?: StatedRoles | undefined;
   /** What the files' readers dropped, assumed or converted. */
   readonly diagnostics?: readonly Diagnostic[];
 }
@@ -66,20 +69,16 @@ export function readSiteHeaders({ nodes, topology }: Settings, text: (path: stri
     source?.kind !== "file"
       ? {}
       : (parseMeshHeader(text(source.path)) ??
-        meshHeader(parseMeshTable(text(source.path), source.path, { [part]: true })));
+        meshHeader(
+          parseMeshTable(text(source.path), source.path, {
+            links: part === "links",
+            // A table of links may list nodes and roles too.
+            positions: part === "positions" || (nodes.placement === undefined && hasPositions(text(source.path))),
+          }),
+        ));
   const links = withSetupErrors(["topology"], () => read(topology, "links"));
   const positions = withSetupErrors(["nodes", "placement"], () => read(nodes.placement, "positions"));
   return { links, positions, gateways: [...new Set([...(links.gateways ?? []), ...(positions.gateways ?? [])])] };
-}
-
-/** The nodes that the files put on mains power. The routers of Thread and Zigbee are, and their end devices never relay. */
-export function poweredByFiles(
-  { links, positions }: SiteHeaders,
-  { radio }: Settings,
-): { readonly mains: readonly string[]; readonly othersRelay: boolean } {
-  const othersRelay = !findRadio(radio.kind)?.hasChildren;
-  const key = othersRelay ? "mains" : "routers";
-  return { mains: [...new Set([...(links[key] ?? []), ...(positions[key] ?? [])])], othersRelay };
 }
 
 /**
@@ -93,26 +92,46 @@ export function readSiteNames(
   ownNames: readonly string[] | undefined,
 ): SiteNames {
   const { nodes, topology } = settings;
+  if (topology?.kind !== "file" && nodes.placement?.kind !== "file") return NO_NAMES;
   const [linksPath, positionsPath] = [topology, nodes.placement].map((one) =>
     one?.kind === "file" ? one.path : undefined,
   );
-  const headers = readSiteHeaders(settings, text);
-  const { links, positions, gateways: marked } = headers;
+  const { links, positions, gateways: marked } = readSiteHeaders(settings, text);
   const sensing = new Set(ownNames);
   const eligible = marked.filter((name) => !sensing.has(name));
   const site = chooseNames(settings, text, ownNames !== undefined, eligible);
-  const diagnostics = [
-    ...(site.diagnostics ?? []),
-    ...(links.linkNotes ?? []).map((note) =>
-      diagnose("site-reading", `${linksPath}: ${note}`, { path: "topology.path" }),
-    ),
-    ...(positions.positionNotes ?? []).map((note) =>
-      diagnose("site-reading", `${positionsPath}: ${note}`, { path: "nodes.placement.path" }),
-    ),
-  ];
-  const sensingNames = new Set(site.names);
-  const powered = poweredByFiles(headers, settings).mains.filter((name) => sensingNames.has(name));
-  if (powered.length > 0) diagnostics.push(mainsNote((linksPath ?? positionsPath)!, powered, nodes.mains));
+  const simulated = new Set([
+    ...(ownNames ?? site.names ?? []),
+    ...(site.gatewayNames ?? defaultGatewayNames(nodes.gateways)),
+  ]);
+  const missing = ({ names }: MeshHeader) => [...new Set(names)].filter((name) => !simulated.has(name));
+  const diagnostics = [...(site.diagnostics ?? [])];
+  if (linksPath !== undefined) {
+    // Without a placement, positions only draw the map, but the warnings about their nodes still hold.
+    const ofNodes =
+      linksPath === positionsPath ? [] : (links.positionNotes ?? []).filter((note) => typeof note !== "string");
+    const notes = [...leftOutWarnings("unlinked-nodes", missing(links)), ...(links.linkNotes ?? []), ...ofNodes];
+    diagnostics.push(...fileDiagnostics(linksPath, "topology.path", notes));
+  }
+  if (positionsPath !== undefined) {
+    const [reported, placed] = [new Set(links.names), new Set(site.placedNames)];
+    const byCause = Map.groupBy(
+      missing(positions).filter((name) => !reported.has(name)),
+      (name) => (linksPath ? "unlinked-nodes" : placed.has(name) ? "nodes-unused" : "unplaced-nodes"),
+    );
+    const leftOut = [...byCause].flatMap(([code, names]) => leftOutWarnings(code, names));
+    diagnostics.push(
+      ...fileDiagnostics(positionsPath, linksPath ? "topology.path" : "nodes.placement.path", leftOut),
+      ...fileDiagnostics(positionsPath, "nodes.placement.path", positions.positionNotes),
+    );
+  }
+  const roles = statedRoles([links, positions], settings);
+  const listed = new Set(typeof nodes.mains === "object" ? nodes.mains : []);
+  const powered = roles.mains.filter((name) => listed.has(name));
+  if (powered.length > 0) {
+    const note = `${linksPath ?? positionsPath}: Mains-powered, as the file states (nodes.mains): ${shortList(powered)}.`;
+    diagnostics.push(diagnose("site-reading", note, { path: "nodes.mains", values: { nodes: powered } }));
+  }
   const demoted = marked.filter((name) => sensing.has(name) || site.names?.includes(name));
   if (demoted.length > 0)
     diagnostics.push(
@@ -122,10 +141,8 @@ export function readSiteNames(
         { path: "nodes.gateways", values: { nodes: demoted } },
       ),
     );
-  if (positionsPath === undefined) return { ...site, diagnostics };
-  const isGeoJson = /^\s*\{/u.test(text(positionsPath));
   const usesLinks = (topology ?? settings.channel?.links) !== undefined;
-  if (!usesLinks && positions.linksOf === undefined && !isGeoJson && isNeighbourTable(text(positionsPath)))
+  if (positionsPath && !usesLinks && positions.linksOf === undefined && isNeighbourTable(text(positionsPath)))
     diagnostics.push(
       diagnose(
         "links-unused",
@@ -133,35 +150,7 @@ export function readSiteNames(
         { path: "topology", values: { file: positionsPath } },
       ),
     );
-  if (site.names !== undefined && linksPath !== undefined && linksPath !== positionsPath) {
-    const simulated = new Set([...site.names, ...(site.gatewayNames ?? [])]);
-    const placed = withSetupErrors(["nodes", "placement"], () =>
-      readPlacedNodeNames(text(positionsPath), positionsPath),
-    );
-    const unlinked = placed.filter((name) => !simulated.has(name));
-    if (unlinked.length > 0)
-      diagnostics.push(
-        diagnose(
-          "unlinked-nodes",
-          `${positionsPath}: Left out for lack of a link: ${shortList(unlinked)}. Add their links to simulate them.`,
-          { path: "topology.path", values: { nodes: unlinked } },
-        ),
-      );
-  }
-  return { ...site, diagnostics };
-}
-
-/** Says which of the nodes that a file puts on mains power are simulated so. */
-function mainsNote(file: string, powered: readonly string[], mains: Settings["nodes"]["mains"]): Diagnostic {
-  const listed = new Set(typeof mains === "object" ? mains : []);
-  const [used, unused] = [true, false].map((is) => powered.filter((name) => listed.has(name) === is));
-  const sentences = [
-    ...(used.length > 0 ? [`Mains-powered, as the file states (nodes.mains): ${shortList(used)}.`] : []),
-    ...(unused.length > 0
-      ? [`Mains-powered in the file, but the scenario's own roles apply: ${shortList(unused)}.`]
-      : []),
-  ];
-  return diagnose("site-reading", `${file}: ${sentences.join(" ")}`, { path: "nodes.mains", values: { nodes: used } });
+  return { ...site, statedRoles: roles, diagnostics };
 }
 
 /** @param marked the nodes that the files mark as gateways */

@@ -88,7 +88,9 @@ function toAlarmLimits(alarm: AlarmRule | undefined): AlarmLimits | undefined {
 const WINDOWS_MAX = 5_300_000;
 
 /** A scenario's network with everything that protocols and results need. Independent of the protocols. */
-export interface BuiltWorld extends Pick<NetworkPlan, "givenLinks" | "isFullyMeasured"> {
+export interface BuiltWorld
+  extends Pick<NetworkPlan, "givenLinks" | "isFullyMeasured">,
+    Pick<SiteNames, "statedRoles"> {
   readonly world: WorldSpec;
   /** The medium of `world`, before a protocol changes it. */
   readonly medium: Medium;
@@ -254,6 +256,7 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
         logEndWarnings(one, nodesOf(one), durationUs),
       ),
     ],
+    statedRoles: site.statedRoles,
     givenLinks: plan.givenLinks,
     isFullyMeasured: plan.isFullyMeasured,
     assumptions: [

@@ -4,6 +4,7 @@ import { type Diagnostic, diagnosticText } from "../../../models/base/diagnostic
 import { streamKey } from "../../../models/base/random.ts";
 import { SettingError } from "../../../models/base/setting-error.ts";
 import { parseMeshTable } from "../../../models/data/site/mesh-table.ts";
+import { meshDiagnostics } from "../../../models/data/site/site-notes.ts";
 import { toLogText } from "../../../models/data/table/sample.ts";
 import { TrackFile } from "../../../models/mobility/track-file.ts";
 import { readTracks } from "../../../models/mobility/track-formats.ts";
@@ -76,8 +77,8 @@ function readWaypoints(text: string): Outcome {
 }
 
 function readMesh(text: string, parts: Parameters<typeof parseMeshTable>[2]): Outcome {
-  const { nodes, links, positionNotes = [], linkNotes = [] } = parseMeshTable(text, "a.csv", parts);
-  return { result: [nodes, links], messages: [...positionNotes, ...linkNotes] };
+  const mesh = parseMeshTable(text, "a.csv", parts);
+  return { result: [mesh.nodes, mesh.links], messages: meshDiagnostics(mesh).map(({ text }) => text) };
 }
 
 function readLinks(text: string): Outcome {

@@ -5,6 +5,7 @@ import { type Diagnostic, diagnosticText } from "../../../models/base/diagnostic
 import { streamKey } from "../../../models/base/random.ts";
 import { SettingError } from "../../../models/base/setting-error.ts";
 import { parseMeshTable } from "../../../models/data/site/mesh-table.ts";
+import { meshDiagnostics, toDiagnostic } from "../../../models/data/site/site-notes.ts";
 import { sampleLog, shrinkSample, toLogText } from "../../../models/data/table/sample.ts";
 import { readVectors } from "../../../models/encoder/table/vector-file.ts";
 import { TrackFile } from "../../../models/mobility/track-file.ts";
@@ -97,16 +98,19 @@ const READERS = {
     header: "name,x,y",
     row: (i) => `n${i},${10 * i},5`,
     read(text) {
-      const { nodes, positionNotes } = parseMeshTable(text, "a.csv", { positions: true });
-      return { count: nodes.length, messages: positionNotes };
+      const mesh = parseMeshTable(text, "a.csv", { positions: true });
+      return {
+        count: mesh.nodes.filter(({ place }) => place).length,
+        messages: meshDiagnostics(mesh).map(({ text }) => text),
+      };
     },
   },
   neighbours: {
     header: "node,neighbour,snr",
     row: (i) => `n${i},hub,${i % 7}`,
     read(text) {
-      const { links, linkNotes = [] } = parseMeshTable(text, "a.csv", { links: true });
-      return { count: links.length, messages: linkNotes };
+      const mesh = parseMeshTable(text, "a.csv", { links: true });
+      return { count: mesh.links.length, messages: mesh.linkNotes.map(toDiagnostic).map(({ text }) => text) };
     },
   },
   "link tests": { header: "node,neighbour,pdr", row: (i) => `n${i},hub,0.9`, read: readLinks },

@@ -67,8 +67,8 @@ describe("a placement from a file", () => {
     ["a node at 0, 0", `name,lat,lon\n${three}d,0,0\n`, '"d" 5417 km from the others', "without a fix"],
     ["a duplicate name", `name,lat,lon\n${three}b,48.2,11.5\n`, '"b" twice', "older one"],
     ["degrees and minutes", "name,lat,lon\na,48°08'N,11.5\n", 'latitude "48°08\'N"', undefined],
-    ["a point without a name", geoJson(point(undefined, 11.5, 48.1)), "a point without a name", undefined],
-    ["other JSON", '{"nodes":[]}', "JSON without features", undefined],
+    ["a point without a name", geoJson(point("a", 11.5, 48), point(undefined, 11.5, 48.1)), "no name", undefined],
+    ["other JSON", '{"nodes":[]}', "none of the required keys", undefined],
     ["broken JSON", '{"type":', "broken JSON", undefined],
     ["an empty file", "", "none of the required columns", "first line"],
   ])("is refused for %s", (_what, text, found, hint) => {

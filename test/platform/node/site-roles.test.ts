@@ -96,14 +96,6 @@ describe("a table of positions", () => {
     expect(() => parsePositions(text, "a.txt")).toThrow(message);
   });
 
-  it.each(["Floor", "level"])("in GeoJSON gets a note on the unused property %s", (key) => {
-    const geometry = { type: "Point", coordinates: [11, 48] };
-    const text = JSON.stringify({ type: "Feature", geometry, properties: { name: "a", [key]: 2 } });
-    const notes = [];
-    parsePositions(text, "a.geojson", notes);
-    expect(notes).toEqual([expect.stringContaining(key)]);
-  });
-
   it("is not mistaken for the axes of a sensor", () => {
     expect(hasPositions("x,y,z,state\n0,0,1,walk\n")).toBe(false);
   });

@@ -1,7 +1,8 @@
 /** Reads a mesh file and summarises it. */
 
-import { type Diagnostic, diagnose, diagnosticFields } from "../../../../models/base/diagnostics/diagnostic.ts";
+import { type Diagnostic, diagnosticFields } from "../../../../models/base/diagnostics/diagnostic.ts";
 import type { Mesh, MeshRole } from "../../../../models/data/site/mesh.ts";
+import { meshDiagnostics } from "../../../../models/data/site/site-notes.ts";
 import { baseName } from "../../../../models/data/table/name-text.ts";
 import { projectToPlane } from "../../../../models/placement/file-placement.ts";
 import { hopDistances, largestComponent } from "../../../../models/topology/graph.ts";
@@ -69,11 +70,7 @@ export function summarizeMesh({ kind, ...mesh }: ParsedMesh, file: string): Mesh
     apart: hasAllLinks ? findDisconnected(graph, names, new Set(isolated)) : [],
     hardware,
     onMains: nodes.filter(({ isOnMains }) => isOnMains === true).map(({ name }) => name),
-    ...diagnosticFields(
-      [...((hasAllLinks && mesh.linkNotes) || []), ...(mesh.positionNotes ?? [])].map((text) =>
-        diagnose("site-reading", text, { values: { file } }),
-      ),
-    ),
+    ...diagnosticFields(meshDiagnostics(mesh).map((one) => ({ ...one, values: { file, ...one.values } }))),
   };
 }
 

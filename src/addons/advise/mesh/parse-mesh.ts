@@ -1,12 +1,15 @@
 /** Parses a mesh from a tool's export, a neighbour table or a list of positions. */
 
+import { isJson } from "../../../../models/data/site/json-nodes.ts";
 import type { MeshNode } from "../../../../models/data/site/mesh.ts";
 import { parseMeshTable } from "../../../../models/data/site/mesh-table.ts";
 import { namedColumns, readNamedTable } from "../../../../models/data/site/named-columns.ts";
 import { isNeighbourTable } from "../../../../models/data/site/neighbour-table.ts";
-import { hasOnlyPositions, hasPositions, POSITION_ALIASES } from "../../../../models/data/site/position-table.ts";
+import { POSITION_ALIASES } from "../../../../models/data/site/position-headings.ts";
+import { hasOnlyPositions, hasPositions } from "../../../../models/data/site/position-table.ts";
 import { readPlacedNodeNames } from "../../../../models/placement/file-placement.ts";
 import { applyNodeNames, type ParsedMesh, parseMesh } from "../../importers/api.ts";
+import { isJsonSite } from "./json-site.ts";
 import { parseLinkList } from "./link-list.ts";
 import { hasStationHeader } from "./station-header.ts";
 
@@ -20,14 +23,16 @@ export function parseMeshFile(text: string, fileName: string): ParsedMesh | unde
   if (parsed !== undefined) return parsed;
   if (hasStationHeader(text)) return undefined;
   const isGeoJson = /^\uFEFF?\s*\{[^{}]*"type"\s*:\s*"Feature/u.test(text);
-  const parts = { positions: isGeoJson || hasPositions(text), links: !isGeoJson && isNeighbourTable(text) };
+  const isTable = !isJson(text);
+  if (!isTable && !isGeoJson && !isJsonSite(text)) return undefined;
+  const parts = { positions: !isTable || hasPositions(text), links: isNeighbourTable(text) };
   if (!parts.positions && !parts.links) return parseLinkList(text);
-  if (!isGeoJson && !parts.links && isLogOfAxes(text, fileName)) return undefined;
+  if (isTable && !parts.links && isLogOfAxes(text, fileName)) return undefined;
   const mesh = parseMeshTable(text, fileName, parts);
   const nodes = [...new Map(mesh.nodes.map((node) => [node.name, node])).values()];
   const hasRepeats = nodes.length < mesh.nodes.length && !parts.links;
   // A few repeats in a plain list of positions are a mistake, which the placement's reader reports.
-  if (hasRepeats && !isGeoJson && 2 * nodes.length > mesh.nodes.length && hasOnlyPositions(text, fileName))
+  if (hasRepeats && isTable && 2 * nodes.length > mesh.nodes.length && hasOnlyPositions(text, fileName))
     readPlacedNodeNames(text, fileName);
   // Otherwise they indicate a sensor log with position columns.
   if (nodes.length === 0 || hasRepeats) return undefined;

@@ -1,4 +1,5 @@
 /** The assumptions about a mesh and the findings from its graph, as questions and answers. */
+import { meshDiagnostics } from "../../../../models/data/site/site-notes.ts";
 import { count } from "../../../../reports/number-format.ts";
 import { formatCountOf, formatNameList } from "../../../run/text/text-format.ts";
 import { capital } from "../../../views/protocols/metric-text.ts";
@@ -29,11 +30,11 @@ const LINK_BASIS_TEXTS: { readonly [basis in LinkBasis]: string } = {
 
 /** Describes the mesh, its gateway and which links count. */
 export function formatMeshAssumptions({ plan, topology, basis, leavesListen }: MeshAnalysis): string {
-  const { mesh, system, hasLinks, gateways, why } = plan;
+  const { mesh, system, gateways, why } = plan;
   const preset = system === "meshtastic" ? " at the default preset, LongFast" : "";
   const links = basis === "good" ? `: ${formatCountOf(topology!.links, "link")}${preset}.` : "";
   const leaves = leavesListen ? " Some leaves have no parent, so all leaves listen, which shortens lifetimes." : "";
-  const notes = ["", ...((hasLinks && mesh.linkNotes) || []), ...(mesh.positionNotes ?? [])].join(" ");
+  const notes = ["", ...meshDiagnostics(mesh).map(({ text }) => text)].join(" ");
   return `${capital(mesh.kind)}, with ${count(mesh.nodes.length)} nodes. Gateway: ${formatNameList(gateways)}${GATEWAY_REASONS[why]}. ${LINK_BASIS_TEXTS[basis]}${links}${notes}${leaves}`;
 }
 

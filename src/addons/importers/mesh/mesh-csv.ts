@@ -24,8 +24,9 @@ export function meshToCsv(mesh: Mesh): string {
   const measures = [kind!, ...DETAIL_COLUMNS.slice(0, lastUsed + 1).map(([heading]) => heading)];
   // Links without a quality fit only a table of two columns.
   const linkColumns = kind !== undefined ? [...LINK_COLUMNS, ...measures] : placed.length === 0 ? LINK_COLUMNS : [];
+  const floorColumns = placed[0]?.place?.floor === undefined ? [] : ["floor"];
   const rows = [
-    [...linkColumns, ...(placed.length > 0 ? ["name", ...positionColumns] : [])],
+    [...linkColumns, ...(placed.length > 0 ? ["name", ...positionColumns, ...floorColumns] : [])],
     ...(linkColumns.length > 0 ? links.map((link) => linkRow(link).slice(0, linkColumns.length)) : []),
     ...placed.map((node) => [...linkColumns.map(() => ""), ...positionRow(node)]),
   ];
@@ -39,8 +40,14 @@ function linkRow({ receiver, heard, quality, ...details }: MeshLink): readonly s
 }
 
 function positionRow({ name, place }: MeshNode): readonly string[] {
-  const { x, y, heightM } = place!;
-  return [name, String(y), String(x), heightM === undefined ? "" : String(heightM)];
+  const { x, y, heightM, floor } = place!;
+  return [
+    name,
+    String(y),
+    String(x),
+    heightM === undefined ? "" : String(heightM),
+    ...(floor === undefined ? [] : [String(floor)]),
+  ];
 }
 
 /** RFC 4180 quoting. Also quotes #, which would start a comment. */

@@ -1,6 +1,6 @@
 /** The interface and helpers of mesh file readers. `MeshText` caches the parsed JSON or XML for all of them. */
 import type { MeasuredLink, Mesh, MeshPosition } from "../../../../models/data/site/mesh.ts";
-import { tryParseJson } from "../../../../models/data/table/json-records.ts";
+import { isObject, type JsonObject, tryParseJson } from "../../../../models/data/table/json-records.ts";
 import { parseXml, type XmlElement } from "../xml.ts";
 
 /** Every JSON mesh format has one of these keys near its start. Checking first avoids parsing long logs. */
@@ -41,13 +41,7 @@ export class MeshText {
   }
 }
 
-export interface JsonObject {
-  readonly [key: string]: unknown;
-}
-
-export function isObject(value: unknown): value is JsonObject {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
+export { isObject, type JsonObject };
 
 /** Parses each line from its first bracket; `undefined` if any line fails. */
 function parseJsonLines(text: string): unknown {

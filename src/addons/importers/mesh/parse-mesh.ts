@@ -9,7 +9,6 @@ import { gpx, kml } from "./kinds/map-points.ts";
 import { meshcore } from "./kinds/meshcore.ts";
 import { meshtasticInfo, meshtasticMap, meshtasticNodes, neighbourInfo } from "./kinds/meshtastic.ts";
 import { netjson } from "./kinds/netjson.ts";
-import { nodeList } from "./kinds/node-list.ts";
 import { threadNeighbours, threadTopology } from "./kinds/openthread.ts";
 import { zha, zigbee2mqtt } from "./kinds/zigbee.ts";
 import { type MeshFormat, MeshText } from "./mesh-format.ts";
@@ -31,7 +30,6 @@ export const MESH_FORMATS: readonly MeshFormat[] = [
   gpx,
   cooja,
   k7,
-  nodeList,
 ];
 
 export interface ParsedMesh extends Mesh {

@@ -2,12 +2,13 @@
 
 import { diagnose } from "../../../../models/base/diagnostics/diagnostic.ts";
 import {
+  matchHeadings,
   type NamedRow,
   type NamedTable,
   namedColumns,
   readNamedTable,
 } from "../../../../models/data/site/named-columns.ts";
-import { LENGTH_UNITS, POSITION_ALIASES } from "../../../../models/data/site/position-table.ts";
+import { LENGTH_UNITS, POSITION_ALIASES } from "../../../../models/data/site/position-headings.ts";
 import { quoted, quotedList } from "../../../../models/data/table/name-text.ts";
 import { NODE_HEADINGS, withIdSuffixes } from "../../../../models/data/table/node-names.ts";
 import { isGap, splitUnit } from "../../../../models/data/table/number.ts";
@@ -120,9 +121,12 @@ export function readTrackTable(text: string, file: TrackFile, lineOffset = 0): v
     (one) => one && columns.get(one),
   );
   const others = table.headings.filter((heading) => heading !== "" && heading !== node && !used.includes(heading));
+  const isSiteLost = matchHeadings(others, [...POSITION_ALIASES.floor, ...POSITION_ALIASES.role]).length > 0;
+  const remedy = isSiteLost ? " Move floors and roles to the file of nodes.placement." : "";
   if (others.length > 0)
     file.warn(
-      diagnose("unused-columns", `only time, node and position are used, not ${quotedList(others)}.`, {
+      diagnose("unused-columns", `only time, node and position are used, not ${quotedList(others)}.${remedy}`, {
+        level: isSiteLost ? "warning" : "note",
         values: { columns: others },
       }),
     );

@@ -138,7 +138,8 @@ describe("the warnings of a file parser", () => {
   it("name the nodes that only a file of positions has", () => {
     temporary.write("places.csv", "name,x,y\ngateway,0,0\nroof,5,0\nisland,9,9\n");
     const { diagnostics } = simulated(UNKNOWN_SNR, `${TOPOLOGY}\n${PLACEMENT.replace("mesh.txt", "places.csv")}`);
-    expect(valuesOf(diagnostics, "unlinked-nodes").nodes).toContain("island");
+    const ofPlaces = diagnostics.filter(({ values }) => values.file === "places.csv");
+    expect(valuesOf(ofPlaces, "unlinked-nodes").nodes).toEqual(["island"]);
   });
 });
 

@@ -131,7 +131,7 @@ describe("the effect", () => {
 
 describe("the page of a mesh", () => {
   const plan = {
-    mesh: { kind: "a table", nodes: [] },
+    mesh: { kind: "a table", nodes: [], links: [] },
     nodes: [],
     system: "meshtastic",
     gateways: ["roof"],
@@ -161,7 +161,7 @@ describe("the page of a mesh", () => {
 });
 
 describe("a mesh whose time ran out", () => {
-  const plan = { mesh: { kind: "a table", nodes: [] }, nodes: [], system: "meshtastic", gateways: ["roof"] };
+  const plan = { mesh: { kind: "a table", nodes: [], links: [] }, nodes: [], system: "meshtastic", gateways: ["roof"] };
   const analysis = { plan, basis: "town", router: "tower" };
   // A complete sweep has eight seeds.
   const allSeeds = Array(8).fill(0.9);

@@ -170,15 +170,6 @@ export const EXAMPLES: { readonly [kind: string]: Example } = {
     links: ["mote-7 < mote-8: loss 0.25", "mote-8 < mote-7: loss 1"],
     place: [33.2, 12.5, undefined],
   },
-  "a list of positions": {
-    text: JSON.stringify([
-      { name: "Tower", lat: 48.3, lon: 16.1, alt: 230, seen: "2026-12-01T08:00:00Z" },
-      { name: "Roof", lat: 48.4, lon: 16.2, alt: 231, seen: "2026-12-01T08:03:00Z" },
-    ]),
-    nodes: ["Tower", "Roof"],
-    links: [],
-    place: [16.1, 48.3, 230],
-  },
   "a K7 trace of links": {
     text: [
       '{"location": "hall", "tx_length": 100, "node_count": 2, "channels": [11, 12]}',

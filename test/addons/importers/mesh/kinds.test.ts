@@ -85,7 +85,7 @@ describe("a mesh file", () => {
       row(0, 3, "faa1c03908e2dbf2", 1),
       row(1, 0, "0000000000000000", 0),
     ];
-    expect(namesIn(table.join("\n"))).toEqual(["0aeb8196c9f61658", "faa1c03908e2dbf2"]);
+    expect(namesIn(table.join("\n"))).toEqual(["0aeb8196c9f61658", "faa1c03908e2dbf2", "0x5800"]);
   });
 
   it("is rejected if it has no nodes", () => {
@@ -93,11 +93,4 @@ describe("a mesh file", () => {
       "GPX without a node",
     );
   });
-});
-
-it.each([1, 1e7])("takes JSON for positions only if each node occurs once (%d units per degree)", (units) => {
-  const entry = (id: number, at: number) => ({ node_id: id, latitude: (48 + at) * units, longitude: 16 * units });
-  const parse = (ids: number[]) => parseMesh(JSON.stringify({ nodes: ids.map(entry) }));
-  expect(parse([7, 8])?.nodes.map(({ place }) => place?.y)).toEqual([48, 49]);
-  expect(parse([7, 8, 7])).toBeUndefined();
 });

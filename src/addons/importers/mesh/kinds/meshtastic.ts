@@ -1,7 +1,8 @@
 /** Readers for Meshtastic data: `--info` and `--nodes` output, public maps, and NeighborInfo reports. */
 
 import { parseQuality } from "../../../../../models/data/site/link-quality.ts";
-import type { MeshLink, MeshNode, MeshPosition, MeshRole } from "../../../../../models/data/site/mesh.ts";
+import type { MeshLink, MeshNode, MeshPosition } from "../../../../../models/data/site/mesh.ts";
+import { parseRoles } from "../../../../../models/data/site/role-labels.ts";
 import { tryParseJson } from "../../../../../models/data/table/json-records.ts";
 import type { JsonObject, MeshFormat, MeshText } from "../mesh-format.ts";
 import { framedRows, geoPosition, isObject, objectAfter } from "../mesh-format.ts";
@@ -16,10 +17,14 @@ function nodeId(number: unknown): string {
 const LEAF_ROLES = /^(?:CLIENT_MUTE|CLIENT_HIDDEN|SENSOR|TRACKER|TAK_TRACKER|LOST_AND_FOUND)$/u;
 const RELAY_ROLES = /^(?:ROUTER|ROUTER_LATE|ROUTER_CLIENT|REPEATER)$/u;
 
-/** Maps a Meshtastic role; `undefined` for the usual client, which forwards only if no other node does. */
-function parseRole(role: unknown): MeshRole | undefined {
-  if (typeof role !== "string") return undefined;
-  return RELAY_ROLES.test(role) ? "relay" : LEAF_ROLES.test(role) ? "leaf" : undefined;
+/** Maps a Meshtastic role. The usual client has none here, since it forwards only if no other node does. */
+function parseRole(role: unknown): ReturnType<typeof parseRoles>[number] {
+  const label = String(role || "");
+  return RELAY_ROLES.test(label)
+    ? { role: "relay" }
+    : LEAF_ROLES.test(label)
+      ? { role: "leaf" }
+      : parseRoles([label])[0];
 }
 
 /** Whether a node is externally powered, reported as a battery level above 100 %. */
@@ -55,7 +60,7 @@ function infoNode(entry: JsonObject): MeshNode {
     ids: [id, String(entry.num), String(user.shortName ?? id)],
     where: id,
     place: geoPosition(latitude, longitude, altitude),
-    role: parseRole(user.role),
+    ...parseRole(user.role),
     hardware: user.hwModel === undefined ? undefined : String(user.hwModel),
     isOnMains: isPowered(metrics.batteryLevel),
   };
@@ -120,7 +125,7 @@ function mapNode(id: string, entry: JsonObject): MeshNode {
     ids: [id, String(Number.parseInt(id.slice(1), 16)), String(entry.shortName ?? entry.short_name ?? id)],
     where: id,
     place: geoPosition(entry.latitude, entry.longitude, entry.altitude, UNITS_PER_DEGREE),
-    role: parseRole(entry.role_name ?? entry.role),
+    ...parseRole(entry.role_name ?? entry.role),
     hardware: hardware === undefined ? undefined : String(hardware),
     isOnMains: isPowered(entry.batteryLevel ?? entry.battery_level),
   };
@@ -158,7 +163,7 @@ function rowNode(row: Row): MeshNode {
     ids: [id, row.aka || id],
     where: id,
     place: rowPosition(row),
-    role: parseRole(row.role),
+    ...parseRole(row.role),
     hardware: row.hardware,
     isOnMains: isPowered(row.battery),
   };
@@ -189,6 +194,12 @@ export const neighbourInfo: MeshFormat = {
     const nodes = reports.map(
       ({ receiver, where }): MeshNode => ({ name: receiver, where, ...(isGateway(receiver) && { role: "gateway" }) }),
     );
+    // A gateway's output also has the messages of nodes that no report lists.
+    const known = new Set([...nodes.map(({ name }) => name), ...links.map(({ heard }) => heard)]);
+    for (const [i, { from }] of file.objects.entries()) {
+      const name = nodeId(from);
+      if (from !== undefined && !known.has(name) && known.add(name)) nodes.push({ name, where: `report ${i + 1}` });
+    }
     return { nodes, links };
   },
 };

@@ -1,8 +1,9 @@
 /** Reads NetJSON NetworkGraph files from routing daemons and community network maps. */
 
 import { lossFromEtx, parseQuality } from "../../../../../models/data/site/link-quality.ts";
-import type { MeshLink, MeshNode } from "../../../../../models/data/site/mesh.ts";
-import { geoPosition, isObject, type JsonObject, type MeshFormat } from "../mesh-format.ts";
+import type { MeshLink, MeshNode, SiteNote } from "../../../../../models/data/site/mesh.ts";
+import { readRecords } from "../../../../../models/data/site/position-table.ts";
+import { isObject, type JsonObject, type MeshFormat } from "../mesh-format.ts";
 
 export const netjson: MeshFormat = {
   name: "NetJSON's NetworkGraph",
@@ -10,22 +11,28 @@ export const netjson: MeshFormat = {
   read({ json }) {
     const { nodes, links, metric } = json as { readonly [key: string]: unknown };
     const isEtx = /etx/iu.test(String(metric));
+    const positionNotes: SiteNote[] = [];
     return {
-      nodes: (nodes as readonly unknown[]).filter(isObject).map(toNode),
+      nodes: toNodes((nodes as readonly unknown[]).filter(isObject), positionNotes),
+      positionNotes,
       links: (Array.isArray(links) ? links : []).filter(isObject).flatMap((link) => toLinks(link, isEtx)),
     };
   },
 };
 
-function toNode({ id, label, local_addresses: addresses, properties }: JsonObject): MeshNode {
-  const aliases = Array.isArray(addresses) ? addresses.map(String) : [];
-  const { latitude, longitude } = isObject(properties) ? properties : {};
-  return {
-    name: String(label || id),
-    ids: [String(id), ...aliases],
+function toNodes(objects: readonly JsonObject[], notes: SiteNote[]): readonly MeshNode[] {
+  const records = objects.map(({ id, label, properties, ...others }) => ({
     where: String(id),
-    place: geoPosition(latitude, longitude),
-  };
+    fields: { ...others, ...(isObject(properties) && properties), name: String(label || id) },
+  }));
+  return readRecords(records, "NetJSON", notes).map((node, i) => {
+    const { id, local_addresses: addresses } = objects[i];
+    return {
+      ...node,
+      name: records[i].fields.name,
+      ids: [id, ...(Array.isArray(addresses) ? addresses : [])].map(String),
+    };
+  });
 }
 
 /** OLSR reports the delivery ratio from (lq) and to (nlq) the neighbour; others report only a combined cost. */

@@ -44,7 +44,11 @@ export const threadNeighbours: MeshFormat = {
 
 function findRows({ text }: MeshText): readonly { readonly [column: string]: string }[] {
   if (!/Extended MAC/iu.test(text)) return [];
-  return framedRows(text).filter((row) => /^(?!0{16})[\da-f]{16}$/iu.test(row["extended mac"] ?? ""));
+  const rows = framedRows(text).filter((row) => /^[\da-f]{16}$/iu.test(row["extended mac"] ?? ""));
+  // The address of a router that is no neighbour is not known.
+  return rows.map((row) =>
+    /^0+$/u.test(row["extended mac"]) && row.rloc16 ? { ...row, "extended mac": row.rloc16 } : row,
+  );
 }
 
 /** Minimum SNR in dB for OpenThread link qualities 1, 2 and 3 (link margins in OPENTHREAD_CONFIG_LINK_QUALITY…). */
@@ -57,6 +61,7 @@ function linkMargin(quality: unknown): Quality | undefined {
 }
 
 const ROUTER = /^\s*id:(\d+)\s+rloc16:(0x[\da-f]+)\s+ext-addr:([\da-f]{16})(.*)$/iu;
+const CHILD = /^\s*rloc16:(0x[\da-f]+)\s+lq:(\d)(.*)$/iu;
 const LINKS = /([123])-links:\{([^}]*)\}/gu;
 
 export const threadTopology: MeshFormat = {
@@ -65,14 +70,21 @@ export const threadTopology: MeshFormat = {
   read({ text }) {
     const nodes: MeshNode[] = [];
     const links: MeshLink[] = [];
+    let receiver: string | undefined;
     for (const line of text.split(/\r\n|\r|\n/u)) {
       const [, id, address, name, rest = ""] = ROUTER.exec(line) ?? [];
       if (name !== undefined) {
         const role = /\bbr\b/u.test(rest) ? "gateway" : "relay";
         nodes.push({ name, ids: [`router ${Number(id)}`, address!], where: `router ${id}`, role });
       }
-      const receiver = nodes.at(-1)?.name;
+      receiver = name ?? receiver;
       if (receiver === undefined) continue;
+      const [, child, childQuality, flags] = CHILD.exec(line) ?? [];
+      if (child !== undefined) {
+        nodes.push({ name: child, where: `child ${child}`, role: /\bbr\b/u.test(flags) ? "gateway" : "leaf" });
+        // The quality is that of frames from the parent (OpenThread's otMeshDiagChildInfo).
+        links.push({ where: child, receiver: child, heard: receiver, quality: linkMargin(childQuality) });
+      }
       for (const [, quality, ids] of line.matchAll(LINKS)) {
         for (const heard of ids!.trim().split(/\s+/u)) {
           if (heard === "") continue;

@@ -1,23 +1,11 @@
 /** Readers for Zigbee networks exported by ZHA and Zigbee2MQTT. */
 
 import { LQI_NOTE, rssiFromLqi } from "../../../../../models/data/site/link-quality.ts";
-import type { MeshLink, MeshNode, MeshRole } from "../../../../../models/data/site/mesh.ts";
+import type { MeshLink, MeshNode } from "../../../../../models/data/site/mesh.ts";
+import { parseRoles } from "../../../../../models/data/site/role-labels.ts";
 import { isObject, type JsonObject, type MeshFormat, type MeshText } from "../mesh-format.ts";
 
-const ROLES = new Map<string, MeshRole>([
-  ["coordinator", "gateway"],
-  ["router", "relay"],
-  ["enddevice", "leaf"],
-]);
-
-/**
- * Maps a Zigbee device type to a mesh role.
- * @param type "EndDevice", "End Device" or "end_device"
- */
-function deviceRole(type: unknown): MeshRole | undefined {
-  const letters = String(type).toLowerCase();
-  return ROLES.get(letters.replace(/[^a-z]/gu, ""));
-}
+const deviceRole = (type: unknown) => parseRoles([String(type)])[0];
 
 // Home Assistant ZHA devices and their neighbours, from its diagnostics or WebSocket API.
 
@@ -44,7 +32,7 @@ function zhaNode(device: JsonObject): MeshNode {
     name: String(device.user_given_name ?? device.name ?? address),
     ids: [address, String(device.nwk)],
     where: address,
-    role: deviceRole(device.device_type),
+    ...deviceRole(device.device_type),
     hardware: typeof device.model === "string" ? device.model : undefined,
     isOnMains: typeof power === "string" ? /mains/iu.test(power) : undefined,
   };
@@ -84,7 +72,7 @@ function mapNode(node: JsonObject): MeshNode {
     name: String(node.friendlyName ?? address),
     ids: [address, String(node.networkAddress)],
     where: address,
-    role: deviceRole(node.type),
+    ...deviceRole(node.type),
     hardware: typeof hardware === "string" ? hardware : undefined,
   };
 }

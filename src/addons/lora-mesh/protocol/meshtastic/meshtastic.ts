@@ -225,7 +225,11 @@ export const meshtastic = defineProtocol({
     const roleOf = assignRoles(roles, networkKey);
     return {
       hopLimit: { hops: hopLimit + 1, setting: "hopLimit" },
-      relays: { includes: (node) => roleOf(node).relays, setting: "roles" },
+      relays: {
+        includes: (node) => roleOf(node).relays,
+        isDedicated: (node) => roleOf(node).alwaysRelays,
+        setting: "roles",
+      },
     };
   },
   heartbeats: ({ report }, context) => reportHeartbeats(report, context),

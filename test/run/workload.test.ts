@@ -54,6 +54,6 @@ describe.each([
 
   it("before a sweep that includes it", () => {
     const plan = planStudy({ ...loaded.request, set: [`sensor.every=1 min,${every}`], seeds: 1 });
-    expect(count(plan.workloadWarnings())).toBe(warnings);
+    expect(count(plan.workloadWarnings().map(({ text }) => text))).toBe(warnings);
   });
 });

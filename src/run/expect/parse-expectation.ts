@@ -284,10 +284,6 @@ export function contextError(
   groups: readonly string[],
   sensorUnit: string | undefined,
 ): ExpectationError | undefined {
-  if (ABSOLUTE_ERRORS.has(path) && word === "%" && sensorUnit === word) {
-    const hint = `write ${ABSOLUTE_ERRORS.get(path)} for the sensor's unit, or ${limit / 100} for a share of the range`;
-    return { found: `${limit} %`, expected: "an unambiguous error, since the sensor's unit is % too", hint };
-  }
   if (!isAbsoluteError(path) || word === "" || word === sensorUnit) return groupError(path, groups);
   const expected = sensorUnit
     ? `an error in the sensor's unit, ${sensorUnit}, or error <= 3 %`

@@ -52,11 +52,11 @@ export function settlingTimeUs(
 /** By chance, four latencies all exceed four others once in 70 times. */
 const MIN_COMPARED = 4;
 
-/** Whether all of the last quarter exceed all of the first. */
+/** Whether all of the last quarter exceed all of the first half, in which a steady latency reaches its full length. */
 function isGrowing(latenciesUs: Float64Array): boolean {
   const count = Math.max(MIN_COMPARED, Math.floor(latenciesUs.length / 4));
   if (latenciesUs.length < 2 * count) return false;
-  return Math.min(...latenciesUs.subarray(-count)) > Math.max(...latenciesUs.subarray(0, count));
+  return Math.min(...latenciesUs.subarray(-count)) > Math.max(...latenciesUs.subarray(0, latenciesUs.length >> 1));
 }
 
 /** The deliveries of the messages that are younger than the settling time at the end. */

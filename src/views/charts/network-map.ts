@@ -23,7 +23,7 @@ export function deliveryMapChart(result: RunResult, tables: RunTables): Chart | 
     firstToDie: [],
     shade: { column: "settledDeliveryRatio", title: "PDR", isShare: true },
   };
-  return drawMap({ id: "delivery-map", title: "PDR by node, on the map" }, data, result, tables);
+  return drawMap({ id: "delivery-map", title: "PDR by node" }, data, result, tables);
 }
 
 function drawMap(

@@ -107,3 +107,8 @@ it.each([
     { path, line: 1 },
   ]);
 });
+
+it("refuses a limit that the scenario cannot measure", async () => {
+  const verdict = { require: ["recovery time <= 1 min"] };
+  await expect(run("unmeasurable", { verdict })).rejects.toThrow(QuestionError);
+});

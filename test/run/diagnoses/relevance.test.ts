@@ -4,12 +4,12 @@ import { withLevelsForQuestion } from "../../../src/run/diagnoses/relevance.ts";
 import { inFlightWarnings } from "../../../src/run/metrics/run-warnings.ts";
 
 it.each([
-  [1, "lifetime", "note"],
-  [1, "pdr", "warning"],
-  [2, "lifetime", "warning"],
-])("reports %d of 66 messages under way, in a study of %s, as a %s", (expected, by, level) => {
-  const found = inFlightWarnings({ inFlight: { expected, delivered: 0, settlingUs: 2e6 }, expectedDeliveries: 66 });
-  expect(withLevelsForQuestion(found, { verdict: { by } })).toMatchObject([{ level }]);
+  [{ verdict: { by: "pdr" } }, "note"],
+  [{ requested: ["settledDeliveryRatio"] }, "note"],
+  [{ requested: ["deliveryRatio"] }, "warning"],
+])("reports messages under way, for the question %j, as a %s", (question, level) => {
+  const found = inFlightWarnings({ inFlight: { expected: 2, delivered: 0, settlingUs: 2e6 }, expectedDeliveries: 66 });
+  expect(withLevelsForQuestion(found, question)).toMatchObject([{ level }]);
 });
 
 it.each([

@@ -121,6 +121,13 @@ const NEWER = [
   "deadByDays",
   "unservedByDays",
   "meanCurrentA",
+  "worstDeliveryRatio",
+  "worstDeliveryBound",
+  "worstNodeMessages",
+  "highestCurrentA",
+  "solarLoadCycles",
+  "rmse",
+  "overallRmse",
 ];
 
 describe("the declared metrics", () => {

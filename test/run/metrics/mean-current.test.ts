@@ -3,7 +3,7 @@ import { runAnswer } from "../../../src/features/compare/index.ts";
 import { groupPaths, METRIC_COLUMNS, withAppendedLast } from "../../../src/run/metrics/metric-columns.ts";
 import { run } from "../../../src/run/run.ts";
 import { withLaterNodeColumns } from "../../../src/run/tables/table-builder.ts";
-import { poseQuestion } from "../../../src/study/conclusion/index.ts";
+import { concludeStudy, poseQuestion } from "../../../src/study/conclusion/index.ts";
 import { runAsStudy } from "../../../src/study/single-run-study.ts";
 import { valueText } from "../../../src/views/protocols/metric-column.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
@@ -45,6 +45,19 @@ describe("the mean current", () => {
     expect(meanCurrentA).toBeLessThan(currentOf("node-2"));
   });
 
+  it("meets a limit only if every node does, not only the first to die", () => {
+    const groups = `nodes.groups=[${BUSY}, { who: [node-3], battery: { kind: linear, capacity: 5 mAh } }]`;
+    const { meanCurrentA, highestCurrentA, currentOf } = simulate(groups);
+    expect(highestCurrentA).toBe(currentOf("node-2"));
+    const judge = (limitA) => {
+      const limit = `[current <= ${(limitA * 1e6).toFixed(3)} uA]`;
+      const { result } = simulate(groups, `verdict.require=${limit}`, `expect=${limit}`);
+      return [concludeStudy(runAsStudy(result)).groups[0].entries[0].limits[0].status, result.expectations[0].isMet];
+    };
+    expect(judge((meanCurrentA + highestCurrentA) / 2)).toEqual(["missed", false]);
+    expect(judge(1.01 * highestCurrentA)).toEqual(["met", true]);
+  });
+
   it("has no value on mains power", () => {
     const { meanCurrentA, currentOf } = simulate("nodes.count=1", "nodes.mains=[node-1]");
     expect([meanCurrentA, currentOf("node-1")]).toEqual([null, Number.NaN]);
@@ -65,7 +78,7 @@ describe("the mean current", () => {
     "{ by: pdr }",
   ])("has one column in the summary: %s", (verdict) => {
     const { columns } = runAnswer(simulate(`verdict=${verdict}`).result).tables.find(({ isSummary }) => isSummary);
-    expect(columns.filter(({ unit }) => unit === "µA")).toHaveLength(1);
+    expect(columns.filter(({ unit, isDetail }) => unit === "µA" && !isDetail)).toHaveLength(1);
   });
 
   it("is not known in an older table of nodes", () => {
@@ -79,6 +92,7 @@ describe("the mean current", () => {
 
   it("follows the released columns of groups", () => {
     const paths = withAppendedLast([...METRIC_COLUMNS.map(({ path }) => path), ...groupPaths(["far"])], String);
-    expect(paths.indexOf("meanCurrentA")).toBeGreaterThan(paths.findLastIndex((path) => path.startsWith("groups.")));
+    const later = paths.slice(paths.indexOf("meanCurrentA"));
+    expect(later.filter((path) => path.startsWith("groups."))).toEqual(["groups.far.settledDeliveryRatio"]);
   });
 });

@@ -85,6 +85,10 @@ protocols: { mqtt-sn: { qos: -1, delta: 30 Hz, payload: value } }`).protocols["m
     expect(metrics).toMatchObject({ inFlightDeliveries: 0, settledDeliveryRatio: metrics.deliveryRatio });
   });
 
+  it.each([0.6, 0.9])("counts a growing backlog as lost, if the link serves %d of the load", (share) => {
+    expect(settle((sentS) => sentS / share + 0.1).settled).toBeLessThan(share + 0.01);
+  });
+
   it("excludes at most half of the run", () => {
     expect(settle((sentS) => sentS + 900).inFlight).toBeLessThanOrEqual(500);
   });

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { renderSvg } from "../../../reports/render/svg.ts";
 import { buildMapData } from "../../../src/views/charts/map-data.ts";
-import { mapChart } from "../../../src/views/charts/network-map.ts";
+import { deliveryMapChart, mapChart } from "../../../src/views/charts/network-map.ts";
 import { buildRunCharts } from "../../../src/views/charts/run-charts.ts";
 import { type Made, madeResult, madeTables } from "../../reports/charts/synthetic.ts";
 
@@ -76,4 +76,17 @@ it.each([
   expect([marks("rule").length > 0, marks("text").length > 0]).toEqual([hasLines, hasNumbers]);
   expect([/lines/.test(chart.description), /numbers/.test(chart.description)]).toEqual([hasLines, hasNumbers]);
   expect(chart.description.split(". ").length).toBeLessThanOrEqual(3);
+});
+
+it("a second map has each protocol's PDR by node, if the nodes differ in it", () => {
+  const tables = madeTables(hall);
+  const { settledDeliveryRatio, protocol } = tables.nodes;
+  settledDeliveryRatio.fill(0.99);
+  expect(deliveryMapChart(madeResult(hall), tables)).toBeUndefined();
+  settledDeliveryRatio[protocol.indexOf("resonance") + 3] = 0.4;
+  const { data } = deliveryMapChart(madeResult(hall), tables).spec.layer.find(({ encoding }) => encoding.fill);
+  expect(data.values.map((one) => [one.protocol, one.shade[3]])).toEqual([
+    ["mqtt", 0.99],
+    ["resonance", 0.4],
+  ]);
 });

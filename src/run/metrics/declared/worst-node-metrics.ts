@@ -14,7 +14,7 @@ export const WORST_NODE_METRICS = {
     rows: [{ as: "percent" }],
   }),
   worstDeliveryBound: optionalMetric("number", "", {
-    label: "worst PDR at most",
+    label: "worst PDR bound",
     better: "more",
     isShare: true,
     doc: "its upper 95 % confidence limit, which allows for the number of nodes",

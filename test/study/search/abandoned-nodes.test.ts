@@ -1,0 +1,20 @@
+import { expect, it } from "vitest";
+import { abandonsNodes } from "../../../src/study/search/abandoned-nodes.ts";
+
+const trial = (worstDeliveryRatio, worstNodeMessages = 200) => ({
+  arm: { worlds: [{ nodes: 30, settledDeliveryRatio: 0.96, worstDeliveryRatio, worstNodeMessages }] },
+  diagnostics: [[]],
+});
+const atLeast = (metric, value) => [{ metric, comparison: ">=", value }];
+
+it.each([
+  ["halves a node's PDR", true, trial(0.5), trial(0.94), atLeast("deliveryRatio", 0.9)],
+  ["halves it without a limit", true, trial(0.5), trial(0.94), []],
+  ["lowers it slightly", false, trial(0.88), trial(0.94), atLeast("deliveryRatio", 0.99)],
+  ["keeps a node that was always bad", false, trial(0.5), trial(0.52), []],
+  ["sends too few messages to tell", false, trial(0.5, 2), trial(0.94), []],
+  ["stays within a low limit", false, trial(0.5), trial(0.94), atLeast("deliveryRatio", 0.4)],
+  ["has the user's own limit", false, trial(0.5), trial(0.94), atLeast("worstDeliveryRatio", 0.4)],
+])("a candidate that %s abandons a node: %s", async (_, expected, candidate, start, limits) => {
+  expect(await abandonsNodes(candidate, limits, async () => start)).toBe(expected);
+});

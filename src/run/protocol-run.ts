@@ -54,7 +54,7 @@ import {
 } from "./metrics/declared/traffic-metrics.ts";
 import { WORST_NODE_METRICS } from "./metrics/declared/worst-node-metrics.ts";
 import { totalBatteryEnergyJ } from "./metrics/energy-timeline.ts";
-import { NO_FAULTS, RecoveryRecord } from "./metrics/fault-recovery.ts";
+import { NO_FAULTS, RecoveryMeter } from "./metrics/fault-recovery.ts";
 import { findFirstDepleted } from "./metrics/first-depleted-node.ts";
 import { computeGroupMetrics } from "./metrics/group-metrics.ts";
 import { GuardRecord } from "./metrics/guard-share.ts";
@@ -191,7 +191,7 @@ export function* runProtocol(
     energyJ: totalBatteryEnergyJ(world),
   }));
   const recorded = new RecordedValues(warmupUs);
-  const recovery = built.faults && new RecoveryRecord(built.faults, spec, members, nearby);
+  const recovery = built.recovery && new RecoveryMeter(built.recovery, spec, members, nearby);
   const hasTraffic = built.context.trafficBytes !== undefined;
   const hasSensors = !hasTraffic && !built.context.hasNoSamples;
   const airtime = hasSensors ? undefined : new AirtimeRecord(nodes.length, warmupUs);
@@ -215,7 +215,7 @@ export function* runProtocol(
     recorded,
     collector,
     collector?.rows,
-    recovery,
+    recovery?.record,
     airtime,
     payload,
     relays,
@@ -320,6 +320,12 @@ export function* runProtocol(
   const found = diagnoseRun(built, one, world, record);
   const diagnoses = [...one.diagnoses, ...found].map(toDiagnosis);
   const checked = invariants?.end(world, credit?.credited);
+  const runControl = (controlSpec: WorldSpec, observer: Observer): Generator<number, void> => {
+    const control = new World(controlSpec, one.protocol, [observer], one.changes);
+    const steps = runInSlices(control, durationUs);
+    return invariants?.guard(steps, control) ?? steps;
+  };
+  const recovered = recovery && (yield* mapYields(recovery.result(world, runControl), () => 1));
   const isModule = world.guests === undefined && findCustomKind("protocol", one.kind) !== undefined;
   const projection = isProjected ? { trickle: trickle?.estimate(world, record.baseline) } : undefined;
   if (options.onSearchFigures !== undefined) {
@@ -361,7 +367,7 @@ export function* runProtocol(
         ...computeMetricGroup(SET_UP_METRICS, setUp),
         ...computeMetricGroup(ALIGNMENT_METRICS, { alignment, network: world.network }),
         ...computeMetricGroup(STARTUP_METRICS, { startup, record }),
-        ...computeMetricGroup(RECOVERY_METRICS, recovery?.result(world) ?? NO_FAULTS),
+        ...computeMetricGroup(RECOVERY_METRICS, recovered ?? NO_FAULTS),
         ...evaluation.overallMetrics,
         ...computeMetricGroup(SETTLED_DELIVERY_METRICS, totals),
         ...computeMetricGroup(MESSAGE_PURPOSE_METRICS, totals),

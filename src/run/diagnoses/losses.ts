@@ -1,10 +1,12 @@
 /** Names the causes of many lost messages. */
 import { type Diagnostic, type DiagnosticCode, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
+import { type FrameLossFault, faultsOfKind } from "../../../sim/faults/fault.ts";
 import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
 import type { RadioActivity } from "../metrics/radio-activity.ts";
 import type { RunTotals } from "../metrics/run-totals.ts";
 import { formatNameList } from "../text/text-format.ts";
+import { formatClock } from "../text/time-format.ts";
 import { DIS_STORM, hasDisStorm } from "./dis-storm.ts";
 
 /** Below this PDR, a protocol always has a warning. Our choice. */
@@ -159,6 +161,15 @@ const REMEDIES = {
   "not-routed": "Let warmup cover the forming of routes, and keep the nodes in range",
 } satisfies Record<Exclude<FrameOutcome, "received" | "no-acknowledgement">, string> & Record<string, string>;
 
+/** A partition or jamming that is long and strong enough to explain most of the missing deliveries. Its frames count as lost on the link. */
+function findLossFault({ spec, failures }: RunTotals["world"], missingShare: number): FrameLossFault | undefined {
+  const { warmupUs = 0, durationUs } = spec;
+  return faultsOfKind([...failures.effectiveFaults], "loss").find(({ atUs, untilUs, share }) => {
+    const lastsUs = Math.min(untilUs, durationUs) - Math.max(atUs, warmupUs);
+    return (share * lastsUs) / (durationUs - warmupUs) > missingShare / 2;
+  });
+}
+
 function lowPdr(
   { world, record, traffic, expectedDeliveries, subscribers }: RunTotals,
   isModule: boolean,
@@ -171,6 +182,19 @@ function lowPdr(
     .map(([cause, remedy]) => ({ cause, remedy, count: counts.get(cause) ?? 0 }))
     .reduce((a, b) => (b.count > a.count ? b : a));
   const isKnown = count > NOTABLE_SHARE * transmissions;
+  const fault =
+    isKnown && cause !== "link-loss" ? undefined : findLossFault(world, 1 - deliveries / expectedDeliveries);
+  if (fault !== undefined) {
+    const nodes = fault.nodes.map((node) => world.spec.nodes[node].name);
+    const [kind, noun] = fault.others === "all" ? ["jammed", "Jamming"] : ["partition", "A partition"];
+    const text = `${summary} ${noun} cut off ${formatNameList(nodes)} from ${formatClock(fault.atUs)} on. To measure a working network, end that fault sooner with \`for\`.`;
+    return [
+      diagnose("low-pdr", text, {
+        path: "faults",
+        values: { deliveries, expectedDeliveries, cause, count, fault: kind, nodes },
+      }),
+    ];
+  }
   // A network server's queues hold hours of downlinks before they drop one.
   const limited = !isKnown && world.medium.isStar ? findDutyLimited(world) : [];
   if (limited.length > 0) {

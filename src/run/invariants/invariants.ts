@@ -537,9 +537,11 @@ export class Invariants {
 
   /**
    * Takes the steps of a run.
+   * @param control its world, if that is not the checked one
    * @throws AbortedRunError if it throws or exceeds a limit of events
    */
-  *guard(slices: Generator<number, void>): Generator<number, void> {
+  *guard(slices: Generator<number, void>, control?: World): Generator<number, void> {
+    if (control !== undefined) this.#watchdog.watch(control);
     const next = () => this.#watchdog.guard(() => slices.next());
     for (let step = next(); !step.done; step = next()) yield step.value;
   }

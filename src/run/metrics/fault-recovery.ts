@@ -1,15 +1,15 @@
-/** Measures the time after a fault until every node reaches a subscriber again. */
+/** Measures the time after a fault until each node is heard again by every live subscriber that would hear it without the fault. */
 import { destinationAddresses } from "../../../sim/destinations.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { parseTimeUs } from "../../scenario/quantity.ts";
-import type { DrawnFault } from "../drawn-fault.ts";
+import type { RecoveryPlan } from "../setup/faults.ts";
 import { isInReach, type NearbySubscriptions, sortedIndexOf } from "../setup/nearby-subscriptions.ts";
 import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
+import { ANY_RECEIVER, RecoveryRecord } from "./recovery-record.ts";
 
 export interface Recovery {
-  /** Longest time from a fault's end to a node's next delivery, µs; `undefined` if a node never recovered or no fault ended. */
+  /** Longest time from a fault's end until a node is heard again, µs; `undefined` if a node never recovered or no fault ended. */
   readonly recoveryUs: number | undefined;
   /** Nodes that never recovered; `undefined` if no fault ended. */
   readonly unrecovered: number | undefined;
@@ -18,95 +18,102 @@ export interface Recovery {
 export const NO_FAULTS: Recovery = { recoveryUs: undefined, unrecovered: undefined };
 
 /**
- * Any packet that reaches a subscriber counts, heartbeats included, since send-on-delta nodes may report nothing for hours. Time while the
- * node or all gateways are down is excluded, as other faults may be the cause. A node with destinations must deliver a message to one.
+ * A receiver is awaited if it gets this share of the deliveries of the node's best receiver. At the edge of a flood, some get a message only
+ * by chance, and waiting for them would measure that chance. Our choice.
  */
-export class RecoveryRecord implements Observer {
-  /** Fault end times, ascending, µs. */
-  readonly #endsUs: readonly number[];
-  readonly #nodes: WorldSpec["nodes"];
+const REGULAR_SHARE = 0.1;
+
+/** Simulates the same protocol in another world, step by step. */
+type ControlRunner = (spec: WorldSpec, observer: Observer) => Generator<number, void>;
+
+export class RecoveryMeter {
+  /** To be registered with the measured world. */
+  readonly record: RecoveryRecord;
+  readonly #plan: RecoveryPlan;
+  readonly #spec: WorldSpec;
   readonly #members: Int32Array;
+  readonly #subscribers: readonly number[];
   readonly #nearby: NearbySubscriptions | undefined;
   readonly #addressOf: (node: number) => number;
-  readonly #indexByName: ReadonlyMap<string, number>;
-  /** Per node, index of the first fault end after which it has not yet been received. */
-  readonly #pendingFault: Int32Array;
-  /** Latest boot of each node, µs. */
-  readonly #bootUs: Float64Array;
-  /** Longest recovery time of each node, µs. */
-  readonly #recoveryUs: Float64Array;
-  #gatewaysUp = 0;
-  /** Latest end of a period without any gateway, µs. */
-  #gatewayBackUs = 0;
 
   /** @param members subscriber index of each node, or −1 */
-  constructor(
-    faults: readonly DrawnFault[],
-    { nodes, warmupUs = 0 }: Pick<WorldSpec, "nodes" | "warmupUs">,
-    members: Int32Array,
-    nearby?: NearbySubscriptions,
-  ) {
-    const measured = faults.filter(({ recovery }) => recovery !== "ignored");
-    this.#endsUs = measured
-      .map(faultEndUs)
-      .filter((endUs) => endUs >= warmupUs)
-      .sort((a, b) => a - b);
-    this.#nodes = nodes;
+  constructor(plan: RecoveryPlan, spec: WorldSpec, members: Int32Array, nearby?: NearbySubscriptions) {
+    this.#plan = plan;
+    this.#spec = spec;
     this.#members = members;
+    this.#subscribers = [...members.keys()].filter((node) => members[node] !== NOT_A_SUBSCRIBER);
     this.#nearby = nearby;
-    this.#addressOf = destinationAddresses(nodes);
-    this.#indexByName = new Map(nodes.map(({ name }, node) => [name, node]));
-    this.#pendingFault = new Int32Array(nodes.length);
-    this.#bootUs = new Float64Array(nodes.length);
-    this.#recoveryUs = new Float64Array(nodes.length);
+    this.#addressOf = destinationAddresses(spec.nodes);
+    this.record = this.#createRecord();
   }
 
-  booted(node: number, atUs: number): void {
-    this.#bootUs[node] = atUs;
-    if (this.#nodes[node]!.isGateway && this.#gatewaysUp++ === 0) this.#gatewayBackUs = atUs;
-  }
-
-  died(node: number): void {
-    if (this.#nodes[node]!.isGateway) this.#gatewaysUp--;
-  }
-
-  delivered(node: number, origin: string, _stampMs: number, _value: number, _hops: number, atUs: number): void {
-    const from = this.#indexByName.get(origin);
-    if (from === undefined) return;
-    const candidates = this.#nodes[from].destinations?.candidates;
-    if (candidates === undefined) this.packetArrived(node, from, atUs);
-    else if (sortedIndexOf(candidates, this.#addressOf(node)) >= 0) this.#heard(node, from, atUs);
-  }
-
-  packetArrived(node: number, from: number, atUs: number): void {
-    if (this.#members[node] === NOT_A_SUBSCRIBER || this.#nodes[from].destinations !== undefined) return;
-    if (isInReach(this.#nearby, node, from)) this.#heard(node, from, atUs);
-  }
-
-  #heard(node: number, from: number, atUs: number): void {
-    const first = this.#pendingFault[from]!;
-    if (!(this.#endsUs[first]! <= atUs) || node === from) return;
-    const sinceUs = Math.max(this.#endsUs[first]!, this.#bootUs[from]!, this.#gatewayBackUs);
-    this.#recoveryUs[from] = Math.max(this.#recoveryUs[from]!, atUs - sinceUs);
-    let next = first + 1;
-    while (this.#endsUs[next]! <= atUs) next++;
-    this.#pendingFault[from] = next;
-  }
-
-  /** Evaluates a finished run. */
-  result({ spec, ledger }: World): Recovery {
-    const endedCount = this.#endsUs.filter((endUs) => endUs < spec.durationUs).length;
-    if (endedCount === 0) return NO_FAULTS;
-    const sensingNodes = spec.nodes.flatMap(({ sensor }, node) =>
-      sensor !== undefined && ledger.isUp(node) && this.#nearby?.subscribersOf[node].length !== 0 ? [node] : [],
+  /** Evaluates a finished run. The control run takes place only if a silence could have another cause than the faults. */
+  *result({ ledger }: World, runControl: ControlRunner): Generator<number, Recovery> {
+    const { nodes } = this.#spec;
+    const up = [...nodes.keys()].filter((node) => ledger.isUp(node));
+    const live = new Set(up.map(this.#addressOf));
+    const origins = up.filter(
+      (node) => nodes[node].sensor !== undefined && this.#nearby?.subscribersOf[node].length !== 0,
     );
-    const unrecovered = sensingNodes.filter((node) => this.#pendingFault[node]! < endedCount).length;
-    const recoveryUs = sensingNodes.reduce((max, node) => Math.max(max, this.#recoveryUs[node]!), 0);
-    return { recoveryUs: unrecovered > 0 || sensingNodes.length === 0 ? undefined : recoveryUs, unrecovered };
+    let control = this.record;
+    if (origins.some((origin) => this.#needsControl(origin, live))) {
+      control = this.#createRecord();
+      yield* runControl({ ...this.#spec, faults: this.#plan.controlFaults }, control);
+    }
+    const waitsUs = origins
+      .filter((origin) => this.record.wasHeard[origin] || control.wasHeard[origin])
+      .map((origin) => this.#waitUs(origin, live, control));
+    const unrecovered = waitsUs.filter((waitUs) => waitUs === Infinity).length;
+    // A network in which nothing is ever heard has not recovered.
+    if (waitsUs.length === 0) return { recoveryUs: undefined, unrecovered: origins.length };
+    return { recoveryUs: unrecovered > 0 ? undefined : waitsUs.reduce((a, b) => Math.max(a, b)), unrecovered };
+  }
+
+  #createRecord(): RecoveryRecord {
+    const isSubscribed = (node: number, origin: number): boolean =>
+      this.#members[node] !== NOT_A_SUBSCRIBER && isInReach(this.#nearby, node, origin);
+    return new RecoveryRecord(this.#plan.endsUs, this.#spec.nodes, isSubscribed);
+  }
+
+  /** The nodes that want all of an origin's messages, perhaps with itself. A destination drawn at random may not be due for hours. */
+  #receiversOf(origin: number): readonly number[] {
+    const { destinations } = this.#spec.nodes[origin];
+    if (destinations === undefined) return this.#nearby?.subscribersOf[origin] ?? this.#subscribers;
+    const { candidates, count } = destinations;
+    return count < candidates.length - Number(sortedIndexOf(candidates, this.#addressOf(origin)) >= 0)
+      ? []
+      : candidates;
+  }
+
+  #hasRecovered(origin: number, receiver: number): boolean {
+    return this.record.contact(origin, receiver).faultsPassed === this.#plan.endsUs.length;
+  }
+
+  #needsControl(origin: number, live: ReadonlySet<number>): boolean {
+    if (!this.#hasRecovered(origin, ANY_RECEIVER)) return !this.record.wasHeard[origin];
+    const regular = new Set(findRegularReceivers(this.record, origin));
+    return this.#receiversOf(origin).some((node) => {
+      const receiver = this.#addressOf(node);
+      const isAwaited = receiver !== this.#addressOf(origin) && live.has(receiver);
+      return isAwaited && !(regular.has(receiver) && this.#hasRecovered(origin, receiver));
+    });
+  }
+
+  /** The longest wait for an origin; `Infinity` if it outlasts the run. */
+  #waitUs(origin: number, live: ReadonlySet<number>, control: RecoveryRecord): number {
+    // Recovery is never assumed, even of a node that has nothing to report.
+    if (!this.#hasRecovered(origin, ANY_RECEIVER)) return Infinity;
+    const awaited = this.#receiversOf(origin).length === 0 ? [] : findRegularReceivers(control, origin);
+    return [ANY_RECEIVER, ...awaited.filter((receiver) => live.has(receiver))].reduce((longestUs, receiver) => {
+      const { faultsPassed, waitUs } = this.record.contact(origin, receiver);
+      return faultsPassed < control.contact(origin, receiver).faultsPassed ? Infinity : Math.max(longestUs, waitUs);
+    }, 0);
   }
 }
 
-/** End of a fault, µs. Recovery from a permanent fault counts from its start. */
-function faultEndUs({ at, for: lasts }: DrawnFault): number {
-  return parseTimeUs(at) + (lasts === undefined ? 0 : parseTimeUs(lasts));
+function findRegularReceivers(record: RecoveryRecord, origin: number): number[] {
+  const receivers = record.receiversOf(origin);
+  const counts = receivers.map((receiver) => record.contact(origin, receiver).deliveries);
+  const most = counts.reduce((a, b) => Math.max(a, b), 0);
+  return receivers.filter((_, at) => counts[at] >= REGULAR_SHARE * most);
 }

@@ -166,6 +166,7 @@ export function buildFaults(scenario: Scenario, world: FaultTargetWorld) {
   // A followed life draws years of faults, and never lists them. Printing their times would take most of its set-up.
   const drawn: (() => DrawnFault)[] = [];
   const diagnostics: Diagnostic[] = [];
+  const disturbances: Disturbance[] = [];
   for (const [entry, fault] of (settings.faults ?? []).entries()) {
     // Beside sensors, the senders of commands have no readings to falsify.
     const needsSensor = fault.kind.startsWith("sensor-") && hasReadings(world);
@@ -178,7 +179,10 @@ export function buildFaults(scenario: Scenario, world: FaultTargetWorld) {
     for (const { atUs, key } of occurrences) {
       const nodes = pickTargets(candidates, fault.pick, key, world);
       if (nodes.length === 0) continue;
-      faults.push(...toWorldFaults(fault, { entry, nodes, atUs, world }));
+      const parts = toWorldFaults(fault, { entry, nodes, atUs, world });
+      faults.push(...parts);
+      if (fixed.recovery !== "ignored")
+        disturbances.push({ endUs: atUs + (("for" in fault && fault.for) || 0), parts });
       const who = nodes.map((node) => world.nodes[node]!.name);
       drawn.push(() => ({ ...fixed, kind: fault.kind, who, at: String(printQuantity("time", atUs)) }));
     }
@@ -193,7 +197,40 @@ export function buildFaults(scenario: Scenario, world: FaultTargetWorld) {
     if (warning !== undefined) diagnostics.push(warning);
   }
   const byTime = (a: WorldFault, b: WorldFault) => a.atUs - b.atUs;
-  return { faults: faults.sort(byTime), listDrawn: () => drawn.map((describe) => describe()), diagnostics };
+  return {
+    faults: faults.sort(byTime),
+    listDrawn: () => drawn.map((describe) => describe()),
+    disturbances,
+    diagnostics,
+  };
+}
+
+/** An occurrence of a fault from which the network should recover. A permanent one ends when it starts. */
+interface Disturbance {
+  readonly endUs: number;
+  readonly parts: readonly WorldFault[];
+}
+
+/** How a run's recovery time is measured. */
+export interface RecoveryPlan {
+  /** The ends of the faults that count, ascending. */
+  readonly endsUs: readonly number[];
+  /** The faults of a control run: the others, and those that decide which nodes exist and what they measure. */
+  readonly controlFaults: readonly WorldFault[];
+}
+
+/** Selects the disturbances that end in the measured time; `undefined` if none does. */
+export function planRecovery(
+  disturbances: readonly Disturbance[],
+  { faults = [], warmupUs = 0, durationUs }: WorldSpec,
+): RecoveryPlan | undefined {
+  const measured = disturbances.filter(({ endUs }) => endUs >= warmupUs && endUs < durationUs);
+  if (measured.length === 0) return undefined;
+  const removed = new Set(measured.flatMap(({ parts }) => parts));
+  return {
+    endsUs: measured.map(({ endUs }) => endUs).sort((a, b) => a - b),
+    controlFaults: faults.filter((fault) => !removed.has(fault) || fault.kind === "join" || fault.kind === "sensor"),
+  };
 }
 
 /**

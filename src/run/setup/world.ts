@@ -45,7 +45,7 @@ import {
 import type { SampledValues } from "./encoder-range.ts";
 import { sampledValues, typicalValue } from "./encoder-range.ts";
 import { createEquipmentLookup } from "./equipment.ts";
-import { applyJoins, buildFaults, markDestroyed } from "./faults.ts";
+import { applyJoins, buildFaults, markDestroyed, planRecovery, type RecoveryPlan } from "./faults.ts";
 import type { FileTexts } from "./file-texts.ts";
 import { defaultGatewayNames } from "./gateways.ts";
 import { type LifePlan, planLife } from "./life-plan.ts";
@@ -98,6 +98,8 @@ export interface BuiltWorld
   readonly life?: LifePlan;
   /** The injected faults as drawn, if any. */
   readonly faults?: readonly DrawnFault[];
+  /** Present if a fault ends in the measured time. */
+  readonly recovery?: RecoveryPlan | undefined;
   /** Limits for checked runs. */
   readonly check?: Settings["check"];
   /** Each node's subscriber index, or −1. */
@@ -181,7 +183,7 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
     const built = buildFaults(scenario, site);
     return { ...built, ...applyJoins(markDestroyed(initialNodes, built.faults), built.faults) };
   };
-  const { nodes, faults, listDrawn, diagnostics: faultWarnings } = populate(durationUs, durationUs);
+  const { nodes, faults, listDrawn, disturbances, diagnostics: faultWarnings } = populate(durationUs, durationUs);
   const drawn = listDrawn();
   const { who, hops } = settings.audience;
   const addressed = describeAddressedTraffic(nodes);
@@ -225,7 +227,7 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
     world,
     ...(life && { life }),
     medium,
-    ...(drawn.length > 0 && { faults: drawn }),
+    ...(drawn.length > 0 && { faults: drawn, recovery: planRecovery(disturbances, world) }),
     check: settings.check,
     members,
     audience,

@@ -1,7 +1,8 @@
 // `recoveryS` is the time from the end of a fault until every live node has been heard again; `unheardAfterFaults` counts the
 // nodes that never were. `isMet` is the result of the expectation "recovers within 1 min".
 import { describe, expect, it } from "vitest";
-import { runText } from "../../support/scenarios.ts";
+import { run } from "../../../src/run/run.ts";
+import { runText, scenarioOf } from "../../support/scenarios.ts";
 
 const SEND_ALL = {
   protocol: "send-all",
@@ -84,5 +85,86 @@ describe("recovery", () => {
     ]);
     expect(recoveryS).toBeLessThanOrEqual(60);
     expect(recovered([{ ...outage, recovery: "ignored" }]).unheardAfterFaults).toBeNull();
+  });
+});
+
+describe("recovery with several receivers", () => {
+  const SITE = `
+duration: 30 min
+nodes: { count: 6, gateways: 0 }
+topology: { kind: line, link: ideal }
+sensor: { kind: vibration, every: 10 s }
+audience: all
+protocols: { send-all: { ttl: 8 } }`;
+  const simulate = (faults: readonly object[], ...set: string[]) => {
+    const { result } = run(scenarioOf(SITE, [`faults=${JSON.stringify(faults)}`, ...set]), () => "");
+    return { ...result.protocols["send-all"].metrics, diagnostics: result.diagnostics };
+  };
+  const split = { kind: "partition", who: ["node-1", "node-2", "node-3"], at: "1 min" };
+  const reboot = { who: ["node-2"], at: "10 min", for: "1 min" };
+  const SHORT_TTL = "protocols.send-all.ttl=2";
+  const RECOVERED = { unheardAfterFaults: 0, recoveryS: expect.toSatisfy((timeS) => timeS > 0 && timeS < 11) };
+
+  it.each(["0 s", "1 min"])("never ends after a permanent split at %s, which the warning names", (at) => {
+    const { diagnostics, ...metrics } = simulate([{ ...split, at }]);
+    expect(metrics).toMatchObject({ recoveryS: null, unheardAfterFaults: 6 });
+    expect(diagnostics.find(({ code }) => code === "low-pdr").values).toMatchObject({
+      fault: "partition",
+      nodes: split.who,
+    });
+    expect(simulate([{ ...split, at, for: "5 min" }])).toMatchObject(RECOVERED);
+  });
+
+  it("does not blame a brief partition for lossy links", () => {
+    const { diagnostics } = simulate([{ ...split, for: "10 s" }], "topology.link={ loss: 60 % }");
+    expect(diagnostics.find(({ code }) => code === "low-pdr").values.fault).toBeUndefined();
+  });
+
+  it("lasts until the last subscriber hears", () => {
+    const deaf = { kind: "jammed", who: ["node-6"], at: "10 min", for: "6 min", recovery: "ignored" };
+    expect(simulate([reboot, deaf]).recoveryS).toSatisfy((timeS) => timeS > 300 && timeS < 311);
+  });
+
+  it.each([SHORT_TTL, "audience={ who: all, hops: 2 }"])("awaits only those in reach, with %s", (reach) => {
+    expect(simulate([reboot], reach)).toMatchObject(RECOVERED);
+    // The ends of the line never reached the other half.
+    expect(simulate([split], reach).unheardAfterFaults).toBe(4);
+  });
+
+  it("does not await a subscriber that hears only by chance", () => {
+    const fringe = { kind: "jammed", who: ["node-6"], at: "0 s", share: "98 %", recovery: "ignored" };
+    expect(simulate([reboot, fringe])).toMatchObject(RECOVERED);
+    expect(simulate([reboot, { ...fringe, share: "70 %" }]).recoveryS).toBeGreaterThan(11);
+  });
+
+  it("does not await a subscriber while it is down", () => {
+    const down = { who: ["node-6"], at: "11 min" };
+    for (const fault of [down, { ...down, for: "10 min" }]) expect(simulate([reboot, fault])).toMatchObject(RECOVERED);
+  });
+
+  it("leaves out a node that is unheard without the fault too", () => {
+    const isolated = { kind: "partition", who: ["node-6"], at: "0 s" };
+    expect(simulate([reboot, { ...isolated, recovery: "ignored" }])).toMatchObject(RECOVERED);
+    expect(simulate([reboot, isolated]).unheardAfterFaults).toBe(6);
+  });
+
+  it("counts all gateways as one", () => {
+    const deaf = (who) =>
+      simulate([{ kind: "jammed", who, at: "5 min" }], "nodes.gateways=2", "topology.kind=complete");
+    expect(deaf(["gateway-1"])).toMatchObject(RECOVERED);
+    expect(deaf("gateways").unheardAfterFaults).toBe(6);
+  });
+
+  it("awaits each fixed destination", () => {
+    const sending = (to: string) =>
+      simulate(
+        [split],
+        "sensor=null",
+        "audience=null",
+        "protocols.send-all.route=flood",
+        `traffic={ kind: periodic, every: 10 s, size: 12 B, from: [node-1], to: ${to} }`,
+      );
+    expect(sending("[node-2, node-3]")).toMatchObject(RECOVERED);
+    expect(sending("[node-2, node-4]").unheardAfterFaults).toBe(1);
   });
 });

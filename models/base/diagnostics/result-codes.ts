@@ -138,8 +138,9 @@ export const RESULT_CODES = {
   },
   "lifetime-not-known": {
     level: "note",
-    cause: "Faults kept nodes down for nearly all of the measured time, so the lifetimes leave them out.",
-    remedy: "To include them, shorten the faults, or let the nodes fail later.",
+    cause:
+      "Faults destroyed nodes or kept them down for nearly all of the measured time, so the lifetimes leave them out.",
+    remedy: "To include them, end their faults sooner with `for`.",
   },
   "brief-uptime": {
     level: "warning",

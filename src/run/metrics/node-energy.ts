@@ -73,8 +73,10 @@ function energySinceStart(world: World, node: number): EnergyByState {
 /** A node that is up for less than this share of the measured time shows its start-up or a few messages, not its mean current. Our choice. */
 export const MIN_UPTIME_SHARE = 0.1;
 
-/** Whether faults left a node too little uptime to project its lifetime. */
+/** Whether faults destroyed a node, or left it too little uptime to project its lifetime. A battery that ran empty always counts. */
 export function isTooBrieflyUp(world: World, node: number, baseline: WarmupTotals): boolean {
+  const { battery, destroyedUs = Infinity } = world.spec.nodes[node];
+  if (battery !== undefined && destroyedUs < world.kernel.nowUs) return firstDepletionUs(world, node) === Infinity;
   return uptimeShareUnderFaults(world, node, baseline) < MIN_UPTIME_SHARE;
 }
 

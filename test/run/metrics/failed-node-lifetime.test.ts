@@ -27,7 +27,7 @@ const failing = (at: string) => `faults=[{ who: node-9, at: ${at} }]`;
 describe("the lifetimes", () => {
   const sound = simulate();
 
-  it.each(["0 s", "2 min", "3601 s", "70 min"])("leave out a node that fails after %s", (at) => {
+  it.each(["0 s", "2 min", "3601 s", "70 min", "3 h", "299 min"])("leave out a node that fails after %s", (at) => {
     const faulty = simulate(failing(at));
     for (const metric of ["lifeDays", "lifeAtWorstDays"])
       for (const part of ["firstDead", "tenthDead", "median"])
@@ -44,7 +44,7 @@ describe("the lifetimes", () => {
     expect(aliveS).toBeCloseTo(8 * 5 * 3600 + 120, 3);
   });
 
-  it.each(["3 h", "2 min, for: 30 min"])("include a node that is up for long enough (at: %s)", (at) => {
+  it.each(["3 h, for: 1 d", "2 min, for: 30 min"])("include a node that is up for long enough (at: %s)", (at) => {
     const { named, nodeDays } = simulate(failing(at));
     expect(named).toEqual([]);
     expect(nodeDays / sound.nodeDays).toBeCloseTo(1, 1);
@@ -60,6 +60,14 @@ describe("the lifetimes", () => {
       expect([warned(late), warned(sound)]).toEqual([["node-9"], []]);
     },
   );
+
+  it("are set by the hungriest node unless that one is destroyed", () => {
+    const hungry = "nodes.groups=[{ name: last, who: [node-9], draws: [500 uA] }]";
+    const without = (who: string) =>
+      simulate(hungry, `faults=[{ who: ${who}, at: 4 h }]`).lifeDays.firstDead / sound.lifeDays.firstDead;
+    expect(without("node-9")).toBeCloseTo(1, 1);
+    expect(without("node-8")).toBeLessThan(0.1);
+  });
 
   it("are drawn without a node that has none", () => {
     const drawn = ({ result, tables }) => batteryChart(result, tables);

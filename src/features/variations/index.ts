@@ -21,4 +21,4 @@ export {
   type VariedArm,
   type VariedRun,
 } from "./run-variations.ts";
-export { findUntested, hasRoutesStaticByDefault } from "./untested.ts";
+export { findUntested, hasRoutesStaticByDefault, STATIC_ROUTES } from "./untested.ts";

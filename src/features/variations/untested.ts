@@ -1,8 +1,11 @@
 /** Finds the conditions whose runs would not test what they state. */
 
 import type { DiagnosticCode } from "../../../models/base/diagnostics/diagnostic.ts";
-import { type BuiltScenario, build } from "../../run/setup/build.ts";
+import { breaksRoutes } from "../../run/common-faults/relay-loss.ts";
+import { type BuiltScenario, build, partOf } from "../../run/setup/build.ts";
 import type { FileTexts } from "../../run/setup/file-texts.ts";
+import { needsRoutes } from "../../run/setup/network-plan.ts";
+import type { BuiltProtocol } from "../../run/setup/protocol.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
 import { findUnusedSettings } from "../../run/setup/unused-settings.ts";
 import { isWithin, scenarioOfProtocols } from "../../scenario/network-overrides.ts";
@@ -25,7 +28,8 @@ const UNSTRUCK: { readonly [code in DiagnosticCode]?: Untested } = {
   "fault-without-target": { leftOut: "its fault affects no node", remedy: "Change the fault's `who`." },
 };
 
-const STATIC_ROUTES: Untested = {
+/** The reason for a condition that destroys a relay or gateway. */
+export const STATIC_ROUTES: Untested = {
   leftOut: "routes are static by default, which would bar every protocol that needs them",
   remedy: "Write `routing: rpl` to repair them, or `routing: known` to test static ones.",
 };
@@ -62,7 +66,12 @@ export function findUntested(
         if (warning === undefined) unstruck.delete(entry);
         else unstruck.set(entry, UNSTRUCK[warning.code]);
       }
-      if (unstruck.size === 0) return losesRelay(faults) && hasRoutesStaticByDefault(built) ? STATIC_ROUTES : undefined;
+      if (unstruck.size > 0) continue;
+      const unrepaired = findStaticByDefault(built);
+      if (unrepaired.length === 0) return undefined;
+      if (losesRelay(faults) || unrepaired.some((one) => losesRoute(built, one, first))) return STATIC_ROUTES;
+      // With another seed, a destroyed node may lie on a route.
+      if (!built.destroyedByEntry?.slice(first).some((nodes) => nodes.length > 0)) return undefined;
     }
   } catch (error) {
     // The runs then fail, and report the cause.
@@ -73,11 +82,23 @@ export function findUntested(
 }
 
 /** Whether a protocol has routes that are never repaired, although the scenario does not ask for that. */
-export function hasRoutesStaticByDefault({ scenario, protocols }: BuiltScenario): boolean {
-  return protocols.some(
+export function hasRoutesStaticByDefault(built: BuiltScenario): boolean {
+  return findStaticByDefault(built).length > 0;
+}
+
+function findStaticByDefault({ scenario, protocols }: BuiltScenario): BuiltProtocol[] {
+  return protocols.filter(
     ({ name, protocol }) =>
       protocol.routes === "precomputed" && scenarioOfProtocols(scenario, [name]).written.routing === undefined,
   );
+}
+
+/** Whether the faults from entry `first` on destroy a node on a route that a protocol uses. */
+function losesRoute(built: BuiltScenario, { name, protocol }: BuiltProtocol, first: number): boolean {
+  // RPL cannot run below a protocol that sends its own frames.
+  if (protocol.usesPhy || protocol.drivesRadio) return false;
+  const { world, medium, destroyedByEntry = [] } = partOf(built, name);
+  return needsRoutes(protocol, medium) && breaksRoutes(world, new Set(destroyedByEntry.slice(first).flat()));
 }
 
 function unread(path: string, reason: string): Untested {

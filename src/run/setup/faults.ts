@@ -167,6 +167,7 @@ export function buildFaults(scenario: Scenario, world: FaultTargetWorld) {
   const drawn: (() => DrawnFault)[] = [];
   const diagnostics: Diagnostic[] = [];
   const disturbances: Disturbance[] = [];
+  const destroyedByEntry = (settings.faults ?? []).map((): number[] => []);
   for (const [entry, fault] of (settings.faults ?? []).entries()) {
     // Beside sensors, the senders of commands have no readings to falsify.
     const needsSensor = fault.kind.startsWith("sensor-") && hasReadings(world);
@@ -181,6 +182,7 @@ export function buildFaults(scenario: Scenario, world: FaultTargetWorld) {
       if (nodes.length === 0) continue;
       const parts = toWorldFaults(fault, { entry, nodes, atUs, world });
       faults.push(...parts);
+      for (const { node, isForGood } of faultsOfKind(parts, "down")) if (isForGood) destroyedByEntry[entry].push(node);
       if (fixed.recovery !== "ignored")
         disturbances.push({ endUs: atUs + (("for" in fault && fault.for) || 0), parts });
       const who = nodes.map((node) => world.nodes[node]!.name);
@@ -201,6 +203,7 @@ export function buildFaults(scenario: Scenario, world: FaultTargetWorld) {
     faults: faults.sort(byTime),
     listDrawn: () => drawn.map((describe) => describe()),
     disturbances,
+    destroyedByEntry,
     diagnostics,
   };
 }

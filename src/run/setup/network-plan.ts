@@ -16,6 +16,11 @@ export interface RoutingPlan {
   readonly diagnostics: readonly Diagnostic[];
 }
 
+/** Whether a protocol or its link layer sends along routes. Code that declares nothing may do so. */
+export function needsRoutes({ needs }: ProtocolWorld["protocol"], medium: ProtocolWorld["medium"]): boolean {
+  return Boolean(needs === undefined || needs.routes || medium.needsParents);
+}
+
 /**
  * Plans one protocol's routing.
  * @throws SetupError if it would rely on precomputed routes among moving nodes
@@ -41,9 +46,7 @@ export function planRouting(
     return plan("star");
 
   if (routing !== "rpl" && movement === undefined) return plan("precomputed");
-  // Code that declares nothing may use routes.
-  const needsRoutes = protocol.needs === undefined || protocol.needs.routes || medium.needsParents;
-  if (!needsRoutes) return plan("none");
+  if (!needsRoutes(protocol, medium)) return plan("none");
   if (routing === "rpl") return plan("rpl");
 
   const canSearch = medium.carriesPackets !== false;

@@ -98,6 +98,8 @@ export interface BuiltWorld
   readonly life?: LifePlan;
   /** The injected faults as drawn, if any. */
   readonly faults?: readonly DrawnFault[];
+  /** Per entry of the scenario's `faults`, the nodes that it destroys. */
+  readonly destroyedByEntry?: readonly (readonly number[])[];
   /** Present if a fault ends in the measured time. */
   readonly recovery?: RecoveryPlan | undefined;
   /** Limits for checked runs. */
@@ -183,7 +185,14 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
     const built = buildFaults(scenario, site);
     return { ...built, ...applyJoins(markDestroyed(initialNodes, built.faults), built.faults) };
   };
-  const { nodes, faults, listDrawn, disturbances, diagnostics: faultWarnings } = populate(durationUs, durationUs);
+  const {
+    nodes,
+    faults,
+    listDrawn,
+    disturbances,
+    destroyedByEntry,
+    diagnostics: faultWarnings,
+  } = populate(durationUs, durationUs);
   const drawn = listDrawn();
   const { who, hops } = settings.audience;
   const addressed = describeAddressedTraffic(nodes);
@@ -227,7 +236,7 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
     world,
     ...(life && { life }),
     medium,
-    ...(drawn.length > 0 && { faults: drawn, recovery: planRecovery(disturbances, world) }),
+    ...(drawn.length > 0 && { faults: drawn, destroyedByEntry, recovery: planRecovery(disturbances, world) }),
     check: settings.check,
     members,
     audience,

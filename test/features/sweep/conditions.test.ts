@@ -150,6 +150,38 @@ describe("without tune", () => {
     });
   });
 
+  describe("with two gateways, of which the node uses the first", () => {
+    const text = SITE.replace("routing: known\n", "")
+      .replace("count: 1,", "count: 1, gateways: 2,")
+      .replace("[[0 m, 0 m]]", "[[5 m, 0 m], [0 m, 0 m]]");
+    const losing = (fault, ...set) =>
+      study(
+        "gateways",
+        [`verdict.also={ lost: { faults: [{ ${fault}, at: 1 min }] } }`, TUNED[0], ...set],
+        temporary.write("two.yaml", text),
+      );
+
+    it.each([
+      ["who: gateway-1", [], []],
+      ["who: gateway-1", ["routing=known"], ["missed"]],
+      ["who: gateway-1", ["routing=rpl"], ["met"]],
+      ["who: gateway-1", ["radio=ieee802154", "protocols.send-all.route=flood"], ["met"]],
+      ["who: gateway-1, for: 10 min", [], ["missed"]],
+      ["who: gateway-2", [], ["met"]],
+      ["who: gateway-2", ["faults=[{ who: gateway-1, at: 1799 s }]"], ["met"]],
+      ["who: gateways", [], ["missed"]],
+    ])("the fault { %s } with %j has the outcomes %j", async (fault, set, statuses) => {
+      const { conditions } = await losing(fault, ...set);
+      expect(conditions[0].outcomes.map(({ status }) => status)).toEqual(statuses);
+    });
+
+    it("a search ignores the loss that is not tested", async () => {
+      const { conditions, group } = await losing("who: gateway-1", TUNED[1]);
+      expect(conditions[0].outcomes).toEqual([]);
+      expect(group.protocols[0].isEligible).toBe(true);
+    });
+  });
+
   it("tells a miss of the reliability target from a miss of a stated limit", async () => {
     const onlyTarget = async (limit) => {
       const { conditions } = await study("plain", [wall(15), `verdict.require=[${limit}]`]);

@@ -217,8 +217,8 @@ export interface Host extends Partial<Assert> {
    */
   published(ordinal: number, timestampMs: number, value?: number, to?: Address | readonly Address[]): void;
   /**
-   * For messages without timestamps, looks up that of the first message from `origin` after `afterMs` with this value. For metrics only:
-   * nodes must not act on it. If absent, the current time is used.
+   * For messages without timestamps, looks up that of the first message from `origin` after `afterMs` with this value, or else of the
+   * latest with it. For metrics only: nodes must not act on it. If absent, the current time is used.
    */
   stampOf?(origin: string, value: number, afterMs: number): number | undefined;
   /**

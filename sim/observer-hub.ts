@@ -129,7 +129,8 @@ export class ObserverHub {
     const { nowUs } = this.kernel;
     const sample = spec.sensor?.count ? ordinal : NO_SAMPLE;
     const takenAtUs = sample === NO_SAMPLE ? nowUs : spec.sensor!.timeUs(sample);
-    for (const observer of this.observers) observer.published?.(node, sample, timestampMs, takenAtUs, nowUs, to);
+    for (const observer of this.observers)
+      observer.published?.(node, sample, timestampMs, takenAtUs, nowUs, to, value !== undefined);
   }
 
   delivered(node: number, origin: string, timestampMs: number, value: number, hops: number, perSample: number): void {

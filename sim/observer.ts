@@ -27,6 +27,7 @@ export interface Observer {
   /**
    * @param ordinal `NO_SAMPLE` for a message that carries none; `takenAtUs` is then the present
    * @param to its destinations, ascending, with the first gateway for any; `undefined` if it is for the subscribers
+   * @param isUntimed whether the message lacks its timestamp, which then only identifies it for the metrics
    */
   published?(
     node: number,
@@ -35,6 +36,7 @@ export interface Observer {
     takenAtUs: number,
     atUs: number,
     to?: readonly number[],
+    isUntimed?: boolean,
   ): void;
   /** @param perSample predicted change of the value per sample */
   delivered?(

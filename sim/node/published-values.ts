@@ -1,6 +1,6 @@
 /**
  * History of values published without a timestamp. A received value is matched to the first equal one after the receiver's previous
- * reading. After losses, a constant value matches an earlier reading until it changes.
+ * reading; if there is none, it is late or a copy. After losses, a constant value matches an earlier reading until it changes.
  */
 import { setAndReturn } from "../../models/base/set-and-return.ts";
 
@@ -16,6 +16,9 @@ export class PublishedValues {
   /** By origin, in time order. */
   private readonly history = new Map<string, PublishedValue[]>();
 
+  /** By origin and receiver, the timestamp of the latest match. */
+  private readonly matchedMs = new Map<string, Map<number, number>>();
+
   get isUsed(): boolean {
     return this.history.size > 0;
   }
@@ -26,12 +29,20 @@ export class PublishedValues {
     if (entries.length === 2 * HISTORY_LENGTH) entries.splice(0, HISTORY_LENGTH);
   }
 
-  /** Timestamp of the origin's first message after `afterMs` with this value. */
+  /** Like {@link findTimestamp}. A receiver that has forgotten `afterMs` in a reboot continues from its latest match, not from the start. */
+  identify(receiver: number, origin: string, value: number, afterMs: number): number | undefined {
+    const timestampMs = this.findTimestamp(origin, value, afterMs || (this.matchedMs.get(origin)?.get(receiver) ?? 0));
+    if (timestampMs !== undefined)
+      (this.matchedMs.get(origin) ?? setAndReturn(this.matchedMs, origin, new Map())).set(receiver, timestampMs);
+    return timestampMs;
+  }
+
+  /** Timestamp of the origin's first message after `afterMs` with this value, or else of its latest with it. */
   findTimestamp(origin: string, value: number, afterMs: number): number | undefined {
     const entries = this.history.get(origin) ?? [];
     let from = entries.length;
     while (from > 0 && entries[from - 1].timestampMs > afterMs) from--;
     for (let i = from; i < entries.length; i++) if (entries[i].value === value) return entries[i].timestampMs;
-    return undefined;
+    return entries.findLast((entry) => entry.value === value)?.timestampMs;
   }
 }

@@ -15,8 +15,8 @@ export function isNewerReading(timestampMs: number, newestMs: number, nowUs: num
 }
 
 /**
- * Timestamp for a reading received without one, ms: from the publication history if available, else now. A value not published since
- * `afterMs` is a duplicate and gets `afterMs`.
+ * Timestamp for a reading received without one, ms: from the publication history if available, else now. A value that the history lacks
+ * gets `afterMs`.
  * @param afterMs timestamp of the origin's newest reading
  */
 export function recoverTimestamp(host: Host, origin: string, value: number, afterMs: number): number {

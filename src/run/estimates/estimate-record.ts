@@ -7,6 +7,7 @@ import type { Observer } from "../../../sim/observer.ts";
 import { NumberColumn } from "../metrics/number-column.ts";
 import { type EvaluatedSubscribers, PairIndex } from "./evaluated-subscribers.ts";
 import type { EvaluationInput } from "./evaluation-rules.ts";
+import { PublishedMessages } from "./published-messages.ts";
 
 /** The updates that one subscriber received from one node, in arrival order. */
 export interface UpdateSeries {
@@ -84,17 +85,18 @@ export interface RecordedUpdates {
 }
 
 /**
- * Keeps only fresh updates: a message older than one already received changes no estimate. Takes 32 bytes per update and about a dozen per
- * message.
+ * Keeps only the updates that a subscriber would take as fresh: by their timestamps, right or wrong, or else by the order of arrival.
+ * Takes 32 bytes per update and about a dozen per message.
  */
 export class EstimateRecord implements Observer {
   readonly evaluated: EvaluatedSubscribers;
   readonly #indexByName: ReadonlyMap<string, number>;
-  /** Each origin's messages, by ascending timestamp. */
-  readonly #published: (Record<"stampMs" | "takenUs" | "atUs", NumberColumn> | undefined)[] = [];
+  readonly #published: (PublishedMessages | undefined)[] = [];
   readonly #pairs: PairIndex;
-  /** Per pair: index of the newest message received, or −1. */
-  readonly #newest: Int32Array;
+  /** Per pair: index of the message that gives the estimate, or −1. */
+  readonly #held: Int32Array;
+  /** Per pair whose messages have no timestamps, the value of that message. */
+  readonly #bareValues = new Map<number, number>();
   readonly #pair = new NumberColumn();
   readonly #atUs = new NumberColumn();
   readonly #takenUs = new NumberColumn();
@@ -110,16 +112,22 @@ export class EstimateRecord implements Observer {
     this.evaluated = evaluated;
     this.#indexByName = new Map(names.map((name, node) => [name, node]));
     this.#pairs = new PairIndex(evaluated);
-    this.#newest = new Int32Array(this.#pairs.size).fill(-1);
+    this.#held = new Int32Array(this.#pairs.size).fill(-1);
   }
 
-  published(node: number, ordinal: number, timestampMs: number, takenAtUs: number, atUs: number): void {
+  published(
+    node: number,
+    ordinal: number,
+    timestampMs: number,
+    takenAtUs: number,
+    atUs: number,
+    _to?: readonly number[],
+    isUntimed = false,
+  ): void {
     if (ordinal === NO_SAMPLE) return;
-    this.#published[node] ??= { stampMs: new NumberColumn(), takenUs: new NumberColumn(), atUs: new NumberColumn() };
-    const published = this.#published[node];
-    published.stampMs.push(timestampMs);
-    published.takenUs.push(takenAtUs);
-    published.atUs.push(atUs);
+    this.#published[node] ??= new PublishedMessages();
+    this.#published[node].add(timestampMs, takenAtUs, atUs);
+    this.#published[node].isUntimed = isUntimed;
   }
 
   delivered(
@@ -137,9 +145,15 @@ export class EstimateRecord implements Observer {
     const published = this.#published[from];
     const pair = this.#pairs.of(slot, from);
     if (published === undefined || pair < 0) return;
-    const rank = indexOfTimestamp(published.stampMs, timestampMs);
-    if (rank <= this.#newest[pair]) return;
-    this.#newest[pair] = rank;
+    const rank = published.indexOf(timestampMs);
+    if (rank < 0) return;
+    const held = this.#held[pair];
+    if (published.isUntimed) {
+      // A copy of the held value, as from a second gateway, changes nothing.
+      if (rank <= held && Object.is(value, this.#bareValues.get(pair))) return;
+      this.#bareValues.set(pair, value);
+    } else if (held >= 0 && timestampMs <= published.stampMs.at(held)) return;
+    this.#held[pair] = rank;
     if (perSample !== 0) this.#trends.set(this.#pair.length, { perSample, publishedUs: published.atUs.at(rank) });
     this.#pair.push(pair);
     this.#atUs.push(atUs);
@@ -213,28 +227,13 @@ export class EstimateRecord implements Observer {
   #sorted(): { readonly start: Int32Array; readonly order: Int32Array } {
     const { length } = this.#pair;
     if (this.#index?.length === length) return this.#index;
-    const start = new Int32Array(this.#newest.length + 1);
+    const start = new Int32Array(this.#held.length + 1);
     for (let i = 0; i < length; i++) start[this.#pair.at(i) + 1]++;
-    for (let pair = 0; pair < this.#newest.length; pair++) start[pair + 1] += start[pair];
+    for (let pair = 0; pair < this.#held.length; pair++) start[pair + 1] += start[pair];
     const next = start.slice();
     const order = new Int32Array(length);
     for (let i = 0; i < length; i++) order[next[this.#pair.at(i)]++] = i;
     this.#index = { start, order, length };
     return this.#index;
   }
-}
-
-/** Binary search that tries the last element first; −1 if absent. */
-function indexOfTimestamp(stamps: NumberColumn, stampMs: number): number {
-  let low = 0;
-  let high = stamps.length - 1;
-  if (high >= 0 && stamps.at(high) === stampMs) return high;
-  while (low <= high) {
-    const middle = (low + high) >>> 1;
-    const middleMs = stamps.at(middle);
-    if (middleMs === stampMs) return middle;
-    if (middleMs < stampMs) low = middle + 1;
-    else high = middle - 1;
-  }
-  return -1;
 }

@@ -58,8 +58,9 @@ export function matchEvents(
     return detectStateChanges(events, sensor, estimates, grace, onHeld, warmupUs);
   }
   if (isSubjectEvents(events)) {
+    const firstArrivalUs = createArrivalFinder(updates);
     const onMatch = (event: number, delayUs: number) =>
-      onDetected(event, delayUs, staleUs(events, event, firstArrivalSinceUs(updates, endUs[event]), durationUs));
+      onDetected(event, delayUs, staleUs(events, event, firstArrivalUs(endUs[event]), durationUs));
     return detectSubjectEvents(events, sensor!, updates, grace, onMatch, warmupUs);
   }
   if (alarm === undefined) return undefined;
@@ -80,15 +81,12 @@ export function matchAnyDelivery(
   durationUs: number,
   onDetected: DetectionCallback,
 ): void {
+  const firstArrivalUs = createArrivalFinder(updates);
   events.startUs.forEach((startUs, event) => {
     const endUs = events.endUs[event];
-    const first = updatesBefore(updates, startUs);
-    if (first === updatesBefore(updates, endUs) || updates.atUs(first) > endUs + grace) return;
-    onDetected(
-      event,
-      updates.atUs(first) - startUs,
-      staleUs(events, event, firstArrivalSinceUs(updates, endUs), durationUs),
-    );
+    const arrivalUs = firstArrivalUs(startUs, endUs, endUs + grace);
+    if (arrivalUs < Infinity)
+      onDetected(event, arrivalUs - startUs, staleUs(events, event, firstArrivalUs(endUs), durationUs));
   });
 }
 
@@ -107,13 +105,17 @@ function alarmedUntilUs(alarms: AlarmIntervals, atUs: number): number {
   return run < 0 ? atUs : Math.max(atUs, alarms.endUs.at(run));
 }
 
-/** First arrival of a sample taken at or after `takenUs`; `Infinity` if none. */
-function firstArrivalSinceUs(updates: UpdateSeries, takenUs: number): number {
-  const first = updatesBefore(updates, takenUs);
-  return first < updates.length ? updates.atUs(first) : Number.POSITIVE_INFINITY;
-}
+/** Finds the first arrival, up to a deadline, of a sample taken in an interval; `Infinity` if there is none. */
+type ArrivalFinder = (fromUs: number, untilUs?: number, deadlineUs?: number) => number;
 
-/** The number of updates whose samples were taken before `takenUs`. */
-function updatesBefore(updates: UpdateSeries, takenUs: number): number {
-  return bisectFirst(-1, updates.length, (at) => updates.takenUs(at) >= takenUs);
+function createArrivalFinder(updates: UpdateSeries): ArrivalFinder {
+  // An old sample may follow a newer one, so only the running maximum ascends.
+  const newestUs = new Float64Array(updates.length);
+  for (let i = 0; i < updates.length; i++) newestUs[i] = Math.max(i > 0 ? newestUs[i - 1] : 0, updates.takenUs(i));
+  return (fromUs, untilUs = Infinity, deadlineUs = Infinity) => {
+    const first = bisectFirst(-1, updates.length, (at) => newestUs[at] >= fromUs);
+    for (let i = first; i < updates.length && updates.atUs(i) <= deadlineUs; i++)
+      if (updates.takenUs(i) >= fromUs && updates.takenUs(i) < untilUs) return updates.atUs(i);
+    return Infinity;
+  };
 }

@@ -354,10 +354,11 @@ function measureState(state: unknown): StateSize {
 
 // Message invariants: only sent messages are delivered, none twice or at a wrong destination, and nodes that are down neither send nor
 // receive. Deliveries are no longer matched once a corruption fault starts. A clock that is set shows a time again, so different messages
-// may share a timestamp.
+// may share a timestamp. A receiver cannot recognise the copy of a message without one.
 
 /** The messages of one origin with one timestamp. */
 interface SentMessages {
+  /** How often each node may be handed one. */
   count: number;
   /** When the sample of the latest was taken. */
   takenAtUs: number;
@@ -409,12 +410,13 @@ export class MessageChecker implements Observer {
     takenAtUs: number,
     atUs: number,
     to?: readonly number[],
+    isUntimed = false,
   ): void {
     const { name } = this.#spec.nodes[node];
     const sent = this.#sent.get(name) ?? new Map<number, SentMessages>();
     this.#sent.set(name, sent);
     const earlier = sent.get(timestampMs);
-    if (earlier === undefined) sent.set(timestampMs, { count: 1, takenAtUs, to });
+    if (earlier === undefined) sent.set(timestampMs, { count: isUntimed ? Infinity : 1, takenAtUs, to });
     else if (earlier.takenAtUs !== takenAtUs && this.#wasClockSet(node, earlier.takenAtUs, atUs)) {
       earlier.count++;
       earlier.to = to && earlier.to?.concat(to);

@@ -6,7 +6,7 @@
 import { isSameBytes } from "../../../../models/base/bytes.ts";
 import { US_PER_S } from "../../../../models/base/units.ts";
 import type { PlainData } from "../../../host.ts";
-import { decodeReadings, type PayloadFormat, type Reading } from "../payload.ts";
+import { decodeReadings, hasTimestamp, type PayloadFormat, type Reading } from "../payload.ts";
 import { isNewerReading } from "../reading-timestamps.ts";
 import { ConfirmableExchange, type ExchangePort, MAX_TRANSMIT_WAIT_US } from "./confirmable-exchange.ts";
 import {
@@ -47,6 +47,8 @@ interface ObservationState {
   /** Observe value and arrival time of the newest notification; `null` from a registration until its request is answered. */
   newest?: { readonly sequence: number; readonly atUs: number } | null;
   newestMs: number;
+  /** The value that was accepted last, if payloads have no timestamp. */
+  bareValue?: number;
   /** Timestamp ranges of the most recently accepted notifications. */
   recentRanges?: readonly (readonly [fromMs: number, toMs: number])[];
   /** Max-Age of the last reading. */
@@ -185,7 +187,7 @@ export class Observation {
 
   /**
    * Delivers a reading unless it is stale. A newer notification may carry an earlier timestamp if the node's clock was set back, so such a
-   * reading is stale only if already received. Once Observe values have expired, timestamps decide.
+   * reading is stale only if already received. Once Observe values have expired, timestamps decide, or else the order of arrival.
    */
   #deliverIfNew(reading: Reading, freshness: "newer" | "older" | "unknown"): boolean {
     const { timestampMs } = reading;
@@ -195,11 +197,14 @@ export class Observation {
       freshness === "newer"
         ? timestampMs > newestMs || (timestampMs < newestMs && !isKnown())
         : freshness === "unknown" && isNewerReading(timestampMs, newestMs, this.#port.clockUs());
-    if (!isNew) {
+    const isBare = !hasTimestamp(this.#resource.format.form);
+    const seemsNew = isBare && freshness !== "older" && reading.value !== this.#state.bareValue;
+    if (!isNew && !seemsNew) {
       this.#port.note(timestampMs === newestMs ? "duplicate" : "outdated");
       return false;
     }
-    this.#state.newestMs = timestampMs;
+    if (isNew) this.#state.newestMs = timestampMs;
+    if (isBare) this.#state.bareValue = reading.value;
     this.#port.deliver(reading);
     return true;
   }

@@ -1,14 +1,16 @@
 /** Decodes received MQTT messages, drops duplicates and delivers the readings. */
 
 import type { Host, PlainData } from "../../../host.ts";
-import { decodeReadings, type PayloadFormat, type Reading } from "../payload.ts";
+import { decodeReadings, hasTimestamp, type PayloadFormat, type Reading } from "../payload.ts";
 import { isNewerReading, recoverTimestamp } from "../reading-timestamps.ts";
 import type { DestinationTopics } from "./destination-topics.ts";
 import { type TopicTemplate, topicMatches } from "./topic.ts";
 
 /** Updated in place: a number stored directly in the map would allocate on each update. */
-interface LatestTimestamp {
+interface LatestReading {
   timestampMs: number;
+  /** The value that arrived last, if payloads have no timestamp. */
+  bareValue: number | undefined;
 }
 
 export class ReadingReceiver {
@@ -17,7 +19,7 @@ export class ReadingReceiver {
   readonly #format: PayloadFormat;
   readonly #destinations: DestinationTopics | undefined;
   /** By origin. Its timestamps only increase, and TCP preserves their order. */
-  readonly #newest: Map<string, LatestTimestamp>;
+  readonly #newest: Map<string, LatestReading>;
 
   constructor(
     host: Host,
@@ -30,8 +32,8 @@ export class ReadingReceiver {
     this.#host = host;
     this.#topic = topic;
     this.#format = format;
-    const saved = (state as unknown as readonly (readonly [string, number])[] | undefined) ?? [];
-    this.#newest = new Map(saved.map(([origin, timestampMs]) => [origin, { timestampMs }]));
+    const saved = (state as unknown as readonly (readonly [string, number, number?])[] | undefined) ?? [];
+    this.#newest = new Map(saved.map(([origin, timestampMs, bareValue]) => [origin, { timestampMs, bareValue }]));
   }
 
   /** Counts QoS 1 redeliveries as duplicates, and ignores the node's own readings. */
@@ -45,13 +47,17 @@ export class ReadingReceiver {
     const readings = decodeReadings(payload, this.#format, this.#topic.parseSender(topic), (origin, value) =>
       recoverTimestamp(this.#host, origin, value, this.#newest.get(origin)?.timestampMs ?? 0),
     );
-    if (readings !== undefined) for (const reading of readings) this.#deliverIfNew(reading);
+    if (readings !== undefined)
+      for (const reading of readings)
+        this.#deliverIfNew(reading, hasTimestamp(this.#format.form) ? undefined : reading.value);
     // A broker also carries other applications' topics, with any payload.
     else if (topicMatches(this.#topic.filter, topic)) this.#host.note("malformed");
   }
 
   snapshot(): PlainData {
-    return Array.from(this.#newest, ([origin, { timestampMs }]) => [origin, timestampMs]);
+    return Array.from(this.#newest, ([origin, { timestampMs, bareValue }]) =>
+      bareValue === undefined ? [origin, timestampMs] : [origin, timestampMs, bareValue],
+    );
   }
 
   #receiveAddressed(payload: Uint8Array): void {
@@ -60,15 +66,17 @@ export class ReadingReceiver {
     else for (const message of messages) this.#deliverIfNew(message);
   }
 
-  #deliverIfNew({ origin, timestampMs, value }: Reading): void {
+  /** Nothing shows that a bare value is old, so it is a duplicate only if it also equals the previous one. */
+  #deliverIfNew({ origin, timestampMs, value }: Reading, bareValue?: number): void {
     if (origin === this.#host.name) return;
     const newest = this.#newest.get(origin);
-    if (newest === undefined) this.#newest.set(origin, { timestampMs });
+    if (newest === undefined) this.#newest.set(origin, { timestampMs, bareValue });
     else if (isNewerReading(timestampMs, newest.timestampMs, this.#host.clockUs())) newest.timestampMs = timestampMs;
-    else {
+    else if (bareValue === undefined || bareValue === newest.bareValue) {
       this.#host.note("duplicate");
       return;
     }
+    if (newest !== undefined) newest.bareValue = bareValue;
     this.#host.deliver(origin, timestampMs, value, 0);
   }
 }

@@ -79,8 +79,16 @@ describe("timestamp recovery for untimed payloads", () => {
     // The one at 12 was lost.
     expect(find({ value: 8, afterMs: 11 })).toBe(13);
     expect(find({ value: 7, afterMs: 13 })).toBe(14);
-    expect(find({ value: 7, afterMs: 14 })).toBeUndefined();
+    // A copy, a late value, and one that was never sent.
+    expect([7, 8, 9].map((value) => find({ value, afterMs: 14 }))).toEqual([14, 13, undefined]);
     expect(find({ origin: "b", value: 7, afterMs: 0 })).toBeUndefined();
+  });
+
+  it("continues from each receiver's own match after a reboot", () => {
+    const published = new PublishedValues();
+    for (const [i, value] of [7, 8, 7].entries()) published.add("a", 10 + i, value);
+    published.identify(1, "a", 8, 10);
+    expect([1, 2].map((receiver) => published.identify(receiver, "a", 7, 0))).toEqual([12, 10]);
   });
 
   it("discards old publications", () => {

@@ -71,7 +71,7 @@ describe("the worst node", () => {
   });
 
   it("leaves a limit undecided that only sampling misses, until the run has the suggested length", () => {
-    const lossy = ["topology.link={ kind: lossy, loss: 4 % }", "verdict.require=[worst pdr >= 90 %]"];
+    const lossy = ["topology.link={ kind: lossy, loss: 4 %, retries: 0 }", "verdict.require=[worst pdr >= 90 %]"];
     const short = groupOf(runText(SITE, [...lossy, "duration=10 min"]));
     const [{ status, lackingMultiple }] = short.entries[0].limits;
     expect([short.outcome, status]).toEqual(["undecided", "borderline"]);

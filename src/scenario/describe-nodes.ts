@@ -209,7 +209,7 @@ export const nodesSetting = setting({
     },
     groups: groupsSetting,
     bootSpread: quantity("time", {
-      doc: "Nodes boot at times uniform in [0, this); those that relay for leaves, and gateways that receive states, at 0.",
+      doc: "Nodes boot at times uniform in [0, this); gateways, and nodes that relay for leaves, at 0.",
       default: "10 s",
       source: "own definition: synchronised starts would be an artefact",
     }),

@@ -82,7 +82,7 @@ describe("trace", () => {
       "--node nobody: found no such node in the trace of deadband, expected gateway, node-1, node-2, node-3.",
     ],
     [{ node: "gateway", at: "9" }, "--at: found 9, expected a time such as 10 s."],
-    [{ node: "gateway", at: "0 s" }, expect.stringMatching(/deadband .* gateway .* 0 s\b.* \d+ s/)],
+    [{ node: "node-1", at: "0 s" }, expect.stringMatching(/deadband .* node-1 .* 0 s\b.* \d+ s/)],
     [{ at: "9 s", message: "x:1" }, "--at and --message exclude each other."],
     [{ message: "x:1" }, "The trace of deadband has no message x:1."],
     [{ message: "x" }, "--message: found x, expected ORIGIN:TIMESTAMP."],

@@ -57,12 +57,11 @@ export function buildNodes(
   let sensing = 0;
   // Relays boot first: leaves would otherwise spend years of lifetime calling parents that are still down.
   const hasLeaves = vertices.some(({ isLeaf }) => isLeaf);
-  // A state may last for hours, so a first report to a gateway that is still down would count against connectionless protocols.
-  const holdsStates = vertices.some((_, vertex) => senderOf(vertex)?.sensor.signal !== undefined);
   return vertices.map(({ name, isGateway, isOnMains = isGateway, isLeaf = false, groups = [] }, vertex) => {
     const { battery, panel, boot, ...hardware } = equipmentOf(groups);
     const { board } = hardware;
-    const bootsFirst = (hasLeaves && !isLeaf) || (isGateway && holdsStates);
+    // A message to a gateway that has yet to boot would count against connectionless protocols.
+    const bootsFirst = isGateway || (hasLeaves && !isLeaf);
     const bootUs = bootsFirst ? 0 : Math.floor(uniform(deriveKey(bootKey, name), 0) * settings.bootSpreadUs);
     const clockDriftPpm = (2 * uniform(deriveKey(clockKey, name), 0) - 1) * settings.clockDriftPpm;
     const power = isOnMains ? { battery: undefined } : { battery, panel, ...(boot && { boot }) };

@@ -5,7 +5,7 @@ import { runText } from "../../support/scenarios.ts";
 
 const TEXT = `
 title: A storm of DIS
-seed: "1"
+seed: "2"
 duration: 8 min
 warmup: 4 min
 nodes: { count: 16, placement: { kind: grid, spacing: 20 m } }

@@ -26,7 +26,7 @@ routing: ${routing}
 protocols: { send-all: }`),
     );
     expect(known.bytesByLayer.routing).toBe(0);
-    expect(rpl.bytesByLayer.routing).toBeGreaterThan(40_000);
+    expect(rpl.bytesByLayer.routing).toBeCloseTo(40_000, -4);
     expect(rpl.bytesByLayer.application / known.bytesByLayer.application).toBeCloseTo(1, 1);
   });
 

@@ -19,15 +19,14 @@ describe("a new radio, added by one folder and one catalogue entry", () => {
     const { mqtt, "send-all": plain } = results.small.protocols;
     // Three nodes sample every 10 s for 10 minutes.
     expect(mqtt.metrics).toMatchObject({ samples: 180, deliveries: 180 });
-    // Frames to a gateway that has not booted are lost, and not retransmitted.
-    expect(plain.metrics.deliveries + plain.metrics.losses["receiver-down"]).toBe(180);
+    expect(plain.metrics.deliveries).toBe(180);
   });
 
   it("carries messages of a thousand bytes in a frame each", () => {
-    const { transmissions, framesOnAir, bytesOnAir, deliveries, losses } = results.large.protocols.resonance.metrics;
+    const { transmissions, framesOnAir, bytesOnAir, deliveries } = results.large.protocols.resonance.metrics;
     expect(framesOnAir).toBe(transmissions);
     expect(bytesOnAir / framesOnAir).toBeGreaterThan(1024);
-    expect(deliveries).toBe(transmissions - losses["receiver-down"]);
+    expect(deliveries).toBe(transmissions);
   });
 
   it("appears by name in the break-even analysis, with the message forms that it supports", () => {

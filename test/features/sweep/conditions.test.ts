@@ -175,9 +175,16 @@ describe("without tune", () => {
       expect(conditions[0].outcomes.map(({ status }) => status)).toEqual(statuses);
     });
 
-    it("a search ignores the loss that is not tested", async () => {
-      const { conditions, group } = await losing("who: gateway-1", TUNED[1]);
-      expect(conditions[0].outcomes).toEqual([]);
+    it.each([
+      ["tests the loss, since RPL is its default", [], ["met"]],
+      [
+        "ignores the loss on a radio without RPL",
+        ["radio=ble", "nodes.mains=[node-1]", "verdict.by=pdr", "traffic.size=8 B", "protocols.send-all.route=tree"],
+        [],
+      ],
+    ])("a search %s", async (_, set, statuses) => {
+      const { conditions, group } = await losing("who: gateway-1", TUNED[1], ...set);
+      expect(conditions[0].outcomes.map(({ status }) => status)).toEqual(statuses);
       expect(group.protocols[0].isEligible).toBe(true);
     });
   });

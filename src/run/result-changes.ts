@@ -429,6 +429,9 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     },
     "A grid and the search of `tune` give a better setting that is in doubt more seeds, and can choose it. Under `find`, each value also tries its neighbours' settings.",
     "A limit on the PDR reads the settled PDR, in which a growing backlog counts as lost. A limit on current holds for every battery node, and `tune` does not sacrifice a node.",
+    "Gateways boot at the start of the run, so they lose no first messages.",
+    "A subscriber orders readings by the timestamp that it sees, or else by their arrival.",
+    "Recovery ends when every live subscriber has heard a node that it would hear without the fault. A destroyed node has no lifetime, and a lost gateway is tested like a lost relay.",
     {
       onlyWith: ["tables"],
       text: "A file of positions supplies its routers, relays and leaves, and a JSON file also its floors and gateways.",

@@ -21,6 +21,7 @@ export function runAsStudy(result: RunResult): Study {
     ...(radio !== undefined && { radio }),
     ...(hardware && { hardware }),
     ...(show && { show }),
+    ...(result.expectations && { expect: result.expectations.map(({ text }) => text) }),
     durationS,
     ...(warmupS !== undefined && { warmupS }),
     seeds: [seed],

@@ -123,6 +123,12 @@ export type Measures = Pick<Metrics, (typeof CORE_METRICS)[number]> &
     readonly worstNode?: string;
   };
 
+/** The node with the worst PDR, in the seed where that is lowest; `undefined` if all fare alike. */
+export function worstNodeOf(arm: Arm): string | undefined {
+  const named = completedRuns(arm).filter(({ worstNode }) => worstNode !== undefined);
+  return named.sort((a, b) => a.worstDeliveryRatio! - b.worstDeliveryRatio!).at(0)?.worstNode;
+}
+
 /** Whether a run had generated traffic instead of sensors, and so neither alarms nor estimates. */
 export function hasTraffic(run: Measures | undefined): boolean {
   return typeof run?.offeredLoadBps === "number";
@@ -245,6 +251,8 @@ export interface LimitOutcome {
   readonly isMetByMean: boolean;
   /** Present if the runs are too short to judge it: the multiple of the measured time that they need. */
   readonly lackingMultiple?: number;
+  /** The worst node, for a limit on it. */
+  readonly node?: string;
   /** The mean and its 95 % interval; `null` if they are unlimited or not known. */
   readonly value: number | null;
   readonly interval: { readonly low: number; readonly high: number } | null;

@@ -44,6 +44,11 @@ export const STUDY_CODES = {
     cause: "Some values of a table or figure lack some of the seeds.",
     remedy: "See their number with `--format csv`, and lengthen `duration` if runs had nothing to measure.",
   },
+  "limit-outdated": {
+    level: "warning",
+    cause: "The results of an older version lack a metric that a limit on current or downtime needs.",
+    remedy: "Run or sweep the scenario again.",
+  },
   "metric-not-shown": {
     level: "warning",
     cause: "No run has a value of a metric under `show`.",

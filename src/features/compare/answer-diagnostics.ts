@@ -10,6 +10,8 @@ import {
 import { type Answer, section } from "../../../reports/answer/answer.ts";
 import { count, formatCountWithNoun, wholePercent } from "../../../reports/number-format.ts";
 import { withLevelsForQuestion } from "../../run/diagnoses/relevance.ts";
+import { parseLimits } from "../../run/expect/parse-verdict.ts";
+import { DOWNTIME, HIGHEST_CURRENT, MEAN_CURRENT } from "../../run/metrics/registry.ts";
 import {
   bestReliability,
   checkReliabilityTarget,
@@ -50,6 +52,7 @@ export function answerDiagnostics(
   const stored = diagnosticsOfArms(study, shown);
   const diagnostics = [
     ...gapWarnings(study),
+    ...outdatedLimitWarnings(study),
     ...own,
     ...(requested.length === 0
       ? stored
@@ -60,6 +63,23 @@ export function answerDiagnostics(
     ...congestionWarnings(study),
   ];
   return { diagnostics, warnings: warningLines(study, diagnostics) };
+}
+
+/** By limited metric, the one that results before 0.11.0 lack, and what that leaves open. */
+const LATER_CHECKS = [
+  [MEAN_CURRENT, HIGHEST_CURRENT, "the limit on current covers only the first node to die"],
+  [DOWNTIME, "solarLoadCycles", "the limit on downtime may hold only because the battery outlasts the run"],
+] as const;
+
+function outdatedLimitWarnings({ arms, verdict }: Study): Diagnostic[] {
+  const limited = parseLimits(verdict?.require).flatMap(({ metric }) => metric.paths);
+  const has = (metric: string): boolean => arms.some((arm) => estimateMetric(arm, metric, "none"));
+  return LATER_CHECKS.filter(([metric, later]) => limited.includes(metric) && has(metric) && !has(later)).map(
+    ([, metric, gap]) =>
+      diagnose("limit-outdated", `These results are of an older version, so ${gap}. Simulate them again.`, {
+        values: { metric },
+      }),
+  );
 }
 
 /** Each warning once, after the names that its protocols have in the table. */

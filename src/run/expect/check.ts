@@ -1,10 +1,11 @@
 /** Checks a scenario's expectations against results. */
 
-import { isRecorded, judgedPath } from "../metrics/registry.ts";
+import { DOWNTIME, isRecorded, judgedPath } from "../metrics/registry.ts";
 import { isNeverProjected } from "../metrics/unprojected-lifetimes.ts";
 import type { CheckedExpectation, FoundValue } from "../result.ts";
 import { type NamedMetric, RECOVERY, UNHEARD } from "./expected-metric.ts";
 import type { ComparisonOperator, Expectation } from "./parse-expectation.ts";
+import { findLackingMultiple } from "./short-runs.ts";
 
 /** Whether a value satisfies a comparison with a limit. */
 export const HOLDS: { readonly [comparison in ComparisonOperator]: (value: number, limit: number) => boolean } = {
@@ -34,7 +35,11 @@ export function evaluateExpectation(expected: Expectation, metrics: object): Fou
   if (value === undefined || hasNoTotal) return { isMet: false, value: null, why: whyUnknown(metric, metrics, total) };
   const actual = isShare ? value / total! : value;
   // Compare in the metric's unit, to avoid rounding the value.
-  const isMet = HOLDS[comparison](actual, (limit * unit.times) / unit.per);
+  const bound = { metric: metric.paths[0], comparison, value: (limit * unit.times) / unit.per };
+  const isMet = HOLDS[comparison](actual, bound.value);
+  const multiple = findLackingMultiple((path) => numberAt(metrics, path) ?? Number.NaN, bound, isMet);
+  if (multiple !== undefined)
+    return { isMet: false, value: null, why: whyTooShort(bound.metric, multiple), isTooShort: true };
   return { isMet, value: (actual * unit.per) / unit.times, ...(isAtWorst && { isAtWorst }) };
 }
 
@@ -63,6 +68,12 @@ export function numberAt(metrics: object, path: string): number | null | undefin
   return at as number | null | undefined;
 }
 
+function whyTooShort(path: string, multiple: number): string {
+  return path === DOWNTIME
+    ? "the battery outlasts the run without sun; expect a lifetime instead"
+    : `the nodes have too few messages; write ${multiple} times the duration`;
+}
+
 function whyUnknown(metric: NamedMetric, metrics: object, total: number | null | undefined): string {
   if (isRecorded(metric.paths[0])) return "no node recorded a value of this name";
   if (isNeverProjected(metric.paths[0]))
@@ -72,7 +83,8 @@ function whyUnknown(metric: NamedMetric, metrics: object, total: number | null |
   if (metric.paths.every((path) => numberAt(metrics, path) === undefined)) return "this result does not include it";
   if (metric === RECOVERY) {
     const unheard = numberAt(metrics, UNHEARD);
-    if (typeof unheard !== "number") return "no fault ended before the end of the run";
+    if (typeof unheard !== "number")
+      return "no fault ended, or began for good, between the warm-up and the end of the run";
     return `${unheard} ${unheard === 1 ? "node" : "nodes"} did not recover`;
   }
   if (total === 0) return metric.withoutAny ?? `there are no ${metric.among}`;

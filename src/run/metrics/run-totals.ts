@@ -25,7 +25,7 @@ import {
 } from "./node-energy.ts";
 import type { RunRecord } from "./run-record.ts";
 import { countInFlight, countSettledFlows } from "./settling.ts";
-import { findWorstNode } from "./worst-node.ts";
+import { findWorstNode, withUnheardNodes } from "./worst-node.ts";
 
 const STATES = ["sleep", "cpu", "transmit", "receive", "idleListening"] as const satisfies (keyof EnergyByState)[];
 
@@ -50,6 +50,7 @@ export function collectRunTotals(
   const energy = energyByState(world, baseline);
   const inFlight = countInFlight(record, world);
   const { sent, addressed } = countSettledFlows(record, world.spec, inFlight.settlingUs);
+  const originated = withUnheardNodes(sent, record);
   const onBattery = nodes.flatMap((_, node) => lifetimeInput(world, node, true, baseline) ?? []);
   return {
     world,
@@ -61,8 +62,9 @@ export function collectRunTotals(
     expectedDeliveries: sumOf(record.expectedByNode()),
     inFlight,
     settledByNode: sent,
-    addressedByNode: addressed,
-    worstNode: findWorstNode([...addressed, ...sent]),
+    /** By direction and node. */
+    flows: [addressed, originated],
+    worstNode: findWorstNode([...addressed, ...originated]),
     energyByStateJ: energy,
     energyJ: totalJ(energy),
     acceleratorJ: sumOver(accelerated, (node) => acceleratorJ(world, node, baseline)),
@@ -77,8 +79,9 @@ export function collectRunTotals(
     lifeWithoutIdleListeningDays: networkLifetimeDays(nonIdleInputs(world, baseline)),
     lifeAtWorstDays: networkLifetimeDays(worstCaseInputs(world, record)),
     meanCurrentA: firstDeadCurrentA(onBattery),
-    highestCurrentA: highestOf(onBattery.map(steadyCurrentA)),
-    solarLoadCycles: highestOf(
+    highestCurrentA: extremeOf(Math.max, onBattery.map(steadyCurrentA)),
+    solarLoadCycles: extremeOf(
+      Math.min,
       onBattery.flatMap(({ panel, battery, drawnC, warmup }) =>
         panel ? (drawnC + (warmup?.drawnC ?? 0)) / battery.capacityC : [],
       ),
@@ -103,8 +106,8 @@ function sumOver(nodes: readonly number[], amount: (node: number) => number): nu
   return nodes.length === 0 ? null : sumOf(nodes.map(amount));
 }
 
-function highestOf(values: readonly number[]): number | null {
-  return values.length === 0 ? null : values.reduce((a, b) => Math.max(a, b));
+function extremeOf(pick: (a: number, b: number) => number, values: readonly number[]): number | null {
+  return values.length === 0 ? null : values.reduce((a, b) => pick(a, b));
 }
 
 function lowestCharge({ spec, depletion }: World): number | null {

@@ -4,6 +4,7 @@ import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diag
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { sumOf } from "../statistics/averages.ts";
 import { upperShareBound } from "../statistics/share-bound.ts";
+import type { RunRecord } from "./run-record.ts";
 import type { SettledFlow } from "./settling.ts";
 
 /** The probability that sampling alone puts the bound below every node's true PDR. */
@@ -20,6 +21,20 @@ export interface WorstNode {
 }
 
 const pdrOf = ({ delivered, expected }: SettledFlow): number => Math.min(1, delivered / expected);
+
+/** A filter can keep a node quiet after the warm-up. If nothing of it ever arrived, its other messages count, so that it has a PDR of 0. */
+export function withUnheardNodes(sent: readonly SettledFlow[], record: RunRecord): readonly SettledFlow[] {
+  const others = sent.map(({ node }) => ({ node, messages: 0, expected: 0, delivered: 0 }));
+  for (let message = 0; message < record.origin.length; message++) {
+    const flow = others[record.origin.at(message)];
+    if (sent[flow.node].messages > 0) continue;
+    flow.delivered += record.receiverCount(message);
+    if (message >= record.warmupMessages) continue;
+    flow.messages++;
+    flow.expected += record.expectedOf(message);
+  }
+  return others.map((flow) => (flow.expected > 0 && flow.delivered === 0 ? flow : sent[flow.node]));
+}
 
 /** Finds the lowest PDR among flows; `undefined` if none has a delivery due. */
 export function findWorstNode(all: readonly SettledFlow[]): WorstNode | undefined {

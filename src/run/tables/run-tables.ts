@@ -206,8 +206,7 @@ export class Tabulation {
         transmissions: byNode.transmissions[node],
         deliveries: byNode.deliveries[node],
         expectedDeliveries: expected[node],
-        settledDeliveryRatio:
-          findWorstNode([totals.settledByNode[node], totals.addressedByNode[node]])?.pdr ?? Number.NaN,
+        settledDeliveryRatio: findWorstNode(totals.flows.map((byNode) => byNode[node]))?.pdr ?? Number.NaN,
         framesOnAir: byNode.frames[node],
         bytesOnAir: byNode.bytes[node],
         airtimeS: byNode.airtimeUs[node] / US_PER_S,

@@ -2,7 +2,7 @@
 
 import type { Arm } from "../study.ts";
 import type { Decision, GroupDecision } from "./conclusion.ts";
-import { findUnsettled, needsLongerRuns, type Ruling } from "./decision.ts";
+import { type DecisionEntry, findUnsettled, needsLongerRuns, type Ruling } from "./decision.ts";
 import { candidateOf } from "./tuning.ts";
 
 /** Whether more seeds are unlikely to change a ruling. */
@@ -27,10 +27,15 @@ export function isCertain({ study, groups, rule }: Decision): boolean {
     // More fresh seeds neither lengthen the runs nor choose another setting.
     if (
       group.isByDoubt ||
-      (group.contender !== undefined && (findUnsettled(group.contender, rule) || needsLongerRuns(group.contender)))
+      (group.contender !== undefined && (findUnsettled(group.contender, rule) || staysTooShort(group.contender)))
     )
       return true;
     return !rule.question.hasObjective || (isSettled(group) && !lacksRival(group));
   };
   return study.missing === undefined && groups.every(isFinal);
+}
+
+/** The mean of a few seeds can still move beyond what sampling explains. */
+function staysTooShort(entry: DecisionEntry): boolean {
+  return needsLongerRuns(entry) && entry.value?.interval !== undefined;
 }

@@ -1,6 +1,7 @@
 /** Checks settings under a condition, by the rules that check them on the written site. */
 
-import { type Arm, type ConditionOutcome, completedRuns, type LimitOutcome } from "../study.ts";
+import { WORST_PDR } from "../../run/metrics/registry.ts";
+import { type Arm, type ConditionOutcome, completedRuns, type LimitOutcome, worstNodeOf } from "../study.ts";
 import { concludeStudy, type Decision, decideWithin } from "./conclusion.ts";
 import { TARGET_METRICS } from "./conclusion-data.ts";
 import { type DecisionEntry, findFailedConditions, isEligible } from "./decision.ts";
@@ -45,12 +46,13 @@ export function judgeCondition(decision: Decision, arms: readonly Arm[]): readon
   });
 }
 
-function listLimitOutcomes({ limits, target: { failure, state } }: DecisionEntry): readonly LimitOutcome[] {
+function listLimitOutcomes({ quoted, limits, target: { failure, state } }: DecisionEntry): readonly LimitOutcome[] {
   const stated = limits
     .filter((one) => one.isMetByMean || one.lackingMultiple || isViolated(one))
     .map(({ limit: { text }, decidedBy, status, isMetByMean, estimate, lackingMultiple }): LimitOutcome => {
       const { low = Number.NaN, high = Number.NaN } = estimate?.interval ?? {};
       const interval = Number.isFinite(low + high) ? { low, high } : null;
+      const node = decidedBy === WORST_PDR && worstNodeOf(quoted);
       return {
         text,
         metric: decidedBy,
@@ -59,6 +61,7 @@ function listLimitOutcomes({ limits, target: { failure, state } }: DecisionEntry
         value: finite(estimate?.mean),
         interval,
         ...(lackingMultiple !== undefined && { lackingMultiple }),
+        ...(node && { node }),
       };
     });
   if (failure === undefined) return stated;

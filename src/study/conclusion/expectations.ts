@@ -87,7 +87,11 @@ export function seedsToDecide({ outcome, wanted, error, protocols }: StudyExpect
 function evaluateArm(expected: Expectation, arm: Arm, errors: BoundErrors): ExpectedOfArm {
   const values = completedRuns(arm).map((run) => evaluateExpectation(expected, run));
   const counts = { holds: values.filter(({ isMet }) => isMet).length, worlds: values.length };
-  const share = proportionBounds(counts, errors);
+  const mayHold = counts.holds + values.filter(({ isTooShort }) => isTooShort).length;
+  const share = {
+    ...proportionBounds(counts, errors),
+    high: proportionBounds({ ...counts, holds: mayHold }, errors).high,
+  };
   const { worlds: required } = expected;
   const why = values.find((one) => one.why !== undefined)?.why;
   return {

@@ -2,6 +2,7 @@
 
 import { ln } from "../../../models/base/maths.ts";
 import { HOLDS } from "../../run/expect/check.ts";
+import { MULTIPLES } from "../../run/expect/short-runs.ts";
 import { splitGroupPath } from "../../run/metrics/metric-columns.ts";
 import { WORST_PDR } from "../../run/metrics/registry.ts";
 import { sumOf } from "../../run/statistics/averages.ts";
@@ -10,7 +11,6 @@ import { pairBySeed } from "../comparison-policies.ts";
 import { hitCounts, judgedPathIn, valuesBySeed } from "../estimate.ts";
 import type { Arm } from "../study.ts";
 import { type CheckedLimit, type Limit, PDR_METRICS, type StudyObjective } from "./question.ts";
-import { MULTIPLES } from "./short-runs.ts";
 
 /** Whether a metric is a PDR, of the network, a group or the worst node. */
 export const isDeliveryRatio = (metric: string): boolean =>

@@ -3,6 +3,7 @@
 import { evaluateExpectation, HOLDS } from "../../run/expect/check.ts";
 import type { ComparisonOperator, Expectation } from "../../run/expect/parse-expectation.ts";
 import { BATTERY_TRAFFIC_OBJECTIVE, parseLimits, parseObjective } from "../../run/expect/parse-verdict.ts";
+import { findLackingMultiple } from "../../run/expect/short-runs.ts";
 import { isZeroIfAbsent } from "../../run/metrics/metric-columns.ts";
 import {
   HIGHEST_CURRENT,
@@ -48,7 +49,6 @@ import {
   sumReliability,
   type TargetFailure,
 } from "./reliability-target.ts";
-import { findLackingMultiple } from "./short-runs.ts";
 
 /** A number that each run has. */
 export interface RunQuantity {
@@ -190,8 +190,9 @@ export function limitsUnder(
     outcome.status === "failed" ? stated.map(({ text, metric }) => ({ text, metric, value: null })) : outcome.missed;
   const checked: readonly LimitOutcome[] =
     outcome.limits ?? missed.map((one) => ({ ...one, status: "missed", isMetByMean: false, interval: null }));
-  return checked.map(({ text, metric, status, isMetByMean, value, interval, lackingMultiple }) => ({
+  return checked.map(({ text, metric, status, isMetByMean, value, interval, lackingMultiple, node }) => ({
     condition,
+    ...(node !== undefined && { node }),
     ...(lackingMultiple !== undefined && { lackingMultiple }),
     limit: stated.find((one) => one.text === text) ?? { text, metric, comparison: "=", value: Number.NaN },
     decidedBy: metric,
@@ -340,6 +341,8 @@ export interface CheckedLimit {
   readonly isMetByMean: boolean;
   /** Present if the runs are too short to judge it: the multiple of the measured time that they need. */
   readonly lackingMultiple?: number;
+  /** The worst node under a condition, for a limit on it. */
+  readonly node?: string;
   /** The required condition under which it was checked; absent for the written site. */
   readonly condition?: string;
 }
@@ -376,7 +379,11 @@ function checkEstimate(arm: Arm, limit: Limit, estimate: Estimate | undefined, m
     if (isMet || arm.match?.between !== undefined) return checked("met", true);
     return arm.match === undefined ? checked("missed", false) : checked("borderline", true);
   }
-  const lackingMultiple = findLackingMultiple(arm, limit, isMet);
+  const lackingMultiple = findLackingMultiple(
+    (path) => estimateMetric(arm, path, "none")?.mean ?? Number.NaN,
+    limit,
+    isMet,
+  );
   if (lackingMultiple !== undefined) return { ...checked("borderline", false), lackingMultiple };
   if (estimate.interval === undefined) {
     const isFinal = method === "none" || !Number.isFinite(estimate.mean);

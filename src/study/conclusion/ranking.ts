@@ -132,7 +132,10 @@ function mayMeetTarget(
 /** The distance of a mean from its limit, as a share of the limit. */
 export function relativeExcess({ limit, estimate }: CheckedLimit): number {
   if (isMeanWithin({ limit, estimate })) return 0;
-  return estimate === undefined ? 1 : Math.abs(estimate.mean - limit.value) / (Math.abs(limit.value) || 1);
+  // A missing value lies beyond a share of zero.
+  return estimate === undefined
+    ? 1 + Number.EPSILON
+    : Math.abs(estimate.mean - limit.value) / (Math.abs(limit.value) || 1);
 }
 
 function targetShortfall(failure: IneligibleReason | undefined, totals: ReliabilityTotals): number {

@@ -2,6 +2,7 @@
 
 import { HOLDS } from "../../run/expect/check.ts";
 import { DEFAULT_SEED_SHARE } from "../../run/expect/parse-expectation.ts";
+import { MULTIPLES } from "../../run/expect/short-runs.ts";
 import { MISSED_ALARMS, WORST_PDR } from "../../run/metrics/registry.ts";
 import { meanOf } from "../../run/statistics/averages.ts";
 import { type HitCount, wilsonInterval } from "../../run/statistics/wilson-interval.ts";
@@ -10,13 +11,16 @@ import { countRunMisses } from "../miss-count.ts";
 import { type Arm, completedRuns } from "../study.ts";
 import { isDeliveryRatio } from "./losses.ts";
 import { type CheckedLimit, checkLimit, countSeedsMissing, type Limit } from "./question.ts";
-import { MULTIPLES } from "./short-runs.ts";
 
 /**
  * Where over a tenth of the seeds miss the limits, those that they miss are borderline. They are missed if that is significant, and too
  * few messages do not explain it.
  */
-export function judgeBySeeds(arm: Arm, byMeans: readonly CheckedLimit[]): readonly CheckedLimit[] {
+export function judgeBySeeds(arm: Arm, ofCompleted: readonly CheckedLimit[]): readonly CheckedLimit[] {
+  // The runs that failed may be those that would have missed.
+  const byMeans = ofCompleted.map(
+    (one): CheckedLimit => (arm.hasFailed && one.status === "met" ? { ...one, status: "borderline" } : one),
+  );
   const worlds = completedRuns(arm).length;
   const holdsIn = (some: readonly CheckedLimit[]): number =>
     worlds -

@@ -45,6 +45,7 @@ const meanEvenness = ({ arm }: Trial): number => meanOf(completedRuns(arm).map(e
 /** The worst node's PDR, as a share of what the unluckiest node could have if all were equally good. */
 function evenness({ nodes = 1, settledDeliveryRatio, worstDeliveryRatio, worstNodeMessages }: Measures): number {
   if (!settledDeliveryRatio || !worstNodeMessages) return 1;
-  const unluckiest = 1 - upperShareBound(1 - settledDeliveryRatio, worstNodeMessages, 1 / nodes);
+  const lossBound = upperShareBound(1 - settledDeliveryRatio, worstNodeMessages, 1 / nodes);
+  const unluckiest = 1 - Math.ceil(lossBound * worstNodeMessages) / worstNodeMessages;
   return worstDeliveryRatio! < unluckiest ? worstDeliveryRatio! / unluckiest : 1;
 }

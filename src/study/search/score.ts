@@ -116,6 +116,13 @@ const [Z_ONE_SIDED, Z_TWO_SIDED] = [1.645, 1.96];
 /** Below this share of the start's objective, gains count linearly, so that zero and negative values have one too. */
 const LINEAR_SHARE = 0.01;
 
+interface MarginRule {
+  /** Selects the normal quantile, since Student's is 12.7 for two seeds and would reserve any limit. */
+  readonly hasFewSeeds?: boolean;
+  /** Whether the limits must hold in single seeds too, as under `find`. */
+  readonly countsSeeds?: boolean;
+}
+
 export class Scorer {
   /** For each constraint, the quantity that it limits, if a parameter trades that for the objective. */
   readonly spent: readonly (Spent | undefined)[];
@@ -123,16 +130,20 @@ export class Scorer {
   readonly #constraints: readonly Constraint[];
   readonly #choosingSeeds: number;
   readonly #hasFewSeeds: boolean;
+  readonly #countsSeeds: boolean;
   readonly #scale: number;
   /** The messages of a run and the mean current, at the starting values. */
   readonly #messages: number;
   readonly #startA: number;
 
-  /**
-   * @param start the runs of the starting values
-   * @param hasFewSeeds selects the normal quantile for the margins, since Student's is 12.7 for two seeds and would reserve any limit
-   */
-  constructor(question: StudyQuestion, start: Arm, choosingSeeds: number, hasFewSeeds = false) {
+  /** @param start the runs of the starting values */
+  constructor(
+    question: StudyQuestion,
+    start: Arm,
+    choosingSeeds: number,
+    { hasFewSeeds = false, countsSeeds = false }: MarginRule = {},
+  ) {
+    this.#countsSeeds = countsSeeds;
     this.#hasFewSeeds = hasFewSeeds;
     this.#question = question;
     this.#constraints = listConstraints(question, start);
@@ -195,17 +206,18 @@ export class Scorer {
     const overSeeds = meanEstimate(values, "student");
     if (overSeeds?.interval === undefined) return { usage, margin: 0 };
     const seeds = Math.max(this.#choosingSeeds, arm.worlds.length);
+    const usages = values.flatMap((value) => (value === undefined ? [] : usageOf(value, limit)));
+    const mean = meanOf(usages);
+    const variance = (meanOf(usages.map((one) => (one - mean) ** 2)) * usages.length) / Math.max(1, usages.length - 1);
+    const ofOneSeed = this.#countsSeeds ? Z_TWO_SIDED * Math.sqrt(variance * (1 + 1 / seeds)) : 0;
     if (arm.worlds.length >= this.#choosingSeeds && !this.#hasFewSeeds) {
       const radius = overSeeds.interval.high - overSeeds.mean;
       const [low, high] = [estimate.mean - radius, estimate.mean + radius];
       const halfWidth = Math.max(usageOf(low, limit), usageOf(high, limit)) - usage;
-      return { usage, margin: halfWidth * predictionFactor(seeds) };
+      return { usage, margin: Math.max(ofOneSeed, halfWidth * predictionFactor(seeds)) };
     }
-    const usages = values.flatMap((value) => (value === undefined ? [] : usageOf(value, limit)));
-    const mean = meanOf(usages);
-    const variance = (meanOf(usages.map((one) => (one - mean) ** 2)) * usages.length) / Math.max(1, usages.length - 1);
     const errors = this.#hasFewSeeds ? Z_TWO_SIDED * predictionFactor(seeds) : STANDARD_ERRORS;
-    return { usage, margin: errors * Math.sqrt(variance / seeds) };
+    return { usage, margin: Math.max(ofOneSeed, errors * Math.sqrt(variance / seeds)) };
   }
 }
 

@@ -82,8 +82,7 @@ export const FORMS = {
   longerWarmUp: (s: Of<"value" | "other">) =>
     `Write warmup: ${s.value} and duration: ${s.other}, and move the timed events with the warm-up.`,
   longerRun: (s: Of<"value">) => `The runs have too few messages to tell. Write ${s.value}.`,
-  batteryOutlasts: (s: Of<"value">) =>
-    `The battery outlasts the run without sun. Limit the lifetime instead, or write ${s.value}.`,
+  batteryOutlasts: () => "A battery outlasts the run even without sun. Limit the lifetime, not the downtime.",
   unfinished: () => "The sweep has not finished. The same command resumes it in this folder.",
 
   // Nothing to rank.

@@ -105,7 +105,9 @@ export function barringFigure(entry: DecisionEntry, objective: StudyObjective): 
     const figure = isMeanWithin(worst)
       ? `too many seeds beyond the limit on ${metricNoun(worst.decidedBy)}`
       : figureText(worst.decidedBy, worst.estimate?.mean, worst.limit);
-    return worst.condition === undefined ? figure : `${figure} (${worst.condition})`;
+    return worst.condition === undefined
+      ? figure
+      : `${figure} (${[worst.node ?? [], worst.condition].flat().join(", ")})`;
   }
   if (failure === undefined) return figureText(objective.metric, entry.value?.mean);
   return failure.failing === "silent" ? "no messages" : figureText(TARGET_METRICS[failure.failing], failure.share);

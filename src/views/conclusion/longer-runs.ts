@@ -18,14 +18,12 @@ export function longerRunLine(entries: readonly DecisionEntry[], study: Study): 
     limits.flatMap((one) => findNeededMultiple(quoted, one) ?? []),
   );
   const lacking = entries.flatMap(({ limits }) => limits.filter(({ lackingMultiple }) => lackingMultiple));
+  // A weak panel only delays the first outage, so no duration can be promised to show it.
+  if (lacking.some(({ limit }) => limit.metric === DOWNTIME)) return FORMS.batteryOutlasts();
   const bySampling = entries.flatMap((entry) =>
     hasFind(study) ? writtenLimits(entry).flatMap((limit) => findSamplingMultiple(entry.quoted, limit) ?? []) : [],
   );
-  const { dark = [], sampled = [] } = Object.groupBy(lacking, ({ limit }) =>
-    limit.metric === DOWNTIME ? "dark" : "sampled",
-  );
-  multiples.push(...dark.map(({ lackingMultiple }) => Math.ceil(lackingMultiple!)));
-  bySampling.push(...sampled.map(({ lackingMultiple }) => lackingMultiple!));
+  bySampling.push(...lacking.map(({ lackingMultiple }) => lackingMultiple!));
   // Nearer to the limit, ever longer runs are needed, so the advice is for the value that needs least.
   if (bySampling.length > 0) multiples.push(Math.min(...bySampling));
   if (multiples.length === 0) return undefined;
@@ -33,5 +31,5 @@ export function longerRunLine(entries: readonly DecisionEntry[], study: Study): 
   const isFixed = search === undefined && axes.every(({ paths }) => !paths.includes("duration"));
   const neededS = Math.ceil(warmupS + multiple * (durationS - warmupS));
   const value = isFixed ? `duration: ${lengthText(neededS)}` : `${multiple} times the duration`;
-  return (dark.length > 0 ? FORMS.batteryOutlasts : FORMS.longerRun)({ value });
+  return FORMS.longerRun({ value });
 }

@@ -145,6 +145,8 @@ export function limitColumn(
 export function limitLabel(limit: Limit, column?: ScaledColumn): string {
   const { title, unit, perBase } = column ?? limitColumn(limit);
   const sign = limit.comparison.replace("<=", "≤").replace(">=", "≥");
-  const converted = `${Number((limit.value * perBase).toPrecision(6))} ${unit}`;
-  return `${title} ${sign} ${column && !limit.isRelative ? converted : (limit.amount ?? converted)}`.trimEnd();
+  const [rounded, exact] = [6, 12].map((digits) => Number((limit.value * perBase).toPrecision(digits)));
+  const converted = `${rounded} ${unit}`;
+  // "1 min" is clearer than "0.000694444 days".
+  return `${title} ${sign} ${column && !limit.isRelative && rounded === exact ? converted : (limit.amount ?? converted)}`.trimEnd();
 }

@@ -5,7 +5,13 @@ import type { CsvTable } from "../../../reports/csv.ts";
 import { count, formatCountWithNoun } from "../../../reports/number-format.ts";
 import { dataLink } from "../../../reports/page/data-figure.ts";
 import { type Html, html, keepUnitsTogether, renderBulletList } from "../../../reports/page/html.ts";
-import { type Decision, type DecisionEntry, isEligible, STUDY_ALPHA } from "../../study/conclusion/index.ts";
+import {
+  type Decision,
+  type DecisionEntry,
+  isEligible,
+  needsLongerRuns,
+  STUDY_ALPHA,
+} from "../../study/conclusion/index.ts";
 import type { RangeResult, Sensitivity, StepResult } from "../../study/sensitivity-analysis.ts";
 import {
   analyseSensitivity,
@@ -87,12 +93,13 @@ function changeText(range: RangeResult, decision: Decision): string {
 
 /** The answer at a value. An undecided one quotes its likely leaders, since "too close to call" would hide what may change. */
 function stepAnswer({ group, leaders = [] }: StepResult, decision: Decision): string {
-  const outcome = leaders.length === 0 ? "none" : leaders.length === 1 ? "winner" : "tie";
+  const withoutLeader = group.entries.some(needsLongerRuns) ? "undecided" : "none";
+  const outcome = leaders.length === 0 ? withoutLeader : leaders.length === 1 ? "winner" : "tie";
   const [answer] = writeHeadline({ ...decision, rule: group.rule, groups: [{ ...group, outcome, leaders }] });
   const hasLed = ({ arm }: DecisionEntry): boolean =>
     decision.groups[0].leaders.some((one) => one.arm.protocol === arm.protocol);
   // Without leaders, the answer has its own reason.
-  const barred = outcome === "none" ? [] : group.entries.filter((entry) => !isEligible(entry) && hasLed(entry));
+  const barred = leaders.length === 0 ? [] : group.entries.filter((entry) => !isEligible(entry) && hasLed(entry));
   return [answer, ...barred.map((entry) => barredSentence(entry, armNames(decision.study)))].join(" ");
 }
 

@@ -25,7 +25,7 @@ import {
   TARGET_METRICS,
 } from "../../study/conclusion/index.ts";
 import { estimateRatio, judgedPathIn, metricValue, ratioEstimate } from "../../study/estimate.ts";
-import { type Arm, completedRuns } from "../../study/study.ts";
+import { type Arm, completedRuns, worstNodeOf } from "../../study/study.ts";
 import { MAX_ANSWER_LINES } from "../conclusion/answer-forms.ts";
 import { factorHeadline } from "../conclusion/factor-headline.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
@@ -42,7 +42,7 @@ const LEGEND: { readonly [mark: string]: string } = {
   [MARKS.borderline]: "~ may lie on either side of its limit.",
   [SHELF_LIFE_MARK]: "* is capped by the battery's shelf life.",
   [ORACLE_MARK]: "§ reads the ground truth, which no real node can.",
-  [DOUBT_MARK]: "? has a better setting that may meet the limits; --full names it.",
+  [DOUBT_MARK]: "? has a better setting that may meet the limits.",
   "≈": "≈ is interpolated.",
   [FAILED_MARK]: FAILED_NOTE,
 };
@@ -178,10 +178,7 @@ interface ExtraColumn {
 
 /** Beside the worst PDR, the node that has it in the seed where it is lowest. */
 function worstNodeColumns(groups: readonly SummaryGroup[], columns: readonly SummaryColumn[]): readonly ExtraColumn[] {
-  const nameOf = ({ arm }: SummaryRow): string => {
-    const named = completedRuns(arm).filter(({ worstNode }) => worstNode !== undefined);
-    return named.sort((a, b) => a.worstDeliveryRatio! - b.worstDeliveryRatio!).at(0)?.worstNode ?? "";
-  };
+  const nameOf = ({ arm }: SummaryRow): string => worstNodeOf(arm) ?? "";
   if (!columns.some(({ metric }) => metric === WORST_PDR) || !groups.some(({ rows }) => rows.some(nameOf))) return [];
   return [
     { head: { id: "worstNode", ...textColumn("worst node"), staysWithPrevious: true }, read: (_, row) => nameOf(row) },

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { runAnswer } from "../../../src/features/compare/index.ts";
 import { verdictErrors } from "../../../src/run/expect/parse-verdict.ts";
 import { concludeStudy } from "../../../src/study/conclusion/index.ts";
 import { runAsStudy } from "../../../src/study/single-run-study.ts";
@@ -59,6 +60,31 @@ it("a limit on downtime is judged only by a run that would empty the battery wit
   expect(lackingMultiple).toBeCloseTo(48 / 6, 0);
   expect(judge(SOLAR, "downtime <= 0 s", "duration=3 d").status).toBe("missed");
   expect(judge(SOLAR, "downtime <= 0 s", "duration=3 d", "battery.solar.panel=1 W").status).toBe("met");
+});
+
+it("a small battery does not vouch for a large one, in a limit or an expectation", () => {
+  const small = "{ who: [node-2], battery: { kind: linear, capacity: 20 mAh, solar: { panel: 1 W, latitude: 0 } } }";
+  const set = ["duration=1 d", "nodes.count=2", `nodes.groups=[${small}]`, "expect=[downtime <= 0 s]"];
+  expect(judge(SOLAR, "downtime <= 0 s", ...set).status).toBe("borderline");
+  expect(runText(SOLAR, set).expectations[0].protocols["send-all"]).toMatchObject({ isMet: false, isTooShort: true });
+});
+
+it.each([
+  ["downtime <= 0 s", "solarLoadCycles"],
+  ["current <= 2 mA", "highestCurrentA"],
+])("%s gets a warning if an older result lacks %s", (limit, metric) => {
+  const result = runText(SOLAR, [`verdict.require=[${limit}]`]);
+  const warned = (one) => runAnswer(one).diagnostics.filter(({ code }) => code === "limit-outdated");
+  const older = structuredClone(result);
+  delete older.protocols["send-all"].metrics[metric];
+  expect([warned(result), warned(older)]).toMatchObject([[], [{ values: { metric } }]]);
+});
+
+it("a quiet sensor that was never heard is the worst node", () => {
+  const quiet = ["topology.link.latency=1 ms", "warmup=5 min", "protocols={ deadband: { delta: 50 °C } }"];
+  const worstOf = (...set) => judge(ROOMS, "worst pdr >= 95 %", ...quiet, ...set).metrics.worstDeliveryRatio;
+  expect(worstOf("faults=[{ kind: partition, who: [node-2], at: 0 s }]")).toBe(0);
+  expect(worstOf()).toBeNull();
 });
 
 it("six months are half a year", () => {

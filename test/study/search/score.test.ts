@@ -75,3 +75,16 @@ it("alarms are too few if one miss would exceed the limit", () => {
   expect([0, 2, 3].map((events) => scorerOf({ events, missedEvents: 0 }).fewAlarms)).toEqual([0, 48, undefined]);
   expect(scorerOf({}).fewAlarms).toBeUndefined();
 });
+
+it.each([
+  [true, true],
+  [false, false],
+])("a margin for single seeds (%s) covers nine seeds of ten: %s", (countsSeeds, isCovered) => {
+  const errors = Array.from({ length: CHOOSING_SEEDS }, (_, seed) => 0.5 + 0.01 * seed);
+  const arm = armOf(errors);
+  const { loads, margins } = new Scorer(question, arm, CHOOSING_SEEDS, { countsSeeds }).score({
+    arm,
+    diagnostics: [[]],
+  });
+  expect(meanOf(errors.map((error) => Number(error <= loads[0] + margins[0]))) >= 0.9).toBe(isCovered);
+});

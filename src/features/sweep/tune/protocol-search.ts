@@ -168,8 +168,10 @@ export class ProtocolSearcher {
     this.#question ??= await this.#pose(start);
     const question = this.#question;
     const startTrial = await this.#require(start);
-    const scorer = new Scorer(question, startTrial.arm, stage.seeds, isLarge);
-    const partScorer = parts === 1 ? scorer : new Scorer(question, startTrial.arm, share, true);
+    const { countsSeeds } = this.job;
+    const scorer = new Scorer(question, startTrial.arm, stage.seeds, { hasFewSeeds: isLarge, countsSeeds });
+    const partScorer =
+      parts === 1 ? scorer : new Scorer(question, startTrial.arm, share, { hasFewSeeds: true, countsSeeds });
     // The confirmation's length depends on the choices, so the starting values stand in for them.
     const confirmation = this.#planConfirmation([
       { base: this.job.length, ...this.#runs.lengthOf(start), trial: startTrial },

@@ -38,7 +38,7 @@ export const WORST_NODE_METRICS = {
   solarLoadCycles: optionalMetric("number", "", {
     needs: "solar",
     label: "battery charges drawn",
-    doc: "the most charge that a node with a solar panel drew in the whole run, divided by its battery's capacity; below 1, the run has not tested the panels",
+    doc: "the least charge that a node with a solar panel drew in the whole run, divided by its battery's capacity; below 1, the run has not tested the panels",
     compute: ({ solarLoadCycles }) => solarLoadCycles,
     rows: [{ as: "number" }],
   }),

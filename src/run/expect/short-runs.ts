@@ -1,10 +1,8 @@
 /** Finds the limits that runs are too short to judge, however many seeds they have. */
 
 import { ln } from "../../../models/base/maths.ts";
-import { DOWNTIME, WORST_PDR } from "../../run/metrics/registry.ts";
-import { shareDivergence } from "../../run/statistics/share-bound.ts";
-import { estimateMetric } from "../estimate.ts";
-import type { Arm } from "../study.ts";
+import { DOWNTIME, WORST_PDR } from "../metrics/registry.ts";
+import { shareDivergence } from "../statistics/share-bound.ts";
 
 /** The multiples of the measured time that are suggested. */
 export const MULTIPLES = [1, 2, 3, 5, 10, 20, 30, 50, 100, 300, 1000];
@@ -17,13 +15,15 @@ interface Bound {
   readonly value: number;
 }
 
-/** Returns how many times the measured time a limit needs; `undefined` if the runs can judge it. */
+/**
+ * Returns how many times the measured time a limit needs; `undefined` if the runs can judge it.
+ * @param meanOf reads a metric of the runs, or NaN
+ */
 export function findLackingMultiple(
-  arm: Arm,
+  meanOf: (path: string) => number,
   { metric, comparison, value }: Bound,
   isMet: boolean,
 ): number | undefined {
-  const meanOf = (path: string): number => estimateMetric(arm, path, "none")?.mean ?? Number.NaN;
   if (metric === DOWNTIME) {
     const cycles = meanOf("solarLoadCycles");
     return isMet && meanOf(DOWNTIME) === 0 && cycles > 0 && cycles < 1 ? 1 / cycles : undefined;

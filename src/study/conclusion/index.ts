@@ -99,7 +99,7 @@ export {
   splitStretches,
 } from "./factor-series.ts";
 export { lifetimeInterval } from "./lifetime-interval.ts";
-export { ALARMING_PDR, findNeededMultiple, isByLosses, logLossOdds, pooledPdrLimit } from "./losses.ts";
+export { findNeededMultiple, isByLosses, logLossOdds, pooledPdrLimit } from "./losses.ts";
 export { chooseMatchTarget, type Matching, type MatchTarget, matchCurves } from "./matching.ts";
 export {
   type CheckedLimit,

@@ -67,9 +67,6 @@ export function findNeededMultiple(arm: Arm, { limit, status, condition }: Check
   return multiple === 1 ? undefined : multiple;
 }
 
-/** Without a limit, a PDR below this is alarming. Our choice. */
-export const ALARMING_PDR = 0.9;
-
 /** The lowest PDR that some limits allow the whole network. */
 export function pooledPdrLimit(limits: readonly Limit[]): number | undefined {
   return limits.find(({ metric, comparison }) => PDR_METRICS.includes(metric) && comparison.startsWith(">"))?.value;

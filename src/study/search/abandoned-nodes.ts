@@ -4,10 +4,13 @@ import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts"
 import { WORST_PDR } from "../../run/metrics/registry.ts";
 import { meanOf } from "../../run/statistics/averages.ts";
 import { upperShareBound } from "../../run/statistics/share-bound.ts";
-import { ALARMING_PDR, type Limit, pooledPdrLimit } from "../conclusion/index.ts";
+import { type Limit, pooledPdrLimit } from "../conclusion/index.ts";
 import { OUT_OF_RANGE_KINDS } from "../job.ts";
 import { completedRuns, type Measures } from "../study.ts";
 import type { Trial } from "./score.ts";
+
+/** The worst node must keep this share of its delivery. Our choice: three quarters already lower a share of the tuning benchmark. */
+const KEPT_SHARE = 2 / 3;
 
 /** The nodes of a run that no path of links connects to a receiver. */
 export function nodesCutOff(diagnostics: readonly Diagnostic[]): readonly string[] {
@@ -27,7 +30,7 @@ export async function abandonsNodes(
 ): Promise<boolean> {
   const cutOff = candidate.diagnostics.map(nodesCutOff);
   const isStated = limits.some(({ metric }) => metric === WORST_PDR);
-  const keptShare = isStated ? 0 : Math.min(ALARMING_PDR, pooledPdrLimit(limits) ?? 1);
+  const keptShare = isStated ? 0 : Math.min(KEPT_SHARE, pooledPdrLimit(limits) ?? 1);
   const own = meanEvenness(candidate);
   const seeds = own < keptShare ? cutOff.length : cutOff.findLastIndex((nodes) => nodes.length > 0) + 1;
   if (seeds === 0) return false;

@@ -11,7 +11,6 @@ import {
 } from "../../run/metrics/registry.ts";
 import { eventNoun, isInference } from "../../study/candidates.ts";
 import {
-  ALARMING_PDR,
   checkLimit,
   chooseCostMetric,
   type Decision,
@@ -39,6 +38,8 @@ export interface SummaryColumn extends ScaledColumn {
   readonly condition?: string;
 }
 
+/** Without a limit, a PDR below this is alarming. Our choice. */
+export const ALARMING_PDR = 0.9;
 const PDR = "deliveryRatio";
 const MESSAGES = "transmissions";
 const THROUGHPUT = "throughputBps";

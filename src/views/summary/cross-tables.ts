@@ -4,10 +4,10 @@ import type { Cell, Row, Table } from "../../../reports/answer/answer.ts";
 import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import { wholePercent } from "../../../reports/number-format.ts";
 import { sumOf } from "../../run/statistics/averages.ts";
-import { ALARMING_PDR, MAX_MISS_RATE } from "../../study/conclusion/index.ts";
+import { MAX_MISS_RATE } from "../../study/conclusion/index.ts";
 import type { Arm } from "../../study/study.ts";
 import { capital, joinList } from "../protocols/metric-text.ts";
-import { losesManyMessages, missesManyAlarms } from "./columns.ts";
+import { ALARMING_PDR, losesManyMessages, missesManyAlarms } from "./columns.ts";
 import { GRID_ROWS_MAX } from "./rows.ts";
 
 /** About this many characters fit beside the keys, and a figure takes about this many. */

@@ -55,6 +55,9 @@ export class RecoveryMeter {
     const origins = up.filter(
       (node) => nodes[node].sensor !== undefined && this.#nearby?.subscribersOf[node].length !== 0,
     );
+    // A network in which nothing is ever heard has not recovered.
+    if (!origins.some((origin) => this.record.wasHeard[origin]))
+      return { recoveryUs: undefined, unrecovered: origins.length };
     let control = this.record;
     if (origins.some((origin) => this.#needsControl(origin, live))) {
       control = this.#createRecord();
@@ -64,8 +67,6 @@ export class RecoveryMeter {
       .filter((origin) => this.record.wasHeard[origin] || control.wasHeard[origin])
       .map((origin) => this.#waitUs(origin, live, control));
     const unrecovered = waitsUs.filter((waitUs) => waitUs === Infinity).length;
-    // A network in which nothing is ever heard has not recovered.
-    if (waitsUs.length === 0) return { recoveryUs: undefined, unrecovered: origins.length };
     return { recoveryUs: unrecovered > 0 ? undefined : waitsUs.reduce((a, b) => Math.max(a, b)), unrecovered };
   }
 

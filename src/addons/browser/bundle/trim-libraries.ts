@@ -16,6 +16,9 @@ const REPLACEMENTS: { readonly [file: string]: string } = {
   "long/umd/index.js": exporting("null"),
   "protobufjs/src/rpc.js": exporting("null"),
   "protobufjs/src/util/eventemitter.js": exporting("null"),
+  // Our messages hold bytes, never base64 text.
+  "protobufjs/src/util/base64.js": exporting("null"),
+  "protobufjs/src/util/aspromise.js": exporting("null"),
   // Scenarios are read with the core schema, and without tags or a reviver.
   "yaml/browser/dist/doc/applyReviver.js": declaring("applyReviver"),
   "yaml/browser/dist/schema/json/schema.js": declaring("schema"),

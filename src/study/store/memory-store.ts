@@ -1,5 +1,6 @@
 /** A study's store in memory, for pages. */
 
+import { worstNodeField } from "../../run/metrics/worst-node.ts";
 import { DiagnosticTally } from "../diagnostic-tally.ts";
 import { withDiagnostics } from "../diagnostics.ts";
 import { type Job, type JobResult, MAX_ARMS_PER_JOB, type RunMetadata, type SimulationOutcome } from "../job.ts";
@@ -108,7 +109,9 @@ export class MemoryStore implements StudyStore {
         ...arm,
         readsTruth: armResults.some((one) => one?.readsTruth),
         hasFailed: armResults.includes(null),
-        worlds: armResults.map((one) => (one ? measuresOf(one.numbers) : undefined)),
+        worlds: armResults.map((one) =>
+          one ? { ...measuresOf(one.numbers), ...worstNodeField(one.diagnostics ?? []) } : undefined,
+        ),
         fates: armResults.some((one) => one?.alarms) ? armResults.map((one) => one?.alarms) : undefined,
       };
     });

@@ -95,10 +95,10 @@ export function missesManyAlarms(arm: Arm): boolean {
   return !sumReliability(arm).holdsStates && meansOf([arm], { metric: MISSED_ALARMS })[0] > MAX_MISS_RATE;
 }
 
-/** Whether a node is significantly below a PDR in a tenth of an arm's runs. Sampling alone causes that in under a twentieth. */
+/** Whether a node is significantly below a PDR, and below the network's, in a tenth of an arm's runs. Sampling alone causes that in under a twentieth. */
 function hasWeakNode(arm: Arm, pdr: number): boolean {
   const runs = completedRuns(arm);
-  const weak = runs.filter(({ worstNode, worstDeliveryBound }) => worstNode !== undefined && worstDeliveryBound! < pdr);
+  const weak = runs.filter((run) => (run.worstDeliveryBound ?? 1) < Math.min(pdr, run.settledDeliveryRatio ?? 1));
   return weak.length > 0 && 10 * weak.length >= runs.length;
 }
 

@@ -272,7 +272,7 @@ protocols: { p: send-all }
       node(host) {
         const valves: number[] = [];
         return {
-          start: () => host.setTimer(0, host.isGateway ? 60e6 : 15e6 + host.random() * 20e6),
+          start: () => host.setTimer(0, host.isGateway ? 65e6 : 15e6 + host.random() * 20e6),
           onTimer() {
             if (!host.isGateway) return host.sendDatagram!(Uint8Array.of(0));
             host.setTimer(0, 30e6);

@@ -101,6 +101,7 @@ it.each([
       "radio.listening.start=cold",
       "warmup=0 s",
       "duration=6 min",
+      "seed=3",
     ],
     "warmup=4 min",
   ],

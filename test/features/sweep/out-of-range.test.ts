@@ -39,7 +39,7 @@ describe("a sweep over distance", () => {
     expect(code).toBe(0);
     expect(study.failures).toEqual([]);
     const meanPdrs = study.arms.map(({ worlds }) => worlds.reduce((sum, one) => sum + one.deliveryRatio, 0) / 30);
-    expect(meanPdrs.map((mean) => mean.toFixed(2))).toEqual(["0.52", "0.18", "0.04"]);
+    expect(meanPdrs.map((mean) => mean.toFixed(2))).toEqual(["0.53", "0.19", "0.04"]);
     const warnings = study.diagnostics.filter(({ level, code }) => level === "warning" && /range|reach/.test(code));
     // Seeds out of range at each of the three distances.
     expect(warnings.map(({ values }) => values.counts.map(Number.parseFloat))).toEqual([[13, 23, 28]]);

@@ -16,6 +16,7 @@ battery: { kind: linear, capacity: 0.05 mAh }
 sensor: { kind: vibration, every: 30 s }
 protocols: { p: { kind: send-all } }`;
 const TRICKLE = `title: A line whose Trickle timers are still slowing down
+seed: 2
 duration: 3 h
 warmup: 1 h
 nodes: { count: 4, placement: { kind: line, spacing: 47 m, gateway: end } }

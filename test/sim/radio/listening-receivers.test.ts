@@ -35,18 +35,18 @@ describe("Wi-Fi", () => {
   });
 });
 
-// The digests are those of e3ed044f, whose channel visits every scanner. They cover each frame's outcome at each receiver.
-// That version sampled on perfect time; the outage's digest is that of 0.7.0 without drift.
+// The digests cover each frame's outcome at each receiver. They are those of 5683bf68, which matched a channel that visits every scanner.
+// Its gateways booted late, so all nodes boot at once here.
 describe("Bluetooth LE", () => {
-  const limitsOfThatVersion = ["protocols.bluetooth-mesh.seenCache=10", "protocols.bluetooth-mesh.buffers=6"];
-  const small = ["nodes.count=40", "nodes.placement.columns=8", "duration=20s", ...limitsOfThatVersion];
+  const smallMemory = ["protocols.bluetooth-mesh.seenCache=10", "protocols.bluetooth-mesh.buffers=6"];
+  const small = ["nodes.count=40", "nodes.placement.columns=8", "duration=20s", "nodes.bootSpread=0s", ...smallMemory];
 
   it.each([
-    ["an outage", ["sensor.every=5s", "nodes.clockDrift=0 ppm", OUTAGE], "c6c7d1e6fbf64605"],
+    ["an outage", ["sensor.every=5s", "nodes.clockDrift=0 ppm", OUTAGE], "ece53f76ea5b96fe"],
     [
       "scan gaps and link loss",
       ["nodes.placement.spacing=8m", "radio.scanWindow=20ms", "channel.loss=0.1"],
-      "ed29adc2547fa025",
+      "13c5087329db021b",
     ],
   ])("keeps the digest of a mesh with %s", (_, overrides, digest) => {
     expect(runBench("bluetooth-mesh", [...small, ...overrides])["bluetooth-mesh"].digest).toBe(digest);

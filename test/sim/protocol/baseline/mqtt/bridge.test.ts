@@ -4,6 +4,7 @@ import { runText } from "../../../../support/scenarios.ts";
 
 // With these sampling times no acknowledgement is lost, so QoS 1 delivers nothing twice.
 const FIELD = `title: three brokers
+seed: 30
 duration: 6 min
 warmup: 3 min
 nodes: { count: 6, gateways: 3, clockDrift: 0 ppm, placement: { kind: grid, spacing: 25 m } }

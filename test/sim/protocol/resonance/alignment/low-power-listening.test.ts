@@ -57,9 +57,13 @@ describe("49 nodes that check the channel every 2 s", () => {
 
   it("lock their phases first, and so start on less energy than with preloaded anchors, whose first events are strobed in full", () => {
     const [exchanged, preloaded] = [false, true].map((isOn) =>
-      metricsOf(["duration=25 min", `protocols.resonance.alignment.preloaded=${isOn}`]),
+      [1, 2, 3]
+        .map((seed) =>
+          metricsOf([`seed=${seed}`, "duration=25 min", `protocols.resonance.alignment.preloaded=${isOn}`]),
+        )
+        .reduce((sumJ, { startupEnergyJ }) => sumJ + startupEnergyJ!, 0),
     );
-    expect(exchanged.startupEnergyJ).toBeLessThan(0.6 * preloaded.startupEnergyJ!);
+    expect(exchanged).toBeLessThan(0.6 * preloaded);
   });
 });
 

@@ -109,11 +109,13 @@ function doubtLine(series: FactorSeries, { study }: Decision, settings: SettingN
   const { path, points } = series;
   const { met, borderline } = Object.groupBy(points, ({ status }) => status);
   if (borderline !== undefined) {
+    // The heading counts the fresh seeds too, so a lower number would read as no change.
+    const seeds = study.seeds.length + (hasFind(study) ? (study.added?.seeds.length ?? 0) : 0);
     const remedy =
       longerRunLine(
         borderline.map(({ entry }) => entry),
         study,
-      ) ?? FORMS.moreSeeds({ value: String(2 * study.seeds.length) });
+      ) ?? FORMS.moreSeeds({ value: String(2 * seeds) });
     return met ? `${FORMS.mayWork({ value: valuesWith("borderline", series, settings) })} ${remedy}` : remedy;
   }
   const gaps = points.slice(1).flatMap((high, at) => {

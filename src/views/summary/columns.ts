@@ -146,13 +146,15 @@ export function chooseColumns(decision: Decision, compared: readonly string[], a
     (metric) => asked.find((one) => familyOf(one) === familyOf(metric)) ?? metric,
   );
   const { show = [] } = study;
+  // The worst node's name follows all metrics, and its PDR stands beside it.
+  const isBeforeName = (metric: string): boolean => metric === WORST_PDR && metric !== objective.metric;
   const shown = [
     ...objectives.map(({ metric }) => metric),
     ...usual,
     ...asked,
     ...show,
     ...qualifyingMetrics(decision, arms),
-  ];
+  ].sort((a, b) => Number(isBeforeName(a)) - Number(isBeforeName(b)));
   const details = [
     ...limits.flatMap(({ metric, alsoMetric }) => alsoMetric ?? (metric === LIFETIME ? WORST_LIFETIME : [])),
     ...(usual.includes("accuracy") ? ["lowestRecall", "messagesPerNodeHour"] : []),

@@ -21,12 +21,13 @@ describe("the routing layer", () => {
   it("includes RPL messages, so that application bytes depend only on the readings and their forwarding", () => {
     const [rpl, known] = ["rpl", "known"].map((routing) =>
       metricsOf(`nodes: { count: 25, placement: { kind: grid, spacing: 40 m } }
+faults: [{ kind: added, who: gateways, at: 5 s }]
 radio: { kind: ieee802154, listening: always-on }
 routing: ${routing}
 protocols: { send-all: }`),
     );
     expect(known.bytesByLayer.routing).toBe(0);
-    expect(rpl.bytesByLayer.routing).toBeCloseTo(40_000, -4);
+    expect(rpl.bytesByLayer.routing).toBeGreaterThan(40_000);
     expect(rpl.bytesByLayer.application / known.bytesByLayer.application).toBeCloseTo(1, 1);
   });
 

@@ -1,4 +1,5 @@
 /** Injected faults as data that replays without randomness. */
+import { parseTimeUs } from "../scenario/quantity.ts";
 import type { Settings } from "../scenario/resolved.ts";
 
 export type FaultSettings = NonNullable<Settings["faults"]>[number];
@@ -12,3 +13,12 @@ export interface DrawnFault {
   readonly for?: string;
   readonly [setting: string]: unknown;
 }
+
+/** Whether a fault only makes clocks wander. Such a fault is a property of the site, and no event of the run. */
+export function isClockWander({ kind, recovery, ahead, behind }: DrawnFault): boolean {
+  const jumps = [ahead, behind].some((time) => time !== undefined && parseTimeUs(String(time)) > 0);
+  return kind === "clock" && recovery === "ignored" && !jumps;
+}
+
+/** Whether a run had other faults than the clocks' wander. */
+export const hasFaultEvents = (faults: readonly DrawnFault[] = []): boolean => !faults.every(isClockWander);

@@ -3,6 +3,7 @@
 import { diagnose, diagnosticLines } from "../../../models/base/diagnostics/diagnostic.ts";
 import { type Answer, type Section, section, showDiagnostics, type Table } from "../../../reports/answer/answer.ts";
 import { wholePercent } from "../../../reports/number-format.ts";
+import { hasFaultEvents } from "../../run/drawn-fault.ts";
 import { LATENCY } from "../../run/metrics/registry.ts";
 import type { RunResult } from "../../run/result.ts";
 import { compareStudy, type StudyComparison } from "../../study/comparison.ts";
@@ -167,7 +168,7 @@ export function runAnswer(result: RunResult): Answer {
       ...section("energy", "Energy", dominantStates(result), true),
       ...section("caveats", "Caveats", runCaveats(result), true),
       ...notesSection("notes", answer),
-      ...section("faults", "Faults", result.happened ?? []),
+      ...section("faults", "Faults", result.happened ?? [], !hasFaultEvents(result.faults)),
       ...section("expectations", "Expectations", expectationLines(result)),
       ...answer.sections,
     ],

@@ -2,6 +2,7 @@
 
 import { diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { type Answer, section } from "../../../reports/answer/answer.ts";
+import { hasFaultEvents } from "../../run/drawn-fault.ts";
 import { LATENCY } from "../../run/metrics/registry.ts";
 import { compareStudy } from "../../study/comparison.ts";
 import { concludeStudy, type Decision } from "../../study/conclusion/index.ts";
@@ -53,6 +54,7 @@ export function sweepAnswer(
   const carried = flip !== undefined && study.verdict?.also !== undefined ? CONDITIONS_CARRIED : "";
   const sensitivity = [headline, carried, ...turning, ...others, confidence].filter((line) => line !== "");
   const outlierLines = outliers.map(({ purpose, command }) => `${purpose}: ${command}`);
+  const { happened = [], faults } = view.example?.run.result ?? {};
   const parts: Answer = {
     ...bare,
     headline: [...bare.headline, ...references.headline],
@@ -65,7 +67,7 @@ export function sweepAnswer(
     ],
     sections: [
       ...section("filtering", "Where filtering pays", filtering ? [filtering.headline, ...filtering.sentences] : []),
-      ...section("faults", "Faults in the example run", view.example?.run.result.happened ?? []),
+      ...section("faults", "Faults in the example run", happened, !hasFaultEvents(faults)),
       ...section("sensitivity", "Sensitivity", sensitivity),
       ...section("expectations", "Expectations", expected),
       ...searchSections(study, decision.rule.question.objective.metric),

@@ -1,6 +1,6 @@
 /** Describes a run's faults, one sentence each. */
 import { parseTimeUs } from "../../scenario/quantity.ts";
-import type { DrawnFault } from "../drawn-fault.ts";
+import { type DrawnFault, isClockWander } from "../drawn-fault.ts";
 import { formatNameList } from "../text/text-format.ts";
 import { formatClock } from "../text/time-format.ts";
 
@@ -25,13 +25,19 @@ const EFFECTS: { readonly [kind in DrawnFault["kind"]]: readonly [one: string, s
   "uptime-wrap": ["had its uptime counter wrap", "had their uptime counters wrap"],
 };
 
-/** Describes the first few faults in time order: "The gateway was down from 2:00:00 to 3:00:00 of the run." */
+/**
+ * Describes the first few faults in time order: "The gateway was down from 2:00:00 to 3:00:00 of the run."
+ * The clocks' wander follows in one sentence, so that it cannot hide the other faults.
+ */
 export function describeFaults(faults: readonly DrawnFault[], durationS: number): readonly string[] {
-  const sorted = faults.map((fault) => ({ fault, atUs: parseTimeUs(fault.at) })).sort((a, b) => a.atUs - b.atUs);
+  const events = faults.filter((fault) => !isClockWander(fault));
+  const sorted = events.map((fault) => ({ fault, atUs: parseTimeUs(fault.at) })).sort((a, b) => a.atUs - b.atUs);
   const shown = sorted.length > MAX_FAULTS_SHOWN + 1 ? sorted.slice(0, MAX_FAULTS_SHOWN) : sorted;
   const sentences = shown.map(({ fault, atUs }) => describeFault(fault, atUs, durationS * 1e6));
   const omittedCount = sorted.length - shown.length;
-  return omittedCount === 0 ? sentences : [...sentences, `And ${omittedCount.toLocaleString("en")} more faults.`];
+  if (omittedCount > 0) sentences.push(`And ${omittedCount.toLocaleString("en")} more faults.`);
+  if (events.length < faults.length) sentences.push("The clocks wandered.");
+  return sentences;
 }
 
 function describeFault(

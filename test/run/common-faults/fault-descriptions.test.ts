@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { renderSummary } from "../../../src/features/compare/index.ts";
 import { describeFaults } from "../../../src/run/common-faults/fault-descriptions.ts";
+import { hasFaultEvents } from "../../../src/run/drawn-fault.ts";
 import { valuesOf } from "../../support/diagnostics.ts";
 import { runText } from "../../support/scenarios.ts";
 
@@ -37,4 +38,17 @@ it("states the fault recurrence that projected lifetimes assume", () => {
   // Random faults already recur at their configured rate, and a permanent fault does not recur.
   for (const other of ["{ who: gateways, every: 1 h, for: 1 min }", "{ who: [node-1], at: 1 h }"])
     expect(valuesOf(ranWith(other).diagnostics, "faults-recur")).toBeUndefined();
+});
+
+it("keeps the clocks' wander out of the list of faults, but not a jump or a drift whose recovery is measured", () => {
+  const drawn = (rest: string) => ranWith(`{ kind: clock, who: all, every: 10 min, for: 5 min, ${rest} }`).faults;
+  const wander = drawn("drift: 1 ppm, recovery: ignored");
+  expect(wander.length).toBeGreaterThan(6);
+  expect(hasFaultEvents(wander)).toBe(false);
+  expect(describeFaults([...wander, gateway], DAY_S)).toEqual([
+    ...describeFaults([gateway], DAY_S),
+    expect.any(String),
+  ]);
+  for (const other of ["drift: 1 ppm", "ahead: 1 s, recovery: ignored"])
+    expect(hasFaultEvents(drawn(other))).toBe(true);
 });

@@ -25,6 +25,8 @@ export interface Column {
   readonly unit: string;
   /** Whether a terminal, which has little room, shows this column's intervals too. */
   readonly showsIntervals?: true;
+  /** With `showsIntervals`: a terminal's short form omits them if that keeps the table in one block. */
+  readonly mayOmitIntervals?: true;
   /** With `showsIntervals`: a terminal omits those of the ratios. */
   readonly hasPlainRatios?: true;
   /** Its cells are words, aligned to the left. */

@@ -36,15 +36,20 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
   const { titles, groups } = printLabels({ ...table, groups: shown });
   const rows = groups.flatMap((group) => group.rows);
   const hiddenRows = table.groups.reduce((sum, group) => sum + group.rows.length, -rows.length);
-  const columns = table.columns.flatMap((column, i) => [
-    ...(column.hasBars ? printBars(rows, i) : []),
-    printColumn(column, rows, i, isPrecise(table, column)),
-  ]);
+  const print = (some: readonly Column[]): readonly PrintedColumn[] =>
+    some.flatMap((column, i) => [
+      ...(column.hasBars ? printBars(rows, i) : []),
+      printColumn(column, rows, i, isPrecise(table, column)),
+    ]);
   const labelWidths = rows.map(({ label }) => displayWidth(label));
   const longestLabel = labelWidths.reduce((a, b) => Math.max(a, b), widest(titles));
   const fits = (some: readonly PrintedColumn[], gap = GAP): boolean => roomBeside(some, gap, width) >= longestLabel;
-  const plain = fits(columns) ? columns : columns.filter(({ isBars }) => !isBars);
-  const kept = table.keyTitles && !fits(plain) && fits(plain.map(narrow), " ") ? plain.map(narrow) : plain;
+  const fitsNarrow = (some: readonly PrintedColumn[]): boolean => fits(withoutBars(some).map(narrow), " ");
+  const whole = print(table.columns);
+  const columns =
+    isFull || fitsNarrow(whole) ? whole : ([print(table.columns.map(omitIntervals))].find(fitsNarrow) ?? whole);
+  const plain = fits(columns) ? columns : withoutBars(columns);
+  const kept = table.keyTitles && !fits(plain) && fitsNarrow(plain) ? plain.map(narrow) : plain;
   const { blocks, gap, labelWidth } =
     table.keyTitles && longestLabel <= KEYS_SHARE_MAX * width
       ? layOutBesideKeys(kept, longestLabel, width)
@@ -82,6 +87,14 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
     ...(hiddenRows > 0 ? [`… and ${hiddenRows} more rows: --full prints all.`] : []),
     ...notes.flatMap((note) => proseLines(note, isSummary ? GAP : "", width)).map(style.dim),
   ];
+}
+
+const withoutBars = (columns: readonly PrintedColumn[]): readonly PrintedColumn[] =>
+  columns.filter(({ isBars }) => !isBars);
+
+function omitIntervals(column: Column): Column {
+  const { showsIntervals: _, ...bare } = column;
+  return column.mayOmitIntervals ? bare : column;
 }
 
 /** Makes the labels printable. A table's keys become its labels, aligned below their titles. */

@@ -41,6 +41,19 @@ describe("a summary in a terminal", () => {
     expect(fc.check(hasNoLoneLabel(false)).failed).toBe(true);
   });
 
+  it("omits optional intervals only where that saves a block, and never in the full form", () => {
+    const optional = columns.map((one, i) => (i === 1 ? { ...one, showsIntervals: true, mayOmitIntervals: true } : one));
+    const cells = columns.map(() => ({ value: 1e5, low: 9e4, high: 11e4 }));
+    const groups = [{ heading: "", rows: [{ label: "a", keys: ["a"], cells }] }];
+    const table = { id: "best", caption: "", columns: optional, groups, notes: [], keyTitles: [""] };
+    const stagesOf = (isFull) => {
+      const texts = Array.from({ length: 50 }, (_, i) => tableLines(table, 85 - i, PLAIN, isFull).join("\n"));
+      return [...new Set(texts.map((text) => `${text.split("\n\n").length} blocks, ${text.match(/±/g).length} ±`))];
+    };
+    expect(stagesOf(false)).toEqual(["1 blocks, 2 ±", "1 blocks, 1 ±", "2 blocks, 2 ±"]);
+    expect(stagesOf(true)).toEqual(["1 blocks, 2 ±", "2 blocks, 2 ±"]);
+  });
+
   it("drops the bars first, and then continues in a second block", () => {
     const layoutAt = (width) => {
       const text = linesOf(Object.entries({ a: 100, b: 50 }), width).join("\n");

@@ -105,13 +105,13 @@ export function fillTable(
   }));
 
   const rows = filled.flatMap((group) => group.rows);
-  // A mean within its limit is marked for its interval, so that must be visible.
+  // A mean within its limit is marked for its interval, so that is shown where there is room.
   const isBorderline = (i: number): boolean => rows.some(({ cells }) => marksOf(cells[i]).includes(MARKS.borderline));
   const heads = columns.map(
     (column, i): Column => ({
       ...toHead(column),
       hasPlainRatios: true,
-      ...(isBorderline(i) && { showsIntervals: true }),
+      ...(isBorderline(i) && !column.showsIntervals && { showsIntervals: true, mayOmitIntervals: true }),
     }),
   );
   const used = rows

@@ -6,7 +6,7 @@ description: >
 seed: no-server
 duration: 80 min
 warmup: 60 min
-nodes: { count: 1000, gateways: 0, placement: { kind: grid, spacing: 32 m } }
+nodes: { count: 1000, gateways: 0, placement: { kind: grid, spacing: 36 m } }
 radio: { kind: ieee802154, txPower: -4 dBm, listening: { kind: lpl, interval: 125 ms, phase: steered } }
 channel: { environment: factory }
 battery: cr2032
@@ -15,7 +15,7 @@ encoder: # dealt to the nodes in turn
   - { kind: trained, dimensions: 16, weights: ternary, model: ./data/bearing-encoder.json }
   - { kind: trained, dimensions: 32, weights: int8, seed: 2, filters: [12, 12], hidden: [48], steps: 1500, model: ./data/bearing-encoder-2.json }
   - { kind: trained, dimensions: 24, weights: ternary, seed: 3, filters: [8, 12, 12], steps: 2000, model: ./data/bearing-encoder-3.json }
-# Shadowing makes some links long: at 0 dBm, three hops span nearly 400 nodes, too many to flood.
+# Shadowing makes some links long: at 0 dBm, three hops span hundreds of nodes, too many to flood.
 # Hence the lower power, two hops, and the counter rule. The TTL leaves one hop for detours.
 audience: { who: all, hops: 2 }
 protocols:

@@ -2,6 +2,7 @@ title: Which anchors align trained encoders (synthetic data)
 description: >
   Six nodes run the three encoders of no-server.yaml over lossless links, and each subscribes to all others. How many anchors of each
   kind does it take until they understand each other? The anchors are in flash, so start-up plays no part; each seed draws other ones.
+  The warnings are part of the answer: they name the anchors that are too few, or of no use.
 seed: anchors
 duration: 30 min
 warmup: 1 min

@@ -49,6 +49,7 @@ export const SHORT_RUNS: { readonly [name: string]: PinnedRun } = {
       "duration=10 min",
       "warmup=0 s",
       "nodes.count=6",
+      "nodes.placement.spacing=32 m",
       "radio.txPower=0 dBm",
       "channel.pathLoss.shadowing=0 dB",
       "audience.hops=3",

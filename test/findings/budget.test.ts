@@ -14,8 +14,7 @@ function simulatedDays(board: string) {
     warmup: "1 h",
     nodes: { count: 4, board, placement: { kind: "line", spacing: "72 m", gateway: "end" } },
     radio: { kind: "ieee802154", txPower: "8 dBm", listening: { interval: "250 ms", guard: "2 ms" } },
-    // The budget counts the cell's whole charge.
-    battery: { kind: "cr2032", buffered: true },
+    battery: "cr2032",
     traffic: { kind: "periodic", every: "10 min", size: "20 B" },
     protocols: { tree: { kind: "send-all", route: "tree" } },
   };

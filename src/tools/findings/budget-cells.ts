@@ -3,7 +3,7 @@ import { US_PER_S } from "../../../models/base/units.ts";
 import { parseTimeUs } from "../../scenario/quantity.ts";
 import type { Parameters } from "../../study/study.ts";
 import { read } from "../project.ts";
-import { budgetDays, type Load, type Mac } from "./budget.ts";
+import { budgetDays, type Load, type Mac, USABLE_SHARE } from "./budget.ts";
 import { CURVE_SITES, USUAL_UC } from "./definitions/curves.ts";
 import { NEW_SITES, type NewSiteName } from "./definitions/predictions.ts";
 import { SITES, type SiteName, siteFile } from "./definitions/sites.ts";
@@ -98,7 +98,7 @@ export function listBudgetCells(results: Results): readonly BudgetCell[] {
   const predictions = Object.entries(NEW_SITES).flatMap(([site, { protocols }]) =>
     Object.entries(protocols).map(([protocol, { days }]) => ({
       ...{ source: "prediction", site, protocol },
-      budgetDays: days,
+      budgetDays: USABLE_SHARE * days,
       simulatedDays: daysOf(site as NewSiteName, protocol),
     })),
   );

@@ -10,6 +10,8 @@ const [HOUR_S, DAY_S, YEAR_S] = [3600, 86_400, 365 * 86_400];
 
 /** A CR2032 holds 225 mAh, and loses 1.5 % a year (models/battery/cells.ts). */
 const CAPACITY_C = 0.225 * HOUR_S;
+/** At 8 dBm, the cell sags to the cut-off voltage after this share of its charge (docs/models/energy.md, "Coin cells"). */
+export const USABLE_SHARE = 0.87;
 export const REST_A = nrf52840.sleepA + (0.015 * CAPACITY_C) / YEAR_S;
 /** All of the paper's sites send at 8 dBm. */
 export const TRANSMIT_A = RADIO.transmitA.find(([dbm]) => dbm === 8)![1];
@@ -70,7 +72,7 @@ export function budgetCurrentA({ framesPerHour, peers, sleepingHops }: Load, mac
 
 /** The days until the busiest node's cell is empty. */
 export const budgetDays = (load: Load, mac: Mac, wakeUpC: number): number =>
-  CAPACITY_C / budgetCurrentA(load, mac, wakeUpC) / DAY_S;
+  (USABLE_SHARE * CAPACITY_C) / budgetCurrentA(load, mac, wakeUpC) / DAY_S;
 
 /** The check interval beyond which discovery costs more than the checks save. */
 export const cheapestIntervalS = (wakeUpC: number): number =>

@@ -4,6 +4,7 @@ import { defineSites } from "./sites.ts";
 
 interface Prediction {
   readonly load: Load;
+  /** The lifetime on the cell's whole charge. */
   readonly days: number;
 }
 

@@ -15,10 +15,11 @@ export const SITE_LABELS = {
 export type SiteName = keyof typeof SITE_LABELS;
 export const SITES = Object.keys(SITE_LABELS) as readonly SiteName[];
 
-/** Each of these sites shows where a result of the others ends, with two protocols that were set by hand. */
+/** Each of these sites shows where a result of the others ends, with a few protocols that were set by hand. */
 export const VARIANT_LABELS = {
   room: "Neighbours in one room",
   grid: "Neighbours in a grid",
+  "long-tunnel": "Neighbours in a long tunnel",
   "wide-field": "Moving over a wider field",
 } as const;
 

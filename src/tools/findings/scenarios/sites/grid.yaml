@@ -23,6 +23,53 @@ verdict:
 faults: [{ kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored }]
 routing: rpl
 protocols:
+  mqtt-sn:
+    kind: mqtt-sn
+    qos: 0
+    keepAlive: 1 h
+    payload: binary
+    retryAfter: 2 min
+    delta: 10 Hz
+    radio: { retries: 15, listening: { interval: 700 ms, guard: 2 ms } }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: "off",
+        disInterval: 512 s,
+        routeLifetime: "off",
+        objective: mrhof,
+      }
+  mqtt-sn-tsch:
+    kind: mqtt-sn
+    qos: 0
+    keepAlive: 1 h
+    payload: binary
+    retryAfter: 2 min
+    delta: 10 Hz
+    radio:
+      {
+        retries: 15,
+        listening:
+          {
+            kind: tsch,
+            receiveWindow: 1 ms,
+            beaconInterval: 1 min,
+            keepAlive: 2 min,
+            schedule: { beaconSlotframe: 6397, unicastSlotframe: 199, broadcastSlotframe: 2459, rootRule: true },
+          },
+      }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: "off",
+        disInterval: 512 s,
+        routeLifetime: "off",
+        objective: mrhof,
+      }
   flood:
     kind: deadband
     route: flood

@@ -12,6 +12,7 @@ battery: cr2032
 sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 4 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
 audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
+faults: [{ kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored }] # the clocks wander
 verdict:
   by: lifetime
   require: [overallNrmse <= 0.05, pdr >= 95 %, missedAlarms <= 5 %, p90 latency <= 3 s]
@@ -52,14 +53,14 @@ protocols:
     alignment: { anchors: 104, encoders: 3, with: neighbour } # with only 96, one per dimension, some seeds never align
     route: flood
     ttl: 2
-    phase: { beacon: 2 h, search: 60 s, guard: 2 ms }
+    phase: { search: 30 s, beacon: 15 min, guard: 10 ms }
     radio: { ccaThreshold: 10 dB, listening: { phase: steered } } # weak strobes wake nobody
   flood:
     kind: deadband
     delta: 12 Hz
     route: flood
     ttl: 2
-    phase: { beacon: 2 h, search: 60 s, guard: 2 ms }
+    phase: { search: 30 s, beacon: 15 min, guard: 10 ms }
     radio: { ccaThreshold: 10 dB, listening: { phase: steered } } # weak strobes wake nobody
 # Each column is one candidate. Before this grid was fixed, and to check it afterwards,
 # over 55 settings of MQTT and MQTT-SN and over 47 of the floods were screened on one to ten seeds.

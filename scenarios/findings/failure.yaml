@@ -13,7 +13,9 @@ sensor: { kind: episodes, every: 30 s, baseline: 50 Hz, noise: 1 Hz, episode: { 
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
 audience: { who: all, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
 reporting: { silence: 15 min }
-faults: [{ who: gateway-1, at: 120 min }]
+faults:
+  - { who: gateway-1, at: 120 min }
+  - { kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored } # the clocks wander
 # The failed gateway is one of each node's 26 subscribers, so the usual limits of 95 % and 5 % are four points wider.
 verdict:
   by: lifetime
@@ -44,14 +46,14 @@ protocols:
     alignment: { anchors: 192, encoders: 3, with: neighbour }
     route: flood
     forward: { kind: counter, threshold: 2 }
-    phase: { beacon: 60 min, search: 30 s, guard: 1 ms }
+    phase: { search: 30 s, beacon: 15 min, guard: 10 ms }
     radio: { listening: { phase: steered } }
   flood:
     kind: deadband
     delta: 10 Hz
     route: flood
     forward: { kind: counter, threshold: 2 }
-    phase: { beacon: 60 min, search: 30 s, guard: 1 ms }
+    phase: { search: 30 s, beacon: 15 min, guard: 10 ms }
     radio: { listening: { phase: steered } }
 # Each column is one candidate. Outside this grid, about 21 settings of MQTT and MQTT-SN and 12 of the two floods were screened on a few seeds.
 sweep:

@@ -17,6 +17,7 @@ battery: cr2032
 sensor: { kind: episodes, every: 30 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 30 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
 audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
+faults: [{ kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored }] # the clocks wander
 verdict:
   by: lifetime
   require: [overallNrmse <= 0.05, pdr >= 95 %, missedAlarms <= 5 %, p90 latency <= 3 s]
@@ -49,7 +50,7 @@ protocols:
     ttl: 2
     route: flood
     forward: { kind: counter, threshold: 2 }
-    phase: { beacon: 240 min, search: 30 s, guard: 1 ms }
+    phase: { search: 30 s, beacon: 15 min, guard: 10 ms }
     radio: { listening: { phase: steered } }
   flood:
     kind: deadband
@@ -57,7 +58,7 @@ protocols:
     ttl: 2
     route: flood
     forward: { kind: counter, threshold: 2 }
-    phase: { beacon: 240 min, search: 30 s, guard: 1 ms }
+    phase: { search: 30 s, beacon: 15 min, guard: 10 ms }
     radio: { listening: { phase: steered } }
 # Each column is one candidate. Outside this grid, about 104 settings of MQTT and MQTT-SN and 77 of the two floods were screened on a few seeds.
 sweep:

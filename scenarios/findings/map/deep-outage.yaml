@@ -80,7 +80,7 @@ protocols:
     ttl: 13
     radio: { txPower: 8 dBm, listening: { interval: 224 ms, phase: steered } }
     forward: { kind: counter, threshold: 4, backoff: 90 ms }
-    phase: { search: 30 s, guard: 2 ms, beacon: 1 h }
+    phase: { search: 30 s, beacon: 15 min, guard: 10 ms }
   flood:
     kind: deadband
     route: flood
@@ -88,9 +88,11 @@ protocols:
     ttl: 14
     radio: { txPower: 8 dBm, listening: { interval: 224 ms, phase: steered } }
     forward: { kind: counter, threshold: 3, backoff: 90 ms }
-    phase: { search: 30 s, guard: 2 ms, beacon: 15 min }
+    phase: { search: 30 s, beacon: 15 min, guard: 10 ms }
 repeat: { seeds: 5 }
-faults: [ { who: gateways, at: 24 h, for: 30 min } ]
+faults:
+  - { who: gateways, at: 24 h, for: 30 min }
+  - { kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored } # the clocks wander
 sweep:
   protocols.mqtt.rpl.disInterval: [ 30 s, 5 min, 1 h ]
   protocols.mqtt-sn.rpl.disInterval: [ 30 s, 5 min, 1 h ]

@@ -20,6 +20,7 @@ encoder:
   model: ../../data/bearing-envelope.json
   features: { statistics: false, bands: [[16 Hz, 39 Hz]], envelope: [[23 Hz, 30 Hz], [83 Hz, 108 Hz], [126 Hz, 162 Hz]] }
 audience: { who: all, hops: 2 }
+faults: [{ kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored }] # the clocks wander
 verdict:
   by: lifetime
   require: [accuracy >= 90 %, pdr >= 95 %, p90 latency <= 3 s]

@@ -36,7 +36,7 @@ protocols:
     ttl: 3
     radio: { txPower: 8 dBm, listening: { interval: 560 ms, phase: steered } }
     forward: { kind: counter, threshold: 2, backoff: 900 ms }
-    phase: { search: 30 s, guard: 2 ms, beacon: 30 min }
+    phase: { search: 30 s, beacon: 15 min, guard: 10 ms }
   flood:
     kind: deadband
     route: flood
@@ -44,6 +44,8 @@ protocols:
     ttl: 3
     radio: { txPower: 8 dBm, listening: { interval: 560 ms, phase: steered } }
     forward: { kind: counter, threshold: 2, backoff: 3 s }
-    phase: { search: 30 s, guard: 2 ms, beacon: 30 min }
+    phase: { search: 30 s, beacon: 15 min, guard: 10 ms }
 repeat: { seeds: 5 }
-faults: [ { who: gateways, at: 24 h, for: 30 min } ]
+faults:
+  - { who: gateways, at: 24 h, for: 30 min }
+  - { kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored } # the clocks wander

@@ -65,7 +65,7 @@ protocols:
     ttl: 3
     radio: { txPower: 8 dBm, listening: { interval: 900 ms, phase: steered } }
     forward: { kind: counter, threshold: 2, backoff: 9 s }
-    phase: { search: 30 s, guard: 2 ms, beacon: 1 h }
+    phase: { search: 30 s, beacon: 15 min, guard: 10 ms }
   flood:
     kind: deadband
     route: flood
@@ -73,9 +73,11 @@ protocols:
     ttl: 2
     radio: { txPower: 8 dBm, listening: { interval: 900 ms, phase: steered } }
     forward: { kind: counter, threshold: 2, backoff: 30 s }
-    phase: { search: 30 s, guard: 2 ms, beacon: 1 h }
+    phase: { search: 30 s, beacon: 15 min, guard: 10 ms }
 repeat: { seeds: 8 }
-faults: [ { who: gateways, at: 24 h, for: 30 min } ]
+faults:
+  - { who: gateways, at: 24 h, for: 30 min }
+  - { kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored } # the clocks wander
 sweep:
   protocols.mqtt.rpl.disInterval: [ 30 s, 5 min, 1 h ]
   protocols.mqtt-sn.rpl.disInterval: [ 30 s, 5 min, 1 h ]

@@ -21,10 +21,11 @@ battery: cr2032
 sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 2 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
 audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
+faults: [{ kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored }] # the clocks wander
 verdict:
   by: lifetime
-  require: [overallNrmse <= 0.06, pdr >= 95 %, p90 latency <= 5 s]
-# `tune` chose these settings on 12 other seeds. All had tighter limits there, 0.05 and 3 s, so that four short runs can prove the above.
+  require: [overallNrmse <= 0.05, pdr >= 95 %, p90 latency <= 3 s]
+# `tune` chose these settings for these limits, with low-power listening, on 12 other seeds (`seed: start-tuning`).
 protocols:
   mqtt-sn:
     qos: -1
@@ -33,7 +34,7 @@ protocols:
     radio:
       ccaThreshold: 8 dB
       retries: 15
-      listening: { interval: 900 ms, guard: 2 ms }
+      listening: { interval: 1 s, guard: 2 ms }
       leaves: { kind: sleepy-leaf, pollInterval: 30 min }
   mqtt-periodic:
     kind: mqtt
@@ -49,30 +50,30 @@ protocols:
     topic: "{node}"
     payload: binary
     responseTimeout: 5 min
-    delta: 6.3 Hz
+    delta: 9 Hz
     radio:
       ccaThreshold: 8 dB
       retries: 15
-      listening: { interval: 800 ms, guard: 2 ms }
+      listening: { interval: 1.12 s, guard: 2 ms }
       leaves: { kind: sleepy-leaf, pollInterval: 30 min }
   resonance-tree:
     kind: resonance
     route: tree
-    threshold: 0.1
+    threshold: 0.112
     vector: binary
     radio:
       ccaThreshold: 8 dB
       retries: 15
-      listening: { interval: 900 ms, guard: 2 ms }
+      listening: { interval: 1.12 s, guard: 2 ms }
       leaves: { kind: sleepy-leaf, pollInterval: 30 min }
   resonance-full:
     kind: resonance
     route: flood
     framing: v-frame
     alignment: { anchors: 104, encoders: 3, with: neighbour }
-    threshold: 0.14
-    ttl: 4
-    radio: { ccaThreshold: 8 dB, listening: { interval: 800 ms, phase: steered } }
-    forward: { kind: counter, threshold: 2, backoff: 90 ms }
-    phase: { search: 30 s, beacon: 15 min, guard: 2 ms }
+    threshold: 0.16
+    ttl: 3
+    radio: { ccaThreshold: 10 dB, listening: { interval: 800 ms, phase: steered } }
+    forward: { kind: counter, threshold: 3, backoff: 90 ms }
+    phase: { search: 30 s, beacon: 7.5 min, guard: 5 ms }
 repeat: { seeds: 4 }

@@ -20,11 +20,11 @@ function blocksOf(page: string, language: string) {
     .map(([, before, , text]) => ({ name: /Save\sthis[^`]*\sas\s`([^`]+)`/.exec(before!)?.[1], text: text! }));
 }
 
-/** `advise` and `cluster` take many seconds and have tests of their own; the reference test checks their flags. */
+/** `npm start`, `advise` and `cluster` take many seconds and have tests of their own; the reference test checks their flags. */
 const commandsOf = (page: string) =>
   blocksOf(page, "sh")
     .flatMap(({ text }) => text.trim().split("\n"))
-    .filter((line) => !/^npx resonance (advise|cluster) /.test(line));
+    .filter((line) => !/^(npm|npx resonance (advise|cluster)) /.test(line));
 const examples = pages.flatMap((page) => blocksOf(page, "yaml"));
 
 /** The shipped sweep that several guides use. Its smaller variant replaces it under another path. */
@@ -75,7 +75,7 @@ function problemsOf(text: string): readonly unknown[] {
 }
 
 describe("the guides", () => {
-  it.each(pages.filter((page) => commandsOf(page).length > 0))("%s shows commands that work", async (page) => {
+  it.each([...pages, "README.md"].filter((page) => commandsOf(page).length > 0))("%s shows commands that work", async (page) => {
     for (const line of commandsOf(page)) {
       const { code, stderr } = await execute(line);
       // `resonance diff` exits with 1 if it finds a difference.

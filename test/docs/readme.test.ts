@@ -8,20 +8,17 @@ import { read, root } from "../../src/tools/project.ts";
 const readme = read("README.md");
 
 describe("the README", () => {
-  // Another test runs the examples of getting-started.md.
-  it("shows the same scenario and commands as getting-started.md", () => {
+  // guides.test.ts runs its commands.
+  it("shows the settings of the scenario that it copies", () => {
     const [, scenario] = /^```yaml\n([\s\S]*?)^```/m.exec(readme)!;
-    const uses = [...readme.matchAll(/\| `(npx resonance [^`]+)` \|/g)].map(([, command]) => `${command}\n`);
-    expect(uses).toHaveLength(5);
-    // The last one takes too long for a guide.
-    expect(() => loadScenario(join(root, /scenarios\S+/.exec(uses.pop()!)![0]))).not.toThrow();
-    for (const text of [scenario, ...uses]) expect(read("docs/getting-started.md")).toContain(text);
+    const { title, description, ...settings } = parse(read(/^cp (\S+)/m.exec(readme)![1]));
+    expect(parse(scenario)).toEqual(settings);
   });
 
-  it("has an example that finds a value for one protocol, without tuning", () => {
-    const [, scenario] = /^```yaml\n([\s\S]*?)^```/m.exec(readme)!;
-    const { protocols, find, tune } = parse(scenario!);
-    expect([protocols.length, Object.keys(find).length, tune]).toEqual([1, 1, undefined]);
+  it("quotes the question of rooms.yaml", () => {
+    const { verdict, find } = parse(read("scenarios/rooms.yaml"));
+    const quoted = Array.from(readme.matchAll(/`((?:verdict|find): [^`]+)`/g), ([, line]) => parse(line));
+    expect(quoted).toEqual([{ verdict }, { find }]);
   });
 
   it("shows a PNG figure below 200 kB", () => {

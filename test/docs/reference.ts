@@ -1,14 +1,12 @@
 /** Generates the reference pages from the descriptions that the program itself uses. `npm run docs` writes them. */
 
-import { basename, dirname } from "node:path/posix";
-import { parse } from "yaml";
 import type { CodeTable } from "../../models/base/diagnostics/definition.ts";
 import { CODE_TABLES } from "../../models/base/diagnostics/diagnostic.ts";
 import { TRACE_COLUMNS, TRACE_DETAILS } from "../../src/features/trace/trace-schema.ts";
 import { METRICS } from "../../src/run/metrics/catalogue.ts";
 import { describeMetric, METRIC_ENTRIES, MISSED_ALARMS } from "../../src/run/metrics/registry.ts";
 import { TABLES } from "../../src/run/tables/table-schemas.ts";
-import { projectFiles, read } from "../../src/tools/project.ts";
+import { read } from "../../src/tools/project.ts";
 import { called } from "../cli/call.ts";
 import { declaredMembers } from "./host-calls.ts";
 import { type JsonKey, jsonKeys } from "./json-keys.ts";
@@ -29,7 +27,6 @@ export async function referencePages(): Promise<{ readonly [path: string]: strin
     "docs/reference/tables.md": page(tableBlocks()),
     "docs/reference/json.md": page(jsonBlocks(await jsonKeys([...commands.keys()]))),
     "docs/reference/host.md": page(hostBlocks()),
-    "docs/reference/scenarios.md": page(scenarioBlocks()),
   };
 }
 
@@ -62,6 +59,11 @@ export async function commandHelp(path: readonly string[] = []): Promise<Readonl
 }
 
 function commandBlocks(commands: ReadonlyMap<string, CommandHelp>): readonly string[] {
+  const uses = [...commands].flatMap(([name, { options }]) => options.map((option) => ({ name, option })));
+  const common = [...Map.groupBy(uses, ({ option }) => option.join()).values()]
+    .filter((same) => same.length > 1 && same[0].option[0].startsWith("--"))
+    .sort(([a], [b]) => a.option[0].localeCompare(b.option[0], "en"));
+  const commonOptions = new Set(common.flat().map(({ option }) => option));
   return [
     "# Commands",
     "In a clone, prefix each command with `npx`. See also the [exit codes](results.md#exit-codes).",
@@ -69,14 +71,22 @@ function commandBlocks(commands: ReadonlyMap<string, CommandHelp>): readonly str
       ["Command", "Purpose"],
       [...commands].map(([name, help]) => [`[${name}](#${name.replaceAll(" ", "-")})`, help.description]),
     ),
-    ...[...commands].flatMap(([name, { usage, options }]) => [
-      `## ${name}`,
-      code(usage),
-      table(
-        ["Argument or flag", "Meaning"],
-        options.map(([option, doc]) => [code(option!), doc!]),
-      ),
-    ]),
+    "## Common flags",
+    table(
+      ["Flag", "Meaning", "Commands"],
+      common.map((same) => [code(same[0].option[0]), same[0].option[1], same.map(({ name }) => name).join(", ")]),
+    ),
+    ...[...commands].flatMap(([name, { usage, options }]) => {
+      const { own = [], shared = [] } = Object.groupBy(options, (one) => (commonOptions.has(one) ? "shared" : "own"));
+      const rows = own.map(([option, doc]) => [code(option), doc]);
+      const flags = shared.map(([flag]) => code(flag.split(/[ ,]/)[0])).join(", ");
+      return [
+        `## ${name}`,
+        code(usage),
+        rows.length > 0 ? table(["Argument or flag", "Meaning"], rows) : "",
+        flags && `[Common flags](#common-flags): ${flags}`,
+      ];
+    }),
   ];
 }
 
@@ -167,23 +177,6 @@ function jsonBlocks(documents: ReadonlyMap<string, readonly JsonKey[]>): readonl
         documents.get(command)!.map(({ name, type, members }) => [code(name), type, members.map(code).join(", ")]),
       ),
     ]),
-  ];
-}
-
-function scenarioBlocks(): readonly string[] {
-  const files = projectFiles().filter((path) => /^scenarios\/.+\.yaml$/.test(path));
-  const folders = Map.groupBy(files.sort(), (path) => dirname(path));
-  return [
-    "# Shipped scenarios",
-    "`run` simulates one seed of a [scenario](../guides/scenarios.md), and [`sweep`](../guides/sweeps.md) all its settings and seeds. The files in `scenarios/hunt` are for [`hunt`](../guides/hunt.md). Their settings and descriptions lag behind the [corrected models of 0.11.0](compatibility.md).",
-    ...[...folders.keys()].sort().flatMap((folder) => {
-      const hasSetUp = folder !== "scenarios/hunt"; // their descriptions are alike
-      const rows = folders.get(folder)!.map((path) => {
-        const { title = "", description = "" } = parse(read(path));
-        return [`[${basename(path)}](../../${path})`, title, ...(hasSetUp ? [description.trim()] : [])];
-      });
-      return [`## ${folder}`, table(["File", "Question or subject", ...(hasSetUp ? ["Description"] : [])], rows)];
-    }),
   ];
 }
 

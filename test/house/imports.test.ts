@@ -173,7 +173,6 @@ describe("files", () => {
     "test/determinism/digests-of.ts",
     "src/tools/animation-gif.ts",
     "src/tools/release-fixtures.ts",
-    "src/tools/report-picture.ts",
     "test/fixtures/releases/scenarios/logger.mjs",
     "test/fixtures/releases/scenarios/recorder.mjs",
   ];

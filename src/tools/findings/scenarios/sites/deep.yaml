@@ -1,6 +1,6 @@
 # These are the best known settings. None was chosen on the seeds of this file.
 title: Reporting to a gateway along a tunnel
-seed: confirm-deep-2
+seed: confirm-deep-3
 duration: 16 h
 warmup: 4 h
 nodes: { count: 24, gateways: 1, clockDrift: 20 ppm, placement: { kind: line, spacing: 36 m, gateway: end } }
@@ -42,7 +42,7 @@ protocols:
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
             keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 47, broadcastSlotframe: 2459, rootRule: true },
+            schedule: { beaconSlotframe: 6397, unicastSlotframe: 41, broadcastSlotframe: 2459, rootRule: true },
           },
       }
     rpl:

@@ -53,7 +53,7 @@ export const LOSS_CODES = {
   "low-pdr": {
     level: "warning",
     cause:
-      "Under half of the expected deliveries took place, and no other warning accounts for that. It is a note if `verdict` asks only about PDR or throughput.",
+      "Under half of the expected deliveries took place, and no other warning accounts for that. It is a note if `verdict`, or else the reference curves, concern only PDR or throughput.",
     remedy: "Remove the most frequent cause of loss, which the warning names. If there is none, check `audience`.",
   },
 } as const satisfies CodeTable;

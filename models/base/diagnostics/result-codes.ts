@@ -58,7 +58,8 @@ export const RESULT_CODES = {
   },
   lost: {
     level: "warning",
-    cause: "Every message of some nodes was lost. It is a note if `verdict` asks only about PDR or throughput.",
+    cause:
+      "Every message of some nodes was lost. It is a note if `verdict`, or else the reference curves, concern only PDR or throughput.",
     remedy: "`resonance explain --node` shows where.",
   },
   "duty-cycle-drops": {
@@ -79,7 +80,7 @@ export const RESULT_CODES = {
   "idle-listening": {
     level: "warning",
     cause:
-      "Idle listening takes nearly all the energy of every protocol. It is a note if `verdict` asks only about PDR or throughput.",
+      "Idle listening takes nearly all the energy of every protocol. It is a note if `verdict`, or else the reference curves, concern only PDR or throughput.",
     remedy: "Compare airtime, or let the radios sleep.",
   },
   heartbeats: {
@@ -101,7 +102,7 @@ export const RESULT_CODES = {
   "uneven-arrivals": {
     level: "warning",
     cause:
-      "Random arrivals gave one node many more messages, which shortens the projected lifetime. It is a note if `verdict` asks only about PDR or throughput.",
+      "Random arrivals gave one node many more messages, which shortens the projected lifetime. It is a note if `verdict`, or else the reference curves, concern only PDR or throughput.",
     remedy: "Lengthen `duration`.",
   },
   "nothing-measured": {

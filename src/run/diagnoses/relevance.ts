@@ -6,12 +6,14 @@ import { parseExpectations } from "../expect/parse-expectation.ts";
 import { parseLimits, parseObjective } from "../expect/parse-verdict.ts";
 import { describeMetric, WORST_PDR } from "../metrics/registry.ts";
 import { isNeverProjected } from "../metrics/unprojected-lifetimes.ts";
-import type { VerdictSettings } from "../result.ts";
+import type { ReferenceCurve, VerdictSettings } from "../result.ts";
 
 /** What a user asks of the results. */
 export interface Question {
   readonly verdict?: VerdictSettings | undefined;
   readonly expect?: readonly string[] | undefined;
+  /** The scenario's reference curves. Without a verdict, their metrics are its subject. */
+  readonly curves?: readonly Pick<ReferenceCurve, "metric">[];
   /** The paths of the metrics that a command names, as with `--metric`. */
   readonly requested?: readonly string[];
 }
@@ -47,7 +49,9 @@ const NOTES_IN_DELIVERY_STUDIES: readonly Diagnostic["code"][] = [
 
 /** Sets the levels that depend on the question, and returns the others unchanged. Stored runs may have been made for another one. */
 export function withLevelsForQuestion(diagnostics: readonly Diagnostic[], question: Question): Diagnostic[] {
-  const isAboutDelivery = verdictMetrics(question).every((metric) => DELIVERY_METRICS.includes(metric));
+  const { verdict, curves } = question;
+  const subjects = verdict === undefined && curves ? curves.map(({ metric }) => metric) : verdictMetrics(question);
+  const isAboutDelivery = subjects.every((metric) => DELIVERY_METRICS.includes(metric));
   const levelOf = ({ code, level, protocol, values }: Diagnostic): Diagnostic["level"] => {
     const isAsked = (test: (path: string) => boolean) => askedMetrics(question, protocol).some(test);
     // A path may be a group's, which ends in the network's.

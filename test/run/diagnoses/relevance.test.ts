@@ -20,3 +20,12 @@ it.each([
 ])("reports a lifetime from a brief uptime, under the verdict %j, as a %s", (verdict, level) => {
   expect(withLevelsForQuestion([diagnose("brief-uptime", "")], { verdict })).toMatchObject([{ level }]);
 });
+
+it.each([
+  [{ curves: [{ metric: "throughputBps" }] }, "note"],
+  [{ curves: [{ metric: "throughputBps" }, { metric: "latencyS.p90" }] }, "warning"],
+  [{ curves: [{ metric: "throughputBps" }], verdict: { by: "lifetime" } }, "warning"],
+  [{}, "warning"],
+])("reports a low PDR, for the question %j, as a %s", (question, level) => {
+  expect(withLevelsForQuestion([diagnose("low-pdr", "")], question)).toMatchObject([{ level }]);
+});

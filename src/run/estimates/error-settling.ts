@@ -31,6 +31,8 @@ export function errorInHalf(totals: EvaluationTotals, half: 0 | 1): number | nul
 export function assessFirstEstimates(totals: EvaluationTotals, input: EvaluationInput): FirstEstimates | undefined {
   const { readings, evaluatedUs, estimatedUs, waitedUs, firstEstimatesUs, uninformed } = totals.readingErrors;
   if (waitedUs === 0 || !countsUnknownTime(totals)) return undefined;
+  // Texts have neither an error nor an accuracy that the wait could change.
+  if (!readings && !totals.isOfStates) return undefined;
   const unknownUs = evaluatedUs - estimatedUs;
   const reported = readings?.nrmse(estimatedUs, unknownUs);
   const steady = readings?.nrmse(estimatedUs, unknownUs - waitedUs);

@@ -165,8 +165,8 @@ function suppressionText(map: SilenceMap, axes: Axes): SuppressionText {
   if (gains.length === 0) return { headline: "Report by exception never extends the network lifetime.", sentences };
   const best = gains.reduce((a, b) => (b.factor > a.factor ? b : a));
   const [now, before] = [formatYears(best.yearsWithChanges), formatYears(best.yearsWithAll)];
-  const maxGain = `by a factor of up to ${short(best.factor)}, from ${before} to ${now} (${cellSettings(best, axes)})`;
-  const ends = [...noGainEnds(axes[0], comparable, "across"), ...noGainEnds(axes[1], comparable, "up")];
+  const maxGain = `by a median factor of up to ${short(best.factor)}, from ${before} to ${now} (${cellSettings(best, axes)})`;
+  const ends = [...noGainEnds(axes[0], map.cells, "across"), ...noGainEnds(axes[1], map.cells, "up")];
   const noGain = ends.length === 0 ? "" : ` It gains nothing where ${ends.join(", and where ")}.`;
   const where =
     gains.length === comparable.length ? "every case" : `${count(gains.length)} of ${count(comparable.length)} cases`;
@@ -180,8 +180,11 @@ function cellSettings({ across, up }: SilenceCell, [x, y]: Axes): string {
 
 /** The ends of an axis without a gain: "the sampling interval is 5 min or more". */
 function noGainEnds({ title, steps }: NamedAxis, cells: readonly SilenceCell[], axis: "across" | "up"): string[] {
-  const hasGain = steps.map((_, step) => cells.some((cell) => cell[axis] === step && cell.effect === "pays"));
-  const [first, last] = [hasGain.indexOf(true), hasGain.lastIndexOf(true)];
+  // A cell that misses the reliability target is not compared, so it is no evidence against a gain.
+  const mayGain = steps.map((_, step) =>
+    cells.some((cell) => cell[axis] === step && (cell.effect === "pays" || cell.failing !== undefined)),
+  );
+  const [first, last] = [mayGain.indexOf(true), mayGain.lastIndexOf(true)];
   const describeEnd = (step: number, more: string, isEnd: boolean) =>
     `the ${title} is ${steps[step]!}${isEnd ? "" : ` or ${more}`}`;
   return [
@@ -214,7 +217,7 @@ function agreementSentence({ cells }: SilenceMap): string {
   const open = cells.filter(({ isAgreed }) => !isAgreed).length;
   return open === 0
     ? `All ${count(seeds)} seeds agree on each cell.`
-    : `The ${count(seeds)} seeds disagree in ${count(open)} of ${count(cells.length)} cells, shown with a question mark.`;
+    : `The ${count(seeds)} seeds disagree in ${count(open)} of ${count(cells.length)} cells, which have a question mark in the report's map.`;
 }
 
 /** Builds the view; `undefined` if the study does not measure this gain. */

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from "vitest";
 import { buildSuppressionMap } from "../../../src/study/conclusion/suppression-map.ts";
-import type { Study } from "../../../src/study/study.ts";
+import { parametersOf, type Study } from "../../../src/study/study.ts";
 import { renderStudyFiles } from "../../../src/views/study/page.ts";
 import { madeUp } from "../../support/made-studies.ts";
 import { axisOf } from "../../support/studies.ts";
@@ -82,6 +82,14 @@ describe("the map of lifetime gains from suppression", () => {
     const { silence } = viewOf(studyOf(GAINS, { missed: 50 }));
     // `isQuiet`: the failing protocol is the one that suppresses.
     expect(silence!.map.cells.every(({ failing }) => failing?.isQuiet)).toBe(true);
+  });
+
+  it("does not deny a gain where the lifetimes were not compared", () => {
+    const [sound, failing] = [studyOf(GAINS), studyOf(GAINS, { missed: 50 })];
+    const arms = sound.arms.map((arm, i) => (parametersOf(arm)["sensor.every"] === "10 s" ? failing.arms[i] : arm));
+    const { headline } = viewOf({ ...sound, arms }).silence!.words;
+    expect(headline).toContain("10 min");
+    expect(headline).not.toContain("10 s");
   });
 
   it("is not built without a pair that differs only in suppression, or for other swept settings", () => {

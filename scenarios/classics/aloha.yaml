@@ -1,13 +1,15 @@
 # npx resonance sweep scenarios/classics/aloha.yaml --out out/aloha
 title: Pure ALOHA
-description: LoRaWAN on one channel without capture or a duty cycle. A frame takes 1.712 s, so the load G runs from 0.1 to 2.
+description: >
+  LoRaWAN on one channel without capture or a duty cycle. A frame takes 1.712 s, so the load G runs from 0.1 to 2.
+  Throughput peaks at 0.18, where G is 0.5.
 duration: 6 h
 warmup: 5 min
 nodes: { count: 200, board: rak4631, placement: { kind: disc, radius: 99 m } }
 radio: { kind: lora, preset: DR0, codingRate: 8, frequency: 868.1 MHz, dutyCycle: none, capture: none }
 channel: { environment: open-field, pathLoss: { shadowing: 0 dB }, fading: none, slowFading: { deviation: 0 dB } }
 traffic: { kind: poisson, every: 685 s, size: 7 B }
-verdict: { by: throughput }
+show: [normalised load, normalised throughput]
 protocols: { lorawan: }
 sweep: { traffic.every: [3424 s, 1370 s, 685 s, 457 s, 342 s, 228 s, 171 s] }
 repeat: { seeds: 5 }

@@ -12,6 +12,7 @@ channel: { environment: open-field, pathLoss: { shadowing: 0 dB }, fading: none,
 traffic: { kind: saturated, size: 200 B }
 audience: sink
 protocols: { send-all: { route: tree } }
+show: [throughput]
 sweep: { nodes.count: [1, 2, 5, 10, 20, 30, 50] }
 repeat: { seeds: 5 }
 references:

@@ -12,6 +12,7 @@ nodes:
 topology: { kind: grid, columns: 50, medium: broadcast, link: ideal }
 audience: all
 protocols: { gossip: { from: ./gossip.ts, p: 0.65, k: 4 } }
+show: [reach.below20, reach.below80]
 repeat: { seeds: 5 }
 references:
   - label: GOSSIP1's rules

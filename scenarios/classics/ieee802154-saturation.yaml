@@ -12,6 +12,7 @@ radio: { kind: ieee802154, listening: always-on, retries: 3 }
 traffic: { kind: saturated, size: 86 B }
 audience: sink
 protocols: { send-all: { route: tree } }
+show: [throughput]
 sweep: { nodes.count: [1, 2, 5, 10, 20, 50] }
 repeat: { seeds: 5 }
 references:

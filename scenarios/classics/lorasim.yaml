@@ -1,6 +1,8 @@
 # npx resonance sweep scenarios/classics/lorasim.yaml --out out/lorasim
 title: LoRaSim
-description: Setting SN1 of Bor et al. (2016). LoRaWAN's 13 B of headers make each frame 20 B.
+description: >
+  How does the PDR fall as more nodes share one LoRa gateway? Setting SN1 of Bor et al. (2016). LoRaWAN's 13 B of
+  headers make each frame 20 B.
 duration: 6 h
 nodes: { count: 100, board: rak4631, placement: { kind: disc, radius: 99 m } }
 radio: { kind: lora, preset: DR0, codingRate: 8, frequency: 868.1 MHz, dutyCycle: none, capture: lorasim, txPower: 14 dBm }
@@ -11,7 +13,7 @@ channel:
   fading: none
   slowFading: { deviation: 0 dB }
 traffic: { kind: poisson, every: 1000 s, size: 7 B }
-verdict: { by: pdr }
+show: [pdr]
 protocols: { lorawan: }
 sweep: { nodes.count: [25, 50, 100, 200, 300, 400, 600] }
 repeat: { seeds: 10 }

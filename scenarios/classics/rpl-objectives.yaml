@@ -1,5 +1,4 @@
 # npx resonance sweep scenarios/classics/rpl-objectives.yaml --out out/rpl-objectives
-# Run it again with --metric hops.mean or --metric parentChanges; the results are reused.
 title: RPL's OF0 against MRHOF on lossy links
 description: >
   Fifty nodes at random positions in a factory form a DODAG from a cold start and send to its root.

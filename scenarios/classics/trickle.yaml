@@ -1,6 +1,8 @@
 # npx resonance sweep scenarios/classics/trickle.yaml --out out/trickle
 title: Trickle's short-listen problem
-description: Transmissions per interval in one lossless cell, with k = 1 and intervals that are not synchronised.
+description: >
+  Transmissions per interval in one lossless cell, with k = 1 and intervals that are not synchronised. They grow as √n,
+  but stay below 2 if nodes only listen in the first half of an interval.
 duration: 53 min
 warmup: 3 min
 nodes: { count: 4, gateways: 0 }

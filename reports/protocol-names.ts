@@ -244,7 +244,7 @@ function distinctColours(preferred: readonly number[]): readonly number[] {
 
 /** Capitalisation of computer and format names in language-model scenarios. */
 const CAPITALS =
-  "CM5 Core DGX Desktop Framework GB Google Intel JSON Jetson MacBook Mac Max NVIDIA Nano Office Orin PC Pi Pro RTX Raspberry Spark Studio Super Ultra";
+  "CM5 Core DGX Desktop Framework GB Google Intel JSON Jetson MacBook Mac Max NVIDIA Nano Office Orin PC Pi Pis Pro RTX Raspberry Spark Studio Super Ultra";
 const CAPITALISED_WORDS = new Map(CAPITALS.split(" ").map((word) => [word.toLowerCase(), word]));
 
 /** Turns "mac-mini-m4-alone" into "Mac mini M4 alone". */

@@ -1,7 +1,8 @@
 title: Features, vectors or labels on four radios (synthetic data)
 description: >
-  The sensors of bearing-faults.yaml on each radio. The dearer a message, the more it pays to compute. Raw windows are left out,
-  because they fit neither a LoRa frame nor a Bluetooth advertisement; vectors are sent as trits for the same reason.
+  The sensors of bearing-faults.yaml on each radio, with filters that give an accuracy of over 95 %. Classifying on the
+  node pays much only over LoRa, where messages cost most. Raw windows are left out, because they fit neither a LoRa
+  frame nor a Bluetooth advertisement; vectors are sent as trits for the same reason.
 seed: bearing-radios
 duration: 4 h
 warmup: 2 min
@@ -20,10 +21,10 @@ encoder:
     bands: [[16 Hz, 39 Hz]] # the shaft's tone, and a bin on each side
     envelope: [[23 Hz, 30 Hz], [83 Hz, 108 Hz], [126 Hz, 162 Hz]] # shaft rate, BPFO, BPFI
 protocols:
-  features: { kind: deadband, of: features, delta: 0.5 }
+  features: { kind: deadband, of: features, delta: 0.6 }
   label-on-change: { margin: 0.8 }
   feature-labels: { kind: label-on-change, of: features, margin: 0.8 }
-  resonance: { threshold: 0.15 }
+  resonance: { threshold: 0.45 }
 sweep:
   together:
     radio:
@@ -33,8 +34,4 @@ sweep:
       - { kind: lora, preset: DR5, region: eu868 }
     nodes.board: [nrf52840, nrf52840, esp32, rak4631]
     battery: [cr2032, cr2032, li-ion-18650, ls14500]
-  protocols.features.delta: [0.4, 0.5, 0.6, 0.7, 0.77, 0.85, 1, 1.2]
-  protocols.label-on-change.margin: [0.8, 0.99, 0.997, 0.999]
-  protocols.feature-labels.margin: [0.8, 0.99, 0.997, 0.999]
-  protocols.resonance.threshold: [0.1, 0.3, 0.45, 0.6, 0.9, 1.1]
 repeat: { seeds: 5 }

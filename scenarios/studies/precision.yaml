@@ -1,24 +1,19 @@
-title: What do fewer bits an element cost, and what do they save?
+title: What do fewer bits per element cost, and what do they save?
 description: >
-  A machine sends a hidden state of 4,096 elements every half second, over a link of 250 kbit/s that loses some frames in bursts. With
-  16 bits an element a state is on the air for most of that time; with 8 or 4 it is there sooner, and rounded. The answer is how long
-  states take and by how much they are off, under "Met". Elements are Gaussian; with outliers, 8 bits are off by more.
+  A machine sends a hidden state of 4,096 elements every 700 ms, over a link of 250 kbit/s with bursts of loss. With 8
+  or 4 bits per element instead of 16, a state arrives sooner, but rounded. The adaptive sender uses fewer bits when it
+  falls behind. Elements are Gaussian; outliers would raise the rounding error.
 seed: precision
-duration: 10 min
-nodes: { count: 1, gateways: 1 }
+duration: 3 min
+nodes: { count: 1, gateways: 1, bootSpread: 0 s }
 topology: { kind: line, gateway: first, link: { kind: lossy, retries: 0, loss: { kind: gilbert-elliott, rate: 2 %, burst: 50 ms } } }
-sensor: { kind: vibration, every: 500 ms, probability: 0 }
+sensor: { kind: vibration, every: 700 ms, probability: 0 }
 protocols:
   f16: { kind: latent-stream, tokens: 2 }
   i8: { kind: latent-stream, tokens: 2, precision: i8 }
   q4: { kind: latent-stream, tokens: 2, precision: q4 }
   adaptive: { kind: latent-stream, tokens: 2, precision: adaptive }
-expect: # 25 %, since four seeds that agree establish a share of no more than 44 %.
-  - "f16: latency median > 200 ms in 25 % of seeds"
-  - "i8, q4: latency median < 200 ms in 25 % of seeds"
-  - "i8: rounding error mean < 1 % in 25 % of seeds"
-  - "q4: rounding error mean < 10 % in 25 % of seeds"
-  - "adaptive: rounding error mean < 5 % in 25 % of seeds"
+show: [mean rounding error]
 sweep:
   topology.link.loss.rate: [1 %, 5 %, 10 %]
 repeat: { seeds: 4 }

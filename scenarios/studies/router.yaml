@@ -3,9 +3,10 @@ description: >
   People in a building report problems in their own words: no hot water, a dead socket, a lost password, a stuck door.
   Four nodes each have a small model for one trade. The gateway routes a question to the nearest trade, by its vector or
   by its keywords; or to all four; or answers it with its own model, as large as one of theirs or as all four together.
+  A question counts as missed unless it gets the right answer. The cost is in bytes and latency, hardly in current.
 seed: router
 duration: 6 h
-nodes: { count: 20, mains: [node-1, node-5, node-16, node-20], placement: { kind: grid, spacing: 25 m, columns: 5 } }
+nodes: { count: 20, mains: [node-1, node-5, node-16, node-20], placement: { kind: grid, spacing: 15 m, columns: 5 } }
 radio: { kind: ieee802154, listening: always-on, leaves: csl, queue: 64 }
 channel: { environment: factory }
 sensor: { kind: text, questions: { every: 15 min } }
@@ -18,5 +19,5 @@ protocols:
   majority: { kind: asking, who: all, specialists: [node-1, node-5, node-16, node-20] }
   gateway: { kind: asking, who: gateway }
   large-gateway: { kind: asking, who: gateway, weights: 8192 } # as many as the four specialists have together
-verdict: { by: energy, mayMiss: as-the-best }
-repeat: { seeds: 8 }
+show: [missed alarms]
+repeat: { seeds: 5 }

@@ -1,13 +1,14 @@
 title: Where do vectors beat deadbands?
 description: >
-  Twenty machines, each with a temperature, a humidity and four bands of vibration. A deadband for each quantity notices the largest
-  change, a vector of all six their mean change; both are set so that they send about as many messages. Faults shift all quantities
-  together, or a single one.
+  Twenty machines, each with a temperature, a humidity and four bands of vibration. A deadband for each quantity detects
+  the largest change, a vector of all six their mean change. Both send about as many messages, and last as long. The
+  vector misses fewer faults that shift all quantities (together: 1), but far more that shift only one (0).
 seed: several
 duration: 1 d
-nodes: { count: 20, gateways: 1, placement: { kind: grid, spacing: 25 m, columns: 5 } }
-radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms } }
+nodes: { count: 20, gateways: 1, mains: relays, placement: { kind: grid, spacing: 25 m, columns: 5 } }
+radio: { kind: ieee802154, listening: always-on, leaves: { kind: sleepy-leaf, pollInterval: 1 min } }
 channel: { environment: factory }
+battery: cr2032
 sensor:
   kind: quantities
   quantities:
@@ -23,6 +24,7 @@ audience: sink
 protocols:
   mqtt-sn: { qos: -1, delta: 0.1, payload: compact }
   resonance-tree: { kind: resonance, threshold: 0.048, route: tree }
+show: [missed alarms]
 sweep:
   sensor.machine.fault.together: [0, 1]
 repeat: { seeds: 8 }

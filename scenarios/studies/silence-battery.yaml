@@ -4,7 +4,8 @@ description: >
   much does sending only changes extend lifetime, by sampling period and channel check interval? Processor time per
   message is not counted (nodes.awake); with it, suppression saves more.
 seed: silence
-duration: 6 h
+duration: 255 min
+warmup: 15 min # nodes connect with their first reading
 nodes: { count: 15, board: nrf52840, draws: [adxl362], placement: { kind: grid, spacing: 40 m, columns: 5 } }
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms } }
 channel: { environment: factory }
@@ -14,7 +15,8 @@ audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grac
 protocols:
   every-reading: { kind: mqtt-sn, payload: compact }
   changes: { kind: mqtt-sn, payload: compact, delta: 6 Hz }
+show: [lifetime]
 sweep:
-  sensor.every: [10 s, 30 s, 1 min, 5 min, 15 min, 1 h]
+  sensor.every: [10 s, 30 s, 1 min, 5 min]
   radio.listening.interval: [125 ms, 250 ms, 500 ms, 1 s]
 repeat: { seeds: 4 }

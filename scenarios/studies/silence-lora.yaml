@@ -6,7 +6,7 @@ description: >
   message is not counted (nodes.awake); with it, suppression saves more.
 seed: silence
 duration: 2 d
-nodes: { count: 20, board: rak4631, draws: [sht4x], placement: { kind: random, width: 2 km, height: 2 km } }
+nodes: { count: 20, board: rak4631, draws: [sht4x], placement: { kind: random, width: 1 km, height: 1 km } }
 radio: { kind: lora, preset: DR5, region: eu868 }
 channel: { environment: urban }
 battery: { kind: ls14500, temperature: 20 °C }
@@ -15,7 +15,8 @@ audience: { who: sink, tolerance: 2 °C, alarm: { outside: [11 °C, 19 °C] }, g
 protocols:
   every-reading: { kind: lorawan }
   changes: { kind: lorawan, delta: 2 °C }
+show: [lifetime]
 sweep:
-  sensor.every: [1 min, 5 min, 15 min, 1 h]
+  sensor.every: [3 min, 5 min, 15 min, 1 h] # all within the duty cycle, even at SF12
   radio.spreadingFactor: [7, 9, 10, 12]
 repeat: { seeds: 4 }

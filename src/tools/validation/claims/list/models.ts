@@ -16,6 +16,7 @@ const SPECIALISTS = "specialists: { kind: asking, specialists: [node-1, node-5, 
 const asking = (right: "topic" | "answer", protocols: string): Setting => ({
   file: "studies/router.yaml",
   set: [
+    "nodes.placement.spacing=25 m",
     "encoder.kind=use-lite",
     `sensor={ kind: text, questions: { every: 15 min, right: ${right} } }`,
     `protocols={ ${protocols} }`,

@@ -1,8 +1,8 @@
 title: Vibration monitoring in a hall without mains power
 description: >
-  Fifty battery-powered sensors in a hall of 225 m by 100 m and one central gateway, one or two hops
-  away. Every machine is sampled once a minute; failures last for two minutes on average. Nodes save their batteries by
-  low-power listening.
+  What does the protocol change if relays run on batteries too? Fifty sensors in a hall of 225 m by 100 m sample once a minute,
+  one or two hops from the gateway. All use low-power listening, which sets a floor under the current: the protocols that filter
+  and route last about equally long, and a flood costs more than sending every sample.
 seed: hall-1
 duration: 6 h
 nodes: { count: 50, board: nrf52840, gateways: 1, placement: { kind: grid, spacing: 25 m, columns: 10 } }

@@ -20,6 +20,7 @@ encoder:
     statistics: false
     bands: [[16 Hz, 39 Hz]] # the shaft's tone, and a bin on each side
     envelope: [[23 Hz, 30 Hz], [83 Hz, 108 Hz], [126 Hz, 162 Hz]] # shaft rate, BPFO, BPFI
+verdict: { by: lifetime, require: [accuracy >= 95 %] }
 protocols:
   send-all:
   channels: { kind: deadband, of: channels, delta: 3 }

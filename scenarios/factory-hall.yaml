@@ -1,13 +1,12 @@
 title: Vibration monitoring in a factory hall
 description: >
-  Fifty vibration sensors with coin cells in a hall of 225 m by 100 m, and one central gateway, one or two hops away.
-  Relays are mains-powered, as in Thread and Zigbee networks; all other nodes sleep and poll every 20 s, as Matter's
-  sensors do (espressif/esp-matter, examples/icd_app, long idle time). Failures last two minutes on average, so each
-  machine is sampled every 10 s. At this rate messages take a large share of the energy; with one sample in five
-  minutes, the protocol hardly matters (studies/silence-mains.yaml).
+  What does a filter save? Fifty coin-cell sensors in a hall of 225 m by 100 m sample every 10 s, as failures last two minutes on
+  average. Relays are mains-powered, and all other nodes sleep. Resonance's semantic filter suppresses most samples and multiplies
+  the lifetime; a plain deadband does as well.
 seed: hall-1
 duration: 2 h
 nodes: { count: 50, board: nrf52840, gateways: 1, mains: relays, draws: [adxl362], placement: { kind: grid, spacing: 25 m, columns: 10 } }
+# Leaves poll as Matter's sensors do (espressif/esp-matter, examples/icd_app, long idle time).
 radio: { kind: ieee802154, txPower: 0 dBm, listening: always-on, leaves: { kind: sleepy-leaf, pollInterval: 20 s } }
 channel: { environment: factory }
 battery: { kind: cr2032, temperature: 20 °C }

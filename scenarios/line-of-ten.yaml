@@ -1,10 +1,11 @@
-title: Ten nodes, a line with random chords
+title: Gossip among ten nodes, in a line with random chords
 description: >
-  The mesh of the published gossip demonstration: ten nodes in a line, further links between pairs at random, TTL 3.
-  Which nodes receive an event, and how fast? The published claim is "the whole mesh in less than 100 ms".
+  The published gossip demonstration: ten nodes in a line, with further links at random. Does an event reach "the whole mesh in
+  less than 100 ms"? The PDR is the share of nodes reached, and the spread is the time to the last of them. With the published TTL
+  of 3, some nodes never hear of each other, and the warning shows that. `resonance-ttl-9` reaches all.
 seed: line-of-ten
 duration: 10 min
-nodes: { count: 10, prefix: node }
+nodes: { count: 10, prefix: node, bootSpread: 0 s }
 topology:
   kind: chords
   probability: 0.3
@@ -13,7 +14,9 @@ topology:
 sensor: { kind: vibration, every: 10 s }
 encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
 audience: all
+show: [max spread]
 protocols:
   resonance: { threshold: 0.35, ttl: 3 }
+  resonance-ttl-9: { kind: resonance, threshold: 0.35, ttl: 9 }
   deadband: { delta: 5 Hz, ttl: 3 }
   send-all: { ttl: 3 }

@@ -1,15 +1,18 @@
 title: Hay that heats up in the barns of a valley
 description: >
-  Four hundred temperature sensors in barns over 12 km by 12 km, and one central LoRaWAN gateway. Each samples every
-  15 min; overheating hay must be detected within 30 min. The network server chooses each device's data rate and power.
+  A hundred temperature sensors in barns over 12 km by 12 km sample every 15 min, and report to two LoRaWAN gateways. Overheating
+  hay must be detected within 30 min. What do the network server, confirmed uplinks and a deadband change? They differ in current
+  and traffic, but no alarm is missed, and the batteries reach their shelf life.
 seed: valley-1
-duration: 24 h
-nodes: { count: 400, board: rak4631, gateways: 1, placement: { kind: random, width: 12 km, height: 12 km } }
+duration: 3 d
+warmup: 2 d # until the network server has adapted each device's data rate and power
+nodes: { count: 100, board: rak4631, gateways: 2, placement: { kind: random, width: 12 km, height: 12 km } }
 radio: { kind: lora, preset: DR5, adaptive: true, region: eu868 }
 channel: { environment: open-field }
 battery: { kind: linear, capacity: 2400 mAh }
 sensor: { kind: episodes, every: 15 min, baseline: 35 °C, noise: 0.5 °C, episode: { every: 48 h, lasts: 2 h, magnitude: [30 °C, 50 °C] } }
 audience: { who: sink, tolerance: 3 °C, alarm: { outside: [10 °C, 55 °C] }, grace: 30 min }
+show: [missed alarms]
 protocols:
   lorawan:
   lorawan-chirpstack: { kind: lorawan, networkServer: chirpstack }

@@ -1,17 +1,18 @@
 title: What forty machines write
 description: >
-  Each of forty machines writes a status line every hour: mostly routine, in varying words, and about once a week a
-  failure report. MQTT publishes every line, or suppresses identical ones; Resonance suppresses those with the same
-  meaning. Which failures are missed?
+  Each of forty machines writes a status line every hour: mostly routine, in varying words, and about once a week a failure
+  report. MQTT publishes every line, or suppresses identical ones; Resonance suppresses similar ones. How many messages does each
+  threshold save, and how many failures does it miss? At this rate, the lifetime hardly changes.
 seed: messages
 duration: 7 d
-nodes: { count: 40, board: nrf52840, gateways: 1, placement: { kind: grid, spacing: 25 m, columns: 8 } }
-radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms } }
+nodes: { count: 40, board: nrf52840, gateways: 1, mains: relays, placement: { kind: grid, spacing: 25 m, columns: 8 } }
+radio: { kind: ieee802154, listening: always-on, leaves: { kind: sleepy-leaf, pollInterval: 30 min } }
 channel: { environment: factory }
-battery: { kind: kibam, capacity: 2000 mAh }
+battery: cr2032
 sensor: { kind: text, machine: { every: 1 h, matter: 8 h, fault: { every: 7 d, lasts: 4 h } } }
 encoder: { kind: letter-grams }
 audience: sink
+reporting: { silence: 12 h } # hourly heartbeats would replace every suppressed line
 protocols:
   mqtt: { payload: compact }
   mqtt-without-duplicates: { kind: mqtt-deadband, delta: 0, payload: compact }
@@ -19,4 +20,4 @@ protocols:
   resonance-tree: { kind: resonance, threshold: 0.7, route: tree }
 sweep:
   protocols.resonance-tree.threshold: [0.35, 0.6, 0.7, 0.8, 0.9, 1]
-repeat: { seeds: 8 }
+repeat: { seeds: 4 }

@@ -1,12 +1,13 @@
 title: Temperature of a machine, from a log
 description: >
-  Eight sensors in a workshop replay a log, each with its own time offset, and report to one gateway by radio. The log
-  here is small and synthetic; use yours with --set sensor.file=… --set sensor.windows=….
+  Eight sleeping sensors in a workshop replay a log, each with its own time offset. How many of its readings does a filter send
+  (updates), and at what error? With one reading in five minutes, the lifetime gains little. The log is small and synthetic; use
+  yours with --set sensor.file=… --set sensor.windows=….
 seed: machine-temperature
-nodes: { count: 8, board: nrf52840, gateways: 1, placement: { kind: grid, spacing: 25 m, columns: 3 } }
-radio: { kind: ieee802154, txPower: 0 dBm, listening: { kind: lpl, interval: 125 ms } }
+nodes: { count: 8, board: nrf52840, gateways: 1, mains: relays, placement: { kind: grid, spacing: 25 m, columns: 3 } }
+radio: { kind: ieee802154, txPower: 0 dBm, listening: always-on, leaves: { kind: sleepy-leaf, pollInterval: 30 min } }
 channel: { environment: factory }
-battery: { kind: linear, capacity: 2000 mAh }
+battery: cr2032
 sensor:
   kind: csv
   file: data/machine-temperature-sample.csv
@@ -15,6 +16,7 @@ sensor:
   windows: data/machine-temperature-sample-windows.json
 encoder: { kind: level-hdc, dimensions: 384, range: [0 °F, 120 °F] }
 audience: { who: sink, tolerance: 6 °F, alarm: { outside: [80 °F, 100 °F] }, grace: 10 min }
+show: [updates] # the other messages are heartbeats
 protocols:
   mqtt: { qos: 0, keepAlive: 10 min }
   mqtt-deadband: { delta: 6 °F }

@@ -4,8 +4,8 @@ description: >
   phase locking. All see the same samples and losses, and all relays run on batteries. The hour after the warm-up holds one
   heartbeat of each idle node.
 seed: campus
-duration: 80 min
-warmup: 20 min
+duration: 130 min
+warmup: 70 min # until a heartbeat has replaced the first readings that the stack loses while it starts
 nodes: { count: 2000, gateways: 40, board: nrf52840, accelerator: slim-llama, clockDrift: 20 ppm, placement: { kind: grid, spacing: 25 m } }
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms, phase: steered } }
 channel: { pathLoss: { kind: log-distance, exponent: 3, shadowing: 4 dB }, loss: { kind: gilbert-elliott, rate: 5 %, burst: 200 ms } }
@@ -13,6 +13,7 @@ battery: cr2032
 sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 4 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
 audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
+faults: [{ kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored }] # the clocks wander
 protocols:
   mqtt:
   mqtt-deadband: { delta: 9 Hz } # the change that a threshold of 0.15 stands for

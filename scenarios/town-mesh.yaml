@@ -1,14 +1,14 @@
 title: Weather stations in a town's mesh
 description: >
-  Ninety-one stations and a gateway with LoRa radios. As in a real town most hear each other badly, and fifteen reach no other node.
-  With “Meshtastic”, nodes repeat names, positions and readings as often as those of Burning Man 2025 did: 643 packets an hour in
-  all. With “Meshtastic (quiet)” a reading is sent when its meaning has changed, which needs a change of the firmware, and names and
-  positions once.
-  MeshCore carries the same traffic; its repeaters are the nodes with the most links.
+  How many readings and alarms get through a LoRa mesh whose links are as poor as a real town's? Even with five gateways, some
+  stations have no reliable path or lose every message; the warnings name them. With “Meshtastic”, nodes repeat names, positions
+  and readings as often as those of Burning Man 2025 did. The quiet variants send a reading when its meaning has changed, which
+  needs a change of the firmware.
 seed: town-1
-duration: 6 h
+duration: 12 h
+warmup: 6 h # first readings take hours to cross the weakest links
 nodes: { board: rak4631 }
-topology: { kind: file, path: data/town-links.csv }
+topology: { kind: file, path: data/town-links.csv, gatewayNodes: [gateway, node-18, node-19, node-33, node-63] }
 radio: { kind: lora, preset: LongFast, region: eu868 }
 sensor: { kind: episodes, every: 10 min, baseline: 15 °C, noise: 0.3 °C, episode: { every: 12 h, lasts: 1 h, magnitude: [5 °C, 10 °C] } }
 encoder: { kind: level-hdc, range: [-10 °C, 40 °C] }
@@ -24,7 +24,10 @@ protocols:
     report: { kind: semantic, threshold: 0.1 }
     background: { nodeInfo: once, position: once, deviceMetrics: off, text: 5 h }
   meshcore:
-    repeaters: &roofs [node-01, node-02, node-03, node-04, node-05, node-06, node-07, node-08, node-09, node-10, node-11, node-12, node-13, node-14, node-15, node-16, node-17, node-18]
+    repeaters: &roofs [ # the nodes through which others reach a gateway
+      node-01, node-02, node-03, node-04, node-05, node-06, node-07, node-08, node-09, node-10, node-11, node-12,
+      node-14, node-16, node-20, node-21, node-23, node-24, node-25, node-26, node-27, node-28, node-29, node-32, node-34,
+      node-35, node-38, node-40, node-41, node-42, node-43, node-45, node-47, node-55, node-57, node-60]
     text: 5 h
   meshcore-quiet: { kind: meshcore, report: { kind: semantic, threshold: 0.1 }, repeaters: *roofs, text: 5 h }
   resonance: { threshold: 0.1, ttl: 4, route: flood }

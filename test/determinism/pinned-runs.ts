@@ -17,8 +17,8 @@ const SHORTENINGS: { readonly [scenario: string]: readonly string[] } = {
   "burst-parity": ["duration=10 min"],
   alignment: ["duration=2 h", "nodes.count=2", "protocols.encoders-replaced.alignment.replaced=30 min"],
   "machine-messages": ["duration=12 h", "nodes.count=16"],
-  "town-mesh": ["duration=30 min"],
-  "lorawan-field": ["duration=8 h", "nodes.count=40"],
+  "town-mesh": ["duration=30 min", "warmup=0 s"],
+  "lorawan-field": ["duration=8 h", "warmup=0 s", "nodes.count=40"],
   "bearing-faults": ["duration=5 min", "nodes.count=4"],
 };
 

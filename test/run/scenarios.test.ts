@@ -156,4 +156,24 @@ describe("line-of-ten", () => {
     expect(metrics.hops!.max).toBeLessThanOrEqual(3);
     expect(metrics.deliveries).toBeLessThanOrEqual(metrics.expectedDeliveries);
   });
+
+  it("reaches every node only with the higher TTL", () => {
+    const { protocols } = resultOf("line-of-ten");
+    expect(protocols.resonance.metrics.deliveryRatio).toBeLessThan(0.95);
+    expect(protocols["resonance-ttl-9"].metrics.deliveryRatio).toBe(1);
+  });
+});
+
+describe("accelerator", () => {
+  it.each([
+    { operations: 10_000, size: "104 B", pays: false },
+    { operations: 1_000_000, size: "10363 B", pays: true },
+  ])("saves time and energy at $operations operations: $pays", ({ operations, size, pays }) => {
+    const [cpu, chip] = ["cpu", "{ kind: slim-llama, clock: 25 MHz }"].map((accelerator) => {
+      const set = [`nodes.accelerator=${accelerator}`, `encoder.operations=${operations}`, `encoder.size=${size}`];
+      return runShipped("accelerator", set).protocols.resonance.metrics;
+    });
+    expect(chip.encodingLatencyS!.p50 < cpu.encodingLatencyS!.p50).toBe(pays);
+    expect(chip.energyByStateJ.cpu < cpu.energyByStateJ.cpu).toBe(pays);
+  });
 });

@@ -12,6 +12,8 @@ const SOURCES: readonly {
   readonly duration: string;
   /** Path-loss exponent of the channel without fading on which the stored pairs were measured. */
   readonly exponent: number;
+  /** Other settings with which they were measured. */
+  readonly site?: readonly string[];
   readonly pairs: readonly (readonly [first: string, second: string, of: Quantity])[];
 }[] = [
   {
@@ -28,6 +30,11 @@ const SOURCES: readonly {
     scenario: "machine-temperature",
     duration: "1 d",
     exponent: 3.3,
+    site: [
+      "nodes.mains=null",
+      "radio={ kind: ieee802154, txPower: 0 dBm, listening: { kind: lpl, interval: 125 ms } }",
+      "battery={ kind: linear, capacity: 2000 mAh }",
+    ],
     pairs: [
       ["resonance-tree", "mqtt-deadband", "energyJ"],
       ["resonance", "mqtt-deadband", "bytesOnAir"],
@@ -40,8 +47,8 @@ const seeds = numberOf("seeds", optionsOf({ seeds: { type: "string", default: "4
   least: 1,
   isWhole: true,
 });
-const found = SOURCES.flatMap(({ scenario, duration, exponent, pairs }) => {
-  const set = [`duration=${duration}`, `channel={ pathLoss: { exponent: ${exponent}, shadowing: 4 dB } }`];
+const found = SOURCES.flatMap(({ scenario, duration, exponent, site = [], pairs }) => {
+  const set = [`duration=${duration}`, `channel={ pathLoss: { exponent: ${exponent}, shadowing: 4 dB } }`, ...site];
   const file = fileOfShipped(scenario);
   const worlds = Array.from({ length: seeds }, (_, i) => {
     const { protocols } = run(loadScenario(file, { seed: `world-${i + 1}`, set })).result;

@@ -8,7 +8,7 @@ it.each([
   ...ifKind("meshtastic", ["town-mesh", "radio.preset=ShortTurbo", ["radio", "preset"]]),
   ["published-benchmark", "nodes.count=2", ["sensor", "kind"]],
 ])("names the setting of %s that a model rejects: %s", (name, set, path) => {
-  const run = () => runShipped(name, ["duration=1 min", set]);
+  const run = () => runShipped(name, ["duration=1 min", "warmup=0 s", set]);
   expect(run).toThrow(SetupError);
   expect(run).toThrow(expect.objectContaining({ path }));
 });

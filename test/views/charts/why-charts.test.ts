@@ -11,7 +11,7 @@ import { madeTables } from "../../reports/charts/synthetic.ts";
 
 const protocols =
   "{ mqtt-deadband: { delta: 6 Hz }, resonance-aligned: { threshold: 0.1, alignment: { anchors: 32 } } }";
-const set = ["duration=20 min", "nodes.count=3", "encoder.dimensions=16", `protocols=${protocols}`];
+const set = ["duration=20 min", "warmup=0 s", "nodes.count=3", "encoder.dimensions=16", `protocols=${protocols}`];
 const { result, tables } = run(loadScenario("scenarios/alignment.yaml", { set }));
 
 it("draws the explaining charts in order", async () => {

@@ -166,7 +166,9 @@ const shipped = once(() => {
   const folder = join(root, "scenarios");
   const read = (path: string) => readFileSync(join(folder, path), "utf8");
   const mesh = new Mesh(SHIPPED.nodes, SHIPPED.hours * 3600);
-  watched(read("town-mesh.yaml"), [`duration=${SHIPPED.hours} h`], mesh, read);
+  // The capture had one gateway.
+  const set = [`duration=${SHIPPED.hours} h`, "warmup=0 s", "topology.gatewayNodes=[gateway]"];
+  watched(read("town-mesh.yaml"), set, mesh, read);
   return mesh;
 });
 

@@ -8,7 +8,7 @@ import { SOURCES } from "./published-sources.ts";
 /** The mesh of the published demonstration, with all nodes up from the start. */
 const byLinks = (ttl: number): Setting => ({
   file: "line-of-ten.yaml",
-  set: ["nodes.bootSpread=0 s", `protocols={ resonance: { threshold: 0.35, ttl: ${ttl} } }`],
+  set: [`protocols={ resonance: { threshold: 0.35, ttl: ${ttl} } }`],
 });
 
 const FLOOD = "resonance: { threshold: 0.1, ttl: 6 }";
@@ -20,6 +20,8 @@ const byRadio = (listening: string, protocol = FLOOD, ...more: readonly string[]
   file: "por-locking.yaml",
   set: [
     "nodes.count=10",
+    "faults=null",
+    "show=null",
     // A broker's clients are slow while they connect.
     "warmup=10 min",
     "nodes.placement.columns=5",
@@ -127,6 +129,8 @@ const claims: readonly Claim[] = [
                 file: "alignment.yaml",
                 set: [
                   "nodes.count=3",
+                  "warmup=0 s",
+                  "show=null",
                   "duration=1 h",
                   "protocols={ resonance-aligned: { threshold: 0.1, alignment: { anchors: 192 } } }",
                 ],

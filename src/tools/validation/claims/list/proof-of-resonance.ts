@@ -72,6 +72,7 @@ const locking = (nodes: number, columns: number) => ({
     `nodes.count=${nodes}`,
     `nodes.placement.columns=${columns}`,
     "duration=3 min",
+    "faults=null",
     "protocols={ beacons-only: { kind: por } }",
   ],
 });

@@ -225,6 +225,8 @@ const hardware: readonly Claim[] = [
                 set: [
                   `radio.listening=${listening}`,
                   "duration=1 h",
+                  "warmup=0 s",
+                  "show=null",
                   "protocols={ resonance: { threshold: 0.1, route: tree } }",
                 ],
               },

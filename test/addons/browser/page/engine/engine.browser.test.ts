@@ -39,7 +39,7 @@ describe.skipIf(chromiumPath === undefined)("web workers of a standalone page in
   });
 
   it.each(Object.entries(SHORT))("give the same digests as Node.js: %s", async (name, duration) => {
-    const set = [`duration=${duration}`];
+    const set = [`duration=${duration}`, "warmup=0 s"];
     const result = await engine.run(askedOfShipped(name, set));
     expect(digestsOf(result)).toEqual(digestsOf(runShipped(name, set)));
     expect(Object.values(result.protocols).some(({ metrics }) => metrics.deliveries > 0)).toBe(true);

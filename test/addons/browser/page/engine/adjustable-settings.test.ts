@@ -87,7 +87,7 @@ protocols: { mqtt: {}, resonance: { threshold: 0.00278 } }`,
     // Its data are those of one node.
     expect(namesIn(panelFor("published-benchmark"))).not.toContain("number of sensors");
     // Wider channels fit into no European band.
-    expect(labels(EXAMPLES["town-mesh"], "radio preset")).toEqual([
+    expect(labels(panelFor("town-mesh", { set: ["topology.gatewayNodes=[gateway]"] }), "radio preset")).toEqual([
       "MediumSlow",
       "[LongFast]",
       "LongModerate",

@@ -3,7 +3,6 @@
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { chooseTimeUnit, groupRowIndices, joinSentences, orZero } from "../../../reports/charts/chart-values.ts";
 import { timeSeriesChart } from "../../../reports/charts/time-series-chart.ts";
-import { hasFaultEvents } from "../../run/drawn-fault.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 
@@ -12,8 +11,8 @@ const FAULTS_MAX = 3;
 
 /** Charts the running total, since the rate of a protocol that filters is mostly zero anyway; `undefined` without faults. */
 export function deliveriesChart(result: RunResult, { timeline }: RunTables): Chart | undefined {
-  const { faults, happened = [], protocols, durationS } = result;
-  if (!hasFaultEvents(faults) || !timeline.deliveries.some((deliveries) => deliveries > 0)) return undefined;
+  const { faults = [], happened = [], protocols, durationS } = result;
+  if (faults.length === 0 || !timeline.deliveries.some((deliveries) => deliveries > 0)) return undefined;
   const time = chooseTimeUnit(durationS);
   const lines = Array.from(groupRowIndices(timeline.protocol), ([protocol, rows]) => {
     const value = [0];

@@ -1,7 +1,6 @@
 /** The reason for an answer: the condition or limit that decides or, where energy does, what drains the battery. */
 
 import { wholePercent } from "../../../reports/number-format.ts";
-import { hasFaultEvents } from "../../run/drawn-fault.ts";
 import type { BatteryDrain, FirstBattery } from "../../run/metrics/first-depleted-node.ts";
 import { DOWNTIME, describeMetric, HIGHEST_CURRENT, MEAN_CURRENT } from "../../run/metrics/registry.ts";
 import type { ProtocolResult, RunResult } from "../../run/result.ts";
@@ -178,7 +177,7 @@ export function writeReason(decision: Decision, run: GroupRun | undefined): read
   ];
   // The ledger is that of the ordinary run, and a node's load may change later in its life.
   if (hasFollowedLife(study)) places.push(places.some(Boolean) ? "early in its life" : "Early in its life");
-  return [atPlace(places, drainLine(drain, hasFaultEvents(result.faults)))];
+  return [atPlace(places, drainLine(drain, result.faults !== undefined))];
 }
 
 function drainLine({ node, isRelay, isAtShelfLife, solarShare, load, share }: Drain, hasFaults: boolean): string {

@@ -12,8 +12,8 @@ describe("a followed life", () => {
     // Its life is the shortest, so the days before the first skip weigh most.
     ["stack", 0.02, 0.8],
     ...["mesh-outages", "grid-failures", "mesh-failures"].map((name) => [name, 0.05, 0.4]),
-    // These miss the aims of 2 % and 5 %, and are held to the error that a result states.
-    ["mesh", SKIP_ERRORS.rpl, 0.85],
+    // These miss the aims of 2 % and 5 %, and stay within the error that a result states.
+    ["mesh", 0.05, 0.85],
     ["grid-outages", SKIP_ERRORS.faults, 0.4],
   ])("of %s is within %d of direct simulation at every mark, and skips over %d of the time", (name, error, skipped) => {
     const followed = followSmall(name, true);

@@ -254,7 +254,10 @@ function resolveMetric(name: string, example = excerpt(EXAMPLE)): NamedMetric | 
   const found = describeValue(name);
   const parts = NAME.test(name) ? metricParts(name) : [];
   if (parts.length > 0) return { found, expected: `one of its numbers: ${formatAlternatives(parts)}` };
-  const hint = suggestMetric(name) ?? "all metrics are listed in docs/reference/metrics.md";
+  const hint =
+    entry !== undefined && isName
+      ? "a counter cannot be named here; --metric and `results` show it"
+      : (suggestMetric(name) ?? "all metrics are listed in docs/reference/metrics.md");
   return { found, expected: `a metric, ${example}`, hint };
 }
 

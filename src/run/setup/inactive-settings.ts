@@ -26,7 +26,7 @@ interface AnyProtocolSettings {
   readonly kind: string;
   readonly report?: { readonly kind: string; readonly heartbeat?: unknown };
   readonly encoder?: { readonly kind: string };
-  readonly alignment?: { readonly preloaded?: boolean };
+  readonly alignment?: { readonly preloaded?: boolean; readonly replaced?: number | "never" };
   readonly forward?: { readonly kind: string };
   readonly [name: string]: unknown;
 }
@@ -220,6 +220,11 @@ function protocolRules(entry: AnyProtocolSettings, settings: Settings): Inactive
       "trained encoders differ by themselves, so no noise is added",
     ],
     [entry.alignment?.preloaded === true, ["alignment.frame"], "no anchors are sent (preloaded: true)"],
+    [
+      settings.lifetime?.kind !== "followed" && Number(entry.alignment?.replaced) >= Number(settings.duration),
+      ["alignment.replaced"],
+      "the run ends before that time (duration)",
+    ],
     [entry.semanticDedup === 0, ["semanticDedupFor"], "nothing is deduplicated (semanticDedup: 0)"],
     [entry.kind === "por", ["phase"], "por is phase locking itself; to turn it off, remove the protocol"],
     [entry.joins === false, ["deviceStack"], "devices never join (joins: false)"],

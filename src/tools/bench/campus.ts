@@ -105,7 +105,7 @@ function measureInFreshProcess(protocol: string, nodes: number): Row {
 async function plot(rows: readonly Row[]): Promise<string> {
   const { figureSpec, MARKS } = await import("../../../reports/figure/vega-specs.ts");
   const { renderSpec } = await import("../../../reports/render/svg.ts");
-  const panel = (yTitle: string, field: "totalSeconds" | "peakRssMb", note: string) => {
+  const panel = (yTitle: string, field: "cpuSeconds" | "peakRssMb", note: string) => {
     const marks = rows.map((row) => ({ panel: "", line: row.protocol, x: row.nodes, mean: row[field] }));
     const x = { title: "nodes", values: sizes };
     const spec = figureSpec({ x, yTitle, panels: [""], lines: protocols, marks, note });
@@ -113,7 +113,7 @@ async function plot(rows: readonly Row[]): Promise<string> {
     return JSON.parse(JSON.stringify(spec, (key, value) => (key === "name" && value === MARKS ? field : value)));
   };
   const panels = [
-    panel("time, s", "totalSeconds", `${name}, ${rows[0].minutes} min; one run on one core.`),
+    panel("processor time, s", "cpuSeconds", `${name}, ${rows[0].minutes} min; one run each.`),
     panel("peak memory, MB", "peakRssMb", "Resident memory of the process."),
   ];
   const hconcat = panels.map(({ config: _, ...spec }) => spec);

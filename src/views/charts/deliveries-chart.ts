@@ -9,10 +9,11 @@ import type { RunTables } from "../../run/tables/table-schemas.ts";
 /** Most sentences on faults in the caption. */
 const FAULTS_MAX = 3;
 
-/** Charts the running total, since the rate of a protocol that filters is mostly zero anyway; `undefined` without faults. */
+/** Charts the running total, since the rate of a protocol that filters is mostly zero anyway; `undefined` without faults other than those of clocks. */
 export function deliveriesChart(result: RunResult, { timeline }: RunTables): Chart | undefined {
   const { faults = [], happened = [], protocols, durationS } = result;
-  if (faults.length === 0 || !timeline.deliveries.some((deliveries) => deliveries > 0)) return undefined;
+  if (faults.every(({ kind }) => kind === "clock") || !timeline.deliveries.some((deliveries) => deliveries > 0))
+    return undefined;
   const time = chooseTimeUnit(durationS);
   const lines = Array.from(groupRowIndices(timeline.protocol), ([protocol, rows]) => {
     const value = [0];

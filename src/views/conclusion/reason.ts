@@ -177,14 +177,15 @@ export function writeReason(decision: Decision, run: GroupRun | undefined): read
   ];
   // The ledger is that of the ordinary run, and a node's load may change later in its life.
   if (hasFollowedLife(study)) places.push(places.some(Boolean) ? "early in its life" : "Early in its life");
-  return [atPlace(places, drainLine(drain, result.faults !== undefined))];
+  const hasOutages = result.faults?.some(({ kind }) => kind === "down") ?? false;
+  return [atPlace(places, drainLine(drain, hasOutages))];
 }
 
-function drainLine({ node, isRelay, isAtShelfLife, solarShare, load, share }: Drain, hasFaults: boolean): string {
+function drainLine({ node, isRelay, isAtShelfLife, solarShare, load, share }: Drain, hasOutages: boolean): string {
   const slots = { noun: LOAD_NAMES[load], ratio: wholePercent(share) };
   if (node === undefined) return FORMS.networkLoad(slots);
   if (solarShare !== undefined) return FORMS.harvest({ name: node, ratio: wholePercent(solarShare) });
   if (isAtShelfLife) return FORMS.shelfLife(slots);
-  // A fault may end another node earlier.
-  return (hasFaults ? FORMS.emptiesFirst : FORMS.diesFirst)({ ...slots, name: isRelay ? "A relay" : node });
+  // An outage may end another node earlier.
+  return (hasOutages ? FORMS.emptiesFirst : FORMS.diesFirst)({ ...slots, name: isRelay ? "A relay" : node });
 }

@@ -42,6 +42,11 @@ describe("an explicit setting", () => {
       ["protocols.p.joins=true"],
     ],
     ["topology.link.latency=1 s", [...TOPOLOGY, "radio=ieee802154"], ["radio=link"]],
+    [
+      "protocols.p.alignment.replaced=90 s",
+      [ENCODER, "encoder.dimensions=16", "protocols.p={ kind: resonance-aligned, alignment: { anchors: 20 } }"],
+      ["duration=3 min"],
+    ],
     ["rpl={ start: cold }", [], ["routing=rpl"]],
     ["radio.txPower=8 dBm", TOPOLOGY, ["topology.link=lossy"]],
     [

@@ -4,7 +4,7 @@ import { shellCommand, shellQuote } from "../../../models/base/shell-command.ts"
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { loadFileHashes } from "../../platform/node/sweep-inputs.ts";
 import { tryRead } from "../../platform/node/try-read.ts";
-import { formatAssignment } from "../../scenario/sweep/format-value.ts";
+import { type DrawnFault, hasFaultEvents } from "../../run/drawn-fault.ts";
 import {
   type Decision,
   findAnswerGroups,
@@ -14,6 +14,7 @@ import {
 } from "../../study/conclusion/index.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import { type Arm, armKey, ownSettings, type Study } from "../../study/study.ts";
+import { parseSweptValue } from "../../study/swept-values.ts";
 import { whyCharts } from "../../views/charts/run-charts.ts";
 import { ArmNames, protocolsOf } from "../../views/protocols/arm-names.ts";
 import { primaryMetric } from "../../views/protocols/primary-metric.ts";
@@ -35,7 +36,7 @@ export interface ExamplePlan extends Pick<ExampleRun, "seed" | "factors" | "sett
 
 /** Whether a combination is the control of a sweep over faults, in which nothing happens. */
 function isFaultFree({ factors }: GroupDecision): boolean {
-  return "faults" in factors && ["faults=[]", "faults=null"].includes(formatAssignment("faults", factors.faults));
+  return "faults" in factors && !hasFaultEvents([parseSweptValue(factors.faults) ?? []].flat() as DrawnFault[]);
 }
 
 /**

@@ -218,6 +218,13 @@ it("shows the combination with faults, with its deliveries and losses first", as
   }
 });
 
+it("skips a control in which only the clocks wander", async () => {
+  const wander = "{kind: clock, who: all, at: 0 s, drift: 0.4 ppm, recovery: ignored}";
+  const sweep = `sweep={faults: [[${wander}], [${wander}, {who: gateways, at: 1 min}]]}`;
+  const { folder } = await swept("wander", [sweep, "duration=5 min"]);
+  expect((await load(folder))!.charts[0].id).toBe("deliveries");
+});
+
 it("its command names the folder's copy of a scenario from elsewhere, and no absolute path", async () => {
   const folder = join(temporary.folder, "absolute");
   await sweepInFolder({ ...request, file: join(temporary.folder, "three.yaml") }, folder, { workers: 1 });

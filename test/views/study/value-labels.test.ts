@@ -3,7 +3,13 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { toSweptValue } from "../../../src/scenario/sweep/format-value.ts";
 import { SettingNames } from "../../../src/views/study/setting-names.ts";
-import { valueLabels } from "../../../src/views/study/value-labels.ts";
+import { faultLabels, valueLabels } from "../../../src/views/study/value-labels.ts";
+
+it("labels of faults leave out the clocks' wander, unless it differs", () => {
+  const wander = "{kind: clock, who: all, pick: 33 %, drift: 0.4 ppm, recovery: ignored}";
+  expect(faultLabels([`[${wander}]`, `[${wander}, {kind: jammed}]`])).toEqual(["no faults", "jammed"]);
+  expect(faultLabels([`[${wander}]`, "[{kind: jammed}]"])).toEqual(["clock", "jammed"]);
+});
 
 describe("the labels of a setting's values", () => {
   it.each([

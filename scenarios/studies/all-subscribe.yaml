@@ -1,7 +1,7 @@
 title: Every node subscribes
 description: >
   Forty-nine nodes on coin cells each want every other node's readings. A broker sends one copy per subscriber, while gossip floods
-  once. Which lasts longer at equal error, if time without an estimate counts as error too?
+  once. Which lasts longer with equal filters, within the same limits on error and delivery?
 seed: all-subscribe
 duration: 2 h
 warmup: 80 min # outlasts the first heartbeat, which brings many subscribers their first values
@@ -12,19 +12,17 @@ battery: cr2032
 sensor: { kind: episodes, every: 30 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 1 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
 audience: { who: all, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
+faults: [{ kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored }] # the clocks wander
 protocols:
-  mqtt-deadband: { delta: 7 Hz, payload: compact, retain: true } # a late subscriber gets the last values
-  mqtt-sn: { delta: 7 Hz, payload: binary }
+  mqtt-deadband: { delta: 9 Hz, payload: compact, retain: true } # a late subscriber gets the last values
+  mqtt-sn: { delta: 9 Hz, payload: binary }
   resonance:
-    threshold: 0.11
+    threshold: 0.15 # a change of 9 Hz
     route: flood
     ttl: 5
-    forward: { kind: probabilistic, probability: 0.4 }
+    forward: { kind: probabilistic, probability: 0.6 }
     framing: v-frame
     alignment: { anchors: 192, encoders: 3, with: neighbour }
-    phase: { coupling: mean }
-sweep:
-  protocols.mqtt-deadband.delta: [4.5 Hz, 5.5 Hz, 7 Hz, 9 Hz, 12 Hz]
-  protocols.mqtt-sn.delta: [4.5 Hz, 5.5 Hz, 7 Hz, 9 Hz, 12 Hz]
-  protocols.resonance.threshold: [0.06, 0.075, 0.09, 0.11, 0.15]
-repeat: { seeds: 8 }
+    phase: { coupling: mean, guard: 10 ms }
+verdict: { by: lifetime, require: [overallNrmse <= 0.05, pdr >= 95 %] }
+repeat: { seeds: 4 }

@@ -1,12 +1,14 @@
-title: Which channel check interval is best?
+title: What does a longer channel check interval save and cost?
 description: >
-  Twenty vibration sensors that report changes, over low-power listening of several intervals. How often radios listen decides more
-  than the protocol.
+  Twenty vibration sensors report changes over low-power listening. Checking the channel less often extends the lifetime, and adds
+  latency. The interval matters more than the protocol.
 seed: listening
-duration: 6 h
+duration: 3 h
+warmup: 10 min
 nodes: { count: 20, gateways: 1, placement: { kind: grid, spacing: 25 m, columns: 5 } }
-radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms } }
+radio: { kind: ieee802154, listening: { kind: lpl, interval: 500 ms } }
 channel: { environment: factory }
+battery: cr2032
 sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 30 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
 encoder: { kind: level-hdc, dimensions: 384, range: [20 Hz, 80 Hz] }
 audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
@@ -14,5 +16,5 @@ protocols:
   mqtt-deadband: { delta: 6 Hz, payload: compact }
   resonance-tree: { kind: resonance, threshold: 0.1, route: tree }
 sweep:
-  radio.listening.interval: [62.5 ms, 125 ms, 250 ms, 500 ms, 1 s]
+  radio.listening.interval: [250 ms, 500 ms, 1 s, 2 s, 4 s]
 repeat: { seeds: 8 }

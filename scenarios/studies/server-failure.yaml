@@ -2,6 +2,7 @@ title: The central node fails, or the network splits
 description: >
   Twenty-five nodes each want every other node's readings. The gateway is MQTT's broker, and introduces Resonance's common space.
   It fails for good, or the half without it is cut off for ten minutes. What do subscribers still learn?
+  The warning that MQTT delivers nothing without its broker is this study's subject.
 seed: server-failure
 duration: 50 min
 warmup: 20 min
@@ -20,10 +21,10 @@ protocols:
     ttl: 5
     framing: v-frame
     alignment: { anchors: 192, encoders: 3 }
-    phase: { coupling: mean }
+    phase: { coupling: mean, guard: 10 ms }
 sweep:
   faults:
-    - []
-    - [{ who: gateways, at: 20 min }]
-    - [{ kind: partition, who: { x: [60 m, 200 m], y: [-50 m, 200 m] }, at: 25 min, for: 10 min }]
+    - [&wander { kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored }] # the clocks wander
+    - [*wander, { who: gateways, at: 20 min }]
+    - [*wander, { kind: partition, who: { x: [60 m, 200 m], y: [-50 m, 200 m] }, at: 25 min, for: 10 min }]
 repeat: { seeds: 5 }

@@ -1,19 +1,21 @@
-title: Which threshold is best?
+title: What does a coarser threshold save, and what does it miss?
 description: >
-  Twenty vibration sensors, each protocol over its own thresholds: above which are alarms missed, and what does suppression save
-  until then?
+  Twenty vibration sensors sample every 10 s, and sleep between their messages to a gateway. Each protocol runs over its own
+  thresholds: how much lifetime does suppression gain, and from which threshold are alarms missed?
 seed: thresholds
-duration: 6 h
+duration: 130 min
+warmup: 10 min
 nodes: { count: 20, gateways: 1, placement: { kind: grid, spacing: 25 m, columns: 5 } }
-radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms } }
+radio: { kind: ieee802154, txPower: 8 dBm, listening: { kind: sleepy-leaf, pollInterval: 1 min } } # every node reaches the gateway
 channel: { environment: factory }
-sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 30 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
+battery: cr2032
+sensor: { kind: episodes, every: 10 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 30 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
 encoder: { kind: level-hdc, dimensions: 384, range: [20 Hz, 80 Hz] }
 audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
 protocols:
   mqtt-deadband: { delta: 6 Hz, payload: compact }
   resonance-tree: { kind: resonance, threshold: 0.1, route: tree }
-sweep:
-  protocols.mqtt-deadband.delta: [3 Hz, 6 Hz, 9 Hz, 12 Hz, 18 Hz]
-  protocols.resonance-tree.threshold: [0.05, 0.1, 0.15, 0.2, 0.3]
-repeat: { seeds: 8 }
+sweep: # the values lie close together where the protocols are compared, at an error of 3 %
+  protocols.mqtt-deadband.delta: [3 Hz, 4.2 Hz, 4.5 Hz, 6 Hz, 12 Hz, 21 Hz]
+  protocols.resonance-tree.threshold: [0.05, 0.07, 0.075, 0.1, 0.2, 0.35]
+repeat: { seeds: 5 }

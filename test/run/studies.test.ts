@@ -22,15 +22,30 @@ const SHORT = {
   precision: "1 min",
 };
 
+/** Studies whose warm-up would outlast the shortened run. */
+const WITH_WARMUP = [
+  "ablation",
+  "all-subscribe",
+  "deduplication",
+  "filters",
+  "gossip",
+  "keeping-step",
+  "listening",
+  "mobility",
+  "scale",
+  "server-failure",
+  "thresholds",
+  "topologies",
+  "tsch",
+];
+
 describe("a shipped study", () => {
   it.each(studies)("%s runs and is cited in the manual", (name) => {
     const keepsOwnDuration = name === "published-claims" || /^(cluster|ternary-model)/.test(name);
     const duration = SHORT[name] ?? (keepsOwnDuration ? undefined : "5 min");
     const { protocols } = runShipped(`studies/${name}`, [
       ...(duration === undefined ? [] : [`duration=${duration}`]),
-      ...(["ablation", "all-subscribe", "filters", "mobility", "scale", "server-failure", "tsch"].includes(name)
-        ? ["warmup=1 min", "nodes.count=4"]
-        : []),
+      ...(WITH_WARMUP.includes(name) ? ["warmup=1 min", "nodes.count=4"] : []),
       ...(name === "campus" ? ["warmup=1 min", "nodes.count=4", "nodes.gateways=1", "nodes.bootSpread=10 s"] : []),
     ]);
     // Sensor studies take samples; language-model studies generate tokens.

@@ -1,6 +1,5 @@
 /** Labels of swept values, without YAML: "grid", "lpl 125 ms", "(20 Hz; 80 Hz)". */
 import { printable } from "../../../reports/terminal-text.ts";
-import { type DrawnFault, isClockWander } from "../../run/drawn-fault.ts";
 import type { SweptValue } from "../../study/study.ts";
 import { parseSweptValue, splitUnit } from "../../study/swept-values.ts";
 
@@ -38,7 +37,8 @@ export function faultLabels(values: readonly SweptValue[]): readonly string[] | 
   };
   // Wander that every list has belongs to the site.
   const isOfSite = (fault: Collection): boolean =>
-    isClockWander(fault as DrawnFault) &&
+    fault.kind === "clock" &&
+    fault.recovery === "ignored" &&
     lists.every((faults) => faults.some((one) => JSON.stringify(one) === JSON.stringify(fault)));
   const events = lists.map((faults) => faults.filter((one) => !isOfSite(one)));
   const labels = events.map((faults) => faults.map(labelOf).join(" + ") || "no faults");

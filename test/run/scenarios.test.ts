@@ -3,7 +3,6 @@ import { globSync } from "node:fs";
 import { dirname } from "node:path";
 import { describe, expect, it } from "vitest";
 import { loadScenario, run } from "../../src/index.ts";
-import { checkScenario } from "../../src/platform/node/scenario-file.ts";
 import type { RunResult } from "../../src/run/result.ts";
 import { codesOf } from "../support/diagnostics.ts";
 import { fileOfShipped, runShipped, runText, SHIPPED } from "../support/scenarios.ts";
@@ -38,33 +37,22 @@ describe("a shipped scenario", () => {
   });
 });
 
-describe("the warnings of a shipped scenario", () => {
+describe("the warnings of a shipped module's scenario", () => {
   const EXPECTED = {
-    // These exist to show them: the cost of starting up, an overloaded gateway, and a badly connected mesh.
-    alignment: ["not-settled"],
-    "lorawan-field": ["duty-cycle-drops", "lost", "not-settled"],
-    "town-mesh": ["unreachable-nodes", "hop-limit", "no-relay", "not-settled"],
-    // With one gateway, the top floor is badly covered.
-    "office-floors": ["relays-asleep", "gateways-demoted", "weak-links", "unreachable-nodes"],
     // The test projects this life, which the objective's use of the battery makes unsound.
     "own/my-objective": ["charge-read"],
   };
-  // These run for minutes.
-  const ONLY_BUILT = ["no-server", "resonance-stack"];
   // `test/validation/` checks the full-length results of these.
   const SHORTENED = {
-    "classics/gossip": ["duration=200 s"],
     "own/my-objective": ["lifetime=projected"],
     "own/leach": ["lifetime=projected"],
   };
-  // Studies are meant to be swept, and hunts to break things. Firmware must be compiled first.
-  const files = globSync(["*.yaml", "{classics,own,programs}/*.yaml"], { cwd: dirname(fileOfShipped("any")) });
+  // `test/cli/examples.test.ts` has the other examples. Hunts are meant to break things. Firmware must be compiled first.
+  const files = globSync("{own,programs}/*.yaml", { cwd: dirname(fileOfShipped("any")) });
 
   it.each(files.map((file) => file.replaceAll("\\", "/").replace(".yaml", "")))("%s has no others", (name) => {
     const loaded = loadScenario(fileOfShipped(name), { set: SHORTENED[name] });
-    const { diagnostics } = ONLY_BUILT.includes(name)
-      ? checkScenario(loaded.request)
-      : (results.get(name) ?? run(loaded).result);
+    const { diagnostics } = run(loaded).result;
     const warnings = diagnostics.filter(({ level }) => level === "warning");
     expect(new Set(codesOf(warnings))).toEqual(new Set(EXPECTED[name]));
   });

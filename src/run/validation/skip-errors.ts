@@ -3,7 +3,7 @@ import type { Settings } from "../../scenario/resolved.ts";
 import { findDirectSpan } from "../setup/life-plan.ts";
 import { findMobility } from "../setup/movement.ts";
 
-/** The largest error of any mark in `npm run bench -- life`, rounded up; docs/models/validation.md has the table. */
+/** The largest error that `npm run bench -- life` has shown in any version, rounded up; docs/models/validation.md has the table. */
 export const SKIP_ERRORS = { steady: 0.02, rpl: 0.06, moving: 0.07, fading: 0.06, faults: 0.08 } as const;
 
 /** Slow fading of this deviation makes links marginal: that of the built-in outdoor environments. Our choice. */

@@ -1,0 +1,57 @@
+/** The examples that scenarios/README.md lists, run by the commands that it gives. */
+import { globSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, expect, it } from "vitest";
+import { checkScenario } from "../../src/platform/node/scenario-file.ts";
+import { read, root } from "../../src/tools/project.ts";
+import { sweepHere } from "../support/threads-here.ts";
+import { called } from "./call.ts";
+import { temporaryFolder } from "./temporary.ts";
+
+sweepHere();
+const temporary = temporaryFolder();
+afterAll(() => temporary.remove());
+
+const examples = Array.from(
+  read("scenarios/README.md").matchAll(/^\| (.+) \| \[`(run|sweep) (\S+)`\]\S+ \| (\d+) (s|min)/gm),
+  ([, question, command, file, time, unit]) => ({
+    command,
+    file,
+    warns: question.includes("⚠"),
+    timeS: Number(time) * (unit === "s" ? 1 : 60),
+  }),
+);
+
+/** The listed times are those of a busy machine. This one is about 10 s on an idle one. */
+const QUICK_S = 20;
+
+/** The number of warnings of the quick examples whose subject they are. These also prove that the test sees warnings. */
+const WARNINGS = {
+  "scenarios/line-of-ten.yaml": 1,
+  "scenarios/town-mesh.yaml": 3,
+  "scenarios/studies/deduplication.yaml": 2,
+  "scenarios/studies/published-claims.yaml": 1,
+};
+
+it("the list has every example once", () => {
+  const files = globSync("scenarios/{,studies/,classics/}*.yaml", { cwd: root });
+  expect(examples.map(({ file }) => file).sort()).toEqual(files.map((file) => file.replaceAll("\\", "/")).sort());
+});
+
+it.each(examples.filter(({ timeS }) => timeS <= QUICK_S))(
+  "$file prints no warning, unless that is its subject",
+  async ({ command, file, warns }) => {
+    const out = command === "sweep" ? ["--out", join(temporary.folder, file.replace(/\W/g, "-"))] : [];
+    const { code, stdout, stderr } = await called(command, join(root, file), ...out);
+    expect(code, stderr).toBe(0);
+    expect(`${stdout}\n${stderr}`.match(/^Warning: .*/gm) ?? []).toHaveLength(warns ? WARNINGS[file] : 0);
+  },
+);
+
+it.each(examples.filter(({ timeS }) => timeS > QUICK_S))(
+  "$file, which takes longer, is set up without a warning",
+  ({ file }) => {
+    const { diagnostics } = checkScenario({ file: join(root, file), set: [], seed: undefined });
+    expect(diagnostics.filter(({ level }) => level === "warning")).toEqual([]);
+  },
+);

@@ -99,7 +99,8 @@ interface Comparison {
 }
 
 export const PARTS = {
-  Gossip: { site: "neighbours", pair: ["flood", "mqtt-sn"], rival: "MQTT-SN through one broker" },
+  "Gossip, in a line": { site: "neighbours", pair: ["flood", "mqtt-sn"], rival: "MQTT-SN through one broker" },
+  "Gossip, in a grid": { site: "grid", pair: ["flood", "mqtt-sn"], rival: "MQTT-SN through one broker" },
   "Phase locking, in a line": { site: "neighbours", pair: ["flood", "unicast"], rival: "gossip by unicast" },
   "Phase locking, in a grid": { site: "grid", pair: ["flood", "unicast"], rival: "gossip by unicast" },
   "Semantic filter": { site: "machines", pair: ["semantic-flood", "flood"], rival: "sending the state's label" },

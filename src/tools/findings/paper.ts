@@ -11,6 +11,7 @@ import {
   RECEIVE_A,
   REST_A,
   TRANSMIT_A,
+  USABLE_SHARE,
 } from "./budget.ts";
 import { errorOf, HIT_SHARE, isHit, listBudgetCells } from "./budget-cells.ts";
 import { CHEAP_UC, COSTLY_UC, USUAL_UC } from "./definitions/curves.ts";
@@ -95,7 +96,7 @@ A node that must receive checks the channel once per interval T, and a sender re
 
 ${table(["Input", "Meaning", "Value", "Source"], inputs)}
 
-The lifetime is 225 mAh divided by I. A filter lowers only F. After that, the checks dominate under a tight limit, which favours the protocol with fewer sleeping hops. With this D, beyond T = ${whole(cheapestIntervalS(USUAL_UC * 1e-6))} s, finding neighbours costs more than the checks save.
+The lifetime is the cell's [usable charge](models/energy.md#coin-cells), ${percent(USABLE_SHARE)} of 225 mAh, divided by I. A filter lowers only F. After that, the checks dominate under a tight limit, which favours the protocol with fewer sleeping hops. With this D, beyond T = ${whole(cheapestIntervalS(USUAL_UC * 1e-6))} s, finding neighbours costs more than the checks save.
 If every node reaches a gateway and none subscribes, H is 0: no node checks the channel, and little more than I₀ remains.
 
 <img src="figures/budget.png" width="460" alt="The budget's lifetime against the simulated one, with a band of 20 %">
@@ -103,7 +104,7 @@ If every node reaches a gateway and none subscribes, H is 0: no node checks the 
 **Given the check interval, the budget is within ${percent(HIT_SHARE)} of ${cells.filter(isHit).length} of ${cells.length} simulated lifetimes,** with a median error of ${percent(medianError)}. We estimated its inputs with some of those results in view.
 It has no retries, lost locks or route repairs, so it can fail at check intervals of over a second, where it is up to ${(1 + Math.max(...cells.map(errorOf))).toFixed(1)} times too long. It ignores the length of frames, and so overrates the full stack. It underrates the machines' MQTT-SN, which has by far the most frames. It does not cover TCP or TSCH's time slots.
 
-As a test, the budget chose the interval and predicted the lifetime at three new sites, before we ran them. A hit is within ${percent(HIT_SHARE)}, and meets all limits.
+As a test, the budget chose the interval and predicted the current at three new sites, before we ran them. The table converts it to days with the usable charge. A hit is within ${percent(HIT_SHARE)}, and meets all limits.
 
 ${predictionTable(results)}
 
@@ -111,6 +112,7 @@ Of these ${predictions.length} predictions, ${predictions.filter(isHit).length} 
 }
 
 function renderLatency(results: Results): string {
+  const { grid, "long-tunnel": long } = results;
   return `## Lifetime against the latency limit
 
 Twenty-four nodes line a tunnel. On the left, they report to a gateway at its end, over up to about 12 hops. On the right, each needs the readings of the nodes within two hops: that takes 3 or 4 hops by gossip, and up to about 12 through the broker in the middle.
@@ -121,8 +123,10 @@ Bands are 95 % intervals. The table divides the flood's lifetime by that of the 
 
 ${leadTable(results)}
 
-- **For readings to this tunnel's gateway, MQTT-SN leads at every limit from 1 to 30 s.** Gossip cannot shorten that path. Up to 3 s, MQTT-SN's lead comes from TSCH; with low-power listening, it ties with the flood.
-- **Among neighbours, the flood leads under a tight limit, and the order reverses between 10 and 20 s.** That point belongs to these 24 nodes, since a longer tunnel lengthens only the path through the broker. With a second broker and TSCH, MQTT-SN [ties](#lifetimes-by-site) already at 3 s.
+- **For readings to this tunnel's gateway, MQTT-SN leads at every limit from 1 to 30 s.** Gossip cannot shorten that path. Up to 3 s, MQTT-SN's lead comes from TSCH; with low-power listening, it ties with the flood at 2 and 3 s, and is slightly behind at 1 s.
+- **In this tunnel, the flood leads among neighbours under a tight limit, and the order reverses between 10 and 20 s.** That point belongs to these 24 nodes, since a longer tunnel lengthens only the path through the broker. With a second broker and TSCH, MQTT-SN [ties](#lifetimes-by-site) already at 3 s.
+- **The lead holds on ${whole(long.nodes)} nodes.** In a [long tunnel](findings-data.md#neighbours-in-a-long-tunnel) with a broker for every 24 nodes, and routes of up to eight hops, the full stack lasts ${times(ratioBetween(long, "full-stack", "mqtt-sn"))} as long as MQTT-SN, and ${times(ratioBetween(long, "full-stack", "mqtt-sn-tsch"))} as long as MQTT-SN on TSCH, at 3 s. It needs a wider guard time there, 30 ms, to keep its locks.
+- **In a grid, MQTT-SN wins.** If the same neighbours [surround their broker](findings-data.md#neighbours-in-a-grid), MQTT-SN lasts ${times(ratioBetween(grid, "mqtt-sn", "flood"))} as long as the flood, or ${times(ratioBetween(grid, "mqtt-sn-tsch", "flood"))} on TSCH, at 3 s.
 - **Hops are not the only cause.** If the neighbours and their broker share [one room](findings-data.md#neighbours-in-one-room), the full stack still lasts ${times(ratioBetween(results.room, "full-stack", "mqtt-sn-tsch"))} as long as MQTT-SN on TSCH, at a limit of 1 s.`;
 }
 
@@ -130,7 +134,7 @@ function renderFilter(results: Results): string {
   const gain = (everyS: number) => filterGain(results, "filtering", everyS);
   return `## The filter's gain
 
-Six nodes sleep beside their gateway, and use MQTT-SN with or without a deadband. Without one, they may batch their samples within the latency limit of 3 s, and tuning lowers their power from 8 to −4 dBm.
+Six nodes sleep beside their gateway, and use MQTT-SN with or without a deadband. Without one, they may batch their samples within the latency limit of 3 s. All send at −4 dBm.
 
 <img src="figures/filtering.png" width="600" alt="The lifetime with a deadband divided by that without, against the time between samples, for three loads">
 
@@ -160,11 +164,11 @@ function renderParts(results: Results): string {
   const framed = ratio(ratioBetween(results.machines, "full-stack", "aligned-flood"));
   return `## What each part is worth
 
-Each part meets its best simple rival, with a latency limit of 3 s. **Gossip adds most. Phase locking ties with gossip by unicast here, and wins under a limit of 1 s.** We found no site where the other parts beat their rivals. Brackets hold 95 % intervals.
+Each part meets its best simple rival, with a latency limit of 3 s. **In the tunnel, gossip adds most. Phase locking ties with gossip by unicast here, and wins under a limit of 1 s.** We found no site where the other parts beat their rivals. Brackets hold 95 % intervals.
 
 ${partsTable(results)}
 
-- **Phase locking** makes the tunnel's flood last ${lockGain("unlocked-flood")} as long as no synchronisation, and ${lockGain("ftsp-flood")} as long as following the gateway's clock (FTSP). But a unicast needs no lock, since its sender learns when the receiver wakes. On the curves, the flood beats it at 1 s, ties from 2 to 5 s, and falls behind after that. [Gossip by unicast](../scenarios/own/unicast-gossip.ts) pays for finding its neighbours, and delivers fewer messages than the flood. Each neighbour costs it a frame, and it falls slightly behind in a [grid](findings-data.md#neighbours-in-a-grid).
+- **Phase locking** makes the tunnel's flood last ${lockGain("unlocked-flood")} as long as no synchronisation, and ${lockGain("ftsp-flood")} as long as following the gateway's clock (FTSP). But a unicast needs no lock, since its sender learns when the receiver wakes. On the curves, the flood beats it at 1 s, ties at 2 and 3 s, and falls behind after that. [Gossip by unicast](../scenarios/own/unicast-gossip.ts) pays for finding its neighbours, and delivers fewer messages than the flood. Each neighbour costs it a frame, and it falls slightly behind in a [grid](findings-data.md#neighbours-in-a-grid).
 - **The semantic filter** also ties with a deadband on scalar readings. Where a label is not enough, [vectors can pay](findings/trained-encoders.md).
 - **Alignment** is [needed](findings/alignment.md) if nodes with different encoders must exchange vectors. The two sides of its row also differ in their encoders and thresholds.
 - **V-Frames** detect corruption. In their row, 1 % of the messages of six sleeping nodes have four flipped bits. Bare Protobuf rejects most of these as malformed too, and the limits allow that loss. Among the machines, where messages are frequent, the lifetime with V-Frames is ${framed} times that without.`;
@@ -179,7 +183,7 @@ ${lifetimeTable(results)}
 
 ᵀ uses TSCH. ° is the setting that [\`tune\`](guides/tuning.md) found; **all others were set or improved by hand.** [The data page](findings-data.md) has the intervals.
 
-In the first two rows, all nodes sleep and send straight to a gateway, so the network's size hardly matters. In an occasional layout, one node barely reaches it, and then loses messages or dies early. The flood is then a single broadcast without a lock, and the full stack has its anchors preloaded. \`tune\` does not try that. On the campus, MQTT's worst node dies early, at a time that is uncertain by over a year, while its median node lasts as long as the others'.
+In the first two rows, all nodes sleep and send straight to a gateway, so the network's size hardly matters. In an occasional layout, one node barely reaches it, and then loses messages or dies early. The flood is then a single broadcast without a lock, and the full stack has its anchors preloaded.
 
 The tie among moving nodes ends on a [wider field](findings-data.md#moving-over-a-wider-field) of 360 m. The flood lasts ${years(entryOf(results["wide-field"], "flood").objective!)} years there, while we found no setting of MQTT-SN within the limits. We did not try TSCH for moving nodes.`;
 }
@@ -211,7 +215,7 @@ ${table(["Site", "Nodes", "Layout", "Subscribers", "Seeds"], rows)}
 
 **Clocks** differ by up to 20 ppm, and wander. Every 10 min, a \`clock\` fault speeds up a third of them by 0.4 ppm for an hour, which gives a standard deviation of about 0.5 ppm. That is our assumption for a steady indoor temperature.
 
-**Settings** began with \`tune\` on [these scenarios](../scenarios/findings/map), or with those of a similar site or protocol. We improved them by hand, mostly by using up the search's margin on latency, and then ran them on fresh seeds. If a setting missed a limit there, we tightened it and drew new seeds. Two searches can differ by ${percent(SEARCH_SCATTER)}, so we call a smaller lead a tie.
+**Settings** began with \`tune\` on [these scenarios](../scenarios/findings/map), on earlier models and with constant clocks, or with those of a similar site or protocol. We improved them by hand, mostly by using up the search's margin on latency, and then ran them on fresh seeds. If a setting missed a limit there, we tightened it and drew new seeds. Two searches can differ by ${percent(SEARCH_SCATTER)}, so we call a smaller lead a tie.
 
 **A latency curve** varies the interval at which receivers wake, and the lock's guard time with it. It has seeds of its own, and is interpolated to the limit, so it can lie above the table of lifetimes.`;
 }
@@ -236,7 +240,7 @@ function renderReproduction({ cpuS, versions }: Results, stale: readonly Stale[]
   const isLagging = stale.some(({ name, cause }) => name in own && cause === "resultChanges");
   return `## Reproduce
 
-In a clone, \`npm run findings\` repeats these pages in about ${hours.toFixed(1)} hours of CPU time on an Intel Xeon at 2 GHz, and resumes if it is interrupted. \`npm run findings -- machines\` repeats one site. ${describeVersions(own)}${isLagging ? " [Later corrections](findings-data.md#later-corrections) can affect them." : ""}`;
+In a clone, \`npm run findings\` repeats these pages in about ${hours.toFixed(1)} hours of CPU time on a busy AMD EPYC, and resumes if it is interrupted. \`npm run findings -- machines\` repeats one site. ${describeVersions(own)}${isLagging ? " [Later corrections](findings-data.md#later-corrections) can affect them." : ""}`;
 }
 
 /** The text of the paper. */

@@ -6,7 +6,6 @@ import { NEW_SITES, type NewSiteName } from "./definitions/predictions.ts";
 import { SITES, type SiteName, type VariantName } from "./definitions/sites.ts";
 import { requireStatements } from "./guards.ts";
 import { PARTS, worthOf } from "./paper-tables.ts";
-import { MEDIAN_LIFE } from "./site-summary.ts";
 import { bestVariant, entryOf, filterGain, floodLead, groupOf, listMissedLimits, ratioBetween } from "./standings.ts";
 import type { Results } from "./summary.ts";
 
@@ -16,15 +15,14 @@ const ties = (ratio: number): boolean => !leads(ratio) && !trails(ratio);
 
 /** @throws with the statements that the results contradict */
 export function checkStatements(results: Results): void {
-  const { published, neighbours, campus } = results;
+  const { published, neighbours, "long-tunnel": long } = results;
   const leadsAt = (site: CurveSite, limitsS: readonly number[], rivals?: readonly string[]) =>
     PRICES_UC.flatMap((priceUc) => limitsS.map((limitS) => floodLead(results, site, limitS, priceUc, rivals)));
   const leadOver = (site: SiteName | VariantName, protocol: string) =>
     ratioBetween(results[site], protocol, bestVariant(results[site], "mqtt-sn")).mean;
   const pdrOf = (protocol: string) =>
     entryOf(neighbours, protocol).limits.find(({ metric }) => metric === "deliveryRatio")!.mean!;
-  const medianDays = (protocol: string) => entryOf(campus, protocol).metrics[MEDIAN_LIFE]!.mean;
-  const { Gossip: gossip, "Phase locking, in a grid": lock, ...otherParts } = PARTS;
+  const { "Gossip, in a line": gossip, "Phase locking, in a grid": lock, ...otherParts } = PARTS;
   requireStatements(
     {
       "the full stack leads in one room": leads(leadOver("room", bestVariant(results.room, "full-stack"))),
@@ -46,13 +44,15 @@ export function checkStatements(results: Results): void {
           ratioBetween(results[site as NewSiteName], "flood", "mqtt-sn").mean > 1,
       ),
       "MQTT-SN leads to a gateway at every limit": leadsAt("deep", LATENCY_LIMITS_S).every(trails),
-      "without TSCH, it ties up to 3 s": leadsAt("deep", [1, 2, 3], ["mqtt-sn"]).every(ties),
+      "without TSCH, it ties at 2 and 3 s, and is behind at 1 s":
+        leadsAt("deep", [2, 3], ["mqtt-sn"]).every(ties) &&
+        leadsAt("deep", [1], ["mqtt-sn"]).every((ratio) => ratio > 1),
       "among neighbours, the flood leads up to 5 s": leadsAt("neighbours", [1, 2, 3, 5]).every(leads),
       "it is still ahead at 10 s": leadsAt("neighbours", [10]).every((ratio) => ratio > 1),
-      "the flood beats unicast at 1 s, ties up to 5 s, and then falls behind":
+      "the flood beats unicast at 1 s, ties up to 3 s, and then falls behind":
         leadsAt("neighbours", [1], ["unicast"]).every(leads) &&
-        leadsAt("neighbours", [2, 3, 5], ["unicast"]).every(ties) &&
-        leadsAt("neighbours", [10, 20, 30], ["unicast"]).every((ratio) => ratio < 1),
+        leadsAt("neighbours", [2, 3], ["unicast"]).every(ties) &&
+        leadsAt("neighbours", [5, 10, 20, 30], ["unicast"]).every((ratio) => ratio < 1),
       "it trails from 20 s": leadsAt("neighbours", [20, 30]).every(trails),
       "the filter gains at every rate, within the limits": LOAD_STUDIES.every((load) =>
         results[load].points.every(({ gain, meetsLimits }) => meetsLimits && gain.low > 1),
@@ -72,8 +72,11 @@ export function checkStatements(results: Results): void {
         leads(worthOf(results, gossip).low) &&
         Object.values(otherParts).every((one) => !leads(worthOf(results, one).mean)),
       "gossip by unicast delivers fewer messages": pdrOf("unicast") < pdrOf("flood"),
-      "on the campus, only MQTT's first death is early":
-        trails(leadOver("campus", "mqtt")) && ties(medianDays("mqtt") / medianDays("mqtt-sn")),
+      "MQTT-SN leads in the grid": trails(leadOver("grid", "flood")),
+      "in the long tunnel, all meet the limits, and the full stack leads and keeps its locks":
+        Object.values(groupOf(long).protocols).every((entry) => listMissedLimits(entry).length === 0) &&
+        leads(leadOver("long-tunnel", "full-stack")) &&
+        !long.warnings.includes("outside-guard"),
     },
     "paper.ts and statements.ts",
   );

@@ -22,10 +22,11 @@ verdict:
   by: lifetime
   require: [overallNrmse <= 0.05, pdr >= 95 %, missedAlarms <= 5 %, p90 latency <= 3 s]
 routing: known # there is only one hop
-# `tune` chose these powers and this deadband at 1 s, on other seeds. The batches were set by hand, to fill the latency limit.
+# `tune` chose the first power and the deadband at 1 s, on other seeds. The batches were set by hand, to fill the latency limit.
+# Both use that power, since a higher one would cost usable charge.
 protocols:
   every-sample: { kind: mqtt-sn, qos: -1, payload: binary, radio: { txPower: -4 dBm } }
-  mqtt-sn: { qos: -1, payload: binary, delta: 10 Hz, radio: { txPower: 8 dBm } }
+  mqtt-sn: { qos: -1, payload: binary, delta: 10 Hz, radio: { txPower: -4 dBm } }
 sweep:
   together:
     sensor.every: [300 ms, 1 s, 3 s, 10 s, 60 s]

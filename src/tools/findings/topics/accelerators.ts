@@ -52,13 +52,19 @@ function listGains({ accelerator: { points } }: Results, processor: string, isDe
   });
 }
 
-/** The most operations at which the accelerator loses at any rate, and the fewest at which it gains at any. */
+/** The most operations up to which the accelerator loses at every rate, and the fewest from which it gains at every rate. */
 function findBreakEven(gains: ReturnType<typeof listGains>, gain: "lifetimeGain" | "latencyGain") {
   const operationsOf = (pays: boolean) => gains.flatMap((one) => (one[gain] > 1 === pays ? one.operations : []));
-  return { low: Math.max(...operationsOf(false)), high: Math.min(...operationsOf(true)) };
+  const [losing, paying] = [false, true].map(operationsOf);
+  const [lastLoss, firstGain] = [Math.max(...losing), Math.min(...paying)];
+  return {
+    low: Math.max(...losing.filter((operations) => operations < firstGain)),
+    high: Math.min(...paying.filter((operations) => operations > lastLoss)),
+    dependsOnRate: lastLoss >= firstGain,
+  };
 }
 
-/** The fewest simulated operations from which an accelerator extends the lifetime. */
+/** The fewest simulated operations from which an accelerator extends the lifetime at every rate. */
 function paysFrom(results: Results, processor: string, isDense = false): number {
   return findBreakEven(listGains(results, processor, isDense), "lifetimeGain").high;
 }
@@ -82,6 +88,7 @@ function gainSpec(results: Results): TopLevelSpec {
 function renderData(results: Results): string {
   const breakEven = (chip: string, gain: "lifetimeGain" | "latencyGain", isDense = false) => {
     const { low, high } = findBreakEven(listGains(results, chip, isDense), gain);
+    if (!Number.isFinite(high)) return `> ${whole(low)}`;
     return Number.isFinite(low) ? `${whole(low)} to ${whole(high)}` : `< ${whole(high)}`;
   };
   const breakEvens = Object.entries(VARIANTS).map(([label, chip]) => [
@@ -124,6 +131,7 @@ function write(results: Results): TopicContent {
     slow: slowGains.find(({ cpu }) => cpu === one.cpu)!,
   }));
   const breakEvens = Object.values(VARIANTS)
+    .filter((chip) => chip.includes("25 MHz") || chip.includes(CUTIE))
     .flatMap((chip) => [listGains(results, chip), listGains(results, chip, true)])
     .flatMap((gains) => [findBreakEven(gains, "lifetimeGain"), findBreakEven(gains, "latencyGain")]);
   const [often, rarely] = ["1 s", "1 min"].map((period) =>
@@ -136,7 +144,7 @@ Choose the chip and clock with the lowest power, and expect a large gain only if
 
 ${figure("accelerator", "Lifetime with an accelerator divided by that without, against the model's operations, for two chips, one of them at two clocks, and two sampling rates")}
 
-An accelerator spends most of a call waking and loading its weights from flash, at its full power. Small models therefore lose, and low power matters more than speed.
+An accelerator spends most of a call waking and loading its weights from flash, at its full power. Small models therefore lose, and low power matters more than speed. At 200 MHz, the peak current also costs some of the cell's [usable charge](../models/energy.md#coin-cells), so rare samples need a larger model to gain than frequent ones.
 A line ends early where the processor cannot keep up, or the model does not fit the chip. [The data page](../findings-data.md#ternary-accelerators) has the latencies, and the break-even under other assumptions.`,
     limits: [
       `Neither chip's wake-up time is published, and it moves the thresholds. We [assume](../models/energy.md#computation) 1 ms; with 5 ms, Slim-Llama at 25 MHz pays only from ${whole(paysFrom(results, SLOW_WAKING_LATE))} operations.`,
@@ -149,7 +157,9 @@ A line ends early where the processor cannot keep up, or the model does not fit 
       "the chips pay in the order of their power": slow < cutie && cutie < fast,
       "the lowest power lasts longest": againstSlow.every((one) => one.slow.lifeDays >= one.lifeDays),
       "rare samples gain less": often.every((one, i) => one.lifetimeGain > rarely[i].lifetimeGain),
-      "the sampling rate does not move the break-even": breakEvens.every(({ low, high }) => low < high),
+      "the sampling rate moves the break-even only at 200 MHz":
+        breakEvens.every(({ dependsOnRate }) => !dependsOnRate) &&
+        findBreakEven(listGains(results, FAST), "lifetimeGain").dependsOnRate,
       "a slower wake-up moves it": paysFrom(results, SLOW_WAKING_LATE) > slow,
       "TCN-CUTIE runs only models that fit it": results.accelerator.points.every(
         ({ processor, modelBytes }) => !processor.includes(CUTIE) || modelBytes * WEIGHTS_PER_BYTE <= CUTIE_WEIGHTS,

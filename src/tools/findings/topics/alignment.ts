@@ -44,7 +44,7 @@ With ${anchors.recordings.anchors} recorded windows, the accuracy rises from ${w
   A rotation reached ${wholePercent(hapt.recordings.mean)} with recorded anchors, and ${wholePercent(hapt.noise.mean)} with noise. A general linear map (\`map: linear\`) reached ${wholePercent(hapt.linear.mean)}.`,
       `Alignment needs no server. Among the ${whole(noServer.nodes)} nodes of ${scenarioLink(noServer)}, aligned encoders reach an accuracy of ${wholePercent(aligned.accuracy!)}, one shared encoder ${wholePercent(shared.accuracy!)}, and unaligned ones ${wholePercent(unaligned.accuracy!)}.
   Start-up takes ${minutes(aligned.startupS!)}, against ${minutes(shared.startupS!)} with the shared encoder.`,
-      `That network ran on one seed. It warns of congestion, with a channel load of up to ${wholePercent(aligned.highestLoad!)}. Its PDR is only ${wholePercent(aligned.pdr!)}, and its first coin cell lasts ${whole(aligned.lifeDays!)} days.
+      `That network ran on one seed, with a channel load of up to ${wholePercent(aligned.highestLoad!)}. Its PDR is only ${wholePercent(aligned.pdr!)}, and its first coin cell lasts ${whole(aligned.lifeDays!)} days.
   Each node subscribes to those within two hops; for three hops, we found no workable settings.`,
     ],
     statements: {
@@ -53,8 +53,8 @@ With ${anchors.recordings.anchors} recorded windows, the accuracy rises from ${w
       "a rotation aligns unlike encoders poorly": hapt.recordings.high < hapt.linear.low,
       "alignment needs no server": aligned.accuracy! * TIE_FACTOR > shared.accuracy!,
       "it delays start-up": aligned.startupS! > 2 * shared.startupS!,
-      "one seed ran with congestion, at a low PDR":
-        noServer.seeds === 1 && noServer.warnings.includes("congestion") && aligned.pdr! < 0.95,
+      "one seed ran without a warning, at a low PDR":
+        noServer.seeds === 1 && noServer.warnings.length === 0 && aligned.pdr! < 0.95,
     },
     figures: { anchors: anchorsSpec(anchors) },
   };

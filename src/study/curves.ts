@@ -158,12 +158,10 @@ function meanCrossing({ points }: SettingCurve, metric: string, target: number):
 }
 
 /** @param crossings by seed */
-function armAtCrossings(
-  curve: SettingCurve,
-  crossings: readonly (Crossing | undefined)[],
-  { from, to }: Crossing,
-): Arm {
-  const value = meanOf(crossings.flatMap((one) => (one ? [blend(one.from.value, one.to.value, one) as number] : [])));
+function armAtCrossings(curve: SettingCurve, crossings: readonly (Crossing | undefined)[], ofMeans: Crossing): Arm {
+  const { from, to } = ofMeans;
+  // On a flat curve, the seeds' own settings scatter widely, and their mean would miss the target.
+  const value = blend(from.value, to.value, ofMeans) as number;
   const setting = curve.setting && { setting: { path: curve.setting.path, value, unit: curve.setting.unit } };
   const { protocol, kind, of, readsTruth, choices, circumstances, fates } = curve.points[0].arm;
   const paths = curve.setting?.axis.paths;

@@ -174,7 +174,7 @@ export interface CurveMatch {
   readonly between?: readonly [Arm, Arm];
   /** The neighbours on every seed, since a seed's curve may cross the value between other settings. */
   readonly sources?: readonly Arm[];
-  /** The value of the curve's setting there: its mean over the seeds. */
+  /** The value of the curve's setting at which the mean over the seeds reaches the target. */
   readonly setting?: { readonly path: string; readonly value: number; readonly unit: string };
 }
 

@@ -52,6 +52,7 @@ it.each(examples.filter(({ timeS }) => timeS > QUICK_S))(
   "$file, which takes longer, is set up without a warning",
   ({ file }) => {
     const { diagnostics } = checkScenario({ file: join(root, file), set: [], seed: undefined });
-    expect(diagnostics.filter(({ level }) => level === "warning")).toEqual([]);
+    // This is the set-up of a single run. A sweep tunes the filters for which that has placeholders.
+    expect(diagnostics.filter(({ level, code }) => level === "warning" && code !== "placeholder-filter")).toEqual([]);
   },
 );

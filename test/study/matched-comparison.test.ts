@@ -14,7 +14,7 @@ import { unreachedWarnings } from "../../src/features/compare/matched-answer.ts"
 import { buildCurvePlot, curveFigure } from "../../src/features/plot/curve-plot.ts";
 import { PlotError, parseTarget } from "../../src/features/plot/layout.ts";
 import { buildOutput } from "../../src/features/plot/output.ts";
-import { buildPlot, plotFigure } from "../../src/features/plot/plot.ts";
+import { buildPlot, plotAnswer, plotFigure } from "../../src/features/plot/plot.ts";
 import { compareStudy } from "../../src/study/comparison.ts";
 import { concludeStudy } from "../../src/study/conclusion/conclusion.ts";
 import { findBeatenArms } from "../../src/study/conclusion/elimination.ts";
@@ -75,8 +75,8 @@ describe("a comparison at equal error", () => {
 
   it("gives the interpolated settings", () => {
     const [delta] = Object.values(atError(0.03).settings);
-    // The mean over the seeds of the delta that gives an error of 0.03.
-    const expected = [1, 1.05, 1.1, 1.15].reduce((sum, scale) => sum + 3 / scale / 4, 0);
+    // This one delta gives a mean error of 0.03, as the seeds scale the error by 1.075 on average.
+    const expected = 3 / 1.075;
     expect(delta).toEqual({ path: DELTA, unit: "Hz", value: expect.closeTo(expected, 9) });
   });
 
@@ -370,4 +370,10 @@ describe("a comparison at equal accuracy", () => {
     // Error rates of 9.5 % and 5 %, against 10 %.
     expect([0.905, 0.95].map((mean) => isEqualError("accuracy", { mean }, { mean: 0.9 }))).toEqual([true, false]);
   });
+});
+
+it("a plot of the grid does not count the fresh seeds, which it leaves out", () => {
+  const factsOf = (subject) => plotAnswer(buildPlot(subject, { metric: "energyJ", facets: [] })).facts;
+  const added = { seeds: ["a", "b"], choosingSeeds: 4, refined: [], confirmed: [] };
+  expect(factsOf({ ...study, added })).toEqual(factsOf(study));
 });

@@ -236,7 +236,9 @@ function dominantStates(result: RunResult): readonly string[] {
       shareRange(group.map(({ share }) => share)),
       group.map(({ name }) => armNames.protocol(name)),
     ];
-    return group.length === 0 ? [] : [`${LOAD_NAMES[state]} takes ${range} of the energy with ${joinList(names)}.`];
+    return group.length === 0
+      ? []
+      : [`${LOAD_NAMES[state]} takes ${range} of the energy with ${joinList(names)}, without self-discharge.`];
   });
 }
 

@@ -33,7 +33,7 @@ export { chosenRunOverrides } from "./best-settings.ts";
 export { matchedAnswer, unreachedWarnings } from "./matched-answer.ts";
 export { findMissedAlarmScene } from "./missed-alarm-scene.ts";
 export { outlierCommands, type RunCommands } from "./outliers.ts";
-export { methodText, studyFacts, uninformedWarnings } from "./study-text.ts";
+export { gridFacts, methodText, studyFacts, uninformedWarnings } from "./study-text.ts";
 export { interimHeadline, pageAnswer, sweepAnswer } from "./sweep-answer.ts";
 
 import { betterFamily } from "../../study/conclusion/released/verdict.ts";

@@ -68,6 +68,9 @@ export function studyFacts({
   ];
 }
 
+/** {@link studyFacts} for an output that shows only the grid, without the fresh seeds. */
+export const gridFacts = ({ added: _, ...grid }: Study): readonly string[] => studyFacts(grid);
+
 /** {@link studyFacts} with the hardware, the depth of the network, and a sweep's only protocol. */
 export function siteFacts(study: Study): readonly string[] {
   const { axes, arms, nodes, hardware } = study;

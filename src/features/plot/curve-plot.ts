@@ -13,7 +13,7 @@ import { numberColumns, sweptCell, valuesByPath } from "../../study/swept-values
 import { lifeNotes } from "../../views/conclusion/life-notes.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { SettingNames } from "../../views/study/setting-names.ts";
-import { estimateCell, FAILED_NOTE, methodText, type ScaledColumn, studyColumn, studyFacts } from "../compare/index.ts";
+import { estimateCell, FAILED_NOTE, gridFacts, methodText, type ScaledColumn, studyColumn } from "../compare/index.ts";
 import { facetNameParts, findFacetAxes, PlotError } from "./layout.ts";
 import { ESTIMATE_COLUMNS, estimateCells } from "./metrics-csv.ts";
 import {
@@ -123,7 +123,7 @@ export function curveAnswer({ study, name, x, y, points, panels }: CurvePlot): A
   const metrics = [x.metric, y.metric];
   return createAnswer({
     title: study.title,
-    facts: studyFacts(study),
+    facts: gridFacts(study),
     tables: [table],
     method: methodText(intervalMethod(study), metrics),
     ...plotWarnings(

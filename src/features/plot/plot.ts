@@ -26,10 +26,10 @@ import {
   answerDiagnostics,
   estimateCell,
   FAILED_NOTE,
+  gridFacts,
   methodText,
   type ScaledColumn,
   studyColumn,
-  studyFacts,
   uninformedWarnings,
 } from "../compare/index.ts";
 import { chooseLayout, facetNameParts, PlotError, type PlotLayout, type PlotRequest, resolveMetric } from "./layout.ts";
@@ -171,7 +171,7 @@ export function plotAnswer(plot: Plot): Answer {
   };
   return {
     title: study.title,
-    facts: studyFacts(study),
+    facts: gridFacts(study),
     tables: [table],
     headline: [],
     method: plotMethod(study, column.metric),

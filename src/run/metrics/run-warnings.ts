@@ -1,7 +1,7 @@
 /** Warnings about one protocol, found during its run. */
 
 import { type Diagnostic, type DiagnosticCode, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
-import { formatWholeDuration } from "../../../models/base/durations.ts";
+import { formatRoundedDuration, formatWholeDuration } from "../../../models/base/durations.ts";
 import { shortList } from "../../../models/data/table/name-text.ts";
 import { LINK_SECURITY_BYTES } from "../../../models/security/security-overhead.ts";
 import { DEFAULT_CLEARNESS_NOTE } from "../../../models/solar/panel.ts";
@@ -64,7 +64,7 @@ const OUTSTANDING_SHARE = 0.01;
 export function inFlightWarnings({ inFlight, expectedDeliveries }: RunTotals): Diagnostic[] {
   const outstanding = inFlight.expected - inFlight.delivered;
   if (outstanding <= OUTSTANDING_SHARE * expectedDeliveries) return [];
-  const text = `${outstanding} of ${expectedDeliveries} deliveries may still be under way when the run ends. The summary and the limits leave out the messages of the last ${formatWholeDuration(inFlight.settlingUs)}, while deliveryRatio counts them as lost. Lengthen duration.`;
+  const text = `${outstanding} of ${expectedDeliveries} deliveries may still be under way when the run ends. The summary and the limits leave out the messages of the last ${formatRoundedDuration(inFlight.settlingUs)}, while deliveryRatio counts them as lost. Lengthen duration.`;
   return [
     diagnose("in-flight", text, {
       path: "duration",

@@ -4,6 +4,7 @@ import { meanOf } from "../run/statistics/averages.ts";
 import type { Interval } from "../run/statistics/confidence-sequence.ts";
 import { numericSteps } from "../scenario/sweep/numeric-steps.ts";
 import { estimateMetric, metricValue } from "./estimate.ts";
+import { DEADBAND_COLUMN } from "./job.ts";
 import {
   type Arm,
   completedRuns,
@@ -162,6 +163,9 @@ function armAtCrossings(curve: SettingCurve, crossings: readonly (Crossing | und
   const { from, to } = ofMeans;
   // On a flat curve, the seeds' own settings scatter widely, and their mean would miss the target.
   const value = blend(from.value, to.value, ofMeans) as number;
+  // The filter in the sensor's unit describes that setting too.
+  const [near, far] = [from, to].map(({ arm }) => estimateMetric(arm, DEADBAND_COLUMN, "none")?.mean);
+  const deadband = near === undefined ? {} : { [DEADBAND_COLUMN]: blend(near, far, ofMeans) as number };
   const setting = curve.setting && { setting: { path: curve.setting.path, value, unit: curve.setting.unit } };
   const { protocol, kind, of, readsTruth, choices, circumstances, fates } = curve.points[0].arm;
   const paths = curve.setting?.axis.paths;
@@ -176,7 +180,8 @@ function armAtCrossings(curve: SettingCurve, crossings: readonly (Crossing | und
     circumstances: omitPaths(circumstances, paths),
     ...(from.arm.overridden && { overridden: from.arm.overridden }),
     worlds: crossings.map(
-      (one, seed) => one && (blend(one.from.arm.worlds[seed], one.to.arm.worlds[seed], one) as Measures),
+      (one, seed) =>
+        one && { ...(blend(one.from.arm.worlds[seed], one.to.arm.worlds[seed], one) as Measures), ...deadband },
     ),
     match: { simulated: from.arm, between: [from.arm, to.arm], sources, ...setting },
     ...(curve.points.some(({ arm }) => arm.hasFailed) && { hasFailed: true }),

@@ -18,7 +18,10 @@ import { buildPlot, plotAnswer, plotFigure } from "../../src/features/plot/plot.
 import { compareStudy } from "../../src/study/comparison.ts";
 import { concludeStudy } from "../../src/study/conclusion/conclusion.ts";
 import { findBeatenArms } from "../../src/study/conclusion/elimination.ts";
+import { buildCurves, interpolateCurve } from "../../src/study/curves.ts";
 import { isEqualError } from "../../src/study/error-metric.ts";
+import { estimateMetric } from "../../src/study/estimate.ts";
+import { DEADBAND_COLUMN } from "../../src/study/job.ts";
 import { compareAt } from "../../src/study/matched-comparison.ts";
 import { UNTIL_CERTAIN } from "../../src/study/until-certain.ts";
 import { cellsOf, summaryOf } from "../support/summary.ts";
@@ -376,4 +379,18 @@ it("a plot of the grid does not count the fresh seeds, which it leaves out", () 
   const factsOf = (subject) => plotAnswer(buildPlot(subject, { metric: "energyJ", facets: [] })).facts;
   const added = { seeds: ["a", "b"], choosingSeeds: 4, refined: [], confirmed: [] };
   expect(factsOf({ ...study, added })).toEqual(factsOf(study));
+});
+
+it("an interpolated threshold and its value in the sensor's unit describe one setting", () => {
+  const arms = [0.1, 0.2, 0.4].map((threshold) =>
+    armOf("resonance", {
+      choices: { [THRESHOLD]: threshold },
+      error: 0.2 * threshold,
+      cost: 1,
+      [DEADBAND_COLUMN]: 60 * threshold,
+    }),
+  );
+  const [curve] = buildCurves({ ...studyOf(arms, 4), axes: [axes[1]] }, "nrmse");
+  const arm = interpolateCurve(curve, "nrmse", 0.03);
+  expect(estimateMetric(arm, DEADBAND_COLUMN, "none").mean).toBeCloseTo(60 * arm.match.setting.value, 9);
 });

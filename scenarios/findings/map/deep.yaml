@@ -5,7 +5,6 @@ description: >
 seed: deep
 duration: 6 h
 warmup: 2 h
-lifetime: followed
 nodes: { count: 24, gateways: 1, clockDrift: 20 ppm, placement: { kind: line, spacing: 36 m, gateway: end } }
 outOfRange: simulate # at the default power, which the search raises
 radio: { kind: ieee802154 }

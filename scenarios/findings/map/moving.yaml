@@ -5,7 +5,6 @@ description: >
 seed: moving
 duration: 190 min
 warmup: 70 min
-lifetime: followed
 nodes:
   count: 16
   gateways: 1

@@ -5,7 +5,6 @@ description: >
 seed: subscribers
 duration: 6 h
 warmup: 2 h
-lifetime: followed
 nodes: { count: 24, gateways: 1, clockDrift: 20 ppm, placement: { kind: grid, spacing: 22 m } }
 radio: { kind: ieee802154 }
 channel: { environment: office }

@@ -75,16 +75,19 @@ function problemsOf(text: string): readonly unknown[] {
 }
 
 describe("the guides", () => {
-  it.each([...pages, "README.md"].filter((page) => commandsOf(page).length > 0))("%s shows commands that work", async (page) => {
-    for (const line of commandsOf(page)) {
-      const { code, stderr } = await execute(line);
-      // `resonance diff` exits with 1 if it finds a difference.
-      const expectedCode = line.includes(" diff ") ? 1 : 0;
-      expect(code, `${line}\n${stderr}`).toBe(expectedCode);
-      const out = / --out (\S+)/.exec(line)?.[1];
-      if (out !== undefined) expect(existsSync(join(temporary.folder, out)), line).toBe(true);
-    }
-  });
+  it.each([...pages, "README.md"].filter((page) => commandsOf(page).length > 0))(
+    "%s shows commands that work",
+    async (page) => {
+      for (const line of commandsOf(page)) {
+        const { code, stderr } = await execute(line);
+        // `resonance diff` exits with 1 if it finds a difference.
+        const expectedCode = line.includes(" diff ") ? 1 : 0;
+        expect(code, `${line}\n${stderr}`).toBe(expectedCode);
+        const out = / --out (\S+)/.exec(line)?.[1];
+        if (out !== undefined) expect(existsSync(join(temporary.folder, out)), line).toBe(true);
+      }
+    },
+  );
 
   it("would fail with a wrong command (negative control)", async () => {
     expect((await execute("npx resonance run nowhere.yaml")).code).toBe(2);

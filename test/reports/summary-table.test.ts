@@ -42,7 +42,9 @@ describe("a summary in a terminal", () => {
   });
 
   it("omits optional intervals only where that saves a block, and never in the full form", () => {
-    const optional = columns.map((one, i) => (i === 1 ? { ...one, showsIntervals: true, mayOmitIntervals: true } : one));
+    const optional = columns.map((one, i) =>
+      i === 1 ? { ...one, showsIntervals: true, mayOmitIntervals: true } : one,
+    );
     const cells = columns.map(() => ({ value: 1e5, low: 9e4, high: 11e4 }));
     const groups = [{ heading: "", rows: [{ label: "a", keys: ["a"], cells }] }];
     const table = { id: "best", caption: "", columns: optional, groups, notes: [], keyTitles: [""] };

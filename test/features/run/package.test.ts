@@ -40,7 +40,7 @@ const { result } = library.run(library.loadScenario(scenario, { set: ["duration=
 const { samples } = result.protocols.resonance!.metrics;
 const programOutput = {
   status: 0,
-  stdout: `resonance,deadband,send-all ${samples} ${library.renderTable(result).split("\n")[0]}\n`,
+  stdout: `resonance,resonance-ttl-9,deadband,send-all ${samples} ${library.renderTable(result).split("\n")[0]}\n`,
   stderr: "",
 };
 /** The module that `import "resonance-sim"` resolves to. It has no types of its own. */

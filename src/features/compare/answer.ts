@@ -238,7 +238,7 @@ function dominantStates(result: RunResult): readonly string[] {
     ];
     return group.length === 0
       ? []
-      : [`${LOAD_NAMES[state]} takes ${range} of the energy with ${joinList(names)}, without self-discharge.`];
+      : [`${LOAD_NAMES[state]} takes ${range} of the energy (without self-discharge) with ${joinList(names)}.`];
   });
 }
 

@@ -33,10 +33,9 @@ export function threeDigits(value: number): string {
  */
 export function formatMeasured(measured: Measured, isPrecise = false): MeasuredText {
   const text = formatNumbers(measured, isPrecise);
-  return {
-    ...text,
-    value: (measured.isNearLimit ? Number(measured.value.toPrecision(5)) : text.value) + (measured.mark ?? ""),
-  };
+  const { isNearLimit, mark = "", remark } = measured;
+  const value = (isNearLimit ? Number(measured.value.toPrecision(5)) : text.value) + mark;
+  return { ...text, value: remark === undefined ? value : `${value} (${remark})` };
 }
 
 interface MeasuredText {

@@ -16,6 +16,8 @@ export interface ExplorerMetric {
   readonly path: string;
   /** With the unit. */
   readonly title: string;
+  /** Names the protocols whose awaited event never came in some seeds. */
+  readonly note?: string;
   /** By arm: the mean and, where there is an interval, its ends; empty where it is infinite or undefined. */
   readonly estimates: readonly (readonly number[])[];
   /** By arm and seed; left out in large sweeps. */

@@ -2,9 +2,8 @@
 import type { Interval } from "../run/statistics/confidence-sequence.ts";
 import { compareStudy, type StudyComparison } from "./comparison.ts";
 import { type Matching, type MatchTarget, matchCurves, poseQuestion } from "./conclusion/index.ts";
-import { reachOf, type SettingCurve } from "./curves.ts";
+import { reachOf, type SettingCurve, withZeroCounts } from "./curves.ts";
 import { estimateMetric } from "./estimate.ts";
-import { withZeroCounts } from "./series.ts";
 import type { Parameters, Study } from "./study.ts";
 
 /** A curve that does not reach the target, and so has no row. */

@@ -1,10 +1,10 @@
 /** Statistics of an arm's missed alarms. A logged alarm counts once, however many nodes and runs replay it. */
 
+import { countRunMisses } from "../run/metrics/miss-count.ts";
 import { sumOf } from "../run/statistics/averages.ts";
 import type { Interval } from "../run/statistics/confidence-sequence.ts";
 import { type HitCount, wilsonInterval } from "../run/statistics/wilson-interval.ts";
 import { isInference } from "./candidates.ts";
-import { countRunMisses } from "./miss-count.ts";
 import { quartiles, type Spread } from "./quartiles.ts";
 import { type Arm, completedRuns } from "./study.ts";
 

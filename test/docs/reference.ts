@@ -102,7 +102,7 @@ const MEMBERS: { readonly [type: string]: string } = {
 function metricBlocks(): readonly string[] {
   return [
     "# Metrics",
-    "`--json` and `results` use the paths; `--metric`, `--by`, `--at` and `expect` also accept the labels and aliases. See also the [measurement rules](measurement.md).",
+    "`--json` and `results` use the paths; `--metric`, `--by`, `--at` and `expect` also accept the labels and aliases. The table defines the stored fields; PDR, latency and the times until an event [are read differently](measurement.md#metrics-and-stored-fields).",
     "`Q` is `count`, `mean`, `p50`, `p90`, `p99` or `max`, by nearest rank. `T` is the same weighted by time, without `count`. `R` is `Q` or `min`.",
     'A label names a component with a prefix or suffix: "p99 latency", "median node lifetime", "link bytes". Alone, it is the median, or the first node\'s lifetime. Case, spaces and hyphens do not matter. A share is a fraction in JSON and CSV, and per cent in tables.',
     table(

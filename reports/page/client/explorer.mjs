@@ -130,6 +130,7 @@ function startExplorer({ vega, showTip, download, element }) {
       caption.textContent = [
         missed && [metric, xMetric].includes(missed) && layout.missedNote ? `${layout.missedNote} ` : "",
         known.length < all.length ? "Infinite and undefined values are not drawn. " : "",
+        ...[...new Set([metric, xMetric])].map((one) => (one?.note ? `${one.note} ` : "")),
         wantsLog && !isLog ? "The scale stays linear, because some values are zero." : "",
         known.some(isCut) ? "Intervals that reach zero are not drawn on a log scale." : "",
       ].join("");

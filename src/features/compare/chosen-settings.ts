@@ -8,10 +8,10 @@ import {
   chosenSettings,
   type Decision,
   type DecisionEntry,
-  estimateQuantity,
   findRangeEnds,
   isEligible,
 } from "../../study/conclusion/index.ts";
+import { estimateMetric } from "../../study/estimate.ts";
 import { type Arm, parametersOf } from "../../study/study.ts";
 import { choiceText } from "../../views/conclusion/result-text.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
@@ -73,7 +73,7 @@ export function interpolationWarnings({ study, rule, groups }: Decision): Diagno
     limits: [limit],
   } = rule.question;
   if (!limit?.isMatched || limit.comparison === "=" || limit.metric === objective.metric) return [];
-  const meanOfArm = (arm: Arm) => Math.abs(estimateQuantity(arm, objective, "none")?.mean ?? Number.NaN);
+  const meanOfArm = (arm: Arm) => Math.abs(estimateMetric(arm, objective, "none")?.mean ?? Number.NaN);
   const slackOf = ({ arm }: DecisionEntry) => {
     const ends = (arm.match?.between ?? []).map((one) => meanOfArm(one) / meanOfArm(arm) || 1);
     return { arm, up: Math.max(1, ...ends), down: 1 / Math.min(1, ...ends) };

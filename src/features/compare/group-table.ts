@@ -2,9 +2,9 @@
 import type { Table } from "../../../reports/answer/answer.ts";
 import { count } from "../../../reports/number-format.ts";
 import { namedProtocols } from "../../../reports/protocol-names.ts";
+import { metricValue } from "../../run/metrics/metric-value.ts";
 import { LATENCY, LIFETIME } from "../../run/metrics/registry.ts";
 import type { RunResult } from "../../run/result.ts";
-import { metricValue } from "../../study/estimate.ts";
 import { columnFor } from "../../views/protocols/metric-column.ts";
 
 const COUNTS = ["nodes", "transmissions"];

@@ -2,8 +2,11 @@
 import type { Column, Row, Table } from "../../../reports/answer/answer.ts";
 import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import { count, number, ratio } from "../../../reports/number-format.ts";
+import { absenceOf } from "../../run/metrics/metric-columns.ts";
 import type { RunResult } from "../../run/result.ts";
-import { columnFor } from "../../views/protocols/metric-column.ts";
+import { messageMetric } from "../../study/estimate.ts";
+import { runAsStudy } from "../../study/single-run-study.ts";
+import { columnFor, NOT_REACHED } from "../../views/protocols/metric-column.ts";
 import { metricGroups } from "../../views/run/comparison.ts";
 import type { NumberRow } from "../../views/run/row-builder.ts";
 
@@ -16,6 +19,7 @@ const MIN_EVENTS_FOR_RATIO = 100;
 export function metricsTable(result: RunResult): Table {
   const names = Object.keys(result.protocols);
   const reference = PREFERRED_REFERENCES.map((name) => names.indexOf(name)).find((index) => index >= 0) ?? 0;
+  const messages = messageMetric(runAsStudy(result).arms);
   const withRatios = <T>(values: readonly T[], ratioAt: (index: number) => T) =>
     values.flatMap((value, i) => (i === reference ? [value] : [value, ratioAt(i)]));
   const numberRow = ({ path, label, as, values }: NumberRow): Row => {
@@ -24,11 +28,16 @@ export function metricsTable(result: RunResult): Table {
     const { unit, perBase } = as === "percent" ? { unit: "%", perBase: 100 } : columnFor(path, known);
     const base = values[reference];
     const divisor = as === "events" && (base ?? 0) < MIN_EVENTS_FOR_RATIO ? null : base;
+    const format = (value: number): string => {
+      if (value === Number.POSITIVE_INFINITY && absenceOf(path) === "never") return `∞ (${NOT_REACHED})`;
+      return isCount ? count(value) : number(value * perBase);
+    };
+    const hasRatio = as !== "size" && as !== "percent" && (path !== "transmissions" || path === messages);
     return {
       label: isCount ? label : columnTitle({ title: label, unit }),
       cells: withRatios(
-        values.map((value) => (value === null ? null : isCount ? count(value) : number(value * perBase))),
-        (i) => (as === "size" || as === "percent" ? "" : ratio(values[i], divisor)),
+        values.map((value) => (value === null ? null : format(value))),
+        (i) => (hasRatio ? ratio(values[i], divisor) : ""),
       ),
     };
   };

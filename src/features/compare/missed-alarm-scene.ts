@@ -1,6 +1,6 @@
 /** Finds a run with a missed alarm, so that a table can link to its animation. */
 import type { PageScene } from "../../../reports/page/embedded-simulator.ts";
-import { countRunMisses } from "../../study/miss-count.ts";
+import { countRunMisses } from "../../run/metrics/miss-count.ts";
 import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 import { bestSettingOverrides } from "./best-settings.ts";
 

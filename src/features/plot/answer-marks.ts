@@ -6,27 +6,34 @@ import {
   checkLimit,
   type Decision,
   type DecisionEntry,
-  estimateQuantity,
   hasChoice,
   hasRivals,
   isEligible,
 } from "../../study/conclusion/index.ts";
-import type { Estimate } from "../../study/estimate.ts";
+import { type Estimate, estimateMetric } from "../../study/estimate.ts";
 import type { Arm } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
+import { unreachedRemark } from "../../views/protocols/metric-column.ts";
 import { type ScaledColumn, studyColumn } from "../compare/index.ts";
 import { lineColours } from "./plot.ts";
-import { BORDERLINE, INELIGIBLE, markField, marksKey } from "./point-marks.ts";
+import { BORDERLINE, INELIGIBLE, markField, marksKey, unreachedNote } from "./point-marks.ts";
 
 interface ObjectiveMark extends Omit<BarMark, "label" | "heading">, Pick<CurveMark, "isChosen"> {
   readonly protocol: string;
 }
 
 /** An estimate in an axis's unit: NaN if it is unknown, and without an unbounded interval. */
-export function scaleEstimate(estimate: Estimate | undefined, perBase: number): Pick<BarMark, "mean" | "low" | "high"> {
+export function scaleEstimate(
+  estimate: Estimate | undefined,
+  perBase: number,
+): Pick<BarMark, "mean" | "low" | "high"> & { readonly remark?: string } {
   const { mean = Number.NaN, interval } = estimate ?? {};
   const isBounded = interval !== undefined && Number.isFinite(interval.high - interval.low);
-  return { mean: mean * perBase, ...(isBounded && { low: interval.low * perBase, high: interval.high * perBase }) };
+  return {
+    mean: mean * perBase,
+    ...(isBounded && { low: interval.low * perBase, high: interval.high * perBase }),
+    ...unreachedRemark(estimate),
+  };
 }
 
 export class AnswerMarks {
@@ -43,8 +50,11 @@ export class AnswerMarks {
     this.names = new ArmNames(study);
     this.otherSettings = !hasRivals(decision) && hasChoice(decision) ? study.arms : [];
     const listed = [...groups.flatMap(({ entries }) => entries.map(({ quoted }) => quoted)), ...this.otherSettings];
-    const means = listed.flatMap((arm) => estimateQuantity(arm, objective, "none")?.mean ?? []);
-    this.#column = studyColumn(study, objective.metric, means);
+    const means = listed.flatMap((arm) => estimateMetric(arm, objective, "none")?.mean ?? []);
+    this.#column = {
+      ...studyColumn(study, objective.metric, means),
+      ...(objective.title && { title: objective.title }),
+    };
   }
 
   /** The mark of a contender. */
@@ -69,7 +79,7 @@ export class AnswerMarks {
       panel: "",
       protocol,
       line: this.names.protocol(protocol),
-      ...scaleEstimate(estimateQuantity(arm, question.objective, method), this.#column.perBase),
+      ...scaleEstimate(estimateMetric(arm, question.objective, method), this.#column.perBase),
       ...markField(status, hasFailed),
       isFaded: status === INELIGIBLE,
     };
@@ -83,7 +93,12 @@ export class AnswerMarks {
       marks.some(({ low }) => low !== undefined) && "95 % intervals",
     ].filter(Boolean);
     const hasSymbols = marks.some((mark) => "x" in mark);
-    const notes = [reading.length > 0 && `${reading.join("; ")}.`, marksKey(marks, hasSymbols), remark];
+    const notes = [
+      reading.length > 0 && `${reading.join("; ")}.`,
+      marksKey(marks, hasSymbols),
+      unreachedNote(marks),
+      remark,
+    ];
     return {
       panels: [""],
       marks,

@@ -6,12 +6,13 @@ import type { CsvTable } from "../../../reports/csv.ts";
 import type { CurveFigure, CurveMark } from "../../../reports/figure/vega-specs.ts";
 import { metricColumn } from "../../run/metrics/metric-columns.ts";
 import { buildCurves, type CurveSetting } from "../../study/curves.ts";
-import { type Estimate, estimateMetric, intervalMethod } from "../../study/estimate.ts";
-import { axisCombinations, withZeroCounts } from "../../study/series.ts";
+import { type Estimate, estimateMetric, intervalMethod, isMeasuredIn } from "../../study/estimate.ts";
+import { axisCombinations } from "../../study/series.ts";
 import { type Arm, ownerOf, parametersOf, type Study } from "../../study/study.ts";
 import { numberColumns, sweptCell, valuesByPath } from "../../study/swept-values.ts";
 import { lifeNotes } from "../../views/conclusion/life-notes.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
+import { unreachedRemark } from "../../views/protocols/metric-column.ts";
 import { SettingNames } from "../../views/study/setting-names.ts";
 import { estimateCell, FAILED_NOTE, gridFacts, methodText, type ScaledColumn, studyColumn } from "../compare/index.ts";
 import { facetNameParts, findFacetAxes, PlotError } from "./layout.ts";
@@ -25,7 +26,7 @@ import {
   plotWarnings,
   unmeasuredError,
 } from "./plot.ts";
-import { INELIGIBLE, markField, marksKey } from "./point-marks.ts";
+import { INELIGIBLE, markField, marksKey, unreachedNote } from "./point-marks.ts";
 import { curvesOf, withReferences } from "./reference-marks.ts";
 
 interface CurvePoint {
@@ -57,8 +58,7 @@ export interface CurvePlot {
  * Builds the curves of `metric` against `by`, both paths. Parameters that all protocols share get panels, unless `facets` names others.
  * @throws {PlotError} where a facet is not swept, or no result has one of the metrics
  */
-export function buildCurvePlot(original: Study, metric: string, by: string, facets: readonly string[] = []): CurvePlot {
-  const study = { ...original, arms: [metric, by].reduce(withZeroCounts, original.arms) };
+export function buildCurvePlot(study: Study, metric: string, by: string, facets: readonly string[] = []): CurvePlot {
   const facetAxes = findFacetAxes(study.axes, facets);
   const curves = buildCurves(study, by, facetAxes);
   const varied = study.axes.filter(({ steps }) => steps.length > 1);
@@ -91,7 +91,7 @@ export function buildCurvePlot(original: Study, metric: string, by: string, face
   });
   const column = (path: string, axis: "x" | "y") => {
     const means = points.flatMap((point) => point[axis]?.mean ?? []);
-    if (means.length === 0) throw unmeasuredError(path);
+    if (!isMeasuredIn(study.arms, path)) throw unmeasuredError(path);
     return studyColumn(study, path, means);
   };
   const facetNames = facets.length === 0 ? [] : facetNameParts(facetAxes);
@@ -172,6 +172,7 @@ export function curveFigure(plot: CurvePlot, ineligibleIds: ReadonlySet<string> 
     marksKey(marks),
     settings.length > 0 && `Each curve follows the swept ${settings.join(" or ")}.`,
     marks.length < points.length && "Infinite and undefined values are not drawn.",
+    unreachedNote(points.flatMap(({ line, x, y }) => [x, y].map((one) => ({ line, ...unreachedRemark(one) })))),
   ];
   const note = notes.filter(Boolean).join(" ");
   const figure = {

@@ -21,7 +21,7 @@ export {
   type StudyOutput,
 } from "./output.ts";
 export { axisPaths, buildPlot, figureNote, figurePositions, LINES_MAX, lineColours, pickParameters } from "./plot.ts";
-export { findIneligibleIds, INELIGIBLE, marksKey } from "./point-marks.ts";
+export { findIneligibleIds, INELIGIBLE, marksKey, unreachedNote } from "./point-marks.ts";
 export { errorFigures, ratioFigures } from "./ratio-figures.ts";
 export { compareWithCurves } from "./reference-comparison.ts";
 export { runSurvivalPicture } from "./run-survival.ts";
@@ -38,11 +38,7 @@ export const isSweep = (folder: string): boolean => existsSync(join(folder, RESU
  * @throws {SweepStoreError | StoreError} if results are missing or damaged
  */
 export async function loadStudy(folder: string, metrics: readonly string[] = []): Promise<Study> {
-  if (isSweep(folder))
-    return await loadStoredStudy(
-      folder,
-      metrics.map((path) => path.split(".")[0]),
-    );
+  if (isSweep(folder)) return await loadStoredStudy(folder, metrics);
   const { openResults } = await import("../../run/store/open-results.ts");
   return runAsStudy((await openResults(folder)).result);
 }

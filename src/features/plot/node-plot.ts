@@ -6,6 +6,7 @@ import { shortenLabels } from "../../../reports/charts/short-labels.ts";
 import { type CsvTable, csvTable } from "../../../reports/csv.ts";
 import type { Figure } from "../../../reports/figure/vega-specs.ts";
 import { printable } from "../../../reports/terminal-text.ts";
+import { rawColumn } from "../../run/metrics/metric-columns.ts";
 import { describeMetric, LIFETIME } from "../../run/metrics/registry.ts";
 import type { TabulatedRun } from "../../run/run.ts";
 import { runAsStudy } from "../../study/single-run-study.ts";
@@ -75,18 +76,22 @@ export function buildNodePlot({ result, tables, sweep }: NodeSource, by: NodePlo
   });
   const columns = metrics.flatMap((path) => {
     const means = points.flatMap(({ values }) => values[path]?.mean ?? []);
-    return means.length === 0 ? [] : columnFor(path, means);
+    return means.length === 0 ? [] : { ...columnFor(storedPath(path), means), metric: path };
   });
   if (columns.length === 0) throw unmeasuredError(metric ?? metrics[0]);
   return { name: `${metric === undefined ? "results" : metrics[0]}-by-${by}`, by, run, sweep, columns, points };
 }
+
+/** The table of nodes holds fields as they are stored. */
+const storedPath = (path: string): string => rawColumn(path)?.path ?? path;
 
 const HOPS_TITLE = "hops to the gateway";
 const HOPS_NOTE =
   "Hops are those of the routing tree at the end of the warm-up, or at the end of the run for a node that joins later; floods may take other paths.";
 const METHOD = "These are the values of one run, so they have no confidence intervals.";
 const METRIC_NOTES: { readonly [metric: string]: string | undefined } = {
-  deliveryRatio: "The PDR is that of the messages that the nodes originated.",
+  deliveryRatio:
+    "The raw PDR is that of the messages that the nodes originated. It counts those still under way as lost, unlike --metric settled-pdr.",
   [LIFETIME]: "A node has no lifetime if it is mains-powered, was kept down by a fault, or never runs out.",
 };
 
@@ -136,7 +141,7 @@ export function nodeAnswer({ name, by, run, sweep, columns, points }: NodePlot):
     facts: studyFacts(run).toSpliced(-1, 0, ...(sweep?.facts ?? [])),
     tables: [table],
     method: METHOD,
-    ...answerDiagnostics(run, [], run.arms, isSingle ? metrics : []),
+    ...answerDiagnostics(run, [], run.arms, isSingle ? [storedPath(metrics[0])] : []),
     validation: run.validation?.text,
   });
 }

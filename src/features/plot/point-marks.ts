@@ -3,6 +3,7 @@ import { type CurveMark, type FigureMark, OPEN_MARK } from "../../../reports/fig
 import { compareStudy } from "../../study/comparison.ts";
 import { concludeStudy, isEligible } from "../../study/conclusion/index.ts";
 import type { Study } from "../../study/study.ts";
+import { NOT_REACHED } from "../../views/protocols/metric-column.ts";
 import { FAILED_MARK } from "../compare/index.ts";
 
 export const INELIGIBLE = OPEN_MARK;
@@ -52,4 +53,17 @@ export function marksKey(points: readonly KeyedPoint[], hasSymbols = true): stri
     }),
   ];
   return parts.length === 0 ? "" : `${parts.join("; ").replace(/^./, (first) => first.toUpperCase())}.`;
+}
+
+/** Names the lines whose event never came in some seeds, since a figure cannot draw that; "" if there are none. */
+export function unreachedNote(points: readonly { readonly line: string; readonly remark?: string }[]): string {
+  const byLine = Map.groupBy(
+    points.filter(({ remark }) => remark),
+    ({ line }) => line,
+  );
+  const parts = Array.from(byLine, ([line, own]) => {
+    const text = own.length === 1 ? own[0].remark : `${NOT_REACHED} in some seeds of ${own.length} points`;
+    return [line, text].filter(Boolean).join(": ");
+  });
+  return parts.length === 0 ? "" : `${parts.join("; ")}.`;
 }

@@ -1,7 +1,8 @@
 /** Checks a scenario's expectations against results. */
 
-import { DOWNTIME, isRecorded, judgedPath } from "../metrics/registry.ts";
-import { isNeverProjected } from "../metrics/unprojected-lifetimes.ts";
+import { absenceOf, isNeverProjected, RAW } from "../metrics/metric-columns.ts";
+import { limitedPaths, metricValue } from "../metrics/metric-value.ts";
+import { DOWNTIME, isRecorded } from "../metrics/registry.ts";
 import type { CheckedExpectation, FoundValue } from "../result.ts";
 import { type NamedMetric, RECOVERY, UNHEARD } from "./expected-metric.ts";
 import type { ComparisonOperator, Expectation } from "./parse-expectation.ts";
@@ -20,10 +21,10 @@ export const HOLDS: { readonly [comparison in ComparisonOperator]: (value: numbe
 export function evaluateExpectation(expected: Expectation, metrics: object): FoundValue {
   const { metric, isShare, comparison, limit, unit } = expected;
   const nominal = metric.paths
-    .flatMap((path) => [judgedPath(path), path])
-    .map((path) => numberAt(metrics, path))
+    .flatMap((path) => limitedPaths(path, "="))
+    .map((path) => metricValue(metrics, path))
     .find((value) => typeof value === "number");
-  const worst = metric.atWorst === undefined ? undefined : numberAt(metrics, metric.atWorst);
+  const worst = metric.atWorst === undefined ? undefined : metricValue(metrics, metric.atWorst);
   const isAtWorst =
     nominal !== undefined &&
     typeof worst === "number" &&
@@ -33,11 +34,13 @@ export function evaluateExpectation(expected: Expectation, metrics: object): Fou
   const total = metric.among === undefined ? undefined : numberAt(metrics, metric.among);
   const hasNoTotal = total === null || total === 0 || (isShare && total === undefined);
   if (value === undefined || hasNoTotal) return { isMet: false, value: null, why: whyUnknown(metric, metrics, total) };
+  if (value === Number.POSITIVE_INFINITY && absenceOf(metric.paths[0]) === "never")
+    return { isMet: false, value: null, why: whyUnreached(metric, metrics) };
   const actual = isShare ? value / total! : value;
   // Compare in the metric's unit, to avoid rounding the value.
   const bound = { metric: metric.paths[0], comparison, value: (limit * unit.times) / unit.per };
   const isMet = HOLDS[comparison](actual, bound.value);
-  const multiple = findLackingMultiple((path) => numberAt(metrics, path) ?? Number.NaN, bound, isMet);
+  const multiple = findLackingMultiple((path) => metricValue(metrics, path) ?? Number.NaN, bound, isMet);
   if (multiple !== undefined)
     return { isMet: false, value: null, why: whyTooShort(bound.metric, multiple), isTooShort: true };
   return { isMet, value: (actual * unit.per) / unit.times, ...(isAtWorst && { isAtWorst }) };
@@ -59,7 +62,7 @@ export function checkExpectations(
 }
 
 /** `null` if the metric is undefined, `undefined` if the result lacks it. */
-export function numberAt(metrics: object, path: string): number | null | undefined {
+function numberAt(metrics: object, path: string): number | null | undefined {
   let at: unknown = metrics;
   for (const step of path.split(".")) {
     if (at === null || at === undefined) return at;
@@ -74,19 +77,22 @@ function whyTooShort(path: string, multiple: number): string {
     : `the nodes have too few messages; write ${multiple} times the duration`;
 }
 
+function whyUnreached(metric: NamedMetric, metrics: object): string {
+  if (metric !== RECOVERY) return "it was not reached within the run";
+  const unheard = metricValue(metrics, UNHEARD);
+  return `${unheard} ${unheard === 1 ? "node" : "nodes"} did not recover`;
+}
+
 function whyUnknown(metric: NamedMetric, metrics: object, total: number | null | undefined): string {
   if (isRecorded(metric.paths[0])) return "no node recorded a value of this name";
   if (isNeverProjected(metric.paths[0]))
     return typeof numberAt(metrics, "followedDays") === "number"
       ? "the followed life did not reach it"
       : "the run ended before it was observed; set lifetime: followed";
-  if (metric.paths.every((path) => numberAt(metrics, path) === undefined)) return "this result does not include it";
-  if (metric === RECOVERY) {
-    const unheard = numberAt(metrics, UNHEARD);
-    if (typeof unheard !== "number")
-      return "no fault ended, or began for good, between the warm-up and the end of the run, or there are no messages";
-    return `${unheard} ${unheard === 1 ? "node" : "nodes"} did not recover`;
-  }
+  if (metric.paths.every((path) => numberAt(metrics, path.replace(RAW, "")) === undefined))
+    return "this result does not include it";
+  if (metric === RECOVERY)
+    return "no fault ended, or began for good, between the warm-up and the end of the run, or there are no messages";
   if (total === 0) return metric.withoutAny ?? `there are no ${metric.among}`;
   return "it is undefined here";
 }

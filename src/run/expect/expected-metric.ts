@@ -1,15 +1,8 @@
 /** How an expectation reads its metric from a result. */
 
 import { METRICS } from "../metrics/catalogue.ts";
-import { metricColumn, splitGroupPath } from "../metrics/metric-columns.ts";
-import {
-  HIGHEST_CURRENT,
-  MEAN_CURRENT,
-  type MetricEntry,
-  type MetricUnit,
-  MISSED_ALARMS,
-} from "../metrics/registry.ts";
-import { isNeverProjected } from "../metrics/unprojected-lifetimes.ts";
+import { declarationOf, isNeverProjected, metricColumn, splitGroupPath } from "../metrics/metric-columns.ts";
+import { type MetricEntry, type MetricUnit, MISSED_ALARMS } from "../metrics/registry.ts";
 
 /** A numeric metric of a result. */
 export interface NamedMetric {
@@ -33,7 +26,8 @@ export function expectedMetric({ path, unit }: MetricEntry): NamedMetric {
   if (path === MISSED_ALARMS)
     return { paths: ["missedEvents", "unheardEvents"], unit: "", among: "events", withoutAny: "no alarm happened" };
   if (path === RECOVERY.paths[0]) return RECOVERY;
-  if (path === MEAN_CURRENT) return { paths: [path], unit, atWorst: HIGHEST_CURRENT };
+  const ofWorstNode = declarationOf(path)?.atWorst;
+  if (ofWorstNode !== undefined) return { paths: [path], unit, atWorst: ofWorstNode };
   // The worst case is a projection.
   if (isNeverProjected(path)) return { paths: [path], unit };
   const { metric } = metricColumn(path)!;

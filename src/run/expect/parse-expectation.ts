@@ -19,7 +19,7 @@ import {
   metricParts,
   suggestMetric,
 } from "../metrics/registry.ts";
-import { expectedMetric, type NamedMetric, RECOVERY, UNHEARD } from "./expected-metric.ts";
+import { expectedMetric, type NamedMetric, RECOVERY } from "./expected-metric.ts";
 
 export type ComparisonOperator = "<" | "<=" | ">" | ">=" | "=";
 
@@ -315,15 +315,13 @@ export function groupError(path: string, groups: readonly string[]): Expectation
   return { found: `no group named ${group}`, expected: "a name in nodes.groups", ...(hint && { hint }) };
 }
 
-/** The result metrics that the expectations need. */
+/** The paths of the metrics that the expectations need. */
 export function metricsRead(texts: readonly string[] = []): readonly string[] {
-  const paths = parseExpectations(texts).flatMap(({ metric }) => [
+  return parseExpectations(texts).flatMap(({ metric }) => [
     ...metric.paths,
     ...(metric.among === undefined ? [] : [metric.among]),
     ...(metric.atWorst === undefined ? [] : [metric.atWorst]),
-    ...(metric === RECOVERY ? [UNHEARD] : []),
   ]);
-  return [...new Set(paths.map((path) => path.split(".")[0]!))];
 }
 
 /** Parses entries that were validated earlier, skipping any from a later version that this one cannot parse. */

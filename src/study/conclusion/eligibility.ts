@@ -1,5 +1,6 @@
 /** Tests whether a chosen arm meets the default reliability target. */
 
+import { metricValue } from "../../run/metrics/metric-value.ts";
 import { summarizeSample } from "../../run/statistics/confidence-sequence.ts";
 import { isExcessive } from "../../run/statistics/excess-test.ts";
 import { studentInterval } from "../../run/statistics/paired-comparison.ts";
@@ -15,7 +16,6 @@ import {
   MIN_RELATIVE_PDR,
   pooledMissRate,
   pooledPdr,
-  settledPdr,
   sumReliability,
   type TargetFailure,
 } from "./reliability-target.ts";
@@ -89,7 +89,9 @@ function excessPerRun(arm: Arm, { choices, judging }: TuningResult, failing: Tar
   if (failing === "silent") return { excesses: perRun(arm, (own) => (isSilentRun(arm, own) ? 1 : 0)), limit: 0.5 };
   if (failing === "undelivered") {
     const shortfall = (own: Measures, best: Measures) =>
-      isQuietRun(own) ? null : MIN_RELATIVE_PDR * (settledPdr(best) ?? 0) - (settledPdr(own) ?? 0);
+      isQuietRun(own)
+        ? null
+        : MIN_RELATIVE_PDR * (metricValue(best, "deliveryRatio") ?? 0) - (metricValue(own, "deliveryRatio") ?? 0);
     return { excesses: perRun(bestDelivery, shortfall), limit: 0 };
   }
   const excesses = perRun(fewestMisses, (own, best) => {

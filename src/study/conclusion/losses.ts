@@ -8,7 +8,7 @@ import { WORST_PDR } from "../../run/metrics/registry.ts";
 import { sumOf } from "../../run/statistics/averages.ts";
 import { type HitCount, wilsonInterval } from "../../run/statistics/wilson-interval.ts";
 import { pairBySeed } from "../comparison-policies.ts";
-import { hitCounts, judgedPathIn, valuesBySeed } from "../estimate.ts";
+import { hitCounts, valuesBySeed } from "../estimate.ts";
 import type { Arm } from "../study.ts";
 import { type CheckedLimit, type Limit, PDR_METRICS, type StudyObjective } from "./question.ts";
 
@@ -58,7 +58,7 @@ export function compareLosses(a: Arm, b: Arm, metric: string): LossComparison {
 /** Returns how many times the messages would settle a borderline limit on delivery; `undefined` if their number is not the cause. */
 export function findNeededMultiple(arm: Arm, { limit, status, condition }: CheckedLimit): number | undefined {
   if (status !== "borderline" || condition !== undefined || !isDeliveryRatio(limit.metric)) return undefined;
-  const { hits, of } = poolCounts(arm, judgedPathIn(arm, limit.metric));
+  const { hits, of } = poolCounts(arm, limit.metric);
   // Nearer to the limit, the doubt is that of any boundary, and no duration ends it.
   if (1 - hits / of > (1 - limit.value) / 2) return undefined;
   const multiple = MULTIPLES.find((times) =>

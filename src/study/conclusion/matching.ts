@@ -4,13 +4,20 @@ import { meanOf } from "../../run/statistics/averages.ts";
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
 import { isFilterSetting } from "../../scenario/sweep/axis.ts";
 import { protocolFamily } from "../candidates.ts";
-import { armAtPoint, buildCurves, interpolateCurve, interpolateMeans, reachOf, type SettingCurve } from "../curves.ts";
+import {
+  armAtPoint,
+  buildCurves,
+  interpolateCurve,
+  interpolateMeans,
+  reachOf,
+  type SettingCurve,
+  withZeroCounts,
+} from "../curves.ts";
 import { chooseErrorMetric, isEqualError, isErrorMetric, toError } from "../error-metric.ts";
 import { estimateMetric } from "../estimate.ts";
-import { withZeroCounts } from "../series.ts";
 import { type Arm, completedRuns, omitPaths, ownerOf, parametersOf, type Study } from "../study.ts";
 import { groupByFactors } from "./factor-groups.ts";
-import { estimateQuantity, type StudyObjective, type StudyQuestion, toCost } from "./question.ts";
+import { type StudyObjective, type StudyQuestion, toCost } from "./question.ts";
 import { rankArms } from "./ranking.ts";
 
 /** A metric's path, and a value in its own unit. */
@@ -59,7 +66,7 @@ function dropDominated(curve: SettingCurve, metric: string, objective: StudyObje
   const points = curve.points.map((point) => ({
     ...point,
     error: meanError(point.arm, metric),
-    cost: toCost(estimateQuantity(point.arm, objective, "none"), objective),
+    cost: toCost(estimateMetric(point.arm, objective, "none"), objective),
   }));
   const kept: typeof points = [];
   for (const point of points.sort((a, b) => a.error - b.error || a.cost - b.cost || 0))

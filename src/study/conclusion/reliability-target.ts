@@ -3,8 +3,8 @@
  * reported with the conclusion.
  */
 
+import { countRunMisses, type RunMisses } from "../../run/metrics/miss-count.ts";
 import { isInference } from "../candidates.ts";
-import { countRunMisses, type RunMisses } from "../miss-count.ts";
 import type { Arm, Measures } from "../study.ts";
 
 /** Minimum PDR relative to the best: what an engineer would still call the same service. */
@@ -17,11 +17,6 @@ export const MAX_EXTRA_CHANGE_MISS_RATE = 0.2;
 const FEW_EVENTS = 2;
 /** Absolute limit, even if all protocols miss as much. Our choice. */
 export const MAX_MISS_RATE = 0.1;
-
-/** A run's PDR without the messages under way at its end, if the result has that figure. */
-export function settledPdr({ settledDeliveryRatio, deliveryRatio }: Measures): number | null {
-  return settledDeliveryRatio ?? deliveryRatio;
-}
 
 /** A run's misses without the events that began too late to be detected, if the result has those figures. */
 export function countSettledMisses(measures: Measures): RunMisses | null {

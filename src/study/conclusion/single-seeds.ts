@@ -3,11 +3,11 @@
 import { HOLDS } from "../../run/expect/check.ts";
 import { DEFAULT_SEED_SHARE } from "../../run/expect/parse-expectation.ts";
 import { MULTIPLES } from "../../run/expect/short-runs.ts";
+import { countRunMisses } from "../../run/metrics/miss-count.ts";
 import { MISSED_ALARMS, WORST_PDR } from "../../run/metrics/registry.ts";
 import { meanOf } from "../../run/statistics/averages.ts";
 import { type HitCount, wilsonInterval } from "../../run/statistics/wilson-interval.ts";
-import { hitCounts, judgedPathIn } from "../estimate.ts";
-import { countRunMisses } from "../miss-count.ts";
+import { hitCounts } from "../estimate.ts";
 import { type Arm, completedRuns } from "../study.ts";
 import { isDeliveryRatio } from "./losses.ts";
 import { type CheckedLimit, checkLimit, countSeedsMissing, type Limit } from "./question.ts";
@@ -72,7 +72,7 @@ function findWorstNodeMultiple(arm: Arm, limit: Limit): number | undefined {
 }
 
 function countsBySeed(arm: Arm, metric: string): readonly HitCount[] {
-  if (metric !== MISSED_ALARMS) return isDeliveryRatio(metric) ? hitCounts(arm, judgedPathIn(arm, metric)) : [];
+  if (metric !== MISSED_ALARMS) return isDeliveryRatio(metric) ? hitCounts(arm, metric) : [];
   return completedRuns(arm)
     .flatMap((run) => countRunMisses(run) ?? [])
     .map(({ missed, total }) => ({ hits: missed, of: total }));

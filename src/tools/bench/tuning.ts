@@ -18,13 +18,8 @@ import { tuneStudy } from "../../features/sweep/tune/index.ts";
 import { ThreadPool } from "../../platform/node/thread-pool.ts";
 import { sumOf } from "../../run/statistics/averages.ts";
 import { TUNE_COUNTS } from "../../scenario/sweep/describe-sweep.ts";
-import {
-  checkLimit,
-  concludeStudy,
-  decideWithin,
-  estimateQuantity,
-  poseQuestion,
-} from "../../study/conclusion/index.ts";
+import { checkLimit, concludeStudy, decideWithin, poseQuestion } from "../../study/conclusion/index.ts";
+import { estimateMetric } from "../../study/estimate.ts";
 import type { Study } from "../../study/study.ts";
 import { root } from "../project.ts";
 import { cpuSeconds } from "./measure.ts";
@@ -142,7 +137,7 @@ async function measureSite(site: string, folder: string) {
   const { objective, limits } = poseQuestion(study);
   const results = study.arms.map((arm) => ({
     name: arm.protocol,
-    days: Math.round(estimateQuantity(arm, objective, "none")!.mean),
+    days: Math.round(estimateMetric(arm, objective, "none")!.mean),
     missed: limits.filter((limit) => !checkLimit(arm, limit, "none").isMetByMean).map((limit) => limit.text),
   }));
   const byProtocol = Map.groupBy(results, ({ name }) => name.split("--")[0]);

@@ -21,9 +21,8 @@ export function isWithin(arm: Arm, limits: readonly Limit[], latencyS: number): 
  */
 export function findBestWithin(curve: SettingCurve, limits: readonly Limit[], latencyS: number): Arm | undefined {
   const points = curve.points.filter(({ arm }) => isWithin(arm, limits, Number.POSITIVE_INFINITY));
-  const { metric, alsoMetric = metric } = limits.find((limit) => limit.metric === P90_LATENCY)!;
-  const atLimit = [metric, alsoMetric].flatMap((one) => interpolateMeans({ ...curve, points }, one, latencyS) ?? []);
-  return [...points.map(({ arm }) => arm), ...atLimit]
+  const atLimit = interpolateMeans({ ...curve, points }, P90_LATENCY, latencyS);
+  return [...points.map(({ arm }) => arm), ...(atLimit ? [atLimit] : [])]
     .filter((arm) => isWithin(arm, limits, latencyS))
     .sort((a, b) => meanOf(b).mean - meanOf(a).mean)
     .at(0);

@@ -41,7 +41,7 @@ export function latencyChart(result: RunResult, { latencies }: RunTables): Chart
     id: "latency",
     title,
     description: joinSentences(
-      `Cumulative distribution of the latency of all deliveries${result.warmupS ? " after the warm-up" : ""} in one run, at seed “${printable(result.seed)}”; the time axis is logarithmic.`,
+      `Cumulative distribution of the raw latency, which includes heartbeats,${result.warmupS ? " after the warm-up" : ""} in one run, at seed “${printable(result.seed)}”; the time axis is logarithmic.`,
       curves.some(({ t }) => t[0] === MIN_LATENCY_S) ? "Zero latencies are drawn at 1 µs." : "",
     ),
     spec: latencySpec(title, result.protocols, curves),

@@ -2,6 +2,7 @@
 
 import type { Chart } from "../../../reports/charts/chart.ts";
 import type { NamedProtocol } from "../../../reports/protocol-names.ts";
+import { metricValue } from "../../run/metrics/metric-value.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 import { rankRun } from "../conclusion/run-ranking.ts";
@@ -42,9 +43,7 @@ const DETAIL_CHARTS: readonly ((result: RunResult, tables: RunTables) => Chart |
 const LOSSY_PDR = 0.95;
 
 function isLossy({ protocols }: RunResult): boolean {
-  return Object.values(protocols).some(
-    ({ metrics }) => (metrics.settledDeliveryRatio ?? metrics.deliveryRatio ?? 1) < LOSSY_PDR,
-  );
+  return Object.values(protocols).some(({ metrics }) => (metricValue(metrics, "deliveryRatio") ?? 1) < LOSSY_PDR);
 }
 
 const WHY_CHARTS: typeof DETAIL_CHARTS = [

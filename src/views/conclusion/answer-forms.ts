@@ -33,6 +33,7 @@ export const FORMS = {
     `${s.name} lasts ${s.value}, ${s.ratio} times as long as ${s.rival} (95 % CI ${s.interval}).`,
   wins: (s: Pair) => `${s.name} has the ${s.best} ${s.noun}, ${s.value}, against ${s.other} for ${s.rival}.`,
   winsAlone: (s: Of<"name" | "figure">) => `Only ${s.name} meets the limits, with ${s.figure}.`,
+  reachesAlone: (s: Of<"name" | "figure">) => `Only ${s.name} finishes within its runs, with ${s.figure}.`,
   lastAlike: (s: Of<"name" | "value" | "ratio">) => `${s.name} tie within ${s.ratio}, at ${s.value}.`,
   tie: (s: Of<"name" | "noun" | "value" | "ratio">) => `${s.name} tie within ${s.ratio} in ${s.noun}, at ${s.value}.`,
   loseAlike: (s: Of<"name" | "noun" | "value">) => `${s.name} tie in their losses, at a ${s.noun} of ${s.value}.`,
@@ -93,7 +94,8 @@ export const FORMS = {
   notMeasured: (s: Of<"noun">) => `No run has measured the ${s.noun}. Choose another metric in verdict.by.`,
   noRival: (s: Of<"name">) => `Only ${s.name} has results, so nothing is ranked.`,
   noLifetime: () => "The lifetime is zero, because a cell cannot supply its node's peak current.",
-  noRecovery: () => "No protocol lets all nodes recover.",
+  noneReaches: (s: Of<"noun">) =>
+    `Every row has a run that ends before its ${s.noun} is reached, so nothing is ranked.`,
 
   // Reasons.
   diesFirst: (s: Of<"name" | "noun" | "ratio">) => `${s.name} dies first. ${s.noun} takes ${s.ratio} of its energy.`,

@@ -9,7 +9,6 @@ import {
   countSeedsMissing,
   type Decision,
   type DecisionEntry,
-  estimateQuantity,
   findFailedConditions,
   findRejectedEntries,
   type GroupDecision,
@@ -21,6 +20,7 @@ import {
   writtenLimits,
 } from "../../study/conclusion/index.ts";
 import { diagnosticsOfArms } from "../../study/diagnostics.ts";
+import { estimateMetric } from "../../study/estimate.ts";
 import {
   type Arm,
   type ConditionOutcome,
@@ -32,9 +32,9 @@ import {
   type TestedCondition,
 } from "../../study/study.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
-import { columnFor, inSummary, valueText } from "../protocols/metric-column.ts";
+import { valueText } from "../protocols/metric-column.ts";
 import { joinList } from "../protocols/metric-text.ts";
-import { objectiveTexts } from "./entry-text.ts";
+import { metricNoun, objectiveTexts } from "./entry-text.ts";
 
 /** A note has at most this many lines on single protocols. Our choice. */
 const MAX_LINES = 4;
@@ -53,7 +53,7 @@ function countSeeds(entry: DecisionEntry) {
   const { quoted } = entry;
   const stated = writtenLimits(entry).flatMap(({ limit }) => (limit.isMatched ? [] : limit));
   const missed = stated.filter((limit) => countSeedsMissing(quoted, [limit]) > 0);
-  const labels = [...new Set(missed.map(({ metric }) => inSummary(columnFor(metric, [])).title))];
+  const labels = [...new Set(missed.map(({ metric }) => metricNoun(metric)))];
   return { seeds: completedRuns(quoted).length, seedsMissing: countSeedsMissing(quoted, missed), labels };
 }
 
@@ -189,7 +189,7 @@ function passedOverSentence({ simulated }: DecisionEntry, study: Study, names: A
       parametersKey(arm.circumstances) === parametersKey(simulated.circumstances),
   );
   const { objective } = poseQuestion(study);
-  const costOf = (arm: Arm) => toCost(estimateQuantity(arm, objective, "none"), objective);
+  const costOf = (arm: Arm) => toCost(estimateMetric(arm, objective, "none"), objective);
   const [best] = (study.gridConditions ?? [])
     .flatMap(({ name, outcomes }) =>
       outcomes.flatMap((outcome) => {

@@ -10,7 +10,6 @@ import {
   checkLimit,
   type Decision,
   type DecisionEntry,
-  estimateQuantity,
   type FactorPoint,
   findAnswerPoints,
   findNearestMisses,
@@ -21,9 +20,9 @@ import {
   isEligible,
   type Limit,
   POWER,
-  type RunQuantity,
   toCost,
 } from "../../study/conclusion/index.ts";
+import { estimateMetric, type RunQuantity } from "../../study/estimate.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 import { joinList } from "../protocols/metric-text.ts";
 import { atPlace, FORMS } from "./answer-forms.ts";
@@ -132,7 +131,7 @@ function findBarringLimits({ entries, arms, rule }: GroupDecision): string[] {
   const unchosen = arms
     .filter((arm) => entries.every(({ simulated }) => simulated.id !== arm.id))
     .map((arm) => ({
-      value: estimateQuantity(arm, objective, "none"),
+      value: estimateMetric(arm, objective, "none"),
       limits: limits.map((limit) => checkLimit(arm, limit, "none")),
     }));
   const [fewest = []] = [...entries, ...unchosen]

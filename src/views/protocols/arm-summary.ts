@@ -1,14 +1,13 @@
 /** A setting with the figures that pages and the adviser show, estimated as the conclusion estimates its own. */
 
 import type { NamedProtocol } from "../../../reports/protocol-names.ts";
+import { metricValue } from "../../run/metrics/metric-value.ts";
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
 import {
   endsAtShelfLife,
   type GroupDecision,
   LIFE_HORIZON_YEARS,
   lifetimeInterval,
-  pooledPdr,
-  sumReliability,
   worstLifeYears,
 } from "../../study/conclusion/index.ts";
 import { type Estimate, meanEstimate } from "../../study/estimate.ts";
@@ -86,7 +85,7 @@ export function summariserOf(study: Study, metric: PrimaryMetric): Summariser {
         cost && worst! < (1 - WORST_CASE_GAP_MIN) * Math.min(cost.mean, LIFE_HORIZON_YEARS) ? worst : undefined,
       missed: missStatistics(quoted),
       staleS: estimate(({ staleAlarmS }) => staleAlarmS?.max)?.mean,
-      delivered: pooledPdr(sumReliability(quoted)),
+      delivered: estimate((run) => metricValue(run, "deliveryRatio"))?.mean ?? 0,
       isAtShelfLife: 2 * runs.filter(endsAtShelfLife).length > runs.length,
     };
   };

@@ -4,9 +4,10 @@ import type { Table } from "../../../reports/answer/answer.ts";
 import { duration } from "../../../reports/number-format.ts";
 import { matchesScenarioName } from "../../../reports/protocol-names.ts";
 import type { TextColumn } from "../../../reports/terminal-text.ts";
+import { metricValue } from "../../run/metrics/metric-value.ts";
 import { describeMetric, MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import { isInference } from "../../study/candidates.ts";
-import { hasTraffic, type Measures } from "../../study/study.ts";
+import { hasTraffic } from "../../study/study.ts";
 import type { ArmSummary } from "./arm-summary.ts";
 import { formatAnswered, formatCost, formatMissed, formatShare } from "./metric-text.ts";
 import { formatSize, type PrimaryMetric, short } from "./primary-metric.ts";
@@ -54,34 +55,27 @@ export function primaryColumns(metric: PrimaryMetric, formatMissedCell = formatM
 export function leadingColumns(metric: PrimaryMetric, rows: readonly ArmSummary[]): readonly TableColumn[] {
   const columns = primaryColumns(metric);
   if (!rows.some(({ arm }) => arm.worlds.some(hasTraffic))) return columns;
-  return [
-    columns[0],
-    estimateColumn(
-      "throughput",
-      ({ throughputBps }) => throughputBps,
-      (bps) => `${short(bps)} bit/s`,
-    ),
-  ];
+  return [columns[0], estimateColumn("throughput", "throughputBps", (bps) => `${short(bps)} bit/s`)];
 }
 
 const formatSeconds = (seconds: number) => `${short(seconds)} s`;
 
 const INFERENCE_COLUMNS: readonly TableColumn[] = [
-  estimateColumn("tokens per second", ({ tokensPerS }) => tokensPerS, short),
-  estimateColumn("first token", ({ firstTokenS }) => firstTokenS?.p50, formatSeconds),
-  estimateColumn("whole answer", ({ answerS }) => answerS, formatSeconds),
-  estimateColumn("joules per token", ({ answerTokenJ }) => answerTokenJ, short),
+  estimateColumn("tokens per second", "tokensPerS", short),
+  estimateColumn("first token", "firstTokenS.p50", formatSeconds),
+  estimateColumn("whole answer", "answerS", formatSeconds),
+  estimateColumn("joules per token", "answerTokenJ", short),
 ];
 
 /** A column with a metric's estimate. */
 function estimateColumn(
   title: string,
-  metric: (run: Measures) => number | null | undefined,
+  metric: string,
   show: (value: number) => string,
   fallback = "none",
 ): TableColumn {
   const cell = ({ estimate }: ArmSummary) => {
-    const value = estimate(metric)?.mean;
+    const value = estimate((run) => metricValue(run, metric))?.mean;
     return value === undefined ? fallback : show(value);
   };
   return { title, cell };
@@ -99,13 +93,8 @@ export function costColumns({ kind }: PrimaryMetric): readonly TableColumn[] {
   return kind === "bytes" || kind === "speed" ? [] : kind === "life" ? [ENERGY, BYTES] : [BYTES];
 }
 
-const ENERGY = estimateColumn(
-  "energy",
-  ({ energyJ }) => energyJ,
-  (joules) => `${short(joules)} J`,
-  NOT_KNOWN,
-);
-const BYTES = estimateColumn(describeMetric("bytesOnAir").label, (run) => run.bytesOnAir, formatSize, NOT_KNOWN);
+const ENERGY = estimateColumn("energy", "energyJ", (joules) => `${short(joules)} J`, NOT_KNOWN);
+const BYTES = estimateColumn(describeMetric("bytesOnAir").label, "bytesOnAir", formatSize, NOT_KNOWN);
 
 /** The delay column, for protocols that answer questions. */
 export function answerColumns(metric: PrimaryMetric, rows: readonly ArmSummary[]): readonly TableColumn[] {
@@ -124,7 +113,7 @@ export function errorColumns(rows: readonly ArmSummary[]): readonly TableColumn[
   const columns = { nrmse: short, accuracy: formatShare };
   return (["nrmse", "accuracy"] as const)
     .filter((metric) => rows.some(({ estimate }) => estimate((run) => run[metric]) !== undefined))
-    .map((metric) => estimateColumn(describeMetric(metric).label, (run) => run[metric], columns[metric], NOT_KNOWN));
+    .map((metric) => estimateColumn(describeMetric(metric).label, metric, columns[metric], NOT_KNOWN));
 }
 
 /** Protocols that run only on LoRa, where all nodes share a slow channel. */
@@ -133,11 +122,9 @@ const LORA_KINDS = new Set(["meshtastic", "meshcore", "lorawan"]);
 /** PDR and channel load, if a LoRa protocol is among those compared. */
 export function loraColumns(rows: readonly ArmSummary[]): readonly TableColumn[] {
   if (!rows.some(({ arm }) => LORA_KINDS.has(arm.kind))) return [];
-  const isSent = ({ arm }: ArmSummary) => arm.worlds.some((run) => (run?.expectedDeliveries ?? 0) > 0);
   return [
-    // Pooled over all seeds, as in the conclusion.
-    { title: "PDR", cell: (one) => (isSent(one) ? formatShare(one.delivered) : NOT_KNOWN) },
-    estimateColumn("channel load", ({ channelLoad }) => channelLoad?.mean, formatShare, NOT_KNOWN),
+    estimateColumn("PDR", "deliveryRatio", formatShare, NOT_KNOWN),
+    estimateColumn("channel load", "channelLoad.mean", formatShare, NOT_KNOWN),
   ];
 }
 

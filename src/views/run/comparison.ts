@@ -1,10 +1,10 @@
 /** Chooses and groups the rows of a run's table of all metrics. */
 
 import type { Row } from "../../../reports/answer/answer.ts";
-import type { MetricName } from "../../run/metrics/catalogue.ts";
+import { METRICS, type MetricName } from "../../run/metrics/catalogue.ts";
+import { metricValue } from "../../run/metrics/metric-value.ts";
 import { describeMetric, MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import type { Metrics, RunResult } from "../../run/result.ts";
-import { countRunMisses } from "../../study/miss-count.ts";
 import { hasTraffic } from "../../study/study.ts";
 import { isFollowed, markProjected } from "../conclusion/life-notes.ts";
 import { metricRows, type NumberRow } from "./row-builder.ts";
@@ -60,8 +60,13 @@ export function metricGroups(result: RunResult): readonly MetricGroup[] {
     ),
     optionalGroup("Movement", "linkChangesPerMin", "outOfRangeShare", "surveyedSteps"),
     optionalGroup("After the last fault", "recoveryS", "unheardAfterFaults"),
+    optionalGroup("Other metrics", ...UNPLACED),
   ].filter(({ rows }) => rows.length > 0);
 }
+
+const NAMES = Object.keys(METRICS) as MetricName[];
+/** The headings above cover the catalogue up to this metric, so a new one needs no entry here. */
+const UNPLACED = NAMES.slice(NAMES.indexOf("overallRmse") + 1);
 
 const RPL_ROWS = [
   "routeHops",
@@ -117,18 +122,12 @@ function deliveryGroup(all: readonly Metrics[]): MetricGroup {
     heading: "Delivery",
     rows: [
       ...metricRows(all, "deliveries", "expectedDeliveries", "deliveryRatio"),
-      ...(all.some((m) => m.inFlightDeliveries > 0)
-        ? metricRows(all, "inFlightDeliveries", "settledDeliveries", "settledDeliveryRatio")
-        : []),
+      ...(all.some((m) => m.inFlightDeliveries > 0) ? metricRows(all, "inFlightDeliveries", "settledDeliveries") : []),
       ...(all.some((m) => (m.worstDeliveryRatio ?? 1) < 1)
         ? metricRows(all, "worstDeliveryRatio", "worstDeliveryBound", "worstNodeMessages")
         : []),
       ...metricRows(all, "audienceMembers", "membersReached"),
       ...metricRows(all, "latencyS"),
-      // Without heartbeats, the two are equal.
-      ...(all.some((m) => m.updateLatencyS && m.updateLatencyS.count !== m.latencyS?.count)
-        ? metricRows(all, "updateLatencyS")
-        : []),
       // Without encoding latency, the breakdown adds nothing.
       ...(all.some((m) => (m.encodingLatencyS?.max ?? 0) > 0) ? metricRows(all, ...LATENCY_PARTS) : []),
       // With one sink, the spread time equals the latency.
@@ -234,7 +233,7 @@ function suppressionGroup(all: readonly Metrics[]): MetricGroup {
 
 /** The counts of missed events, then their share under the label that the main table gives it. */
 function missedAlarmRows(all: readonly Metrics[]): readonly NumberRow[] {
-  const values = all.map(countRunMisses).map((misses) => misses && misses.missed / misses.total);
+  const values = all.map((metrics) => metricValue(metrics, MISSED_ALARMS) ?? null);
   return [
     ...metricRows(all, "events", "missedEvents", "unheardEvents").filter(({ as }) => as !== "percent"),
     { path: MISSED_ALARMS, label: describeMetric(MISSED_ALARMS).label, as: "percent", values },

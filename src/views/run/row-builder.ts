@@ -2,8 +2,9 @@
 
 import type { UnitScale } from "../../../reports/number-format.ts";
 import { METRICS, type MetricName } from "../../run/metrics/catalogue.ts";
-import { hasRunTimeNames, isZeroIfAbsent } from "../../run/metrics/metric-columns.ts";
+import { hasRunTimeNames, RAW } from "../../run/metrics/metric-columns.ts";
 import type { MetricFormat } from "../../run/metrics/metric-types.ts";
+import { metricValue } from "../../run/metrics/metric-value.ts";
 import { describeMetric } from "../../run/metrics/registry.ts";
 import type { Metrics } from "../../run/result.ts";
 
@@ -31,7 +32,10 @@ export interface NumberRow {
   readonly values: readonly (number | null)[];
 }
 
-/** The rows that these metrics declare; a metric with run-time names has them for each name that any protocol uses. */
+/**
+ * The rows that these metrics declare, each followed by its stored field if that differs. A metric with run-time names has them for each
+ * name that any protocol uses.
+ */
 export function metricRows(all: readonly Metrics[], ...names: readonly MetricName[]): readonly NumberRow[] {
   return names.flatMap((metric) => {
     const { type, rows = [] } = METRICS[metric];
@@ -39,26 +43,19 @@ export function metricRows(all: readonly Metrics[], ...names: readonly MetricNam
       ? [...new Set(all.flatMap((metrics) => Object.keys(metrics[metric] ?? {})))].sort()
       : undefined;
     return (parts ?? [undefined]).flatMap((name) =>
-      rows.map(({ at, as, per }) => {
-        const steps = [name, at].filter((step) => step !== undefined);
-        const path = [metric, ...steps].join(".");
-        const ifAbsent = isZeroIfAbsent(path) ? 0 : null;
-        const values = all.map((metrics) => {
-          const value = metricValue(metrics, metric, steps) ?? ifAbsent;
-          const whole = per === undefined ? 1 : metricValue(metrics, per as MetricName);
-          return value === null || !whole ? null : value / whole;
-        });
-        return { path, label: describeMetric(path).label, as, values };
+      rows.flatMap(({ at, as, per }) => {
+        const toRow = (path: string): NumberRow => {
+          const values = all.map((metrics) => {
+            const value = metricValue(metrics, path);
+            const whole = per === undefined ? 1 : metricValue(metrics, per);
+            return value === undefined || !whole ? null : value / whole;
+          });
+          return { path, label: describeMetric(path).label, as, values };
+        };
+        const row = toRow([metric, name, at].filter((step) => step !== undefined).join("."));
+        const raw = toRow(RAW + row.path);
+        return raw.values.some((value, i) => value !== null && value !== row.values[i]) ? [row, raw] : row;
       }),
     );
   });
-}
-
-/** Stored results may lack metrics added later. */
-function metricValue(metrics: Metrics, metric: MetricName, steps: readonly string[] = []): number | null {
-  const value = steps.reduce<unknown>(
-    (owner, step) => (owner as { [part: string]: unknown } | null)?.[step],
-    metrics[metric],
-  );
-  return typeof value === "number" ? value : null;
 }

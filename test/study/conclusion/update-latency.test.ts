@@ -1,4 +1,4 @@
-// Heartbeats need no encoding, so a limit on latency must hold for the updates alone too.
+// Heartbeats need no encoding, so latency is that of the updates.
 import { describe, expect, it } from "vitest";
 import { comparisonAnswer } from "../../../src/features/compare/index.ts";
 import { groupPaths, METRIC_COLUMNS, withAppendedLast } from "../../../src/run/metrics/metric-columns.ts";
@@ -19,7 +19,7 @@ battery: { kind: linear, capacity: 10000000 mAh }
 sensor: { kind: episodes, every: 1 min, baseline: 50 Hz, noise: 1 Hz, episode: { every: 2 d, lasts: 20 min, magnitude: [15 Hz, 30 Hz] } }
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
 verdict: { by: lifetime, require: [p90 latency <= 1 s, groups.one.latencyS.p50 <= 1 s] }
-expect: [p90 latency <= 1 s]
+expect: [p90 latency <= 1 s, raw p90 latency <= 1 s]
 protocols: { resonance: { threshold: 0.2 } }
 `;
 
@@ -35,14 +35,14 @@ describe("an encoder that heartbeats hide", () => {
     expect(updateLatencyS.p50).toBeCloseTo(10, 1);
   });
 
-  it("misses the limits, in the network and in a group, but meets the expectation", () => {
+  it("misses the limits, in the network and in a group, and the expectation", () => {
     const study = runAsStudy(result);
     expect(poseQuestion(study).limits.map((limit) => checkLimit(study.arms[0], limit, "none"))).toMatchObject([
-      { status: "missed", decidedBy: "updateLatencyS.p90" },
-      { status: "missed", decidedBy: "groups.one.updateLatencyS.p50" },
+      { status: "missed", decidedBy: "latencyS.p90" },
+      { status: "missed", decidedBy: "groups.one.latencyS.p50" },
     ]);
-    expect(cellsOf(summaryOf(study), "updateLatencyS.p90")[0]).toMatchObject({ value: updateLatencyS.p90, mark: "†" });
-    expect(result.expectations).toMatchObject([{ isMet: true }]);
+    expect(cellsOf(summaryOf(study), "latencyS.p90")[0]).toMatchObject({ value: updateLatencyS.p90, mark: "†" });
+    expect(result.expectations).toMatchObject([{ isMet: false }, { isMet: true }]);
   });
 });
 
@@ -86,7 +86,7 @@ describe("a limit on latency in a sweep", () => {
     ["slow updates", 0.1, () => 10, "missed", 10],
     ["slow updates in three seeds", 0.1, (seed) => (seed < 3 ? 2 : null), "missed", 2],
     ["slow updates in one seed", 0.1, (seed) => (seed === 0 ? 2 : null), "missed", 2],
-    ["slow heartbeats", 3, () => 0.1, "missed", 3],
+    ["slow heartbeats", 3, () => 0.1, "met", 0.1],
     ["fast updates", 0.1, () => 0.4, "met", 0.4],
     ["no updates", 0.1, () => null, "met", 0.1],
     ["an old folder", 0.1, () => undefined, "met", 0.1],
@@ -98,7 +98,7 @@ describe("a limit on latency in a sweep", () => {
     const { columns, groups } = summaryOf(study);
     const { cells } = groups[0].rows.find(({ id }) => id === "resonance");
     const limited = columns.flatMap((column, at) =>
-      /^(updateL|l)atencyS\.p90$/.test(column.id) ? { ...column, ...cells[at] } : [],
+      /^(raw\.)?latencyS\.p90$/.test(column.id) && cells[at] ? { ...column, ...cells[at] } : [],
     );
     const valuesS = limited.map(({ value, unit }) => value / { s: 1, ms: 1000 }[unit]);
     expect(Math.max(...valuesS)).toBeCloseTo(shownS, 9);
@@ -110,10 +110,8 @@ describe("a limit on latency in a sweep", () => {
     ).toEqual(status === "met" ? [] : ["†"]);
   });
 
-  it("keeps the objective's values if that is the same metric", () => {
-    const { columns, groups } = summaryOf(sweep(0.1, () => 10, "p90 latency"));
-    const { cells } = groups[0].rows.find(({ id }) => id === "resonance");
-    expect(cells[0]).toSatisfy(({ value, mark }) => Math.abs(value - 100) < 1e-6 && mark === undefined);
-    expect(cells[columns.findIndex(({ unit }) => unit === "s")]).toMatchObject({ value: 10, mark: "†" });
+  it("gives the objective the same value", () => {
+    const { groups } = summaryOf(sweep(0.1, () => 10, "p90 latency"));
+    expect(groups[0].rows.find(({ id }) => id === "resonance").cells[0]).toMatchObject({ value: 10, mark: "†" });
   });
 });

@@ -1,5 +1,12 @@
 /** Constructors for the declarations of metrics. */
-import type { MetricDeclaration, MetricFormat, MetricRow, MetricType, TimeQuantiles } from "../metric-types.ts";
+import type {
+  MetricDeclaration,
+  MetricFormat,
+  MetricRow,
+  MetricType,
+  StoredCounts,
+  TimeQuantiles,
+} from "../metric-types.ts";
 
 type Unit = NonNullable<MetricDeclaration<never>["unit"]> | "";
 
@@ -25,3 +32,6 @@ export function optionalMetric<Input, Type extends MetricType>(
 export function quantileRows(as: MetricFormat, quantiles: (keyof TimeQuantiles)[]): MetricRow[] {
   return quantiles.map((at) => ({ at, as }));
 }
+
+/** The trials of a share of the nodes. Results of earlier releases lack their number, so each seed is one trial. */
+export const nodeTrials = ({ nodes = 1 }: StoredCounts): number => nodes;

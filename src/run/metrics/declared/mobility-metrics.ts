@@ -24,6 +24,7 @@ export const MOBILITY_METRICS = {
   surveyedSteps: optionalMetric("number", "", {
     needs: "mobility",
     label: "time steps surveyed for links",
+    isTotal: true,
     doc: "time steps behind those two: all where few nodes move briefly, otherwise an evenly spaced sample of 100,000 ÷ (nodes + links), at least 2, which can miss rare changes",
     compute: (links) => links?.steps ?? null,
     rows: [{ as: "count" }],

@@ -9,6 +9,7 @@ import { metric, optionalMetric, quantileRows } from "./constructors.ts";
 export const TRAFFIC_METRICS = {
   samples: metric("number", "", {
     label: "samples taken",
+    isTotal: true,
     doc: "sensor samples taken and evaluated by all nodes",
     compute: ({ samples }) => samples,
     rows: [{ as: "size" }],
@@ -16,6 +17,7 @@ export const TRAFFIC_METRICS = {
   transmissions: metric("number", "", {
     label: "messages",
     better: "less",
+    isTotal: true,
     doc: "messages that nodes originated",
     compute: ({ record }) => record.transmissions,
     rows: [{ as: "count" }],
@@ -23,6 +25,7 @@ export const TRAFFIC_METRICS = {
   droppedAtSource: metric("number", "", {
     label: "dropped at their source",
     better: "less",
+    isTotal: true,
     doc: "messages that were due but dropped, because their node's queue was full; those counted as `crowded-out` are also in `transmissions`",
     compute: ({ record }) => record.droppedAtSource.reduce((sum, one) => sum + one, record.crowdedOutAtSource),
     rows: [{ as: "count" }],
@@ -30,6 +33,7 @@ export const TRAFFIC_METRICS = {
   forwards: metric("number", "", {
     label: "messages forwarded",
     better: "less",
+    isTotal: true,
     doc: "messages forwarded by nodes that did not originate them",
     compute: ({ record }) => record.counters.get("forwarded") ?? 0,
     rows: [{ as: "count" }],
@@ -37,6 +41,7 @@ export const TRAFFIC_METRICS = {
   framesOnAir: metric("number", "", {
     label: "frames on air",
     better: "less",
+    isTotal: true,
     doc: "frames transmitted: data, acknowledgements and polls, retries and repeated copies included; a frame cut short by node death or the end of the run counts in full",
     compute: ({ traffic }) => traffic.frames,
     rows: [{ as: "count" }],
@@ -45,6 +50,7 @@ export const TRAFFIC_METRICS = {
     label: "bytes",
     aliases: ["bytes sent", "on air"],
     better: "less",
+    isTotal: true,
     doc: "their bytes, headers of every layer included",
     compute: ({ traffic }) => traffic.bytes,
     rows: [{ as: "count" }],
@@ -52,6 +58,7 @@ export const TRAFFIC_METRICS = {
   airtimeS: metric("number", "s", {
     label: "airtime",
     better: "less",
+    isTotal: true,
     doc: "their airtime",
     compute: ({ traffic }) => traffic.airtimeUs / US_PER_S,
     rows: [{ as: "time" }],
@@ -59,6 +66,7 @@ export const TRAFFIC_METRICS = {
   copiesOnAir: metric("number", "", {
     label: "repeated frames",
     better: "less",
+    isTotal: true,
     doc: "of the frames, the copies of strobes after the first (low-power listening)",
     compute: ({ traffic }) => traffic.copies,
     rows: [{ as: "count" }],
@@ -66,6 +74,7 @@ export const TRAFFIC_METRICS = {
   bytesByLayer: metric("byLayer", "B", {
     label: "bytes",
     better: "less",
+    isTotal: true,
     doc: "`bytesOnAir` by layer: `application`, `transport` (TCP headers), `network` (IPv6 and UDP headers, compressed), `fragmentation`, `link` (what PHY and MAC add), `acknowledgements`, `repetitions` (those copies, whole), `routing` (control messages of RPL and Plumtree, adverts and returned paths of MeshCore)",
     compute: ({ traffic }) => traffic.layers.bytesByLayer(),
     rows: [
@@ -82,6 +91,7 @@ export const TRAFFIC_METRICS = {
   airtimeByLayerS: metric("byLayer", "s", {
     label: "airtime",
     better: "less",
+    isTotal: true,
     doc: "`airtimeS` by layer, in proportion to the bytes of each frame",
     compute: ({ traffic }) => traffic.layers.airtimeByLayerS(),
   }),
@@ -100,6 +110,7 @@ export const MESSAGE_PURPOSE_METRICS = {
   updates: metric("number", "", {
     label: "updates",
     better: "less",
+    isTotal: true,
     doc: "of `transmissions`, those that carry a new sample: without heartbeats",
     compute: ({ record }) => record.transmissions - record.repeats - record.heartbeatSamples,
     rows: [{ as: "count" }],
@@ -107,6 +118,7 @@ export const MESSAGE_PURPOSE_METRICS = {
   keepAlives: metric("number", "", {
     label: "keep-alives",
     better: "less",
+    isTotal: true,
     doc: "the other `transmissions` (heartbeats, and values repeated after a reconnection), plus the pings of MQTT and MQTT-SN clients; without responses and retransmissions",
     compute: ({ record }) => record.repeats + record.heartbeatSamples + record.pings,
     rows: [{ as: "count" }],

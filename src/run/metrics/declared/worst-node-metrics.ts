@@ -9,6 +9,7 @@ export const WORST_NODE_METRICS = {
     aliases: ["lowest PDR"],
     better: "more",
     isShare: true,
+    trials: ({ worstNodeMessages }) => worstNodeMessages ?? 1,
     doc: "the lowest settled PDR of [any node](measurement.md#the-worst-node)",
     compute: ({ worstNode }) => worstNode?.pdr ?? null,
     rows: [{ as: "percent" }],

@@ -1,0 +1,93 @@
+/** The one reader of a run's metrics. It applies their declarations, so that every output gives a metric the same value. */
+
+import { BoundedCache } from "../../../models/base/bounded-cache.ts";
+import { absenceOf, declarationOf, metricColumn, RAW, splitGroupPath } from "./metric-columns.ts";
+import type { StoredCounts } from "./metric-types.ts";
+import { countRunMisses } from "./miss-count.ts";
+import { MISSED_ALARMS } from "./registry.ts";
+
+type Fields = { readonly [name: string]: unknown };
+type Reader = (run: object) => number | undefined;
+
+/** A study reads the same few hundred paths in every run. The size is our choice. */
+const readers = new BoundedCache<Reader>(4096);
+
+/**
+ * Reads a metric of one run: `Infinity` for what never happened or never ends, and `undefined` for what is not known.
+ * @param path such as "latencyS.p50"; with the prefix "raw.", the field as it is stored
+ */
+export function metricValue(run: object, path: string): number | undefined {
+  return readers.get(path, () => createReader(path))(run);
+}
+
+/** The number of independent trials behind a counted share in a run that has its value. */
+export function countTrials(run: object, path: string): number {
+  return Math.max(1, declarationOf(path)!.trials!(valueAt(run, locate(path).owner) as StoredCounts));
+}
+
+/**
+ * The paths that can decide a limit or an expectation, of which the first with a value does: the worst node's, the metric's own, and the
+ * raw one, by which heartbeats stand in for the updates of a quiet sensor.
+ */
+export function limitedPaths(path: string, comparison: string): readonly string[] {
+  const { atWorst, answeredBy } = (!path.startsWith(RAW) && declarationOf(path)) || {};
+  return [...(atWorst && comparison.startsWith("<") ? [atWorst] : []), path, ...(answeredBy ? [RAW + path] : [])];
+}
+
+/** The top-level fields of a result that are needed to read a path, and to limit it. */
+export function fieldsRead(path: string): readonly string[] {
+  const { owner, field } = locate(path);
+  const { answeredBy = [], awaitedIf = [], atWorst = [] } = declarationOf(path) ?? {};
+  return owner.length > 0 ? [owner[0]] : [field, answeredBy, awaitedIf, atWorst].flat();
+}
+
+/** A path's steps: to the metrics of the network or a group, to one field of them, and to a number within that. */
+function locate(path: string): { readonly owner: string[]; readonly field: string; readonly parts: string[] } {
+  const stored = path.startsWith(RAW) ? path.slice(RAW.length) : path;
+  const inGroup = splitGroupPath(stored);
+  const [field, ...rest] = (inGroup?.column.path ?? stored).split(".");
+  // A counter's name may contain dots.
+  const parts = field === "recorded" || rest.length === 0 ? rest : [rest.join(".")];
+  return { owner: inGroup ? ["groups", inGroup.group] : [], field, parts };
+}
+
+function valueAt(root: unknown, steps: readonly string[]): unknown {
+  return steps.reduce((owner, step) => (owner as Fields | null | undefined)?.[step], root);
+}
+
+const toNumber = (value: unknown): number | undefined =>
+  typeof value === "number" && !Number.isNaN(value) ? value : undefined;
+
+function missedShare(run: object): number | undefined {
+  const misses = countRunMisses(run);
+  return misses === null ? undefined : misses.missed / misses.total;
+}
+
+function createReader(path: string): Reader {
+  if (path === MISSED_ALARMS) return missedShare;
+  const { owner, field, parts } = locate(path);
+  const steps = [...owner, field, ...parts];
+  if (path.startsWith(RAW) || metricColumn(path) === undefined) return (run) => toNumber(valueAt(run, steps));
+  const { answeredBy = [], awaitedIf = [], waitingNodes } = declarationOf(path)!;
+  const absence = absenceOf(path);
+  return (run) => {
+    const fields = (valueAt(run, owner) ?? {}) as Fields;
+    // Results of earlier releases lack the answering fields.
+    const present = answeredBy.filter((name) => name in fields);
+    const whole = fields[present.find((name) => fields[name] !== null) ?? present.at(0) ?? field];
+    const value = valueAt(whole, parts);
+    if (absence === "never" && awaitedIf.some((name) => typeof fields[name] === "number")) {
+      const done = toNumber(valueAt(whole, ["count"])) ?? 0;
+      const isNever = waitingNodes ? fallsOnWaiting(parts[0], done, waitingNodes(fields, done)) : value === null;
+      if (isNever) return Number.POSITIVE_INFINITY;
+    }
+    if (absence === "unlimited" && value === null) return Number.POSITIVE_INFINITY;
+    return toNumber(value) ?? (absence === "zero" ? 0 : undefined);
+  };
+}
+
+/** Whether a statistic over nodes depends on one that still waits. The mean and the maximum depend on all. */
+function fallsOnWaiting(statistic: string, done: number, waiting: number): boolean {
+  const percent = statistic.startsWith("p") ? Number(statistic.slice(1)) : 100;
+  return Math.ceil((percent * (done + waiting)) / 100) > done;
+}

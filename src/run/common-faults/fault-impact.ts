@@ -17,7 +17,7 @@ export interface FaultImpact {
   readonly missed: number | undefined;
   /** Alarms detected later than any without the fault; `undefined` if alarms cannot be matched. */
   readonly late: number | undefined;
-  /** Worst time from a fault's end until every node was heard again; `undefined` if some never were, or if unknown. */
+  /** Worst time from a fault's end until every node that lost something was heard again; `undefined` if some never were, or if unknown. */
   readonly heardAgainS: number | undefined;
   /** Nodes never heard again, in the worst run; `undefined` if unknown. */
   readonly unheard: number | undefined;

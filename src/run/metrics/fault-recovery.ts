@@ -1,15 +1,19 @@
-/** Measures the time after a fault until each node is heard again by every live subscriber that would hear it without the fault. */
+/** Measures the time after a fault until each node that lost something to it is heard again by its regular, live subscribers. */
 import { destinationAddresses } from "../../../sim/destinations.ts";
-import type { Observer } from "../../../sim/observer.ts";
+import type { Protocol, ProtocolNeeds } from "../../../sim/host.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { RecoveryPlan } from "../setup/faults.ts";
 import { isInReach, type NearbySubscriptions, sortedIndexOf } from "../setup/nearby-subscriptions.ts";
 import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
+import { createLossTest, type LossTest } from "./fault-losses.ts";
 import { ANY_RECEIVER, RecoveryRecord } from "./recovery-record.ts";
+import type { RunRecord } from "./run-record.ts";
+import { settlingTimeUs } from "./settling.ts";
+import { createSplitTest, isSevering } from "./severed-paths.ts";
 
 export interface Recovery {
-  /** Longest time from a fault's end until a node is heard again, µs; `undefined` if a node never recovered or no fault ended. */
+  /** Longest time from a fault's end until a node is heard again, µs; 0 if nothing was lost, `undefined` if a node never recovered or no fault ended. */
   readonly recoveryUs: number | undefined;
   /** Nodes that never recovered; `undefined` if no fault ended. */
   readonly unrecovered: number | undefined;
@@ -24,36 +28,59 @@ export const NO_FAULTS: Recovery = { recoveryUs: undefined, unrecovered: undefin
 const REGULAR_SHARE = 0.1;
 
 /** Simulates the same protocol in another world, step by step. */
-type ControlRunner = (spec: WorldSpec, observer: Observer) => Generator<number, void>;
+export type ControlRunner = (spec: WorldSpec, observer: RecoveryRecord) => Generator<number, void>;
+
+/** What decides who is awaited. */
+interface Evidence {
+  /** The addresses that are up at the end. */
+  readonly live: ReadonlySet<number>;
+  readonly settlingUs: number;
+  readonly control: RecoveryRecord;
+  readonly hasLost: LossTest;
+  readonly isSplit: (origin: number, receiver: number) => boolean;
+}
 
 export class RecoveryMeter {
   /** To be registered with the measured world. */
   readonly record: RecoveryRecord;
   readonly #plan: RecoveryPlan;
   readonly #spec: WorldSpec;
+  readonly #needs: ProtocolNeeds;
   readonly #members: Int32Array;
   readonly #subscribers: readonly number[];
   readonly #nearby: NearbySubscriptions | undefined;
   readonly #addressOf: (node: number) => number;
 
   /** @param members subscriber index of each node, or −1 */
-  constructor(plan: RecoveryPlan, spec: WorldSpec, members: Int32Array, nearby?: NearbySubscriptions) {
+  constructor(
+    plan: RecoveryPlan,
+    spec: WorldSpec,
+    { needs = {} }: Protocol,
+    members: Int32Array,
+    nearby?: NearbySubscriptions,
+  ) {
     this.#plan = plan;
     this.#spec = spec;
+    this.#needs = needs;
     this.#members = members;
     this.#subscribers = [...members.keys()].filter((node) => members[node] !== NOT_A_SUBSCRIBER);
     this.#nearby = nearby;
     this.#addressOf = destinationAddresses(spec.nodes);
-    this.record = this.#createRecord();
+    this.record = this.#createRecord(spec);
   }
 
   /**
-   * Evaluates a finished run. The control run takes place only if a silence could have another cause than the faults.
+   * Evaluates a finished run. The control run takes place only if it could change the result.
    * @param hasMessages whether nodes have samples or published anything
    */
-  *result({ ledger }: World, runControl: ControlRunner, hasMessages = true): Generator<number, Recovery> {
+  *result(
+    world: World,
+    messages: RunRecord,
+    runControl: ControlRunner,
+    hasMessages = true,
+  ): Generator<number, Recovery> {
     const { nodes } = this.#spec;
-    const up = [...nodes.keys()].filter((node) => ledger.isUp(node));
+    const up = [...nodes.keys()].filter((node) => world.ledger.isUp(node));
     const live = new Set(up.map(this.#addressOf));
     const origins = up.filter(
       (node) => nodes[node].sensor !== undefined && this.#nearby?.subscribersOf[node].length !== 0,
@@ -61,22 +88,36 @@ export class RecoveryMeter {
     // A network in which nothing is ever heard has not recovered, unless it has nothing to deliver.
     if (!origins.some((origin) => this.record.wasHeard[origin]))
       return hasMessages ? { recoveryUs: undefined, unrecovered: origins.length } : NO_FAULTS;
-    let control = this.record;
-    if (origins.some((origin) => this.#needsControl(origin, live))) {
-      control = this.#createRecord();
-      yield* runControl({ ...this.#spec, faults: this.#plan.controlFaults }, control);
+    const settlingUs = settlingTimeUs(messages, world, "publication");
+    const hasLost = createLossTest(this.#plan.faults, settlingUs);
+    const isSplit = createSplitTest(
+      world,
+      this.#plan.faults.flatMap(({ parts }) => parts.filter(isSevering)),
+    );
+    const evidence = { live, settlingUs, control: this.record, hasLost, isSplit };
+    if (!origins.some((origin) => this.#hasDoubtfulReceivers(origin, live))) {
+      const least = this.#evaluate(origins, evidence);
+      const most = this.#evaluate(origins, { ...evidence, hasLost: () => true });
+      if (least.recoveryUs === most.recoveryUs && least.unrecovered === most.unrecovered) return least;
     }
+    const controlSpec = { ...this.#spec, faults: this.#plan.controlFaults };
+    const control = this.#createRecord(controlSpec);
+    yield* runControl(controlSpec, control);
+    return this.#evaluate(origins, { ...evidence, control });
+  }
+
+  #evaluate(origins: readonly number[], evidence: Evidence): Recovery {
     const waitsUs = origins
-      .filter((origin) => this.record.wasHeard[origin] || control.wasHeard[origin])
-      .map((origin) => this.#waitUs(origin, live, control));
+      .filter((origin) => this.record.wasHeard[origin] || evidence.control.wasHeard[origin])
+      .map((origin) => this.#waitUs(origin, evidence));
     const unrecovered = waitsUs.filter((waitUs) => waitUs === Infinity).length;
     return { recoveryUs: unrecovered > 0 ? undefined : waitsUs.reduce((a, b) => Math.max(a, b)), unrecovered };
   }
 
-  #createRecord(): RecoveryRecord {
+  #createRecord(spec: WorldSpec): RecoveryRecord {
     const isSubscribed = (node: number, origin: number): boolean =>
       this.#members[node] !== NOT_A_SUBSCRIBER && isInReach(this.#nearby, node, origin);
-    return new RecoveryRecord(this.#plan.endsUs, this.#spec.nodes, isSubscribed);
+    return new RecoveryRecord(this.#plan.faults, spec, this.#needs, isSubscribed);
   }
 
   /** The nodes that want all of an origin's messages, perhaps with itself. A destination drawn at random may not be due for hours. */
@@ -90,10 +131,11 @@ export class RecoveryMeter {
   }
 
   #hasRecovered(origin: number, receiver: number): boolean {
-    return this.record.contact(origin, receiver).faultsPassed === this.#plan.endsUs.length;
+    return this.record.contact(origin, receiver).heardUs >= this.#plan.faults.at(-1)!.endUs;
   }
 
-  #needsControl(origin: number, live: ReadonlySet<number>): boolean {
+  /** Whether only a control run can show who would hear an origin. */
+  #hasDoubtfulReceivers(origin: number, live: ReadonlySet<number>): boolean {
     if (!this.#hasRecovered(origin, ANY_RECEIVER)) return !this.record.wasHeard[origin];
     const regular = new Set(findRegularReceivers(this.record, origin));
     return this.#receiversOf(origin).some((node) => {
@@ -104,20 +146,33 @@ export class RecoveryMeter {
   }
 
   /** The longest wait for an origin; `Infinity` if it outlasts the run. */
-  #waitUs(origin: number, live: ReadonlySet<number>, control: RecoveryRecord): number {
-    // Recovery is never assumed, even of a node that has nothing to report.
-    if (!this.#hasRecovered(origin, ANY_RECEIVER)) return Infinity;
-    const awaited = this.#receiversOf(origin).length === 0 ? [] : findRegularReceivers(control, origin);
-    return [ANY_RECEIVER, ...awaited.filter((receiver) => live.has(receiver))].reduce((longestUs, receiver) => {
-      const { faultsPassed, waitUs } = this.record.contact(origin, receiver);
-      return faultsPassed < control.contact(origin, receiver).faultsPassed ? Infinity : Math.max(longestUs, waitUs);
-    }, 0);
+  #waitUs(origin: number, { live, settlingUs, control, hasLost, isSplit }: Evidence): number {
+    const regular = findRegularReceivers(control, origin);
+    const awaited = this.#receiversOf(origin).length === 0 ? [] : regular.filter((receiver) => live.has(receiver));
+    const isCutOff = (): boolean => regular.length > 0 && regular.every((receiver) => isSplit(origin, receiver));
+    let longestUs = 0;
+    for (const receiver of [ANY_RECEIVER, ...awaited]) {
+      const [own, usual] = [this.record.contact(origin, receiver), control.contact(origin, receiver)];
+      const isAny = receiver === ANY_RECEIVER;
+      for (const silence of own.silences) {
+        const isEndless = silence.untilUs === this.#spec.durationUs;
+        if (isEndless && (isAny ? isCutOff() : isSplit(origin, receiver))) return Infinity;
+        // This receiver hears no more without the faults either.
+        if (isEndless && !isAny && usual.heardUs <= own.heardUs + settlingUs) continue;
+        for (let fault = silence.firstFault; fault <= silence.lastFault; fault++) {
+          const fromUs = Math.max(this.#plan.faults[fault].endUs, silence.readyUs);
+          const waitUs = isEndless ? Infinity : silence.untilUs - fromUs;
+          if (waitUs <= longestUs) break;
+          if (hasLost(own, usual, silence, fault)) longestUs = waitUs;
+        }
+      }
+    }
+    return longestUs;
   }
 }
 
 function findRegularReceivers(record: RecoveryRecord, origin: number): number[] {
-  const receivers = record.receiversOf(origin);
-  const counts = receivers.map((receiver) => record.contact(origin, receiver).deliveries);
-  const most = counts.reduce((a, b) => Math.max(a, b), 0);
-  return receivers.filter((_, at) => counts[at] >= REGULAR_SHARE * most);
+  const deliveries = record.deliveriesOf(origin);
+  const most = deliveries.reduce((most, [, count]) => Math.max(most, count), 0);
+  return deliveries.filter(([, count]) => count >= REGULAR_SHARE * most).map(([receiver]) => receiver);
 }

@@ -1,5 +1,5 @@
-// `recoveryS` is the time from the end of a fault until every live node has been heard again; `unheardAfterFaults` counts the
-// nodes that never were. `isMet` is the result of the expectation "recovers within 1 min".
+// `recoveryS` is the time from the end of a fault until every live node that lost something has been heard again; `unheardAfterFaults`
+// counts the nodes that never were. `isMet` is the result of the expectation "recovers within 1 min".
 import { describe, expect, it } from "vitest";
 import { run } from "../../../src/run/run.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
@@ -28,7 +28,7 @@ expect: recovers within 1 min`;
 };
 
 describe("recovery", () => {
-  it("lasts until a message from every live node has arrived again", () => {
+  it("lasts until a message from the node has arrived again", () => {
     const { recoveryS, ...others } = recovered([{ who: ["node-1"], at: "10 min", for: "2 min" }]);
     expect(others).toEqual({ unheardAfterFaults: 0, isMet: true });
     expect(recoveryS).toBeGreaterThan(0);
@@ -54,24 +54,24 @@ describe("recovery", () => {
     sensor:
       "{ kind: episodes, every: 1 min, noise: 0.01, episode: { every: 1000 d, lasts: 20 min, magnitude: [20, 25] } }",
   };
-  const jammed = { kind: "jammed", who: "all", at: "100 min", for: "1 min" };
+  const reboot = { who: "gateways", at: "100 min", for: "1 min" };
 
   it.each(["mqtt-deadband", "mqtt-sn", "coap"])(
     "counts the keep-alives of %s when there is nothing to report",
     (protocol) => {
-      const { recoveryS, unheardAfterFaults } = recovered([jammed], { protocol, settings: "delta: 5", ...quietSensor });
+      const { recoveryS, unheardAfterFaults } = recovered([reboot], { protocol, settings: "delta: 5", ...quietSensor });
       expect(unheardAfterFaults).toBe(0);
       expect(recoveryS).toBeLessThanOrEqual(3600);
       // Without keep-alives nothing arrives, and recovery is not assumed.
       if (protocol !== "mqtt-deadband") return;
-      const silent = recovered([jammed], { protocol, settings: "delta: 5, keepAlive: 0 s", ...quietSensor });
+      const silent = recovered([reboot], { protocol, settings: "delta: 5, keepAlive: 0 s", ...quietSensor });
       expect(silent).toMatchObject({ recoveryS: null, unheardAfterFaults: 4 });
     },
   );
 
   it("is that of the worst fault, not of the last", () => {
-    const deadband = { protocol: "deadband", settings: "delta: 5", ...quietSensor };
-    const [late, soon] = [jammed, { ...jammed, at: "119 min" }];
+    const deadband = { protocol: "deadband", settings: "delta: 5, heartbeat: 20 min", ...quietSensor };
+    const [late, soon] = ["10 min", "95 min"].map((at) => ({ kind: "jammed", who: "all", at, for: "20 min" }));
     const [first, second] = [late, soon].map((fault) => recovered([fault], deadband).recoveryS!);
     expect(Math.abs(first! - second!)).toBeGreaterThan(60);
     expect(recovered([late, soon], deadband).recoveryS).toBeCloseTo(Math.max(first!, second!));
@@ -103,6 +103,7 @@ protocols: { send-all: { ttl: 8 } }`;
   const split = { kind: "partition", who: ["node-1", "node-2", "node-3"], at: "1 min" };
   const reboot = { who: ["node-2"], at: "10 min", for: "1 min" };
   const SHORT_TTL = "protocols.send-all.ttl=2";
+  const NOTHING_LOST = { unheardAfterFaults: 0, recoveryS: 0 };
   const RECOVERED = { unheardAfterFaults: 0, recoveryS: expect.toSatisfy((timeS) => timeS > 0 && timeS < 11) };
 
   it.each(["0 s", "1 min"])("never ends after a permanent split at %s, which the warning names", (at) => {
@@ -151,7 +152,7 @@ protocols: { send-all: { ttl: 8 } }`;
   it("counts all gateways as one", () => {
     const deaf = (who) =>
       simulate([{ kind: "jammed", who, at: "5 min" }], "nodes.gateways=2", "topology.kind=complete");
-    expect(deaf(["gateway-1"])).toMatchObject(RECOVERED);
+    expect(deaf(["gateway-1"])).toMatchObject(NOTHING_LOST);
     expect(deaf("gateways").unheardAfterFaults).toBe(6);
   });
 
@@ -164,7 +165,7 @@ protocols: { send-all: { ttl: 8 } }`;
         "protocols.send-all.route=flood",
         `traffic={ kind: periodic, every: 10 s, size: 12 B, from: [node-1], to: ${to} }`,
       );
-    expect(sending("[node-2, node-3]")).toMatchObject(RECOVERED);
+    expect(sending("[node-2, node-3]")).toMatchObject(NOTHING_LOST);
     expect(sending("[node-2, node-4]").unheardAfterFaults).toBe(1);
   });
 });

@@ -76,7 +76,9 @@ it("the brief table keeps only the notes on what was left out, unless it has no 
 it("the table's durations have at most two units", () => {
   const cells = (seconds) =>
     buildFaultTable(reportOf(impact({ heardAgainS: seconds, energyS: seconds }))).groups[0].rows[0].cells.slice(3);
-  expect([20, 2100, 4380, 219_720].map(cells)).toEqual([
+  expect([0, 0.2, 20, 2100, 4380, 219_720].map(cells)).toEqual([
+    ["0 s", "< 1 min"],
+    ["1 s", "< 1 min"],
     ["20 s", "< 1 min"],
     ["35 min", "35 min"],
     ["1 h 13 min", "1.2 h"],

@@ -78,6 +78,12 @@ function countsBySeed(arm: Arm, metric: string): readonly HitCount[] {
     .map(({ missed, total }) => ({ hits: missed, of: total }));
 }
 
+/** Counts the completed seeds, and those that meet all limits. */
+export function countSeedsWithin(arm: Arm, limits: readonly Limit[]): HitCount {
+  const { length } = completedRuns(arm);
+  return { hits: length - countSeedsMissing(arm, limits), of: length };
+}
+
 /** Whether the mean meets a limit, even if single seeds have rejected it. */
 export function isMeanWithin({ limit, estimate }: Pick<CheckedLimit, "limit" | "estimate">): boolean {
   return estimate !== undefined && HOLDS[limit.comparison](estimate.mean, limit.value);

@@ -15,13 +15,13 @@ export interface AddedPlan extends Pick<AddedRuns, "choosingSeeds" | "seeds"> {
   /** The first cell of the refinement, and the first of the confirmation. */
   readonly refinedFrom: number;
   readonly confirmedFrom: number;
-  /** The cells between those two that repeat a setting on further choosing seeds, in order. */
+  /** The cells between those two that repeat a setting on further seeds, in order: choosing ones to retry it, or fresh ones to retest it. */
   readonly retried?: readonly PlanPart[];
 }
 
 /** Cells that run on the same seeds. */
 export interface PlanPart {
-  readonly stage: "grid" | "refining" | "retrying" | "confirming";
+  readonly stage: "grid" | "refining" | "retrying" | "retesting" | "confirming";
   readonly cells: CellRange;
   readonly seeds: readonly string[];
 }

@@ -66,6 +66,8 @@ export const FORMS = {
   window: (s: Of<"setting" | "value">) => `${capital(s.setting)} within the limits: ${s.value}.`,
   everyValue: (s: Of<"setting" | "value">) => `The limits hold with every ${s.setting} that was tried: ${s.value}.`,
   noCertainValue: (s: Of<"setting" | "value">) => `No ${s.setting} is certain to meet the limits, but ${s.value} may.`,
+  heldInSeeds: (s: Of<"name" | "value" | "other">) =>
+    `At ${s.name}, the limits held in ${s.value} of ${s.other} seeds.`,
   mayWork: (s: Of<"value">) => `The limits may also hold at ${s.value}.`,
   failed: (s: Of<"value">) => `The runs failed at ${s.value}, so nothing is known there.`,
   notTried: (s: Of<"value" | "other">) => `No value between ${s.value} and ${s.other} was tried.`,

@@ -1,6 +1,7 @@
 /** Picks the forms of an answer along one number: the values at which the limits hold, and those at which each protocol wins. */
 
 import {
+  countSeedsWithin,
   type Decision,
   type FactorPoint,
   type FactorSeries,
@@ -61,6 +62,7 @@ function limitLines(all: readonly FactorSeries[], decision: Decision): readonly 
     const hasResults = series.points.some(({ status }) => status !== "failed");
     const lines = [
       hasResults ? boundaryLine(series, decision, settings) : "",
+      seedsLine(series, decision, settings),
       doubtLine(series, decision, settings),
       failed && FORMS.failed({ value: failed }),
     ];
@@ -96,6 +98,17 @@ function boundaryLine(series: FactorSeries, { rule }: Decision, settings: Settin
   const [end] = findSafeEnds(series);
   const [least, most] = superlativesOf(end.value);
   return FORMS.bound({ best: met[0] === points[0] ? most : least, setting, value: settings.value(path, end.value) });
+}
+
+/** In how many seeds each quoted value met the stated limits; "" unless single seeds judge it. */
+function seedsLine(series: FactorSeries, { rule }: Decision, settings: SettingNames): string {
+  const { limits } = rule.question;
+  if (!rule.countsSeeds || rule.method === "none" || limits.length === 0) return "";
+  const sentences = findSafeEnds(series).map(({ value, entry }) => {
+    const { hits, of } = countSeedsWithin(entry.quoted, limits);
+    return FORMS.heldInSeeds({ name: settings.value(series.path, value), value: String(hits), other: String(of) });
+  });
+  return sentences.join(" ");
 }
 
 function superlativesOf(value: SweptValue): readonly [least: string, most: string] {

@@ -27,6 +27,7 @@ import {
   toComparableStudy,
 } from "../../study/conclusion/index.ts";
 import type { Arm, Study } from "../../study/study.ts";
+import { hasFind } from "../../study/study.ts";
 import { type ArmNamer, armNames } from "../protocols/arm-names.ts";
 import { CONGESTED, formatSeeds, joinList } from "../protocols/metric-text.ts";
 import { lifeNotes, quotedArms } from "./life-notes.ts";
@@ -121,7 +122,7 @@ export function choiceText({ study, groups, isUnconfirmed }: Decision): string {
   if (search !== undefined)
     return `Settings were chosen on ${formatSeeds(search.choosingSeeds)}; the figures are from ${count(study.seeds.length)} fresh ones.`;
   if (added !== undefined && !isUnconfirmed)
-    return `Settings were chosen on ${formatSeeds(added.choosingSeeds)}; the figures are from ${count(added.seeds.length)} fresh ones.`;
+    return `Settings were chosen on ${formatSeeds(added.choosingSeeds)}; the figures are from ${hasFind(study) ? "at least " : ""}${count(added.seeds.length)} fresh ones.`;
   if (groups.some(({ tuning }) => tuning.choosingSeeds > 0))
     return "Seeds 1, 5, 9 … chose the settings; the figures are from the others.";
   return `The same seeds chose the settings and gave the figures${hasStatedLimits(study) ? "" : "; verdict.require confirms a choice on fresh ones"}.`;

@@ -1,5 +1,6 @@
 /** Byte array helpers: concatenation, comparison and UTF-8 encoding. */
 import { arenaBytes } from "./arena.ts";
+import { writeBytes } from "./byte-tags.ts";
 
 /**
  * Concatenates byte arrays.
@@ -12,7 +13,7 @@ export function concatBytes(
   const result = allocate(pieces.reduce((sum, piece) => sum + piece.length, 0));
   let offset = 0;
   for (const piece of pieces) {
-    result.set(piece, offset);
+    writeBytes(result, piece, offset);
     offset += piece.length;
   }
   return result;

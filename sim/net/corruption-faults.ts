@@ -3,6 +3,7 @@
  * Network headers stay intact, since corrupting them would only lose the packet or misroute it to where a checksum fails.
  */
 
+import { copyBytes } from "../../models/base/byte-tags.ts";
 import { deriveKeyFrom, uniformAt } from "../../models/base/random.ts";
 import { ActiveFaults, affectedNodeMask } from "../faults/active-faults.ts";
 import { type CorruptionFault, faultsOfKind, type WorldFault } from "../faults/fault.ts";
@@ -72,7 +73,7 @@ export function createCorrupter(faults: readonly CorruptionFault[], links: LinkK
     const applicable = current.filter(({ fault }) => hitDraw < fault.share);
     if (applicable.length === 0) return bytes;
     for (const { fault } of applicable) parts.effectiveFaults.add(fault);
-    const corrupted = bytes.slice();
+    const corrupted = copyBytes(bytes);
     for (let bit = 1; bit <= CHANGED_BITS; bit++) {
       const at = Math.floor(draw(bit) * corrupted.length * 8);
       corrupted[at >> 3] ^= 1 << (at & 7);

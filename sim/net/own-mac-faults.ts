@@ -3,6 +3,7 @@
  * layer lies above.
  */
 
+import { copyBytes } from "../../models/base/byte-tags.ts";
 import { faultsOfKind, type WorldFault } from "../faults/fault.ts";
 import { AT_ONCE, type Phy, type PhyEvents, type PhyFrame } from "../phy.ts";
 import type { FrameTrace } from "../trace/frame-trace.ts";
@@ -45,7 +46,7 @@ class SharedPhy implements Phy {
 
   transmit(frame: Uint8Array, atUs: number): boolean {
     const { inner, waiting } = this;
-    const bytes = new Uint8Array(frame);
+    const bytes = copyBytes(frame);
     const isAccepted = this.call(() => {
       const isSent = inner.transmit(bytes, waiting && atUs < inner.micros() + inner.turnaroundUs ? AT_ONCE : atUs);
       if (isSent) this.onTransmit(bytes);

@@ -1,5 +1,6 @@
 /**
- * History of values published without a timestamp. A received value is matched to the first equal one after the receiver's previous
+ * History of values published without a timestamp, for payloads that arrive without a byte tag.
+ * A received value is matched to the first equal one after the receiver's previous
  * reading; if there is none, it is late or a copy. After losses that the receiver cannot count, a constant value matches an earlier
  * reading until it changes.
  */
@@ -20,9 +21,8 @@ export class PublishedValues {
   /** By origin and receiver, the timestamp of the latest match. */
   private readonly matchedMs = new Map<string, Map<number, number>>();
 
-  get isUsed(): boolean {
-    return this.history.size > 0;
-  }
+  /** Whether a received value has fitted several messages, so that its latency is not known. */
+  isAmbiguous = false;
 
   add(origin: string, timestampMs: number, value: number): void {
     const entries = this.history.get(origin) ?? setAndReturn(this.history, origin, []);
@@ -31,9 +31,10 @@ export class PublishedValues {
   }
 
   /** Like {@link findTimestamp}. A receiver that has forgotten `afterMs` in a reboot continues from its latest match, not from the start. */
-  identify(receiver: number, origin: string, value: number, afterMs: number, lost = 0): number | undefined {
+  identify(receiver: number, origin: string, value: number, afterMs: number, lost?: number): number | undefined {
     const previousMs = afterMs || (this.matchedMs.get(origin)?.get(receiver) ?? 0);
     const timestampMs = this.findTimestamp(origin, value, previousMs, lost);
+    this.isAmbiguous ||= lost === undefined && timestampMs !== this.findTimestamp(origin, value, Infinity);
     if (timestampMs !== undefined)
       (this.matchedMs.get(origin) ?? setAndReturn(this.matchedMs, origin, new Map())).set(receiver, timestampMs);
     return timestampMs;

@@ -1,6 +1,7 @@
 /** Link-layer wrapper that adds the overhead of per-hop encryption and authentication to each frame. */
 
 import { arenaBytes } from "../../../models/base/arena.ts";
+import { writeBytes } from "../../../models/base/byte-tags.ts";
 import { LINK_SECURITY_BYTES } from "../../../models/security/security-overhead.ts";
 import type { Address, SendOutcome } from "../../host.ts";
 import type { FrameReceiver, LinkLayer } from "../link-layer.ts";
@@ -44,7 +45,7 @@ export class SecureLinkLayer implements LinkLayer {
 
   private addSecurityOverhead(frame: Uint8Array): Uint8Array {
     const secured = this.inner.buffer(frame.length + LINK_SECURITY_BYTES);
-    secured.set(frame);
+    writeBytes(secured, frame);
     secured.fill(0, frame.length);
     copyCachedPacket(frame, secured);
     return secured;

@@ -1,5 +1,6 @@
 /** One end of a TLS 1.3 connection. Message sizes and order are realistic; cryptographic fields are zeros. */
 
+import { copyBytes, writeBytes } from "../../../models/base/byte-tags.ts";
 import { concatBytes, NO_BYTES } from "../../../models/base/bytes.ts";
 import { TLS } from "../../../models/security/security-overhead.ts";
 
@@ -49,7 +50,7 @@ export class TlsStream {
 
   writable(): void {
     const accepted = this.port.write(this.txBuffer);
-    this.txBuffer = this.txBuffer.slice(accepted);
+    this.txBuffer = copyBytes(this.txBuffer.subarray(accepted));
     if (this.txBuffer.length === 0 && this.isOpen) this.port.writable();
   }
 
@@ -59,9 +60,9 @@ export class TlsStream {
       const length = TLS.headBytes + ((this.rxBuffer[3] << 8) | this.rxBuffer[4]);
       if (this.rxBuffer.length < TLS.headBytes || this.rxBuffer.length < length) return;
       const record = this.rxBuffer.subarray(0, length);
-      this.rxBuffer = this.rxBuffer.slice(length);
+      this.rxBuffer = copyBytes(this.rxBuffer.subarray(length));
       if (isTlsHandshake(record)) this.advanceHandshake();
-      else this.port.data(record.slice(TLS.headBytes, length - (TLS.recordBytes - TLS.headBytes)));
+      else this.port.data(copyBytes(record.subarray(TLS.headBytes, length - (TLS.recordBytes - TLS.headBytes))));
     }
   }
 
@@ -95,6 +96,6 @@ function createRecord(type: number, bytes: number, content: Uint8Array): Uint8Ar
   const record = new Uint8Array(bytes);
   const length = bytes - TLS.headBytes;
   record.set([type, VERSION, VERSION, length >>> 8, length & 0xff]);
-  record.set(content, TLS.headBytes);
+  writeBytes(record, content, TLS.headBytes);
   return record;
 }

@@ -7,6 +7,7 @@
  */
 
 import { arenaBytes } from "../../../models/base/arena.ts";
+import { writeBytes } from "../../../models/base/byte-tags.ts";
 import { CodedError } from "../../../models/base/codec-errors.ts";
 import { ALL_NODES, internetChecksum, NEXT_HEADER, pseudoHeaderSum, wordSum } from "./address-and-checksum.ts";
 
@@ -143,7 +144,7 @@ export function compress(
     else bytes[at++] = (packet.sourcePort << 4) | (packet.destinationPort & 15);
     at = writeWord(bytes, at, udpChecksum(packet));
   }
-  bytes.set(payload, at);
+  writeBytes(bytes, payload, at);
   return bytes;
 }
 

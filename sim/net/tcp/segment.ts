@@ -1,6 +1,7 @@
 /** TCP segment codec (RFC 9293 §3.1) for IPv6. */
 
 import { arenaBytes } from "../../../models/base/arena.ts";
+import { writeBytes } from "../../../models/base/byte-tags.ts";
 import { CodedError } from "../../../models/base/codec-errors.ts";
 import { internetChecksum, NEXT_HEADER, pseudoHeaderSum, wordSum } from "../sixlowpan/address-and-checksum.ts";
 
@@ -52,7 +53,7 @@ export function encodeSegment(segment: Segment, source: number, destination: num
     bytes[HEADER_BYTES + 1] = MSS_OPTION.length;
     put16(bytes, HEADER_BYTES + 2, segment.mss);
   }
-  bytes.set(segment.payload, headerBytes);
+  writeBytes(bytes, segment.payload, headerBytes);
   put16(bytes, CHECKSUM_OFFSET, checksum(bytes, source, destination));
   return bytes;
 }

@@ -20,7 +20,7 @@ export function isNewerReading(timestampMs: number, newestMs: number, nowUs: num
  * @param afterMs timestamp of the origin's newest reading
  * @param lost the origin's messages since then that are known to be lost
  */
-export function recoverTimestamp(host: Host, origin: string, value: number, afterMs: number, lost = 0): number {
+export function recoverTimestamp(host: Host, origin: string, value: number, afterMs: number, lost?: number): number {
   if (host.stampOf === undefined) return Math.max(afterMs + 1, Math.floor(host.clockUs() / US_PER_MS));
   return host.stampOf(origin, value, afterMs, lost) ?? afterMs;
 }

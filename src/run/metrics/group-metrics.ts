@@ -72,5 +72,6 @@ function measureGroup(members: readonly number[], messages: readonly NodeMessage
     ),
     updateLatencyS: computeQuantiles(Float64Array.from(members.flatMap((node) => messages[node].updateLatenciesS))),
     settledDeliveryRatio: settled === 0 ? null : total((node) => input.settledByNode[node].delivered) / settled,
+    ...(world.observers.publishedValues.isAmbiguous && { latencyS: null, updateLatencyS: null }),
   };
 }

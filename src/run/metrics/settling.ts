@@ -36,8 +36,8 @@ export function settlingTimeUs(
   for (let message = record.origin.length - 1; message >= record.warmupMessages; message--) {
     const node = record.origin.at(message);
     const arrivedUs = record.publishedUs.at(message) + record.spreadUs.at(message);
-    // Without timestamps, the arrival of an equal value is credited to an earlier, lost message, and the loss would pass for latency.
-    const isAmbiguous = observers.publishedValues.isUsed && nextPublishedUs[node] < arrivedUs;
+    // Without timestamp or tag, the arrival of an equal value is credited to an earlier, lost message, and the loss would pass for latency.
+    const isAmbiguous = observers.publishedValues.isAmbiguous && nextPublishedUs[node] < arrivedUs;
     nextPublishedUs[node] = record.publishedUs.at(message);
     if (record.spreadUs.at(message) < 0 || isAmbiguous) continue;
     const interval = Math.min(INTERVALS - 1, Math.floor((INTERVALS * (arrivedUs - warmupUs)) / measuredUs));

@@ -1,4 +1,6 @@
 /** CoAP messages (RFC 7252 §3): types, builders, option access and codec. */
+
+import { writeBytes } from "../../../../models/base/byte-tags.ts";
 import { NO_BYTES } from "../../../../models/base/bytes.ts";
 
 /** Confirmable, non-confirmable, acknowledgement, reset. */
@@ -155,7 +157,7 @@ export function encodeMessage({ type, code, id, token, options, payload }: CoapM
   if (payload.length > 0) bytes.push(PAYLOAD_MARKER);
   const message = new Uint8Array(bytes.length + payload.length);
   message.set(bytes);
-  message.set(payload, bytes.length);
+  writeBytes(message, payload, bytes.length);
   return message;
 }
 

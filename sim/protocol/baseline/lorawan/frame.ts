@@ -14,6 +14,8 @@
  *
  * Encryption does not change the length, so the payload stays plain and the MIC is zero.
  */
+
+import { writeBytes } from "../../../../models/base/byte-tags.ts";
 import { NO_BYTES } from "../../../../models/base/bytes.ts";
 import type { AdrFields } from "../../../lorawan/link-adr-commands.ts";
 
@@ -67,7 +69,7 @@ export function encodeFrame(frame: DataFrame): Uint8Array {
   view.setUint16(6, counter, true);
   bytes.set(options, FOPTS_OFFSET);
   if (port !== undefined) bytes[portAt] = port;
-  bytes.set(payload, payloadAt);
+  writeBytes(bytes, payload, payloadAt);
   return bytes;
 }
 

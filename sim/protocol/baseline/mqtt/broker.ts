@@ -1,5 +1,6 @@
 /** An MQTT 3.1.1 broker with its connections, sessions and retained messages. It does no I/O itself and no authentication. */
 
+import { copyBytes } from "../../../../models/base/byte-tags.ts";
 import { US_PER_S } from "../../../../models/base/units.ts";
 import type { PlainData } from "../../../host.ts";
 import { type Bridge, type BridgeEvent, type BrokerSummary, mergeFilters } from "./bridge.ts";
@@ -169,7 +170,7 @@ class RetainedMessages {
     if (this.#bytes + retainedSize(message) > RETAINED_BYTES_MAX) return false;
     this.#bytes += retainedSize(message);
     // Copy, since the payload may be a view that keeps a large buffer alive.
-    this.#byTopic.set(message.topic, { ...message, payload: message.payload.slice() });
+    this.#byTopic.set(message.topic, { ...message, payload: copyBytes(message.payload) });
     return true;
   }
 

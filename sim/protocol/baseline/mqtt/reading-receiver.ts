@@ -66,13 +66,13 @@ export class ReadingReceiver {
     else for (const message of messages) this.#deliverIfNew(message);
   }
 
-  /** Nothing shows that a bare value is old, so it is a duplicate only if it also equals the previous one. */
+  /** Nothing shows that a bare value is old, so it is a duplicate only as a copy of the newest that changes nothing. */
   #deliverIfNew({ origin, timestampMs, value }: Reading, bareValue?: number): void {
     if (origin === this.#host.name) return;
     const newest = this.#newest.get(origin);
     if (newest === undefined) this.#newest.set(origin, { timestampMs, bareValue });
     else if (isNewerReading(timestampMs, newest.timestampMs, this.#host.clockUs())) newest.timestampMs = timestampMs;
-    else if (bareValue === undefined || bareValue === newest.bareValue) {
+    else if (bareValue === undefined || (bareValue === newest.bareValue && timestampMs === newest.timestampMs)) {
       this.#host.note("duplicate");
       return;
     }

@@ -1,4 +1,6 @@
 /** Buffering for short socket writes. */
+
+import { copyBytes } from "../../../../models/base/byte-tags.ts";
 import { concatBytes, NO_BYTES } from "../../../../models/base/bytes.ts";
 
 /** Returns the number of bytes accepted. */
@@ -36,5 +38,5 @@ export class WriteBacklog {
 }
 
 function unwritten(bytes: Uint8Array, accepted: number): Uint8Array {
-  return accepted >= bytes.length ? NO_BYTES : bytes.slice(accepted);
+  return accepted >= bytes.length ? NO_BYTES : copyBytes(bytes.subarray(accepted));
 }

@@ -88,12 +88,12 @@ describe("the window codec", () => {
     for (const json of [[1], [1, 128], [1, 0.5], [1, "2"], null]) expect(features.fromJson(json)).toBeUndefined();
   });
 
-  it("distinguishes untimed messages of one state, so that a loss does not shift later latencies", () => {
+  it("distinguishes untagged messages of one state, so that a loss does not shift later latencies", () => {
     const format = resolvePayloadFormat({ of: "features", payload: "float" }, context);
     // Windows 0 and 1 have the same state but different features. A key's index stands in for the recovered timestamp.
     const keys = [0, 1].map((window) => untimedPayloadValue(window, format));
     const [first, second] = [0, 1].map((value) => {
-      const payload = encodeReadings([{ origin: "a", timestampMs: 0, value }], format);
+      const payload = encodeReadings([{ origin: "a", timestampMs: 0, value }], format).slice();
       return decodeReadings(payload, format, "a", (_, key) => keys.indexOf(key))[0];
     });
     expect(first.timestampMs).toBe(0);

@@ -1,6 +1,6 @@
 /**
  * The digests of `test/determinism/pinned-runs.ts`: an optimisation changes none of them. A change of behaviour changes some, and
- * says so in its commit; `node test/support/print-digests.ts` prints them anew.
+ * says so in its commit; `node test/support/print-digests.ts [NAME…]` renews them here.
  */
 export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: string]: string } } = {
   "line-of-ten": {

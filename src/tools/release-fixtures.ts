@@ -35,9 +35,10 @@ const FIXTURES: readonly Fixture[] = [
   { name: "found", command: "sweep", since: "0.10.0" },
   { name: "limited", command: "sweep", since: "0.10.0" },
   { name: "flipped", command: "sweep", since: "0.10.0", flags: ["--flip"] },
+  { name: "doubted", command: "sweep", since: "0.11.0" },
 ];
 
-/** Pages and charts are large, and `report` derives them from the other files. */
+/** Pages and charts are large, and `report` derives them from the other files. `derived.json` lists their paths. */
 const DERIVED = /\.(html|svg)$/;
 
 const releases = join(root, "test/fixtures/releases");
@@ -58,10 +59,12 @@ function writeFixture(cwd: string, { name, command, flags = [] }: Fixture): void
 }
 
 function pack(folder: string): Uint8Array {
-  const files = readdirSync(folder, { recursive: true, encoding: "utf8" })
-    .filter((path) => statSync(join(folder, path)).isFile() && !DERIVED.test(path))
-    .map((path) => [path.replaceAll("\\", "/"), readFileSync(join(folder, path))]);
-  return zipSync(Object.fromEntries(files), { level: 9 });
+  const paths = readdirSync(folder, { recursive: true, encoding: "utf8" })
+    .filter((path) => statSync(join(folder, path)).isFile())
+    .map((path) => path.replaceAll("\\", "/"));
+  const files = paths.filter((path) => !DERIVED.test(path)).map((path) => [path, readFileSync(join(folder, path))]);
+  const derived = Buffer.from(JSON.stringify(paths.filter((path) => DERIVED.test(path))));
+  return zipSync({ ...Object.fromEntries(files), "derived.json": derived }, { level: 9 });
 }
 
 if (existsSync(archive)) {

@@ -47,7 +47,7 @@ describe.each(RUNS)("$name of $version", ({ version, unpack }) => {
   });
 });
 
-const GRID_CELLS = { "sweeps/limited": 4, "sweeps/flipped": 1 };
+const GRID_CELLS = { "sweeps/limited": 4, "sweeps/doubted": 4, "sweeps/flipped": 1 };
 
 describe.each(SWEEPS)("$name of $version", ({ name, version, unpack }) => {
   it("is reported with the means of its stored values", async () => {
@@ -66,7 +66,7 @@ describe.each(SWEEPS)("$name of $version", ({ name, version, unpack }) => {
   it("has a cell that `explain` simulates again and compares with its stored digest", async () => {
     const folder = unpack();
     const [{ cell, seed, protocol, digest }] = csvRows(readFileSync(`${folder}.csv`, "utf8"));
-    const words = ["--cell", cell, "--seed", seed, "--protocol", protocol, "--json"];
+    const words = ["--cell", cell, "--seed", seed, "--protocol", protocol, "--trust-code", "--json"];
     const { code, stdout } = await called("explain", folder, ...words);
     expect(code).toBe(JSON.parse(stdout).protocols[0].survey.digest === digest ? 0 : 1);
   });

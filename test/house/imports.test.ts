@@ -174,6 +174,7 @@ describe("files", () => {
     "src/tools/animation-gif.ts",
     "src/tools/release-fixtures.ts",
     "test/fixtures/releases/scenarios/logger.mjs",
+    "test/fixtures/releases/scenarios/patient.mjs",
     "test/fixtures/releases/scenarios/recorder.mjs",
   ];
 

@@ -1,7 +1,7 @@
 /** Unpacks the folders that each release wrote with `src/tools/release-fixtures.ts`. */
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { unzipSync } from "fflate";
+import { strFromU8, unzipSync } from "fflate";
 import { onTestFinished } from "vitest";
 import { temporaryFolder } from "../cli/temporary.ts";
 
@@ -16,8 +16,16 @@ function foldersMatching(pattern: RegExp) {
   return RELEASES.flatMap(({ version, files }) =>
     Object.keys(files)
       .flatMap((path) => pattern.exec(path)?.[1] ?? [])
-      .map((name) => ({ version, name, unpack: () => unpack(files, name) })),
+      .map((name) => ({ version, name, charts: chartsOf(files, name), unpack: () => unpack(files, name) })),
   );
+}
+
+/** The names of the charts that a release drew in a folder. Before 0.11.0, only the ledger of a sweep records them. */
+function chartsOf(files: { [path: string]: Uint8Array }, name: string): string[] {
+  const read = (path: string) => files[path] && JSON.parse(strFromU8(files[path]));
+  const paths: string[] =
+    read("derived.json") ?? Object.keys(read(`${name}/.resonance.json`)?.files ?? {}).map((path) => `${name}/${path}`);
+  return paths.flatMap((path) => path.split(`${name}/charts/`).slice(1));
 }
 
 /** Writes a copy that lasts until the test ends, and returns its path. */
@@ -28,6 +36,8 @@ function unpack(files: { [path: string]: Uint8Array }, name: string): string {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), files[path]);
   }
+  // A sweep does not copy its modules, and looks for them beside its folder.
+  if (name.startsWith("sweeps/")) cpSync(join(ARCHIVES, "scenarios"), join(folder, "sweeps"), { recursive: true });
   return join(folder, name);
 }
 

@@ -112,16 +112,20 @@ async function loadNodeSource(folder: string): Promise<NodeSource> {
   const { concludeStudy } = await import("../study/conclusion/index.ts");
   const { readExampleRun } = await import("../features/sweep/example-run.ts");
   const study = await loadStudy(folder);
-  const example = readExampleRun(folder, concludeStudy(study, { isSpent: true }));
+  const decision = concludeStudy(study, { isSpent: true });
+  let example: ReturnType<typeof readExampleRun>;
+  try {
+    example = readExampleRun(folder, decision);
+  } catch (error) {
+    throw new PlotError((await import("../features/sweep/example-file.ts")).unreadExampleWarning(error).text);
+  }
   if (example === undefined)
     throw new PlotError(
       `A sweep has results by node only for its example run, which ${folder} lacks: repeat the sweep, without --at or --shard. ${OTHER_RUN_REMEDY}`,
     );
   const { plan, stored } = example;
   const facts = [`example run with ${plan.settings}`, plan.factors].filter(Boolean);
-  const { withLaterNodeColumns } = await import("../run/tables/table-builder.ts");
-  const tables = { ...stored.tables, nodes: withLaterNodeColumns(stored.tables.nodes) };
-  return { ...stored, tables, sweep: { study, facts } };
+  return { ...stored, sweep: { study, facts } };
 }
 
 /**

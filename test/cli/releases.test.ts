@@ -1,8 +1,12 @@
 /** The commands that take a folder accept those of every release, and quote their stored values. */
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { gunzipSync, gzipSync } from "node:zlib";
 import { parse } from "csv-parse/sync";
 import { describe, expect, it } from "vitest";
+import { loadStudy } from "../../src/features/plot/index.ts";
+import { EXAMPLE_FILE } from "../../src/features/sweep/example-file.ts";
+import { buildStudyReport } from "../../src/features/sweep/study-report.ts";
 import { RUNS, readJson, SWEEPS } from "../releases/fixtures.ts";
 import { called } from "./call.ts";
 
@@ -16,18 +20,19 @@ const csvRows = (text: string) => parse(text, { columns: true });
 const reportedBytes = async (folder: string) =>
   csvRows(await outputOf("report", folder, "--metric", "bytesOnAir", "--format", "csv"));
 
-async function expectCompleteReport(folder: string, version: string) {
+async function expectCompleteReport(folder: string, version: string, charts: readonly string[]) {
   await outputOf("report", folder);
+  expect(charts.filter((name) => !existsSync(join(folder, "charts", name)))).toEqual([]);
   const page = readFileSync(join(folder, "report.html"), "utf8").replace(/<script.*?<\/script>/gs, "");
   expect(page.includes(`resonance-sim ${version}`)).toBe(true);
   const text = page + (await outputOf("report", folder, "--full"));
   expect(/\b(NaN|undefined)\b.{0,60}/.exec(text)?.[0]).toBeUndefined();
 }
 
-describe.each(RUNS)("$name of $version", ({ version, unpack }) => {
+describe.each(RUNS)("$name of $version", ({ version, charts, unpack }) => {
   it("is reported with its stored values", async () => {
     const folder = unpack();
-    await expectCompleteReport(folder, version);
+    await expectCompleteReport(folder, version, charts);
     const stored = Object.values(readJson(folder, "result.json").protocols).map(({ metrics }) => metrics.bytesOnAir);
     expect((await reportedBytes(folder)).map(({ mean }) => Number(mean))).toEqual(stored);
   });
@@ -49,10 +54,10 @@ describe.each(RUNS)("$name of $version", ({ version, unpack }) => {
 
 const GRID_CELLS = { "sweeps/limited": 4, "sweeps/doubted": 4, "sweeps/flipped": 1 };
 
-describe.each(SWEEPS)("$name of $version", ({ name, version, unpack }) => {
+describe.each(SWEEPS)("$name of $version", ({ name, version, charts, unpack }) => {
   it("is reported with the means of its stored values", async () => {
     const folder = unpack();
-    await expectCompleteReport(folder, version);
+    await expectCompleteReport(folder, version, charts);
     // That table has the grid, whose cells precede those that refine or confirm a choice, and those of `--flip`.
     const stored = csvRows(readFileSync(`${folder}.csv`, "utf8")).filter(
       ({ cell, seed }) => !seed.includes("/fresh-") && Number(cell) < (GRID_CELLS[name] ?? Infinity),
@@ -70,4 +75,26 @@ describe.each(SWEEPS)("$name of $version", ({ name, version, unpack }) => {
     const { code, stdout } = await called("explain", folder, ...words);
     expect(code).toBe(JSON.parse(stdout).protocols[0].survey.digest === digest ? 0 : 1);
   });
+});
+
+it.each([
+  ["is damaged", (bytes: Buffer) => bytes.subarray(0, 500)],
+  ["cannot be drawn", (bytes: Buffer) => gzipSync(gunzipSync(bytes).toString().replace('"timeline":', '"other":'))],
+])("an example run that %s is reported, and its charts stay until it is deleted", async (_, spoil) => {
+  const sweep = SWEEPS.find(({ name, version }) => name === "sweeps/sizes" && version === "0.10.0")!;
+  const folder = sweep.unpack();
+  const file = join(folder, EXAMPLE_FILE);
+  const report = async () => {
+    await outputOf("report", folder);
+    const { answer } = await buildStudyReport(folder, await loadStudy(folder));
+    return {
+      warns: answer.diagnostics!.some(({ code }) => code === "example-not-read"),
+      lost: sweep.charts.filter((name) => !existsSync(join(folder, "charts", name))).length,
+    };
+  };
+  expect(await report()).toEqual({ warns: false, lost: 0 });
+  writeFileSync(file, spoil(readFileSync(file)));
+  expect(await report()).toEqual({ warns: true, lost: 0 });
+  rmSync(file);
+  expect(await report()).toEqual({ warns: false, lost: 6 });
 });

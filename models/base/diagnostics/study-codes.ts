@@ -39,6 +39,11 @@ export const STUDY_CODES = {
     cause: "Some simulations failed, and the results leave them out.",
     remedy: "Correct the cause that the text gives, and run the sweep again.",
   },
+  "example-not-read": {
+    level: "warning",
+    cause: "A sweep's example run could not be read. The page omits its charts, and their files stay as they are.",
+    remedy: "Restore `example-run.json.gz`, or move it away and repeat the sweep.",
+  },
   "few-seeds": {
     level: "warning",
     cause: "Some values of a table or figure lack some of the seeds.",

@@ -79,6 +79,7 @@ export function sweepAnswer(
       ...bare.diagnostics!,
       ...collapseWarnings(view.sites, view.broken, study),
       ...unanalysed,
+      ...(view.exampleFailure ? [view.exampleFailure] : []),
       ...references.diagnostics,
     ],
   };

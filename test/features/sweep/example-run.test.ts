@@ -164,7 +164,7 @@ it("is omitted if damaged, until the file is removed", async () => {
   const onNote = vi.fn();
   expect(await swept("damaged", [], { onNote })).toMatchObject({ failed: 0 });
   expect(onNote).toHaveBeenCalledWith(expect.stringContaining(path));
-  expect(await load(folder)).toBeUndefined();
+  await expect(load(folder)).rejects.toThrow();
   rmSync(path);
   await swept("damaged");
   expect(await load(folder)).toBeDefined();

@@ -14,4 +14,4 @@ protocols:
   my-rules: { kind: resonance, threshold: 0.07, route: flood, framing: v-frame, alignment: { anchors: 48 }, phase: {}, rules: { from: ./my-rules.ts } }
   stock: { kind: resonance, threshold: 0.07, route: flood, framing: v-frame, alignment: { anchors: 48 }, phase: {} }
   mqtt:
-  mqtt-deadband: { delta: 4.2 Hz } # the change that a threshold of 0.07 stands for
+  mqtt-deadband: { delta: 5.6 Hz } # the change that a threshold of 0.07 stands for with these 17 levels

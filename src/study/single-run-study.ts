@@ -4,6 +4,7 @@ import { type Diagnostic, storedDiagnostics } from "../../models/base/diagnostic
 import { worstNodeField } from "../run/metrics/worst-node.ts";
 import type { RunResult } from "../run/result.ts";
 import { eventNoun } from "./candidates.ts";
+import { filterColumns } from "./job.ts";
 import type { Arm, Study } from "./study.ts";
 
 /** Returns a one-seed study whose arm ids are the protocol names. */
@@ -39,7 +40,7 @@ export function runAsStudy(result: RunResult): Study {
         worlds: [
           {
             ...metrics,
-            ...(filter?.deadband !== undefined && { filterDeadband: filter.deadband }),
+            ...filterColumns(filter),
             ...worstNodeField(result.diagnostics?.filter(({ protocol }) => protocol === name) ?? []),
           },
         ],

@@ -61,8 +61,10 @@ export const STUDY_CODES = {
   },
   "unequal-filters": {
     level: "warning",
-    cause: "A threshold that was left at its default stands for over twice a rival's deadband.",
-    remedy: "Write the equal threshold, which the warning names, or any other that you intend.",
+    cause:
+      "A threshold that was left at its default stands for over twice a rival's deadband; or a threshold is within one of the encoder's steps of that deadband, but none comes within 25 % of it.",
+    remedy:
+      "Write the equal threshold, which the warning names, or any other that you intend. If there is none, narrow `encoder.range` or raise `encoder.dimensions`.",
   },
   "no-estimate": {
     level: "warning",

@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { effectiveDeadband } from "../../../models/base/encoder.ts";
 import { toShortForm } from "../../../reports/answer/short-form.ts";
 import { comparisonAnswer, runAnswer } from "../../../src/features/compare/index.ts";
 import { sweepCurves } from "../../../src/features/plot/sweep-curves.ts";
@@ -64,7 +65,7 @@ describe("a run", () => {
     const [table] = tablesOf(answer);
     expect(answer).toMatchObject({ headline: [], reason: [], limits: undefined });
     expect(idsOf(table)).toEqual(USUAL);
-    expect(rowsOf(table).map(({ keys }) => keys[1])).toEqual(["none", "3 Hz", "0.1 (6 Hz)", undefined, undefined]);
+    expect(rowsOf(table).map(({ keys }) => keys[1])).toEqual(["none", "3 Hz", "0.1 (6.09 Hz)", undefined, undefined]);
     const [plain, filtered, own] = Object.values(result.protocols).map(({ metrics }) => metrics.transmissions);
     expect(cellsOf(table, "transmissions").map(({ value }) => value)).toEqual(
       [plain, filtered, own, own / plain, own / filtered].map((value) => expect.closeTo(value, 9)),
@@ -118,7 +119,9 @@ describe("a default threshold", () => {
     const warning = warningOf(runAnswer(run(scenarioOf("6 Hz", {}))));
     expect(warningOf(await sweep(scenarioOf("6 Hz", {}), { workers: 1 }))).toEqual(warning);
     const { protocols } = run(scenarioOf("6 Hz", { threshold: warning.values.equalThreshold }));
-    expect(protocols.resonance.filter.deadband).toBeCloseTo(6);
+    // Steps of 0.3125 Hz come no nearer to 6 Hz.
+    const { deadband, step } = protocols.resonance.filter;
+    expect(effectiveDeadband(deadband, step)).toBeCloseTo(6.094);
   });
 
   it.each([
@@ -144,10 +147,10 @@ describe("a sweep without a question", () => {
     const [table] = tablesOf(answer);
     expect(answer.headline).toEqual([]);
     expect(rowsOf(table).map(({ keys }) => keys.join())).toEqual([
-      "cr2032,0.05 (3 Hz)",
-      "cr2032,0.1 (6 Hz)",
-      "cr2450,0.05 (3 Hz)",
-      "cr2450,0.1 (6 Hz)",
+      "cr2032,0.05 (2.97 Hz)",
+      "cr2032,0.1 (6.09 Hz)",
+      "cr2450,0.05 (2.97 Hz)",
+      "cr2450,0.1 (6.09 Hz)",
     ]);
     expect(cellsOf(table, "radioDutyCycle")[0].value).toBeCloseTo(100 * study.arms[0].worlds[0].radioDutyCycle, 9);
     expect(study.arms).toMatchObject(plain.study.arms);

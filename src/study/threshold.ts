@@ -1,0 +1,25 @@
+/** The deadband that an arm's threshold stands for, given its encoder's levels. */
+
+import { effectiveDeadband } from "../../models/base/encoder.ts";
+import { estimateMetric } from "./estimate.ts";
+import { DEADBAND_COLUMN, STEP_COLUMN } from "./job.ts";
+import type { Arm } from "./study.ts";
+
+/** A threshold on vectors, in the sensor's unit. */
+export interface Threshold {
+  readonly nominal: number;
+  /** The encoder's quantisation step, if it is known. */
+  readonly step: number | undefined;
+  readonly effective: number;
+}
+
+/** Reads an arm's threshold; `undefined` if it has none that is known in the sensor's unit. */
+export function thresholdOf(arm: Arm): Threshold | undefined {
+  const [nominal, step] = [DEADBAND_COLUMN, STEP_COLUMN].map((column) => estimateMetric(arm, column, "none")?.mean);
+  return nominal === undefined ? undefined : { nominal, step, effective: effectiveDeadband(nominal, step) };
+}
+
+/** The effective deadband nearest to a wanted one that any threshold has with the same encoder. */
+export function nearestDeadband({ step }: Threshold, wanted: number): number {
+  return effectiveDeadband(wanted, step);
+}

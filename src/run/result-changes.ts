@@ -446,6 +446,15 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       text: "Several gateways follow the site's shape. Beacons and LoRaWAN devices send without a route. The Things Stack answers after 5 s, and receive windows last whole symbols. TSCH averages its last eight measurements of drift. A moving node that is the only one asleep does not strobe. A lost LoRaWAN uplink no longer adds to the latency of later ones with the same value.",
     },
   ],
+  "0.12.0": [
+    "In every estimate, the PDR is the settled one, and latency is that of the updates. A seed that never aligns, locks, joins or recovers makes that mean infinite.",
+    {
+      onlyWith: ["faults"],
+      text: "Recovery awaits only the nodes that lost something to a fault, and takes no time if none did.",
+    },
+    "Where its seeds disagree, `find` gives the quoted value four times the seeds.",
+    "A payload without a timestamp is credited to the message that carried it. Where equal values were lost or repeated, that changes latency, age, PDR and the digest.",
+  ],
 };
 
 const order = new Intl.Collator("en", { numeric: true });

@@ -77,7 +77,12 @@ export function isDeterministic(path: string): boolean {
 
 /** Declarations of metrics. Reports read them as they are, so that they bring nothing along. */
 const DECLARED = "src/run/metrics/declared/";
-const METRICS = ["src/run/metrics/catalogue.ts", "src/run/metrics/metric-columns.ts", "src/run/metrics/registry.ts"];
+const METRICS = [
+  "src/run/metrics/catalogue.ts",
+  "src/run/metrics/metric-columns.ts",
+  "src/run/metrics/metric-value.ts",
+  "src/run/metrics/registry.ts",
+];
 
 /**
  * Whoever looks into a radio's folder from outside: its line in the catalogue, tools and tests, and the count of

@@ -122,16 +122,12 @@ describe("a seed in which an event never comes", () => {
 
   /** The first protocol's estimates, limit and place, as numbers of which less is better. */
   function standing(study, metric) {
-    const [{ outcome, leaders, protocols }] = toConclusion(concludeStudy(study)).groups;
-    const { limits } = protocols.find(({ protocol }) => protocol === "resonance");
+    const [{ outcome, leaders, entries }] = concludeStudy(study).groups;
+    const own = entries.find(({ arm }) => arm.protocol === "resonance");
     return [
       ...["student", "anytime-valid"].map((method) => estimateMetric(study.arms[0], metric, method)?.mean),
-      ["met", "borderline", "missed"].indexOf(limits[0]?.status),
-      leaders.includes("resonance")
-        ? leaders.length
-        : outcome === "undecided" && protocols.every(({ limits }) => limits.length === 0)
-          ? 3
-          : 4,
+      ["met", "borderline", "missed"].indexOf(own.limits[0]?.status),
+      leaders.includes(own) ? leaders.length : outcome === "undecided" && own.state !== "out" ? 3 : 4,
     ];
   }
 

@@ -39,7 +39,7 @@ describe("the summary", () => {
         "energyJ",
         LIFETIME,
         "meanCurrentA",
-        "transmissions",
+        "updates",
         "bytesOnAir",
         "deliveryRatio",
         "nrmse",

@@ -21,6 +21,7 @@ const arm = (protocol: string, { years, transmissions, missedEvents = 0 }): Made
   world: (seed) => ({
     ...lifetimeYears(years + (seed % 3) / 20),
     transmissions,
+    updates: transmissions,
     events: 50,
     trueEvents: 50,
     missedEvents,

@@ -6,7 +6,8 @@ import { inFlightWarnings } from "../../../src/run/metrics/run-warnings.ts";
 it.each([
   [{ verdict: { by: "pdr" } }, "note"],
   [{ requested: ["settledDeliveryRatio"] }, "note"],
-  [{ requested: ["deliveryRatio"] }, "warning"],
+  [{ requested: ["deliveryRatio"] }, "note"],
+  [{ requested: ["raw.deliveryRatio"] }, "warning"],
 ])("reports messages under way, for the question %j, as a %s", (question, level) => {
   const found = inFlightWarnings({ inFlight: { expected: 2, delivered: 0, settlingUs: 2e6 }, expectedDeliveries: 66 });
   expect(withLevelsForQuestion(found, question)).toMatchObject([{ level }]);

@@ -6,7 +6,6 @@ import { readExpectation } from "../../../src/run/expect/parse-expectation.ts";
 import { RECORDED_LIMITS, RecordedValues } from "../../../src/run/metrics/recorded-values.ts";
 import { findMetric, metricParts } from "../../../src/run/metrics/registry.ts";
 import { estimateMetric } from "../../../src/study/estimate.ts";
-import { withZeroCounts } from "../../../src/study/series.ts";
 import { unflattenMetrics, visitNumbers } from "../../../src/study/store/flat-metrics.ts";
 import { metricRows } from "../../../src/views/run/row-builder.ts";
 
@@ -94,7 +93,7 @@ describe("the metrics recorded.NAME", () => {
       return unflattenMetrics([...columns.keys()], (index) => [...columns.values()][index]);
     };
     const estimate = (path) => {
-      const [arm] = withZeroCounts([{ worlds: [[-1, -3], [-6], []].map(stored) }], path);
+      const arm = { worlds: [[-1, -3], [-6], []].map(stored) };
       return estimateMetric(arm, path, "student");
     };
     expect(estimate("recorded.x.count")).toMatchObject({ mean: 1, n: 3 });

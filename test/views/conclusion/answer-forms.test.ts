@@ -19,6 +19,7 @@ const runOf = (cost, falseAlarms) => ({
   settledMissedEvents: 0,
   lifeDays: { firstDead: 1000 / cost, median: 2000, projected: true },
   transmissions: 23_000 * cost,
+  updates: 23_000 * cost,
   expectedDeliveries: 23_000 * cost,
   deliveries: 23_000 * cost * (1 - cost / 200),
   deliveryRatio: 1 - cost / 200,

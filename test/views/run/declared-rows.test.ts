@@ -17,6 +17,7 @@ const everything: Metrics = {
   bytesByLayer: { ...mqttMetrics.bytesByLayer, routing: 1, fragmentation: 1, repetitions: 1 },
   energyByStateJ: { ...mqttMetrics.energyByStateJ, parts: 1 },
   lifeDays: mqttMetrics.lifeDays,
+  lifeWithoutIdleListeningDays: mqttMetrics.lifeDays,
   setUp: { frames: 1, bytes: 1, airtimeS: 1 },
   // Some rows appear only where they add something.
   audienceMembers: 2,

@@ -21,7 +21,7 @@ describe("Markdown", () => {
   it("has the same numbers as the table", () => {
     expect(markdown).toContain("|  | resonance | ÷ mqtt | mqtt |\n| --- | ---: | ---: | ---: |");
     expect(markdown).toContain("50 nodes, 6 h, seed hall-1");
-    expect(markdown).toContain("| messages | 1,095 | 0.0912× | 12,000 |");
+    expect(markdown).toContain("| updates | 1,095 | 0.0912× | 12,000 |");
     expect(markdown).toContain("| PDR (%) | n/a |  | 100.0 |");
     // The digest (a hash of the run's events), the headline and the sample's warning.
     expect(markdown).toContain("- mqtt: fedcba9876543210");

@@ -35,7 +35,8 @@ describe("the table", () => {
   });
 
   it("puts protocols side by side, with ratios to MQTT", () => {
-    expect(cells(sampleTable, "messages")).toEqual(["1,095", "0.0912×", "12,000"]);
+    expect(cells(sampleTable, "messages")).toEqual(["1,095", "12,000"]);
+    expect(cells(sampleTable, "updates")).toEqual(["1,095", "0.0912×", "12,000"]);
     expect(cells(sampleTable, "bytes")).toEqual(["120,000", "0.0972×", "1,234,567"]);
     expect(cells(sampleTable, "airtime (s)")).toEqual(["39.50", "1.00×", "39.50"]);
     expect(cells(sampleTable, "energy (J)")).toEqual(["0.3250", "0.100×", "3.250"]);

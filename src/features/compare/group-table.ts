@@ -46,6 +46,10 @@ export function groupTables({ protocols, radio }: RunResult): Table[] {
       }),
     })),
   }));
+  const hasHeartbeats = results.some(([, { metrics }]) => metrics.updates < metrics.transmissions);
+  const notes = hasHeartbeats
+    ? ["A group's messages include heartbeats but not pings, so they do not compare protocols."]
+    : [];
   const titles = columns.map(({ title, unit }) => ({ title, unit }));
-  return [{ id: "groups", caption: "By group of nodes", columns: titles, groups, notes: [] }];
+  return [{ id: "groups", caption: "By group of nodes", columns: titles, groups, notes }];
 }

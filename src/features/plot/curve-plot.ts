@@ -172,7 +172,11 @@ export function curveFigure(plot: CurvePlot, ineligibleIds: ReadonlySet<string> 
     marksKey(marks),
     settings.length > 0 && `Each curve follows the swept ${settings.join(" or ")}.`,
     marks.length < points.length && "Infinite and undefined values are not drawn.",
-    unreachedNote(points.flatMap(({ line, x, y }) => [x, y].map((one) => ({ line, ...unreachedRemark(one) })))),
+    unreachedNote(
+      points.flatMap(({ line, setting, x, y }) =>
+        [x, y].map((one) => ({ line: [line, setting].filter(Boolean).join(", "), ...unreachedRemark(one) })),
+      ),
+    ),
   ];
   const note = notes.filter(Boolean).join(" ");
   const figure = {

@@ -1,9 +1,10 @@
 /** The footnote marks of a figure's points, and their key. */
+
+import { significant } from "../../../reports/answer/cell-text.ts";
 import { type CurveMark, type FigureMark, OPEN_MARK } from "../../../reports/figure/vega-specs.ts";
 import { compareStudy } from "../../study/comparison.ts";
 import { concludeStudy, isEligible } from "../../study/conclusion/index.ts";
 import type { Study } from "../../study/study.ts";
-import { NOT_REACHED } from "../../views/protocols/metric-column.ts";
 import { FAILED_MARK } from "../compare/index.ts";
 
 export const INELIGIBLE = OPEN_MARK;
@@ -55,15 +56,17 @@ export function marksKey(points: readonly KeyedPoint[], hasSymbols = true): stri
   return parts.length === 0 ? "" : `${parts.join("; ").replace(/^./, (first) => first.toUpperCase())}.`;
 }
 
-/** Names the lines whose event never came in some seeds, since a figure cannot draw that; "" if there are none. */
-export function unreachedNote(points: readonly { readonly line: string; readonly remark?: string }[]): string {
-  const byLine = Map.groupBy(
-    points.filter(({ remark }) => remark),
-    ({ line }) => line,
+/** More points than this make a caption too long. Our choice. */
+const UNREACHED_NAMED_MAX = 3;
+
+/** Names the points whose event never came in some seeds, since a figure cannot draw them; "" if there are none. */
+export function unreachedNote(
+  points: readonly (Pick<FigureMark, "line"> & KeyedPoint & { readonly remark?: string })[],
+): string {
+  const texts = points.flatMap(({ line, x, remark }) =>
+    remark ? `${line}${typeof x === "number" ? ` at ${significant(x)}` : ""}: ${remark}`.trimStart() : [],
   );
-  const parts = Array.from(byLine, ([line, own]) => {
-    const text = own.length === 1 ? own[0].remark : `${NOT_REACHED} in some seeds of ${own.length} points`;
-    return [line, text].filter(Boolean).join(": ");
-  });
-  return parts.length === 0 ? "" : `${parts.join("; ")}.`;
+  const parts = [...new Set(texts)];
+  const { length: more } = parts.splice(UNREACHED_NAMED_MAX);
+  return parts.length === 0 ? "" : `${parts.join("; ")}${more > 0 ? `; likewise ${more} more` : ""}.`;
 }

@@ -10,7 +10,7 @@ import { createLossTest, type LossTest } from "./fault-losses.ts";
 import { ANY_RECEIVER, RecoveryRecord } from "./recovery-record.ts";
 import type { RunRecord } from "./run-record.ts";
 import { settlingTimeUs } from "./settling.ts";
-import { createSplitTest, isSevering } from "./severed-paths.ts";
+import { createSplitTest, findUnrouted, isSevering } from "./severed-paths.ts";
 
 export interface Recovery {
   /** Longest time from a fault's end until a node is heard again, µs; 0 if nothing was lost, `undefined` if a node never recovered or no fault ended. */
@@ -38,6 +38,8 @@ interface Evidence {
   readonly control: RecoveryRecord;
   readonly hasLost: LossTest;
   readonly isSplit: (origin: number, receiver: number) => boolean;
+  /** The nodes whose route a permanent fault has left broken, if only in one direction. */
+  readonly unrouted: ReadonlySet<number>;
 }
 
 export class RecoveryMeter {
@@ -90,11 +92,11 @@ export class RecoveryMeter {
       return hasMessages ? { recoveryUs: undefined, unrecovered: origins.length } : NO_FAULTS;
     const settlingUs = settlingTimeUs(messages, world, "publication");
     const hasLost = createLossTest(this.#plan.faults, settlingUs);
-    const isSplit = createSplitTest(
-      world,
-      this.#plan.faults.flatMap(({ parts }) => parts.filter(isSevering)),
-    );
-    const evidence = { live, settlingUs, control: this.record, hasLost, isSplit };
+    const severing = this.#plan.faults.flatMap(({ parts }) => parts.filter(isSevering));
+    const isSplit = createSplitTest(world, severing);
+    const isRouted = this.#needs.routes && !this.#needs.broadcast;
+    const unrouted = new Set(isRouted && severing.length > 0 ? findUnrouted(world, severing) : []);
+    const evidence = { live, settlingUs, control: this.record, hasLost, isSplit, unrouted };
     if (!origins.some((origin) => this.#hasDoubtfulReceivers(origin, live))) {
       const least = this.#evaluate(origins, evidence);
       const most = this.#evaluate(origins, { ...evidence, hasLost: () => true });
@@ -146,7 +148,9 @@ export class RecoveryMeter {
   }
 
   /** The longest wait for an origin; `Infinity` if it outlasts the run. */
-  #waitUs(origin: number, { live, settlingUs, control, hasLost, isSplit }: Evidence): number {
+  #waitUs(origin: number, { live, settlingUs, control, hasLost, isSplit, unrouted }: Evidence): number {
+    // A deaf node can get a few packets out before it gives up its parent or its session, which is no recovery.
+    if (unrouted.has(origin) && this.record.hasUndelivered(origin, this.#spec.durationUs - settlingUs)) return Infinity;
     const regular = findRegularReceivers(control, origin);
     const awaited = this.#receiversOf(origin).length === 0 ? [] : regular.filter((receiver) => live.has(receiver));
     const isCutOff = (): boolean => regular.length > 0 && regular.every((receiver) => isSplit(origin, receiver));

@@ -174,6 +174,14 @@ export class RecoveryRecord implements Observer {
     return { origin, silences: silences.reverse(), heardUs, longestGapUs: Math.max(longestGapUs, untilUs - heardUs) };
   }
 
+  /** Whether an origin has published a message after its latest delivery, and before a time. */
+  hasUndelivered(origin: number, beforeUs: number): boolean {
+    const { offsets, fields, publishedUs } = this.#contacts[origin];
+    const at = offsets.get(ANY_RECEIVER);
+    const deliveredUs = at === undefined ? -1 : fields[at + FIELD.deliveredUs];
+    return publishedUs.some((atUs) => atUs > deliveredUs && atUs < beforeUs);
+  }
+
   /**
    * The receivers that have heard an origin, with their deliveries after the first fault's end, or before it if the origin then had none.
    * The copies of a message at several gateways count once.

@@ -54,7 +54,7 @@ export function describeAssumptions(
     ...describeCharging(nodes),
     "Nodes boot one after the other (nodes.bootSpread); frames to a node that has not booted are lost.",
     ...(usesNetwork ? [describeFlooding(nodes)] : []),
-    "Messages in flight when the run ends count as not delivered in the PDR; the settled PDR leaves them out.",
+    "Messages in flight when the run ends count as not delivered in the raw PDR; the PDR leaves them out.",
   ];
 }
 

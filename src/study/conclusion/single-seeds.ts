@@ -53,7 +53,10 @@ export function findSamplingMultiple(arm: Arm, { limit, estimate, isMetByMean }:
   const unexplained = missing
     .map((one) => wilsonInterval([one])!)
     .filter(({ low, high }) => !holds(low) && !holds(high));
-  if (missing.length === 0 || (counts.length - unexplained.length) / counts.length < DEFAULT_SEED_SHARE)
+  if (
+    missing.length === unexplained.length ||
+    (counts.length - unexplained.length) / counts.length < DEFAULT_SEED_SHARE
+  )
     return undefined;
   const trials = meanOf(counts.map(({ of }) => of));
   const isEnough = (times: number): boolean => {

@@ -95,7 +95,7 @@ function formatPassCounts(
     `${count(holds)} of ${count(worlds)} with ${armList}`,
     `so ${Math.round(share.low * 100)} to ${wholePercent(share.high)} of all`,
     ...(typical.length === 0 ? [] : [`typically ${formatRange(typical, limit)}${unit && ` ${unit}`}${atWorst}`]),
-    ...(why === undefined ? [] : [`not always known, since ${why}`]),
+    ...(why === undefined ? [] : [`without a value where ${why}`]),
   ].join(", ");
 }
 

@@ -144,3 +144,10 @@ it("runs no control if the longest wait follows an evident loss", () => {
     1, 2,
   ]);
 });
+
+it("does not take the last packets of a deaf node for its recovery", () => {
+  const deaf = { kind: "jammed", who: "node-3", at: "30 min" };
+  expect(simulate("mqtt: {}", [deaf])).toEqual(never(1));
+  // Datagrams need no answer.
+  expect(simulate("send-all: { route: tree }", [deaf]).unheard).toBe(0);
+});

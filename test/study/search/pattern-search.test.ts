@@ -60,6 +60,19 @@ describe("the pattern search", () => {
     );
   });
 
+  it.each([
+    [["radio.listening"], false],
+    [["radio.leaves"], true],
+  ])("walks the ladder of a mode only if a node uses it: %j", async (unusedModes, isWalked) => {
+    const { problem } = problemOf({ limit: 100, modes: ONE_MODE });
+    await searchSettings({
+      ...problem,
+      parameters: problem.parameters.map((one) => ({ ...one, name: `radio.listening.${one.name}` })),
+      measure: async (...request) => ({ ...(await problem.measure(...request)), unusedModes }),
+    });
+    expect(problem.runsSpent() > problem.seeds).toBe(isWalked);
+  });
+
   it("takes a step that only frees a limit, by raising its trade-off parameter", async () => {
     const modes = [...ONE_MODE, { gain: 0.9, latency: 0.5 }];
     const { problem, scoreOf, best } = problemOf({ limit: 100, modes });

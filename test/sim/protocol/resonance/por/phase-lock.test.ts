@@ -4,6 +4,7 @@
 import { describe, expect, it } from "vitest";
 import type { PlainData } from "../../../../../sim/host.ts";
 import { BeaconCodecs, encodeBeacon } from "../../../../../sim/protocol/resonance/por/beacon.ts";
+import { FtspLock } from "../../../../../sim/protocol/resonance/por/ftsp-lock.ts";
 import {
   BEACON_TIMER,
   BEACON_TOKEN,
@@ -302,5 +303,36 @@ describe("a node", () => {
     restored.onTimer(BEACON_TIMER);
     expect(restoredHost.sent.map(({ frame }) => frame)).toEqual(host.sent.map(({ frame }) => frame));
     expect(restoredHost.rhythm).toEqual(host.rhythm);
+  });
+});
+
+describe.each([-40e-6, 40e-6])("a beacon that was queued for 200 s on a clock with a rate error of %d", (rate) => {
+  const ageUs = 200e6;
+  /** Delivers the sender's last beacon to a node whose clock is exact. Without conversion, it is wrong by 8 ms. */
+  function deliver(sender: TimedHost, host: TimedHost, lock: PhaseLock | FtspLock): void {
+    host.nowUs = EPOCH_US + (sender.nowUs + ageUs - EPOCH_US) * (1 - rate);
+    lock.onFrame(sender.sent.at(-1)!.frame, ageUs, 1);
+  }
+
+  it.each(["mean", "kuramoto", "pulse"] as const)("agrees with a locked node: %s", (rule) => {
+    const sender = new TimedHost();
+    new PhaseLock(sender, network, { ...newPhaseLock(sender).snapshot(), rate }).onTimer();
+    const { host, lock } = lockedNode({ rule });
+    deliver(sender, host, lock);
+    expect(lock.isLocked).toBe(true);
+    expect(lock.snapshot().aheadUs).toEqual([expect.closeTo(0, 0)]);
+  });
+
+  it("gives the root's time in FTSP", () => {
+    const [sender, host] = [new TimedHost(), new TimedHost()];
+    const relay = new FtspLock(sender, network);
+    for (const ordinal of [0, 1, 2]) {
+      sender.nowUs += network.beaconUs;
+      const cycles = (EPOCH_US - ORIGIN_US + (sender.nowUs - EPOCH_US) * (1 - rate)) / PERIOD;
+      relay.onFrame(encodeBeacon({ cycles, wantsReply: false, ordinal }, codec.hash));
+    }
+    relay.onTimer();
+    deliver(sender, host, new FtspLock(host, network));
+    expect(aheadUs(host)).toBeCloseTo(0, 0);
   });
 });

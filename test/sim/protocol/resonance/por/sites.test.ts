@@ -1,0 +1,31 @@
+// Phase locking with its default settings, on sites unlike the examples.
+import { describe, expect, it } from "vitest";
+import { runText } from "../../../../support/scenarios.ts";
+
+const LINE = `
+seed: 1
+duration: 70 min
+warmup: 40 min
+nodes: { count: 6, placement: { kind: line, spacing: 40 m, gateway: end } }
+channel: { environment: office, pathLoss: { shadowing: 0 dB } }
+radio: { kind: ieee802154, txPower: 8 dBm, listening: { kind: lpl, phase: steered } }
+battery: cr2032
+sensor: { kind: episodes, every: 60 s, baseline: 50, noise: 1, episode: { every: 2 h, lasts: 3 min, magnitude: [15, 25] } }
+encoder: { kind: level-hdc, dimensions: 96, range: [20, 80] }
+protocols: { p: { kind: resonance, threshold: 0.15, route: flood, phase: {} } }`;
+const resultOf = (...set: string[]) => runText(LINE, set).protocols.p;
+
+describe("a dense floor with checks every second", () => {
+  it("locks although beacons queue, and stays locked", () => {
+    const { metrics } = resultOf(
+      "nodes={ count: 48, placement: { kind: grid, spacing: 15 m } }",
+      "channel={ environment: office }",
+      "radio.txPower=0 dBm",
+      "radio.listening.interval=1 s",
+    );
+    expect(metrics.lockedShare).toBe(1);
+    expect(metrics.facts["out-of-step"] ?? 0).toBe(0);
+    // Without a lock, it lasts 48 days.
+    expect(metrics.lifeDays.firstDead).toBeGreaterThan(150);
+  });
+});

@@ -336,3 +336,50 @@ describe.each([-40e-6, 40e-6])("a beacon that was queued for 200 s on a clock wi
     expect(aheadUs(host)).toBeCloseTo(0, 0);
   });
 });
+
+describe("a search", () => {
+  /** The lengths of the next rounds in search intervals, with a neighbour at `offsetUs` or with none. */
+  function roundLengths(host: TimedHost, lock: PhaseLock, count: number, offsetUs?: number): number[] {
+    return Array.from({ length: count }, () => {
+      if (offsetUs !== undefined) lock.onFrame(beaconAhead(host, offsetUs), AGE_ZERO);
+      const startUs = host.nowUs;
+      endRound(host, lock);
+      lock.onSent();
+      return (host.nowUs - startUs) / network.searchUs;
+    });
+  }
+  function searchingNode(rounds: number): [TimedHost, PhaseLock] {
+    const host = new TimedHost({ draws: [0.5] });
+    const lock = newPhaseLock(host, { strength: 1e-9 });
+    roundLengths(host, lock, rounds);
+    return [host, lock];
+  }
+
+  it.each([
+    ["nobody", undefined],
+    ["a neighbour that stays too far ahead", 0.6 * network.guardUs],
+  ])("backs off to the beacon interval if it hears %s", (_, offsetUs) => {
+    expect(roundLengths(...searchingNode(1), 10, offsetUs)).toEqual([1, 1, 1, 1, 1, 2, 4, 8, 12, 12]);
+  });
+
+  it("keeps its back-off in a snapshot", () => {
+    const [host, lock] = searchingNode(6);
+    expect(roundLengths(host, new PhaseLock(host, network, lock.snapshot()), 3)).toEqual([2, 4, 8]);
+  });
+
+  it("locks without delay once a neighbour appears", () => {
+    const [host, lock] = searchingNode(20);
+    expect(roundLengths(host, lock, 3, 0)).toEqual([0.5, 1, 1]);
+    expect(lock.isLocked).toBe(true);
+  });
+
+  it.each([
+    { steadyRounds: 3, length: 4 },
+    { steadyRounds: 12, length: 1 },
+  ])("resumes at $length times its interval after $steadyRounds steady rounds", ({ steadyRounds, length }) => {
+    const [host, lock] = searchingNode(20);
+    roundLengths(host, lock, steadyRounds, 0);
+    // Three silent rounds lose the lock.
+    expect(roundLengths(host, lock, 4).at(-1)).toBe(length);
+  });
+});

@@ -29,3 +29,12 @@ describe("a dense floor with checks every second", () => {
     expect(metrics.lifeDays.firstDead).toBeGreaterThan(150);
   });
 });
+
+describe("a node that hears nobody", () => {
+  it("pays for no more than a strobe per beacon interval", () => {
+    const { metrics } = resultOf("nodes.count=1", "nodes.placement.spacing=2 km", "radio.listening.interval=2 s");
+    expect(metrics.lockedShare).toBe(0);
+    // It and the gateway have about 15 beacon intervals each.
+    expect(metrics.facts.beacon).toBeLessThan(36);
+  });
+});

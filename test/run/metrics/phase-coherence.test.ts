@@ -27,6 +27,14 @@ function recordOf(phases: readonly number[], guardUs?: number): CoherenceRecord 
 }
 
 describe("CoherenceRecord", () => {
+  it("neither waits for an excluded node nor plots it", () => {
+    const record = new CoherenceRecord(2);
+    record.excludedFromLock(0);
+    record.booted(0);
+    reportWakeUps(record, { node: 1, guardUs: 1, atUs: 5 });
+    expect([record.lockedUs, record.snapshots[0].lockedShare, record.shown]).toEqual([5, 1, [1]]);
+  });
+
   it("has null metrics if no node reports a phase", () => {
     const record = new CoherenceRecord(3);
     record.sample(1);

@@ -38,3 +38,33 @@ describe("a node that hears nobody", () => {
     expect(metrics.facts.beacon).toBeLessThan(36);
   });
 });
+
+describe("sleepy leaves", () => {
+  const SLEEPY = ["radio.leaves={ kind: sleepy-leaf, pollInterval: 5 min }", "protocols.p.ttl=8"];
+  const codesOf = ({ diagnostics }): string[] => diagnostics.map(({ code }) => code);
+
+  it.each(["mean", "root"])("neither search nor count, also after a restart: %s", (coupling) => {
+    const restart = "faults=[{ kind: down, who: all, at: 10 s, for: 10 s }]";
+    const result = resultOf(...SLEEPY, restart, `protocols.p.phase.coupling=${coupling}`);
+    expect(result.metrics).toMatchObject({
+      lockedShare: 1,
+      withinGuardShare: 1,
+      orderParameter: expect.closeTo(1, 3),
+      lockTimeS: expect.any(Number),
+    });
+    expect(codesOf(result)).not.toContain("startup-unfinished");
+  });
+
+  it.each([1, 2])("leave no lock to measure or pay for, if only %d gateways are awake", (gateways) => {
+    const star = [...SLEEPY, `nodes={ count: 6, gateways: ${gateways}, placement: { kind: grid, spacing: 5 m } }`];
+    const [result, without] = [resultOf(...star), resultOf(...star, "protocols.p.phase=off")];
+    expect(result.metrics).toMatchObject({
+      lockedShare: null,
+      withinGuardShare: null,
+      orderParameter: null,
+      lockTimeS: null,
+    });
+    expect(result.metrics.lifeDays.firstDead / without.metrics.lifeDays.firstDead).toBeCloseTo(1, 2);
+    expect(codesOf(result).filter((code) => !codesOf(without).includes(code))).toEqual(["phase-not-followed"]);
+  });
+});

@@ -68,3 +68,15 @@ describe("sleepy leaves", () => {
     expect(codesOf(result).filter((code) => !codesOf(without).includes(code))).toEqual(["phase-not-followed"]);
   });
 });
+
+describe("por alone", () => {
+  it("runs without a sensor, and its strength changes the jitter but not the time to lock", () => {
+    const ring =
+      "{ duration: 30 min, nodes: { count: 19 }, topology: ring, protocols: { por: { coupling: kuramoto } } }";
+    const [weak, strong] = [0.000001, 0.5].map(
+      (strength) => runText(ring, [`protocols.por.strength=${strength}`]).protocols.por.metrics,
+    );
+    expect(weak.lockTimeS / strong.lockTimeS).toBeCloseTo(1, 1);
+    expect(weak.residualJitterUs).toBeGreaterThan(strong.residualJitterUs);
+  });
+});

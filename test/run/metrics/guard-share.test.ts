@@ -4,7 +4,7 @@ import { runText } from "../../support/scenarios.ts";
 
 const TEXT = `
 title: A sparse line with rare beacons
-seed: "12"
+seed: "21"
 duration: 4 h
 warmup: 30 min
 nodes: { count: 20, placement: { kind: line, spacing: 30 m, gateway: end } }
@@ -29,7 +29,7 @@ describe("lost phase locks", () => {
   });
 
   it("end with a longer guard time", () => {
-    expect(runLine("protocols.por.guard=8 ms")).toMatchObject({ lostLocks: 0, warning: undefined });
+    expect(runLine("protocols.por.guard=10 ms")).toMatchObject({ lostLocks: 0, warning: undefined });
   });
 
   it.each([

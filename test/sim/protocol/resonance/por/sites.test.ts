@@ -13,7 +13,11 @@ battery: cr2032
 sensor: { kind: episodes, every: 60 s, baseline: 50, noise: 1, episode: { every: 2 h, lasts: 3 min, magnitude: [15, 25] } }
 encoder: { kind: level-hdc, dimensions: 96, range: [20, 80] }
 protocols: { p: { kind: resonance, threshold: 0.15, route: flood, phase: {} } }`;
-const resultOf = (...set: string[]) => runText(LINE, set).protocols.p;
+
+function resultOf(...set: string[]) {
+  const { protocols, diagnostics } = runText(LINE, set);
+  return { metrics: protocols.p.metrics, diagnostics };
+}
 
 describe("a dense floor with checks every second", () => {
   it("locks although beacons queue, and stays locked", () => {
@@ -32,7 +36,11 @@ describe("a dense floor with checks every second", () => {
 
 describe("a node that hears nobody", () => {
   it("pays for no more than a strobe per beacon interval", () => {
-    const { metrics } = resultOf("nodes.count=1", "nodes.placement.spacing=2 km", "radio.listening.interval=2 s");
+    const { metrics } = resultOf(
+      "nodes.count=1",
+      "faults=[{ kind: partition, who: [node-1], at: 0 s, for: 70 min }]",
+      "radio.listening.interval=2 s",
+    );
     expect(metrics.lockedShare).toBe(0);
     // It and the gateway have about 15 beacon intervals each.
     expect(metrics.facts.beacon).toBeLessThan(36);

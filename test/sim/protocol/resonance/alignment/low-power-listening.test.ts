@@ -1,4 +1,4 @@
-// The anchor exchange between neighbours at check intervals of seconds.
+// The anchor exchange between duty-cycled radios.
 import { describe, expect, it } from "vitest";
 import type { Host, Protocol } from "../../../../../sim/host.ts";
 import { runProtocol } from "../../../../../src/run/protocol-run.ts";
@@ -76,10 +76,38 @@ describe("nodes without a gateway that check the channel every 2 s", () => {
   });
 });
 
+/** Leaves beside their gateway. */
+const leaves = (count: number, listening = "{ kind: sleepy-leaf, pollInterval: 1 h }") => [
+  `nodes={ count: ${count}, gateways: 1, placement: { kind: grid, spacing: 2 m } }`,
+  `radio.listening=${listening}`,
+  "encoder.dimensions=32",
+  "protocols.resonance={ threshold: 0.2, alignment: { anchors: 40, encoders: 3 } }",
+];
+
+describe("sleepy leaves of one parent", () => {
+  it.each([
+    ["9 that poll hourly", leaves(9), 60],
+    ["more than it serves at a time", leaves(100), 180],
+    ["30 with CSL", leaves(30, "{ kind: csl, period: 5 s }"), 60],
+  ])("align side by side: %s", (_, set, withinS) => {
+    expect(metricsOf([...set, `duration=${withinS} s`]).alignedShare).toBe(1);
+  });
+});
+
 describe("a burst", () => {
   const PAIR = ["nodes.count=2", ...unsteered("independent")];
 
-  it("continues in a node that is restored from its snapshot after every outcome", () => {
+  it("is about as fast at the default check interval as just above it", () => {
+    const [atDefault, above] = [250, 260].map(
+      (ms) => metricsOf([...PAIR, `radio.listening.interval=${ms} ms`]).alignTimeS!,
+    );
+    expect(atDefault / above).toBeCloseTo(1, 0);
+  });
+
+  it.each([
+    ["in turn", PAIR],
+    ["side by side", leaves(9)],
+  ])("continues in a node that is restored from its snapshot after every outcome: %s", (_, set) => {
     const restoring = (protocol: Protocol): Protocol => ({
       ...protocol,
       create(host) {
@@ -92,9 +120,9 @@ describe("a burst", () => {
         });
       },
     });
-    const { alignTimeS, setUp } = metricsOf(PAIR);
+    const { alignTimeS, setUp } = metricsOf(set);
     expect(alignTimeS).not.toBeNull();
-    expect(metricsOf(PAIR, restoring)).toMatchObject({ alignTimeS, setUp });
+    expect(metricsOf(set, restoring)).toMatchObject({ alignTimeS, setUp });
   });
 
   it("completes through a queue of one frame", () => {

@@ -92,6 +92,10 @@ describe("sleepy leaves of one parent", () => {
   ])("align side by side: %s", (_, set, withinS) => {
     expect(metricsOf([...set, `duration=${withinS} s`]).alignedShare).toBe(1);
   });
+
+  it("take at most 30 s each to align with the gateway", () => {
+    expect(metricsOf([...leaves(30), "protocols.resonance.alignment.with=gateway"]).alignedShare).toBe(1);
+  });
 });
 
 describe("a burst", () => {

@@ -21,6 +21,9 @@ export class AlignmentRecord implements Observer {
   isUsed = false;
   /** Time at which the network was first aligned, or NaN. */
   alignedUs = Number.NaN;
+  /** When the first and the last new chunk of anchors arrived until then; 0 if none did. */
+  firstChunkUs = 0;
+  lastChunkUs = 0;
   /** Cosine error of each node's rotation; NaN where it has none. */
   private readonly errors: Float64Array;
   private readonly isAligned: Uint8Array;
@@ -55,7 +58,10 @@ export class AlignmentRecord implements Observer {
       this.isUsed = true;
       this.set(node, Number.NaN, false);
     } else if (fact === "alignment-rejected") this.rejections++;
-    else if (fact === "space-in-use") {
+    else if (fact === "anchor-chunk" && Number.isNaN(this.alignedUs)) {
+      this.firstChunkUs ||= atUs;
+      this.lastChunkUs = atUs;
+    } else if (fact === "space-in-use") {
       this.isElected = true;
       this.set(node, Number.NaN, false);
       this.spaces[node] = error!;

@@ -1,4 +1,5 @@
 /** Measures the start-up: from the start of the run until 95 % of the nodes are connected, aligned and phase-locked. */
+import { US_PER_S } from "../../../models/base/units.ts";
 import type { Fact, SessionEvent } from "../../../sim/host.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
@@ -75,6 +76,22 @@ export class StartupRecord implements Observer {
   get completed(): Phase | undefined {
     const endUs = Math.max(...this.goals.map((goal) => goal.endUs));
     return this.#cost === undefined || Number.isNaN(endUs) ? undefined : { ...this.#cost, endUs };
+  }
+
+  /** When the last node boots, which may be after the run. */
+  get lastBootUs(): number {
+    return this.#nodes.reduce((lastUs, { bootUs }) => Math.max(lastUs, bootUs), 0);
+  }
+
+  /** When a finished run last came closer to a goal: by a boot, by new anchors, or by a higher share of nodes than ever before. */
+  lastProgressUs(goal: "alignment" | "phase-lock", endUs: number): number {
+    const shares =
+      goal === "alignment"
+        ? this.#alignment.history(endUs).map(({ atS, alignedShare }) => ({ atUs: atS * US_PER_S, share: alignedShare }))
+        : this.#coherence.snapshots.map(({ atUs, lockedShare }) => ({ atUs, share: lockedShare }));
+    const peak = shares.reduce((best, one) => (one.share > best.share ? one : best), { atUs: 0, share: 0 });
+    // Anchors count for the lock too, since their bursts crowd out its beacons.
+    return Math.max(peak.atUs, this.lastBootUs, this.#alignment.lastChunkUs);
   }
 
   /** When 95 % of the nodes met each goal that the protocol has; NaN if they never did. */

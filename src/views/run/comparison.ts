@@ -82,6 +82,7 @@ const RPL_ROWS = [
 /** Counters that other rows already cover. */
 const REDUNDANT_COUNTERS = [
   "alignment-error",
+  "anchor-chunk",
   "duplicate",
   "forwarded",
   "message-sent",

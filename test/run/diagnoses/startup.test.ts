@@ -52,6 +52,54 @@ describe("a start-up within the measured time", () => {
   });
 });
 
+const ALIGNED = ["encoder.dimensions=16", "protocols={ resonance: { threshold: 0.2, alignment: { encoders: 2 } } }"];
+const alignment = (setting: string) => `protocols.resonance.alignment.${setting}`;
+const warningOf = (...set: string[]) =>
+  runText(SENSORS, set).diagnostics!.find(({ code }) => code === "not-settled" || code === "startup-unfinished");
+
+describe("a large set of anchors", () => {
+  const SLOW = [...ALIGNED, "radio.listening=tsch", "warmup=1 min"];
+
+  it.each([
+    ["startup-unfinished", ["duration=70 s"]],
+    ["not-settled", ["duration=5 min"]],
+    ["startup-unfinished", ["warmup=4 min", "duration=5 min", alignment("with=gateway")]],
+  ])("is named by %s, and each remedy works: %j", (code, more) => {
+    const set = [...SLOW, ...more];
+    const found = warningOf(...set)!;
+    expect(found).toMatchObject({
+      code,
+      path: "protocols.*.alignment.anchors",
+      values: { anchors: 1000, preloaded: false },
+    });
+    expect(found.values.isStalled).toBeUndefined();
+    expect(warningOf(...set, alignment(`anchors=${found.values.advisedAnchors}`))).toBeUndefined();
+    expect(warningOf(...set, alignment("preloaded=true"), alignment("with=neighbour"))).toBeUndefined();
+  });
+
+  it("is not blamed for late boots, which are no stall either", () => {
+    const { path, values } = warningOf(...ALIGNED, "nodes.bootSpread=10 h", "duration=2 h")!;
+    expect([path, values]).toEqual(["duration", { reason: "alignment" }]);
+  });
+});
+
+describe("a start-up without progress", () => {
+  it.each([
+    ["alignment", [...ALIGNED, "faults=[{ kind: down, who: gateways, at: 1 s }]"], alignment("preloaded=true")],
+    ["phase-lock", ["protocols={ por: { guard: 1 us } }"], "protocols.por.guard=5 ms"],
+  ])("has stalled once the run is long enough to tell, and the remedy works: %s", (reason, set, remedy) => {
+    expect(warningOf(...set, "duration=2 min")!.values).toEqual({ reason });
+    const long = [...set, "warmup=10 min", "duration=40 min"];
+    expect(warningOf(...long)!.values).toMatchObject({ reason, isStalled: true });
+    expect(warningOf(...long, remedy)).toBeUndefined();
+  });
+
+  it("has not stalled between rare beacons", () => {
+    const found = warningOf("protocols={ por: { search: 30 min, beacon: 1 h } }", "duration=40 min")!;
+    expect(found.values).toEqual({ reason: "phase-lock" });
+  });
+});
+
 describe("the halves of a run", () => {
   const set = ["protocols={ deadband: { delta: 6 Hz } }", "warmup=2 min"];
 

@@ -360,6 +360,7 @@ export class GatewaySessions {
     if (this.#active?.name !== name || this.#active.session !== session.session || this.#active.isSolving) return;
     const isNew = session.anchors.addChunk(number, f16Bytes);
     if (isNew) {
+      this.#host.note("anchor-chunk");
       this.#active = { ...this.#active, requests: 0 };
       this.#host.setTimer(COLLECT_TIMER, CHUNK_TIMEOUT_US, "anchor chunk timeout");
     }

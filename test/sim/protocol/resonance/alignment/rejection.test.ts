@@ -36,7 +36,7 @@ describe("one anchor per dimension", () => {
     expect(rejected).toBeGreaterThan(0);
     expect(metrics.facts.drifted).toBeUndefined();
     expect(resultOf(alignment(`with=${solver}`), "duration=10 min").metrics.facts["alignment-rejected"]).toBe(rejected);
-    expect(find("startup-unfinished")).toMatchObject({ values: { reason: "alignment", rejected } });
+    expect(find("startup-unfinished")).toMatchObject({ values: { reason: "alignment", isStalled: true, rejected } });
   });
 
   it("is solved again for a replaced encoder", () => {

@@ -281,11 +281,13 @@ describe("alignment with neighbours", () => {
     expect(facts).not.toContain("aligned");
   });
 
-  it("takes less airtime with phase locking", () => {
+  it("takes less airtime with phase locking, but not much, since a burst needs only one wake-up", () => {
     const airtimeS = (phase: unknown) =>
       resultOf({ ...ALL_PARTS, alignment: { anchors: 800 }, phase }, { radio: LPL, duration: "15 min" }).metrics.setUp
         .airtimeS;
-    expect(airtimeS({})).toBeLessThan(airtimeS("off") / 2);
+    const ratio = airtimeS({}) / airtimeS("off");
+    expect(ratio).toBeLessThan(1);
+    expect(ratio).toBeGreaterThan(0.7);
   });
 });
 

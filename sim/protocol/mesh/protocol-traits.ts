@@ -11,6 +11,8 @@ export interface ProtocolTraits {
   };
   /** Nodes deliver nothing before a handshake with a neighbour, in frames longer than an advertisement. */
   readonly needsHandshake?: boolean;
+  /** Whether nodes keep their radio awake for the replies of that handshake. */
+  readonly awaitsReplies?: boolean;
   /** The anchors that alignment transmits, and a much smaller number that would do, if there is one. */
   readonly sentAnchors?: { readonly count: number; readonly advised?: number; readonly isToGateway: boolean };
   /** The fixed load per sample, the longest packet, and whether the real transport has a congestion window. */

@@ -346,9 +346,9 @@ describe("the whole stack", () => {
     expect(codesWith(ALL_PARTS, { radio: LPL })).toEqual([]);
     expect(codesWith(ALL_PARTS, { radio: "ieee802154" })).toEqual(["phase-not-followed"]);
     expect(codesWith(ALL_PARTS, wifi("off"))).toEqual(["phase-not-followed"]);
-    // Sleep defeats both phase locking and the handshake of alignment.
+    // Sleep defeats phase locking, but not alignment.
     for (const sleep of ["light", "deep"])
-      expect(codesWith(ALL_PARTS, wifi(sleep))).toEqual(["no-handshake", "phase-not-followed", "beacons-missed"]);
+      expect(codesWith(ALL_PARTS, wifi(sleep))).toEqual(["phase-not-followed", "beacons-missed"]);
     expect(codesWith({ threshold: 0.15 }, wifi("deep"))).toEqual([]);
   });
 

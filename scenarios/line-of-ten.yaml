@@ -2,7 +2,7 @@ title: Gossip among ten nodes, in a line with random chords
 description: >
   The published gossip demonstration: ten nodes in a line, with further links at random. Does an event reach "the whole mesh in
   less than 100 ms"? The PDR is the share of nodes reached, and the spread is the time to the last of them. With the published TTL
-  of 3, some nodes never hear of each other, and the warning shows that. `resonance-ttl-9` reaches all.
+  of 3, some nodes never hear of each other, and the warnings show that. `resonance-ttl-9` reaches all.
 seed: line-of-ten
 duration: 10 min
 nodes: { count: 10, prefix: node, bootSpread: 0 s }

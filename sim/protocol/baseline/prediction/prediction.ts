@@ -8,7 +8,7 @@ import { describe, integer, quantity } from "../../../../models/base/parameters.
 import { shortestFloat32Decimal } from "../../../../models/base/reading-precision.ts";
 import type { PlainData, SampleBlock } from "../../../host.ts";
 import { FORWARDING_COUNTERS } from "../../mesh/counters.ts";
-import { meshHeartbeats, routeTraits, routeWarnings } from "../../mesh/forwarding-settings.ts";
+import { meshHeartbeats, routeTraits } from "../../mesh/forwarding-settings.ts";
 import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import { FILTER_PARAMETER } from "../../mesh/smoothing.ts";
 import type { ScalarReport, ScalarRule } from "../report-rule.ts";
@@ -153,7 +153,6 @@ export const prediction = defineProtocol({
     `A line is sent when ${settings.patience === 1 ? "a sample is" : `${settings.patience} samples in a row are`} more than ${settings.delta}${unitSuffix(context)} off the last one.`,
     ...scalarNotes(settings, context),
   ],
-  diagnostics: routeWarnings,
   diagnosticTraits: routeTraits,
   heartbeats: meshHeartbeats,
   carriesDestinations: true,

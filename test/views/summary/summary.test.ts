@@ -52,7 +52,7 @@ describe("a run", () => {
   const USUAL = [
     "lifeDays.firstDead",
     "meanCurrentA",
-    "transmissions",
+    "updates",
     "bytesOnAir",
     "deliveryRatio",
     "nrmse",

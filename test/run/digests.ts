@@ -47,8 +47,8 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
   },
   "por-locking": {
     resonance: "42f5255f1d58b7fc",
-    "resonance-por": "96f82ffa4c32802c",
-    "beacons-only": "319669f38dc34dfb",
+    "resonance-por": "64bf5325536bcd81",
+    "beacons-only": "c9a2ddc4de701e92",
   },
   "burst-parity": {
     neither: "49bbe94de185b360",
@@ -129,8 +129,8 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
   },
   "por-locking, shortened": {
     resonance: "e6eeddfa64ab1eb6",
-    "resonance-por": "4d705ca67e397ba4",
-    "beacons-only": "78e18a7a9a7d4da4",
+    "resonance-por": "8f0f9f4ba5925879",
+    "beacons-only": "052367f1606740f1",
   },
   "burst-parity, shortened": {
     neither: "8b4263313a03ee64",
@@ -196,8 +196,8 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
     "resonance-tree": "dead1d263032a646",
   },
   "no-gateway": {
-    "shared-encoder": "da378cb402e64196",
-    aligned: "830781febecdd27d",
-    "not-aligned": "26895052739efb91",
+    "shared-encoder": "03aa4edd66113496",
+    aligned: "271129f08b3f1f62",
+    "not-aligned": "489c6cdc892c4dca",
   },
 };

@@ -66,8 +66,8 @@ describe("a run", () => {
     expect(answer).toMatchObject({ headline: [], reason: [], limits: undefined });
     expect(idsOf(table)).toEqual(USUAL);
     expect(rowsOf(table).map(({ keys }) => keys[1])).toEqual(["none", "3 Hz", "0.1 (6.09 Hz)", undefined, undefined]);
-    const [plain, filtered, own] = Object.values(result.protocols).map(({ metrics }) => metrics.transmissions);
-    expect(cellsOf(table, "transmissions").map(({ value }) => value)).toEqual(
+    const [plain, filtered, own] = Object.values(result.protocols).map(({ metrics }) => metrics.updates);
+    expect(cellsOf(table, "updates").map(({ value }) => value)).toEqual(
       [plain, filtered, own, own / plain, own / filtered].map((value) => expect.closeTo(value, 9)),
     );
   });

@@ -30,15 +30,24 @@ const REPLACEMENTS: { readonly [file: string]: string } = {
   "yaml/browser/dist/schema/yaml-1.1/timestamp.js": declaring("timestamp", "intTime", "floatTime"),
 };
 
+const WRAPPER_METHODS = /^ {2}(\[(Hash|Equal)\.symbol\]|toString|toJSON)\(.*?^ {2}\},?$/gms;
+
 /** The passages to remove, by path in `node_modules`. */
 const CUTS: { readonly [file: string]: readonly RegExp[] } = {
-  // No codec uses a Buffer for 64-bit, signed or variable-length integers, or to swap words. Only the 64-bit methods throw these errors.
+  // No codec uses a Buffer for 64-bit, signed or variable-length integers, to swap words, to order bytes, or as JSON. Only the 64-bit methods throw these errors.
   "buffer/index.js": [
     /^Buffer\.prototype\.(read|write)Big.*?^\}\)$/gms,
     /^Buffer\.prototype\.(read|write)(Uint|Int\d*)[BL]E =.*?^\}$/gms,
-    /^Buffer\.prototype\.swap(32|64) =.*?^\}$/gms,
+    /^Buffer\.prototype\.(swap32|swap64|compare|toJSON) =.*?^\}$/gms,
     /^\/\/ CUSTOM ERRORS.*?(?=^\/\/ CHECK FUNCTIONS)/ms,
   ],
+  // Quantities use Effect's decimals, but never hash, compare or print their wrappers.
+  "effect/dist/BigDecimal.js": [/^ {2}\[(Hash|Equal)\.symbol\]\(.*?^ {2}\},$/gms],
+  "effect/dist/internal/core.js": [WRAPPER_METHODS],
+  "effect/dist/internal/option.js": [WRAPPER_METHODS],
+  "effect/dist/internal/result.js": [WRAPPER_METHODS],
+  // Our MQTT is version 3.1.1, whose packets have no properties to write.
+  "mqtt-packet/writeToStream.js": [/^function (get|write)Propert.*?^\}$/gms],
   // For engines without typed arrays.
   "protobufjs/src/util/float.js": [/ else \(function\(\) \{.*?^ {4}\}\)\(\);/gms],
 };

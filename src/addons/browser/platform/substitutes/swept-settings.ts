@@ -10,6 +10,8 @@ export const readSweep = (): SweepDefinition => ({
   notes: [],
 });
 export const readTune = (): undefined => undefined;
+export const findOpenLadders = (): { readonly untried: readonly string[] } => ({ untried: [] });
+export const isMeanWithin = (): boolean => false;
 export const factorHeadline = (): readonly string[] => [];
 export const settingHeadline = factorHeadline;
 export const buildSuppressionMap = (): undefined => undefined;
@@ -34,7 +36,10 @@ function needsSweep(): never {
 export {
   needsSweep as ascending,
   needsSweep as classifyAxis,
+  needsSweep as countSeedsWithin,
+  needsSweep as findSamplingMultiple,
   needsSweep as firstValues,
+  needsSweep as judgeBySeeds,
   needsSweep as listOtherFactors,
   needsSweep as pathsIn,
   needsSweep as roundMiddle,

@@ -89,7 +89,7 @@ it.each([
   const withRuns = (transmissions, pdrOf) => (trial) => {
     const worlds = trial.arm.worlds.map((run, seed) => ({
       ...run,
-      ...{ transmissions, deliveryRatio: pdrOf(seed), settledDeliveryRatio: pdrOf(seed) },
+      ...{ transmissions, updates: transmissions, deliveryRatio: pdrOf(seed), settledDeliveryRatio: pdrOf(seed) },
       ...{ deliveries: 1000 * pdrOf(seed), expectedDeliveries: 1000 },
     }));
     return { ...trial, arm: { ...trial.arm, worlds } };

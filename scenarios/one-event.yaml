@@ -9,6 +9,7 @@ nodes:
   count: 2000
   placement: { kind: grid, spacing: 30 m }
   groups: [{ who: [node-1], sensor: { kind: episodes, every: 10 s, baseline: 50, noise: 1, episode: { every: 2 min, lasts: 30 s } } }]
+channel: { environment: office }
 radio: { kind: ieee802154, listening: always-on }
 sensor: none # except in the group above
 encoder: { kind: level-hdc, dimensions: 96, range: [10, 90] }

@@ -21,7 +21,8 @@ export const HOLDS: { readonly [comparison in ComparisonOperator]: (value: numbe
 export function evaluateExpectation(expected: Expectation, metrics: object): FoundValue {
   const { metric, isShare, comparison, limit, unit } = expected;
   const nominal = metric.paths
-    .flatMap((path) => limitedPaths(path, "="))
+    // A misspelt name must not pass as a count of zero.
+    .flatMap((path) => (absenceOf(path) === "zero" ? RAW + path : limitedPaths(path, "=")))
     .map((path) => metricValue(metrics, path))
     .find((value) => typeof value === "number");
   const worst = metric.atWorst === undefined ? undefined : metricValue(metrics, metric.atWorst);

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { workloadWarnings } from "../../../src/run/diagnoses/workload.ts";
-import { numberAt } from "../../../src/run/expect/check.ts";
+import { metricValue } from "../../../src/run/metrics/metric-value.ts";
 import { METRIC_ENTRIES } from "../../../src/run/metrics/registry.ts";
 import { bearings, runText, scenarioOf } from "../../support/scenarios.ts";
 
@@ -55,5 +55,5 @@ it.each([
     (path) => workloadWarnings({ settings: { ...settings, verdict: { by: `min ${path}` } } }).length > 0,
   );
   expect(warned).not.toEqual([]);
-  expect(warned.filter((path) => typeof numberAt(metrics, path) === "number")).toEqual([]);
+  expect(warned.filter((path) => typeof metricValue(metrics, path) === "number")).toEqual([]);
 });

@@ -212,7 +212,7 @@ describe("the settings", () => {
   it("state a deadband only for the built-in filter", () => {
     const filterWith = (members: string) => resultIn(folderWith(members)).filter;
     const filter = { path: "threshold", value: 0.1, rules: expect.stringContaining("mine") };
-    expect(filterWith("shouldForward: () => true")).toEqual({ ...filter, deadband: 2 });
+    expect(filterWith("shouldForward: () => true")).toEqual({ ...filter, deadband: 2, step: expect.any(Number) });
     expect(filterWith(COUNTING)).toEqual(filter);
     const declared = COUNTING.replace("default: 1", 'default: 1, tuning: { values: [1, 2], spends: "error" }');
     expect(filterWith(declared)).toMatchObject({ path: "rules.step", value: 1 });

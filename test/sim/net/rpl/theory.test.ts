@@ -140,11 +140,12 @@ describe("a link estimate", () => {
     );
   });
 
-  const JAMMED = "{ kind: jammed, who: gateways, share: 40 %, at: 0 s }";
+  // Measuring the recovery would add a control run, whose frames the spy would count too.
+  const JAMMED = "{ kind: jammed, who: gateways, share: 40 %, at: 0 s, recovery: ignored }";
   const LINE = "nodes.placement={ kind: line, spacing: 10 m }";
   const IEEE802154 = [LINE, "radio={ kind: ieee802154, listening: always-on }"];
   const OTHER_FAULTS =
-    "{ kind: delayed, at: 1 s, for: 1 s }, { kind: replaying, at: 1 s, for: 1 s }, { kind: babbling, at: 1 s, for: 20 ms }";
+    "{ kind: delayed, at: 1 s, for: 1 s, recovery: ignored }, { kind: replaying, at: 1 s, for: 1 s, recovery: ignored }, { kind: babbling, at: 1 s, for: 20 ms, recovery: ignored }";
 
   // Attempts are geometric: a link that loses 40 % of its frames needs 1 / 0.6 of them.
   it.each([

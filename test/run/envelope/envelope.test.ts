@@ -58,6 +58,6 @@ it("would fail on a lossy flood without its warning, whose advice works", () => 
   const { on: stack, off: flood } = partsOf(site)["full stack"];
   const [on, off] = [stack, flood].map((protocol) => measure(site, protocol, Infinity));
   expect(findUnexplained("full stack", { ...on, warnings: [] }, off)).toEqual(["delivery"]);
-  const { suggestedS } = on.warnings.find(({ code }) => code === "flood-dies-out").values;
-  expect(findFailures("full stack", measure(site, { ...stack, jitter: `${suggestedS} s` }, Infinity), off)).toEqual([]);
+  expect(on.warnings).toMatchObject([{ code: "flood-dies-out", path: "encoder.dimensions" }]);
+  expect(findFailures("full stack", measure({ ...site, dimensions: 96 }, stack, Infinity), off)).toEqual([]);
 });

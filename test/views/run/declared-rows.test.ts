@@ -23,6 +23,7 @@ const everything: Metrics = {
   audienceMembers: 2,
   worstDeliveryRatio: 0.5,
   events: 2,
+  followedDays: null,
 };
 
 /** Group headings, each followed by its rows. */

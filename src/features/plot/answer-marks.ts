@@ -96,7 +96,7 @@ export class AnswerMarks {
     const notes = [
       reading.length > 0 && `${reading.join("; ")}.`,
       marksKey(marks, hasSymbols),
-      unreachedNote(marks),
+      hasSymbols && unreachedNote(marks),
       remark,
     ];
     return {

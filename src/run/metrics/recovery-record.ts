@@ -81,6 +81,8 @@ export class RecoveryRecord implements Observer {
   /** To be passed to the run. */
   readonly instants: readonly TimedCallback[];
   readonly #faults: readonly Disturbance[];
+  /** The nodes that have lost their memory since their latest delivery. A connection request is no recovery for them. */
+  readonly #owesMessage = new Set<number>();
   readonly #durationUs: number;
   readonly #nodes: WorldSpec["nodes"];
   readonly #isSubscribed: (node: number, origin: number) => boolean;
@@ -145,6 +147,7 @@ export class RecoveryRecord implements Observer {
   delivered(node: number, origin: string, stampMs: number, _value: number, _hops: number, atUs: number): void {
     const from = this.#indexByName.get(origin);
     if (from === undefined) return;
+    this.#owesMessage.delete(from);
     const candidates = this.#nodes[from].destinations?.candidates;
     const isWanted = candidates
       ? sortedIndexOf(candidates, this.#addressOf(node)) >= 0
@@ -154,6 +157,7 @@ export class RecoveryRecord implements Observer {
 
   packetArrived(node: number, from: number, atUs: number): void {
     if (this.#nodes[node].isGateway) this.#contacts[from].server = node;
+    if (this.#owesMessage.has(from)) return;
     if (this.#nodes[from].destinations === undefined && this.#isSubscribed(node, from)) this.#heard(node, from, atUs);
   }
 
@@ -203,6 +207,8 @@ export class RecoveryRecord implements Observer {
       // No TCP connection survives a power cut.
       if (part.kind !== "up" || (part.keepsMemory && !needs.streams)) continue;
       this.#contacts[part.node].resetBy.add(fault);
+      const hasForgotten = !part.keepsMemory && this.#bootUs[part.node] === endUs;
+      if (hasForgotten && this.#contacts[part.node].publishedUs.length > 0) this.#owesMessage.add(part.node);
       if (!this.#nodes[part.node].isGateway) continue;
       for (const client of this.#contacts)
         if (client.hasSession && client.server === part.node) client.resetBy.add(fault);

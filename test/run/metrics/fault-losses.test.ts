@@ -151,3 +151,11 @@ it("does not take the last packets of a deaf node for its recovery", () => {
   // Datagrams need no answer.
   expect(simulate("send-all: { route: tree }", [deaf]).unheard).toBe(0);
 });
+
+it("waits for a rebooted node's first message, whether or not its protocol connects first", () => {
+  const timesS = Object.values(PROTOCOLS).map(
+    (one) => simulate(one, [{ who: "node-1", at: "30 min", for: "1 min" }]).timeS,
+  );
+  expect(Math.min(...timesS)).toBeGreaterThan(0.5);
+  expect(Math.max(...timesS) - Math.min(...timesS)).toBeLessThan(0.1);
+});

@@ -59,12 +59,14 @@ describe.each(SWEEPS)("$name of $version", ({ name, version, charts, unpack }) =
     const folder = unpack();
     await expectCompleteReport(folder, version, charts);
     // That table has the grid, whose cells precede those that refine or confirm a choice, and those of `--flip`.
+    // A value of `find` also has its fresh seeds, which lie in another cell.
+    const isFind = name === "sweeps/found";
     const stored = csvRows(readFileSync(`${folder}.csv`, "utf8")).filter(
-      ({ cell, seed }) => !seed.includes("/fresh-") && Number(cell) < (GRID_CELLS[name] ?? Infinity),
+      ({ cell, seed }) => isFind || (!seed.includes("/fresh-") && Number(cell) < (GRID_CELLS[name] ?? Infinity)),
     );
-    const means = Object.values(Object.groupBy(stored, ({ cell, protocol }) => `${cell} ${protocol}`)).map(
-      (seeds) => seeds.reduce((sum, { bytesOnAir }) => sum + Number(bytesOnAir), 0) / seeds.length,
-    );
+    const means = Object.values(
+      Object.groupBy(stored, (row) => `${row[isFind ? "traffic.every" : "cell"]} ${row.protocol}`),
+    ).map((seeds) => seeds.reduce((sum, { bytesOnAir }) => sum + Number(bytesOnAir), 0) / seeds.length);
     expect(new Set((await reportedBytes(folder)).map(({ mean }) => Number(mean)))).toEqual(new Set(means));
   });
 

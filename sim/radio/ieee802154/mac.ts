@@ -561,7 +561,8 @@ export class Mac implements WirelessChannelListener {
   // Transmission (7.5.6.1) and retransmission (7.5.6.4.3).
   // Frames for the same LPL neighbour are sent back to back in a burst. The frame-pending bit keeps the receiver on; the next frame is sent
   // without CCA and repeated for as long as a phase-locked strobe (Contiki 3.0, core/net/mac/contikimac/contikimac.c: `qsend_list`,
-  // `we_are_receiving_burst`).
+  // `we_are_receiving_burst`). Broadcasts to a common wake-up form bursts too, with a strobe for each frame. Other broadcasts do not, since
+  // their strobes far outlast a receiver's wait.
 
   /**
    * Transmits the current frame after `afterUs`.
@@ -586,7 +587,7 @@ export class Mac implements WirelessChannelListener {
     const frame = queue.bytesOf(slot);
     const isToLpl = strobing.isNeeded(node, to);
     const mpduBytes = mpduBytesOf(frame, isToLpl);
-    this.framePending[node] = isToLpl && this.hasMoreFrames(slot) ? 1 : 0;
+    this.framePending[node] = isToLpl && this.hasMoreFrames(node, slot) ? 1 : 0;
     this.air.dropLock(node, "half-duplex");
     this.phase[node] = PHASE.sending;
     listener.radioState(node, "transmit");
@@ -599,9 +600,10 @@ export class Mac implements WirelessChannelListener {
     else this.startTimer(node, this.kinds.end, airtimeUs);
   }
 
-  /** Whether another unicast frame waits for the same neighbour. */
-  hasMoreFrames(slot: number): boolean {
-    return this.queue.destination(slot) !== TO_ALL && this.queue.successor(slot) !== NO_FRAME;
+  /** Whether another frame for the same receivers can follow in a burst. */
+  hasMoreFrames(node: number, slot: number): boolean {
+    if (this.queue.successor(slot) === NO_FRAME) return false;
+    return this.queue.destination(slot) !== TO_ALL || this.strobing.isBroadcastTimed(node);
   }
 
   /**
@@ -684,14 +686,15 @@ export class Mac implements WirelessChannelListener {
     const slot = this.slot[node];
     const token = queue.tokenOf(slot);
     const transmissions = queue.missedAcks[slot] + (outcome === "acknowledged" ? 1 : 0);
-    const nextInBurst = outcome === "acknowledged" && this.framePending[node] === 1 ? queue.successor(slot) : NO_FRAME;
+    const isSuccess = outcome === "acknowledged" || outcome === "sent";
+    const nextInBurst = isSuccess && this.framePending[node] === 1 ? queue.successor(slot) : NO_FRAME;
     queue.remove(node, slot);
     this.setIdle(node);
     if (nextInBurst === NO_FRAME) this.burstEndUs[node] = 0;
     else {
       this.setCurrent(node, nextInBurst);
       const afterUs = this.ifsLeftUs(node);
-      this.burstEndUs[node] = this.kernel.nowUs + afterUs + lpl.LOCKED_STROBE_US;
+      if (outcome === "acknowledged") this.burstEndUs[node] = this.kernel.nowUs + afterUs + lpl.LOCKED_STROBE_US;
       this.scheduleTransmit(node, afterUs, false);
     }
     this.upper.sendEnded(node, token, outcome, transmissions);
@@ -736,7 +739,11 @@ export class Mac implements WirelessChannelListener {
     }
     listener.outcomesAt(broadcastReceivers, sender, broadcastOutcomes, count);
     for (let i = from; i < to; i++) {
-      if (outcomes[i] === RECEIVED) upper.deliver(nodes[i], frame, sender);
+      if (outcomes[i] === RECEIVED) {
+        if (this.framePending[sender] === 1 || this.heldAwake[nodes[i]] === 1)
+          this.followBurst(nodes[i], sender, this.strobing.leftUs(sender));
+        upper.deliver(nodes[i], frame, sender);
+      }
       if (needsRelease[nodes[i]] === 1) this.releaseReceiver(nodes[i]);
     }
   }
@@ -761,18 +768,23 @@ export class Mac implements WirelessChannelListener {
     const { kernel } = this;
     // A frame received in a gap of the node's own strobe cannot be acknowledged between copies.
     this.cutStrobe(node);
-    if (this.listening.isLpl(node)) {
-      const isPending = this.framePending[from] === 1;
-      kernel.cancelIn(this.burstTimeout, node);
-      if (isPending) kernel.afterInto(this.burstTimeout, node, lpl.BURST_WAIT_US, node, this.kinds.burstTimeout);
-      this.holdAwake(node, isPending);
-    }
+    this.followBurst(node, from, 0);
     this.isAcking[node] = 1;
     this.ackDsn[node] = this.dsn[from];
     this.air.mode[node] = RADIO_MODE.turning;
     kernel.after(phy.TURNAROUND_US, node, this.kinds.sendAck, from);
     // False for a duplicate, which follows a lost ACK.
     if (this.queue.markDelivered(this.slot[from])) this.upper.deliver(node, frame, from);
+  }
+
+  /** Keeps an LPL receiver on if its sender has announced another frame, which is due in `afterUs`; otherwise, releases it. */
+  private followBurst(node: number, from: number, afterUs: number): void {
+    if (!this.listening.isLpl(node)) return;
+    const isPending = this.framePending[from] === 1;
+    this.kernel.cancelIn(this.burstTimeout, node);
+    if (isPending)
+      this.kernel.afterInto(this.burstTimeout, node, afterUs + lpl.BURST_WAIT_US, node, this.kinds.burstTimeout);
+    this.holdAwake(node, isPending);
   }
 
   private sendAck(node: number, to: number): void {

@@ -243,6 +243,16 @@ export class Strobing {
     return this.predictor.intervalUs(node, to);
   }
 
+  /** Whether a node's broadcasts cover only its neighbours' common wake-up. */
+  isBroadcastTimed(node: number): boolean {
+    return this.predictor.uncertaintyUs(node, TO_ALL, 0) !== UNKNOWN;
+  }
+
+  /** The longest time for which a node's strobe continues; 0 if it has ended. */
+  leftUs(node: number): number {
+    return this.isStrobing(node) ? this.strobes.leftUs(node) : 0;
+  }
+
   isStrobing(node: number): boolean {
     return this.strobes.isActive(node);
   }
@@ -544,7 +554,8 @@ export class Strobing {
   /** Whether a copy starts in `afterUs`, and a receiver is still listening then. */
   private staysOnFor(node: number, transmitter: number, afterUs: number): boolean {
     if (!this.strobes.fitsCopy(transmitter, afterUs) || this.parts.listening.isResting(node)) return false;
-    return !this.parts.listening.isLpl(node) || this.sinceWakeUs(node, afterUs) <= lpl.LISTEN_AFTER_WAKE_US;
+    if (!this.parts.listening.isLpl(node) || this.parts.isHeld(node)) return true;
+    return this.sinceWakeUs(node, afterUs) <= lpl.LISTEN_AFTER_WAKE_US;
   }
 
   private report(node: number, transmitter: number, edge: number, outcome: FrameOutcome): void {

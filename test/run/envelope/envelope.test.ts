@@ -38,7 +38,7 @@ it("lets no part fail without a warning of its cause", () => {
   expect(working).toBeGreaterThan(4 * SITES);
 }, 900_000);
 
-it("would fail on a lossy flood without its warning, whose advice works", () => {
+it("delivers fragmented events in a locked flood, and would fail on a loss without a warning", () => {
   const site = {
     seed: 1174141558,
     count: 25,
@@ -57,7 +57,10 @@ it("would fail on a lossy flood without its warning, whose advice works", () => 
   };
   const { on: stack, off: flood } = partsOf(site)["full stack"];
   const [on, off] = [stack, flood].map((protocol) => measure(site, protocol, Infinity));
-  expect(findUnexplained("full stack", { ...on, warnings: [] }, off)).toEqual(["delivery"]);
-  expect(on.warnings).toMatchObject([{ code: "flood-dies-out", path: "encoder.dimensions" }]);
-  expect(findFailures("full stack", measure({ ...site, dimensions: 96 }, stack, Infinity), off)).toEqual([]);
+  expect(findFailures("full stack", on, off)).toEqual([]);
+  const { on: thinned } = partsOf(site).probabilistic;
+  const sparse = { ...site, aspect: 64, spacingAt0DbmM: 36, lossPercent: 0, dimensions: 96 };
+  const [lossy, control] = [thinned, flood].map((protocol) => measure(sparse, protocol, Infinity));
+  expect(findUnexplained("probabilistic", lossy, control)).toEqual([]);
+  expect(findUnexplained("probabilistic", { ...lossy, warnings: [] }, control)).toEqual(["delivery"]);
 });

@@ -40,6 +40,21 @@ describe("a burst", () => {
     expect(burstDurationUs()).toBeLessThan(20_000);
   });
 
+  test.each([
+    ["locked", 0],
+    ["independent", 3],
+  ] as const)("of broadcasts to %s phases needs %d further wake-ups", (phase, wakeUps) => {
+    const policy = { ...LPL, phase };
+    const harness = new Harness(strongSnrDb, [policy, policy, policy]);
+    for (let token = 0; token < 4; token++) send(harness, { atUs: 500_000, from: 0, bytes: 100, token });
+    harness.run(20_000_000);
+    for (const node of [1, 2]) {
+      const delivered = harness.of("delivered", node);
+      expect(delivered).toHaveLength(4);
+      expect(Math.round((delivered[3].atUs - delivered[0].atUs) / INTERVAL_US)).toBe(wakeUps);
+    }
+  });
+
   test("needs one wake-up per frame without the frame-pending bit (negative control)", () => {
     const { hasMoreFrames } = Mac.prototype;
     Mac.prototype.hasMoreFrames = () => false;

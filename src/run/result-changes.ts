@@ -454,14 +454,14 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     },
     "Where its seeds disagree, `find` gives the quoted value four times the seeds.",
     "A payload without a timestamp is credited to the message that carried it. Where equal values were lost or repeated, that changes latency, age, PDR and the digest.",
-    "Phase locking converts a beacon's age from its sender's clock, so queued beacons unlock no network; FTSP's beacons are 6 bytes longer. A search without progress backs off. Sleepy nodes take no part, and count in none of the lock's metrics.",
+    "Phase locking converts a beacon's age from its sender's clock, so queued beacons unlock no network; FTSP's beacons are 6 bytes longer. A search without progress backs off, a brief silence ends no lock, and a neighbour in phase gets its reply in a short strobe. Sleepy nodes take no part, and count in none of the lock's metrics.",
     {
       onlyWith: ["alignment"],
       text: "Anchors travel in bursts at every check interval. A parent serves its sleepy children side by side, and with `with: gateway` they stay awake for replies.",
     },
     {
       onlyWith: ["radio"],
-      text: "Under low-power listening, `forward: counter` backs off for up to eight check intervals by default.",
+      text: "Under low-power listening, `forward: counter` backs off for up to eight check intervals by default, and phase-locked nodes send their queued broadcasts in a burst.",
     },
     "The search of `tune` skips the ladders of a MAC mode that no node uses, and does not lengthen the warm-up of a collapsed candidate.",
   ],

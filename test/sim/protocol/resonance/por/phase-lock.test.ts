@@ -213,16 +213,17 @@ describe("a node", () => {
   });
 
   it.each([
-    ["requests a reply", 0, true],
-    ["is behind", -PERIOD, false],
-  ])("that is locked replies soon to a neighbour that %s, without assuming its phase", (_, offsetUs, wantsReply) => {
+    ["requests a reply, with a short strobe", 0, true, network.guardUs],
+    ["is near the guard's edge, without assuming its phase", -0.6 * network.guardUs, true, undefined],
+    ["is behind, without assuming its phase", -PERIOD, false, undefined],
+  ])("that is locked replies soon to a neighbour that %s", (_, offsetUs, wantsReply, guardUs) => {
     const { host, lock } = lockedNode();
     lock.onFrame(beaconAhead(host, offsetUs, { wantsReply }), AGE_ZERO);
     expect(lock.isLocked).toBe(true);
     expect(host.timers.get(BEACON_TIMER)! - host.nowUs).toBeLessThanOrEqual(network.searchUs);
     endRound(host, lock);
     expect(host.sent).toHaveLength(1);
-    expect(host.rhythm.guardUs).toBeUndefined();
+    expect(host.rhythm.guardUs).toBe(guardUs);
     lock.onSent();
     expect(host.rhythm.guardUs).toBe(network.guardUs);
   });
@@ -247,16 +248,17 @@ describe("a node", () => {
     expect(Math.abs(aheadUs(host) - neighbourLeadUs())).toBeLessThan(50);
   });
 
-  it("without beacons requests replies from the second round, and loses lock after the third", () => {
+  it("without beacons requests replies from the second round of full length, and loses lock after the third", () => {
     const { host, lock } = lockedNode();
-    const seen = [1, 2, 3].map(() => {
+    const seen = [1, 2, 3, 4, 5, 6].map(() => {
       endRound(host, lock);
       lock.onSent();
       const { wantsReply } = codec.decodeOrError(host.sent.at(-1)!.frame) as { wantsReply: boolean };
       return { wantsReply, isLocked: lock.isLocked };
     });
     expect(seen).toEqual([
-      { wantsReply: false, isLocked: true },
+      // The first three rounds last 10, 20 and 40 s.
+      ...Array(4).fill({ wantsReply: false, isLocked: true }),
       { wantsReply: true, isLocked: true },
       { wantsReply: true, isLocked: false },
     ]);
@@ -374,12 +376,12 @@ describe("a search", () => {
   });
 
   it.each([
-    { steadyRounds: 3, length: 4 },
+    { steadyRounds: 3, length: 12 },
     { steadyRounds: 12, length: 1 },
   ])("resumes at $length times its interval after $steadyRounds steady rounds", ({ steadyRounds, length }) => {
     const [host, lock] = searchingNode(20);
     roundLengths(host, lock, steadyRounds, 0);
-    // Three silent rounds lose the lock.
-    expect(roundLengths(host, lock, 4).at(-1)).toBe(length);
+    while (lock.isLocked) roundLengths(host, lock, 1);
+    expect(roundLengths(host, lock, 1)).toEqual([length]);
   });
 });

@@ -53,7 +53,13 @@ describe("sleepy leaves", () => {
 
   it.each(["mean", "root"])("neither search nor count, also after a restart: %s", (coupling) => {
     const restart = "faults=[{ kind: down, who: all, at: 10 s, for: 10 s }]";
-    const result = resultOf(...SLEEPY, restart, `protocols.p.phase.coupling=${coupling}`);
+    // At 40 m, every second node sleeps, and the relays lose beacons on their weak links.
+    const result = resultOf(
+      ...SLEEPY,
+      restart,
+      "nodes.placement.spacing=50 m",
+      `protocols.p.phase.coupling=${coupling}`,
+    );
     expect(result.metrics).toMatchObject({
       lockedShare: 1,
       withinGuardShare: 1,

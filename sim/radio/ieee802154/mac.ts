@@ -738,10 +738,10 @@ export class Mac implements WirelessChannelListener {
       if (outcomes[i] !== NOT_REPORTED) count++;
     }
     listener.outcomesAt(broadcastReceivers, sender, broadcastOutcomes, count);
+    const mayBeBurst = this.listening.hasLplNodes && this.strobing.isBroadcastTimed(sender);
     for (let i = from; i < to; i++) {
       if (outcomes[i] === RECEIVED) {
-        if (this.framePending[sender] === 1 || this.heldAwake[nodes[i]] === 1)
-          this.followBurst(nodes[i], sender, this.strobing.leftUs(sender));
+        if (mayBeBurst) this.followBurst(nodes[i], sender, this.strobing.leftUs(sender));
         upper.deliver(nodes[i], frame, sender);
       }
       if (needsRelease[nodes[i]] === 1) this.releaseReceiver(nodes[i]);

@@ -554,7 +554,10 @@ export class Strobing {
   /** Whether a copy starts in `afterUs`, and a receiver is still listening then. */
   private staysOnFor(node: number, transmitter: number, afterUs: number): boolean {
     if (!this.strobes.fitsCopy(transmitter, afterUs) || this.parts.listening.isResting(node)) return false;
-    if (!this.parts.listening.isLpl(node) || this.parts.isHeld(node)) return true;
+    if (!this.parts.listening.isLpl(node)) return true;
+    // The later strobes of a burst begin long after the receiver's check.
+    const isBroadcast = this.strobes.targetEdge(transmitter) === NO_EDGE;
+    if (isBroadcast && this.parts.isHeld(node) && this.isBroadcastTimed(transmitter)) return true;
     return this.sinceWakeUs(node, afterUs) <= lpl.LISTEN_AFTER_WAKE_US;
   }
 

@@ -98,6 +98,32 @@ describe("sleepy leaves of one parent", () => {
   });
 });
 
+describe("sensors that boot at the same instant", () => {
+  it("do not keep colliding in their handshakes with the gateway", () => {
+    const set = [...leaves(30, "csl"), "nodes.bootSpread=0 s", "protocols.resonance.alignment.with=gateway"];
+    expect(metricsOf(set).alignedShare).toBe(1);
+  });
+});
+
+describe("nodes that are cut off from the anchors", () => {
+  const outage = (hours: number) => [
+    ...leaves(3, "{ kind: lpl, interval: 1 s }"),
+    `faults=[{ kind: down, who: gateways, at: 1 s, for: ${hours} h }]`,
+    "duration=4 h",
+  ];
+
+  it("ask less and less often", () => {
+    const [early, late] = [["duration=10 min"], ["warmup=3 h"]].map(
+      (set) => metricsOf([...outage(5), ...set]).lifeDays!.firstDead,
+    );
+    expect(late).toBeGreaterThan(2 * early);
+  });
+
+  it("align once the gateway is back", () => {
+    expect(metricsOf(outage(3)).alignedShare).toBe(1);
+  });
+});
+
 describe("a burst", () => {
   const PAIR = ["nodes.count=2", ...unsteered("independent")];
 

@@ -32,6 +32,7 @@ export class AlignmentRecord implements Observer {
   /** The hash of each node's space, 0 for the gateways'; and the aligned nodes in each space. */
   private readonly spaces: Uint32Array;
   private readonly alignedIn = new Map<number, number>();
+  private readonly firstMapUs = new Map<number, number>();
   private isElected = false;
   private rejections = 0;
   private alive = 0;
@@ -66,6 +67,7 @@ export class AlignmentRecord implements Observer {
       this.set(node, Number.NaN, false);
       this.spaces[node] = error!;
     } else if (fact === "alignment-error") {
+      if (!this.firstMapUs.has(node)) this.firstMapUs.set(node, atUs);
       this.set(node, error!, error! < limit!);
       this.checkAligned(atUs);
     }
@@ -99,6 +101,15 @@ export class AlignmentRecord implements Observer {
     this.alive++;
     this.unbooted -= 1 - this.hasBooted[node];
     this.hasBooted[node] = 1;
+    // After a power cut, the first node to return is not the whole network.
+    if (atUs !== this.alignedUs) return;
+    this.alignedUs = Number.NaN;
+    this.checkAligned(atUs);
+  }
+
+  /** Whether a live node still awaited its first map at a time. Rejections are not known by node, so after one, none is said to. */
+  wasWaiting(node: number, atUs: number): boolean {
+    return this.isUp[node] === 1 && (this.firstMapUs.get(node) ?? Infinity) > atUs && this.rejections === 0;
   }
 
   /** The share over a finished run; empty if alignment is unused. */

@@ -100,6 +100,29 @@ describe("a start-up without progress", () => {
   });
 });
 
+describe("nodes that stay unaligned", () => {
+  /** One node is cut off from the start. */
+  const island = (count: number) => [
+    ...ALIGNED,
+    alignment("anchors=24"),
+    `nodes={ count: ${count}, placement: { kind: grid, spacing: 3 m } }`,
+    "radio.listening=lpl",
+    "warmup=5 min",
+    "faults=[{ kind: partition, who: [node-9], at: 1 s }]",
+  ];
+
+  it("are named if they decide the lifetime, and the remedy works", () => {
+    expect(warningOf(...island(25))!.values).toEqual({ reason: "alignment", nodes: ["node-9"] });
+    expect(warningOf(...island(25), alignment("preloaded=true"))).toBeUndefined();
+  });
+
+  it("are not hidden by a power cut", () => {
+    const faults =
+      "faults=[{ kind: partition, who: [node-9], at: 1 s }, { kind: down, who: all, at: 2 min, for: 1 min }]";
+    expect(simulate(SENSORS, [...island(9), faults]).metrics.alignTimeS).toBeNull();
+  });
+});
+
 describe("the halves of a run", () => {
   const set = ["protocols={ deadband: { delta: 6 Hz } }", "warmup=2 min"];
 

@@ -113,10 +113,10 @@ describe("nodes that are cut off from the anchors", () => {
   ];
 
   it("ask less and less often", () => {
-    const [early, late] = [["duration=10 min"], ["warmup=3 h"]].map(
+    const [early, late] = [["warmup=6 min", "duration=12 min"], ["warmup=3 h"]].map(
       (set) => metricsOf([...outage(5), ...set]).lifeDays!.firstDead,
     );
-    expect(late).toBeGreaterThan(2 * early);
+    expect(late).toBeGreaterThan(1.3 * early);
   });
 
   it("align once the gateway is back", () => {

@@ -457,7 +457,7 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     "Phase locking converts a beacon's age from its sender's clock, so queued beacons unlock no network; FTSP's beacons are 6 bytes longer. A search without progress backs off, a brief silence ends no lock, and a neighbour in phase gets its reply in a short strobe. Sleepy nodes take no part, and count in none of the lock's metrics.",
     {
       onlyWith: ["alignment"],
-      text: "Anchors travel in bursts at every check interval. A parent serves its sleepy children side by side, and with `with: gateway` they stay awake for replies.",
+      text: "Anchors travel in bursts at every check interval. A parent serves its sleepy children side by side, and with `with: gateway` they stay awake for replies. Unanswered requests back off further, and retries to the gateway have jitter. The time to align waits for all nodes that return from a power cut, and for none that is down throughout.",
     },
     {
       onlyWith: ["radio"],

@@ -1,5 +1,6 @@
 /** Measures the start-up: from the start of the run until 95 % of the nodes are connected, aligned and phase-locked. */
 import { US_PER_S } from "../../../models/base/units.ts";
+import type { WorldFault } from "../../../sim/faults/fault.ts";
 import type { Fact, SessionEvent } from "../../../sim/host.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
@@ -37,17 +38,18 @@ export class StartupRecord implements Observer {
     alignment: AlignmentRecord,
     coherence: CoherenceRecord,
     costSoFar: () => StartupCost,
+    faults: readonly WorldFault[] = [],
   ) {
     this.#alignment = alignment;
     this.#coherence = coherence;
     this.costSoFar = costSoFar;
     this.#nodes = nodes;
-    // Observers get no event from a node that is destroyed before its boot.
-    for (const [node, { bootUs, destroyedUs = Infinity }] of nodes.entries()) {
-      if (destroyedUs > bootUs) continue;
-      this.downUs.set(node, destroyedUs);
-      coherence.died(node);
-      alignment.exclude(node, destroyedUs);
+    // Observers get no event from a node that goes down before its boot, and stays down for the rest of the run.
+    for (const fault of faults) {
+      if (fault.kind !== "down" || fault.untilUs !== undefined || fault.atUs > nodes[fault.node].bootUs) continue;
+      this.downUs.set(fault.node, fault.atUs);
+      coherence.died(fault.node);
+      alignment.exclude(fault.node, fault.atUs);
     }
   }
 

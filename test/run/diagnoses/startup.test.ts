@@ -116,6 +116,11 @@ describe("nodes that stay unaligned", () => {
     expect(warningOf(...island(25), alignment("preloaded=true"))).toBeUndefined();
   });
 
+  it("do not include a node that is down throughout", () => {
+    const faults = "faults=[{ kind: down, who: [node-9], at: 0 s, for: 10 d }]";
+    expect(simulate(SENSORS, [...island(9), faults]).metrics.alignTimeS).toBeGreaterThan(0);
+  });
+
   it("are not hidden by a power cut", () => {
     const faults =
       "faults=[{ kind: partition, who: [node-9], at: 1 s }, { kind: down, who: all, at: 2 min, for: 1 min }]";

@@ -24,7 +24,7 @@ interface Slots {
 
 type Of<Names extends keyof Slots> = Pick<Slots, Names>;
 type Lead = Of<"name" | "value" | "ratio" | "rival" | "interval">;
-type Pair = Of<"name" | "best" | "noun" | "value" | "other" | "rival">;
+export type Pair = Of<"name" | "best" | "noun" | "value" | "other" | "rival">;
 
 export const FORMS = {
   // Several protocols.

@@ -5,6 +5,7 @@ import {
   type Decision,
   type FactorPoint,
   type FactorSeries,
+  findBorderlineRemedy,
   findFactorSeries,
   findNearestMisses,
   findSafeEnds,
@@ -13,6 +14,7 @@ import {
   hasBoundary,
   hasRivals,
   isEligible,
+  isLongestLife,
   leadersKey,
   mergeProtocols,
   needsLongerRuns,
@@ -25,8 +27,8 @@ import { ArmNames } from "../protocols/arm-names.ts";
 import { joinList } from "../protocols/metric-text.ts";
 import { SettingNames } from "../study/setting-names.ts";
 import { atPlace, FORMS, MAX_ANSWER_LINES } from "./answer-forms.ts";
-import { barringFigure, isLongestLife, objectiveSlots, spanText } from "./entry-text.ts";
-import { longerRunLine } from "./longer-runs.ts";
+import { barringFigure, objectiveSlots, spanText } from "./entry-text.ts";
+import { remedyLine } from "./remedy-text.ts";
 
 /** The answer mentions untried values beside a boundary from this share of it on, which is twice the precision of `find`. */
 const GAP_SHARE = 0.1;
@@ -122,13 +124,8 @@ function doubtLine(series: FactorSeries, { study }: Decision, settings: SettingN
   const { path, points } = series;
   const { met, borderline } = Object.groupBy(points, ({ status }) => status);
   if (borderline !== undefined) {
-    // The heading counts the fresh seeds too, so a lower number would read as no change.
-    const seeds = study.seeds.length + (hasFind(study) ? (study.added?.seeds.length ?? 0) : 0);
-    const remedy =
-      longerRunLine(
-        borderline.map(({ entry }) => entry),
-        study,
-      ) ?? FORMS.moreSeeds({ value: String(2 * seeds) });
+    const entries = borderline.map(({ entry }) => entry);
+    const remedy = remedyLine(findBorderlineRemedy(entries, study));
     return met ? `${FORMS.mayWork({ value: valuesWith("borderline", series, settings) })} ${remedy}` : remedy;
   }
   const gaps = points.slice(1).flatMap((high, at) => {

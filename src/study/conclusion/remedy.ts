@@ -1,0 +1,75 @@
+/** What would settle an undecided outcome or a borderline limit. */
+
+import { DOWNTIME } from "../../run/metrics/registry.ts";
+import { hasFind, type Study } from "../study.ts";
+import type { Decision, GroupDecision } from "./conclusion.ts";
+import { type DecisionEntry, findUnsettled, needsLongerRuns, writtenLimits } from "./decision.ts";
+import { findNeededMultiple } from "./losses.ts";
+import { checkLimit } from "./question.ts";
+import { findSamplingMultiple } from "./single-seeds.ts";
+
+/** Seeds and times are the new totals. A longer run has a `multiple` if that is known, and a `durationS` if all runs share one. */
+export type Remedy =
+  | { readonly kind: "moreSeeds" | "moreSearchSeeds"; readonly seeds: number }
+  | { readonly kind: "longerWarmUp"; readonly warmupS: number; readonly durationS: number }
+  | { readonly kind: "longerRun"; readonly multiple?: number; readonly durationS?: number }
+  | { readonly kind: "severalSeeds" | "batteryOutlasts" };
+
+/** The remedy for the undecided ones of some groups; `undefined` if none needs one. */
+export function findRemedy(groups: readonly GroupDecision[], { study, rule }: Decision): Remedy | undefined {
+  const open = groups.filter(({ contender }) => contender !== undefined);
+  if (open.length === 0) return undefined;
+  if (study.search && open.every(({ isByDoubt }) => isByDoubt))
+    return { kind: "moreSearchSeeds", seeds: 2 * study.search.choosingSeeds };
+  const late = open.flatMap(({ entries }) => entries.flatMap((entry) => findUnsettled(entry, rule) ?? []));
+  if (late.length > 0) {
+    const [warmupS, durationS] = ["suggestedWarmupS", "suggestedDurationS"].map((key) =>
+      Math.max(...late.map(({ values }) => Number(values[key] ?? 0))),
+    );
+    const measuredS = study.durationS - (study.warmupS ?? 0);
+    return { kind: "longerWarmUp", warmupS, durationS: durationS || warmupS + measuredS };
+  }
+  const tooShort = open.flatMap(({ contender }) => {
+    const { doubtful } = contender!;
+    if (needsLongerRuns(contender!)) return contender!;
+    const limits = doubtful ? rule.question.limits.map((one) => checkLimit(doubtful, one, "none")) : [];
+    return limits.some(({ lackingMultiple }) => lackingMultiple) ? { ...contender!, limits } : [];
+  });
+  if (tooShort.length > 0) return findLongerRun(tooShort, study);
+  // A sequential test adds its own seeds, and warns when they run out.
+  if (rule.method !== "student") return rule.isSequential ? undefined : { kind: "severalSeeds" };
+  const tests = open.map(({ leads, contender }) => leads.get(contender!)!);
+  if (tests.every(({ losses }) => losses === "unknown")) return { kind: "longerRun" };
+  // A forecast from few seeds is itself uncertain, so the advice at least doubles them.
+  const further = Math.max(study.seeds.length, ...tests.map((test) => test.forecastSeeds() ?? 0));
+  return { kind: "moreSeeds", seeds: study.seeds.length + further };
+}
+
+/** The remedy for the borderline values along a number. */
+export function findBorderlineRemedy(entries: readonly DecisionEntry[], study: Study): Remedy {
+  // The heading counts the fresh seeds too, so a lower number would read as no change.
+  const seeds = study.seeds.length + (hasFind(study) ? (study.added?.seeds.length ?? 0) : 0);
+  return findLongerRun(entries, study) ?? { kind: "moreSeeds", seeds: 2 * seeds };
+}
+
+/** The duration that borderline entries need; `undefined` if its length is not the cause. */
+function findLongerRun(entries: readonly DecisionEntry[], study: Study): Remedy | undefined {
+  const { durationS, warmupS = 0, search, axes } = study;
+  const multiples = entries.flatMap(({ limits, quoted }) =>
+    limits.flatMap((one) => findNeededMultiple(quoted, one) ?? []),
+  );
+  const lacking = entries.flatMap(({ limits }) => limits.filter(({ lackingMultiple }) => lackingMultiple));
+  // A weak panel only delays the first outage, so no duration can be promised to show it.
+  if (lacking.some(({ limit }) => limit.metric === DOWNTIME)) return { kind: "batteryOutlasts" };
+  const bySampling = entries.flatMap((entry) =>
+    hasFind(study) ? writtenLimits(entry).flatMap((limit) => findSamplingMultiple(entry.quoted, limit) ?? []) : [],
+  );
+  bySampling.push(...lacking.map(({ lackingMultiple }) => lackingMultiple!));
+  // Nearer to the limit, ever longer runs are needed, so the advice is for the value that needs least.
+  if (bySampling.length > 0) multiples.push(Math.min(...bySampling));
+  if (multiples.length === 0) return undefined;
+  const multiple = Math.max(...multiples);
+  const isFixed = search === undefined && axes.every(({ paths }) => !paths.includes("duration"));
+  const neededS = Math.ceil(warmupS + multiple * (durationS - warmupS));
+  return { kind: "longerRun", multiple, ...(isFixed && { durationS: neededS }) };
+}

@@ -1,0 +1,15 @@
+/** Words a remedy. */
+
+import type { Remedy } from "../../study/conclusion/index.ts";
+import { lengthText } from "../../study/settling.ts";
+import { FORMS } from "./answer-forms.ts";
+
+/** The sentence that names the flag or setting to change. */
+export function remedyLine(remedy: Remedy): string {
+  if ("seeds" in remedy) return FORMS[remedy.kind]({ value: String(remedy.seeds) });
+  if (remedy.kind === "longerWarmUp")
+    return FORMS.longerWarmUp({ value: lengthText(remedy.warmupS), other: lengthText(remedy.durationS) });
+  if (remedy.kind !== "longerRun") return FORMS[remedy.kind]();
+  if (remedy.durationS) return FORMS.longerRun({ value: `duration: ${lengthText(remedy.durationS)}` });
+  return FORMS.longerRun({ value: remedy.multiple ? `${remedy.multiple} times the duration` : "a longer duration" });
+}

@@ -1,0 +1,116 @@
+/** The data behind an answer: the kind of outcome, its subjects, the remedy and the tally. */
+import { describe, expect, it } from "vitest";
+import {
+  concludeStudy,
+  findObstacle,
+  findRemedy,
+  findStanding,
+  tallyOutcomes,
+} from "../../../src/study/conclusion/index.ts";
+import { studyOf } from "./made-study.ts";
+
+const verdict = { by: "energy", require: ["false alarms <= 10"] };
+/** Alternates about a mean from seed to seed. */
+const around = (mean, swing) => (seed) => mean + (seed % 2 ? swing : -swing);
+const arm = (protocol, energyJ, alarms = 0, swing = 0) => ({
+  protocol,
+  energyJ,
+  world: (seed) => ({ falseAlarms: around(alarms, swing)(seed) }),
+});
+const conclude = (arms, seeds = 4, more = {}) => concludeStudy({ ...studyOf(arms, seeds), verdict, ...more });
+const A = arm("a", 100);
+const B = arm("b", 200);
+
+function standingOf(group) {
+  const { kind, subjects } = findStanding(group);
+  return [kind, subjects.map((entry) => entry.arm.protocol).join("")];
+}
+
+describe("a standing", () => {
+  it.each([
+    ["wins", "ab", [arm("c", 150, 20), B, A]],
+    ["winsAlone", "a", [arm("b", 50, 20), A]],
+    ["tie", "ac", [A, B, arm("c", 102)]],
+    ["single", "a", [A]],
+    ["fails", "a", [arm("a", 100, 20)]],
+    ["none", "a", [arm("a", 100, 20), arm("b", 100, 30)]],
+  ])("is %s for %s, and needs no remedy", (kind, subjects, arms) => {
+    const decision = conclude(arms);
+    expect(standingOf(decision.groups[0])).toEqual([kind, subjects]);
+    expect(findRemedy(decision.groups, decision)).toBeUndefined();
+  });
+
+  it.each([
+    ["inDoubt", "b", [A, arm("b", 50, 11, 4)]],
+    ["tooClose", "ac", [A, B, arm("c", around(103, 10))]],
+  ])("is %s for %s, and needs at least twice the seeds", (kind, subjects, arms) => {
+    const decision = conclude(arms);
+    expect(standingOf(decision.groups[0])).toEqual([kind, subjects]);
+    const remedy = findRemedy(decision.groups, decision);
+    expect(remedy.kind).toBe("moreSeeds");
+    expect(remedy.seeds).toBeGreaterThanOrEqual(8);
+  });
+
+  it("has no winner on one seed", () => {
+    const decision = conclude([B, A], 1);
+    expect(standingOf(decision.groups[0])).toEqual(["oneSeed", "ab"]);
+    expect(findRemedy(decision.groups, decision)).toEqual({ kind: "severalSeeds" });
+  });
+});
+
+describe("a beaten rival that leaves the outcome undecided", () => {
+  const decision = conclude([A, B], 4, { warmupS: 600 });
+  const contender = decision.groups[0].entries[1];
+  const open = { ...decision.groups[0], outcome: "undecided", leaders: [], contender };
+
+  it("by a doubtful setting needs more seeds in the search", () => {
+    const group = { ...open, isByDoubt: true };
+    const study = { ...decision.study, search: { choosingSeeds: 24 } };
+    expect(standingOf(group)).toEqual(["betterInDoubt", "ab"]);
+    expect(findRemedy([group], { ...decision, study })).toEqual({ kind: "moreSearchSeeds", seeds: 48 });
+  });
+
+  it.each([
+    [{ suggestedWarmupS: 900 }, 3900],
+    [{ suggestedWarmupS: 900, suggestedDurationS: 7200 }, 7200],
+  ])("by its start-up needs a longer warm-up: %o", (values, durationS) => {
+    const rule = { ...decision.rule, unsettled: new Map([[contender.arm.id, { values }]]) };
+    expect(standingOf({ ...open, rule })).toEqual(["unsettled", "b"]);
+    expect(findRemedy([open], { ...decision, rule })).toEqual({ kind: "longerWarmUp", warmupS: 900, durationS });
+  });
+
+  it("by too few messages needs a multiple of the measured time", () => {
+    const limits = [{ ...contender.limits[0], isMetByMean: false, lackingMultiple: 5 }];
+    const group = { ...open, contender: { ...contender, state: "doubt", limits } };
+    expect(findRemedy([group], decision)).toEqual({ kind: "longerRun", multiple: 5, durationS: 15_600 });
+  });
+});
+
+it("nothing is ranked without values of the objective", () => {
+  expect(findObstacle(conclude([A, B]))).toBeUndefined();
+  expect(findObstacle({ ...conclude([A, B]), groups: [] })).toBe("noResults");
+  expect(findObstacle(conclude([A, B], 4, { verdict: { by: "min recorded.rounds.mean" } }))).toBe("notMeasured");
+});
+
+describe("a tally", () => {
+  function tallyOf(fields, seeds = 4) {
+    const decisions = fields.map((arms) => conclude(arms, seeds));
+    return tallyOutcomes(
+      decisions.flatMap(({ groups }) => groups),
+      decisions[0],
+    );
+  }
+
+  it.each([
+    [4, "winners", ["b", "tie", "undecided"]],
+    [1, "leaders", ["b", "a", "b"]],
+  ])("of %i seeds has the %s", (seeds, kind, results) => {
+    const fields = [50, 102, around(103, 10)].map((energyJ) => [A, arm("b", energyJ)]);
+    const tally = tallyOf(fields, seeds);
+    expect([tally.kind, tally.results.map((result) => result.arm?.protocol ?? result)]).toEqual([kind, results]);
+  });
+
+  it("of one protocol counts neither missed nor borderline limits", () => {
+    expect(tallyOf([[A], [arm("a", 100, 20)], [arm("a", 100, 9, 4)]])).toEqual({ kind: "holdsIn", held: 1 });
+  });
+});

@@ -16,6 +16,7 @@ import { type DecisionEntry, findWorstMiss, isEligible, statusOf } from "./decis
 import { isByLosses } from "./losses.ts";
 import { checkLimit, hasStatedLimits, type LimitStatus, toCost } from "./question.ts";
 import { relativeExcess } from "./ranking.ts";
+import { classifyGap, type Gap } from "./standing.ts";
 
 /** One protocol at one value. */
 export interface FactorPoint {
@@ -161,6 +162,15 @@ export function splitStretches(
     stretches.at(-1)!.push(point);
   }
   return stretches;
+}
+
+/** Why the leaders of a stretch have no order. They are close only if they are so at each of its points. */
+export function classifyLeaders(points: readonly FactorPoint[]): Gap {
+  const gaps = points.map(({ group, leaders }) => {
+    const leading = group.entries.filter(({ arm }) => leaders.includes(arm.protocol));
+    return classifyGap(leading, group.rule);
+  });
+  return gaps.find((gap) => gap !== "tooClose") ?? "tooClose";
 }
 
 /** A key for the leaders at a point. */

@@ -3,7 +3,15 @@
 import { isNeverProjected } from "../../run/metrics/metric-columns.ts";
 import { isUnreached } from "../estimate.ts";
 import type { Decision, GroupDecision } from "./conclusion.ts";
-import { type ConclusionOutcome, type DecisionEntry, findUnsettled, isEligible, statusOf } from "./decision.ts";
+import {
+  type ConclusionOutcome,
+  type DecisionEntry,
+  type DecisionRule,
+  findUnsettled,
+  isEligible,
+  marginOf,
+  statusOf,
+} from "./decision.ts";
 import { isLongestLife } from "./question.ts";
 
 /** Why a study ranks nothing. */
@@ -20,7 +28,8 @@ export function findObstacle({ groups, rule: { question } }: Decision): Obstacle
 
 type Unranked = "noneReaches" | "noLifetime" | "noRival" | "fails" | "none";
 type Decided = "wins" | "winsAlone" | "reachesAlone" | "tie" | "chosen" | "single";
-type Undecided = "pending" | "unsettled" | "inDoubt" | "betterInDoubt" | "oneSeed" | "tooClose";
+export type Gap = "tooClose" | "scattered" | "pending";
+type Undecided = "unsettled" | "inDoubt" | "betterInDoubt" | "oneSeed" | Gap;
 
 /** The outcome of one combination of factors in detail. */
 export interface Standing {
@@ -61,7 +70,15 @@ function classifyUndecided({ entries, contender, leads, rule, isPending, isByDou
   if (!isEligible(contender)) return { kind: "inDoubt", subjects: [contender] };
   if (rule.method === "none") return { kind: "oneSeed", subjects: [first, contender] };
   const unbeaten = entries.filter((entry) => entry === contender || !isBehind(entry));
-  return { kind: "tooClose", subjects: unbeaten };
+  return { kind: classifyGap(unbeaten, rule), subjects: unbeaten };
+}
+
+/** Why some entries have no order: their means lie within the margin of a tie, their seeds vary too much, or they lack settled intervals. */
+export function classifyGap(entries: readonly DecisionEntry[], rule: DecisionRule): Gap {
+  const means = entries.map(({ value }) => value?.mean ?? Number.NaN);
+  const allowed = marginOf(entries, rule) * Math.min(...means.map(Math.abs));
+  if (Math.max(...means) <= Math.min(...means) + allowed) return "tooClose";
+  return entries.every((entry) => entry.value?.interval && !findUnsettled(entry, rule)) ? "scattered" : "pending";
 }
 
 /** In how many combinations a single candidate meets its limits; or else, for each, the entry or outcome that it counts for. */

@@ -38,6 +38,7 @@ export const FORMS = {
   tie: (s: Of<"name" | "noun" | "value" | "ratio">) => `${s.name} tie within ${s.ratio} in ${s.noun}, at ${s.value}.`,
   loseAlike: (s: Of<"name" | "noun" | "value">) => `${s.name} tie in their losses, at a ${s.noun} of ${s.value}.`,
   tooClose: (s: Of<"name">) => `${s.name} are too close to call.`,
+  scattered: (s: Of<"name">) => `The seeds vary too much to rank ${s.name}.`,
   oneSeed: (s: Pair) => `On this seed, the ${s.noun} is ${s.value} with ${s.name}, and ${s.other} with ${s.rival}.`,
   inDoubt: (s: Of<"name">) => `It is not certain whether ${s.name} meets the limits.`,
   betterInDoubt: (s: Of<"name" | "rival">) =>

@@ -1,6 +1,7 @@
 /** Picks the forms of an answer along one number: the values at which the limits hold, and those at which each protocol wins. */
 
 import {
+  classifyLeaders,
   countSeedsWithin,
   type Decision,
   type FactorPoint,
@@ -172,7 +173,7 @@ function leaderLines({ path, others, points }: FactorSeries, { study, rule }: De
     if (leaders.length === 1) return isWon(some[0]) ? FORMS.leads(slots) : FORMS.pending();
     return some.every(({ group }) => group.leaders.length === leaders.length)
       ? FORMS.share(slots)
-      : FORMS.tooClose(slots);
+      : FORMS[classifyLeaders(some)](slots);
   };
   return stretches.map((some) => atPlace([place, spanText(placeOf(some[0]), placeOf(some.at(-1)!))], lineOf(some)));
 }

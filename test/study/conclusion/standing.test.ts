@@ -1,6 +1,8 @@
 /** The data behind an answer: the kind of outcome, its subjects, the remedy and the tally. */
 import { describe, expect, it } from "vitest";
 import {
+  classifyGap,
+  classifyLeaders,
   concludeStudy,
   findObstacle,
   findRemedy,
@@ -42,6 +44,7 @@ describe("a standing", () => {
 
   it.each([
     ["inDoubt", "b", [A, arm("b", 50, 11, 4)]],
+    ["scattered", "ab", [arm("a", 228), arm("b", around(476, 350))]],
     ["tooClose", "ac", [A, B, arm("c", around(103, 10))]],
   ])("is %s for %s, and needs at least twice the seeds", (kind, subjects, arms) => {
     const decision = conclude(arms);
@@ -90,6 +93,33 @@ it("nothing is ranked without values of the objective", () => {
   expect(findObstacle(conclude([A, B]))).toBeUndefined();
   expect(findObstacle({ ...conclude([A, B]), groups: [] })).toBe("noResults");
   expect(findObstacle(conclude([A, B], 4, { verdict: { by: "min recorded.rounds.mean" } }))).toBe("notMeasured");
+});
+
+describe("entries without an order", () => {
+  const interval = { low: -1000, high: 1000 };
+  const entriesAt = (means) => means.map((mean) => ({ arm: A, simulated: A, value: { mean, interval } }));
+
+  it.each([
+    [[100, 104], [], "tooClose"],
+    [[100, 104, 110], [], "scattered"],
+    [[100, 104, 110], ["a"], "tooClose"],
+    [[-100, -104], [], "tooClose"],
+    [[0, 0], [], "tooClose"],
+    [[Infinity, Infinity], [], "tooClose"],
+  ])("at %j, with %j searched, are %s", (means, searched, gap) => {
+    expect(classifyGap(entriesAt(means), { searched: new Set(searched) })).toBe(gap);
+  });
+
+  it("are not called scattered before they have intervals", () => {
+    const { groups } = concludeStudy(studyOf([A, B], 2, 40), { isSequential: true });
+    expect(classifyGap(groups[0].entries, groups[0].rule)).toBe("pending");
+  });
+
+  it("are close along a stretch only if they are so at each value", () => {
+    const pointAt = (mean) => ({ leaders: ["a"], group: { entries: entriesAt([100, mean]), rule: {} } });
+    expect(classifyLeaders([101, 103].map(pointAt))).toBe("tooClose");
+    expect(classifyLeaders([101, 200].map(pointAt))).toBe("scattered");
+  });
 });
 
 describe("a tally", () => {

@@ -215,7 +215,7 @@ ${table(["Site", "Nodes", "Layout", "Subscribers", "Seeds"], rows)}
 
 **Clocks** differ by up to 20 ppm, and wander. Every 10 min, a \`clock\` fault speeds up a third of them by 0.4 ppm for an hour, which gives a standard deviation of about 0.5 ppm. That is our assumption for a steady indoor temperature.
 
-**Settings** began with \`tune\` on [these scenarios](../scenarios/findings/map), on earlier models and with constant clocks, or with those of a similar site or protocol. We improved them by hand, mostly by using up the search's margin on latency, and then ran them on fresh seeds. If a setting missed a limit there, we tightened it and drew new seeds. Two searches can differ by ${percent(SEARCH_SCATTER)}, so we call a smaller lead a tie.
+**Settings** began with \`tune\` on [these scenarios](../scenarios/findings/map), on earlier models and with constant clocks, or with those of a similar site or protocol. We improved them by hand, mostly by using up the search's margin on latency, and then ran them on fresh seeds. If a setting missed a limit there, we tightened it and drew new seeds. We call a lead below ${percent(SEARCH_SCATTER)} a tie, since two searches of one protocol differ too, [sometimes by more](benchmarks.md#tuning).
 
 **A latency curve** varies the interval at which receivers wake, and the lock's guard time with it. It has seeds of its own, and is interpolated to the limit, so it can lie above the table of lifetimes.`;
 }

@@ -196,8 +196,15 @@ export interface NamedProtocol {
   readonly colour: number;
 }
 
-/** Maps scenario names to display names. Variants of a kind get a suffix in brackets. */
-export function namedProtocols(entries: readonly ProtocolEntry[], radio?: string): ReadonlyMap<string, NamedProtocol> {
+/**
+ * Maps scenario names to display names. Variants of a kind get a suffix in brackets.
+ * @param titles by scenario name; they replace the derived names
+ */
+export function namedProtocols(
+  entries: readonly ProtocolEntry[],
+  radio?: string,
+  titles: { readonly [protocol: string]: string } = {},
+): ReadonlyMap<string, NamedProtocol> {
   // A method that differs between a protocol's arms is a swept setting, and no part of its name.
   const protocols = Array.from(Map.groupBy(entries, ({ protocol }) => protocol).values(), ([first, ...others]) =>
     others.every(({ of }) => of === first.of) ? first : { ...first, of: undefined },
@@ -215,7 +222,8 @@ export function namedProtocols(entries: readonly ProtocolEntry[], radio?: string
     const isNamedByMethod =
       of !== undefined && protocols.filter((one) => one.kind === kind && one.of === of).length === 1;
     const keepsName = info?.isCalledByScenario === true;
-    const baseName = info && isNamedByMethod ? fullName(info) : displayName(protocols[i], info);
+    const derivedName = info && isNamedByMethod ? fullName(info) : displayName(protocols[i], info);
+    const baseName = Object.hasOwn(titles, protocol) ? printable(titles[protocol]) : derivedName;
     const name = usedNames.has(baseName) ? `${baseName} [${printable(protocol)}]` : baseName;
     usedNames.add(name);
     const sameHueCount = hues.slice(0, i).filter((hue) => hue === hues[i]).length;

@@ -25,6 +25,7 @@ import {
 import { resolveOwnDimensions, takeOwnDimensions } from "./own-dimensions.ts";
 import { MAXIMUM_PROBLEMS, parseYaml } from "./parse-yaml.ts";
 import { formatProblem, type ProblemLocation, problemAt, type ScenarioProblem, sortProblems } from "./problem.ts";
+import { checkTitles, withoutTitles } from "./protocol-titles.ts";
 import { deepFreeze, type Scenario, type Settings, type TopologySettings } from "./resolved.ts";
 import { isSettings } from "./shape.ts";
 import { expandScenario, expandShortForm, hasWindows } from "./short-forms.ts";
@@ -134,7 +135,9 @@ export class ScenarioLoader {
     const decoder = new SettingsDecoder();
     const decoded = decoder.decodeScenario(root);
     const invalid =
-      decoder.errors.length > 0 ? reportIncompatibleEncoders(root, decoder.errors) : checkSettings(decoded);
+      decoder.errors.length > 0
+        ? reportIncompatibleEncoders(root, decoder.errors)
+        : [...checkSettings(decoded), ...checkTitles(decoded)];
     const errors = [...blocked, ...checkStructure(root), ...invalid];
     const shown = errors.slice(0, MAXIMUM_PROBLEMS); // locating errors is slow, so cap their number
     const all = problems.concat(shown.map(locate));
@@ -155,7 +158,7 @@ export class ScenarioLoader {
     // The default path loss would be invalid beside a topology.
     if (decoded.topology !== undefined)
       for (const key of CHANNEL_KEYS) delete (readable[key] as MutableSettings | undefined)?.pathLoss;
-    const { epoch, sweep, find, repeat, ...rest } = untuned;
+    const { epoch, sweep, find, repeat, ...rest } = withoutTitles(untuned);
     const settings = { ...rest, epochMs: parseEpochMs(epoch), topology: withLatencyPair(decoded.topology) } as Settings;
     const scenario = {
       text,

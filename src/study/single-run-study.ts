@@ -50,6 +50,7 @@ export function runAsStudy(result: RunResult): Study {
     // No protocol answers every question correctly, so the target is relative to the best.
     ...(isQuestionAnswering && { verdict: { by: "energy", mayMiss: "as-the-best", isImplied: true } }),
     ...(result.verdict && { verdict: result.verdict }),
+    ...(result.protocolTitles && { protocolTitles: result.protocolTitles }),
     ...(result.unequalSettings && { unequalSettings: result.unequalSettings }),
     failures: [],
     warnings,

@@ -46,13 +46,17 @@ const SEEDS_SHOWN = 5;
  * @throws {SweepStoreError | ScenarioError} if either is missing or unknown, or the input files have changed
  */
 export async function readStoredCell(folder: string, cell?: string, seed?: string): Promise<StoredCell> {
-  const { arms, shortRequest, storedScenario, parameters, code } = await readCellRows(folder, cell, seed);
+  const { arms, shortRequest, storedScenario, parameters, code, titles } = await readCellRows(folder, cell, seed);
   // Prefer the user's own file with a few overrides; fall back on the stored settings if that gives another run.
   // The file's expectations may name protocols that the sweep left out.
   const expectations = shortRequest.set.filter((one) => one.startsWith("expect="));
   const stored = matchesStoredArms(shortRequest, arms)
     ? shortRequest
-    : { file: storedScenario, seed, set: [...overridesFromStoredArms(arms, shortRequest.file), ...expectations] };
+    : {
+        file: storedScenario,
+        seed,
+        set: [...overridesFromStoredArms(arms, shortRequest.file), ...titles, ...expectations],
+      };
   const { outOfRange = "simulate" } = JSON.parse(arms[0].world) as Partial<Settings>;
   const request = { ...stored, set: [...stored.set, `outOfRange=${outOfRange}`] };
   const intact = arms.filter((arm) => arm.digest !== null && isResultIntact(arm));
@@ -88,7 +92,10 @@ function readCellRows(folder: string, cell: string | undefined, seed: string | u
     const parameters = Object.entries(listed.parameters).map(([path, value]) => formatAssignment(path, value));
     const isAdded = header.added !== undefined && Number(cell) >= header.added.refinedFrom;
     const set = [...(header.set ?? []), ...parameters, ...(isAdded && header.expect ? ["expect=null"] : [])];
-    return { arms, shortRequest: { file: original, seed, set }, storedScenario, parameters, code };
+    const titles = Object.entries(header.protocolTitles ?? {})
+      .filter(([name]) => arms.some(({ protocol }) => protocol === name))
+      .map(([name, title]) => `protocols.${name}.title=${JSON.stringify(title)}`);
+    return { arms, shortRequest: { file: original, seed, set }, storedScenario, parameters, code, titles };
   });
 }
 

@@ -7,6 +7,7 @@ import { verdictField } from "../../run/expect/parse-verdict.ts";
 import { referenceCurves, referenceValues } from "../../run/reference-values.ts";
 import { VERSION } from "../../run/version.ts";
 import { hasExampleAlarms } from "../../scenario/example-alarms.ts";
+import { titlesField } from "../../scenario/protocol-titles.ts";
 import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
 import { unequalSettingsField } from "../../scenario/unequal-settings.ts";
 import { findUnspecifiedInputs } from "../../scenario/unspecified.ts";
@@ -61,6 +62,7 @@ export function buildStudyHeader(
       Object.keys(settings.protocols).map((name) => [name, findOpenLadders(opened.scenario, name)]),
     ),
     ...verdictField(opened.scenario),
+    ...titlesField(opened.scenario),
     ...unequalSettingsField(settings),
     ...(settings.expect && { expect: settings.expect }),
     ...showField(settings),

@@ -3,6 +3,7 @@ import { type LoadOptions, type LoadResult, ScenarioLoader } from "../load.ts";
 import { isWithin, overriddenPaths } from "../network-overrides.ts";
 import { MAXIMUM_PROBLEMS } from "../parse-yaml.ts";
 import { formatProblem, type ProblemLocation, problemAt, type ScenarioProblem, sortProblems } from "../problem.ts";
+import { listTitles } from "../protocol-titles.ts";
 import { parseQuantity, quantityText } from "../quantity.ts";
 import type { Scenario } from "../resolved.ts";
 import { isSettings } from "../shape.ts";
@@ -66,9 +67,10 @@ export function loadSweep(input: string | Uint8Array, options: LoadSweepOptions)
       Object.entries(all).map(([path, value]) => [formatAssignment(path, value), places[path]!]),
     );
     const loaded = loader.load(cellOverrides(all), seed, (text) => locations.get(text)?.line !== undefined);
-    return loaded.ok
-      ? loaded
-      : { ok: false, problems: sortProblems(loaded.problems.map((one) => relocateProblem(locations, one))) };
+    const problems = loaded.ok
+      ? checkVariedTitles(loaded.scenario, parameters, places)
+      : loaded.problems.map((one) => relocateProblem(locations, one));
+    return problems.length === 0 ? loaded : { ok: false, problems: sortProblems(problems) };
   };
   const locations = { ...sweep.locations };
   const scenario = (parameters: Parameters, seed = seeds[0]) => loadCell(parameters, seed, locations);
@@ -137,6 +139,23 @@ export function checkFind(sweep: SweepDefinition, { settings, tune }: Scenario):
     "no limits",
     "limits in verdict.require, or several protocols with one setting each",
     "add verdict: { require: [lifetime >= 3 years] }, with your limits",
+  );
+}
+
+/** A protocol has one name in a study, so no varied value may be or contain its title. */
+function checkVariedTitles(
+  { readable }: Scenario,
+  varied: Parameters,
+  places: SweepDefinition["locations"],
+): readonly ScenarioProblem[] {
+  const error = {
+    expected: "one title for the whole study",
+    hint: "write it under protocols, and vary the other settings by their paths. In --set, a title with a comma needs quotes",
+  };
+  return listTitles(readable).flatMap(([name]) =>
+    Object.keys(varied)
+      .filter((path) => path in places && isWithin(`protocols.${name}.title`, path))
+      .map((path) => problemAt(places[path], [path], error, "a title among the varied values")),
   );
 }
 

@@ -7,6 +7,7 @@ import { protocolFamilies } from "../../scenario/built-in-catalogues.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { withoutExampleMarks } from "../../scenario/example-alarms.ts";
 import { withFilePaths } from "../../scenario/file-references.ts";
+import { withoutTitles } from "../../scenario/protocol-titles.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import { hasReceivers } from "../../scenario/trained-encoders.ts";
 import { hashData } from "./canonical-json.ts";
@@ -85,7 +86,7 @@ function splitSettings(readable: FreeSettings): SplitSettings {
     encoder,
     protocols,
     ...world
-  } = withoutExampleMarks(readable);
+  } = withoutTitles(withoutExampleMarks(readable));
   const entries = Object.entries(protocols as { readonly [name: string]: FreeSettings }).map(([name, entry]) => {
     const { encoder: protocolEncoder, ...rest } = entry;
     const used = protocolEncoder ?? encoder;

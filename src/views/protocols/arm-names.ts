@@ -10,7 +10,7 @@ interface ArmKey {
   readonly settings: Parameters;
 }
 
-type NamedStudy = Pick<Study, "arms" | "axes" | "radio">;
+type NamedStudy = Pick<Study, "arms" | "axes" | "radio" | "protocolTitles">;
 
 /** The kind of a study's radio, on which some names depend. */
 export function radioOf({ axes, radio }: Omit<NamedStudy, "arms">): string | undefined {
@@ -23,7 +23,7 @@ export function radioOf({ axes, radio }: Omit<NamedStudy, "arms">): string | und
 
 /** The names and colours of a study's protocols. */
 export function protocolsOf(study: NamedStudy): ReadonlyMap<string, NamedProtocol> {
-  return namedProtocols(study.arms, radioOf(study));
+  return namedProtocols(study.arms, radioOf(study), study.protocolTitles);
 }
 
 /** Names an arm in a sentence. */

@@ -71,7 +71,10 @@ export function findTschRival({ request, opened, varied }: StudyPlan, protocol: 
   // TSCH applies to all nodes.
   const leaves = valueAt(written, ["radio", "leaves"]) ? { leaves: null } : {};
   const kind = own.from === undefined && { kind: settings.protocols[protocol].kind };
-  const entry = { ...kind, ...own, radio: { ...radio, listening: "tsch", ...leaves } };
+  // The rival cannot share a title, but keeps a module's own parameter of that name.
+  const { title, ...untitled } = own;
+  const copied = "title" in settings.protocols[protocol] ? own : untitled;
+  const entry = { ...kind, ...copied, radio: { ...radio, listening: "tsch", ...leaves } };
   const override = `protocols.${name}=${toSweptValue(entry)}`;
   const problems = findSearchProblems({ ...request, set: [...request.set, override], only: [name], flip: false });
   return problems.length === 0 ? override : undefined;

@@ -1,6 +1,7 @@
 /** Display names of a study's arms. */
 
 import { type NamedProtocol, namedProtocols, SWEPT_RADIO } from "../../../reports/protocol-names.ts";
+import { printable } from "../../../reports/terminal-text.ts";
 import { type Arm, ownerOf, type Parameters, type Study } from "../../study/study.ts";
 import { kindOf, parseSweptValue } from "../../study/swept-values.ts";
 import { SettingNames } from "../study/setting-names.ts";
@@ -24,6 +25,14 @@ export function radioOf({ axes, radio }: Omit<NamedStudy, "arms">): string | und
 /** The names and colours of a study's protocols. */
 export function protocolsOf(study: NamedStudy): ReadonlyMap<string, NamedProtocol> {
   return namedProtocols(study.arms, radioOf(study), study.protocolTitles);
+}
+
+/** A study or a run's result, as far as it titles its protocols. */
+export type Titled = Pick<Study, "protocolTitles">;
+
+/** A protocol's title, or else its key under `protocols`: for details, which use no derived names. */
+export function titleOrKey({ protocolTitles = {} }: Titled, protocol: string): string {
+  return Object.hasOwn(protocolTitles, protocol) ? printable(protocolTitles[protocol]) : protocol;
 }
 
 /** Names an arm in a sentence. */

@@ -1,10 +1,11 @@
 /** Tables of a run's accuracy by the encoders of sender and receiver. */
 import { simpleTable, type Table } from "../../../reports/answer/answer.ts";
 import type { RunResult } from "../../run/result.ts";
+import { titleOrKey } from "../protocols/arm-names.ts";
 
 /** One table for each protocol that has `accuracyByEncoders`; a pair that was not evaluated has no value. */
-export function encoderTables({ protocols }: RunResult): Table[] {
-  return Object.entries(protocols).flatMap(([name, { metrics }]) => {
+export function encoderTables(result: RunResult): Table[] {
+  return Object.entries(result.protocols).flatMap(([name, { metrics }]) => {
     // Stored results may lack the metric.
     const accuracies = metrics.accuracyByEncoders ?? {};
     const pairs = Object.keys(accuracies).map((pair) => pair.split("to").map(Number));
@@ -20,7 +21,7 @@ export function encoderTables({ protocols }: RunResult): Table[] {
         `encoder ${sender}`,
         ...receivers.map((receiver) => cell(accuracies[`${sender}to${receiver}`])),
       ]),
-      { caption: `Accuracy of ${name}, by the encoders of sender and receiver` },
+      { caption: `Accuracy of ${titleOrKey(result, name)}, by the encoders of sender and receiver` },
     );
   });
 }

@@ -3,6 +3,7 @@
 import { count, wholePercent } from "../../../reports/number-format.ts";
 import type { CheckedExpectation, FoundValue, RunResult } from "../../run/result.ts";
 import { type ExpectedOfArm, type StudyExpectation, seedsToDecide } from "../../study/conclusion/index.ts";
+import { type Titled, titleOrKey } from "../protocols/arm-names.ts";
 import { formatSeeds, joinList } from "../protocols/metric-text.ts";
 import type { SettingNames } from "../study/setting-names.ts";
 
@@ -14,12 +15,12 @@ const GROUPS_MAX = 3;
 const NAMES_MAX = 4;
 
 /** Formats a run's expectations. Older results have none. */
-export function expectationLines({ expectations = [] }: Pick<RunResult, "expectations">): readonly string[] {
-  return expectations.map((expectation) => {
+export function expectationLines(result: Pick<RunResult, "expectations" | "protocolTitles">): readonly string[] {
+  return (result.expectations ?? []).map((expectation) => {
     const values = Object.entries(expectation.protocols);
     const failing = values.filter(([, { isMet }]) => !isMet);
     const formatList = (some: typeof values) =>
-      joinList(some.map(([name, value]) => `${name} ${formatValue(value, expectation)}`));
+      joinList(some.map(([name, value]) => `${titleOrKey(result, name)} ${formatValue(value, expectation)}`));
     if (failing.length === 0) return `Met: ${expectation.text} (${formatList(values)}).`;
     const met = values.filter(([, { isMet }]) => isMet);
     const rest = met.length === 0 ? "" : `; met with ${formatList(met)}`;
@@ -55,12 +56,13 @@ const OUTCOMES = { met: "Met", "not met": "Not met", open: "Not certain yet" } a
 export function studyExpectationLines(
   expectations: readonly StudyExpectation[],
   words: Pick<SettingNames, "list">,
+  study: Titled = {},
 ): readonly string[] {
   return expectations.map((expectation) => {
     const { outcome, text, wanted, protocols } = expectation;
     const deciding = protocols.filter((arm) => arm.outcome === outcome).toSorted((a, b) => a.share.low - b.share.low);
     const groups = [...Map.groupBy(deciding, ({ holds, worlds }) => `${holds} of ${worlds}`).values()];
-    const clauses = groups.slice(0, GROUPS_MAX).map((arms) => formatPassCounts(arms, expectation, words));
+    const clauses = groups.slice(0, GROUPS_MAX).map((arms) => formatPassCounts(arms, expectation, words, study));
     const left = groups.length > clauses.length ? ["and others"] : [];
     return `${OUTCOMES[outcome]} in ${wholePercent(wanted)} of seeds: ${text} (${[...clauses, ...left].join("; ")}).${formatSeedsNeeded(expectation)}`;
   });
@@ -79,11 +81,12 @@ function formatPassCounts(
   arms: readonly ExpectedOfArm[],
   { limit, unit }: StudyExpectation,
   words: Pick<SettingNames, "list">,
+  study: Titled,
 ): string {
   const { holds, worlds, share } = arms[0]!;
   const names = arms.slice(0, NAMES_MAX).map(({ protocol, settings }) => {
     const list = words.list(settings);
-    return list === "" ? protocol : `${protocol} (${list})`;
+    return titleOrKey(study, protocol) + (list === "" ? "" : ` (${list})`);
   });
   const left = arms.length - names.length;
   const armList = joinList(left > 0 ? [...names, `${count(left)} more`] : names);

@@ -54,6 +54,7 @@ describe("a rival on TSCH", () => {
     "radio.leaves=sleepy-leaf",
     "protocols.mqtt-sn.radio={ leaves: sleepy-leaf, listening: { interval: 1 s } }",
     "radio.listening.interval=1 s",
+    "protocols.mqtt-sn.title=Sensors",
     "protocols=[mqtt-sn]",
     "protocols.mqtt-sn.delta=2,6",
     "nodes.count=2,3",

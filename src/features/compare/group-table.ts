@@ -20,7 +20,7 @@ const MEASURED = [
 ];
 
 /** One table with the protocols under each group; none without named groups. */
-export function groupTables({ protocols, radio }: RunResult): Table[] {
+export function groupTables({ protocols, radio, protocolTitles }: RunResult): Table[] {
   const results = Object.entries(protocols);
   // Stored results may lack the metric.
   const names = Object.keys(results[0]?.[1].metrics.groups ?? {});
@@ -34,6 +34,7 @@ export function groupTables({ protocols, radio }: RunResult): Table[] {
   const named = namedProtocols(
     results.map(([protocol, { kind, of }]) => ({ protocol, kind, of })),
     radio,
+    protocolTitles,
   );
   const groups = names.map((name) => ({
     heading: name,

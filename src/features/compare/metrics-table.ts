@@ -6,6 +6,7 @@ import { absenceOf } from "../../run/metrics/metric-columns.ts";
 import type { RunResult } from "../../run/result.ts";
 import { messageMetric } from "../../study/estimate.ts";
 import { runAsStudy } from "../../study/single-run-study.ts";
+import { titleOrKey } from "../../views/protocols/arm-names.ts";
 import { columnFor, NOT_REACHED } from "../../views/protocols/metric-column.ts";
 import { metricGroups } from "../../views/run/comparison.ts";
 import type { NumberRow } from "../../views/run/row-builder.ts";
@@ -45,8 +46,8 @@ export function metricsTable(result: RunResult): Table {
     id: "metrics",
     caption: "All metrics",
     columns: withRatios<Column>(
-      names.map((title) => ({ title, unit: "" })),
-      () => ({ title: `÷ ${names[reference]}`, unit: "", staysWithPrevious: true }),
+      names.map((name) => ({ title: titleOrKey(result, name), unit: "" })),
+      () => ({ title: `÷ ${titleOrKey(result, names[reference])}`, unit: "", staysWithPrevious: true }),
     ),
     groups: metricGroups(result).map(({ heading, rows }) => ({
       heading,

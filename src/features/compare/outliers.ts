@@ -8,6 +8,7 @@ import { medianOf } from "../../run/statistics/averages.ts";
 import { OUTLIER_MIN_SEEDS, splitOutliers } from "../../run/statistics/outliers.ts";
 import { valuesBySeed } from "../../study/estimate.ts";
 import type { Arm, Study } from "../../study/study.ts";
+import { titleOrKey } from "../../views/protocols/arm-names.ts";
 
 export interface RunCommands {
   readonly folder: string;
@@ -63,7 +64,7 @@ export function outlierCommands(study: Study, metrics: readonly string[], runs: 
     .filter(({ arm }) => runs.cells.has(arm.id))
     .slice(0, OUTLIERS_MAX)
     .map(({ arm, seed, metric, ratio }) => ({
-      purpose: `${arm.protocol}, ${describeMetric(metric).label} ${significant(ratio)} × median`,
+      purpose: `${titleOrKey(study, arm.protocol)}, ${describeMetric(metric).label} ${significant(ratio)} × median`,
       command: shellCommand("npx resonance explain", runs.folder, "--cell", runs.cells.get(arm.id)!, "--seed", seed),
     }));
 }

@@ -107,7 +107,7 @@ export function sweepAnswer(
     sections: [
       ...(decision.isAsked ? advice : []),
       ...answer.sections,
-      ...notesSection("diagnostic-notes", answer),
+      ...notesSection("diagnostic-notes", answer, study),
       ...assumptions,
     ],
     diagnostics: [...answer.diagnostics!, ...untuned, ...tsch],

@@ -136,7 +136,7 @@ function buildUpdate(study: Study, isSpent: boolean, spec: RunSpec): Omit<Compar
       ...decision.groups.flatMap((group) => leadSentences(group, armNames(study))),
       ...[rangeNote ?? []].flat().map((range) => `Lifetimes in the table are ${range}.`),
       ...methodNotes(decision),
-      ...studyExpectationLines(evaluateExpectations(study), new SettingNames(study)),
+      ...studyExpectationLines(evaluateExpectations(study), new SettingNames(study), study),
       ...(study.validation === undefined ? [] : [study.validation.text]),
     ],
     metricLabel: rangeNote === undefined ? metric.name : `${metric.name} (${rangeNote.split(",")[0]})`,

@@ -11,6 +11,7 @@ import { createMedium } from "../../../../../sim/radio/medium-factory.ts";
 import type { BuiltScenario } from "../../../../run/setup/build.ts";
 import { faultTimeUs } from "../../../../run/setup/faults.ts";
 import { buildLogTime } from "../../../../run/text/run-dates.ts";
+import { titlesField } from "../../../../scenario/protocol-titles.ts";
 import { isInference } from "../../../../study/candidates.ts";
 import type { FaultEntry, FaultInterval, FaultTimeline, SiteLayout, SiteNode } from "../messages.ts";
 import { AlarmTracker } from "./alarm-tracker.ts";
@@ -50,6 +51,7 @@ export function buildSiteLayout(built: BuiltScenario): SiteLayout {
   const named = namedProtocols(
     protocols.map(({ name, kind, of }) => ({ protocol: name, kind, of })),
     scenario.settings.radio.kind,
+    titlesField(scenario).protocolTitles,
   );
   return {
     title: scenario.settings.title,

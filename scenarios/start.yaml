@@ -1,8 +1,9 @@
-title: Coin-cell sensors in a plant
+title: "MQTT against Resonance: coin-cell sensors in a plant, each protocol tuned"
 description: >
   Twenty-four vibration sensors stand in three rows, and report to a gateway in the middle. The far ones need relays, which run on
   coin cells too. Each node has an accelerometer and a ternary accelerator. The full Resonance stack has all five parts: semantic
   filter, gossip, V-Frames, Procrustes alignment and phase locking. Only the gateway needs the readings, so gossip has nothing to gain.
+  Each protocol was tuned for the longest lifetime with an overall error of at most 5 %, a PDR of at least 95 % and a p90 latency of at most 3 s.
 seed: start
 duration: 190 min
 warmup: 70 min # until a heartbeat has replaced the first readings that the full stack loses while it starts
@@ -22,21 +23,11 @@ sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { 
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
 audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
 faults: [{ kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored }] # the clocks wander
-verdict:
-  by: lifetime
-  require: [overallNrmse <= 0.05, pdr >= 95 %, p90 latency <= 3 s]
-# `tune` chose these settings for these limits, with low-power listening, on 12 other seeds (`seed: start-tuning`).
+# `tune` chose these settings with low-power listening, on 12 other seeds (`seed: start-tuning`), for
+# verdict: { by: lifetime, require: [overallNrmse <= 0.05, pdr >= 95 %, p90 latency <= 3 s] }
 protocols:
-  mqtt-sn:
-    qos: -1
-    delta: 6.3 Hz
-    payload: binary
-    radio:
-      ccaThreshold: 8 dB
-      retries: 15
-      listening: { interval: 1 s, guard: 2 ms }
-      leaves: { kind: sleepy-leaf, pollInterval: 30 min }
   mqtt-periodic:
+    title: MQTT (plain)
     kind: mqtt
     qos: 0
     keepAlive: 1 h
@@ -56,7 +47,17 @@ protocols:
       retries: 15
       listening: { interval: 1.12 s, guard: 2 ms }
       leaves: { kind: sleepy-leaf, pollInterval: 30 min }
+  mqtt-sn:
+    qos: -1
+    delta: 6.3 Hz
+    payload: binary
+    radio:
+      ccaThreshold: 8 dB
+      retries: 15
+      listening: { interval: 1 s, guard: 2 ms }
+      leaves: { kind: sleepy-leaf, pollInterval: 30 min }
   resonance-tree:
+    title: Resonance (filter)
     kind: resonance
     route: tree
     threshold: 0.112

@@ -4,7 +4,7 @@ import { folded, type Html, html, keepUnitsTogether, line, renderBulletList } fr
 import { sequenceHtml } from "../sequence/html.ts";
 import { type Answer, type Cell, type Column, orderedTables, type Row, type Section, type Table } from "./answer.ts";
 import { cellText, formatMeasured } from "./cell-text.ts";
-import { isPrecise, withKeyColumns } from "./short-form.ts";
+import { describedRows, isPrecise, withKeyColumns } from "./short-form.ts";
 
 /** The top of a page: the main table, the conclusion and the method. */
 export function answerHtml({ tables, headline, method, warnings, validation }: Answer): Html {
@@ -58,15 +58,19 @@ export function tableHtml(table: Table, colours?: RowColours): Html {
     ({ title, unit, isText }) =>
       html`<th scope="col"${isText ? html` class="text"` : ""}>${title}${unit === "" ? "" : html`<small>${unit}</small>`}</th>`,
   );
+  const described = new Set(describedRows({ groups }));
   const bodies = groups.map(({ heading, rows }) => {
     const top =
       heading === ""
         ? ""
         : html`<tr class="group"><th scope="rowgroup" colspan="${String(columns.length + 1)}">${heading}</th></tr>`;
-    const lines = rows.map(
-      ({ id: rowId, label, cells, isRatio }) =>
-        html`<tr${isRatio ? html` class="ratio"` : ""}><th scope="row">${labelHtml(label, keyTitles[0] === "" ? colours?.get(rowId) : undefined)}</th>${cells.map((cell, i) => cellHtml(cell, columns[i], table))}</tr>\n`,
-    );
+    const lines = rows.map((row) => {
+      const { id: rowId, label, cells, isRatio, description } = row;
+      const main = html`<tr${isRatio ? html` class="ratio"` : ""}><th scope="row">${labelHtml(label, keyTitles[0] === "" ? colours?.get(rowId) : undefined)}</th>${cells.map((cell, i) => cellHtml(cell, columns[i], table))}</tr>\n`;
+      if (!described.has(row)) return main;
+      const indent = keyTitles.slice(0, keyTitles.indexOf("")).map(() => html`<td></td>`);
+      return html`${main}<tr class="description">${indent}<td colspan="${String(columns.length + 1 - indent.length)}">${description!}</td></tr>\n`;
+    });
     return html`<tbody>${top}${lines}</tbody>`;
   });
   return html`<div class="scroll estimates${isSummary ? " arms" : ""}" tabindex="0" role="region" aria-label="${caption === "" ? id : caption}"><table data-table="${id}">${caption === "" ? "" : html`<caption>${caption}</caption>`}

@@ -4,7 +4,7 @@ import { sequenceMermaid } from "../sequence/mermaid.ts";
 import { printable } from "../terminal-text.ts";
 import type { Answer, Section, Table } from "./answer.ts";
 import { cellText, columnTitle } from "./cell-text.ts";
-import { isPrecise, toShortForm, withKeyColumns } from "./short-form.ts";
+import { describedRows, isPrecise, openingLines, toShortForm, withKeyColumns } from "./short-form.ts";
 
 /** Escapes text for Markdown. */
 export function markdownText(text: string): string {
@@ -14,14 +14,24 @@ export function markdownText(text: string): string {
 /** The whole answer, ending with a newline. */
 export function answerMarkdown(answer: Answer): string {
   const { tables, footnote, details } = toShortForm(answer);
+  const [headline, below] = openingLines(answer);
   const blocks = [
     `# ${markdownText(answer.title)}`,
     markdownText(answer.facts.join(", ")),
     markdownText(answer.limits ?? ""),
+    ...(answer.versus
+      ? [
+          ...headline.map((line) => `**${markdownText(line)}**`),
+          ...below.map(markdownText),
+          ...answer.versus.tables.map(tableMarkdown),
+          "## Measurements",
+        ]
+      : []),
     ...tables.map(tableMarkdown),
+    list(tables.flatMap(describedRows).map(({ label, description }) => `${label}: ${description}.`)),
     markdownText(footnote),
     list(answer.warnings.map((one) => `Warning: ${one}`)),
-    ...[...answer.headline, ...(answer.reason ?? [])].map(markdownText),
+    ...(answer.versus ? [] : [...answer.headline, ...(answer.reason ?? [])]).map(markdownText),
     ...answer.figures.map(
       ({ title, path }) => `![${markdownText(title)}](${encodeURI(path).replace(/[()]/g, "\\$&")})`,
     ),

@@ -20,7 +20,11 @@ export function toShortForm(answer: Answer): ShortForm {
     footnote: [...new Set(all.flatMap(({ briefNotes = [] }) => briefNotes)), answer.footer ?? ""].join(" ").trim(),
     details: all
       .filter((table) => !opening.includes(table) || table.briefNotes)
-      .map((table) => (table.briefNotes ? { ...table, caption: `${table.caption || "The summary"}, in full` } : table)),
+      .map((table) =>
+        table.briefNotes
+          ? { ...table, caption: `${table.caption || `The ${table.isSummary ? "summary" : table.id}`}, in full` }
+          : table,
+      ),
   };
 }
 
@@ -71,4 +75,23 @@ export function withKeyColumns(table: Table): Table {
 /** Whether a column shows all digits before the point, instead of three in all. */
 export function isPrecise({ isSummary, keyTitles }: Table, column: Column | undefined): boolean {
   return column?.isCount ?? !(isSummary || keyTitles);
+}
+
+/** The rows that say what their protocol does, each description once. */
+export function describedRows({ groups }: Pick<Table, "groups">): readonly Row[] {
+  const rows = groups.flatMap((group) => group.rows).filter(({ description }) => description);
+  const runs = Map.groupBy(rows, ({ id }) => id).values();
+  return [...runs].flatMap((own) => own.filter((row, i) => row.description !== own[i - 1]?.description));
+}
+
+/** The lines with which a page or Markdown opens: the headline, and the paragraphs below it. */
+export function openingLines({
+  headline,
+  reason = [],
+  versus,
+}: Answer): readonly [readonly string[], readonly string[]] {
+  const { lines = [], notes = [], differences = [], details = [], leads } = versus ?? {};
+  const qualifiers = [...differences, [...notes, ...details].join(" ")];
+  const below = leads ? [...qualifiers, ...headline, reason.join(" ")] : [reason.join(" "), ...lines, ...qualifiers];
+  return [leads ? lines : headline, below.filter(Boolean)];
 }

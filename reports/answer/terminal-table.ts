@@ -16,7 +16,8 @@ const BAR_WIDTH = 12;
 const GAP = "  ";
 
 /** A column as text. */
-interface PrintedColumn extends Partial<Pick<Column, "title" | "unit" | "staysWithPrevious">> {
+interface PrintedColumn
+  extends Partial<Pick<Column, "title" | "unit" | "staysWithPrevious" | "sharesHead" | "mayBeOmitted">> {
   readonly isBars?: true;
   readonly head: readonly string[];
   readonly cells: ReadonlyMap<Row, string>;
@@ -37,15 +38,18 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
   const rows = groups.flatMap((group) => group.rows);
   const hiddenRows = table.groups.reduce((sum, group) => sum + group.rows.length, -rows.length);
   const print = (some: readonly Column[]): readonly PrintedColumn[] =>
-    some.flatMap((column, i) => [
-      ...(column.hasBars ? printBars(rows, i) : []),
-      printColumn(column, rows, i, isPrecise(table, column)),
-    ]);
+    some
+      .flatMap((column, i) => [
+        ...(column.hasBars ? printBars(rows, i) : []),
+        printColumn(column, rows, i, isPrecise(table, column)),
+      ])
+      .map(shareHead);
   const labelWidths = rows.map(({ label }) => displayWidth(label));
   const longestLabel = labelWidths.reduce((a, b) => Math.max(a, b), widest(titles));
   const fits = (some: readonly PrintedColumn[], gap = GAP): boolean => roomBeside(some, gap, width) >= longestLabel;
   const fitsNarrow = (some: readonly PrintedColumn[]): boolean => fits(withoutBars(some).map(narrow), " ");
-  const whole = print(table.columns);
+  const all = print(table.columns);
+  const whole = isFull || fits(all) ? all : all.filter(({ mayBeOmitted }) => !mayBeOmitted);
   const columns =
     isFull || fitsNarrow(whole) ? whole : ([print(table.columns.map(omitIntervals))].find(fitsNarrow) ?? whole);
   const plain = fits(columns) ? columns : withoutBars(columns);
@@ -58,7 +62,16 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
   const labelHead = isLongTitle ? [] : kept === plain ? titles : ["", ...titles];
   const body = blocks.flatMap((block, i) => {
     const line = (label: string, text: (column: PrintedColumn) => string) =>
-      (padEnd(label, labelWidth) + block.map((one) => gap + one.pad(text(one), one.width)).join("")).trimEnd();
+      block
+        .reduce(
+          (left, one) => {
+            // A shared head reaches into the space above the previous column.
+            const excess = Math.max(0, displayWidth(text(one)) - one.width);
+            return (left + gap).slice(0, left.length + gap.length - excess) + one.pad(text(one), one.width);
+          },
+          padEnd(label, labelWidth),
+        )
+        .trimEnd();
     return [
       ...(i === 0 ? [] : [""]),
       ...(isLongTitle
@@ -91,6 +104,14 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
 
 const withoutBars = (columns: readonly PrintedColumn[]): readonly PrintedColumn[] =>
   columns.filter(({ isBars }) => !isBars);
+
+/** Prints the first line that two heads share only above the second column. */
+function shareHead(column: PrintedColumn, i: number, all: readonly PrintedColumn[]): PrintedColumn {
+  const shares = (at: number): boolean => all[at]?.sharesHead === true && all[at].head[0] === all[at - 1]?.head[0];
+  const width = widest([column.head[1], ...column.cells.values()]);
+  if (shares(i)) return { ...column, width, staysWithPrevious: true };
+  return shares(i + 1) ? { ...column, width, head: ["", column.head[1]] } : column;
+}
 
 function omitIntervals(column: Column): Column {
   const { showsIntervals: _, ...bare } = column;

@@ -1,8 +1,8 @@
-/** The layout of run and sweep pages: Answer (if one was asked for), Measurements, Why, Explore and Method. */
+/** The layout of run and sweep pages: Comparison or Answer (if there is one), Measurements, Why, Explore and Method. */
 
 import type { Answer, Section } from "../answer/answer.ts";
 import { foldedTable, type RowColours, sectionHtml, tableHtml } from "../answer/html.ts";
-import { toShortForm } from "../answer/short-form.ts";
+import { openingLines, toShortForm } from "../answer/short-form.ts";
 import { simulatorSection } from "./embedded-simulator.ts";
 import { folded, type Html, html, keepUnitsTogether, renderBulletList } from "./html.ts";
 import { type PageContent, renderInteractivePage } from "./page-template.ts";
@@ -31,15 +31,15 @@ const WHY_SECTIONS = new Set(["causes", "energy", "batteries"]);
 export function renderReport(content: ReportContent): string {
   const { answer, colours, simulator } = content;
   const { tables, footnote, details } = toShortForm(answer);
-  const hasAnswer = answer.headline.length > 0;
+  const hasAnswer = answer.headline.length > 0 || answer.versus !== undefined;
   const sections = Object.groupBy(answer.sections, ({ id, isDetail }) =>
     id === "limits" && hasAnswer ? "answer" : WHY_SECTIONS.has(id) ? "why" : isDetail ? "method" : "table",
   );
   const folds = details.filter(({ followsHeadline }) => !followsHeadline).map(foldedTable);
-  const { curves = "", chart = "" } = content;
+  const { curves = html``, chart = "" } = content;
   const measured = html`${tables.map((one) => tableHtml(one, colours))}${paragraph("table-notes validation", footnote || answer.validation)}`;
   const opening = hasAnswer
-    ? html`${measured}${curves}`
+    ? html`${answer.headline.length > 0 ? [measured, curves] : [curves, measured]}`
     : html`${curves}${measured}${warningList(answer)}${paragraph("reason", answer.reason?.join(" "))}${chart}`;
   const table = html`${opening}${(sections.table ?? []).map(openSection)}${folds}${content.tables}`;
   const why = html`${renderBulletList((sections.why ?? []).flatMap(({ lines }) => lines))}${content.why}`;
@@ -58,14 +58,16 @@ ${part("method", "Method", method, "rest")}`,
 
 /** @param notes the sections that qualify the headline */
 function answerPart({ answer, reasons, chart }: ReportContent, notes: readonly Section[]): Html {
-  const { limits, headline, reason } = answer;
+  const { limits, versus } = answer;
+  const [headline, below] = openingLines(answer);
+  const sides = (versus?.tables ?? []).map((table) => html`<div class="head-to-head">${tableHtml(table)}</div>`);
   const tables = answer.tables.filter(({ followsHeadline }) => followsHeadline).map((table) => tableHtml(table));
-  return html`<section class="verdict lead${chart === undefined ? "" : " split"}" aria-labelledby="verdict"><div><h2 id="verdict">Answer</h2>
+  return html`<section class="verdict lead${chart === undefined ? "" : " split"}${versus ? " versus" : ""}" aria-labelledby="verdict"><div><h2 id="verdict">${versus?.leads ? "Comparison" : "Answer"}</h2>
 ${paragraph("question", limits)}
-<p class="headline">${headline.map((line) => html`<span>${keepUnitsTogether(line)} </span>`)}</p>${paragraph("reason", reason?.join(" "))}${notes.map((one) => html`<div class="limits">${sectionHtml(one)}</div>`)}${tables}</div>
+<p class="headline">${headline.map((line) => html`<span>${keepUnitsTogether(line)} </span>`)}</p>${below.map((line) => paragraph("reason", line))}${notes.map((one) => html`<div class="limits">${sectionHtml(one)}</div>`)}${tables}</div>
 ${chart === undefined ? "" : html`<div class="lead-chart">${chart}</div>`}
 <div>${warningList(answer)}</div>
-${reasons === undefined ? "" : html`<div class="reasons">${reasons}</div>`}</section>`;
+${reasons === undefined ? "" : html`<div class="reasons">${reasons}</div>`}</section>${sides}`;
 }
 
 function paragraph(kind: string, text: string | undefined): Html {

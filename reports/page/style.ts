@@ -119,6 +119,15 @@ ${themedSvgStyle(":is(.paper,.plot)")}
 .lead{display:grid;grid-template-columns:minmax(0,1fr);gap:.2rem 2rem;margin-top:1.2rem;padding:clamp(1rem,2vw,1.5rem)}
 .lead .headline span{display:block;margin-top:.5rem}
 .split .headline{font-size:clamp(1.05rem,1rem + .4vw,1.25rem)}
+.versus .headline{font-size:clamp(1.05rem,1rem + .4vw,1.25rem);max-width:none;margin-bottom:.4rem}
+.versus .reason{max-width:none;margin:.3rem 0;line-height:1.45}
+.head-to-head{margin-top:1.2rem}
+.head-to-head caption{font-size:1rem;font-weight:600;color:var(--ink)}
+.head-to-head td{white-space:normal}
+.head-to-head tbody :is(td:last-child,td:nth-child(5)){font-weight:600}
+.head-to-head .table-notes{margin:.5rem 0 1rem;font-size:.82rem;line-height:1.4}
+.estimates .description td{border:0;padding-top:0;text-align:left;white-space:normal;font-size:.8rem;color:var(--soft-ink);position:static}
+tr:has(+.description)>*{padding-bottom:.1rem}
 .question{margin:.1rem 0 .7rem;line-height:1.4}
 .lead .confidence{margin-top:.8rem;font-size:.85rem;line-height:1.45}
 .warnings{border-left:3px solid var(--c1);padding-left:.8rem;font-size:.88rem;line-height:1.4}
@@ -206,6 +215,9 @@ th,td{padding:.45rem .6rem}
 .arms tbody th{grid-column:1/-1;position:static}
 .arms td.settings,.arms td.text{grid-column:1/-1;min-width:0}
 .arms td::before{content:attr(data-title);display:block;font-size:.8rem;color:var(--soft-ink)}
+.arms tbody .description{display:block;border:0;padding-top:0}
+.head-to-head table{font-size:.72rem}
+.head-to-head tr>:is(th,td){min-width:0;padding:.4rem .2rem;overflow-wrap:normal}
 .command{grid-template-columns:minmax(0,1fr)}
 .command button{justify-self:start}
 .command pre{white-space:pre-wrap;overflow-wrap:anywhere}
@@ -227,6 +239,7 @@ dl.glossary{grid-template-columns:max-content 1fr}
 .scroll table{font-size:7.5pt}
 th,td{padding:.25rem .4rem;white-space:normal}
 th:first-child,td:first-child{position:static}
+.versus.split{grid-template-columns:minmax(0,3fr) minmax(0,2fr)}
 figure,tr,.arms,.verdict li{break-inside:avoid}
 h2,h3{break-after:avoid}
 h2{margin:1.3rem 0 .5rem}

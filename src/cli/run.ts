@@ -227,7 +227,7 @@ const runIntoFolder = Effect.fnUntraced(function* (
 async function loadResultPrinter(form: keyof typeof HINTS) {
   if (form === "json") {
     const { formatJsonDocument } = await import("../run/store/result-json.ts");
-    const { withComparison } = await import("../study/comparison.ts");
+    const { withComparison } = await import("../study/versus/versus.ts");
     return (result: RunResult) => print(formatJsonDocument(withComparison(result)));
   }
   const { renderFaultTable } = await import("../views/faults/fault-table.ts");

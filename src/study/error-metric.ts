@@ -4,7 +4,7 @@ import { type Estimate, estimateMetric } from "./estimate.ts";
 import type { Arm, Study } from "./study.ts";
 
 /** Errors within this factor count as equal. Our choice. */
-const EQUAL_ERROR_FACTOR = 1.1;
+export const EQUAL_ERROR_FACTOR = 1.1;
 
 /** Whether a metric measures the quality of the subscribers' estimates. */
 export function isErrorMetric(metric: string): boolean {

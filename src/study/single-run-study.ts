@@ -6,6 +6,7 @@ import type { RunResult } from "../run/result.ts";
 import { eventNoun } from "./candidates.ts";
 import { filterColumns } from "./job.ts";
 import type { Arm, Study } from "./study.ts";
+import { footingColumns } from "./versus/footing.ts";
 
 /** Returns a one-seed study whose arm ids are the protocol names. */
 export function runAsStudy(result: RunResult): Study {
@@ -41,6 +42,7 @@ export function runAsStudy(result: RunResult): Study {
           {
             ...metrics,
             ...filterColumns(filter),
+            ...footingColumns(result.protocols[name]),
             ...worstNodeField(result.diagnostics?.filter(({ protocol }) => protocol === name) ?? []),
           },
         ],

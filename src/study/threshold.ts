@@ -23,3 +23,8 @@ export function thresholdOf(arm: Arm): Threshold | undefined {
 export function nearestDeadband({ step }: Threshold, wanted: number): number {
   return effectiveDeadband(wanted, step);
 }
+
+/** The path of an arm's filter in the scenario; "" if it has none. */
+export function filterPathOf({ protocol, filter }: Arm): string {
+  return filter === undefined ? "" : `protocols.${protocol}.${filter.path}`;
+}

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { jainIndex } from "../../src/run/metrics/throughput.ts";
 import { build } from "../../src/run/setup/build.ts";
-import { withComparison } from "../../src/study/comparison.ts";
+import { withComparison } from "../../src/study/versus/versus.ts";
 import { codesOf } from "../support/diagnostics.ts";
 import { violationsOf } from "../support/invariants.ts";
 import { runText, scenarioOf } from "../support/scenarios.ts";

@@ -160,11 +160,12 @@ export function withAllDiagnostics(answer: Answer, study: Study, decision: Decis
     .map((one): Diagnostic => (one.code === "nothing-measured" ? { ...one, level: "note" } : one));
   const diagnostics = [...beside, ...unchosen];
   if (!setsApart) return { ...answer, diagnostics, warnings: warningLines(study, diagnostics) };
-  // Without a question, the summary gives no advice on ranges, and interpolates only filters. `find` tries values that no search can save.
+  // Without a question, the summary gives no advice on ranges, and interpolates only filters that have no comparison. `find` tries values that no search can save.
   const isAside = ({ code }: Diagnostic): boolean =>
     decision.isAsked
       ? code === "search-without-margin" && hasFind(study)
-      : code === "target-not-reached" || (code === "coarse-interpolation" && !comparesFilters(decision));
+      : code === "target-not-reached" ||
+        (code === "coarse-interpolation" && (answer.versus !== undefined || !comparesFilters(decision)));
   const { merged, leftOut } = mergeByCause(
     study,
     beside.filter((one) => !isAside(one)),

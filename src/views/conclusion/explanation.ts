@@ -46,7 +46,7 @@ export function freeRouteNotes(study: Study, result: RunResult | undefined): rea
   if (floods.length === 0 || runs.every(([, { routing }]) => routing !== "precomputed")) return [];
   const subject =
     floods.length === 1 ? `${new ArmNames(study).protocol(floods[0][0])} floods` : `${floods.length} protocols flood`;
-  return [`${subject}; the others' routes are free.`];
+  return [`${subject}; the others pay nothing to find routes.`];
 }
 
 /** The log ratio that each cause, or inseparable set of causes, accounts for. */

@@ -6,7 +6,7 @@ import { simulateJobStepwise } from "../../../../platform/node/simulate-job.ts";
 import { runProtocol } from "../../../../run/protocol-run.ts";
 import { runBuilt } from "../../../../run/run.ts";
 import { type BuiltScenario, build, partOf } from "../../../../run/setup/build.ts";
-import { withComparison } from "../../../../study/comparison.ts";
+import { withComparison } from "../../../../study/versus/versus.ts";
 import { Refusal } from "../../platform/refusal.ts";
 import type { EngineRequest, EngineResponse, TraceChunk, UploadRequest, WithoutId } from "../messages.ts";
 import { listAdjustableSettings } from "./adjustable-settings.ts";

@@ -1,0 +1,65 @@
+/** Stores each run's footing, and finds what differs between those of two arms. */
+
+import type { Footing } from "../../run/footing.ts";
+import type { ProtocolResult } from "../../run/result.ts";
+import { medianOf } from "../../run/statistics/averages.ts";
+import { protocolFamily } from "../candidates.ts";
+import { type Arm, completedRuns, type Measures, parametersOf, type Study } from "../study.ts";
+import { kindOf, parseSweptValue } from "../swept-values.ts";
+
+/** An arm's footing over its seeds, with the source of its routes. Results from before 0.12.0 have at most the link. */
+export type ArmFooting = Partial<Footing> & Pick<ProtocolResult, "routing">;
+
+/** A run's footing among its measures. Stores hold only numbers, so a word becomes a flag: `footing.link.esp-now` is 1. */
+export function footingColumns({ footing, routing }: ProtocolResult): Pick<Measures, "footing"> {
+  const fields = Object.entries({ ...footing, ...(routing && { routing }) });
+  if (fields.length === 0) return {};
+  return {
+    footing: Object.fromEntries(fields.map(([key, one]) => [key, typeof one === "string" ? { [one]: 1 } : one])),
+  };
+}
+
+function readFooting({ footing }: Measures): ArmFooting {
+  const fields = Object.entries(footing ?? {}).flatMap(([key, one]) =>
+    one === null ? [] : [[key, typeof one === "number" ? one : Object.keys(one).find((word) => one[word])]],
+  );
+  return Object.fromEntries(fields);
+}
+
+/** The link of a built-in protocol follows from its kind and the radio. */
+function inferLink({ radio }: Study, arm: Arm): string | undefined {
+  const swept = parametersOf(arm).radio ?? parametersOf(arm)["radio.kind"];
+  const kind = swept ? String(kindOf(radio ?? "", parseSweptValue(swept))) : radio;
+  if (kind !== "wifi") return arm.kind === "lorawan" ? "lorawan" : kind;
+  const family = protocolFamily(arm.kind);
+  return family && (family === "MQTT" ? "access-point" : "esp-now");
+}
+
+/** An arm's footing in most of its seeds, since another node may die first in some. */
+export function footingOf(study: Study, arm: Arm): ArmFooting {
+  const byMode = Map.groupBy(completedRuns(arm).map(readFooting), ({ listening }) => listening);
+  const [usual = []] = [...byMode.values()].sort((a, b) => b.length - a.length);
+  const shares = usual.flatMap(({ usableShare }) => usableShare ?? []);
+  const link = inferLink(study, arm);
+  return { ...(link && { link }), ...usual[0], ...(shares.length > 0 && { usableShare: medianOf(shares) }) };
+}
+
+/** Check intervals and usable shares differ if they are more than these factors apart. Our choices. */
+const [INTERVAL_FACTOR, SHARE_FACTOR] = [1.5, 1.1];
+
+/** The respects in which two footings are known to differ notably. */
+export function findUnlike(a: ArmFooting, b: ArmFooting): readonly (keyof ArmFooting)[] {
+  const factorOf = (key: "checkIntervalS" | "usableShare"): number => Math.max(a[key]! / b[key]!, b[key]! / a[key]!);
+  const isNotable = {
+    link: true,
+    listening: true,
+    checkIntervalS: a.listening === b.listening && factorOf("checkIntervalS") > INTERVAL_FACTOR,
+    txPowerDbm: true,
+    spreadingFactor: true,
+    routing: [a, b].every(({ routing }) => routing === "rpl" || routing === "precomputed"),
+    usableShare: factorOf("usableShare") > SHARE_FACTOR,
+  };
+  return (Object.keys(isNotable) as (keyof typeof isNotable)[]).filter(
+    (key) => isNotable[key] && a[key] !== undefined && b[key] !== undefined && a[key] !== b[key],
+  );
+}

@@ -1,0 +1,121 @@
+/** Chooses what is compared: one Resonance, the lead, with plain MQTT, with MQTT that filters, and with a second Resonance. */
+
+import { MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import { protocolFamily } from "../candidates.ts";
+import { type DecisionEntry, factorBetween } from "../conclusion/index.ts";
+import { chooseErrorMetric, EQUAL_ERROR_FACTOR, toError } from "../error-metric.ts";
+import { estimateMetric } from "../estimate.ts";
+import { type Arm, completedRuns, omitPaths, ownSettings, parametersKey, parametersOf, type Study } from "../study.ts";
+import { filterPathOf } from "../threshold.ts";
+
+/** A protocol at one setting. */
+export interface Contender {
+  /** The runs behind its figures. */
+  readonly arm: Arm;
+  /** Present if a decision chose or judged it. */
+  readonly entry?: DecisionEntry;
+}
+
+/** `plain`: the first MQTT. `filtered`: the strongest MQTT with a filter. `stock`: Resonance without the lead's module. `variant`: another Resonance. */
+export type RivalRole = "plain" | "filtered" | "stock" | "variant";
+
+export interface Pair<Side extends Contender = Contender> {
+  readonly role: RivalRole;
+  /** The lead, and then its rival. */
+  readonly sides: readonly [Side, Side];
+}
+
+/** The arm that has a contender's settings, which an interpolated one lacks. */
+export const simulatedOf = ({ arm, entry }: Contender): Arm => entry?.simulated ?? arm;
+
+const hasRules = (one: Contender): boolean => simulatedOf(one).filter?.rules !== undefined;
+const isMqtt = ({ arm }: Contender): boolean => protocolFamily(arm.kind) === "MQTT";
+const isResonance = ({ arm }: Contender): boolean => protocolFamily(arm.kind) === "Resonance";
+
+/** Whether an arm sends only changes. Runs from before 0.11.0 do not record their filters. */
+export function hasFilter({ filter, kind }: Arm): boolean {
+  return filter !== undefined || kind === "mqtt-deadband" || protocolFamily(kind) === "Resonance";
+}
+
+function countParts({ arm }: Contender): number {
+  const [{ alignedShare, lockedShare }] = completedRuns(arm);
+  return [alignedShare, lockedShare].filter((share) => typeof share === "number").length;
+}
+
+/** Identifies the settings of a protocol that differ only in its filter. */
+function curveOf(one: Contender): string {
+  const arm = simulatedOf(one);
+  const settings = omitPaths(ownSettings({ ...arm, choices: parametersOf(arm) }), [filterPathOf(arm)]);
+  return `${arm.protocol} ${hasFilter(arm)} ${parametersKey(settings)}`;
+}
+
+/** Keeps the ratio of two errors finite where one is zero. */
+const ERROR_FLOOR = 1e-9;
+
+/**
+ * Picks one setting of each side. Of those with equal errors, it takes the rival nearest to the target, and then the nearest numbers of
+ * updates, since the error levels off at coarse filters. Failing that, it takes the nearest errors.
+ */
+function matchFilters<Side extends Contender>(
+  leads: readonly Side[],
+  rivals: readonly Side[],
+  metric: string,
+  target: number | undefined,
+): readonly [Side, Side] {
+  const measure = (side: Side) => ({
+    side,
+    error: toError(metric, estimateMetric(side.arm, metric, "none")?.mean ?? 1) + ERROR_FLOOR,
+    updates: (estimateMetric(side.arm, "updates", "none")?.mean ?? 0) + 1,
+  });
+  const measured = leads.map(measure);
+  const all = rivals.map(measure).flatMap((rival) =>
+    measured.map((lead) => ({
+      sides: [lead.side, rival.side] as const,
+      errors: factorBetween(lead.error, rival.error),
+      updates: factorBetween(lead.updates, rival.updates),
+      offTarget: target === undefined ? 1 : factorBetween(rival.error, toError(metric, target) + ERROR_FLOOR),
+    })),
+  );
+  all.sort((a, b) => a.errors - b.errors);
+  const equal = all.filter(({ errors }) => errors <= EQUAL_ERROR_FACTOR);
+  const [best = all[0]] = equal.sort((a, b) => a.offTarget - b.offTarget || a.updates - b.updates);
+  return best.sides;
+}
+
+/**
+ * Finds at most three pairs, which share their lead. Only filters are matched; other swept settings stay at their strongest.
+ * @param all the contenders of one combination of factors, the strongest first
+ * @param target the error near which swept filters are preferably compared
+ */
+export function findPairs<Side extends Contender>(
+  study: Study,
+  all: readonly Side[],
+  target?: number,
+): readonly Pair<Side>[] {
+  const ranked = all.filter(({ arm }) => !arm.readsTruth && completedRuns(arm).length > 0);
+  const strongest = ranked.filter(isResonance).find(hasRules) ?? ranked.find(isResonance);
+  if (strongest === undefined) return [];
+  const order = [...new Set(study.arms.map(({ protocol }) => protocol))];
+  const written = ranked.toSorted((a, b) => order.indexOf(a.arm.protocol) - order.indexOf(b.arm.protocol));
+
+  const unfiltered = written.filter((one) => isMqtt(one) && !hasFilter(simulatedOf(one)));
+  const first = unfiltered.find(({ arm }) => arm.kind === "mqtt") ?? unfiltered.at(0) ?? written.find(isMqtt);
+  const filtered = ranked.find((one) => isMqtt(one) && hasFilter(simulatedOf(one)));
+  const others = written.filter((one) => isResonance(one) && one.arm.protocol !== strongest.arm.protocol);
+  const rivals = {
+    plain: first !== filtered && first,
+    filtered,
+    stock: hasRules(strongest) && others.find((one) => !hasRules(one)),
+    variant: !hasRules(strongest) && first && others.toSorted((a, b) => countParts(b) - countParts(a)).at(0),
+  };
+
+  const metric = chooseErrorMetric({ arms: ranked.map(({ arm }) => arm) }) ?? MISSED_ALARMS;
+  const curves = Map.groupBy(ranked, curveOf);
+  const match = (leads: readonly Side[], rival: Side): readonly [Side, Side] =>
+    matchFilters(leads, curves.get(curveOf(rival))!, metric, target);
+  const anchor = rivals.stock || filtered;
+  const [lead] = anchor ? match(curves.get(curveOf(strongest))!, anchor) : [strongest];
+  return Object.entries(rivals).flatMap(([role, rival]) =>
+    rival ? { role: role as RivalRole, sides: match([lead], rival) } : [],
+  );
+}

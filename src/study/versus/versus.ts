@@ -1,0 +1,157 @@
+/** How Resonance compares with MQTT, or a module with stock Resonance, as data. It ranks nothing, so it needs no question. */
+
+import type { RunResult } from "../../run/result.ts";
+import { compareStudy, type StudyComparison } from "../comparison.ts";
+import {
+  type Conclusion,
+  concludeRun,
+  concludeStudy,
+  type Decision,
+  findDifferences,
+  findStanding,
+  findWorstMiss,
+  type GroupDecision,
+  isEligible,
+} from "../conclusion/index.ts";
+import { runAsStudy } from "../single-run-study.ts";
+import { hasFind, omitPaths, ownSettings, type Parameters, parametersOf } from "../study.ts";
+import { type Claim, type Contrast, chooseAspects, contrast, findClaim } from "./claim.ts";
+import { type ArmFooting, findUnlike, footingOf } from "./footing.ts";
+import { type Contender, findPairs, type Pair, type RivalRole, simulatedOf } from "./pairs.ts";
+
+/** A protocol at the setting at which it is compared. */
+export interface VersusSide {
+  readonly protocol: string;
+  /** Its swept values; empty with a question, whose conclusion has them. */
+  readonly settings: Parameters;
+  readonly footing: ArmFooting;
+}
+
+/** The lead and one rival, at one combination of factors. */
+export interface VersusPair {
+  readonly factors: Parameters;
+  readonly role: RivalRole;
+  readonly sides: readonly [VersusSide, VersusSide];
+  readonly contrasts: readonly Contrast[];
+  readonly claim?: Claim;
+  /** The metric of a limit that the claim's subject misses, although the other side is eligible. */
+  readonly missedLimit?: string;
+  /** The fields in which the two footings differ notably. */
+  readonly unlike: readonly (keyof ArmFooting)[];
+  /** Whether the scenario gives the two sides different radio settings of any kind. */
+  readonly hasUnequalRadios: boolean;
+  /** Whether the answer to the question already states the claim. */
+  readonly isInAnswer: boolean;
+}
+
+export interface Versus {
+  readonly pairs: readonly VersusPair[];
+  /** Present if the pairs are too many for a sentence each: for each role, the positions of the lead's best and worst pair. */
+  readonly extremes?: readonly number[];
+  /** Whether it is the main result, for lack of a decided question. */
+  readonly leads: boolean;
+}
+
+/** Up to this many pairs get a sentence each. Our choice. */
+const STATED_MAX = 4;
+
+interface PlacedPair extends Pair {
+  readonly factors: Parameters;
+  readonly group?: GroupDecision;
+}
+
+/** With a question, the chosen settings are compared; without one, only simulated settings are. */
+function listPairs({ study, groups, isAsked, matching }: Decision, comparison: StudyComparison): PlacedPair[] {
+  if (isAsked)
+    return groups.flatMap((group) => {
+      const contenders = group.entries.map((entry) => ({ arm: entry.quoted, entry }));
+      return findPairs(study, contenders).map((pair) => ({ ...pair, factors: group.factors, group }));
+    });
+  const arms = new Map(study.arms.map((arm) => [arm.id, arm]));
+  return comparison.groups.flatMap(({ factors, ranking }) => {
+    const contenders = ranking.map((id) => ({ arm: arms.get(id)! }));
+    return findPairs(study, contenders, matching?.target.value).map((pair) => ({ ...pair, factors }));
+  });
+}
+
+function isAnswered({ sides, group }: PlacedPair, { main, prices }: Claim): boolean {
+  if (group === undefined) return false;
+  const { kind, subjects } = findStanding(group);
+  const saysSame = main.outcome === "alike" ? kind === "tie" || kind === "tooClose" : kind === "wins";
+  const isSamePair = saysSame && sides.every(({ entry }) => subjects.includes(entry!));
+  return isSamePair && prices.length === 0 && group.rule.question.objective.metric === main.metric;
+}
+
+function comparePair(
+  { study, rule }: Decision,
+  pair: PlacedPair,
+  aspects: ReturnType<typeof chooseAspects>,
+): VersusPair {
+  const { factors, role, sides } = pair;
+  const describe = (side: Contender): VersusSide => {
+    const { arm, entry } = side;
+    const settings = entry ? {} : omitPaths(ownSettings({ ...arm, choices: parametersOf(arm) }), Object.keys(factors));
+    return { protocol: arm.protocol, settings, footing: footingOf(study, simulatedOf(side)) };
+  };
+  const [lead, rival] = sides.map(describe);
+  const [contrasts, reversed] = [sides, sides.toReversed()].map(([a, b]) =>
+    aspects.flatMap((aspect) => contrast(a.arm, b.arm, aspect, rule.method) ?? []),
+  );
+  const claim = findClaim([contrasts, reversed]);
+  const [own, other] = (claim?.subject ? sides.toReversed() : sides).map(({ entry }) => entry);
+  const miss = own && isEligible(other!) && findWorstMiss(own);
+  return {
+    factors,
+    role,
+    sides: [lead, rival],
+    contrasts,
+    ...(claim && { claim }),
+    ...(miss && { missedLimit: miss.decidedBy }),
+    unlike: findUnlike(lead.footing, rival.footing),
+    hasUnequalRadios: findDifferences(study, simulatedOf(sides[0]), simulatedOf(sides[1])).includes("radio settings"),
+    isInAnswer: claim !== undefined && isAnswered(pair, claim),
+  };
+}
+
+/** The factor by which the lead does better. A side that fails to deliver loses by more than any ratio. */
+function advantageOf({ claim }: VersusPair): number {
+  if (claim === undefined) return 1;
+  const { aspect, ratio } = claim.main;
+  const own = ratio === undefined ? 0 : aspect === "lifetime" ? ratio.mean : 1 / ratio.mean;
+  return claim.subject === 0 ? own : 1 / own;
+}
+
+function findExtremes(pairs: readonly VersusPair[]): number[] {
+  return [...Map.groupBy(pairs, ({ role }) => role).values()].flatMap((some) => {
+    some.sort((a, b) => advantageOf(b) - advantageOf(a) || 0);
+    return [...new Set([some[0], some.at(-1)!])].map((pair) => pairs.indexOf(pair));
+  });
+}
+
+/** Compares the two sides of a study; `undefined` if one is missing, and for `find`, whose answer it would repeat. */
+export function compareSides(decision: Decision, comparison: StudyComparison): Versus | undefined {
+  const { study, groups, isAsked } = decision;
+  const listed = hasFind(study) ? [] : listPairs(decision, comparison);
+  if (listed.length === 0) return undefined;
+  const aspects = chooseAspects(decision);
+  const hasFactors = listed.some(({ factors }) => factors !== listed[0].factors);
+  const pairs = listed
+    .filter(({ role }) => role !== "variant" || !hasFactors)
+    .map((pair) => comparePair(decision, pair, aspects))
+    .filter(({ role, claim }) => role !== "variant" || (claim && claim.main.outcome !== "alike"));
+  return {
+    pairs,
+    ...(pairs.length > STATED_MAX && { extremes: findExtremes(pairs) }),
+    leads: !isAsked || groups.every(({ outcome }) => outcome === "undecided"),
+  };
+}
+
+/** A run's result with its comparison and conclusion: what `resonance run --json` prints. */
+export function withComparison(
+  result: RunResult,
+): RunResult & { readonly comparison: StudyComparison; readonly conclusion: Conclusion; readonly versus?: Versus } {
+  const study = runAsStudy(result);
+  const comparison = compareStudy(study);
+  const versus = compareSides(concludeStudy(study), comparison);
+  return { ...result, comparison, conclusion: concludeRun(result), ...(versus && { versus }) };
+}

@@ -1,0 +1,98 @@
+/** Words one contrast between two protocols, with two significant digits. */
+
+import { count, roundOutward } from "../../../reports/number-format.ts";
+import type { Aspect, Contrast } from "../../study/versus/claim.ts";
+import type { ScaledColumn } from "../protocols/metric-column.ts";
+
+/** From this ratio on, a change is a multiple instead of a percentage. */
+const FAR_RATIO = 1.995;
+const DIGITS_MAX = 6;
+
+function withDigits(value: number, digits: number): string {
+  const rounded = Number(value.toPrecision(digits));
+  return rounded === 0 || rounded >= 10 ** (digits - 1) ? count(rounded) : rounded.toPrecision(digits);
+}
+
+/** Two significant digits, or as many as tell the figures from each other and a percentage from 100. */
+export function distinctFigures(values: readonly number[], unit: string, digits = 2): readonly string[] {
+  const texts = values.map((value) => withDigits(value, digits));
+  const seemsWhole = unit === "%" && texts.some((text, i) => Number(text) === 100 && values[i] < 100);
+  const isUnclear = seemsWhole || new Set(texts).size < new Set(values).size;
+  return isUnclear && digits < DIGITS_MAX ? distinctFigures(values, unit, digits + 1) : texts;
+}
+
+/** By cost, the words after a multiple, an increase and a decrease. */
+const CHANGES: { readonly [aspect in Aspect]?: readonly [string, string, string] } = {
+  lifetime: ["as long", "longer", "shorter"],
+  current: ["as much", "more", "less"],
+  energy: ["as much", "more", "less"],
+  bytes: ["as many", "more", "fewer"],
+  messages: ["as many", "more", "fewer"],
+};
+
+/** "2.2 times as long", "34 % longer" or "95 % fewer", for a cost with a ratio. */
+function changeText({ aspect, ratio }: Contrast): string {
+  const [multiple, more, less] = CHANGES[aspect]!;
+  const { mean } = ratio!;
+  if (mean >= FAR_RATIO) return `${withDigits(mean, 2)} times ${multiple}`;
+  const percent = 100 * Math.abs(mean - 1);
+  return `${percent < 10 ? Math.round(percent) : distinctFigures([percent], "%")[0]} % ${mean > 1 ? more : less}`;
+}
+
+/** "2.03 to 2.29"; "" if the ratio has no interval. */
+export function intervalText({ ratio }: Contrast): string {
+  if (ratio?.interval === undefined) return "";
+  const decimals = ratio.mean < 0.1 ? 3 : 2;
+  return roundOutward(ratio.interval.low, ratio.interval.high, decimals)
+    .map((end) => end.toFixed(decimals))
+    .join(" to ");
+}
+
+/** By main cost, the verb and its object. */
+const PREDICATES: { readonly [aspect in Aspect]?: readonly [string, string] } = {
+  lifetime: ["last", ""],
+  current: ["draw", " current"],
+  bytes: ["send", " bytes"],
+};
+
+/** What stands between the two names: "lasts 34 % longer than". */
+export function predicateText(cost: Contrast): string {
+  const { aspect, outcome, ratio, isUncertain } = cost;
+  const [verb, object] = PREDICATES[aspect]!;
+  if (outcome === "alike") return `${verb}s about ${CHANGES[aspect]![0]}${object} as`;
+  return `${isUncertain ? `may ${verb}` : `${verb}s`} ${changeText(cost)}${object} ${ratio!.mean >= FAR_RATIO ? "as" : "than"}`;
+}
+
+/** By quality, the words for a higher and a lower value. */
+const QUALITY_WORDS: { readonly [aspect in Aspect]?: readonly [string, string] } = {
+  pdr: ["more messages delivered", "fewer messages delivered"],
+  missed: ["more missed alarms", "fewer missed alarms"],
+  error: ["more error", "less error"],
+  accuracy: ["more accuracy", "less accuracy"],
+  latency: ["more latency", "less latency"],
+};
+
+/** A gain or a price: "95 % fewer bytes", "more error (4.3 against 0.81 %)". */
+export function clauseText(contrast: Contrast, { title, unit, perBase }: ScaledColumn): string {
+  const { aspect, values, isUncertain } = contrast;
+  const doubt = isUncertain ? "perhaps " : "";
+  const words = QUALITY_WORDS[aspect];
+  if (words === undefined) return `${doubt}${changeText(contrast)} ${aspect === "bytes" ? aspect : title}`;
+  const figures = distinctFigures(
+    values.map((value) => value * perBase),
+    unit,
+  );
+  return `${doubt}${words[values[0] > values[1] ? 0 : 1]} (${figures.join(" against ")} ${unit})`;
+}
+
+/** A change in the head-to-head table: a cost's ratio, or a quality's difference, which is judged only if it is notable. */
+export function outcomeText(contrast: Contrast | undefined, { unit, perBase }: ScaledColumn): string {
+  if (contrast?.outcome === undefined) return "";
+  const { values, ratio, outcome, isUncertain } = contrast;
+  const doubt = isUncertain ? "perhaps " : "";
+  if (ratio !== undefined) return outcome === "alike" ? "about equal" : doubt + changeText(contrast);
+  const [own, other] = values.map((value) => value * perBase);
+  if (withDigits(own, 3) === withDigits(other, 3)) return "equal";
+  const amount = `${withDigits(Math.abs(own - other), 2)} ${unit === "%" ? "points" : unit}`;
+  return outcome === "alike" ? `${own > other ? "+" : "−"}${amount}` : `${doubt}${outcome} by ${amount}`;
+}

@@ -1,0 +1,86 @@
+/** Words what a protocol does, and what it runs on. */
+
+import { wholePercent } from "../../../reports/number-format.ts";
+import { protocolFamily } from "../../study/candidates.ts";
+import { type Arm, completedRuns, type Study } from "../../study/study.ts";
+import { type ArmFooting, footingOf } from "../../study/versus/footing.ts";
+import { hasFilter } from "../../study/versus/pairs.ts";
+import { capital, joinList } from "../protocols/metric-text.ts";
+import { filterText, hasSamples } from "../summary/filters.ts";
+
+/** The names of links, listening modes and sources of routes. */
+const WORDS: { readonly [word: string]: string | undefined } = {
+  ieee802154: "IEEE 802.15.4",
+  "esp-now": "ESP-NOW",
+  "access-point": "a Wi-Fi access point",
+  lora: "LoRa without LoRaWAN",
+  lorawan: "LoRaWAN",
+  ble: "Bluetooth LE",
+  link: "links without a radio",
+  "always-on": "a receiver that never sleeps",
+  lpl: "low-power listening",
+  "sleepy-leaf": "sleep between polls",
+  csl: "CSL",
+  tsch: "TSCH",
+  sleep: "a receiver that sleeps",
+  "deep-sleep": "deep sleep",
+  "light-sleep": "light sleep",
+  rpl: "RPL",
+  precomputed: "routes that cost nothing",
+};
+
+/** One field of a footing, as the object of "uses". */
+export function footingText(footing: ArmFooting, key: keyof ArmFooting): string {
+  const value = footing[key]!;
+  if (value === "access-point" && footing.listening === "deep-sleep")
+    return `${WORDS[value]} (rejoined after each sleep)`;
+  if (typeof value === "string") return WORDS[value] ?? value;
+  if (key === "usableShare") return `${wholePercent(value)} of its cell's charge`;
+  if (key === "txPowerDbm") return `${Number(value.toFixed(1))} dBm`;
+  if (key === "spreadingFactor") return `SF${value}`;
+  const [amount, unit] = value < 1 ? [1000 * value, "ms"] : [value, "s"];
+  return `${footing.listening === "sleepy-leaf" ? "polls" : "channel checks"} every ${Number(amount.toPrecision(3))} ${unit}`;
+}
+
+/** "every reading" or "changes only"; "" where that is not known. */
+export function sentText(arm: Arm): string {
+  if (!hasSamples(arm)) return "";
+  if (arm.filter?.rules) return "by its own rules";
+  if (hasFilter(arm)) return "changes only";
+  return filterText(arm, undefined, null) === "none" ? "every reading" : "";
+}
+
+const CARRIERS: { readonly [kind: string]: string | undefined } = {
+  mqtt: "over TCP",
+  "mqtt-deadband": "over TCP",
+  "mqtt-sn": "over UDP",
+  coap: "over UDP",
+};
+
+/** The line under a protocol's name: what it sends and how, and then what it runs on. */
+export function describeArm(study: Study, arm: Arm): string {
+  const footing = footingOf(study, arm);
+  const [run] = completedRuns(arm);
+  const parts = [
+    typeof run?.alignedShare === "number" && "alignment",
+    typeof run?.lockedShare === "number" && "phase locking",
+  ].filter((part) => part !== false);
+  const sent = sentText(arm);
+  const does = [
+    sent && `sends ${sent}`,
+    protocolFamily(arm.kind) === "Resonance" ? "as vectors" : CARRIERS[arm.kind],
+    footing.routing === "broadcast" && (run.forwards > 0 ? "flooded" : "broadcast"),
+    parts.length > 0 && `with ${joinList(parts)}`,
+  ];
+  const keys = [
+    "link",
+    "spreadingFactor",
+    "txPowerDbm",
+    footing.checkIntervalS ? "checkIntervalS" : "listening",
+  ] as const;
+  const uses = [
+    ...keys.map((key) => footing[key] !== undefined && footingText(footing, key)),
+    footing.otherListening && `or ${footingText(footing, "otherListening")} on some nodes`,
+  ];
+  return capital([does, uses].flatMap((some) => some.filter(Boolean).join(", ") || []).join("; "));
+}

@@ -1,0 +1,189 @@
+/** Words the comparison of MQTT and Resonance: its sentences, what else differs, and the head-to-head table. */
+
+import type { Row, Table, VersusText } from "../../../reports/answer/answer.ts";
+import { significant, threeDigits } from "../../../reports/answer/cell-text.ts";
+import { count } from "../../../reports/number-format.ts";
+import { type Parameters, parametersOf, type Study } from "../../study/study.ts";
+import type { Aspect, Contrast } from "../../study/versus/claim.ts";
+import type { Versus, VersusPair, VersusSide } from "../../study/versus/versus.ts";
+import { atPlace } from "../conclusion/answer-forms.ts";
+import { metricNoun } from "../conclusion/entry-text.ts";
+import { ArmNames } from "../protocols/arm-names.ts";
+import { capital, joinList } from "../protocols/metric-text.ts";
+import { type SummaryColumn, summaryColumn } from "../summary/columns.ts";
+import { clauseText, distinctFigures, intervalText, outcomeText, predicateText } from "./contrast-text.ts";
+import { footingText, sentText } from "./footing-text.ts";
+
+/** Our choices: the combinations of factors that get a table, those that a line names, and the lines on what else differs. */
+const [TABLES_MAX, PLACES_MAX, DIFFERENCES_MAX] = [2, 3, 4];
+
+interface Context {
+  readonly study: Study;
+  readonly names: ArmNames;
+  /** The pairs of each combination of factors. */
+  readonly combinations: ReadonlyMap<Parameters, readonly VersusPair[]>;
+  /** A metric's column in the summary, whose unit the comparison shares. */
+  columnOf(metric: string): SummaryColumn;
+}
+
+/** Words a comparison. @param columns the summary's */
+export function writeVersus(study: Study, versus: Versus, columns: readonly SummaryColumn[]): VersusText {
+  const { pairs, extremes, leads } = versus;
+  const combinations = Map.groupBy(pairs, ({ factors }) => factors);
+  const columnOf = (metric: string): SummaryColumn =>
+    columns.find((one) => one.metric === metric) ?? summaryColumn(study, study.arms, { metric });
+  const context: Context = { study, names: new ArmNames(study), combinations, columnOf };
+
+  const byRole = [...Map.groupBy(pairs, ({ role }) => role).values()].flat();
+  const claimed = byRole.filter(({ claim, isInAnswer }) => claim && (extremes || !isInAnswer));
+  const merged = [...Map.groupBy(claimed, (pair) => sentence(pair, context)).values()];
+  const stated = merged.filter((some) => extremes?.some((at) => some.includes(pairs[at])) ?? true);
+  return {
+    lines: stated.map((some, i) => atPlace([placeOf(some, context)], sentence(some[0], context, stated[i - 1]?.[0]))),
+    notes: stated.length < merged.length ? [`These are the extremes of ${count(combinations.size)} combinations.`] : [],
+    differences: differenceLines(byRole, context),
+    details: footingDetails(pairs),
+    tables:
+      combinations.size > TABLES_MAX ? [] : Array.from(combinations.values(), (some) => headToHead(some, context)),
+    leads: leads && stated.length > 0,
+  };
+}
+
+/** Names the combinations of some pairs. A number carries its name, since a page has no column above its headline. */
+function placeOf(pairs: readonly VersusPair[], { names, combinations }: Context): string {
+  const places = [...new Set(pairs.map(({ factors }) => factors))];
+  if (places.length > 2 && places.length === combinations.size) return `All ${count(places.length)} combinations`;
+  const texts = places.map((factors) =>
+    Object.values(factors).some((one) => typeof one === "string" && /^-?\d/u.test(one))
+      ? names.factors(factors)
+      : names.values(factors),
+  );
+  return texts.length > PLACES_MAX ? `${texts[0]} and ${count(texts.length - 1)} other combinations` : joinList(texts);
+}
+
+function nameOf(side: VersusSide, { names }: Context): string {
+  return names.name(side).replace(" at rules ", " with its setting ");
+}
+
+function clauses(contrasts: readonly Contrast[], { columnOf }: Context): string {
+  return joinList(contrasts.map((one) => clauseText(one, columnOf(one.metric))));
+}
+
+/** @param previous the pair of the line above, whose price is not repeated */
+function sentence(pair: VersusPair, context: Context, previous?: VersusPair): string {
+  const { sides, role, missedLimit } = pair;
+  const { subject, main, gains, prices } = pair.claim!;
+  const [name, rival] = [subject, 1 - subject].map((side) => nameOf(sides[side], context));
+  if (main.aspect === "pdr") {
+    const [few, many] = main.values.map((share) => distinctFigures([100 * share], "%")[0]);
+    return `${name} delivers ${few} % of its messages, and ${rival} ${many} %.`;
+  }
+  const [gain, price] = [gains, prices].map((some) => clauses(some, context));
+  const isRepeated = previous?.role === role && clauses(previous.claim!.prices, context) === price;
+  // A module's author tests a small change, so the interval matters.
+  const interval = role === "stock" && intervalText(main);
+  const parts = [
+    `${name} ${predicateText(main)} ${rival}${interval ? ` (95 % CI of the ratio: ${interval})` : ""}`,
+    gain && `with ${gain}`,
+    price && (isRepeated ? "but at the same price as above" : `but ${gain ? "" : "with "}${price}`),
+    missedLimit && `${price ? "and" : "but"} misses the limit on ${metricNoun(missedLimit)}`,
+  ];
+  return `${parts.filter(Boolean).join(", ")}.`;
+}
+
+/** What each side of a pair uses that the other does not. */
+function unlikeTexts({ sides, unlike }: VersusPair): readonly string[] {
+  return sides.map(({ footing }) => joinList(unlike.map((key) => footingText(footing, key))));
+}
+
+/** States each difference once, with all the rivals and combinations that it concerns. */
+function differenceLines(pairs: readonly VersusPair[], context: Context): readonly string[] {
+  // Older results know only that the radio's settings differ.
+  const unlike = pairs.filter(
+    (one) => one.unlike.length > 0 || (one.hasUnequalRadios && !one.sides[0].footing.listening),
+  );
+  const lines = Array.from(Map.groupBy(unlike, (pair) => unlikeTexts(pair).join("\n")).values(), (some) => {
+    const [leads, rivals] = [0, 1].map((side) => [
+      ...new Set(some.map(({ sides }) => context.names.protocol(sides[side].protocol))),
+    ]);
+    const [own, other] = unlikeTexts(some[0]);
+    const uses = (names: readonly string[]): string => `${joinList(names)} ${names.length > 1 ? "use" : "uses"}`;
+    const cause = some[0].unlike.includes("usableShare") ? " A cell yields less at a higher peak current." : "";
+    const where = some[0].sides.some(({ footing }) => footing.otherListening) ? "on the first node to die, " : "";
+    const line = own
+      ? `The comparison is not like for like: ${where}${uses(leads)} ${own}, while ${uses(rivals)} ${other}.${cause}`
+      : `${uses(leads)} other radio settings than ${joinList(rivals)}.`;
+    return atPlace([placeOf(some, context)], line);
+  });
+  return lines.length > DIFFERENCES_MAX
+    ? [...lines.slice(0, DIFFERENCES_MAX - 1), "Other combinations differ too; the page describes each row."]
+    : lines;
+}
+
+/** States what the sides share, which the terminal leaves to the line on the site. */
+function footingDetails(pairs: readonly VersusPair[]): readonly string[] {
+  const sharesLink = pairs.every(({ sides, unlike }) => sides[0].footing.link && !unlike.includes("link"));
+  const hasUnnamed = pairs.some(
+    ({ sides, unlike, hasUnequalRadios }) => hasUnequalRadios && unlike.length === 0 && sides[0].footing.listening,
+  );
+  return sharesLink
+    ? [`Both sides use the same kind of link${hasUnnamed ? ", each with radio settings of its own" : ""}.`]
+    : [];
+}
+
+const LABELS: { readonly [aspect in Aspect]?: string } = {
+  bytes: "Bytes on air",
+  energy: "Energy of all nodes",
+  pdr: "Delivered (PDR)",
+};
+
+/** The lead beside at most two rivals, with a row for each metric. */
+function headToHead(all: readonly VersusPair[], context: Context): Table {
+  const { study, names, columnOf } = context;
+  const pairs = all.filter(({ role }) => role !== "variant").slice(-2);
+  const [lead, ...rivals] = [pairs[0].sides[0], ...pairs.map(({ sides }) => sides[1])];
+  const isMain = (metric: string): boolean => pairs.some(({ claim }) => claim?.main.metric === metric);
+  const measured = new Map(pairs.flatMap(({ contrasts }) => contrasts.map((one) => [one.metric, one] as const)));
+  const shown = [...measured.values()].filter(({ aspect, metric }) => aspect !== "current" || isMain(metric));
+  const rows = shown.map(({ aspect, metric, values }): Row => {
+    const { title, unit, perBase, isCount } = columnOf(metric);
+    const contrasts = pairs.map((pair) => pair.contrasts.find((one) => one.metric === metric));
+    const figure = (value: number | undefined): string | null =>
+      value === undefined ? null : `${(isCount ? significant : threeDigits)(value * perBase)} ${unit}`.trimEnd();
+    const label = LABELS[aspect] ?? (aspect === "latency" ? title : capital(title));
+    return {
+      id: metric,
+      label,
+      cells: [
+        ...contrasts.map((one) => figure(one?.values[1])),
+        figure(values[0]),
+        ...contrasts.map((one) => outcomeText(one, columnOf(metric))),
+      ],
+    };
+  });
+  const armOf = ({ protocol, settings }: VersusSide) =>
+    study.arms.find(
+      (arm) =>
+        arm.protocol === protocol && Object.keys(settings).every((path) => parametersOf(arm)[path] === settings[path]),
+    )!;
+  const intervals = pairs.flatMap(({ contrasts, sides }) => {
+    const lifetime = contrasts.find(({ aspect, ratio }) => aspect === "lifetime" && ratio?.interval);
+    return lifetime ? `${intervalText(lifetime)} against ${names.protocol(sides[1].protocol)}` : [];
+  });
+  const has = (aspect: Aspect): boolean => shown.some((one) => one.aspect === aspect);
+  return {
+    id: "versus",
+    caption: atPlace([placeOf(pairs, context)], `What ${names.protocol(lead.protocol)} gains, and what it pays`),
+    columns: [
+      ...[...rivals, lead].map((side) => ({ title: nameOf(side, context), unit: sentText(armOf(side)) })),
+      ...rivals.map(({ protocol }) => ({ title: "Change", unit: `from ${names.protocol(protocol)}` })),
+    ],
+    groups: [{ heading: "", rows }],
+    notes: [
+      has("lifetime") && "The lifetime ends when the first battery is empty or reaches its shelf life.",
+      has("error") && "The error is the RMS error of the receivers' values, over the readings' range.",
+      intervals.length > 0 &&
+        `Changes are taken on each seed. The 95 % CI of the lifetime's ratio is ${joinList(intervals)}.`,
+    ].filter((note) => note !== false),
+  };
+}

@@ -37,7 +37,7 @@ export interface TimeSeriesOptions extends Pick<Chart, "id" | "title" | "descrip
   readonly interpolate: "linear" | "step-after";
   /** Range of the y axis. By default it starts at 0. */
   readonly domain?: readonly [number, number];
-  /** Logarithmic time axis, to spread out the start of the run. Times must be positive. */
+  /** Logarithmic time axis, to spread out the start of the run. It omits the points at time 0. */
   readonly isTimeLogarithmic?: true;
   /** Number format of the y axis and tooltips, for percentages. */
   readonly format?: string;
@@ -73,6 +73,7 @@ function linesSpec(lines: readonly Line[], options: TimeSeriesOptions) {
     transform: [
       SELECTED_PROTOCOLS_FILTER,
       { flatten: ["t", "value"] },
+      ...(isTimeLogarithmic === true ? [{ filter: "datum.t > 0" }] : []),
       format === undefined
         ? siFormatTransform("value", unit, "shown")
         : { calculate: percentOf("datum.value", format), as: "shown" },

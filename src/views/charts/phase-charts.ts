@@ -86,7 +86,8 @@ export function phasesChart(result: RunResult, { phases }: RunTables): Chart | u
 
 /** One protocol's heat map as columns; `off` is the absolute offset from the mean phase, ms. Each cell extends back to the previous one. */
 function buildCells(phases: RunTables["phases"], protocol: string, rows: readonly number[]) {
-  const instants = [...new Set(rows.map((row) => phases.atS[row]!))];
+  // The logarithmic axis has no time 0.
+  const instants = [...new Set(rows.map((row) => phases.atS[row]!))].filter((atS) => atS > 0);
   const kept = thinLogarithmically(instants);
   const previous = new Map(kept.map((atS, i) => [atS, kept[i - 1] ?? atS / 2]));
   const drawn = rows.filter((row) => previous.has(phases.atS[row]!));

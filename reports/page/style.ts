@@ -143,8 +143,9 @@ tr:has(+.description)>*{padding-bottom:.1rem}
 .lead .save{top:0;right:0}
 .lead .paper svg{max-width:33rem;max-height:28rem;margin:auto}
 #paper-answer svg{max-width:33rem;margin:auto}
-#paper-curves .paper{overflow-x:auto}
-#paper-curves svg{min-width:40rem;max-width:none;max-height:none}
+:is(#paper-curves,#paper-curves-narrow) svg{max-width:none;max-height:none}
+#paper-curves-narrow{display:none}
+@media screen and (max-width:40rem){#paper-curves{display:none}#paper-curves-narrow{display:block}}
 #paper-answer h3{display:none}
 #table~:is(figure,.scroll),#paper-alive{margin-bottom:1rem}
 #paper-alive svg{max-width:52rem;max-height:none;margin:auto}

@@ -12,7 +12,7 @@ import { explorerSection } from "../../../reports/page/explorer.ts";
 import { buildClientChartData, type PlacedChart, paperFigure, renderFigures } from "../../../reports/page/figures.ts";
 import { folded, type Html, html, keepUnitsTogether, line, renderBulletList } from "../../../reports/page/html.ts";
 import { renderReport } from "../../../reports/page/report-layout.ts";
-import { renderPicture } from "../../../reports/render/svg.ts";
+import { renderPicture, renderSpec } from "../../../reports/render/svg.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import type { Study } from "../../study/study.ts";
 import { faultsSection } from "../faults/fault-table.ts";
@@ -34,7 +34,7 @@ const ROWS_MAX = 200;
  * Renders the whole page.
  * @param rendered the view's rendered charts
  * @param simulator the embedded simulator, or the reason for its absence
- * @param paperSvgs the rendered `view.figures` by name, and `view.answerFigure` as "answer"
+ * @param paperSvgs the rendered `view.figures` by name, `view.answerFigure` as "answer", and `view.narrowCurves` as "curves-narrow"
  * @param exampleCharts the rendered charts of `view.example`
  */
 export function renderStudyPage(
@@ -65,7 +65,7 @@ export function renderStudyPage(
     answer: { ...answer, sections: [...section("expected", "Expectations", view.expected), ...answer.sections] },
     reasons: comparison === undefined ? adviceReasons(view) : undefined,
     chart,
-    curves: html`${figure("curves", CURVES_TITLE)}`,
+    curves: html`${figure("curves", CURVES_TITLE)}${figure("curves-narrow", CURVES_TITLE)}`,
     colours: new Map(protocols.map(({ protocol, colour }) => [protocol, colour])),
     tables: html`${protocols.length === 0 ? html`<p>No run of this study has a result yet.</p>` : ""}${faultsSection(view.broken)}
 ${folded("More charts", html`${moreCharts}`)}`,
@@ -192,6 +192,8 @@ export async function renderStudyFiles(
     else if (picture.name === picture.chart.id) rendered.push({ chart: picture.chart, svg });
     else examples.push({ id: picture.name, chart: picture.chart, svg });
   }
+  const onPage = new Map(figures);
+  if (view.narrowCurves !== undefined) onPage.set("curves-narrow", await renderSpec(view.narrowCurves));
   return {
     [`data/${SETTINGS_FILE}`]: formatCsv(view.settings),
     ...(view.factors !== undefined && { [`data/${FACTORS_FILE}`]: formatCsv(view.factors) }),
@@ -200,6 +202,6 @@ export async function renderStudyFiles(
     ...(view.flip !== undefined && { [`data/${view.flip.file}`]: formatCsv(view.flip.table) }),
     ...Object.fromEntries(rendered.map(({ chart, svg }) => [`charts/${chart.id}.svg`, svg])),
     ...Object.fromEntries(examples.map(({ id, svg }) => [`charts/${id}.svg`, svg])),
-    "report.html": renderStudyPage(view, rendered, simulator, figures, examples),
+    "report.html": renderStudyPage(view, rendered, simulator, onPage, examples),
   };
 }

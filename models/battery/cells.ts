@@ -182,7 +182,7 @@ export const cells = {
 /** A lithium polymer pouch cell, as used on maker boards; the sizes differ only in capacity. */
 function pouchCell(capacityMah: number): CellDataSheet {
   return {
-    summary: `A lithium polymer pouch (LiPo) of 3.7 V, ${capacityMah} mAh, that can be charged.`,
+    summary: `LiPo of ${capacityMah} mAh: a lithium polymer pouch of 3.7 V, rechargeable.`,
     source:
       "charge down to 3 V, the protection cut-off: adafruit.com/product/1578; voltage and temperature from phone fuel-gauge tables " +
       `for such cells at a light load: ${PHONE_KERNEL_SOURCE}/mt6580 (mt_battery_meter_table.h, 25 °C) and /mt6735 (mt_battery_meter.h). ` +

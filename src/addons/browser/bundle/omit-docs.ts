@@ -23,7 +23,11 @@ const UNCITED = /\/(models\/(accelerator|battery|part|board\/computer)|(language
 const UNCITED_SETTINGS =
   /\/(models\/(encoder|mobility|placement|sensor|solar|topology)|sim\/protocol\/(mesh|resonance|baseline\/(bluetooth-mesh|coap|lorawan|prediction))|addons\/(language-models|recordings|text))\/|\/scenario\/describe-(faults|rpl|topology)\.ts$/;
 
+/** These summaries name the batteries under "What if?", and LoRaWAN's device stacks in a run's notes. */
+const QUOTED_SUMMARIES = /\/(battery\/cells|lorawan\/join-strategies)\.ts$/;
+
 function unusedIn(path: string): typeof UNUSED {
+  if (QUOTED_SUMMARIES.test(path)) return [{ markers: [], texts: ["source"] }];
   if (UNCITED.test(path)) return [...UNUSED, { markers: [], texts: ["source"] }];
   return UNCITED_SETTINGS.test(path) ? [...UNUSED, { markers: ["doc"], texts: ["source"] }] : UNUSED;
 }
@@ -59,13 +63,13 @@ function findUnusedDocs(node: ESTree.Node | null, unused: typeof UNUSED): readon
 }
 
 /** The descriptions that an expression writes out: as an object, as the last argument of a call, or as a list of those. */
-function describedIn(node: ESTree.Node | null | undefined): readonly ESTree.ObjectExpression[] {
+export function describedIn(node: ESTree.Node | null | undefined): readonly ESTree.ObjectExpression[] {
   if (node?.type === "ArrayExpression") return node.elements.flatMap(describedIn);
   if (node?.type === "CallExpression") return describedIn(node.arguments.at(-1));
   return node?.type === "ObjectExpression" ? [node] : [];
 }
 
-function findProperty({ properties }: ESTree.ObjectExpression, name: string): ESTree.Node | undefined {
+export function findProperty({ properties }: ESTree.ObjectExpression, name: string): ESTree.Node | undefined {
   const plain = properties.filter((one) => one.type === "Property");
   return plain.find(({ key }) => key.type === "Identifier" && key.name === name)?.value;
 }

@@ -4,6 +4,8 @@ import { createMedium } from "../../../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../../../sim/world-spec.ts";
 import { formatCommand } from "../../../../platform/node/command.ts";
 import { build } from "../../../../run/setup/build.ts";
+import { isWithin, overriddenPaths } from "../../../../scenario/network-overrides.ts";
+import type { Scenario } from "../../../../scenario/resolved.ts";
 import { isInference } from "../../../../study/candidates.ts";
 import type { AdjustableSetting, AdjustableSettings, RunSpec } from "../messages.ts";
 import {
@@ -49,16 +51,23 @@ export function listAdjustableSettings(spec: RunSpec): AdjustableSettings {
   };
 }
 
-interface ScenarioInfo {
-  readonly readable: ReadableSettings;
-  readonly sensorUnit: string | undefined;
+/** Drops a setting that would not reach all protocols and nodes, since some have their own value. */
+function unlessOverridden(setting: AdjustableSetting | undefined, scenario: Scenario): AdjustableSetting | undefined {
+  const { protocols, nodes } = scenario.settings;
+  const overridden = [
+    ...Object.keys(protocols).flatMap((name) => overriddenPaths(scenario, name)),
+    ...(nodes.groups?.some(({ battery }) => battery !== undefined) ? ["battery"] : []),
+  ];
+  const paths = setting?.steps.flatMap(({ set }) => set.map((one) => one.split("=")[0])) ?? [];
+  return paths.some((path) => overridden.some((own) => isWithin(path, own))) ? undefined : setting;
 }
 
-function settingsFromText({ readable, sensorUnit }: ScenarioInfo): readonly AdjustableSetting[] {
+function settingsFromText(scenario: Scenario): readonly AdjustableSetting[] {
+  const { readable, sensorUnit } = scenario;
   return [
-    listeningSetting(readable, { leaves: true, relays: true }),
+    listeningSetting(scenario, { leaves: true, relays: true }),
     thresholdSetting(readable, sensorUnit),
-    batterySetting(readable),
+    unlessOverridden(batterySetting(readable), scenario),
     lossSetting(readable),
   ].flatMap((one) => one ?? []);
 }
@@ -72,7 +81,7 @@ function settingsFromWorld(spec: RunSpec, opened: ReturnType<typeof openRunSpec>
     throw setupErrorToRefusal(error, opened);
   }
   const current = settingsByKind(scenario, world, (set) => tryBuildWorld(spec, set) !== undefined);
-  const relays = relayPowerSetting(scenario.readable);
+  const relays = unlessOverridden(relayPowerSetting(scenario.readable), scenario);
   if (relays === undefined) return current.flatMap((one) => one ?? []);
   const switched = relays.steps[1 - relays.own]!.set;
   const other = tryBuildWorld(spec, switched);
@@ -108,13 +117,14 @@ function isInferenceOnly({ protocols }: ReadableSettings): boolean {
 }
 
 /** One slot per kind of setting, most influential first. */
-function settingsByKind({ readable, sensorUnit }: ScenarioInfo, world: WorldSpec, isValid: IsValid) {
+function settingsByKind(scenario: Scenario, world: WorldSpec, isValid: IsValid) {
+  const { readable, sensorUnit } = scenario;
   if (isInferenceOnly(readable)) return [localNetworkSetting(readable), lossSetting(readable)];
   return [
-    listeningSetting(readable, findSleepers(world)),
+    listeningSetting(scenario, findSleepers(world)),
     thresholdSetting(readable, sensorUnit),
-    keepValidSteps(presetSetting(readable), isValid),
-    batterySetting(readable),
+    keepValidSteps(unlessOverridden(presetSetting(readable), scenario), isValid),
+    unlessOverridden(batterySetting(readable), scenario),
     keepValidSteps(nodeCountSetting(readable), isValid),
     lossSetting(readable),
   ];
@@ -133,10 +143,7 @@ function keepValidSteps(setting: AdjustableSetting | undefined, isValid: IsValid
 }
 
 /** Builds the world with further overrides; `undefined` on any error. */
-function tryBuildWorld(
-  spec: RunSpec,
-  set: readonly string[],
-): (ScenarioInfo & { readonly world: WorldSpec }) | undefined {
+function tryBuildWorld(spec: RunSpec, set: readonly string[]): (Scenario & { readonly world: WorldSpec }) | undefined {
   try {
     const { scenario, text } = openRunSpec({ ...spec, set: [...(spec.set ?? []), ...set] }).opened;
     return { ...scenario, world: build(scenario, text).world };

@@ -142,3 +142,28 @@ test("rejects too many nodes for a browser before building any", () => {
     expect(answers).toEqual([{ id: 1, kind: "refused", problems: [expect.stringContaining("1000000 nodes")] }]);
   }
 });
+
+describe("settings that are overridden", () => {
+  const panelWith = (...set: string[]) => {
+    const scenario = `duration: 1 min
+nodes: { count: 2, placement: { kind: grid, spacing: 10 m } }
+radio: { kind: ieee802154, listening: lpl }
+sensor: { kind: vibration }
+protocols: { send-all: , deadband: { delta: 2 Hz } }`;
+    return { asked: { scenario, files }, ...listAdjustableSettings({ scenario, set }) };
+  };
+
+  test("scale from each protocol's own interval", () => {
+    const panel = panelWith("protocols.deadband.radio.listening.interval=1s");
+    expect(labels(panel, "listening interval")?.slice(2, 4)).toEqual(["[every 125 ms to 1 s]", "every 250 ms to 2 s"]);
+  });
+
+  test.each([
+    ["listening interval", [], "protocols.deadband.radio.listening=always-on"],
+    ["battery", [], "nodes.groups=[{ who: leaves, battery: cr2450 }]"],
+    ["radio preset", ["radio=lora"], "protocols.deadband.radio.preset=MediumSlow"],
+  ])("otherwise have no control: %s", (name, site, override) => {
+    expect(namesIn(panelWith(...site))).toContain(name);
+    expect(namesIn(panelWith(...site, override))).not.toContain(name);
+  });
+});

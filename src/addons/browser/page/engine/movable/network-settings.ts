@@ -1,9 +1,12 @@
 /** What-if settings of the network: node count, loss, battery, radio preset, listening interval and relay power. */
 
+import { US_PER_MS } from "../../../../../../models/base/units.ts";
 import type { batteryCatalogue } from "../../../../../../models/battery/catalogue.ts";
 import { cells } from "../../../../../../models/battery/cells.ts";
 import type { WorldSpec } from "../../../../../../sim/world-spec.ts";
+import { isWithin, overriddenPaths, scenarioOfProtocols } from "../../../../../scenario/network-overrides.ts";
 import { parseQuantity, printQuantity } from "../../../../../scenario/quantity.ts";
+import type { Scenario } from "../../../../../scenario/resolved.ts";
 import { toComparisonKeys } from "../../../../../scenario/sweep/comparison-keys.ts";
 import type { AdjustableSetting } from "../../messages.ts";
 import type { LocatedSetting, ReadableSettings, SettingOverrides } from "./setting-steps.ts";
@@ -172,24 +175,45 @@ export interface Sleepers {
 
 const isLeafPath = (path: string) => path.startsWith("radio.leaves.");
 
-/** Offers the listening or poll interval; without sleeping relays, that of the leaves takes precedence. */
-export function listeningSetting(
-  readable: ReadableSettings,
-  { leaves, relays }: Sleepers,
-): AdjustableSetting | undefined {
+/** Offers a listening or poll interval that all protocols have; without sleeping relays, that of the leaves takes precedence. */
+export function listeningSetting(scenario: Scenario, { leaves, relays }: Sleepers): AdjustableSetting | undefined {
   const paths = Object.keys(INTERVAL_LABELS).filter((path) => leaves || !isLeafPath(path));
   const inOrder = relays ? paths : paths.toSorted((a, b) => +isLeafPath(b) - +isLeafPath(a));
-  const [setting] = inOrder.flatMap((path) => locateSetting(path, readable) ?? []);
-  return setting && intervalSetting(setting);
+  for (const path of inOrder) {
+    const intervals = Object.keys(scenario.settings.protocols).map((name) => findInterval(scenario, name, path));
+    if (intervals.every((one) => one !== undefined)) return intervalSetting(path, intervals);
+  }
+  return undefined;
 }
 
-function intervalSetting({ path, parameter, value }: LocatedSetting): AdjustableSetting | undefined {
-  const current = parseQuantity("time", String(value));
-  if (!current.ok) return undefined;
+interface Interval extends LocatedSetting {
+  readonly us: number;
+}
+
+/** The interval that a protocol uses, with the path that sets it: its own, or the scenario's. */
+function findInterval(scenario: Scenario, protocol: string, path: string): Interval | undefined {
+  const setting = locateSetting(path, scenarioOfProtocols(scenario, [protocol]).readable);
+  const parsed = parseQuantity("time", String(setting?.value));
+  if (setting === undefined || !parsed.ok) return undefined;
+  const isOwn = overriddenPaths(scenario, protocol).some((own) => isWithin(path, own));
+  return { ...setting, path: isOwn ? `protocols.${protocol}.${path}` : path, us: parsed.value };
+}
+
+/** All protocols' intervals scale together, as their thresholds do. The shortest takes round values. */
+function intervalSetting(path: string, intervals: readonly Interval[]): AdjustableSetting | undefined {
+  const shortestUs = Math.min(...intervals.map(({ us }) => us));
   const others = STEP_FACTORS.flatMap((factor) => {
-    const us = roundTime(current.value * factor);
-    if (factor === 1 || !isWithinBounds(us, parameter)) return [];
-    return [{ isMore: factor > 1, step: createStep(formatInterval(us), [[path, printQuantity("time", us)]]) }];
+    const scale = roundTime(shortestUs * factor) / shortestUs;
+    const scaled = intervals.map((one) => ({ ...one, us: Math.round((one.us * scale) / US_PER_MS) * US_PER_MS }));
+    if (factor === 1 || !scaled.every(({ us, parameter }) => isWithinBounds(us, parameter))) return [];
+    const changes = new Map(scaled.map((one) => [one.path, printQuantity("time", one.us)]));
+    return [{ isMore: factor > 1, step: createStep(formatIntervals(scaled), [...changes]) }];
   });
-  return createOrderedSetting(INTERVAL_LABELS[path]!, createStep(formatInterval(current.value), []), others);
+  return createOrderedSetting(INTERVAL_LABELS[path]!, createStep(formatIntervals(intervals), []), others);
+}
+
+function formatIntervals(intervals: readonly Interval[]): string {
+  const [lowUs, highUs] = [Math.min, Math.max].map((pick) => pick(...intervals.map(({ us }) => us)));
+  if (lowUs === highUs) return formatInterval(lowUs);
+  return `every ${printQuantity("time", lowUs)} to ${printQuantity("time", highUs)}`;
 }

@@ -1,0 +1,113 @@
+/** Each control under "What if?" of a real report, against the command line with overrides that are written out here. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Browser } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { cells } from "../../../../../models/battery/cells.ts";
+import type { RunResult } from "../../../../../src/run/result.ts";
+import { called } from "../../../../cli/call.ts";
+import { temporaryFolder } from "../../../../cli/temporary.ts";
+import { chromiumPath, launch, type OpenedPage, openPage } from "../../../../reports/page/browser.ts";
+
+const SITE = `duration: 3 min
+battery: cr2032
+sensor: { kind: vibration, every: 20 s }
+`;
+const NEAR = "nodes: { count: 2, placement: { kind: grid, spacing: 10 m } }";
+
+/** A control's name, the position or label to choose, and the overrides that this means. */
+type Move = readonly [control: string, step: number | string, ...set: string[]];
+
+const CASES: readonly (readonly [name: string, scenario: string, moves: readonly Move[]])[] = [
+  [
+    "a protocol with its own listening interval",
+    `${SITE}${NEAR}
+radio: { kind: ieee802154, listening: lpl }
+protocols: { send-all: , deadband: { delta: 2 Hz, radio: { listening: { interval: 1 s } } } }`,
+    [
+      ["listening interval", 0, "radio.listening.interval=30ms", "protocols.deadband.radio.listening.interval=240ms"],
+      ["what is reported", 0, "protocols.deadband.delta=0.5Hz"],
+      ["battery", "Saft LS14500", "battery=ls14500"],
+      ["number of sensors", 0, "nodes.count=1"],
+      ["losses by interference", 3, "channel.loss=30%"],
+    ],
+  ],
+  [
+    "relays",
+    `${SITE}nodes: { count: 3 }
+topology: { kind: line }
+radio: { kind: ieee802154, listening: lpl }
+protocols: { mqtt: }`,
+    [["nodes that relay", "on mains power", "nodes.mains=relays", "radio.listening=always-on"]],
+  ],
+  [
+    "LoRaWAN",
+    `${SITE}${NEAR}
+radio: { kind: lora, preset: DR5 }
+protocols: { lorawan: }`,
+    [["radio preset", "DR4", "radio.preset=DR4"]],
+  ],
+  [
+    "a cluster",
+    readFileSync("scenarios/hunt/inference.yaml", "utf8").split("sweep:")[0],
+    [["network", "wifi", "topology.link.network=wifi"]],
+  ],
+];
+
+describe.skipIf(chromiumPath === undefined).each(CASES)("What if? with %s", (_, scenario, moves) => {
+  let temporary: ReturnType<typeof temporaryFolder>;
+  let browser: Browser;
+  let opened: OpenedPage;
+  let baseline: RunResult;
+  const run = async (...flags: string[]): Promise<RunResult> => {
+    const { code, stdout, stderr } = await called(
+      "run",
+      temporary.write("scenario.yaml", scenario),
+      "--json",
+      ...flags,
+    );
+    expect(code, stderr).toBe(0);
+    return JSON.parse(stdout);
+  };
+
+  beforeAll(async () => {
+    temporary = temporaryFolder();
+    baseline = await run("--out", join(temporary.folder, "out"));
+    browser = await launch();
+    opened = await openPage(browser, join(temporary.folder, "out/report.html"), "", { reducedMotion: "reduce" });
+    await opened.page.click("[data-live=ask]");
+    await opened.page.waitForSelector(".ask-setting:visible");
+  });
+  afterAll(async () => {
+    await browser?.close();
+    temporary.remove();
+  });
+
+  if (moves.some(([name]) => name === "battery"))
+    it("names every battery", async () => {
+      const names = await opened.page
+        .locator(".ask-setting", { hasText: /^battery/ })
+        .locator("option")
+        .allTextContents();
+      expect(new Set(names.filter((name) => /^\w/.test(name))).size).toBe(Object.keys(cells).length);
+    });
+
+  it.each(moves)("%s gives the command line's result", async (name, step, ...set) => {
+    const { page, complaints } = opened;
+    const control = page.locator(".ask-setting:visible", { hasText: new RegExp(`^${name}`) });
+    if (typeof step === "number") await control.locator("input").fill(String(step));
+    else if ((await control.locator("select").count()) > 0) await control.locator("select").selectOption(step);
+    else await control.getByLabel(step).check();
+
+    const expected = await run(...set.flatMap((one) => ["--set", one]));
+    expect(expected.protocols).not.toEqual(baseline.protocols);
+    const digests = Object.entries(expected.protocols).map(([protocol, { digest }]) => `${protocol}  ${digest}`);
+    await expect.poll(() => page.textContent(".ask-along details pre"), { timeout: 60_000 }).toBe(digests.join("\n"));
+    // Digests cover neither lifetimes nor texts.
+    const command = await page.textContent(".ask-along code");
+    const request = JSON.stringify([scenario, { set: command!.split(" --set ").slice(1) }]);
+    expect(await page.evaluate(`resonance.run(...${request})`)).toEqual(expected);
+    await page.getByText("Undo all changes").click();
+    expect(complaints).toEqual([]);
+  });
+});

@@ -1,4 +1,4 @@
-/** Stubs for report pages: their scenario has neither `sweep` nor `find`, and they neither search nor test conditions. */
+/** Stubs for report pages: their scenario has neither `sweep` nor `find`, and they neither search, select protocols nor test conditions. */
 import type { SweepDefinition } from "../../../../scenario/sweep/read-sweep.ts";
 
 export const readSweep = (): SweepDefinition => ({
@@ -27,6 +27,7 @@ export const axisGroups = (): readonly never[][] => [[]];
 export const axesOf = writtenConditions;
 export const restrictToAxes = (parameters: object): object => parameters;
 export const withAddedValues = <Grid>(grid: Grid): Grid => grid;
+export const selectInSweep = withAddedValues;
 export const [FIND_INTERVALS_MIN, FIND_SEEDS, FIND_SERIES_MAX, FIND_VALUES_MAX] = [0, 0, 0, 0];
 
 function needsSweep(): never {
@@ -46,6 +47,7 @@ export {
   needsSweep as keyWords,
   needsSweep as matchCurves,
   needsSweep as matchedEntrants,
+  needsSweep as selectionOverrides,
   needsSweep as toChanges,
   needsSweep as valueLabels,
 };

@@ -72,7 +72,7 @@ protocols:
     route: flood
     framing: v-frame
     alignment: { anchors: 104, encoders: 3, with: neighbour }
-    threshold: 0.16
+    threshold: 0.112 # the coarsest that keeps the error within its limit on those seeds
     ttl: 3
     radio: { ccaThreshold: 10 dB, listening: { interval: 800 ms, phase: steered } }
     forward: { kind: counter, threshold: 3, backoff: 90 ms }

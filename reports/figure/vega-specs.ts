@@ -65,6 +65,8 @@ const PANEL_GAP = 12;
 const KEY = { height: 11, sample: 26, gap: 5 };
 /** Positive values that span this factor get a logarithmic axis. Our choice. */
 const LOG_SPAN = 50;
+/** Two values are nearly equal within this share of their size and of the axis. Our choice. */
+const NEAR_SHARE = 0.05;
 /** With at most this many x values, each gets a tick. */
 const TICKS_MAX = 7;
 /** Without a precision, Vega would label a tick at 0.15 with "0.1". */
@@ -319,7 +321,11 @@ function numericAxis(name: string, values: readonly number[], width: number, pai
       .slice(1)
       .every((next, i) => room(i) >= (CHARACTER_WIDTH * (labelLength(sorted[i]) + 1 + labelLength(next))) / 2);
   };
-  const hasOwnTicks = sorted.length <= TICKS_MAX || paired !== undefined;
+  // The nearly equal filters of two protocols would share a tick on any scale.
+  const isClustered = sorted.some(
+    (value, i) => value > 0 && value - sorted[i - 1] < NEAR_SHARE * Math.min(value, sorted.at(-1)! - sorted[0]),
+  );
+  const hasOwnTicks = (sorted.length <= TICKS_MAX && !isClustered) || paired !== undefined;
   const isCrowded = hasOwnTicks && !labelsFit(Number);
   const isLog = isLogarithmic(sorted) || (isCrowded && sorted[0] > 0 && labelsFit(Math.log));
   const isRotated = hasOwnTicks && !labelsFit(isLog ? Math.log : Number);

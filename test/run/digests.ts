@@ -47,8 +47,8 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
   },
   "por-locking": {
     resonance: "42f5255f1d58b7fc",
-    "resonance-por": "64bf5325536bcd81",
-    "beacons-only": "c9a2ddc4de701e92",
+    "resonance-por": "b7975a59989697c3",
+    "beacons-only": "c5fcc4656bcd4416",
   },
   "burst-parity": {
     neither: "49bbe94de185b360",
@@ -60,8 +60,8 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
     "mqtt-deadband": "2c759287c590eb72",
     resonance: "6479b1cc7fbcf05d",
     "resonance-i8": "5ba5d28af3d003d9",
-    "resonance-aligned": "7409dcbee1a63d22",
-    "encoders-replaced": "4fbc9d990ec8ef48",
+    "resonance-aligned": "6c94f73139edeab0",
+    "encoders-replaced": "21ca45f3cb74668a",
   },
   "machine-messages": {
     mqtt: "296b7e89a626855f",
@@ -129,8 +129,8 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
   },
   "por-locking, shortened": {
     resonance: "e6eeddfa64ab1eb6",
-    "resonance-por": "8f0f9f4ba5925879",
-    "beacons-only": "052367f1606740f1",
+    "resonance-por": "64648f4dd249a830",
+    "beacons-only": "5ce9cabd487ae530",
   },
   "burst-parity, shortened": {
     neither: "8b4263313a03ee64",
@@ -196,8 +196,8 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
     "resonance-tree": "dead1d263032a646",
   },
   "no-gateway": {
-    "shared-encoder": "03aa4edd66113496",
-    aligned: "271129f08b3f1f62",
-    "not-aligned": "489c6cdc892c4dca",
+    "shared-encoder": "6e147f0aa58c5311",
+    aligned: "acb9d99bcb4eab1b",
+    "not-aligned": "99a4945dd2dccf0e",
   },
 };

@@ -1,0 +1,202 @@
+/** The comparison of MQTT and Resonance, on made studies. */
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { compareStudy } from "../../../src/study/comparison.ts";
+import { concludeStudy } from "../../../src/study/conclusion/index.ts";
+import { findUnlike } from "../../../src/study/versus/footing.ts";
+import { compareSides } from "../../../src/study/versus/versus.ts";
+import { distinctFigures } from "../../../src/views/versus/contrast-text.ts";
+import { axisOf } from "../../support/studies.ts";
+import { studyOf } from "../conclusion/made-study.ts";
+
+/** An arm whose figures are constants, or functions of the seed. */
+function arm(protocol, figures = {}, more = {}) {
+  const world = (seed) => {
+    const read = Object.entries(figures).map(([key, one]) => [key, typeof one === "function" ? one(seed) : one]);
+    const { days = 100, pdr = 1, atShelfLife = false, ...rest } = Object.fromEntries(read);
+    return {
+      lifeDays: { firstDead: days, tenthDead: days, median: days, projected: true, atShelfLife },
+      ...{
+        deliveryRatio: pdr,
+        settledDeliveryRatio: pdr,
+        nrmse: 0.02,
+        updates: 100,
+        bytesOnAir: 1000,
+        meanCurrentA: 1,
+      },
+      ...rest,
+    };
+  };
+  return { protocol, energyJ: 1, world, ...more };
+}
+
+function compare(arms, parts = {}) {
+  const { verdict: _, ...made } = studyOf(arms, 4);
+  const study = { ...made, arms: made.arms.map((one, i) => ({ ...one, filter: arms[i].filter })), ...parts };
+  return compareSides(concludeStudy(study), compareStudy(study));
+}
+
+const claimOf = (own, rival = {}) => compare([arm("mqtt", rival), arm("resonance", own)]).pairs[0].claim;
+const aspects = (contrasts) => contrasts.map(({ aspect }) => aspect);
+const named = ({ pairs }) => pairs.map(({ role, sides }) => [role, ...sides.map(({ protocol }) => protocol)]);
+const RESONANCE = { kind: "resonance" };
+
+describe("the pairs", () => {
+  it("are the strongest Resonance with plain MQTT, the strongest filtered MQTT and the fullest stack", () => {
+    const versus = compare([
+      arm("mqtt-deadband", { days: 150 }),
+      arm("mqtt"),
+      arm("mqtt-sn", { days: 160 }, { filter: { path: "delta", value: 1 } }),
+      arm("oracle", { days: 900 }, { ...RESONANCE, readsTruth: true }),
+      arm("flood", { days: 50 }, RESONANCE),
+      arm("full", { days: 60, lockedShare: 1 }, RESONANCE),
+      arm("tree", { days: 170 }, RESONANCE),
+    ]);
+    expect(named(versus)).toEqual([
+      ["plain", "tree", "mqtt"],
+      ["filtered", "tree", "mqtt-sn"],
+      ["variant", "tree", "full"],
+    ]);
+  });
+
+  it("need MQTT, or a module beside stock Resonance", () => {
+    const withOwn = (rules) =>
+      compare([
+        arm("resonance"),
+        arm("own", { days: 50 }, { ...RESONANCE, filter: { path: "threshold", value: 1, rules } }),
+      ]);
+    expect(withOwn(undefined)).toBeUndefined();
+    expect(named(withOwn("mine"))).toEqual([["stock", "own", "resonance"]]);
+  });
+
+  it.each([
+    [0.021, 0.1],
+    [0.05, 0.3],
+    [0.001, 0.1],
+  ])("match a fixed rival's error of %d with the simulated threshold %d", (nrmse, threshold) => {
+    const path = "protocols.resonance.threshold";
+    const steps = [
+      [0.1, 0.02, 400],
+      [0.2, 0.05, 300],
+      [0.3, 0.052, 110],
+      [0.4, 0.09, 100],
+    ];
+    const swept = steps.map(([value, nrmse, updates]) =>
+      arm(
+        "resonance",
+        { days: 1000 * value, nrmse, updates },
+        { choices: { [path]: value }, filter: { path: "threshold", value } },
+      ),
+    );
+    const { pairs } = compare([arm("mqtt-deadband", { nrmse }), ...swept], {
+      axes: [axisOf(path, [0.1, 0.2, 0.3, 0.4], true)],
+    });
+    expect(pairs.map(({ sides }) => sides[0].settings)).toEqual([{ [path]: threshold }]);
+  });
+
+  it("have extremes beyond four combinations", () => {
+    const over = (values) =>
+      compare(
+        values.flatMap((days) =>
+          [arm("mqtt"), arm("resonance", { days })].map((one) => ({ ...one, circumstances: { "nodes.count": days } })),
+        ),
+        { axes: [axisOf("nodes.count", values, false)] },
+      );
+    expect(over([100, 300, 50, 200]).extremes).toBeUndefined();
+    expect(over([100, 300, 50, 200, 80]).extremes).toEqual([1, 2]);
+  });
+});
+
+describe("a claim", () => {
+  it.each([
+    [{ days: 104 }, 0, { outcome: "alike" }],
+    [{ days: 200 }, 0, { outcome: "better", ratio: { mean: expect.closeTo(2) } }],
+    [{ days: 50 }, 1, { outcome: "better", ratio: { mean: expect.closeTo(2) } }],
+    [{ days: (seed) => (seed % 2 ? 90 : 300) }, 0, { outcome: "better", isUncertain: true }],
+    [{ days: 900, pdr: 0.7 }, 0, { aspect: "pdr" }],
+    [{ days: 3650, atShelfLife: true, meanCurrentA: 0.1 }, 0, { aspect: "current", outcome: "better" }],
+  ])("about %o has the subject %d", (own, subject, main) => {
+    expect(claimOf(own)).toMatchObject({ subject, main });
+  });
+
+  it("names the two gravest prices, and a gain only beside fewer", () => {
+    expect(aspects(claimOf({ days: 200, pdr: 0.9, nrmse: 0.05, bytesOnAir: 5000 }).prices)).toEqual(["pdr", "error"]);
+    expect(claimOf({ days: 200, pdr: 0.9, nrmse: 0.05, bytesOnAir: 10 }).gains).toEqual([]);
+    expect(aspects(claimOf({ days: 200, nrmse: 0.05, bytesOnAir: 10 }).gains)).toEqual(["bytes"]);
+  });
+
+  it("keeps an uncertain price, but no uncertain gain", () => {
+    const nrmse = (seed) => (seed % 2 ? 0.01 : 0.09);
+    expect(claimOf({ days: 200, nrmse }).prices).toMatchObject([{ aspect: "error", isUncertain: true }]);
+    expect(claimOf({ days: 200 }, { nrmse }).gains).toEqual([]);
+  });
+
+  it("names fewer updates only at equal lifetimes, and then with any extra bytes", () => {
+    const { gains, prices } = claimOf({ updates: 30, bytesOnAir: 1200 });
+    expect([gains, prices].map(aspects)).toEqual([["messages"], ["bytes"]]);
+    expect(claimOf({ days: 200, updates: 30 }).gains).toEqual([]);
+  });
+
+  it("is the same whichever side gains", () => {
+    const figures = fc.record({
+      pdr: fc.constantFrom(1, 0.99, 0.9, 0.5),
+      nrmse: fc.constantFrom(0.01, 0.02, 0.021),
+      bytesOnAir: fc.integer({ min: 100, max: 1000 }),
+    });
+    fc.assert(
+      fc.property(figures, figures, fc.integer({ min: 106, max: 900 }), (a, b, days) => {
+        const claim = claimOf({ ...a, days }, b);
+        expect(claimOf(b, { ...a, days })).toEqual({ ...claim, subject: 1 - claim.subject });
+      }),
+      { numRuns: 40 },
+    );
+  });
+
+  it("is left to a winner's line only if it has no price, and names a missed limit", () => {
+    const asked = (nrmse) =>
+      compare([arm("mqtt"), arm("resonance", { days: 200, nrmse })], {
+        verdict: { by: "lifetime", require: ["nrmse <= 0.06"] },
+      });
+    expect(asked(0.02)).toMatchObject({ leads: false, pairs: [{ isInAnswer: true }] });
+    expect(asked(0.05).pairs[0].isInAnswer).toBe(false);
+    expect(asked(0.09).pairs[0].missedLimit).toBe("nrmse");
+  });
+});
+
+describe("two footings", () => {
+  const own = { link: "ieee802154", listening: "lpl", checkIntervalS: 1, usableShare: 0.87, routing: "precomputed" };
+
+  it.each([
+    [{ checkIntervalS: 1.4, usableShare: 0.93, routing: "broadcast" }, []],
+    [{ checkIntervalS: 0.5 }, ["checkIntervalS"]],
+    [{ listening: "sleepy-leaf", checkIntervalS: 60 }, ["listening"]],
+    [{ usableShare: 0.57, routing: "rpl" }, ["routing", "usableShare"]],
+  ])("with %o differ in %o", (change, unlike) => {
+    expect(findUnlike(own, { ...own, ...change })).toEqual(unlike);
+  });
+
+  it("of an older result on Wi-Fi differ in their links", () => {
+    expect(compare([arm("mqtt"), arm("resonance")], { radio: "wifi" }).pairs[0].unlike).toEqual(["link"]);
+  });
+});
+
+it.each([
+  [
+    [4.34, 0.812],
+    ["4.3", "0.81"],
+  ],
+  [
+    [4.34, 4.31],
+    ["4.34", "4.31"],
+  ],
+  [
+    [99.7, 95],
+    ["99.7", "95.0"],
+  ],
+  [
+    [1570, 0],
+    ["1,600", "0"],
+  ],
+])("rounds the percentages %o to %o", (values, texts) => {
+  expect(distinctFigures(values, "%")).toEqual(texts);
+});

@@ -13,6 +13,7 @@ warmup: 5 min
 nodes: { count: 2, board: esp32, placement: { kind: grid, spacing: 5 m } }
 radio: { kind: ieee802154, listening: lpl }
 battery: li-ion-18650
+encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
 sensor: { kind: vibration, every: 30 s }
 protocols: { mqtt: {}, mqtt-sn: { delta: 6 Hz }, resonance: { threshold: 0.1, title: "<b>Ours</b>" } }
 `;

@@ -90,8 +90,8 @@ export function openingLines({
   reason = [],
   versus,
 }: Answer): readonly [readonly string[], readonly string[]] {
-  const { lines = [], notes = [], differences = [], details = [], leads } = versus ?? {};
-  const qualifiers = [...differences, [...notes, ...details].join(" ")];
+  const { lines = [], notes = [], differences = [], leads } = versus ?? {};
+  const qualifiers = [...differences, notes.join(" ")];
   const below = leads ? [...qualifiers, ...headline, reason.join(" ")] : [reason.join(" "), ...lines, ...qualifiers];
   return [leads ? lines : headline, below.filter(Boolean)];
 }

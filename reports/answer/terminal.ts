@@ -30,8 +30,7 @@ export function answerText(
       ? prose(titleLine(answer)).map(style.bold)
       : [...prose(answer.title).map(style.bold), ...prose(answer.facts.join(", ")), ...prose(answer.limits ?? "")];
   const headline = main?.isSummary || answer.footer ? answer.headline : [answer.headline.join(" ")];
-  const { lines = [], notes = [], differences = [], repeatsRows } = answer.versus ?? {};
-  const comparison = [...(repeatsRows ? [] : [...lines, ...notes]), ...differences];
+  const comparison = answer.versus ? [...answer.versus.briefLines, ...answer.versus.differences] : [];
   const verdict = [...headline.flatMap(prose).map(style.bold), ...prose(answer.reason?.join(" ") ?? "")];
   const remarks = [
     ...answer.sections.filter(isShown).map((section) => sectionLines(section, width, style)),

@@ -26,8 +26,17 @@ interface Context {
   columnOf(metric: string): SummaryColumn;
 }
 
-/** Words a comparison. @param columns the summary's */
-export function writeVersus(study: Study, versus: Versus, columns: readonly SummaryColumn[]): VersusText {
+/**
+ * Words a comparison.
+ * @param columns the summary's
+ * @param showsRatios whether the summary's rows of ratios are printed, which no sentence in a terminal repeats
+ */
+export function writeVersus(
+  study: Study,
+  versus: Versus,
+  columns: readonly SummaryColumn[],
+  showsRatios: boolean,
+): VersusText {
   const { pairs, extremes, leads } = versus;
   const combinations = Map.groupBy(pairs, ({ factors }) => factors);
   const columnOf = (metric: string): SummaryColumn =>
@@ -35,14 +44,24 @@ export function writeVersus(study: Study, versus: Versus, columns: readonly Summ
   const context: Context = { study, names: new ArmNames(study), combinations, columnOf };
 
   const byRole = [...Map.groupBy(pairs, ({ role }) => role).values()].flat();
-  const claimed = byRole.filter(({ claim, isInAnswer }) => claim && (extremes || !isInAnswer));
-  const merged = [...Map.groupBy(claimed, (pair) => sentence(pair, context)).values()];
+  const merge = (some: readonly VersusPair[]): VersusPair[][] => [
+    ...Map.groupBy(
+      some.filter(({ claim }) => claim),
+      (pair) => sentence(pair, context),
+    ).values(),
+  ];
+  const write = (sets: readonly VersusPair[][]): string[] =>
+    sets.map((some, i) => atPlace([placeOf(some, context)], sentence(some[0], context, sets[i - 1]?.[0])));
+  const merged = merge(byRole);
   const stated = merged.filter((some) => extremes?.some((at) => some.includes(pairs[at])) ?? true);
+  const notes =
+    stated.length < merged.length ? [`These are the extremes of ${count(combinations.size)} combinations.`] : [];
+  const unanswered = extremes ? stated : merge(byRole.filter(({ isInAnswer }) => !isInAnswer));
   return {
-    lines: stated.map((some, i) => atPlace([placeOf(some, context)], sentence(some[0], context, stated[i - 1]?.[0]))),
-    notes: stated.length < merged.length ? [`These are the extremes of ${count(combinations.size)} combinations.`] : [],
+    lines: write(leads ? stated : unanswered),
+    briefLines: showsRatios ? [] : [...write(unanswered), ...notes],
     differences: differenceLines(byRole, context),
-    details: footingDetails(pairs),
+    notes: [...notes, ...footingDetails(pairs)],
     tables:
       combinations.size > TABLES_MAX ? [] : Array.from(combinations.values(), (some) => headToHead(some, context)),
     leads: leads && stated.length > 0,
@@ -54,7 +73,7 @@ function placeOf(pairs: readonly VersusPair[], { names, combinations }: Context)
   const places = [...new Set(pairs.map(({ factors }) => factors))];
   if (places.length > 2 && places.length === combinations.size) return `All ${count(places.length)} combinations`;
   const texts = places.map((factors) =>
-    Object.values(factors).some((one) => typeof one === "string" && /^-?\d/u.test(one))
+    Object.entries(factors).some(([path, value]) => path !== "nodes.count" && /^-?\d/u.test(String(value)))
       ? names.factors(factors)
       : names.values(factors),
   );

@@ -11,7 +11,7 @@ import { runText } from "../../support/scenarios.ts";
 const SITE = `duration: 15 min
 warmup: 5 min
 nodes: { count: 2, board: esp32, placement: { kind: grid, spacing: 5 m } }
-radio: { kind: ieee802154, listening: lpl }
+radio: ieee802154
 battery: li-ion-18650
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
 sensor: { kind: vibration, every: 30 s }
@@ -22,7 +22,7 @@ const { folder, write, remove } = temporaryFolder();
 const out = join(folder, "out");
 let result: StudyResult;
 beforeAll(async () => {
-  const file = write("site.yaml", `${SITE}sweep: { radio: [{ kind: ieee802154, listening: lpl }, { kind: wifi }] }`);
+  const file = write("site.yaml", `${SITE}sweep: { radio: [ieee802154, wifi] }`);
   result = JSON.parse((await called("sweep", file, "--seeds", "2", "--workers", "1", "--out", out, "--json")).stdout);
 });
 afterAll(remove);
@@ -38,7 +38,7 @@ it("names the links in each combination where they differ, for each rival", () =
 });
 
 it("finds the share of a cell that explains a lead beyond the currents", () => {
-  const set = ["nodes.board=nrf52840", "battery=cr2032", "protocols.resonance.accelerator=slim-llama"];
+  const set = ["nodes.board=nrf52840", "battery=cr2032", "nodes.accelerator=esp32-s3"];
   const pairOf = (...more) => withComparison(runText(SITE, [...set, ...more])).versus.pairs[1];
   const { sides, contrasts, unlike } = pairOf();
   const ratioOf = (name) => contrasts.find(({ aspect }) => aspect === name).ratio.mean;

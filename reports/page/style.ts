@@ -201,6 +201,9 @@ dl.glossary{grid-template-columns:max-content 1fr}
 .lead-chart{grid-area:1/2/3}
 .split>:first-child:has(table){grid-row:1/3}
 .split>:has(table)+.lead-chart{grid-area:1/2}
+.versus.split>.lead-chart{grid-area:1/2}
+.versus.split>.lead-chart+div{grid-column:1/-1}
+.versus .warnings li{max-width:none}
 .wide{grid-column:1/-1}
 }
 @media (max-width:40rem){
@@ -217,8 +220,10 @@ th,td{padding:.45rem .6rem}
 .arms td.settings,.arms td.text{grid-column:1/-1;min-width:0}
 .arms td::before{content:attr(data-title);display:block;font-size:.8rem;color:var(--soft-ink)}
 .arms tbody .description{display:block;border:0;padding-top:0}
-.head-to-head table{font-size:.72rem}
-.head-to-head tr>:is(th,td){min-width:0;padding:.4rem .2rem;overflow-wrap:normal}
+.head-to-head :is(table,caption,thead,tbody){display:block}
+.head-to-head tr{display:flex;flex-wrap:wrap;padding:.4rem;border-top:1px solid var(--grid);font-size:.7rem}
+.head-to-head tr>:is(th,td){flex:1 1 0;min-width:0;max-width:none;padding:0 .1rem;border:0;overflow-wrap:anywhere}
+.head-to-head tr>:first-child{flex-basis:100%;font-size:.85rem}
 .command{grid-template-columns:minmax(0,1fr)}
 .command button{justify-self:start}
 .command pre{white-space:pre-wrap;overflow-wrap:anywhere}
@@ -241,6 +246,8 @@ dl.glossary{grid-template-columns:max-content 1fr}
 th,td{padding:.25rem .4rem;white-space:normal}
 th:first-child,td:first-child{position:static}
 .versus.split{grid-template-columns:minmax(0,3fr) minmax(0,2fr)}
+.versus .headline{font-size:1.05rem}
+.head-to-head :is(th,td){padding-block:.1rem}
 figure,tr,.arms,.verdict li{break-inside:avoid}
 h2,h3{break-after:avoid}
 h2{margin:1.3rem 0 .5rem}

@@ -27,7 +27,7 @@ function linkOf({ medium, usesAccessPoints }: WorldSpec): string {
 }
 
 function listeningOf({ spec, medium }: World, node: number): string {
-  if (medium.isAlwaysOn(node)) return "always-on";
+  if (medium.isAlwaysOn(node) && !medium.sleepsUnasked?.(node)) return "always-on";
   return medium.listeningMode?.(node) ?? (spec.medium.kind === "wifi" ? `${spec.medium.sleep}-sleep` : "sleep");
 }
 

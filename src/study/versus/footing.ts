@@ -1,5 +1,6 @@
 /** Stores each run's footing, and finds what differs between those of two arms. */
 
+import { ln } from "../../../models/base/maths.ts";
 import type { Footing } from "../../run/footing.ts";
 import type { ProtocolResult } from "../../run/result.ts";
 import { medianOf } from "../../run/statistics/averages.ts";
@@ -47,13 +48,21 @@ export function footingOf(study: Study, arm: Arm): ArmFooting {
 /** Check intervals and usable shares differ if they are more than these factors apart. Our choices. */
 const [INTERVAL_FACTOR, SHARE_FACTOR] = [1.5, 1.1];
 
-/** The respects in which two footings are known to differ notably. */
-export function findUnlike(a: ArmFooting, b: ArmFooting): readonly (keyof ArmFooting)[] {
+/** Nearer intervals count too if they could explain this share of a gain, on a logarithmic scale. Our choice. */
+const EXPLAINED_SHARE = 0.75;
+
+/**
+ * The respects in which two footings are known to differ notably.
+ * @param advantage the factor by which the first does better, unless the two are alike
+ */
+export function findUnlike(a: ArmFooting, b: ArmFooting, advantage?: number): readonly (keyof ArmFooting)[] {
+  const explainsGain =
+    advantage !== undefined && ln(a.checkIntervalS! / b.checkIntervalS!) / ln(advantage) >= EXPLAINED_SHARE;
   const factorOf = (key: "checkIntervalS" | "usableShare"): number => Math.max(a[key]! / b[key]!, b[key]! / a[key]!);
   const isNotable = {
     link: true,
     listening: true,
-    checkIntervalS: a.listening === b.listening && factorOf("checkIntervalS") > INTERVAL_FACTOR,
+    checkIntervalS: a.listening === b.listening && (factorOf("checkIntervalS") > INTERVAL_FACTOR || explainsGain),
     txPowerDbm: true,
     spreadingFactor: true,
     routing: [a, b].every(({ routing }) => routing === "rpl" || routing === "precomputed"),

@@ -34,8 +34,8 @@ export interface VersusPair {
   readonly sides: readonly [VersusSide, VersusSide];
   readonly contrasts: readonly Contrast[];
   readonly claim?: Claim;
-  /** The metric of a limit that the claim's subject misses, although the other side is eligible. */
-  readonly missedLimit?: string;
+  /** A limit that the mean of the claim's subject misses, although the other side is eligible. */
+  readonly missedLimit?: { readonly metric: string; readonly isCertain: boolean };
   /** The fields in which the two footings differ notably. */
   readonly unlike: readonly (keyof ArmFooting)[];
   /** Whether the scenario gives the two sides different radio settings of any kind. */
@@ -106,15 +106,19 @@ function comparePair(
     sides: [lead, rival],
     contrasts,
     ...(claim && { claim }),
-    ...(miss && { missedLimit: miss.decidedBy }),
-    unlike: findUnlike(lead.footing, rival.footing),
+    ...(miss && { missedLimit: { metric: miss.decidedBy, isCertain: miss.status === "missed" } }),
+    unlike: findUnlike(
+      lead.footing,
+      rival.footing,
+      claim && claim.main.outcome !== "alike" ? advantageOf(claim) : undefined,
+    ),
     hasUnequalRadios: findDifferences(study, simulatedOf(sides[0]), simulatedOf(sides[1])).includes("radio settings"),
     isInAnswer: claim !== undefined && isAnswered(pair, claim),
   };
 }
 
 /** The factor by which the lead does better. A side that fails to deliver loses by more than any ratio. */
-function advantageOf({ claim }: VersusPair): number {
+function advantageOf(claim: Claim | undefined): number {
   if (claim === undefined) return 1;
   const { aspect, ratio } = claim.main;
   const own = ratio === undefined ? 0 : aspect === "lifetime" ? ratio.mean : 1 / ratio.mean;
@@ -123,7 +127,7 @@ function advantageOf({ claim }: VersusPair): number {
 
 function findExtremes(pairs: readonly VersusPair[]): number[] {
   return [...Map.groupBy(pairs, ({ role }) => role).values()].flatMap((some) => {
-    some.sort((a, b) => advantageOf(b) - advantageOf(a) || 0);
+    some.sort((a, b) => advantageOf(b.claim) - advantageOf(a.claim) || 0);
     return [...new Set([some[0], some.at(-1)!])].map((pair) => pairs.indexOf(pair));
   });
 }

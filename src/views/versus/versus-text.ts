@@ -99,13 +99,14 @@ function sentence(pair: VersusPair, context: Context, previous?: VersusPair): st
   }
   const [gain, price] = [gains, prices].map((some) => clauses(some, context));
   const isRepeated = previous?.role === role && clauses(previous.claim!.prices, context) === price;
-  // A module's author tests a small change, so the interval matters.
-  const interval = role === "stock" && intervalText(main);
+  // The interval matters where it causes doubt, and for a module, whose author tests a small change.
+  const interval = (role === "stock" || main.isUncertain) && intervalText(main);
   const parts = [
     `${name} ${predicateText(main)} ${rival}${interval ? ` (95 % CI of the ratio: ${interval})` : ""}`,
     gain && `with ${gain}`,
     price && (isRepeated ? "but at the same price as above" : `but ${gain ? "" : "with "}${price}`),
-    missedLimit && `${price ? "and" : "but"} misses the limit on ${metricNoun(missedLimit)}`,
+    missedLimit &&
+      `${price ? "and" : "but"} ${missedLimit.isCertain ? "misses" : "may miss"} the limit on ${metricNoun(missedLimit.metric)}`,
   ];
   return `${parts.filter(Boolean).join(", ")}.`;
 }
@@ -139,15 +140,22 @@ function differenceLines(pairs: readonly VersusPair[], context: Context): readon
     : lines;
 }
 
-/** States what the sides share, which the terminal leaves to the line on the site. */
+/** States what the sides share, and their lesser differences, for which a terminal has no room. */
 function footingDetails(pairs: readonly VersusPair[]): readonly string[] {
-  const sharesLink = pairs.every(({ sides, unlike }) => sides[0].footing.link && !unlike.includes("link"));
-  const hasUnnamed = pairs.some(
-    ({ sides, unlike, hasUnequalRadios }) => hasUnequalRadios && unlike.length === 0 && sides[0].footing.listening,
+  const known = pairs.filter(({ sides }) => sides[0].footing.listening);
+  const isAlike = known.length > 0 && pairs.every(({ unlike }) => unlike.length === 0);
+  const own = known.some(({ hasUnequalRadios }) => hasUnequalRadios) ? ", but each has radio settings of its own" : "";
+  const hasOtherModes = known.some(({ sides: [a, b] }) => a.footing.otherListening !== b.footing.otherListening);
+  const isMatched = pairs.some(
+    ({ role, sides }) =>
+      (role === "filtered" || role === "stock") && sides.some(({ settings }) => Object.keys(settings).length > 0),
   );
-  return sharesLink
-    ? [`Both sides use the same kind of link${hasUnnamed ? ", each with radio settings of its own" : ""}.`]
-    : [];
+  return [
+    isAlike && `Both sides use the same link${own}.`,
+    hasOtherModes &&
+      "Some nodes listen differently, which affects the energy of all nodes; the line under each name says how.",
+    isMatched && "Swept filters are compared where their errors match best.",
+  ].filter((note) => note !== false);
 }
 
 const LABELS: { readonly [aspect in Aspect]?: string } = {
@@ -192,7 +200,10 @@ function headToHead(all: readonly VersusPair[], context: Context): Table {
   const has = (aspect: Aspect): boolean => shown.some((one) => one.aspect === aspect);
   return {
     id: "versus",
-    caption: atPlace([placeOf(pairs, context)], `What ${names.protocol(lead.protocol)} gains, and what it pays`),
+    caption: atPlace(
+      [placeOf(pairs, context)],
+      `${names.protocol(lead.protocol)} against ${joinList(rivals.map(({ protocol }) => names.protocol(protocol)))}`,
+    ),
     columns: [
       ...[...rivals, lead].map((side) => ({ title: nameOf(side, context), unit: sentText(armOf(side)) })),
       ...rivals.map(({ protocol }) => ({ title: "Change", unit: `from ${names.protocol(protocol)}` })),
@@ -201,8 +212,9 @@ function headToHead(all: readonly VersusPair[], context: Context): Table {
     notes: [
       has("lifetime") && "The lifetime ends when the first battery is empty or reaches its shelf life.",
       has("error") && "The error is the RMS error of the receivers' values, over the readings' range.",
+      "A quality is called better or worse only if the difference is large.",
       intervals.length > 0 &&
-        `Changes are taken on each seed. The 95 % CI of the lifetime's ratio is ${joinList(intervals)}.`,
+        `Ratios are taken on each seed, so they can differ from those of the means. The 95 % CI of the lifetime's ratio is ${joinList(intervals)}.`,
     ].filter((note) => note !== false),
   };
 }

@@ -159,7 +159,7 @@ describe("a claim", () => {
       });
     expect(asked(0.02)).toMatchObject({ leads: false, pairs: [{ isInAnswer: true }] });
     expect(asked(0.05).pairs[0].isInAnswer).toBe(false);
-    expect(asked(0.09).pairs[0].missedLimit).toBe("nrmse");
+    expect(asked(0.09).pairs[0].missedLimit).toEqual({ metric: "nrmse", isCertain: true });
   });
 });
 
@@ -173,6 +173,11 @@ describe("two footings", () => {
     [{ usableShare: 0.57, routing: "rpl" }, ["routing", "usableShare"]],
   ])("with %o differ in %o", (change, unlike) => {
     expect(findUnlike(own, { ...own, ...change })).toEqual(unlike);
+  });
+
+  it("differ in near check intervals only if those could explain the gain", () => {
+    const counts = [1.4, 3, 0.7].map((gain) => findUnlike({ ...own, checkIntervalS: 1.44 }, own, gain).length);
+    expect(counts).toEqual([1, 0, 0]);
   });
 
   it("of an older result on Wi-Fi differ in their links", () => {

@@ -10,7 +10,7 @@ import { runText } from "../../support/scenarios.ts";
 
 const SITE = `duration: 15 min
 warmup: 5 min
-nodes: { count: 2, board: esp32, placement: { kind: grid, spacing: 5 m } }
+nodes: { count: 2, placement: { kind: grid, spacing: 5 m } }
 radio: ieee802154
 battery: li-ion-18650
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
@@ -22,7 +22,10 @@ const { folder, write, remove } = temporaryFolder();
 const out = join(folder, "out");
 let result: StudyResult;
 beforeAll(async () => {
-  const file = write("site.yaml", `${SITE}sweep: { radio: [ieee802154, wifi] }`);
+  const file = write(
+    "site.yaml",
+    `${SITE}sweep: { together: { radio: [ieee802154, wifi], nodes.board: [nrf52840, esp32] } }`,
+  );
   result = JSON.parse((await called("sweep", file, "--seeds", "2", "--workers", "1", "--out", out, "--json")).stdout);
 });
 afterAll(remove);
@@ -38,7 +41,7 @@ it("names the links in each combination where they differ, for each rival", () =
 });
 
 it("finds the share of a cell that explains a lead beyond the currents", () => {
-  const set = ["nodes.board=nrf52840", "battery=cr2032", "nodes.accelerator=esp32-s3"];
+  const set = ["battery=cr2032", "nodes.accelerator=esp32-s3"];
   const pairOf = (...more) => withComparison(runText(SITE, [...set, ...more])).versus.pairs[1];
   const { sides, contrasts, unlike } = pairOf();
   const ratioOf = (name) => contrasts.find(({ aspect }) => aspect === name).ratio.mean;
@@ -48,6 +51,11 @@ it("finds the share of a cell that explains a lead beyond the currents", () => {
     1,
   );
   expect(pairOf("battery.buffered=true").unlike).toEqual([]);
+});
+
+it("knows that a LoRaWAN device of class A sleeps", () => {
+  const set = ["radio=lora", "nodes.board=rak4631", "sensor.every=5 min", "protocols={ lorawan: {} }"];
+  expect(runText(SITE, set).protocols.lorawan.footing).toMatchObject({ link: "lorawan", listening: "sleep" });
 });
 
 it("keeps the footing out of the exported columns", async () => {

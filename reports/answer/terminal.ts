@@ -31,7 +31,11 @@ export function answerText(
       : [...prose(answer.title).map(style.bold), ...prose(answer.facts.join(", ")), ...prose(answer.limits ?? "")];
   const headline = main?.isSummary || answer.footer ? answer.headline : [answer.headline.join(" ")];
   const comparison = answer.versus ? [...answer.versus.briefLines, ...answer.versus.differences] : [];
-  const verdict = [...headline.flatMap(prose).map(style.bold), ...prose(answer.reason?.join(" ") ?? "")];
+  const conclusion = [
+    ...comparison.flatMap(prose),
+    ...headline.flatMap(prose).map(style.bold),
+    ...prose(answer.reason?.join(" ") ?? ""),
+  ];
   const remarks = [
     ...answer.sections.filter(isShown).map((section) => sectionLines(section, width, style)),
     answer.warnings.flatMap((one) => prose(`Warning: ${one}`)),
@@ -40,22 +44,23 @@ export function answerText(
   // A terminal shows the end of the output.
   if (!isFull && answer.footer !== undefined) {
     const { tables, footnote } = toShortForm(answer);
-    const print = (shown: readonly Table[], paragraphs = comparison): string => {
+    const print = (shown: readonly Table[]): string => {
       const measured = joinParagraphs([title, ...shown.map(table)]) + joinLines(prose(footnote).map(style.dim));
       const body = [measured, joinParagraphs(remarks)].filter(Boolean).join("\n") + appendix;
-      return [body, joinLines([...paragraphs.flatMap(prose), ...verdict, ...figures])].filter(Boolean).join("\n");
+      return [body, joinLines([...conclusion, ...figures])].filter(Boolean).join("\n");
     };
+    const whole = print(tables);
     // The empty line after the last newline leaves room for the report's path.
-    const fits = (text: string): boolean => text.split("\n").length <= SCREEN_LINES;
-    const whole = [comparison, [comparison.join(" ")]].map((paragraphs) => print(tables, paragraphs)).find(fits);
-    return whole ?? print(tables.filter((one) => one.followsSummary !== "if-room"));
+    return whole.split("\n").length <= SCREEN_LINES
+      ? whole
+      : print(tables.filter((one) => one.followsSummary !== "if-room"));
   }
   const opening = [...title, ...(main?.isSummary ? [""] : []), ...(main === undefined ? [] : table(main))];
   const method = prose(answer.method).map(style.dim);
   // Commands are not wrapped, so that they can be copied.
   const commands = answer.next.map(({ purpose, command }) => printable(`${purpose}: ${command}`));
   return (
-    joinParagraphs([opening, [...comparison.flatMap(prose), ...verdict, ...method], ...others.map(table), ...remarks]) +
+    joinParagraphs([opening, [...conclusion, ...method], ...others.map(table), ...remarks]) +
     joinLines([...figures, ...commands]) +
     appendix +
     joinLines(prose(answer.validation ?? "").map(style.dim))

@@ -201,6 +201,7 @@ dl.glossary{grid-template-columns:max-content 1fr}
 .lead-chart{grid-area:1/2/3}
 .split>:first-child:has(table){grid-row:1/3}
 .split>:has(table)+.lead-chart{grid-area:1/2}
+.versus.split{grid-template-columns:minmax(0,6fr) minmax(0,5fr)}
 .versus.split>.lead-chart{grid-area:1/2}
 .versus.split>.lead-chart+div{grid-column:1/-1}
 .versus .warnings li{max-width:none}
@@ -221,6 +222,8 @@ th,td{padding:.45rem .6rem}
 .arms td::before{content:attr(data-title);display:block;font-size:.8rem;color:var(--soft-ink)}
 .arms tbody .description{display:block;border:0;padding-top:0}
 .head-to-head :is(table,caption,thead,tbody){display:block}
+.head-to-head .scroll{margin-inline:-1rem;border-inline:0;border-radius:0}
+.head-to-head thead th{font-weight:400}
 .head-to-head tr{display:flex;flex-wrap:wrap;padding:.4rem;border-top:1px solid var(--grid);font-size:.7rem}
 .head-to-head tr>:is(th,td){flex:1 1 0;min-width:0;max-width:none;padding:0 .1rem;border:0;overflow-wrap:anywhere}
 .head-to-head tr>:first-child{flex-basis:100%;font-size:.85rem}

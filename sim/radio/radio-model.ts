@@ -92,6 +92,9 @@ export interface RadioModel<
   /** The network server, if any. Default: gateways connect to an ordinary network. */
   readonly server?: NetworkServer<Spec>;
 
+  /** What a comparison says of a node's link, beyond the radio's kind and its MAC mode. */
+  linkFacts?(spec: Spec, node: number, usesAccessPoints: boolean): LinkFacts;
+
   // Adapting the network to a protocol.
 
   /**
@@ -111,6 +114,18 @@ export interface RadioModel<
   withoutFirmware?(spec: Spec): Spec | undefined;
   /** Firmware assumed for protocols that name none. Omitted or `undefined`: none was measured. */
   defaultFirmware?(spec: Spec): Protocol["firmware"];
+}
+
+/** How one node uses its radio. */
+export interface LinkFacts {
+  /** The radio's kind; `esp-now` or `access-point` on Wi-Fi, and `lorawan` for LoRaWAN. */
+  readonly link?: string;
+  /** Its MAC mode, `always-on`, `sleep`, or on Wi-Fi `deep-sleep` or `light-sleep`. */
+  readonly listening?: string;
+  /** The time between its channel checks, windows or polls. */
+  readonly checkIntervalS?: number;
+  /** On LoRa, unless the network adapts it. */
+  readonly spreadingFactor?: number;
 }
 
 /** If it applies, the settings at these paths have no effect, for this reason. */

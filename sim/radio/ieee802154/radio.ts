@@ -1,6 +1,7 @@
 /** The IEEE 802.15.4 radio model: its entry in the radio catalogue. */
 
 import { DEFAULT_CHANNEL } from "../../../models/base/channel-numbers.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import { FEWER_FRAMES, type InfluentialSetting } from "../radio-advice.ts";
 import { defineRadio } from "../radio-model.ts";
 import type { RawRadioSettings } from "../radio-site.ts";
@@ -55,6 +56,11 @@ export const ieee802154 = defineRadio({
       const settings = radio[role];
       return (settings && modeOf(settings).inactiveSettings?.(settings, role, radio)) ?? [];
     }),
+  linkFacts({ listening }, node) {
+    const mode: { kind: string; intervalUs?: number; periodUs?: number; pollIntervalUs?: number } = listening[node];
+    const checkUs = mode.intervalUs ?? mode.periodUs ?? mode.pollIntervalUs;
+    return { listening: mode.kind, ...(checkUs && { checkIntervalS: checkUs / US_PER_S }) };
+  },
   protocolHints: ({ listening }) =>
     Object.assign(
       // A mode that can follow a phase declares so.

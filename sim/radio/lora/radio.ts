@@ -242,6 +242,10 @@ export const lora = defineRadio({
   macSettings: () => ["adaptive", "access", "retries", "listening", "dutyCycle", "overLimit", "queue"],
   carriesStreams: false,
   uplinkMode: ({ preset }) => (isLorawan(preset) ? "server" : "flood"),
+  linkFacts: ({ isDevice, rateRange, spreadingFactors }, node) => ({
+    ...(isDevice && { link: "lorawan" }),
+    ...(!rateRange && { spreadingFactor: spreadingFactors[node] }),
+  }),
   protocolHints: (spec) => ({
     symbolUs: symbolUs(spec.modulation),
     hearsAfterSending: spec.downlink?.deviceClass === "A",

@@ -313,6 +313,10 @@ export const wifi = defineRadio({
   carriesStreams: true,
   needsAccessPoint: true,
   bootBeforeSample,
+  linkFacts: ({ sleep, isAlwaysOn }, node, usesAccessPoints) => ({
+    link: usesAccessPoints ? "access-point" : "esp-now",
+    listening: isAlwaysOn[node] ? "always-on" : `${sleep}-sleep`,
+  }),
   protocolHints: ({ sleep, isAlwaysOn }) => {
     const hasSleepers = isAlwaysOn.includes(false);
     return { forgetsConnections: hasSleepers && sleep === "deep", missesDatagrams: hasSleepers };

@@ -1,6 +1,7 @@
 /** Stores each run's footing, and finds what differs between those of two arms. */
 
 import { ln } from "../../../models/base/maths.ts";
+import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { Footing } from "../../run/footing.ts";
 import type { ProtocolResult } from "../../run/result.ts";
 import { medianOf } from "../../run/statistics/averages.ts";
@@ -31,7 +32,7 @@ function readFooting({ footing }: Measures): ArmFooting {
 function inferLink({ radio }: Study, arm: Arm): string | undefined {
   const swept = parametersOf(arm).radio ?? parametersOf(arm)["radio.kind"];
   const kind = swept ? String(kindOf(radio ?? "", parseSweptValue(swept))) : radio;
-  if (kind !== "wifi") return arm.kind === "lorawan" ? "lorawan" : kind;
+  if (!findRadio(kind)?.needsAccessPoint) return arm.kind === "lorawan" ? "lorawan" : kind;
   const family = protocolFamily(arm.kind);
   return family && (family === "MQTT" ? "access-point" : "esp-now");
 }

@@ -43,7 +43,10 @@ describe.skipIf(!found)(
       const columns = Array(columnCount).fill({ title: "messages", unit: "%" });
       const table = { id: "main", caption: "", columns, groups: [{ heading: label.repeat(3), rows }], notes: [] };
       const file = join(folder, "page.html");
-      writeFileSync(file, samplePage({ result, charts: [], answer: { ...runAnswer(result), tables: [table] } }));
+      writeFileSync(
+        file,
+        samplePage({ result, charts: [], answer: { ...runAnswer(result), versus: undefined, tables: [table] } }),
+      );
       const { page } = await openPage(browser, file, "", { viewport: { width: 1200, height: 900 } });
       await page.evaluate('for (const one of document.querySelectorAll("details")) one.open = true');
       return await page.locator(".scroll").evaluateAll((all) => all.map((one) => one.scrollWidth - one.clientWidth));

@@ -62,14 +62,18 @@ it.each(["start", "thread-sensors", "lorawan-gateways", "study"])(
     expect(fitsScreen(stdout), stdout).toBe(true);
     expect(fitsScreen((await called("report", out, "--full")).stdout)).toBe(false);
 
-    const { headline, reason } = (await buildStudyReport(out, await loadStoredStudy(out))).answer;
+    const { headline, reason, versus } = (await buildStudyReport(out, await loadStoredStudy(out))).answer;
     const plain = (text: string) => text.replace(/\s+/g, " ").trim();
-    // The reason for the number of gateways would only repeat its single limit.
-    expect(reason).toHaveLength(name === "lorawan-gateways" ? 0 : 1);
-    expect(plain(stdout.split("\n\n").at(-1))).toBe(plain([...headline, ...reason].join(" ")));
+    // The reason for the number of gateways would only repeat its single limit, and `start` asks no question.
+    expect(reason).toHaveLength(["lorawan-gateways", "start"].includes(name) ? 0 : 1);
+    const { briefLines = [], differences = [] } = versus ?? {};
+    expect(plain(stdout.split("\n\n").at(-1))).toBe(
+      plain([...briefLines, ...differences, ...headline, ...reason].join(" ")),
+    );
     expect(stderr.trimEnd().split("\n").at(-1)).toContain(join(out, "report.html"));
-    const [, why = ""] = /<p class="reason">(.*?)<\/p>/s.exec(readFileSync(join(out, "report.html"), "utf8")) ?? [];
-    expect(plain(why)).toBe(reason.join(" "));
+    const paragraphs = readFileSync(join(out, "report.html"), "utf8").matchAll(/<p class="reason">(.*?)<\/p>/gs);
+    const why = Array.from(paragraphs, ([, text]) => plain(text));
+    expect(why).toEqual(versus ? expect.arrayContaining(reason) : reason);
     if (name === "start") expect(read("README.md")).toContain(stdout);
   },
 );

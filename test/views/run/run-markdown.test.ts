@@ -26,7 +26,7 @@ describe("Markdown", () => {
     // The digest (a hash of the run's events), the headline and the sample's warning.
     expect(markdown).toContain("- mqtt: fedcba9876543210");
     expect(headline).not.toEqual([]);
-    for (const line of [...headline, ...reason]) expect(markdown).toContain(`\n${line}`);
+    for (const line of [...headline.map((one) => `**${one}**`), ...reason]) expect(markdown).toContain(`\n${line}`);
     expect(markdown).toContain("- Warning: The series has 3 gaps.");
   });
 

@@ -68,10 +68,13 @@ function protocolLines({ survey, stories, remedies, protocol }: Explained, names
   }));
   const list = (rows: readonly string[][], ...title: string[]) =>
     rows.length === 0 ? [] : [...title, ...alignedLines(rows)];
-  const lost = survey?.lost?.first.slice(0, SHOWN).map((one) => line(one.sentence, "--message", one.message)) ?? [];
+  const lost = (survey?.lost?.first ?? []).slice(0, SHOWN).map(({ sentence, message, to, isPartial }) =>
+    // Without a node, the message's slowest delivery would be explained.
+    line(sentence, ...(isPartial ? ["--node", names[to[0]]] : []), "--message", message),
+  );
   const paragraphs = [
     list(measured.findings),
-    list(lost, "First messages that missed a destination:"),
+    list(lost, "First undelivered messages:"),
     list(measured.slowest, "Slowest messages:"),
     list([...warmup.findings, ...warmup.slowest], "In the warm-up, which the metrics leave out:"),
     ...stories.map(({ sentences }) => sentences.map((sentence, i) => (i === 0 ? sentence : `  ${sentence}`))),

@@ -154,7 +154,7 @@ export interface Survey {
   readonly findings: readonly Finding[];
   /** The slowest messages delivered, slowest first; those of the warm-up come last. */
   readonly slowest: readonly (DeliveredMessage & Pick<Finding, "sentence" | "isInWarmup">)[];
-  /** If messages have destinations: how many of the measured time missed one, and the first of them. */
+  /** If messages have destinations, or any was lost: how many of the measured time missed a receiver, and the first of them. */
   readonly lost?: { readonly count: number; readonly first: readonly (LostMessage & Pick<Finding, "sentence">)[] };
 }
 
@@ -208,7 +208,7 @@ export function* surveyRun(built: BuiltScenario, one: BuiltProtocol, onlyNode?: 
     const nodes = one.nodes.filter((node) => [undefined, node, one.failedNode].includes(onlyNode));
     return nodes.length === 0 ? [] : [{ ...one, nodes }];
   });
-  const undelivered = findMissedDestinations(world, messages.record, onlyNode);
+  const undelivered = findMissedDestinations(world, messages.record, MAX_FINDINGS, onlyNode);
   const unreached = undelivered.cutOff.filter(({ node }) => !cutOff.some((one) => one.nodes.includes(node)));
   const scans = nodes.flatMap((node) => findLongestScan(world, node));
   const deaths = nodes.flatMap((node) => findFalseDeaths(recorder, world, one, node));
@@ -283,10 +283,9 @@ export function* surveyRun(built: BuiltScenario, one: BuiltProtocol, onlyNode?: 
     sentence: describeMessage(message, names, when),
     ...(message.publishedUs < warmupUs && IN_WARMUP),
   }));
-  const first = undelivered.lost
-    .slice(0, MAX_FINDINGS)
-    .map((one) => ({ ...one, sentence: describeMessage(one, names, when) }));
-  const lost = messages.record.addressingNodes.size > 0 && { lost: { count: undelivered.lost.length, first } };
+  const first = undelivered.first.map((one) => ({ ...one, sentence: describeMessage(one, names, when) }));
+  const { count } = undelivered;
+  const lost = (count > 0 || messages.record.addressingNodes.size > 0) && { lost: { count, first } };
   return { digest: world.digest.total(), alarms: alarms.length, counts, findings, slowest, ...lost };
 }
 

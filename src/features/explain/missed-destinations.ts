@@ -1,4 +1,4 @@
-/** Finds the messages that did not reach their destinations, and the destinations that nothing reaches any more. */
+/** Finds the messages that did not reach their destinations or subscribers, and the destinations that nothing reaches any more. */
 import type { World } from "../../../sim/world.ts";
 import { LOST_MESSAGES_MIN } from "../../run/diagnoses/silent-nodes.ts";
 import type { RunRecord } from "../../run/metrics/run-record.ts";
@@ -6,43 +6,65 @@ import { settlingTimeUs } from "../../run/metrics/settling.ts";
 import { messageName } from "../message-name.ts";
 import type { TimedMessage } from "./slow-messages.ts";
 
-/** `to` has only the destinations that it missed. */
-export type LostMessage = Required<Omit<TimedMessage, "delivery">>;
+/** `to` has only the destinations or subscribers that it missed. */
+export interface LostMessage extends Required<Omit<TimedMessage, "delivery">> {
+  /** Present if it reached others. */
+  readonly isPartial?: true;
+}
 
 export interface MissedDestinations {
-  /** In time order. */
-  readonly lost: readonly LostMessage[];
+  readonly count: number;
+  /** The earliest of them, in time order. */
+  readonly first: readonly LostMessage[];
   /** The nodes that are up but missed all of their last messages, with the first of those and their number. */
   readonly cutOff: readonly { readonly node: number; readonly first: LostMessage; readonly count: number }[];
 }
 
 /**
  * Looks at the messages of the measured time that are old enough to have arrived.
- * @param onlyNode restrict to those from or for this node
+ * @param onlyNode restrict to those from this node, or addressed to it
  */
-export function findMissedDestinations(world: World, record: RunRecord, onlyNode?: number): MissedDestinations {
+export function findMissedDestinations(
+  world: World,
+  record: RunRecord,
+  maxListed: number,
+  onlyNode?: number,
+): MissedDestinations {
   const { nodes, durationUs, warmupUs = 0 } = world.spec;
   const settledUs = durationUs - settlingTimeUs(record, world, "publication");
-  const lost: LostMessage[] = [];
-  const streaks = new Map<number, { first: LostMessage; count: number }>();
+  const isSelected = (...ends: number[]): boolean => onlyNode === undefined || ends.includes(onlyNode);
+  const describe = (index: number): LostMessage => {
+    const node = record.origin.at(index);
+    const missed = record.countByReceiver(node, [index]).flatMap(({ at, missed }) => (missed > 0 ? at[0] : []));
+    return {
+      message: messageName(nodes[node].name, record.timestampMs.at(index)),
+      node,
+      publishedUs: record.publishedUs.at(index),
+      to: missed.filter((one) => isSelected(node, one)),
+      ...(record.receiverCount(index) > 0 && { isPartial: true }),
+    };
+  };
+  const lost: number[] = [];
+  const streaks = new Map<number, { first: number; count: number }>();
   for (let index = 0; index < record.origin.length; index++) {
     const [node, publishedUs] = [record.origin.at(index), record.publishedUs.at(index)];
-    const isSelected = (one: number) => [undefined, node, one].includes(onlyNode);
-    const due = record.destinationsOf(index)?.filter(isSelected);
-    if (due === undefined || publishedUs < warmupUs) continue;
+    if (publishedUs < warmupUs) continue;
+    const due = record.destinationsOf(index)?.filter((one) => isSelected(node, one)) ?? [];
     const missed = new Set(record.missedDestinationsOf(index));
     for (const one of due) if (!missed.has(one)) streaks.delete(one);
     const to = due.filter((one) => missed.has(one));
-    if (to.length === 0 || publishedUs > settledUs) continue;
-    const message = { message: messageName(nodes[node].name, record.timestampMs.at(index)), node, publishedUs, to };
-    lost.push(message);
+    const isLost = isSelected(node) ? record.receiverCount(index) < record.expectedOf(index) : to.length > 0;
+    if (!isLost || publishedUs > settledUs) continue;
+    lost.push(index);
     for (const one of to) {
-      const { first = message, count = 0 } = streaks.get(one) ?? {};
+      const { first = index, count = 0 } = streaks.get(one) ?? {};
       streaks.set(one, { first, count: count + 1 });
     }
   }
-  const cutOff = [...streaks].flatMap(([node, streak]) =>
-    streak.count >= LOST_MESSAGES_MIN && world.ledger.isUp(node) && !nodes[node].isGateway ? [{ node, ...streak }] : [],
+  const cutOff = [...streaks].flatMap(([node, { first, count }]) =>
+    count >= LOST_MESSAGES_MIN && world.ledger.isUp(node) && !nodes[node].isGateway
+      ? [{ node, first: describe(first), count }]
+      : [],
   );
-  return { lost, cutOff };
+  return { count: lost.length, first: lost.slice(0, maxListed).map(describe), cutOff };
 }

@@ -1,6 +1,7 @@
 // The scenario (explain-scenario.ts) is the line node-1, node-2, gateway, node-3, node-4, for 20 min. node-1's reading jumps at 300 s,
 // just after the faults below begin. A story explains one message; its `stages` divide the latency.
 import { describe, expect, it } from "vitest";
+import { explainAnswer } from "../../../src/features/explain/explain-answer.ts";
 import { QuestionError } from "../../../src/run/input-error.ts";
 import { explained, metricsOf } from "./explain-scenario.ts";
 
@@ -55,6 +56,25 @@ it("explains a message that never arrived", () => {
   const [{ stages, sentences }] = explained([CUT], "deadband", { message }).stories;
   expect(stages).toBeUndefined();
   expect(sentences[1]).toMatch(/node-1 to node-2.*fault/);
+});
+
+describe("messages that miss a subscriber", () => {
+  it("are those that the metrics lack, and come before the slow ones", () => {
+    const overview = explained([CUT], "deadband", {});
+    const { survey } = overview;
+    const { transmissions, deliveries } = metricsOf([CUT], "deadband");
+    expect(survey.lost.count).toBe(transmissions - deliveries);
+    const [{ lines }] = explainAnswer([overview], []).sections;
+    expect(lines.find((line) => line.includes("--message"))).toContain(survey.lost.first[0].message);
+    expect(explained([CUT], "deadband", { node: "node-3" }).survey.lost).toBeUndefined();
+  });
+
+  it("name only the subscribers that they missed", () => {
+    const set = [...EVERYONE, withFault({ kind: "partition", who: ["node-4"] })];
+    const { message, to, isPartial } = explained(set, "flood", { node: "node-1" }).survey.lost.first.at(-1);
+    expect([to.length, isPartial]).toEqual([1, true]);
+    expect(explained(set, "flood", { message, node: "node-4" }).stories[0].stages).toBeUndefined();
+  });
 });
 
 describe("false reports of dead nodes", () => {

@@ -35,6 +35,11 @@ export function titleOrKey({ protocolTitles = {} }: Titled, protocol: string): s
   return Object.hasOwn(protocolTitles, protocol) ? printable(protocolTitles[protocol]) : protocol;
 }
 
+/** A study's failed runs, with a title in place of the protocol's key that begins each. */
+export function titledFailures(study: Titled & Pick<Study, "failures">): string[] {
+  return study.failures.map((one) => one.replace(/^[^,]+/u, (protocol) => titleOrKey(study, protocol)));
+}
+
 /** Names an arm in a sentence. */
 export type ArmNamer = (arm: Arm) => string;
 

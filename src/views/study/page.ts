@@ -16,7 +16,7 @@ import { renderPicture, renderSpec } from "../../../reports/render/svg.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import type { Study } from "../../study/study.ts";
 import { faultsSection } from "../faults/fault-table.ts";
-import { radioOf } from "../protocols/arm-names.ts";
+import { radioOf, titledFailures } from "../protocols/arm-names.ts";
 import { answerColumns, costColumns, primaryColumns, settingsColumns, tabulate } from "../protocols/columns.ts";
 import { glossary, missedAlarmList } from "../protocols/lists.ts";
 import { formatMissedCi, joinList } from "../protocols/metric-text.ts";
@@ -145,7 +145,7 @@ function methodParts(study: Study, confidence: readonly string[]): Html {
   const { arms, failures, assumptions } = study;
   const failed = folded(
     `${count(failures.length)} failed ${failures.length === 1 ? "run" : "runs"}`,
-    html`<div class="failed" id="failed">${sentenceList(failures)}</div>`,
+    html`<div class="failed" id="failed">${sentenceList(titledFailures(study))}</div>`,
   );
   return html`${failures.length === 0 ? "" : failed}
 ${folded("Confidence", sentenceList(confidence))}

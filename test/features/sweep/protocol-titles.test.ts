@@ -2,6 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
+import { gapWarnings } from "../../../src/features/compare/study-text.ts";
 import { readStoredCell } from "../../../src/features/stored-sweep/stored-cell.ts";
 import { openScenario } from "../../../src/platform/node/scenario-file.ts";
 import { titlesField } from "../../../src/scenario/protocol-titles.ts";
@@ -36,6 +37,17 @@ describe("a protocol's title", () => {
     const names = new ArmNames(runAsStudy(result));
     expect(Object.keys(result.protocols).map((name) => names.protocol(name))).toEqual(["MQTT", "Second", "On change"]);
     expect(expectationLines(result)[0]).toContain("On change");
+  });
+
+  it.each([
+    ["twin", "$& Second"],
+    ["mqtt", "mqtt"],
+  ])("names it in the warning about failed runs: %s", (key, name) => {
+    const [{ text }] = gapWarnings({
+      protocolTitles: { twin: "$& Second" },
+      failures: [`${key}, seed 1: twin, broken`],
+    });
+    expect(text).toContain(`: ${name}, seed 1: twin, broken`);
   });
 
   it("changes no cache key or stored entry", () => {

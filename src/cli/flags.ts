@@ -7,6 +7,7 @@ import * as Option from "effect/Option";
 import { BACKENDS, type Backend } from "../../models/encoder/text-encoder.ts";
 import type { SourceKind } from "../features/run/backend.ts";
 import { attempt, type Failure, wrongInput } from "./failure.ts";
+import { printToStderr } from "./terminal.ts";
 
 /** The parsed values of a set of flags and arguments. */
 export type FlagValues<Flags extends Command.Config> = Command.Config.Infer<Flags>;
@@ -74,7 +75,18 @@ export const withLog = switchFlag(
   "Embed the scenario's input files in the page, so that it can simulate without asking for them",
 );
 
-export const seed = textFlag("seed", "seed", "Use this seed instead of the scenario's");
+/** Numbers that are written like the values of a sweep: "1,2,3" or "1..10". */
+const SEED_LIST = /^\d+(\s*(,|\.\.)\s*\d+)+$/;
+
+/** `--seed`. Any text is a valid seed, so a list gets only a warning. */
+export function seedFlag(description: string): Flag.Flag<string | undefined> {
+  return Flag.mapEffect(textFlag("seed", "seed", description), (seed) => {
+    const warning = `Warning: --seed takes one seed, so "${seed}" is its name, and not a list. For several seeds, give their number to sweep --seeds.`;
+    return Effect.as(SEED_LIST.test(seed ?? "") ? printToStderr(warning) : Effect.void, seed);
+  });
+}
+
+export const seed = seedFlag("Use this seed instead of the scenario's");
 
 /**
  * Parses a time flag into µs; `undefined` if it is not given.

@@ -22,6 +22,7 @@ import {
   optional,
   parseOnly,
   parseShard,
+  seedFlag,
   switchFlag,
   textFlag,
   withLog,
@@ -36,7 +37,7 @@ const set = listFlag(
   "path=values",
   "Vary a setting, e.g. --set protocols.resonance.threshold=0.05,0.1 or =0.05..0.3:0.05; one value changes it for all runs",
 );
-const seed = textFlag("seed", "seed", "First seed (default: the scenario's)");
+const seed = seedFlag("First seed (default: the scenario's)");
 const seeds = intFlag(
   "seeds",
   "number",

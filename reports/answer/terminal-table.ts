@@ -125,7 +125,7 @@ function printLabels(table: Table): Pick<Table, "groups"> & { readonly titles: r
     const print = (row: Row): Row => ({ ...row, label: printable(row.label) });
     return { titles: [printable(labelTitle)], groups: groups.map((one) => ({ ...one, rows: one.rows.map(print) })) };
   }
-  const rows = rowsWithoutRepeats(table);
+  const rows = table.repeatsKeys ? groups.flatMap((group) => group.rows) : rowsWithoutRepeats(table);
   const isHeading =
     keyTitles.length > 1 && widest(rows.map(({ keys }) => (keys!.length > 1 ? keys![0] : ""))) > FIRST_KEY_WIDTH_MAX;
   const body = rows.map(({ keys }) =>

@@ -1,4 +1,4 @@
-/** `resonance results`: exports every result of a sweep as CSV, JSON or Parquet. */
+/** `resonance results`: exports every result of a sweep as CSV, JSON or Parquet, or lists its runs on a terminal. */
 import { extname, resolve } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
@@ -6,13 +6,16 @@ import * as Effect from "effect/Effect";
 import type { ExportFormat } from "../features/sweep/export/formats.ts";
 import { attempt, wrongInput, wrongResult } from "./failure.ts";
 import { argument, optional, switchFlag, textFlag } from "./flags.ts";
-import { jsonText, print, printAll, printToStderr } from "./terminal.ts";
+import { jsonText, print, printAll, printResult, printToStderr } from "./terminal.ts";
 
 const folder = argument("folder", "A folder written by `resonance sweep`");
 const names = ["csv", "json", "parquet"] as const satisfies readonly ExportFormat[];
 /** A spreadsheet would report text under these names as a damaged file. */
 const SPREADSHEETS = [".xlsx", ".xlsm", ".xlsb", ".xls", ".ods", ".numbers"];
-const format = optional(Flag.Literals("format", names), "Format (default: from the extension of --out, else csv)");
+const format = optional(
+  Flag.Literals("format", names),
+  "Format (default: from the extension of --out, else csv; a terminal gets a table of the main metrics)",
+);
 const out = textFlag("out", "file", "Write to this file instead of stdout");
 const distinct = switchFlag("distinct", "One row per simulation; settings that do not apply to it are left empty");
 const json = switchFlag("json", "The same as --format json");
@@ -32,6 +35,7 @@ export const results = Command.make(
     const form = json ? "json" : (format ?? extension ?? "csv");
     if (form === "parquet" && file === undefined && process.stdout.isTTY)
       return yield* wrongInput("Parquet is a binary format: add --out results.parquet.");
+    const isTable = process.stdout.isTTY && !json && format === undefined && file === undefined;
     const { openResults } = yield* Effect.promise(() => import("../features/stored-sweep/stored-study.ts"));
     yield* Effect.acquireUseRelease(
       attempt(() => openResults(folder)),
@@ -40,7 +44,11 @@ export const results = Command.make(
         const { EXPORT_FORMATS } = yield* Effect.promise(() => import("../features/sweep/export/formats.ts"));
         const list = yield* attempt(async () => listResults(store, distinct));
         const chunks = EXPORT_FORMATS[form](list);
-        if (file === undefined) yield* printAll(chunks);
+        if (isTable) {
+          const { runsAnswer } = yield* Effect.promise(() => import("../features/sweep/export/runs-table.ts"));
+          const answer = yield* attempt(() => runsAnswer(folder, list, store.columnNames()));
+          yield* printResult(false, { data: undefined, answer });
+        } else if (file === undefined) yield* printAll(chunks);
         else if (resolve(file) === resolve(store.path))
           return yield* wrongInput(`--out ${file} is the sweep's results file: choose another name.`);
         else
@@ -49,7 +57,7 @@ export const results = Command.make(
           );
         if (json && file !== undefined) yield* print(jsonText({ file }));
         yield* printToStderr(...list.leftOut);
-        if (list.repeats > 0) yield* printToStderr(repeatsNote(list.repeats));
+        if (list.repeats > 0 && !isTable) yield* printToStderr(repeatsNote(list.repeats));
         if (list.damaged !== undefined) return yield* wrongResult(list.damaged);
       }),
       (store) => Effect.sync(() => store.close()),

@@ -3,11 +3,20 @@
 import type { Diagnostic, DiagnosticCode } from "../../models/base/diagnostics/diagnostic.ts";
 import { setAndReturn } from "../../models/base/set-and-return.ts";
 
+/** What `run --cell --seed` needs to repeat a run. */
+interface RunAddress {
+  /** The first cell that has the run's arm on this seed. */
+  readonly cell: number;
+  readonly seed: string;
+}
+
 /** A diagnostic of one arm. */
 export interface Occurrence {
   /** From the earliest seed that had it, whatever the order of the results. */
   example: Diagnostic;
   seedIndex: number;
+  /** The run of the example, unless it concerns the runs as a whole. */
+  run?: RunAddress;
   /** `Infinity` if it concerns the runs as a whole. */
   runs: number;
   /** Whether the runs' texts differ. */
@@ -32,7 +41,7 @@ export class DiagnosticTally {
   readonly #byArm = new Map<string, Map<string, Occurrence>>();
 
   /** Adds the diagnostics of one run. */
-  add(arm: string, seedIndex: number, diagnostics: readonly Diagnostic[]): void {
+  add(arm: string, seedIndex: number, run: RunAddress, diagnostics: readonly Diagnostic[]): void {
     const occurrences = this.of(arm);
     const { company = [], counted = [] } = Object.groupBy(diagnostics, ({ code }) =>
       COMPANY_CODES.includes(code) ? "company" : "counted",
@@ -42,10 +51,10 @@ export class DiagnosticTally {
       for (const [place, example] of alike.entries()) {
         const key = `${subject} ${place}`;
         const known =
-          occurrences.get(key) ?? setAndReturn(occurrences, key, { example, seedIndex, runs: 0, isVaried: false });
+          occurrences.get(key) ?? setAndReturn(occurrences, key, { example, seedIndex, run, runs: 0, isVaried: false });
         known.runs++;
         known.isVaried ||= example.text !== known.example.text;
-        if (seedIndex < known.seedIndex) Object.assign(known, { example, seedIndex });
+        if (seedIndex < known.seedIndex) Object.assign(known, { example, seedIndex, run });
       }
   }
 

@@ -1,6 +1,6 @@
 /**
  * A study's diagnostics. Those of all cells and seeds are merged by code and protocol, and each names the swept values for which it holds.
- * Nothing here depends on the order of those values.
+ * Only the numbers of cells depend on the order of those values.
  */
 
 import {
@@ -10,6 +10,7 @@ import {
   isRoutine,
   storedDiagnostics,
 } from "../../models/base/diagnostics/diagnostic.ts";
+import { shellCommand } from "../../models/base/shell-command.ts";
 import { type Question, unobservedWarnings, withLevelsForQuestion } from "../run/diagnoses/relevance.ts";
 import { idleListeningWarnings } from "../run/metrics/idle-listening-warning.ts";
 import { sumOf } from "../run/statistics/averages.ts";
@@ -142,14 +143,15 @@ function mergeGroup(
   group: readonly { row: CountedArm; occurrence: Occurrence }[],
   candidates: readonly Arm[],
 ): Diagnostic {
-  const { example } = group[0].occurrence;
+  const { example, run } = group[0].occurrence;
   const affected = group.map(({ row }) => row.arm);
   const runs = sumOf(group.map(({ row, occurrence }) => Math.min(occurrence.runs, row.runs)));
   const ofRuns = sumOf(group.map(({ row }) => row.runs));
   const swept = affected.length < candidates.length ? describeSubset(affected, candidates) : [];
+  const named = run && runs < ofRuns ? { exampleCell: run.cell, exampleSeed: run.seed } : undefined;
   const scope = [
     ...(swept.length > 0 ? [`with ${listSome(swept)}`] : []),
-    ...(runs < ofRuns ? [`in ${runs} of ${ofRuns} runs`] : []),
+    ...(runs < ofRuns ? [`in ${runs} of ${ofRuns} runs${nameRun({ ...named, runs })}`] : []),
   ];
   const isVaried = group.some(({ occurrence }) => occurrence.isVaried || occurrence.example.text !== example.text);
   const sentences = [
@@ -158,11 +160,21 @@ function mergeGroup(
     ...(isVaried ? ["The figures are one example."] : []),
   ];
   const subset = swept.length > 0 && { swept, arms: affected.map(({ id }) => id) };
-  return { ...example, values: { ...example.values, runs, ofRuns, ...subset }, text: sentences.join(" ") };
+  return { ...example, values: { ...example.values, runs, ofRuns, ...subset, ...named }, text: sentences.join(" ") };
+}
+
+/** The options that repeat one of some runs, to follow their count. */
+function nameRun({ exampleCell, exampleSeed, runs }: Diagnostic["values"] = {}): string {
+  if (exampleSeed === undefined) return "";
+  return ` (${runs === 1 ? "" : "such as "}${shellCommand("--cell", `${exampleCell}`, "--seed", `${exampleSeed}`)})`;
 }
 
 /** A merged diagnostic without the sentences on the runs for which it holds. */
-export function withoutScope({ values: { swept: _, arms: __, ...values }, text, ...one }: Diagnostic): Diagnostic {
+export function withoutScope({
+  values: { swept, arms, exampleCell, exampleSeed, ...values },
+  text,
+  ...one
+}: Diagnostic): Diagnostic {
   return { ...one, values, text: text.replace(/( This occurs (with|in) .*)?( The figures are one example\.)?$/u, "") };
 }
 
@@ -209,13 +221,15 @@ function countSeedsOutOfRange({ arms, seeds, added }: Study, merged: readonly Di
   });
   if (counts.length === 0) return merged;
   counts.sort(compare);
-  const text = `Nodes were out of range and delivered nothing in ${listSome(counts)}. The results include these seeds. Place the nodes closer, or add gateways.`;
+  const example = merged.find(({ code, values }) => code === "out-of-range" && "exampleSeed" in values)?.values;
+  const named = example && { exampleCell: example.exampleCell, exampleSeed: example.exampleSeed };
+  const text = `Nodes were out of range and delivered nothing in ${listSome(counts)}${nameRun(example)}. The results include these seeds. Place the nodes closer, or add gateways.`;
   const affected = arms.filter((arm) => completedRuns(arm).some((run) => Reflect.get(run, OUT_OF_RANGE_COLUMN) > 0));
   const networks = new Set(affected.map(describeNetwork));
   const ids = [...arms, ...(added?.refined ?? [])].flatMap((arm) => (networks.has(describeNetwork(arm)) ? arm.id : []));
   const subset = networks.size < byWorld.size && { arms: ids.sort(compare) };
   return [
-    diagnose("seeds-out-of-range", text, { values: { counts, ...subset } }),
+    diagnose("seeds-out-of-range", text, { values: { counts, ...subset, ...named } }),
     ...merged.flatMap((one): Diagnostic[] => {
       if (one.code === "out-of-range") return [];
       return [one.code === "unreachable-nodes" ? { ...one, level: "note" } : one];

@@ -34,6 +34,7 @@ import { estimateMetric } from "../../study/estimate.ts";
 import { type Arm, hasFind, hasTraffic, type Study } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { CONGESTED, joinList } from "../../views/protocols/metric-text.ts";
+import { listEntries, type SummaryRow } from "../../views/summary/rows.ts";
 import { gapWarnings } from "./study-text.ts";
 import { comparesFilters } from "./summary.ts";
 
@@ -144,11 +145,31 @@ function summarisedArms(study: Study, decision: Decision): readonly Arm[] {
   return decision.isAsked && chosen.length > 0 ? chosen.map(({ arm }) => arm) : study.arms;
 }
 
+/** Marks each diagnostic that names a seed which its rows in the summary leave out, because that seed chose their settings. */
+function markUnquotedSeeds(study: Study, decision: Decision): Study {
+  if (!decision.isAsked || !study.diagnostics?.some(({ values }) => "exampleSeed" in values)) return study;
+  const rows = listEntries(decision).flatMap((group) => group.rows);
+  const concerns = rows.map(({ arm, entry }) => new Set(diagnosticsOfArms(study, [entry?.arm ?? arm])));
+  // Under `find`, the fresh seeds follow the first ones instead of replacing them.
+  const areEntriesFresh = study.added !== undefined && !decision.isUnconfirmed && !hasFind(study);
+  const diagnostics = study.diagnostics.map((one): Diagnostic => {
+    const seedIndex = study.seeds.indexOf(one.values.exampleSeed as string);
+    const hasSeed = ({ arm, entry }: SummaryRow): boolean =>
+      !(entry && areEntriesFresh) && arm.worlds[seedIndex] !== undefined;
+    const own = rows.filter((_, i) => concerns[i].has(one));
+    if (seedIndex < 0 || own.length === 0 || own.some(hasSeed)) return one;
+    const text = `${one.text} Seed ${one.values.exampleSeed} is not among those of the table.`;
+    return { ...one, values: { ...one.values, isSeedInTable: false }, text };
+  });
+  return { ...study, diagnostics };
+}
+
 /**
  * Completes a comparison that has only its own diagnostics. It lists all settings, so those of the unchosen ones follow.
  * @param setsApart whether their warnings, and those that repeat a cause, go into a section of details, which LaTeX and CSV would leave out
  */
-export function withAllDiagnostics(answer: Answer, study: Study, decision: Decision, setsApart = false): Answer {
+export function withAllDiagnostics(answer: Answer, stored: Study, decision: Decision, setsApart = false): Answer {
+  const study = markUnquotedSeeds(stored, decision);
   const beside = [
     ...answerDiagnostics(study, answer.diagnostics!, summarisedArms(study, decision)).diagnostics,
     ...exhaustionWarnings(study, decision),

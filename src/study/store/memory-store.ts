@@ -22,6 +22,8 @@ export class MemoryStore implements StudyStore {
   readonly #cache: ResultCache;
   /** By id. */
   readonly #arms: StoredArmRow[] = [];
+  /** The first cell of each. */
+  readonly #firstCells: number[] = [];
   /** JSON of each World's settings. */
   readonly #worlds: string[] = [];
   readonly #cells: ListedCell[] = [];
@@ -42,6 +44,7 @@ export class MemoryStore implements StudyStore {
         const id = ids.get(key) ?? this.#arms.length;
         ids.set(key, id);
         this.#arms[id] ??= { id, key, protocol, kind, entry: JSON.stringify(entry), world: worldId, own: 1 };
+        this.#firstCells[id] ??= index;
         return { arm: id, protocol };
       });
       this.#cells.push({ index, parameters, arms: listed });
@@ -119,7 +122,12 @@ export class MemoryStore implements StudyStore {
     const tally = new DiagnosticTally();
     for (const { id, key } of this.#arms)
       for (const [seedIndex, one] of results[id]!.slice(0, dropped?.[key]).entries())
-        tally.add(key, seedIndex, one?.diagnostics ?? []);
+        tally.add(
+          key,
+          seedIndex,
+          { cell: this.#firstCells[id], seed: header.seeds[seedIndex] },
+          one?.diagnostics ?? [],
+        );
     return withDiagnostics({ ...header, arms, failures }, tally);
   }
 

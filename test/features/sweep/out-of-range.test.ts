@@ -43,6 +43,8 @@ describe("a sweep over distance", () => {
     const warnings = study.diagnostics.filter(({ level, code }) => level === "warning" && /range|reach/.test(code));
     // Seeds out of range at each of the three distances.
     expect(warnings.map(({ values }) => values.counts.map(Number.parseFloat))).toEqual([[13, 23, 28]]);
+    const { exampleCell, exampleSeed } = warnings[0].values;
+    expect(study.arms[exampleCell].worlds[study.seeds.indexOf(exampleSeed)].nodesOutOfRange).toBe(1);
     expect((await loadStoredStudy(at("range"))).warnings).toEqual(study.warnings);
   });
 

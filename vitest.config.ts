@@ -43,6 +43,7 @@ export default defineConfig(({ mode }) => ({
     include: mode in SUITES ? globSync(ALL_TESTS, { cwd: root }).map(toPosix).filter(SUITES[mode]) : [ALL_TESTS],
     globalSetup: ["test/node-version.ts", "test/support/skip-notice.ts"],
     setupFiles: ["test/property-seed.ts"],
+    env: mode === "properties" ? { RESONANCE_TEST_SEED: process.env.RESONANCE_TEST_SEED ?? "random" } : {},
     testTimeout: 120_000,
     hookTimeout: 120_000,
     pool: "threads",

@@ -25,7 +25,7 @@ const configuration = (name: string, args: readonly string[], node = currentNode
   environment,
 });
 
-/** Paths at which this folder's packages install the other supported Node.js versions. */
+/** Paths at which this folder's packages install the other supported Node.js versions, the oldest first. */
 export const OTHER_NODES = ["znode22", "znode26"].map((name) =>
   join(import.meta.dirname, "node_modules", name, "bin", "node"),
 );

@@ -171,6 +171,7 @@ describe("files", () => {
     ...ADDONS.flatMap(({ name, workers = [] }) => workers.map((path) => `src/addons/${name}/${path}`)),
     "test/determinism/run.ts",
     "test/determinism/digests-of.ts",
+    "test/determinism/oldest-node/sweep.ts",
     "src/tools/animation-gif.ts",
     "src/tools/release-fixtures.ts",
     "test/fixtures/releases/scenarios/logger.mjs",

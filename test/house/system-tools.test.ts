@@ -19,7 +19,7 @@ it("a test run without tools and data sets names them in one line", () => {
   expect(warn.mock.calls).toEqual([[expect.stringMatching(/^.* mosquitto-clients texlive-.*RESONANCE_LOGS.*$/)]]);
 });
 
-describe.runIf(existsSync("/bin/bash"))(".ci/run", () => {
+describe.runIf(process.platform !== "win32" && existsSync("/bin/bash"))(".ci/run", () => {
   const INSTALLS = 'case "$*" in *install*tshark) : > "$STUBS/missing";; esac';
 
   function runWithStubs(aptGet: string, variables: object) {
@@ -30,7 +30,7 @@ describe.runIf(existsSync("/bin/bash"))(".ci/run", () => {
       "apt-get": `echo apt-get >> "$STUBS/calls"; ${aptGet}`,
       sudo: '"$@"',
       npx: 'cat "$STUBS/missing"',
-      npm: 'echo "$*" >> "$STUBS/calls"; [ "$*" != "$FAILS" ]',
+      npm: '[ ! -L "$TMPDIR" ] || echo "linked: $*"; echo "$*" >> "$STUBS/calls"; [ "$*" != "$FAILS" ]',
     };
     for (const [name, script] of Object.entries(stubs)) chmodSync(write(name, `#!/bin/sh\n${script}\n`), 0o755);
     const env = { ...variables, STUBS: folder, PATH: [folder, "/usr/bin", "/bin"].join(delimiter) };
@@ -43,6 +43,10 @@ describe.runIf(existsSync("/bin/bash"))(".ci/run", () => {
   it("runs the steps after a failed one, and lists it at the end", () => {
     const ended = runWithStubs(INSTALLS, { CI: "true", FAILS: "test" });
     expect([ended.status, failuresOf(ended), ended.calls.at(-1)]).toEqual([1, ["npm test"], "run test:determinism"]);
+  });
+
+  it("gives the quick suite a temporary folder behind a symbolic link", () => {
+    expect(runWithStubs(INSTALLS, {}).stdout.match(/(?<=^linked: ).*/gm)).toEqual(["test"]);
   });
 
   it("ends if the packages cannot be installed", () => {

@@ -47,7 +47,8 @@ export function refuse(name: string): object {
 
 /** Completes a module: each other function of Node's is lent or refused. */
 function complete(name: string, module: Members = {}): Members {
-  const real = process.getBuiltinModule(name) as Members;
+  // A guest's platform is Linux on every host.
+  const real = process.getBuiltinModule(name === "path" ? "path/posix" : name) as Members;
   for (const [key, { value, get }] of Object.entries(Object.getOwnPropertyDescriptors(real)))
     if (key in module) continue;
     else if (LENT[name]?.test(key)) module[key] = real[key];

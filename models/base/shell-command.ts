@@ -1,7 +1,7 @@
 /** Builds the commands and options that are printed for users to copy. */
 
 /**
- * A command line, or part of one, for a POSIX shell.
+ * A command line, or part of one, for a POSIX shell. It also suits cmd and PowerShell unless a word needs single quotes.
  * @param start fixed text, such as "npx resonance run" or "--node"
  * @param words each is quoted if necessary, so that a shell reads it as one literal word
  */
@@ -11,8 +11,10 @@ export function shellCommand(start: string, ...words: readonly (string | number)
 
 /** Quotes a word, if necessary. */
 export function shellQuote(word: string): string {
-  // zsh expands a leading "=".
-  if (/^(?!=)[\w./:=,@%+-]+$/.test(word)) return word;
+  // zsh expands a leading "=". PowerShell expands a leading "@", and reads commas as an array.
+  if (/^(?![=@])[\w./:=@%+-]+$/.test(word)) return word;
+  // cmd has only double quotes. Inside them, a POSIX shell or PowerShell would act on these characters.
+  if (!/["“”„$`!\p{Cc}]|\\(\\|$)/u.test(word)) return `"${word}"`;
   if (!/\p{Cc}/u.test(word)) return `'${word.replaceAll("'", `'\\''`)}'`;
   // Terminals would act on control characters, so their UTF-8 bytes are written in octal.
   const octal = (byte: number) => `\\${byte.toString(8).padStart(3, "0")}`;

@@ -8,7 +8,8 @@ import { argument, json } from "./flags.ts";
 import { runFeature } from "./terminal.ts";
 
 const KINDS = [...CUSTOM_FAMILIES, "firmware"] as const;
-const NPM_STEPS = ["npm start    # results and a page", "npm test     # types and tests"];
+/** One per line and without comments: Windows PowerShell has no `&&`, and cmd no `#`. */
+const NPM_STEPS = ["npm install", "npm start", "npm test"];
 const what = Argument.Literals("what", KINDS).pipe(Argument.withDescription(`One of ${KINDS.join(", ")}`));
 const folder = argument("name", "Its name and that of the new folder, such as my-gossip or ../my-gossip");
 
@@ -21,7 +22,7 @@ export const create = Command.make("new", { what, folder, json }, ({ what, folde
     const next =
       what === "firmware"
         ? [shellCommand("make", "-C", folder), shellCommand("npx", "resonance", "run", `${folder}/${others[0]}`)]
-        : [`${shellCommand("cd", folder)} && npm install`, ...NPM_STEPS];
+        : [shellCommand("cd", folder), ...NPM_STEPS];
     const summary = `${folder} contains the ${what} in ${module}, and ${others.join(", ")}. Next:`;
     const notes = [summary, ...next.map((step) => `  ${step}`)];
     return { data: { kind: what, folder, module, files: [module, ...others] }, notes };

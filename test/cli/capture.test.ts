@@ -34,7 +34,10 @@ const captured = (folder: string) => FILES.map((name) => readFileSync(at(folder,
 const copyOfRun = (name: string) => cpSync(at("run"), at(name), { recursive: true });
 /** The file and options of each printed command. */
 const commandsIn = (stderr: string) =>
-  [...stderr.matchAll(/^ +wireshark -r (\S+) (.*)$/gm)].map(([, file, rest]) => ({ file, options: rest.split(" ") }));
+  [...stderr.matchAll(/^ +wireshark -r (\S+) (.*)$/gm)].map(([, file, rest]) => ({
+    file,
+    options: rest.replaceAll('"', "").split(" "),
+  }));
 
 let printed: string;
 beforeAll(async () => {

@@ -30,8 +30,8 @@ it("lists the worst events, each with the flags that explain it", async () => {
   expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
   // The row's first two counts are equal: every alarm is missed.
   expect(stdout).toMatch(/^deadband +([1-9]\d*) +\1 /m);
-  const [, options] = /missed\. +(--protocol deadband --node \S+ --event '[^']+')\n/.exec(stdout)!;
-  const words = Array.from(options!.matchAll(/'([^']+)'|\S+/g), ([word, quoted]) => quoted ?? word);
+  const [, options] = /missed\. +(--protocol deadband --node \S+ --event "[^"]+")\n/.exec(stdout)!;
+  const words = Array.from(options!.matchAll(/"([^"]+)"|\S+/g), ([word, quoted]) => quoted ?? word);
   const story = await command("explain", "./out", ...words);
   expect(story.stdout).toMatch(/^ {4}gateway .*down .* 1 s .*fault/m);
   expect(story.stdout).toMatch(/: gateway .*down\./);

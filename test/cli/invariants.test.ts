@@ -13,8 +13,8 @@ it("names the time and node of a violation, and the commands to inspect it", () 
   // 192.5 s is 03:12, and the suggested trace starts 60 s earlier.
   expect(reportInvariants(resultOf([twice]), request, isResumed).failure).toEqual([
     "mine, 03:12: node-3 was handed X twice. This violates the invariant that nothing is delivered, or sent, twice. It is the first of 17 such cases.",
-    "What happened there: resonance explain 'my mesh.yaml' --set 'duration=1 h' --set seed=7 --protocol mine --node node-3",
-    "Trace from that time: resonance run 'my mesh.yaml' --seed 7 --set 'duration=1 h' --only mine --trace --trace-from '132 s' --out traced",
+    'What happened there: resonance explain "my mesh.yaml" --set "duration=1 h" --set seed=7 --protocol mine --node node-3',
+    'Trace from that time: resonance run "my mesh.yaml" --seed 7 --set "duration=1 h" --only mine --trace --trace-from "132 s" --out traced',
   ]);
 });
 

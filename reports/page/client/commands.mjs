@@ -14,6 +14,12 @@
     }
   }
 
+  /** Quotes an absolute path as `shellQuote` does. @param {string} path */
+  function quote(path) {
+    if (/^[\w./:=@%+-]+$/.test(path)) return path;
+    return /["“”„$`!]|\\(\\|$)/.test(path) ? `'${path.replaceAll("'", "'\\''")}'` : `"${path}"`;
+  }
+
   /** Commands name files beside the page: only the browser knows where that is. */
   function placeFiles() {
     if (location.protocol !== "file:") return;
@@ -21,8 +27,7 @@
       .replace(/[^/]*$/, "")
       .replace(/^\/(?=[A-Za-z]:)/, "");
     for (const file of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("[data-file]"))) {
-      const path = folder + file.dataset.file;
-      file.textContent = /^[\w./:=,@%+-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`;
+      file.textContent = quote(folder + file.dataset.file);
     }
     for (const note of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("[data-without-folder]"))) {
       note.hidden = true;

@@ -1,9 +1,11 @@
 /** `--pcap`: writes a folder with a capture per protocol, the Lua dissector, and the options that decode each capture. */
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { shellCommand } from "../../../models/base/shell-command.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { PACKAGE_ROOT } from "../../bundle/bundled.mjs";
+import { withSlashes } from "../../platform/node/display-path.ts";
 import { makeFolder } from "../../platform/node/fs-helpers.ts";
 import { InputError } from "../../run/input-error.ts";
 import { observing } from "../../run/observers.ts";
@@ -49,10 +51,10 @@ export class Captures {
     const index = Object.fromEntries(this.files.map(({ name, options }) => [name, options]));
     writeFileSync(join(staging, CAPTURE_INDEX_FILE), `${JSON.stringify(index, undefined, 2)}\n`);
     writeFileSync(join(staging, DISSECTOR_FILE), this.dissector);
-    const script = ["-X", `lua_script:${join(folder, DISSECTOR_FILE)}`];
+    const script = ["-X", `lua_script:${withSlashes(join(folder, DISSECTOR_FILE))}`];
     return this.files.flatMap(({ name, writer, options }) => [
       `Captured ${formatCountOf(writer.packets, "packet")} in ${name}:`,
-      `  ${shellCommand("wireshark -r", join(folder, name), ...script, ...options)}`,
+      `  ${shellCommand("wireshark -r", withSlashes(join(folder, name)), ...script, ...options)}`,
     ]);
   }
 }

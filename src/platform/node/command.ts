@@ -1,7 +1,7 @@
 /** Formats command lines that reproduce a run. */
 import { shellCommand } from "../../../models/base/shell-command.ts";
 
-/** The POSIX shell command that applies `verb` to a request. */
+/** The shell command that applies `verb` to a request. */
 export function formatCommand({ file, seed, set }: Request, verb = "run"): string {
   const options = [...(seed === undefined ? [] : ["--seed", seed]), ...set.flatMap((change) => ["--set", change])];
   return shellCommand("resonance", verb, file, ...options);

@@ -1,12 +1,17 @@
 /** Shortens paths in shareable output, so that they reveal nothing about the machine, such as the user name. */
 import { basename, isAbsolute, relative, sep } from "node:path";
 
+/** A path with forward slashes, which every system reads and no shell needs quoted. */
+export function withSlashes(path: string): string {
+  return path.replaceAll(sep, "/");
+}
+
 /** Makes an absolute path relative to the working directory if it is below it; otherwise keeps only the base name. */
 export function displayPath(path: string): string {
-  if (!isAbsolute(path)) return path;
+  if (!isAbsolute(path)) return withSlashes(path);
   const relativePath = relative(process.cwd(), path);
   const isBelow = relativePath !== "" && !isAbsolute(relativePath) && relativePath.split(sep)[0] !== "..";
-  return isBelow ? relativePath.split(sep).join("/") : basename(path);
+  return isBelow ? withSlashes(relativePath) : basename(path);
 }
 
 /** Replaces the given absolute paths in a text by their display form. */

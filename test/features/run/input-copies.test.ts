@@ -41,7 +41,7 @@ describe("a command line", () => {
   it("is quoted for a shell", () => {
     const set = ["nodes.count=4", "audience={ who: all }", "title=it's"];
     expect(formatCommand({ file: "a b.yaml", seed: "$x", set })).toBe(
-      `resonance run 'a b.yaml' --seed '$x' --set nodes.count=4 --set 'audience={ who: all }' --set 'title=it'\\''s'`,
+      `resonance run "a b.yaml" --seed '$x' --set nodes.count=4 --set "audience={ who: all }" --set "title=it's"`,
     );
   });
 });

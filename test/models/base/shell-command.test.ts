@@ -9,6 +9,7 @@ import { shellCommand, shellQuote } from "../../../models/base/shell-command.ts"
 import { printable } from "../../../reports/terminal-text.ts";
 import { root } from "../../../src/tools/project.ts";
 
+const itInPosixShell = it.skipIf(process.platform === "win32");
 const PRINT = "printf '%s\\0'";
 const readBy = (shell: string, command: string) =>
   execFileSync(shell, ["-c", command], { encoding: "utf8" }).split("\0").slice(0, -1);
@@ -18,28 +19,39 @@ const wordsOf = (units: readonly string[]) =>
 const SPECIAL = [..."a7 '\"`$\\(){}[]<>|&;*?~#!=%-,°€"];
 const NAMES = ["", "$(echo x)", "my log.csv", "</script>", "=ls", ...wordsOf(SPECIAL)];
 
-it("a quoted command is read back by a shell as the same words", () => {
+itInPosixShell("a quoted command is read back by a shell as the same words", () => {
   expect(readBy("sh", shellCommand(PRINT, ...NAMES))).toEqual(NAMES);
 });
 
-it("keeps control characters through terminal output", () => {
+itInPosixShell("keeps control characters through terminal output", () => {
   const words = wordsOf([...SPECIAL, ..."\n\t\r\u001b\u007f\u009b"]);
   expect(readBy("bash", printable(shellCommand(PRINT, ...words)))).toEqual(words);
 });
 
-it("the check would detect mere double quotes, which do not prevent command substitution", () => {
+itInPosixShell("the check would detect mere double quotes, which do not prevent command substitution", () => {
   expect(readBy("sh", `${PRINT} ${JSON.stringify("$(echo x)")}`)).toEqual(["x"]);
 });
 
 it("quotes only where necessary", () => {
   expect(shellCommand("resonance run", "out/a.yaml", "--seed", 1, "a b")).toBe(
-    "resonance run out/a.yaml --seed 1 'a b'",
+    'resonance run out/a.yaml --seed 1 "a b"',
   );
+});
+
+it.each(["out\\my run", "it's", ">30 °C", "a,b", "@a", "a={b: 1}"])(
+  "puts %s in the quotes that all shells have",
+  (word) => {
+    expect(shellQuote(word)).toBe(`"${word}"`);
+  },
+);
+
+it.each(["a!b", "a”b"])("keeps %s from history expansion and from PowerShell's typographic quotes", (word) => {
+  expect(shellQuote(word)).toBe(`'${word}'`);
 });
 
 it("agrees with the copy in the report page's script, which cannot import it", () => {
   const script = readFileSync(join(root, "reports/page/client/commands.mjs"), "utf8");
-  const quote = new Function("path", `return ${/file\.textContent = (.*);/.exec(script)![1]}`);
+  const quote = new Function("path", /function quote\(path\) \{(.*?)\n {2}\}/s.exec(script)![1]);
   const paths = NAMES.map((name) => `/${name}`);
   expect(paths.map((path) => quote(path))).toEqual(paths.map(shellQuote));
 });

@@ -137,6 +137,6 @@ it("builds the command for a longer run, with all given options quoted", () => {
   const options = { alarm: ">98 °C", batteryCost: "3 €", time: undefined, nodes: 8 };
   // The suggested time limit is four times the last one of 180 s.
   expect(longerCommand("npx resonance", "it's.csv", options as never, 180)).toBe(
-    String.raw`npx resonance advise 'it'\''s.csv' --alarm '>98 °C' --battery-cost '3 €' --time '12 min' --nodes 8`,
+    `npx resonance advise "it's.csv" --alarm ">98 °C" --battery-cost "3 €" --time "12 min" --nodes 8`,
   );
 });

@@ -169,7 +169,7 @@ describe("a log", () => {
       understood(`Elapsed (mm:ss);temp\n${lines((r) => `${twoDigits(r.i)}:${10 + r.i}.50;${r.value}`)}`).periodS,
     ).toBe(61);
     const hours = understood(`time;temp\n${rows}`);
-    expect([hours.spanS, hours.warnings]).toEqual([55 * 3600, [expect.stringContaining("--timestamp 'time (mm:ss)'")]]);
+    expect([hours.spanS, hours.warnings]).toEqual([55 * 3600, [expect.stringContaining('--timestamp "time (mm:ss)"')]]);
     const minutes = understood(`time;temp\n${rows}`, { timestamp: "time (mm:ss)" });
     expect([minutes.time, minutes.spanS, minutes.warnings]).toEqual(["time", 55 * 60, []]);
   });

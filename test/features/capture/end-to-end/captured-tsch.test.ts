@@ -33,7 +33,7 @@ it.runIf(HAS_TSHARK).each([
   const { code, stderr } = await called("run", temporary.write("a.yaml", SCENARIO), ...set, "--pcap", "--out", out);
   expect(code, stderr).toBe(0);
   const [, file, options] = /^ +wireshark -r (\S+) (.*)$/m.exec(stderr)!;
-  const rows = readFields(file, FIELDS, options.split(" "));
+  const rows = readFields(file, FIELDS, options.replaceAll('"', "").split(" "));
   const valuesOf = (field: string) => new Set(rows.map((row) => row[field]).filter(Boolean));
   expect(rows.filter((row) => row["_ws.malformed"] || row["wpan.fcs_ok"] === "0")).toEqual([]);
   expect(valuesOf("wpan.version")).toEqual(new Set(["2"]));

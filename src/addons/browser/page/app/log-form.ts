@@ -114,7 +114,7 @@ export function optionsToFieldNames(sentence: string): string {
     if (value === undefined || /^[A-Z]+$/.test(value)) return `“${field.label}”`;
     const choice = field.options?.[VALUE_ALIASES[value] ?? value];
     return choice === undefined
-      ? `“${value.replace(/\\(')|["']/g, "$1")}” in “${field.label}”`
+      ? `“${value.replace(/"([^"]*)"|'([^']*)'|\\(')/g, "$1$2$3")}” in “${field.label}”`
       : `“${field.label} ${choice}”`;
   });
 }

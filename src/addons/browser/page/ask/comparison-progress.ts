@@ -32,7 +32,7 @@ export function applyResponse(progress: ComparisonProgress, answer: EngineRespon
 
 /** Removes the file position or flag, which means nothing on a page. */
 function stripLocation(problem: string): string {
-  return problem.replace(/^(?:--\S+ (?:'[^']*'|\S+)|scenario\.yaml(?::\d+)*) /, "");
+  return problem.replace(/^(?:--\S+ (?:"[^"]*"|'[^']*'|\S+)|scenario\.yaml(?::\d+)*) /, "");
 }
 
 /** Returns the result with the most seeds, if any. */

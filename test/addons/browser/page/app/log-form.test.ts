@@ -7,6 +7,7 @@ describe("command-line messages shown in the page", () => {
     ["--value all reads each as a node.", "“all” in “Column of the reading” reads each as a node."],
     ['say --node "dev eui".', "say “dev eui” in “Column of the sensors’ names”."],
     ["say --node 'Al'\\''s id'.", "say “Al's id” in “Column of the sensors’ names”."],
+    [`say --node "Al's id".`, "say “Al's id” in “Column of the sensors’ names”."],
     ["not told apart; --node COLUMN names", "not told apart; “Column of the sensors’ names” names"],
     [
       "Say which with --date-order dmy or --date-order mdy",

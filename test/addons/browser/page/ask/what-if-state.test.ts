@@ -97,7 +97,7 @@ describe("the what-if state", () => {
     // `moved` is the number of trailing overrides that come from the panel.
     const state = restoreState(baseline, { scenario: "title: x", set: ["nodes.count=5", "title=';ls'"], moved: 1 });
     expect(listChanges(state)).toEqual([{ doing: "with", label: "title=';ls'" }]);
-    expect(toShellCommand(state)).toBe(`${panel.command} --set 'title='\\'';ls'\\'''`);
+    expect(toShellCommand(state)).toBe(`${panel.command} --set "title=';ls'"`);
   });
 
   describe("with a fault", () => {
@@ -155,7 +155,7 @@ describe("the what-if state", () => {
     // Positions are shifted by (10, −5), so that the lowest coordinates are 0.
     const placement = "nodes.placement={kind: points,nodes: [[0m,0m],[10m,20m]],gateways: [[12.5m,0m]]}";
     expect(toRunSpec(state).set?.slice(2)).toEqual(["nodes.gateways=1", placement]);
-    expect(toShellCommand(state)).toMatch(`10s --set nodes.gateways=1 --set '${placement}'`);
+    expect(toShellCommand(state)).toMatch(`10s --set nodes.gateways=1 --set "${placement}"`);
     const byFile = withPositions(baselineState({ scenario: "" }, { ...panel, nodes: null }), placed);
     expect(toRunSpec(byFile).set).toEqual(["nodes.count=2", "nodes.gateways=1", placement]);
     expect(listChanges(state).at(-1)).toEqual({ doing: "nodes", label: "as placed on the map" });

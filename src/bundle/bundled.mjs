@@ -79,6 +79,11 @@ function matchesSources(state) {
   return lines.length === 2 * found.length && found.every(isUnchanged);
 }
 
+/** Whether a file name is one that Finder or Explorer leave in folders. Such a file is neither a source nor the user's. */
+export function isDesktopFile(name) {
+  return /^(\.DS_Store|\._.+|Thumbs\.db|desktop\.ini)$/i.test(name);
+}
+
 /** One line per source file: path, size in bytes, modification time in ms. */
 function sources() {
   const lines = [];
@@ -89,7 +94,7 @@ function sources() {
   const walk = (folder) => {
     for (const entry of readdirSync(`${PACKAGE_ROOT}/${folder}`, { withFileTypes: true })) {
       const path = `${folder}/${entry.name}`;
-      if (path === TOOLS) continue;
+      if (path === TOOLS || isDesktopFile(entry.name)) continue;
       if (entry.isDirectory()) walk(path);
       else visit(path);
     }

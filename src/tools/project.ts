@@ -1,7 +1,9 @@
 /** The project's own files, for the house rules. */
+
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
+import { isDesktopFile } from "../bundle/bundled.mjs";
 
 /** The folder that holds `package.json`. */
 export const root = fileURLToPath(new URL("../../", import.meta.url));
@@ -13,7 +15,7 @@ export function projectFiles(): readonly string[] {
   const found: string[] = [];
   const walk = (folder: string): void => {
     for (const entry of readdirSync(folder, { withFileTypes: true })) {
-      if (NOT_OURS.has(entry.name)) continue;
+      if (NOT_OURS.has(entry.name) || isDesktopFile(entry.name)) continue;
       const path = join(folder, entry.name);
       if (entry.isDirectory()) walk(path);
       else if (entry.isFile()) found.push(relative(root, path).split(sep).join("/"));

@@ -1,4 +1,5 @@
 /** Bundling the program, and the choice at start-up between an up-to-date bundle and the TypeScript sources. */
+
 import { spawnSync } from "node:child_process";
 import {
   cpSync,
@@ -6,6 +7,7 @@ import {
   mkdtempSync,
   readdirSync,
   readFileSync,
+  realpathSync,
   renameSync,
   rmSync,
   utimesSync,
@@ -16,11 +18,12 @@ import { dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { bundle, licenceNotices } from "../../src/bundle/bundle.ts";
+import { withSlashes } from "../../src/platform/node/display-path.ts";
 import { root } from "../../src/tools/project.ts";
 
 let folder = "";
 beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), "resonance-bundle-"));
+  folder = mkdtempSync(join(realpathSync.native(tmpdir()), "resonance-bundle-"));
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
@@ -65,7 +68,7 @@ describe("a bundle", () => {
       spawnSync(process.execPath, [join(home, "out", name)], { encoding: "utf8" }).stdout;
     expect(printed("one.js")).toBe("one 42\n");
     expect(printed("two.js")).toBe("12\n");
-    expect(packages.map((path) => path.slice(home.length + 1))).toEqual([
+    expect(packages.map((path) => withSlashes(path.slice(home.length + 1)))).toEqual([
       "node_modules/@much/ado",
       "node_modules/thrice",
     ]);
@@ -109,6 +112,22 @@ describe("the entry point", () => {
 
   it("is the bundle if nothing has changed since it was built", async () => {
     expect(await chosenEntry()).toBe(bundled);
+  });
+
+  it("is the bundle after Finder or Explorer has shown the sources", async () => {
+    for (const path of ["src/.DS_Store", "sim/deep/Thumbs.db"]) write(home, path, "");
+    expect(await chosenEntry()).toBe(bundled);
+  });
+
+  it("is built by npx only if there is no bundle", () => {
+    const prepare = join(home, "src/bundle/prepare.mjs");
+    cpSync(join(root, "src/bundle/prepare.mjs"), prepare);
+    write(home, "src/bundle/make.ts", "process.exitCode = 7;");
+    const builds = (command: string) =>
+      spawnSync(process.execPath, [prepare], { env: { npm_command: command } }).status === 7;
+    expect(["exec", "ci", "install"].filter(builds)).toEqual(["ci", "install"]);
+    rmSync(join(home, "dist"), { recursive: true });
+    expect(builds("exec")).toBe(true);
   });
 
   it("is the bundle if files only have new timestamps, as in a copy", async () => {

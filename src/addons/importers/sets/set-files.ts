@@ -1,6 +1,8 @@
 /** Lists the files of a set of recordings: in folders, by patterns, and in zip archives. */
+
 import { existsSync, globSync, readdirSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, relative, sep } from "node:path";
+import { isDesktopFile } from "../../../bundle/bundled.mjs";
 import { LogError } from "../../../input/log/log-error.ts";
 import { BINARY_RECORDING } from "../../../input/log/unsupported-formats.ts";
 import { fileBytesAt } from "../../../platform/node/text-file.ts";
@@ -56,7 +58,9 @@ export function listDiskFiles(sources: readonly string[]): readonly SetFile[] {
     if (seen.has(identity)) return;
     if (seen.add(identity).size > MAX_FILES) throw tooLargeError(root, `${MAX_FILES} files`);
     if (stats.isDirectory()) {
-      const names = readdirSync(path).sort();
+      const names = readdirSync(path)
+        .filter((name) => !isDesktopFile(name))
+        .sort();
       if (!isNamed && RESULT_MARKS.some((mark) => names.includes(mark))) return;
       for (const name of names) if (!/^(?:\.|__MACOSX$|node_modules$)/.test(name)) visit(join(path, name));
       return;

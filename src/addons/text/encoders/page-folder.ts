@@ -1,6 +1,8 @@
 /** Writes a report page into a folder without overwriting user files. */
+
 import { readdirSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
+import { isDesktopFile } from "../../../bundle/bundled.mjs";
 import { replaceFile } from "../../../platform/node/fs-helpers.ts";
 import { FolderError } from "../../../platform/node/result-folder.ts";
 
@@ -14,7 +16,7 @@ export function requirePageFolderFree(pageFiles: readonly string[], folder: stri
   if (stats === undefined) return;
   if (!stats.isDirectory()) throw new FolderError(`Cannot write the page to ${folder}: it is a file.`);
   const files = readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => !entry.isDirectory())
+    .filter((entry) => !entry.isDirectory() && !isDesktopFile(entry.name))
     .map((entry) => relative(folder, join(entry.parentPath, entry.name)));
   const hasEarlierPage = pageFiles.every((path) => files.includes(join(path)));
   const foreign = hasEarlierPage ? files.filter((path) => !pageFiles.some((one) => join(one) === path)) : files;

@@ -1,7 +1,9 @@
 /** Cache of build products for a clone that runs from source. */
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { threadId } from "node:worker_threads";
+import { renamePath } from "../platform/node/fs-helpers.ts";
 
 const FOLDER = resolve(import.meta.dirname, "../../node_modules/.cache/resonance-sim");
 
@@ -24,7 +26,7 @@ export function writeCache(name: string, sources: string, made: unknown): void {
     mkdirSync(FOLDER, { recursive: true });
     const draft = join(FOLDER, `${name}-${process.pid}-${threadId}`);
     writeFileSync(draft, JSON.stringify({ sources, made }));
-    renameSync(draft, join(FOLDER, name)); // atomic, for concurrent readers
+    renamePath(draft, join(FOLDER, name)); // atomic, for concurrent readers
   } catch {
     // Without a writable cache, it is rebuilt each time.
   }

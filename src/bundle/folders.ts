@@ -1,6 +1,8 @@
 /** Temporary folders and folder replacement, safe against concurrent builds. */
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
+
+import { chmodSync, existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { renamePath } from "../platform/node/fs-helpers.ts";
 
 /** Attempts when other processes interfere. Our choice. */
 const MAX_TRIES = 10;
@@ -22,8 +24,8 @@ export function replaceFolder(path: string, source: string): void {
   const trash = temporaryFolder(`${path}-`);
   for (let triesLeft = MAX_TRIES; ; triesLeft--) {
     try {
-      if (existsSync(path)) renameSync(path, join(trash, `${triesLeft}`));
-      renameSync(source, path);
+      if (existsSync(path)) renamePath(path, join(trash, `${triesLeft}`));
+      renamePath(source, path);
       return;
     } catch (error) {
       if (triesLeft === 1) throw error;

@@ -1,8 +1,9 @@
 /** Atomic, streaming file writes. */
-import { open, rename, rm } from "node:fs/promises";
+import { statSync } from "node:fs";
+import { open, rm } from "node:fs/promises";
 import { dirname } from "node:path";
 import { threadId } from "node:worker_threads";
-import { makeFolder } from "./fs-helpers.ts";
+import { makeFolder, renamePath } from "./fs-helpers.ts";
 import { systemReason } from "./system-reason.ts";
 
 /** A file could not be written. The message is a full sentence. */
@@ -11,7 +12,7 @@ export class FileError extends Error {
 }
 
 /**
- * Writes pieces to a temporary file, then renames it to `file`.
+ * Writes pieces to a temporary file, then renames it to `file`. If a file cannot be replaced, the finished temporary one is kept.
  * @param signal aborts, leaving any existing file unchanged
  * @throws {FileError}
  */
@@ -21,6 +22,7 @@ export async function writeAtomically(
   signal?: AbortSignal,
 ): Promise<void> {
   const tempFile = `${file}.${process.pid}-${threadId}.part`;
+  let isWorthKeeping = false;
   try {
     makeFolder(dirname(file));
     const handle = await open(tempFile, "w");
@@ -32,11 +34,13 @@ export async function writeAtomically(
     } finally {
       await handle.close();
     }
-    await rename(tempFile, file);
+    isWorthKeeping = !statSync(file, { throwIfNoEntry: false })?.isDirectory();
+    renamePath(tempFile, file);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
-    throw new FileError(`${file} could not be written: ${systemReason(error)}.`);
+    const kept = isWorthKeeping ? ` Its content is kept in ${tempFile}.` : "";
+    throw new FileError(`${file} could not be written: ${systemReason(error, "it")}.${kept}`);
   } finally {
-    await rm(tempFile, { force: true }).catch(() => {}); // Do not mask the original error.
+    if (!isWorthKeeping) await rm(tempFile, { force: true }).catch(() => {}); // Do not mask the original error.
   }
 }

@@ -9,7 +9,9 @@ import { dirname, resolve } from "node:path";
 export function makeFolder(path: string): void {
   const missing: string[] = [];
   let at = resolveLinks(path);
-  for (; statSync(at, { throwIfNoEntry: false }) === undefined; at = dirname(at)) missing.push(at);
+  // On Windows, even the root is missing if there is no such drive.
+  for (; at !== dirname(at) && statSync(at, { throwIfNoEntry: false }) === undefined; at = dirname(at))
+    missing.push(at);
   if (missing.length === 0) missing.push(at); // Let mkdir report a file of that name.
   for (const folder of missing.reverse()) {
     try {
@@ -29,12 +31,32 @@ export function resolveLinks(path: string): string {
   return isLink ? resolveLinks(resolve(dirname(absolute), readlinkSync(absolute))) : absolute;
 }
 
+/** How Windows refuses to rename what another program has open. */
+const IN_USE_CODES: readonly unknown[] = ["EACCES", "EBUSY", "EPERM"];
+/** Pauses between attempts to rename, about 3 s in all. Our choice. */
+const RENAME_PAUSES_MS = [10, 30, 100, 300, 600, 1000, 1000];
+
+/** Renames a file or folder. It retries on Windows, where virus scanners and indexers briefly hold new files open. */
+export function renamePath(from: string, to: string): void {
+  for (const pauseMs of process.platform === "win32" ? RENAME_PAUSES_MS : []) {
+    try {
+      renameSync(from, to);
+      return;
+    } catch (error) {
+      if (!IN_USE_CODES.includes((error as NodeJS.ErrnoException).code)) throw error;
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, pauseMs);
+    }
+  }
+  renameSync(from, to);
+}
+
+/** Writes a file atomically, and creates its folder. */
 export function replaceFile(file: string, content: string | Uint8Array): void {
   const tempFile = `${file}.${process.pid}.part`;
   try {
     makeFolder(dirname(file));
     writeFileSync(tempFile, content);
-    renameSync(tempFile, file);
+    renamePath(tempFile, file);
   } catch (error) {
     rmSync(tempFile, { force: true });
     throw error;

@@ -1,11 +1,11 @@
 /** Writes a run's result folder atomically. */
+
 import {
   chmodSync,
   existsSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
-  renameSync,
   rmSync,
   statSync,
   writeFileSync,
@@ -13,6 +13,7 @@ import {
 import { hostname } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { CHART_IDS } from "../../../reports/charts/chart.ts";
+import { isDesktopFile } from "../../bundle/bundled.mjs";
 import { readManifest } from "../../run/store/open-results.ts";
 import type { FolderFiles } from "../../run/store/result-folder.ts";
 import {
@@ -28,7 +29,7 @@ import {
   REQUIRED_FILES,
   TRACE_FOLDER,
 } from "../../run/store/result-folder.ts";
-import { makeFolder, resolveLinks } from "./fs-helpers.ts";
+import { makeFolder, renamePath, resolveLinks } from "./fs-helpers.ts";
 import { listLedgerFiles } from "./ledger.ts";
 import { systemReason } from "./system-reason.ts";
 import { tryRead } from "./try-read.ts";
@@ -74,7 +75,7 @@ function clearLeftovers(target: string): readonly string[] {
     const staging = backup.slice(0, -OLD_SUFFIX.length);
     if (!isDead(readOwner(staging) ?? readOwner(target)) || findObstacle(backup) !== undefined) continue;
     if (existsSync(target)) rmSync(backup, { recursive: true, force: true });
-    else renameSync(backup, target);
+    else renamePath(backup, target);
     cleared.push(name);
   }
   for (const name of stagingNames.filter((name) => !name.endsWith(OLD_SUFFIX))) {
@@ -131,7 +132,7 @@ export function reserveCaptureFolder(folder: string): StagingFolder {
 }
 
 /**
- * Writes the files and moves the folder into place, replacing older results.
+ * Writes the files and moves the folder into place, replacing older results. If only the move fails, the staging folder is kept.
  * @throws {FolderError}
  */
 export function publishFolder({ target, temporary }: StagingFolder, files: FolderFiles): void {
@@ -139,13 +140,23 @@ export function publishFolder({ target, temporary }: StagingFolder, files: Folde
   try {
     write(temporary, files);
     chmodSync(temporary, 0o777 & ~process.umask()); // Temporary folders are private; results get normal permissions.
-    if (existsSync(target)) renameSync(target, backup);
-    renameSync(temporary, target);
+  } catch (error) {
+    throw new FolderError(`Results could not be written to ${target}: ${systemReason(error)}.`);
+  }
+  try {
+    if (existsSync(target)) renamePath(target, backup);
+    renamePath(temporary, target);
+  } catch (error) {
+    rmSync(join(temporary, OWNER_FILE), { force: true }); // No cleanup removes an unmarked folder.
+    if (!existsSync(target)) tryRead(() => renamePath(backup, target));
+    const reason = systemReason(error, "a file there");
+    throw new FolderError(`Results could not be moved to ${target}: ${reason}. They are kept in ${temporary}.`);
+  }
+  try {
     rmSync(backup, { recursive: true, force: true });
     rmSync(join(target, OWNER_FILE), { force: true }); // Removed last, since it identifies the owner of leftovers.
-  } catch (error) {
-    if (existsSync(backup) && !existsSync(target)) renameSync(backup, target);
-    throw new FolderError(`Results could not be written to ${target}: ${systemReason(error)}.`);
+  } catch {
+    // The new results are in place, even if the old ones cannot be removed.
   }
 }
 
@@ -159,7 +170,7 @@ export function replacePage(folder: string, files: FolderFiles): void {
   try {
     write(staging.temporary, files);
     makeFolder(join(staging.target, CHARTS_FOLDER));
-    for (const path of Object.keys(files)) renameSync(join(staging.temporary, path), join(staging.target, path));
+    for (const path of Object.keys(files)) renamePath(join(staging.temporary, path), join(staging.target, path));
     for (const path of CHART_FILES.filter((path) => !Object.hasOwn(files, path))) {
       rmSync(join(staging.target, path), { force: true });
     }
@@ -170,9 +181,9 @@ export function replacePage(folder: string, files: FolderFiles): void {
   }
 }
 
-/** Removes a staging folder. */
+/** Removes a staging folder, unless {@link publishFolder} kept finished results in it. */
 export function discardStaging({ temporary }: StagingFolder): void {
-  rmSync(temporary, { recursive: true, force: true });
+  if (existsSync(join(temporary, OWNER_FILE))) rmSync(temporary, { recursive: true, force: true });
 }
 
 /**
@@ -240,10 +251,10 @@ function manifestFiles(target: string): readonly string[] {
   return tryRead(() => Object.keys(readManifest(target).contents)) ?? [];
 }
 
-/** Relative paths of all files and empty folders below a folder. */
+/** Relative paths of all files and empty folders below a folder, except the files of Finder and Explorer. */
 function listFiles(folder: string): readonly string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
-    if (!entry.isDirectory()) return [entry.name];
+    if (!entry.isDirectory()) return isDesktopFile(entry.name) ? [] : [entry.name];
     const inner = listFiles(join(folder, entry.name));
     return inner.length === 0 ? [`${entry.name}/`] : inner.map((path) => `${entry.name}/${path}`);
   });

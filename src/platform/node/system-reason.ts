@@ -1,10 +1,15 @@
 /** Why an input file is unreadable or, for a guest, cannot run. */
 export type ReadFailure = { readonly reason: string; readonly expected?: string; readonly hint?: string };
 
-/** The operating system's message for a failed file operation: "no such file or directory". */
-export function systemReason(error: unknown): string {
-  const { code, message } = error as NodeJS.ErrnoException;
+/**
+ * The operating system's message for a failed file operation: "no such file or directory".
+ * @param subject what to close if another program may be the cause; by default, the error's file
+ */
+export function systemReason(error: unknown, subject?: string): string {
+  const { code, message, syscall, path, dest } = error as NodeJS.ErrnoException & { readonly dest?: string };
   if (code === "EISDIR") return "it is a folder";
   const description = /^[A-Z]+: ([^,]+),/.exec(message)?.[1];
-  return description ?? code ?? message;
+  const reason = description ?? code ?? message;
+  const mayBeOpen = code === "EBUSY" || (code === "EPERM" && syscall === "rename");
+  return mayBeOpen ? `${reason}; if ${subject ?? dest ?? path ?? "it"} is open in another program, close it` : reason;
 }

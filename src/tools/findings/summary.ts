@@ -1,6 +1,8 @@
 /** The stored summaries, from which the paper is written, and what each was measured with. */
-import { mkdirSync, renameSync, writeFileSync } from "node:fs";
+
+import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { renamePath } from "../../platform/node/fs-helpers.ts";
 import { loadScenario } from "../../platform/node/load-scenario.ts";
 import { type ResultChange, scopedChangesSince } from "../../run/result-changes.ts";
 import { VERSION } from "../../run/version.ts";
@@ -66,7 +68,7 @@ function writeSummary(path: string, summary: object): void {
   const file = join(root, path);
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(`${file}.${process.pid}`, `${text}\n`);
-  renameSync(`${file}.${process.pid}`, file);
+  renamePath(`${file}.${process.pid}`, file);
 }
 
 /** The CPU time of this process and its threads so far. */

@@ -15,7 +15,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { hostname, tmpdir } from "node:os";
-import { basename, join } from "node:path";
+import { basename, join, normalize } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import {
   discardStaging,
@@ -80,7 +80,7 @@ describe("a result folder", () => {
     publishFolder(draft, files("1"));
     discardStaging(draft);
     const there = readdirSync(target, { recursive: true }).filter((name) => String(name).includes("."));
-    expect(there.sort()).toEqual(Object.keys(files("1")).sort());
+    expect(there.sort()).toEqual(Object.keys(files("1")).map(normalize).sort());
     expect(readdirSync(join(base, "deep"))).toEqual(["out"]);
   });
 
@@ -109,6 +109,30 @@ describe("a result folder", () => {
     expect(failureOf(() => reserveFolder(target))).toContain("result.json, thesis.tex");
     expect(readdirSync(base)).toEqual(["out"]);
     expect(readFileSync(join(target, "thesis.tex"), "utf8")).toBe("precious");
+  });
+
+  it("replaces results that Finder or Explorer has shown", () => {
+    const target = join(base, "out");
+    const hidden = { ".DS_Store": "", "._result.json": "", "inputs/Thumbs.db": "", "desktop.ini": "" };
+    publishFolder(reserveFolder(target), { ...files("1"), ...hidden });
+    publishFolder(reserveFolder(target), { ...files("2"), ".notes": "precious" });
+    expect(failureOf(() => reserveFolder(target))).toContain("(.notes)");
+  });
+
+  it("keeps the new and the old results if it cannot be moved into place", () => {
+    const target = join(base, "out");
+    publishFolder(reserveFolder(target), files("1"));
+    const draft = reserveFolder(target);
+    writeFileSync(join(draft.temporary, ".draft"), deadMark());
+    mkdirSync(join(`${draft.temporary}-old`, "in the way"), { recursive: true });
+    expect(failureOf(() => publishFolder(draft, files("2")))).toContain(draft.temporary);
+    discardStaging(draft);
+    discardStaging(reserveFolder(target));
+    expect([target, draft.temporary].map((one) => readFileSync(join(one, "result.json"), "utf8"))).toEqual(["1", "2"]);
+  });
+
+  it.runIf(process.platform === "win32" && !existsSync("Q:/"))("is refused at once on a missing drive", () => {
+    expect(failureOf(() => reserveFolder("Q:/deep/out"))).toContain("Q:");
   });
 
   it("rejects an empty name instead of using the working directory", () => {
@@ -170,7 +194,8 @@ describe("a result folder", () => {
     expect(readFileSync(join(base, "scenario.yaml"), "utf8")).toBe("precious");
   });
 
-  it("follows a symbolic link, even a dangling one", () => {
+  // On Windows, creating a symbolic link needs a privilege.
+  it.skipIf(process.platform === "win32")("follows a symbolic link, even a dangling one", () => {
     for (const there of ["there", "not/yet"]) {
       if (there === "there") mkdirSync(join(base, there));
       const link = join(base, `link-to-${basename(there)}`);
@@ -181,7 +206,7 @@ describe("a result folder", () => {
     }
   });
 
-  it.runIf(existsSync("/proc/self"))("is refused at once in a file system that cannot create folders", () => {
+  it.runIf(process.platform === "linux")("is refused at once in a file system that cannot create folders", () => {
     for (const place of ["/proc/out", "/proc/deeper/out"])
       expect(failureOf(() => reserveFolder(place))).toMatch(/no such/);
   });

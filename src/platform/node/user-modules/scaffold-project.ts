@@ -1,9 +1,11 @@
 /** Creates a new project from an example in `scenarios/`. */
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join, relative, resolve, sep } from "node:path";
 import type { CustomFamily } from "../../../../sim/protocol/custom/custom-kind.ts";
 import { PACKAGE_ROOT } from "../../../bundle/bundled.mjs";
 import { isBuiltIn } from "../../../scenario/custom-kinds.ts";
+import { makeFolder, renamePath } from "../fs-helpers.ts";
 import { FolderError } from "../result-folder.ts";
 
 /** Valid both as a protocol name and as an npm package name. */
@@ -67,9 +69,9 @@ export function scaffoldProject(family: CustomFamily | "firmware", folder: strin
   if (HUNTED_FAMILIES.includes(family)) files.set("vitest.config.js", VITEST_CONFIG);
   const tempFolder = `${absolute}.${process.pid}.part`;
   try {
-    mkdirSync(tempFolder, { recursive: true });
+    makeFolder(tempFolder);
     for (const [file, text] of files) writeFileSync(join(tempFolder, file), text);
-    renameSync(tempFolder, absolute);
+    renamePath(tempFolder, absolute);
   } finally {
     if (existsSync(tempFolder)) rmSync(tempFolder, { recursive: true });
   }

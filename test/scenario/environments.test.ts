@@ -4,6 +4,7 @@
 import { globSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { environments } from "../../models/channel/environments.ts";
+import { withSlashes } from "../../src/platform/node/display-path.ts";
 import { read, root } from "../../src/tools/project.ts";
 import { runText, scenarioOf } from "../support/scenarios.ts";
 
@@ -64,6 +65,7 @@ describe("an environment", () => {
     expect(
       globSync("scenarios/**/*.yaml", { cwd: root })
         .filter((file) => isIdealised(read(file)))
+        .map(withSlashes)
         .sort(),
     ).toEqual([
       "scenarios/findings/published-hour.yaml",

@@ -32,7 +32,7 @@ describe("a scenario file", () => {
     ["nodes", /nodes/],
     [
       "sensor={kind: csv, file: no.csv}",
-      /sensor\.file: found (?:\/|[A-Z]:\\)\S*no\.csv \(no such file or directory\), expected a readable file/,
+      /sensor\.file: found (?:\/|[A-Z]:\\).*no\.csv \(no such file or directory\), expected a readable file/,
     ],
     ["sensor={kind: csv, file: .}", /\(it is a folder\)/],
     ["audience=50", /^--set audience=50 audience.*: found 50, expected at most \d/],

@@ -83,7 +83,7 @@ describe("a set of recordings", () => {
 
   it("names the files that it skips, and ends a cycle of links", () => {
     const folder = writeFolder({ ...FILES, "ok/a.csv": "", "ok/b.mat": "", "ok/c.csv": "y,z\n1,2\n3,4\n" });
-    symlinkSync(folder, join(folder, "ok/loop"));
+    symlinkSync(folder, join(folder, "ok/loop"), "junction");
     expect(readSet(folder)).toMatchObject({ samples: SAMPLES, skipped: ["ok/a.csv", "ok/b.mat", "ok/c.csv"] });
   });
 

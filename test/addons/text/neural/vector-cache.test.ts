@@ -45,7 +45,12 @@ describe("the vector cache", () => {
     const file = join(folder, "file");
     writeFileSync(file, "");
     const error = await new VectorCache(file, "encoder-a", DIMENSIONS).store(new Map([["a", encoded(1)]]));
-    expect(error?.message).toMatch(/could not be written: .*folder|not a directory/);
+    // Windows reports a file in place of a folder as a missing path.
+    const expected =
+      process.platform === "win32"
+        ? /could not be written: .*(no such file|already exists)/
+        : /could not be written: .*folder|not a directory/;
+    expect(error?.message).toMatch(expected);
   });
 });
 

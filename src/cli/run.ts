@@ -9,6 +9,7 @@ import type { Backend } from "../../models/encoder/text-encoder.ts";
 import { reportInvariants } from "../features/run/invariant-text.ts";
 import type { RunJob, RunOutcome } from "../features/run/run-job.ts";
 import type { Request } from "../platform/node/command.ts";
+import { withSlashes } from "../platform/node/display-path.ts";
 import type { StagingFolder } from "../platform/node/result-folder.ts";
 import type { RunResult } from "../run/result.ts";
 import { CAPTURE_FOLDER, REPORT_FILE } from "../run/store/result-folder.ts";
@@ -216,7 +217,7 @@ const runIntoFolder = Effect.fnUntraced(function* (
         files instanceof Error ? Effect.fail(toFailure(files)) : attemptSync(() => publishFolder(staging, files!));
       // Print the results even if the disk is full: the run may have taken an hour.
       yield* Effect.tapError(publish, () => show(result));
-      const where = `Report: ${join(folder, REPORT_FILE)}    Details: ${shellCommand("npx resonance report", folder)} --full`;
+      const where = `Report: ${join(folder, REPORT_FILE)}    Details: ${shellCommand("npx resonance report", withSlashes(folder))} --full`;
       yield* Effect.ensuring(show(result), printToStderr(where));
       return outcome;
     }),

@@ -7,6 +7,7 @@ import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import { diagnosticLines } from "../../models/base/diagnostics/diagnostic.ts";
 import { shellCommand } from "../../models/base/shell-command.ts";
+import { withSlashes } from "../platform/node/display-path.ts";
 import { approveCode, codeFlags } from "./code-gate.ts";
 import { beginSweepThread } from "./early-thread.ts";
 import { requireExpectationsMet } from "./expectation-status.ts";
@@ -168,7 +169,7 @@ export const sweep = Command.make(
         logsOf: flags.withLog ? flags.file : undefined,
       });
       yield* printToStderr(
-        `Report: ${join(folder, "report.html")}    Details: ${shellCommand("npx resonance report", folder)} --full`,
+        `Report: ${join(folder, "report.html")}    Details: ${shellCommand("npx resonance report", withSlashes(folder))} --full`,
       );
       const { warnings, diagnostics = [] } = report.answer;
       const printed = [...warnings, ...diagnosticLines(diagnostics, "warning")];

@@ -54,12 +54,12 @@ export function openResults(folder: string): Promise<SweepStore> {
 }
 
 /** Extracts the possibly quoted scenario path from a study's command. */
-const SCENARIO_ARGUMENT = /^npx resonance sweep (?:'((?:[^']|'\\'')*)'|(\S+))/;
+const SCENARIO_ARGUMENT = /^npx resonance sweep (?:'((?:[^']|'\\'')*)'|"([^"]*)"|(\S+))/;
 
 /** The path of the scenario in a study's command. */
 export function scenarioArgument({ command }: Pick<Study, "command">): string | undefined {
-  const [, quoted, plain] = SCENARIO_ARGUMENT.exec(command) ?? [];
-  return quoted?.replaceAll("'\\''", "'") ?? plain;
+  const [, quoted, doubleQuoted, plain] = SCENARIO_ARGUMENT.exec(command) ?? [];
+  return quoted?.replaceAll("'\\''", "'") ?? doubleQuoted ?? plain;
 }
 
 /**

@@ -1,6 +1,7 @@
 /** The ledger of a folder: the content hashes of the files that this program wrote there. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { restoreContent } from "../../run/store/line-ends.ts";
 import { sha256Hex } from "../../run/store/sha256.ts";
 import { replaceFile } from "./fs-helpers.ts";
 import { tryRead } from "./try-read.ts";
@@ -16,7 +17,7 @@ export function isForeign(folder: string, path: string, ledger: FileHashes): boo
   const file = join(folder, path);
   if (!existsSync(file)) return false;
   const accepted = ledger[path];
-  return accepted === undefined || !accepted.includes(hashOf(file));
+  return accepted === undefined || restoreContent(readFileSync(file), accepted) === undefined;
 }
 
 /** `undefined` if the folder has no readable ledger. */

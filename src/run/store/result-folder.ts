@@ -53,6 +53,13 @@ export function tracedProtocol(path: string): string | undefined {
   return TRACE_FILE.exec(path)?.[1];
 }
 
+/** Whether a path is a copied input. Only code inputs may have subfolders. */
+export function isInputCopy(path: string): boolean {
+  const [folder, ...names] = path.split("/");
+  const isName = (name: string) => /^[^\\]+$/.test(name) && name !== "." && name !== "..";
+  return folder === INPUTS_FOLDER && (names.length === 1 || /^code-\d+$/.test(names[0] ?? "")) && names.every(isName);
+}
+
 /** Files in every result folder, besides the manifest. */
 export const REQUIRED_FILES: readonly string[] = [
   RESULT_FILE,

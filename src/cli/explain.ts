@@ -58,16 +58,21 @@ interface RunSelection extends Request, FlagValues<typeof codeFlags> {
   readonly backend: Backend | undefined;
 }
 
+/** Approves the code of a sweep's run, and opens it. */
+const selectCell = Effect.fnUntraced(function* (selection: RunSelection) {
+  const { file, cell, seed } = selection;
+  const stored = yield* attempt(async () =>
+    (await import("../features/stored-sweep/stored-cell.ts")).cellSources(file, cell, seed),
+  );
+  yield* approveCode(selection, [file], stored);
+  return yield* attempt(async () => (await import("../features/run/sweep-cell.ts")).openCell(selection));
+});
+
 /** Finds the run to explain, and approves its code. A run of a sweep comes with the check of its digests. */
 const selectRun = Effect.fnUntraced(function* (selection: RunSelection) {
   const { file, cell, seed, set } = selection;
-  if (cell !== undefined || (seed !== undefined && existsSync(join(file, RESULTS_FILE)))) {
-    const stored = yield* attempt(async () =>
-      (await import("../features/stored-sweep/stored-cell.ts")).cellSources(file, cell, seed),
-    );
-    yield* approveCode(selection, [file], stored);
-    return yield* attempt(async () => (await import("../features/run/sweep-cell.ts")).openCell(selection));
-  }
+  if (cell !== undefined || (seed !== undefined && existsSync(join(file, RESULTS_FILE))))
+    return yield* selectCell(selection);
   if (seed !== undefined && (file.endsWith(".json") || statSync(file, { throwIfNoEntry: false })?.isDirectory()))
     return yield* wrongInput(
       `--seed needs a scenario file or a sweep's folder. Omit it to explain the run in ${file}.`,
@@ -75,6 +80,10 @@ const selectRun = Effect.fnUntraced(function* (selection: RunSelection) {
   const scenario = yield* attempt(async () =>
     (await import("../features/explain/study-scenario.ts")).findStudyScenario(file),
   );
+  if (typeof scenario === "object") {
+    yield* printToStderr(`${file} contains a sweep; explaining its first run. --cell and --seed select another.`);
+    return yield* selectCell({ ...selection, ...scenario });
+  }
   if (scenario !== undefined)
     yield* printToStderr(
       `${file} contains a sweep; explaining a single run of its scenario, ${scenario}. --cell and --seed select one of the sweep's runs.`,

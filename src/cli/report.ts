@@ -68,8 +68,8 @@ export const report = Command.make(
       const hasResults = study.arms.some(({ worlds }) => worlds.some((run) => run !== undefined));
       if (hasResults || !existsSync(join(folder, REPORT_FILE))) {
         const analysis = yield* analyseStudy(folder, study);
-        const logsOf = withLog ? yield* locateLogs(folder, study) : undefined;
-        yield* writeReportPage(folder, analysis, { logsOf, withPng: png }).pipe(
+        const logs = withLog ? yield* locateLogs(folder, study) : undefined;
+        yield* writeReportPage(folder, analysis, { ...logs, withPng: png }).pipe(
           Effect.tapError(() => printConclusion(analysis)),
         );
         // The page of `advise` leads with its recommendation instead.
@@ -90,17 +90,21 @@ export const report = Command.make(
   Command.withDescription("Rebuild the page from the results in a folder, or make a table or figure of any metric"),
 );
 
-/** Finds a sweep's original logs; its folder has no copies. */
+/** Finds a sweep's original logs, or else its copies of them. */
 const locateLogs = Effect.fnUntraced(function* (folder: string, study: Study) {
-  const { locateOriginalScenario } = yield* Effect.promise(() => import("../features/stored-sweep/stored-study.ts"));
-  const location = yield* attempt(() => locateOriginalScenario(folder, study));
-  if (location === undefined) {
+  const { loadCopies, locateOriginalScenario } = yield* Effect.promise(
+    () => import("../features/stored-sweep/stored-study.ts"),
+  );
+  const logsOf = yield* attempt(() => locateOriginalScenario(folder, study));
+  if (logsOf !== undefined) return { logsOf };
+  const copies = yield* attempt(() => loadCopies(folder));
+  if (copies === undefined) {
     const why = "they are no longer where the sweep read them, or have changed";
     yield* printToStderr(
       `The page will prompt for the scenario's files: ${why}. Run this in the folder where the sweep was run.`,
     );
   }
-  return location;
+  return { copies };
 });
 
 const showPage = Effect.fnUntraced(function* (folder: string, open: boolean, isJson: boolean) {

@@ -2,7 +2,7 @@
  * `run --cell`, like `explain --cell`, repeats one cell (combination of swept settings) and seed of a stored sweep, and must give the same digests (hashes of a
  * run's events). The sweep of send-all and deadband has cells 0 and 1 (two deltas), and the seeds "three" and "three/2".
  */
-import { cpSync, readFileSync } from "node:fs";
+import { cpSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { outlierCommands } from "../../src/features/compare/outliers.ts";
@@ -89,7 +89,7 @@ describe("run --cell", () => {
     });
   });
 
-  it("uses the stored settings after the scenario was edited, and refuses changed input files", async () => {
+  it("uses the stored settings after the scenario was edited, and refuses changed input files without copies", async () => {
     const log = (step: number) =>
       `timestamp,value\n${Array.from({ length: 20 }, (_, i) => `2024-01-01 00:${10 + i}:00,${(i * step) % 7}\n`).join("")}`;
     temporary.write("a.csv", log(1));
@@ -116,6 +116,8 @@ sweep: { sensor.file: [a.csv, b.csv] }
     const changed = await digests("./logs", { cell: 1, seed: "s" }, "--set", "encoder.dimensions=64");
     expect(changed.repeated.resonance).not.toBe(stored.resonance);
     temporary.write("b.csv", log(2));
+    expect((await digests("./logs", { cell: 1, seed: "s" })).repeated).toEqual(stored);
+    rmSync(join(temporary.folder, "logs/inputs"), { recursive: true });
     const refused = await called("run", "./logs", "--cell", "1", "--seed", "s");
     expect(refused).toMatchObject({ code: 2, stderr: expect.stringContaining("b.csv") });
   });

@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { copyInputs } from "../../src/features/run/input-copies.ts";
+import { copyInputs } from "../../src/platform/node/input-copies.ts";
 import { openScenario } from "../../src/platform/node/scenario-file.ts";
 import { parseScenario } from "../../src/scenario/load.ts";
 import { computeCacheKeys } from "../../src/study/store/cache-keys.ts";

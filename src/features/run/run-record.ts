@@ -5,6 +5,7 @@ import { stringify } from "yaml";
 import type { Request } from "../../platform/node/command.ts";
 import { formatCommand } from "../../platform/node/command.ts";
 import { displayPath, withDisplayPaths } from "../../platform/node/display-path.ts";
+import { copyInputs, type InputCopies } from "../../platform/node/input-copies.ts";
 import { checkpointDocument } from "../../run/checkpoint/checkpoint.ts";
 import { type Manifest, RESULT_FOLDER_FORMAT } from "../../run/store/manifest.ts";
 import { CHECKPOINT_FILE, RESOLVED_FILE, SCENARIO_FILE, traceFile } from "../../run/store/result-folder.ts";
@@ -16,8 +17,6 @@ import { formatSettingPath } from "../../scenario/problem.ts";
 import { type Conclusion, concludeRun } from "../../study/conclusion/index.ts";
 import type { OpenedRun, SavedState, SimulationOutput } from "../simulation/index.ts";
 import { runFileTexts, runInputFiles } from "../simulation/index.ts";
-import type { InputCopies } from "./input-copies.ts";
-import { copyInputs } from "./input-copies.ts";
 
 /**
  * The checkpoint document for the requested instant, or else for the one resumed from, since a fork is repeated from there. `undefined` if

@@ -1,6 +1,7 @@
 /** `FOLDER --cell N --seed S` of `run` and `explain`: selects a run of a sweep and verifies its digests. */
 import { currentIdentities } from "../../bundle/code-identity.ts";
 import type { Request } from "../../platform/node/command.ts";
+import { VERSION } from "../../run/version.ts";
 import type { CommandResult } from "../command-result.ts";
 import { readStoredCell } from "../stored-sweep/index.ts";
 
@@ -14,8 +15,8 @@ interface RepeatedRun {
   readonly protocols: { readonly [name: string]: { readonly digest: string } };
 }
 
-const OTHER_CODE = "The simulation code has changed since the sweep was run.";
-const REMEDY = "Repeat the run with the version that wrote the folder, or run the sweep again.";
+const REMEDY =
+  "Repeat the run with that version (docs/reference/compatibility.md lists the releases), or run the sweep again.";
 const SAME_CODE =
   "The simulation code, settings and input files are the same, so the run is not deterministic. Check your own modules and the native back end; if you use neither, please report it.";
 
@@ -24,8 +25,10 @@ const SAME_CODE =
  * @throws {SweepStoreError | ScenarioError}
  */
 export async function openCell({ file, cell, seed, set, backend }: CellOptions) {
-  const { request, parameters, digests, code } = await readStoredCell(file, cell, seed);
+  const { request, parameters, digests, code, version } = await readStoredCell(file, cell, seed);
   const isSameCode = (await currentIdentities()).has(code);
+  const present = version === VERSION ? "another build of it" : VERSION;
+  const otherCode = `The simulation code has changed since resonance-sim ${version} ran the sweep; this is ${present}.`;
   const flags = [...(set.length > 0 ? ["--set"] : []), ...(backend === undefined ? [] : ["--backend"])];
   /** Reports how the digests compare; fails if they differ although the settings are the sweep's. */
   const verify = ({ protocols }: RepeatedRun): Pick<CommandResult, "notes" | "failure"> => {
@@ -40,13 +43,13 @@ export async function openCell({ file, cell, seed, set, backend }: CellOptions) 
       const lines = differing.map(
         (name) => `${name}: digest ${protocols[name].digest}, but ${digests.get(name)} in the sweep.`,
       );
-      return { notes, failure: [...lines, isSameCode ? SAME_CODE : `${OTHER_CODE} ${REMEDY}`] };
+      return { notes, failure: [...lines, isSameCode ? SAME_CODE : `${otherCode} ${REMEDY}`] };
     }
     if (differing.length > 0)
       notes.push(
         `Not verified: with ${flags.join(" and ")}, the run differs from the sweep's for ${differing.join(", ")}.`,
       );
-    return { notes: isSameCode ? notes : [...notes, OTHER_CODE] };
+    return { notes: isSameCode ? notes : [...notes, otherCode] };
   };
   return { request: { ...request, set: [...request.set, ...set] }, verify };
 }

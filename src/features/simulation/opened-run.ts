@@ -137,9 +137,14 @@ function parseHistory(text: string, file: string, set: readonly string[]): Omit<
   const expected = new Map(
     Object.entries(checkpoint.files).map(([path, sha256]) => [resolve(dirname(file), path), sha256]),
   );
-  for (const { absolute, sha256 } of set.length > 0 ? [] : parts.flatMap(({ opened }) => opened.files)) {
-    if (expected.get(absolute) === sha256) continue;
-    throw new CheckpointError(`${absolute} is not the file that the run read: its content has changed.`, false);
+  for (const { absolute, sha256, lfSha256 = sha256 } of set.length > 0
+    ? []
+    : parts.flatMap(({ opened }) => opened.files)) {
+    if ([sha256, lfSha256].includes(expected.get(absolute)!)) continue;
+    throw new CheckpointError(
+      `${absolute} is not the file that the run read: its content has changed, perhaps only in its line ends.`,
+      false,
+    );
   }
   return { parts, checkpoint };
 }

@@ -1,3 +1,3 @@
 /** Reads the study and the cells of a sweep folder. */
 export { readStoredCell } from "./stored-cell.ts";
-export { loadStoredStudy, locateOriginalScenario, openResults, scenarioArgument } from "./stored-study.ts";
+export { loadCopies, loadStoredStudy, locateOriginalScenario, openResults, scenarioArgument } from "./stored-study.ts";

@@ -1,15 +1,19 @@
 /** One cell and seed of a stored sweep, as a request that `run` can execute. */
 
+import { readFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { shellCommand } from "../../../models/base/shell-command.ts";
 import type { Request } from "../../platform/node/command.ts";
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
 import { openScenario } from "../../platform/node/scenario-file.ts";
-import { loadFileHashes } from "../../platform/node/sweep-inputs.ts";
+import { findDamagedCopy, readCopies, withCopies } from "../../platform/node/sweep-copies.ts";
+import { type CopyList, loadFileHashes } from "../../platform/node/sweep-inputs.ts";
+import { tryRead } from "../../platform/node/try-read.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { collectFiles, withFilePaths } from "../../scenario/file-references.ts";
-import { parseScenario } from "../../scenario/load.ts";
+import { parseScenario, ScenarioLoader } from "../../scenario/load.ts";
 import type { Settings } from "../../scenario/resolved.ts";
+import { isSettings } from "../../scenario/shape.ts";
 import { formatAssignment } from "../../scenario/sweep/format-value.ts";
 import { computeCacheKeys } from "../../study/store/cache-keys.ts";
 import { isResultIntact } from "../../study/store/checksums.ts";
@@ -31,6 +35,8 @@ export interface StoredCell {
   readonly digests: ReadonlyMap<string, string>;
   /** Hash of the simulation code that produced the digests. */
   readonly code: string;
+  /** The version that wrote the folder. */
+  readonly version: string;
 }
 
 /** A protocol of a cell with its stored result. `entry` (its settings) and `world` (the rest of the scenario) are JSON. */
@@ -43,31 +49,53 @@ const SEEDS_SHOWN = 5;
 
 /**
  * Reads a cell and seed, given as command-line text, from a sweep's folder.
- * @throws {SweepStoreError | ScenarioError} if either is missing or unknown, or the input files have changed
+ * @throws {SweepStoreError | ScenarioError} if either is missing or unknown, or the input files have changed and the folder has no intact copies
  */
 export async function readStoredCell(folder: string, cell?: string, seed?: string): Promise<StoredCell> {
-  const { arms, shortRequest, storedScenario, parameters, code, titles } = await readCellRows(folder, cell, seed);
+  const { arms, shortRequest, storedScenario, usesCopies, parameters, code, version, titles } = await readCellRows(
+    folder,
+    cell,
+    seed,
+  );
   // Prefer the user's own file with a few overrides; fall back on the stored settings if that gives another run.
   // The file's expectations may name protocols that the sweep left out.
   const expectations = shortRequest.set.filter((one) => one.startsWith("expect="));
-  const stored = matchesStoredArms(shortRequest, arms)
-    ? shortRequest
-    : {
-        file: storedScenario,
-        seed,
-        set: [...overridesFromStoredArms(arms, shortRequest.file), ...titles, ...expectations],
-      };
+  const stored =
+    !usesCopies && matchesStoredArms(shortRequest, arms)
+      ? shortRequest
+      : {
+          file: storedScenario,
+          seed,
+          set: [
+            ...overridesFromStoredArms(arms, shortRequest.file),
+            ...titles,
+            ...expectations,
+            ...(usesCopies ? withoutConditions(storedScenario) : []),
+          ],
+        };
   const { outOfRange = "simulate" } = JSON.parse(arms[0].world) as Partial<Settings>;
   const request = { ...stored, set: [...stored.set, `outOfRange=${outOfRange}`] };
   const intact = arms.filter((arm) => arm.digest !== null && isResultIntact(arm));
-  return { request, parameters, code, digests: new Map(intact.map(({ protocol, digest }) => [protocol, digest])) };
+  return {
+    request,
+    parameters,
+    code,
+    version,
+    digests: new Map(intact.map(({ protocol, digest }) => [protocol, digest])),
+  };
+}
+
+/** A single run ignores a scenario's conditions, but would load their original modules. */
+function withoutConditions(file: string): readonly string[] {
+  const verdict = tryRead(() => new ScenarioLoader(readFileSync(file), { file }).rawSection("verdict"));
+  return isSettings(verdict) && "also" in verdict ? ["verdict.also=null"] : [];
 }
 
 /** All settings that {@link readStoredCell} may load. Loads none, and throws as it does. */
 export async function cellSources(folder: string, cell?: string, seed?: string): Promise<readonly CodeSource[]> {
-  const { arms, shortRequest, storedScenario } = await readCellRows(folder, cell, seed);
+  const { arms, shortRequest, storedScenario, usesCopies } = await readCellRows(folder, cell, seed);
   const settings = [arms[0].world, ...arms.map(({ entry }) => entry)].map((json) => JSON.parse(json));
-  return [shortRequest, { file: storedScenario }, { file: shortRequest.file, settings }];
+  return [...(usesCopies ? [] : [shortRequest]), { file: storedScenario }, { file: shortRequest.file, settings }];
 }
 
 function readCellRows(folder: string, cell: string | undefined, seed: string | undefined) {
@@ -80,23 +108,42 @@ function readCellRows(folder: string, cell: string | undefined, seed: string | u
       FROM arms a JOIN worlds w ON w.id = a.world LEFT JOIN seeds s ON s.seed = ?
         LEFT JOIN results r ON r.arm = a.id AND r.seed = s.id AND r.code = (SELECT id FROM codes WHERE code = ?)
       WHERE a.id = ?`);
-    const arms = listed.arms.map(({ arm, protocol }) => ({ ...query.get(seed!, code, arm), protocol }) as ArmRow);
+    const rows = listed.arms.map(({ arm, protocol }) => ({ ...query.get(seed!, code, arm), protocol }) as ArmRow);
     const storedScenario = join(folder, SCENARIO_FILE);
     const inputs = Object.keys(loadFileHashes(store) ?? {});
     const original = inputs.length === 0 ? storedScenario : await locateOriginalScenario(folder, header);
-    if (original === undefined) {
-      throw new SweepStoreError(
-        `An input file of the sweep in ${folder} has changed or is missing (it read ${inputs.join(", ")}). Restore it, and run this command in the directory in which the sweep was started.`,
-      );
-    }
+    const copies = original === undefined ? requireCopies(folder, store, header, inputs) : undefined;
+    const relocate = (json: string) => (copies ? withCopies(json, copies) : json);
+    const arms = rows.map((row) => ({ ...row, world: relocate(row.world), entry: relocate(row.entry) }));
     const parameters = Object.entries(listed.parameters).map(([path, value]) => formatAssignment(path, value));
     const isAdded = header.added !== undefined && Number(cell) >= header.added.refinedFrom;
     const set = [...(header.set ?? []), ...parameters, ...(isAdded && header.expect ? ["expect=null"] : [])];
     const titles = Object.entries(header.protocolTitles ?? {})
       .filter(([name]) => arms.some(({ protocol }) => protocol === name))
       .map(([name, title]) => `protocols.${name}.title=${JSON.stringify(title)}`);
-    return { arms, shortRequest: { file: original, seed, set }, storedScenario, parameters, code, titles };
+    const shortRequest = { file: original ?? storedScenario, seed, set };
+    const usesCopies = copies !== undefined;
+    return { arms, shortRequest, storedScenario, usesCopies, parameters, code, version: header.version, titles };
   });
+}
+
+/** The copies that stand in for changed or missing input files. */
+function requireCopies(
+  folder: string,
+  store: SweepStore,
+  { version }: StudyHeader,
+  inputs: readonly string[],
+): CopyList {
+  const copies = readCopies({ folder, store });
+  if (copies !== undefined) return copies;
+  const damaged = findDamagedCopy({ folder, store });
+  const reason =
+    damaged === undefined
+      ? `The folder, written by resonance-sim ${version}, has no copies`
+      : `The copy ${damaged} has changed or is missing too`;
+  throw new SweepStoreError(
+    `An input file of the sweep in ${folder} has changed or is missing (it read ${inputs.join(", ")}). ${reason}. Restore the file, and run this command in the directory in which the sweep was started.`,
+  );
 }
 
 function checkSelection(store: SweepStore, header: StudyHeader, folder: string, cell?: string, seed?: string): void {

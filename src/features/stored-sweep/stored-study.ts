@@ -1,7 +1,8 @@
 /** Read-only access to a folder of sweep results. */
 import { basename, join } from "node:path";
 import { loadStudyHeader, pickRunMetadata } from "../../platform/node/study-header.ts";
-import { InputFiles } from "../../platform/node/sweep-inputs.ts";
+import { readCopies } from "../../platform/node/sweep-copies.ts";
+import { type CopyList, InputFiles } from "../../platform/node/sweep-inputs.ts";
 import { checkPlan, translateCorruptionError } from "../../study/store/checksums.ts";
 import { describeGaps, findResultGaps } from "../../study/store/completeness.ts";
 import { readStudy, type StudyHeader } from "../../study/store/read-study.ts";
@@ -53,6 +54,11 @@ export function openResults(folder: string): Promise<SweepStore> {
   return SweepStore.open(join(folder, RESULTS_FILE), "read");
 }
 
+/** The folder's copies of the input files; `undefined` if it has none, or one is damaged. */
+export function loadCopies(folder: string): Promise<CopyList | undefined> {
+  return withStoredSweep(folder, (store) => readCopies({ folder, store }));
+}
+
 /** Extracts the possibly quoted scenario path from a study's command. */
 const SCENARIO_ARGUMENT = /^npx resonance sweep (?:'((?:[^']|'\\'')*)'|"([^"]*)"|(\S+))/;
 
@@ -63,7 +69,7 @@ export function scenarioArgument({ command }: Pick<Study, "command">): string | 
 }
 
 /**
- * Finds a scenario path from which the study's input files, which are not copied into the results, resolve unchanged. Tries the original
+ * Finds a scenario path from which the study's original input files resolve unchanged. Tries the original
  * path, the folder's parent, and the folder.
  */
 export async function locateOriginalScenario(folder: string, { command }: Pick<Study, "command">) {

@@ -3,7 +3,9 @@ import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { claimFiles, toWriteError, writeManaged } from "../../platform/node/managed-files.ts";
 import { loadStudyHeader, saveStudyHeader } from "../../platform/node/study-header.ts";
+import { adoptInputs } from "../../platform/node/sweep-copies.ts";
 import { copyFileHashes, differingFiles } from "../../platform/node/sweep-inputs.ts";
+import { tryRead } from "../../platform/node/try-read.ts";
 import { checkPlan } from "../../study/store/checksums.ts";
 import { findResultGaps, type ResultGaps, SHARD_COUNT_KEY } from "../../study/store/completeness.ts";
 import { copyPlan, type DigestConflict, mergeResults } from "../../study/store/merge-stores.ts";
@@ -50,6 +52,7 @@ export async function mergeShards(
     try {
       const { done } = target.counts(first.planned.code, loadStudyHeader(target)?.seeds ?? []);
       const merged = mergeInto(out, target, shards);
+      adoptInputs({ folder: out, store: target }, shards, onNote);
       if (merged.counts.done !== done) removeOutdated(out, ["figures"], { onNote });
       return merged;
     } finally {
@@ -88,6 +91,12 @@ async function openShard(folder: string): Promise<ShardFolder> {
 
 function requireSameStudy(one: ShardFolder, other: ShardFolder): void {
   const both = `${one.folder} and ${other.folder}`;
+  if (one.planned.code !== other.planned.code) {
+    const [a, b] = [one, other].map(({ store }) => loadStudyHeader(store)?.version ?? "unknown");
+    throw new SweepStoreError(
+      `${both} were simulated by different versions (${a === b ? `two builds of ${a}` : `${a} and ${b}`}), whose results may differ. Run the older one's command again with the newer version, then merge them.`,
+    );
+  }
   const differing = differingFiles(one.store, other.store);
   if (differing.length > 0)
     throw new SweepStoreError(
@@ -95,12 +104,32 @@ function requireSameStudy(one: ShardFolder, other: ShardFolder): void {
     );
   if (one.planned.fingerprint !== other.planned.fingerprint)
     throw new SweepStoreError(
-      `${both} hold different studies: the scenario, its files or the swept parameters differ. Merge only shards of the same command.`,
+      `${both} hold different studies: ${describeDifferences(one, other)}. Merge only shards of the same command: --shard divides a sweep, and --seeds gives it more seeds.`,
     );
-  if (one.planned.code !== other.planned.code)
-    throw new SweepStoreError(
-      `${both} were simulated by different versions, whose results may differ. Run the older one's command again with the newer version, then merge them.`,
-    );
+}
+
+/** Names what differs in the seeds, options and scenarios of two folders. */
+function describeDifferences(...shards: readonly [ShardFolder, ShardFolder]): string {
+  const [a, b] = shards.map(({ folder, store }) => {
+    const { seeds = [], command = "" } = loadStudyHeader(store) ?? {};
+    const options = command.split(/ (?=--)/).filter((option) => /^--(set|only|flip)\b/.test(option));
+    const lines = tryRead(() => readFileSync(join(folder, SCENARIO_FILE), "utf8").split(/\r?\n/)) ?? [];
+    return { folder, seed: seeds[0], options, lines };
+  });
+  const differences = a.seed === b.seed ? [] : [`their seeds start at ${a.seed} and at ${b.seed}`];
+  for (const { folder, options } of [a, b]) {
+    const own = options.filter((option) => !(a.options.includes(option) && b.options.includes(option)));
+    if (own.length > 0) differences.push(`only ${folder} has ${own.join(" ")}`);
+  }
+  const line = [...a.lines, undefined].findIndex((text, i) => text !== b.lines[i]);
+  if (line >= 0) {
+    const texts = [a, b].map(({ lines }) => JSON.stringify(lines[line] ?? ""));
+    differences.push(`line ${line + 1} of ${SCENARIO_FILE} is ${texts.join(" against ")}`);
+  }
+  return (
+    differences.join("; ") ||
+    "the order of their options or the paths of their files differ, or up to version 0.11.0 their line ends"
+  );
 }
 
 function mergeInto(out: string, target: SweepStore, shards: readonly ShardFolder[]): MergeResult {

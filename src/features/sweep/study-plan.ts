@@ -35,7 +35,7 @@ import type { AddedCell } from "../../study/conclusion/index.ts";
 import type { SweepJob } from "../../study/job.ts";
 import { selectInSweep } from "../../study/protocol-selection.ts";
 import type { RunnablePlan } from "../../study/runner.ts";
-import { computeCacheKeys, type KeyedSettings } from "../../study/store/cache-keys.ts";
+import { computeCacheKeys, contentKey, type KeyedSettings } from "../../study/store/cache-keys.ts";
 import type { PlanGrid } from "../../study/store/plan-cells.ts";
 import type { PlannedCell } from "../../study/store/sweep-store.ts";
 import { type FlipPlan, planFlip, UNCHANGED } from "../variations/index.ts";
@@ -119,8 +119,11 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
   if (!whole.ok) throw new ScenarioError(whole.problems);
   const selected = selectInSweep(whole, request.only);
   const inputFiles = new InputFiles(file, read);
-  const tryOpen = (parameters: Parameters, seed?: string): OpenResult =>
-    openLoaded(selected.scenario(parameters, seed), base, inputFiles.read);
+  const tryOpen = (parameters: Parameters, seed?: string): OpenResult => {
+    const opened = openLoaded(selected.scenario(parameters, seed), base, inputFiles.read);
+    if (opened.ok) inputFiles.markUsed(opened.files);
+    return opened;
+  };
   const accepts = (values: Parameters): boolean => {
     const cell = firstCell(
       selected.axes.map((axis) => narrowAxis(axis, values)),
@@ -151,8 +154,9 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
   const flip = request.flip ? planFlip(file, axes, grid.count, openFirst, request.tuned) : undefined;
   const variations = flip?.steps ?? [UNCHANGED];
   const cellCount = grid.count * variations.length;
-  const hashes = files.map(({ sha256 }) => sha256);
-  const fingerprintInputs: unknown[] = [scenario.sha256, scenario.readable, selected.axes, selected.except, hashes];
+  const hashes = files.map(contentKey);
+  const textHash = createHash("sha256").update(scenario.text.replaceAll("\r\n", "\n")).digest("hex");
+  const fingerprintInputs: unknown[] = [textHash, scenario.readable, selected.axes, selected.except, hashes];
   if (flip !== undefined) fingerprintInputs.push(flip.planned);
   const keysOf = ({ scenario, files }: OpenedScenario): KeyedSettings =>
     computeCacheKeys(

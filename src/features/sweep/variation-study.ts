@@ -199,7 +199,7 @@ async function simulate(
   plan: StudyPlan,
   { folder, code, onProgress, onFailure, signal, workers, threads }: VariationStudyOptions,
 ): Promise<Results> {
-  const options = { onProgress, onFailure, signal, workers, ...(threads && { threads }) };
+  const options = { onProgress, onFailure, signal, workers, keepsInputs: true, ...(threads && { threads }) };
   const results = await runVariations(
     plan,
     runs,

@@ -4,7 +4,7 @@
  */
 import { existsSync, realpathSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import type { FolderFiles } from "../../run/store/result-folder.ts";
+import { type FolderFiles, isInputCopy } from "../../run/store/result-folder.ts";
 import { sha256Hex } from "../../run/store/sha256.ts";
 import { translateCorruptionError } from "../../study/store/checksums.ts";
 import { SweepStoreError } from "../../study/store/store-connection.ts";
@@ -74,7 +74,8 @@ export function removeManaged(
 ): { readonly removed: readonly string[]; readonly changed: readonly string[] } {
   const ledger = readLedger(folder) ?? {};
   const paths = Object.keys(ledger).filter(
-    (path) => INNER_FILE.test(path) && isSelected(path) && !isSameFile(join(folder, path), input),
+    (path) =>
+      (INNER_FILE.test(path) || isInputCopy(path)) && isSelected(path) && !isSameFile(join(folder, path), input),
   );
   const { removed = [], changed = [] } = Object.groupBy(
     paths.filter((path) => existsSync(join(folder, path))),

@@ -3,10 +3,12 @@
  * Names are relative to the scenario's folder, so that results are portable.
  */
 import { dirname, relative, resolve, sep } from "node:path";
+import type { FileTexts } from "../../run/setup/file-texts.ts";
 import type { FileKind } from "../../scenario/file-references.ts";
 import type { InputHashes } from "../../study/job.ts";
+import { contentKey } from "../../study/store/cache-keys.ts";
 import type { PlannedCell, SweepStore } from "../../study/store/sweep-store.ts";
-import { type ReadFile, readInputFile } from "./scenario-file.ts";
+import { fileTexts, type OpenedFile, type ReadFile, readInputFile } from "./scenario-file.ts";
 
 /** Key in the store's metadata. */
 const FILES_KEY = "files";
@@ -17,11 +19,22 @@ interface StoredFileList {
   readonly hashes: InputHashes;
   /** The files that are guests or recordings, whose hash may cover several files. */
   readonly guests?: { readonly [name: string]: FileKind };
+  readonly copies?: CopyList;
+}
+
+/** The copies of input files in a sweep's folder. It is empty if the files cannot be copied. */
+export interface CopyList {
+  /** A file's name, the last key of a setting that names it, and the path of its copy in the folder. */
+  readonly files: readonly { readonly name: string; readonly key: string; readonly copy: string }[];
+  /** Hashes by path in the folder, also of the modules' imports. */
+  readonly contents: { readonly [path: string]: string };
 }
 
 export class InputFiles {
   /** The scenario's folder, absolute. */
   readonly directory: string;
+  /** The files of the scenarios opened so far, each with the last key of its setting. */
+  readonly used = new Map<string, OpenedFile & { readonly key: string }>();
   private readonly cache = new Map<string, ReturnType<ReadFile>>();
   private readonly guests = new Map<string, FileKind>();
   private readonly readUncached: ReadFile;
@@ -42,10 +55,26 @@ export class InputFiles {
     return content;
   };
 
+  /** Adds the files of an opened scenario to {@link used}. */
+  markUsed(files: readonly OpenedFile[]): void {
+    for (const file of files) {
+      const key = file.path.findLast((one) => typeof one === "string")!;
+      this.used.set(`${key} ${file.absolute}`, { ...file, written: file.absolute, key });
+    }
+  }
+
+  /** The texts of the used files as they were read, by absolute path. */
+  texts(): FileTexts {
+    const read = [...this.cache].flatMap(([path, content]) =>
+      "text" in content ? [[path, content.text] as const] : [],
+    );
+    return fileTexts(new Map(read), [...this.used.values()]);
+  }
+
   /** Hashes of the files read so far. */
   get hashes(): InputHashes {
     const read = [...this.cache].flatMap(([path, content]) =>
-      "sha256" in content ? [[this.relativeName(path), content.sha256]] : [],
+      "sha256" in content ? [[this.relativeName(path), contentKey(content)]] : [],
     );
     return Object.fromEntries(read);
   }
@@ -60,9 +89,12 @@ export class InputFiles {
     if (stored === undefined) return "moved";
     const files = Object.entries(stored.hashes);
     if (files.length > 0 && stored.directory !== "") return "moved";
-    for (const [name] of files) this.read(resolve(this.directory, name), stored.guests?.[name]);
-    const currentHashes = this.hashes;
-    return files.every(([name, sha256]) => currentHashes[name] === sha256) ? "same" : "changed";
+    const changed = files.filter(([name, hash]) => {
+      const content = this.read(resolve(this.directory, name), stored.guests?.[name]);
+      // Up to version 0.11.0, the hash covered the line ends.
+      return "reason" in content || ![contentKey(content), content.sha256].includes(hash);
+    });
+    return changed.length === 0 ? "same" : "changed";
   }
 
   saveTo(store: SweepStore): void {
@@ -109,6 +141,16 @@ export function loadFileHashes(store: SweepStore): InputHashes | undefined {
   if (stored === undefined || stored.directory === "") return stored?.hashes;
   const files = Object.entries(stored.hashes);
   return Object.fromEntries(files.map(([path, sha256]) => [portableRelativePath(stored.directory, path), sha256]));
+}
+
+/** `undefined` if no copies were made for the store's plan. */
+export function loadCopyList(store: SweepStore): CopyList | undefined {
+  return readFileList(store)?.copies;
+}
+
+/** Adds the copies to the record of input files, which the next plan replaces. */
+export function saveCopyList(store: SweepStore, copies: CopyList): void {
+  store.note(FILES_KEY, JSON.stringify({ ...readFileList(store), copies }));
 }
 
 function readFileList(store: SweepStore): StoredFileList | undefined {

@@ -17,6 +17,12 @@ export interface NamedFile {
   readonly path: readonly (string | number)[];
   readonly place: string;
   readonly sha256: string;
+  readonly lfSha256?: string;
+}
+
+/** The hash that identifies an input file in a sweep. It ignores line ends, so that shards from different systems agree. */
+export function contentKey({ sha256, lfSha256 }: Pick<NamedFile, "sha256" | "lfSha256">): string {
+  return lfSha256 ?? sha256;
 }
 
 /** World settings without the seed. */
@@ -47,10 +53,10 @@ export function computeCacheKeys({ readable }: Pick<Scenario, "readable">, files
   const byContent = splitSettings(
     withFilePaths(
       readable,
-      files.map(({ path, place, sha256 }) => {
+      files.map(({ path, place, ...hashes }) => {
         // The names in a list of recordings give their states.
         const isListed = path[0] === "sensor" && path[1] === "file" && path.length > 2;
-        return { path, place: isListed ? `${sha256} ${place}` : sha256 };
+        return { path, place: isListed ? `${contentKey(hashes)} ${place}` : contentKey(hashes) };
       }),
     ),
   );

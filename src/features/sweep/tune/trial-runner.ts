@@ -6,6 +6,7 @@
 import { join } from "node:path";
 import { claimFiles, writeManaged } from "../../../platform/node/managed-files.ts";
 import { saveStudyHeader } from "../../../platform/node/study-header.ts";
+import { keepInputs } from "../../../platform/node/sweep-copies.ts";
 import { VERSION } from "../../../run/version.ts";
 import { listAxes, withChanges } from "../../../scenario/sweep/cells.ts";
 import type { AddedCell } from "../../../study/conclusion/index.ts";
@@ -59,6 +60,7 @@ export class TrialRunner {
   readonly #plan: StudyPlan;
   /** Whether the folder's last search had this scenario and code. */
   readonly isResumed: boolean;
+  readonly #folder: string;
   readonly #options: TrialRunnerOptions;
   /** The cells by protocol and parameters; `undefined` for invalid ones. */
   readonly #cells = new Map<string, StoredCell | undefined>();
@@ -67,7 +69,8 @@ export class TrialRunner {
   readonly ranges: ReadingRanges;
   readonly seeds: readonly string[];
 
-  private constructor(file: SweepStore, plan: StudyPlan, options: TrialRunnerOptions) {
+  private constructor(folder: string, file: SweepStore, plan: StudyPlan, options: TrialRunnerOptions) {
+    this.#folder = folder;
     this.#file = file;
     this.#plan = plan;
     this.#header = plan.header(options.seeds, options.code, undefined);
@@ -82,7 +85,7 @@ export class TrialRunner {
   static async open(folder: string, plan: StudyPlan, options: TrialRunnerOptions): Promise<TrialRunner> {
     claimFiles(folder, STUDY_FILES);
     writeManaged(folder, { [SCENARIO_FILE]: plan.opened.scenario.text });
-    const runner = new TrialRunner(await SweepStore.open(join(folder, RESULTS_FILE)), plan, options);
+    const runner = new TrialRunner(folder, await SweepStore.open(join(folder, RESULTS_FILE)), plan, options);
     runner.#savePlan();
     return runner;
   }
@@ -198,6 +201,7 @@ export class TrialRunner {
         dropped: Object.fromEntries(dropped.filter(([, count]) => count < seeds.length)),
       });
     });
+    keepInputs({ folder: this.#folder, store: this.#file }, files);
   }
 }
 

@@ -6,6 +6,7 @@ import { basename, dirname, join, parse, resolve, sep } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { isCustomKind, isModulePath } from "../../../../sim/protocol/custom/custom-kind.ts";
 import { bundledOrSource, PACKAGE_ROOT } from "../../../bundle/bundled.mjs";
+import { withLineEnds } from "../../../run/store/line-ends.ts";
 import { checkKindDescription } from "../../../scenario/check-custom-kind.ts";
 import type { CustomKindEntry } from "../../../scenario/custom-kinds.ts";
 import { ANY_DEFINITION } from "../../../scenario/custom-modules.ts";
@@ -31,6 +32,8 @@ interface ModuleCode {
   readonly files: ReadonlyMap<string, Buffer>;
   /** Hex hash of all files and versions, independent of location. */
   readonly sha256: string;
+  /** The same, with LF line ends in its code and JSON. */
+  readonly lfSha256: string;
   /** The first source of nondeterminism: "my-gossip.ts:12 calls Math.random()". */
   readonly unsteady: string | undefined;
 }
@@ -49,13 +52,15 @@ const COMMENT = /^\s*(?:\/\*|\*).*|\/\/.*/;
  */
 export function scanModule(path: string): ModuleCode {
   const files = new Map<string, Buffer>();
-  const hash = createHash("sha256");
+  const [hash, lfHash] = [createHash("sha256"), createHash("sha256")];
   let unsteady: string | undefined;
   const visit = (file: string): void => {
     if (files.has(file)) return;
     const bytes = readFileSync(file);
     files.set(file, bytes);
     hash.update(`${bytes.length}\n`).update(bytes);
+    const lfBytes = file.endsWith(".json") || isModulePath(file) ? withLineEnds(bytes, "\n") : bytes;
+    lfHash.update(`${lfBytes.length}\n`).update(lfBytes);
     if (!isModulePath(file)) return;
     const text = bytes.toString("utf8");
     unsteady ??= findNondeterminism(file, text);
@@ -65,12 +70,12 @@ export function scanModule(path: string): ModuleCode {
       if (userFile !== undefined && ENTRY_NAMES.has(userFile)) continue;
       if (userFile !== undefined) visit(userFile);
       const { version, linked } = inspectPackage(name!, file);
-      hash.update(`${version}\n`);
+      for (const one of [hash, lfHash]) one.update(`${version}\n`);
       linked.forEach(visit);
     }
   };
   visit(path);
-  return { files, sha256: hash.digest("hex"), unsteady };
+  return { files, sha256: hash.digest("hex"), lfSha256: lfHash.digest("hex"), unsteady };
 }
 
 /** Resolves an import to a real path, allowing a missing or compiled extension; `undefined` for installed packages. */

@@ -4,10 +4,10 @@ import { basename, dirname, posix, relative, sep } from "node:path";
 import type { GuestKind } from "../../../models/base/parameters.ts";
 import { beginsAsModelFile } from "../../../models/encoder/trained/model-file.ts";
 import { isModulePath } from "../../../sim/protocol/custom/custom-kind.ts";
-import { codeOf } from "../../platform/node/user-modules/load-module.ts";
 import type { FileTexts } from "../../run/setup/file-texts.ts";
 import { type FolderFiles, INPUTS_FOLDER } from "../../run/store/result-folder.ts";
 import type { FileReference } from "../../scenario/file-references.ts";
+import { codeOf } from "./user-modules/load-module.ts";
 
 /** Inputs above this total size are not copied, to keep result folders small. */
 const COPIED_BYTES_MAX = 5_000_000;

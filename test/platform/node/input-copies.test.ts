@@ -1,7 +1,7 @@
 /** A result folder holds copies of the scenario's input files. `copyInputs(files, read)` returns their contents by path in the folder. */
 import { describe, expect, it } from "vitest";
-import { copyInputs } from "../../../src/features/run/input-copies.ts";
 import { formatCommand } from "../../../src/platform/node/command.ts";
+import { copyInputs } from "../../../src/platform/node/input-copies.ts";
 
 const file = (absolute: string) => ({ path: ["sensor", "file"], written: absolute, absolute });
 

@@ -42,6 +42,8 @@ export const approveCode = Effect.fnUntraced(function* (
   if (noCode) return yield* wrongInput(`--no-code: opening ${subject} would run this code:`, ...list, REMEDY);
   const asks = !trustCode && (yield* TerminalCapabilities).canPrompt;
   const notice = `Opening ${subject} runs this code, with your access to files and the network:`;
+  if (!asks && !trustCode && others.some(({ needsConsent }) => needsConsent))
+    return yield* wrongInput(notice, ...list, REMEDY);
   if (!asks && !trustCode) return yield* printToStderr(`Warning: ${notice}`, ...list, "--no-code refuses such code.");
   yield* printToStderr(notice, ...list);
   if (!asks) return;

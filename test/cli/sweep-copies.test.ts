@@ -91,17 +91,18 @@ describe("merged shards from systems with different line ends, whose originals a
     copyTo("crlf");
     convertToCrlf("crlf");
     for (const cell of [0, 1]) await expectRepeated("./crlf", cell);
-    for (const command of ["explain", "report"]) await succeeds(`${command} ./crlf`);
+    for (const command of ["explain --trust-code", "report"]) await succeeds(`${command} ./crlf`);
   });
 
-  it("run no code in merge and report, nor with --no-code", async () => {
+  it("run no code in merge and report, nor without consent", async () => {
     const { copy } = (await loadCopies(at("merged")))!.files.find(({ name }) => name === "mine.ts")!;
     await succeeds("report ./merged --with-log");
     for (const line of ["run ./merged --cell 0 --seed 1", "explain ./merged"])
-      expect(await called(`${line} --no-code`)).toMatchObject({
-        code: 2,
-        stderr: expect.stringContaining("helper.ts"),
-      });
+      for (const flag of ["", " --no-code"])
+        expect(await called(line + flag)).toMatchObject({
+          code: 2,
+          stderr: expect.stringContaining("helper.ts"),
+        });
     expect(existsSync(at(`merged/${copy}.ran`))).toBe(false);
   });
 

@@ -95,7 +95,11 @@ function withoutConditions(file: string): readonly string[] {
 export async function cellSources(folder: string, cell?: string, seed?: string): Promise<readonly CodeSource[]> {
   const { arms, shortRequest, storedScenario, usesCopies } = await readCellRows(folder, cell, seed);
   const settings = [arms[0].world, ...arms.map(({ entry }) => entry)].map((json) => JSON.parse(json));
-  return [...(usesCopies ? [] : [shortRequest]), { file: storedScenario }, { file: shortRequest.file, settings }];
+  return [
+    ...(usesCopies ? [] : [shortRequest]),
+    { file: storedScenario },
+    { file: shortRequest.file, settings, needsConsent: usesCopies },
+  ];
 }
 
 function readCellRows(folder: string, cell: string | undefined, seed: string | undefined) {

@@ -3,9 +3,10 @@ import { InputError } from "../../run/input-error.ts";
 
 /**
  * Checks that each protocol can have a capture or trace of its own.
- * @throws InputError if two names differ only in case
+ * @throws InputError if two names differ only in case, except on Linux
  */
-export function requireDistinctFileNames(protocols: readonly string[]): void {
+export function requireDistinctFileNames(protocols: readonly string[], platform: string = process.platform): void {
+  if (platform === "linux") return;
   for (const names of Map.groupBy(protocols, (name) => name.toLowerCase()).values())
     if (names.length > 1)
       throw new InputError(

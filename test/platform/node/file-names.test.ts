@@ -1,4 +1,5 @@
 import { afterAll, expect, it } from "vitest";
+import { requireDistinctFileNames } from "../../../src/platform/node/file-names.ts";
 import { calledIn } from "../../cli/call.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 
@@ -12,9 +13,13 @@ it.each([
   ["run", "--trace"],
   ["run", "--pcap"],
   ["replay", "--pcap"],
-])("%s %s refuses names that differ only in case", async (verb, flag) => {
-  const ended = await calledIn(folder, verb, "./s.yaml", flag, "--out", "./out");
-  expect(ended).toMatchObject({ code: 2, stderr: expect.stringContaining("qos and QoS") });
+])("%s %s accepts names that differ only in case on Linux alone", async (verb, flag) => {
+  const ended = await calledIn(folder, verb, "./s.yaml", flag, "--out", `./${verb}${flag}`);
+  expect(ended.stderr.includes("qos and QoS differ")).toBe(process.platform !== "linux");
+});
+
+it.each(["darwin", "win32"])("refuses such names on %s", (platform) => {
+  expect(() => requireDistinctFileNames(["qos", "QoS"], platform)).toThrow("qos and QoS");
 });
 
 it("accepts them where they name no file", async () => {

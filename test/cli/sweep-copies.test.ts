@@ -125,6 +125,8 @@ it("a resumed sweep restores, renews and removes its copies", async () => {
   writeProject("resumed", { "s.yaml": SCENARIO.replace(/sweep.*/, ""), "a/log.csv": log(2) });
   await sweep();
   expect(readdirSync(at("again/inputs"))).toEqual(["log.csv"]);
+  expect(readdirSync(at("again/earlier-inputs"))).toEqual(["1"]);
+  expect(readdirSync(at("again/earlier-inputs/1"))).toHaveLength(2);
   remove("resumed");
   await expectRepeated("./again", 0);
 });

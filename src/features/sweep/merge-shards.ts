@@ -100,7 +100,7 @@ function requireSameStudy(one: ShardFolder, other: ShardFolder): void {
   const differing = differingFiles(one.store, other.store);
   if (differing.length > 0)
     throw new SweepStoreError(
-      `${both} were simulated with different versions of ${differing.join(", ")}. Copy the same file to every machine, rerun the shards that used a different one, then merge them.`,
+      `${both} were simulated with different versions of ${differing.join(", ")}. Copy the same file to every machine, with any that it imports, rerun the shards that used a different one, then merge them.`,
     );
   if (one.planned.fingerprint !== other.planned.fingerprint)
     throw new SweepStoreError(

@@ -1,6 +1,7 @@
 /** The copies of a sweep's input files in its folder, from which its runs are repeated once the originals have changed or gone. */
-import { readFileSync } from "node:fs";
+import { cpSync, existsSync, readFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
+import { shortList } from "../../../models/data/table/name-text.ts";
 import { restoreContent } from "../../run/store/line-ends.ts";
 import { type FolderFiles, INPUTS_FOLDER, isInputCopy } from "../../run/store/result-folder.ts";
 import { sha256Hex } from "../../run/store/sha256.ts";
@@ -29,7 +30,10 @@ export function keepInputs(target: SweepFolder, inputs: InputFiles, onNote?: OnN
     return;
   const { copies, copyOf } = copyInputs(used, inputs.texts());
   if (used.some((file) => copyOf(file) === null)) {
-    writeCopies(target, NO_COPIES, {});
+    onNote?.(
+      "The input files were not copied, since they exceed 5 MB or include a set of files. Keep them to repeat a run.",
+    );
+    writeCopies(target, NO_COPIES, {}, onNote);
     return;
   }
   const files = used.map((file) => ({ name: inputs.relativeName(file.absolute), key: file.key, copy: copyOf(file)! }));
@@ -55,9 +59,31 @@ function writeCopies({ folder, store }: SweepFolder, list: CopyList, copies: Fol
     onNote?.(`The input files were not copied, since that would replace your ${join(folder, obstacle)}.`);
     return;
   }
+  const replaced = Object.keys(ledger).filter(
+    (path) => isInputCopy(path) && existsSync(join(folder, path)) && readCopy(folder, list, path) === undefined,
+  );
+  if (replaced.length > 0) {
+    const kept = keepEarlier(folder);
+    onNote?.(
+      `The earlier sweep read other input files (${shortList(
+        replaced.map((path) => basename(path)),
+        3,
+      )}). Its copies are kept in ${kept}; restore them to repeat it.`,
+    );
+  }
   removeManaged(folder, (path) => isInputCopy(path) && !Object.hasOwn(copies, path));
   if (missing.length > 0) writeManaged(folder, Object.fromEntries(missing));
   saveCopyList(store, list);
+}
+
+/** Saves the present copies, which may be the only ones of an edited file. Returns their new folder. */
+function keepEarlier(folder: string): string {
+  for (let number = 1; ; number++) {
+    const kept = join(folder, "earlier-inputs", String(number));
+    if (existsSync(kept)) continue;
+    cpSync(join(folder, INPUTS_FOLDER), kept, { recursive: true });
+    return kept;
+  }
 }
 
 function readCopy(folder: string, { contents }: CopyList, path: string): Buffer | undefined {

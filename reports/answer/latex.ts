@@ -11,7 +11,9 @@ import { isPrecise, withKeyColumns } from "./short-form.ts";
  * the first table, and the table's own. Footnotes, method and validation stand below the table.
  */
 export function answerLatex(answer: Answer): string {
-  const shown = orderedTables(answer).filter(({ isDetail }, i) => i === 0 || !isDetail);
+  const shown = orderedTables(answer).filter(
+    ({ isDetail, followsSummary }, i) => i === 0 || !isDetail || followsSummary,
+  );
   const tables = shown
     .map(withKeyColumns)
     .flatMap(splitIntoPages)

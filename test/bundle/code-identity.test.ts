@@ -18,7 +18,9 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const HASHING_CODE = ["bundle.ts", "bundled.mjs", "cache.ts", "code-identity.ts"].map((name) => `src/bundle/${name}`);
+const HASHING_CODE = ["bundle.ts", "bundled.mjs", "cache.ts", "code-identity.ts"]
+  .map((name) => `src/bundle/${name}`)
+  .concat("src/platform/node/fs-helpers.ts");
 const LOSS = `
 export const loss = { doc: "How much is lost.", default: 0.25 };
 export const halved = (share: number): number => { const half = share / 2; return half; };

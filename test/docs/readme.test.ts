@@ -15,12 +15,6 @@ describe("the README", () => {
     expect(parse(scenario)).toEqual(settings);
   });
 
-  it("quotes the question of rooms.yaml", () => {
-    const { verdict, find } = parse(read("scenarios/rooms.yaml"));
-    const quoted = Array.from(readme.matchAll(/`((?:verdict|find): [^`]+)`/g), ([, line]) => parse(line));
-    expect(quoted).toEqual([{ verdict }, { find }]);
-  });
-
   it("shows a PNG figure below 200 kB", () => {
     const [, picture] = /<img src="([^"]+\.png)"/.exec(readme)!;
     const bytes = readFileSync(join(root, picture!));

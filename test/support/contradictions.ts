@@ -167,7 +167,10 @@ function printedChecks({ conclusion, report }, { protocols }, i, texts) {
       return number !== undefined && isRounded(number, value.mean * perBase);
     });
   };
-  return Object.fromEntries(Object.entries(texts).map(([format, text]) => [`figures of ${format}`, isPrinted(text)]));
+  // Beside a comparison, the short form has only simulated settings.
+  const isFolded = report.tables.some(({ id, isDetail }) => id === "equal-error" && isDetail);
+  const printed = Object.entries(texts).filter(([format]) => format !== "terminal" || !isFolded);
+  return Object.fromEntries(printed.map(([format, text]) => [`figures of ${format}`, isPrinted(text)]));
 }
 
 function chartChecks(conclusion, { charts, metric }, figure) {

@@ -77,12 +77,12 @@ describe.skipIf(!hasChromium)(
       await other.close();
     });
 
-    it("has the conclusion and one chart within 1,280 × 800, and then one table", async () => {
+    it("has the conclusion and one chart within 1,280 × 800, and then the head-to-head table and the summary", async () => {
       await page.evaluate("scrollTo(0, 0)");
       const { y, height } = (await page.locator(".lead").boundingBox())!;
       expect(y + height).toBeLessThanOrEqual(800);
       expect(await page.locator(".lead svg").count()).toBe(1);
-      expect(await page.locator("table").filter({ visible: true }).count()).toBe(1);
+      expect(await page.locator("table").filter({ visible: true }).count()).toBe(2);
     });
 
     it("renders charts lazily, as they scroll into view", async () => {
@@ -110,7 +110,10 @@ describe.skipIf(!hasChromium)(
     });
 
     it("shows the numbers of the result", async () => {
-      const headline = runAnswer(pageResult).headline.join(" ");
+      const answer = runAnswer(pageResult);
+      // One seed decides nothing, so the comparison leads.
+      const headline = answer.versus!.lines.join(" ");
+      expect(await page.locator(".reason").allTextContents()).toContain(keepUnitsTogether(answer.headline[0]));
       expect((await page.locator(".headline").textContent())!.trim()).toBe(keepUnitsTogether(headline));
       const row = (label: string) =>
         page

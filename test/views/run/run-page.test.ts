@@ -35,15 +35,22 @@ describe("the page of a run", () => {
     const markup = markupOf(samplePage({ answerSvg: "<svg></svg>", simulator: "None." }));
     const all = (pattern: RegExp) => [...markup.matchAll(pattern)].map(([, id]) => id);
     expect(all(/<h2 id="(\w+)"/g)).toEqual(["verdict", "table", "why", "explore", "method"]);
-    const tables = [...runAnswer(pageResult).tables.map(({ id }) => id), "best", "figures", "digests", "files"];
+    const tables = [
+      ...runAnswer(pageResult).tables.map(({ id }) => id),
+      "best",
+      "figures",
+      "digests",
+      "files",
+      "versus",
+    ];
     expect(all(/data-table="([^"]+)"/g).sort()).toEqual(tables.sort());
     expect(all(/data-chart="([^"]+)"/g)).toEqual([...new Set([...whyIds, ...pageCharts.map(({ chart }) => chart.id)])]);
   });
 
-  it("opens with its measurements, and keeps its warnings, if it has no question", () => {
-    const markup = markupOf(
-      samplePage({ result: { ...pageResult, verdict: undefined, diagnostics: undefined, warnings: ["Beware."] } }),
-    );
+  it("opens with its measurements, and keeps its warnings, without a question or a comparison", () => {
+    const result = { ...pageResult, verdict: undefined, diagnostics: undefined, warnings: ["Beware."] };
+    expect(markupOf(samplePage({ result }))).toMatch(/class="headline".*Warning: Beware\./s);
+    const markup = markupOf(samplePage({ result, answer: { ...runAnswer(result), versus: undefined } }));
     expect(/<h2 id="(\w+)"/.exec(markup)![1]).toBe("table");
     expect(markup).not.toContain('class="headline"');
     expect(markup).toContain("Warning: Beware.");

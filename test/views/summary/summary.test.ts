@@ -59,15 +59,16 @@ describe("a run", () => {
     "latencyS.p90",
   ];
 
-  it("without a question keeps the scenario's order, states each filter, and ends on two ratios", () => {
+  it("without a question keeps the scenario's order, states each filter, and has two ratios as details", () => {
     const result = run(READINGS);
     const answer = runAnswer(result);
     const [table] = tablesOf(answer);
     expect(answer).toMatchObject({ headline: [], reason: [], limits: undefined });
     expect(idsOf(table)).toEqual(USUAL);
-    expect(rowsOf(table).map(({ keys }) => keys[1])).toEqual(["none", "3 Hz", "0.1 (6.09 Hz)", undefined, undefined]);
+    expect(rowsOf(table).map(({ keys }) => keys[1])).toEqual(["none", "3 Hz", "0.1 (6.09 Hz)"]);
     const [plain, filtered, own] = Object.values(result.protocols).map(({ metrics }) => metrics.updates);
-    expect(cellsOf(table, "updates").map(({ value }) => value)).toEqual(
+    const whole = answer.tables.find(({ isSummary }) => isSummary);
+    expect(cellsOf(whole, "updates").map(({ value }) => value)).toEqual(
       [plain, filtered, own, own / plain, own / filtered].map((value) => expect.closeTo(value, 9)),
     );
   });

@@ -154,7 +154,7 @@ function footingDetails(pairs: readonly VersusPair[]): readonly string[] {
     isAlike && `Both sides use the same link${own}.`,
     hasOtherModes &&
       "Some nodes listen differently, which affects the energy of all nodes; the line under each name says how.",
-    isMatched && "Swept filters are compared where their errors match best.",
+    isMatched && "Swept filters are compared at similar errors, where the sweep has such a pair.",
   ].filter((note) => note !== false);
 }
 

@@ -25,12 +25,13 @@ export const merge = Command.make(
   "merge",
   { out, folders, json },
   Effect.fnUntraced(function* ({ out, folders, json }) {
+    const { resumeAdvice } = yield* Effect.promise(() => import("../features/stored-sweep/index.ts"));
     const searches = yield* attempt(async () =>
       (await import("../features/sweep/index.ts")).mergeSearches(out, folders),
     );
     if (searches !== undefined) {
       const command = shellCommand(searches.command, "--out", out);
-      const text = `The searches are in ${out}. To finish any that are missing, and confirm the settings: ${command}\n`;
+      const text = `The searches are in ${out}. ${resumeAdvice("To finish any that are missing, and confirm the settings", out, searches)}\n`;
       yield* print(json ? jsonText({ folder: out, command }) : text);
       if (searches.differences.length > 0) yield* wrongResult(...differenceSentences(searches));
       return;
@@ -42,14 +43,13 @@ export const merge = Command.make(
       }),
     );
     const { study, report } = merged;
-    const command = shellCommand(study.command, "--out", out);
     yield* json ? printStudyJson(report, study) : printConclusion(report);
     yield* writeReportPage(out, report);
     yield* printToStderr(
       `The page is ${join(out, "report.html")}; all results: ${shellCommand("npx resonance results", out)}`,
-      ...missingSentences(merged, command),
+      ...missingSentences(merged, resumeAdvice("To simulate them here", out, study)),
       ...(merged.gaps.missing === 0 && hasFind(study) && !study.isFindFinished
-        ? [`The shards ran the first values of find. To finish it: ${command}`]
+        ? [`The shards ran the first values of find. ${resumeAdvice("To finish it", out, study)}`]
         : []),
     );
     if (merged.differences.length > 0) return yield* wrongResult(...differenceSentences(merged));
@@ -57,11 +57,11 @@ export const merge = Command.make(
   }),
 ).pipe(Command.withDescription("Merge the folders of a sweep's shards and print the combined result"));
 
-function missingSentences({ gaps }: MergeResult, command: string): readonly string[] {
+function missingSentences({ gaps }: MergeResult, advice: string): readonly string[] {
   const { missing, all, shards } = gaps;
   if (missing === 0) return [];
   const shardHint = shards.length === 0 ? "" : `, or run each missing shard again with --shard, and merge it`;
-  return [`${missing} of ${all} results are missing. To simulate them here: ${command}${shardHint}`];
+  return [`${missing} of ${all} results are missing. ${advice}${shardHint}`];
 }
 
 function differenceSentences({ differences }: Pick<MergeResult, "differences">): readonly string[] {

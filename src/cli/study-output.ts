@@ -20,8 +20,10 @@ export function writeReportPage(
   { view }: StudyReport,
   options?: StudyPageOptions,
 ): Effect.Effect<void, Failure> {
+  const onNote = (note: string) => Effect.runFork(printToStderr(note));
   return Effect.tryPromise({
-    try: async () => (await import("../features/sweep/write-page.ts")).writeStudyPage(folder, view, options),
+    try: async () =>
+      (await import("../features/sweep/write-page.ts")).writeStudyPage(folder, view, { ...options, onNote }),
     catch: (error) =>
       error instanceof Error && error.name === "FolderError"
         ? new Failure({ sentences: [error.message], exitCode: EXIT.notWritten })

@@ -11,7 +11,7 @@ import { withSlashes } from "../platform/node/display-path.ts";
 import { approveCode, codeFlags } from "./code-gate.ts";
 import { beginSweepThread } from "./early-thread.ts";
 import { requireExpectationsMet } from "./expectation-status.ts";
-import { attempt, wrongInput, wrongResult } from "./failure.ts";
+import { attempt, type Failure, wrongInput, wrongResult } from "./failure.ts";
 import {
   backend,
   changesOf,
@@ -76,6 +76,13 @@ const tune = switchFlag(
 );
 
 const full = switchFlag("full", "Print all tables and details");
+
+/** Points to the folder's copies if a sweep has failed for lack of the originals. */
+const failWithRestoreAdvice = Effect.fnUntraced(function* (failure: Failure, folder: string, scenario: string) {
+  const { restoreAdvice } = yield* Effect.promise(() => import("../features/stored-sweep/index.ts"));
+  const advice = yield* attempt(() => restoreAdvice(folder, scenario, failure.sentences.join()));
+  return yield* advice === undefined ? failure : wrongInput(...failure.sentences, advice);
+});
 
 export const sweep = Command.make(
   "sweep",
@@ -146,6 +153,7 @@ export const sweep = Command.make(
         onNote: progress.log,
       }),
     ).pipe(
+      Effect.catch((failure) => failWithRestoreAdvice(failure, folder, flags.file)),
       Effect.ensuring(Effect.sync(progress.clear)),
       Effect.onInterrupt(() =>
         printToStderr(`Interrupted. Finished results are in ${folder}; the same command resumes the sweep.`),

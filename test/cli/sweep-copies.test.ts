@@ -106,6 +106,32 @@ describe("merged shards from systems with different line ends, whose originals a
     expect(existsSync(at(`merged/${copy}.ran`))).toBe(false);
   });
 
+  it("say that --with-log embeds nothing beside a module", async () => {
+    expect((await succeeds("report ./merged --with-log")).stderr).toMatch(/--with-log.*custom code/);
+    expect((await succeeds("report ./merged")).stderr).not.toContain("--with-log");
+  });
+
+  it("ask for the scenario before a command that needs it", async () => {
+    for (const line of ["merge ./half ./shard-1", "merge ./half ./shard-2"])
+      expect((await succeeds(line)).stderr).toMatch(/restore \S*s\.yaml.*resonance sweep/);
+  });
+
+  it("point to the copies when seeds are added", async () => {
+    for (const file of ["machine/s.yaml", "merged/scenario.yaml"]) {
+      const refused = await called(`sweep ./${file} --seeds 3 --out ./merged --trust-code`);
+      expect(refused).toMatchObject({
+        code: 2,
+        stderr: expect.stringContaining(join("merged", "inputs", "log-2.csv")),
+      });
+    }
+  });
+
+  it("refuse a shard with another import, and name only that", async () => {
+    writeProject("edited", { ...WITH_MODULE, "lib/helper.ts": 'export const summary = "Is silent.";\n' });
+    await succeeds("sweep ./edited/s.yaml --shard 2/2 --workers 1 --out ./shard-edited");
+    expect((await called("merge ./none ./shard-1 ./shard-edited")).stderr).toContain("of lib/helper.ts.");
+  });
+
   it("refuse a changed copy, and name it", async () => {
     copyTo("changed");
     const { contents } = (await loadCopies(at("changed")))!;
@@ -131,6 +157,17 @@ it("a resumed sweep restores, renews and removes its copies", async () => {
   await expectRepeated("./again", 0);
 });
 
+it("without copies, run --cell and the next sweep name only the changed file", async () => {
+  writeProject("large", { "b/log.csv": log(3) + `${" ".repeat(500_000)}\n`.repeat(10) });
+  const sweep = () => succeeds("sweep ./large/s.yaml --shard 1/1 --workers 1 --out ./large/out");
+  await sweep();
+  writeFileSync(at("large/a/log.csv"), log(2));
+  const { stderr } = await called("run ./large/out --cell 0 --seed 1");
+  expect(stderr).toMatch(/\(a\/log\.csv\).*5 MB/);
+  expect(stderr).not.toContain("directory");
+  expect((await sweep()).stderr).toContain("input file (a/log.csv)");
+});
+
 it("the copies give a merged page its example run, and are embedded only with --with-log", async () => {
   writeProject("plain");
   await succeeds("sweep ./plain/s.yaml --shard 1/1 --workers 1 --out ./part");
@@ -139,8 +176,8 @@ it("the copies give a merged page its example run, and are embedded only with --
   expect(existsSync(at(`whole/${EXAMPLE_FILE}`)), stderr).toBe(true);
   const embedsLog = () => readFileSync(at("whole/report.html"), "utf8").includes("00:01:00,0.40625");
   expect(embedsLog()).toBe(false);
-  await succeeds("report ./whole --with-log");
-  expect(embedsLog()).toBe(true);
+  const reported = await succeeds("report ./whole --with-log");
+  expect(embedsLog(), reported.stderr).toBe(true);
 });
 
 it.each([

@@ -1,13 +1,19 @@
 /** One cell and seed of a stored sweep, as a request that `run` can execute. */
 
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { shellCommand } from "../../../models/base/shell-command.ts";
 import type { Request } from "../../platform/node/command.ts";
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
 import { openScenario } from "../../platform/node/scenario-file.ts";
 import { findDamagedCopy, readCopies, withCopies } from "../../platform/node/sweep-copies.ts";
-import { type CopyList, loadFileHashes } from "../../platform/node/sweep-inputs.ts";
+import {
+  type CopyList,
+  describeInput,
+  InputFiles,
+  loadCopyList,
+  loadFileHashes,
+} from "../../platform/node/sweep-inputs.ts";
 import { tryRead } from "../../platform/node/try-read.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { collectFiles, withFilePaths } from "../../scenario/file-references.ts";
@@ -24,7 +30,7 @@ import type { StudyHeader } from "../../study/store/read-study.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import { type SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
 import type { CodeSource } from "../simulation/index.ts";
-import { locateOriginalScenario, withStoredSweep } from "./stored-study.ts";
+import { locateOriginalScenario, scenarioCandidates, withStoredSweep } from "./stored-study.ts";
 
 /** The request that repeats a run, and the run's stored digests. */
 export interface StoredCell {
@@ -116,7 +122,7 @@ function readCellRows(folder: string, cell: string | undefined, seed: string | u
     const storedScenario = join(folder, SCENARIO_FILE);
     const inputs = Object.keys(loadFileHashes(store) ?? {});
     const original = inputs.length === 0 ? storedScenario : await locateOriginalScenario(folder, header);
-    const copies = original === undefined ? requireCopies(folder, store, header, inputs) : undefined;
+    const copies = original === undefined ? requireCopies(folder, store, header) : undefined;
     const relocate = (json: string) => (copies ? withCopies(json, copies) : json);
     const arms = rows.map((row) => ({ ...row, world: relocate(row.world), entry: relocate(row.entry) }));
     const parameters = Object.entries(listed.parameters).map(([path, value]) => formatAssignment(path, value));
@@ -132,21 +138,23 @@ function readCellRows(folder: string, cell: string | undefined, seed: string | u
 }
 
 /** The copies that stand in for changed or missing input files. */
-function requireCopies(
-  folder: string,
-  store: SweepStore,
-  { version }: StudyHeader,
-  inputs: readonly string[],
-): CopyList {
+function requireCopies(folder: string, store: SweepStore, header: StudyHeader): CopyList {
   const copies = readCopies({ folder, store });
   if (copies !== undefined) return copies;
   const damaged = findDamagedCopy({ folder, store });
-  const reason =
-    damaged === undefined
-      ? `The folder, written by resonance-sim ${version}, has no copies`
-      : `The copy ${damaged} has changed or is missing too`;
+  const noCopies = loadCopyList(store)
+    ? "The folder has no copies, since the inputs exceed 5 MB or include a set of files"
+    : `The folder, written by resonance-sim ${header.version}, has no copies`;
+  const reason = damaged === undefined ? noCopies : `The copy ${damaged} has changed or is missing too`;
+  const candidates = scenarioCandidates(folder, header);
+  const [changed] = candidates
+    .map((file) => new InputFiles(file).findChanged(store))
+    .sort((a, b) => a.length - b.length);
+  const names = changed.length > 0 ? ` (${changed.map(describeInput).join(", ")})` : "";
+  const isFound = candidates.some((file) => file !== join(folder, SCENARIO_FILE) && existsSync(file));
+  const elsewhere = isFound ? "" : ", or run this command in the directory in which the sweep was started";
   throw new SweepStoreError(
-    `An input file of the sweep in ${folder} has changed or is missing (it read ${inputs.join(", ")}). ${reason}. Restore the file, and run this command in the directory in which the sweep was started.`,
+    `An input file of the sweep in ${folder} has changed or is missing${names}. ${reason}. Restore the file${elsewhere}.`,
   );
 }
 

@@ -68,17 +68,18 @@ export function scenarioArgument({ command }: Pick<Study, "command">): string | 
   return quoted?.replaceAll("'\\''", "'") ?? doubleQuoted ?? plain;
 }
 
-/**
- * Finds a scenario path from which the study's original input files resolve unchanged. Tries the original
- * path, the folder's parent, and the folder.
- */
-export async function locateOriginalScenario(folder: string, { command }: Pick<Study, "command">) {
+/** Where a study's scenario may be: at its original path, in the folder's parent, or in the folder. */
+export function scenarioCandidates(folder: string, { command }: Pick<Study, "command">): readonly string[] {
   const scenarioPath = scenarioArgument({ command });
   const originals = scenarioPath === undefined ? [] : [scenarioPath, join(folder, "..", basename(scenarioPath))];
-  const candidates = [...originals, join(folder, SCENARIO_FILE)];
+  return [...originals, join(folder, SCENARIO_FILE)];
+}
+
+/** Finds a scenario path from which the study's original input files resolve unchanged. */
+export async function locateOriginalScenario(folder: string, study: Pick<Study, "command">) {
   const store = await openResults(folder);
   try {
-    return candidates.find((file) => new InputFiles(file).compareWith(store) === "same");
+    return scenarioCandidates(folder, study).find((file) => new InputFiles(file).compareWith(store) === "same");
   } finally {
     store.close();
   }

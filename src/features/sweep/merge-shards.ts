@@ -4,7 +4,7 @@ import { join, resolve } from "node:path";
 import { claimFiles, toWriteError, writeManaged } from "../../platform/node/managed-files.ts";
 import { loadStudyHeader, saveStudyHeader } from "../../platform/node/study-header.ts";
 import { adoptInputs } from "../../platform/node/sweep-copies.ts";
-import { copyFileHashes, differingFiles } from "../../platform/node/sweep-inputs.ts";
+import { copyFileHashes, differingFiles, loadInputVersions } from "../../platform/node/sweep-inputs.ts";
 import { tryRead } from "../../platform/node/try-read.ts";
 import { checkPlan } from "../../study/store/checksums.ts";
 import { findResultGaps, type ResultGaps, SHARD_COUNT_KEY } from "../../study/store/completeness.ts";
@@ -97,10 +97,10 @@ function requireSameStudy(one: ShardFolder, other: ShardFolder): void {
       `${both} were simulated by different versions (${a === b ? `two builds of ${a}` : `${a} and ${b}`}), whose results may differ. Run the older one's command again with the newer version, then merge them.`,
     );
   }
-  const differing = differingFiles(one.store, other.store);
+  const differing = differingFiles(loadInputVersions(one.store), loadInputVersions(other.store));
   if (differing.length > 0)
     throw new SweepStoreError(
-      `${both} were simulated with different versions of ${differing.join(", ")}. Copy the same file to every machine, with any that it imports, rerun the shards that used a different one, then merge them.`,
+      `${both} were simulated with different versions of ${differing.join(", ")}. Copy the same file to every machine, rerun the shards that used a different one, then merge them.`,
     );
   if (one.planned.fingerprint !== other.planned.fingerprint)
     throw new SweepStoreError(

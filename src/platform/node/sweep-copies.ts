@@ -9,7 +9,14 @@ import type { SweepStore } from "../../study/store/sweep-store.ts";
 import { copyInputs } from "./input-copies.ts";
 import { isForeign, readLedger } from "./ledger.ts";
 import { removeManaged, writeManaged } from "./managed-files.ts";
-import { type CopyList, type InputFiles, loadCopyList, portableRelativePath, saveCopyList } from "./sweep-inputs.ts";
+import {
+  type CopyList,
+  type InputFiles,
+  loadCopyList,
+  NO_COPIES,
+  portableRelativePath,
+  saveCopyList,
+} from "./sweep-inputs.ts";
 import { tryRead } from "./try-read.ts";
 
 /** A sweep's folder with its open store. */
@@ -19,8 +26,6 @@ interface SweepFolder {
 }
 
 type OnNote = (sentence: string) => void;
-
-const NO_COPIES: CopyList = { files: [], contents: {} };
 
 /** Copies the files that a plan has read, all or none, in place of the folder's earlier copies. */
 export function keepInputs(target: SweepFolder, inputs: InputFiles, onNote?: OnNote): void {

@@ -2,7 +2,8 @@
  * Tracks the input files of a sweep. Their content is part of each result's cache key, so a plan is valid only while they are unchanged.
  * Names are relative to the scenario's folder, so that results are portable.
  */
-import { dirname, relative, resolve, sep } from "node:path";
+import { basename, dirname, join, relative, resolve, sep } from "node:path";
+import { isModulePath } from "../../../sim/protocol/custom/custom-kind.ts";
 import type { FileTexts } from "../../run/setup/file-texts.ts";
 import type { FileKind } from "../../scenario/file-references.ts";
 import type { InputHashes } from "../../study/job.ts";
@@ -87,14 +88,19 @@ export class InputFiles {
   compareWith(store: SweepStore): "same" | "moved" | "changed" {
     const stored = readFileList(store);
     if (stored === undefined) return "moved";
-    const files = Object.entries(stored.hashes);
-    if (files.length > 0 && stored.directory !== "") return "moved";
-    const changed = files.filter(([name, hash]) => {
-      const content = this.read(resolve(this.directory, name), stored.guests?.[name]);
+    if (Object.keys(stored.hashes).length > 0 && stored.directory !== "") return "moved";
+    return this.findChanged(store).length === 0 ? "same" : "changed";
+  }
+
+  /** Names the files of a store's plan that have changed or are missing. */
+  findChanged(store: SweepStore): readonly string[] {
+    const guests = readFileList(store)?.guests;
+    const changed = Object.entries(loadFileHashes(store) ?? {}).filter(([name, hash]) => {
+      const content = this.read(resolve(this.directory, name), guests?.[name]);
       // Up to version 0.11.0, the hash covered the line ends.
       return "reason" in content || ![contentKey(content), content.sha256].includes(hash);
     });
-    return changed.length === 0 ? "same" : "changed";
+    return changed.map(([name]) => name);
   }
 
   saveTo(store: SweepStore): void {
@@ -122,11 +128,40 @@ export class InputFiles {
   }
 }
 
-/** Names the files whose content differs between two stores. */
-export function differingFiles(a: SweepStore, b: SweepStore): readonly string[] {
-  const [hashesA, hashesB] = [a, b].map(loadFileHashes);
-  if (hashesA === undefined || hashesB === undefined) return [];
-  return Object.keys(hashesA).filter((name) => (hashesB[name] ?? hashesA[name]) !== hashesA[name]);
+/** What a store knows of the content of its input files. */
+type InputVersions = Required<Pick<StoredFileList, "hashes" | "copies">>;
+
+/** The list of a folder whose files were not copied. */
+export const NO_COPIES: CopyList = { files: [], contents: {} };
+
+/** Reads what {@link differingFiles} compares. */
+export function loadInputVersions(store: SweepStore): InputVersions {
+  return { hashes: loadFileHashes(store) ?? {}, copies: loadCopyList(store) ?? NO_COPIES };
+}
+
+/** Names the files whose content differs between two plans. Only the copies tell a module from its imports. */
+export function differingFiles(a: InputVersions, b: InputVersions): readonly string[] {
+  const differing = (one: InputHashes, other: InputHashes) =>
+    Object.keys(one).filter((name) => (other[name] ?? one[name]) !== one[name]);
+  const names = differing(a.hashes, b.hashes).flatMap((name) => {
+    const sources = differing(sourceHashes(name, a.copies), sourceHashes(name, b.copies));
+    return sources.length > 0 ? sources : describeInput(name);
+  });
+  return [...new Set(names)];
+}
+
+/** The hashes of a copied module and its imports, by their original names. Each module has its own folder of copies. */
+function sourceHashes(name: string, { files, contents }: CopyList): InputHashes {
+  const copy = files.find((file) => file.name === name)?.copy;
+  if (copy === undefined || basename(copy) !== basename(name)) return {};
+  const originalName = (path: string) => join(name, relative(copy, path)).split(sep).join("/");
+  const sources = Object.entries(contents).filter(([path]) => path.split("/")[1] === copy.split("/")[1]);
+  return Object.fromEntries(sources.map(([path, hash]) => [originalName(path), hash]));
+}
+
+/** Names what an input file's hash covers. */
+export function describeInput(name: string): string {
+  return isModulePath(name) ? `${name} or a file that it imports` : name;
 }
 
 /** Copies the record of input files to another store. */

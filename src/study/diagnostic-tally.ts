@@ -39,10 +39,13 @@ const subjectOf = ({ code, level, path, values: { unsound = "", reason } }: Diag
 export class DiagnosticTally {
   /** By the arm's key, then by what the diagnostic is about. */
   readonly #byArm = new Map<string, Map<string, Occurrence>>();
+  /** The cell that repeats each arm's runs, by the arm's key. */
+  readonly cells = new Map<string, number>();
 
   /** Adds the diagnostics of one run. */
   add(arm: string, seedIndex: number, run: RunAddress, diagnostics: readonly Diagnostic[]): void {
     const occurrences = this.of(arm);
+    if (!this.cells.has(arm)) this.cells.set(arm, run.cell);
     const { company = [], counted = [] } = Object.groupBy(diagnostics, ({ code }) =>
       COMPANY_CODES.includes(code) ? "company" : "counted",
     );

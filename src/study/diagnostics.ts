@@ -13,6 +13,7 @@ import {
 import { shellCommand } from "../../models/base/shell-command.ts";
 import { type Question, unobservedWarnings, withLevelsForQuestion } from "../run/diagnoses/relevance.ts";
 import { idleListeningWarnings } from "../run/metrics/idle-listening-warning.ts";
+import { metricValue } from "../run/metrics/metric-value.ts";
 import { sumOf } from "../run/statistics/averages.ts";
 import type { DiagnosticTally, Occurrence } from "./diagnostic-tally.ts";
 import { OUT_OF_RANGE_COLUMN, type RunMetadata } from "./job.ts";
@@ -44,7 +45,7 @@ export function withDiagnostics(
     ...storedDiagnostics({ warnings: [...study.warnings, ...settingWarnings] }),
     ...settingDiagnostics,
     ...idleListeningDiagnostics(study),
-    ...unobservedDiagnostics(study.arms, study),
+    ...unobservedDiagnostics(study.arms, study).map((one) => withUnobservedRun(one, study, tally)),
   ];
   const diagnostics = withLevelsForQuestion(found, study);
   return { ...study, warnings: diagnosticLines(diagnostics.filter((one) => !isRoutine(one))), diagnostics };
@@ -55,6 +56,16 @@ export function unobservedDiagnostics(arms: readonly Arm[], question: Question):
   return [...Map.groupBy(arms, ({ protocol }) => protocol)]
     .sort(([a], [b]) => compare(a, b))
     .flatMap(([protocol, own]) => unobservedWarnings(question, protocol, own.flatMap(completedRuns)));
+}
+
+/** Names the first run that ended before the lifetime of a warning. */
+function withUnobservedRun(warning: Diagnostic, { arms, seeds }: Study, tally: DiagnosticTally): Diagnostic {
+  const isUnobserved = (run: object | undefined) => run && metricValue(run, `${warning.values.metric}`) === undefined;
+  const arm = arms.find(({ protocol, worlds }) => protocol === warning.protocol && worlds.some(isUnobserved))!;
+  const exampleCell = tally.cells.get(arm.sameAs ?? arm.id);
+  if (exampleCell === undefined) return warning;
+  const values = { ...warning.values, exampleCell, exampleSeed: seeds[arm.worlds.findIndex(isUnobserved)] };
+  return { ...warning, values, text: warning.text.replace(/ of \d+ runs/u, (count) => count + nameRun(values)) };
 }
 
 /** Idle listening hides the differences between the arms that share a network. */

@@ -233,3 +233,8 @@ it("its command names the folder's copy of a scenario from elsewhere, and no abs
   expect(/<code id="example">.*?<\/code>/.exec(page)![0]).toContain('data-file="scenario.yaml"');
   expect(page.includes(temporary.folder)).toBe(false);
 });
+
+it("names the swept value of a single protocol", async () => {
+  const { folder } = await swept("single", ["protocols={ mqtt: {} }", "battery=cr2032,cr2450"]);
+  expect((await load(folder))!.factors).toMatch(/cr2\d+/iu);
+});

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { answerDiagnostics } from "../../../src/features/compare/index.ts";
 import { sweep } from "../../../src/index.ts";
+import { metricValue } from "../../../src/run/metrics/metric-value.ts";
 import { concludeStudy } from "../../../src/study/conclusion/index.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 
@@ -64,5 +65,24 @@ describe.each(["service lifetime", "lifeDays.lastDead"])("the objective %s", (by
       { protocol: "send-all" },
     ]);
     expect(concludeStudy(result.study).groups[0].outcome).toBe("none");
+  });
+});
+
+it("names a run that ended before its lifetime, where others did not", async () => {
+  const by = "lifeDays.lastDead";
+  const site = {
+    ...line,
+    nodes: { count: 1 },
+    sensor: undefined,
+    traffic: { kind: "poisson", every: "5 s", size: "80 B" },
+    protocols: ["send-all"],
+    verdict: { by },
+  };
+  const livesDays = ({ study }) => study.arms[0].worlds.map((run) => metricValue(run, by));
+  const [shortest, next] = livesDays(await sweep({ ...site, duration: "12 h" })).toSorted((a, b) => a - b);
+  const result = await sweep({ ...site, duration: `${((shortest + next) * 43_200).toFixed(3)} s` });
+  expect(warnings(result).find(({ code }) => code === "life-not-observed").values).toMatchObject({
+    runs: 2,
+    exampleSeed: result.study.seeds[livesDays(result).indexOf(undefined)],
   });
 });

@@ -59,7 +59,12 @@ export function answerDiagnostics(
       ? stored
       : distinctDiagnostics([
           ...withLevelsForQuestion(stored, { ...study, requested }),
-          ...unobservedDiagnostics(study.arms, { requested }),
+          ...unobservedDiagnostics(study.arms, { requested }).filter(
+            ({ code, protocol, values }) =>
+              !stored.some(
+                (one) => one.code === code && one.protocol === protocol && one.values.metric === values.metric,
+              ),
+          ),
         ])),
     ...congestionWarnings(study),
   ];

@@ -1,17 +1,12 @@
-/**
- * Topology from a text file. Each line has two node names, separated by spaces or a comma, and optionally a link quality. `#` at the start
- * of a line or after a space begins a comment; empty lines are ignored. Links are bidirectional and listed once, except that a quality may
- * be given per direction.
- * A file with a header line is read as a neighbour table, as mesh firmware reports it: receiver, transmitter and link quality.
- */
+/** The topology of an edge list or a neighbour table. Links are bidirectional, but each direction may have its own quality. */
 
 import { medianOf } from "../base/median.ts";
 import { defineModel, describe, quantity } from "../base/parameters.ts";
 import { setAndReturn } from "../base/set-and-return.ts";
-import { parseQuality, type QualityKind } from "../data/site/link-quality.ts";
+import type { QualityKind } from "../data/site/link-quality.ts";
 import type { MeshLink } from "../data/site/mesh.ts";
 import { parseMeshHeader, usableLinks } from "../data/site/mesh-table.ts";
-import { neighbourTable } from "../data/site/neighbour-table.ts";
+import { neighbourMesh } from "../data/site/neighbour-table.ts";
 import { shortList } from "../data/table/name-text.ts";
 import { EdgeCollection } from "./graph.ts";
 import { type MeasuredGraph, type TopologyContext, TopologyError } from "./topology.ts";
@@ -26,7 +21,7 @@ export const file = defineModel({
   parameters: describe({
     path: {
       type: "file",
-      doc: "A text file with two node names a line, and a quality if known (12 %, -7.5 dB or -101 dBm); # begins a comment. Or a CSV table whose first line names its columns: node, neighbour (the node it hears), and snr, rssi, loss or pathLoss; a column deviation (dB) gives a link its own log-normal fading, and a column channel (11 to 26) values per IEEE 802.15.4 channel. If nodes.count is omitted, the nodes are those of the file.",
+      doc: "An edge list, as NetworkX writes it: two node names a line, and a quality if known (12 %, -7.5 dB or -101 dBm), with the receiver first; # or % begins a comment. Weights are not used. Or a CSV table whose first line names its columns: node, neighbour (the node it hears), and snr, rssi, loss or pathLoss; a column deviation (dB) gives a link its own log-normal fading, and a column channel (11 to 26) values per IEEE 802.15.4 channel. If nodes.count is omitted, the nodes are those of the file.",
     },
     snrBandwidth: quantity("frequency", {
       doc: "the bandwidth at which LoRa radios measured the file's signal-to-noise ratios, which are converted to the channel in use; default: radio.bandwidth if set, else 250 kHz with Meshtastic's presets, and the preset's own with those of MeshCore and LoRaWAN",
@@ -51,10 +46,7 @@ export const file = defineModel({
         `there is no node "${name}"`,
         `the nodes are ${shortList(context.names, NAMES_SHOWN)}; omit nodes.count to use those in the file`,
       );
-    const links = tableLinks(text, path);
-    return links === undefined
-      ? parseLinkList(text, path, context.order, vertexOf)
-      : graphFromTable(links, context.order, vertexOf, parseMeshHeader(text)?.frameBytes);
+    return graphFromTable(readLinks(text, path), context.order, vertexOf, parseMeshHeader(text)?.frameBytes);
   },
 });
 
@@ -63,10 +55,7 @@ export const file = defineModel({
  * @throws TopologyError if the file has no link
  */
 export function readTopologyNodeNames(text: string, path: string): readonly string[] {
-  const links = tableLinks(text, path);
-  const names =
-    links?.flatMap(({ receiver, heard }) => [receiver, heard]) ??
-    linesOf(text).flatMap((line) => tokenise(line).slice(0, 2));
+  const names = readLinks(text, path).flatMap(({ receiver, heard }) => [receiver, heard]);
   if (names.length > 0) return [...new Set(names)];
   throw new TopologyError(
     `${path} has no usable link`,
@@ -75,64 +64,14 @@ export function readTopologyNodeNames(text: string, path: string): readonly stri
   );
 }
 
-function tableLinks(text: string, path: string): readonly MeshLink[] | undefined {
-  const links = neighbourTable(text, path);
-  return links && usableLinks(links);
+function readLinks(text: string, path: string): readonly MeshLink[] {
+  return usableLinks(neighbourMesh(text, path).links);
 }
 
 type VertexLookup = (name: string, where: string) => number;
 
-function parseLinkList(text: string, path: string, order: number, vertexOf: VertexLookup): MeasuredGraph {
-  const edges = new EdgeCollection(order);
-  const qualities = new LinkQualities(order);
-  let unratedCount = 0;
-  for (const [index, content] of linesOf(text).entries()) {
-    const line = `line ${index + 1}`;
-    const words = tokenise(content);
-    if (words.length === 0) continue;
-    const quality = words.length < 3 ? undefined : parseQuality(words.slice(2).join(" "));
-    if (words.length !== 2 && quality === undefined) throw malformedLinkError(path, line, words);
-    const [receiver, sender] = [vertexOf(words[0], line), vertexOf(words[1], line)];
-    if (receiver === sender) fail(path, line, `"${words[0]}" is linked with itself`, "name two different nodes");
-    if (quality !== undefined) {
-      qualities.kind ??= quality.kind;
-      if (qualities.kind !== quality.kind)
-        fail(
-          path,
-          line,
-          `one quality given as ${quality.kind}, others as ${qualities.kind}`,
-          "use the same unit for all",
-        );
-      qualities.add(receiver, sender, quality.value);
-    } else if (!edges.add(receiver, sender))
-      fail(path, line, `"${words[0]}" and "${words[1]}" are linked already`, "list each link once");
-    unratedCount += quality === undefined ? 1 : 0;
-    if (unratedCount > 0 && qualities.kind !== undefined)
-      fail(path, line, "some links have a quality and others do not", "give one for each link, or for none");
-  }
-  return qualities.kind === undefined ? edges.toGraph() : qualities.toGraph();
-}
-
-function malformedLinkError(path: string, line: string, words: readonly string[]): TopologyError {
-  const hint = 'write a link as "a b", or with a quality as "a b 12 %", "a b -7.5 dB" or "a b -101 dBm", one per line';
-  return new TopologyError(
-    `${path}, ${line}: expected two node names, found ${words.length}`,
-    ["path"],
-    words.length === 3 ? `${hint}; or name the columns in the first line: node, neighbour, snr` : hint,
-  );
-}
-
 function fail(path: string, line: string, message: string, hint: string): never {
   throw new TopologyError(`${path}, ${line}: ${message}`, ["path"], hint);
-}
-
-function linesOf(text: string): readonly string[] {
-  return text.replace(/^\uFEFF/u, "").split(/\r\n|\r|\n/u);
-}
-
-function tokenise(line: string): readonly string[] {
-  const [content] = line.split(/(?:^|\s)#/u);
-  return content.split(/\s*,\s*|\s+/u).filter((name) => name !== "");
 }
 
 /** Collects the quality of each directed link while a file is read. */

@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { neighbourTable } from "../../models/data/site/neighbour-table.ts";
+import { neighbourMesh } from "../../models/data/site/neighbour-table.ts";
 import { parsePositions } from "../../models/data/site/position-table.ts";
 import type { Targets } from "../../src/tools/fuzz/mutate.ts";
 import { sample, textTarget } from "./text-target.ts";
@@ -17,7 +17,7 @@ async function targetsIfPresent(path: string): Promise<Targets> {
 
 export const TARGETS: Targets = {
   positions: textTarget(POSITIONS, (text) => parsePositions(text, "my.csv")),
-  links: textTarget([sample("town-links")], (text) => neighbourTable(text, "my.csv")),
+  links: textTarget([sample("town-links")], (text) => neighbourMesh(text, "my.csv").links),
   ...(await targetsIfPresent("../addons/importers/fuzz-targets.ts")),
   ...(await targetsIfPresent("../addons/language-models/fuzz-targets.ts")),
 };

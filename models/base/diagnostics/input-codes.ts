@@ -274,9 +274,19 @@ export const INPUT_CODES = {
     cause: "The reader of link measurements filled in what the file omits.",
     remedy: "Check the assumption.",
   },
+  "heading-or-link": {
+    level: "warning",
+    cause: "The first row of a list of links is read as a link, but could be a heading.",
+    remedy: "Remove it, or put another link first.",
+  },
+  "receiver-first": {
+    level: "warning",
+    cause: "A list without headings gives a link's two directions different qualities. Its first name is the receiver.",
+    remedy: "Add headings, such as `from,to,loss`.",
+  },
   "unused-columns": {
     level: "note",
-    cause: "Some columns of a file are not used. A warning if they may give floors or roles.",
+    cause: "Some columns of a file are not used. A warning in a file of links, or if they may give floors or roles.",
     remedy: "Rename those that should be.",
   },
   "clipped-snr": {

@@ -1,116 +1,99 @@
-/** Reads a neighbour table: the links and link qualities reported by mesh nodes. */
+/** Reads the links of an edge list, or of a neighbour table with the qualities that mesh nodes report. */
 
 import { isChannel } from "../../base/channel-numbers.ts";
-import { diagnose } from "../../base/diagnostics/diagnostic.ts";
+import { type Diagnostic, diagnose } from "../../base/diagnostics/diagnostic.ts";
 import { SettingError } from "../../base/setting-error.ts";
 import { detectDateOrders } from "../table/date-order.ts";
-import { shortList } from "../table/name-text.ts";
+import { quotedList, shortList } from "../table/name-text.ts";
 import { nameKey } from "../table/node-names.ts";
 import { isGap, parseDecimal } from "../table/number.ts";
 import { dropRepeatedRows } from "../table/repeated-rows.ts";
-import { SKIP_REASONS, skippedNotes, startsWithNumber } from "../table/skipped-rows.ts";
+import { SKIP_REASONS, skippedNotes } from "../table/skipped-rows.ts";
 import { anyTimeReader } from "../table/time-format.ts";
 import { isJson } from "./json-nodes.ts";
 import { isUnknownSnr, LQI_NOTE, MEASURE_HINTS, type Measure, parseMeasure } from "./link-quality.ts";
+import { ALIASES, type Column, type LinkTable, MEASURES, readLinkTable } from "./link-table.ts";
 import type { Mesh, MeshLink, SiteNote } from "./mesh.ts";
-import { type ColumnAliases, type NamedRow, type NamedTable, namedColumns, readNamedTable } from "./named-columns.ts";
+import { matchHeadings, type NamedRow, namedColumns } from "./named-columns.ts";
 import { hasPositions } from "./position-table.ts";
-import { unusedColumnWarnings } from "./site-notes.ts";
 
-type Column = "receiver" | "heard" | "time" | "hopsAtStart" | "hopsLeft" | "deviation" | "channel" | "level" | Measure;
-
-/** Meshtastic's NeighborInfo uses node/neighbour; other tools use from/to. Our collection. */
-export const ALIASES: ColumnAliases<Column> = {
-  receiver: [
-    ...["node", "nodeid", "nodename", "hearer", "heardby", "receivedby", "gateway", "gatewayid"],
-    ...["to", "receiver", "rx", "target", "destination", "dst"],
-  ],
-  heard: [
-    ...["neighbor", "neighborid", "neighborname", "neighbornodeid", "neighbour", "neighbourid", "neighbourname"],
-    ...["from", "sender", "transmitter", "tx", "source", "src", "heard"],
-  ],
-  hopsAtStart: ["hopstart"],
-  hopsLeft: ["hoplimit"],
-  time: ["time", "timestamp", "datetime", "date", "rxtime", "receivedat"],
-  snr: ["snr", "snrdb", "meansnr", "mediansnr", "avgsnr"],
-  rssi: ["rssi", "rssidbm", "meanrssi", "medianrssi", "avgrssi"],
-  loss: ["loss", "losspercent", "packetloss", "packetlosspercent", "frameloss", "per", "plr"],
-  delivered: ["pdr", "prr", "pdrpercent", "prrpercent", "deliveryratio", "packetdeliveryratio", "packetreceptionratio"],
-  etx: ["etx"],
-  lqi: ["lqi", "linkquality"],
-  pathLoss: ["pathloss", "pathlossdb"],
-  deviation: ["deviation", "deviationdb"],
-  channel: ["channel"],
-  // A converted K7 trace has this column beside its losses.
-  level: ["k7rssi"],
-};
-/** In order of preference. SNR is first because a radio cannot report power below the noise floor. */
-const MEASURES: readonly Measure[] = ["snr", "rssi", "loss", "delivered", "etx", "lqi", "pathLoss"];
 /** The most that the fading models accept. */
 const MAX_DEVIATION_DB = 20;
 /** Spellings of the broadcast address. */
 const BROADCAST = /^(?:\^all|!ffffffff|4294967295|0xffff(?:ffff)?|broadcast|all)$/iu;
 
 /**
- * Parses a neighbour table, or an edge list with a header.
- * @returns `undefined` if the text is neither
- * @throws SettingError for missing columns or invalid cells
+ * Parses a file of links. Its nodes include those of the rows that give no link.
+ * @throws SettingError for another format, missing columns or invalid cells
  */
-export function neighbourTable(text: string, path: string): readonly MeshLink[] | undefined {
-  const table = readNamedTable(text, path, ALIASES);
-  return table && linksOfTable(table, path, []);
-}
-
-/** Like {@link neighbourTable}, with the notes, and with the nodes of the rows that give no link too. */
 export function neighbourMesh(text: string, path: string): Mesh {
-  const table = readNamedTable(text, path, ALIASES);
-  const notes: string[] = [];
-  const links = table && linksOfTable(table, path, notes);
-  if (!table || !links) return { nodes: [], links: [], linkNotes: commentedLinkNotes(text) };
-  const spelling = nameNormalizer(table.rows);
+  const notes: SiteNote[] = [];
+  const table = readLinkTable(text, path, notes);
+  const links = linksOfTable(table, path, notes);
+  const spelling = nameNormalizer(table);
   const lines = new Map<string, string>();
   const add = (name: string, where: string) => name === "" || lines.has(name) || lines.set(name, where);
   for (const { where, receiver, heard } of links) for (const name of [receiver, heard]) add(name, where);
   for (const { line, cells } of table.rows)
     for (const name of [cells.receiver, cells.heard]) if (!lines.has(name)) add(spelling(name), `line ${line}`);
-  const skipped = table.notes.map((note) => diagnose("rows-skipped", note));
-  const unused = hasPositions(text) ? [] : unusedColumnWarnings(table, "role");
   return {
     nodes: Array.from(lines, ([name, where]) => ({ name, where })),
     links,
-    linkNotes: [...notes, ...skipped, ...unused],
+    linkNotes: [
+      ...notes,
+      ...table.notes.map((note) => diagnose("rows-skipped", note)),
+      ...(!table.isList && hasPositions(text) ? [] : unusedColumnWarnings(table)),
+      ...(table.isList ? directionWarnings(links) : []),
+    ],
   };
 }
 
-/** Notes the comments in a list without a header that may be links: `#7 pump`, if another line has `pump` too. */
-export function commentedLinkNotes(text: string): readonly SiteNote[] {
-  const rows = text.split(/\r\n?|\n/u).map((one, at) => ({ words: one.trim().split(/[\s,]+/u), line: at + 1 }));
-  const names = new Set(rows.flatMap(({ words }) => (words[0].startsWith("#") ? [] : words.slice(0, 2))));
-  const links = rows.filter(
-    ({ words: [first, second, quality = "0"] }) =>
-      /^#[^#]/u.test(first) && names.has(second) && startsWithNumber(quality),
-  );
-  return skippedNotes(SKIP_REASONS.comment, links).map((note) => diagnose("rows-skipped", note));
+const measureOf = ({ columns }: LinkTable): Measure | undefined => MEASURES.find((one) => columns.has(one));
+
+function unusedColumnWarnings(table: LinkTable): Diagnostic[] {
+  // Beside a quality, a second name or metric describes the same link.
+  const known = measureOf(table) && !table.isList ? matchHeadings(table.headings, Object.values(ALIASES).flat()) : [];
+  const used = [...known, table.columns.get("receiver"), table.columns.get("heard")];
+  const columns = table.headings.filter((heading) => heading.trim() !== "" && !used.includes(heading));
+  if (columns.length === 0) return [];
+  const remedy = measureOf(table)
+    ? "Links get only their quality from this file, and roles belong in the file of positions"
+    : "All links are alike. For qualities, write a table with the headings source, target, and loss, pdr, etx, rssi or snr";
+  return [
+    diagnose("unused-columns", `Not used: ${quotedList(columns)}. ${remedy}.`, {
+      level: "warning",
+      values: { columns },
+    }),
+  ];
 }
 
-/** Like {@link neighbourTable}, for a table that is already read. */
-export function linksOfTable(
-  table: NamedTable<Column>,
-  path: string,
-  notes: string[],
-): readonly MeshLink[] | undefined {
-  const { columns, width } = table;
-  const measure = MEASURES.find((one) => columns.has(one));
-  if (!columns.has("receiver") || !columns.has("heard") || measure === undefined) {
-    if (width <= 2) return edgeList(table);
+/** States the order of a list's names where it matters, since other tools put the transmitter first. */
+function directionWarnings(links: readonly MeshLink[]): Diagnostic[] {
+  const values = new Map(links.map(({ receiver, heard, quality }) => [`${heard}\n${receiver}`, quality?.value]));
+  const unequal = links.find(
+    ({ receiver, heard, quality }) => (values.get(`${receiver}\n${heard}`) ?? quality?.value) !== quality?.value,
+  );
+  if (unequal === undefined) return [];
+  const { where, receiver, heard, quality } = unequal;
+  const text = `The receiver comes first, so ${where} describes frames from ${heard} to ${receiver}. To choose the order, separate the columns by commas, under from,to,${quality!.kind} or to,from,${quality!.kind}.`;
+  return [diagnose("receiver-first", text, { values: { from: heard, to: receiver } })];
+}
+
+/**
+ * The links of a table that is already read.
+ * @param notes receives what is left out or converted
+ */
+export function linksOfTable(table: LinkTable, path: string, notes: SiteNote[]): readonly MeshLink[] {
+  const { columns } = table;
+  const measure = measureOf(table);
+  if (!columns.has("receiver") || !columns.has("heard"))
     throw new SettingError({
       path: "path",
       found: `a table whose only known columns are ${shortList([...columns.values()], 5)} (${path})`,
       expected:
         "columns named node, neighbour (the transmitter), and snr, rssi, loss, pdr, etx, lqi or pathLoss in the first line",
     });
-  }
-  rejectMessageLog(table, path);
+  if (measure && !table.isList) rejectMessageLog(table, path);
   // Any possible order of day and month finds the copies.
   const times = table.rows.map(({ cells }) => cells.time);
   const readTime = anyTimeReader(true, detectDateOrders(times, "").orders[0]);
@@ -120,8 +103,7 @@ export function linksOfTable(
     record.filter((cell) => cell.trim() !== cells.time),
   ]);
   notes.push(...repeats);
-  const heading = columns.get(measure)!;
-  const spelling = nameNormalizer(rows);
+  const spelling = nameNormalizer(table);
   // For a relayed message, the quality describes only the last hop.
   const hasHops = columns.has("hopsAtStart") && columns.has("hopsLeft");
   const direct = rows.filter(({ cells }) => !hasHops || cells.hopsAtStart === cells.hopsLeft);
@@ -143,7 +125,8 @@ export function linksOfTable(
     const [receiver, sender] = [spelling(cells.receiver), spelling(cells.heard)];
     const link = { where: `line ${line}`, receiver, heard: sender };
     const isPair = receiver !== sender && receiver !== "" && sender !== "";
-    const quality = parseMeasure(cells[measure], measure, heading);
+    if (measure === undefined) return isPair ? [link] : [];
+    const quality = parseMeasure(cells[measure], measure, columns.get(measure)!);
     const isUnknown = measure === "snr" && isUnknownSnr(quality?.value ?? parseDecimal(cells.snr, true));
     if (isUnknown || isGap(cells[measure])) return isPair ? [link] : [];
     const expected = quality === undefined ? MEASURE_HINTS[measure] : "two different nodes";
@@ -165,7 +148,7 @@ export function linksOfTable(
       },
     ];
   });
-  if (links.some(({ quality }) => quality !== undefined)) return links;
+  if (measure === undefined || links.some(({ quality }) => quality !== undefined)) return links;
   throw new SettingError({
     path: "path",
     found: `a table with no link quality in any row (${path})`,
@@ -182,21 +165,11 @@ function parseDeviationDb({ line, cells: { deviation } }: Row, path: string): nu
   throw new SettingError({ path: "path", found: `${deviation} (${path}, line ${line})`, expected });
 }
 
-/** Two headings such as `source,target` may also be node names, but then they occur again. */
-function edgeList({ columns, rows, hasPreamble }: NamedTable<Column>): readonly MeshLink[] | undefined {
-  if (hasPreamble || rows.some(({ width }) => width !== 2)) return undefined;
-  const headings = [...columns.values()].map((heading) => heading.trim());
-  const links = rows.map(({ line, cells: { receiver, heard } }) => ({ where: `line ${line}`, receiver, heard }));
-  const isNode = (name: string) => name !== "" && !headings.includes(name);
-  const isEdge = ({ receiver, heard }: MeshLink) => receiver !== heard && isNode(receiver) && isNode(heard);
-  return links.length > 0 && links.every(isEdge) ? links : undefined;
-}
-
 /** Headings of a destination column. */
 const ADDRESSEE = /^(?:to|dest|dst)/iu;
 
 /** @throws SettingError for a message log, which lists destinations instead of receivers */
-function rejectMessageLog({ columns, rows }: NamedTable<Column>, path: string): void {
+function rejectMessageLog({ columns, rows }: LinkTable, path: string): void {
   // A single message has no delivery ratio.
   const hasRatios = columns.has("delivered") || columns.has("loss");
   const isDated = columns.has("time") && !hasRatios && ADDRESSEE.test(columns.get("receiver")!.trim());
@@ -211,10 +184,12 @@ function rejectMessageLog({ columns, rows }: NamedTable<Column>, path: string): 
 }
 
 /** Maps names that differ in case, accent encoding or kind of space to their first spelling, unless the file has a link between two such names. */
-function nameNormalizer(rows: readonly Row[]): (name: string) => string {
+function nameNormalizer(table: LinkTable): (name: string) => string {
+  // Only measurements are typed in by several people. A graph may well have the nodes a and A.
+  if (table.isList || measureOf(table) === undefined) return (name) => name;
   const normalize = (name: string) => nameKey(name).toLowerCase();
   const first = new Map<string, string>();
-  for (const { cells } of rows) {
+  for (const { cells } of table.rows) {
     const [receiver, sender] = [normalize(cells.receiver), normalize(cells.heard)];
     if (receiver === sender && cells.receiver !== cells.heard) return (name) => name;
     if (!first.has(receiver)) first.set(receiver, cells.receiver);
@@ -229,5 +204,5 @@ export function isNeighbourTable(text: string): boolean {
   const columns = namedColumns(text, ALIASES);
   const isMeasured = MEASURES.some((one) => columns.has(one));
   if (!columns.has("receiver") || !columns.has("heard") || columns.has("time")) return false;
-  return isMeasured || (columns.size === 2 && neighbourTable(text, "") !== undefined);
+  return isMeasured || columns.size === 2 || hasPositions(text);
 }

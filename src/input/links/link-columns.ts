@@ -1,8 +1,8 @@
 /** The columns of link tables and of logs of single frames. */
 
 import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
+import { ALIASES } from "../../../models/data/site/link-table.ts";
 import { type NamedTable, namedColumns } from "../../../models/data/site/named-columns.ts";
-import { ALIASES } from "../../../models/data/site/neighbour-table.ts";
 import { warningAbout } from "./link-samples.ts";
 
 /** A mean, or one of a series: `mean_snr_db`, `rssi_avg`, `pdr_channel26`. Not `rssi_std` or `pdr_min`. */

@@ -71,7 +71,7 @@ function tableLog(text: string, file: string): LinkLog | undefined {
   const notes: string[] = [];
   const table = readLinkTable(text, file);
   const { columns, rows } = table;
-  const listed = linksOfTable(table as Parameters<typeof linksOfTable>[0], file, notes) ?? [];
+  const listed = linksOfTable(table as Parameters<typeof linksOfTable>[0], file, notes);
   const rowAt = new Map(rows.map((row) => [`line ${row.line}`, row]));
   const measure = RATIOS.find((one) => columns.has(one));
   const selected = listed.map(({ where, heard, receiver, quality }) => {

@@ -1,5 +1,5 @@
 /** Error for a log that is unreadable or ambiguous. */
-import { SettingError } from "../../../models/base/setting-error.ts";
+import { ModelError, SettingError } from "../../../models/base/setting-error.ts";
 
 /** Cause and remedy, one sentence each. */
 export interface LogErrorDetails {
@@ -26,7 +26,10 @@ export class LogError extends SettingError {
 export function logErrorSentences(error: SettingError): readonly string[] {
   return error instanceof LogError
     ? error.sentences
-    : [`Found ${error.found}.`, error.hint ?? `Expected ${error.expected}.`];
+    : [
+        error instanceof ModelError ? `${error.cause}.` : `Found ${error.found}.`,
+        error.hint ?? `Expected ${error.expected}.`,
+      ];
 }
 
 /** Wraps a library's error in a LogError; a LogError is returned unchanged. */

@@ -1,4 +1,6 @@
 /** Rejects files that are not tabular text, with advice for converting them. */
+
+import { rejectGraphFormat } from "../../../models/data/site/graph-formats.ts";
 import { LogError } from "./log-error.ts";
 
 const AS_CSV = "Open it in the program that created it, and save or export it as CSV";
@@ -69,12 +71,6 @@ const UNSUPPORTED_FORMATS = [
     remedy: ACCEPTED_FORMS,
   },
   {
-    magic: /^\s*(?:strict\s+)?(?:di)?graph\b[^\n,;{]*\s*\{/,
-    what: "a Graphviz drawing",
-    remedy: `${ACCEPTED_FORMS}; from Zigbee2MQTT, request the network map with the type raw`,
-  },
-  { magic: /^\s*<(?:[^>]*>\s*<)*?graphml\b/, what: "a GraphML file", remedy: ACCEPTED_FORMS },
-  {
     magic: /^\s*(?:<!doctype|<html|<\?xml|<[a-z][\w:]*(?:>|\s+[\w:]+=))/i,
     what: "an HTML or XML file",
     remedy: ACCEPTED_FORMS,
@@ -89,9 +85,10 @@ export function describeText(head: string): string | undefined {
 
 /**
  * Checks a file's first bytes.
- * @throws LogError for a known non-tabular format
+ * @throws SettingError for a known non-tabular format
  */
 export function rejectUnsupportedFormat(beginning: string, fileName: string): void {
+  rejectGraphFormat(beginning, fileName);
   const format = UNSUPPORTED_FORMATS.find(({ magic }) =>
     typeof magic === "string" ? beginning.startsWith(magic) : magic.test(beginning),
   );

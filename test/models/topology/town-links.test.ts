@@ -2,14 +2,14 @@
 
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { neighbourTable } from "../../../models/data/site/neighbour-table.ts";
+import { neighbourMesh } from "../../../models/data/site/neighbour-table.ts";
 import { townLinks } from "../../support/town-links.ts";
 
 const shipped = readFileSync(new URL("../../../scenarios/data/town-links.csv", import.meta.url), "utf8");
 
 it("the town links file matches its generator, and the link count and SNR quantiles of the measured network", () => {
   expect(shipped).toBe(townLinks());
-  const links = neighbourTable(shipped, "town-links.csv")!;
+  const links = neighbourMesh(shipped, "town-links.csv").links;
   const ratiosDb = links.map(({ quality }) => quality.value).sort((a, b) => a - b);
   const quantiles = [0, 0.05, 0.25, 0.5, 0.75, 0.95, 1].map((share) => ratiosDb[Math.round(share * 295)]);
   expect(links).toHaveLength(296);

@@ -27,6 +27,7 @@ import {
 } from "../../importers/api.ts";
 import { findGaps, traceWarnings } from "../../recordings/models/api.ts";
 import { type MeshSummary, readMeshFile, summarizeMesh } from "../mesh/mesh-file.ts";
+import { parseEdgeList, parseMeshFile } from "../mesh/parse-mesh.ts";
 import { inspectTracks } from "./inspect-tracks.ts";
 
 export interface Inspection<Summary = LogSummary | TextLogInspection> {
@@ -68,9 +69,10 @@ export function inspectFile(file: string, hints: LogHints): Inspection<unknown> 
   try {
     other = inspectLogOrMesh(file, hints);
   } catch (error) {
-    const tracks = inputErrorLines(error) && inspectTracks(file, false);
-    if (tracks === undefined) throw error;
-    return tracks;
+    // Columns of numbers are numbered nodes only if they are nothing else.
+    const found = inputErrorLines(error) && (inspectTracks(file, false) ?? inspectMesh(file, parseEdgeList));
+    if (found === undefined) throw error;
+    return found;
   }
   const tracks = inspectTracks(file, true);
   if (tracks === undefined) return other;
@@ -85,8 +87,12 @@ export function inspectFile(file: string, hints: LogHints): Inspection<unknown> 
 }
 
 function inspectLogOrMesh(file: string, hints: LogHints): Inspection<object> {
-  const mesh = readMeshFile(file);
-  if (mesh === undefined) return inspectLogText(openLog(file), baseName(file), hints);
+  return inspectMesh(file, parseMeshFile) ?? inspectLogText(openLog(file), baseName(file), hints);
+}
+
+function inspectMesh(file: string, parse: typeof parseMeshFile): Inspection<object> | undefined {
+  const mesh = readMeshFile(file, parse);
+  if (mesh === undefined) return undefined;
   const data = summarizeMesh(mesh, baseName(file));
   return { data, answer: meshAnswer(data), warnings: data.warnings.map(printable) };
 }

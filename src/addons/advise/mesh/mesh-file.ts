@@ -100,7 +100,7 @@ const MAX_MESH_CHARS = 2 ** 28;
  * Reads a mesh file; `undefined` if the file is not one.
  * @throws {SettingError} if it is unreadable or invalid
  */
-export function readMeshFile(file: string): ParsedMesh | undefined {
+export function readMeshFile(file: string, parse = parseMeshFile): ParsedMesh | undefined {
   const text = openLog(file);
-  return text.length > MAX_MESH_CHARS ? undefined : parseMeshFile(text.slice(0, text.length), baseName(file));
+  return text.length > MAX_MESH_CHARS ? undefined : parse(text.slice(0, text.length), baseName(file));
 }

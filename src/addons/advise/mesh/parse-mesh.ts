@@ -1,5 +1,7 @@
 /** Parses a mesh from a tool's export, a neighbour table or a list of positions. */
 
+import { SettingError } from "../../../../models/base/setting-error.ts";
+import { GraphFormatError } from "../../../../models/data/site/graph-formats.ts";
 import { isJson } from "../../../../models/data/site/json-nodes.ts";
 import type { MeshNode } from "../../../../models/data/site/mesh.ts";
 import { parseMeshTable } from "../../../../models/data/site/mesh-table.ts";
@@ -10,7 +12,6 @@ import { hasOnlyPositions, hasPositions } from "../../../../models/data/site/pos
 import { readPlacedNodeNames } from "../../../../models/placement/file-placement.ts";
 import { applyNodeNames, type ParsedMesh, parseMesh } from "../../importers/api.ts";
 import { isJsonSite } from "./json-site.ts";
-import { parseLinkList } from "./link-list.ts";
 import { hasStationHeader } from "./station-header.ts";
 
 /**
@@ -26,7 +27,7 @@ export function parseMeshFile(text: string, fileName: string): ParsedMesh | unde
   const isTable = !isJson(text);
   if (!isTable && !isGeoJson && !isJsonSite(text)) return undefined;
   const parts = { positions: !isTable || hasPositions(text), links: isNeighbourTable(text) };
-  if (!parts.positions && !parts.links) return parseLinkList(text);
+  if (!parts.positions && !parts.links) return isListOfNames(text) ? parseEdgeList(text, fileName) : undefined;
   if (isTable && !parts.links && isLogOfAxes(text, fileName)) return undefined;
   const mesh = parseMeshTable(text, fileName, parts);
   const nodes = [...new Map(mesh.nodes.map((node) => [node.name, node])).values()];
@@ -37,6 +38,32 @@ export function parseMeshFile(text: string, fileName: string): ParsedMesh | unde
   // Otherwise they indicate a sensor log with position columns.
   if (nodes.length === 0 || hasRepeats) return undefined;
   return { ...mesh, kind: isGeoJson ? "GeoJSON" : parts.links ? "a neighbour table" : "a list of positions", nodes };
+}
+
+/** Whether each line starts with two names, and has at most a quality besides. No log looks like that. */
+function isListOfNames(text: string): boolean {
+  return !/^(?![ \t\uFEFF]*(?:[\p{L}_!][^\s,]*[ \t,]+[\p{L}_!][^\s,]*(?:[ \t,][^\r\n#]*(?:%|dBm?))?[ \t]*)?(?:#|$))/imu.test(
+    text,
+  );
+}
+
+/**
+ * Reads a text as a run reads its topology; `undefined` if its lines share no name, or it seems to be a log.
+ * @throws GraphFormatError for a graph in another format
+ */
+export function parseEdgeList(text: string, fileName: string): ParsedMesh | undefined {
+  try {
+    const mesh = parseMeshTable(text, fileName, { links: true });
+    const names = mesh.nodes.map(({ name }) => name);
+    // Times and readings are seldom whole numbers of a few digits.
+    const hasReadings = names.some((name) =>
+      /^-\d|^\d+[.,]\d*[1-9]\d*$|^\d{10}|^\d{4}-\d\d-|^\d+:\d\d(:\d\d)?$/u.test(name),
+    );
+    return !hasReadings && names.length < 2 * mesh.links.length ? { ...mesh, kind: "a list of links" } : undefined;
+  } catch (error) {
+    if (error instanceof SettingError && !(error instanceof GraphFormatError)) return undefined;
+    throw error;
+  }
 }
 
 /** With times, x and y are a sensor's axes if no row has a name, or if a space splits each time in two. */

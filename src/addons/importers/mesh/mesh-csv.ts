@@ -3,7 +3,7 @@
 import type { Mesh, MeshLink, MeshNode } from "../../../../models/data/site/mesh.ts";
 import { formatMeshHeader } from "../../../../models/data/site/mesh-table.ts";
 
-/** Headings recognised by `neighbour-table.ts` and `position-table.ts`. */
+/** Headings recognised by `link-table.ts` and `position-table.ts`. */
 const LINK_COLUMNS = ["node", "neighbour"] as const;
 const DETAIL_COLUMNS = [
   ["deviation", "deviationDb"],
@@ -22,12 +22,12 @@ export function meshToCsv(mesh: Mesh): string {
     : POSITION_COLUMNS.plane;
   const lastUsed = DETAIL_COLUMNS.findLastIndex(([, key]) => links.some((link) => link[key] !== undefined));
   const measures = [kind!, ...DETAIL_COLUMNS.slice(0, lastUsed + 1).map(([heading]) => heading)];
-  // Links without a quality fit only a table of two columns.
-  const linkColumns = kind !== undefined ? [...LINK_COLUMNS, ...measures] : placed.length === 0 ? LINK_COLUMNS : [];
+  const hasOnlyPositions = links.length === 0 && placed.length > 0;
+  const linkColumns = hasOnlyPositions ? [] : [...LINK_COLUMNS, ...(kind === undefined ? [] : measures)];
   const floorColumns = placed[0]?.place?.floor === undefined ? [] : ["floor"];
   const rows = [
     [...linkColumns, ...(placed.length > 0 ? ["name", ...positionColumns, ...floorColumns] : [])],
-    ...(linkColumns.length > 0 ? links.map((link) => linkRow(link).slice(0, linkColumns.length)) : []),
+    ...links.map((link) => linkRow(link).slice(0, linkColumns.length)),
     ...placed.map((node) => [...linkColumns.map(() => ""), ...positionRow(node)]),
   ];
   return [formatMeshHeader(mesh), ...rows.map((cells) => cells.map(quoteCell).join(","))].join("\n");
@@ -50,7 +50,7 @@ function positionRow({ name, place }: MeshNode): readonly string[] {
   ];
 }
 
-/** RFC 4180 quoting. Also quotes #, which would start a comment. */
+/** RFC 4180 quoting. Also quotes # and %, which would start a comment. */
 function quoteCell(cell: string): string {
-  return /[",\r\n#]|^\s|\s$/u.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell;
+  return /[",\r\n#%]|^\s|\s$/u.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell;
 }

@@ -38,8 +38,6 @@ describe("a time, counter, ID or receiver column", () => {
 
 describe("an unsupported file type", () => {
   it.each([
-    ["Graphviz", 'digraph G {\n  "a" -> "b" [label="112"]\n}\n'],
-    ["GraphML", '<?xml version="1.0"?>\n<graphml xmlns="x">\n<node id="0"/>\n</graphml>\n'],
     ["XML", '<network version="1">\n<node id="0"/>\n</network>\n'],
     ["pcap", "\xd4\xc3\xb2\xa1\x02\0\x04\0"],
     ["INI", "[General]\n**.numberOfNodes = 2\n**.x = 120m\n"],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { neighbourTable } from "../../../../models/data/site/neighbour-table.ts";
+import { neighbourMesh } from "../../../../models/data/site/neighbour-table.ts";
 import { parsePositions } from "../../../../models/data/site/position-table.ts";
 import { meshToCsv } from "../../../../src/addons/importers/mesh/mesh-csv.ts";
 import { MeshText } from "../../../../src/addons/importers/mesh/mesh-format.ts";
@@ -35,7 +35,11 @@ describe("each mesh file format", () => {
       const table = meshToCsv(mesh);
       const placed = mesh.nodes.filter(({ place }) => place !== undefined);
       if (links.length > 0) {
-        const parsed = neighbourTable(table, "mesh")!.map(({ receiver, heard, quality }) => [receiver, heard, quality]);
+        const parsed = neighbourMesh(table, "mesh").links.map(({ receiver, heard, quality }) => [
+          receiver,
+          heard,
+          quality,
+        ]);
         expect(parsed).toEqual(mesh.links.map(({ receiver, heard, quality }) => [receiver, heard, quality]));
       }
       if (placed.length > 0) {

@@ -61,7 +61,7 @@ describe("a neighbour table", () => {
   });
 
   it.each([
-    ["node,neighbour,signal\na,b,3", "columns named node, neighbour"],
+    ["node,other,snr\na,b,3", "columns named node, neighbour"],
     ["node,neighbour,snr\na,b,-101", "a signal-to-noise ratio in dB"],
     ["node,neighbour,loss\na,b,12", "loss_percent"],
     ["node,neighbour,snr\na,b,good", "a signal-to-noise ratio in dB"],
@@ -97,7 +97,7 @@ describe("a list of links", () => {
     ["a b -7.5 dB\nb c -3 dBm", "line 2: one quality given as rssi, others as snr"],
     ["a b -7.5 dB\nb c", "line 2: some links have a quality"],
     ["b c\na b -7.5 dB", "line 2: some links have a quality"],
-    ["a b -7.5", "line 1: expected two node names, found 3"],
+    ["a b -7,5 dB", "line 1: expected two node names, found 3"],
   ])("is rejected if qualities are inconsistent: %j", (text, message) => {
     expect(() => read(text)).toThrow(message);
   });

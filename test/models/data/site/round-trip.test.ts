@@ -1,7 +1,7 @@
 /** Mesh tables parse identically in the CSV dialects of different spreadsheets and tools. */
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { neighbourTable } from "../../../../models/data/site/neighbour-table.ts";
+import { neighbourMesh } from "../../../../models/data/site/neighbour-table.ts";
 import { parsePositions } from "../../../../models/data/site/position-table.ts";
 
 /** Names that cannot be mistaken for numbers, missing values or headers. */
@@ -48,7 +48,7 @@ it("a neighbour table round-trips in every CSV dialect", () => {
       spelling,
       (own, head, ratios, how) => {
         const links = own.map((receiver, i) => [receiver, own[(i + 1) % own.length], ratios[i]]);
-        const read = neighbourTable(written([head, ...links], how), "mesh.csv");
+        const read = neighbourMesh(written([head, ...links], how), "mesh.csv").links;
         expect(read.map(({ receiver, heard, quality }) => [receiver, heard, quality.value])).toEqual(links);
       },
     ),

@@ -1,0 +1,78 @@
+/** Refuses the graph files that are no lists of links, with a line of NetworkX that converts them. */
+
+import { ModelError } from "../../base/setting-error.ts";
+
+/** A file holds a graph in a format that is not read. */
+export class GraphFormatError extends ModelError {
+  /**
+   * @param reader a Python expression for the graph in FILE
+   * @param advice a further sentence of the remedy
+   */
+  constructor(path: string, format: string, reader: string, advice = "") {
+    const imports = [...(/json|numpy|scipy/u.exec(reader) ?? []), "networkx as nx"].join(", ");
+    const graph = reader.replace("FILE", () => JSON.stringify(path));
+    const line = `import ${imports}; nx.write_edgelist(${graph}, "links.tsv", delimiter="\\t", data=False)`;
+    super(`${path} is ${format}, not a list of links`, ["path"], `${advice}In Python, \`${line}\` converts it`);
+  }
+}
+
+const FORMATS: readonly (readonly [start: RegExp, format: string, reader: string, advice?: string])[] = [
+  [/<graphml\b/u, "a GraphML file", "nx.read_graphml(FILE)"],
+  [/<gexf\b/u, "a GEXF file", "nx.read_gexf(FILE)"],
+  [
+    /^[ \t]*(?:strict\s+)?(?:di)?graph\b[^\n,;{]*\s*\{(?!['}])/imu,
+    "a Graphviz drawing (DOT)",
+    "nx.nx_pydot.read_dot(FILE)",
+    "From Zigbee2MQTT, request the network map with the type raw. ",
+  ],
+  // Published files repeat labels and links, which NetworkX refuses by default.
+  [
+    /^[ \t]*graph\s*\[/mu,
+    "a GML file",
+    'nx.parse_gml(open(FILE).read().replace("[", "[ multigraph 1", 1), label="id")',
+  ],
+  [/^\*vertices\s/imu, "a Pajek file", "nx.read_pajek(FILE)"],
+  [/^%%MatrixMarket/u, "a matrix (Matrix Market)", "nx.Graph(scipy.io.mmread(FILE))"],
+];
+
+/** Characters in which a format must show, after any licence. Our choice. */
+const START_LENGTH = 4096;
+
+/** @throws GraphFormatError if the text is in one of the usual formats for graphs */
+export function rejectGraphFormat(text: string, path: string): void {
+  const start = text.slice(0, START_LENGTH).trimStart();
+  for (const [pattern, ...format] of FORMATS) if (pattern.test(start)) throw new GraphFormatError(path, ...format);
+  const key = start.startsWith("{") && /("links"|"edges")\s*:\s*\[\s*\{[^{]*"source"/u.exec(text)?.[1];
+  if (!key) return;
+  const reader = `nx.Graph((e["source"], e["target"]) for e in json.load(open(FILE))[${key}])`;
+  throw new GraphFormatError(path, "node-link JSON", reader);
+}
+
+/**
+ * @param rows the cells of a text without known headings
+ * @throws ModelError if they are a matrix, an adjacency list, or no table at all
+ */
+export function rejectGraphLayout(rows: readonly (readonly string[])[], text: string, path: string): void {
+  if (/^\s*(?:<[?!]|[{[]\s*["{[])|\0/u.test(text))
+    throw new ModelError(
+      `${path} is XML, JSON or binary, and no known mesh file`,
+      ["path"],
+      'write each link as "a b", one per line',
+    );
+  const isNumber = (cell: string) => !Number.isNaN(Number(cell));
+  // A matrix may have a row of labels, and a column of them.
+  for (const size of [rows.length, rows.length - 1]) {
+    const body = rows.slice(-size);
+    if (size < 3 || !body.every((row) => [size, rows.length].includes(row.length) && row.slice(1).every(isNumber)))
+      continue;
+    // A few links with weights and times can form a square too.
+    if (size < 6 && body.some((row, at) => Number(row.at(at - size)) !== 0)) continue;
+    const delimiter = [";", ","].find((one) => text.trimEnd().split("\n").at(-1)!.includes(one));
+    const table = `numpy.genfromtxt(open(FILE).read().strip().splitlines()[-${size}:]${delimiter ? `, delimiter="${delimiter}"` : ""})`;
+    throw new GraphFormatError(path, "a matrix", `nx.from_numpy_array(${table}[:, -${size}:])`);
+  }
+  const firsts = new Set(rows.map(([first]) => first));
+  const isRagged = rows.some((row) => row.length !== rows[0].length);
+  if (isRagged && firsts.size === rows.length && rows.every((row) => row.every((name) => firsts.has(name))))
+    throw new GraphFormatError(path, "an adjacency list", "nx.read_adjlist(FILE)");
+}

@@ -53,6 +53,9 @@ export const POSITION_ALIASES: ColumnAliases<PositionColumn> = {
 export const LIKE_FLOOR = /^(building)?(level|lvl|deck|ebene|niveau)(id|no|nr|number)?$|(?<!noise.?)floor|storey/iu;
 export const LIKE_ROLE = /roles?$|^(is)?(router|repeater|leaf)$|^isrelay$/iu;
 
+/** Headings that may give the times of a log. */
+export const LIKE_TIME = /^(t|ts|date)$|time|(ed|^)at$/u;
+
 /** The unit that a heading states, in lower case. */
 export function unitInHeading(heading = ""): string | undefined {
   return UNIT_IN_HEADING.exec(heading.trim())?.[1].toLowerCase();

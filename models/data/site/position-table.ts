@@ -1,12 +1,14 @@
 /** Reads named node positions from tables, and from the records of JSON and map files. */
 
 import { diagnose } from "../../base/diagnostics/diagnostic.ts";
+import { highMedianOf } from "../../base/median.ts";
 import { SettingError } from "../../base/setting-error.ts";
 import { quoted, shortList } from "../table/name-text.ts";
 import { countsRows } from "../table/node-column.ts";
 import { isGap, parseDecimal } from "../table/number.ts";
 import { findJsonNodes, isJson } from "./json-nodes.ts";
 import type { MeshNode, MeshPosition, SiteNote } from "./mesh.ts";
+import { withDistinctNames } from "./name-column.ts";
 import { type NamedTable, namedColumns, readNamedTable, spareHeadings } from "./named-columns.ts";
 import {
   type PositionColumn as Column,
@@ -56,7 +58,7 @@ export function parseNodes(text: string, path: string, notes: SiteNote[]): reado
     });
   }
   if (table.separator === " ") checkRowWidths(table, path);
-  const nodes = readRows(records ? table : withNodeRows(table, notes), path, notes, records);
+  const nodes = readRows(withDistinctNames(records ? table : withNodeRows(table, notes), notes), path, notes, records);
   if (nodes.some(({ place }) => place !== undefined)) return nodes;
   throw new SettingError({ path: "path", found: `no position in ${path}`, expected: "a position for each node" });
 }
@@ -142,7 +144,12 @@ function readRows(
   notes.push(...unusedColumnWarnings(table, "floor"), ...unusedColumnWarnings(table, "role"));
   const unit = unitOf("x") ?? unitOf("y") ?? /[°m]$/u.exec(table.rows[0]?.cells.x ?? "")?.[0];
   const places = nodes.flatMap(({ place }) => place ?? []);
-  if (isGeographic || (unit === undefined ? !looksLikeDegrees(places) : unit in LENGTH_UNITS)) return nodes;
+  if (isGeographic || (unit !== undefined && unit in LENGTH_UNITS)) return nodes;
+  if (unit === undefined && !looksLikeDegrees(places)) {
+    const text = `x and y are read as metres, but look like degrees. If they are, call them longitude and latitude; if not, write "x (m)".`;
+    if (mayBeDegrees(places)) notes.push(diagnose("track-degrees", text));
+    return nodes;
+  }
   if (unit === undefined)
     notes.push(
       'x and y are read as longitude and latitude: as metres, all nodes would lie within 1 m. For metres, write the heading "x (m)".',
@@ -204,4 +211,25 @@ export function looksLikeDegrees([first, ...others]: readonly Pick<MeshPosition,
   if (first === undefined || Math.abs(first.x) > 180 || Math.abs(first.y) > 90) return false;
   const spread = others.reduce((max, { x, y }) => Math.max(max, Math.abs(x - first.x), Math.abs(y - first.y)), 0);
   return spread > 0 && spread < 1 && Math.abs(first.x) + Math.abs(first.y) > 2;
+}
+
+/** The radii of a town and of a country. Our choice. */
+const TOWN_RADIUS_DEG = 0.2;
+const COUNTRY_RADIUS_DEG = 5;
+
+/**
+ * A weaker sign than {@link looksLikeDegrees}, which distant nodes do not hide: most positions cluster far from the origin.
+ * As metres, a cluster wider than a town could be a room, so there only digits finer than a millimetre count.
+ */
+function mayBeDegrees(places: readonly MeshPosition[]): boolean {
+  const distinct = [...new Map(places.map((place) => [`${place.x} ${place.y}`, place])).values()];
+  if (distinct.length < 2) return false;
+  const [x0, y0] = [highMedianOf(distinct.map(({ x }) => x)), highMedianOf(distinct.map(({ y }) => y))];
+  if (Math.abs(x0) > 180 || Math.abs(y0) > 90) return false;
+  const clustered = distinct.filter(({ x, y }) => {
+    const isFine = [x, y].some((value) => Math.abs(value - Number(value.toFixed(3))) > 1e-5);
+    const radius = Math.min(isFine ? COUNTRY_RADIUS_DEG : TOWN_RADIUS_DEG, (Math.abs(x0) + Math.abs(y0)) / 20);
+    return Math.max(Math.abs(x - x0), Math.abs(y - y0)) < radius;
+  });
+  return 2 * clustered.length > distinct.length;
 }

@@ -28,13 +28,19 @@ export function parseSweptValue(value: SweptValue): unknown {
   return document.errors.length === 0 ? document.toJS({ maxAliasCount: -1 }) : value;
 }
 
-/** Whether the number of nodes may differ between cells. A topology sets it only if it is read from a file. */
-export function variesNodeCount(axes: readonly SweptAxis[]): boolean {
+/** Whether the cells read different files of links or positions, which set the nodes and the gateways. */
+export function variesSiteFile(axes: readonly SweptAxis[]): boolean {
   return [...valuesByPath(axes.filter(({ steps }) => steps.length > 1))].some(([path, values]) =>
     path === "topology" || path === "nodes.placement"
-      ? values.some((value) => "file" in Object(parseSweptValue(value)))
-      : /^(nodes|nodes\.count|(topology|nodes\.placement)\.file)$/.test(path),
+      ? values.some((value) => "path" in Object(parseSweptValue(value)))
+      : /^(topology|nodes\.placement)\.path$/.test(path),
   );
+}
+
+/** Whether the number of nodes may differ between cells. */
+export function variesNodeCount(axes: readonly SweptAxis[]): boolean {
+  const swept = axes.flatMap(({ paths, steps }) => (steps.length > 1 ? paths : []));
+  return swept.includes("nodes") || swept.includes("nodes.count") || variesSiteFile(axes);
 }
 
 /** A swept value as a CSV cell: text loses its YAML quotes; lists and mappings stay in `--set` syntax. */

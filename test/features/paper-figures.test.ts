@@ -100,7 +100,7 @@ it.each([
 });
 
 it("a sweep over topologies states its number of nodes, unless a file may set it", () => {
-  const fromFile = { ...study.axes[1], steps: [["{kind: grid}"], ["{kind: links, file: a.csv}"]] };
+  const fromFile = { ...study.axes[1], steps: [["{kind: grid}"], ["{kind: file, path: a.csv}"]] };
   expect(studyFacts(study)).toContain(`${study.nodes} nodes`);
   expect(studyFacts({ ...study, axes: [fromFile] })).not.toContain(`${study.nodes} nodes`);
 });

@@ -5,7 +5,7 @@ import { metricsCsv } from "../../src/features/plot/metrics-csv.ts";
 import { toSweptValue } from "../../src/scenario/sweep/format-value.ts";
 import { numericSteps } from "../../src/scenario/sweep/numeric-steps.ts";
 import { concludeStudy } from "../../src/study/conclusion/conclusion.ts";
-import { numberColumns, parseSweptValue, sweptCell } from "../../src/study/swept-values.ts";
+import { numberColumns, parseSweptValue, sweptCell, variesNodeCount } from "../../src/study/swept-values.ts";
 import { buildStudyView } from "../../src/views/study/view.ts";
 import { madeUp } from "../support/made-studies.ts";
 import { axisOf } from "../support/studies.ts";
@@ -69,4 +69,15 @@ describe("the CSV tables of a study", () => {
     const distinctRows = new Set(rows.map((row) => picked.map((i) => row[i]).join("|")));
     expect(distinctRows).toEqual(new Set(["500 ms|a,b|500", "2 s|a,b|2000"]));
   });
+});
+
+it.each([
+  ["topology.path", ["a.txt", "b.txt"], true],
+  ["nodes.placement.path", ["a.csv", "b.csv"], true],
+  ["topology", ["{kind: grid}", "{kind: file, path: a.txt}"], true],
+  ["nodes.placement", ["{kind: file, path: a.csv}", "{kind: file, path: b.csv}"], true],
+  ["topology.path", ["a.txt"], false],
+  ["topology", ["{kind: grid}", "{kind: ring}"], false],
+])("a sweep of %s over %j may vary the number of nodes: %s", (path, values, varies) => {
+  expect(variesNodeCount([axisOf(path, values, false)])).toBe(varies);
 });

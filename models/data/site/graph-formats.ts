@@ -6,15 +6,17 @@ import { ModelError } from "../../base/setting-error.ts";
 export class GraphFormatError extends ModelError {
   /**
    * @param reader a Python expression for the graph in FILE
-   * @param advice a further sentence of the remedy
+   * @param advice the end of the remedy
    */
   constructor(path: string, format: string, reader: string, advice = "") {
     const imports = [...(/json|numpy|scipy/u.exec(reader) ?? []), "networkx as nx"].join(", ");
     const graph = reader.replace("FILE", () => JSON.stringify(path));
     const line = `import ${imports}; nx.write_edgelist(${graph}, "links.tsv", delimiter="\\t", data=False)`;
-    super(`${path} is ${format}, not a list of links`, ["path"], `${advice}In Python, \`${line}\` converts it`);
+    super(`${path} is ${format}, not a list of links`, ["path"], `In Python, \`${line}\` converts it${advice}`);
   }
 }
+
+const NUMBERED = ", with numbers as names";
 
 const FORMATS: readonly (readonly [start: RegExp, format: string, reader: string, advice?: string])[] = [
   [/<graphml\b/u, "a GraphML file", "nx.read_graphml(FILE)"],
@@ -22,14 +24,15 @@ const FORMATS: readonly (readonly [start: RegExp, format: string, reader: string
   [
     /^[ \t]*(?:strict\s+)?(?:di)?graph\b[^\n,;{]*\s*\{(?!['}])/imu,
     "a Graphviz drawing (DOT)",
-    "nx.nx_pydot.read_dot(FILE)",
-    "From Zigbee2MQTT, request the network map with the type raw. ",
+    "nx.nx_agraph.read_dot(FILE)",
+    ". That needs pygraphviz. From Zigbee2MQTT, request the network map with the type raw instead",
   ],
   // Published files repeat labels and links, which NetworkX refuses by default.
   [
     /^[ \t]*graph\s*\[/mu,
     "a GML file",
     'nx.parse_gml(open(FILE).read().replace("[", "[ multigraph 1", 1), label="id")',
+    NUMBERED,
   ],
   [/^\*vertices\s/imu, "a Pajek file", "nx.read_pajek(FILE)"],
   [/^%%MatrixMarket/u, "a matrix (Matrix Market)", "nx.Graph(scipy.io.mmread(FILE))"],
@@ -59,20 +62,32 @@ export function rejectGraphLayout(rows: readonly (readonly string[])[], text: st
       ["path"],
       'write each link as "a b", one per line',
     );
-  const isNumber = (cell: string) => !Number.isNaN(Number(cell));
+  const isEntry = (cell: string) => !Number.isNaN(Number(cell)) || /^(?:True|False)$/u.test(cell);
+  const spacedLine = 'l.replace(",", " ").replace(";", " ")';
   // A matrix may have a row of labels, and a column of them.
   for (const size of [rows.length, rows.length - 1]) {
     const body = rows.slice(-size);
-    if (size < 3 || !body.every((row) => [size, rows.length].includes(row.length) && row.slice(1).every(isNumber)))
+    if (size < 3 || !body.every((row) => [size, size + 1].includes(row.length) && row.slice(-size).every(isEntry)))
       continue;
-    // A few links with weights and times can form a square too.
-    if (size < 6 && body.some((row, at) => Number(row.at(at - size)) !== 0)) continue;
-    const delimiter = [";", ","].find((one) => text.trimEnd().split("\n").at(-1)!.includes(one));
-    const table = `numpy.genfromtxt(open(FILE).read().strip().splitlines()[-${size}:]${delimiter ? `, delimiter="${delimiter}"` : ""})`;
-    throw new GraphFormatError(path, "a matrix", `nx.from_numpy_array(${table}[:, -${size}:])`);
+    // A few links with weights and times can form a square too, but hardly one that is symmetric or has an empty diagonal.
+    const isAsymmetric = (row: readonly string[], i: number) =>
+      body.some((other, j) => row.at(j - size) !== other.at(i - size));
+    if (size < 6 && body.some(isAsymmetric) && body.some((row, i) => Number(row.at(i - size)) !== 0)) continue;
+    const row = `[c == "True" or c != "False" and float(c) != 0 for c in ${spacedLine}.split()[-${size}:]]`;
+    const lines = `[l for l in open(FILE) if l.strip() and l[0] not in "#%"][-${size}:]`;
+    throw new GraphFormatError(
+      path,
+      "a matrix",
+      `nx.from_numpy_array(numpy.array([${row} for l in ${lines}]))`,
+      NUMBERED,
+    );
   }
   const firsts = new Set(rows.map(([first]) => first));
-  const isRagged = rows.some((row) => row.length !== rows[0].length);
-  if (isRagged && firsts.size === rows.length && rows.every((row) => row.every((name) => firsts.has(name))))
-    throw new GraphFormatError(path, "an adjacency list", "nx.read_adjlist(FILE)");
+  const isUnlikeLinks = rows.length > 1 && rows.some(({ length }) => length === 1 || length > 3);
+  if (isUnlikeLinks && firsts.size === rows.length && rows.every((row) => row.every((name) => firsts.has(name))))
+    throw new GraphFormatError(
+      path,
+      "an adjacency list",
+      `nx.parse_adjlist(${spacedLine} for l in open(FILE) if l.strip())`,
+    );
 }

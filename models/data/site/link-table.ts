@@ -67,17 +67,25 @@ export interface LinkTable extends Pick<NamedTable<Column>, "columns" | "heading
  * @throws SettingError for another format, or a line without two names
  */
 export function readLinkTable(text: string, path: string, notes: SiteNote[]): LinkTable {
-  const content = text.replace(/^\uFEFF?[ \t]*%.*/gmu, "");
+  // Below the first row, %a is a name.
+  const content = text
+    .replace(/^(?:\s*[#%].*)+/u, (top) => top.replace(/^\uFEFF?[ \t]*%.*/gmu, ""))
+    .replace(/^[ \t]*%(?![\p{L}\p{N}]).*/gmu, "");
   rejectGraphFormat(text, path);
   // The keys of NetworkX's attributes are no headings.
   const named = namedColumns(content.replace(/\{'.*/gu, ""), GRAPH_ALIASES);
   if (named.size > 2 && MEASURES.some((one) => named.has(one))) return readNamedTable(content, path, GRAPH_ALIASES)!;
   const lines = splitLines(content);
   const hasEnds = named.has("receiver") && named.has("heard");
-  const table = hasEnds ? readNamedTable(content.replace(/ +[#%] [^"\r\n]*$/gmu, ""), path, GRAPH_ALIASES) : undefined;
+  const table = hasEnds
+    ? readNamedTable(content.replace(/ +[#%] (?!\d+\s*(?:[,;\t]|$))[^"\r\n]*$/gmu, ""), path, GRAPH_ALIASES)
+    : undefined;
   const ends = [table?.columns.get("heard"), table?.columns.get("receiver")].map((one = "") => one.trim());
-  if (table && !areNodeNames(ends, lines))
-    return { ...table, rows: table.rows.filter(({ cells }) => cells.heard !== ends[0]) };
+  if (table && !areNodeNames(ends, lines)) {
+    const rows = table.rows.filter(({ cells }) => cells.heard !== ends[0]);
+    const isWider = rows.some(({ record }) => record[table.width]?.trim());
+    return { ...table, rows, headings: [...table.headings, ...(isWider ? [`column ${table.width + 1}`] : [])] };
+  }
 
   if (lines[0]?.words.length > 2 && hasPositions(content))
     throw new ModelError(`${path} has positions, but no links`, ["path"], "use it as nodes.placement instead");
@@ -86,13 +94,23 @@ export function readLinkTable(text: string, path: string, notes: SiteNote[]): Li
     content,
     path,
   );
+  // Empty cells, arrows and spaces in names would shift the columns.
+  const shifted = /^(?:[^#,\r\n]*,)?,[^,\r\n]|^[^#\s]+ <?-+>? |^(?:[^#\s,;"({]+ ){3,}\{/mu.exec(content);
+  if (shifted && lines.some(({ words }) => words.length > 2)) {
+    const cause = `${path} has no known headings, and its line "${shifted[0].slice(0, 40)}…" does not begin with just two names`;
+    throw new ModelError(
+      cause,
+      ["path"],
+      "separate the columns by commas, and call those of the nodes source and target",
+    );
+  }
   const [first, ...others] = lines;
   const pair = first?.words.slice(0, 2) ?? [];
   const names = new Set(others.flatMap(({ words }) => words.slice(0, 2)));
   const isApart = names.size > 0 && !pair.some((name) => names.has(name));
   if (isApart && !first.quality && !pair.some(startsWithNumber) && [...names].every(startsWithNumber))
     return listTable(others, first.words, content, path);
-  const statesSize = pair.join() === `${names.size},${others.length}` && !names.has(pair[1]);
+  const statesSize = pair.join() === `${names.size},${others.length}`;
   if (isApart || statesSize || table?.hasPreamble === false) {
     const warning = `Line ${first.line} is read as a link between the nodes ${quotedList(pair)}. If it is a heading, remove it; otherwise put another link first.`;
     notes.push(diagnose("heading-or-link", warning, { values: { nodes: pair } }));
@@ -120,8 +138,8 @@ interface ListLine {
 }
 
 /** A % that ends a line is a unit. */
-const COMMENT = /(?:^|\s)(?:#|%\s*[^\s#,;])/u;
-const QUALITY = /[\s,;]([+\u2212-]?[\d.]+(?:e[+-]?\d+)?\s*(?:%|dBm?))[\s,]*$/iu;
+const COMMENT = /(?:^|\s)(?:#|%\s+[^\s#,;])/u;
+const QUALITY = /[\s,;]([+\u2212-]?[\d.]+(?:e[+-]?\d+)?[\s,]*(?:%|dBm?))[\s,]*$/iu;
 /** A cell between tabs, semicolons, bars or commas; lastly, between spaces or commas. NetworkX names a grid's nodes `(0, 1)`. */
 const CELLS = ["\\t", ";", "|", ",", "\\s,"].map((gap) => new RegExp(`(?:"[^"]*"|\\([^()]*\\)|[^${gap}])+`, "gu"));
 
@@ -131,13 +149,15 @@ function splitLines(text: string): readonly ListLine[] {
     const [, before, dictionary = ""] = /^(.*?)(?:[\s,;]"?(\{['"}].*))?$/su.exec(written.split(COMMENT)[0])!;
     const [start, quality = ""] = before.trim().split(QUALITY);
     const attributes = Array.from(dictionary.matchAll(/['"]([^'"]+)['"]:/gu), ([, key]) => key);
-    return /^[\s,;]*$/u.test(start) ? [] : { line: index + 1, start, quality, attributes };
+    return /^[\s,;]*$/u.test(start) ? [] : { line: index + 1, start, quality: quality.replace(",", " "), attributes };
   });
   const split = (start: string, cell: RegExp) =>
     (start.match(cell) ?? []).map((one) => one.trim().replace(/^"(.*)"$/u, "$1")).filter(Boolean);
   const isName = (word = ",") => !/^,|,$|^\d+[\s,]+\d/u.test(word);
   const hasNames = ([a, b]: readonly string[]) => isName(a) && isName(b);
-  const cell = CELLS.find((one) => lines.every(({ start }) => hasNames(split(start, one)))) ?? CELLS.at(-1)!;
+  const hasSignsInNames = lines.every(({ start }) => /^\w+[;|]\w+[\s,]+\w+[;|]\w+$/u.test(start));
+  const cell =
+    CELLS.find((one) => !hasSignsInNames && lines.every(({ start }) => hasNames(split(start, one)))) ?? CELLS.at(-1)!;
   return lines.map(({ start, ...rest }) => ({ ...rest, words: split(start, cell) }));
 }
 

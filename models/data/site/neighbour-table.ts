@@ -22,11 +22,19 @@ const MAX_DEVIATION_DB = 20;
 /** Spellings of the broadcast address. */
 const BROADCAST = /^(?:\^all|!ffffffff|4294967295|0xffff(?:ffff)?|broadcast|all)$/iu;
 
+/** Setting up one run asks for the same file several times. */
+let latest: { readonly text: string; readonly mesh: Mesh } | undefined;
+
 /**
  * Parses a file of links. Its nodes include those of the rows that give no link.
  * @throws SettingError for another format, missing columns or invalid cells
  */
 export function neighbourMesh(text: string, path: string): Mesh {
+  if (latest?.text !== text) latest = { text, mesh: parseLinks(text, path) };
+  return latest.mesh;
+}
+
+function parseLinks(text: string, path: string): Mesh {
   const notes: SiteNote[] = [];
   const table = readLinkTable(text, path, notes);
   const links = linksOfTable(table, path, notes);
@@ -58,7 +66,7 @@ function unusedColumnWarnings(table: LinkTable): Diagnostic[] {
   if (columns.length === 0) return [];
   const remedy = measureOf(table)
     ? "Links get only their quality from this file, and roles belong in the file of positions"
-    : "All links are alike. For qualities, write a table with the headings source, target, and loss, pdr, etx, rssi or snr";
+    : `${table.isList ? "The first two columns are the nodes, and all" : "All"} links are alike. For qualities, write a table with the headings source, target, and loss, pdr, etx, rssi or snr`;
   return [
     diagnose("unused-columns", `Not used: ${quotedList(columns)}. ${remedy}.`, {
       level: "warning",

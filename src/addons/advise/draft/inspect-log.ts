@@ -70,7 +70,8 @@ export function inspectFile(file: string, hints: LogHints): Inspection<unknown> 
     other = inspectLogOrMesh(file, hints);
   } catch (error) {
     // Columns of numbers are numbered nodes only if they are nothing else.
-    const found = inputErrorLines(error) && (inspectTracks(file, false) ?? inspectMesh(file, parseEdgeList));
+    const found =
+      inputErrorLines(error) && (inspectTracks(file, false) ?? inspectMesh(file, (text) => parseEdgeList(text, file)));
     if (found === undefined) throw error;
     return found;
   }
@@ -152,7 +153,10 @@ function meshAnswer(mesh: MeshSummary): Answer {
     position: placed === nodes.length ? "known for all" : placed === 0 ? "not known" : `known for ${count(placed)}`,
     extent: mesh.extentM?.map((spanM) => `${formatFigure(spanM)} m`).join(" × ") ?? "",
     floors: formatNames(mesh.floors?.map(String) ?? []),
-    links: links === 0 ? "not known" : `${count(links)}, by ${QUALITY_LABELS[quality ?? ""] ?? "no quality"}${scope}`,
+    links:
+      links === 0
+        ? "not known"
+        : `${count(links)}, ${quality ? `by ${QUALITY_LABELS[quality]}` : "without qualities"}${scope}`,
     gateway: formatNames(roles.gateway) || "not named (gatewayNodes names one)",
     relays: formatNames(roles.relay),
     leaves: formatNames(roles.leaf),

@@ -3,6 +3,7 @@
 import { SettingError } from "../../../../models/base/setting-error.ts";
 import { GraphFormatError } from "../../../../models/data/site/graph-formats.ts";
 import { isJson } from "../../../../models/data/site/json-nodes.ts";
+import { ALIASES } from "../../../../models/data/site/link-table.ts";
 import type { MeshNode } from "../../../../models/data/site/mesh.ts";
 import { parseMeshTable } from "../../../../models/data/site/mesh-table.ts";
 import { namedColumns, readNamedTable } from "../../../../models/data/site/named-columns.ts";
@@ -59,7 +60,17 @@ export function parseEdgeList(text: string, fileName: string): ParsedMesh | unde
     const hasReadings = names.some((name) =>
       /^-\d|^\d+[.,]\d*[1-9]\d*$|^\d{10}|^\d{4}-\d\d-|^\d+:\d\d(:\d\d)?$/u.test(name),
     );
-    return !hasReadings && names.length < 2 * mesh.links.length ? { ...mesh, kind: "a list of links" } : undefined;
+    const [firsts, seconds] = (["receiver", "heard"] as const).map((end) => new Set(mesh.links.map((one) => one[end])));
+    const { length } = mesh.links;
+    // Each time occurs once in a log, and its readings repeat.
+    const isSeries = firsts.size === length && seconds.size > 1 && 4 * seconds.size < length;
+    const isStar = length > 1 && Math.min(firsts.size, seconds.size) === 1;
+    const isGraph = isListOfNames(text)
+      ? names.length < 2 * length
+      : isStar || (!isSeries && [...firsts].some((one) => seconds.has(one)));
+    const columns = namedColumns(text, ALIASES);
+    const isDeclared = length > 0 && ((columns.has("receiver") && columns.has("heard")) || / \{['}]/u.test(text));
+    return isDeclared || (isGraph && !hasReadings) ? { ...mesh, kind: "a list of links" } : undefined;
   } catch (error) {
     if (error instanceof SettingError && !(error instanceof GraphFormatError)) return undefined;
     throw error;

@@ -62,6 +62,10 @@ it("reads any graph back from any accepted form", () => {
 it.each([
   ["(0, 0) (0, 1) {}\n(0, 1) (1, 1) {}", ["(0, 0)~(0, 1)", "(0, 1)~(1, 1)"]],
   [",source,target\n0,a,b\n1,b,A", ["A~b", "a~b"]],
+  ["from,to\nb,Room # 1\nb,Room # 2", ["Room # 1~b", "Room # 2~b"]],
+  ["a b\n%c a", ["%c~a", "a~b"]],
+  ["a,b,12,%\nb,c,3,%", ["a~b", "b~c"]],
+  ["a;1 b;1\nb;1 c;1", ["a;1~b;1", "b;1~c;1"]],
   ["follower,followed\n0,1\n1,2", ["0~1", "1~2"]],
   ["source,target\n0,1\nsource,target\n1,2", ["0~1", "1~2"]],
 ])("reads %j without a warning", (text, edges) => {
@@ -72,6 +76,8 @@ it.each([
   ["0 1 0.5\n1 2 0.1\n2 0 1", "unused-columns", { columns: ["column 3"] }],
   ["0 1 {}\n1 2 {'weight': 2}", "unused-columns", { columns: ["weight"] }],
   ["source,target,latency_ms,loss\ngateway,a,80,0", "unused-columns", { columns: ["latency_ms"] }],
+  ["source target\na b 12 %\nb c 50 %", "unused-columns", { columns: ["column 3"] }],
+  ["3 2\n0 1\n1 2", "heading-or-link", { nodes: ["3", "2"] }],
   ["left,right\na,b\nb,c", "heading-or-link", { nodes: ["left", "right"] }],
   ["node1,node2\nnode2,node3", "heading-or-link", { nodes: ["node1", "node2"] }],
   ["a gateway 10 %\ngateway a 80 %", "receiver-first", { from: "gateway", to: "a" }],
@@ -91,8 +97,17 @@ it.each([
   ['{"nodes": [], "links": [{"source": 0, "target": 1}]}', "json.load"],
   ["0 1 1\n1 0 0\n1 0 0", "from_numpy_array"],
   [",a,b,c\na,0,1,1\nb,1,0,0\nc,1,0,0", "from_numpy_array"],
-  ["0 1 2\n1 2\n2", "read_adjlist"],
+  ["0 1 2\n1 2\n2", "parse_adjlist"],
+  ["a,0,1,1\nb,1,0,1\nc,1,1,0", "from_numpy_array"],
+  ["1 1 0\n1 1 1\n0 1 1", "from_numpy_array"],
 ])("refuses %j with its converter", (text, reader) => {
   expect(() => read(text)).toThrow(GraphFormatError);
   expect(() => read(text)).toThrow(expect.objectContaining({ hint: expect.stringContaining(reader) }));
 });
+
+it.each(["a -> b\nb -> c", "room 1 room 2 {}", ",0,1\n0,a,b\n1,b,c", "a,,3\na,b,4"])(
+  "refuses the shifted columns of %j",
+  (text) => {
+    expect(() => read(text)).toThrow(expect.objectContaining({ path: ["path"] }));
+  },
+);

@@ -1,10 +1,18 @@
 /** Records boots, deaths, messages and counter events in a trace. */
-import type { Fact } from "../host.ts";
+import type { Fact, RuleStep } from "../host.ts";
 import type { Observer } from "../observer.ts";
 import { NOBODY, type Trace } from "./trace.ts";
 
 /** Row kinds for nodes and messages; each counter is a further kind. */
 export const NODE_KINDS = { booted: "booted", died: "died", published: "published", delivered: "delivered" } as const;
+
+/** Row kinds for a message's steps through a user's rules. */
+export const RULE_KINDS = {
+  outgoing: "rule outgoing",
+  incoming: "rule incoming",
+  send: "rule send",
+  accept: "rule accept",
+} as const;
 
 /** Rows hold integers, so counter amounts are stored in millionths. */
 export const MILLIONTHS = 1e6;
@@ -44,6 +52,13 @@ export class MessageTrace implements Observer {
   delivered(node: number, origin: string, timestampMs: number, _value: number, hops: number, atUs: number): void {
     const { trace } = this;
     trace.add(atUs, node, this.deliveredKind, trace.current, trace.message(origin, timestampMs), hops, 0);
+  }
+
+  /** The rest of this event is attributed to the step, since a rule may pass a message on during another one's event. */
+  ruleStep(node: number, step: RuleStep, origin: string, timestampMs: number, position: number, atUs: number): void {
+    const { trace } = this;
+    const kind = trace.kind(RULE_KINDS[step], "message");
+    trace.current = trace.add(atUs, node, kind, trace.current, trace.message(origin, timestampMs), position, 0);
   }
 
   noted(node: number, counter: Fact, atUs: number, amount = 0, limit = 0): void {

@@ -4,6 +4,8 @@ import { formatDuration } from "../../../models/base/durations.ts";
 import * as is from "../../../models/custom/validation.ts";
 import { type Assert, type Host, type NodeHost, type PlainData, recordProblem } from "../../host.ts";
 import type { NodeRules, RuleCopy, RuleName, RuleRound } from "../resonance/rules.ts";
+import type { HookName, RulePort } from "./hooked-node.ts";
+import type { RuleFrame } from "./rule-frames.ts";
 
 /** A sample that has just been encoded. */
 export interface RuleSample {
@@ -22,6 +24,7 @@ type Readings = "name" | "address" | "isGateway" | "clockUs" | "batteryLeft" | "
 /** What a rule can use of its node. */
 export interface RuleNode<State = undefined>
   extends Assert,
+    RulePort,
     Required<Pick<NodeHost, Readings | "signalStrengthDbm" | "random" | "record">> {
   /** This node's own data, which its rules share and may change. */
   state: State;
@@ -36,6 +39,12 @@ export interface RuleFunctions<Settings, State> {
   shouldForward?(copy: RuleCopy, node: RuleNode<State>, settings: Settings): boolean;
   /** How far to advance the node's phase at the end of a round, from −0.5 to 0.5 cycles. */
   phaseShift?(round: RuleRound, node: RuleNode<State>, settings: Settings): number;
+  /** Takes each event that the node publishes or forwards. Built in: `node.send(frame)`. */
+  outgoing?(frame: RuleFrame, node: RuleNode<State>, settings: Settings): void;
+  /** Takes each event that the node receives, including duplicates. Built in: `node.accept(frame)`. */
+  incoming?(frame: RuleFrame, node: RuleNode<State>, settings: Settings): void;
+  /** It is called when the timer expires, and once when the node starts with a new state. */
+  onTimer?(nowUs: number, node: RuleNode<State>, settings: Settings): void;
 }
 
 /** What all nodes share. */
@@ -50,16 +59,25 @@ interface RuleModule<Settings, State> {
 
 type SavedRules = { readonly state: PlainData; readonly skipped: number };
 
+/** A returned frame would be dropped in silence. */
+const NO_FRAME = is.rule(
+  "nothing, and call node.send(frame) or node.accept(frame)",
+  (value: unknown) => !("origin" in Object(value)),
+);
+
+/** Marks the errors that name their rule. `accept` calls `outgoing` from within `incoming`. */
+const located = new WeakSet<object>();
+
 export class CheckedRules<Settings, State> implements NodeRules {
   readonly #module: RuleModule<Settings, State>;
   readonly #node: RuleNode<State>;
   #skipped: number;
 
   /** @param snapshot a {@link snapshot} to restore */
-  constructor(module: RuleModule<Settings, State>, host: Host, snapshot: PlainData | undefined) {
+  constructor(module: RuleModule<Settings, State>, host: Host, snapshot: PlainData | undefined, port?: RulePort) {
     const saved = snapshot as SavedRules | undefined;
     this.#module = module;
-    this.#node = createRuleNode(host);
+    this.#node = createRuleNode(host, port);
     this.#skipped = saved?.skipped ?? 0;
     try {
       // Copied, since state() may return the same object for all nodes.
@@ -87,6 +105,10 @@ export class CheckedRules<Settings, State> implements NodeRules {
     return this.#call("phaseShift", round, is.between(-limit, limit, " cycles")) as number;
   }
 
+  callHook(name: HookName, input: RuleFrame | number): void {
+    this.#call(name, input, NO_FRAME);
+  }
+
   snapshot(): SavedRules {
     try {
       return { state: copyState(this.#node.state), skipped: this.#skipped };
@@ -95,7 +117,7 @@ export class CheckedRules<Settings, State> implements NodeRules {
     }
   }
 
-  #call(name: RuleName, input: RuleSample | RuleCopy | RuleRound, expected: is.Rule): boolean | number {
+  #call(name: RuleName, input: RuleSample | RuleCopy | RuleRound | RuleFrame | number, expected: is.Rule): unknown {
     const { functions, settings } = this.#module;
     try {
       const result = functions[name]!(input as never, this.#node, settings);
@@ -109,19 +131,28 @@ export class CheckedRules<Settings, State> implements NodeRules {
 
   /** The definition's stack is appended, so that an error without user code on its own stack still has a file. */
   #locate(cause: unknown, member: string): Error {
+    if (cause instanceof Error && located.has(cause)) return cause;
     const { definedAt, epochUs } = this.#module;
     const { name, message, stack } = cause instanceof Error ? cause : new Error(String(cause));
     const time = formatDuration(this.#node.clockUs() - epochUs);
     const error = new Error(`${member} of ${this.#node.name}, at ${time} on its clock: ${message}`, { cause });
+    located.add(error);
     return Object.assign(error, { name, stack: `${stack}\n${definedAt}` });
   }
 }
 
 /** It omits the calls that would disturb Resonance's frames and timers. Its functions work when destructured. */
-function createRuleNode<State>(host: Host): RuleNode<State> {
+function createRuleNode<State>(host: Host, port: RulePort | undefined): RuleNode<State> {
+  const portFor = (call: keyof RulePort): RulePort => {
+    if (port === undefined) throw new Error(`node.${call}() needs one of the rules outgoing, incoming and onTimer`);
+    return port;
+  };
   // Sealed, since a snapshot would miss data outside `state`.
   return Object.seal<RuleNode<State>>({
     state: undefined as State,
+    send: (frame) => portFor("send").send(frame),
+    accept: (frame, perSample) => portFor("accept").accept(frame, perSample),
+    setTimer: (delayUs) => portFor("setTimer").setTimer(delayUs),
     name: host.name,
     address: host.address ?? 0,
     isGateway: host.isGateway,

@@ -99,7 +99,7 @@ function missingCalls(host: Host): Partial<NodeHost> {
 }
 
 /** Returns a function that counts its calls at the current instant. */
-function createInstantCounter(host: Host): () => number {
+export function createInstantCounter(host: Host): () => number {
   let lastUs = -1;
   let count = 0;
   return () => {
@@ -110,7 +110,8 @@ function createInstantCounter(host: Host): () => number {
   };
 }
 
-function withOverrides<T extends object>(target: T, overrides: Partial<T>): T {
+/** A view of an object in which some members are replaced. */
+export function withOverrides<T extends object>(target: T, overrides: Partial<T>): T {
   const calls: { [name: PropertyKey]: unknown } = overrides;
   return new Proxy(target, {
     get(_, name) {

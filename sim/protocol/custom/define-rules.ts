@@ -1,4 +1,4 @@
-/** `defineRules`: a user's own filter, forwarding or coupling rule within Resonance, whose other parts keep running. */
+/** `defineRules`: a user's own rules for the filter, forwarding, coupling or frames within Resonance, whose other parts keep running. */
 
 import type { Parameters, Values } from "../../../models/base/parameters.ts";
 import { US_PER_MS } from "../../../models/base/units.ts";
@@ -8,6 +8,8 @@ import type { Host } from "../../host.ts";
 import { type ProtocolContext, ProtocolSettingError } from "../mesh/protocol-model.ts";
 import type { RuleName, RuleStack, Rules, RulesModel } from "../resonance/rules.ts";
 import { CheckedRules, type RuleFunctions } from "./checked-rules.ts";
+import { type RulePort, withHookedNodes } from "./hooked-node.ts";
+import { frameChecks } from "./rule-frames.ts";
 
 /** At least one rule. An omitted one stays as built in. All nodes share the functions, so state belongs in `node.state`. */
 export interface RulesDefinition<G extends Parameters, State = undefined>
@@ -18,6 +20,9 @@ const EFFECTS: { readonly [name in RuleName]: string } = {
   shouldSend: "which samples are sent",
   shouldForward: "which events may be forwarded",
   phaseShift: "each round's phase shift",
+  outgoing: "how events are sent",
+  incoming: "how received events are accepted",
+  onTimer: "what its timer does",
 };
 const RULE_NAMES = Object.keys(EFFECTS) as readonly RuleName[];
 
@@ -31,6 +36,9 @@ const MEMBERS = {
   shouldSend: synchronous("shouldSend: ({ distance, threshold }, node, settings) => distance > threshold"),
   shouldForward: synchronous("shouldForward: ({ origin, hops, from }, node, settings) => true"),
   phaseShift: synchronous("phaseShift: ({ leads, strength }, node, settings) => strength * (leads[0] ?? 0)"),
+  outgoing: synchronous("outgoing: (frame, node, settings) => node.send(frame)"),
+  incoming: synchronous("incoming: (frame, node, settings) => node.accept(frame)"),
+  onTimer: synchronous("onTimer: (nowUs, node, settings) => node.setTimer(1e6)"),
 };
 
 /**
@@ -45,14 +53,34 @@ export function defineRules<const G extends Parameters = Record<never, never>, S
   if (names.length === 0) throw new Error(`there is no rule; give at least one of ${RULE_NAMES.join(", ")}`);
   const definedAt = new Error().stack ?? "";
   const replaces = Object.fromEntries(names.map((name) => [name, true]));
+  const hasHooks = replaces.outgoing || replaces.incoming || replaces.onTimer;
   const build = (settings: Values<G>, stack: RuleStack, context: ProtocolContext): Rules => {
     requireCalled(replaces, stack, context);
+    if (stack.usesPlumtree && hasHooks)
+      throw new ProtocolSettingError(
+        "Plumtree takes an event that a rule holds back for a loss, and repairs its tree with frames that no rule sees.",
+        ["forward"],
+        "Choose another `forward`, or remove the rules outgoing, incoming and onTimer.",
+      );
     const module = { functions: definition, settings, definedAt, epochUs: context.epochMs * US_PER_MS };
     const byHost = new WeakMap<Host, CheckedRules<Values<G>, State>>();
+    const byLink = new WeakMap<Host, { readonly host: Host; readonly port: RulePort }>();
     return {
       replaces,
-      attach(host, saved) {
-        const rules = new CheckedRules(module, host, saved);
+      withHooks(protocol, framing) {
+        if (!hasHooks) return protocol;
+        return withHookedNodes(protocol, {
+          replaces,
+          framing,
+          checks: frameChecks(context.nodes ?? Infinity),
+          deliversLater: stack.isAlignedAtGateway,
+          connect: (link, host, port) => byLink.set(link, { host, port }),
+          call: (host, name, input) => byHost.get(host)!.callHook(name, input),
+        });
+      },
+      attach(link, saved) {
+        const { host = link, port } = byLink.get(link) ?? {};
+        const rules = new CheckedRules(module, host, saved, port);
         byHost.set(host, rules);
         return rules;
       },

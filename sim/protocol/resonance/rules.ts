@@ -1,9 +1,10 @@
 /** The setting `rules`: the decisions of Resonance that a user's module can replace. `../custom/define-rules.ts` implements such modules. */
 
-import type { Address, Host, PlainData } from "../../host.ts";
+import type { Address, Host, PlainData, Protocol } from "../../host.ts";
 import type { ProtocolContext } from "../mesh/protocol-model.ts";
+import type { EventFraming } from "./event-framing.ts";
 
-export type RuleName = "shouldSend" | "shouldForward" | "phaseShift";
+export type RuleName = "shouldSend" | "shouldForward" | "phaseShift" | "outgoing" | "incoming" | "onTimer";
 
 /** The first copy of another node's event, which this node could forward. */
 export interface RuleCopy {
@@ -37,8 +38,10 @@ export interface Rules {
   readonly replaces: { readonly [name in RuleName]?: boolean };
   /** Creates a node's rules, or restores a snapshot of them. */
   attach(host: Host, saved: PlainData | undefined): NodeRules;
-  /** @param host must have been attached, since a node's three rules share their state */
+  /** @param host must have been attached, since a node's rules share their state */
   phaseShift(round: RuleRound, host: Host): number;
+  /** Puts the rules for frames and the timer, if any, between the nodes and their link layer. */
+  withHooks(protocol: Protocol, framing: EventFraming): Protocol;
 }
 
 /** The settings of Resonance that decide which rules are called. */
@@ -47,10 +50,12 @@ export interface RuleStack {
   readonly forwards: boolean;
   /** `undefined` without phase locking. */
   readonly coupling: string | undefined;
+  readonly usesPlumtree: boolean;
+  readonly isAlignedAtGateway: boolean;
 }
 
 export interface RulesModel extends Pick<Rules, "replaces"> {
-  /** @throws ProtocolSettingError if a rule would never be called */
+  /** @throws ProtocolSettingError if a rule would never be called, or cannot work */
   build(settings: object, stack: RuleStack, context: ProtocolContext): Rules | undefined;
   notes(name: string): readonly string[];
 }

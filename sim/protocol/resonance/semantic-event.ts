@@ -3,7 +3,7 @@
  * `message SemanticEvent { string node_id = 1; int64 timestamp = 2; bytes hdc_vector = 3; uint32 dimensions = 4; uint32 ttl = 5; string
  * label = 6; map<string, string> meta = 7; }`
  * Source: nick-yudin/resonance-protocol, SEP Level 1. Default values are omitted, and `meta` is sorted by key so that the encoding is
- * canonical. Unknown fields are skipped and not forwarded.
+ * canonical. Unknown fields are skipped and not forwarded. `bytes data = 12` is our addition, for users' rules.
  */
 
 import { DecodeCache } from "../mesh/decode-cache.ts";
@@ -36,10 +36,12 @@ export interface EventContent {
   readonly label?: string;
   /** Key-value pairs with unique keys. */
   readonly meta?: Meta;
+  /** A rule's own bytes. */
+  readonly data?: Uint8Array;
 }
 
 /** A decoded event: frozen, with sorted `meta` and its own copy of `vector`. */
-export interface SemanticEvent extends Required<EventContent> {
+export interface SemanticEvent extends Required<Omit<EventContent, "data">>, Pick<EventContent, "data"> {
   /** `nodeId` and `timestampMs` in one string, the same for every copy of the event. */
   readonly identity: string;
 }
@@ -51,6 +53,7 @@ const DIMENSIONS = fieldTag(4, VARINT);
 const TTL = fieldTag(5, VARINT);
 const LABEL = fieldTag(6, LENGTH_DELIMITED);
 const META = fieldTag(7, LENGTH_DELIMITED);
+const DATA = fieldTag(12, LENGTH_DELIMITED);
 const META_KEY = fieldTag(1, LENGTH_DELIMITED);
 const META_VALUE = fieldTag(2, LENGTH_DELIMITED);
 
@@ -77,6 +80,7 @@ export function encodeEvent(event: EventContent): Uint8Array {
       writer.uint32(META_VALUE).string(requireWellFormed(value));
       writer.ldelim();
     }
+    if (event.data?.length) writer.uint32(DATA).bytes(event.data);
   });
 }
 
@@ -107,6 +111,7 @@ function decode(frame: Uint8Array): SemanticEvent {
   let dimensions = 0;
   let ttl = 0;
   let label = "";
+  let data: Uint8Array | undefined;
   let meta: Map<string, string> | undefined;
   readFields(frame, (tag, reader) => {
     if (tag === NODE_ID) nodeId = reader.stringVerify();
@@ -115,6 +120,7 @@ function decode(frame: Uint8Array): SemanticEvent {
     else if (tag === DIMENSIONS) dimensions = reader.uint32();
     else if (tag === TTL) ttl = reader.uint32();
     else if (tag === LABEL) label = reader.stringVerify();
+    else if (tag === DATA) data = new Uint8Array(reader.bytes());
     else if (tag === META) {
       meta ??= new Map();
       readMetaEntry(reader, meta);
@@ -122,7 +128,8 @@ function decode(frame: Uint8Array): SemanticEvent {
     return true;
   });
   if (nodeId === "") throw new EventError("no-identity", "The event has no node name.");
-  return freeze({ nodeId, timestampMs, vector, dimensions, ttl, label, meta: sortedByKey([...(meta ?? NO_META)]) });
+  const event = { nodeId, timestampMs, vector, dimensions, ttl, label, meta: sortedByKey([...(meta ?? NO_META)]) };
+  return freeze(data?.length ? { ...event, data } : event);
 }
 
 function readMetaEntry(reader: Reader, meta: Map<string, string>): void {
@@ -137,7 +144,7 @@ function readMetaEntry(reader: Reader, meta: Map<string, string>): void {
   meta.set(key, value);
 }
 
-function freeze(event: Required<EventContent>): SemanticEvent {
+function freeze(event: Omit<SemanticEvent, "identity">): SemanticEvent {
   for (const entry of event.meta) Object.freeze(entry);
   Object.freeze(event.meta);
   return Object.freeze({ ...event, identity: messageIdentity(event.nodeId, event.timestampMs) });

@@ -4,7 +4,7 @@
  * message (a reply, an acknowledgement, a ping).
  */
 import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
-import { MILLIONTHS, NODE_KINDS } from "../../../sim/trace/message-trace.ts";
+import { MILLIONTHS, NODE_KINDS, RULE_KINDS } from "../../../sim/trace/message-trace.ts";
 import { NO_ROW, type Trace } from "../../../sim/trace/trace.ts";
 
 /** The destination of a broadcast frame. */
@@ -76,6 +76,9 @@ export function traceJourneys(trace: Trace, query: JourneyQuery): readonly Journ
   const journeys: Journey[] = [];
   const journeyByMessage = new Map<number, Journey>();
   const transferByQueuedRow = new Map<number, Transfer>();
+  /** The journeys in the frame that a rule has sent last, and those of each transfer. */
+  let batch: { readonly row: number; readonly journeys: Journey[] } | undefined;
+  const journeysByTransfer = new Map<Transfer, readonly Journey[]>();
   /** Indexed by `row - firstRow`. */
   const journeyByRow: (Journey | undefined)[] = [];
   for (let row = firstRow; row < endRow; row++) journeyByRow.push(recordRow(row));
@@ -88,7 +91,8 @@ export function traceJourneys(trace: Trace, query: JourneyQuery): readonly Journ
     const { name, group } = trace.kinds[trace.kindOf(row)]!;
     if (group === "message" && startsAt === "message") {
       if (name === NODE_KINDS.published) return recordPublication(row, inherited);
-      if (name === NODE_KINDS.delivered) recordDelivery(row);
+      if (name !== NODE_KINDS.delivered) return recordRuleStep(row, name);
+      recordDelivery(row);
     } else if (group === "frame" && name === FRAME_KINDS.queued) {
       const journey = startsAt === "frame" && startsExchange(row, inherited) ? startJourney(row) : inherited;
       return journey && recordQueuedFrame(row, journey);
@@ -123,6 +127,24 @@ export function traceJourneys(trace: Trace, query: JourneyQuery): readonly Journ
     if (deliveries?.has(node) === false) deliveries.set(node, { atUs, row });
   }
 
+  /** A message that enters a rule counts as dropped there, until the rule passes it on. */
+  function recordRuleStep(row: number, kind: string): Journey | undefined {
+    const { node, about: message, a: position } = trace.row(row);
+    const journey = journeyByMessage.get(message);
+    const events = journey?.counterEvents ?? [];
+    if (kind === RULE_KINDS.outgoing || kind === RULE_KINDS.incoming) {
+      events.push(readCounterEvent(trace, row));
+      return journey;
+    }
+    const rule = kind === RULE_KINDS.send ? RULE_KINDS.outgoing : RULE_KINDS.incoming;
+    const entry = events.findLastIndex((one) => one.node === node && one.counter === rule);
+    if (entry >= 0) events.splice(entry, 1);
+    if (kind === RULE_KINDS.accept) return journey;
+    batch = { row, journeys: (position > 0 && batch?.journeys) || [] };
+    if (journey) batch.journeys.push(journey);
+    return batch.journeys[0];
+  }
+
   /** Whether a frame is the node's own or answers one. Any other frame that a frame caused is being forwarded. */
   function startsExchange(row: number, inherited: Journey | undefined): boolean {
     const { node, cause, about: to } = trace.row(row);
@@ -133,7 +155,8 @@ export function traceJourneys(trace: Trace, query: JourneyQuery): readonly Journ
 
   /** Starts a transfer; returns `undefined` if the frame does not carry the message. */
   function recordQueuedFrame(row: number, journey: Journey): Journey | undefined {
-    const { node: from, timeUs, about: to, a: bytes } = trace.row(row);
+    const { node: from, timeUs, cause, about: to, a: bytes } = trace.row(row);
+    const sentByRule = batch?.row === cause ? batch.journeys : undefined;
     const { previousHop, hops } = journey.receptions.get(from) ?? {};
     // Only its label tells a broker's PUBLISH from its replies, which may take the same link.
     const isTurn =
@@ -144,12 +167,13 @@ export function traceJourneys(trace: Trace, query: JourneyQuery): readonly Journ
       journey.transfers.length = 0;
     }
     const isReply = !isTurn && to !== BROADCAST && ((sinks.has(from) && hops !== 0) || previousHop === to);
-    const isOld = timeUs - journey.publishedUs > MAX_MESSAGE_AGE_US;
+    const isOld = !sentByRule && timeUs - journey.publishedUs > MAX_MESSAGE_AGE_US;
     if (isReply || (isOld && !isTurn && !journey.transfers.some((earlier) => earlier.bytes === bytes)))
       return undefined;
     const transfer = { from, to, bytes, transmissions: 0, outcomes: [] };
     transferByQueuedRow.set(row, transfer);
-    journey.transfers.push(transfer);
+    journeysByTransfer.set(transfer, sentByRule ?? [journey]);
+    for (const { transfers } of sentByRule ?? [journey]) transfers.push(transfer);
     return journey;
   }
 
@@ -164,9 +188,9 @@ export function traceJourneys(trace: Trace, query: JourneyQuery): readonly Journ
     const isOverheard = transfer.to !== BROADCAST && node !== transfer.to && node !== sender;
     if (!isOutcome || isOverheard) return journey;
     transfer.outcomes.push({ atUs, node, kind, row });
-    const { receptions } = journey;
-    if (kind === "received" && !receptions.has(node))
-      receptions.set(node, { previousHop: sender, atUs, hops: (receptions.get(sender)?.hops ?? 0) + 1 });
+    for (const { receptions } of journeysByTransfer.get(transfer)!)
+      if (kind === "received" && !receptions.has(node))
+        receptions.set(node, { previousHop: sender, atUs, hops: (receptions.get(sender)?.hops ?? 0) + 1 });
     return journey;
   }
 

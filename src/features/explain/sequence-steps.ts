@@ -93,6 +93,9 @@ function collectSteps(trace: Trace, names: readonly string[], scope: SequenceSco
     if (source === undefined || chain.has(row)) owner = OWN;
     else if (group === "message" && name === NODE_KINDS.published && !isBatched)
       owner = (row < first ? node === source : isWanted(row)) ? OWN : FOREIGN;
+    // A rule passes messages on during the events of others. A batch belongs to all of its messages.
+    else if (group === "message" && !Object.hasOwn(NODE_KINDS, name))
+      owner = isWanted(row) || (owner === OWN && trace.row(row).a > 0) ? OWN : FOREIGN;
     else if (owner === UNCLAIMED && group === "frame") owner = node === source ? OWN : FOREIGN;
     owners[row - lead] = owner;
     if (chain.has(row) && group === "frame") path.add(from);

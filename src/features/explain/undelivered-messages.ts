@@ -1,6 +1,7 @@
 /** Explains where and why an undelivered message was lost. */
 
 import { formatRoundedDuration } from "../../../models/base/durations.ts";
+import { RULE_KINDS } from "../../../sim/trace/message-trace.ts";
 import { NO_ROW, type Trace } from "../../../sim/trace/trace.ts";
 import type { TimePhrases } from "../../run/text/run-dates.ts";
 import { formatFigure, formatNameList, formatTimes } from "../../run/text/text-format.ts";
@@ -42,6 +43,8 @@ const DROP_REASONS: { readonly [counter: string]: (event: CounterEvent) => strin
       ? `it had seen a similar message: ${formatFigure(amount)} < ${formatFigure(limit)}`
       : "it had seen a similar message",
   withheld: () => "its forwarding rule suppressed it",
+  [RULE_KINDS.outgoing]: () => "its rule outgoing dropped it or still held it",
+  [RULE_KINDS.incoming]: () => "its rule incoming dropped it or still held it",
   "ttl-expired": () => "its hop limit was reached",
   "not-routed": () => "it had no route",
   "not-joined": () => "it had not joined its network yet",

@@ -178,7 +178,7 @@ export function findMessageRows(trace: StoredTrace, origin: string, timestampMs:
     if (trace.timestampMs[row] !== timestampMs || trace.origin[row] !== origin) continue;
     const { [row]: node } = trace.node;
     if (trace.kind[row] === NODE_KINDS.published) published ??= row;
-    else if (!delivered.has(node)) delivered.set(node, row);
+    else if (trace.kind[row] === NODE_KINDS.delivered && !delivered.has(node)) delivered.set(node, row);
   }
   return { published, delivered: [...delivered.values()] };
 }

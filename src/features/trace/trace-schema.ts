@@ -1,6 +1,6 @@
 /** Schema of a trace file, from which its Parquet types and documentation are derived. */
 import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
-import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
+import { NODE_KINDS, RULE_KINDS } from "../../../sim/trace/message-trace.ts";
 
 export interface TraceColumn {
   readonly type: "text" | "int32" | "int64";
@@ -47,4 +47,5 @@ export const TRACE_DETAILS: { readonly [kind: string]: { readonly a: string; rea
   [FRAME_KINDS.copies]: { a: "copies after the first", b: "their airtime, µs" },
   [NODE_KINDS.published]: { a: "ordinal of the sample" },
   [NODE_KINDS.delivered]: { a: "transmissions from origin to here; 0 where unknown" },
+  [RULE_KINDS.send]: { a: "position in the batch, from 0" },
 };

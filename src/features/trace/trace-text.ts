@@ -54,6 +54,7 @@ function describeMessageRow(trace: StoredTrace, row: number, kind: string): stri
   const message = messageName(trace.origin[row] ?? "", trace.timestampMs[row]);
   if (kind === NODE_KINDS.published)
     return `publishes ${message}${trace.a[row] === NO_SAMPLE ? "" : `, sample ${trace.a[row]}`}`;
+  if (kind !== NODE_KINDS.delivered) return `${kind} ${message}`;
   const hops = trace.a[row];
   return `receives ${message}${hops > 0 ? ` after ${hops} hop${hops === 1 ? "" : "s"}` : ""}`;
 }

@@ -280,3 +280,117 @@ sweep: { protocols.a.rules.burst: [1, 8] }`,
     expect(existsSync(join(folder, "out", EXAMPLE_FILE)), stderr).toBe(true);
   });
 });
+
+const PASSING =
+  "outgoing: (frame, { send }) => send(frame), incoming: (frame, { accept }) => accept(frame), onTimer() {}";
+/** Holds all frames, and sends them together. */
+const batching = (holdS: number) => `state: () => [],
+  outgoing(frame, node) { if (node.state.push(frame) === 1) node.setTimer(${holdS}e6); },
+  onTimer: (_, node) => node.send(node.state.splice(0))`;
+const ALIGNED = [
+  "framing: v-frame, alignment: { anchors: 24 }",
+  "vector: i8, alignment: { with: gateway, anchors: 24 }",
+];
+
+describe("rules for frames", () => {
+  it.each([
+    ["route: tree"],
+    ...["flood", "probabilistic", "counter"].map((kind) => [`route: flood, forward: ${kind}`]),
+    ["route: flood, forward: fanout", "topology=ring"],
+    ["route: flood", "faults=[{ kind: corrupted, who: all, at: 1 s, for: 4 min }]"],
+    ...ALIGNED.flatMap((parts) =>
+      ["kept", "lost"].map((memory) => [`route: flood, ${parts}`, reboot(memory), "radio=ieee802154"]),
+    ),
+  ])("give stock Resonance's run if they pass everything on: %s, %s", (settings, ...set) => {
+    const folder = folderWith(`${STOCK}, ${PASSING}`, `phase: {}, ${settings}`);
+    const [own, stock] = [resultIn(folder, ...set), stockIn(folder, ...set)];
+    expect(own.digest).toBe(stock.digest);
+    expect(own.metrics).toEqual(stock.metrics);
+  });
+
+  it("carry their own bytes to the gateway, and pay for them on each hop", () => {
+    const folder = folderWith(`incoming(frame, node) { node.record("last", frame.data[2]); node.accept(frame); },
+      outgoing: (frame, { send, name }) => send(frame.origin === name ? { ...frame, data: Uint8Array.of(1, 2, 255) } : frame)`);
+    const [own, stock] = [resultIn(folder), stockIn(folder)];
+    const hops = own.metrics.recorded!.last;
+    expect(hops).toMatchObject({ min: 255, max: 255 });
+    expect(own.metrics.bytesOnAir - stock.metrics.bytesOnAir).toBe((3 + 2) * hops.count);
+    expect(own.digest).not.toBe(stock.digest);
+  });
+
+  it.each(["", ...ALIGNED])("send a list as one frame, which the receiver splits: %s", (parts) => {
+    const folder = folderWith(batching(12), `phase: {}, ${parts}`);
+    const [own, stock] = [resultIn(folder, "duration=20 min"), stockIn(folder, "duration=20 min")];
+    expect(own.violations).toEqual([]);
+    expect(own.metrics.framesOnAir).toBeLessThan(stock.metrics.framesOnAir);
+    expect(own.metrics.deliveries / stock.metrics.deliveries).toBeGreaterThan(0.9);
+  });
+
+  const ONE_HOP = ["nodes.count=1", "protocols.a.heartbeat=off", "protocols.a.threshold=2"];
+
+  it("keep held frames and their timer as long as the memory", () => {
+    const folder = folderWith(batching(200));
+    const [kept, lost] = ["kept", "lost"].map((memory) => resultIn(folder, ...ONE_HOP, reboot(memory)).metrics);
+    expect([kept.deliveries, lost.deliveries]).toEqual([1, 0]);
+    expect(kept.latencyS!.max).toBeCloseTo(200, 0);
+  });
+
+  it("keep them through a checkpoint and a fork", async () => {
+    const folder = folderWith(batching(200));
+    await calledIn(
+      folder,
+      "run",
+      "./s.yaml",
+      "--out",
+      "./out",
+      "--save-at",
+      "150 s",
+      ...ONE_HOP.flatMap((one) => ["--set", one]),
+    );
+    const { stdout } = await calledIn(folder, "resume", "./out", "--json", "--set", "protocols.a.threshold=1.9");
+    expect(JSON.parse(stdout).protocols.a.metrics.latencyS.max).toBeCloseTo(200, 0);
+  });
+
+  it("can let subscribers extrapolate", () => {
+    const errorWith = (slope) =>
+      resultIn(folderWith(`incoming: (frame, node) => node.accept(frame, ${slope})`)).metrics.nrmse;
+    expect(errorWith(50)).toBeGreaterThan(errorWith(0));
+  });
+
+  it.each([
+    ["outgoing", "outgoing(frame, node) { if (frame.origin === node.name) node.send(frame); }"],
+    ["incoming", "incoming(frame, node) { if (node.isGateway) node.accept(frame); }"],
+    ["outgoing", batching(12).replace("splice(0)", "splice(0).filter(({ origin }) => origin === node.name)")],
+  ])("do not forward what %s drops, and explain names that rule", (name, module) => {
+    for (const route of ["route: tree", "route: flood"]) {
+      const folder = folderWith(module, route);
+      if (name === "outgoing") expect(resultIn(folder).metrics.forwards).toBe(0);
+      expect(JSON.stringify(explain(load(folder), { node: "node-4" }))).toContain(`its rule ${name}`);
+    }
+  });
+
+  it("are not blamed for a batch that a link loses", () => {
+    const lossy = "topology={ kind: line, link: { kind: lossy, loss: 50 %, retries: 0 } }";
+    const [{ stories }] = explain(load(folderWith(batching(25)), lossy), { node: "node-4" });
+    expect(JSON.stringify(stories)).toContain("on the way from");
+    expect(JSON.stringify(stories)).not.toMatch(/its rule|not known/u);
+  });
+
+  it.each([
+    ["outgoing: (frame) => frame", "node.send(frame)"],
+    ["outgoing: (frame, { send }) => send({ ...frame, data: [1] })", "frame.data"],
+    ["outgoing: (frame, { send }) => send({ ...frame, to: 99 })", "frame.to"],
+    ["outgoing: (frame, { send }) => send({ ...frame, extra: 1 })", "frame.extra"],
+    ["outgoing: (frame, { accept }) => accept(frame)", "frame.from"],
+    ["incoming: (frame, { accept }) => accept(frame, NaN)", "perSample"],
+    ["outgoing: (_, { setTimer }) => setTimer(1)", "onTimer"],
+    ["onTimer: (_, { setTimer }) => setTimer(NaN)", "delayUs"],
+    ["onTimer: (_, { setTimer }) => setTimer(0)", "loop"],
+  ])("are stopped at %s", (module, cause) => {
+    expect(() => resultIn(folderWith(module), "nodes.count=1")).toThrow(cause);
+  });
+
+  it("are refused with Plumtree", () => {
+    expect(() => resultIn(folderWith(PASSING, "route: flood, forward: plumtree"))).toThrow("Plumtree");
+  });
+});

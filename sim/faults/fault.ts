@@ -72,6 +72,8 @@ export interface ClockFault extends IntervalFault {
   readonly aheadUs: number;
   /** Additional drift. */
   readonly driftPpm: number;
+  /** Present if the drift is a property of the site, and no disturbance. */
+  readonly isSiteDrift?: true;
 }
 
 /** Nodes send garbage frames. */

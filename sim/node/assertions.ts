@@ -1,6 +1,6 @@
 /** Evaluates a protocol's own assertions in a checked run, without affecting it. */
 import { US_PER_S } from "../../models/base/units.ts";
-import { isPowerFault } from "../faults/fault.ts";
+import { isPowerFault, type WorldFault } from "../faults/fault.ts";
 import { faultKindName } from "../faults/fault-events.ts";
 import {
   FAULT_KINDS,
@@ -44,6 +44,21 @@ export interface Wait {
   readonly excuse?: FaultKind | undefined;
 }
 
+/** A period or an instant in which a fault can excuse a wait. */
+interface Disturbance {
+  readonly kind: FaultKind;
+  readonly atUs: number;
+  readonly endUs: number;
+}
+
+/** An outage or a clock's offset disturbs only at its start and its end, and a site's drift never does. */
+function listDisturbances(fault: WorldFault): Disturbance[] {
+  const span = (atUs: number, endUs = atUs): Disturbance => ({ kind: faultKindName(fault), atUs, endUs });
+  if (isPowerFault(fault)) return [span(fault.atUs)];
+  if (fault.kind !== "clock" || (fault.driftPpm !== 0 && !fault.isSiteDrift)) return [span(fault.atUs, fault.untilUs)];
+  return fault.aheadUs === 0 ? [] : [fault.atUs, fault.untilUs].filter(Number.isFinite).map((atUs) => span(atUs));
+}
+
 export class Assertions {
   /** How often each `sometimes` that was reached was true. */
   readonly timesTrue = new Map<string, number>();
@@ -51,6 +66,8 @@ export class Assertions {
   readonly verdicts = { always: new Map<string, Verdict>(), eventually: new Map<string, Verdict>() } as const;
   readonly report: Report;
   readonly #world: CheckedWorld;
+  /** In order of their starts. */
+  readonly #disturbances: readonly Disturbance[];
   readonly #names = new Set<string>();
   /** By address: whether a node has started and is still up. */
   readonly #isRunning: boolean[];
@@ -65,6 +82,7 @@ export class Assertions {
   constructor(world: CheckedWorld, report: Report) {
     this.#world = world;
     this.report = report;
+    this.#disturbances = (world.spec.faults ?? []).flatMap(listDisturbances).sort((a, b) => a.atUs - b.atUs);
     this.#isRunning = world.spec.nodes.map(() => false);
   }
 
@@ -150,15 +168,14 @@ export class Assertions {
     if (this.verdicts[kind].get(name) !== "violated") this.#statesAtFailure.set(`${kind} ${name}`, this.#takeStates());
   }
 
-  /** The deadline ends the next period of this length without an excusing fault. An outage counts only at its start and end. */
+  /** The deadline ends the next period of this length without an excusing disturbance. */
   #beginWait(withinUs: number, excuses: readonly FaultKind[]): Wait {
     const sinceUs = this.#world.kernel.nowUs;
     let fromUs = sinceUs;
     let excuse: FaultKind | undefined;
-    for (const fault of this.#world.spec.faults ?? []) {
-      if (fault.atUs > fromUs + withinUs) break;
-      const endUs = isPowerFault(fault) ? fault.atUs : fault.untilUs;
-      if (endUs > fromUs && excuses.includes(faultKindName(fault))) [fromUs, excuse] = [endUs, faultKindName(fault)];
+    for (const { kind, atUs, endUs } of this.#disturbances) {
+      if (atUs > fromUs + withinUs) break;
+      if (endUs > fromUs && excuses.includes(kind)) [fromUs, excuse] = [endUs, kind];
     }
     return { node: this.#lastNode, sinceUs, dueUs: fromUs + withinUs, excuse };
   }

@@ -166,6 +166,19 @@ describe("eventually", () => {
     expect(missedDeadlinesS([5], [down({ node: 2, atS: 12 })])).toEqual([22]);
   });
 
+  it.each([
+    ["a site's drift", { driftPpm: 0.4, isSiteDrift: true }, 10, 50, 15],
+    ["an injected drift", { driftPpm: 100 }, 10, 50, 60],
+    ["a lasting jump before the wait", { aheadUs: S }, 2, Infinity, 15],
+    ["a lasting jump within the wait", { aheadUs: S }, 10, Infinity, 20],
+    ["a jump that is corrected within the wait", { aheadUs: -S }, 2, 12, 22],
+    ["a jump that is corrected later", { aheadUs: S }, 10, 50, 20],
+    ["a jump with a site's drift", { aheadUs: S, driftPpm: 0.4, isSiteDrift: true }, 10, 50, 20],
+  ])("has the right deadline after %s", (_, effect, atS, untilS, dueS) => {
+    const clock = { kind: "clock", nodes: [0], atUs: atS * S, untilUs: untilS * S, aheadUs: 0, driftPpm: 0 };
+    expect(missedDeadlinesS([5], [{ ...clock, ...effect }])).toEqual([dueS]);
+  });
+
   it("is met when the offending node goes down", () => {
     expect(missedDeadlinesS([5], [down({ node: 1, atS: 12 })])).toEqual([]);
   });

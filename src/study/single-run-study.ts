@@ -1,11 +1,10 @@
 /** Wraps a single run as a study, so that the same rules evaluate both. */
 
 import { type Diagnostic, storedDiagnostics } from "../../models/base/diagnostics/diagnostic.ts";
-import { worstNodeField } from "../run/metrics/worst-node.ts";
 import type { RunResult } from "../run/result.ts";
 import { eventNoun } from "./candidates.ts";
 import { filterColumns } from "./job.ts";
-import type { Arm, Study } from "./study.ts";
+import { type Arm, diagnosedFields, type Study } from "./study.ts";
 import { footingColumns } from "./versus/footing.ts";
 
 /** Returns a one-seed study whose arm ids are the protocol names. */
@@ -43,7 +42,7 @@ export function runAsStudy(result: RunResult): Study {
             ...metrics,
             ...filterColumns(filter),
             ...footingColumns(result.protocols[name]),
-            ...worstNodeField(result.diagnostics?.filter(({ protocol }) => protocol === name) ?? []),
+            ...diagnosedFields(result.diagnostics?.filter(({ protocol }) => protocol === name) ?? []),
           },
         ],
         ...(alarms !== undefined && { fates: [alarms] }),

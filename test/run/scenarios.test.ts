@@ -39,7 +39,7 @@ describe("a shipped scenario", () => {
 
 describe("the warnings of a shipped module's scenario", () => {
   const EXPECTED = {
-    // The test projects this life, which the objective's use of the battery makes unsound.
+    // The objective reads the charge, and the run drains no battery.
     "own/my-objective": ["charge-read"],
   };
   // `test/validation/` checks the full-length results of these.

@@ -105,9 +105,10 @@ export function verdictOf(result: RunResult): Verdict {
     caveats: [
       ...group.entries
         .filter((entry) => !isEligible(entry))
-        .map(
-          ({ arm }) =>
-            `${nameOf(arm)} is not counted, because it misses a limit or the reliability target, or reads the ground truth.`,
+        .map(({ arm, isLaterQualityUnknown }) =>
+          isLaterQualityUnknown
+            ? `${nameOf(arm)} is not counted, because it reads its charge and its later quality is not known.`
+            : `${nameOf(arm)} is not counted, because it misses a limit or the reliability target, or reads the ground truth.`,
         ),
       ...lifeNotes(study, study.arms),
       ...linesOf("caveats", "notes", "other-warnings"),

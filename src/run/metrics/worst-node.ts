@@ -61,9 +61,3 @@ export function worstNodeNotes(worst: WorstNode | undefined, nodes: readonly Nod
   const { name } = nodes[worst.node];
   return [diagnose("worst-node", `${name} has the worst PDR.`, { values: { node: name } })];
 }
-
-/** The field of a run's measures that names its worst node, from its diagnostics. */
-export function worstNodeField(diagnostics: readonly Diagnostic[]): { readonly worstNode?: string } {
-  const note = diagnostics.find(({ code }) => code === "worst-node");
-  return note === undefined ? {} : { worstNode: String(note.values.node) };
-}

@@ -76,7 +76,7 @@ export function findSettingSeries(decision: Decision): readonly FactorSeries[] {
   const unchosen = { ...all, entries: all.entries.filter(({ arm }) => arm.id !== chosen.simulated.id) };
   const steps = arms.map(({ choices }) => axis.paths.map((path) => choices[path]));
   // All values are judged on the same seeds, unless the fresh ones have refuted the choice.
-  const judged = isEligible(chosen) ? [all] : [groups[0], unchosen];
+  const judged = isEligible(chosen) || chosen.isLaterQualityUnknown ? [all] : [groups[0], unchosen];
   return buildSeries({ ...axis, steps }, judged, (_, one) => one.simulated.choices).filter(
     ({ isNumeric }) => isNumeric,
   );
@@ -134,7 +134,7 @@ function listFailedEntries({ arms, entries, rule }: GroupDecision): readonly Dec
 }
 
 function findLeaders({ entries, leads, contender, rule }: GroupDecision): readonly string[] {
-  if (!entries.some(isEligible)) return [];
+  if (!entries.some(isEligible) || contender?.isLaterQualityUnknown) return [];
   // One seed has no test, so its values decide.
   const unbeaten =
     rule.method === "none"

@@ -1,7 +1,7 @@
 /** What would settle an undecided outcome or a borderline limit. */
 
 import { DOWNTIME } from "../../run/metrics/registry.ts";
-import { hasFind, type Study } from "../study.ts";
+import { completedRuns, hasFind, type Study } from "../study.ts";
 import type { Decision, GroupDecision } from "./conclusion.ts";
 import { type DecisionEntry, findUnsettled, needsLongerRuns, writtenLimits } from "./decision.ts";
 import { findNeededMultiple } from "./losses.ts";
@@ -13,13 +13,14 @@ export type Remedy =
   | { readonly kind: "moreSeeds" | "moreSearchSeeds"; readonly seeds: number }
   | { readonly kind: "longerWarmUp"; readonly warmupS: number; readonly durationS: number }
   | { readonly kind: "longerRun"; readonly multiple?: number; readonly durationS?: number }
+  | { readonly kind: "smallerBattery"; readonly capacityC?: number }
   | { readonly kind: "severalSeeds" | "batteryOutlasts" };
 
 /** The remedy for the undecided ones of some groups; `undefined` if none needs one. */
 export function findRemedy(groups: readonly GroupDecision[], { study, rule }: Decision): Remedy | undefined {
   const open = groups.filter(({ contender }) => contender !== undefined);
   if (open.length === 0) return undefined;
-  if (study.search && open.every(({ isByDoubt }) => isByDoubt))
+  if (study.search && open.every(({ isByDoubt, contender }) => isByDoubt && !contender!.isLaterQualityUnknown))
     return { kind: "moreSearchSeeds", seeds: 2 * study.search.choosingSeeds };
   const late = open.flatMap(({ entries }) => entries.flatMap((entry) => findUnsettled(entry, rule) ?? []));
   if (late.length > 0) {
@@ -52,9 +53,19 @@ export function findBorderlineRemedy(entries: readonly DecisionEntry[], study: S
   return findLongerRun(entries, study) ?? { kind: "moreSeeds", seeds: 2 * seeds };
 }
 
-/** The duration that borderline entries need; `undefined` if its length is not the cause. */
+/** The duration or the battery that borderline entries need; `undefined` if the length of their runs is not the cause. */
 function findLongerRun(entries: readonly DecisionEntry[], study: Study): Remedy | undefined {
   const { durationS, warmupS = 0, search, axes } = study;
+  const isFixed = search === undefined && axes.every(({ paths }) => !paths.includes("duration"));
+  const undrained = entries.filter((entry) => entry.isLaterQualityUnknown);
+  if (undrained.length > 0) {
+    // Every seed must drain it. Dead nodes miss their limits, so entries with other currents cannot share a capacity.
+    const currentsA = completedRuns(undrained[0].quoted).map((run) =>
+      run.solarLoadCycles ? 0 : (run.meanCurrentA ?? 0),
+    );
+    const capacityC = durationS * Math.min(...currentsA);
+    return { kind: "smallerBattery", ...(isFixed && undrained.length === 1 && capacityC > 0 && { capacityC }) };
+  }
   const multiples = entries.flatMap(({ limits, quoted }) =>
     limits.flatMap((one) => findNeededMultiple(quoted, one) ?? []),
   );
@@ -69,7 +80,6 @@ function findLongerRun(entries: readonly DecisionEntry[], study: Study): Remedy 
   if (bySampling.length > 0) multiples.push(Math.min(...bySampling));
   if (multiples.length === 0) return undefined;
   const multiple = Math.max(...multiples);
-  const isFixed = search === undefined && axes.every(({ paths }) => !paths.includes("duration"));
   const neededS = Math.ceil(warmupS + multiple * (durationS - warmupS));
   return { kind: "longerRun", multiple, ...(isFixed && { durationS: neededS }) };
 }

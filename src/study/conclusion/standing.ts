@@ -29,7 +29,7 @@ export function findObstacle({ groups, rule: { question } }: Decision): Obstacle
 type Unranked = "noneReaches" | "noLifetime" | "noRival" | "fails" | "none";
 type Decided = "wins" | "winsAlone" | "reachesAlone" | "tie" | "chosen" | "single";
 export type Gap = "tooClose" | "scattered" | "pending";
-type Undecided = "unsettled" | "inDoubt" | "betterInDoubt" | "oneSeed" | Gap;
+type Undecided = "unsettled" | "laterUnknown" | "inDoubt" | "betterInDoubt" | "oneSeed" | Gap;
 
 /** The outcome of one combination of factors in detail. */
 export interface Standing {
@@ -51,7 +51,7 @@ export function findStanding(group: GroupDecision): Standing {
 }
 
 function classifyWinner({ entries: [first, ...others], arms }: GroupDecision): Standing {
-  const second = others.find(isEligible);
+  const second = others.find(isEligible) ?? others.find((entry) => entry.isLaterQualityUnknown);
   if (second !== undefined) return { kind: "wins", subjects: [first, second] };
   const subjects = [first];
   if (others.length > 0)
@@ -64,6 +64,7 @@ function classifyUndecided({ entries, contender, leads, rule, isPending, isByDou
   const [first, ...others] = entries;
   if (contender === undefined || isPending) return { kind: "pending", subjects: entries };
   if (findUnsettled(contender, rule)) return { kind: "unsettled", subjects: [contender] };
+  if (contender.isLaterQualityUnknown) return { kind: "laterUnknown", subjects: [contender] };
   const isBehind = (entry: DecisionEntry): boolean => !isEligible(entry) || leads.get(entry)!.outcome === "first";
   if (isByDoubt && isEligible(first) && others.every(isBehind))
     return { kind: "betterInDoubt", subjects: [first, contender] };
@@ -88,11 +89,13 @@ type Tally =
 
 /** Sums up many combinations. One seed proves no winner, so its leaders count instead. */
 export function tallyOutcomes(groups: readonly GroupDecision[], { rule }: Decision): Tally {
-  if (groups.every(({ entries }) => entries.length === 1))
+  if (groups.every(({ entries }) => entries.length === 1 && !entries[0].isLaterQualityUnknown))
     return { kind: "holdsIn", held: groups.filter(({ entries }) => statusOf(entries[0]) === "met").length };
   const isOneSeed = rule.method === "none";
-  const results = groups.map(({ outcome, entries }) =>
-    outcome === "winner" || (isOneSeed && outcome === "undecided") ? entries[0] : outcome,
+  const results = groups.map(({ outcome, entries, contender }) =>
+    outcome === "winner" || (isOneSeed && outcome === "undecided" && !contender?.isLaterQualityUnknown)
+      ? entries[0]
+      : outcome,
   );
   return { kind: isOneSeed ? "leaders" : "winners", results };
 }

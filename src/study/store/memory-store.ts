@@ -1,11 +1,10 @@
 /** A study's store in memory, for pages. */
 
-import { worstNodeField } from "../../run/metrics/worst-node.ts";
 import { DiagnosticTally } from "../diagnostic-tally.ts";
 import { withDiagnostics } from "../diagnostics.ts";
 import { type Job, type JobResult, MAX_ARMS_PER_JOB, type RunMetadata, type SimulationOutcome } from "../job.ts";
 import type { StudyStore } from "../runner.ts";
-import type { Study } from "../study.ts";
+import { diagnosedFields, type Study } from "../study.ts";
 import { buildArms, createMeasuresReader } from "./arms.ts";
 import { visitNumbers } from "./flat-metrics.ts";
 import { groupIntoJobs, type StoredArmRow } from "./missing-jobs.ts";
@@ -113,7 +112,7 @@ export class MemoryStore implements StudyStore {
         readsTruth: armResults.some((one) => one?.readsTruth),
         hasFailed: armResults.includes(null),
         worlds: armResults.map((one) =>
-          one ? { ...measuresOf(one.numbers), ...worstNodeField(one.diagnostics ?? []) } : undefined,
+          one ? { ...measuresOf(one.numbers), ...diagnosedFields(one.diagnostics ?? []) } : undefined,
         ),
         fates: armResults.some((one) => one?.alarms) ? armResults.map((one) => one?.alarms) : undefined,
       };

@@ -14,7 +14,7 @@ import {
   isEligible,
 } from "../conclusion/index.ts";
 import { runAsStudy } from "../single-run-study.ts";
-import { hasFind, omitPaths, ownSettings, type Parameters, parametersOf } from "../study.ts";
+import { hasFind, isLaterQualityUnknown, omitPaths, ownSettings, type Parameters, parametersOf } from "../study.ts";
 import { type Claim, type Contrast, chooseAspects, contrast, findClaim } from "./claim.ts";
 import { type ArmFooting, findUnlike, footingOf } from "./footing.ts";
 import { type Contender, findPairs, type Pair, type RivalRole, simulatedOf } from "./pairs.ts";
@@ -25,6 +25,8 @@ export interface VersusSide {
   /** Its swept values; empty with a question, whose conclusion has them. */
   readonly settings: Parameters;
   readonly footing: ArmFooting;
+  /** Present if it reads its charge, and its quality was measured on full batteries. */
+  readonly isLaterQualityUnknown?: true;
 }
 
 /** The lead and one rival, at one combination of factors. */
@@ -79,7 +81,8 @@ function isAnswered({ sides, group }: PlacedPair, { main, prices }: Claim): bool
   const { kind, subjects } = findStanding(group);
   const saysSame = main.outcome === "alike" ? kind === "tie" || kind === "tooClose" : kind === "wins";
   const isSamePair = saysSame && sides.every(({ entry }) => subjects.includes(entry!));
-  return isSamePair && prices.length === 0 && group.rule.question.objective.metric === main.metric;
+  const isMeasured = !sides.some(({ arm }) => isLaterQualityUnknown(arm));
+  return isSamePair && isMeasured && prices.length === 0 && group.rule.question.objective.metric === main.metric;
 }
 
 function comparePair(
@@ -91,7 +94,12 @@ function comparePair(
   const describe = (side: Contender): VersusSide => {
     const { arm, entry } = side;
     const settings = entry ? {} : omitPaths(ownSettings({ ...arm, choices: parametersOf(arm) }), Object.keys(factors));
-    return { protocol: arm.protocol, settings, footing: footingOf(study, simulatedOf(side)) };
+    return {
+      protocol: arm.protocol,
+      settings,
+      footing: footingOf(study, simulatedOf(side)),
+      ...(isLaterQualityUnknown(arm) && { isLaterQualityUnknown: true }),
+    };
   };
   const [lead, rival] = sides.map(describe);
   const [contrasts, reversed] = [sides, sides.toReversed()].map(([a, b]) =>

@@ -44,6 +44,8 @@ export const FORMS = {
   betterInDoubt: (s: Of<"name" | "rival">) =>
     `${s.name} leads, but a better setting of ${s.rival} may meet the limits.`,
   unsettled: (s: Of<"name">) => `The result is undecided, because the warm-up is too short for ${s.name}.`,
+  laterUnknown: (s: Of<"name">) =>
+    `The limits are undecided for ${s.name}, which reads its charge but was measured on full batteries.`,
   pending: () => "The results so far leave the answer open.",
   none: (s: Of<"setting" | "name" | "figure">) =>
     `No ${s.setting} meets the limits. Nearest: ${s.name}, with ${s.figure}.`,
@@ -87,6 +89,9 @@ export const FORMS = {
     `Write warmup: ${s.value} and duration: ${s.other}, and move the timed events with the warm-up.`,
   longerRun: (s: Of<"value">) => `The runs have too few messages to tell. Write ${s.value}.`,
   batteryOutlasts: () => "A battery outlasts the run even without sun. Limit the lifetime, not the downtime.",
+  smallerBattery: () => "To test the limits, write a battery so small that it runs out near the end of the run.",
+  smallerCapacity: (s: Of<"value">) =>
+    `To test the limits as the charge falls, write battery: { kind: linear, capacity: ${s.value} }.`,
   unfinished: () => "The sweep has not finished. The same command resumes it in this folder.",
 
   // Nothing to rank.

@@ -243,6 +243,7 @@ export function conditionTables(decision: Decision): readonly Table[] {
     if (missesOnlyTarget(outcome)) return `reliability target missed: ${missedText(outcome)}`;
     const narrowly = isBorderline(outcome) ? "narrowly " : "";
     if (outcome.status === "missed") return `${narrowly}missed${share(outcome)}: ${missedText(outcome)}`;
+    if (entry.isLaterQualityUnknown) return "undecided";
     // Only a required condition has runs as long and as large as those of the written site.
     return `${narrowly}met${share(outcome)}${condition!.isRequired && typeof outcome.objective === "number" ? `, ${valueText(objective.metric, outcome.objective)}` : ""}`;
   };
@@ -250,7 +251,10 @@ export function conditionTables(decision: Decision): readonly Table[] {
     group.entries.map((entry) => {
       const isMet = writtenLimits(entry).every(({ isMetByMean }) => isMetByMean) && entry.target.failure === undefined;
       const own = tested.map(([name]) => conditionsOf(study, group).find((one) => one.name === name));
-      const written = `${isMet ? "met" : "missed"}${share(countSeeds(entry))}, ${objectiveTexts([entry], decision)[0]}`;
+      const status = entry.isLaterQualityUnknown
+        ? "undecided"
+        : `${isMet ? "met" : "missed"}${share(countSeeds(entry))}`;
+      const written = `${status}, ${objectiveTexts([entry], decision)[0]}`;
       return {
         id: entry.arm.protocol,
         label: nameOf(entry, decision, names),

@@ -150,7 +150,11 @@ function leaderLines({ path, others, points }: FactorSeries, { study, rule }: De
     group.entries.some((entry) => leaders.includes(entry.arm.protocol) && statusOf(entry) !== "met");
   const isWon = (point: FactorPoint): boolean =>
     point.leaders.length === 1 && !isInDoubt(point) && (point.group.outcome === "winner" || rule.method === "none");
-  const stretches = splitStretches(points, (point) => isInDoubt(point) || `${leadersKey(point)} ${isWon(point)}`);
+  const stretches = splitStretches(
+    points,
+    (point) =>
+      isInDoubt(point) || `${leadersKey(point)} ${isWon(point)} ${point.group.contender?.isLaterQualityUnknown}`,
+  );
   const [last, next] = [stretches[0].at(-1)!, stretches.at(-1)![0]];
   const isOpenBetween = stretches.slice(1, -1).every(([point]) => point.leaders.length > 1 || isInDoubt(point));
   if (isWon(last) && isWon(next) && nameOf(last) !== nameOf(next) && isOpenBetween) {
@@ -168,6 +172,8 @@ function leaderLines({ path, others, points }: FactorSeries, { study, rule }: De
   const lineOf = (some: readonly FactorPoint[]): string => {
     const [{ leaders }] = some;
     const slots = { ...objectiveSlots(objective), name: nameOf(some[0]) };
+    const { contender } = some[0].group;
+    if (contender?.isLaterQualityUnknown) return FORMS.laterUnknown({ name: names.protocol(contender.arm.protocol) });
     if (leaders.length === 0) return some[0].group.entries.some(needsLongerRuns) ? FORMS.nearLimit() : FORMS.noLeader();
     if (isInDoubt(some[0])) return FORMS.nearLimit();
     if (leaders.length === 1) return isWon(some[0]) ? FORMS.leads(slots) : FORMS.pending();

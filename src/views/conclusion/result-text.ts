@@ -26,10 +26,10 @@ import {
   sumReliability,
   toComparableStudy,
 } from "../../study/conclusion/index.ts";
-import type { Arm, Study } from "../../study/study.ts";
-import { hasFind } from "../../study/study.ts";
+import { type Arm, hasFind, isLaterQualityUnknown, type Study } from "../../study/study.ts";
 import { type ArmNamer, armNames } from "../protocols/arm-names.ts";
 import { CONGESTED, formatSeeds, joinList } from "../protocols/metric-text.ts";
+import { FORMS } from "./answer-forms.ts";
 import { lifeNotes, quotedArms } from "./life-notes.ts";
 import {
   comparisonText,
@@ -44,7 +44,11 @@ import {
 type BarredArm = DecisionEntry["target"] & { readonly arm: Arm; readonly missedLimits: readonly string[] };
 
 /** Why an entry is not eligible, as a sentence. */
-export function barredSentence({ arm, target, state, limits }: DecisionEntry, nameOf: ArmNamer): string {
+export function barredSentence(
+  { arm, target, state, limits, isLaterQualityUnknown }: DecisionEntry,
+  nameOf: ArmNamer,
+): string {
+  if (isLaterQualityUnknown) return FORMS.laterUnknown({ name: nameOf(arm) });
   const missedLimits = [...new Set(limits.flatMap(({ limit, status }) => (status === "missed" ? limit.text : [])))];
   const doubt = state === "doubt" ? ", which is not significant" : "";
   return `${nameOf(arm)} ${failureClause({ ...target, arm, state, missedLimits })}${doubt}.`;
@@ -72,8 +76,8 @@ export function leadSentences({ entries, leads, rule, tuning }: GroupDecision, n
 /** Why a protocol is not eligible, as the rest of a sentence after its name. */
 export function failureClause({ failure, arm, missedLimits, state }: BarredArm): string {
   if (missedLimits.length > 0) return `misses ${joinList(missedLimits)}`;
-  if (failure === undefined)
-    return state === "out" ? "has no value for the objective" : state === "doubt" ? "seems to miss a limit" : "";
+  const doubt = isLaterQualityUnknown(arm) ? "may miss a limit as its charge falls" : "seems to miss a limit";
+  if (failure === undefined) return state === "out" ? "has no value for the objective" : state === "doubt" ? doubt : "";
   const { failing, share, best, allowed } = failure;
   if (failing === "silent") return isInference(arm) ? "generates no token" : "reports no messages";
   if (failing === "undelivered") return `has a PDR of ${percentOf(share)} (best: ${percentOf(best!)})`;

@@ -81,7 +81,10 @@ function targetLabels({ groups }: Decision): string[] {
 function failedTargetLabel(entry: DecisionEntry): readonly string[] {
   const { arm } = entry;
   const { failure } = entry.target;
-  if (failure === undefined) return [];
+  if (failure === undefined)
+    return entry.isLaterQualityUnknown && entry.limits.every(({ status }) => status === "met")
+      ? ["reliability near the best"]
+      : [];
   if (failure.failing === "silent") return [isInference(arm) ? "tokens > 0" : "messages > 0"];
   if (failure.failing === "undelivered") return [`PDR ≥ ${wholePercent(MIN_RELATIVE_PDR)} of the best`];
   const missed = `missed ${sumReliability(arm).holdsStates ? "changes" : eventNoun(arm.kind)}`;

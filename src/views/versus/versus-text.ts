@@ -84,6 +84,11 @@ function nameOf(side: VersusSide, { names }: Context): string {
   return names.name(side).replace(" at rules ", " with its setting ");
 }
 
+/** The protocols whose quality at a lower charge is not known. */
+function namesOfUnknown(sides: readonly VersusSide[], { names }: Context): string[] {
+  return sides.flatMap((side) => (side.isLaterQualityUnknown ? names.protocol(side.protocol) : []));
+}
+
 function clauses(contrasts: readonly Contrast[], { columnOf }: Context): string {
   return joinList(contrasts.map((one) => clauseText(one, columnOf(one.metric))));
 }
@@ -101,12 +106,14 @@ function sentence(pair: VersusPair, context: Context, previous?: VersusPair): st
   const isRepeated = previous?.role === role && clauses(previous.claim!.prices, context) === price;
   // The interval matters where it causes doubt, and for a module, whose author tests a small change.
   const interval = (role === "stock" || main.isUncertain) && intervalText(main);
+  const unknown = namesOfUnknown(missedLimit ? [] : sides, context);
   const parts = [
     `${name} ${predicateText(main)} ${rival}${interval ? ` (95 % CI of the ratio: ${interval})` : ""}`,
     gain && `with ${gain}`,
     price && (isRepeated ? "but at the same price as above" : `but ${gain ? "" : "with "}${price}`),
     missedLimit &&
       `${price ? "and" : "but"} ${missedLimit.isCertain ? "misses" : "may miss"} the limit on ${metricNoun(missedLimit.metric)}`,
+    unknown.length > 0 && `${price ? "and" : "but"} the later quality of ${joinList(unknown)} is not known`,
   ];
   return `${parts.filter(Boolean).join(", ")}.`;
 }
@@ -212,6 +219,9 @@ function headToHead(all: readonly VersusPair[], context: Context): Table {
     notes: [
       has("lifetime") && "The lifetime ends when the first battery is empty or reaches its shelf life.",
       has("error") && "The error is the RMS error of the receivers' values, over the readings' range.",
+      ...namesOfUnknown([lead, ...rivals], context).map(
+        (name) => `${name} reads its charge, so its quality here holds only for full batteries.`,
+      ),
       "A quality is called better or worse only if the difference is large.",
       intervals.length > 0 &&
         `Ratios are taken on each seed, so they can differ from those of the means. The 95 % CI of the lifetime's ratio is ${joinList(intervals)}.`,

@@ -1,8 +1,11 @@
 import { describe, expect, it } from "vitest";
 import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
+import { defineObjective } from "../../../sim/net/rpl/define-objective.ts";
 import { defineProtocol } from "../../../sim/protocol/custom/define-protocol.ts";
 import { runAnswer } from "../../../src/features/compare/index.ts";
 import { registerCustomKind } from "../../../src/scenario/custom-kinds.ts";
+import { concludeStudy, findRemedy } from "../../../src/study/conclusion/index.ts";
+import { runAsStudy } from "../../../src/study/single-run-study.ts";
 import { codesOf, valuesOf } from "../../support/diagnostics.ts";
 import { runText } from "../../support/scenarios.ts";
 
@@ -105,9 +108,34 @@ describe("a protocol that reads its charge", () => {
     ["warning", true, ["verdict.by=pdr", "expect=[lifetime > 1 h]"]],
     [undefined, false, []],
     [undefined, true, [TO_DEATH]],
-    [undefined, true, [FOLLOWED]],
+    ["warning", true, [FOLLOWED]],
+    [undefined, false, [FOLLOWED]],
+    [undefined, true, [FOLLOWED, TO_DEATH]],
   ])("gets the level %s if reading is %s, with %j", (level, reads, set) => {
     expect(levelOf("charge-read", LINE, withModule(reads), ...set)).toBe(level);
+  });
+
+  it("is found if it first reads after the ordinary run", () => {
+    const model = defineProtocol({
+      summary: "Reads the gauge after 11 minutes.",
+      node: (host) => ({ start: () => host.setTimer(0, 660e6), onTimer: () => void host.batteryLeft() }),
+    });
+    expect(
+      levelOf("charge-read", LINE, `protocols.p.kind=${registerCustomKind({ name: "late-gauge", model })}`, FOLLOWED),
+    ).toBe("warning");
+  });
+
+  it("meets a limit only on the battery that the remedy names", () => {
+    const model = defineObjective({
+      summary: "Spares weak nodes.",
+      cost: ({ etx, batteryLeft }) => etx + 1 - batteryLeft,
+    });
+    const objective = `rpl.objective=${registerCustomKind({ name: "sparing", model })}`;
+    const set = ["routing=rpl", objective, "verdict.require=[pdr > 80 %]"];
+    const conclude = (...more: string[]) => concludeStudy(runAsStudy(runText(LINE, [...set, ...more])));
+    const full = conclude();
+    const drained = conclude(`battery.capacity=${findRemedy(full.groups, full).capacityC / 3.6} mAh`);
+    expect([full, drained].map(({ groups }) => groups[0].entries[0].limits[0].status)).toEqual(["borderline", "met"]);
   });
 });
 

@@ -1,5 +1,6 @@
 /** The data behind an answer: the kind of outcome, its subjects, the remedy and the tally. */
 import { describe, expect, it } from "vitest";
+import { compareStudy } from "../../../src/study/comparison.ts";
 import {
   classifyGap,
   classifyLeaders,
@@ -9,6 +10,7 @@ import {
   findStanding,
   tallyOutcomes,
 } from "../../../src/study/conclusion/index.ts";
+import { compareSides } from "../../../src/study/versus/versus.ts";
 import { studyOf } from "./made-study.ts";
 
 const verdict = { by: "energy", require: ["false alarms <= 10"] };
@@ -58,6 +60,46 @@ describe("a standing", () => {
     const decision = conclude([B, A], 1);
     expect(standingOf(decision.groups[0])).toEqual(["oneSeed", "ab"]);
     expect(findRemedy(decision.groups, decision)).toEqual({ kind: "severalSeeds" });
+  });
+});
+
+describe("a protocol that reads its charge, on full batteries", () => {
+  const reader = (energyJ, more = {}) => ({
+    protocol: "r",
+    energyJ,
+    world: () => ({ falseAlarms: 0, isUndrained: true, meanCurrentA: 0.001, ...more }),
+  });
+
+  it.each([
+    ["by written limits", [A, reader(50)], 4, verdict],
+    ["by the default target", [A, reader(50)], 4, { by: "energy" }],
+    ["by a tie", [A, reader(100)], 4, verdict],
+    ["on one seed", [A, reader(50)], 1, verdict],
+    ["alone", [reader(50)], 4, verdict],
+  ])("wins nothing %s, and needs a smaller battery", (_, arms, seeds, asked) => {
+    const decision = conclude(arms, seeds, { verdict: asked });
+    expect(standingOf(decision.groups[0])).toEqual(["laterUnknown", "r"]);
+    expect(findRemedy(decision.groups, decision)).toEqual({ kind: "smallerBattery", capacityC: 3.6 });
+  });
+
+  it("can lose, or miss a limit", () => {
+    expect(standingOf(conclude([A, reader(200)]).groups[0])).toEqual(["wins", "ar"]);
+    expect(standingOf(conclude([A, reader(50, { falseAlarms: 20 })]).groups[0])).toEqual(["winsAlone", "a"]);
+  });
+
+  it.each([
+    [null, "borderline"],
+    [900, "met"],
+  ])("with %s followed days has a limit on lifetime that is %s", (followedDays, status) => {
+    const arms = [reader(50, { followedDays, lifeDays: { firstDead: 800, median: 900 } })];
+    const { groups } = conclude(arms, 4, { verdict: { require: ["lifetime > 1 y", ...verdict.require] } });
+    expect(groups[0].entries[0].limits.map((limit) => limit.status)).toEqual([status, "borderline"]);
+  });
+
+  it("is marked in the comparison", () => {
+    const decision = conclude([arm("mqtt", 100), { ...reader(50), protocol: "resonance" }]);
+    const [{ sides }] = compareSides(decision, compareStudy(decision.study)).pairs;
+    expect(sides.map((side) => side.isLaterQualityUnknown)).toEqual([true, undefined]);
   });
 });
 

@@ -79,7 +79,7 @@ const isExplicit = ({ kind, who, at, pick }: DrawnFault) =>
   kind in STRENGTHS && Array.isArray(who) && pick === undefined && parseQuantity("time", at ?? "").ok;
 const seconds = (text: unknown = "0 s"): number => parseTimeUs(String(text)) / US_PER_S;
 /** Whether the failure is judged over a period that the scenario defines, with its timers: a shorter run would fail for no reason. */
-const needsTime = ({ kind }: Failure) => kind === "expect" || (RECOVERY_INVARIANTS as readonly string[]).includes(kind);
+const needsTime = ({ kind }: Failure) => ["expect", "parts", ...RECOVERY_INVARIANTS].includes(kind);
 
 function withFaults({ faults: _, ...trial }: Trial, faults: readonly DrawnFault[]): Trial {
   return faults.length === 0 ? trial : { ...trial, faults };
@@ -103,7 +103,7 @@ function smaller(value: number, min: number): number[] {
 /** Ends the run after the failure, or starts the recovery phase as soon as the faults have ended. */
 function* shorterRun(trial: Trial, failure: Failure): Iterable<Trial> {
   const faults = faultsOf(trial);
-  if (failure.kind === "expect" || trial.duration === undefined || !faults.every(isExplicit)) return;
+  if (["expect", "parts"].includes(failure.kind) || trial.duration === undefined || !faults.every(isExplicit)) return;
   const { recovery, ...check } = (trial.check ?? {}) as FreeSettings;
   const calmS = faults.reduce((last, one) => Math.max(last, seconds(one.at) + seconds(one.for)), 0);
   const endS = needsTime(failure) ? calmS + seconds(recovery) : (failure.atUs ?? 0) / US_PER_S;

@@ -22,8 +22,9 @@ import type { TimedCallback } from "../slices.ts";
 import { formatNameList } from "../text/text-format.ts";
 import { formatClock } from "../text/time-format.ts";
 import { SpaceChecker } from "./one-space.ts";
+import { PartsChecker } from "./parts.ts";
 import { areDecisive, propertyFields, propertyWarnings } from "./properties.ts";
-import { RecoveryChecker } from "./recovery.ts";
+import { RecoveryChecker, type WorldFactory } from "./recovery.ts";
 import { ThroughputChecker } from "./throughput.ts";
 import { RECOVERY_INVARIANTS, type Violation, Violations } from "./violation.ts";
 import { Watchdog } from "./watchdog.ts";
@@ -478,6 +479,8 @@ interface CheckContext {
   readonly members?: ArrayLike<number>;
   /** Those of the checked world. */
   readonly changes?: readonly WorldChange[];
+  /** Present if it is Resonance with a module of rules. */
+  readonly buildStock?: () => Protocol;
   readonly check?: Settings["check"];
 }
 
@@ -496,12 +499,13 @@ export class Invariants {
   readonly #memory: MemoryChecker;
   readonly #throughput: ThroughputChecker;
   readonly #recovery: RecoveryChecker;
+  readonly #parts: PartsChecker | undefined;
   readonly #spaces: SpaceChecker;
   readonly #watchdog: Watchdog;
   #assertions: Assertions | undefined;
 
   constructor(spec: WorldSpec, protocol: Protocol, context: CheckContext = {}) {
-    const { name = "", members = [...spec.nodes.keys()], changes = [], check } = context;
+    const { name = "", members = [...spec.nodes.keys()], changes = [], check, buildStock } = context;
     const violations = new Violations(spec.nodes.map(({ name }) => name));
     this.#protocol = protocol;
     this.#hasRecoveryPhase = check?.recovery !== undefined;
@@ -511,12 +515,16 @@ export class Invariants {
     this.#memory = new MemoryChecker(violations);
     this.#throughput = new ThroughputChecker(spec);
     this.#watchdog = new Watchdog(name, spec, check);
-    this.#recovery = new RecoveryChecker(spec, members, check?.recovery, (control, observer, reseed) => {
+    const createWorld: WorldFactory = (control, observer, reseed, tested = protocol) => {
       const all = reseed === undefined ? changes : [...changes, reseed].sort((a, b) => a.atUs - b.atUs);
-      const world = new World(control, protocol, [observer], all);
+      const world = new World(control, tested, [observer], all);
       this.#watchdog.watch(world);
       return world;
-    });
+    };
+    this.#recovery = new RecoveryChecker(spec, members, check?.recovery, createWorld);
+    // A fork's protocol would bring the module back into the stock run.
+    if (buildStock !== undefined && changes.every((change) => change.protocol === undefined))
+      this.#parts = new PartsChecker(spec, members, buildStock, createWorld);
     this.#spaces = new SpaceChecker(spec.nodes.length, this.#recovery.calmUs);
     this.observers = [
       new MessageChecker(spec, violations),
@@ -525,6 +533,7 @@ export class Invariants {
       this.#throughput,
       this.#recovery.window,
       this.#spaces,
+      ...(this.#parts === undefined ? [] : [this.#parts.outcomes]),
     ];
     this.instants = this.#recovery.window.instants;
   }
@@ -576,6 +585,7 @@ export class Invariants {
       this.#memory.end(world);
       return this.#recovery.end(world, this.#protocol, this.#violations);
     });
+    const arePartsJudged = this.#watchdog.guard(() => this.#parts?.end(this.#violations));
     const isAllJudged = !hasMessages && this.#recovery.checked.has("traffic");
     if (obstacle !== undefined && this.#hasRecoveryPhase && !isAllJudged)
       warn(diagnose("recovery-unchecked", `recovery was not checked: ${obstacle}.`, { values: { obstacle } }));
@@ -613,6 +623,7 @@ export class Invariants {
         ...(world.linkLayer.phy === undefined ? [] : (["duty-cycle"] as const)),
         ...unjudged,
         ...(["always", "eventually"] as const).filter((kind) => !areDecisive(verdicts[kind])),
+        ...(arePartsJudged ? [] : (["parts"] as const)),
       ],
       ...propertyFields(assertions),
     };

@@ -8,9 +8,10 @@ import type { Observer } from "../../../sim/observer.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
 import type { TimedCallback } from "../slices.ts";
+import { isRepeat } from "./probe.ts";
 
 /** A condition counts as lasting if it holds in each of so many parts of the window. Own choice: more than one exchange spans. */
-const PARTS = [0, 1, 2, 3];
+export const PARTS = [0, 1, 2, 3];
 export const EVERY_PART = 2 ** PARTS.length - 1;
 
 export class RecoveryWindow implements Observer {
@@ -22,6 +23,8 @@ export class RecoveryWindow implements Observer {
   readonly connected = new Set<number>();
   /** Messages per node. */
   readonly messages: Uint32Array;
+  /** Those of them that do not just repeat a sample. */
+  readonly updates: Uint32Array;
   /** Whether a battery ran out, or a frame was dropped before it was sent, at any time of the run. */
   hasEmptyBattery = false;
   hasDroppedFrames = false;
@@ -38,6 +41,7 @@ export class RecoveryWindow implements Observer {
   readonly #partUs: number;
   readonly #frames: readonly Uint32Array[];
   readonly #chargesC: number[][] = [];
+  readonly #lastOrdinals = new Map<number, number>();
 
   /** @param members each node's subscriber index, or −1 */
   constructor(spec: WorldSpec, members: ArrayLike<number>, fromUs: number) {
@@ -53,6 +57,7 @@ export class RecoveryWindow implements Observer {
     this.#frames = PARTS.map(() => new Uint32Array(nodes.length));
     this.heard = new Uint8Array(nodes.length);
     this.messages = new Uint32Array(nodes.length);
+    this.updates = new Uint32Array(nodes.length);
     this.instants = [...PARTS.map((part) => Math.floor(fromUs + part * this.#partUs)), durationUs].map((atUs) => ({
       atUs,
       reached: (world) => this.#chargesC.push(nodes.map((_, node) => world.chargeC(node, atUs))),
@@ -79,13 +84,15 @@ export class RecoveryWindow implements Observer {
 
   published(
     node: number,
-    _ordinal: number,
+    ordinal: number,
     _timestampMs: number,
     _takenAtUs: number,
     atUs: number,
     to?: readonly number[],
   ): void {
     if (atUs >= this.#fromUs) this.messages[node]++;
+    if (atUs >= this.#fromUs && !isRepeat(ordinal, this.#lastOrdinals.get(node))) this.updates[node]++;
+    this.#lastOrdinals.set(node, ordinal);
     if (to === undefined) return;
     this.#isAddressing[node] = 1;
     for (const destination of to) this.#isDestination[destination] = 1;

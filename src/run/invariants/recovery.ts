@@ -3,7 +3,6 @@
  * The second half of the time after the last fault began or ended is compared with control runs, since a node may also be out of range,
  * filtered or drowned in congestion. They keep the faults that stay in force, which explain silence and retries too.
  */
-import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import { US_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
 import { faultsOfKind, type WorldFault } from "../../../sim/faults/fault.ts";
 import type { Protocol } from "../../../sim/host.ts";
@@ -14,7 +13,8 @@ import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { HEALTHY_SENSOR } from "../setup/faults.ts";
 import { meanOf, sumOf } from "../statistics/averages.ts";
 import { formatClock } from "../text/time-format.ts";
-import { EVERY_PART, RecoveryWindow } from "./recovery-window.ts";
+import { probedNodes, probeFaults } from "./probe.ts";
+import { EVERY_PART, PARTS, RecoveryWindow } from "./recovery-window.ts";
 import type { InvariantName, Violations } from "./violation.ts";
 
 /** Own choice: five times MQTT's longest reconnect delay (reconnectMax). */
@@ -22,18 +22,25 @@ const DEFAULT_RECOVERY_US = 10 * US_PER_MIN;
 /** Added if a duty-cycle limit held frames back: retries during a fault may have spent the hour's airtime. */
 const AIRTIME_RENEWAL_US = 60 * US_PER_MIN;
 /** Own choice: the fewest messages that show a period shorter than the window, with a margin for jitter. */
-const MIN_MESSAGES = 3;
+export const MIN_MESSAGES = 3;
 /** Own choices: above what other routes and phases explain. Traffic may also exceed its limit by a few frames per node. */
 const EXCESS = { current: 1.5, traffic: 3, frames: 3 } as const;
 /** Faults in force explain retries, but not this multiple of the normal traffic at this rate per node. Own choices. */
 const STORM = { factor: 30, framesPerS: 1 } as const;
 /** A finding must recur in so many runs that get another seed after the last fault: bad luck ends there, a stuck state does not. Own choice. */
-const CONFIRMATIONS = 3;
-/** Readings that swing by more than a deadband exceed it from any reference once they are doubled. Own choice: twice that. */
-const PROBE_GAIN = 4;
+export const CONFIRMATIONS = 3;
 
-/** Creates a world with the checked protocol and changes. */
-type WorldFactory = (spec: WorldSpec, observer: Observer, reseed?: WorldChange) => World;
+/** Creates a world with the checked changes, and by default with the checked protocol. */
+export type WorldFactory = (spec: WorldSpec, observer: Observer, reseed?: WorldChange, protocol?: Protocol) => World;
+
+/** Experiments on silent nodes. Each is run when it is first needed. */
+interface Probes {
+  /** The control, with constant readings. */
+  steadyControl(): RecoveryWindow;
+  /** The run and the control, with amplified readings. */
+  probedRun(): RecoveryWindow;
+  probedControl(): RecoveryWindow;
+}
 
 interface RecoveryViolation {
   readonly invariant: InvariantName;
@@ -59,6 +66,8 @@ export class RecoveryChecker {
   readonly #given: readonly WorldFault[];
   readonly #lasting: readonly WorldFault[];
   #isCorrupted = false;
+  /** A node that reports changes only in the control, and that no probe could test. */
+  #untested: number | undefined;
   /** Brings nodes of the control into the state that a reboot leaves, which may differ from that of a first boot. */
   #coldStarts: readonly WorldFault[] = [];
 
@@ -99,6 +108,7 @@ export class RecoveryChecker {
     this.#isCorrupted = !hasIntegrityCode && [...world.failures.effectiveFaults].some(({ kind }) => kind === "corrupt");
     if (storedOf !== undefined && this.#lasting.length > 0) this.#coldStarts = rebootsAtFirstBoot(this.#spec);
     let findings = this.#compare(world, this.window);
+    const untested = this.#untested;
     for (let i = 0; i < CONFIRMATIONS && findings.length > 0; i++) {
       const reseed = { atUs: this.#calmUs, seed: `${seed}/${i}` };
       const again = this.#compare(world, this.#observe(faults, reseed), reseed);
@@ -107,8 +117,12 @@ export class RecoveryChecker {
     }
     for (const { invariant, node, what } of findings) violations.add(invariant, node, durationUs, () => what);
     if (this.#isCorrupted) return "without an integrity code, corrupted messages may stop deliveries for good";
-    if (!findings.some(({ invariant }) => invariant === "recovery")) this.#checkServed(violations);
-    return this.checked.has("recovery") ? undefined : "too few messages arrive even in the control run";
+    if (findings.some(({ invariant }) => invariant === "recovery")) return undefined;
+    this.#checkServed(violations);
+    if (untested === undefined)
+      return this.checked.has("recovery") ? undefined : "too few new samples arrive even in the control run";
+    this.checked.delete("recovery");
+    return `${this.#spec.nodes[untested].name} published no new sample ${this.#since()}, and no control run shows whether one was due`;
   }
 
   /**
@@ -157,7 +171,7 @@ export class RecoveryChecker {
     const lasting = [...this.#lasting.map((fault) => fromStart(fault, this.#spec)), ...this.#coldStarts];
     const control = observe(lasting);
     if (control.hasEmptyBattery) return [];
-    let starved = this.#starved(run, control, this.#dueTest([...this.#given, ...lasting], reseed));
+    let starved = this.#starved(run, control, this.#probes([...this.#given, ...lasting], reseed));
     if (starved.length > 0 && lasting.some(isOneWayCut)) {
       // A node that goes deaf keeps its state, such as pruned links, and hears no request to change it.
       // Partial loss keeps its time too: from the start, it would prune other links before the cut.
@@ -185,43 +199,48 @@ export class RecoveryChecker {
     return [...starved, ...excess, ...(isBusy ? this.#traffic(run, [observe([])], STORM.factor) : [])];
   }
 
-  /**
-   * Returns a test of whether a silent node should have published; send-on-delta may rightly be silent once a reboot has moved its reference.
-   * It should if it publishes a constant reading in the control, or if only the control reacts to amplified readings.
-   */
-  #dueTest(control: readonly WorldFault[], reseed: WorldChange | undefined): (node: number) => boolean {
+  #probes(control: readonly WorldFault[], reseed: WorldChange | undefined): Probes {
     const { nodes, faults = [] } = this.#spec;
     const all = { kind: "sensor", ...HEALTHY_SENSOR, nodes: [...nodes.keys()], untilUs: Infinity } as const;
-    const measuring = all.nodes.filter((node) => nodes[node].sensor !== undefined && !isSymbolic(nodes[node].sensor));
-    const probe = (base: readonly WorldFault[], fault: WorldFault) => {
+    const lazily = (schedule: readonly WorldFault[]) => {
       let window: RecoveryWindow | undefined;
-      return (node: number) => {
-        window ??= this.#observe([...base, fault], reseed);
-        return window.messages[node];
-      };
+      return () => (window ??= this.#observe(schedule, reseed));
     };
-    const stuck = probe(control, { ...all, atUs: this.#calmUs, isStuck: true });
-    const amplified = { ...all, nodes: measuring, atUs: this.#fromUs, gain: PROBE_GAIN };
-    const [sent, due] = [probe(faults, amplified), probe(control, amplified)];
-    return (node) =>
-      stuck(node) >= MIN_MESSAGES || (measuring.includes(node) && sent(node) === 0 && due(node) >= MIN_MESSAGES);
+    const probe = probeFaults(this.#spec, this.#fromUs, PARTS.length);
+    return {
+      steadyControl: lazily([...control, { ...all, atUs: this.#calmUs, isStuck: true }]),
+      probedRun: lazily([...faults, ...probe]),
+      probedControl: lazily([...control, ...probe]),
+    };
   }
 
-  #starved(
-    run: RecoveryWindow,
-    control: RecoveryWindow,
-    isDue: (node: number) => boolean,
-  ): readonly RecoveryViolation[] {
+  /**
+   * Finds nodes that are unheard, or that publish no new sample. Send-on-delta may rightly be silent once a reboot has moved its reference,
+   * so a message is due only if the control publishes a constant reading, and a new sample if only the control reacts to the probe.
+   */
+  #starved(run: RecoveryWindow, control: RecoveryWindow, probes: Probes): readonly RecoveryViolation[] {
+    if (this.#isCorrupted) return [];
     const { nodes } = this.#spec;
+    const probed = new Set(probedNodes(this.#spec));
     return [...control.arrivals].flatMap(([key, parts]) => {
-      if (parts !== EVERY_PART || this.#isCorrupted) return [];
-      this.checked.add("recovery");
-      if (run.arrivals.has(key)) return [];
+      if (parts !== EVERY_PART) return [];
       const node = key % nodes.length;
-      if (run.messages[node] < MIN_MESSAGES && !isDue(node)) return [];
-      const subscriber = nodes.find((_, other) => control.receiverOf(other, node) === Math.floor(key / nodes.length))!;
-      const what = `published ${run.messages[node]} messages ${this.#since()}; none arrived at ${subscriber.name}, although they do in a control run`;
-      return [{ invariant: "recovery", key, node, what } as const];
+      const isFrequent = ({ messages }: RecoveryWindow) => messages[node] >= MIN_MESSAGES;
+      let what: string | undefined;
+      if (!run.arrivals.has(key) && (isFrequent(run) || isFrequent(probes.steadyControl()))) {
+        const subscriber = nodes.find(
+          (_, other) => control.receiverOf(other, node) === Math.floor(key / nodes.length),
+        )!;
+        what = `published ${run.messages[node]} messages ${this.#since()}; none arrived at ${subscriber.name}, although they do in a control run`;
+      } else if (run.updates[node] === 0 && !(probed.has(node) && probes.probedRun().updates[node] > 0)) {
+        if (!probed.has(node) || probes.probedControl().updates[node] < MIN_MESSAGES) {
+          if (control.updates[node] > 0) this.#untested ??= node;
+          return [];
+        }
+        what = `published no new sample ${this.#since()}, even with amplified readings, although it does in a control run`;
+      }
+      this.checked.add("recovery");
+      return what === undefined ? [] : [{ invariant: "recovery", key, node, what } as const];
     });
   }
 

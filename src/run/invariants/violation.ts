@@ -18,6 +18,7 @@ export const INVARIANTS = {
   eventually: "the protocol's own conditions are met in time",
   crash: "no node crashes",
   destination: "a message with destinations is delivered only there",
+  parts: "a module of rules disables no part of Resonance",
 } as const;
 
 export type InvariantName = keyof typeof INVARIANTS;

@@ -110,7 +110,7 @@ describe("a trial of a correct protocol", () => {
     const { code, stdout } = await runChecked(trialOf("mute", { duration: "6 min" }));
     const { protocols, warnings } = JSON.parse(stdout);
     expect(code).toBe(0);
-    expect(protocols.p.unchecked).toEqual(["recovery", "served", "current", "traffic", "eventually"]);
+    expect(protocols.p.unchecked).toEqual(["recovery", "served", "current", "traffic", "eventually", "parts"]);
     expect(warnings.filter((one) => one.includes("06:30"))).toHaveLength(1);
   });
 

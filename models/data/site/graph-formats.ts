@@ -53,15 +53,9 @@ export function rejectGraphFormat(text: string, path: string): void {
 
 /**
  * @param rows the cells of a text without known headings
- * @throws ModelError if they are a matrix, an adjacency list, or no table at all
+ * @throws GraphFormatError if they are a matrix or an adjacency list
  */
-export function rejectGraphLayout(rows: readonly (readonly string[])[], text: string, path: string): void {
-  if (/^\s*(?:<[?!]|[{[]\s*["{[])|\0/u.test(text))
-    throw new ModelError(
-      `${path} is XML, JSON or binary, and no known mesh file`,
-      ["path"],
-      'write each link as "a b", one per line',
-    );
+export function rejectGraphLayout(rows: readonly (readonly string[])[], path: string): void {
   const isEntry = (cell: string) => !Number.isNaN(Number(cell)) || /^(?:True|False)$/u.test(cell);
   const spacedLine = 'l.replace(",", " ").replace(";", " ")';
   // A matrix may have a row of labels, and a column of them.
@@ -74,7 +68,7 @@ export function rejectGraphLayout(rows: readonly (readonly string[])[], text: st
       body.some((other, j) => row.at(j - size) !== other.at(i - size));
     if (size < 6 && body.some(isAsymmetric) && body.some((row, i) => Number(row.at(i - size)) !== 0)) continue;
     const row = `[c == "True" or c != "False" and float(c) != 0 for c in ${spacedLine}.split()[-${size}:]]`;
-    const lines = `[l for l in open(FILE) if l.strip() and l[0] not in "#%"][-${size}:]`;
+    const lines = `[l for l in open(FILE, encoding="utf-8-sig") if l.strip() and l[0] not in "#%"][-${size}:]`;
     throw new GraphFormatError(
       path,
       "a matrix",
@@ -83,7 +77,7 @@ export function rejectGraphLayout(rows: readonly (readonly string[])[], text: st
     );
   }
   const firsts = new Set(rows.map(([first]) => first));
-  const isUnlikeLinks = rows.length > 1 && rows.some(({ length }) => length === 1 || length > 3);
+  const isUnlikeLinks = rows.some(({ length }) => length > 1) && rows.some(({ length }) => length === 1 || length > 3);
   if (isUnlikeLinks && firsts.size === rows.length && rows.every((row) => row.every((name) => firsts.has(name))))
     throw new GraphFormatError(
       path,

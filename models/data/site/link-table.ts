@@ -72,6 +72,12 @@ export function readLinkTable(text: string, path: string, notes: SiteNote[]): Li
     .replace(/^(?:\s*[#%].*)+/u, (top) => top.replace(/^\uFEFF?[ \t]*%.*/gmu, ""))
     .replace(/^[ \t]*%(?![\p{L}\p{N}]).*/gmu, "");
   rejectGraphFormat(text, path);
+  if (/^\s*(?:<[?!]|[{[]\s*["{[])|\0/u.test(text))
+    throw new ModelError(
+      `${path} is XML, JSON or binary, and no known mesh file`,
+      ["path"],
+      'write each link as "a b", one per line',
+    );
   // The keys of NetworkX's attributes are no headings.
   const named = namedColumns(content.replace(/\{'.*/gu, ""), GRAPH_ALIASES);
   if (named.size > 2 && MEASURES.some((one) => named.has(one))) return readNamedTable(content, path, GRAPH_ALIASES)!;
@@ -91,7 +97,7 @@ export function readLinkTable(text: string, path: string, notes: SiteNote[]): Li
     throw new ModelError(`${path} has positions, but no links`, ["path"], "use it as nodes.placement instead");
   rejectGraphLayout(
     lines.map(({ words }) => words),
-    content,
+
     path,
   );
   // Empty cells, arrows and spaces in names would shift the columns.
@@ -170,7 +176,7 @@ function listTable(lines: readonly ListLine[], titles: readonly string[], text: 
   const rows = lines.map(({ line, words, quality, attributes }) => {
     const fail = (cause: string) => {
       const hint =
-        'write each link as "a b", or each with a quality in one unit: "a b 12 %", "a b -7.5 dB" or "a b -101 dBm"';
+        'put # before a title or a count, and write each link as "a b", or each with a quality in one unit: "a b 12 %", "a b -7.5 dB" or "a b -101 dBm"';
       throw new ModelError(`${path}, line ${line}: ${cause}`, ["path"], hint);
     };
     const kind = quality === "" ? undefined : (parseQuality(quality)?.kind ?? fail(`${quality} is no link quality`));

@@ -6,6 +6,7 @@ import { runToEnd } from "../../../src/features/simulation/index.ts";
 import { loadScenario, run } from "../../../src/index.ts";
 import { runProtocol } from "../../../src/run/protocol-run.ts";
 import { build } from "../../../src/run/setup/build.ts";
+import { read } from "../../../src/tools/project.ts";
 import { projects } from "../../platform/node/user-modules/project.ts";
 import { AREA, NEVER_FORWARDS, NEVER_LOCKS, rulesModule, SITE, STICKS } from "../../support/rule-modules.ts";
 
@@ -41,6 +42,7 @@ describe("parts", () => {
     ["nodes lock their phases", NEVER_LOCKS],
     ["events are relayed", NEVER_FORWARDS],
     ["changes are reported", rulesModule("shouldSend: () => false")],
+    ["events are delivered", rulesModule("outgoing() {}")],
   ])("fails a module unless %s", (property, rules) => {
     expect(check(rules).violations).toMatchObject([{ invariant: "parts", property }]);
   });
@@ -57,6 +59,8 @@ describe("parts", () => {
 
   it.each([
     ["a filter that has nothing to report", ONLY_EXTREMES, []],
+    ["delta coding", read("scenarios/own/delta-coding.ts"), []],
+    ["a forwarding delay", read("scenarios/own/signal-delay.ts"), []],
     ["rare forwarding", rulesModule("shouldForward: (_, node) => node.random() < 0.05"), []],
     ["no forwarding where no relay is needed", NEVER_FORWARDS, ["nodes.count=1"]],
     ["parts that only a fault disables", AREA, ["faults=[{ kind: jammed, who: all, at: 0 s }]"]],

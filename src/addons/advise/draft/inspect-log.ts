@@ -142,7 +142,12 @@ function textLogAnswer(log: TextLogInspection): Answer {
   });
 }
 
-const QUALITY_LABELS: { readonly [kind: string]: string } = { snr: "SNR", rssi: "RSSI", loss: "frame loss" };
+const QUALITY_LABELS: { readonly [kind: string]: string } = {
+  snr: "SNR",
+  rssi: "RSSI",
+  loss: "frame loss",
+  pathLoss: "path loss",
+};
 
 function meshAnswer(mesh: MeshSummary): Answer {
   const { file, kind, nodes, links, linksOf, quality, placed, roles } = mesh;

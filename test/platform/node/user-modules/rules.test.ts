@@ -372,8 +372,8 @@ describe("rules for frames", () => {
   it("are not blamed for a batch that a link loses", () => {
     const lossy = "topology={ kind: line, link: { kind: lossy, loss: 50 %, retries: 0 } }";
     const [{ stories }] = explain(load(folderWith(batching(25)), lossy), { node: "node-4" });
-    expect(JSON.stringify(stories)).toContain("on the way from");
-    expect(JSON.stringify(stories)).not.toMatch(/its rule|not known/u);
+    expect(JSON.stringify(stories.at(-1))).toContain("on the way from");
+    expect(JSON.stringify(stories.at(-1))).not.toMatch(/its rule|not known/u);
   });
 
   it.each([

@@ -30,6 +30,5 @@ export { defineObjective, type ObjectiveDefinition } from "../sim/net/rpl/define
 export type { CandidateLead, ParentCandidate } from "../sim/net/rpl/objective.ts";
 export type { RuleNode, RuleSample } from "../sim/protocol/custom/checked-rules.ts";
 export { defineRules, type RulesDefinition } from "../sim/protocol/custom/define-rules.ts";
-export type { RuleFrame } from "../sim/protocol/custom/rule-frames.ts";
-export type { RuleCopy, RuleRound } from "../sim/protocol/resonance/rules.ts";
+export type { RuleCopy, RuleFrame, RuleRound } from "../sim/protocol/resonance/rules.ts";
 export { defineRadio, type RadioDefinition } from "../sim/radio/catalogue.ts";

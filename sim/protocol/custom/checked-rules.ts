@@ -3,9 +3,8 @@
 import { formatDuration } from "../../../models/base/durations.ts";
 import * as is from "../../../models/custom/validation.ts";
 import { type Assert, type Host, type NodeHost, type PlainData, recordProblem } from "../../host.ts";
-import type { NodeRules, RuleCopy, RuleName, RuleRound } from "../resonance/rules.ts";
+import type { NodeRules, RuleCopy, RuleFrame, RuleName, RuleRound } from "../resonance/rules.ts";
 import type { HookName, RulePort } from "./hooked-node.ts";
-import type { RuleFrame } from "./rule-frames.ts";
 
 /** A sample that has just been encoded. */
 export interface RuleSample {
@@ -150,7 +149,14 @@ function createRuleNode<State>(host: Host, port: RulePort | undefined): RuleNode
   // Sealed, since a snapshot would miss data outside `state`.
   return Object.seal<RuleNode<State>>({
     state: undefined as State,
-    send: (frame) => portFor("send").send(frame),
+    send(frame, ...others: unknown[]) {
+      // `frames.forEach(send)` passes two more.
+      if (others.length === 1)
+        throw new Error(
+          "node.send() takes one frame or one list. To delay a frame, keep it in node.state and call node.setTimer()",
+        );
+      portFor("send").send(frame);
+    },
     accept: (frame, perSample) => portFor("accept").accept(frame, perSample),
     setTimer: (delayUs) => portFor("setTimer").setTimer(delayUs),
     name: host.name,

@@ -8,8 +8,8 @@ import type { Host } from "../../host.ts";
 import { type ProtocolContext, ProtocolSettingError } from "../mesh/protocol-model.ts";
 import type { RuleName, RuleStack, Rules, RulesModel } from "../resonance/rules.ts";
 import { CheckedRules, type RuleFunctions } from "./checked-rules.ts";
+import { frameChecks } from "./frame-checks.ts";
 import { type RulePort, withHookedNodes } from "./hooked-node.ts";
-import { frameChecks } from "./rule-frames.ts";
 
 /** At least one rule. An omitted one stays as built in. All nodes share the functions, so state belongs in `node.state`. */
 export interface RulesDefinition<G extends Parameters, State = undefined>
@@ -67,11 +67,11 @@ export function defineRules<const G extends Parameters = Record<never, never>, S
     const byLink = new WeakMap<Host, { readonly host: Host; readonly port: RulePort }>();
     return {
       replaces,
-      withHooks(protocol, framing) {
+      withHooks(protocol, codec) {
         if (!hasHooks) return protocol;
         return withHookedNodes(protocol, {
           replaces,
-          framing,
+          codec,
           checks: frameChecks(context.nodes ?? Infinity),
           deliversLater: stack.isAlignedAtGateway,
           connect: (link, host, port) => byLink.set(link, { host, port }),

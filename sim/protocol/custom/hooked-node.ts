@@ -4,17 +4,9 @@ import * as is from "../../../models/custom/validation.ts";
 import type { Address, Host, PlainData, Protocol, ProtocolNode } from "../../host.ts";
 import { NodeLayer } from "../mesh/node-layer.ts";
 import { messageIdentity } from "../mesh/relay.ts";
-import type { EventFraming } from "../resonance/event-framing.ts";
-import type { Rules } from "../resonance/rules.ts";
+import type { RuleCodec, RuleFrame, Rules } from "../resonance/rules.ts";
 import { createInstantCounter, withOverrides } from "./define-protocol.ts";
-import {
-  decodeRuleFrame,
-  encodeRuleFrame,
-  type frameChecks,
-  joinBatch,
-  type RuleFrame,
-  splitBatch,
-} from "./rule-frames.ts";
+import type { frameChecks } from "./frame-checks.ts";
 
 /** The calls by which rules pass frames on, and wait. */
 export interface RulePort {
@@ -33,7 +25,7 @@ export type HookName = "outgoing" | "incoming" | "onTimer";
 
 /** What all nodes share. */
 interface HookSettings extends Pick<Rules, "replaces"> {
-  readonly framing: EventFraming;
+  readonly codec: RuleCodec;
   readonly checks: ReturnType<typeof frameChecks>;
   /** Whether the gateway delivers an event only after it has rotated it. */
   readonly deliversLater: boolean;
@@ -92,8 +84,8 @@ class HookedNode extends NodeLayer implements RulePort {
   }
 
   override onFrame(batch: Uint8Array, from: Address): void {
-    for (const bytes of splitBatch(batch)) {
-      const frame = decodeRuleFrame(bytes, this.#settings.framing, { from });
+    for (const bytes of this.#settings.codec.splitBatch(batch)) {
+      const frame = this.#settings.codec.decode(bytes, { from });
       if (frame && this.#settings.replaces.incoming) this.#hook("incoming", frame);
       else {
         if (frame) this.#host.ruleStep?.("accept", frame.origin, frame.timestampMs);
@@ -121,7 +113,7 @@ class HookedNode extends NodeLayer implements RulePort {
     const frames = [frame].flat();
     for (const one of frames) this.#require("send", this.#settings.checks.send(one, "frame"));
     for (const [to, batch] of Map.groupBy(frames, (one) => one.to)) {
-      const bytes = joinBatch(batch.map((one) => encodeRuleFrame(one, this.#settings.framing)));
+      const bytes = this.#settings.codec.joinBatch(batch.map((one) => this.#settings.codec.encode(one)));
       for (const [position, one] of batch.entries()) this.#recordSent(one, position);
       const [{ from }] = batch;
       if (to !== undefined) this.#host.send(to, bytes, 0);
@@ -130,7 +122,7 @@ class HookedNode extends NodeLayer implements RulePort {
   }
 
   accept(frame: RuleFrame, perSample?: number): void {
-    const { checks, framing, deliversLater } = this.#settings;
+    const { checks, codec, deliversLater } = this.#settings;
     this.#require("accept", checks.accept(frame, "frame") ?? is.optional(is.NUMBER)(perSample, "perSample"));
     if (perSample && deliversLater)
       this.#require(
@@ -139,7 +131,7 @@ class HookedNode extends NodeLayer implements RulePort {
       );
     this.#host.ruleStep?.("accept", frame.origin, frame.timestampMs);
     this.#perSample = perSample;
-    this.inner.onFrame(encodeRuleFrame(frame, framing), frame.from!);
+    this.inner.onFrame(codec.encode(frame), frame.from!);
     this.#perSample = undefined;
   }
 
@@ -155,7 +147,7 @@ class HookedNode extends NodeLayer implements RulePort {
 
   /** @returns false for the frames of alignment, which no rule sees */
   #takeOutgoing(bytes: Uint8Array, ends: Pick<RuleFrame, "to" | "from">): boolean {
-    const frame = decodeRuleFrame(bytes, this.#settings.framing, ends);
+    const frame = this.#settings.codec.decode(bytes, ends);
     if (frame === undefined) return false;
     if (this.#settings.replaces.outgoing) this.#hook("outgoing", frame);
     else this.send(frame);
@@ -189,7 +181,7 @@ export function withHookedNodes(protocol: Protocol, settings: HookSettings): Pro
   return {
     ...protocol,
     frameName(bytes) {
-      const { length } = splitBatch(bytes);
+      const { length } = settings.codec.splitBatch(bytes);
       return length > 1 ? `batch of ${length} semantic events` : protocol.frameName?.(bytes);
     },
     ...(storedOf && {

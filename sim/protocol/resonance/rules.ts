@@ -2,7 +2,7 @@
 
 import type { Address, Host, PlainData, Protocol } from "../../host.ts";
 import type { ProtocolContext } from "../mesh/protocol-model.ts";
-import type { EventFraming } from "./event-framing.ts";
+import type { EventContent } from "./semantic-event.ts";
 
 export type RuleName = "shouldSend" | "shouldForward" | "phaseShift" | "outgoing" | "incoming" | "onTimer";
 
@@ -24,6 +24,32 @@ export interface RuleRound {
   readonly strength: number;
 }
 
+/** One event on one hop. It is plain data, so a rule may keep it in `node.state`, and pass on a changed copy. */
+export interface RuleFrame extends Omit<EventContent, "nodeId"> {
+  /** The name of the node that published it. With `timestampMs`, it identifies the event. */
+  readonly origin: string;
+  /** The rule's own bytes, at first none. They count on air, and relays keep them. */
+  readonly data: Uint8Array;
+  /** The neighbour that an outgoing frame goes to; `undefined` for a broadcast. */
+  readonly to?: Address | undefined;
+  /** The neighbour that an incoming frame or a forwarded broadcast came from. */
+  readonly from?: Address | undefined;
+  /** The V-Frame's embedding space. */
+  readonly spaceHash32?: number | undefined;
+}
+
+/** Converts rules' frames to bytes and back. */
+export interface RuleCodec {
+  /** `undefined` if the bytes are no event. */
+  decode(bytes: Uint8Array, ends: Pick<RuleFrame, "to" | "from">): RuleFrame | undefined;
+  /** @throws EventError if the frame is too long, or a text is ill-formed */
+  encode(frame: RuleFrame): Uint8Array;
+  /** Joins encoded events into one frame. A single one stays as it is. */
+  joinBatch(events: readonly Uint8Array[]): Uint8Array;
+  /** The events of a batch, or else the bytes themselves. */
+  splitBatch(bytes: Uint8Array): readonly Uint8Array[];
+}
+
 /** One node's rules, with their state. Call only those that {@link Rules.replaces} names. */
 export interface NodeRules {
   shouldSend(value: number, distance: number, threshold: number): boolean;
@@ -41,7 +67,7 @@ export interface Rules {
   /** @param host must have been attached, since a node's rules share their state */
   phaseShift(round: RuleRound, host: Host): number;
   /** Puts the rules for frames and the timer, if any, between the nodes and their link layer. */
-  withHooks(protocol: Protocol, framing: EventFraming): Protocol;
+  withHooks(protocol: Protocol, codec: RuleCodec): Protocol;
 }
 
 /** The settings of Resonance that decide which rules are called. */

@@ -377,6 +377,7 @@ describe("rules for frames", () => {
   });
 
   it.each([
+    ["outgoing: (frame, { send }) => send(frame, 5e6)", "setTimer"],
     ["outgoing: (frame) => frame", "node.send(frame)"],
     ["outgoing: (frame, { send }) => send({ ...frame, data: [1] })", "frame.data"],
     ["outgoing: (frame, { send }) => send({ ...frame, to: 99 })", "frame.to"],

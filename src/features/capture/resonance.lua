@@ -1,5 +1,5 @@
 -- Wireshark dissector of resonance-sim for semantic events, V-Frames and PoR beacons. Load it with -X lua_script:resonance.lua.
--- The formats are those of semantic-event.ts, vframe/frame-format.ts and por/beacon.ts in sim/protocol/resonance/.
+-- The formats are those of semantic-event.ts, rule-frames.ts, vframe/frame-format.ts and por/beacon.ts in sim/protocol/resonance/.
 local resonance = Proto("resonance", "Resonance")
 
 local TYPES = { [0] = "Think", "Cache", "Ask", "Sync", "Critique" }
@@ -40,7 +40,9 @@ local EVENT_FIELDS = {
   [40] = field("int64", "event.ttl", "TTL"),
   [50] = field("string", "event.label", "Label"),
   [58] = field("bytes", "event.meta", "Metadata entry"),
+  [98] = field("bytes", "event.data", "Data of a rule"),
 }
+local BATCH_FIELDS = { [106] = true }
 resonance.fields = fields
 
 --- Returns a varint and the offset behind it.
@@ -54,12 +56,12 @@ local function read_varint(range, at)
   error("varint too long")
 end
 
---- Returns an event's fields as a list of tag, bytes and number, and their values by tag. Throws on other bytes.
-local function read_event(range)
+--- Returns a message's fields as a list of tag, bytes and number, and their values by tag. Throws on other bytes.
+local function read_fields(range, known)
   local list, values, at = {}, {}, 0
   while at < range:len() do
     local tag, number, from = range:range(at, 1):uint(), read_varint(range, at + 1)
-    local is_number = assert(EVENT_FIELDS[tag]) and tag % 8 == 0
+    local is_number = assert(known[tag]) and tag % 8 == 0
     local bytes = is_number and range:range(at + 1, from - at - 1) or range:range(from, number:tonumber())
     values[tag] = is_number and number or bytes:string(ENC_UTF_8)
     list[#list + 1] = { tag, bytes, is_number and number }
@@ -70,7 +72,7 @@ end
 
 --- Each `add_` function returns a summary, or nil if the bytes are something else.
 local function add_event(range, tree)
-  local is_event, list, values = pcall(read_event, range)
+  local is_event, list, values = pcall(read_fields, range, EVENT_FIELDS)
   if not is_event or not values[10] then return nil end
   tree = tree:add(fields.event, range)
   for _, one in ipairs(list) do
@@ -120,6 +122,16 @@ local function add_vframe(tvb, pinfo, root)
   return summary
 end
 
+local function add_batch(range, pinfo, tree)
+  local is_batch, list = pcall(read_fields, range, BATCH_FIELDS)
+  if not is_batch or #list < 2 then return nil end
+  for _, one in ipairs(list) do
+    local frame = vframe_at(one[2]:tvb(), 0, one[2]:len())
+    if frame then add_vframe(frame, pinfo, tree) else add_event(one[2], tree) end
+  end
+  return ("Batch of %d events"):format(#list)
+end
+
 function resonance.dissector(tvb, pinfo, root)
   if tvb:len() == 0 then return 0 end
   local tree, length = root:add(resonance, tvb()), tvb:len()
@@ -127,7 +139,7 @@ function resonance.dissector(tvb, pinfo, root)
   local is_wrapped = length > 4 and tvb(0, 1):uint() == 2
   local frame = vframe_at(tvb, 0, length)
     or is_wrapped and (vframe_at(tvb, 4 + tvb(2, 2):uint(), length) or vframe_at(tvb, 14, length - 4))
-  local summary = frame and add_vframe(frame, pinfo, tree) or add_event(tvb(), tree)
+  local summary = frame and add_vframe(frame, pinfo, tree) or add_event(tvb(), tree) or add_batch(tvb(), pinfo, tree)
   pinfo.cols.protocol, pinfo.cols.info = "Resonance", summary or "Other message"
 end
 DissectorTable.get("udp.port"):add(NEIGHBOUR_PORT .. "-" .. SERVICE_PORT, resonance)

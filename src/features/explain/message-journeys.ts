@@ -12,6 +12,12 @@ export const BROADCAST = -1;
 /** A frame queued later than this after a message is taken for a ping or beacon, unless it repeats an earlier frame. Our choice. */
 export const MAX_MESSAGE_AGE_US = 60e6;
 
+/** The rule that a message leaves by each call, as kinds of row. */
+export const RULE_ENTRIES: ReadonlyMap<string, string> = new Map([
+  [RULE_KINDS.send, RULE_KINDS.outgoing],
+  [RULE_KINDS.accept, RULE_KINDS.incoming],
+]);
+
 /** Everything that happened to one message, or to a batch of messages published together. */
 export interface Journey {
   readonly publishedUs: number;
@@ -132,11 +138,11 @@ export function traceJourneys(trace: Trace, query: JourneyQuery): readonly Journ
     const { node, about: message, a: position } = trace.row(row);
     const journey = journeyByMessage.get(message);
     const events = journey?.counterEvents ?? [];
-    if (kind === RULE_KINDS.outgoing || kind === RULE_KINDS.incoming) {
+    const rule = RULE_ENTRIES.get(kind);
+    if (rule === undefined) {
       events.push(readCounterEvent(trace, row));
       return journey;
     }
-    const rule = kind === RULE_KINDS.send ? RULE_KINDS.outgoing : RULE_KINDS.incoming;
     const entry = events.findLastIndex((one) => one.node === node && one.counter === rule);
     if (entry >= 0) events.splice(entry, 1);
     if (kind === RULE_KINDS.accept) return journey;

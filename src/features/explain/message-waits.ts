@@ -1,7 +1,7 @@
 /** Splits a delivered message's latency into the waits along its chain of causes. */
 import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import { NO_ROW, type Trace } from "../../../sim/trace/trace.ts";
-import { BROADCAST } from "./message-journeys.ts";
+import { BROADCAST, RULE_ENTRIES } from "./message-journeys.ts";
 
 /** The time between a trace row and its cause. */
 export interface Wait {
@@ -21,9 +21,11 @@ export interface Wait {
 /** Walks back from a delivery to the time of publication. The waits are in time order and add up to the difference. */
 export function findWaits(trace: Trace, deliveryRow: number, publishedUs: number): readonly Wait[] {
   const waits: Wait[] = [];
-  for (let row = deliveryRow; row !== NO_ROW && trace.row(row).timeUs > publishedUs; row = trace.causeOf(row)) {
+  const { about: message } = trace.row(deliveryRow);
+  for (let row = deliveryRow, causeRow: number; row !== NO_ROW && trace.row(row).timeUs > publishedUs; row = causeRow) {
     const effect = trace.row(row);
-    const cause = effect.cause === NO_ROW ? { ...effect, timeUs: publishedUs } : trace.row(effect.cause);
+    causeRow = findRuleEntry(trace, row, message, publishedUs) ?? effect.cause;
+    const cause = causeRow === NO_ROW ? { ...effect, timeUs: publishedUs } : trace.row(causeRow);
     const fromUs = Math.max(cause.timeUs, publishedUs);
     const [before, after] = [trace.kinds[cause.kind]!.name, trace.kinds[effect.kind]!.name];
     const isTimer = trace.kinds[effect.kind]!.group === "event" && trace.labelOf(row) !== undefined;
@@ -35,4 +37,16 @@ export function findWaits(trace: Trace, deliveryRow: number, publishedUs: number
     if (waitedUs > 0) waits.push({ kind, node: cause.node, causedUs: cause.timeUs, fromUs, waitedUs, row, to });
   }
   return waits.reverse();
+}
+
+/** For a row in which a rule passes the message on, the one in which the rule got it. Its timer may have been set for another message. */
+function findRuleEntry(trace: Trace, row: number, message: number, publishedUs: number): number | undefined {
+  const { node, kind, about } = trace.row(row);
+  const entryKind = RULE_ENTRIES.get(trace.kinds[kind]!.name);
+  if (entryKind === undefined || about !== message) return undefined;
+  for (let earlier = row - 1, first = trace.firstFrom(publishedUs); earlier >= first; earlier--) {
+    const entry = trace.row(earlier);
+    if (entry.node === node && entry.about === message && trace.kinds[entry.kind]!.name === entryKind) return earlier;
+  }
+  return undefined;
 }

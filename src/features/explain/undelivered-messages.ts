@@ -1,7 +1,7 @@
 /** Explains where and why an undelivered message was lost. */
 
 import { formatRoundedDuration } from "../../../models/base/durations.ts";
-import { RULE_KINDS } from "../../../sim/trace/message-trace.ts";
+import { NODE_KINDS, RULE_KINDS } from "../../../sim/trace/message-trace.ts";
 import { NO_ROW, type Trace } from "../../../sim/trace/trace.ts";
 import type { TimePhrases } from "../../run/text/run-dates.ts";
 import { formatFigure, formatNameList, formatTimes } from "../../run/text/text-format.ts";
@@ -19,7 +19,14 @@ import {
   mostFrequent,
   nodesInRange,
 } from "./frame-losses.ts";
-import { BROADCAST, type CounterEvent, type Journey, readCounterEvent, type Transfer } from "./message-journeys.ts";
+import {
+  BROADCAST,
+  type CounterEvent,
+  type Journey,
+  RULE_ENTRIES,
+  readCounterEvent,
+  type Transfer,
+} from "./message-journeys.ts";
 
 /** Text that continues "Its message of 12:03 …". */
 interface DeliveryFailure extends Cause {
@@ -212,13 +219,28 @@ function describeDrop(event: CounterEvent): Cause | undefined {
   return describe && { text: describe(event) };
 }
 
+/** An outage may have ended the wait of a message that a rule held. */
+function describeOutageInRule({ node, counter, atUs }: CounterEvent, trace: Trace, untilUs: number): Cause | undefined {
+  if (![...RULE_ENTRIES.values()].includes(counter)) return undefined;
+  for (let row = trace.firstFrom(atUs), end = trace.firstFrom(untilUs); row < end; row++) {
+    const { node: at, kind, timeUs } = trace.row(row);
+    if (at === node && trace.kinds[kind]!.name === NODE_KINDS.died)
+      return {
+        text: `its ${counter} had not passed it on when the node went down, ${formatRoundedDuration(timeUs - atUs)} later`,
+      };
+  }
+  return undefined;
+}
+
 /** Nodes that had the message but did not forward it, latest first. */
-function findDrops({ counterEvents, transfers }: Journey, { sinks, faults }: LossContext) {
+function findDrops({ counterEvents, transfers }: Journey, { sinks, faults, trace, untilUs }: LossContext) {
   const senders = new Set(transfers.map(({ from }) => from));
   return counterEvents.toReversed().flatMap((event) => {
     const { node, counter, atUs } = event;
     const isCorrupted = counter === "malformed" && hasFault(faults, "corrupt", node, atUs);
-    const cause = isCorrupted ? { text: "a fault had corrupted it" } : describeDrop(event);
+    const cause = isCorrupted
+      ? { text: "a fault had corrupted it" }
+      : (describeOutageInRule(event, trace, untilUs) ?? describeDrop(event));
     return cause === undefined || (senders.has(node) && !sinks.has(node)) ? [] : [{ ...cause, node }];
   });
 }

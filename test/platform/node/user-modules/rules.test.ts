@@ -369,6 +369,14 @@ describe("rules for frames", () => {
     }
   });
 
+  it("have their wait told apart from the hops of each message in a batch", () => {
+    const folder = folderWith(
+      batching(25).replace("{ if (", "{ if (frame.origin === node.name) node.send(frame); else if ("),
+    );
+    const [{ stories }] = explain(load(folder), { message: "node-4:1767225615491" });
+    expect(stories[0].stages!.map(({ durationUs }) => Math.round(durationUs / 1000)).slice(0, 2)).toEqual([15_000, 10]);
+  });
+
   it("are not blamed for a batch that a link loses", () => {
     const lossy = "topology={ kind: line, link: { kind: lossy, loss: 50 %, retries: 0 } }";
     const [{ stories }] = explain(load(folderWith(batching(25)), lossy), { node: "node-4" });

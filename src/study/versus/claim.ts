@@ -49,7 +49,10 @@ export interface Contrast {
   readonly isUncertain?: true;
 }
 
-/** Each aspect of a study with its metric. As in the table, a limited variant replaces the usual one. */
+/** Whether a metric is a lifetime of any kind, of the network or of a group. */
+const isLifetime = (metric: string): boolean => /^(groups\..+\.)?(life\w*|service)Days\./u.test(metric);
+
+/** Each aspect of a study with its metric. As in the table, a variant that the question names replaces the usual one. */
 export function chooseAspects({ study, rule, isAsked }: Decision): readonly (readonly [Aspect, string])[] {
   const asked = isAsked ? [rule.question.objective, ...rule.question.limits].map(({ metric }) => metric) : [];
   const error = asked.find(isErrorMetric) ?? chooseErrorMetric(study);
@@ -57,7 +60,7 @@ export function chooseAspects({ study, rule, isAsked }: Decision): readonly (rea
   const metrics = {
     messages: messageMetric(study.arms),
     bytes: "bytesOnAir",
-    ...(hasEnergy && { energy: "energyJ", current: MEAN_CURRENT, lifetime: LIFETIME }),
+    ...(hasEnergy && { energy: "energyJ", current: MEAN_CURRENT, lifetime: asked.find(isLifetime) ?? LIFETIME }),
     pdr: "deliveryRatio",
     // Some changes of state are always missed, and the accuracy counts them.
     ...(error === "accuracy" ? { accuracy: error } : { missed: MISSED_ALARMS, ...(error && { error }) }),

@@ -5,7 +5,16 @@ import { protocolFamily } from "../candidates.ts";
 import { type DecisionEntry, factorBetween } from "../conclusion/index.ts";
 import { chooseErrorMetric, EQUAL_ERROR_FACTOR, toError } from "../error-metric.ts";
 import { estimateMetric } from "../estimate.ts";
-import { type Arm, completedRuns, omitPaths, ownSettings, parametersKey, parametersOf, type Study } from "../study.ts";
+import {
+  type Arm,
+  completedRuns,
+  omitPaths,
+  ownSettings,
+  type Parameters,
+  parametersKey,
+  parametersOf,
+  type Study,
+} from "../study.ts";
 import { filterPathOf } from "../threshold.ts";
 
 /** A protocol at one setting. */
@@ -16,7 +25,7 @@ export interface Contender {
   readonly entry?: DecisionEntry;
 }
 
-/** `plain`: the first MQTT. `filtered`: the strongest MQTT with a filter. `stock`: Resonance without the lead's module. `variant`: another Resonance. */
+/** `plain`: the first MQTT. `filtered`: the strongest MQTT with a filter. `stock`: the most similar Resonance without a module. `variant`: another Resonance. */
 export type RivalRole = "plain" | "filtered" | "stock" | "variant";
 
 export interface Pair<Side extends Contender = Contender> {
@@ -42,11 +51,29 @@ function countParts({ arm }: Contender): number {
   return [alignedShare, lockedShare].filter((share) => typeof share === "number").length;
 }
 
+/** An arm's swept values other than its filter, by their paths within its protocol. */
+function sweptBesideFilter(arm: Arm): Parameters {
+  const settings = omitPaths(ownSettings({ ...arm, choices: parametersOf(arm) }), [filterPathOf(arm)]);
+  return Object.fromEntries(
+    Object.entries(settings).map(([path, value]) => [path.replace(`protocols.${arm.protocol}.`, ""), value]),
+  );
+}
+
 /** Identifies the settings of a protocol that differ only in its filter. */
 function curveOf(one: Contender): string {
   const arm = simulatedOf(one);
-  const settings = omitPaths(ownSettings({ ...arm, choices: parametersOf(arm) }), [filterPathOf(arm)]);
-  return `${arm.protocol} ${hasFilter(arm)} ${parametersKey(settings)}`;
+  return `${arm.protocol} ${hasFilter(arm)} ${parametersKey(sweptBesideFilter(arm))}`;
+}
+
+/** The number of written and swept settings in which two arms differ. The filter only breaks ties. */
+function distanceBetween({ unequalSettings = {} }: Study, a: Arm, b: Arm): number {
+  const [own, other] = [a, b].map(sweptBesideFilter);
+  const unequal = Object.keys({ ...unequalSettings, ...own, ...other }).filter((key) =>
+    key in own || key in other
+      ? own[key] !== other[key]
+      : unequalSettings[key].some((set) => set.includes(a.protocol) !== set.includes(b.protocol)),
+  );
+  return unequal.length - (unequal.some((key) => key === a.filter?.path) ? 0.5 : 0);
 }
 
 /** Keeps the ratio of two errors finite where one is zero. */
@@ -102,10 +129,11 @@ export function findPairs<Side extends Contender>(
   const first = unfiltered.find(({ arm }) => arm.kind === "mqtt") ?? unfiltered.at(0) ?? written.find(isMqtt);
   const filtered = ranked.find((one) => isMqtt(one) && hasFilter(simulatedOf(one)));
   const others = written.filter((one) => isResonance(one) && one.arm.protocol !== strongest.arm.protocol);
+  const distance = (one: Side): number => distanceBetween(study, simulatedOf(strongest), simulatedOf(one));
   const rivals = {
     plain: first !== filtered && first,
     filtered,
-    stock: hasRules(strongest) && others.find((one) => !hasRules(one)),
+    stock: hasRules(strongest) && others.toSorted((a, b) => distance(a) - distance(b)).find((one) => !hasRules(one)),
     variant: !hasRules(strongest) && first && others.toSorted((a, b) => countParts(b) - countParts(a)).at(0),
   };
 

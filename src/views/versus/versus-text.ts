@@ -3,7 +3,9 @@
 import type { Row, Table, VersusText } from "../../../reports/answer/answer.ts";
 import { significant, threeDigits } from "../../../reports/answer/cell-text.ts";
 import { count } from "../../../reports/number-format.ts";
+import { LIFETIME } from "../../run/metrics/registry.ts";
 import { type Parameters, parametersOf, type Study } from "../../study/study.ts";
+import { filterPathOf } from "../../study/threshold.ts";
 import type { Aspect, Contrast } from "../../study/versus/claim.ts";
 import type { Versus, VersusPair, VersusSide } from "../../study/versus/versus.ts";
 import { atPlace } from "../conclusion/answer-forms.ts";
@@ -61,7 +63,7 @@ export function writeVersus(
     lines: write(leads ? stated : unanswered),
     briefLines: showsRatios ? [] : [...write(unanswered), ...notes],
     differences: differenceLines(byRole, context),
-    notes: [...notes, ...footingDetails(pairs)],
+    notes: [...notes, ...footingDetails(pairs), ...settingNotes(study, pairs)],
     tables:
       combinations.size > TABLES_MAX ? [] : Array.from(combinations.values(), (some) => headToHead(some, context)),
     leads: leads && stated.length > 0,
@@ -107,8 +109,9 @@ function sentence(pair: VersusPair, context: Context, previous?: VersusPair): st
   // The interval matters where it causes doubt, and for a module, whose author tests a small change.
   const interval = (role === "stock" || main.isUncertain) && intervalText(main);
   const unknown = namesOfUnknown(missedLimit ? [] : sides, context);
+  const measure = main.aspect === "lifetime" && main.metric !== LIFETIME ? ` by ${metricNoun(main.metric)}` : "";
   const parts = [
-    `${name} ${predicateText(main)} ${rival}${interval ? ` (95 % CI of the ratio: ${interval})` : ""}`,
+    `${name} ${predicateText(main)} ${rival}${measure}${interval ? ` (95 % CI of the ratio: ${interval})` : ""}`,
     gain && `with ${gain}`,
     price && (isRepeated ? "but at the same price as above" : `but ${gain ? "" : "with "}${price}`),
     missedLimit &&
@@ -153,15 +156,23 @@ function footingDetails(pairs: readonly VersusPair[]): readonly string[] {
   const isAlike = known.length > 0 && pairs.every(({ unlike }) => unlike.length === 0);
   const own = known.some(({ hasUnequalRadios }) => hasUnequalRadios) ? ", but each has radio settings of its own" : "";
   const hasOtherModes = known.some(({ sides: [a, b] }) => a.footing.otherListening !== b.footing.otherListening);
-  const isMatched = pairs.some(
-    ({ role, sides }) =>
-      (role === "filtered" || role === "stock") && sides.some(({ settings }) => Object.keys(settings).length > 0),
-  );
   return [
     isAlike && `Both sides use the same link${own}.`,
     hasOtherModes &&
       "Some nodes listen differently, which affects the energy of all nodes; the line under each name says how.",
-    isMatched && "Swept filters are compared at similar errors, where the sweep has such a pair.",
+  ].filter((note) => note !== false);
+}
+
+/** States how the compared values of swept settings were chosen. */
+function settingNotes({ arms }: Study, pairs: readonly VersusPair[]): readonly string[] {
+  const filters = new Set(arms.map(filterPathOf));
+  const sweptPaths = ({ sides }: VersusPair): string[] => sides.flatMap(({ settings }) => Object.keys(settings));
+  const matched = pairs.filter(({ role }) => role === "filtered" || role === "stock");
+  return [
+    matched.flatMap(sweptPaths).some((path) => filters.has(path)) &&
+      "Swept filters are compared at similar errors, where the sweep has such a pair.",
+    pairs.flatMap(sweptPaths).some((path) => !filters.has(path)) &&
+      "Swept settings other than filters are not matched by error: the comparison starts from the best-ranked values.",
   ].filter((note) => note !== false);
 }
 
@@ -204,7 +215,6 @@ function headToHead(all: readonly VersusPair[], context: Context): Table {
     const lifetime = contrasts.find(({ aspect, ratio }) => aspect === "lifetime" && ratio?.interval);
     return lifetime ? `${intervalText(lifetime)} against ${names.protocol(sides[1].protocol)}` : [];
   });
-  const has = (aspect: Aspect): boolean => shown.some((one) => one.aspect === aspect);
   return {
     id: "versus",
     caption: atPlace(
@@ -217,8 +227,9 @@ function headToHead(all: readonly VersusPair[], context: Context): Table {
     ],
     groups: [{ heading: "", rows }],
     notes: [
-      has("lifetime") && "The lifetime ends when the first battery is empty or reaches its shelf life.",
-      has("error") && "The error is the RMS error of the receivers' values, over the readings' range.",
+      measured.has(LIFETIME) && "The lifetime ends when the first battery is empty or reaches its shelf life.",
+      shown.some(({ aspect }) => aspect === "error") &&
+        "The error is the RMS error of the receivers' values, over the readings' range.",
       ...namesOfUnknown([lead, ...rivals], context).map(
         (name) => `${name} reads its charge, so its quality here holds only for full batteries.`,
       ),

@@ -6,6 +6,7 @@ import { concludeStudy } from "../../../src/study/conclusion/index.ts";
 import { findUnlike } from "../../../src/study/versus/footing.ts";
 import { compareSides } from "../../../src/study/versus/versus.ts";
 import { distinctFigures } from "../../../src/views/versus/contrast-text.ts";
+import { writeVersus } from "../../../src/views/versus/versus-text.ts";
 import { axisOf } from "../../support/studies.ts";
 import { studyOf } from "../conclusion/made-study.ts";
 
@@ -30,11 +31,17 @@ function arm(protocol, figures = {}, more = {}) {
   return { protocol, energyJ: 1, world, ...more };
 }
 
-function compare(arms, parts = {}) {
+function studyWith(arms, parts) {
   const { verdict: _, ...made } = studyOf(arms, 4);
-  const study = { ...made, arms: made.arms.map((one, i) => ({ ...one, filter: arms[i].filter })), ...parts };
+  return { ...made, arms: made.arms.map((one, i) => ({ ...one, filter: arms[i].filter })), ...parts };
+}
+
+function compare(arms, parts = {}) {
+  const study = studyWith(arms, parts);
   return compareSides(concludeStudy(study), compareStudy(study));
 }
+
+const textOf = (arms, parts) => writeVersus(studyWith(arms, parts), compare(arms, parts), [], false);
 
 const claimOf = (own, rival = {}) => compare([arm("mqtt", rival), arm("resonance", own)]).pairs[0].claim;
 const aspects = (contrasts) => contrasts.map(({ aspect }) => aspect);
@@ -107,7 +114,58 @@ describe("the pairs", () => {
   });
 });
 
+describe("a module", () => {
+  const filter = { path: "threshold", value: 1 };
+  const stock = (name, days, choices = {}) => arm(name, { days }, { ...RESONANCE, filter, choices });
+  const own = (days, choices = {}) => ({ ...stock("own", days, choices), filter: { ...filter, rules: "mine" } });
+
+  it.each([
+    [["flood", "coarse", "twin"], "twin"],
+    [["flood", "coarse"], "coarse"],
+  ])("beside %o meets %s, whose settings are the nearest", (names, nearest) => {
+    const unequalSettings = {
+      route: [["flood"], ["coarse", "twin", "own"]],
+      threshold: [["coarse"], ["flood", "twin", "own"]],
+    };
+    const versus = compare([...names.map((name) => stock(name, 100)), own(100)], { unequalSettings });
+    expect(named(versus)).toEqual([["stock", "own", nearest]]);
+  });
+
+  it("meets stock at the same swept values", () => {
+    const [ours, theirs] = ["protocols.own.ttl", "protocols.stock.ttl"];
+    const arms = [1, 2].flatMap((ttl) => [
+      own(100 * ttl, { [ours]: ttl }),
+      stock("stock", 100 / ttl, { [theirs]: ttl }),
+    ]);
+    const { pairs } = compare(arms, { axes: [ours, theirs].map((path) => axisOf(path, [1, 2], true)) });
+    expect(pairs[0].sides.map(({ settings }) => settings)).toEqual([{ [ours]: 2 }, { [theirs]: 2 }]);
+  });
+
+  it.each([
+    ["threshold", "at similar errors"],
+    ["rules.hold", "not matched by error"],
+  ])("with a swept %s is said to be %s", (key, words) => {
+    const path = `protocols.own.${key}`;
+    const arms = [stock("stock", 100), ...[1, 2].map((value) => own(100 * value, { [path]: value }))];
+    expect(textOf(arms, { axes: [axisOf(path, [1, 2], true)] }).notes).toEqual([expect.stringContaining(words)]);
+  });
+});
+
 describe("a claim", () => {
+  it.each([
+    ["service lifetime", 2, "MQTT lasts 12 times as long as Resonance by service lifetime,"],
+    ["service lifetime", 0, "Resonance draws about as much current as MQTT"],
+    ["lifetime", 2, "Resonance lasts 2.5 times as long as MQTT,"],
+  ])("by %s, with %d days of service, is about that lifetime or none", (by, tenthLost, start) => {
+    const arms = [
+      arm("mqtt", { days: 24, serviceDays: { tenthLost: 24 }, bytesOnAir: 5000 }),
+      arm("resonance", { days: 60, serviceDays: { tenthLost }, nrmse: 0.05 }),
+    ];
+    const { lines, tables } = textOf(arms, { verdict: { by, require: ["nrmse <= 0.06"] } });
+    expect(lines[0]).toContain(start);
+    expect(tables[0].notes.join().includes("first battery")).toBe(by === "lifetime");
+  });
+
   it.each([
     [{ days: 104 }, 0, { outcome: "alike" }],
     [{ days: 200 }, 0, { outcome: "better", ratio: { mean: expect.closeTo(2) } }],

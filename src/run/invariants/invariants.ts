@@ -533,7 +533,7 @@ export class Invariants {
       this.#throughput,
       this.#recovery.window,
       this.#spaces,
-      ...(this.#parts === undefined ? [] : [this.#parts.outcomes]),
+      ...(this.#parts?.observers ?? []),
     ];
     this.instants = this.#recovery.window.instants;
   }

@@ -1,5 +1,6 @@
 /** Makes readings change, to tell a filter that is rightly silent from one that is mute. */
 import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
+import type { SensorSeries } from "../../../models/sensor/sensor.ts";
 import type { SensorFault } from "../../../sim/faults/fault.ts";
 import { NO_SAMPLE } from "../../../sim/host.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
@@ -25,6 +26,36 @@ export function probeFaults(spec: WorldSpec, fromUs: number, steps: number): Sen
     untilUs: startUs(step + 1),
     gain: step % 2 === 0 ? PROBE_GAIN : -PROBE_GAIN,
   }));
+}
+
+/** Lengthens a world by playing its samples several times. */
+export function repeatSamples(spec: WorldSpec, rounds: number): WorldSpec {
+  const { durationUs } = spec;
+  const repeat = (series: SensorSeries): SensorSeries => {
+    const { texts, quantities, signal, traffic, windows } = series;
+    const count = series.countBefore(durationUs);
+    return {
+      texts,
+      quantities,
+      signal,
+      traffic,
+      windows,
+      count: rounds * count,
+      timeUs: (ordinal) => Math.floor(ordinal / count) * durationUs + series.timeUs(ordinal % count),
+      countBefore: (timeUs) =>
+        timeUs >= rounds * durationUs
+          ? rounds * count
+          : Math.trunc(timeUs / durationUs) * count + series.countBefore(timeUs % durationUs),
+      read(from, to, values, labels) {
+        for (let at = from; at < to; at += count - (at % count)) {
+          const first = at % count;
+          series.read(first, Math.min(count, first + to - at), values.subarray(at - from), labels.subarray(at - from));
+        }
+      },
+    };
+  };
+  const nodes = spec.nodes.map((node) => (node.sensor?.count ? { ...node, sensor: repeat(node.sensor) } : node));
+  return { ...spec, nodes, durationUs: rounds * durationUs };
 }
 
 /** Whether a message only repeats the sample of its node's previous one, as a heartbeat may. */

@@ -17,6 +17,7 @@ const INSTANT_BUDGET = { base: 1_000_000, perPair: 100 } as const;
 export class Watchdog {
   readonly #protocol: string;
   readonly #budget: number;
+  readonly #durationUs: number;
   /** The world that runs now. */
   #world: World | undefined;
   #isControl = false;
@@ -25,12 +26,14 @@ export class Watchdog {
   constructor(protocol: string, { nodes, durationUs }: WorldSpec, check: Settings["check"]) {
     const usual = DEFAULT_BUDGET.base + DEFAULT_BUDGET.perNodeS * nodes.length * Math.ceil(durationUs / US_PER_S);
     this.#protocol = protocol;
+    this.#durationUs = durationUs;
     this.#budget = check === undefined ? Number.POSITIVE_INFINITY : (check.eventBudget ?? usual);
   }
 
-  /** Limits a world's events. All worlds after the first are control runs. */
+  /** Limits a world's events. All worlds after the first are control runs, and a longer one has a larger budget. */
   watch(world: World): void {
     const { kernel, spec } = world;
+    const budget = this.#budget * Math.ceil(spec.durationUs / this.#durationUs);
     const instantBudget = INSTANT_BUDGET.base + INSTANT_BUDGET.perPair * spec.nodes.length ** 2;
     let instant = { atUs: -1, fired: 0 };
     this.#isControl = this.#world !== undefined;
@@ -39,12 +42,11 @@ export class Watchdog {
     kernel.watchdog = (node, kind) => {
       const { nowUs: atUs, fired } = kernel;
       if (atUs !== instant.atUs) instant = { atUs, fired };
-      const isSpent = fired > this.#budget;
-      if (!isSpent && fired - instant.fired <= instantBudget)
-        return Math.min(fired + EVENTS_PER_LOOK, this.#budget + 1);
+      const isSpent = fired > budget;
+      if (!isSpent && fired - instant.fired <= instantBudget) return Math.min(fired + EVENTS_PER_LOOK, budget + 1);
       const name = spec.nodes[node]?.name;
       const what = isSpent
-        ? `the run exceeded its budget of ${this.#budget} events (check.eventBudget)`
+        ? `the run exceeded its budget of ${budget} events (check.eventBudget)`
         : `time stands still: over ${instantBudget} events fired at this instant`;
       const limit = isSpent ? "events per run" : "events at one instant";
       const facts = { atUs, limit, node: name };

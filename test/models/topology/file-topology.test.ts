@@ -1,11 +1,10 @@
 /** A topology file is an edge list with two node names per line. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { ModelError } from "../../../models/base/setting-error.ts";
 import { file } from "../../../models/topology/file-topology.ts";
-import { TopologyError } from "../../../models/topology/topology.ts";
 import { edgesOf, graphOf } from "../../support/laws/graph.ts";
 import { contextOf } from "./support.ts";
-import { ModelError } from "../../../models/base/setting-error.ts";
 
 /** Reads the text as the links among `order` nodes, named n0, n1 and so on. */
 const read = (order: number, text: string) => file.build({ path: "edges.txt" }, contextOf(order, "file", text));

@@ -16,6 +16,7 @@ export type ModelPart =
   | "traffic"
   | "windows"
   | "tables"
+  | "link-files"
   | "faults"
   | "accelerator"
   | "alignment"
@@ -464,7 +465,10 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       text: "Under low-power listening, `forward: counter` backs off for up to eight check intervals by default, and phase-locked nodes send their queued broadcasts in a burst.",
     },
     "The search of `tune` skips the ladders of a MAC mode that no node uses, and does not lengthen the warm-up of a collapsed candidate.",
-    { onlyWith: ["tables"], text: "The headings of an edge list are no nodes, and quotes are not part of its names." },
+    {
+      onlyWith: ["link-files"],
+      text: "The headings of an edge list are no nodes, and quotes are not part of its names.",
+    },
   ],
 };
 

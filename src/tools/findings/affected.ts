@@ -34,6 +34,7 @@ const USES: { readonly [part in ModelPart]: (settings: Settings) => boolean } = 
     collectFiles(settings, "/").some(
       ({ path }) => !path.includes("encoder") && !(path[0] === "sensor" && USES.windows(settings)),
     ),
+  "link-files": ({ topology, channel }) => topology?.kind === "file" || channel?.links !== undefined,
   faults: ({ faults = [] }) => faults.length > 0,
   accelerator: (settings) =>
     hasSetting(settings, "accelerator", ({ kind }) => kind !== "cpu") || hasSetting(settings, "energy"),

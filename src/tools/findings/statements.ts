@@ -73,10 +73,10 @@ export function checkStatements(results: Results): void {
         Object.values(otherParts).every((one) => !leads(worthOf(results, one).mean)),
       "gossip by unicast delivers fewer messages": pdrOf("unicast") < pdrOf("flood"),
       "MQTT-SN leads in the grid": trails(leadOver("grid", "flood")),
-      "in the long tunnel, all meet the limits, and the full stack leads and keeps its locks":
+      "in the long tunnel, all meet the limits, and the full stack leads, although it loses locks":
         Object.values(groupOf(long).protocols).every((entry) => listMissedLimits(entry).length === 0) &&
         leads(leadOver("long-tunnel", "full-stack")) &&
-        !long.warnings.includes("outside-guard"),
+        long.warnings.includes("outside-guard"),
     },
     "paper.ts and statements.ts",
   );

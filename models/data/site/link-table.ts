@@ -97,7 +97,6 @@ export function readLinkTable(text: string, path: string, notes: SiteNote[]): Li
     throw new ModelError(`${path} has positions, but no links`, ["path"], "use it as nodes.placement instead");
   rejectGraphLayout(
     lines.map(({ words }) => words),
-
     path,
   );
   // Empty cells, arrows and spaces in names would shift the columns.

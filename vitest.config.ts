@@ -13,13 +13,15 @@ const root = import.meta.dirname;
 /** The seconds that each costly file took. `npm run test:costs` measures them again. */
 const COSTS_S: { readonly [path: string]: number } = JSON.parse(readFileSync(join(root, "test/costs.json"), "utf8"));
 
-/** The property tests of the kernel, the radios, the energy models and Resonance's parts are quick whatever they cost. */
+/** The folders of the kernel, the radios, the energy models and Resonance's parts. Their property tests are quick. */
 const CORE = /^test\/(sim\/(kernel|radio|net\/(air|radio)|energy|protocol\/(mesh|resonance))|models\/battery)/;
+/** The other quick tests. Any further file is slow, so `npm test` does not grow with the features. */
+const BASICS = /^test\/(house\/|determinism\/pinned-runs|cli\/four-uses)/;
 
 const toPosix = (path: string): string => path.replaceAll("\\", "/");
 
 const hasProperties = (path: string): boolean => readFileSync(join(root, path), "utf8").includes('"fast-check"');
-const isQuick = (path: string): boolean => !(path in COSTS_S) || (CORE.test(path) && hasProperties(path));
+const isQuick = (path: string): boolean => BASICS.test(path) || (CORE.test(path) && hasProperties(path));
 
 /** By Vitest's mode, whether a file belongs to `npm test`, `npm run test:slow` or `npm run test:random`. */
 const SUITES: { readonly [mode: string]: (path: string) => boolean } = {
@@ -41,7 +43,8 @@ class LongFirst extends BaseSequencer {
 export default defineConfig(({ mode }) => ({
   test: {
     include: mode in SUITES ? globSync(ALL_TESTS, { cwd: root }).map(toPosix).filter(SUITES[mode]) : [ALL_TESTS],
-    globalSetup: ["test/node-version.ts", "test/support/skip-notice.ts"],
+    // The quick suite needs no tool or data set.
+    globalSetup: ["test/node-version.ts", ...(mode === "quick" ? [] : ["test/support/skip-notice.ts"])],
     setupFiles: ["test/property-seed.ts"],
     env: mode === "properties" ? { RESONANCE_TEST_SEED: process.env.RESONANCE_TEST_SEED ?? "random" } : {},
     testTimeout: 120_000,

@@ -1,10 +1,10 @@
-/** The reporter of `npm run test:costs`. It lists the costly test files, which make up the slow suite. */
+/** The reporter of `npm run test:costs`. It lists the costly test files, so that they can start first. */
 import { writeFileSync } from "node:fs";
 import { relative } from "node:path";
 import type { Reporter, TestModule, TestRunEndReason } from "vitest/node";
 
-/** The cheapest files are quick, up to this share of the whole time. Unlike a number of seconds, a share suits any machine. Our choice. */
-const QUICK_SHARE = 0.1;
+/** The cheapest files are not listed, up to this share of the whole time. Unlike a number of seconds, a share suits any machine. Our choice. */
+const UNLISTED_SHARE = 0.1;
 
 /** Writes `test/costs.json` after a run of all tests. */
 export default class CostReporter implements Reporter {
@@ -15,7 +15,7 @@ export default class CostReporter implements Reporter {
       const { collectDuration, duration } = module.diagnostic();
       return { path: relative(".", module.moduleId).replaceAll("\\", "/"), costS: (collectDuration + duration) / 1000 };
     });
-    let leftS = QUICK_SHARE * files.reduce((sum, { costS }) => sum + costS, 0);
+    let leftS = UNLISTED_SHARE * files.reduce((sum, { costS }) => sum + costS, 0);
     const costly: [string, number][] = [];
     for (const { path, costS } of files.sort((a, b) => a.costS - b.costS)) {
       leftS -= costS;

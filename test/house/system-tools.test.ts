@@ -22,9 +22,10 @@ it("a test run without tools and data sets names them in one line", () => {
 describe.runIf(process.platform !== "win32" && existsSync("/bin/bash"))(".ci/run", () => {
   const INSTALLS = 'case "$*" in *install*tshark) : > "$STUBS/missing";; esac';
 
-  function runWithStubs(aptGet: string, variables: object) {
+  function runWithStubs(aptGet: string, variables: object, ...words: string[]) {
     const { folder, write, remove } = temporaryFolder();
     onTestFinished(remove);
+    write("calls", "");
     write("missing", "tshark");
     const stubs = {
       "apt-get": `echo apt-get >> "$STUBS/calls"; ${aptGet}`,
@@ -34,7 +35,7 @@ describe.runIf(process.platform !== "win32" && existsSync("/bin/bash"))(".ci/run
     };
     for (const [name, script] of Object.entries(stubs)) chmodSync(write(name, `#!/bin/sh\n${script}\n`), 0o755);
     const env = { ...variables, STUBS: folder, PATH: [folder, "/usr/bin", "/bin"].join(delimiter) };
-    const ended = spawnSync("/bin/bash", [join(root, ".ci/run")], { env, encoding: "utf8" });
+    const ended = spawnSync("/bin/bash", [join(root, ".ci/run"), ...words], { env, encoding: "utf8" });
     return { ...ended, calls: readFileSync(join(folder, "calls"), "utf8").trim().split("\n") };
   }
 
@@ -45,8 +46,18 @@ describe.runIf(process.platform !== "win32" && existsSync("/bin/bash"))(".ci/run
     expect([ended.status, failuresOf(ended), ended.calls.at(-1)]).toEqual([1, ["npm test"], "run test:determinism"]);
   });
 
-  it("gives the quick suite a temporary folder behind a symbolic link", () => {
-    expect(runWithStubs(INSTALLS, {}).stdout.match(/(?<=^linked: ).*/gm)).toEqual(["test"]);
+  it("gives both suites a temporary folder behind a symbolic link", () => {
+    expect(runWithStubs(INSTALLS, {}).stdout.match(/(?<=^linked: ).*/gm)).toEqual(["test", "run test:slow"]);
+  });
+
+  it("runs the checks, the quick suite and the guides for `smoke`, and nothing for an unknown mode", () => {
+    expect(runWithStubs(INSTALLS, {}, "smoke").calls).toEqual([
+      "ci",
+      "run check",
+      "test",
+      "run test:slow -- test/docs/",
+    ]);
+    expect(runWithStubs(INSTALLS, {}, "smok")).toMatchObject({ status: 2, calls: [""] });
   });
 
   it("ends if the packages cannot be installed", () => {

@@ -2,10 +2,14 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, join, sep } from "node:path";
 import { pathToFileURL } from "node:url";
-import type { OutputChunk } from "rolldown";
+import type { ChunkingContext, CodeSplittingGroup, OutputChunk } from "rolldown";
 
 /** Left external: packages with native code. */
 const NOT_BUNDLED = [/^@resvg\//, /^rolldown$/];
+/** The programs whose start users wait for. Node pays for each file and each import, so their modules are kept in few chunks. */
+const STARTED_OFTEN = ["early-thread", "main", "sweep-worker", "formats"];
+/** V8 holds a source that is all ASCII in half the memory. Names and lines stay, so that stack traces can be read. */
+const ASCII_ONLY = { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } };
 const LICENCE_FILE = /^(licen[cs]e|copying|notice)(\.md|\.txt)?$/i;
 const README = /^readme(\.md|\.txt)?$/i;
 const LICENCE_SECTION = /^[# ]*licen[cs]e\b(?![\s\S]*^[# ]*licen[cs]e\b)[\s\S]*/im;
@@ -32,13 +36,42 @@ export async function bundle(
     input,
     platform: "node",
     external: NOT_BUNDLED,
+    preserveEntrySignatures: "strict",
+    checks: { ineffectiveDynamicImport: false },
     // CommonJS packages find their files by `__dirname`, which a module lacks.
     transform: { define: { ...define, __dirname: "import.meta.dirname" } },
     plugins: [{ name: "evaluated", load }],
   });
-  const { output } = await build.write({ dir: folder, chunkFileNames: "[name]-[hash].js" });
+  const { output } = await build.write({
+    dir: folder,
+    chunkFileNames: "[name]-[hash].js",
+    comments: false,
+    minify: ASCII_ONLY,
+    codeSplitting: { groups: groupByImporters(STARTED_OFTEN.flatMap((name) => input[name] ?? [])) },
+  });
   await build.close();
   return bundledPackages(output.filter((file) => file.type === "chunk"));
+}
+
+/** Modules that the same programs import at their start share a chunk. The bundler places all other modules. */
+function groupByImporters(programs: readonly string[]): CodeSplittingGroup[] {
+  let imports: readonly ReadonlySet<string>[] | undefined;
+  // A group also takes its modules' imports, so the most widely shared modules must be placed first.
+  return programs.map((_, priority) => ({
+    priority,
+    debugName: "shared",
+    name(id: string, context: ChunkingContext): string | null {
+      imports ??= programs.map((program) => staticImports(program, context));
+      const importers = imports.flatMap((ids, program) => (ids.has(id) ? program : []));
+      return importers.length === priority + 1 && !programs.includes(id) ? `shared${importers.join("")}` : null;
+    },
+  }));
+}
+
+function staticImports(program: string, context: ChunkingContext): ReadonlySet<string> {
+  const ids = new Set([program]);
+  for (const id of ids) for (const next of context.getModuleInfo(id)?.importedIds ?? []) ids.add(next);
+  return ids;
 }
 
 /** Source that exports a module's values as constants. */

@@ -12,13 +12,12 @@ export type Program = "run" | "rerun" | "page";
 const EXTENSION = import.meta.url.endsWith(".ts") ? "ts" : "js";
 const workerUrl = (program: Program | "sweep"): URL =>
   program === "sweep" ? SWEEP_WORKER : new URL(`./${program}-worker.${EXTENSION}`, import.meta.url);
-/** The worker that each command uses. */
+/** The worker that each command uses. `report` is not listed, since it needs one only for the page of a single run. */
 const PROGRAMS: { readonly [command: string]: Program | "sweep" } = {
   run: "run",
   resume: "run",
   replay: "rerun",
   diff: "rerun",
-  report: "page",
   sweep: "sweep",
   advise: "sweep",
 };

@@ -33,10 +33,20 @@ describe("a worker thread started early", () => {
   };
 
   it("takes the first job, and later jobs get a new thread", async () => {
+    beginThreadFor(["replay", "nowhere"]);
+    const later = nextThreadId();
+    const workers = [acquireThread("rerun"), acquireThread("rerun")];
+    const areEarly = workers.map(({ threadId }) => threadId < later);
+    await Promise.all(workers.map((worker) => worker.terminate()));
+    expect(areEarly).toEqual([true, false]);
+  });
+
+  it("does not exist for `report`, which may need none", async () => {
     beginThreadFor(["report", "nowhere"]);
-    const workers = [acquireThread("page"), acquireThread("page")];
-    expect(workers[0].threadId).toBeLessThan(workers[1].threadId);
-    expect(await Promise.all(workers.map(answerOf))).toEqual([missingFolderReply, missingFolderReply]);
+    const later = nextThreadId();
+    const worker = acquireThread("page");
+    expect(worker.threadId).toBeGreaterThan(later);
+    expect(await answerOf(worker)).toEqual(missingFolderReply);
   });
 
   it("becomes the first worker of the simulation pool", async () => {
@@ -51,7 +61,7 @@ describe("a worker thread started early", () => {
 
   it("does not interfere with a job for a different worker program", async () => {
     beginThreadFor(["validate", "nowhere"]);
-    beginThreadFor(["report", "--help"]);
+    beginThreadFor(["replay", "--help"]);
     beginThreadFor(["toString", "nowhere"]);
     expect(await answerOf(acquireThread("page"))).toEqual(missingFolderReply);
   });

@@ -1,7 +1,8 @@
 /** The settings that state a neural network's cost, for encoders whose vectors do not come from running it. */
 import { choice, describe, integer, quantity, type Values } from "../base/parameters.ts";
 import { SettingError } from "../base/setting-error.ts";
-import { totalWork, WEIGHT_FORMATS, type Work } from "../base/work.ts";
+import { BITS_PER_BYTE } from "../base/units.ts";
+import { totalWork, WEIGHT_FORMATS, type WeightFormat, type Work } from "../base/work.ts";
 
 export const DEFAULT_WEIGHTS = "int8";
 
@@ -29,6 +30,17 @@ export function modelWork({ operations = 0, weights = DEFAULT_WEIGHTS, size }: M
   // Work without any model would run at the processor's peak rate, which networks do not reach.
   const modelBytes = size ?? 1;
   return { operations, bytes: modelBytes, modelBytes, forAccelerator: true, weights };
+}
+
+/** A trit is stored in two bits. */
+const BITS_PER_WEIGHT: { readonly [format in WeightFormat]: number } = { ternary: 2, int8: 8, float: 32 };
+
+/**
+ * A node's cost of running a network once, with its weights in the node's format.
+ * @param weightCount the weights that every input needs, which excludes a table of tokens
+ */
+export function networkWork(operations: number, weightCount: number, weights: WeightFormat): Work {
+  return modelWork({ operations, weights, size: Math.ceil((weightCount * BITS_PER_WEIGHT[weights]) / BITS_PER_BYTE) });
 }
 
 /**

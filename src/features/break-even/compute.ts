@@ -11,6 +11,7 @@ import { comparisonWork, WorkCounter } from "../../../models/encoder/kernels/cou
 import { multiplyTernary, TernaryMatrix } from "../../../models/encoder/kernels/ternary-matrix.ts";
 import { LetterGrams } from "../../../models/encoder/letter-grams.ts";
 import { levelWork } from "../../../models/encoder/level-hdc.ts";
+import { MINI_LM, transformerWork } from "../../../models/encoder/sentence/transformer-cost.ts";
 import type { Work } from "../../../sim/host.ts";
 import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
@@ -27,7 +28,6 @@ import type { Scenario, Settings } from "../../scenario/resolved.ts";
 import { encoderSettings, ownEncoders } from "../../scenario/trained-encoders.ts";
 import type { BreakEven, MessageCost } from "./break-even-result.ts";
 import { measuredCosts, pricedProtocols, simulatedCost } from "./message-cost.ts";
-import { MINI_LM, transformerWork } from "./transformer-cost.ts";
 
 /**
  * Energy per sample: its share of one processor call, plus sleep until the next. If samples come faster than the processor can wake, it

@@ -1,7 +1,7 @@
 // Counts the operations of a transformer by running its dot products, and compares them with the cost formula.
 import { expect, it } from "vitest";
 import { dotProduct, WorkCounter } from "../../../models/encoder/kernels/counted-kernels.ts";
-import { transformerWork } from "../../../src/features/break-even/transformer-cost.ts";
+import { transformerWork } from "../../../models/encoder/sentence/transformer-cost.ts";
 
 it("the cost of a small transformer equals the operations that it performs", () => {
   const [layers, width, inner, tokens] = [2, 6, 10, 3];

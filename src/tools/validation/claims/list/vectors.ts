@@ -1,12 +1,12 @@
 /** Claims about vectors, their alignment, and hardware for them. */
 
 import { streamKey } from "../../../../../models/base/random.ts";
+import { MINI_LM, transformerWork } from "../../../../../models/encoder/sentence/transformer-cost.ts";
 import { anchor } from "../../../../../sim/protocol/resonance/alignment/embedding-space.ts";
 import { applyAlignment, procrustes } from "../../../../../sim/protocol/resonance/alignment/procrustes.ts";
 import { randomRotation, rotateVector } from "../../../../../sim/protocol/resonance/alignment/rotation.ts";
 import { packings } from "../../../../../sim/protocol/resonance/vector/packings.ts";
 import { availableProcessors, decisionEnergyJ } from "../../../../features/break-even/compute.ts";
-import { MINI_LM, transformerWork } from "../../../../features/break-even/transformer-cost.ts";
 import { buildBoard } from "../../../../run/setup/board.ts";
 import { builtInScenario } from "../../../../scenario/load.ts";
 import type { Chapter, Claim } from "../claim.ts";

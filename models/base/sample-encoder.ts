@@ -38,7 +38,7 @@ export interface SampleEncoder {
   encode(value: number, label: number): Codeword;
   /** For a trained encoder: encodes any window, given in the form of `windowModel.channels(0)`, without smoothing. */
   encodeSamples?(samples: Int8Array): Codeword;
-  /** For a trained encoder or a table: the codeword for any vector of its space. */
+  /** For an encoder of windows or texts: the codeword for any vector of its space. */
   quantise?(vector: ArrayLike<number>): Codeword;
   /** Cosine distance 1 − a·b/(‖a‖‖b‖) in [0, 2] (two zero vectors 0, one zero vector 1). */
   distance(a: Codeword, b: Codeword): number;

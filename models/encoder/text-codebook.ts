@@ -16,17 +16,27 @@ export class TextCodebook implements Encoder {
   readonly language: string | undefined;
   readonly backend: Backend | undefined;
   readonly hasSteps: boolean;
+  /** Not a method, so that copies of the encoder keep it. */
+  readonly quantise: (vector: ArrayLike<number>) => Codeword;
   readonly #codewords: readonly Codeword[];
   /** Fast path for exact matches, the usual case; holds the first text with these components. */
   readonly #indexByComponents = new Map<string, number>();
 
   /**
-   * @param components each text's codeword, by text index
+   * @param vectors each text's vector before quantisation, by text index
    * @param works cost of encoding each text; a run charges the mean, since all of a node's samples have the same cost
    * @param language the only language that the encoder supports, if specified
    * @param backend the back end that computed the vectors, for neural encoders
    */
-  constructor(components: readonly Int8Array[], works: readonly Work[], language?: string, backend?: Backend) {
+  constructor(
+    vectors: Iterable<ArrayLike<number>>,
+    form: Form,
+    works: readonly Work[],
+    language?: string,
+    backend?: Backend,
+  ) {
+    const components = Array.from(vectors, (vector) => FORMS[form](vector));
+    this.quantise = (vector) => ({ components: FORMS[form](vector) });
     this.backend = backend;
     this.language = language;
     this.dimensions = components[0].length;
@@ -102,7 +112,9 @@ export const FORMS = {
   steps: quantiseToInt8,
 };
 
-export const form = choice(Object.keys(FORMS) as (keyof typeof FORMS)[], {
+export type Form = keyof typeof FORMS;
+
+export const form = choice(Object.keys(FORMS) as Form[], {
   default: "ternary",
   doc: "Quantisation of components: −1, 0 and 1 (ternary; sparse has 70 % zeros), −1 and 1 (binary), or 255 steps. The protocol's vector must carry it: trit5, binary or i8.",
   source: "SEP Level 1: ternary, 0 within 0.3 standard deviations",

@@ -3,7 +3,7 @@ import { type Diagnostic, diagnose } from "../../base/diagnostics/diagnostic.ts"
 import type { Encoder } from "../../base/encoder.ts";
 import { defineModel } from "../../base/parameters.ts";
 import { type EncoderContext, EncoderError } from "../encoder-model.ts";
-import { FORMS, form, TextCodebook } from "../text-codebook.ts";
+import { form, TextCodebook } from "../text-codebook.ts";
 import { loadTrainedEncoder } from "../trained/trained.ts";
 import { columnDiagnostics } from "./component-columns.ts";
 import { checkSettingsApply, tableSettings, tableWork } from "./settings.ts";
@@ -47,15 +47,12 @@ export const table = defineModel({
       );
     checkSettingsApply(written, "texts");
     const work = tableWork(written);
-    const reduce = FORMS[written.form ?? form.default];
     const { vectors, surplusRows, columns } = readTextVectors(texts, written, context);
-    const codebook = new TextCodebook(vectors.map(reduce), [work]);
-    const quantise = (vector: ArrayLike<number>) => ({ components: reduce(vector) });
+    const codebook = new TextCodebook(vectors, written.form ?? form.default, [work]);
     return Object.assign(codebook, {
       isTable: true,
       surplusRows,
       columnDiagnostics: columnDiagnostics(written.file, columns),
-      quantise,
     });
   },
 });

@@ -1,0 +1,30 @@
+/**
+ * Matrix products in TensorFlow.js, which are nearly all of a transformer's work. Matrices are stored by rows.
+ * Its WebAssembly is fast only for two plain matrices: a batch dimension or a `transpose` flag makes it ten times slower. It adds each
+ * result's terms in their order, so a row's bits depend neither on the other rows nor on SIMD.
+ */
+import type * as Tf from "@tensorflow/tfjs-core";
+
+export type TensorOps = Pick<typeof Tf, "fused" | "matMul" | "tensor" | "tidy" | "transpose">;
+
+/** Returns the function from rows `x` to `x · weightsᵀ + biases`. The weights stay in the back end's memory. */
+export function linearMap(
+  tf: TensorOps,
+  weights: Float32Array,
+  biases: Float32Array,
+): (rows: Float32Array) => Float32Array {
+  const inputs = weights.length / biases.length;
+  const b = tf.tidy(() => tf.transpose(tf.tensor(weights, [biases.length, inputs])));
+  const bias = tf.tensor(biases);
+  return (rows) =>
+    tf.tidy(() =>
+      tf.fused.matMul({ a: tf.tensor(rows, [rows.length / inputs, inputs]), b, bias }).dataSync<"float32">(),
+    );
+}
+
+/** Returns `a · b`, where `a` has `inner` columns. */
+export function multiply(tf: TensorOps, a: Float32Array, b: Float32Array, inner: number): Float32Array {
+  return tf.tidy(() =>
+    tf.matMul(tf.tensor(a, [a.length / inner, inner]), tf.tensor(b, [inner, b.length / inner])).dataSync<"float32">(),
+  );
+}

@@ -8,6 +8,15 @@ import type { Work } from "./work.ts";
  */
 export interface Codeword {
   readonly components: Int8Array;
+  /** With `form: float`: the vector that is compared and sent. The components are then its rounding to 255 steps. */
+  readonly floats?: Float32Array;
+}
+
+/** A received vector as decoded by an encoder. */
+export interface DecodedState {
+  readonly state: Codeword;
+  /** The sensor value, or NaN if the encoder cannot recover it. */
+  readonly value: number;
 }
 
 /** An encoder of samples. All methods are pure, and give the same codewords on every node. */
@@ -17,6 +26,8 @@ export interface SampleEncoder {
   readonly range?: readonly [number, number];
   /** For text encoders: the only supported language, if specified. */
   readonly language?: string | undefined;
+  /** For text encoders: the effective value of the setting `form`. */
+  readonly form?: string;
   /** For text encoders: whether components take 255 values, not only −1, 0 and 1. */
   readonly hasSteps?: boolean;
   /** For neural encoders: the TensorFlow.js back end that computed the vectors. */
@@ -46,6 +57,8 @@ export interface SampleEncoder {
   decode(components: Int8Array): number;
   /** The nearest interned codeword, or a new one with these components. */
   recognise(components: Int8Array): Codeword;
+  /** Only with `form: float`: recognises and decodes a vector without rounding it to integers. */
+  readonly recogniseFloats?: ((vector: ArrayLike<number>) => DecodedState) | undefined;
   /** Quantisation step in sensor units, if there is one. */
   readonly levelWidth?: number;
   /** Converts a distance to sensor units (θ = 0.35 ⇒ 21 Hz); NaN if not meaningful. */

@@ -1,6 +1,6 @@
 /** Codebook of a scenario's texts: one precomputed codeword per text index. */
 import { cosineDistance } from "../base/cosine-distance.ts";
-import type { Codeword, Encoder } from "../base/encoder.ts";
+import { type Codeword, type DecodedState, type Encoder, exactVector } from "../base/encoder.ts";
 import { choice } from "../base/parameters.ts";
 import type { Work } from "../base/work.ts";
 import { comparisonWork } from "./kernels/counted-kernels.ts";
@@ -15,35 +15,39 @@ export class TextCodebook implements Encoder {
   readonly work: Work;
   readonly language: string | undefined;
   readonly backend: Backend | undefined;
+  readonly form: Form;
   readonly hasSteps: boolean;
-  /** Not a method, so that copies of the encoder keep it. */
+  /** This and the next are not methods, so that copies of the encoder keep them. */
   readonly quantise: (vector: ArrayLike<number>) => Codeword;
+  readonly recogniseFloats: Encoder["recogniseFloats"];
   readonly #codewords: readonly Codeword[];
   /** Fast path for exact matches, the usual case; holds the first text with these components. */
   readonly #indexByComponents = new Map<string, number>();
 
   /**
    * @param vectors each text's vector before quantisation, by text index
+   * @param form default: ternary
    * @param works cost of encoding each text; a run charges the mean, since all of a node's samples have the same cost
    * @param language the only language that the encoder supports, if specified
    * @param backend the back end that computed the vectors, for neural encoders
    */
   constructor(
     vectors: Iterable<ArrayLike<number>>,
-    form: Form,
+    form: Form | undefined,
     works: readonly Work[],
     language?: string,
     backend?: Backend,
   ) {
-    const components = Array.from(vectors, (vector) => FORMS[form](vector));
-    this.quantise = (vector) => ({ components: FORMS[form](vector) });
+    this.form = form ?? "ternary";
+    this.quantise = FORMS[this.form];
+    this.recogniseFloats = form === "float" ? (vector) => this.#recogniseFloats(vector) : undefined;
     this.backend = backend;
     this.language = language;
-    this.dimensions = components[0].length;
-    this.hasSteps = components.some((vector) => vector.some((one) => Math.abs(one) > 1));
-    this.#codewords = components.map((one) => ({ components: one }));
-    components.forEach((one, index) => {
-      const key = componentsKey(one);
+    this.#codewords = Array.from(vectors, this.quantise);
+    this.dimensions = this.#codewords[0].components.length;
+    this.hasSteps = this.#codewords.some(({ components }) => components.some((one) => Math.abs(one) > 1));
+    this.#codewords.forEach((one, index) => {
+      const key = componentsKey(exactVector(one));
       if (!this.#indexByComponents.has(key)) this.#indexByComponents.set(key, index);
     });
     this.work = meanWork(works, comparisonWork(this.dimensions));
@@ -54,11 +58,11 @@ export class TextCodebook implements Encoder {
   }
 
   distance(a: Codeword, b: Codeword): number {
-    return a === b ? 0 : cosineDistance(a.components, b.components);
+    return a === b ? 0 : cosineDistance(exactVector(a), exactVector(b));
   }
 
   /** Returns the index of the nearest text (the first on ties). */
-  decode(components: Int8Array): number {
+  decode(components: Int8Array | Float32Array): number {
     if (components.length !== this.dimensions) return Number.NaN;
     return this.#indexByComponents.get(componentsKey(components)) ?? this.#nearest(components);
   }
@@ -72,11 +76,16 @@ export class TextCodebook implements Encoder {
     return Number.NaN;
   }
 
-  #nearest(components: Int8Array): number {
+  #recogniseFloats(vector: ArrayLike<number>): DecodedState {
+    const value = this.decode(Float32Array.from(vector));
+    return { state: this.#codewords[value] ?? this.quantise(vector), value };
+  }
+
+  #nearest(components: Int8Array | Float32Array): number {
     let nearest = Number.NaN;
     let minDistance = ORTHOGONAL_DISTANCE;
     this.#codewords.forEach((codeword, index) => {
-      const distance = cosineDistance(codeword.components, components);
+      const distance = cosineDistance(exactVector(codeword), components);
       if (distance >= minDistance) return;
       minDistance = distance;
       nearest = index;
@@ -85,10 +94,10 @@ export class TextCodebook implements Encoder {
   }
 }
 
-/** Map key with one character per component. */
-function componentsKey(components: Int8Array): string {
+/** Map key with one character per byte. */
+function componentsKey({ buffer, byteOffset, byteLength }: Int8Array | Float32Array): string {
   let key = "";
-  for (const component of components) key += String.fromCharCode(component + 128);
+  for (const byte of new Uint8Array(buffer, byteOffset, byteLength)) key += String.fromCharCode(byte);
   return key;
 }
 
@@ -104,18 +113,19 @@ function meanWork(works: readonly Work[], comparison: Work): Work {
   };
 }
 
-/** Quantisation for each value of the `form` setting. */
-export const FORMS = {
-  ternary: (vector: ArrayLike<number>) => quantiseByDeviation(vector, 0.3),
-  sparse: (vector: ArrayLike<number>) => quantiseByQuantile(vector, 0.7),
-  binary: quantiseToBinary,
-  steps: quantiseToInt8,
-};
+/** A vector's codeword, for each value of the `form` setting. */
+const FORMS = {
+  ternary: (vector) => ({ components: quantiseByDeviation(vector, 0.3) }),
+  sparse: (vector) => ({ components: quantiseByQuantile(vector, 0.7) }),
+  binary: (vector) => ({ components: quantiseToBinary(vector) }),
+  steps: (vector) => ({ components: quantiseToInt8(vector) }),
+  float: (vector) => ({ components: quantiseToInt8(vector), floats: Float32Array.from(vector) }),
+} satisfies Record<string, (vector: ArrayLike<number>) => Codeword>;
 
 export type Form = keyof typeof FORMS;
 
 export const form = choice(Object.keys(FORMS) as Form[], {
-  default: "ternary",
-  doc: "Quantisation of components: −1, 0 and 1 (ternary; sparse has 70 % zeros), −1 and 1 (binary), or 255 steps. The protocol's vector must carry it: trit5, binary or i8.",
+  optional: true,
+  doc: "The components that the filter compares: −1, 0 and 1 (ternary; sparse has 70 % zeros), −1 and 1 (binary), 255 steps, or the encoder's own floats. The protocol's vector must carry them: trit5, binary, i8 or float32. Default: float with `vector: float32`, otherwise ternary.",
   source: "SEP Level 1: ternary, 0 within 0.3 standard deviations",
 });

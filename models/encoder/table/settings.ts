@@ -54,7 +54,7 @@ export const tableSettings = describe({
   steps: { ...trainedSettings.steps, doc: "For windows: training steps, as for the encoder trained." },
   form: choice(form.options, {
     optional: true,
-    doc: "For texts: quantisation of components, as for letter-grams. Default: ternary.",
+    doc: "For texts: quantisation of components, with the same default as for letter-grams.",
   }),
 });
 

@@ -3,7 +3,7 @@ import { type Diagnostic, diagnose } from "../../base/diagnostics/diagnostic.ts"
 import type { Encoder } from "../../base/encoder.ts";
 import { defineModel } from "../../base/parameters.ts";
 import { type EncoderContext, EncoderError } from "../encoder-model.ts";
-import { form, TextCodebook } from "../text-codebook.ts";
+import { TextCodebook } from "../text-codebook.ts";
 import { loadTrainedEncoder } from "../trained/trained.ts";
 import { columnDiagnostics } from "./component-columns.ts";
 import { checkSettingsApply, tableSettings, tableWork } from "./settings.ts";
@@ -48,7 +48,7 @@ export const table = defineModel({
     checkSettingsApply(written, "texts");
     const work = tableWork(written);
     const { vectors, surplusRows, columns } = readTextVectors(texts, written, context);
-    const codebook = new TextCodebook(vectors, written.form ?? form.default, [work]);
+    const codebook = new TextCodebook(vectors, written.form, [work]);
     return Object.assign(codebook, {
       isTable: true,
       surplusRows,

@@ -2,7 +2,7 @@
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { formatInUnit } from "../../../models/base/durations.ts";
-import type { Codeword } from "../../../models/base/encoder.ts";
+import { type Codeword, codewordBytes, restoreCodeword } from "../../../models/base/encoder.ts";
 import { describe, type Quantity, quantity, type Values, variant } from "../../../models/base/parameters.ts";
 import { US_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
 import type { Host, PlainData, SampleBlock, Work } from "../../host.ts";
@@ -36,7 +36,7 @@ class SemanticChangeFilter implements ChangeFilter {
   constructor(rule: SemanticFilterRule, state?: PlainData) {
     this.#rule = rule;
     const components = state as Uint8Array | null | undefined;
-    this.#last = components ? rule.encoder.recognise(Int8Array.from(components)) : undefined;
+    this.#last = components ? restoreCodeword(rule.encoder, components) : undefined;
   }
 
   isDue(value: number, label: number): boolean {
@@ -51,7 +51,7 @@ class SemanticChangeFilter implements ChangeFilter {
     this.#last = this.#rule.encoder.encode(value, label);
   }
   snapshot(): PlainData {
-    return this.#last === undefined ? null : Uint8Array.from(this.#last.components);
+    return this.#last === undefined ? null : codewordBytes(this.#last);
   }
 }
 

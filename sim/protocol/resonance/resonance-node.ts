@@ -2,7 +2,7 @@
  * A Resonance node: encodes every sample, suppresses it while it is within θ of the last state, and otherwise sends it through the mesh.
  */
 
-import type { Codeword, Encoder } from "../../../models/base/encoder.ts";
+import { type Codeword, codewordBytes, type Encoder, restoreCodeword } from "../../../models/base/encoder.ts";
 import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
 import { BaseNode } from "../mesh/base-node.ts";
 import type { Comparison } from "../mesh/change-comparison.ts";
@@ -85,19 +85,19 @@ export class ResonanceNode extends BaseNode {
   /** @param state a {@link snapshot} to restore */
   constructor(host: Host, network: ResonanceNetwork, state?: ResonanceState) {
     super();
-    const restoreCodeword = (components: Uint8Array) => network.encoder.recognise(Int8Array.from(components));
+    const restore = (bytes: Uint8Array) => restoreCodeword(network.encoder, bytes);
     this.host = host;
     this.network = network;
     this.rules = network.rules?.attach(host, state?.rules);
-    this.reference = state?.last ? restoreCodeword(state.last) : undefined;
+    this.reference = state?.last ? restore(state.last) : undefined;
     this.rateLimiter = new ReportRateLimiter(network.rateLimit, host.name, state?.rateLimit);
     this.relay = createRelay(network.route, network, host, network.framing, state?.relay);
     this.duplicates = new DuplicateFilter(host, network.framing, network, this.relay.overhears, state?.seen);
-    this.lastSent = state?.sent ? restoreCodeword(state.sent.components) : undefined;
+    this.lastSent = state?.sent ? restore(state.sent.components) : undefined;
     this.sentOrdinal = state?.sent?.ordinal ?? 0;
     this.isHeld = state?.isHeld ?? false;
     this.timestamps = new TimestampGenerator(host, state?.lastStampMs, state?.lastMonotonicMs);
-    this.dedupHistory = network.dedupDepth === 0 ? undefined : (state?.accepted ?? []).map(restoreCodeword);
+    this.dedupHistory = network.dedupDepth === 0 ? undefined : (state?.accepted ?? []).map(restore);
     if (network.dedupForUs !== undefined)
       this.acceptedUs = this.dedupHistory?.map((_, i) => state?.acceptedUs?.[i] ?? 0);
   }
@@ -167,14 +167,15 @@ export class ResonanceNode extends BaseNode {
   snapshot(): ResonanceState {
     const last = this.reference;
     return {
-      last: last === undefined ? null : toBytes(last),
-      sent: this.lastSent === undefined ? null : { components: toBytes(this.lastSent), ordinal: this.sentOrdinal },
+      last: last === undefined ? null : codewordBytes(last),
+      sent:
+        this.lastSent === undefined ? null : { components: codewordBytes(this.lastSent), ordinal: this.sentOrdinal },
       ...(this.isHeld && { isHeld: true }),
       lastStampMs: this.timestamps.lastMs,
       lastMonotonicMs: this.timestamps.lastMonotonicMs,
       seen: this.duplicates.identities,
       relay: this.relay.snapshot(),
-      accepted: (this.dedupHistory ?? []).map(toBytes),
+      accepted: (this.dedupHistory ?? []).map(codewordBytes),
       ...(this.acceptedUs && { acceptedUs: [...this.acceptedUs] }),
       rateLimit: this.rateLimiter.snapshot(),
       ...(this.rules && { rules: this.rules.snapshot() }),
@@ -275,8 +276,4 @@ export class ResonanceNode extends BaseNode {
     if (heartbeatUs !== undefined)
       this.host.setTimer(HEARTBEAT_TIMER, heartbeatDelayUs(this.host, heartbeatUs), "heartbeat");
   }
-}
-
-function toBytes(state: Codeword): Uint8Array {
-  return Uint8Array.from(state.components);
 }

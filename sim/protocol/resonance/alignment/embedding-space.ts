@@ -122,13 +122,6 @@ export class NodeEmbeddingSpace {
     return Math.max(0, 1 - trace / dimensions);
   }
 
-  /** Rotates a vector back and quantises it to int8. */
-  toCodewordComponents(vector: ArrayLike<number>): Int8Array {
-    const unrotated = this.rotateBack(vector);
-    const largest = unrotated.reduce((max, component) => Math.max(max, Math.abs(component)), 0);
-    return Int8Array.from(unrotated, (component) => (largest === 0 ? 0 : Math.round((component / largest) * INT8_MAX)));
-  }
-
   /** Anchor number `row`, passed through this encoder. */
   anchor(row: number): Float64Array {
     const { networkKey, encoder } = this.#network.settings;
@@ -168,4 +161,10 @@ export function anchor(key: RngKey, row: number, dimensions: number): Float64Arr
 
 function anchorKey(networkKey: RngKey): RngKey {
   return deriveKey(networkKey, "anchors");
+}
+
+/** Quantises a vector to int8. */
+export function toCodewordComponents(vector: Float64Array): Int8Array {
+  const largest = vector.reduce((max, component) => Math.max(max, Math.abs(component)), 0);
+  return Int8Array.from(vector, (component) => (largest === 0 ? 0 : Math.round((component / largest) * INT8_MAX)));
 }

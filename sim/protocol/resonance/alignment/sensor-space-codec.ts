@@ -1,12 +1,12 @@
 /** State codec for gateway alignment: sensors send vectors in their own spaces, and the gateway rotates them into its own. */
-import type { Codeword, Encoder } from "../../../../models/base/encoder.ts";
+import { type Codeword, type Encoder, exactVector } from "../../../../models/base/encoder.ts";
 import type { Host } from "../../../host.ts";
 import { resultOrError } from "../../mesh/decode-cache.ts";
 import type { SemanticEvent } from "../semantic-event.ts";
-import type { DecodedState, StateCodec } from "../state-codec.ts";
+import { type DecodedState, decodeVector, type StateCodec } from "../state-codec.ts";
 import { type Packing, VectorError } from "../vector/packing.ts";
 import type { AlignmentNetwork } from "./alignment-network.ts";
-import type { NodeEmbeddingSpace } from "./embedding-space.ts";
+import { type NodeEmbeddingSpace, toCodewordComponents } from "./embedding-space.ts";
 import { type Alignment, applyAlignment } from "./procrustes.ts";
 
 /** The `meta` key for an event's space hash, in hexadecimal. */
@@ -42,7 +42,7 @@ export class SensorSpaceCodec implements StateCodec {
   }
 
   pack(state: Codeword): Uint8Array {
-    return this.#packing.encode(this.#space().rotate(state.components));
+    return this.#packing.encode(this.#space().rotate(exactVector(state)));
   }
 
   unpack(event: SemanticEvent): DecodedState | VectorError | undefined {
@@ -53,7 +53,10 @@ export class SensorSpaceCodec implements StateCodec {
     if (alignment === undefined) return undefined;
     const vector = resultOrError(VectorError, (bytes) => this.#packing.decode(bytes, dimensions), event.vector);
     if (vector instanceof VectorError) return vector;
-    const components = this.#space().toCodewordComponents(applyAlignment(alignment, vector));
-    return { state: this.#encoder.recognise(components), value: this.#encoder.decode(components) };
+    return decodeVector(
+      this.#encoder,
+      this.#space().rotateBack(applyAlignment(alignment, vector)),
+      toCodewordComponents,
+    );
   }
 }

@@ -136,7 +136,7 @@ const parameters = describe({
   },
   vector: choice(PACKING_NAMES, {
     tuning: { values: ["binary", "i8", "f16"], when: { who: ["most-alike", "all", "gateway"] } },
-    doc: "How a question's vector is packed. The encoder's form must fit: `steps` goes with binary, i8, f16 and float32.",
+    doc: "How a question's vector is packed. The encoder's form must fit: `steps` and `float` go with binary, i8, f16 and float32.",
     default: "binary",
     source: "own choice: the shortest",
   }),

@@ -1,7 +1,7 @@
 /** Trains the models of a question-answering network and builds its query routing, by vector or by keyword. */
 
 import { catchExpected } from "../../../../../models/base/codec-errors.ts";
-import type { Encoder } from "../../../../../models/base/encoder.ts";
+import { type Encoder, exactVector } from "../../../../../models/base/encoder.ts";
 import type { TextTable, TrainingExample } from "../../../../../models/base/text-table.ts";
 import type { Work } from "../../../../../sim/host.ts";
 import type { Packing } from "../../../../../sim/protocol/resonance/vector/packing.ts";
@@ -118,7 +118,7 @@ function vectorRouting(setup: TrainingSetup): QueryRouting {
   );
   const vectorOf = (query: Uint8Array) => catchExpected([VectorError], () => packing.decode(query, encoder.dimensions));
   return {
-    queryOf: (text) => packing.encode(encoder.encode(text, 0).components),
+    queryOf: (text) => packing.encode(exactVector(encoder.encode(text, 0))),
     vectorOf,
     readingWork: NO_WORK,
     choiceWork: who === "all" ? NO_WORK : router.work,
@@ -150,5 +150,5 @@ function keywordRouting(setup: TrainingSetup): QueryRouting {
 
 /** A text's vector after packing and unpacking. */
 function receivedVector({ encoder, packing }: TrainingSetup, text: number): ArrayLike<number> {
-  return packing.decode(packing.encode(encoder.encode(text, 0).components), encoder.dimensions);
+  return packing.decode(packing.encode(exactVector(encoder.encode(text, 0))), encoder.dimensions);
 }

@@ -143,7 +143,7 @@ export const PROTOCOL_CODES = {
   },
   "high-threshold": {
     level: "warning",
-    cause: "The threshold is high for this sentence encoder.",
+    cause: "The threshold is near or above the median distance between the texts' vectors.",
     remedy: "Lower `threshold`.",
   },
   "foreign-texts": {

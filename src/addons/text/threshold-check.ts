@@ -3,36 +3,25 @@
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Encoder } from "../../../models/base/encoder.ts";
 import type { TextTable } from "../../../models/base/text-table.ts";
-import type { ThresholdSetting } from "../addon.ts";
+import { textDistances } from "../../../models/encoder/text-distances.ts";
 
-/** At this threshold, the sentence encoder missed one of 284 faults in `scenarios/machine-messages.yaml`. */
-const USE_LITE_THRESHOLD = 0.45;
-/** Maximum texts compared: 20,000 pairs. Our choice. */
-const TEXTS_MAX = 200;
+/**
+ * Thresholds as shares of the median distance. In `scenarios/machine-messages.yaml`, few faults are missed at 0.65 of it with use-lite
+ * (0.45 of 0.69), and at 0.73 with letter-grams (0.7 of 0.96). The margin up to the warning is our choice.
+ */
+const USUAL_SHARE = 0.65;
+const HIGH_SHARE = 0.8;
 
-/** Warns if some texts differ by more than the sentence encoder's usual threshold but less than the configured one. */
-export function thresholdWarnings(
-  { kind, form, threshold }: ThresholdSetting,
-  encoder: Encoder,
-  { texts }: TextTable,
-): Diagnostic[] {
-  if (kind !== "use-lite" || form !== "ternary" || typeof threshold !== "number") return [];
-  if (threshold <= USE_LITE_THRESHOLD || !hasPairBetween(encoder, texts.length, threshold)) return [];
-  const text = `a threshold of ${threshold} is high for use-lite, and events may be missed. On messages from forty machines, this encoder missed few at ${USE_LITE_THRESHOLD}: compare with threshold: ${USE_LITE_THRESHOLD}.`;
-  return [
-    diagnose("high-threshold", text, {
-      path: "protocols.*.threshold",
-      values: { threshold, usual: USE_LITE_THRESHOLD },
-    }),
-  ];
-}
-
-function hasPairBetween(encoder: Encoder, texts: number, threshold: number): boolean {
-  const codewords = Array.from({ length: Math.min(texts, TEXTS_MAX) }, (_, text) => encoder.encode(text, 0));
-  return codewords.some((one, i) =>
-    codewords.slice(0, i).some((other) => {
-      const distance = encoder.distance(one, other);
-      return distance > USE_LITE_THRESHOLD && distance <= threshold;
-    }),
-  );
+/** Warns if the threshold is near or above the texts' median distance, and a usual one would separate more of them. */
+export function thresholdWarnings(threshold: number, encoder: Encoder, { texts }: TextTable): Diagnostic[] {
+  const medians = (encoder.list ?? [encoder]).flatMap((one) => {
+    const distances = textDistances(one, texts);
+    const median = distances[distances.length >> 1] ?? 0;
+    const mergesMore = distances.some((distance) => distance > USUAL_SHARE * median && distance <= threshold);
+    return threshold > HIGH_SHARE * median && mergesMore ? [median] : [];
+  });
+  if (medians.length === 0) return [];
+  const [median, usual] = [1, USUAL_SHARE].map((share) => Number((share * Math.min(...medians)).toPrecision(2)));
+  const text = `a threshold of ${threshold} may miss events: this encoder's median distance between texts is ${median}. Compare with threshold: ${usual}.`;
+  return [diagnose("high-threshold", text, { path: "protocols.*.threshold", values: { threshold, usual } })];
 }

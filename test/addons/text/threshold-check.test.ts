@@ -1,18 +1,40 @@
-/** The sentence encoder use-lite works well at a threshold of 0.45. A higher one is a risk if it suppresses texts that 0.45 sends. */
+/** A threshold is judged by the distances that the encoder gives the sensor's texts. */
 import { expect, it } from "vitest";
 import { thresholdWarnings } from "../../../src/addons/text/threshold-check.ts";
 
-it("warns if the sentence encoder is used with a letter-gram threshold that suppresses distinct texts", () => {
-  /** The warnings for two texts at this distance. */
-  const warningsFor = ({ threshold, distance, kind = "use-lite" }) => {
-    const encoder = { encode: () => ({}), distance: () => distance };
-    const setting = { kind, form: "ternary", threshold };
-    return thresholdWarnings(setting, encoder as never, { texts: ["a", "b"] } as never);
-  };
-  const warnings = warningsFor({ threshold: 0.7, distance: 0.6 });
-  expect(warnings).toMatchObject([{ code: "high-threshold", values: { threshold: 0.7, usual: 0.45 } }]);
-  expect(warningsFor({ threshold: 0.45, distance: 0.6 })).toEqual([]);
-  expect(warningsFor({ threshold: 0.7, distance: 0.8 })).toEqual([]);
-  expect(warningsFor({ threshold: 0.7, distance: 0.3 })).toEqual([]);
-  expect(warningsFor({ threshold: 0.7, distance: 0.6, kind: "letter-grams" })).toEqual([]);
+const encoderOf = (distance: (a: number, b: number) => number) => ({ encode: (text: number) => text, distance });
+/** Three texts at 0.7, 1 and 1.2 times the median. */
+const withMedian = (median: number) => encoderOf((a, b) => median * [0.7, 1, 1.2][a + b - 1]);
+const warningsFor = (threshold: number, encoder: object, texts = ["a", "b", "c"]) =>
+  thresholdWarnings(threshold, encoder as never, { texts } as never);
+
+it("scales its warning and its advice with the encoder's distances", () => {
+  expect(warningsFor(0.35, withMedian(0.2))).toMatchObject([
+    { code: "high-threshold", values: { threshold: 0.35, usual: 0.13 } },
+  ]);
+  expect(warningsFor(0.85, withMedian(1))).toMatchObject([{ values: { usual: 0.65 } }]);
+  expect(warningsFor(0.75, withMedian(1))).toEqual([]);
+  expect(warningsFor(0.13, withMedian(0.2))).toEqual([]);
+});
+
+it("is silent where a lower threshold would separate no more texts", () => {
+  for (const distance of [0, 1])
+    expect(
+      warningsFor(
+        0.9,
+        encoderOf(() => distance),
+      ),
+    ).toEqual([]);
+  expect(warningsFor(0.9, withMedian(0.2), ["a"])).toEqual([]);
+});
+
+it("advises for the narrowest encoder of a list", () => {
+  expect(warningsFor(0.35, { list: [1, 0.4, 0.2].map(withMedian) })).toMatchObject([{ values: { usual: 0.13 } }]);
+});
+
+it("counts a message with many readings once, unless it is the only one", () => {
+  const readings = Array.from({ length: 100 }, (_, at) => `${at} Hz`);
+  const encoder = encoderOf((a, b) => (Math.max(a, b) < readings.length ? 0.1 : 1));
+  expect(warningsFor(0.35, encoder, [...readings, "Fire"])).toEqual([]);
+  expect(warningsFor(0.35, encoder, readings)).toHaveLength(1);
 });

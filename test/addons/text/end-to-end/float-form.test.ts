@@ -19,8 +19,8 @@ const VECTORS = [
 ];
 const LINES = [0, 1, 0, 1, 1, 0];
 const CHANGES = [0, 1, 0, 1, 0];
-const TABLE = "{ kind: table, file: a.csv, operations: 1000, size: 1 kB, weights: int8 }";
-write("a.csv", `text,e0,e1,e2,e3\nopen,${VECTORS[0]}\nshut,${VECTORS[1]}`);
+const vectors = write("a.csv", `text,e0,e1,e2,e3\nopen,${VECTORS[0]}\nshut,${VECTORS[1]}`);
+const TABLE = `{ kind: table, file: ${JSON.stringify(vectors)}, operations: 1000, size: 1 kB, weights: int8 }`;
 write(
   "log.csv",
   ["timestamp,text", ...LINES.map((one, at) => `${1_767_225_600 + 600 * at},${["open", "shut"][one]}`)].join("\n"),
@@ -96,8 +96,8 @@ it("puts the floats into the frame, and decodes other floats to the nearest text
 });
 
 it.each(["trit5", "f16"])("refuses floats that %s cannot carry", (vector) => {
-  write("large.csv", "text,e0,e1\nopen,70000,60000\nshut,60000,70000");
-  expect(() => protocolOf("encoder.file=large.csv", "encoder.form=float", `protocols.p.vector=${vector}`)).toThrow(
+  const large = write("large.csv", "text,e0,e1\nopen,70000,60000\nshut,60000,70000");
+  expect(() => protocolOf(`encoder.file=${large}`, "encoder.form=float", `protocols.p.vector=${vector}`)).toThrow(
     expect.objectContaining({ path: ["protocols", "p", "vector"] }),
   );
 });

@@ -82,7 +82,7 @@ export function thresholdSetting(
 
 function thresholdLabels(isShare: boolean, isText: boolean): Pick<AdjustableSetting, "name" | "doing" | "about"> {
   const labels = { name: "what is reported", doing: "Reporting" };
-  if (isText) return { ...labels, about: "0 %: the same words as the last report; 100 %: no words in common." };
+  if (isText) return { ...labels, about: "Cosine distance from the last report; its range depends on the encoder." };
   if (isShare) return { ...labels, about: "Averaged over all of a node's quantities, as a share of the range." };
   return { ...labels, about: "Nodes suppress readings closer than this to the last one reported." };
 }

@@ -8,8 +8,10 @@ import { TWO_POW_32 } from "../../models/base/units.ts";
 import type { SensorSeries } from "../../models/sensor/sensor.ts";
 import { faultsOfKind, type SensorFault, type WorldFault } from "./fault.ts";
 
+export type SampleTimes = Pick<SensorSeries, "count" | "timeUs" | "countBefore">;
+
 /** The part of a series that nodes can read. */
-export interface MeasuredSeries extends Pick<SensorSeries, "count" | "timeUs" | "countBefore" | "read"> {
+export interface MeasuredSeries extends SampleTimes, Pick<SensorSeries, "read"> {
   /** Set if it holds only one in this many of the sensor's samples. */
   readonly stride?: number;
 }

@@ -13,7 +13,7 @@ import {
 import { US_PER_S } from "../../models/base/units.ts";
 import { allocateCacheLines, LINE_BITS } from "../cache-lines.ts";
 import { ChargeReading } from "../energy/ledger.ts";
-import type { MeasuredSeries } from "../faults/sensor-faults.ts";
+import type { SampleTimes } from "../faults/sensor-faults.ts";
 import type { Protocol, Work } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 
@@ -61,7 +61,8 @@ export function workAt(sampleWork: SampleWork, node: number): Work {
 }
 
 interface SensorOwner {
-  readonly sensor: MeasuredSeries | undefined;
+  /** When the processing of each sample begins. */
+  readonly sensor: SampleTimes | undefined;
 }
 
 /** Nodes with the same hardware and work per sample. */

@@ -1,6 +1,9 @@
 export const WEIGHT_FORMATS = ["ternary", "int8", "float"] as const;
 export type WeightFormat = (typeof WEIGHT_FORMATS)[number];
 
+/** A trit is stored in two bits. */
+export const BITS_PER_WEIGHT: { readonly [format in WeightFormat]: number } = { ternary: 2, int8: 8, float: 32 };
+
 /** A computation on a node's processor, which costs simulated time and energy. */
 export interface Work {
   /** Arithmetic operations (a multiply-accumulate is two). */
@@ -15,6 +18,8 @@ export interface Work {
   readonly forAccelerator?: true;
   /** The weights of a trained network, which decide whether an accelerator can run it. If omitted, every accelerator can. */
   readonly weights?: WeightFormat;
+  /** Marks a network whose weights are missing from `modelBytes`. */
+  readonly isSizeUnstated?: true;
   /** A part that was measured, in addition to `operations`. Without `energyJ`, it draws the processor's current. */
   readonly measured?: { readonly timeUs: number; readonly energyJ: number | undefined };
 }

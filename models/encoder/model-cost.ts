@@ -1,8 +1,8 @@
-/** The settings that state a neural network's cost, for encoders whose vectors do not come from running it. */
+/** A neural network's cost on a node, and the settings that state it where it cannot be counted. */
 import { choice, describe, integer, quantity, type Values } from "../base/parameters.ts";
 import { SettingError } from "../base/setting-error.ts";
 import { BITS_PER_BYTE } from "../base/units.ts";
-import { totalWork, WEIGHT_FORMATS, type WeightFormat, type Work } from "../base/work.ts";
+import { BITS_PER_WEIGHT, totalWork, WEIGHT_FORMATS, type WeightFormat, type Work } from "../base/work.ts";
 
 export const DEFAULT_WEIGHTS = "int8";
 
@@ -19,7 +19,7 @@ export const modelCostSettings = describe({
   size: quantity("size", {
     minimum: 1,
     optional: true,
-    doc: "Size of the weights. A processor that cannot keep them loads them for every vector. Default: negligible.",
+    doc: "Size of the weights. A processor that cannot keep them loads them for every vector. Default: negligible, with a warning where that may be wrong.",
   }),
 });
 
@@ -29,11 +29,17 @@ type ModelCost = Values<typeof modelCostSettings>;
 export function modelWork({ operations = 0, weights = DEFAULT_WEIGHTS, size }: ModelCost): Work {
   // Work without any model would run at the processor's peak rate, which networks do not reach.
   const modelBytes = size ?? 1;
-  return { operations, bytes: modelBytes, modelBytes, forAccelerator: true, weights };
+  // A measured time, which has no operations, may include the loading.
+  const isSizeUnstated = size === undefined && operations > 0;
+  return {
+    operations,
+    bytes: modelBytes,
+    modelBytes,
+    forAccelerator: true,
+    weights,
+    ...(isSizeUnstated && { isSizeUnstated }),
+  };
 }
-
-/** A trit is stored in two bits. */
-const BITS_PER_WEIGHT: { readonly [format in WeightFormat]: number } = { ternary: 2, int8: 8, float: 32 };
 
 /**
  * A node's cost of running a network once, with its weights in the node's format.

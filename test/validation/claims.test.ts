@@ -157,6 +157,13 @@ describe("npm run claims", () => {
     expect(found).toEqual(expected);
   });
 
+  it("loads two bits a weight into a ternary chip, for a hypothetical model", async () => {
+    const { verdict, trials } = JSON.parse((await called("--json", "--only", "22")).stdout);
+    expect(verdict).toBe("holds for a stand-in");
+    // 63 mJ on the board, and 5.7 mJ on Slim-Llama.
+    expect(trials[0].cases[1].found.value).toBeCloseTo(11.0, 1);
+  });
+
   it("finds that volunteers can run a large model together only under some conditions", async () => {
     const { stdout } = await called("--json", "--only", "44");
     const { verdict, trials } = JSON.parse(stdout);

@@ -226,9 +226,24 @@ export const PROTOCOL_CODES = {
     cause: "A stream exceeds what a congestion window, which is not modelled, would allow.",
     remedy: "Send less.",
   },
+  "texts-waiting": {
+    level: "warning",
+    cause: "The run ends while a burst of texts waits for the encoder.",
+    remedy: "Lengthen `duration`, or use a faster encoder.",
+  },
+  "hypothetical-weights": {
+    level: "warning",
+    cause: "A float model is charged the cost of ternary weights.",
+    remedy: "Use `weights: int8`, or the vectors of a ternary model in a `table`.",
+  },
+  "size-unstated": {
+    level: "warning",
+    cause: "The processor may have to load a model whose size is not stated.",
+    remedy: "Set `encoder.size`.",
+  },
   "weights-reloaded": {
     level: "warning",
-    cause: "The processor cannot hold the weights of a table's model, and loads them for every sample.",
+    cause: "The processor cannot hold the weights of the encoder's network, and loads them for every sample.",
     remedy: "Use a smaller model, or an accelerator that `keeps` more.",
   },
 } as const satisfies CodeTable;

@@ -6,7 +6,7 @@
  */
 import { pow } from "../../base/maths.ts";
 import { BITS_PER_BYTE } from "../../base/units.ts";
-import type { WeightFormat, Work } from "../../base/work.ts";
+import { BITS_PER_WEIGHT, type WeightFormat, type Work } from "../../base/work.ts";
 
 export const INT8_MAX = 127;
 /** The value of 1 in the fixed-point output of an integer network. */
@@ -63,15 +63,16 @@ export function layerExtents({ input, layers }: NetworkShape): readonly Extent[]
   return extents;
 }
 
-/** A ternary weight takes two bit planes, as in `kernels/ternary-matrix.ts`. */
-const WEIGHT_BITS = { ternary: 2, int8: 8, float: 32 } as const;
 const WORD_BYTES = 4;
 
 /**
  * The cost of one inference. Every weight counts as a multiply-accumulate, zeros too: the rates of processors and accelerators were
  * derived that way, and the kernel that skips zeros needs three operations for each of the other two thirds. Weights are read once.
  */
-export function networkWork(shape: NetworkShape, format: WeightFormat): Required<Omit<Work, "layers" | "measured">> {
+export function networkWork(
+  shape: NetworkShape,
+  format: WeightFormat,
+): Required<Omit<Work, "layers" | "measured" | "isSizeUnstated">> {
   const extents = layerExtents(shape);
   const isFloat = format === "float";
   let operations = 0;
@@ -82,7 +83,8 @@ export function networkWork(shape: NetworkShape, format: WeightFormat): Required
     const weights = kernel * input.channels * outputs;
     // At each position the bias, ReLU and pooling; for each output the multiplier, shift and clamp.
     operations += output.length * (pool * (2 * weights + 3 * outputs) + (isFloat ? 0 : 3 * outputs));
-    modelBytes += Math.ceil((weights * WEIGHT_BITS[format]) / BITS_PER_BYTE) + (isFloat ? 1 : 2) * WORD_BYTES * outputs;
+    modelBytes +=
+      Math.ceil((weights * BITS_PER_WEIGHT[format]) / BITS_PER_BYTE) + (isFloat ? 1 : 2) * WORD_BYTES * outputs;
     activations += input.length * input.channels + output.length * outputs;
   });
   const bytes = modelBytes + activations * (isFloat ? WORD_BYTES : 1);

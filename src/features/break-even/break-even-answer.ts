@@ -15,7 +15,7 @@ function processorText({ processor, board }: BreakEven): string {
 export function breakEvenAnswer(study: BreakEven): Answer {
   const { encoders, messages, everyS, batch } = study;
   const rows = encoders.map((encoder): [string, ...(string | null)[]] => {
-    const decisionJ = scenarioDecisionJ(encoder, study);
+    const decisionJ = scenarioDecision(encoder, study).energyJ[0];
     if (decisionJ === null) return [encoder.name, "too slow", ...messages.map(() => null)];
     return [
       encoder.name,
@@ -27,7 +27,10 @@ export function breakEvenAnswer(study: BreakEven): Answer {
     "suppression",
     ["", "per sample", ...messages.map(({ name }) => name)],
     [["energy per message", "", ...messages.map(({ energyJ }) => rangeText(energyJ))], ...rows],
-    { caption: "Share of messages that a filter must suppress to save energy", notes: batch === 1 ? [] : [BATCH_NOTE] },
+    {
+      caption: "Share of messages that a filter must suppress to save energy",
+      notes: [...weightNotes(study), ...(batch === 1 ? [] : [BATCH_NOTE])],
+    },
   );
   return createAnswer({
     title: study.scenario,
@@ -38,6 +41,18 @@ export function breakEvenAnswer(study: BreakEven): Answer {
     tables: [table],
     sections: [{ id: "conclusion", title: "Conclusion", lines: formatBreakEvenFindings(study) }],
   });
+}
+
+/** Names the networks' weight formats, and those that the scenario's accelerator leaves to the board. */
+function weightNotes({ encoders, processor, board }: BreakEven): string[] {
+  const networks = encoders.filter(({ weights }) => weights !== null);
+  if (networks.length === 0) return [];
+  const formats = [...Map.groupBy(networks, ({ weights }) => weights)].map(
+    ([weights, some]) => `${weights} for ${joinList(some.map(({ name }) => name))}`,
+  );
+  const isUnfit = networks.some(({ decisions }) => decisions.some((one) => one.processor === processor && one.isUnfit));
+  const fallback = `${processor} runs only ternary weights, so the board’s processor (${board}) runs the others.`;
+  return [`The weights are costed as ${formats.join("; ")}.`, ...(isUnfit ? [fallback] : [])];
 }
 
 /** The costs of decisions on all processors, of messages, and of encoders. */
@@ -76,7 +91,8 @@ export function costTables({ encoders, messages, everyS, board }: BreakEven): re
 }
 
 /** Energy range over all sampling intervals, with an asterisk if the processor is too slow for some. */
-function energiesText({ energyJ }: DecisionCost): string {
+function energiesText({ energyJ, isUnfit }: DecisionCost): string {
+  if (isUnfit) return "cannot run it";
   const energies = energyJ.filter((one) => one !== null);
   if (energies.length === 0) return "too slow";
   const text = rangeText([Math.min(...energies), Math.max(...energies)]);
@@ -127,13 +143,14 @@ const MARGIN = 1.5;
 /** Describes each encoder's break-even energy and the radios on which it pays off. Encoders with the same conclusion share a sentence. */
 export function formatBreakEvenFindings(study: BreakEven): readonly string[] {
   const byFinding = Map.groupBy(study.encoders, (encoder) =>
-    formatEncoderFinding(scenarioDecisionJ(encoder, study), study),
+    formatEncoderFinding(scenarioDecision(encoder, study), study),
   );
   return [...byFinding].map(([words, encoders]) => `${capital(joinList(encoders.map(({ name }) => name)))}: ${words}`);
 }
 
-function formatEncoderFinding(decisionJ: number | null, study: BreakEven): string {
-  if (decisionJ === null) return `${processorText(study)} is too slow for that.`;
+function formatEncoderFinding({ energyJ: [decisionJ], isUnfit }: DecisionCost, study: BreakEven): string {
+  if (decisionJ === null)
+    return `${processorText(isUnfit ? { ...study, processor: "cpu" } : study)} is too slow for that.`;
   const shares = study.messages.map((message) => ({
     radio: message.name,
     needed: requiredSuppression(decisionJ, message),
@@ -152,9 +169,9 @@ function formatEncoderFinding(decisionJ: number | null, study: BreakEven): strin
   ].join(" ");
 }
 
-/** Returns the energy per decision on the scenario's processor and sampling interval; `null` if it cannot keep up. */
-function scenarioDecisionJ({ decisions }: EncoderCost, { processor }: BreakEven): number | null {
-  return decisions.find((one) => one.processor === processor)!.energyJ[0]!;
+/** The cost of a decision on the scenario's processor. */
+function scenarioDecision({ decisions }: EncoderCost, { processor }: BreakEven): DecisionCost {
+  return decisions.find((one) => one.processor === processor)!;
 }
 
 /** Assumed range of the fraction of messages suppressed. */

@@ -22,7 +22,7 @@ export function breakEvenChart(study: BreakEven, labelGap = LABEL_GAP): Chart {
   const bars = encoders.flatMap(({ name, decisions }) =>
     decisions.flatMap((decision) => {
       const energies = decision.energyJ.flatMap((one) => (one === null ? [] : breakEvenMessageJ(one)));
-      if (energies.length === 0) return [];
+      if (decision.isUnfit || energies.length === 0) return [];
       const processor = processorLabel(decision, study);
       return [{ encoder: name, processor, from: Math.min(...energies), to: Math.max(...energies) }];
     }),

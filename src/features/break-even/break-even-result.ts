@@ -1,5 +1,6 @@
 /** Result of the break-even analysis, as plain data for pages, tables and programs. */
 import type { PowerScope } from "../../../models/accelerator/accelerator-model.ts";
+import type { WeightFormat } from "../../../models/base/work.ts";
 
 /** The energy cost of a message, with its source. */
 export interface MessageCost {
@@ -16,6 +17,8 @@ export interface DecisionCost {
   readonly processor: string;
   readonly power: PowerScope;
   readonly isHypothetical: boolean;
+  /** It cannot run the encoder's weights, so the energies are those of the board's processor beside it. */
+  readonly isUnfit: boolean;
   /** Energy per sample for each of {@link BreakEven.everyS}; `null` if the processor cannot keep up. */
   readonly energyJ: readonly (number | null)[];
 }
@@ -27,6 +30,10 @@ export interface EncoderCost {
   readonly operations: number;
   readonly bytes: number;
   readonly modelBytes: number;
+  /** `null` for an encoder that is no neural network. */
+  readonly weights: WeightFormat | null;
+  /** It is a float model with the cost of ternary weights. */
+  readonly isHypothetical: boolean;
   readonly decisions: readonly DecisionCost[];
 }
 

@@ -2,16 +2,22 @@
 
 import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
 import type { Processor } from "../../../models/accelerator/processor.ts";
-import { boardProcessor, selectProcessor, workDurationUs } from "../../../models/accelerator/processor.ts";
+import { boardProcessor, canRun, selectProcessor, workDurationUs } from "../../../models/accelerator/processor.ts";
 import { bits32, streamKey } from "../../../models/base/random.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
+import type { WeightFormat } from "../../../models/base/work.ts";
 import type { Board } from "../../../models/board/board.ts";
 import { encoders } from "../../../models/encoder/catalogue.ts";
 import { comparisonWork, WorkCounter } from "../../../models/encoder/kernels/counted-kernels.ts";
 import { multiplyTernary, TernaryMatrix } from "../../../models/encoder/kernels/ternary-matrix.ts";
 import { LetterGrams } from "../../../models/encoder/letter-grams.ts";
 import { levelWork } from "../../../models/encoder/level-hdc.ts";
-import { MINI_LM, transformerWork } from "../../../models/encoder/sentence/transformer-cost.ts";
+import { networkWork } from "../../../models/encoder/model-cost.ts";
+import {
+  MINI_LM,
+  transformerOperations,
+  transformerWeights,
+} from "../../../models/encoder/sentence/transformer-cost.ts";
 import type { Work } from "../../../sim/host.ts";
 import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
@@ -61,20 +67,20 @@ const DIMENSIONS = 384;
 const SPECTRUM = 128;
 
 /**
- * Universal Sentence Encoder lite on {@link EXAMPLE_TEXT}, counted in TensorFlow.js, which is optional; a test recounts it. Its matrices
- * have 4,927,402 four-byte weights.
+ * Universal Sentence Encoder lite on {@link EXAMPLE_TEXT}, counted in TensorFlow.js, which is optional; a test recounts it.
  */
-export const SENTENCE_ENCODER: Work = {
-  operations: 112_989_651,
-  bytes: 24_127_100,
-  modelBytes: 4 * 4_927_402,
-  forAccelerator: true,
-};
+export const SENTENCE_ENCODER: Work = networkWork(112_989_651, 4_927_402, "float");
+
+/** The cost of all-MiniLM-L6-v2 on {@link EXAMPLE_TEXT}. */
+export function miniLmWork(weights: WeightFormat): Work {
+  return networkWork(transformerOperations(MINI_LM, TOKENS), transformerWeights(MINI_LM), weights);
+}
 
 interface CountedEncoder {
   readonly name: string;
   readonly about: string;
   readonly work: Work;
+  readonly isHypothetical?: boolean;
 }
 
 /**
@@ -133,7 +139,13 @@ function countedEncoders(): readonly CountedEncoder[] {
     {
       name: "MiniLM-sized network",
       about: `the same text in ${TOKENS} word pieces, using a six-layer transformer with 8-bit weights`,
-      work: withComparison(transformerWork(MINI_LM, TOKENS), MINI_LM.width),
+      work: withComparison(miniLmWork("int8"), MINI_LM.width),
+    },
+    {
+      name: "ternary MiniLM",
+      about: "the same network, if it were trained for ternary weights; its accuracy is not known",
+      work: withComparison(miniLmWork("ternary"), MINI_LM.width),
+      isHypothetical: true,
     },
   ];
 }
@@ -202,15 +214,18 @@ export function computeBreakEven(
     batch,
     everyS,
     messages: [...(simulated === undefined ? [] : [simulated]), ...referenceCosts(), ...measuredCosts],
-    encoders: [...own, ...countedEncoders()].map(({ name, about, work }) => ({
-      name,
+    encoders: [...own, ...countedEncoders()].map(({ name, about, work, isHypothetical = false }) => ({
+      name: isHypothetical ? `hypothetical ${name}` : name,
       about,
       operations: work.operations,
       bytes: work.bytes,
       modelBytes: work.modelBytes ?? 0,
+      weights: work.weights ?? null,
+      isHypothetical,
       decisions: processors.map(({ processor, ...named }) => ({
         ...named,
         processor: named.name,
+        isUnfit: !canRun(processor, work),
         energyJ: everyS.map(
           (every) =>
             decisionEnergyJ(

@@ -4,13 +4,15 @@ import { selectProcessor, workDurationUs } from "../../../models/accelerator/pro
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { formatWholeDuration } from "../../../models/base/durations.ts";
 import type { Quantity } from "../../../models/base/parameters.ts";
-import { US_PER_MS } from "../../../models/base/units.ts";
+import { US_PER_MS, US_PER_S } from "../../../models/base/units.ts";
 import { type Board, type BoardRadio, type RadioFigures, radioFiguresForMedium } from "../../../models/board/board.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { Protocol } from "../../../sim/host.ts";
 import type { Medium } from "../../../sim/net/medium.ts";
 import { buildRoutes, type RoutingRole } from "../../../sim/net/routes.ts";
 import { ADDRESS_MAX } from "../../../sim/net/sixlowpan/address-and-checksum.ts";
+import { sampleWorkOn } from "../../../sim/node/processor.ts";
+import { sampleQueues } from "../../../sim/node/sample-queue.ts";
 import { windowStrides } from "../../../sim/node/window-dropping.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
@@ -125,13 +127,19 @@ function boardNamed(name: string): Board {
 }
 
 /**
- * Checks that each node's processor keeps up with its sensor, unless it may drop windows.
+ * Checks that each node's processor keeps up with its sensor, unless it may drop windows. Texts wait, so only their mean rate over the run counts.
  * @throws SetupError for the first that does not
  */
-export function checkProcessorKeepsUp(name: string, { sampleWork }: Protocol, nodes: readonly NodeSpec[]): void {
+export function checkProcessorKeepsUp(
+  name: string,
+  { sampleWork }: Protocol,
+  nodes: readonly NodeSpec[],
+  durationUs: number,
+): void {
   for (const { name: node, sensor, board, accelerator } of nodes) {
     if (sensor === undefined || sensor.signal !== undefined || sensor.count < 2) continue;
-    const periodUs = (sensor.timeUs(sensor.count - 1) - sensor.timeUs(0)) / (sensor.count - 1);
+    const gapUs = (sensor.timeUs(sensor.count - 1) - sensor.timeUs(0)) / (sensor.count - 1);
+    const periodUs = sensor.texts === undefined ? gapUs : Math.max(gapUs, durationUs / sensor.count);
     const processor = selectProcessor(sampleWork, { board, accelerator });
     const workUs = workDurationUs(sampleWork, processor);
     if (workUs <= periodUs) continue;
@@ -142,9 +150,25 @@ export function checkProcessorKeepsUp(name: string, { sampleWork }: Protocol, no
       "a processor that keeps up with the sensor",
       isMostlyWaking
         ? "sample less often, use another nodes.accelerator, or keep it awake: wakeUp 0 s, and its idle current as sleepCurrent"
-        : "sample less often, or use fewer encoder.dimensions or encoder.operations, another board or a nodes.accelerator",
+        : sensor.texts !== undefined
+          ? "use a smaller encoder, another board or a nodes.accelerator; if the texts are one burst, lengthen duration"
+          : "sample less often, or use fewer encoder.dimensions or encoder.operations, another board or a nodes.accelerator",
     );
   }
+}
+
+/** Warns if the run ends before the nodes have worked off a burst of texts. */
+export function waitingTextWarnings(protocol: Protocol, nodes: readonly NodeSpec[], durationUs: number): Diagnostic[] {
+  let [count, neededUs] = [0, 0];
+  for (const queue of sampleQueues(nodes, sampleWorkOn(nodes, protocol)).values()) {
+    const last = queue.count - 1;
+    if (!queue.waits(last)) continue;
+    count += queue.count - queue.countBefore(durationUs - queue.sampleUs);
+    neededUs = Math.max(neededUs, queue.timeUs(last) + queue.sampleUs - durationUs);
+  }
+  if (count === 0) return [];
+  const text = `the run ends before the encoder has finished a burst, so its last texts (${count}) are never sent. Lengthen duration by more than ${Math.ceil(neededUs / US_PER_S)} s, or use a faster encoder.`;
+  return [diagnose("texts-waiting", text, { path: "duration", values: { count, neededUs } })];
 }
 
 /** Warns if nodes drop windows because their processors cannot keep up. */

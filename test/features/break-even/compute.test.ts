@@ -92,12 +92,31 @@ audience: sink
   it("compares every encoder on every processor, starting with the scenario's sampling interval", () => {
     expect(study).toMatchObject({ processor: "cortex-m33", everyS: [10, 1, 60, 3600] });
     for (const { decisions } of study.encoders) expect(decisions.map((one) => one.processor)).toContain("memristor");
-    const network = study.encoders.at(-1)!;
+    const network = study.encoders.find(({ weights }) => weights === "int8")!;
     const m33 = network.decisions.find((one) => one.processor === "cortex-m33")!;
     // 256 million operations at 120 MOPS and 10.6 MB at 40 MB/s, at 25.8 mW: 62 mJ. It cannot process one sample per
     // second.
     expect(m33.energyJ[0]! * 1e3).toBeCloseTo(62, 0);
     expect(m33.energyJ[1]).toBeNull();
+  });
+
+  it("gives a ternary chip only ternary weights, which are hypothetical for MiniLM", () => {
+    const networks = study.encoders.filter(({ weights }) => weights !== null);
+    const onChip = networks.map(({ weights, isHypothetical, decisions }) => {
+      const [board, chip] = ["cpu", "slim-llama"].map((name) => decisions.find((one) => one.processor === name)!);
+      return [
+        weights,
+        isHypothetical,
+        chip.isUnfit,
+        chip.isUnfit ? chip.energyJ[0] === board.energyJ[0] : chip.energyJ[0],
+      ];
+    });
+    // 1 ms to wake, 2.65 MB at 40 MB/s and 2.4 ms to compute, at 82 mW.
+    expect(onChip).toEqual([
+      ["float", false, true, true],
+      ["int8", false, true, true],
+      ["ternary", true, false, expect.closeTo(5.7e-3, 4)],
+    ]);
   });
 
   it("puts a LoRaWAN message above its transmit energy (33 bytes at 89 mA and 3.3 V), because of the receive windows", () => {

@@ -16,8 +16,8 @@ import { breakEvenPage } from "../../../src/features/break-even/break-even-page.
 import type { BreakEven, EncoderCost } from "../../../src/features/break-even/break-even-result.ts";
 
 const encoder = (name: string, energyJ: number | null): EncoderCost => ({
-  ...{ name, about: "", operations: 1, bytes: 1, modelBytes: 0 },
-  decisions: [{ processor: "cpu", power: "package", isHypothetical: false, energyJ: [energyJ, 2] }],
+  ...{ name, about: "", operations: 1, bytes: 1, modelBytes: 0, weights: null, isHypothetical: false },
+  decisions: [{ processor: "cpu", power: "package", isHypothetical: false, isUnfit: false, energyJ: [energyJ, 2] }],
 });
 const message = (name: string, least: number, most: number) =>
   ({ name, energyJ: [least, most], source: "nobody's table", from: "measured" }) as const;

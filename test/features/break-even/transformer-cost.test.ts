@@ -1,7 +1,7 @@
 // Counts the operations of a transformer by running its dot products, and compares them with the cost formula.
 import { expect, it } from "vitest";
 import { dotProduct, WorkCounter } from "../../../models/encoder/kernels/counted-kernels.ts";
-import { transformerWork } from "../../../models/encoder/sentence/transformer-cost.ts";
+import { transformerOperations, transformerWeights } from "../../../models/encoder/sentence/transformer-cost.ts";
 
 it("the cost of a small transformer equals the operations that it performs", () => {
   const [layers, width, inner, tokens] = [2, 6, 10, 3];
@@ -16,7 +16,6 @@ it("the cost of a small transformer equals the operations that it performs", () 
     multiplyMatrix(tokens, width); // attention scores
     multiplyMatrix(width, tokens); // weighted sum of the values
   }
-  const work = transformerWork({ layers, width, inner, bitsPerWeight: 8 }, tokens);
-  expect(work.operations).toBe(counter.operations);
-  expect(work.modelBytes).toBe(layers * (4 * width * width + 2 * width * inner));
+  expect(transformerOperations({ layers, width, inner }, tokens)).toBe(counter.operations);
+  expect(transformerWeights({ layers, width, inner })).toBe(layers * (4 * width * width + 2 * width * inner));
 });

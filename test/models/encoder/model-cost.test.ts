@@ -47,6 +47,17 @@ sensor:
     expect(codesOf(diagnostics).includes("accelerator-unfit")).toBe(weights === "int8");
   });
 
+  it.each([
+    [["encoder.operations=4000000", "encoder.size=2 MB"], ["weights-reloaded"]],
+    [["encoder.operations=4000000", "encoder.size=100 kB"], []],
+    [["encoder.operations=4000000"], ["size-unstated"]],
+    // Even a dense network of these operations fits the board's flash.
+    [["encoder.operations=1000000"], []],
+  ])("with %j warns of %j", (set, codes) => {
+    const found = codesOf(runText(text, set).diagnostics);
+    expect(found.filter((code) => code === "weights-reloaded" || code === "size-unstated")).toEqual(codes);
+  });
+
   it.each(["encoder.size=1 kB", "encoder.weights=int8"])("refuses %s without operations", (setting) => {
     expect(() => encoderWith(setting)).toThrow(/operations/);
   });

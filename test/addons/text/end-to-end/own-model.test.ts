@@ -131,7 +131,8 @@ describe("tables of windows", () => {
 
   it.each([
     [["nodes.accelerator=slim-llama"], ["accelerator-unfit"]],
-    [["nodes.accelerator=slim-llama", "encoder.weights=ternary"], []],
+    [["nodes.accelerator=slim-llama", "encoder.weights=ternary"], ["size-unstated"]],
+    [["nodes.accelerator=slim-llama", "encoder.weights=ternary", "encoder.size=66 kB"], []],
     [["encoder.size=3 MB"], ["weights-reloaded"]],
     [["encoder.size=1 MB"], []],
   ])("with %j warn of %j", (set, codes) => {

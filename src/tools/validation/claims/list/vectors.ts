@@ -1,12 +1,13 @@
 /** Claims about vectors, their alignment, and hardware for them. */
 
 import { streamKey } from "../../../../../models/base/random.ts";
-import { MINI_LM, transformerWork } from "../../../../../models/encoder/sentence/transformer-cost.ts";
+import type { WeightFormat } from "../../../../../models/base/work.ts";
+import { MINI_LM, transformerWeights } from "../../../../../models/encoder/sentence/transformer-cost.ts";
 import { anchor } from "../../../../../sim/protocol/resonance/alignment/embedding-space.ts";
 import { applyAlignment, procrustes } from "../../../../../sim/protocol/resonance/alignment/procrustes.ts";
 import { randomRotation, rotateVector } from "../../../../../sim/protocol/resonance/alignment/rotation.ts";
 import { packings } from "../../../../../sim/protocol/resonance/vector/packings.ts";
-import { availableProcessors, decisionEnergyJ } from "../../../../features/break-even/compute.ts";
+import { availableProcessors, decisionEnergyJ, miniLmWork } from "../../../../features/break-even/compute.ts";
 import { buildBoard } from "../../../../run/setup/board.ts";
 import { builtInScenario } from "../../../../scenario/load.ts";
 import type { Chapter, Claim } from "../claim.ts";
@@ -16,18 +17,17 @@ import { recognisedPercent } from "./two-encoders.ts";
 
 const NODE =
   "{ title: A node, seed: any, duration: 1 s, nodes: { count: 1, board: nrf52840 }, topology: line, sensor: { kind: vibration }, protocols: { send-all: } }";
-const TOKENS = 12;
 const A_MINUTE_US = 60e6;
 
-/** Energy of one text on the board's own processor, divided by that on the accelerator. */
+/** Energy of one text on the board's own processor with 8-bit weights, divided by that on the accelerator with ternary ones. */
 function ternaryAdvantage(accelerator: string): number {
   const { nodes } = builtInScenario(NODE).settings;
   const board = buildBoard(nodes);
-  const energyJ = (name: string) => {
+  const energyJ = (name: string, weights: WeightFormat) => {
     const { processor } = availableProcessors(board, nodes.accelerator).find((one) => one.name === name)!;
-    return decisionEnergyJ(transformerWork(MINI_LM, TOKENS), processor, board.supplyV, A_MINUTE_US) ?? Number.NaN;
+    return decisionEnergyJ(miniLmWork(weights), processor, board.supplyV, A_MINUTE_US) ?? Number.NaN;
   };
-  return energyJ("cpu") / energyJ(accelerator);
+  return energyJ("cpu", "int8") / energyJ(accelerator, "ternary");
 }
 
 const DIMENSIONS = 384;
@@ -56,8 +56,7 @@ const bytesOf = (name: keyof typeof packings, dimensions = DIMENSIONS): number =
 
 /** Weights of all-MiniLM-L6-v2, words and positions included (config.json: 30,522 and 512), as float32. */
 function miniLmMegabytes(): number {
-  const { layers, width, inner } = MINI_LM;
-  const weights = layers * (4 * width * width + 2 * width * inner) + (30_522 + 512) * width;
+  const weights = transformerWeights(MINI_LM) + (30_522 + 512) * MINI_LM.width;
   return (4 * weights) / 1e6;
 }
 
@@ -187,6 +186,7 @@ const hardware: readonly Claim[] = [
     says: "Ternary computing is 10 to 100 times better, on the right hardware.",
     source: SOURCES.resonance,
     conditions: "“BitNet works. Waiting for ternary hardware.”",
+    standIn: "a hypothetical MiniLM with ternary weights",
     trials: [
       {
         what: "energy that a microcontroller needs to encode a text, as a multiple of what ternary hardware needs",
@@ -202,7 +202,7 @@ const hardware: readonly Claim[] = [
       },
     ],
     remark:
-      "The text has twelve word pieces, the network MiniLM's size, and one text comes each minute. The memristor chip is hypothetical, after laboratory chips; its power, as Slim-Llama's, is that of the circuit alone.",
+      "The text has twelve word pieces, the network MiniLM's size, and one text comes each minute. The microcontroller runs 8-bit weights. The accuracy with ternary ones is not known. The memristor chip is hypothetical, after laboratory chips; its power, as Slim-Llama's, is that of the circuit alone.",
   },
   {
     number: 23,

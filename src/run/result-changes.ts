@@ -16,6 +16,9 @@ export type ModelPart =
   | "traffic"
   | "windows"
   | "tables"
+  | "texts"
+  | "text-networks"
+  | "float32"
   | "link-files"
   | "faults"
   | "accelerator"
@@ -468,6 +471,20 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     {
       onlyWith: ["link-files"],
       text: "The headings of an edge list are no nodes, and quotes are not part of its names.",
+    },
+  ],
+  "0.13.0": [
+    {
+      onlyWith: ["text-networks"],
+      text: "The encoders `use-lite` and `network` have float weights, which a ternary accelerator leaves to the board. `network` pays for loading them, and computes at the processor's rate for networks. Neither counts activations as memory traffic.",
+    },
+    {
+      onlyWith: ["texts", "tables"],
+      text: "Each text of a burst waits until the earlier ones are encoded, including those that are suppressed.",
+    },
+    {
+      onlyWith: ["texts", "float32"],
+      text: "With `vector: float32`, a protocol filters and sends a text encoder's floats instead of its trits, unless the encoder states a `form`.",
     },
   ],
 };

@@ -34,6 +34,9 @@ const USES: { readonly [part in ModelPart]: (settings: Settings) => boolean } = 
     collectFiles(settings, "/").some(
       ({ path }) => !path.includes("encoder") && !(path[0] === "sensor" && USES.windows(settings)),
     ),
+  texts: ({ sensor }) => (sensor.kind as string) === "text",
+  "text-networks": (settings) => hasSetting(settings, "backend"),
+  float32: ({ protocols }) => hasSetting(protocols, "vector", (value: unknown) => value === "float32"),
   "link-files": ({ topology, channel }) => topology?.kind === "file" || channel?.links !== undefined,
   faults: ({ faults = [] }) => faults.length > 0,
   accelerator: (settings) =>

@@ -8,10 +8,14 @@ import { erfc, exp } from "../../base/maths.ts";
 const STEPS_PER_UNIT = 2048;
 /** Beyond it, the normal distribution function is within 10⁻⁹ of 0 or 1. */
 const NORMAL_LIMIT = 6;
-const NORMAL_CDF = Float64Array.from(
-  { length: 2 * NORMAL_LIMIT * STEPS_PER_UNIT + 1 },
-  (_, step) => erfc((NORMAL_LIMIT - step / STEPS_PER_UNIT) * Math.SQRT1_2) / 2,
-);
+const NORMAL_CDF = tabulate(2 * NORMAL_LIMIT, (x) => erfc((NORMAL_LIMIT - x) / Math.sqrt(2)) / 2);
+/** Beyond it, e⁻ˣ is below 10⁻¹⁰. */
+const DECAY_LIMIT = 24;
+const DECAY = tabulate(DECAY_LIMIT, (x) => exp(-x));
+
+function tabulate(end: number, valueAt: (x: number) => number): Float64Array {
+  return Float64Array.from({ length: end * STEPS_PER_UNIT + 1 }, (_, step) => valueAt(step / STEPS_PER_UNIT));
+}
 
 function interpolate(table: Float64Array, x: number): number {
   const steps = x * STEPS_PER_UNIT;
@@ -37,7 +41,8 @@ export function softmax(rows: Float32Array, width: number): Float32Array {
     for (let at = start; at < end; at++) if (rows[at] > largest) largest = rows[at];
     let sum = 0;
     for (let at = start; at < end; at++) {
-      rows[at] = exp(rows[at] - largest);
+      const gap = largest - rows[at];
+      rows[at] = gap >= DECAY_LIMIT ? 0 : interpolate(DECAY, gap);
       sum += rows[at];
     }
     const factor = 1 / sum;

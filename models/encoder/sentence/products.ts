@@ -16,15 +16,20 @@ export function linearMap(
   const inputs = weights.length / biases.length;
   const b = tf.tidy(() => tf.transpose(tf.tensor(weights, [biases.length, inputs])));
   const bias = tf.tensor(biases);
-  return (rows) =>
-    tf.tidy(() =>
-      tf.fused.matMul({ a: tf.tensor(rows, [rows.length / inputs, inputs]), b, bias }).dataSync<"float32">(),
-    );
+  return (rows) => valuesOf(tf, () => tf.fused.matMul({ a: tf.tensor(rows, [rows.length / inputs, inputs]), b, bias }));
 }
 
 /** Returns `a · b`, where `a` has `inner` columns. */
 export function multiply(tf: TensorOps, a: Float32Array, b: Float32Array, inner: number): Float32Array {
-  return tf.tidy(() =>
-    tf.matMul(tf.tensor(a, [a.length / inner, inner]), tf.tensor(b, [inner, b.length / inner])).dataSync<"float32">(),
+  return valuesOf(tf, () =>
+    tf.matMul(tf.tensor(a, [a.length / inner, inner]), tf.tensor(b, [inner, b.length / inner])),
   );
+}
+
+function valuesOf(tf: TensorOps, compute: () => Tf.Tensor): Float32Array {
+  // `tidy` must not return the array: it would search each element for tensors, which takes longer than the product.
+  const result = tf.tidy(compute);
+  const values = result.dataSync<"float32">();
+  result.dispose();
+  return values;
 }

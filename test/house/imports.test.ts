@@ -73,6 +73,7 @@ describe("imports", () => {
     ["src/run/x.ts", `import "../addons/report-simulator.ts";`],
     ["src/features/run/x.ts", `import "../../addons/commands.ts";`],
     ["src/addons/list.ts", `import "./text/cli/encoders.ts";`],
+    ["src/addons/browser/platform/substitutes/x.ts", `import "../../../../platform/node/text-file.ts";`],
     ["src/bundle/x.ts", `import "../tools/project.ts";`],
     ["src/index.mjs", `await import("./tools/project.ts");`],
     ["src/tools/x.ts", `import "../../test/support/kinds.ts";`],

@@ -144,6 +144,8 @@ export function forbiddenImports(path: string, source: string): readonly string[
     const target = resolveFrom(path, specifier);
     if (target.startsWith("src/tools/") && !isToolOrTest(path))
       return [`${where} only tools and tests may import ${target}`];
+    // A page's replacement is declared with the type of its original, wherever that is.
+    if (typeOnly && path.startsWith("src/addons/browser/platform/substitutes/")) return [];
     // The engine, and pages, know no protocol.
     const isHidden = ["sim/", "src/addons/browser/page/"].includes(part) && target.startsWith("sim/protocol/");
     if (isHidden || !MAY_IMPORT[part]!.some((allowed) => isIn(target, allowed))) {

@@ -1,4 +1,4 @@
-/** Finds a run that shows what too high a threshold misses. Only the standalone page, which advises, includes it. */
+/** Finds a run that shows what too high a threshold misses. */
 import { count } from "../../../../../reports/number-format.ts";
 import { formatAssignment } from "../../../../scenario/sweep/format-value.ts";
 import type { ArmSummary } from "../../../../views/protocols/arm-summary.ts";

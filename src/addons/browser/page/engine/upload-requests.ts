@@ -31,7 +31,6 @@ import { Refusal } from "../../platform/refusal.ts";
 import type {
   AdviceRequest,
   AdviceView,
-  EngineRequest,
   EngineResponse,
   LogDescription,
   UploadedLog,
@@ -47,10 +46,6 @@ import { suppressionScene } from "./suppression-scene.ts";
 import { unpackUpload } from "./unpack.ts";
 
 type Respond = (body: WithoutId<EngineResponse>) => void;
-
-export function isUploadRequest(request: EngineRequest): request is UploadRequest {
-  return ["files", "unpack", "inspect", "mesh", "advise"].includes(request.kind);
-}
 
 /**
  * Sends all responses to a request. Never throws.

@@ -1,44 +1,5 @@
-/** Entry point of a page's worker. Its pool sends one request at a time. */
+/** Entry point of a result page's worker. */
 import "../../platform/node/globals.ts";
-import type { EngineResponse } from "../messages.ts";
-import { allowNestedWorkers, runInSlices } from "./executor.ts";
-import { handleComparisonRequest } from "./run-comparison.ts";
-import { handleSimulationRequest } from "./run-requests.ts";
-import { handleUploadRequest, isUploadRequest } from "./upload-requests.ts";
-import type { WorkerRequest } from "./worker-pool.ts";
+import { serveRequests } from "./serve-requests.ts";
 
-const port = globalThis as unknown as {
-  onmessage: (event: { readonly data: WorkerRequest }) => void;
-  postMessage(response: EngineResponse, transfer: readonly ArrayBufferLike[]): void;
-};
-
-/** Cancels the current request. */
-let stop = new AbortController();
-/** Finishes the current advice early. */
-let conclude = new AbortController();
-
-port.onmessage = async ({ data: request }) => {
-  if (request.kind === "start") return allowNestedWorkers(request.script, request.workers);
-  if (request.kind === "stop") return stop.abort();
-  if (request.kind === "conclude") return conclude.abort();
-  stop = new AbortController();
-  conclude = new AbortController();
-  const { signal } = stop;
-  const respond = (response: EngineResponse): void => {
-    if (!signal.aborted) port.postMessage(response, transferables(response));
-  };
-  if (isUploadRequest(request)) await handleUploadRequest(request, respond, conclude);
-  else if (request.kind === "judge") await handleComparisonRequest(request, respond, signal);
-  else {
-    // Progress is throttled to once per time slice.
-    await runInSlices(handleSimulationRequest(request), signal, (response, endsSlice) => {
-      if (endsSlice || response.kind !== "progress") respond(response);
-    });
-  }
-  if (signal.aborted) port.postMessage({ id: request.id, kind: "done" }, []);
-};
-
-/** Typed arrays are transferred, not copied. */
-function transferables(response: EngineResponse): readonly ArrayBufferLike[] {
-  return Object.values(response).flatMap((value) => (ArrayBuffer.isView(value) ? [value.buffer] : []));
-}
+serveRequests();

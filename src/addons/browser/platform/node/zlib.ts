@@ -1,4 +1,5 @@
 /** Browser shim for `node:zlib`: CRC-32 only, no compression. */
+import type * as original from "node:zlib";
 import { Refusal } from "../refusal.ts";
 
 /** IEEE 802.3, reflected. */
@@ -14,14 +15,17 @@ const table = Uint32Array.from({ length: 256 }, (_, byte) => {
  * Computes CRC-32.
  * @param before the CRC of the preceding data
  */
-export function crc32(data: string | Uint8Array, before = 0): number {
-  const bytes = typeof data === "string" ? new TextEncoder().encode(data) : data;
+export const crc32: typeof original.crc32 = (data, before = 0) => {
+  const bytes =
+    typeof data === "string"
+      ? new TextEncoder().encode(data)
+      : new Uint8Array(data.buffer, data.byteOffset, data.byteLength);
   let sum = ~before;
   for (const byte of bytes) sum = table[(sum ^ byte) & 0xff]! ^ (sum >>> 8);
   return ~sum >>> 0;
-}
+};
 
-export const constants = {};
+export const constants: Partial<typeof original.constants> = {};
 
 function missing(): never {
   throw new Refusal([
@@ -29,4 +33,5 @@ function missing(): never {
   ]);
 }
 
-export { missing as zstdCompressSync, missing as zstdDecompressSync };
+export const zstdCompressSync: typeof original.zstdCompressSync = missing;
+export const zstdDecompressSync: typeof original.zstdDecompressSync = missing;

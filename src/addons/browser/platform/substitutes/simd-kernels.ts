@@ -1,4 +1,3 @@
 /** Browser replacement for alignment's `simd-kernels.ts`: the content security policy forbids WebAssembly. */
-export function createSimdKernels(): undefined {
-  return undefined;
-}
+import type * as original from "../../../../../sim/protocol/resonance/alignment/simd-kernels.ts";
+export const createSimdKernels: typeof original.createSimdKernels = () => undefined;

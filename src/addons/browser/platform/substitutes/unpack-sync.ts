@@ -1,5 +1,4 @@
 /** Browser stub for `src/addons/importers/packed/unpack-sync.ts`: pages unpack files beforehand. */
+import type * as original from "../../../importers/packed/unpack-sync.ts";
 
-export function readPackedTextSync(): undefined {
-  return undefined;
-}
+export const readPackedTextSync: typeof original.readPackedTextSync = () => undefined;

@@ -36,7 +36,7 @@ function unpack(files: { [path: string]: Uint8Array }, name: string): string {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), files[path]);
   }
-  // A sweep does not copy its modules, and looks for them beside its folder.
+  // A sweep looks for its original modules beside its folder.
   if (name.startsWith("sweeps/")) cpSync(join(ARCHIVES, "scenarios"), join(folder, "sweeps"), { recursive: true });
   return join(folder, name);
 }

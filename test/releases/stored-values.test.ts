@@ -32,6 +32,7 @@ it("the fixtures of each release have rows in all the tables of that release", (
     "0.9.0": 19,
     "0.10.0": 19,
     "0.11.0": 19,
+    "0.12.0": 19,
   });
 });
 

@@ -86,6 +86,8 @@ export function readModelSettings(read: ReadJson): ModelSettings {
   const modules = readModules(read(MODEL_FILES.modules));
   const network = readNetwork(required(MODEL_FILES.network));
   const [input, prompts] = [optional(MODEL_FILES.input), optional(MODEL_FILES.prompts)];
+  checkInput(input);
+  prompts.oneOf("model_type", ["SentenceTransformer"]);
   prompts.oneOf("truncate_dim", [network.width]);
   return {
     ...network,
@@ -130,6 +132,17 @@ function readNetwork(file: SettingsFile): NetworkSettings {
     positions: file.count("max_position_embeddings"),
     epsilon,
   };
+}
+
+function checkInput(file: SettingsFile): void {
+  file.oneOf("transformer_task", ["feature-extraction"]);
+  file.oneOf("module_output_name", ["token_embeddings"]);
+  const modalities = new SettingsFile(file.name, file.values.modality_config ?? { text: {} }).values;
+  file.oneOf("modality_config", ["text"], Object.keys(modalities).join(", "));
+  new SettingsFile(file.name, modalities.text).oneOf("method_output_name", ["last_hidden_state"]);
+  // Python passes these on to the tokeniser or the network, where they can override any setting.
+  for (const [key, value] of Object.entries(file.values))
+    if (/_(kw)?args$/u.test(key) && Object.keys(value ?? {}).length > 0) file.oneOf(key, [null]);
 }
 
 /** Python overrides the limit in tokenizer.json with this one. */

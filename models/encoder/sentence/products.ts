@@ -7,6 +7,9 @@ import type * as Tf from "@tensorflow/tfjs-core";
 
 export type TensorOps = Pick<typeof Tf, "fused" | "matMul" | "tensor" | "tidy" | "transpose">;
 
+/** Up to about this size, a loop takes less time than a call of the back end; measured on MiniLM's attention. */
+const MAX_TERMS_IN_LOOP = 20_000;
+
 /** Returns the function from rows `x` to `x · weightsᵀ + biases`. The weights stay in the back end's memory. */
 export function linearMap(
   tf: TensorOps,
@@ -21,9 +24,23 @@ export function linearMap(
 
 /** Returns `a · b`, where `a` has `inner` columns. */
 export function multiply(tf: TensorOps, a: Float32Array, b: Float32Array, inner: number): Float32Array {
+  if ((a.length / inner) * b.length <= MAX_TERMS_IN_LOOP) return multiplyInLoop(a, b, inner);
   return valuesOf(tf, () =>
     tf.matMul(tf.tensor(a, [a.length / inner, inner]), tf.tensor(b, [inner, b.length / inner])),
   );
+}
+
+function multiplyInLoop(a: Float32Array, b: Float32Array, inner: number): Float32Array {
+  const [rows, columns] = [a.length / inner, b.length / inner];
+  const product = new Float32Array(rows * columns);
+  for (let row = 0; row < rows; row++) {
+    for (let column = 0; column < columns; column++) {
+      let sum = 0;
+      for (let at = 0; at < inner; at++) sum += a[row * inner + at] * b[at * columns + column];
+      product[row * columns + column] = sum;
+    }
+  }
+  return product;
 }
 
 function valuesOf(tf: TensorOps, compute: () => Tf.Tensor): Float32Array {

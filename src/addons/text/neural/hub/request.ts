@@ -38,7 +38,8 @@ export async function* request(
   for (let hop = 0; hop <= MAX_REDIRECTS && url !== null && /^https?:$/.test(url.protocol); hop++) {
     const proxy = proxyFor(url.protocol === "https:" ? "https" : "http");
     const limits = { connectTimeout: limitMs, headersTimeout: 0, bodyTimeout: limitMs };
-    const dispatcher = new EnvHttpProxyAgent({ httpProxy: proxy, httpsProxy: proxy, ...limits });
+    const noProxy = process.env.no_proxy || process.env.NO_PROXY || "";
+    const dispatcher = new EnvHttpProxyAgent({ httpProxy: proxy, httpsProxy: proxy, noProxy, ...limits });
     // The agent's own limit on headers would not cover a silent proxy.
     const silence = new AbortController();
     const timer = setTimeout(() => silence.abort(), limitMs);

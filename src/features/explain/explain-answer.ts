@@ -1,9 +1,10 @@
-/** Presents explanations: a table of incident counts, then each protocol's worst incidents and their causes. */
+/** Presents explanations: tables of incident counts and of texts, then each protocol's worst incidents and their causes. */
 import { shellCommand } from "../../../models/base/shell-command.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { type Answer, createAnswer, diagramSection, listing, simpleTable } from "../../../reports/answer/answer.ts";
 import { alignedLines } from "../../../reports/terminal-text.ts";
 import { formatElapsedTime } from "../../run/text/run-dates.ts";
+import { textTables } from "../text-table.ts";
 import type { Explained } from "./explain-run.ts";
 import { FINDINGS, type Finding, type Survey } from "./incident-survey.ts";
 
@@ -38,7 +39,10 @@ export function explainAnswer(protocols: readonly Explained[], names: readonly s
     ({ survey }) => survey && survey.findings.length + survey.slowest.length + (survey.lost?.count ?? 0) > 0,
   );
   return createAnswer({
-    tables: rows.length === 0 ? [] : [simpleTable("incidents", ["", ...titles], rows)],
+    tables: [
+      ...(rows.length === 0 ? [] : [simpleTable("incidents", ["", ...titles], rows)]),
+      ...textTables(protocols.map(({ protocol, texts }) => ({ name: protocol, texts }))),
+    ],
     method: hasFindings ? "For the causes, repeat the command with the options at the end of a line." : "",
     sections: protocols.flatMap(({ diagram, ...one }) => {
       const lines = protocolLines(one, names);

@@ -8,6 +8,7 @@ import type { IntervalFault, WorldFault } from "../../../sim/faults/fault.ts";
 import { Trace } from "../../../sim/trace/trace.ts";
 import { World } from "../../../sim/world.ts";
 import { QuestionError } from "../../run/input-error.ts";
+import type { TextDecisions } from "../../run/result.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
 import { isInReach } from "../../run/setup/nearby-subscriptions.ts";
 import type { BuiltProtocol } from "../../run/setup/protocol.ts";
@@ -16,6 +17,7 @@ import { mapYields, runInSlices, SLICES } from "../../run/slices.ts";
 import { createTimePhrases, findRunDates, formatElapsedTime } from "../../run/text/run-dates.ts";
 import { formatFigure, formatNameList } from "../../run/text/text-format.ts";
 import { dateToInterval, type ParsedDate, type RunInterval } from "../../run/text/time-parser.ts";
+import { observeTexts, type TextRecord } from "../../run/text-decisions.ts";
 import { messageName, parseMessageName } from "../message-name.ts";
 import { explainAlarm } from "./alarm-explanation.ts";
 import { evaluateAlarms, findAlarmEvents } from "./alarms.ts";
@@ -47,6 +49,8 @@ export interface Explained {
   readonly protocol: string;
   /** Covers the whole run; absent if only one event was requested. */
   readonly survey?: Survey;
+  /** The texts of the run, node or window, if it has any. */
+  readonly texts?: TextDecisions;
   /** Explanations of the requested events. */
   readonly stories: readonly Story[];
   /** Of the requested message or window, or else of the events before the first violation. */
@@ -77,14 +81,22 @@ export function* explainRun(built: BuiltScenario, protocol: BuiltProtocol, targe
   const inWindow = (ends: ExplainTarget) => [windowInquiry(built, protocol, resolveWindow(built, ends), node)];
   if (fromUs !== undefined || untilUs !== undefined) {
     const query = { ...resolveWindow(built, target), node: target.node };
-    const explained = yield* part(answer(inWindow(target)), 0, 2);
-    return { ...explained, diagram: yield* part(buildSequenceDiagram(built, protocol, query), 1, 2) };
+    const record = observeTexts(built.world, protocol, { ...query, node });
+    const parts = record ? 3 : 2;
+    const explained = yield* part(answer(inWindow(target)), 0, parts);
+    const diagram = yield* part(buildSequenceDiagram(built, protocol, query), 1, parts);
+    return {
+      ...explained,
+      diagram,
+      ...(record && { texts: yield* part(listTexts(built, protocol, record), 2, parts) }),
+    };
   }
   if (atUs !== undefined) {
     const alarms = alarmInquiries(built, resolveInterval(built, atUs), node).slice(0, MAX_EXPLANATIONS);
     return yield* answer(alarms.length > 0 ? alarms : inWindow({ fromUs: atUs }));
   }
-  const survey = yield* part(surveyRun(built, protocol, node), 0, node === undefined ? 1 : 2);
+  const texts = observeTexts(built.world, protocol, { node });
+  const survey = yield* part(surveyRun(built, protocol, node, texts), 0, node === undefined ? 1 : 2);
   const worst = survey.findings.slice(0, MAX_EXPLANATIONS);
   const violations = worst.filter(({ kind }) => kind === "violation");
   const inquiries = (node === undefined ? [] : worst.slice(violations.length)).flatMap(({ kind, atUs, window }) => {
@@ -97,7 +109,11 @@ export function* explainRun(built: BuiltScenario, protocol: BuiltProtocol, targe
   const messages = examples.map((one) => messageInquiry(built, one));
   const steps = answer([...violations.map((one) => violationInquiry(built, one)), ...inquiries, ...messages]);
   // Violations are rare, so the progress reserves no share for them.
-  const explained = { ...(yield* node === undefined ? mapYields(steps, () => 1) : part(steps, 1, 2)), survey };
+  const explained = {
+    ...(yield* node === undefined ? mapYields(steps, () => 1) : part(steps, 1, 2)),
+    survey,
+    ...(texts && { texts: texts.result() }),
+  };
   if (violations.length === 0) return explained;
   const drawing = buildSequenceDiagram(built, protocol, violationSequence(built, violations[0]));
   return { ...explained, diagram: yield* mapYields(drawing, () => 1) };
@@ -108,6 +124,14 @@ export function* computeDigest(built: BuiltScenario, { protocol, changes }: Buil
   const world = new World(built.world, protocol, [], changes);
   for (const slice of runInSlices(world, built.world.durationUs)) yield slice / SLICES;
   return world.digest.total();
+}
+
+/** Simulates to the end, since a queue or a batch can delay a text beyond any window. */
+function* listTexts(built: BuiltScenario, one: BuiltProtocol, record: TextRecord): Generator<number, TextDecisions> {
+  const world = new World(built.world, one.protocol, [record], one.changes);
+  record.begin(world);
+  for (const slice of runInSlices(world, built.world.durationUs)) yield slice / SLICES;
+  return record.result();
 }
 
 /** Scales the progress of one of several equal parts. */

@@ -15,6 +15,7 @@ import type { BuiltProtocol } from "../../run/setup/protocol.ts";
 import { runInSlices, SLICES } from "../../run/slices.ts";
 import { formatElapsedTime } from "../../run/text/run-dates.ts";
 import { formatCountOf, formatNameList } from "../../run/text/text-format.ts";
+import type { TextRecord } from "../../run/text-decisions.ts";
 import { headline } from "./alarm-explanation.ts";
 import { type Alarm, evaluateAlarms, findAlarmEvents } from "./alarms.ts";
 import { BurstDetector, MINUTE_US } from "./bursts.ts";
@@ -164,8 +165,14 @@ const MAX_FINDINGS = 20;
 /**
  * Runs a protocol to the end and collects incidents; yields progress from 0 to 1.
  * @param onlyNode restrict to this node
+ * @param texts also observes the run
  */
-export function* surveyRun(built: BuiltScenario, one: BuiltProtocol, onlyNode?: number): Generator<number, Survey> {
+export function* surveyRun(
+  built: BuiltScenario,
+  one: BuiltProtocol,
+  onlyNode?: number,
+  texts?: TextRecord,
+): Generator<number, Survey> {
   const { world: spec, audience } = built;
   const recorder = new RunRecorder(built);
   const { record, names, timePhrases: when } = recorder;
@@ -178,10 +185,11 @@ export function* surveyRun(built: BuiltScenario, one: BuiltProtocol, onlyNode?: 
   const world = new World(
     spec,
     one.protocol,
-    [record, traffic, contacts, messages, ...invariants.observers],
+    [record, traffic, contacts, messages, ...invariants.observers, ...(texts ? [texts] : [])],
     one.changes,
   );
   invariants.begin(world);
+  texts?.begin(world);
   try {
     for (const slice of invariants.guard(runInSlices(world, spec.durationUs, invariants.instants))) {
       if (slice === SLICES / 2) invariants.atMidpoint(world);

@@ -16,7 +16,7 @@ const COSTS_S: { readonly [path: string]: number } = JSON.parse(readFileSync(joi
 /** The folders of the kernel, the radios, the energy models and Resonance's parts. Their property tests are quick. */
 const CORE = /^test\/(sim\/(kernel|radio|net\/(air|radio)|energy|protocol\/(mesh|resonance))|models\/battery)/;
 /** The other quick tests. Any further file is slow, so `npm test` does not grow with the features. */
-const BASICS = /^test\/(house\/|determinism\/pinned-runs|cli\/four-uses)/;
+const BASICS = /^test\/(house\/|determinism\/pinned-runs|cli\/four-uses|models\/encoder\/sentence\/)/;
 
 const toPosix = (path: string): string => path.replaceAll("\\", "/");
 

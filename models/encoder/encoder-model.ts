@@ -4,8 +4,7 @@ import type { RngKey } from "../base/random.ts";
 import { ModelError } from "../base/setting-error.ts";
 import { isSymbolic, type SampleSymbols } from "../base/symbolic-samples.ts";
 import type { TextTable } from "../base/text-table.ts";
-import type { Work } from "../base/work.ts";
-import type { Backend } from "./text-encoder.ts";
+import type { EncodeTexts } from "./text-network.ts";
 import type { Fingerprint } from "./trained/provenance.ts";
 
 /** Context in which an encoder is built. */
@@ -25,20 +24,6 @@ export interface EncoderContext extends SampleSymbols {
   /** Hashes the training groups of `signal`, with their labels. */
   readonly fingerprint?: (() => Fingerprint) | undefined;
 }
-
-/** A text's vector and the cost of encoding it on a node. */
-export interface EncodedText {
-  readonly vector: Float32Array;
-  readonly work: Work;
-}
-
-/**
- * Returns the vector of each text.
- * @param encoder encoder name, or a neural network's path as written in the scenario
- * @param backend default: `wasm`
- * @throws EncoderError if the encoder is unknown or unusable
- */
-export type EncodeTexts = (encoder: string, texts: readonly string[], backend?: Backend) => readonly EncodedText[];
 
 /**
  * Returns the sensor's text table.
@@ -70,7 +55,7 @@ export function requireReadings(context: EncoderContext): void {
       ? ["windows of a signal", "trained or table"]
       : context.texts === undefined
         ? ["several quantities", "level-bundle"]
-        : ["texts", "letter-grams, use-lite or network"];
+        : ["texts", "letter-grams, minilm, sentence, use-lite or network"];
   throw new EncoderError(
     `This encoder takes single readings, but the sensor produces ${inputKind}.`,
     ["kind"],

@@ -10,12 +10,17 @@ export const BACKENDS = ["wasm", "native"] as const;
 
 export type Backend = (typeof BACKENDS)[number];
 
+/** A text's vector, and a node's cost of computing it. */
+export interface CostedVector {
+  readonly vector: Float32Array;
+  readonly work: Work;
+}
+
 /** A text encoder. Its output is bit-identical on every machine, except with the native back end. */
 export interface MeaningEncoder {
   readonly name: string;
   /** Neural encoders only. */
   readonly backend?: Backend | undefined;
-  readonly dimensions: number;
   /** Returns one vector per text. Only the direction is meaningful, not the norm. */
   vectorsOf(texts: readonly string[]): Promise<readonly Float32Array[]>;
   /**

@@ -8,8 +8,13 @@ import { ADDONS } from "../addons/assembled.ts";
 import { digestOfSources } from "./bundled.mjs";
 import { readCache, writeCache } from "./cache.ts";
 
-/** The hash of the core, and that of each add-on with model kinds. */
-type CodeHashes = { readonly core: string; readonly addons: { readonly [name: string]: string } };
+interface CodeHashes {
+  readonly core: string;
+  /** The hash of each add-on with model kinds. */
+  readonly addons: { readonly [name: string]: string };
+  /** The hash of the code that tokenises texts and runs their networks, which that of its add-on covers too. */
+  readonly networks?: string | undefined;
+}
 
 /** {@link CodeHashes} as JSON, substituted by the bundler. */
 declare const BUNDLED_CODE_HASHES: string;
@@ -68,9 +73,15 @@ export async function codeHashes(): Promise<CodeHashes> {
   const bundler = await import("rolldown").catch(() => undefined);
   const hash = (input: string) => (bundler ? hashMinified(bundler, input) : sources.slice(0, HEX_DIGITS));
   const addons: { [name: string]: string } = {};
-  for (const { name, kinds } of ADDONS)
-    if (kinds !== undefined) addons[name] = await hash(resolve(import.meta.dirname, `../addons/${name}/kinds.ts`));
-  const computed = { core: await hash(SIMULATION), addons };
+  let networks: string | undefined;
+  for (const { name, kinds, networks: runner } of ADDONS) {
+    const hashOwn = (path: string) => hash(resolve(import.meta.dirname, "../addons", name, path));
+    if (kinds !== undefined) addons[name] = await hashOwn("kinds.ts");
+    if (runner === undefined) continue;
+    networks = await hashOwn(runner.program);
+    addons[name] = hashOf(addons[name] + networks);
+  }
+  const computed = { core: await hash(SIMULATION), addons, networks };
   // The sources may have changed meanwhile.
   if (bundler !== undefined && digestOfSources() === sources) writeCache(CACHE, sources, computed);
   return computed;

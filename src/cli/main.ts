@@ -5,11 +5,13 @@ import { reserveStdout } from "../platform/node/stdout.ts";
 import { endThreads } from "../platform/node/thread.ts";
 import { runCommandLine } from "./command-line.ts";
 import { reportEarlyExit } from "./failure-document.ts";
+import { showBlockingCalls } from "./progress.ts";
 import { tolerateClosedPipes } from "./terminal.ts";
 
 const words = process.argv.slice(2);
 tolerateClosedPipes();
 reserveStdout();
+showBlockingCalls();
 reportEarlyExit(words);
 NodeRuntime.runMain(runCommandLine(words), {
   disableErrorReporting: true,

@@ -1,6 +1,7 @@
 /** Progress display with time estimates: a self-replacing line on a terminal, occasional lines elsewhere. */
 import { count } from "../../reports/number-format.ts";
 import type { JobStage } from "../features/command-result.ts";
+import { observeBlockingCalls } from "../platform/node/blocking-call.ts";
 
 /** No estimate during JIT warm-up. Our choice. */
 const WARM_UP_MS = 3000;
@@ -168,6 +169,7 @@ export function createProgress(stream: Stream, now: () => number) {
   /** The networks in training, in the order of their start. Only the first is shown. */
   const etas = new Map<string, EtaEstimator>();
   let runEta: RunEta | undefined;
+  let taskStartMs = 0;
   // A job may build its scenario several times.
   const logged = new Set<string>();
   const logOnce = (text: string): void => {
@@ -190,6 +192,12 @@ export function createProgress(stream: Stream, now: () => number) {
       else etas.get(network)?.note(now(), done);
       const [first] = etas.keys();
       if (network === first) update("Training", () => stageText(stage, etas.get(network)!.roughLeftMs));
+    } else if (stage.name === "preparing") {
+      const { task, done } = stage;
+      if (!logged.has(`${task}.`) || done === 0) taskStartMs = now();
+      logOnce(`${task}.`);
+      if (done === 1) line.clear();
+      else if (done !== undefined) line.update(() => progressBar(done, now() - taskStartMs));
     } else if (stage.name === "trained") {
       for (const note of stage.notes) line.log(note);
     } else if (stream.isTTY) line.replace(stageText(stage));
@@ -198,11 +206,41 @@ export function createProgress(stream: Stream, now: () => number) {
   return { show, clear: line.clear };
 }
 
+const BAR_WIDTH = 20;
+
+/** A download or an encoding has an even rate, so the mean so far predicts the rest. */
+function progressBar(done: number, elapsedMs: number): string {
+  const bar = "#".repeat(Math.floor(done * BAR_WIDTH)).padEnd(BAR_WIDTH, "-");
+  const leftS = done > 0 && elapsedMs > 0 ? (elapsedMs / done - elapsedMs) / 1000 : undefined;
+  return `[${bar}] ${Math.floor(done * 100)} %, ${timeLeftText(leftS)}`;
+}
+
+/** Shows the progress of the calls that block the main thread. No handler can run meanwhile, so Ctrl-C then ends the process directly. */
+export function showBlockingCalls(): void {
+  let progress: ReturnType<typeof createProgress> | undefined;
+  observeBlockingCalls({
+    onProgress(task) {
+      progress ??= createProgress(process.stderr, () => performance.now());
+      progress.show({ name: "preparing", ...task });
+    },
+    around(wait) {
+      const handlers = (["SIGINT", "SIGTERM"] as const).map(
+        (signal) => [signal, process.rawListeners(signal)] as const,
+      );
+      for (const [signal] of handlers) process.removeAllListeners(signal);
+      wait();
+      for (const [signal, listeners] of handlers) for (const one of listeners) process.on(signal, one as () => void);
+      progress?.clear();
+      progress = undefined;
+    },
+  });
+}
+
 /**
  * "42 %, about 7 s left".
  * @param remainingMs remaining time, if known
  */
-export function stageText(stage: Exclude<JobStage, { name: "trained" }>, remainingMs?: number): string {
+export function stageText(stage: Exclude<JobStage, { name: "trained" | "preparing" }>, remainingMs?: number): string {
   if (stage.name === "building")
     return stage.nodes === undefined ? "building the network" : `building a network of ${count(stage.nodes)} nodes`;
   if (stage.name === "drawing") return "rendering the page";

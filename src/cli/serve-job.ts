@@ -2,6 +2,7 @@
 import { once } from "node:events";
 import { parentPort } from "node:worker_threads";
 import type { JobStage, OnStage } from "../features/command-result.ts";
+import { observeBlockingCalls } from "../platform/node/blocking-call.ts";
 import { displayPath } from "../platform/node/display-path.ts";
 import { afterPrints } from "../platform/node/stdout.ts";
 import { setLoading } from "../platform/node/thread.ts";
@@ -49,9 +50,11 @@ export async function serveJob(jobs: Jobs): Promise<void> {
   setLoading(false);
   const [job] = (await once(port, "message")) as [JobMessage];
   setLoading(true); // the job loads its modules until its first message
-  await doJob(jobs, job, (message) => {
+  const post = (message: WorkerMessage): void => {
     setLoading(false);
     if (message.kind === "progress") port.postMessage(message);
     else afterPrints(() => port.postMessage(message));
-  });
+  };
+  observeBlockingCalls({ onProgress: (task) => post({ kind: "progress", stage: { name: "preparing", ...task } }) });
+  await doJob(jobs, job, post);
 }

@@ -135,7 +135,6 @@ export const sweep = Command.make(
       seeds: flags.seeds,
       flip: flags.flip,
     };
-    yield* attempt(async () => (await import("../features/run/backend.ts")).checkSweepBackend(request));
     const need = { request, command: part === undefined ? "sweep" : "shard", workers: flags.workers } as const;
     const missing = yield* attempt(async () => (await import("../features/train/index.ts")).findMissingModels(need));
     if (missing.paths.length > 0) yield* inThread("trainMissingModels", need);

@@ -47,9 +47,12 @@ const callJob = Effect.fnUntraced(function* <Result>(program: Program, name: str
   const progress = createProgress(process.stderr, () => performance.now());
   progress.show(name === "runPageJob" ? { name: "drawing" } : { name: "building", nodes: undefined });
   let hasTrained = false;
+  let kept = "";
   return yield* Effect.callback<Result, Failure>((resume) => {
     worker.on("message", (message: WorkerMessage) => {
       hasTrained ||= message.kind === "progress" && message.stage.name === "trained";
+      if (message.kind === "progress" && message.stage.name === "preparing")
+        kept = " The cache keeps any finished vectors.";
       if (message.kind === "progress") return progress.show(message.stage);
       worker.unref?.(); // timers in user code must not delay the exit
       if (message.kind === "done") return resume(Effect.succeed(message.result as Result));
@@ -63,6 +66,6 @@ const callJob = Effect.fnUntraced(function* <Result>(program: Program, name: str
     return Effect.promise(() => worker.terminate());
   }).pipe(
     Effect.ensuring(Effect.sync(progress.clear)),
-    Effect.onInterrupt(() => printToStderr(`Interrupted; nothing ${hasTrained ? "else " : ""}was written.`)),
+    Effect.onInterrupt(() => printToStderr(`Interrupted; nothing ${hasTrained ? "else " : ""}was written.${kept}`)),
   );
 });

@@ -1,5 +1,6 @@
 /** What a feature hands to the command line: its result, and its progress on the way. All of it is plain data, which threads can send. */
 import type { Answer } from "../../reports/answer/answer.ts";
+import type { TaskProgress } from "../platform/node/blocking-call.ts";
 
 export interface CommandResult<Data = unknown> {
   /** What `--json` prints. */
@@ -23,6 +24,8 @@ export type JobStage =
       readonly isRepeat?: true;
     }
   | { readonly name: "training"; readonly network: string; readonly done: number }
+  /** A model is downloaded, or encodes texts. */
+  | ({ readonly name: "preparing" } & TaskProgress)
   /** Missing models have been written. */
   | { readonly name: "trained"; readonly notes: readonly string[] }
   | { readonly name: "drawing" };

@@ -46,7 +46,7 @@ export function inputErrorLines(error: unknown): readonly string[] | undefined {
 export function noNeuralEncoderError(backend: string): InputError {
   return new InputError(
     `--backend ${backend} applies to neural encoders, and none is selected.`,
-    "Select use-lite or your own network, or omit --backend.",
+    "Select minilm, use-lite or your own network, or omit --backend.",
   );
 }
 

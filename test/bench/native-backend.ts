@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { parse } from "yaml";
@@ -46,10 +46,8 @@ it("computes nearly WebAssembly's vectors and the same work, and caches them sep
   expect(native.work).toEqual(wasm.work);
   expect((await encode("wasm", "shared")).components).toEqual(wasm.components);
   expect((await encode("native", "shared")).components).toEqual(native.components);
-  const [wasmAgain, nativeAgain] = [await encode("wasm", "empty"), await encode("native", "empty")];
-  const [first, second] = [native.tookMs / wasm.tookMs, nativeAgain.tookMs / wasmAgain.tookMs];
   console.log(
-    `${TEXTS.length} texts, native ÷ WebAssembly time: ${first.toFixed(2)} with loading, ${second.toFixed(2)} once loaded; largest difference ${largest.toExponential(0)}`,
+    `${TEXTS.length} texts, native ÷ WebAssembly time: ${(native.tookMs / wasm.tookMs).toFixed(2)} with loading; largest difference ${largest.toExponential(0)}`,
   );
 });
 
@@ -64,7 +62,7 @@ it("is named by resonance encoders", () => {
   expect(Object.fromEntries(backends)).toEqual({ "letter-grams": undefined, "use-lite (native)": "native" });
 });
 
-it("runs a scenario, and replays it on the same back end", () => {
+it("runs a scenario, and replays it from its stored vectors", () => {
   const out = join(folder, "run");
   const { protocols } = JSON.parse(
     command("run-cache", "run", scenario, "--backend", "native", "--out", out, "--json"),
@@ -73,8 +71,8 @@ it("runs a scenario, and replays it on the same back end", () => {
   expect(protocols.resonance.encoderBackend).toBe("native");
   expect(parse(readFileSync(join(out, RESOLVED_FILE), "utf8")).encoder.backend).toBe("native");
   command("replay-cache", "replay", out, "--verify");
-  for (const cache of ["run-cache", "replay-cache"])
-    expect(readdirSync(join(folder, cache, "vectors"))).toEqual([expect.stringMatching(/-native$/)]);
+  expect(existsSync(join(folder, "replay-cache"))).toBe(false);
+  expect(readdirSync(join(folder, "run-cache", "vectors"))).toEqual([expect.stringMatching(/-native$/)]);
 });
 
 it("does not reuse a sweep's results of the other back end", () => {

@@ -11,11 +11,7 @@ const AWAITS_ON_IMPORT = "models/base/hashes.ts";
 const HAS_CRYPTO_FIELD = "sim/protocol/resonance/handshake/";
 
 /** These encode all texts before a run begins, and may wait for files meanwhile. */
-const BEFORE_A_RUN = [
-  "src/addons/text/models/encoder/",
-  "models/encoder/letter-grams.ts",
-  "models/encoder/text-encoder.ts",
-];
+const BEFORE_A_RUN = ["models/encoder/letter-grams.ts", "models/encoder/text-encoder.ts"];
 
 /** Whether an offence is one of those that are allowed. */
 function isAllowed(path: string, sentence: string): boolean {

@@ -2,13 +2,14 @@
 import type { Backend } from "../../../models/encoder/text-encoder.ts";
 import type { Request } from "../../platform/node/command.ts";
 import { readScenario } from "../../platform/node/scenario-file.ts";
-import { onBackend } from "../../platform/node/tensorflow.ts";
 import { tryRead } from "../../platform/node/try-read.ts";
 import { noNeuralEncoderError } from "../../run/input-error.ts";
 import { type LoadResult, parseScenario } from "../../scenario/load.ts";
+import { formatSettingPath } from "../../scenario/problem.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import { sampleCells } from "../../scenario/sweep/cells.ts";
 import { loadSweep } from "../../scenario/sweep/load-sweep.ts";
+import { neuralEncoders } from "../../scenario/trained-encoders.ts";
 import { openRun } from "../simulation/index.ts";
 
 type Source = Pick<Request, "file" | "set">;
@@ -43,32 +44,9 @@ const valid = (loaded: LoadResult): readonly Scenario[] => (loaded.ok ? [loaded.
  */
 export function backendChanges(backend: Backend, source: Source, kind: SourceKind): readonly string[] {
   const scenarios = SCENARIO_LOADERS[kind](source);
-  const paths = new Set(scenarios.flatMap(neuralEncoders).map(({ path }) => path));
+  const paths = new Set(
+    scenarios.flatMap(({ settings }) => neuralEncoders(settings)).map(({ path }) => formatSettingPath(path)),
+  );
   if (scenarios.length > 0 && paths.size === 0) throw noNeuralEncoderError(backend);
   return [...paths].map((path) => `${path}.backend=${backend}`);
-}
-
-/**
- * Loads the native back end if a sweep selects it, so that the sweep stops with one error instead of failing in every run.
- * @throws EncoderError if it cannot be loaded
- */
-export async function checkSweepBackend(source: Source): Promise<void> {
-  const read = readScenario(source.file);
-  // Most sweeps need not be parsed twice.
-  if (!read.ok || ![read.bytes, ...source.set].some((text) => text.includes("native"))) return;
-  const encoders = SCENARIO_LOADERS.sweep(source).flatMap(neuralEncoders);
-  if (encoders.some(({ backend }) => backend === "native")) await onBackend("native", async () => {});
-}
-
-/** The neural encoders that a scenario names. */
-export function neuralEncoders({
-  settings,
-}: Scenario): readonly { readonly path: string; readonly backend: Backend }[] {
-  const perProtocol = Object.entries(settings.protocols).map(([name, { encoder }]) => ({
-    path: `protocols.${name}.encoder`,
-    encoder,
-  }));
-  return [{ path: "encoder", encoder: settings.encoder }, ...perProtocol].flatMap(({ path, encoder }) =>
-    encoder !== undefined && "backend" in encoder ? [{ path, backend: encoder.backend as Backend }] : [],
-  );
 }

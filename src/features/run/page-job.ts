@@ -1,8 +1,8 @@
 /** Worker job of `resonance report`: renders the page for stored results. */
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { openResults } from "../../run/store/open-results.ts";
-import type { FolderFiles } from "../../run/store/result-folder.ts";
+import { type FolderFiles, isInputCopy } from "../../run/store/result-folder.ts";
 import type { OnStage } from "../command-result.ts";
 import { renderPageFiles } from "./page-files.ts";
 
@@ -18,7 +18,9 @@ interface PageJob {
 export async function runPageJob({ folder, withPng, withLog }: PageJob, onStage: OnStage): Promise<FolderFiles> {
   const stored = await openResults(folder);
   onStage({ name: "drawing" });
-  const copies = withLog ? stored.manifest.files.flatMap(({ copy }) => copy ?? []) : [];
+  const copies = Object.keys(stored.manifest.contents).filter(
+    (path) => isInputCopy(path) && existsSync(join(folder, path)),
+  );
   const inputs = Object.fromEntries(copies.map((path) => [path, readFileSync(join(folder, path), "utf8")]));
   return renderPageFiles({ ...stored, inputs }, { withPng, withLog });
 }

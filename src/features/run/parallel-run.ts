@@ -13,6 +13,7 @@ import { ThreadPool } from "../../platform/node/thread-pool.ts";
 import type { DelegatedOutcome } from "../../run/run.ts";
 import { SLICES } from "../../run/slices.ts";
 import { findCustomKindUses } from "../../scenario/custom-modules.ts";
+import { neuralEncoders } from "../../scenario/trained-encoders.ts";
 import type { OnStage } from "../command-result.ts";
 import type { OpenedRun, RunPart } from "../simulation/index.ts";
 import {
@@ -24,7 +25,6 @@ import {
   simulation,
   toStage,
 } from "../simulation/index.ts";
-import { neuralEncoders } from "./backend.ts";
 
 /** About what a new thread spends on loading and compiling its code. */
 const THREAD_COST_S = 1;
@@ -81,7 +81,7 @@ export async function simulateInParallel(
 function canDelegate({ scenario, files }: OpenedScenario): boolean {
   return (
     findCustomKindUses(scenario.settings).length === 0 &&
-    neuralEncoders(scenario).length === 0 &&
+    neuralEncoders(scenario.settings).length === 0 &&
     files.every(({ absolute }) => statSync(absolute, { throwIfNoEntry: false })?.isFile())
   );
 }

@@ -72,7 +72,8 @@ export type ConcludedRun = RunArtifacts & { readonly result: { readonly conclusi
 /** Builds a run's record from the simulation's output, which must include tables. */
 export function recordRun(run: OpenedRun, { result, tables, saved, traces }: SimulationOutput): ConcludedRun {
   const { scenario, files } = run.parts.at(-1)!.opened;
-  const inputs = copyInputs(runInputFiles(run), runFileTexts(run));
+  const vectors = run.parts.flatMap(({ opened }) => opened.text.usedVectors ?? []);
+  const inputs = copyInputs(runInputFiles(run), runFileTexts(run), vectors);
   const { copies, copyOf } = inputs;
   const resolved = withFilePaths(
     scenario.readable,

@@ -15,6 +15,7 @@ import {
   loadFileHashes,
 } from "../../platform/node/sweep-inputs.ts";
 import { tryRead } from "../../platform/node/try-read.ts";
+import { VECTORS_FILE } from "../../run/store/result-folder.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { collectFiles, withFilePaths } from "../../scenario/file-references.ts";
 import { parseScenario, ScenarioLoader } from "../../scenario/load.ts";
@@ -66,8 +67,10 @@ export async function readStoredCell(folder: string, cell?: string, seed?: strin
   // Prefer the user's own file with a few overrides; fall back on the stored settings if that gives another run.
   // The file's expectations may name protocols that the sweep left out.
   const expectations = shortRequest.set.filter((one) => one.startsWith("expect="));
+  // Only a scenario in the folder reads its vectors.
+  const needsFolder = usesCopies || existsSync(join(folder, VECTORS_FILE));
   const stored =
-    !usesCopies && matchesStoredArms(shortRequest, arms)
+    !needsFolder && matchesStoredArms(shortRequest, arms)
       ? shortRequest
       : {
           file: storedScenario,

@@ -31,6 +31,7 @@ import { checkFind, type LoadedSweep, loadSweep } from "../../scenario/sweep/loa
 import { assignAxes, axisGroups } from "../../scenario/sweep/protocol-axes.ts";
 import type { SweepDefinition } from "../../scenario/sweep/read-sweep.ts";
 import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
+import { neuralEncoders } from "../../scenario/trained-encoders.ts";
 import type { AddedCell } from "../../study/conclusion/index.ts";
 import type { SweepJob } from "../../study/job.ts";
 import { selectInSweep } from "../../study/protocol-selection.ts";
@@ -85,6 +86,11 @@ export interface StudyPlan extends RunnablePlan {
   open(parameters: Parameters, changes?: Parameters, seed?: string): OpenedScenario;
   /** The settings of one protocol at any values of the axes and of other settings; `undefined` if they are excluded or invalid. */
   addedCell(cell: AddedCell, changes?: Parameters): KeyedSettings | undefined;
+  /**
+   * Downloads the models of the swept encoders and encodes their texts, so that no run has to.
+   * @throws {ScenarioError}
+   */
+  encodeTexts(): void;
   /** Warns if a cell needs very much work. */
   workloadWarnings(): readonly Diagnostic[];
 }
@@ -121,7 +127,7 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
   const inputFiles = new InputFiles(file, read);
   const tryOpen = (parameters: Parameters, seed?: string): OpenResult => {
     const opened = openLoaded(selected.scenario(parameters, seed), base, inputFiles.read);
-    if (opened.ok) inputFiles.markUsed(opened.files);
+    if (opened.ok) inputFiles.markUsed(opened);
     return opened;
   };
   const accepts = (values: Parameters): boolean => {
@@ -183,6 +189,10 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
     flip,
     files: inputFiles,
     fingerprint: createHash("sha256").update(JSON.stringify(fingerprintInputs)).digest("hex"),
+    encodeTexts() {
+      for (const parameters of survey().withNetworks) tryOpen(parameters);
+      inputFiles.encodeTexts();
+    },
     workloadWarnings: () => survey().workload,
     header(seeds, code, metadata) {
       const { unused: settingDiagnostics, validation } = survey();
@@ -249,11 +259,13 @@ function narrowAxis(axis: SweptAxis, given: Parameters): SweptAxis {
   };
 }
 
-/** Finds the written settings that have no effect with any swept value, the largest workload, and the validation of the swept models. */
+/** Finds the written settings that have no effect with any swept value, the largest workload, the validation of the swept models, and the cells with neural encoders. */
 function surveyCells({ axes, except, scenario }: LoadedSweep) {
   const scenarios: Scenario[] = [];
+  const withNetworks: Parameters[] = [];
   for (const { parameters } of sampleCells(axes, except)) {
     const loaded = scenario(parameters);
+    if (loaded.ok && neuralEncoders(loaded.scenario.settings).length > 0) withNetworks.push(parameters);
     if (loaded.ok && scenarios.push(loaded.scenario) === MAX_CELLS_FOR_WARNINGS) break;
   }
   const validation = validationOf(scenarios.map(({ settings }) => settings));
@@ -262,7 +274,7 @@ function surveyCells({ axes, except, scenario }: LoadedSweep) {
     ...distinctDiagnostics(scenarios.flatMap(inferredNetworkWarnings)),
     ...distinctDiagnostics(scenarios.flatMap(droppedSettingWarnings)),
   ];
-  return { unused, workload: workloadWarnings(...scenarios), validation };
+  return { unused, workload: workloadWarnings(...scenarios), validation, withNetworks };
 }
 
 /** More than the values of all but long numeric ranges, and loaded in a fraction of a second. Our choice. */

@@ -4,7 +4,8 @@ import { availableParallelism } from "node:os";
 import { diagnosticFields, diagnosticLines } from "../../../models/base/diagnostics/diagnostic.ts";
 import { createAnswer, listing } from "../../../reports/answer/answer.ts";
 import { formatCountWithNoun } from "../../../reports/number-format.ts";
-import { importers } from "../../addons/assembled.ts";
+import type { DryOutcome } from "../../addons/addon.ts";
+import { importers, networkRunner } from "../../addons/assembled.ts";
 import { checkCells } from "../../platform/node/check-cells.ts";
 import { machineMemoryBytes } from "../../platform/node/machine-memory.ts";
 import { checkScenario, problemLines, sweepOnlyKeys } from "../../platform/node/scenario-file.ts";
@@ -32,7 +33,9 @@ export function validateScenario(
   warnEarly?: (warning: string) => void,
   checkSearch?: SearchCheck,
 ): CommandResult & { readonly isValid: boolean; readonly scenario?: Scenario; readonly canSweep?: boolean } {
-  const checked = checkScenario({ file, set, seed: undefined }, warnEarly);
+  const { value: checked, hasPlaceholders } = withoutEncoding(() =>
+    checkScenario({ file, set, seed: undefined }, warnEarly),
+  );
   if (!checked.ok) {
     const { problems } = checked;
     return {
@@ -41,11 +44,12 @@ export function validateScenario(
       notes: problemLines(problems),
     };
   }
-  const { scenario, text, diagnostics, site, tracks } = checked;
+  const { scenario, text, site, tracks } = checked;
+  const diagnostics = checked.diagnostics.filter(({ protocol }) => !hasPlaceholders || protocol === undefined);
   const readings = importers?.summariseLog(scenario.settings.sensor, scenario.sensorUnit, text);
   const messages = summariseMessageSensor(scenario, text);
   const signal = summariseSignalSensor(scenario, text);
-  const { problems: found, size } = checkStudy(scenario, { file, set }, checkSearch);
+  const { problems: found, size } = withoutEncoding(() => checkStudy(scenario, { file, set }, checkSearch)).value;
   // A malformed section has no cells, and does not affect a single run.
   const problems = found.filter(({ path }) => !/^(sweep|find|repeat|tune)\b/.test(path));
   const isValid = problems.length === 0;
@@ -63,6 +67,7 @@ export function validateScenario(
     formatColumnRoles(scenario.settings.sensor, signal?.timeColumns),
     ...new Set(diagnostics.flatMap((one) => (one.code === "vector-columns" && one.level === "note" ? one.text : []))),
     `${file} can be run.`,
+    hasPlaceholders ? NOT_ENCODED : undefined,
     size && (scenario.tune === undefined ? formatStudySize(size) : TUNED_SIZE),
     size && scenario.find && FIND_SIZE,
   ].filter((line) => line !== undefined);
@@ -95,6 +100,13 @@ export function validateScenario(
 }
 
 type SearchCheck = Awaited<ReturnType<typeof loadSearchCheck>>;
+
+const NOT_ENCODED =
+  "Its sentence model was neither downloaded nor run. The first run does that, and gives the protocols' warnings.";
+
+function withoutEncoding<T>(check: () => T): DryOutcome<T> {
+  return networkRunner?.withoutEncoding(check) ?? { value: check(), hasPlaceholders: false };
+}
 
 const TUNED_SIZE = "A sweep searches each protocol's settings, and confirms them on fresh seeds.";
 

@@ -11,6 +11,34 @@ interface BlockingCall<Job> {
 
 type Reply<Answer> = { readonly answer: Answer } | { readonly stack: string };
 
+/** A long step of a call, such as "Downloading a model (91 MB)", with the fraction done if that is known. */
+export interface TaskProgress {
+  readonly task: string;
+  readonly done?: number;
+}
+
+/** Shows what a blocked thread waits for. */
+export interface CallObserver {
+  onProgress(progress: TaskProgress): void;
+  /** Surrounds each wait, during which the thread handles no event. */
+  around?(wait: () => void): void;
+}
+
+/** Progress is passed on at this interval, which is frequent enough to look live. */
+const POLL_MS = 100;
+
+let observer: CallObserver | undefined;
+
+/** Sets the observer of this thread's calls, which are made deep in the set-up of a run. */
+export function observeBlockingCalls(next: CallObserver | undefined): void {
+  observer = next;
+}
+
+/** Worker side: reports progress to the caller's observer. */
+export function reportTask(progress: TaskProgress): void {
+  (workerData as BlockingCall<unknown>).port.postMessage(progress);
+}
+
 /**
  * A blocked caller receives no events, so it would wait for ever for a thread that has died. This small thread in between starts the
  * worker, and reports its end.
@@ -41,8 +69,18 @@ export function callBlocking<Job, Answer>(program: URL, job: Job): Answer {
   const { port1: deaths, port2: deathPort } = new MessageChannel();
   const data = { program: program.href, call, deathPort };
   new Worker(SUPERVISOR, { eval: true, workerData: data, transferList: [port, deathPort] }).unref();
-  Atomics.wait(isDone, 0, 0);
-  const reply = receiveMessageOnPort(replyPort)?.message as Reply<Answer> | undefined;
+  let reply = undefined as Reply<Answer> | undefined;
+  const wait = (): void => {
+    for (let hasEnded = false; !hasEnded; ) {
+      hasEnded = Atomics.wait(isDone, 0, 0, POLL_MS) !== "timed-out";
+      for (let next = receiveMessageOnPort(replyPort); next !== undefined; next = receiveMessageOnPort(replyPort)) {
+        if ("task" in next.message) observer?.onProgress(next.message);
+        else reply = next.message;
+      }
+    }
+  };
+  if (observer?.around) observer.around(wait);
+  else wait();
   const death = receiveMessageOnPort(deaths)?.message;
   replyPort.close();
   deaths.close();

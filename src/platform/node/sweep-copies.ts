@@ -33,22 +33,22 @@ export function keepInputs(target: SweepFolder, inputs: InputFiles, onNote?: OnN
   // The originals must not be replaced or removed.
   if (used.some(({ absolute }) => portableRelativePath(target.folder, absolute).startsWith(`${INPUTS_FOLDER}/`)))
     return;
-  const { copies, copyOf } = copyInputs(used, inputs.texts());
+  const { copies, copyOf } = copyInputs(used, inputs.texts(), inputs.encodeTexts());
+  const contents = Object.fromEntries(Object.entries(copies).map(([path, content]) => [path, sha256Hex(content)]));
   if (used.some((file) => copyOf(file) === null)) {
     onNote?.(
       "The input files were not copied, since they exceed 5 MB or include a set of files. Keep them to repeat a run.",
     );
-    writeCopies(target, NO_COPIES, {}, onNote);
+    writeCopies(target, { files: [], contents }, copies, onNote);
     return;
   }
   const files = used.map((file) => ({ name: inputs.relativeName(file.absolute), key: file.key, copy: copyOf(file)! }));
-  const contents = Object.fromEntries(Object.entries(copies).map(([path, content]) => [path, sha256Hex(content)]));
   writeCopies(target, { files, contents }, copies, onNote);
 }
 
 /** Gives a merged folder the copies of the first shard that has them intact. */
 export function adoptInputs(target: SweepFolder, shards: readonly SweepFolder[], onNote?: OnNote): void {
-  const source = shards.find((shard) => readCopies(shard) !== undefined);
+  const source = shards.find((shard) => !lacksCopies(shard));
   if (source === undefined) return;
   const list = loadCopyList(source.store)!;
   const copies = Object.keys(list.contents).map((path) => [path, readCopy(source.folder, list, path)!]);

@@ -4,12 +4,25 @@
  */
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { isModulePath } from "../../../sim/protocol/custom/custom-kind.ts";
+import { build } from "../../run/setup/build.ts";
 import type { FileTexts } from "../../run/setup/file-texts.ts";
+import { SetupError } from "../../run/setup/setup-error.ts";
+import type { StoredVectors } from "../../run/store/stored-vectors.ts";
 import type { FileKind } from "../../scenario/file-references.ts";
+import { simulatingOutOfRange } from "../../scenario/resolved.ts";
+import { neuralEncoders } from "../../scenario/trained-encoders.ts";
 import type { InputHashes } from "../../study/job.ts";
 import { contentKey } from "../../study/store/cache-keys.ts";
 import type { PlannedCell, SweepStore } from "../../study/store/sweep-store.ts";
-import { fileTexts, type OpenedFile, type ReadFile, readInputFile } from "./scenario-file.ts";
+import { ScenarioError } from "./load-scenario.ts";
+import {
+  fileTexts,
+  type OpenedFile,
+  type OpenedScenario,
+  type ReadFile,
+  readInputFile,
+  setupProblem,
+} from "./scenario-file.ts";
 
 /** Key in the store's metadata. */
 const FILES_KEY = "files";
@@ -36,13 +49,17 @@ export class InputFiles {
   readonly directory: string;
   /** The files of the scenarios opened so far, each with the last key of its setting. */
   readonly used = new Map<string, OpenedFile & { readonly key: string }>();
+  private readonly scenarioFile: string;
   private readonly cache = new Map<string, ReturnType<ReadFile>>();
   private readonly guests = new Map<string, FileKind>();
+  /** One scenario for each combination of texts and networks. */
+  private readonly withNetworks = new Map<string, OpenedScenario>();
   private readonly readUncached: ReadFile;
 
   /** @param scenario the scenario file */
   constructor(scenario: string, readUncached = readInputFile) {
     this.directory = resolve(dirname(scenario));
+    this.scenarioFile = scenario;
     this.readUncached = readUncached;
   }
 
@@ -57,11 +74,36 @@ export class InputFiles {
   };
 
   /** Adds the files of an opened scenario to {@link used}. */
-  markUsed(files: readonly OpenedFile[]): void {
+  markUsed(opened: OpenedScenario): void {
+    const { files, scenario } = opened;
+    const { sensor } = scenario.settings;
+    for (const { network, settings } of neuralEncoders(scenario.settings)) {
+      const key = JSON.stringify([sensor, network, "numbers" in settings && settings.numbers]);
+      if (!this.withNetworks.has(key)) this.withNetworks.set(key, opened);
+    }
     for (const file of files) {
       const key = file.path.findLast((one) => typeof one === "string")!;
       this.used.set(`${key} ${file.absolute}`, { ...file, written: file.absolute, key });
     }
+  }
+
+  /**
+   * Encodes the texts of the scenarios opened so far, by setting them up, and returns their vectors.
+   * @throws ScenarioError if an encoder is unusable
+   */
+  encodeTexts(): readonly StoredVectors[] {
+    return [...new Set(this.withNetworks.values())].map(({ scenario, text }) => {
+      try {
+        if (text.usedVectors!.networks.size === 0) build(simulatingOutOfRange(scenario), text);
+      } catch (error) {
+        // The check of the cells reports any other error, with its cell.
+        if (error instanceof SetupError && error.path.includes("encoder"))
+          throw new ScenarioError([
+            setupProblem({ file: this.scenarioFile, set: [], seed: undefined }, scenario, error),
+          ]);
+      }
+      return text.usedVectors!;
+    });
   }
 
   /** The texts of the used files as they were read, by absolute path. */

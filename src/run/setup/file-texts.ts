@@ -1,6 +1,7 @@
 /** Access to the input files that a scenario names. */
 
-import type { EncodeTexts } from "../../../models/encoder/encoder-model.ts";
+import type { EncodeTexts } from "../../../models/encoder/text-network.ts";
+import type { StoredVectors } from "../store/stored-vectors.ts";
 
 /** A file in chunks, with a hash that identifies its content. */
 export type LongText = Iterable<string> & { readonly sha256?: string | undefined };
@@ -12,4 +13,6 @@ export interface FileTexts {
   readonly long?: ((path: string) => LongText | undefined) | undefined;
   /** Text vectors from encoders that run outside the simulation. */
   readonly encoded?: EncodeTexts | undefined;
+  /** What `encoded` has supplied so far. */
+  readonly usedVectors?: StoredVectors;
 }

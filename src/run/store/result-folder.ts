@@ -15,6 +15,8 @@ export const LOG_FILE = "log.txt";
 export const CHARTS_FOLDER = "charts";
 const TABLES_FOLDER = "tables";
 export const INPUTS_FOLDER = "inputs";
+/** The vectors of the neural text encoders. A scenario in the same folder reads them instead of running its networks. */
+export const VECTORS_FILE = `${INPUTS_FOLDER}/text-vectors.json`;
 /** Present only if traces were requested. */
 export const TRACE_FOLDER = "trace";
 /** Present only if captures were requested. A replay can add or replace them, so the manifest does not cover them. */

@@ -1,5 +1,6 @@
 /** The simulator that report pages embed. */
-import type { PageSimulator } from "../../../../reports/page/embedded-simulator.ts";
+import type { PageScenario, PageSimulator } from "../../../../reports/page/embedded-simulator.ts";
+import { VECTORS_FILE } from "../../../run/store/result-folder.ts";
 import type { FileReference } from "../../../scenario/file-references.ts";
 import type { ReportScenario } from "../../addon.ts";
 import { pagePartFiles, pageParts } from "../bundle/page-parts.ts";
@@ -13,6 +14,18 @@ export const SET_NOTICE = "This page has no animation: pages cannot read a set o
 function isInSet({ written, path, isRecordings }: FileReference): boolean {
   const isTableName = /^[^*?]*\.(?!zip$|wav$)[a-z]+$/i.test(written);
   return isRecordings === true && (typeof path.at(-1) === "number" || !isTableName);
+}
+
+/** Larger files would slow the page down. Our choice, as for logs. */
+const VECTORS_BYTES_MAX = 5_000_000;
+
+/** The vectors reveal a log's texts, so a page that asks for its input files asks for the vectors too. */
+function withVectors(scenario: PageScenario, vectors: string | undefined): PageScenario {
+  if (vectors === undefined) return scenario;
+  const { files, missing } = scenario;
+  return missing.length > 0 || vectors.length > VECTORS_BYTES_MAX
+    ? { ...scenario, missing: [...missing, VECTORS_FILE] }
+    : { ...scenario, files: { ...files, [VECTORS_FILE]: vectors } };
 }
 
 /** The simulator with its scenario, or the reason why there is none; `undefined` if this version cannot read the scenario. */
@@ -30,7 +43,7 @@ export async function simulator(source: ReportScenario): Promise<PageSimulator |
   const parts = await pageParts();
   if (typeof parts === "string") return parts;
   const { starter, results } = parts;
-  const data = { ...scenario, ...(protocols.length > 0 && { protocols }) };
+  const data = { ...withVectors(scenario, source.vectors), ...(protocols.length > 0 && { protocols }) };
   return { starter, hashes: [results.hash], packed: results.packed, data, scenes };
 }
 

@@ -1,45 +1,34 @@
 /** Runs a TensorFlow.js text embedding network. */
 
-import type { EncodedText } from "../../../../models/encoder/encoder-model.ts";
 import { EncoderError } from "../../../../models/encoder/encoder-model.ts";
 import type { Backend } from "../../../../models/encoder/text-encoder.ts";
-import type { Work } from "../../../../sim/host.ts";
+import type { EncodedText } from "../../../../models/encoder/text-network.ts";
+import type { Tokeniser } from "../../../../models/encoder/tokenisers.ts";
 import type { GraphModel, KernelRun, Tensor, TensorFlow, TensorPort } from "../../../platform/node/tensorflow.ts";
 import { onBackend } from "../../../platform/node/tensorflow.ts";
-import type { Tokeniser } from "../models/encoder/tokenisers.ts";
 import type { ModelFiles } from "./tfjs-model-files.ts";
 
 // Cost of one neural network inference, counted from its profiled kernels.
 
-const BYTES_PER_ELEMENT = 4;
-
-/** Kernels that only change metadata. */
-const FREE_KERNELS = new Set(["Reshape", "ExpandDims", "Squeeze", "Identity", "Shape"]);
-/** Kernels that read and write each output element once. */
-const COPY_KERNELS = new Set([
+/** Kernels that only change metadata, or copy elements. */
+const FREE_KERNELS = new Set([
+  ...["Reshape", "ExpandDims", "Squeeze", "Identity", "Shape"],
   ...["Cast", "Concat", "GatherNd", "GatherV2", "Pack", "PadV2", "Range", "ScatterNd", "Slice", "SparseToDense"],
   ...["SplitV", "StridedSlice", "Tile", "Transpose", "Unpack"],
 ]);
 /** Per element: maximum, subtraction, exponential, sum, division. */
 const SOFTMAX_OPERATIONS = 5;
 
-/**
- * Sums operations and memory traffic over all kernels. A multiply-accumulate counts as two operations; a function such as tan counts as
- * one, although it takes longer. Every input is read from memory and every output written.
- */
-export function countInferenceWork(kernels: readonly KernelRun[]): Work {
-  let [operations, bytes] = [0, 0];
+/** Sums the operations of all kernels. A multiply-accumulate counts as two; a function such as tan counts as one, although it takes longer. */
+export function countInferenceOperations(kernels: readonly KernelRun[]): number {
+  let operations = 0;
   for (const kernel of kernels) {
     if (FREE_KERNELS.has(kernel.name)) continue;
     const inputs = kernel.inputShapes.map((shape) => elementCount(shape ?? []));
     const output = kernel.outputShapes.reduce((sum, shape) => sum + elementCount(shape), 0);
-    if (COPY_KERNELS.has(kernel.name)) bytes += 2 * output * BYTES_PER_ELEMENT;
-    else {
-      operations += countOperations(kernel, output, Math.max(output, ...inputs));
-      bytes += (output + inputs.reduce((sum, size) => sum + size, 0)) * BYTES_PER_ELEMENT;
-    }
+    operations += countOperations(kernel, output, Math.max(output, ...inputs));
   }
-  return { operations, bytes, forAccelerator: true };
+  return operations;
 }
 
 /** @param largest element count of the largest input or output */
@@ -67,13 +56,15 @@ const MAX_TOKENS = 512;
 /** Larger batches take more memory and are no faster. Our choice. */
 const BATCH_TOKENS = 2048;
 
+type Inference = Omit<EncodedText, "weightCount">;
+
 /** A neural network that maps each text to one vector. */
 export class EmbeddingNetwork {
   readonly dimensions: number;
   readonly #tf: TensorFlow;
   readonly #compute: Computation;
   readonly #tokenise: Tokeniser;
-  readonly #workByLength = new Map<number, Work>();
+  readonly #operationsByLength = new Map<number, number>();
   /** The same network in WebAssembly. Back ends split a graph into different kernels, and a node's work must not depend on that. */
   #reference: EmbeddingNetwork = this;
 
@@ -111,9 +102,9 @@ export class EmbeddingNetwork {
   }
 
   /** Batches texts of equal length, which is bit-exact in WebAssembly. A text without letters gives a zero vector. */
-  async encode(texts: readonly string[]): Promise<readonly EncodedText[]> {
+  async encode(texts: readonly string[]): Promise<readonly Inference[]> {
     const tokens = texts.map((text) => this.#tokenise(text).slice(0, MAX_TOKENS));
-    const encoded: EncodedText[] = new Array(texts.length);
+    const encoded: Inference[] = new Array(texts.length);
     for (const [length, indices] of Map.groupBy(tokens.keys(), (at) => tokens[at]!.length)) {
       if (length === 0) for (const at of indices) encoded[at] = this.#zeroVector();
       else await this.#encodeSameLength(length, indices, tokens, encoded);
@@ -125,12 +116,12 @@ export class EmbeddingNetwork {
     length: number,
     indices: readonly number[],
     tokens: readonly (readonly number[])[],
-    encoded: EncodedText[],
+    encoded: Inference[],
   ): Promise<void> {
-    const work =
-      this.#workByLength.get(length) ??
+    const operations =
+      this.#operationsByLength.get(length) ??
       (await onBackend("wasm", () => this.#reference.#profileWork(tokens[indices[0]!]!)));
-    this.#workByLength.set(length, work);
+    this.#operationsByLength.set(length, operations);
     const batchSize = Math.max(1, Math.floor(BATCH_TOKENS / length));
     for (let from = 0; from < indices.length; from += batchSize) {
       const batch = indices.slice(from, from + batchSize);
@@ -139,19 +130,19 @@ export class EmbeddingNetwork {
       output.dispose();
       if (!numbers.every(Number.isFinite)) throw nonFiniteError();
       for (const [row, at] of batch.entries())
-        encoded[at] = { vector: numbers.slice(row * this.dimensions, (row + 1) * this.dimensions), work };
+        encoded[at] = { vector: numbers.slice(row * this.dimensions, (row + 1) * this.dimensions), operations };
     }
   }
 
   /** Profiles the work for one text of this length. */
-  async #profileWork(tokens: readonly number[]): Promise<Work> {
+  async #profileWork(tokens: readonly number[]): Promise<number> {
     const { result, kernels } = await this.#tf.profile(() => this.#compute([tokens]));
     result.dispose();
-    return countInferenceWork(kernels);
+    return countInferenceOperations(kernels);
   }
 
-  #zeroVector(): EncodedText {
-    return { vector: new Float32Array(this.dimensions), work: { operations: 0, bytes: 0, forAccelerator: true } };
+  #zeroVector(): Inference {
+    return { vector: new Float32Array(this.dimensions), operations: 0 };
   }
 }
 

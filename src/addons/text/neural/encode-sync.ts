@@ -2,41 +2,63 @@
  * Synchronous text encoding. Neural networks load asynchronously but a World is built synchronously, so a worker thread encodes while this
  * thread blocks. Vectors are cached on disk, so only the first call is slow.
  */
-import { createHash } from "node:crypto";
-import { type EncodedText, UnusableEncoderError } from "../../../../models/encoder/encoder-model.ts";
+import { BoundedCache } from "../../../../models/base/bounded-cache.ts";
+import { LetterGrams } from "../../../../models/encoder/letter-grams.ts";
+import { MINI_LM } from "../../../../models/encoder/sentence/transformer-cost.ts";
+import type { EncodedText, TextNetwork } from "../../../../models/encoder/text-network.ts";
 import { bundledOrSource } from "../../../bundle/bundled.mjs";
 import { callBlocking } from "../../../platform/node/blocking-call.ts";
-import type { EncodeAnswer, EncodeJob } from "./encode-worker.ts";
+import { sha256Hex } from "../../../run/store/sha256.ts";
+import type { DryOutcome, EncodeRequest } from "../../addon.ts";
+import { type Answer, type EncodeJob, type EncodeResult, fromAnswer } from "./encode-job.ts";
+import { defaultCacheFolder } from "./vector-cache.ts";
 
 const isSource = import.meta.url.endsWith(".ts");
 const workerUrl = isSource
   ? () => bundledOrSource("src/addons/text/neural/encode-worker.ts")
   : () => new URL("./encode-worker.js", import.meta.url);
 
-/** A sweep encodes the same texts for thousands of runs. */
-const cache = new Map<string, readonly EncodedText[]>();
-const MAX_CACHE_ENTRIES = 8;
+/** A sweep encodes the same texts for thousands of runs. The size is that of the longest list of encoders. */
+const results = new BoundedCache<EncodeResult>(16);
+
+/** The state of {@link withoutEncoding}, while it runs. */
+let dryRun: { hasPlaceholders: boolean } | undefined;
 
 /**
  * Encodes texts, blocking until done.
- * @param version the hash of the network, if it is a file
+ * @param cache the folder of the vector cache
  * @throws EncoderError
  */
-export function encodeTextsSync(job: EncodeJob, version = ""): readonly EncodedText[] {
-  const key = createHash("sha256")
-    .update(JSON.stringify([job, version]))
-    .digest("hex");
-  const cached = cache.get(key);
-  if (cached !== undefined) return cached;
-  const encoded = encodeInWorker(job);
-  if (cache.size >= MAX_CACHE_ENTRIES) cache.clear();
-  cache.set(key, encoded);
-  return encoded;
+export function encodeTextsSync(request: EncodeRequest, cache: string = defaultCacheFolder()): readonly EncodedText[] {
+  const { encoded } = callWorker(request, cache);
+  if (encoded !== undefined) return encoded;
+  dryRun!.hasPlaceholders = true;
+  const letters = new LetterGrams(MINI_LM.width);
+  return request.texts.map((text) => ({ vector: letters.vectorOf(text), operations: 1, weightCount: 1 }));
 }
 
-/** @throws EncoderError rethrown from the worker */
-function encodeInWorker(job: EncodeJob): readonly EncodedText[] {
-  const answer = callBlocking<EncodeJob, EncodeAnswer>(workerUrl(), job);
-  if (answer.kind === "encoded") return answer.texts;
-  throw new UnusableEncoderError(answer.message, answer.path, answer.hint);
+/**
+ * The commit that a revision names. The hub is asked only if the cache does not know it.
+ * @throws EncoderError
+ */
+export function findCommitSync(network: TextNetwork): string {
+  return callWorker({ network, places: [], texts: [] }, defaultCacheFolder()).revision!;
+}
+
+/** Runs a check in which no sentence model is downloaded or run. Placeholders stand for vectors that are not cached. */
+export function withoutEncoding<T>(check: () => T): DryOutcome<T> {
+  dryRun = { hasPlaceholders: false };
+  try {
+    const value = check();
+    return { value, hasPlaceholders: dryRun.hasPlaceholders };
+  } finally {
+    dryRun = undefined;
+  }
+}
+
+function callWorker(request: EncodeRequest, cache: string): EncodeResult {
+  const job: EncodeJob = { ...request, cache, isDry: dryRun !== undefined && request.network.format === "sentence" };
+  return results.get(sha256Hex(JSON.stringify(job)), () =>
+    fromAnswer(callBlocking<EncodeJob, Answer<EncodeResult>>(workerUrl(), job)),
+  );
 }

@@ -1,30 +1,87 @@
-/** Worker thread that encodes texts while the calling thread blocks. */
-import { type EncodedText, EncoderError } from "../../../../models/encoder/encoder-model.ts";
-import type { Backend } from "../../../../models/encoder/text-encoder.ts";
-import { serveBlockingCall } from "../../../platform/node/blocking-call.ts";
-import { openEncoder } from "./open-encoder.ts";
+/** Worker thread that supplies vectors while the calling thread blocks: it reads the cache, and has the missing ones computed. */
+import { basename } from "node:path";
+import { EncoderError } from "../../../../models/encoder/encoder-model.ts";
+import { type EncodedText, networkKey, type TextNetwork } from "../../../../models/encoder/text-network.ts";
+import { formatCountWithNoun } from "../../../../reports/number-format.ts";
+import { codeHashes } from "../../../bundle/code-identity.ts";
+import { reportTask, serveBlockingCall } from "../../../platform/node/blocking-call.ts";
+import { sha256Hex } from "../../../run/store/sha256.ts";
+import { type EncodeJob, type EncodeResult, toAnswer } from "./encode-job.ts";
+import { cachedCommit } from "./hub/cache.ts";
+import { fetchModel, resolveCommit } from "./hub/download.ts";
+import { hashModel } from "./model-hash.ts";
+import { encodeInThreads } from "./network-threads.ts";
+import { describeModel, isModelFile } from "./sentence/model-folder.ts";
+import { VectorCache } from "./vector-cache.ts";
 
-export interface EncodeJob {
-  /** Passed to {@link openEncoder}. */
-  readonly encoder: string;
-  readonly backend: Backend;
-  readonly texts: readonly string[];
+const BYTES_PER_MB = 1e6;
+
+await serveBlockingCall((job: EncodeJob) => toAnswer(() => supplyVectors(job)));
+
+async function supplyVectors(job: EncodeJob): Promise<EncodeResult> {
+  const revision = await findRevision(job);
+  const network = { ...job.network, revision };
+  const identity = sha256Hex(`${(await codeHashes()).networks} ${networkKey(network)}`);
+  const cache = new VectorCache(job.cache, `${identity}-${network.backend}`);
+  const known = new Map<string, EncodedText>();
+  const findMissing = (): readonly string[] => {
+    const unknown = [...new Set(job.texts)].filter((text) => !known.has(text));
+    for (const [text, encoded] of cache.load(unknown)) known.set(text, encoded);
+    return unknown.filter((text) => !known.has(text));
+  };
+  if (findMissing().length > 0) {
+    const local = findLocalModel(job);
+    if (job.isDry) return { revision, encoded: undefined };
+    const name = network.model ?? basename(local ?? network.format);
+    const encodeMissing = async (): Promise<void> => {
+      // The previous lock holder has often encoded the same texts.
+      const missing = findMissing();
+      if (missing.length === 0) return;
+      const path = network.model === undefined ? local : await download(network);
+      const task = `Encoding ${formatCountWithNoun(missing.length, "text")} with ${name}`;
+      const knownBefore = known.size;
+      reportTask({ task, done: 0 });
+      await encodeInThreads({ ...network, path }, missing, async (batch) => {
+        // A write failure is ignored: the texts are simply encoded again next time.
+        await cache.store(batch);
+        for (const [text, encoded] of batch) known.set(text, encoded);
+        reportTask({ task, done: (known.size - knownBefore) / missing.length });
+      });
+    };
+    await cache.withLock(encodeMissing, () => reportTask({ task: `Waiting for another process that runs ${name}` }));
+  }
+  return { revision, encoded: job.texts.map((text) => known.get(text)!) };
 }
 
-export type EncodeAnswer =
-  | { readonly kind: "encoded"; readonly texts: readonly EncodedText[] }
-  | { readonly kind: "refused"; readonly message: string; readonly path: readonly string[]; readonly hint: string };
+async function findRevision({ network: { model, revision }, isDry }: EncodeJob): Promise<string | undefined> {
+  if (model === undefined) return revision;
+  const cached = cachedCommit({ model, revision });
+  if (cached !== undefined || isDry) return cached ?? revision;
+  return resolveCommit({ model, revision });
+}
 
-await serveBlockingCall(answer);
+/** The place that has the model which the scenario read; `undefined` if the model is not local. */
+function findLocalModel({ network: { format, revision }, places }: EncodeJob): string | undefined {
+  if (places.length === 0) return undefined;
+  // Files without a hash are no model, and opening them names the cause.
+  const place = places.find((one) => hashModel(one) === revision);
+  if (place === undefined)
+    throw new EncoderError(
+      `Some texts have no stored vector, and the model ${places.at(-1)} has changed or is missing.`,
+      [],
+      `Give the model's present place as the encoder's ${format === "graph" ? "model" : "folder"}.`,
+    );
+  if (format === "sentence") describeModel(place);
+  return place;
+}
 
-async function answer({ encoder, backend, texts }: EncodeJob): Promise<EncodeAnswer> {
-  try {
-    const opened = await openEncoder(encoder, { backend });
-    const vectors = await opened.vectorsOf(texts);
-    return { kind: "encoded", texts: vectors.map((vector, at) => ({ vector, work: opened.workOf(texts[at]!) })) };
-  } catch (error) {
-    if (error instanceof EncoderError)
-      return { kind: "refused", message: error.message, path: error.path, hint: error.hint };
-    throw error;
-  }
+/** Returns the folder of a model on the hub. */
+async function download({ model, revision }: TextNetwork): Promise<string> {
+  const onProgress = (doneBytes: number, totalBytes: number): void =>
+    reportTask({
+      task: `Downloading ${model} (${Math.ceil(totalBytes / BYTES_PER_MB)} MB)`,
+      done: doneBytes / totalBytes,
+    });
+  const options = { isWanted: isModelFile, check: describeModel, onProgress };
+  return (await fetchModel({ model: model!, revision }, options)).folder;
 }

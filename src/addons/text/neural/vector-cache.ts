@@ -5,11 +5,11 @@
  */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { mkdir, open, rm, stat, utimes } from "node:fs/promises";
-import { homedir } from "node:os";
+import { mkdir, rm, stat, utimes, writeFile } from "node:fs/promises";
+import { homedir, hostname } from "node:os";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { EncodedText } from "../../../../models/encoder/encoder-model.ts";
+import type { EncodedText } from "../../../../models/encoder/text-network.ts";
 import { FileError, writeAtomically } from "../../../platform/node/atomic-file.ts";
 import { tryRead } from "../../../platform/node/try-read.ts";
 
@@ -27,22 +27,20 @@ export function defaultCacheFolder({ env, platform }: Pick<NodeJS.Process, "env"
 }
 
 const HASH_BYTES = 32;
-/** Operations and bytes, eight bytes each. */
-const WORK_BYTES = 16;
+/** A record has the text's hash; its operations, weights and dimensions, of eight bytes each; and then the vector. */
+const HEADER_BYTES = HASH_BYTES + 24;
 
 export class VectorCache {
   readonly #folder: string;
-  readonly #dimensions: number;
 
   /** @param identity hash of everything the vectors depend on */
-  constructor(folder: string, identity: string, dimensions: number) {
+  constructor(folder: string, identity: string) {
     this.#folder = join(folder, "vectors", identity);
-    this.#dimensions = dimensions;
   }
 
   /** Runs `work` while holding this folder's lock. */
-  withLock<T>(work: () => Promise<T>): Promise<T> {
-    return withFileLock(join(this.#folder, "encoding"), work);
+  withLock<T>(work: () => Promise<T>, onWait: () => void): Promise<T> {
+    return withFileLock(join(this.#folder, "encoding"), work, onWait);
   }
 
   /** Returns the cached entries for these texts. */
@@ -79,32 +77,30 @@ export class VectorCache {
 
   /** Records by text hash; empty if the file is absent or corrupt. */
   #read(name: string): ReadonlyMap<string, Buffer> {
-    const size = HASH_BYTES + WORK_BYTES + 4 * this.#dimensions;
     const records = new Map<string, Buffer>();
     const bytes = tryRead(() => readFileSync(join(this.#folder, name)));
     if (bytes === undefined) return records;
     const body = bytes.subarray(HASH_BYTES);
     if (!createHash("sha256").update(body).digest().equals(bytes.subarray(0, HASH_BYTES))) return records;
+    const size = HEADER_BYTES + 4 * body.readDoubleLE(HASH_BYTES + 16);
     for (let at = 0; at + size <= body.length; at += size)
       records.set(body.toString("hex", at, at + HASH_BYTES), body.subarray(at, at + size));
     return records;
   }
 
-  #encodeRecord(hash: string, { vector, work }: EncodedText): Buffer {
-    const record = Buffer.alloc(HASH_BYTES + WORK_BYTES + 4 * this.#dimensions);
+  #encodeRecord(hash: string, { vector, operations, weightCount }: EncodedText): Buffer {
+    const record = Buffer.alloc(HEADER_BYTES + vector.byteLength);
     record.write(hash, "hex");
-    record.writeDoubleLE(work.operations, HASH_BYTES);
-    record.writeDoubleLE(work.bytes, HASH_BYTES + 8);
-    for (const [at, component] of vector.entries()) record.writeFloatLE(component, HASH_BYTES + WORK_BYTES + 4 * at);
+    for (const [at, value] of [operations, weightCount, vector.length].entries())
+      record.writeDoubleLE(value, HASH_BYTES + 8 * at);
+    for (const [at, component] of vector.entries()) record.writeFloatLE(component, HEADER_BYTES + 4 * at);
     return record;
   }
 
   #decodeRecord(record: Buffer): EncodedText {
-    const vector = Float32Array.from({ length: this.#dimensions }, (_, at) =>
-      record.readFloatLE(HASH_BYTES + WORK_BYTES + 4 * at),
-    );
-    const [operations, bytes] = [record.readDoubleLE(HASH_BYTES), record.readDoubleLE(HASH_BYTES + 8)];
-    return { vector, work: { operations, bytes, forAccelerator: true } };
+    const [operations, weightCount, dimensions] = [0, 1, 2].map((at) => record.readDoubleLE(HASH_BYTES + 8 * at));
+    const vector = new Float32Array(dimensions).map((_, at) => record.readFloatLE(HEADER_BYTES + 4 * at));
+    return { vector, operations, weightCount };
   }
 }
 
@@ -120,9 +116,12 @@ const LOCK_HEARTBEAT_MS = 2000;
 const LOCK_STALE_MS = 30_000;
 
 /** Runs `work` under a lock file shared between processes and threads, or at once if the file cannot be created. */
-export async function withFileLock<T>(file: string, work: () => Promise<T>): Promise<T> {
+export async function withFileLock<T>(file: string, work: () => Promise<T>, onWait?: () => void): Promise<T> {
   await mkdir(dirname(file), { recursive: true }).catch(() => {}); // if this fails, so does creating the lock
-  while (!(await tryLock(file))) await sleep(LOCK_POLL_MS);
+  while (!(await tryLock(file))) {
+    onWait?.();
+    await sleep(LOCK_POLL_MS);
+  }
   const heartbeat = setInterval(() => void utimes(file, new Date(), new Date()).catch(() => {}), LOCK_HEARTBEAT_MS);
   try {
     return await work();
@@ -135,12 +134,25 @@ export async function withFileLock<T>(file: string, work: () => Promise<T>): Pro
 /** Returns whether the caller may proceed. */
 async function tryLock(file: string): Promise<boolean> {
   try {
-    await (await open(file, "wx")).close();
+    await writeFile(file, `${process.pid} ${hostname()}`, { flag: "wx" });
     return true;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== "EEXIST") return true;
     const stats = await stat(file).catch(() => undefined);
-    if (stats !== undefined && Date.now() - stats.mtimeMs > LOCK_STALE_MS) await rm(file, { force: true });
+    const isStale = stats !== undefined && Date.now() - stats.mtimeMs > LOCK_STALE_MS;
+    if (isStale || hasHolderEnded(file)) await rm(file, { force: true });
     return false;
+  }
+}
+
+/** An interrupted command leaves its lock behind, and the next one on that machine need not wait for it to expire. */
+function hasHolderEnded(file: string): boolean {
+  try {
+    const [pid, host] = readFileSync(file, "utf8").split(" ");
+    // The signal 0 only tests whether a process exists.
+    if (host === hostname()) process.kill(Number(pid), 0);
+    return false;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === "ESRCH";
   }
 }

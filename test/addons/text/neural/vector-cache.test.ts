@@ -8,14 +8,14 @@ import { defaultCacheFolder, VectorCache } from "../../../../src/addons/text/neu
 const folder = mkdtempSync(join(tmpdir(), "vectors-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const DIMENSIONS = 2;
 const encoded = (first: number) => ({
   vector: Float32Array.of(first, -0.5),
-  work: { operations: 7, bytes: 3, forAccelerator: true as const },
+  operations: 7,
+  weightCount: 3,
 });
 
 describe("the vector cache", () => {
-  const cache = new VectorCache(folder, "encoder-a", DIMENSIONS);
+  const cache = new VectorCache(folder, "encoder-a");
   const texts = Array.from({ length: 600 }, (_, i) => `text ${i}`);
 
   it("returns stored vectors unchanged, separately for each encoder", async () => {
@@ -25,7 +25,7 @@ describe("the vector cache", () => {
     expect(known.size).toBe(601);
     expect(known.get("text 7")).toEqual(encoded(7));
     expect(known.get("late")).toEqual(encoded(-1));
-    expect(new VectorCache(folder, "encoder-b", DIMENSIONS).load(texts).size).toBe(0);
+    expect(new VectorCache(folder, "encoder-b").load(texts).size).toBe(0);
   });
 
   it("treats a corrupt or deleted file as a miss", () => {
@@ -44,7 +44,7 @@ describe("the vector cache", () => {
   it("returns an error instead of throwing if its folder cannot be written", async () => {
     const file = join(folder, "file");
     writeFileSync(file, "");
-    const error = await new VectorCache(file, "encoder-a", DIMENSIONS).store(new Map([["a", encoded(1)]]));
+    const error = await new VectorCache(file, "encoder-a").store(new Map([["a", encoded(1)]]));
     // Windows reports a file in place of a folder as a missing path.
     const expected =
       process.platform === "win32"

@@ -1,8 +1,5 @@
 import { describe, expect, it } from "vitest";
-import {
-  createUnigramTokeniser,
-  createWordTokeniser,
-} from "../../../../../src/addons/text/models/encoder/tokenisers.ts";
+import { createUnigramTokeniser, createWordTokeniser } from "../../../models/encoder/tokenisers.ts";
 
 /** A unigram vocabulary has pieces with their log-probabilities, after six reserved ones. "▁" marks the start of a word. */
 const UNKNOWN = "�";

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { streamKey } from "../../../../../models/base/random.ts";
-import { TextTable } from "../../../../../models/base/text-table.ts";
-import { withoutNumbers } from "../../../../../src/addons/text/models/encoder/catalogue.ts";
-import { builtInCatalogues } from "../../../../../src/scenario/built-in-catalogues.ts";
+import { streamKey } from "../../../models/base/random.ts";
+import { TextTable } from "../../../models/base/text-table.ts";
+import { withoutNumbers } from "../../../models/encoder/text-kinds.ts";
+import { builtInCatalogues } from "../../../src/scenario/built-in-catalogues.ts";
 
 it("masks numbers in a text, but not identifiers", () => {
   expect(withoutNumbers("Mill 7: -45.7 °C at 12:30, 1,204 parts; E218, T-1000 and M5x20 stay")).toBe(

@@ -1,0 +1,169 @@
+/** Neural text encoders through the command line: a tiny sentence model in a folder or on a mock hub, and a small graph. */
+import { execFile } from "node:child_process";
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { parse } from "yaml";
+import { launcher } from "../../../cli/launch.ts";
+import { temporaryFolder } from "../../../cli/temporary.ts";
+import { chromiumPath, launch, openPage } from "../../../reports/page/browser.ts";
+import { startMockHub } from "../../../support/mock-hub.ts";
+import { writeTinyModel } from "../../../support/tiny-sentence-model.ts";
+import { writeNetwork } from "../neural/small-network.ts";
+
+const FOLDER = "{ kind: sentence, folder: ./model }";
+const HUB = "{ kind: sentence, model: test/tiny }";
+const GRAPH = "{ kind: network, model: graph/model.json }";
+const VECTORS = "inputs/text-vectors.json";
+const ONE_SEED = ["--seeds", "1", "--workers", "1"];
+
+async function createSite(encoder: string, texts = ["pump hot", "pump hot", "valve cold", "secret words"]) {
+  const { folder, write, remove } = temporaryFolder();
+  const at = (path: string) => join(folder, path);
+  for (const name of ["model", "graph"]) mkdirSync(at(name));
+  writeTinyModel(at("model"));
+  writeNetwork(at("graph"));
+  const hub = await startMockHub(at("model"));
+  onTestFinished(() => {
+    hub.close();
+    remove();
+  });
+  write("log.csv", ["timestamp,text", ...texts.map((text, i) => `${1_767_225_600 + 60 * i},${text}`)].join("\n"));
+  write(
+    "site.yaml",
+    `title: Texts\nseed: s\nnodes: { count: 2 }\ntopology: line\nsensor: { kind: text, file: log.csv }\nencoder: ${encoder}\nprotocols: { resonance: { threshold: 0.01 } }\n`,
+  );
+  const options = {
+    cwd: folder,
+    env: { ...process.env, ...hub.env, RESONANCE_CACHE: at("cache") },
+    maxBuffer: 1 << 26,
+  };
+  // The hub answers in this thread, which therefore must not block.
+  const call = (...words: string[]) => {
+    const { promise, resolve } = Promise.withResolvers();
+    const child = execFile(process.execPath, [launcher, ...words], options, (_, stdout, stderr) =>
+      resolve({ code: child.exitCode, stdout, stderr }),
+    );
+    return Object.assign(promise, { child });
+  };
+  const json = async (...words: string[]) => {
+    const { code, stdout, stderr } = await call(...words, "--json");
+    expect(code, stderr).toBe(0);
+    return JSON.parse(stdout);
+  };
+  const digest = async (...words: string[]) => (await json("run", ...words)).protocols.resonance.digest;
+  const removeModels = () => {
+    for (const path of [at("model"), at("graph"), at("cache"), join(hub.env.HF_HOME, "hub")])
+      rmSync(path, { recursive: true, force: true });
+    hub.requests.length = 0;
+  };
+  return { at, write, read: (path: string) => readFileSync(at(path), "utf8"), hub, call, json, digest, removeModels };
+}
+
+describe.each([FOLDER, HUB, GRAPH])("the folders of %s", (encoder) => {
+  it("are repeated without the model, the cache and the hub", async () => {
+    const { at, hub, call, json, digest, removeModels } = await createSite(encoder);
+    const original = await digest("site.yaml", "--out", "run");
+    await json("sweep", "site.yaml", ...ONE_SEED, "--set", "protocols.resonance.threshold=0.01,1.9", "--out", "sweep");
+    removeModels();
+    renameSync(at("run"), at("moved"));
+    await json("replay", "moved", "--verify");
+    expect(await digest("sweep", "--cell", "0", "--seed", "s")).toBe(original);
+    expect([hub.requests.length, existsSync(at("cache"))]).toEqual([0, false]);
+    rmSync(at(`moved/${VECTORS}`));
+    hub.intercept = (_, response) => response.writeHead(404).end();
+    expect((await call("replay", "moved")).code).toBe(2);
+  });
+});
+
+it.skipIf(chromiumPath === undefined)(
+  "a page simulates from the stored vectors, which it embeds only with the log",
+  async () => {
+    const { at, read, json, digest, removeModels } = await createSite(`[${FOLDER}, ${HUB}]`);
+    const original = await digest("site.yaml", "--out", "run");
+    removeModels();
+    const browser = await launch();
+    onTestFinished(() => browser.close());
+    const [[, , , vector]] = JSON.parse(read(`run/${VECTORS}`)).networks[0].texts;
+    expect(read("run/report.html").includes(vector)).toBe(false);
+    const asking = await openPage(browser, at("run/report.html"));
+    await asking.page.click("[data-live=watch]");
+    await asking.page.setInputFiles("#live input[type=file]", [at("log.csv"), at(`run/${VECTORS}`)]);
+    await asking.page.waitForSelector(".film canvas");
+    await asking.page.close();
+    await json("report", "run", "--with-log");
+    expect(read("run/report.html").includes(vector)).toBe(true);
+    const { page, complaints } = await openPage(browser, at("run/report.html"));
+    const result = await page.evaluate(`{
+    const { scenario, files } = JSON.parse(document.getElementById("live-data").textContent);
+    resonance.run(scenario, { files });
+  }`);
+    expect([result.protocols.resonance.digest, complaints, asking.complaints]).toEqual([original, [], []]);
+  },
+);
+
+it("`validate` downloads nothing; a run records the commit, and then needs no weights", async () => {
+  const { at, read, hub, json, digest } = await createSite(HUB);
+  expect((await json("validate", "site.yaml", "--set", "repeat.seeds=2")).valid).toBe(true);
+  expect((await json("validate", "site.yaml", "--set", `encoder=[minilm, ${HUB}]`, "--backend", "native")).valid).toBe(
+    true,
+  );
+  expect([hub.requests.length, existsSync(at("cache"))]).toEqual([0, false]);
+  const cold = await digest("site.yaml", "--out", "run");
+  expect(parse(read("run/resolved.yaml")).encoder.revision).toBe(hub.commit);
+  rmSync(join(hub.env.HF_HOME, "hub"), { recursive: true });
+  hub.requests.length = 0;
+  expect(await digest("site.yaml", "--set", `encoder.revision=${hub.commit}`)).toBe(cold);
+  expect(hub.requests).toHaveLength(0);
+  expect(await digest("site.yaml", "--set", `encoder=${FOLDER}`)).toBe(cold);
+  expect(await digest("site.yaml", "--set", "encoder.prompt=query")).not.toBe(cold);
+});
+
+it.each([FOLDER, HUB])("a sweep reuses no result of other weights of %s", async (encoder) => {
+  const { at, hub, call, json } = await createSite(encoder);
+  const sweep = async () => {
+    await json("sweep", "site.yaml", ...ONE_SEED, "--out", "sweep");
+    return /,([0-9a-f]{16})\b/.exec((await call("results", "sweep")).stdout)![1];
+  };
+  const first = await sweep();
+  writeTinyModel(at("model"), 99);
+  hub.commit = "b2".repeat(20);
+  rmSync(join(hub.env.HF_HOME, "hub"), { recursive: true, force: true });
+  expect(await sweep()).not.toBe(first);
+});
+
+it("merged shards hold the vectors of every swept encoder", async () => {
+  const { write, read, call, json, digest, removeModels } = await createSite(HUB);
+  write("site.yaml", `${read("site.yaml")}sweep: { encoder: [${HUB}, ${FOLDER}], encoder.prompt: [a, b] }\n`);
+  for (const shard of [1, 2])
+    await json("sweep", "site.yaml", ...ONE_SEED, "--shard", `${shard}/2`, "--out", `s${shard}`);
+  removeModels();
+  expect((await call("merge", "s1", "s2", "--out", "all")).code).toBe(0);
+  expect(JSON.parse(read(`all/${VECTORS}`)).networks).toHaveLength(4);
+  expect(await digest("all", "--cell", "3", "--seed", "s")).toBe(await digest("all", "--cell", "1", "--seed", "s"));
+});
+
+it.skipIf(process.platform === "win32")("an interrupted sweep keeps its finished vectors", async () => {
+  const texts = Array.from({ length: 3000 }, (_, i) => `pump ${i} runs hot`);
+  const { at, call } = await createSite(FOLDER, texts);
+  const running = call("sweep", "site.yaml", ...ONE_SEED);
+  const hasVectors = () => readdirSync(at("."), { recursive: true }).some((path) => /^cache.*\.bin$/.test(path));
+  while (!hasVectors() && running.child.exitCode === null) await sleep(10);
+  running.child.kill("SIGINT");
+  await running;
+  expect(existsSync(at("out"))).toBe(false);
+  const { stderr } = await call("run", "site.yaml");
+  expect(Number(/([\d,]+) texts with model/.exec(stderr)![1].replace(",", ""))).toBeLessThan(texts.length);
+});
+
+it.each([
+  ["sentence", "encoder.model"],
+  ["{ kind: sentence, model: test/tiny, folder: model }", "encoder.model"],
+  ["{ kind: sentence, folder: model, revision: main }", "encoder.revision"],
+  ["{ kind: sentence, folder: graph }", "encoder.folder"],
+  ["{ kind: sentence, model: ./model }", "encoder.model"],
+])("%s is refused at %s", async (encoder, path) => {
+  const { code, stdout } = await (await createSite(encoder)).call("validate", "site.yaml", "--json");
+  expect([code, JSON.parse(stdout).problems[0].path]).toEqual([2, path]);
+});

@@ -2,6 +2,7 @@
 import { count } from "../../reports/number-format.ts";
 import type { JobStage } from "../features/command-result.ts";
 import { observeBlockingCalls } from "../platform/node/blocking-call.ts";
+import { runBlocking } from "./interruption.ts";
 
 /** No estimate during JIT warm-up. Our choice. */
 const WARM_UP_MS = 3000;
@@ -215,7 +216,7 @@ function progressBar(done: number, elapsedMs: number): string {
   return `[${bar}] ${Math.floor(done * 100)} %, ${timeLeftText(leftS)}`;
 }
 
-/** Shows the progress of the calls that block the main thread. No handler can run meanwhile, so Ctrl-C then ends the process directly. */
+/** Shows the progress of the calls that block the main thread. */
 export function showBlockingCalls(): void {
   let progress: ReturnType<typeof createProgress> | undefined;
   observeBlockingCalls({
@@ -224,12 +225,7 @@ export function showBlockingCalls(): void {
       progress.show({ name: "preparing", ...task });
     },
     around(wait) {
-      const handlers = (["SIGINT", "SIGTERM"] as const).map(
-        (signal) => [signal, process.rawListeners(signal)] as const,
-      );
-      for (const [signal] of handlers) process.removeAllListeners(signal);
-      wait();
-      for (const [signal, listeners] of handlers) for (const one of listeners) process.on(signal, one as () => void);
+      runBlocking(wait);
       progress?.clear();
       progress = undefined;
     },

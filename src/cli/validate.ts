@@ -25,12 +25,12 @@ export const validate = Command.make(
     const {
       isValid,
       scenario,
-      canSweep,
+      canTimeSweep,
       notes = [],
       ...result
     } = runBlocking(() => validateScenario(file, set, warnEarly, checkSearch));
     const expected =
-      canSweep && !resolved
+      canTimeSweep && !resolved
         ? yield* attempt((signal) => estimateSweepTime({ file, set, seed: undefined }, signal))
         : undefined;
     if (!json) yield* printToStderr(...notes, ...(expected ? [expected.note.text] : []));

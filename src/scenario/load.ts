@@ -241,13 +241,7 @@ function countNamedGateways(root: MutableSettings): void {
 /** Applies overrides to a copy, and returns those that failed as errors. */
 function applyOverrides(root: object, overrides: readonly Override[]) {
   const copy = structuredClone(root) as MutableSettings;
-  const apply = (override: Override) => {
-    // Errors name the long form of a list of encoders, which must therefore also address the short one.
-    const short = shortEncoderPath(override.path);
-    const isShort =
-      short.length < override.path.length && Array.isArray(valueAt(copy, short.slice(0, short.indexOf("encoder") + 1)));
-    return applyOverride(copy, structuredClone(isShort ? { ...override, path: short } : override)) ?? [];
-  };
+  const apply = (override: Override) => applyOverride(copy, structuredClone(override)) ?? [];
   return { root: copy, blocked: overrides.flatMap(apply) };
 }
 

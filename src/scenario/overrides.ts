@@ -44,11 +44,14 @@ export function readOverrides(assignments: readonly string[], seed: string | und
  * `protocols`, where it selects a protocol's defaults.
  * @returns an error if the path is blocked
  */
-export function applyOverride(root: object, { path, value }: Override): InvalidSetting | undefined {
+export function applyOverride(root: object, { place, path, value }: Override): InvalidSetting | undefined {
   let target: unknown = root;
   for (const [index, key] of path.entries()) {
     const isLast = index === path.length - 1;
     if (Array.isArray(target)) {
+      // Errors and file references name the long form of a list of encoders, which must therefore also address the short one.
+      const short = shortEncoderPath(path);
+      if (key === "of" && short.length < path.length) return applyOverride(root, { place, path: short, value });
       if (!(Number(key) < target.length)) {
         return { path: path.slice(0, index + 1), about: "value", found: "nothing", expected: "an entry of the list" };
       }

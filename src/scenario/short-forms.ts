@@ -12,6 +12,7 @@ import { expandExpect } from "./describe-expect.ts";
 import { type FreeSettings, type MutableSettings, scenarioDescription } from "./description.ts";
 import { parseQuantity } from "./quantity.ts";
 import { isSettings } from "./shape.ts";
+import { shortEncoderPath } from "./trained-encoders.ts";
 import type { SettingPath } from "./value-error.ts";
 
 /**
@@ -39,6 +40,8 @@ function expandProtocolList(kinds: readonly unknown[]): unknown {
 }
 
 function isVariantPath(path: SettingPath): boolean {
+  const short = shortEncoderPath(path);
+  if (short.at(-2) === "encoder" && Number(short.at(-1)) >= 0) return true;
   const [first, ...rest] = path;
   if (first !== "protocols") return leadsToVariant(scenarioDescription.settings, path);
   if (rest[1] === "radio" && isVariantPath(rest.slice(1))) return true;

@@ -32,7 +32,7 @@ export function validateScenario(
   set: readonly string[],
   warnEarly?: (warning: string) => void,
   checkSearch?: SearchCheck,
-): CommandResult & { readonly isValid: boolean; readonly scenario?: Scenario; readonly canSweep?: boolean } {
+): CommandResult & { readonly isValid: boolean; readonly scenario?: Scenario; readonly canTimeSweep?: boolean } {
   const { value: checked, hasPlaceholders } = withoutEncoding(() =>
     checkScenario({ file, set, seed: undefined }, warnEarly),
   );
@@ -49,7 +49,9 @@ export function validateScenario(
   const readings = importers?.summariseLog(scenario.settings.sensor, scenario.sensorUnit, text);
   const messages = summariseMessageSensor(scenario, text);
   const signal = summariseSignalSensor(scenario, text);
-  const { problems: found, size } = withoutEncoding(() => checkStudy(scenario, { file, set }, checkSearch)).value;
+  const study = withoutEncoding(() => checkStudy(scenario, { file, set }, checkSearch));
+  const { problems: found, size } = study.value;
+  const isEncoded = !hasPlaceholders && !study.hasPlaceholders;
   // A malformed section has no cells, and does not affect a single run.
   const problems = found.filter(({ path }) => !/^(sweep|find|repeat|tune)\b/.test(path));
   const isValid = problems.length === 0;
@@ -67,14 +69,14 @@ export function validateScenario(
     formatColumnRoles(scenario.settings.sensor, signal?.timeColumns),
     ...new Set(diagnostics.flatMap((one) => (one.code === "vector-columns" && one.level === "note" ? one.text : []))),
     `${file} can be run.`,
-    hasPlaceholders ? NOT_ENCODED : undefined,
+    isEncoded ? undefined : NOT_ENCODED,
     size && (scenario.tune === undefined ? formatStudySize(size) : TUNED_SIZE),
     size && scenario.find && FIND_SIZE,
   ].filter((line) => line !== undefined);
   return {
     isValid,
     scenario,
-    canSweep: sweepOnlyKeys(scenario).length > 0 && found.length === 0,
+    canTimeSweep: sweepOnlyKeys(scenario).length > 0 && found.length === 0 && isEncoded,
     data: {
       file,
       valid: isValid,

@@ -49,7 +49,7 @@ async function createSite(encoder: string, texts = ["pump hot", "pump hot", "val
   };
   const json = async (...words: string[]) => {
     const { code, stdout, stderr } = await call(...words, "--json");
-    expect(code, stderr).toBe(0);
+    expect(code, stderr + stdout.slice(0, 1000)).toBe(0);
     return JSON.parse(stdout);
   };
   const digest = async (...words: string[]) => (await json("run", ...words)).protocols.resonance.digest;
@@ -139,7 +139,7 @@ it("merged shards hold the vectors of every swept encoder", async () => {
   for (const shard of [1, 2])
     await json("sweep", "site.yaml", ...ONE_SEED, "--shard", `${shard}/2`, "--out", `s${shard}`);
   removeModels();
-  expect((await call("merge", "s1", "s2", "--out", "all")).code).toBe(0);
+  expect((await call("merge", "all", "s1", "s2")).code).toBe(0);
   expect(JSON.parse(read(`all/${VECTORS}`)).networks).toHaveLength(4);
   expect(await digest("all", "--cell", "3", "--seed", "s")).toBe(await digest("all", "--cell", "1", "--seed", "s"));
 });

@@ -47,6 +47,13 @@ export function countPlanCells(store: StoreConnection): number {
   return Math.max(Number(last ?? -1) + 1, readPlanGrid(store)?.cellCount ?? 0);
 }
 
+/** The first cell in which a protocol has an arm of the plan. Protocols with equal settings share the arm's key. */
+export function findFirstCell(store: StoreConnection, key: string, protocol: string): number {
+  const query =
+    "SELECT min(c.cell) cell FROM cell_arms c JOIN arms a ON a.id = c.arm WHERE a.key = ? AND c.protocol = ?";
+  return Number(store.statement(query).get(key, protocol)!.cell);
+}
+
 /** Cells per query. */
 const PAGE = 500;
 

@@ -49,6 +49,9 @@ export function localFilePath(name: string): Html {
   return html`<span data-file="${name}">${name}</span>`;
 }
 
+/** The page's own folder, which its script fills in. */
+export const LOCAL_FOLDER: Html = html`<span data-file="">DIR</span>`;
+
 /** An input file of the scenario. */
 export interface SourceFile {
   /** The setting that names it: "sensor.file". */

@@ -20,7 +20,7 @@ import { radioOf, titledFailures } from "../protocols/arm-names.ts";
 import { answerColumns, costColumns, primaryColumns, settingsColumns, tabulate } from "../protocols/columns.ts";
 import { glossary, missedAlarmList } from "../protocols/lists.ts";
 import { formatMissedCi, joinList } from "../protocols/metric-text.ts";
-import { copyableCommand, localFilePath } from "../run/reproduce-section.ts";
+import { copyableCommand, LOCAL_FOLDER, localFilePath } from "../run/reproduce-section.ts";
 import type { QuestionAndAnswer } from "./advice.ts";
 import { FACTORS_FILE } from "./factors-csv.ts";
 import { CURVES_TITLE, listStudyPictures, SEARCH_TITLE, SURVIVAL_TITLE } from "./pictures.ts";
@@ -90,11 +90,13 @@ function orderFigures(view: StudyView, charts: readonly Html[], svgs: ReadonlyMa
 
 function exampleSection({ example }: StudyView, controls: Html, charts: readonly PlacedChart[]): Html {
   if (example === undefined || charts.length === 0) return html``;
-  const { seed, factors, settings, original, options } = example;
-  const file = original === undefined ? localFilePath(SCENARIO_FILE) : original;
+  const { seed, factors, settings, cells, options } = example;
+  const targets = cells?.options.map((one) => html`${LOCAL_FOLDER} ${one}`) ?? [
+    html`${localFilePath(SCENARIO_FILE)} ${options}`,
+  ];
   return html`<div class="rest"><p>These charts show ${line(settings)} at seed “${line(seed)}”${factors === "" ? "" : `, with ${factors}`}:</p>
-${copyableCommand("example", html`npx resonance run ${file} ${options}`)}
-${original === undefined ? "" : html`<p class="none">The scenario reads other files, so run this in the directory that holds <code>${line(original)}</code>.</p>`}
+${targets.map((one, at) => copyableCommand(at === 0 ? "example" : `example-${at}`, html`npx resonance run ${one}`))}
+${cells?.hasCopies === false ? html`<p class="none">The folder has no copies of the scenario’s input files, so run this in the directory in which the sweep was started.</p>` : ""}
 ${controls}${renderFigures(charts)}</div>`;
 }
 

@@ -1,6 +1,6 @@
 /** A sweep's example run, on three nodes in a line. */
 import { execFileSync } from "node:child_process";
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { afterAll, beforeEach, expect, it, vi } from "vitest";
 import { parse } from "yaml";
@@ -237,4 +237,48 @@ it("its command names the folder's copy of a scenario from elsewhere, and no abs
 it("names the swept value of a single protocol", async () => {
   const { folder } = await swept("single", ["protocols={ mqtt: {} }", "battery=cr2032,cr2450"]);
   expect((await load(folder))!.factors).toMatch(/cr2\d+/iu);
+});
+
+it.each([
+  ["one cell", []],
+  ["a search", ["tune={ seeds: 2, budget: 12 }", "verdict={ by: transmissions, require: [nrmse <= 0.15] }"]],
+  [
+    "a grid",
+    [
+      "sweep={ protocols.a.delta: [0.1, 5], protocols.b.delta: [5, 0.1] }",
+      "verdict={ by: transmissions, require: [pdr >= 50 %] }",
+    ],
+  ],
+  [
+    "a refined grid",
+    ["sweep={ protocols.a.delta: [0.1, 50] }", "verdict={ by: transmissions, require: [nrmse <= 0.15] }"],
+  ],
+])("the page's commands repeat the example of %s from the folder alone", async (name, set) => {
+  const links = temporary.write("links.txt", "gateway pump\npump tank\n");
+  const site = temporary.write(
+    "linked.yaml",
+    `duration: 10 min
+topology: { kind: file, path: links.txt }
+sensor: { kind: vibration, every: 10 s }
+protocols: { a: { kind: deadband, delta: 1 }, b: { kind: deadband, delta: 2 } }
+`,
+  );
+  const [written, sent] = ["written", name].map((one) => join(temporary.folder, one));
+  await sweepInFolder({ ...request, file: site, set }, written, { workers: 1 });
+  await called("report", written);
+  renameSync(written, sent);
+  for (const path of [links, site]) rmSync(path);
+
+  const page = readFileSync(join(sent, "report.html"), "utf8");
+  const digestsOf = ({ protocols }) => Object.keys(protocols).map((one) => [one, protocols[one].digest]);
+  const repeated = [];
+  for (const [, options] of page.matchAll(/<code id="example[^<]*run <span data-file="">\w+<\/span> (.*?)</g)) {
+    const { code, stdout, stderr } = await called("run", sent, ...options.split(" "), "--json");
+    expect(code, stderr).toBe(0);
+    repeated.push(...digestsOf(JSON.parse(stdout)));
+  }
+  const { run, cells } = await load(sent);
+  expect(repeated.sort()).toEqual(digestsOf(run).sort());
+  rmSync(join(sent, "inputs"), { recursive: true });
+  expect([cells.hasCopies, (await load(sent)).cells.hasCopies]).toEqual([true, false]);
 });

@@ -74,13 +74,13 @@ describe("the page of a study", () => {
       seed: "seed-7",
       factors: "",
       settings: "the chosen settings",
-      original: "own/hall.yaml",
+      cells: { options: ["--cell 3 --seed seed-7"], hasCopies: true },
       options: "--seed seed-7",
       charts,
     };
     const files = await renderStudyFiles({ ...buildStudyView(study, concludeStudy(study)), example });
     const [, why] = markupOf(fileIn(files, "report.html")).split('id="why"');
-    for (const text of [example.seed, "run own/hall.yaml --seed seed-7", 'data-chart="example-battery"'])
+    for (const text of [example.seed, ...example.cells.options, 'data-chart="example-battery"'])
       expect(why).toContain(text);
     expect(Object.keys(files)).toContain("charts/example-battery.svg");
     expect(await pageOf(study)).not.toContain('id="why"');

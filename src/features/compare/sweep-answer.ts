@@ -12,6 +12,7 @@ import { writeAnswer } from "../../views/conclusion/headline.ts";
 import { leaderText } from "../../views/conclusion/result-text.ts";
 import { untunedNotes } from "../../views/conclusion/untuned-note.ts";
 import { collapseWarnings } from "../../views/faults/collapse.ts";
+import { omittedFaultLines } from "../../views/faults/fault-text.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { joinList } from "../../views/protocols/metric-text.ts";
 import { leaderSettingTables, searchSections, searchTables } from "../../views/study/search-text.ts";
@@ -68,6 +69,7 @@ export function sweepAnswer(
     sections: [
       ...section("filtering", "Where filtering pays", filtering ? [filtering.headline, ...filtering.sentences] : []),
       ...section("faults", "Faults in the example run", happened, !hasFaultEvents(faults)),
+      ...section("untested", "", omittedFaultLines(view.broken)),
       ...section("sensitivity", "Sensitivity", sensitivity),
       ...section("expectations", "Expectations", expected),
       ...searchSections(study, decision.rule.question.objective.metric),

@@ -15,6 +15,14 @@ interface StoredFaultSummary {
   readonly broken: FaultImpactReport;
 }
 
+/** For a search without a summary: no setting has a result, the sweep was interrupted, or version 0.12.0 omitted the tests. */
+export const NO_FAULT_RUNS: FaultImpactReport = {
+  protocols: [],
+  nodes: 0,
+  gateways: 0,
+  leftOut: [{ fault: "gateway", reason: "the folder has no such runs of the chosen settings" }],
+};
+
 export function saveFaultSummary(folder: string, summary: StoredFaultSummary): void {
   writeManaged(join(folder, FAULTS_FOLDER), { [SUMMARY_FILE]: `${JSON.stringify(summary, undefined, 2)}\n` });
 }

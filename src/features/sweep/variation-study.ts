@@ -3,7 +3,7 @@
 import { join } from "node:path";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { toWriteError } from "../../platform/node/managed-files.ts";
-import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
+import type { FaultImpactReport, OmittedFault } from "../../run/common-faults/fault-impact.ts";
 import { buildWorld } from "../../run/setup/world.ts";
 import { sumOf } from "../../run/statistics/averages.ts";
 import { scenarioOfProtocols } from "../../scenario/network-overrides.ts";
@@ -227,13 +227,13 @@ const faultRuns = ({ trials }: PlannedGroup): readonly VariedRun[] =>
   trials.flatMap(({ pairs }) => pairs.flatMap(({ run, baseline }) => (baseline ? [run, baseline] : run)));
 
 function planGroups(groups: readonly FactorGroup[], context: Context): readonly PlannedGroup[] {
-  const { testsUsual, faults, omitted } = context;
+  const { testsUsual, faults } = context;
   return groups
     .filter(({ best }) => best.length > 0)
     .map((group, at) => {
       const trials = testsUsual || (faults && at === 0) ? group.best.map((one) => planFaultTrial(one, context)) : [];
       const conditions = group.best.flatMap(({ arm }, i) => planConditions(arm, trials[i], context));
-      return { group, factors: group.decision.factors, trials: omitted > 0 && !faults ? [] : trials, conditions };
+      return { group, factors: group.decision.factors, trials, conditions };
     });
 }
 
@@ -289,9 +289,12 @@ function conditionBase(arm: Arm, isRequired: boolean, { plan, shortRuns }: Conte
   return { ...faultRunChanges(scenario), ...(!isRequired && shortRuns?.changesFor(parametersOf(arm))) };
 }
 
+const TOO_COSTLY = "it would simulate more than the search and the confirmation";
+const OUTAGE_TOO_LONG: OmittedFault = { fault: "gateway", reason: "it needs a run of four hours after the warm-up" };
+
 /** Plans one setting's common faults, each with the run that it is measured against. */
 function planFaultTrial({ arm, label }: Pick<FactorGroup["best"][number], "arm" | "label">, context: Context) {
-  const { plan, testsUsual, faults: wantsAll, shortRuns, decision } = context;
+  const { plan, testsUsual, faults: wantsAll, shortRuns, decision, omitted } = context;
   const parameters = parametersOf(arm);
   // A required relay fails at full size and length, where a collapse must show too.
   const isWhole = decision.study.verdict?.also === "usual";
@@ -306,18 +309,24 @@ function planFaultTrial({ arm, label }: Pick<FactorGroup["best"][number], "arm" 
   let found = planOn(plan.seeds[0]);
   for (const seed of plan.seeds.slice(1)) if (found.network.relayLoss.relays === 0) found = planOn(seed);
   const hasOwnRuns = plan.seeds.every((seed, at) => seed === decision.study.seeds[at] && arm.worlds[at]);
-  const pairs = found.faults
-    .filter(({ name }) => wantsAll || name !== "jam")
-    .map((fault) => {
-      const overrides = baselineOverridesOf({ ...fault, changes }, scenario);
-      const baseline = hasOwnRuns && Object.keys(overrides).length === 0 ? undefined : { arm, overrides };
-      return { fault, run: { arm, overrides: overridesOf({ ...fault, changes }, scenario) }, baseline };
-    });
+  const wanted = found.faults.filter(({ name }) => wantsAll || name !== "jam");
+  const isAffordable = wantsAll || omitted === 0;
+  const isTooShort = testsUsual && found.network.gateways > 0 && !wanted.some(({ name }) => name === "gateway");
+  const leftOut: readonly OmittedFault[] = [
+    ...(isTooShort ? [OUTAGE_TOO_LONG] : []),
+    ...(isAffordable ? [] : wanted.map(({ name }) => ({ fault: name, reason: TOO_COSTLY, remedy: "Add --faults." }))),
+  ];
+  const pairs = (isAffordable ? wanted : []).map((fault) => {
+    const overrides = baselineOverridesOf({ ...fault, changes }, scenario);
+    const baseline = hasOwnRuns && Object.keys(overrides).length === 0 ? undefined : { arm, overrides };
+    return { fault, run: { arm, overrides: overridesOf({ ...fault, changes }, scenario) }, baseline };
+  });
   return {
     ...found,
     arm,
     label,
     pairs,
+    leftOut,
     isProjected: scenario.settings.lifetime?.kind === "followed",
     isCutOut: "nodes.count" in short,
   };
@@ -339,17 +348,20 @@ function reportFaults(
     return { id: arm.id, label, harms: Object.fromEntries(harms), relayLoss: network.relayLoss };
   });
   const [{ network, isProjected, isCutOut }] = trials;
+  // The table's notes name the protocols that lack a test which others had.
+  const leftOut = [...new Map(trials.flatMap((one) => one.leftOut).map((one) => [one.fault, one])).values()].filter(
+    ({ fault }) => protocols.every(({ harms }) => !(fault in harms)),
+  );
   return {
     ...trials.find((one) => one.network.relayDownShare !== undefined)?.network,
     ...network,
-    protocols: trials.some(({ pairs }) => pairs.length > 0) ? protocols : [],
+    protocols: leftOut.length > 0 || trials.some(({ pairs }) => pairs.length > 0) ? protocols : [],
+    ...(leftOut.length > 0 && { leftOut }),
     ...(isProjected && { isProjected }),
     ...(isCutOut && { isCutOut }),
     ...(factors && { factors }),
   };
 }
-
-const TOO_COSTLY = "it would simulate more than the search and the confirmation";
 
 /** Plans one setting's conditions. A named one replaces the usual one that it repeats. */
 function planConditions(arm: Arm, trial: FaultTrial | undefined, context: Context) {

@@ -57,7 +57,17 @@ export interface FaultImpactReport {
   readonly isCutOut?: true;
   /** Its combination of factors, for display, if the study has any. */
   readonly factors?: string;
+  /** The usual tests that a sweep omitted, although they apply. */
+  readonly leftOut?: readonly OmittedFault[];
   /** The reports of further combinations, and the number of those without one. */
   readonly others?: readonly FaultImpactReport[];
   readonly untestedCombinations?: number;
+}
+
+/** A test of a common fault that did not run. */
+export interface OmittedFault {
+  readonly fault: FaultName;
+  /** A clause that follows "since". */
+  readonly reason: string;
+  readonly remedy?: string;
 }

@@ -83,7 +83,8 @@ export function limitSections(decision: Decision): readonly Section[] {
       ...lines.slice(0, MAX_LINES),
       ...(lines.length > MAX_LINES ? [`The table of conditions has ${count(lines.length - MAX_LINES)} more.`] : []),
       ...(mayRequireUsual(decision) ? [remedy] : []),
-      ...(lines.length > 0 ? scopeNotes(decision) : []),
+      // Without lines, the table has these notes, if there is one.
+      ...(lines.length > 0 || conditionTables(decision).length === 0 ? scopeNotes(decision) : []),
     ],
     true,
   );

@@ -68,6 +68,7 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
     "mqtt-without-duplicates": "1d8bce5482caef24",
     resonance: "2cd2bc0155291a35",
     "resonance-tree": "7431b361d9d06c42",
+    "resonance-minilm": "1c668328bba5d70e",
   },
   "town-mesh": {
     meshtastic: "91c7c673cf4e6a95",
@@ -150,6 +151,7 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
     "mqtt-without-duplicates": "9e99965e34bee697",
     resonance: "f43848217d303a17",
     "resonance-tree": "592a60d202adc298",
+    "resonance-minilm": "61c130fbe34f92b3",
   },
   "town-mesh, shortened": {
     meshtastic: "3cbc9627dbf7ba21",

@@ -9,7 +9,10 @@ import { build } from "../../../../../src/run/setup/build.ts";
 
 /** The files that the scenarios read. */
 const files = Object.fromEntries(
-  ["data/town-links.csv"].map((name) => [name, readFileSync(`scenarios/${name}`, "utf8")]),
+  ["data/town-links.csv", "data/machine-messages-minilm.csv"].map((name) => [
+    name,
+    readFileSync(`scenarios/${name}`, "utf8"),
+  ]),
 );
 
 /** The panel's settings for the example scenario of this name in scenarios/. `set` holds overrides, as for `--set`. */

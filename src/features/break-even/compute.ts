@@ -27,11 +27,12 @@ import type { RunResult } from "../../run/result.ts";
 import { run } from "../../run/run.ts";
 import { buildBoard } from "../../run/setup/board.ts";
 import type { FileTexts } from "../../run/setup/file-texts.ts";
+import { assumedWeights } from "../../run/setup/model-weights.ts";
 import { withSetupErrors } from "../../run/setup/setup-error.ts";
 import { buildWorld } from "../../run/setup/world.ts";
 import { builtInScenario } from "../../scenario/load.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
-import { encoderSettings, ownEncoders } from "../../scenario/trained-encoders.ts";
+import { encoderSettings, neuralEncoders, ownEncoders } from "../../scenario/trained-encoders.ts";
 import type { BreakEven, MessageCost } from "./break-even-result.ts";
 import { measuredCosts, pricedProtocols, simulatedCost } from "./message-cost.ts";
 
@@ -84,7 +85,7 @@ interface CountedEncoder {
 }
 
 /**
- * The scenario's trained encoders and tables, one for each file, and its level encoders that state a model's cost.
+ * The scenario's trained encoders and tables, one for each file, its neural text encoders, and its level encoders that state a model's cost.
  * @throws SetupError
  */
 export function countOwnEncoders(scenario: Scenario, text: FileTexts): readonly CountedEncoder[] {
@@ -98,17 +99,21 @@ export function countOwnEncoders(scenario: Scenario, text: FileTexts): readonly 
     settings,
     label: settings.kind === "table" ? settings.file : settings.model,
   }));
-  if (trained.length + stated.length === 0) return [];
+  const neural = neuralEncoders(scenario.settings).map(({ path, settings }) => ({
+    path,
+    settings,
+    label: path.join("."),
+  }));
+  const all = [...trained, ...neural, ...stated];
+  if (all.length === 0) return [];
   const { encoding } = buildWorld(scenario, text);
-  const counted = [...trained, ...stated].map(({ path, settings, label }) => {
-    const { work, dimensions } = withSetupErrors(path, () =>
-      encoders[settings.kind].build(settings as never, encoding),
-    );
-    const fallback =
-      settings.weights === "ternary" ? "" : "; beside an accelerator for ternary weights, the board runs it";
+  const counted = all.map(({ path, settings, label }) => {
+    const encoder = withSetupErrors(path, () => encoders[settings.kind].build(settings as never, encoding));
+    const { work, dimensions } = encoder;
+    const fallback = work.weights === "ternary" ? "" : "; beside an accelerator for ternary weights, the board runs it";
     const measured = work.measured ? "; its measured cost is applied to every processor, but holds for one only" : "";
-    const about = `a ${encoding.texts ? "text" : "sample"} of the sensor as ${dimensions} dimensions, with ${settings.weights ?? work.weights} weights${fallback}${measured}`;
-    return { name: `${settings.kind} (${label})`, about, work };
+    const about = `a ${encoding.texts ? "text" : "sample"} of the sensor as ${dimensions} dimensions, with ${work.weights} weights${fallback}${measured}`;
+    return { name: `${settings.kind} (${label})`, about, work, isHypothetical: assumedWeights(encoder) === "ternary" };
   });
   return [...new Map(counted.map((one) => [one.name, one])).values()];
 }

@@ -57,9 +57,7 @@ function textTable(id: string, protocols: readonly (TextDecisions & { readonly n
       })),
     })),
     notes: [
-      ...(limits.length > 0
-        ? ["The cosine distance is from the last text that passed the node's filter.", ...limits]
-        : []),
+      ...(limits.length > 0 ? ["Each cosine distance is from the last text that passed.", ...limits] : []),
       ...Object.entries(MEANINGS).flatMap(([word, meaning]) => (words.has(word) ? meaning : [])),
       ...(count > first.length ? [rest] : []),
     ],

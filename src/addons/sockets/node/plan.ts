@@ -126,7 +126,7 @@ function buildNodePlan(
 ): Omit<NodePlan, "random"> {
   const { name, isGateway, bootUs, sensor } = world.nodes[address];
   const reachability = createMedium(medium).reachability();
-  const encoder = settings.protocols[selected.name].encoder ?? settings.encoder;
+  const encoder = encoderSettings(selected, settings);
   return {
     name,
     address,
@@ -145,10 +145,17 @@ function buildNodePlan(
   };
 }
 
+/** The settings that identify a protocol's embedding space. The form of a text encoder can follow from the protocol. */
+function encoderSettings({ name, encoder }: BuiltProtocol, settings: Settings) {
+  const written = settings.protocols[name].encoder ?? settings.encoder;
+  return written && { ...written, form: encoder?.encoder.form };
+}
+
 /** How to send the protocol's states to the published programs, which read plain vectors. */
-function createInteropAdapter({ name, encoder: built }: BuiltProtocol, settings: Settings): InteropAdapter | undefined {
+function createInteropAdapter(selected: BuiltProtocol, settings: Settings): InteropAdapter | undefined {
+  const { name, encoder: built } = selected;
   const config = settings.protocols[name];
-  const encoder = config.encoder ?? settings.encoder;
+  const encoder = encoderSettings(selected, settings);
   if (
     config.kind === "latent-stream" &&
     config.transport === "udp" &&

@@ -3,12 +3,16 @@
  * same scenario. `facts` are each node's protocol counters: "aligned" counts alignments of its embedding space with another node's,
  * "in-step" phase locks, and "agreed" handshakes.
  */
-import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+
+import { join } from "node:path";
+import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { World } from "../../../../sim/world.ts";
+import { planNode } from "../../../../src/addons/sockets/node/plan.ts";
 import { openScenario } from "../../../../src/platform/node/scenario-file.ts";
 import { splitFrameByLayer } from "../../../../src/run/metrics/layer-breakdown.ts";
 import { build } from "../../../../src/run/setup/build.ts";
 import { type Temporary, temporaryFolder } from "../../../cli/temporary.ts";
+import { writeTinyModel } from "../../../support/tiny-sentence-model.ts";
 import { type Delivery, Mesh } from "./mesh.ts";
 
 const DURATION_US = 4_000_000;
@@ -48,6 +52,7 @@ beforeAll(() => {
   pipeline = temporary.write("pipeline.yaml", PIPELINE);
 });
 afterEach(async () => {
+  vi.unstubAllEnvs();
   for (const mesh of meshes.splice(0)) await mesh.clear();
 });
 afterAll(() => temporary.remove());
@@ -160,6 +165,31 @@ describe("a mesh of real processes", () => {
     expect(expected.deliveries.map(({ hops }) => hops)).toEqual(expect.arrayContaining([1, 2]));
     expect(real).toEqual(expected);
     expect(simulated(["protocols.sealed.seal=false"], pipeline).bytesSent).not.toEqual(expected.bytesSent);
+  });
+
+  it("sends a sentence model's floats, in a space of their own, as its simulation does", async () => {
+    vi.stubEnv("RESONANCE_CACHE", join(temporary.folder, "cache"));
+    writeTinyModel(join(temporary.folder, "tiny"));
+    const lines = ["pump hot", "pump hot", "the valve", "pump hot"].map((text, at) => `${1_767_225_600 + at},${text}`);
+    temporary.write("log.csv", ["timestamp,text", ...lines].join("\n"));
+    const scenario = temporary.write(
+      "texts.yaml",
+      `title: Texts
+duration: 4 s
+nodes: { count: 1, bootSpread: 0 s }
+topology: { kind: line, link: { kind: ideal, latency: 5 ms } }
+sensor: { kind: text, file: log.csv }
+encoder: { kind: sentence, folder: tiny }
+protocols: { resonance: { threshold: 0, vector: float32 } }
+`,
+    );
+    const real = await runProcesses("udp", scenario);
+    expect(real.deliveries.map(({ value }) => value)).toEqual([0, 1, 0]);
+    expect(real).toEqual(simulated([], scenario));
+    const spaceOf = (...set: string[]) =>
+      planNode({ file: scenario, set, seed: undefined }, "node-1", undefined).plan.space;
+    expect(spaceOf()).toBe(spaceOf("encoder.form=float"));
+    expect(spaceOf()).not.toBe(spaceOf("protocols.resonance.vector=trit5"));
   });
 
   it("would differ from a simulation with other settings", () => {

@@ -33,6 +33,11 @@ const flags = {
     "Whether relay nodes can be mains-powered (default: the answer covers both)",
   ),
   mayMiss: textFlag("may-miss", "share", "Share of the alarms that may be missed (default: 1 %)"),
+  encoder: textFlag(
+    "encoder",
+    "kind",
+    'For a log of messages, the encoder as in a scenario: minilm, "{ kind: sentence, folder: ./my-model }" (default: letter-grams)',
+  ),
   batteryCost: textFlag("battery-cost", "money", 'Price of a battery: "3 €"'),
   visitCost: textFlag("visit-cost", "money", 'Cost of a battery-change visit: "40 €"'),
   time: textFlag(
@@ -103,7 +108,9 @@ const adviseOnLog = Effect.fnUntraced(function* (log: string, folder: string, ty
 });
 
 /** Flags that do not apply to a mesh, or that its file determines. */
-const LOG_ONLY_FLAGS = "alarm nodes area board radio mains sockets mayMiss batteryCost visitCost unit".split(" ");
+const LOG_ONLY_FLAGS = "alarm nodes area board radio mains sockets mayMiss encoder batteryCost visitCost unit".split(
+  " ",
+);
 /** Default time limit for simulating a mesh. Our choice: the whole answer takes under a minute. */
 const MESH_TIME_S = 45;
 

@@ -207,7 +207,7 @@ ${nodeLine(detected, columns.node)}  format: ${formatTableSettings(format)} # ho
 
 audience: { who: sink, grace: ${formatPeriodSetting(recordings.periodUs / 1e6)} } # a message still counts when it arrives up to this long after its event
 
-# Letter trigrams need no package. To compare English texts by meaning: { kind: use-lite }, with a threshold of 0.45
+# Letter trigrams need no download. To compare English texts by meaning: minilm, whose published threshold is 0.35
 encoder: { kind: letter-grams }
 
 # Compared: sending every message, suppressing exact repeats, and Resonance, which suppresses similar messages.

@@ -35,6 +35,8 @@ export interface AdviceInput {
   readonly sockets?: "yes" | "no" | undefined;
   /** Share of the alarms that may be missed: "1 %". */
   readonly mayMiss?: string | undefined;
+  /** For a log of messages: the encoder as in a scenario, such as "minilm". Paths are relative to the working directory. */
+  readonly encoder?: string | undefined;
   /** Price of a battery: "3 €". */
   readonly batteryCost?: string | undefined;
   /** Price of a visit to change one: "40 €". */
@@ -125,6 +127,7 @@ export function parseAdviceInput(input: AdviceInput): ParsedOptions {
       gateways: input.mains,
       sockets: input.sockets && input.sockets === "yes",
       technologies,
+      encoder: input.encoder,
     },
     alarm,
     mayMiss: mayMiss ?? MAY_MISS,
@@ -165,6 +168,7 @@ const FLAGS: readonly (readonly [path: string, flag: string])[] = [
   ["nodes.gateways", "--mains"],
   ["nodes.mains", "--sockets"],
   ["battery", "--battery"],
+  ["encoder", "--encoder"],
   ["audience", "--alarm"],
 ];
 const TOO_FAR = "Use a smaller --area, more gateways with --mains, or more --nodes in between.";

@@ -19,6 +19,8 @@ export interface Deployment {
   readonly gateways?: number | undefined;
   /** Whether relays have mains power; if omitted, both cases are tried. */
   readonly sockets?: boolean | undefined;
+  /** For a log of messages: the encoder in YAML, with paths relative to the working directory. */
+  readonly encoder?: string | undefined;
   /** Link technologies to try, all on one radio. */
   readonly technologies?: readonly [RadioOption, ...RadioOption[]] | undefined;
 }

@@ -12,7 +12,7 @@ import type { StudyAdvice } from "../../../views/study/advice.ts";
 import { scenarioPath } from "../draft/draft-scenario.ts";
 import { type AnswerOptions, adviceAnswer, buildPageAdvice } from "./answer.ts";
 import { FolderRunner, type FolderRunnerOptions } from "./folder-runner.ts";
-import { type Notify, rankRadios, recommendProtocol } from "./index.ts";
+import { type Notify, prepareEncoder, rankRadios, recommendProtocol } from "./index.ts";
 import type { LogQuestion } from "./question.ts";
 import { comparisonAnswer, comparisonJson, exclusionLines, type RadioComparison } from "./radios/comparison-text.ts";
 import { previewText } from "./recommendation-text.ts";
@@ -40,6 +40,7 @@ export async function adviseInFolder(request: LogQuestion, options: FolderOption
   const { board } = request.deployment;
   const deployment = { ...request.deployment, board: isModulePath(board) ? scenarioPath(folder, board) : board };
   const question = { ...request, deployment };
+  prepareEncoder(question, join(folder, SCENARIO_FILE));
   const runner = new FolderRunner({ ...options, code: await codeIdentity() });
   try {
     if (options.isAnyRadio) {

@@ -83,6 +83,26 @@ export function openLogQuestion(
 }
 
 /**
+ * Runs the user's encoder on the log, which caches its vectors, so that the search keeps its whole time.
+ * @param file the scenario's future path
+ * @throws {OptionError} if the encoder fails, or would have no effect
+ */
+export function prepareEncoder({ drafted, deployment: { encoder }, mayMiss }: LogQuestion, file: string): void {
+  if (encoder === undefined) return;
+  try {
+    const { isTextLog, isWithoutEvents } = buildQuestion(drafted, { encoder }, file, mayMiss);
+    if (!isTextLog)
+      throw new OptionError("--encoder is for a log of messages, but this one has readings. Leave it out.");
+    if (isWithoutEvents)
+      throw new OptionError(
+        "--encoder has no effect: without events, no filter is tried. Name their column with --event.",
+      );
+  } catch (error) {
+    blameOptions(error);
+  }
+}
+
+/**
  * Compares all radios.
  * @throws {OptionError}, and errors of the runner
  */

@@ -24,7 +24,7 @@ import {
 import { keepFeasible } from "./radios/feasibility.ts";
 import { loadReadings, type Readings } from "./readings.ts";
 import { buildSearchSpace } from "./search-space.ts";
-import { analyzeTexts, type LogAnalysis, TEXT_ENCODER } from "./text-question.ts";
+import { analyzeTexts, type LogAnalysis } from "./text-question.ts";
 import { holdoutStartUs, signalStats } from "./thresholds.ts";
 
 /** The user's options, reconciled with the log. */
@@ -57,6 +57,8 @@ export interface AdviceQuestion extends LogAnalysis {
 export const SEARCH_SEED = "first look";
 /** Margin on either side of the encoder's range, as a share of the log's span. Our choice. */
 const RANGE_MARGIN = 0.1;
+/** The default for texts; it needs no download. */
+const TEXT_ENCODER = { kind: "letter-grams" };
 /** Default encoder dimensions. */
 const DIMENSIONS = 384;
 
@@ -101,12 +103,16 @@ function analyzeDraft(drafted: FreeSettings, deployment: Deployment, file: strin
   const { sensorUnit } = opened.scenario;
   const common = { power, relays, mayMiss, sensorUnit, nodes: count };
   if (opened.scenario.settings.sensor.kind === "text") {
-    const { choices, ...texts } = analyzeTexts(opened, request, mayMiss);
+    const encoding = { ...request, set: [`encoder=${deployment.encoder ?? TEXT_ENCODER.kind}`] };
+    const encoded = openDraft(world, encoding);
+    const { choices, ...texts } = analyzeTexts(encoded, encoding, mayMiss);
+    // The resolved form has the model's commit, and paths relative to the scenario.
+    const encoder = deployment.encoder === undefined ? TEXT_ENCODER : encoded.scenario.readable.encoder;
     return {
       ...common,
       ...texts,
       choices: [power.radio, ...choices],
-      world: { ...world, encoder: { kind: TEXT_ENCODER.kind }, verdict: rankingSettings(mayMiss) },
+      world: { ...world, encoder, verdict: rankingSettings(mayMiss) },
       holdoutFromUs: undefined,
       isTextLog: true,
     };

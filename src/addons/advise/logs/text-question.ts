@@ -1,9 +1,13 @@
 /** The search space for a log of text messages, and its traffic under each filter, computed without simulation. */
 import { formatCoarseDuration } from "../../../../models/base/durations.ts";
+import type { Encoder } from "../../../../models/base/encoder.ts";
 import type { TextTable } from "../../../../models/base/text-table.ts";
+import { textDistances } from "../../../../models/encoder/text-distances.ts";
 import { count } from "../../../../reports/number-format.ts";
 import type { Request } from "../../../platform/node/command.ts";
+import { withSetupErrors } from "../../../platform/node/load-scenario.ts";
 import type { OpenedScenario } from "../../../platform/node/scenario-file.ts";
+import { withSetupErrors as atSetting, SetupError } from "../../../run/setup/setup-error.ts";
 import type { BuiltWorld } from "../../../run/setup/world.ts";
 import { builtInCatalogues } from "../../../scenario/built-in-catalogues.ts";
 import { joinList } from "../../../views/protocols/metric-text.ts";
@@ -115,10 +119,10 @@ function lossLines(filters: readonly Filter[], all: Filter): readonly string[] {
   return costs.length === 0 ? [] : [`The cost of filtering: ${costs.join("; ")}.`];
 }
 
-/** Thresholds to try, finest first. Our choice: nine steps of 0.1. */
-const THRESHOLDS = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
-/** The scenario default; it needs no package. */
-export const TEXT_ENCODER = { kind: "letter-grams", dimensions: 384, form: "ternary", numbers: undefined } as const;
+/** Thresholds to try, finest first, as shares of the largest distance between texts. Our choice: nine steps. */
+const THRESHOLD_SHARES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
+/** The packing for each form of an encoder that is not ternary. */
+const PACKINGS: { readonly [form: string]: string } = { binary: "binary", steps: "i8", float: "float32" };
 /** Texts are sent verbatim. */
 const VERBATIM = { payload: "compact" };
 /** One number per text, as in a hand-made codebook. */
@@ -167,14 +171,16 @@ export function analyzeTexts(opened: OpenedScenario, request: Request, mayMiss: 
       traffic: trafficLines(texts, readings, undefined),
     };
   }
-  const trials = tryTextThresholds(encoding, readings);
+  const encoder = buildEncoder(opened, request, encoding);
+  const vector = PACKINGS[encoder.form!];
+  const trials = tryTextThresholds(encoder, texts, readings);
   const deltas = safeThresholds(trials, TEXT_STATS, mayMiss).map(({ delta }) => delta);
   return {
     protocols: {
       mqtt: VERBATIM,
       ...Object.fromEntries(QUIET.map((name) => [name, { delta: 0, ...(CODING.includes(name) ? coded : VERBATIM) }])),
       ...(texts.urgent && { "mqtt-urgent": { kind: "mqtt", only: "urgent", ...coded } }),
-      resonance: { threshold: deltas[0], route: "tree" },
+      resonance: { threshold: deltas[0], route: "tree", ...(vector && { vector }) },
     },
     choices: [
       { path: "protocols.mqtt-deadband.delta", values: [0], deltas: [0] },
@@ -195,11 +201,22 @@ export function analyzeTexts(opened: OpenedScenario, request: Request, mayMiss: 
   };
 }
 
+function buildEncoder({ scenario }: OpenedScenario, request: Request, encoding: BuiltWorld["encoding"]): Encoder {
+  const settings = scenario.settings.encoder;
+  return withSetupErrors(request, scenario, () => {
+    if (settings === undefined || settings.kind === "list")
+      throw new SetupError(["encoder"], settings ? "a list" : "nothing", "one text encoder, such as minilm");
+    return atSetting(["encoder"], () => builtInCatalogues.encoders[settings.kind].build(settings as never, encoding));
+  });
+}
+
 /** Finds the events reported at each threshold, assuming instant, lossless delivery. */
-function tryTextThresholds(encoding: BuiltWorld["encoding"], readings: Readings): readonly TextTrial[] {
-  const encoder = builtInCatalogues.encoders[TEXT_ENCODER.kind].build(TEXT_ENCODER, encoding);
-  const distance = (a: number, b: number) => encoder.distance(encoder.encode(a), encoder.encode(b));
-  return THRESHOLDS.map((delta) => {
+function tryTextThresholds(encoder: Encoder, table: TextTable, readings: Readings): readonly TextTrial[] {
+  // One digit keeps the thresholds round. Beyond 1, texts are unrelated.
+  const largest = Math.min(1, Number((textDistances(encoder, table.texts).at(-1) ?? 1).toPrecision(1)));
+  const distance = (a: number, b: number) => encoder.distance(encoder.encode(a, 0), encoder.encode(b, 0));
+  return THRESHOLD_SHARES.map((share) => {
+    const delta = Number((share * largest).toPrecision(2));
     const isChanged = (text: number, last: number | undefined) =>
       last === undefined || (text !== last && distance(text, last) > delta);
     const { texts, detected, staleUs } = filterLog(readings, isChanged);

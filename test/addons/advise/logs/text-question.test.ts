@@ -25,7 +25,7 @@ const TEXTS = [
 const LABELLED = { event: "event" };
 
 /** Builds the question for a log of these texts. `sensor` has further keys of the scenario's sensor. */
-function textQuestion({ sensor = LABELLED as object, mayMiss = 0, texts = TEXTS } = {}) {
+function textQuestion({ sensor = LABELLED as object, mayMiss = 0, texts = TEXTS, deployment = {} } = {}) {
   const rows = texts.map((text, i) => `${1_767_225_600 + 600 * i},${text},${["", "coolant", "", "smoke", ""][i % 5]}`);
   writeFileSync(join(temporary.folder, "log.csv"), ["timestamp,text,event", ...rows].join("\n"));
   const drafted = {
@@ -34,7 +34,7 @@ function textQuestion({ sensor = LABELLED as object, mayMiss = 0, texts = TEXTS 
     sensor: { kind: "text", file: "log.csv", ...sensor },
     audience: "sink",
   };
-  return buildQuestion(drafted, {}, join(temporary.folder, "scenario.yaml"), mayMiss);
+  return buildQuestion(drafted, deployment, join(temporary.folder, "scenario.yaml"), mayMiss);
 }
 
 it("tries only thresholds that miss no more events of a text log than allowed", () => {
@@ -44,6 +44,20 @@ it("tries only thresholds that miss no more events of a text log than allowed", 
   expect(values.length).toBeLessThan(thresholdParameter(lenient, "resonance")!.values.length);
   for (const { delta, detected } of trials!) if (values.includes(delta)) expect(detected).toEqual([true, true]);
   expect(strict.world.encoder).toEqual({ kind: "letter-grams" });
+});
+
+it("scales the thresholds with the encoder's distances, and sends its form", () => {
+  // The normal text is 0.015 from the first event and 0.04 from the second.
+  const file = temporary.write(
+    "near.csv",
+    `text,e0,e1\n${TEXTS[0]},1,0\n${TEXTS[1]},0.985,0.1726\n${TEXTS[3]},0.96,0.28`,
+  );
+  const encoder = JSON.stringify({ kind: "table", file, time: "1 ms", form: "float" });
+  const question = textQuestion({ deployment: { encoder } });
+  const safe = thresholdParameter(question, "resonance")!.trials!.filter(({ detected }) => detected.every(Boolean));
+  expect(safe.map(({ delta }) => delta)).toEqual([0.004, 0.008, 0.012]);
+  expect(question.protocols.resonance).toMatchObject({ vector: "float32" });
+  expect(question.world.encoder).toMatchObject({ kind: "table", file: "near.csv" });
 });
 
 it("tries no suppression if no events are defined", () => {

@@ -148,7 +148,10 @@ function buildNodePlan(
 /** The settings that identify a protocol's embedding space. The form of a text encoder can follow from the protocol. */
 function encoderSettings({ name, encoder }: BuiltProtocol, settings: Settings) {
   const written = settings.protocols[name].encoder ?? settings.encoder;
-  return written && { ...written, form: encoder?.encoder.form };
+  if (written === undefined || encoder?.encoder.form === undefined) return written;
+  // The hash depends on the order of the keys, so a written form moves to the end too.
+  const { form: _written, ...others } = written as { readonly kind: string; readonly form?: string };
+  return { ...others, form: encoder.encoder.form };
 }
 
 /** How to send the protocol's states to the published programs, which read plain vectors. */

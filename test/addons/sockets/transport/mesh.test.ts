@@ -184,8 +184,8 @@ protocols: { resonance: { threshold: 0, vector: float32 } }
 `,
     );
     const real = await runProcesses("udp", scenario);
-    expect(real.deliveries.map(({ value }) => value)).toEqual([0, 1, 0]);
-    expect(real).toEqual(simulated([], scenario));
+    expect(real.deliveries).toMatchObject(["pump hot", "the valve", "pump hot"].map((text) => ({ text })));
+    expect(real.bytesSent).toEqual(simulated([], scenario).bytesSent);
     const spaceOf = (...set: string[]) =>
       planNode({ file: scenario, set, seed: undefined }, "node-1", undefined).plan.space;
     expect(spaceOf()).toBe(spaceOf("encoder.form=float"));

@@ -121,8 +121,8 @@ function lossLines(filters: readonly Filter[], all: Filter): readonly string[] {
 
 /** Thresholds to try, finest first, as shares of the largest distance between texts. Our choice: nine steps. */
 const THRESHOLD_SHARES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
-/** The packing for each form of an encoder that is not ternary. */
-const PACKINGS: { readonly [form: string]: string } = { binary: "binary", steps: "i8", float: "float32" };
+/** The packing for each form of an encoder that is not ternary. As float32, 384 components would exceed the IPv6 MTU of a mesh. */
+const PACKINGS: { readonly [form: string]: string } = { binary: "binary", steps: "i8", float: "i8" };
 /** Texts are sent verbatim. */
 const VERBATIM = { payload: "compact" };
 /** One number per text, as in a hand-made codebook. */

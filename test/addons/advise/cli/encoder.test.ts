@@ -33,7 +33,7 @@ it("simulates Resonance with a model whose folder is relative to the working dir
   expect(code, stderr).toBe(0);
   expect(parse(readFileSync(join(out, "scenario.yaml"), "utf8"))).toMatchObject({
     encoder: { kind: "sentence", folder: "../tiny" },
-    protocols: { resonance: { vector: "float32" } },
+    protocols: { resonance: { vector: "i8" } },
   });
 });
 

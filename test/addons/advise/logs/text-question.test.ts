@@ -46,7 +46,7 @@ it("tries only thresholds that miss no more events of a text log than allowed", 
   expect(strict.world.encoder).toEqual({ kind: "letter-grams" });
 });
 
-it("scales the thresholds with the encoder's distances, and sends its form", () => {
+it("scales the thresholds with the encoder's distances, and chooses a packing for its form", () => {
   // The normal text is 0.015 from the first event and 0.04 from the second.
   const file = temporary.write(
     "near.csv",
@@ -56,7 +56,7 @@ it("scales the thresholds with the encoder's distances, and sends its form", () 
   const question = textQuestion({ deployment: { encoder } });
   const safe = thresholdParameter(question, "resonance")!.trials!.filter(({ detected }) => detected.every(Boolean));
   expect(safe.map(({ delta }) => delta)).toEqual([0.004, 0.008, 0.012]);
-  expect(question.protocols.resonance).toMatchObject({ vector: "float32" });
+  expect(question.protocols.resonance).toMatchObject({ vector: "i8" });
   expect(question.world.encoder).toMatchObject({ kind: "table", file: "near.csv" });
 });
 

@@ -20,7 +20,7 @@ export function resonance(args: readonly string[], options: SpawnSyncOptions & {
     ...options,
     encoding: "utf8",
     env: { ...environment, ...options.env },
-    timeout: TIMEOUT_MS,
+    timeout: options.timeout ?? TIMEOUT_MS,
     maxBuffer: 1 << 24,
   });
   return { code: status, stdout: String(stdout), stderr: String(stderr) };

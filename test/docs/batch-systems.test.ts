@@ -8,10 +8,11 @@ import { read } from "../../src/tools/project.ts";
 import { calledIn } from "../cli/call.ts";
 import { type Temporary, temporaryFolder } from "../cli/temporary.ts";
 import { sweepHere } from "../support/threads-here.ts";
+import { codeBlocks } from "./quotations.ts";
 
 const guide = read("docs/guides/batch-systems.md");
 const blocksOf = (language: string) =>
-  [...guide.matchAll(new RegExp(`^\`\`\`${language}\\n([\\s\\S]*?)^\`\`\``, "gm"))].map(([, block]) => block!);
+  codeBlocks(guide).flatMap((block) => (block.language === language ? [block.text] : []));
 
 sweepHere();
 let temporary: Temporary;

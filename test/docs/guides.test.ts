@@ -1,71 +1,84 @@
-/** Runs the commands and checks the scenarios that the code blocks of the guides show. */
-import { copyFileSync, existsSync, symlinkSync } from "node:fs";
+/** Runs the commands of the README and the manual, compares the outputs that they quote, and checks their scenarios. */
+import { copyFileSync, existsSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parse, stringify } from "yaml";
 import { checkScenario, problemLines } from "../../src/platform/node/scenario-file.ts";
 import { loadSweep } from "../../src/scenario/sweep/load-sweep.ts";
 import { projectFiles, read, root } from "../../src/tools/project.ts";
-import { called } from "../cli/call.ts";
+import { expectFirstScreen } from "../cli/first-screen.ts";
+import { type Ended, resonance } from "../cli/launch.ts";
 import { type Temporary, temporaryFolder } from "../cli/temporary.ts";
-import { sweepHere } from "../support/threads-here.ts";
+import { codeBlocks, renewQuotations } from "./quotations.ts";
+import { savedName, writeReaderFiles } from "./reader-files.ts";
 
-const pages = ["docs/getting-started.md", ...projectFiles().filter((path) => path.startsWith("docs/guides/"))];
+const blocksOf = (page: string, language: string) =>
+  codeBlocks(read(page)).filter((block) => block.language === language);
 
-/** Code blocks of a language, each with the file name that the text before it gives ("Save this as `NAME`"). */
-function blocksOf(page: string, language: string) {
-  const blocks = [...read(page).matchAll(/([\s\S]*?)^```(\w+)\n([\s\S]*?)^```/gm)];
-  return blocks
-    .filter((block) => block[2] === language)
-    .map(([, before, , text]) => ({ name: /Save\sthis[^`]*\sas\s`([^`]+)`/.exec(before!)?.[1], text: text! }));
-}
+const pages = projectFiles().filter((path) => /^(README|docs\/.*)\.md$/.test(path));
+const guides = pages.filter((path) => /^docs\/(getting-started|guides\/)/.test(path));
+/** Other pages run only if they quote an output, because the commands of the findings take hours. */
+const pagesToRun = pages.filter((page) => guides.includes(page) || blocksOf(page, "text").length > 0);
+const examples = guides
+  .flatMap((page) => blocksOf(page, "yaml"))
+  .map(({ before, text }) => ({ name: savedName(before), text }));
 
-/** `npm start`, `advise` and `cluster` take many seconds and have tests of their own; the reference test checks their flags. */
-const commandsOf = (page: string) =>
-  blocksOf(page, "sh")
-    .flatMap(({ text }) => text.trim().split("\n"))
-    .filter((line) => !/^(npm|npx resonance (advise|cluster)) /.test(line));
-const examples = pages.flatMap((page) => blocksOf(page, "yaml"));
+const START = "npm ci && npm start";
+/** The sweep of Getting started, whose folder other pages read. */
+const GRID = "npx resonance sweep scenarios/studies/filters.yaml --out out/filters";
+/** These take long, and no page quotes them. */
+const SKIPPED = ["npm ci && npm test", "npx resonance advise scenarios/data/town-links.csv"];
+/** Quotations need the examples at their full size, which takes minutes on a busy machine. */
+const TIMEOUT_MS = 1_200_000;
 
-/** The shipped sweep that several guides use. Its smaller variant replaces it under another path. */
-const GRID = "scenarios/studies/filters.yaml";
-const SMALLER_GRID = "filters.yaml";
-
-/** Top-level settings that make the guides' scenarios quick to run. */
-const SMALLER: { readonly [file: string]: object } = {
-  "study.yaml": {
-    nodes: { count: 2, placement: { kind: "grid", spacing: "25 m" } },
-    tune: { seeds: 2, budget: 8 },
-    repeat: { seeds: 2 },
-  },
-  [GRID]: { nodes: { count: 4 }, repeat: { seeds: 3 } },
-  "hall.yaml": { duration: "125 min", sensor: { kind: "vibration", every: "10 min" } },
-};
-
-sweepHere();
 let temporary: Temporary;
 beforeAll(() => {
   temporary = temporaryFolder();
-  symlinkSync(join(root, "scenarios"), join(temporary.folder, "scenarios"), "junction");
-  for (const { name, text } of examples) {
-    if (name !== undefined) temporary.write(name, stringify({ ...parse(text), ...SMALLER[name] }));
-  }
-  temporary.write(SMALLER_GRID, stringify({ ...parse(read(GRID)), ...SMALLER[GRID] }));
+  writeReaderFiles(temporary, pages);
 });
 afterAll(() => temporary.remove());
 
-/** Runs a command in this process, with its paths in the temporary folder. */
-async function execute(line: string) {
-  const words = [...line.replace(GRID, SMALLER_GRID).matchAll(/"([^"]*)"|\S+/g)].map(
-    ([word, quoted]) => quoted ?? word,
-  );
-  const inFolder = (word: string) =>
-    /^(out|scenarios)\/|\.(yaml|csv)$/.test(word) ? join(temporary.folder, word) : word;
-  const [program, ...rest] = words.map(inFolder);
-  if (program === "cp") return { code: copyFileSync(rest[0]!, rest[1]!) ?? 0, stderr: "" };
-  expect([program, rest[0]]).toEqual(["npx", "resonance"]);
-  return called(...rest.slice(1));
+/** Runs a line in the temporary folder. A child process prints paths as a reader sees them, and sweeps on all cores. */
+function execute(line: string): Ended {
+  const silence = { code: 0, stdout: "", stderr: "" };
+  if (SKIPPED.includes(line)) return silence;
+  if (line === START)
+    return execute(JSON.parse(read("package.json")).scripts.start.replace(/^node \S+/, "npx resonance"));
+  const [program, ...words] = Array.from(line.matchAll(/"([^"]*)"|\S+/g), ([word, quoted]) => quoted ?? word);
+  if (program === "cp") {
+    copyFileSync(join(temporary.folder, words[0]), join(temporary.folder, words[1]));
+    return silence;
+  }
+  expect([program, words[0]]).toEqual(["npx", "resonance"]);
+  return resonance(words.slice(1), { cwd: temporary.folder, timeout: TIMEOUT_MS });
 }
+
+const outcomes = new Map<string, Ended>();
+
+/** Runs a line once, however many pages show it, and checks that it works. */
+function outcomeOf(line: string): Ended {
+  // This lets a page be tested alone.
+  if (line !== GRID && line.includes(" out/filters")) outcomeOf(GRID);
+  if (!outcomes.has(line)) outcomes.set(line, execute(line));
+  const ended = outcomes.get(line);
+  expect(ended.code, `${line}\n${ended.stderr}`).toBe(expectedCode(line));
+  const out = / --out (\S+)/.exec(line)?.[1];
+  if (out !== undefined) expect(existsSync(join(temporary.folder, out)), line).toBe(true);
+  return ended;
+}
+
+/** The manual shows one error, and a `diff` and a `hunt` that find something. */
+function expectedCode(line: string): number {
+  if (line === "npx resonance run --json") return 2;
+  return / (diff|hunt) /.test(line) ? 1 : 0;
+}
+
+const renew = (page: string) =>
+  renewQuotations(page, (line) => {
+    const { stdout, stderr } = outcomeOf(line);
+    // Progress, which depends on the clock, precedes the report's path. CSV has CRLF, which no page keeps.
+    return stdout.replaceAll("\r\n", "\n") + stderr.replace(/^.*\n(?=Report: )/s, "");
+  });
 
 function problemsOf(text: string): readonly unknown[] {
   const checked = checkScenario({ file: temporary.write("checked.yaml", text), set: [], seed: undefined });
@@ -74,23 +87,30 @@ function problemsOf(text: string): readonly unknown[] {
   return sweep === undefined || sweep.ok ? [] : [sweep];
 }
 
-describe("the guides", () => {
-  it.each([...pages, "README.md"].filter((page) => commandsOf(page).length > 0))(
-    "%s shows commands that work",
-    async (page) => {
-      for (const line of commandsOf(page)) {
-        const { code, stderr } = await execute(line);
-        // `resonance diff` exits with 1 if it finds a difference.
-        const expectedCode = line.includes(" diff ") ? 1 : 0;
-        expect(code, `${line}\n${stderr}`).toBe(expectedCode);
-        const out = / --out (\S+)/.exec(line)?.[1];
-        if (out !== undefined) expect(existsSync(join(temporary.folder, out)), line).toBe(true);
-      }
-    },
-  );
+describe("the guides", { timeout: TIMEOUT_MS }, () => {
+  it.each(pagesToRun)("%s has working commands and current quotations (if not: npm run docs)", async (page) => {
+    await expect(renew(read(page))).toMatchFileSnapshot(join(root, page));
+  });
 
-  it("would fail with a wrong command (negative control)", async () => {
-    expect((await execute("npx resonance run nowhere.yaml")).code).toBe(2);
+  it("would fail with a wrong command or figure (negative control)", () => {
+    expect(() => outcomeOf("npx resonance run missing.yaml")).toThrow("missing.yaml");
+    const current = renew(read("docs/guides/calibration.md"));
+    const stale = current.replace(/^(Exponent +)\d/m, "$1-");
+    expect(stale).not.toBe(current);
+    expect(renew(stale)).toBe(current);
+  });
+
+  it("quote output only in text blocks, where it is compared", () => {
+    const languages = ["text", "sh", "bash", "yaml", "yml", "csv", "ts", "js", "c", "python", "diagram"];
+    for (const page of pages)
+      for (const { language } of codeBlocks(read(page))) expect(languages, page).toContain(language);
+  });
+
+  it("begin with the whole summary of npm start, which fits one screen", async () => {
+    const ended = outcomeOf(START);
+    expect(renew(read("README.md"))).toContain(ended.stdout);
+    // The scenario asks no question.
+    await expectFirstScreen(join(temporary.folder, "out/start"), ended, { hasReason: false });
   });
 
   it("show valid scenarios, and fragments that fit hall.yaml", () => {

@@ -1,0 +1,61 @@
+/** The files that the manual's commands expect a reader to have. */
+import { mkdirSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { parse, stringify } from "yaml";
+import { read, root } from "../../src/tools/project.ts";
+import type { Temporary } from "../cli/temporary.ts";
+import { madeUpSensor, madeUpTable, STATES, sampleOf } from "../support/made-up-models.ts";
+import { codeBlocks } from "./quotations.ts";
+
+/** The file name that the prose before a block gives it: "Save this as `NAME`". */
+export const savedName = (before: string) => /Save\sthis[^`]*\sas\s`([^`]+)`/.exec(before)?.[1];
+
+/** Writes the shipped scenarios, the blocks that the pages name, and the files that they only describe. */
+export function writeReaderFiles(temporary: Temporary, pages: readonly string[]): void {
+  const { folder, write } = temporary;
+  symlinkSync(join(root, "scenarios"), join(folder, "scenarios"), "junction");
+  const blocks = pages.flatMap((page) => codeBlocks(read(page)));
+  for (const { before, text } of blocks) if (savedName(before) !== undefined) write(savedName(before), text);
+
+  const hall = blocks.find(({ before }) => savedName(before) === "hall.yaml");
+  const steps = blocks.find(({ before }) => before.includes("`steps.yaml`"));
+  write("steps.yaml", stringify({ ...parse(hall.text), ...parse(steps.text) }));
+  for (const name of ["lease.ts", "lease.yaml"]) write(name, read(`scenarios/own/${name}`));
+  writeTrials(temporary);
+  writeOwnModel(temporary);
+}
+
+/** For sensor-data.md: a folder for each state, with three recordings at 50 Hz. */
+function writeTrials({ folder, write }: Temporary): void {
+  for (const [state, durationS] of Object.entries({ jumping: 40, stairs: 20, walking: 60 })) {
+    mkdirSync(join(folder, "trials", state), { recursive: true });
+    for (const trial of [1, 2, 3]) {
+      const rowAt = (i: number) => [i / 50, ...[0, 1, 2].map((axis) => sampleOf(durationS + trial, i, axis))];
+      const rows = Array.from({ length: 50 * durationS }, (_, i) => rowAt(i));
+      write(`trials/${state}/${trial}.csv`, ["time (s),x,y,z", ...rows].join("\n"));
+    }
+  }
+}
+
+/** For own-model.md: a signal, and the vectors of a "model" that maps each state to an axis, with some noise. */
+function writeOwnModel({ write }: Temporary): void {
+  const { signal, signalLabels } = madeUpSensor();
+  const vectorOf = (window: number) =>
+    STATES.map((_, axis) => Number(axis === signalLabels.stateOf(window)) + 1.2 * (sampleOf(window, axis, 1) - 5.5));
+  const rows = signal.recordings.flatMap(({ group, name, first, count }) =>
+    Array.from({ length: count }, (_, i) => [group, name, 2 * i, 2 * i + 2, ...vectorOf(first + i)]),
+  );
+  write("signal.csv", madeUpTable());
+  write("vectors.csv", ["group,recording,start (s),end (s),u,v,w", ...rows].join("\n"));
+  write(
+    "gestures.yaml",
+    `title: Three gestures
+duration: 8 min
+nodes: { count: 2 }
+topology: complete
+sensor: { kind: windows, file: signal.csv, channels: [x, y], rate: 16 Hz, window: 2 s, group: group, state: state }
+protocols: { resonance: { threshold: 0.15, vector: i8 } }
+encoder: { kind: table, file: vectors.csv, operations: 528384, steps: 200 }
+`,
+  );
+}

@@ -34,7 +34,8 @@ export function createTokeniser(
   const options = new SettingsFile(MODEL_FILES.tokeniserOptions, read(MODEL_FILES.tokeniserOptions) ?? {}).values;
   const normalizers = [isLowerCased ? { type: "Lowercase" } : null, withOptions(values.normalizer, options)];
   const normalizer = { type: "Sequence", normalizers: normalizers.filter(Boolean) };
-  const tokeniser = blamingFile(() => new Tokenizer({ ...values, normalizer }, {}));
+  const pre_tokenizer = withUnicodeSpaces(values.pre_tokenizer);
+  const tokeniser = blamingFile(() => new Tokenizer({ ...values, normalizer, pre_tokenizer }, {}));
   tokeniser.normalizer = blamingFile(() => corrected(tokeniser.normalizer));
   const encode = (text: string): number[] => blamingFile(() => tokeniser.encode(text).ids);
 
@@ -62,6 +63,15 @@ function withOptions(normaliser: unknown, options: JsonObject): unknown {
     handle_chinese_chars: tokenize_chinese_chars,
     strip_accents,
   };
+}
+
+/** The library splits at JavaScript's white space, which lacks U+0085 and includes U+FEFF. */
+function withUnicodeSpaces(splitter: unknown): unknown {
+  if (!isJsonObject(splitter)) return splitter;
+  if (Array.isArray(splitter.pretokenizers))
+    return { ...splitter, pretokenizers: splitter.pretokenizers.map(withUnicodeSpaces) };
+  if (splitter.type !== "WhitespaceSplit") return splitter;
+  return { type: "Split", pattern: { Regex: "[\t-\r\u0085\\p{Z}]+" }, behavior: "Removed", invert: false };
 }
 
 function corrected(normaliser: Normaliser): Normalise {

@@ -53,6 +53,7 @@ const INVALID_OPTIONS: readonly (readonly [bench: string, args: readonly string[
   ["firmware", ["--firmware", "rust"], "--firmware: found rust, expected example or "],
   ["mobility", ["--pairs", "few"], "--pairs: found few"],
   ["programs", ["--protocol", "ftp"], "--protocol: found ftp"],
+  ["sentence", ["--rounds", "0"], "--rounds: found 0"],
   ["sweep-soak", ["--kills", "0"], "--kills: found 0"],
   ["tuning", ["--searches", "0"], "--searches: found 0"],
   ["vframe", ["--json"], "Unknown option '--json'"],

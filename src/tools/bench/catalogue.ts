@@ -2,7 +2,7 @@
 
 interface Benchmark {
   readonly summary: string;
-  /** For programs that call the bundler themselves, and find its inputs relative to the sources. */
+  /** For programs that find files relative to the sources, such as the bundler's inputs. */
   readonly runsFromSource?: true;
 }
 
@@ -21,6 +21,7 @@ export const BENCHMARKS: { readonly [name: string]: Benchmark } = {
   programs: { summary: "MQTT.js against the built-in MQTT", runsFromSource: true },
   "real-pairs": { summary: "regenerates the paired results that errors resamples" },
   scale: { summary: "the engine with up to a million nodes" },
+  sentence: { summary: "a sentence model against PyTorch", runsFromSource: true },
   "sweep-soak": { summary: "kills sweeps and checks their results", runsFromSource: true },
   tuning: { summary: "the search of tune against the best known settings", runsFromSource: true },
   vframe: { summary: "encoding and decoding of V-Frames" },

@@ -149,6 +149,7 @@ describe("files", () => {
     "test/property-seed.ts",
     "test/support/pin-direct-lives.ts",
     "test/support/pin-random-worlds.ts",
+    "test/support/pin-sentence-vectors.ts",
     "test/support/print-digests.ts",
     ...code.filter((path) => path.endsWith(".test.ts") || /^(test|src\/tools)\/bench\//.test(path)),
     ...code.filter((path) => path.endsWith(".d.ts")), // the compiler finds these by itself

@@ -7,7 +7,9 @@ import type { ChunkingContext, CodeSplittingGroup, OutputChunk } from "rolldown"
 /** Left external: packages with native code. */
 const NOT_BUNDLED = [/^@resvg\//, /^rolldown$/];
 /** The programs whose start users wait for. Node pays for each file and each import, so their modules are kept in few chunks. */
-const STARTED_OFTEN = ["early-thread", "main", "sweep-worker", "formats"];
+const STARTED_OFTEN = ["early-thread", "main", "sweep-worker"];
+/** These entries are loaded with `require`, so they must not share a chunk with a module that awaits at its top level. */
+const REQUIRED = ["formats", "models", "node", "protocol"];
 /** V8 holds a source that is all ASCII in half the memory. Names and lines stay, so that stack traces can be read. */
 const ASCII_ONLY = { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } };
 const LICENCE_FILE = /^(licen[cs]e|copying|notice)(\.md|\.txt)?$/i;
@@ -47,7 +49,7 @@ export async function bundle(
     chunkFileNames: "[name]-[hash].js",
     comments: false,
     minify: ASCII_ONLY,
-    codeSplitting: { groups: groupByImporters(STARTED_OFTEN.flatMap((name) => input[name] ?? [])) },
+    codeSplitting: { groups: groupByImporters([...STARTED_OFTEN, ...REQUIRED].flatMap((name) => input[name] ?? [])) },
   });
   await build.close();
   return bundledPackages(output.filter((file) => file.type === "chunk"));

@@ -195,7 +195,7 @@ export function logEndWarnings(
   nodes: readonly NodeSpec[],
   durationUs: number,
 ): Diagnostic[] {
-  if (sensor.durationUs === undefined || nodes.length === 0) return [];
+  if (sensor.durationUs === undefined || sensor.durationUs >= durationUs || nodes.length === 0) return [];
   let endUs = 0;
   for (const { sensor: series } of nodes) {
     if (series !== undefined && series.count > 0)

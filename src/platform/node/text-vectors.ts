@@ -76,7 +76,7 @@ export class TextVectors {
   }
 
   #commitOf(network: TextNetwork): string {
-    if (isCommit(network.revision!)) return network.revision!;
+    if (isCommit(network.revision)) return network.revision;
     const name = `${network.model}@${network.revision}`;
     const commit = this.#readStored().commits.get(name) ?? requireRunner().findCommit(network);
     this.used.commits.set(name, commit);

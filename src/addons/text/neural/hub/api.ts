@@ -1,8 +1,9 @@
 /** The three calls of the hub's HTTP API that a download needs. Each checks the answer, and throws EncoderError. */
 import { createHash } from "node:crypto";
 import { text } from "node:stream/consumers";
+import { isCommit } from "../../../../../models/encoder/text-network.ts";
 import { tryRead } from "../../../../platform/node/try-read.ts";
-import { DEFAULT_REVISION, type HubModel, isCommit } from "./cache.ts";
+import { DEFAULT_REVISION, type HubModel } from "./cache.ts";
 import { DownloadError } from "./download-error.ts";
 import { badAnswerError, cutError, request } from "./request.ts";
 

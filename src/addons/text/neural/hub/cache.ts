@@ -5,6 +5,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { UnusableEncoderError } from "../../../../../models/encoder/encoder-model.ts";
+import { isCommit } from "../../../../../models/encoder/text-network.ts";
 import { tryRead } from "../../../../platform/node/try-read.ts";
 import { hubCache } from "./environment.ts";
 
@@ -27,11 +28,6 @@ const SETTINGS_FILES = [
   "tokenizer.json",
   "tokenizer_config.json",
 ];
-
-/** Whether a value is a full commit hash. */
-export function isCommit(value: unknown): value is string {
-  return typeof value === "string" && /^[0-9a-f]{40}$/.test(value);
-}
 
 /** Whether a relative path stays inside its folder on every system. Windows ignores a name's final dots and spaces. */
 export function isInnerPath(path: string): boolean {

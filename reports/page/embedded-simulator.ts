@@ -53,7 +53,9 @@ function describeEmbeddedFiles({ files, missing }: PageScenario): string {
   const embedded = Object.keys(files);
   const embeddedNote = embedded.length === 0 ? "" : `It also embeds ${embedded.join(", ")}, as does every copy of it.`;
   const missingNote =
-    missing.length === 0 ? "" : `It does not embed ${missing.join(", ")}; you are prompted for it before simulating.`;
+    missing.length === 0
+      ? ""
+      : `It does not embed ${missing.join(", ")}; you are prompted for ${missing.length > 1 ? "them" : "it"} before simulating.`;
   return [embeddedNote, missingNote].filter((sentence) => sentence !== "").join(" ");
 }
 

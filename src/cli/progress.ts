@@ -1,5 +1,5 @@
 /** Progress display with time estimates: a self-replacing line on a terminal, occasional lines elsewhere. */
-import { count } from "../../reports/number-format.ts";
+import { formatCountWithNoun } from "../../reports/number-format.ts";
 import type { JobStage } from "../features/command-result.ts";
 import { observeBlockingCalls } from "../platform/node/blocking-call.ts";
 import { runBlocking } from "./interruption.ts";
@@ -208,11 +208,16 @@ export function createProgress(stream: Stream, now: () => number) {
 }
 
 const BAR_WIDTH = 20;
+/** A download begins with small files, which say nothing of its rate. Our choice. */
+const MIN_DONE_FOR_ESTIMATE = 0.05;
 
 /** A download or an encoding has an even rate, so the mean so far predicts the rest. */
 function progressBar(done: number, elapsedMs: number): string {
   const bar = "#".repeat(Math.floor(done * BAR_WIDTH)).padEnd(BAR_WIDTH, "-");
-  const leftS = done > 0 && elapsedMs > 0 ? (elapsedMs / done - elapsedMs) / 1000 : undefined;
+  const leftS =
+    done >= MIN_DONE_FOR_ESTIMATE || (done > 0 && elapsedMs > WARM_UP_MS)
+      ? (elapsedMs / done - elapsedMs) / 1000
+      : undefined;
   return `[${bar}] ${Math.floor(done * 100)} %, ${timeLeftText(leftS)}`;
 }
 
@@ -238,7 +243,9 @@ export function showBlockingCalls(): void {
  */
 export function stageText(stage: Exclude<JobStage, { name: "trained" | "preparing" }>, remainingMs?: number): string {
   if (stage.name === "building")
-    return stage.nodes === undefined ? "building the network" : `building a network of ${count(stage.nodes)} nodes`;
+    return stage.nodes === undefined
+      ? "building the network"
+      : `building a network of ${formatCountWithNoun(stage.nodes, "node")}`;
   if (stage.name === "drawing") return "rendering the page";
   const scope = stage.name === "training" && remainingMs !== undefined ? " for this network" : "";
   const part = stage.name === "simulating" && stage.isRepeat ? " of the repeat that checks determinism" : "";

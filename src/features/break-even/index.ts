@@ -44,10 +44,13 @@ export function findBreakEven(
     ],
   });
   const { result } = withRunErrors(run, () => simulateWithProgress(run, {}, onStage));
+  const isText = (settings.sensor.kind as string) === "text";
   if (pricedMessages(result) < MIN_MESSAGES)
     throw new InputError(
-      `Suppression can save ${pricedMessages(result)} messages in this scenario, too few to estimate the energy per message.`,
-      "Simulate for longer, for example with --set duration=1d.",
+      `${isText ? "Suppressing exact repeats" : "Suppression"} can save ${pricedMessages(result)} messages in this scenario, too few to estimate the energy per message.`,
+      isText
+        ? `Use a log, or a duration, in which nodes repeat their last text at least ${MIN_MESSAGES} times.`
+        : "Simulate for longer, for example with --set duration=1d.",
     );
   const study = computeBreakEven(result, settings, batch, own);
   const hasRadio = study.messages.some(({ from }) => from === "scenario");

@@ -130,6 +130,12 @@ function suppressionReason(context: AlarmContext, untilUs: number): Cause {
       fullQueues: [dropped, stall].flatMap((cause) => cause?.fullQueues ?? []),
     };
   }
+  const sensor = recorder.built.world.nodes[node]!.sensor!;
+  const encodedUs = sensor.texts && context.world.sampling.finishUs(node, sensor.countBefore(beginUs));
+  if (encodedUs !== undefined && encodedUs >= untilUs) {
+    const time = formatRoundedDuration(encodedUs - recorder.measuredUs(alarm));
+    return { text: `: its encoder finished the first text only after ${time}` };
+  }
   const comparison = recorder.comparisonOf({ node, beginUs });
   if (comparison === undefined) return { text: "; why is not known" };
   const { found, limit } = comparison;

@@ -43,7 +43,7 @@ export function explainAnswer(protocols: readonly Explained[], names: readonly s
       ...(rows.length === 0 ? [] : [simpleTable("incidents", ["", ...titles], rows)]),
       ...textTables(protocols.map(({ protocol, texts }) => ({ name: protocol, texts }))),
     ],
-    method: hasFindings ? "For the causes, repeat the command with the options at the end of a line." : "",
+    method: hasFindings ? "For the causes, repeat the command with the options at the end of a line below." : "",
     sections: protocols.flatMap(({ diagram, ...one }) => {
       const lines = protocolLines(one, names);
       const story = lines.length === 0 ? [] : [listing(one.protocol, `${one.protocol}:`, lines)];

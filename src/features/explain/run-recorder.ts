@@ -65,6 +65,7 @@ export class RunRecorder {
   readonly names: readonly string[];
   /** Measured values, which differ from ground truth under a sensor fault. */
   readonly #measured: ReturnType<typeof applySensorFaults>;
+  /** The probed samples, by node and ordinal. */
   readonly #comparisons = new Map<string, Comparison | undefined>();
 
   constructor(
@@ -101,7 +102,7 @@ export class RunRecorder {
 
   /** How an alarm's first sample compared with the node's last value sent, if recorded. */
   comparisonOf({ node, beginUs }: AlarmStart): Comparison | undefined {
-    return this.#comparisons.get(`${node} ${beginUs}`);
+    return this.#comparisons.get(`${node} ${this.#measured[node]!.sensor!.countBefore(beginUs)}`);
   }
 
   /** Measured and true value at an alarm's start; empty for symbolic sensors. */
@@ -162,7 +163,20 @@ export class RunRecorder {
     if (!world.ledger.isUp(node)) return;
     const [values, labels] = [new Float64Array(1), new Uint8Array(1)];
     sensor.read(first, first + 1, values, labels);
+    this.#compare(world, node, first, values[0]!, labels[0]!);
+    if (sensor.texts === undefined) return;
+    // A text may wait for the encoder, and is then compared with one that has been sent meanwhile.
+    world.sampling.watcher ??= {
+      judged: (at, block, count) => {
+        for (let i = 0, ordinal = block.firstOrdinal; i < count; i++, ordinal++)
+          if (this.#comparisons.has(`${at} ${ordinal}`))
+            this.#compare(world, at, ordinal, block.values[i], block.labels[i]);
+      },
+    };
+  }
+
+  #compare(world: World, node: number, ordinal: number, value: number, label: number): void {
     const protocolNode = world.protocolNode(node) as Partial<Comparing> | undefined;
-    this.#comparisons.set(`${node} ${beginUs}`, protocolNode?.compare?.(values[0]!, labels[0]!));
+    this.#comparisons.set(`${node} ${ordinal}`, protocolNode?.compare?.(value, label));
   }
 }

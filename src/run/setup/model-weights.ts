@@ -47,7 +47,8 @@ export function unusedAcceleratorWarnings(workOf: WorkOfNode, nodes: readonly No
  * @param path the setting that decides its size
  */
 export function reloadWarnings(workOf: WorkOfNode, nodes: readonly NodeSpec[], path: string): Diagnostic[] {
-  for (const node of nodes) {
+  // Of a list of encoders, the largest matters most.
+  for (const node of nodes.toSorted((a, b) => (workOf(b).modelBytes ?? 0) - (workOf(a).modelBytes ?? 0))) {
     const work = workOf(node);
     if (node.isGateway || work.weights === undefined) continue;
     const processor = selectProcessor(work, node);

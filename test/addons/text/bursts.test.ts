@@ -1,7 +1,9 @@
 // Five texts arrive a second apart at an encoder that takes 4 s. The second and third repeat the first, and are suppressed.
 import { describe, expect, it } from "vitest";
 import { World } from "../../../sim/world.ts";
+import { RunRecorder } from "../../../src/features/explain/run-recorder.ts";
 import { run } from "../../../src/run/run.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { buildProtocol } from "../../../src/run/setup/protocol.ts";
 import { buildWorld } from "../../../src/run/setup/world.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
@@ -57,6 +59,19 @@ describe("a burst of texts", () => {
     }
     world.run();
     expect(sent).toEqual([-1, 0, 3, 4]);
+  });
+
+  it("is explained by the comparison that each text met after its wait", () => {
+    const { world, node, burstUs } = worldOf();
+    const recorder = new RunRecorder(build(scenarioOf(TEXT), read));
+    // On its arrival, the last text equals the last one sent. By its turn, it does not; the reverse holds for the second.
+    const readings = [0.5, 3.5].map((afterS) => ({ node, beginUs: burstUs + afterS * S }));
+    for (const { atUs, reached } of recorder.probes(readings)) {
+      world.runUntil(atUs);
+      reached(world);
+    }
+    world.run();
+    expect(readings.map((one) => recorder.comparisonOf(one)!.found)).toEqual([0, 1]);
   });
 
   it("gets a warning if the run ends first", () => {

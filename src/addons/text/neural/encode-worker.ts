@@ -79,7 +79,7 @@ function findLocalModel({ network: { format, revision }, places }: EncodeJob): s
 async function download({ model, revision }: TextNetwork): Promise<string> {
   const onProgress = (doneBytes: number, totalBytes: number): void =>
     reportTask({
-      task: `Downloading ${model} (${Math.ceil(totalBytes / BYTES_PER_MB)} MB)`,
+      task: `Downloading ${model} (${Math.round(totalBytes / BYTES_PER_MB)} MB)`,
       done: doneBytes / totalBytes,
     });
   const options = { isWanted: isModelFile, check: describeModel, onProgress };

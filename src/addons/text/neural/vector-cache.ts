@@ -140,8 +140,9 @@ async function tryLock(file: string): Promise<boolean> {
     if ((error as NodeJS.ErrnoException).code !== "EEXIST") return true;
     const stats = await stat(file).catch(() => undefined);
     const isStale = stats !== undefined && Date.now() - stats.mtimeMs > LOCK_STALE_MS;
-    if (isStale || hasHolderEnded(file)) await rm(file, { force: true });
-    return false;
+    if (!isStale && !hasHolderEnded(file)) return false;
+    await rm(file, { force: true });
+    return tryLock(file);
   }
 }
 

@@ -11,7 +11,7 @@ import { scenarioRun, simulateWithProgress, withRunErrors } from "../simulation/
 import { breakEvenAnswer } from "./break-even-answer.ts";
 import type { BreakEven } from "./break-even-result.ts";
 import { computeBreakEven, countOwnEncoders } from "./compute.ts";
-import { pricedMessages, pricedProtocols } from "./message-cost.ts";
+import { FIRST_TEXT_ONLY, pricedMessages, pricedProtocols } from "./message-cost.ts";
 
 /** Outlasts any scenario: dead nodes send nothing and would make messages look cheap. */
 const BATTERY = "battery={ kind: linear, capacity: 1000000 Ah }";
@@ -39,18 +39,16 @@ export function findBreakEven(
     set: [
       ...request.set,
       BATTERY,
+      ...((settings.sensor.kind as string) === "text" ? FIRST_TEXT_ONLY : []),
       `protocols=${JSON.stringify(pricedProtocols(settings))}`,
       ...shared.map((encoder) => `encoder=${JSON.stringify(encoder)}`),
     ],
   });
   const { result } = withRunErrors(run, () => simulateWithProgress(run, {}, onStage));
-  const isText = (settings.sensor.kind as string) === "text";
   if (pricedMessages(result) < MIN_MESSAGES)
     throw new InputError(
-      `${isText ? "Suppressing exact repeats" : "Suppression"} can save ${pricedMessages(result)} messages in this scenario, too few to estimate the energy per message.`,
-      isText
-        ? `Use a log, or a duration, in which nodes repeat their last text at least ${MIN_MESSAGES} times.`
-        : "Simulate for longer, for example with --set duration=1d.",
+      `Suppression can save ${pricedMessages(result)} messages in this scenario, too few to estimate the energy per message.`,
+      "Simulate for longer, for example with --set duration=1d.",
     );
   const study = computeBreakEven(result, settings, batch, own);
   const hasRadio = study.messages.some(({ from }) => from === "scenario");

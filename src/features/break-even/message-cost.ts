@@ -7,6 +7,8 @@ import type { MessageCost } from "./break-even-result.ts";
 
 /** A deadband so wide that only the first reading is sent. */
 const HUGE_DELTA = 1e12;
+/** These overrides do the same for texts, whose deadband suppresses only repeats. They do not limit a protocol that sends every sample. */
+export const FIRST_TEXT_ONLY: readonly string[] = ["reporting.apart=3650 d", "reporting.silence=off"];
 
 /** Message formats: the protocol that sends every sample, its suppressing variant, and a label. */
 const FORMATS = {
@@ -18,8 +20,8 @@ type Format = keyof typeof FORMATS;
 const suppressedName = (format: Format): string => `${format}-kept`;
 
 /**
- * Two protocols per applicable format, one sending every sample and one almost none; their difference gives the message cost. For texts,
- * only repeats can be suppressed. For windows, a message of features stands for a vector, which is about as long.
+ * Two protocols per applicable format, one sending every sample and one almost none; their difference gives the message cost.
+ * For windows, a message of features stands for a vector, which is about as long.
  */
 export function pricedProtocols({ nodes, sensor, radio }: Pick<Settings, "nodes" | "sensor" | "radio">): FreeSettings {
   const kind: string = sensor.kind;

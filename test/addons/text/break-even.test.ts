@@ -1,7 +1,9 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { computeBreakEven } from "../../../src/features/break-even/compute.ts";
+import { findBreakEven } from "../../../src/features/break-even/index.ts";
 import { pricedProtocols } from "../../../src/features/break-even/message-cost.ts";
 import { run } from "../../../src/run/run.ts";
+import { temporaryFolder } from "../../cli/temporary.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 /** The same scenario with the protocols that measure the cost of its messages. */
@@ -35,4 +37,17 @@ audience: sink
     expect(own).toMatchObject({ from: "scenario", source: "simulated in “Two nodes”: MQTT" });
     expect(own!.energyJ[0]).toBeGreaterThan(study.messages[0]!.energyJ[0]); // longer than a number
   });
+});
+
+it("prices the messages of a log that never repeats a text", () => {
+  const { write, remove } = temporaryFolder();
+  onTestFinished(remove);
+  const rows = Array.from({ length: 40 }, (_, i) => `${1_767_225_600 + 60 * i},pump ${i} runs hot`);
+  write("log.csv", ["timestamp,text", ...rows].join("\n"));
+  const file = write(
+    "site.yaml",
+    "nodes: { count: 1 }\ntopology: line\nradio: { kind: ieee802154, listening: lpl }\nsensor: { kind: text, file: log.csv }\nprotocols: [mqtt]\n",
+  );
+  const { data } = findBreakEven({ request: { file, set: [], seed: undefined }, batch: 1 }, () => {});
+  expect(data.messages[0].from).toBe("scenario");
 });

@@ -164,7 +164,7 @@ export class RunRecorder {
     const [values, labels] = [new Float64Array(1), new Uint8Array(1)];
     sensor.read(first, first + 1, values, labels);
     this.#compare(world, node, first, values[0]!, labels[0]!);
-    if (sensor.texts === undefined) return;
+    if (this.built.world.nodes[node]!.sensor!.texts === undefined) return;
     // A text may wait for the encoder, and is then compared with one that has been sent meanwhile.
     world.sampling.watcher ??= {
       judged: (at, block, count) => {

@@ -33,6 +33,9 @@ const WARNINGS = {
   "scenarios/studies/published-claims.yaml": 1,
 };
 
+/** The set-up warnings that are part of a longer example's answer: MiniLM does not fit into an nRF52840. */
+const SET_UP_WARNINGS = { "scenarios/machine-messages.yaml": ["weights-reloaded"] };
+
 it("the list has every example once", () => {
   const files = globSync("scenarios/{,studies/,classics/}*.yaml", { cwd: root });
   expect(examples.map(({ file }) => file).sort()).toEqual(files.map((file) => file.replaceAll("\\", "/")).sort());
@@ -49,10 +52,11 @@ it.each(examples.filter(({ timeS }) => timeS <= QUICK_S))(
 );
 
 it.each(examples.filter(({ timeS }) => timeS > QUICK_S))(
-  "$file, which takes longer, is set up without a warning",
+  "$file, which takes longer, is set up without a warning, unless that is its subject",
   ({ file }) => {
     const { diagnostics } = checkScenario({ file: join(root, file), set: [], seed: undefined });
     // This is the set-up of a single run. A sweep tunes the filters for which that has placeholders.
-    expect(diagnostics.filter(({ level, code }) => level === "warning" && code !== "placeholder-filter")).toEqual([]);
+    const warnings = diagnostics.filter(({ level, code }) => level === "warning" && code !== "placeholder-filter");
+    expect(warnings.map(({ code }) => code)).toEqual(SET_UP_WARNINGS[file] ?? []);
   },
 );

@@ -234,8 +234,11 @@ const READ_ELSEWHERE = [
   ...(hasKind("text")
     ? []
     : Object.keys(builtInCatalogues.encoders.table.parameters).map((key) => `encoder.table.${key}`)),
-  ...ifKind("use-lite", "encoder.use-lite.projection", "encoder.use-lite.backend"),
-  ...ifKind("network", "encoder.network.model"),
+  ...["revision", "prompt", "projection", "backend", "weights"].map((key) => `encoder.list.of.minilm.${key}`),
+  ...["sentence.model", "sentence.folder", "use-lite.weights", "network.model"].map((key) => `encoder.list.of.${key}`),
+  ...(hasKind("text")
+    ? []
+    : ["encoder.list.of.minilm.form", "encoder.list.of.minilm.numbers", "encoder.letter-grams.dimensions"]),
   "faults.down.recovery",
   "check.recovery",
   "check.eventBudget",
@@ -327,7 +330,7 @@ function readBy(scenarios: readonly string[][], root: Parameter): Set<Parameter>
 
 describe("every described setting", () => {
   it("is read in a scenario where it applies", () => {
-    expect(unread(ROOT, readBy(SCENARIOS, ROOT))).toEqual(READ_ELSEWHERE);
+    expect(unread(ROOT, readBy(SCENARIOS, ROOT)).sort()).toEqual(READ_ELSEWHERE.toSorted());
   });
 
   it("is reported if no model reads it, as with this deliberately unused one", () => {

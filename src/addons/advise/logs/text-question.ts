@@ -1,6 +1,7 @@
 /** The search space for a log of text messages, and its traffic under each filter, computed without simulation. */
 import { formatCoarseDuration } from "../../../../models/base/durations.ts";
 import type { Encoder } from "../../../../models/base/encoder.ts";
+import { isCodable } from "../../../../models/base/text-novelty.ts";
 import type { TextTable } from "../../../../models/base/text-table.ts";
 import { textDistances } from "../../../../models/encoder/text-distances.ts";
 import { count } from "../../../../reports/number-format.ts";
@@ -55,17 +56,6 @@ export function filterLog(log: TextLog, isSent: (text: number, last: number | un
     });
   });
   return { texts, detected, staleUs };
-}
-
-/** Distinct values of a one-byte code. */
-const CODES = 256;
-
-/** Whether a fixed codebook works: one byte suffices, and the log's second half has no new text. Our choice. */
-export function isCodable({ texts }: TextTable, series: readonly ReadingSeries[]): boolean {
-  if (texts.length > CODES) return false;
-  const rows = series.flatMap(({ timesUs, values }) => Array.from(values, (text, i) => ({ text, us: timesUs[i]! })));
-  const early = rows.sort((a, b) => a.us - b.us).slice(0, rows.length >> 1);
-  return new Set(early.map(({ text }) => text)).size === texts.length;
 }
 
 interface Filter extends Pick<FilteredLog, "detected" | "staleUs"> {

@@ -3,8 +3,9 @@
  * An alarm is stale from its end until the sink receives the node's next message.
  */
 import { describe, expect, it } from "vitest";
+import { isCodable } from "../../../../models/base/text-novelty.ts";
 import { TextTable } from "../../../../models/base/text-table.ts";
-import { filterLog, isCodable, trafficLines } from "../../../../src/addons/advise/logs/text-question.ts";
+import { filterLog, trafficLines } from "../../../../src/addons/advise/logs/text-question.ts";
 
 const HOUR = 3600e6;
 const [OK, LEAK, FIXED] = [0, 1, 2];

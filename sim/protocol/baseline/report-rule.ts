@@ -136,11 +136,10 @@ export interface ScalarRule {
   scan(block: SampleBlock, from: number, to: number): number;
   /** See {@link Comparing.compare}; absent if the rule depends on several samples. */
   compare?(value: number): Comparison | undefined;
-  /**
-   * Processes a sample and returns the report to send, if any.
-   * @param isAllowed rate-limit check, called once if a report is due
-   */
-  take(value: number, isAllowed: () => boolean): ScalarReport | undefined;
+  /** Processes a sample, and returns whether a report is due. */
+  take(value: number): boolean;
+  /** The report of the last sample that was due, which now counts as sent. */
+  report(value: number): ScalarReport;
   /** The receivers' current estimate, for heartbeats. */
   current(): ScalarReport | undefined;
   snapshot(): PlainData;
@@ -152,8 +151,10 @@ export class ValueRule extends ReportRule implements ScalarRule {
     for (let i = from; i < to; i++) if (this.isDue(block.values[i])) return i;
     return to;
   }
-  take(value: number, isAllowed: () => boolean): ScalarReport | undefined {
-    if (!this.isDue(value) || !isAllowed()) return undefined;
+  take(value: number): boolean {
+    return this.isDue(value);
+  }
+  report(value: number): ScalarReport {
     this.published(value);
     return { value, perSample: 0 };
   }

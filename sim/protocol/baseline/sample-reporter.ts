@@ -3,7 +3,13 @@
 import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
 import { BaseNode } from "../mesh/base-node.ts";
 import type { Comparison } from "../mesh/change-comparison.ts";
-import { heartbeatDelayUs, type RateLimitSettings, ReportRateLimiter } from "../mesh/report-rate-limit.ts";
+import {
+  type Change,
+  HOLD_TIMER,
+  heartbeatDelayUs,
+  type RateLimitSettings,
+  ReportRateLimiter,
+} from "../mesh/report-rate-limit.ts";
 import { TimestampGenerator } from "../mesh/timestamp-generator.ts";
 import type { DestinationTopics } from "./mqtt/destination-topics.ts";
 import {
@@ -75,7 +81,7 @@ export class SampleReporter {
     const saved = state as SampleReporterState | undefined;
     const { samples } = settings.format;
     this.#rule = new ReportRule(settings.delta, saved?.last, samples && ((a, b) => samples.change(a, b)));
-    this.#rateLimiter = new ReportRateLimiter(settings.rateLimit ?? { apartUs: 0 }, host.name, saved?.rateLimit);
+    this.#rateLimiter = new ReportRateLimiter(settings.rateLimit ?? { apartUs: 0 }, host, saved?.rateLimit);
     this.#lastOrdinal = saved?.lastOrdinal ?? 0;
     // Wall-clock errors are irrelevant if payloads carry no timestamp.
     this.#timestamps = new TimestampGenerator(
@@ -88,6 +94,7 @@ export class SampleReporter {
 
   /** See {@link ProtocolNode.scanSamples}. */
   scan(block: SampleBlock, from: number, to: number): number {
+    if (this.#rateLimiter.isHolding) return from;
     for (let i = from; i < to; i++) if (this.#isDue(block.values[i])) return i;
     return to;
   }
@@ -114,9 +121,16 @@ export class SampleReporter {
       this.#publishTo(to, value, ordinal, takenAtUs, sink);
       return;
     }
-    if (!this.#isDue(value)) return;
-    const urgency = this.#rateLimiter.classify(value, takenAtUs, this.#timestamps.lastMonotonicMs);
-    if (urgency === "later") return;
+    if (!this.#isDue(value)) {
+      if (this.#settings.isWanted?.(value) !== false) this.#rateLimiter.supersede(value);
+      return;
+    }
+    const change = { value, ordinal, timeUs: takenAtUs };
+    const urgency = this.#rateLimiter.offer(change, this.#timestamps.lastMonotonicMs);
+    if (urgency !== "later") this.#reportChange(change, urgency === "now", sink);
+  }
+
+  #reportChange({ value, ordinal, timeUs }: Change, isUrgent: boolean, sink: PayloadSink): void {
     const { batchUs } = this.#settings;
     if (batchUs === undefined && !sink.hasRoom()) {
       this.#host.note("overflow");
@@ -125,9 +139,9 @@ export class SampleReporter {
     this.#rule.published(value);
     this.#rateLimiter.markReported();
     this.#lastOrdinal = ordinal;
-    const reading = this.#stamp(value, takenAtUs);
+    const reading = this.#stamp(value, timeUs);
     if (batchUs === undefined) this.#publish([reading], sink);
-    else this.#addToBatch(reading, batchUs, urgency === "now", sink);
+    else this.#addToBatch(reading, batchUs, isUrgent, sink);
   }
 
   /** Publishes a generated message once for each destination. It is no state, so it is never filtered, batched or repeated. */
@@ -149,6 +163,7 @@ export class SampleReporter {
 
   /** Restarts the timers at boot. */
   start(): void {
+    this.#rateLimiter.start();
     const { batchUs } = this.#settings;
     if (this.#batch.length > 0 && batchUs !== undefined) this.#host.setTimer(BATCH_TIMER, batchUs, "batch delay");
     if (this.#rule.last !== undefined) this.#armHeartbeat();
@@ -163,6 +178,7 @@ export class SampleReporter {
   /** Handles the reporter's timers and ignores others. */
   onTimer(timer: number, sink: PayloadSink): void {
     if (timer === BATCH_TIMER) this.#sendBatch(sink);
+    else if (timer === HOLD_TIMER) this.#reportChange(this.#rateLimiter.release(), false, sink);
     else if (timer === HEARTBEAT_TIMER && this.#rule.last !== undefined) {
       // Queued messages serve as a heartbeat too.
       if (sink.hasRoom()) this.sendHeartbeat(sink);

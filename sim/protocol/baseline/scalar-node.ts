@@ -8,10 +8,11 @@ import { createRelay, type FloodSettings } from "../mesh/forwarding-settings.ts"
 import type { AddressedTraffic } from "../mesh/protocol-model.ts";
 import { hopCount, type MessageCodec, type Relay } from "../mesh/relay.ts";
 import {
+  type Change,
+  HOLD_TIMER,
   heartbeatDelayUs,
   type RateLimitSettings,
   ReportRateLimiter,
-  type Urgency,
 } from "../mesh/report-rate-limit.ts";
 import type { MessageIdTable } from "../mesh/seen-cache.ts";
 import { TimestampGenerator } from "../mesh/timestamp-generator.ts";
@@ -86,7 +87,7 @@ export class ScalarNode extends BaseNode {
     this.#host = host;
     this.#network = network;
     this.#rule = network.rule(state?.rule);
-    this.#rateLimiter = new ReportRateLimiter(network.rateLimit, host.name, state?.rateLimit);
+    this.#rateLimiter = new ReportRateLimiter(network.rateLimit, host, state?.rateLimit);
     this.#relay = createRelay(network.route, network, host, network.codec, state?.relay);
     this.#duplicates = new DuplicateFilter(host, network.codec, network, this.#relay.overhears, state?.seen);
     this.#sentOrdinal = state?.sentOrdinal ?? undefined;
@@ -96,13 +97,14 @@ export class ScalarNode extends BaseNode {
 
   override start(): void {
     this.#relay.start();
+    this.#rateLimiter.start();
     const { batchUs } = this.#network;
     if (this.#batch.length > 0 && batchUs !== undefined) this.#host.setTimer(BATCH_TIMER, batchUs, "batch delay");
     if (this.#sentOrdinal !== undefined) this.#setHeartbeat();
   }
 
   override scanSamples(block: SampleBlock, from: number, to: number): number {
-    return this.#rule.scan(block, from, to);
+    return this.#rateLimiter.isHolding ? from : this.#rule.scan(block, from, to);
   }
 
   compare(value: number): Comparison | undefined {
@@ -118,15 +120,20 @@ export class ScalarNode extends BaseNode {
   }
 
   #report(value: number, ordinal: number, takenAtUs: number): void {
-    let urgency = "soon" as Urgency;
-    const report = this.#rule.take(value, () => {
-      urgency = this.#rateLimiter.classify(value, takenAtUs, this.#timestamps.lastMonotonicMs);
-      return urgency !== "later";
-    });
-    if (report === undefined) return;
+    if (!this.#rule.take(value)) {
+      this.#rateLimiter.supersede(value);
+      return;
+    }
+    const change = { value, ordinal, timeUs: takenAtUs };
+    const urgency = this.#rateLimiter.offer(change, this.#timestamps.lastMonotonicMs);
+    if (urgency !== "later") this.#reportChange(change, urgency === "now");
+  }
+
+  #reportChange({ value, ordinal, timeUs }: Change, isUrgent: boolean): void {
+    const report = this.#rule.report(value);
     this.#rateLimiter.markReported();
-    if (this.#network.batchUs === undefined) this.#transmit(report, ordinal, takenAtUs);
-    else this.#addToBatch(report.value, ordinal, takenAtUs, urgency === "now");
+    if (this.#network.batchUs === undefined) this.#transmit(report, ordinal, timeUs);
+    else this.#addToBatch(report.value, ordinal, timeUs, isUrgent);
   }
 
   /** Floods a generated message once, or routes a datagram to each destination. */
@@ -171,6 +178,7 @@ export class ScalarNode extends BaseNode {
 
   override onTimer(timer: number): void {
     if (timer === BATCH_TIMER) this.#sendBatch();
+    else if (timer === HOLD_TIMER) this.#reportChange(this.#rateLimiter.release(), false);
     else if (timer === HEARTBEAT_TIMER) this.#sendHeartbeat();
     else this.#relay.onTimer(timer);
   }

@@ -1,4 +1,7 @@
-/** Rate limit on reports, bypassed when an alarm starts or ends. As in firmware, nodes are configured with the alarm limits. */
+/**
+ * Rate limit on reports. A change that comes too early is held until the interval ends, unless a newer sample supersedes it.
+ * The limit is bypassed when an alarm starts or ends. As in firmware, nodes are configured with the alarm limits.
+ */
 
 import { RateOfChangeAlarm } from "../../../models/base/rate-of-change-alarm.ts";
 import { US_PER_MS } from "../../../models/base/units.ts";
@@ -49,40 +52,107 @@ export function rateLimitSettings(
   return { apartUs: reports === "samples" ? 0 : (reportTimes?.apartUs ?? 0), alarmOf };
 }
 
-/** `now`: an alarm starts or ends. `soon`: may be batched. `later`: rate-limited. */
+/** `now`: an alarm starts or ends. `soon`: may be batched. `later`: held. */
 export type Urgency = "now" | "soon" | "later";
 
 /** Stands for infinity, which JSON lacks. */
 const INDEFINITE_US = Number.MAX_SAFE_INTEGER;
 
+/** Timer ID reserved on every reporting node. It is negative, since a CoAP gateway uses addresses as IDs. */
+export const HOLD_TIMER = -2;
+
+/** Our choice: exceeds the rounding of timestamps to 1 ms, so that a sample taken as the interval ends supersedes the held one. */
+const HOLD_GRACE_US = 2 * US_PER_MS;
+
+/** A sample that has passed its node's filter. */
+export type Change = {
+  readonly value: number;
+  readonly ordinal: number;
+  /** The local time for its report's timestamp: when it was taken or, if it was held, when the interval ended. */
+  readonly timeUs: number;
+  /** For an encoder that reads labels. */
+  readonly label?: number;
+};
+
+type LimiterHost = Pick<Host, "name" | "clockUs" | "setTimer" | "cancelTimer" | "superseded">;
+
 type RateLimiterState = {
+  readonly held?: Change;
+  readonly latestAlarmUntilUs?: number;
   readonly reportedAlarmUntilUs: number | null;
   readonly rate: PlainData;
 };
 
 export class ReportRateLimiter {
+  readonly #host: LimiterHost;
   readonly #minIntervalUs: number;
   readonly #limits: AlarmLimits | undefined;
   readonly #rateAlarm: RateOfChangeAlarm | undefined;
   /** End of the alarm for the last classified reading, µs; 0 if none. */
-  #latestAlarmUntilUs = 0;
+  #latestAlarmUntilUs: number;
   /** The same for the last reported reading; `undefined` if none was delivered. */
   #reportedAlarmUntilUs: number | undefined;
+  #held: Change | undefined;
 
-  constructor({ apartUs, alarmOf }: RateLimitSettings, node: string, state?: PlainData) {
+  constructor({ apartUs, alarmOf }: RateLimitSettings, host: LimiterHost, state?: PlainData) {
     const saved = state as RateLimiterState | null | undefined;
+    this.#host = host;
+    this.#held = saved?.held;
+    this.#latestAlarmUntilUs = saved?.latestAlarmUntilUs ?? 0;
     this.#minIntervalUs = apartUs;
-    this.#limits = alarmOf?.(node);
+    this.#limits = alarmOf?.(host.name);
     if (this.#limits !== undefined && "change" in this.#limits)
       this.#rateAlarm = new RateOfChangeAlarm(this.#limits.change, this.#limits.withinUs, saved?.rate);
     this.#reportedAlarmUntilUs = saved?.reportedAlarmUntilUs ?? undefined;
   }
 
+  /** While a change is held, the node must look at its next sample, even one that its filter would skip. */
+  get isHolding(): boolean {
+    return this.#held !== undefined;
+  }
+
+  /** Restarts the timer at boot. */
+  start(): void {
+    if (this.#held === undefined) return;
+    const nowUs = this.#host.clockUs();
+    this.#hold({ ...this.#held, timeUs: nowUs }, this.#held.timeUs);
+  }
+
   /**
-   * Urgency of a reading that is due.
+   * Urgency of a change, which supersedes any held one. If it is `later`, the change is held until {@link HOLD_TIMER} expires.
    * @param lastMs timestamp of the last report
    */
-  classify(value: number, takenAtUs: number, lastMs: number): Urgency {
+  offer(change: Change, lastMs: number): Urgency {
+    const urgency = this.#classify(change.value, change.timeUs, lastMs);
+    // Heartbeats move `lastMs`, and must not postpone a wait that has begun.
+    const untilUs = this.#held?.timeUs ?? lastMs * US_PER_MS + this.#minIntervalUs;
+    this.supersede(change.value);
+    if (urgency === "later") this.#hold(change, untilUs);
+    return urgency;
+  }
+
+  /** Discards any held change for a newer sample, unless that is a missing reading. Call it for samples that are no change. */
+  supersede(value: number): void {
+    if (this.#held === undefined || !Number.isFinite(value)) return;
+    this.#host.cancelTimer(HOLD_TIMER);
+    this.#host.superseded?.(this.release().ordinal);
+  }
+
+  /** Hands over the held change when {@link HOLD_TIMER} expires. */
+  release(): Change {
+    const held = this.#held!;
+    this.#held = undefined;
+    return held;
+  }
+
+  /** The wait counts from the sample's time, so the timer lags by the processing time, as the next sample does. */
+  #hold(change: Change, untilUs: number): void {
+    const timeUs = Math.max(change.timeUs, untilUs);
+    this.#held = { ...change, timeUs };
+    this.#host.setTimer(HOLD_TIMER, timeUs - change.timeUs + HOLD_GRACE_US, "minimum interval");
+  }
+
+  #classify(value: number, takenAtUs: number, lastMs: number): Urgency {
     if (this.#limits !== undefined) {
       this.#latestAlarmUntilUs = this.#alarmedUntilUs(value, takenAtUs);
       if (
@@ -95,7 +165,7 @@ export class ReportRateLimiter {
     return this.#minIntervalUs > 0 && takenAtUs - lastMs * US_PER_MS < this.#minIntervalUs ? "later" : "soon";
   }
 
-  /** Marks the last classified reading as reported. */
+  /** Marks the last offered change as reported. */
   markReported(): void {
     this.#reportedAlarmUntilUs = this.#latestAlarmUntilUs;
   }
@@ -106,8 +176,9 @@ export class ReportRateLimiter {
   }
 
   snapshot(): PlainData {
-    if (this.#limits === undefined) return null;
+    if (this.#limits === undefined && this.#held === undefined) return null;
     return {
+      ...(this.#held && { held: this.#held, latestAlarmUntilUs: this.#latestAlarmUntilUs }),
       reportedAlarmUntilUs: this.#reportedAlarmUntilUs ?? null,
       rate: this.#rateAlarm?.snapshot() ?? null,
     } satisfies RateLimiterState;

@@ -9,7 +9,13 @@ import type { Comparison } from "../mesh/change-comparison.ts";
 import { DuplicateFilter } from "../mesh/duplicate-filter.ts";
 import { createRelay, type FloodSettings } from "../mesh/forwarding-settings.ts";
 import { hopCount, type Relay } from "../mesh/relay.ts";
-import { heartbeatDelayUs, type RateLimitSettings, ReportRateLimiter } from "../mesh/report-rate-limit.ts";
+import {
+  type Change,
+  HOLD_TIMER,
+  heartbeatDelayUs,
+  type RateLimitSettings,
+  ReportRateLimiter,
+} from "../mesh/report-rate-limit.ts";
 import type { MessageIdTable } from "../mesh/seen-cache.ts";
 import { exceedsThreshold, findFirstChange, isWithinThreshold } from "../mesh/semantic-filter.ts";
 import { TimestampGenerator } from "../mesh/timestamp-generator.ts";
@@ -90,7 +96,7 @@ export class ResonanceNode extends BaseNode {
     this.network = network;
     this.rules = network.rules?.attach(host, state?.rules);
     this.reference = state?.last ? restore(state.last) : undefined;
-    this.rateLimiter = new ReportRateLimiter(network.rateLimit, host.name, state?.rateLimit);
+    this.rateLimiter = new ReportRateLimiter(network.rateLimit, host, state?.rateLimit);
     this.relay = createRelay(network.route, network, host, network.framing, state?.relay);
     this.duplicates = new DuplicateFilter(host, network.framing, network, this.relay.overhears, state?.seen);
     this.lastSent = state?.sent ? restore(state.sent.components) : undefined;
@@ -104,6 +110,7 @@ export class ResonanceNode extends BaseNode {
 
   override start(): void {
     this.relay.start();
+    this.rateLimiter.start();
     if (this.lastSent !== undefined) this.setHeartbeat();
   }
 
@@ -113,17 +120,34 @@ export class ResonanceNode extends BaseNode {
   }
 
   override scanSamples(block: SampleBlock, from: number, to: number): number {
-    return this.hasOwnFilter ? from : findFirstChange(this.network, block, from, to, this.reference);
+    if (this.hasOwnFilter || this.rateLimiter.isHolding) return from;
+    return findFirstChange(this.network, block, from, to, this.reference);
   }
 
   override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
-    const state = this.network.encoder.encode(block.values[index], block.labels[index]);
-    if (!this.passesFilter(state, block.values[index])) return;
-    if (this.rateLimiter.classify(block.values[index], takenAtUs, this.timestamps.lastMonotonicMs) === "later") return;
+    const value = block.values[index];
+    const label = block.labels[index];
+    const state = this.network.encoder.encode(value, label);
+    if (!this.passesFilter(state, value)) {
+      this.rateLimiter.supersede(value);
+      return;
+    }
+    const change = { value, label, ordinal: block.firstOrdinal + index, timeUs: takenAtUs };
+    if (this.rateLimiter.offer(change, this.timestamps.lastMonotonicMs) !== "later") this.reportChange(change, state);
+  }
+
+  private reportHeldChange(): void {
+    const change = this.rateLimiter.release();
+    const state = this.network.encoder.encode(change.value, change.label!);
+    // With mesh scope, another node may have reported this state meanwhile.
+    if (this.hasOwnFilter || exceedsThreshold(this.network, state, this.reference)) this.reportChange(change, state);
+  }
+
+  private reportChange({ ordinal, timeUs }: Change, state: Codeword): void {
     this.rateLimiter.markReported();
     this.rules?.markSent();
     this.reference = state;
-    this.transmit(state, block.firstOrdinal + index, takenAtUs);
+    this.transmit(state, ordinal, timeUs);
   }
 
   override onFrame(frame: Uint8Array, from: Address): void {
@@ -151,8 +175,9 @@ export class ResonanceNode extends BaseNode {
   }
 
   override onTimer(timer: number): void {
-    if (timer !== HEARTBEAT_TIMER) this.relay.onTimer(timer);
-    else this.resendLast();
+    if (timer === HEARTBEAT_TIMER) this.resendLast();
+    else if (timer === HOLD_TIMER) this.reportHeldChange();
+    else this.relay.onTimer(timer);
   }
 
   hasSeen({ nodeId, timestampMs }: FramedEvent): boolean {

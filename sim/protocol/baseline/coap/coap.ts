@@ -7,7 +7,7 @@ import type { Address, Host, PlainData, Protocol, ProtocolNode } from "../../../
 import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
 import type { Heartbeat, ProtocolContext } from "../../mesh/protocol-model.ts";
 import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.ts";
-import { defaultHeartbeatUs, rateLimitSettings } from "../../mesh/report-rate-limit.ts";
+import { defaultHeartbeatUs, HOLD_TIMER, rateLimitSettings } from "../../mesh/report-rate-limit.ts";
 import { batchNotes, batchUs, everySampleHeartbeat } from "../batch.ts";
 import { DELTA_PARAMETER, MQTT_PARAMETERS } from "../mqtt/settings.ts";
 import { datagramNote, encodeReadings, resolvePayloadFormat, typicalReading } from "../payload.ts";
@@ -83,7 +83,8 @@ class CoapGatewayNode extends ReportingNode {
   }
 
   override onTimer(timer: number): void {
-    if (this.#observations.get(timer)?.onTimer() === false) this.#observations.delete(timer);
+    if (timer === HOLD_TIMER) this.reporter.onTimer(timer, this.sink);
+    else if (this.#observations.get(timer)?.onTimer() === false) this.#observations.delete(timer);
   }
 
   snapshot(): PlainData {

@@ -4,7 +4,7 @@ import type { Host, PlainData, Protocol, ProtocolNode, SampleBlock, StreamClosur
 import type { Comparison } from "../../mesh/change-comparison.ts";
 import type { ProtocolContext } from "../../mesh/protocol-model.ts";
 import { ProtocolSettingError } from "../../mesh/protocol-model.ts";
-import { heartbeatDelayUs, rateLimitSettings } from "../../mesh/report-rate-limit.ts";
+import { HOLD_TIMER, heartbeatDelayUs, rateLimitSettings } from "../../mesh/report-rate-limit.ts";
 import { batchUs } from "../batch.ts";
 import { resolvePayloadFormat } from "../payload.ts";
 import { reportingWork } from "../report-rule.ts";
@@ -81,6 +81,7 @@ export class MqttClientNode extends ReportingNode {
 
   override onTimer(timer: number): void {
     this.reporter.onTimer(timer, this.sink);
+    if (timer === HOLD_TIMER) this.session.retry();
     for (const clientTimer of Object.values(CLIENT_TIMERS))
       if (clientTimer === timer) this.session.onTimer(clientTimer);
   }

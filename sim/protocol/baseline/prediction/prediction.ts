@@ -56,17 +56,18 @@ export class LinearPredictionRule implements ScalarRule {
     return from;
   }
 
-  take(value: number, isAllowed: () => boolean): ScalarReport | undefined {
+  take(value: number): boolean {
     const { tolerance, patience, window } = this.#settings;
     if (this.#line !== undefined) this.#line = { ...this.#line, value: this.#line.value + this.#line.perSample };
-    if (!Number.isFinite(value)) return undefined;
+    if (!Number.isFinite(value)) return false;
     this.#recent.push(value);
     if (this.#recent.length > window) this.#recent.shift();
-    if (this.#line !== undefined) {
-      this.#misses = Math.abs(value - this.#line.value) > tolerance ? this.#misses + 1 : 0;
-      if (this.#misses < patience) return undefined;
-    }
-    if (!isAllowed()) return undefined;
+    if (this.#line === undefined) return true;
+    this.#misses = Math.abs(value - this.#line.value) > tolerance ? this.#misses + 1 : 0;
+    return this.#misses >= patience;
+  }
+
+  report(value: number): ScalarReport {
     this.#misses = 0;
     this.#line = { value: shortestFloat32Decimal(Math.fround(value)), perSample: Math.fround(this.#slope(value)) };
     return this.#line;

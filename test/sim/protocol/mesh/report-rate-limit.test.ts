@@ -6,7 +6,8 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type AlarmLimits, ReportRateLimiter } from "../../../../sim/protocol/mesh/report-rate-limit.ts";
 
-// The call is `classify(value, takenAtUs, lastReportMs)`, and "n" is the node's name.
+const HOST = { name: "n", clockUs: () => 0, setTimer: () => {}, cancelTimer: () => {} };
+const change = (value: number, timeUs: number) => ({ value, timeUs, ordinal: 0 });
 
 const S = 1e6;
 const LIMITS: AlarmLimits = { low: 40, high: 60 };
@@ -14,10 +15,10 @@ const RATE: AlarmLimits = { change: 10, withinUs: 60 * S };
 
 /** The urgency of each reading, one per second, if every permitted report is sent. */
 function urgencies(values: readonly number[], { apartUs = 0, limits = undefined as AlarmLimits | undefined } = {}) {
-  const limiter = new ReportRateLimiter({ apartUs, alarmOf: () => limits }, "n");
+  const limiter = new ReportRateLimiter({ apartUs, alarmOf: () => limits }, HOST);
   let lastMs = Number.NEGATIVE_INFINITY;
   return values.map((value, i) => {
-    const urgency = limiter.classify(value, i * S, lastMs);
+    const urgency = limiter.offer(change(value, i * S), lastMs);
     if (urgency === "later") return urgency;
     limiter.markReported();
     lastMs = i * 1000;
@@ -29,7 +30,7 @@ describe("the report rate limiter", () => {
   it("delays nothing without a minimum interval", () => {
     expect(urgencies([50, 70, 50])).toEqual(["soon", "soon", "soon"]);
     // The last time stamp may be ahead of the clock.
-    expect(new ReportRateLimiter({ apartUs: 0 }, "n").classify(50, 0, 1)).toBe("soon");
+    expect(new ReportRateLimiter({ apartUs: 0 }, HOST).offer(change(50, 0), 1)).toBe("soon");
   });
 
   it("enforces the minimum interval, except when an alarm begins or ends", () => {
@@ -52,8 +53,8 @@ describe("the report rate limiter", () => {
   });
 
   it("treats the next reading as urgent after a dropped report", () => {
-    const limiter = new ReportRateLimiter({ apartUs: 0, alarmOf: () => LIMITS }, "n");
-    const classifyNext = () => limiter.classify(50, 0, 0);
+    const limiter = new ReportRateLimiter({ apartUs: 0, alarmOf: () => LIMITS }, HOST);
+    const classifyNext = () => limiter.offer(change(50, 0), 0);
     classifyNext();
     limiter.markReported();
     expect(classifyNext()).toBe("soon");
@@ -66,11 +67,11 @@ describe("the report rate limiter", () => {
     fc.assert(
       fc.property(steps, fc.constantFrom(LIMITS, RATE), (list, limits) => {
         const settings = { apartUs: 2 * S, alarmOf: () => limits };
-        const whole = new ReportRateLimiter(settings, "n");
-        let restored = new ReportRateLimiter(settings, "n");
+        const whole = new ReportRateLimiter(settings, HOST);
+        let restored = new ReportRateLimiter(settings, HOST);
         for (const [i, { value, isReported }] of list.entries()) {
-          restored = new ReportRateLimiter(settings, "n", JSON.parse(JSON.stringify(restored.snapshot())));
-          expect(restored.classify(value, i * S, 0)).toBe(whole.classify(value, i * S, 0));
+          restored = new ReportRateLimiter(settings, HOST, JSON.parse(JSON.stringify(restored.snapshot())));
+          expect(restored.offer(change(value, i * S), 0)).toBe(whole.offer(change(value, i * S), 0));
           if (!isReported) continue;
           whole.markReported();
           restored.markReported();

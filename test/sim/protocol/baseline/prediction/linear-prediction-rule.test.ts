@@ -13,7 +13,7 @@ const settings = { tolerance: 1, patience: 1, window: 8, edge: 2 };
 /** Feeds the values to a rule, and returns its reports with their sample index. */
 function reports(rule, values) {
   return values.flatMap((value, sample) => {
-    const report = rule.take(value, () => true);
+    const report = rule.take(value) ? rule.report(value) : undefined;
     return report === undefined ? [] : [{ sample, ...report }];
   });
 }
@@ -51,7 +51,7 @@ describe("the linear prediction rule", () => {
             if (i === at)
               rule = new LinearPredictionRule({ ...settings, patience }, JSON.parse(JSON.stringify(rule.snapshot())));
             estimate.value += estimate.perSample;
-            const report = rule.take(sample, () => true);
+            const report = rule.take(sample) ? rule.report(sample) : undefined;
             if (report !== undefined) estimate = { ...report };
             samplesOutside = Math.abs(estimate.value - sample) > settings.tolerance + 1e-4 ? samplesOutside + 1 : 0;
             expect(samplesOutside).toBeLessThan(patience);

@@ -154,13 +154,26 @@ interface ProtocolEntry {
   readonly protocol: string;
   readonly kind: string;
   readonly of?: string | undefined;
+  readonly filter?: { readonly numbers?: false; readonly within?: string } | undefined;
+}
+
+/** What a filter of texts suppresses, such as "masked repeats within 1 h"; `undefined` for any other filter. */
+function repeatsName({ numbers, within }: ProtocolEntry["filter"] = {}): string | undefined {
+  if (numbers === undefined && within === undefined) return undefined;
+  return `${numbers === false ? "masked " : ""}repeats${within === undefined ? "" : ` within ${printable(within)}`}`;
+}
+
+function methodOf({ of, filter }: ProtocolEntry): string | undefined {
+  return of ?? repeatsName(filter);
 }
 
 /** A kind's name and colour, on a radio and with its method. */
-function infoOf({ kind, of = "" }: Omit<ProtocolEntry, "protocol">, radio?: string): KindInfo | undefined {
+function infoOf({ kind, of = "", filter }: Omit<ProtocolEntry, "protocol">, radio?: string): KindInfo | undefined {
   if (!Object.hasOwn(KINDS, kind)) return undefined;
   const name = (KINDS[kind].name === RAW_UDP && RAW_NAMES.get(radio)) || KINDS[kind].name;
   const info = { ...KINDS[kind], name };
+  const repeats = repeatsName(filter);
+  if (repeats !== undefined) return { ...info, variant: repeats };
   if (!Object.hasOwn(METHODS, of)) return info;
   if (kind === "label-on-change") return of === "features" ? { ...info, name: "Label from features" } : info;
   return { ...METHODS[of], name, variant: METHODS[of].name };
@@ -207,7 +220,7 @@ export function namedProtocols(
 ): ReadonlyMap<string, NamedProtocol> {
   // A method that differs between a protocol's arms is a swept setting, and no part of its name.
   const protocols = Array.from(Map.groupBy(entries, ({ protocol }) => protocol).values(), ([first, ...others]) =>
-    others.every(({ of }) => of === first.of) ? first : { ...first, of: undefined },
+    others.every((one) => methodOf(one) === methodOf(first)) ? first : { protocol: first.protocol, kind: first.kind },
   );
   const hues = protocols.map((one) => infoOf(one)?.colour ?? OTHER_COLOUR);
   const named = new Map<string, NamedProtocol>();
@@ -217,10 +230,11 @@ export function namedProtocols(
   const unusedColours = [...Array(KIND_COLOURS).keys()].filter((one) => !hues.includes(one));
   // Where all have one hue, it tells nothing, and its two shades are hard to tell apart.
   const isOneHue = new Set(hues).size === 1;
-  for (const [i, { protocol, kind, of }] of protocols.entries()) {
+  for (const [i, { protocol, kind }] of protocols.entries()) {
+    const method = methodOf(protocols[i]);
     const info = infoOf(protocols[i], radio);
     const isNamedByMethod =
-      of !== undefined && protocols.filter((one) => one.kind === kind && one.of === of).length === 1;
+      method !== undefined && protocols.filter((one) => one.kind === kind && methodOf(one) === method).length === 1;
     const keepsName = info?.isCalledByScenario === true;
     const derivedName = info && isNamedByMethod ? fullName(info) : displayName(protocols[i], info);
     const baseName = Object.hasOwn(titles, protocol) ? printable(titles[protocol]) : derivedName;

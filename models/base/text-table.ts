@@ -19,6 +19,7 @@ export class TextTable {
   readonly urgent: ReadonlySet<number> | undefined;
   /** Training examples, if any. */
   readonly lessons: readonly TrainingExample[] | undefined;
+  #templates: readonly number[] | undefined;
   #indices: ReadonlyMap<string, number> | undefined;
 
   /** @param texts distinct and without lone surrogates, which UTF-8 cannot encode */
@@ -42,6 +43,16 @@ export class TextTable {
     this.#indices ??= new Map(this.texts.map((one, index) => [one, index]));
     return this.#indices.get(text);
   }
+
+  /** An index that the texts share which differ in numbers alone; see {@link withoutNumbers}. */
+  templateOf(index: number): number {
+    if (this.#templates === undefined) {
+      const masked = this.texts.map(withoutNumbers);
+      const indices = new Map(masked.map((one, at) => [one, at]));
+      this.#templates = masked.map((one) => indices.get(one)!);
+    }
+    return this.#templates[index];
+  }
 }
 
 const MAX_QUOTED_LENGTH = 80;
@@ -56,4 +67,12 @@ export function quotedText(text: string): string {
   const shown = oneLine(text);
   const characters = [...shown];
   return `“${characters.length > MAX_QUOTED_LENGTH ? `${characters.slice(0, MAX_QUOTED_LENGTH - 1).join("")}…` : shown}”`;
+}
+
+/** Matches numbers with sign, decimals or grouping, and times of day: "-4.5", "1,204", "12:30". Skips digits in codes such as E218. */
+const NUMBER = /(?<![\p{L}\p{N}_-])[+\u2212-]?\p{N}+(?:[.,:/]\p{N}+)*(?![\p{L}\p{N}_])/gu;
+
+/** Replaces each number in a text with `#`. */
+export function withoutNumbers(text: string): string {
+  return text.replace(NUMBER, "#");
 }

@@ -1,10 +1,11 @@
 /** Rules that select the samples to publish (all, or by deadband), and their processing cost. */
 
 import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
-import type { PlainData, SampleBlock, Work } from "../../host.ts";
+import type { Host, PlainData, SampleBlock, Work } from "../../host.ts";
 import type { Comparison } from "../mesh/change-comparison.ts";
 import type { ProtocolContext } from "../mesh/protocol-model.ts";
 import type { Batch } from "./batch.ts";
+import { RECENT_TEXTS_MAX, type RepeatSettings, repeatNote } from "./text-repeats.ts";
 import { type DeadbandSettings, resolveWindowCodec, windowNotes } from "./window-codec.ts";
 
 const NO_WORK: Work = { operations: 0, bytes: 0 };
@@ -16,19 +17,28 @@ const LIMITS_WORK: Work = { operations: 2, bytes: 16 };
 
 /** FNV-1a: one XOR and one multiplication per byte. */
 const HASH_OPERATIONS = 2;
+/** A state machine masks numbers with two look-ups per byte: its class, and the next state. */
+const MASK_OPERATIONS = 2;
 
 /**
  * Per-sample cost of the deadband check. Texts are compared by hash, costed at the mean text length.
  * @param delta the deadband, if any
  */
-export function deadbandWork(delta: number | undefined, { texts, quantities }: SampleSymbols = {}): Work {
+export function deadbandWork(
+  delta: number | undefined,
+  { texts, quantities }: SampleSymbols = {},
+  { numbers, within }: RepeatSettings = {},
+): Work {
   if (delta === undefined) return NO_WORK;
   if (texts === undefined) {
     const count = quantities?.all.length ?? 1;
     return { operations: count * DEADBAND_WORK.operations, bytes: count * DEADBAND_WORK.bytes };
   }
   const bytes = Math.round(texts.meanBytes);
-  return { operations: HASH_OPERATIONS * bytes + 1, bytes: bytes + 8 };
+  const perByte = HASH_OPERATIONS + (numbers === false ? MASK_OPERATIONS : 0);
+  // A look-up in a hash table finds the time of the last publication, whose age is checked like a deadband.
+  const age = within === undefined ? NO_WORK : DEADBAND_WORK;
+  return { operations: perByte * bytes + 1 + age.operations, bytes: bytes + 8 + age.bytes };
 }
 
 /** Adds the cost of checking alarm limits, if there are any and the node may defer reports. */
@@ -45,7 +55,7 @@ export function withAlarmCheckWork(
 /** Total per-sample cost for a node that publishes samples singly or in batches. */
 export function reportingWork(settings: DeadbandSettings & { readonly batch: Batch }, context: ProtocolContext): Work {
   const { delta, batch } = settings;
-  const work = resolveWindowCodec(settings, context)?.work ?? deadbandWork(delta, context);
+  const work = resolveWindowCodec(settings, context)?.work ?? deadbandWork(delta, context, settings);
   const isRateLimited = delta !== undefined && (context.reportTimes?.apartUs ?? 0) > 0;
   return withAlarmCheckWork(work, batch !== "off" || isRateLimited, context);
 }
@@ -56,7 +66,7 @@ export function deadbandNotes(settings: DeadbandSettings, context: ProtocolConte
   const { sensorUnit, texts, quantities, signal } = context;
   if (signal !== undefined) return windowNotes(settings, context);
   if (delta === undefined) return [];
-  if (texts !== undefined) return ["A text is published when its hash differs from that of the last one published."];
+  if (texts !== undefined) return [repeatNote(settings)];
   if (quantities !== undefined) {
     const bands = quantities.all.map(({ name, unit, range: [low, high] }) => {
       return `${name} ${Number((delta * (high - low)).toPrecision(3))}${unit === "" ? "" : ` ${unit}`}`;
@@ -120,6 +130,60 @@ export class ReportRule {
 
   snapshot(): number | null {
     return this.#last ?? null;
+  }
+}
+
+/** The keys of texts with their times of publication, oldest first. */
+export type RecentTexts = readonly (readonly [key: number, atUs: number])[];
+
+/** Every text, unless it repeats one published within a time. Its answers hold only for the present instant. */
+export class RecentTextRule extends ReportRule {
+  readonly #keyOf: (text: number) => number;
+  readonly #withinUs: number;
+  readonly #clock: Pick<Host, "clockUs">;
+  readonly #publishedUs: Map<number, number>;
+
+  /** @param saved a {@link snapshot} and the {@link recent} texts to restore */
+  constructor(
+    keyOf: (text: number) => number,
+    withinUs: number,
+    clock: Pick<Host, "clockUs">,
+    saved?: { readonly last: number | null; readonly recent?: RecentTexts },
+  ) {
+    super(0, saved?.last);
+    this.#keyOf = keyOf;
+    this.#withinUs = withinUs;
+    this.#clock = clock;
+    this.#publishedUs = new Map(saved?.recent);
+  }
+
+  get recent(): RecentTexts {
+    return [...this.#publishedUs];
+  }
+
+  override isDue(text: number): boolean {
+    const atUs = this.#publishedUs.get(this.#keyOf(text));
+    if (atUs === undefined) return Number.isFinite(text);
+    const ageUs = this.#clock.clockUs() - atUs;
+    // After the clock has gone back, the age is not known.
+    return ageUs < 0 || ageUs > this.#withinUs;
+  }
+
+  override compare(text: number): Comparison | undefined {
+    return this.last === undefined ? undefined : { found: Number(this.isDue(text)), limit: 0 };
+  }
+
+  override published(text: number): void {
+    super.published(text);
+    const [times, key] = [this.#publishedUs, this.#keyOf(text)];
+    times.delete(key);
+    if (times.size === RECENT_TEXTS_MAX) times.delete(times.keys().next().value!);
+    times.set(key, this.#clock.clockUs());
+  }
+
+  override dropped(): void {
+    super.dropped();
+    this.#publishedUs.clear();
   }
 }
 

@@ -20,12 +20,15 @@ import {
   type Reading,
   untimedPayloadValue,
 } from "./payload.ts";
-import { ReportRule } from "./report-rule.ts";
+import { RecentTextRule, type RecentTexts, ReportRule } from "./report-rule.ts";
+import type { Repeats } from "./text-repeats.ts";
 
 export interface SampleReporterSettings {
   readonly format: PayloadFormat;
   /** Deadband in sensor units, or `undefined` for every sample. */
   readonly delta: number | undefined;
+  /** Which texts are repeats; by default, one equal to the last published. */
+  readonly repeats?: Repeats | undefined;
   /** Optional filter applied before the deadband. */
   readonly isWanted?: ((value: number) => boolean) | undefined;
   /** Maximum batching delay, µs; `undefined` disables batching. */
@@ -52,6 +55,7 @@ export interface PayloadSink {
 
 type SampleReporterState = {
   readonly last: number | null;
+  readonly recent?: RecentTexts;
   readonly lastOrdinal: number;
   readonly lastTimestampMs: number;
   readonly lastMonotonicMs?: number;
@@ -66,6 +70,17 @@ type PendingReading = Reading & {
   readonly ordinal: number;
 };
 
+function createRule(
+  { delta, repeats, format: { samples } }: SampleReporterSettings,
+  host: Host,
+  saved?: SampleReporterState,
+): ReportRule {
+  if (repeats === undefined) return new ReportRule(delta, saved?.last, samples && ((a, b) => samples.change(a, b)));
+  const { keyOf, withinUs } = repeats;
+  if (withinUs !== undefined) return new RecentTextRule(keyOf, withinUs, host, saved);
+  return new ReportRule(delta, saved?.last, (a, b) => Number(keyOf(a) !== keyOf(b)));
+}
+
 export class SampleReporter {
   readonly #host: Host;
   readonly #settings: SampleReporterSettings;
@@ -79,8 +94,7 @@ export class SampleReporter {
     this.#host = host;
     this.#settings = settings;
     const saved = state as SampleReporterState | undefined;
-    const { samples } = settings.format;
-    this.#rule = new ReportRule(settings.delta, saved?.last, samples && ((a, b) => samples.change(a, b)));
+    this.#rule = createRule(settings, host, saved);
     this.#rateLimiter = new ReportRateLimiter(settings.rateLimit ?? { apartUs: 0 }, host, saved?.rateLimit);
     this.#lastOrdinal = saved?.lastOrdinal ?? 0;
     // Wall-clock errors are irrelevant if payloads carry no timestamp.
@@ -94,7 +108,7 @@ export class SampleReporter {
 
   /** See {@link ProtocolNode.scanSamples}. */
   scan(block: SampleBlock, from: number, to: number): number {
-    if (this.#rateLimiter.isHolding) return from;
+    if (this.#rateLimiter.isHolding || this.#rule instanceof RecentTextRule) return from;
     for (let i = from; i < to; i++) if (this.#isDue(block.values[i])) return i;
     return to;
   }
@@ -209,6 +223,7 @@ export class SampleReporter {
   snapshot(): PlainData {
     return {
       last: this.#rule.snapshot(),
+      ...(this.#rule instanceof RecentTextRule && { recent: this.#rule.recent }),
       lastOrdinal: this.#lastOrdinal,
       lastTimestampMs: this.#timestamps.lastMs,
       lastMonotonicMs: this.#timestamps.lastMonotonicMs,

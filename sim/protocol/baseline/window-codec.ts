@@ -1,4 +1,5 @@
 /** Windows of a signal in the baseline protocols: what a message holds (`of`), when it is due, and the state that a receiver infers. */
+
 import { choice, describe } from "../../../models/base/parameters.ts";
 import type { SampleEncoder } from "../../../models/base/sample-encoder.ts";
 import { type SignalWindows, stateOfValue, stateValue } from "../../../models/base/signal-windows.ts";
@@ -7,6 +8,7 @@ import type { Work } from "../../host.ts";
 import { type ProtocolContext, ProtocolSettingError } from "../mesh/protocol-model.ts";
 import { CLASSIFICATION_NOTE, requireWindowModel, THRESHOLD_PARAMETER } from "../mesh/semantic-filter.ts";
 import { FILTER_PARAMETER, type FilterSettings, smoothingOf } from "../mesh/smoothing.ts";
+import type { RepeatSettings } from "./text-repeats.ts";
 
 /** The settings that go with a deadband. */
 export const DEADBAND_PARAMETERS = describe({
@@ -25,7 +27,7 @@ export function isLabel(of: unknown): of is "label" | "feature-label" {
 }
 
 /** The settings that select samples. */
-export interface DeadbandSettings extends FilterSettings {
+export interface DeadbandSettings extends FilterSettings, RepeatSettings {
   /** `undefined` for every sample. */
   readonly delta?: number | undefined;
   readonly of?: WindowMethod | undefined;

@@ -3,6 +3,7 @@
  */
 
 import { type Codeword, codewordBytes, type Encoder, restoreCodeword } from "../../../models/base/encoder.ts";
+import type { TextTable } from "../../../models/base/text-table.ts";
 import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
 import { BaseNode } from "../mesh/base-node.ts";
 import type { Comparison } from "../mesh/change-comparison.ts";
@@ -21,7 +22,7 @@ import { exceedsThreshold, findFirstChange, isWithinThreshold } from "../mesh/se
 import { TimestampGenerator } from "../mesh/timestamp-generator.ts";
 import type { EventFraming, FramedEvent } from "./event-framing.ts";
 import type { NodeRules, Rules } from "./rules.ts";
-import { encodeEvent } from "./semantic-event.ts";
+import { encodeEvent, textContent } from "./semantic-event.ts";
 import type { StateCodec } from "./state-codec.ts";
 import { VectorError } from "./vector/packing.ts";
 
@@ -33,6 +34,8 @@ export interface ResonanceNetwork extends FloodSettings {
   /** Rate limit and alarm priority. */
   readonly rateLimit: RateLimitSettings;
   readonly vectors: StateCodec;
+  /** Set if events carry texts in place of vectors. The table only translates between texts and the host's sample values. */
+  readonly texts?: TextTable | undefined;
   readonly framing: EventFraming;
   readonly identities: MessageIdTable;
   /** θ, a cosine distance. */
@@ -52,6 +55,7 @@ export interface ResonanceNetwork extends FloodSettings {
 export type ResonanceState = {
   readonly last: Uint8Array | null;
   readonly sent: { readonly components: Uint8Array; readonly ordinal: number } | null;
+  readonly sentText?: string;
   readonly isHeld?: boolean;
   readonly lastStampMs: number;
   readonly lastMonotonicMs?: number;
@@ -79,6 +83,8 @@ export class ResonanceNode extends BaseNode {
   private lastSent: Codeword | undefined;
   /** Its sample ordinal. */
   private sentOrdinal: number;
+  /** Its text, if events carry texts. Several texts can have one vector. */
+  private sentText: string | undefined;
   /** Whether that state is held back until the node is aligned. */
   private isHeld: boolean;
   private readonly timestamps: TimestampGenerator;
@@ -101,6 +107,7 @@ export class ResonanceNode extends BaseNode {
     this.duplicates = new DuplicateFilter(host, network.framing, network, this.relay.overhears, state?.seen);
     this.lastSent = state?.sent ? restore(state.sent.components) : undefined;
     this.sentOrdinal = state?.sent?.ordinal ?? 0;
+    this.sentText = state?.sentText;
     this.isHeld = state?.isHeld ?? false;
     this.timestamps = new TimestampGenerator(host, state?.lastStampMs, state?.lastMonotonicMs);
     this.dedupHistory = network.dedupDepth === 0 ? undefined : (state?.accepted ?? []).map(restore);
@@ -143,10 +150,11 @@ export class ResonanceNode extends BaseNode {
     if (this.hasOwnFilter || exceedsThreshold(this.network, state, this.reference)) this.reportChange(change, state);
   }
 
-  private reportChange({ ordinal, timeUs }: Change, state: Codeword): void {
+  private reportChange({ value, ordinal, timeUs }: Change, state: Codeword): void {
     this.rateLimiter.markReported();
     this.rules?.markSent();
     this.reference = state;
+    this.sentText = this.network.texts?.textOf(value);
     this.transmit(state, ordinal, timeUs);
   }
 
@@ -159,14 +167,14 @@ export class ResonanceNode extends BaseNode {
       this.host.note("unknown-space");
       return;
     }
-    const decoded = vectors.unpack(event);
+    const decoded = this.unpack(event);
     if (decoded instanceof VectorError) {
       // Not marked as seen, since an intact copy may still arrive.
       this.host.note("malformed");
       return;
     }
     this.duplicates.markSeen(event);
-    if (decoded !== undefined && !this.accepts(decoded.state)) return;
+    if (decoded?.state !== undefined && !this.accepts(decoded.state)) return;
     if (decoded !== undefined && this.relay.deliversLocally)
       this.host.deliver(event.nodeId, event.timestampMs, decoded.value, hopCount(event, this.relay.initialTtl));
     if (this.host.isLeaf === true) return;
@@ -195,6 +203,7 @@ export class ResonanceNode extends BaseNode {
       last: last === undefined ? null : codewordBytes(last),
       sent:
         this.lastSent === undefined ? null : { components: codewordBytes(this.lastSent), ordinal: this.sentOrdinal },
+      ...(this.sentText !== undefined && { sentText: this.sentText }),
       ...(this.isHeld && { isHeld: true }),
       lastStampMs: this.timestamps.lastMs,
       lastMonotonicMs: this.timestamps.lastMonotonicMs,
@@ -210,6 +219,14 @@ export class ResonanceNode extends BaseNode {
   /** The state of a user's rules, which `explain` shows at a violation. */
   checkedState(): PlainData | undefined {
     return this.rules?.snapshot();
+  }
+
+  /** As {@link StateCodec.unpack}; a text has no state, since receivers run no encoder. */
+  private unpack(event: FramedEvent): { readonly value: number; readonly state?: Codeword } | VectorError | undefined {
+    const { texts, vectors } = this.network;
+    if (texts === undefined) return vectors.unpack(event);
+    const value = texts.numberOf(event.label);
+    return value === undefined ? new VectorError("bad-code", "The text is damaged.") : { value };
   }
 
   private passesFilter(state: Codeword, value: number): boolean {
@@ -240,7 +257,10 @@ export class ResonanceNode extends BaseNode {
     this.host.published(ordinal, timestampMs);
     const ttl = this.relay.initialTtl;
     const { meta, dimensions = encoder.dimensions } = vectors;
-    const content = { nodeId, timestampMs, vector: vectors.pack(state), dimensions, ttl };
+    const content =
+      this.sentText === undefined
+        ? { nodeId, timestampMs, vector: vectors.pack(state), dimensions, ttl }
+        : { nodeId, timestampMs, ...textContent(this.sentText), ttl };
     const event = encodeEvent(meta === undefined ? content : { ...content, meta });
     this.relay.originate(framing.wrap(event, vectors.spaceHash32), timestampMs);
     this.setHeartbeat();

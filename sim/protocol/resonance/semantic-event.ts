@@ -46,6 +46,11 @@ export interface SemanticEvent extends Required<Omit<EventContent, "data">>, Pic
   readonly identity: string;
 }
 
+/** The fields of an event that carries a text in place of a vector. */
+export function textContent(text: string): Pick<EventContent, "vector" | "dimensions" | "label"> {
+  return { vector: new Uint8Array(0), dimensions: 0, label: text };
+}
+
 const NODE_ID = fieldTag(1, LENGTH_DELIMITED);
 const TIMESTAMP = fieldTag(2, VARINT);
 const HDC_VECTOR = fieldTag(3, LENGTH_DELIMITED);

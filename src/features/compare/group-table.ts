@@ -32,7 +32,7 @@ export function groupTables({ protocols, radio, protocolTitles }: RunResult): Ta
     return known.length === 0 ? [] : [columnFor(path, known)];
   });
   const named = namedProtocols(
-    results.map(([protocol, { kind, of }]) => ({ protocol, kind, of })),
+    results.map(([protocol, { kind, of, filter }]) => ({ protocol, kind, of, filter })),
     radio,
     protocolTitles,
   );

@@ -81,8 +81,12 @@ function dissectFrame(frame: Uint8Array): string {
 /** A datagram's payload. */
 function dissectMessage(bytes: Uint8Array): string {
   const event = decodeEventOrError(bytes);
-  if (!(event instanceof EventError))
-    return `event ${event.nodeId}:${event.timestampMs}, ${event.dimensions} dimensions in ${event.vector.length} B, ttl ${event.ttl}`;
+  if (!(event instanceof EventError)) {
+    const { nodeId, timestampMs, dimensions, vector, label, ttl } = event;
+    const content =
+      dimensions === 0 && label !== "" ? quotedText(label) : `${dimensions} dimensions in ${vector.length} B`;
+    return `event ${nodeId}:${timestampMs}, ${content}, ttl ${ttl}`;
+  }
   try {
     const { nodeId, timestampMs, value, ttl } = decodeScalar(bytes);
     return `value ${value} of ${nodeId}:${timestampMs}, ttl ${ttl}`;

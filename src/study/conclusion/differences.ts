@@ -6,7 +6,7 @@ import { type Arm, ownSettings, parametersOf, type Study } from "../study.ts";
 export type SavingCause = "filtering" | "transport" | "payload" | "routing" | "radio settings" | "other settings";
 
 const KEYS: readonly (readonly [SavingCause, readonly string[]])[] = [
-  ["filtering", ["delta", "threshold", "margin", "filter", "heartbeat", "only"]],
+  ["filtering", ["delta", "numbers", "within", "threshold", "margin", "filter", "heartbeat", "only"]],
   ["transport", ["qos", "keepAlive", "connection", "cleanSession"]],
   ["payload", ["payload", "topic", "unit", "decimals", "of", "vector", "encoder", "framing"]],
   ["routing", ["route", "forward", "ttl", "jitter", "routing", "rpl"]],

@@ -74,6 +74,7 @@ export function gossipProtocol(seed: string): Protocol {
   return resonance.build(
     {
       threshold: 0.35,
+      payload: "vector",
       vector: "trit5",
       route: "flood",
       filter: { scope: "own", smoothing: 0 },

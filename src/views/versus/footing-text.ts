@@ -68,7 +68,7 @@ export function describeArm(study: Study, arm: Arm): string {
   const sent = sentText(arm);
   const does = [
     sent && `sends ${sent}`,
-    protocolFamily(arm.kind) === "Resonance" ? "as vectors" : CARRIERS[arm.kind],
+    protocolFamily(arm.kind) === "Resonance" ? `as ${arm.filter?.payload ?? "vector"}s` : CARRIERS[arm.kind],
     footing.routing === "broadcast" && (run.forwards > 0 ? "flooded" : "broadcast"),
     parts.length > 0 && `with ${joinList(parts)}`,
   ];

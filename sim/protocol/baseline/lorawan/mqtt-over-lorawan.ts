@@ -55,6 +55,8 @@ function lorawanSettings(
     decimals,
     payload: requested,
     only,
+    numbers,
+    within,
     of,
     filter,
   }: MqttValues & DeadbandSettings & { readonly only?: "urgent" | undefined },
@@ -82,6 +84,6 @@ function lorawanSettings(
     joins: undefined,
     deviceStack: deviceStack.default,
     queueMessages: queueMessages.default,
-    ...{ delta, of, filter, payload, unit, decimals, batch },
+    ...{ delta, numbers, within, of, filter, payload, unit, decimals, batch },
   };
 }

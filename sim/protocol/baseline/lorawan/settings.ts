@@ -6,6 +6,7 @@ import { DEFAULT_NETWORK_SERVER, networkServers } from "../../../lorawan/adr-alg
 import { DELTA_PARAMETER, MQTT_PARAMETERS } from "../mqtt/settings.ts";
 import type { NumericIds } from "../numeric-ids.ts";
 import type { SampleReporterSettings } from "../sample-reporter.ts";
+import { REPEAT_PARAMETERS } from "../text-repeats.ts";
 import { DEADBAND_PARAMETERS } from "../window-codec.ts";
 import type { UplinkSettings } from "./class-a-mac.ts";
 import type { DeviceStackName } from "./join-strategies.ts";
@@ -49,6 +50,7 @@ export const LORAWAN_PARAMETERS = describe({
     source: "own choice: this stack has a built-in join strategy, while LoRaMac-node leaves it to applications",
   }),
   delta: { ...DELTA_PARAMETER, optional: true, doc: `${DELTA_PARAMETER.doc} Left out: every sample is published.` },
+  ...REPEAT_PARAMETERS,
   ...DEADBAND_PARAMETERS,
   payload: choice(["float", "binary", "value", "compact", "json", "code"], {
     default: "float",

@@ -23,6 +23,7 @@ import { datagramNote, encodeReadings, resolvePayloadFormat, typicalReading } fr
 import { deadbandNotes, reportingWork } from "../report-rule.ts";
 import type { PayloadSink } from "../sample-reporter.ts";
 import { ReportingNode } from "../sample-reporter.ts";
+import { REPEAT_PARAMETERS, resolveRepeats } from "../text-repeats.ts";
 import { DEADBAND_PARAMETERS } from "../window-codec.ts";
 import type { SnClientSettings } from "./client.ts";
 import { SN_TIMERS, SnClient, TIMER_NAMES } from "./client.ts";
@@ -206,6 +207,7 @@ const MQTT_SN_PARAMETERS = describe({
     source: "same as the MQTT model",
   }),
   delta: { ...DELTA_PARAMETER, optional: true, doc: `${DELTA_PARAMETER.doc} Left out: every sample is published.` },
+  ...REPEAT_PARAMETERS,
   ...DEADBAND_PARAMETERS,
   sleep: {
     // Only subscribers wait for their next poll. A longer sleep would weaken the heartbeat.
@@ -315,6 +317,7 @@ function buildNetworkConfig(values: MqttSnValues, context: ProtocolContext): SnN
     destinations: DestinationTopics.of(context, { topic }),
     format,
     delta: values.delta,
+    repeats: resolveRepeats(values, context),
     batchUs: batchUs(values),
     silenceUs,
     rateLimit: rateLimitSettings(context, values.delta === undefined ? "samples" : "changes"),

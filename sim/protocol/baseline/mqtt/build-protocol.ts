@@ -10,6 +10,7 @@ import { resolvePayloadFormat } from "../payload.ts";
 import { reportingWork } from "../report-rule.ts";
 import type { PayloadSink } from "../sample-reporter.ts";
 import { ReportingNode } from "../sample-reporter.ts";
+import { resolveRepeats } from "../text-repeats.ts";
 import type { DeadbandSettings } from "../window-codec.ts";
 import { type BridgeEvent, type BridgeFactory, planBridge } from "./bridge.ts";
 import type { BrokerSettings } from "./broker.ts";
@@ -316,6 +317,7 @@ export function buildMqttProtocol(
     topic,
     format,
     delta,
+    repeats: resolveRepeats(values, context),
     isWanted,
     batchUs: batchUs(values),
     silenceUs,

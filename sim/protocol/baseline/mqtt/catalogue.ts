@@ -9,6 +9,7 @@ import { batchNotes, everySampleHeartbeat } from "../batch.ts";
 import { withLorawanFallback } from "../lorawan/mqtt-over-lorawan.ts";
 import { encodeReadings, resolvePayloadFormat, typicalReading } from "../payload.ts";
 import { deadbandNotes } from "../report-rule.ts";
+import { REPEAT_PARAMETERS } from "../text-repeats.ts";
 import { DEADBAND_PARAMETERS } from "../window-codec.ts";
 import { buildMqttProtocol } from "./build-protocol.ts";
 import { encodePacket } from "./codec.ts";
@@ -137,7 +138,7 @@ export const mqtt = defineProtocol({
 export const mqttDeadband = defineProtocol({
   summary: "MQTT 3.1.1 that publishes a sample only when it differs from the last one published by more than delta.",
   source: SOURCE,
-  parameters: describe({ ...MQTT_PARAMETERS, delta: DELTA_PARAMETER, ...DEADBAND_PARAMETERS }),
+  parameters: describe({ ...MQTT_PARAMETERS, delta: DELTA_PARAMETER, ...REPEAT_PARAMETERS, ...DEADBAND_PARAMETERS }),
   build: (values, context) => buildMqttProtocol(values, values.delta, context),
   notes: (values, context) => [...deadbandNotes(values, context), ...commonNotes(values, context)],
   heartbeats: (values, context) => heartbeatGuarantees(planKeepAlive(values, context)),

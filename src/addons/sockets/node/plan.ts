@@ -169,7 +169,8 @@ function createInteropAdapter(selected: BuiltProtocol, settings: Settings): Inte
     return { kind: "frames", space: latentCapabilities(config.dimensions, false, false) };
   // The published programs support neither V-Frames around events nor other embedding spaces.
   if (config.kind === "resonance" && (config.framing !== "protobuf" || config.alignment !== "off")) return undefined;
-  if (config.kind !== "resonance" || built === undefined || encoder === undefined) return undefined;
+  if (config.kind !== "resonance" || config.payload === "text" || built === undefined || encoder === undefined)
+    return undefined;
   const { dimensions } = built.encoder;
   const packing = packings[config.vector];
   const space = { spaceId: encoder.kind, arch: `${dimensions}`, dataSig: JSON.stringify(encoder) };

@@ -1,4 +1,5 @@
 /** Extracts node positions, roles, links and faults from a built world, for the animation. */
+
 import type { Board } from "../../../../../models/board/board.ts";
 import { boardCatalogue } from "../../../../../models/board/catalogue.ts";
 import { floorOf } from "../../../../../models/placement/floors.ts";
@@ -10,6 +11,7 @@ import type { Medium } from "../../../../../sim/net/medium.ts";
 import { createMedium } from "../../../../../sim/radio/medium-factory.ts";
 import type { BuiltScenario } from "../../../../run/setup/build.ts";
 import { faultTimeUs } from "../../../../run/setup/faults.ts";
+import { describeFilter } from "../../../../run/stated-settings.ts";
 import { buildLogTime } from "../../../../run/text/run-dates.ts";
 import { titlesField } from "../../../../scenario/protocol-titles.ts";
 import { isInference } from "../../../../study/candidates.ts";
@@ -49,7 +51,12 @@ export function buildSiteLayout(built: BuiltScenario): SiteLayout {
   const firstAlarmUs = new AlarmTracker(built).firstUs;
   const log = buildLogTime(built);
   const named = namedProtocols(
-    protocols.map(({ name, kind, of }) => ({ protocol: name, kind, of })),
+    protocols.map(({ name, kind, of }) => ({
+      protocol: name,
+      kind,
+      of,
+      filter: describeFilter(scenario, name, undefined),
+    })),
     scenario.settings.radio.kind,
     titlesField(scenario).protocolTitles,
   );

@@ -118,6 +118,8 @@ export interface Sensor extends SampleSymbols {
   readonly timeColumns?: readonly TimeReading[] | undefined;
   /** Caveats for the report (backward timestamps, gaps …), one sentence each. */
   readonly diagnostics: readonly Diagnostic[];
+  /** Whether its log names the unit of the readings. */
+  readonly statesUnit?: boolean;
   /** Caveats about the unit that the scenario gives its values. */
   unitWarnings?(sensorUnit: string | undefined): readonly Diagnostic[];
   /** Minimum and maximum of the first tenth of the samples, if known in advance. Used by an encoder's `range: auto`. */

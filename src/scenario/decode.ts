@@ -68,11 +68,23 @@ export function settingDefault(parameter: Parameter): unknown {
   return parameter.type === "file" ? undefined : parameter.default;
 }
 
+/** The sensor values that are readings. All others are differences, which a user may take for relative if written in %. */
+const READING_KEYS: ReadonlySet<unknown> = new Set(["baseline", "range", "outside", "above", "below"]);
+
 /** Decodes one scenario or setting. Results are meaningful only while {@link errors} is empty. */
 export class SettingsDecoder {
   readonly errors: InvalidSetting[] = [];
   /** The first unit of a sensor value. Later ones must agree; bare numbers agree with any. */
   sensorUnit: string | undefined;
+  readonly #percentages: { readonly path: SettingPath; readonly value: number }[] = [];
+
+  /** The first difference other than 0 that is written in %, unless a reading is too. */
+  get percentDifference(): { readonly path: string; readonly value: number } | undefined {
+    const keys = this.#percentages.map(({ path }) => path.findLast((key) => typeof key === "string"));
+    if (keys.some((key) => READING_KEYS.has(key))) return undefined;
+    const first = this.#percentages.find(({ value }) => value !== 0);
+    return first && { path: first.path.join("."), value: first.value };
+  }
 
   /** Decodes a whole scenario whose short forms are expanded. */
   decodeScenario(root: FreeSettings): DecodedScenario {
@@ -165,6 +177,7 @@ export class SettingsDecoder {
       return this.#fail(path, { expected: allowedRange, ...(parameter.boundsHint && { hint: parameter.boundsHint }) });
     if (dimension !== parameter.dimension) return { [dimension]: parsed.value };
     if (parameter.dimension !== "sensor" || parsed.unit === undefined) return parsed.value;
+    if (parsed.unit === "%") this.#percentages.push({ path, value: parsed.value });
     this.sensorUnit ??= parsed.unit;
     if (this.sensorUnit === parsed.unit) return parsed.value;
     const hint = `all sensor values in a scenario share one unit, here ${this.sensorUnit}`;

@@ -151,7 +151,7 @@ export class ScenarioLoader {
     const locateWritten = (error: InvalidSetting) => toProblem(error, written, { file, locator, overrides });
     if (unsized.length > 0) return failure(unsized.map(locateWritten));
     const replacesProtocols = overrides.some(({ path }) => path.length === 1 && path[0] === "protocols");
-    const { sensorUnit } = decoder;
+    const { sensorUnit, percentDifference } = decoder;
     // With every default written out, nothing would be left to tune.
     const { tune, ...untuned } = decoded;
     const readable = encodeScenario(untuned, sensorUnit);
@@ -168,6 +168,7 @@ export class ScenarioLoader {
       readable,
       settings,
       sensorUnit,
+      ...(percentDifference && { percentDifference }),
       sweep,
       ...(find && { find }),
       repeat,

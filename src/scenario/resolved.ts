@@ -58,6 +58,8 @@ export interface Scenario {
   readonly settings: Settings;
   /** The sensor's unit, if a setting names one. For display only. */
   readonly sensorUnit: string | undefined;
+  /** A difference, such as a deadband, that makes % the unit although no reading is written in it. */
+  readonly percentDifference?: { readonly path: string; readonly value: number };
   /** As written in the file; ignored by a single run. */
   readonly sweep: FreeSettings | undefined;
   readonly find?: FreeSettings | undefined;

@@ -17,6 +17,12 @@ export const INPUT_CODES = {
     cause: "A column's heading names another unit than the scenario's values.",
     remedy: "Write the scenario's values in the column's unit.",
   },
+  "percent-as-unit": {
+    level: "warning",
+    cause:
+      "A deadband, tolerance or other difference is written in %, but nothing shows that the sensor measures in %.",
+    remedy: "Write it in the sensor's unit: differences are absolute.",
+  },
   "rows-skipped": {
     level: "warning",
     cause:

@@ -51,6 +51,11 @@ export const PROTOCOL_CODES = {
     cause: "Frames carry fewer bytes than `traffic.size`.",
     remedy: "Pad each message.",
   },
+  "event-samples-discarded": {
+    level: "warning",
+    cause: "A sample of an event waited for the minimum interval between reports, and a newer sample replaced it.",
+    remedy: "Shorten `reporting.apart`, or write `0 s`.",
+  },
   "rule-not-called": {
     level: "warning",
     cause: "No node had an event to forward, so a module's `shouldForward` had no effect.",

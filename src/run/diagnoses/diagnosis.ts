@@ -28,6 +28,7 @@ export type DecisiveLimit =
   | "replay-list"
   | "radio-stays-on"
   | "codec-bypassed"
+  | "event-samples-discarded"
   | "rule-not-called"
   | "congestion-window";
 

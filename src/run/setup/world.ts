@@ -67,6 +67,7 @@ import {
 } from "./node-sources.ts";
 import type { SensingNodes } from "./nodes.ts";
 import { buildNodes, copyAssumptions, durationForSeries, nameSensingNodes } from "./nodes.ts";
+import { percentWarnings } from "./percent-unit.ts";
 import { buildRadioNetwork } from "./radio-network.ts";
 import { buildRadioTopology } from "./radio-topology.ts";
 import { resolveRouting } from "./rpl.ts";
@@ -263,6 +264,10 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
       ...undetectableEventWarnings(rules, { nodes, durationUs, samplePeriodUs }),
       ...distinctDiagnostics(sources.all.flatMap((one) => one.sensor.diagnostics)),
       ...distinctDiagnostics(sources.all.flatMap((one) => one.sensor.unitWarnings?.(sensorUnit) ?? [])),
+      ...percentWarnings(
+        scenario,
+        sources.all.map((one) => one.sensor),
+      ),
       ...(settings.duration === undefined && sources.all.length === 1 ? [] : sources.all).flatMap((one) =>
         logEndWarnings(one, nodesOf(one), durationUs),
       ),

@@ -82,7 +82,7 @@ it("counts no text as suppressed that a failure or the run's end kept from the f
 });
 
 it("tells a rate limit from the filter", () => {
-  const { rows } = shownTable(simulate("reporting.apart=150 s"))!.groups[0];
+  const { rows } = shownTable(simulate("reporting.apart=200 s"))!.groups[0];
   expect(rows.slice(2, 4).map(({ cells }) => cells.slice(1, 3))).toEqual([
     ["held", "0.500"],
     ["sent", "1.000"],

@@ -11,7 +11,7 @@ import { type Recording, toRecordings } from "../../recording/recording.ts";
 import { readRows } from "../../recording/rows.ts";
 import { readWindows } from "../../recording/windows-file.ts";
 import { formatParameters } from "../../table/format.ts";
-import { headingUnitWarnings } from "./csv-warnings.ts";
+import { headingUnit, headingUnitWarnings } from "./csv-warnings.ts";
 import { partsParameter } from "./log-excerpts.ts";
 import { logSensor } from "./log-sensor.ts";
 
@@ -145,6 +145,7 @@ export const csv = defineModel({
     });
     return {
       ...logSensor({ fileName, rows, recordings, annotate, speedup, parts, listed, noun: "reading" }),
+      statesUnit: value.split(" + ").some(headingUnit),
       unitWarnings: (sensorUnit) => headingUnitWarnings(value, sensorUnit),
     };
   },

@@ -1,0 +1,43 @@
+/** Diagnoses samples of events that the minimum interval between reports discarded. */
+import { lastStartedIndex } from "../estimates/detection.ts";
+import { rulesFor } from "../estimates/evaluation-rules.ts";
+import { EventFinder, GroundTruth } from "../estimates/ground-truth.ts";
+import type { IndexSet } from "../metrics/index-set.ts";
+import type { RunRecord } from "../metrics/run-record.ts";
+import type { BuiltWorld } from "../setup/world.ts";
+import { formatNameList } from "../text/text-format.ts";
+import { diagnoseNodes, type NodeDiagnostic } from "./diagnosis.ts";
+
+/** Warns if a sample of an event passed its node's filter, but a newer one superseded it while it was held. */
+export function diagnoseDiscardedSamples(built: BuiltWorld, record: RunRecord): NodeDiagnostic[] {
+  const nodes: string[] = [];
+  let count = 0;
+  record.supersededOrdinals.forEach((ordinals, node) => {
+    const discarded = countInEvents(built, node, ordinals);
+    if (discarded > 0) nodes.push(built.world.nodes[node].name);
+    count += discarded;
+  });
+  if (count === 0) return [];
+  const text = `the minimum interval between reports discarded samples of events at ${formatNameList(nodes)}, since a node holds only its newest sample. If each of them matters, set reporting.apart to 0 s.`;
+  return [diagnoseNodes("event-samples-discarded", text, "reporting.apart", { nodes, count })];
+}
+
+function countInEvents({ world, audience }: BuiltWorld, node: number, ordinals: IndexSet): number {
+  const truth = new GroundTruth(world.nodes[node], world.durationUs, audience.samplePeriodUs);
+  const { alarm } = rulesFor(audience.rules, node);
+  const finder = new EventFinder(truth, alarm);
+  if (alarm !== undefined) truth.eachStep((atUs, value) => finder.step(atUs, value));
+  const events = finder.events();
+  if (events === undefined) return 0;
+  const sensor = world.nodes[node].sensor!;
+  const end = sensor.countBefore(truth.endUs);
+  let count = 0;
+  for (let ordinal = sensor.countBefore(world.warmupUs ?? 0); ordinal < end; ordinal++) {
+    if (!ordinals.has(ordinal)) continue;
+    const atUs = sensor.timeUs(ordinal);
+    const event = lastStartedIndex(events.startUs, atUs);
+    // An event of messages may have no duration, so a text's subject decides.
+    if (sensor.texts ? sensor.subjects?.at(ordinal) : event >= 0 && atUs < events.endUs[event]) count++;
+  }
+  return count;
+}

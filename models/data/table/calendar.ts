@@ -148,10 +148,10 @@ export function parseClockCellUs(text: string): number {
 
 /** 74:00:05, 74:00, 1.02:00:05 (.NET), "1 day, 2:00:05" (Python), "1 days 02:00:05" (pandas), 1d 02:00:05, 74:0:5 (Arduino) */
 const ELAPSED =
-  /^(?:(\d+)(?:\.|\s?(?:d|days?|tage?)[\s,]+))?(\d{1,6}):([0-5]\d|\d(?=:))(?::([0-5]?\d)(?:[.,](\d+))?)?$/i;
+  /^(?:(\d+|-\d+(?= days \+))(?:\.|\s?(?:d|days?|tage?)[\s,]+\+?))?(\d{1,6}):([0-5]\d|\d(?=:))(?::([0-5]?\d)(?:[.,](\d+))?)?$/i;
 const MINUTES_SECONDS = /^\d{1,6}:[0-5]\d(?:[.,]\d+)?$/;
 
-/** Parses an elapsed time to µs; NaN if invalid. */
+/** Parses an elapsed time to µs; NaN if invalid. pandas writes −10 min as "-1 days +23:50:00". */
 export function elapsedClockUs(text: string): number {
   const match = ELAPSED.exec(text);
   if (match === null) return Number.NaN;
@@ -174,7 +174,7 @@ function hours(minutes: string): string {
 /** Whether a text has a day count or exceeds 24 hours, and so is not a time of day. */
 export function isBeyondDay(text: string): boolean {
   const us = elapsedClockUs(text);
-  return us > US_PER_DAY || (us >= 0 && !/^\d+:/.test(text));
+  return us > US_PER_DAY || (!Number.isNaN(us) && !/^\d+:/.test(text));
 }
 
 /**

@@ -228,7 +228,8 @@ const NUMBER = /^[+-]?\d+(?:[.,]\d*)?(?:[eE][+-]?\d+)?$/;
 const SNAP_US = 50_000;
 
 function numericTimeUs(cell: string, { unitUs, originUs }: TimeScale): number {
-  if (!NUMBER.test(cell)) return Number.NaN;
+  // A scenario may state the unit of a Parquet file's durations, which arrive as "0 days 00:20:00".
+  if (!NUMBER.test(cell)) return cell.includes(" days ") ? elapsedClockUs(cell) : Number.NaN;
   // A double cannot hold ns since 1970: truncate to µs.
   if (unitUs < 1 && /^\d{13,19}$/.test(cell)) return Number(cell.slice(0, -3));
   const us = originUs + Number(cell.replace(",", ".")) * unitUs;

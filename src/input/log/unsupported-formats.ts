@@ -21,7 +21,13 @@ const BINARY_RECORDINGS = [
     remedy: saveArray("scipy.io.loadmat(FILE)[VARIABLE]"),
   },
   { endings: "h5|hdf5", magic: /^.HDF\r\n/, what: "an HDF5 file", remedy: saveArray("h5py.File(FILE)[DATASET]") },
-  { endings: "npy|npz", magic: /^[^ -~]NUMPY/, what: "a NumPy file", remedy: saveArray("numpy.load(FILE)") },
+  {
+    endings: "npy|npz",
+    // An .npz is a zip archive of .npy files, and is unpacked before this check.
+    magic: /^[^ -~]NUMPY/,
+    what: "a NumPy file",
+    remedy: `${saveArray("numpy.load(FILE)")}; for .npz, use numpy.load(FILE)[NAME], where the first unnamed array is "arr_0"`,
+  },
   { endings: "tdms", magic: /^TDSm/, what: "a LabVIEW file (TDMS)", remedy: AS_CSV },
   {
     endings: "cbor",
@@ -63,6 +69,11 @@ const UNSUPPORTED_FORMATS = [
     magic: "SQLite format 3",
     what: "a database",
     remedy: "Export the table as CSV: sqlite3 -header -csv FILE 'SELECT …'",
+  },
+  {
+    magic: "ARROW1\0",
+    what: "a Feather file (Arrow IPC)",
+    remedy: 'Save it as Parquet, in Python: pandas.read_feather(FILE).to_parquet("out.parquet")',
   },
   { magic: "PAR1", what: "a Parquet file", remedy: AS_CSV },
   {

@@ -43,6 +43,8 @@ export function findTimedTable(text: LogText, fileName: string, hints: LogHints,
   const best = tables[scores.indexOf(Math.max(...scores))];
   const table = best && detectTable(sample, best.separator);
   const time = table && findTimeColumn(table, hints, fileName);
+  if (table === undefined && FRAME_JSON.test(sample.head))
+    throw new LogError({ path: "file", cause: `${fileName} is JSON without a list of readings`, cure: AS_RECORDS });
   if (table === undefined) forEachRecord([sample.head], ",", fileName, () => undefined); // throws if the lines are malformed
   if (table === undefined || time === undefined) throw unrecognisedError(table, sample.head, fileName, isJson);
   if (table.isOverfull) throw tooManyCellsError(table, fileName);
@@ -85,6 +87,11 @@ function scoreTable(table: Table, hints: LogHints, fileName: string): number {
     return baseScore + (error instanceof LogError && error.path === "format.time" ? 12 : 0);
   }
 }
+
+/** The start of pandas' JSON by columns (its default), by index, of a series, or split. */
+const FRAME_JSON = /^\s*\{\s*"(?:\d|[^"]*":\s*\{\s*"[\d(]|columns":\s*\[)/;
+const AS_RECORDS =
+  'Save one object for each reading, in pandas: frame.reset_index().to_json("out.json", orient="records", lines=True, date_format="iso")';
 
 /** Says what was recognised in a file without times. */
 function unrecognisedError(table: Table | undefined, head: string, fileName: string, isJson: boolean): LogError {

@@ -66,7 +66,7 @@ export function detectTable(sample: LogSample, separator: SeparatorName): Table 
     return {
       name,
       index,
-      unit: header.units[index],
+      unit: header.units[index] || undefined,
       cells,
       kind: columnKind(cells),
       isReceiverField: receiverFields[index]!,
@@ -139,17 +139,20 @@ interface Header {
 function findHeader(preamble: readonly Row[], kinds: readonly CellKind[]): Header {
   let units: readonly (string | undefined)[] = [];
   let firstDataRow: Row | undefined;
+  // Further down, a row without a time holds units or damaged data.
+  const topRow = preamble.find(({ cells }) => cells.length >= kinds.length && !cells[0]!.startsWith("#"));
+  const hasNames = (row: Row) => isNameRow(row.cells, kinds) || (row === topRow && hasUnnamedTimes(row.cells, kinds));
   const nameRows = preamble.filter(
-    ({ cells }) => cells.length >= kinds.length && isNameRow(cells, kinds) && !hasReading(cells, kinds),
+    (row) => row.cells.length >= kinds.length && hasNames(row) && !hasReading(row.cells, kinds),
   );
   const namesAbove = (at: number) => nameRows.findLast(({ line }) => line < preamble[at]!.line)?.cells;
   for (const [at, record] of [...preamble.entries()].reverse()) {
     if (hasTime(record.cells, kinds)) firstDataRow = record;
-    else if (at > 0 && isUnitRow(record.cells) && isNameRow(preamble[at - 1]!.cells, kinds)) {
+    else if (at > 0 && isUnitRow(record.cells) && hasNames(preamble[at - 1]!)) {
       const unitCells = record.cells.map((cell) => cell.replace(/^[[(]|[\])]$/g, ""));
       if (unitCells.some((cell) => cell !== "" && !/^(avg|smp|min|max|std|tot)$/i.test(cell))) units = unitCells;
     } else if (isDamagedRow(record.cells, kinds, namesAbove(at))) firstDataRow = record;
-    else if (isNameRow(record.cells, kinds)) return { names: record, units, top: firstDataRow };
+    else if (hasNames(record)) return { names: record, units, top: firstDataRow };
     else if (!record.cells[0]!.startsWith("#")) break;
   }
   return { names: undefined, units: [], top: firstDataRow };
@@ -202,6 +205,15 @@ function hasTime(cells: readonly string[], kinds: readonly CellKind[]): boolean 
 
 function isUnitRow(cells: readonly string[]): boolean {
   return cells.length > 1 && cells.every((cell) => cell === "" || isUnit(cell.replace(/^[[(]|[\])]$/g, "")));
+}
+
+/** Whether a row has names, but none above the times, as pandas writes an unnamed index. */
+function hasUnnamedTimes(cells: readonly string[], kinds: readonly CellKind[]): boolean {
+  return (
+    kinds.some((kind, at) => (kind === "date" || kind === "clock") && cells[at] === "") &&
+    cells.some((cell) => WORD.test(cell) && cellKind(cell) === "text") &&
+    cells.at(-1) !== ""
+  );
 }
 
 /** A name row has text in the time columns, and fills at least half of all columns. */

@@ -12,7 +12,7 @@ const MEASURED =
   /(?:^|[^a-z])(?:temp(?:erature?)?|temperatur|humidity|hum|feuchte|feuchtigkeit|moisture|pressure|druck|power|leistung|energy|energie|co2|pm ?\d+|lux|illuminance|noise|vibration|level|fuellstand|flow|durchfluss|weight|gewicht|speed|distance|rain|wind)(?:[^a-z]|\d|$)/i;
 /** Names of ids, counters and transport metadata; never readings. */
 const ID_NAMES =
-  /^(?:#|no\.?|nr\.?|index|idx|row|rownum|record|rn|seq(?:uence)?(?:[ _-]?(?:no|nr|num|number))?|counter|id|table|epoch|(?:time|tiempo|zeit|tijd|temps|tempo)_?(?:ms|us|s)|timestamp|unix.*|.*[ _-]id|.*[a-z](?<!hum|liqu|flu|gr|ac|sol)id|.*eui|.*addr(?:ess)?|mac|imei|.*serial.*|sn|s\/n|f_?cnt(?:_?(?:up|down))?|nonce|frame_?(?:counter|count|no)|f_?port|port|from|to|.*[ _-]name|uptime|qos|retain|hop(?!per).*|spreading.*|.*airtime|payload_?(?:bytes|size|length)|year|month|day|hour|minute|second)$/i;
+  /^(?:#|no\.?|nr\.?|index|__index_level_\d+__|idx|row|rownum|record|rn|seq(?:uence)?(?:[ _-]?(?:no|nr|num|number))?|counter|id|table|epoch|(?:time|tiempo|zeit|tijd|temps|tempo)_?(?:ms|us|s)|timestamp|unix.*|.*[ _-]id|.*[a-z](?<!hum|liqu|flu|gr|ac|sol)id|.*eui|.*addr(?:ess)?|mac|imei|.*serial.*|sn|s\/n|f_?cnt(?:_?(?:up|down))?|nonce|frame_?(?:counter|count|no)|f_?port|port|from|to|.*[ _-]name|uptime|qos|retain|hop(?!per).*|spreading.*|.*airtime|payload_?(?:bytes|size|length)|year|month|day|hour|minute|second)$/i;
 /** Names of a row number or of a reading. */
 const VAGUE_NAMES = /^(?:count|reading|sample)$/i;
 /** Words for a time or counter, if the values keep rising; a "response time" or "particle count" does not. */

@@ -2,14 +2,24 @@
 
 import { type Compressors, type FileMetaData, type ParquetParsers, parquetMetadata, parquetScan } from "hyparquet";
 import { parquetHeader } from "hyparquet/src/column.js";
+import { MS_PER_DAY } from "../../../../models/base/units.ts";
 import { wrapAsLogError } from "../../../input/log/log-error.ts";
+import { isMonotonic } from "../../../input/log/time-column.ts";
 import { MAX_COLUMNS, MAX_ROWS } from "../../recordings/models/api.ts";
 import { CsvWriter } from "./csv-writer.ts";
+import { durationUnitsNs, namedIndexColumns } from "./frame-metadata.ts";
 import { isoClock, isoDate, isoTime } from "./iso-time.ts";
 import type { SizeLimit } from "./size-limit.ts";
 
 type Element = FileMetaData["schema"][number];
 type CellFormatter = (cell: unknown) => string;
+
+interface ParquetColumn {
+  readonly name: string;
+  readonly element: Element;
+  /** Set for durations, which Parquet stores as bare integers. */
+  readonly unitNs: bigint | undefined;
+}
 
 /** Rows and cells decoded at a time. */
 const BATCH_ROWS = 131_072;
@@ -47,6 +57,7 @@ export async function parquetToCsv(
     const { ranges, readColumn } = await parquetScan({ file, metadata, compressors, parsers: PARSERS });
     const batchRows = Math.min(BATCH_ROWS, Math.floor(BATCH_CELLS / columns.length));
     const texts = limit.fresh();
+    let writers: readonly CellFormatter[] | undefined;
     csv.row(columns.map((column) => column.name));
     for (const range of ranges)
       for (let rowStart = range.rowStart; rowStart < range.rowEnd; rowStart += batchRows) {
@@ -59,8 +70,9 @@ export async function parquetToCsv(
           for (const value of values) if (typeof value === "string") texts.add(value.length);
           cells.push(values);
         }
+        writers ??= columns.map((column, at) => elapsedTimeWriter(column, cells[at]!) ?? cellWriter(column.element));
         for (let row = 0; row < rowEnd - rowStart; row++) {
-          csv.row(columns.map(({ write }, at) => formatCell(cells[at]![row], write)));
+          csv.row(writers.map((write, at) => formatCell(cells[at]![row], write)));
         }
       }
     csv.end();
@@ -103,20 +115,46 @@ function checkDeclaredSizes(
   }
 }
 
-/** Nested values are written as JSON. */
-function topLevelColumns({ schema }: FileMetaData) {
-  const columns: { readonly name: string; readonly write: CellFormatter }[] = [];
+/** pandas stores a frame's index last. A named one comes first here, as in the frame's CSV. */
+function topLevelColumns({ schema, key_value_metadata: entries }: FileMetaData): readonly ParquetColumn[] {
+  const elements: Element[] = [];
   let at = 1;
   const skip = (): void => {
     const children = schema[at++]!.num_children ?? 0;
     for (let child = 0; child < children; child++) skip();
   };
   while (at < schema.length) {
-    const element = schema[at]!;
-    columns.push({ name: element.name, write: cellWriter(element) });
+    elements.push(schema[at]!);
     skip();
   }
-  return columns;
+  const entry = (name: string) => entries?.find(({ key }) => key === name)?.value;
+  const unitsNs = durationUnitsNs(entry("ARROW:schema"), elements.length);
+  const index = new Map(namedIndexColumns(entry("pandas")).map((name, level) => [name, level]));
+  return elements
+    .map((element, at) => ({ name: element.name, element, unitNs: unitsNs[at] }))
+    .sort((a, b) => (index.get(a.name) ?? index.size) - (index.get(b.name) ?? index.size));
+}
+
+/** Names that mark the rows' times, even if the rows have no order. */
+const ROW_TIME_NAME = /^_?(?:t|ts|(?:up|run)?time|elapsed)$|stamp|^__index_level_/i;
+
+/**
+ * Writes durations that are the rows' times as pandas' CSV does: "0 days 00:20:00". Others, such as latencies, stay numbers, and so can be
+ * readings.
+ * @param values the column's first batch
+ */
+function elapsedTimeWriter(
+  { name, element, unitNs }: ParquetColumn,
+  values: ArrayLike<unknown>,
+): CellFormatter | undefined {
+  if (unitNs === undefined || element.type !== "INT64") return undefined;
+  if (!ROW_TIME_NAME.test(name) && !isMonotonic(Array.from(values, String))) return undefined;
+  return (cell) => formatTimestamp((cell as bigint) * unitNs, 1_000_000n, 6, elapsedTime);
+}
+
+function elapsedTime(ms: number, subMs = ""): string {
+  const days = Math.floor(ms / MS_PER_DAY);
+  return `${days} days ${days < 0 ? "+" : ""}${isoClock(ms - days * MS_PER_DAY, subMs)}`;
 }
 
 function cellWriter({ type, converted_type: converted, logical_type: logical, scale = 0 }: Element): CellFormatter {
@@ -130,11 +168,17 @@ function cellWriter({ type, converted_type: converted, logical_type: logical, sc
   return type === "FLOAT" ? formatFloat32 : String;
 }
 
+/** Nested values are written as JSON. */
 function formatCell(cell: unknown, write: CellFormatter): string {
   if (cell === null || cell === undefined) return "";
   return typeof cell === "object"
-    ? JSON.stringify(cell, (_, one) => (typeof one === "bigint" ? String(one) : one))
+    ? JSON.stringify(cell, (_, one) => (typeof one === "bigint" ? jsonInteger(one) : one))
     : write(cell);
+}
+
+/** Quotes only integers that a number would round, such as 64-bit ids. */
+function jsonInteger(integer: bigint): number | string {
+  return Number.isSafeInteger(Number(integer)) ? Number(integer) : String(integer);
 }
 
 /** Formats a float32 with the fewest digits that round-trip. */
@@ -147,7 +191,7 @@ function formatFloat32(cell: unknown): string {
   return String(number);
 }
 
-function formatTimestamp(count: bigint, perMs: bigint, digits: number): string {
+function formatTimestamp(count: bigint, perMs: bigint, digits: number, format = isoTime): string {
   const subMs = ((count % perMs) + perMs) % perMs;
-  return isoTime(Number((count - subMs) / perMs), subMs === 0n ? "" : String(subMs).padStart(digits, "0"));
+  return format(Number((count - subMs) / perMs), subMs === 0n ? "" : String(subMs).padStart(digits, "0"));
 }

@@ -150,6 +150,10 @@ interface Sheet {
   readonly columns: number[];
   /** The index of each non-empty row's first cell. */
   readonly rowStarts: number[];
+  /** The number of each non-empty row. */
+  readonly rowNumbers: number[];
+  /** Ranges of merged cells that span several rows. */
+  readonly merges: { readonly column: number; readonly firstRow: number; readonly lastRow: number }[];
   /** Columns in which a date has a time of day. */
   readonly timeColumns: Set<number>;
 }
@@ -159,11 +163,19 @@ interface Sheet {
  * @throws Error for malformed XML or cells
  */
 function parseSheet(xml: string, parts: WorkbookParts, grow: (characters: number) => void): Sheet {
-  const sheet: Sheet = { cells: [], columns: [], rowStarts: [], timeColumns: new Set() };
+  const sheet: Sheet = { cells: [], columns: [], rowStarts: [], rowNumbers: [], merges: [], timeColumns: new Set() };
   let cell = { column: 0, type: "", style: "" };
   let width = 0;
+  let rowNumber = 0;
   const open: OpenTag = (element, attributes) => {
-    if (element === "row") width = 0;
+    if (element === "row") {
+      width = 0;
+      rowNumber = Number(attributes().r ?? rowNumber + 1);
+    } else if (element === "mergeCell") {
+      const [, letters = "", from, to] = /^([A-Z]+)(\d+):[A-Z]+(\d+)$/.exec(String(attributes().ref)) ?? [];
+      const [firstRow, lastRow] = [Number(from), Number(to)];
+      if (lastRow > firstRow) sheet.merges.push({ column: columnIndex(letters), firstRow, lastRow });
+    }
     if (element !== "c") return;
     const { r, t, s } = attributes();
     cell = { column: r === undefined ? width : columnIndex(String(r)), type: String(t ?? "n"), style: String(s ?? "") };
@@ -175,7 +187,10 @@ function parseSheet(xml: string, parts: WorkbookParts, grow: (characters: number
     const value = parseCell(text, cell, parts);
     grow(Math.max(1, column + 1 - width) + (typeof value === "string" ? value.length : 0));
     if (typeof value === "number" && value % MS_PER_DAY !== 0) sheet.timeColumns.add(column);
-    if (width === 0) sheet.rowStarts.push(sheet.cells.length);
+    if (width === 0) {
+      sheet.rowStarts.push(sheet.cells.length);
+      sheet.rowNumbers.push(rowNumber);
+    }
     width = Math.max(width, column + 1);
     sheet.cells.push(value);
     sheet.columns.push(column);
@@ -230,17 +245,7 @@ export function workbookToCsv(
   const csv = new CsvWriter(limit);
   try {
     const { content } = selectPart(readSheets(entries, part, limit.fresh()), { name, part, kind: "sheet" });
-    const { cells, columns, rowStarts, timeColumns } = content;
-    for (const [index, start] of rowStarts.entries()) {
-      const row: string[] = [];
-      for (let at = start; at < (rowStarts[index + 1] ?? cells.length); at++) {
-        const cell = cells[at]!;
-        const column = columns[at]!;
-        while (row.length < column) row.push("");
-        row[column] = typeof cell === "string" ? cell : formatDate(cell, timeColumns.has(column));
-      }
-      csv.row(row);
-    }
+    for (const row of content) csv.row(row);
     csv.end();
   } catch (error) {
     const remedy = "Open it in a spreadsheet program, and save the sheet as CSV";
@@ -250,7 +255,11 @@ export function workbookToCsv(
 }
 
 /** Parses the sheet named `part`, or else all sheets. */
-function readSheets(entries: readonly ZipEntry[], part: string | undefined, limit: SizeLimit): readonly Part<Sheet>[] {
+function readSheets(
+  entries: readonly ZipEntry[],
+  part: string | undefined,
+  limit: SizeLimit,
+): readonly Part<Iterable<string[]>>[] {
   // The names of parts are case-insensitive (ECMA-376, part 2).
   const unread = new Map(entries.map((entry) => [entry.path.toLowerCase(), entry]));
   let roomBytes = ALWAYS_ALLOWED_BYTES;
@@ -271,13 +280,48 @@ function readSheets(entries: readonly ZipEntry[], part: string | undefined, limi
   return (named.length > 0 ? named : parts.sheets).map(({ name, path }) => {
     const xml = textOf(path);
     if (xml === "") throw new Error(`${path} is missing`);
-    const content = parseSheet(xml, parts, grow);
-    const { cells, rowStarts } = content;
+    const sheet = parseSheet(xml, parts, grow);
+    const { cells, rowStarts } = sheet;
     const wideRows = rowStarts.filter(
       (start, index) => cells.slice(start, rowStarts[index + 1]).filter((cell) => cell !== "").length > 1,
     );
-    return { name, content, isTable: wideRows.length > 1 };
+    return { name, content: sheetRows(sheet, grow), isTable: wideRows.length > 1 };
   });
+}
+
+/**
+ * Yields the non-empty rows. A merged cell repeats in each of its rows, except in the header, where it may span a row of units.
+ * @param grow is given the CSV characters that each repeat adds
+ */
+function* sheetRows(sheet: Sheet, grow: (characters: number) => void): Generator<string[]> {
+  const { cells, columns, rowStarts, rowNumbers, merges, timeColumns } = sheet;
+  const mergesByRow = Map.groupBy(merges, ({ firstRow }) => firstRow);
+  const firstDataCell = cells.findIndex((cell) => /^-?\d/.test(String(cell)));
+  const repeats = new Map<number, { readonly text: string; readonly lastRow: number }>();
+  for (const [index, start] of rowStarts.entries()) {
+    const end = rowStarts[index + 1] ?? cells.length;
+    const row: string[] = [];
+    const put = (column: number, text: string): void => {
+      while (row.length < column) row.push("");
+      row[column] = text;
+    };
+    for (let at = start; at < end; at++) {
+      const cell = cells[at]!;
+      put(columns[at]!, typeof cell === "string" ? cell : formatDate(cell, timeColumns.has(columns[at]!)));
+    }
+    const rowNumber = rowNumbers[index]!;
+    for (const [column, { text, lastRow }] of repeats) {
+      if (rowNumber > lastRow) repeats.delete(column);
+      else if (!row[column]) {
+        grow(Math.max(0, column + 1 - row.length) + text.length);
+        put(column, text);
+      }
+    }
+    for (const { column, lastRow } of mergesByRow.get(rowNumber) ?? [])
+      if (end > firstDataCell && row[column]) repeats.set(column, { text: row[column], lastRow });
+    mergesByRow.delete(rowNumber);
+    yield row;
+  }
 }
 
 /** Writes only the date if the column has no times; those may be in another column. */

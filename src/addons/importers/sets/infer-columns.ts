@@ -6,11 +6,12 @@ import { findTimeOfAnyDate } from "../log/detect-signal.ts";
 import type { RecordingHints } from "./description.ts";
 import type { SampleTable } from "./sample-table.ts";
 
-const STATE =
+/** Names of a column of states. */
+export const STATE =
   /^(?:state|label|class|activity|gesture|condition|fault|anomaly|target)(?:[ _]?(?:id|name|label|type))?$/i;
 const GROUP = /^(?:group|subject|person|user|participant|speaker|machine|device|node|sensor)(?:[ _]?(?:id|name))?$/i;
 const RECORDING = /^(?:run|recording|trial|experiment|session|series|file)(?:[ _]?(?:id|name))?$/i;
-const BOOKKEEPING = /^(?:id|index|unnamed: 0|change_?point|seconds_elapsed|time|timestamp)$/i;
+const BOOKKEEPING = /^(?:id|index|__index_level_\d+__|unnamed: 0|change_?point|seconds_elapsed|time|timestamp)$/i;
 /** Our choice: a signal does not rise in so many consecutive rows by chance, but a counter does. */
 const COUNTER_ROWS = 20;
 /** Our choices: a table with rarer rows is a log of readings, unless a flag says otherwise. */

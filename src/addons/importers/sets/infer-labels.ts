@@ -3,6 +3,7 @@ import { quoted, shortList } from "../../../../models/data/table/name-text.ts";
 import { selectHeldOut } from "../../../../models/sensor/signal/signal-sensor.ts";
 import { LogError } from "../../../input/log/log-error.ts";
 import type { RecordingSummary } from "./description.ts";
+import { STATE } from "./infer-columns.ts";
 import { pathPart, varyingPathParts } from "./path-parts.ts";
 
 /** Names of the sides of a split, and of repetitions. */
@@ -31,6 +32,7 @@ function labelParts(paths: readonly string[]): readonly (readonly [part: string,
  * @throws LogError unless exactly one is plausible
  */
 export function inferStatePart(paths: readonly string[], group: string | undefined, setName: string): string {
+  rejectPartitionedTable(paths, setName);
   const groups = paths.map((path) => (group !== undefined && group !== "file" && pathPart(path, group)) || "");
   // A state that occurs in one group only cannot be on both sides.
   const fixesGroup = (values: readonly string[]) =>
@@ -62,6 +64,21 @@ export function inferStatePart(paths: readonly string[], group: string | undefin
     path: "state",
     cause: `The paths in ${setName} give ${candidates.length > 0 ? "several possible sets of" : "no obvious"} states`,
     cure: `Choose ${[...options, "--state COLUMN"].join(", ")} or --labels FILE`,
+  });
+}
+
+/** The folders COLUMN=VALUE of a partitioned table give states only if the column is named so. */
+function rejectPartitionedTable(paths: readonly string[], setName: string): void {
+  if (!paths.every((path) => /^(?:[^/=]+=[^/]*\/)+[^/]+\.parquet$/i.test(path))) return;
+  const columns = paths[0]!
+    .split("/")
+    .slice(0, -1)
+    .map((folder) => folder.split("=")[0]!);
+  if (columns.some((column) => STATE.test(column))) return;
+  throw new LogError({
+    path: "file",
+    cause: `${setName} is a Parquet table that is partitioned by ${shortList(columns)}, but a log must be one file`,
+    cure: 'Join it with the library that wrote it: pandas.read_parquet(FOLDER).to_parquet("out.parquet") or polars.read_parquet(FOLDER).write_parquet("out.parquet"); if the folders are the states of a signal, give --state folder',
   });
 }
 

@@ -150,8 +150,11 @@ function resolveNamed(columns: readonly Column[], requested: string, hints: LogH
   if (matches.length > 2) return fromDateParts(matches as readonly Column[]);
   if (matches.length > 1) return fromDate(column, matches[1], hints, fileName);
   if (column.kind === "clock") return { ...fromClock({ ...column, name: date }), name: bare };
+  // A requested unit holds even if the column is not named like a time.
+  const withUnit = `time${date.slice(bare.length)}`;
+  const name = elapsedUnit(date) === undefined && elapsedUnit(withUnit) !== undefined ? withUnit : date;
   const choice =
-    column.kind === "date" ? fromDate(column, undefined, hints, fileName) : fromNumbers({ ...column, name: date });
+    column.kind === "date" ? fromDate(column, undefined, hints, fileName) : fromNumbers({ ...column, name });
   if (choice !== undefined) return { ...choice, name: bare };
   if (column.kind === "number") {
     const note = `${quotedCells([bare])} has no plausible date and no unit, so it is read as seconds; use ${shellCommand("--timestamp", `${bare} (ms)`)} for milliseconds`;

@@ -17,6 +17,11 @@ describe("an index", () => {
     (header) => expect(understood(`${header}\n${rows}`).otherValues).toEqual(["humidity"]),
   );
 
+  it.each(["ms", "us"])("of numbers takes the unit %s from --timestamp, whatever its name", (unit) => {
+    const log = `offset,temp\n${lines(({ i, value }) => `${i * 500},${value}`)}`;
+    expect(understood(log, { timestamp: `offset (${unit})` }).timeForm).toBe(`elapsed-${unit}`);
+  });
+
   it("of row numbers is not offered as a reading", () => {
     const filtered = lines(({ iso, value, i }) => `${iso},${value},${i * i}`);
     expect(understood(`time,temp,__index_level_0__\n${filtered}`).otherValues).toEqual([]);

@@ -40,9 +40,11 @@ export class GroundTruth {
     const { sensor, bootUs, destroyedUs = Infinity } = node;
     this.endUs = Math.min(durationUs, destroyedUs);
     this.#node = node;
-    this.#periodUs = sensor?.hasRandomGaps
-      ? Number.POSITIVE_INFINITY
-      : toSimulationUs(periodUs, sensor?.clockRate ?? 1);
+    // Messages have no period: each holds until the next, and a pause between them is not a data gap.
+    this.#periodUs =
+      sensor?.hasRandomGaps || sensor?.texts !== undefined
+        ? Number.POSITIVE_INFINITY
+        : toSimulationUs(periodUs, sensor?.clockRate ?? 1);
     this.isOfSubjects = sensor !== undefined && isSymbolic(sensor);
     this.#first = sensor?.countBefore(bootUs) ?? 0;
     // Generated traffic measures nothing.
@@ -93,8 +95,7 @@ export class GroundTruth {
     }
     const values = new Float64Array(Math.min(BLOCK_SAMPLES, this.samples));
     const labels = new Uint8Array(values.length);
-    // A pause between texts is not a data gap.
-    const gapUs = sensor.texts === undefined ? ABSENT_PERIODS * this.#periodUs : Number.POSITIVE_INFINITY;
+    const gapUs = ABSENT_PERIODS * this.#periodUs;
     let lastUs = Number.POSITIVE_INFINITY;
     for (let from = this.#first; from < end; from += BLOCK_SAMPLES) {
       const to = Math.min(end, from + BLOCK_SAMPLES);

@@ -95,7 +95,7 @@ function createLogSensor(
   const texts = collector.texts();
   const annotate = (recording: Recording) => {
     const subjects = event === undefined ? undefined : collector.events.subjectsOf(recording);
-    const windows = subjects && eventWindows(recording, subjects, recordings.periodUs);
+    const windows = subjects && eventWindows(recording, subjects, Number.POSITIVE_INFINITY);
     return { windows, messages: { texts, subjects, meanings: collector.meanings } };
   };
   return { ...logSensor({ fileName, rows, recordings, annotate, speedup, parts, noun: "message" }), texts };

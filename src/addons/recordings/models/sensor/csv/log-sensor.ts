@@ -59,11 +59,14 @@ export function logSensor(log: ReplayLog): Sensor {
     diagnostics: traceWarnings({ fileName, rows, recordings, gaps, listed, traces, noun }),
     assumptions: (sensingNodes) =>
       rows.nodeNames === undefined && sensingNodes > 1 ? [sharedLogAssumption(sensingNodes)] : [],
-    series(nodeName, nodeIndex, _key, phaseUs, durationUs): SensorSeries {
+    series(nodeName, nodeIndex, _key, phaseUs, durationUs, site): SensorSeries {
       const trace = traces[rows.nodeNames?.indexOf(nodeName) ?? 0];
       if (trace === undefined) throw unknownNodeError(nodeName, rows.nodeNames!, fileName);
       const offsetUs = rows.nodeNames === undefined ? Math.floor(lengthUs * vanDerCorput(nodeIndex)) : 0;
-      return traceSeries(trace, { lengthUs, shiftUs: (phaseUs + lengthUs - offsetUs) % lengthUs, durationUs });
+      // A message is not sampled again, so the log's last ones must not wrap to the time before the boot.
+      const startUs = noun === "message" ? (site?.bootUs ?? 0) : 0;
+      const shiftUs = (phaseUs - startUs + lengthUs - offsetUs) % lengthUs;
+      return traceSeries(trace, { lengthUs, shiftUs, startUs, durationUs });
     },
   };
 }

@@ -85,6 +85,8 @@ interface Rotation {
   readonly lengthUs: number;
   /** In [0, lengthUs): time t maps to (t + shift) mod length. */
   readonly shiftUs: number;
+  /** The rotated trace begins at this time. */
+  readonly startUs?: number;
   readonly durationUs: number;
 }
 
@@ -104,21 +106,22 @@ export function vanDerCorput(nodeIndex: number): number {
 }
 
 /** Returns a rotated view of a trace, without copying. A run longer than the trace continues without samples. */
-export function traceSeries(trace: Trace, { lengthUs, shiftUs, durationUs }: Rotation): SensorSeries {
+export function traceSeries(trace: Trace, { lengthUs, shiftUs, startUs = 0, durationUs }: Rotation): SensorSeries {
   const { timesUs: traceUs, values: traceValues, labels: traceLabels } = trace;
   const total = traceUs.length;
   const first = firstNotBefore(traceUs, lengthUs - shiftUs);
+  const delayUs = startUs + shiftUs;
   const { messages, log } = trace;
   const subjects = messages?.subjects;
   const timeUs = (ordinal: number): number => {
     const index = first + ordinal;
-    return index < total ? traceUs[index]! + shiftUs - lengthUs : traceUs[index - total]! + shiftUs;
+    return index < total ? traceUs[index]! + delayUs - lengthUs : traceUs[index - total]! + delayUs;
   };
   const notBefore = (instantUs: number): number => {
-    const wrapped = firstNotBefore(traceUs, instantUs - shiftUs + lengthUs) - first;
+    const wrapped = firstNotBefore(traceUs, instantUs - delayUs + lengthUs) - first;
     return wrapped < total - first
       ? Math.max(0, wrapped)
-      : wrapped + Math.min(first, firstNotBefore(traceUs, instantUs - shiftUs));
+      : wrapped + Math.min(first, firstNotBefore(traceUs, instantUs - delayUs));
   };
   const count = notBefore(durationUs);
   return {
@@ -136,7 +139,7 @@ export function traceSeries(trace: Trace, { lengthUs, shiftUs, durationUs }: Rot
         labels.set(traceLabels.subarray(start, end), at);
       }
     },
-    windows: trace.windows && clipWindows(rotateWindows(trace.windows, lengthUs, shiftUs), durationUs),
+    windows: trace.windows && clipWindows(rotateWindows(trace.windows, lengthUs, shiftUs, startUs), durationUs),
     ...(messages?.texts && { texts: messages.texts }),
     ...(messages?.quantities && { quantities: messages.quantities }),
     ...(log && { log: { ...log, ordinalOf: (ordinal) => log.ordinalOf((first + ordinal) % total) } }),
@@ -146,7 +149,12 @@ export function traceSeries(trace: Trace, { lengthUs, shiftUs, durationUs }: Rot
 }
 
 /** A window that wraps around the end is split in two. */
-function rotateWindows(windows: readonly TimeWindow[], lengthUs: number, shiftUs: number): TimeWindow[] {
+function rotateWindows(
+  windows: readonly TimeWindow[],
+  lengthUs: number,
+  shiftUs: number,
+  startUs: number,
+): TimeWindow[] {
   const rotated: TimeWindow[] = [];
   for (const [start, end] of clipWindows(windows, lengthUs)) {
     const from = (start + shiftUs) % lengthUs;
@@ -154,5 +162,5 @@ function rotateWindows(windows: readonly TimeWindow[], lengthUs: number, shiftUs
     rotated.push([from, Math.min(to, lengthUs)]);
     if (to > lengthUs) rotated.push([0, to - lengthUs]);
   }
-  return mergeWindows(rotated);
+  return mergeWindows(rotated).map(([from, to]) => [startUs + from, startUs + to]);
 }

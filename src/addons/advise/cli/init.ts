@@ -13,7 +13,7 @@ import { moreFiles, recordingOptions, toRecordingHints } from "./recording-optio
 
 const file = argument(
   "file",
-  "A log of readings, such as a CSV file; or labelled recordings: a file, folder, zip or pattern",
+  "A log of readings or messages, such as a CSV file or a syslog; or labelled recordings: a file, folder, zip or pattern",
 );
 const unit = textFlag("unit", "unit", 'The unit of the readings, e.g. "°C"');
 const alarm = textFlag(
@@ -46,9 +46,17 @@ export const init = Command.make(
     if (out !== undefined) yield* writeNewFile(out, draft.scenario);
     if (json) return yield* print(jsonText(draft));
     yield* printToStderr(...draft.notes);
-    if (out === undefined) return yield* print(draft.scenario);
-    yield* printToStderr(
-      `Wrote ${out}. Review its comments, then: ${shellCommand(programName(), ...(study ? ["sweep", out] : ["run", out, "--out", "FOLDER"]))}`,
-    );
+    const { minilmFlags } = draft;
+    const command = (verb: string, ...flags: readonly string[]): string =>
+      shellCommand(programName(), verb, out ?? "FILE", ...flags);
+    const next = study || minilmFlags ? command("sweep") : command("run", "--out", "FOLDER");
+    yield* out === undefined
+      ? print(draft.scenario)
+      : printToStderr(`Wrote ${out}. Review its comments, then: ${next}`);
+    if (minilmFlags) yield* printToStderr(`With MiniLM, which is downloaded once: ${command("sweep", ...minilmFlags)}`);
   }),
-).pipe(Command.withDescription("Write a first scenario for a log of readings, or a study of labelled recordings"));
+).pipe(
+  Command.withDescription(
+    "Write a first scenario for a log of readings or messages, or a study of labelled recordings",
+  ),
+);

@@ -27,6 +27,8 @@ export interface DraftOptions {
   readonly alarm?: ParsedAlarm | undefined;
   /** The folder that will hold the scenario. */
   readonly folder: string;
+  /** The nodes that replay a log of messages without a node column. */
+  readonly textCopies?: number;
 }
 
 /** The range of one node's readings. */
@@ -36,6 +38,7 @@ export interface NodeRange extends ValueRange {
 
 /** A drafted scenario, with notes on its log. */
 export interface ScenarioDraft {
+  /** For a log of messages, this is the site alone: `draftTextComparison` adds the rest. */
   readonly text: string;
   /** The log holds texts instead of readings. */
   readonly isTextLog: boolean;
@@ -64,7 +67,7 @@ export function draftScenario(file: string, log: LogText | string, options: Draf
   const texts = detectTextLog(content, fileName, options.hints);
   if (texts !== undefined) {
     checkAlarmFits(options.alarm, { isTextLog: true }, fileName);
-    return { ...draftTextScenario(texts, path), isTextLog: true, ranges: [], alike: [] };
+    return { ...draftTextScenario(texts, path, options.textCopies), isTextLog: true, ranges: [], alike: [] };
   }
   const detected = detectLog(content, fileName, options.hints);
   const { rows } = detected;

@@ -13,6 +13,9 @@ import { type DraftOptions, draftScenario } from "./draft-scenario.ts";
 import { openRecordings, summariseRecordings, summariseSplit, windowsOn } from "./open-recordings.ts";
 import { sampleMessageFrames, suggestRunLength } from "./signal-settings.ts";
 import { NO_SAMPLES_NOTE, renderSignalStudy } from "./signal-template.ts";
+import { draftTextComparison, MINILM_FLAGS } from "./text-comparison.ts";
+
+const UNNAMED_FILE = "scenario.yaml";
 
 /** What `resonance init --json` prints. */
 export interface DraftResult {
@@ -22,6 +25,8 @@ export interface DraftResult {
   readonly file: string | null;
   /** How the log was parsed, then any warnings. */
   readonly notes: readonly string[];
+  /** For a log of messages: the flags with which `sweep` runs it with MiniLM. */
+  readonly minilmFlags?: readonly string[];
 }
 
 /**
@@ -30,7 +35,15 @@ export interface DraftResult {
  */
 export function draftForLog(log: string, out: string | undefined, options: Omit<DraftOptions, "folder">): DraftResult {
   const folder = folderOf(out);
-  const { text, sentences, extremes, alike } = draftScenario(log, openLog(log), { ...options, folder });
+  // With one copy, the report counts each message of the log once.
+  const draft = draftScenario(log, openLog(log), { ...options, folder, textCopies: 1 });
+  const { text, sentences, extremes, alike } = draft;
+  if (draft.isTextLog) {
+    const scenario = text + draftTextComparison(text, out ?? UNNAMED_FILE);
+    checkDraft(scenario, out);
+    const minilmFlags = [...MINILM_FLAGS, "--out", `out/sweep-${parse(out ?? UNNAMED_FILE).name}-minilm`];
+    return { scenario, file: out ?? null, notes: sentences, minilmFlags };
+  }
   checkDraft(text, out);
   const unreached = extremes && checkAlarmReached(options.alarm?.rule, extremes);
   const remedy = alike.length > 1 ? "Read all columns with --value all, or give" : "Give";
@@ -81,7 +94,7 @@ function newModelName(out: string | undefined): string {
 }
 
 function checkDraft(text: string, out: string | undefined): void {
-  const loaded = parseScenario(text, { file: out ?? "scenario.yaml" });
+  const loaded = parseScenario(text, { file: out ?? UNNAMED_FILE });
   if (!loaded.ok)
     throw new OptionError(["No scenario could be generated:", ...loaded.problems.map(formatProblem)].join("\n"));
 }

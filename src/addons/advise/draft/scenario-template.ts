@@ -26,12 +26,13 @@ export function renderNumericScenario(
 ): string {
   const value = (one: number) => (unit === undefined ? String(one) : `${one} ${unit}`);
   const { range, tolerance, threshold, dimensions } = suggestion;
-  return `${openingLines(log, "readings")}
-${durationLine(log)}
+  return `${openingLines(log, "readings", `, one every ${duration(log.recordings.periodUs / 1e6)}`)}
+${durationLine(log, SHARED_LOG_NODES)}
 
 # Board, distances and battery are not in the log: replace these examples with yours ("resonance list boards").
 ${nodesComment(log)}
-${deploymentLines(log)}
+${deploymentLines(log, SHARED_LOG_NODES)}
+reporting: zigbee2mqtt # reports at least 10 s apart, but alarms at once; a heartbeat every hour
 
 ${sensorLines(log, path)}
 
@@ -59,31 +60,30 @@ const isShared = ({ recordings }: DraftedLog): boolean => recordings.nodes.lengt
 const spanOf = ({ recordings }: DraftedLog) =>
   recordings.nodes.reduce((us, { timesUs }) => Math.max(us, timesUs.at(-1)!), 0) / 1e6;
 
-function openingLines(log: DraftedLog, noun: string): string {
-  const { fileName, rows, recordings } = log;
-  return `# A first scenario for ${printable(fileName)}: ${count(rows.values.length)} ${noun} over ${duration(spanOf(log))}, one every ${duration(recordings.periodUs / 1e6)}.
+function openingLines(log: DraftedLog, noun: string, period = ""): string {
+  const { fileName, rows } = log;
+  return `# A first scenario for ${printable(fileName)}: ${count(rows.values.length)} ${noun} over ${duration(spanOf(log))}${period}.
 # Comments say why a value was chosen. Adjust the values to your deployment; "resonance list" shows all settings.
 title: ${formatYamlString(`Is MQTT or Resonance better for ${printable(fileName)}?`)}
 seed: "1"`;
 }
 
 /** Renders example settings for nodes, radio, channel and battery. */
-function deploymentLines(log: DraftedLog): string {
+function deploymentLines(log: DraftedLog, copies: number): string {
   return `nodes:
-${isShared(log) ? `  count: ${SHARED_LOG_NODES}\n` : ""}  board: nrf52840
+${isShared(log) ? `  count: ${copies}\n` : ""}  board: nrf52840
   gateways: 1
   placement: { kind: grid, spacing: 25 m }
   mains: relays # relays are mains-powered, as with Thread and Zigbee. If all run on batteries: none
 radio: { kind: ieee802154, txPower: 0 dBm, leaves: { kind: sleepy-leaf, pollInterval: 236 s } } # the others sleep, and poll as often as OpenThread does
-reporting: zigbee2mqtt # reports at least 10 s apart, but alarms at once; a heartbeat every hour
 channel: { environment: office } # or factory, urban, open-field: path loss and fading. For your own site: resonance calibrate
 battery: { kind: linear, capacity: 2000 mAh }`;
 }
 
 /** Runs the whole log unless that would take too long. */
-function durationLine(log: DraftedLog): string {
+function durationLine(log: DraftedLog, copies: number): string {
   const [spanS, periodS] = [spanOf(log), log.recordings.periodUs / 1e6];
-  const samples = log.rows.values.length * (isShared(log) ? SHARED_LOG_NODES : 1);
+  const samples = log.rows.values.length * (isShared(log) ? copies : 1);
   if (samples <= MAX_FIRST_RUN_SAMPLES) {
     return `# The run is as long as the log.${spanS > 2 * DAY_S ? " For a first look at less of it: duration: 1 d" : ""}`;
   }
@@ -183,19 +183,21 @@ function formatPeriodSetting(periodS: number): string {
 
 /** Number of nodes that replay a log without a node column. */
 const SHARED_LOG_NODES = 8;
-/** The largest threshold that missed only one fault in the shipped scenario of forty machines. */
-const LETTER_GRAM_THRESHOLD = 0.7;
+/** Messages come in bursts, so the gaps between them are no deadline. Our choice. */
+const MESSAGE_GRACE = "1 min";
 
 /**
- * Renders the scenario for a text log, with notes on how the log was parsed.
+ * Renders the site of a text log, without encoder and protocols, and notes on how the log was parsed.
  * @param path the log's path relative to the scenario's folder
+ * @param copies the nodes that replay a log without a node column
  */
-export function draftTextScenario(detected: DetectedTextLog, path: string) {
-  const { columns, format, recordings, notes, priority, eventValues } = detected;
+export function draftTextScenario(detected: DetectedTextLog, path: string, copies = SHARED_LOG_NODES) {
+  const { columns, format, notes, priority } = detected;
   const text = `${openingLines(detected, "messages")}
+${durationLine(detected, copies)}
 
 # Board, distances and battery are not in the log: replace these examples with yours ("resonance list boards").
-${isShared(detected) ? `# The log has no node column: ${SHARED_LOG_NODES} nodes read it, each from a different offset.\n` : ""}${deploymentLines(detected)}
+${isShared(detected) ? "# The log is of one node. With a greater count, each node reads it from a different offset.\n" : ""}${deploymentLines(detected, copies)}
 
 sensor:
   kind: text
@@ -205,19 +207,7 @@ sensor:
 ${eventLine(detected)}
 ${nodeLine(detected, columns.node)}  format: ${formatTableSettings(format)} # how the log is written: "resonance list text"
 
-audience: { who: sink, grace: ${formatPeriodSetting(recordings.periodUs / 1e6)} } # a message still counts when it arrives up to this long after its event
-
-# Letter trigrams need no download. To compare English texts by meaning: minilm, whose published threshold is 0.35
-encoder: { kind: letter-grams }
-
-# Compared: sending every message, suppressing exact repeats, and Resonance, which suppresses similar messages.
-# A higher threshold suppresses more, including real changes: "resonance encoders" measures how much.
-protocols:
-  mqtt: { payload: compact }
-  mqtt-deadband: { delta: 0, payload: compact }
-${eventValues === undefined ? "" : "  mqtt-urgent: { kind: mqtt, only: urgent, payload: compact } # by priority: sends only the eventValues\n"}  mqtt-sn: { delta: 0, payload: compact }
-  resonance: { threshold: ${LETTER_GRAM_THRESHOLD}, route: flood }
-  resonance-tree: { kind: resonance, threshold: ${LETTER_GRAM_THRESHOLD}, route: tree }
+audience: { who: sink, grace: ${MESSAGE_GRACE} } # an alarm still counts when it arrives up to this long after the next message has ended it
 `;
   const prompt = priority === undefined ? [] : [`${formatPriorityPrompt(priority)}.`];
   const summary = formatMessageSummary(inspectTextLog(detected));

@@ -31,6 +31,12 @@ export interface FilteredLog {
 /** A Resonance threshold evaluated on the log. */
 type TextTrial = ThresholdTrial & Pick<FilteredLog, "staleUs">;
 
+/** The thresholds that were tried on a log, and the one chosen. */
+export interface TextThreshold {
+  readonly trials: readonly ThresholdTrial[];
+  readonly chosen: ThresholdTrial;
+}
+
 /**
  * Applies a send filter to a log.
  * @param isSent whether to send a text, given the last one sent (`undefined` at first)
@@ -163,6 +169,8 @@ export function analyzeTexts(opened: OpenedScenario, request: Request, mayMiss: 
   }
   const encoder = buildEncoder(opened, request, encoding);
   const vector = PACKINGS[encoder.form!];
+  // A receiver can read a vector, like a code, only if it knows all texts beforehand.
+  const payload = coded === CODED ? vector && { vector } : { payload: "text" };
   const trials = tryTextThresholds(encoder, texts, readings);
   const deltas = safeThresholds(trials, TEXT_STATS, mayMiss).map(({ delta }) => delta);
   return {
@@ -170,7 +178,7 @@ export function analyzeTexts(opened: OpenedScenario, request: Request, mayMiss: 
       mqtt: VERBATIM,
       ...Object.fromEntries(QUIET.map((name) => [name, { delta: 0, ...(CODING.includes(name) ? coded : VERBATIM) }])),
       ...(texts.urgent && { "mqtt-urgent": { kind: "mqtt", only: "urgent", ...coded } }),
-      resonance: { threshold: deltas[0], route: "tree", ...(vector && { vector }) },
+      resonance: { threshold: deltas[0], route: "tree", ...payload },
     },
     choices: [
       { path: "protocols.mqtt-deadband.delta", values: [0], deltas: [0] },
@@ -198,6 +206,17 @@ function buildEncoder({ scenario }: OpenedScenario, request: Request, encoding: 
       throw new SetupError(["encoder"], settings ? "a list" : "nothing", "one text encoder, such as minilm");
     return atSetting(["encoder"], () => builtInCatalogues.encoders[settings.kind].build(settings as never, encoding));
   });
+}
+
+/**
+ * Tries the thresholds of a scenario's encoder on its log.
+ * @returns the trials, finest first, and the coarsest that is known to miss no alarm, or else the finest
+ * @throws {ScenarioError} if the world cannot be built
+ */
+export function findTextThreshold(opened: OpenedScenario, request: Request): TextThreshold {
+  const { encoding, ...readings } = loadReadings(opened, request);
+  const trials = tryTextThresholds(buildEncoder(opened, request, encoding), encoding.texts!, readings);
+  return { trials, chosen: readings.alarms.length === 0 ? trials[0] : coarsestSafe(trials, 0) };
 }
 
 /** Finds the events reported at each threshold, assuming instant, lossless delivery. */

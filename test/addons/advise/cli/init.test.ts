@@ -41,7 +41,7 @@ describe("the scenario drafted for a log", () => {
   it("rejects a numeric alarm limit for a text log", () => {
     const text = log("time,message", (time, i) => `${time},the valve leaks ${i % 5}`);
     expect(() => drafted(text, { alarm: parseAlarm(">62 °C")! })).toThrow(/my log\.csv.*--event/);
-    expect(drafted(text).settings.sensor.kind).toBe("text");
+    expect(draftScenario("my.csv", text, DEFAULTS).isTextLog).toBe(true);
   });
 
   it("is valid for any readings", () => {

@@ -53,7 +53,7 @@ it("scales the thresholds with the encoder's distances, and chooses a packing fo
     `text,e0,e1\n${TEXTS[0]},1,0\n${TEXTS[1]},0.985,0.1726\n${TEXTS[3]},0.96,0.28`,
   );
   const encoder = JSON.stringify({ kind: "table", file, time: "1 ms", form: "float" });
-  const question = textQuestion({ deployment: { encoder } });
+  const question = textQuestion({ deployment: { encoder }, texts: [...TEXTS, ...TEXTS] });
   const safe = thresholdParameter(question, "resonance")!.trials!.filter(({ detected }) => detected.every(Boolean));
   expect(safe.map(({ delta }) => delta)).toEqual([0.004, 0.008, 0.012]);
   expect(question.protocols.resonance).toMatchObject({ vector: "i8" });
@@ -75,6 +75,7 @@ it("includes hand-made baselines: a priority filter and a code per text", () => 
   // Event labels are assigned afterwards, so a node cannot filter by them.
   expect(textQuestion().protocols["mqtt-urgent"]).toBeUndefined();
   expect(textQuestion().protocols.coap).toEqual({ delta: 0, payload: "compact" });
+  expect(textQuestion().protocols.resonance).toMatchObject({ payload: "text" });
   // A code per text is used only if the log's second half has no new text.
   expect(textQuestion({ texts: [...TEXTS, ...TEXTS] }).protocols.coap).toEqual({ delta: 0, payload: "code" });
 });

@@ -1,0 +1,79 @@
+/** Drafts the comparison of filters for a log of messages, with thresholds that are found from the log. */
+import { count } from "../../../../reports/number-format.ts";
+import { requireOpened } from "../../../platform/node/load-scenario.ts";
+import { openScenarioText } from "../../../platform/node/scenario-file.ts";
+import { findTextThreshold, type TextThreshold } from "../logs/text-question.ts";
+
+const THRESHOLD_PATH = "protocols.resonance.threshold";
+/** The number of thresholds that the draft sweeps. Our choice. */
+const SWEPT_COUNT = 5;
+
+/**
+ * The flags that run the draft with the published filter, which compares MiniLM's floats. Its thresholds are 0.25 and 0.35. The others are
+ * our choice: an alarm and its negation can be as close as 0.05.
+ */
+export const MINILM_FLAGS: readonly string[] = [
+  "encoder.kind=minilm",
+  "encoder.form=float",
+  `${THRESHOLD_PATH}=0.02,0.1,0.25,0.35,0.5`,
+].flatMap((setting) => ["--set", setting]);
+
+const ENCODER_LINES = `
+# A heartbeat would repeat suppressed messages, and so hide what each filter saves and misses. To notice dead nodes: silence: 1 h
+reporting: { silence: off }
+
+# Letter trigrams need no download. To compare English texts by meaning, use minilm, which needs its own thresholds.
+encoder: { kind: letter-grams }
+`;
+
+/**
+ * Renders the encoder, protocols and sweep that follow the site of a text log.
+ * @param site the scenario so far
+ * @param file its future path, to which the log's is relative
+ * @throws {ScenarioError} if the site cannot be built
+ */
+export function draftTextComparison(site: string, file: string): string {
+  const request = { file, seed: undefined, set: [] };
+  const opened = requireOpened(openScenarioText(`${site}${ENCODER_LINES}protocols: { mqtt: {} }\n`, request));
+  const found = findTextThreshold(opened, request);
+  const { sensor } = opened.scenario.settings;
+  const urgentLine =
+    sensor.kind === "text" && sensor.eventValues !== undefined
+      ? "  mqtt-urgent: { kind: mqtt, only: urgent, payload: compact } # by priority: sends only the eventValues\n"
+      : "";
+  return `${ENCODER_LINES}
+# All protocols send the text, so no receiver needs a list of the texts. With such a list, MQTT can have payload: code, and
+# Resonance payload: vector.
+protocols:
+  mqtt: { payload: compact } # sends every message
+  mqtt-deadband: { delta: 0, payload: compact } # suppresses exact repeats
+  mqtt-masked: { kind: mqtt-deadband, delta: 0, numbers: false, payload: compact } # and repeats with other numbers
+  mqtt-hourly: { kind: mqtt-deadband, delta: 0, numbers: false, within: 1 h, payload: compact } # even if other lines lie between
+${urgentLine}  mqtt-sn: { delta: 0, numbers: false, payload: compact }
+  resonance: { threshold: ${found.chosen.delta}, route: tree, payload: text } # suppresses similar messages
+
+# ${describeThreshold(found)}
+sweep:
+  ${THRESHOLD_PATH}: [${sweptThresholds(found).join(", ")}]
+repeat: { seeds: 3 } # seeds vary the radio's losses; the log stays the same
+`;
+}
+
+/** The neighbours of the chosen threshold. Without alarms, nothing favours a part of the range, so every second one is swept. */
+function sweptThresholds({ trials, chosen }: TextThreshold): readonly number[] {
+  const tried = trials.map(({ delta }) => delta);
+  if (chosen.detected.length === 0) return tried.filter((_, at) => at % 2 === 0);
+  // Even the finest trial may miss an alarm.
+  const ladder = [0, tried[0] / 2, ...tried];
+  const first = Math.min(ladder.indexOf(chosen.delta) - (SWEPT_COUNT >> 1), ladder.length - SWEPT_COUNT);
+  return ladder.slice(first, first + SWEPT_COUNT);
+}
+
+function describeThreshold({ chosen: { delta, detected } }: TextThreshold): string {
+  if (detected.length === 0) return "The log marks no alarms, so a safe threshold is not known.";
+  const missed = detected.filter((isDetected) => !isDetected).length;
+  const alarms = `of the log's alarms (${count(detected.length)})`;
+  return missed === 0
+    ? `The highest threshold tried that misses none ${alarms} is ${delta}. It is fitted to this log, and may miss later ones.`
+    : `The lowest threshold tried, ${delta}, still misses ${count(missed)} ${alarms}.`;
+}

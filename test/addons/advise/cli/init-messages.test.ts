@@ -1,0 +1,58 @@
+/** `resonance init` drafts a comparison for a log of messages. The log is model-written and model-labelled. */
+import { join } from "node:path";
+import { afterAll, expect, it } from "vitest";
+import { parse } from "yaml";
+import { called } from "../../../cli/call.ts";
+import { temporaryFolder } from "../../../cli/temporary.ts";
+
+const temporary = temporaryFolder();
+afterAll(() => temporary.remove());
+
+/** An alarm differs from its recovery in one word, and follows a routine line within 2 ms. */
+const BURST = [
+  "info,Pressure of the main feed pump is 5 bar",
+  "info,Pressure of the main feed pump is 6 bar",
+  "info,Level of the stripper column is normal",
+  "error,Level of the stripper column is high",
+  "info,Level of the stripper column is normal",
+  "info,Level of the stripper column is normal",
+];
+const BURSTS = 6;
+const rows = Array.from({ length: BURSTS }, (_, burst) =>
+  BURST.map((line, at) => `${new Date(Date.UTC(2026, 2, 1, 2 * burst, 0, 0, 2 * at)).toISOString()},${line}`),
+);
+const log = temporary.write("plant.csv", ["time,level,message", ...rows.flat()].join("\n"));
+
+async function json(...words) {
+  const { code, stdout, stderr } = await called(...words, "--json");
+  expect(code, stderr).toBe(0);
+  return JSON.parse(stdout);
+}
+
+it("drafts filters that lose no alarm of a burst, and a sweep around the log's threshold", async () => {
+  const file = join(temporary.folder, "plant.yaml");
+  const { protocols, sweep } = parse((await json("init", log, "--event", "level=error", "--out", file)).scenario);
+  const swept = sweep["protocols.resonance.threshold"];
+  expect(swept[2]).toBe(protocols.resonance.threshold);
+  const run = await json("run", file);
+  const counts = (name) => {
+    const { transmissions, events, missedEvents } = run.protocols[name].metrics;
+    return [transmissions, events, missedEvents];
+  };
+  expect(counts("mqtt")).toEqual([6 * BURSTS, BURSTS, 0]);
+  expect(counts("mqtt-deadband")).toEqual([5 * BURSTS, BURSTS, 0]);
+  expect(counts("mqtt-masked")).toEqual([4 * BURSTS, BURSTS, 0]);
+  expect(counts("mqtt-hourly")).toEqual([3 * BURSTS, BURSTS, 0]);
+  expect(counts("resonance").slice(1)).toEqual([BURSTS, 0]);
+  const coarser = await json("run", file, "--only", "resonance", "--set", `protocols.resonance.threshold=${swept[3]}`);
+  expect(coarser.protocols.resonance.metrics.missedEvents).toBeGreaterThan(0);
+});
+
+it("lets an alarm last until the next message, however short the gaps of a burst are", async () => {
+  const lines = rows.flatMap((burst) => burst.slice(0, 4));
+  const ending = temporary.write("ending.csv", ["time,level,message", ...lines].join("\n"));
+  const file = join(temporary.folder, "ending.yaml");
+  await json("init", ending, "--event", "level=error", "--out", file);
+  const run = await json("run", file, "--only", "mqtt", "--set", "audience.grace=0 s", "--set", "duration=11 h");
+  expect(run.protocols.mqtt.metrics).toMatchObject({ events: BURSTS, missedEvents: 0 });
+});

@@ -39,15 +39,34 @@ export function printable(text: string): string {
   return text.replace(/\p{Cc}+/gu, " ").trim();
 }
 
-/** Returns the width in columns, assuming one column per code point. */
+/** The main blocks that are Wide or Fullwidth in Unicode's East Asian Width (UAX #11), and emoji. A flag is two narrow code points. */
+const WIDE =
+  /[\u1100-\u115f\u2e80-\u303e\u3041-\ua4cf\ua960-\ua97f\uac00-\ud7a3\uf900-\ufaff\ufe10-\ufe19\ufe30-\ufe6f\uff01-\uff60\uffe0-\uffe6\u{20000}-\u{3fffd}]|(?!\p{RI})\p{Emoji_Presentation}/u;
+/** Combining marks, format characters, and the vowels and finals of decomposed Hangul. */
+const ZERO_WIDTH = /[\p{Mn}\p{Me}\p{Cf}\u1160-\u11ff]/u;
+
+function columnsOf(character: string): number {
+  if (character < "\u0300") return 1;
+  return ZERO_WIDTH.test(character) ? 0 : WIDE.test(character) ? 2 : 1;
+}
+
+/** Returns the width in a terminal's columns. */
 export function displayWidth(text: string): number {
-  return [...text].length;
+  let width = 0;
+  for (const character of text) width += columnsOf(character);
+  return width;
 }
 
 /** Truncates a text to a width, with an ellipsis. */
 export function truncate(text: string, width: number): string {
-  const characters = [...text];
-  return characters.length <= width ? text : `${characters.slice(0, Math.max(0, width - 1)).join("")}…`;
+  if (displayWidth(text) <= width) return text;
+  let [kept, used] = ["", 0];
+  for (const character of text) {
+    used += columnsOf(character);
+    if (used >= width) break;
+    kept += character;
+  }
+  return `${kept}…`;
 }
 
 export function padStart(text: string, width: number): string {

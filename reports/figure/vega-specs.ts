@@ -498,6 +498,8 @@ export interface CurveMark extends Omit<FigureMark, "x"> {
   readonly xHigh?: number;
   /** Its position along the curve. */
   readonly order: number;
+  /** Drawn beside the point. */
+  readonly label?: string;
   /** It gets a ring, and is not joined to its curve, since it may come from other seeds. */
   readonly isChosen?: true;
 }
@@ -526,6 +528,7 @@ function limitLayer(limit: AxisLimit, x: object) {
   };
 }
 
+const LABEL = { type: "text", align: "left", dx: 4, dy: -6, fontSize: SMALL_FONT_SIZE };
 const RING = { type: "point", filled: false, size: 120, strokeWidth: 1, opacity: 1 };
 
 /** One metric against another, with error bars in both directions. */
@@ -557,6 +560,9 @@ export function curveSpec({ lines, xTitle, yTitle, limit, ...frame }: CurveFigur
       ? [{ transform: [{ filter: "datum.isChosen" }], mark: RING, encoding: { ...position, color } }]
       : []),
     { mark: pointMark(marks), encoding: { ...position, color, shape } },
+    ...(marks.some(({ label }) => label)
+      ? [{ mark: LABEL, encoding: { ...position, color, text: { field: "label" } } }]
+      : []),
     ...(marks.some(({ mark }) => mark)
       ? [hollowLayer({ ...position, shape }), footnoteLayer({ ...position, color })]
       : []),

@@ -21,6 +21,7 @@ export function runAsStudy(result: RunResult): Study {
     nodes,
     ...(radio !== undefined && { radio }),
     ...(hardware && { hardware }),
+    ...(result.hasTexts && { hasTexts: true }),
     ...(show && { show }),
     ...(result.expectations && { expect: result.expectations.map(({ text }) => text) }),
     durationS,

@@ -151,6 +151,11 @@ export const PROTOCOL_CODES = {
     cause: "The threshold is near or above the median distance between the texts' vectors.",
     remedy: "Lower `threshold`.",
   },
+  "new-texts": {
+    level: "warning",
+    cause: "Most lines in a log's second half are new, so real receivers could not read their vectors or codes.",
+    remedy: "Write `payload: text` for Resonance, and `payload: compact` in place of `code`.",
+  },
   "foreign-texts": {
     level: "warning",
     cause: "The texts seem not to be in the encoder's language.",

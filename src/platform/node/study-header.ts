@@ -111,6 +111,7 @@ export function pickRunMetadata(metadata: Partial<RunMetadata> = {}) {
     durationS,
     ...warmup,
     ...(hardware && { hardware }),
+    ...(metadata.hasTexts && { hasTexts: metadata.hasTexts }),
     warnings,
     assumptions,
     ...(diagnoses && { diagnoses }),

@@ -4,7 +4,7 @@ import { BoundedCache } from "../../../models/base/bounded-cache.ts";
 import { absenceOf, declarationOf, metricColumn, RAW, splitGroupPath } from "./metric-columns.ts";
 import type { StoredCounts } from "./metric-types.ts";
 import { countRunMisses } from "./miss-count.ts";
-import { MISSED_ALARMS } from "./registry.ts";
+import { MESSAGES_SAVED, MISSED_ALARMS } from "./registry.ts";
 
 type Fields = { readonly [name: string]: unknown };
 type Reader = (run: object) => number | undefined;
@@ -63,7 +63,19 @@ function missedShare(run: object): number | undefined {
   return misses === null ? undefined : misses.missed / misses.total;
 }
 
+/** A message that is crowded out at its source is both in `updates` and in `droppedAtSource`. */
+export const CROWDED_OUT = "facts.crowded-out";
+
+/** A message that a full queue dropped is lost, and not saved. */
+function savedShare(run: object): number | undefined {
+  const paths = ["samples", "updates", "droppedAtSource", CROWDED_OUT];
+  const [samples, updates, dropped = 0, crowdedOut = 0] = paths.map((path) => metricValue(run, path));
+  if (!samples || updates === undefined) return undefined;
+  return Math.max(0, samples - updates - Math.max(0, dropped - crowdedOut)) / samples;
+}
+
 function createReader(path: string): Reader {
+  if (path === MESSAGES_SAVED) return savedShare;
   if (path === MISSED_ALARMS) return missedShare;
   const { owner, field, parts } = locate(path);
   const steps = [...owner, field, ...parts];

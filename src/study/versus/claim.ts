@@ -1,7 +1,7 @@
 /** Decides what can be said of two arms: which gains, by how much, and at what price. */
 
 import { metricValue } from "../../run/metrics/metric-value.ts";
-import { LIFETIME, MEAN_CURRENT, MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import { LIFETIME, MEAN_CURRENT, MESSAGES_SAVED, MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import { chooseCostMetric, type Decision, EQUIVALENCE_MARGIN } from "../conclusion/index.ts";
 import { chooseErrorMetric, EQUAL_ERROR_FACTOR, isErrorMetric } from "../error-metric.ts";
 import {
@@ -16,7 +16,7 @@ import {
 import { type Arm, completedRuns } from "../study.ts";
 
 /** A quality is notably worse if its loss exceeds the other's by both a factor and an amount. The gravest is first. Our choices. */
-const QUALITIES = {
+export const QUALITIES = {
   pdr: { factor: 1.1, amount: 0.02 },
   missed: { factor: 1.25, amount: 0.02 },
   error: { factor: EQUAL_ERROR_FACTOR, amount: 0.0025 },
@@ -30,7 +30,7 @@ const COMPARABLE_PDR = 0.75;
 const PRICES_MAX = 2;
 
 type Quality = keyof typeof QUALITIES;
-export type Aspect = "messages" | "bytes" | "energy" | "current" | "lifetime" | Quality;
+export type Aspect = "saved" | "messages" | "bytes" | "energy" | "current" | "lifetime" | Quality;
 
 /** Whether an aspect describes what the subscribers get, and not what that costs. */
 const isQuality = (aspect: Aspect): aspect is Quality => aspect in QUALITIES;
@@ -43,7 +43,7 @@ export interface Contrast {
   readonly values: readonly [number, number];
   /** For a cost: the first ÷ the second, paired by seed. A lifetime at its shelf life has none. */
   readonly ratio?: Estimate;
-  /** How the first fares; absent for a cost without a ratio. */
+  /** How the first fares; absent for a cost without a ratio, and for the messages saved, which only the misses can judge. */
   readonly outcome?: "better" | "worse" | "alike";
   /** Present if the interval over seeds includes no difference. */
   readonly isUncertain?: true;
@@ -58,6 +58,7 @@ export function chooseAspects({ study, rule, isAsked }: Decision): readonly (rea
   const error = asked.find(isErrorMetric) ?? chooseErrorMetric(study);
   const hasEnergy = study.radio !== "link" && chooseCostMetric(study) !== "bytes";
   const metrics = {
+    ...(study.hasTexts && { saved: MESSAGES_SAVED, missed: MISSED_ALARMS }),
     messages: messageMetric(study.arms),
     bytes: "bytesOnAir",
     ...(hasEnergy && { energy: "energyJ", current: MEAN_CURRENT, lifetime: asked.find(isLifetime) ?? LIFETIME }),
@@ -96,6 +97,7 @@ export function contrast(
   const [own, other] = [a, b].map((arm) => estimateMetric(arm, metric, method)?.mean);
   if (own === undefined || other === undefined) return undefined;
   const measured = { aspect, metric, values: [own, other] } as const;
+  if (aspect === "saved") return measured;
   if (isQuality(aspect)) {
     const { factor, amount } = QUALITIES[aspect];
     const losses = measured.values.map((value) => (aspect === "pdr" || aspect === "accuracy" ? 1 - value : value));
@@ -143,17 +145,19 @@ export function findClaim(views: readonly [readonly Contrast[], readonly Contras
   const subject = costs[0]?.outcome === "worse" ? 1 : 0;
   const main = costs[subject];
   if (main === undefined) return undefined;
-  const others = views[subject].filter((one) => one !== main);
+  // For texts, the messages are stated already, and the bytes always follow.
+  const isOfTexts = views[subject].some(({ aspect }) => aspect === "saved");
+  const others = views[subject].filter((one) => one !== main && !(isOfTexts && one.aspect === "messages"));
   // Fewer messages are worth naming only where they gain nothing else, and then never without more bytes.
   const gain = pick(others, "pdr", "missed", "error", "accuracy", "bytes", "latency", "messages").find(
     (one) =>
       one.outcome === "better" &&
       !one.isUncertain &&
-      isLarge(one) &&
+      (isOfTexts || isLarge(one)) &&
       (one.aspect !== "messages" || main.outcome === "alike"),
   );
   const prices = pick(others, "pdr", "missed", "error", "accuracy", "latency", "bytes")
-    .filter((one) => one.outcome === "worse" && (isLarge(one) || gain?.aspect === "messages"))
+    .filter((one) => one.outcome === "worse" && (isOfTexts || isLarge(one) || gain?.aspect === "messages"))
     .slice(0, PRICES_MAX);
   return { subject, main, gains: gain && prices.length < PRICES_MAX ? [gain] : [], prices };
 }

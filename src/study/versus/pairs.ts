@@ -16,6 +16,7 @@ import {
   type Study,
 } from "../study.ts";
 import { filterPathOf } from "../threshold.ts";
+import { bestRival, matchMisses, savedBy } from "./saving.ts";
 
 /** A protocol at one setting. */
 export interface Contender {
@@ -32,6 +33,8 @@ export interface Pair<Side extends Contender = Contender> {
   readonly role: RivalRole;
   /** The lead, and then its rival. */
   readonly sides: readonly [Side, Side];
+  /** For texts: whether the lead was chosen for this rival's misses. */
+  readonly isMatched?: boolean;
 }
 
 /** The arm that has a contender's settings, which an interpolated one lacks. */
@@ -75,6 +78,9 @@ function distanceBetween({ unequalSettings = {} }: Study, a: Arm, b: Arm): numbe
   );
   return unequal.length - (unequal.some((key) => key === a.filter?.path) ? 0.5 : 0);
 }
+
+/** An MQTT that saves this share of the texts filters them, as by priority; it may lose fewer while it connects. Our choice. */
+const FILTERING_SHARE = 0.05;
 
 /** Keeps the ratio of two errors finite where one is zero. */
 const ERROR_FLOOR = 1e-9;
@@ -120,14 +126,21 @@ export function findPairs<Side extends Contender>(
   target?: number,
 ): readonly Pair<Side>[] {
   const ranked = all.filter(({ arm }) => !arm.readsTruth && completedRuns(arm).length > 0);
-  const strongest = ranked.filter(isResonance).find(hasRules) ?? ranked.find(isResonance);
-  if (strongest === undefined) return [];
+  const resonances = ranked.filter(isResonance);
+  const leads = resonances.some(hasRules) ? resonances.filter(hasRules) : resonances;
+  if (leads.length === 0) return [];
   const order = [...new Set(study.arms.map(({ protocol }) => protocol))];
   const written = ranked.toSorted((a, b) => order.indexOf(a.arm.protocol) - order.indexOf(b.arm.protocol));
 
-  const unfiltered = written.filter((one) => isMqtt(one) && !hasFilter(simulatedOf(one)));
+  const filters = (one: Side): boolean =>
+    hasFilter(simulatedOf(one)) || (study.hasTexts === true && savedBy(one) >= FILTERING_SHARE);
+  const unfiltered = written.filter((one) => isMqtt(one) && !filters(one));
   const first = unfiltered.find(({ arm }) => arm.kind === "mqtt") ?? unfiltered.at(0) ?? written.find(isMqtt);
-  const filtered = ranked.find((one) => isMqtt(one) && hasFilter(simulatedOf(one)));
+  const filtering = ranked.filter((one) => isMqtt(one) && filters(one));
+  const filtered = study.hasTexts ? bestRival(filtering) : filtering.at(0);
+  // For texts, the best MQTT sets the misses at which all are compared.
+  const standard = study.hasTexts && (filtered ?? first);
+  const strongest = standard ? matchMisses(leads, standard) : leads[0];
   const others = written.filter((one) => isResonance(one) && one.arm.protocol !== strongest.arm.protocol);
   const distance = (one: Side): number => distanceBetween(study, simulatedOf(strongest), simulatedOf(one));
   const rivals = {
@@ -139,8 +152,14 @@ export function findPairs<Side extends Contender>(
 
   const metric = chooseErrorMetric({ arms: ranked.map(({ arm }) => arm) }) ?? MISSED_ALARMS;
   const curves = Map.groupBy(ranked, curveOf);
-  const match = (leads: readonly Side[], rival: Side): readonly [Side, Side] =>
-    matchFilters(leads, curves.get(curveOf(rival))!, metric, target);
+  if (standard)
+    return Object.entries(rivals).flatMap(([role, rival]) => {
+      if (!rival) return [];
+      const other = isMqtt(rival) ? rival : matchMisses(curves.get(curveOf(rival))!, standard);
+      return { role: role as RivalRole, sides: [strongest, other], isMatched: rival === standard };
+    });
+  const match = (own: readonly Side[], rival: Side): readonly [Side, Side] =>
+    matchFilters(own, curves.get(curveOf(rival))!, metric, target);
   const anchor = rivals.stock || filtered;
   const [lead] = anchor ? match(curves.get(curveOf(strongest))!, anchor) : [strongest];
   return Object.entries(rivals).flatMap(([role, rival]) =>

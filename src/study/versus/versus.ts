@@ -18,6 +18,7 @@ import { hasFind, isLaterQualityUnknown, omitPaths, ownSettings, type Parameters
 import { type Claim, type Contrast, chooseAspects, contrast, findClaim } from "./claim.ts";
 import { type ArmFooting, findUnlike, footingOf } from "./footing.ts";
 import { type Contender, findPairs, type Pair, type RivalRole, simulatedOf } from "./pairs.ts";
+import { describeSaving, type Saving } from "./saving.ts";
 
 /** A protocol at the setting at which it is compared. */
 export interface VersusSide {
@@ -35,6 +36,8 @@ export interface VersusPair {
   readonly role: RivalRole;
   readonly sides: readonly [VersusSide, VersusSide];
   readonly contrasts: readonly Contrast[];
+  /** Present for texts. Where their misses are not known, only a variant that saves equally has a claim. */
+  readonly saving?: Saving;
   readonly claim?: Claim;
   /** A limit that the mean of the claim's subject misses, although the other side is eligible. */
   readonly missedLimit?: { readonly metric: string; readonly isCertain: boolean };
@@ -86,7 +89,7 @@ function isAnswered({ sides, group }: PlacedPair, { main, prices }: Claim): bool
 }
 
 function comparePair(
-  { study, rule }: Decision,
+  { study, rule, isAsked }: Decision,
   pair: PlacedPair,
   aspects: ReturnType<typeof chooseAspects>,
 ): VersusPair {
@@ -105,7 +108,10 @@ function comparePair(
   const [contrasts, reversed] = [sides, sides.toReversed()].map(([a, b]) =>
     aspects.flatMap((aspect) => contrast(a.arm, b.arm, aspect, rule.method) ?? []),
   );
-  const claim = findClaim([contrasts, reversed]);
+  const saved = contrasts.find(({ aspect }) => aspect === "saved");
+  const saving = saved && describeSaving(sides, !isAsked && pair.isMatched === true);
+  const mayHideMisses = saving?.misses === "unknown" && (role !== "variant" || saved!.values[0] !== saved!.values[1]);
+  const claim = mayHideMisses ? undefined : findClaim([contrasts, reversed]);
   const [own, other] = (claim?.subject ? sides.toReversed() : sides).map(({ entry }) => entry);
   const miss = own && isEligible(other!) && findWorstMiss(own);
   return {
@@ -113,6 +119,7 @@ function comparePair(
     role,
     sides: [lead, rival],
     contrasts,
+    ...(saving && { saving }),
     ...(claim && { claim }),
     ...(miss && { missedLimit: { metric: miss.decidedBy, isCertain: miss.status === "missed" } }),
     unlike: findUnlike(
@@ -121,7 +128,7 @@ function comparePair(
       claim && claim.main.outcome !== "alike" ? advantageOf(claim) : undefined,
     ),
     hasUnequalRadios: findDifferences(study, simulatedOf(sides[0]), simulatedOf(sides[1])).includes("radio settings"),
-    isInAnswer: claim !== undefined && isAnswered(pair, claim),
+    isInAnswer: !saving && claim !== undefined && isAnswered(pair, claim),
   };
 }
 

@@ -50,8 +50,8 @@ export function renderStudyPage(
   const shown = rendered.filter(({ chart }) => comparison === undefined || chart.id !== "battery");
   const charts = shown.map((picture) => dataFigure(picture, view.charts[rendered.indexOf(picture)]));
   const ordered = orderFigures(view, charts, paperSvgs);
-  // Without an answer, the curves open the page.
-  const chart = answer.headline.length === 0 && paperSvgs.has("curves") ? undefined : ordered.at(0);
+  // Without an answer, the curves open the page. They do not show what texts save against what they miss.
+  const chart = answer.headline.length === 0 && paperSvgs.has("curves") && !study.hasTexts ? undefined : ordered.at(0);
   const moreCharts = ordered.filter((one) => one !== chart);
   const protocols = view.sites.flatMap(({ best }) => best.map(({ named }) => named));
   const exampleNames = [...new Set(exampleCharts.flatMap(({ chart }) => chart.signals.protocols ?? []))];

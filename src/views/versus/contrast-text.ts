@@ -87,8 +87,8 @@ export function clauseText(contrast: Contrast, { title, unit, perBase }: ScaledC
 
 /** A change in the head-to-head table: a cost's ratio, or a quality's difference, which is judged only if it is notable. */
 export function outcomeText(contrast: Contrast | undefined, { unit, perBase }: ScaledColumn): string {
-  if (contrast?.outcome === undefined) return "";
-  const { values, ratio, outcome, isUncertain } = contrast;
+  if (contrast === undefined || (contrast.outcome === undefined && contrast.aspect !== "saved")) return "";
+  const { values, ratio, outcome = "alike", isUncertain } = contrast;
   const doubt = isUncertain ? "perhaps " : "";
   if (ratio !== undefined) return outcome === "alike" ? "about equal" : doubt + changeText(contrast);
   const [own, other] = values.map((value) => value * perBase);

@@ -15,6 +15,7 @@ import { capital, joinList } from "../protocols/metric-text.ts";
 import { type SummaryColumn, summaryColumn } from "../summary/columns.ts";
 import { clauseText, distinctFigures, intervalText, outcomeText, predicateText } from "./contrast-text.ts";
 import { footingText, sentText } from "./footing-text.ts";
+import { savingText } from "./saving-text.ts";
 
 /** Our choices: the combinations of factors that get a table, those that a line names, and the lines on what else differs. */
 const [TABLES_MAX, PLACES_MAX, DIFFERENCES_MAX] = [2, 3, 4];
@@ -46,14 +47,19 @@ export function writeVersus(
   const context: Context = { study, names: new ArmNames(study), combinations, columnOf };
 
   const byRole = [...Map.groupBy(pairs, ({ role }) => role).values()].flat();
+  // Messages are saved from plain MQTT's, so a better rival's sentence covers it.
+  const isCovered = ({ saving, role, factors }: VersusPair): boolean =>
+    saving !== undefined && role === "plain" && combinations.get(factors)!.some((one) => one.role === "filtered");
   const merge = (some: readonly VersusPair[]): VersusPair[][] => [
     ...Map.groupBy(
-      some.filter(({ claim }) => claim),
-      (pair) => sentence(pair, context),
+      some.filter((pair) => (pair.claim || pair.saving) && !isCovered(pair)),
+      (pair) => pairLines(pair, context).join(" "),
     ).values(),
   ];
   const write = (sets: readonly VersusPair[][]): string[] =>
-    sets.map((some, i) => atPlace([placeOf(some, context)], sentence(some[0], context, sets[i - 1]?.[0])));
+    sets.flatMap((some, i) =>
+      pairLines(some[0], context, sets[i - 1]?.[0]).map((line) => atPlace([placeOf(some, context)], line)),
+    );
   const merged = merge(byRole);
   const stated = merged.filter((some) => extremes?.some((at) => some.includes(pairs[at])) ?? true);
   const notes =
@@ -61,7 +67,7 @@ export function writeVersus(
   const unanswered = extremes ? stated : merge(byRole.filter(({ isInAnswer }) => !isInAnswer));
   return {
     lines: write(leads ? stated : unanswered),
-    briefLines: showsRatios ? [] : [...write(unanswered), ...notes],
+    briefLines: showsRatios && !study.hasTexts ? [] : [...write(unanswered), ...notes],
     differences: differenceLines(byRole, context),
     notes: [...notes, ...footingDetails(pairs), ...settingNotes(study, pairs)],
     tables:
@@ -95,6 +101,15 @@ function clauses(contrasts: readonly Contrast[], { columnOf }: Context): string 
   return joinList(contrasts.map((one) => clauseText(one, columnOf(one.metric))));
 }
 
+/** For texts, what is saved and missed precedes the costs. The table has that for a second Resonance. */
+function pairLines(pair: VersusPair, context: Context, previous?: VersusPair): readonly string[] {
+  const names = pair.sides.map((side) => nameOf(side, context));
+  return [
+    ...(pair.saving && pair.role !== "variant" ? [savingText(pair, names)] : []),
+    ...(pair.claim ? [sentence(pair, context, previous)] : []),
+  ];
+}
+
 /** @param previous the pair of the line above, whose price is not repeated */
 function sentence(pair: VersusPair, context: Context, previous?: VersusPair): string {
   const { sides, role, missedLimit } = pair;
@@ -105,13 +120,14 @@ function sentence(pair: VersusPair, context: Context, previous?: VersusPair): st
     return `${name} delivers ${few} % of its messages, and ${rival} ${many} %.`;
   }
   const [gain, price] = [gains, prices].map((some) => clauses(some, context));
-  const isRepeated = previous?.role === role && clauses(previous.claim!.prices, context) === price;
+  const isRepeated = previous?.role === role && clauses(previous.claim?.prices ?? [], context) === price;
   // The interval matters where it causes doubt, and for a module, whose author tests a small change.
   const interval = (role === "stock" || main.isUncertain) && intervalText(main);
   const unknown = namesOfUnknown(missedLimit ? [] : sides, context);
   const measure = main.aspect === "lifetime" && main.metric !== LIFETIME ? ` by ${metricNoun(main.metric)}` : "";
   const parts = [
     `${name} ${predicateText(main)} ${rival}${measure}${interval ? ` (95 % CI of the ratio: ${interval})` : ""}`,
+    pair.saving && main.aspect !== "bytes" && "encoding included",
     gain && `with ${gain}`,
     price && (isRepeated ? "but at the same price as above" : `but ${gain ? "" : "with "}${price}`),
     missedLimit &&
@@ -165,6 +181,15 @@ function footingDetails(pairs: readonly VersusPair[]): readonly string[] {
 
 /** States how the compared values of swept settings were chosen. */
 function settingNotes({ arms }: Study, pairs: readonly VersusPair[]): readonly string[] {
+  const { saving } = pairs.find(({ role }) => role === "plain" || role === "filtered") ?? {};
+  if (saving !== undefined) {
+    if (pairs.every(({ sides }) => Object.keys(sides[0].settings).length === 0)) return [];
+    return [
+      saving.misses === "unknown"
+        ? "Resonance has the setting whose saving is nearest to its rival's."
+        : "Resonance has the setting that saves most without missing more alarms than its rival, or else the one that misses fewest.",
+    ];
+  }
   const filters = new Set(arms.map(filterPathOf));
   const sweptPaths = ({ sides }: VersusPair): string[] => sides.flatMap(({ settings }) => Object.keys(settings));
   const matched = pairs.filter(({ role }) => role === "filtered" || role === "stock");

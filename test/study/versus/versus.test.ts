@@ -1,6 +1,7 @@
 /** The comparison of MQTT and Resonance, on made studies. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { savingFigure } from "../../../src/features/plot/saving-figure.ts";
 import { compareStudy } from "../../../src/study/comparison.ts";
 import { concludeStudy } from "../../../src/study/conclusion/index.ts";
 import { findUnlike } from "../../../src/study/versus/footing.ts";
@@ -262,4 +263,58 @@ it.each([
   ],
 ])("rounds the percentages %o to %o", (values, texts) => {
   expect(distinctFigures(values, "%")).toEqual(texts);
+});
+
+describe("texts", () => {
+  const PATH = "protocols.resonance.threshold";
+  /** Of 100 texts and 100 alarms; `null` if no alarms are marked. */
+  const sends = (updates, missedEvents) => ({ nrmse: null, samples: 100, updates, events: 100, missedEvents });
+  const rival = (name, ...counts) => arm(name, sends(...counts), { kind: "mqtt-deadband" });
+  const curve = (...points) =>
+    points.map(([value, ...counts]) =>
+      arm("resonance", sends(...counts), { choices: { [PATH]: value }, filter: { path: "threshold", value } }),
+    );
+  const parts = { hasTexts: true, axes: [axisOf(PATH, [0.1, 0.2, 0.3])] };
+  const best = (arms) => compare(arms, parts).pairs.find(({ role }) => role === "filtered");
+  const swept = curve([0.1, 80, 0], [0.2, 40, 1], [0.3, 10, 2]);
+  const rivals = [rival("exact", 90, 0), rival("masked", 50, 1), rival("hourly", 5, 30)];
+
+  it("meet the best MQTT at the threshold that saves most without missing more", () => {
+    const { sides, saving, contrasts } = best([...rivals, ...swept]);
+    expect([sides[1].protocol, saving]).toEqual(["masked", { misses: "equal", threshold: 0.2 }]);
+    expect(contrasts.slice(0, 2)).toMatchObject([{ aspect: "saved", values: [0.6, 0.5] }, { aspect: "missed" }]);
+  });
+
+  it("count a filter by priority as a rival, but not a full queue", () => {
+    const withMqtt = (more) =>
+      best([
+        arm("mqtt", sends(100, 0)),
+        arm("few", { ...sends(8, 0), ...more }, { kind: "mqtt" }),
+        ...rivals,
+        ...swept,
+      ]);
+    expect(withMqtt({})).toMatchObject({ sides: [{}, { protocol: "few" }], saving: { threshold: 0.1 } });
+    expect(withMqtt({ droppedAtSource: 92 }).sides[1].protocol).toBe("masked");
+  });
+
+  it("are unmatched if every threshold misses more", () => {
+    expect(best([rivals[0], ...swept.slice(1)]).saving).toEqual({ misses: "unmatched", threshold: 0.2 });
+  });
+
+  it("claim and plot nothing without alarms", () => {
+    const arms = [rival("exact", 50, null), ...curve([0.1, 80, null], [0.2, 40, null], [0.3, 1, null])];
+    expect(best(arms).saving).toEqual({ misses: "unknown", threshold: 0.2 });
+    expect(best(arms).claim).toBeUndefined();
+    expect(savingFigure(concludeStudy(studyWith(arms, parts)))).toBeUndefined();
+  });
+
+  it("are plotted as a curve beside the rivals' points", () => {
+    const { marks } = savingFigure(concludeStudy(studyWith([rivals[1], ...swept], parts)));
+    expect(marks.map(({ x, mean, order }) => `${order}: ${x}, ${mean}`)).toEqual([
+      "0: 1, 50",
+      "0: 0, 20",
+      "1: 1, 60",
+      "2: 2, 90",
+    ]);
+  });
 });

@@ -1,0 +1,63 @@
+/** Compares filters of texts, by the messages that they save at equal missed alarms. */
+
+import { MESSAGES_SAVED, MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import { estimateMetric } from "../estimate.ts";
+import type { Arm } from "../study.ts";
+import { QUALITIES } from "./claim.ts";
+
+interface Side {
+  readonly arm: Arm;
+}
+
+const meanOf = ({ arm }: Side, metric: string): number | undefined => estimateMetric(arm, metric, "none")?.mean;
+const missedBy = (side: Side): number | undefined => meanOf(side, MISSED_ALARMS);
+
+/** The share of the texts that a side does not send. */
+export const savedBy = (side: Side): number => meanOf(side, MESSAGES_SAVED) ?? 0;
+
+const fewestMisses = (sides: readonly Side[]): number =>
+  sides.reduce((fewest, one) => Math.min(fewest, missedBy(one) ?? 0), 1);
+
+/** Of the sides within a share of misses, the one that saves most. Misses and then bytes break ties. */
+function bestWithin<One extends Side>(sides: readonly One[], mayMiss: number): One | undefined {
+  const by = (metric: string, a: One, b: One): number => meanOf(a, metric)! - meanOf(b, metric)!;
+  return sides
+    .filter((one) => (missedBy(one) ?? 0) <= mayMiss)
+    .sort((a, b) => savedBy(b) - savedBy(a) || by(MISSED_ALARMS, a, b) || by("bytesOnAir", a, b))
+    .at(0);
+}
+
+/** The rival that saves most, unless it misses notably more than another. */
+export function bestRival<One extends Side>(rivals: readonly One[]): One | undefined {
+  const fewest = fewestMisses(rivals);
+  return bestWithin(rivals, Math.max(fewest * QUALITIES.missed.factor, fewest + QUALITIES.missed.amount));
+}
+
+/**
+ * The side that saves most without missing more than a rival, or else the one that misses least. Where misses are not known, a coarser
+ * threshold always seems to gain, so the side with the nearest saving is taken.
+ */
+export function matchMisses<One extends Side>(sides: readonly One[], rival: Side): One {
+  const mayMiss = missedBy(rival);
+  const gap = (side: Side): number => Math.abs(savedBy(side) - savedBy(rival));
+  if (mayMiss === undefined) return sides.toSorted((a, b) => gap(a) - gap(b))[0];
+  return bestWithin(sides, Math.max(mayMiss, fewestMisses(sides)))!;
+}
+
+/** The terms on which two filters of texts are compared. */
+export interface Saving {
+  /** The lead's missed alarms against its rival's; `unmatched` if they are more at every simulated setting. */
+  readonly misses: "equal" | "fewer" | "more" | "unmatched" | "unknown";
+  /** The lead's threshold, if that is its filter. */
+  readonly threshold?: string | number;
+}
+
+/** Describes a pair. @param isMatched whether {@link matchMisses} chose the lead for this rival, from all its settings */
+export function describeSaving([lead, rival]: readonly [Side, Side], isMatched: boolean): Saving {
+  const { filter } = lead.arm;
+  const threshold = filter?.path === "threshold" && { threshold: filter.value };
+  const [own, other] = [lead, rival].map(missedBy);
+  if (own === undefined || other === undefined) return { misses: "unknown", ...threshold };
+  if (own > other) return { misses: isMatched ? "unmatched" : "more", ...threshold };
+  return { misses: own < other ? "fewer" : "equal", ...threshold };
+}

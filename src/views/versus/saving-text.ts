@@ -1,0 +1,24 @@
+/** Words what two filters of texts save and miss. */
+
+import type { Aspect } from "../../study/versus/claim.ts";
+import type { VersusPair } from "../../study/versus/versus.ts";
+import { distinctFigures } from "./contrast-text.ts";
+
+/** The sentences that open the comparison of a pair with a `saving`. @param names those of its sides, with their swept settings */
+export function savingText({ saving, contrasts, role, sides }: VersusPair, names: readonly string[]): string {
+  const { misses, threshold } = saving!;
+  const percents = (aspect: Aspect): readonly string[] =>
+    distinctFigures(contrasts.find((one) => one.aspect === aspect)?.values.map((share) => 100 * share) ?? [], "%");
+  const [saved, missed] = [percents("saved"), percents("missed")];
+  const swept = Object.keys(sides[0].settings);
+  const isNamed = threshold === undefined || swept.some((path) => path.endsWith(".threshold"));
+  const lead = isNamed ? names[0] : `${names[0]} ${swept.length > 0 ? "and" : "at"} threshold ${threshold}`;
+  const rival = role === "filtered" && misses !== "unknown" ? `the best rival, ${names[1]},` : names[1];
+  const [own, other] = [`${lead} saves ${saved[0]} % of the messages`, `${rival} saves ${saved[1]} %`];
+  if (misses === "unknown")
+    return `${own}, and ${other}. Missed alarms are not known, so this shows no gain for either.`;
+  if (misses === "equal")
+    return `${own}, and ${other}. ${missed[0] === "0" ? "Neither misses an alarm" : `Both miss ${missed[0]} % of the alarms`}.`;
+  const unmatched = misses === "unmatched" ? " No simulated threshold misses as few." : "";
+  return `${own} and misses ${missed[0]} % of the alarms; ${other} and misses ${missed[1]} %.${unmatched}`;
+}

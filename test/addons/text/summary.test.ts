@@ -1,0 +1,44 @@
+/** What the summary of a log of messages leads with, and what it warns of. */
+import { expect, it } from "vitest";
+import { displayWidth, truncate } from "../../../reports/terminal-text.ts";
+import { runAnswer } from "../../../src/features/compare/index.ts";
+import { run } from "../../../src/run/run.ts";
+import { scenarioOf } from "../../support/scenarios.ts";
+
+const SCENARIO = `nodes: { count: 1, gateways: 1, bootSpread: 0 s, clockDrift: 0 ppm, samplingPhase: aligned }
+topology: line
+sensor: { kind: text, file: log.csv }
+encoder: letter-grams
+protocols:
+  mqtt-deadband: { delta: 0 }
+  codes: { kind: mqtt, payload: code }
+  vectors: { kind: resonance }
+  texts: { kind: resonance, payload: text }
+`;
+
+function simulate(words: string, set: readonly string[] = []) {
+  const log = ["timestamp,text", ...words.split(" ").map((text, i) => `2026-01-01T00:0${i}:00Z,${text}`)].join("\n");
+  return run(scenarioOf(SCENARIO, set), () => log).result;
+}
+
+it("leads with the messages saved and the alarms missed", () => {
+  const { columns, groups } = runAnswer(simulate("idle idle idle open")).tables.find(({ isSummary }) => isSummary)!;
+  expect(columns.slice(0, 2).map(({ id }) => id)).toEqual(["messagesSaved", "missedAlarms"]);
+  expect(groups[0].rows.slice(0, 4).map(({ cells }) => cells[0].value)).toEqual([50, 0, 50, 50]);
+});
+
+it("warns of vectors and codes where most later lines are new, even if nodes share the log", () => {
+  const warned = (words: string) =>
+    simulate(words, ["nodes.count=2"]).diagnostics!.flatMap(({ code, protocol }) =>
+      code === "new-texts" ? protocol : [],
+    );
+  expect(warned("idle open idle leak idle fire")).toEqual(["codes", "vectors"]);
+  expect(warned("idle open idle open idle fire")).toEqual([]);
+});
+
+it("measures texts in a terminal's columns", () => {
+  expect(["温度，OK", "ポンプ", "ﾎﾟﾝﾌﾟ", "펌프", "e\u0301", "🔥", "±µ…†"].map(displayWidth)).toEqual([
+    8, 6, 5, 4, 1, 2, 4,
+  ]);
+  expect([4, 5, 8].map((width) => truncate("温度正常", width))).toEqual(["温…", "温度…", "温度正常"]);
+});

@@ -39,6 +39,11 @@ export const INPUT_CODES = {
     cause: "A column's role was guessed, and its cells leave a doubt.",
     remedy: "Rename or remove the column, as the message says.",
   },
+  "texts-cut": {
+    level: "note",
+    cause: "Messages of a log are longer than 1,000 bytes, and are cut to fit in one packet.",
+    remedy: "Shorten them yourself if their ends matter.",
+  },
   "rows-repeated": {
     level: "note",
     cause: "A stretch of a table repeats earlier rows exactly, and is read once.",

@@ -81,11 +81,16 @@ function splitNamedMonth(text: string): DateParts | undefined {
   return undefined;
 }
 
-function toDateParts(year: string, name: string, day: string, clock = ""): DateParts | undefined {
+/** The month (1 … 12) of a name; 0 if it is none. */
+export function monthOf(name: string): number {
   const lowerCase = name.toLowerCase();
-  const month = MONTHS.findIndex((names) => names.some((one) => lowerCase.startsWith(one)));
-  if (month < 0) return undefined;
-  return { numbers: [day, String(month + 1), year], order: "day-month-year", isDotted: false, clock };
+  return MONTHS.findIndex((names) => names.some((one) => lowerCase.startsWith(one))) + 1;
+}
+
+function toDateParts(year: string, name: string, day: string, clock = ""): DateParts | undefined {
+  const month = monthOf(name);
+  if (month === 0) return undefined;
+  return { numbers: [day, String(month), year], order: "day-month-year", isDotted: false, clock };
 }
 
 /** Returns days since 1970-01-01, or NaN for an invalid date. Two-digit years start at 1970 (POSIX). */

@@ -27,9 +27,13 @@ export function detectDateOrders(cells: readonly string[], name: string): { orde
   if (dates.every(({ isDotted }) => isDotted) && fitting.some(({ order }) => order === "day-month-year")) {
     return { orders: ["day-month-year"], isOneDay: false };
   }
-  // A leading two-digit year is rare; accept it only if nothing else fits.
+  // A leading two-digit year is rare; accept it only if nothing else fits, or all else makes every midnight a jump.
   const yearLast = fitting.filter(({ order }) => order !== "year-month-day");
-  const plausible = yearLast.length > 0 && dates.some(({ order }) => order === undefined) ? yearLast : fitting;
+  const isYearFirst = fitting.every(({ order, steps, jumps }) =>
+    order === "year-month-day" ? jumps === 0 && hasSeveralRowsPerDay(steps, dates.length) : jumps > 0,
+  );
+  const plausible =
+    !isYearFirst && yearLast.length > 0 && dates.some(({ order }) => order === undefined) ? yearLast : fitting;
   const namedOrder = orderInName(name);
   const possible = plausible.some(({ order }) => order === namedOrder)
     ? plausible.filter(({ order }) => order === namedOrder)

@@ -95,9 +95,9 @@ export class NodeColumnSearch {
     const isOutOfOrder = this.#lateRows * LATE_ROW_DIVISOR > this.#rows;
     const explainsOrder = (one: Candidate) => isOutOfOrder && one.late * LATE_ROW_DIVISOR <= this.#lateRows;
     const best =
-      eligible.find((one) => isUsual(one.name) && (one.returns >= one.newestUs.size || explainsOrder(one))) ??
+      eligible.find((one) => isNodeHeading(one.name) && (one.returns >= one.newestUs.size || explainsOrder(one))) ??
       eligible.find(explainsOrder) ??
-      eligible.find((one) => isOutOfOrder && isUsual(one.name) && overlapsInTime(one)) ??
+      eligible.find((one) => isOutOfOrder && isNodeHeading(one.name) && overlapsInTime(one)) ??
       eligible.find(
         (one) => this.#unevenSteps * 2 > this.#rows && one.returns * 2 > this.#rows && one.even * 2 > this.#rows,
       );
@@ -125,7 +125,8 @@ function overlapsInTime({ oldestUs, newestUs }: Candidate): boolean {
   return starts.some(([, startUs], at) => at > 0 && startUs < newestUs.get(starts[at - 1]![0])!);
 }
 
-function isUsual(name: string): boolean {
+/** Whether a heading is a usual one of a node column. */
+export function isNodeHeading(name: string): boolean {
   return USUAL_NAMES.has(plainName(name));
 }
 

@@ -10,6 +10,7 @@ import {
   parseTimeOfDay,
   splitDate,
 } from "./calendar.ts";
+import { cellLogTime, yearCounter } from "./log-time.ts";
 import { parseDecimal } from "./number.ts";
 
 /** Unit and epoch of a numeric time. */
@@ -43,7 +44,7 @@ export type NumericTimeForm = keyof typeof TIME_SCALES;
 /**
  * All time formats. `any` parses each cell separately: see {@link anyTimeReader}. `clock` is a time of
  * day without a date. `elapsed-clock` is 74:00:05 or 74:00 (hours and minutes), `elapsed-min-s` is 74:05. `compact` is digits from the year
- * on: 20260314, 2026031413, 202603141300, 20260314130000.
+ * on: 20260314, 2026031413, 202603141300, 20260314130000. `log` is a date and time as in log lines: Mar 14 13:00:00, 260314 130000.
  */
 export const TIME_FORMS = [
   "any",
@@ -55,6 +56,7 @@ export const TIME_FORMS = [
   "elapsed-clock",
   "elapsed-min-s",
   ...(Object.keys(TIME_SCALES) as NumericTimeForm[]),
+  "log",
 ] as const;
 
 export type TimeForm = (typeof TIME_FORMS)[number];
@@ -86,6 +88,7 @@ export interface TimeReading {
 export function timeReader({ time: form, decimal, order }: TimeFormat): ReadTime {
   if (form === "any") return anyTimeReader(decimal === "comma");
   if (form === "compact") return compactUs;
+  if (form === "log") return logTimeReader(order === "newest-first");
   if (form === "clock") return clockReader(order === "newest-first" ? -1 : 1);
   if (form === "elapsed-clock") return elapsedClockUs;
   if (form === "elapsed-min-s") return minutesSecondsUs;
@@ -134,6 +137,7 @@ export function joinedTimeReader(format: TimeFormat, columns: number): (parts: r
   }
   const read = timeReader({ ...format, decimal: "point" });
   if (columns === 1) return ([cell]) => read(cell!);
+  if (format.time === "log") return (parts) => read(`${parts.slice(0, -1).join("-")} ${parts.at(-1)}`);
   return ([first, second, ...more]) => {
     if (more.length === 0) return Math.floor(read(first!) / US_PER_DAY) * US_PER_DAY + parseClockCellUs(second!);
     const [day, hour = "0", minute = "0", second_ = "0"] = more.map((part) => part.padStart(2, "0"));
@@ -144,6 +148,11 @@ export function joinedTimeReader(format: TimeFormat, columns: number): (parts: r
 function fractionUs(cell: string, unitUs: number): number {
   const us = /^\d+$/.test(cell) ? Math.floor(Number(cell) * unitUs) : Number.NaN;
   return us < 1e6 ? us : Number.NaN;
+}
+
+function logTimeReader(isNewestFirst: boolean): ReadTime {
+  const [read, yearOf] = [calendarReader(undefined), yearCounter(isNewestFirst)];
+  return (cell) => read(cellLogTime(cell)?.cell(yearOf) ?? "");
 }
 
 function calendarReader(order: DateOrder | undefined): ReadTime {

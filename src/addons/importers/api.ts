@@ -1,6 +1,7 @@
 /** What the adviser and the page use of the importers. */
 
 export { DATE_ORDERS, type LogHints } from "../../input/log/log-hints.ts";
+export { detectLines } from "./log/detect-lines.ts";
 export { type DetectedLog, detectLog } from "./log/detect-log.ts";
 export { type DetectedTextLog, detectTextLog } from "./log/detect-text-log.ts";
 export {

@@ -1,6 +1,7 @@
 /** A table's column, and the kinds of its cells. */
 
 import { epochDays, isBeyondDay, parseTimeOfDay, splitDate } from "../../../models/data/table/calendar.ts";
+import { cellLogTime } from "../../../models/data/table/log-time.ts";
 import { isGap, splitUnit } from "../../../models/data/table/number.ts";
 
 /** A column with its sampled cells, in file order. */
@@ -37,6 +38,8 @@ const NUMBER = /^[+\u2212-]?(?:\d(?:[\d.,'’\s\u202F]*[\d.])?|[.,]\d+)(?:[eE][+
 /** Longer text after a number is not a unit: "3 rooms upstairs". */
 const LONGEST_UNIT = 8;
 const CLOCK = /^\d{1,2}:\d/;
+/** A time of day after a date that may lack its year. */
+const AFTER_DATE = /^.{4,20}[ T:_-]\d\d?:\d.{0,24}$/;
 /** ISO 8601's basic format of date and time: 20260301T001500Z. */
 const BASIC = /^\d{8}T\d{4}(?:\d{2})?(?:[.,]\d+)?Z?$/;
 
@@ -52,6 +55,7 @@ export function cellKind(cell: string): CellKind {
   }
   // Numeric times count as numbers; `time-column.ts` detects their format.
   if (NUMBER.test(cell) || BASIC.test(cell)) return "number";
+  if (date === undefined && AFTER_DATE.test(cell) && cellLogTime(cell) !== undefined) return "date";
   const parts = splitUnit(cell);
   return parts !== undefined && parts.unit.length <= LONGEST_UNIT && !/\d/.test(parts.unit) ? "number" : "text";
 }

@@ -19,6 +19,7 @@ import {
 import { type Column, toColumn } from "./column.ts";
 import { LogError, quotedCells } from "./log-error.ts";
 import type { LogHints } from "./log-hints.ts";
+import { findPartialDate, fromPartialDate, hasWholeDates, isDayName, PARTS } from "./partial-dates.ts";
 
 // Sub-second columns, as in: date, time, ms.
 
@@ -95,8 +96,22 @@ export function findTimeColumn({ columns }: Columns, hints: LogHints, fileName: 
     (a, b) => (a === undefined || b.rank > a.rank ? b : a),
     undefined,
   );
-  const choice = best?.make();
+  const choice = completeTime(best?.make(), columns);
   return choice && withFraction(choice, columns, hints);
+}
+
+/** Looks for a whole time if the choice is none, a time of day, a date in three columns, or digits that only resemble a spreadsheet's days. */
+function completeTime(choice: TimeColumn | undefined, columns: readonly Column[]): TimeColumn | undefined {
+  if (choice !== undefined && !/^(?:clock|spreadsheet-days)$/.test(choice.form) && choice.columns.length !== 3)
+    return choice;
+  const whole = findPartialDate(columns);
+  if (whole !== undefined || choice?.form !== "clock") return whole ?? choice;
+  const day = columns.find(
+    ({ name, kind, cells }) => kind !== "clock" && isDayName(name) && /^\d/.test(cells[0]!) && new Set(cells).size > 1,
+  );
+  if (day === undefined) return choice;
+  const note = `the column ${quotedCells([day.name])} is not read as a date; to use it, write it as 2026-03-14`;
+  return { ...choice, notes: [...choice.notes, note] };
 }
 
 /** Whether a column without a heading numbers the rows. It may look like a spreadsheet's days, but any other varying time is better. */
@@ -147,14 +162,17 @@ function resolveNamed(columns: readonly Column[], requested: string, hints: LogH
   if (matches.length > 1 && detectFractionUnit(last) !== undefined) {
     return addFraction(resolveNamed(columns, parts.slice(0, -1).join(" + "), hints, fileName), last);
   }
+  const partial = hasWholeDates(column) ? undefined : fromPartialDate(matches as readonly Column[]);
+  if (partial !== undefined) return partial;
   if (matches.length > 2) return fromDateParts(matches as readonly Column[]);
   if (matches.length > 1) return fromDate(column, matches[1], hints, fileName);
   if (column.kind === "clock") return { ...fromClock({ ...column, name: date }), name: bare };
   // A requested unit holds even if the column is not named like a time.
   const withUnit = `time${date.slice(bare.length)}`;
   const name = elapsedUnit(date) === undefined && elapsedUnit(withUnit) !== undefined ? withUnit : date;
-  const choice =
-    column.kind === "date" ? fromDate(column, undefined, hints, fileName) : fromNumbers({ ...column, name });
+  const choice = hasWholeDates(column)
+    ? fromDate(column, undefined, hints, fileName)
+    : fromNumbers({ ...column, name });
   if (choice !== undefined) return { ...choice, name: bare };
   if (column.kind === "number") {
     const note = `${quotedCells([bare])} has no plausible date and no unit, so it is read as seconds; use ${shellCommand("--timestamp", `${bare} (ms)`)} for milliseconds`;
@@ -177,7 +195,7 @@ function rankColumn(
   const isVaried = column.cells.some((cell) => cell !== column.cells[0]);
   const bonus =
     (TIME_NAME.test(column.name) ? 5 : 0) - (SECONDARY_NAME.test(column.name) ? 3 : 0) + (isVaried ? 100 : 0);
-  if (column.kind === "date") {
+  if (hasWholeDates(column)) {
     const clock = hasClock(column) ? undefined : findClock(column, columns);
     const rank = clock !== undefined ? 55 : hasClock(column) ? 60 : 30;
     const isOneDay = clock?.cells.some((cell) => cell !== clock.cells[0]) && !isVaried;
@@ -198,16 +216,6 @@ function rankColumn(
   const isEpoch = numeric.form.startsWith("unix") && bonus > 100 && !yields;
   return { make: () => numeric, rank: (numeric.form.startsWith("elapsed") ? 20 : isEpoch ? 65 : 50) + bonus };
 }
-
-/** Headings of date components, in parsing order. */
-const PARTS = [
-  /^(?:year|yyyy|yr|jahr|ann[ée]e|a[ñn]o|anno|yy)$/i,
-  /^(?:month|mm|mon|mo|monat|mois|mes|mese)$/i,
-  /^(?:day|dd|dy|tag|jour|d[ií]a|giorno|dom)$/i,
-  /^(?:hour|hh|hr|stunde|std|heure|hora|ora)$/i,
-  /^(?:min|minute|mi|mn|minuto)$/i,
-  /^(?:sec|second|ss|sekunde|seconde|segundo)$/i,
-];
 
 /** Finds a date split over columns: at least year, month and day. */
 function findDateParts(columns: readonly Column[]): readonly Column[] | undefined {

@@ -139,6 +139,7 @@ function textLogAnswer(log: TextLogInspection): Answer {
     text: columns.text,
     nodes: columns.node ?? "not distinguished; name their column with --node COLUMN",
     events: columns.event !== undefined ? columns.event + values : priority ? formatPriorityPrompt(priority) : noEvents,
+    notes: log.notes.join("; "),
   });
 }
 

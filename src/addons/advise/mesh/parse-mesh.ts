@@ -11,7 +11,7 @@ import { isNeighbourTable } from "../../../../models/data/site/neighbour-table.t
 import { POSITION_ALIASES } from "../../../../models/data/site/position-headings.ts";
 import { hasOnlyPositions, hasPositions } from "../../../../models/data/site/position-table.ts";
 import { readPlacedNodeNames } from "../../../../models/placement/file-placement.ts";
-import { applyNodeNames, type ParsedMesh, parseMesh } from "../../importers/api.ts";
+import { applyNodeNames, detectLines, type ParsedMesh, parseMesh } from "../../importers/api.ts";
 import { isJsonSite } from "./json-site.ts";
 import { hasStationHeader } from "./station-header.ts";
 
@@ -69,12 +69,22 @@ export function parseEdgeList(text: string, fileName: string): ParsedMesh | unde
       ? names.length < 2 * length
       : isStar || (!isSeries && [...firsts].some((one) => seconds.has(one)));
     const columns = namedColumns(text, ALIASES);
-    const isDeclared = length > 0 && ((columns.has("receiver") && columns.has("heard")) || / \{['}]/u.test(text));
+    const hasEnds = columns.has("receiver") && columns.has("heard");
+    if ((!hasEnds || columns.has("time")) && holdsMessages(text)) return undefined;
+    const isDeclared = length > 0 && (hasEnds || / \{(?:'.*)?\}\s*$/u.test(/^[^#\s].*/mu.exec(text)?.[0] ?? ""));
     return isDeclared || (isGraph && !hasReadings) ? { ...mesh, kind: "a list of links" } : undefined;
   } catch (error) {
     if (error instanceof SettingError && !(error instanceof GraphFormatError)) return undefined;
     throw error;
   }
+}
+
+/** Whether a text has log lines, or a sentence in most lines: four words in one cell, apart from attributes and comments. */
+function holdsMessages(text: string): boolean {
+  const lines = text.split(/[\r\n]+/, 200).flatMap((line) => line.replace(/(?:^%|#| \{).*/u, "").trim() || []);
+  const isSentence = (cell: string) => cell.split(" ").filter((word) => /^\p{L}{2,}[.:]?$/u.test(word)).length >= 4;
+  const sentences = lines.filter((line) => line.split(/[,;\t"]/).some(isSentence));
+  return sentences.length * 2 > lines.length || detectLines(text)?.mayBeTable === false;
 }
 
 /** With times, x and y are a sensor's axes if no row has a name, or if a space splits each time in two. */

@@ -6,7 +6,7 @@
 import { shellCommand } from "../../../../models/base/shell-command.ts";
 import { shortList, splitNames } from "../../../../models/data/table/name-text.ts";
 import { unitInName } from "../../../../models/data/table/number.ts";
-import type { LogText } from "../../../../models/data/table/sample.ts";
+import { type LogText, sampleLog } from "../../../../models/data/table/sample.ts";
 import type { Column } from "../../../input/log/column.ts";
 import { findNodeColumn } from "../../../input/log/find-node-column.ts";
 import { LogError, quotedCells } from "../../../input/log/log-error.ts";
@@ -14,11 +14,13 @@ import type { LogHints } from "../../../input/log/log-hints.ts";
 import { isNewestFirst, parseRowTimes, type TimeColumn } from "../../../input/log/time-column.ts";
 import { rejectUnsupportedFormat } from "../../../input/log/unsupported-formats.ts";
 import { type ColumnNames, isGoodQuality, readTextPrefix, type TableFormat } from "../../recordings/models/api.ts";
+import { detectLines } from "./detect-lines.ts";
 import { findTimedTable } from "./find-table.ts";
 import { type DetectedNumberFormat, detectNumberFormat, hasDecimalComma } from "./number-format.ts";
 import { findQuantityColumns, findTagColumn, requireColumn } from "./quantity-column.ts";
 import { type ParsedLog, readFullLog } from "./read-full-log.ts";
 import type { Table } from "./table-layout.ts";
+import { offerMessages } from "./text-columns.ts";
 import {
   findBinaryStates,
   findRivals,
@@ -103,8 +105,15 @@ export function detectLog(text: LogText, fileName: string, hints: LogHints = {})
           `--value all leaves out ${shortList(unread)}, which may not hold the quantity of ${quotedCells([first.name])}; to choose the columns, use ${shellCommand("--value", `${first.name} + ${unread[0]}`)}`,
         ]
       : [];
+  const offer =
+    hints.value !== undefined
+      ? undefined
+      : table.separator === "spaces" && detectLines(sampleLog(text).head)
+        ? "to read the lines as messages, use --value text"
+        : offerMessages(columns.filter((one) => one !== node));
   const notes = [
     guessNotes,
+    offer ?? [],
     unreadNotes,
     codePageNotes(rawTable),
     time.notes,
@@ -240,18 +249,20 @@ function selectValueColumns(
   const state = isNamed ? undefined : findStateColumn(columns, numbers.every(isMetadata));
   const readings = state === undefined ? numbers : [state, ...numbers];
   const [first] = readings;
+  const texts = columns.filter((one) => one.kind === "text" && !assigned.includes(one)).map(({ name }) => name);
+  const orTexts = texts.length === 0 ? "" : `; for a log of messages, name their column: ${shortList(texts)}`;
   if (first === undefined && (requested === undefined || isAll)) {
     throw new LogError({
       path: "value",
       cause: `${fileName} has no column of readings besides the time (${quotedCells(table.first)})`,
-      cure: "Name a column of numbers with --value, or save the readings as CSV in a column of their own, such as time,value",
+      cure: `Name a column of numbers with --value, or save the readings as CSV in a column of their own, such as time,value${orTexts}`,
     });
   }
   if (requested === undefined && state === undefined && isMetadata(first!)) {
     throw new LogError({
       path: "value",
       cause: `No column of ${fileName} is clearly the reading: its numbers seem to be times, counters, ids or fields of receivers`,
-      cure: `Choose one with --value: ${shortList(numbers.map(({ name }) => name))}`,
+      cure: `Choose one with --value: ${shortList(numbers.map(({ name }) => name))}${orTexts}`,
     });
   }
   const chosen = isAll

@@ -1,7 +1,7 @@
 /** Detects the format of a log of text messages and reads it; `detectLog` in detect-log.ts handles numeric logs. */
 
 import { SettingError } from "../../../../models/base/setting-error.ts";
-import { ASSUMED_YEAR, detectLog } from "../../../../models/data/table/log-lines.ts";
+import { ASSUMED_YEAR } from "../../../../models/data/table/log-time.ts";
 import { shortList } from "../../../../models/data/table/name-text.ts";
 import { type LogText, sampleLog } from "../../../../models/data/table/sample.ts";
 import { LogError, quotedCells } from "../../../input/log/log-error.ts";
@@ -9,9 +9,11 @@ import type { LogHints } from "../../../input/log/log-hints.ts";
 import { isNewestFirst, parseRowTimes } from "../../../input/log/time-column.ts";
 import { rejectUnsupportedFormat } from "../../../input/log/unsupported-formats.ts";
 import { readTextPrefix, type TableFormat, TextCollector } from "../../recordings/models/api.ts";
+import { detectLines } from "./detect-lines.ts";
 import { findTimedTable, TEXT_SEPARATORS, type TimedTable } from "./find-table.ts";
 import { type ParsedLog, readFullLog } from "./read-full-log.ts";
 import { type EventColumn, findTextColumns, type PriorityColumn } from "./text-columns.ts";
+import { findStateColumn, mayBeReading, rankValueColumns } from "./value-column.ts";
 
 export interface DetectedTextLog extends ParsedLog {
   readonly fileName: string;
@@ -61,7 +63,7 @@ export function detectTextLog(text: LogText, fileName: string, hints: LogHints =
     ...{ decimal: "point", grouped: false, unit: undefined, gaps: undefined, zone: undefined, order },
     ...{ metricColumn: undefined, metric: undefined, quality: undefined, states: undefined },
   };
-  const { notes } = time;
+  const notes = [...time.notes, ...chosen.notes];
   const parsed = readFullLog(text, { fileName, columnNames, format, time, hints, notes, readCell: collector.read });
   const eventRowCount = parsed.recordings.nodes.reduce(
     (sum, recording) => sum + collector.events.subjectsOf(recording).filter((subject) => subject > 0).length,
@@ -70,7 +72,8 @@ export function detectTextLog(text: LogText, fileName: string, hints: LogHints =
   if (event?.values !== undefined && eventRowCount === 0) throw noEventsError(event, fileName);
   const { texts } = collector.texts();
   const eventInfo = { eventValues: event?.values, priority };
-  return { ...parsed, ...eventInfo, fileName, columns, different: texts.length, first: texts[0]!, eventRowCount };
+  const rows = { ...parsed.rows, cut: collector.cut };
+  return { ...parsed, ...eventInfo, rows, fileName, columns, different: texts.length, first: texts[0]!, eventRowCount };
 }
 
 function noEventsError({ column, values }: EventColumn, fileName: string): LogError {
@@ -81,14 +84,27 @@ function noEventsError({ column, values }: EventColumn, fileName: string): LogEr
   });
 }
 
-/** `undefined` on failure; the error is reported when the log is read as numeric. */
+/**
+ * `undefined` if there is no table of texts; the error is then reported when the log is read as numeric.
+ * @throws SettingError for log lines that are unreadable or ambiguous
+ */
 function tryFindTable(text: LogText, fileName: string, hints: LogHints): TimedTable | undefined {
-  const lines = detectLog(sampleLog(text).head);
-  try {
-    const { table, time } = findTimedTable(text, fileName, hints, lines === undefined ? TEXT_SEPARATORS : ["lines"]);
-    return { table, time: lines?.isWithoutYear ? { ...time, notes: [...time.notes, WITHOUT_YEAR] } : time };
-  } catch (error) {
-    if (error instanceof SettingError) return undefined;
-    throw error;
+  const attempt = (separators: typeof TEXT_SEPARATORS) => {
+    try {
+      return findTimedTable(text, fileName, hints, separators);
+    } catch (error) {
+      if (error instanceof SettingError) return undefined;
+      throw error;
+    }
+  };
+  const lines = (hints.value ?? "text") === "text" ? detectLines(sampleLog(text).head) : undefined;
+  if (lines === undefined) return attempt(TEXT_SEPARATORS);
+  if (lines.mayBeTable && hints.value === undefined) {
+    const found = attempt(lines.hasCells ? TEXT_SEPARATORS : ["spaces"]);
+    if (found !== undefined && found.table.separator !== "spaces") return found;
+    if (found && rankValueColumns(found.table.columns, found.time.columns).some(mayBeReading)) return undefined;
+    if (found && findStateColumn(found.table.columns, true)) return undefined;
   }
+  const { table, time } = findTimedTable(text, fileName, hints, ["lines"]);
+  return { table, time: lines.isWithoutYear ? { ...time, notes: [...time.notes, WITHOUT_YEAR] } : time };
 }

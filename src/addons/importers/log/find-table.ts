@@ -31,7 +31,7 @@ export function findTimedTable(text: LogText, fileName: string, hints: LogHints,
   rejectOversized(text, sample, fileName);
   const probe = shrinkSample(sample);
   const declaredSeparator = /^sep=(.)/i.exec(sample.head)?.[1];
-  const isJson = JSON_OBJECT.test(sample.head);
+  const isJson = !separators.includes("lines") && JSON_OBJECT.test(sample.head);
   if (!isJson) rejectSingleLine(sample, fileName);
   const candidates = isJson ? (["json"] as const) : separators;
   // A single JSON object is not a table.

@@ -5,12 +5,23 @@ import { baseName } from "../../../../models/data/table/name-text.ts";
 import type { LogText } from "../../../../models/data/table/sample.ts";
 import { LogError } from "../../../input/log/log-error.ts";
 import type { Importers, SensorSettings } from "../../addon.ts";
-import { type CsvSettings, hasKind, readRows, type TableFormat } from "../../recordings/models/api.ts";
+import { type CsvSettings, hasKind, readRows, type TableFormat, toRecordings } from "../../recordings/models/api.ts";
 import { detectLog } from "./detect-log.ts";
 import { detectSignal } from "./detect-signal.ts";
+import { detectTextLog } from "./detect-text-log.ts";
 
 /** The sensor settings that detection fills in. */
 type DetectedSettings = { readonly format: TableFormat | undefined; readonly timestamp?: string };
+
+/** The settings of the sensor `text` that locate its messages. */
+type TextSettings = Pick<CsvSettings, "file" | "timestamp" | "node" | "format"> & {
+  readonly kind: "text";
+  readonly text: string;
+};
+
+function readsTextLog(sensor: { readonly kind: string }): sensor is TextSettings {
+  return sensor.kind === "text" && "file" in sensor && sensor.file !== undefined;
+}
 
 /** Cache by file and settings: a sweep opens the same log thousands of times. */
 const found = new Map<string, DetectedSettings>();
@@ -21,7 +32,8 @@ const CACHE_MAX = 64;
  * @throws SettingError if the log is unreadable or its format ambiguous
  */
 export function detectSensorFormat(sensor: SensorSettings, open: Parameters<Importers["detectFormat"]>[1]) {
-  if (!(hasKind(sensor, "csv") || hasKind(sensor, "windows")) || sensor.format !== undefined) return undefined;
+  if (!(hasKind(sensor, "csv") || hasKind(sensor, "windows") || readsTextLog(sensor)) || sensor.format !== undefined)
+    return undefined;
   const file = [sensor.file].flat()[0]!;
   const { log, sha256 } = open(file);
   const key = JSON.stringify([sha256, sensor.kind === "csv" ? [sensor.timestamp, sensor.value, sensor.node] : sensor]);
@@ -29,7 +41,11 @@ export function detectSensorFormat(sensor: SensorSettings, open: Parameters<Impo
     if (found.size >= CACHE_MAX) found.clear();
     found.set(
       key,
-      sensor.kind === "csv" ? { format: detectFormat(sensor, log) } : detectSignal(log, baseName(file), sensor),
+      sensor.kind === "csv"
+        ? { format: detectFormat(sensor, log) }
+        : sensor.kind === "text"
+          ? { format: detectTextFormat(sensor, log) }
+          : detectSignal(log, baseName(file), sensor),
     );
   }
   const { format, ...columns } = found.get(key)!;
@@ -61,4 +77,29 @@ function detectFormat({ file, timestamp, value, node }: CsvSettings, log: LogTex
       throw error instanceof LogError ? toSettingError(error) : error;
     }
   }
+}
+
+/** `undefined` if the default format serves, or none does; the sensor then names the setting at fault. */
+function detectTextFormat({ file, timestamp, text: value, node }: TextSettings, log: LogText): TableFormat | undefined {
+  const fileName = baseName(file);
+  try {
+    toRecordings(
+      readRows(log.pieces(), fileName, { timestamp, value, node }, undefined, () => 0),
+      fileName,
+    );
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof SettingError)) throw error;
+  }
+  // If a column is misnamed, the file's own format lets the sensor list the right ones.
+  for (const hints of [{ timestamp, value, node: node ?? null }, {}]) {
+    try {
+      const format = detectTextLog(log, fileName, hints)?.format;
+      if (format !== undefined) return format;
+    } catch (error) {
+      if (!(error instanceof SettingError)) throw error;
+      if (error instanceof LogError && error.path === "format.time") throw toSettingError(error);
+    }
+  }
+  return undefined;
 }

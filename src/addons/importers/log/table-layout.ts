@@ -45,11 +45,11 @@ export function detectTable(sample: LogSample, separator: SeparatorName): Table 
   // Use the second half, since headers and preambles come first.
   const sampleRows = fullRows.slice(Math.max(fullRows.length >> 1, fullRows.length - SAMPLE_ROWS));
   const kinds = Array.from({ length: width }, (_, at) => columnKind(sampleRows.map(({ cells }) => cells[at]!)));
-  // The keys of JSON are its header, whichever of them the first objects lack.
-  const isJson = separator === "json";
-  const start = isJson ? 1 : head.findIndex(({ cells }) => isDataRow(cells, kinds));
+  // The keys of JSON are its header, whichever of them the first objects lack. Log lines have fixed names too.
+  const hasOwnNames = separator === "json" || separator === "lines";
+  const start = hasOwnNames ? 1 : head.findIndex(({ cells }) => isDataRow(cells, kinds));
   if (head[start] === undefined) return undefined;
-  const header: Header = isJson
+  const header: Header = hasOwnNames
     ? { names: head[0], units: [], top: undefined }
     : findHeader(head.slice(0, start), kinds);
   const first = header.top ?? head[start]!;
@@ -185,12 +185,13 @@ function isDamagedRow(
   return wordColumns.length === 0 && hasReading(cells, kinds) && (names !== undefined || isFull);
 }
 
-/** Kinds of the cells that identify a data row: its dates, or else its first number. */
+/** Kinds of the cells that identify a data row: its dates, or else its first number or time of day. */
 function keyCellKinds(cells: readonly string[], kinds: readonly CellKind[]): readonly CellKind[] {
   const dates = kinds.flatMap((kind, at) => (kind === "date" ? [cellKind(cells[at] ?? "")] : []));
   if (dates.length > 0) return dates;
   const first = kinds.findIndex((kind, at) => kind === "number" && (cells[at] ?? "") !== "");
-  return first < 0 ? [] : [cellKind(cells[first]!)];
+  const key = first < 0 && !kinds.includes("number") ? kinds.indexOf("clock") : first;
+  return key < 0 ? [] : [cellKind(cells[key] ?? "")];
 }
 
 /** Whether a row has a time, even if other cells are malformed or further dates are missing. */

@@ -1,15 +1,18 @@
 /** Detects the message, node, event and priority columns of a text log. */
 
+import { shellCommand } from "../../../../models/base/shell-command.ts";
+import { isLogLevel } from "../../../../models/data/table/log-lines.ts";
 import { shortList } from "../../../../models/data/table/name-text.ts";
-import { countsRows } from "../../../../models/data/table/node-column.ts";
+import { countsRows, isNodeHeading } from "../../../../models/data/table/node-column.ts";
+import { unitInName } from "../../../../models/data/table/number.ts";
 import type { Column } from "../../../input/log/column.ts";
 import { findNodeColumn } from "../../../input/log/find-node-column.ts";
 import { LogError, quotedCells } from "../../../input/log/log-error.ts";
 import type { LogHints } from "../../../input/log/log-hints.ts";
-import { isNoEvent } from "../../recordings/models/api.ts";
+import { isNoEvent, isSeverity } from "../../recordings/models/api.ts";
 import { requireColumn } from "./quantity-column.ts";
 import type { Table } from "./table-layout.ts";
-import { mayBeReading, rankValueColumns } from "./value-column.ts";
+import { isNamedReading, mayBeReading, rankValueColumns } from "./value-column.ts";
 
 // Event and priority columns.
 
@@ -38,6 +41,25 @@ const PRIORITIES = [
 /** Our choice. */
 const MAX_PRIORITY_VALUES = 12;
 
+/** A column that labels every row, such as a template's or Windows' event id, singles none out. */
+function marksEvents({ name, cells }: Column): boolean {
+  if (!EVENT.test(name)) return false;
+  return /^event.?id$/i.test(name) ? shareOf(cells, isNoEvent) > 0.25 : cells.some(isNoEvent);
+}
+
+function shareOf(cells: readonly string[], test: (cell: string) => boolean): number {
+  return cells.filter(test).length / Math.max(1, cells.length);
+}
+
+const filledCells = ({ cells }: Column) => cells.filter((cell) => cell !== "");
+
+/** Whether at least half of a column's cells, or of its distinct values, are words such as warning or high. */
+function holdsSeverities(column: Column): boolean {
+  const isWord = (cell: string) => isLogLevel(cell) || (isSeverity(cell) && !/^(?:1|x|yes|true)$/i.test(cell));
+  const cells = filledCells(column);
+  return Math.max(shareOf(cells, isWord), shareOf([...new Set(cells)], isWord)) >= 0.5;
+}
+
 /**
  * Finds the event column.
  * @throws LogError if the requested column does not exist
@@ -45,7 +67,7 @@ const MAX_PRIORITY_VALUES = 12;
 function findEventColumn(free: readonly Column[], hints: LogHints, fileName: string): EventColumn | undefined {
   const { event: requested, value, node } = hints;
   if (requested === undefined) {
-    const column = free.find(({ name }) => name !== value && name !== node && EVENT.test(name));
+    const column = free.find((one) => one.name !== value && one.name !== node && marksEvents(one));
     return column && { column, values: undefined };
   }
   const exactMatch = free.find(({ name }) => name === requested);
@@ -69,7 +91,8 @@ function findEventColumn(free: readonly Column[], hints: LogHints, fileName: str
  * @param free columns other than text and node
  */
 function findPriorityColumn(free: readonly Column[]): PriorityColumn | undefined {
-  const ranked = PRIORITIES.flatMap((names) => free.filter(({ name }) => names.test(name)));
+  const named = (names: RegExp) => free.filter(({ name }) => names.test(name));
+  const ranked = [named(PRIORITIES[0]!), free.filter(holdsSeverities), named(PRIORITIES[1]!), named(EVENT)].flat();
   for (const { name, cells } of ranked) {
     const counts = new Map<string, number>();
     for (const cell of cells) if (cell !== "") counts.set(cell, (counts.get(cell) ?? 0) + 1);
@@ -81,7 +104,7 @@ function findPriorityColumn(free: readonly Column[]): PriorityColumn | undefined
 
 /** Names of message columns. */
 const MESSAGE =
-  /^(?:log|event|alarm|error|fault|status)?[ _-]?(?:message|msg|text|description)$|^(?:alarm|fehler|stör(?:ungs)?|ereignis|status)?(?:meldung|text|nachricht|beschreibung)(?:stext)?$|^(?:mensaje|messaggio|mensagem|melding)$/i;
+  /^(?:log|event|alarm|error|fault|status)?[ _-]?(?:message|msg|text|description|content)$|^(?:alarm|fehler|stör(?:ungs)?|ereignis|status)?(?:meldung|text|nachricht|beschreibung)(?:stext)?$|^(?:mensaje|messaggio|mensagem|melding)$/i;
 /** Names of numeric metadata beside a message, such as severity or code. */
 const METADATA_NAMES =
   /^_?(?:severity|priority|prio|priorität|(?:log)?[ _-]?level|(?:.*[ _-])?code|facility|line|thread|(?:duration|dauer)(?:[^a-z].*)?)$/i;
@@ -90,6 +113,13 @@ const CODE = /^(?:(?:alarm|error|fault|event|message|fehler|störungs|melde)[ _-
 /** Names of origin columns, however wordy their values. */
 const MACHINE =
   /^(?:node|sensor|device|machine|host|hostname|station|asset|equipment|unit|line|plant|location|room|site|source|sender|tag|operator|user|maschine|anlage|gerät|geraet|linie|standort|raum|ort|bediener|schicht|shift|máquina|machina|équipement)(?:[ _-]?(?:id|name|no|nr))?$/i;
+/** Names of origins that are nodes even if they are numbered, or their rows do not alternate. */
+const DEVICE =
+  /^_?(?:node|device|machine|hostname|computer|server|station|asset|equipment|turbine)(?:[ _-]?(?:id|name|no|nr|num|number))?$/i;
+/** Names of what kind a message is, or which part of a program wrote it. Such a column may separate the rows of a burst by chance. */
+const KIND = /template|event|code|type|categor|stat(?:e|us)|component|process|thread|logger|module|caller/i;
+/** Mean words per cell from which a column holds sentences rather than names. Our choice. */
+const SENTENCE_WORDS = 2.5;
 /** Mean words per cell from which a column holds messages rather than states such as "on". */
 const MIN_MEAN_WORDS = 1.5;
 
@@ -110,19 +140,32 @@ export function findTextColumns(
   const message = findMessageColumn(others, hints) ?? eventAsMessage(eventColumn, others);
   if (message === undefined) return undefined;
   const remaining = others.filter((column) => column !== message);
-  const priority = findPriorityColumn(remaining);
-  // If every row has an event id, a priority column is more informative.
-  const trustsEvent = priority === undefined || eventColumn?.column.cells.some(isNoEvent) === true;
-  const event =
-    hints.event === undefined && (message === eventColumn?.column || !trustsEvent) ? undefined : eventColumn;
-  const candidates = others.filter((column) => column.kind === "text" && column !== message);
+  const event = hints.event === undefined && message === eventColumn?.column ? undefined : eventColumn;
   const node =
     hints.node === undefined
-      ? findNodeColumn(candidates, timesUs, names > 0)
+      ? findOrigin(remaining, timesUs, names > 0)
       : hints.node === null
         ? undefined
         : requireColumn(columns, "node", hints.node, fileName);
-  return { message, event, node, priority: event === undefined ? priority : undefined };
+  const rivals = [...(MESSAGE.test(message.name) ? [] : remaining.filter(holdsSentences)), ...findReadings(remaining)]
+    .filter((one) => one !== node)
+    .map(({ name }) => name);
+  const note = `the texts of ${quotedCells([message.name])} are read; --value chooses another column: ${shortList(rivals)}`;
+  const notes = hints.value === undefined && rivals.length > 0 ? [note] : [];
+  return { message, event, node, notes, priority: event === undefined ? findPriorityColumn(remaining) : undefined };
+}
+
+function findOrigin(columns: readonly Column[], timesUs: readonly number[], hasHeader: boolean): Column | undefined {
+  // Rows without a node are left out, so the column must be filled.
+  const timed = ({ cells }: Column) => cells.filter((_, row) => !Number.isNaN(timesUs[row]));
+  const filled = columns.filter((one) => shareOf(timed(one), (cell) => cell !== "") >= 0.9);
+  const mayName = (one: Column) =>
+    one.kind === "text" && !KIND.test(one.name) && !holdsSentences(one) && !holdsSeverities(one);
+  const recurs = ({ cells }: Column) => new Set(cells).size > 1 && new Set(cells).size * 2 <= cells.length;
+  return (
+    findNodeColumn(filled.filter(mayName), timesUs, hasHeader) ??
+    filled.find((one) => DEVICE.test(one.name) && recurs(one))
+  );
 }
 
 /** In an alarm list ("time, machine, alarm"), the event is also the message. */
@@ -134,28 +177,82 @@ function eventAsMessage(event: EventColumn | undefined, others: readonly Column[
 
 const isRowNumber = (column: Column): boolean => !mayBeReading(column) && countsRows(column.cells);
 
+/** The numeric columns that are not known to describe a message. */
+function findReadings(columns: readonly Column[]): readonly Column[] {
+  const holdsAddresses = ({ cells }: Column) =>
+    cells.some((cell) => /^\d+(?:\.\d+){3}$/.test(cell) && /\.\d\d?\b/.test(cell));
+  return rankValueColumns(columns, []).filter(
+    (one) => mayBeReading(one) && !holdsAddresses(one) && !METADATA_NAMES.test(one.name),
+  );
+}
+
+/** Unlike a code, a measurement has the name of a quantity, a unit or decimals, and is in most rows. */
+function isMeasurement(column: Column): boolean {
+  const { name, unit, cells } = column;
+  const isMarked =
+    isNamedReading(column) ||
+    Boolean(unit || unitInName(name)) ||
+    cells.some((cell) => /\d[.,]\d*[1-9]|\d ?[^\d.,]+$/.test(cell));
+  return isMarked && isMostlyFilled(column);
+}
+
+const isMostlyFilled = (column: Column) => filledCells(column).length * 2 > column.cells.length;
+
+function holdsSentences(column: Column): boolean {
+  const { kind, name } = column;
+  const isName =
+    MACHINE.test(name) || DEVICE.test(name) || isNodeHeading(name) || (/name$/i.test(name) && !EVENT.test(name));
+  return kind === "text" && !isName && meanWords(column) >= (MESSAGE.test(name) ? MIN_MEAN_WORDS : SENTENCE_WORDS);
+}
+
+/** Finds the column with a sentence in most rows: one named as a message, or else the most varied, since templates and categories repeat. */
+function findSentenceColumn(columns: readonly Column[]): Column | undefined {
+  const variety = (column: Column) => new Set(filledCells(column)).size;
+  const found = columns.filter((one) => holdsSentences(one) && isMostlyFilled(one) && variety(one) > 1);
+  return (
+    found.find(({ name }) => MESSAGE.test(name)) ??
+    found.sort((a, b) => variety(b) - variety(a) || meanWords(b) - meanWords(a))[0]
+  );
+}
+
 function findMessageColumn(columns: readonly Column[], { value }: LogHints): Column | undefined {
   const texts = columns.filter(({ kind }) => kind === "text");
   if (value !== undefined) return texts.find(({ name }) => name === value);
   const named = texts.find(({ name }) => MESSAGE.test(name));
-  const readings = rankValueColumns(columns, []).filter((one) => !isRowNumber(one));
-  // Without a named message column, any numeric column may be the reading.
-  const hasReadings = readings.some(
-    (one) => named === undefined || (mayBeReading(one) && !METADATA_NAMES.test(one.name)),
-  );
-  if (hasReadings) return undefined;
-  return (
-    named ??
-    wordiestColumn(texts.filter(({ name }) => !MACHINE.test(name))) ??
-    texts.find(({ name }) => CODE.test(name))
-  );
+  const sentences = findSentenceColumn(texts);
+  const readings = findReadings(columns);
+  if (sentences !== undefined) {
+    const hasLevels = columns.some((one) => PRIORITIES[0]!.test(one.name) || shareOf(one.cells, isLogLevel) > 0.5);
+    if (!hasLevels && readings.some(isMeasurement)) return undefined;
+    return named !== undefined && isMostlyFilled(named) && !MESSAGE.test(sentences.name) ? named : sentences;
+  }
+  if (named !== undefined) return readings.length > 0 ? undefined : named;
+  // Beside short texts under another name, any numeric column may be the reading.
+  if (!rankValueColumns(columns, []).every((one) => isRowNumber(one) || EVENT.test(one.name))) return undefined;
+  return wordiestColumn(texts.filter(({ name }) => !MACHINE.test(name))) ?? texts.find(({ name }) => CODE.test(name));
+}
+
+function meanWords(column: Column): number {
+  const cells = filledCells(column);
+  return cells.reduce((sum, cell) => sum + cell.split(/\s+/).length, 0) / Math.max(1, cells.length);
 }
 
 function wordiestColumn(columns: readonly Column[]): Column | undefined {
-  const meanWords = ({ cells }: Column) => {
-    const nonEmpty = cells.filter((cell) => cell !== "");
-    return nonEmpty.reduce((sum, cell) => sum + cell.split(/\s+/).length, 0) / Math.max(1, nonEmpty.length);
-  };
   const [first] = columns.toSorted((a, b) => meanWords(b) - meanWords(a));
   return first !== undefined && meanWords(first) >= MIN_MEAN_WORDS ? first : undefined;
+}
+
+/** Advice on reading a table as messages; `undefined` if no column may hold any. */
+export function offerMessages(columns: readonly Column[]): string | undefined {
+  const texts = columns.filter((one) => one.kind === "text" && isMostlyFilled(one) && !MACHINE.test(one.name));
+  const besideCodes = findReadings(columns).some(isMeasurement) ? [] : texts;
+  const column =
+    findSentenceColumn(texts) ??
+    texts.find(({ name }) => MESSAGE.test(name)) ??
+    besideCodes.find(({ name }) => EVENT.test(name)) ??
+    wordiestColumn(besideCodes);
+  return (
+    column &&
+    `to read the texts of ${quotedCells([column.name])} as messages, use ${shellCommand("--value", column.name)}`
+  );
 }

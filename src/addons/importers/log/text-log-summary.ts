@@ -14,6 +14,8 @@ export interface TextLogInspection extends MessageLogSummary {
   readonly eventValues: readonly string[] | null;
   /** A column that may mark events, if no event values were given. */
   readonly priority: PriorityColumn | null;
+  /** How the log was interpreted. */
+  readonly notes: readonly string[];
 }
 
 export function inspectTextLog(detected: DetectedTextLog): TextLogInspection {
@@ -21,7 +23,7 @@ export function inspectTextLog(detected: DetectedTextLog): TextLogInspection {
   return {
     ...{ file: fileName, rows: rows.values.length, nodes: recordings.nodes.length, texts: different },
     ...{ aboutEvents: columns.event === undefined ? null : eventRowCount, first, columns },
-    ...{ eventValues: eventValues ?? null, priority: priority ?? null },
+    ...{ eventValues: eventValues ?? null, priority: priority ?? null, notes: detected.notes },
   };
 }
 

@@ -2,7 +2,8 @@
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { detectLog, logLineReader } from "../../../../models/data/table/log-lines.ts";
+import { logLineReader } from "../../../../models/data/table/log-lines.ts";
+import { detectLines } from "../../../../src/addons/importers/log/detect-lines.ts";
 
 const cellsOf = (line: string) => logLineReader()(line);
 
@@ -39,7 +40,7 @@ describe("log lines", () => {
 
   it("are distinguished from table rows", () => {
     const isLog = (of: (i: number) => string) =>
-      detectLog(Array.from({ length: 30 }, (_, i) => of(i)).join("\n")) !== undefined;
+      detectLines(Array.from({ length: 30 }, (_, i) => of(i)).join("\n"))?.mayBeTable === false;
     const words = (i: number) => ["Oil leaks", "The belt slips, again", "All well"][i % 3]!;
     const time = (i: number) => `2026-03-02 00:${10 + i}:00`;
     expect(isLog((i) => `${time(i)} ${words(i)}`)).toBe(true);

@@ -2,7 +2,7 @@
 import { SettingError } from "../../../../../models/base/setting-error.ts";
 import { US_PER_DAY } from "../../../../../models/base/units.ts";
 import { quoted } from "../../../../../models/data/table/name-text.ts";
-import { type NodeColumn, NodeColumnSearch } from "../../../../../models/data/table/node-column.ts";
+import { isNodeHeading, type NodeColumn, NodeColumnSearch } from "../../../../../models/data/table/node-column.ts";
 import { nameKey } from "../../../../../models/data/table/node-names.ts";
 import { isGap, numberReader } from "../../../../../models/data/table/number.ts";
 import { forEachRecord, isLoggerRecord, type TextChunks } from "../../../../../models/data/table/records.ts";
@@ -85,12 +85,14 @@ export function readRows(
   let reader: RowReader | undefined;
   let header: readonly string[] = [];
   let keyPaths: readonly string[] | undefined;
-  const above = new LineTally();
+  const [above, untimed] = [new LineTally(), new LineTally()];
   const readerFor = (first: readonly string[]) => {
     const names = columnNames(header, first);
     const layout = locateColumns(names, requested, fileName);
     const receiverFields = markReceiverFields(keyPaths ?? names);
-    const others = layout.others.filter(({ index }) => !receiverFields[index]);
+    // Messages come in bursts, so repeated times are no evidence of nodes.
+    const mayName = (name: string) => requested.valueSetting !== "text" || isNodeHeading(name);
+    const others = layout.others.filter(({ name, index }) => !receiverFields[index] && mayName(name));
     return new RowReader({ ...layout, others }, tableFormat, names, readCell);
   };
   forEachRecord(pieces, SEPARATORS[tableFormat.separator], fileName, (cells, line, paths) => {
@@ -99,11 +101,12 @@ export function readRows(
     if (line < tableFormat.data) return;
     if (cells.length > MAX_COLUMNS) throw tooLargeError(`${cells.length} columns`, fileName);
     reader ??= readerFor(cells);
-    reader.addRow(cells, line);
+    if (tableFormat.separator === "lines" && cells[0] === "") untimed.add(line);
+    else reader.addRow(cells, line);
     if (reader.count > MAX_ROWS) throw tooLargeError(`more than ${MAX_ROWS} rows`, fileName);
   });
   reader ??= readerFor([]);
-  return { ...reader.finish(fileName), above };
+  return { ...reader.finish(fileName), above, untimed };
 }
 
 /** An unreadable row, for the error message. */
@@ -119,6 +122,7 @@ class RowReader {
   readonly #parseValue: CellReader;
   readonly #isClock: boolean;
   readonly #isElapsed: boolean;
+  readonly #isLines: boolean;
   readonly #gaps: readonly number[];
   readonly #metricIndex: number;
   readonly #metric: string | undefined;
@@ -150,6 +154,7 @@ class RowReader {
     this.#parseValue = readCell ?? valueReader(format);
     this.#isClock = format.time === "clock";
     this.#isElapsed = format.time.startsWith("elapsed");
+    this.#isLines = format.separator === "lines";
     this.#gaps = readCell === undefined ? (format.gaps ?? []) : [];
     this.#metric = format.metric;
     this.#qualityIndex = format.quality === undefined ? -1 : names.indexOf(format.quality);
@@ -215,7 +220,10 @@ class RowReader {
     const hasNodes = this.#layout.node !== undefined || this.#layout.values.length > 1;
     const timesUs = this.#isClock ? fromFirstDay(this.#timesUs.values()) : this.#timesUs.values();
     const [lines, nodes] = [this.#lines.values(), hasNodes ? this.#nodes.values() : undefined];
-    const isCopy = markRepeatedRows({ timesUs, nodes, hashes: this.#hashes.values() }, this.#isElapsed);
+    // A program does write the same lines twice within a second.
+    const isCopy = this.#isLines
+      ? undefined
+      : markRepeatedRows({ timesUs, nodes, hashes: this.#hashes.values() }, this.#isElapsed);
     const repeated = new LineTally();
     isCopy?.forEach((mark, row) => {
       if (mark === 1 && lines[row] !== lines[row - 1]) repeated.add(lines[row]!);

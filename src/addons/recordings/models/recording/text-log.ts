@@ -2,7 +2,7 @@
 
 import { SettingError } from "../../../../../models/base/setting-error.ts";
 import { TextTable } from "../../../../../models/base/text-table.ts";
-import { quoted } from "../../../../../models/data/table/name-text.ts";
+import { LineTally } from "../table/line-tally.ts";
 import { EventColumn } from "./event-column.ts";
 import type { CellReader } from "./rows.ts";
 
@@ -12,10 +12,13 @@ export const MAX_TEXT_BYTES = 1000;
 export const MAX_TEXTS = 20_000;
 
 const utf8 = new TextEncoder();
+const packet = new Uint8Array(MAX_TEXT_BYTES);
 
 /** Collects the texts of a file while its rows are read. */
 export class TextCollector {
   readonly events: EventColumn;
+  /** Rows whose text was cut to `MAX_TEXT_BYTES`, as syslog does (RFC 5424, 6.1). */
+  readonly cut = new LineTally();
   readonly #fileName: string;
   /** Priorities are available to the sender; incident labels assigned afterwards are not. */
   readonly #hasPriority: boolean;
@@ -32,11 +35,13 @@ export class TextCollector {
 
   /**
    * Records a row's text.
-   * @throws SettingError if it is too long or exceeds `MAX_TEXTS`
+   * @throws SettingError if it exceeds `MAX_TEXTS`
    */
   readonly read: CellReader = (cell, event, line) => {
     if (cell === "") return Number.NaN;
-    const number = this.#intern(cell.toWellFormed(), line);
+    const { read } = utf8.encodeInto(cell, packet);
+    if (read < cell.length) this.cut.add(line);
+    const number = this.#intern(cell.slice(0, read).toWellFormed(), line);
     this.#textSubjectPairs.add(this.events.addCell(event, line) * MAX_TEXTS + number);
     return number;
   };
@@ -59,21 +64,10 @@ export class TextCollector {
   #intern(text: string, line: number): number {
     const existing = this.#indices.get(text);
     if (existing !== undefined) return existing;
-    const bytes = utf8.encode(text).length;
-    if (bytes > MAX_TEXT_BYTES) throw tooLongError(text, bytes, line, this.#fileName);
     if (this.#indices.size === MAX_TEXTS) throw tooManyError(line, this.#fileName);
     this.#indices.set(text, this.#indices.size);
     return this.#indices.size - 1;
   }
-}
-
-function tooLongError(text: string, bytes: number, line: number, fileName: string): SettingError {
-  return new SettingError({
-    path: "text",
-    found: `a text of ${bytes} bytes on line ${line} of ${fileName}, ${quoted(text)}`,
-    expected: `texts of at most ${MAX_TEXT_BYTES} bytes of UTF-8, to fit in one packet`,
-    hint: "Shorten it, or omit columns that are not messages.",
-  });
 }
 
 function tooManyError(line: number, fileName: string): SettingError {

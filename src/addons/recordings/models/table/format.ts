@@ -41,7 +41,7 @@ export const formatParameters = describe({
     options: TIME_FORMS,
     default: "any",
     source: DEFAULT_SOURCE,
-    doc: "Timestamp format. any: a date with an unambiguous order of day and month, or Unix time in s or ms; compact: 20260314, 2026031413 and so on.",
+    doc: "Timestamp format. any: a date with an unambiguous order of day and month, or Unix time in s or ms; compact: 20260314, 2026031413 and so on; log: a date as in log lines, such as Mar 14 13:00:00 or 260314 130000, in 2024 if it has no year.",
   },
   fraction: {
     type: "choice",

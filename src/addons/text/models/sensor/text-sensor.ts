@@ -90,7 +90,7 @@ function createLogSensor(
   const collector = new TextCollector(fileName, eventValues);
   const pieces = context.long?.(file) ?? [context.text(file)];
   const columns = { timestamp, value: text, valueSetting: "text", node, event } as const;
-  const rows = readRows(pieces, fileName, columns, format, collector.read);
+  const rows = { ...readRows(pieces, fileName, columns, format, collector.read), cut: collector.cut };
   const recordings = toRecordings(rows, fileName, format);
   const texts = collector.texts();
   const annotate = (recording: Recording) => {

@@ -1,0 +1,91 @@
+/** Finds the time in a line of a log, where dates may lack their year or their separators. */
+import { monthOf } from "./calendar.ts";
+
+/** RFC 3164 has no year. Our choice: a leap year, so every date is valid. It advances when January follows December. */
+export const ASSUMED_YEAR = 2024;
+
+/** Supplies the year of a month (1 … 12) in a date without one. */
+export type YearOf = (month: number) => number;
+
+/** Counts the years of consecutive dates. */
+export function yearCounter(isNewestFirst = false): YearOf {
+  const step = isNewestFirst ? -1 : 1;
+  let year = ASSUMED_YEAR;
+  let lastMonth = Number.NaN;
+  return (month) => {
+    if (lastMonth - month === 11 * step) year += step;
+    lastMonth = month;
+    return year;
+  };
+}
+
+const MONTH = "(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[a-z]{0,6}";
+const [MM, DD] = ["(?:0[1-9]|1[0-2])", "(?:0[1-9]|[12]\\d|3[01])"];
+const ZONE = "(?: ?[AP]M\\b)?(?: ?(?:Z|UTC|GMT|[CEW]ES?T|[ECMP][SD]T|[+-]\\d\\d:?\\d\\d)\\b)?";
+const SECONDS = "\\d\\d?:\\d\\d?:\\d\\d?(?:[.,:]\\d{1,9})?";
+const CLOCK = `(?<clock>(?:${SECONDS}|\\d\\d?:\\d\\d|\\d\\d\\.\\d\\d\\.\\d\\d(?:\\.\\d{1,9})?)${ZONE})`;
+const THEN = "(?:[T:_\\t-]|,? {1,3}| - |\\] ?\\[| time=)";
+
+/** Notations of a time; of those that start at the same place, the first counts. */
+const NOTATIONS = [
+  `(?<date>\\d{4}[-/.](?:\\d\\d?|${MONTH})[-/.]\\d\\d?|\\d\\d?[-/.]\\d\\d?[-/.](?:\\d\\d){1,2}|\\d\\d?[-/ ]${MONTH}[-/ ](?:\\d\\d){1,2}|${MONTH} {1,2}\\d\\d?,? \\d{4})${THEN}${CLOCK}`,
+  `(?<month>${MONTH})[-/ ] ?(?<day>\\d\\d?)${THEN}${CLOCK}(?: (?<year>(?:19|20)\\d\\d))?`,
+  `(?<day>\\d\\d?)[-/ ](?<month>${MONTH})${THEN}${CLOCK}`,
+  `(?<year>(?:19|20)?\\d\\d)(?<month>${MM})(?<day>${DD})${THEN}(?:${CLOCK}|(?<digits>[0-2]\\d[0-5]\\d[0-5]\\d(?:\\.\\d{1,9})?))`,
+  `(?<month>${MM}|[1-9](?=\\D))[-/.]?(?<day>${DD}|(?<=\\D)[1-9])${THEN}${CLOCK}`,
+  "(?<![\\w-])(?<unix>1\\d{9})\\.?(?<fraction>(?<=\\.)\\d{1,9}|\\d{3})?",
+  "(?<=^\\[ {0,9})(?<uptime>\\d{1,9})\\.(?<fraction>\\d{3,9})(?=\\])",
+  `(?<=^\\D*)(?<clock>${SECONDS}${ZONE})`,
+].map((form) => new RegExp(`(?<!\\d[-/.:]?|[a-z][._])(?:\\b(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun),? )?${form}(?!\\d)`, "i"));
+
+/** A time ends within this many characters of its line's start. Our choice: allows for an address or a file's name before it. */
+const HEAD_LENGTH = 120;
+
+export interface LogTime {
+  readonly from: number;
+  readonly to: number;
+  /** Equal for times in the same notation. */
+  readonly notation: number;
+  /** The time as a table would hold it. */
+  cell(yearOf: YearOf): string;
+}
+
+/** Finds the first time near the start of a text. */
+export function findLogTime(text: string): LogTime | undefined {
+  const head = text.slice(0, HEAD_LENGTH);
+  let first: LogTime | undefined;
+  for (const [notation, pattern] of NOTATIONS.entries()) {
+    const match = pattern.exec(head);
+    if (match === null || (first !== undefined && match.index >= first.from)) continue;
+    const from = match.index;
+    first = { from, to: from + match[0].length, notation, cell: (yearOf) => toCell(match.groups!, yearOf) };
+    if (from === 0) break;
+  }
+  return first;
+}
+
+/** The time that fills a table's cell, with or without brackets. */
+export function cellLogTime(cell: string): LogTime | undefined {
+  const bare = cell.replace(/^\[(.*)\]$/, "$1");
+  const time = findLogTime(bare);
+  return time?.from === 0 && time.to === bare.length ? time : undefined;
+}
+
+const padded = (value: number | string) => String(value).padStart(2, "0");
+
+function toCell(parts: { readonly [part: string]: string | undefined }, yearOf: YearOf): string {
+  const { date, year, month, day, digits, unix, uptime, fraction = "0" } = parts;
+  if (unix !== undefined) return `${unix}.${fraction}`;
+  if (uptime !== undefined) {
+    const minutes = Math.floor(Number(uptime) / 60);
+    return `0d ${Math.floor(minutes / 60)}:${padded(minutes % 60)}:${padded(Number(uptime) % 60)}.${fraction}`;
+  }
+  // A number after a third colon counts milliseconds, with or without leading zeros.
+  const clock =
+    digits?.replace(/^(..)(..)/, "$1:$2:") ??
+    parts.clock!.replace(/(?<=:\d+:\d+):(\d+)/, (_, ms: string) => `.${ms.padStart(3, "0")}`);
+  if (month === undefined) return date === undefined ? clock : `${date} ${clock}`;
+  const number = monthOf(month) || Number(month);
+  const century = year?.length !== 2 ? "" : Number(year) < 70 ? "20" : "19";
+  return `${century}${year ?? yearOf(number)}-${padded(number)}-${padded(day!)}T${clock}`;
+}

@@ -1,0 +1,130 @@
+// The content decides what a file is. All lines are model-written, in the styles of common programs.
+
+import { describe, expect, it } from "vitest";
+import { toLogText } from "../../../../models/data/table/sample.ts";
+import { parseEdgeList } from "../../../../src/addons/advise/mesh/parse-mesh.ts";
+import { detectLog } from "../../../../src/addons/importers/log/detect-log.ts";
+import { detectTextLog } from "../../../../src/addons/importers/log/detect-text-log.ts";
+import { detectSensorFormat } from "../../../../src/addons/importers/log/sensor-format.ts";
+
+const TEXTS = ["Work cycle 7 has started", "Coolant is flowing", "Pressure fell to 2 bar in the press"];
+const DAY_S = 86_400;
+
+/** Twelve rows on two days. %d is the day, %m the minute, %u Unix time, %L and %l the level, %n a code and %t the text. */
+function logOf(row: string, head = ""): string {
+  const rows = Array.from({ length: 12 }, (_, i) => {
+    const [L, day] = [i % 3 === 2 ? "ERROR" : "INFO", i < 6 ? 0 : 1];
+    const parts = {
+      d: 14 + day,
+      m: 10 + i,
+      u: 1773468000 + day * DAY_S + 60 * i,
+      L,
+      l: L.toLowerCase(),
+      n: i % 3,
+      t: TEXTS[i % 3],
+    };
+    return row.replace(/%(\w)/g, (_, key: keyof typeof parts) => String(parts[key]));
+  });
+  return `${head && `${head}\n`}${rows.join("\n")}\n`;
+}
+const detect = (text: string, hints = {}) => detectTextLog(toLogText(text), "a.log", hints)!;
+const spanS = (log: ReturnType<typeof detect>) =>
+  Math.max(...log.recordings.nodes.map(({ timesUs }) => timesUs.at(-1)!)) / 1e6;
+
+describe("a log of messages", () => {
+  it.each([
+    ["2603%d 06%m00 148 %L store.Block: %t"],
+    ["26/03/%d 06:%m:00 %L Worker: %t"],
+    ["2026-03-%d 06:%m:00, %L    Setup    %t"],
+    ["2026-03-%d 06:%m:00.120 | %L | main:run:4 - %t"],
+    ["2026-03-%d 06:%m:00.120 UTC [41] %L:  %t"],
+    ["2026-03-%d 06:%m:00,120 - %L  [main:Peer@7] - %t", "Starting up, please wait for a moment"],
+    ["2026-03-%dT06:%m:00Z %L press: %t"],
+    ['2026/03/%d 06:%m:00.120\t%L\t%t\t{"size": %n}'],
+    ["202603%d-6:%m:0:60|Step|%L|%t"],
+    ["[03.%d 06:%m:00] [%l] %t"],
+    ["[2026-03-%dT06:%m:00,120][%L ][node] %t"],
+    ["[%L] [%u.250] [driver]: %t"],
+    ["%L [main] 2026-03-%d 06:%m:00,120 Main.java:4 - %t"],
+    ["api.log.2026-03-01_13:55:31 2026-03-%d 06:%m:00.008 25 %L api %t"],
+    ["- %u 2026.03.%d rack-2 2026-03-%d-06.%m.00.675872 rack-2 KERNEL %L %t"],
+    ["7:M %d Mar 2026 06:%m:00.120 %L %t"],
+    ["Mar %d 06:%m:00.000 [%l] %t"],
+    ["Sat Mar %d 06:%m:00 2026 daemon.%l press[4]: %t"],
+    ["3/%d/2026 6:%m:00 AM %L %t\n  at a\n  at b"],
+    ['time="2026-03-%dT06:%m:00Z" level=%l msg="%t"'],
+    ['{"level":"%l","ts":%u.5,"msg":"%t","took":0.%n5}'],
+    ['{"event":"%t","lvl":"%l","timestamp":"2026-03-%dT06:%m:00Z"}'],
+    ["2026-03-%d 06:%m:00\t%l\t%t", "time\tlevel\tmessage"],
+    ["2026-03-%d 06:%m:00,%n,%L,%t", "Time,Main State,Status,What"],
+    ["Mar,%d,06:%m:00,%L,%t,E%n", "Month,Day,Time,Level,Content,EventId"],
+    ["2026,3,%d,06:%m:00,%L,%t", "Year,Month,Day,Time,Level,Content"],
+    ["2026-03-%d 06:%m:00;%L;%t", "Exported 2026-04-01 08:00 by Ann\nTime;Level;Content"],
+    ["Mar %d 06:%m:00 mill plc: <%l> %t", "-- Logs begin at Mon 2026-03-02 00:00:09 UTC. --"],
+    ["03-%d,06:%m:00.120,%L,%t", "Date,Time,Level,Content"],
+    ["2603%d,06%m00,%L,%t", "Date,Time,Level,Content"],
+    ["Mar %d 06:%m:00,%L,%t", "Time,Level,Content"],
+  ])("has its times, texts and levels read from %j", (row, head?: string) => {
+    const log = detect(logOf(row, head));
+    expect([log.rows.values.length, log.different, spanS(log)]).toEqual([12, 3, DAY_S + 660]);
+    expect(log.first).toContain(TEXTS[0]);
+    expect(log.columns).toMatchObject({ node: undefined, event: undefined });
+    expect(log.priority?.values.map((value) => value.toLowerCase())).toEqual(["error", "info"]);
+  });
+
+  it.each([
+    ['10.0.0.1 - - [%d/Mar/2026:06:%m:00 +0100] "GET /page%n HTTP/1.1" 200 5%n', DAY_S + 660],
+    ["I03%d 06:%m:00.120000 1 main.go:4] %t", DAY_S + 660],
+    ["Mar %d 06:%m:00 dns[%n]: %t", DAY_S + 660],
+    ["%u,10.0.0.%n,%t", DAY_S + 660],
+    ["41 node-4 fan %u 1 %t", DAY_S + 660],
+    ["[ 400%m.120000] %t", 11],
+    ["[06:%m:00] [Server thread/%L]: %t", 660],
+  ])("has its times read from %j", (row, expectedS) => {
+    const log = detect(logOf(row));
+    expect([log.rows.values.length, log.columns.node, spanS(log)]).toEqual([12, undefined, expectedS]);
+  });
+
+  it("keeps a level that is part of a sentence, and ignores a time that a continuation mentions", () => {
+    const log = detect(`${logOf("2026-03-%d 06:%m:00 Connection error on %t")}Expired at 2020-01-01 00:00:00 for good`);
+    expect([log.first, log.rows.untimed?.count]).toEqual([`Connection error on ${TEXTS[0]}`, 1]);
+  });
+
+  it("takes numbered turbines as nodes, but no templates", () => {
+    const log = detect(
+      logOf("2026-03-%d 06:00:00,%t at %m,%t at %m", "Time,Content,Pattern").replace(
+        / at (\d+)$/gm,
+        (_, m) => ` ${m % 6}`,
+      ),
+    );
+    expect([log.columns.node, log.rows.likelyNodeColumn]).toEqual([undefined, undefined]);
+    expect(detect(logOf("%u,%n,%t", "time,turbine_num,remark")).columns.node).toBe("turbine_num");
+  });
+
+  it.each([
+    ["%u,%m,Overheat%n", "time,code,alarm", "--value alarm"],
+    ["%u,2%n.5,%t", "time,temperature,remark", "--value remark"],
+    ["2026-03-%d 06:%m:00 boiler flow temperature 2%n.5", "", "--value text"],
+  ])("is offered beside the numbers of %j", (row, head, flag) => {
+    const text = logOf(row, head);
+    expect(detect(text)).toBeUndefined();
+    expect(detectLog(toLogText(text), "a.log").notes.join()).toContain(flag);
+    expect(detect(text, { value: flag.split(" ")[1] }).different).toBe(3);
+  });
+
+  it("is no list of links, and keeps its own error", () => {
+    const text = logOf("2026-03-14 06:00:00 %L %t {'steps': %m}");
+    expect(parseEdgeList(text, "a.log")).toBeUndefined();
+    expect(() => detect(text)).toThrow("no two distinct times");
+  });
+
+  it("has its format detected for a scenario, unless its first line names the columns", () => {
+    const formatOf = (head: string) =>
+      detectSensorFormat({ kind: "text", file: "a.csv", timestamp: "time", text: "text" } as never, () => ({
+        log: toLogText(logOf("2026-03-%d 06:%m:00,%t", head)),
+        sha256: head,
+      }))?.format;
+    expect(formatOf("# An export\n#\ntime,text")).toMatchObject({ names: 3, data: 4 });
+    expect(formatOf("time,text")).toBeUndefined();
+  });
+});

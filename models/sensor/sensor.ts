@@ -88,6 +88,8 @@ export interface Subjects {
   nameOf(subject: number): string;
   /** Whether any node produced this text for this subject (0: irrelevant). */
   isAbout(text: number, subject: number): boolean;
+  /** If set, all nodes' events on one subject are one incident, while their messages are at most this far apart. */
+  readonly sharedWithinUs?: number | undefined;
 }
 
 /** Context in which a sensor is built. */
@@ -104,6 +106,8 @@ export interface Sensor extends SampleSymbols {
   readonly durationUs?: number | undefined;
   /** Set if samples keep the times of a log, whatever the node's clock. */
   readonly hasRecordedTimes?: true | undefined;
+  /** Set if all nodes must replay a log in step, as soon as all have booted. */
+  readonly isSynchronous?: true | undefined;
   /** Node names in file order, if the file distinguishes nodes. */
   readonly nodeNames?: readonly string[] | undefined;
   /** Sampling interval on the node's clock; nominal if it varies. */

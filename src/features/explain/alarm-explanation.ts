@@ -47,6 +47,21 @@ export function explainAlarm(
   alarm: Alarm,
   untilUs: number,
 ): AlarmExplanation & Pick<Cause, "fullQueues"> {
+  if (alarm.reports !== undefined && alarm.reports.length > 1) {
+    // These are the reports that could have been the first to arrive.
+    const parts = alarm.reports
+      .filter(({ beginUs }) => beginUs <= alarm.heardUs)
+      .map((report) => explainAlarm(recorder, world, report, untilUs));
+    return {
+      node: alarm.node,
+      beginUs: alarm.beginUs,
+      sentences: [
+        headline(recorder.names[alarm.node]!, alarm, recorder.timePhrases),
+        ...parts.flatMap(({ sentences }) => sentences),
+      ],
+      fullQueues: parts.flatMap(({ fullQueues = [] }) => fullQueues),
+    };
+  }
   const { grace } = recorder.built.audience.rules;
   const decidedUs = Math.min(untilUs, Number.isFinite(alarm.heardUs) ? alarm.heardUs + 1 : alarm.endUs + grace);
   const context = { recorder, world, alarm, untilUs: decidedUs, when: recorder.timePhrases.near(alarm.beginUs) };
@@ -62,10 +77,16 @@ export function explainAlarm(
 }
 
 /** "Alarm of node-3 after 21 h 40 min, for 20 s: missed." */
-export function headline(name: string, { beginUs, endUs, heardUs, state }: Alarm, when: TimePhrases): string {
+export function headline(
+  name: string,
+  { beginUs, endUs, heardUs, state, reports = [] }: Alarm,
+  when: TimePhrases,
+): string {
   const outcome =
     heardUs < Number.POSITIVE_INFINITY ? `detected after ${formatRoundedDuration(heardUs - beginUs)}` : "missed";
-  const what = state === undefined ? `Alarm of ${name}` : `Change of ${name} to ${quoted(state)}`;
+  const others = new Set(reports.map(({ node }) => node)).size - 1;
+  const alarm = others > 0 ? `Incident at ${name} and ${formatCountOf(others, "other node")}` : `Alarm of ${name}`;
+  const what = state === undefined ? alarm : `Change of ${name} to ${quoted(state)}`;
   return `${what} ${when.at(beginUs)}, for ${formatRoundedDuration(endUs - beginUs)}: ${outcome}.`;
 }
 

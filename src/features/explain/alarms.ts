@@ -7,6 +7,7 @@ import type { EvaluationInput } from "../../run/estimates/evaluation-rules.ts";
 import { hasLimit, rulesFor } from "../../run/estimates/evaluation-rules.ts";
 import { matchAnyDelivery, matchEvents, subscriberView } from "../../run/estimates/event-matching.ts";
 import { EventFinder, GroundTruth } from "../../run/estimates/ground-truth.ts";
+import { findIncidents, matchIncidents, reportsIncidents } from "../../run/estimates/incidents.ts";
 import { isSubjectEvents } from "../../run/estimates/subject-events.ts";
 import type { BuiltWorld } from "../../run/setup/world.ts";
 
@@ -22,19 +23,56 @@ export interface Alarm {
   readonly heardUs: number;
   /** The new state, if the alarm is a change of state. */
   readonly state?: string;
+  /** If it is an incident, which `node` reported first: the events of all nodes that make it up. */
+  readonly reports?: readonly Alarm[];
 }
 
 const NO_EVENTS: EventIntervals = { startUs: new Float64Array(), endUs: new Float64Array() };
 
 /** Finds the ground-truth alarms that a node must report to another, independent of the protocol. */
-export function findAlarmEvents({ world, audience }: BuiltWorld, node: number): EventIntervals {
+export function findAlarmEvents(built: BuiltWorld, node: number): EventIntervals {
+  const { world, audience } = built;
   const { evaluated: judged, rules, samplePeriodUs } = audience;
   const spec = world.nodes[node]!;
   if (spec.sensor === undefined || !isSubscribed(judged, SINK_SLOT, node)) return NO_EVENTS;
+  if (reportsIncidents(spec)) return incidentsOf(built, node);
   const truth = new GroundTruth(spec, world.durationUs, samplePeriodUs);
   const finder = new EventFinder(truth, rulesFor(rules, node).alarm);
   truth.eachStep((atUs, value) => finder.step(atUs, value));
   return finder.events() ?? NO_EVENTS;
+}
+
+function incidentsOf(built: BuiltWorld, node: number) {
+  return findIncidents(built.audience.evaluated, buildEvaluationCase(built, built.world.durationUs), SINK_SLOT, node);
+}
+
+function evaluateIncidents(built: BuiltWorld, record: EstimateRecord, node: number): Alarm[] {
+  const incidents = incidentsOf(built, node);
+  const input = buildEvaluationCase(built, built.world.durationUs);
+  const delaysUs = new Map<number, number>();
+  const detections = matchIncidents(incidents, record, input, SINK_SLOT, (i, delayUs) => delaysUs.set(i, delayUs));
+  return Array.from(incidents.startUs, (beginUs, i) => ({
+    node,
+    beginUs,
+    endUs: incidents.endUs[i]!,
+    heardUs: beginUs + (delaysUs.get(i) ?? Infinity),
+    reports: incidents.reports[i]!.map((one) => ({
+      node: one.node,
+      beginUs: one.startUs,
+      endUs: one.endUs,
+      heardUs: detections.get(one)?.atUs ?? Infinity,
+    })),
+  }));
+}
+
+/** For each of a node's alarms, the onsets that its explanation needs: its own, or those of all reports of its incident. */
+export function findOnsets(
+  built: BuiltWorld,
+  node: number,
+  events: EventIntervals,
+): Pick<Alarm, "node" | "beginUs">[][] {
+  if (!reportsIncidents(built.world.nodes[node]!)) return Array.from(events.startUs, (beginUs) => [{ node, beginUs }]);
+  return incidentsOf(built, node).reports.map((all) => all.map((one) => ({ node: one.node, beginUs: one.startUs })));
 }
 
 /** Creates the observer that records the subscribers' estimates. */
@@ -67,6 +105,7 @@ export function evaluateAlarms(
   untilUs: number,
 ) {
   const { audience, world } = built;
+  if (reportsIncidents(world.nodes[node]!)) return evaluateIncidents(built, record, node);
   const view = subscriberView(record, buildEvaluationCase(built, untilUs), SINK_SLOT, node);
   const rules = rulesFor(audience.rules, node);
   const heardUs = new Float64Array(events.startUs.length).fill(Number.POSITIVE_INFINITY);

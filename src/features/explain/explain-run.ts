@@ -20,7 +20,7 @@ import { dateToInterval, type ParsedDate, type RunInterval } from "../../run/tex
 import { observeTexts, type TextRecord } from "../../run/text-decisions.ts";
 import { messageName, parseMessageName } from "../message-name.ts";
 import { explainAlarm } from "./alarm-explanation.ts";
-import { evaluateAlarms, findAlarmEvents } from "./alarms.ts";
+import { evaluateAlarms, findAlarmEvents, findOnsets } from "./alarms.ts";
 import { MINUTE_US } from "./bursts.ts";
 import { explainFalseDeath, findFalseDeaths } from "./false-deaths.ts";
 import { type Cause, limitSentences, type Queue } from "./frame-losses.ts";
@@ -218,8 +218,14 @@ function resolveInterval(built: BuiltScenario, requested: number | ParsedDate): 
 /** Alarms that begin in the interval; for a single node, falls back to the alarm active then. */
 function alarmInquiries(built: BuiltScenario, interval: RunInterval, only?: number): readonly Inquiry[] {
   const current = (only === undefined ? [...built.world.nodes.keys()] : [only]).flatMap((node) => {
-    const { startUs, endUs } = findAlarmEvents(built, node);
-    const all = Array.from(startUs, (beginUs, i) => ({ node, beginUs, endUs: endUs[i]! }));
+    const events = findAlarmEvents(built, node);
+    const onsets = findOnsets(built, node, events);
+    const all = Array.from(events.startUs, (beginUs, i) => ({
+      node,
+      beginUs,
+      endUs: events.endUs[i]!,
+      onsets: onsets[i]!,
+    }));
     return all.filter((one) => one.beginUs < interval.untilUs && one.endUs >= interval.atUs);
   });
   const starting = current.filter(({ beginUs }) => beginUs >= interval.atUs);
@@ -231,7 +237,7 @@ function alarmInquiries(built: BuiltScenario, interval: RunInterval, only?: numb
       const alarms = evaluateAlarms(built, recorder.record, event.node, findAlarmEvents(built, event.node), untilUs);
       return explainAlarm(recorder, world, alarms.find(({ beginUs }) => beginUs === event.beginUs)!, untilUs);
     };
-    return { fromUs: event.beginUs - TRACE_LEAD_US, untilUs, readings: [event], explain };
+    return { fromUs: event.beginUs - TRACE_LEAD_US, untilUs, readings: event.onsets, explain };
   });
 }
 

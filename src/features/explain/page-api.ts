@@ -5,6 +5,7 @@ export {
   createEstimateRecord,
   evaluateAlarms,
   findAlarmEvents,
+  findOnsets,
 } from "./alarms.ts";
 export { RunRecorder } from "./run-recorder.ts";
 export { drawSequence } from "./sequence-steps.ts";

@@ -147,6 +147,7 @@ function splicedSubjects(
 ): Subjects {
   const offsetSubject = (subject: number) => (subject > 0 ? SECOND_SUBJECT_BASE + subject : 0);
   return {
+    sharedWithinUs: before?.sharedWithinUs,
     at: (ordinal) =>
       ordinal < cut ? (before?.at(ordinal) ?? 0) : offsetSubject(after?.at(ordinal - cut + skipped) ?? 0),
     nameOf: (subject) =>
@@ -302,6 +303,8 @@ function forkSensors({ scenario, world, audience, context }: BuiltScenario, fork
         "a radius in only a part of the run",
         "one throughout, or none",
       );
+    if (node.sensor.subjects?.sharedWithinUs !== after.subjects?.sharedWithinUs)
+      throw new SetupError(["sensor", "sharedWithin"], "a change during the run", "one value throughout, or none");
     return { ...node, sensor: splicedSeries(node.sensor, fork.atUs, after) };
   });
 }

@@ -9,6 +9,7 @@ import type { TruthInput } from "./evaluation-rules.ts";
 import { hasLimit, rulesFor } from "./evaluation-rules.ts";
 import { matchAnyDelivery, matchEvents, type SubscriberView, subscriberView } from "./event-matching.ts";
 import { EventFinder, GroundTruth } from "./ground-truth.ts";
+import { findIncidents, matchIncidents, reportsIncidents } from "./incidents.ts";
 
 /**
  * Builds the rows.
@@ -33,7 +34,10 @@ export function buildEstimateTrace(
     const nodeEvents = appendTruth(input, node, isOfSubjects ? [] : truth);
     if (view === undefined) continue;
     if (!isOfSubjects) appendEstimates(node, view.estimates, beliefs);
-    for (const row of thinEvenly(eventRows(node, nodeEvents, view, input), maximumEvents)) events.push(row);
+    const rows = reportsIncidents(input.nodes[node])
+      ? incidentRows(record, input, slot, node)
+      : eventRows(node, nodeEvents, view, input);
+    for (const row of thinEvenly(rows, maximumEvents)) events.push(row);
   }
   return { truth, beliefs, events };
 }
@@ -88,6 +92,22 @@ function eventRows(
   if (rules.bySubject !== true && !hasLimit(rules, "alarm"))
     matchAnyDelivery(events, view, own, durationUs, onDetected);
   else if (matchEvents(events, view, nodes[node], own, durationUs, onDetected) === undefined) return [];
+  return toRows(node, events, delayUs, warmupUs);
+}
+
+function incidentRows(record: EstimateRecord, input: TruthInput, slot: number, node: number): EventRow[] {
+  const incidents = findIncidents(record.evaluated, input, slot, node);
+  const delayUs = new Map<number, number>();
+  matchIncidents(incidents, record, input, slot, (incident, delay) => delayUs.set(incident, delay));
+  return toRows(node, incidents, delayUs, input.warmupUs);
+}
+
+function toRows(
+  node: number,
+  events: EventIntervals,
+  delayUs: ReadonlyMap<number, number>,
+  warmupUs?: number,
+): EventRow[] {
   return Array.from(events.startUs, (startUs, event) => ({
     node,
     startS: startUs / US_PER_S,

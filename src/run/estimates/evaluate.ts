@@ -30,6 +30,7 @@ import {
 } from "./event-matching.ts";
 import { heartbeatGuarantee } from "./failure-detection.ts";
 import { EventFinder, GroundTruth, type TruthStep } from "./ground-truth.ts";
+import { findIncidents, matchIncidents, reportsIncidents } from "./incidents.ts";
 import { SharedEvents } from "./shared-events.ts";
 import { addTrafficAges } from "./traffic-age.ts";
 
@@ -131,13 +132,14 @@ function evaluateNode(
     totals.falseAlarmCounts[node] += falseAlarms ?? 0;
     return falseAlarms !== undefined;
   };
-  if (nodes[node].sensor!.sharedEpisodes !== undefined) {
+  if (nodes[node].sensor!.sharedEpisodes !== undefined || reportsIncidents(nodes[node])) {
     totals.events[node] = 0;
     for (const pair of pairs) {
       const detections = new Map<number, AlarmDetection>();
       if (match(pair, (event, delayUs, staleUs) => detections.set(event, { delayUs, staleUs })))
         shared.add(node, pair.slot, events, detections);
     }
+    if (reportsIncidents(nodes[node])) collectIncidents(record, input, node, outcomes);
     return;
   }
   // Warm-up events stay in the list, or their late detection would be a false alarm.
@@ -160,6 +162,23 @@ function evaluateNode(
     if (match(pair, onDetected) && detections !== undefined)
       outcomes.add(nodes[node], measured, detections, rules.alarm);
   }
+}
+
+/** Lists the outcomes of the incidents that a node reports first, after the warm-up. */
+function collectIncidents(
+  record: EstimateRecord,
+  input: EvaluationInput,
+  node: number,
+  outcomes: AlarmOutcomeCollector,
+): void {
+  const incidents = findIncidents(record.evaluated, input, SHOWN_SLOT, node);
+  const first = firstAfterWarmup(incidents, input.warmupUs);
+  const detections = new Map<number, AlarmDetection>();
+  matchIncidents(incidents, record, input, SHOWN_SLOT, (incident, delayUs, staleUs) =>
+    detections.set(incident - first, { delayUs, staleUs }),
+  );
+  const measured = { startUs: incidents.startUs.subarray(first), endUs: incidents.endUs.subarray(first) };
+  outcomes.add(input.nodes[node], measured, detections, undefined);
 }
 
 /** Integrates the error of a node's several quantities, which travel packed into one value. */

@@ -1,15 +1,16 @@
-/** Counts an episode that several nodes see once per subscriber, detected by the first of those nodes' reports. */
+/** Counts an episode or incident that several nodes see once per subscriber, detected by the first of those nodes' reports. */
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { AlarmDetection } from "./alarm-outcomes.ts";
 import { type EventIntervals, lastStartedIndex } from "./detection.ts";
 import type { EvaluationInput } from "./evaluation-rules.ts";
 import type { EvaluationTotals } from "./evaluation-totals.ts";
+import { reportsIncidents, reportsOf } from "./incidents.ts";
 
 /** An episode as one subscriber should detect it. */
 interface Outcome {
   /** The first node that samples it, under which it is counted. */
-  readonly node: number;
+  node: number;
   startUs: number;
   isSettled: boolean;
   /** `Infinity` while it is missed. */
@@ -35,7 +36,8 @@ export class SharedEvents {
   add(node: number, slot: number, events: EventIntervals, detections: ReadonlyMap<number, AlarmDetection>): void {
     const { nodes, durationUs, settlingUs = 0, rules } = this.#input;
     const { sensor, bootUs, destroyedUs = Infinity } = nodes[node] as NodeSpec & { sensor: SensorSeries };
-    for (const episode of sensor.sharedEpisodes ?? []) {
+    const isReported = reportsIncidents({ sensor });
+    for (const episode of isReported ? reportsOf(this.#input, node).reports : (sensor.sharedEpisodes ?? [])) {
       const startUs = Math.max(episode.startUs, bootUs);
       const first = sensor.countBefore(startUs);
       if (sensor.countBefore(Math.min(episode.endUs, durationUs, destroyedUs)) <= first) continue;
@@ -44,6 +46,7 @@ export class SharedEvents {
       const bySlot = this.#outcomes.get(episode.id) ?? new Map<number, Outcome>();
       const outcome = bySlot.get(slot) ?? { node, startUs, isSettled: false, detectedUs: Infinity, staleUs: 0 };
       this.#outcomes.set(episode.id, bySlot.set(slot, outcome));
+      if (isReported && startUs < outcome.startUs) outcome.node = node;
       outcome.startUs = Math.min(outcome.startUs, startUs);
       outcome.isSettled ||= deadlineUs < durationUs || sampledUs <= durationUs - settlingUs;
       const event = lastStartedIndex(events.startUs, sampledUs);

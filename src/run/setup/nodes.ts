@@ -77,7 +77,7 @@ export function buildNodes(
     const key = deriveKey(sensorKey, name);
     const original = settings.originals?.get(name);
     const offsetUs = original === undefined ? 0 : logOffsetUs(key, sensor);
-    const startUs = bootUs + phaseUs + offsetUs;
+    const startUs = sensor.isSynchronous ? settings.bootSpreadUs : bootUs + phaseUs + offsetUs;
     const position = settings.positions?.[vertex];
     const site = { sharedKey, bootUs, clockRate: clockRateOf(clockDriftPpm), ...(position && { position }) };
     const series = withSetupErrors(path, () =>

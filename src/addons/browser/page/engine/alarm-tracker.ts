@@ -5,6 +5,7 @@ import {
   createEstimateRecord,
   evaluateAlarms,
   findAlarmEvents,
+  findOnsets,
 } from "../../../../features/explain/page-api.ts";
 import type { EventIntervals } from "../../../../run/estimates/detection.ts";
 import type { EstimateRecord } from "../../../../run/estimates/estimate-record.ts";
@@ -57,9 +58,9 @@ export class AlarmTracker {
     );
   }
 
-  /** All alarms in the ground truth. */
+  /** All alarms in the ground truth, with every report of an incident. */
   get alarms(): readonly Pick<Alarm, "node" | "beginUs">[] {
-    return this.#nodes.flatMap(({ node, events }) => Array.from(events.startUs, (beginUs) => ({ node, beginUs })));
+    return this.#nodes.flatMap(({ node, events }) => findOnsets(this.#built, node, events).flat());
   }
 
   /** Emits the events since the last call. */
@@ -99,7 +100,10 @@ export class AlarmTracker {
       emit(beganUs, node, "alarm begins", this.#valuesOf(tracked, first, first + 1)[0]);
       tracked.open.add(tracked.onsetCount);
     }
-    for (; endUs[tracked.endCount]! < nowUs; tracked.endCount++) emit(endUs[tracked.endCount]!, node, "alarm ends");
+    // A node shows one alarm at a time, but its incidents may overlap.
+    const shownUntilUs = (i: number) => (startUs[i + 1]! < endUs[i]! ? startUs[i + 1]! - 1 : endUs[i]!);
+    for (; shownUntilUs(tracked.endCount) < nowUs; tracked.endCount++)
+      emit(shownUntilUs(tracked.endCount), node, "alarm ends");
   }
 
   /** Emits "heard" or "missed" for alarms whose outcome is now certain. */

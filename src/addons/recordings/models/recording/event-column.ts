@@ -60,6 +60,12 @@ export class EventColumn {
 
   readonly nameOf = (subject: number): string => this.#names[subject] ?? "";
 
+  /** A value that is only a flag or severity, and so identifies no incident. Among other values, 1 is a serial number. */
+  findSeverity(): string | undefined {
+    const names = [...this.#subjects.keys()].slice(1);
+    return names.find((name) => this.#isSeverity(name) && (name !== "1" || names.length === 1));
+  }
+
   /** The subject that {@link addCell} assigned to the same name. */
   originalOf(subject: number): number {
     return this.#originals.get(subject) ?? subject;

@@ -1,8 +1,8 @@
 /** Sensor that produces text messages instead of numeric readings. */
 
-import { defineModel, describe, type Values } from "../../../../../models/base/parameters.ts";
+import { defineModel, describe, quantity, type Values } from "../../../../../models/base/parameters.ts";
 import { SettingError } from "../../../../../models/base/setting-error.ts";
-import { baseName } from "../../../../../models/data/table/name-text.ts";
+import { baseName, quoted } from "../../../../../models/data/table/name-text.ts";
 import type { Sensor, SensorContext } from "../../../../../models/sensor/sensor.ts";
 import {
   csvParameters,
@@ -37,6 +37,11 @@ const parameters = describe({
     optional: true,
     doc: "The values of the column `event` that mark events, such as the priorities high and urgent. Default: all but the no-event values.",
   },
+  sharedWithin: quantity("time", {
+    minimum: 0,
+    optional: true,
+    doc: "Declares that the names in `event` hold across nodes. Events with one name are one incident, which any report detects, if each begins within this simulated time of an earlier one's last message. Nodes then replay the log in step, whatever `nodes.samplingPhase` says. Left out: each node's events are its own.",
+  }),
   node: csvParameters.node,
   format: csvParameters.format,
   speedup: csvParameters.speedup,
@@ -72,6 +77,12 @@ export const text = defineModel({
         expected:
           "one of these: file, machine: { every: 10 min, fault: { every: 7 d, lasts: 2 h } }, or questions: { every: 10 min }",
       });
+    if (columns.sharedWithin !== undefined && [file, columns.event, columns.node].includes(undefined))
+      throw new SettingError({
+        path: "sharedWithin",
+        found: "shared incidents without a log that names them and their nodes",
+        expected: "the settings file, event and node beside it",
+      });
     if (machine !== undefined) return createMachineMessageSensor(machine);
     return questions === undefined
       ? createLogSensor(file!, columns, context)
@@ -85,7 +96,7 @@ function createLogSensor(
   settings: Omit<TextSettings, "file" | "machine" | "questions">,
   context: SensorContext,
 ): Sensor {
-  const { timestamp, text, event, eventValues, node, format, speedup, parts } = settings;
+  const { timestamp, text, event, eventValues, sharedWithin, node, format, speedup, parts } = settings;
   const fileName = baseName(file);
   const collector = new TextCollector(fileName, eventValues);
   const pieces = context.long?.(file) ?? [context.text(file)];
@@ -93,10 +104,32 @@ function createLogSensor(
   const rows = { ...readRows(pieces, fileName, columns, format, collector.read), cut: collector.cut };
   const recordings = toRecordings(rows, fileName, format);
   const texts = collector.texts();
+  const severity = sharedWithin === undefined ? undefined : collector.events.findSeverity();
+  if (severity !== undefined)
+    throw new SettingError({
+      path: "sharedWithin",
+      found: `the severity ${quoted(severity)} in the column ${quoted(event!)} of ${fileName}`,
+      expected: "names of incidents, such as INC-1, and no eventValues",
+      hint: "Unrelated faults have the same severity. Set event to a column of incident IDs, or remove sharedWithin.",
+    });
+  const meanings = { ...collector.meanings, sharedWithinUs: sharedWithin };
   const annotate = (recording: Recording) => {
     const subjects = event === undefined ? undefined : collector.events.subjectsOf(recording);
     const windows = subjects && eventWindows(recording, subjects, Number.POSITIVE_INFINITY);
-    return { windows, messages: { texts, subjects, meanings: collector.meanings } };
+    return { windows, messages: { texts, subjects, meanings } };
   };
-  return { ...logSensor({ fileName, rows, recordings, annotate, speedup, parts, noun: "message" }), texts };
+  const sensor = { ...logSensor({ fileName, rows, recordings, annotate, speedup, parts, noun: "message" }), texts };
+  return sharedWithin === undefined ? sensor : withSharedTimes(sensor);
+}
+
+/** A sampling phase for each node would pull the reports of one incident apart. */
+function withSharedTimes(sensor: Sensor): Sensor {
+  return {
+    ...sensor,
+    isSynchronous: true,
+    assumptions: (...site) => [
+      ...(sensor.assumptions?.(...site) ?? []),
+      "Events with one name count as one incident across nodes (sensor.sharedWithin), which the first report to arrive detects. All nodes replay the log in step, without a sampling phase.",
+    ],
+  };
 }

@@ -35,7 +35,10 @@ const WARNINGS = {
 };
 
 /** The set-up warnings that are part of a longer example's answer: MiniLM does not fit into an nRF52840. */
-const SET_UP_WARNINGS = { "scenarios/machine-messages.yaml": ["weights-reloaded"] };
+const SET_UP_WARNINGS = {
+  "scenarios/machine-messages.yaml": ["weights-reloaded"],
+  "scenarios/studies/incidents.yaml": ["weights-reloaded", "weights-reloaded"],
+};
 
 it("the list has every example once", () => {
   const files = globSync("scenarios/{,studies/,classics/}*.yaml", { cwd: root });

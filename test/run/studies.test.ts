@@ -44,7 +44,7 @@ const WITH_WARMUP = [
 
 describe("a shipped study", () => {
   it.each(studies)("%s runs and is cited in the manual", (name) => {
-    const keepsOwnDuration = name === "published-claims" || /^(cluster|ternary-model)/.test(name);
+    const keepsOwnDuration = /^(published-claims|incidents|cluster|ternary-model)/.test(name);
     const duration = SHORT[name] ?? (keepsOwnDuration ? undefined : "5 min");
     const { protocols } = runShipped(`studies/${name}`, [
       ...(duration === undefined ? [] : [`duration=${duration}`]),

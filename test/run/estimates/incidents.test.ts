@@ -51,7 +51,7 @@ describe.runIf(hasKind("text"))("shared incidents", () => {
   });
 
   it("the delay runs from the first report, even if that is lost", () => {
-    const { metrics, alarms } = simulate(ONE, "faults=[{ kind: jammed, who: [c], at: 4 min, for: 5 min }]");
+    const { metrics, alarms } = simulate(ONE, "faults=[{ who: [c], at: 4 min, for: 5 min }]");
     expect(metrics.detectionDelayS.max).toBeCloseTo(60, 0);
     expect(alarms).toMatchObject([{ node: "c", delayS: metrics.detectionDelayS.max }]);
   });

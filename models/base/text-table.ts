@@ -44,10 +44,10 @@ export class TextTable {
     return this.#indices.get(text);
   }
 
-  /** An index that the texts share which differ in numbers alone; see {@link withoutNumbers}. */
+  /** An index that the texts share which differ only in words with digits. */
   templateOf(index: number): number {
     if (this.#templates === undefined) {
-      const masked = this.texts.map(withoutNumbers);
+      const masked = this.texts.map(maskDigits);
       const indices = new Map(masked.map((one, at) => [one, at]));
       this.#templates = masked.map((one) => indices.get(one)!);
     }
@@ -69,10 +69,8 @@ export function quotedText(text: string): string {
   return `“${characters.length > MAX_QUOTED_LENGTH ? `${characters.slice(0, MAX_QUOTED_LENGTH - 1).join("")}…` : shown}”`;
 }
 
-/** Matches numbers with sign, decimals or grouping, and times of day: "-4.5", "1,204", "12:30". Skips digits in codes such as E218. */
-const NUMBER = /(?<![\p{L}\p{N}_-])[+\u2212-]?\p{N}+(?:[.,:/]\p{N}+)*(?![\p{L}\p{N}_])/gu;
-
-/** Replaces each number in a text with `#`. */
-export function withoutNumbers(text: string): string {
-  return text.replace(NUMBER, "#");
+/** Replaces each word that contains a digit with `#`, since a log's identifiers and addresses vary like its readings. */
+function maskDigits(text: string): string {
+  // Only ASCII letters join a word, since some scripts write a whole sentence without spaces.
+  return text.replace(/[\w\p{Nd}]+/gu, (word) => (/\p{Nd}/u.test(word) ? "#" : word));
 }

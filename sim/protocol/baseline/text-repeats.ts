@@ -10,7 +10,7 @@ export const RECENT_TEXTS_MAX = 256;
 export const REPEAT_PARAMETERS = describe({
   numbers: flag({
     optional: true,
-    doc: "For texts, with delta: 0: whether numbers are compared. false: a text that differs in numbers alone is a repeat; codes such as E218 still count. Texts are sent whole. Default: true.",
+    doc: "For texts, with delta: 0: whether numbers are compared. false: a text that differs only in words with digits, such as 21, 0x1f or E218, is a repeat. Texts are sent whole. Default: true.",
   }),
   within: quantity("time", {
     optional: true,

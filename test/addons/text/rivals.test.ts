@@ -28,9 +28,9 @@ function simulate(protocol: string, set: readonly string[] = [], texts = TEXTS) 
 describe("repeats", () => {
   it.each([
     ["numbers: true", [0, 1, 2, 3, 4, 6, 7]],
-    ["numbers: false", [0, 2, 3, 4, 6, 7]],
+    ["numbers: false", [0, 2, 3, 4, 6]],
     ["within: 150 s", [0, 1, 2, 5, 6, 7]],
-    ["numbers: false, within: 150 s", [0, 2, 3, 5, 6, 7]],
+    ["numbers: false, within: 150 s", [0, 2, 3, 5, 6]],
   ])("are suppressed with %s", (settings, sent) => {
     expect(simulate(`kind: mqtt-deadband, delta: 0, ${settings}`).sent).toEqual(sent);
     expect(simulate(`kind: mqtt-sn, delta: 0, ${settings}`).sent).toEqual(sent);

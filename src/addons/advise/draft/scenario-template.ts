@@ -69,13 +69,13 @@ seed: "1"`;
 }
 
 /** Renders example settings for nodes, radio, channel and battery. */
-function deploymentLines(log: DraftedLog, copies: number): string {
+function deploymentLines(log: DraftedLog, copies: number, queue = ""): string {
   return `nodes:
 ${isShared(log) ? `  count: ${copies}\n` : ""}  board: nrf52840
   gateways: 1
   placement: { kind: grid, spacing: 25 m }
   mains: relays # relays are mains-powered, as with Thread and Zigbee. If all run on batteries: none
-radio: { kind: ieee802154, txPower: 0 dBm, leaves: { kind: sleepy-leaf, pollInterval: 236 s } } # the others sleep, and poll as often as OpenThread does
+radio: { kind: ieee802154, txPower: 0 dBm, ${queue}leaves: { kind: sleepy-leaf, pollInterval: 236 s } } # the others sleep, and poll as often as OpenThread does
 channel: { environment: office } # or factory, urban, open-field: path loss and fading. For your own site: resonance calibrate
 battery: { kind: linear, capacity: 2000 mAh }`;
 }
@@ -185,6 +185,8 @@ function formatPeriodSetting(periodS: number): string {
 const SHARED_LOG_NODES = 8;
 /** Messages come in bursts, so the gaps between them are no deadline. Our choice. */
 const MESSAGE_GRACE = "1 min";
+/** These frames hold about the 4 KB that an MQTT client queues, so bursts and long texts do not count against datagrams alone. */
+const MESSAGE_QUEUE_FRAMES = 40;
 
 /**
  * Renders the site of a text log, without encoder and protocols, and notes on how the log was parsed.
@@ -197,7 +199,7 @@ export function draftTextScenario(detected: DetectedTextLog, path: string, copie
 ${durationLine(detected, copies)}
 
 # Board, distances and battery are not in the log: replace these examples with yours ("resonance list boards").
-${isShared(detected) ? "# The log is of one node. With a greater count, each node reads it from a different offset.\n" : ""}${deploymentLines(detected, copies)}
+${isShared(detected) ? "# The log is of one node. With a greater count, each node reads it from a different offset.\n" : ""}${deploymentLines(detected, copies, `queue: ${MESSAGE_QUEUE_FRAMES}, `)}
 
 sensor:
   kind: text

@@ -34,10 +34,10 @@ const WARNINGS = {
   "scenarios/studies/published-claims.yaml": 1,
 };
 
-/** The set-up warnings that are part of a longer example's answer: MiniLM does not fit into an nRF52840. */
+/** The set-up warnings that are part of a longer example's answer: MiniLM does not fit into an nRF52840, and vectors need a list of texts. */
 const SET_UP_WARNINGS = {
   "scenarios/machine-messages.yaml": ["weights-reloaded"],
-  "scenarios/studies/incidents.yaml": ["weights-reloaded", "weights-reloaded"],
+  "scenarios/studies/incidents.yaml": ["new-texts", "weights-reloaded", "weights-reloaded", "new-texts"],
 };
 
 it("the list has every example once", () => {

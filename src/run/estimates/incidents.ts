@@ -51,10 +51,11 @@ function groupReports({ nodes, durationUs, samplePeriodUs }: TruthInput): NodeRe
   const inTimeOrder = byNode
     .flatMap(({ events }, node) => Array.from(events?.startUs ?? [], (startUs, event) => ({ node, event, startUs })))
     .sort((a, b) => a.startUs - b.startUs);
-  const latest = new Map<number, { id: string; incident: Report[]; openUntilUs: number }>();
+  const latest = new Map<string, { id: string; incident: Report[]; openUntilUs: number }>();
   for (const { node, event, startUs } of inTimeOrder) {
     const { events, reports } = byNode[node];
-    const [sensor, subject, endUs] = [nodes[node].sensor!, events!.subjects[event], events!.endUs[event]];
+    const [sensor, endUs] = [nodes[node].sensor!, events!.endUs[event]];
+    const subject = sensor.subjects!.nameOf(events!.subjects[event]);
     if (startUs > (latest.get(subject)?.openUntilUs ?? -1))
       latest.set(subject, { id: `${node}/${event}`, incident: [], openUntilUs: 0 });
     const open = latest.get(subject)!;

@@ -82,12 +82,13 @@ function detectFormat({ file, timestamp, value, node }: CsvSettings, log: LogTex
 /** `undefined` if the default format serves, or none does; the sensor then names the setting at fault. */
 function detectTextFormat({ file, timestamp, text: value, node }: TextSettings, log: LogText): TableFormat | undefined {
   const fileName = baseName(file);
+  let isReadable = false;
   try {
     toRecordings(
       readRows(log.pieces(), fileName, { timestamp, value, node }, undefined, () => 0),
       fileName,
     );
-    return undefined;
+    isReadable = true;
   } catch (error) {
     if (!(error instanceof SettingError)) throw error;
   }
@@ -95,9 +96,12 @@ function detectTextFormat({ file, timestamp, text: value, node }: TextSettings, 
   for (const hints of [{ timestamp, value, node: node ?? null }, {}]) {
     try {
       const format = detectTextLog(log, fileName, hints)?.format;
+      // The default format would take a date in digits for Unix time.
+      if (isReadable && format?.time !== "log" && format?.time !== "compact") return undefined;
       if (format !== undefined) return format;
     } catch (error) {
       if (!(error instanceof SettingError)) throw error;
+      if (isReadable) return undefined;
       if (error instanceof LogError && error.path === "format.time") throw toSettingError(error);
     }
   }

@@ -118,13 +118,14 @@ describe("a log of messages", () => {
     expect(() => detect(text)).toThrow("no two distinct times");
   });
 
-  it("has its format detected for a scenario, unless its first line names the columns", () => {
-    const formatOf = (head: string) =>
+  it("has its format detected for a scenario, unless the default format serves", () => {
+    const formatOf = (head: string, row = "2026-03-%d 06:%m:00,%t") =>
       detectSensorFormat({ kind: "text", file: "a.csv", timestamp: "time", text: "text" } as never, () => ({
-        log: toLogText(logOf("2026-03-%d 06:%m:00,%t", head)),
-        sha256: head,
+        log: toLogText(logOf(row, head)),
+        sha256: head + row,
       }))?.format;
     expect(formatOf("# An export\n#\ntime,text")).toMatchObject({ names: 3, data: 4 });
+    expect(formatOf("time,text", "202603%d06%m,%t")?.time).toBe("compact");
     expect(formatOf("time,text")).toBeUndefined();
   });
 });

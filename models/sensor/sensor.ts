@@ -86,8 +86,11 @@ export interface Subjects {
   at(ordinal: number): number;
   /** The subject's name in the log. */
   nameOf(subject: number): string;
-  /** Whether any node produced this text for this subject (0: irrelevant). */
-  isAbout(text: number, subject: number): boolean;
+  /**
+   * Whether any node produced this text for this subject (0: irrelevant).
+   * @param written the text for which it was received. Where subjects are only severities, it must also have that one's words.
+   */
+  isAbout(text: number, subject: number, written?: number): boolean;
   /** If set, all nodes' events on one subject are one incident, while their messages are at most this far apart. */
   readonly sharedWithinUs?: number | undefined;
 }

@@ -1,4 +1,5 @@
 /** Records what a protocol's filter did with the first texts of a run. */
+
 import { US_PER_S } from "../../models/base/units.ts";
 import type { SampleBlock } from "../../sim/host.ts";
 import type { SampleWatcher } from "../../sim/node/sample-scheduler.ts";
@@ -6,6 +7,7 @@ import type { Observer } from "../../sim/observer.ts";
 import type { Comparing, Comparison } from "../../sim/protocol/mesh/change-comparison.ts";
 import type { World } from "../../sim/world.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
+import { textAt } from "./estimates/subject-events.ts";
 import type { TextDecision, TextDecisions } from "./result.ts";
 import type { BuiltProtocol } from "./setup/protocol.ts";
 
@@ -95,13 +97,11 @@ export class TextRecord implements Observer, SampleWatcher {
 
   #describe(node: number, ordinal: number, { judgement, isSent }: Entry): TextDecision {
     const { name, sensor } = this.#world.spec.nodes[node];
-    const written = new Float64Array(1);
-    sensor!.read(ordinal, ordinal + 1, written, new Uint8Array(1));
     return {
       node: name,
       atS: sensor!.timeUs(ordinal) / US_PER_S,
       // A faulty sensor gives the filter another text than the one written.
-      text: sensor!.texts!.textOf(judgement?.value ?? written[0]),
+      text: sensor!.texts!.textOf(judgement?.value ?? textAt(sensor!, ordinal)),
       distance: judgement?.comparison?.found ?? null,
       threshold: judgement?.comparison?.limit ?? null,
       outcome: isSent ? "sent" : judgement ? "unsent" : "unread",

@@ -156,6 +156,17 @@ export const PROTOCOL_CODES = {
     cause: "Most lines in a log's second half are new, so real receivers could not read their vectors or codes.",
     remedy: "Write `payload: text` for Resonance, and `payload: compact` in place of `code`.",
   },
+  "misread-texts": {
+    level: "warning",
+    cause:
+      "Receivers took texts for others. It is a note if each kept its labelled topic, or its words apart from numbers.",
+    remedy: "Align encoders that differ, add anchors, or write `payload: text`.",
+  },
+  "mixed-encoders": {
+    level: "note",
+    cause: "The nodes encode texts with different encoders.",
+    remedy: "Read `understoodShare` beside the PDR.",
+  },
   "foreign-texts": {
     level: "warning",
     cause: "The texts seem not to be in the encoder's language.",

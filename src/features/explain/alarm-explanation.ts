@@ -1,15 +1,17 @@
 /** Explains why an alarm was missed or how it was detected, using only the causes in a trace. */
 
 import { formatRoundedDuration } from "../../../models/base/durations.ts";
+import { quotedText } from "../../../models/base/text-table.ts";
 import { quoted } from "../../../models/data/table/name-text.ts";
 import type { World } from "../../../sim/world.ts";
 import { type AlarmRule, alarmBounds } from "../../run/estimates/alarm-intervals.ts";
 import type { UpdateSeries } from "../../run/estimates/estimate-record.ts";
 import { rulesFor } from "../../run/estimates/evaluation-rules.ts";
+import { ordinalAt, textAt } from "../../run/estimates/subject-events.ts";
 import type { TimePhrases } from "../../run/text/run-dates.ts";
 import { formatCountOf, formatFigure, formatNameList, formatReading, formatTimes } from "../../run/text/text-format.ts";
 import { describeSensorFaults } from "./active-faults.ts";
-import type { Alarm } from "./alarms.ts";
+import { type Alarm, SINK_SLOT } from "./alarms.ts";
 import { type Cause, embedCause, explainStall } from "./frame-losses.ts";
 import { type Journey, traceJourneys } from "./message-journeys.ts";
 import { findWaits } from "./message-waits.ts";
@@ -221,7 +223,7 @@ function describeDelay(context: AlarmContext, { publishedUs }: Journey, row: num
 function describeEstimate(context: AlarmContext): readonly string[] {
   const { recorder, alarm, untilUs, when } = context;
   const { built, names } = recorder;
-  if (built.audience.rules.bySubject === true && alarm.state === undefined) return [];
+  if (built.audience.rules.bySubject === true && alarm.state === undefined) return describeMisreading(context);
   const sinks = formatNameList([...recorder.sinks].map((node) => names[node]!));
   const estimates = recorder.sinkEstimates(alarm.node, untilUs);
   if (alarm.state !== undefined) return describeHeldState(context, sinks, estimates);
@@ -240,6 +242,25 @@ function describeEstimate(context: AlarmContext): readonly string[] {
   const value = estimates.value(last);
   if (Number.isNaN(value)) return [];
   return [`So ${sinks} still had ${formatReading(value, built)}, received ${when.at(estimates.atUs(last))}.`];
+}
+
+/** The first of an alarm's texts that arrived, but was taken for another. */
+function describeMisreading({ recorder, alarm, untilUs }: AlarmContext): string[] {
+  const sensor = recorder.built.world.nodes[alarm.node]!.sensor!;
+  if (sensor.texts === undefined || sensor.texts.lessons !== undefined) return [];
+  const updates = recorder.record.updates(SINK_SLOT, alarm.node);
+  const subjects = recorder.sinkEstimates(alarm.node, untilUs);
+  for (let i = 0; i < updates.length && updates.atUs(i) <= untilUs; i++) {
+    const takenUs = updates.takenUs(i);
+    if (takenUs < alarm.beginUs || takenUs >= alarm.endUs || !Number.isNaN(subjects.value(i))) continue;
+    const sinks = formatNameList([...recorder.sinks].map((node) => recorder.names[node]!));
+    const written = quotedText(sensor.texts.textOf(textAt(sensor, ordinalAt(sensor, takenUs))));
+    const read = sensor.texts.texts[updates.value(i)];
+    return [
+      `${sinks} read ${read ? quotedText(read) : "no known text"} in place of ${written}, which is no detection.`,
+    ];
+  }
+  return [];
 }
 
 /** The state that the subscribers held when a change was detected or missed. */

@@ -152,9 +152,9 @@ function splicedSubjects(
       ordinal < cut ? (before?.at(ordinal) ?? 0) : offsetSubject(after?.at(ordinal - cut + skipped) ?? 0),
     nameOf: (subject) =>
       (subject < SECOND_SUBJECT_BASE ? before?.nameOf(subject) : after?.nameOf(subject - SECOND_SUBJECT_BASE)) ?? "",
-    isAbout(text, subject) {
-      if (subject >= SECOND_SUBJECT_BASE) return after?.isAbout(text, subject - SECOND_SUBJECT_BASE) ?? false;
-      const matchesBefore = before?.isAbout(text, subject) ?? subject === 0;
+    isAbout(text, subject, written) {
+      if (subject >= SECOND_SUBJECT_BASE) return after?.isAbout(text, subject - SECOND_SUBJECT_BASE, written) ?? false;
+      const matchesBefore = before?.isAbout(text, subject, written) ?? subject === 0;
       return matchesBefore || (subject === 0 && (after?.isAbout(text, 0) ?? true));
     },
   };

@@ -59,6 +59,11 @@ const RULES: { readonly [need in MetricNeed]: NeedRule } = {
     noun: "samples that are labelled with states",
     remedy: "Write a sensor of the kind windows or bearing",
   },
+  texts: {
+    mayBeMet: (settings) => hasSensorOtherThan(settings, [...SINGLE_READINGS, ...WINDOWS, "quantities"]),
+    noun: "messages that are texts",
+    remedy: "Write a sensor of the kind text",
+  },
   alarm: {
     mayBeMet: (settings) => hasAudienceLimit(settings, "alarm"),
     noun: "a sensor with an alarm rule",

@@ -104,7 +104,7 @@ function describeSubjectEvents({ grace }: EvaluationRules, sensing: readonly Nod
     ];
   return [
     isOfTexts
-      ? `An event is a run of a node's texts on the same topic; a subscriber detects it if any of them arrives, in any wording, ${until}, and is assumed to understand it.`
+      ? `An event is a run of a node's texts on the same topic; a subscriber detects it if any of them arrives ${until}, and is read as a text on that topic. Where events have only a severity, it must be read as the same words, apart from numbers.`
       : `An event is a run of a node's samples with the same label; a subscriber detects it if any of them arrives ${until}, and is assumed to recognise it from the readings.`,
   ];
 }

@@ -38,8 +38,8 @@ export function subjectEvents(sensor: SensorSeries, first: number, endUs: number
 }
 
 /**
- * Any sample of an event that arrives within the grace period after its end detects it, whatever its wording. A text taken for another
- * subject is a false alarm.
+ * Any sample of an event that arrives within the grace period after its end detects it, unless it is misread. A text taken for another
+ * alarm is a false alarm.
  * @param onDetected called once per detected event
  * @param warmupUs earlier false alarms are not counted
  * @returns the number of false alarms
@@ -58,8 +58,8 @@ export function detectSubjectEvents(
   for (let i = 0; i < updates.length; i++) {
     const text = updates.value(i);
     if (Number.isNaN(text)) continue;
-    const subject = subjects.at(ordinalAt(sensor, updates.takenUs(i)));
-    if (!subjects.isAbout(text, subject)) {
+    const subject = conveyedSubject(sensor, updates, i);
+    if (Number.isNaN(subject)) {
       if (!subjects.isAbout(text, 0) && updates.atUs(i) >= warmupUs) falseAlarms++;
       continue;
     }
@@ -78,10 +78,24 @@ export function subjectEstimates(updates: UpdateSeries, sensor: SensorSeries): U
     ...updates,
     value(i) {
       if (subjects === undefined || Number.isNaN(updates.value(i))) return updates.value(i) * 0;
-      const subject = subjects.at(ordinalAt(sensor, updates.takenUs(i)));
-      return subjects.isAbout(updates.value(i), subject) ? subject : Number.NaN;
+      return conveyedSubject(sensor, updates, i);
     },
   };
+}
+
+/** The subject of the i-th update's sample; NaN if what the subscriber read does not convey it. */
+function conveyedSubject(sensor: SensorSeries, updates: UpdateSeries, i: number): number {
+  const ordinal = ordinalAt(sensor, updates.takenUs(i));
+  const subject = sensor.subjects!.at(ordinal);
+  const written = sensor.texts && textAt(sensor, ordinal);
+  return sensor.subjects!.isAbout(updates.value(i), subject, written) ? subject : Number.NaN;
+}
+
+/** The index of a sample's text. */
+export function textAt(sensor: Pick<SensorSeries, "read">, ordinal: number): number {
+  const value = new Float64Array(1);
+  sensor.read(ordinal, ordinal + 1, value, new Uint8Array(1));
+  return value[0];
 }
 
 /** The ordinal of the sample taken at `takenUs`. */

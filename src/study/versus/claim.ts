@@ -1,7 +1,7 @@
 /** Decides what can be said of two arms: which gains, by how much, and at what price. */
 
 import { metricValue } from "../../run/metrics/metric-value.ts";
-import { LIFETIME, MEAN_CURRENT, MESSAGES_SAVED, MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import { LIFETIME, MEAN_CURRENT, MESSAGES_SAVED, MISSED_ALARMS, UNDERSTOOD } from "../../run/metrics/registry.ts";
 import { chooseCostMetric, type Decision, EQUIVALENCE_MARGIN } from "../conclusion/index.ts";
 import { chooseErrorMetric, EQUAL_ERROR_FACTOR, isErrorMetric } from "../error-metric.ts";
 import {
@@ -13,12 +13,13 @@ import {
   messageMetric,
   valuesBySeed,
 } from "../estimate.ts";
-import { type Arm, completedRuns } from "../study.ts";
+import { type Arm, completedRuns, mayMisreadTexts } from "../study.ts";
 
 /** A quality is notably worse if its loss exceeds the other's by both a factor and an amount. The gravest is first. Our choices. */
 export const QUALITIES = {
   pdr: { factor: 1.1, amount: 0.02 },
   missed: { factor: 1.25, amount: 0.02 },
+  understood: { factor: 1.1, amount: 0.02 },
   error: { factor: EQUAL_ERROR_FACTOR, amount: 0.0025 },
   accuracy: { factor: EQUAL_ERROR_FACTOR, amount: 0.01 },
   latency: { factor: 1.5, amount: 0.1 },
@@ -59,6 +60,7 @@ export function chooseAspects({ study, rule, isAsked }: Decision): readonly (rea
   const hasEnergy = study.radio !== "link" && chooseCostMetric(study) !== "bytes";
   const metrics = {
     ...(study.hasTexts && { saved: MESSAGES_SAVED, missed: MISSED_ALARMS }),
+    ...(mayMisreadTexts(study) && { understood: UNDERSTOOD }),
     messages: messageMetric(study.arms),
     bytes: "bytesOnAir",
     ...(hasEnergy && { energy: "energyJ", current: MEAN_CURRENT, lifetime: asked.find(isLifetime) ?? LIFETIME }),
@@ -100,7 +102,9 @@ export function contrast(
   if (aspect === "saved") return measured;
   if (isQuality(aspect)) {
     const { factor, amount } = QUALITIES[aspect];
-    const losses = measured.values.map((value) => (aspect === "pdr" || aspect === "accuracy" ? 1 - value : value));
+    const losses = measured.values.map((value) =>
+      ["pdr", "accuracy", "understood"].includes(aspect) ? 1 - value : value,
+    );
     const isNotable = Math.max(...losses) >= factor * Math.min(...losses) && Math.abs(own - other) >= amount;
     if (!isNotable) return { ...measured, outcome: "alike" };
     const others = valuesBySeed(b, metric);

@@ -1,6 +1,6 @@
 /** Compares filters of texts, by the messages that they save at equal missed alarms. */
 
-import { MESSAGES_SAVED, MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import { MESSAGES_SAVED, MISSED_ALARMS, UNDERSTOOD } from "../../run/metrics/registry.ts";
 import { estimateMetric } from "../estimate.ts";
 import type { Arm } from "../study.ts";
 import { QUALITIES } from "./claim.ts";
@@ -18,12 +18,14 @@ export const savedBy = (side: Side): number => meanOf(side, MESSAGES_SAVED) ?? 0
 const fewestMisses = (sides: readonly Side[]): number =>
   sides.reduce((fewest, one) => Math.min(fewest, missedBy(one) ?? 0), 1);
 
-/** Of the sides within a share of misses, the one that saves most. Misses and then bytes break ties. */
+/** Of the sides within a share of misses, the one that saves most. Misses, misread texts and then bytes break ties. */
 function bestWithin<One extends Side>(sides: readonly One[], mayMiss: number): One | undefined {
   const by = (metric: string, a: One, b: One): number => meanOf(a, metric)! - meanOf(b, metric)!;
   return sides
     .filter((one) => (missedBy(one) ?? 0) <= mayMiss)
-    .sort((a, b) => savedBy(b) - savedBy(a) || by(MISSED_ALARMS, a, b) || by("bytesOnAir", a, b))
+    .sort(
+      (a, b) => savedBy(b) - savedBy(a) || by(MISSED_ALARMS, a, b) || by(UNDERSTOOD, b, a) || by("bytesOnAir", a, b),
+    )
     .at(0);
 }
 

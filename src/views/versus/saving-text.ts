@@ -4,6 +4,12 @@ import type { Aspect } from "../../study/versus/claim.ts";
 import type { VersusPair } from "../../study/versus/versus.ts";
 import { distinctFigures } from "./contrast-text.ts";
 
+/** The share of one side's delivered texts that are misread, such as "50 %"; `undefined` if none are. */
+export function misreadText({ contrasts }: VersusPair, side: number): string | undefined {
+  const understood = contrasts.find(({ aspect }) => aspect === "understood")?.values[side] ?? 1;
+  return understood < 1 ? `${distinctFigures([100 * (1 - understood)], "%")[0]} %` : undefined;
+}
+
 /** The sentences that open the comparison of a pair with a `saving`. @param names those of its sides, with their swept settings */
 export function savingText({ saving, contrasts, role, sides }: VersusPair, names: readonly string[]): string {
   const { misses, threshold } = saving!;

@@ -15,7 +15,7 @@ import { capital, joinList } from "../protocols/metric-text.ts";
 import { type SummaryColumn, summaryColumn } from "../summary/columns.ts";
 import { clauseText, distinctFigures, intervalText, outcomeText, predicateText } from "./contrast-text.ts";
 import { footingText, sentText } from "./footing-text.ts";
-import { savingText } from "./saving-text.ts";
+import { misreadText, savingText } from "./saving-text.ts";
 
 /** Our choices: the combinations of factors that get a table, those that a line names, and the lines on what else differs. */
 const [TABLES_MAX, PLACES_MAX, DIFFERENCES_MAX] = [2, 3, 4];
@@ -104,8 +104,12 @@ function clauses(contrasts: readonly Contrast[], { columnOf }: Context): string 
 /** For texts, what is saved and missed precedes the costs. The table has that for a second Resonance. */
 function pairLines(pair: VersusPair, context: Context, previous?: VersusPair): readonly string[] {
   const names = pair.sides.map((side) => nameOf(side, context));
+  const misread = names.flatMap((name, side) => {
+    const share = misreadText(pair, side);
+    return share ? `With ${name}, ${share} of the texts are misread.` : [];
+  });
   return [
-    ...(pair.saving && pair.role !== "variant" ? [savingText(pair, names)] : []),
+    ...(pair.saving && pair.role !== "variant" ? [[savingText(pair, names), ...misread].join(" ")] : []),
     ...(pair.claim ? [sentence(pair, context, previous)] : []),
   ];
 }
@@ -125,6 +129,7 @@ function sentence(pair: VersusPair, context: Context, previous?: VersusPair): st
   const interval = (role === "stock" || main.isUncertain) && intervalText(main);
   const unknown = namesOfUnknown(missedLimit ? [] : sides, context);
   const measure = main.aspect === "lifetime" && main.metric !== LIFETIME ? ` by ${metricNoun(main.metric)}` : "";
+  const misread = misreadText(pair, subject);
   const parts = [
     `${name} ${predicateText(main)} ${rival}${measure}${interval ? ` (95 % CI of the ratio: ${interval})` : ""}`,
     pair.saving && main.aspect !== "bytes" && "encoding included",
@@ -132,6 +137,7 @@ function sentence(pair: VersusPair, context: Context, previous?: VersusPair): st
     price && (isRepeated ? "but at the same price as above" : `but ${gain ? "" : "with "}${price}`),
     missedLimit &&
       `${price ? "and" : "but"} ${missedLimit.isCertain ? "misses" : "may miss"} the limit on ${metricNoun(missedLimit.metric)}`,
+    misread && `${price || missedLimit ? "and" : "but"} ${misread} of its texts are misread`,
     unknown.length > 0 && `${price ? "and" : "but"} the later quality of ${joinList(unknown)} is not known`,
   ];
   return `${parts.filter(Boolean).join(", ")}.`;

@@ -63,7 +63,9 @@ export class EventColumn {
   /** A value that is only a flag or severity, and so identifies no incident. Among other values, 1 is a serial number. */
   findSeverity(): string | undefined {
     const names = [...this.#subjects.keys()].slice(1);
-    return names.find((name) => this.#isSeverity(name) && (name !== "1" || names.length === 1));
+    const isSerial = (name: string) => name === "1" && names.length > 1;
+    // In `SEVERITIES`, log4j's highest level would also change where released logs' events begin.
+    return names.find((name) => (this.#isSeverity(name) || /^fatal$/i.test(name)) && !isSerial(name));
   }
 
   /** The subject that {@link addCell} assigned to the same name. */

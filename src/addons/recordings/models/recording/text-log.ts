@@ -2,6 +2,8 @@
 
 import { SettingError } from "../../../../../models/base/setting-error.ts";
 import { TextTable } from "../../../../../models/base/text-table.ts";
+import { haveSameWords } from "../../../../../models/encoder/same-words.ts";
+import type { Subjects } from "../../../../../models/sensor/sensor.ts";
 import { LineTally } from "../table/line-tally.ts";
 import { EventColumn } from "./event-column.ts";
 import type { CellReader } from "./rows.ts";
@@ -55,11 +57,17 @@ export class TextCollector {
     return new Set([...this.#textSubjectPairs].filter((pair) => pair >= MAX_TEXTS).map((pair) => pair % MAX_TEXTS));
   }
 
-  readonly meanings = {
-    isAbout: (text: number, subject: number): boolean =>
-      this.#textSubjectPairs.has(this.events.originalOf(subject) * MAX_TEXTS + text),
-    nameOf: (subject: number): string => this.events.nameOf(subject),
-  };
+  /** What the log's texts mean. Call it once all rows are read. */
+  meanings(texts: TextTable): Pick<Subjects, "isAbout" | "nameOf"> {
+    // Texts on one topic are paraphrases, but unrelated faults have the same severity.
+    const hasTopics = this.events.findSeverity() === undefined;
+    return {
+      isAbout: (text, subject, written = text) =>
+        this.#textSubjectPairs.has(this.events.originalOf(subject) * MAX_TEXTS + text) &&
+        (hasTopics || subject === 0 || haveSameWords(texts, text, written)),
+      nameOf: this.events.nameOf,
+    };
+  }
 
   #intern(text: string, line: number): number {
     const existing = this.#indices.get(text);

@@ -1,0 +1,70 @@
+/** Compares the texts that subscribers identified with those that were sent. */
+
+import { setAndReturn } from "../../../models/base/set-and-return.ts";
+import type { TextTable } from "../../../models/base/text-table.ts";
+import { haveSameWords } from "../../../models/encoder/same-words.ts";
+import { applySensorFaults } from "../../../sim/faults/sensor-faults.ts";
+import type { WorldSpec } from "../../../sim/world-spec.ts";
+import type { EstimateRecord } from "./estimate-record.ts";
+import { subscribedSlots } from "./evaluated-subscribers.ts";
+import { ordinalAt, textAt } from "./subject-events.ts";
+
+/** The deliveries of one text that were read as one other. Both are indices of the site's texts. */
+export interface Confusion {
+  readonly sent: number;
+  /** NaN if the vector matched no text. */
+  readonly readAs: number;
+  count: number;
+}
+
+export interface Understanding {
+  readonly texts: TextTable;
+  readonly delivered: number;
+  readonly misread: number;
+  /** Whether any text was read as one that has neither its wording nor its labelled topic. */
+  readonly changesMeaning: boolean;
+  /** The commonest first. */
+  readonly confusions: readonly Confusion[];
+}
+
+/**
+ * Scores the deliveries to the evaluated subscribers after the warm-up; `undefined` without texts, and for questions.
+ * @param encodes whether the protocol uses an encoder. Otherwise, a delivery without a value carries no text.
+ */
+export function scoreUnderstanding(
+  record: EstimateRecord,
+  spec: WorldSpec,
+  encodes: boolean,
+): Understanding | undefined {
+  const { nodes, warmupUs = 0 } = spec;
+  const texts = nodes.find(({ sensor }) => sensor?.texts)?.sensor?.texts;
+  if (texts === undefined || texts.lessons !== undefined) return undefined;
+  const byPair = new Map<string, Confusion>();
+  const totals = { delivered: 0, misread: 0, changesMeaning: false };
+  // A stuck sensor sends another text than the log's, which is not the receiver's error.
+  const measured = applySensorFaults(spec, new Set());
+  for (const [node, { sensor }] of nodes.entries()) {
+    if (sensor?.texts === undefined) continue;
+    for (const slot of subscribedSlots(record.evaluated, node)) {
+      const updates = record.updates(slot, node);
+      for (let i = 0; i < updates.length; i++) {
+        const [readAs, takenUs] = [updates.value(i), updates.takenUs(i)];
+        const isRepeat = i > 0 && takenUs === updates.takenUs(i - 1) && Object.is(readAs, updates.value(i - 1));
+        if (isRepeat || updates.atUs(i) < warmupUs || (Number.isNaN(readAs) && !encodes)) continue;
+        totals.delivered++;
+        const ordinal = ordinalAt(sensor, takenUs);
+        const sent = textAt(measured[node].sensor!, ordinal);
+        if (readAs === sent) continue;
+        totals.misread++;
+        const key = `${sent} ${readAs}`;
+        (byPair.get(key) ?? setAndReturn(byPair, key, { sent, readAs, count: 0 })).count++;
+        const subject = sensor.subjects?.at(ordinal) ?? 0;
+        totals.changesMeaning ||= !(
+          (sensor.subjects?.isAbout(readAs, subject, sent) ?? true) &&
+          (subject !== 0 || haveSameWords(texts, readAs, sent))
+        );
+      }
+    }
+  }
+  return { texts, ...totals, confusions: [...byPair.values()].sort((a, b) => b.count - a.count) };
+}

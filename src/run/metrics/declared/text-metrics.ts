@@ -1,0 +1,25 @@
+/** Whether the subscribers identify the texts that they receive. */
+import type { Understanding } from "../../estimates/understanding.ts";
+import type { MetricDeclarations } from "../metric-types.ts";
+import { optionalMetric } from "./constructors.ts";
+
+export const TEXT_METRICS = {
+  understoodShare: optionalMetric("number", "", {
+    needs: "texts",
+    label: "understood",
+    aliases: ["texts understood"],
+    better: "more",
+    isShare: true,
+    trials: ({ transmissions = 1 }) => transmissions,
+    doc: "share of the delivered texts that the subscriber identifies as exactly the text sent, among `siteTexts`; `null` if none is delivered",
+    compute: (scores) => (scores?.delivered ? (scores.delivered - scores.misread) / scores.delivered : null),
+    rows: [{ as: "percent" }],
+  }),
+  siteTexts: optionalMetric("number", "", {
+    needs: "texts",
+    label: "distinct texts",
+    doc: "number of the site's distinct texts, among which the receiver of a vector chooses",
+    compute: (scores) => scores?.texts.texts.length ?? null,
+    rows: [{ as: "size" }],
+  }),
+} satisfies MetricDeclarations<Understanding | undefined>;

@@ -1,9 +1,9 @@
 title: Sensors with separately trained encoders
 description: >
-  What does it cost if sensors do not share an encoder? In `resonance-aligned`, each first sends 192 anchors, from which the
-  gateway solves for a rotation (Procrustes alignment). They show in the warm-up bytes; afterwards, the error is that of a shared
-  encoder. In `encoders-replaced`, all encoders change without notice, and messages are misread until the next probe, half an hour
-  later.
+  What does it cost if sensors do not share an encoder? In `resonance-unaligned`, messages arrive, and the gateway misreads them.
+  In `resonance-aligned`, each sensor first sends 192 anchors, from which the gateway solves for a rotation (Procrustes alignment).
+  They show in the warm-up bytes; afterwards, the error is that of a shared encoder. In `encoders-replaced`, all encoders change
+  without notice, and messages are misread until the next probe, half an hour later.
 seed: hall-1
 duration: 4 h
 warmup: 10 min
@@ -19,5 +19,6 @@ protocols:
   mqtt-deadband: { delta: 6 Hz } # plain numbers need no encoder
   resonance: { threshold: 0.1, route: tree } # a shared encoder; its vectors are trits
   resonance-i8: { kind: resonance, threshold: 0.1, route: tree, vector: i8 } # the same in 8 bits, which a rotated vector needs
+  resonance-unaligned: { kind: resonance, threshold: 0.1, route: tree, vector: i8, alignment: { with: nobody } } # the control
   resonance-aligned: { threshold: 0.1, alignment: { anchors: 192 } }
   encoders-replaced: { kind: resonance-aligned, threshold: 0.1, alignment: { anchors: 192, replaced: 2.5 h } }

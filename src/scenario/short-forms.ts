@@ -231,7 +231,7 @@ function inferAlignment(root: MutableSettings): void {
   root.protocols = Object.fromEntries(entries);
   changeProtocols(root, (entry) => {
     const { alignment } = entry;
-    if (!isSettings(alignment) || !isTrained(entry)) return false;
+    if (!isSettings(alignment) || alignment.with === "nobody" || !isTrained(entry)) return false;
     const { from = "recordings" } = alignment;
     return {
       alignment: { from, ...(from === "recordings" && { anchors: 64 }), residual: 1.2, probe: "off", ...alignment },

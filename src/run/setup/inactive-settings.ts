@@ -2,6 +2,7 @@
 
 import { isLabel } from "../../../sim/protocol/baseline/window-codec.ts";
 import { TREE_HOPS_MAX } from "../../../sim/protocol/mesh/tree-route.ts";
+import { EXCHANGE_KEYS } from "../../../sim/protocol/resonance/alignment/settings.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { InactiveRule } from "../../../sim/radio/radio-model.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
@@ -26,7 +27,7 @@ interface AnyProtocolSettings {
   readonly kind: string;
   readonly report?: { readonly kind: string; readonly heartbeat?: unknown };
   readonly encoder?: { readonly kind: string };
-  readonly alignment?: { readonly preloaded?: boolean; readonly replaced?: number | "never" };
+  readonly alignment?: { readonly with?: string; readonly preloaded?: boolean; readonly replaced?: number | "never" };
   readonly forward?: { readonly kind: string };
   readonly [name: string]: unknown;
 }
@@ -220,6 +221,11 @@ function protocolRules(entry: AnyProtocolSettings, settings: Settings): Inactive
       hasWindows || encoder?.kind === "list",
       ["alignment.noise"],
       "trained encoders differ by themselves, so no noise is added",
+    ],
+    [
+      entry.alignment?.with === "nobody",
+      EXCHANGE_KEYS.map((key) => `alignment.${key}`),
+      "nobody aligns (with: nobody)",
     ],
     [entry.alignment?.preloaded === true, ["alignment.frame"], "no anchors are sent (preloaded: true)"],
     [

@@ -52,7 +52,10 @@ describe("a start-up within the measured time", () => {
   });
 });
 
-const ALIGNED = ["encoder.dimensions=16", "protocols={ resonance: { threshold: 0.2, alignment: { encoders: 2 } } }"];
+const ALIGNED = [
+  "encoder.dimensions=16",
+  "protocols={ resonance: { threshold: 0.2, alignment: { encoders: 2, anchors: 1000 } } }",
+];
 const alignment = (setting: string) => `protocols.resonance.alignment.${setting}`;
 const warningOf = (...set: string[]) =>
   runText(SENSORS, set).diagnostics!.find(({ code }) => code === "not-settled" || code === "startup-unfinished");

@@ -140,9 +140,16 @@ function advantageOf(claim: Claim | undefined): number {
   return claim.subject === 0 ? own : 1 / own;
 }
 
+/** How well the lead does. For texts, that is what it saves beyond its rival, and more misses outweigh any saving. */
+function standingOf({ saving, contrasts, claim }: VersusPair): number {
+  if (saving === undefined) return advantageOf(claim);
+  const [own, other] = contrasts.find(({ aspect }) => aspect === "saved")!.values;
+  return own - other - (saving.misses === "more" || saving.misses === "unmatched" ? 2 : 0);
+}
+
 function findExtremes(pairs: readonly VersusPair[]): number[] {
   return [...Map.groupBy(pairs, ({ role }) => role).values()].flatMap((some) => {
-    some.sort((a, b) => advantageOf(b.claim) - advantageOf(a.claim) || 0);
+    some.sort((a, b) => standingOf(b) - standingOf(a) || 0);
     return [...new Set([some[0], some.at(-1)!])].map((pair) => pairs.indexOf(pair));
   });
 }

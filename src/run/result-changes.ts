@@ -19,6 +19,7 @@ export type ModelPart =
   | "texts"
   | "text-networks"
   | "float32"
+  | "minimum-interval"
   | "link-files"
   | "faults"
   | "accelerator"
@@ -485,6 +486,18 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     {
       onlyWith: ["texts", "float32"],
       text: "With `vector: float32`, a protocol filters and sends a text encoder's floats instead of its trits, unless the encoder states a `form`.",
+    },
+    {
+      onlyWith: ["minimum-interval"],
+      text: "A change that comes within `reporting.apart` of the last report is sent when that interval ends, instead of being dropped.",
+    },
+    {
+      onlyWith: ["texts", "tables"],
+      text: "A log of messages has no period: it starts at the node's boot, its last messages are sent too, and an alarm lasts until the next message. Log lines keep repeated stretches, and more of their times and levels are recognised.",
+    },
+    {
+      onlyWith: ["tables"],
+      text: "Logs are read correctly with merged cells, Parquet durations, no heading above the times, or dates in several columns.",
     },
   ],
 };

@@ -214,7 +214,7 @@ export const nodesSetting = setting({
       source: "own definition: synchronised starts would be an artefact",
     }),
     samplingPhase: choice(["random", "aligned"], {
-      doc: "Whether each node samples at a random phase, uniform in the sampling period, or starting at its boot.",
+      doc: "Whether each node samples at a random phase, uniform in the sampling period, or starting at its boot. A log of messages has no period, and always starts at the boot.",
       default: "random",
       source: "own definition: synchronous sampling would be an artefact",
     }),

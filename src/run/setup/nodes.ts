@@ -72,7 +72,9 @@ export function buildNodes(
     const index = isGateway ? 0 : sensing++;
     if (sender === undefined) return node;
     const { sensor, path, destinations } = sender;
-    const phase = settings.samplingPhase === "aligned" ? 0 : uniform(deriveKey(phaseKey, name), 0);
+    // A log of messages has no period, and so no phase.
+    const isAligned = settings.samplingPhase === "aligned" || (sensor.hasRecordedTimes && sensor.texts !== undefined);
+    const phase = isAligned ? 0 : uniform(deriveKey(phaseKey, name), 0);
     const phaseUs = Math.floor(phase * sensor.periodUs);
     const key = deriveKey(sensorKey, name);
     const original = settings.originals?.get(name);

@@ -51,7 +51,7 @@ export function buildLogTime({ world, scenario }: DatedRun): LogTime | undefined
   return {
     zone: format?.zone === undefined ? "UTC" : "",
     stretches,
-    periodMs: log.periodUs / US_PER_MS,
+    periodMs: world.nodes.some(({ sensor }) => sensor?.texts) ? 1000 : log.periodUs / US_PER_MS,
     speedup: log.speedup,
   };
 }

@@ -37,6 +37,7 @@ const USES: { readonly [part in ModelPart]: (settings: Settings) => boolean } = 
   texts: ({ sensor }) => (sensor.kind as string) === "text",
   "text-networks": (settings) => hasSetting(settings, "backend"),
   float32: ({ protocols }) => hasSetting(protocols, "vector", (value: unknown) => value === "float32"),
+  "minimum-interval": (settings) => hasSetting(settings, "apart", (value: unknown) => value !== 0),
   "link-files": ({ topology, channel }) => topology?.kind === "file" || channel?.links !== undefined,
   faults: ({ faults = [] }) => faults.length > 0,
   accelerator: (settings) =>

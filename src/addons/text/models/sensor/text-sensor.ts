@@ -40,7 +40,7 @@ const parameters = describe({
   sharedWithin: quantity("time", {
     minimum: 0,
     optional: true,
-    doc: "Declares that the names in `event` hold across nodes. Events with one name are one incident, which any report detects, if each begins within this simulated time of an earlier one's last message. Nodes then replay the log in step, whatever `nodes.samplingPhase` says. Left out: each node's events are its own.",
+    doc: "Declares that the names in `event` hold across nodes. Events with one name are one incident, which any report detects, if each begins within this simulated time of an earlier one's last message. Nodes then replay the log in step. Left out: each node's events are its own.",
   }),
   node: csvParameters.node,
   format: csvParameters.format,
@@ -122,14 +122,14 @@ function createLogSensor(
   return sharedWithin === undefined ? sensor : withSharedTimes(sensor);
 }
 
-/** A sampling phase for each node would pull the reports of one incident apart. */
+/** The nodes' boot times would pull the reports of one incident apart. */
 function withSharedTimes(sensor: Sensor): Sensor {
   return {
     ...sensor,
     isSynchronous: true,
     assumptions: (...site) => [
       ...(sensor.assumptions?.(...site) ?? []),
-      "Events with one name count as one incident across nodes (sensor.sharedWithin), which the first report to arrive detects. All nodes replay the log in step, without a sampling phase.",
+      "Events with one name count as one incident across nodes (sensor.sharedWithin), which the first report to arrive detects. All nodes replay the log in step.",
     ],
   };
 }

@@ -94,3 +94,15 @@ it("has a column where encoders differ, even if they agree, and none for one enc
   expect(columnsOf(agreeing)).toContain("understoodShare");
   expect(columnsOf(simulate({ set: ["encoder=letter-grams"] }))).not.toContain("understoodShare");
 });
+
+it.each([
+  [["1 kB", "3 MB"], ["2 (b.csv)"]],
+  [
+    ["3 MB", "3 MB"],
+    ["1 (a.csv)", "2 (b.csv)"],
+  ],
+])("names the encoders that a warning concerns, with sizes of %j", (sizes, encoders) => {
+  const list = sizes.map((size, i) => `{ kind: table, file: ${"ab"[i]}.csv, operations: 6000000, size: ${size} }`);
+  const { diagnostics } = simulate({ set: [`encoder=[${list}]`] }).result;
+  expect(diagnostics!.filter(({ code }) => code === "weights-reloaded")).toMatchObject([{ values: { encoders } }]);
+});

@@ -80,10 +80,10 @@ it("finds no misreading in protocols that send the text, even from a stuck senso
 });
 
 it("lists the confusions, and states the share in each sentence of the comparison", () => {
-  const { tables, versus } = runAnswer(simulate({}).result);
-  expect(tables.find(({ id }) => id === "misread")!.groups.flatMap(({ rows }) => rows)).toMatchObject([
-    { label: "“Filter clogged”", cells: ["“Fire”", "2"] },
-    { label: "“Fire”", cells: ["“Filter clogged”", "1"] },
+  const { sections, versus } = runAnswer(simulate({}).result);
+  expect(sections.find(({ id }) => id === "misread")!.lines.map((line) => line.match(/(?<=“).*?(?=”)/gu))).toEqual([
+    ["Filter clogged", "Fire"],
+    ["Fire", "Filter clogged"],
   ]);
   expect(versus!.lines.map((line) => line.includes("25 %"))).toEqual([true, true]);
 });

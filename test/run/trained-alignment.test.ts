@@ -85,8 +85,14 @@ describe("independently trained encoders", () => {
     expect(recordings.filter(({ isHeldOut }) => isHeldOut)).toEqual([]);
   });
 
+  it.each(["vector=trit5", "framing=v-frame"])("align with nobody as with alignment off: %s", (setting) => {
+    const set = ["duration=1 min", "warmup=0 s", `protocols.p.${setting}`];
+    expect(metricsOf("{ with: nobody }", ...set)).toEqual(metricsOf("off", ...set));
+  });
+
   it.each([
     ["{ encoders: 3 }", "encoders"],
+    ["{ encoders: 3, with: nobody }", "encoders"],
     ["{ with: gateway }", "with"],
     ["{ replaced: 5 min }", "replaced"],
     ["{ anchors: 100000 }", "anchors"],

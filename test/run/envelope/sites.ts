@@ -71,7 +71,7 @@ export function partsOf(site) {
   const flood = { threshold: 0.15, route: "flood", ttl: 30 };
   const plain = site.gateways ? { threshold: 0.15 } : flood;
   const phase = hasChecks(site) && { phase: { coupling: site.coupling }, radio: { listening: { phase: "steered" } } };
-  const alignment = { encoders: 3, anchors: site.dimensions + 8 };
+  const alignment = { encoders: 3 };
   const adding = (off, part) => ({ off, on: { ...off, ...part } });
   return {
     ...(site.gateways && { flood: adding(plain, flood) }),
@@ -79,8 +79,8 @@ export function partsOf(site) {
     probabilistic: adding(flood, { forward: "probabilistic" }),
     "v-frame": adding(plain, { framing: "v-frame" }),
     ...(phase && { phase: adding(flood, phase) }),
-    alignment: adding(plain, { alignment: { encoders: 3 } }),
-    "few anchors": adding(plain, { alignment }),
+    alignment: adding(plain, { alignment }),
+    "published anchors": adding(plain, { alignment: { ...alignment, anchors: 1000 } }),
     ...(site.gateways && { "with gateway": adding(plain, { alignment: { ...alignment, with: "gateway" } }) }),
     "full stack": adding(flood, { framing: "v-frame", alignment, ...phase }),
   };

@@ -171,6 +171,7 @@ const SCENARIOS: readonly string[][] = [
   ),
   ...each("protocols.p", [
     "{ kind: resonance, alignment: {} }",
+    "{ kind: resonance, alignment: { with: nobody } }",
     "por",
     "resonance-por",
     "resonance-aligned",

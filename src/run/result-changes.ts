@@ -19,6 +19,7 @@ export type ModelPart =
   | "texts"
   | "text-networks"
   | "float32"
+  | "default-anchors"
   | "minimum-interval"
   | "link-files"
   | "faults"
@@ -498,6 +499,14 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     {
       onlyWith: ["tables"],
       text: "Logs are read correctly with merged cells, Parquet durations, no heading above the times, or dates in several columns.",
+    },
+    {
+      onlyWith: ["texts", "tables"],
+      text: "An alarm that a receiver reads as another of the same severity is missed, and raises a false alarm.",
+    },
+    {
+      onlyWith: ["default-anchors"],
+      text: "For rotated copies of one encoder, `alignment.anchors` defaults to the dimensions plus 8, instead of 1,000.",
     },
   ],
 };

@@ -21,7 +21,7 @@ export interface Understanding {
   readonly texts: TextTable;
   readonly delivered: number;
   readonly misread: number;
-  /** Whether any text was read as one that has neither its wording nor its labelled topic. */
+  /** Whether any text was read as one with another label or, without labels, with other words. */
   readonly changesMeaning: boolean;
   /** The commonest first. */
   readonly confusions: readonly Confusion[];
@@ -60,8 +60,7 @@ export function scoreUnderstanding(
         (byPair.get(key) ?? setAndReturn(byPair, key, { sent, readAs, count: 0 })).count++;
         const subject = sensor.subjects?.at(ordinal) ?? 0;
         totals.changesMeaning ||= !(
-          (sensor.subjects?.isAbout(readAs, subject, sent) ?? true) &&
-          (subject !== 0 || haveSameWords(texts, readAs, sent))
+          sensor.subjects?.isAbout(readAs, subject, sent) ?? haveSameWords(texts, readAs, sent)
         );
       }
     }

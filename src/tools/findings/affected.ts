@@ -43,6 +43,7 @@ const USES: { readonly [part in ModelPart]: (settings: Settings) => boolean } = 
   accelerator: (settings) =>
     hasSetting(settings, "accelerator", ({ kind }) => kind !== "cpu") || hasSetting(settings, "energy"),
   alignment: ({ protocols }) => hasSetting(protocols, "alignment"),
+  "default-anchors": ({ protocols }) => hasSetting(protocols, "alignment", ({ anchors }) => anchors === undefined),
   "replaced-encoders": ({ protocols }) => hasSetting(protocols, "replaced", (value) => typeof value === "number"),
   meshcore: ({ protocols }) => Object.values(protocols).some(({ kind }) => kind === "meshcore"),
   "mqtt-sn": ({ protocols }) => Object.values(protocols).some(({ kind }) => kind === "mqtt-sn"),

@@ -7,6 +7,8 @@ if (complaint !== undefined) throw new Error(complaint);
 
 export const {
   ask,
+  blockI8,
+  blockQ4,
   cache,
   critique,
   decodeEvent,

@@ -12,6 +12,7 @@ export {
 } from "../sim/protocol/resonance/semantic-event.ts";
 export { type Packing, VectorError } from "../sim/protocol/resonance/vector/packing.ts";
 export { packings as vectorPackings } from "../sim/protocol/resonance/vector/packings.ts";
+export { blockI8, blockQ4 } from "../sim/protocol/resonance/vframe/block-scales.ts";
 export { type DecodeOptions, decodeFrame } from "../sim/protocol/resonance/vframe/decode.ts";
 export { type EncodeOptions, encodeFrame } from "../sim/protocol/resonance/vframe/encode.ts";
 export { FrameError } from "../sim/protocol/resonance/vframe/frame-error.ts";

@@ -1,9 +1,10 @@
 /**
  * Builders and parser for V-Frame messages. Slices by frame type: Think [hidden state]; Cache [keys, values]; Ask [query, context?]; Sync
  * [JSON]; Critique [divergence, dimension mask?, explanation JSON?].
- * A tensor is one slice, or a Q4 slice followed by its F16 scales. Q4 without scales holds integers, as in the published tests.
+ * A tensor is one slice, or an I8 or Q4 slice followed by its F16 scales. Without scales they hold integers, as in the published tests.
  */
 
+import { areBlockScales, blockValues } from "./block-scales.ts";
 import { FrameError } from "./frame-error.ts";
 import type { Frame, Slice } from "./frame-format.ts";
 import { DTYPE, type FrameType, TYPE, TYPE_NAMES } from "./frame-format.ts";
@@ -12,14 +13,14 @@ import { sliceValues } from "./tensor.ts";
 
 export type Message = Pick<Frame, "type" | "slices">;
 
-/** A tensor to send: one slice, or Q4 and its scales. */
+/** A tensor to send: one slice, or I8 or Q4 and its scales. */
 export type TensorSlices = Slice | readonly [quantised: Slice, scales: Slice];
 
 /** A tensor as received. */
 export interface Tensor {
   readonly shape: readonly number[];
   readonly slice: Slice;
-  /** For Q4 only. */
+  /** For I8 and Q4 only. */
   readonly scales?: Slice;
 }
 
@@ -89,6 +90,7 @@ function toSlices(tensor: TensorSlices): readonly Slice[] {
  * @throws FrameError as {@link sliceValues} does
  */
 export function tensorValues({ slice, scales }: Tensor): Float32Array {
+  if (scales !== undefined && areBlockScales(slice, scales)) return blockValues(slice, scales);
   return sliceValues(slice, scales === undefined ? undefined : sliceValues(scales));
 }
 
@@ -103,7 +105,7 @@ export function readMessage({ type, slices }: Message): MessageView {
     case TYPE.think:
       return reader.finish({ kind: "think", hidden: reader.tensor("hidden state") });
     case TYPE.cache:
-      return reader.finish({ kind: "cache", keys: reader.tensor("keys"), values: reader.tensor("values") });
+      return reader.finish({ kind: "cache", keys: reader.tensor("keys", 1), values: reader.tensor("values") });
     case TYPE.ask: {
       const query = reader.tensor("query");
       return reader.finish({ kind: "ask", query, ...(reader.hasMore && { context: reader.tensor("context") }) });
@@ -156,10 +158,15 @@ class SliceReader {
     return this.#slices[this.#next++];
   }
 
-  tensor(name: string): Tensor {
+  /** @param reserved slices that later tensors need, and that therefore are no block scales */
+  tensor(name: string, reserved = 0): Tensor {
     const slice = this.slice(name);
     const scales = this.#slices[this.#next];
-    if (slice.dtype !== DTYPE.q4 || scales?.dtype !== DTYPE.f16) return { shape: slice.shape, slice };
+    const isScaled =
+      slice.dtype === DTYPE.q4
+        ? scales?.dtype === DTYPE.f16
+        : this.#next + reserved < this.#slices.length && areBlockScales(slice, scales);
+    if (!isScaled) return { shape: slice.shape, slice };
     this.#next++;
     return { shape: slice.shape, slice, scales };
   }

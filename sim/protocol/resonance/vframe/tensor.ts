@@ -20,7 +20,7 @@ export type ErrorLocation = Pick<FrameErrorDetails, "offset" | "inBody">;
  * Number of elements in a shape.
  * @throws FrameError `shape-overflow` beyond the safe integers
  */
-function elementCount(shape: readonly number[], location: ErrorLocation = {}): number {
+export function elementCount(shape: readonly number[], location: ErrorLocation = {}): number {
   if (shape.includes(0)) return 0;
   let count = 1;
   for (const dimension of shape) {
@@ -97,7 +97,7 @@ function requireSparse(elements: number, shape: readonly number[], payload: Uint
 }
 
 /** Q4 goes from −8 to 7; a scale maps the largest magnitude to 7. */
-const Q4_LARGEST = 7;
+export const Q4_LARGEST = 7;
 const Q4_LOWEST = -8;
 
 /**
@@ -138,7 +138,7 @@ export function q4Slice(values: ArrayLike<number>, shape: readonly number[] = [v
 }
 
 /**
- * Quantises to a Q4 slice and an F16 slice of scales.
+ * Quantises to a Q4 slice and an F16 slice of scales. For hidden states use `blockQ4`: with one scale, an outlier erases the other values.
  * @param groupElements elements per scale; must divide their number. Default: all
  */
 export function scaledQ4(

@@ -98,7 +98,7 @@ export const inferenceSettings = describe({
     source: "own choice: a few sentences",
   }),
   states: choice([...PRECISIONS, "sparse"], {
-    doc: "Precision of transmitted hidden states: 16 bits an element, 8, 4 with a scale for each 32; sparse: the largest elements alone, with their indices.",
+    doc: "Precision of transmitted hidden states: 16 bits an element, or 8 or 4 with a scale for each 32; sparse: the largest elements alone, with their indices.",
     default: "f16",
     source: "ryssroad/resonant.layer-chan.tun: Think frames are F16",
   }),

@@ -7,7 +7,7 @@ import type { Slice } from "../../../../../sim/protocol/resonance/vframe/frame-f
 import { MODALITY } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
 import { type TensorSlices, think } from "../../../../../sim/protocol/resonance/vframe/message.ts";
 import { sliceValues, sparseSlice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
-import { i8Scale, type Precision, quantise } from "../latent/quantisation.ts";
+import { type Precision, quantise } from "../latent/quantisation.ts";
 
 export const FORMATS = ["v-frame", "tensor", "json"] as const;
 export type Format = (typeof FORMATS)[number];
@@ -33,17 +33,14 @@ const HTTP_HEAD =
  */
 export function createStateSizer(key: RngKey, width: number, encoding: StateEncoding): (tokens: number) => number {
   const f16Bytes = encodeFloat16(normals(key, 0, width));
-  const tensor =
-    encoding.states === "sparse"
-      ? sparsify(f16Bytes, encoding.kept)
-      : quantise(f16Bytes, encoding.states, i8Scale(f16Bytes));
+  const tensor = encoding.states === "sparse" ? sparsify(f16Bytes, encoding.kept) : quantise(f16Bytes, encoding.states);
   if (encoding.format === "v-frame") {
     const bytes = encodeStateFrame(tensor).length;
     return (tokens) => tokens * bytes;
   }
   const slices: readonly Slice[] = "payload" in tensor ? [tensor] : tensor;
   if (encoding.format === "json") {
-    const bytes = JSON.stringify(Array.from(sliceValues(slices[0]!))).length;
+    const bytes = slices.reduce((sum, slice) => sum + JSON.stringify(Array.from(sliceValues(slice))).length, 0);
     return (tokens) => HTTP_HEAD.length + tokens * bytes;
   }
   const bytes = slices.reduce((sum, { payload }) => sum + payload.length, 0);

@@ -174,7 +174,14 @@ export class LatentNode extends BaseNode {
   #deliver({ origin, timestampMs, f16Bytes }: LatentState, hops: number): void {
     this.#host.deliver(origin, timestampMs, Number.NaN, hops);
     if (this.#network.precision !== "f16")
-      this.#host.note("rounded", relativeError(f16Bytes, this.#generateState(origin, timestampMs, timestampMs)));
+      this.#host.note(
+        "rounded",
+        relativeError(
+          f16Bytes,
+          this.#generateState(origin, timestampMs, timestampMs),
+          this.#network.capabilities.dModel,
+        ),
+      );
   }
 
   /** With quantisation, the state is seeded by its timestamp, so that the gateway can regenerate it and measure the error. */

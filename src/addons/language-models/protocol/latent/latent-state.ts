@@ -49,12 +49,14 @@ export interface ChunkPlan {
 /** Elements per frame, leaving room for a parity frame to wrap a whole data frame. */
 export function chunkElements({ frameBytes, kind, parity, seal }: ChunkPlan, precision: Precision): number {
   const tensors = kind === "think" ? 1 : 2;
-  const slices = precision === "q4" ? 2 * tensors : tensors;
+  const scaleSlices = precision === "f16" ? 0 : tensors;
+  // A slice of scales has a second dimension.
+  const overheadBytes = frameOverhead(tensors + scaleSlices) + scaleSlices * DIMENSION_BYTES;
   const tag = seal ? TAG_BYTES : 0;
   const parityBytes = parity === undefined ? 0 : frameOverhead(2) + PARITY_JSON_BYTES + SHARD_LENGTH_BYTES + tag;
-  const payloadBytes = frameBytes - parityBytes - frameOverhead(slices) - tag;
+  const payloadBytes = frameBytes - parityBytes - overheadBytes - tag;
   const elements = Math.floor((payloadBytes * GROUP_ELEMENTS) / GROUP_BYTES[precision]);
-  return elements - (elements % (precision === "q4" ? tensors * GROUP_ELEMENTS : tensors));
+  return elements - (elements % (precision === "f16" ? tensors : tensors * GROUP_ELEMENTS));
 }
 
 /** Frames needed for a state of this many elements, and an upper bound for the bytes of all, including HEAD and TAIL. */
@@ -70,22 +72,20 @@ function frameOverhead(slices: number): number {
 }
 
 /**
- * Splits a state into messages; for a cache, half of each is keys and half values.
+ * Splits a state into messages; for a cache, half of each is keys and half values. An odd element goes to the keys.
  * @param elements per frame
- * @param step see {@link i8Scale}
  */
 export function splitState(
   { f16Bytes }: LatentState,
   kind: ChunkPlan["kind"],
   elements: number,
   precision: Precision = "f16",
-  step = 1,
 ): readonly Message[] {
   const messages: Message[] = [];
-  const tensor = (bytes: Uint8Array) => quantise(bytes, precision, step);
+  const tensor = (bytes: Uint8Array) => quantise(bytes, precision);
   for (let at = 0; at < f16Bytes.length; at += elements * FLOAT16_BYTES) {
     const chunk = f16Bytes.subarray(at, at + elements * FLOAT16_BYTES);
-    const half = chunk.length / 2;
+    const half = Math.ceil(chunk.length / FLOAT16_BYTES / 2) * FLOAT16_BYTES;
     messages.push(
       kind === "think" ? think(tensor(chunk)) : cache(tensor(chunk.subarray(0, half)), tensor(chunk.subarray(half))),
     );
@@ -93,12 +93,9 @@ export function splitState(
   return messages;
 }
 
-/**
- * A state's metadata for HEAD.
- * @param step the scale, for I8 only
- */
-export function headExtensions({ origin, timestampMs, hops }: LatentState, step?: number): JsonObject {
-  return { "x-origin": origin, "x-time": timestampMs, "x-hops": hops, ...(step !== undefined && { "x-step": step }) };
+/** A state's metadata for HEAD. */
+export function headExtensions({ origin, timestampMs, hops }: LatentState): JsonObject {
+  return { "x-origin": origin, "x-time": timestampMs, "x-hops": hops };
 }
 
 /** Reassembles the state of a complete stream; `undefined` if HEAD lacks its metadata. */
@@ -106,6 +103,7 @@ export function reassembleState(
   extensions: JsonObject | undefined,
   frames: readonly DecodedFrame[],
 ): LatentState | undefined {
+  // Up to 0.12, I8 had one scale for a whole state, in `x-step`.
   const { "x-origin": origin, "x-time": timestampMs, "x-hops": hops, "x-step": step = 1 } = extensions ?? {};
   if (typeof origin !== "string" || !isCount(timestampMs) || !isCount(hops) || typeof step !== "number")
     return undefined;

@@ -37,7 +37,7 @@ const parameters = describe({
     source: "ryssroad/resonant.layer-chan.tun, python/send_think.py: a hidden state of 2048",
   }),
   precision: choice([...PRECISIONS, "adaptive"], {
-    doc: "Precision of transmitted elements: 16 bits, 8, or 4 with a scale for each 32. adaptive: the finest precision whose measured transfer time keeps up with the state rate.",
+    doc: "Precision of transmitted elements: 16 bits, or 8 or 4 with a scale for each 32. adaptive: the finest precision whose measured transfer time keeps up with the state rate.",
     default: "f16",
     source: "ryssroad/resonant.layer-chan.tun: Think frames are F16; it plans to choose by the link's quality",
   }),

@@ -5,7 +5,7 @@ import { MODALITY } from "../../../../../sim/protocol/resonance/vframe/frame-for
 import type { StreamControl } from "../vstream/control-frames.ts";
 import { type SenderState, type StreamOptions, StreamSender } from "../vstream/sender.ts";
 import { chunkElements, headExtensions, type LatentState, splitState } from "./latent-state.ts";
-import { i8Scale, type Precision } from "./quantisation.ts";
+import type { Precision } from "./quantisation.ts";
 import type { LatentNetwork } from "./session.ts";
 
 type OutgoingStream = {
@@ -82,9 +82,8 @@ export class OutgoingStreams {
   }
 
   open(streamId: number, latent: LatentState, precision: Precision): void {
-    const step = precision === "i8" ? i8Scale(latent.f16Bytes) : undefined;
-    const messages = splitState(latent, this.#network.kind, chunkElements(this.#network, precision), precision, step);
-    const sender = new StreamSender(messages, this.#streamOptions(streamId, latent, step));
+    const messages = splitState(latent, this.#network.kind, chunkElements(this.#network, precision), precision);
+    const sender = new StreamSender(messages, this.#streamOptions(streamId, latent));
     const openedUs = this.#host.clockUs();
     this.#streams.push({ openedUs, latent, sender, attempts: 0, missing: "", dueUs: null });
   }
@@ -153,14 +152,14 @@ export class OutgoingStreams {
     if (this.#cursor >= this.#streams.length) this.#cursor = 0;
   }
 
-  #streamOptions(streamId: number, latent: LatentState, step?: number): StreamOptions {
+  #streamOptions(streamId: number, latent: LatentState): StreamOptions {
     const { parity, compresses, capabilities } = this.#network;
     return {
       streamId,
       spaceHash32: capabilities.spaceHash32,
       modality: MODALITY.mixed,
       direction: "initiator",
-      extensions: headExtensions(latent, step),
+      extensions: headExtensions(latent),
       ...(parity !== undefined && { parity }),
       ...(compresses && { zstd: "when-smaller" }),
       ...(this.#sealer !== undefined && { sealer: this.#sealer }),

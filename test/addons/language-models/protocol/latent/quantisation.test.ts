@@ -15,7 +15,6 @@ import {
   splitState,
 } from "../../../../../src/addons/language-models/protocol/latent/latent-state.ts";
 import {
-  i8Scale,
   PRECISIONS,
   type Precision,
   relativeError,
@@ -35,13 +34,12 @@ const kinds = fc.constantFrom("think" as const, "cache" as const);
 function roundTrip(f16Bytes: Uint8Array, kind: "think" | "cache", precision: Precision) {
   const latent = { origin: "node-1", timestampMs: 5, hops: 0, f16Bytes };
   const plan = { frameBytes: 640, kind, parity: undefined, seal: false };
-  const step = precision === "i8" ? i8Scale(f16Bytes) : undefined;
   const common = { streamId: 1, frameSeq: 1n, spaceHash32: 0, modality: MODALITY.mixed };
-  const wires = splitState(latent, kind, chunkElements(plan, precision), precision, step).map((message) =>
+  const wires = splitState(latent, kind, chunkElements(plan, precision), precision).map((message) =>
     encodeFrame({ ...message, ...common }),
   );
   const arrived = reassembleState(
-    headExtensions(latent, step),
+    headExtensions(latent),
     wires.map((wire) => decodeFrame(wire)),
   )!;
   return { f16Bytes: arrived.f16Bytes, longest: Math.max(...wires.map(({ length }) => length)) };
@@ -51,8 +49,7 @@ describe("elements", () => {
   it("are exact in float16 and within half a quantisation step otherwise, and no frame is too long", () => {
     fc.assert(
       fc.property(elements, kinds, (values, kind) => {
-        const evenCount = values.slice(0, values.length - (values.length % 2));
-        const original = encodeFloat16(evenCount);
+        const original = encodeFloat16(values);
         const largest = values.reduce((most, value) => Math.max(most, Math.abs(value)), 0);
         // Signed 8-bit values reach 127, and 4-bit values 7.
         const steps = { f16: 0, i8: largest / 127, q4: largest / 7 };
@@ -62,8 +59,8 @@ describe("elements", () => {
           expect(f16Bytes.length).toBe(original.length);
           // Half a step, plus the rounding to float16.
           const boundPerElement = 0.51 * steps[precision] + largest / 1000;
-          const bound = precision === "f16" ? 0 : Math.sqrt(evenCount.length) * boundPerElement + 1e-6;
-          const errorNorm = relativeError(f16Bytes, original) * Math.hypot(...evenCount);
+          const bound = precision === "f16" ? 0 : Math.sqrt(values.length) * boundPerElement + 1e-6;
+          const errorNorm = relativeError(f16Bytes, original) * Math.hypot(...values);
           expect(errorNorm).toBeLessThanOrEqual(bound);
         }
       }),
@@ -79,7 +76,7 @@ describe("elements", () => {
 describe("an adaptive node", () => {
   /** Offers `count` states, one per second from `fromS`. A transfer takes `msPerBit` times the bits per element. */
   const afterStates = (initial: AdaptivePrecisionState, { count, msPerBit, fromS = 0 }) => {
-    const bits = { f16: 16, i8: 8, q4: 4.5 };
+    const bits = { f16: 16, i8: 8.5, q4: 4.5 };
     let state = initial;
     for (let n = 1; n <= count; n++) {
       state = recordOffer(state, (fromS + n) * 1e6);
@@ -124,8 +121,8 @@ protocols:
 `);
   const [f16, i8, q4] = ["f16", "i8", "q4"].map((name) => protocols[name].metrics);
   expect(f16.roundingError).toBeNull();
-  // A Gaussian state of 2048 elements spans about 3.5 σ, so the step is 3.5/127 σ and the RMS error is 1/√12 of a step.
-  expect(i8.roundingError!.mean).toBeCloseTo(3.5 / 127 / Math.sqrt(12), 2);
+  // The largest of 32 Gaussian magnitudes is about 2.4 σ, so the step is 2.4/127 σ and the RMS error is 1/√12 of a step.
+  expect(i8.roundingError!.mean).toBeCloseTo(2.4 / 127 / Math.sqrt(12), 3);
   expect(q4.roundingError!.mean).toBeGreaterThan(5 * i8.roundingError!.mean);
   expect(q4.roundingError!.max).toBeLessThan(0.15);
   expect(i8.bytesOnAir / f16.bytesOnAir).toBeLessThan(0.75);

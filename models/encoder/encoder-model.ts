@@ -4,7 +4,7 @@ import type { RngKey } from "../base/random.ts";
 import { ModelError } from "../base/setting-error.ts";
 import { isSymbolic, type SampleSymbols } from "../base/symbolic-samples.ts";
 import type { TextTable } from "../base/text-table.ts";
-import type { EncodeTexts } from "./text-network.ts";
+import type { EncodeTexts, ListWords } from "./text-network.ts";
 import type { Fingerprint } from "./trained/provenance.ts";
 
 /** Context in which an encoder is built. */
@@ -21,6 +21,7 @@ export interface EncoderContext extends SampleSymbols {
     | undefined;
   /** Supplies precomputed vectors for encoders that load asynchronously, since a run is synchronous. */
   readonly encoded?: EncodeTexts | undefined;
+  readonly words?: ListWords | undefined;
   /** Hashes the training groups of `signal`, with their labels. */
   readonly fingerprint?: (() => Fingerprint) | undefined;
 }

@@ -5,6 +5,7 @@ import type { Board } from "../../models/board/board.ts";
 import { boardCatalogue } from "../../models/board/catalogue.ts";
 import { findEnvironment } from "../../models/channel/environments.ts";
 import { BAND_HZ, defaultReferenceLoss } from "../../models/channel/path-loss.ts";
+import { networkOf } from "../../models/encoder/text-network.ts";
 import { DEFAULT_RADIO } from "../../sim/radio/catalogue.ts";
 import { findRadio } from "../../sim/radio/medium-factory.ts";
 import { CHANNEL_KEYS } from "./describe-channel.ts";
@@ -232,11 +233,26 @@ function inferAlignment(root: MutableSettings): void {
   changeProtocols(root, (entry) => {
     const { alignment } = entry;
     if (!isSettings(alignment) || alignment.with === "nobody" || !isTrained(entry)) return false;
-    const { from = "recordings" } = alignment;
-    return {
-      alignment: { from, ...(from === "recordings" && { anchors: 64 }), residual: 1.2, probe: "off", ...alignment },
-    };
+    const { from = takesWords(entry.encoder ?? root.encoder) ? "words" : "recordings" } = alignment;
+    const anchors = DEFAULT_ANCHORS.get(from);
+    // A map of texts can be good at a residual that is nearly random, so none is rejected.
+    const residual = hasWindows(root) ? 1.2 : 2;
+    return { alignment: { from, ...(anchors && { anchors }), residual, probe: "off", ...alignment } };
   });
+}
+
+/** Our choices, by the curves in docs/findings/alignment.md. */
+const DEFAULT_ANCHORS = new Map<unknown, number>([
+  ["recordings", 64],
+  ["words", 2000],
+]);
+
+/** Whether all encoders of a list can encode any text, and the first has a vocabulary. */
+function takesWords(encoder: unknown): boolean {
+  const list: unknown[] = isSettings(encoder) && Array.isArray(encoder.of) ? encoder.of : [];
+  const kinds = list.map((one) => (isSettings(one) ? one.kind : one));
+  const networks = kinds.map((kind) => (typeof kind === "string" ? networkOf({ kind }) : undefined));
+  return networks[0]?.format === "sentence" && !networks.includes(undefined);
 }
 
 /** If only some nodes relay, the others need not listen for neighbours. */

@@ -2,6 +2,7 @@
 import { globSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
+import { networkRunner } from "../../src/addons/assembled.ts";
 import { checkScenario } from "../../src/platform/node/scenario-file.ts";
 import { read, root } from "../../src/tools/project.ts";
 import { sweepHere } from "../support/threads-here.ts";
@@ -58,7 +59,9 @@ it.each(examples.filter(({ timeS }) => timeS <= QUICK_S))(
 it.each(examples.filter(({ timeS }) => timeS > QUICK_S))(
   "$file, which takes longer, is set up without a warning, unless that is its subject",
   ({ file }) => {
-    const { diagnostics } = checkScenario({ file: join(root, file), set: [], seed: undefined });
+    const check = () => checkScenario({ file: join(root, file), set: [], seed: undefined });
+    // Large sentence models take minutes.
+    const { diagnostics } = networkRunner?.withoutEncoding(check).value ?? check();
     // This is the set-up of a single run. A sweep tunes the filters for which that has placeholders.
     const warnings = diagnostics.filter(({ level, code }) => level === "warning" && code !== "placeholder-filter");
     expect(warnings.map(({ code }) => code)).toEqual(SET_UP_WARNINGS[file] ?? []);

@@ -1,7 +1,7 @@
 /** Opens a run from a scenario file, a result folder or a checkpoint. */
 import { readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import type { EncodeTexts } from "../../../models/encoder/text-network.ts";
+import type { EncodeTexts, TextNetwork } from "../../../models/encoder/text-network.ts";
 import type { Request } from "../../platform/node/command.ts";
 import {
   type OpenedFile,
@@ -98,6 +98,7 @@ export function runFileTexts({ parts }: OpenedRun): FileTexts {
   return Object.assign((written: string) => ownerOf(written)(written), {
     long: (written: string) => ownerOf(written).long?.(written),
     encoded: (...job: Parameters<EncodeTexts>) => ownerOf(job[0].path ?? "").encoded!(...job),
+    words: (network: TextNetwork) => ownerOf(network.path ?? "").words!(network),
   });
 }
 

@@ -24,7 +24,14 @@ import { inCell } from "../../scenario/problem.ts";
 import { type Scenario, simulatingOutOfRange } from "../../scenario/resolved.ts";
 import type { Parameters, SweptAxis } from "../../scenario/sweep/axis.ts";
 import { CellGrid } from "../../scenario/sweep/cell-grid.ts";
-import { type Cell, firstCell, parametersAt, sampleCells, withChanges } from "../../scenario/sweep/cells.ts";
+import {
+  type Cell,
+  firstCell,
+  firstCells,
+  parametersAt,
+  sampleCells,
+  withChanges,
+} from "../../scenario/sweep/cells.ts";
 import { droppedSettingWarnings } from "../../scenario/sweep/check-conditions.ts";
 import { firstValues, withAddedValues } from "../../scenario/sweep/find.ts";
 import { checkFind, type LoadedSweep, loadSweep } from "../../scenario/sweep/load-sweep.ts";
@@ -191,6 +198,7 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
     fingerprint: createHash("sha256").update(JSON.stringify(fingerprintInputs)).digest("hex"),
     encodeTexts() {
       for (const parameters of survey().withNetworks) tryOpen(parameters);
+      if (survey().withNetworks.length > 0) for (const { parameters } of anchorCells(study)) tryOpen(parameters);
       inputFiles.encodeTexts();
     },
     workloadWarnings: () => survey().workload,
@@ -275,6 +283,13 @@ function surveyCells({ axes, except, scenario }: LoadedSweep) {
     ...distinctDiagnostics(scenarios.flatMap(droppedSettingWarnings)),
   ];
   return { unused, workload: workloadWarnings(...scenarios), validation, withNetworks };
+}
+
+/** A cell for each combination of the settings that select word anchors and their models. */
+function anchorCells({ axes, except }: LoadedSweep): Iterable<Cell> {
+  const selects = /(^|\.)(alignment(\.(from|anchors|seed))?$|encoder\b)/u;
+  const group = axes.flatMap(({ paths }, axis) => (paths.some((path) => selects.test(path)) ? axis : []));
+  return firstCells(axes, except, [group]);
 }
 
 /** More than the values of all but long numeric ranges, and loaded in a fraction of a second. Our choice. */

@@ -8,6 +8,7 @@ import { build } from "../../run/setup/build.ts";
 import type { FileTexts } from "../../run/setup/file-texts.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
 import type { StoredVectors } from "../../run/store/stored-vectors.ts";
+import type { FreeSettings } from "../../scenario/description.ts";
 import type { FileKind } from "../../scenario/file-references.ts";
 import { simulatingOutOfRange } from "../../scenario/resolved.ts";
 import { neuralEncoders } from "../../scenario/trained-encoders.ts";
@@ -76,9 +77,14 @@ export class InputFiles {
   /** Adds the files of an opened scenario to {@link used}. */
   markUsed(opened: OpenedScenario): void {
     const { files, scenario } = opened;
-    const { sensor } = scenario.settings;
+    const { sensor, encoder, protocols } = scenario.settings;
+    // Word anchors are texts too, and the first model of a list supplies their words.
+    const anchors = Object.values(protocols).flatMap((one) => {
+      const { from, seed, anchors } = (one as { alignment?: FreeSettings }).alignment ?? {};
+      return from === "words" ? [one.encoder ?? encoder, seed, anchors] : [];
+    });
     for (const { network, settings } of neuralEncoders(scenario.settings)) {
-      const key = JSON.stringify([sensor, network, "numbers" in settings && settings.numbers]);
+      const key = JSON.stringify([sensor, anchors, network, "numbers" in settings && settings.numbers]);
       if (!this.withNetworks.has(key)) this.withNetworks.set(key, opened);
     }
     for (const file of files) {

@@ -1,7 +1,13 @@
 /** Supplies a scenario's neural encoders with vectors: those stored in its folder, or else computed ones. */
 import { dirname, resolve } from "node:path";
 import { UnusableEncoderError } from "../../../models/encoder/encoder-model.ts";
-import { type EncodeTexts, isCommit, networkKey, type TextNetwork } from "../../../models/encoder/text-network.ts";
+import {
+  type EncodeTexts,
+  isCommit,
+  type ListWords,
+  networkKey,
+  type TextNetwork,
+} from "../../../models/encoder/text-network.ts";
 import type { NetworkRunner } from "../../addons/addon.ts";
 import { networkRunner } from "../../addons/assembled.ts";
 import { withSetupErrors } from "../../run/setup/setup-error.ts";
@@ -51,27 +57,38 @@ export class TextVectors {
   }
 
   /**
-   * Returns the function that encoders call.
+   * Returns the functions that encoders call.
    * @param textOf returns the text of a file that a setting names
    */
-  encoder(textOf: (written: string) => string): EncodeTexts {
-    return (written, texts) => {
+  suppliers(textOf: (written: string) => string): { encoded: EncodeTexts; words: ListWords } {
+    const locate = (written: TextNetwork) => {
       const { path } = written;
       const reference = path === undefined ? undefined : parseModelReference(textOf(path));
       const network = { ...written, revision: reference?.modelSha256 ?? written.revision };
-      const key = networkKey(network);
-      const stored = this.#readStored().networks.get(key);
       const places = path === undefined ? [] : [resolve(this.#directory, path)];
       if (reference !== undefined) places.push(resolve(reference.original));
-      const encoded = texts.every((text) => stored?.has(text))
-        ? texts.map((text) => stored!.get(text)!)
-        : requireRunner().encode({ network, places, texts });
-      addVectors(
-        this.used,
-        key,
-        texts.map((text, at) => [text, encoded[at]]),
-      );
-      return encoded;
+      return { key: networkKey(network), network, places };
+    };
+    return {
+      encoded: (written, texts) => {
+        const { key, ...model } = locate(written);
+        const stored = this.#readStored().networks.get(key);
+        const encoded = texts.every((text) => stored?.has(text))
+          ? texts.map((text) => stored!.get(text)!)
+          : requireRunner().encode({ ...model, texts });
+        addVectors(
+          this.used,
+          key,
+          texts.map((text, at) => [text, encoded[at]]),
+        );
+        return encoded;
+      },
+      words: (written) => {
+        const { key, ...model } = locate(written);
+        const words = this.#readStored().words.get(key) ?? requireRunner().listWords(model);
+        this.used.words.set(key, words);
+        return words;
+      },
     };
   }
 

@@ -1,6 +1,6 @@
 /** Access to the input files that a scenario names. */
 
-import type { EncodeTexts } from "../../../models/encoder/text-network.ts";
+import type { EncodeTexts, ListWords } from "../../../models/encoder/text-network.ts";
 import type { StoredVectors } from "../store/stored-vectors.ts";
 
 /** A file in chunks, with a hash that identifies its content. */
@@ -13,6 +13,7 @@ export interface FileTexts {
   readonly long?: ((path: string) => LongText | undefined) | undefined;
   /** Text vectors from encoders that run outside the simulation. */
   readonly encoded?: EncodeTexts | undefined;
-  /** What `encoded` has supplied so far. */
+  readonly words?: ListWords | undefined;
+  /** What `encoded` and `words` have supplied so far. */
   readonly usedVectors?: StoredVectors;
 }

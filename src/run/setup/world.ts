@@ -305,6 +305,7 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
       text,
       long: text.long,
       encoded: text.encoded,
+      words: text.words,
       fingerprint: sensor.signalLabels && (() => trainingFingerprint(sensor.signal!, sensor.signalLabels!)),
     },
     sampled: () => {

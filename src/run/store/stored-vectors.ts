@@ -8,6 +8,8 @@ export interface StoredVectors {
   readonly commits: Map<string, string>;
   /** The vectors by `networkKey`, and then by text. */
   readonly networks: Map<string, Map<string, EncodedText>>;
+  /** The words from which anchors were drawn, by `networkKey`. */
+  readonly words: Map<string, readonly string[]>;
 }
 
 /** A vector is written as little-endian 32-bit floats, in Base64. */
@@ -15,14 +17,18 @@ type Row = readonly [text: string, operations: number, weightCount: number, vect
 
 interface Content {
   readonly commits: { readonly [name: string]: string };
-  readonly networks: readonly { readonly network: object; readonly texts: readonly Row[] }[];
+  readonly networks: readonly {
+    readonly network: object;
+    readonly texts: readonly Row[];
+    readonly words?: readonly string[] | undefined;
+  }[];
 }
 
 const FORMAT = 1;
 
 /** Returns a record without vectors. */
 export function noVectors(): StoredVectors {
-  return { commits: new Map(), networks: new Map() };
+  return { commits: new Map(), networks: new Map(), words: new Map() };
 }
 
 /** Adds a network's vectors to a record. */
@@ -46,6 +52,7 @@ export function formatStoredVectors(records: readonly StoredVectors[]): string |
     networks: Array.from(all.networks, ([key, texts]) => ({
       network: JSON.parse(key),
       texts: Array.from(texts, toRow),
+      words: records.find(({ words }) => words.has(key))?.words.get(key),
     })),
   };
   return JSON.stringify({ format: FORMAT, sha256: sha256Hex(JSON.stringify(content)), ...content });
@@ -60,7 +67,11 @@ export function parseStoredVectors(json: string, file: string): StoredVectors {
     const { format, sha256, ...content } = JSON.parse(json) as Content & { format: unknown; sha256: unknown };
     if (format !== FORMAT || sha256 !== sha256Hex(JSON.stringify(content))) throw new SyntaxError();
     const stored = { ...noVectors(), commits: new Map(Object.entries(content.commits)) };
-    for (const { network, texts } of content.networks) addVectors(stored, JSON.stringify(network), texts.map(fromRow));
+    for (const { network, texts, words } of content.networks) {
+      const key = JSON.stringify(network);
+      addVectors(stored, key, texts.map(fromRow));
+      if (words !== undefined) stored.words.set(key, words);
+    }
     return stored;
   } catch {
     const remedy = "Restore the file, or run the original scenario again.";

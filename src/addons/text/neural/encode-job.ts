@@ -3,8 +3,9 @@ import { EncoderError, UnusableEncoderError } from "../../../../models/encoder/e
 import type { EncodedText } from "../../../../models/encoder/text-network.ts";
 import type { EncodeRequest } from "../../addon.ts";
 
-/** A job without texts only finds a model's commit. */
+/** A job without texts only finds a model's commit, and its words if they are wanted. */
 export interface EncodeJob extends EncodeRequest {
+  readonly wantsWords?: true;
   /** The folder of the vector cache. */
   readonly cache: string;
   /** Whether a sentence model may neither be downloaded nor run. */
@@ -15,6 +16,8 @@ export interface EncodeResult {
   readonly revision: string | undefined;
   /** A dry job has no vectors unless all are cached. */
   readonly encoded: readonly EncodedText[] | undefined;
+  /** A dry job has none unless the model is on disk. */
+  readonly words?: readonly string[] | undefined;
 }
 
 /** An error loses its class between threads, so a refusal travels as data. */

@@ -18,8 +18,8 @@ const workerUrl = isSource
   ? () => bundledOrSource("src/addons/text/neural/encode-worker.ts")
   : () => new URL("./encode-worker.js", import.meta.url);
 
-/** A sweep encodes the same texts for thousands of runs. The size is that of the longest list of encoders. */
-const results = new BoundedCache<EncodeResult>(16);
+/** A sweep encodes the same texts for thousands of runs. The longest list has 16 encoders, each with a commit, texts and anchors. */
+const results = new BoundedCache<EncodeResult>(3 * 16 + 1);
 
 /** The state of {@link withoutEncoding}, while it runs. */
 let dryRun: { hasPlaceholders: boolean } | undefined;
@@ -45,6 +45,17 @@ export function findCommitSync(network: TextNetwork): string {
   return callWorker({ network, places: [], texts: [] }, defaultCacheFolder()).revision!;
 }
 
+/**
+ * The whole words in a sentence model's vocabulary.
+ * @throws EncoderError
+ */
+export function listWordsSync(model: Omit<EncodeRequest, "texts">): readonly string[] {
+  const { words } = callWorker({ ...model, texts: [], wantsWords: true }, defaultCacheFolder());
+  if (words !== undefined) return words;
+  dryRun!.hasPlaceholders = true;
+  return ["two", "placeholders"];
+}
+
 /** Runs a check in which no sentence model is downloaded or run. Placeholders stand for vectors that are not cached. */
 export function withoutEncoding<T>(check: () => T): DryOutcome<T> {
   dryRun = { hasPlaceholders: false };
@@ -56,7 +67,7 @@ export function withoutEncoding<T>(check: () => T): DryOutcome<T> {
   }
 }
 
-function callWorker(request: EncodeRequest, cache: string): EncodeResult {
+function callWorker(request: Omit<EncodeJob, "cache" | "isDry">, cache: string): EncodeResult {
   const job: EncodeJob = { ...request, cache, isDry: dryRun !== undefined && request.network.format === "sentence" };
   return results.get(sha256Hex(JSON.stringify(job)), () =>
     fromAnswer(callBlocking<EncodeJob, Answer<EncodeResult>>(workerUrl(), job)),

@@ -1,17 +1,20 @@
 /** Worker thread that supplies vectors while the calling thread blocks: it reads the cache, and has the missing ones computed. */
-import { basename } from "node:path";
+import { existsSync } from "node:fs";
+import { basename, join } from "node:path";
 import { EncoderError } from "../../../../models/encoder/encoder-model.ts";
+import { MODEL_FILES } from "../../../../models/encoder/sentence/model-settings.ts";
+import { readWords } from "../../../../models/encoder/sentence/vocabulary.ts";
 import { type EncodedText, networkKey, type TextNetwork } from "../../../../models/encoder/text-network.ts";
 import { formatCountWithNoun } from "../../../../reports/number-format.ts";
 import { codeHashes } from "../../../bundle/code-identity.ts";
 import { reportTask, serveBlockingCall } from "../../../platform/node/blocking-call.ts";
 import { sha256Hex } from "../../../run/store/sha256.ts";
 import { type EncodeJob, type EncodeResult, toAnswer } from "./encode-job.ts";
-import { cachedCommit } from "./hub/cache.ts";
+import { cachedCommit, snapshotFolder } from "./hub/cache.ts";
 import { fetchModel, resolveCommit } from "./hub/download.ts";
 import { hashModel } from "./model-hash.ts";
 import { encodeInThreads } from "./network-threads.ts";
-import { describeModel, isModelFile } from "./sentence/model-folder.ts";
+import { describeModel, isModelFile, jsonReader } from "./sentence/model-folder.ts";
 import { VectorCache } from "./vector-cache.ts";
 
 const BYTES_PER_MB = 1e6;
@@ -21,6 +24,7 @@ await serveBlockingCall((job: EncodeJob) => toAnswer(() => supplyVectors(job)));
 async function supplyVectors(job: EncodeJob): Promise<EncodeResult> {
   const revision = await findRevision(job);
   const network = { ...job.network, revision };
+  if (job.wantsWords) return { revision, encoded: [], words: await findWords({ ...job, network }) };
   const identity = sha256Hex(`${(await codeHashes()).networks} ${networkKey(network)}`);
   const cache = new VectorCache(job.cache, `${identity}-${network.backend}`);
   const known = new Map<string, EncodedText>();
@@ -51,6 +55,13 @@ async function supplyVectors(job: EncodeJob): Promise<EncodeResult> {
     await cache.withLock(encodeMissing, () => reportTask({ task: `Waiting for another process that runs ${name}` }));
   }
   return { revision, encoded: job.texts.map((text) => known.get(text)!) };
+}
+
+async function findWords(job: EncodeJob): Promise<readonly string[] | undefined> {
+  const { model, revision } = job.network;
+  const folder = findLocalModel(job) ?? snapshotFolder({ model: model! }, revision!);
+  if (model === undefined || existsSync(join(folder, MODEL_FILES.tokeniser))) return readWords(jsonReader(folder));
+  return job.isDry ? undefined : readWords(jsonReader(await download(job.network)));
 }
 
 async function findRevision({ network: { model, revision }, isDry }: EncodeJob): Promise<string | undefined> {

@@ -77,11 +77,23 @@ describe.each([FOLDER, HUB, GRAPH])("the folders of %s", (encoder) => {
   });
 });
 
+it("word anchors are stored for every cell, and `validate` fetches no vocabulary", async () => {
+  const { at, hub, json, digest, removeModels } = await createSite(`[${HUB}, ${FOLDER}]`);
+  const set = (...values: string[]) => values.flatMap((one) => ["--set", `protocols.resonance.alignment.${one}`]);
+  expect((await json("validate", "site.yaml", ...set("from=words"))).valid).toBe(true);
+  expect([hub.requests.length, existsSync(at("cache/vectors"))]).toEqual([0, false]);
+  const original = await digest("site.yaml", ...set("anchors=8", "seed=2"));
+  await json("sweep", "site.yaml", ...ONE_SEED, ...set("anchors=4,8", "seed=1,2"), "--out", "sweep");
+  removeModels();
+  expect(await digest("sweep", "--cell", "3", "--seed", "s")).toBe(original);
+  expect([hub.requests.length, existsSync(at("cache"))]).toEqual([0, false]);
+});
+
 it.skipIf(chromiumPath === undefined)(
   "a page simulates from the stored vectors, which it embeds only with the log",
   async () => {
     const { at, read, json, digest, removeModels } = await createSite(`[${FOLDER}, ${HUB}]`);
-    const original = await digest("site.yaml", "--out", "run");
+    const original = await digest("site.yaml", "--set", "protocols.resonance.alignment.anchors=8", "--out", "run");
     removeModels();
     const browser = await launch();
     onTestFinished(() => browser.close());

@@ -17,5 +17,8 @@ export const encodeTextsSync: typeof original.encodeTextsSync = refuse;
 /** @throws EncoderError always */
 export const findCommitSync: typeof original.findCommitSync = refuse;
 
+/** @throws EncoderError always */
+export const listWordsSync: typeof original.listWordsSync = refuse;
+
 /** Only runs the check. */
 export const withoutEncoding: typeof original.withoutEncoding = (check) => ({ value: check(), hasPlaceholders: false });

@@ -14,7 +14,13 @@ export {
   timeKind,
 } from "./log/log-summary.ts";
 export type { PriorityColumn } from "./log/text-columns.ts";
-export { formatPriorityPrompt, inspectTextLog, type TextLogInspection } from "./log/text-log-summary.ts";
+export {
+  formatPriorityPrompt,
+  inspectTextLog,
+  likelyEventValues,
+  type TextLogInspection,
+  textLogNotes,
+} from "./log/text-log-summary.ts";
 export { cooja } from "./mesh/kinds/cooja.ts";
 export { k7 } from "./mesh/kinds/k7.ts";
 export { meshcore } from "./mesh/kinds/meshcore.ts";

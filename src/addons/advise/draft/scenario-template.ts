@@ -3,7 +3,13 @@
 import { count, duration } from "../../../../reports/number-format.ts";
 import { formatMessageSummary } from "../../../features/log-summary/index.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
-import { type DetectedLog, type DetectedTextLog, formatPriorityPrompt, inspectTextLog } from "../../importers/api.ts";
+import {
+  type DetectedLog,
+  type DetectedTextLog,
+  formatPriorityPrompt,
+  inspectTextLog,
+  textLogNotes,
+} from "../../importers/api.ts";
 import type { TableFormat } from "../../recordings/models/api.ts";
 import type { SuggestedLimits, SuggestedSettings } from "./suggest-settings.ts";
 import { formatYamlString, printable } from "./yaml-text.ts";
@@ -194,7 +200,7 @@ const MESSAGE_QUEUE_FRAMES = 40;
  * @param copies the nodes that replay a log without a node column
  */
 export function draftTextScenario(detected: DetectedTextLog, path: string, copies = SHARED_LOG_NODES) {
-  const { columns, format, notes, priority } = detected;
+  const { columns, format, priority } = detected;
   const text = `${openingLines(detected, "messages")}
 ${durationLine(detected, copies)}
 
@@ -213,7 +219,7 @@ audience: { who: sink, grace: ${MESSAGE_GRACE} } # an alarm still counts when it
 `;
   const prompt = priority === undefined ? [] : [`${formatPriorityPrompt(priority)}.`];
   const summary = formatMessageSummary(inspectTextLog(detected));
-  return { text, sentences: [summary, ...prompt, ...notes.map((note) => `Note: ${note}.`)], priority };
+  return { text, sentences: [summary, ...prompt, ...textLogNotes(detected).map((note) => `Note: ${note}`)], priority };
 }
 
 function eventLine({ columns: { event }, eventValues, priority }: DetectedTextLog): string {

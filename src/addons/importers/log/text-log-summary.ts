@@ -3,7 +3,7 @@
 import { shellCommand } from "../../../../models/base/shell-command.ts";
 import { quotedText } from "../../../../models/base/text-table.ts";
 import type { MessageLogSummary } from "../../../features/log-summary/index.ts";
-import { isSeverity } from "../../recordings/models/api.ts";
+import { findGaps, isNoEvent, isSeverity, traceWarnings } from "../../recordings/models/api.ts";
 import type { DetectedTextLog } from "./detect-text-log.ts";
 import type { PriorityColumn } from "./text-columns.ts";
 
@@ -27,10 +27,30 @@ export function inspectTextLog(detected: DetectedTextLog): TextLogInspection {
   };
 }
 
+/** Sentences on how a log was read, and on rows that were left out, cut or out of order. */
+export function textLogNotes(detected: DetectedTextLog): string[] {
+  const gaps = findGaps(detected.recordings, Number.POSITIVE_INFINITY);
+  const diagnostics = traceWarnings({ ...detected, gaps, traces: [], noun: "message" });
+  // Nearly every log of messages has bursts.
+  const unusual = diagnostics.filter(({ code }) => code !== "repeated-timestamps");
+  return [...detected.notes.map((note) => `${note}.`), ...unusual.map(({ text }) => text)];
+}
+
+/** The values of a priority column without routine ones such as info; the rarest if all are routine. */
+export function likelyEventValues({ values }: PriorityColumn): readonly string[] {
+  const likely = values.filter(
+    (value) => !isNoEvent(value) && !/^(?:trace|verbose|note|log|dbg|inf|[div])$/i.test(value),
+  );
+  return likely.length > 0 ? likely : values.slice(0, 1);
+}
+
 /** Asks which values of a priority column are events, with an example. */
 export function formatPriorityPrompt({ column, values }: PriorityColumn): string {
   const named = values.map((value) => quotedText(value));
   const listed = `${named.slice(0, -1).join(", ")} or ${named.at(-1)}`;
-  const example = shellCommand("--event", `${column}=${values.find(isSeverity) ?? values[0]}`);
+  const example = shellCommand(
+    "--event",
+    `${column}=${values.find(isSeverity) ?? likelyEventValues({ column, values })[0]}`,
+  );
   return `${quotedText(column)} has the values ${listed}: which of these must not be missed? Specify it with ${example}; until then missed events are not known`;
 }

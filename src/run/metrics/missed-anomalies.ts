@@ -53,8 +53,11 @@ export function samplesTaken(world: World, node: number): number {
   if (sensor === undefined) return 0;
   const endUs = samplingEndUs(world, node);
   const { warmupUs = 0 } = world.spec;
+  // A text that still waits for the encoder at the end would otherwise seem to have been suppressed.
+  const queue = world.queues.get(node);
+  const evaluated = queue?.countBefore(endUs - queue.sampleUs) ?? Number.POSITIVE_INFINITY;
   const countBetween = (fromUs: number, toUs: number) =>
-    Math.max(0, sensor.countBefore(toUs) - sensor.countBefore(Math.max(fromUs, warmupUs)));
+    Math.max(0, Math.min(evaluated, sensor.countBefore(toUs)) - sensor.countBefore(Math.max(fromUs, warmupUs)));
   const outages = world.depletion.outages.of(node);
   return outages.reduce(
     (taken, { fromUs, toUs }) => taken - countBetween(fromUs, Math.min(toUs, endUs)),

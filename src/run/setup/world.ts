@@ -450,7 +450,11 @@ function resolveWarmup({ warmup = 0 }: Settings, durationUs: number): Pick<World
 
 function resolveDuration(settings: Settings, { all }: NodeSources): number {
   // The longest log sets the default.
-  const logsUs = all.flatMap(({ sensor }) => durationForSeries(sensor, settings.nodes) ?? []);
+  const logsUs = all.flatMap(({ sensor }) => {
+    const seriesUs = durationForSeries(sensor, settings.nodes);
+    // No period follows the last message, so it gets the grace to arrive.
+    return seriesUs === undefined ? [] : seriesUs + (sensor.texts ? settings.audience.grace : 0);
+  });
   const runUs = settings.duration ?? (logsUs.length === 0 ? undefined : Math.max(...logsUs));
   if (runUs === undefined) {
     throw new SetupError(["duration"], "nothing", "a time such as 6 h", "this sensor's series is unbounded");

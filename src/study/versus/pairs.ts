@@ -26,8 +26,8 @@ export interface Contender {
   readonly entry?: DecisionEntry;
 }
 
-/** `plain`: the first MQTT. `filtered`: the strongest MQTT with a filter. `stock`: the most similar Resonance without a module. `variant`: another Resonance. */
-export type RivalRole = "plain" | "filtered" | "stock" | "variant";
+/** `plain`: the first MQTT. `filtered`: the strongest MQTT with a filter. `repeats`: for texts, the strongest that suppresses repeats, if `filtered` goes by priority. `stock`: the most similar Resonance without a module. `variant`: another Resonance. */
+export type RivalRole = "plain" | "filtered" | "repeats" | "stock" | "variant";
 
 export interface Pair<Side extends Contender = Contender> {
   readonly role: RivalRole;
@@ -116,7 +116,7 @@ function matchFilters<Side extends Contender>(
 }
 
 /**
- * Finds at most three pairs, which share their lead. Only filters are matched; other swept settings stay at their strongest.
+ * Finds at most one pair for each role, which share their lead. Only filters are matched; other swept settings stay at their strongest.
  * @param all the contenders of one combination of factors, the strongest first
  * @param target the error near which swept filters are preferably compared
  */
@@ -143,9 +143,11 @@ export function findPairs<Side extends Contender>(
   const strongest = standard ? matchMisses(leads, standard) : leads[0];
   const others = written.filter((one) => isResonance(one) && one.arm.protocol !== strongest.arm.protocol);
   const distance = (one: Side): number => distanceBetween(study, simulatedOf(strongest), simulatedOf(one));
+  const repeats = study.hasTexts && bestRival(filtering.filter((one) => hasFilter(simulatedOf(one))));
   const rivals = {
     plain: first !== filtered && first,
     filtered,
+    repeats: repeats !== filtered && repeats,
     stock: hasRules(strongest) && others.toSorted((a, b) => distance(a) - distance(b)).find((one) => !hasRules(one)),
     variant: !hasRules(strongest) && first && others.toSorted((a, b) => countParts(b) - countParts(a)).at(0),
   };

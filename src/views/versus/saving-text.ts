@@ -11,11 +11,10 @@ export function misreadText({ contrasts }: VersusPair, side: number): string | u
 }
 
 /** The sentences that open the comparison of a pair with a `saving`. @param names those of its sides, with their swept settings */
-export function savingText({ saving, contrasts, role, sides }: VersusPair, names: readonly string[]): string {
+export function savingText(pair: VersusPair, names: readonly string[]): string {
+  const { saving, role, sides } = pair;
   const { misses, threshold } = saving!;
-  const percents = (aspect: Aspect): readonly string[] =>
-    distinctFigures(contrasts.find((one) => one.aspect === aspect)?.values.map((share) => 100 * share) ?? [], "%");
-  const [saved, missed] = [percents("saved"), percents("missed")];
+  const [saved, missed] = [percentsOf(pair, "saved"), percentsOf(pair, "missed")];
   const swept = Object.keys(sides[0].settings);
   const isNamed = threshold === undefined || swept.some((path) => path.endsWith(".threshold"));
   const lead = isNamed ? names[0] : `${names[0]} ${swept.length > 0 ? "and" : "at"} threshold ${threshold}`;
@@ -27,4 +26,15 @@ export function savingText({ saving, contrasts, role, sides }: VersusPair, names
     return `${own}, and ${other}. ${missed[0] === "0" ? "Neither misses an alarm" : `Both miss ${missed[0]} % of the alarms`}.`;
   const unmatched = misses === "unmatched" ? " No simulated threshold misses as few." : "";
   return `${own} and misses ${missed[0]} % of the alarms; ${other} and misses ${missed[1]} %.${unmatched}`;
+}
+
+/** The sentence on the best filter of repeats, which follows those on a filter by priority. */
+export function repeatsText(pair: VersusPair, name: string): string {
+  const missed = percentsOf(pair, "missed").at(1);
+  const misses = missed === undefined ? "" : ` and misses ${missed} % of the alarms`;
+  return `Without using priorities, ${name} saves ${percentsOf(pair, "saved")[1]} %${misses}.`;
+}
+
+function percentsOf({ contrasts }: VersusPair, aspect: Aspect): readonly string[] {
+  return distinctFigures(contrasts.find((one) => one.aspect === aspect)?.values.map((share) => 100 * share) ?? [], "%");
 }

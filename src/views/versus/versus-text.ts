@@ -15,7 +15,7 @@ import { capital, joinList } from "../protocols/metric-text.ts";
 import { type SummaryColumn, summaryColumn } from "../summary/columns.ts";
 import { clauseText, distinctFigures, intervalText, outcomeText, predicateText } from "./contrast-text.ts";
 import { footingText, sentText } from "./footing-text.ts";
-import { misreadText, savingText } from "./saving-text.ts";
+import { misreadText, repeatsText, savingText } from "./saving-text.ts";
 
 /** Our choices: the combinations of factors that get a table, those that a line names, and the lines on what else differs. */
 const [TABLES_MAX, PLACES_MAX, DIFFERENCES_MAX] = [2, 3, 4];
@@ -104,6 +104,7 @@ function clauses(contrasts: readonly Contrast[], { columnOf }: Context): string 
 /** For texts, what is saved and missed precedes the costs. The table has that for a second Resonance. */
 function pairLines(pair: VersusPair, context: Context, previous?: VersusPair): readonly string[] {
   const names = pair.sides.map((side) => nameOf(side, context));
+  if (pair.role === "repeats") return pair.saving ? [repeatsText(pair, names[1])] : [];
   const misread = names.flatMap((name, side) => {
     const share = misreadText(pair, side);
     return share ? `With ${name}, ${share} of the texts are misread.` : [];

@@ -27,8 +27,8 @@ export interface DraftOptions {
   readonly alarm?: ParsedAlarm | undefined;
   /** The folder that will hold the scenario. */
   readonly folder: string;
-  /** The nodes that replay a log of messages without a node column. */
-  readonly textCopies?: number;
+  /** For a log of messages: whether the site must carry each message once, and lose none, so that only the filters differ. */
+  readonly comparesFilters?: boolean;
 }
 
 /** The range of one node's readings. */
@@ -67,7 +67,7 @@ export function draftScenario(file: string, log: LogText | string, options: Draf
   const texts = detectTextLog(content, fileName, options.hints);
   if (texts !== undefined) {
     checkAlarmFits(options.alarm, { isTextLog: true }, fileName);
-    return { ...draftTextScenario(texts, path, options.textCopies), isTextLog: true, ranges: [], alike: [] };
+    return { ...draftTextScenario(texts, path, options.comparesFilters), isTextLog: true, ranges: [], alike: [] };
   }
   const detected = detectLog(content, fileName, options.hints);
   const { rows } = detected;

@@ -35,8 +35,7 @@ export interface DraftResult {
  */
 export function draftForLog(log: string, out: string | undefined, options: Omit<DraftOptions, "folder">): DraftResult {
   const folder = folderOf(out);
-  // With one copy, the report counts each message of the log once.
-  const draft = draftScenario(log, openLog(log), { ...options, folder, textCopies: 1 });
+  const draft = draftScenario(log, openLog(log), { ...options, folder, comparesFilters: true });
   const { text, sentences, extremes, alike } = draft;
   if (draft.isTextLog) {
     const scenario = text + draftTextComparison(text, out ?? UNNAMED_FILE);

@@ -77,7 +77,7 @@ seed: "1"`;
 /** Renders example settings for nodes, radio, channel and battery. */
 function deploymentLines(log: DraftedLog, copies: number, queue = ""): string {
   return `nodes:
-${isShared(log) ? `  count: ${copies}\n` : ""}  board: nrf52840
+${isShared(log) ? `  count: ${copies}\n` : ""}${isShared(log) && copies === 1 ? "  bootSpread: 0 s\n" : ""}  board: nrf52840
   gateways: 1
   placement: { kind: grid, spacing: 25 m }
   mains: relays # relays are mains-powered, as with Thread and Zigbee. If all run on batteries: none
@@ -191,21 +191,50 @@ function formatPeriodSetting(periodS: number): string {
 const SHARED_LOG_NODES = 8;
 /** Messages come in bursts, so the gaps between them are no deadline. Our choice. */
 const MESSAGE_GRACE = "1 min";
-/** These frames hold about the 4 KB that an MQTT client queues, so bursts and long texts do not count against datagrams alone. */
-const MESSAGE_QUEUE_FRAMES = 40;
+/** The default of MQTT's `queueMessages`. */
+const QUEUED_MESSAGES = 32;
+/** The radio holds as many of the longest texts, at 11 fragments each, so that bursts do not count against datagrams alone. */
+const MESSAGE_QUEUE_FRAMES = 11 * QUEUED_MESSAGES;
+/** Our choice: a sleeping MQTT client, at about 4 messages a second, empties its queue in this time. */
+const BURST_S = 10;
+
+/** The most messages that all nodes write within {@link BURST_S}. */
+function largestBurst({ recordings }: DraftedLog): number {
+  const timesUs = Float64Array.from(recordings.nodes.flatMap((node) => [...node.timesUs])).sort();
+  let [first, most] = [0, 0];
+  for (const [last, us] of timesUs.entries()) {
+    while (timesUs[first]! <= us - BURST_S * 1e6) first++;
+    most = Math.max(most, last - first + 1);
+  }
+  return most;
+}
+
+/** Renders a site for a log whose bursts would overload the example radio. */
+function wiredLines(log: DraftedLog, burst: number): string {
+  return `# Bursts of ${count(burst)} messages in ${BURST_S} s would overload a sleeping sensor radio, so this site has computers on lossless links.
+nodes: { ${isShared(log) ? "count: 1, " : ""}board: raspberry-pi-4, gateways: 1, bootSpread: 0 s }
+topology: { kind: grid }
+show: [energyByStateJ.cpu] # the processor's energy, which includes the encoder's`;
+}
 
 /**
  * Renders the site of a text log, without encoder and protocols, and notes on how the log was parsed.
  * @param path the log's path relative to the scenario's folder
- * @param copies the nodes that replay a log without a node column
+ * @param comparesFilters see `DraftOptions`
  */
-export function draftTextScenario(detected: DetectedTextLog, path: string, copies = SHARED_LOG_NODES) {
+export function draftTextScenario(detected: DetectedTextLog, path: string, comparesFilters = false) {
+  const copies = comparesFilters ? 1 : SHARED_LOG_NODES;
+  const burst = comparesFilters ? largestBurst(detected) : 0;
+  const site =
+    burst > QUEUED_MESSAGES
+      ? wiredLines(detected, burst)
+      : deploymentLines(detected, copies, `queue: ${MESSAGE_QUEUE_FRAMES}, `);
   const { columns, format, priority } = detected;
   const text = `${openingLines(detected, "messages")}
 ${durationLine(detected, copies)}
 
 # Board, distances and battery are not in the log: replace these examples with yours ("resonance list boards").
-${isShared(detected) ? "# The log is of one node. With a greater count, each node reads it from a different offset.\n" : ""}${deploymentLines(detected, copies, `queue: ${MESSAGE_QUEUE_FRAMES}, `)}
+${isShared(detected) ? "# The log is of one node. With a greater count, each node reads it from a different offset.\n" : ""}${site}
 
 sensor:
   kind: text

@@ -36,20 +36,22 @@ export function draftTextComparison(site: string, file: string): string {
   const request = { file, seed: undefined, set: [] };
   const opened = requireOpened(openScenarioText(`${site}${ENCODER_LINES}protocols: { mqtt: {} }\n`, request));
   const found = findTextThreshold(opened, request);
-  const { sensor } = opened.scenario.settings;
+  const { sensor, radio } = opened.scenario.settings;
+  // A lossless link queues any number of datagrams, so MQTT gets its largest queue.
+  const mqtt = radio.kind === "link" ? "payload: compact, queueMessages: 65535" : "payload: compact";
   const urgentLine =
     sensor.kind === "text" && sensor.eventValues !== undefined
-      ? "  mqtt-urgent: { kind: mqtt, only: urgent, payload: compact } # by priority: sends only the eventValues\n"
+      ? `  mqtt-urgent: { kind: mqtt, only: urgent, ${mqtt} } # by priority: sends only the eventValues\n`
       : "";
   return `${ENCODER_LINES}
 # All protocols send the text, so no receiver needs a list of the texts. With such a list, MQTT can have payload: code, and
 # Resonance payload: vector.
 protocols:
-  mqtt: { payload: compact } # sends every message
-  mqtt-deadband: { delta: 0, payload: compact } # suppresses exact repeats
-  mqtt-masked: { kind: mqtt-deadband, delta: 0, numbers: false, payload: compact } # and repeats with other numbers
-  mqtt-hourly: { kind: mqtt-deadband, delta: 0, numbers: false, within: 1 h, payload: compact } # even if other lines lie between
-${urgentLine}  mqtt-sn: { delta: 0, numbers: false, payload: compact }
+  mqtt: { ${mqtt} } # sends every message
+  mqtt-deadband: { delta: 0, ${mqtt} } # suppresses exact repeats
+  mqtt-masked: { kind: mqtt-deadband, delta: 0, numbers: false, ${mqtt} } # and repeats with other numbers
+  mqtt-hourly: { kind: mqtt-deadband, delta: 0, numbers: false, within: 1 h, ${mqtt} } # sends each such text once an hour
+${urgentLine}  mqtt-sn: { delta: 0, numbers: false, ${mqtt} }
   resonance: { threshold: ${found.chosen.delta}, route: tree, payload: text } # suppresses similar messages
 
 # ${describeThreshold(found)}

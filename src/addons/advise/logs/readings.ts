@@ -67,8 +67,10 @@ export function loadReadings(
       return { name: nodeNames?.[number], timesUs, values, alarm, tolerance };
     });
     const samples = sensing.reduce((sum, { sensor }) => sum + sensor.count, 0);
+    // A log of messages starts at the boot, and so ends later than its length.
+    const endUs = encoding.texts ? world.durationUs : durationUs;
     const alarms = distinct.flatMap(({ sensor }, number) =>
-      findAlarms(new GroundTruth({ sensor, bootUs: 0 }, durationUs, periodUs), series[number]!.alarm, number),
+      findAlarms(new GroundTruth({ sensor, bootUs: 0 }, endUs, periodUs), series[number]!.alarm, number),
     );
     return { series, alarms, samples, durationUs, periodUs, graceUs: audience.rules.grace, encoding };
   });

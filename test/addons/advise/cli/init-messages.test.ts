@@ -56,3 +56,16 @@ it("lets an alarm last until the next message, however short the gaps of a burst
   const run = await json("run", file, "--only", "mqtt", "--set", "audience.grace=0 s", "--set", "duration=11 h");
   expect(run.protocols.mqtt.metrics).toMatchObject({ events: BURSTS, missedEvents: 0 });
 });
+
+it("drafts a site that carries a server's bursts, and finds an alarm in the last line", async () => {
+  const lines = Array.from({ length: 300 }, (_, i) => `2026-03-01T00:00:0${Math.floor(i / 100)}Z,${BURST[i % 3]} ${i}`);
+  const text = ["time,level,message", ...lines, `2026-03-01T00:00:03Z,${BURST[3]}`].join("\n");
+  const file = join(temporary.folder, "server.yaml");
+  const { scenario } = await json("init", temporary.write("server.csv", text), "--event", "level=error", "--out", file);
+  const draft = parse(scenario);
+  expect(draft.sweep["protocols.resonance.threshold"][2]).toBe(draft.protocols.resonance.threshold);
+  const { protocols, versus } = await json("run", file);
+  expect(protocols.mqtt.metrics).toMatchObject({ deliveries: 301, events: 1, missedEvents: 0 });
+  for (const name of ["mqtt-masked", "mqtt-sn"]) expect(protocols[name].metrics.updates).toBe(201);
+  expect(versus.pairs.map(({ role }) => role)).toEqual(["plain", "filtered", "repeats"]);
+});

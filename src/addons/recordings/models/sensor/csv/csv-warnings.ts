@@ -111,7 +111,9 @@ function rowWarnings({ fileName, rows, recordings, traces, noun, listed }: Trace
       ),
     );
   }
-  const isFrequent = (outOfOrder.count + duplicates.count + sortedCount) * 10 > rows.timesUs.length;
+  // One node may well write several messages at once.
+  const isFrequent =
+    (outOfOrder.count + (noun === "message" ? 0 : duplicates.count) + sortedCount) * 10 > rows.timesUs.length;
   const isUnexplained = isFrequent && rows.nodes === undefined && rows.likelyNodeColumn === undefined;
   const hint = isUnexplained ? " If the file holds several nodes, set node: to the column that identifies them." : "";
   const level = isUnexplained ? "warning" : "note";

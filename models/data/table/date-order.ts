@@ -7,9 +7,12 @@ const JUMP_DAYS = 20;
 
 /**
  * Returns the orders that parse the most cells, most likely first. With `isOneDay`, all rows are from one day, so the order does not affect
- * the steps between them.
+ * the steps between them. With `mayBeYearFirst`, a leading year fits as well, and is omitted only because it is rare.
  */
-export function detectDateOrders(cells: readonly string[], name: string): { orders: DateOrder[]; isOneDay: boolean } {
+export function detectDateOrders(
+  cells: readonly string[],
+  name: string,
+): { orders: DateOrder[]; isOneDay: boolean; mayBeYearFirst?: boolean } {
   const dates = cells.flatMap((cell) => splitDate(cell) ?? []);
   const [first] = dates;
   if (first?.order !== undefined && dates.every(({ order }) => order === first.order)) {
@@ -44,7 +47,15 @@ export function detectDateOrders(cells: readonly string[], name: string): { orde
   const steady = possible.filter(isSteady);
   const resolved =
     steady.length === 1 && possible.every((one) => one === steady[0] || one.jumps > 0) ? steady : possible;
-  return { orders: resolved.map(({ order }) => order), isOneDay: resolved.every(({ steps }) => steps === 0) };
+  const mayBeYearFirst =
+    best > 0 &&
+    namedOrder === undefined &&
+    fitting.some((one) => !plausible.includes(one) && one.jumps <= resolved[0]!.jumps);
+  return {
+    mayBeYearFirst,
+    orders: resolved.map(({ order }) => order),
+    isOneDay: resolved.every(({ steps }) => steps === 0),
+  };
 }
 
 /** One reading a day cannot be distinguished from one a month. */

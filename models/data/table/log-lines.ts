@@ -47,8 +47,29 @@ export interface LogLine {
   readonly shape: string;
 }
 
-/** Parses a line; `undefined` unless it has a time near its start, and a text after it. */
-export function parseLogLine(rawLine: string): LogLine | undefined {
+/** This many lines at the start of a log decide whether it names hosts. Our choice. */
+export const HOST_SAMPLE_LINES = 200;
+
+/**
+ * Whether a host and a program follow a log's ISO times. One line cannot tell, since "Pump alarm: pressure high" has their form.
+ * Without a mark of syslog, nine lines in ten must have that form (our choice), and most must not begin as a sentence does.
+ */
+export function detectHosts(lines: readonly string[]): "certain" | "likely" | "none" {
+  const timed = lines.slice(0, HOST_SAMPLE_LINES).filter((line) => /^\[?[\d-]{10}T/.test(line));
+  const matches = timed
+    .map((line) => HOST_PROGRAM.exec(line))
+    .filter((one) => one !== null)
+    .filter(([, host]) => !isLogLevel(host!));
+  if (matches.some(([, , message]) => /^(?:kernel|\S+\[\d+\]):/.test(message!))) return "certain";
+  const names = matches.filter(([, host]) => !/^[A-Z][a-z]+$/.test(host!));
+  return matches.length >= 0.9 * timed.length && names.length * 2 > matches.length ? "likely" : "none";
+}
+
+/**
+ * Parses a line; `undefined` unless it has a time near its start, and a text after it.
+ * @param hasHosts see {@link detectHosts}
+ */
+export function parseLogLine(rawLine: string, hasHosts = true): LogLine | undefined {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: a terminal's colours are no part of the message
   const plain = rawLine.replace(/\u001b\[[\d;]*m/g, "");
   const priority = PRIORITY.exec(plain);
@@ -67,7 +88,8 @@ export function parseLogLine(rawLine: string): LogLine | undefined {
   const startsWithDate = /^\[?$/.test(before) && found.notation < 2;
   const shape = startsWithDate ? "" : `${found.notation} ${/^[[\s]*$/.test(before)}`;
   const common = { time: found.cell, host: "", severity, shape };
-  const [, host, message] = RFC_3164.exec(line) ?? HOST_PROGRAM.exec(line) ?? [];
+  const [, host, message] =
+    RFC_3164.exec(line) ?? (hasHosts || priority !== null ? HOST_PROGRAM.exec(line) : null) ?? [];
   if (host !== undefined && !isLogLevel(host))
     return {
       ...common,
@@ -116,7 +138,7 @@ function markedLevel(text: string): string | undefined {
 const RARE_SHAPE = 4;
 
 /** Creates a parser for consecutive lines. Lines without a time, such as continuations, get an empty time cell. */
-export function logLineReader(): (line: string) => string[] {
+export function logLineReader(hasHosts = true): (line: string) => string[] {
   const yearOf = yearCounter();
   const counts = new Map<string, number>();
   const isUsual = ({ shape }: LogLine) => {
@@ -124,7 +146,7 @@ export function logLineReader(): (line: string) => string[] {
     return shape === "" || counts.get(shape)! * RARE_SHAPE > Math.max(...counts.values());
   };
   return (line) => {
-    const parsed = parseLogLine(line);
+    const parsed = parseLogLine(line, hasHosts);
     return parsed && isUsual(parsed)
       ? [parsed.time(yearOf), parsed.host, parsed.severity, parsed.text]
       : ["", "", "", line];

@@ -41,10 +41,12 @@ interface Candidate extends Column {
   returns: number;
   /** Rows not later than the newest one with the same value. */
   late: number;
+  /** Rows without a value. */
+  empty: number;
 }
 
 /**
- * Scans rows for a node column. A candidate needs at least two values, each occurring twice on average. It qualifies if it has a usual
+ * Scans rows for a node column. A candidate needs at least two values, each occurring twice on average, and a value in half of the rows. It qualifies if it has a usual
  * heading and its values alternate (in the file, or in time if the file is out of order), or if times are out of order or uneven overall but ordered or even per value.
  */
 export class NodeColumnSearch {
@@ -68,6 +70,7 @@ export class NodeColumnSearch {
         last: undefined,
         returns: 0,
         late: 0,
+        empty: 0,
       }));
   }
 
@@ -91,7 +94,9 @@ export class NodeColumnSearch {
 
   /** The most likely column: usual headings first, then leftmost. */
   bestColumn(): NodeColumn | undefined {
-    const eligible = this.#candidates.filter(({ newestUs: { size } }) => size >= 2 && size * 2 <= this.#rows);
+    const eligible = this.#candidates.filter(
+      ({ newestUs: { size }, empty }) => empty * 2 <= this.#rows && size >= 2 && size * 2 <= this.#rows,
+    );
     const isOutOfOrder = this.#lateRows * LATE_ROW_DIVISOR > this.#rows;
     const explainsOrder = (one: Candidate) => isOutOfOrder && one.late * LATE_ROW_DIVISOR <= this.#lateRows;
     const best =
@@ -109,6 +114,7 @@ function updateCandidate(candidate: Candidate, text: string, timeUs: number): vo
   const newestUs = candidate.newestUs.get(text);
   if (newestUs !== undefined && text !== candidate.last) candidate.returns++;
   candidate.last = text;
+  if (text === "") candidate.empty++;
   if (timeUs < (candidate.oldestUs.get(text) ?? Number.POSITIVE_INFINITY)) candidate.oldestUs.set(text, timeUs);
   if (newestUs !== undefined && timeUs > newestUs) {
     const stepUs = timeUs - newestUs;

@@ -301,19 +301,22 @@ function fromDate(date: Column, clock: Column | undefined, hints: LogHints, file
 
 function inferOrder({ name, cells }: Column, requested: DateOrder | undefined, fileName: string) {
   if (requested !== undefined) return { order: requested, notes: [] };
-  const { orders: possible, isOneDay } = detectDateOrders(cells, name);
+  const { orders: possible, isOneDay, mayBeYearFirst } = detectDateOrders(cells, name);
   const [order] = possible;
-  if (possible.length === 1) return { order: order!, notes: [] };
   const cell = cells.find((one) => splitDate(one) !== undefined)!;
+  const notes = mayBeYearFirst
+    ? [`${quotedCells([cell])} is read as ${order}; if it begins with the year, use --date-order ymd`]
+    : [];
+  if (possible.length === 1) return { order: order!, notes };
   const ambiguity = `${quotedCells([cell])} may begin with the day or with the month`;
   if (isOneDay) {
     const note = `${ambiguity}, and is read as day first; use --date-order mdy for month first (all rows are from one day, so the intervals are the same)`;
-    return { order: order!, notes: [note] };
+    return { order: order!, notes: [note, ...notes] };
   }
   throw new LogError({
     path: "format.time",
     cause: `In ${fileName}, ${ambiguity}`,
-    cure: "Specify --date-order dmy or --date-order mdy",
+    cure: `Specify --date-order dmy or --date-order mdy${mayBeYearFirst ? ", or --date-order ymd if it begins with the year" : ""}`,
   });
 }
 

@@ -1,5 +1,5 @@
 /** Tells the lines of a log of messages from the rows of a table. */
-import { type LogLine, parseLogLine } from "../../../../models/data/table/log-lines.ts";
+import { detectHosts, type LogLine, parseLogLine } from "../../../../models/data/table/log-lines.ts";
 import { ASSUMED_YEAR } from "../../../../models/data/table/log-time.ts";
 
 /** Share of the unindented lines that must have a time. Our choice: allows for multi-line messages. */
@@ -9,6 +9,8 @@ const JSON_PAYLOAD = /\{\s*".*/;
 
 export interface DetectedLines {
   readonly isWithoutYear: boolean;
+  /** Whether the word that is read as a host may belong to the text. */
+  readonly isHostGuessed: boolean;
   /** Whether the lines are so regular that a table with times, if they make one, is the better reading. */
   readonly mayBeTable: boolean;
   /** Whether a separator other than a blank sets the time off. */
@@ -18,7 +20,7 @@ export interface DetectedLines {
 /** Detects log lines from the start of a text; `undefined` for a table or anything else. */
 export function detectLines(beginning: string): DetectedLines | undefined {
   const lines = beginning.split(/\r\n?|\n/, SAMPLE_LINES).filter((line) => line.trim() !== "");
-  const all = lines.map(parseLogLine);
+  const all = lines.map((line) => parseLogLine(line));
   const parsed = all.filter((line) => line !== undefined);
   if (parsed.length < Math.max(2, MIN_LOG_SHARE * lines.filter((line) => /^\S/.test(line)).length)) return undefined;
   const layouts = [",", ";", "\t", "|"].map((separator) => layoutOf(lines, all, separator));
@@ -38,7 +40,8 @@ export function detectLines(beginning: string): DetectedLines | undefined {
     return ASSUMED_YEAR;
   });
   const hasCells = most(({ head }) => head === "cell");
-  return { isWithoutYear, hasCells, mayBeTable: !isLog || (hasCells && layouts.includes("even")) };
+  const isHostGuessed = detectHosts(lines) === "likely";
+  return { isWithoutYear, isHostGuessed, hasCells, mayBeTable: !isLog || (hasCells && layouts.includes("even")) };
 }
 
 /** Whether a separator gives most rows the cells of a row of headings above them, or else all rows equally many. */

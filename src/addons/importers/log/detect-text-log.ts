@@ -37,6 +37,8 @@ export interface DetectedTextLog extends ParsedLog {
 }
 
 const WITHOUT_YEAR = `the timestamps have no year: ${ASSUMED_YEAR} is assumed`;
+const HOST_GUESSED =
+  "the word after each time is read as a host, as in syslog; if it belongs to the text, save the log as CSV with the columns time and text";
 
 /**
  * Reads a log of text messages.
@@ -106,5 +108,6 @@ function tryFindTable(text: LogText, fileName: string, hints: LogHints): TimedTa
     if (found && findStateColumn(found.table.columns, true)) return undefined;
   }
   const { table, time } = findTimedTable(text, fileName, hints, ["lines"]);
-  return { table, time: lines.isWithoutYear ? { ...time, notes: [...time.notes, WITHOUT_YEAR] } : time };
+  const notes = [time.notes, lines.isWithoutYear ? WITHOUT_YEAR : [], lines.isHostGuessed ? HOST_GUESSED : []].flat();
+  return { table, time: { ...time, notes } };
 }

@@ -215,6 +215,11 @@ function findSentenceColumn(columns: readonly Column[]): Column | undefined {
   );
 }
 
+/** The column of sentences that makes a table a log of messages, if any. */
+export function findMessageSentences(columns: readonly Column[]): Column | undefined {
+  return findSentenceColumn(columns) && findMessageColumn(columns, {});
+}
+
 function findMessageColumn(columns: readonly Column[], { value }: LogHints): Column | undefined {
   const texts = columns.filter(({ kind }) => kind === "text");
   if (value !== undefined) return texts.find(({ name }) => name === value);

@@ -3,6 +3,7 @@
 import type { Column } from "../../../input/log/column.ts";
 import { findUnitlessTime, isMonotonic, medianStep, parseRowTimes } from "../../../input/log/time-column.ts";
 import { findTimeOfAnyDate } from "../log/detect-signal.ts";
+import { findMessageSentences } from "../log/text-columns.ts";
 import type { RecordingHints } from "./description.ts";
 import type { SampleTable } from "./sample-table.ts";
 
@@ -40,7 +41,7 @@ export interface ColumnRoles {
   readonly slowEpoch?: string | undefined;
   /** A column that may hold times under another name, with its usual step. */
   readonly rising?: RisingColumn | undefined;
-  /** Whether it has lasting states and frequent rows, unlike a log of readings or a mesh. */
+  /** Whether it has lasting states and frequent rows, unlike a log or a mesh. */
   readonly isLabelledSignal: boolean;
   /** Columns without a role. */
   readonly unused: readonly string[];
@@ -80,6 +81,8 @@ export function inferColumns(
   const channels = hints.channels ?? numeric.map(({ index }) => names[index]!);
   const stepUs = known ? medianStep(parseRowTimes(table.columns, known)) : 0;
   const isFrequent = channels.length > 0 && stepUs <= MAX_STEP_US[channels.length > 1 ? "several" : "oneChannel"];
+  // Sentences that last as states do only describe them.
+  const isLog = findMessageSentences(rest.filter((one) => one.kind !== "text" || !hasLastingStates(one))) !== undefined;
   const counters = rest.filter(isCounter).map(toRising);
   const counted = known?.isDoubtful ? known.columns[0] : unitless;
   const uptime = counted && toRising(counted);
@@ -87,7 +90,7 @@ export function inferColumns(
     uptime: uptime && uptime.step > MAX_UNITLESS_STEP && Number.isFinite(uptime.step) ? uptime : undefined,
     slowEpoch: known?.isUnitGuessed && stepUs > MAX_STEP_US.oneChannel ? known.name : undefined,
     rising: counters.find(({ step }) => step !== 1),
-    isLabelledSignal: isFrequent && columns.some((one) => states.includes(one.name) && hasLastingStates(one)),
+    isLabelledSignal: isFrequent && !isLog && columns.some((one) => states.includes(one.name) && hasLastingStates(one)),
     channels,
     states,
     node: nodes[0],

@@ -79,7 +79,7 @@ describe("a log", () => {
     ["with a row of units below the header", `Time,Channel A\n(date),(V)\n\n${lines((r) => `${r.iso},${r.value}`)}`],
     [
       "with a preamble",
-      `Part: DS1922L\nMission Start: Sat Mar 14 13:00:00 UTC 2026\n\nDate/Time,Unit,Value\n${lines((r) => `14/03/26 ${r.clock},C,${r.value}`)}`,
+      `Part: DS1922L\nMission Start: Sat Mar 14 13:00:00 UTC 2026\n\nDate/Time,Unit,Value\n${lines((r) => `14/03/2026 ${r.clock},C,${r.value}`)}`,
     ],
     ["with units in its cells", `Time,T,RH\n${lines((r) => `2026/3/14 ${r.clock},${r.value}℃,${r.other}%`)}`],
     [

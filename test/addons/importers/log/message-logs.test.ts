@@ -2,7 +2,9 @@
 
 import { describe, expect, it } from "vitest";
 import { toLogText } from "../../../../models/data/table/sample.ts";
+import { draftScenario } from "../../../../src/addons/advise/draft/draft-scenario.ts";
 import { parseEdgeList } from "../../../../src/addons/advise/mesh/parse-mesh.ts";
+import { likelyEventValues } from "../../../../src/addons/importers/api.ts";
 import { detectLog } from "../../../../src/addons/importers/log/detect-log.ts";
 import { detectTextLog } from "../../../../src/addons/importers/log/detect-text-log.ts";
 import { detectSensorFormat } from "../../../../src/addons/importers/log/sensor-format.ts";
@@ -110,6 +112,56 @@ describe("a log of messages", () => {
     expect(detect(text)).toBeUndefined();
     expect(detectLog(toLogText(text), "a.log").notes.join()).toContain(flag);
     expect(detect(text, { value: flag.split(" ")[1] }).different).toBe(3);
+  });
+
+  it("is sorted if it was joined from two files, unlike readings", () => {
+    const joined = (cell: string) =>
+      logOf(`2026-03-%d 07:%m:00,${cell}`, "time,a") + logOf(`2026-03-%d 06:%m:00,${cell}`);
+    const log = detect(joined("%t"));
+    expect([log.recordings.sortedCount, log.recordings.outOfOrder.count, spanS(log)]).toEqual([24, 0, DAY_S + 4260]);
+    expect(detectLog(toLogText(joined("2%n.5")), "a.log").recordings.sortedCount).toBe(0);
+  });
+
+  it.each([
+    ["dropped", "07:00:00,", 1],
+    ["cut", `07:00:00,${"very long ".repeat(101)}`, 1],
+    ["late", "06:00:00,Oil is low", 1],
+    ["simultaneous", "06:21:00,Oil is low", 0],
+  ])("is drafted with the notes that a %s row needs", (_, row, count) => {
+    const text = `${logOf("2026-03-%d 06:%m:00,%t", "time,text")}2026-03-15 ${row}\n`;
+    const { sentences } = draftScenario("a.csv", text, { unit: undefined, folder: "." });
+    expect(sentences.filter((one) => one.includes("line 14"))).toHaveLength(count);
+  });
+
+  it.each([
+    ["26/03/14", true],
+    ["11/03/12", true],
+    ["%d/03/26", false],
+    ["26/03/%d", false],
+    ["26/03/2014", false],
+  ])("has a note if %s may begin with the year", (date, hasNote) => {
+    expect(
+      detect(logOf(`${date} 06:%m:00 %L %t`))
+        .notes.join()
+        .includes("--date-order ymd"),
+    ).toBe(hasNote);
+  });
+
+  it("suggests no sparse column as nodes, and no routine level as events", () => {
+    const log = detect(logOf("%u,%t,%L,port%n", "time,text,level,address").replace(/port[12]/g, ""));
+    expect([log.columns.node, log.rows.likelyNodeColumn]).toEqual([undefined, undefined]);
+    expect(likelyEventValues(log.priority!)).toEqual(["ERROR"]);
+  });
+
+  it.each([
+    [["Pump alarm:", "Valve state:", "Fan error:"], undefined, 0],
+    [["pump alarm:", "valve state:", "all is well"], undefined, 0],
+    [["Mill sudo:", "Press plc[4]:", "Mill plc:"], "host", 0],
+    [["mill plc:", "press plc:", "saw plc:"], "host", 1],
+  ])("tells hosts from first words in %j", (starts, node, noteCount) => {
+    const log = detect(logOf("2026-03-%dT06:%m:00Z @%n %t").replace(/@(\d)/g, (_, n) => starts[n]!));
+    expect([log.columns.node, log.notes.length, log.rows.values.length]).toEqual([node, noteCount, 12]);
+    expect(log.first.startsWith(starts[0]!)).toBe(node === undefined);
   });
 
   it("is no list of links, and keeps its own error", () => {

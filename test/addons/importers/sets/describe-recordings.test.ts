@@ -191,3 +191,15 @@ describe("describing recordings", () => {
     expect(split("abcabc")).toEqual(["g1", "g2", "g3"]);
   });
 });
+
+it("leaves a table of messages to the reader of logs, unless its sentences only describe the states", () => {
+  const open = (period: number) => () => {
+    const rows = Array.from(
+      { length: 80 },
+      (_, i) => `${(i * 7) % 11},${i < 40 ? "up" : "down"},Fan ${Math.floor(i / period)} is running`,
+    );
+    return describeRecordings([join(writeFolder({ "a.csv": `Flag,State,Content\n${rows.join("\n")}` }), "a.csv")]);
+  };
+  expect(open(1)()).toBeUndefined();
+  expect(open(40)).toThrow("--rate");
+});

@@ -54,7 +54,9 @@ export function toRecordings(rows: Rows, fileName: string, format?: TimeSettings
   }
   // Overlapping exports may have been joined in any order.
   const isMisjoined = (timesUs: Float64Array) => rows.repeated.count > 0 && timesUs.some((us) => us < timesUs[0]!);
-  const unordered = parts.filter(({ timesUs }) => isUnordered(timesUs) || isMisjoined(timesUs));
+  // Logs of messages are often joined, and their late lines would make a burst that never happened.
+  const maxSetbacks = rows.areMessages ? 0 : MAX_SETBACKS;
+  const unordered = parts.filter(({ timesUs }) => isUnordered(timesUs, maxSetbacks) || isMisjoined(timesUs));
   for (const part of unordered) sortByTime(part);
   const sortedCount = unordered.reduce((sum, { timesUs }) => sum + timesUs.length, 0);
   const originUs = parts.reduce((earliest, { timesUs }) => Math.min(earliest, timesUs[0]!), Number.POSITIVE_INFINITY);
@@ -72,7 +74,7 @@ const MAX_SETBACKS = 2;
 const EXCEPTION_SHARE = 0.1;
 
 /** Whether times go back too often and too far for a corrected clock, yet are not simply newest first. */
-function isUnordered(timesUs: Float64Array): boolean {
+function isUnordered(timesUs: Float64Array, maxSetbacks: number): boolean {
   let [backwards, forwards, late] = [0, 0, 0];
   let newestUs = timesUs[0]!;
   for (let k = 1; k < timesUs.length; k++) {
@@ -82,7 +84,7 @@ function isUnordered(timesUs: Float64Array): boolean {
     if (us < newestUs) late++;
     else newestUs = us;
   }
-  return backwards > MAX_SETBACKS && late > EXCEPTION_SHARE * timesUs.length && forwards > EXCEPTION_SHARE * backwards;
+  return backwards > maxSetbacks && late > EXCEPTION_SHARE * timesUs.length && forwards > EXCEPTION_SHARE * backwards;
 }
 
 /** Sorts in place; equal times keep their order. */

@@ -59,6 +59,8 @@ export interface Rows extends UnreadRows {
   readonly emptyCount: number;
   /** Rows left out because they repeat an earlier stretch exactly. */
   readonly repeated: LineTally;
+  /** Whether the values stand for texts. */
+  readonly areMessages?: boolean;
 }
 
 /**
@@ -82,6 +84,7 @@ export function readRows(
   readCell?: CellReader,
 ): Rows {
   const tableFormat = format ?? defaultFormat(pieces, fileName, requested);
+  const areMessages = requested.valueSetting === "text";
   let reader: RowReader | undefined;
   let header: readonly string[] = [];
   let keyPaths: readonly string[] | undefined;
@@ -91,7 +94,7 @@ export function readRows(
     const layout = locateColumns(names, requested, fileName);
     const receiverFields = markReceiverFields(keyPaths ?? names);
     // Messages come in bursts, so repeated times are no evidence of nodes.
-    const mayName = (name: string) => requested.valueSetting !== "text" || isNodeHeading(name);
+    const mayName = (name: string) => !areMessages || isNodeHeading(name);
     const others = layout.others.filter(({ name, index }) => !receiverFields[index] && mayName(name));
     return new RowReader({ ...layout, others }, tableFormat, names, readCell);
   };
@@ -106,7 +109,7 @@ export function readRows(
     if (reader.count > MAX_ROWS) throw tooLargeError(`more than ${MAX_ROWS} rows`, fileName);
   });
   reader ??= readerFor([]);
-  return { ...reader.finish(fileName), above, untimed };
+  return { ...reader.finish(fileName), above, untimed, areMessages };
 }
 
 /** An unreadable row, for the error message. */

@@ -494,7 +494,7 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     },
     {
       onlyWith: ["texts", "tables"],
-      text: "A log of messages has no period: it starts at the node's boot, its last messages are sent too, the default duration includes the grace, and an alarm lasts until the next message. Log lines keep repeated stretches, and more of their times and levels are recognised.",
+      text: "A log of messages has no period: it starts at the node's boot, its last messages are sent too, the default duration includes the grace, and an alarm lasts until the next message. Joined logs are sorted. Log lines keep repeated stretches and a first word that is no host, and more of their times and levels are recognised.",
     },
     {
       onlyWith: ["tables"],

@@ -8,6 +8,7 @@ import {
   type DetectedTextLog,
   formatPriorityPrompt,
   inspectTextLog,
+  likelyEventValues,
   textLogNotes,
 } from "../../importers/api.ts";
 import type { TableFormat } from "../../recordings/models/api.ts";
@@ -259,7 +260,7 @@ function eventLine({ columns: { event }, eventValues, priority }: DetectedTextLo
     return `  event: ${formatYamlString(event)} # the topic of a message: these are the events that must not be missed${values ?? ""}`;
   }
   if (priority !== undefined) {
-    const values = priority.values.map(formatYamlString).join(", ");
+    const values = likelyEventValues(priority).map(formatYamlString).join(", ");
     return `  # event: ${formatYamlString(priority.column)} # with those of its values that must not be missed; without them missed events are not known\n  # eventValues: [${values}]`;
   }
   return "  # event: COLUMN # if a column holds the topic of a message; without it missed events are not known";

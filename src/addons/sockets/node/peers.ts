@@ -55,7 +55,11 @@ export function parsePeers(document: unknown, where: string, names: readonly str
  * The node's neighbours with their endpoints.
  * @throws InputError if one is missing or unreachable from `local`
  */
-export function resolveNeighbours(peers: PeerMap, { plan }: PlannedNode, local: Endpoint): readonly Peer[] {
+export function resolveNeighbours(
+  peers: PeerMap,
+  { plan, neededForPublished }: PlannedNode,
+  local: Endpoint,
+): readonly Peer[] {
   if (local.isPublished === true)
     throw new InputError(
       `${plan.name} is at ${formatEndpoint(local)}: start that program itself, or remove published+.`,
@@ -72,10 +76,11 @@ export function resolveNeighbours(peers: PeerMap, { plan }: PlannedNode, local: 
     const isReceiver = endpoint.isPublished === true && endpoint.port !== 0;
     const supportedKinds = local.transport === "tcp" ? ["events"] : ["events", "frames"];
     if (isReceiver && !supportedKinds.includes(plan.outlet?.kind ?? "")) {
-      const latent = local.transport === "tcp" ? "" : ", or latent-stream without seal and compress,";
-      throw new InputError(
-        `${neighbour.name} is a published program, which reads plain vectors: name a protocol of kind resonance${latent} with --protocol.`,
-      );
+      const remedy =
+        neededForPublished.length > 0
+          ? `write ${neededForPublished.join(", ")} in the protocol's settings`
+          : "name a protocol of kind resonance, or with udp:// addresses latent-stream, with --protocol";
+      throw new InputError(`${neighbour.name} is a published program, which reads plain vectors: ${remedy}.`);
     }
     if (endpoint.port === 0 && endpoint.isPublished !== true)
       throw new InputError(`${neighbour.name} is at ${formatEndpoint(endpoint)}, but port 0 cannot be reached.`);

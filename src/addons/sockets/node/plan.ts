@@ -56,6 +56,8 @@ export interface PlannedNode {
   readonly isMqttClient: boolean;
   /** Paths of written settings that have no effect here. */
   readonly ignored: readonly string[];
+  /** Settings, as `key: value`, that the protocol would need to send to a published program. */
+  readonly neededForPublished: readonly string[];
 }
 
 /**
@@ -114,6 +116,7 @@ export function planNode(
     names,
     isMqttClient: Object.hasOwn(MQTT_PROTOCOLS, selected.kind) && !spec.isGateway,
     ignored: ignoredSettings(request, scenario, isStepped),
+    neededForPublished: settingsForPublished(settings.protocols[selected.name]),
   };
 }
 
@@ -154,23 +157,26 @@ function encoderSettings({ name, encoder }: BuiltProtocol, settings: Settings) {
   return { ...others, form: encoder.encoder.form };
 }
 
+/** The settings that a protocol lacks for the published programs, which read only plain vectors of one embedding space. */
+function settingsForPublished(config: Settings["protocols"][string]): string[] {
+  const lacking = (needed: Record<string, unknown>, given: Record<string, unknown>) =>
+    Object.entries(needed).flatMap(([key, value]) => ((given[key] ?? value) === value ? [] : [`${key}: ${value}`]));
+  if (config.kind === "latent-stream")
+    return lacking({ transport: "udp", precision: "f16", seal: false, compress: false }, config);
+  return config.kind === "resonance"
+    ? lacking({ framing: "protobuf", alignment: "off", payload: "vector" }, config)
+    : [];
+}
+
 /** How to send the protocol's states to the published programs, which read plain vectors. */
 function createInteropAdapter(selected: BuiltProtocol, settings: Settings): InteropAdapter | undefined {
   const { name, encoder: built } = selected;
   const config = settings.protocols[name];
   const encoder = encoderSettings(selected, settings);
-  if (
-    config.kind === "latent-stream" &&
-    config.transport === "udp" &&
-    config.precision === "f16" &&
-    !config.seal &&
-    !config.compress
-  )
+  if (settingsForPublished(config).length > 0) return undefined;
+  if (config.kind === "latent-stream")
     return { kind: "frames", space: latentCapabilities(config.dimensions, false, false) };
-  // The published programs support neither V-Frames around events nor other embedding spaces.
-  if (config.kind === "resonance" && (config.framing !== "protobuf" || config.alignment !== "off")) return undefined;
-  if (config.kind !== "resonance" || config.payload === "text" || built === undefined || encoder === undefined)
-    return undefined;
+  if (config.kind !== "resonance" || built === undefined || encoder === undefined) return undefined;
   const { dimensions } = built.encoder;
   const packing = packings[config.vector];
   const space = { spaceId: encoder.kind, arch: `${dimensions}`, dataSig: JSON.stringify(encoder) };

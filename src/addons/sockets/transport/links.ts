@@ -30,12 +30,15 @@ export interface InteropOptions {
 export type RejectReason =
   | "stranger" // not from a neighbour
   | "malformed" // not a valid frame
+  | "sealed" // a reference program's encrypted frame
+  | "unsupported" // a reference program's valid frame, of a type that a gateway does not take
   | "too-long"; // the announced length exceeded the limit; the stream was closed
 
 export interface LinkListener {
   /** The listener owns the array. */
   frame(frame: Uint8Array, from: Address): void;
-  rejected(reason: RejectReason): void;
+  /** @param notice the sender and the cause, given the first time that they occur together */
+  rejected(reason: RejectReason, notice?: { readonly source: string; readonly text: string }): void;
   /** A message from a reference program, or from a neighbour with another embedding space. */
   heard(message: InteropMessage): void;
   /** A link went up or down; never called for UDP. */

@@ -108,9 +108,10 @@ export class SocketNode {
     const { arrived = deliver } = options;
     const listener: LinkListener = {
       frame: (frame, from) => arrived(frame, from, deliver),
-      rejected: (reason) => {
+      rejected: (reason, notice) => {
         rejected.set(reason, (rejected.get(reason) ?? 0) + 1);
-        if (reason !== "stranger") node?.host.note("malformed");
+        if (reason === "malformed" || reason === "too-long") node?.host.note("malformed");
+        if (notice !== undefined) options.observer?.told?.(notice.source, notice.text);
       },
       heard: (message) => {
         if (node !== undefined) node.#onInterop(message);

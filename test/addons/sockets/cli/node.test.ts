@@ -305,3 +305,17 @@ describe("a node's output", () => {
     expect(stdout.lines.map((line) => JSON.parse(line))).toMatchObject([{ event: "ended", leftOut: 1 }]);
   });
 });
+
+it.each([
+  ["latent-stream", "precision: i8", "precision: f16"],
+  ["latent-stream", "transport: tcp, seal: true", "transport: udp, seal: false"],
+  ["resonance", "framing: v-frame", "framing: protobuf"],
+])("a %s with %s is told what a published receiver needs", (kind, settings, needed) => {
+  const planWith = (more: string) =>
+    planNode({ file, set: [`protocols={ p: { kind: ${kind}, ${more} } }`], seed: undefined }, "node-1", "p");
+  const planned = planWith(settings);
+  const peers = parsePeers({ gateway: "published+udp://127.0.0.1:1" }, "peers", planned.names);
+  const local = requireEndpoint("udp://127.0.0.1:2");
+  expect(() => resolveNeighbours(peers, planned, local)).toThrow(needed);
+  expect(resolveNeighbours(peers, planWith(needed), local)).toHaveLength(1);
+});

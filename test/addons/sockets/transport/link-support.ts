@@ -11,12 +11,14 @@ export class EventRecorder implements LinkListener {
   readonly frames: (readonly [from: number, frame: Uint8Array])[] = [];
   readonly faults: RejectReason[] = [];
   readonly messages: InteropMessage[] = [];
+  readonly notices: object[] = [];
   changes = 0;
 
   frame(frame: Uint8Array, from: number): void {
     this.frames.push([from, frame]);
   }
-  rejected(fault: RejectReason): void {
+  rejected(fault: RejectReason, notice?: object): void {
+    if (notice !== undefined) this.notices.push(notice);
     this.faults.push(fault);
   }
   heard(message: InteropMessage): void {

@@ -52,5 +52,5 @@ export type InteropMessage =
     }
   | { readonly kind: "critique"; readonly source: string; readonly explanation: string }
   | { readonly kind: "other-space"; readonly source: string; readonly theirs: string; readonly own: string }
-  /** A capability request that was answered, or such an answer. */
+  /** A capability request that was answered, such an answer, or a HEART. */
   | { readonly kind: "greeting" };

@@ -21,6 +21,7 @@ import type { Message } from "../../../../../sim/protocol/resonance/vframe/messa
 import { readMessage, sync, think } from "../../../../../sim/protocol/resonance/vframe/message.ts";
 import { f16Slice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
 import { ackDocument, FEEDBACK_BASE } from "../../../language-models/index.ts";
+import type { RejectReason } from "../links.ts";
 import type { EventAdapter, InteropAdapter, InteropMessage } from "./interop.ts";
 
 /** The reference programs' embedding space. A gateway forwards their vectors unchanged, so it can adopt it. */
@@ -42,12 +43,30 @@ export interface Exchange {
   readonly answer?: Uint8Array;
 }
 
+/** Why a gateway refuses a datagram. It sends no reply. */
+export interface Rejection {
+  readonly reason: RejectReason;
+  /** Follows the sender's name. It quotes nothing of the datagram, so there are few different texts. */
+  readonly text: string;
+  readonly answer?: undefined;
+}
+
+const SEALED: Rejection = {
+  reason: "sealed",
+  text: "sends sealed frames, which are refused: the gateway has no key for them, and the published seal does not authenticate the header as ours does. Send them unsealed",
+};
+
+const unsupported = (what: string): Rejection => ({
+  reason: "unsupported",
+  text: `sends ${what}, which are refused: a gateway takes Think, Cache, Critique, ping and HEART`,
+});
+
 /**
- * Parses a reference sender's datagram; `undefined` if it is not one.
+ * Parses a reference sender's datagram, or says why it is refused.
  * @param name the sender's name; defaults to its stream id, which the reference programs print
  */
-export function handleReferenceDatagram(datagram: Uint8Array, name: string | undefined): Exchange | undefined {
-  return catchExpected([FrameError, HandshakeError], () => {
+export function handleReferenceDatagram(datagram: Uint8Array, name: string | undefined): Exchange | Rejection {
+  try {
     const frame = decodeFrame(datagram);
     const { streamId, spaceHash32 } = frame;
     const source = name ?? formatHex(streamId, 4);
@@ -57,7 +76,8 @@ export function handleReferenceDatagram(datagram: Uint8Array, name: string | und
       const explanation = JSON.stringify(message.explanation ?? {});
       return { heard: { kind: "critique", source, explanation } };
     }
-    if (message.kind !== "think" && message.kind !== "cache") return undefined;
+    if (message.kind === "heart") return { heard: { kind: "greeting" } };
+    if (message.kind === "ask") return unsupported("Ask frames");
     if (spaceHash32 === REFERENCE_CAPABILITIES.spaceHash32)
       return { heard: { kind: "state", source, timestampMs: undefined, label: undefined } };
     // A state identifies its space only by hash.
@@ -66,13 +86,19 @@ export function handleReferenceDatagram(datagram: Uint8Array, name: string | und
       source,
       streamId,
     );
-  });
+  } catch (error) {
+    if (!(error instanceof FrameError || error instanceof HandshakeError)) throw error;
+    const fault = error instanceof FrameError ? error.fault : "an invalid handshake";
+    if (fault === "no-key") return SEALED;
+    const text = `sends malformed frames (${fault}), which are refused. Examine one with resonance frame inspect`;
+    return { reason: "malformed", text };
+  }
 }
 
 /** A reference ping carries no offer, so assume the same space. Ours may carry one. */
-function answerHandshake(document: JsonObject, source: string, streamId: number): Exchange | undefined {
+function answerHandshake(document: JsonObject, source: string, streamId: number): Exchange | Rejection {
   const ping = readHandshake(document);
-  if (ping?.kind !== "ping") return undefined;
+  if (ping?.kind !== "ping") return unsupported("Sync frames other than ping");
   const terms = negotiate(REFERENCE_CAPABILITIES, ping.offer ?? REFERENCE_CAPABILITIES, false);
   if ("code" in terms) return refuse(terms, source, streamId);
   return {

@@ -100,6 +100,8 @@ export class UdpLinks implements Links {
   readonly #byEndpoint = new Map<string, Address>();
   /** IP addresses of peers; reference senders use any port. */
   readonly #peerIps = new Set<string>();
+  /** Refusals that were explained already. */
+  readonly #explained = new Set<string>();
   #isStopped = false;
 
   private constructor(socket: Socket, options: UdpOptions, listener: LinkListener) {
@@ -182,7 +184,7 @@ export class UdpLinks implements Links {
   #onDatagram(datagram: Uint8Array, ip: string, port: number): void {
     if (this.#isStopped) return;
     const from = this.#byEndpoint.get(formatEndpoint({ transport: "udp", ip, port }));
-    const decoded = from === undefined ? undefined : catchExpected([FrameError], () => decodeEnvelope(datagram));
+    const decoded = this.#peerIps.has(ip) ? catchExpected([FrameError], () => decodeEnvelope(datagram)) : undefined;
     if (decoded === undefined && this.#handleInterop(datagram, from, { ip, port })) return;
     if (from === undefined) this.#listener.rejected("stranger");
     else if (decoded === undefined) this.#listener.rejected("malformed");
@@ -207,7 +209,7 @@ export class UdpLinks implements Links {
 
   /**
    * Handles a datagram without an envelope.
-   * @returns whether it was a peer's reply or an accepted reference message
+   * @returns whether it was a peer's reply or came to a gateway from a peer's host
    */
   #handleInterop(datagram: Uint8Array, from: Address | undefined, source: Pick<Endpoint, "port" | "ip">): boolean {
     const { isGateway, outlet: adapter } = this.#options;
@@ -216,6 +218,13 @@ export class UdpLinks implements Links {
       peer === undefined || adapter === undefined ? undefined : parseHandshakeReply(datagram, adapter, peer.name);
     const isAccepted = isGateway === true && this.#peerIps.has(source.ip);
     const exchange = reply === undefined && isAccepted ? handleReferenceDatagram(datagram, peer?.name) : undefined;
+    if (exchange !== undefined && "reason" in exchange) {
+      const notice = { source: peer?.name ?? source.ip, text: exchange.text };
+      const key = `${notice.source} ${notice.text}`;
+      this.#listener.rejected(exchange.reason, this.#explained.has(key) ? undefined : notice);
+      this.#explained.add(key);
+      return true;
+    }
     const message = reply ?? exchange?.heard;
     if (message === undefined) return false;
     this.counts.framesReceived++;

@@ -23,7 +23,7 @@ import {
   parseHandshakeReply,
 } from "../../../../../src/addons/sockets/transport/published/udp-interop.ts";
 import { TcpLinks } from "../../../../../src/addons/sockets/transport/tcp/tcp-links.ts";
-import { UdpLinks } from "../../../../../src/addons/sockets/transport/udp/udp-links.ts";
+import { encodeEnvelope, UdpLinks } from "../../../../../src/addons/sockets/transport/udp/udp-links.ts";
 import { anyPort, EventRecorder, outletOf, peer, until } from "../link-support.ts";
 
 /** Concatenates pieces that alternate between hexadecimal digits and text. */
@@ -125,6 +125,26 @@ describe("reference programs over UDP", () => {
     expect(links.counts.framesReceived).toBe(3);
   });
 
+  it("may send HEART, and each cause of a refusal is counted, and explained once", async () => {
+    const { listener, links } = await udpNode({ isGateway: true });
+    links.linkTo([peer(2, parseEndpoint("published+udp://127.0.0.1:0")!)]);
+    const { socket, received } = await referenceProgram();
+    const [sealed, ask, heart] = [
+      "010002000700000001000000000000000100000000000000200000004ac819920000377ec0b6dc015a0bb03dba347e90457ec70d901903e8c4b7c7f456836ffc92d85a18d3df403c5c30ca53b4a549ad310549caf8d41a64f6eb85a7ca2e6f",
+      "010200000700000002000000000000000100000000000000040000004ac8199200010102000000774067c0f1bbd8b5",
+      "0103000007000000030000000000000000000000000000004ac81992000893f92e",
+    ].map((hex) => Buffer.from(hex, "hex"));
+    // A node of ours at an unlisted port is still a stranger.
+    const ours = encodeEnvelope({ frame: FRAME, sender: 2, number: 0n, space: 3 });
+    for (const datagram of [sealed, ask, sealed, ask, THINK.subarray(0, -1), ours, heart])
+      socket.send(datagram, links.endpoint.port, "127.0.0.1");
+    await until("all have arrived", () => listener.messages.length + listener.faults.length === 7);
+    expect(listener.faults).toEqual(["sealed", "unsupported", "sealed", "unsupported", "malformed", "stranger"]);
+    expect(listener.notices).toHaveLength(3);
+    expect(listener.messages).toEqual([{ kind: "greeting" }]);
+    expect(received).toEqual([]);
+  });
+
   it("get SPACE_MISMATCH for another embedding space, which the gateway also reports", async () => {
     const { listener, links } = await udpNode({ isGateway: true });
     const { socket, received } = await referenceProgram();
@@ -180,9 +200,9 @@ describe("arbitrary input from a reference program", () => {
       fc.property(documents, fc.nat(0xffff_ffff), (document, streamId) => {
         const message = sync(document as JsonObject);
         const datagram = encodeFrame({ ...message, streamId, frameSeq: 0n, spaceHash32: 7, modality: 0 });
-        const answer = handleReferenceDatagram(datagram, undefined)?.answer;
+        const answer = handleReferenceDatagram(datagram, undefined).answer;
         // A reply never triggers another reply.
-        expect(answer === undefined || handleReferenceDatagram(answer, undefined) === undefined).toBe(true);
+        expect(answer === undefined || handleReferenceDatagram(answer, undefined).answer === undefined).toBe(true);
         parseHandshakeReply(datagram, outlet, "node-2");
       }),
     );
@@ -191,7 +211,7 @@ describe("arbitrary input from a reference program", () => {
         const event = Uint8Array.from(EVENT.subarray(4));
         event[at] = byte;
         for (const message of [noise, event]) expect(["state", undefined]).toContain(parsePointState(message)?.kind);
-        expect(handleReferenceDatagram(noise, undefined)).toBeUndefined();
+        expect(handleReferenceDatagram(noise, undefined)).toMatchObject({ reason: "malformed" });
       }),
     );
   });

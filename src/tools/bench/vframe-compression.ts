@@ -4,10 +4,11 @@
  * Usage: npm run bench -- vframe-compression. Prints a line of JSON for each payload: bytes plain, compressed, and the
  * bits per element. Then it prints the elements' entropy, the lower bound for any element-wise code.
  */
+import { blockI8, blockQ4 } from "../../../sim/protocol/resonance/vframe/block-scales.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
 import type { TensorSlices } from "../../../sim/protocol/resonance/vframe/message.ts";
 import { think } from "../../../sim/protocol/resonance/vframe/message.ts";
-import { f16Slice, i8Slice, scaledQ4, sparseSlice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
+import { f16Slice, sparseSlice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
 import { gaussians, transformerActivations } from "./hidden-states.ts";
 import { optionsOf } from "./options.ts";
 
@@ -41,14 +42,8 @@ const PAYLOADS: readonly (readonly [what: string, slices: TensorSlices])[] = [
   ["largest 20 % kept, F16", f16(pruned(0.2))],
   ["largest 15 % kept, F16", f16(pruned(0.15))],
   ["largest 10 % kept, F16", f16(pruned(0.1))],
-  [
-    "I8 slice",
-    i8Slice(
-      normed.map((value) => Math.round((value / largest) * 127)),
-      SHAPE,
-    ),
-  ],
-  ["Q4 slice and its scale", scaledQ4(normed, SHAPE)],
+  ["I8 slice and its scales", blockI8(normed, SHAPE)],
+  ["Q4 slice and its scales", blockQ4(normed, SHAPE)],
   ["SparseCoo of the largest 10 %", sparseSlice(pruned(0.1), SHAPE)],
 ];
 

@@ -180,6 +180,10 @@ function build(settings: InferenceSettings, context: ProtocolContext): Protocol 
   };
 }
 
+/** Measured at three splits each of gpt2 and SmolLM2-135M-Instruct, on eight passages of 128 tokens. */
+const SPARSE_NOTE =
+  "The answers' quality is not modelled, and sparse states ruined it in two small models: with kept: 10 %, only 31 to 51 % of the next tokens stayed the same. With states: q4, which takes fewer bytes than that, 83 to 93 % did.";
+
 function notes(settings: InferenceSettings, context: ProtocolContext): string[] {
   const network = buildInferenceNetwork(settings, context);
   const { model, machines, shares } = network;
@@ -189,6 +193,7 @@ function notes(settings: InferenceSettings, context: ProtocolContext): string[] 
       ? `Layers of ${model.name}: ${layerCounts}.`
       : `${model.name} on ${machines.map(({ name }) => name).join(", ")}.`,
     ...(machines.length === 1 ? [] : [`A token's hidden state takes ${network.stateBytes(1)} bytes.`]),
+    ...(machines.length > 1 && settings.states === "sparse" ? [SPARSE_NOTE] : []),
   ];
 }
 

@@ -98,7 +98,7 @@ export const inferenceSettings = describe({
     source: "own choice: a few sentences",
   }),
   states: choice([...PRECISIONS, "sparse"], {
-    doc: "Precision of transmitted hidden states: 16 bits an element, or 8 or 4 with a scale for each 32; sparse: the largest elements alone, with their indices.",
+    doc: "Precision of transmitted hidden states: 16 bits an element, or 8 or 4 with a scale for each 32; sparse: the largest elements alone, with their indices, which damages real states far more than q4.",
     default: "f16",
     source: "ryssroad/resonant.layer-chan.tun: Think frames are F16",
   }),
@@ -107,7 +107,7 @@ export const inferenceSettings = describe({
     minimum: 0,
     maximum: 1,
     default: "10 %",
-    source: "own choice: 0.6 bytes an element, about as Q4",
+    source: "own choice: 0.6 bytes an element, slightly more than Q4",
   }),
   format: choice([...FORMATS], {
     doc: "Wire format of hidden states. v-frame: one published V-Frame per token; tensor: raw values; json: JSON in an HTTP request.",

@@ -147,3 +147,11 @@ describe("a machine that fails permanently at half time", () => {
     expect(metrics.pipeline.facts["given-up"] ?? 0).toBeLessThanOrEqual(2);
   });
 });
+
+it("sparse states get a note that Q4 does not", () => {
+  const protocols = ["q4", "sparse"].map(
+    (states) => `${states}: { kind: inference, split: pipeline, states: ${states} }`,
+  );
+  const { q4, sparse } = runText(scenario(protocols.join(), { duration: "1 min" })).protocols;
+  expect(sparse.notes).toHaveLength(q4.notes.length + 1);
+});

@@ -10,12 +10,11 @@ import { localNetworks } from "../../../../../addons/language-models/models/loca
 import { wireBytes } from "../../../../../addons/language-models/net/ethernet-overhead.ts";
 import type { LanguageModel } from "../../../../../addons/language-models/protocol/inference/language-model.ts";
 import { layerCost, outputCost } from "../../../../../addons/language-models/protocol/inference/language-model.ts";
+import { GROUP_BYTES, GROUP_ELEMENTS } from "../../../../../addons/language-models/protocol/latent/quantisation.ts";
 import { medianOf } from "../../../../../run/statistics/averages.ts";
 import { defaultInferenceSettings } from "./simulate-cluster.ts";
 
 // Closed-form single-user throughput. Nearly equal to the simulator's result, and 1,000 times faster.
-
-const BYTES_PER_ELEMENT = { f16: 2, i8: 1, q4: 0.5, sparse: 2 } as const;
 
 /** Estimates a cluster's tokens per second. */
 export function estimateTokensPerS(cluster: Cluster): number {
@@ -30,7 +29,10 @@ export function estimateTokensPerS(cluster: Cluster): number {
     ...settings,
   };
   const delayUs = meanDelayUs(network);
-  const messageUs = sendingUs(network, model.width * BYTES_PER_ELEMENT[states]);
+  const messageUs = sendingUs(
+    network,
+    (model.width * GROUP_BYTES[states === "sparse" ? "f16" : states]) / GROUP_ELEMENTS,
+  );
   if (settings.split !== "tensor") {
     const computingUs = machines.reduce((sum, machine, i) => sum + layers[i]! * layerUs(model, machine), 0);
     const handedOn =

@@ -210,10 +210,28 @@ function largestBurst({ recordings }: DraftedLog): number {
   return most;
 }
 
-/** Renders a site for a log whose bursts would overload the example radio. */
-function wiredLines(log: DraftedLog, burst: number): string {
-  return `# Bursts of ${count(burst)} messages in ${BURST_S} s would overload a sleeping sensor radio, so this site has computers on lossless links.
-nodes: { ${isShared(log) ? "count: 1, " : ""}board: raspberry-pi-4, gateways: 1, bootSpread: 0 s }
+/** Our choice: the polls of this many days, over all nodes, take a sweep about a minute. */
+const POLLING_DAYS_MAX = 2000;
+
+/** Why the example radio does not suit a log of messages; `undefined` if it does. */
+function findRadioObstacle(log: DraftedLog): string | undefined {
+  const burst = largestBurst(log);
+  if (burst > QUEUED_MESSAGES)
+    return `Bursts of ${count(burst)} messages in ${BURST_S} s would overload a sleeping radio`;
+  const pollingDays = (log.recordings.nodes.length * spanOf(log)) / DAY_S;
+  return pollingDays > POLLING_DAYS_MAX ? "The polls of sleeping radios would take long to simulate" : undefined;
+}
+
+/** Renders a site without a radio. */
+function wiredLines(log: DraftedLog, reason: string): string {
+  const names = isShared(log) ? ["node-1"] : log.rows.nodeNames!;
+  return `# ${reason}, so this site has computers on lossless links.
+nodes:
+${isShared(log) ? "  count: 1\n" : ""}  board: raspberry-pi-4
+  gateways: 1
+  bootSpread: 0 s
+  clockDrift: 0 ppm # the times in the log come from these clocks
+  mains: [${names.map(formatYamlString).join(", ")}] # list any node that you add
 topology: { kind: grid }
 show: [energyByStateJ.cpu] # the processor's energy, which includes the encoder's`;
 }
@@ -225,11 +243,10 @@ show: [energyByStateJ.cpu] # the processor's energy, which includes the encoder'
  */
 export function draftTextScenario(detected: DetectedTextLog, path: string, comparesFilters = false) {
   const copies = comparesFilters ? 1 : SHARED_LOG_NODES;
-  const burst = comparesFilters ? largestBurst(detected) : 0;
-  const site =
-    burst > QUEUED_MESSAGES
-      ? wiredLines(detected, burst)
-      : deploymentLines(detected, copies, `queue: ${MESSAGE_QUEUE_FRAMES}, `);
+  const obstacle = comparesFilters && findRadioObstacle(detected);
+  const site = obstacle
+    ? wiredLines(detected, obstacle)
+    : deploymentLines(detected, copies, `queue: ${MESSAGE_QUEUE_FRAMES}, `);
   const { columns, format, priority } = detected;
   const text = `${openingLines(detected, "messages")}
 ${durationLine(detected, copies)}

@@ -59,7 +59,7 @@ it("lets an alarm last until the next message, however short the gaps of a burst
 
 it("drafts a site that carries a server's bursts, and finds an alarm in the last line", async () => {
   const lines = Array.from({ length: 300 }, (_, i) => `2026-03-01T00:00:0${Math.floor(i / 100)}Z,${BURST[i % 3]} ${i}`);
-  const text = ["time,level,message", ...lines, `2026-03-01T00:00:03Z,${BURST[3]}`].join("\n");
+  const text = ["time,level,message", ...lines, `2026-03-09T00:00:00Z,${BURST[3]}`].join("\n");
   const file = join(temporary.folder, "server.yaml");
   const { scenario } = await json("init", temporary.write("server.csv", text), "--event", "level=error", "--out", file);
   const draft = parse(scenario);

@@ -102,6 +102,8 @@ export interface FilePath extends ParameterBase {
   readonly expected?: string;
   /** What to do if the file is missing. */
   readonly remedy?: string;
+  /** The largest file that is read, and what to do about a larger one. */
+  readonly limit?: { readonly bytes: number; readonly remedy: string };
 }
 
 /** Code that runs unmodified as a node: a Node.js program, or WebAssembly firmware. */

@@ -1,4 +1,5 @@
 /** The library's observers and their events. Nodes are named; times are simulation time in µs. */
+import type { DeliveredTensor } from "../../sim/host.ts";
 import type { Encapsulation, FrameDetails, Signal } from "../../sim/net/frame-details.ts";
 import type { FrameOutcome } from "../../sim/net/frame-outcome.ts";
 import type { EnergyByState } from "./metrics/metric-types.ts";
@@ -83,6 +84,8 @@ export interface DeliveryEvent {
   readonly hops: number;
   readonly publishedUs: number;
   readonly latencyUs: number;
+  /** The state that `latent-stream` delivered. */
+  readonly tensor?: DeliveredTensor;
 }
 
 /** The energy that a node drew from `fromUs` to `atUs`. That of battery-powered nodes adds up to the metric `energyJ`. */

@@ -218,13 +218,13 @@ function checkedRecordCalls(
       );
       host.published(ordinal, timestampMs, value, to);
     },
-    deliver(origin, timestampMs, value, hops = 0, perSample) {
+    deliver(origin, timestampMs, value, hops = 0, perSample, tensor) {
       requireArgument(typeof origin === "string", "deliver", "the name of the measuring node", origin);
       requireArgument(isCount(timestampMs), "deliver", STAMP, timestampMs);
       requireArgument(typeof value === "number", "deliver", "a number as the value", value);
       requireArgument(isCount(hops), "deliver", "a whole number of hops, 0 if unknown", hops);
       checkDelivery(origin, value);
-      host.deliver(origin, timestampMs, value, hops, perSample);
+      host.deliver(origin, timestampMs, value, hops, perSample, tensor);
     },
     record(name, value) {
       const problem = recordProblem(name, value);

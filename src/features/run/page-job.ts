@@ -21,6 +21,6 @@ export async function runPageJob({ folder, withPng, withLog }: PageJob, onStage:
   const copies = Object.keys(stored.manifest.contents).filter(
     (path) => isInputCopy(path) && existsSync(join(folder, path)),
   );
-  const inputs = Object.fromEntries(copies.map((path) => [path, readFileSync(join(folder, path), "utf8")]));
+  const inputs = Object.fromEntries(copies.map((path) => [path, readFileSync(join(folder, path))]));
   return renderPageFiles({ ...stored, inputs }, { withPng, withLog });
 }

@@ -1,12 +1,19 @@
 /** Decodes files of unknown encoding. */
+import { isNumpyFile } from "../../../models/base/numpy-file.ts";
 import { decodeUnicode } from "../../scenario/unicode-text.ts";
 
 /**
  * Decodes UTF-16 or UTF-8 (dropping a BOM), and falls back to ISO 8859-1; spreadsheets export all three. Never throws: binary data yields
- * characters such as NUL, which no log contains.
+ * characters such as NUL, which no log contains. A NumPy file keeps one character per byte.
  */
 export function decodeText(bytes: Buffer): string {
+  if (isNumpyFile(bytes)) return bytes.toString("latin1");
   return decodeUnicode(bytes) ?? mostlyUtf8(bytes) ?? bytes.toString("latin1");
+}
+
+/** What to write to a file, so that {@link decodeText} returns this text. */
+export function toFileContent(text: string): string | Buffer {
+  return isNumpyFile(text) ? Buffer.from(text, "latin1") : text;
 }
 
 /** Accepts UTF-8 with a few corrupt bytes; ISO 8859-1 would garble all its non-ASCII characters. */

@@ -24,7 +24,7 @@ import { InputError } from "../../../run/input-error.ts";
 import { type BuiltScenario, build } from "../../../run/setup/build.ts";
 import type { BuiltProtocol } from "../../../run/setup/protocol.ts";
 import type { Scenario, Settings } from "../../../scenario/resolved.ts";
-import { latentCapabilities } from "../../language-models/index.ts";
+import { latentCapabilities, latentDimensions } from "../../language-models/index.ts";
 import type { InteropAdapter } from "../transport/published/interop.ts";
 import type { NodePlan } from "../transport/socket-node.ts";
 import { ignoredSettings } from "./ignored-settings.ts";
@@ -121,7 +121,7 @@ export function planNode(
 }
 
 function buildNodePlan(
-  { world }: BuiltScenario,
+  { world, context }: BuiltScenario,
   medium: LinkMediumSpec,
   address: number,
   selected: BuiltProtocol,
@@ -142,7 +142,7 @@ function buildNodePlan(
     nextHopToGateway: buildRoutes(world.nodes, reachability).nextHopToGateway(address),
     space: spaceHash32({ spaceId: world.seed, arch: selected.kind, dataSig: JSON.stringify(encoder ?? null) }),
     protocol: selected.protocol,
-    outlet: createInteropAdapter(selected, settings),
+    outlet: createInteropAdapter(selected, settings, context),
     bootUs,
     samples: sensor,
   };
@@ -169,13 +169,17 @@ function settingsForPublished(config: Settings["protocols"][string]): string[] {
 }
 
 /** How to send the protocol's states to the published programs, which read plain vectors. */
-function createInteropAdapter(selected: BuiltProtocol, settings: Settings): InteropAdapter | undefined {
+function createInteropAdapter(
+  selected: BuiltProtocol,
+  settings: Settings,
+  context: BuiltScenario["context"],
+): InteropAdapter | undefined {
   const { name, encoder: built } = selected;
   const config = settings.protocols[name];
   const encoder = encoderSettings(selected, settings);
   if (settingsForPublished(config).length > 0) return undefined;
   if (config.kind === "latent-stream")
-    return { kind: "frames", space: latentCapabilities(config.dimensions, false, false) };
+    return { kind: "frames", space: latentCapabilities(latentDimensions(config, context), false, false) };
   if (config.kind !== "resonance" || built === undefined || encoder === undefined) return undefined;
   const { dimensions } = built.encoder;
   const packing = packings[config.vector];

@@ -1,4 +1,5 @@
 /** File input of a page: drop zone and text decoding. Files stay in the browser. */
+import { isNumpyFile } from "../../../../../models/base/numpy-file.ts";
 import { detectUtf16 } from "../../../../scenario/utf16.ts";
 import { make } from "../dom.ts";
 
@@ -9,9 +10,10 @@ import { make } from "../dom.ts";
  */
 export type ReadText = (file: UploadedFile, part?: string) => Promise<string>;
 
-/** Decodes UTF-16 or UTF-8 without its byte order mark, falling back to ISO 8859-1. */
+/** Decodes UTF-16 or UTF-8 without its byte order mark, falling back to ISO 8859-1. A NumPy file keeps one character per byte. */
 export async function decodeUpload({ content }: Pick<UploadedFile, "content">): Promise<string> {
   const bytes = new Uint8Array(await content.arrayBuffer());
+  if (isNumpyFile(bytes)) return decodeLatin1(bytes);
   const utf16 = detectUtf16(bytes);
   if (utf16 !== undefined) return new TextDecoder(utf16 === "utf16le" ? "utf-16le" : "utf-16be").decode(bytes);
   try {

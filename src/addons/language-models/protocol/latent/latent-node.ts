@@ -15,7 +15,7 @@ import { parseControl } from "../vstream/receiver.ts";
 import { sequenceSpace } from "../vstream/sequence-spaces.ts";
 import { StreamError } from "../vstream/stream-error.ts";
 import type { LatentState } from "./latent-state.ts";
-import { relativeError } from "./quantisation.ts";
+import { FLOAT16_BYTES, relativeError } from "./quantisation.ts";
 import { createOpener, HANDSHAKE_STREAM, type LatentNetwork, meetsSealRequirement } from "./session.ts";
 import { SessionReceiver, type SessionReceiverState } from "./session-receiver.ts";
 import { SessionSender, type SessionSenderState, STREAM_TOKEN } from "./session-sender.ts";
@@ -74,8 +74,7 @@ export class LatentNode extends BaseNode {
     const timestampMs = this.#timestamps.next(takenAtUs);
     this.#host.published(ordinal, timestampMs);
     const origin = this.#host.name;
-    const f16Bytes = this.#generateState(origin, ordinal, timestampMs);
-    this.#forward({ origin, timestampMs, hops: 0, f16Bytes });
+    this.#forward({ origin, timestampMs, hops: 0, ...this.#network.states.create(origin, ordinal, timestampMs) });
   }
 
   override onFrame(bytes: Uint8Array, from: Address): void {
@@ -171,23 +170,14 @@ export class LatentNode extends BaseNode {
     }
   }
 
-  #deliver({ origin, timestampMs, f16Bytes }: LatentState, hops: number): void {
-    this.#host.deliver(origin, timestampMs, Number.NaN, hops);
-    if (this.#network.precision !== "f16")
-      this.#host.note(
-        "rounded",
-        relativeError(
-          f16Bytes,
-          this.#generateState(origin, timestampMs, timestampMs),
-          this.#network.capabilities.dModel,
-        ),
-      );
-  }
-
-  /** With quantisation, the state is seeded by its timestamp, so that the gateway can regenerate it and measure the error. */
-  #generateState(origin: string, ordinal: number, timestampMs: number): Uint8Array {
-    const { states, elements, precision } = this.#network;
-    return states.generate(origin, precision === "f16" ? ordinal : timestampMs, elements);
+  #deliver(latent: LatentState, hops: number): void {
+    const { origin, timestampMs, f16Bytes, firstRow } = latent;
+    const { states, precision, capabilities } = this.#network;
+    const { dModel } = capabilities;
+    const shape = [f16Bytes.length / FLOAT16_BYTES / dModel, dModel] as const;
+    const tensor = { shape, f16Bytes, ...(firstRow !== undefined && { firstRow }) };
+    this.#host.deliver(origin, timestampMs, Number.NaN, hops, 0, tensor);
+    if (precision !== "f16") this.#host.note("rounded", relativeError(f16Bytes, states.original(latent), dModel));
   }
 
   #receiverFor(peer: Address): SessionReceiver {

@@ -1,8 +1,6 @@
-/** Hidden states and KV caches: generation, splitting into stream frames, and reassembly. */
+/** Hidden states and KV caches: splitting into stream frames, and reassembly. */
 import { concatBytes } from "../../../../../models/base/bytes.ts";
-import { bits32, deriveKey, normals, type RngKey } from "../../../../../models/base/random.ts";
 import { TAG_BYTES } from "../../../../../sim/protocol/resonance/vframe/encryption.ts";
-import { encodeFloat16 } from "../../../../../sim/protocol/resonance/vframe/float16-array.ts";
 import type { DecodedFrame } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
 import {
   CRC_BYTES,
@@ -30,6 +28,8 @@ export type LatentState = {
   readonly hops: number;
   /** The elements, as little-endian float16. */
   readonly f16Bytes: Uint8Array;
+  /** The row of its first token, if it comes from a recording. */
+  readonly firstRow?: number;
 };
 
 /** A parity frame's JSON: at most 5 digits, 3 and 3 in `{"method":"fec","first":…,"count":…,"index":…}`. */
@@ -94,8 +94,13 @@ export function splitState(
 }
 
 /** A state's metadata for HEAD. */
-export function headExtensions({ origin, timestampMs, hops }: LatentState): JsonObject {
-  return { "x-origin": origin, "x-time": timestampMs, "x-hops": hops };
+export function headExtensions({ origin, timestampMs, hops, firstRow }: LatentState): JsonObject {
+  return {
+    "x-origin": origin,
+    "x-time": timestampMs,
+    "x-hops": hops,
+    ...(firstRow !== undefined && { "x-row": firstRow }),
+  };
 }
 
 /** Reassembles the state of a complete stream; `undefined` if HEAD lacks its metadata. */
@@ -108,7 +113,8 @@ export function reassembleState(
   if (typeof origin !== "string" || !isCount(timestampMs) || !isCount(hops) || typeof step !== "number")
     return undefined;
   const pieces = frames.flatMap((frame) => readTensors(frame).map((tensor) => dequantise(tensor, step)));
-  return { origin, timestampMs, hops, f16Bytes: concatBytes(pieces) };
+  const firstRow = extensions?.["x-row"];
+  return { origin, timestampMs, hops, f16Bytes: concatBytes(pieces), ...(isCount(firstRow) && { firstRow }) };
 }
 
 /**
@@ -123,37 +129,4 @@ function readTensors(frame: DecodedFrame): readonly Tensor[] {
 
 function isCount(value: unknown): value is number {
   return Number.isSafeInteger(value) && (value as number) >= 0;
-}
-
-/** Our choice: size of the element pool; each thousand takes 0.25 ms to draw. */
-const POOL_ELEMENTS = 8192;
-
-/**
- * Generates realistic states: Gaussian elements, which zstd barely compresses. Each state starts at a different offset in one pool, so no
- * frame repeats an element.
- */
-export class StateSource {
-  readonly #key: RngKey;
-  readonly #pool: Uint8Array;
-
-  /** @param key the network's, so that states are reproducible */
-  constructor(key: RngKey) {
-    this.#key = deriveKey(key, "states");
-    this.#pool = encodeFloat16(normals(this.#key, 0, POOL_ELEMENTS));
-  }
-
-  /**
-   * A node's state for a sample, in float16.
-   * @param ordinal identifies the sample
-   */
-  generate(origin: string, ordinal: number, elements: number): Uint8Array {
-    const f16Bytes = new Uint8Array(elements * FLOAT16_BYTES);
-    let from = (bits32(deriveKey(this.#key, origin), ordinal) % POOL_ELEMENTS) * FLOAT16_BYTES;
-    for (let at = 0; at < f16Bytes.length; from = 0) {
-      const piece = this.#pool.subarray(from, from + f16Bytes.length - at);
-      f16Bytes.set(piece, at);
-      at += piece.length;
-    }
-    return f16Bytes;
-  }
 }

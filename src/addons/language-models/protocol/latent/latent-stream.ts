@@ -1,6 +1,6 @@
 /**
  * The `latent-stream` protocol: its settings, their validation, and the node factory.
- * It models the traffic of a neural network split across nodes. For every sample, a node generates a tensor of `dimensions` × `tokens`
+ * It models the traffic of a neural network split across nodes. For every sample, a node takes a tensor of `dimensions` × `tokens`
  * elements (a "state": hidden states or a KV cache) and sends it hop by hop to the gateway. On each hop a state is one stream of V-Frames:
  * a HEAD, data frames and a TAIL, protected by retransmission, Reed–Solomon parity or both.
  */
@@ -19,9 +19,14 @@ import { PACKET_OVERHEAD_BYTES, packetName } from "../vstream/packets/packet-cod
 import { SHARDS_MAX } from "../vstream/reed-solomon.ts";
 import { LINK_LIMITS } from "../vstream/stream-multiplexer.ts";
 import { LatentNode, type LatentNodeState } from "./latent-node.ts";
-import { type ChunkPlan, frameCounts, StateSource } from "./latent-state.ts";
+import { type ChunkPlan, chunkElements, frameCounts } from "./latent-state.ts";
 import { GROUP_BYTES, GROUP_ELEMENTS, PRECISIONS } from "./quantisation.ts";
+import { RECORDING_LIMIT, type Recording, readRecording, SAVE_RECORDING } from "./recording.ts";
 import { type LatentNetwork, latentCapabilities, looksLikeHandshake } from "./session.ts";
+import { recordedStates, syntheticStates } from "./state-source.ts";
+
+const DEFAULT_DIMENSIONS = 2048;
+const DIMENSION_RANGE = { minimum: 2, maximum: 65_536 } as const;
 
 const parameters = describe({
   state: choice(["think", "cache"], {
@@ -29,11 +34,17 @@ const parameters = describe({
     default: "think",
     source: "ryssroad/resonant.layer-chan.tun: pipeline inference sends Think frames",
   }),
+  recording: {
+    type: "file",
+    optional: true,
+    doc: `Real states to send instead of Gaussian ones: a .npy file of float16 or float32, with a row for each token, of at most ${RECORDING_LIMIT.bytes / 1e6} MB. Every node sends its rows in order, and then starts again.`,
+    remedy: SAVE_RECORDING,
+    limit: RECORDING_LIMIT,
+  },
   dimensions: integer({
-    doc: "Hidden state dimension.",
-    minimum: 2,
-    maximum: 65_536,
-    default: 2048,
+    doc: `Hidden state dimension. Default: that of the recording, or else ${DEFAULT_DIMENSIONS}.`,
+    ...DIMENSION_RANGE,
+    optional: true,
     source: "ryssroad/resonant.layer-chan.tun, python/send_think.py: a hidden state of 2048",
   }),
   precision: choice([...PRECISIONS, "adaptive"], {
@@ -128,26 +139,64 @@ const parameters = describe({
 
 type Settings = Values<typeof parameters>;
 
+/**
+ * Reads the recording, if there is one.
+ * @throws ProtocolSettingError if it is unusable, or does not fit the other settings
+ */
+function openRecording(settings: Settings, { text }: Pick<ProtocolContext, "text">): Recording | undefined {
+  if (settings.recording === undefined) return undefined;
+  if (text === undefined)
+    throw new ProtocolSettingError("files cannot be read outside a scenario", ["recording"], "leave it out");
+  const recording = readRecording(text(settings.recording));
+  const { rows, dimensions } = recording;
+  const { minimum, maximum } = DIMENSION_RANGE;
+  if (dimensions < minimum || dimensions > maximum)
+    throw new ProtocolSettingError(
+      `the length of the array's rows is ${dimensions}, not ${minimum} to ${maximum}`,
+      ["recording"],
+      "save a row for each token",
+    );
+  if ((settings.dimensions ?? dimensions) !== dimensions)
+    throw new ProtocolSettingError(
+      `the recording has ${dimensions} dimensions, not ${settings.dimensions}`,
+      ["dimensions"],
+      "leave out dimensions",
+    );
+  if (settings.tokens > rows)
+    throw new ProtocolSettingError(
+      `a state has ${settings.tokens} tokens, but the recording has only ${rows}`,
+      ["tokens"],
+      `write tokens: ${rows}, or record a longer text`,
+    );
+  return recording;
+}
+
+/** The number of elements per token. */
+export function latentDimensions(settings: Settings, context: Pick<ProtocolContext, "text">): number {
+  return openRecording(settings, context)?.dimensions ?? settings.dimensions ?? DEFAULT_DIMENSIONS;
+}
+
 /** How states are split into frames, and the size of the largest state: with `adaptive` precision, that is a float16 one. */
-function planFrames(settings: Settings) {
-  const { state, frame, transport, parity, seal, dimensions, tokens } = settings;
+function planFrames(settings: Settings, context: ProtocolContext) {
+  const { state, frame, transport, parity, seal, tokens } = settings;
   const plan: ChunkPlan = {
     frameBytes: transport === "udp" ? frame : frame - PACKET_OVERHEAD_BYTES,
     kind: state,
     parity: parity === "none" ? undefined : parity,
     seal,
   };
+  const dimensions = latentDimensions(settings, context);
   const elements = dimensions * tokens;
   const precision = settings.precision === "adaptive" ? "f16" : settings.precision;
   const stateBytes = Math.ceil((elements * GROUP_BYTES[precision]) / GROUP_ELEMENTS);
-  return { plan, elements, stateBytes, frames: frameCounts(plan, elements, precision) };
+  return { plan, dimensions, elements, stateBytes, frames: frameCounts(plan, elements, precision) };
 }
 
 function build(settings: Settings, context: ProtocolContext): Protocol {
   // Throws unless the gateway is the only subscriber.
   resolveRoute("tree", context);
-  const { dimensions, precision, compress, seal, streams } = settings;
-  const { plan, elements, frames } = planFrames(settings);
+  const { tokens, precision, compress, seal, streams } = settings;
+  const { plan, dimensions, elements, frames } = planFrames(settings, context);
   const bufferBytes = streams * frames.bytesMax;
   // Reed–Solomon must be able to encode a parity block, and the states must fit a receiver's buffer.
   const { parity } = settings;
@@ -164,11 +213,14 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
       "make states smaller, or send fewer streams at a time",
     );
   const key = context.networkKey ?? streamKey("latent-stream", "encoder");
+  const recording = openRecording(settings, context);
+  const frameElements = chunkElements(plan, precision === "adaptive" ? "q4" : precision);
   const network: LatentNetwork = {
     ...plan,
     key,
-    states: new StateSource(key),
-    elements,
+    states: recording
+      ? recordedStates(recording, tokens)
+      : syntheticStates({ key, elements, frameElements, isRounded: precision !== "f16" }),
     precision,
     retransmits: settings.retransmit,
     transport: settings.transport,
@@ -191,10 +243,19 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
 }
 
 /** Explains the size of a state, and what is not modelled, beside the results. */
-function notes(settings: Settings): string[] {
-  const { stateBytes, frames } = planFrames(settings);
+function notes(settings: Settings, context: ProtocolContext): string[] {
+  const { stateBytes, frames } = planFrames(settings, context);
   const parityText = frames.parity === 0 ? "" : `, and ${frames.parity} of parity`;
   const lines = [`A state of ${stateBytes} bytes travels in ${frames.data} frames, a HEAD and a TAIL${parityText}.`];
+  const recording = openRecording(settings, context);
+  if (recording !== undefined)
+    lines.push(
+      `Every node repeats a recording of ${recording.rows} × ${recording.dimensions} values. Rounding errors are measured against its float16 form.`,
+    );
+  else if (settings.precision !== "f16")
+    lines.push(
+      "States are Gaussian. Real ones have outliers and larger rounding errors: measure them with a recording.",
+    );
   if (settings.transport !== "udp")
     lines.push(
       `Each packet has ${PACKET_OVERHEAD_BYTES} bytes of numbering and checksum; TCP adds 12 over UDP. QUIC's own handshake and encryption are not counted, and there is no congestion control.`,
@@ -223,13 +284,13 @@ export const latentStream = defineProtocol({
   parameters,
   build,
   notes,
-  diagnosticTraits: (settings) => ({
+  diagnosticTraits: (settings, context) => ({
     needsHandshake: true,
     stream:
       settings.precision === "adaptive"
         ? undefined
         : {
-            sampleBytes: planFrames(settings).stateBytes,
+            sampleBytes: planFrames(settings, context).stateBytes,
             packetBytes: settings.frame,
             hasWindow: settings.transport !== "udp",
           },

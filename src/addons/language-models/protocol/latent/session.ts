@@ -1,4 +1,5 @@
 /** Configuration, encryption and handshake frames shared by both ends of a latent-stream session. */
+
 import { bits32, deriveKey, type RngKey } from "../../../../../models/base/random.ts";
 import { type Agreement, sessionSalt } from "../../../../../sim/protocol/resonance/handshake/agreement.ts";
 import type { Capabilities } from "../../../../../sim/protocol/resonance/handshake/capabilities.ts";
@@ -15,15 +16,14 @@ import { FLAG, HEADER_OFFSET, TYPE } from "../../../../../sim/protocol/resonance
 import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
 import { sync } from "../../../../../sim/protocol/resonance/vframe/message.ts";
 import { spaceHash32 } from "../../../../../sim/protocol/resonance/vframe/space-hash.ts";
-import type { ChunkPlan, StateSource } from "./latent-state.ts";
+import type { ChunkPlan } from "./latent-state.ts";
 import type { Precision } from "./quantisation.ts";
+import type { StateSource } from "./state-source.ts";
 
 /** Configuration shared by all nodes. */
 export interface LatentNetwork extends ChunkPlan {
   readonly key: RngKey;
   readonly states: StateSource;
-  /** Elements per state. */
-  readonly elements: number;
   readonly precision: Precision | "adaptive";
   readonly retransmits: boolean;
   /** Plain datagrams, or reliable packets ordered globally (tcp) or per stream (quic). */

@@ -23,8 +23,8 @@ const EVIDENCE: { readonly [claim: number]: (values: readonly (readonly number[]
     `If radios always listen, a flood among ten nodes that mostly hear each other takes ${whole(flood)} ms, and MQTT-SN through a local broker ${whole(broker)} ms. With checks every 125 ms, they take ${whole(sleepingFlood)} and ${whole(sleepingBroker)} ms. The 500 ms are a cloud's round trip, which a local broker avoids too.`,
   17: () => "It does so between rotated copies of one encoder; trained encoders need [other anchors](alignment.md).",
   28: ([[bytes]]) => `${count(bytes)} bytes.`,
-  29: ([[, ternary, , gaussian]]) =>
-    `${count(Math.round(ternary))} bytes for ternary values, ${count(Math.round(gaussian))} for Gaussian ones.`,
+  29: ([[, ternary, , , recorded]]) =>
+    `${count(Math.round(recorded))} bytes for [recorded states of gpt2](../guides/language-models.md#send-real-hidden-states). Synthetic values with only three levels take ${count(Math.round(ternary))}.`,
   48: () => "Proof-of-Resonance's rule pulls unrelated vectors together too (tested on synthetic vectors).",
   51: ([[mesh, chain], [broker]]) =>
     `After their gateway has failed, ten nodes still get ${whole(mesh)} % of each other's messages by a flood, and ${whole(broker)} % through its broker, if there is no second one. If it was the only link between two halves of a chain, the flood delivers ${whole(chain)} %.`,
@@ -40,7 +40,7 @@ function write({ claims }: Results): TopicContent {
     EVIDENCE[number](valuesOf(number)),
   ]);
   const [[, alwaysOn, dutyCycled, sleepy]] = valuesOf(10);
-  const [[, ternary, , gaussian]] = valuesOf(29);
+  const [[, ternary, , , recorded]] = valuesOf(29);
   return {
     advice: `**Expect a filter to save most transmissions, but do not size a battery by the published figures.** Those for packets, bytes and battery life contradict their own benchmark.
 A filter extends battery life only if the radio sleeps, and it can then gain more than was claimed. Compress vectors only if their values have few levels.`,
@@ -62,7 +62,7 @@ ${table(["Claim", "Result", "We find"], rows)}`,
       "its result file has more bytes": valuesOf(8)[0][0] < 0,
       "a filter needs a radio that sleeps": alwaysOn < TIE_FACTOR && dutyCycled > TIE_FACTOR,
       "a sleepy node gains more than the published 10.5": sleepy > 10.5,
-      "compression needs few levels": endIn("holds if", 29) && 2 * ternary < gaussian,
+      "compression needs few levels": endIn("contradicted by simulation", 29) && 2 * ternary < recorded,
       "latency and failures depend on the site": endIn("holds if", 14, 15, 51),
       "rotated copies align": endIn("holds", 17),
       "the rule pulls unrelated vectors together": endIn("contradicted by simulation", 48),

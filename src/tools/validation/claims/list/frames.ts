@@ -1,14 +1,19 @@
 /** Claims about V-Frames: their size and speed. */
 
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { normalFromUniforms } from "../../../../../models/base/maths.ts";
 import { setupStream } from "../../../../../models/base/random.ts";
 import { type EncodeOptions, encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
 import { Sealer } from "../../../../../sim/protocol/resonance/vframe/encryption.ts";
+import { decodeFloat16 } from "../../../../../sim/protocol/resonance/vframe/float16-array.ts";
 import { FrameError } from "../../../../../sim/protocol/resonance/vframe/frame-error.ts";
 import { think } from "../../../../../sim/protocol/resonance/vframe/message.ts";
 import { f16Slice, i8Slice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
+import { readRecording } from "../../../../addons/language-models/protocol/latent/recording.ts";
 import { bisectFirst } from "../../../../run/statistics/bisect.ts";
-import type { Case, Chapter, Claim } from "../claim.ts";
+import { root } from "../../../project.ts";
+import type { Case, Chapter, Claim, Found } from "../claim.ts";
 import { arithmetic, SEEDS, typical } from "../trials.ts";
 import { decodingMs, encodingMs, loopbackMs } from "./frame-times.ts";
 import { SOURCES } from "./published-sources.ts";
@@ -50,8 +55,20 @@ function randomState(seed: string): Float64Array {
 const coarse = (state: Float64Array, steps: number): Float64Array =>
   state.map((value) => Math.round((Math.max(-3, Math.min(3, value)) / 3) * steps) / steps);
 
+/** The compressed size of gpt2's states, cut into frames of the published length. */
+function recordedBytes(): Found {
+  const { f16Bytes } = readRecording(readFileSync(join(root, "scenarios/data/gpt2-layer6.npy"), "latin1"));
+  const values = decodeFloat16(f16Bytes);
+  const sizes = Array.from({ length: Math.floor(values.length / ELEMENTS) }, (_, i) =>
+    stateBytes(values.subarray(i * ELEMENTS, (i + 1) * ELEMENTS), { zstd: "always" }),
+  );
+  return typical(sizes, `${sizes.length} frames of one recording`);
+}
+
+/** Synthetic values are no model's state, so they do not decide the claim. */
 const compressed = (when: string, state: (seed: string) => ArrayLike<number>): Case => ({
   when,
+  isBeside: true,
   by: "simulation",
   find: () =>
     typical(
@@ -95,19 +112,22 @@ const sizes: readonly Claim[] = [
     number: 29,
     says: "zstd shrinks the state to 847 bytes, 4.9 times less.",
     source: SOURCES.pitch,
-    conditions: "the same state; what is in it is not said, and the published sender sends zeros",
+    conditions: "the same hidden state; its values are not given, and the published sender sends zeros",
     trials: [
       {
         what: "bytes of the compressed frame",
         unit: "",
         claimed: { is: "at most", printed: "847" },
         cases: [
-          arithmetic("all values are zero, as the published sender sends them", () =>
-            stateBytes(new Float64Array(ELEMENTS), { zstd: "always" }),
+          arithmetic(
+            "all values are zero, as the published sender sends them",
+            () => stateBytes(new Float64Array(ELEMENTS), { zstd: "always" }),
+            { isBeside: true },
           ),
           compressed("values have 3 levels", (seed) => coarse(randomState(seed), 1)),
           compressed("values have 15 levels", (seed) => coarse(randomState(seed), 7)),
           compressed("values are normally distributed, with all their digits", randomState),
+          { when: "values are gpt2's hidden states after layer 6", by: "simulation", find: recordedBytes },
         ],
       },
     ],

@@ -1,6 +1,7 @@
 /** Loads and runs scenarios for tests as the command line would, but from text instead of files. */
 import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
+import { decodeText } from "../../src/platform/node/file-text.ts";
 import type { RunResult } from "../../src/run/result.ts";
 import { type RunOptions, type RunOutput, run } from "../../src/run/run.ts";
 import { fileOfShipped, SHIPPED, scenarioOf } from "../../src/tools/scenarios.ts";
@@ -24,7 +25,7 @@ export function runShipped(name: string, set: readonly string[] = [], options: R
 export function outputOfShipped(name: string, set: readonly string[] = [], options: RunOptions = {}): RunOutput {
   const file = fileOfShipped(name);
   const scenario = scenarioOf(readFileSync(file, "utf8"), set, file);
-  return run(scenario, (path) => readFileSync(resolve(dirname(file), path), "utf8"), options);
+  return run(scenario, (path) => decodeText(readFileSync(resolve(dirname(file), path))), options);
 }
 
 /** Overrides for the sensor `bearing` with its shipped model. */

@@ -19,6 +19,8 @@ export type ModelPart =
   | "texts"
   | "text-networks"
   | "float32"
+  | "logs"
+  | "hidden-states"
   | "default-anchors"
   | "minimum-interval"
   | "link-files"
@@ -497,7 +499,7 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       text: "A log of messages has no period: it starts at the node's boot, its last messages are sent too, the default duration includes the grace, and an alarm lasts until the next message. Joined logs are sorted. Log lines keep repeated stretches and a first word that is no host, and more of their times and levels are recognised.",
     },
     {
-      onlyWith: ["tables"],
+      onlyWith: ["logs"],
       text: "Logs are read correctly with merged cells, Parquet durations, no heading above the times, or dates in several columns.",
     },
     {
@@ -507,6 +509,14 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     {
       onlyWith: ["default-anchors"],
       text: "For rotated copies of one encoder, `alignment.anchors` defaults to the dimensions plus 8, instead of 1,000.",
+    },
+    {
+      onlyWith: ["texts", "alignment"],
+      text: "Maps between text encoders are centred and scaled, and no residual rejects them by default. Anchors from the site's texts are drawn without replacement.",
+    },
+    {
+      onlyWith: ["hidden-states"],
+      text: "Hidden states in I8 have a scale for every 32 values, and grow by 6 %. Q4 has such scales at any length, and a header that is 4 bytes longer. `roundingError` is the mean over the tokens. Synthetic states no longer repeat within a long frame.",
     },
   ],
 };

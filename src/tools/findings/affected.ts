@@ -38,6 +38,9 @@ const USES: { readonly [part in ModelPart]: (settings: Settings) => boolean } = 
   "text-networks": (settings) => hasSetting(settings, "backend"),
   float32: ({ protocols }) => hasSetting(protocols, "vector", (value: unknown) => value === "float32"),
   "minimum-interval": (settings) => hasSetting(settings, "apart", (value: unknown) => value !== 0),
+  logs: (settings) =>
+    !USES.windows(settings) && collectFiles(settings, "/").some(({ path }) => path.includes("sensor")),
+  "hidden-states": ({ protocols }) => hasSetting(protocols, "precision") || hasSetting(protocols, "states"),
   "link-files": ({ topology, channel }) => topology?.kind === "file" || channel?.links !== undefined,
   faults: ({ faults = [] }) => faults.length > 0,
   accelerator: (settings) =>

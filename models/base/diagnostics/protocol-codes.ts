@@ -111,6 +111,16 @@ export const PROTOCOL_CODES = {
     cause: "A message needs several frames of a slow radio.",
     remedy: "Send shorter messages, or use a faster `radio.preset`.",
   },
+  "fragmented-flood": {
+    level: "warning",
+    cause: "Flooded messages need several frames, and each is strobed for a whole check interval.",
+    remedy: "Let each message fit one frame, as with fewer `encoder.dimensions`.",
+  },
+  "no-time-root": {
+    level: "warning",
+    cause: "`coupling: root` has no gateway whose clock the nodes could follow.",
+    remedy: "Write `nodes.gateways: 1`, or `coupling: mean`.",
+  },
   "phase-not-followed": {
     level: "warning",
     cause: "The MAC does not follow the locked phase, so its beacons save nothing.",

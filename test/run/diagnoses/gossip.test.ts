@@ -107,3 +107,22 @@ radio: { kind: ieee802154, listening: { kind: lpl, interval: 500 ms } }`;
     expect(outcomeOf(SITE, COUNTER).found).not.toHaveProperty("idle-counter");
   });
 });
+
+describe("a fragmented flood", () => {
+  const SITE = `nodes: { count: 4, gateways: 0, placement: { kind: grid, spacing: 10 m } }
+radio: { kind: ieee802154, listening: { kind: lpl, interval: 1 s } }
+encoder: { kind: level-hdc, dimensions: 512, range: [20 Hz, 80 Hz] }
+audience: { who: all }`;
+  const floodOf = (...set: string[]) => outcomeOf(SITE, "protocols.p={ kind: resonance, threshold: 0 }", ...set);
+
+  it("is named, and fewer dimensions save its second strobe", () => {
+    const [long, short] = [floodOf(), floodOf("encoder.dimensions=256")];
+    expect(long.found).toHaveProperty("fragmented-flood");
+    expect(short.found).not.toHaveProperty("fragmented-flood");
+    expect(short.metrics.energyJ).toBeLessThan(0.7 * long.metrics.energyJ);
+  });
+
+  it("is not named without strobes", () => {
+    expect(floodOf("radio.listening=always-on").found).not.toHaveProperty("fragmented-flood");
+  });
+});

@@ -4,8 +4,8 @@
  * The parent keeps a frame queued until just before the next window (`untilCcaUs`). After a clear CCA, `open` turns the leaf's receiver on;
  * the leaf acknowledges the frame and sleeps again. The leaf itself sends at any time, by CSMA-CA.
  *
- * Empty windows have no events. The mean sampling current covers the shortest window; widening due to clock drift is charged whenever a
- * frame resynchronises leaf and parent. An idle leaf polls to resynchronise.
+ * Empty windows have no events. The mean sampling current covers the shortest window; widening due to clock drift is charged in small
+ * instalments, and its rest when a frame resynchronises leaf and parent. An idle leaf polls to resynchronise. A detached leaf widens no window.
  * If the frame-pending bit is set, the leaf polls for the next frame at once, as in OpenThread (data_poll_sender.cpp, `ProcessRxFrame`).
  * Only the parent has a leaf's schedule.
  */
@@ -21,54 +21,103 @@ import { dataRequest } from "./polling.ts";
 import * as phy from "./standard.ts";
 import type { ListeningPolicy } from "./wake-schedule.ts";
 
-// Energy accounting for windows widened by clock drift. Charged at each resynchronisation, because empty windows have no events.
+// Energy accounting for windows widened by clock drift.
 
 type CslPolicy = Extract<ListeningPolicy, { readonly kind: "csl" }>;
+
+/** Widening is charged whenever this much has accrued. Our choice: at the defaults, a contact comes first, which saves the event. */
+const INSTALMENT_US = 20_000;
+/** A leaf is down or detached. */
+const NOT_SYNCED = -1;
 
 class WindowWidening {
   /** Per leaf: total window time beyond the shortest window. */
   readonly widenedUs: Float64Array;
   private readonly parts: CslWindowsOptions;
   private readonly lastSyncUs: Float64Array;
-  /** Per leaf: window time cut off by frames since the last synchronisation. */
-  private readonly unspentUs: Float64Array;
+  /** Per leaf: window time since the last synchronisation that is charged already, or was cut off by frames. */
+  private readonly creditUs: Float64Array;
+  private readonly instalmentEvent: Float64Array;
+  private readonly instalmentKind: number;
 
   constructor(parts: CslWindowsOptions) {
     const { length } = parts.listening.policies;
     this.parts = parts;
     this.widenedUs = new Float64Array(length);
-    this.lastSyncUs = new Float64Array(length);
-    this.unspentUs = new Float64Array(length);
+    this.lastSyncUs = new Float64Array(length).fill(NOT_SYNCED);
+    this.creditUs = new Float64Array(length);
+    this.instalmentEvent = new Float64Array(length).fill(NO_EVENT);
+    this.instalmentKind = parts.kernel.register("sampled listening: windows widen", (leaf) => {
+      this.charge(leaf, Math.min(INSTALMENT_US, this.dueUs(leaf)));
+      this.scheduleInstalment(leaf);
+    });
   }
 
+  /** Lets the windows widen from now on, unless they already do. */
   start(leaf: number): void {
+    if (this.lastSyncUs[leaf] !== NOT_SYNCED) return;
     this.lastSyncUs[leaf] = this.parts.kernel.nowUs;
-    this.unspentUs[leaf] = 0;
+    this.creditUs[leaf] = 0;
+    this.scheduleInstalment(leaf);
+  }
+
+  stop(leaf: number): void {
+    this.lastSyncUs[leaf] = NOT_SYNCED;
+    this.parts.kernel.cancelIn(this.instalmentEvent, leaf);
   }
 
   /** Corrects for a window cut short by a frame. It is charged like any other window, so the time spent in it would count twice. */
   cut(leaf: number, spentUs: number, leftUs: number): void {
     this.chargeListening(leaf, -spentUs);
-    this.unspentUs[leaf] += leftUs - spentUs;
+    this.creditUs[leaf] += leftUs - spentUs;
   }
 
-  /** Charges the widening since the last synchronisation, and resynchronises. */
+  /** Charges the rest of the widening, and resynchronises an attached leaf. */
   settle(leaf: number): void {
-    const { kernel, air, listening } = this.parts;
-    if (air.mode[leaf] === RADIO_MODE.down) return;
-    const { periodUs, clockTolerancePpm } = this.policyOf(leaf);
+    if (this.lastSyncUs[leaf] === NOT_SYNCED) return;
+    this.charge(leaf, this.dueUs(leaf));
+    this.stop(leaf);
+    this.start(leaf);
+  }
+
+  /** From the last synchronisation to the first window after it. */
+  private firstAgeUs(leaf: number): number {
     const fromUs = this.lastSyncUs[leaf];
-    const firstUs = listening.nextWindowUs(leaf, fromUs + 1) - fromUs;
-    const windows = Math.max(0, Math.floor((kernel.nowUs - fromUs - firstUs) / periodUs) + 1);
-    const agesUs = windows * firstUs + (periodUs * windows * (windows - 1)) / 2;
-    const maxUs = windows * (periodUs - csl.SHORTEST_WINDOW_US);
-    const widerUs = Math.min(2 * csl.driftUs(clockTolerancePpm, agesUs), maxUs) - this.unspentUs[leaf];
-    const extraUs = Math.max(0, Math.round(widerUs));
-    this.lastSyncUs[leaf] = kernel.nowUs;
-    this.unspentUs[leaf] = 0;
-    if (extraUs === 0) return;
-    this.widenedUs[leaf] += extraUs;
-    this.chargeListening(leaf, extraUs);
+    return this.parts.listening.nextWindowUs(leaf, fromUs + 1) - fromUs;
+  }
+
+  /** The widening that has yet to be charged. */
+  private dueUs(leaf: number): number {
+    const { periodUs, clockTolerancePpm } = this.policyOf(leaf);
+    const firstUs = this.firstAgeUs(leaf);
+    const windowsBy = (ageUs: number): number => Math.max(0, Math.floor((ageUs - firstUs) / periodUs) + 1);
+    const windows = windowsBy(this.parts.kernel.nowUs - this.lastSyncUs[leaf]);
+    // A jammed leaf stays attached, and its windows grow until they fill the period.
+    const widestUs = periodUs - csl.SHORTEST_WINDOW_US;
+    const growing = Math.min(windows, windowsBy(widestUs / (2 * csl.driftUs(clockTolerancePpm, 1))));
+    const agesUs = growing * firstUs + (periodUs * growing * (growing - 1)) / 2;
+    const widerUs = 2 * csl.driftUs(clockTolerancePpm, agesUs) + (windows - growing) * widestUs;
+    return Math.max(0, Math.round(widerUs - this.creditUs[leaf]));
+  }
+
+  /** Finds the window that completes the next instalment, by solving the sum of ages in `dueUs` for the number of windows. */
+  private scheduleInstalment(leaf: number): void {
+    const { kernel, endUs = Number.MAX_SAFE_INTEGER } = this.parts;
+    const { periodUs, clockTolerancePpm } = this.policyOf(leaf);
+    const firstUs = this.firstAgeUs(leaf);
+    const agesUs = (this.creditUs[leaf] + INSTALMENT_US) / (2 * csl.driftUs(clockTolerancePpm, 1));
+    const offset = firstUs / periodUs - 0.5;
+    const windows = Math.ceil(Math.sqrt(offset * offset + (2 * agesUs) / periodUs) - offset);
+    // The instalments of a wide window follow each other as fast as it listens.
+    const atUs = Math.max(kernel.nowUs + INSTALMENT_US, this.lastSyncUs[leaf] + firstUs + (windows - 1) * periodUs);
+    if (atUs < endUs) kernel.afterInto(this.instalmentEvent, leaf, atUs - kernel.nowUs, leaf, this.instalmentKind);
+  }
+
+  private charge(leaf: number, wideningUs: number): void {
+    if (wideningUs === 0) return;
+    this.creditUs[leaf] += wideningUs;
+    this.widenedUs[leaf] += wideningUs;
+    this.chargeListening(leaf, wideningUs);
   }
 
   /** Charges listening in place of sampling. */
@@ -81,6 +130,7 @@ class WindowWidening {
 
   /** Widening of the current window on each side. */
   driftUs(leaf: number): number {
+    if (this.lastSyncUs[leaf] === NOT_SYNCED) return 0;
     const { periodUs, clockTolerancePpm } = this.policyOf(leaf);
     const drift = csl.driftUs(clockTolerancePpm, this.parts.kernel.nowUs - this.lastSyncUs[leaf]);
     return Math.min(drift, (periodUs - csl.SHORTEST_WINDOW_US) / 2);
@@ -104,7 +154,7 @@ const UNTIL_HEADER_US = phy.TURNAROUND_US + phy.PHY_OVERHEAD_BYTES * phy.BYTE_US
 export interface CslWindowsOptions extends LeafOptions {
   /** Gets all frames and outcomes but those of CSL polls. */
   readonly upper: DataListener;
-  /** End of the run, up to which windows are charged. Default: up to the last contact. */
+  /** End of the run, up to which windows are charged. Default: up to the last contact or instalment. */
   readonly endUs?: number | undefined;
 }
 
@@ -165,6 +215,7 @@ export class CslWindows implements DataListener {
     kernel.cancelIn(this.pollEvent, node);
     kernel.cancelIn(this.closeEvent, node);
     this.search.end(node);
+    this.widening.stop(node);
     this.isAwake[node] = 0;
     this.openedUs[node] = CLOSED;
   }
@@ -312,8 +363,12 @@ export class CslWindows implements DataListener {
     this.scheduleClose(leaf, this.parts.frameWaitUs);
   }
 
-  /** Called after each frame to the parent. */
+  /** Called after each poll, and whenever a leaf detaches or attaches again. */
   private scheduleNextPoll(leaf: number, outcome: SendOutcome): void {
+    if (this.search.isSearching(leaf)) {
+      this.widening.settle(leaf);
+      this.widening.stop(leaf);
+    } else this.widening.start(leaf);
     const periodUs = outcome === "acknowledged" ? this.keepAliveUs(leaf) : csl.POLL_RETRY_US;
     this.parts.kernel.cancelIn(this.pollEvent, leaf);
     this.schedulePoll(

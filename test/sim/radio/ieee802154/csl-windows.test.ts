@@ -118,6 +118,31 @@ describe("a CSL leaf", () => {
     const seconds = new Set(harness.of("air", LEAF).map(({ atUs }) => Math.floor(atUs / SECOND)));
     expect([...seconds]).toEqual([19, 20, 21, 22, 24, 26, 29, 33, 39]);
   });
+
+  test("widens no window while it is detached, and does again once its parent is back", () => {
+    const widenedUs = (untilS: number) => {
+      const harness = new Harness(strongSnrDb, [ALWAYS_ON, CSL]);
+      harness.at(1000, () => harness.medium.powerDown(PARENT));
+      harness.at(500 * SECOND, () => harness.medium.powerUp(PARENT));
+      return harness.run(untilS * SECOND).medium.windows!.widenedUs(LEAF);
+    };
+    // It detaches after 22 windows, and attaches at about 560 s. The 19 windows between two polls widen by 14 to 15 ms.
+    expect(widenedUs(23)).toBeGreaterThan(18_000);
+    expect(widenedUs(500)).toBe(widenedUs(23));
+    expect(widenedUs(610) - widenedUs(500)).toBeGreaterThan(13_000);
+    expect(widenedUs(610) - widenedUs(500)).toBeLessThan(50_000);
+  });
+
+  test.each([0, 20, 100])("is charged for its widening long before the next contact, at %i ppm", (ppm) => {
+    const policies = [ALWAYS_ON, { ...CSL, timeoutUs: 500 * SECOND, clockTolerancePpm: ppm }];
+    const firstUs = windowUs(policies, LEAF, 1);
+    for (const windows of [30, 100, 450]) {
+      const harness = new Harness(strongSnrDb, policies).run(firstUs + (windows - 0.5) * SECOND);
+      const drawnUs = Math.round(4e-6 * ppm * (windows * firstUs + (SECOND * windows * (windows - 1)) / 2));
+      expect(harness.spentUs(LEAF, "listen")).toBeLessThanOrEqual(drawnUs);
+      expect(harness.spentUs(LEAF, "listen")).toBeGreaterThan(drawnUs - 20_000);
+    }
+  });
 });
 
 /** A parent, leaves with a common period, and downlink frames at least 1 ms apart. */

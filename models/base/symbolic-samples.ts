@@ -15,6 +15,11 @@ export function isSymbolic({ texts, quantities, signal }: SampleSymbols): boolea
   return texts !== undefined || quantities !== undefined || signal !== undefined;
 }
 
+/** The symbols that a network's sensors share; none for single readings. A silent node's series lacks them. */
+export function sharedSymbols(nodes: readonly { readonly sensor?: SampleSymbols | undefined }[]): SampleSymbols {
+  return nodes.find(({ sensor }) => sensor !== undefined && isSymbolic(sensor))?.sensor ?? {};
+}
+
 /** Formats a sample value as text. */
 export function formatSampleValue({ texts, quantities, signal }: SampleSymbols, value: number): string {
   if (signal !== undefined) return signal.states[stateOfValue(value)] ?? `window ${value}`;

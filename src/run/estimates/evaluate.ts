@@ -1,5 +1,6 @@
 /** Evaluates subscribers' estimates against the ground truth, by the same rules for every protocol. */
 
+import { sharedSymbols } from "../../../models/base/symbolic-samples.ts";
 import {
   ABSOLUTE_ERROR_METRICS,
   ESTIMATION_METRICS,
@@ -39,8 +40,7 @@ import { addTrafficAges } from "./traffic-age.ts";
  * @param traffic the messages of a run that has generated traffic instead of sensors
  */
 export function evaluateEstimates(record: EstimateRecord, input: EvaluationInput, traffic?: RunRecord): Evaluation {
-  const symbols = input.nodes.find(({ sensor }) => sensor !== undefined)?.sensor;
-  const totals = new EvaluationTotals(input.nodes.length, input.rules, input.warmupUs, symbols);
+  const totals = new EvaluationTotals(input.nodes.length, input.rules, input.warmupUs, sharedSymbols(input.nodes));
   for (const errors of [totals.errors, totals.readingErrors])
     errors.midpointUs = ((input.warmupUs ?? 0) + input.durationUs) / 2;
   totals.byEncoders = input.encoderOfNode && new EncoderPairAccuracy(input.encoderOfNode);

@@ -3,6 +3,7 @@
  * range, so the same error would look several times as large in it.
  */
 
+import { sharedSymbols } from "../../../models/base/symbolic-samples.ts";
 import { GroundTruth } from "../../run/estimates/ground-truth.ts";
 import { ReadingErrors } from "../../run/estimates/reading-errors.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
@@ -20,9 +21,9 @@ export function dependsOnRange({ objective, limits }: StudyQuestion): boolean {
 /** The range of each quantity's true readings in the measured time. It reads the sensors, and simulates nothing. */
 export function measureRanges({ world, audience }: Pick<BuiltScenario, "world" | "audience">): readonly number[] {
   const { nodes, durationUs, warmupUs = 0 } = world;
-  const sensor = nodes.find((node) => node.sensor !== undefined)?.sensor;
-  if (sensor === undefined || sensor.texts !== undefined || sensor.signal !== undefined) return [];
-  const readings = new ReadingErrors(sensor.quantities);
+  const { texts, signal, quantities } = sharedSymbols(nodes);
+  if (texts !== undefined || signal !== undefined) return [];
+  const readings = new ReadingErrors(quantities);
   for (const node of nodes)
     new GroundTruth(node, durationUs, audience.samplePeriodUs).eachStep((atUs, value) => {
       if (atUs >= warmupUs) readings.observeTruth(value);

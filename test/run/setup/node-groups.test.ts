@@ -3,6 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { run } from "../../../src/run/run.ts";
 import { build } from "../../../src/run/setup/build.ts";
+import { measureRanges } from "../../../src/study/search/error-range.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 /** node-1, node-2, the gateway, node-3, node-4: the outer ones need the inner ones. */
@@ -127,4 +128,17 @@ describe("nodes.groups", () => {
       expect.objectContaining({ code: "empty-group", path: "nodes.groups.0.who" }),
     );
   });
+});
+
+it.each(["node-1", "node-4"])("several quantities keep their error and their ranges if %s is silent", (silent) => {
+  const scenario = scenarioOf(`duration: 10 min
+nodes: { count: 4, groups: [{ who: [${silent}], sensor: none }] }
+topology: complete
+sensor:
+  kind: quantities
+  quantities: [{ name: t, range: [0, 100] }, { name: h, range: [0, 100] }]
+  machine: { every: 30 s, fault: { every: 20 min, lasts: 3 min } }
+protocols: [send-all]`);
+  expect(run(scenario, () => "").result.protocols["send-all"].metrics.nrmse).toBeGreaterThan(0);
+  expect(measureRanges(build(scenario, () => ""))).toHaveLength(2);
 });

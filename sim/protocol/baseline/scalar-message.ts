@@ -26,7 +26,8 @@ const FLOAT_BYTES = 4;
 const SLOPE_BYTES = 4;
 /** A batched reading's age, which precedes its value. */
 export const AGE_BYTES = 4;
-const NAME_BYTES_MAX = 255;
+/** A name's length is sent in one byte. */
+export const NAME_BYTES_MAX = 255;
 const TTL_MAX = 255;
 /** Times are below 2^48. */
 const TIME_LIMIT = 281_474_976_710_656;

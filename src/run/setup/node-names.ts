@@ -1,6 +1,7 @@
-/** Validates the node names that appear in settings. */
+/** Validates the names of nodes, and those that appear in settings. */
 
 import type { Parameter } from "../../../models/base/parameters.ts";
+import { NAME_BYTES_MAX } from "../../../sim/protocol/baseline/scalar-message.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { didYouMean, formatAlternatives, type SettingPath } from "../../scenario/value-error.ts";
 import { visitSettings } from "../../scenario/visit-settings.ts";
@@ -8,6 +9,29 @@ import { SetupError } from "./setup-error.ts";
 
 const namesNodes = (one: Parameter) =>
   (one.type === "by-node" && one.keys === undefined) || (one.type === "text" && one.names === "node");
+
+const toUtf8 = new TextEncoder();
+/** A refused name is quoted up to this length. */
+const QUOTED_CHARS = 40;
+
+/**
+ * Checks that messages can carry each name.
+ * @param path the setting that supplies the names
+ * @throws SetupError for the first name that is empty, too long or not valid Unicode
+ */
+export function checkNamesFit(names: readonly string[], path: SettingPath): void {
+  // A UTF-16 unit takes at most three bytes, so ordinary names need no encoding.
+  const isTooLong = (one: string) => 3 * one.length > NAME_BYTES_MAX && toUtf8.encode(one).length > NAME_BYTES_MAX;
+  const name = names.find((one) => one === "" || isTooLong(one) || !one.isWellFormed());
+  if (name === undefined) return;
+  const quoted = JSON.stringify(name.length > QUOTED_CHARS ? `${name.slice(0, QUOTED_CHARS)}…` : name);
+  throw new SetupError(
+    path,
+    `the node name ${quoted}, ${name.isWellFormed() ? `of ${toUtf8.encode(name).length} bytes` : "which is not valid Unicode"}`,
+    `1 to ${NAME_BYTES_MAX} bytes of UTF-8`,
+    "rename the node, since its messages carry its name",
+  );
+}
 
 /** Whether any setting names a single node, rather than a role or a group. */
 export function namesAnyNode(settings: Settings): boolean {

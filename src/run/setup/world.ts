@@ -55,7 +55,7 @@ import { describeMachines, machineAssumptions } from "./machines.ts";
 import { findMobility } from "./movement.ts";
 import { findNearbySubscriptions, type NearbySubscriptions } from "./nearby-subscriptions.ts";
 import { checkGroups, groupAssumptions, namedGroups, rolesInGroups } from "./node-groups.ts";
-import { checkNodeNames } from "./node-names.ts";
+import { checkNamesFit, checkNodeNames } from "./node-names.ts";
 import { radioRemedies, terrainWarnings } from "./node-placement.ts";
 import { mainsAssumptions, mainsWarnings, surveyNotes, withRolesOverLinks } from "./node-roles.ts";
 import {
@@ -149,6 +149,10 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
   const trackNames = hasNames ? undefined : namesInTracks(trackSources, settings.nodes);
   const sensing = nameSensingNodes(settings.nodes, sensor, site.names ?? trackNames);
   const { names } = sensing;
+  const sitePath = settings.topology?.kind === "file" ? ["topology"] : ["nodes", "placement"];
+  const namesPath = site.names === undefined && trackNames !== undefined ? trackSources[0].setting : sitePath;
+  checkNamesFit(names, sensor.nodeNames === undefined ? namesPath : ["sensor"]);
+  checkNamesFit(site.gatewayNames ?? [], sitePath);
   const durationUs = resolveDuration(settings, sources);
   checkBoards(settings);
   checkAddressCount(names.length, settings.nodes.gateways, settings.routing);

@@ -6,6 +6,7 @@ import { requireNode } from "../../../src/run/setup/node-names.ts";
 import { scenarioDescription } from "../../../src/scenario/description.ts";
 import { ifKind } from "../../support/kinds.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
+import { setupErrorOf } from "../setup-errors.ts";
 
 const LINKS = "tower hill -5 dB\nhill church -6 dB\nchurch school -7 dB\n";
 
@@ -65,5 +66,28 @@ describe("a node name in a setting", () => {
     visit(scenarioDescription);
     expect(unmarked).toEqual([]);
     expect(marked).toBeGreaterThan(3);
+  });
+});
+
+describe("a node's own name", () => {
+  const LINK_FILE = "topology: { kind: file, path: links.txt }";
+  const SENSOR = "sensor: { kind: vibration, every: 10 s }";
+  it.each([
+    ["topology", `${LINK_FILE}\n${SENSOR}`, "gateway NAME-1"],
+    [
+      "nodes.placement",
+      `nodes: { placement: { kind: file, path: at.csv } }\nradio: ieee802154\n${SENSOR}`,
+      "name,x,y\ngateway,0,0\nNAME-1,5,0",
+    ],
+    [
+      "sensor",
+      "topology: complete\nsensor: { kind: csv, file: log.csv, node: node }",
+      "timestamp,node,value\n2024-01-01T00:00:00Z,NAME-1,1\n2024-01-01T00:01:00Z,NAME-1,2",
+    ],
+  ])("from %s may have 255 bytes, and no more", (path, site, file) => {
+    const named = (name: string) =>
+      build(scenarioOf(`duration: 1 min\nprotocols: [send-all]\n${site}`), () => file.replaceAll("NAME", name));
+    expect(named(`${"ü".repeat(126)}x`).world.nodes).toHaveLength(2);
+    expect(setupErrorOf(() => named("ü".repeat(127))).path.join(".")).toBe(path);
   });
 });

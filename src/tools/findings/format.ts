@@ -42,6 +42,7 @@ const LIMITED: { readonly [metric: string]: readonly [name: string, format: (val
   deliveryRatio: ["PDR", share],
   missedAlarms: ["missed alarms", share],
   "latencyS.p90": ["p90 latency", (value) => `${value.toPrecision(3)} s`],
+  lockTimeS: ["time to lock", (value) => `${whole(value / 60)} min`],
   accuracy: ["accuracy", share],
 };
 type LimitedMean = Pick<LimitSummary, "metric" | "mean">;

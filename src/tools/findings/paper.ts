@@ -20,7 +20,7 @@ import { ratio, table, times, whole, years } from "./format.ts";
 import { describeVersions } from "./later-corrections.ts";
 import { benchmarkTable, leadTable, lifetimeTable, partsTable, predictionTable } from "./paper-tables.ts";
 import type { Stale } from "./staleness.ts";
-import { entryOf, filterGain, listMissedLimits, ratioBetween } from "./standings.ts";
+import { entryOf, filterGain, listMissedLimits, lockTimeS, ratioBetween } from "./standings.ts";
 import { STUDIES } from "./studies.ts";
 import { studyCommand } from "./study-command.ts";
 import type { Results } from "./summary.ts";
@@ -160,7 +160,8 @@ ${studyCommand(STUDIES.published)} --full
 }
 
 function renderParts(results: Results): string {
-  const lockGain = (rival: string) => times(ratioBetween(results.neighbours, "flood", rival));
+  const lockGain = times(ratioBetween(results.neighbours, "flood", "unlocked-flood"));
+  const lockMinutes = (protocol: string) => whole(lockTimeS(results.synchronisation, protocol) / 60);
   const framed = ratio(ratioBetween(results.machines, "full-stack", "aligned-flood"));
   return `## What each part is worth
 
@@ -168,7 +169,7 @@ Each part meets its best simple rival, with a latency limit of 3 s. **In the tun
 
 ${partsTable(results)}
 
-- **Phase locking** makes the tunnel's flood last ${lockGain("unlocked-flood")} as long as no synchronisation, and ${lockGain("ftsp-flood")} as long as following the gateway's clock (FTSP). But a unicast needs no lock, since its sender learns when the receiver wakes. On the curves, the flood beats it at 1 s, ties at 2 and 3 s, and falls behind after that. [Gossip by unicast](../scenarios/own/unicast-gossip.ts) pays for finding its neighbours, and delivers fewer messages than the flood. Each neighbour costs it a frame, and it falls slightly behind in a [grid](findings-data.md#neighbours-in-a-grid).
+- **Phase locking** makes the tunnel's flood last ${lockGain} as long as no synchronisation. It [ties with following the gateway's clock](findings-data.md#phase-locking-against-ftsp) (FTSP), at a ratio of ${ratio(ratioBetween(results.synchronisation, "flood", "ftsp-flood"))}. It needs no root, and locks in ${lockMinutes("flood")} minutes; FTSP, which sends no faster beacons at the start, takes ${lockMinutes("ftsp-flood")}. But a unicast needs no lock, since its sender learns when the receiver wakes. On the curves, the flood beats it at 1 s, ties at 2 and 3 s, and falls behind after that. [Gossip by unicast](../scenarios/own/unicast-gossip.ts) pays for finding its neighbours, and delivers fewer messages than the flood. Each neighbour costs it a frame, and it falls slightly behind in a [grid](findings-data.md#neighbours-in-a-grid).
 - **The semantic filter** also ties with a deadband on scalar readings. Where a label is not enough, [vectors can pay](findings/trained-encoders.md).
 - **Alignment** is [needed](findings/alignment.md) if nodes with different encoders must exchange vectors. The two sides of its row also differ in their encoders and thresholds.
 - **V-Frames** detect corruption. In their row, 1 % of the messages of six sleeping nodes have four flipped bits. Bare Protobuf rejects most of these as malformed too, and the limits allow that loss. Among the machines, where messages are frequent, the lifetime with V-Frames is ${framed} times that without.`;

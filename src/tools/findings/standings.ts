@@ -80,3 +80,8 @@ export function floodLead(
 export function filterGain(results: Results, load: LoadStudy, everyS: number, priceUc = USUAL_UC): Value {
   return results[load].points.find((one) => one.everyS === everyS && one.priceUc === priceUc)!.gain;
 }
+
+/** A protocol's mean time to lock, in a study that limits it. */
+export function lockTimeS(...entry: Parameters<typeof entryOf>): number {
+  return entryOf(...entry).limits.find(({ metric }) => metric === "lockTimeS")!.mean!;
+}

@@ -6,7 +6,16 @@ import { NEW_SITES, type NewSiteName } from "./definitions/predictions.ts";
 import { SITES, type SiteName, type VariantName } from "./definitions/sites.ts";
 import { requireStatements } from "./guards.ts";
 import { PARTS, worthOf } from "./paper-tables.ts";
-import { bestVariant, entryOf, filterGain, floodLead, groupOf, listMissedLimits, ratioBetween } from "./standings.ts";
+import {
+  bestVariant,
+  entryOf,
+  filterGain,
+  floodLead,
+  groupOf,
+  listMissedLimits,
+  lockTimeS,
+  ratioBetween,
+} from "./standings.ts";
 import type { Results } from "./summary.ts";
 
 const leads = (ratio: number): boolean => ratio > 1 + SEARCH_SCATTER;
@@ -66,6 +75,10 @@ export function checkStatements(results: Results): void {
         limits.some(({ metric, mean }) => metric === "missedAlarms" && mean === 0),
       ),
       "the semantic filter ties with a deadband": ties(ratioBetween(published, "resonance", "mqtt-sn").mean),
+      "phase locking ties with FTSP within the limits, and locks sooner":
+        ties(ratioBetween(results.synchronisation, "flood", "ftsp-flood").mean) &&
+        Object.values(groupOf(results.synchronisation).protocols).every((one) => listMissedLimits(one).length === 0) &&
+        lockTimeS(results.synchronisation, "flood") < lockTimeS(results.synchronisation, "ftsp-flood"),
       "in a grid, phase locking is ahead, but within a tie":
         worthOf(results, lock).low > 1 && ties(worthOf(results, lock).mean),
       "gossip adds lifetime, and the other parts none":

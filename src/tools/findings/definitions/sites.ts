@@ -20,6 +20,7 @@ export const VARIANT_LABELS = {
   room: "Neighbours in one room",
   grid: "Neighbours in a grid",
   "long-tunnel": "Neighbours in a long tunnel",
+  synchronisation: "Phase locking against FTSP",
   "wide-field": "Moving over a wider field",
 } as const;
 

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
 import { LAWS, simulate } from "./laws.ts";
-import { arbitraryRow, FACTORS, PLAIN, removeFiles } from "./scenarios.ts";
+import { arbitraryRow, FACTORS, PLAIN, removeFiles, scenarioOf } from "./scenarios.ts";
 
 afterAll(removeFiles);
 
@@ -42,6 +42,11 @@ it("with destinations, the run passes its checks and warns of heavy losses", () 
   fc.assert(property, { numRuns: 15 });
 });
 
+it.each(FACTORS.radio)("the small battery empties on %s, and the run passes its checks", (radio) => {
+  const { metrics, violations } = simulate(scenarioOf({ ...PLAIN, radio, battery: "empties" }), true).protocols.subject;
+  expect([metrics.deaths, violations]).toEqual([1, []]);
+});
+
 describe("the laws catch a simulator", () => {
   const changing = (isAffected, change) => (scenario) =>
     simulate(isAffected(scenario) ? { ...scenario, ...change } : scenario);
@@ -59,6 +64,17 @@ describe("the laws catch a simulator", () => {
     };
     expect(LAWS.warnsOfLosses(row)).toEqual([]);
     expect(LAWS.warnsOfLosses(row, broken)).toHaveLength(1);
+  });
+
+  it("that loses the error beside a silent node", () => {
+    const row = { ...PLAIN, workload: "quantities", silent: "first" };
+    const broken = (scenario) => {
+      const result = simulate(scenario);
+      Object.assign(result.protocols.subject.metrics, { rmse: Number.NaN });
+      return result;
+    };
+    expect(LAWS.keepsNumbers(row)).toEqual([]);
+    expect(LAWS.keepsNumbers(row, broken)).toEqual(["rmse"]);
   });
 
   it("whose draws depend on the other protocols", () => {

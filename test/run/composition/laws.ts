@@ -47,12 +47,12 @@ const T_99 = 3.499;
 const UNCONGESTED_PDR = 0.9;
 
 /**
- * Compares a settled, standing network without faults with a variation of it, by paired seeds.
+ * Compares a settled, standing network without faults or groups with a variation of it, by paired seeds.
  * @returns the changes that exceed their margin by more than the noise, such as "pdr falls"
  */
 function significantChanges(row: Row, nodes: object, simulator: typeof simulate): string[] | undefined {
   const base = {
-    ...scenarioOf({ ...row, mobility: "none", fault: "none" }),
+    ...scenarioOf({ ...row, mobility: "none", fault: "none", silent: "none", battery: "lasts" }),
     duration: periods(row, 130),
     warmup: periods(row, 100),
   };
@@ -92,4 +92,12 @@ const warnsOfLosses: Law = (row, simulator = simulate) => {
   return pdr >= 0.5 || hasWarning ? [] : [`no warning at a PDR of ${pdr}`];
 };
 
-export const LAWS = { passesChecks, warnsOfLosses, nobodyMoves, ignoresOthers, creeping, furtherGateway };
+const keepsNumbers: Law = (row, simulator = simulate) => {
+  if (row.silent === "none" && row.battery === "lasts") return undefined;
+  const hasNaN = (value): boolean =>
+    value instanceof Object ? Object.values(value).some(hasNaN) : Number.isNaN(value);
+  const { metrics } = simulator(scenarioOf(row)).protocols.subject;
+  return Object.keys(metrics).filter((name) => hasNaN(metrics[name]));
+};
+
+export const LAWS = { passesChecks, keepsNumbers, warnsOfLosses, nobodyMoves, ignoresOthers, creeping, furtherGateway };

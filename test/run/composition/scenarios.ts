@@ -9,6 +9,7 @@ import fc from "fast-check";
 import { trafficGenerators } from "../../../models/sensor/traffic.ts";
 import { macModes } from "../../../sim/radio/ieee802154/modes/catalogue.ts";
 import { validateScenario } from "../../../src/features/validate/index.ts";
+import { loadScenario, run } from "../../../src/index.ts";
 import { builtInCatalogues as catalogues } from "../../../src/scenario/built-in-catalogues.ts";
 import { scenarioDescription } from "../../../src/scenario/description.ts";
 import { build } from "../../../src/tools/build-firmware.ts";
@@ -63,6 +64,8 @@ export const FACTORS = {
   security: [...settings.security.options] as string[],
   layout: ["one-hop", "multi-hop"],
   destinations: ["none", ...Object.keys(ENDPOINTS)],
+  silent: ["none", "first"],
+  battery: ["lasts", "empties"],
 };
 export type Factor = keyof typeof FACTORS;
 export type Row = { readonly [factor in Factor]: string };
@@ -71,6 +74,7 @@ export const FACTOR_NAMES = Object.keys(FACTORS) as Factor[];
 export const PLAIN: Row = {
   ...{ protocol: "send-all", radio: "always-on", workload: "episodes", routing: "known", mobility: "none" },
   ...{ fault: "none", gateways: "1", subscribers: "sink", security: "none", layout: "one-hop", destinations: "none" },
+  ...{ silent: "none", battery: "lasts" },
 };
 
 /** The levels in which a row differs from the plain one. */
@@ -188,7 +192,24 @@ function siteOf(row: Row) {
   return { radio, channel: { pathLoss: { shadowing: "0 dB" } }, placement };
 }
 
+const plainCurrentsA = new Map<string, number>();
+
+/** A battery for half a run of the plain row. The radios' currents are too far apart for one capacity. */
+function smallBatteryOf(row: Row): object {
+  const { radio } = row;
+  if (!plainCurrentsA.has(radio)) {
+    const { result } = run(loadScenario(fileOf(scenarioOf({ ...PLAIN, radio }))));
+    plainCurrentsA.set(radio, result.protocols.subject.metrics.meanCurrentA!);
+  }
+  const chargeC = plainCurrentsA.get(radio)! * Number.parseFloat(periods(row, 15));
+  return { kind: "linear", capacity: `${(chargeC / 3.6).toFixed(9)} mAh` };
+}
+
 export function scenarioOf(row: Row) {
+  const groups = [
+    ...(row.silent === "first" ? [{ who: ["node-1"], sensor: "none" }] : []),
+    ...(row.battery === "empties" ? [{ who: ["node-2"], battery: smallBatteryOf(row) }] : []),
+  ];
   const { placement, ...site } = siteOf(row) as { placement?: object };
   const mobility = {
     kind: row.mobility,
@@ -203,6 +224,7 @@ export function scenarioOf(row: Row) {
     nodes: {
       ...{ count: row.workload === "published-vibration" ? 1 : 5, gateways: Number(row.gateways), placement },
       ...(row.mobility !== "none" && { mobility }),
+      ...(groups.length > 0 && { groups }),
       ...(row.protocol === "inference" && { board: "raspberry-pi-4" }),
     },
     ...site,

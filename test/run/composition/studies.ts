@@ -30,6 +30,9 @@ const USUAL: Levels = {
   gateways: ["1", "2"],
   subscribers: ["sink"],
   destinations: ["none"],
+  // A study has groups of its own.
+  silent: ["none"],
+  battery: ["lasts"],
 };
 
 /** The levels with which a study is certain to have some features. It may have the others too. */

@@ -200,6 +200,18 @@ describe("the pattern search", () => {
     expect((await searchLadder(2, (x, seed) => x * ([-0.05, 0, 0.05][seed] ?? 0.05))).x).toBe(1);
   });
 
+  it.each([0.05, 1])("returns to its starting values if its choice loses %d on the later seeds", async (loss) => {
+    const { problem } = problemOf({ limit: 100, modes: [...ONE_MODE, { gain: 1.02, latency: 1 }], start: 40 });
+    const measure = async (settings, seeds) => {
+      const score = await problem.measure(settings, seeds);
+      const gainsBySeed = score.gainsBySeed.map((gain, seed) => gain - (seed < 4 ? 0 : 2 * loss * settings.mode));
+      return { ...score, gainsBySeed, gain: gainsBySeed.reduce((a, b) => a + b) / seeds };
+    };
+    const modes = [];
+    await searchSettings({ ...problem, measure, onLeader: (_, { mode }) => modes.push(mode) });
+    expect(modes).toEqual([0, 1, 1, 0]);
+  });
+
   it("never exceeds its budget", async () => {
     await fc.assert(
       fc.asyncProperty(limits, fc.integer({ min: 8, max: 80 }), async (limit, budget) => {

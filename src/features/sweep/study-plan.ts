@@ -288,8 +288,13 @@ function surveyCells({ axes, except, scenario }: LoadedSweep) {
 /** A cell for each combination of the settings that select word anchors and their models. */
 function anchorCells({ axes, except }: LoadedSweep): Iterable<Cell> {
   const selects = /(^|\.)(alignment(\.(from|anchors|seed))?$|encoder\b)/u;
-  const group = axes.flatMap(({ paths }, axis) => (paths.some((path) => selects.test(path)) ? axis : []));
-  return firstCells(axes, except, [group]);
+  const owners = axes.map(({ paths }) =>
+    paths.filter((path) => selects.test(path)).map((path) => /^protocols\.([^.]+)/u.exec(path)?.[1]),
+  );
+  // The settings of two protocols do not combine.
+  const groupOf = (name: string | undefined) =>
+    owners.flatMap((names, axis) => (names.includes(name) || names.includes(undefined) ? axis : []));
+  return firstCells(axes, except, [...new Set(owners.flat())].map(groupOf));
 }
 
 /** More than the values of all but long numeric ranges, and loaded in a fraction of a second. Our choice. */

@@ -87,7 +87,13 @@ describe("the options of npm run findings", () => {
   });
 
   it("select a short page's studies by its name", () => {
-    expect(parseOptions(["alignment"]).names.toSorted()).toEqual(["anchors", "hapt-anchors", "no-server"]);
+    expect(parseOptions(["alignment"]).names.toSorted()).toEqual([
+      "anchors",
+      "hapt-anchors",
+      "no-server",
+      "word-anchors",
+      "word-cost",
+    ]);
   });
 
   it.each(["nothing", "--tune", "--workers 0"])("refuse %s", (text) => {

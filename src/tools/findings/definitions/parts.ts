@@ -1,5 +1,6 @@
 /** The studies of alignment and of accelerators, at fixed settings. */
 import { valuesBySeed } from "../../../study/estimate.ts";
+import type { Arm } from "../../../study/study.ts";
 import { listWarnings } from "../conclusion-summary.ts";
 import { findArm, meanOf } from "../contest.ts";
 import type { Studies } from "../definition.ts";
@@ -22,6 +23,35 @@ export const PART_STUDIES = {
           const anchors = arm.choices[`protocols.${arm.protocol}.alignment.anchors`];
           return anchors === undefined ? [] : { kind: arm.protocol, ...accuracyWith(arm.protocol, Number(anchors)) };
         }),
+      };
+    },
+  },
+  "word-anchors": {
+    file: "src/tools/findings/scenarios/word-anchors.yaml",
+    measure(study) {
+      const shareOf = (arm: Arm) => valuesBySeed(arm, "understoodShare")[0]!;
+      const resultOf = (name: string) => {
+        const arms = study.arms.filter(({ protocol }) => protocol === name);
+        const byAnchors = Map.groupBy(arms, ({ choices }) => Number(choices[`protocols.${name}.alignment.anchors`]));
+        return {
+          unaligned: shareOf(findArm(study, `${name}-unaligned`)),
+          curve: Array.from(byAnchors, ([anchors, draws]) => ({ anchors, shares: draws.map(shareOf) })),
+        };
+      };
+      return { texts: valuesBySeed(study.arms[0], "siteTexts")[0]!, e5: resultOf("e5"), mpnet: resultOf("mpnet") };
+    },
+  },
+  "word-cost": {
+    file: "src/tools/findings/scenarios/word-cost.yaml",
+    measure(study) {
+      const value = (name: string, metric: string) => valuesBySeed(findArm(study, name), metric)[0]!;
+      const added = (name: string, metric: string) => (value(name, metric) - value("unaligned", metric)) / study.nodes;
+      return {
+        computingJ: added("preloaded", "warmupEnergyJ"),
+        totalJ: added("sent", "warmupEnergyJ"),
+        bytesOnAir: added("sent", "warmupBytes"),
+        alignmentS: value("sent", "alignmentS.max"),
+        alignments: value("sent", "alignmentS.count"),
       };
     },
   },

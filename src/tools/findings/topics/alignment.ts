@@ -1,7 +1,9 @@
 /** docs/findings/alignment.md */
 import type { TopLevelSpec } from "vega-lite";
 import { duration, wholePercent } from "../../../../reports/number-format.ts";
-import { lineSpec } from "../charts.ts";
+import { solvingMemoryBytes } from "../../../../sim/protocol/resonance/alignment/alignment-network.ts";
+import { meanOf } from "../../../run/statistics/averages.ts";
+import { lineSpec, panelsSpec } from "../charts.ts";
 import { TIE_FACTOR } from "../contest.ts";
 import { whole } from "../format.ts";
 import { overlap } from "../guards.ts";
@@ -26,20 +28,70 @@ function anchorsSpec({ curves, unaligned }: Results["anchors"]): TopLevelSpec {
   });
 }
 
-function write({ anchors, "hapt-anchors": hapt, "no-server": noServer }: Results): TopicContent {
+type ModelResult = Results["word-anchors"]["e5"];
+
+/** Nominal: 225 mAh at 3 V. */
+const CR2032_J = 0.225 * 3600 * 3;
+/** Of MiniLM and e5-small-v2. */
+const DIMENSIONS = 384;
+
+function wordsSpec({ curve, unaligned }: ModelResult): TopLevelSpec {
+  return lineSpec({
+    x: { title: "Number of anchors", values: curve.map(({ anchors }) => anchors), format: "," },
+    y: { title: "Understood (grey: not aligned)", values: [0, 0.25, 0.5, 0.75, 1], format: ".0%" },
+    yScale: "linear",
+    legend: "Anchors",
+    baseline: unaligned,
+    points: curve.map(({ anchors, shares }) => ({
+      series: "random words",
+      x: anchors,
+      y: meanOf(shares),
+      low: Math.min(...shares),
+      high: Math.max(...shares),
+    })),
+  });
+}
+
+function describeGain({ curve, unaligned }: ModelResult): string {
+  const { shares } = curve.at(-1)!;
+  return `from ${wholePercent(unaligned)} to ${wholePercent(meanOf(shares))} (${shares.length} draws: ${wholePercent(Math.min(...shares))} to ${wholePercent(Math.max(...shares))})`;
+}
+
+function write({
+  anchors,
+  "hapt-anchors": hapt,
+  "no-server": noServer,
+  "word-anchors": words,
+  "word-cost": cost,
+}: Results): TopicContent {
+  const sentences = words.e5.curve.at(-1)!.anchors;
   const { aligned, shared, unaligned } = noServer;
   const minutes = (seconds: number) => duration(60 * Math.round(seconds / 60));
   return {
-    advice: `**If nodes run different encoders, align them with recorded windows as anchors** (\`from: recordings\`). The published method uses random vectors, which cannot align trained encoders, since they do not pass through the encoders.
+    advice: `**If nodes run different encoders, align them with recorded windows as anchors** (\`from: recordings\`), **and sentence models with random words** (\`from: words\`). The published method uses random vectors, which cannot align trained encoders, since they do not pass through the encoders.
 Where you can, give all nodes the same encoder instead, because alignment delays start-up.`,
     evidence: `Two nodes compare their vectors for some shared inputs, the *anchors*, and derive a rotation from one space to the other (Procrustes alignment).
 In ${scenarioLink(anchors)}, ${anchors.nodes} nodes classify faults of synthetic bearings with three independently trained encoders. The figure gives means over ${anchors.seeds} seeds, each of which draws other anchors.
 
 ${figure("anchors", "Accuracy against the number of anchors of each kind")}
 
-With ${anchors.recordings.anchors} recorded windows, the accuracy rises from ${wholePercent(anchors.unaligned.mean)} to ${wholePercent(anchors.recordings.accuracy.mean)}. Noise serves too, since vibration resembles it.`,
+With ${anchors.recordings.anchors} recorded windows, the accuracy rises from ${wholePercent(anchors.unaligned.mean)} to ${wholePercent(anchors.recordings.accuracy.mean)}. Noise serves too, since vibration resembles it.
+
+## Sentence models
+
+Each node draws sentences of eight words from a shared seed, and encodes them with its own model. In ${scenarioLink(words)}, a machine sends 8-bit vectors of e5-small-v2 or all-mpnet-base-v2 to a gateway that runs MiniLM.
+A message is understood if the gateway picks exactly its text among the site's ${words.texts}, none of which is an anchor. Lines are means over draws of the anchors, and bands their range.
+
+${figure("word-anchors", "Share of messages understood against the number of anchors, for E5 and MPNet")}
+
+With ${whole(sentences)} anchors, the share rises ${describeGain(words.e5)} for E5, and ${describeGain(words.mpnet)} for MPNet.
+
+**This does not suit a microcontroller.** In ${scenarioLink(cost)}, one nRF52840 runs MiniLM and one E5. Aligning takes up to ${duration(600 * Math.round(cost.alignmentS / 600))}, and a mean of ${whole(cost.totalJ)} J per node, which is ${wholePercent(cost.totalJ / CR2032_J)} of a CR2032's nominal energy. With preloaded anchors, it takes ${whole(cost.computingJ)} J.
+The anchors take ${whole((sentences * DIMENSIONS) / 1e3)} kB and the solver ${(solvingMemoryBytes(DIMENSIONS) / 1e6).toFixed(1)} MB, where the chip has 256 kB of RAM and 1 MB of flash. The costs are lower bounds: external memory draws no current here, and the weights are loaded once for all anchors.`,
     limits: [
-      "The figure rests on one set of three encoders, all trained with labels. Its links lose nothing, and its anchors are already in flash.",
+      "Receivers need a list of the texts, since a vector only selects the nearest one. Near-identical texts stay hard. Half of this site's texts differ from another only in a number, but those are sent least often.",
+      "The texts are model-written, and all draws carry the same messages. The vectors came from the [native back end](../guides/text-encoders.md#the-native-back-end), which repeating these two studies needs; the time below omits about 12 min of encoding.",
+      "The first figure rests on one set of three encoders, all trained with labels. Its links lose nothing, and its anchors are already in flash.",
       `Encoders that were trained differently can align poorly, so check the accuracy on your own data. On [HAPT](trained-encoders.md#recordings), we aligned one encoder trained with labels and one trained without.
   A rotation reached ${wholePercent(hapt.recordings.mean)} with recorded anchors, and ${wholePercent(hapt.noise.mean)} with noise. A general linear map (\`map: linear\`) reached ${wholePercent(hapt.linear.mean)}.`,
       `Alignment needs no server. Among the ${whole(noServer.nodes)} nodes of ${scenarioLink(noServer)}, aligned encoders reach an accuracy of ${wholePercent(aligned.accuracy!)}, one shared encoder ${wholePercent(shared.accuracy!)}, and unaligned ones ${wholePercent(unaligned.accuracy!)}.
@@ -50,13 +102,20 @@ With ${anchors.recordings.anchors} recorded windows, the accuracy rises from ${w
     statements: {
       "recordings and noise align": [anchors.recordings, anchors.noise].every(({ accuracy }) => accuracy.low > 0.9),
       "random vectors do not align": overlap(anchors.vectors.accuracy, anchors.unaligned),
+      "random words align": [words.e5, words.mpnet].every(
+        ({ curve, unaligned }) => Math.min(...curve.at(-1)!.shares) > unaligned,
+      ),
+      "the cost covers the whole alignment of all nodes": cost.alignments === cost.nodes && cost.alignmentS < 86_400,
       "a rotation aligns unlike encoders poorly": hapt.recordings.high < hapt.linear.low,
       "alignment needs no server": aligned.accuracy! * TIE_FACTOR > shared.accuracy!,
       "it delays start-up": aligned.startupS! > 2 * shared.startupS!,
       "one seed ran without a warning, at a low PDR":
         noServer.seeds === 1 && noServer.warnings.length === 0 && aligned.pdr! < 0.95,
     },
-    figures: { anchors: anchorsSpec(anchors) },
+    figures: {
+      anchors: anchorsSpec(anchors),
+      "word-anchors": panelsSpec({ "E5 to MiniLM": wordsSpec(words.e5), "MPNet to MiniLM": wordsSpec(words.mpnet) }),
+    },
   };
 }
 
@@ -64,6 +123,6 @@ export const ALIGNMENT: Topic = {
   name: "alignment",
   title: "Alignment",
   question: "which anchors let different encoders understand each other",
-  studies: ["anchors", "hapt-anchors", "no-server"],
+  studies: ["anchors", "hapt-anchors", "no-server", "word-anchors", "word-cost"],
   write,
 };

@@ -80,6 +80,11 @@ export class StartupRecord implements Observer {
     return this.#cost === undefined || Number.isNaN(endUs) ? undefined : { ...this.#cost, endUs };
   }
 
+  /** Whether the nodes locked only in groups with different phases. */
+  get staysSplit(): boolean {
+    return this.#coherence.staysSplit;
+  }
+
   /** When the last node boots, which may be after the run. */
   get lastBootUs(): number {
     return this.#nodes.reduce((lastUs, { bootUs }) => Math.max(lastUs, bootUs), 0);

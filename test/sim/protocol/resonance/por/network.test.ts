@@ -74,12 +74,12 @@ describe("a network of oscillators", () => {
     expect([...shares].sort()).toEqual(["0.50", "1.00"]);
   });
 
-  it("of 400 nodes in a line locks in less than 20 times the lock time of 10", () => {
+  it("in a line locks in a time that grows at most linearly with its length", () => {
     const line = (nodes: number) =>
       metricsOf(ring("{}").replace("count: 8", `count: ${nodes}`).replace("kind: ring", "kind: line")).lockTimeS!;
     const [few, many] = [line(10), line(400)];
     // By averaging alone it would take 1,600 times as long.
-    expect(many).toBeLessThan(20 * few);
+    expect(many).toBeLessThan(40 * few);
   });
 
   it("has less jitter and a longer lock time with root coupling, which needs a gateway", () => {

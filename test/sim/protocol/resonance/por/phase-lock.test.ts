@@ -201,11 +201,34 @@ describe("a node", () => {
     expect(lock.isLocked).toBe(false);
   });
 
-  it("loses lock immediately if a neighbour leads by more than the guard time", () => {
+  it.each([
+    { leadUs: 3000, stepUs: 1750, guardUs: network.guardUs },
+    { leadUs: 9900, stepUs: 8650, guardUs: undefined },
+  ])("catches up with a lead of $leadUs µs, keeps its lock, and soon sends a beacon", ({ leadUs, stepUs, guardUs }) => {
     const { host, lock } = lockedNode();
-    lock.onFrame(beaconAhead(host, network.guardUs - 100), AGE_ZERO);
-    expect(lock.isLocked).toBe(true);
-    lock.onFrame(beaconAhead(host, network.guardUs + 100), AGE_ZERO);
+    lock.onFrame(beaconAhead(host, leadUs), AGE_ZERO);
+    expect(roundLengthUs(host, lock)).toBeLessThanOrEqual(network.searchUs);
+    endRound(host, lock);
+    expect(aheadUs(host)).toBeCloseTo(stepUs, 0);
+    expect([lock.isLocked, host.sent.length, host.rhythm.guardUs]).toEqual([true, 1, guardUs]);
+  });
+
+  it("that leaves a lock strobes five beacons in full, however many neighbours agree with it", () => {
+    const { host, lock } = lockedNode();
+    const guardsUs = Array.from({ length: 6 }, () => {
+      for (let i = 0; i < 3; i++) lock.onFrame(beaconAhead(host, 7.3 * PERIOD), AGE_ZERO);
+      endRound(host, lock);
+      const { guardUs } = host.rhythm;
+      lock.onSent();
+      return guardUs;
+    });
+    expect(host.sent).toHaveLength(5);
+    expect(guardsUs).toEqual([...Array(5).fill(undefined), network.guardUs]);
+  });
+
+  it("loses lock immediately if a neighbour leads by more than twice the guard time", () => {
+    const { host, lock } = lockedNode();
+    lock.onFrame(beaconAhead(host, 2 * network.guardUs + 100), AGE_ZERO);
     expect(lock.isLocked).toBe(false);
     expect(host.rhythm.guardUs).toBeUndefined();
     expect(host.count("out-of-step")).toBe(1);

@@ -76,6 +76,7 @@ describe("a large set of anchors", () => {
       values: { anchors: 1000, preloaded: false },
     });
     expect(found.values.isStalled).toBeUndefined();
+    expect(found.values.isQueued === true).toBe(more.includes(alignment("with=gateway")));
     expect(warningOf(...set, alignment(`anchors=${found.values.advisedAnchors}`))).toBeUndefined();
     expect(warningOf(...set, alignment("preloaded=true"), alignment("with=neighbour"))).toBeUndefined();
   });

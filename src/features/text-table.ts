@@ -16,7 +16,7 @@ const MAX_TEXT_LENGTH = 100;
 
 /** The decisions that need a footnote. */
 const MEANINGS = {
-  held: "A held text passed the filter, but was not published, for example because of a rate limit.",
+  held: "A held text passed the filter, but was not published, for example because of a rate limit or an unfinished alignment.",
   unread: "A text is unread if its node was down, or the run ended first.",
 };
 

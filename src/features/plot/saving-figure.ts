@@ -1,11 +1,11 @@
-/** The figure of a study of texts: messages saved against alarms missed. */
+/** The figure of a study of texts: messages saved, or texts understood, against alarms missed. */
 
 import type { CurveFigure, CurveMark } from "../../../reports/figure/vega-specs.ts";
-import { MESSAGES_SAVED, MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import { MESSAGES_SAVED, MISSED_ALARMS, UNDERSTOOD } from "../../run/metrics/registry.ts";
 import { compareStudy } from "../../study/comparison.ts";
 import type { Decision } from "../../study/conclusion/index.ts";
 import { estimateMetric } from "../../study/estimate.ts";
-import { omitPaths } from "../../study/study.ts";
+import { mayMisreadTexts, omitPaths } from "../../study/study.ts";
 import { filterPathOf } from "../../study/threshold.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { listGrid } from "../../views/summary/rows.ts";
@@ -21,16 +21,22 @@ const LABEL_SIZE = { x: 0.12, mean: 0.08 };
 export function savingFigure(decision: Decision): CurveFigure | undefined {
   const { study } = decision;
   const names = new ArmNames(study);
+  // Rows that differ only in their alignment save the same.
+  const savings = new Set(study.arms.map((arm) => estimateMetric(arm, MESSAGES_SAVED, "none")?.mean.toFixed(2)));
+  const [metric, yTitle] =
+    savings.size === 1 && mayMisreadTexts(study)
+      ? [UNDERSTOOD, "texts understood (%)"]
+      : [MESSAGES_SAVED, "messages saved (%)"];
   const points = listGrid(decision, compareStudy(study)).flatMap(({ factors, rows }) =>
     rows.flatMap(({ arm, settings }) => {
-      const [missed, saved] = [MISSED_ALARMS, MESSAGES_SAVED].map((one) => estimateMetric(arm, one, "none")?.mean);
-      if (missed === undefined || saved === undefined) return [];
+      const [missed, share] = [MISSED_ALARMS, metric].map((one) => estimateMetric(arm, one, "none")?.mean);
+      if (missed === undefined || share === undefined) return [];
       const path = filterPathOf(arm);
       return {
         protocol: arm.protocol,
         panel: names.factors(factors),
         line: names.label({ protocol: arm.protocol, settings: omitPaths(settings, [path]) }),
-        ...{ x: 100 * missed, mean: 100 * saved, label: String(settings[path] ?? "") },
+        ...{ x: 100 * missed, mean: 100 * share, label: String(settings[path] ?? "") },
         ...markField("", arm.hasFailed),
       };
     }),
@@ -47,7 +53,7 @@ export function savingFigure(decision: Decision): CurveFigure | undefined {
     marksKey(marks),
   ];
   return {
-    ...{ xTitle: "missed alarms (%)", yTitle: "messages saved (%)", lines, panels },
+    ...{ xTitle: "missed alarms (%)", yTitle, lines, panels },
     marks: mergeLabels(marks),
     colours: lineColours(study, points),
     note: notes.filter(Boolean).join(" "),

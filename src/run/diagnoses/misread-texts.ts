@@ -31,7 +31,7 @@ function describeMisreading({ texts, delivered, misread, changesMeaning, confusi
   );
   const example = `${quotedText(sent[0])} as ${readAs[0] === "" ? "no known text" : quotedText(readAs[0])}`;
   const ending = changesMeaning
-    ? "If encoders differ, align them or add anchors; or write payload: text."
+    ? "Alignment can reduce that between different encoders; payload: text, without alignment, avoids it."
     : "Each kept its label, such as routine, or its words apart from numbers.";
   const text = `receivers misread ${misread} of ${delivered} delivered texts, most often ${example}. ${ending}`;
   return diagnose("misread-texts", text, {

@@ -47,7 +47,7 @@ export function textEventsChart(result: RunResult, { heard }: RunTables): Chart 
     id: "heard",
     title: "Detected events",
     description: joinSentences(
-      "Events, each with its first text. ●: a text about it arrived in time, in any wording; ×: none did with that column's protocol.",
+      "Events, each with its first text. ●: a text about it arrived in time, in any wording; ×: with that column's protocol, none did, or it was misread.",
       missed === 0
         ? `All ${count(events.length)} events were detected with every protocol.`
         : `${count(missed)} of ${count(events.length)} events were missed with at least one protocol.`,

@@ -177,7 +177,10 @@ export class LatentNode extends BaseNode {
     const shape = [f16Bytes.length / FLOAT16_BYTES / dModel, dModel] as const;
     const tensor = { shape, f16Bytes, ...(firstRow !== undefined && { firstRow }) };
     this.#host.deliver(origin, timestampMs, Number.NaN, hops, 0, tensor);
-    if (precision !== "f16") this.#host.note("rounded", relativeError(f16Bytes, states.original(latent), dModel));
+    if (precision === "f16") return;
+    const original = states.original(latent);
+    // A state of padding alone would dilute the mean.
+    if (original.some((byte) => byte !== 0)) this.#host.note("rounded", relativeError(f16Bytes, original, dModel));
   }
 
   #receiverFor(peer: Address): SessionReceiver {

@@ -25,7 +25,7 @@ const ELEMENT_BYTES = new Map([
 /** The default of `max_header_size` in numpy.load. */
 const HEADER_BYTES_MAX = 10_000;
 /** A float16's exponent bits, all set for infinity and NaN. */
-const NOT_FINITE = 0x7c00;
+const EXPONENT_BITS = 0x7c00;
 
 /** Every protocol and seed asks for its file again. */
 const recordings = new BoundedCache<Recording>(2);
@@ -78,16 +78,23 @@ function matrixShape(shape: readonly number[]): readonly number[] {
 function toFloat16(data: DataView, elementBytes: number, dimensions: number): Uint8Array {
   const elements = data.byteLength / elementBytes;
   const halves = new DataView(new ArrayBuffer(elements * FLOAT16_BYTES));
+  let setBits = 0;
   for (let i = 0; i < elements; i++) {
     const at = i * elementBytes;
     const bits = elementBytes === FLOAT16_BYTES ? data.getUint16(at, true) : toFloat16Bits(data.getFloat32(at, true));
-    if ((bits & NOT_FINITE) === NOT_FINITE)
+    if ((bits & EXPONENT_BITS) === EXPONENT_BITS)
       throw refusal(
         `the value at [${Math.floor(i / dimensions)}, ${i % dimensions}] is NaN or beyond float16's ±65504`,
-        "record in float32, and divide the states by a constant that brings them into this range",
+        "run the model in float32; if its states are finite but too large, divide them by a constant",
       );
+    setBits |= bits;
     halves.setUint16(i * FLOAT16_BYTES, bits, true);
   }
+  if ((setBits & EXPONENT_BITS) === 0)
+    throw refusal(
+      "all values are below 6.1e-5, where float16 loses its precision",
+      "multiply the states by a constant",
+    );
   return new Uint8Array(halves.buffer);
 }
 

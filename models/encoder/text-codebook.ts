@@ -17,15 +17,16 @@ export class TextCodebook implements Encoder {
   readonly backend: Backend | undefined;
   readonly form: Form;
   readonly hasSteps: boolean;
-  /** This and the next are not methods, so that copies of the encoder keep them. */
+  /** This and the next two are not methods, so that copies of the encoder keep them. */
   readonly quantise: (vector: ArrayLike<number>) => Codeword;
   readonly recogniseFloats: Encoder["recogniseFloats"];
+  readonly inSteps: Encoder["inSteps"];
   readonly #codewords: readonly Codeword[];
   /** Fast path for exact matches, the usual case; holds the first text with these components. */
   readonly #indexByComponents = new Map<string, number>();
 
   /**
-   * @param vectors each text's vector before quantisation, by text index
+   * @param vectors each text's vector before quantisation, by text index; only a list is kept for `inSteps`
    * @param form default: ternary
    * @param works cost of encoding each text; a run charges the mean, since all of a node's samples have the same cost
    * @param language the only language that the encoder supports, if specified
@@ -46,6 +47,8 @@ export class TextCodebook implements Encoder {
     this.#codewords = Array.from(vectors, this.quantise);
     this.dimensions = this.#codewords[0].components.length;
     this.hasSteps = this.#codewords.some(({ components }) => components.some((one) => Math.abs(one) > 1));
+    if (!this.hasSteps && Array.isArray(vectors))
+      this.inSteps = ({ components }) => FORMS.steps(vectors[this.decode(components)] ?? components);
     this.#codewords.forEach((one, index) => {
       const key = componentsKey(exactVector(one));
       if (!this.#indexByComponents.has(key)) this.#indexByComponents.set(key, index);

@@ -168,9 +168,8 @@ export const PROTOCOL_CODES = {
   },
   "misread-texts": {
     level: "warning",
-    cause:
-      "Receivers took texts for others. It is a note if each kept its labelled topic, or its words apart from numbers.",
-    remedy: "Align encoders that differ, add anchors, or write `payload: text`.",
+    cause: "Receivers took texts for others. It is a note if each kept its label, or its words apart from numbers.",
+    remedy: "Align encoders that differ, or write `payload: text` without alignment.",
   },
   "mixed-encoders": {
     level: "note",

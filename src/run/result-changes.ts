@@ -19,6 +19,9 @@ export type ModelPart =
   | "texts"
   | "text-networks"
   | "float32"
+  | "phase-lock"
+  | "csl"
+  | "silent-nodes"
   | "logs"
   | "hidden-states"
   | "default-anchors"
@@ -512,11 +515,23 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     },
     {
       onlyWith: ["texts", "alignment"],
-      text: "Maps between text encoders are centred and scaled, and no residual rejects them by default. Anchors from the site's texts are drawn without replacement.",
+      text: "Maps between text encoders are centred and scaled, take vectors before they are rounded to trits, and no residual rejects them by default. Anchors from the site's texts are drawn without replacement.",
     },
     {
       onlyWith: ["hidden-states"],
       text: "Hidden states in I8 have a scale for every 32 values, and grow by 6 %. Q4 has such scales at any length, and a header that is 4 bytes longer. `roundingError` is the mean over the tokens. Synthetic states no longer repeat within a long frame.",
+    },
+    {
+      onlyWith: ["phase-lock"],
+      text: "A locked node catches up with a small lead, and announces a new phase five times. The network counts as locked only once neighbours are within the guard time. With `coupling: root`, beacons are strobed briefly, and gateways elect one root.",
+    },
+    {
+      onlyWith: ["csl"],
+      text: "A detached CSL leaf widens no window, and widened windows are charged as they accrue.",
+    },
+    {
+      onlyWith: ["silent-nodes"],
+      text: "The error of several quantities or of texts is measured even if the first node has no sensor.",
     },
   ],
 };

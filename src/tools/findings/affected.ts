@@ -41,6 +41,9 @@ const USES: { readonly [part in ModelPart]: (settings: Settings) => boolean } = 
   logs: (settings) =>
     !USES.windows(settings) && collectFiles(settings, "/").some(({ path }) => path.includes("sensor")),
   "hidden-states": ({ protocols }) => hasSetting(protocols, "precision") || hasSetting(protocols, "states"),
+  "phase-lock": ({ protocols }) => hasSetting(protocols, "coupling"),
+  csl: ({ radio }) => hasSetting(radio, "kind", (value: unknown) => value === "csl"),
+  "silent-nodes": ({ nodes }) => hasSetting(nodes.groups, "sensor", ({ kind }) => kind === "none"),
   "link-files": ({ topology, channel }) => topology?.kind === "file" || channel?.links !== undefined,
   faults: ({ faults = [] }) => faults.length > 0,
   accelerator: (settings) =>

@@ -30,7 +30,6 @@ export const VARIANTS = Object.keys(VARIANT_LABELS) as readonly VariantName[];
 /** The protocols whose settings are exactly those that `tune` chose. All others were changed by hand. */
 export const FOUND_BY_TUNE: { readonly [site in SiteName]?: readonly string[] } = {
   moving: ["mqtt-sn"],
-  neighbours: ["ftsp-flood"],
 };
 
 /** The scenario with a site's fixed settings. */

@@ -114,14 +114,6 @@ protocols:
     ttl: 4
     weakest: -87
     radio: { listening: { interval: 950 ms, guard: 2 ms } }
-  ftsp-flood:
-    kind: deadband
-    route: flood
-    delta: 8 Hz
-    ttl: 3
-    forward: { kind: counter, threshold: 3, backoff: 90 ms }
-    phase: { coupling: root, search: 30 s, beacon: 15 min, guard: 2 ms }
-    radio: { listening: { interval: 630 ms, phase: steered } }
   unlocked-flood:
     kind: deadband
     route: flood

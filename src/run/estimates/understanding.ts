@@ -1,8 +1,8 @@
 /** Compares the texts that subscribers identified with those that were sent. */
 
+import { haveSameWords } from "../../../models/base/same-words.ts";
 import { setAndReturn } from "../../../models/base/set-and-return.ts";
 import type { TextTable } from "../../../models/base/text-table.ts";
-import { haveSameWords } from "../../../models/encoder/same-words.ts";
 import { applySensorFaults } from "../../../sim/faults/sensor-faults.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { EstimateRecord } from "./estimate-record.ts";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { streamKey } from "../../../models/base/random.ts";
+import { withoutNumbers } from "../../../models/base/same-words.ts";
 import { TextTable } from "../../../models/base/text-table.ts";
-import { withoutNumbers } from "../../../models/encoder/text-kinds.ts";
 import { builtInCatalogues } from "../../../src/scenario/built-in-catalogues.ts";
 
 it("masks numbers in a text, but not identifiers", () => {

@@ -1,8 +1,8 @@
 /** Collects a message log's distinct texts and the subject of each row. */
 
+import { haveSameWords } from "../../../../../models/base/same-words.ts";
 import { SettingError } from "../../../../../models/base/setting-error.ts";
 import { TextTable } from "../../../../../models/base/text-table.ts";
-import { haveSameWords } from "../../../../../models/encoder/same-words.ts";
 import type { Subjects } from "../../../../../models/sensor/sensor.ts";
 import { LineTally } from "../table/line-tally.ts";
 import { EventColumn } from "./event-column.ts";

@@ -1,7 +1,14 @@
 /** The differences between texts that encoders may ignore by design. */
 
-import type { TextTable } from "../base/text-table.ts";
-import { withoutNumbers } from "./text-kinds.ts";
+import type { TextTable } from "./text-table.ts";
+
+/** Matches numbers with sign, decimals or grouping, and times of day: "-4.5", "1,204", "12:30". Skips digits in codes such as E218. */
+const NUMBER = /(?<![\p{L}\p{N}_-])[+\u2212-]?\p{N}+(?:[.,:/]\p{N}+)*(?![\p{L}\p{N}_])/gu;
+
+/** Replaces each number in a text with `#`. */
+export function withoutNumbers(text: string): string {
+  return text.replace(NUMBER, "#");
+}
 
 const wordsOf = (text: string): string =>
   withoutNumbers(text)

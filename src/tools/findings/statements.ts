@@ -86,10 +86,10 @@ export function checkStatements(results: Results): void {
         Object.values(otherParts).every((one) => !leads(worthOf(results, one).mean)),
       "gossip by unicast delivers fewer messages": pdrOf("unicast") < pdrOf("flood"),
       "MQTT-SN leads in the grid": trails(leadOver("grid", "flood")),
-      "in the long tunnel, all meet the limits, and the full stack leads, although it loses locks":
+      "in the long tunnel, all meet the limits, and the full stack leads and keeps its locks":
         Object.values(groupOf(long).protocols).every((entry) => listMissedLimits(entry).length === 0) &&
         leads(leadOver("long-tunnel", "full-stack")) &&
-        long.warnings.includes("outside-guard"),
+        !["outside-guard", "startup-unfinished", "not-settled"].some((code) => long.warnings.includes(code)),
     },
     "paper.ts and statements.ts",
   );

@@ -1,5 +1,5 @@
 # These are the settings of neighbours.yaml, with MQTT-SN's intervals shortened on other seeds to meet the limit on latency.
-# The guard time is wider: 20 ms lost locks in one of the seeds of this file.
+# The guard time is wider, and was chosen on the seeds of this file. Whether a narrower one suffices is not known.
 title: Neighbours in a tunnel of 2,016 nodes
 seed: confirm-long-tunnel
 duration: 10 h

@@ -7,6 +7,7 @@ description: >
 seed: incidents
 nodes: { count: 4, board: nrf52840, gateways: 1, mains: relays, bootSpread: 0 s, placement: { kind: grid, spacing: 10 m, columns: 2 } }
 radio: { kind: ieee802154, listening: always-on, leaves: { kind: sleepy-leaf, pollInterval: 30 min } }
+channel: { environment: factory }
 battery: cr2032
 warmup: 10 min # nodes connect, and report the start of the shift
 sensor: { kind: text, file: ../data/incident-reports.csv, node: terminal, event: incident, sharedWithin: 10 min }

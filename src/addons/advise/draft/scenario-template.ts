@@ -210,7 +210,7 @@ function largestBurst({ recordings }: DraftedLog): number {
   return most;
 }
 
-/** Our choice: the polls of this many days, over all nodes, take a sweep about a minute. */
+/** Our choice: this many days, over all nodes, have 730,000 polls in each run. */
 const POLLING_DAYS_MAX = 2000;
 
 /** Why the example radio does not suit a log of messages; `undefined` if it does. */

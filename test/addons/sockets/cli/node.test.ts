@@ -310,7 +310,7 @@ it.each([
   ["latent-stream", "precision: i8", "precision: f16"],
   ["latent-stream", "transport: tcp, seal: true", "transport: udp, seal: false"],
   ["resonance", "framing: v-frame", "framing: protobuf"],
-])("a %s with %s is told what a published receiver needs", (kind, settings, needed) => {
+])("a %s with %s gets the settings for a published receiver", (kind, settings, needed) => {
   const planWith = (more: string) =>
     planNode({ file, set: [`protocols={ p: { kind: ${kind}, ${more} } }`], seed: undefined }, "node-1", "p");
   const planned = planWith(settings);

@@ -6,7 +6,7 @@ import type { Quantiles } from "./metric-types.ts";
 import { computeQuantiles } from "./number-column.ts";
 
 /** The network counts as aligned once this share of its living nodes is, as for phase locking. */
-const ALIGNED_SHARE = 0.95;
+export const ALIGNED_SHARE = 0.95;
 /** The share is sampled from this time on, about 50 times per decade. Our choices. */
 const FIRST_SAMPLE_US = 100_000;
 const SAMPLE_GROWTH = 1.05;

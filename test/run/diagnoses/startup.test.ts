@@ -98,6 +98,23 @@ describe("a start-up without progress", () => {
     expect(warningOf(...long, remedy)).toBeUndefined();
   });
 
+  it("names the nodes that no anchors can reach, and the remedy works", () => {
+    const apart = [...ALIGNED, "nodes.count=2", "nodes.placement={ kind: line, spacing: 70 m }", "outOfRange=simulate"];
+    const set = [...apart, "channel.environment=office", "warmup=5 min"];
+    expect(warningOf(...set, "radio.txPower=-20 dBm")).toMatchObject({
+      path: "nodes",
+      values: { nodes: ["node-1", "node-2"] },
+    });
+    expect(warningOf(...set, "radio.txPower=8 dBm")).toBeUndefined();
+  });
+
+  it("names a lasting partition that keeps two phases apart", () => {
+    const set = ["protocols={ por: {} }", "warmup=8 min"];
+    const partition = "faults=[{ kind: partition, who: [node-1, node-2, node-3], at: 0 s }]";
+    expect(warningOf(...set, partition)).toMatchObject({ path: "faults", values: { isSplit: true } });
+    expect(warningOf(...set)).toBeUndefined();
+  });
+
   it("has not stalled between rare beacons", () => {
     const found = warningOf("protocols={ por: { search: 30 min, beacon: 1 h } }", "duration=40 min")!;
     expect(found.values).toEqual({ reason: "phase-lock" });

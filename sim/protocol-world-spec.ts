@@ -61,9 +61,18 @@ export function adaptWorldToProtocol(
     routes,
     streamPort,
     usesDatagrams,
+    needs,
   }: Pick<
     EquippedProtocol,
-    "usesLorawan" | "usesPhy" | "drivesRadio" | "firmware" | "acceleratorOn" | "routes" | "streamPort" | "usesDatagrams"
+    | "usesLorawan"
+    | "usesPhy"
+    | "drivesRadio"
+    | "firmware"
+    | "acceleratorOn"
+    | "routes"
+    | "streamPort"
+    | "usesDatagrams"
+    | "needs"
   >,
 ): WorldSpec {
   const equipped =
@@ -74,7 +83,9 @@ export function adaptWorldToProtocol(
     if (radio?.withoutMac === undefined) throw new RangeError(`${spec.medium.kind} has no transceiver for usesPhy`);
     return { ...spec, medium: radio.withoutMac(spec.medium) as MediumSpec, security: "none", routing: "known" };
   }
-  if (radio?.needsAccessPoint === true && (streamPort !== undefined || usesDatagrams === true))
+  const needsIp = streamPort !== undefined || usesDatagrams === true;
+  const canUseIp = needs?.routes && !needs.broadcast;
+  if (radio?.needsAccessPoint && (needsIp || (canUseIp && radio.prefersAccessPoint?.(spec.medium))))
     return { ...spec, usesAccessPoints: true };
   if (drivesRadio !== true || radio?.isDrivable !== true) {
     const ownMedium = radio?.withoutFirmware?.(spec.medium) as MediumSpec | undefined;

@@ -105,4 +105,6 @@ export interface LinkLayerParts {
   readonly faults?: LinkFaults | undefined;
   /** Whether link-layer security is on, which also lengthens MAC control frames. Default: false. */
   readonly isSecured?: boolean;
+  /** Whether the protocol's nodes are stations of access points. */
+  readonly usesAccessPoints?: boolean | undefined;
 }

@@ -79,7 +79,7 @@ export function buildNetworkStack(spec: WorldSpec, medium: Medium, baseParts: Ne
     new FrameTrace(spec.trace, kernel, nodes.length, new PacketLabels(parts.frameName, security === "tls"));
   const listener = frameTrace?.listener(parts.linkListener) ?? parts.linkListener;
   const isSecured = security === "link";
-  const nodeParts = { seed, clockDriftPpm, nextSampleUs, endUs };
+  const nodeParts = { seed, clockDriftPpm, nextSampleUs, endUs, usesAccessPoints: spec.usesAccessPoints };
   const linkLayer = medium.carrier({ ...parts, ...nodeParts, listener, routes, isSecured, faults });
   const hasOwnMacs = linkLayer.phy !== undefined;
   if (hasOwnMacs) interceptOwnMacs(linkLayer, spec.faults, faults?.links, { ...parts, frameTrace });

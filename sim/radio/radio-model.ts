@@ -76,6 +76,8 @@ export interface RadioModel<
   readonly carriesStreams: boolean;
   /** Set if IP packets need a direct link to a gateway. */
   readonly needsAccessPoint?: true;
+  /** Whether protocols that only send along routes use that link too, although they need no IP. */
+  prefersAccessPoint?(spec: Spec): boolean;
   /** Set if sleeping nodes attach to a parent, which real stacks limit. */
   readonly hasChildren?: true;
   /** Set if it has the channels 11 to 26, which can be jammed and fade apart. */
@@ -138,6 +140,8 @@ export interface RadioUse {
   readonly viaServer: "all" | "some" | "none";
   /** Whether all traffic goes to neighbours, or all of it is routed IP. */
   readonly traffic: "neighbours" | "ip" | "mixed";
+  /** How much of it follows routes, as IP or on a tree. */
+  readonly alongRoutes: "all" | "some" | "none";
   readonly usesTls: boolean;
 }
 

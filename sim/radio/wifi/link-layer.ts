@@ -1,7 +1,7 @@
 /**
  * Wi-Fi link layer: the sleep, start-up and association state machine of devices.
- * Messages to a neighbour use ESP-NOW and need only a radio start. IP packets go through the access point: the device associates first if
- * necessary, and stays awake briefly afterwards for replies. Stations never forward IP.
+ * Messages to a neighbour use ESP-NOW, unless `radio.link` makes them UDP, and need only a radio start.
+ * IP packets go through the access point: the device associates first if necessary, and stays awake briefly afterwards for replies. Stations never forward IP.
  * A station keeps its access point until that fails it, then scans and joins the strongest. Without RPL, ESP-NOW senders
  * find another gateway by the same scan.
  */
@@ -74,6 +74,8 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
   private readonly wokenBy = new Map<number, number>();
   private readonly survey: AccessPointSurvey;
   private readonly hasSeveralGateways: boolean;
+  /** Whether single-hop messages between a station and an access point are UDP packets. */
+  private readonly sendsUdp: boolean;
   /** The stations that have given up their access point, and must scan before they join one. */
   private readonly roaming = new Set<number>();
   private readonly beaconKind: number;
@@ -97,6 +99,7 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     this.serial = new Int32Array(nodes);
     this.survey = new AccessPointSurvey(field, spec.isAccessPoint, kernel);
     this.hasSeveralGateways = spec.isAccessPoint.filter(Boolean).length > 1;
+    this.sendsUdp = spec.prefersAccessPoint === true && parts.usesAccessPoints === true;
     this.mac = new WifiMac(
       {
         kernel,
@@ -110,7 +113,8 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
         },
         backoffKeys: keysFor("mac-backoff"),
         queueFrames: spec.queueFrames,
-        txParametersOf: (to, frame) => txParameters(to, frame, spec.espNowRetries, securityBytes),
+        txParametersOf: (node, to, frame) =>
+          txParameters(this.isIpPacket(node, to, frame), frame, spec.espNowRetries, securityBytes),
       },
       this,
     );
@@ -140,7 +144,7 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
   }
 
   describeFrame(node: number, to: number, frame: Uint8Array): FrameDetails {
-    const isIp = frame.length > 0 && isIpPacket(to, frame);
+    const isIp = frame.length > 0 && this.isIpPacket(node, to, frame);
     return { encapsulation: isIp ? "ip" : "wlan", attempt: 1 + this.mac.missedAcks[node] };
   }
 
@@ -266,7 +270,7 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     const failure = this.failedSearches.get(node);
     if (failure === undefined || this.parts.kernel.nowUs >= failure.untilUs) return undefined;
     const first = this.mac.first(node);
-    return first !== undefined && isIpPacket(first.to, first.frame) ? failure.why : undefined;
+    return first !== undefined && this.isIpPacket(node, first.to, first.frame) ? failure.why : undefined;
   }
 
   private onRadioStarted(node: number): void {
@@ -274,7 +278,7 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     const first = this.mac.first(node);
     if (first === undefined) this.sleep(node);
     else if (spec.isAccessPoint[node] || this.accessPoint[node] === first.to) this.proceed(node);
-    else if (!isIpPacket(first.to, first.frame)) {
+    else if (!this.isIpPacket(node, first.to, first.frame)) {
       const mustScan =
         this.roamsWithoutIp && first.to === parts.routes.nextHopToGateway(node) && this.roaming.delete(node);
       if (mustScan) this.scheduleStage(node, STAGE.joining, this.scannedKind, SCAN_US);
@@ -310,7 +314,7 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
       routes.turnTo(node, best);
       this.mac.redirect(node, former, best);
     }
-    if (isIpPacket(former, frame)) this.search(node);
+    if (this.isIpPacket(node, former, frame)) this.search(node);
     else this.proceed(node);
   }
 
@@ -350,7 +354,7 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
       this.failedSearches.set(node, { why, untilUs: this.parts.nextSampleUs?.(node) ?? this.parts.endUs });
     this.expectsReply[node] = 0;
     for (let first = this.mac.first(node); first !== undefined; first = this.mac.first(node)) {
-      if (first.to !== to || !isIpPacket(to, first.frame)) break;
+      if (first.to !== to || !this.isIpPacket(node, to, first.frame)) break;
       this.mac.drop(node, why);
     }
     this.startListening(node);
@@ -396,19 +400,25 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     if (this.spec.sleep === "deep") this.accessPoint[node] = NO_ACCESS_POINT;
     this.setRadioState(node, this.spec.sleep === "light" ? POWER_STATE.sample : POWER_STATE.off);
   }
-}
 
-/** Whether a frame is an IP packet, which goes through the access point. RPL's messages maintain the routes of ESP-NOW relays. */
-function isIpPacket(to: number, frame: Uint8Array): boolean {
-  if (to === TO_ALL || cachedDatagram(frame) !== undefined) return false;
-  const packet = cachedPacket(frame);
-  return packet === undefined || !isRplPacket(packet);
+  /** Whether a frame is an IP packet, which goes through the access point. RPL's messages maintain the routes of ESP-NOW relays. */
+  private isIpPacket(node: number, to: number, frame: Uint8Array): boolean {
+    if (to === TO_ALL) return false;
+    const { isAccessPoint } = this.spec;
+    if (cachedDatagram(frame) !== undefined) return this.sendsUdp && isAccessPoint[node] !== isAccessPoint[to];
+    const packet = cachedPacket(frame);
+    return packet === undefined || !isRplPacket(packet);
+  }
 }
 
 /** Everything but IP is sent as one or more ESP-NOW frames. */
-function txParameters(to: number, frame: Uint8Array, espNowRetries: number, securityBytes: number): WifiTxParameters {
-  if (isIpPacket(to, frame))
-    return { bytes: IP_FRAME_BYTES + uncompressedBytes(frame) - IPV6_EXTRA_BYTES, retries: RETRIES };
+function txParameters(
+  isIp: boolean,
+  frame: Uint8Array,
+  espNowRetries: number,
+  securityBytes: number,
+): WifiTxParameters {
+  if (isIp) return { bytes: IP_FRAME_BYTES + uncompressedBytes(frame) - IPV6_EXTRA_BYTES, retries: RETRIES };
   const { length } = cachedDatagram(frame) ?? cachedPacket(frame)?.payload ?? frame;
   const frameCount = Math.max(1, Math.ceil(length / ESP_NOW_BYTES));
   return {

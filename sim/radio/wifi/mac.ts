@@ -39,7 +39,7 @@ export interface WifiMacOptions {
   readonly backoffKeys: RngKeyArray;
   readonly queueFrames: number;
   /** Must be pure. */
-  txParametersOf(to: number, frame: Uint8Array): WifiTxParameters;
+  txParametersOf(node: number, to: number, frame: Uint8Array): WifiTxParameters;
 }
 
 export interface WifiMacListener {
@@ -176,7 +176,7 @@ export class WifiMac {
   proceed(node: number): void {
     if (this.isBusy[node] === 1 || this.queues.first(node) === NO_TRANSMISSION) return;
     const { to, frame } = this.pool.at(this.queues.first(node));
-    this.txParameters[node] = this.parts.txParametersOf(to, frame);
+    this.txParameters[node] = this.parts.txParametersOf(node, to, frame);
     this.missedAcks[node] = 0;
     this.isBusy[node] = 1;
     this.backOff(node);

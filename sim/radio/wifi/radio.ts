@@ -41,6 +41,11 @@ function describeWifiAssumptions(spec: WifiSpec, security: Security | undefined)
   const handshakesUs = waking.flatMap(({ tlsHandshakeUs }, node) => (isAccessPoint[node] ? [] : [tlsHandshakeUs]));
   return [
     `Wi-Fi at 2.4 GHz, ${transmitPowerDbm} dBm, all frames at ${rate}, on one channel. Messages between neighbours use ESP-NOW, in several frames if over 250 bytes; IP packets go through the gateways, which act as access points, and need a direct link to one.`,
+    ...(spec.prefersAccessPoint
+      ? [
+          `Protocols that only send along routes exchange UDP packets with the access point instead (radio.link)${security === "tls" ? ", under a network-wide key: they pay for DTLS records, but for no handshake" : ""}. Their broadcasts, such as phase beacons, and messages between stations stay on ESP-NOW.`,
+        ]
+      : []),
     SLEEP_ASSUMPTIONS[sleep],
     ...(sleep !== "off" && isAlwaysOn.some((is, node) => is && !isAccessPoint[node])
       ? ["Mains-powered devices never sleep; they relay ESP-NOW messages, but no IP packets."]
@@ -116,6 +121,12 @@ const RATES = Object.keys(wifiRates) as [WifiRateName, ...WifiRateName[]];
 
 /** Scenario settings under `radio`. */
 const parameters = describe({
+  link: choice(["esp-now", "access-point"], {
+    tuning: "factor",
+    doc: "what carries the messages of protocols that need no IP, such as Resonance. esp-now, the default: frames that need no association; access-point: UDP packets on MQTT's link, without relays. Floods and other broadcasts stay on ESP-NOW",
+    // A default would enter the resolved settings, by which stored sweeps are recognised.
+    optional: true,
+  }),
   rate: choice(RATES, {
     tuning: {
       role: "tuned-listed-as-factor",
@@ -267,6 +278,7 @@ function planWifi(radio: Values<typeof parameters>, site: RadioSite): WifiSpec {
     kind: "wifi",
     rows,
     rate: radio.rate,
+    ...(radio.link === "access-point" && { prefersAccessPoint: true }),
     isAccessPoint: vertices.map(({ isGateway }) => isGateway),
     isAlwaysOn,
     sleep: radio.sleep,
@@ -301,17 +313,32 @@ export const wifi = defineRadio({
   defaultFrequencyHz: () => wifiRates["1 Mbit/s"].layer.frequencyHz,
   withLeafDefaults: (raw) => raw,
   plan: planWifi,
-  inactiveSettings: ({ sleep }, { traffic, usesTls }) => [
+  inactiveSettings: ({ sleep, link }, { traffic, alongRoutes, usesTls }) => [
     [sleep !== "light", ["beacons"], "it applies with radio.sleep: light"],
     [sleep !== "deep", ["boot"], "it applies with radio.sleep: deep"],
     [sleep === "off", ["linger"], "devices never sleep (radio.sleep: off)"],
     [!usesTls, ["tlsHandshake"], "it applies with security: tls"],
-    [traffic === "neighbours", ["address", "joinTimeout"], "these protocols use ESP-NOW, which needs no association"],
-    [traffic === "ip", ["retries"], "it applies to ESP-NOW, and these protocols use IP"],
+    [
+      usesTls && traffic === "neighbours",
+      ["tlsHandshake"],
+      "these protocols use a network-wide key, without a handshake",
+    ],
+    [
+      traffic === "neighbours" && (link !== "access-point" || alongRoutes === "none"),
+      ["address", "joinTimeout"],
+      "these protocols use ESP-NOW, which needs no association",
+    ],
+    [traffic === "ip", ["link"], "these protocols need IP, so they always use the access point"],
+    [
+      traffic === "ip" || (link === "access-point" && alongRoutes === "all"),
+      ["retries"],
+      "it applies to ESP-NOW, and these protocols use IP",
+    ],
   ],
   medium: wifiMedium,
   carriesStreams: true,
   needsAccessPoint: true,
+  prefersAccessPoint: (spec) => spec.prefersAccessPoint === true,
   bootBeforeSample,
   linkFacts: ({ sleep, isAlwaysOn }, node, usesAccessPoints) => ({
     link: usesAccessPoints ? "access-point" : "esp-now",

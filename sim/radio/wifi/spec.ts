@@ -26,6 +26,8 @@ export interface WifiSpec {
   readonly kind: "wifi";
   readonly rows: RadioRows;
   readonly rate: WifiRateName;
+  /** Set by `radio.link: access-point`. */
+  readonly prefersAccessPoint?: true;
   /** Per node. */
   readonly isAccessPoint: readonly boolean[];
   /** Per node: whether it never sleeps, as access points and other mains-powered nodes. */

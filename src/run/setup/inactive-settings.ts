@@ -155,10 +155,15 @@ function radioRules(settings: Settings, protocols: readonly AnyProtocolSettings[
   const isIp = (one: AnyProtocolSettings) =>
     isMqtt(one) || one.kind === "mqtt-sn" || one.kind === "coap" || isRouted(one);
   const isRelayed = (one: AnyProtocolSettings) => !isCustom(one) && "forward" in one && !isRouted(one);
+  const isOnTree = (one: AnyProtocolSettings) => isRelayed(one) && usesTree(one, settings);
+  const keepsToRoutes = (one: AnyProtocolSettings) =>
+    isIp(one) || (isOnTree(one) && one.alignment?.with !== "neighbour");
+  const floods = (one: AnyProtocolSettings) => isRelayed(one) && !isOnTree(one);
   const rules = findRadio(radio.kind)?.inactiveSettings?.(radio, {
     areAllDriving: protocols.every((one) => drivesRadio(one, settings)),
     viaServer: serverUsers === 0 ? "none" : serverUsers === protocols.length ? "all" : "some",
     traffic: areAll(isIp) ? "ip" : areAll(isRelayed) ? "neighbours" : "mixed",
+    alongRoutes: protocols.every(keepsToRoutes) ? "all" : protocols.every(floods) ? "none" : "some",
     usesTls: security === "tls",
   });
   return rules ?? [];

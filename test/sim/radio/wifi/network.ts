@@ -56,7 +56,7 @@ export function runNetwork({ frames, ...options }: NetworkOptions & { frames: nu
       air: { rows, frameErrorKeys: keys, lockThresholdDb: captureDb, ccaAboveNoiseDb: captureDb },
       backoffKeys: keys,
       queueFrames: 1,
-      txParametersOf: (_to, frame) => ({ bytes: frame.length, retries }),
+      txParametersOf: (_node, _to, frame) => ({ bytes: frame.length, retries }),
     },
     {
       deliver: () => {},

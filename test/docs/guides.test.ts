@@ -16,7 +16,7 @@ const blocksOf = (page: string, language: string) =>
   codeBlocks(read(page)).filter((block) => block.language === language);
 
 const pages = projectFiles().filter((path) => /^(README|docs\/.*)\.md$/.test(path));
-const guides = pages.filter((path) => /^docs\/(getting-started|guides\/)/.test(path));
+const guides = pages.filter((path) => /^docs\/(getting-started|resonance|guides\/)/.test(path));
 /** Other pages run only if they quote an output, because the commands of the findings take hours. */
 const pagesToRun = pages.filter((page) => guides.includes(page) || blocksOf(page, "text").length > 0);
 const examples = guides

@@ -1,6 +1,7 @@
 /** What a protocol runs on. Where that differs between two protocols, their ratio is not that of the protocols alone. */
 
-import { findRadio } from "../../sim/radio/medium-factory.ts";
+import type { EquippedProtocol } from "../../sim/protocol-world-spec.ts";
+import { findRadio, nodePowerDbm } from "../../sim/radio/medium-factory.ts";
 import type { LinkFacts } from "../../sim/radio/radio-model.ts";
 import type { World } from "../../sim/world.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
@@ -12,6 +13,8 @@ export interface Footing extends LinkFacts {
   readonly usableShare: number;
   /** The mode of the battery nodes that listen in another way, if there are any. */
   readonly otherListening?: string;
+  /** Present with `security: tls`. Messages between neighbours use a network-wide key, and need no handshake. */
+  readonly security?: "handshake" | "network-key";
 }
 
 function linkOf({ spec, medium }: World, node: number): LinkFacts & { readonly listening: string } {
@@ -26,8 +29,13 @@ function linkOf({ spec, medium }: World, node: number): LinkFacts & { readonly l
  * Describes a battery node; `undefined` on links without a radio.
  * @param site the world before its cells were adapted to their peak currents
  */
-export function describeFooting(world: World, site: WorldSpec, name: string): Footing | undefined {
-  const { medium, nodes } = world.spec;
+export function describeFooting(
+  world: World,
+  site: WorldSpec,
+  name: string,
+  { streamPort, usesDatagrams }: EquippedProtocol,
+): Footing | undefined {
+  const { medium, nodes, security } = world.spec;
   if (!("rows" in medium)) return undefined;
   const node = nodes.findIndex((one) => one.name === name);
   const own = linkOf(world, node);
@@ -35,8 +43,9 @@ export function describeFooting(world: World, site: WorldSpec, name: string): Fo
   const cell = nodes[node].battery!;
   return {
     ...own,
-    txPowerDbm: medium.transmitPowerDbm,
+    txPowerDbm: nodePowerDbm(medium, node),
     usableShare: cell.failsFresh ? 0 : cell.capacityC / site.nodes[node].battery!.capacityC,
     ...(other >= 0 && { otherListening: linkOf(world, other).listening }),
+    ...(security === "tls" && { security: streamPort !== undefined || usesDatagrams ? "handshake" : "network-key" }),
   };
 }

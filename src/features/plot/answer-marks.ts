@@ -6,12 +6,14 @@ import {
   checkLimit,
   type Decision,
   type DecisionEntry,
+  type GroupDecision,
   hasChoice,
   hasRivals,
   isEligible,
 } from "../../study/conclusion/index.ts";
 import { type Estimate, estimateMetric } from "../../study/estimate.ts";
 import type { Arm } from "../../study/study.ts";
+import { footingOf } from "../../study/versus/footing.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { unreachedRemark } from "../../views/protocols/metric-column.ts";
 import { type ScaledColumn, studyColumn } from "../compare/index.ts";
@@ -87,7 +89,9 @@ export class AnswerMarks {
 
   /** The marks with their lines, colours, axis title and note. */
   frame<M extends ObjectiveMark>(marks: readonly M[], remark = "") {
-    const { study, rule } = this.#decision;
+    const { study, rule, groups } = this.#decision;
+    const countLinks = ({ entries }: GroupDecision): number =>
+      new Set(entries.flatMap(({ simulated }) => footingOf(study, simulated).link ?? [])).size;
     const reading = [
       rule.question.hasObjective && `${rule.question.objective.isMoreBetter ? "More" : "Less"} is better`,
       marks.some(({ low }) => low !== undefined) && "95 % intervals",
@@ -97,6 +101,7 @@ export class AnswerMarks {
       reading.length > 0 && `${reading.join("; ")}.`,
       marksKey(marks, hasSymbols),
       hasSymbols && unreachedNote(marks),
+      !rule.comparesSettings && groups.some((group) => countLinks(group) > 1) && "The protocols use different links.",
       remark,
     ];
     return {

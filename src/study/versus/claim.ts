@@ -1,8 +1,10 @@
 /** Decides what can be said of two arms: which gains, by how much, and at what price. */
 
+import { ln } from "../../../models/base/maths.ts";
 import { metricValue } from "../../run/metrics/metric-value.ts";
 import { LIFETIME, MEAN_CURRENT, MESSAGES_SAVED, MISSED_ALARMS, UNDERSTOOD } from "../../run/metrics/registry.ts";
-import { chooseCostMetric, type Decision, EQUIVALENCE_MARGIN } from "../conclusion/index.ts";
+import { comparePaired } from "../../run/statistics/paired-comparison.ts";
+import { chooseCostMetric, type Decision, STUDY_ALPHA } from "../conclusion/index.ts";
 import { chooseErrorMetric, EQUAL_ERROR_FACTOR, isErrorMetric } from "../error-metric.ts";
 import {
   type Estimate,
@@ -11,9 +13,11 @@ import {
   type IntervalMethod,
   meanEstimate,
   messageMetric,
+  type RunQuantity,
   valuesBySeed,
 } from "../estimate.ts";
 import { type Arm, completedRuns, mayMisreadTexts } from "../study.ts";
+import { judgedPdr, type Objection } from "./objection.ts";
 
 /** A quality is notably worse if its loss exceeds the other's by both a factor and an amount. The gravest is first. Our choices. */
 export const QUALITIES = {
@@ -26,8 +30,6 @@ export const QUALITIES = {
 };
 /** Traffic is a notable gain or price from this factor on. Our choice. */
 const TRAFFIC_FACTOR = 2;
-/** Costs are not compared if one side delivers less than this share of what the other does. Our choice. */
-const COMPARABLE_PDR = 0.75;
 const PRICES_MAX = 2;
 
 type Quality = keyof typeof QUALITIES;
@@ -46,7 +48,7 @@ export interface Contrast {
   readonly ratio?: Estimate;
   /** How the first fares; absent for a cost without a ratio, and for the messages saved, which only the misses can judge. */
   readonly outcome?: "better" | "worse" | "alike";
-  /** Present if the interval over seeds includes no difference. */
+  /** Present if the interval over seeds includes no difference or, for costs that are alike, reaches beyond the margin. */
   readonly isUncertain?: true;
 }
 
@@ -80,13 +82,26 @@ export function isCappedByShelfLife(arm: Arm, metric: string): boolean {
   return completedRuns(arm).some((run) => run[name]?.atShelfLife && metricValue(run, metric) === run[name].median);
 }
 
-function uncertainAt(
-  value: number,
-  estimate: Estimate | undefined,
-  method: IntervalMethod,
-): Pick<Contrast, "isUncertain"> {
-  const { low = value, high = value } = estimate?.interval ?? {};
-  return method !== "none" && low <= value && value <= high ? { isUncertain: true } : {};
+/** Marks a difference whose interval includes zero. */
+function doubtOf(estimate: Estimate | undefined, method: IntervalMethod): Pick<Contrast, "isUncertain"> {
+  const { low = 0, high = 0 } = estimate?.interval ?? {};
+  return method !== "none" && low <= 0 && high >= 0 ? { isUncertain: true } : {};
+}
+
+/** How the conclusion tests a pair. */
+export interface PairRule {
+  readonly method: IntervalMethod;
+  /** Costs within this share are alike. */
+  readonly margin: number;
+  /** The objective, if the conclusion leaves the pair open. A sequential test is stricter than the quoted interval. */
+  readonly openMetric?: string;
+}
+
+/** Whether a ratio's interval proves neither a tie nor a lead. */
+function isOpen({ mean, interval }: Estimate, margin: number): boolean {
+  if (interval === undefined) return true;
+  const logs = { low: ln(interval.low), high: ln(interval.high) };
+  return comparePaired([ln(mean)], { alpha: STUDY_ALPHA, margin: margin / (1 + margin) }, logs).outcome === "open";
 }
 
 /** Contrasts two arms in one metric; `undefined` if either lacks it. */
@@ -94,7 +109,7 @@ export function contrast(
   a: Arm,
   b: Arm,
   [aspect, metric]: readonly [Aspect, string],
-  method: IntervalMethod,
+  { method, margin, openMetric }: PairRule,
 ): Contrast | undefined {
   const [own, other] = [a, b].map((arm) => estimateMetric(arm, metric, method)?.mean);
   if (own === undefined || other === undefined) return undefined;
@@ -102,30 +117,31 @@ export function contrast(
   if (aspect === "saved") return measured;
   if (isQuality(aspect)) {
     const { factor, amount } = QUALITIES[aspect];
-    const losses = measured.values.map((value) =>
-      ["pdr", "accuracy", "understood"].includes(aspect) ? 1 - value : value,
-    );
-    const isNotable = Math.max(...losses) >= factor * Math.min(...losses) && Math.abs(own - other) >= amount;
+    const judged = (arm: Arm): RunQuantity => (aspect === "pdr" ? judgedPdr(arm) : { metric });
+    const means = [a, b].map((arm) => estimateMetric(arm, judged(arm), method)!.mean);
+    const losses = means.map((value) => (["pdr", "accuracy", "understood"].includes(aspect) ? 1 - value : value));
+    const isNotable = Math.max(...losses) >= factor * Math.min(...losses) && Math.abs(means[0] - means[1]) >= amount;
     if (!isNotable) return { ...measured, outcome: "alike" };
-    const others = valuesBySeed(b, metric);
-    const differences = valuesBySeed(a, metric)
+    const others = valuesBySeed(b, judged(b));
+    const differences = valuesBySeed(a, judged(a))
       .map((one, seed) => one! - others[seed]!)
       .filter(Number.isFinite);
     const outcome = losses[0] > losses[1] ? "worse" : "better";
-    return { ...measured, outcome, ...uncertainAt(0, meanEstimate(differences, method), method) };
+    return { ...measured, outcome, ...doubtOf(meanEstimate(differences, method), method) };
   }
   const ratio = estimateRatio(a, b, metric, method);
   if (ratio === undefined || [a, b].some((arm) => isCappedByShelfLife(arm, metric))) return measured;
-  if (Math.max(ratio.mean, 1 / ratio.mean) < 1 + EQUIVALENCE_MARGIN) return { ...measured, ratio, outcome: "alike" };
-  const outcome = ratio.mean > 1 === (aspect === "lifetime") ? "better" : "worse";
-  return { ...measured, ratio, outcome, ...uncertainAt(1, ratio, method) };
+  const isAlike = Math.max(ratio.mean, 1 / ratio.mean) < 1 + margin;
+  const isUncertain = method !== "none" && (metric === openMetric || isOpen(ratio, margin));
+  const outcome = isAlike ? "alike" : ratio.mean > 1 === (aspect === "lifetime") ? "better" : "worse";
+  return { ...measured, ratio, outcome, ...(isUncertain && { isUncertain }) };
 }
 
 /** What is said of a pair. Its contrasts have the subject first. */
 export interface Claim {
-  /** The side that gains, or that fails to deliver: 0 for the lead, and 1 for its rival. */
+  /** The side that gains, or that does not do the job: 0 for the lead, and 1 for its rival. */
   readonly subject: 0 | 1;
-  /** The cost, or the PDR where costs cannot be compared. */
+  /** The cost, or the quality in which the subject fails. */
   readonly main: Contrast;
   readonly gains: readonly Contrast[];
   readonly prices: readonly Contrast[];
@@ -140,10 +156,14 @@ const isLarge = ({ ratio }: Contrast): boolean => !ratio || Math.max(ratio.mean,
  * Finds a pair's claim; `undefined` if no cost has a ratio.
  * @param views the contrasts with the lead first, and those with its rival first
  */
-export function findClaim(views: readonly [readonly Contrast[], readonly Contrast[]]): Claim | undefined {
-  for (const subject of [0, 1] as const) {
-    const [pdr] = pick(views[subject], "pdr");
-    if (pdr && pdr.values[0] < COMPARABLE_PDR * pdr.values[1]) return { subject, main: pdr, gains: [], prices: [] };
+export function findClaim(
+  views: readonly [readonly Contrast[], readonly Contrast[]],
+  objection: Objection | undefined,
+): Claim | undefined {
+  if (objection && objection.cause !== "link") {
+    const [subject] = objection.failing;
+    const main = pick(views[subject], objection.cause).at(0);
+    return main && { subject, main, gains: [], prices: [] };
   }
   const costs = views.map((view) => pick(view, "lifetime", "current", "bytes").at(0));
   const subject = costs[0]?.outcome === "worse" ? 1 : 0;

@@ -66,6 +66,7 @@ export function findUnlike(a: ArmFooting, b: ArmFooting, advantage?: number): re
     checkIntervalS: a.listening === b.listening && (factorOf("checkIntervalS") > INTERVAL_FACTOR || explainsGain),
     txPowerDbm: true,
     spreadingFactor: true,
+    security: true,
     routing: [a, b].every(({ routing }) => routing === "rpl" || routing === "precomputed"),
     usableShare: factorOf("usableShare") > SHARE_FACTOR,
   };

@@ -2,11 +2,13 @@
 
 import type { RunResult } from "../../run/result.ts";
 import { compareStudy, type StudyComparison } from "../comparison.ts";
+import { marginOf, testPair } from "../conclusion/decision.ts";
 import {
   type Conclusion,
   concludeRun,
   concludeStudy,
   type Decision,
+  type DecisionRule,
   findDifferences,
   findStanding,
   findWorstMiss,
@@ -15,8 +17,9 @@ import {
 } from "../conclusion/index.ts";
 import { runAsStudy } from "../single-run-study.ts";
 import { hasFind, isLaterQualityUnknown, omitPaths, ownSettings, type Parameters, parametersOf } from "../study.ts";
-import { type Claim, type Contrast, chooseAspects, contrast, findClaim } from "./claim.ts";
+import { type Claim, type Contrast, chooseAspects, contrast, findClaim, type PairRule } from "./claim.ts";
 import { type ArmFooting, findUnlike, footingOf } from "./footing.ts";
+import { findObjection, type Objection } from "./objection.ts";
 import { type Contender, findPairs, type Pair, type RivalRole, simulatedOf } from "./pairs.ts";
 import { describeSaving, type Saving } from "./saving.ts";
 
@@ -39,6 +42,8 @@ export interface VersusPair {
   /** Present for texts. Where their misses are not known, only a variant that saves equally has a claim. */
   readonly saving?: Saving;
   readonly claim?: Claim;
+  /** Present if the costs show no gain. Across links, the `claim` still has their ratio, which no sentence states. */
+  readonly objection?: Objection;
   /** A limit that the mean of the claim's subject misses, although the other side is eligible. */
   readonly missedLimit?: { readonly metric: string; readonly isCertain: boolean };
   /** The fields in which the two footings differ notably. */
@@ -88,6 +93,13 @@ function isAnswered({ sides, group }: PlacedPair, { main, prices }: Claim): bool
   return isSamePair && isMeasured && prices.length === 0 && group.rule.question.objective.metric === main.metric;
 }
 
+function ruleOf({ sides, group }: PlacedPair, rule: DecisionRule): PairRule {
+  const entries = sides.flatMap(({ entry }) => entry ?? []);
+  const { objective } = rule.question;
+  const isOpen = group && rule.isSequential && testPair(entries[0], entries[1], group).outcome === "open";
+  return { method: rule.method, margin: marginOf(entries, rule), ...(isOpen && { openMetric: objective.metric }) };
+}
+
 function comparePair(
   { study, rule, isAsked }: Decision,
   pair: PlacedPair,
@@ -105,13 +117,15 @@ function comparePair(
     };
   };
   const [lead, rival] = sides.map(describe);
+  const pairRule = ruleOf(pair, rule);
   const [contrasts, reversed] = [sides, sides.toReversed()].map(([a, b]) =>
-    aspects.flatMap((aspect) => contrast(a.arm, b.arm, aspect, rule.method) ?? []),
+    aspects.flatMap((aspect) => contrast(a.arm, b.arm, aspect, pairRule) ?? []),
   );
   const saved = contrasts.find(({ aspect }) => aspect === "saved");
   const saving = saved && describeSaving(sides, !isAsked && pair.isMatched === true);
   const mayHideMisses = saving?.misses === "unknown" && (role !== "variant" || saved!.values[0] !== saved!.values[1]);
-  const claim = mayHideMisses ? undefined : findClaim([contrasts, reversed]);
+  const objection = findObjection(study, sides);
+  const claim = mayHideMisses ? undefined : findClaim([contrasts, reversed], objection);
   const [own, other] = (claim?.subject ? sides.toReversed() : sides).map(({ entry }) => entry);
   const miss = own && isEligible(other!) && findWorstMiss(own);
   return {
@@ -121,18 +135,19 @@ function comparePair(
     contrasts,
     ...(saving && { saving }),
     ...(claim && { claim }),
+    ...(objection && { objection }),
     ...(miss && { missedLimit: { metric: miss.decidedBy, isCertain: miss.status === "missed" } }),
     unlike: findUnlike(
       lead.footing,
       rival.footing,
-      claim && claim.main.outcome !== "alike" ? advantageOf(claim) : undefined,
+      !objection && claim && claim.main.outcome !== "alike" ? advantageOf(claim) : undefined,
     ),
     hasUnequalRadios: findDifferences(study, simulatedOf(sides[0]), simulatedOf(sides[1])).includes("radio settings"),
-    isInAnswer: !saving && claim !== undefined && isAnswered(pair, claim),
+    isInAnswer: !saving && !objection && claim !== undefined && isAnswered(pair, claim),
   };
 }
 
-/** The factor by which the lead does better. A side that fails to deliver loses by more than any ratio. */
+/** The factor by which the lead does better. A side that does not do the job loses by more than any ratio. */
 function advantageOf(claim: Claim | undefined): number {
   if (claim === undefined) return 1;
   const { aspect, ratio } = claim.main;

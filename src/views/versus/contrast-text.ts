@@ -48,6 +48,12 @@ export function intervalText({ ratio }: Contrast): string {
     .join(" to ");
 }
 
+/** "0.68 to 1.36 times as long", for costs whose means are alike but whose seeds prove no tie; otherwise "". */
+export function rangeText(cost: Contrast): string {
+  const range = cost.outcome === "alike" && cost.isUncertain && intervalText(cost);
+  return range ? `${range} times ${CHANGES[cost.aspect]![0]}` : "";
+}
+
 /** By main cost, the verb and its object. */
 const PREDICATES: { readonly [aspect in Aspect]?: readonly [string, string] } = {
   lifetime: ["last", ""],
@@ -59,13 +65,16 @@ const PREDICATES: { readonly [aspect in Aspect]?: readonly [string, string] } = 
 export function predicateText(cost: Contrast): string {
   const { aspect, outcome, ratio, isUncertain } = cost;
   const [verb, object] = PREDICATES[aspect]!;
-  if (outcome === "alike") return `${verb}s about ${CHANGES[aspect]![0]}${object} as`;
-  return `${isUncertain ? `may ${verb}` : `${verb}s`} ${changeText(cost)}${object} ${ratio!.mean >= FAR_RATIO ? "as" : "than"}`;
+  const range = rangeText(cost);
+  if (range) return `${verb}s ${range}${object} as`;
+  const does = isUncertain ? `may ${verb}` : `${verb}s`;
+  if (outcome === "alike") return `${does} about ${CHANGES[aspect]![0]}${object} as`;
+  return `${does} ${changeText(cost)}${object} ${ratio!.mean >= FAR_RATIO ? "as" : "than"}`;
 }
 
 /** By quality, the words for a higher and a lower value. */
 const QUALITY_WORDS: { readonly [aspect in Aspect]?: readonly [string, string] } = {
-  pdr: ["more messages delivered", "fewer messages delivered"],
+  pdr: ["a higher PDR", "a lower PDR"],
   missed: ["more missed alarms", "fewer missed alarms"],
   error: ["more error", "less error"],
   accuracy: ["more accuracy", "less accuracy"],
@@ -90,7 +99,8 @@ export function outcomeText(contrast: Contrast | undefined, { unit, perBase }: S
   if (contrast === undefined || (contrast.outcome === undefined && contrast.aspect !== "saved")) return "";
   const { values, ratio, outcome = "alike", isUncertain } = contrast;
   const doubt = isUncertain ? "perhaps " : "";
-  if (ratio !== undefined) return outcome === "alike" ? "about equal" : doubt + changeText(contrast);
+  if (ratio !== undefined)
+    return outcome === "alike" ? rangeText(contrast) || `${doubt}about equal` : doubt + changeText(contrast);
   const [own, other] = values.map((value) => value * perBase);
   if (withDigits(own, 3) === withDigits(other, 3)) return "equal";
   const amount = `${withDigits(Math.abs(own - other), 2)} ${unit === "%" ? "points" : unit}`;

@@ -25,6 +25,8 @@ const WORDS: { readonly [word: string]: string | undefined } = {
   sleep: "a receiver that sleeps",
   "deep-sleep": "deep sleep",
   "light-sleep": "light sleep",
+  handshake: "TLS with handshakes",
+  "network-key": "a network-wide key without handshakes",
   rpl: "RPL",
   precomputed: "routes that cost nothing",
 };

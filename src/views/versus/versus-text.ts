@@ -13,8 +13,9 @@ import { metricNoun } from "../conclusion/entry-text.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 import { capital, joinList } from "../protocols/metric-text.ts";
 import { type SummaryColumn, summaryColumn } from "../summary/columns.ts";
-import { clauseText, distinctFigures, intervalText, outcomeText, predicateText } from "./contrast-text.ts";
+import { clauseText, intervalText, outcomeText, predicateText, rangeText } from "./contrast-text.ts";
 import { footingText, sentText } from "./footing-text.ts";
+import { objectionText } from "./objection-text.ts";
 import { misreadText, repeatsText, savingText } from "./saving-text.ts";
 
 /** Our choices: the combinations of factors that get a table, those that a line names, and the lines on what else differs. */
@@ -52,7 +53,7 @@ export function writeVersus(
     saving !== undefined && role === "plain" && combinations.get(factors)!.some((one) => one.role === "filtered");
   const merge = (some: readonly VersusPair[]): VersusPair[][] => [
     ...Map.groupBy(
-      some.filter((pair) => (pair.claim || pair.saving) && !isCovered(pair)),
+      some.filter((pair) => (pair.claim || pair.saving || pair.objection) && !isCovered(pair)),
       (pair) => pairLines(pair, context).join(" "),
     ).values(),
   ];
@@ -67,7 +68,7 @@ export function writeVersus(
   const unanswered = extremes ? stated : merge(byRole.filter(({ isInAnswer }) => !isInAnswer));
   return {
     lines: write(leads ? stated : unanswered),
-    briefLines: showsRatios && !study.hasTexts ? [] : [...write(unanswered), ...notes],
+    briefLines: showsRatios && !study.hasTexts ? failureLines(pairs, context) : [...write(unanswered), ...notes],
     differences: differenceLines(byRole, context),
     notes: [...notes, ...footingDetails(pairs), ...settingNotes(study, pairs)],
     tables:
@@ -76,20 +77,41 @@ export function writeVersus(
   };
 }
 
+/** Qualifies the rows of ratios in which a side does not do the job. */
+function failureLines(pairs: readonly VersusPair[], context: Context): readonly string[] {
+  const failed = pairs.filter(({ objection }) => objection?.failing.length);
+  const names = new Set(
+    failed.flatMap(({ objection, sides }) =>
+      objection!.failing.map((at) => context.names.protocol(sides[at].protocol)),
+    ),
+  );
+  const line = `${joinList([...names], "or")} loses too many messages or alarms, so its ratios show no gain.`;
+  return failed.length > 0 ? [atPlace([placeOf(failed, context)], line)] : [];
+}
+
 /** Names the combinations of some pairs. A number carries its name, since a page has no column above its headline. */
 function placeOf(pairs: readonly VersusPair[], { names, combinations }: Context): string {
   const places = [...new Set(pairs.map(({ factors }) => factors))];
   if (places.length > 2 && places.length === combinations.size) return `All ${count(places.length)} combinations`;
   const texts = places.map((factors) =>
     Object.entries(factors).some(([path, value]) => path !== "nodes.count" && /^-?\d/u.test(String(value)))
-      ? names.factors(factors)
+      ? Object.entries(names.distinguishing(factors))
+          .map(([path, value]) => names.settings({ [path]: value }))
+          .join(" / ")
       : names.values(factors),
   );
   return texts.length > PLACES_MAX ? `${texts[0]} and ${count(texts.length - 1)} other combinations` : joinList(texts);
 }
 
 function nameOf(side: VersusSide, { names }: Context): string {
-  return names.name(side).replace(" at rules ", " with its setting ");
+  const title = names.protocol(side.protocol);
+  return (
+    title +
+    names
+      .name(side)
+      .slice(title.length)
+      .replace(/^ at rules /u, " with its setting ")
+  );
 }
 
 /** The protocols whose quality at a lower charge is not known. */
@@ -111,7 +133,7 @@ function pairLines(pair: VersusPair, context: Context, previous?: VersusPair): r
   });
   return [
     ...(pair.saving && pair.role !== "variant" ? [[savingText(pair, names), ...misread].join(" ")] : []),
-    ...(pair.claim ? [sentence(pair, context, previous)] : []),
+    ...(pair.objection ? [objectionText(pair, names)] : pair.claim ? [sentence(pair, context, previous)] : []),
   ];
 }
 
@@ -120,19 +142,17 @@ function sentence(pair: VersusPair, context: Context, previous?: VersusPair): st
   const { sides, role, missedLimit } = pair;
   const { subject, main, gains, prices } = pair.claim!;
   const [name, rival] = [subject, 1 - subject].map((side) => nameOf(sides[side], context));
-  if (main.aspect === "pdr") {
-    const [few, many] = main.values.map((share) => distinctFigures([100 * share], "%")[0]);
-    return `${name} delivers ${few} % of its messages, and ${rival} ${many} %.`;
-  }
   const [gain, price] = [gains, prices].map((some) => clauses(some, context));
-  const isRepeated = previous?.role === role && clauses(previous.claim?.prices ?? [], context) === price;
+  const isRepeated =
+    previous?.role === role && !previous.objection && clauses(previous.claim?.prices ?? [], context) === price;
   // The interval matters where it causes doubt, and for a module, whose author tests a small change.
   const interval = (role === "stock" || main.isUncertain) && intervalText(main);
+  const doubt = rangeText(main) ? " (95 % CI)" : interval ? ` (95 % CI of the ratio: ${interval})` : "";
   const unknown = namesOfUnknown(missedLimit ? [] : sides, context);
   const measure = main.aspect === "lifetime" && main.metric !== LIFETIME ? ` by ${metricNoun(main.metric)}` : "";
   const misread = misreadText(pair, subject);
   const parts = [
-    `${name} ${predicateText(main)} ${rival}${measure}${interval ? ` (95 % CI of the ratio: ${interval})` : ""}`,
+    `${name} ${predicateText(main)} ${rival}${measure}${doubt}`,
     pair.saving && main.aspect !== "bytes" && "encoding included",
     gain && `with ${gain}`,
     price && (isRepeated ? "but at the same price as above" : `but ${gain ? "" : "with "}${price}`),
@@ -162,9 +182,12 @@ function differenceLines(pairs: readonly VersusPair[], context: Context): readon
     const [own, other] = unlikeTexts(some[0]);
     const uses = (names: readonly string[]): string => `${joinList(names)} ${names.length > 1 ? "use" : "uses"}`;
     const cause = some[0].unlike.includes("usableShare") ? " A cell yields less at a higher peak current." : "";
+    const isOnEspNow =
+      some[0].unlike.includes("link") && some[0].sides.some(({ footing }) => footing.link === "esp-now");
+    const remedy = isOnEspNow ? " To compare them on one link, write radio.link: access-point." : "";
     const where = some[0].sides.some(({ footing }) => footing.otherListening) ? "on the first node to die, " : "";
     const line = own
-      ? `The comparison is not like for like: ${where}${uses(leads)} ${own}, while ${uses(rivals)} ${other}.${cause}`
+      ? `The comparison is not like for like: ${where}${uses(leads)} ${own}, while ${uses(rivals)} ${other}.${cause}${remedy}`
       : `${uses(leads)} other radio settings than ${joinList(rivals)}.`;
     return atPlace([placeOf(some, context)], line);
   });
@@ -234,7 +257,9 @@ function headToHead(all: readonly VersusPair[], context: Context): Table {
       cells: [
         ...contrasts.map((one) => figure(one?.values[1])),
         figure(values[0]),
-        ...contrasts.map((one) => outcomeText(one, columnOf(metric))),
+        ...contrasts.map((one, i) =>
+          pairs[i].objection && one?.ratio ? "not compared" : outcomeText(one, columnOf(metric)),
+        ),
       ],
     };
   });
@@ -243,9 +268,9 @@ function headToHead(all: readonly VersusPair[], context: Context): Table {
       (arm) =>
         arm.protocol === protocol && Object.keys(settings).every((path) => parametersOf(arm)[path] === settings[path]),
     )!;
-  const intervals = pairs.flatMap(({ contrasts, sides }) => {
+  const intervals = pairs.flatMap(({ contrasts, sides, objection }) => {
     const lifetime = contrasts.find(({ aspect, ratio }) => aspect === "lifetime" && ratio?.interval);
-    return lifetime ? `${intervalText(lifetime)} against ${names.protocol(sides[1].protocol)}` : [];
+    return lifetime && !objection ? `${intervalText(lifetime)} against ${names.protocol(sides[1].protocol)}` : [];
   });
   return {
     id: "versus",

@@ -1,6 +1,7 @@
 /** The comparison of MQTT and Resonance, on made studies. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { chooseAnswerFigure } from "../../../src/features/plot/answer-figure.ts";
 import { savingFigure } from "../../../src/features/plot/saving-figure.ts";
 import { compareStudy } from "../../../src/study/comparison.ts";
 import { concludeStudy } from "../../../src/study/conclusion/index.ts";
@@ -220,6 +221,81 @@ describe("a claim", () => {
     expect(asked(0.05).pairs[0].isInAnswer).toBe(false);
     expect(asked(0.09).pairs[0].missedLimit).toEqual({ metric: "nrmse", isCertain: true });
   });
+});
+
+describe("a gain", () => {
+  const misses = (missedEvents) => ({ events: 100, missedEvents });
+  const drops = (suppressed) => ({ pdr: 0.3, expectedDeliveries: 100, facts: { suppressed } });
+  const armsOf = (own, rival = {}) => [arm("mqtt", rival), arm("resonance", { days: 370, ...own })];
+
+  it.each([
+    ["a mute filter", misses(100), misses(0), {}, "missed", [0]],
+    ["a mute rival", misses(0), misses(30), {}, "missed", [1]],
+    ["two dead networks", { pdr: 0 }, { pdr: 0 }, {}, "pdr", [0, 1]],
+    ["duplicates that hide alarms", { ...drops(70), ...misses(40) }, misses(0), {}, "missed", [0]],
+    ["duplicates without alarms", { ...drops(70), ...misses(null) }, {}, {}, "pdr", [0]],
+    ["losses beside duplicates", { ...drops(10), ...misses(0) }, misses(0), {}, "pdr", [0]],
+    ["two links", {}, {}, { radio: "wifi" }, "link", []],
+  ])("is not claimed for %s", (_, own, rival, parts, cause, failing) => {
+    const arms = armsOf(own, rival);
+    expect(compare(arms, parts).pairs[0].objection).toEqual({ cause, failing });
+    const text = JSON.stringify(textOf(arms, parts));
+    expect(text).not.toContain("3.7");
+    expect(text.includes("radio.link: access-point")).toBe(cause === "link");
+    const { marks } = chooseAnswerFigure(concludeStudy(studyWith(arms, parts)));
+    expect(marks.map(({ isFaded }) => isFaded)).toEqual([1, 0].map((side) => failing.includes(side)));
+  });
+
+  it.each([
+    ["a few misses", misses(20), {}, ["missed"]],
+    ["duplicates of detected incidents", { ...drops(70), ...misses(0) }, {}, []],
+    ["a PDR that the user allows", { pdr: 0.4 }, { verdict: { by: "lifetime", require: ["pdr >= 30 %"] } }, ["pdr"]],
+  ])("is claimed despite %s", (_, own, parts, prices) => {
+    const arms = armsOf(own, misses(0));
+    expect(aspects(compare(arms, parts).pairs[0].claim.prices)).toEqual(prices);
+    expect(textOf(arms, parts).lines[0]).toContain("3.7");
+  });
+
+  it("is disowned below the rows of ratios that fail", () => {
+    const arms = [1, 2, 3, 4, 57].flatMap((count) =>
+      armsOf({ pdr: count > 4 ? 0.1 : 1 }).map((one) => ({ ...one, circumstances: { "nodes.count": count } })),
+    );
+    const parts = { axes: [axisOf("nodes.count", [1, 2, 3, 4, 57], false)] };
+    const { briefLines } = writeVersus(studyWith(arms, parts), compare(arms, parts), [], true);
+    expect(briefLines).toEqual([expect.stringMatching(/^57 nodes: Resonance/u)]);
+  });
+});
+
+describe("two costs", () => {
+  const parts = { verdict: { by: "lifetime", require: ["pdr >= 50 %"] } };
+
+  it.each([
+    [102, 103, "tie"],
+    [80, 125, "undecided"],
+    [102, 106, "undecided"],
+    [108, 109, "winner"],
+  ])("of 100 and of %d to %d are judged as in the conclusion: %s", (low, high, outcome) => {
+    const arms = [arm("mqtt"), arm("resonance", { days: (seed) => (seed % 2 ? low : high) })];
+    const { main } = compare(arms).pairs[0].claim;
+    expect(concludeStudy(studyWith(arms, parts)).groups[0].outcome).toBe(outcome);
+    expect(main.isUncertain ? "undecided" : main.outcome === "alike" ? "tie" : "winner").toBe(outcome);
+    expect(/\d to \d/u.test(textOf(arms).lines[0])).toBe(outcome === "undecided");
+  });
+
+  it("have the wider margin after a search", () => {
+    const study = studyWith([arm("mqtt"), arm("resonance", { days: 108 })], parts);
+    const decision = concludeStudy(study);
+    const searched = { ...decision, rule: { ...decision.rule, searched: new Set(["mqtt"]) } };
+    const outcomes = [decision, searched].map(
+      (one) => compareSides(one, compareStudy(study)).pairs[0].claim.main.outcome,
+    );
+    expect(outcomes).toEqual(["better", "alike"]);
+  });
+});
+
+it("keeps a title as it was written", () => {
+  const protocolTitles = { resonance: "Good at rules of thumb" };
+  expect(textOf([arm("mqtt"), arm("resonance")], { protocolTitles }).lines[0]).toContain(protocolTitles.resonance);
 });
 
 describe("two footings", () => {

@@ -53,6 +53,17 @@ it("finds the share of a cell that explains a lead beyond the currents", () => {
   expect(pairOf("battery.buffered=true").unlike).toEqual([]);
 });
 
+it("takes the power of a node's group", () => {
+  const { protocols } = runText(SITE, ["nodes.groups=[{ who: [node-1, node-2], txPower: 8 dBm }]"]);
+  expect(protocols.mqtt.footing.txPowerDbm).toBe(8);
+});
+
+it("finds that only MQTT and MQTT-SN make handshakes", () => {
+  const { pairs } = withComparison(runText(SITE, ["security=tls"])).versus;
+  const sides = ["network-key", "handshake"].map((security) => ({ footing: { security } }));
+  expect(pairs).toMatchObject([0, 1].map(() => ({ sides, unlike: ["security"] })));
+});
+
 it("knows that a LoRaWAN device of class A sleeps", () => {
   const set = ["radio=lora", "nodes.board=rak4631", "sensor.every=5 min", "protocols={ lorawan: {} }"];
   expect(runText(SITE, set).protocols.lorawan.footing).toMatchObject({ link: "lorawan", listening: "sleep" });

@@ -150,10 +150,12 @@ const METHODS: { readonly [of: string]: KindInfo } = {
 };
 
 /** A protocol, or one of its arms. */
-interface ProtocolEntry {
+export interface ProtocolEntry {
   readonly protocol: string;
   readonly kind: string;
   readonly of?: string | undefined;
+  /** Whether it sends through a Wi-Fi access point; `undefined` if that is not known. */
+  readonly usesAccessPoints?: boolean | undefined;
   readonly filter?: { readonly numbers?: false; readonly within?: string } | undefined;
 }
 
@@ -165,6 +167,13 @@ function repeatsName({ numbers, within }: ProtocolEntry["filter"] = {}): string 
 
 function methodOf({ of, filter }: ProtocolEntry): string | undefined {
   return of ?? repeatsName(filter);
+}
+
+/** The radio that names these arms' bare messages. Through an access point, they are UDP, as on most radios. */
+export function namingRadio(arms: readonly ProtocolEntry[], radio: string | undefined): string | undefined {
+  const uses = arms.flatMap((one) => (infoOf(one)?.name === RAW_UDP ? (one.usesAccessPoints ?? []) : []));
+  if (!uses.includes(true)) return radio;
+  return uses.includes(false) ? SWEPT_RADIO : undefined;
 }
 
 /** A kind's name and colour, on a radio and with its method. */
@@ -218,8 +227,9 @@ export function namedProtocols(
   radio?: string,
   titles: { readonly [protocol: string]: string } = {},
 ): ReadonlyMap<string, NamedProtocol> {
+  const armsOf = Map.groupBy(entries, ({ protocol }) => protocol);
   // A method that differs between a protocol's arms is a swept setting, and no part of its name.
-  const protocols = Array.from(Map.groupBy(entries, ({ protocol }) => protocol).values(), ([first, ...others]) =>
+  const protocols = Array.from(armsOf.values(), ([first, ...others]) =>
     others.every((one) => methodOf(one) === methodOf(first)) ? first : { protocol: first.protocol, kind: first.kind },
   );
   const hues = protocols.map((one) => infoOf(one)?.colour ?? OTHER_COLOUR);
@@ -232,7 +242,7 @@ export function namedProtocols(
   const isOneHue = new Set(hues).size === 1;
   for (const [i, { protocol, kind }] of protocols.entries()) {
     const method = methodOf(protocols[i]);
-    const info = infoOf(protocols[i], radio);
+    const info = infoOf(protocols[i], namingRadio(armsOf.get(protocol)!, radio));
     const isNamedByMethod =
       method !== undefined && protocols.filter((one) => one.kind === kind && methodOf(one) === method).length === 1;
     const keepsName = info?.isCalledByScenario === true;

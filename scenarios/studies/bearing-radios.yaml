@@ -2,7 +2,7 @@ title: Features, vectors or labels on four radios (synthetic data)
 description: >
   The sensors of bearing-faults.yaml on each radio, with filters that give an accuracy of over 95 %. Classifying on the
   node pays much only over LoRa, where messages cost most. Raw windows are left out, because they fit neither a LoRa
-  frame nor a Bluetooth advertisement; vectors are sent as trits for the same reason.
+  frame nor a Bluetooth advertisement; vectors are sent as trits for the same reason. On Wi-Fi, all use ESP-NOW.
 seed: bearing-radios
 duration: 4 h
 warmup: 2 min

@@ -27,24 +27,28 @@ function linkOf({ spec, medium }: World, node: number): LinkFacts & { readonly l
 
 /**
  * Describes a battery node; `undefined` on links without a radio.
+ * @param name without one, an access point's first station stands in, since a protocol's kind does not show that link
  * @param site the world before its cells were adapted to their peak currents
  */
 export function describeFooting(
   world: World,
   site: WorldSpec,
-  name: string,
+  name: string | undefined,
   { streamPort, usesDatagrams }: EquippedProtocol,
 ): Footing | undefined {
   const { medium, nodes, security } = world.spec;
   if (!("rows" in medium)) return undefined;
-  const node = nodes.findIndex((one) => one.name === name);
+  const node = nodes.findIndex((one) =>
+    name === undefined ? world.spec.usesAccessPoints && !one.isGateway : one.name === name,
+  );
+  if (node < 0) return undefined;
   const own = linkOf(world, node);
   const other = nodes.findIndex(({ battery }, i) => battery && linkOf(world, i).listening !== own.listening);
-  const cell = nodes[node].battery!;
+  const cell = nodes[node].battery;
   return {
     ...own,
     txPowerDbm: nodePowerDbm(medium, node),
-    usableShare: cell.failsFresh ? 0 : cell.capacityC / site.nodes[node].battery!.capacityC,
+    usableShare: cell === undefined ? 1 : cell.failsFresh ? 0 : cell.capacityC / site.nodes[node].battery!.capacityC,
     ...(other >= 0 && { otherListening: linkOf(world, other).listening }),
     ...(security === "tls" && { security: streamPort !== undefined || usesDatagrams ? "handshake" : "network-key" }),
   };

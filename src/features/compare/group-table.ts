@@ -32,7 +32,13 @@ export function groupTables({ protocols, radio, protocolTitles }: RunResult): Ta
     return known.length === 0 ? [] : [columnFor(path, known)];
   });
   const named = namedProtocols(
-    results.map(([protocol, { kind, of, filter }]) => ({ protocol, kind, of, filter })),
+    results.map(([protocol, { kind, of, filter, footing }]) => ({
+      protocol,
+      kind,
+      of,
+      filter,
+      usesAccessPoints: footing?.link === "access-point",
+    })),
     radio,
     protocolTitles,
   );

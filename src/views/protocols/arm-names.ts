@@ -1,6 +1,11 @@
 /** Display names of a study's arms. */
 
-import { type NamedProtocol, namedProtocols, SWEPT_RADIO } from "../../../reports/protocol-names.ts";
+import {
+  type NamedProtocol,
+  namedProtocols,
+  type ProtocolEntry,
+  SWEPT_RADIO,
+} from "../../../reports/protocol-names.ts";
 import { printable } from "../../../reports/terminal-text.ts";
 import { type Arm, ownerOf, type Parameters, type Study } from "../../study/study.ts";
 import { kindOf, parseSweptValue } from "../../study/swept-values.ts";
@@ -22,9 +27,17 @@ export function radioOf({ axes, radio }: Omit<NamedStudy, "arms">): string | und
   return new Set(kinds).size > 1 ? SWEPT_RADIO : radio;
 }
 
+/** What an arm's name depends on. The link is the one that its runs recorded. */
+export function namingEntry({ protocol, kind, of, filter, worlds }: Arm): ProtocolEntry {
+  const run = worlds.find((one) => one !== undefined);
+  const link = run?.footing?.link;
+  const usesAccessPoints = run && typeof link === "object" && Boolean(link?.["access-point"]);
+  return { protocol, kind, of, filter, usesAccessPoints };
+}
+
 /** The names and colours of a study's protocols. */
 export function protocolsOf(study: NamedStudy): ReadonlyMap<string, NamedProtocol> {
-  return namedProtocols(study.arms, radioOf(study), study.protocolTitles);
+  return namedProtocols(study.arms.map(namingEntry), radioOf(study), study.protocolTitles);
 }
 
 /** A study or a run's result, as far as it titles its protocols. */

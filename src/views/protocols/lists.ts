@@ -1,8 +1,9 @@
 /** Lists of protocols on run and sweep pages. */
 import { folded, type Html, html, line } from "../../../reports/page/html.ts";
-import { glossaryEntries } from "../../../reports/protocol-names.ts";
+import { glossaryEntries, namingRadio } from "../../../reports/protocol-names.ts";
 import { missStatistics } from "../../study/missed-alarms.ts";
 import type { Arm } from "../../study/study.ts";
+import { namingEntry } from "./arm-names.ts";
 import type { ArmSummary } from "./arm-summary.ts";
 import { missedLabel } from "./metric-text.ts";
 import type { PrimaryMetric } from "./primary-metric.ts";
@@ -12,8 +13,12 @@ const MISSED_MAX = 50;
 
 /** Renders a folded glossary of the known protocol kinds. */
 export function glossary(arms: readonly Arm[], radio: string | undefined): Html {
-  const kinds = arms.flatMap(({ kind, of }) => [kind, of ?? []].flat());
-  const terms = glossaryEntries(kinds, radio).map(({ name, meaning }) => html`<dt>${name}</dt><dd>${meaning}</dd>`);
+  const entries = [...Map.groupBy(arms, ({ protocol }) => protocol).values()].flatMap((own) => {
+    const kinds = own.flatMap(({ kind, of }) => [kind, of ?? []].flat());
+    return glossaryEntries(kinds, namingRadio(own.map(namingEntry), radio));
+  });
+  const meanings = new Map(entries.map(({ name, meaning }) => [name, meaning]));
+  const terms = [...meanings].map(([name, meaning]) => html`<dt>${name}</dt><dd>${meaning}</dd>`);
   return terms.length === 0 ? html`` : folded("Protocols", html`<dl class="glossary">${terms}</dl>`);
 }
 

@@ -51,10 +51,11 @@ export function buildSiteLayout(built: BuiltScenario): SiteLayout {
   const firstAlarmUs = new AlarmTracker(built).firstUs;
   const log = buildLogTime(built);
   const named = namedProtocols(
-    protocols.map(({ name, kind, of }) => ({
+    protocols.map(({ name, kind, of, world: { usesAccessPoints } }) => ({
       protocol: name,
       kind,
       of,
+      usesAccessPoints,
       filter: describeFilter(scenario, name, undefined),
     })),
     scenario.settings.radio.kind,

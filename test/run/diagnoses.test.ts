@@ -176,8 +176,10 @@ describe("nodes whose messages never arrive", () => {
   });
 
   it("on a link that loses every frame, with the cause", () => {
-    const { diagnoses } = runText(SCENARIO, [...line(1), "topology.link={ kind: lossy, loss: 99.99 % }"]).protocols.p!;
-    expect(diagnoses).toMatchObject([{ kind: "lost", text: expect.stringContaining("link-loss") }]);
+    const { diagnostics } = runText(SCENARIO, [...line(1), "topology.link={ kind: lossy, loss: 99.99 % }"]);
+    expect(diagnostics!.filter(({ values }) => values.cause)).toMatchObject([
+      { code: "lost", values: { cause: "link-loss" } },
+    ]);
   });
 
   it("do not include those that had nothing to report", () => {

@@ -23,8 +23,6 @@ export interface ProtocolTraits {
     | undefined;
   /** Whether a user's rule decides what is forwarded. */
   readonly hasForwardingRule?: boolean;
-  /** A user's rule may hold or drop its frames. */
-  readonly hasFrameRule?: boolean;
   /** Set for Bluetooth mesh. */
   readonly zephyrMesh?: { readonly hasFriends: boolean };
   /** Whether its network server is that of The Things Network. */

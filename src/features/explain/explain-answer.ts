@@ -78,6 +78,7 @@ function protocolLines({ survey, stories, remedies, protocol }: Explained, names
   );
   const paragraphs = [
     list(measured.findings),
+    survey?.missing ? [survey.missing.sentence] : [],
     list(lost, "First undelivered messages:"),
     list(measured.slowest, "Slowest messages:"),
     list([...warmup.findings, ...warmup.slowest], "In the warm-up, which the metrics leave out:"),

@@ -7,9 +7,13 @@ import type { Observer } from "../../../sim/observer.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { routingTree } from "../../run/common-faults/relay-loss.ts";
+import { describeMissing } from "../../run/diagnoses/miss-text.ts";
+import { createMissSurvey, type MissingDeliveries } from "../../run/diagnoses/missing-deliveries.ts";
 import { AbortedRunError } from "../../run/input-error.ts";
 import { Invariants } from "../../run/invariants/invariants.ts";
 import type { Violation } from "../../run/invariants/violation.ts";
+import { LossRecord } from "../../run/metrics/loss-record.ts";
+import { RunRecord } from "../../run/metrics/run-record.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
 import type { BuiltProtocol } from "../../run/setup/protocol.ts";
 import { runInSlices, SLICES } from "../../run/slices.ts";
@@ -157,6 +161,8 @@ export interface Survey {
   readonly slowest: readonly (DeliveredMessage & Pick<Finding, "sentence" | "isInWarmup">)[];
   /** If messages have destinations, or any was lost: how many of the measured time missed a receiver, and the first of them. */
   readonly lost?: { readonly count: number; readonly first: readonly (LostMessage & Pick<Finding, "sentence">)[] };
+  /** If over 10 % of the deliveries are missing: their largest cause, as in the run's warning. */
+  readonly missing?: MissingDeliveries & Pick<Finding, "sentence">;
 }
 
 /** Per kind. Our choice. */
@@ -179,15 +185,28 @@ export function* surveyRun(
   const messages = new SlowestMessages(built, (origin) => onlyNode === undefined || origin === names[onlyNode]);
   const traffic = new BurstDetector(spec.durationUs, onlyNode);
   const contacts = new ContactObserver(spec, recorder.sinks);
+  const gateways = new Set(spec.nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : [])));
+  // Unlike the record of `messages`, this one counts as the PDR does.
+  const measured = new RunRecord(
+    names,
+    built.members,
+    gateways,
+    undefined,
+    spec.warmupUs,
+    audience.rules.nearby,
+    spec.nodes,
+  );
+  const losses = new LossRecord(names.length, spec.warmupUs);
   // A run that exceeds its budget of events is worth explaining.
   const check = built.check && { ...built.check, eventBudget: Number.POSITIVE_INFINITY };
   const invariants = new Invariants(spec, one.protocol, { ...one, members: built.members, check });
   const world = new World(
     spec,
     one.protocol,
-    [record, traffic, contacts, messages, ...invariants.observers, ...(texts ? [texts] : [])],
+    [record, traffic, contacts, messages, measured, losses, ...invariants.observers, ...(texts ? [texts] : [])],
     one.changes,
   );
+  losses.linkLayer = world.linkLayer;
   invariants.begin(world);
   texts?.begin(world);
   try {
@@ -294,7 +313,10 @@ export function* surveyRun(
   const first = undelivered.first.map((one) => ({ ...one, sentence: describeMessage(one, names, when) }));
   const { count } = undelivered;
   const lost = (count > 0 || messages.record.addressingNodes.size > 0) && { lost: { count, first } };
-  return { digest: world.digest.total(), alarms: alarms.length, counts, findings, slowest, ...lost };
+  const [origins, noun] = onlyNode === undefined ? [] : [nodes, `deliveries from ${names[onlyNode]}`];
+  const found = createMissSurvey({ world, record: measured, losses, protocol: one })(origins);
+  const missing = found && { missing: { ...found, sentence: describeMissing(found, noun) } };
+  return { digest: world.digest.total(), alarms: alarms.length, counts, findings, slowest, ...lost, ...missing };
 }
 
 /** The violations of a finished run as incidents, earliest first. Each has the minute before it as its window. */

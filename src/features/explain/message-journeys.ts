@@ -85,9 +85,12 @@ export function traceJourneys(trace: Trace, query: JourneyQuery): readonly Journ
   /** The journeys in the frame that a rule has sent last, and those of each transfer. */
   let batch: { readonly row: number; readonly journeys: Journey[] } | undefined;
   const journeysByTransfer = new Map<Transfer, readonly Journey[]>();
+  /** The frames that a node queues for one receiver at one instant are the fragments of a packet. */
+  const packetByTransfer = new Map<Transfer, string>();
   /** Indexed by `row - firstRow`. */
   const journeyByRow: (Journey | undefined)[] = [];
   for (let row = firstRow; row < endRow; row++) journeyByRow.push(recordRow(row));
+  for (const journey of journeys) dropPartialReceptions(journey, packetByTransfer);
   return journeys;
 
   /** Adds a row to its journey, and returns the journey that the row's effects inherit. */
@@ -178,6 +181,7 @@ export function traceJourneys(trace: Trace, query: JourneyQuery): readonly Journ
       return undefined;
     const transfer = { from, to, bytes, transmissions: 0, outcomes: [] };
     transferByQueuedRow.set(row, transfer);
+    packetByTransfer.set(transfer, `${from} ${to} ${timeUs}`);
     journeysByTransfer.set(transfer, sentByRule ?? [journey]);
     for (const { transfers } of sentByRule ?? [journey]) transfers.push(transfer);
     return journey;
@@ -205,6 +209,23 @@ export function traceJourneys(trace: Trace, query: JourneyQuery): readonly Journ
     while (row >= firstRow && !transferByQueuedRow.has(row)) row = trace.causeOf(row);
     return transferByQueuedRow.get(row);
   }
+}
+
+/** A message has not reached a node that heard only some fragments of each copy, and did nothing with it. */
+function dropPartialReceptions(journey: Journey, packetByTransfer: ReadonlyMap<Transfer, string>): void {
+  const { transfers, receptions, deliveries, counterEvents } = journey;
+  const reached = new Set([
+    ...deliveries.keys(),
+    ...transfers.map(({ from }) => from),
+    ...counterEvents.map(({ node }) => node),
+  ]);
+  for (const fragments of Map.groupBy(transfers, (one) => packetByTransfer.get(one)).values()) {
+    const heard = fragments.map(({ outcomes }) =>
+      outcomes.flatMap(({ kind, node }) => (kind === "received" ? node : [])),
+    );
+    for (const node of heard[0]) if (heard.every((nodes) => nodes.includes(node))) reached.add(node);
+  }
+  for (const node of [...receptions.keys()].slice(1)) if (!reached.has(node)) receptions.delete(node);
 }
 
 /** Decodes a row of the trace group "node". */

@@ -185,11 +185,14 @@ function describeFloodEnd(
   const sinkLosses = lost.filter(({ node, kind }) => sinks.has(node) && kind !== "received");
   // Being out of range is a cause only if the flood reached no node.
   const otherLosses = lost.filter(
-    ({ node, kind }) => !journey.receptions.has(node) && (reached.length === 0 || kind !== "below-sensitivity"),
+    ({ node, kind }) =>
+      kind !== "received" && !journey.receptions.has(node) && (reached.length === 0 || kind !== "below-sensitivity"),
   );
   const isLostAtSink = sinkLosses.length > 0;
   const losses = isLostAtSink ? sinkLosses.slice(-MAX_DROPS_SHOWN) : otherLosses.slice(-1);
+  const unsent = lost.filter(({ node, from }) => node === from).slice(-1);
   const causes = [
+    ...unsent.map((loss) => describeLossReasons([loss], loss.from, context)),
     ...losses.map((loss, i) => {
       const receiver = losses[i - 1]?.node === loss.node ? "nor" : `${names[loss.node]} did not hear`;
       return embedCause(`${receiver} ${names[loss.from]}: `, describeLossReasons([loss], loss.from, context));

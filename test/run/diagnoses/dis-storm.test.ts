@@ -21,7 +21,7 @@ describe("a storm of DIS", () => {
   it("is named by each warning that it causes", () => {
     const result = runText(TEXT);
     expect(result.protocols["send-all"].metrics.deliveryRatio).toBe(0);
-    expect(blamingDis(result)).toEqual(["congestion", "no-route", "queue-full"]);
+    expect(blamingDis(result)).toEqual(["congestion", "no-route"]);
   });
 
   it("ends with ten times the interval", () => {

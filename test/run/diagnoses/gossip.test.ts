@@ -117,7 +117,9 @@ audience: { who: all }`;
 
   it("is named, and fewer dimensions save its second strobe", () => {
     const [long, short] = [floodOf(), floodOf("encoder.dimensions=256")];
-    expect(long.found).toHaveProperty("fragmented-flood");
+    const { messageBytes, frameBytes } = long.found["fragmented-flood"];
+    const fitting = 512 - 8 * (messageBytes - frameBytes);
+    expect(floodOf(`encoder.dimensions=${fitting}`).found).not.toHaveProperty("fragmented-flood");
     expect(short.found).not.toHaveProperty("fragmented-flood");
     expect(short.metrics.energyJ).toBeLessThan(0.7 * long.metrics.energyJ);
   });

@@ -1,0 +1,250 @@
+/**
+ * Gives one missing delivery the first cause that applies: the state of its path when it was sent, a fault with which the pair's silence
+ * began, or the unrepaired losses on that path while it was under way. The network's totals are no evidence.
+ */
+import { type FrameLossFault, faultsOfKind } from "../../../sim/faults/fault.ts";
+import { affectsLink, NO_CHANNEL, nodeRoles } from "../../../sim/net/loss-faults.ts";
+import type { World } from "../../../sim/world.ts";
+import type { LossKind, LossRecord } from "../metrics/loss-record.ts";
+import type { RunRecord } from "../metrics/run-record.ts";
+import type { BuiltProtocol } from "../setup/protocol.ts";
+import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
+import { forwardingTests } from "./hop-limit.ts";
+
+/** A message counts as under way for at least this long, beside strobes and slow frames. Our choice. */
+const UNDER_WAY_US = 1_000_000;
+/** A fault that takes this share of the frames breaks sessions and routes. Our choice. */
+const CUT_SHARE = 0.5;
+/** A node drops these as it receives. Its other drops concern only what it sends. */
+const RECEIVER_DROPS: readonly LossKind[] = ["not-aligned", "unknown-space", "suppressed", "not-accepted"];
+
+export type MissCause =
+  | Exclude<LossKind, "crowded-out">
+  | "no-path"
+  | "hop-limit"
+  | "not-booted"
+  | "jammed"
+  | "partition"
+  | "overflow"
+  | "unknown";
+
+/** A finished run of one protocol. */
+export interface RecordedRun {
+  readonly world: World;
+  readonly record: RunRecord;
+  readonly losses: LossRecord;
+  readonly protocol: BuiltProtocol;
+}
+
+export interface Miss {
+  readonly origin: number;
+  /** The receiver's node, or all gateways; empty if it is not known. */
+  readonly at: readonly number[];
+  readonly atUs: number;
+  /** `undefined` if the origin dropped it unpublished. */
+  readonly message: number | undefined;
+}
+
+/** A cause, with the nodes that it names. */
+export interface Judgement {
+  readonly cause: MissCause;
+  readonly nodes?: readonly number[];
+}
+
+type Path = readonly (readonly [from: number, to: number])[];
+
+/** Groups judgements by cause, the most frequent first. */
+export function rankCauses(judgements: readonly Judgement[]): Judgement[][] {
+  return [...Map.groupBy(judgements, ({ cause }) => cause).values()].sort((a, b) => b.length - a.length);
+}
+
+export class MissJudge {
+  readonly #run: RecordedRun;
+  readonly #settlingUs: number;
+  readonly #gateways: readonly number[];
+  readonly #forwards: readonly boolean[];
+  readonly #isRouted: boolean;
+  readonly #hopsMax: number;
+  readonly #cuts: readonly { readonly fault: FrameLossFault; readonly roles: Uint8Array }[];
+  #neighbours: readonly (readonly number[])[] | undefined;
+
+  constructor(run: RecordedRun, settlingUs: number) {
+    const { spec, medium } = run.world;
+    const { protocol, traits } = run.protocol;
+    const tests = forwardingTests(run.world, traits.relays);
+    this.#run = run;
+    this.#settlingUs = settlingUs;
+    this.#gateways = [...spec.nodes.keys()].filter((node) => spec.nodes[node].isGateway);
+    this.#forwards = spec.nodes.map(
+      ({ isGateway }, node) => isGateway || (!medium.isStar && tests.every((test) => test(node))),
+    );
+    this.#isRouted = this.#gateways.length > 0 && protocol.needs?.routes === true && !protocol.needs.broadcast;
+    this.#hopsMax = traits.hopLimit?.hops ?? Infinity;
+    this.#cuts = faultsOfKind(spec.faults, "loss").map((fault) => ({
+      fault,
+      roles: nodeRoles(fault, spec.nodes.length),
+    }));
+  }
+
+  /** Finds the cause of one missing delivery. */
+  judge(miss: Miss): Judgement {
+    const { world, losses } = this.#run;
+    const { origin, at, atUs, message } = miss;
+    // The graph has the links of time 0.
+    if (at.length === 0 || world.spec.movement !== undefined) return { cause: "unknown" };
+    const path = this.#findPath(miss);
+    if (path === undefined) return { cause: "no-path" };
+    if (path.length > this.#hopsMax) return { cause: "hop-limit" };
+    const obstacle = this.#findObstacle(path, atUs);
+    if (obstacle !== undefined) return obstacle;
+    if ([origin, at[0]].some((node) => losses.aligning.holds(node, atUs))) return { cause: "not-aligned" };
+    const found = this.#findAftermath(path, miss) ?? this.#findLoss(path, miss);
+    if (found !== undefined && found.cause !== "queue-full") return found;
+    // Frames wait for the duty cycle, for hours at a network server, and queues fill behind them.
+    const limited = path.find(([from]) => (world.linkLayer.dutyCycleWaitEndUs?.(from) ?? 0) > atUs);
+    if (limited !== undefined) return { cause: "duty-cycle", nodes: [limited[0]] };
+    return found ?? { cause: message === undefined ? "overflow" : "unknown" };
+  }
+
+  /** A routed message goes up to its origin's gateway, and down from its receiver's. */
+  #findPath({ origin, at, atUs }: Miss): Path | undefined {
+    if (!this.#isRouted) return this.#findBestPath(origin, at, atUs);
+    const [up, down] = [origin, at[0]].map((node) => this.#findRoute(node, atUs));
+    return up && down && [...up, ...down.map(([from, to]) => [to, from] as const).reverse()];
+  }
+
+  #findRoute(node: number, atUs: number): Path | undefined {
+    const { spec, medium, network } = this.#run.world;
+    // RPL's routes change, and in a star any gateway may receive.
+    if (spec.routing === "rpl" || medium.isStar) return this.#findBestPath(node, this.#gateways, atUs);
+    const route: [number, number][] = [];
+    for (let from = node; !spec.nodes[from].isGateway; ) {
+      const to = network.nextHopToGateway(from);
+      if (to === undefined || route.length > spec.nodes.length) return this.#findBestPath(node, this.#gateways, atUs);
+      route.push([from, to]);
+      from = to;
+    }
+    return route;
+  }
+
+  /** The shortest path that was open, or else the shortest. */
+  #findBestPath(origin: number, targets: readonly number[], atUs: number): Path | undefined {
+    const isOpen = (from: number, to: number) =>
+      this.#run.losses.up.holds(to, atUs) && !this.#findCut(from, to, atUs, 1);
+    const shortest = this.#search(origin, targets);
+    if (shortest === undefined || shortest.every(([from, to]) => isOpen(from, to))) return shortest;
+    const open = this.#search(origin, targets, isOpen);
+    return open !== undefined && open.length <= this.#hopsMax ? open : shortest;
+  }
+
+  #search(
+    origin: number,
+    targets: readonly number[],
+    isOpen?: (from: number, to: number) => boolean,
+  ): Path | undefined {
+    if (targets.includes(origin)) return [];
+    this.#neighbours ??= this.#run.world.medium.reachability().graph.neighbours;
+    const before = new Int32Array(this.#neighbours.length).fill(-1);
+    before[origin] = origin;
+    const queue = [origin];
+    for (const from of queue)
+      for (const to of this.#neighbours[from]) {
+        if (before[to] >= 0 || isOpen?.(from, to) === false) continue;
+        before[to] = from;
+        if (this.#forwards[to]) queue.push(to);
+        if (!targets.includes(to)) continue;
+        const path: [number, number][] = [];
+        for (let node = to; node !== origin; node = before[node]) path.push([before[node], node]);
+        return path.reverse();
+      }
+    return undefined;
+  }
+
+  /** A fault that took at least a share of a link's frames. One on some channels only counts beside a recorded loss. */
+  #findCut(from: number, to: number, atUs: number, leastShare: number): Judgement | undefined {
+    for (const cut of this.#cuts) {
+      const { fault } = cut;
+      if (fault.atUs > atUs || fault.share < leastShare) continue;
+      const hasHit = leastShare === 0 && this.#run.world.failures.effectiveFaults.has(fault);
+      if (affectsLink(cut, from, to, atUs, (hasHit && fault.channels?.[0]) || NO_CHANNEL))
+        return { cause: fault.others === "all" ? "jammed" : "partition", nodes: fault.nodes };
+    }
+    return undefined;
+  }
+
+  #findOutage(node: number, atUs: number): Judgement | undefined {
+    if (this.#run.losses.up.holds(node, atUs)) return undefined;
+    return { cause: atUs < this.#run.world.spec.nodes[node].bootUs ? "not-booted" : "receiver-down", nodes: [node] };
+  }
+
+  #findObstacle(path: Path, atUs: number): Judgement | undefined {
+    for (const [from, to] of path.toReversed()) {
+      const found =
+        this.#findOutage(to, atUs) ??
+        this.#findCut(from, to, atUs, CUT_SHARE) ??
+        // Routes and sessions need the way back too.
+        (this.#isRouted ? (this.#findOutage(from, atUs) ?? this.#findCut(to, from, atUs, CUT_SHARE)) : undefined);
+      if (found !== undefined) return found;
+    }
+    return undefined;
+  }
+
+  /** Sessions and routes take time to return, so a fault with which a pair's silence began lasts until their next delivery. */
+  #findAftermath(path: Path, { origin, at, atUs }: Miss): Judgement | undefined {
+    if (!this.#isRouted) return undefined;
+    const { record, losses } = this.#run;
+    const changesUs = [
+      ...path.flatMap(([, to]) => losses.up.timesUs(to).slice(1)),
+      ...this.#cuts.map(({ fault }) => fault.atUs),
+    ];
+    const silence = changesUs.length > 0 ? record.findSilence(origin, at[0], atUs) : undefined;
+    if (silence === undefined) return undefined;
+    const { deliveredUs, missedUs } = silence;
+    const untilUs = missedUs + this.#underWayUs(path);
+    return [deliveredUs, ...changesUs.filter((us) => us > deliveredUs && us <= untilUs)]
+      .map((us) => this.#findObstacle(path, us))
+      .find((found) => found !== undefined && found.cause !== "not-booted");
+  }
+
+  /** The latencies give no measure where little has arrived. */
+  #underWayUs({ length }: Path): number {
+    const { linkLayer, medium } = this.#run.world;
+    const hopUs = (linkLayer.strobeUs ?? 0) + (medium.slow?.airtimeUs(medium.payloadBytes) ?? 0);
+    return Math.max(this.#settlingUs, UNDER_WAY_US + length * hopUs);
+  }
+
+  /** A node's own drop is final, and so it precedes a loss on a link, which another copy may have repaired. */
+  #findLoss(path: Path, miss: Miss): Judgement | undefined {
+    const untilUs = miss.atUs + this.#underWayUs(path);
+    const between = (from: number, to: number) => this.#run.losses.between(from, to, miss.atUs, untilUs);
+    const toJudgement = (kind: LossKind, node: number): Judgement => ({
+      cause: kind === "crowded-out" ? "overflow" : kind,
+      nodes: [node],
+    });
+    const links = this.#findFrontier(path, miss);
+    const drops = links.flatMap(([from, to]) => [
+      ...between(from, from)
+        .filter(({ kind }) => !RECEIVER_DROPS.includes(kind) && (kind !== "withheld" || from !== miss.origin))
+        .map(({ kind }) => toJudgement(kind, from)),
+      ...between(to, to)
+        .filter(({ kind }) => RECEIVER_DROPS.includes(kind))
+        .map(({ kind }) => toJudgement(kind, to)),
+    ]);
+    if (drops.length > 0) return rankCauses(drops)[0][0];
+    const lost = links.flatMap(([from, to]) =>
+      between(from, to).flatMap(({ kind, atUs }) => {
+        if (kind === "receiver-down") return this.#findOutage(to, atUs) ?? this.#findOutage(from, atUs) ?? [];
+        return (kind === "link-loss" && this.#findCut(from, to, atUs, 0)) || toJudgement(kind, to);
+      }),
+    );
+    return rankCauses(lost)[0]?.[0];
+  }
+
+  /** A flood ended between the last subscriber on the path that has it, and the next one. */
+  #findFrontier(path: Path, { message }: Miss): Path {
+    const { record } = this.#run;
+    if (this.#isRouted || message === undefined || record.destinationsOf(message) !== undefined) return path;
+    const rest = path.slice(1 + path.findLastIndex(([, to]) => record.hasReceived(to, message)));
+    return rest.slice(0, 1 + rest.findIndex(([, to]) => record.subscribers[to] !== NOT_A_SUBSCRIBER));
+  }
+}

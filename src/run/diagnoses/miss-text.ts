@@ -1,0 +1,98 @@
+/** Words the causes of missing deliveries. */
+import type { DiagnosticCode } from "../../../models/base/diagnostics/diagnostic.ts";
+import { formatNameList } from "../text/text-format.ts";
+import { formatClock } from "../text/time-format.ts";
+import type { MissCause } from "./miss-judge.ts";
+import type { MissingDeliveries } from "./missing-deliveries.ts";
+
+interface CauseText {
+  /** It follows "because". */
+  readonly clause: (nodes: string) => string;
+  readonly path?: string;
+  /** A loss on the way may be the symptom of another, so most have none. */
+  readonly advice?: string;
+  /** The diagnostics that report the same cause in more detail. */
+  readonly namedBy?: readonly DiagnosticCode[];
+}
+
+export const CAUSE_TEXTS: { readonly [cause in MissCause]: CauseText } = {
+  "no-path": {
+    clause: () => "no path of reliable links and relays leads to their receiver",
+    namedBy: ["out-of-range", "beyond-access-point", "no-scanner", "relays-asleep", "no-relay"],
+  },
+  "hop-limit": { clause: () => "their receiver is beyond the hop limit", namedBy: ["ttl-too-low", "hop-limit"] },
+  "not-booted": {
+    clause: () => "their receiver or a relay had not booted yet",
+    path: "warmup",
+    advice: "To leave that time out, let warmup cover the boots (nodes.bootSpread).",
+  },
+  "receiver-down": {
+    clause: (nodes) => `of an outage of ${nodes}`,
+    path: "faults",
+    namedBy: ["relay-down", "no-subscriber", "guest-crashed"],
+  },
+  jammed: { clause: (nodes) => `of jamming at ${nodes}`, path: "faults" },
+  partition: { clause: (nodes) => `a fault cut links of ${nodes}`, path: "faults" },
+  "not-aligned": {
+    clause: () => "their sender or receiver was not aligned",
+    path: "protocols.*.alignment",
+    namedBy: ["startup-unfinished", "no-handshake"],
+  },
+  "unknown-space": {
+    clause: () => "receivers rejected the frames of other embedding spaces (alignment)",
+    path: "protocols.*.alignment",
+  },
+  suppressed: {
+    clause: () => "receivers dropped them on purpose, as similar to earlier ones (semanticDedup)",
+    path: "protocols.*.semanticDedup",
+    advice: "If a log's nodes report the same incidents, write sensor.sharedWithin.",
+  },
+  "not-accepted": {
+    clause: () => "the receivers' filters dropped them on purpose (filter.scope)",
+    path: "protocols.*.filter.scope",
+  },
+  withheld: { clause: () => "a relay chose not to forward them" },
+  "link-loss": { clause: () => "weak or lossy links lost their frames" },
+  collision: { clause: () => "their frames collided, or found the channel busy", namedBy: ["congestion"] },
+  "not-listening": {
+    clause: () => "a receiver was not listening",
+    path: "radio",
+    namedBy: ["deaf-subscribers", "no-uplink", "no-scanner", "outside-guard"],
+  },
+  "queue-full": {
+    clause: () => "their frames found a transmit queue full",
+    path: "radio.queue",
+    advice:
+      "A message that needs more frames than the queue holds is lost entirely: send less at once, or raise radio.queue. A longer queue does not cure a lasting overload.",
+    namedBy: ["burst-overflow", "queue-too-short", "no-uplink"],
+  },
+  "cell-full": { clause: () => "a queue was full of frames that waited for a TSCH cell", namedBy: ["cell-full"] },
+  "switch-full": { clause: () => "the switch's buffer was full" },
+  overflow: { clause: () => "the protocol's own queue was full", namedBy: ["congestion", "no-handshake"] },
+  "duty-cycle": {
+    clause: (nodes) => `${nodes} reached the duty-cycle limit (radio.region)`,
+    path: "radio.region",
+    advice: "Send fewer or shorter messages.",
+    namedBy: ["duty-cycle", "duty-cycle-drops"],
+  },
+  "not-routed": { clause: () => "a node had no route, or had not joined", namedBy: ["no-route", "objective-refuses"] },
+  "not-synchronised": { clause: () => "a TSCH node was not synchronised", namedBy: ["not-synchronised"] },
+  "no-subscriber": { clause: () => "their destination had no subscription", namedBy: ["no-subscriber"] },
+  "too-long": { clause: () => "they did not fit into a packet", namedBy: ["too-long"] },
+  unknown: {
+    clause: () => "",
+    // These causes leave no loss on a path.
+    namedBy: ["wrong-receiver", "guest-crashed", "no-uplink", "no-handshake", "deaf-subscribers"],
+  },
+};
+
+/** "120 of 400 deliveries are missing, about 85 % of them because of an outage of gateway." */
+export function describeMissing(found: MissingDeliveries, noun = "deliveries"): string {
+  const { deliveries, expectedDeliveries, cause, count, sampled, nodes, sampledUntilUs } = found;
+  const missing = expectedDeliveries - deliveries;
+  const summary = `${missing} of ${expectedDeliveries} ${noun} ${missing === 1 ? "is" : "are"} missing`;
+  const whole = sampledUntilUs === undefined ? "them" : `those before ${formatClock(sampledUntilUs)}`;
+  const part = `${sampled < missing ? "about " : ""}${Math.round((100 * count) / sampled)} % of ${whole}`;
+  if (cause === "unknown") return `${summary}. The cause${count < sampled ? ` of ${part}` : ""} is not known.`;
+  return `${summary}, ${part} because ${CAUSE_TEXTS[cause].clause(formatNameList(nodes))}.`;
+}

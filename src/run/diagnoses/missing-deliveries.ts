@@ -1,0 +1,107 @@
+/** Finds the largest cause of a run's missing deliveries, from a sample of them. Warnings and `explain` share it. */
+import { reportsIncidents } from "../estimates/incidents.ts";
+import { countInFlight, countSettledFlows, type SettledFlow } from "../metrics/settling.ts";
+import { sumOf } from "../statistics/averages.ts";
+import { type Miss, type MissCause, MissJudge, type RecordedRun, rankCauses } from "./miss-judge.ts";
+
+/** Causes are sought if more than this share of the deliveries is missing. Our choice. */
+const MISSING_SHARE = 0.1;
+/** The standard error of a share is then at most 5 points. */
+const SAMPLE_SIZE = 100;
+/** Its multiples keep the sample from falling in step with the order of origins or receivers. */
+const GOLDEN_RATIO = 0.618034;
+
+export interface MissingDeliveries {
+  /** As the PDR counts them: without the messages that may still be under way. */
+  readonly deliveries: number;
+  readonly expectedDeliveries: number;
+  /** The largest cause, which accounts for `count` of the `sampled` missing deliveries. */
+  readonly cause: MissCause;
+  readonly count: number;
+  readonly sampled: number;
+  /** The nodes at which it acted in the sample, as far as they are known. */
+  readonly nodes: readonly string[];
+  /** All causes in the sample, the largest first. */
+  readonly causes: readonly MissCause[];
+  /** Set if the sample ends early, since the record of losses was full. */
+  readonly sampledUntilUs?: number;
+}
+
+/** Judges the deliveries of all origins, or of some; `undefined` if few are missing. */
+export type MissSurvey = (origins?: readonly number[]) => MissingDeliveries | undefined;
+
+/** Prepares the survey of a finished run. The optional arguments save counting again. */
+export function createMissSurvey(
+  run: RecordedRun,
+  settlingUs = countInFlight(run.record, run.world).settlingUs,
+  flows: readonly SettledFlow[] = countSettledFlows(run.record, run.world.spec, settlingUs).sent,
+): MissSurvey {
+  const { nodes, durationUs } = run.world.spec;
+  let judge: MissJudge | undefined;
+  const rank = (misses: readonly Miss[]) => {
+    judge ??= new MissJudge(run, settlingUs);
+    return rankCauses(misses.map((miss) => judge!.judge(miss)));
+  };
+  return (origins) => {
+    const own = origins?.map((node) => flows[node]) ?? flows;
+    const expectedDeliveries = sumOf(own.map(({ expected }) => expected));
+    const deliveries = sumOf(own.map(({ delivered }) => delivered));
+    const isNotable = (share: number) => share * (expectedDeliveries - deliveries) > MISSING_SHARE * expectedDeliveries;
+    if (!isNotable(1)) return undefined;
+    const whole = rank(sampleMisses(run, durationUs - settlingUs, origins));
+    const { fullUs } = run.losses;
+    const isCut = whole[0][0].cause === "unknown" && fullUs < durationUs;
+    const early = isCut ? rank(sampleMisses(run, fullUs - settlingUs, origins)) : [];
+    const all = early.length > 0 ? early : whole;
+    const sampled = all.flat().length;
+    // Copies of an incident are meant to be dropped, and the missed alarms show whether more was.
+    const hasCopies = origins === undefined && nodes.some(reportsIncidents);
+    const ranked = all.filter(([{ cause }]) => !(hasCopies && cause === "suppressed"));
+    if (!isNotable(ranked.flat().length / sampled)) return undefined;
+    const named = new Set(ranked[0].flatMap((one) => one.nodes ?? []));
+    return {
+      deliveries,
+      expectedDeliveries,
+      cause: ranked[0][0].cause,
+      count: ranked[0].length,
+      sampled,
+      nodes: [...named].sort((a, b) => a - b).map((node) => nodes[node].name),
+      causes: all.map(([{ cause }]) => cause),
+      ...(early.length > 0 && { sampledUntilUs: fullUs }),
+    };
+  };
+}
+
+/** Takes one missing delivery from each of some equal parts. Those of messages that their origin dropped are included. */
+function sampleMisses({ record, world }: RecordedRun, untilUs: number, origins?: readonly number[]): Miss[] {
+  const selected = origins && new Set(origins);
+  const eachMessage = (visit: (count: number, origin: number, atUs: number, message?: number) => void): void => {
+    const offer: typeof visit = (count, origin, atUs, message) => {
+      if (count > 0 && atUs <= untilUs && selected?.has(origin) !== false) visit(count, origin, atUs, message);
+    };
+    for (let one = record.warmupMessages; one < record.origin.length; one++)
+      offer(record.expectedOf(one) - record.receiverCount(one), record.origin.at(one), record.publishedUs.at(one), one);
+    for (let drop = 0; drop < record.droppedBy.length; drop++)
+      offer(record.expectedReceivers[record.droppedBy.at(drop)], record.droppedBy.at(drop), record.droppedUs.at(drop));
+  };
+  let missing = 0;
+  eachMessage((count) => {
+    missing += count;
+  });
+  const stride = Math.max(1, missing / SAMPLE_SIZE);
+  const misses: Miss[] = [];
+  let next = 0;
+  let passed = 0;
+  eachMessage((count, origin, atUs, message) => {
+    passed += count;
+    if (next >= passed) return;
+    // An unpublished message has no destinations yet, so those that it could have had stand in.
+    const candidates = message === undefined ? world.spec.nodes[origin].destinations?.candidates : undefined;
+    const receivers = record.missedReceivers(origin, message, candidates);
+    while (next < passed) {
+      misses.push({ origin, atUs, message, at: receivers[next % receivers.length] ?? [] });
+      next = Math.floor(stride * (misses.length + ((misses.length * GOLDEN_RATIO) % 1)));
+    }
+  });
+  return misses;
+}

@@ -1,0 +1,64 @@
+/** Plants one cause of missing deliveries at a time, and reads the warning and `explain`. */
+import { expect, it } from "vitest";
+import { explainRun } from "../../../src/features/explain/explain-run.ts";
+import { LossRecord } from "../../../src/run/metrics/loss-record.ts";
+import { build } from "../../../src/run/setup/build.ts";
+import { runText, scenarioOf } from "../../support/scenarios.ts";
+
+const COMMON = `
+duration: 7 min
+warmup: 1 min
+traffic: { kind: poisson, every: 20 s, size: 20 B }
+protocols: { p: { kind: send-all, route: tree } }
+`;
+/** Retries repair these links' losses, which are the largest counter all the same. */
+const LINE = `${COMMON}nodes: { count: 3, gateways: 1 }
+topology: { kind: line, gateway: first, link: { kind: lossy, loss: 15 % } }`;
+const RADIO = `${COMMON}nodes: { count: 4, placement: { kind: grid, spacing: 5 m } }
+radio: { kind: ieee802154, listening: always-on }`;
+const MQTT = "protocols.p={ kind: mqtt }";
+const FLOOD = "protocols.p.route=flood";
+const OUTAGE = "faults=[{ who: gateways, at: 3 min }]";
+const OVERSIZED = "traffic.size=1000 B";
+
+function explain(site: string, set: string[], target = {}) {
+  const built = build(scenarioOf(site, set), () => "");
+  const steps = explainRun(built, built.protocols[0], target);
+  let step = steps.next();
+  while (!step.done) step = steps.next();
+  return step.value;
+}
+
+const causesIn = ({ diagnostics }) => diagnostics.filter(({ values }) => values.cause !== undefined);
+
+it.each([
+  ["receiver-down", OUTAGE, LINE, [MQTT, "audience=all"]],
+  ["receiver-down", "faults=[{ who: [node-2], at: 3 min }]", LINE, []],
+  ["receiver-down", "faults=[{ who: gateways, pick: 1, at: 2 min }]", RADIO, ["nodes.gateways=2"]],
+  ["jammed", "faults=[{ kind: jammed, who: gateways, at: 50 s }]", RADIO, [MQTT]],
+  ["partition", "faults=[{ kind: partition, who: [node-2, node-3], at: 3 min }]", LINE, []],
+  ["not-booted", "nodes.bootSpread=6 min", RADIO, [FLOOD, "audience=all"]],
+  ["link-loss", "topology.link.loss=70 %", LINE, ["faults=[{ who: gateways, at: 3 min, for: 2 s }]"]],
+  ["queue-full", OVERSIZED, RADIO, []],
+  ["unknown", "faults=[{ kind: corrupted, who: all, at: 1 min, share: 90 % }]", LINE, []],
+])("names %s for %s, once, with the PDR's counts and as explain does", (cause, planted, site, set) => {
+  expect(causesIn(runText(site, set))).toEqual([]);
+  const result = runText(site, [...set, planted]);
+  const { sentence: _, nodes: __, ...missing } = explain(site, [...set, planted]).survey.missing;
+  expect(missing.cause).toBe(cause);
+  expect(causesIn(result)).toMatchObject([{ values: missing }]);
+  expect(missing.deliveries / missing.expectedDeliveries).toBe(result.protocols.p.metrics.settledDeliveryRatio);
+});
+
+it.each(["tree", "flood"])("explain finds the queue that dropped a fragment, with route: %s", (route) => {
+  const set = [OVERSIZED, `protocols.p.route=${route}`];
+  const [{ message }] = explain(RADIO, set).survey.lost.first;
+  expect(explain(RADIO, set, { message }).remedies).toEqual([expect.stringContaining("radio.queue")]);
+});
+
+it("records no loss of the warm-up, and none beyond its capacity", () => {
+  const losses = new LossRecord(2, 10, 2);
+  for (const atUs of [5, 10, 20, 30]) losses.frameOutcome(1, 0, atUs, "collision");
+  expect(losses.between(0, 1, 0, 99).map(({ atUs }) => atUs)).toEqual([10, 20]);
+  expect(losses.fullUs).toBe(20);
+});

@@ -2,13 +2,19 @@
 
 import { metricValue } from "../../run/metrics/metric-value.ts";
 import { MISSED_ALARMS } from "../../run/metrics/registry.ts";
-import { PDR_METRICS, writtenLimits } from "../conclusion/index.ts";
+import { protocolFamily } from "../candidates.ts";
+import { type DecisionEntry, PDR_METRICS, writtenLimits } from "../conclusion/index.ts";
 import { chooseErrorMetric } from "../error-metric.ts";
 import { estimateMetric, type RunQuantity, valuesBySeed } from "../estimate.ts";
 import { DUPLICATES_COLUMN } from "../job.ts";
 import type { Arm, Measures, Study } from "../study.ts";
 import { footingOf } from "./footing.ts";
-import type { Contender } from "./pairs.ts";
+
+/** An arm, with its entry if a decision judged it. */
+interface Side {
+  readonly arm: Arm;
+  readonly entry?: DecisionEntry;
+}
 
 /** A side must achieve this share of the deliveries and detections, below which `low-pdr` warns too, and this share of its rival's. Our choices. */
 const [DONE_MIN, OF_RIVAL_MIN] = [0.5, 0.75];
@@ -36,13 +42,13 @@ export function judgedPdr(arm: Arm): RunQuantity {
 }
 
 /** Whether the question limits one of some metrics, and a side meets that. The user's limit then defines the job. */
-function meetsOwnLimit({ entry }: Contender, metrics: readonly string[]): boolean {
+function meetsOwnLimit({ entry }: Side, metrics: readonly string[]): boolean {
   const limits = entry ? writtenLimits(entry).filter(({ limit }) => metrics.includes(limit.metric)) : [];
   return limits.length > 0 && limits.every(({ isMetByMean }) => isMetByMean);
 }
 
 /** The first reason against comparing the costs of two sides; `undefined` if there is none. */
-export function findObjection(study: Study, sides: readonly [Contender, Contender]): Objection | undefined {
+export function findObjection(study: Study, sides: readonly [Side, Side]): Objection | undefined {
   const arms = sides.map(({ arm }) => arm);
   // Some changes of state are always missed, and the accuracy counts them.
   const alarmed = study.hasTexts || chooseErrorMetric({ arms }) !== "accuracy" ? arms : [];
@@ -61,4 +67,11 @@ export function findObjection(study: Study, sides: readonly [Contender, Contende
   }
   const [own, other] = sides.map(({ arm, entry }) => footingOf(study, entry?.simulated ?? arm).link);
   return own && other && own !== other ? { cause: "link", failing: [] } : undefined;
+}
+
+/** The same for two entries of a conclusion, if one is MQTT and the other Resonance. */
+export function objectionBetween(study: Study, a: DecisionEntry, b: DecisionEntry): Objection | undefined {
+  const families = new Set([a, b].flatMap(({ arm }) => protocolFamily(arm.kind) ?? []));
+  const [own, other] = [a, b].map((entry) => ({ arm: entry.quoted, entry }));
+  return families.size > 1 ? findObjection(study, [own, other]) : undefined;
 }

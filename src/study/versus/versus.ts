@@ -2,13 +2,14 @@
 
 import type { RunResult } from "../../run/result.ts";
 import { compareStudy, type StudyComparison } from "../comparison.ts";
-import { marginOf, testPair } from "../conclusion/decision.ts";
 import {
   type Conclusion,
   concludeRun,
   concludeStudy,
   type Decision,
   type DecisionRule,
+  decideField,
+  EQUIVALENCE_MARGIN,
   findDifferences,
   findStanding,
   findWorstMiss,
@@ -93,11 +94,13 @@ function isAnswered({ sides, group }: PlacedPair, { main, prices }: Claim): bool
   return isSamePair && isMeasured && prices.length === 0 && group.rule.question.objective.metric === main.metric;
 }
 
-function ruleOf({ sides, group }: PlacedPair, rule: DecisionRule): PairRule {
-  const entries = sides.flatMap(({ entry }) => entry ?? []);
-  const { objective } = rule.question;
-  const isOpen = group && rule.isSequential && testPair(entries[0], entries[1], group).outcome === "open";
-  return { method: rule.method, margin: marginOf(entries, rule), ...(isOpen && { openMetric: objective.metric }) };
+/** With a question, the conclusion's own test of the lead against its rival applies. */
+function ruleOf({ sides, group }: PlacedPair, { method, isSequential, question }: DecisionRule): PairRule {
+  if (group === undefined) return { method, margin: EQUIVALENCE_MARGIN };
+  const [lead, rival] = sides.map(({ entry }) => entry!);
+  const entries = [lead, ...group.entries.filter((entry) => entry !== lead)];
+  const { margin, outcome } = decideField({ ...group, entries }).leads.get(rival)!;
+  return { method, margin, ...(isSequential && outcome === "open" && { openMetric: question.objective.metric }) };
 }
 
 function comparePair(

@@ -27,6 +27,7 @@ import {
   toComparableStudy,
 } from "../../study/conclusion/index.ts";
 import { type Arm, hasFind, isLaterQualityUnknown, type Study } from "../../study/study.ts";
+import { objectionBetween } from "../../study/versus/objection.ts";
 import { type ArmNamer, armNames } from "../protocols/arm-names.ts";
 import { CONGESTED, formatSeeds, joinList } from "../protocols/metric-text.ts";
 import { FORMS } from "./answer-forms.ts";
@@ -54,8 +55,15 @@ export function barredSentence(
   return `${nameOf(arm)} ${failureClause({ ...target, arm, state, missedLimits })}${doubt}.`;
 }
 
-/** The best entry against the runner-up, and what that ratio hides; or else why there is no such pair. */
-export function leadSentences({ entries, leads, rule, tuning }: GroupDecision, nameOf: ArmNamer): readonly string[] {
+/**
+ * The best entry against the runner-up, and what that ratio hides; or else why there is no such pair.
+ * @param study given where protocols are compared, and not whole designs with their links
+ */
+export function leadSentences(
+  { entries, leads, rule, tuning }: GroupDecision,
+  nameOf: ArmNamer,
+  study?: Study,
+): readonly string[] {
   const { objective, hasObjective } = rule.question;
   const rivals = entries.filter(({ arm }) => !arm.readsTruth).slice(0, 2);
   if (rivals.length < 2 || !hasObjective) return [];
@@ -63,6 +71,11 @@ export function leadSentences({ entries, leads, rule, tuning }: GroupDecision, n
   const { ratio, gaps, worlds } = leads.get(rivals[1])!;
   if (ratio === undefined || worlds === 0) return [];
   const [a, b] = rivals.map(({ arm }) => arm);
+  const objection = study && objectionBetween(study, rivals[0], rivals[1]);
+  if (objection) {
+    const cause = objection.cause === "link" ? "they use different links" : "too many messages or alarms are lost";
+    return [`The costs of ${nameOf(a)} and ${nameOf(b)} are not compared, because ${cause}.`];
+  }
   const terms = objectiveTerms(objective);
   const lead = ratioSentence(nameOf(a), nameOf(b), { value: ratio.mean, ...ratio.interval }, terms);
   const quietRatios =
@@ -176,7 +189,8 @@ export function leaderText(study: Study): string | undefined {
   if (led.length === 1) {
     const [first, second] = led[0].entries;
     const { ratio } = led[0].leads.get(second)!;
-    if (ratio === undefined || !isEligible(second)) return `${nameOf(first.arm)} leads`;
+    if (ratio === undefined || !isEligible(second) || objectionBetween(study, first, second))
+      return `${nameOf(first.arm)} leads`;
     const terms = objectiveTerms(rule.question.objective);
     return (
       ratioSentence(nameOf(first.arm), nameOf(second.arm), { value: ratio.mean }, terms) +

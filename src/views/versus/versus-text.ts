@@ -169,6 +169,15 @@ function unlikeTexts({ sides, unlike }: VersusPair): readonly string[] {
   return sides.map(({ footing }) => joinList(unlike.map((key) => footingText(footing, key))));
 }
 
+/** The sentence on how to put a pair on one Wi-Fi link, after a space; otherwise "". */
+function linkRemedy({ sides, unlike }: VersusPair): string {
+  const direct = unlike.includes("link") && sides.find(({ footing }) => footing.link === "esp-now");
+  if (!direct) return "";
+  return direct.footing.routing === "broadcast"
+    ? " Only protocols without broadcasts (route: tree) can share that link, by radio.link: access-point."
+    : " To compare them on one link, write radio.link: access-point.";
+}
+
 /** States each difference once, with all the rivals and combinations that it concerns. */
 function differenceLines(pairs: readonly VersusPair[], context: Context): readonly string[] {
   // Older results know only that the radio's settings differ.
@@ -182,12 +191,9 @@ function differenceLines(pairs: readonly VersusPair[], context: Context): readon
     const [own, other] = unlikeTexts(some[0]);
     const uses = (names: readonly string[]): string => `${joinList(names)} ${names.length > 1 ? "use" : "uses"}`;
     const cause = some[0].unlike.includes("usableShare") ? " A cell yields less at a higher peak current." : "";
-    const isOnEspNow =
-      some[0].unlike.includes("link") && some[0].sides.some(({ footing }) => footing.link === "esp-now");
-    const remedy = isOnEspNow ? " To compare them on one link, write radio.link: access-point." : "";
     const where = some[0].sides.some(({ footing }) => footing.otherListening) ? "on the first node to die, " : "";
     const line = own
-      ? `The comparison is not like for like: ${where}${uses(leads)} ${own}, while ${uses(rivals)} ${other}.${cause}${remedy}`
+      ? `The comparison is not like for like: ${where}${uses(leads)} ${own}, while ${uses(rivals)} ${other}.${cause}${linkRemedy(some[0])}`
       : `${uses(leads)} other radio settings than ${joinList(rivals)}.`;
     return atPlace([placeOf(some, context)], line);
   });

@@ -7,6 +7,7 @@ import { compareStudy } from "../../../src/study/comparison.ts";
 import { concludeStudy } from "../../../src/study/conclusion/index.ts";
 import { findUnlike } from "../../../src/study/versus/footing.ts";
 import { compareSides } from "../../../src/study/versus/versus.ts";
+import { leaderText, leadSentences } from "../../../src/views/conclusion/result-text.ts";
 import { distinctFigures } from "../../../src/views/versus/contrast-text.ts";
 import { writeVersus } from "../../../src/views/versus/versus-text.ts";
 import { axisOf } from "../../support/studies.ts";
@@ -256,6 +257,15 @@ describe("a gain", () => {
     expect(textOf(arms, parts).lines[0]).toContain("3.7");
   });
 
+  it.each([
+    ["wifi", false],
+    ["ieee802154", true],
+  ])("on %s has a ratio in the sentences on the leader: %s", (radio, hasRatio) => {
+    const study = studyWith(armsOf({}), { radio, verdict: { by: "lifetime", require: ["pdr >= 90 %"] } });
+    const [lead] = leadSentences(concludeStudy(study).groups[0], ({ protocol }) => protocol, study);
+    for (const text of [lead, leaderText(study)]) expect(text.includes("3.7")).toBe(hasRatio);
+  });
+
   it("is disowned below the rows of ratios that fail", () => {
     const arms = [1, 2, 3, 4, 57].flatMap((count) =>
       armsOf({ pdr: count > 4 ? 0.1 : 1 }).map((one) => ({ ...one, circumstances: { "nodes.count": count } })),
@@ -285,7 +295,8 @@ describe("two costs", () => {
   it("have the wider margin after a search", () => {
     const study = studyWith([arm("mqtt"), arm("resonance", { days: 108 })], parts);
     const decision = concludeStudy(study);
-    const searched = { ...decision, rule: { ...decision.rule, searched: new Set(["mqtt"]) } };
+    const rule = { ...decision.rule, searched: new Set(["mqtt"]) };
+    const searched = { ...decision, rule, groups: [{ ...decision.groups[0], rule }] };
     const outcomes = [decision, searched].map(
       (one) => compareSides(one, compareStudy(study)).pairs[0].claim.main.outcome,
     );

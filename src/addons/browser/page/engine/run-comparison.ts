@@ -133,7 +133,7 @@ function buildUpdate(study: Study, isSpent: boolean, spec: RunSpec): Omit<Compar
     isSettled: isCertain(decision),
     headline: [...conclusion, ...(study.hasExampleAlarms === true ? ["The alarm limits are examples."] : [])].join(" "),
     sentences: [
-      ...decision.groups.flatMap((group) => leadSentences(group, armNames(study))),
+      ...decision.groups.flatMap((group) => leadSentences(group, armNames(study), study)),
       ...[rangeNote ?? []].flat().map((range) => `Lifetimes in the table are ${range}.`),
       ...methodNotes(decision),
       ...studyExpectationLines(evaluateExpectations(study), new SettingNames(study), study),

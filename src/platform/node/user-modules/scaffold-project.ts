@@ -96,7 +96,7 @@ function createPackageJson(family: CustomFamily, name: string, absolute: string)
     private: true,
     type: "module",
     scripts: {
-      start: `resonance sweep ${name}.yaml --seeds 20 --until certain --out out`,
+      start: `resonance sweep ${name}.yaml --seeds 5 --out out`,
       test: `tsc && ${hunts ? "vitest run" : "node --test"} ${name}.test.ts`,
     },
     dependencies: { "resonance-sim": `file:${relative(absolute, PACKAGE_ROOT).split(sep).join("/")}` },

@@ -7,6 +7,7 @@ import { type DecisionEntry, findUnsettled, needsLongerRuns, writtenLimits } fro
 import { findNeededMultiple } from "./losses.ts";
 import { checkLimit } from "./question.ts";
 import { findSamplingMultiple } from "./single-seeds.ts";
+import { sortByLimits } from "./standing.ts";
 
 /** Seeds and times are the new totals. A longer run has a `multiple` if that is known, and a `durationS` if all runs share one. */
 export type Remedy =
@@ -44,6 +45,18 @@ export function findRemedy(groups: readonly GroupDecision[], { study, rule }: De
   // A forecast from few seeds is itself uncertain, so the advice at least doubles them.
   const further = Math.max(study.seeds.length, ...tests.map((test) => test.forecastSeeds() ?? 0));
   return { kind: "moreSeeds", seeds: study.seeds.length + further };
+}
+
+/** The remedy for the entries whose limits are not certain; `undefined` if none needs one. */
+export function findLimitsRemedy(groups: readonly GroupDecision[], { study, rule }: Decision): Remedy | undefined {
+  const open = groups
+    .filter(({ outcome, isPending }) => outcome !== "none" && !isPending)
+    .map(sortByLimits)
+    .flatMap(({ onAverage = [], inDoubt = [] }) => [...onAverage, ...inDoubt]);
+  if (open.length === 0) return undefined;
+  const remedy = findBorderlineRemedy(open, study);
+  if (remedy.kind !== "moreSeeds" || rule.method === "student") return remedy;
+  return rule.isSequential ? undefined : { kind: "severalSeeds" };
 }
 
 /** The remedy for the borderline values along a number. */

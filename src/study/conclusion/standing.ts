@@ -18,15 +18,16 @@ import { isLongestLife } from "./question.ts";
 type Obstacle = "noResults" | "noObjective" | "notObserved" | "notMeasured";
 
 /** Returns `undefined` if there is something to rank. */
-export function findObstacle({ groups, rule: { question } }: Decision): Obstacle | undefined {
+export function findObstacle({ groups, rule: { question, asksOnlyLimits } }: Decision): Obstacle | undefined {
   const entries = groups.flatMap((group) => group.entries);
   if (entries.length === 0) return "noResults";
+  if (asksOnlyLimits) return undefined;
   if (!question.hasObjective) return "noObjective";
   if (entries.some(({ value }) => value !== undefined)) return undefined;
   return isNeverProjected(question.objective.metric) ? "notObserved" : "notMeasured";
 }
 
-type Unranked = "noneReaches" | "noLifetime" | "noRival" | "fails" | "none";
+type Unranked = "noneReaches" | "noLifetime" | "noRival" | "fails" | "none" | "limits";
 type Decided = "wins" | "winsAlone" | "reachesAlone" | "tie" | "chosen" | "single";
 export type Gap = "tooClose" | "scattered" | "pending";
 type Undecided = "unsettled" | "laterUnknown" | "inDoubt" | "betterInDoubt" | "oneSeed" | Gap;
@@ -46,8 +47,27 @@ export function findStanding(group: GroupDecision): Standing {
   if (isLongestLife(rule.question.objective) && entries.every(({ value }) => value?.mean === 0))
     return { kind: "noLifetime", subjects: entries };
   if (outcome === "none") return { kind: arms.length === 1 ? "fails" : "none", subjects: [entries[0]] };
+  // A single protocol's answer quotes the objective where that is limited.
+  if (rule.asksOnlyLimits && !group.isPending && (arms.length > 1 || !isObjectiveAsked(rule)))
+    return { kind: "limits", subjects: entries };
   if (outcome === "tie") return { kind: "tie", subjects: leaders };
   return outcome === "winner" ? classifyWinner(group) : classifyUndecided(group);
+}
+
+/** Whether the question ranks by its objective, or limits it. */
+export function isObjectiveAsked({ question, asksOnlyLimits }: DecisionRule): boolean {
+  const { hasObjective, objective, limits } = question;
+  return hasObjective && (!asksOnlyLimits || limits.some(({ metric }) => metric === objective.metric));
+}
+
+/** Sorts a group's entries by how they stand to the limits. */
+export function sortByLimits({
+  entries,
+}: GroupDecision): Partial<Record<"met" | "onAverage" | "inDoubt" | "missed", DecisionEntry[]>> {
+  return Object.groupBy(entries, (entry) => {
+    if (isEligible(entry)) return statusOf(entry) === "met" ? "met" : "onAverage";
+    return entry.state === "doubt" ? "inDoubt" : "missed";
+  });
 }
 
 function classifyWinner({ entries: [first, ...others], arms }: GroupDecision): Standing {

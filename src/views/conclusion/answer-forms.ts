@@ -52,6 +52,13 @@ export const FORMS = {
   winners: (s: Of<"value" | "name">) => `Winners of the ${s.value} combinations: ${s.name}.`,
   leaders: (s: Of<"value" | "name">) => `Leaders of the ${s.value} combinations on this seed: ${s.name}.`,
 
+  // Several protocols, of which only the limits are asked.
+  holdsWith: (s: Of<"name">) => `The limits hold with ${s.name}.`,
+  holdsOnAverageWith: (s: Of<"name">) => `With ${s.name}, the limits hold on average, but not for certain.`,
+  misses: (s: Of<"name" | "figure">) => `${s.name} misses the limits, with ${s.figure}.`,
+  failsWith: (s: Of<"name">) => `The limits do not hold with ${s.name}.`,
+  othersInDoubt: () => "The limits may also hold in others.",
+
   // One protocol.
   holds: () => "The limits hold.",
   holdsOnAverage: () => "The limits hold on average, but not for certain.",

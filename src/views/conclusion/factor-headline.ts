@@ -41,6 +41,7 @@ export function factorHeadline(decision: Decision): readonly string[] {
   const merged = mergeProtocols(all);
   if (merged.length > MAX_ANSWER_LINES && !isFind) return [];
   if (!hasRivals(decision)) return limitLines(findSizingSeries(decision), decision);
+  if (decision.rule.asksOnlyLimits) return all.length > MAX_ANSWER_LINES ? [] : limitLines(all, decision);
   const leaders = merged.flatMap((series) => leaderLines(series, decision));
   if (!isFind && (!all.some(hasBoundary) || leaders.length > MAX_ANSWER_LINES)) return [];
   const unmet = all.filter(({ points }) => points.some(({ status }) => status !== "met"));

@@ -2,7 +2,7 @@
 
 import { wholePercent } from "../../../reports/number-format.ts";
 import type { BatteryDrain, FirstBattery } from "../../run/metrics/first-depleted-node.ts";
-import { DOWNTIME, describeMetric, HIGHEST_CURRENT, MEAN_CURRENT } from "../../run/metrics/registry.ts";
+import { DOWNTIME, HIGHEST_CURRENT, MEAN_CURRENT } from "../../run/metrics/registry.ts";
 import type { ProtocolResult, RunResult } from "../../run/result.ts";
 import { sumOf } from "../../run/statistics/averages.ts";
 import {
@@ -18,11 +18,12 @@ import {
   type GroupDecision,
   hasRivals,
   isEligible,
+  isEnergy,
   type Limit,
-  POWER,
   toCost,
+  writtenLimits,
 } from "../../study/conclusion/index.ts";
-import { estimateMetric, type RunQuantity } from "../../study/estimate.ts";
+import { estimateMetric } from "../../study/estimate.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 import { joinList } from "../protocols/metric-text.ts";
 import { atPlace, FORMS } from "./answer-forms.ts";
@@ -51,10 +52,6 @@ export interface Reason {
   readonly drain?: Drain | undefined;
 }
 
-function isEnergy({ metric }: RunQuantity): boolean {
-  return metric === POWER || metric === DOWNTIME || ["d", "J", "A"].includes(describeMetric(metric).unit);
-}
-
 /** Finds the reason for a decision. Without a run of the quoted value, that for a lifetime is not known. */
 export function findReason(decision: Decision, run: GroupRun | undefined): Reason {
   const { study, rule, groups, isAsked } = decision;
@@ -67,12 +64,12 @@ export function findReason(decision: Decision, run: GroupRun | undefined): Reaso
   )
     return {};
   const stated = rule.question.limits.filter(({ isMatched }) => !isMatched);
-  const { point, misses } = findBoundary(decision);
+  const { point, misses, isSiteBound } = findBoundary(decision);
   const binding = point ? misses.map(({ limit }) => limit.text) : groups.flatMap(findBarringLimits);
   const limits = stated.filter(({ text }) => binding.includes(text));
 
   const [worst] = misses;
-  if (worst?.condition !== undefined && limits.length < 2) {
+  if (worst?.condition !== undefined && !isSiteBound && limits.length < 2) {
     const own = point!.entry.limits.find(
       ({ limit, condition }) => condition === worst.condition && limit.text === worst.limit.text,
     );
@@ -80,7 +77,7 @@ export function findReason(decision: Decision, run: GroupRun | undefined): Reaso
     return own === undefined || own === worst ? {} : { underCondition: own };
   }
   // A single protocol with only limits is being sized, whatever the default objective is.
-  const isSized = !hasRivals(decision) && study.verdict?.isByDefault && stated.length > 0;
+  const isSized = rule.asksOnlyLimits || (!hasRivals(decision) && study.verdict?.isByDefault && stated.length > 0);
   const isRanked = !point && !isSized && (!isAsked || groups.some(({ entries }) => entries.some(isEligible)));
   const deciding = isRanked ? [objective] : limits.length > 0 ? limits : stated;
   if (deciding.length === 0 || !deciding.every(isEnergy))
@@ -102,12 +99,26 @@ export function findReason(decision: Decision, run: GroupRun | undefined): Reaso
   return { drain: readDrain(run.result.protocols[first.arm.protocol], isOfFirst) };
 }
 
-/** The first value that the answer names along a number, and the limit that each nearest rejected value misses by most. */
-function findBoundary(decision: Decision): { readonly point?: FactorPoint; readonly misses: readonly CheckedLimit[] } {
+interface Boundary {
+  /** The first value that the answer names along a number. */
+  readonly point?: FactorPoint;
+  /** The limit that each nearest rejected value misses by most: on the written site, or else under a condition. */
+  readonly misses: readonly CheckedLimit[];
+  /** Whether the written site alone leaves the values beside it unproven, so that no condition moves the answer. */
+  readonly isSiteBound?: boolean;
+}
+
+function findBoundary(decision: Decision): Boundary {
   const series = findSizingSeries(decision).find((one) => findAnswerPoints(one).length > 0);
   if (series === undefined) return { misses: [] };
-  const misses = findNearestMisses(series).flatMap(({ entry }) => findWorstMiss(entry) ?? []);
-  return { point: findAnswerPoints(series)[0], misses };
+  const misses = findNearestMisses(series).flatMap(
+    ({ entry }) => findWorstMiss({ limits: writtenLimits(entry) }) ?? findWorstMiss(entry) ?? [],
+  );
+  const [point] = findAnswerPoints(series);
+  const at = series.points.indexOf(point);
+  const beyond = series.points.filter(({ status }, i) => Math.abs(i - at) <= 1 && status !== "met");
+  const isSiteBound = beyond.every(({ entry }) => writtenLimits(entry).some(({ status }) => status !== "met"));
+  return { point, misses, isSiteBound };
 }
 
 function readDrain(result: ProtocolResult | undefined, isOfFirst: boolean): Drain | undefined {
@@ -126,6 +137,7 @@ function missedLimits({ limits }: Pick<DecisionEntry, "limits">): string[] {
 
 /** Of the candidates that would beat the leader, the one that misses the fewest limits shows which of them bind. */
 function findBarringLimits({ entries, arms, rule }: GroupDecision): string[] {
+  if (rule.asksOnlyLimits) return entries.flatMap(missedLimits);
   const { objective, limits } = rule.question;
   const leaderCost = toCost(entries.find(isEligible)?.value, objective);
   const unchosen = arms

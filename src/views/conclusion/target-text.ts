@@ -52,6 +52,7 @@ export function writeQuestion(decision: Decision): string | undefined {
   const conditions = [...limits.map((limit) => limitLabel(limit)), ...targetLabels(decision)];
   const [sought] = study.axes.find(({ isBisected }) => isBisected)?.paths ?? [];
   const { best, noun } = objectiveSlots(objective);
+  if (rule.asksOnlyLimits && !sought) return `Test of ${joinList(conditions)}`;
   const goal = sought && !hasRivals(decision) ? new SettingNames(study).name(sought) : `${best} ${noun}`;
   return capital(goal) + (conditions.length === 0 ? "" : ` with ${joinList(conditions)}`);
 }

@@ -218,6 +218,15 @@ describe("the reason of `find`", () => {
     );
   });
 
+  it("names no condition where the written site has the same boundary", async () => {
+    const { underCondition, drain } = await reasonOf({
+      require: ["lifetime >= 4 years"],
+      also: { leaky: { "nodes.draws": ["0.001 µA"] } },
+    });
+    expect(underCondition).toBeUndefined();
+    expect(drain).toBeDefined();
+  });
+
   it("is left out where a single limit on something else decides", async () => {
     expect(Object.keys(await reasonOf({ by: "lifetime", require: ["messages <= 100"] }))).toEqual(["value", "table"]);
   });

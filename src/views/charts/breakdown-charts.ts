@@ -21,7 +21,7 @@ import { LIFETIME } from "../../run/metrics/registry.ts";
 import type { ByLayer, EnergyByState, Metrics, RunResult } from "../../run/result.ts";
 import { sumOf } from "../../run/statistics/averages.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
-import { poseQuestion } from "../../study/conclusion/index.ts";
+import { ignoresBatteries, poseQuestion } from "../../study/conclusion/index.ts";
 import { runAsStudy } from "../../study/single-run-study.ts";
 import { hasFollowedLife } from "../conclusion/life-notes.ts";
 import { rowsByLifetime } from "./lifetimes.ts";
@@ -193,6 +193,9 @@ export function energyChart(result: RunResult, { nodes }: RunTables): Chart | un
   const isLifetime = poseQuestion(study).objective.metric === LIFETIME;
   const firstToDie = isLifetime ? firstToDieBars(result, nodes, states) : undefined;
   const drawn = firstToDie ?? bars;
+  const [totalTitle, totalText] = ignoresBatteries(study)
+    ? ["energy without communication", "No radio was simulated, so sending and receiving cost nothing here."]
+    : ["energy of all battery-powered nodes", "Where the batteries' energy goes."];
   const isDrawn = (state: keyof EnergyByState) =>
     drawn.some(({ values }) => values[STATES.findIndex(([one]) => one === state)] > 0);
   return stackedBarChart(drawn, {
@@ -201,12 +204,12 @@ export function energyChart(result: RunResult, { nodes }: RunTables): Chart | un
     partTitle: "state",
     parts: states.map(([, name]) => name),
     range: COLOUR_RANGE.states,
-    valueTitle: firstToDie ? "mean power of the first node to die" : "energy of all battery-powered nodes",
+    valueTitle: firstToDie ? "mean power of the first node to die" : totalTitle,
     unit: firstToDie ? "W" : "J",
     description: joinSentences(
       firstToDie
         ? `Each protocol's first node to die, which sets the network lifetime${hasFollowedLife(study) ? "; its power is that of the ordinary run, not of its whole life" : ""}.`
-        : "Where the batteries' energy goes.",
+        : totalText,
       isDrawn("idleListening")
         ? "The grey part of a bar is idle listening: the receiver is on, but no frame arrives."
         : "",

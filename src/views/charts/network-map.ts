@@ -5,14 +5,16 @@ import { joinSentences, orZero, roundSignificant } from "../../../reports/charts
 import { count } from "../../../reports/number-format.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
-import { DAYS_PER_YEAR, LIFE_HORIZON_YEARS } from "../../study/conclusion/index.ts";
+import { DAYS_PER_YEAR, ignoresBatteries, LIFE_HORIZON_YEARS } from "../../study/conclusion/index.ts";
+import { runAsStudy } from "../../study/single-run-study.ts";
 import { buildMapData, differVisibly, type MapData } from "./map-data.ts";
 import { mapSpec, type NodeValues } from "./network-map-spec.ts";
 
 /** Builds the network map, which shows one protocol at a time. */
 export function mapChart(result: RunResult, tables: RunTables): Chart | undefined {
   const data = buildMapData(tables, result.protocols);
-  return data && drawMap({ id: "map", title: "Network map" }, data, result, tables);
+  const unshaded = data && ignoresBatteries(runAsStudy(result)) && { firstToDie: [], shade: undefined };
+  return data && drawMap({ id: "map", title: "Network map" }, { ...data, ...unshaded }, result, tables);
 }
 
 /** Builds the same map with the nodes coloured by their PDR, if they differ in it. */

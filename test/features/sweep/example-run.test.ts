@@ -9,10 +9,13 @@ import { EXAMPLE_FILE } from "../../../src/features/sweep/example-file.ts";
 import { loadExampleRun, planExampleRun } from "../../../src/features/sweep/example-run.ts";
 import { type FolderSweepOptions, merge, sweep, sweepInFolder } from "../../../src/features/sweep/index.ts";
 import { ensureExampleRun } from "../../../src/features/sweep/simulate-example.ts";
+import { buildStudyReport } from "../../../src/features/sweep/study-report.ts";
 import { ThreadPool } from "../../../src/platform/node/thread-pool.ts";
 import { openResults } from "../../../src/run/store/open-results.ts";
+import { compareStudy } from "../../../src/study/comparison.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import { failedJob } from "../../../src/study/job.ts";
+import { compareSides } from "../../../src/study/versus/versus.ts";
 import { whyCharts } from "../../../src/views/charts/run-charts.ts";
 import { called } from "../../cli/call.ts";
 import { SCENARIO, temporaryFolder } from "../../cli/temporary.ts";
@@ -281,4 +284,20 @@ protocols: { a: { kind: deadband, delta: 1 }, b: { kind: deadband, delta: 2 } }
   expect(repeated.sort()).toEqual(digestsOf(run).sort());
   rmSync(join(sent, "inputs"), { recursive: true });
   expect([cells.hasCopies, (await load(sent)).cells.hasCopies]).toEqual([true, false]);
+});
+
+it("the charts and the animation have the settings that the headline compares", async () => {
+  const { folder, study } = await swept("compared", [
+    "protocols={ mqtt-sn: { delta: 1 Hz }, resonance: { threshold: 0.1 } }",
+    "encoder={ kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }",
+    "sweep={ protocols.mqtt-sn.delta: [1 Hz, 3 Hz, 12 Hz], protocols.resonance.threshold: [0.02, 0.05, 0.2] }",
+  ]);
+  const { decision, view } = await buildStudyReport(folder, study);
+  const [{ sides }] = compareSides(decision, compareStudy(study)).pairs;
+  const compared = sides.flatMap(({ settings }) => Object.entries(settings).map((one) => one.join("=")));
+  expect(planExampleRun(decision).set).not.toEqual(expect.arrayContaining(compared));
+  expect(view.animation.set).toEqual(expect.arrayContaining(compared));
+  for (const setting of compared) expect(view.example.options).toContain(setting);
+  // These links have no radio.
+  for (const { description } of view.example.charts) expect(description).not.toMatch(/batter|lifetime|to die/u);
 });

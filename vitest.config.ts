@@ -47,6 +47,11 @@ export default defineConfig(({ mode }) => ({
     globalSetup: ["test/node-version.ts", ...(mode === "quick" ? [] : ["test/support/skip-notice.ts"])],
     setupFiles: ["test/property-seed.ts"],
     env: mode === "properties" ? { RESONANCE_TEST_SEED: process.env.RESONANCE_TEST_SEED ?? "random" } : {},
+    // `.ci/run` lists the slow suite's failures from this report.
+    ...(mode === "slow" &&
+      process.env.RESONANCE_TEST_REPORT && {
+        reporters: ["default", ["junit", { outputFile: process.env.RESONANCE_TEST_REPORT }]],
+      }),
     testTimeout: 120_000,
     hookTimeout: 120_000,
     pool: "threads",

@@ -29,9 +29,10 @@ const QUICK_S = 20;
 /** The number of warnings of the quick examples whose subject they are. These also prove that the test sees warnings. */
 const WARNINGS = {
   "scenarios/alignment.yaml": 1,
+  "scenarios/burst-parity.yaml": 1,
   "scenarios/line-of-ten.yaml": 2,
   "scenarios/semantic-filter.yaml": 1,
-  "scenarios/town-mesh.yaml": 3,
+  "scenarios/town-mesh.yaml": 4,
   "scenarios/studies/deduplication.yaml": 2,
   "scenarios/studies/published-claims.yaml": 1,
 };

@@ -105,6 +105,8 @@ const COVERAGE_CODES: readonly DiagnosticCode[] = ["relays-asleep", "unreachable
 
 function causeOf({ code, path, values, text }: Diagnostic): string {
   if (COVERAGE_CODES.includes(code)) return `${values.nodes} ${values.condition}`;
+  // One cause of missing deliveries has several codes.
+  if (values.causes !== undefined) return `${values.cause} ${values.condition}`;
   return MIXED_CODES.includes(code) ? text : `${code} ${path} ${values.reason} ${values.condition}`;
 }
 

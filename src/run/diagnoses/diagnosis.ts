@@ -3,6 +3,9 @@
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { formatNameList } from "../text/text-format.ts";
 
+/** A cause is reported if this share of the deliveries is missing, and it dropped as many frames per message. Our choice. */
+export const NOTABLE_SHARE = 0.05;
+
 /** Why nodes deliver nothing. */
 export type SilenceCause =
   | "out-of-range"

@@ -1,8 +1,9 @@
 title: Features, vectors or labels on four radios (synthetic data)
 description: >
   The sensors of bearing-faults.yaml on each radio, with filters that give an accuracy of over 95 %. Classifying on the
-  node pays much only over LoRa, where messages cost most. Raw windows are left out, because they fit neither a LoRa
-  frame nor a Bluetooth advertisement; vectors are sent as trits for the same reason. On Wi-Fi, all use ESP-NOW.
+  node pays much only where messages cost most: over LoRa, and through a Wi-Fi access point.
+  Raw windows are left out, because they fit neither a LoRa frame nor a Bluetooth advertisement;
+  vectors are sent as trits for the same reason.
 seed: bearing-radios
 duration: 4 h
 warmup: 2 min
@@ -30,8 +31,9 @@ sweep:
     radio:
       - { kind: ieee802154, listening: { kind: sleepy-leaf, pollInterval: 60 s } }
       - { kind: ble }
-      - { kind: wifi }
+      - { kind: wifi, link: esp-now }
+      - { kind: wifi, link: access-point }
       - { kind: lora, preset: DR5, region: eu868 }
-    nodes.board: [nrf52840, nrf52840, esp32, rak4631]
-    battery: [cr2032, cr2032, li-ion-18650, ls14500]
+    nodes.board: [nrf52840, nrf52840, esp32, esp32, rak4631]
+    battery: [cr2032, cr2032, li-ion-18650, li-ion-18650, ls14500]
 repeat: { seeds: 5 }

@@ -245,7 +245,7 @@ const READ_ELSEWHERE = [
   "check.recovery",
   "check.eventBudget",
   ...["by", "require", "also", "mayMiss"].map((key) => `verdict.${key}`),
-  ...["title", "radio", "routing", "rpl"].map((key) => `protocols.p.resonance.${key}`),
+  ...["title", "routing", "rpl"].map((key) => `protocols.p.resonance.${key}`),
 ];
 
 /** Code that visits every setting regardless of its meaning. */

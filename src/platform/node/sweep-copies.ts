@@ -6,7 +6,7 @@ import { restoreContent } from "../../run/store/line-ends.ts";
 import { type FolderFiles, INPUTS_FOLDER, isInputCopy } from "../../run/store/result-folder.ts";
 import { sha256Hex } from "../../run/store/sha256.ts";
 import type { SweepStore } from "../../study/store/sweep-store.ts";
-import { copyInputs } from "./input-copies.ts";
+import { copyInputs, NOT_COPIED } from "./input-copies.ts";
 import { isForeign, readLedger } from "./ledger.ts";
 import { removeManaged, writeManaged } from "./managed-files.ts";
 import {
@@ -36,9 +36,7 @@ export function keepInputs(target: SweepFolder, inputs: InputFiles, onNote?: OnN
   const { copies, copyOf } = copyInputs(used, inputs.texts(), inputs.encodeTexts());
   const contents = Object.fromEntries(Object.entries(copies).map(([path, content]) => [path, sha256Hex(content)]));
   if (used.some((file) => copyOf(file) === null)) {
-    onNote?.(
-      "The input files were not copied, since they exceed 5 MB or include a set of files. Keep them to repeat a run.",
-    );
+    onNote?.(NOT_COPIED);
     writeCopies(target, { files: [], contents }, copies, onNote);
     return;
   }

@@ -16,6 +16,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { loadStoredStudy, locateOriginalScenario } from "../../../src/features/stored-sweep/stored-study.ts";
+import { NOT_COPIED } from "../../../src/platform/node/input-copies.ts";
 import { called } from "../../cli/call.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 
@@ -66,7 +67,8 @@ describe("a shared result folder", () => {
     const out = join(folder, "out");
     const log = join(folder, "data/log.csv");
     const words = ["run", join(folder, "log.yaml"), "--set", `sensor.file=${log}`, "--save-at", "1 min", "--out", out];
-    expect(await called(...words)).toMatchObject({ code: 0 });
+    const { code, stderr } = await called(...words);
+    expect([code, stderr.includes(NOT_COPIED)]).toEqual([0, paddingBytes > 0]);
     expect(filesWithLocalPath(out)).toEqual([]);
     const moved = join(base, `moved-${paddingBytes}`);
     renameSync(folder, moved);

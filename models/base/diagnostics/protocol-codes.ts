@@ -158,7 +158,8 @@ export const PROTOCOL_CODES = {
   },
   "high-threshold": {
     level: "warning",
-    cause: "The threshold is near or above the median distance between the texts' vectors.",
+    cause:
+      "The threshold is near or above the median distance between the texts' vectors; or it was left at its default, and most alarms are missed.",
     remedy: "Lower `threshold`.",
   },
   "new-texts": {

@@ -27,7 +27,7 @@ import {
   toComparableStudy,
 } from "../../study/conclusion/index.ts";
 import { type Arm, hasFind, isLaterQualityUnknown, type Study } from "../../study/study.ts";
-import { objectionBetween } from "../../study/versus/objection.ts";
+import { findObjection, type Objection, objectionBetween } from "../../study/versus/objection.ts";
 import { type ArmNamer, armNames } from "../protocols/arm-names.ts";
 import { CONGESTED, formatSeeds, joinList } from "../protocols/metric-text.ts";
 import { FORMS } from "./answer-forms.ts";
@@ -55,6 +55,11 @@ export function barredSentence(
   return `${nameOf(arm)} ${failureClause({ ...target, arm, state, missedLimits })}${doubt}.`;
 }
 
+function uncomparedText({ cause }: Objection, one: string, other: string): string {
+  const reason = cause === "link" ? "they use different links" : "too many messages or alarms are lost";
+  return `costs of ${one} and ${other} are not compared, because ${reason}`;
+}
+
 /**
  * The best entry against the runner-up, and what that ratio hides; or else why there is no such pair.
  * @param study given where protocols are compared, and not whole designs with their links
@@ -72,10 +77,7 @@ export function leadSentences(
   if (ratio === undefined || worlds === 0) return [];
   const [a, b] = rivals.map(({ arm }) => arm);
   const objection = study && objectionBetween(study, rivals[0], rivals[1]);
-  if (objection) {
-    const cause = objection.cause === "link" ? "they use different links" : "too many messages or alarms are lost";
-    return [`The costs of ${nameOf(a)} and ${nameOf(b)} are not compared, because ${cause}.`];
-  }
+  if (objection) return [`The ${uncomparedText(objection, nameOf(a), nameOf(b))}.`];
   const terms = objectiveTerms(objective);
   const lead = ratioSentence(nameOf(a), nameOf(b), { value: ratio.mean, ...ratio.interval }, terms);
   const quietRatios =
@@ -219,17 +221,29 @@ export interface Saving extends Pick<AttributedSaving, "part" | "alsoDiffersIn" 
 }
 
 /** All differences, each with its sentence. */
-export function describeSavings({ study, rule }: Decision, attributed: readonly AttributedSaving[]): readonly Saving[] {
+export function describeSavings(
+  { study, rule, groups }: Decision,
+  attributed: readonly AttributedSaving[],
+): readonly Saving[] {
   const [terms, nameOf] = [objectiveTerms(rule.question.objective), armNames(study)];
   return attributed.map((one) => {
     const { part, alsoDiffersIn, from, to, comparison, missedMore } = one;
     const ratio = comparisonText(nameOf(to), nameOf(from), comparison, terms);
-    const unfair =
+    const misses =
       missedMore === 0
         ? ""
-        : `, but misses ${percentOf(Math.abs(missedMore))} ${missedMore > 0 ? "more" : "fewer"} of the alarms, so the two are not comparable`;
+        : `misses ${percentOf(Math.abs(missedMore))} ${missedMore > 0 ? "more" : "fewer"} of the alarms`;
+    const unfair = misses && `, but ${misses}, so the two are not comparable`;
     const also = alsoDiffersIn.length === 0 ? "" : `, together with differences in ${joinList(alsoDiffersIn)}`;
-    const sentence = `${PART_TITLES[part]}${also}: ${ratio} over ${formatSeeds(comparison.worlds)}${unequalErrorClause(to, from)}${unfair}.`;
+    const [own, other] = [to, from].map((arm) => ({
+      arm,
+      entry: groups[0].entries.find((entry) => entry.arm.protocol === arm.protocol)!,
+    }));
+    const objection = findObjection(study, [own, other]);
+    const effect = objection
+      ? `the ${uncomparedText(objection, nameOf(to), nameOf(from))}${misses && `; the former ${misses}`}`
+      : `${ratio} over ${formatSeeds(comparison.worlds)}${unequalErrorClause(to, from)}${unfair}`;
+    const sentence = `${PART_TITLES[part]}${also}: ${effect}.`;
     return { ...one, sentence, from: from.id, to: to.id };
   });
 }

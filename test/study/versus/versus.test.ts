@@ -7,6 +7,7 @@ import { compareStudy } from "../../../src/study/comparison.ts";
 import { concludeStudy } from "../../../src/study/conclusion/index.ts";
 import { findUnlike } from "../../../src/study/versus/footing.ts";
 import { compareSides } from "../../../src/study/versus/versus.ts";
+import { writeAnswer } from "../../../src/views/conclusion/headline.ts";
 import { leaderText, leadSentences } from "../../../src/views/conclusion/result-text.ts";
 import { distinctFigures } from "../../../src/views/versus/contrast-text.ts";
 import { writeVersus } from "../../../src/views/versus/versus-text.ts";
@@ -263,7 +264,8 @@ describe("a gain", () => {
   ])("on %s has a ratio in the sentences on the leader: %s", (radio, hasRatio) => {
     const study = studyWith(armsOf({}), { radio, verdict: { by: "lifetime", require: ["pdr >= 90 %"] } });
     const [lead] = leadSentences(concludeStudy(study).groups[0], ({ protocol }) => protocol, study);
-    for (const text of [lead, leaderText(study)]) expect(text.includes("3.7")).toBe(hasRatio);
+    for (const text of [lead, leaderText(study), ...writeAnswer(concludeStudy(study))])
+      expect(text.includes("3.7")).toBe(hasRatio);
   });
 
   it("is disowned below the rows of ratios that fail", () => {

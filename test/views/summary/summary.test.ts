@@ -116,6 +116,15 @@ describe("a default threshold", () => {
   const scenarioOf = (delta, resonance) => ({ ...READINGS, protocols: { "mqtt-deadband": { delta }, resonance } });
   const warningOf = ({ diagnostics }) => diagnostics.find(({ code }) => code === "unequal-filters");
 
+  it("gets a warning without such a rival if it misses the alarms", () => {
+    const encoder = { kind: "level-hdc", range: ["0 Hz", "200 Hz"] };
+    const [mute, lower] = [{}, { threshold: 0.03 }].map((resonance) =>
+      runAnswer(run({ ...READINGS, encoder, protocols: { resonance } })).diagnostics.map(({ code }) => code),
+    );
+    expect(mute).toContain("high-threshold");
+    expect(lower).not.toContain("high-threshold");
+  });
+
   it("gets a warning beyond twice a rival's deadband, in runs and sweeps, whose threshold makes the two equal", async () => {
     const warning = warningOf(runAnswer(run(scenarioOf("6 Hz", {}))));
     expect(warningOf(await sweep(scenarioOf("6 Hz", {}), { workers: 1 }))).toEqual(warning);

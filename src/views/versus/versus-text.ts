@@ -47,7 +47,10 @@ export function writeVersus(
     columns.find((one) => one.metric === metric) ?? summaryColumn(study, study.arms, { metric });
   const context: Context = { study, names: new ArmNames(study), combinations, columnOf };
 
-  const byRole = [...Map.groupBy(pairs, ({ role }) => role).values()].flat();
+  // Whoever changes Resonance's rules asks first what that gained over the original.
+  const byRole = [...Map.groupBy(pairs, ({ role }) => role).values()]
+    .sort(([a], [b]) => Number(b.role === "stock") - Number(a.role === "stock"))
+    .flat();
   // Messages are saved from plain MQTT's, so a better rival's sentence covers it.
   const isCovered = ({ saving, role, factors }: VersusPair): boolean =>
     saving !== undefined && role === "plain" && combinations.get(factors)!.some((one) => one.role === "filtered");

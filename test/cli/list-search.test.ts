@@ -67,3 +67,31 @@ describe("list WORD", () => {
     expect(sectionPaths.filter((place) => place !== "" && !real.has(place))).toEqual([]);
   });
 });
+
+describe("the text of list", () => {
+  const textOf = async (word: string) => (await called("list", word)).stdout;
+  const firstWords = (text: string) => text.match(/(?<=^ {2})\S+/gm);
+  const rows = searchableRows(CATALOGUES.protocols.resonance.parameters);
+
+  it.each(["accelerators", "protocols"] as const)("has one line for each of the %s", async (name) => {
+    const [text, kinds] = [await textOf(name), Object.keys(CATALOGUES[name])];
+    expect(firstWords(text)).toEqual(kinds);
+    expect(text.trim().split("\n")).toHaveLength(kinds.length + 3);
+  });
+
+  it("has the nested settings of a kind and of a setting, which JSON omits as released", async () => {
+    expect(firstWords(await textOf("resonance"))).toEqual(expect.arrayContaining(rows.map(({ path }) => path)));
+    expect(firstWords(await textOf("resonance.alignment"))).toContain("protocols.resonance.alignment.anchors");
+    expect(await pathsFound("resonance.alignment")).toEqual(["protocols.resonance.alignment"]);
+  });
+
+  it.each([
+    ["resonance", false],
+    ["resonance.alignment", false],
+    ["resonance.alignment.noise", true],
+    ["protocols.resonance", true],
+  ])("for %s has the source of a default: %s", async (word, hasSource) => {
+    const { source } = rows.find(({ path }) => path === "alignment.noise");
+    expect((await textOf(word)).replace(/\s+/g, " ").includes(`: ${source}.`)).toBe(hasSource);
+  });
+});

@@ -1,14 +1,20 @@
 /** Lists the kinds and settings that a scenario can contain. */
-import { createAnswer, listing } from "../../../reports/answer/answer.ts";
-import { alignedLines } from "../../../reports/terminal-text.ts";
+
+import type { Variant } from "../../../models/base/parameters.ts";
+import { createAnswer, listing, type Section } from "../../../reports/answer/answer.ts";
+import { alignedLines, wrap } from "../../../reports/terminal-text.ts";
 import { isModulePath } from "../../../sim/protocol/custom/custom-kind.ts";
 import { InputError } from "../../run/input-error.ts";
+import { scenarioDescription } from "../../scenario/description.ts";
 import { formatAlternatives } from "../../scenario/value-error.ts";
 import type { CommandResult } from "../command-result.ts";
 import { type Catalogue, type CatalogueName, catalogueNames, SINGULARS } from "./catalogue-names.ts";
 import { CATALOGUES } from "./catalogues.ts";
-import { kindSections, listKinds, listMatchingKinds, matchSections } from "./listing.ts";
+import { kindSections, listKinds, listMatchingKinds, matchSections, overviewSection } from "./listing.ts";
 import { type ListLookup, lookUp } from "./query.ts";
+import { searchableRows } from "./setting-rows.ts";
+
+type Match = Extract<ListLookup, { ok: true }>;
 
 /** The names of all kinds, by catalogue. */
 export function listNames(): CommandResult {
@@ -26,24 +32,62 @@ export function listNames(): CommandResult {
  * @throws InputError if nothing matches
  */
 export async function listMatches(word: string, width: number): Promise<CommandResult> {
-  const lookup = isModulePath(word) ? await lookUpModule(word) : lookUp(word);
+  const isModule = isModulePath(word);
+  const lookup = isModule ? await lookUpModule(word) : lookUp(word, searchableRows);
   if (!lookup.ok) {
     const hint = lookup.hint === undefined ? "" : ` ${lookup.hint.replace(/^d/u, "D")}`;
     throw new InputError(
       `There is no ${JSON.stringify(word)} to list, and no name or description contains it; you can list ${formatAlternatives(catalogueNames)}, their kinds and their settings.${hint}`,
     );
   }
-  const { query } = lookup;
-  const catalogues = Object.entries(lookup.catalogues) as [CatalogueName, Catalogue][];
-  const kinds = catalogues.map(([name, one]) => [name, query ? listMatchingKinds(name, one, query) : listKinds(one)]);
+  // JSON keeps its released rows, which omit the settings inside a setting's forms.
+  const released = isModule ? lookup : lookUp(word);
+  // No word names a module's setting, so a module is listed in detail.
+  const sections = isModule ? kindSections(cataloguesOf(lookup)[0][1], width) : toSections(lookup, width);
+  return { data: toData(released.ok ? released : lookup), answer: createAnswer({ sections }) };
+}
+
+const cataloguesOf = ({ catalogues }: Match) => Object.entries(catalogues) as [CatalogueName, Catalogue][];
+
+function toData(match: Match) {
+  const { query } = match;
+  return Object.fromEntries(
+    cataloguesOf(match).map(([name, one]) => [name, query ? listMatchingKinds(name, one, query) : listKinds(one)]),
+  );
+}
+
+function toSections(match: Match, width: number): readonly Section[] {
+  const { query, isCatalogue } = match;
+  const catalogues = cataloguesOf(match);
+  const [[first, catalogue]] = catalogues;
+  const more = (text: string) => listing("more", "", wrap(text, width));
+  // The summaries of units are their whole content.
+  if (isCatalogue && Object.keys(catalogue).length > 1 && first !== "units")
+    return [overviewSection(first, catalogue, width), more("Settings and sources: resonance list NAME")];
   const sections = catalogues.flatMap(([name, one]) =>
-    (query ? matchSections(name, one, query, width) : kindSections(one, width)).map((section) =>
+    (query ? matchSections(name, one, query, width) : kindSections(one, width, true)).map((section) =>
       (query || catalogues.length > 1) && section.title !== name
         ? { ...section, title: `${section.title} (${name})` }
         : section,
     ),
   );
-  return { data: Object.fromEntries(kinds), answer: createAnswer({ sections }) };
+  const [{ kind, settings }] = listKinds(catalogue);
+  if (query || settings.length === 0) return sections;
+  const all = kind.includes(" ") ? `"${first}.${kind}"` : `${first}.${kind}`;
+  const shared = first === "protocols" ? [listing("shared", "", wrap(sharedSettingsText(kind), width))] : [];
+  return [
+    ...sections,
+    ...shared,
+    more(`Values and sources: resonance list SETTING, or for all: resonance list ${all}`),
+  ];
+}
+
+/** Names the settings that a protocol has besides those in its catalogue entry. */
+function sharedSettingsText(kind: string): string {
+  const { catalogue }: Variant = scenarioDescription.protocol;
+  const own = CATALOGUES.protocols[kind].parameters ?? {};
+  const names = Object.keys(catalogue[kind].parameters).filter((name) => !(name in own));
+  return `It may also have its own ${formatAlternatives(names)}.`;
 }
 
 async function lookUpModule(file: string): Promise<ListLookup> {

@@ -3,7 +3,7 @@
 import type { Parameters } from "../../../models/base/parameters.ts";
 import type { BoardRadios } from "../../../models/board/board.ts";
 import { listing, type Section } from "../../../reports/answer/answer.ts";
-import { wrap } from "../../../reports/terminal-text.ts";
+import { displayWidth, padEnd, truncate, wrap } from "../../../reports/terminal-text.ts";
 import {
   type Catalogue,
   type CatalogueEntry,
@@ -12,7 +12,7 @@ import {
   sectionPath,
 } from "./catalogue-names.ts";
 import type { ListQuery } from "./query.ts";
-import { type SettingRow, settingRows } from "./setting-rows.ts";
+import { type SettingRow, searchableRows, settingRows } from "./setting-rows.ts";
 
 /** A kind as data. Boards have figures instead of settings. */
 export interface ListedKind {
@@ -65,34 +65,80 @@ export function matchSections(
     const summaryLines = query.matchesText(kind, summary)
       ? ["", ...wrap(path === "" ? summary : `${path}: ${summary}`, width - 2, "    ")]
       : [];
+    const { detailed = [], brief = [] } = Object.groupBy(settings, (row) =>
+      query.asksForDetails(name, kind, row) ? "detailed" : "brief",
+    );
     const lines = [
       ...summaryLines,
-      ...settings.flatMap((row) => settingText(withMatchingChoices(row, query), width - 2)),
+      ...detailedSettings(detailed, width - 2),
+      ...briefSettings(
+        brief.map((row) => withMatchingChoice(row, query)),
+        width - 2,
+      ),
     ];
     return listing(kind, kind, lines.slice(1));
   });
 }
 
-/** If some choices match, hides the others. */
-function withMatchingChoices(row: SettingRow, query: ListQuery): SettingRow {
-  const choices = row.choices?.filter(({ name, doc = "" }) => query.matchesText(name, doc)) ?? [];
-  return choices.length === 0 ? row : { ...row, choices };
+/** If a choice matches, it describes the setting. */
+function withMatchingChoice(row: SettingRow, query: ListQuery): SettingRow {
+  const choice = row.choices?.find(({ name, doc = "" }) => query.matchesText(name, doc));
+  return choice === undefined ? row : { ...row, doc: `${choice.name}: ${choice.doc ?? row.doc}` };
 }
 
-/** A section for each kind, wrapped for a terminal of this width. */
-export function kindSections(catalogue: Catalogue, width: number): readonly Section[] {
-  return listKinds(catalogue).map(({ kind, summary, source, settings, figures, facts = {} }) => {
+/** A line for each kind of a catalogue. */
+export function overviewSection(name: string, catalogue: Catalogue, width: number): Section {
+  const items = Object.entries(catalogue).map(([kind, { summary }]) => [kind, summary] as const);
+  return listing(name, name, itemLines(items, width - 2));
+}
+
+/**
+ * A section for each kind, wrapped for a terminal of this width.
+ * @param isBrief whether each setting gets only a line
+ */
+export function kindSections(catalogue: Catalogue, width: number, isBrief = false): readonly Section[] {
+  const kinds = listKinds(catalogue, (parameters) => searchableRows(parameters));
+  return kinds.map(({ kind, summary, source, settings, figures, facts = {} }) => {
     const counters = Object.entries(facts).flatMap(([name, doc]) => wrap(`${name}: ${doc}`, width - 4, "  "));
     return listing(kind, kind, [
       ...wrap(summary, width - 2),
       ...(source === undefined ? [] : wrap(`Source: ${source}`, width - 2, "  ")),
-      ...settings.flatMap((row) => settingText(row, width - 2)),
+      ...(isBrief ? briefSettings : detailedSettings)(settings, width - 2),
       ...Object.entries(figures).flatMap(([name, value]) => figureLines(name, value)),
       ...(counters.length === 0
         ? []
         : ["", "Counters in results (facts.NAME):", ...counters.map((line) => `  ${line}`)]),
     ]);
   });
+}
+
+/** Aligns names, each with as much of its text's first sentence as fits. A name is never cut, and a long one moves only its own text. */
+function itemLines(items: readonly (readonly [name: string, text: string])[], width: number): readonly string[] {
+  const column = Math.max(0, ...items.map(([name]) => displayWidth(name)).filter((one) => one < width / 2));
+  return items.map(([name, text]) => {
+    const line = `${padEnd(name, column)}  ${text.split(/(?<!\bal)\.(?: (?=[A-Z`])|$)/u)[0]}`;
+    return truncate(line, Math.max(width, displayWidth(name) + 2));
+  });
+}
+
+/** A line for each setting, with its default and the kinds that have it. Kinds share the line of a setting that they describe alike. */
+function briefSettings(rows: readonly SettingRow[], width: number): readonly string[] {
+  const items = [...Map.groupBy(rows, ({ path, doc }) => `${path} ${doc}`).values()].map((same) => {
+    const [{ path, fullPath = path, doc }] = same;
+    const states = new Set(
+      same.map((row) =>
+        row.required ? " (required)" : row.default === undefined ? "" : ` = ${formatValue(row.default)}`,
+      ),
+    );
+    const kinds = [...new Set(same.flatMap(({ where }) => where?.split(".kind = ")[1] ?? []))];
+    const owners = kinds.length > 2 ? `${kinds.length} kinds` : kinds.join(", ");
+    return [fullPath + (states.size === 1 ? [...states][0] : ""), owners === "" ? doc : `(${owners}) ${doc}`] as const;
+  });
+  return items.length === 0 ? [] : ["", ...itemLines(items, width)];
+}
+
+function detailedSettings(rows: readonly SettingRow[], width: number): readonly string[] {
+  return rows.flatMap((row) => settingText(row, width));
 }
 
 function settingText(row: SettingRow, width: number): readonly string[] {
@@ -106,7 +152,10 @@ function settingText(row: SettingRow, width: number): readonly string[] {
   const source = row.source === undefined ? "" : ` Source of the default: ${row.source}.`;
   const role = row.tuning === "tuned" ? "a tuned parameter" : "a factor";
   const tuning = row.tuning === undefined ? "" : ` Each protocol may have its own; in a sweep it is ${role}.`;
-  const ladder = row.ladder === undefined ? "" : ` Its ladder: ${row.ladder}.`;
+  const terms = row.ladder?.startsWith("if ")
+    ? " docs/guides/custom-protocols.md#ladders explains the conditions."
+    : "";
+  const ladder = row.ladder === undefined ? "" : ` Its ladder: ${row.ladder}.${terms}`;
   return [
     "",
     ...wrap(`${row.fullPath ?? row.path}${state}: ${row.expects}`, width, "    "),

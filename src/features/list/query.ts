@@ -10,6 +10,8 @@ export interface ListQuery {
   /** The settings of a kind that are searched. */
   rowsOf(parameters: Parameters): readonly SettingRow[];
   matchesSetting(name: CatalogueName, kind: string, row: SettingRow): boolean;
+  /** Whether the word is this setting's own name, or `CATALOGUE.KIND`, which asks for all details of a kind. */
+  asksForDetails(name: CatalogueName, kind: string, row: SettingRow): boolean;
   /** Whether the name or description of a kind or a choice matches. */
   matchesText(...texts: readonly string[]): boolean;
 }
@@ -19,15 +21,19 @@ export type ListLookup =
   | {
       readonly ok: true;
       readonly catalogues: { readonly [name in CatalogueName]?: Catalogue };
-      /** `undefined`: the kinds are shown in full. */
+      /** `undefined`: the word names a catalogue or a kind. */
       readonly query?: ListQuery;
+      readonly isCatalogue?: true;
     }
   | { readonly ok: false; readonly hint: string | undefined };
 
-/** Tries the word as a catalogue (plural or singular), then as a kind or setting, then as a search term. */
-export function lookUp(word: string): ListLookup {
+/**
+ * Tries the word as a catalogue (plural or singular), then as a kind or setting, then as a search term.
+ * @param rowsOf the settings that a word can name
+ */
+export function lookUp(word: string, rowsOf: ListQuery["rowsOf"] = settingRows): ListLookup {
   const name = catalogueNames.find((one) => one === word || SINGULARS[one] === word);
-  if (name !== undefined) return { ok: true, catalogues: { [name]: CATALOGUES[name] } };
+  if (name !== undefined) return { ok: true, catalogues: { [name]: CATALOGUES[name] }, isCatalogue: true };
   const all = catalogueNames.map((one) => [one, CATALOGUES[one]] as const);
   const withKind = all.filter(([, catalogue]) => Object.hasOwn(catalogue, word));
   const entries = withKind.map(([one, catalogue]) => [one, withSharedSettings(one, catalogue, word)]);
@@ -36,11 +42,13 @@ export function lookUp(word: string): ListLookup {
     isNamedBy(word, row, pathPrefixes(one, kind)) || row.choices?.some((choice) => choice.name === word) === true;
   const isSetting = all.some(([one, catalogue]) =>
     Object.entries(catalogue).some(([kind, { parameters = {} }]) =>
-      settingRows(parameters).some((row) => isNamedBy(word, row, pathPrefixes(one, kind))),
+      rowsOf(parameters).some((row) => isNamedBy(word, row, pathPrefixes(one, kind))),
     ),
   );
+  const asksForDetails: ListQuery["asksForDetails"] = (one, kind, { path }) =>
+    word === `${one}.${kind}` || pathPrefixes(one, kind).some((owner) => `.${owner}.${path}`.endsWith(`.${word}`));
   const query: ListQuery = isSetting
-    ? { matchesSetting: isNamed, rowsOf: settingRows, matchesText: () => false }
+    ? { matchesSetting: isNamed, asksForDetails, rowsOf, matchesText: () => false }
     : searchFor(word);
   const matches = all.flatMap(([one, catalogue]) => {
     const kinds = Object.entries(catalogue).filter(
@@ -66,6 +74,7 @@ function searchFor(word: string): ListQuery {
       // A single word in a section's name would otherwise match all of its settings.
       matches(word.includes(".") ? fullSettingPath(name, kind, path) : path, doc) ||
       choices.some((choice) => matches(choice.name, choice.doc ?? "")),
+    asksForDetails: (name, kind, { path }) => fullSettingPath(name, kind, path) === word,
     matchesText: matches,
   };
 }

@@ -81,10 +81,12 @@ export function scenarioJsonSchema(
   };
 }
 
-/** A group's `sensor` and `traffic` refer to the scenario's, whose schemas are large. */
+/** A group's `sensor`, `traffic` and `battery` refer to the scenario's, whose schemas are large. */
 function withSharedSources(nodes: JsonSchema): JsonSchema {
   return JSON.parse(JSON.stringify(nodes), (key, value) =>
-    key === "sensor" || key === "traffic" ? { description: value.description, $ref: `#/properties/${key}` } : value,
+    ["sensor", "traffic", "battery"].includes(key)
+      ? { description: value.description, $ref: `#/properties/${key}` }
+      : value,
   );
 }
 
@@ -266,11 +268,11 @@ function protocolDefs(catalogue: VariantCatalogue): { readonly [name: string]: J
   return defs;
 }
 
-/** A protocol's `encoder` may hold only a size. */
+/** A protocol's `encoder` has the forms of the scenario's, or holds only a size. */
 function sharedSchema(name: string, parameter: Parameter): JsonSchema {
   const { description, ...whole } = propertySchemas({ [name]: parameter })[name]!;
   const size = { type: "object", properties: { dimensions: { type: "integer" } }, additionalProperties: false };
-  return { description, ...(name === "encoder" ? { anyOf: [size, whole] } : whole) };
+  return { description, ...(name === "encoder" ? { anyOf: [size, { $ref: "#/properties/encoder" }] } : whole) };
 }
 
 function objectSchema(members: Parameters, extra: { readonly [name: string]: JsonSchema } = {}): JsonSchema {
@@ -288,9 +290,30 @@ function propertySchemas(members: Parameters): { readonly [name: string]: JsonSc
     const isRules = member.type === "variant" && member.catalogue === rulesCatalogue;
     const section = members === rplSetting.members ? "rpl" : isRules ? "resonance" : undefined;
     const mayBeModule = familyOfKey(name, section) !== undefined;
-    return [name, mayBeModule ? orModule(settingSchema(member)) : settingSchema(member)];
+    const whole = settingSchema(member);
+    const { description, default: defaultValue, ...form } = whole;
+    const short = member.type === "variant" && shortFormSchema(name, member);
+    const schema = short ? { description, default: defaultValue, anyOf: [form, short] } : whole;
+    return [name, mayBeModule ? orModule(schema) : schema];
   });
   return Object.fromEntries(schemas);
+}
+
+/** What `short-forms.ts` expands to a kind with settings. */
+function shortFormSchema(name: string, { catalogue }: Variant): JsonSchema | undefined {
+  switch (name) {
+    case "encoder":
+      return catalogue.list && typeSchema(catalogue.list.parameters.of);
+    case "loss":
+      return catalogue.bernoulli && typeSchema(catalogue.bernoulli.parameters.rate);
+    case "link":
+      return catalogue.lossy && { ...objectSchema(catalogue.lossy.parameters), required: ["loss"] };
+    case "fading": {
+      // The channel's environment can supply the kind.
+      const members = Object.assign({}, ...Object.values(catalogue).map(({ parameters }) => parameters));
+      return { ...objectSchema(members), required: [] };
+    }
+  }
 }
 
 /** Members that are neither optional nor fully defaulted. */

@@ -82,6 +82,7 @@ export {
 } from "./run/tables/table-schemas.ts";
 export { VERSION } from "./run/version.ts";
 export type { ScenarioProblem } from "./scenario/problem.ts";
+export type { ScenarioObject } from "./scenario/scenario-object.ts";
 export type { Conclusion } from "./study/conclusion/index.ts";
 export type { SweepProgress } from "./study/progress.ts";
 export type { Study } from "./study/study.ts";

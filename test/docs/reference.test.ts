@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { projectFiles, read, root } from "../../src/tools/project.ts";
+import { SCENARIO_TYPE_FILE, scenarioTypeSource } from "../../src/tools/scenario-type.ts";
 import { sweepHere } from "../support/threads-here.ts";
 import { declaredMembers } from "./host-calls.ts";
 import { commandHelp, hostBlocks, referencePages } from "./reference.ts";
@@ -12,6 +13,10 @@ describe("the reference", () => {
     for (const [path, text] of Object.entries(await referencePages())) {
       await expect(text).toMatchFileSnapshot(join(root, path));
     }
+  });
+
+  it("has an up-to-date type of scenario objects (if not: npm run docs)", async () => {
+    await expect(scenarioTypeSource()).toMatchFileSnapshot(join(root, SCENARIO_TYPE_FILE));
   });
 
   it("describes every call of the host, and would notice one without a docstring", () => {

@@ -1,7 +1,7 @@
 /** Searches for scenarios in which a protocol fails, and shrinks them: the entry for the library and for `resonance hunt`. */
 import { availableParallelism } from "node:os";
 import { answerText } from "../../../reports/answer/terminal.ts";
-import type { LoadedScenario, ScenarioSource } from "../../platform/node/load-scenario.ts";
+import type { CheckedSource, LoadedScenario, ScenarioSource } from "../../platform/node/load-scenario.ts";
 import { QuestionError } from "../../run/input-error.ts";
 import { type SweepOptions, toThreadRequest } from "../sweep/index.ts";
 import { huntAnswer } from "./answer.ts";
@@ -57,7 +57,10 @@ export class HuntError extends Error {
  * @throws {HuntError} if a run failed
  * @throws {ScenarioError | FolderError | QuestionError} for an invalid scenario, `out` or other option
  */
-export async function hunt(scenario: ScenarioSource | LoadedScenario, options: HuntOptions = {}): Promise<HuntResult> {
+export async function hunt<const Source extends ScenarioSource | LoadedScenario>(
+  scenario: CheckedSource<Source>,
+  options: HuntOptions = {},
+): Promise<HuntResult> {
   const { runs = Number.MAX_SAFE_INTEGER, workers = availableParallelism(), shard = { part: 1, of: 1 } } = options;
   const { timeS = options.runs === undefined ? DEFAULT_TIME_S : Infinity, throws = true } = options;
   const isWithin = (value: number, low: number, high = Infinity) =>
@@ -73,7 +76,7 @@ export async function hunt(scenario: ScenarioSource | LoadedScenario, options: H
   ].find(Boolean);
   if (problem) throw new QuestionError(`The option ${problem}.`);
   const plan = { ...options, runs, timeS, shard, workers: Math.min(workers, Math.ceil(runs / shard.of)) };
-  const result = await runHunt(toThreadRequest(scenario, options), plan);
+  const result = await runHunt(toThreadRequest(scenario as Source, options), plan);
   if (result.runs > 0 && result.refused === result.runs) throw new QuestionError(result.warnings[0]);
   if (throws && result.findings.length > 0) throw new HuntError(result);
   return result;

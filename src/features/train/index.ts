@@ -1,5 +1,5 @@
 /** Trains the models of a scenario's trained encoders: the entry for the library. */
-import type { LoadOptions, ScenarioSource } from "../../platform/node/load-scenario.ts";
+import type { CheckedSource, LoadOptions, ScenarioSource } from "../../platform/node/load-scenario.ts";
 import { resolveSource, ScenarioError } from "../../platform/node/load-scenario.ts";
 import { changesOf } from "../../platform/node/user-modules/protocol-objects.ts";
 import { inputErrorLines, QuestionError } from "../../run/input-error.ts";
@@ -26,14 +26,21 @@ export interface TrainOptions extends Omit<LoadOptions, "seed"> {
  * Trains each encoder of kind `trained` in worker threads, and writes its `model`. Returns what `resonance train --json` prints.
  * @throws {ScenarioError | QuestionError} for an invalid scenario; or a missing back end, or a `model` that cannot be written
  */
-export async function train(source: ScenarioSource, options: TrainOptions = {}): Promise<Training> {
+export async function train<const Source extends ScenarioSource>(
+  source: CheckedSource<Source>,
+  options: TrainOptions = {},
+): Promise<Training> {
   const { directory, protocols, set = [], backend = "wasm", workers, onProgress, signal } = options;
   if (!["wasm", "js", "native"].includes(backend)) throw new QuestionError("backend must be wasm, js or native.");
   if (workers !== undefined && !(Number.isInteger(workers) && workers >= 1))
     throw new QuestionError("workers must be a whole number of at least 1.");
   // Every run imports this file, and few train.
   const { trainModels } = await import("./train-job.ts");
-  const request = { ...resolveSource(source, directory), seed: undefined, set: [...changesOf(protocols), ...set] };
+  const request = {
+    ...resolveSource(source as Source, directory),
+    seed: undefined,
+    set: [...changesOf(protocols), ...set],
+  };
   try {
     const { data, files } = await trainModels({ request, backend, workers, signal }, (stage) => {
       if (stage.name === "training") onProgress?.({ network: stage.network, done: stage.done });

@@ -1,8 +1,10 @@
 /** Public API for loading a scenario from a file, a string or an object. All problems are reported in one error. */
 import { isAbsolute, join } from "node:path";
 import { stringify } from "yaml";
+import type { SpellChecked } from "../../scenario/object-check.ts";
 import { problemAt, type ScenarioProblem } from "../../scenario/problem.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
+import type { ScenarioObject } from "../../scenario/scenario-object.ts";
 import type { Request } from "./command.ts";
 import { type OpenedScenario, type OpenResult, openScenario, problemLines, setupProblem } from "./scenario-file.ts";
 import { changesOf, type GivenProtocols } from "./user-modules/protocol-objects.ts";
@@ -21,6 +23,13 @@ export class ScenarioError extends Error {
 
 /** The path of a scenario file, its YAML text, or an object with the same keys and values as the YAML. */
 export type ScenarioSource = string | { readonly text: string } | { readonly [setting: string]: unknown };
+
+/** A source whose names the compiler checks against {@link ScenarioObject}. The first branch also serves inference and completion. */
+export type CheckedSource<Source> = ScenarioSource extends Source
+  ? Source | ScenarioObject
+  : NoInfer<
+      SpellChecked<Source, string | { text?: string } | ScenarioObject | { [Key in keyof LoadedScenario]: unknown }>
+    >;
 
 /** Overrides for a scenario. */
 export interface LoadOptions {
@@ -44,9 +53,16 @@ export interface LoadedScenario extends OpenedScenario {
  * Reads and validates a scenario and its input files. Paths in a scenario file are relative to that file.
  * @throws {ScenarioError} with all problems, including unreadable files
  */
-export function loadScenario(source: ScenarioSource, options: LoadOptions = {}): LoadedScenario {
+export function loadScenario<const Source extends ScenarioSource>(
+  source: CheckedSource<Source>,
+  options: LoadOptions = {},
+): LoadedScenario {
   const { directory, seed, set = [], protocols } = options;
-  const request: Request = { ...resolveSource(source, directory), seed, set: [...changesOf(protocols), ...set] };
+  const request: Request = {
+    ...resolveSource(source as Source, directory),
+    seed,
+    set: [...changesOf(protocols), ...set],
+  };
   return { ...requireOpened(openScenario(request)), request };
 }
 

@@ -26,8 +26,8 @@ export const version: number = VERSION;
 export const seedOf = (manifest: Manifest): number => manifest.seed;
 `;
 
-/** The first program of the library's guide. */
-const SAMPLE = /^```ts\n([\s\S]*?)^```/m.exec(read("docs/guides/library.md"))![1]!;
+/** The test and the first two programs of the library's guide. */
+const [GUIDE_TEST, SWEEP_SAMPLE, SAMPLE] = read("docs/guides/library.md").match(/(?<=^```ts\n)[\s\S]*?(?=^```)/gm)!;
 
 /** Runs Node, in a folder. */
 function node(folder: string, ...args: readonly string[]) {
@@ -129,6 +129,13 @@ describe("the library installed as a package", () => {
     for (const script of PAGE_SCRIPTS) expect(page.includes(script)).toBe(true);
   });
 
+  it("passes the guide's test, and reads a sweep's means", () => {
+    writeFileSync(join(folder, "site.test.mts"), GUIDE_TEST + SWEEP_SAMPLE);
+    const { status, stdout } = node(folder, "site.test.mts");
+    expect(status).toBe(0);
+    expect(stdout.match(/^(mqtt|resonance) \d+/gm)).toHaveLength(2);
+  });
+
   it("ships type declarations that catch type errors", () => {
     const compilerOptions = {
       module: "nodenext",
@@ -138,13 +145,18 @@ describe("the library installed as a package", () => {
       skipDefaultLibCheck: true,
     };
     const options = { ...compilerOptions, types: ["node"], typeRoots: [join(root, "node_modules/@types")] };
-    const programs = { "program.mts": PROGRAM, "sample.mts": SAMPLE, "wrong.mts": WRONG };
+    const programs = {
+      "program.mts": PROGRAM,
+      "sample.mts": SAMPLE,
+      "site.test.mts": GUIDE_TEST + SWEEP_SAMPLE,
+      "wrong.mts": WRONG,
+    };
     for (const [name, text] of Object.entries(programs)) writeFileSync(join(folder, name), text);
     const project = { compilerOptions: options, files: Object.keys(programs) };
     writeFileSync(join(folder, "tsconfig.json"), JSON.stringify(project));
     const { stdout, stderr } = node(folder, tsc, "-p", "tsconfig.json");
     expect(stderr).toBe("");
-    // Of the three programs one is wrong, in two places.
+    // Of the programs one is wrong, in two places.
     expect(stdout.match(/^.*: error TS\d+/gm)).toEqual([
       "wrong.mts(2,14): error TS2322",
       expect.stringMatching(/^wrong\.mts\(3,\d+\): error TS2322$/),

@@ -35,7 +35,8 @@ describe("the summaries of the findings", () => {
   });
 
   it("are stale where a setting has changed", () => {
-    expect(staleNames(editing(STUDIES.anchors.file, "seed: ", "seed: new-"))).toEqual(["anchors"]);
+    // A claim runs this scenario too.
+    expect(staleNames(editing(STUDIES.anchors.file, "seed: ", "seed: new-"))).toEqual(["claims", "anchors"]);
   });
 
   it("are stale in every study that runs a row's chosen settings, if those have changed", () => {
@@ -69,7 +70,7 @@ describe("the summaries of the findings", () => {
   it("give the paper the lagging studies whose scenarios were revised", () => {
     const stale = staleWith({ changes, ...editing(STUDIES.anchors.file, "seed: ", "seed: new-") });
     const row = renderLaterCorrections(stale, changes)!.split("\n").at(-1)!;
-    expect(NAMES.filter((name) => row.includes(name))).toEqual(["anchors"]);
+    expect(NAMES.filter((name) => row.includes(name))).toEqual(["claims", "anchors"]);
   });
 
   it("give the paper each later correction, with the studies that it can affect", () => {
@@ -91,6 +92,7 @@ describe("the options of npm run findings", () => {
       "anchors",
       "hapt-anchors",
       "no-server",
+      "vector-anchors",
       "word-anchors",
       "word-cost",
     ]);

@@ -1,9 +1,10 @@
 /** The pages that are written from the summaries, wholly or in part. */
 import { renderAppendix } from "./appendix.ts";
-import { ANSWER, latencyFigure, renderPaper } from "./paper.ts";
+import { ANSWER, renderPaper } from "./paper.ts";
 import type { Stale } from "./staleness.ts";
 import { checkStatements } from "./statements.ts";
 import type { Results } from "./summary.ts";
+import { renderHeadlineClaims } from "./topics/claims.ts";
 import { TOPICS } from "./topics/index.ts";
 import { renderTopic } from "./topics/topic.ts";
 import { renderUnfilteredAccuracies } from "./topics/trained-encoders.ts";
@@ -25,7 +26,7 @@ export function renderPages(
     "docs/findings.md": renderPaper(results, stale),
     "docs/findings-data.md": renderAppendix(results, stale),
     ...Object.fromEntries(TOPICS.map((one) => [`docs/findings/${one.name}.md`, renderTopic(one, results, stale)])),
-    ...insert("README.md", `${ANSWER}\n\n${latencyFigure("docs/")}\n\n`),
+    ...insert("README.md", `${renderHeadlineClaims(results)}\n\n${ANSWER}\n\n`),
     ...insert("docs/models/trained-encoders.md", `${renderUnfilteredAccuracies(results)}\n\n`),
   };
 }

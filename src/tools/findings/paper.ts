@@ -18,6 +18,7 @@ import { CHEAP_UC, COSTLY_UC, USUAL_UC } from "./definitions/curves.ts";
 import { SITE_LABELS, type SiteName } from "./definitions/sites.ts";
 import { ratio, table, times, whole, years } from "./format.ts";
 import { describeVersions } from "./later-corrections.ts";
+import { renderMeaning } from "./meaning.ts";
 import { benchmarkTable, leadTable, lifetimeTable, partsTable, predictionTable } from "./paper-tables.ts";
 import type { Stale } from "./staleness.ts";
 import { entryOf, filterGain, listMissedLimits, lockTimeS, ratioBetween } from "./standings.ts";
@@ -30,10 +31,6 @@ const percent = (share: number): string => `${whole(100 * share)} %`;
 
 /** The answer to the title, which the README repeats. */
 export const ANSWER = `**Resonance did not beat MQTT-SN with a deadband where fixed nodes report to a gateway, but its gossip can win where nodes need each other's readings quickly, or move far from the gateway.**`;
-
-/** The main figure, which the README repeats. @param docs the path from the page to the manual's folder */
-export const latencyFigure = (docs = ""): string =>
-  `<img src="${docs}figures/latency.png" width="760" alt="Lifetime against the latency limit. MQTT-SN leads where readings go to the gateway; gossip leads among neighbours, up to a limit of about 10 s.">`;
 
 const SUMMARY = `# When does Resonance beat MQTT?
 
@@ -117,7 +114,7 @@ function renderLatency(results: Results): string {
 
 Twenty-four nodes line a tunnel. On the left, they report to a gateway at its end, over up to about 12 hops. On the right, each needs the readings of the nodes within two hops: that takes 3 or 4 hops by gossip, and up to about 12 through the broker in the middle.
 
-${latencyFigure()}
+<img src="figures/latency.png" width="760" alt="Lifetime against the latency limit. MQTT-SN leads where readings go to the gateway; gossip leads among neighbours, up to a limit of about 10 s.">
 
 Bands are 95 % intervals. The table divides the flood's lifetime by that of the better MQTT-SN, at three prices of a wake-up. TSCH has longer links than low-power listening, whose checks miss weak signals. It therefore has fewer hops to cross, but more subscribers within two hops.
 
@@ -165,7 +162,7 @@ function renderParts(results: Results): string {
   const framed = ratio(ratioBetween(results.machines, "full-stack", "aligned-flood"));
   return `## What each part is worth
 
-Each part meets its best simple rival, with a latency limit of 3 s. **In the tunnel, gossip adds most. Phase locking ties with gossip by unicast here, and wins under a limit of 1 s.** We found no site where the other parts beat their rivals. Brackets hold 95 % intervals.
+Each part meets its best simple rival, with a latency limit of 3 s. **In the tunnel, gossip adds most. Phase locking ties with gossip by unicast here, and wins under a limit of 1 s.** We found no site where the other parts outlast their rivals. Brackets hold 95 % intervals.
 
 ${partsTable(results)}
 
@@ -253,6 +250,7 @@ export function renderPaper(results: Results, stale: readonly Stale[]): string {
     renderLatency(results),
     renderFilter(results),
     renderBenchmark(results),
+    renderMeaning(results),
     renderParts(results),
     renderLifetimes(results),
     renderMethod(results),

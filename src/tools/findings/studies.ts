@@ -3,6 +3,7 @@
 import type { Studies } from "./definition.ts";
 import { CURVE_STUDIES } from "./definitions/curves.ts";
 import { ENCODER_STUDIES } from "./definitions/encoders.ts";
+import { MEANING_STUDIES } from "./definitions/meaning.ts";
 import { PART_STUDIES } from "./definitions/parts.ts";
 import { PREDICTION_STUDIES } from "./definitions/predictions.ts";
 import { SITE_STUDIES } from "./definitions/sites.ts";
@@ -12,6 +13,7 @@ export const STUDIES = {
   ...CURVE_STUDIES,
   ...PREDICTION_STUDIES,
   ...PART_STUDIES,
+  ...MEANING_STUDIES,
   ...ENCODER_STUDIES,
 } satisfies Studies;
 

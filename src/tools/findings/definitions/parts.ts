@@ -6,6 +6,8 @@ import { findArm, meanOf } from "../contest.ts";
 import type { Studies } from "../definition.ts";
 import { recordedWindows } from "./encoders.ts";
 
+const shareOf = (arm: Arm) => valuesBySeed(arm, "understoodShare")[0]!;
+
 export const PART_STUDIES = {
   anchors: {
     file: "scenarios/studies/anchors.yaml",
@@ -29,7 +31,6 @@ export const PART_STUDIES = {
   "word-anchors": {
     file: "src/tools/findings/scenarios/word-anchors.yaml",
     measure(study) {
-      const shareOf = (arm: Arm) => valuesBySeed(arm, "understoodShare")[0]!;
       const resultOf = (name: string) => {
         const arms = study.arms.filter(({ protocol }) => protocol === name);
         const byAnchors = Map.groupBy(arms, ({ choices }) => Number(choices[`protocols.${name}.alignment.anchors`]));
@@ -40,6 +41,15 @@ export const PART_STUDIES = {
       };
       return { texts: valuesBySeed(study.arms[0], "siteTexts")[0]!, e5: resultOf("e5"), mpnet: resultOf("mpnet") };
     },
+  },
+  "vector-anchors": {
+    file: "src/tools/findings/scenarios/word-anchors.yaml",
+    // The published method, with its number of anchors.
+    set: ["e5", "mpnet"].flatMap((name) =>
+      ["from=vectors", "anchors=1000", "seed=null"].map((setting) => `protocols.${name}.alignment.${setting}`),
+    ),
+    only: ["e5", "mpnet"],
+    measure: (study) => ({ e5: shareOf(findArm(study, "e5")), mpnet: shareOf(findArm(study, "mpnet")) }),
   },
   "word-cost": {
     file: "src/tools/findings/scenarios/word-cost.yaml",

@@ -61,6 +61,7 @@ function write({
   anchors,
   "hapt-anchors": hapt,
   "no-server": noServer,
+  "vector-anchors": vectors,
   "word-anchors": words,
   "word-cost": cost,
 }: Results): TopicContent {
@@ -84,13 +85,13 @@ A message is understood if the gateway picks exactly its text among the site's $
 
 ${figure("word-anchors", "Share of messages understood against the number of anchors, for E5 and MPNet")}
 
-With ${whole(sentences)} anchors, the share rises ${describeGain(words.e5)} for E5, and ${describeGain(words.mpnet)} for MPNet.
+With ${whole(sentences)} anchors, the share rises ${describeGain(words.e5)} for E5, and ${describeGain(words.mpnet)} for MPNet. The published 1,000 random vectors leave it at ${wholePercent(vectors.e5)} and ${wholePercent(vectors.mpnet)}.
 
 **This does not suit a microcontroller.** In ${scenarioLink(cost)}, one nRF52840 runs MiniLM and one E5. Aligning takes up to ${duration(600 * Math.round(cost.alignmentS / 600))}, and a mean of ${whole(cost.totalJ)} J per node, which is ${wholePercent(cost.totalJ / CR2032_J)} of a CR2032's nominal energy. With preloaded anchors, it takes ${whole(cost.computingJ)} J.
 The anchors take ${whole((sentences * DIMENSIONS) / 1e3)} kB and the solver ${(solvingMemoryBytes(DIMENSIONS) / 1e6).toFixed(1)} MB, where the chip has 256 kB of RAM and 1 MB of flash. The costs are lower bounds: external memory draws no current here, and the weights are loaded once for all anchors.`,
     limits: [
       "Receivers need a list of the texts, since a vector only selects the nearest one. Near-identical texts stay hard. Half of this site's texts differ from another only in a number, but those are sent least often.",
-      "The texts are model-written, and all draws carry the same messages. The vectors came from the [native back end](../guides/text-encoders.md#the-native-back-end), which repeating these two studies needs; the time below omits about 12 min of encoding.",
+      "The texts are model-written, and all draws carry the same messages. The vectors came from the [native back end](../guides/text-encoders.md#the-native-back-end), which repeating these studies needs; the time below omits about 12 min of encoding.",
       "The first figure rests on one set of three encoders, all trained with labels. Its links lose nothing, and its anchors are already in flash.",
       `Encoders that were trained differently can align poorly, so check the accuracy on your own data. On [HAPT](trained-encoders.md#recordings), we aligned one encoder trained with labels and one trained without.
   A rotation reached ${wholePercent(hapt.recordings.mean)} with recorded anchors, and ${wholePercent(hapt.noise.mean)} with noise. A general linear map (\`map: linear\`) reached ${wholePercent(hapt.linear.mean)}.`,
@@ -123,6 +124,6 @@ export const ALIGNMENT: Topic = {
   name: "alignment",
   title: "Alignment",
   question: "which anchors let different encoders understand each other",
-  studies: ["anchors", "hapt-anchors", "no-server", "word-anchors", "word-cost"],
+  studies: ["anchors", "hapt-anchors", "no-server", "vector-anchors", "word-anchors", "word-cost"],
   write,
 };

@@ -1,5 +1,6 @@
 /** docs/findings/claims.md */
-import { count, formatTwoDigits } from "../../../../reports/number-format.ts";
+import { count, formatTwoDigits, wholePercent } from "../../../../reports/number-format.ts";
+import { meanOf } from "../../../run/statistics/averages.ts";
 import { TIE_FACTOR } from "../contest.ts";
 import { table, whole } from "../format.ts";
 import { STUDIES } from "../studies.ts";
@@ -7,10 +8,33 @@ import { studyCommand } from "../study-command.ts";
 import type { Results } from "../summary.ts";
 import type { Topic, TopicContent } from "./topic.ts";
 
+type Values = readonly (readonly number[])[];
+
+/** What the published demo counts with MiniLM. Its texts are not ours to ship; the page gives the method. */
+const DEMO_PERCENT = 33;
+
+const claimOf = ({ claims }: Results, number: number) => claims.find((one) => one.number === number)!;
+/** The values found for a claim, by trial and case. */
+export const valuesIn = (results: Results, number: number): Values =>
+  claimOf(results, number).found.map((cases) => cases.map(({ value }) => value));
+
+/** The shares of E5's and MPNet's messages that MiniLM understands, by the kind of anchors. */
+function describeUnderstood({ "word-anchors": words, "vector-anchors": vectors }: Results) {
+  const both = (shareOf: (model: "e5" | "mpnet") => number) =>
+    `${whole(100 * shareOf("e5"))} and ${wholePercent(shareOf("mpnet"))}`;
+  return {
+    none: both((model) => words[model].unaligned),
+    vectors: both((model) => vectors[model]),
+    words: both((model) => meanOf(words[model].curve.at(-1)!.shares)),
+  };
+}
+
 /** What we found for each quoted claim, from its values by trial and case. */
-const EVIDENCE: { readonly [claim: number]: (values: readonly (readonly number[])[]) => string } = {
-  6: ([[oracle, real], [, missed]]) =>
-    `${formatTwoDigits(oracle)} % with the published encoder, which reads the ground truth. Ours sees only the readings. With a tuned threshold, it saves ${formatTwoDigits(real)} %, and misses ${missed === 0 ? "none" : `${formatTwoDigits(missed)} %`} of the anomalies.`,
+const EVIDENCE: { readonly [claim: number]: (values: Values, results: Results) => string } = {
+  1: ([[most]]) =>
+    `Three of its six texts are events, which leaves at most ${whole(most)} %. With MiniLM, it saves ${DEMO_PERCENT} %.†`,
+  6: ([[oracle, levels, , , tuned, deadband], [, , , , tunedMissed]]) =>
+    `The benchmark saves ${whole(oracle)} %, but it has only two sentences, which the ground truth chooses: dropping exact repeats saves the same. Given the readings as sentences ("Vibration 50.2 Hz"), MiniLM misses every anomaly at the published threshold. Tuned on one half, it saves ${whole(tuned)} % of the other, and misses ${formatTwoDigits(tunedMissed)} % of the anomalies. A deadband saves ${whole(deadband)} %, and misses none. Resonance saves ${whole(levels)} % with our encoder for numbers, tuned on all samples.`,
   7: ([[anomalies, packets]]) =>
     `Its benchmark has ${count(anomalies)} separate anomalies to report, and sends ${count(packets)} packets.`,
   8: ([[published, , trits]]) =>
@@ -21,43 +45,100 @@ const EVIDENCE: { readonly [claim: number]: (values: readonly (readonly number[]
     `Ten nodes take ${whole(alwaysOn)} ms if their radios always listen, and ${whole(dutyCycled)} ms if they check the channel every 125 ms. On the published mesh, the published limit of three hops reaches only about ${whole(threeHops)} % of the nodes.`,
   15: ([[flood, sleepingFlood], [broker, sleepingBroker]]) =>
     `If radios always listen, a flood among ten nodes that mostly hear each other takes ${whole(flood)} ms, and MQTT-SN through a local broker ${whole(broker)} ms. With checks every 125 ms, they take ${whole(sleepingFlood)} and ${whole(sleepingBroker)} ms. The 500 ms are a cloud's round trip, which a local broker avoids too.`,
-  17: () => "It does so between rotated copies of one encoder; trained encoders need [other anchors](alignment.md).",
+  17: () => "It does so between rotated copies of one encoder, which is all that the published program tests.",
+  18: (_, results) => {
+    const { none, vectors, words } = describeUnderstood(results);
+    return `MiniLM understands ${none} of the messages of E5 and MPNet without alignment, and ${vectors} with random vectors. With [random words](alignment.md#sentence-models) instead, it understands ${words}.`;
+  },
+  22: ([[fpga, chip]]) =>
+    `By our energy models, a MiniLM with ternary weights would need ${whole(chip)} times less energy on the Slim-Llama chip than one with 8-bit weights on an nRF52840, but ${whole(1 / fpga)} times more on the TeLLMe FPGA. That model is hypothetical, and its accuracy is not known.`,
   28: ([[bytes]]) => `${count(bytes)} bytes.`,
   29: ([[, ternary, , , recorded]]) =>
     `${count(Math.round(recorded))} bytes for [recorded states of gpt2](../guides/language-models.md#send-real-hidden-states). Synthetic values with only three levels take ${count(Math.round(ternary))}.`,
-  48: () => "Proof-of-Resonance's rule pulls unrelated vectors together too (tested on synthetic vectors).",
+  42: ([[, named]]) =>
+    `The cloud must decrypt what it computes on, and can then recover 90 % of the tokens from gpt2's middle layer.† Even after a secret rotation, 30 known texts identify ${whole(named)} % of the others in a list (Universal Sentence Encoder).`,
+  48: ([, [same, unrelated, after]]) =>
+    `The rule pulls any two vectors together. With MiniLM, model-written paraphrases start at a cosine of ${same.toFixed(2)}, unrelated sentences at ${unrelated.toFixed(2)}, and both end at ${after.toFixed(2)}. We did not test images.`,
   51: ([[mesh, chain], [broker]]) =>
     `After their gateway has failed, ten nodes still get ${whole(mesh)} % of each other's messages by a flood, and ${whole(broker)} % through its broker, if there is no second one. If it was the only link between two halves of a chain, the flood delivers ${whole(chain)} %.`,
 };
 
-function write({ claims }: Results): TopicContent {
-  const claim = (number: number) => claims.find((one) => one.number === number)!;
-  const valuesOf = (number: number) => claim(number).found.map((cases) => cases.map(({ value }) => value));
-  const endIn = (verdict: string, ...numbers: number[]) => numbers.every((one) => claim(one).verdict === verdict);
+/** The README's table. Its sentences hold on the conditions of this page. */
+export function renderHeadlineClaims(results: Results): string {
+  const [[saved]] = valuesIn(results, 6);
+  const [[, , , sleepy]] = valuesIn(results, 10);
+  const [, [, listeningMs, checkingMs]] = valuesIn(results, 14);
+  const [[stateBytes]] = valuesIn(results, 28);
+  const [[, , , , compressedBytes]] = valuesIn(results, 29);
+  const { vectors, words } = describeUnderstood(results);
+  return table(
+    ["[Published claim](docs/findings/claims.md)", "We find"],
+    [
+      [
+        "The filter saves 90 % of the messages.",
+        `It saves ${whole(saved)} %, as does dropping exact repeats. Given the readings as sentences, the published filter misses every anomaly.`,
+      ],
+      [
+        "A battery lasts 10.5 times as long.",
+        `Against unfiltered MQTT, it lasts ${sleepy.toFixed(1)} times as long if the radio sleeps, and no longer if it always listens.`,
+      ],
+      [
+        "The mesh is informed within 100 ms.",
+        `Ten nodes take ${whole(listeningMs)} ms if they always listen, and ${whole(checkingMs)} ms if they wake every 125 ms.`,
+      ],
+      [
+        "Random vectors align different models.",
+        `They add nothing: MiniLM still understands only ${vectors} of two other models' messages. Random words give ${words}.`,
+      ],
+      [
+        "zstd shrinks a model's state 4.9 times.",
+        `It shrinks gpt2's states ${(stateBytes / compressedBytes).toFixed(2)} times.`,
+      ],
+    ],
+  );
+}
+
+function write(results: Results): TopicContent {
+  const { claims, "word-anchors": words, "vector-anchors": vectors } = results;
+  const valuesOf = (number: number) => valuesIn(results, number);
+  const endIn = (verdict: string, ...numbers: number[]) =>
+    numbers.every((one) => claimOf(results, one).verdict === verdict);
   const rows = claims.map(({ number, says, verdict }) => [
     says,
     verdict === "holds if" ? "holds conditionally" : verdict,
-    EVIDENCE[number](valuesOf(number)),
+    EVIDENCE[number](valuesOf(number), results),
   ]);
   const [[, alwaysOn, dutyCycled, sleepy]] = valuesOf(10);
   const [[, ternary, , , recorded]] = valuesOf(29);
+  const [[oracle, , repeats], [, , , sentencesMissed, , deadbandMissed]] = valuesOf(6);
+  const [, [, , sameAfter, unrelatedAfter]] = valuesOf(48);
   return {
-    advice: `**Expect a filter to save most transmissions, but do not size a battery by the published figures.** Those for packets, bytes and battery life contradict their own benchmark.
-A filter extends battery life only if the radio sleeps, and it can then gain more than was claimed. Compress vectors only if their values have few levels.`,
-    evidence: `These are headline claims of the [projects behind the stack](../resonance.md). This command prints the published table beside a simulated one:
+    advice: `**A filter does save most transmissions, but the published benchmark needs no model for that.** The figures for packets, bytes and battery life contradict their own benchmark.
+A filter extends battery life only if the radio sleeps, and it can then gain more than was claimed. On real models, the claims about alignment, compression, privacy and coherence fail, although another kind of alignment works.`,
+    evidence: `These are headline claims of the [projects behind the stack](../resonance.md). MiniLM is Resonance's published sentence model, and a *deadband* sends a number only if it has changed enough. [Our commands](#where-the-figures-come-from) reproduce all our figures but the two marked †.
 
-\`\`\`sh
-${studyCommand(STUDIES.published)} --full
-\`\`\`
+${table(["Claim", "Result", "We find"], rows)}
 
-${table(["Claim", "Result", "We find"], rows)}`,
+## Where the figures come from
+
+- \`npm run claims\` tests these claims and the others, and gives their sources and intervals. It downloads MiniLM once.
+- \`npm run findings -- vector-anchors word-anchors\` measures E5 and MPNet, on the [native back end](../guides/text-encoders.md#the-native-back-end).
+- \`${studyCommand(STUDIES.published)} --full\` prints the published table beside a simulated one.
+- † We ran the published \`quick_demo.py\` at commit \`08bc97c\`. It counts ${DEMO_PERCENT} %, and then prints 67 % as fixed text.
+- † In PyTorch, we fitted a ridge regression from gpt2's states after layer 6 to its token embeddings, on 5,120 tokens. We tested it on 1,024 tokens of other sentences, from the STS Benchmark; guessing gives 5 %. Results for large models are not known.`,
     limits: [
       "The published benchmark compares with MQTT that sends every sample, and counts no listening. [The findings](../findings.md) let MQTT filter too.",
       "A claim is contradicted by arithmetic if the published data and formulas alone rule it out, whatever our models assume.",
-      "`npm run claims` tests these claims and the others, and prints their sources and intervals.",
+      "A model can save more than a plain filter [where texts are reworded](../findings.md#when-does-meaning-beat-a-plain-filter).",
     ],
     statements: {
-      "a filter saves most transmissions": endIn("holds", 6),
+      "a filter saves most transmissions": endIn("holds if", 6),
+      "exact repeats save the same": Math.abs(oracle - repeats) < 0.1,
+      "MiniLM misses every anomaly, and a deadband none": sentencesMissed === 100 && deadbandMissed === 0,
+      "only words align real models": (["e5", "mpnet"] as const).every(
+        (model) => vectors[model] < words[model].unaligned + 0.01 && meanOf(words[model].curve.at(-1)!.shares) > 0.8,
+      ),
+      "alignment and privacy fail": endIn("contradicted by simulation", 18, 42),
       "packets, bytes and battery life contradict the benchmark": endIn("contradicted by arithmetic", 7, 8, 10),
       "its result file has more bytes": valuesOf(8)[0][0] < 0,
       "a filter needs a radio that sleeps": alwaysOn < TIE_FACTOR && dutyCycled > TIE_FACTOR,
@@ -65,7 +146,8 @@ ${table(["Claim", "Result", "We find"], rows)}`,
       "compression needs few levels": endIn("contradicted by simulation", 29) && 2 * ternary < recorded,
       "latency and failures depend on the site": endIn("holds if", 14, 15, 51),
       "rotated copies align": endIn("holds", 17),
-      "the rule pulls unrelated vectors together": endIn("contradicted by simulation", 48),
+      "the rule pulls unrelated vectors together":
+        endIn("contradicted by simulation", 48) && sameAfter === unrelatedAfter,
     },
   };
 }

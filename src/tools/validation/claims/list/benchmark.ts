@@ -19,6 +19,7 @@ import {
   VECTOR_BYTES,
 } from "./published-hour.ts";
 import { SOURCES } from "./published-sources.ts";
+import { readingCases } from "./readings.ts";
 
 /** The number of anomalies with no adjacent anomaly; each costs a packet unless it is missed. */
 function separateAnomalies(): number {
@@ -69,17 +70,19 @@ const claims: readonly Claim[] = [
         claimed: { is: "at least", printed: "90" },
         cases: FILTERS.map(([when, name]) =>
           simulation(when, [LINKS], (found) => savedPercent(found[name]!.transmissions, found.mqtt!.transmissions)),
-        ),
+        ).concat(readingCases("savedPercent")),
       },
       {
         what: "anomalies that nobody hears of",
         unit: "%",
+        // The findings' limit on missed alarms. Without one, a filter that sends nothing would meet the claim.
+        claimed: { is: "at most", printed: "5", isReading: true },
         cases: FILTERS.map(([when, name]) =>
           simulation(when, [LINKS], (found) => {
             const { missedAnomalousWindows, anomalousWindows } = found[name]!;
             return (100 * missedAnomalousWindows!) / anomalousWindows!;
           }),
-        ),
+        ).concat(readingCases("missedPercent")),
       },
     ],
   },

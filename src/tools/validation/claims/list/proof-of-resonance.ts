@@ -4,8 +4,10 @@ import { type ChainStudy, type Mean, studyChains } from "../../../../addons/sock
 import { type SoloAnswer, studyGain, type Turn } from "../../../../addons/sockets/por/gain-study.ts";
 import { studyVectors } from "../../../../addons/sockets/por/vector-study.ts";
 import { lockChain, REFERENCE_CHAIN_SETTINGS, REFERENCE_LENGTH } from "../../../../addons/sockets/protocol/chain.ts";
+import { MESSAGE_PAIRS } from "../../../../addons/text/encoders/message-pairs.ts";
+import { openEncoder } from "../../../../addons/text/neural/open-encoder.ts";
 import type { Case, Chapter, Claim, Found } from "../claim.ts";
-import { arithmetic, reckoned, simulation } from "../trials.ts";
+import { arithmetic, reckoned, simulation, typical } from "../trials.ts";
 import { SOURCES } from "./published-sources.ts";
 
 /** Cache of the studies that several figures share, by noise level. */
@@ -57,6 +59,17 @@ function separationMargin(steps: number): Found {
   const { related, unrelated } = studyVectors({ steps });
   const apart = rounded(related.coherenceAfter.lowest - unrelated.coherenceAfter.highest);
   return { ...reckoned(apart), over: "100 pairs of each kind" };
+}
+
+/** The mean coherence of MiniLM's vectors for the shipped pairs of messages with one similarity score. */
+async function sentenceCoherence(score: number, stage: "coherenceBefore" | "coherenceAfter"): Promise<Found> {
+  const pairs = MESSAGE_PAIRS.filter((pair) => pair.score === score);
+  const encoder = await openEncoder("minilm");
+  const vectors = await encoder.vectorsOf(pairs.flatMap(({ first, second }) => [first, second]));
+  const values = pairs.map(
+    (_, i) => studyVectors({ pair: [[...vectors[2 * i]], [...vectors[2 * i + 1]]], pairs: 1 }).related[stage].lowest,
+  );
+  return typical(values.map(rounded), `${pairs.length} model-written, model-labelled pairs`);
 }
 
 /** PoR-Gain of three turns by the published formula, in percent. */
@@ -179,8 +192,21 @@ const claims: readonly Claim[] = [
           isBeside: steps !== 150,
         })),
       },
+      {
+        what: "coherence of two sentences, by MiniLM",
+        unit: "",
+        cases: (
+          [
+            ["they mean the same, before the first step", 5, "coherenceBefore"],
+            ["they are unrelated, before the first step", 0, "coherenceBefore"],
+            ["they mean the same, after 150 steps", 5, "coherenceAfter"],
+            ["they are unrelated, after 150 steps", 0, "coherenceAfter"],
+          ] as const
+        ).map(([when, score, stage]) => ({ when, by: "simulation", find: () => sentenceCoherence(score, stage) })),
+      },
     ],
-    remark: "Vectors are drawn, since no encoder of images is shipped. The rule pulls any two vectors together.",
+    remark:
+      "Vectors are drawn or come from sentences, since no encoder of images is shipped. The published code lacks a coherence of two vectors, so we take their cosine. The rule pulls any two vectors together.",
   },
   {
     number: 49,

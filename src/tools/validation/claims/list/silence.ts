@@ -42,7 +42,8 @@ const claims: readonly Claim[] = [
         turn: { at: "synonyms among the six texts", unit: "", find: () => Math.ceil((6 * 66.5) / 100) },
       },
     ],
-    remark: "The demo also counts what MiniLM really leaves out. That run is not repeated here.",
+    remark:
+      "We ran the published program with MiniLM, at commit 08bc97c. It counts a saving of 33 %, and then prints 67 % as fixed text. This command does not repeat that run.",
   },
   {
     number: 2,

@@ -114,7 +114,7 @@ const alignmentAndPacking: readonly Claim[] = [
       },
     ],
     remark:
-      "A random vector is no input to a model, so it says nothing about that model's space. Language models may be more alike than the shipped encoders. A text is recognised if it is nearest to itself.",
+      "A random vector is no input to a model, so it says nothing about that model's space. A text is recognised if it is nearest to itself. `npm run findings -- vector-anchors word-anchors` tests E5 and MPNet against MiniLM: random vectors do not align them either, but random words do.",
   },
   {
     number: 19,

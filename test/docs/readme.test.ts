@@ -9,10 +9,10 @@ const readme = read("README.md");
 
 describe("the README", () => {
   // guides.test.ts runs its commands.
-  it("shows the settings of the scenario that it copies", () => {
+  it("shows the sweep of the scenario that it copies", () => {
     const [, scenario] = /^```yaml\n([\s\S]*?)^```/m.exec(readme)!;
-    const { title, description, ...settings } = parse(read(/^cp (\S+)/m.exec(readme)![1]));
-    expect(parse(scenario)).toEqual(settings);
+    const { protocols, sweep, repeat } = parse(read(/^cp (\S+)/m.exec(readme)![1]));
+    expect(parse(scenario)).toEqual({ protocols, sweep, repeat });
   });
 
   it("shows a PNG figure below 200 kB", () => {

@@ -64,7 +64,7 @@ export const ENCODER_CASES = {
     set: ["radio={ kind: ble }", "protocols.resonance.vector=trit5"],
   },
   "bearings-wifi": {
-    label: "Bearings, Wi-Fi",
+    label: "Bearings, ESP-NOW",
     signal: BEARINGS,
     set: ["radio={ kind: wifi }", "nodes.board=esp32", "battery=li-ion-18650"],
   },

@@ -10,7 +10,7 @@ const SITES = 10;
 const OF_ANY_FAILURE = ["weak-links", "unreachable-nodes", "startup-unfinished", "not-settled", "congestion"];
 /** The warnings that name a cause of each failure. */
 const CAUSES = {
-  delivery: [...OF_ANY_FAILURE, "flood-on-tsch", "flood-dies-out", "low-pdr", "relays-asleep", "outside-guard"],
+  delivery: [...OF_ANY_FAILURE, "flood-on-tsch", "flood-dies-out", "low-pdr", "lost", "relays-asleep", "outside-guard"],
   alignment: OF_ANY_FAILURE,
   lock: [...OF_ANY_FAILURE, "outside-guard"],
   lifetime: [...OF_ANY_FAILURE, "outside-guard"],

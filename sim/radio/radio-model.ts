@@ -78,6 +78,8 @@ export interface RadioModel<
   readonly needsAccessPoint?: true;
   /** Whether protocols that only send along routes use that link too, although they need no IP. */
   prefersAccessPoint?(spec: Spec): boolean;
+  /** The data rate that a summary states beside the radio's name. */
+  statedRate?(settings: Settings): string;
   /** Set if sleeping nodes attach to a parent, which real stacks limit. */
   readonly hasChildren?: true;
   /** Set if it has the channels 11 to 26, which can be jammed and fade apart. */

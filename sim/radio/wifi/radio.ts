@@ -338,6 +338,7 @@ export const wifi = defineRadio({
   medium: wifiMedium,
   carriesStreams: true,
   needsAccessPoint: true,
+  statedRate: ({ rate }) => rate,
   prefersAccessPoint: (spec) => spec.prefersAccessPoint === true,
   bootBeforeSample,
   linkFacts: ({ sleep, isAlwaysOn }, node, usesAccessPoints) => ({

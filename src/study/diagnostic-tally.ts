@@ -32,9 +32,9 @@ const COMPANY_CODES: readonly DiagnosticCode[] = [
   "bypassed-by-own-mac",
 ];
 
-/** A level may depend on the question through `unsound` or the reason `trickle`, so those must not be merged away. */
-const subjectOf = ({ code, level, path, values: { unsound = "", reason } }: Diagnostic) =>
-  `${code} ${level} ${path}${unsound}${reason === "trickle" ? reason : ""}`;
+/** A level may depend on the question through `unsound` or the reason `trickle`, so those must not be merged away, nor a `cause`. */
+const subjectOf = ({ code, level, path, values: { unsound = "", cause = "", reason } }: Diagnostic) =>
+  `${code} ${level} ${path}${unsound}${cause}${reason === "trickle" ? reason : ""}`;
 
 export class DiagnosticTally {
   /** By the arm's key, then by what the diagnostic is about. */

@@ -11,6 +11,10 @@ export type ProtocolFile = ModulePath | { from: string } | { program: unknown } 
 /** The same with its own settings, or one that the option `protocols` supplies. */
 export type CustomProtocol = ModulePath | { kind?: never; [setting: string]: unknown } | null | undefined;
 
+/** Plain data in which no part is `unknown`, or an unconstrained type parameter. */
+export type KnownValue = string | { readonly [key: string]: KnownPart };
+type KnownPart = KnownValue | number | boolean | null | undefined | readonly KnownPart[];
+
 /**
  * A type that `Given` fits unless it has a key or a word that `Expected` lacks. Unlike `Expected` itself, it admits what the compiler
  * cannot know, such as a `string` for a kind or a `Record<string, unknown>` for a section.

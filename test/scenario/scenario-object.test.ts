@@ -38,6 +38,9 @@ const RELEASED = [
   `<T extends object>(changes: T) => loadScenario({ duration: "1 h", ...changes })`,
   "<T extends string>(radio: T) => loadScenario({ radio })",
   "<T,>(threshold: T) => loadScenario({ protocols: { resonance: { threshold } } })",
+  "<T,>(sensor: T) => loadScenario({ sensor })",
+  "loadScenario({ protocols: { mqtt: { own: 3 } } }, { protocols: { mqtt: untyped } })",
+  "sweep(flag ? loadScenario(word) : { seed: 1 }); sweep(flag ? word : loadScenario(word)); hunt(flag ? record : { seed: 1 })",
   "const source: Parameters<typeof loadScenario>[0] = record; loadScenario(source)",
   "const load: (source: ScenarioSource) => unknown = loadScenario; Promise.resolve(word).then(loadScenario)",
 ];
@@ -54,7 +57,11 @@ const TYPOS = Object.entries({
   mqqt: `{ protocols: ["mqqt"] }`,
 });
 
-const uses = (object: string) => [`loadScenario(${object})`, `const one: ScenarioObject = ${object}; sweep(one)`];
+const uses = (object: string) => [
+  `loadScenario(${object})`,
+  `sweep(${object}, { workers: 1 })`,
+  `const one: ScenarioObject = ${object}; sweep(one)`,
+];
 const VALID = [...shipped, ...SHORT_FORMS_AND_MODULES].flatMap(uses);
 const THREE_TYPOS = ["loadScenario", "sweep", "hunt", "train"].map(
   (call) => `${call}({ nodez: { count: 6 }, radio: "ieee80215", protocols: { resonance: { treshold: 0.1 } } })`,

@@ -3,6 +3,7 @@ import { availableParallelism } from "node:os";
 import { answerText } from "../../../reports/answer/terminal.ts";
 import type { CheckedSource, LoadedScenario, ScenarioSource } from "../../platform/node/load-scenario.ts";
 import { QuestionError } from "../../run/input-error.ts";
+import type { KnownValue } from "../../scenario/object-check.ts";
 import { type SweepOptions, toThreadRequest } from "../sweep/index.ts";
 import { huntAnswer } from "./answer.ts";
 import type { HuntFinding, HuntResult } from "./findings.ts";
@@ -50,6 +51,11 @@ export class HuntError extends Error {
   }
 }
 
+/** With protocols of your own, which may have any name and settings, the scenario is checked only at run time. */
+export function hunt(
+  scenario: ScenarioSource | LoadedScenario,
+  options: HuntOptions & { protocols: object },
+): Promise<HuntResult>;
 /**
  * Runs a scenario's protocols in small networks with random seeds, faults and settings, in worker threads, and shrinks what fails. Returns
  * what `resonance hunt --json` prints.
@@ -57,10 +63,11 @@ export class HuntError extends Error {
  * @throws {HuntError} if a run failed
  * @throws {ScenarioError | FolderError | QuestionError} for an invalid scenario, `out` or other option
  */
-export async function hunt<const Source extends ScenarioSource | LoadedScenario>(
-  scenario: CheckedSource<Source>,
-  options: HuntOptions = {},
-): Promise<HuntResult> {
+export function hunt<const Source extends KnownValue>(
+  scenario: CheckedSource<Source, ScenarioSource | LoadedScenario>,
+  options?: HuntOptions,
+): Promise<HuntResult>;
+export async function hunt(scenario: ScenarioSource | LoadedScenario, options: HuntOptions = {}): Promise<HuntResult> {
   const { runs = Number.MAX_SAFE_INTEGER, workers = availableParallelism(), shard = { part: 1, of: 1 } } = options;
   const { timeS = options.runs === undefined ? DEFAULT_TIME_S : Infinity, throws = true } = options;
   const isWithin = (value: number, low: number, high = Infinity) =>
@@ -76,7 +83,7 @@ export async function hunt<const Source extends ScenarioSource | LoadedScenario>
   ].find(Boolean);
   if (problem) throw new QuestionError(`The option ${problem}.`);
   const plan = { ...options, runs, timeS, shard, workers: Math.min(workers, Math.ceil(runs / shard.of)) };
-  const result = await runHunt(toThreadRequest(scenario as Source, options), plan);
+  const result = await runHunt(toThreadRequest(scenario, options), plan);
   if (result.runs > 0 && result.refused === result.runs) throw new QuestionError(result.warnings[0]);
   if (throws && result.findings.length > 0) throw new HuntError(result);
   return result;

@@ -3,6 +3,7 @@ import type { CheckedSource, LoadOptions, ScenarioSource } from "../../platform/
 import { resolveSource, ScenarioError } from "../../platform/node/load-scenario.ts";
 import { changesOf } from "../../platform/node/user-modules/protocol-objects.ts";
 import { inputErrorLines, QuestionError } from "../../run/input-error.ts";
+import type { KnownValue } from "../../scenario/object-check.ts";
 import type { Training } from "./answer.ts";
 import { writeModelFiles } from "./model-files.ts";
 import type { FitOptions } from "./train-threads.ts";
@@ -22,14 +23,17 @@ export interface TrainOptions extends Omit<LoadOptions, "seed"> {
   readonly signal?: AbortSignal | undefined;
 }
 
+/** With protocols of your own, which may have any name and settings, the scenario is checked only at run time. */
+export function train(source: ScenarioSource, options: TrainOptions & { protocols: object }): Promise<Training>;
 /**
  * Trains each encoder of kind `trained` in worker threads, and writes its `model`. Returns what `resonance train --json` prints.
  * @throws {ScenarioError | QuestionError} for an invalid scenario; or a missing back end, or a `model` that cannot be written
  */
-export async function train<const Source extends ScenarioSource>(
+export function train<const Source extends KnownValue>(
   source: CheckedSource<Source>,
-  options: TrainOptions = {},
-): Promise<Training> {
+  options?: TrainOptions,
+): Promise<Training>;
+export async function train(source: ScenarioSource, options: TrainOptions = {}): Promise<Training> {
   const { directory, protocols, set = [], backend = "wasm", workers, onProgress, signal } = options;
   if (!["wasm", "js", "native"].includes(backend)) throw new QuestionError("backend must be wasm, js or native.");
   if (workers !== undefined && !(Number.isInteger(workers) && workers >= 1))
@@ -37,7 +41,7 @@ export async function train<const Source extends ScenarioSource>(
   // Every run imports this file, and few train.
   const { trainModels } = await import("./train-job.ts");
   const request = {
-    ...resolveSource(source as Source, directory),
+    ...resolveSource(source, directory),
     seed: undefined,
     set: [...changesOf(protocols), ...set],
   };

@@ -1,7 +1,7 @@
 /** Public API for loading a scenario from a file, a string or an object. All problems are reported in one error. */
 import { isAbsolute, join } from "node:path";
 import { stringify } from "yaml";
-import type { SpellChecked } from "../../scenario/object-check.ts";
+import type { KnownValue, SpellChecked } from "../../scenario/object-check.ts";
 import { problemAt, type ScenarioProblem } from "../../scenario/problem.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import type { ScenarioObject } from "../../scenario/scenario-object.ts";
@@ -24,12 +24,16 @@ export class ScenarioError extends Error {
 /** The path of a scenario file, its YAML text, or an object with the same keys and values as the YAML. */
 export type ScenarioSource = string | { readonly text: string } | { readonly [setting: string]: unknown };
 
-/** A source whose names the compiler checks against {@link ScenarioObject}. The first branch also serves inference and completion. */
-export type CheckedSource<Source> = ScenarioSource extends Source
-  ? Source | ScenarioObject
-  : NoInfer<
-      SpellChecked<Source, string | { text?: string } | ScenarioObject | { [Key in keyof LoadedScenario]: unknown }>
-    >;
+/**
+ * A source whose names the compiler checks against {@link ScenarioObject}. For an argument that is no {@link KnownValue}, `Source` is
+ * inferred as that bound, and the first branch leaves it unchecked. That branch also serves inference and completion.
+ */
+export type CheckedSource<Source, Unchecked = ScenarioSource> = KnownValue extends Source
+  ? (Source & Unchecked) | Unchecked | ScenarioObject
+  :
+      | string
+      | Exclude<Unchecked, ScenarioSource>
+      | NoInfer<SpellChecked<Source, string | { text?: string } | ScenarioObject>>;
 
 /** Overrides for a scenario. */
 export interface LoadOptions {
@@ -49,17 +53,20 @@ export interface LoadedScenario extends OpenedScenario {
   readonly request: Request;
 }
 
+/** With protocols of your own, which may have any name and settings, the scenario is checked only at run time. */
+export function loadScenario(source: ScenarioSource, options: LoadOptions & { protocols: object }): LoadedScenario;
 /**
  * Reads and validates a scenario and its input files. Paths in a scenario file are relative to that file.
  * @throws {ScenarioError} with all problems, including unreadable files
  */
-export function loadScenario<const Source extends ScenarioSource>(
+export function loadScenario<const Source extends KnownValue>(
   source: CheckedSource<Source>,
-  options: LoadOptions = {},
-): LoadedScenario {
+  options?: LoadOptions,
+): LoadedScenario;
+export function loadScenario(source: ScenarioSource, options: LoadOptions = {}): LoadedScenario {
   const { directory, seed, set = [], protocols } = options;
   const request: Request = {
-    ...resolveSource(source as Source, directory),
+    ...resolveSource(source, directory),
     seed,
     set: [...changesOf(protocols), ...set],
   };

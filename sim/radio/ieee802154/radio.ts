@@ -83,7 +83,17 @@ export const ieee802154 = defineRadio({
   fixedChannel: ({ listening, channel }) => (modeOf(listening).mac ? undefined : (channel ?? DEFAULT_CHANNEL)),
   advice: {
     influentialSettings,
-    remedies: () => ({ receiversOn: { setting: "radio.leaves", value: "lpl" }, dutyCycling: "radio.listening: lpl" }),
+    remedies: ({ listening }) => ({
+      receiversOn: {
+        setting: "radio.leaves",
+        // A bare `lpl` has the default interval and no steering, which can cost most of the lifetime.
+        value:
+          listening.kind === "lpl"
+            ? `{ kind: lpl, interval: ${listening.interval / 1000} ms, phase: ${listening.phase} }`
+            : "lpl",
+      },
+      dutyCycling: "radio.listening: lpl",
+    }),
     useCases: [{ name: "IEEE 802.15.4", board: "nrf52840", carries: () => true }],
   },
 });

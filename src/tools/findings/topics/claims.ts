@@ -34,13 +34,13 @@ const EVIDENCE: { readonly [claim: number]: (values: Values, results: Results) =
   1: ([[most]]) =>
     `Three of its six texts are events, which leaves at most ${whole(most)} %. With MiniLM, it saves ${DEMO_PERCENT} %.†`,
   6: ([[oracle, levels, , , tuned, deadband], [, , , , tunedMissed]]) =>
-    `The benchmark saves ${whole(oracle)} %, but it has only two sentences, which the ground truth chooses: dropping exact repeats saves the same. Given the readings as sentences ("Vibration 50.2 Hz"), MiniLM misses every anomaly at the published threshold. Tuned on one half, it saves ${whole(tuned)} % of the other, and misses ${formatTwoDigits(tunedMissed)} % of the anomalies. A deadband saves ${whole(deadband)} %, and misses none. Resonance saves ${whole(levels)} % with our encoder for numbers, tuned on all samples.`,
+    `The benchmark saves ${whole(oracle)} %, but it has only two sentences, one for normal readings and one for known anomalies. Dropping exact repeats saves the same. Given the readings as sentences ("Vibration 50.2 Hz"), MiniLM misses every anomaly at the published threshold. With a threshold tuned on half the readings, it saves ${whole(tuned)} % on the other half, and misses ${formatTwoDigits(tunedMissed)} % of the anomalies. A deadband saves ${whole(deadband)} %, and misses none. Resonance saves ${whole(levels)} % with our encoder for numbers, tuned on all samples.`,
   7: ([[anomalies, packets]]) =>
     `Its benchmark has ${count(anomalies)} separate anomalies to report, and sends ${count(packets)} packets.`,
   8: ([[published, , trits]]) =>
-    `${formatTwoDigits(-published)} % more by its own result file; ${formatTwoDigits(trits)} % less with ternary vectors and real headers.`,
+    `Its own result file has ${formatTwoDigits(-published)} % more bytes than MQTT. With ternary vectors and real headers, Resonance sends ${formatTwoDigits(trits)} % less.`,
   10: ([[formula, alwaysOn, dutyCycled, sleepy]]) =>
-    `Its own energy formula gives ${formatTwoDigits(formula)} times as long. Simulated: ${alwaysOn.toFixed(1)} times if the radio always listens, ${dutyCycled.toFixed(1)} times if it checks the channel every 125 ms, and ${sleepy.toFixed(1)} times if it sleeps between its messages. [The findings](../findings.md#the-published-benchmark) tune it, and split the gain between transport and filter.`,
+    `Its own energy formula gives ${formatTwoDigits(formula)} times as long. Without tuning, we simulate ${alwaysOn.toFixed(1)} times if the radio always listens, ${dutyCycled.toFixed(1)} times if it checks the channel every 125 ms, and ${sleepy.toFixed(1)} times if it sleeps between its messages. [Tuned, it gains more](../findings.md#the-published-benchmark), and so does MQTT-SN with a deadband.`,
   14: ([[threeHops], [, alwaysOn, dutyCycled]]) =>
     `Ten nodes take ${whole(alwaysOn)} ms if their radios always listen, and ${whole(dutyCycled)} ms if they check the channel every 125 ms. On the published mesh, the published limit of three hops reaches only about ${whole(threeHops)} % of the nodes.`,
   15: ([[flood, sleepingFlood], [broker, sleepingBroker]]) =>
@@ -56,7 +56,7 @@ const EVIDENCE: { readonly [claim: number]: (values: Values, results: Results) =
   29: ([[, ternary, , , recorded]]) =>
     `${count(Math.round(recorded))} bytes for [recorded states of gpt2](../guides/language-models.md#send-real-hidden-states). Synthetic values with only three levels take ${count(Math.round(ternary))}.`,
   42: ([[, named]]) =>
-    `The cloud must decrypt what it computes on, and can then recover 90 % of the tokens from gpt2's middle layer.† Even after a secret rotation, 30 known texts identify ${whole(named)} % of the others in a list (Universal Sentence Encoder).`,
+    `The cloud must decrypt what it computes on, and can then recover 90 % of the tokens from gpt2's middle layer.† A secret rotation does not help: whoever knows 30 texts with their vectors can pick ${whole(named)} % of the other messages from a list of candidates (Universal Sentence Encoder).`,
   48: ([, [same, unrelated, after]]) =>
     `The rule pulls any two vectors together. With MiniLM, model-written paraphrases start at a cosine of ${same.toFixed(2)}, unrelated sentences at ${unrelated.toFixed(2)}, and both end at ${after.toFixed(2)}. We did not test images.`,
   51: ([[mesh, chain], [broker]]) =>
@@ -66,33 +66,33 @@ const EVIDENCE: { readonly [claim: number]: (values: Values, results: Results) =
 /** The README's table. Its sentences hold on the conditions of this page. */
 export function renderHeadlineClaims(results: Results): string {
   const [[saved]] = valuesIn(results, 6);
-  const [[, , , sleepy]] = valuesIn(results, 10);
+  const [[formula, , , sleepy]] = valuesIn(results, 10);
   const [, [, listeningMs, checkingMs]] = valuesIn(results, 14);
   const [[stateBytes]] = valuesIn(results, 28);
   const [[, , , , compressedBytes]] = valuesIn(results, 29);
-  const { vectors, words } = describeUnderstood(results);
+  const { words } = describeUnderstood(results);
   return table(
     ["[Published claim](docs/findings/claims.md)", "We find"],
     [
       [
         "The filter saves 90 % of the messages.",
-        `It saves ${whole(saved)} %, as does dropping exact repeats. Given the readings as sentences, the published filter misses every anomaly.`,
+        `**Conditionally.** It saves ${whole(saved)} % of a benchmark with only two sentences. Given the readings as sentences, it misses every anomaly.`,
       ],
       [
         "A battery lasts 10.5 times as long.",
-        `Against unfiltered MQTT, it lasts ${sleepy.toFixed(1)} times as long if the radio sleeps, and no longer if it always listens.`,
+        `**Its own formula gives ${formatTwoDigits(formula)}.** Untuned, against unfiltered MQTT, we get ${sleepy.toFixed(1)} if the radio sleeps, and no gain if it listens.`,
       ],
       [
         "The mesh is informed within 100 ms.",
-        `Ten nodes take ${whole(listeningMs)} ms if they always listen, and ${whole(checkingMs)} ms if they wake every 125 ms.`,
+        `**Conditionally.** Ten nodes take ${whole(listeningMs)} ms if they always listen, and ${whole(checkingMs)} ms if they wake every 125 ms.`,
       ],
       [
         "Random vectors align different models.",
-        `They add nothing: MiniLM still understands only ${vectors} of two other models' messages. Random words give ${words}.`,
+        `**No,** they add nothing. Random words work: two other sentence models are then understood in ${words} of their messages.`,
       ],
       [
-        "zstd shrinks a model's state 4.9 times.",
-        `It shrinks gpt2's states ${(stateBytes / compressedBytes).toFixed(2)} times.`,
+        "zstd shrinks a language model's hidden state 4.9 times.",
+        `**No.** It shrinks gpt2's ${(stateBytes / compressedBytes).toFixed(2)} times.`,
       ],
     ],
   );
@@ -121,7 +121,7 @@ ${table(["Claim", "Result", "We find"], rows)}
 
 ## Where the figures come from
 
-- \`npm run claims\` tests these claims and the others, and gives their sources and intervals. It downloads MiniLM once.
+- \`npm run claims\` tests these claims and the others, and gives their sources and intervals. It takes several minutes, and downloads MiniLM once.
 - \`npm run findings -- vector-anchors word-anchors\` measures E5 and MPNet, on the [native back end](../guides/text-encoders.md#the-native-back-end).
 - \`${studyCommand(STUDIES.published)} --full\` prints the published table beside a simulated one.
 - † We ran the published \`quick_demo.py\` at commit \`08bc97c\`. It counts ${DEMO_PERCENT} %, and then prints 67 % as fixed text.

@@ -22,7 +22,8 @@ export function yearCounter(isNewestFirst = false): YearOf {
 const MONTH = "(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[a-z]{0,6}";
 const [MM, DD] = ["(?:0[1-9]|1[0-2])", "(?:0[1-9]|[12]\\d|3[01])"];
 const ZONE = "(?: ?[AP]M\\b)?(?: ?(?:Z|UTC|GMT|[CEW]ES?T|[ECMP][SD]T|[+-]\\d\\d:?\\d\\d)\\b)?";
-const SECONDS = "\\d\\d?:\\d\\d?:\\d\\d?(?:[.,:]\\d{1,9})?";
+/** Zephyr sets microseconds off by a comma. Only the closing bracket tells them from a table's next cell. */
+const SECONDS = "\\d\\d?:\\d\\d?:\\d\\d?(?:\\.\\d{3},\\d{3}(?=\\])|[.,:]\\d{1,9})?";
 const CLOCK = `(?<clock>(?:${SECONDS}|\\d\\d?:\\d\\d|\\d\\d\\.\\d\\d\\.\\d\\d(?:\\.\\d{1,9})?)${ZONE})`;
 const THEN = "(?:[T:_\\t-]|,? {1,3}| - |\\] ?\\[| time=)";
 
@@ -83,7 +84,9 @@ function toCell(parts: { readonly [part: string]: string | undefined }, yearOf: 
   // A number after a third colon counts milliseconds, with or without leading zeros.
   const clock =
     digits?.replace(/^(..)(..)/, "$1:$2:") ??
-    parts.clock!.replace(/(?<=:\d+:\d+):(\d+)/, (_, ms: string) => `.${ms.padStart(3, "0")}`);
+    parts
+      .clock!.replace(/(?<=\.\d{3}),/, "")
+      .replace(/(?<=:\d+:\d+):(\d+)/, (_, ms: string) => `.${ms.padStart(3, "0")}`);
   if (month === undefined) return date === undefined ? clock : `${date} ${clock}`;
   const number = monthOf(month) || Number(month);
   const century = year?.length !== 2 ? "" : Number(year) < 70 ? "20" : "19";

@@ -105,8 +105,15 @@ function unrecognisedError(table: Table | undefined, head: string, fileName: str
   }
   const neither = `${fileName} is neither a log nor a known mesh file`;
   const kind = describeText(head);
+  if (table === undefined && kind === undefined && !isJson) {
+    return new LogError({
+      path: "file",
+      cause: `No table was found in ${fileName}, and no series of lines with a date or clock time`,
+      cure: `${ACCEPTED_FORMS}; in a log of messages, begin each line with such a time`,
+    });
+  }
   if (table === undefined || kind !== undefined) {
-    const what = isJson ? "JSON without a list of readings" : (kind ?? "text without a table of numbers");
+    const what = isJson ? "JSON without a list of readings" : kind;
     return new LogError({ path: "file", cause: `${neither}: it is ${what}`, cure: ACCEPTED_FORMS });
   }
   const { columns, names, first } = table;

@@ -2,6 +2,7 @@
 
 import { shellCommand } from "../../../../models/base/shell-command.ts";
 import { quotedText } from "../../../../models/base/text-table.ts";
+import { isLogLevel } from "../../../../models/data/table/log-lines.ts";
 import type { MessageLogSummary } from "../../../features/log-summary/index.ts";
 import { findGaps, isNoEvent, isSeverity, traceWarnings } from "../../recordings/models/api.ts";
 import type { DetectedTextLog } from "./detect-text-log.ts";
@@ -44,13 +45,17 @@ export function likelyEventValues({ values }: PriorityColumn): readonly string[]
   return likely.length > 0 ? likely : values.slice(0, 1);
 }
 
+/** Whether a value that is not routine names a level, by word or initial, or a priority above the lowest. */
+function isAlarming(value: string): boolean {
+  return isLogLevel(value) || /^[wef]$/i.test(value) || (isSeverity(value) && !/^(?:low|niedrig)$/i.test(value));
+}
+
 /** Asks which values of a priority column are events, with an example. */
 export function formatPriorityPrompt({ column, values }: PriorityColumn): string {
   const named = values.map((value) => quotedText(value));
   const listed = `${named.slice(0, -1).join(", ")} or ${named.at(-1)}`;
-  const example = shellCommand(
-    "--event",
-    `${column}=${values.find(isSeverity) ?? likelyEventValues({ column, values })[0]}`,
-  );
+  const likely = likelyEventValues({ column, values });
+  const alarming = likely.filter(isAlarming);
+  const example = shellCommand("--event", `${column}=${alarming.length > 0 ? alarming.join(",") : likely[0]}`);
   return `${quotedText(column)} has the values ${listed}: which of these must not be missed? Specify it with ${example}; until then missed events are not known`;
 }

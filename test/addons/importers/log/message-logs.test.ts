@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { toLogText } from "../../../../models/data/table/sample.ts";
 import { draftScenario } from "../../../../src/addons/advise/draft/draft-scenario.ts";
 import { parseEdgeList } from "../../../../src/addons/advise/mesh/parse-mesh.ts";
-import { likelyEventValues } from "../../../../src/addons/importers/api.ts";
+import { formatPriorityPrompt, likelyEventValues } from "../../../../src/addons/importers/api.ts";
 import { detectLog } from "../../../../src/addons/importers/log/detect-log.ts";
 import { detectTextLog } from "../../../../src/addons/importers/log/detect-text-log.ts";
 import { detectSensorFormat } from "../../../../src/addons/importers/log/sensor-format.ts";
@@ -180,4 +180,26 @@ describe("a log of messages", () => {
     expect(formatOf("time,text", "202603%d06%m,%t")?.time).toBe("compact");
     expect(formatOf("time,text")).toBeUndefined();
   });
+});
+
+it.each([
+  ["warning,error,info", "warning,error"],
+  ["wrn,err,inf", "wrn,err"],
+  ["FATAL,W,I", "FATAL,W"],
+  ["medium,high,low", "medium,high"],
+  ["Stop,Run", "Stop"],
+])("offers all alarming values of %s", (values, offered) => {
+  const prompt = formatPriorityPrompt({ column: "level", values: values.split(",") });
+  expect(/level=([\w,]+)/.exec(prompt)![1]).toBe(offered);
+});
+
+it("reads Zephyr's microseconds as part of the time, but not a table's next cell", () => {
+  const log = detect(logOf("[00:%m:01.123,%n00] <%l> fridge: %t"));
+  expect(log.first).toBe(`<info> fridge: ${TEXTS[0]}`);
+  expect(spanS(log)).toBeCloseTo(660.0002, 6);
+  expect(spanS(detect(logOf("2026-03-14 00:%m:01.123,%n00,%L,%t")))).toBe(660);
+});
+
+it("names the missing time in lines that have only a counter", () => {
+  expect(() => detectLog(toLogText(logOf("I (%m312) fridge: %t")), "a.log", {})).toThrow(/clock time|no times/);
 });

@@ -160,7 +160,7 @@ export const PROTOCOL_CODES = {
     level: "warning",
     cause:
       "The threshold is near or above the median distance between the texts' vectors; or it was left at its default, and most alarms are missed.",
-    remedy: "Lower `threshold`.",
+    remedy: "Sweep lower values of `threshold`, and read the missed alarms.",
   },
   "new-texts": {
     level: "warning",

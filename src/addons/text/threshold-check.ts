@@ -22,6 +22,6 @@ export function thresholdWarnings(threshold: number, encoder: Encoder, { texts }
   });
   if (medians.length === 0) return [];
   const [median, usual] = [1, USUAL_SHARE].map((share) => Number((share * Math.min(...medians)).toPrecision(2)));
-  const text = `a threshold of ${threshold} may miss events: this encoder's median distance between texts is ${median}. Compare with threshold: ${usual}.`;
+  const text = `a threshold of ${threshold} may miss events: this encoder's median distance between texts is ${median}. Sweep lower thresholds, and read the missed alarms: they can occur without this warning.`;
   return [diagnose("high-threshold", text, { path: "protocols.*.threshold", values: { threshold, usual } })];
 }

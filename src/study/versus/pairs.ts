@@ -154,11 +154,12 @@ export function findPairs<Side extends Contender>(
 
   const metric = chooseErrorMetric({ arms: ranked.map(({ arm }) => arm) }) ?? MISSED_ALARMS;
   const curves = Map.groupBy(ranked, curveOf);
+  const hasChoice = new Set(leads.map(({ arm }) => arm.filter?.value)).size > 1;
   if (standard)
     return Object.entries(rivals).flatMap(([role, rival]) => {
       if (!rival) return [];
       const other = isMqtt(rival) ? rival : matchMisses(curves.get(curveOf(rival))!, standard);
-      return { role: role as RivalRole, sides: [strongest, other], isMatched: rival === standard };
+      return { role: role as RivalRole, sides: [strongest, other], isMatched: hasChoice && rival === standard };
     });
   const match = (own: readonly Side[], rival: Side): readonly [Side, Side] =>
     matchFilters(own, curves.get(curveOf(rival))!, metric, target);

@@ -48,13 +48,13 @@ export function matchMisses<One extends Side>(sides: readonly One[], rival: Side
 
 /** The terms on which two filters of texts are compared. */
 export interface Saving {
-  /** The lead's missed alarms against its rival's; `unmatched` if they are more at every simulated setting. */
+  /** The lead's missed alarms against its rival's; `unmatched` if they are more at each of several thresholds. */
   readonly misses: "equal" | "fewer" | "more" | "unmatched" | "unknown";
   /** The lead's threshold, if that is its filter. */
   readonly threshold?: string | number;
 }
 
-/** Describes a pair. @param isMatched whether {@link matchMisses} chose the lead for this rival, from all its settings */
+/** Describes a pair. @param isMatched whether {@link matchMisses} chose the lead for this rival, from several thresholds */
 export function describeSaving([lead, rival]: readonly [Side, Side], isMatched: boolean): Saving {
   const { filter } = lead.arm;
   const threshold = filter?.path === "threshold" && { threshold: filter.value };

@@ -8,13 +8,17 @@ const withMedian = (median: number) => encoderOf((a, b) => median * [0.7, 1, 1.2
 const warningsFor = (threshold: number, encoder: object, texts = ["a", "b", "c"]) =>
   thresholdWarnings(threshold, encoder as never, { texts } as never);
 
-it("scales its warning and its advice with the encoder's distances", () => {
+it("scales its warning with the encoder's distances", () => {
   expect(warningsFor(0.35, withMedian(0.2))).toMatchObject([
     { code: "high-threshold", values: { threshold: 0.35, usual: 0.13 } },
   ]);
   expect(warningsFor(0.85, withMedian(1))).toMatchObject([{ values: { usual: 0.65 } }]);
   expect(warningsFor(0.75, withMedian(1))).toEqual([]);
   expect(warningsFor(0.13, withMedian(0.2))).toEqual([]);
+});
+
+it("advises no threshold, since it has not measured one", () => {
+  expect(warningsFor(0.35, withMedian(0.2))[0].text.match(/\d\.\d+/g)).toEqual(["0.35", "0.2"]);
 });
 
 it("is silent where a lower threshold would separate no more texts", () => {
@@ -28,7 +32,7 @@ it("is silent where a lower threshold would separate no more texts", () => {
   expect(warningsFor(0.9, withMedian(0.2), ["a"])).toEqual([]);
 });
 
-it("advises for the narrowest encoder of a list", () => {
+it("judges by the narrowest encoder of a list", () => {
   expect(warningsFor(0.35, { list: [1, 0.4, 0.2].map(withMedian) })).toMatchObject([{ values: { usual: 0.13 } }]);
 });
 

@@ -390,6 +390,10 @@ describe("texts", () => {
     expect(best([rivals[0], ...swept.slice(1)]).saving).toEqual({ misses: "unmatched", threshold: 0.2 });
   });
 
+  it("only miss more if there is one threshold", () => {
+    expect(best([rivals[0], swept[1]]).saving).toEqual({ misses: "more", threshold: 0.2 });
+  });
+
   it("claim and plot nothing without alarms", () => {
     const arms = [rival("exact", 50, null), ...curve([0.1, 80, null], [0.2, 40, null], [0.3, 1, null])];
     expect(best(arms).saving).toEqual({ misses: "unknown", threshold: 0.2 });

@@ -59,8 +59,9 @@ export function answerText(
   const method = prose(answer.method).map(style.dim);
   // Commands are not wrapped, so that they can be copied.
   const commands = answer.next.map(({ purpose, command }) => printable(`${purpose}: ${command}`));
+  const { early = [], late = [] } = Object.groupBy(others, (one) => (one.followsSections ? "late" : "early"));
   return (
-    joinParagraphs([opening, [...conclusion, ...method], ...others.map(table), ...remarks]) +
+    joinParagraphs([opening, [...conclusion, ...method], ...early.map(table), ...remarks, ...late.map(table)]) +
     joinLines([...figures, ...commands]) +
     appendix +
     joinLines(prose(answer.validation ?? "").map(style.dim))

@@ -1,4 +1,4 @@
-/** Presents explanations: tables of incident counts and of texts, then each protocol's worst incidents and their causes. */
+/** Presents explanations: a table of incident counts, each protocol's worst incidents and their causes, and the texts. */
 import { shellCommand } from "../../../models/base/shell-command.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { type Answer, createAnswer, diagramSection, listing, simpleTable } from "../../../reports/answer/answer.ts";
@@ -38,18 +38,25 @@ export function explainAnswer(protocols: readonly Explained[], names: readonly s
   const hasFindings = protocols.some(
     ({ survey }) => survey && survey.findings.length + survey.slowest.length + (survey.lost?.count ?? 0) > 0,
   );
+  const texts = textTables(protocols.map(({ protocol, texts }) => ({ name: protocol, texts })));
+  const worstFirst = protocols.toSorted((a, b) => rankOf(a) - rankOf(b));
   return createAnswer({
     tables: [
       ...(rows.length === 0 ? [] : [simpleTable("incidents", ["", ...titles], rows)]),
-      ...textTables(protocols.map(({ protocol, texts }) => ({ name: protocol, texts }))),
+      ...texts.map((table) => (hasFindings ? { ...table, followsSections: true as const } : table)),
     ],
     method: hasFindings ? "For the causes, repeat the command with the options at the end of a line below." : "",
-    sections: protocols.flatMap(({ diagram, ...one }) => {
+    sections: worstFirst.flatMap(({ diagram, ...one }) => {
       const lines = protocolLines(one, names);
       const story = lines.length === 0 ? [] : [listing(one.protocol, `${one.protocol}:`, lines)];
       return diagram === undefined ? story : [...story, diagramSection(`${one.protocol}-sequence`, diagram)];
     }),
   });
+}
+
+/** The place of a protocol's worst kind of incident in the order of reporting. */
+function rankOf({ survey }: Explained): number {
+  return Math.min(FINDINGS.length, ...(survey?.findings ?? []).map(({ kind }) => FINDINGS.indexOf(kind)));
 }
 
 function protocolLines({ survey, stories, remedies, protocol }: Explained, names: readonly string[]): string[] {

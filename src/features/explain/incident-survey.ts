@@ -238,7 +238,10 @@ export function* surveyRun(
   const undelivered = findMissedDestinations(world, messages.record, MAX_FINDINGS, onlyNode);
   const unreached = undelivered.cutOff.filter(({ node }) => !cutOff.some((one) => one.nodes.includes(node)));
   const scans = nodes.flatMap((node) => findLongestScan(world, node));
-  const deaths = nodes.flatMap((node) => findFalseDeaths(recorder, world, one, node));
+  // The end of a log is no incident of the network, although the metric counts it.
+  const deaths = nodes
+    .flatMap((node) => findFalseDeaths(recorder, world, one, node))
+    .filter((death) => !death.isAfterLastSample);
   const bursts = traffic.findBursts();
   const alarmFinding = (kind: "missed" | "late", alarm: Alarm) =>
     toFinding(kind, alarm.beginUs, alarm.node, headline(names[alarm.node]!, alarm, when), when.text(alarm.beginUs));

@@ -1,6 +1,7 @@
 // The scenario (explain-scenario.ts) is the line node-1, node-2, gateway, node-3, node-4, for 20 min. node-1's reading jumps at 300 s,
 // just after the faults below begin. A story explains one message; its `stages` divide the latency.
 import { describe, expect, it } from "vitest";
+import { answerText } from "../../../reports/answer/terminal.ts";
 import { explainAnswer } from "../../../src/features/explain/explain-answer.ts";
 import { QuestionError } from "../../../src/run/input-error.ts";
 import { explained, metricsOf } from "./explain-scenario.ts";
@@ -121,4 +122,20 @@ it.each([
   { untilUs: Number.NaN },
 ])("refuses %o", (question) => {
   expect(() => explained([], "deadband", question)).toThrow(QuestionError);
+});
+
+it("takes the silence after a log's end for no incident, unlike one that begins before it", () => {
+  const deathsOf = (...set: string[]) =>
+    explained(["duration=25 min", ...set], "mqtt", {}).survey!.counts["false death"];
+  expect(metricsOf(["duration=25 min"], "mqtt").falseDeathNotices).toBe(4);
+  expect(deathsOf()).toBe(0);
+  expect(deathsOf(withFault({ kind: "partition", who: ["node-1"], for: "30 min" }))).toBe(1);
+});
+
+it("prints missed alarms before other protocols and the texts", () => {
+  const first = [{ node: "a", atS: 0, text: "Door closed", outcome: "sent", distance: null, threshold: null }];
+  const sound = { ...explained([], "mqtt", {}), texts: { count: 1, first } as never };
+  const deaf = explained(["protocols.resonance.threshold=0.9"], "resonance", {});
+  const text = answerText(explainAnswer([sound, deaf], ["a", "b", "c", "d", "e"]));
+  expect(text).toMatch(/--protocol resonance --node a --event.*\nmqtt:.*Door closed/s);
 });

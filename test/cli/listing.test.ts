@@ -11,7 +11,7 @@ import {
   sectionPath,
 } from "../../src/features/list/catalogue-names.ts";
 import { CATALOGUES } from "../../src/features/list/catalogues.ts";
-import { kindSections, listKinds, listMatchingKinds } from "../../src/features/list/listing.ts";
+import { kindSections, listKinds, listMatchingKinds, overviewSection } from "../../src/features/list/listing.ts";
 import { lookUp } from "../../src/features/list/query.ts";
 import { settingRows } from "../../src/features/list/setting-rows.ts";
 import { builtInCatalogues } from "../../src/scenario/built-in-catalogues.ts";
@@ -87,6 +87,11 @@ describe("a listing", () => {
     );
   });
 
+  it("cuts a summary between words", () => {
+    const { lines } = overviewSection("things", { thing: { summary: "A rather longish summary." } }, 22);
+    expect(lines).toEqual(["thing  A rather …"]);
+  });
+
   it("shows the data of an entry without settings", () => {
     const board = { summary: "A board.", source: "a datasheet", supplyV: 3 };
     expect(listKinds({ board })[0]!.figures).toEqual({ supplyV: 3 });
@@ -157,6 +162,7 @@ describe("the argument of list", () => {
   it("gets a suggestion if it is misspelt", () => {
     expect(namesOf("snesors")).toBe("did you mean sensors?");
     expect(namesOf("vibratoin")).toBe("did you mean vibration?");
+    expect(namesOf("treshold")).toBe("did you mean threshold?");
     expect(namesOf("xylophone")).toBeUndefined();
   });
 

@@ -112,12 +112,13 @@ export function kindSections(catalogue: Catalogue, width: number, isBrief = fals
   });
 }
 
-/** Aligns names, each with as much of its text's first sentence as fits. A name is never cut, and a long one moves only its own text. */
+/** Aligns names, each with as many words of its text's first sentence as fit. A name is never cut, and a long one moves only its own text. */
 function itemLines(items: readonly (readonly [name: string, text: string])[], width: number): readonly string[] {
   const column = Math.max(0, ...items.map(([name]) => displayWidth(name)).filter((one) => one < width / 2));
   return items.map(([name, text]) => {
     const line = `${padEnd(name, column)}  ${text.split(/(?<!\bal)\.(?: (?=[A-Z`])|$)/u)[0]}`;
-    return truncate(line, Math.max(width, displayWidth(name) + 2));
+    const cut = truncate(line, Math.max(width, displayWidth(name) + 2));
+    return cut === line ? line : cut.replace(/ \S*…$/u, " …");
   });
 }
 

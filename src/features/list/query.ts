@@ -60,7 +60,10 @@ export function lookUp(word: string, rowsOf: ListQuery["rowsOf"] = settingRows):
   });
   if (matches.length > 0) return { ok: true, catalogues: Object.fromEntries(matches), query };
   const names = [...catalogueNames, ...Object.values(SINGULARS), ...all.flatMap(([, one]) => Object.keys(one))];
-  return { ok: false, hint: didYouMean(word, names) };
+  const settings = all
+    .flatMap(([, one]) => Object.values(one))
+    .flatMap(({ parameters = {} }) => rowsOf(parameters).flatMap(({ path }) => path.split(".")));
+  return { ok: false, hint: didYouMean(word, [...new Set([...names, ...settings])]) };
 }
 
 /** Searches the names and descriptions of kinds, settings and choices, ignoring case and hyphens. */

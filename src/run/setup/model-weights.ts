@@ -2,7 +2,7 @@
 import { canRun, modelLoadTimeS, selectProcessor } from "../../../models/accelerator/processor.ts";
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Encoder } from "../../../models/base/encoder.ts";
-import type { WeightFormat, Work } from "../../../models/base/work.ts";
+import { BITS_PER_WEIGHT, type WeightFormat, type Work } from "../../../models/base/work.ts";
 import { networkWork } from "../../../models/encoder/model-cost.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 
@@ -42,6 +42,11 @@ export function unusedAcceleratorWarnings(workOf: WorkOfNode, nodes: readonly No
   return [diagnose("accelerator-unfit", text, { path: "nodes.accelerator" })];
 }
 
+function sizeText(bytes: number): string {
+  const rounded = Number(bytes.toPrecision(3));
+  return rounded < 1e6 ? `${rounded / 1e3} kB` : `${rounded / 1e6} MB`;
+}
+
 /**
  * Warns where a network is too large for a processor that would keep a smaller one.
  * @param path the setting that decides its size
@@ -55,7 +60,7 @@ export function reloadWarnings(workOf: WorkOfNode, nodes: readonly NodeSpec[], p
     const [modelBytes, keptBytes] = [work.modelBytes ?? 0, processor.models?.keptBytes ?? 0];
     const loadS = modelLoadTimeS(modelBytes, processor);
     if (keptBytes === 0 || loadS === 0) continue;
-    const text = `the processor holds only ${keptBytes} of the model's ${modelBytes} bytes, so it needs external memory, and ${Number(loadS.toPrecision(3))} s for each sample to load them. Use a smaller model, or another accelerator.`;
+    const text = `the ${BITS_PER_WEIGHT[work.weights]}-bit weights of the model's layers take ${sizeText(modelBytes)}, and the processor holds only ${sizeText(keptBytes)}, so it needs external memory, and ${Number(loadS.toPrecision(3))} s for each sample to load them. Use a smaller model, or another accelerator.`;
     return [diagnose("weights-reloaded", text, { path, values: { modelBytes, keptBytes, loadS } })];
   }
   return [];

@@ -1,4 +1,4 @@
-title: Sensors with separately trained encoders
+title: Sensors with rotated copies of one encoder
 description: >
   What does it cost if sensors do not share an encoder? In `resonance-unaligned`, messages arrive, and the gateway misreads them.
   In `resonance-aligned`, each sensor first sends 192 anchors, from which the gateway solves for a rotation (Procrustes alignment).

@@ -16,8 +16,18 @@ import {
   type GroupDecision,
   isEligible,
 } from "../conclusion/index.ts";
+import { diagnosticsOfArms } from "../diagnostics.ts";
 import { runAsStudy } from "../single-run-study.ts";
-import { hasFind, isLaterQualityUnknown, omitPaths, ownSettings, type Parameters, parametersOf } from "../study.ts";
+import {
+  type Arm,
+  hasFind,
+  isLaterQualityUnknown,
+  omitPaths,
+  ownSettings,
+  type Parameters,
+  parametersOf,
+  type Study,
+} from "../study.ts";
 import { type Claim, type Contrast, chooseAspects, contrast, findClaim, type PairRule } from "./claim.ts";
 import { type ArmFooting, findUnlike, footingOf } from "./footing.ts";
 import { findObjection, type Objection } from "./objection.ts";
@@ -32,6 +42,8 @@ export interface VersusSide {
   readonly footing: ArmFooting;
   /** Present if it reads its charge, and its quality was measured on full batteries. */
   readonly isLaterQualityUnknown?: true;
+  /** Present if a warning says that start-up moves its figures. */
+  readonly includesStartup?: true;
 }
 
 /** The lead and one rival, at one combination of factors. */
@@ -72,7 +84,7 @@ interface PlacedPair extends Pair {
 }
 
 /** With a question, the chosen settings are compared; without one, only simulated settings are. */
-function listPairs({ study, groups, isAsked, matching }: Decision, comparison: StudyComparison): PlacedPair[] {
+export function listPairs({ study, groups, isAsked, matching }: Decision, comparison: StudyComparison): PlacedPair[] {
   if (isAsked)
     return groups.flatMap((group) => {
       const contenders = group.entries.map((entry) => ({ arm: entry.quoted, entry }));
@@ -103,6 +115,13 @@ function ruleOf({ sides, group }: PlacedPair, { method, isSequential, question }
   return { method, margin, ...(isSequential && outcome === "open" && { openMetric: question.objective.metric }) };
 }
 
+/** A drift has the same code, but its cause is not known. */
+function includesStartup(study: Study, arm: Arm): boolean {
+  return diagnosticsOfArms(study, [arm]).some(
+    ({ code, level, values }) => code === "not-settled" && level === "warning" && values.reason !== "drift",
+  );
+}
+
 function comparePair(
   { study, rule, isAsked }: Decision,
   pair: PlacedPair,
@@ -117,6 +136,7 @@ function comparePair(
       settings,
       footing: footingOf(study, simulatedOf(side)),
       ...(isLaterQualityUnknown(arm) && { isLaterQualityUnknown: true }),
+      ...(includesStartup(study, simulatedOf(side)) && { includesStartup: true }),
     };
   };
   const [lead, rival] = sides.map(describe);
@@ -130,6 +150,7 @@ function comparePair(
   const objection = findObjection(study, sides);
   const claim = mayHideMisses ? undefined : findClaim([contrasts, reversed], objection);
   const [own, other] = (claim?.subject ? sides.toReversed() : sides).map(({ entry }) => entry);
+  const isSettled = !lead.includesStartup && !rival.includesStartup;
   const miss = own && isEligible(other!) && findWorstMiss(own);
   return {
     factors,
@@ -146,7 +167,7 @@ function comparePair(
       !objection && claim && claim.main.outcome !== "alike" ? advantageOf(claim) : undefined,
     ),
     hasUnequalRadios: findDifferences(study, simulatedOf(sides[0]), simulatedOf(sides[1])).includes("radio settings"),
-    isInAnswer: !saving && !objection && claim !== undefined && isAnswered(pair, claim),
+    isInAnswer: !saving && !objection && isSettled && claim !== undefined && isAnswered(pair, claim),
   };
 }
 

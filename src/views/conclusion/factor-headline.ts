@@ -18,7 +18,6 @@ import {
   isLongestLife,
   leadersKey,
   mergeProtocols,
-  needsLongerRuns,
   splitStretches,
   statusOf,
 } from "../../study/conclusion/index.ts";
@@ -29,6 +28,7 @@ import { joinList } from "../protocols/metric-text.ts";
 import { SettingNames } from "../study/setting-names.ts";
 import { atPlace, FORMS, MAX_ANSWER_LINES } from "./answer-forms.ts";
 import { barringFigure, objectiveSlots, spanText } from "./entry-text.ts";
+import { withObjections } from "./ranking-caveat.ts";
 import { remedyLine } from "./remedy-text.ts";
 
 /** The answer mentions untried values beside a boundary from this share of it on, which is twice the precision of `find`. */
@@ -57,10 +57,24 @@ export function settingHeadline(decision: Decision): readonly string[] {
   );
 }
 
+/** Whether the decision at a point leaves open that an entry becomes eligible. */
+const mayQualify = ({ group, entry }: Pick<FactorPoint, "group" | "entry">): boolean =>
+  entry.state === "doubt" && group.outcome !== "none";
+
+/** Only certain misses show that no value meets the limits, so the others then count as borderline. */
+function withDoubts(series: FactorSeries): FactorSeries {
+  if (series.points.some(({ status }) => status === "met")) return series;
+  const points = series.points.map(
+    (point): FactorPoint =>
+      point.status === "missed" && mayQualify(point) ? { ...point, status: "borderline" } : point,
+  );
+  return { ...series, points };
+}
+
 /** For each series its boundary, and then what is in doubt. */
 function limitLines(all: readonly FactorSeries[], decision: Decision): readonly string[] {
   const [names, settings] = [new ArmNames(decision.study), new SettingNames(decision.study)];
-  return all.flatMap((series) => {
+  return all.map(withDoubts).flatMap((series) => {
     const places = [names.values(series.others), hasRivals(decision) ? names.protocol(series.protocol) : ""];
     const failed = valuesWith("failed", series, settings);
     const hasResults = series.points.some(({ status }) => status !== "failed");
@@ -147,14 +161,23 @@ function leaderLines({ path, others, points }: FactorSeries, { study, rule }: De
   const place = names.values(others);
   const placeOf = ({ value }: FactorPoint): string => settings.phrase(path, value);
   const nameOf = ({ leaders }: FactorPoint): string => joinList(leaders.map((one) => names.protocol(one)));
+  const ranking = (line: string, some: readonly FactorPoint[]): string =>
+    withObjections(
+      line,
+      some.map(({ group }) => group),
+      study,
+    );
   const isInDoubt = ({ leaders, group }: FactorPoint): boolean =>
     group.entries.some((entry) => leaders.includes(entry.arm.protocol) && statusOf(entry) !== "met");
+  const isOpen = ({ leaders, group }: FactorPoint): boolean =>
+    leaders.length === 0 && group.entries.some((entry) => mayQualify({ group, entry }));
   const isWon = (point: FactorPoint): boolean =>
     point.leaders.length === 1 && !isInDoubt(point) && (point.group.outcome === "winner" || rule.method === "none");
   const stretches = splitStretches(
     points,
     (point) =>
-      isInDoubt(point) || `${leadersKey(point)} ${isWon(point)} ${point.group.contender?.isLaterQualityUnknown}`,
+      isInDoubt(point) ||
+      `${leadersKey(point)} ${isWon(point)} ${isOpen(point)} ${point.group.contender?.isLaterQualityUnknown}`,
   );
   const [last, next] = [stretches[0].at(-1)!, stretches.at(-1)![0]];
   const isOpenBetween = stretches.slice(1, -1).every(([point]) => point.leaders.length > 1 || isInDoubt(point));
@@ -168,18 +191,18 @@ function leaderLines({ path, others, points }: FactorSeries, { study, rule }: De
       value: placeOf(last),
       other: placeOf(next),
     };
-    return [atPlace([place], isByLife ? FORMS.lastsLongerUpTo(slots) : FORMS.winsUpTo(slots))];
+    return [atPlace([place], ranking(isByLife ? FORMS.lastsLongerUpTo(slots) : FORMS.winsUpTo(slots), points))];
   }
   const lineOf = (some: readonly FactorPoint[]): string => {
     const [{ leaders }] = some;
     const slots = { ...objectiveSlots(objective), name: nameOf(some[0]) };
     const { contender } = some[0].group;
     if (contender?.isLaterQualityUnknown) return FORMS.laterUnknown({ name: names.protocol(contender.arm.protocol) });
-    if (leaders.length === 0) return some[0].group.entries.some(needsLongerRuns) ? FORMS.nearLimit() : FORMS.noLeader();
+    if (leaders.length === 0) return isOpen(some[0]) ? FORMS.nearLimit() : FORMS.noLeader();
     if (isInDoubt(some[0])) return FORMS.nearLimit();
-    if (leaders.length === 1) return isWon(some[0]) ? FORMS.leads(slots) : FORMS.pending();
+    if (leaders.length === 1) return isWon(some[0]) ? ranking(FORMS.leads(slots), some) : FORMS.pending();
     return some.every(({ group }) => group.leaders.length === leaders.length)
-      ? FORMS.share(slots)
+      ? ranking(FORMS.share(slots), some)
       : FORMS[classifyLeaders(some)](slots);
   };
   return stretches.map((some) => atPlace([place, spanText(placeOf(some[0]), placeOf(some.at(-1)!))], lineOf(some)));

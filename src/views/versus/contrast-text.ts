@@ -30,6 +30,9 @@ const CHANGES: { readonly [aspect in Aspect]?: readonly [string, string, string]
   messages: ["as many", "more", "fewer"],
 };
 
+/** Whether a contrast is of a cost, which can lack a ratio, as where one side sends nothing. */
+export const isCost = ({ aspect }: Contrast): boolean => aspect in CHANGES;
+
 /** "2.2 times as long", "34 % longer" or "95 % fewer", for a cost with a ratio. */
 function changeText({ aspect, ratio }: Contrast): string {
   const [multiple, more, less] = CHANGES[aspect]!;

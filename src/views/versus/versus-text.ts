@@ -13,7 +13,7 @@ import { metricNoun } from "../conclusion/entry-text.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 import { capital, joinList } from "../protocols/metric-text.ts";
 import { type SummaryColumn, summaryColumn } from "../summary/columns.ts";
-import { clauseText, intervalText, outcomeText, predicateText, rangeText } from "./contrast-text.ts";
+import { clauseText, intervalText, isCost, outcomeText, predicateText, rangeText } from "./contrast-text.ts";
 import { footingText, sentText } from "./footing-text.ts";
 import { objectionText } from "./objection-text.ts";
 import { misreadText, repeatsText, savingText } from "./saving-text.ts";
@@ -164,7 +164,9 @@ function sentence(pair: VersusPair, context: Context, previous?: VersusPair): st
     misread && `${price || missedLimit ? "and" : "but"} ${misread} of its texts are misread`,
     unknown.length > 0 && `${price ? "and" : "but"} the later quality of ${joinList(unknown)} is not known`,
   ];
-  return `${parts.filter(Boolean).join(", ")}.`;
+  const starting = sides.flatMap((side) => (side.includesStartup ? context.names.protocol(side.protocol) : []));
+  const caveat = starting.length > 0 ? `; the figures include the start-up of ${joinList(starting)}` : "";
+  return `${parts.filter(Boolean).join(", ")}${caveat}.`;
 }
 
 /** What each side of a pair uses that the other does not. */
@@ -246,6 +248,11 @@ const LABELS: { readonly [aspect in Aspect]?: string } = {
   pdr: "Delivered (PDR)",
 };
 
+/** A failure shows in the qualities, so they are still compared. Another link changes them as it does the costs. */
+function isWithheld(contrast: Contrast, { objection, unlike }: VersusPair): boolean {
+  return objection !== undefined && (isCost(contrast) || (unlike.includes("link") && contrast.aspect !== "saved"));
+}
+
 /** The lead beside at most two rivals, with a row for each metric. */
 function headToHead(all: readonly VersusPair[], context: Context): Table {
   const { study, names, columnOf } = context;
@@ -267,7 +274,7 @@ function headToHead(all: readonly VersusPair[], context: Context): Table {
         ...contrasts.map((one) => figure(one?.values[1])),
         figure(values[0]),
         ...contrasts.map((one, i) =>
-          pairs[i].objection && one?.ratio ? "not compared" : outcomeText(one, columnOf(metric)),
+          one && isWithheld(one, pairs[i]) ? "not compared" : outcomeText(one, columnOf(metric)),
         ),
       ],
     };

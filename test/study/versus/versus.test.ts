@@ -1,6 +1,7 @@
 /** The comparison of MQTT and Resonance, on made studies. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { chooseAnswerFigure } from "../../../src/features/plot/answer-figure.ts";
 import { savingFigure } from "../../../src/features/plot/saving-figure.ts";
 import { compareStudy } from "../../../src/study/comparison.ts";
@@ -246,6 +247,46 @@ describe("a gain", () => {
     expect(text.includes("radio.link: access-point")).toBe(cause === "link");
     const { marks } = chooseAnswerFigure(concludeStudy(studyWith(arms, parts)));
     expect(marks.map(({ isFaded }) => isFaded)).toEqual([1, 0].map((side) => failing.includes(side)));
+  });
+
+  it.each([1, 2, 5])("is qualified in each answer across links, for %i sites", (length) => {
+    const sites = ["line", "grid", "ring", "star", "tree"].slice(0, length);
+    const arms = sites.flatMap((topology) => armsOf({}).map((one) => ({ ...one, circumstances: { topology } })));
+    const parts = { verdict: { by: "lifetime" }, axes: [axisOf("topology", sites, false)] };
+    const namesLinks = (radio) =>
+      writeAnswer(concludeStudy(studyWith(arms, { ...parts, radio }))).map((line) => line.includes("links"));
+    expect(new Set(namesLinks("wifi"))).toEqual(new Set([true]));
+    expect(namesLinks("ieee802154")).not.toContain(true);
+  });
+
+  it("has no change in a cost of zero, or in a quality across links", () => {
+    const withheld = (own, parts) =>
+      textOf(armsOf(own, misses(0)), parts).tables[0].groups[0].rows.flatMap(({ id, cells }) =>
+        cells.at(-1) === "not compared" ? id : [],
+      );
+    const mute = withheld({ ...misses(100), updates: 0 });
+    expect(mute).toContain("updates");
+    expect(mute).not.toContain("nrmse");
+    expect(withheld(misses(0), { radio: "wifi" })).toContain("nrmse");
+  });
+
+  it("is not drawn for a second Resonance that fails", () => {
+    const arms = [...armsOf({}), arm("lossy", { days: 200, pdr: 0.6 }, RESONANCE)];
+    const { marks } = chooseAnswerFigure(concludeStudy(studyWith(arms)));
+    expect(marks.map(({ isFaded }) => isFaded)).toEqual([false, false, true]);
+  });
+
+  it.each([
+    ["connecting", 0, true],
+    ["connecting", 2, false],
+    ["drift", 0, false],
+  ])("names the start-up after a warning of %s for arm %i: %s", (reason, at, isNamed) => {
+    const arms = [...armsOf({}), arm("coap", { days: 50 })];
+    const diagnostics = [diagnose("not-settled", "", { values: { reason, arms: [studyWith(arms).arms[at].id] } })];
+    for (const verdict of [undefined, { by: "lifetime" }]) {
+      const { lines } = textOf(arms, { diagnostics, verdict });
+      expect(lines.join().includes("start-up of MQTT")).toBe(isNamed);
+    }
   });
 
   it.each([

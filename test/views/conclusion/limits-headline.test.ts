@@ -41,6 +41,16 @@ it("tells proof, doubt and failure apart", () => {
   ]);
 });
 
+it("rules out every value only if none is in doubt", () => {
+  const answer = (alarms) => {
+    const arms = [5, 40].map((n, i) => armOf("a", alarms[i], { circumstances: { "nodes.count": n } }));
+    return writeHeadline(decide(arms, 3, { axes: [axisOf("nodes.count", [5, 40], false)] }));
+  };
+  const setting = "number of nodes";
+  expect(answer([11, 30])).toEqual([FORMS.noCertainValue({ setting, value: "5" }), FORMS.moreSeeds({ value: "6" })]);
+  expect(answer([20, 30])).toEqual([FORMS.none({ setting, name: "5", figure: "20 false alarms" })]);
+});
+
 it("needs no objective", () => {
   const world = () => ({ falseAlarms: 0, samples: 0, expectedDeliveries: 0, deliveries: 0 });
   const decision = decide([armOf("a", 0, { world })]);

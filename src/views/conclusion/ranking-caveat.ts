@@ -1,0 +1,27 @@
+/** Qualifies a ranking that shows no gain, within its sentence, since a headline is read alone. */
+
+import { type GroupDecision, isEligible } from "../../study/conclusion/index.ts";
+import type { Study } from "../../study/study.ts";
+import { objectionBetween } from "../../study/versus/objection.ts";
+import { ArmNames } from "../protocols/arm-names.ts";
+import { joinList } from "../protocols/metric-text.ts";
+
+/** Ends a sentence that ranks some groups with the objections between their best two entries, if there are any. */
+export function withObjections(sentence: string, groups: readonly GroupDecision[], study: Study): string {
+  const names = new ArmNames(study);
+  const clauses = groups.flatMap(({ entries }) => {
+    const pair = [...entries.filter(isEligible), ...entries.filter((one) => !isEligible(one))];
+    const objection = pair.length > 1 && objectionBetween(study, pair[0], pair[1]);
+    if (!objection) return [];
+    if (objection.cause === "link") return "the protocols use different links";
+    // The ranking has already counted the failure of a side that cannot win.
+    const failing = objection.failing.map((at) => pair[at]).filter(isEligible);
+    if (failing.length === 0) return [];
+    const subject = joinList(failing.map(({ arm }) => names.protocol(arm.protocol)));
+    return `${subject} ${failing.length > 1 ? "lose" : "loses"} too many ${objection.cause === "pdr" ? "messages" : "alarms"}`;
+  });
+  if (clauses.length === 0) return sentence;
+  const distinct = [...new Set(clauses)];
+  const scope = clauses.length < groups.length || distinct.length > 1 ? "in some cases " : "";
+  return `${sentence.slice(0, -1)}, but ${scope}${joinList(distinct)}.`;
+}

@@ -49,7 +49,8 @@ export const SETUP_CODES = {
   },
   "weak-links": {
     level: "warning",
-    cause: "Only links that lose most long frames connect some nodes.",
+    cause:
+      "Some nodes are connected only by links on which most single attempts with a long frame fail. Retries may still deliver their messages.",
     remedy: "Move them closer, or add relays or gateways.",
   },
   unmeasurable: {
@@ -59,7 +60,7 @@ export const SETUP_CODES = {
   },
   "former-range": {
     level: "warning",
-    cause: "Some nodes are in range only with a CCA threshold that the board cannot be set to.",
+    cause: "Some nodes are in range, or on good links, only with a CCA threshold that the board cannot be set to.",
     remedy: "Move them closer, raise `radio.txPower`, or write that threshold.",
   },
   "cca-below-board": {

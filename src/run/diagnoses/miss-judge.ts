@@ -4,6 +4,7 @@
  */
 import { type FrameLossFault, faultsOfKind } from "../../../sim/faults/fault.ts";
 import { affectsLink, NO_CHANNEL, nodeRoles } from "../../../sim/net/loss-faults.ts";
+import type { Reachability } from "../../../sim/net/reachability.ts";
 import type { World } from "../../../sim/world.ts";
 import type { LossKind, LossRecord } from "../metrics/loss-record.ts";
 import type { RunRecord } from "../metrics/run-record.ts";
@@ -13,8 +14,8 @@ import { forwardingTests } from "./hop-limit.ts";
 
 /** A message counts as under way for at least this long, beside strobes and slow frames. Our choice. */
 const UNDER_WAY_US = 1_000_000;
-/** A fault that takes this share of the frames breaks sessions and routes. Our choice. */
-const CUT_SHARE = 0.5;
+/** LoRa reports no outcome of an inaudible broadcast or uplink on a link that loses more than this share. */
+const UNREPORTED_LOSS = 0.5;
 /** A node drops these as it receives. Its other drops concern only what it sends. */
 const RECEIVER_DROPS: readonly LossKind[] = ["not-aligned", "unknown-space", "suppressed", "not-accepted"];
 
@@ -23,6 +24,8 @@ export type MissCause =
   | "no-path"
   | "hop-limit"
   | "not-booted"
+  | "not-added"
+  | "backlog"
   | "jammed"
   | "partition"
   | "overflow"
@@ -66,7 +69,7 @@ export class MissJudge {
   readonly #isRouted: boolean;
   readonly #hopsMax: number;
   readonly #cuts: readonly { readonly fault: FrameLossFault; readonly roles: Uint8Array }[];
-  #neighbours: readonly (readonly number[])[] | undefined;
+  #links: Reachability | undefined;
 
   constructor(run: RecordedRun, settlingUs: number) {
     const { spec, medium } = run.world;
@@ -88,7 +91,7 @@ export class MissJudge {
 
   /** Finds the cause of one missing delivery. */
   judge(miss: Miss): Judgement {
-    const { world, losses } = this.#run;
+    const { world, record, losses } = this.#run;
     const { origin, at, atUs, message } = miss;
     // The graph has the links of time 0.
     if (at.length === 0 || world.spec.movement !== undefined) return { cause: "unknown" };
@@ -103,7 +106,19 @@ export class MissJudge {
     // Frames wait for the duty cycle, for hours at a network server, and queues fill behind them.
     const limited = path.find(([from]) => (world.linkLayer.dutyCycleWaitEndUs?.(from) ?? 0) > atUs);
     if (limited !== undefined) return { cause: "duty-cycle", nodes: [limited[0]] };
-    return found ?? { cause: message === undefined ? "overflow" : "unknown" };
+    if (found !== undefined) return found;
+    if (message === undefined) return { cause: "overflow" };
+    if (record.isBehindBacklog(message, atUs + this.#underWayUs(path))) return { cause: "backlog" };
+    return this.#findFaintLink(path, miss) ?? { cause: "unknown" };
+  }
+
+  #findFaintLink(path: Path, miss: Miss): Judgement | undefined {
+    const { medium } = this.#run.world;
+    if (medium.slow === undefined || (this.#isRouted && !medium.isStar)) return undefined;
+    this.#links ??= medium.reachability();
+    const { meanLoss } = this.#links;
+    const faint = this.#findFrontier(path, miss).find(([from, to]) => meanLoss(from, to) > UNREPORTED_LOSS);
+    return faint && { cause: "link-loss", nodes: [faint[1]] };
   }
 
   /** A routed message goes up to its origin's gateway, and down from its receiver's. */
@@ -129,8 +144,7 @@ export class MissJudge {
 
   /** The shortest path that was open, or else the shortest. */
   #findBestPath(origin: number, targets: readonly number[], atUs: number): Path | undefined {
-    const isOpen = (from: number, to: number) =>
-      this.#run.losses.up.holds(to, atUs) && !this.#findCut(from, to, atUs, 1);
+    const isOpen = (from: number, to: number) => this.#run.losses.up.holds(to, atUs) && !this.#findCut(from, to, atUs);
     const shortest = this.#search(origin, targets);
     if (shortest === undefined || shortest.every(([from, to]) => isOpen(from, to))) return shortest;
     const open = this.#search(origin, targets, isOpen);
@@ -143,12 +157,13 @@ export class MissJudge {
     isOpen?: (from: number, to: number) => boolean,
   ): Path | undefined {
     if (targets.includes(origin)) return [];
-    this.#neighbours ??= this.#run.world.medium.reachability().graph.neighbours;
-    const before = new Int32Array(this.#neighbours.length).fill(-1);
+    this.#links ??= this.#run.world.medium.reachability();
+    const { neighbours } = this.#links.graph;
+    const before = new Int32Array(neighbours.length).fill(-1);
     before[origin] = origin;
     const queue = [origin];
     for (const from of queue)
-      for (const to of this.#neighbours[from]) {
+      for (const to of neighbours[from]) {
         if (before[to] >= 0 || isOpen?.(from, to) === false) continue;
         before[to] = from;
         if (this.#forwards[to]) queue.push(to);
@@ -160,30 +175,43 @@ export class MissJudge {
     return undefined;
   }
 
-  /** A fault that took at least a share of a link's frames. One on some channels only counts beside a recorded loss. */
-  #findCut(from: number, to: number, atUs: number, leastShare: number): Judgement | undefined {
+  /** A fault on a link. Retries may repair one that takes only some frames or channels, so it counts only for a recorded loss. */
+  #findCut(from: number, to: number, atUs: number, isLost = false): Judgement | undefined {
     for (const cut of this.#cuts) {
       const { fault } = cut;
-      if (fault.atUs > atUs || fault.share < leastShare) continue;
-      const hasHit = leastShare === 0 && this.#run.world.failures.effectiveFaults.has(fault);
+      const hasHit = isLost && this.#run.world.failures.effectiveFaults.has(fault);
+      if (fault.atUs > atUs || (fault.share < 1 && !hasHit)) continue;
       if (affectsLink(cut, from, to, atUs, (hasHit && fault.channels?.[0]) || NO_CHANNEL))
         return { cause: fault.others === "all" ? "jammed" : "partition", nodes: fault.nodes };
     }
     return undefined;
   }
 
+  /** A fault under which a path lost a frame for good, in either direction. */
+  #findHit(path: Path, fromUs: number, untilUs: number): Judgement | undefined {
+    for (const [from, to] of path.flatMap((link) => [link, link.toReversed()]))
+      for (const { kind, atUs } of this.#run.losses.between(from, to, fromUs, untilUs)) {
+        const found = kind === "link-loss" && this.#findCut(from, to, atUs, true);
+        if (found) return found;
+      }
+    return undefined;
+  }
+
   #findOutage(node: number, atUs: number): Judgement | undefined {
     if (this.#run.losses.up.holds(node, atUs)) return undefined;
-    return { cause: atUs < this.#run.world.spec.nodes[node].bootUs ? "not-booted" : "receiver-down", nodes: [node] };
+    const { nodes, faults } = this.#run.world.spec;
+    if (atUs >= nodes[node].bootUs) return { cause: "receiver-down", nodes: [node] };
+    const isAdded = faultsOfKind(faults, "join").some((fault) => fault.nodes.includes(node));
+    return { cause: isAdded ? "not-added" : "not-booted", nodes: [node] };
   }
 
   #findObstacle(path: Path, atUs: number): Judgement | undefined {
     for (const [from, to] of path.toReversed()) {
       const found =
         this.#findOutage(to, atUs) ??
-        this.#findCut(from, to, atUs, CUT_SHARE) ??
+        this.#findCut(from, to, atUs) ??
         // Routes and sessions need the way back too.
-        (this.#isRouted ? (this.#findOutage(from, atUs) ?? this.#findCut(to, from, atUs, CUT_SHARE)) : undefined);
+        (this.#isRouted ? (this.#findOutage(from, atUs) ?? this.#findCut(to, from, atUs)) : undefined);
       if (found !== undefined) return found;
     }
     return undefined;
@@ -201,9 +229,12 @@ export class MissJudge {
     if (silence === undefined) return undefined;
     const { deliveredUs, missedUs } = silence;
     const untilUs = missedUs + this.#underWayUs(path);
-    return [deliveredUs, ...changesUs.filter((us) => us > deliveredUs && us <= untilUs)]
-      .map((us) => this.#findObstacle(path, us))
-      .find((found) => found !== undefined && found.cause !== "not-booted");
+    return (
+      [deliveredUs, ...changesUs.filter((us) => us > deliveredUs && us <= untilUs)]
+        .map((us) => this.#findObstacle(path, us))
+        .find((found) => found !== undefined && found.cause !== "not-booted" && found.cause !== "not-added") ??
+      this.#findHit(path, deliveredUs, untilUs)
+    );
   }
 
   /** The latencies give no measure where little has arrived. */
@@ -234,7 +265,7 @@ export class MissJudge {
     const lost = links.flatMap(([from, to]) =>
       between(from, to).flatMap(({ kind, atUs }) => {
         if (kind === "receiver-down") return this.#findOutage(to, atUs) ?? this.#findOutage(from, atUs) ?? [];
-        return (kind === "link-loss" && this.#findCut(from, to, atUs, 0)) || toJudgement(kind, to);
+        return (kind === "link-loss" && this.#findCut(from, to, atUs, true)) || toJudgement(kind, to);
       }),
     );
     return rankCauses(lost)[0]?.[0];

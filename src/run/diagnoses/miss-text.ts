@@ -26,6 +26,7 @@ export const CAUSE_TEXTS: { readonly [cause in MissCause]: CauseText } = {
     path: "warmup",
     advice: "To leave that time out, let warmup cover the boots (nodes.bootSpread).",
   },
+  "not-added": { clause: (nodes) => `a fault added ${nodes} late`, path: "faults" },
   "receiver-down": {
     clause: (nodes) => `of an outage of ${nodes}`,
     path: "faults",
@@ -62,13 +63,13 @@ export const CAUSE_TEXTS: { readonly [cause in MissCause]: CauseText } = {
   "queue-full": {
     clause: () => "their frames found a transmit queue full",
     path: "radio.queue",
-    advice:
-      "A message that needs more frames than the queue holds is lost entirely: send less at once, or raise radio.queue. A longer queue does not cure a lasting overload.",
+    advice: "Send less. A longer radio.queue helps with bursts of frames, but not with a lasting overload.",
     namedBy: ["burst-overflow", "queue-too-short", "no-uplink"],
   },
   "cell-full": { clause: () => "a queue was full of frames that waited for a TSCH cell", namedBy: ["cell-full"] },
   "switch-full": { clause: () => "the switch's buffer was full" },
   overflow: { clause: () => "the protocol's own queue was full", namedBy: ["congestion", "no-handshake"] },
+  backlog: { clause: () => "of a backlog: older messages were still arriving when they were due" },
   "duty-cycle": {
     clause: (nodes) => `${nodes} reached the duty-cycle limit (radio.region)`,
     path: "radio.region",
@@ -86,13 +87,20 @@ export const CAUSE_TEXTS: { readonly [cause in MissCause]: CauseText } = {
   },
 };
 
-/** "120 of 400 deliveries are missing, about 85 % of them because of an outage of gateway." */
+/** "120 of 400 deliveries are missing, about 85 % of them because of an outage of the gateway." */
 export function describeMissing(found: MissingDeliveries, noun = "deliveries"): string {
   const { deliveries, expectedDeliveries, cause, count, sampled, nodes, sampledUntilUs } = found;
   const missing = expectedDeliveries - deliveries;
   const summary = `${missing} of ${expectedDeliveries} ${noun} ${missing === 1 ? "is" : "are"} missing`;
   const whole = sampledUntilUs === undefined ? "them" : `those before ${formatClock(sampledUntilUs)}`;
-  const part = `${sampled < missing ? "about " : ""}${Math.round((100 * count) / sampled)} % of ${whole}`;
+  const [about, all] = sampled < missing ? ["about ", "all or nearly all"] : ["", "all"];
+  const share = count === sampled ? all : `${about}${Math.round((100 * count) / sampled)} %`;
+  const part = `${share} of ${whole}`;
   if (cause === "unknown") return `${summary}. The cause${count < sampled ? ` of ${part}` : ""} is not known.`;
-  return `${summary}, ${part} because ${CAUSE_TEXTS[cause].clause(formatNameList(nodes))}.`;
+  return `${summary}, ${part} because ${CAUSE_TEXTS[cause].clause(describeNodes(nodes))}.`;
+}
+
+/** Lists nodes in a sentence, where the name of a single gateway needs an article. */
+export function describeNodes(names: readonly string[]): string {
+  return formatNameList(names.map((name) => (name === "gateway" ? "the gateway" : name)));
 }

@@ -71,6 +71,8 @@ export class LossRecord implements Observer {
   /** By sender: the addressee of its latest frame, and the place of the code if the frame was lost there. */
   private readonly addressee: Int32Array;
   private readonly latestLoss: Int32Array;
+  /** By sender: the addressee of its ACK on air. A lost ACK loses no message. */
+  private readonly acknowledged: Int32Array;
   private readonly warmupUs: number;
   private room: number;
 
@@ -78,6 +80,7 @@ export class LossRecord implements Observer {
     this.entries = new Array(nodes).fill(undefined);
     this.addressee = new Int32Array(nodes).fill(NONE);
     this.latestLoss = new Int32Array(nodes).fill(NONE);
+    this.acknowledged = new Int32Array(nodes).fill(NONE);
     this.warmupUs = warmupUs;
     this.room = capacity;
   }
@@ -92,6 +95,7 @@ export class LossRecord implements Observer {
 
   /** A retry strikes out the loss before it, so only a frame's last attempt counts. */
   frameOnAir(node: number, _startUs: number, _airtimeUs: number, _bytes: number, to: number, frame: Uint8Array): void {
+    this.acknowledged[node] = frame.length === 0 ? to : NONE;
     if (frame.length === 0) return;
     const loss = this.latestLoss[node];
     if (
@@ -105,7 +109,8 @@ export class LossRecord implements Observer {
   }
 
   frameOutcome(receiver: number, transmitter: number, atUs: number, outcome: FrameOutcome): void {
-    if (outcome !== "received") this.add(transmitter, receiver, atUs, outcome);
+    if (this.acknowledged[transmitter] === receiver) this.acknowledged[transmitter] = NONE;
+    else if (outcome !== "received") this.add(transmitter, receiver, atUs, outcome);
   }
 
   noted(node: number, fact: Fact, atUs: number): void {

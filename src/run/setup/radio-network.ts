@@ -238,7 +238,10 @@ export function planSite(settings: SiteRadioSettings, links: SiteLinks): Network
   });
   if (nodes.length === 0) return plan;
   const { key, value, reason } = former;
-  const text = `${shortList(nodes, 5)} ${nodes.length === 1 ? "is" : "are"} out of range or on weak links, since ${reason}. Move the nodes closer, or raise radio.txPower. To model a more sensitive board, write \`${key}: ${value}\` under radio, and in each protocol's own radio that has this key.`;
+  const weak = new Set(nodesNamedBy(plan, "weak-links"));
+  const states = new Set(nodes.map((name) => (weak.has(name) ? "on weak links" : "out of range")));
+  const [verb, pronoun] = nodes.length === 1 ? ["is", "it"] : ["are", "them"];
+  const text = `${shortList(nodes, 5)} ${verb} ${[...states].join(" or ")}, since ${reason}. Move ${pronoun} closer, or raise radio.txPower. To model a more sensitive board, write \`${key}: ${value}\` under radio, and in each protocol's own radio that has this key.`;
   const warning = diagnose("former-range", text, { path: `radio.${key}`, values: { nodes, value } });
   return { ...plan, diagnostics: [warning, ...plan.diagnostics] };
 }
@@ -276,7 +279,7 @@ function planRoles(settings: SiteRadioSettings, links: SiteLinks): NetworkPlan {
         diagnostics.push(
           diagnose(
             "weak-links",
-            `Only weak links, which lose most long frames, connect the ${names.length === 1 ? "node" : "nodes"} ${shortList(names, 5)} to the network. Move them closer, or add relays or gateways.`,
+            `Only weak links, on which most single attempts with a long frame fail, connect ${shortList(names, 5)} to the network. Move ${names.length === 1 ? "it" : "them"} closer, or add relays or gateways.`,
             { path: unreachable.path.join("."), values: { nodes: names } },
           ),
         );

@@ -19,6 +19,8 @@ radio: { kind: ieee802154, listening: always-on }`;
 const MQTT = "protocols.p={ kind: mqtt }";
 const FLOOD = "protocols.p.route=flood";
 const OUTAGE = "faults=[{ who: gateways, at: 3 min }]";
+const ADDED = "faults=[{ kind: added, who: gateways, at: 4 min }]";
+const MILD_JAM = "{ kind: jammed, who: all, at: 0 s, share: 50 % }";
 const OVERSIZED = "traffic.size=1000 B";
 
 function explain(site: string, set: string[], target = {}) {
@@ -38,6 +40,14 @@ it.each([
   ["jammed", "faults=[{ kind: jammed, who: gateways, at: 50 s }]", RADIO, [MQTT]],
   ["partition", "faults=[{ kind: partition, who: [node-2, node-3], at: 3 min }]", LINE, []],
   ["not-booted", "nodes.bootSpread=6 min", RADIO, [FLOOD, "audience=all"]],
+  ["not-added", ADDED, RADIO, []],
+  ["jammed", "faults=[{ kind: jammed, who: gateways, at: 2 min, share: 90 % }]", RADIO, []],
+  [
+    "unknown",
+    `faults=[${MILD_JAM}, { kind: corrupted, who: gateways, at: 0 s, share: 50 % }]`,
+    RADIO,
+    ["radio.retries=7", `faults=[${MILD_JAM}]`],
+  ],
   ["link-loss", "topology.link.loss=70 %", LINE, ["faults=[{ who: gateways, at: 3 min, for: 2 s }]"]],
   ["queue-full", OVERSIZED, RADIO, []],
   ["unknown", "faults=[{ kind: corrupted, who: all, at: 1 min, share: 90 % }]", LINE, []],
@@ -54,6 +64,42 @@ it.each(["tree", "flood"])("explain finds the queue that dropped a fragment, wit
   const set = [OVERSIZED, `protocols.p.route=${route}`];
   const [{ message }] = explain(RADIO, set).survey.lost.first;
   expect(explain(RADIO, set, { message }).remedies).toEqual([expect.stringContaining("radio.queue")]);
+});
+
+it("traces a start-up that waits for an added gateway to the fault", () => {
+  const late = (planted: string) =>
+    runText(RADIO, [MQTT, planted]).diagnostics.find(({ code }) => code === "not-settled");
+  expect([late(ADDED).path, late("nodes.bootSpread=4 min").path]).toEqual(["faults", "warmup"]);
+});
+
+it("adds the share to a warning that names the cause", () => {
+  const found = causesIn(runText(LINE, [FLOOD, "protocols.p.ttl=1", "audience=all", "topology.link.loss=0 %"]));
+  expect(found).toMatchObject([
+    { code: "ttl-too-low", values: { cause: "hop-limit", count: found[0].values.sampled } },
+  ]);
+});
+
+it("names LoRa's faint links, and gives the share of the nodes out of range", () => {
+  const site = `duration: 3 h
+nodes: { count: 40, placement: { kind: disc, radius: 10 km } }
+radio: { kind: lora, region: eu868, preset: DR0 }
+channel: { environment: urban }
+traffic: { kind: poisson, every: 5 min, size: 10 B }
+protocols: [lorawan]`;
+  expect(causesIn(runText(site))).toMatchObject([
+    { code: "lost", values: { cause: "link-loss" } },
+    { code: "low-pdr", values: { cause: "no-path" } },
+  ]);
+});
+
+it("names a backlog, even if only messages of the warm-up arrive", () => {
+  const site = `duration: 2 min
+warmup: 1 min
+radio: ieee802154
+traffic: { kind: periodic, every: 100 ms, size: 20 B }
+nodes: { count: 6, placement: { kind: line, spacing: 40 m } }
+protocols: { mqtt: { queueMessages: 2000 } }`;
+  expect(causesIn(runText(site))).toMatchObject([{ code: "lost", values: { cause: "backlog" } }]);
 });
 
 it("records no loss of the warm-up, and none beyond its capacity", () => {

@@ -2,16 +2,14 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { projectFiles, read, root } from "../../src/tools/project.ts";
+import { read, root } from "../../src/tools/project.ts";
 import { runShipped } from "../support/scenarios.ts";
 
 const studies = readdirSync(join(root, "scenarios/studies"))
   .filter((file) => file.endsWith(".yaml"))
   .map((file) => file.replace(/\.yaml$/, ""));
 
-const cited = projectFiles()
-  .filter((path) => /^docs\/.*\.md$/.test(path))
-  .flatMap((path) => read(path).match(/(?<=`)[\w-]+\.yaml(?=`)/g) ?? []);
+const cited = read("scenarios/README.md").match(/(?<=\(studies\/)[\w-]+\.yaml(?=\))/g);
 
 /** Durations for traffic-heavy studies: just long enough for every protocol to generate tokens or forward states. */
 const SHORT = {
@@ -43,7 +41,7 @@ const WITH_WARMUP = [
 ];
 
 describe("a shipped study", () => {
-  it.each(studies)("%s runs and is cited in the manual", (name) => {
+  it.each(studies)("%s runs and is linked from the index of examples", (name) => {
     const keepsOwnDuration = /^(published-claims|incidents|cluster|ternary-model)/.test(name);
     const duration = SHORT[name] ?? (keepsOwnDuration ? undefined : "5 min");
     const { protocols } = runShipped(`studies/${name}`, [

@@ -16,9 +16,11 @@ describe("messages with more fragments than the queue holds", () => {
   const resultWith = (queue: number) => runText(SCENE, [`radio.queue=${queue}`]);
 
   it("are lost, with a warning that names radio.queue", () => {
-    const { warnings, protocols } = resultWith(4);
+    const { diagnostics, protocols } = resultWith(4);
     expect(protocols.coap!.metrics.deliveryRatio).toBeLessThan(0.5);
-    expect(warnings).toEqual([expect.stringMatching(/^coap: .* raise radio\.queue/u)]);
+    expect(diagnostics.filter(({ level }) => level === "warning")).toMatchObject([
+      { code: "queue-full", protocol: "coap", path: "radio.queue" },
+    ]);
   });
 
   it("arrive if the queue is enlarged, as the warning suggests", () => {

@@ -108,7 +108,7 @@ function unrecognisedError(table: Table | undefined, head: string, fileName: str
   if (table === undefined && kind === undefined && !isJson) {
     return new LogError({
       path: "file",
-      cause: `No table was found in ${fileName}, and no series of lines with a date or clock time`,
+      cause: `${fileName} is text without a table, and without a series of lines with a date or clock time`,
       cure: `${ACCEPTED_FORMS}; in a log of messages, begin each line with such a time`,
     });
   }

@@ -16,7 +16,7 @@ interface Side {
   readonly entry?: DecisionEntry;
 }
 
-/** A side must achieve this share of the deliveries and detections, below which `low-pdr` warns too, and this share of its rival's. Our choices. */
+/** A side must achieve this share of the deliveries and detections, and this share of its rival's. Our choices. */
 const [DONE_MIN, OF_RIVAL_MIN] = [0.5, 0.75];
 
 /** Why the costs of two sides show no gain. */

@@ -83,7 +83,7 @@ export function renderMeaningData(results: Results): string {
   const warnings = [...new Set(LOGS.flatMap((name) => results[name].warnings))];
   return `## Filters on texts
 
-The best setting on a half misses the fewest alarms, and then delivers the fewest messages. The thresholds tried are ${listAll(THRESHOLDS.map(String))}. The incidents ran on ${results.incidents.seeds} seeds, and each real log on one, as a single node. Over all settings, the sweeps warn of ${listAll(warnings.map(code))}.
+The best setting on a half misses the fewest alarms, and then delivers the fewest messages. The candidate thresholds are ${listAll(THRESHOLDS.map(String))}. The incidents ran on ${results.incidents.seeds} seeds, and each real log on one, as a single node. Over all settings, the sweeps warn of ${listAll(warnings.map(code))}.
 
 ${table(["Log", "Filter", "Setting for each half", "Sent", "Delivered", "Alarms missed", "Energy, J"], rows)}
 

@@ -47,7 +47,7 @@ export function writeVersus(
     columns.find((one) => one.metric === metric) ?? summaryColumn(study, study.arms, { metric });
   const context: Context = { study, names: new ArmNames(study), combinations, columnOf };
 
-  // Whoever changes Resonance's rules asks first what that gained over the original.
+  // For custom rules, the comparison with stock Resonance is the main result.
   const byRole = [...Map.groupBy(pairs, ({ role }) => role).values()]
     .sort(([a], [b]) => Number(b.role === "stock") - Number(a.role === "stock"))
     .flat();

@@ -56,7 +56,7 @@ const EVIDENCE: { readonly [claim: number]: (values: Values, results: Results) =
   29: ([[, ternary, , , recorded]]) =>
     `${count(Math.round(recorded))} bytes for [recorded states of gpt2](../guides/language-models.md#send-real-hidden-states). Synthetic values with only three levels take ${count(Math.round(ternary))}.`,
   42: ([[, named]]) =>
-    `The cloud must decrypt what it computes on, and can then recover 90 % of the tokens from gpt2's middle layer.† A secret rotation does not help: whoever knows 30 texts with their vectors can pick ${whole(named)} % of the other messages from a list of candidates (Universal Sentence Encoder).`,
+    `The cloud must decrypt what it computes on, and can then recover 90 % of the tokens from gpt2's middle layer.† A secret rotation does not help: an observer that knows 30 texts with their vectors can pick ${whole(named)} % of the other messages from a list of candidates (Universal Sentence Encoder).`,
   48: ([, [same, unrelated, after]]) =>
     `The rule pulls any two vectors together. With MiniLM, model-written paraphrases start at a cosine of ${same.toFixed(2)}, unrelated sentences at ${unrelated.toFixed(2)}, and both end at ${after.toFixed(2)}. We did not test images.`,
   51: ([[mesh, chain], [broker]]) =>

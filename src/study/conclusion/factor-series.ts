@@ -75,8 +75,8 @@ export function findSettingSeries(decision: Decision): readonly FactorSeries[] {
   const all = decideWithin({ ...decision, rule: { ...rule, comparesSettings: true } }, arms);
   const unchosen = { ...all, entries: all.entries.filter(({ arm }) => arm.id !== chosen.simulated.id) };
   const steps = arms.map(({ choices }) => axis.paths.map((path) => choices[path]));
-  // All values are judged on the same seeds, unless the fresh ones have refuted the choice.
-  const judged = isEligible(chosen) || chosen.isLaterQualityUnknown ? [all] : [groups[0], unchosen];
+  // The chosen value is judged as in its row, with the seeds that were added for it.
+  const judged = chosen.isLaterQualityUnknown ? [all] : [groups[0], unchosen];
   return buildSeries({ ...axis, steps }, judged, (_, one) => one.simulated.choices).filter(
     ({ isNumeric }) => isNumeric,
   );

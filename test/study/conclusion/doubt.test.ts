@@ -1,6 +1,6 @@
 /** A better setting that the first seeds leave in doubt gets more seeds, and never decides. */
 import { expect, it } from "vitest";
-import { concludeStudy, isEligible, toConclusion } from "../../../src/study/conclusion/index.ts";
+import { concludeStudy, findSettingSeries, isEligible, toConclusion } from "../../../src/study/conclusion/index.ts";
 import { axisOf } from "../../support/studies.ts";
 import { measuredRows, summaryOf } from "../../support/summary.ts";
 import { studyOf } from "./made-study.ts";
@@ -32,6 +32,16 @@ it.each([
   expect(groupOf(study).winner).toBe(winner);
   const all = [study.seeds, ...further, study.added.seeds].flat();
   expect(new Set(all).size).toBe(all.length);
+});
+
+it("a value that further seeds prove is no longer in doubt along its setting", async () => {
+  const change = (delta, seed) =>
+    delta === 3 ? { nrmse: 0.037 + (seed.includes("fresh") ? 0 : ((Number(seed.at(-1)) % 5) - 2) / 500) } : {};
+  const protocol = { name: "mqtt", kind: "mqtt-deadband", cost: 10, deltas: [2, 3], change };
+  const study = await sweepOf([protocol], { refines: false });
+  expect(study.added.retried).toHaveLength(1);
+  const [{ points }] = findSettingSeries(concludeStudy(study));
+  expect(points.map(({ status }) => status)).toEqual(["met", "met"]);
 });
 
 it("the proven setting is quoted, and only its row is marked", async () => {

@@ -59,6 +59,18 @@ const CARRIERS: { readonly [kind: string]: string | undefined } = {
   coap: "over UDP",
 };
 
+/** Whether an arm's nodes speak LoRaWAN in place of the MQTT that its name promises. */
+function isMqttBehindServer(study: Study, arm: Arm): boolean {
+  return ["mqtt", "mqtt-deadband"].includes(arm.kind) && footingOf(study, arm).link === "lorawan";
+}
+
+/** States that the figures of MQTT on LoRa are those of LoRaWAN. */
+export function networkServerNotes(study: Study): readonly string[] {
+  return study.arms.some((arm) => isMqttBehindServer(study, arm))
+    ? ["On LoRa, MQTT starts at the network server; its nodes send plain LoRaWAN."]
+    : [];
+}
+
 /** The line under a protocol's name: what it sends and how, and then what it runs on. */
 export function describeArm(study: Study, arm: Arm): string {
   const footing = footingOf(study, arm);
@@ -68,9 +80,11 @@ export function describeArm(study: Study, arm: Arm): string {
     typeof run?.lockedShare === "number" && "phase locking",
   ].filter((part) => part !== false);
   const sent = sentText(arm);
+  // LoRa carries no IP.
+  const carrier = footing.spreadingFactor === undefined && footing.link !== "lorawan" && CARRIERS[arm.kind];
   const does = [
     sent && `sends ${sent}`,
-    protocolFamily(arm.kind) === "Resonance" ? `as ${arm.filter?.payload ?? "vector"}s` : CARRIERS[arm.kind],
+    protocolFamily(arm.kind) === "Resonance" ? `as ${arm.filter?.payload ?? "vector"}s` : carrier,
     footing.routing === "broadcast" && (run.forwards > 0 ? "flooded" : "broadcast"),
     parts.length > 0 && `with ${joinList(parts)}`,
   ];

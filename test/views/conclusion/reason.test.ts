@@ -6,6 +6,7 @@ import { concludeStudy } from "../../../src/study/conclusion/index.ts";
 import { runAsStudy } from "../../../src/study/single-run-study.ts";
 import { freeRouteNotes } from "../../../src/views/conclusion/explanation.ts";
 import { findReason } from "../../../src/views/conclusion/reason.ts";
+import { describeArm, networkServerNotes } from "../../../src/views/versus/footing-text.ts";
 import { studyOf } from "../../study/conclusion/made-study.ts";
 import { runText } from "../../support/scenarios.ts";
 import { measuredRows, summaryOf } from "../../support/summary.ts";
@@ -111,6 +112,18 @@ describe("the notes of a summary", () => {
       return freeRouteNotes(runAsStudy(result), result).length;
     };
     expect([notesWith("flood"), notesWith("tree"), notesWith("flood", "routing=rpl")]).toEqual([1, 0, 0]);
+  });
+
+  it.each([
+    ["mqtt", "lora", 1, false],
+    ["mqtt-sn", "lora", 0, false],
+    ["mqtt", "ieee802154", 0, true],
+  ])("tell what %s sends on %s", (kind, radio, notes, usesIp) => {
+    const board = radio === "lora" ? "rak4631" : "nrf52840";
+    const set = [`radio={ kind: ${radio} }`, `nodes={ count: 1, board: ${board} }`, "battery=2-aa-alkaline"];
+    const study = runAsStudy(simulate(...set, `protocols={ ${kind}: }`));
+    expect(networkServerNotes(study)).toHaveLength(notes);
+    expect(/TCP|UDP/.test(describeArm(study, study.arms[0]))).toBe(usesIp);
   });
 
   it("mention real boards, and leave nodes.draws to the details on bare boards", () => {

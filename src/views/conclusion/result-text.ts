@@ -60,14 +60,11 @@ function uncomparedText({ cause }: Objection, one: string, other: string): strin
   return `costs of ${one} and ${other} are not compared, because ${reason}`;
 }
 
-/**
- * The best entry against the runner-up, and what that ratio hides; or else why there is no such pair.
- * @param study given where protocols are compared, and not whole designs with their links
- */
+/** The best entry against the runner-up, and what that ratio hides; or else why there is no such pair. */
 export function leadSentences(
   { entries, leads, rule, tuning }: GroupDecision,
   nameOf: ArmNamer,
-  study?: Study,
+  study: Study,
 ): readonly string[] {
   const { objective, hasObjective } = rule.question;
   const rivals = entries.filter(({ arm }) => !arm.readsTruth).slice(0, 2);
@@ -76,7 +73,7 @@ export function leadSentences(
   const { ratio, gaps, worlds } = leads.get(rivals[1])!;
   if (ratio === undefined || worlds === 0) return [];
   const [a, b] = rivals.map(({ arm }) => arm);
-  const objection = study && objectionBetween(study, rivals[0], rivals[1]);
+  const objection = objectionBetween(study, rivals[0], rivals[1]);
   if (objection) return [`The ${uncomparedText(objection, nameOf(a), nameOf(b))}.`];
   const terms = objectiveTerms(objective);
   const lead = ratioSentence(nameOf(a), nameOf(b), { value: ratio.mean, ...ratio.interval }, terms);
@@ -207,7 +204,7 @@ export function leaderText(study: Study): string | undefined {
 const PART_TITLES: { readonly [part in SavingSource]: string } = {
   silence: "Filtering",
   form: "Payload format",
-  transport: "Datagrams instead of MQTT over TCP",
+  transport: "Transport",
   vectors: "Vectors instead of numbers",
   route: "Routing",
 };

@@ -9,7 +9,8 @@ it.each([
   [50, ["mqtt", "resonance"]],
 ])("compares the winner with the runner-up (CoAP at %d J)", (coap, expected) => {
   const arms = Object.entries({ mqtt: 10, resonance: 20, coap }).map(([protocol, energyJ]) => ({ protocol, energyJ }));
-  const [group] = concludeStudy(studyOf(arms, 12), { isSequential: true }).groups;
-  const [lead] = leadSentences(group, ({ protocol }) => protocol);
+  const study = studyOf(arms, 12);
+  const [group] = concludeStudy(study, { isSequential: true }).groups;
+  const [lead] = leadSentences(group, ({ protocol }) => protocol, study);
   expect(lead.match(/coap|mqtt|resonance/g)).toEqual(expected);
 });

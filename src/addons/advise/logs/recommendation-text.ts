@@ -43,7 +43,7 @@ export function formatHeadline(recommendation: Recommendation, question: AdviceQ
   const results = `${costClause(selected, metric)}, and ${missedClause(selected)}`;
   const tied = isTie(recommendation) ? tieText(recommendation, question) : undefined;
   const summaryOf = (id: string) => best.find(({ arm }) => arm.id === id)!;
-  const lead = leadSentences(decision, ({ id }) => summaryOf(id).label);
+  const lead = leadSentences(decision, ({ id }) => summaryOf(id).label, study);
   const end = listWarnings(selected);
   if (tied !== undefined) {
     const choice = isSettled(decision) ? capital(tied) : `So far, ${tied}`;

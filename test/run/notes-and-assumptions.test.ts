@@ -86,7 +86,7 @@ describe("notes and assumptions of a result", () => {
     expect(startingWith(defaults, "keepAlive of ").map((one) => one.split(" is ")[0])).toEqual(["keepAlive of slow"]);
     expect(startingWith(defaults, "reporting.silence is 1 h (")).toHaveLength(1);
     const [set] = startingWith(textsFor(["radio.listening.guard=2 ms"]), "radio.listening.guard");
-    expect(set).toMatch(/ 2 ms.*scenario/);
+    expect(set).toMatch(/ 2 ms: /);
     expect(startingWith(textsFor(["radio.listening=always-on"]), "radio.listening.")).toEqual([]);
   });
 

@@ -198,5 +198,5 @@ function drainLine({ node, isRelay, isAtShelfLife, solarShare, load, share }: Dr
   if (solarShare !== undefined) return FORMS.harvest({ name: node, ratio: wholePercent(solarShare) });
   if (isAtShelfLife) return FORMS.shelfLife(slots);
   // An outage may end another node earlier.
-  return (hasOutages ? FORMS.emptiesFirst : FORMS.diesFirst)({ ...slots, name: isRelay ? "A relay" : node });
+  return (hasOutages ? FORMS.emptiesFirst : FORMS.diesFirst)({ ...slots, name: isRelay ? `The relay ${node}` : node });
 }

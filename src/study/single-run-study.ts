@@ -20,6 +20,7 @@ export function runAsStudy(result: RunResult): Study {
     sensorUnit,
     nodes,
     ...(radio !== undefined && { radio }),
+    ...(result.radioRate && { radioRate: result.radioRate }),
     ...(hardware && { hardware }),
     ...(result.hasTexts && { hasTexts: true }),
     ...(show && { show }),

@@ -78,5 +78,6 @@ describe("radio.link: access-point", () => {
 it("states the rate only if all protocols share it", () => {
   const facts = (...set: string[]) => studyFacts(runAsStudy(simulate("radio.rate=MCS7", ...set))).join();
   expect(facts()).toContain("MCS7");
+  expect(facts("protocols.resonance={ radio: { link: access-point } }")).toContain("MCS7");
   expect(facts("protocols.resonance={ radio: { rate: MCS2 } }")).not.toContain("MCS");
 });

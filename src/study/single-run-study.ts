@@ -21,6 +21,7 @@ export function runAsStudy(result: RunResult): Study {
     nodes,
     ...(radio !== undefined && { radio }),
     ...(result.radioRate && { radioRate: result.radioRate }),
+    ...(result.textEncoder && { textEncoder: result.textEncoder }),
     ...(hardware && { hardware }),
     ...(result.hasTexts && { hasTexts: true }),
     ...(show && { show }),

@@ -5,7 +5,7 @@ import { parseZoneOffsets } from "../../../models/data/table/timestamp.ts";
 import { showField } from "../../run/expect/parse-expectation.ts";
 import { verdictField } from "../../run/expect/parse-verdict.ts";
 import { referenceCurves, referenceValues } from "../../run/reference-values.ts";
-import { radioRateField } from "../../run/stated-settings.ts";
+import { findSharedSettings } from "../../run/stated-settings.ts";
 import { VERSION } from "../../run/version.ts";
 import { hasExampleAlarms } from "../../scenario/example-alarms.ts";
 import { titlesField } from "../../scenario/protocol-titles.ts";
@@ -57,7 +57,7 @@ export function buildStudyHeader(
     sensorUnit: sensorUnit ?? null,
     ...pickRunMetadata(metadata),
     radio: settings.radio.kind,
-    ...radioRateField(settings),
+    ...findSharedSettings(settings),
     ...(hasExampleAlarms(settings.audience) && { hasExampleAlarms: true }),
     leavesOpen: findUnspecifiedInputs(settings),
     ladders: Object.fromEntries(

@@ -55,7 +55,9 @@ const isCustom = ({ kind }: AnyProtocolSettings) =>
   findCustomKind("protocol", kind) !== undefined || !Object.hasOwn(builtInCatalogues.protocols, kind);
 const isMqtt = ({ kind }: AnyProtocolSettings) => kind === "mqtt" || kind === "mqtt-deadband";
 const isMeshFirmware = ({ kind }: AnyProtocolSettings) => ["meshtastic", "meshcore", "bluetooth-mesh"].includes(kind);
-const isFilteredByMeaning = ({ kind }: AnyProtocolSettings) => kind.startsWith("resonance");
+/** Whether a protocol is Resonance, or one of its presets. */
+export const isFilteredByMeaning = ({ kind }: Pick<AnyProtocolSettings, "kind">): boolean =>
+  kind.startsWith("resonance");
 const usesLorawan = (one: AnyProtocolSettings, { radio }: Settings) =>
   one.kind === "lorawan" || (isMqtt(one) && findRadio(radio.kind)?.server !== undefined);
 const drivesRadio = (one: AnyProtocolSettings, settings: Settings) => isMeshFirmware(one) || usesLorawan(one, settings);

@@ -58,6 +58,15 @@ it.each(examples.filter(({ timeS }) => timeS <= QUICK_S))(
   },
 );
 
+it("the README's distances are those that its example prints", async () => {
+  const { stdout } = await called("run", join(root, "scenarios/semantic-filter.yaml"));
+  const printed = stdout.split("\n").map((line) => line.split(/ {2,}/));
+  const quoted = [...read("README.md").matchAll(/^\| .+ \| (.+) \| (0\.\d{3}) \| \**(\w+)/gm)];
+  expect(quoted).toHaveLength(3);
+  for (const [, text, distance, outcome] of quoted)
+    expect(printed.find(([first]) => first === text)?.slice(-2)).toEqual([outcome, distance]);
+});
+
 it.each(examples.filter(({ timeS }) => timeS > QUICK_S))(
   "$file, which takes longer, is set up without a warning, unless that is its subject",
   ({ file }) => {

@@ -63,6 +63,36 @@ const EVIDENCE: { readonly [claim: number]: (values: Values, results: Results) =
     `After their gateway has failed, ten nodes still get ${whole(mesh)} % of each other's messages by a flood, and ${whole(broker)} % through its broker, if there is no second one. If it was the only link between two halves of a chain, the flood delivers ${whole(chain)} %.`,
 };
 
+/** Each quoted claim in a few words. */
+const SUBJECTS: { readonly [claim: number]: string } = {
+  1: "the demo's 67 %",
+  6: "90 % fewer transmissions",
+  7: "99 % fewer packets",
+  8: "88 % fewer bytes",
+  10: "10.5 times the battery life",
+  14: "a mesh informed in 100 ms",
+  15: "10 ms of latency",
+  17: "exact alignment of rotated copies",
+  18: "alignment by random vectors",
+  22: "ternary hardware's gain",
+  28: "a state's size",
+  29: "compression by zstd",
+  42: "privacy",
+  48: "coherence",
+  51: "no single point of failure",
+};
+
+const verdictText = (verdict: string): string => (verdict === "holds if" ? "holds conditionally" : verdict);
+
+/** The claims by their results, with those that hold first. */
+function renderOverview({ claims }: Results): string {
+  const rows = Array.from(
+    Map.groupBy(claims, ({ verdict }) => verdictText(verdict)),
+    ([result, some]) => [result, some.map(({ number }) => SUBJECTS[number]).join("; ")],
+  ).sort(([a], [b]) => Number(b.startsWith("holds")) - Number(a.startsWith("holds")) || (a < b ? -1 : 1));
+  return table(["Result", "Claims"], rows);
+}
+
 /** The README's table. Its sentences hold on the conditions of this page. */
 export function renderHeadlineClaims(results: Results): string {
   const [[saved]] = valuesIn(results, 6);
@@ -105,7 +135,7 @@ function write(results: Results): TopicContent {
     numbers.every((one) => claimOf(results, one).verdict === verdict);
   const rows = claims.map(({ number, says, verdict }) => [
     says,
-    verdict === "holds if" ? "holds conditionally" : verdict,
+    verdictText(verdict),
     EVIDENCE[number](valuesOf(number), results),
   ]);
   const [[, alwaysOn, dutyCycled, sleepy]] = valuesOf(10);
@@ -113,9 +143,13 @@ function write(results: Results): TopicContent {
   const [[oracle, , repeats], [, , , sentencesMissed, , deadbandMissed]] = valuesOf(6);
   const [, [, , sameAfter, unrelatedAfter]] = valuesOf(48);
   return {
-    advice: `**A filter does save most transmissions, but the published benchmark needs no model for that.** The figures for packets, bytes and battery life contradict their own benchmark.
-A filter extends battery life only if the radio sleeps, and it can then gain more than was claimed. On real models, the claims about alignment, compression, privacy and coherence fail, although another kind of alignment works.`,
-    evidence: `These are headline claims of the [projects behind the stack](../resonance.md). MiniLM is Resonance's published sentence model, and a *deadband* sends a number only if it has changed enough. [Our commands](#where-the-figures-come-from) reproduce all our figures but the two marked †.
+    advice: `**A filter does save most transmissions, but the published benchmark needs no model for that.**
+A filter extends battery life only if the radio sleeps, and it can then gain more than was claimed. Random words align real models, whereas the published random vectors do not.`,
+    evidence: `${renderOverview(results)}
+
+## The evidence
+
+These are headline claims of the [projects behind the stack](../resonance.md). MiniLM is Resonance's published sentence model, and a *deadband* sends a number only if it has changed enough. [Our commands](#where-the-figures-come-from) reproduce all our figures but the two marked †.
 
 ${table(["Claim", "Result", "We find"], rows)}
 

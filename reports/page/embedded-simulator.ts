@@ -55,7 +55,7 @@ function describeEmbeddedFiles({ files, missing }: PageScenario): string {
   const missingNote =
     missing.length === 0
       ? ""
-      : `It does not embed ${missing.join(", ")}; you are prompted for ${missing.length > 1 ? "them" : "it"} before simulating.`;
+      : `It does not embed ${missing.join(", ")}, apart from any texts that it quotes; you are prompted for ${missing.length > 1 ? "them" : "it"} before simulating.`;
   return [embeddedNote, missingNote].filter((sentence) => sentence !== "").join(" ");
 }
 

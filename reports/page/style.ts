@@ -144,6 +144,7 @@ tr:has(+.description)>*{padding-bottom:.1rem}
 .lead .paper svg{max-width:33rem;max-height:28rem;margin:auto}
 #paper-answer svg{max-width:33rem;margin:auto}
 :is(#paper-curves,#paper-curves-narrow) svg{max-width:none;max-height:none}
+#paper-curves svg{max-height:56rem}
 #paper-curves-narrow{display:none}
 @media screen and (max-width:40rem){#paper-curves{display:none}#paper-curves-narrow{display:block}}
 #paper-answer h3{display:none}

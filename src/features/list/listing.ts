@@ -112,11 +112,13 @@ export function kindSections(catalogue: Catalogue, width: number, isBrief = fals
   });
 }
 
+const firstSentence = (text: string): string => text.split(/(?<!\bal)\.(?: (?=[A-Z`])|$)/u)[0];
+
 /** Aligns names, each with as many words of its text's first sentence as fit. A name is never cut, and a long one moves only its own text. */
 function itemLines(items: readonly (readonly [name: string, text: string])[], width: number): readonly string[] {
   const column = Math.max(0, ...items.map(([name]) => displayWidth(name)).filter((one) => one < width / 2));
   return items.map(([name, text]) => {
-    const line = `${padEnd(name, column)}  ${text.split(/(?<!\bal)\.(?: (?=[A-Z`])|$)/u)[0]}`;
+    const line = `${padEnd(name, column)}  ${firstSentence(text)}`;
     const cut = truncate(line, Math.max(width, displayWidth(name) + 2));
     return cut === line ? line : cut.replace(/ \S*…$/u, " …");
   });
@@ -124,7 +126,7 @@ function itemLines(items: readonly (readonly [name: string, text: string])[], wi
 
 /** A line for each setting, with its default and the kinds that have it. Kinds share the line of a setting that they describe alike. */
 function briefSettings(rows: readonly SettingRow[], width: number): readonly string[] {
-  const items = [...Map.groupBy(rows, ({ path, doc }) => `${path} ${doc}`).values()].map((same) => {
+  const items = [...Map.groupBy(rows, ({ path, doc }) => `${path} ${firstSentence(doc)}`).values()].map((same) => {
     const [{ path, fullPath = path, doc }] = same;
     const states = new Set(
       same.map((row) =>

@@ -7,6 +7,7 @@ import { type ComparedArm, type ComparedGroup, compareEntries, compareStudy } fr
 import type { Decision } from "../../study/conclusion/index.ts";
 import { estimateMetric } from "../../study/estimate.ts";
 import type { Study } from "../../study/study.ts";
+import { isCappedByShelfLife } from "../../study/versus/claim.ts";
 import { objectionBetween } from "../../study/versus/objection.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 import { joinList } from "../protocols/metric-text.ts";
@@ -72,13 +73,16 @@ export function causesSentence(decision: Decision): string | undefined {
   if (objective.kind === "other" || objective.kind === "power" || decision.rule.comparesSettings) return undefined;
   const groups = decision.groups.flatMap((group) => compareEntries(decision.study, group) ?? []);
   if (groups.length < decision.groups.length || !groups.every(isolatesCause)) return undefined;
-  const hasObjection = groups.some(({ pairs: [pair] }, i) => {
+  const hasNoRatio = groups.some(({ pairs: [pair] }, i) => {
     const [a, b] = [pair.arm, pair.baseline].map(
       (name) => decision.groups[i].entries.find(({ arm }) => arm.protocol === name)!,
     );
-    return objectionBetween(decision.study, a, b);
+    return (
+      objectionBetween(decision.study, a, b) ||
+      [a, b].some(({ quoted }) => isCappedByShelfLife(quoted, objective.metric))
+    );
   });
-  if (hasObjection) return undefined;
+  if (hasNoRatio) return undefined;
   const names = new ArmNames(decision.study);
   const [subjects, baselines] = (["arm", "baseline"] as const).map((side) => [
     ...new Set(groups.map(({ pairs: [pair] }) => names.protocol(pair[side]))),

@@ -92,7 +92,7 @@ function durationLine(log: DraftedLog, copies: number): string {
   const [spanS, periodS] = [spanOf(log), log.recordings.periodUs / 1e6];
   const samples = log.rows.values.length * (isShared(log) ? copies : 1);
   if (samples <= MAX_FIRST_RUN_SAMPLES) {
-    return `# The run is as long as the log.${spanS > 2 * DAY_S ? " For a first look at less of it: duration: 1 d" : ""}`;
+    return `# The run covers the whole log.${spanS > 2 * DAY_S ? " For a first look at less of it: duration: 1 d" : ""}`;
   }
   const part = Math.max(periodS, (spanS * MAX_FIRST_RUN_SAMPLES) / samples);
   const text = part >= 2 * HOUR_S ? `${Math.floor(part / HOUR_S)} h` : `${Math.ceil(part)} s`;

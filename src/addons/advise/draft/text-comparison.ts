@@ -77,5 +77,5 @@ function describeThreshold({ chosen: { delta, detected } }: TextThreshold): stri
   const alarms = `of the log's alarms (${count(detected.length)})`;
   return missed === 0
     ? `The highest threshold tried that misses none ${alarms} is ${delta}. It is fitted to this log, and may miss later ones.`
-    : `The lowest threshold tried, ${delta}, still misses ${count(missed)} ${alarms}.`;
+    : `A threshold of ${delta} misses ${count(missed)} ${alarms}, so the sweep also tries lower ones.`;
 }

@@ -40,6 +40,21 @@ export function describeFaults(faults: readonly DrawnFault[], durationS: number)
   return sentences;
 }
 
+/** Says what a recovery time means for the faults that last to the end of the run, since it otherwise counts from a fault's end. */
+export function qualifyRecovery(faults: readonly DrawnFault[], durationUs: number, warmupUs = 0): readonly string[] {
+  const sentences = faults.flatMap(({ kind, at, for: lasts, recovery }) => {
+    if (recovery === "ignored" || isInstant(kind)) return [];
+    if (lasts === undefined)
+      return parseTimeUs(at) >= warmupUs ? "For a fault that never ends, the recovery time counts from its start." : [];
+    return parseTimeUs(at) + parseTimeUs(lasts) >= durationUs
+      ? "The recovery time leaves out a fault that ends after the run."
+      : [];
+  });
+  return [...new Set(sentences)];
+}
+
+const isInstant = (kind: DrawnFault["kind"]): boolean => kind === "added" || kind === "uptime-wrap";
+
 function describeFault(
   { kind, who, for: lasts, channels, memory }: DrawnFault,
   atUs: number,
@@ -48,7 +63,7 @@ function describeFault(
   const subject = who.length === 1 && who[0] === "gateway" ? "The gateway" : formatNameList(who);
   const where = Array.isArray(channels) ? ` on channel${channels.length === 1 ? "" : "s"} ${channels.join(", ")}` : "";
   const effect = EFFECTS[kind][who.length === 1 ? 0 : 1] + where;
-  if (kind === "added" || kind === "uptime-wrap") return `${subject} ${effect} at ${formatClock(atUs)} of the run.`;
+  if (isInstant(kind)) return `${subject} ${effect} at ${formatClock(atUs)} of the run.`;
   const endUs = lasts === undefined ? durationUs : Math.min(durationUs, atUs + parseTimeUs(lasts));
   const kept = memory === "kept" && endUs < durationUs ? ", with the memory kept" : "";
   return `${subject} ${effect} from ${formatClock(atUs)} to ${endUs === durationUs ? "the end" : formatClock(endUs)} of the run${kept}.`;

@@ -3,6 +3,7 @@
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { chooseTimeUnit, groupRowIndices, joinSentences, orZero } from "../../../reports/charts/chart-values.ts";
 import { timeSeriesChart } from "../../../reports/charts/time-series-chart.ts";
+import { describeFaults } from "../../run/common-faults/fault-descriptions.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 
@@ -11,7 +12,8 @@ const FAULTS_MAX = 3;
 
 /** Charts the running total, since the rate of a protocol that filters is mostly zero anyway; `undefined` without faults other than those of clocks. */
 export function deliveriesChart(result: RunResult, { timeline }: RunTables): Chart | undefined {
-  const { faults = [], happened = [], protocols, durationS } = result;
+  const { faults = [], protocols, durationS } = result;
+  const happened = describeFaults(faults, durationS);
   if (faults.every(({ kind }) => kind === "clock") || !timeline.deliveries.some((deliveries) => deliveries > 0))
     return undefined;
   const time = chooseTimeUnit(durationS);

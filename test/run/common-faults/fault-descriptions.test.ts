@@ -52,3 +52,13 @@ it("keeps the clocks' wander out of the list of faults, but not a jump or a drif
   for (const other of ["drift: 1 ppm", "ahead: 1 s, recovery: ignored"])
     expect(hasFaultEvents(drawn(other))).toBe(true);
 });
+
+it.each([
+  ["{ who: [node-1], at: 1 h }", [/from its start/]],
+  ["{ who: [node-1], at: 1 h, for: 1 min }, { who: [node-2], at: 2 h, for: 5 h }", [/leaves out/]],
+  ["{ who: [node-1], at: 1 h, for: 1 min }", []],
+  ["{ who: [node-2], at: 2 h, for: 5 h }", []],
+])("qualifies a recovery time only beside a fault that does not end: %s", (written, patterns) => {
+  const { happened, faults } = ranWith(written);
+  expect(happened.slice(faults.length)).toEqual(patterns.map((one) => expect.stringMatching(one)));
+});

@@ -12,7 +12,7 @@ interface RunAddress {
 
 /** A diagnostic of one arm. */
 export interface Occurrence {
-  /** From the earliest seed that had it, whatever the order of the results. */
+  /** The one with the longest warm-up, and then from the earliest seed, whatever the order of the results. */
   example: Diagnostic;
   seedIndex: number;
   /** The run of the example, unless it concerns the runs as a whole. */
@@ -36,6 +36,9 @@ const COMPANY_CODES: readonly DiagnosticCode[] = [
 const subjectOf = ({ code, level, path, values: { unsound = "", cause = "", reason } }: Diagnostic) =>
   `${code} ${level} ${path}${unsound}${cause}${reason === "trickle" ? reason : ""}`;
 
+/** The warm-up that a diagnostic suggests, or 0. Of several, only the longest serves all their runs. */
+export const warmupOf = ({ values }: Diagnostic): number => Number(values.suggestedWarmupS ?? 0);
+
 export class DiagnosticTally {
   /** By the arm's key, then by what the diagnostic is about. */
   readonly #byArm = new Map<string, Map<string, Occurrence>>();
@@ -57,7 +60,8 @@ export class DiagnosticTally {
           occurrences.get(key) ?? setAndReturn(occurrences, key, { example, seedIndex, run, runs: 0, isVaried: false });
         known.runs++;
         known.isVaried ||= example.text !== known.example.text;
-        if (seedIndex < known.seedIndex) Object.assign(known, { example, seedIndex, run });
+        const lead = warmupOf(example) - warmupOf(known.example) || known.seedIndex - seedIndex;
+        if (lead > 0) Object.assign(known, { example, seedIndex, run });
       }
   }
 

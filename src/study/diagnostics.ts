@@ -15,7 +15,7 @@ import { type Question, unobservedWarnings, withLevelsForQuestion } from "../run
 import { idleListeningWarnings } from "../run/metrics/idle-listening-warning.ts";
 import { metricValue } from "../run/metrics/metric-value.ts";
 import { sumOf } from "../run/statistics/averages.ts";
-import type { DiagnosticTally, Occurrence } from "./diagnostic-tally.ts";
+import { type DiagnosticTally, type Occurrence, warmupOf } from "./diagnostic-tally.ts";
 import { OUT_OF_RANGE_COLUMN, type RunMetadata } from "./job.ts";
 import { driftDiagnostics } from "./settling.ts";
 import { type Arm, armKey, completedRuns, parametersOf, type Study } from "./study.ts";
@@ -36,9 +36,8 @@ export function withDiagnostics(
   for (const { arm, protocol, kind, text } of diagnoses)
     tally.addForAllRuns(arm, { ...diagnose(kind, text), protocol });
   const arms = [...study.arms, ...(study.added?.refined ?? [])];
-  const hasSlowTimer = (arm: Arm) =>
-    [...tally.of(arm.sameAs ?? arm.id).values()].some(({ example }) => example.values.maxIntervalS !== undefined);
-  for (const { arm, diagnostic } of driftDiagnostics({ ...study, arms }, hasSlowTimer))
+  const ofRuns = (arm: Arm) => Array.from(tally.of(arm.sameAs ?? arm.id).values(), ({ example }) => example);
+  for (const { arm, diagnostic } of driftDiagnostics({ ...study, arms }, ofRuns))
     tally.addForAllRuns(arm.sameAs ?? arm.id, diagnostic);
   const found = [
     ...countSeedsOutOfRange(study, mergeOccurrences(study, tally)),
@@ -154,7 +153,9 @@ function mergeGroup(
   group: readonly { row: CountedArm; occurrence: Occurrence }[],
   candidates: readonly Arm[],
 ): Diagnostic {
-  const { example, run } = group[0].occurrence;
+  const { example, run } = group
+    .map(({ occurrence }) => occurrence)
+    .reduce((a, b) => (warmupOf(b.example) > warmupOf(a.example) ? b : a));
   const affected = group.map(({ row }) => row.arm);
   const runs = sumOf(group.map(({ row, occurrence }) => Math.min(occurrence.runs, row.runs)));
   const ofRuns = sumOf(group.map(({ row }) => row.runs));

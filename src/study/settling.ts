@@ -21,11 +21,11 @@ type DriftTest = (typeof FIGURES)[number] & { readonly runs: readonly NonNullabl
 
 /**
  * At most one diagnostic per arm, by paired t-tests with Bonferroni's correction. An arm needs two runs with stored halves.
- * @param hasSlowTimer whether an arm's runs advise the warm-up that a timer needs. Its drift would advise a shorter one, again and again.
+ * @param ofRuns the diagnostics of an arm's runs. A drift that they account for would only advise a second warm-up.
  */
 export function driftDiagnostics(
   { arms, verdict }: Pick<Study, "arms" | "verdict">,
-  hasSlowTimer = (_arm: Arm) => false,
+  ofRuns = (_arm: Arm): readonly Diagnostic[] => [],
 ): { arm: Arm; diagnostic: Diagnostic }[] {
   const isAboutEnergy = [verdict?.by, ...(verdict?.require ?? [])].some((one) => /energy/iu.test(one ?? ""));
   const tests = arms.map(listTests);
@@ -33,11 +33,18 @@ export function driftDiagnostics(
   return arms.flatMap((arm, i) => {
     const isLifeFollowed = !isAboutEnergy && arm.worlds.some((run) => typeof run?.followedDays === "number");
     const all = tests[i].flatMap((test) =>
-      test.figure === "current" && hasSlowTimer(arm) ? [] : (testDrift(test, alpha, isLifeFollowed) ?? []),
+      ofRuns(arm).some((one) => accountsFor(one, test)) ? [] : (testDrift(test, alpha, isLifeFollowed) ?? []),
     );
     const found = all.find(({ level }) => level === "warning") ?? all.at(0);
     return found === undefined ? [] : [{ arm, diagnostic: { ...found, protocol: arm.protocol } }];
   });
+}
+
+/** A start-up can move both figures, Trickle timers only the current, and a wait for estimates only the error. */
+function accountsFor({ code, values }: Diagnostic, { figure }: DriftTest): boolean {
+  if (code !== "not-settled") return false;
+  if (figure === "error") return values.reason !== "trickle";
+  return values.reason !== "first-estimates" || values.maxIntervalS !== undefined;
 }
 
 function listTests({ worlds }: Arm): DriftTest[] {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { streamKey, uniform } from "../../models/base/random.ts";
+import { DiagnosticTally } from "../../src/study/diagnostic-tally.ts";
 import { driftDiagnostics } from "../../src/study/settling.ts";
 import type { Arm } from "../../src/study/study.ts";
 
@@ -54,6 +55,16 @@ describe("drift between the halves", () => {
     expect(driftDiagnostics({ arms })).toMatchObject([{ arm: arms[0], diagnostic }]);
   });
 
+  it.each([
+    [{ reason: "boot" }, []],
+    [{ reason: "first-estimates" }, ["current"]],
+    [{ reason: "trickle", maxIntervalS: 60 }, ["error"]],
+  ])("is left to the runs' warning of %o, except for %j", (values, left) => {
+    const ofRuns = () => [{ code: "not-settled", values }];
+    const isFound = (figure: string) => driftDiagnostics({ arms: makeArms(1, { [figure]: 2 }) }, ofRuns).length > 0;
+    expect(["current", "error"].filter(isFound)).toEqual(left);
+  });
+
   it("is a note where it is expected", () => {
     expect(diagnose(makeArms(1, { current: 2, driftExpected: 1 }))).toMatchObject([{ level: "note" }]);
   });
@@ -71,4 +82,13 @@ describe("drift between the halves", () => {
     expect(diagnose(makeArms(1, { current: 2, seeds: 1 }))).toEqual([]);
     expect(diagnose([{ worlds: [{}, { halves: null }, undefined] } as unknown as Arm])).toEqual([]);
   });
+});
+
+it.each([[[0, 1, 2]], [[2, 1, 0]]])("quotes the first seed with the longest warm-up, in the order %j", (order) => {
+  const tally = new DiagnosticTally();
+  for (const i of order)
+    tally.add("arm", i, { cell: 0, seed: `${i}` }, [
+      { code: "not-settled", values: { suggestedWarmupS: [60, 600, 600][i] } },
+    ]);
+  expect([...tally.of("arm").values()]).toMatchObject([{ run: { seed: "1" }, runs: 3 }]);
 });

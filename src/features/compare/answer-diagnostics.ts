@@ -29,6 +29,7 @@ import {
   poseQuestion,
   sumReliability,
 } from "../../study/conclusion/index.ts";
+import { warmupOf } from "../../study/diagnostic-tally.ts";
 import { diagnosticsOfArms, unobservedDiagnostics } from "../../study/diagnostics.ts";
 import { estimateMetric } from "../../study/estimate.ts";
 import { type Arm, hasFind, hasTraffic, type Study } from "../../study/study.ts";
@@ -117,7 +118,6 @@ function mergeByCause(
 ): { merged: Diagnostic[]; leftOut: Diagnostic[] } {
   const names = new ArmNames(study);
   const warnings = diagnostics.filter(({ level }) => level === "warning");
-  const warmupOf = ({ values }: Diagnostic): number => Number(values.suggestedWarmupS ?? 0);
   // Two warnings of one code about the same rows have different subjects.
   const scopeOf = ({ code, protocol, values }: Diagnostic): string => `${code} ${protocol} ${values.arms}`;
   const leftOut: Diagnostic[] = [];
@@ -135,8 +135,8 @@ function mergeByCause(
     );
     const ending =
       also.size > 0
-        ? `This also affects ${joinList([...also])}; see --full.`
-        : `--full has ${formatCountWithNoun(warningLines(study, others).length, "similar warning")}.`;
+        ? `This also affects ${joinList([...also])}.`
+        : `The details have ${formatCountWithNoun(warningLines(study, others).length, "similar warning")}.`;
     return kept.map((one) => (one.text === example.text ? { ...one, text: `${one.text} ${ending}` } : one));
   });
   return { merged, leftOut };

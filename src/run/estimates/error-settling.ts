@@ -1,5 +1,6 @@
 /** How the error of the estimates changes during the measured time. */
 import { UNKNOWN_SHARE_MAX } from "../metrics/declared/estimation-metrics.ts";
+import type { UpdateAfterMiss } from "./estimate-record.ts";
 import type { EvaluationInput } from "./evaluation-rules.ts";
 import type { EvaluationTotals } from "./evaluation-totals.ts";
 import { heartbeatGuarantee } from "./failure-detection.ts";
@@ -10,6 +11,11 @@ export interface FirstEstimates {
   readonly endUs: number;
   /** The relative change in `overallNrmse` that it causes; without one, its share of the time. */
   readonly effect: number;
+  readonly isShareOfTime: boolean;
+  /** When the last first estimate of the run arrived. */
+  readonly lastUs: number;
+  /** Set if its subscriber had missed an earlier update. */
+  readonly miss: UpdateAfterMiss | undefined;
 }
 
 /** Whether comparisons count the time without an estimate as error. */
@@ -28,7 +34,11 @@ export function errorInHalf(totals: EvaluationTotals, half: 0 | 1): number | nul
 }
 
 /** Assesses the wait, unless it is negligible. Pairs that never get an estimate add nothing to it: no warm-up may help them. */
-export function assessFirstEstimates(totals: EvaluationTotals, input: EvaluationInput): FirstEstimates | undefined {
+export function assessFirstEstimates(
+  totals: EvaluationTotals,
+  input: EvaluationInput,
+  miss: UpdateAfterMiss | undefined,
+): FirstEstimates | undefined {
   const { readings, evaluatedUs, estimatedUs, waitedUs, firstEstimatesUs, uninformed } = totals.readingErrors;
   if (waitedUs === 0 || !countsUnknownTime(totals)) return undefined;
   // Texts have neither an error nor an accuracy that the wait could change.
@@ -38,8 +48,12 @@ export function assessFirstEstimates(totals: EvaluationTotals, input: Evaluation
   const steady = readings?.nrmse(estimatedUs, unknownUs - waitedUs);
   // Pairs that still wait get their next chance with the first heartbeat.
   const heartbeat = uninformed > 0 ? heartbeatGuarantee(input.heartbeats, input.samplePeriodUs, false) : undefined;
+  const lastUs = firstEstimatesUs.quantiles()!.max;
   return {
-    endUs: Math.max(firstEstimatesUs.quantiles()!.max, heartbeat?.everyUs ?? 0),
+    lastUs,
+    miss: miss?.atUs === lastUs ? miss : undefined,
+    isShareOfTime: !(reported && steady),
+    endUs: Math.max(lastUs, heartbeat?.everyUs ?? 0),
     effect: reported && steady ? reported / steady - 1 : waitedUs / evaluatedUs,
   };
 }

@@ -78,6 +78,14 @@ export interface ConnectionStatus {
   readonly isConnected: boolean;
 }
 
+/** A subscriber's first update from a node, which was not the first that the node published. */
+export interface UpdateAfterMiss {
+  readonly subscriber: number;
+  readonly atUs: number;
+  /** When the update before it was published. */
+  readonly missedUs: number;
+}
+
 /** A record's updates as plain data, which threads can send. */
 export interface RecordedUpdates {
   readonly columns: readonly Float64Array[];
@@ -90,6 +98,7 @@ export interface RecordedUpdates {
  */
 export class EstimateRecord implements Observer {
   readonly evaluated: EvaluatedSubscribers;
+  lastAfterMiss: UpdateAfterMiss | undefined;
   readonly #indexByName: ReadonlyMap<string, number>;
   readonly #published: (PublishedMessages | undefined)[] = [];
   readonly #pairs: PairIndex;
@@ -153,6 +162,7 @@ export class EstimateRecord implements Observer {
       if (rank <= held && Object.is(value, this.#bareValues.get(pair))) return;
       this.#bareValues.set(pair, value);
     } else if (held >= 0 && timestampMs <= published.stampMs.at(held)) return;
+    if (held < 0 && rank > 0) this.lastAfterMiss = { subscriber: node, atUs, missedUs: published.atUs.at(rank - 1) };
     this.#held[pair] = rank;
     if (perSample !== 0) this.#trends.set(this.#pair.length, { perSample, publishedUs: published.atUs.at(rank) });
     this.#pair.push(pair);

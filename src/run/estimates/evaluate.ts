@@ -60,7 +60,7 @@ export function evaluateEstimates(record: EstimateRecord, input: EvaluationInput
     stateMetrics: computeMetricGroup(STATE_METRICS, totals),
     stateScores: totals.isCompared ? totals.errors.states?.scores() : undefined,
     halfErrors: [errorInHalf(totals, 0), errorInHalf(totals, 1)],
-    firstEstimates: assessFirstEstimates(totals, input),
+    firstEstimates: assessFirstEstimates(totals, input, record.lastAfterMiss),
     events: totals.events,
     missedEvents: totals.missedEvents,
     falseAlarms: totals.falseAlarms,

@@ -17,13 +17,15 @@ export type Remedy =
   | { readonly kind: "smallerBattery"; readonly capacityC?: number }
   | { readonly kind: "severalSeeds" | "batteryOutlasts" };
 
-/** The remedy for the undecided ones of some groups; `undefined` if none needs one. */
+/** The remedy for the undecided ones of some groups; `undefined` if none needs one, or none is known. */
 export function findRemedy(groups: readonly GroupDecision[], { study, rule }: Decision): Remedy | undefined {
   const open = groups.filter(({ contender }) => contender !== undefined);
   if (open.length === 0) return undefined;
   if (study.search && open.every(({ isByDoubt, contender }) => isByDoubt && !contender!.isLaterQualityUnknown))
     return { kind: "moreSearchSeeds", seeds: 2 * study.search.choosingSeeds };
   const late = open.flatMap(({ entries }) => entries.flatMap((entry) => findUnsettled(entry, rule) ?? []));
+  // A warm-up that hides a fault or a loss would decide another question, and no number of seeds ends the warning.
+  if (late.some(({ values }) => values.hides !== undefined)) return undefined;
   if (late.length > 0) {
     const [warmupS, durationS] = ["suggestedWarmupS", "suggestedDurationS"].map((key) =>
       Math.max(...late.map(({ values }) => Number(values[key] ?? 0))),

@@ -52,6 +52,43 @@ describe("a start-up within the measured time", () => {
   });
 });
 
+describe("a wait for first estimates", () => {
+  const FILTER = ["protocols={ resonance: { threshold: 0.11 } }", "nodes.bootSpread=1 s", "duration=30 min"];
+  const OUTAGE = "faults=[{ who: gateways, at: 0 s, for: 1 min }]";
+
+  it.each([OUTAGE, "faults=[{ kind: added, who: gateways, at: 1 min }]"])("is a loss after %s", (fault) => {
+    const { values, text } = warningOf(...FILTER, fault);
+    expect(values).toMatchObject({ reason: "first-estimates", hides: "loss" });
+    expect(text).not.toMatch(/start-up|Set warmup/);
+  });
+
+  it("is no loss if the updates are only late", () => {
+    const { values } = warningOf(
+      ...FILTER,
+      "radio=link",
+      "nodes={ count: 4 }",
+      "topology={ kind: complete, link: { kind: ideal, latency: 3 min } }",
+    );
+    expect([values.reason, values.hides]).toEqual(["first-estimates", undefined]);
+  });
+
+  it("does not lengthen the warm-up for late boots if it is a loss", () => {
+    const { values } = warningOf(
+      ...FILTER,
+      "nodes.bootSpread=5 min",
+      "faults=[{ who: gateways, at: 0 s, for: 12 min }]",
+    );
+    expect(values.reason).toBe("boot");
+    expect(values.suggestedWarmupS).toBeLessThanOrEqual(600);
+  });
+});
+
+it("advises moving a fault only if the warm-up would cover it", () => {
+  const advice = (at: string) =>
+    warningOf("nodes.bootSpread=2 min", `faults=[{ who: [node-1], at: ${at}, for: 5 s }]`).text;
+  expect(["2 min", "9 min"].map((at) => advice(at).includes("faults"))).toEqual([true, false]);
+});
+
 const ALIGNED = [
   "encoder.dimensions=16",
   "protocols={ resonance: { threshold: 0.2, alignment: { encoders: 2, anchors: 1000 } } }",

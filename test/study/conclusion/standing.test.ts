@@ -124,6 +124,11 @@ describe("a beaten rival that leaves the outcome undecided", () => {
     expect(findRemedy([open], { ...decision, rule })).toEqual({ kind: "longerWarmUp", warmupS: 900, durationS });
   });
 
+  it.each(["fault", "loss"])("gets no warm-up that would hide a %s", (hides) => {
+    const unsettled = new Map([[contender.arm.id, { values: { suggestedWarmupS: 900, hides } }]]);
+    expect(findRemedy([open], { ...decision, rule: { ...decision.rule, unsettled } })).toBeUndefined();
+  });
+
   it("by too few messages needs a multiple of the measured time", () => {
     const limits = [{ ...contender.limits[0], isMetByMean: false, lackingMultiple: 5 }];
     const group = { ...open, contender: { ...contender, state: "doubt", limits } };

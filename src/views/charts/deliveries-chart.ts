@@ -3,7 +3,6 @@
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { chooseTimeUnit, groupRowIndices, joinSentences, orZero } from "../../../reports/charts/chart-values.ts";
 import { timeSeriesChart } from "../../../reports/charts/time-series-chart.ts";
-import { describeFaults } from "../../run/common-faults/fault-descriptions.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 
@@ -12,8 +11,7 @@ const FAULTS_MAX = 3;
 
 /** Charts the running total, since the rate of a protocol that filters is mostly zero anyway; `undefined` without faults other than those of clocks. */
 export function deliveriesChart(result: RunResult, { timeline }: RunTables): Chart | undefined {
-  const { faults = [], protocols, durationS } = result;
-  const happened = describeFaults(faults, durationS);
+  const { faults = [], happened = [], protocols, durationS } = result;
   if (faults.every(({ kind }) => kind === "clock") || !timeline.deliveries.some((deliveries) => deliveries > 0))
     return undefined;
   const time = chooseTimeUnit(durationS);
@@ -28,8 +26,8 @@ export function deliveriesChart(result: RunResult, { timeline }: RunTables): Cha
     title: "Deliveries over time",
     description: joinSentences(
       "Messages delivered since the start of the run. Where a line is flat, nothing arrives.",
-      ...happened.slice(0, FAULTS_MAX),
-      happened.length > FAULTS_MAX ? "Further faults are not listed." : "",
+      ...happened.slice(0, Math.min(faults.length, FAULTS_MAX)),
+      Math.min(faults.length, happened.length) > FAULTS_MAX ? "Further faults are not listed." : "",
     ),
     valueTitle: "deliveries so far",
     unit: "",

@@ -66,10 +66,19 @@ describe("a wait for first estimates", () => {
     const { values } = warningOf(
       ...FILTER,
       "radio=link",
-      "nodes={ count: 4 }",
-      "topology={ kind: complete, link: { kind: ideal, latency: 3 min } }",
+      "nodes={ count: 4, bootSpread: 1 s }",
+      "topology={ kind: complete, link: { kind: ideal, latency: 15 s } }",
+      "duration=10 min",
+      "sensor.episode.every=3 min",
     );
     expect([values.reason, values.hides]).toEqual(["first-estimates", undefined]);
+  });
+
+  it("is named where it sets the warm-up for late subscribers", () => {
+    const { values, text } = warningOf(...FILTER, "nodes.bootSpread=5 min", "audience=all");
+    expect(values.reason).toBe("boot");
+    expect(values.suggestedWarmupS).toBeGreaterThan(600);
+    expect(text).toContain("estimate");
   });
 
   it("does not lengthen the warm-up for late boots if it is a loss", () => {

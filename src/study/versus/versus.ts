@@ -115,10 +115,11 @@ function ruleOf({ sides, group }: PlacedPair, { method, isSequential, question }
   return { method, margin, ...(isSequential && outcome === "open" && { openMetric: question.objective.metric }) };
 }
 
-/** A drift has the same code, but its cause is not known. */
+/** A drift of unknown cause has the same code, and so has the wait after a lost update. */
 function includesStartup(study: Study, arm: Arm): boolean {
   return diagnosticsOfArms(study, [arm]).some(
-    ({ code, level, values }) => code === "not-settled" && level === "warning" && values.reason !== "drift",
+    ({ code, level, values }) =>
+      code === "not-settled" && level === "warning" && values.reason !== "drift" && values.hides !== "loss",
   );
 }
 

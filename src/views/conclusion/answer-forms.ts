@@ -43,7 +43,7 @@ export const FORMS = {
   inDoubt: (s: Of<"name">) => `It is not certain whether ${s.name} meets the limits.`,
   betterInDoubt: (s: Of<"name" | "rival">) =>
     `${s.name} leads, but a better setting of ${s.rival} may meet the limits.`,
-  unsettled: (s: Of<"name">) => `The result is undecided, because the warm-up is too short for ${s.name}.`,
+  unsettled: (s: Of<"name">) => `The result is undecided, because the figures of ${s.name} have not settled.`,
   laterUnknown: (s: Of<"name">) =>
     `The limits are undecided for ${s.name}, which reads its charge but was measured on full batteries.`,
   pending: () => "The results so far leave the answer open.",

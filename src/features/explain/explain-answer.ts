@@ -4,12 +4,22 @@ import { US_PER_S } from "../../../models/base/units.ts";
 import { type Answer, createAnswer, diagramSection, listing, simpleTable } from "../../../reports/answer/answer.ts";
 import { alignedLines } from "../../../reports/terminal-text.ts";
 import { formatElapsedTime } from "../../run/text/run-dates.ts";
+import { formatCountOf, formatNameList } from "../../run/text/text-format.ts";
 import { textTables } from "../text-table.ts";
 import type { Explained } from "./explain-run.ts";
 import { FINDINGS, type Finding, type Survey } from "./incident-survey.ts";
 
 /** Findings shown per kind and protocol in an overview. Our choice. */
 const SHOWN = 3;
+
+const NOUNS: { readonly [kind in Exclude<Finding["kind"], "cut off">]: string } = {
+  violation: "violation",
+  missed: "missed alarm",
+  late: "late alarm",
+  died: "outage",
+  "false death": "false death report",
+  storm: "burst",
+};
 
 /** A column of counts. With `isNeeded`, it is shown only if that holds for some protocol. */
 type Column = readonly [title: string, count: (survey: Survey) => number, isNeeded?: (survey: Survey) => boolean];
@@ -59,7 +69,22 @@ function rankOf({ survey }: Explained): number {
   return Math.min(FINDINGS.length, ...(survey?.findings ?? []).map(({ kind }) => FINDINGS.indexOf(kind)));
 }
 
-function protocolLines({ survey, stories, remedies, protocol }: Explained, names: readonly string[]): string[] {
+/** Counts what the overview's lists leave out. */
+function describeUnlisted({ counts, findings, lost }: Survey): string[] {
+  const more = (total: number, noun: string) => (total > SHOWN ? [formatCountOf(total - SHOWN, `more ${noun}`)] : []);
+  const parts = FINDINGS.flatMap((kind) => {
+    if (kind !== "cut off") return more(counts[kind], NOUNS[kind]);
+    // This count is of nodes, and one line may name several.
+    const isCut = findings.filter((one) => one.kind === kind).length > SHOWN;
+    return isCut ? [`further disconnections (of ${formatCountOf(counts[kind], "node")} in all)`] : [];
+  }).concat(more(lost?.count ?? 0, "undelivered message"));
+  return parts.length === 0 ? [] : [`These lists leave out ${formatNameList(parts, parts.length)}.`];
+}
+
+function protocolLines(
+  { survey, stories, moreAlarms, remedies, protocol }: Explained,
+  names: readonly string[],
+): string[] {
   const line = (sentence: string, ...words: string[]) => [sentence, shellCommand("--protocol", protocol, ...words)];
   const worst = FINDINGS.flatMap((kind) => survey?.findings.filter((one) => one.kind === kind).slice(0, SHOWN) ?? []);
   const findingLine = ({ kind, sentence, event, node, window, message }: Finding) => {
@@ -89,7 +114,9 @@ function protocolLines({ survey, stories, remedies, protocol }: Explained, names
     list(lost, "First undelivered messages:"),
     list(measured.slowest, "Slowest messages:"),
     list([...warmup.findings, ...warmup.slowest], "In the warm-up, which the metrics leave out:"),
+    survey ? describeUnlisted(survey) : [],
     ...stories.map(({ sentences }) => sentences.map((sentence, i) => (i === 0 ? sentence : `  ${sentence}`))),
+    moreAlarms ? [`That time has ${formatCountOf(moreAlarms, "more alarm")}. Select one with --node.`] : [],
     remedies,
   ];
   return paragraphs.flatMap((lines) => (lines.length === 0 ? [] : ["", ...lines])).slice(1);

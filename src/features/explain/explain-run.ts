@@ -53,6 +53,8 @@ export interface Explained {
   readonly texts?: TextDecisions;
   /** Explanations of the requested events. */
   readonly stories: readonly Story[];
+  /** The number of alarms at the requested time that have no story, if there are any. */
+  readonly moreAlarms?: number;
   /** Of the requested message or window, or else of the events before the first violation. */
   readonly diagram?: SequenceDiagram | undefined;
   /** Settings that may help, one sentence each. */
@@ -92,8 +94,10 @@ export function* explainRun(built: BuiltScenario, protocol: BuiltProtocol, targe
     };
   }
   if (atUs !== undefined) {
-    const alarms = alarmInquiries(built, resolveInterval(built, atUs), node).slice(0, MAX_EXPLANATIONS);
-    return yield* answer(alarms.length > 0 ? alarms : inWindow({ fromUs: atUs }));
+    const alarms = alarmInquiries(built, resolveInterval(built, atUs), node);
+    if (alarms.length === 0) return yield* answer(inWindow({ fromUs: atUs }));
+    const explained = yield* answer(alarms.slice(0, MAX_EXPLANATIONS));
+    return { ...explained, ...(alarms.length > MAX_EXPLANATIONS && { moreAlarms: alarms.length - MAX_EXPLANATIONS }) };
   }
   const texts = observeTexts(built.world, protocol, { node });
   const survey = yield* part(surveyRun(built, protocol, node, texts), 0, node === undefined ? 1 : 2);

@@ -1,6 +1,7 @@
 /**
  * Gives one missing delivery the first cause that applies: the state of its path when it was sent, a fault with which the pair's silence
- * began, or the unrepaired losses on that path while it was under way. The network's totals are no evidence.
+ * began, or the unrepaired losses on that path while it was under way. A symptom of retries is traced to their link.
+ * The network's totals are no evidence.
  */
 import { type FrameLossFault, faultsOfKind } from "../../../sim/faults/fault.ts";
 import { affectsLink, NO_CHANNEL, nodeRoles } from "../../../sim/net/loss-faults.ts";
@@ -8,6 +9,7 @@ import type { Reachability } from "../../../sim/net/reachability.ts";
 import type { World } from "../../../sim/world.ts";
 import type { LossKind, LossRecord } from "../metrics/loss-record.ts";
 import type { RunRecord } from "../metrics/run-record.ts";
+import type { SettledFlow } from "../metrics/settling.ts";
 import type { BuiltProtocol } from "../setup/protocol.ts";
 import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
 import { forwardingTests } from "./hop-limit.ts";
@@ -18,6 +20,15 @@ const UNDER_WAY_US = 1_000_000;
 const UNREPORTED_LOSS = 0.5;
 /** A node drops these as it receives. Its other drops concern only what it sends. */
 const RECEIVER_DROPS: readonly LossKind[] = ["not-aligned", "unknown-space", "suppressed", "not-accepted"];
+const FULL_QUEUES: readonly MissCause[] = ["queue-full", "cell-full"];
+/** Retries cause these too: they fill queues and the channel, and a node gives up a parent that does not answer. */
+const SYMPTOMS: readonly MissCause[] = [...FULL_QUEUES, "overflow", "backlog", "collision", "not-routed"];
+/** If more than this share of the attempts fails, most of a link's traffic is retries. */
+const MOSTLY_FAILING = 0.5;
+/** A link that wastes more than this share is the cause even if nothing arrives, since it triples the load. Our choice. */
+const DECISIVE_WASTE = 2 / 3;
+/** IEEE 802.15.4 has the channels 11 to 26. A fault on some of them is weighted as if a link hopped over all. */
+const CHANNELS = 16;
 
 export type MissCause =
   | Exclude<LossKind, "crowded-out">
@@ -61,9 +72,14 @@ export function rankCauses(judgements: readonly Judgement[]): Judgement[][] {
   return [...Map.groupBy(judgements, ({ cause }) => cause).values()].sort((a, b) => b.length - a.length);
 }
 
+function blame({ others, nodes }: FrameLossFault): Judgement {
+  return { cause: others === "all" ? "jammed" : "partition", nodes };
+}
+
 export class MissJudge {
   readonly #run: RecordedRun;
   readonly #settlingUs: number;
+  readonly #flows: readonly SettledFlow[];
   readonly #gateways: readonly number[];
   readonly #forwards: readonly boolean[];
   readonly #isRouted: boolean;
@@ -71,12 +87,13 @@ export class MissJudge {
   readonly #cuts: readonly { readonly fault: FrameLossFault; readonly roles: Uint8Array }[];
   #links: Reachability | undefined;
 
-  constructor(run: RecordedRun, settlingUs: number) {
+  constructor(run: RecordedRun, settlingUs: number, flows: readonly SettledFlow[]) {
     const { spec, medium } = run.world;
     const { protocol, traits } = run.protocol;
     const tests = forwardingTests(run.world, traits.relays);
     this.#run = run;
     this.#settlingUs = settlingUs;
+    this.#flows = flows;
     this.#gateways = [...spec.nodes.keys()].filter((node) => spec.nodes[node].isGateway);
     this.#forwards = spec.nodes.map(
       ({ isGateway }, node) => isGateway || (!medium.isStar && tests.every((test) => test(node))),
@@ -91,17 +108,33 @@ export class MissJudge {
 
   /** Finds the cause of one missing delivery. */
   judge(miss: Miss): Judgement {
-    const { world, record, losses } = this.#run;
-    const { origin, at, atUs, message } = miss;
+    const { world, losses } = this.#run;
+    const { origin, at, atUs } = miss;
     // The graph has the links of time 0.
     if (at.length === 0 || world.spec.movement !== undefined) return { cause: "unknown" };
     const path = this.#findPath(miss);
-    if (path === undefined) return { cause: "no-path" };
+    if (path === undefined) return { cause: "no-path", nodes: [origin, at[0]].filter((node) => this.#isCutOff(node)) };
     if (path.length > this.#hopsMax) return { cause: "hop-limit" };
     const obstacle = this.#findObstacle(path, atUs);
     if (obstacle !== undefined) return obstacle;
     if ([origin, at[0]].some((node) => losses.aligning.holds(node, atUs))) return { cause: "not-aligned" };
-    const found = this.#findAftermath(path, miss) ?? this.#findLoss(path, miss);
+    const fate = this.#findFate(path, miss);
+    const found = this.#findAftermath(path, miss, fate.cause) ?? fate;
+    return (SYMPTOMS.includes(found.cause) && this.#findWastefulLink(path, miss, found.cause)) || found;
+  }
+
+  /** As in the set-up's check, the first node stands in for a gateway. */
+  #isCutOff(node: number): boolean {
+    return this.#search(node, this.#gateways.length > 0 ? this.#gateways : [0]) === undefined;
+  }
+
+  /** What happened to a message whose path was open. */
+  #findFate(path: Path, miss: Miss): Judgement {
+    const { world, record } = this.#run;
+    const { atUs, message } = miss;
+    const loss = this.#findLoss(path, miss);
+    // An unpublished message had no frames that could collide.
+    const found = message === undefined && loss?.cause === "collision" ? undefined : loss;
     if (found !== undefined && found.cause !== "queue-full") return found;
     // Frames wait for the duty cycle, for hours at a network server, and queues fill behind them.
     const limited = path.find(([from]) => (world.linkLayer.dutyCycleWaitEndUs?.(from) ?? 0) > atUs);
@@ -110,6 +143,45 @@ export class MissJudge {
     if (message === undefined) return { cause: "overflow" };
     if (record.isBehindBacklog(message, atUs + this.#underWayUs(path))) return { cause: "backlog" };
     return this.#findFaintLink(path, miss) ?? { cause: "unknown" };
+  }
+
+  /**
+   * The lossy or jammed link behind a symptom. Without its waste w, a path that delivers the share p would deliver p / (1 − w).
+   * That restores most of the missing deliveries if w > (1 − p) / (1 + p).
+   */
+  #findWastefulLink(path: Path, { origin, atUs }: Miss, symptom: MissCause): Judgement | undefined {
+    const { world, losses } = this.#run;
+    const { delivered, expected } = this.#flows[origin];
+    const needed = (expected - delivered) / (expected + delivered);
+    const enough = Math.min(DECISIVE_WASTE, needed);
+    const underWayUs = this.#underWayUs(path);
+    const untilUs = Math.min(atUs + underWayUs, world.spec.durationUs);
+    const suspects = path.flatMap(([from, to]) => {
+      const sources = [...this.#listLossSources(from, to, atUs), ...this.#listLossSources(to, from, atUs)];
+      if (losses.wasted.share(from, to, atUs, untilUs) > enough) return sources;
+      // That time omits the back-offs and collisions that follow, so the expected share of failed attempts counts too.
+      const failing = 1 - sources.reduce((passing, { share }) => passing * (1 - share), 1);
+      const isWasteful = FULL_QUEUES.includes(symptom)
+        ? // A burst also fills the queue of a sender that was not retrying.
+          failing > needed && losses.wasted.share(from, to, atUs - underWayUs, atUs) > 0
+        : failing > Math.max(MOSTLY_FAILING, enough) && this.#isRouted && !world.medium.isStar;
+      return isWasteful ? sources : [];
+    });
+    return suspects.sort((a, b) => b.share - a.share)[0];
+  }
+
+  /** A link's own loss and its faults, each with the share of the frames that it takes. */
+  #listLossSources(from: number, to: number, atUs: number): (Judgement & { share: number })[] {
+    const { medium, failures } = this.#run.world;
+    this.#links ??= medium.reachability();
+    const faults = this.#cuts
+      .filter((cut) => affectsLink(cut, from, to, atUs, cut.fault.channels?.[0] ?? NO_CHANNEL))
+      .filter(({ fault }) => fault.atUs <= atUs && failures.effectiveFaults.has(fault))
+      .map(({ fault }) => ({
+        ...blame(fault),
+        share: (fault.share * (fault.channels?.length ?? CHANNELS)) / CHANNELS,
+      }));
+    return [{ cause: "link-loss", nodes: [to], share: this.#links.meanLoss(from, to) }, ...faults];
   }
 
   #findFaintLink(path: Path, miss: Miss): Judgement | undefined {
@@ -181,8 +253,7 @@ export class MissJudge {
       const { fault } = cut;
       const hasHit = isLost && this.#run.world.failures.effectiveFaults.has(fault);
       if (fault.atUs > atUs || (fault.share < 1 && !hasHit)) continue;
-      if (affectsLink(cut, from, to, atUs, (hasHit && fault.channels?.[0]) || NO_CHANNEL))
-        return { cause: fault.others === "all" ? "jammed" : "partition", nodes: fault.nodes };
+      if (affectsLink(cut, from, to, atUs, (hasHit && fault.channels?.[0]) || NO_CHANNEL)) return blame(fault);
     }
     return undefined;
   }
@@ -218,7 +289,7 @@ export class MissJudge {
   }
 
   /** Sessions and routes take time to return, so a fault with which a pair's silence began lasts until their next delivery. */
-  #findAftermath(path: Path, { origin, at, atUs }: Miss): Judgement | undefined {
+  #findAftermath(path: Path, { origin, at, atUs }: Miss, fate: MissCause): Judgement | undefined {
     if (!this.#isRouted) return undefined;
     const { record, losses } = this.#run;
     const changesUs = [
@@ -233,7 +304,8 @@ export class MissJudge {
       [deliveredUs, ...changesUs.filter((us) => us > deliveredUs && us <= untilUs)]
         .map((us) => this.#findObstacle(path, us))
         .find((found) => found !== undefined && found.cause !== "not-booted" && found.cause !== "not-added") ??
-      this.#findHit(path, deliveredUs, untilUs)
+      // One lost frame can stall a session, but it fills no transmit queue.
+      (FULL_QUEUES.includes(fate) ? undefined : this.#findHit(path, deliveredUs, untilUs))
     );
   }
 

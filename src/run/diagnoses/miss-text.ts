@@ -53,7 +53,7 @@ export const CAUSE_TEXTS: { readonly [cause in MissCause]: CauseText } = {
     path: "protocols.*.filter.scope",
   },
   withheld: { clause: () => "a relay chose not to forward them" },
-  "link-loss": { clause: () => "weak or lossy links lost their frames" },
+  "link-loss": { clause: () => "of weak or lossy links" },
   collision: { clause: () => "their frames collided, or found the channel busy", namedBy: ["congestion"] },
   "not-listening": {
     clause: () => "a receiver was not listening",

@@ -39,7 +39,7 @@ export function createMissSurvey(
   const { nodes, durationUs } = run.world.spec;
   let judge: MissJudge | undefined;
   const rank = (misses: readonly Miss[]) => {
-    judge ??= new MissJudge(run, settlingUs);
+    judge ??= new MissJudge(run, settlingUs, flows);
     return rankCauses(misses.map((miss) => judge!.judge(miss)));
   };
   return (origins) => {

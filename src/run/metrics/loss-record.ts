@@ -1,11 +1,12 @@
-/** Records when nodes were down or unaligned, and where frames and messages were lost for good. */
+/** Records when nodes were down or unaligned, where frames and messages were lost for good, and the time that lossy links wasted. */
 import type { Fact } from "../../../sim/host.ts";
 import type { FrameQueries } from "../../../sim/net/frame-details.ts";
 import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { bisectFirst } from "../statistics/bisect.ts";
+import { WastedTime } from "./wasted-time.ts";
 
-/** The losses that are kept, at 16 bytes each. Our choice. */
+/** The losses and wasted spans that are kept, at 16 and 32 bytes each. Our choice. */
 const LOSSES_MAX = 1_000_000;
 
 /** Each kind of loss is a frame outcome or a counter, and includes those that are listed with it. */
@@ -36,7 +37,10 @@ const KINDS = Object.keys(SYNONYMS) as LossKind[];
 const KIND_INDEX = new Map<string, number>(
   KINDS.flatMap((kind, index) => [kind, ...SYNONYMS[kind]].map((name) => [name, index] as const)),
 );
+const LINK_LOSS = KIND_INDEX.get("link-loss");
 const NONE = -1;
+/** Consecutive wasted attempts share one span. */
+const ATTEMPT = { fresh: 0, wasted: 1, afterWaste: 2 } as const;
 
 /** A condition of each node over time, which is false at first. */
 class NodeCondition {
@@ -62,6 +66,8 @@ class NodeCondition {
 export class LossRecord implements Observer {
   readonly up = new NodeCondition();
   readonly aligning = new NodeCondition();
+  /** A span lasts from the start of a lost attempt to its retry, or else to its loss. */
+  readonly wasted: WastedTime;
   /** Must be set before the first frame. */
   linkLayer!: Pick<FrameQueries, "describeFrame">;
   /** The time from which there was no room for losses. */
@@ -73,6 +79,9 @@ export class LossRecord implements Observer {
   private readonly latestLoss: Int32Array;
   /** By sender: the addressee of its ACK on air. A lost ACK loses no message. */
   private readonly acknowledged: Int32Array;
+  /** By sender: the start and the state of its latest frame. */
+  private readonly startUs: Float64Array;
+  private readonly attempt: Uint8Array;
   private readonly warmupUs: number;
   private room: number;
 
@@ -81,6 +90,9 @@ export class LossRecord implements Observer {
     this.addressee = new Int32Array(nodes).fill(NONE);
     this.latestLoss = new Int32Array(nodes).fill(NONE);
     this.acknowledged = new Int32Array(nodes).fill(NONE);
+    this.wasted = new WastedTime(nodes);
+    this.startUs = new Float64Array(nodes);
+    this.attempt = new Uint8Array(nodes);
     this.warmupUs = warmupUs;
     this.room = capacity;
   }
@@ -94,23 +106,29 @@ export class LossRecord implements Observer {
   }
 
   /** A retry strikes out the loss before it, so only a frame's last attempt counts. */
-  frameOnAir(node: number, _startUs: number, _airtimeUs: number, _bytes: number, to: number, frame: Uint8Array): void {
+  frameOnAir(node: number, startUs: number, _airtimeUs: number, _bytes: number, to: number, frame: Uint8Array): void {
     this.acknowledged[node] = frame.length === 0 ? to : NONE;
     if (frame.length === 0) return;
     const loss = this.latestLoss[node];
-    if (
-      loss !== NONE &&
+    const isWasted = this.attempt[node] === ATTEMPT.wasted;
+    const isRetry =
+      (loss !== NONE || isWasted) &&
       to === this.addressee[node] &&
-      (this.linkLayer.describeFrame(node, to, frame).attempt ?? 1) > 1
-    )
-      this.entries[to]![loss] = NONE;
+      (this.linkLayer.describeFrame(node, to, frame).attempt ?? 1) > 1;
+    if (isRetry && loss !== NONE) this.entries[to]![loss] = NONE;
+    if (isRetry && isWasted) this.wasted.extend(node, startUs);
+    this.attempt[node] = isRetry && isWasted ? ATTEMPT.afterWaste : ATTEMPT.fresh;
+    this.startUs[node] = startUs;
     this.latestLoss[node] = NONE;
     this.addressee[node] = to;
   }
 
   frameOutcome(receiver: number, transmitter: number, atUs: number, outcome: FrameOutcome): void {
-    if (this.acknowledged[transmitter] === receiver) this.acknowledged[transmitter] = NONE;
-    else if (outcome !== "received") this.add(transmitter, receiver, atUs, outcome);
+    const isAck = this.acknowledged[transmitter] === receiver;
+    if (isAck) this.acknowledged[transmitter] = NONE;
+    if (outcome === "received") return;
+    if (!isAck) this.add(transmitter, receiver, atUs, outcome);
+    else if (KIND_INDEX.get(outcome) === LINK_LOSS) this.addWasted(receiver, transmitter, atUs);
   }
 
   noted(node: number, fact: Fact, atUs: number): void {
@@ -126,8 +144,19 @@ export class LossRecord implements Observer {
     if (kind === undefined) return;
     this.entries[to] ??= [];
     const length = this.entries[to].push(atUs, from * KINDS.length + kind);
-    if (to === this.addressee[from]) this.latestLoss[from] = length - 1;
     if (--this.room === 0) this.fullUs = atUs;
+    if (to !== this.addressee[from]) return;
+    this.latestLoss[from] = length - 1;
+    if (kind === LINK_LOSS) this.addWasted(from, to, atUs);
+  }
+
+  private addWasted(from: number, to: number, atUs: number): void {
+    if (to !== this.addressee[from] || this.room === 0 || atUs < this.warmupUs) return;
+    const isNew = this.attempt[from] === ATTEMPT.fresh;
+    if (isNew) this.wasted.add(from, to, this.startUs[from], atUs);
+    else this.wasted.extend(from, atUs);
+    this.attempt[from] = ATTEMPT.wasted;
+    if (isNew && --this.room === 0) this.fullUs = atUs;
   }
 
   /** The losses on a link in a closed interval; with `from` equal to `to`, that node's own drops. */

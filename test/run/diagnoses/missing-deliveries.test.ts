@@ -16,6 +16,14 @@ const LINE = `${COMMON}nodes: { count: 3, gateways: 1 }
 topology: { kind: line, gateway: first, link: { kind: lossy, loss: 15 % } }`;
 const RADIO = `${COMMON}nodes: { count: 4, placement: { kind: grid, spacing: 5 m } }
 radio: { kind: ieee802154, listening: always-on }`;
+/** Its relays carry this load, but have no time for many retries. */
+const BUSY = `duration: 90 s
+warmup: 1 min
+radio: ieee802154
+traffic: { kind: periodic, every: 300 ms, size: 20 B }
+nodes: { count: 6, placement: { kind: line, spacing: 40 m } }
+protocols: { p: { kind: send-all } }`;
+const jam = (percent: number) => `faults=[{ kind: jammed, who: gateways, at: 0 s, share: ${percent} % }]`;
 const MQTT = "protocols.p={ kind: mqtt }";
 const FLOOD = "protocols.p.route=flood";
 const OUTAGE = "faults=[{ who: gateways, at: 3 min }]";
@@ -50,6 +58,35 @@ it.each([
   ],
   ["link-loss", "topology.link.loss=70 %", LINE, ["faults=[{ who: gateways, at: 3 min, for: 2 s }]"]],
   ["queue-full", OVERSIZED, RADIO, []],
+  // Retries fill the queues, collide, or make a leaf leave its parent.
+  ["jammed", jam(30), BUSY, []],
+  ["link-loss", "channel.loss=30 %", BUSY, []],
+  [
+    "link-loss",
+    "channel.loss=70 %",
+    RADIO,
+    [
+      "nodes.placement={ kind: line, spacing: 60 m }",
+      "nodes.count=10",
+      "traffic.size=150 B",
+      "protocols.p={ kind: coap }",
+    ],
+  ],
+  [
+    "link-loss",
+    "channel.loss=80 %",
+    RADIO,
+    ["nodes.mains=relays", "radio.leaves={ kind: sleepy-leaf, pollInterval: 5 s }"],
+  ],
+  // These queues also fill without the jam.
+  ["queue-full", OVERSIZED, RADIO, [jam(50)]],
+  [
+    "queue-full",
+    "traffic.every=8 ms",
+    BUSY,
+    [jam(20), "radio={ kind: ieee802154, listening: always-on }", "warmup=11 s", "duration=13 s"],
+  ],
+  ["overflow", "traffic.every=10 ms", RADIO, [MQTT, "warmup=15 s", "duration=20 s"]],
   ["unknown", "faults=[{ kind: corrupted, who: all, at: 1 min, share: 90 % }]", LINE, []],
 ])("names %s for %s, once, with the PDR's counts and as explain does", (cause, planted, site, set) => {
   expect(causesIn(runText(site, set))).toEqual([]);
@@ -88,8 +125,23 @@ traffic: { kind: poisson, every: 5 min, size: 10 B }
 protocols: [lorawan]`;
   expect(causesIn(runText(site))).toMatchObject([
     { code: "lost", values: { cause: "link-loss" } },
-    { code: "low-pdr", values: { cause: "no-path" } },
+    { code: "low-pdr", level: "note", values: { cause: "no-path" } },
   ]);
+});
+
+it("measures the time from a lost frame or ACK to its retry, but not from a collision", () => {
+  const losses = new LossRecord(2);
+  losses.linkLayer = { describeFrame: () => ({ attempt: 2 }) } as never;
+  const send = (atUs: number) => losses.frameOnAir(0, atUs, 1, 1, 1, new Uint8Array(1));
+  send(0);
+  losses.frameOutcome(1, 0, 1, "link-loss");
+  send(10);
+  losses.frameOutcome(1, 0, 11, "collision");
+  send(30);
+  losses.frameOnAir(1, 31, 1, 1, 0, new Uint8Array(0));
+  losses.frameOutcome(0, 1, 32, "link-loss");
+  send(70);
+  expect([losses.wasted.share(0, 1, 5, 105), losses.wasted.share(1, 0, 5, 105)]).toEqual([0.45, 0]);
 });
 
 it("names a backlog, even if only messages of the warm-up arrive", () => {

@@ -2,7 +2,6 @@
 
 import { metricValue } from "../../run/metrics/metric-value.ts";
 import { MISSED_ALARMS } from "../../run/metrics/registry.ts";
-import { protocolFamily } from "../candidates.ts";
 import { type DecisionEntry, PDR_METRICS, writtenLimits } from "../conclusion/index.ts";
 import { chooseErrorMetric } from "../error-metric.ts";
 import { estimateMetric, type RunQuantity, valuesBySeed } from "../estimate.ts";
@@ -69,9 +68,8 @@ export function findObjection(study: Study, sides: readonly [Side, Side]): Objec
   return own && other && own !== other ? { cause: "link", failing: [] } : undefined;
 }
 
-/** The same for two entries of a conclusion, if one is MQTT and the other Resonance. */
+/** The same for two entries of a conclusion, unless they are settings of one protocol, whose difference the user chose. */
 export function objectionBetween(study: Study, a: DecisionEntry, b: DecisionEntry): Objection | undefined {
-  const families = new Set([a, b].flatMap(({ arm }) => protocolFamily(arm.kind) ?? []));
   const [own, other] = [a, b].map((entry) => ({ arm: entry.quoted, entry }));
-  return families.size > 1 ? findObjection(study, [own, other]) : undefined;
+  return a.arm.protocol === b.arm.protocol ? undefined : findObjection(study, [own, other]);
 }

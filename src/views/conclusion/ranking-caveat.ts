@@ -2,18 +2,29 @@
 
 import { type GroupDecision, isEligible } from "../../study/conclusion/index.ts";
 import type { Study } from "../../study/study.ts";
+import { footingOf } from "../../study/versus/footing.ts";
 import { objectionBetween } from "../../study/versus/objection.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 import { joinList } from "../protocols/metric-text.ts";
 
-/** Ends a sentence that ranks some groups with the objections between their best two entries, if there are any. */
+/** Ends a sentence that ranks some groups with any objection between their best two entries, or else with their unequal security. */
 export function withObjections(sentence: string, groups: readonly GroupDecision[], study: Study): string {
   const names = new ArmNames(study);
   const clauses = groups.flatMap(({ entries }) => {
     const pair = [...entries.filter(isEligible), ...entries.filter((one) => !isEligible(one))];
-    const objection = pair.length > 1 && objectionBetween(study, pair[0], pair[1]);
-    if (!objection) return [];
-    if (objection.cause === "link") return "the protocols use different links";
+    if (pair.length < 2) return [];
+    const objection = objectionBetween(study, pair[0], pair[1]);
+    const footings = pair.slice(0, 2).map(({ simulated }) => footingOf(study, simulated));
+    if (objection === undefined) {
+      const [paying, free] = ["handshake", "network-key"].map((one) =>
+        footings.findIndex(({ security }) => security === one),
+      );
+      if (paying < 0 || free < 0) return [];
+      const [payer, rival] = [paying, free].map((at) => names.protocol(pair[at].arm.protocol));
+      return `${payer} pays for TLS handshakes, and ${rival} does not`;
+    }
+    if (objection.cause === "link")
+      return `the protocols use different links${footings.some(({ link }) => link === "esp-now") ? " (see radio.link)" : ""}`;
     // The ranking has already counted the failure of a side that cannot win.
     const failing = objection.failing.map((at) => pair[at]).filter(isEligible);
     if (failing.length === 0) return [];

@@ -1,8 +1,10 @@
 /** `radio.link`: protocols that need no IP use ESP-NOW, or UDP through the access point. */
 import { describe, expect, it } from "vitest";
 import { studyFacts } from "../../../../src/features/compare/study-text.ts";
+import { concludeStudy } from "../../../../src/study/conclusion/index.ts";
 import { runAsStudy } from "../../../../src/study/single-run-study.ts";
 import { footingOf } from "../../../../src/study/versus/footing.ts";
+import { writeAnswer } from "../../../../src/views/conclusion/headline.ts";
 import { protocolsOf } from "../../../../src/views/protocols/arm-names.ts";
 import { runText } from "../../../support/scenarios.ts";
 
@@ -73,6 +75,16 @@ describe("radio.link: access-point", () => {
       "ESP-NOW (deadband)",
     ]);
   });
+});
+
+it.each([
+  [[], ["radio.link"]],
+  [[ACCESS_POINT], []],
+  [[ACCESS_POINT, "security=tls"], ["TLS"]],
+])("with %j, a ranking without Resonance names %j", (set, named) => {
+  const result = simulate("protocols={ mqtt: , send-all: }", "verdict={ by: lifetime, mayMiss: 100 % }", ...set);
+  const answer = writeAnswer(concludeStudy(runAsStudy(result))).join();
+  expect(["radio.link", "TLS"].filter((word) => answer.includes(word))).toEqual(named);
 });
 
 it("states the rate only if all protocols share it", () => {

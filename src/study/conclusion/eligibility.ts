@@ -29,6 +29,8 @@ export interface TargetShortfall {
   /** The best arm's value; `undefined` if the fixed miss limit `allowed` applies. */
   readonly best: number | undefined;
   readonly allowed: number | undefined;
+  /** Present if it fails by its PDR, and would otherwise fail by its misses. */
+  readonly alsoMisses?: true;
 }
 
 /** `counts`: meets the target on pooled totals; `out`: fails it significantly; `doubt`: fails it, but not significantly. */
@@ -66,6 +68,8 @@ export function testEligibility(arm: Arm, tuning: TuningResult, rule: TuningRule
   const isOut = rule.isSequential
     ? isExcessive(excesses, limit, alpha * share)
     : arm.worlds.length === 1 || studentInterval(summarizeSample(excesses), alpha).low > limit;
+  const alsoMisses =
+    failing === "undelivered" && checkTarget(own, best, { ...rule.question, checksPdr: false }) === "missed";
   return {
     state: isOut ? "out" : "doubt",
     missedShare: missed,
@@ -74,6 +78,7 @@ export function testEligibility(arm: Arm, tuning: TuningResult, rule: TuningRule
       share: failing === "undelivered" ? pooledPdr(own) : missed,
       best: failing === "undelivered" ? best.pdr : allowed === undefined ? best.missed : undefined,
       allowed,
+      ...(alsoMisses && { alsoMisses }),
     },
   };
 }

@@ -105,6 +105,18 @@ it("a limit binds only if it bars a protocol that would win", () => {
   expect([50, 200].map(bindingWith)).toEqual([["nrmse"], undefined]);
 });
 
+it("a protocol that fails by its PDR also has its missed alarms marked", () => {
+  const result = simulate("protocols={ mqtt: , coap: }", "verdict={ by: lifetime }");
+  const { mqtt, coap } = result.protocols;
+  const alarms = { events: 20, trueEvents: 20, settledEvents: 20, missedEvents: 10, settledMissedEvents: 10 };
+  Object.assign(mqtt.metrics, alarms);
+  Object.assign(coap.metrics, alarms, { deliveryRatio: 0.6, settledDeliveryRatio: 0.6 });
+  const marked = measuredRows(summaryOf(runAnswer(result))).map(({ cells }) =>
+    cells.flatMap((cell) => (cell?.mark === "†" ? cell.value : [])),
+  );
+  expect(marked).toEqual([[50], [60, 50]]);
+});
+
 describe("the notes of a summary", () => {
   it("mention free routes only against a flood", () => {
     const notesWith = (route: string, ...set: string[]) => {

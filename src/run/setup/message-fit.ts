@@ -114,7 +114,7 @@ export function checkMessagesFit(name: string, protocol: Protocol, { world, medi
         ? `the protocol adds ${longest - trafficBytes} bytes, including the node's name: reduce traffic.size to ${fittingBytes} B`
         : "reduce traffic.size, and give nodes shorter names"
       : messageBytesOf === undefined
-        ? "use send-all, deadband or bluetooth-mesh, which send single values"
+        ? "use send-all, deadband or bluetooth-mesh, which send single values; a vector may fit with fewer encoder.dimensions"
         : "give nodes shorter names, and send each reading separately (batch: off)";
   throw new SetupError(path, `messages of ${longest} bytes`, expected, remedy);
 }

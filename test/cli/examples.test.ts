@@ -67,6 +67,11 @@ it("the README's distances are those that its example prints", async () => {
     expect(printed.find(([first]) => first === text)?.slice(-2)).toEqual([outcome, distance]);
 });
 
+it("`explain` quotes the alarm that the README's example misses", async () => {
+  const { stdout } = await called("explain", join(root, "scenarios/semantic-filter.yaml"), "--protocol", "resonance");
+  expect(stdout.match(/“.*”/g)).toEqual(["“Bearing temperature is 95 degrees”"]);
+});
+
 it.each(examples.filter(({ timeS }) => timeS > QUICK_S))(
   "$file, which takes longer, is set up without a warning, unless that is its subject",
   ({ file }) => {

@@ -4,6 +4,7 @@ import { formatRoundedDuration } from "../../../models/base/durations.ts";
 import { quotedText } from "../../../models/base/text-table.ts";
 import { quoted } from "../../../models/data/table/name-text.ts";
 import type { World } from "../../../sim/world.ts";
+import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { type AlarmRule, alarmBounds } from "../../run/estimates/alarm-intervals.ts";
 import type { UpdateSeries } from "../../run/estimates/estimate-record.ts";
 import { rulesFor } from "../../run/estimates/evaluation-rules.ts";
@@ -58,7 +59,7 @@ export function explainAlarm(
       node: alarm.node,
       beginUs: alarm.beginUs,
       sentences: [
-        headline(recorder.names[alarm.node]!, alarm, recorder.timePhrases),
+        headline(recorder.built.world.nodes[alarm.node], alarm, recorder.timePhrases),
         ...parts.flatMap(({ sentences }) => sentences),
       ],
       fullQueues: parts.flatMap(({ fullQueues = [] }) => fullQueues),
@@ -69,7 +70,7 @@ export function explainAlarm(
   const context = { recorder, world, alarm, untilUs: decidedUs, when: recorder.timePhrases.near(alarm.beginUs) };
   const causes = describeMessages(context);
   const sentences = [
-    headline(recorder.names[alarm.node]!, alarm, recorder.timePhrases),
+    headline(recorder.built.world.nodes[alarm.node], alarm, recorder.timePhrases),
     ...describeOutages(context),
     ...causes.map(({ text }) => text),
     ...describeEstimate(context),
@@ -80,7 +81,7 @@ export function explainAlarm(
 
 /** "Alarm of node-3 after 21 h 40 min, for 20 s: missed." */
 export function headline(
-  name: string,
+  { name, sensor }: NodeSpec,
   { beginUs, endUs, heardUs, state, reports = [] }: Alarm,
   when: TimePhrases,
 ): string {
@@ -89,7 +90,14 @@ export function headline(
   const others = new Set(reports.map(({ node }) => node)).size - 1;
   const alarm = others > 0 ? `Incident at ${name} and ${formatCountOf(others, "other node")}` : `Alarm of ${name}`;
   const what = state === undefined ? alarm : `Change of ${name} to ${quoted(state)}`;
-  return `${what} ${when.at(beginUs)}, for ${formatRoundedDuration(endUs - beginUs)}: ${outcome}.`;
+  return `${what}${quoteTextAt(sensor, beginUs)} ${when.at(beginUs)}, for ${formatRoundedDuration(endUs - beginUs)}: ${outcome}.`;
+}
+
+/** The text that a sensor wrote at an instant, in brackets; "" unless it wrote exactly one. */
+function quoteTextAt(sensor: NodeSpec["sensor"], atUs: number): string {
+  if (sensor?.texts === undefined || sensor.texts.lessons !== undefined) return "";
+  const ordinal = ordinalAt(sensor, atUs);
+  return ordinal === sensor.countBefore(atUs) ? ` (${quotedText(sensor.texts.textOf(textAt(sensor, ordinal)))})` : "";
 }
 
 /** Outages and sensor faults of the node and the subscribers during the alarm. */

@@ -244,7 +244,7 @@ export function* surveyRun(
     .filter((death) => !death.isAfterLastSample);
   const bursts = traffic.findBursts();
   const alarmFinding = (kind: "missed" | "late", alarm: Alarm) =>
-    toFinding(kind, alarm.beginUs, alarm.node, headline(names[alarm.node]!, alarm, when), when.text(alarm.beginUs));
+    toFinding(kind, alarm.beginUs, alarm.node, headline(spec.nodes[alarm.node], alarm, when), when.text(alarm.beginUs));
   const { warmupUs = 0 } = spec;
   // As in the metrics, an alarm or a false report is of the warm-up if it begins there. An outage or a burst must also end there.
   const findings = [

@@ -74,11 +74,11 @@ const SUBJECTS: { readonly [claim: number]: string } = {
   15: "10 ms of latency",
   17: "exact alignment of rotated copies",
   18: "alignment by random vectors",
-  22: "ternary hardware's gain",
-  28: "a state's size",
+  22: "ternary hardware's gain, with a hypothetical model",
+  28: "4,143 bytes for a hidden state",
   29: "compression by zstd",
   42: "privacy",
-  48: "coherence",
+  48: "coherence as a measure of meaning",
   51: "no single point of failure",
 };
 
@@ -100,7 +100,7 @@ export function renderHeadlineClaims(results: Results): string {
   const [, [, listeningMs, checkingMs]] = valuesIn(results, 14);
   const [[stateBytes]] = valuesIn(results, 28);
   const [[, , , , compressedBytes]] = valuesIn(results, 29);
-  const { words } = describeUnderstood(results);
+  const { none, words } = describeUnderstood(results);
   return table(
     ["[Published claim](docs/findings/claims.md)", "We find"],
     [
@@ -118,7 +118,7 @@ export function renderHeadlineClaims(results: Results): string {
       ],
       [
         "Random vectors align different models.",
-        `**No,** they add nothing. Random words work: two other sentence models are then understood in ${words} of their messages.`,
+        `**No,** they add nothing. Random words work: two other sentence models are then understood in ${words} of their messages, up from ${none}.`,
       ],
       [
         "zstd shrinks a language model's hidden state 4.9 times.",

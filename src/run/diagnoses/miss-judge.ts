@@ -319,7 +319,10 @@ export class MissJudge {
   /** A node's own drop is final, and so it precedes a loss on a link, which another copy may have repaired. */
   #findLoss(path: Path, miss: Miss): Judgement | undefined {
     const untilUs = miss.atUs + this.#underWayUs(path);
-    const between = (from: number, to: number) => this.#run.losses.between(from, to, miss.atUs, untilUs);
+    const { losses } = this.#run;
+    // Only a frame's last attempt is a loss, and that can come later than any delivery.
+    const between = (from: number, to: number) =>
+      losses.between(from, to, miss.atUs, losses.wasted.endAfter(from, to, untilUs));
     const toJudgement = (kind: LossKind, node: number): Judgement => ({
       cause: kind === "crowded-out" ? "overflow" : kind,
       nodes: [node],

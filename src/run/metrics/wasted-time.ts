@@ -40,9 +40,8 @@ export class WastedTime {
 
   /** The share of an interval that a link's spans cover, once the run has ended. */
   share(from: number, to: number, fromUs: number, untilUs: number): number {
-    this.places[from] ??= this.listPlaces(from);
-    const [spans, places] = [this.spans, this.places[from]];
-    const first = bisectFirst(-1, places.length, (i) => spans[places[i] + END_US] >= fromUs);
+    const { spans } = this;
+    const [places, first] = this.seek(from, fromUs);
     let sumUs = 0;
     for (let i = first; i < places.length && spans[places[i] + START_US] <= untilUs; i++) {
       const at = places[i];
@@ -50,6 +49,21 @@ export class WastedTime {
         sumUs += Math.min(spans[at + END_US], untilUs) - Math.max(spans[at + START_US], fromUs);
     }
     return sumUs / (untilUs - fromUs);
+  }
+
+  /** The end of the link's span that covers an instant, or else that instant. */
+  endAfter(from: number, to: number, atUs: number): number {
+    const [places, first] = this.seek(from, atUs);
+    const at = places[first];
+    const covers = at !== undefined && this.spans[at + TO] === to && this.spans[at + START_US] <= atUs;
+    return covers ? this.spans[at + END_US] : atUs;
+  }
+
+  /** The places of a sender's spans, and the index of the first that has not ended before an instant. */
+  private seek(from: number, atUs: number): [places: readonly number[], first: number] {
+    this.places[from] ??= this.listPlaces(from);
+    const places = this.places[from];
+    return [places, bisectFirst(-1, places.length, (i) => this.spans[places[i] + END_US] >= atUs)];
   }
 
   private listPlaces(from: number): number[] {

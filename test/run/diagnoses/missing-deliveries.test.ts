@@ -57,6 +57,8 @@ it.each([
     ["radio.retries=7", `faults=[${MILD_JAM}]`],
   ],
   ["link-loss", "topology.link.loss=70 %", LINE, ["faults=[{ who: gateways, at: 3 min, for: 2 s }]"]],
+  // The last retry comes later than the deliveries do.
+  ["link-loss", "channel.loss={ kind: gilbert-elliott, rate: 35 %, burst: 30 s }", RADIO, ["radio.listening=lpl"]],
   ["queue-full", OVERSIZED, RADIO, []],
   // Retries fill the queues, collide, or make a leaf leave its parent.
   ["jammed", jam(30), BUSY, []],

@@ -235,7 +235,7 @@ function countSeedsOutOfRange({ arms, seeds, added }: Study, merged: readonly Di
   counts.sort(compare);
   const example = merged.find(({ code, values }) => code === "out-of-range" && "exampleSeed" in values)?.values;
   const named = example && { exampleCell: example.exampleCell, exampleSeed: example.exampleSeed };
-  const text = `Nodes were out of range and delivered nothing in ${listSome(counts)}${nameRun(example)}. The results include these seeds. Place the nodes closer, or add gateways.`;
+  const text = `Nodes were out of range and delivered nothing in ${listSome(counts)}${nameRun(example)}. Such seeds count in the results. Place the nodes closer, or add gateways.`;
   const affected = arms.filter((arm) => completedRuns(arm).some((run) => Reflect.get(run, OUT_OF_RANGE_COLUMN) > 0));
   const networks = new Set(affected.map(describeNetwork));
   const ids = [...arms, ...(added?.refined ?? [])].flatMap((arm) => (networks.has(describeNetwork(arm)) ? arm.id : []));

@@ -267,8 +267,8 @@ export const lora = defineRadio({
       if (!isLorawan(preset)) return preset === "LongSlow" ? undefined : "take a slower radio.preset (LongSlow)";
       const isSlowest = adaptive || preset === "DR0";
       return isSlowest
-        ? "use a mesh (radio.preset: LongFast)"
-        : "take a slower radio.preset (DR0) or a mesh's (LongFast)";
+        ? "use a mesh protocol (meshtastic, with radio.preset: LongFast)"
+        : "take a slower radio.preset (DR0) or a mesh protocol (meshtastic, with LongFast)";
     },
     remedies: (values) => {
       const { network, maxDbm } = resolveLoraConfig(values);

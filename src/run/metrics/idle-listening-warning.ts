@@ -10,7 +10,7 @@ const IDLE_SHARE_MAX = 0.95;
 const REMEDIES: Readonly<Record<string, string>> = {
   link: "use a radio that can sleep (radio)",
   ieee802154: "let the receivers listen less often (radio.listening; with TSCH, longer slotframes, once no node scans)",
-  wifi: "let the devices sleep (radio.sleep; with light, they still receive)",
+  wifi: "let the devices sleep (radio.sleep; with light, they still receive, and its whole current counts as idle listening)",
   ble: "let fewer nodes scan (radio.scan, nodes.relays)",
 };
 
@@ -33,6 +33,6 @@ export function idleListeningWarnings(results: readonly Energy[], radio = ""): D
   if (share <= IDLE_SHARE_MAX) return [];
   const percent = Math.floor(100 * share);
   const remedy = Object.hasOwn(REMEDIES, radio) ? `, or ${REMEDIES[radio]}` : "";
-  const text = `Idle listening takes at least ${percent} % of every protocol's energy, so traffic barely affects lifetime. Compare airtime instead${remedy}.`;
+  const text = `Idle listening takes at least ${percent} % of every protocol's energy (without self-discharge), so traffic barely affects lifetime. Compare airtime instead${remedy}.`;
   return [diagnose("idle-listening", text, { path: "radio", values: { percent } })];
 }

@@ -211,7 +211,7 @@ export function energyChart(result: RunResult, { nodes }: RunTables): Chart | un
         ? `Each protocol's first node to die, which sets the network lifetime${hasFollowedLife(study) ? "; its power is that of the ordinary run, not of its whole life" : ""}.`
         : totalText,
       isDrawn("idleListening")
-        ? "The grey part of a bar is idle listening: the receiver is on, but no frame arrives."
+        ? "The grey part of a bar is idle listening: the cost of staying ready to receive while no frame arrives."
         : "",
       isDrawn("parts") ? "Energy for sensors and other parts is protocol-independent." : "",
     ),

@@ -20,6 +20,7 @@ import {
   isEligible,
   isEnergy,
   type Limit,
+  listMisses,
   toCost,
   writtenLimits,
 } from "../../study/conclusion/index.ts";
@@ -102,7 +103,7 @@ export function findReason(decision: Decision, run: GroupRun | undefined): Reaso
 interface Boundary {
   /** The first value that the answer names along a number. */
   readonly point?: FactorPoint;
-  /** The limit that each nearest rejected value misses by most: on the written site, or else under a condition. */
+  /** The limits that the nearest rejected values miss on the written site, or else the worst under a condition. */
   readonly misses: readonly CheckedLimit[];
   /** Whether the written site alone leaves the values beside it unproven, so that no condition moves the answer. */
   readonly isSiteBound?: boolean;
@@ -111,9 +112,11 @@ interface Boundary {
 function findBoundary(decision: Decision): Boundary {
   const series = findSizingSeries(decision).find((one) => findAnswerPoints(one).length > 0);
   if (series === undefined) return { misses: [] };
-  const misses = findNearestMisses(series).flatMap(
-    ({ entry }) => findWorstMiss({ limits: writtenLimits(entry) }) ?? findWorstMiss(entry) ?? [],
-  );
+  const misses = findNearestMisses(series).flatMap(({ entry }) => {
+    // The larger miss need not be the limit that binds first.
+    const written = listMisses({ limits: writtenLimits(entry) });
+    return written.length > 0 ? written : (findWorstMiss(entry) ?? []);
+  });
   const [point] = findAnswerPoints(series);
   const at = series.points.indexOf(point);
   const beyond = series.points.filter(({ status }, i) => Math.abs(i - at) <= 1 && status !== "met");
@@ -155,7 +158,7 @@ function findBarringLimits({ entries, arms, rule }: GroupDecision): string[] {
 }
 
 /** The loads as subjects of a sentence. */
-export const LOAD_NAMES: { readonly [load in keyof BatteryDrain]-?: string } = {
+const LOAD_NAMES: { readonly [load in keyof BatteryDrain]-?: string } = {
   sleep: "Sleep",
   cpu: "Computing",
   transmit: "Transmitting",
@@ -164,6 +167,13 @@ export const LOAD_NAMES: { readonly [load in keyof BatteryDrain]-?: string } = {
   parts: "Powering sensors and other parts",
   selfDischarge: "Self-discharge",
 };
+
+/** Names a protocol's load. Wi-Fi's light sleep is booked as idle listening, although most of its current flows between the beacons. */
+export function loadName(load: keyof BatteryDrain, { footing }: Pick<ProtocolResult, "footing">): string {
+  return load === "idleListening" && footing?.listening === "light-sleep"
+    ? "Light sleep, with its beacons,"
+    : LOAD_NAMES[load];
+}
 
 /** Words what {@link findReason} finds, in at most one line. */
 export function writeReason(decision: Decision, run: GroupRun | undefined): readonly string[] {
@@ -189,11 +199,16 @@ export function writeReason(decision: Decision, run: GroupRun | undefined): read
   // The ledger is that of the ordinary run, and a node's load may change later in its life.
   if (hasFollowedLife(study)) places.push(places.some(Boolean) ? "early in its life" : "Early in its life");
   const hasOutages = result.faults?.some(({ kind }) => kind === "down") ?? false;
-  return [atPlace(places, drainLine(drain, hasOutages))];
+  const noun = loadName(drain.load, result.protocols[group.entries[0].arm.protocol]);
+  return [atPlace(places, drainLine(drain, noun, hasOutages))];
 }
 
-function drainLine({ node, isRelay, isAtShelfLife, solarShare, load, share }: Drain, hasOutages: boolean): string {
-  const slots = { noun: LOAD_NAMES[load], ratio: wholePercent(share) };
+function drainLine(
+  { node, isRelay, isAtShelfLife, solarShare, share }: Drain,
+  noun: string,
+  hasOutages: boolean,
+): string {
+  const slots = { noun, ratio: wholePercent(share) };
   if (node === undefined) return FORMS.networkLoad(slots);
   if (solarShare !== undefined) return FORMS.harvest({ name: node, ratio: wholePercent(solarShare) });
   if (isAtShelfLife) return FORMS.shelfLife(slots);

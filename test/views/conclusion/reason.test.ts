@@ -9,6 +9,7 @@ import { findReason } from "../../../src/views/conclusion/reason.ts";
 import { describeArm, networkServerNotes } from "../../../src/views/versus/footing-text.ts";
 import { studyOf } from "../../study/conclusion/made-study.ts";
 import { runText } from "../../support/scenarios.ts";
+import { axisOf } from "../../support/studies.ts";
 import { measuredRows, summaryOf } from "../../support/summary.ts";
 
 const LINE = `
@@ -103,6 +104,33 @@ it("a limit binds only if it bars a protocol that would win", () => {
     return findReason(concludeStudy({ ...studyOf(arms, 3), verdict }), undefined).limits?.map(({ metric }) => metric);
   };
   expect([50, 200].map(bindingWith)).toEqual([["nrmse"], undefined]);
+});
+
+it("all limits that fail beside a boundary are its reason, and not only the largest miss", () => {
+  const bindingWith = (deliveryRatio: number) => {
+    const arms = [
+      { nrmse: 0.01, deliveryRatio: 1 },
+      { nrmse: 0.5, deliveryRatio },
+    ].map((own, i) => ({
+      protocol: "mqtt",
+      circumstances: { "nodes.count": i + 1 },
+      energyJ: 1,
+      world: () => ({ ...own, settledDeliveryRatio: own.deliveryRatio }),
+    }));
+    const verdict = { by: "min bytesOnAir", require: ["pdr >= 50 %", "nrmse <= 0.1"] };
+    const study = { ...studyOf(arms, 3), axes: [axisOf("nodes.count", [1, 2], false)], verdict };
+    return findReason(concludeStudy(study), undefined).limits.map(({ metric }) => metric);
+  };
+  expect([1, 0.4].map(bindingWith)).toEqual([["nrmse"], ["deliveryRatio", "nrmse"]]);
+});
+
+it.each([
+  ["light", false],
+  ["off", true],
+])("with Wi-Fi's sleep: %s, the reason blames listening: %s", (sleep, isBlamed) => {
+  const result = simulate(`radio={ kind: wifi, sleep: ${sleep} }`, "nodes={ count: 1 }", "battery=li-ion-18650");
+  expect(reasonOf(result).drain.load).toBe("idleListening");
+  expect(runAnswer(result).reason[0].includes("listening")).toBe(isBlamed);
 });
 
 it("a protocol that fails by its PDR also has its missed alarms marked", () => {

@@ -1,4 +1,6 @@
 /** Finds the largest cause of a run's missing deliveries, from a sample of them. Warnings and `explain` share it. */
+
+import { avalanche } from "../../../models/base/random.ts";
 import { reportsIncidents } from "../estimates/incidents.ts";
 import { countInFlight, countSettledFlows, type SettledFlow } from "../metrics/settling.ts";
 import { sumOf } from "../statistics/averages.ts";
@@ -8,8 +10,6 @@ import { type Miss, type MissCause, MissJudge, type RecordedRun, rankCauses } fr
 const MISSING_SHARE = 0.1;
 /** The standard error of a share is then at most 5 points. */
 const SAMPLE_SIZE = 100;
-/** Its multiples keep the sample from falling in step with the order of origins or receivers. */
-const GOLDEN_RATIO = 0.618034;
 
 export interface MissingDeliveries {
   /** As the PDR counts them: without the messages that may still be under way. */
@@ -100,7 +100,8 @@ function sampleMisses({ record, world }: RecordedRun, untilUs: number, origins?:
     const receivers = record.missedReceivers(origin, message, candidates);
     while (next < passed) {
       misses.push({ origin, atUs, message, at: receivers[next % receivers.length] ?? [] });
-      next = Math.floor(stride * (misses.length + ((misses.length * GOLDEN_RATIO) % 1)));
+      // Any regular offset falls in step with some order of origins or receivers.
+      next = Math.floor(stride * (misses.length + (avalanche(misses.length) >>> 0) / 2 ** 32));
     }
   });
   return misses;

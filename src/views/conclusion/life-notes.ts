@@ -102,7 +102,9 @@ function serviceClause(runs: readonly Measures[]): string {
   for (const [mark, text] of SERVICE_MARKS) {
     const days = runs.flatMap((run) => (isFollowed(run) ? [] : (run.serviceDays?.[mark] ?? [])));
     const some = days.length < runs.length ? ` in ${count(days.length)} of ${count(runs.length)} runs` : "";
-    if (days.length > 0) return `, where ${text} after ${formatTimeSpan(days)}${some}`;
+    if (days.length === 0) continue;
+    // Nodes that were never heard say nothing of the deaths.
+    return days.every((one) => one === 0) ? "" : `, where ${text} after ${formatTimeSpan(days)}${some}`;
   }
   return "";
 }

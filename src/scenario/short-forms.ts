@@ -193,8 +193,10 @@ export function radioImposedOn(written: FreeSettings, name: string, kind: string
     expandRadio(root);
     return isSettings(root.radio) ? root.radio : { kind: root.radio };
   });
+  // A radio's defaults for a mesh apply to the mesh protocol alone.
+  const own = findRadio(alone.kind)?.withMeshDefaults?.(alone) ?? alone;
   return Object.fromEntries(
-    Object.entries(together).filter(([key, value]) => value !== undefined && alone[key] === undefined),
+    Object.entries(together).filter(([key, value]) => value !== undefined && own[key] === undefined),
   );
 }
 

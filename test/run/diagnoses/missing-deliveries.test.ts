@@ -162,3 +162,27 @@ it("records no loss of the warm-up, and none beyond its capacity", () => {
   expect(losses.between(0, 1, 0, 99).map(({ atUs }) => atUs)).toEqual([10, 20]);
   expect(losses.fullUs).toBe(20);
 });
+
+it("the sample does not fall in step with periodic senders", () => {
+  const result = runText(`duration: 3 h
+nodes: { count: 5, placement: { kind: disc, radius: 500 m } }
+radio: { kind: lora, region: eu868, preset: DR1 }
+battery: 2-aa-alkaline
+traffic: { kind: periodic, every: 20 s, size: 6 B }
+protocols: [lorawan]`);
+  expect(causesIn(result)[0].values.nodes).toHaveLength(5);
+});
+
+it("a flood among moving beacons is warned of until they scan, whatever runs beside it", () => {
+  const site = `duration: 5 min
+nodes: { count: 12, placement: { kind: random, width: 160 m, height: 160 m }, mobility: { kind: random-waypoint, speed: 1 m/s } }
+radio: ble
+channel: { environment: office }
+traffic: { kind: periodic, every: 30 s, size: 8 B }
+protocols: { direct: { kind: send-all }, flood: { kind: send-all, route: flood }, bluetooth-mesh: }`;
+  const warned = (...set: string[]) =>
+    runText(site, set).diagnostics.flatMap(({ code, protocol }) =>
+      ["relays-asleep", "inferred-network"].includes(code) ? protocol : [],
+    );
+  expect([warned(), warned("protocols.flood.radio.scan=relays")]).toEqual([["flood"], []]);
+});

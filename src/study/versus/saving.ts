@@ -52,14 +52,29 @@ export interface Saving {
   readonly misses: "equal" | "fewer" | "more" | "unmatched" | "unknown";
   /** The lead's threshold, if that is its filter. */
   readonly threshold?: string | number;
+  /** Each side's updates and keep-alives together, if heartbeats take back a notable part of a saving. */
+  readonly withKeepAlives?: readonly number[];
+}
+
+/** Heartbeats are notable above this share of the texts. Our choice. */
+const HEARTBEAT_SHARE = 0.05;
+
+function countKeepAlives(sides: readonly Side[]): Pick<Saving, "withKeepAlives"> {
+  const countOf = (side: Side, metric: string): number => meanOf(side, metric) ?? 0;
+  const isNotable = sides.some(
+    (side) => countOf(side, "transmissions") - countOf(side, "updates") > HEARTBEAT_SHARE * countOf(side, "samples"),
+  );
+  return isNotable
+    ? { withKeepAlives: sides.map((side) => countOf(side, "updates") + countOf(side, "keepAlives")) }
+    : {};
 }
 
 /** Describes a pair. @param isMatched whether {@link matchMisses} chose the lead for this rival, from several thresholds */
 export function describeSaving([lead, rival]: readonly [Side, Side], isMatched: boolean): Saving {
   const { filter } = lead.arm;
-  const threshold = filter?.path === "threshold" && { threshold: filter.value };
+  const terms = { ...(filter?.path === "threshold" && { threshold: filter.value }), ...countKeepAlives([lead, rival]) };
   const [own, other] = [lead, rival].map(missedBy);
-  if (own === undefined || other === undefined) return { misses: "unknown", ...threshold };
-  if (own > other) return { misses: isMatched ? "unmatched" : "more", ...threshold };
-  return { misses: own < other ? "fewer" : "equal", ...threshold };
+  if (own === undefined || other === undefined) return { misses: "unknown", ...terms };
+  if (own > other) return { misses: isMatched ? "unmatched" : "more", ...terms };
+  return { misses: own < other ? "fewer" : "equal", ...terms };
 }

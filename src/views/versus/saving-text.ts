@@ -1,5 +1,6 @@
 /** Words what two filters of texts save and miss. */
 
+import { count } from "../../../reports/number-format.ts";
 import type { Aspect } from "../../study/versus/claim.ts";
 import type { VersusPair } from "../../study/versus/versus.ts";
 import { distinctFigures } from "./contrast-text.ts";
@@ -12,6 +13,12 @@ export function misreadText({ contrasts }: VersusPair, side: number): string | u
 
 /** The sentences that open the comparison of a pair with a `saving`. @param names those of its sides, with their swept settings */
 export function savingText(pair: VersusPair, names: readonly string[]): string {
+  const sent = pair.saving!.withKeepAlives?.map((messages) => count(Math.round(messages)));
+  const caveat = sent ? ` With heartbeats and pings, they send ${sent[0]} and ${sent[1]} messages.` : "";
+  return sharesText(pair, names) + caveat;
+}
+
+function sharesText(pair: VersusPair, names: readonly string[]): string {
   const { saving, role, sides } = pair;
   const { misses, threshold } = saving!;
   const [saved, missed] = [percentsOf(pair, "saved"), percentsOf(pair, "missed")];

@@ -398,7 +398,15 @@ it.each([
 describe("texts", () => {
   const PATH = "protocols.resonance.threshold";
   /** Of 100 texts and 100 alarms; `null` if no alarms are marked. */
-  const sends = (updates, missedEvents) => ({ nrmse: null, samples: 100, updates, events: 100, missedEvents });
+  const sends = (updates, missedEvents) => ({
+    nrmse: null,
+    samples: 100,
+    updates,
+    transmissions: updates,
+    keepAlives: 0,
+    events: 100,
+    missedEvents,
+  });
   const rival = (name, ...counts) => arm(name, sends(...counts), { kind: "mqtt-deadband" });
   const curve = (...points) =>
     points.map(([value, ...counts]) =>
@@ -413,6 +421,12 @@ describe("texts", () => {
     const { sides, saving, contrasts } = best([...rivals, ...swept]);
     expect([sides[1].protocol, saving]).toEqual(["masked", { misses: "equal", threshold: 0.2 }]);
     expect(contrasts.slice(0, 2)).toMatchObject([{ aspect: "saved", values: [0.6, 0.5] }, { aspect: "missed" }]);
+  });
+
+  it("state the messages that heartbeats take back", () => {
+    const arms = [rivals[0], arm("resonance", { ...sends(7, 0), transmissions: 102, keepAlives: 95 })];
+    expect(best(arms).saving.withKeepAlives).toEqual([102, 90]);
+    expect(textOf(arms, parts).lines[0]).toContain("102");
   });
 
   it("count a filter by priority as a rival, but not a full queue", () => {

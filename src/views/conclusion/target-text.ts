@@ -5,6 +5,7 @@ import { eventNoun, isInference } from "../../study/candidates.ts";
 import {
   type Decision,
   type DecisionEntry,
+  findSettingSeries,
   hasRivals,
   isEligible,
   MAX_EXTRA_CHANGE_MISS_RATE,
@@ -73,9 +74,14 @@ export function writeLimits(decision: Decision, columns: readonly ScaledColumn[]
     : `Limits: ${all.join(", ")}${also.size === 0 ? "" : `; also with ${joinList([...also])}`}`;
 }
 
-/** The default reliability target is named only where it bars a protocol. */
-function targetLabels({ groups }: Decision): string[] {
-  const barred = groups.flatMap(({ entries }) => entries.filter((entry) => !isEligible(entry)));
+/** The default reliability target is named only where it bars a protocol, or alone bars a value of its only setting. */
+function targetLabels(decision: Decision): string[] {
+  const values = findSettingSeries(decision)
+    .flatMap(({ points }) => points.map(({ entry }) => entry))
+    .filter(({ limits }) => limits.every(({ isMetByMean }) => isMetByMean));
+  const barred = [...decision.groups.flatMap(({ entries }) => entries), ...values].filter(
+    (entry) => !isEligible(entry),
+  );
   return Array.from(new Set(barred.flatMap(failedTargetLabel)), (label) => `${label} (by default)`);
 }
 

@@ -1,6 +1,12 @@
 /** A better setting that the first seeds leave in doubt gets more seeds, and never decides. */
 import { expect, it } from "vitest";
-import { concludeStudy, findSettingSeries, isEligible, toConclusion } from "../../../src/study/conclusion/index.ts";
+import {
+  concludeStudy,
+  findRangeEnds,
+  findSettingSeries,
+  isEligible,
+  toConclusion,
+} from "../../../src/study/conclusion/index.ts";
 import { axisOf } from "../../support/studies.ts";
 import { measuredRows, summaryOf } from "../../support/summary.ts";
 import { studyOf } from "./made-study.ts";
@@ -42,6 +48,29 @@ it("a value that further seeds prove is no longer in doubt along its setting", a
   expect(study.added.retried).toHaveLength(1);
   const [{ points }] = findSettingSeries(concludeStudy(study));
   expect(points.map(({ status }) => status)).toEqual(["met", "met"]);
+});
+
+it.each([
+  [1, false],
+  [0.8, true],
+])("at a PDR of %d for one value, the limits name the default target: %s", async (pdr, isNamed) => {
+  const change = (delta) => ({ settledDeliveries: 1000, settledDeliveryRatio: delta === 3 ? pdr : 1 });
+  const study = await sweepOf([{ name: "mqtt", kind: "mqtt-deadband", cost: 10, deltas: [2, 3], change }], {
+    refines: false,
+  });
+  expect(resultOf(study).report.limits.includes("PDR")).toBe(isNamed);
+});
+
+it.each([
+  [0.001, 0],
+  [0.1, 1],
+])("a range whose end gains %d has %i ends to extend", async (gain, ends) => {
+  const change = (delta) => ({ energyJ: delta === 3 ? 1 - gain : 1 });
+  const study = await sweepOf([{ name: "mqtt", kind: "mqtt-deadband", cost: 10, deltas: [2, 3], change }], {
+    refines: false,
+  });
+  const [group] = concludeStudy(study).groups;
+  expect(findRangeEnds(group.entries[0], group, study)).toHaveLength(ends);
 });
 
 it("the proven setting is quoted, and only its row is marked", async () => {

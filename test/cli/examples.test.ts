@@ -32,7 +32,7 @@ const WARNINGS = {
   "scenarios/burst-parity.yaml": 1,
   "scenarios/line-of-ten.yaml": 2,
   "scenarios/semantic-filter.yaml": 1,
-  "scenarios/town-mesh.yaml": 5,
+  "scenarios/town-mesh.yaml": 4,
   "scenarios/studies/deduplication.yaml": 2,
   "scenarios/studies/published-claims.yaml": 1,
 };

@@ -118,7 +118,7 @@ const faultKinds = {
         source: "own definition",
       },
       way: choice(["both", "in", "out"], {
-        doc: "Direction of the loss: inbound, outbound or both.",
+        doc: "Direction of the loss: in (to the nodes), out (from them) or both.",
         default: "both",
         source: "own choice: attenuation is symmetric",
       }),

@@ -63,7 +63,8 @@ export const CAUSE_TEXTS: { readonly [cause in MissCause]: CauseText } = {
   "queue-full": {
     clause: () => "their frames found a transmit queue full",
     path: "radio.queue",
-    advice: "Send less. A longer radio.queue helps with bursts of frames, but not with a lasting overload.",
+    advice:
+      "Send fewer or shorter messages. A longer radio.queue helps with bursts of frames, such as a long message's fragments, but not with a lasting overload.",
     namedBy: ["burst-overflow", "queue-too-short", "no-uplink"],
   },
   "cell-full": { clause: () => "a queue was full of frames that waited for a TSCH cell", namedBy: ["cell-full"] },

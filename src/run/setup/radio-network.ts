@@ -279,7 +279,7 @@ function planRoles(settings: SiteRadioSettings, links: SiteLinks): NetworkPlan {
         diagnostics.push(
           diagnose(
             "weak-links",
-            `Only weak links, on which most single attempts with a long frame fail, connect ${shortList(names, 5)} to the network. Move ${names.length === 1 ? "it" : "them"} closer, or add relays or gateways.`,
+            `Only weak links, on which most single attempts with a long frame fail, connect ${shortList(names, 5)} to the network. Move ${names.length === 1 ? "it" : "them"} closer, or add gateways, or relays that listen.`,
             { path: unreachable.path.join("."), values: { nodes: names } },
           ),
         );

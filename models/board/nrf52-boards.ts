@@ -13,7 +13,10 @@ import type { Board } from "./board.ts";
  * 19 s earlier, 2 × 120 µs of uncertainty either way, and 104 µs). The rest equals 1,430 µs of CPU time. A Thread data poll then costs 17.3
  * µC; Nordic measured 18.0 µC, and 15.3 µC with later software.
  * Channel checks, TSCH cells and Bluetooth events take the same time, which costs 4.7 µC. That is an assumption: we found no measured
- * channel check on this chip. Five measurements of other wake-ups give 1.9 to 7.3 µC (docs/models/energy.md).
+ * channel check on this chip. Five measurements of other wake-ups give these charges beyond our radio and crystal:
+ * - an nRF52832's advertisement: 1.9 µC on bare metal, and 3.4 µC with Zephyr (em-foundation/BlueJoule at e30d112, interpolated to 3 V);
+ * - an nRF52840's Thread poll: 2.7 to 5.4 µC, and its CSL window: 4.7 µC (Nordic, OpenThread power consumption);
+ * - an nRF52840's advertisement at 8 dBm: 7.3 µC (rbaron/b-parasite, Bluetooth sample).
  * Sensitivity: from the radio's electrical specification; for BLE 1 Mbit/s as quoted in jpconstantineau/BlueMicro_BLE,
  * documentation/docs/supported_hardware.md.
  * The CCA threshold is an unsigned register whose zero is −92 dBm (ED_RSSIOFFS in Nordic's nrf_802154_nrfx_addons.h and RIOT's

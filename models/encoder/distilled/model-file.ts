@@ -1,4 +1,4 @@
-/** The model file of a distilled encoder (docs/reference/results.md): writes it, and reads it without trusting it. */
+/** The model file of a distilled encoder (../README.md): writes it, and reads it without trusting it. */
 import { avalanche } from "../../base/random.ts";
 import {
   check,

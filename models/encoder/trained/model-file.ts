@@ -1,4 +1,4 @@
-/** The model file of a trained encoder (docs/reference/results.md): writes it, and reads it without trusting it. */
+/** The model file of a trained encoder (../README.md): writes it, and reads it without trusting it. */
 
 import { WEIGHT_FORMATS, type WeightFormat } from "../../base/work.ts";
 import {

@@ -1,4 +1,12 @@
-/** Fits a channel to measured links: the shared parameters, then each link, then path loss. */
+/**
+ * Fits a channel to measured links, by the likelihood of levels and losses together (`link-fit.ts`).
+ * 1. All links share the typical fading, a share of frames that is lost however strong the signal is, and a level offset: how much weaker
+ *    the signal behaves than reported. Path losses include the offset.
+ * 2. Each link gets a mean path loss and, if it has several levels, its own fading.
+ * 3. The exponent, shadowing and loss per floor come from a censored regression on log distance, in which a silent link gives a lower
+ *    bound on its path loss.
+ * Weak priors keep the fit finite on few links.
+ */
 import { setAndReturn } from "../../../models/base/set-and-return.ts";
 import { sumOf } from "../../run/statistics/averages.ts";
 import type { FittedChannel } from "./fragment.ts";

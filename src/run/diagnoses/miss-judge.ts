@@ -2,7 +2,7 @@
  * Gives one missing delivery the first cause that applies: the state of its path when it was sent, a fault with which the pair's silence
  * began, or the unrepaired losses on that path while it was under way. A symptom of retries is traced to their link.
  * A sender's counted drop precedes a fault that ends, since a longer queue may have bridged it.
- * The network's totals are no evidence.
+ * The path is the fixed route or, for floods and RPL, the shortest open one. The network's totals are no evidence.
  */
 import { type FrameLossFault, faultsOfKind } from "../../../sim/faults/fault.ts";
 import { affectsLink, NO_CHANNEL, nodeRoles } from "../../../sim/net/loss-faults.ts";

@@ -26,7 +26,13 @@ export interface Contender {
   readonly entry?: DecisionEntry;
 }
 
-/** `plain`: the first MQTT. `filtered`: the strongest MQTT with a filter. `repeats`: for texts, the MQTT that suppresses repeats, chosen as the lead is, if `filtered` goes by priority. `stock`: the most similar Resonance without a module. `variant`: another Resonance. */
+/**
+ * - `plain`: the first MQTT without a filter, or else the first MQTT.
+ * - `filtered`: the strongest MQTT with a filter.
+ * - `repeats`: for texts, if `filtered` goes by priority, the MQTT that suppresses repeats and saves most at the same misses.
+ * - `stock`: if the lead has a module of rules, the most similar Resonance without one.
+ * - `variant`: otherwise, the other Resonance with most of alignment and phase locking.
+ */
 export type RivalRole = "plain" | "filtered" | "repeats" | "stock" | "variant";
 
 export interface Pair<Side extends Contender = Contender> {

@@ -122,7 +122,7 @@ describe("the paper", () => {
   });
 
   it("and the other pages show exactly the stored figures", () => {
-    const shown = ["docs/findings.md", "README.md", ...TOPICS.map(({ name }) => `docs/findings/${name}.md`)]
+    const shown = ["docs/findings.md", "docs/findings-data.md", ...TOPICS.map(({ name }) => `docs/findings/${name}.md`)]
       .map(read)
       .join("")
       .match(/figures\/[\w-]+\.png/g)!

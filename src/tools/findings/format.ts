@@ -12,6 +12,12 @@ export function ratio({ mean, low = mean, high = mean }: Quantity): string {
   return from === to ? centre : `${centre} (${from}–${to})`;
 }
 
+/** The least and the greatest of some values, or one value if they are equal after rounding. */
+export function range(values: readonly number[], decimals: number, separator = "–"): string {
+  const [low, high] = [Math.min(...values), Math.max(...values)].map((one) => one.toFixed(decimals));
+  return low === high ? low : `${low}${separator}${high}`;
+}
+
 export const times = ({ mean }: Quantity) => `${mean.toFixed(1)} times`;
 /** A lifetime in days, as years. */
 export const years = ({ mean }: Quantity) => (mean / DAYS_PER_YEAR).toFixed(2);

@@ -123,6 +123,16 @@ export function partsTable(results: Results): string {
   return table(["Part", "Site", "Best simple rival", "Lifetime, part ÷ rival"], rows);
 }
 
+const SITE_DESCRIPTIONS: { readonly [site in SiteName]: string } = {
+  near: "24 nodes in a grid send straight to one gateway.",
+  campus: "A larger grid has 80 gateways.",
+  deep: "24 nodes in a line report to a gateway at its end.",
+  moving: "16 nodes walk in a square of 270 m, and report to a gateway.",
+  neighbours: "24 nodes in a line subscribe to all within two hops. The broker is in the middle.",
+  "two-brokers": "The same line has two brokers.",
+  machines: "12 such neighbours classify their vibration, and share the result.",
+};
+
 /** One lifetime for each site and protocol. */
 export function lifetimeTable(results: Results): string {
   const columns = ["mqtt", "mqtt-sn", "flood", "full-stack"];
@@ -131,6 +141,10 @@ export function lifetimeTable(results: Results): string {
     const marks = (protocol === column ? "" : "ᵀ") + (FOUND_BY_TUNE[site]?.includes(protocol) ? "°" : "");
     return marks + years(entryOf(results[site], protocol).objective!);
   };
-  const rows = SITES.map((site) => [SITE_LABELS[site], ...columns.map((column) => cell(site, column))]);
-  return table(["Site", ...columns.map((column) => capitalise(nameOf(column)))], rows);
+  const rows = SITES.map((site) => [
+    `[${SITE_LABELS[site]}](../${results[site].file})`,
+    SITE_DESCRIPTIONS[site],
+    ...columns.map((column) => cell(site, column)),
+  ]);
+  return table(["Site", "Layout", ...columns.map((column) => capitalise(nameOf(column)))], rows);
 }

@@ -1,4 +1,4 @@
-/** The conditions on which the sentences of the paper hold. */
+/** The conditions on which the sentences of the paper and its data page hold. */
 import { SEARCH_SCATTER } from "../../study/conclusion/index.ts";
 import { errorOf, isHit, listBudgetCells } from "./budget-cells.ts";
 import { type CurveSite, LATENCY_LIMITS_S, LOAD_STUDIES, PRICES_UC } from "./definitions/curves.ts";
@@ -31,7 +31,7 @@ export function checkStatements(results: Results): void {
     ratioBetween(results[site], protocol, bestVariant(results[site], "mqtt-sn")).mean;
   const pdrOf = (protocol: string) =>
     entryOf(neighbours, protocol).limits.find(({ metric }) => metric === "deliveryRatio")!.mean!;
-  const { "Gossip, in a line": gossip, "Phase locking, in a grid": lock, ...otherParts } = PARTS;
+  const { "Gossip, in a line": gossip, ...otherParts } = PARTS;
   requireStatements(
     {
       "the full stack leads in one room": leads(leadOver("room", bestVariant(results.room, "full-stack"))),
@@ -53,15 +53,12 @@ export function checkStatements(results: Results): void {
           ratioBetween(results[site as NewSiteName], "flood", "mqtt-sn").mean > 1,
       ),
       "MQTT-SN leads to a gateway at every limit": leadsAt("deep", LATENCY_LIMITS_S).every(trails),
-      "without TSCH, it ties at 2 and 3 s, and is behind at 1 s":
-        leadsAt("deep", [2, 3], ["mqtt-sn"]).every(ties) &&
-        leadsAt("deep", [1], ["mqtt-sn"]).every((ratio) => ratio > 1),
+      "up to 3 s, it needs TSCH for that": !leadsAt("deep", [1, 2, 3], ["mqtt-sn"]).some(trails),
       "among neighbours, the flood leads up to 5 s": leadsAt("neighbours", [1, 2, 3, 5]).every(leads),
       "it is still ahead at 10 s": leadsAt("neighbours", [10]).every((ratio) => ratio > 1),
-      "the flood beats unicast at 1 s, ties up to 3 s, and then falls behind":
+      "the flood beats unicast only at 1 s":
         leadsAt("neighbours", [1], ["unicast"]).every(leads) &&
-        leadsAt("neighbours", [2, 3], ["unicast"]).every(ties) &&
-        leadsAt("neighbours", [5, 10, 20, 30], ["unicast"]).every((ratio) => ratio < 1),
+        !leadsAt("neighbours", [2, 3, 5, 10, 20, 30], ["unicast"]).some(leads),
       "it trails from 20 s": leadsAt("neighbours", [20, 30]).every(trails),
       "the filter gains at every rate, within the limits": LOAD_STUDIES.every((load) =>
         results[load].points.every(({ gain, meetsLimits }) => meetsLimits && gain.low > 1),
@@ -79,8 +76,6 @@ export function checkStatements(results: Results): void {
         ties(ratioBetween(results.synchronisation, "flood", "ftsp-flood").mean) &&
         Object.values(groupOf(results.synchronisation).protocols).every((one) => listMissedLimits(one).length === 0) &&
         lockTimeS(results.synchronisation, "flood") < lockTimeS(results.synchronisation, "ftsp-flood"),
-      "in a grid, phase locking is ahead, but within a tie":
-        worthOf(results, lock).low > 1 && ties(worthOf(results, lock).mean),
       "gossip adds lifetime, and the other parts none":
         leads(worthOf(results, gossip).low) &&
         Object.values(otherParts).every((one) => !leads(worthOf(results, one).mean)),
@@ -91,6 +86,6 @@ export function checkStatements(results: Results): void {
         leads(leadOver("long-tunnel", "full-stack")) &&
         !["outside-guard", "startup-unfinished", "not-settled"].some((code) => long.warnings.includes(code)),
     },
-    "paper.ts and statements.ts",
+    "paper.ts, budget-text.ts, study-notes.ts and statements.ts",
   );
 }

@@ -10,7 +10,6 @@ import { figure, scenarioLink, type Topic, type TopicContent } from "./topic.ts"
 /** Swept values of `nodes.accelerator`. */
 const [SLOW, FAST, CUTIE] = ["{kind: slim-llama, clock: 25 MHz}", "slim-llama", "tcn-cutie"];
 const SLOW_WAKING_LATE = "{kind: slim-llama, clock: 25 MHz, wakeUp: 5 ms}";
-const CUTIE_ONE_CHANNEL = "{kind: tcn-cutie, operationsPerSecond: 56000000000}";
 
 /** The published operating points. */
 const CHIPS = { "Slim-Llama, 25 MHz": SLOW, "TCN-CUTIE": CUTIE, "Slim-Llama, 200 MHz": FAST };
@@ -25,7 +24,7 @@ const VARIANTS = {
   "TCN-CUTIE": CUTIE,
   "TCN-CUTIE, waking in 0.1 ms": "{kind: tcn-cutie, wakeUp: 0.1 ms}",
   "TCN-CUTIE, waking in 5 ms": "{kind: tcn-cutie, wakeUp: 5 ms}",
-  "TCN-CUTIE, using one of 96 channels": CUTIE_ONE_CHANNEL,
+  "TCN-CUTIE, using one of 96 channels": "{kind: tcn-cutie, operationsPerSecond: 56000000000}",
   "Slim-Llama, 200 MHz": FAST,
   "Slim-Llama, 200 MHz, waking in 0.1 ms": "{kind: slim-llama, wakeUp: 0.1 ms}",
   "Slim-Llama, 200 MHz, waking in 5 ms": "{kind: slim-llama, wakeUp: 5 ms}",
@@ -33,7 +32,6 @@ const VARIANTS = {
 
 /** Eight layers of 96 × 96 × 3 × 3 weights (pulp-platform/CUTIE, conf/cutie_conf.sv). */
 const CUTIE_WEIGHTS = 663_552;
-const BOARD_FLASH_BYTES = 1e6;
 const WEIGHTS_PER_BYTE = 4;
 /** A dense network spends two operations on each weight. */
 const DENSE_OPERATIONS_PER_BYTE = 2 * WEIGHTS_PER_BYTE;
@@ -109,7 +107,8 @@ function renderData(results: Results): string {
   const largest = Object.entries({ processor: fast.cpu, "Slim-Llama, 25 MHz": slow, "Slim-Llama, 200 MHz": fast }).map(
     ([label, { latencyS, lifeDays }]) => [label, `${formatTwoDigits(latencyS)} s`, whole(lifeDays)],
   );
-  return `The break-even lies between these simulated numbers of operations per sample, at every sampling rate. The models are transformers, unless they are called dense.
+  return `The break-even lies between these simulated numbers of operations per sample, at every sampling rate. The models are transformers, unless they are called dense. TCN-CUTIE holds ${whole(CUTIE_WEIGHTS)} weights, so larger models are left out on it.
+At 200 MHz, Slim-Llama's peak current costs some of the cell's [usable charge](models/energy.md#coin-cells), so rare samples need a larger model to gain than frequent ones.
 
 ${table(["Accelerator", "Break-even in lifetime", "In lifetime, for a dense network", "In latency"], breakEvens)}
 
@@ -138,20 +137,18 @@ function write(results: Results): TopicContent {
     listGains(results, SLOW).filter(({ every, operations }) => every === period && operations >= slow),
   );
   return {
-    advice: `**Encode on the board's processor, unless the encoder takes about ${whole(slow)} operations per sample or more.** From there, Slim-Llama at 25 MHz extends battery life; TCN-CUTIE does from ${whole(cutie)}, and Slim-Llama at 200 MHz from ${whole(fast)}.
+    advice: `**Encode on the board's processor, unless the encoder takes about ${whole(slow)} operations per sample or more.** From that size, Slim-Llama at 25 MHz extends battery life. TCN-CUTIE does so from ${whole(cutie)} operations, and Slim-Llama at 200 MHz from ${whole(fast)}.
 Choose the chip and clock with the lowest power, and expect a large gain only if samples are frequent or the model is far larger.`,
-    evidence: `Slim-Llama and TCN-CUTIE are research chips for networks whose weights are −1, 0 or 1. In ${scenarioLink(results.accelerator)}, an nRF52840 on a coin cell encodes every sample, on its own processor or on an accelerator. Only the models' cost is simulated: that of transformers scaled down from all-MiniLM-L6-v2.
+    evidence: `Slim-Llama and TCN-CUTIE are research chips for networks whose weights are −1, 0 or 1. In ${scenarioLink(results.accelerator)}, an nRF52840 on a coin cell encodes every sample, on its own processor or on an accelerator. We simulate only the cost of the models, which are transformers scaled down from all-MiniLM-L6-v2.
 
-${figure("accelerator", "Lifetime with an accelerator divided by that without, against the model's operations, for two chips, one of them at two clocks, and two sampling rates")}
+${figure("accelerator", "The accelerators' gain in lifetime against the model's operations")}
 
-An accelerator spends most of a call waking and loading its weights from flash, at its full power. Small models therefore lose, and low power matters more than speed. At 200 MHz, the peak current also costs some of the cell's [usable charge](../models/energy.md#coin-cells), so rare samples need a larger model to gain than frequent ones.
-A line ends early where the processor cannot keep up, or the model does not fit the chip. [The data page](../findings-data.md#ternary-accelerators) has the latencies, and the break-even under other assumptions.`,
+An accelerator spends most of a call waking and loading its weights from flash, at its full power. Small models therefore lose, and low power matters more than speed. A line ends early where the processor cannot keep up, or the model does not fit the chip.`,
     limits: [
-      `Neither chip's wake-up time is published, and it moves the thresholds. We assume 1 ms; with 5 ms, Slim-Llama at 25 MHz pays only from ${whole(paysFrom(results, SLOW_WAKING_LATE))} operations.`,
-      "The chips' sleep, their flash and Slim-Llama's speed at 25 MHz are [assumed too](../models/energy.md#computation).",
-      `TCN-CUTIE holds ${whole(CUTIE_WEIGHTS)} weights, so larger models are left out. The real chip runs only convolutions with ternary activations. We assume that your network can take that form at the same size; a 96th of its speed, as with one output channel in use, gives the same threshold.`,
-      `A dense network uses each loaded weight only once, so it gains less. On Slim-Llama at 25 MHz, it pays from ${whole(paysFrom(results, SLOW, true))} operations. At 200 MHz, it loses at every size that fits the board's flash.`,
-      "Only the power of a chip's core counts, which favours it. We did not test whether these models stay accurate with ternary weights.",
+      `Neither chip's wake-up time is published. We assume 1 ms; with 5 ms, Slim-Llama at 25 MHz pays only from ${whole(paysFrom(results, SLOW_WAKING_LATE))} operations. The chips' sleep, their flash and Slim-Llama's speed at 25 MHz are [assumed too](../models/energy.md#computation).`,
+      "The real TCN-CUTIE runs only convolutions with ternary activations. We assume that your network can take that form at the same size.",
+      `A dense network uses each loaded weight only once, so it gains less. On Slim-Llama at 25 MHz, it pays from ${whole(paysFrom(results, SLOW, true))} operations.`,
+      "We count only the power of a chip's core, which favours the chip. We did not test whether these models stay accurate with ternary weights.",
     ],
     statements: {
       "the chips pay in the order of their power": slow < cutie && cutie < fast,
@@ -164,11 +161,7 @@ A line ends early where the processor cannot keep up, or the model does not fit 
       "TCN-CUTIE runs only models that fit it": results.accelerator.points.every(
         ({ processor, modelBytes }) => !processor.includes(CUTIE) || modelBytes * WEIGHTS_PER_BYTE <= CUTIE_WEIGHTS,
       ),
-      "its speed does not move the break-even": paysFrom(results, CUTIE_ONE_CHANNEL) === cutie,
       "dense networks pay later": paysFrom(results, SLOW, true) > slow,
-      "at 200 MHz, they lose at every size that fits the board": listGains(results, FAST, true).every(
-        (one) => one.modelBytes > BOARD_FLASH_BYTES || one.lifetimeGain < 1,
-      ),
     },
     figures: { accelerator: gainSpec(results) },
     data: renderData(results),

@@ -3,8 +3,6 @@ import { count, formatTwoDigits, wholePercent } from "../../../../reports/number
 import { meanOf } from "../../../run/statistics/averages.ts";
 import { TIE_FACTOR } from "../contest.ts";
 import { table, whole } from "../format.ts";
-import { STUDIES } from "../studies.ts";
-import { studyCommand } from "../study-command.ts";
 import type { Results } from "../summary.ts";
 import type { Topic, TopicContent } from "./topic.ts";
 
@@ -36,11 +34,11 @@ const EVIDENCE: { readonly [claim: number]: (values: Values, results: Results) =
   6: ([[oracle, levels, , , tuned, deadband], [, , , , tunedMissed]]) =>
     `The benchmark saves ${whole(oracle)} %, but it has only two sentences, one for normal readings and one for known anomalies. Dropping exact repeats saves the same. Given the readings as sentences ("Vibration 50.2 Hz"), MiniLM misses every anomaly at the published threshold. With a threshold tuned on half the readings, it saves ${whole(tuned)} % on the other half, and misses ${formatTwoDigits(tunedMissed)} % of the anomalies. A deadband saves ${whole(deadband)} %, and misses none. Resonance saves ${whole(levels)} % with our encoder for numbers, tuned on all samples.`,
   7: ([[anomalies, packets]]) =>
-    `Its benchmark has ${count(anomalies)} separate anomalies to report, and sends ${count(packets)} packets.`,
+    `The published benchmark has ${count(anomalies)} separate anomalies to report, and sends ${count(packets)} packets.`,
   8: ([[published, , trits]]) =>
-    `Its own result file has ${formatTwoDigits(-published)} % more bytes than MQTT. With ternary vectors and real headers, Resonance sends ${formatTwoDigits(trits)} % less.`,
+    `In the published result file, Resonance sends ${formatTwoDigits(-published)} % more bytes than MQTT. With ternary vectors and real headers, it sends ${formatTwoDigits(trits)} % less.`,
   10: ([[formula, alwaysOn, dutyCycled, sleepy]]) =>
-    `Its own energy formula gives ${formatTwoDigits(formula)} times as long. Without tuning, we simulate ${alwaysOn.toFixed(1)} times if the radio always listens, ${dutyCycled.toFixed(1)} times if it checks the channel every 125 ms, and ${sleepy.toFixed(1)} times if it sleeps between its messages. [Tuned, it gains more](../findings.md#the-published-benchmark), and so does MQTT-SN with a deadband.`,
+    `By the published energy formula, the battery lasts only ${formatTwoDigits(formula)} times as long. Without tuning, our simulation gives ${alwaysOn.toFixed(1)} times if the radio always listens, ${dutyCycled.toFixed(1)} times if it checks the channel every 125 ms, and ${sleepy.toFixed(1)} times if it sleeps between its messages. [A tuned filter gains more](../findings.md#the-published-benchmark), and so does MQTT-SN with a deadband.`,
   14: ([[threeHops], [, alwaysOn, dutyCycled]]) =>
     `Ten nodes take ${whole(alwaysOn)} ms if their radios always listen, and ${whole(dutyCycled)} ms if they check the channel every 125 ms. On the published mesh, the published limit of three hops reaches only about ${whole(threeHops)} % of the nodes.`,
   15: ([[flood, sleepingFlood], [broker, sleepingBroker]]) =>
@@ -52,9 +50,9 @@ const EVIDENCE: { readonly [claim: number]: (values: Values, results: Results) =
   },
   22: ([[fpga, chip], [floatMissed, roundedMissed]]) =>
     `By our energy models, a MiniLM with ternary weights would need ${whole(chip)} times less energy on the Slim-Llama chip than one with 8-bit weights on an nRF52840, but ${whole(1 / fpga)} times more on the TeLLMe FPGA. These energies are not at equal quality. At the published threshold, MiniLM misses ${whole(roundedMissed)} % of some model-labelled changes if we round its weights to ternary, and otherwise ${whole(floatMissed)} %. At its own threshold, the rounded model [suppresses fewer repeats](meaning.md#the-encoders-on-pairs-of-texts).`,
-  28: ([[bytes]]) => `${count(bytes)} bytes.`,
+  28: ([[bytes]]) => `We count ${count(bytes)} bytes too.`,
   29: ([[, ternary, , , recorded]]) =>
-    `${count(Math.round(recorded))} bytes for [recorded states of gpt2](../guides/language-models.md#send-real-hidden-states). Synthetic values with only three levels take ${count(Math.round(ternary))}.`,
+    `[Recorded states of gpt2](../guides/language-models.md#send-real-hidden-states) still take ${count(Math.round(recorded))} bytes. Synthetic values with only three levels take ${count(Math.round(ternary))} bytes.`,
   42: ([[, named]]) =>
     `The cloud must decrypt what it computes on, and can then recover 90 % of the tokens from gpt2's middle layer.† A secret rotation does not help: an observer that knows 30 texts with their vectors can pick ${whole(named)} % of the other messages from a list of candidates (Universal Sentence Encoder).`,
   48: ([, [same, unrelated, after]]) =>
@@ -63,35 +61,7 @@ const EVIDENCE: { readonly [claim: number]: (values: Values, results: Results) =
     `After their gateway has failed, ten nodes still get ${whole(mesh)} % of each other's messages by a flood, and ${whole(broker)} % through its broker, if there is no second one. If it was the only link between two halves of a chain, the flood delivers ${whole(chain)} %.`,
 };
 
-/** Each quoted claim in a few words. */
-const SUBJECTS: { readonly [claim: number]: string } = {
-  1: "the demo's 67 %",
-  6: "90 % fewer transmissions",
-  7: "99 % fewer packets",
-  8: "88 % fewer bytes",
-  10: "10.5 times the battery life",
-  14: "a mesh informed in 100 ms",
-  15: "10 ms of latency",
-  17: "exact alignment of rotated copies",
-  18: "alignment by random vectors",
-  22: "ternary hardware's gain, with a rounded MiniLM",
-  28: "4,143 bytes for a hidden state",
-  29: "compression by zstd",
-  42: "privacy",
-  48: "coherence as a measure of meaning",
-  51: "no single point of failure",
-};
-
 const verdictText = (verdict: string): string => (verdict === "holds if" ? "holds conditionally" : verdict);
-
-/** The claims by their results, with those that hold first. */
-function renderOverview({ claims }: Results): string {
-  const rows = Array.from(
-    Map.groupBy(claims, ({ verdict }) => verdictText(verdict)),
-    ([result, some]) => [result, some.map(({ number }) => SUBJECTS[number]).join("; ")],
-  ).sort(([a], [b]) => Number(b.startsWith("holds")) - Number(a.startsWith("holds")) || (a < b ? -1 : 1));
-  return table(["Result", "Claims"], rows);
-}
 
 /** The README's table. Its sentences hold on the conditions of this page. */
 export function renderHeadlineClaims(results: Results): string {
@@ -106,11 +76,11 @@ export function renderHeadlineClaims(results: Results): string {
     [
       [
         "The filter saves 90 % of the messages.",
-        `**Conditionally.** It saves ${whole(saved)} % of a benchmark with only two sentences. Given the readings as sentences, it misses every anomaly.`,
+        `**Conditionally.** It saves ${whole(saved)} % on a benchmark that repeats two sentences. If sentences state the readings, it misses every anomaly.`,
       ],
       [
-        "A battery lasts 10.5 times as long.",
-        `**Its own formula gives ${formatTwoDigits(formula)}.** Untuned, against unfiltered MQTT, we get ${sleepy.toFixed(1)} if the radio sleeps, and no gain if it listens.`,
+        "A battery lasts 10.5 times as long as with unfiltered MQTT.",
+        `**Not by the published formula,** which gives ${formatTwoDigits(formula)} times. Our untuned simulation gives ${sleepy.toFixed(1)} times if the radio sleeps, and no gain if it always listens.`,
       ],
       [
         "The mesh is informed within 100 ms.",
@@ -118,11 +88,11 @@ export function renderHeadlineClaims(results: Results): string {
       ],
       [
         "Random vectors align different models.",
-        `**No,** they add nothing. Random words work: two other sentence models are then understood in ${words} of their messages, up from ${none}.`,
+        `**No, but random words do.** With them, one sentence model understands ${words} of the messages of two others, instead of ${none}.`,
       ],
       [
         "zstd shrinks a language model's hidden state 4.9 times.",
-        `**No.** It shrinks gpt2's ${(stateBytes / compressedBytes).toFixed(2)} times.`,
+        `**No.** It shrinks gpt2's states only ${(stateBytes / compressedBytes).toFixed(2)} times.`,
       ],
     ],
   );
@@ -146,11 +116,9 @@ function write(results: Results): TopicContent {
   return {
     advice: `**A filter does save most transmissions, but the published benchmark needs no model for that.**
 A filter extends battery life only if the radio sleeps, and it can then gain more than was claimed. Random words align real models, whereas the published random vectors do not.`,
-    evidence: `${renderOverview(results)}
+    evidence: `## The evidence
 
-## The evidence
-
-These are headline claims of the [projects behind the stack](../resonance.md). MiniLM is Resonance's published sentence model, and a *deadband* sends a number only if it has changed enough. [Our commands](#where-the-figures-come-from) reproduce all our figures but the two marked †.
+These are headline claims of the [projects behind the stack](../resonance.md). MiniLM is Resonance's published sentence model, and a *deadband* sends a number only if it has changed enough. A claim is *contradicted by arithmetic* if the published data and formulas alone rule it out. [Our commands](#where-the-figures-come-from) reproduce all our figures but the two marked †.
 
 ${table(["Claim", "Result", "We find"], rows)}
 
@@ -158,12 +126,10 @@ ${table(["Claim", "Result", "We find"], rows)}
 
 - \`npm run claims\` tests these claims and the others, and gives their sources and intervals. It takes several minutes, and downloads MiniLM once.
 - \`npm run findings -- vector-anchors word-anchors\` measures E5 and MPNet, on the [native back end](../guides/text-encoders.md#the-native-back-end).
-- \`${studyCommand(STUDIES.published)} --full\` prints the published table beside a simulated one.
 - † We ran the published \`quick_demo.py\` at commit \`08bc97c\`. It counts ${DEMO_PERCENT} %, and then prints 67 % as fixed text.
 - † In PyTorch, we fitted a ridge regression from gpt2's states after layer 6 to its token embeddings, on 5,120 tokens. We tested it on 1,024 tokens of other sentences, from the STS Benchmark; guessing gives 5 %. Results for large models are not known.`,
     limits: [
       "The published benchmark compares with MQTT that sends every sample, and counts no listening. [The findings](../findings.md) let MQTT filter too.",
-      "A claim is contradicted by arithmetic if the published data and formulas alone rule it out, whatever our models assume.",
       "A model can save more than a plain filter [where texts are reworded](meaning.md).",
     ],
     statements: {

@@ -30,17 +30,21 @@ export interface Topic {
   readonly write: (results: Results) => TopicContent;
 }
 
-export const scenarioLink = ({ file }: StudyFacts) => `[${code(file.split("/").at(-1)!)}](../../${file})`;
+/** @param toRoot the path from the linking page's folder to the project's root */
+export const scenarioLink = ({ file }: StudyFacts, toRoot = "../..") =>
+  `[${code(file.split("/").at(-1)!)}](${toRoot}/${file})`;
 export const figure = (name: string, alt: string) => `<img src="../figures/${name}.png" width="580" alt="${alt}">`;
 
 /** The text of a topic's page. @throws if the results contradict one of its sentences */
 export function renderTopic({ name, title, studies, write }: Topic, results: Results, stale: readonly Stale[]): string {
-  const { advice, evidence, limits, credits, statements } = write(results);
+  const { advice, evidence, limits, credits, statements, data } = write(results);
   requireStatements(statements, `topics/${name}.ts`);
   const cpuS = sumOf(studies.map((study) => results.cpuS[study] ?? 0));
   const time = cpuS < 60 ? "under a minute" : `about ${whole(cpuS / 60)} min`;
   const isLagging = stale.some((one) => studies.includes(one.name as SummaryName));
+  const anchor = title.toLowerCase().replaceAll(" ", "-").replace("?", "");
   const reproduction = [
+    ...(data === undefined ? [] : [`[The data page](../findings-data.md#${anchor}) has the method and more results.`]),
     `${code(`npm run findings -- ${name}`)} [repeats this page](../findings.md#reproduce) in ${time} of CPU time.`,
     describeVersions(Object.fromEntries(studies.map((study) => [study, results.versions[study]]))),
     ...(isLagging ? ["[Later corrections](../findings-data.md#later-corrections) can affect them."] : []),

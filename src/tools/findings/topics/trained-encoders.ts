@@ -4,7 +4,7 @@ import { SEARCH_SCATTER } from "../../../study/conclusion/index.ts";
 import { conclusionTable, describeOutcome } from "../conclusion-table.ts";
 import { TIE_FACTOR } from "../contest.ts";
 import { ENCODER_CASES, ENCODER_STUDIES, type EncoderCaseName, studiesOf } from "../definitions/encoders.ts";
-import { code, listAll, table } from "../format.ts";
+import { code, listAll, range, table } from "../format.ts";
 import { studyCommand } from "../study-command.ts";
 import type { Results } from "../summary.ts";
 import type { Topic, TopicContent } from "./topic.ts";
@@ -26,11 +26,6 @@ const groupsOf = (results: Results, name: EncoderCaseName) => studiesOf(name).ma
 /** A protocol's lifetime divided by that of sending the features, for each training. Both are paired with the same leader, so this is paired too. */
 const gainsOf = (results: Results, name: EncoderCaseName, protocol: string) =>
   groupsOf(results, name).map(({ protocols }) => protocols[protocol].ratio!.mean / protocols.features.ratio!.mean);
-
-function range(values: readonly number[], decimals: number): string {
-  const [low, high] = [Math.min(...values), Math.max(...values)].map((one) => one.toFixed(decimals));
-  return low === high ? low : `${low}–${high}`;
-}
 
 /** The held-out accuracy without a filter, in %. */
 export function renderUnfilteredAccuracies(results: Results): string {
@@ -74,21 +69,17 @@ function write(results: Results): TopicContent {
   return {
     advice: `**If the receiver needs only the state, classify on the node and send a label.** A small classifier on hand-made features is enough: its labels won or tied in every case and training.
 If the receiver needs more, send features, and try an encoder's vectors where messages are costly or features change often.`,
-    evidence: `A node can send hand-made features, the vector of a [trained encoder](../models/trained-encoders.md), or a label that it computes from either. Each is sent when it changes, over one hop, with its filter tuned for the longest life at the required accuracy: by [\`tune\`](../guides/tuning.md) on HAPT, and on a grid elsewhere.
-The table gives the network lifetime divided by that with features. Ranges span ${studiesOf("hapt").length} trainings, each tuned separately and measured on fresh seeds.
+    evidence: `A node can send hand-made features, the vector of a [trained encoder](../models/trained-encoders.md), or a label that it computes from either. It sends over one hop whenever the value changes, and its filter is tuned for the longest life at the required accuracy.
+The table divides each lifetime by that of sending features. Ranges span ${studiesOf("hapt").length} trainings. The bearings are synthetic, while HAPT and SKAB are recordings, sent over IEEE 802.15.4.
 
 ${table(["Signal", "Required accuracy", "Feature labels", "Encoder labels", "Vectors"], rows)}
 
-An encoder computes on every window in order to send fewer messages, so it loses where messages are cheap and rare. On LoRa, labels reach the battery's shelf life, which caps their lead.
-[The data page](../findings-data.md#trained-encoders) has the settings, intervals and variations.`,
+An encoder computes on every window in order to send fewer messages, so it loses where messages are cheap and rare. On LoRa, labels reach the battery's shelf life, which caps their lead.`,
     limits: [
-      `A label answers only the question that the node was trained for. The accuracy is over all windows: on SKAB, no method recognises more than ${wholePercent(skabRecall)} of its worst state.`,
-      "Fresh seeds replay the machines or people on which the filters were tuned. With 48 more bearings, features and vectors both need finer filters, so leave a margin.",
-      "In variations with one training, vectors gain more if nodes stay awake after each message, or if LoRa nodes must be more accurate. Feature labels still win or tie.",
-      "On HAPT, accuracy does not fall steadily as a threshold rises, so the search can miss a better setting. The vectors' lead over features there is within the search's [scatter](../guides/tuning.md#how-far-to-trust-it). These studies also shaped the ladders of `filter.smoothing` and `vector`.",
-      "The grids' values were chosen with the first training's results, so its seeds are not strictly fresh. Boards and batteries differ between the radios, and the bearings are synthetic.",
-      "HAPT (human activities) and SKAB (a water pump) use IEEE 802.15.4, and their results hold for those two recordings only. Some of SKAB's files share rows, so we keep those on one side of the split.",
-      "SKAB's encoder has float weights, chosen after ternary ones [missed the features' accuracy](../models/trained-encoders.md#training), which favours the encoder. We set SKAB's required accuracy after a first tuning, two points below the accuracy without a filter.",
+      `A label answers only the question that the node was trained for. The accuracy is over all windows: on SKAB, no method recognises more than ${wholePercent(skabRecall)} of the windows of its hardest state.`,
+      "The results come from the machines or people on which the filters were tuned. With 48 more bearings, features and vectors both need finer filters, so leave a margin.",
+      "On HAPT, the vectors' lead over features is within the [scatter of the search](../guides/tuning.md#how-far-to-trust-it) that tuned them.",
+      "SKAB's encoder has float weights, which we chose after ternary ones [missed the features' accuracy](../models/trained-encoders.md#training). That favours the encoder.",
     ],
     credits:
       "HAPT (doi:10.24432/C54G7M) was labelled by J. Reyes-Ortiz, D. Anguita, L. Oneto, X. Parra and colleagues, and SKAB (doi:10.34740/KAGGLE/DSV/1693952) by I. Katser and V. Kozitsin. Neither is included.",
@@ -115,6 +106,12 @@ An encoder computes on every window in order to send fewer messages, so it loses
       "ternary weights miss the features' accuracy on the pump": ternary.vector! < ternary.features!,
     },
     data: `Each table is the conclusion of one sweep, with its best protocol first. Vectors have the key \`resonance\`, and encoder labels the key \`labels\`. Intervals cover the seeds, but not the trainings.
+
+Each training is tuned separately, by \`tune\` on HAPT and on a grid elsewhere, and is then measured on fresh seeds. The grids' values were chosen with the first training's results, so its seeds are not strictly fresh. Boards and batteries differ between the radios.
+On HAPT, accuracy does not fall steadily as a threshold rises, so the search can miss a better setting. These studies also shaped the ladders of \`filter.smoothing\` and \`vector\`.
+Some of SKAB's files share rows, so we keep those on one side of the split. We set SKAB's required accuracy after a first tuning, two points below the accuracy without a filter. The results on HAPT and SKAB hold for those two recordings only.
+
+In the variations, which have one training, vectors gain more if nodes stay awake after each message, or if LoRa nodes must be more accurate.
 
 ${CASES.map((name) => renderCaseData(results, name)).join("\n\n")}`,
   };

@@ -11,7 +11,7 @@ sensor: { kind: vibration, every: 60 s }
 audience: sink
 show: [frames on air]
 protocols:
-  neither: { kind: latent-stream, retransmit: false }
+  neither: { kind: latent-stream, title: unprotected, retransmit: false }
   parity: { kind: latent-stream, retransmit: false, parity: { data: 8, parity: 3 } }
   retransmission: { kind: latent-stream }
   both: { kind: latent-stream, parity: { data: 8, parity: 3 } }

@@ -98,7 +98,7 @@ export const PROTOCOL_CODES = {
   },
   "ttl-too-low": {
     level: "warning",
-    cause: "A flood ends before its subscribers or destinations.",
+    cause: "A flood reaches its hop limit before it reaches all subscribers or destinations.",
     remedy: "Raise `ttl`.",
   },
   "queued-requests": {

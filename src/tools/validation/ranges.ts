@@ -69,7 +69,7 @@ export function rangeTable(ranges: readonly CheckedRange[]): Table {
     {
       notes: [
         "Where the source gives a mean current, the measured lifetime is that of the scenario's battery at this current.",
-        `That favours the range, whose lower end also assumes a poor cell: with that cell on both sides, it contains ${coverageOf(ranges).insideOnWorstCell} of ${ranges.length}.`,
+        `That favours the range, whose lower end also assumes a poor cell. If the measured currents are converted on that cell too, it contains ${coverageOf(ranges).insideOnWorstCell} of ${ranges.length}.`,
         "Lifetimes end at the battery's shelf life.",
       ],
     },

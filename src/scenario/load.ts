@@ -312,8 +312,10 @@ function toProblem(error: InvalidSetting, root: object, sources: OriginContext):
   const { source, ...location } = findOrigin(error, sources);
   const value = valueAt(root, error.path);
   const found = typeof value === "number" && source !== undefined ? source : describeValue(value);
+  // A changed kind explains a refused or missing key, but not a wrong value of a key that the new kind has.
+  const isAboutKey = error.about === "key" || value === undefined;
   const hint =
-    staleKindHint(sources.overrides, error.path, value === undefined) ??
+    (isAboutKey ? staleKindHint(sources.overrides, error.path, value === undefined) : undefined) ??
     error.hint ??
     (error.about === "key" ? misplacedKeyHint(error.path) : undefined);
   return problemAt(location, error.path, { ...error, ...(hint !== undefined && { hint }) }, found);

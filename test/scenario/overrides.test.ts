@@ -142,6 +142,15 @@ describe("overrides", () => {
     expect(problemsIn(loaded).map(({ hint }) => hint)).toContainEqual(expect.stringContaining("--set radio=lora"));
   });
 
+  it("that change a kind leave the remedy of a wrong value as it is without them", () => {
+    const remedies = (kind, set) => {
+      const loaded = parseScenario(`${FILE}battery: { kind: ${kind}, temperature: -20 °C }`, { file: "a.yaml", set });
+      return problemsIn(loaded).map(({ path, remedy }) => [path, remedy]);
+    };
+    expect(remedies("cr2477", [])).toEqual([["battery.temperature", expect.any(String)]]);
+    expect(remedies("cr2032", ["battery.kind=cr2477"])).toEqual(remedies("cr2477", []));
+  });
+
   it("that lack a setting of the new kind get a hint that fits where they were written", () => {
     const { overrides } = readOverrides(["topology.kind=small-world"], undefined);
     const inFile = overrides.map((one) => ({ ...one, isInFile: true }));

@@ -175,7 +175,8 @@ export const PROTOCOL_CODES = {
   },
   "misread-texts": {
     level: "warning",
-    cause: "Receivers mistook some vectors for those of other texts. It is a note if each kept its label, or its words apart from numbers.",
+    cause:
+      "Receivers mistook some vectors for those of other texts. It is a note if each kept its label, or its words apart from numbers.",
     remedy: "Align encoders that differ, or write `payload: text` without alignment.",
   },
   "mixed-encoders": {

@@ -2,7 +2,7 @@
  * Entry point resonance-sim/formats: codecs for Resonance's semantic events, V-Frames and vectors. Malformed input throws
  * {@link EventError}, {@link FrameError} or {@link VectorError}. The schemas of both events are in `resonance-sim/proto/`.
  */
-export { EventError } from "../sim/protocol/mesh/event-error.ts";
+export { EventError } from "../sim/protocol/framework/event-error.ts";
 export { decodePointEvent, encodePointEvent, type PointEvent } from "../sim/protocol/resonance/point-event.ts";
 export {
   decodeEvent,
@@ -12,12 +12,12 @@ export {
 } from "../sim/protocol/resonance/semantic-event.ts";
 export { type Packing, VectorError } from "../sim/protocol/resonance/vector/packing.ts";
 export { packings as vectorPackings } from "../sim/protocol/resonance/vector/packings.ts";
-export { blockI8, blockQ4 } from "../sim/protocol/resonance/vframe/block-scales.ts";
-export { type DecodeOptions, decodeFrame } from "../sim/protocol/resonance/vframe/decode.ts";
-export { type EncodeOptions, encodeFrame } from "../sim/protocol/resonance/vframe/encode.ts";
-export { FrameError } from "../sim/protocol/resonance/vframe/frame-error.ts";
-export type { DecodedFrame, Frame, FrameHeader, Slice } from "../sim/protocol/resonance/vframe/frame-format.ts";
-export { DTYPE, MODALITY, TYPE } from "../sim/protocol/resonance/vframe/frame-format.ts";
+export { blockI8, blockQ4 } from "../sim/protocol/resonance/v-frames/block-scales.ts";
+export { type DecodeOptions, decodeFrame } from "../sim/protocol/resonance/v-frames/decode.ts";
+export { type EncodeOptions, encodeFrame } from "../sim/protocol/resonance/v-frames/encode.ts";
+export { FrameError } from "../sim/protocol/resonance/v-frames/frame-error.ts";
+export type { DecodedFrame, Frame, FrameHeader, Slice } from "../sim/protocol/resonance/v-frames/frame-format.ts";
+export { DTYPE, MODALITY, TYPE } from "../sim/protocol/resonance/v-frames/frame-format.ts";
 export {
   ask,
   cache,
@@ -30,6 +30,6 @@ export {
   type Tensor,
   tensorValues,
   think,
-} from "../sim/protocol/resonance/vframe/message.ts";
-export { type EmbeddingSpace, spaceHash32 } from "../sim/protocol/resonance/vframe/space-hash.ts";
-export { f16Slice, i8Slice, scaledQ4, sparseSlice } from "../sim/protocol/resonance/vframe/tensor.ts";
+} from "../sim/protocol/resonance/v-frames/message.ts";
+export { type EmbeddingSpace, spaceHash32 } from "../sim/protocol/resonance/v-frames/space-hash.ts";
+export { f16Slice, i8Slice, scaledQ4, sparseSlice } from "../sim/protocol/resonance/v-frames/tensor.ts";

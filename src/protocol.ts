@@ -48,11 +48,11 @@ export {
   type ProtocolDefinition,
 } from "../sim/protocol/custom/define-protocol.ts";
 export { decodeReading, encodeReading, type Reading } from "../sim/protocol/custom/reading-codec.ts";
-export type { Facts } from "../sim/protocol/mesh/counters.ts";
+export type { Facts } from "../sim/protocol/framework/counters.ts";
 /** `SignOfLife` is the former name of `Heartbeat`. */
 export {
   type Heartbeat,
   type Heartbeat as SignOfLife,
   type ProtocolContext,
   ProtocolSettingError,
-} from "../sim/protocol/mesh/protocol-model.ts";
+} from "../sim/protocol/framework/protocol-model.ts";

@@ -3,7 +3,7 @@
 import { US_PER_S } from "../../models/base/units.ts";
 import type { SampleBlock } from "../../sim/host.ts";
 import type { SampleWatcher } from "../../sim/node/sample-scheduler.ts";
-import type { Comparing, Comparison } from "../../sim/protocol/mesh/change-comparison.ts";
+import type { Comparing, Comparison } from "../../sim/protocol/framework/change-comparison.ts";
 import type { World } from "../../sim/world.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
 import { textAt } from "./estimates/subject-events.ts";

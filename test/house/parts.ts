@@ -5,7 +5,8 @@ export const TOP_LEVEL = ["models/", "sim/", "reports/", "src/", "scenarios/", "
 
 const ENGINE = ["sim/", "models/"];
 const HOST = ["sim/host.ts", "sim/phy.ts", "sim/lorawan-host.ts", "sim/lorawan/", "models/base/"];
-const MESH = ["sim/protocol/mesh/", ...HOST];
+const FRAMEWORK = ["sim/protocol/framework/", ...HOST];
+const SHARED_PARTS = ["sim/protocol/semantic-filter/", "sim/protocol/gossip/", ...FRAMEWORK];
 /** The list of add-ons with models and file readers, and what it assembles. */
 const LIST = ["src/addons/addon.ts", "src/addons/assembled.ts", "src/addons/list.ts"];
 const RUN = ["src/run/", "src/scenario/", "src/input/", ...LIST, ...ENGINE];
@@ -24,7 +25,7 @@ const PAGE_UI = [
   "models/base/units.ts",
   "models/base/durations.ts",
 ];
-const PROTOCOLS = ["sim/protocol/resonance/", "sim/protocol/baseline/", ...MESH];
+const PROTOCOLS = ["sim/protocol/resonance/", "sim/protocol/baseline/", ...SHARED_PARTS];
 const IMPORTERS = "src/addons/importers/api.ts";
 const RECORDINGS = "src/addons/recordings/models/api.ts";
 
@@ -64,9 +65,11 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   // ADR, which the LoRaWAN protocol and the LoRa link layer share.
   "sim/lorawan/": HOST,
   // Baselines differ from Resonance in one thing at a time; both take what they share from here.
-  "sim/protocol/mesh/": MESH,
-  "sim/protocol/resonance/": ["sim/protocol/resonance/", ...MESH],
-  "sim/protocol/baseline/": ["sim/protocol/baseline/", ...MESH],
+  "sim/protocol/framework/": FRAMEWORK,
+  "sim/protocol/semantic-filter/": ["sim/protocol/semantic-filter/", ...FRAMEWORK],
+  "sim/protocol/gossip/": SHARED_PARTS,
+  "sim/protocol/resonance/": ["sim/protocol/resonance/", ...SHARED_PARTS],
+  "sim/protocol/baseline/": ["sim/protocol/baseline/", ...SHARED_PARTS],
   "sim/protocol/custom/": [
     "sim/protocol/custom/",
     "sim/protocol/baseline/payload.ts",
@@ -75,7 +78,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
     "sim/protocol/baseline/window-codec.ts",
     "sim/protocol/resonance/rules.ts",
     "models/custom/validation.ts",
-    ...MESH,
+    ...SHARED_PARTS,
   ],
   // Code that all radios share depends on none of them.
   "sim/net/": [
@@ -139,7 +142,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   "src/bundle/": ["src/", "reports/page/"],
   "src/index.ts": ["src/addons/", ...FEATURES],
   "src/index.mjs": ["src/"],
-  "src/formats.ts": ["sim/protocol/resonance/", "sim/protocol/mesh/"],
+  "src/formats.ts": ["sim/protocol/resonance/", "sim/protocol/framework/"],
   "src/formats.mjs": ["src/"],
   "src/models.ts": [
     "models/",
@@ -152,7 +155,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   "src/models.mjs": ["src/"],
   "src/node.ts": ["src/platform/node/guests/program/node-api.ts"],
   "src/node.mjs": ["src/"],
-  "src/protocol.ts": ["sim/protocol/custom/", ...MESH],
+  "src/protocol.ts": ["sim/protocol/custom/", ...SHARED_PARTS],
   "src/protocol.mjs": ["src/"],
 
   // Examples for other projects import the package by its name only.

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { ProtocolSettingError } from "../../sim/protocol/mesh/protocol-model.ts";
+import { ProtocolSettingError } from "../../sim/protocol/framework/protocol-model.ts";
 import { withSetupErrors } from "../../src/run/setup/setup-error.ts";
 import { setupErrorOf } from "./setup-errors.ts";
 

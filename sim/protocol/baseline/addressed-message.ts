@@ -9,7 +9,7 @@
  */
 
 import type { Address } from "../../host.ts";
-import type { MessageCodec } from "../mesh/relay.ts";
+import type { MessageCodec } from "../gossip/relay.ts";
 import { opaqueMessageCodec, type ScalarMessage, TRAFFIC_PAYLOAD } from "./scalar-message.ts";
 
 const MARKER = 0xff;

@@ -2,7 +2,7 @@
 
 import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
-import { type Heartbeat, type ProtocolContext, ProtocolSettingError } from "../mesh/protocol-model.ts";
+import { type Heartbeat, type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
 import { BATCH_BYTES_MAX, hasTimestamp, type PayloadChoice, toPayloadForm } from "./payload.ts";
 
 /** `off`, or the age of the oldest reading at which a batch is sent, µs. */

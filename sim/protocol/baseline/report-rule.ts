@@ -2,8 +2,8 @@
 
 import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
 import type { Host, PlainData, SampleBlock, Work } from "../../host.ts";
-import type { Comparison } from "../mesh/change-comparison.ts";
-import type { ProtocolContext } from "../mesh/protocol-model.ts";
+import type { Comparison } from "../framework/change-comparison.ts";
+import type { ProtocolContext } from "../framework/protocol-model.ts";
 import type { Batch } from "./batch.ts";
 import { RECENT_TEXTS_MAX, type RepeatSettings, repeatNote } from "./text-repeats.ts";
 import { type DeadbandSettings, resolveWindowCodec, windowNotes } from "./window-codec.ts";

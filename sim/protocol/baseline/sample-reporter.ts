@@ -1,16 +1,16 @@
 /** Selects, timestamps, batches and encodes samples for publication. */
 
 import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
-import { BaseNode } from "../mesh/base-node.ts";
-import type { Comparison } from "../mesh/change-comparison.ts";
+import { BaseNode } from "../framework/base-node.ts";
+import type { Comparison } from "../framework/change-comparison.ts";
 import {
   type Change,
   HOLD_TIMER,
   heartbeatDelayUs,
   type RateLimitSettings,
   ReportRateLimiter,
-} from "../mesh/report-rate-limit.ts";
-import { TimestampGenerator } from "../mesh/timestamp-generator.ts";
+} from "../semantic-filter/report-rate-limit.ts";
+import { TimestampGenerator } from "../framework/timestamp-generator.ts";
 import type { DestinationTopics } from "./mqtt/destination-topics.ts";
 import {
   BATCH_BYTES_MAX,

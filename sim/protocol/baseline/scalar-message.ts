@@ -16,8 +16,8 @@
 
 import { CodedError, catchExpected } from "../../../models/base/codec-errors.ts";
 import { TWO_POW_32 } from "../../../models/base/units.ts";
-import { DecodeCache } from "../mesh/decode-cache.ts";
-import { type Message, type MessageCodec, messageIdentity } from "../mesh/relay.ts";
+import { DecodeCache } from "../framework/decode-cache.ts";
+import { type Message, type MessageCodec, messageIdentity } from "../gossip/relay.ts";
 import type { SampleCodec } from "./payload.ts";
 
 /** Bytes of the header beside the name: its length, time, ttl. */

@@ -1,21 +1,21 @@
 /** A node that sends plain sensor values (all, or only changes) over the same mesh as Resonance. */
 
 import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
-import { BaseNode } from "../mesh/base-node.ts";
-import type { Comparison } from "../mesh/change-comparison.ts";
-import { DuplicateFilter } from "../mesh/duplicate-filter.ts";
-import { createRelay, type FloodSettings } from "../mesh/forwarding-settings.ts";
-import type { AddressedTraffic } from "../mesh/protocol-model.ts";
-import { hopCount, type MessageCodec, type Relay } from "../mesh/relay.ts";
+import { BaseNode } from "../framework/base-node.ts";
+import type { Comparison } from "../framework/change-comparison.ts";
+import { DuplicateFilter } from "../gossip/duplicate-filter.ts";
+import { createRelay, type FloodSettings } from "../gossip/settings.ts";
+import type { AddressedTraffic } from "../framework/protocol-model.ts";
+import { hopCount, type MessageCodec, type Relay } from "../gossip/relay.ts";
 import {
   type Change,
   HOLD_TIMER,
   heartbeatDelayUs,
   type RateLimitSettings,
   ReportRateLimiter,
-} from "../mesh/report-rate-limit.ts";
-import type { MessageIdTable } from "../mesh/seen-cache.ts";
-import { TimestampGenerator } from "../mesh/timestamp-generator.ts";
+} from "../semantic-filter/report-rate-limit.ts";
+import type { MessageIdTable } from "../gossip/seen-cache.ts";
+import { TimestampGenerator } from "../framework/timestamp-generator.ts";
 import { type FloodedMessage, MULTICAST, trafficCodec, withDestination } from "./addressed-message.ts";
 import type { ScalarReport, ScalarRule } from "./report-rule.ts";
 import { BATCH_TIMER } from "./sample-reporter.ts";

@@ -2,7 +2,7 @@
 
 import { formatInUnit } from "../../../models/base/durations.ts";
 import { describe, flag, quantity, type Values } from "../../../models/base/parameters.ts";
-import { type ProtocolContext, ProtocolSettingError } from "../mesh/protocol-model.ts";
+import { type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
 
 /** The texts that a node remembers for `within`. Our choice: 4 KB of hashes and times, as much as its queue. */
 export const RECENT_TEXTS_MAX = 256;

@@ -5,9 +5,9 @@ import type { SampleEncoder } from "../../../models/base/sample-encoder.ts";
 import { type SignalWindows, stateOfValue, stateValue } from "../../../models/base/signal-windows.ts";
 import type { NodeClassifier, WindowModel, WindowView } from "../../../models/base/window-model.ts";
 import type { Work } from "../../host.ts";
-import { type ProtocolContext, ProtocolSettingError } from "../mesh/protocol-model.ts";
-import { CLASSIFICATION_NOTE, requireWindowModel, THRESHOLD_PARAMETER } from "../mesh/semantic-filter.ts";
-import { FILTER_PARAMETER, type FilterSettings, smoothingOf } from "../mesh/smoothing.ts";
+import { type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
+import { CLASSIFICATION_NOTE, requireWindowModel, THRESHOLD_PARAMETER } from "../semantic-filter/semantic-filter.ts";
+import { FILTER_PARAMETER, type FilterSettings, smoothingOf } from "../semantic-filter/smoothing.ts";
 import type { RepeatSettings } from "./text-repeats.ts";
 
 /** The settings that go with a deadband. */

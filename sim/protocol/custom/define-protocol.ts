@@ -17,8 +17,8 @@ import type {
 } from "../../host.ts";
 import { NO_SAMPLE, recordProblem } from "../../host.ts";
 import type { PhyEvents } from "../../phy.ts";
-import type { ProtocolContext, ProtocolModel } from "../mesh/protocol-model.ts";
-import * as model from "../mesh/protocol-model.ts";
+import type { ProtocolContext, ProtocolModel } from "../framework/protocol-model.ts";
+import * as model from "../framework/protocol-model.ts";
 import { checkedPhy, refusedMacCalls } from "./checked-phy.ts";
 import type { CustomKind } from "./custom-kind.ts";
 import { needsProblem, undeclaredCalls } from "./declared-needs.ts";

@@ -5,7 +5,7 @@ import { US_PER_MS } from "../../../models/base/units.ts";
 import type { OwnPart, WithSettings } from "../../../models/custom/validation.ts";
 import * as is from "../../../models/custom/validation.ts";
 import type { Host } from "../../host.ts";
-import { type ProtocolContext, ProtocolSettingError } from "../mesh/protocol-model.ts";
+import { type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
 import type { RuleName, RuleStack, Rules, RulesModel } from "../resonance/rules.ts";
 import { CheckedRules, type RuleFunctions } from "./checked-rules.ts";
 import { frameChecks } from "./frame-checks.ts";

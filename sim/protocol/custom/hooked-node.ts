@@ -2,8 +2,8 @@
 
 import * as is from "../../../models/custom/validation.ts";
 import type { Address, Host, PlainData, Protocol, ProtocolNode } from "../../host.ts";
-import { NodeLayer } from "../mesh/node-layer.ts";
-import { messageIdentity } from "../mesh/relay.ts";
+import { NodeLayer } from "../framework/node-layer.ts";
+import { messageIdentity } from "../gossip/relay.ts";
 import type { RuleCodec, RuleFrame, Rules } from "../resonance/rules.ts";
 import { createInstantCounter, withOverrides } from "./define-protocol.ts";
 import type { frameChecks } from "./frame-checks.ts";

@@ -5,8 +5,8 @@ import type { Codec, Host, PlainData, Work } from "../../host.ts";
 import { FLOAT_CODEC, resolveSampleCodec, type SampleCodec } from "../baseline/payload.ts";
 import { reportingWork } from "../baseline/report-rule.ts";
 import { DEADBAND_PARAMETERS, type DeadbandSettings, isLabel } from "../baseline/window-codec.ts";
-import { type ProtocolContext, ProtocolSettingError } from "../mesh/protocol-model.ts";
-import { CLASSIFICATION_NOTE } from "../mesh/semantic-filter.ts";
+import { type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
+import { CLASSIFICATION_NOTE } from "../semantic-filter/semantic-filter.ts";
 
 export const CODEC_PARAMETERS = describe({
   of: {

@@ -1,6 +1,6 @@
 /** Registry of Resonance protocols by scenario name. A new one needs a file and a line here. */
 
-import { por } from "./por/por-protocol.ts";
+import { por } from "./phase-locking/por-protocol.ts";
 import { resonance, resonanceAligned, resonancePor } from "./resonance.ts";
 
 export const resonanceProtocols = {

@@ -4,7 +4,7 @@
  * Source: nick-yudin/resonance-protocol, reference_impl/python/basic/resonance.proto. It has second resolution and no TTL, so it cannot be
  * used in a mesh. It shares field numbers with `sep.SemanticEvent`, so the bytes do not reveal the schema.
  */
-import { EventError } from "../mesh/event-error.ts";
+import { EventError } from "../framework/event-error.ts";
 import {
   FIXED_32,
   fieldTag,
@@ -15,7 +15,7 @@ import {
   requireWellFormed,
   VARINT,
   writeMessage,
-} from "../mesh/protobuf-fields.ts";
+} from "../framework/protobuf-fields.ts";
 
 export interface PointEvent {
   /** Never empty. */

@@ -5,22 +5,22 @@
 import { type Codeword, codewordBytes, type Encoder, restoreCodeword } from "../../../models/base/encoder.ts";
 import type { TextTable } from "../../../models/base/text-table.ts";
 import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
-import { BaseNode } from "../mesh/base-node.ts";
-import type { Comparison } from "../mesh/change-comparison.ts";
-import { DuplicateFilter } from "../mesh/duplicate-filter.ts";
-import { createRelay, type FloodSettings } from "../mesh/forwarding-settings.ts";
-import { hopCount, type Relay } from "../mesh/relay.ts";
+import { BaseNode } from "../framework/base-node.ts";
+import type { Comparison } from "../framework/change-comparison.ts";
+import { DuplicateFilter } from "../gossip/duplicate-filter.ts";
+import { createRelay, type FloodSettings } from "../gossip/settings.ts";
+import { hopCount, type Relay } from "../gossip/relay.ts";
 import {
   type Change,
   HOLD_TIMER,
   heartbeatDelayUs,
   type RateLimitSettings,
   ReportRateLimiter,
-} from "../mesh/report-rate-limit.ts";
-import type { MessageIdTable } from "../mesh/seen-cache.ts";
-import { exceedsThreshold, findFirstChange, isWithinThreshold } from "../mesh/semantic-filter.ts";
-import { TimestampGenerator } from "../mesh/timestamp-generator.ts";
-import type { EventFraming, FramedEvent } from "./event-framing.ts";
+} from "../semantic-filter/report-rate-limit.ts";
+import type { MessageIdTable } from "../gossip/seen-cache.ts";
+import { exceedsThreshold, findFirstChange, isWithinThreshold } from "../semantic-filter/semantic-filter.ts";
+import { TimestampGenerator } from "../framework/timestamp-generator.ts";
+import type { EventFraming, FramedEvent } from "./v-frames/v-frames.ts";
 import type { NodeRules, Rules } from "./rules.ts";
 import { encodeEvent, textContent } from "./semantic-event.ts";
 import type { StateCodec } from "./state-codec.ts";

@@ -3,11 +3,11 @@
  * anchor, and a merged message can still be counted and traced.
  */
 
-import { resultOrError } from "../mesh/decode-cache.ts";
-import { EventError } from "../mesh/event-error.ts";
-import { fieldTag, LENGTH_DELIMITED, readFields, writeMessage } from "../mesh/protobuf-fields.ts";
+import { resultOrError } from "../framework/decode-cache.ts";
+import { EventError } from "../framework/event-error.ts";
+import { fieldTag, LENGTH_DELIMITED, readFields, writeMessage } from "../framework/protobuf-fields.ts";
 import { isEnvelope } from "./alignment/session-routes.ts";
-import type { EventFraming } from "./event-framing.ts";
+import type { EventFraming } from "./v-frames/v-frames.ts";
 import type { RuleCodec, RuleFrame } from "./rules.ts";
 import { encodeEvent } from "./semantic-event.ts";
 import { isAnchorExchange, peekStreamId } from "./stream-ids.ts";

@@ -1,7 +1,7 @@
 /** The setting `rules`: the decisions of Resonance that a user's module can replace. `../custom/define-rules.ts` implements such modules. */
 
 import type { Address, Host, PlainData, Protocol } from "../../host.ts";
-import type { ProtocolContext } from "../mesh/protocol-model.ts";
+import type { ProtocolContext } from "../framework/protocol-model.ts";
 import type { EventContent } from "./semantic-event.ts";
 
 export type RuleName = "shouldSend" | "shouldForward" | "phaseShift" | "outgoing" | "incoming" | "onTimer";

@@ -6,8 +6,8 @@
  * canonical. Unknown fields are skipped and not forwarded. `bytes data = 12` is our addition, for users' rules.
  */
 
-import { DecodeCache } from "../mesh/decode-cache.ts";
-import { EventError } from "../mesh/event-error.ts";
+import { DecodeCache } from "../framework/decode-cache.ts";
+import { EventError } from "../framework/event-error.ts";
 import {
   fieldTag,
   LENGTH_DELIMITED,
@@ -19,8 +19,8 @@ import {
   requireWellFormed,
   VARINT,
   writeMessage,
-} from "../mesh/protobuf-fields.ts";
-import { messageIdentity } from "../mesh/relay.ts";
+} from "../framework/protobuf-fields.ts";
+import { messageIdentity } from "../gossip/relay.ts";
 
 /** An event's fields. */
 export interface EventContent {

@@ -1,8 +1,8 @@
 /** V-Frame stream IDs, by which a node dispatches frames to its layers. */
 
-import { encodeFrame } from "./vframe/encode.ts";
-import { HEADER_OFFSET, MODALITY, VERSION } from "./vframe/frame-format.ts";
-import type { Message } from "./vframe/message.ts";
+import { encodeFrame } from "./v-frames/encode.ts";
+import { HEADER_OFFSET, MODALITY, VERSION } from "./v-frames/frame-format.ts";
+import type { Message } from "./v-frames/message.ts";
 
 export const STREAM = {
   /** Phase beacons and, in an envelope, gateway alignment control. */

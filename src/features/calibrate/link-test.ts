@@ -1,7 +1,7 @@
 /** Repeats a link test in the simulator: one node after the other broadcasts, and the others count what they hear. */
 import type { Position } from "../../../models/placement/placement.ts";
 import type { Address, Host } from "../../../sim/host.ts";
-import { BaseNode } from "../../../sim/protocol/mesh/base-node.ts";
+import { BaseNode } from "../../../sim/protocol/framework/base-node.ts";
 import { createMedium, findRadio } from "../../../sim/radio/medium-factory.ts";
 import { World } from "../../../sim/world.ts";
 import { InputError } from "../../run/input-error.ts";

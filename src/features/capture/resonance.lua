@@ -1,5 +1,5 @@
 -- Wireshark dissector of resonance-sim for semantic events, V-Frames and PoR beacons. Load it with -X lua_script:resonance.lua.
--- The formats are those of semantic-event.ts, rule-frames.ts, vframe/frame-format.ts and por/beacon.ts in sim/protocol/resonance/.
+-- The formats are those of semantic-event.ts, rule-frames.ts, v-frames/frame-format.ts and phase-locking/beacon.ts in sim/protocol/resonance/.
 local resonance = Proto("resonance", "Resonance")
 
 local TYPES = { [0] = "Think", "Cache", "Ask", "Sync", "Critique" }

@@ -6,7 +6,7 @@ import { decompressWithoutAddresses, SixlowpanError } from "../../../sim/net/six
 import { decodeSegmentUnchecked, FLAG, TcpError } from "../../../sim/net/tcp/segment.ts";
 import { PacketDecoder } from "../../../sim/protocol/baseline/mqtt/codec.ts";
 import { decodeScalar, ScalarMessageError } from "../../../sim/protocol/baseline/scalar-message.ts";
-import { EventError } from "../../../sim/protocol/mesh/event-error.ts";
+import { EventError } from "../../../sim/protocol/framework/event-error.ts";
 import { decodeEventOrError } from "../../../sim/protocol/resonance/semantic-event.ts";
 import { LAYERS, splitFrameByLayer } from "../../run/metrics/layer-breakdown.ts";
 import type { Observable } from "./observable.ts";

@@ -3,7 +3,7 @@
 import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import { applySensorFaults } from "../../../sim/faults/sensor-faults.ts";
 import type { NodeState } from "../../../sim/host.ts";
-import type { Comparing, Comparison } from "../../../sim/protocol/mesh/change-comparison.ts";
+import type { Comparing, Comparison } from "../../../sim/protocol/framework/change-comparison.ts";
 import { Trace } from "../../../sim/trace/trace.ts";
 import type { World } from "../../../sim/world.ts";
 import type { EstimateRecord, UpdateSeries } from "../../run/estimates/estimate-record.ts";

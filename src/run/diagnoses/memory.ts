@@ -5,7 +5,7 @@
 
 import { aboutProtocol, type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
-import type { Heartbeat } from "../../../sim/protocol/mesh/protocol-model.ts";
+import type { Heartbeat } from "../../../sim/protocol/framework/protocol-model.ts";
 import { subscribedSlots } from "../estimates/evaluated-subscribers.ts";
 import { type BuiltScenario, partOf } from "../setup/build.ts";
 import { countReceivers } from "../setup/nearby-subscriptions.ts";

@@ -2,7 +2,7 @@
 
 import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import type { Outage } from "../../../sim/node/outages.ts";
-import type { Heartbeat } from "../../../sim/protocol/mesh/protocol-model.ts";
+import type { Heartbeat } from "../../../sim/protocol/framework/protocol-model.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { printQuantity } from "../../scenario/quantity.ts";
 import type { AudienceSettings } from "../../scenario/resolved.ts";

@@ -4,7 +4,7 @@
  */
 
 import type { Outage } from "../../../sim/node/outages.ts";
-import type { Heartbeat } from "../../../sim/protocol/mesh/protocol-model.ts";
+import type { Heartbeat } from "../../../sim/protocol/framework/protocol-model.ts";
 import { NumberColumn } from "../metrics/number-column.ts";
 import type { ConnectionStatus, UpdateSeries } from "./estimate-record.ts";
 

@@ -1,7 +1,7 @@
 /** Measures the token rate and response time of language models. */
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { Fact } from "../../../sim/host.ts";
-import type { InferenceWorkload } from "../../../sim/protocol/mesh/protocol-model.ts";
+import type { InferenceWorkload } from "../../../sim/protocol/framework/protocol-model.ts";
 import { NumberColumn } from "./number-column.ts";
 
 /** A token is considered lost after this multiple of the longest wait so far. Our choice. */

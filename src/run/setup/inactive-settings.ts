@@ -1,7 +1,7 @@
 /** Rules that say which settings have no effect beside which others. */
 
 import { isLabel } from "../../../sim/protocol/baseline/window-codec.ts";
-import { TREE_HOPS_MAX } from "../../../sim/protocol/mesh/tree-route.ts";
+import { TREE_HOPS_MAX } from "../../../sim/protocol/gossip/tree-route.ts";
 import { EXCHANGE_KEYS } from "../../../sim/protocol/resonance/alignment/settings.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { InactiveRule } from "../../../sim/radio/radio-model.ts";

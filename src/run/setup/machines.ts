@@ -1,6 +1,6 @@
 /** Describes the nodes' processors to protocols. */
 import { boardProcessor, type Processor } from "../../../models/accelerator/processor.ts";
-import type { Machine, MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
+import type { Machine, MachineSpeed } from "../../../sim/protocol/framework/machine.ts";
 import type { MediumSpec } from "../../../sim/radio/medium-factory.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { Settings } from "../../scenario/resolved.ts";

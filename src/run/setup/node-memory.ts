@@ -2,7 +2,7 @@
 import { isAccelerated, modelLoadTimeS, selectProcessor } from "../../../models/accelerator/processor.ts";
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { BITS_PER_WEIGHT, type Work } from "../../../models/base/work.ts";
-import type { AlignmentMemory } from "../../../sim/protocol/mesh/protocol-traits.ts";
+import type { AlignmentMemory } from "../../../sim/protocol/framework/protocol-traits.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 
 /** What a protocol stores on its nodes. */

@@ -3,7 +3,7 @@ import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diag
 import type { MeshHeader } from "../../../models/data/site/mesh-table.ts";
 import { shortList } from "../../../models/data/table/name-text.ts";
 import type { Medium } from "../../../sim/net/medium.ts";
-import type { ProtocolTraits } from "../../../sim/protocol/mesh/protocol-traits.ts";
+import type { ProtocolTraits } from "../../../sim/protocol/framework/protocol-traits.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { Settings } from "../../scenario/resolved.ts";

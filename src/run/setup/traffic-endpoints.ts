@@ -3,7 +3,7 @@
 import { deriveKey, streamKey, uniformBelow } from "../../../models/base/random.ts";
 import { type Destinations, destinationAddresses, toDestinations } from "../../../sim/destinations.ts";
 import { ADDRESS_MAX } from "../../../sim/net/sixlowpan/address-and-checksum.ts";
-import type { AddressedTraffic } from "../../../sim/protocol/mesh/protocol-model.ts";
+import type { AddressedTraffic } from "../../../sim/protocol/framework/protocol-model.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { sortedIndexOf } from "./nearby-subscriptions.ts";
 import { type SelectableNetwork, selectNodes } from "./node-selectors.ts";

@@ -1,10 +1,10 @@
 /** Generators of malformed frames, and the invariant that the decoder must keep for them. */
 import { crc32 } from "node:zlib";
 import fc from "fast-check";
-import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
-import { Opener, Sealer } from "../../../sim/protocol/resonance/vframe/encryption.ts";
-import { FrameError } from "../../../sim/protocol/resonance/vframe/frame-error.ts";
-import type { DecodedFrame } from "../../../sim/protocol/resonance/vframe/frame-format.ts";
+import { encodeFrame } from "../../../sim/protocol/resonance/v-frames/encode.ts";
+import { Opener, Sealer } from "../../../sim/protocol/resonance/v-frames/encryption.ts";
+import { FrameError } from "../../../sim/protocol/resonance/v-frames/frame-error.ts";
+import type { DecodedFrame } from "../../../sim/protocol/resonance/v-frames/frame-format.ts";
 import { frames } from "./arbitrary-frames.ts";
 
 export type Decode = (bytes: Uint8Array, options?: { readonly opener?: Opener }) => Pick<DecodedFrame, "slices">;

@@ -4,11 +4,11 @@
  * Usage: npm run bench -- vframe-compression. Prints a line of JSON for each payload: bytes plain, compressed, and the
  * bits per element. Then it prints the elements' entropy, the lower bound for any element-wise code.
  */
-import { blockI8, blockQ4 } from "../../../sim/protocol/resonance/vframe/block-scales.ts";
-import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
-import type { TensorSlices } from "../../../sim/protocol/resonance/vframe/message.ts";
-import { think } from "../../../sim/protocol/resonance/vframe/message.ts";
-import { f16Slice, sparseSlice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
+import { blockI8, blockQ4 } from "../../../sim/protocol/resonance/v-frames/block-scales.ts";
+import { encodeFrame } from "../../../sim/protocol/resonance/v-frames/encode.ts";
+import type { TensorSlices } from "../../../sim/protocol/resonance/v-frames/message.ts";
+import { think } from "../../../sim/protocol/resonance/v-frames/message.ts";
+import { f16Slice, sparseSlice } from "../../../sim/protocol/resonance/v-frames/tensor.ts";
 import { gaussians, transformerActivations } from "./hidden-states.ts";
 import { optionsOf } from "./options.ts";
 

@@ -3,8 +3,8 @@
  * Usage: npm run bench -- vframe-soak [--cases 1000000] [--seed N]. On a violation it prints the input and exits with code 1.
  */
 import fc from "fast-check";
-import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
-import { FrameError } from "../../../sim/protocol/resonance/vframe/frame-error.ts";
+import { decodeFrame } from "../../../sim/protocol/resonance/v-frames/decode.ts";
+import { FrameError } from "../../../sim/protocol/resonance/v-frames/frame-error.ts";
 import { hostileBytes, verdict } from "./hostile-frames.ts";
 import { numberOf, optionsOf } from "./options.ts";
 

@@ -3,12 +3,12 @@
  * form. The published times of the reference program are 0.05 ms and 0.08 ms.
  * Usage: npm run bench -- vframe. Prints a line of JSON for each form.
  */
-import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
-import { type EncodeOptions, encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
-import { Opener, type SealedSession, Sealer } from "../../../sim/protocol/resonance/vframe/encryption.ts";
-import type { Frame } from "../../../sim/protocol/resonance/vframe/frame-format.ts";
-import { think } from "../../../sim/protocol/resonance/vframe/message.ts";
-import { f16Slice, sliceValues } from "../../../sim/protocol/resonance/vframe/tensor.ts";
+import { decodeFrame } from "../../../sim/protocol/resonance/v-frames/decode.ts";
+import { type EncodeOptions, encodeFrame } from "../../../sim/protocol/resonance/v-frames/encode.ts";
+import { Opener, type SealedSession, Sealer } from "../../../sim/protocol/resonance/v-frames/encryption.ts";
+import type { Frame } from "../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import { think } from "../../../sim/protocol/resonance/v-frames/message.ts";
+import { f16Slice, sliceValues } from "../../../sim/protocol/resonance/v-frames/tensor.ts";
 import { gaussians } from "./hidden-states.ts";
 import { optionsOf } from "./options.ts";
 

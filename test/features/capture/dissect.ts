@@ -2,10 +2,10 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished } from "vitest";
-import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
-import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
-import { cache, heart, sync, think } from "../../../sim/protocol/resonance/vframe/message.ts";
-import { byteSlice, f16Slice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
+import { decodeFrame } from "../../../sim/protocol/resonance/v-frames/decode.ts";
+import { encodeFrame } from "../../../sim/protocol/resonance/v-frames/encode.ts";
+import { cache, heart, sync, think } from "../../../sim/protocol/resonance/v-frames/message.ts";
+import { byteSlice, f16Slice } from "../../../sim/protocol/resonance/v-frames/tensor.ts";
 import { interfaceBlock, packetBlock, sectionBlock } from "../../../src/features/capture/pcapng.ts";
 import { root } from "../../../src/tools/project.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";

@@ -1,7 +1,7 @@
 // Metrics of a subscriber's estimate of one sensor, against the ground truth. AoI is the age of information, AoII the age of
 // incorrect information. An `ordinal` is a sample's index; `grace` is how long after its end an event may still be detected.
 import { describe, expect, it } from "vitest";
-import type { Heartbeat } from "../../../sim/protocol/mesh/protocol-model.ts";
+import type { Heartbeat } from "../../../sim/protocol/framework/protocol-model.ts";
 import { evaluateScene, type Scene } from "./scene.ts";
 
 const S = 1e6;

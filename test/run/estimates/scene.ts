@@ -3,7 +3,7 @@
 import { TextTable } from "../../../models/base/text-table.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
-import type { Heartbeat } from "../../../sim/protocol/mesh/protocol-model.ts";
+import type { Heartbeat } from "../../../sim/protocol/framework/protocol-model.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { EstimateRecord } from "../../../src/run/estimates/estimate-record.ts";
 import { evaluateEstimates } from "../../../src/run/estimates/evaluate.ts";

@@ -3,7 +3,7 @@
 // The offline rule, `expectedMessages`, computes without a network which windows a node should send, as [ordinal, state].
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import { ProtocolSettingError } from "../../../sim/protocol/mesh/protocol-model.ts";
+import { ProtocolSettingError } from "../../../sim/protocol/framework/protocol-model.ts";
 import { World } from "../../../sim/world.ts";
 import { droppedWindowWarnings } from "../../../src/run/setup/checks.ts";
 import { builtInCatalogues } from "../../../src/scenario/built-in-catalogues.ts";

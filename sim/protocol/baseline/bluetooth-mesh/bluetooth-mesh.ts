@@ -3,10 +3,10 @@
 import { type Diagnostic, diagnose } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { choice, describe, integer, quantity, setting, type Values } from "../../../../models/base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
-import { CROWDED_OUT_COUNTER, RELAY_COUNTERS } from "../../mesh/counters.ts";
-import { defineProtocol, type ProtocolContext } from "../../mesh/protocol-model.ts";
-import { MessageIdTable } from "../../mesh/seen-cache.ts";
-import { FILTER_PARAMETER } from "../../mesh/smoothing.ts";
+import { CROWDED_OUT_COUNTER, RELAY_COUNTERS } from "../../framework/counters.ts";
+import { defineProtocol, type ProtocolContext } from "../../framework/protocol-model.ts";
+import { MessageIdTable } from "../../gossip/seen-cache.ts";
+import { FILTER_PARAMETER } from "../../semantic-filter/smoothing.ts";
 import { reportHeartbeats, reportNotes, reportSetting, resolveReportingPolicy } from "../mesh-reporting.ts";
 import { createRoleAssigner, nodeSelectionSetting } from "../node-selection.ts";
 import { NumericIds } from "../numeric-ids.ts";

@@ -17,8 +17,8 @@
  * transport.c.
  */
 
-import { DecodeCache } from "../../mesh/decode-cache.ts";
-import { EventError } from "../../mesh/event-error.ts";
+import { DecodeCache } from "../../framework/decode-cache.ts";
+import { EventError } from "../../framework/event-error.ts";
 
 const HEADER_BYTES = 9;
 const PAYLOAD_OFFSET = HEADER_BYTES + 1 + 3;

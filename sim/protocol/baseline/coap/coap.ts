@@ -4,10 +4,10 @@ import { type Diagnostic, diagnose } from "../../../../models/base/diagnostics/d
 import { describe, flag, quantity, type Values } from "../../../../models/base/parameters.ts";
 import { US_PER_DAY, US_PER_S } from "../../../../models/base/units.ts";
 import type { Address, Host, PlainData, Protocol, ProtocolNode } from "../../../host.ts";
-import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
-import type { Heartbeat, ProtocolContext } from "../../mesh/protocol-model.ts";
-import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.ts";
-import { defaultHeartbeatUs, HOLD_TIMER, rateLimitSettings } from "../../mesh/report-rate-limit.ts";
+import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../framework/counters.ts";
+import type { Heartbeat, ProtocolContext } from "../../framework/protocol-model.ts";
+import { defineProtocol, ProtocolSettingError } from "../../framework/protocol-model.ts";
+import { defaultHeartbeatUs, HOLD_TIMER, rateLimitSettings } from "../../semantic-filter/report-rate-limit.ts";
 import { batchNotes, batchUs, everySampleHeartbeat } from "../batch.ts";
 import { DELTA_PARAMETER, MQTT_PARAMETERS } from "../mqtt/settings.ts";
 import { datagramNote, encodeReadings, resolvePayloadFormat, typicalReading } from "../payload.ts";

@@ -8,8 +8,8 @@
 
 import { US_PER_DAY, US_PER_S } from "../../../../models/base/units.ts";
 import type { Host, PlainData } from "../../../host.ts";
-import type { Comparison } from "../../mesh/change-comparison.ts";
-import { heartbeatDelayUs } from "../../mesh/report-rate-limit.ts";
+import type { Comparison } from "../../framework/change-comparison.ts";
+import { heartbeatDelayUs } from "../../semantic-filter/report-rate-limit.ts";
 import { decodeReadings } from "../payload.ts";
 import type { PayloadSink, SampleReporterSettings } from "../sample-reporter.ts";
 import { ReportingNode } from "../sample-reporter.ts";

@@ -3,7 +3,7 @@
  */
 
 import type { Parameters, Values } from "../../../../models/base/parameters.ts";
-import { type ProtocolContext, type ProtocolModel, ProtocolSettingError } from "../../mesh/protocol-model.ts";
+import { type ProtocolContext, type ProtocolModel, ProtocolSettingError } from "../../framework/protocol-model.ts";
 import type { MqttValues } from "../mqtt/settings.ts";
 import type { DeadbandSettings } from "../window-codec.ts";
 import { lorawan } from "./lorawan.ts";

@@ -7,7 +7,7 @@
 
 import { US_PER_S } from "../../../../models/base/units.ts";
 import type { Host, PlainData, SessionEvent } from "../../../host.ts";
-import { heartbeatDelayUs } from "../../mesh/report-rate-limit.ts";
+import { heartbeatDelayUs } from "../../semantic-filter/report-rate-limit.ts";
 import { hasWildcard } from "../mqtt/topic.ts";
 import { backoffUs } from "../reconnect-backoff.ts";
 import type { PublishPacket, SnPacket, SnQos } from "./packet.ts";

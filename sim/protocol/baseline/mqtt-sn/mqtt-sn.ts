@@ -3,11 +3,11 @@
 import { type Diagnostic, diagnose } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { choice, describe, integer, quantity, type Values } from "../../../../models/base/parameters.ts";
 import type { Address, Host, PlainData, Protocol, SessionEvent } from "../../../host.ts";
-import type { Comparison } from "../../mesh/change-comparison.ts";
-import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../mesh/counters.ts";
-import type { Heartbeat, ProtocolContext } from "../../mesh/protocol-model.ts";
-import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.ts";
-import { defaultHeartbeatUs, heartbeatDelayUs, rateLimitSettings } from "../../mesh/report-rate-limit.ts";
+import type { Comparison } from "../../framework/change-comparison.ts";
+import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../framework/counters.ts";
+import type { Heartbeat, ProtocolContext } from "../../framework/protocol-model.ts";
+import { defineProtocol, ProtocolSettingError } from "../../framework/protocol-model.ts";
+import { defaultHeartbeatUs, heartbeatDelayUs, rateLimitSettings } from "../../semantic-filter/report-rate-limit.ts";
 import { batchNotes, batchUs, everySampleHeartbeat } from "../batch.ts";
 import { type BridgeEvent, type BridgeFactory, planBridge } from "../mqtt/bridge.ts";
 import { DESTINATION_COUNTERS, DestinationTopics, destinationNotes } from "../mqtt/destination-topics.ts";

@@ -3,7 +3,7 @@
  * which never forward them, so none loops or arrives twice. Nothing is queued for a broker that is down.
  */
 import type { Host, PlainData } from "../../../host.ts";
-import type { ProtocolContext } from "../../mesh/protocol-model.ts";
+import type { ProtocolContext } from "../../framework/protocol-model.ts";
 import type { Message } from "./packet.ts";
 import { subscriberFilters } from "./subscribers.ts";
 import { SubscriptionSet, type TopicTemplate } from "./topic.ts";

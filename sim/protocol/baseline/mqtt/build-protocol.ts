@@ -1,10 +1,10 @@
 /** Builds the MQTT protocol, a factory of client and gateway nodes, from its settings. */
 
 import type { Host, PlainData, Protocol, ProtocolNode, SampleBlock, StreamClosure, StreamId } from "../../../host.ts";
-import type { Comparison } from "../../mesh/change-comparison.ts";
-import type { ProtocolContext } from "../../mesh/protocol-model.ts";
-import { ProtocolSettingError } from "../../mesh/protocol-model.ts";
-import { HOLD_TIMER, heartbeatDelayUs, rateLimitSettings } from "../../mesh/report-rate-limit.ts";
+import type { Comparison } from "../../framework/change-comparison.ts";
+import type { ProtocolContext } from "../../framework/protocol-model.ts";
+import { ProtocolSettingError } from "../../framework/protocol-model.ts";
+import { HOLD_TIMER, heartbeatDelayUs, rateLimitSettings } from "../../semantic-filter/report-rate-limit.ts";
 import { batchUs } from "../batch.ts";
 import { resolvePayloadFormat } from "../payload.ts";
 import { reportingWork } from "../report-rule.ts";

@@ -1,10 +1,10 @@
 /** Protocol definitions for `mqtt` and `mqtt-deadband`, with their notes for the user. */
 
 import { describe } from "../../../../models/base/parameters.ts";
-import type { Facts } from "../../mesh/counters.ts";
-import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../mesh/counters.ts";
-import type { ProtocolContext } from "../../mesh/protocol-model.ts";
-import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.ts";
+import type { Facts } from "../../framework/counters.ts";
+import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../framework/counters.ts";
+import type { ProtocolContext } from "../../framework/protocol-model.ts";
+import { defineProtocol, ProtocolSettingError } from "../../framework/protocol-model.ts";
 import { batchNotes, everySampleHeartbeat } from "../batch.ts";
 import { withLorawanFallback } from "../lorawan/mqtt-over-lorawan.ts";
 import { encodeReadings, resolvePayloadFormat, typicalReading } from "../payload.ts";

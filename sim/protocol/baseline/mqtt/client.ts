@@ -8,7 +8,7 @@
 
 import { US_PER_S } from "../../../../models/base/units.ts";
 import type { Host, PlainData } from "../../../host.ts";
-import { heartbeatDelayUs } from "../../mesh/report-rate-limit.ts";
+import { heartbeatDelayUs } from "../../semantic-filter/report-rate-limit.ts";
 import { backoffUs } from "../reconnect-backoff.ts";
 import { encodeAndCache, PacketDecoder } from "./codec.ts";
 import type { OutboxLimits } from "./outbox.ts";

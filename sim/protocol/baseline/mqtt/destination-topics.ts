@@ -3,7 +3,7 @@
  * then no longer names the sender, so the sender's address precedes the payload, in two bytes, big-endian.
  */
 import type { Address, Host } from "../../../host.ts";
-import { type AddressedTraffic, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
+import { type AddressedTraffic, type ProtocolContext, ProtocolSettingError } from "../../framework/protocol-model.ts";
 import { decodeReadings, encodeReadings, type Reading, TRAFFIC_FORMAT } from "../payload.ts";
 import { TopicTemplate } from "./topic.ts";
 

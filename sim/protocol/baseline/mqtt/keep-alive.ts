@@ -1,6 +1,6 @@
 /** Keep-alive and heartbeat intervals of MQTT and MQTT-SN clients. */
-import type { Heartbeat, ProtocolContext } from "../../mesh/protocol-model.ts";
-import { defaultHeartbeatUs } from "../../mesh/report-rate-limit.ts";
+import type { Heartbeat, ProtocolContext } from "../../framework/protocol-model.ts";
+import { defaultHeartbeatUs } from "../../semantic-filter/report-rate-limit.ts";
 
 /** The keep-alive is 16 bits of seconds: MQTT 3.1.1 clause 3.1.2.10, MQTT-SN 1.2 §5.4.4. */
 const KEEP_ALIVE_MAX_US = 65_535_000_000;

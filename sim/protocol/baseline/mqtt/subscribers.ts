@@ -1,5 +1,5 @@
 /** Subscriber selection and gateway checks for MQTT and MQTT-SN. */
-import { type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
+import { type ProtocolContext, ProtocolSettingError } from "../../framework/protocol-model.ts";
 import type { TopicTemplate } from "./topic.ts";
 
 /** A subscriber's filters: one wildcard per template, or with `audience.hops` the topic of each origin, so that nothing else is sent. */

@@ -6,7 +6,7 @@ import type { Host, Work } from "../../../host.ts";
 import type { Capabilities } from "../handshake/capabilities.ts";
 import { PLAIN_CAPABILITIES } from "../handshake/capabilities.ts";
 import type { Packing } from "../vector/packing.ts";
-import { decodeFloat16, encodeFloat16 } from "../vframe/float16-array.ts";
+import { decodeFloat16, encodeFloat16 } from "../v-frames/float16-array.ts";
 import type { AnchorPlan } from "./anchor-chunks.ts";
 import type { NodeEmbeddingSpace, NodeEmbeddingSpaces } from "./embedding-space.ts";
 import type { Alignment, PointSet } from "./procrustes.ts";

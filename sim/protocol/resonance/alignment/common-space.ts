@@ -4,7 +4,7 @@ import { setAndReturn } from "../../../../models/base/set-and-return.ts";
 import type { Host, Work } from "../../../host.ts";
 import { type DecodedState, SharedSpaceCodec } from "../state-codec.ts";
 import type { Packing } from "../vector/packing.ts";
-import { spaceHash32 } from "../vframe/space-hash.ts";
+import { spaceHash32 } from "../v-frames/space-hash.ts";
 import { AnchorCollection, type AnchorCollectionState, type AnchorPlan } from "./anchor-chunks.ts";
 import type { SpaceId } from "./space-election.ts";
 

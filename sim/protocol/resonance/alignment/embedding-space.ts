@@ -7,7 +7,7 @@ import type { Encoder } from "../../../../models/base/encoder.ts";
 import { hashName } from "../../../../models/base/name-index.ts";
 import { deriveKey, normals, type RngKey } from "../../../../models/base/random.ts";
 import { setAndReturn } from "../../../../models/base/set-and-return.ts";
-import { spaceHash32 } from "../vframe/space-hash.ts";
+import { spaceHash32 } from "../v-frames/space-hash.ts";
 import { identity, multiply } from "./linear-algebra.ts";
 import { randomRotation, randomSignedPermutation, rotateVector, rotateVectorBack } from "./rotation.ts";
 

@@ -3,8 +3,8 @@
  * that arrive before alignment, or in a space other than the agreed one, cannot be decoded.
  */
 import type { Address, Host, PlainData, SendOutcome } from "../../../host.ts";
-import { NodeLayer } from "../../mesh/node-layer.ts";
-import type { FramedEvent } from "../event-framing.ts";
+import { NodeLayer } from "../../framework/node-layer.ts";
+import type { FramedEvent } from "../v-frames/v-frames.ts";
 import { type ResonanceNetwork, ResonanceNode, type ResonanceState } from "../resonance-node.ts";
 import type { AlignmentNetwork } from "./alignment-network.ts";
 import { rotationWork } from "./alignment-network.ts";

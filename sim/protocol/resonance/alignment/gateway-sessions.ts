@@ -7,13 +7,13 @@
 import { xxh3Hex } from "../../../../models/base/hashes.ts";
 import { setAndReturn } from "../../../../models/base/set-and-return.ts";
 import type { Host } from "../../../host.ts";
-import type { FramedEvent } from "../event-framing.ts";
+import type { FramedEvent } from "../v-frames/v-frames.ts";
 import { admitFrame } from "../handshake/agreement.ts";
 import type { ResponderState } from "../handshake/responder.ts";
 import { HandshakeResponder } from "../handshake/responder.ts";
-import { decodeFloat16 } from "../vframe/float16-array.ts";
-import { TYPE } from "../vframe/frame-format.ts";
-import type { JsonObject } from "../vframe/json-slice.ts";
+import { decodeFloat16 } from "../v-frames/float16-array.ts";
+import { TYPE } from "../v-frames/frame-format.ts";
+import type { JsonObject } from "../v-frames/json-slice.ts";
 import type { AlignmentNetwork } from "./alignment-network.ts";
 import { BACKGROUND_WORK, rotationWork, solvingWork } from "./alignment-network.ts";
 import type { AnchorCollectionState } from "./anchor-chunks.ts";

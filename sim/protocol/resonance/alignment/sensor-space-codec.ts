@@ -1,7 +1,7 @@
 /** State codec for gateway alignment: sensors send vectors in their own spaces, and the gateway rotates them into its own. */
 import { type Codeword, type Encoder, exactVector } from "../../../../models/base/encoder.ts";
 import type { Host } from "../../../host.ts";
-import { resultOrError } from "../../mesh/decode-cache.ts";
+import { resultOrError } from "../../framework/decode-cache.ts";
 import type { SemanticEvent } from "../semantic-event.ts";
 import { type DecodedState, decodeVector, type StateCodec } from "../state-codec.ts";
 import { type Packing, VectorError } from "../vector/packing.ts";

@@ -6,13 +6,13 @@ import { HandshakeError, readHandshake } from "../handshake/messages.ts";
 import type { Range } from "../ranges.ts";
 import { isRange } from "../ranges.ts";
 import { encodeOnStream, STREAM } from "../stream-ids.ts";
-import { decodeFrame } from "../vframe/decode.ts";
-import { FrameError } from "../vframe/frame-error.ts";
-import type { Frame } from "../vframe/frame-format.ts";
-import { DTYPE, TYPE } from "../vframe/frame-format.ts";
-import type { JsonObject } from "../vframe/json-slice.ts";
-import { readMessage, sync, think } from "../vframe/message.ts";
-import { f16Slice } from "../vframe/tensor.ts";
+import { decodeFrame } from "../v-frames/decode.ts";
+import { FrameError } from "../v-frames/frame-error.ts";
+import type { Frame } from "../v-frames/frame-format.ts";
+import { DTYPE, TYPE } from "../v-frames/frame-format.ts";
+import type { JsonObject } from "../v-frames/json-slice.ts";
+import { readMessage, sync, think } from "../v-frames/message.ts";
+import { f16Slice } from "../v-frames/tensor.ts";
 
 /** Ranges per request, which keeps it below 400 bytes; the rest is requested later. */
 const RANGES_MAX = 16;

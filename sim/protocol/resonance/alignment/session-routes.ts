@@ -6,7 +6,7 @@
 import { concatBytes } from "../../../../models/base/bytes.ts";
 import { catchExpected } from "../../../../models/base/codec-errors.ts";
 import type { Address, Host } from "../../../host.ts";
-import { TREE_HOPS_MAX } from "../../mesh/tree-route.ts";
+import { TREE_HOPS_MAX } from "../../gossip/tree-route.ts";
 
 // V-Frames carry no addresses, so session frames travel in an envelope: a marker byte, a byte with direction and remaining hops, a two-byte
 // name length, the sensor's name, and the frame.

@@ -6,13 +6,13 @@
  */
 import { US_PER_MS, US_PER_S } from "../../../../models/base/units.ts";
 import type { Address, Host } from "../../../host.ts";
-import { DecodeCache } from "../../mesh/decode-cache.ts";
+import { DecodeCache } from "../../framework/decode-cache.ts";
 import { encodeOnStream, STREAM } from "../stream-ids.ts";
-import { decodeFrame } from "../vframe/decode.ts";
-import { FrameError } from "../vframe/frame-error.ts";
-import { DTYPE, TYPE } from "../vframe/frame-format.ts";
-import { think } from "../vframe/message.ts";
-import { byteSlice } from "../vframe/tensor.ts";
+import { decodeFrame } from "../v-frames/decode.ts";
+import { FrameError } from "../v-frames/frame-error.ts";
+import { DTYPE, TYPE } from "../v-frames/frame-format.ts";
+import { think } from "../v-frames/message.ts";
+import { byteSlice } from "../v-frames/tensor.ts";
 
 /** A space's name. Any fixed order gives agreement, so a wrong clock only changes which space wins. */
 export type SpaceId = { readonly introducedMs: number; readonly introducer: string };

@@ -1,6 +1,6 @@
 /** Node capabilities and the negotiation of session terms. */
-import { formatHex } from "../vframe/frame-error.ts";
-import type { JsonObject } from "../vframe/json-slice.ts";
+import { formatHex } from "../v-frames/frame-error.ts";
+import type { JsonObject } from "../v-frames/json-slice.ts";
 
 /** Supported algorithms other than "none", in order of preference. */
 export const COMPRESSIONS = ["zstd"] as const;

@@ -1,6 +1,6 @@
 /** The I/O interface of one side of a handshake. */
 import type { Address, Host } from "../../../host.ts";
-import type { JsonObject } from "../vframe/json-slice.ts";
+import type { JsonObject } from "../v-frames/json-slice.ts";
 
 export interface HandshakePort {
   /** The local clock, µs since the Unix epoch. */

@@ -3,8 +3,8 @@
  * The published exchange is `ping` → `capability` or `error`. The ping's lists, both salts and `ready` are backward-compatible additions.
  * Unknown fields are ignored, except that `x-` fields are preserved.
  */
-import { UINT32_MAX } from "../vframe/frame-format.ts";
-import type { Json, JsonObject } from "../vframe/json-slice.ts";
+import { UINT32_MAX } from "../v-frames/frame-format.ts";
+import type { Json, JsonObject } from "../v-frames/json-slice.ts";
 import type { Capabilities, Refusal, Terms } from "./capabilities.ts";
 import { UNSPECIFIED_SPACE } from "./capabilities.ts";
 

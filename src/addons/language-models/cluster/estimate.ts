@@ -1,7 +1,7 @@
 /** Analytical speed estimate for a split model. It selects what to simulate and for how long, and identifies the bottleneck. */
 import { streamKey } from "../../../../models/base/random.ts";
 import { BITS_PER_BYTE, US_PER_S } from "../../../../models/base/units.ts";
-import type { MachineSpeed } from "../../../../sim/protocol/mesh/machine.ts";
+import type { MachineSpeed } from "../../../../sim/protocol/framework/machine.ts";
 import type { LanguageModel } from "../protocol/inference/language-model.ts";
 import { createStateSizer, type Format } from "../protocol/inference/state-message-size.ts";
 import { type ModelShare, stepWork, type TokenBatch } from "../protocol/inference/step-work.ts";

@@ -7,7 +7,7 @@ import {
   nearestComputerByBandwidth,
   withComputerFigures,
 } from "../../../../models/board/custom-computer.ts";
-import type { MachineSpeed } from "../../../../sim/protocol/mesh/machine.ts";
+import type { MachineSpeed } from "../../../../sim/protocol/framework/machine.ts";
 import { parseQuantity } from "../../../scenario/quantity.ts";
 import { CUSTOM_EXAMPLE, findComputer, type NamedComputer, sizedName, withMemory } from "./machine-names.ts";
 import { ClusterError } from "./name-matching.ts";

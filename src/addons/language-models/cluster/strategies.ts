@@ -1,5 +1,5 @@
 /** Candidate strategies for running a language model on a cluster: one machine, copies, pipeline or tensor parallelism. */
-import type { MachineSpeed } from "../../../../sim/protocol/mesh/machine.ts";
+import type { MachineSpeed } from "../../../../sim/protocol/framework/machine.ts";
 import type { LanguageModel } from "../protocol/inference/language-model.ts";
 import { layerCapacity, layerTimeUs, partitionLayers } from "../protocol/inference/pipeline-partition.ts";
 import { shareBytes } from "../protocol/inference/step-work.ts";

@@ -6,7 +6,7 @@ import { US_PER_S } from "../../../../models/base/units.ts";
 import type { Host, PlainData } from "../../../../sim/host.ts";
 import { createRoleAssigner, nodeSelectionSetting } from "../../../../sim/protocol/baseline/node-selection.ts";
 import { exponentialGap, PeriodicTimer } from "../../../../sim/protocol/baseline/periodic-timer.ts";
-import { ProtocolSettingError } from "../../../../sim/protocol/mesh/protocol-model.ts";
+import { ProtocolSettingError } from "../../../../sim/protocol/framework/protocol-model.ts";
 
 const DEFAULT_SOURCE = "own choice: user messages are not part of a comparison unless requested";
 

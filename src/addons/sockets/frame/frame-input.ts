@@ -1,8 +1,8 @@
 /** Input of `resonance frame`: frames and JSON descriptions from files or stdin, and sealing keys from the command line. */
 import { createReadStream } from "node:fs";
 import { distance } from "fastest-levenshtein";
-import type { SealedSession } from "../../../../sim/protocol/resonance/vframe/encryption.ts";
-import type { Dtype, Frame, Slice } from "../../../../sim/protocol/resonance/vframe/frame-format.ts";
+import type { SealedSession } from "../../../../sim/protocol/resonance/v-frames/encryption.ts";
+import type { Dtype, Frame, Slice } from "../../../../sim/protocol/resonance/v-frames/frame-format.ts";
 import {
   DTYPE,
   DTYPE_NAMES,
@@ -10,10 +10,10 @@ import {
   FRAME_BYTES_MAX,
   MODALITY_NAMES,
   TYPE_NAMES,
-} from "../../../../sim/protocol/resonance/vframe/frame-format.ts";
-import type { JsonObject } from "../../../../sim/protocol/resonance/vframe/json-slice.ts";
-import { jsonSlice } from "../../../../sim/protocol/resonance/vframe/json-slice.ts";
-import { f16Slice, i8Slice, q4Slice, sparseSlice } from "../../../../sim/protocol/resonance/vframe/tensor.ts";
+} from "../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import type { JsonObject } from "../../../../sim/protocol/resonance/v-frames/json-slice.ts";
+import { jsonSlice } from "../../../../sim/protocol/resonance/v-frames/json-slice.ts";
+import { f16Slice, i8Slice, q4Slice, sparseSlice } from "../../../../sim/protocol/resonance/v-frames/tensor.ts";
 import { decodeText } from "../../../platform/node/file-text.ts";
 import { systemReason } from "../../../platform/node/system-reason.ts";
 import { InputError } from "../../../run/input-error.ts";

@@ -2,10 +2,10 @@
 
 import { createHash } from "node:crypto";
 import { type Answer, createAnswer, listing } from "../../../../reports/answer/answer.ts";
-import { decodeFrame } from "../../../../sim/protocol/resonance/vframe/decode.ts";
-import type { Opener } from "../../../../sim/protocol/resonance/vframe/encryption.ts";
-import { FrameError } from "../../../../sim/protocol/resonance/vframe/frame-error.ts";
-import type { DecodedFrame, Slice } from "../../../../sim/protocol/resonance/vframe/frame-format.ts";
+import { decodeFrame } from "../../../../sim/protocol/resonance/v-frames/decode.ts";
+import type { Opener } from "../../../../sim/protocol/resonance/v-frames/encryption.ts";
+import { FrameError } from "../../../../sim/protocol/resonance/v-frames/frame-error.ts";
+import type { DecodedFrame, Slice } from "../../../../sim/protocol/resonance/v-frames/frame-format.ts";
 import {
   CRC_BYTES,
   DIMENSION_BYTES,
@@ -18,7 +18,7 @@ import {
   SLICE_HEAD_BYTES,
   SLICE_LEN_BYTES,
   TYPE_NAMES,
-} from "../../../../sim/protocol/resonance/vframe/frame-format.ts";
+} from "../../../../sim/protocol/resonance/v-frames/frame-format.ts";
 
 export const FLAG_BITS: { readonly [name: string]: number } = {
   ZSTD: FLAG.zstd,

@@ -1,8 +1,8 @@
 /** Encodes, decodes and inspects V-Frames in files. */
-import { decodeFrame } from "../../../../sim/protocol/resonance/vframe/decode.ts";
-import { encodeFrame } from "../../../../sim/protocol/resonance/vframe/encode.ts";
-import { Opener, type SealedSession, Sealer } from "../../../../sim/protocol/resonance/vframe/encryption.ts";
-import { FrameError } from "../../../../sim/protocol/resonance/vframe/frame-error.ts";
+import { decodeFrame } from "../../../../sim/protocol/resonance/v-frames/decode.ts";
+import { encodeFrame } from "../../../../sim/protocol/resonance/v-frames/encode.ts";
+import { Opener, type SealedSession, Sealer } from "../../../../sim/protocol/resonance/v-frames/encryption.ts";
+import { FrameError } from "../../../../sim/protocol/resonance/v-frames/frame-error.ts";
 import type { CommandResult } from "../../../features/command-result.ts";
 import { InputError } from "../../../run/input-error.ts";
 import {

@@ -1,5 +1,5 @@
 /** Events over a byte stream: a 4-byte big-endian length, then the bytes of one event. */
-import { EVENT_BYTES_MAX, EventError } from "../../../../sim/protocol/mesh/event-error.ts";
+import { EVENT_BYTES_MAX, EventError } from "../../../../sim/protocol/framework/event-error.ts";
 
 const LENGTH_BYTES = 4;
 

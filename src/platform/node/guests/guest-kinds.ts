@@ -7,7 +7,7 @@ import {
   resolveWorkload,
   workloadNotes,
 } from "../../../../sim/protocol/custom/workload-codec.ts";
-import { defineProtocol, ProtocolSettingError } from "../../../../sim/protocol/mesh/protocol-model.ts";
+import { defineProtocol, ProtocolSettingError } from "../../../../sim/protocol/framework/protocol-model.ts";
 import type { CustomKindEntry } from "../../../scenario/custom-kinds.ts";
 import { FIRMWARE_FACTS, FIRMWARE_PARAMETERS, loadFirmware } from "./firmware/load-firmware.ts";
 import { firmwareOf, programOf } from "./guest-code.ts";

@@ -18,7 +18,7 @@ export const BUGS: { readonly [name: string]: HistoricalBug } = {
     title: "Plumtree: a message's graft timer is set only once",
     source: "n0-computer/iroh-gossip b65cdce",
     edits: editsOf(
-      "sim/protocol/mesh/plumtree.ts",
+      "sim/protocol/gossip/plumtree.ts",
       ["readonly deliversLocally = true;", "$& scheduled = new Set();"],
       [
         "const known = this.#missing[index];",
@@ -32,7 +32,7 @@ export const BUGS: { readonly [name: string]: HistoricalBug } = {
   "ids-kept": {
     title: "Plumtree: message IDs are never evicted",
     source: "n0-computer/iroh-gossip c1ad5da",
-    edits: editsOf("sim/protocol/mesh/seen-cache.ts", ["identities.release(this.takeOldest());", ";"]),
+    edits: editsOf("sim/protocol/gossip/seen-cache.ts", ["identities.release(this.takeOldest());", ";"]),
   },
   "busy-sender": {
     title: "MQTT: sending postpones the keep-alive check",

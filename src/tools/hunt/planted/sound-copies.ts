@@ -33,7 +33,7 @@ export const SOUND_EDITS: readonly SourceEdit[] = [
     ],
   ),
   editsOf(
-    "sim/protocol/mesh/plumtree.ts",
+    "sim/protocol/gossip/plumtree.ts",
     ["start(): void {", "$& this.bootUs = this.host.clockUs();"],
     ["announcers: [from] }", "announcers: [from], sinceUs: this.host.clockUs() }"],
     ["graftRetry, announcers }", "graftRetry, announcers, sinceUs: nowUs }"],
@@ -44,7 +44,7 @@ export const SOUND_EDITS: readonly SourceEdit[] = [
           this.#missing.every(({ sinceUs }) => Math.max(sinceUs, this.bootUs) >= oldestUs));`,
     ],
   ),
-  editsOf("sim/protocol/mesh/duplicate-filter.ts", [
+  editsOf("sim/protocol/gossip/duplicate-filter.ts", [
     "this.add(message.identity);",
     `$& this.host.always("the ID cache is bounded", (this.largeSet?.size ?? this.length) <= this.shared.seenCache);`,
   ]),

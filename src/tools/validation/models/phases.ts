@@ -1,7 +1,7 @@
 /** Coupled oscillators, as used by Proof-of-Resonance. */
 import { deriveKey, streamKey, uniform } from "../../../../models/base/random.ts";
-import { meanShift } from "../../../../sim/protocol/resonance/por/phase-lock.ts";
-import { wrapPhaseDifference } from "../../../../sim/protocol/resonance/por/phase-math.ts";
+import { meanShift } from "../../../../sim/protocol/resonance/phase-locking/phase-locking.ts";
+import { wrapPhaseDifference } from "../../../../sim/protocol/resonance/phase-locking/phase-math.ts";
 import type { PublishedModel } from "../published.ts";
 
 const RINGS = 1000;

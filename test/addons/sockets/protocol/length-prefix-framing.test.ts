@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { EventError } from "../../../../sim/protocol/mesh/event-error.ts";
+import { EventError } from "../../../../sim/protocol/framework/event-error.ts";
 import { StreamParser, withLengthPrefix } from "../../../../src/addons/sockets/protocol/length-prefix-framing.ts";
 
 const events = fc.array(fc.uint8Array({ maxLength: 30 }), { maxLength: 6 });

@@ -12,7 +12,7 @@ import {
 } from "../../../../sim/protocol/baseline/payload.ts";
 import { encodeScalar, opaqueMessageCodec } from "../../../../sim/protocol/baseline/scalar-message.ts";
 import { resolveWindowCodec } from "../../../../sim/protocol/baseline/window-codec.ts";
-import { ProtocolSettingError } from "../../../../sim/protocol/mesh/protocol-model.ts";
+import { ProtocolSettingError } from "../../../../sim/protocol/framework/protocol-model.ts";
 import { expectedMessages, madeUpModel, SIGNAL } from "../../../support/made-up-windows.ts";
 
 const model = madeUpModel();

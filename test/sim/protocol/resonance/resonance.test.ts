@@ -7,7 +7,7 @@ import { levelHdc } from "../../../../models/encoder/level-hdc.ts";
 import { oracleLabel } from "../../../../models/encoder/oracle-label.ts";
 import { publishedSamples } from "../../../../models/sensor/published-vibration.ts";
 import type { SampleBlock } from "../../../../sim/host.ts";
-import { ProtocolSettingError } from "../../../../sim/protocol/mesh/protocol-model.ts";
+import { ProtocolSettingError } from "../../../../sim/protocol/framework/protocol-model.ts";
 import { resonance } from "../../../../sim/protocol/resonance/resonance.ts";
 import { EPOCH_US, FakeHost } from "../../../support/fake-host.ts";
 import { context, defaults, encoder } from "./support.ts";

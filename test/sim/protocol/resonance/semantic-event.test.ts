@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import protobuf from "protobufjs";
 import { describe, expect, test } from "vitest";
-import { EventError } from "../../../../sim/protocol/mesh/event-error.ts";
+import { EventError } from "../../../../sim/protocol/framework/event-error.ts";
 import { decodePointEvent, encodePointEvent } from "../../../../sim/protocol/resonance/point-event.ts";
 import {
   decodeEvent,

@@ -1,6 +1,6 @@
 /** Fits a machine's effective speed (at most two parameters) to published single-machine runs. */
 import { BITS_PER_BYTE, MS_PER_S, US_PER_MS } from "../../../../../models/base/units.ts";
-import type { MachineSpeed } from "../../../../../sim/protocol/mesh/machine.ts";
+import type { MachineSpeed } from "../../../../../sim/protocol/framework/machine.ts";
 import { type LanguageModel, layerCost, outputCost } from "../../protocol/inference/language-model.ts";
 
 export interface SingleMachineRun {

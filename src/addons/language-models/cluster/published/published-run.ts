@@ -1,6 +1,6 @@
 /** Types and network presets for published benchmarks of distributed LLM inference. */
 import { MS_PER_S } from "../../../../../models/base/units.ts";
-import type { MachineSpeed } from "../../../../../sim/protocol/mesh/machine.ts";
+import type { MachineSpeed } from "../../../../../sim/protocol/framework/machine.ts";
 import type { SwitchedChoice } from "../../net/switched-link-kind.ts";
 import type { LanguageModel } from "../../protocol/inference/language-model.ts";
 import type { InferenceSettings } from "../../protocol/inference/settings.ts";

@@ -1,9 +1,9 @@
 /** Configuration shared by an inference cluster: the model, its partition and message sizes. */
 
 import { streamKey } from "../../../../../models/base/random.ts";
-import type { Machine, MachineSpeed } from "../../../../../sim/protocol/mesh/machine.ts";
-import type { ProtocolContext } from "../../../../../sim/protocol/mesh/protocol-model.ts";
-import { ProtocolSettingError } from "../../../../../sim/protocol/mesh/protocol-model.ts";
+import type { Machine, MachineSpeed } from "../../../../../sim/protocol/framework/machine.ts";
+import type { ProtocolContext } from "../../../../../sim/protocol/framework/protocol-model.ts";
+import { ProtocolSettingError } from "../../../../../sim/protocol/framework/protocol-model.ts";
 import type { LanguageModel } from "./language-model.ts";
 import type { InferenceStep } from "./message.ts";
 import { languageModels } from "./model-catalogue.ts";

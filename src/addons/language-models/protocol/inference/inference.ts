@@ -2,14 +2,14 @@
 
 import { type Diagnostic, diagnose } from "../../../../../models/base/diagnostics/diagnostic.ts";
 import type { Address, Host, PlainData, Protocol, ProtocolNode } from "../../../../../sim/host.ts";
-import { BaseNode } from "../../../../../sim/protocol/mesh/base-node.ts";
-import type { Facts } from "../../../../../sim/protocol/mesh/counters.ts";
-import { FORWARDING_COUNTERS } from "../../../../../sim/protocol/mesh/counters.ts";
+import { BaseNode } from "../../../../../sim/protocol/framework/base-node.ts";
+import type { Facts } from "../../../../../sim/protocol/framework/counters.ts";
+import { FORWARDING_COUNTERS } from "../../../../../sim/protocol/framework/counters.ts";
 import {
   defineProtocol,
   type ProtocolContext,
   ProtocolSettingError,
-} from "../../../../../sim/protocol/mesh/protocol-model.ts";
+} from "../../../../../sim/protocol/framework/protocol-model.ts";
 import type { InferenceNetwork } from "./cluster-config.ts";
 import { batchForStep, buildInferenceNetwork, contextTokens, selectMachines } from "./cluster-config.ts";
 import type { ConversationState } from "./conversations.ts";

@@ -1,6 +1,6 @@
 /** Partitions a model's layers among the machines of a pipeline. */
 import { US_PER_S } from "../../../../../models/base/units.ts";
-import type { Machine, MachineSpeed } from "../../../../../sim/protocol/mesh/machine.ts";
+import type { Machine, MachineSpeed } from "../../../../../sim/protocol/framework/machine.ts";
 import { kvCacheBytes, type LanguageModel, layerCost, outputCost } from "./language-model.ts";
 
 /** A machine's accelerator if it has one and the model is ternary, else its processor. */

@@ -1,12 +1,12 @@
 /** Size of messages with hidden states, by precision and format. */
 import { normals, type RngKey } from "../../../../../models/base/random.ts";
-import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
-import { decodeFloat16, encodeFloat16 } from "../../../../../sim/protocol/resonance/vframe/float16-array.ts";
-import { FrameError } from "../../../../../sim/protocol/resonance/vframe/frame-error.ts";
-import type { Slice } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
-import { MODALITY } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
-import { type TensorSlices, think } from "../../../../../sim/protocol/resonance/vframe/message.ts";
-import { sliceValues, sparseSlice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
+import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
+import { decodeFloat16, encodeFloat16 } from "../../../../../sim/protocol/resonance/v-frames/float16-array.ts";
+import { FrameError } from "../../../../../sim/protocol/resonance/v-frames/frame-error.ts";
+import type { Slice } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import { MODALITY } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import { type TensorSlices, think } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
+import { sliceValues, sparseSlice } from "../../../../../sim/protocol/resonance/v-frames/tensor.ts";
 import { type Precision, quantise } from "../latent/quantisation.ts";
 
 export const FORMATS = ["v-frame", "tensor", "json"] as const;

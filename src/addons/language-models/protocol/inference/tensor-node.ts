@@ -3,7 +3,7 @@
  * each step and gathers the output.
  */
 import type { Address, Host } from "../../../../../sim/host.ts";
-import { BaseNode } from "../../../../../sim/protocol/mesh/base-node.ts";
+import { BaseNode } from "../../../../../sim/protocol/framework/base-node.ts";
 import { batchForStep, type InferenceNetwork } from "./cluster-config.ts";
 import { type ConversationState, ConversationTracker } from "./conversations.ts";
 import { type InferenceMessage, type InferenceStep, readMessage, tokenMessageBytes, writeMessage } from "./message.ts";

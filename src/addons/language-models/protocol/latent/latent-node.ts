@@ -1,14 +1,14 @@
 /** A latent-stream node: sends its own hidden states, and relays those of the previous hop, towards the gateway. */
 import type { Address, Host, PlainData, SampleBlock, SendOutcome } from "../../../../../sim/host.ts";
-import { BaseNode } from "../../../../../sim/protocol/mesh/base-node.ts";
-import { TimestampGenerator } from "../../../../../sim/protocol/mesh/timestamp-generator.ts";
-import { TREE_HOPS_MAX } from "../../../../../sim/protocol/mesh/tree-route.ts";
+import { BaseNode } from "../../../../../sim/protocol/framework/base-node.ts";
+import { TimestampGenerator } from "../../../../../sim/protocol/framework/timestamp-generator.ts";
+import { TREE_HOPS_MAX } from "../../../../../sim/protocol/gossip/tree-route.ts";
 import { HandshakeError, readHandshake } from "../../../../../sim/protocol/resonance/handshake/messages.ts";
-import { decodeFrame, readHeader } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
-import { FrameError } from "../../../../../sim/protocol/resonance/vframe/frame-error.ts";
-import type { FrameHeader } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
-import { TYPE } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
-import { readJson } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
+import { decodeFrame, readHeader } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
+import { FrameError } from "../../../../../sim/protocol/resonance/v-frames/frame-error.ts";
+import type { FrameHeader } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import { TYPE } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import { readJson } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
 import { isPacket } from "../vstream/packets/packet-codec.ts";
 import { ReliableTransport, type ReliableTransportState } from "../vstream/packets/reliable-transport.ts";
 import { parseControl } from "../vstream/receiver.ts";

@@ -1,21 +1,21 @@
 /** Hidden states and KV caches: splitting into stream frames, and reassembly. */
 import { concatBytes } from "../../../../../models/base/bytes.ts";
-import { TAG_BYTES } from "../../../../../sim/protocol/resonance/vframe/encryption.ts";
-import type { DecodedFrame } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
+import { TAG_BYTES } from "../../../../../sim/protocol/resonance/v-frames/encryption.ts";
+import type { DecodedFrame } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
 import {
   CRC_BYTES,
   DIMENSION_BYTES,
   headerBytes,
   SLICE_HEAD_BYTES,
-} from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
-import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
+} from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import type { JsonObject } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
 import {
   cache,
   type Message,
   readMessage,
   type Tensor,
   think,
-} from "../../../../../sim/protocol/resonance/vframe/message.ts";
+} from "../../../../../sim/protocol/resonance/v-frames/message.ts";
 import type { ParityPlan } from "../vstream/parity.ts";
 import { dequantise, FLOAT16_BYTES, GROUP_BYTES, GROUP_ELEMENTS, type Precision, quantise } from "./quantisation.ts";
 

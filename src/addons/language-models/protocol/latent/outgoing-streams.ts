@@ -1,7 +1,7 @@
 /** A sender's active streams: interleaves their frames round-robin and, with retransmission on, probes silent receivers. */
 import type { Host } from "../../../../../sim/host.ts";
-import type { Sealer } from "../../../../../sim/protocol/resonance/vframe/encryption.ts";
-import { MODALITY } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
+import type { Sealer } from "../../../../../sim/protocol/resonance/v-frames/encryption.ts";
+import { MODALITY } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
 import type { StreamControl } from "../vstream/control-frames.ts";
 import { type SenderState, type StreamOptions, StreamSender } from "../vstream/sender.ts";
 import { chunkElements, headExtensions, type LatentState, splitState } from "./latent-state.ts";

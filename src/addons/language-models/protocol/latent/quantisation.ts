@@ -1,10 +1,10 @@
 /** Quantisation of hidden states for transfer, and its error. */
 
-import { BLOCK_ELEMENTS, blockI8, blockQ4 } from "../../../../../sim/protocol/resonance/vframe/block-scales.ts";
-import { decodeFloat16, encodeFloat16 } from "../../../../../sim/protocol/resonance/vframe/float16-array.ts";
-import { DTYPE } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
-import type { Tensor, TensorSlices } from "../../../../../sim/protocol/resonance/vframe/message.ts";
-import { tensorValues } from "../../../../../sim/protocol/resonance/vframe/message.ts";
+import { BLOCK_ELEMENTS, blockI8, blockQ4 } from "../../../../../sim/protocol/resonance/v-frames/block-scales.ts";
+import { decodeFloat16, encodeFloat16 } from "../../../../../sim/protocol/resonance/v-frames/float16-array.ts";
+import { DTYPE } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import type { Tensor, TensorSlices } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
+import { tensorValues } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
 
 /** Finest first: 16, 8 and 4 bits. */
 export const PRECISIONS = ["f16", "i8", "q4"] as const;

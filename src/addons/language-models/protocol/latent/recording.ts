@@ -1,7 +1,7 @@
 /** Reads hidden states from a file of `numpy.save` (numpy.lib.format, versions 1 to 3). */
 import { BoundedCache } from "../../../../../models/base/bounded-cache.ts";
 import { isNumpyFile, NUMPY_MAGIC } from "../../../../../models/base/numpy-file.ts";
-import { ProtocolSettingError } from "../../../../../sim/protocol/mesh/protocol-model.ts";
+import { ProtocolSettingError } from "../../../../../sim/protocol/framework/protocol-model.ts";
 import { toFloat16Bits } from "../../../../../sim/protocol/resonance/vector/float16.ts";
 import { FLOAT16_BYTES } from "./quantisation.ts";
 

@@ -9,8 +9,8 @@ import { reportSpaceMismatch } from "../../../../../sim/protocol/resonance/hands
 import type { InitiatorState } from "../../../../../sim/protocol/resonance/handshake/initiator.ts";
 import { HandshakeInitiator } from "../../../../../sim/protocol/resonance/handshake/initiator.ts";
 import type { HandshakeDocument } from "../../../../../sim/protocol/resonance/handshake/messages.ts";
-import type { Sealer, SealerState } from "../../../../../sim/protocol/resonance/vframe/encryption.ts";
-import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
+import type { Sealer, SealerState } from "../../../../../sim/protocol/resonance/v-frames/encryption.ts";
+import type { JsonObject } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
 import type { StreamControl } from "../vstream/control-frames.ts";
 import type { LatentState } from "./latent-state.ts";
 import type { OutgoingStreamsState } from "./outgoing-streams.ts";

@@ -10,12 +10,12 @@ import {
   Opener,
   Sealer,
   type SealerState,
-} from "../../../../../sim/protocol/resonance/vframe/encryption.ts";
-import type { FrameHeader } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
-import { FLAG, HEADER_OFFSET, TYPE } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
-import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
-import { sync } from "../../../../../sim/protocol/resonance/vframe/message.ts";
-import { spaceHash32 } from "../../../../../sim/protocol/resonance/vframe/space-hash.ts";
+} from "../../../../../sim/protocol/resonance/v-frames/encryption.ts";
+import type { FrameHeader } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import { FLAG, HEADER_OFFSET, TYPE } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import type { JsonObject } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
+import { sync } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
+import { spaceHash32 } from "../../../../../sim/protocol/resonance/v-frames/space-hash.ts";
 import type { ChunkPlan } from "./latent-state.ts";
 import type { Precision } from "./quantisation.ts";
 import type { StateSource } from "./state-source.ts";

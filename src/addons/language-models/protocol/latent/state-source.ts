@@ -1,6 +1,6 @@
 /** The states that nodes send: recorded or synthetic ones. */
 import { bits32, deriveKey, normals, type RngKey } from "../../../../../models/base/random.ts";
-import { encodeFloat16 } from "../../../../../sim/protocol/resonance/vframe/float16-array.ts";
+import { encodeFloat16 } from "../../../../../sim/protocol/resonance/v-frames/float16-array.ts";
 import type { LatentState } from "./latent-state.ts";
 import { FLOAT16_BYTES } from "./quantisation.ts";
 import type { Recording } from "./recording.ts";

@@ -5,9 +5,9 @@
 
 import type { Range } from "../../../../../sim/protocol/resonance/ranges.ts";
 import { isRange } from "../../../../../sim/protocol/resonance/ranges.ts";
-import type { Direction } from "../../../../../sim/protocol/resonance/vframe/encryption.ts";
-import type { Slice } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
-import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
+import type { Direction } from "../../../../../sim/protocol/resonance/v-frames/encryption.ts";
+import type { Slice } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import type { JsonObject } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
 import { StreamError } from "./stream-error.ts";
 
 export interface Head {

@@ -1,12 +1,12 @@
 /** Stream sender: emits frames in order and retransmits those that are NACKed. */
 import { md5Hex, xxh3Hex } from "../../../../../models/base/hashes.ts";
-import type { EncodeOptions } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
-import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
-import type { Direction } from "../../../../../sim/protocol/resonance/vframe/encryption.ts";
-import type { Frame } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
-import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
-import { type Message, sync } from "../../../../../sim/protocol/resonance/vframe/message.ts";
-import { byteSlice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
+import type { EncodeOptions } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
+import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
+import type { Direction } from "../../../../../sim/protocol/resonance/v-frames/encryption.ts";
+import type { Frame } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import type { JsonObject } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
+import { type Message, sync } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
+import { byteSlice } from "../../../../../sim/protocol/resonance/v-frames/tensor.ts";
 import { headDocument, parityDocument, type StreamControl, tailDocument } from "./control-frames.ts";
 import { computeParity, type ParityPlan } from "./parity.ts";
 import { PARITY_BASE } from "./sequence-spaces.ts";

@@ -7,9 +7,9 @@
 import { MS_PER_S } from "../../../../../models/base/units.ts";
 import type { Host, PlainData } from "../../../../../sim/host.ts";
 import type { NumericIds } from "../../../../../sim/protocol/baseline/numeric-ids.ts";
-import { armForEarliest } from "../../../../../sim/protocol/mesh/deadline-timer.ts";
-import type { MessageIdTable } from "../../../../../sim/protocol/mesh/seen-cache.ts";
-import { SeenCache } from "../../../../../sim/protocol/mesh/seen-cache.ts";
+import { armForEarliest } from "../../../../../sim/protocol/framework/deadline-timer.ts";
+import type { MessageIdTable } from "../../../../../sim/protocol/gossip/seen-cache.ts";
+import { SeenCache } from "../../../../../sim/protocol/gossip/seen-cache.ts";
 import type { DirectMessageSource } from "../direct-messages.ts";
 import { countDirectMessageArrival } from "../direct-messages.ts";
 import type { MeshCorePacket, MeshCoreReading, PathReturn } from "./packet.ts";

@@ -8,9 +8,9 @@ import type { Host, PlainData, SampleBlock, SendOutcome } from "../../../../../s
 import type { MeshReporterState, ReportingPolicy } from "../../../../../sim/protocol/baseline/mesh-reporting.ts";
 import { MeshReporter, REPORT_TIMER } from "../../../../../sim/protocol/baseline/mesh-reporting.ts";
 import { exponentialGap, PeriodicTimer } from "../../../../../sim/protocol/baseline/periodic-timer.ts";
-import { BaseNode } from "../../../../../sim/protocol/mesh/base-node.ts";
-import type { Comparison } from "../../../../../sim/protocol/mesh/change-comparison.ts";
-import { SeenCache } from "../../../../../sim/protocol/mesh/seen-cache.ts";
+import { BaseNode } from "../../../../../sim/protocol/framework/base-node.ts";
+import type { Comparison } from "../../../../../sim/protocol/framework/change-comparison.ts";
+import { SeenCache } from "../../../../../sim/protocol/gossip/seen-cache.ts";
 import type { DirectMessageTraffic } from "../direct-messages.ts";
 import { DirectMessageSource } from "../direct-messages.ts";
 import type { DeliveryNetwork } from "./delivery.ts";

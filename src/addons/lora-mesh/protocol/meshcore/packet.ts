@@ -12,8 +12,8 @@
  */
 
 import { hashName } from "../../../../../models/base/name-index.ts";
-import { DecodeCache } from "../../../../../sim/protocol/mesh/decode-cache.ts";
-import { EventError } from "../../../../../sim/protocol/mesh/event-error.ts";
+import { DecodeCache } from "../../../../../sim/protocol/framework/decode-cache.ts";
+import { EventError } from "../../../../../sim/protocol/framework/event-error.ts";
 
 export const PAYLOAD_BYTES_MAX = 184;
 /** `MAX_PATH_SIZE`; the length has six bits. */

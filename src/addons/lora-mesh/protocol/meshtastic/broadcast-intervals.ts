@@ -7,7 +7,7 @@
 import { type Diagnostic, diagnose } from "../../../../../models/base/diagnostics/diagnostic.ts";
 import type { ReportSetting } from "../../../../../sim/protocol/baseline/mesh-reporting.ts";
 import { formatInterval, reportIntervalWarnings } from "../../../../../sim/protocol/baseline/mesh-reporting.ts";
-import type { ProtocolContext } from "../../../../../sim/protocol/mesh/protocol-model.ts";
+import type { ProtocolContext } from "../../../../../sim/protocol/framework/protocol-model.ts";
 import type { BackgroundSettings } from "./background-traffic.ts";
 import { congestionFactor } from "./online-nodes.ts";
 import type { Role, RoleName } from "./roles.ts";

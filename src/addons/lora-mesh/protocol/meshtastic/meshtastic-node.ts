@@ -8,8 +8,8 @@ import type { Address, Host, PlainData, SampleBlock, SendOutcome } from "../../.
 import type { MeshReporterState, ReportingPolicy } from "../../../../../sim/protocol/baseline/mesh-reporting.ts";
 import { MeshReporter, REPORT_TIMER } from "../../../../../sim/protocol/baseline/mesh-reporting.ts";
 import type { NumericIds } from "../../../../../sim/protocol/baseline/numeric-ids.ts";
-import { BaseNode } from "../../../../../sim/protocol/mesh/base-node.ts";
-import type { Comparison } from "../../../../../sim/protocol/mesh/change-comparison.ts";
+import { BaseNode } from "../../../../../sim/protocol/framework/base-node.ts";
+import type { Comparison } from "../../../../../sim/protocol/framework/change-comparison.ts";
 import type { DirectMessageTraffic } from "../direct-messages.ts";
 import { countDirectMessageArrival, DirectMessageSource } from "../direct-messages.ts";
 import type { BackgroundSettings } from "./background-traffic.ts";

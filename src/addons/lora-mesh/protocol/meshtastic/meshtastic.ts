@@ -10,14 +10,14 @@ import {
   resolveReportingPolicy,
 } from "../../../../../sim/protocol/baseline/mesh-reporting.ts";
 import { NumericIds } from "../../../../../sim/protocol/baseline/numeric-ids.ts";
-import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../../../../sim/protocol/mesh/counters.ts";
+import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../../../../sim/protocol/framework/counters.ts";
 import {
   defineProtocol,
   type ProtocolContext,
   ProtocolSettingError,
-} from "../../../../../sim/protocol/mesh/protocol-model.ts";
-import { MessageIdTable } from "../../../../../sim/protocol/mesh/seen-cache.ts";
-import { FILTER_PARAMETER } from "../../../../../sim/protocol/mesh/smoothing.ts";
+} from "../../../../../sim/protocol/framework/protocol-model.ts";
+import { MessageIdTable } from "../../../../../sim/protocol/gossip/seen-cache.ts";
+import { FILTER_PARAMETER } from "../../../../../sim/protocol/semantic-filter/smoothing.ts";
 import { DIRECT_MESSAGE_COUNTERS, MESSAGE_PARAMETERS, resolveDirectMessageTraffic } from "../direct-messages.ts";
 import { BACKGROUND_PARAMETERS } from "./background-traffic.ts";
 import {

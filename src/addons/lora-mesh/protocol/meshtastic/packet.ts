@@ -16,15 +16,15 @@
  */
 
 import { catchExpected } from "../../../../../models/base/codec-errors.ts";
-import { DecodeCache } from "../../../../../sim/protocol/mesh/decode-cache.ts";
-import { EventError } from "../../../../../sim/protocol/mesh/event-error.ts";
+import { DecodeCache } from "../../../../../sim/protocol/framework/decode-cache.ts";
+import { EventError } from "../../../../../sim/protocol/framework/event-error.ts";
 import {
   FIXED_32,
   fieldTag,
   LENGTH_DELIMITED,
   readFields,
   VARINT,
-} from "../../../../../sim/protocol/mesh/protobuf-fields.ts";
+} from "../../../../../sim/protocol/framework/protobuf-fields.ts";
 
 // A reading as `Telemetry` with `EnvironmentMetrics` (telemetry.proto), in the first field, timestamped in whole seconds.
 

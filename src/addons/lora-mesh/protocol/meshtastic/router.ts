@@ -4,9 +4,9 @@
  * Source: meshtastic/firmware v2.7.26 (commit 54e0d8d), src/mesh/FloodingRouter.cpp, NextHopRouter.cpp and ReliableRouter.cpp.
  */
 import type { Address, Host, PlainData, SendOutcome } from "../../../../../sim/host.ts";
-import { armForEarliest } from "../../../../../sim/protocol/mesh/deadline-timer.ts";
-import type { MessageIdTable } from "../../../../../sim/protocol/mesh/seen-cache.ts";
-import { SeenCache } from "../../../../../sim/protocol/mesh/seen-cache.ts";
+import { armForEarliest } from "../../../../../sim/protocol/framework/deadline-timer.ts";
+import type { MessageIdTable } from "../../../../../sim/protocol/gossip/seen-cache.ts";
+import { SeenCache } from "../../../../../sim/protocol/gossip/seen-cache.ts";
 import { retransmissionTimeoutUs } from "./contention-window.ts";
 import { hopsAway, lastByte, NextHopTable } from "./next-hop-table.ts";
 import type { Packet, PacketDraft } from "./packet.ts";

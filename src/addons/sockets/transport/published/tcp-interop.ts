@@ -4,7 +4,7 @@
  */
 import { catchExpected } from "../../../../../models/base/codec-errors.ts";
 import { MS_PER_S } from "../../../../../models/base/units.ts";
-import { EventError } from "../../../../../sim/protocol/mesh/event-error.ts";
+import { EventError } from "../../../../../sim/protocol/framework/event-error.ts";
 import { decodePointEvent, encodePointEvent } from "../../../../../sim/protocol/resonance/point-event.ts";
 import { decodeEvent } from "../../../../../sim/protocol/resonance/semantic-event.ts";
 import type { EventAdapter, InteropMessage } from "./interop.ts";

@@ -12,14 +12,14 @@ import {
   readHandshake,
 } from "../../../../../sim/protocol/resonance/handshake/messages.ts";
 import { decodeEvent } from "../../../../../sim/protocol/resonance/semantic-event.ts";
-import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
-import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
-import { FrameError, formatHex } from "../../../../../sim/protocol/resonance/vframe/frame-error.ts";
-import { MODALITY } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
-import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
-import type { Message } from "../../../../../sim/protocol/resonance/vframe/message.ts";
-import { readMessage, sync, think } from "../../../../../sim/protocol/resonance/vframe/message.ts";
-import { f16Slice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
+import { decodeFrame } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
+import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
+import { FrameError, formatHex } from "../../../../../sim/protocol/resonance/v-frames/frame-error.ts";
+import { MODALITY } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import type { JsonObject } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
+import type { Message } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
+import { readMessage, sync, think } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
+import { f16Slice } from "../../../../../sim/protocol/resonance/v-frames/tensor.ts";
 import { ackDocument, FEEDBACK_BASE } from "../../../language-models/index.ts";
 import type { RejectReason } from "../links.ts";
 import type { EventAdapter, InteropAdapter, InteropMessage } from "./interop.ts";

@@ -6,7 +6,7 @@
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import { catchExpected } from "../../../../../models/base/codec-errors.ts";
 import type { Address } from "../../../../../sim/host.ts";
-import { EventError } from "../../../../../sim/protocol/mesh/event-error.ts";
+import { EventError } from "../../../../../sim/protocol/framework/event-error.ts";
 import { decodeEvent, encodeEvent } from "../../../../../sim/protocol/resonance/semantic-event.ts";
 import { StreamParser, withLengthPrefix } from "../../protocol/length-prefix-framing.ts";
 import type { Endpoint } from "../endpoint.ts";

@@ -1,7 +1,7 @@
 /** Trains a node's local classifier from the gateway's answers. */
-import { decodeFloat16 } from "../../../../../sim/protocol/resonance/vframe/float16-array.ts";
-import { type CritiqueView, critique, type Message } from "../../../../../sim/protocol/resonance/vframe/message.ts";
-import { f16Slice, sliceValues } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
+import { decodeFloat16 } from "../../../../../sim/protocol/resonance/v-frames/float16-array.ts";
+import { type CritiqueView, critique, type Message } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
+import { f16Slice, sliceValues } from "../../../../../sim/protocol/resonance/v-frames/tensor.ts";
 import { CentroidClassifier, normalise } from "./centroid-classifier.ts";
 
 export interface LearningSettings {

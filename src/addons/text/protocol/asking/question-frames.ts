@@ -4,13 +4,13 @@
  */
 import { catchExpected } from "../../../../../models/base/codec-errors.ts";
 import type { Address } from "../../../../../sim/host.ts";
-import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
-import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
-import { FrameError } from "../../../../../sim/protocol/resonance/vframe/frame-error.ts";
-import type { DecodedFrame } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
-import { MODALITY } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
-import { ask, type Message, readMessage, think } from "../../../../../sim/protocol/resonance/vframe/message.ts";
-import { byteSlice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
+import { decodeFrame } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
+import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
+import { FrameError } from "../../../../../sim/protocol/resonance/v-frames/frame-error.ts";
+import type { DecodedFrame } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import { MODALITY } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import { ask, type Message, readMessage, think } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
+import { byteSlice } from "../../../../../sim/protocol/resonance/v-frames/tensor.ts";
 
 /** Our choice: query bytes per frame, to fit a 1280-byte IPv6 packet with headers. */
 const QUERY_BYTES_PER_FRAME = 1024;

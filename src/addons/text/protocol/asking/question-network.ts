@@ -1,6 +1,6 @@
 /** Configuration and models shared by all nodes of a question-answering network. */
 import type { Host, Work } from "../../../../../sim/host.ts";
-import type { Message } from "../../../../../sim/protocol/resonance/vframe/message.ts";
+import type { Message } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
 import type { CentroidClassifier } from "./centroid-classifier.ts";
 import type { ReceivedQuestion } from "./question-frames.ts";
 

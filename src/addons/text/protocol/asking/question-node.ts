@@ -1,9 +1,9 @@
 /** A node that sends questions to the gateway and, if it is a specialist, answers those routed to it. */
 import type { Address, Host, PlainData, SampleBlock } from "../../../../../sim/host.ts";
-import { BaseNode } from "../../../../../sim/protocol/mesh/base-node.ts";
-import { messageIdentity } from "../../../../../sim/protocol/mesh/relay.ts";
-import { TimestampGenerator } from "../../../../../sim/protocol/mesh/timestamp-generator.ts";
-import { sync } from "../../../../../sim/protocol/resonance/vframe/message.ts";
+import { BaseNode } from "../../../../../sim/protocol/framework/base-node.ts";
+import { messageIdentity } from "../../../../../sim/protocol/gossip/relay.ts";
+import { TimestampGenerator } from "../../../../../sim/protocol/framework/timestamp-generator.ts";
+import { sync } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
 import {
   answerFrame,
   encodeDatagram,

@@ -1,8 +1,8 @@
 /** The gateway of a question-answering network: routes each question to specialists and returns the answer. */
 import type { Address, Host, PlainData } from "../../../../../sim/host.ts";
-import { BaseNode } from "../../../../../sim/protocol/mesh/base-node.ts";
-import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
-import { heart } from "../../../../../sim/protocol/resonance/vframe/message.ts";
+import { BaseNode } from "../../../../../sim/protocol/framework/base-node.ts";
+import type { JsonObject } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
+import { heart } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
 import {
   answerFrame,
   encodeDatagram,

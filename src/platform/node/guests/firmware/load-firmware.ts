@@ -4,7 +4,7 @@ import { SettingError } from "../../../../../models/base/setting-error.ts";
 import { guestProtocol, IDLE_NODE } from "../../../../../sim/guest/guest-protocol.ts";
 import type { Protocol } from "../../../../../sim/host.ts";
 import type { Workload } from "../../../../../sim/protocol/custom/workload-codec.ts";
-import { ProtocolSettingError } from "../../../../../sim/protocol/mesh/protocol-model.ts";
+import { ProtocolSettingError } from "../../../../../sim/protocol/framework/protocol-model.ts";
 import type { WorldSpec } from "../../../../../sim/world-spec.ts";
 import { type ConsoleLine, Core, type FirmwareState, ramBytesOf } from "./core.ts";
 import { FirmwareNode } from "./firmware-node.ts";

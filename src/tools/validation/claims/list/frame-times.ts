@@ -4,10 +4,10 @@ import { once } from "node:events";
 import { Agent, createServer, type IncomingMessage, request } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
-import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
-import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
-import { readMessage, tensorValues, think } from "../../../../../sim/protocol/resonance/vframe/message.ts";
-import { f16Slice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
+import { decodeFrame } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
+import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
+import { readMessage, tensorValues, think } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
+import { f16Slice } from "../../../../../sim/protocol/resonance/v-frames/tensor.ts";
 import type { Found } from "../claim.ts";
 import { typical } from "../trials.ts";
 

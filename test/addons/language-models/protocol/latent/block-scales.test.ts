@@ -2,17 +2,17 @@
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { blockI8, blockQ4 } from "../../../../../sim/protocol/resonance/vframe/block-scales.ts";
-import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
-import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
-import { decodeFloat16, encodeFloat16 } from "../../../../../sim/protocol/resonance/vframe/float16-array.ts";
+import { blockI8, blockQ4 } from "../../../../../sim/protocol/resonance/v-frames/block-scales.ts";
+import { decodeFrame } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
+import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
+import { decodeFloat16, encodeFloat16 } from "../../../../../sim/protocol/resonance/v-frames/float16-array.ts";
 import {
   ask,
   type Message,
   readMessage,
   type Tensor,
   tensorValues,
-} from "../../../../../sim/protocol/resonance/vframe/message.ts";
+} from "../../../../../sim/protocol/resonance/v-frames/message.ts";
 import {
   chunkElements,
   headExtensions,

@@ -4,7 +4,7 @@
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { decodeFrame, readHeader } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
+import { decodeFrame, readHeader } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
 import { Pair, protocolOf, SETTINGS } from "./pair.ts";
 
 const GATEWAY = 0;

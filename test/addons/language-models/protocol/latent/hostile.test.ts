@@ -6,11 +6,11 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { PlainData } from "../../../../../sim/host.ts";
-import { readHeader } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
-import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
-import { MODALITY } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
-import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
-import { sync } from "../../../../../sim/protocol/resonance/vframe/message.ts";
+import { readHeader } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
+import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
+import { MODALITY } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import type { JsonObject } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
+import { sync } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
 import type { LatentNodeState } from "../../../../../src/addons/language-models/protocol/latent/latent-node.ts";
 import { headExtensions, splitState } from "../../../../../src/addons/language-models/protocol/latent/latent-state.ts";
 import { latentStream } from "../../../../../src/addons/language-models/protocol/latent/latent-stream.ts";

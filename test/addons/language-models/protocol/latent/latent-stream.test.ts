@@ -6,7 +6,7 @@
 import { crc32 } from "node:zlib";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { readHeader } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
+import { readHeader } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
 import { latentStream } from "../../../../../src/addons/language-models/protocol/latent/latent-stream.ts";
 import { type Impairment, Pair, protocolOf, SETTINGS, type Settings } from "./pair.ts";
 

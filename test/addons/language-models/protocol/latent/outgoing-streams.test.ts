@@ -1,7 +1,7 @@
 /** The sender's open streams. Each stream carries one hidden state of a model, in a HEAD frame, data frames and a TAIL frame. */
 import { expect, it } from "vitest";
 import type { Host } from "../../../../../sim/host.ts";
-import { readHeader } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
+import { readHeader } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
 import { OutgoingStreams } from "../../../../../src/addons/language-models/protocol/latent/outgoing-streams.ts";
 import {
   type LatentNetwork,

@@ -3,7 +3,7 @@ import { readFileSync, renameSync, rmSync, truncateSync, writeFileSync } from "n
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import type { DeliveredTensor } from "../../../../../sim/host.ts";
-import { encodeFloat16 } from "../../../../../sim/protocol/resonance/vframe/float16-array.ts";
+import { encodeFloat16 } from "../../../../../sim/protocol/resonance/v-frames/float16-array.ts";
 import { relativeError } from "../../../../../src/addons/language-models/protocol/latent/quantisation.ts";
 import { RECORDING_LIMIT, readRecording } from "../../../../../src/addons/language-models/protocol/latent/recording.ts";
 import { run } from "../../../../../src/features/run/run.ts";

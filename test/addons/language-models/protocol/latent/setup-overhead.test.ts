@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { fragment } from "../../../../../sim/net/sixlowpan/fragmentation.ts";
 import { compress } from "../../../../../sim/net/sixlowpan/iphc.ts";
-import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
+import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
 import { looksLikeHandshake } from "../../../../../src/addons/language-models/protocol/latent/session.ts";
 import { SET_UP_METRICS } from "../../../../../src/run/metrics/declared/startup-metrics.ts";
 import { computeMetricGroup } from "../../../../../src/run/metrics/metric-types.ts";

@@ -1,8 +1,8 @@
 /** Content for streams. */
 import { concatBytes } from "../../../../../models/base/bytes.ts";
-import type { FrameType } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
-import type { Message } from "../../../../../sim/protocol/resonance/vframe/message.ts";
-import { byteSlice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
+import type { FrameType } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import type { Message } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
+import { byteSlice } from "../../../../../sim/protocol/resonance/v-frames/tensor.ts";
 import type { StreamReceiver } from "../../../../../src/addons/language-models/protocol/vstream/receiver.ts";
 
 /** Splits bytes into messages. @param type the frame type, e.g. Cache */

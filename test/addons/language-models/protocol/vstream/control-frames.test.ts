@@ -3,8 +3,8 @@
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
-import { byteSlice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
+import type { JsonObject } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
+import { byteSlice } from "../../../../../sim/protocol/resonance/v-frames/tensor.ts";
 import {
   ackDocument,
   headDocument,

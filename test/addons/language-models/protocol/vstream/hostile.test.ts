@@ -4,11 +4,11 @@
  */
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
-import { FrameError } from "../../../../../sim/protocol/resonance/vframe/frame-error.ts";
-import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
-import { sync } from "../../../../../sim/protocol/resonance/vframe/message.ts";
-import { byteSlice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
+import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
+import { FrameError } from "../../../../../sim/protocol/resonance/v-frames/frame-error.ts";
+import type { JsonObject } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
+import { sync } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
+import { byteSlice } from "../../../../../sim/protocol/resonance/v-frames/tensor.ts";
 import { StreamSender } from "../../../../../src/addons/language-models/protocol/vstream/sender.ts";
 import { StreamError } from "../../../../../src/addons/language-models/protocol/vstream/stream-error.ts";
 import {

@@ -3,9 +3,9 @@
  * The fixture has streams 1, 2 and 3, of 300, 0 and 1000 bytes, in chunks of 100 bytes.
  */
 import { expect, it } from "vitest";
-import { readHeader } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
-import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
-import { sync } from "../../../../../sim/protocol/resonance/vframe/message.ts";
+import { readHeader } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
+import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
+import { sync } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
 import { StreamSender } from "../../../../../src/addons/language-models/protocol/vstream/sender.ts";
 import { FEEDBACK_BASE } from "../../../../../src/addons/language-models/protocol/vstream/sequence-spaces.ts";
 import {

@@ -5,12 +5,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { missingRanges } from "../../../../../sim/protocol/resonance/ranges.ts";
-import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
-import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
-import { Opener, Sealer } from "../../../../../sim/protocol/resonance/vframe/encryption.ts";
-import { readJson } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
-import { heart, sync, think } from "../../../../../sim/protocol/resonance/vframe/message.ts";
-import { byteSlice, f16Slice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
+import { decodeFrame } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
+import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
+import { Opener, Sealer } from "../../../../../sim/protocol/resonance/v-frames/encryption.ts";
+import { readJson } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
+import { heart, sync, think } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
+import { byteSlice, f16Slice } from "../../../../../sim/protocol/resonance/v-frames/tensor.ts";
 import {
   headDocument,
   parityDocument,

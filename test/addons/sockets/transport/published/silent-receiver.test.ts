@@ -2,11 +2,11 @@
 import { afterEach, describe, expect, it } from "vitest";
 import { HandshakeInitiator } from "../../../../../sim/protocol/resonance/handshake/initiator.ts";
 import { pingDocument, readHandshake } from "../../../../../sim/protocol/resonance/handshake/messages.ts";
-import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
-import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
-import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
-import { type Message, readMessage, sync, think } from "../../../../../sim/protocol/resonance/vframe/message.ts";
-import { f16Slice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
+import { decodeFrame } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
+import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
+import type { JsonObject } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
+import { type Message, readMessage, sync, think } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
+import { f16Slice } from "../../../../../sim/protocol/resonance/v-frames/tensor.ts";
 import { latentCapabilities } from "../../../../../src/addons/language-models/protocol/latent/session.ts";
 import { tailDocument } from "../../../../../src/addons/language-models/protocol/vstream/control-frames.ts";
 import { sequenceSpace } from "../../../../../src/addons/language-models/protocol/vstream/sequence-spaces.ts";

@@ -4,9 +4,9 @@
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
-import { FrameError } from "../../../../../sim/protocol/resonance/vframe/frame-error.ts";
-import { heart, sync } from "../../../../../sim/protocol/resonance/vframe/message.ts";
+import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
+import { FrameError } from "../../../../../sim/protocol/resonance/v-frames/frame-error.ts";
+import { heart, sync } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
 import { decodeEnvelope, encodeEnvelope } from "../../../../../src/addons/sockets/transport/udp/udp-links.ts";
 
 const envelopes = fc.record({

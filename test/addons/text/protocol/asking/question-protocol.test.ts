@@ -4,7 +4,7 @@
  * Each question is an event; a wrong answer counts as a missed event and as a false alarm.
  */
 import { describe, expect, it } from "vitest";
-import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
+import { decodeFrame } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
 import { CentroidClassifier } from "../../../../../src/addons/text/protocol/asking/centroid-classifier.ts";
 import { QuestionReassembler, questionFrames } from "../../../../../src/addons/text/protocol/asking/question-frames.ts";
 import { KeywordRouter } from "../../../../../src/addons/text/protocol/asking/train-network.ts";

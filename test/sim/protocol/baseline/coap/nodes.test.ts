@@ -15,7 +15,7 @@ import {
   request,
   uintOption,
 } from "../../../../../sim/protocol/baseline/coap/message.ts";
-import { ProtocolSettingError } from "../../../../../sim/protocol/mesh/protocol-model.ts";
+import { ProtocolSettingError } from "../../../../../sim/protocol/framework/protocol-model.ts";
 import { EPOCH_US } from "../../../../support/fake-host.ts";
 import { CONTEXT, DEFAULTS, Pair, protocol, S, summaryOf } from "./support.ts";
 

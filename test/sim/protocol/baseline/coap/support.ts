@@ -10,7 +10,7 @@ import {
   type MessageType,
 } from "../../../../../sim/protocol/baseline/coap/message.ts";
 import type { CoapServerNode } from "../../../../../sim/protocol/baseline/coap/server-node.ts";
-import type { ProtocolContext } from "../../../../../sim/protocol/mesh/protocol-model.ts";
+import type { ProtocolContext } from "../../../../../sim/protocol/framework/protocol-model.ts";
 import { EPOCH_US, FakeHost } from "../../../../support/fake-host.ts";
 
 export const S = 1_000_000;

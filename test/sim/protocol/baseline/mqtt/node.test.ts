@@ -5,7 +5,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { mqtt } from "../../../../../sim/protocol/baseline/mqtt/catalogue.ts";
 import { PacketDecoder } from "../../../../../sim/protocol/baseline/mqtt/codec.ts";
-import { ProtocolSettingError } from "../../../../../sim/protocol/mesh/protocol-model.ts";
+import { ProtocolSettingError } from "../../../../../sim/protocol/framework/protocol-model.ts";
 import { EPOCH_US, FakeHost } from "../../../../support/fake-host.ts";
 import { context, DEFAULTS, type Member, Network, protocol, S, samples } from "./support.ts";
 

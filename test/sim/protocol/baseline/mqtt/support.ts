@@ -4,7 +4,7 @@ import type { Protocol, SampleBlock } from "../../../../../sim/host.ts";
 import type { MqttClientNode, MqttGatewayNode } from "../../../../../sim/protocol/baseline/mqtt/build-protocol.ts";
 import { mqtt, mqttDeadband } from "../../../../../sim/protocol/baseline/mqtt/catalogue.ts";
 import type { MQTT_PARAMETERS } from "../../../../../sim/protocol/baseline/mqtt/settings.ts";
-import type { ProtocolContext } from "../../../../../sim/protocol/mesh/protocol-model.ts";
+import type { ProtocolContext } from "../../../../../sim/protocol/framework/protocol-model.ts";
 import { EPOCH_US, FakeHost } from "../../../../support/fake-host.ts";
 
 export const S = 1_000_000;

@@ -7,8 +7,8 @@ import { describe, expect, it } from "vitest";
 import { anchorPlan, planBytes } from "../../../../../sim/protocol/resonance/alignment/anchor-chunks.ts";
 import type { GatewayAlignedState } from "../../../../../sim/protocol/resonance/alignment/gateway-aligned-node.ts";
 import { decodeEnvelope } from "../../../../../sim/protocol/resonance/alignment/session-routes.ts";
-import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
-import { TYPE } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
+import { decodeFrame } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
+import { TYPE } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
 import { deliveredValues, Exchange, encoder, expectedAnchorBytes, GATEWAY, SENSOR } from "./exchange.ts";
 
 const SECOND_US = 1_000_000;

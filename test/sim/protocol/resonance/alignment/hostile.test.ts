@@ -16,9 +16,9 @@ import {
   encodeEnvelope,
   isEnvelope,
 } from "../../../../../sim/protocol/resonance/alignment/session-routes.ts";
-import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
-import { TYPE } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
-import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
+import { decodeFrame } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
+import { TYPE } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import type { JsonObject } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
 import { deliveredValues, Exchange, GATEWAY, RELAY, SENSOR } from "./exchange.ts";
 
 const SECOND_US = 1_000_000;

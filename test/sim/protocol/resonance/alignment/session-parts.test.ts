@@ -4,7 +4,7 @@
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type ProtocolContext, ProtocolSettingError } from "../../../../../sim/protocol/mesh/protocol-model.ts";
+import { type ProtocolContext, ProtocolSettingError } from "../../../../../sim/protocol/framework/protocol-model.ts";
 import {
   AnchorCollection,
   anchorPlan,

@@ -11,9 +11,9 @@ import {
 } from "../../../../../sim/protocol/resonance/alignment/space-election.ts";
 import { fitSpaceMap, mapBack, resized } from "../../../../../sim/protocol/resonance/alignment/space-map.ts";
 import { encodeOnStream, STREAM } from "../../../../../sim/protocol/resonance/stream-ids.ts";
-import { FrameError } from "../../../../../sim/protocol/resonance/vframe/frame-error.ts";
-import { think } from "../../../../../sim/protocol/resonance/vframe/message.ts";
-import { byteSlice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
+import { FrameError } from "../../../../../sim/protocol/resonance/v-frames/frame-error.ts";
+import { think } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
+import { byteSlice } from "../../../../../sim/protocol/resonance/v-frames/tensor.ts";
 
 const randomVectors = (seed, count, width) =>
   Array.from({ length: count }, (_, row) => [...normals(streamKey(`${seed}`, "encoder"), row * width, width)]);

@@ -3,7 +3,7 @@ import { normals, streamKey } from "../../../../../models/base/random.ts";
 import { anchor } from "../../../../../sim/protocol/resonance/alignment/embedding-space.ts";
 import type { PointSet } from "../../../../../sim/protocol/resonance/alignment/procrustes.ts";
 import { randomRotation, rotateVector } from "../../../../../sim/protocol/resonance/alignment/rotation.ts";
-import { decodeFloat16, encodeFloat16 } from "../../../../../sim/protocol/resonance/vframe/float16-array.ts";
+import { decodeFloat16, encodeFloat16 } from "../../../../../sim/protocol/resonance/v-frames/float16-array.ts";
 
 const key = streamKey("alignment", "encoder");
 

@@ -4,7 +4,7 @@ import type { Capabilities } from "../../../../../sim/protocol/resonance/handsha
 import { HandshakeInitiator } from "../../../../../sim/protocol/resonance/handshake/initiator.ts";
 import { readHandshake } from "../../../../../sim/protocol/resonance/handshake/messages.ts";
 import { HandshakeResponder } from "../../../../../sim/protocol/resonance/handshake/responder.ts";
-import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
+import type { JsonObject } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
 
 export const CAPABILITIES: Capabilities = {
   protocols: [1],

@@ -20,8 +20,8 @@ import {
   readyDocument,
 } from "../../../../../sim/protocol/resonance/handshake/messages.ts";
 import { OFFER_LIFETIME_US } from "../../../../../sim/protocol/resonance/handshake/responder.ts";
-import { TYPE } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
-import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
+import { TYPE } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import type { JsonObject } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
 import { CAPABILITIES, Conversation } from "./conversation.ts";
 
 const [WITH_SALT, WITHOUT_SALT] = [true, false];

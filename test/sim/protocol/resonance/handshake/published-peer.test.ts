@@ -4,7 +4,7 @@
 import { describe, expect, it } from "vitest";
 import type { Capabilities } from "../../../../../sim/protocol/resonance/handshake/capabilities.ts";
 import { readHandshake } from "../../../../../sim/protocol/resonance/handshake/messages.ts";
-import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
+import type { JsonObject } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
 import { CAPABILITIES, Conversation } from "./conversation.ts";
 
 const constantRandom = () => 0.5;

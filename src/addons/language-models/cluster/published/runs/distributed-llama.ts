@@ -1,5 +1,5 @@
 /** Published runs of b4rtaz/distributed-llama: tensor parallelism, 4-bit weights, 8-bit states. */
-import type { MachineSpeed } from "../../../../../../sim/protocol/mesh/machine.ts";
+import type { MachineSpeed } from "../../../../../../sim/protocol/framework/machine.ts";
 import type { LanguageModel } from "../../../protocol/inference/language-model.ts";
 import { languageModels } from "../../../protocol/inference/model-catalogue.ts";
 import { fitBandwidth, fitMachineWithSlowOutput } from "../machine-fit.ts";

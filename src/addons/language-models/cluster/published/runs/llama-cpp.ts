@@ -1,6 +1,6 @@
 /** Published runs of ggml-org/llama.cpp with RPC: layers are spread over computers that work in turn. */
 import { MS_PER_S } from "../../../../../../models/base/units.ts";
-import type { MachineSpeed } from "../../../../../../sim/protocol/mesh/machine.ts";
+import type { MachineSpeed } from "../../../../../../sim/protocol/framework/machine.ts";
 import { languageModels } from "../../../protocol/inference/model-catalogue.ts";
 import { fitBandwidth, fitMachine } from "../machine-fit.ts";
 import type { PublishedRun } from "../published-run.ts";

@@ -5,9 +5,9 @@
  */
 
 import { crc32 } from "node:zlib";
-import { withCrc } from "../../../../../../sim/protocol/resonance/vframe/encode.ts";
-import { CRC_BYTES, VERSION } from "../../../../../../sim/protocol/resonance/vframe/frame-format.ts";
-import { vFrameName } from "../../../../../../sim/protocol/resonance/vframe/frame-name.ts";
+import { withCrc } from "../../../../../../sim/protocol/resonance/v-frames/encode.ts";
+import { CRC_BYTES, VERSION } from "../../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import { vFrameName } from "../../../../../../sim/protocol/resonance/v-frames/frame-name.ts";
 import { StreamError } from "../stream-error.ts";
 
 const KIND = { frame: VERSION + 1, acknowledgement: VERSION + 2 } as const;

@@ -1,7 +1,7 @@
 /** Error of an analytic throughput estimate against the published cluster benchmarks. */
 
 import { BITS_PER_BYTE, US_PER_S } from "../../../../../../models/base/units.ts";
-import type { MachineSpeed } from "../../../../../../sim/protocol/mesh/machine.ts";
+import type { MachineSpeed } from "../../../../../../sim/protocol/framework/machine.ts";
 import type { Cluster, ClusterNetwork } from "../../../../../addons/language-models/cluster/published/published-run.ts";
 import { publishedTokensPerS } from "../../../../../addons/language-models/cluster/published/published-run.ts";
 import { publishedRuns } from "../../../../../addons/language-models/cluster/published/published-runs.ts";

@@ -3,7 +3,7 @@
 import { US_PER_S } from "../../../../../../models/base/units.ts";
 import { defineComputer } from "../../../../../../models/board/computer/computer.ts";
 import type { Observer } from "../../../../../../sim/observer.ts";
-import type { MachineSpeed } from "../../../../../../sim/protocol/mesh/machine.ts";
+import type { MachineSpeed } from "../../../../../../sim/protocol/framework/machine.ts";
 import { World } from "../../../../../../sim/world.ts";
 import type { NodeSpec, WorldSpec } from "../../../../../../sim/world-spec.ts";
 import type { Cluster, ClusterNetwork } from "../../../../../addons/language-models/cluster/published/published-run.ts";

@@ -1,0 +1,412 @@
+/**
+ * Distributed phase locking: nodes exchange cycle counts in beacons, and pass the locked phase to their radios.
+ *
+ * A node starts at a random phase. During a round, `onFrame` records how far each neighbour's beacon is ahead. At its end (`onTimer`), the
+ * node shifts its phase towards theirs, moves its radio's channel checks to match, and broadcasts a beacon. Once locked, neighbours wake
+ * together, so a strobe need only cover the guard time around that wake-up.
+ *
+ * A node adopts the count of any neighbour ahead by more than the guard, so the oldest node's phase spreads like a flood. Coupling alone
+ * would converge in time quadratic in the hop count and can lock into a twisted state on a ring (D. Wiley, S. Strogatz, M. Girvan, Chaos
+ * 16, 2006). Within the guard, the coupling rule corrects the phase once per round (on each beacon for pulses). Clock rates are agreed
+ * separately ({@link updateRate}). A locked node catches up with a small lead instead of adopting it. If it does adopt a phase, it announces
+ * that repeatedly to the neighbours that it leaves behind.
+ * Rounds are jittered, short while unlocked and then ever longer. As in Trickle (RFC 6206), a node suppresses its beacon after hearing
+ * enough consistent ones. A node that hears nobody requests a reply. It is locked after three rounds with all neighbours within half the
+ * guard. A search that makes no progress backs off to the beacon interval, or a node on a weak link would drain its battery.
+ * The design is ours: the published engine couples a chain in one process and defines no network.
+ */
+import { exp, sin, TWO_PI } from "../../../../models/base/maths.ts";
+import type { Address, Host } from "../../../host.ts";
+import type { Rules } from "../rules.ts";
+import { FrameError } from "../v-frames/frame-error.ts";
+import type { Beacon, BeaconCodec, BeaconCodecs } from "./beacon.ts";
+import { encodeBeacon, timeAtArrivalUs } from "./beacon.ts";
+import { wrapPhase } from "./phase-math.ts";
+import { type ClockReadings, returnPace, updateRate } from "./rate-consensus.ts";
+
+// Oscillator coupling rules. Each gives a phase shift in cycles from the neighbours' leads, in [−½, ½) cycles.
+
+/** `mean` and `kuramoto` update once per round, `pulse` on each beacon; `root` follows only the gateway's clock. */
+type CouplingRule = "mean" | "kuramoto" | "pulse" | "root";
+
+/** A fraction of the neighbours' mean lead; 0 if there are none. */
+export function meanShift(strength: number, leads: readonly number[]): number {
+  let sum = 0;
+  for (const difference of leads) sum += difference;
+  return leads.length === 0 ? 0 : (strength * sum) / leads.length;
+}
+
+/**
+ * One Euler step of the Kuramoto model, φ += K · mean sin(φⱼ − φᵢ), in radians. It equals {@link meanShift} near synchrony and vanishes at
+ * half a cycle.
+ */
+export function kuramotoShift(strength: number, leads: readonly number[]): number {
+  let sum = 0;
+  for (const difference of leads) sum += sin(TWO_PI * difference);
+  return leads.length === 0 ? 0 : (strength * sum) / leads.length / TWO_PI;
+}
+
+/** The concavity b of Mirollo and Strogatz, whose example uses 3. */
+const DISSIPATION = 3;
+/**
+ * Refractory fraction of a cycle after firing, which prevents echoes from advancing the phase (R. Mathar, J. Mattfeldt, SIAM J. Appl. Math.
+ * 56, 1996). The length is our choice.
+ */
+export const REFRACTORY = 0.25;
+
+/**
+ * Phase advance caused by a pulse, at most to the end of the cycle (R. Mirollo, S. Strogatz, SIAM J. Appl. Math. 50, 1990: φ → min(1, αφ +
+ * β) with α = e^{bε}, β = (e^{bε} − 1)/(e^b − 1)).
+ * @param strength ε
+ * @param phase the receiver's phase at the pulse, in [0, 1)
+ */
+export function pulseShift(strength: number, phase: number): number {
+  if (phase < REFRACTORY) return 0;
+  const factor = exp(DISSIPATION * strength);
+  const offset = (factor - 1) / (exp(DISSIPATION) - 1);
+  return Math.min(1, factor * phase + offset) - phase;
+}
+
+/** Configuration shared by all nodes. Times are µs. */
+export interface PhaseNetwork {
+  readonly rule: CouplingRule;
+  /** A user's own rules, whose `phaseShift` replaces `mean`. */
+  readonly rules?: Rules | undefined;
+  /** Coupling strength; its meaning depends on the rule. */
+  readonly strength: number;
+  /** Longest round interval, reached when locked. */
+  readonly beaconUs: number;
+  /** Round interval while unlocked, before any back-off. */
+  readonly searchUs: number;
+  /** Largest neighbour offset that still counts as locked. */
+  readonly guardUs: number;
+  /** Oscillator period, unless the radio has a channel check interval. */
+  readonly periodUs: number;
+  /** Shared beacon decoders. */
+  readonly codecs: BeaconCodecs;
+}
+
+export type PhaseState = {
+  /** Local time of cycle zero as estimated at `asOfUs`; it drifts at `rate`. */
+  originUs: number;
+  asOfUs: number;
+  rate: number;
+  /** The last readings of the neighbours' clocks. */
+  clocks: ClockReadings;
+  roundEndUs: number;
+  /** Local time from which the next beacon is one for discovery. */
+  discoveryUs: number;
+  /** Leads of this round's neighbours within the guard. */
+  aheadUs: number[];
+  /** Consistent beacons since the round began or a reply was requested. */
+  agreeing: number;
+  /** Whether this round ends early, for a reply. */
+  owesReply: boolean;
+  /** Whether the due or queued beacon must reach a node that may wake at another phase. Default: false. */
+  needsFullStrobe?: boolean;
+  /** Beacons still owed to the neighbours of a lock that the node has left. Default: 0. */
+  announcements?: number;
+  steadyRounds: number;
+  silentRounds: number;
+  /** Beacons sent while unlocked, less one per locked round with a beacon, so that a brief lock does not reset the back-off. Default: 0. */
+  searches?: number;
+  beacons: number;
+};
+
+/** The timer of the next round; negative, since protocols number theirs from 0. */
+export const BEACON_TIMER = -64;
+/** Send token of beacons. */
+export const BEACON_TOKEN = -64;
+
+/** Our choice: relative jitter of a round's length, so that different nodes send first. */
+const ROUND_JITTER = 0.5;
+/** Our choice: consistent beacons per round that suppress the node's own. */
+const REDUNDANCY_CONSTANT = 3;
+/**
+ * A node strobes a beacon for a whole check interval this often, or two locked groups that meet would never hear each other. Our choice:
+ * with checks every 500 ms, it adds 0.15 µA at 0 dBm and 0.38 µA at 8 dBm on an nRF52840.
+ */
+export const DISCOVERY_US = 21_600_000_000;
+/** Our choice: steady rounds needed to lock, since one may be luck. */
+const STEADY_ROUNDS = 3;
+/** Enough interval doublings to go from a second to a day. */
+const DOUBLINGS_MAX = 17;
+/** Our choice: silent rounds before the lock is lost; tolerates three lost beacons. */
+const SILENT_ROUNDS = 3;
+/** A round of this length is long enough to count as silent, however rare beacons are. Our choice: the default beacon interval. */
+const SILENCE_US = 120_000_000;
+/** Longest time between updates of the radio's schedule. Our choice: clocks of ±100 ppm diverge by 2 ms. */
+export const CORRECTION_US = 10_000_000;
+/**
+ * Least time between two beacons that measure a rate, with link-layer timestamps and without. Our choices: errors of 1 µs and of 1 ms then
+ * give about 1 ppm.
+ */
+const BASELINE_US = { timed: 1_000_000, untimed: 600_000_000 };
+/** Our choice: beacons stored per round, enough for their mean. */
+const LEADS_MAX = 256;
+
+/** Our choices: rounds in which the oldest phase spreads, and the longest time that is worth waiting for a lock. */
+const SPREADING_ROUNDS = 2;
+const LOCKING_MAX_US = 300_000_000;
+/** The rounds of an ordinary search, after which it may back off. */
+const SEARCH_ROUNDS = SPREADING_ROUNDS + STEADY_ROUNDS;
+/**
+ * Beacons that a node strobes in full, and never suppresses, after it leaves a lock for an older phase. Its former neighbours still strobe
+ * briefly at their own phase, so if they miss these, the network stays split until a discovery. Our choice: as many as in a search.
+ */
+const ANNOUNCEMENTS = SEARCH_ROUNDS;
+/** Our choices, in guard times: the leads with which a locked node catches up, and how much of them it leaves. */
+const CATCH_UP = { above: 0.5, upTo: 2, left: 0.25 };
+
+/** How long other traffic should leave the channel to the search after a boot. 0 with `root`, which takes several beacon intervals. */
+export function usualLockingUs({ rule, searchUs }: PhaseNetwork): number {
+  return rule === "root" ? 0 : Math.min(LOCKING_MAX_US, SEARCH_ROUNDS * searchUs);
+}
+
+/** A new node begins at a random phase. */
+function initialState(host: Host, periodUs: number): PhaseState {
+  const nowUs = host.clockUs();
+  const originUs = nowUs - host.random() * periodUs;
+  const discoveryUs = nowUs + Math.floor(host.random() * DISCOVERY_US);
+  const times = { originUs, asOfUs: nowUs, rate: 0, clocks: [], roundEndUs: nowUs, discoveryUs };
+  return { ...times, aheadUs: [], agreeing: 0, owesReply: false, steadyRounds: 0, silentRounds: 0, beacons: 0 };
+}
+
+function copyOf(state: PhaseState): PhaseState {
+  return { ...state, aheadUs: [...state.aheadUs], clocks: [...state.clocks] };
+}
+
+export class PhaseLock {
+  readonly #host: Host;
+  readonly #network: PhaseNetwork;
+  readonly #codec: BeaconCodec;
+  readonly #periodUs: number;
+  readonly #state: PhaseState;
+
+  /** @param state a {@link snapshot} to restore */
+  constructor(host: Host, network: PhaseNetwork, state?: PhaseState) {
+    // Prefer the radio's check interval, so that cycles coincide with channel checks.
+    this.#periodUs = host.timing?.checkIntervalUs ?? network.periodUs;
+    this.#host = host;
+    this.#network = network;
+    this.#codec = network.codecs.of(this.#periodUs);
+    this.#state = state === undefined ? initialState(host, this.#periodUs) : copyOf(state);
+  }
+
+  get isLocked(): boolean {
+    return this.#state.steadyRounds >= STEADY_ROUNDS;
+  }
+
+  start(): void {
+    this.#updateWakeSchedule();
+    this.#endRoundSoon();
+  }
+
+  onFrame(frame: Uint8Array, ageUs: number | undefined, from: Address): void {
+    const beacon = this.#codec.decodeOrError(frame);
+    if (beacon instanceof FrameError) {
+      this.#host.note("malformed");
+      return;
+    }
+    if (beacon.clock !== undefined) this.#learnRate(beacon.clock, from, ageUs);
+    this.#onBeacon(beacon, ageUs ?? 0);
+  }
+
+  /** Ends the round, or corrects the radio's schedule for clock drift. */
+  onTimer(): void {
+    this.#advance(0);
+    if (this.#host.clockUs() < this.#state.roundEndUs) {
+      this.#updateWakeSchedule();
+      this.#setTimer();
+    } else this.#endRound();
+  }
+
+  #endRound(): void {
+    this.#applyCoupling();
+    this.#updateLockStatus();
+    const wantsReply = !this.isLocked || this.#state.silentRounds > 1;
+    const { announcements = 0 } = this.#state;
+    if (announcements > 0) this.#state.announcements = announcements - 1;
+    const isDiscovery = this.#host.clockUs() >= this.#state.discoveryUs;
+    while (this.#state.discoveryUs <= this.#host.clockUs()) this.#state.discoveryUs += DISCOVERY_US;
+    const isForOtherPhases = isDiscovery || announcements > 0;
+    const shouldSend = isForOtherPhases || this.#state.agreeing < REDUNDANCY_CONSTANT;
+    this.#state.needsFullStrobe =
+      shouldSend && (wantsReply || isForOtherPhases || this.#state.needsFullStrobe === true);
+    this.#state.owesReply = false;
+    this.#updateWakeSchedule();
+    if (shouldSend) this.#sendBeacon(wantsReply);
+    const { searches = 0 } = this.#state;
+    if (this.isLocked) this.#state.searches = Math.max(0, searches - Math.sign(this.#state.aheadUs.length));
+    else if (shouldSend && this.#backoffUs < this.#network.beaconUs) this.#state.searches = searches + 1;
+    this.#state.aheadUs = [];
+    this.#state.agreeing = 0;
+    const spread = 1 + ROUND_JITTER * (2 * this.#host.random() - 1);
+    this.#state.roundEndUs = this.#host.clockUs() + Math.floor(this.#intervalUs * spread);
+    this.#setTimer();
+  }
+
+  /** Doubles with each locked round, as the rate estimate improves. An unlocked node backs off unless its last round was steady. */
+  get #intervalUs(): number {
+    const { beaconUs, searchUs } = this.#network;
+    const { steadyRounds, silentRounds } = this.#state;
+    if (this.isLocked) return Math.min(beaconUs, searchUs * (2 << (steadyRounds - STEADY_ROUNDS)));
+    return steadyRounds > 0 && silentRounds === 0 ? searchUs : this.#backoffUs;
+  }
+
+  /** The search interval, doubled for each beacon beyond those of an ordinary search. */
+  get #backoffUs(): number {
+    const { beaconUs, searchUs } = this.#network;
+    const doublings = Math.min(DOUBLINGS_MAX, (this.#state.searches ?? 0) - SEARCH_ROUNDS);
+    return doublings <= 0 ? searchUs : Math.min(beaconUs, searchUs * (1 << doublings));
+  }
+
+  #setTimer(): void {
+    // The radio runs on the uncorrected clock in between, and may use up half of the guard time.
+    const correctionUs = Math.min(CORRECTION_US, Math.ceil(this.#network.guardUs / 2 / Math.abs(this.#state.rate)));
+    const delayUs = Math.min(correctionUs, this.#state.roundEndUs - this.#host.clockUs());
+    this.#host.setTimer(BEACON_TIMER, delayUs, "PoR beacon timer");
+  }
+
+  /** Whether a beacon is queued that needs a strobe of a whole interval. */
+  get #isStrobingFully(): boolean {
+    return this.#state.needsFullStrobe === true && !this.#state.owesReply;
+  }
+
+  onSent(): void {
+    if (!this.#isStrobingFully) return;
+    this.#state.needsFullStrobe = false;
+    this.#updateWakeSchedule();
+  }
+
+  snapshot(): PhaseState {
+    return copyOf(this.#state);
+  }
+
+  #onBeacon(beacon: Beacon, ageUs: number): void {
+    const { guardUs, searchUs, rule } = this.#network;
+    const nowUs = this.#host.clockUs();
+    const peerOriginUs = nowUs - timeAtArrivalUs(beacon, this.#periodUs, ageUs);
+    const aheadUs = this.#originAt(nowUs) - peerOriginUs;
+    if (this.isLocked && aheadUs > CATCH_UP.above * guardUs && aheadUs <= CATCH_UP.upTo * guardUs) {
+      this.#catchUp(aheadUs - CATCH_UP.left * guardUs);
+      return;
+    }
+    if (aheadUs > guardUs) {
+      this.#adoptPhase(peerOriginUs);
+      return;
+    }
+    const isBehind = aheadUs < -guardUs;
+    // An unlocked node sends soon anyway, unless it has backed off. A beacon after silence cuts that wait short.
+    const isBackingOff = !this.isLocked && this.#state.roundEndUs - nowUs > (1 + ROUND_JITTER) * searchUs;
+    if (isBackingOff && this.#state.silentRounds > 0) this.#endRoundSoon();
+    if (this.isLocked && (beacon.wantsReply || isBehind)) this.#scheduleReply(aheadUs);
+    else if (!isBehind) this.#state.agreeing++;
+    if (isBehind) return;
+    if (this.#state.aheadUs.length < LEADS_MAX) this.#state.aheadUs.push(aheadUs);
+    if (rule !== "pulse") return;
+    this.#advance(pulseShift(this.#network.strength, wrapPhase(-aheadUs / this.#periodUs)));
+    this.#updateWakeSchedule();
+  }
+
+  /**
+   * Closes most of a small lead, keeps the lock, and tells the neighbours. Adopting would pass the whole lead on, and unlock a line from end
+   * to end; this step shrinks with each hop.
+   */
+  #catchUp(stepUs: number): void {
+    this.#advance(stepUs / this.#periodUs);
+    // The round's earlier leads refer to the old phase.
+    this.#state.aheadUs = [0];
+    this.#updateWakeSchedule();
+    this.#scheduleReply(stepUs);
+  }
+
+  /** Adopts a leading neighbour's count and rebroadcasts it soon. */
+  #adoptPhase(peerOriginUs: number): void {
+    if (this.isLocked) {
+      this.#host.note("out-of-step");
+      this.#state.announcements = ANNOUNCEMENTS;
+    }
+    this.#state.originUs = peerOriginUs;
+    this.#state.asOfUs = this.#host.clockUs();
+    this.#state.aheadUs = [0];
+    this.#state.agreeing = 1;
+    this.#state.steadyRounds = 0;
+    this.#updateWakeSchedule();
+    this.#endRoundSoon();
+  }
+
+  /** Replies to a neighbour that lags or hears nobody. A short strobe reaches one that is well within the guard. */
+  #scheduleReply(aheadUs: number): void {
+    if (this.#isStrobingFully) return;
+    this.#state.needsFullStrobe ||= Math.abs(aheadUs) > this.#network.guardUs / 2;
+    if (this.#state.owesReply) return;
+    this.#state.owesReply = true;
+    this.#state.agreeing = 0;
+    this.#endRoundSoon();
+  }
+
+  #endRoundSoon(): void {
+    this.#state.roundEndUs = this.#host.clockUs() + Math.floor(this.#host.random() * this.#network.searchUs);
+    this.#setTimer();
+  }
+
+  #originAt(localUs: number): number {
+    return this.#state.originUs + this.#state.rate * (localUs - this.#state.asOfUs);
+  }
+
+  #applyCoupling(): void {
+    const { rule, rules, strength } = this.#network;
+    const leads = this.#state.aheadUs.map((aheadUs) => aheadUs / this.#periodUs);
+    if (rules?.replaces.phaseShift) this.#advance(rules.phaseShift({ leads, strength }, this.#host));
+    else if (rule !== "pulse")
+      this.#advance(rule === "mean" ? meanShift(strength, leads) : kuramotoShift(strength, leads));
+  }
+
+  #learnRate({ us, rate }: NonNullable<Beacon["clock"]>, from: Address, ageUs: number | undefined): void {
+    const state = this.#state;
+    // The old rate applies up to now.
+    this.#advance(0);
+    const baselineUs = ageUs === undefined ? BASELINE_US.untimed : BASELINE_US.timed;
+    state.rate = updateRate(state.rate, state.clocks, [from, us + (ageUs ?? 0), state.asOfUs], rate, baselineUs);
+  }
+
+  #advance(cycles: number): void {
+    const nowUs = this.#host.clockUs();
+    const { guardUs, beaconUs } = this.#network;
+    this.#state.originUs = this.#originAt(nowUs) - cycles * this.#periodUs;
+    this.#state.rate += returnPace(this.#state.rate, guardUs, beaconUs) * (nowUs - this.#state.asOfUs);
+    this.#state.asOfUs = nowUs;
+  }
+
+  #updateLockStatus(): void {
+    const wasLocked = this.isLocked;
+    if (this.#state.aheadUs.length === 0) {
+      // Neither the first rounds of a lock nor one cut short for a reply count as silent: the neighbours' rounds may be longer.
+      if (wasLocked && this.#intervalUs < Math.min(this.#network.beaconUs, SILENCE_US)) this.#state.steadyRounds++;
+      else if (!this.#state.owesReply) this.#state.silentRounds = Math.min(SILENT_ROUNDS, this.#state.silentRounds + 1);
+      if (this.#state.silentRounds === SILENT_ROUNDS) this.#state.steadyRounds = 0;
+    } else {
+      this.#state.silentRounds = 0;
+      const toleranceUs = this.#network.guardUs / (wasLocked ? 1 : 2);
+      const isSteady = this.#state.aheadUs.every((aheadUs) => Math.abs(aheadUs) <= toleranceUs);
+      this.#state.steadyRounds = isSteady ? Math.min(STEADY_ROUNDS + DOUBLINGS_MAX, this.#state.steadyRounds + 1) : 0;
+    }
+    if (wasLocked !== this.isLocked) this.#host.note(wasLocked ? "out-of-step" : "in-step");
+  }
+
+  #updateWakeSchedule(): void {
+    const guardUs = this.isLocked && !this.#isStrobingFully ? this.#network.guardUs : undefined;
+    this.#host.timing?.keepRhythm(this.#originAt(this.#host.clockUs()), this.#periodUs, guardUs);
+  }
+
+  #sendBeacon(wantsReply: boolean): void {
+    const nowUs = this.#host.clockUs();
+    const cycles = (nowUs - this.#originAt(nowUs)) / this.#periodUs;
+    const clock = { us: nowUs, rate: this.#state.rate };
+    const frame = encodeBeacon({ cycles, wantsReply, ordinal: this.#state.beacons++, clock }, this.#codec.hash);
+    this.#host.note("beacon");
+    if (this.#host.timing === undefined) this.#host.broadcast(frame, BEACON_TOKEN);
+    else this.#host.timing.broadcastTimed(frame, BEACON_TOKEN);
+  }
+}

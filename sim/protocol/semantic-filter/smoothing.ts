@@ -1,0 +1,127 @@
+/** `filter.smoothing`: an exponential average of a node's samples, ahead of any protocol's filter. */
+import { real, setting } from "../../../models/base/parameters.ts";
+import type { PlainData, Protocol, ProtocolNode, SampleBlock } from "../../host.ts";
+import type { Comparison } from "../framework/change-comparison.ts";
+import { TransparentLayer } from "../framework/node-layer.ts";
+import { type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
+
+export const SMOOTHING_PARAMETER = real({
+  // Without a bound on the error, the strongest smoothing would always win.
+  tuning: {
+    values: [0, 0.1, 0.2, 0.35, 0.6, 0.85],
+    // The search follows more smoothing with a lower threshold, but rarely finds the higher threshold that less smoothing allows.
+    start: 0,
+    site: { reducedWindows: true, boundsError: true },
+    source: "own choice: the application decides",
+  },
+  doc: "Weight of the past in an exponential average of the filter's input, from 0 (none) to below 1. The average is what is compared and sent. Not for texts.",
+  minimum: 0,
+  maximum: 0.9999,
+  default: 0,
+  source: "own choice: no smoothing unless requested",
+});
+
+/** The `filter` setting of protocols whose filter has no other setting. */
+export const FILTER_PARAMETER = setting({
+  type: "group",
+  doc: "Processing of samples before they are compared and sent.",
+  optional: true,
+  isAlwaysActive: true,
+  members: { smoothing: SMOOTHING_PARAMETER },
+});
+
+export interface FilterSettings {
+  readonly filter?: { readonly smoothing: number } | undefined;
+}
+
+/** The weight of the past; 0 without smoothing. */
+export function smoothingOf({ filter }: FilterSettings): number {
+  return filter?.smoothing ?? 0;
+}
+
+/** Describes the smoothing, if any, for the user. */
+export function smoothingNotes(smoothing: number): string[] {
+  if (smoothing === 0) return [];
+  const lag = Number((smoothing / (1 - smoothing)).toPrecision(2));
+  return [`Nodes compare and send an exponential average, whose inputs are on average ${lag} steps old.`];
+}
+
+/** Per quantity: a subtraction and a multiply-accumulate on two doubles. */
+const AVERAGE_WORK = { operations: 3, bytes: 16 };
+
+type Quantities = ProtocolContext["quantities"];
+type SmoothedState = { readonly averages: readonly number[]; readonly inner: PlainData };
+
+/**
+ * Wraps a protocol so that its nodes see the average of their readings. Windows are left alone: their models average them.
+ * @throws ProtocolSettingError for texts
+ */
+export function withSmoothing(protocol: Protocol, smoothing: number, context: ProtocolContext): Protocol {
+  const { texts, quantities, signal } = context;
+  if (smoothing === 0 || signal !== undefined) return protocol;
+  if (texts !== undefined)
+    throw new ProtocolSettingError("texts cannot be averaged", ["filter", "smoothing"], "leave it out");
+  const { sampleWork, storedOf } = protocol;
+  const count = quantities?.all.length ?? 1;
+  return {
+    ...protocol,
+    sampleWork: {
+      ...sampleWork,
+      operations: sampleWork.operations + count * AVERAGE_WORK.operations,
+      bytes: sampleWork.bytes + count * AVERAGE_WORK.bytes,
+    },
+    create: (host) => new SmoothedNode(protocol.create(host), smoothing, quantities, []),
+    restore(host, state) {
+      const { averages, inner } = state as SmoothedState;
+      return new SmoothedNode(protocol.restore(host, inner), smoothing, quantities, averages);
+    },
+    ...(storedOf && { storedOf: (state) => ({ averages: [], inner: storedOf((state as SmoothedState).inner) }) }),
+  };
+}
+
+class SmoothedNode extends TransparentLayer {
+  readonly #smoothing: number;
+  readonly #quantities: Quantities;
+  readonly #block = { firstOrdinal: 0, values: new Float64Array(1), labels: new Uint8Array(1) };
+  /** One per quantity; empty before the first sample. */
+  #averages: readonly number[];
+
+  constructor(inner: ProtocolNode, smoothing: number, quantities: Quantities, averages: readonly number[]) {
+    super(inner);
+    this.#smoothing = smoothing;
+    this.#quantities = quantities;
+    this.#averages = averages;
+  }
+
+  /** Every sample moves the average. */
+  override scanSamples(_block: SampleBlock, from: number): number {
+    return from;
+  }
+
+  override onSample({ firstOrdinal, values, labels }: SampleBlock, index: number, takenAtUs: number): void {
+    const block = this.#block;
+    const isMissing = !Number.isFinite(values[index]);
+    if (!isMissing) this.#averages = this.#averagesWith(values[index]);
+    block.firstOrdinal = firstOrdinal + index;
+    block.values[0] = isMissing ? values[index] : this.#valueOf(this.#averages);
+    block.labels[0] = labels[index];
+    if (this.inner.scanSamples(block, 0, 1) === 0) this.inner.onSample(block, 0, takenAtUs);
+  }
+
+  override compare(value: number, label: number): Comparison | undefined {
+    return super.compare(this.#valueOf(this.#averagesWith(value)), label);
+  }
+
+  snapshot(): SmoothedState {
+    return { averages: this.#averages, inner: this.inner.snapshot() };
+  }
+
+  #averagesWith(value: number): number[] {
+    const readings = this.#quantities === undefined ? [value] : [...this.#quantities.readingsOf(value)];
+    return readings.map((reading, i) => reading + this.#smoothing * ((this.#averages[i] ?? reading) - reading));
+  }
+
+  #valueOf(averages: readonly number[]): number {
+    return this.#quantities?.numberOf(averages) ?? averages[0];
+  }
+}

@@ -1,0 +1,64 @@
+/** Counter-based gossip: a node waits for a random back-off, and rebroadcasts only if it heard fewer than `threshold` copies. */
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { FORWARD_TIMER } from "../../../../sim/protocol/gossip/forward-queue.ts";
+import { CounterGossip } from "../../../../sim/protocol/gossip/gossip.ts";
+import type { Message, MessageCodec } from "../../../../sim/protocol/gossip/relay.ts";
+import { FakeHost } from "../../../support/fake-host.ts";
+
+/** The neighbour from which every message arrives. */
+const SENDER = 7;
+/** A forwarded frame has two bytes: the message's number and its decremented TTL. */
+const codec: MessageCodec<Message> = {
+  decode: () => undefined,
+  forwardedCopy: (message) => Uint8Array.of(message.timestampMs, message.ttl - 1),
+};
+const messageOf = (number: number, { ttl = 2 } = {}): Message => ({
+  nodeId: "other",
+  timestampMs: number,
+  identity: `${number}/other`,
+  ttl,
+});
+const settings = { ttl: 3, threshold: 3, backoff: 1000 };
+
+test("a message is rebroadcast unless the copy count reaches the threshold during the back-off, also across a snapshot", () => {
+  const received = fc.array(fc.nat(4), { maxLength: 25 });
+  fc.assert(
+    fc.property(received, fc.nat(25), fc.integer({ min: 2, max: 4 }), (numbers, restoreAt, threshold) => {
+      const host = new FakeHost({ draws: [0.5] });
+      let relay = new CounterGossip(host, codec, { ...settings, threshold });
+      numbers.forEach((number, i) => {
+        if (i === restoreAt)
+          relay = new CounterGossip(host, codec, { ...settings, threshold }, structuredClone(relay.snapshot()));
+        if (numbers.indexOf(number) === i) relay.onAccepted(messageOf(number), SENDER);
+        else relay.onDuplicate(messageOf(number));
+      });
+      host.advance(1000, { onTimer: (timer: number) => relay.onTimer(timer) } as never);
+      const copiesOf = (number: number) => numbers.filter((one) => one === number).length;
+      const distinct = [...new Set(numbers)];
+      const belowThreshold = distinct.filter((number) => copiesOf(number) < threshold);
+      const sent = host.sent.map(({ frame, except }) => ({ bytes: [...frame], except }));
+      expect(sent).toEqual(belowThreshold.map((number) => ({ bytes: [number, 1], except: SENDER })));
+      expect(host.count("forwarded")).toBe(belowThreshold.length);
+      expect(host.count("withheld")).toBe(distinct.length - belowThreshold.length);
+    }),
+  );
+});
+
+test("the rebroadcast follows a random back-off, and a message with TTL 0 is not queued", () => {
+  // Back-offs of 250 and 750 µs.
+  const host = new FakeHost({ draws: [0.25, 0.75] });
+  const relay = new CounterGossip(host, codec, settings);
+  relay.onAccepted(messageOf(1, { ttl: 0 }), SENDER);
+  expect(host.notes).toEqual(["ttl-expired"]);
+  expect(host.timers.has(FORWARD_TIMER)).toBe(false);
+  relay.onAccepted(messageOf(2), SENDER);
+  relay.onAccepted(messageOf(3), SENDER);
+  const node = { onTimer: (timer: number) => relay.onTimer(timer) } as never;
+  host.advance(249, node);
+  expect(host.sent).toEqual([]);
+  host.advance(1, node);
+  expect(host.sent.length).toBe(1);
+  host.advance(500, node);
+  expect(host.sent.map(({ frame }) => frame[0])).toEqual([2, 3]);
+});

@@ -1,0 +1,85 @@
+/** The beacon of phase locking carries the sender's cycle count. Its space hash is derived from the period, in µs. */
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import {
+  BeaconCodec,
+  BeaconCodecs,
+  beaconSpaceHash,
+  decodeBeacon,
+  encodeBeacon,
+  looksLikeBeacon,
+} from "../../../../../sim/protocol/resonance/phase-locking/beacon.ts";
+import { encodeEvent } from "../../../../../sim/protocol/resonance/semantic-event.ts";
+import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
+import { FrameError } from "../../../../../sim/protocol/resonance/v-frames/frame-error.ts";
+import { heart, think } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
+import { f16Slice } from "../../../../../sim/protocol/resonance/v-frames/tensor.ts";
+
+const SPACE = beaconSpaceHash(125_000);
+const BEACON = { cycles: 3.25, wantsReply: false, ordinal: 7 };
+const head = { streamId: 0, frameSeq: 0n, spaceHash32: SPACE, modality: 4 } as const;
+
+describe("a beacon", () => {
+  it("round-trips to 2⁻³² of a cycle, in 56 bytes including room for a timestamp", () => {
+    fc.assert(
+      fc.property(
+        fc.double({ min: 0, max: 2 ** 32 - 1, noNaN: true }),
+        fc.boolean(),
+        fc.nat(),
+        (cycles, wantsReply, ordinal) => {
+          const frame = encodeBeacon({ cycles, wantsReply, ordinal }, SPACE);
+          const back = decodeBeacon(frame, SPACE);
+          expect(back).toMatchObject({ wantsReply, ordinal });
+          expect(cycles - back.cycles).toBeGreaterThanOrEqual(0);
+          expect(cycles - back.cycles).toBeLessThanOrEqual(2 ** -32);
+          expect(frame).toHaveLength(56);
+        },
+      ),
+    );
+  });
+
+  it("is distinguished from an event by its first byte", () => {
+    const event = encodeEvent({ nodeId: "a", timestampMs: 1, vector: new Uint8Array(1), dimensions: 5, ttl: 1 });
+    expect(looksLikeBeacon(encodeBeacon({ ...BEACON, cycles: 0 }, SPACE))).toBe(true);
+    expect([event, new Uint8Array(0)].map(looksLikeBeacon)).toEqual([false, false]);
+  });
+
+  it("of another period is refused", () => {
+    const frame = encodeBeacon(BEACON, beaconSpaceHash(100_000));
+    expect(() => decodeBeacon(frame, SPACE)).toThrow(expect.objectContaining({ fault: "space-mismatch" }));
+  });
+
+  it.each([
+    ["a heartbeat", heart()],
+    ["a state of two float16 values", think(f16Slice([1, 2]))],
+  ])("is not decoded from %s", (_, message) => {
+    expect(() => decodeBeacon(encodeFrame({ ...head, ...message }), SPACE)).toThrow(
+      expect.objectContaining({ fault: "bad-message" }),
+    );
+  });
+
+  it("throws only FrameError if corrupted or truncated", () => {
+    const frame = encodeBeacon(BEACON, SPACE);
+    fc.assert(
+      fc.property(
+        fc.nat(frame.length - 1),
+        fc.integer({ min: 1, max: 255 }),
+        fc.nat(frame.length),
+        (at, change, end) => {
+          const damaged = frame.slice(0, end);
+          if (at < end) damaged[at] ^= change;
+          else if (end === frame.length) return;
+          expect(() => decodeBeacon(damaged, SPACE)).toThrow(FrameError);
+        },
+      ),
+    );
+  });
+
+  it("is decoded once for all receivers", () => {
+    const spaces = new BeaconCodecs();
+    const frame = encodeBeacon(BEACON, spaces.of(125_000).hash);
+    expect(spaces.of(125_000)).toBe(spaces.of(125_000));
+    expect(spaces.of(125_000).decodeOrError(frame)).toBe(spaces.of(125_000).decodeOrError(frame));
+    expect(new BeaconCodec(1).decodeOrError(frame)).toBeInstanceOf(FrameError);
+  });
+});

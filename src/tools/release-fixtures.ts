@@ -1,5 +1,5 @@
 /**
- * Lets a release write its own result folders and model file, and packs them as `test/fixtures/releases/VERSION.zip`.
+ * Lets a release write its own result folders and model files, and packs them as `test/fixtures/releases/VERSION.zip`.
  * Usage: node src/tools/release-fixtures.ts [CHECKOUT]. The checkout of the release defaults to this one.
  */
 import { execFileSync } from "node:child_process";
@@ -15,7 +15,7 @@ interface Fixture {
   readonly command: "run" | "sweep" | "train";
   /** The first release that writes this fixture. */
   readonly since: string;
-  /** Further flags of a sweep. */
+  /** Further flags of a run or sweep. */
   readonly flags?: readonly string[];
 }
 
@@ -39,6 +39,9 @@ const FIXTURES: readonly Fixture[] = [
   { name: "ternary", command: "run", since: "0.13.0" },
   { name: "ternary", command: "sweep", since: "0.13.0" },
   { name: "secured", command: "sweep", since: "0.13.0" },
+  { name: "distilled", command: "train", since: "0.14.0" },
+  { name: "distilled", command: "run", since: "0.14.0" },
+  { name: "tried", command: "run", since: "0.14.0", flags: ["--try"] },
 ];
 
 /** Pages and charts are large, and `report` derives them from the other files. `derived.json` lists their paths. */
@@ -53,7 +56,7 @@ function writeFixture(cwd: string, { name, command, flags = [] }: Fixture): void
   const resonance = (...words: string[]) =>
     execFileSync(process.execPath, [join(checkout, "src/cli/resonance.mjs"), ...words], { cwd, stdio: "pipe" });
   if (command === "train") resonance("train", `${name}.yaml`);
-  if (command === "run") resonance("run", `${name}.yaml`, "--trace", "--out", `out/runs/${name}`);
+  if (command === "run") resonance("run", `${name}.yaml`, ...flags, "--trace", "--out", `out/runs/${name}`);
   if (command === "sweep") {
     resonance("sweep", `${name}.yaml`, ...flags, "--out", `out/sweeps/${name}`);
     // Later versions must export the same values as the release itself.

@@ -1,9 +1,10 @@
 /** The present readers return every value that a release stored. `test/cli/releases.test.ts` tries the other commands. */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
 import { parquetMetadata, parquetReadObjects } from "hyparquet";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { formatDistilledModel, parseDistilledModel } from "../../models/encoder/distilled/model-file.ts";
 import { formatModelFile, parseModelFile } from "../../models/encoder/trained/model-file.ts";
 import { openTrace } from "../../src/features/trace/read-trace.ts";
 import { openResults } from "../../src/index.ts";
@@ -34,6 +35,7 @@ it("the fixtures of each release have rows in all the tables of that release", (
     "0.11.0": 19,
     "0.12.0": 19,
     "0.13.0": 19,
+    "0.14.0": 19,
   });
 });
 
@@ -87,3 +89,39 @@ it.each(RUNS_WITH_MODELS)("the model file of $version is read with its header an
   const { version: _, ...stored } = JSON.parse(text);
   expect(JSON.parse(formatModelFile(parseModelFile(text)))).toMatchObject(stored);
 });
+
+describe.each(RUNS.filter(({ name }) => name === "runs/distilled"))("the distilled table of $version", ({ unpack }) => {
+  it("is read with its header and all rows", () => {
+    const text = readFileSync(join(unpack(), "inputs/distilled.json"), "utf8");
+    const { version: _, ...stored } = JSON.parse(text);
+    expect(JSON.parse(formatDistilledModel(parseDistilledModel(text)))).toMatchObject(stored);
+  });
+
+  it("gives the stored digest without its teacher and training texts, but not with other weights", async () => {
+    const folder = unpack();
+    const { digests } = readJson(folder, "manifest.json");
+    const digestWith = async (...flags: string[]) =>
+      JSON.parse((await called("run", join(folder, "resolved.yaml"), ...flags, "--json")).stdout).protocols.resonance
+        .digest;
+    expect(await digestWith()).toBe(digests.resonance);
+
+    const model = readJson(folder, "inputs/distilled.json");
+    const other = `${folder}-other.json`;
+    writeFileSync(other, JSON.stringify({ ...model, rows: model.rows.map((row) => row.with(1, 1)) }));
+    expect(await digestWith("--set", `encoder.model=${other}`)).not.toBe(digests.resonance);
+  });
+});
+
+it.each(RUNS.filter(({ name }) => name === "runs/tried"))(
+  "the trials of $version are read, and shown on the page that `report` writes",
+  async ({ unpack }) => {
+    const folder = unpack();
+    const { trials } = readJson(folder, "result.json");
+    expect(JSON.parse(JSON.stringify((await openResults(folder)).result.trials))).toMatchObject(trials);
+    expect((await called("report", folder)).code).toBe(0);
+    const page = readFileSync(join(folder, "report.html"), "utf8").replace(/<script.*?<\/script>/gs, "");
+    const labels = trials.flatMap(({ rows }) => rows.map(({ label }) => label));
+    expect(labels.length).toBeGreaterThan(2);
+    expect(labels.filter((label) => !page.includes(label))).toEqual([]);
+  },
+);

@@ -83,7 +83,7 @@ export interface UnitScale {
 /** Returns the first unit in which the largest value is at least 1, or else the last. `scales` runs from large to small. */
 export function fittingScale(values: readonly (number | null)[], scales: readonly UnitScale[]): UnitScale {
   const largest = Math.max(0, ...values.map((value) => Math.abs(value ?? 0)).filter(Number.isFinite));
-  if (largest === 0) return scales[0]!;
+  if (largest === 0) return scales[0];
   return scales.find(({ perBase }) => largest * perBase >= 1) ?? scales.at(-1)!;
 }
 

@@ -171,7 +171,9 @@ function methodOf({ of, filter }: ProtocolEntry): string | undefined {
 
 /** The radio that names these arms' bare messages. Through an access point, they are UDP, as on most radios. */
 export function namingRadio(arms: readonly ProtocolEntry[], radio: string | undefined): string | undefined {
-  const uses = arms.flatMap((one) => (infoOf(one)?.name === RAW_UDP ? (one.usesAccessPoints ?? []) : []));
+  const uses = arms.flatMap((protocol) =>
+    infoOf(protocol)?.name === RAW_UDP ? (protocol.usesAccessPoints ?? []) : [],
+  );
   if (!uses.includes(true)) return radio;
   return uses.includes(false) ? SWEPT_RADIO : undefined;
 }
@@ -230,21 +232,24 @@ export function namedProtocols(
   const armsOf = Map.groupBy(entries, ({ protocol }) => protocol);
   // A method that differs between a protocol's arms is a swept setting, and no part of its name.
   const protocols = Array.from(armsOf.values(), ([first, ...others]) =>
-    others.every((one) => methodOf(one) === methodOf(first)) ? first : { protocol: first.protocol, kind: first.kind },
+    others.every((entry) => methodOf(entry) === methodOf(first))
+      ? first
+      : { protocol: first.protocol, kind: first.kind },
   );
-  const hues = protocols.map((one) => infoOf(one)?.colour ?? OTHER_COLOUR);
+  const hues = protocols.map((protocol) => infoOf(protocol)?.colour ?? OTHER_COLOUR);
   const named = new Map<string, NamedProtocol>();
   // Vega looks names up in plain objects, so "constructor" and its like are taken.
   const usedNames = new Set(Object.getOwnPropertyNames(Object.prototype));
   // Unused colours go to custom protocols, which would otherwise be grey like the ground truth.
-  const unusedColours = [...Array(KIND_COLOURS).keys()].filter((one) => !hues.includes(one));
+  const unusedColours = [...Array(KIND_COLOURS).keys()].filter((hue) => !hues.includes(hue));
   // Where all have one hue, it tells nothing, and its two shades are hard to tell apart.
   const isOneHue = new Set(hues).size === 1;
   for (const [i, { protocol, kind }] of protocols.entries()) {
     const method = methodOf(protocols[i]);
     const info = infoOf(protocols[i], namingRadio(armsOf.get(protocol)!, radio));
     const isNamedByMethod =
-      method !== undefined && protocols.filter((one) => one.kind === kind && methodOf(one) === method).length === 1;
+      method !== undefined &&
+      protocols.filter((protocol) => protocol.kind === kind && methodOf(protocol) === method).length === 1;
     const keepsName = info?.isCalledByScenario === true;
     const derivedName = info && isNamedByMethod ? fullName(info) : displayName(protocols[i], info);
     const baseName = Object.hasOwn(titles, protocol) ? printable(titles[protocol]) : derivedName;
@@ -260,7 +265,7 @@ export function namedProtocols(
     });
   }
   const colours = spreadColours(distinctColours([...named.values()].map(({ colour }) => colour)));
-  return new Map([...named].map(([protocol, one], i) => [protocol, { ...one, colour: colours[i] }]));
+  return new Map([...named].map(([protocol, entry], i) => [protocol, { ...entry, colour: colours[i] }]));
 }
 
 /** The indices of the protocol colours that are not among `used`. */
@@ -305,5 +310,5 @@ export function glossaryEntries(
 
 /** A kind's index into the theme's protocol colours. */
 export function kindColour(kind: string): number {
-  return Object.hasOwn(KINDS, kind) ? KINDS[kind]!.colour : OTHER_COLOUR;
+  return Object.hasOwn(KINDS, kind) ? KINDS[kind].colour : OTHER_COLOUR;
 }

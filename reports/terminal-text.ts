@@ -60,7 +60,8 @@ export function displayWidth(text: string): number {
 /** Truncates a text to a width, with an ellipsis. */
 export function truncate(text: string, width: number): string {
   if (displayWidth(text) <= width) return text;
-  let [kept, used] = ["", 0];
+  let kept = "";
+  let used = 0;
   for (const character of text) {
     used += columnsOf(character);
     if (used >= width) break;
@@ -103,8 +104,8 @@ export function alignedLines(
   rows: readonly (readonly string[])[],
   isRightAligned: (column: number) => boolean = () => false,
 ): readonly string[] {
-  const widths = rows[0]!.map((_, column) => Math.max(...rows.map((row) => displayWidth(row[column]!))));
-  const padded = (cell: string, column: number) => (isRightAligned(column) ? padStart : padEnd)(cell, widths[column]!);
+  const widths = rows[0].map((_, column) => Math.max(...rows.map((row) => displayWidth(row[column]))));
+  const padded = (cell: string, column: number) => (isRightAligned(column) ? padStart : padEnd)(cell, widths[column]);
   return rows.map((row) => row.map(padded).join("  ").trimEnd());
 }
 

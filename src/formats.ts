@@ -10,8 +10,6 @@ export {
   encodeEvent,
   type SemanticEvent,
 } from "../sim/protocol/resonance/semantic-event.ts";
-export { type Packing, VectorError } from "../sim/protocol/resonance/vector/packing.ts";
-export { packings as vectorPackings } from "../sim/protocol/resonance/vector/packings.ts";
 export { blockI8, blockQ4 } from "../sim/protocol/resonance/v-frames/block-scales.ts";
 export { type DecodeOptions, decodeFrame } from "../sim/protocol/resonance/v-frames/decode.ts";
 export { type EncodeOptions, encodeFrame } from "../sim/protocol/resonance/v-frames/encode.ts";
@@ -33,3 +31,5 @@ export {
 } from "../sim/protocol/resonance/v-frames/message.ts";
 export { type EmbeddingSpace, spaceHash32 } from "../sim/protocol/resonance/v-frames/space-hash.ts";
 export { f16Slice, i8Slice, scaledQ4, sparseSlice } from "../sim/protocol/resonance/v-frames/tensor.ts";
+export { type Packing, VectorError } from "../sim/protocol/resonance/vector/packing.ts";
+export { packings as vectorPackings } from "../sim/protocol/resonance/vector/packings.ts";

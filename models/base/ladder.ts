@@ -107,7 +107,12 @@ export const R20 = [1, 1.12, 1.25, 1.4, 1.6, 1.8, 2, 2.24, 2.5, 2.8, 3.15, 3.55,
 
 /** A cosine distance or a margin of probability. Steps shrink towards 1, where a confident classifier's outputs lie. Our choice. */
 export const UNIT_THRESHOLD_LADDER: Ladder = {
-  values: [...[-2, -1].flatMap((exponent) => R20.map((one) => Number(`${one}e${exponent}`))), 0.95, 0.98, 0.99],
+  values: [
+    ...[-2, -1].flatMap((exponent) => R20.map((mantissa) => Number(`${mantissa}e${exponent}`))),
+    0.95,
+    0.98,
+    0.99,
+  ],
   start: 0.2,
   spends: "error",
 };

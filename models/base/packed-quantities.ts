@@ -54,9 +54,12 @@ export class PackedQuantities {
 
   /** The largest change of any quantity between two samples, as a fraction of its range. */
   largestChange(a: number, b: number): number {
-    let [restA, restB, largest] = [a, b, 0];
+    let restA = a;
+    let restB = b;
+    let largest = 0;
     for (const { step, steps, range } of this.all) {
-      const [countA, countB] = [restA % steps, restB % steps];
+      const countA = restA % steps;
+      const countB = restB % steps;
       largest = Math.max(largest, (Math.abs(countA - countB) * step) / (range[1] - range[0]));
       restA = (restA - countA) / steps;
       restB = (restB - countB) / steps;
@@ -80,7 +83,8 @@ export function maxStepsPerQuantity(quantities: number): number {
     for (let i = 0; i < quantities; i++) product *= steps;
     return product <= MAX_PACKED;
   };
-  let [maxSteps, tooMany] = [1, 4_294_967_296];
+  let maxSteps = 1;
+  let tooMany = 4_294_967_296;
   while (tooMany - maxSteps > 1) {
     const middle = Math.floor((maxSteps + tooMany) / 2);
     if (fits(middle)) maxSteps = middle;

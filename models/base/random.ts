@@ -95,10 +95,10 @@ export function deriveKeyFrom(key: RngKey, inner: RngKey): RngKey {
 }
 
 /** Orders keys by their unsigned words. */
-export function keyPrecedes(one: RngKey, other: RngKey): boolean {
-  const high = one.k0 >>> 0;
+export function keyPrecedes(key: RngKey, other: RngKey): boolean {
+  const high = key.k0 >>> 0;
   const otherHigh = other.k0 >>> 0;
-  return high < otherHigh || (high === otherHigh && one.k1 >>> 0 < other.k1 >>> 0);
+  return high < otherHigh || (high === otherHigh && key.k1 >>> 0 < other.k1 >>> 0);
 }
 
 /** V8 stores signed words inline but would box unsigned ones, and each node has several keys. */

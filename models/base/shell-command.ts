@@ -19,5 +19,5 @@ export function shellQuote(word: string): string {
   // Terminals would act on control characters, so their UTF-8 bytes are written in octal.
   const octal = (byte: number) => `\\${byte.toString(8).padStart(3, "0")}`;
   const bytesOf = (code: number) => (code < 0x80 ? [code] : [0xc2, code]);
-  return `$'${word.replace(/[\p{Cc}'\\]/gu, (one) => bytesOf(one.charCodeAt(0)).map(octal).join(""))}'`;
+  return `$'${word.replace(/[\p{Cc}'\\]/gu, (character) => bytesOf(character.charCodeAt(0)).map(octal).join(""))}'`;
 }

@@ -13,7 +13,7 @@ const CODES = 256;
 
 /** The distinct texts of a log's first half, and the lines of its second. */
 function splitLog(series: readonly TextSeries[]): { early: ReadonlySet<number>; later: readonly number[] } {
-  const rows = series.flatMap(({ timesUs, values }) => Array.from(values, (text, i) => ({ text, us: timesUs[i]! })));
+  const rows = series.flatMap(({ timesUs, values }) => Array.from(values, (text, i) => ({ text, us: timesUs[i] })));
   const lines = rows.sort((a, b) => a.us - b.us).map(({ text }) => text);
   return { early: new Set(lines.slice(0, lines.length >> 1)), later: lines.slice(lines.length >> 1) };
 }

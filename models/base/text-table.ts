@@ -50,7 +50,7 @@ export class TextTable {
 
   /** `undefined` if the text is not in the table. */
   numberOf(text: string): number | undefined {
-    this.#indices ??= new Map(this.texts.map((one, index) => [one, index]));
+    this.#indices ??= new Map(this.texts.map((text, index) => [text, index]));
     return this.#indices.get(text);
   }
 
@@ -68,8 +68,8 @@ export class TextTable {
   templateOf(index: number): number {
     if (this.#templates === undefined) {
       const masked = this.masked(maskDigits);
-      const indices = new Map(masked.map((one, at) => [one, at]));
-      this.#templates = masked.map((one) => indices.get(one)!);
+      const indices = new Map(masked.map((maskedText, at) => [maskedText, at]));
+      this.#templates = masked.map((maskedText) => indices.get(maskedText)!);
     }
     return this.#templates[index];
   }

@@ -59,7 +59,7 @@ export function usableChargeC(sheet: CellDataSheet, conditions: CellConditions):
 /** The fraction discharged when the voltage, less the peak current times the resistance, reaches the cut-off. */
 function depthAtCutOff(
   { byVoltage, ohmsByDepth }: CellDataSheet,
-  { cutOff = byVoltage[0]![0], peakA }: CellConditions,
+  { cutOff = byVoltage[0][0], peakA }: CellConditions,
 ): number {
   if (ohmsByDepth === undefined || peakA === undefined) return interpolate(byVoltage, cutOff);
   // The voltage only falls and the resistance only rises, so there is one crossing.
@@ -75,7 +75,8 @@ function depthAtCutOff(
 function interpolate(curve: Curve, at: number): number {
   const above = curve.findIndex(([point]) => point >= at);
   if (above <= 0) return curve.at(above)![1];
-  const [[low, lowValue], [high, highValue]] = [curve[above - 1]!, curve[above]!];
+  const [low, lowValue] = curve[above - 1];
+  const [high, highValue] = curve[above];
   return lowValue + ((highValue - lowValue) * (at - low)) / (high - low);
 }
 
@@ -163,7 +164,8 @@ function buildCell(
 
 /** Settings common to all cells. They have no defaults, so results can report what the scenario left unspecified. */
 function describeConditions({ byTemperature, byVoltage }: CellDataSheet) {
-  const [lowestC, highestC] = [byTemperature?.[0]?.[0], byTemperature?.at(-1)?.[0]];
+  const lowestC = byTemperature?.[0]?.[0];
+  const highestC = byTemperature?.at(-1)?.[0];
   return describe({
     temperature: quantity("temperature", {
       minimum: lowestC ?? ROOM_TEMPERATURE,
@@ -178,7 +180,7 @@ function describeConditions({ byTemperature, byVoltage }: CellDataSheet) {
     }),
     cutOff: quantity("voltage", {
       exclusiveMinimum: 0,
-      doc: `Cut-off (brown-out) voltage of the node. Default: minimumV of the board, if known. Below ${byVoltage[0]![0]} V the battery is fully discharged.`,
+      doc: `Cut-off (brown-out) voltage of the node. Default: minimumV of the board, if known. Below ${byVoltage[0][0]} V the battery is fully discharged.`,
       optional: true,
     }),
   });

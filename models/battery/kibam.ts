@@ -159,7 +159,8 @@ export function createKibam(
  * The result is within a few ulps of the root and satisfies f ≤ 0.
  */
 function findRoot(f: (x: number) => number, slope: (x: number) => number, low: number, high: number): number {
-  let [near, far] = [low, high];
+  let near = low;
+  let far = high;
   let x = low;
   for (let step = 0; step < MAXIMUM_STEPS; step++) {
     const value = f(x);

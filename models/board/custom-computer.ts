@@ -28,7 +28,7 @@ export function nearestComputerByBandwidth(bandwidth: number): ComputerName {
     return Math.max(speedRatio, 1 / speedRatio);
   };
   const names = Object.keys(computers) as ComputerName[];
-  return names.reduce((best, one) => (distance(one) < distance(best) ? one : best));
+  return names.reduce((best, name) => (distance(name) < distance(best) ? name : best));
 }
 
 const effectiveBytesPerS = (bandwidth: number): number => (BANDWIDTH_EFFICIENCY * bandwidth) / BITS_PER_BYTE;

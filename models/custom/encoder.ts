@@ -4,7 +4,6 @@ import type { Codeword, Encoder } from "../base/encoder.ts";
 import type { Parameters, Values } from "../base/parameters.ts";
 import { type EncoderContext, requireReadings } from "../encoder/encoder-model.ts";
 import { createDraws, type Draws } from "./sensor.ts";
-import type { BySettings, OwnPart, WithSettings } from "./validation.ts";
 import * as is from "./validation.ts";
 
 export interface EncoderFigures {
@@ -16,8 +15,8 @@ export interface EncoderFigures {
   readonly work: { readonly operations: number; readonly bytes: number };
 }
 
-export type EncoderDefinition<G extends Parameters> = WithSettings<G> &
-  BySettings<EncoderFigures, G> & {
+export type EncoderDefinition<G extends Parameters> = is.WithSettings<G> &
+  is.BySettings<EncoderFigures, G> & {
     /** Creates the mapping from a value to a ternary vector. All nodes share it and its random draws. */
     codebook(draws: Draws, settings: Values<G>): (value: number) => ArrayLike<number>;
   };
@@ -28,7 +27,7 @@ export type EncoderDefinition<G extends Parameters> = WithSettings<G> &
  */
 export function defineEncoder<const G extends Parameters = Record<never, never>>(
   definition: EncoderDefinition<G>,
-): OwnPart<"encoder"> {
+): is.OwnPart<"encoder"> {
   const fixed = { codebook: is.callback("codebook({ random }, settings) { return (value) => [1, -1, …]; }") };
   const isRange = (ends: number[]) => Array.isArray(ends) && ends.every(Number.isFinite) && ends[0] < ends[1];
   const varying = {
@@ -61,7 +60,7 @@ function createCodebookEncoder(codewords: readonly Codeword[], { range, levels, 
   const levelWidth = (high - low) / (levels - 1);
   /** On ties, returns the middle level. */
   const nearestLevel = (components: Int8Array) => {
-    const distances = codewords.map((one) => cosineDistance(one.components, components));
+    const distances = codewords.map((codeword) => cosineDistance(codeword.components, components));
     const minDistance = Math.min(...distances);
     const nearest = distances.flatMap((distance, level) => (distance === minDistance ? [level] : []));
     return nearest[nearest.length >> 1];

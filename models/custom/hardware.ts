@@ -6,7 +6,6 @@ import { type Curve, defineCell, defineRechargeableCell } from "../battery/cell-
 import type { Board, RadioFigures } from "../board/board.ts";
 import { boardCatalogue } from "../board/catalogue.ts";
 import { withCurrents } from "../board/custom-board.ts";
-import type { BySettings, ModelDescription, OwnPart, Rule, Rules, WithSettings } from "./validation.ts";
 import * as is from "./validation.ts";
 
 type DeepPartial<T> = T extends readonly unknown[] ? T : { readonly [M in keyof T]?: DeepPartial<T[M]> };
@@ -15,7 +14,7 @@ type PlainObject = { readonly [member: string]: unknown };
 /**
  * A board defined by its differences from a built-in one. Currents are those of the whole board; changing `sleepA` shifts all the others.
  */
-export interface BoardDefinition extends ModelDescription, DeepPartial<Omit<Board, keyof ModelDescription>> {
+export interface BoardDefinition extends is.ModelDescription, DeepPartial<Omit<Board, keyof is.ModelDescription>> {
   /** A name from `resonance list boards`. */
   readonly like: string;
 }
@@ -24,8 +23,8 @@ const isPlainObject = (value: unknown): value is PlainObject =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
 /** Derives validation rules from a built-in board: every figure is optional and has the same type. */
-function deriveRules(builtIn: object): Rules {
-  const ruleOf = (name: string, value: unknown): Rule => {
+function deriveRules(builtIn: object): is.Rules {
+  const ruleOf = (name: string, value: unknown): is.Rule => {
     if (isPlainObject(value)) return is.group(deriveRules(value));
     if (Array.isArray(value)) return is.curve("[dBm, A]", is.POSITIVE);
     if (name === "chip") return is.rule("SX1262 or SX1276", (chip) => chip === "SX1262" || chip === "SX1276");
@@ -40,7 +39,7 @@ function deepMerge(builtIn: unknown, custom: unknown): unknown {
   if (!isPlainObject(builtIn) || !isPlainObject(custom)) return custom ?? builtIn;
   return {
     ...builtIn,
-    ...Object.fromEntries(Object.entries(custom).map(([name, one]) => [name, deepMerge(builtIn[name], one)])),
+    ...Object.fromEntries(Object.entries(custom).map(([name, override]) => [name, deepMerge(builtIn[name], override)])),
   };
 }
 
@@ -48,7 +47,7 @@ function deepMerge(builtIn: unknown, custom: unknown): unknown {
  * Defines a custom board, to be a file's default export.
  * @throws Error if a figure is invalid
  */
-export function defineBoard(definition: BoardDefinition): OwnPart<"board"> {
+export function defineBoard(definition: BoardDefinition): is.OwnPart<"board"> {
   const names = Object.keys(boardCatalogue);
   const isKnown = is.rule(`one of ${names.join(", ")}`, (name) => names.includes(name));
   const problem = isKnown(definition?.like, "like");
@@ -60,7 +59,7 @@ export function defineBoard(definition: BoardDefinition): OwnPart<"board"> {
   const base = withCurrents(builtIn, { sleep: custom.sleepA });
   const source = `${part.source}; all else as ${builtIn.name}`;
   const board = deepMerge(base, { name: custom.summary, ...custom, source, ownKind: part.ownKind }) as Board &
-    OwnPart<"board">;
+    is.OwnPart<"board">;
   const aboveSleep = is.rule(
     `more than sleepA, ${board.sleepA}: all currents are for the whole board`,
     (a) => a > board.sleepA,
@@ -75,7 +74,7 @@ export function defineBoard(definition: BoardDefinition): OwnPart<"board"> {
 }
 
 /** A battery defined by its data sheet. Curves are piecewise linear, ascending in voltage or temperature. */
-export interface BatteryDefinition extends ModelDescription {
+export interface BatteryDefinition extends is.ModelDescription {
   /** At room temperature and a light load. */
   readonly capacityMah: number;
   /** `[V, share]`: fraction of the capacity discharged at each terminal voltage. */
@@ -93,7 +92,7 @@ export interface BatteryDefinition extends ModelDescription {
  * Defines a custom battery, to be a file's default export.
  * @throws Error if a figure is invalid
  */
-export function defineBattery(definition: BatteryDefinition): OwnPart<"battery"> {
+export function defineBattery(definition: BatteryDefinition): is.OwnPart<"battery"> {
   const fixed = {
     capacityMah: is.POSITIVE,
     byVoltage: is.curve("[V, share]", is.between(0, 1)),
@@ -135,7 +134,7 @@ export interface AcceleratorFigures {
   readonly sleepW: number;
 }
 
-export type AcceleratorDefinition<G extends Parameters> = WithSettings<G> & BySettings<AcceleratorFigures, G>;
+export type AcceleratorDefinition<G extends Parameters> = is.WithSettings<G> & is.BySettings<AcceleratorFigures, G>;
 
 /**
  * Defines a custom accelerator, to be a file's default export.
@@ -143,7 +142,7 @@ export type AcceleratorDefinition<G extends Parameters> = WithSettings<G> & BySe
  */
 export function defineAccelerator<const G extends Parameters = Record<never, never>>(
   definition: AcceleratorDefinition<G>,
-): OwnPart<"accelerator"> {
+): is.OwnPart<"accelerator"> {
   const rate = is.between(1, 1e18);
 
   const varying = {

@@ -4,7 +4,6 @@ import { deriveKey, normal, uniform } from "../base/random.ts";
 import { ListedTrack, type Refuse, WAYPOINTS_MAX } from "../mobility/listed-track.ts";
 import { type Mobility, type MobilityContext, SHARE_PARAMETER, type Waypoint } from "../mobility/track.ts";
 import type { Area, Position } from "../placement/placement.ts";
-import type { OwnPart, WithSettings } from "./validation.ts";
 import * as is from "./validation.ts";
 
 /** The node to move. Its draws depend only on the seed and its name. */
@@ -20,7 +19,7 @@ export interface MovingNode {
   normal(): number;
 }
 
-export interface MobilityDefinition<G extends Parameters> extends WithSettings<G> {
+export interface MobilityDefinition<G extends Parameters> extends is.WithSettings<G> {
   /** Gives positions in m in time order, with straight lines between them. They need not end. A node without any stands. */
   waypoints(node: MovingNode, settings: Values<G>): Iterable<Waypoint>;
 }
@@ -34,7 +33,7 @@ const ITERABLE = is.rule("a list or generator of { atUs, x, y }", (value) => Sym
  */
 export function defineMobility<const G extends Parameters = Record<never, never>>(
   definition: MobilityDefinition<G>,
-): OwnPart<"mobility"> {
+): is.OwnPart<"mobility"> {
   const fixed = { waypoints: is.callback("*waypoints({ position, random }, settings) { yield { atUs, x, y }; }") };
   const { part, check } = is.validateDefinition("mobility", definition, { fixed, shared: { share: SHARE_PARAMETER } });
   const build = (settings: Values<G>, { area, durationUs }: MobilityContext): Mobility => {

@@ -7,7 +7,6 @@ import { arrivalParameters, arrivalTimes } from "../sensor/arrival-times.ts";
 import { seriesSpan } from "../sensor/periodic-times.ts";
 import type { Sensor } from "../sensor/sensor.ts";
 import { vibrationParameters } from "../sensor/vibration.ts";
-import type { OwnPart, WithSettings } from "./validation.ts";
 import * as is from "./validation.ts";
 
 /** A seeded random number generator. */
@@ -24,7 +23,7 @@ export function createDraws(key: RngKey): Draws {
   return { random, normal: () => normalFromUniforms(random(), random()) };
 }
 
-export interface SensorDefinition<G extends Parameters> extends WithSettings<G> {
+export interface SensorDefinition<G extends Parameters> extends is.WithSettings<G> {
   /** Creates one node's sensor: a function that is called once per sample, in time order, and may keep state. */
   node(
     node: Draws & { readonly name: string; readonly index: number },
@@ -38,7 +37,7 @@ export interface SensorDefinition<G extends Parameters> extends WithSettings<G> 
  */
 export function defineSensor<const G extends Parameters = Record<never, never>>(
   definition: SensorDefinition<G>,
-): OwnPart<"sensor"> {
+): is.OwnPart<"sensor"> {
   const fixed = { node: is.callback("node({ random }, settings) { return (timeUs) => value; }") };
   // A sensor's own setting of one of these names keeps its meaning.
   const arrivals = Object.entries(arrivalParameters).filter(([name]) => !(name in (definition?.parameters ?? {})));

@@ -3,7 +3,6 @@ import type { Parameters, Values } from "../base/parameters.ts";
 import { centredGateways, type Placement, type PlacementContext, type Position } from "../placement/placement.ts";
 import { EdgeCollection } from "../topology/graph.ts";
 import type { Graph, TopologyContext } from "../topology/topology.ts";
-import type { OwnPart, WithSettings } from "./validation.ts";
 import * as is from "./validation.ts";
 
 /** The nodes to link or place. */
@@ -14,7 +13,7 @@ export interface Site {
   random(): number;
 }
 
-export interface TopologyDefinition<G extends Parameters> extends WithSettings<G> {
+export interface TopologyDefinition<G extends Parameters> extends is.WithSettings<G> {
   /** Returns pairs of indices into `names`, where gateways come last. Links are bidirectional; duplicates are ignored. */
   links(site: Site, settings: Values<G>): readonly (readonly [number, number])[];
 }
@@ -25,7 +24,7 @@ export interface TopologyDefinition<G extends Parameters> extends WithSettings<G
  */
 export function defineTopology<const G extends Parameters = Record<never, never>>(
   definition: TopologyDefinition<G>,
-): OwnPart<"topology"> {
+): is.OwnPart<"topology"> {
   const fixed = { links: is.callback("links({ count, random }, settings) { return [[0, 1], …]; }") };
   const { part, check } = is.validateDefinition("topology", definition, { fixed, shared: {} });
   const build = (settings: Values<G>, { order: count, names, random }: TopologyContext): Graph => {
@@ -37,7 +36,7 @@ export function defineTopology<const G extends Parameters = Record<never, never>
   return Object.assign(part, { build });
 }
 
-export interface PlacementDefinition<G extends Parameters> extends WithSettings<G> {
+export interface PlacementDefinition<G extends Parameters> extends is.WithSettings<G> {
   /** Returns a position in m for each node and gateway. If omitted, gateways are centred among the nodes. */
   place(
     site: Site & { readonly gateways: number },
@@ -51,7 +50,7 @@ export interface PlacementDefinition<G extends Parameters> extends WithSettings<
  */
 export function definePlacement<const G extends Parameters = Record<never, never>>(
   definition: PlacementDefinition<G>,
-): OwnPart<"placement"> {
+): is.OwnPart<"placement"> {
   const fixed = { place: is.callback("place({ count, random }, settings) { return { nodes: [{ x, y }, …] }; }") };
   const { part, check } = is.validateDefinition("placement", definition, { fixed, shared: {} });
   const metres = is.between(-1e8, 1e8, " m");

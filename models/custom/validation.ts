@@ -65,7 +65,7 @@ export function group(rules: Rules): Rule {
     const unknown = Object.keys(value as object).find((name) => !Object.hasOwn(rules, name));
     if (unknown !== undefined) return `${inner(unknown)} is unknown; the members are ${memberNames}`;
     const object = value as { readonly [name: string]: unknown };
-    return Object.entries(rules).flatMap(([name, one]) => one(object[name], inner(name)) ?? [])[0];
+    return Object.entries(rules).flatMap(([name, rule]) => rule(object[name], inner(name)) ?? [])[0];
   };
 }
 
@@ -73,7 +73,7 @@ export function group(rules: Rules): Rule {
 export function list(itemRule: Rule, what: string, length?: number): Rule {
   const isList = rule(what, (value: []) => Array.isArray(value) && value.length === (length ?? (value.length || 1)));
   return (value, member) =>
-    isList(value, member) ?? Array.from(value as [], (one, i) => itemRule(one, `${member}[${i}]`)).find(Boolean);
+    isList(value, member) ?? Array.from(value as [], (item, i) => itemRule(item, `${member}[${i}]`)).find(Boolean);
 }
 
 /** Rule for the points of a curve, ascending in the first coordinate. */
@@ -83,7 +83,7 @@ export function curve(point: string, second: Rule): Rule {
   return (value, member) =>
     points(value, member) ??
     rising(value, member) ??
-    (value as number[][]).map(([, one], i) => second(one, `${member}[${i}][1]`)).find(Boolean);
+    (value as number[][]).map(([, entry], i) => second(entry, `${member}[${i}][1]`)).find(Boolean);
 }
 
 /** Validation rules for one kind of model. */
@@ -106,14 +106,14 @@ export function validateDefinition<F extends string>(
 ) {
   const { fixed, varying = {}, shared } = members;
   const { stack } = new Error();
-  const check = <T>(one: Rule, value: T, member: string): T => {
-    const problem = one(value, member);
+  const check = <T>(rule: Rule, value: T, member: string): T => {
+    const problem = rule(value, member);
     if (problem !== undefined) throw Object.assign(new Error(problem), { stack });
     return value;
   };
-  const deferredRules = Object.entries(varying).map(([name, one]): [string, Rule] => [
+  const deferredRules = Object.entries(varying).map(([name, rule]): [string, Rule] => [
     name,
-    (value, member) => (typeof value === "function" ? undefined : one(value, member)),
+    (value, member) => (typeof value === "function" ? undefined : rule(value, member)),
   ]);
   const reservedNames = Object.keys(shared ?? {});
   const isFree = (custom: object) => reservedNames.every((name) => !Object.hasOwn(custom ?? {}, name));
@@ -123,9 +123,9 @@ export function validateDefinition<F extends string>(
   const { summary, source = "own definition" } = definition;
   const figuresAt = <Figures>(settings: object) =>
     Object.fromEntries(
-      Object.entries(varying).map(([name, one]) => {
+      Object.entries(varying).map(([name, rule]) => {
         const value: unknown = definition[name as keyof typeof definition];
-        return [name, check(one, typeof value === "function" ? value(settings) : value, name)];
+        return [name, check(rule, typeof value === "function" ? value(settings) : value, name)];
       }),
     ) as Figures;
   return { part: { ownKind, summary, source, parameters: { ...definition.parameters, ...shared } }, check, figuresAt };

@@ -27,7 +27,8 @@ export function project(inputs: readonly CostedVector[], dimensions: number | un
   return inputs.map(({ vector, work }) => {
     if (lastProjections.get(vector)?.vector.length !== dimensions) {
       matrix ??= new TernaryMatrix(randomTrits(KEY, dimensions * vector.length), dimensions, vector.length);
-      const [output, counter] = [new Int32Array(dimensions), new WorkCounter()];
+      const output = new Int32Array(dimensions);
+      const counter = new WorkCounter();
       // Integer sums are exact in any order.
       multiplyTernary(matrix, quantiseToInt8(vector), output, counter);
       lastProjections.set(vector, {

@@ -126,7 +126,10 @@ function componentsKey({ buffer, byteOffset, byteLength }: Int8Array | Float32Ar
 
 /** The mean cost of encoding and comparing these texts; `undefined` for none. */
 function meanWork(works: readonly Work[], texts: Iterable<number>, comparison: Work): Work | undefined {
-  let [count, operations, bytes, modelBytes] = [0, 0, 0, 0];
+  let count = 0;
+  let operations = 0;
+  let bytes = 0;
+  let modelBytes = 0;
   for (const text of texts) {
     const work = works[text];
     count++;

@@ -14,8 +14,10 @@ export function textDistances(encoder: Encoder, texts: readonly string[]): Float
   const byWording = new Map(scanned.map((text) => [texts[text].replace(/\d+/g, "#"), text]));
   const compared = evenSample(byWording.size > 1 ? [...byWording.values()] : scanned, COMPARED_MAX);
   const codewords = compared.map((text) => encoder.encode(text, 0));
-  const distances = codewords.flatMap((one, at) => codewords.slice(0, at).map((other) => encoder.distance(one, other)));
-  return Float64Array.from(distances.filter((one) => one > 0)).sort();
+  const distances = codewords.flatMap((codeword, at) =>
+    codewords.slice(0, at).map((other) => encoder.distance(codeword, other)),
+  );
+  return Float64Array.from(distances.filter((distance) => distance > 0)).sort();
 }
 
 function evenSample(all: readonly number[], most: number): readonly number[] {

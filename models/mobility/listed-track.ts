@@ -26,7 +26,8 @@ export class ListedTrack implements Track {
       refuse(`(${x}, ${y}) at ${atUs / US_PER_S} s`, `metres up to ${COORDINATE_MAX_M}, and a time since the start`);
     if (atUs < last.atUs)
       refuse(`${atUs / US_PER_S} s after ${last.atUs / US_PER_S} s`, "ascending times for each node", "sort by time");
-    const [lengthM, legS] = [distanceM(last, point), (atUs - last.atUs) / US_PER_S];
+    const lengthM = distanceM(last, point);
+    const legS = (atUs - last.atUs) / US_PER_S;
     if (lengthM > SPEED_MAX_MPS * legS + ROUNDING_M)
       refuse(
         `a move of ${Number(lengthM.toPrecision(4))} m in ${legS} s`,

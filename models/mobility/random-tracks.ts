@@ -35,7 +35,8 @@ const diagonalM = ({ left, right, bottom, top }: Area): number =>
 /** @throws SettingError if the area leaves no room to move */
 function resolveArea(values: Values<typeof commonParameters>, placed: Area, speedMps: number): Area {
   const { width = placed.right - placed.left, height = placed.top - placed.bottom } = values;
-  const [x, y] = [(placed.left + placed.right) / 2, (placed.bottom + placed.top) / 2];
+  const x = (placed.left + placed.right) / 2;
+  const y = (placed.bottom + placed.top) / 2;
   const area = { left: x - width / 2, right: x + width / 2, bottom: y - height / 2, top: y + height / 2 };
   if (diagonalM(area) > (speedMps * LEG_MIN_US) / US_PER_S) return area;
   throw new SettingError({
@@ -97,7 +98,8 @@ function* randomWaypoints(
   });
   const meanUsPerM = US_PER_S * (lowMps === highMps ? 1 / lowMps : ln(highMps / lowMps) / (highMps - lowMps));
   // An instant falls into a pause or a leg in proportion to its duration; rejection sampling applies that weight.
-  let [from, to] = [drawPoint(), drawPoint()];
+  let from = drawPoint();
+  let to = drawPoint();
   let intoUs = 0;
   for (; ; [from, to] = [drawPoint(), drawPoint()]) {
     intoUs = draw() * (pauseUs + diagonalM(area) * meanUsPerM);
@@ -184,7 +186,8 @@ function* markovWaypoints(
 ): Generator<Waypoint> {
   const meanDirection = TWO_PI * uniform(deriveKey(key, "direction"), 0);
   const innovation = Math.sqrt(1 - alpha * alpha);
-  let [speedScore, directionScore] = [normal(key, 0), normal(key, 1)];
+  let speedScore = normal(key, 0);
+  let directionScore = normal(key, 1);
   let { x, y } = position;
   for (let step = 0; ; step++) {
     // The walk is unbounded; folding it into the area reflects it.

@@ -45,7 +45,7 @@ export class TrackFile {
   /** Records a diagnostic once, under the file's name. */
   warn(diagnostic: Diagnostic): void {
     const text = `${this.path}: ${diagnostic.text}`;
-    if (this.diagnostics.some((one) => one.text === text)) return;
+    if (this.diagnostics.some((diagnostic) => diagnostic.text === text)) return;
     this.diagnostics.push({ ...diagnostic, values: { ...diagnostic.values, file: this.path }, text });
   }
 

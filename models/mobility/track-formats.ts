@@ -40,7 +40,7 @@ export function readTracks(text: string, file: TrackFile, importer?: TrackImport
     readBonnMotion(lines, file);
   }
   if (file.rows.length === 0) file.refuse("no waypoint", "at least one position with a time");
-  const commented = lines.flatMap((one, at) => (COMMENTED_ROW.test(one) ? { line: at + 1 } : []));
+  const commented = lines.flatMap((line, at) => (COMMENTED_ROW.test(line) ? { line: at + 1 } : []));
   for (const note of skippedNotes("Left out as comments, although they look like waypoints", commented))
     file.warn(diagnose("rows-skipped", note));
   if (file.unit === undefined && looksLikeDegrees(file.rows)) {
@@ -113,7 +113,9 @@ function readNs2(lines: readonly string[], file: TrackFile): void {
     const line = written.replace(/\s+/g, " ");
     const start = NS2_START.exec(line);
     if (start !== null) {
-      const [node, axis, valueM] = [Number(start[1]), start[2], readNumber(start[3], file)];
+      const node = Number(start[1]);
+      const axis = start[2];
+      const valueM = readNumber(start[3], file);
       if (nodes.get(node)?.leg) file.refuse(`set ${axis}_ after a setdest`, "the start first", "move this line up");
       if (axis === "Z" && valueM !== 0) file.warn(diagnose("track-heights", NO_HEIGHTS));
       nodes.set(node, { ...nodes.get(node), line: file.line, [axis]: valueM });

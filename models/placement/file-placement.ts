@@ -77,8 +77,13 @@ export function readPlacedSite(
 ): { readonly positions: ReadonlyMap<string, Position>; readonly floorHeightM: number | undefined } {
   const places = parseValidPositions(text, path);
   const floors = places[0].floor === undefined ? undefined : heightsOnFloors(places, floorHeightM);
-  const positions = toPositions(floors ? places.map((one, i) => ({ ...one, heightM: floors.heightsM[i] })) : places);
-  return { positions: new Map(positions.map((one, i) => [places[i].name, one])), floorHeightM: floors?.floorHeightM };
+  const positions = toPositions(
+    floors ? places.map((place, i) => ({ ...place, heightM: floors.heightsM[i] })) : places,
+  );
+  return {
+    positions: new Map(positions.map((position, i) => [places[i].name, position])),
+    floorHeightM: floors?.floorHeightM,
+  };
 }
 
 function parseValidPositions(text: string, path: string): readonly NamedPosition[] {
@@ -106,7 +111,7 @@ function toPositions(positions: readonly NamedPosition[]): readonly Position[] {
   const projected = projectToPlane(positions);
   if (heights.length === 0) return projected;
   const medianHeightM = highMedianOf(heights);
-  return projected.map((position, i) => ({ ...position, z: positions[i]!.heightM ?? medianHeightM }));
+  return projected.map((position, i) => ({ ...position, z: positions[i].heightM ?? medianHeightM }));
 }
 
 /** The earth's mean radius, m (H. Moritz, Geodetic Reference System 1980). */
@@ -150,16 +155,16 @@ function checkCoordinates(positions: readonly NamedPosition[], path: string): vo
 function checkOutliers(positions: readonly NamedPosition[], path: string): void {
   const origin = { x: 0, y: 0 };
   const distances = projectToPlane(positions).map((position) => distanceM(position, origin));
-  if (!positions[0]!.isGeographic || positions.length < 3) return;
-  const p90DistanceM = distances.toSorted((a, b) => a - b)[Math.floor(0.9 * (positions.length - 1))]!;
+  if (!positions[0].isGeographic || positions.length < 3) return;
+  const p90DistanceM = distances.toSorted((a, b) => a - b)[Math.floor(0.9 * (positions.length - 1))];
   const outlierIndex = distances.findIndex(
     (distance) => distance > OUTLIER_DISTANCE_M && distance > OUTLIER_FACTOR * p90DistanceM,
   );
   if (outlierIndex < 0) return;
-  const { name, where, x, y } = positions[outlierIndex]!;
+  const { name, where, x, y } = positions[outlierIndex];
   throw new SettingError({
     path: "path",
-    found: `${quoted(name)} ${Math.round(distances[outlierIndex]! / 1000)} km from the others (${path}, ${where})`,
+    found: `${quoted(name)} ${Math.round(distances[outlierIndex] / 1000)} km from the others (${path}, ${where})`,
     expected: "nodes of one network",
     hint:
       x === 0 && y === 0

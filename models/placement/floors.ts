@@ -6,8 +6,10 @@ import type { Position } from "./placement.ts";
 
 /** 3GPP TR 38.901 puts indoor terminals 3 m apart by floor (as in the QuaDRiGa channel model). */
 export const DEFAULT_FLOOR_HEIGHT_M = 3;
-/** A node stays this far below the next floor, and a height this near a floor's level is on that floor: 9.6 ÷ 3.2 is just below 3. */
-const [CEILING_GAP_M, ROUNDING_M] = [0.01, 1e-6];
+/** A node stays this far below the next floor. */
+const CEILING_GAP_M = 0.01;
+/** A height this near a floor's level is on that floor: 9.6 ÷ 3.2 is just below 3. */
+const ROUNDING_M = 1e-6;
 /** Heights that rise by less from floor to floor are measured from each floor. Our choice: no storey is lower. */
 const LOWEST_STOREY_M = 2;
 
@@ -30,9 +32,9 @@ export function heightsOnFloors(
   const aboveFloorM = places.map(({ heightM, floor }) =>
     heightM === undefined ? undefined : heightM - floor! * riseM,
   );
-  const known = aboveFloorM.filter((one) => one !== undefined);
+  const known = aboveFloorM.filter((heightM) => heightM !== undefined);
   const usualM = known.length === 0 ? 0 : highMedianOf(known);
-  const isFromFloor = known.every((one) => one > -ROUNDING_M && one < storeyM);
+  const isFromFloor = known.every((heightM) => heightM > -ROUNDING_M && heightM < storeyM);
   const datumM = isFromFloor ? 0 : usualM - storeyM / 2;
   const heightsM = places.map(({ floor }, i) => {
     const withinM = Math.max(0, Math.min(storeyM - CEILING_GAP_M, (aboveFloorM[i] ?? usualM) - datumM));
@@ -49,7 +51,8 @@ function risePerFloorM(places: readonly MeshPosition[]): number {
   );
   const floors = [...byFloor.keys()].sort((a, b) => a - b);
   if (floors.length < 2) return 0;
-  const [low, high] = [floors[0], floors.at(-1)!];
+  const low = floors[0];
+  const high = floors.at(-1)!;
   const heightOf = (floor: number) => highMedianOf(byFloor.get(floor)!.map(({ heightM }) => heightM!));
   const riseM = Math.round((100 * (heightOf(high) - heightOf(low))) / (high - low)) / 100;
   return riseM < LOWEST_STOREY_M ? 0 : riseM;

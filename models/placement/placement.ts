@@ -59,7 +59,8 @@ const APART_M = 1;
  */
 export function centredGateways(nodes: readonly Position[], gateways: number): readonly Position[] {
   const { left, right, bottom, top } = boundingBox(nodes);
-  const [widthM, depthM] = [right - left, top - bottom];
+  const widthM = right - left;
+  const depthM = top - bottom;
   const heights = nodes.some(({ z }) => z !== undefined) && boundingBox(nodes.map(({ z = 0 }) => ({ x: z, y: 0 })));
   if (Math.max(widthM, depthM) < APART_M) {
     // The nodes stand above each other, as in a shaft, or on one spot.

@@ -4,8 +4,13 @@ import { cos, PI, sin, TWO_PI } from "../base/maths.ts";
 import { choice, defineModel, describe, integer, type Quantity, quantity } from "../base/parameters.ts";
 import { SettingError } from "../base/setting-error.ts";
 import { file } from "./file-placement.ts";
-import type { Placement, PlacementContext, Position } from "./placement.ts";
-import { centredGateways, gatewaysForLattice } from "./placement.ts";
+import {
+  centredGateways,
+  gatewaysForLattice,
+  type Placement,
+  type PlacementContext,
+  type Position,
+} from "./placement.ts";
 
 // Nodes on a square grid, filled row by row.
 

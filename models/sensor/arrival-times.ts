@@ -77,7 +77,8 @@ const STORED_EVERY = 32;
 export function renewalTimes(gapUs: (k: number) => number, span: SeriesSpan): ArrivalTimes {
   const { durationUs, bootUs = span.phaseUs, clockRate = 1 } = span;
   // The process runs in local time, so that rounding to whole µs does not swallow the drift of short gaps.
-  const [endUs, shortestUs] = [toLocalUs(durationUs, clockRate), shortestGapUs(clockRate)];
+  const endUs = toLocalUs(durationUs, clockRate);
+  const shortestUs = shortestGapUs(clockRate);
   const stepUs = (k: number) => Math.max(shortestUs, Math.round(gapUs(k)));
   const storedUs: number[] = [];
   let count = 0;
@@ -86,7 +87,8 @@ export function renewalTimes(gapUs: (k: number) => number, span: SeriesSpan): Ar
     if (atUs >= endUs) break;
   }
   // Most reads are sequential, so the last instant is kept too.
-  let [last, lastUs] = [0, storedUs[0]];
+  let last = 0;
+  let lastUs = storedUs[0];
   const localUs = (ordinal: number) => {
     const block = Math.min(storedUs.length - 1, Math.floor(ordinal / STORED_EVERY));
     if (last > ordinal || last < block * STORED_EVERY) [last, lastUs] = [block * STORED_EVERY, storedUs[block]];
@@ -95,7 +97,8 @@ export function renewalTimes(gapUs: (k: number) => number, span: SeriesSpan): Ar
   };
   const countBefore = (timeUs: number) => {
     const atUs = toLocalUs(timeUs, clockRate);
-    let [low, high] = [0, storedUs.length];
+    let low = 0;
+    let high = storedUs.length;
     while (high - low > 1) {
       const middle = (low + high) >>> 1;
       if (storedUs[middle] < atUs) low = middle;

@@ -73,7 +73,7 @@ export function firstEndingAfter({ windows }: Episodes, timeUs: number): number 
   let high = windows.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if (windows[middle]![1] > timeUs) high = middle;
+    if (windows[middle][1] > timeUs) high = middle;
     else low = middle + 1;
   }
   return low;
@@ -82,7 +82,7 @@ export function firstEndingAfter({ windows }: Episodes, timeUs: number): number 
 /** Returns the index of the episode active at `timeUs`, or −1. */
 export function episodeAt(episodes: Episodes, timeUs: number): number {
   const next = firstEndingAfter(episodes, timeUs);
-  return next < episodes.windows.length && episodes.windows[next]![0] <= timeUs ? next : -1;
+  return next < episodes.windows.length && episodes.windows[next][0] <= timeUs ? next : -1;
 }
 
 /**

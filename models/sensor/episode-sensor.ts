@@ -6,8 +6,13 @@ import { SettingError } from "../base/setting-error.ts";
 import type { TimeWindow } from "../base/time-window.ts";
 import { clipWindows, mergeWindows } from "./alarm-windows.ts";
 import { type ArrivalTimes, arrivalParameters, arrivalTimes, isStrictlyPeriodic } from "./arrival-times.ts";
-import type { EpisodeProcess, Episodes } from "./episode-process.ts";
-import { drawEpisodes, firstEndingAfter, missedEpisodeWarnings } from "./episode-process.ts";
+import {
+  drawEpisodes,
+  type EpisodeProcess,
+  type Episodes,
+  firstEndingAfter,
+  missedEpisodeWarnings,
+} from "./episode-process.ts";
 import { periodicInstantsBefore, type SeriesSpan, seriesSpan } from "./periodic-times.ts";
 import { limitClockRate, toLocalUs, toSimulationUs } from "./sampling-clock.ts";
 import type { Sensor, SensorContext, SensorSeries, SensorSite } from "./sensor.ts";

@@ -23,7 +23,7 @@ export class Mt19937 {
     const words = this.#words;
     words[0] = seed;
     for (let i = 1; i < WORDS; i++) {
-      const previous = words[i - 1]!;
+      const previous = words[i - 1];
       words[i] = Math.imul(SEED_FACTOR, previous ^ (previous >>> 30)) + i;
     }
   }
@@ -31,7 +31,7 @@ export class Mt19937 {
   /** The next 32 bits as an unsigned integer (`genrand_int32`). */
   bits32(): number {
     if (this.#next === WORDS) this.#twist();
-    let y = this.#words[this.#next++]!;
+    let y = this.#words[this.#next++];
     y ^= y >>> 11;
     y ^= (y << 7) & TEMPER_B;
     y ^= (y << 15) & TEMPER_C;
@@ -49,8 +49,8 @@ export class Mt19937 {
   #twist(): void {
     const words = this.#words;
     for (let i = 0; i < WORDS; i++) {
-      const y = (words[i]! & UPPER_BIT) | (words[(i + 1) % WORDS]! & LOWER_BITS);
-      words[i] = words[(i + SHIFT) % WORDS]! ^ (y >>> 1) ^ (y & 1 ? TWIST : 0);
+      const y = (words[i] & UPPER_BIT) | (words[(i + 1) % WORDS] & LOWER_BITS);
+      words[i] = words[(i + SHIFT) % WORDS] ^ (y >>> 1) ^ (y & 1 ? TWIST : 0);
     }
     this.#next = 0;
   }

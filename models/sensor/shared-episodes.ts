@@ -29,11 +29,13 @@ export function drawNearbyEpisodes(
 ): LocatedEpisode[] {
   checkEpisodeCount(durationUs / (gapUs + lastsUs));
   // In units of the radius, a cell has area 1 and the node's disc π.
-  const [x, y] = [position.x / radiusM, position.y / radiusM];
+  const x = position.x / radiusM;
+  const y = position.y / radiusM;
   const cellGapUs = Math.PI * (gapUs + lastsUs);
   const seen: LocatedEpisode[] = [];
   for (let i = 0; i < 9; i++) {
-    const [cellX, cellY] = [Math.floor(x) + (i % 3) - 1, Math.floor(y) + Math.floor(i / 3) - 1];
+    const cellX = Math.floor(x) + (i % 3) - 1;
+    const cellY = Math.floor(y) + Math.floor(i / 3) - 1;
     const cell = `${cellX},${cellY}`;
     const [gapKey, xKey, yKey, lengthKey, sizeKey, signKey] = ["gap", "x", "y", "length", "magnitude", "sign"].map(
       (purpose) => deriveKey(deriveKey(sharedKey, cell), purpose),
@@ -41,7 +43,8 @@ export function drawNearbyEpisodes(
     for (let n = 0, startUs = 0; ; n++) {
       startUs += wholeUs(exponentialFromUniform(uniform(gapKey, n), cellGapUs));
       if (startUs >= durationUs) break;
-      const [dx, dy] = [cellX + uniform(xKey, n) - x, cellY + uniform(yKey, n) - y];
+      const dx = cellX + uniform(xKey, n) - x;
+      const dy = cellY + uniform(yKey, n) - y;
       if (dx * dx + dy * dy > 1) continue;
       const endUs = startUs + wholeUs(exponentialFromUniform(uniform(lengthKey, n), lastsUs));
       const size = low + (high - low) * uniform(sizeKey, n);

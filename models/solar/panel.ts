@@ -60,7 +60,8 @@ function quantile(rank: number, mean: number, maxClearness: number): number {
 
 /** Solves for the exponent of an exponential density on [0, 1] with this mean. */
 function exponentForMean(mean: number): number {
-  let [low, high] = [-700, 700];
+  let low = -700;
+  let high = 700;
   for (let step = 0; step < BISECTIONS; step++) {
     const middle = (low + high) / 2;
     if (meanForExponent(middle) < mean) low = middle;

@@ -26,7 +26,8 @@ export const complete = defineModel({
   build(_settings: Record<never, never>, { order }: TopologyContext): Graph {
     checkEdgeCount((order * (order - 1)) / 2, []);
     const edges = new EdgeCollection(order);
-    for (let one = 0; one < order; one++) for (let other = 0; other < one; other++) edges.addNew(one, other);
+    for (let vertex = 0; vertex < order; vertex++)
+      for (let other = 0; other < vertex; other++) edges.addNew(vertex, other);
     return edges.toGraph();
   },
 });

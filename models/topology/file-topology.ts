@@ -152,9 +152,11 @@ export function graphFromTable(
   vertexOf: VertexLookup,
   frameBytes?: number,
 ): MeasuredGraph {
-  const [edges, qualities] = [new EdgeCollection(order), new LinkQualities(order)];
+  const edges = new EdgeCollection(order);
+  const qualities = new LinkQualities(order);
   for (const { where, receiver: receiverName, heard, quality, ...details } of links) {
-    const [receiver, sender] = [vertexOf(receiverName, where), vertexOf(heard, where)];
+    const receiver = vertexOf(receiverName, where);
+    const sender = vertexOf(heard, where);
     qualities.kind = quality?.kind;
     if (quality === undefined) edges.add(receiver, sender);
     else qualities.add(receiver, sender, quality.value, details);

@@ -64,7 +64,8 @@ function radiusForMeanDegree(order: number, meanDegree: number): number {
       `use at most ${largest}, or give a radius`,
     );
   }
-  let [low, high] = [0, 1];
+  let low = 0;
+  let high = 1;
   for (let halving = 0; halving < BISECTION_STEPS; halving++) {
     const middle = (low + high) / 2;
     if (linkProbability(middle) * (order - 1) < meanDegree) low = middle;
@@ -103,7 +104,8 @@ function linkWithin({ x, y }: Points, radius: number): Graph {
       for (let c = Math.max(0, column(vertex) - 1); c <= Math.min(side - 1, column(vertex) + 1); c++) {
         for (const other of cells[r * side + c]) {
           if (other >= vertex) break; // a cell's vertices are sorted
-          const [dx, dy] = [x[vertex] - x[other], y[vertex] - y[other]];
+          const dx = x[vertex] - x[other];
+          const dy = y[vertex] - y[other];
           if (dx * dx + dy * dy <= radius * radius) edges.addNew(vertex, other);
         }
       }

@@ -78,7 +78,10 @@ function swapEnds({ edges, ends }: Links, random: () => number): void {
   for (let swap = 0; swap < SWAPS_PER_LINK * count; swap++) {
     const first = 2 * Math.floor(random() * count);
     const second = Math.floor(random() * ends.length);
-    const [a, b, c, d] = [ends[first], ends[first + 1], ends[second ^ 1], ends[second]];
+    const a = ends[first];
+    const b = ends[first + 1];
+    const c = ends[second ^ 1];
+    const d = ends[second];
     if (a === d || b === c || edges.has(a, d) || edges.has(c, b)) continue;
     edges.remove(a, b);
     edges.remove(c, d);

@@ -66,10 +66,12 @@ function formatNumbers({ value, low, high }: Measured, isPrecise: boolean): Meas
   const decimals = isPrecise
     ? decimalPlaces(size) + (isNarrow ? EXTRA_DECIMALS_MAX : 0)
     : thirdDigitPlace(0.999 * size);
-  const placeOf = (one: number) => (isPrecise || one === 0 ? decimals : Math.min(decimals, thirdDigitPlace(one)));
-  const print = (one: number) => fixed(one, Math.max(0, placeOf(one)));
-  const roundUp = (one: number) => roundOutward(0, one, placeOf(one))[1];
-  const [from, to] = [-roundUp(-low), roundUp(high)];
+  const placeOf = (figure: number) =>
+    isPrecise || figure === 0 ? decimals : Math.min(decimals, thirdDigitPlace(figure));
+  const print = (figure: number) => fixed(figure, Math.max(0, placeOf(figure)));
+  const roundUp = (figure: number) => roundOutward(0, figure, placeOf(figure))[1];
+  const from = -roundUp(-low);
+  const to = roundUp(high);
   const shown = Number(isPrecise ? value.toFixed(decimals) : value.toPrecision(DIGITS));
   const side = (length: number) => print(roundUp(length));
   // From the printed value, so that the sum is the printed end: a share never passes 100 %.

@@ -21,7 +21,7 @@ export function answerHtml({ tables, headline, method, warnings, validation }: A
   return html`<section class="answer" aria-labelledby="verdict"><h2 id="verdict">Result</h2>
 ${main === undefined ? "" : tableHtml(main)}
 <div class="verdict"><p class="headline">${keepUnitsTogether(headline.join(" "))}</p>
-<p class="confidence">${keepUnitsTogether(method)}</p>${renderBulletList(warnings.map((one) => `Warning: ${one}`))}${validationHtml(validation)}</div>
+<p class="confidence">${keepUnitsTogether(method)}</p>${renderBulletList(warnings.map((warning) => `Warning: ${warning}`))}${validationHtml(validation)}</div>
 </section>`;
 }
 
@@ -41,7 +41,7 @@ export function answerDetailsHtml({ tables, sections }: Answer): Html {
         ...table,
         markup: part(table.caption, tableHtml({ ...table, caption: "" }), table.isDetail),
       })),
-    ...sections.map((one) => ({ ...one, markup: part(one.title, sectionHtml(one), one.isDetail) })),
+    ...sections.map((section) => ({ ...section, markup: part(section.title, sectionHtml(section), section.isDetail) })),
   ].toSorted((a, b) => Number(a.isDetail ?? false) - Number(b.isDetail ?? false));
   return parts.length === 0 ? html`` : html`<section class="answer">${parts.map(({ markup }) => markup)}</section>`;
 }

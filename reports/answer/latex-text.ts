@@ -24,7 +24,7 @@ const REPLACEMENTS: { readonly [character: string]: string } = {
   "\u00a0": "~",
   "\u2009": "\\,",
   "\u202f": "\\,",
-  ...Object.fromEntries([..."#$%&_{}"].map((one) => [one, `\\${one}`])),
+  ...Object.fromEntries([..."#$%&_{}"].map((character) => [character, `\\${character}`])),
   ...Object.fromEntries(MATH.split(/\s+/).map((pair) => [pair[0], `$${pair.slice(1)}$`])),
 };
 
@@ -38,17 +38,17 @@ const IF_UNICODE = "\\ifdefined\\Umathcode";
 export function latexText(text: string): string {
   return printable(text)
     .normalize()
-    .replace(/[^A-Za-z0-9 ]/gu, (one) => REPLACEMENTS[one] ?? latexCharacter(one))
+    .replace(/[^A-Za-z0-9 ]/gu, (character) => REPLACEMENTS[character] ?? latexCharacter(character))
     .replace(/-(?=-)/g, "-{}"); // Keeps the hyphens of a flag from becoming a dash.
 }
 
-function latexCharacter(one: string): string {
-  if (NEEDS_T1.test(one)) return `{${IF_UNICODE}\\else\\fontencoding{T1}\\selectfont\\fi ${one}}`;
-  if (NATIVE.test(one)) return one;
-  if (/[⁰⁴-⁻]/u.test(one)) return `\\textsuperscript{${latexText(one.normalize("NFKC"))}}`;
-  if (/[₀-₋]/u.test(one)) return `\\textsubscript{${latexText(one.normalize("NFKC"))}}`;
-  const codePoint = one.codePointAt(0)!.toString(16).toUpperCase().padStart(4, "0");
-  return `{${IF_UNICODE} ${one}\\else[U+${codePoint}]\\fi}`;
+function latexCharacter(character: string): string {
+  if (NEEDS_T1.test(character)) return `{${IF_UNICODE}\\else\\fontencoding{T1}\\selectfont\\fi ${character}}`;
+  if (NATIVE.test(character)) return character;
+  if (/[⁰⁴-⁻]/u.test(character)) return `\\textsuperscript{${latexText(character.normalize("NFKC"))}}`;
+  if (/[₀-₋]/u.test(character)) return `\\textsubscript{${latexText(character.normalize("NFKC"))}}`;
+  const codePoint = character.codePointAt(0)!.toString(16).toUpperCase().padStart(4, "0");
+  return `{${IF_UNICODE} ${character}\\else[U+${codePoint}]\\fi}`;
 }
 
 /** A comment line that names the characters of escaped text that pdfLaTeX cannot set; none if there are none. */

@@ -22,8 +22,8 @@ export function answerLatex(answer: Answer): string {
       const notes = [...table.notes, ...(i === 0 ? [answer.method, answer.validation] : [])].filter(Boolean);
       return tableLatex(table, caption.map((part) => `${part}.`).join(" "), notes.join(" "));
     });
-  const comments = [...withImplied(answer).headline, ...answer.warnings.map((one) => `Warning: ${one}`)].map(
-    (one) => `% ${printable(one)}`,
+  const comments = [...withImplied(answer).headline, ...answer.warnings.map((warning) => `Warning: ${warning}`)].map(
+    (line) => `% ${printable(line)}`,
   );
   const head = ["% Needs \\usepackage{booktabs,graphicx}", ...substitutionComments(tables.join(""))];
   return `${[...head, ...comments, ...tables].join("\n")}\n`;
@@ -48,7 +48,7 @@ function tableLatex(table: Table, caption: string, notes: string): string {
   const linesOf = ({ label, cells }: Row) => {
     const values = cells.map((cell, i) => latexText(cellParts(cell, table, i)[0]));
     const intervals = cells.map((cell, i) => intervalLatex(cellParts(cell, table, i)[1]));
-    if (isStacked && intervals.some((one) => one !== ""))
+    if (isStacked && intervals.some((interval) => interval !== ""))
       return [row([latexText(label), ...values]), row(["", ...intervals])];
     return [row([latexText(label), ...values.map((value, i) => `${value} ${intervals[i]}`.trimEnd())])];
   };

@@ -64,10 +64,10 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
     const line = (label: string, text: (column: PrintedColumn) => string) =>
       block
         .reduce(
-          (left, one) => {
+          (left, column) => {
             // A shared head reaches into the space above the previous column.
-            const excess = Math.max(0, displayWidth(text(one)) - one.width);
-            return (left + gap).slice(0, left.length + gap.length - excess) + one.pad(text(one), one.width);
+            const excess = Math.max(0, displayWidth(text(column)) - column.width);
+            return (left + gap).slice(0, left.length + gap.length - excess) + column.pad(text(column), column.width);
           },
           padEnd(label, labelWidth),
         )
@@ -79,7 +79,7 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
         : []),
       ...[0, 1, 2]
         .map((index) => line(labelHead[index] ?? "", ({ head }) => head[index] ?? ""))
-        .filter((one) => one !== "")
+        .filter((part) => part !== "")
         .map(style.dim),
       ...groups.flatMap(({ heading, rows }) => [
         ...(heading === "" ? [] : proseLines(heading, "", width).map(style.bold)),
@@ -123,7 +123,10 @@ function printLabels(table: Table): Pick<Table, "groups"> & { readonly titles: r
   const { keyTitles, labelTitle = "", groups } = table;
   if (keyTitles === undefined) {
     const print = (row: Row): Row => ({ ...row, label: printable(row.label) });
-    return { titles: [printable(labelTitle)], groups: groups.map((one) => ({ ...one, rows: one.rows.map(print) })) };
+    return {
+      titles: [printable(labelTitle)],
+      groups: groups.map((group) => ({ ...group, rows: group.rows.map(print) })),
+    };
   }
   const rows = table.repeatsKeys ? groups.flatMap((group) => group.rows) : rowsWithoutRepeats(table);
   const isHeading =
@@ -161,7 +164,7 @@ function printColumn(column: Column, rows: readonly Row[], index: number, isPrec
   return { ...column, head, cells, pad: isText ? padEnd : padStart, width: Math.max(cellWidth, widest(head)) };
 }
 
-const widest = (texts: readonly string[]): number => texts.reduce((max, one) => Math.max(max, displayWidth(one)), 0);
+const widest = (texts: readonly string[]): number => texts.reduce((max, text) => Math.max(max, displayWidth(text)), 0);
 
 /** Pads the margins of texts such as "295 ±1", so that their values end below each other. */
 function alignValues(texts: readonly string[]): readonly string[] {
@@ -188,7 +191,7 @@ function printBars(rows: readonly Row[], index: number): PrintedColumn[] {
 }
 
 const roomBeside = (columns: readonly PrintedColumn[], gap: string, width: number): number =>
-  columns.reduce((rest, one) => rest - gap.length - one.width, width);
+  columns.reduce((rest, column) => rest - gap.length - column.width, width);
 
 /** Gives a column's unit a third line of its own. */
 function narrow(column: PrintedColumn): PrintedColumn {
@@ -200,7 +203,7 @@ function narrow(column: PrintedColumn): PrintedColumn {
 
 /** Narrow gaps are better than a second block. */
 function layOutBesideKeys(columns: readonly PrintedColumn[], labelWidth: number, width: number): Layout {
-  const gap = [GAP, " "].find((one) => roomBeside(columns, one, width) >= labelWidth) ?? GAP;
+  const gap = [GAP, " "].find((separator) => roomBeside(columns, separator, width) >= labelWidth) ?? GAP;
   return { blocks: splitIntoBlocks(columns, gap, width - labelWidth), gap, labelWidth };
 }
 
@@ -211,7 +214,7 @@ function wrapColumns(
   width: number,
 ): Layout {
   const roomWith = (gap: string): number => roomBeside(columns, gap, width);
-  const overlong = (gap: string): number => labelWidths.filter((one) => one > roomWith(gap)).length;
+  const overlong = (gap: string): number => labelWidths.filter((labelWidth) => labelWidth > roomWith(gap)).length;
   // Narrow gaps are better than a second line for most rows, or a second block.
   const isTight = (gap: string): boolean => roomWith(gap) < Math.min(LABEL_WIDTH_MIN, longestLabel);
   const savesLines = 2 * overlong(GAP) > labelWidths.length && 2 * overlong(" ") <= labelWidths.length;

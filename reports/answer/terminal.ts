@@ -24,7 +24,7 @@ export function answerText(
   const { width, style, prose } = resolveTerminal(options);
   const isShown = ({ isDetail }: { readonly isDetail?: true }) => isFull || isDetail !== true;
   const [main, ...others] = orderedTables(answer).filter(isShown);
-  const table = (one: Table) => tableLines(one, width, style, isFull);
+  const table = (table: Table) => tableLines(table, width, style, isFull);
   const title =
     answer.footer === undefined
       ? prose(titleLine(answer)).map(style.bold)
@@ -38,9 +38,9 @@ export function answerText(
   ];
   const remarks = [
     ...answer.sections
-      .filter((one) => isShown(one) && !holdsVerdicts(one))
+      .filter((section) => isShown(section) && !holdsVerdicts(section))
       .map((section) => sectionLines(section, width, style)),
-    answer.warnings.flatMap((one) => prose(`Warning: ${one}`)),
+    answer.warnings.flatMap((warning) => prose(`Warning: ${warning}`)),
   ];
   const figures = answer.figures.map(({ title, path }) => printable(`${title}: ${path}`));
   // A terminal shows the end of the output.
@@ -55,13 +55,13 @@ export function answerText(
     // The empty line after the last newline leaves room for the report's path.
     return whole.split("\n").length <= SCREEN_LINES
       ? whole
-      : print(tables.filter((one) => one.followsSummary !== "if-room"));
+      : print(tables.filter((table) => table.followsSummary !== "if-room"));
   }
   const opening = [...title, ...(main?.isSummary ? [""] : []), ...(main === undefined ? [] : table(main))];
   const method = prose(answer.method).map(style.dim);
   // Commands are not wrapped, so that they can be copied.
   const commands = answer.next.map(({ purpose, command }) => printable(`${purpose}: ${command}`));
-  const { early = [], late = [] } = Object.groupBy(others, (one) => (one.followsSections ? "late" : "early"));
+  const { early = [], late = [] } = Object.groupBy(others, (table) => (table.followsSections ? "late" : "early"));
   return (
     joinParagraphs([opening, [...conclusion, ...method], ...early.map(table), ...remarks, ...late.map(table)]) +
     joinLines([...figures, ...commands]) +

@@ -17,7 +17,7 @@ export function orZero(value: number | null | undefined): number {
 
 /** Groups a column's row indices by value. */
 export function groupRowIndices(column: readonly string[]): ReadonlyMap<string, readonly number[]> {
-  return Map.groupBy(column.keys(), (row) => column[row]!);
+  return Map.groupBy(column.keys(), (row) => column[row]);
 }
 
 /** Over more decades, only powers of ten get ticks. */

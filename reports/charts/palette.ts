@@ -104,7 +104,7 @@ export function hueOf(colour: number): string {
 /** Keeps each colour unless its hue has a line for every dash pattern; then the least used hue takes over. There is room for 30 lines. */
 export function spreadColours(preferred: readonly number[]): readonly number[] {
   const colours: number[] = [];
-  const uses = (colour: number) => colours.filter((one) => hueOf(one) === hueOf(colour)).length;
+  const uses = (colour: number) => colours.filter((sibling) => hueOf(sibling) === hueOf(colour)).length;
   const leastUsed = () => [...HUES.keys()].reduce((a, b) => (uses(b) < uses(a) ? b : a));
   for (const colour of preferred) colours.push(uses(colour) < DASHES.length ? colour : leastUsed());
   return colours;
@@ -123,7 +123,7 @@ export function patternsByHue<A>(
   for (const [line, colour] of colours.entries()) {
     const taken = chosen.filter((_, i) => hueOf(colours[i]) === hueOf(colour));
     const candidates = patterns.map((_, i) => patterns[(startOf(line) + i) % patterns.length]);
-    chosen.push(candidates.find((one) => !taken.includes(one)) ?? candidates[0]);
+    chosen.push(candidates.find((candidate) => !taken.includes(candidate)) ?? candidates[0]);
   }
   return chosen;
 }

@@ -9,7 +9,8 @@ export function shortenLabels(labels: readonly string[], length: number): readon
       : truncate(`${[...label].slice(0, head).join("")}…${[...label].slice(from).join("")}`, length);
   const twinsOf = (short: readonly string[], i: number) =>
     labels.filter((other, j) => short[j] === short[i] && other !== labels[i]);
-  const [half, quarter] = [Math.floor(length / 2), Math.floor(length / 4)];
+  const half = Math.floor(length / 2);
+  const quarter = Math.floor(length / 4);
   const ends = labels.map((label) => cut(label, half, half + 1 - length));
   const differences = labels.map((label, i) => {
     const shared = twinsOf(ends, i).map((twin) => sharedLength([...label], [...twin]));
@@ -18,9 +19,9 @@ export function shortenLabels(labels: readonly string[], length: number): readon
   return differences.map((short, i) => (twinsOf(differences, i).length === 0 ? short : labels[i]));
 }
 
-function sharedLength(one: readonly string[], other: readonly string[]): number {
-  const at = one.findIndex((character, i) => character !== other[i]);
-  return at < 0 ? one.length : at;
+function sharedLength(words: readonly string[], other: readonly string[]): number {
+  const at = words.findIndex((character, i) => character !== other[i]);
+  return at < 0 ? words.length : at;
 }
 
 /** The lengths among which a chart chooses. Our choice: for a phone, a paper's column, a legend and a screen. */

@@ -144,7 +144,7 @@ export function tooltipEntries(
 
 /** Declares a signal bound to a drop-down list, initially its first option. */
 export function selectParam(name: string, label: string, options: readonly string[]) {
-  return { name, value: options[0]!, bind: { input: "select", options: [...options], name: label } };
+  return { name, value: options[0], bind: { input: "select", options: [...options], name: label } };
 }
 
 /** Name of the hover layer, which static pictures omit. */

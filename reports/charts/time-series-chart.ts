@@ -62,7 +62,7 @@ function linesSpec(lines: readonly Line[], options: TimeSeriesOptions) {
   const { title, valueTitle, unit, time, protocols, interpolate, domain, format, isTimeLogarithmic } = options;
   const values = lines.map(({ protocol, t, value }) => ({ protocol, t: t.map((at) => roundSignificant(at)), value }));
   const hasLine = (name: string) =>
-    lines.some(({ protocol, value }) => protocol === name && value.some((one) => one !== null));
+    lines.some(({ protocol, value }) => protocol === name && value.some((sample) => sample !== null));
   const scale = domain === undefined ? {} : { domain: [...domain], nice: false };
   const axis = format === undefined ? siAxis(unit, { tickCount: 5 }) : percentAxis(format);
   return vegaLiteSpec({

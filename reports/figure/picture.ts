@@ -37,7 +37,7 @@ export function writeCaption(picture: Picture, source: string): Caption {
   const shown = "chart" in picture ? shownChoices(picture.chart) : [];
   const text = describePicture(picture);
   const subject = [picture.title.charAt(0).toUpperCase() + picture.title.slice(1), ...shown].join(", ");
-  const all = [`${subject} (${source}).`, ...text.split(SENTENCE_END).filter((one) => one !== "")];
+  const all = [`${subject} (${source}).`, ...text.split(SENTENCE_END).filter((sentence) => sentence !== "")];
   return { sentences: all.slice(0, CAPTION_SENTENCES_MAX), notes: all.slice(CAPTION_SENTENCES_MAX) };
 }
 

@@ -14,7 +14,7 @@ type Part = Html | string | readonly Html[];
 
 /** Template tag for markup. Interpolated strings are escaped for both elements and quoted attributes. */
 export function html(strings: TemplateStringsArray, ...parts: readonly Part[]): Html {
-  return new Html(strings.reduce((markup, literal, i) => markup + toMarkup(parts[i - 1]!) + literal));
+  return new Html(strings.reduce((markup, literal, i) => markup + toMarkup(parts[i - 1]) + literal));
 }
 
 function toMarkup(part: Part): string {
@@ -32,7 +32,7 @@ const ENTITIES: { readonly [character: string]: string } = {
 
 /** Escapes text for elements and quoted attributes, and isolates text that contains bidirectional controls. */
 export function escapeHtml(text: string): string {
-  const safe = replaceControlCharacters(text).replace(/[&<>"']/g, (character) => ENTITIES[character]!);
+  const safe = replaceControlCharacters(text).replace(/[&<>"']/g, (character) => ENTITIES[character]);
   return BIDI_CONTROLS.test(safe) ? `\u2068${safe.replace(new RegExp(BIDI_CONTROLS, "gu"), "")}\u2069` : safe;
 }
 

@@ -32,13 +32,13 @@ export function renderReport(content: ReportContent): string {
   const { answer, colours, simulator } = content;
   const { tables, footnote, details } = toShortForm(answer);
   const hasAnswer = answer.headline.length > 0 || answer.versus !== undefined;
-  const others = answer.sections.filter((one) => !(hasAnswer && holdsVerdicts(one)));
+  const others = answer.sections.filter((section) => !(hasAnswer && holdsVerdicts(section)));
   const sections = Object.groupBy(others, ({ id, isDetail }) =>
     id === "limits" && hasAnswer ? "answer" : WHY_SECTIONS.has(id) ? "why" : isDetail ? "method" : "table",
   );
   const folds = details.filter(({ followsHeadline }) => !followsHeadline).map(foldedTable);
   const { curves = html``, chart = "" } = content;
-  const measured = html`${tables.map((one) => tableHtml(one, colours))}${paragraph("table-notes validation", footnote || answer.validation)}`;
+  const measured = html`${tables.map((table) => tableHtml(table, colours))}${paragraph("table-notes validation", footnote || answer.validation)}`;
   const opening = hasAnswer
     ? html`${answer.headline.length > 0 ? [measured, curves] : [curves, measured]}`
     : html`${curves}${measured}${warningList(answer)}${paragraph("reason", answer.reason?.join(" "))}${chart}`;
@@ -46,7 +46,7 @@ export function renderReport(content: ReportContent): string {
   const why = html`${renderBulletList((sections.why ?? []).flatMap(({ lines }) => lines))}${content.why}`;
   const statistics = [answer.method, answer.footer && answer.validation].flatMap((text) => text || []);
   const method = html`${folded("Intervals and model error", renderBulletList(statistics))}
-${(sections.method ?? []).map((one) => folded(one.title, sectionHtml(one)))}${content.method}`;
+${(sections.method ?? []).map((section) => folded(section.title, sectionHtml(section)))}${content.method}`;
   return renderInteractivePage({
     ...content,
     main: html`${hasAnswer ? answerPart(content, sections.answer ?? []) : ""}
@@ -65,7 +65,7 @@ function answerPart({ answer, reasons, chart }: ReportContent, notes: readonly S
   const tables = answer.tables.filter(({ followsHeadline }) => followsHeadline).map((table) => tableHtml(table));
   return html`<section class="verdict lead${chart === undefined ? "" : " split"}${versus ? " versus" : ""}" aria-labelledby="verdict"><div><h2 id="verdict">${versus?.leads ? "Comparison" : "Answer"}</h2>
 ${paragraph("question", limits)}
-<p class="headline">${headline.map((line) => html`<span>${keepUnitsTogether(line)} </span>`)}</p>${below.map((line) => paragraph("reason", line))}${notes.map((one) => html`<div class="limits">${sectionHtml(one)}</div>`)}${tables}</div>
+<p class="headline">${headline.map((line) => html`<span>${keepUnitsTogether(line)} </span>`)}</p>${below.map((line) => paragraph("reason", line))}${notes.map((note) => html`<div class="limits">${sectionHtml(note)}</div>`)}${tables}</div>
 ${chart === undefined ? "" : html`<div class="lead-chart">${chart}</div>`}
 <div>${warningList(answer)}</div>
 ${reasons === undefined ? "" : html`<div class="reasons">${reasons}</div>`}</section>${sides}`;
@@ -77,7 +77,7 @@ function paragraph(kind: string, text: string | undefined): Html {
 
 function warningList({ warnings }: Answer): Html {
   if (warnings.length === 0) return html``;
-  return html`<div class="warnings">${renderBulletList(warnings.map((one) => `Warning: ${one}`))}</div>`;
+  return html`<div class="warnings">${renderBulletList(warnings.map((warning) => `Warning: ${warning}`))}</div>`;
 }
 
 /** @param kind "rest" is printed only on request */

@@ -8,7 +8,7 @@ export function missingCharacters(svg: string): readonly string[] {
   const visible = new Set(text.match(/[^\p{ASCII}\p{Default_Ignorable_Code_Point}]/gu));
   if (visible.size === 0) return [];
   const font = openSync(FONTS[0]) as Font;
-  return [...visible].filter((one) => !font.hasGlyphForCodePoint(one.codePointAt(0)!));
+  return [...visible].filter((character) => !font.hasGlyphForCodePoint(character.codePointAt(0)!));
 }
 
 /** The warning for a PDF or PNG file made from an SVG; none if the font has all its characters. */

@@ -65,7 +65,8 @@ export async function renderForPaper(picture: Picture, listener?: WarningListene
 /** Sets an SVG's outer size; its view box scales the content. */
 function fitToPaper(svg: string, ptPerPx: number): string {
   return svg.replace(/ width="([\d.]+)" height="([\d.]+)"/, (_, width: string, height: string) => {
-    const [widthPt, heightPt] = [Number(width) * ptPerPx, Number(height) * ptPerPx];
+    const widthPt = Number(width) * ptPerPx;
+    const heightPt = Number(height) * ptPerPx;
     const roomPt = PAPER_WIDTH_PT[widthPt * SHRINK_MIN <= PAPER_WIDTH_PT.column ? "column" : "text"];
     const shrink = (pt: number) => Number((pt * Math.min(1, roomPt / widthPt)).toFixed(1));
     return ` width="${shrink(widthPt)}pt" height="${shrink(heightPt)}pt"`;
@@ -101,7 +102,7 @@ async function renderVega(spec: vega.Spec, idPrefix: string, listener?: WarningL
 function renumberIds(svg: string, prefix: string): string {
   const ids = new Map(
     [...svg.matchAll(/<(?:clipPath|linearGradient|radialGradient|pattern) id="([^"]+)"/g)].map((match, i) => [
-      match[1]!,
+      match[1],
       i + 1,
     ]),
   );

@@ -27,7 +27,8 @@ export interface SequenceDiagram {
 export function layOutSteps({ participants, steps }: SequenceDiagram) {
   const formatTime = (atUs: number) => `${(atUs / 1e6).toFixed(6)} s`;
   return steps.map(({ atUs, from, to, label, outcome, isRetry }) => {
-    const [isUnknown, isLost] = [to !== undefined && outcome === undefined, (outcome ?? "received") !== "received"];
+    const isUnknown = to !== undefined && outcome === undefined;
+    const isLost = (outcome ?? "received") !== "received";
     const text = printable(
       isLost ? `lost (${outcome}): ${label}` : label + (isUnknown ? " (outcome not recorded)" : ""),
     );

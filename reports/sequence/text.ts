@@ -2,12 +2,15 @@
 import { displayWidth, padEnd, printable } from "../terminal-text.ts";
 import { layOutSteps, type SequenceDiagram } from "./diagram.ts";
 
-/** Columns shared by the lifelines, which leaves half of a terminal for labels; and the shortest legible arrow. Our choices. */
-const [LANES_WIDTH, LANE_WIDTH_MIN] = [40, 4];
+/** The lifelines share these columns, which leaves half of a terminal for labels. Our choice. */
+const LANES_WIDTH = 40;
+/** The shortest legible arrow. Our choice. */
+const LANE_WIDTH_MIN = 4;
 
 /** The diagram without its title. Lost frames end in a cross, and retransmissions are double lines. */
 export function sequenceText(diagram: SequenceDiagram): readonly string[] {
-  const [names, steps] = [diagram.participants.map(printable), layOutSteps(diagram)];
+  const names = diagram.participants.map(printable);
+  const steps = layOutSteps(diagram);
   const nameWidth = Math.max(0, ...names.map(displayWidth)) + 1;
   const lane = Math.max(LANE_WIDTH_MIN, Math.min(nameWidth + 1, Math.floor(LANES_WIDTH / names.length)));
   // Names wider than a lane take turns on several lines.

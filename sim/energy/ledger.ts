@@ -6,8 +6,7 @@
  */
 import type { Processor } from "../../models/accelerator/processor.ts";
 import { US_PER_S } from "../../models/base/units.ts";
-import type { Board, BoardRadio, RadioFigures } from "../../models/board/board.ts";
-import { radioFiguresForMedium } from "../../models/board/board.ts";
+import { type Board, type BoardRadio, type RadioFigures, radioFiguresForMedium } from "../../models/board/board.ts";
 import { allocateCacheLines, LINE_BITS } from "../cache-lines.ts";
 
 /**

@@ -20,11 +20,11 @@ export function radioPeakA({ nodes, medium }: WorldSpec, node: number): number {
 export function peakCurrents(spec: WorldSpec, protocol: Protocol): (node: number) => number {
   const work = sampleWorkOn(spec.nodes, protocol);
   return (node) => {
-    const one = spec.nodes[node];
-    const { board, accelerator, boot, sensor, parts = [] } = one;
+    const nodeSpec = spec.nodes[node];
+    const { board, accelerator, boot, sensor, parts = [] } = nodeSpec;
     const steadyA = parts.reduce((sum, part) => sum + part.steadyA, accelerator?.sleepA ?? 0);
     const sensorsA = parts.reduce((sum, { sample }) => sum + (sample?.currentA ?? 0), 0);
-    const { activeA } = selectProcessor(workAt(work, node), one);
+    const { activeA } = selectProcessor(workAt(work, node), nodeSpec);
     const sampleA = sensor === undefined ? 0 : Math.max(boot?.currentA ?? 0, sensorsA, activeA);
     return steadyA + Math.max(radioPeakA(spec, node), board.cpuA, board.sleepA + sampleA);
   };
@@ -34,8 +34,8 @@ export function peakCurrents(spec: WorldSpec, protocol: Protocol): (node: number
 export function withPeakLoads(spec: WorldSpec, protocol: Protocol): WorldSpec {
   if (!spec.nodes.some(({ battery }) => battery?.atPeak)) return spec;
   const peakA = peakCurrents(spec, protocol);
-  const nodes = spec.nodes.map((one, node) =>
-    one.battery?.atPeak ? { ...one, battery: one.battery.atPeak(peakA(node)) } : one,
+  const nodes = spec.nodes.map((nodeSpec, node) =>
+    nodeSpec.battery?.atPeak ? { ...nodeSpec, battery: nodeSpec.battery.atPeak(peakA(node)) } : nodeSpec,
   );
   return { ...spec, nodes };
 }

@@ -63,7 +63,7 @@ export class ActiveFaults<F extends IntervalFault> {
   /** The active faults that affect a node. Allocates nothing if there are none. */
   at(node: number): readonly ActiveFault<F>[] {
     const current = this.now();
-    for (const { roles } of current) if (roles[node] !== 0) return current.filter((one) => one.roles[node] !== 0);
+    for (const { roles } of current) if (roles[node] !== 0) return current.filter((fault) => fault.roles[node] !== 0);
     return NONE;
   }
 

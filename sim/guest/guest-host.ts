@@ -111,7 +111,7 @@ export class GuestHost extends VirtualHost {
   /** Stores a copy, or deletes the key. Returns false, and changes nothing, beyond {@link STORAGE_BYTES}. */
   store(key: string, value: Uint8Array | undefined): boolean {
     const { values, bytes } = this.guests.storage[this.node] ?? { values: new Map<string, Uint8Array>(), bytes: 0 };
-    const sizeOf = (one: Uint8Array | undefined) => (one === undefined ? 0 : key.length + one.length);
+    const sizeOf = (stored: Uint8Array | undefined) => (stored === undefined ? 0 : key.length + stored.length);
     const total = bytes - sizeOf(values.get(key)) + sizeOf(value);
     if (total > STORAGE_BYTES) return false;
     if (value === undefined) values.delete(key);

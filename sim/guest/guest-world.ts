@@ -99,7 +99,7 @@ export class GuestWorld implements GuestRecord {
         { values: { node, atS, reason, times } },
       );
     });
-    const port = [...ports.called].find((one) => !ports.served.has(one));
+    const port = [...ports.called].find((port) => !ports.served.has(port));
     if (port !== undefined)
       diagnostics.push(
         diagnose(
@@ -137,7 +137,8 @@ export class GuestWorld implements GuestRecord {
 
   private takeDown(node: number): void {
     const { kernel, power } = this.world;
-    const [atUs, last] = [kernel.nowUs, this.downtimes[node]];
+    const atUs = kernel.nowUs;
+    const last = this.downtimes[node];
     const isLoop = last !== undefined && atUs - last.toUs < REBOOT_US.max;
     const downUs = isLoop ? Math.min(2 * (last.toUs - last.fromUs), REBOOT_US.max) : REBOOT_US.first;
     this.downtimes[node] = { fromUs: atUs, toUs: atUs + downUs };

@@ -43,7 +43,7 @@ export class ProfilingKernel extends Kernel {
       advancedUs: this.advancedUsByKind[kind],
       realNs: this.realNsByKind[kind],
     }));
-    return rows.sort((one, other) => other.realNs - one.realNs);
+    return rows.sort((row, other) => other.realNs - row.realNs);
   }
 
   /** Always false, so that every event is profiled separately. */

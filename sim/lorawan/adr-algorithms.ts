@@ -58,7 +58,8 @@ function marginDb({ current, history }: LinkRecord, { thresholdsDb }: DataRates)
 }
 
 function counterSpan(history: readonly UplinkRecord[]): number {
-  const [[first], [last]] = [history[0], history[history.length - 1]];
+  const [first] = history[0];
+  const [last] = history[history.length - 1];
   return ((last - first + FCNT_MODULUS) % FCNT_MODULUS) + 1;
 }
 

@@ -49,6 +49,10 @@ export function isLinkAdrAnsOk(options: Uint8Array | undefined): boolean {
   return options?.length === LINK_ADR_ANS_OK.length && options[0] === LINK_ADR && options[1] === LINK_ADR_ANS_OK[1];
 }
 
-export function linkSettingsEqual(one: LinkSettings, other: LinkSettings): boolean {
-  return one.dataRate === other.dataRate && one.power === other.power && one.transmissions === other.transmissions;
+export function linkSettingsEqual(settings: LinkSettings, other: LinkSettings): boolean {
+  return (
+    settings.dataRate === other.dataRate &&
+    settings.power === other.power &&
+    settings.transmissions === other.transmissions
+  );
 }

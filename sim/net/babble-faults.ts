@@ -1,8 +1,7 @@
 /** Babbling-node fault: a node keeps broadcasting garbage frames alongside its normal traffic. */
 
 import { faultsOfKind, type WorldFault } from "../faults/fault.ts";
-import type { FrameReceiver, LinkLayer } from "./link-layer.ts";
-import { UNTRACKED_TOKEN } from "./link-layer.ts";
+import { type FrameReceiver, type LinkLayer, UNTRACKED_TOKEN } from "./link-layer.ts";
 import type { FaultParts } from "./loss-faults.ts";
 
 /** Starts with the "not a LoWPAN frame" dispatch (RFC 4944, 5.1). Our choice: the length of a short message. */

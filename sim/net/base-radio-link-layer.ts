@@ -6,8 +6,14 @@ import type { LossModel } from "../../models/link/loss-model.ts";
 import { POWER_STATE, type PowerState } from "../energy/ledger.ts";
 import type { Address, SendOutcome } from "../host.ts";
 import { TO_ALL } from "./air/channel-types.ts";
-import type { RadioRows } from "./air/power-rows.ts";
-import { findLink, findLinkInRange, receivedDbm, reportedDbm, rowsOnChannel } from "./air/power-rows.ts";
+import {
+  findLink,
+  findLinkInRange,
+  type RadioRows,
+  receivedDbm,
+  reportedDbm,
+  rowsOnChannel,
+} from "./air/power-rows.ts";
 import type { FrameDetails, Signal } from "./frame-details.ts";
 import { LinkKeys } from "./link-keys.ts";
 import { combineFrameLoss, type FrameLossTest } from "./loss-faults.ts";

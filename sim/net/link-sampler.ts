@@ -3,8 +3,7 @@
  * Keys are stored per edge in CSR order, and derived when a vertex first sends.
  */
 
-import type { RngKeyArray } from "../../models/base/random.ts";
-import { deriveKeyFrom, type RngKey, streamKey, uniformsAt } from "../../models/base/random.ts";
+import { deriveKeyFrom, type RngKey, type RngKeyArray, streamKey, uniformsAt } from "../../models/base/random.ts";
 import { TWO_POW_32 } from "../../models/base/units.ts";
 import type { LinkRngKeys, LossModel } from "../../models/link/loss-model.ts";
 import type { Graph } from "../../models/topology/topology.ts";

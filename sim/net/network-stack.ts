@@ -138,7 +138,8 @@ export function buildNetworkStack(spec: WorldSpec, medium: Medium, baseParts: Ne
 function firstSampleAfterUs(series: NodeSpec["sensor"], nowUs: number): number | undefined {
   if (series === undefined) return undefined;
   if (series.traffic?.isSaturated) return nowUs + SATURATED_RETRY_US;
-  let [low, high] = [0, series.count];
+  let low = 0;
+  let high = series.count;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
     if (series.timeUs(middle) > nowUs) high = middle;

@@ -90,7 +90,8 @@ export function interceptOwnMacs(
 ): void {
   const { frameTrace } = parts;
   if (frameTrace === undefined && !faults?.some(({ kind }) => FRAME_FAULTS.includes(kind))) return;
-  const [attach, nodeDown] = [linkLayer.attach!.bind(linkLayer), linkLayer.nodeDown.bind(linkLayer)];
+  const attach = linkLayer.attach!.bind(linkLayer);
+  const nodeDown = linkLayer.nodeDown.bind(linkLayer);
   const macs: PhyEvents[] = [];
   const radios = Array.from({ length: parts.nodeKeys.length }, (_, node) => {
     return new SharedPhy(linkLayer.phy!(node), (frame) => {

@@ -114,7 +114,8 @@ export class Routes {
     this.parent[node] = parent;
     const root = this.rootOf[parent];
     if (root === this.rootOf[node]) return;
-    for (let one = 0; one < this.rootOf.length; one++) if (this.leadsThrough(one, node)) this.rootOf[one] = root;
+    for (let descendant = 0; descendant < this.rootOf.length; descendant++)
+      if (this.leadsThrough(descendant, node)) this.rootOf[descendant] = root;
   }
 
   /** Replaces all parents, which must be loop-free. Addresses are kept, so this requires `isOneNetwork`. */

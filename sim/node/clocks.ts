@@ -2,8 +2,7 @@
 
 import { US_PER_MS } from "../../models/base/units.ts";
 import { ActiveFaults, affectedNodeMask, type Calendar } from "../faults/active-faults.ts";
-import type { ClockFault, WorldFault } from "../faults/fault.ts";
-import { faultsOfKind } from "../faults/fault.ts";
+import { type ClockFault, faultsOfKind, type WorldFault } from "../faults/fault.ts";
 import type { WorldSpec } from "../world-spec.ts";
 
 const PER_MILLION = 1e6;

@@ -54,7 +54,8 @@ export class HeartbeatPhases {
   /** See {@link Host.heartbeatDelayUs}. */
   delayUs(node: number, intervalUs: number, idleUs: number): number {
     const { kernel, spec, clocks } = this.world;
-    const [bootUs, sentUs] = [this.bootUs[node], kernel.nowUs - Math.round(idleUs / clocks.rate(node))];
+    const bootUs = this.bootUs[node];
+    const sentUs = kernel.nowUs - Math.round(idleUs / clocks.rate(node));
     if (sentUs - bootUs >= intervalUs) return intervalUs;
     const phase = drawHeartbeatPhase(this.key, this.nodeKeys.at(node));
     return spreadDelayUs({ bootUs, sensor: spec.nodes[node].sensor }, phase, intervalUs, sentUs);

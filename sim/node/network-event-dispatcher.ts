@@ -33,7 +33,7 @@ export class NetworkEventDispatcher implements NetworkListener {
 
   datagramArrived(node: number, datagram: Uint8Array, from: Address, ports?: UdpPorts): void {
     if (this.protocolNodes[node].onDatagram === undefined) this.malformed(node);
-    else this.protocolNodes[node].onDatagram!(datagram, from, ports);
+    else this.protocolNodes[node].onDatagram(datagram, from, ports);
   }
 
   sendEnded(node: number, token: number, outcome: SendOutcome): void {

@@ -1,7 +1,6 @@
 /** Random numbers for protocol code: an independent stream for each node. */
 
-import type { RngKey } from "../../models/base/random.ts";
-import { deriveKey, deriveKeyFrom, RngKeyArray, streamKey, uniform } from "../../models/base/random.ts";
+import { deriveKey, deriveKeyFrom, type RngKey, RngKeyArray, streamKey, uniform } from "../../models/base/random.ts";
 import type { WorldSpec } from "../world-spec.ts";
 
 export class NodeRng {

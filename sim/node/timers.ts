@@ -72,7 +72,10 @@ export class Timers {
   /** The longest wait for a pending timer, of those below `limitUs`; 0 without one. */
   longestPendingUs(limitUs: number): number {
     const { kernel } = this;
-    const lists = [...this.columns.map(({ events }) => events), ...this.overflow.flatMap((one) => one?.values() ?? [])];
+    const lists = [
+      ...this.columns.map(({ events }) => events),
+      ...this.overflow.flatMap((timers) => timers?.values() ?? []),
+    ];
     let longestUs = 0;
     for (const events of lists)
       for (const event of events) {

@@ -24,7 +24,9 @@ export function withoutDroppedWindows(
   strides: ReadonlyMap<number, number>,
 ): typeof nodes {
   if (strides.size === 0) return nodes;
-  return nodes.map((one, node) => (strides.has(node) ? { sensor: thinSeries(one.sensor!, strides.get(node)!) } : one));
+  return nodes.map((nodeSpec, node) =>
+    strides.has(node) ? { sensor: thinSeries(nodeSpec.sensor!, strides.get(node)!) } : nodeSpec,
+  );
 }
 
 function thinSeries(series: MeasuredSeries, stride: number): MeasuredSeries {

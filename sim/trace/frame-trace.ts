@@ -9,8 +9,13 @@ import { setAndReturn } from "../../models/base/set-and-return.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import { TO_ALL } from "../net/air/channel-types.ts";
 import { FRAME_OUTCOMES, type FrameOutcome } from "../net/frame-outcome.ts";
-import type { LinkLayer, LinkLayerListener, StochasticLinkLayer } from "../net/link-layer.ts";
-import { decorateLinkLayer, UNTRACKED_TOKEN } from "../net/link-layer.ts";
+import {
+  decorateLinkLayer,
+  type LinkLayer,
+  type LinkLayerListener,
+  type StochasticLinkLayer,
+  UNTRACKED_TOKEN,
+} from "../net/link-layer.ts";
 import type { PacketLabels } from "./packet-labels.ts";
 import { NO_ROW, type RowLabel, type Trace } from "./trace.ts";
 

@@ -80,7 +80,8 @@ class TracingKernel extends ProfilingKernel {
   protected override fire(slot: number): void {
     const { trace, queue } = this;
     const kind = this.rowKinds[queue.kindOf(slot)];
-    const [timeUs, node] = [queue.timeOf(slot), queue.nodeOf(slot)];
+    const timeUs = queue.timeOf(slot);
+    const node = queue.nodeOf(slot);
     const row = trace.add(timeUs, node, kind, this.causes[slot], NOBODY, queue.aOf(slot), queue.bOf(slot));
     const name = this.names[slot];
     if (name) trace.setLabel(row, this.labels.get(name) ?? setAndReturn(this.labels, name, { text: labelText(name) }));

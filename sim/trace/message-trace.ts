@@ -62,7 +62,8 @@ export class MessageTrace implements Observer {
   }
 
   noted(node: number, counter: Fact, atUs: number, amount = 0, limit = 0): void {
-    const [a, b] = [Math.round(amount * MILLIONTHS), Math.round(limit * MILLIONTHS)];
+    const a = Math.round(amount * MILLIONTHS);
+    const b = Math.round(limit * MILLIONTHS);
     this.trace.add(atUs, node, this.trace.kind(counter, "node"), this.trace.current, NOBODY, a, b);
   }
 }

@@ -91,7 +91,7 @@ export function bundledPackages(chunks: readonly Pick<OutputChunk, "moduleIds">[
     if (begin < 0 || id.startsWith("\0")) continue; // "\0" marks the bundler's virtual modules
     const end = begin + marker.length;
     const [scope, name] = id.slice(end).split(sep);
-    folders.add(id.slice(0, end) + (scope!.startsWith("@") ? join(scope!, name!) : scope!));
+    folders.add(id.slice(0, end) + (scope.startsWith("@") ? join(scope, name) : scope));
   }
   return [...folders].sort();
 }

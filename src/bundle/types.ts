@@ -56,6 +56,6 @@ function copyWithImports(path: string, from: string, to: string): void {
       ),
   );
   for (const [, name] of text.matchAll(IMPORT_SPECIFIER)) {
-    if (name!.startsWith(".")) copyWithImports(join(dir, name!.replace(/\.ts$/, ".d.ts")), from, to);
+    if (name.startsWith(".")) copyWithImports(join(dir, name.replace(/\.ts$/, ".d.ts")), from, to);
   }
 }

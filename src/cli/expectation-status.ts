@@ -14,7 +14,7 @@ export function requireExpectationsMet(
   isInSummary: boolean,
 ): Effect.Effect<void, Failure> {
   const phrases = (["not met", "open"] as const).flatMap((outcome) => {
-    const count = outcomes.filter((one) => one === outcome).length;
+    const count = outcomes.filter((judged) => judged === outcome).length;
     return count === 0 ? [] : [`${count} ${count === 1 ? "is" : "are"} ${OUTCOME_LABELS[outcome]}`];
   });
   if (phrases.length === 0) return Effect.void;

@@ -111,7 +111,8 @@ export const explain = Command.make(
     ...selection
   }) {
     const atUs = yield* parseInstant("--event", event);
-    const [fromUs, untilUs] = [yield* parseInstant("--from", from), yield* parseInstant("--until", until)];
+    const fromUs = yield* parseInstant("--from", from);
+    const untilUs = yield* parseInstant("--until", until);
     if (mermaid && (json || (selection.message ?? from ?? until) === undefined))
       return yield* wrongInput("--mermaid needs --message, --from or --until, and excludes --json.");
     const { request, verify } = yield* selectRun({ file: run, cell, seed, set, backend, trustCode, noCode });

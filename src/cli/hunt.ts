@@ -25,7 +25,8 @@ export const hunt = Command.make(
   "hunt",
   { file, ...flags, seed, set, json, ...codeFlags },
   Effect.fnUntraced(function* (flags) {
-    const [shard, timeUs] = [yield* parseShard(flags.shard), yield* parseTimeFlag("--time", flags.time)];
+    const shard = yield* parseShard(flags.shard);
+    const timeUs = yield* parseTimeFlag("--time", flags.time);
     yield* approveCode(flags, [flags.file]);
     const out = flags.out ?? join("out", `hunt-${basename(flags.file, extname(flags.file))}`);
     const { hunt, huntAnswer } = yield* attempt(() => import("../features/hunt/index.ts"));

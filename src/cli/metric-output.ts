@@ -53,7 +53,7 @@ export interface MetricOutput {
 
 /** Whether a format is written to a file. */
 export function isFigure(format: Format): format is (typeof FIGURE_FORMATS)[number] {
-  return FIGURE_FORMATS.some((one) => one === format);
+  return FIGURE_FORMATS.some((known) => known === format);
 }
 
 /** The requested output; `undefined` if no flag is given. */
@@ -144,7 +144,7 @@ export const printOutput = Effect.fnUntraced(function* (
     const figure = yield* attempt(async () => output.figure!(), toPlotFailure);
     // The last fact is the seeds, which the figure's note counts.
     const source = titleLine({ ...answer, facts: answer.facts.slice(0, -1) });
-    const warnings = answer.warnings.filter((one) => !printed.includes(one));
+    const warnings = answer.warnings.filter((warning) => !printed.includes(warning));
     yield* printFigure(folder, { picture: { ...figure, title: answer.tables[0].caption }, source, warnings }, format);
   } else if (format === "markdown" && study?.code && (request.metric ?? request.at) === undefined) {
     // Only a sweep has a code. Its reason, expectations and reference curves need the rest of its folder.

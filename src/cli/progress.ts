@@ -78,8 +78,10 @@ export class EtaEstimator {
 
   /** Interpolates progress linearly; `after` is the first sample at or after `atMs`. */
   #progressAt(atMs: number, after: number): number {
-    const [fromMs, toMs] = [this.#timesMs[after - 1], this.#timesMs[after]];
-    const [from, to] = [this.#done[after - 1], this.#done[after]];
+    const fromMs = this.#timesMs[after - 1];
+    const toMs = this.#timesMs[after];
+    const from = this.#done[after - 1];
+    const to = this.#done[after];
     return from + (to - from) * ((atMs - fromMs) / (toMs - fromMs));
   }
 }
@@ -113,7 +115,8 @@ class RunEta {
   /** The current protocol is expected to keep its rate, and the later ones to take as long as the mean of those before. */
   get leftMs(): number | undefined {
     const ownMs = this.#own.leftMs;
-    const [first, last] = [this.#first, this.#last];
+    const first = this.#first;
+    const last = this.#last;
     const elapsedMs = this.#nowMs - this.#startMs;
     if (ownMs === undefined) {
       // A finished protocol includes its start-up phase, so the mean rate can be extrapolated.

@@ -18,11 +18,11 @@ import { captureFlags, parseCaptureFlags } from "./capture-flags.ts";
 import { approveCode, codeFlags } from "./code-gate.ts";
 import { requireExpectationsMet } from "./expectation-status.ts";
 import { attempt, attemptSync, type Failure, toFailure, wrongInput } from "./failure.ts";
-import type { FlagValues } from "./flags.ts";
 import {
   argument,
   backend,
   changesOf,
+  type FlagValues,
   file,
   intFlag,
   json,

@@ -92,7 +92,7 @@ function provisionalLines({ seeds, table }: ProvisionalTable, width: number, hei
   const heading = `Provisional results of ${count(seeds)} ${seeds === 1 ? "seed" : "seeds, 95 % intervals"}:`;
   const lines = [heading, ...tableLines(table, width, PLAIN, false)];
   const shown = lines.length <= height ? lines : height < 2 ? [] : [...lines.slice(0, height - 1), "…"];
-  return shown.map((one) => truncate(one, width));
+  return shown.map((line) => truncate(line, width));
 }
 
 /**

@@ -20,7 +20,7 @@ export function parseArea(text: string): readonly [number, number] | undefined {
 export function parseMoney(text: string): { readonly amount: number; readonly currency: string } | undefined {
   const match = /^\s*([^\d\s.,-]{0,4})\s*(\d+(?:[.,]\d{1,2})?)\s*([^\d\s.,-]{0,4})\s*$/u.exec(text);
   if (match === null || (match[1] !== "" && match[3] !== "")) return undefined;
-  return { amount: Number(match[2]!.replace(",", ".")), currency: match[1] || match[3]! };
+  return { amount: Number(match[2].replace(",", ".")), currency: match[1] || match[3] };
 }
 
 export const BATTERY_EXPECTED = `a charge such as 2000 mAh, an energy such as 6 Wh, or a cell: ${Object.keys(cells).join(", ")}`;
@@ -36,8 +36,8 @@ const NUMBERS: { readonly [word: string]: string } = { two: "2", three: "3", fou
 
 /** Parses a capacity ("2000 mAh", "6 Wh") or a cell name ("cr2032") into scenario form; `undefined` if invalid. */
 export function parseBattery(text: string): string | undefined {
-  const key = toMatchKey(text.toLowerCase().replace(/\b(?:two|three|four)\b/u, (word) => NUMBERS[word]!));
-  const spelling = SPELLINGS.find(([one]) => one.test(key));
+  const key = toMatchKey(text.toLowerCase().replace(/\b(?:two|three|four)\b/u, (word) => NUMBERS[word]));
+  const spelling = SPELLINGS.find(([spelling]) => spelling.test(key));
   const cellKey = spelling === undefined ? key : toMatchKey(key.replace(...spelling));
   const cell = Object.keys(cells).find((name) => toMatchKey(name) === cellKey);
   if (cell !== undefined) return cell;

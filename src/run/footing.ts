@@ -38,8 +38,8 @@ export function describeFooting(
 ): Footing | undefined {
   const { medium, nodes, security } = world.spec;
   if (!("rows" in medium)) return undefined;
-  const node = nodes.findIndex((one) =>
-    name === undefined ? world.spec.usesAccessPoints && !one.isGateway : one.name === name,
+  const node = nodes.findIndex((node) =>
+    name === undefined ? world.spec.usesAccessPoints && !node.isGateway : node.name === name,
   );
   if (node < 0) return undefined;
   const own = linkOf(world, node);

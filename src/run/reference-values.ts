@@ -37,7 +37,9 @@ function valuesOf({ messages, bytes, pdr, latency, charge, lifetime }: Entry, su
     energyJ: charge && charge * supplyV,
     "lifeDays.firstDead": lifetime,
   };
-  return Object.fromEntries(Object.entries(values).filter((one): one is [string, number] => one[1] !== undefined));
+  return Object.fromEntries(
+    Object.entries(values).filter((entry): entry is [string, number] => entry[1] !== undefined),
+  );
 }
 
 /**

@@ -30,11 +30,11 @@ interface Entry {
 /** A record for a run's observers; `undefined` if the selection has no texts that could be filtered. */
 export function observeTexts(
   spec: WorldSpec,
-  one: BuiltProtocol,
+  protocol: BuiltProtocol,
   selection: TextSelection = {},
 ): TextRecord | undefined {
-  if (one.answers !== undefined) return undefined; // Questions are answered, and never filtered.
-  const record = new TextRecord(spec, one.encoder !== undefined, selection);
+  if (protocol.answers !== undefined) return undefined; // Questions are answered, and never filtered.
+  const record = new TextRecord(spec, protocol.encoder !== undefined, selection);
   return record.count > 0 ? record : undefined;
 }
 
@@ -53,7 +53,8 @@ export class TextRecord implements Recorder, SampleWatcher {
     this.#hasDistances = hasDistances;
     for (const [node, { sensor }] of nodes.entries()) {
       if (sensor?.texts === undefined || node !== (selection.node ?? node)) continue;
-      const [first, end] = [sensor.countBefore(fromUs), sensor.countBefore(untilUs)];
+      const first = sensor.countBefore(fromUs);
+      const end = sensor.countBefore(untilUs);
       const length = Math.min(end - first, MAX_LISTED_TEXTS - this.count);
       if (length > 0) this.#entries.set(node, new Map(Array.from({ length }, (_, i) => [first + i, {}])));
       this.count += end - first;

@@ -108,9 +108,9 @@ function checkInside(parameter: Parameter, location: string): readonly InvalidVa
       ? checkParameters(members, location + at)
       : [];
   if (parameter.type === "one-of")
-    return [parameter.options].flat().flatMap((one, i) => withLadders(one?.members, `.options[${i}].members`));
+    return [parameter.options].flat().flatMap((option, i) => withLadders(option?.members, `.options[${i}].members`));
   if (parameter.type !== "variant") return [];
-  return Object.entries<{ readonly parameters?: unknown }>(parameter.catalogue).flatMap(([kind, one]) =>
-    withLadders(one?.parameters, `.catalogue.${kind}.parameters`),
+  return Object.entries<{ readonly parameters?: unknown }>(parameter.catalogue).flatMap(([kind, entry]) =>
+    withLadders(entry?.parameters, `.catalogue.${kind}.parameters`),
   );
 }

@@ -104,7 +104,7 @@ function checkTopologyOrPlacement(root: FreeSettings): InvalidSetting[] {
   const { nodes, topology } = root;
   const placement = isSettings(nodes) ? nodes.placement : undefined;
   const hasTopology = Object.hasOwn(root, "topology");
-  const areFiles = [topology, placement].every((one) => isSettings(one) && one.kind === "file");
+  const areFiles = [topology, placement].every((source) => isSettings(source) && source.kind === "file");
   const hasPlacement = isSettings(nodes) && Object.hasOwn(nodes, "placement") && !areFiles;
   const expected = "either topology or nodes.placement; both only if each is a file";
   if (hasTopology && hasPlacement) {
@@ -112,7 +112,7 @@ function checkTopologyOrPlacement(root: FreeSettings): InvalidSetting[] {
   }
   if (!hasTopology && !hasPlacement) {
     if (hasTrackFile(root)) return checkPlacedRadio(root);
-    if (isSettings(nodes) && [nodes, nodes.groups].flat().some((one) => isSettings(one) && one.mobility)) {
+    if (isSettings(nodes) && [nodes, nodes.groups].flat().some((owner) => isSettings(owner) && owner.mobility)) {
       const hint = "for example placement: { kind: random, width: 100 m, height: 100 m }";
       const needed = "nodes.placement, for the area and for the nodes and gateways that stand";
       return [{ path: ["nodes"], about: "key", found: "mobility without a placement", expected: needed, hint }];
@@ -160,7 +160,9 @@ function checkAlarm({ audience }: FreeSettings): InvalidSetting[] {
   const entries = Array.isArray(perNode) ? perNode : [];
   return [
     ...checkRule(audience.alarm, ["audience", "alarm"]),
-    ...entries.flatMap((one, i) => (isSettings(one) ? checkRule(one.alarm, ["audience", "perNode", i, "alarm"]) : [])),
+    ...entries.flatMap((entry, i) =>
+      isSettings(entry) ? checkRule(entry.alarm, ["audience", "perNode", i, "alarm"]) : [],
+    ),
   ];
 }
 
@@ -220,8 +222,8 @@ function checkTraffic(decoded: DecodedScenario): InvalidSetting[] {
 function checkSensor(decoded: DecodedScenario): InvalidSetting[] {
   const { protocols } = decoded;
   const models: { readonly [kind: string]: { readonly needsNoSensor?: true } } = builtInCatalogues.protocols;
-  const reporting = Object.keys(protocols).find((name) => models[protocols[name]!.kind]!.needsNoSensor !== true);
-  if (reporting === undefined || sourcesOf(decoded).some((one) => one.hasSensor || one.hasTraffic)) return [];
+  const reporting = Object.keys(protocols).find((name) => models[protocols[name].kind].needsNoSensor !== true);
+  if (reporting === undefined || sourcesOf(decoded).some((source) => source.hasSensor || source.hasTraffic)) return [];
   const kinds = formatAlternatives(Object.keys(builtInCatalogues.sensors).filter((kind) => kind !== "none"));
   const hint = `${reporting} needs sensor readings to send, or traffic`;
   return [{ path: ["sensor"], about: "value", expected: `settings of one kind: ${kinds}`, hint }];
@@ -231,10 +233,8 @@ function checkAudience(decoded: DecodedScenario): InvalidSetting[] {
   const { nodes, audience } = decoded;
   const who = typeof audience === "object" ? audience.who : audience;
   if (surveySources(decoded).hasOnlyDestinations) {
-    const [found, expected] = [
-      "subscribers beside traffic.to",
-      "no audience, since every message has its own destinations",
-    ];
+    const found = "subscribers beside traffic.to";
+    const expected = "no audience, since every message has its own destinations";
     return who === "sink" ? [] : [{ path: ["audience"], about: "key", found, expected, hint: "remove one of the two" }];
   }
   if (who === "sink" && nodes.gateways === 0)

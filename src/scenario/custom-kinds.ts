@@ -86,8 +86,8 @@ export function isBuiltIn(family: CustomFamily, kind: unknown): boolean {
 function familyParameters(family: CustomFamily): VariantCatalogue[string]["parameters"] {
   if (family === "protocol") return { ...FROM_SETTING, ...sharedProtocolSettings };
   const [models, described = models] = CATALOGUES[family] as readonly [VariantCatalogue, VariantCatalogue?];
-  const [kind, { parameters = {} }] = Object.entries(models)[0]!;
-  const shared = Object.entries(described[kind]!.parameters ?? {}).filter(([name]) => !Object.hasOwn(parameters, name));
+  const [kind, { parameters = {} }] = Object.entries(models)[0];
+  const shared = Object.entries(described[kind].parameters ?? {}).filter(([name]) => !Object.hasOwn(parameters, name));
   return { ...FROM_SETTING, ...Object.fromEntries(shared) };
 }
 

@@ -143,7 +143,7 @@ export class SettingsDecoder {
       case "by-node":
         if (!isSettings(input)) return this.#mismatch(parameter, path);
         return Object.fromEntries(
-          Object.entries(input).map(([node, one]) => [node, this.decode(parameter.of, one, [...path, node])]),
+          Object.entries(input).map(([node, value]) => [node, this.decode(parameter.of, value, [...path, node])]),
         );
       case "one-of":
         return this.#oneOf(parameter, input, path);
@@ -244,7 +244,7 @@ export class SettingsDecoder {
       const error = { found: `unknown kind ${describeValue(kind)}`, expected: formatKinds(catalogue) };
       return this.#fail(typeof input === "string" ? path : [...path, "kind"], { ...error, ...(hint && { hint }) });
     }
-    const parameters = catalogue[kind]!.parametersFor?.(settings) ?? catalogue[kind]!.parameters;
+    const parameters = catalogue[kind].parametersFor?.(settings) ?? catalogue[kind].parameters;
     this.#rejectUnknownKeys(settings, ["kind", ...Object.keys(parameters)], path, MISPLACED_KEYS.get(kind));
     return { kind, ...this.#members(parameters, settings, path) };
   }

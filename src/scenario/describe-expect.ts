@@ -24,11 +24,13 @@ export function expandExpect(written: unknown): unknown {
   if (typeof written === "string") return [written];
   if (isSettings(written)) return toSentences(written) ?? written;
   if (!Array.isArray(written)) return written;
-  return written.flatMap((one: unknown): unknown[] => (isSettings(one) ? [...(toSentences(one) ?? [one])] : [one]));
+  return written.flatMap((item: unknown): unknown[] =>
+    isSettings(item) ? [...(toSentences(item) ?? [item])] : [item],
+  );
 }
 
 function toSentences(settings: { readonly [who: string]: unknown }): readonly string[] | undefined {
   const entries = Object.entries(settings);
-  if (entries.length === 0 || entries.some(([, one]) => typeof one !== "string")) return undefined;
-  return entries.map(([who, one]) => `${who}: ${one}`);
+  if (entries.length === 0 || entries.some(([, value]) => typeof value !== "string")) return undefined;
+  return entries.map(([who, sentence]) => `${who}: ${sentence}`);
 }

@@ -12,9 +12,9 @@ const printed = new BoundedCache<string | number>(4096);
 /** Encodes a whole scenario. */
 export function encodeScenario(scenario: DecodedScenario, sensorUnit: string | undefined): FreeSettings {
   const { settings, protocol } = scenarioDescription;
-  const protocols = Object.entries(scenario.protocols).map(([name, one]) => [
+  const protocols = Object.entries(scenario.protocols).map(([name, settings]) => [
     name,
-    encodeSetting(protocol, one, sensorUnit),
+    encodeSetting(protocol, settings, sensorUnit),
   ]);
   return { ...encodeMembers(settings, scenario, sensorUnit), protocols: Object.fromEntries(protocols) };
 }
@@ -35,10 +35,10 @@ export function encodeSetting(parameter: Parameter, value: unknown, sensorUnit: 
       return (value as unknown[]).map((entry) => encodeSetting(parameter.of, entry, sensorUnit));
     case "by-node":
       return Object.fromEntries(
-        Object.entries(value as object).map(([node, one]) => [node, encodeSetting(parameter.of, one, sensorUnit)]),
+        Object.entries(value as object).map(([node, own]) => [node, encodeSetting(parameter.of, own, sensorUnit)]),
       );
     case "one-of": {
-      const option = parameter.options.find((one: Parameter) => acceptsDecoded(one, value));
+      const option = parameter.options.find((option: Parameter) => acceptsDecoded(option, value));
       return encodeSetting(option, value, sensorUnit);
     }
     case "group":
@@ -56,7 +56,7 @@ export function encodeSetting(parameter: Parameter, value: unknown, sensorUnit: 
 function encodeMembers(members: Parameters, values: object, sensorUnit: string | undefined): FreeSettings {
   const entries = Object.entries(values).map(([name, value]) => [
     name,
-    Object.hasOwn(members, name) ? encodeSetting(members[name]!, value, sensorUnit) : value,
+    Object.hasOwn(members, name) ? encodeSetting(members[name], value, sensorUnit) : value,
   ]);
   return Object.fromEntries(entries);
 }

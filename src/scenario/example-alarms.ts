@@ -4,7 +4,7 @@ import type { AudienceSettings } from "./resolved.ts";
 
 /** Whether any alarm is marked as an example. */
 export function hasExampleAlarms({ alarm, perNode = [] }: AudienceSettings): boolean {
-  return [alarm, ...perNode.map((own) => own.alarm)].some((one) => one?.example === true);
+  return [alarm, ...perNode.map((own) => own.alarm)].some((alarm) => alarm?.example === true);
 }
 
 /** Removes the marks, which do not affect results. */

@@ -29,12 +29,12 @@ export function formatExpected(parameter: Parameter): string {
     case "by-node":
       return `a mapping of ${parameter.keys ?? "node"} names, each to ${formatExpected(parameter.of)}`;
     case "one-of": {
-      const words = parameter.options.flatMap((one: Parameter) => (one.type === "choice" ? one.options : []));
+      const words = parameter.options.flatMap((option: Parameter) => (option.type === "choice" ? option.options : []));
       // Only modules add to a variant whose kinds are among the words.
-      const addsModules = (one: Parameter) =>
-        one.type === "variant" && Object.keys(one.catalogue).every((kind) => words.includes(kind));
+      const addsModules = (parameter: Parameter) =>
+        parameter.type === "variant" && Object.keys(parameter.catalogue).every((kind) => words.includes(kind));
       return parameter.options
-        .map((one: Parameter) => (addsModules(one) ? "the path of a module" : formatExpected(one)))
+        .map((option: Parameter) => (addsModules(option) ? "the path of a module" : formatExpected(option)))
         .join(", or ");
     }
     case "group":

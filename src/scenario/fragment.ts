@@ -31,7 +31,9 @@ export function inlineFragment(
   if (!/include|\\/.test(typeof input === "string" ? input : (decodeUnicode(input) ?? ""))) return undefined;
   const yaml = parseYaml(input, file);
   if (!yaml.ok || !isSettings(yaml.value) || typeof yaml.value.include !== "string") return undefined;
-  const [root, include, map] = [yaml.value, yaml.value.include, yaml.document.contents];
+  const root = yaml.value;
+  const include = yaml.value.include;
+  const map = yaml.document.contents;
   const problem = (key: string, found: string, expected: string, hint?: string) => {
     const location = { file, ...new YamlLocator(yaml).locate([key], "key") };
     return [problemAt(location, [key], { expected, ...(hint && { hint }) }, found)];
@@ -52,8 +54,9 @@ export function inlineFragment(
   const pair =
     isMap<ParsedNode, ParsedNode>(map) && map.items.find(({ key }) => isScalar(key) && key.value === "include");
   if (!pair) return undefined;
-  const [before, after] = [yaml.text.slice(0, pair.key.range[0]), yaml.text.slice(pair.value!.range[1])];
-  const [first, second] = Object.entries(sections).map(([name, one]) => `${name}: ${JSON.stringify(one)}`);
+  const before = yaml.text.slice(0, pair.key.range[0]);
+  const after = yaml.text.slice(pair.value!.range[1]);
+  const [first, second] = Object.entries(sections).map(([name, section]) => `${name}: ${JSON.stringify(section)}`);
   if (second === undefined) return `${before}${first}${after}`;
   if (map.flow) return `${before}${first}, ${second}${after}`;
   const indent = before.slice(before.lastIndexOf("\n") + 1);
@@ -72,7 +75,9 @@ function parseFragment(bytes: Uint8Array, file: string, directory: string): Free
       problemAt({ file, line: 1, column: 1 }, [], { expected }, Object.keys(written).join(", ") || "no settings"),
     ];
   }
-  const [expanded, decoder, locator] = [structuredClone(written), new SettingsDecoder(), new YamlLocator(yaml)];
+  const expanded = structuredClone(written);
+  const decoder = new SettingsDecoder();
+  const locator = new YamlLocator(yaml);
   expandScenario(expanded);
   const decoded = names.map((name) => [
     name,
@@ -84,7 +89,7 @@ function parseFragment(bytes: Uint8Array, file: string, directory: string): Free
       return problemAt({ file, line, column }, error.path, error, source ?? "other settings");
     });
   const files = collectFiles({ ...Object.fromEntries(decoded), protocols: {} } as Settings, directory);
-  const relative = files.filter((one) => !isAbsolute(one.written));
+  const relative = files.filter((file) => !isAbsolute(file.written));
   return withFilePaths(
     written,
     relative.map(({ path, written }) => ({ path, place: join(directory, written).split(sep).join("/") })),

@@ -48,7 +48,7 @@ export function scenarioJsonSchema(
       plannedChannel: { description: settings.plannedChannel.doc, $ref: "#/properties/channel" },
     }),
     // A numeric seed is taken as written.
-    seed: { ...settingSchema(settings.seed!), type: ["string", "number"] },
+    seed: { ...settingSchema(settings.seed), type: ["string", "number"] },
     ...(settings.expect && { expect: withShortForms(settingSchema(settings.expect)) }),
     ...(settings.radio?.type === "variant" && { radio: orModule(anyKindSchema(settings.radio)) }),
     protocols: {
@@ -116,8 +116,8 @@ function ifThen(condition: JsonSchema, consequence: JsonSchema): JsonSchema {
 /** Allows a single sentence instead of a list, and an unquoted `who: what`, which YAML parses as a mapping. */
 function withShortForms({ description, items, ...list }: JsonSchema): JsonSchema {
   const sentences = { type: "object", minProperties: 1, additionalProperties: { type: "string" } };
-  const one = { anyOf: [items, sentences] };
-  return { description, anyOf: [{ ...list, items: one }, one] };
+  const schema = { anyOf: [items, sentences] };
+  return { description, anyOf: [{ ...list, items: schema }, schema] };
 }
 
 function settingSchema(parameter: Parameter): JsonSchema {
@@ -191,11 +191,11 @@ function boundsOf({ minimum, exclusiveMinimum, maximum }: Numeric): JsonSchema {
 function variantSchema(
   parameter: Variant,
   ofKind: (kind: string) => JsonSchema = (kind) =>
-    objectSchema(parameter.catalogue[kind]!.parameters, { kind: { const: kind } }),
+    objectSchema(parameter.catalogue[kind].parameters, { kind: { const: kind } }),
 ): JsonSchema {
   const { catalogue } = parameter;
   const kinds = Object.keys(catalogue);
-  const words = kinds.map((kind) => ({ const: kind, description: catalogue[kind]!.summary }));
+  const words = kinds.map((kind) => ({ const: kind, description: catalogue[kind].summary }));
   const chosen = kinds.map((kind) => {
     const required = kind !== parameter.default && { required: ["kind"] };
     return ifThen({ type: "object", properties: { kind: { const: kind } }, ...required }, ofKind(kind));
@@ -224,25 +224,30 @@ function anyKindSchema(parameter: Variant): JsonSchema {
 /** The kinds are inherited, so this allows the settings of any kind, and unknown ones for a custom radio. */
 function radioOverrideSchema(): JsonSchema {
   const radios: VariantCatalogue = scenarioDescription.settings.radio.catalogue;
-  const partial = (one: Parameter): JsonSchema => {
-    if (one.type !== "variant") return orNull(settingSchema(one));
-    const kind = { enum: Object.keys(one.catalogue) };
+  const partial = (parameter: Parameter): JsonSchema => {
+    if (parameter.type !== "variant") return orNull(settingSchema(parameter));
+    const kind = { enum: Object.keys(parameter.catalogue) };
     const members = {
       type: "object",
-      properties: { kind, ...membersOf(one.catalogue, partial) },
+      properties: { kind, ...membersOf(parameter.catalogue, partial) },
       additionalProperties: false,
     };
-    return { description: one.doc, ...orNull({ anyOf: [kind, members] }) };
+    return { description: parameter.doc, ...orNull({ anyOf: [kind, members] }) };
   };
-  const membersOf = (catalogue: VariantCatalogue, schemaOf: (one: Parameter) => JsonSchema | false) => {
+  const membersOf = (catalogue: VariantCatalogue, schemaOf: (parameter: Parameter) => JsonSchema | false) => {
     const byName = Map.groupBy(
       Object.values(catalogue).flatMap(({ parameters }) => Object.entries(parameters)),
       ([name]) => name,
     );
-    return Object.fromEntries([...byName].map(([name, all]) => [name, { anyOf: all.map(([, one]) => schemaOf(one)) }]));
+    return Object.fromEntries(
+      [...byName].map(([name, all]) => [name, { anyOf: all.map(([, parameter]) => schemaOf(parameter)) }]),
+    );
   };
   const custom = { summary: "", parameters: PACKET_RADIO_SETTINGS };
-  const properties = membersOf({ ...radios, custom }, (one) => one.tuning !== undefined && partial(one));
+  const properties = membersOf(
+    { ...radios, custom },
+    (parameter) => parameter.tuning !== undefined && partial(parameter),
+  );
   return { description: networkOverrideSettings.radio.doc, type: ["object", "string", "null"], properties };
 }
 
@@ -256,10 +261,10 @@ function protocolDefs(catalogue: VariantCatalogue): { readonly [name: string]: J
   for (const [kind, { parameters }] of Object.entries(catalogue)) {
     const others = { ...parameters };
     const shared: { [name: string]: JsonSchema } = {};
-    for (const name of ["encoder", "accelerator", "radio", "rpl", "rules", "phase"].filter((one) => one in others)) {
+    for (const name of ["encoder", "accelerator", "radio", "rpl", "rules", "phase"].filter((key) => key in others)) {
       // Resonance has a `phase` of its own.
       if (name === "phase" && parameters.phase !== sharedProtocolSettings.phase) continue;
-      defs[name] ??= sharedSchema(name, parameters[name]!);
+      defs[name] ??= sharedSchema(name, parameters[name]);
       shared[name] = { $ref: `#/$defs/${name}` };
       delete others[name];
     }
@@ -270,7 +275,7 @@ function protocolDefs(catalogue: VariantCatalogue): { readonly [name: string]: J
 
 /** A protocol's `encoder` has the forms of the scenario's, or holds only a size. */
 function sharedSchema(name: string, parameter: Parameter): JsonSchema {
-  const { description, ...whole } = propertySchemas({ [name]: parameter })[name]!;
+  const { description, ...whole } = propertySchemas({ [name]: parameter })[name];
   const size = { type: "object", properties: { dimensions: { type: "integer" } }, additionalProperties: false };
   return { description, ...(name === "encoder" ? { anyOf: [size, { $ref: "#/properties/encoder" }] } : whole) };
 }

@@ -213,10 +213,15 @@ export class ScenarioLoader {
     const base = (this.#options.set ?? []).map(parseCached);
     const extra = set.map((text) => {
       const read = parseCached(text);
-      return isInFile(text) ? { ...read, overrides: read.overrides.map((one) => ({ ...one, isInFile: true })) } : read;
+      return isInFile(text)
+        ? { ...read, overrides: read.overrides.map((override) => ({ ...override, isInFile: true })) }
+        : read;
     });
     const read = [...base, ...extra, readOverrides([], seed)];
-    return { overrides: read.flatMap((one) => one.overrides), problems: read.flatMap((one) => one.problems) };
+    return {
+      overrides: read.flatMap((overrides) => overrides.overrides),
+      problems: read.flatMap((overrides) => overrides.problems),
+    };
   }
 }
 
@@ -235,7 +240,9 @@ function withSeed(scenario: Scenario, seed: string): Scenario {
 function countNamedGateways(root: MutableSettings): void {
   const nodes = root.nodes ?? {};
   if (!isSettings(nodes)) return;
-  const named = [root.topology, nodes.placement].map((one) => isSettings(one) && one.gatewayNodes).find(Array.isArray);
+  const named = [root.topology, nodes.placement]
+    .map((source) => isSettings(source) && source.gatewayNodes)
+    .find(Array.isArray);
   if (named !== undefined) root.nodes = { ...nodes, gateways: nodes.gateways ?? named.length };
 }
 

@@ -32,7 +32,7 @@ export function isNetworkOverride(kind: unknown, key: string): key is Section {
 /** Separates a protocol's overrides from its other settings. */
 function splitEntry(entry: FreeSettings, kind = entry.kind): { own: MutableSettings; rest: MutableSettings } {
   const parts = { own: {} as MutableSettings, rest: { ...entry } };
-  for (const key of Object.keys(entry).filter((one) => isNetworkOverride(kind, one))) {
+  for (const key of Object.keys(entry).filter((key) => isNetworkOverride(kind, key))) {
     if (entry[key] !== null && leafPaths(entry[key]).length > 0) parts.own[key] = entry[key];
     delete parts.rest[key];
   }
@@ -107,13 +107,15 @@ function checkRadioOverride(own: unknown, kind: string, path: SettingPath): Inva
  */
 function merge(base: unknown, override: unknown, resolved: unknown): unknown {
   const common = isSettings(resolved) ? resolved : {};
-  const [from, to] = [base, override].map((one) => (typeof one === "string" && "kind" in common ? { kind: one } : one));
+  const [from, to] = [base, override].map((layer) =>
+    typeof layer === "string" && "kind" in common ? { kind: layer } : layer,
+  );
   if (!isSettings(to)) return to ?? undefined;
   const changes = Object.entries(to).filter(([, value]) => leafPaths(value).length > 0);
   const kept = isSettings(from) && (to.kind ?? common.kind) === common.kind ? from : {};
   const merged = {
     ...kept,
-    ...Object.fromEntries(changes.map(([key, one]) => [key, merge(kept[key], one, common[key])])),
+    ...Object.fromEntries(changes.map(([key, change]) => [key, merge(kept[key], change, common[key])])),
   };
   // An unknown key stays, so that it is reported.
   for (const key of Object.keys(common)) if (merged[key] === undefined) delete merged[key];

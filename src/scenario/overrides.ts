@@ -128,7 +128,7 @@ function readAssignment(assignment: string): Override | ScenarioProblem[] {
     const isSeed = path === "seed" && typeof plain.value === "number";
     return { place: label, path: steps, value: isSeed ? text.trim() : plain.value };
   }
-  return plain.problems.map((one) => ({ ...one, line: undefined, column: undefined, path }));
+  return plain.problems.map((problem) => ({ ...problem, line: undefined, column: undefined, path }));
 }
 
 /** Splits a valid path, such as `faults[0].at`, into its keys. */

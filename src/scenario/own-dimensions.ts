@@ -44,6 +44,6 @@ export function resolveOwnDimensions(
 
 /** Whether a protocol's encoder is the scenario's, at most resized. */
 export function sharesEncoder(own: object | undefined, common: object | undefined): boolean {
-  const [first, second] = [own, common].map((one) => JSON.stringify({ ...one, dimensions: undefined }));
+  const [first, second] = [own, common].map((encoder) => JSON.stringify({ ...encoder, dimensions: undefined }));
   return own === undefined || first === second;
 }

@@ -1,7 +1,18 @@
 /** Parses YAML into a document and into plain data, with limits on size, nesting and aliases. */
 
-import type { Document, Node, Pair } from "yaml";
-import { Composer, isAlias, isMap, isScalar, isSeq, Lexer, LineCounter, Parser } from "yaml";
+import {
+  Composer,
+  type Document,
+  isAlias,
+  isMap,
+  isScalar,
+  isSeq,
+  Lexer,
+  LineCounter,
+  type Node,
+  type Pair,
+  Parser,
+} from "yaml";
 import { problemAt, type ScenarioProblem } from "./problem.ts";
 import { decodeUnicode } from "./unicode-text.ts";
 import { excerpt, type InvalidValue } from "./value-error.ts";
@@ -61,7 +72,7 @@ export function parseYaml(input: string | Uint8Array, file: string): YamlResult 
   }
   const problems = collectProblems(documents, text, file, lines);
   if (problems.length > 0) return { ok: false, problems };
-  const document = documents[0]!; // the composer always yields one
+  const document = documents[0]; // the composer always yields one
   if (document.contents === null) return reject("nothing", "a scenario");
   const reader = new PlainReader(lines, file);
   const value = reader.read(document.contents, 0, false);
@@ -127,7 +138,7 @@ function collectProblems(
   file: string,
   lines: LineCounter,
 ): ScenarioProblem[] {
-  const all = [...first!.errors, ...first!.warnings];
+  const all = [...first.errors, ...first.warnings];
   const syntax = all.find(({ code }) => code !== "TAG_RESOLVE_FAILED");
   const fence = syntax === undefined ? -1 : text.search(FENCE);
   if (fence >= 0) {
@@ -153,7 +164,7 @@ const WRONG_FILE_HINT = "is this a scenario file?";
 
 /** For a legacy encoding or a binary file. */
 function encodingProblem(bytes: Uint8Array, file: string): ScenarioProblem {
-  const before = new TextDecoder().decode(bytes).split("\uFFFD", 1)[0]!;
+  const before = new TextDecoder().decode(bytes).split("\uFFFD", 1)[0];
   const isText = !CONTROL_CHARACTER.test(Buffer.from(bytes).toString("latin1"));
   const location = { file, line: before.split("\n").length, column: before.length - before.lastIndexOf("\n") };
   const hint = isText ? "save the file as UTF-8 (in PowerShell: -Encoding utf8)" : WRONG_FILE_HINT;

@@ -73,11 +73,10 @@ export function parseQuantity(
     if (!SENSOR_UNIT.test(unit)) return { ok: false, fault: { expected, ...commaHint(text) } };
     return checkRange(dimension, multiplyExactly(digits, "1"), unit);
   }
-  if (dimension === "power" && Object.hasOwn(WATTS, unit))
-    return fromWatts(multiplyExactly(digits, WATTS[unit]!), unit);
+  if (dimension === "power" && Object.hasOwn(WATTS, unit)) return fromWatts(multiplyExactly(digits, WATTS[unit]), unit);
   const { factors } = unitsOf(dimension);
   if (!Object.hasOwn(factors, unit)) return { ok: false, fault: { expected, ...unitHint(accepted, text, unit) } };
-  return checkRange(dimension, multiplyExactly(digits, factors[unit]!), unit);
+  return checkRange(dimension, multiplyExactly(digits, factors[unit]), unit);
 }
 
 /** Exact division is slow, and each cell of a sweep prints mostly the same quantities. The capacity is our choice. */
@@ -99,7 +98,7 @@ function printInShortestUnit(dimension: Exclude<Dimension, "sensor">, value: num
   const exact = BigDecimal.fromStringUnsafe(String(value));
   let best: { readonly digits: string; readonly unit: string; readonly length: number } | undefined;
   for (const unit of printed) {
-    const factor = BigDecimal.fromStringUnsafe(factors[unit]!);
+    const factor = BigDecimal.fromStringUnsafe(factors[unit]);
     const amount = BigDecimal.divideUnsafe(exact, factor);
     const smallest = unit === printed[printed.length - 1];
     if (!BigDecimal.equals(BigDecimal.multiply(amount, factor), exact)) continue;

@@ -51,7 +51,7 @@ function isVariantPath(path: SettingPath): boolean {
 }
 
 function leadsToVariant(members: Parameters, [name, ...rest]: SettingPath): boolean {
-  const member = name !== undefined && Object.hasOwn(members, name) ? members[name]! : undefined;
+  const member = name !== undefined && Object.hasOwn(members, name) ? members[name] : undefined;
   const forms: readonly Parameter[] = member?.type === "one-of" ? member.options : member === undefined ? [] : [member];
   return forms.some((form) => {
     if (form.type === "group") return leadsToVariant(form.members, rest);
@@ -139,7 +139,7 @@ function changeProtocols(root: MutableSettings, changesOf: (entry: FreeSettings)
 /** Whether the nodes or a group follow a track file, which can stand in for a placement. */
 export function hasTrackFile({ nodes }: FreeSettings): boolean {
   const owners = isSettings(nodes) ? [nodes, nodes.groups].flat() : [];
-  return owners.some((one) => isSettings(one) && isSettings(one.mobility) && one.mobility.kind === "file");
+  return owners.some((owner) => isSettings(owner) && isSettings(owner.mobility) && owner.mobility.kind === "file");
 }
 
 /** Positions imply a radio and a channel. */
@@ -160,7 +160,7 @@ function inferBoard(root: MutableSettings): void {
   const boards: readonly (readonly [name: string, board: Board])[] = Object.entries(boardCatalogue);
   const hasRadio = ([, { radios }]: (typeof boards)[number]) => Object.hasOwn(radios, kind);
   const first = boards.find(hasRadio);
-  if (first !== undefined && !hasRadio(boards[0]!)) root.nodes = { ...nodes, board: first[0] };
+  if (first !== undefined && !hasRadio(boards[0])) root.nodes = { ...nodes, board: first[0] };
 }
 
 /** Protocols that suit a network server behind the gateways, and protocols that always form a mesh. */
@@ -173,7 +173,7 @@ function inferNetworkMode(root: MutableSettings): void {
   const settings = isSettings(radio) ? radio : { kind: radio };
   const { server, withMeshDefaults } = findRadio(settings.kind) ?? {};
   if (!isSettings(protocols)) return;
-  const kinds = Object.entries(protocols).map(([name, one]) => kindOf(name, one));
+  const kinds = Object.entries(protocols).map(([name, protocol]) => kindOf(name, protocol));
   const isAmong = (known: readonly string[]) => known.some((kind) => kinds.includes(kind));
   const isMesh = isAmong(MESH_PROTOCOLS);
   if (isMesh && withMeshDefaults !== undefined) root.radio = withMeshDefaults(settings);
@@ -252,7 +252,7 @@ const DEFAULT_ANCHORS = new Map<unknown, number>([
 /** Whether all encoders of a list can encode any text, and the first has a vocabulary. */
 function takesWords(encoder: unknown): boolean {
   const list: unknown[] = isSettings(encoder) && Array.isArray(encoder.of) ? encoder.of : [];
-  const kinds = list.map((one) => (isSettings(one) ? one.kind : one));
+  const kinds = list.map((item) => (isSettings(item) ? item.kind : item));
   // A distilled table has the words of a sentence model.
   const networks = kinds.map((kind) => networkOf({ kind: kind === "distilled" ? "sentence" : String(kind) }));
   return networks[0]?.format === "sentence" && !networks.includes(undefined);

@@ -10,9 +10,10 @@ export function findUnspecifiedInputs({
   nodes,
 }: Pick<Settings, "battery" | "nodes">): readonly UnspecifiedInput[] {
   const batteries = [battery, ...(nodes.groups ?? []).flatMap((group) => group.battery ?? [])];
-  const lacksTemperature = (one: (typeof batteries)[number]) => !("capacity" in one) && one.temperature === undefined;
+  const lacksTemperature = (battery: (typeof batteries)[number]) =>
+    !("capacity" in battery) && battery.temperature === undefined;
   return [
-    ...(batteries.some((one) => "capacity" in one) ? (["cell"] as const) : []),
+    ...(batteries.some((battery) => "capacity" in battery) ? (["cell"] as const) : []),
     ...(batteries.some(lacksTemperature) ? (["temperature"] as const) : []),
     ...(nodes.draws === undefined ? (["parts"] as const) : []),
     ...(nodes.awake === undefined ? (["awake"] as const) : []),

@@ -10,7 +10,7 @@ export function detectUtf16(bytes: Uint8Array): "utf16le" | "utf16be" | undefine
   if (bytes[0] === 0xfe && bytes[1] === 0xff) return "utf16be";
   const zeros = [0, 0];
   const sample = bytes.subarray(0, SAMPLE_BYTES);
-  for (const [at, byte] of sample.entries()) if (byte === 0) zeros[at % 2]!++;
+  for (const [at, byte] of sample.entries()) if (byte === 0) zeros[at % 2]++;
   const [even, odd] = zeros as [number, number];
   // A few characters have their zero on the other side.
   if (Math.min(even, odd) * 10 > Math.max(even, odd) || Math.max(even, odd) * 4 < sample.length) return undefined;

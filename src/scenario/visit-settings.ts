@@ -33,7 +33,7 @@ function visitMember(parameter: Parameter, owner: SettingsContainer, path: Setti
   } else if (parameter.type === "list") {
     for (const index of value.keys()) visitMember(parameter.of, value, [...path, index], visit);
   } else if (parameter.type === "one-of") {
-    const option = parameter.options.find((one: Parameter) => acceptsDecoded(one, value));
+    const option = parameter.options.find((option: Parameter) => acceptsDecoded(option, value));
     visitMember(option, owner, path, visit);
   } else visit(parameter, path, owner);
 }

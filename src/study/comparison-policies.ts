@@ -47,9 +47,9 @@ export type ValuesBySeed = number | readonly (number | undefined)[];
 /** Returns the values of the seeds that both have. */
 export function pairBySeed(a: ValuesBySeed, b: ValuesBySeed): readonly (readonly [a: number, b: number])[] {
   const others = [b].flat();
-  return [a].flat().flatMap((one, seed) => {
+  return [a].flat().flatMap((value, seed) => {
     const other = others[seed];
-    return one === undefined || other === undefined ? [] : [[one, other] as const];
+    return value === undefined || other === undefined ? [] : [[value, other] as const];
   });
 }
 
@@ -57,12 +57,13 @@ export function pairBySeed(a: ValuesBySeed, b: ValuesBySeed): readonly (readonly
 export function compare(a: ValuesBySeed, b: ValuesBySeed, { margin, scale, isConsistent }: Policy): -1 | 0 | 1 {
   const pairs = pairBySeed(a, b);
   const mean = (side: 0 | 1) => pairs.reduce((sum, pair) => sum + pair[side], 0) / pairs.length;
-  const [low, high] = [Math.min(mean(0), mean(1)), Math.max(mean(0), mean(1))];
+  const low = Math.min(mean(0), mean(1));
+  const high = Math.max(mean(0), mean(1));
   const isBeyondMargin = {
     larger: low < (1 - margin) * high,
     smaller: high > (1 + margin) * low,
     absolute: high > low && high - low >= margin,
   }[scale];
-  if (!isBeyondMargin || isConsistent?.(pairs.map(([one, other]) => Math.sign(one - other))) === false) return 0;
+  if (!isBeyondMargin || isConsistent?.(pairs.map(([value, other]) => Math.sign(value - other))) === false) return 0;
   return mean(0) < mean(1) ? -1 : 1;
 }

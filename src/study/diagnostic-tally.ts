@@ -55,7 +55,7 @@ export class DiagnosticTally {
     const { company = [], counted = [] } = Object.groupBy(diagnostics, ({ code }) =>
       COMPANY_CODES.includes(code) ? "company" : "counted",
     );
-    if (seedIndex === 0) for (const one of company) this.addForAllRuns(arm, one);
+    if (seedIndex === 0) for (const diagnostic of company) this.addForAllRuns(arm, diagnostic);
     for (const [subject, alike] of Map.groupBy(counted, subjectOf))
       for (const [place, example] of alike.entries()) {
         const key = `${subject} ${place}`;

@@ -45,10 +45,14 @@ export function withDiagnostics(
     ...storedDiagnostics({ warnings: [...study.warnings, ...settingWarnings] }),
     ...settingDiagnostics,
     ...idleListeningDiagnostics(study),
-    ...unobservedDiagnostics(study.arms, study).map((one) => withUnobservedRun(one, study, tally)),
+    ...unobservedDiagnostics(study.arms, study).map((diagnostic) => withUnobservedRun(diagnostic, study, tally)),
   ];
   const diagnostics = withLevelsForQuestion(found, study);
-  return { ...study, warnings: diagnosticLines(diagnostics.filter((one) => !isRoutine(one))), diagnostics };
+  return {
+    ...study,
+    warnings: diagnosticLines(diagnostics.filter((diagnostic) => !isRoutine(diagnostic))),
+    diagnostics,
+  };
 }
 
 /** Warns, for each protocol, of the lifetimes that are asked for and that some of its runs did not reach. */
@@ -76,10 +80,10 @@ function idleListeningDiagnostics({ arms }: Study): Diagnostic[] {
   const affected = networks.filter((some) => warningsOf(some).length > 0).flat();
   const swept = [...new Set(affected.map(describeNetwork))].sort(compare);
   if (affected.length === simulated.length) return warningsOf(affected);
-  return warningsOf(affected).map((one) => ({
-    ...one,
-    values: { ...one.values, swept, arms: affected.map(({ id }) => id).sort(compare) },
-    text: withScope(one.text, listSome(swept), {}),
+  return warningsOf(affected).map((diagnostic) => ({
+    ...diagnostic,
+    values: { ...diagnostic.values, swept, arms: affected.map(({ id }) => id).sort(compare) },
+    text: withScope(diagnostic.text, listSome(swept), {}),
   }));
 }
 
@@ -200,11 +204,11 @@ function nameRun({ exampleCell, exampleSeed, runs }: Diagnostic["values"] = {}):
 export function withoutScope({
   values: { swept, arms, exampleCell, exampleSeed, isExample, ...values },
   text,
-  ...one
+  ...diagnostic
 }: Diagnostic): Diagnostic {
   // Stored results of earlier releases say "one example".
   const scope = /( This occurs (with|in) .*)?( The figures are (from one run|one example)\.)?$/u;
-  return { ...one, values, text: text.replace(scope, "") };
+  return { ...diagnostic, values, text: text.replace(scope, "") };
 }
 
 /** The combinations of swept values that tell some arms from the others, without the settings that make no difference. */
@@ -225,9 +229,9 @@ export function distinguishingPaths(
   const others = all.filter((arm) => !isAffected.has(arm));
   let paths = candidates;
   for (const path of candidates) {
-    const fewer = paths.filter((one) => one !== path);
+    const fewer = paths.filter((kept) => kept !== path);
     const texts = describeArms(affected, fewer);
-    if (!texts.has("") && ![...describeArms(others, fewer)].some((one) => texts.has(one))) paths = fewer;
+    if (!texts.has("") && ![...describeArms(others, fewer)].some((text) => texts.has(text))) paths = fewer;
   }
   return paths;
 }
@@ -258,7 +262,7 @@ function countSeedsOutOfRange({ arms, seeds, added }: Study, merged: readonly Di
   const byWorld = Map.groupBy(arms, describeNetwork);
   const counts = [...byWorld].flatMap(([values, group]) => {
     const runs = seeds.map((_, i) => group.flatMap(({ worlds }) => worlds[i] ?? [])).filter(({ length }) => length > 0);
-    const { length } = runs.filter((all) => all.some((one) => Reflect.get(one, OUT_OF_RANGE_COLUMN) > 0));
+    const { length } = runs.filter((all) => all.some((measures) => Reflect.get(measures, OUT_OF_RANGE_COLUMN) > 0));
     return length === 0 ? [] : [`${length} of ${runs.length} seeds${values && ` with ${values}`}`];
   });
   if (counts.length === 0) return merged;
@@ -272,9 +276,9 @@ function countSeedsOutOfRange({ arms, seeds, added }: Study, merged: readonly Di
   const subset = networks.size < byWorld.size && { arms: ids.sort(compare) };
   return [
     diagnose("seeds-out-of-range", text, { values: { counts, ...subset, ...named } }),
-    ...merged.flatMap((one): Diagnostic[] => {
-      if (one.code === "out-of-range") return [];
-      return [one.code === "unreachable-nodes" ? { ...one, level: "note" } : one];
+    ...merged.flatMap((diagnostic): Diagnostic[] => {
+      if (diagnostic.code === "out-of-range") return [];
+      return [diagnostic.code === "unreachable-nodes" ? { ...diagnostic, level: "note" } : diagnostic];
     }),
   ];
 }

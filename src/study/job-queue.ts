@@ -54,13 +54,14 @@ export class JobQueue {
 
   /** Numbers of all and of unfinished simulations, without those of eliminated arms. */
   count(): { readonly total: number; readonly left: number } {
-    let [total, left] = [0, 0];
+    let total = 0;
+    let left = 0;
     for (const seedIndex of this.#seeds.keys()) {
       const arms = this.#options.arms - this.#droppedAt(seedIndex).length;
       total += arms;
       left += this.#backlogs[seedIndex]
         ? this.#unfinished(seedIndex)
-        : Math.max(0, arms - this.#options.doneBySeed[seedIndex]!);
+        : Math.max(0, arms - this.#options.doneBySeed[seedIndex]);
     }
     return { total, left };
   }
@@ -125,7 +126,7 @@ export class JobQueue {
     const { missing, shard = { part: 1, of: 1 } } = this.#options;
     const backlog: Backlog = { waiting: [], pending: new Set(), otherShards: 0 };
     if (this.#options.doneBySeed[seedIndex] === this.#options.arms) return backlog;
-    for (const group of missing(this.#seeds[seedIndex]!)) {
+    for (const group of missing(this.#seeds[seedIndex])) {
       if (shardFor(group.scenarioIndex, seedIndex, shard.of) === shard.part) {
         backlog.waiting.push({ ...group, kind: "run" });
         for (const { key } of group.arms) backlog.pending.add(key);

@@ -45,13 +45,13 @@ export function missStatistics(arm: Arm): MissStatistics | undefined {
   const counts = completedRuns(arm).flatMap((run) => countRunMisses(run) ?? []);
   const spread = quartiles(counts.map(({ missed, total }) => missed / total));
   if (spread === undefined) return undefined;
-  const missed = sumOf(counts.map((one) => one.missed));
-  const events = sumOf(counts.map((one) => one.total));
+  const missed = sumOf(counts.map((count) => count.missed));
+  const events = sumOf(counts.map((count) => count.total));
   const share = missed / events;
   const logged = aggregateLoggedAlarms(arm);
   if (logged.length > 0) {
-    const cases = logged.map((one): HitCount => ({ hits: one.missed / one.times, of: 1 }));
-    const everMissed = logged.filter((one) => one.missed > 0).length;
+    const cases = logged.map((alarm): HitCount => ({ hits: alarm.missed / alarm.times, of: 1 }));
+    const everMissed = logged.filter((alarm) => alarm.missed > 0).length;
     return { missed, events, share, spread, alarms: logged.length, everMissed, interval: wilsonInterval(cases) };
   }
   const cases = counts.map(({ missed, total, countsPerEvent: each }) => ({ hits: missed / each, of: total / each }));
@@ -70,9 +70,10 @@ export function aggregateLoggedAlarms({ fates: outcomesBySeed = [] }: Pick<Arm, 
   };
   return [...byAlarm.values()]
     .map((outcomes): LoggedAlarm => {
-      const { source, startMs, lastsS } = outcomes[0]!;
+      const { source, startMs, lastsS } = outcomes[0];
       const missed = outcomes.filter(({ delayS }) => delayS === null).length;
-      const [delayS, staleS] = [worst(outcomes.map((one) => one.delayS)), worst(outcomes.map((one) => one.staleS))];
+      const delayS = worst(outcomes.map((outcome) => outcome.delayS));
+      const staleS = worst(outcomes.map((outcome) => outcome.staleS));
       return { source, startMs, lastsS, times: outcomes.length, missed, delayS, staleS };
     })
     .toSorted((a, b) => a.startMs - b.startMs || (a.source < b.source ? -1 : 1));

@@ -52,5 +52,5 @@ export function estimateTimeLeftS(
   if (timesS.length < (hasWholeSeed ? 1 : MIN_SAMPLES)) return undefined;
   const perWorker = Math.max(left / workers, Math.min(left, 1));
   const recentS = timesS.slice(-WINDOW);
-  return (perWorker * recentS.reduce((sum, one) => sum + one, 0)) / recentS.length;
+  return (perWorker * recentS.reduce((sum, seconds) => sum + seconds, 0)) / recentS.length;
 }

@@ -18,7 +18,8 @@ export function quartiles(values: readonly number[]): Spread | undefined {
 /** Linear interpolation: R-7 of Hyndman and Fan, "Sample Quantiles in Statistical Packages" (1996). */
 function quantile(sorted: readonly number[], share: number): number {
   const at = share * (sorted.length - 1);
-  const [below, above] = [sorted[Math.floor(at)]!, sorted[Math.ceil(at)]!];
+  const below = sorted[Math.floor(at)];
+  const above = sorted[Math.ceil(at)];
   return below === above ? below : below + (above - below) * (at - Math.floor(at));
 }
 

@@ -65,7 +65,7 @@ export function analyseSensitivity(decision: Decision): Sensitivity | undefined 
   const arms = new Map([...study.arms, ...flip.arms].map((arm) => [arm.id, arm]));
   const question = { ...rule.question, objective: poseQuestion({ ...study, arms: [...arms.values()] }).objective };
   // Skip settings that no protocol reads.
-  const ranges = flip.ranges.filter(({ steps }) => steps.some((step) => step.arms.join() !== steps[0]!.arms.join()));
+  const ranges = flip.ranges.filter(({ steps }) => steps.some((step) => step.arms.join() !== steps[0].arms.join()));
   const comparisons = ranges.reduce((sum, { steps }) => sum + steps.length - 1, 0);
   const test = (some: readonly Arm[], alpha: number): VariedResult =>
     compareWith(
@@ -90,7 +90,11 @@ export function analyseSensitivity(decision: Decision): Sensitivity | undefined 
       const stepArms = ids.map((id) => arms.get(id)!);
       return { value, isOwn, ...(isOwn ? baseline : test(stepArms, alpha)) };
     });
-    return { ...range, steps, turn: EFFECT_ORDER.find((one) => steps.some(({ effect }) => effect === one))! };
+    return {
+      ...range,
+      steps,
+      turn: EFFECT_ORDER.find((candidate) => steps.some(({ effect }) => effect === candidate))!,
+    };
   });
   return {
     baseline,
@@ -147,7 +151,7 @@ function compareWith(own: GroupDecision, group: GroupDecision): VariedResult {
 
 /** The same candidate in another decision, where its arm has another id. */
 function findCounterpart({ arm }: DecisionEntry, { entries, rule }: GroupDecision): DecisionEntry | undefined {
-  const keyOf = (one: Arm): string => (rule.comparesSettings ? parametersKey(parametersOf(one)) : one.protocol);
+  const keyOf = (arm: Arm): string => (rule.comparesSettings ? parametersKey(parametersOf(arm)) : arm.protocol);
   return entries.find((entry) => keyOf(entry.arm) === keyOf(arm));
 }
 

@@ -27,13 +27,15 @@ export function driftDiagnostics(
   { arms, verdict }: Pick<Study, "arms" | "verdict">,
   ofRuns = (_arm: Arm): readonly Diagnostic[] => [],
 ): { arm: Arm; diagnostic: Diagnostic }[] {
-  const isAboutEnergy = [verdict?.by, ...(verdict?.require ?? [])].some((one) => /energy/iu.test(one ?? ""));
+  const isAboutEnergy = [verdict?.by, ...(verdict?.require ?? [])].some((text) => /energy/iu.test(text ?? ""));
   const tests = arms.map(listTests);
   const alpha = ALPHA / tests.flat().length;
   return arms.flatMap((arm, i) => {
     const isLifeFollowed = !isAboutEnergy && arm.worlds.some((run) => typeof run?.followedDays === "number");
     const all = tests[i].flatMap((test) =>
-      ofRuns(arm).some((one) => accountsFor(one, test)) ? [] : (testDrift(test, alpha, isLifeFollowed) ?? []),
+      ofRuns(arm).some((diagnostic) => accountsFor(diagnostic, test))
+        ? []
+        : (testDrift(test, alpha, isLifeFollowed) ?? []),
     );
     const found = all.find(({ level }) => level === "warning") ?? all.at(0);
     return found === undefined ? [] : [{ arm, diagnostic: { ...found, protocol: arm.protocol } }];
@@ -49,7 +51,10 @@ function accountsFor({ code, values }: Diagnostic, { figure }: DriftTest): boole
 
 function listTests({ worlds }: Arm): DriftTest[] {
   const all = worlds.flatMap((run) => (run?.halves ? [run.halves] : []));
-  const tests = FIGURES.map((one) => ({ ...one, runs: all.filter((run) => Number.isFinite(run[one.keys[0]])) }));
+  const tests = FIGURES.map((figure) => ({
+    ...figure,
+    runs: all.filter((run) => Number.isFinite(run[figure.keys[0]])),
+  }));
   return tests.filter(({ runs }) => runs.length >= 2);
 }
 

@@ -59,7 +59,7 @@ export interface NumberColumns {
 export function numberColumns(swept: ReadonlyMap<string, readonly SweptValue[]>): NumberColumns {
   const columns = [...swept].flatMap(([path, written]) => {
     const { unit = "", values = [] } = toCommonUnit(written) ?? {};
-    return unit === "" ? [] : { path, unit, numbers: new Map(written.map((one, i) => [one, values[i]])) };
+    return unit === "" ? [] : { path, unit, numbers: new Map(written.map((value, i) => [value, values[i]])) };
   });
   return {
     names: columns.map(({ path, unit }) => `${path} [${unit}]`),

@@ -57,7 +57,7 @@ async function* pictures(page: Page): AsyncGenerator<Uint8Array> {
 /** An animated GIF in which each frame stores only the changed pixels. */
 function animated(pngs: readonly Uint8Array[]): Uint8Array {
   const shown = pngs.map((png) => decode(png));
-  const { width, height } = shown[0]!;
+  const { width, height } = shown[0];
   const rgba = shown.map(opaque);
   const palette = gifenc.quantize(rgba[Math.floor(rgba.length / 2)], COLOURS);
   const gif = gifenc.GIFEncoder();
@@ -78,7 +78,7 @@ function animated(pngs: readonly Uint8Array[]): Uint8Array {
 function opaque({ data, channels }: DecodedPng): Uint8Array {
   const rgba = new Uint8Array((data.length / channels) * 4).fill(255);
   for (let from = 0, to = 0; from < data.length; from += channels, to += 4)
-    for (let i = 0; i < 3; i++) rgba[to + i] = data[from + i]!;
+    for (let i = 0; i < 3; i++) rgba[to + i] = data[from + i];
   return rgba;
 }
 

@@ -35,7 +35,7 @@ function copyCore(): readonly string[] {
   writeFileSync(inCopy("src/index.ts"), read("src/index.ts").replace(/^export [^;]*"\.\/addons\/[^;]*;\n/gm, ""));
   // Not the cache, which belongs to one tree.
   mkdirSync(inCopy("node_modules"));
-  for (const name of readdirSync(join(root, "node_modules")).filter((one) => one !== ".cache"))
+  for (const name of readdirSync(join(root, "node_modules")).filter((entry) => entry !== ".cache"))
     symlinkSync(join(root, "node_modules", name), inCopy(`node_modules/${name}`), "junction");
   return files.filter((path) => /^(src|sim|models|reports)\/.*\.ts$/.test(path) && !path.startsWith("src/tools/"));
 }

@@ -34,7 +34,7 @@ export function scenarioTypeSource(): string {
   const root: Schema = scenarioJsonSchema(scenarioDescription);
   const writer = new TypeWriter(root);
   const members = Object.entries(root.properties!).map(
-    ([key, one]) => `  ${key}?: ${key === "protocols" ? writer.protocols(one) : writer.type(one, [key])};`,
+    ([key, schema]) => `  ${key}?: ${key === "protocols" ? writer.protocols(schema) : writer.type(schema, [key])};`,
   );
   return [HEAD, "export type ScenarioObject = {", ...members, "};", "", ...writer.declarations(), ""].join("\n");
 }
@@ -82,7 +82,7 @@ class TypeWriter {
     if (schema.$ref) return this.#forms(this.#resolve(schema), path);
     if (schema.else) return [...this.#forms(schema.else, path), "ModulePath", "Module"];
     if (schema.allOf) return this.#variant(schema.allOf, path);
-    if (schema.anyOf) return schema.anyOf.flatMap((one) => this.#forms(one, path));
+    if (schema.anyOf) return schema.anyOf.flatMap((schema) => this.#forms(schema, path));
     if (schema.enum ?? schema.const) return (schema.enum ?? [schema.const]).map((value) => JSON.stringify(value));
     return [schema.type ?? []].flat().map((type) => {
       if (type === "object") return this.#object(schema, path);
@@ -94,8 +94,8 @@ class TypeWriter {
 
   /** A kind's name, or its settings, of which only the default kind's may lack `kind`. */
   #variant(cases: NonNullable<Schema["allOf"]>, path: readonly string[]): readonly string[] {
-    const kinds = cases.map((one) => String(one.if.properties!.kind.const));
-    const settings = cases.map((one, i) => this.type(one.then, [...path, kinds[i]]));
+    const kinds = cases.map((branch) => String(branch.if.properties!.kind.const));
+    const settings = cases.map((branch, i) => this.type(branch.then, [...path, kinds[i]]));
     const defaults = settings.filter((_, i) => cases[i].if.required === undefined);
     const names = this.#named(union(kinds.map((kind) => JSON.stringify(kind))), path, "Kind");
     if (defaults.length === cases.length) return [names, ...defaults];
@@ -104,7 +104,7 @@ class TypeWriter {
 
   #object({ properties = {}, additionalProperties: others }: Schema, path: readonly string[]): string {
     const members = Object.entries(properties).map(
-      ([key, one]) => `${propertyName(key)}?: ${this.type(one, [...path, key])}`,
+      ([key, schema]) => `${propertyName(key)}?: ${this.type(schema, [...path, key])}`,
     );
     // An index signature must also admit the named members.
     if (others !== false)

@@ -3,13 +3,16 @@ import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
-import { root } from "../../src/tools/project.ts";
-import CostReporter from "../../src/tools/test-costs.ts";
+import { read, root } from "../../src/tools/project.ts";
+import CostReporter, { costlyShares } from "../../src/tools/test-costs.ts";
 import configure from "../../vitest.config.ts";
 import { temporaryFolder } from "../cli/temporary.ts";
 
 const { folder, write, remove } = temporaryFolder();
 afterAll(remove);
+
+const STORED_COSTS = JSON.parse(read("test/costs.json"));
+const readCosts = (name: string) => JSON.parse(readFileSync(join(folder, name), "utf8"));
 
 const FILES = {
   "assertion.test.js": `it("passes", () => {}); describe("sums", () => it("adds", () => expect(1 + 1, "wrong sum").toBe(3)));`,
@@ -21,7 +24,7 @@ const FILES = {
 let stdout: string;
 beforeAll(() => {
   vi.stubEnv("RESONANCE_TEST_FAILURES", join(folder, "failures.txt"));
-  vi.stubEnv("RESONANCE_TEST_COSTS", write("costs.json", '{ "other.test.js": 30 }'));
+  vi.stubEnv("RESONANCE_TEST_COSTS", join(folder, "costs.json"));
   const { reporters, pool, experimental } = configure({ mode: "short" }).test;
   const test = { reporters, pool, experimental, globals: true, maxWorkers: 1 };
   write("vitest.config.mjs", `export default ${JSON.stringify({ test })};`);
@@ -46,23 +49,36 @@ it("prints a test's message before its file has ended", () => {
   expect(stdout).toMatch(/wrong sum.*assertion\.test\.js \(2 tests/s);
 });
 
-it("keeps the costs of other suites", () => {
-  expect(JSON.parse(readFileSync(join(folder, "costs.json"), "utf8"))).toMatchObject({ "other.test.js": 30 });
+it("measures the files that passed, and no others", () => {
+  const measured = Object.keys(readCosts("costs.json")).filter((path) => !(path in STORED_COSTS));
+  expect(measured).toEqual(["stray.test.js"]);
 });
 
-it("merges the costly files of several runs, and ignores an interrupted run", () => {
-  const file = join(folder, "merged.json");
-  vi.stubEnv("RESONANCE_TEST_COSTS", file);
+it.each([1, 3])("lists the same shares on a machine that takes %i times as long", (factor) => {
+  const durationsMs = { long: 7490 * factor, short: 2500 * factor, cheap: 10 * factor };
+  expect(costlyShares(durationsMs, {})).toEqual({ long: 0.749, short: 0.25 });
+});
+
+it("keeps the share of a listed file that was not measured, unless it is gone", () => {
+  const unmeasured = "test/tools/reporters.test.ts";
+  const listed = { [unmeasured]: 0.2, "test/gone.test.ts": 0.3, measured: 0.1 };
+  expect(costlyShares({ measured: 300, added: 100 }, listed)).toEqual({ [unmeasured]: 0.2, measured: 0.6, added: 0.2 });
+});
+
+it("divides by the time of several runs, with their cheap files, and ignores an interrupted run", () => {
+  vi.stubEnv("RESONANCE_TEST_COSTS", join(folder, "merged.json"));
   onTestFinished(() => vi.unstubAllEnvs());
   const endRun = (reason: string, durationsMs: object) => {
-    const modules = Object.entries(durationsMs).map(([relativeModuleId, duration]) => ({
+    const modules = Object.entries(durationsMs).map(([relativeModuleId, durationMs]) => ({
       relativeModuleId,
-      diagnostic: () => ({ collectDuration: 1000, duration }),
+      state: () => (relativeModuleId === "broken" ? "failed" : "passed"),
+      diagnostic: () => ({ collectDuration: durationMs / 2, duration: durationMs / 2 }),
     }));
     new CostReporter().onTestRunEnd(modules, [], reason);
   };
-  endRun("passed", { kept: 9000, cheap: 10, faster: 9000 });
-  endRun("failed", { added: 29_000, faster: 10 });
-  endRun("interrupted", { kept: 10 });
-  expect(JSON.parse(readFileSync(file, "utf8"))).toEqual({ added: 30, kept: 10 });
+  const storedFiles = Object.fromEntries(Object.keys(STORED_COSTS).map((path) => [path, 0]));
+  endRun("passed", { ...storedFiles, first: 2000, cheap: 10, faster: 9000 });
+  endRun("failed", { second: 7980, faster: 10, broken: 120_000 });
+  endRun("interrupted", { first: 10 });
+  expect(readCosts("merged.json")).toEqual({ first: 0.2, second: 0.798 });
 });

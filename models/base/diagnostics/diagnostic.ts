@@ -56,7 +56,7 @@ export function diagnose(
 
 /** Attributes diagnostics to a protocol. */
 export function aboutProtocol(protocol: string, diagnostics: readonly Diagnostic[]): Diagnostic[] {
-  return diagnostics.map((one) => ({ ...one, protocol }));
+  return diagnostics.map((diagnostic) => ({ ...diagnostic, protocol }));
 }
 
 /** A diagnostic as an entry of the released field `warnings`. */
@@ -67,7 +67,7 @@ export function diagnosticText({ protocol, text }: Diagnostic): string {
 /** The fields of a command's JSON: the released `warnings`, notes included, and the records behind them. */
 export function diagnosticFields(diagnostics: readonly Diagnostic[]) {
   // `warnings` has never listed these, which repeat `unreachable-nodes` for each protocol.
-  const listed = diagnostics.filter((one) => one.code !== "out-of-range" && !isRoutine(one));
+  const listed = diagnostics.filter((diagnostic) => diagnostic.code !== "out-of-range" && !isRoutine(diagnostic));
   return { warnings: listed.map(diagnosticText), diagnostics };
 }
 
@@ -78,7 +78,7 @@ export function isRoutine({ code, level }: Diagnostic): boolean {
 
 /** Drops exact repetitions. */
 export function distinctDiagnostics(diagnostics: readonly Diagnostic[]): Diagnostic[] {
-  return [...new Map(diagnostics.map((one) => [JSON.stringify(one), one])).values()];
+  return [...new Map(diagnostics.map((diagnostic) => [JSON.stringify(diagnostic), diagnostic])).values()];
 }
 
 /**
@@ -86,7 +86,7 @@ export function distinctDiagnostics(diagnostics: readonly Diagnostic[]): Diagnos
  * @param level omitted for both levels
  */
 export function diagnosticLines(diagnostics: readonly Diagnostic[], level?: DiagnosticLevel): string[] {
-  const shown = diagnostics.filter((one) => level === undefined || one.level === level);
+  const shown = diagnostics.filter((diagnostic) => level === undefined || diagnostic.level === level);
   return Array.from(
     Map.groupBy(shown, ({ text }) => text),
     ([text, group]) => {

@@ -70,11 +70,11 @@ function findLists(value: unknown, key: string, depth: number): readonly NodeLis
   if (Array.isArray(value)) return [toList(key, value.filter(isObject))];
   if (!isObject(value) || depth === 0) return [];
   const entries = Object.entries(value);
-  const inner = entries.flatMap(([name, one]) => findLists(one, name, depth - 1));
+  const inner = entries.flatMap(([name, member]) => findLists(member, name, depth - 1));
   if (inner.some(({ isPlaced, records }) => isPlaced && records.length > 1)) return inner;
-  const byName = entries.flatMap(([id, one]) => (isObject(one) ? { id, ...one } : []));
+  const byName = entries.flatMap(([id, entry]) => (isObject(entry) ? { id, ...entry } : []));
   const list = toList(key, byName.length === entries.length && byName.length > 1 ? byName : [{ id: key, ...value }]);
-  return list.isPlaced && !inner.some((one) => one.isPlaced && Array.isArray(value[one.key])) ? [list] : inner;
+  return list.isPlaced && !inner.some((list) => list.isPlaced && Array.isArray(value[list.key])) ? [list] : inner;
 }
 
 function toList(key: string, objects: readonly JsonObject[]): NodeList {

@@ -77,7 +77,9 @@ export function lossFromEtx(etx: number): Quality | undefined {
  * Texas Instruments' Z-Stack maps −87 to −10 dBm onto LQI 0 to 255. Other stacks differ by up to 13 dB at the lower end (Silicon Labs: −100
  * dBm).
  */
-const [MIN_DBM, MAX_DBM, MAX_LQI] = [-87, -10, 255];
+const MIN_DBM = -87;
+const MAX_DBM = -10;
+const MAX_LQI = 255;
 
 export const LQI_NOTE = `LQI is converted to ${MIN_DBM} … ${MAX_DBM} dBm as in Z-Stack; other chips differ by up to 13 dB.`;
 

@@ -80,13 +80,14 @@ export function readLinkTable(text: string, path: string, notes: SiteNote[]): Li
     );
   // The keys of NetworkX's attributes are no headings.
   const named = namedColumns(content.replace(/\{'.*/gu, ""), GRAPH_ALIASES);
-  if (named.size > 2 && MEASURES.some((one) => named.has(one))) return readNamedTable(content, path, GRAPH_ALIASES)!;
+  if (named.size > 2 && MEASURES.some((measure) => named.has(measure)))
+    return readNamedTable(content, path, GRAPH_ALIASES)!;
   const lines = splitLines(content);
   const hasEnds = named.has("receiver") && named.has("heard");
   const table = hasEnds
     ? readNamedTable(content.replace(/ +[#%] (?!\d+\s*(?:[,;\t]|$))[^"\r\n]*$/gmu, ""), path, GRAPH_ALIASES)
     : undefined;
-  const ends = [table?.columns.get("heard"), table?.columns.get("receiver")].map((one = "") => one.trim());
+  const ends = [table?.columns.get("heard"), table?.columns.get("receiver")].map((heading = "") => heading.trim());
   if (table && !areNodeNames(ends, lines)) {
     const rows = table.rows.filter(({ cells }) => cells.heard !== ends[0]);
     const isWider = rows.some(({ record }) => record[table.width]?.trim());
@@ -129,7 +130,7 @@ function areNodeNames(pair: readonly string[], lines: readonly ListLine[]): bool
   const stems = pair.map(stemOf);
   const others = lines.filter(({ words }) => !pair.every((name) => words.includes(name)));
   return (
-    others.length === 0 || others.some(({ words }) => words.slice(0, 2).some((one) => stems.includes(stemOf(one))))
+    others.length === 0 || others.some(({ words }) => words.slice(0, 2).some((word) => stems.includes(stemOf(word))))
   );
 }
 
@@ -157,16 +158,17 @@ function splitLines(text: string): readonly ListLine[] {
     return /^[\s,;]*$/u.test(start) ? [] : { line: index + 1, start, quality: quality.replace(",", " "), attributes };
   });
   const split = (start: string, cell: RegExp) =>
-    (start.match(cell) ?? []).map((one) => one.trim().replace(/^"(.*)"$/u, "$1")).filter(Boolean);
+    (start.match(cell) ?? []).map((field) => field.trim().replace(/^"(.*)"$/u, "$1")).filter(Boolean);
   const isName = (word = ",") => !/^,|,$|^\d+[\s,]+\d/u.test(word);
   const hasNames = ([a, b]: readonly string[]) => isName(a) && isName(b);
   const hasSignsInNames = lines.every(({ start }) => /^\w+[;|]\w+[\s,]+\w+[;|]\w+$/u.test(start));
   const cell =
-    CELLS.find((one) => !hasSignsInNames && lines.every(({ start }) => hasNames(split(start, one)))) ?? CELLS.at(-1)!;
+    CELLS.find((pattern) => !hasSignsInNames && lines.every(({ start }) => hasNames(split(start, pattern)))) ??
+    CELLS.at(-1)!;
   return lines.map(({ start, ...rest }) => ({ ...rest, words: split(start, cell) }));
 }
 
-const NO_CELLS = Object.fromEntries(Object.keys(ALIASES).map((one) => [one, ""])) as NamedRow<Column>["cells"];
+const NO_CELLS = Object.fromEntries(Object.keys(ALIASES).map((column) => [column, ""])) as NamedRow<Column>["cells"];
 
 /** @param titles the headings of the columns, if any */
 function listTable(lines: readonly ListLine[], titles: readonly string[], text: string, path: string): LinkTable {
@@ -195,7 +197,7 @@ function listTable(lines: readonly ListLine[], titles: readonly string[], text: 
   const columns: Column[] = ["receiver", "heard", ...(measure ? [measure] : [])];
   return {
     isList: true,
-    columns: new Map(columns.map((one) => [one, ""])),
+    columns: new Map(columns.map((column) => [column, ""])),
     headings: [...unused],
     rows,
     notes: commentedLinkNotes(text, lines),
@@ -205,8 +207,8 @@ function listTable(lines: readonly ListLine[], titles: readonly string[], text: 
 /** Notes the comments that may be links: `#7 pump`, if another line has `pump` too. */
 function commentedLinkNotes(text: string, lines: readonly ListLine[]): readonly string[] {
   const names = new Set(lines.flatMap(({ words }) => words.slice(0, 2)));
-  const links = text.split(/\r\n?|\n/u).flatMap((one, at) => {
-    const [first, second, quality = "0"] = one.trim().split(/[\s,]+/u);
+  const links = text.split(/\r\n?|\n/u).flatMap((row, at) => {
+    const [first, second, quality = "0"] = row.trim().split(/[\s,]+/u);
     return /^#[^#]/u.test(first) && names.has(second) && startsWithNumber(quality) ? { line: at + 1 } : [];
   });
   return skippedNotes(SKIP_REASONS.comment, links);

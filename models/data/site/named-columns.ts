@@ -94,7 +94,7 @@ export function readNamedTable<Column extends string>(
     separator: header.separator,
     hasPreamble: header.hasPreamble,
     columns: new Map(
-      header.columns.flatMap((column, i) => (column === undefined ? [] : [[column, header.headings[i]!]])),
+      header.columns.flatMap((column, i) => (column === undefined ? [] : [[column, header.headings[i]]])),
     ),
     rows,
     notes,
@@ -110,7 +110,7 @@ interface TableRecord {
 function hashRecords(text: string, separator: Separator): readonly TableRecord[] {
   return text
     .split(/\r\n?|\n/u)
-    .flatMap((one, at) => (/^\s*#/u.test(one) ? { cells: splitCells(one, separator) ?? [], line: at + 1 } : []));
+    .flatMap((row, at) => (/^\s*#/u.test(row) ? { cells: splitCells(row, separator) ?? [], line: at + 1 } : []));
 }
 
 function selectRows(records: readonly TableRecord[], hashed: readonly TableRecord[], header: Header<string>) {
@@ -118,8 +118,8 @@ function selectRows(records: readonly TableRecord[], hashed: readonly TableRecor
   const widths = new Set(body.map(({ cells }) => cells.length).filter((width) => width > 1)).add(header.columns.length);
   const doubtful = hashed.filter(({ cells, line }) => line > header.line && looksLikeRow(cells, widths));
   // Among numbers or times, #7 is a 7 that was commented out.
-  const hasNames = !body.some(({ cells }) => startsWithNumber(cells[0]!));
-  const isData = ({ cells }: TableRecord) => hasNames && /^#\d+$/u.test(cells[0]!.trim());
+  const hasNames = !body.some(({ cells }) => startsWithNumber(cells[0]));
+  const isData = ({ cells }: TableRecord) => hasNames && /^#\d+$/u.test(cells[0].trim());
   const comments = doubtful.filter((record) => !isData(record));
   const above = records.filter(({ cells, line }) => line < header.line && looksLikeRow(cells, widths));
   return {

@@ -56,7 +56,7 @@ function parseLinks(text: string, path: string): Mesh {
   };
 }
 
-const measureOf = ({ columns }: LinkTable): Measure | undefined => MEASURES.find((one) => columns.has(one));
+const measureOf = ({ columns }: LinkTable): Measure | undefined => MEASURES.find((measure) => columns.has(measure));
 
 function unusedColumnWarnings(table: LinkTable): Diagnostic[] {
   // Beside a quality, a second name or metric describes the same link.
@@ -130,7 +130,8 @@ export function linksOfTable(table: LinkTable, path: string, notes: SiteNote[]):
   const links = direct.flatMap((row): MeshLink[] => {
     if (loops.has(row)) return [];
     const { line, cells } = row;
-    const [receiver, sender] = [spelling(cells.receiver), spelling(cells.heard)];
+    const receiver = spelling(cells.receiver);
+    const sender = spelling(cells.heard);
     const link = { where: `line ${line}`, receiver, heard: sender };
     const isPair = receiver !== sender && receiver !== "" && sender !== "";
     if (measure === undefined) return isPair ? [link] : [];
@@ -198,7 +199,8 @@ function nameNormalizer(table: LinkTable): (name: string) => string {
   const normalize = (name: string) => nameKey(name).toLowerCase();
   const first = new Map<string, string>();
   for (const { cells } of table.rows) {
-    const [receiver, sender] = [normalize(cells.receiver), normalize(cells.heard)];
+    const receiver = normalize(cells.receiver);
+    const sender = normalize(cells.heard);
     if (receiver === sender && cells.receiver !== cells.heard) return (name) => name;
     if (!first.has(receiver)) first.set(receiver, cells.receiver);
     if (!first.has(sender)) first.set(sender, cells.heard);
@@ -210,7 +212,7 @@ function nameNormalizer(table: LinkTable): (name: string) => string {
 export function isNeighbourTable(text: string): boolean {
   if (isJson(text)) return false;
   const columns = namedColumns(text, ALIASES);
-  const isMeasured = MEASURES.some((one) => columns.has(one));
+  const isMeasured = MEASURES.some((measure) => columns.has(measure));
   if (!columns.has("receiver") || !columns.has("heard") || columns.has("time")) return false;
   return isMeasured || columns.size === 2 || hasPositions(text);
 }

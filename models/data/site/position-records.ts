@@ -13,7 +13,7 @@ export interface NodeRecord {
 /** Keys become headings, and nested keys join with dots. A row's `line` counts the records from 1. */
 export function recordTable(records: readonly NodeRecord[]): NamedTable<PositionColumn> {
   const values = records.map(({ fields }) => readFields(fields));
-  const paths = [...new Set(values.flatMap((one) => [...one.keys()]))];
+  const paths = [...new Set(values.flatMap((record) => [...record.keys()]))];
   const headings = liftPosition(paths);
   const columns = new Map<PositionColumn, string>();
   // Unlike rows, records may differ in their keys, so a column falls back on its other headings.
@@ -23,8 +23,8 @@ export function recordTable(records: readonly NodeRecord[]): NamedTable<Position
     const alike = matched.filter((heading) => unitInHeading(heading) === unitInHeading(matched[0]));
     return [column, alike.map((heading) => headings.indexOf(heading))] as const;
   });
-  const rows = values.map((one, at) => {
-    const record = paths.map((path) => (one.get(path) ?? "").trim().replace(/^(null|undefined)$/u, ""));
+  const rows = values.map((fields, at) => {
+    const record = paths.map((path) => (fields.get(path) ?? "").trim().replace(/^(null|undefined)$/u, ""));
     const cells = Object.fromEntries(
       sources.map(([column, indices]) => [column, indices.map((i) => record[i]).find(Boolean) ?? ""]),
     );

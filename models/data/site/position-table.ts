@@ -106,7 +106,8 @@ function readRows(
   const unitOf = (column: Column) => unitInHeading(columns.get(column));
   const factorOf = (column: Column) => LENGTH_UNITS[unitOf(column) ?? "m"] ?? 1;
   const converted = [xColumn, yColumn, "height" as const].filter((column) => factorOf(column) !== 1);
-  if (converted.length > 0) notes.push(`Converted to metres: ${converted.map((one) => columns.get(one)).join(", ")}.`);
+  if (converted.length > 0)
+    notes.push(`Converted to metres: ${converted.map((column) => columns.get(column)).join(", ")}.`);
   const roles = parseRoles(table.rows.map(({ cells }) => cells.role));
   let numbered = 0;
   const nodes = table.rows.map(({ line, cells }, row): MeshNode => {
@@ -136,7 +137,7 @@ function readRows(
   });
   checkFloors(nodes, path);
   notes.push(...table.notes.map((note) => diagnose("rows-skipped", note)), ...rowNumberNotes(table));
-  const spare = table.headings.filter((one) => one.trim() !== "" && ![...columns.values()].includes(one));
+  const spare = table.headings.filter((heading) => heading.trim() !== "" && ![...columns.values()].includes(heading));
   if (numbered > 0)
     notes.push(
       `No column has names, so the rows are node-1 to node-${numbered}.${spare.length > 0 ? ` If ${shortList(spare.map(quoted))} names them, call that column name.` : ""}`,
@@ -224,7 +225,8 @@ const COUNTRY_RADIUS_DEG = 5;
 function mayBeDegrees(places: readonly MeshPosition[]): boolean {
   const distinct = [...new Map(places.map((place) => [`${place.x} ${place.y}`, place])).values()];
   if (distinct.length < 2) return false;
-  const [x0, y0] = [highMedianOf(distinct.map(({ x }) => x)), highMedianOf(distinct.map(({ y }) => y))];
+  const x0 = highMedianOf(distinct.map(({ x }) => x));
+  const y0 = highMedianOf(distinct.map(({ y }) => y));
   if (Math.abs(x0) > 180 || Math.abs(y0) > 90) return false;
   const clustered = distinct.filter(({ x, y }) => {
     const isFine = [x, y].some((value) => Math.abs(value - Number(value.toFixed(3))) > 1e-5);

@@ -14,9 +14,12 @@ export function toDiagnostic(note: SiteNote): Diagnostic {
 
 /** Attributes notes to a file, and to the setting that names it. */
 export function fileDiagnostics(file: string, path: string, notes: readonly SiteNote[] = []): Diagnostic[] {
-  return notes
-    .map(toDiagnostic)
-    .map((one) => ({ ...one, path, values: { file, ...one.values }, text: `${file}: ${one.text}` }));
+  return notes.map(toDiagnostic).map((diagnostic) => ({
+    ...diagnostic,
+    path,
+    values: { file, ...diagnostic.values },
+    text: `${file}: ${diagnostic.text}`,
+  }));
 }
 
 const LEFT_OUT = {

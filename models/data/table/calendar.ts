@@ -51,7 +51,7 @@ const WEEKDAYS =
 /** Removes a leading weekday, whole or abbreviated. */
 function dropWeekday(text: string): string {
   const match = WEEKDAY.exec(text);
-  return match !== null && WEEKDAYS.includes(` ${match[1]!.toLowerCase()}`) ? text.slice(match[0].length) : text;
+  return match !== null && WEEKDAYS.includes(` ${match[1].toLowerCase()}`) ? text.slice(match[0].length) : text;
 }
 
 /** Splits a date into its parts; `undefined` if the text is not a date. */
@@ -59,12 +59,12 @@ export function splitDate(text: string): DateParts | undefined {
   const numbers = NUMBERS.exec(text) ?? NUMBERS.exec(dropWeekday(text));
   if (numbers !== null) {
     const [, first, separator, second, third, clock = ""] = numbers;
-    const isDate = first!.length === 4 ? third!.length < 3 : first!.length < 3 && third!.length % 2 === 0;
+    const isDate = first.length === 4 ? third.length < 3 : first.length < 3 && third.length % 2 === 0;
     if (!isDate) return undefined;
-    const order = first!.length === 4 ? "year-month-day" : undefined;
+    const order = first.length === 4 ? "year-month-day" : undefined;
     // File names cannot have colons, so programs write 17-33-08. Only the date before it tells that from another date.
     const time = dropWeekday(clock).replace(/^(\d\d)-(\d\d)-(?=\d\d)/, "$1:$2:");
-    return { numbers: [first!, second!, third!], order, isDotted: separator === ".", clock: time };
+    return { numbers: [first, second, third], order, isDotted: separator === ".", clock: time };
   }
   return /^\p{L}|^\d{1,4}.{0,2}[\s/-]\p{L}/u.test(text) ? splitNamedMonth(text) : undefined;
 }
@@ -72,13 +72,13 @@ export function splitDate(text: string): DateParts | undefined {
 function splitNamedMonth(text: string): DateParts | undefined {
   for (const date of [text, text.replace(WEEKDAY, "")]) {
     const day = DAY_MONTH_YEAR.exec(date);
-    if (day !== null) return toDateParts(day[3]!, day[2]!, day[1]!, day[4]);
+    if (day !== null) return toDateParts(day[3], day[2], day[1], day[4]);
     const month = MONTH_DAY_YEAR.exec(date);
-    if (month !== null) return toDateParts(month[3]!, month[1]!, month[2]!, month[4]);
+    if (month !== null) return toDateParts(month[3], month[1], month[2], month[4]);
     const year = YEAR_MONTH_DAY.exec(date);
-    if (year !== null) return toDateParts(year[1]!, year[2]!, year[3]!, year[4]);
+    if (year !== null) return toDateParts(year[1], year[2], year[3], year[4]);
     const last = MONTH_DAY_CLOCK_YEAR.exec(date);
-    if (last !== null) return toDateParts(last[4]!, last[1]!, last[2]!, last[3]);
+    if (last !== null) return toDateParts(last[4], last[1], last[2], last[3]);
   }
   return undefined;
 }
@@ -86,7 +86,7 @@ function splitNamedMonth(text: string): DateParts | undefined {
 /** The month (1 … 12) of a name; 0 if it is none. */
 export function monthOf(name: string): number {
   const lowerCase = name.toLowerCase();
-  return MONTHS.findIndex((names) => names.some((one) => lowerCase.startsWith(one))) + 1;
+  return MONTHS.findIndex((names) => names.some((name) => lowerCase.startsWith(name))) + 1;
 }
 
 function toDateParts(year: string, name: string, day: string, clock = ""): DateParts | undefined {

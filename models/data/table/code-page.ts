@@ -48,11 +48,13 @@ function invalidLinesNote(invalidLines: ReadonlySet<number>): string {
  * @param pieces the file's text; a sample serves if it has no invalid bytes
  */
 export function codePageNote(pieces: Iterable<string>): string | undefined {
-  let [nonAsciiCount, garbledCount] = [0, 0];
+  let nonAsciiCount = 0;
+  let garbledCount = 0;
   let example: string | undefined;
   const invalidLines = new Set<number>();
   let line = 1;
-  let [isUtf8, mayBeCodePage] = [false, true];
+  let isUtf8 = false;
+  let mayBeCodePage = true;
   for (const piece of pieces) {
     for (const [found] of piece.matchAll(/[\n\ufffd]/g)) {
       if (found === "\n") line++;

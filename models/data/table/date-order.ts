@@ -20,7 +20,7 @@ export function detectDateOrders(
   }
   const candidates = ORDERS.map((order) => {
     const days = dates.map((date) => epochDays(date, order)).filter((day) => !Number.isNaN(day));
-    const jumps = days.filter((day, at) => at > 0 && Math.abs(day - days[at - 1]!) > JUMP_DAYS).length;
+    const jumps = days.filter((day, at) => at > 0 && Math.abs(day - days[at - 1]) > JUMP_DAYS).length;
     const steps = days.filter((day, at) => at > 0 && day !== days[at - 1]).length;
     return { order, fits: days.length, jumps, steps };
   });
@@ -42,15 +42,17 @@ export function detectDateOrders(
     ? plausible.filter(({ order }) => order === namedOrder)
     : plausible;
   // In the wrong order, each midnight looks like a jump by a month.
-  const isSteady = (one: (typeof candidates)[number]) =>
-    one.steps > 0 && one.jumps === 0 && hasSeveralRowsPerDay(one.steps, dates.length);
+  const isSteady = (candidate: (typeof candidates)[number]) =>
+    candidate.steps > 0 && candidate.jumps === 0 && hasSeveralRowsPerDay(candidate.steps, dates.length);
   const steady = possible.filter(isSteady);
   const resolved =
-    steady.length === 1 && possible.every((one) => one === steady[0] || one.jumps > 0) ? steady : possible;
+    steady.length === 1 && possible.every((candidate) => candidate === steady[0] || candidate.jumps > 0)
+      ? steady
+      : possible;
   const mayBeYearFirst =
     best > 0 &&
     namedOrder === undefined &&
-    fitting.some((one) => !plausible.includes(one) && one.jumps <= resolved[0]!.jumps);
+    fitting.some((candidate) => !plausible.includes(candidate) && candidate.jumps <= resolved[0].jumps);
   return {
     mayBeYearFirst,
     orders: resolved.map(({ order }) => order),

@@ -54,7 +54,11 @@ function* listItems(
   listNesting: Nesting,
   checkRest: (rest: string) => void,
 ): Generator<ListItem> {
-  let [rest, nesting, key, list, line] = ["", "", "", "", 1];
+  let rest = "";
+  let nesting = "";
+  let key = "";
+  let list = "";
+  let line = 1;
   for (const piece of pieces) {
     const text = rest + piece;
     let checkpoint = { at: 0, nesting, line }; // the next chunk rescans from here
@@ -117,7 +121,7 @@ export function forEachObject(pieces: Iterable<string>, fileName: string, onReco
     cellsOf = columns.cellsOf;
     return (
       onRecord(columns.names, 0, columns.paths) !== false &&
-      parsed.every((one) => onRecord(cellsOf(one), one.line) !== false)
+      parsed.every((object) => onRecord(cellsOf(object), object.line) !== false)
     );
   };
   for (const { text, words, list, line } of scanReadings(pieces, fileName)) {
@@ -280,20 +284,20 @@ export function tryParseJson(text: string): unknown {
 function inferColumns(objects: readonly ParsedObject[]): {
   readonly names: string[];
   readonly paths: readonly string[];
-  readonly cellsOf: (one: ParsedObject) => string[];
+  readonly cellsOf: (object: ParsedObject) => string[];
 } {
   const paths = [...new Set(objects.flatMap(({ values }) => [...values.keys()]))];
   const lastKey = (path: string) => path.slice(path.lastIndexOf(".") + 1);
   const counts = new Map<string, number>();
   for (const path of paths) counts.set(lastKey(path), (counts.get(lastKey(path)) ?? 0) + 1);
-  const words = objects.reduce((most, one) => Math.max(most, one.words.length), 0);
+  const words = objects.reduce((most, object) => Math.max(most, object.words.length), 0);
   const wordNames = Array.from({ length: words }, (_, at) => `column ${at + 1}`);
   return {
     names: [...wordNames, ...paths.map((path) => (counts.get(lastKey(path)) === 1 ? lastKey(path) : path))],
     paths: [...wordNames, ...paths],
-    cellsOf: (one) => [
-      ...Array.from({ length: words }, (_, at) => one.words[at] ?? ""),
-      ...paths.map((path) => one.values.get(path) ?? ""),
+    cellsOf: (object) => [
+      ...Array.from({ length: words }, (_, at) => object.words[at] ?? ""),
+      ...paths.map((path) => object.values.get(path) ?? ""),
     ],
   };
 }

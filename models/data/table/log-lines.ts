@@ -69,10 +69,10 @@ export function detectHosts(lines: readonly string[]): "certain" | "likely" | "n
   const timed = lines.filter((line) => /^\[?[\d-]{10}T/.test(line)).slice(0, HEAD_LINES);
   const matches = timed
     .map((line) => HOST_PROGRAM.exec(line))
-    .filter((one) => one !== null)
-    .filter(([, host]) => !isLogLevel(host!));
-  if (matches.some(([, , message]) => /^(?:kernel|\S+\[\d+\]):/.test(message!))) return "certain";
-  const names = matches.filter(([, host]) => !/^[A-Z][a-z]+$/.test(host!));
+    .filter((match) => match !== null)
+    .filter(([, host]) => !isLogLevel(host));
+  if (matches.some(([, , message]) => /^(?:kernel|\S+\[\d+\]):/.test(message))) return "certain";
+  const names = matches.filter(([, host]) => !/^[A-Z][a-z]+$/.test(host));
   return matches.length >= 0.9 * timed.length && names.length * 2 > matches.length ? "likely" : "none";
 }
 
@@ -85,11 +85,11 @@ export function parseLogLine(rawLine: string, hasHosts = true): LogLine | undefi
   const espIdf = parseEspIdfLine(plain);
   if (espIdf !== undefined) {
     const { letter, time, text, isSinceBoot } = espIdf;
-    return { time: () => time, host: "", severity: LETTERS[letter]!, text, isSinceBoot, head: "esp-idf", shape: "" };
+    return { time: () => time, host: "", severity: LETTERS[letter], text, isSinceBoot, head: "esp-idf", shape: "" };
   }
   const priority = PRIORITY.exec(plain);
   const line = priority === null ? plain : plain.slice(priority[0].length);
-  const severity = priority === null ? "" : SEVERITIES[Number(priority[1]) & 7]!;
+  const severity = priority === null ? "" : SEVERITIES[Number(priority[1]) & 7];
   const rfc5424 = RFC_5424.exec(line);
   if (rfc5424 !== null) {
     const [, time = "", ...fields] = rfc5424;
@@ -100,7 +100,8 @@ export function parseLogLine(rawLine: string, hasHosts = true): LogLine | undefi
   }
   const found = findLogTime(line);
   if (found === undefined) return undefined;
-  const [before, after] = [line.slice(0, found.from), line.slice(found.to)];
+  const before = line.slice(0, found.from);
+  const after = line.slice(found.to);
   // Comments, banners, continuations and JSON may mention times too.
   if (/^#|^\s+\w|\b(?:at|on|since):? $|\{|":/.test(before)) return undefined;
   const startsWithDate = /^\[?$/.test(before) && found.notation < 2;
@@ -109,7 +110,7 @@ export function parseLogLine(rawLine: string, hasHosts = true): LogLine | undefi
   const [, host, message] =
     RFC_3164.exec(line) ?? (hasHosts || priority !== null ? HOST_PROGRAM.exec(line) : null) ?? [];
   if (host !== undefined && !isLogLevel(host))
-    return { ...common, ...(severity === "" && markedLevel(message!)), host, text: message!, head: "syslog" };
+    return { ...common, ...(severity === "" && markedLevel(message)), host, text: message, head: "syslog" };
   const rest = after.replace(/^[\])"]?(?: - |\s*[,;|:])?\s*/, "");
   if (rest === "") return undefined;
   const prefix = before.replace(/(?:\w+=)?[-\s[("|,;]*$/, "");
@@ -123,10 +124,10 @@ export function parseLogLine(rawLine: string, hasHosts = true): LogLine | undefi
   // A serial monitor puts its own time before the device's.
   const monitored = parseEspIdfLine(rest.replace(/^-?> /, ""));
   if (monitored !== undefined)
-    return { ...common, severity: LETTERS[monitored.letter]!, text: joinWords(prefix, monitored.text), head: "syslog" };
+    return { ...common, severity: LETTERS[monitored.letter], text: joinWords(prefix, monitored.text), head: "syslog" };
   const [, pid, thread, letter, logged] = LOGCAT.exec(rest) ?? [];
   if (letter !== undefined)
-    return { ...common, severity: LETTERS[letter]!, text: joinWords(prefix, pid, thread, logged), head: "syslog" };
+    return { ...common, severity: LETTERS[letter], text: joinWords(prefix, pid, thread, logged), head: "syslog" };
   const fields = splitLevel(prefix, rest);
   const isCell = /^"? *[,;|\t]/.test(after) || /[,;|\t]"?$/.test(before);
   const isLevelled = startsWithDate && fields.text !== rest && !/^[,;|]\S|^, +\w+,/.test(after);
@@ -142,14 +143,14 @@ type Level = Partial<Pick<LogLine, "severity" | "isBareLevel">>;
 function splitLevel(prefix: string, rest: string): Level & { readonly text: string } {
   const word = prefix.replace(/^\[|[\]:]$/g, "").trim();
   if (isLogLevel(word)) return { severity: word.toLowerCase(), text: rest };
-  if (/^[DIWEF]$/.test(word)) return { severity: LETTERS[word]!, text: rest };
+  if (/^[DIWEF]$/.test(word)) return { severity: LETTERS[word], text: rest };
   const join = (text: string) => `${prefix} ${text}`.trimStart();
   const level = LEVEL.exec(rest);
   // "Connection error on port 2" is a sentence.
   // A comma ends a level only at the start of a message: "I/O error, dev sda" is a sentence.
   if (level !== null && !/^\p{L}+ \p{L}\p{Ll}+:? $|^\S+ \p{L}+,\s+$/u.test(level[0]))
     return {
-      severity: level[3]!.toLowerCase(),
+      severity: level[3].toLowerCase(),
       text: join(joinWords(level[1]?.trim(), level[2], rest.slice(level[0].length))),
     };
   return { ...markedLevel(join(rest)), text: join(rest) };
@@ -157,13 +158,14 @@ function splitLevel(prefix: string, rest: string): Level & { readonly text: stri
 
 function markedLevel(text: string): Level {
   const marked = MARKED_LEVELS.flatMap((pattern) =>
-    [pattern.exec(text.slice(0, FIELDS_LENGTH))].filter((one) => one !== null),
+    [pattern.exec(text.slice(0, FIELDS_LENGTH))].filter((match) => match !== null),
   );
   const endOf = (match: RegExpExecArray) => match.index + match[0].length;
   const [first] = marked.sort((a, b) => endOf(a) - endOf(b));
   if (first === undefined) return {};
-  const level = first[1]!;
-  const [before, after] = [text.slice(0, endOf(first) - level.length), text.slice(endOf(first))];
+  const level = first[1];
+  const before = text.slice(0, endOf(first) - level.length);
+  const after = text.slice(endOf(first));
   return { severity: level.toLowerCase(), isBareLevel: !FIELD_START.test(before) && !after.startsWith(":") };
 }
 
@@ -173,7 +175,7 @@ const FINAL_LEVELS = [
   new RegExp(`\\s(${MORE_LEVELS.toUpperCase()})\\s*$`),
 ];
 /** A level that is marked as a field, however far into the line. */
-const DISTANT_LEVELS = [MARKED_LEVELS[0]!, new RegExp(`\\b(${MORE_LEVELS.toUpperCase()})\\b`)];
+const DISTANT_LEVELS = [MARKED_LEVELS[0], new RegExp(`\\b(${MORE_LEVELS.toUpperCase()})\\b`)];
 
 function findLevel(patterns: readonly RegExp[], text: string): string | undefined {
   return patterns.flatMap((pattern) => pattern.exec(text)?.[1]?.toLowerCase() ?? [])[0];

@@ -34,7 +34,8 @@ export function yearCounter(isNewestFirst = false): YearOf {
 const MONTH = "(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[a-z]{0,6}";
 /** A journal abbreviates the month in its user's language. Since "set" and "out" are also words, only its exact layout counts. */
 export const JOURNAL_MONTH = `^(?:${MONTHS.flat().join("|")})[a-z]{0,2}\\.?(?= \\d\\d \\d\\d:\\d\\d:\\d\\d)`;
-const [MM, DD] = ["(?:0[1-9]|1[0-2])", "(?:0[1-9]|[12]\\d|3[01])"];
+const MM = "(?:0[1-9]|1[0-2])";
+const DD = "(?:0[1-9]|[12]\\d|3[01])";
 const ZONE = "(?: ?[AP]M\\b)?(?: ?(?:Z|UTC|GMT|[CEW]ES?T|[ECMP][SD]T|[+-]\\d\\d:?\\d\\d)\\b)?";
 /** Zephyr sets microseconds off by a comma, and its hours have no limit. Only the closing bracket tells them from a table's next cell. */
 const ZEPHYR_CLOCK = "\\d{1,6}:\\d\\d:\\d\\d\\.\\d{3},\\d{3}(?=\\])";

@@ -98,13 +98,17 @@ export class NodeColumnSearch {
       ({ newestUs: { size }, empty }) => empty * 2 <= this.#rows && size >= 2 && size * 2 <= this.#rows,
     );
     const isOutOfOrder = this.#lateRows * LATE_ROW_DIVISOR > this.#rows;
-    const explainsOrder = (one: Candidate) => isOutOfOrder && one.late * LATE_ROW_DIVISOR <= this.#lateRows;
+    const explainsOrder = (candidate: Candidate) => isOutOfOrder && candidate.late * LATE_ROW_DIVISOR <= this.#lateRows;
     const best =
-      eligible.find((one) => isNodeHeading(one.name) && (one.returns >= one.newestUs.size || explainsOrder(one))) ??
-      eligible.find(explainsOrder) ??
-      eligible.find((one) => isOutOfOrder && isNodeHeading(one.name) && overlapsInTime(one)) ??
       eligible.find(
-        (one) => this.#unevenSteps * 2 > this.#rows && one.returns * 2 > this.#rows && one.even * 2 > this.#rows,
+        (candidate) =>
+          isNodeHeading(candidate.name) && (candidate.returns >= candidate.newestUs.size || explainsOrder(candidate)),
+      ) ??
+      eligible.find(explainsOrder) ??
+      eligible.find((candidate) => isOutOfOrder && isNodeHeading(candidate.name) && overlapsInTime(candidate)) ??
+      eligible.find(
+        (candidate) =>
+          this.#unevenSteps * 2 > this.#rows && candidate.returns * 2 > this.#rows && candidate.even * 2 > this.#rows,
       );
     return best && { name: best.name, distinctCount: best.newestUs.size };
   }
@@ -128,7 +132,7 @@ function updateCandidate(candidate: Candidate, text: string, timeUs: number): vo
 /** Whether the periods of two values overlap. */
 function overlapsInTime({ oldestUs, newestUs }: Candidate): boolean {
   const starts = [...oldestUs].sort((a, b) => a[1] - b[1]);
-  return starts.some(([, startUs], at) => at > 0 && startUs < newestUs.get(starts[at - 1]![0])!);
+  return starts.some(([, startUs], at) => at > 0 && startUs < newestUs.get(starts[at - 1][0])!);
 }
 
 /** Whether a heading is a usual one of a node column. */

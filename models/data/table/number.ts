@@ -15,7 +15,9 @@ export function parseDecimal(text: string, decimalComma: boolean): number {
   return Number.isFinite(value) ? value : Number.NaN;
 }
 
-const [MINUS, POINT, ZERO] = [45, 46, 48];
+const MINUS = 45;
+const POINT = 46;
+const ZERO = 48;
 /** Integers of this many digits, and powers of ten as large, are exact doubles. */
 const EXACT_DIGITS = 15;
 
@@ -58,7 +60,7 @@ const WITH_UNIT = /^([+\u2212-]?[\d.,'’\s\u202F]*\d[.,]?(?:[eE][+-]?\d+)?)\s*(
 /** Splits a cell into number and unit; `undefined` if it does not start with a number, or has no unit. */
 export function splitUnit(cell: string): { readonly number: string; readonly unit: string } | undefined {
   const match = WITH_UNIT.exec(cell);
-  return match === null || /^e[+-]?\d+$/i.test(match[2]!) ? undefined : { number: match[1]!.trim(), unit: match[2]! };
+  return match === null || /^e[+-]?\d+$/i.test(match[2]) ? undefined : { number: match[1].trim(), unit: match[2] };
 }
 
 /** Creates a parser for a column's numbers. It returns NaN for cells in another format. */
@@ -82,9 +84,9 @@ export function numberReader({ decimal, isGrouped, unit }: NumberForm): (cell: s
 export function unitScale(unit: string, base: string | undefined): number | undefined {
   if (base === undefined) return undefined;
   if (unit === base) return 1;
-  if (unit.length > 1 && unit.slice(1) === base) return PREFIXES[unit[0]!];
-  return base.length > 1 && base.slice(1) === unit && PREFIXES[base[0]!] !== undefined
-    ? 1 / PREFIXES[base[0]!]!
+  if (unit.length > 1 && unit.slice(1) === base) return PREFIXES[unit[0]];
+  return base.length > 1 && base.slice(1) === unit && PREFIXES[base[0]] !== undefined
+    ? 1 / PREFIXES[base[0]]
     : undefined;
 }
 
@@ -135,7 +137,7 @@ const QUOTIENT = /(^|[\s_,])([^\s_,/()[\]]+)\/(s[²2]?|min|h|d|c?m[²³23]?|m?l|
 
 /** Extracts the unit from a column name: "Temp (°C)", "Temp [°C]", "Temp, °C (S/N 42)", "Temp °C", "Druck in hPa", "energy_wh". */
 export function unitInName(name: string): string | undefined {
-  for (const [, unit] of name.matchAll(/[([]([^()[\]]+)[)\]]/g)) if (UNIT.test(unit!.trim())) return unit!.trim();
+  for (const [, unit] of name.matchAll(/[([]([^()[\]]+)[)\]]/g)) if (UNIT.test(unit.trim())) return unit.trim();
   const [, separator, numerator = "", denominator] = QUOTIENT.exec(name) ?? [];
   const quotient = `${numerator}/${denominator}`;
   if (

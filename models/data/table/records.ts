@@ -59,8 +59,8 @@ export function isLoggerRecord(cells: readonly string[]): boolean {
 
 /** Some programs put quotes around whole lines. */
 function unwrapLine(cells: string[], separator: Separator): string[] {
-  const isWrapped = cells.length === 1 && separator !== " " && cells[0]!.includes(separator);
-  return isWrapped ? (splitCells(cells[0]!, separator) ?? cells) : cells;
+  const isWrapped = cells.length === 1 && separator !== " " && cells[0].includes(separator);
+  return isWrapped ? (splitCells(cells[0], separator) ?? cells) : cells;
 }
 
 /** Splits a line into cells; `undefined` if a quote is still open at its end. */

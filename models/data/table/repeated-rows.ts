@@ -25,7 +25,7 @@ export function mix(hash: number, value: number): number {
 export function hashCells(cells: readonly string[], timeColumns: readonly number[]): number {
   let hash = 0;
   for (let column = 0; column < cells.length; column++) {
-    const cell = timeColumns.includes(column) ? "" : cells[column]!;
+    const cell = timeColumns.includes(column) ? "" : cells[column];
     for (let at = 0; at < cell.length; at++) hash = mix(hash, cell.charCodeAt(at));
     hash = mix(hash, -1);
   }
@@ -72,13 +72,14 @@ export function dropRepeatedRows<Row extends { readonly line: number }>(
 /** Whether no node's time turns round. This spares most logs the search. */
 export function isMonotonic({ timesUs, nodes }: Omit<HashedRows, "hashes">): boolean {
   const lastUs: number[] = [];
-  let [rises, falls] = [false, false];
+  let rises = false;
+  let falls = false;
   for (let row = 0; row < timesUs.length; row++) {
     const node = nodes?.[row] ?? 0;
-    const stepUs = timesUs[row]! - (lastUs[node] ?? timesUs[row]!);
+    const stepUs = timesUs[row] - (lastUs[node] ?? timesUs[row]);
     rises ||= stepUs > 0;
     falls ||= stepUs < 0;
-    lastUs[node] = timesUs[row]!;
+    lastUs[node] = timesUs[row];
   }
   return !(rises && falls);
 }
@@ -90,13 +91,13 @@ function markSeen({ timesUs, nodes }: HashedRows, hashes: Uint32Array | undefine
   const isSame = (a: number, b: number) =>
     timesUs[a] === timesUs[b] && nodes?.[a] === nodes?.[b] && hashes?.[a] === hashes?.[b];
   for (let row = 0, firstOfTime = 0; row < timesUs.length; row++) {
-    const us = timesUs[row]!;
+    const us = timesUs[row];
     if (us !== timesUs[firstOfTime]) firstOfTime = row;
     const timeHash = mix(mix(0, us), us / 0x1_0000_0000);
     let slot = (mix(mix(timeHash, nodes?.[row] ?? 0), hashes?.[row] ?? 0) >>> 0) % slots.length;
-    while (slots[slot]! >= 0 && !isSame(slots[slot]!, row)) slot = (slot + 1) % slots.length;
-    if (slots[slot]! < 0) slots[slot] = row;
-    else if (slots[slot]! < firstOfTime) isSeen[row] = 1;
+    while (slots[slot] >= 0 && !isSame(slots[slot], row)) slot = (slot + 1) % slots.length;
+    if (slots[slot] < 0) slots[slot] = row;
+    else if (slots[slot] < firstOfTime) isSeen[row] = 1;
   }
   return isSeen;
 }
@@ -105,7 +106,8 @@ function markSeen({ timesUs, nodes }: HashedRows, hashes: Uint32Array | undefine
 function isOverlap(rows: HashedRows, isCopy: Uint8Array, from: number, to: number, isElapsed: boolean): boolean {
   const { timesUs, nodes, hashes } = rows;
   const firstHashes: number[] = [];
-  let [timeCount, varies] = [0, false];
+  let timeCount = 0;
+  let varies = false;
   for (let row = from; row < to; row++) {
     if (isCopy[row] === 0) {
       // The earlier export may have been cut off within its last time.
@@ -114,11 +116,11 @@ function isOverlap(rows: HashedRows, isCopy: Uint8Array, from: number, to: numbe
     }
     if (row === from || timesUs[row] !== timesUs[row - 1]) timeCount++;
     const node = nodes?.[row] ?? 0;
-    firstHashes[node] ??= hashes[row]!;
+    firstHashes[node] ??= hashes[row];
     varies ||= firstHashes[node] !== hashes[row];
   }
   // A sensor at rest also repeats itself after a restart, and in the hour that ends daylight saving time.
-  if (!varies && (isElapsed || Math.abs(timesUs[to - 1]! - timesUs[from]!) < HOUR_US)) return false;
-  const continues = timesUs.subarray(from, to).includes(timesUs[from - 1]!);
+  if (!varies && (isElapsed || Math.abs(timesUs[to - 1] - timesUs[from]) < HOUR_US)) return false;
+  const continues = timesUs.subarray(from, to).includes(timesUs[from - 1]);
   return continues ? timeCount > 1 : !isElapsed && timeCount >= MIN_DETACHED_TIMES;
 }

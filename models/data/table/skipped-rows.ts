@@ -19,12 +19,12 @@ export function startsWithNumber(cell: string): boolean {
  * @param widths the numbers of cells that the table's rows have
  */
 export function looksLikeRow(cells: readonly string[], widths: ReadonlySet<number>): boolean {
-  return widths.has(cells.length) && (/^\s*#[^\s#]/u.test(cells[0]!) || cells.slice(1).some(startsWithNumber));
+  return widths.has(cells.length) && (/^\s*#[^\s#]/u.test(cells[0]) || cells.slice(1).some(startsWithNumber));
 }
 
 /** Whether a line above a log's first row may be data, unlike a title or a key with its value. */
 export function looksLikeReading(cells: readonly string[]): boolean {
-  return cells.length > 1 && (startsWithNumber(cells[0]!) || cells.filter(startsWithNumber).length > 1);
+  return cells.length > 1 && (startsWithNumber(cells[0]) || cells.filter(startsWithNumber).length > 1);
 }
 
 /** A sentence that counts rows and names their first lines; none without rows. */

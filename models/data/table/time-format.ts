@@ -136,10 +136,10 @@ export function joinedTimeReader(format: TimeFormat, columns: number): (parts: r
     return (parts) => read(parts.slice(0, -1)) + fractionUs(parts.at(-1)!, FRACTIONS_US[fraction]);
   }
   const read = timeReader({ ...format, decimal: "point" });
-  if (columns === 1) return ([cell]) => read(cell!);
+  if (columns === 1) return ([cell]) => read(cell);
   if (format.time === "log") return (parts) => read(`${parts.slice(0, -1).join("-")} ${parts.at(-1)}`);
   return ([first, second, ...more]) => {
-    if (more.length === 0) return Math.floor(read(first!) / US_PER_DAY) * US_PER_DAY + parseClockCellUs(second!);
+    if (more.length === 0) return Math.floor(read(first) / US_PER_DAY) * US_PER_DAY + parseClockCellUs(second);
     const [day, hour = "0", minute = "0", second_ = "0"] = more.map((part) => part.padStart(2, "0"));
     return read(`${first}-${second}-${day} ${hour}:${minute.padStart(2, "0")}:${second_.padStart(2, "0")}`);
   };
@@ -151,7 +151,8 @@ function fractionUs(cell: string, unitUs: number): number {
 }
 
 function logTimeReader(isNewestFirst: boolean): ReadTime {
-  const [read, yearOf] = [calendarReader(undefined), yearCounter(isNewestFirst)];
+  const read = calendarReader(undefined);
+  const yearOf = yearCounter(isNewestFirst);
   return (cell) => read(cellLogTime(cell)?.cell(yearOf) ?? "");
 }
 
@@ -226,7 +227,7 @@ function compactUs(cell: string): number {
   const match = COMPACT.exec(cell);
   if (match === null) return Number.NaN;
   const [, year, month, day, hour = "0", minute = "0", second = "0", fraction = ""] = match;
-  const days = epochDays({ numbers: [year!, month!, day!], order: undefined }, "year-month-day");
+  const days = epochDays({ numbers: [year, month, day], order: undefined }, "year-month-day");
   if (Number(hour) > 24 || Number(minute) > 59 || Number(second) > 59) return Number.NaN;
   const seconds = Number(hour) * 3600 + Number(minute) * 60 + Number(second);
   return days * US_PER_DAY + seconds * 1e6 + Number(fraction.slice(0, 6).padEnd(6, "0"));

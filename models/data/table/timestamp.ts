@@ -70,7 +70,7 @@ export function localToUtcUs(
     const us = localUs - offsetUs;
     const endUs = offsets[at + 1]?.fromUs ?? Number.POSITIVE_INFINITY;
     if (us < fromUs) break;
-    if (us >= endUs && localUs - offsets[at + 1]!.offsetUs >= endUs) continue;
+    if (us >= endUs && localUs - offsets[at + 1].offsetUs >= endUs) continue;
     if (us >= lastUs) return us;
     first ??= us;
   }

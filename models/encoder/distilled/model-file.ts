@@ -27,7 +27,8 @@ export interface DistilledModel {
 
 /** A hash of 52 bits. */
 export function hashText(text: string): number {
-  let [high, low] = [1, 2];
+  let high = 1;
+  let low = 2;
   for (let i = 0; i < text.length; i++) {
     low = avalanche(low ^ text.charCodeAt(i));
     high = avalanche((high + low) | 0);

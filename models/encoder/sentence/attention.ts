@@ -22,7 +22,8 @@ export function attend(
   projected: Float32Array,
   positionBiases: Float32Array | undefined,
 ): Float32Array {
-  const [tokens, size] = [projected.length / (3 * width), width / heads];
+  const tokens = projected.length / (3 * width);
+  const size = width / heads;
   const scale = 1 / Math.sqrt(size);
   const [queries, keys, values] = [0, 1, 2].map(() => new Float32Array(tokens * size));
   const result = new Float32Array(tokens * width);

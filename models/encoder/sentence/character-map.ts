@@ -11,7 +11,10 @@ const GRAPHEME =
   /\r\n|(?!\p{Join_Control})[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]|.[\p{Grapheme_Extend}\p{Mc}\p{Join_Control}\p{Emoji_Modifier}\u0E33\u0EB3]*/gu;
 
 /** The fields of a trie's 32-bit unit. */
-const [LABEL, HAS_LEAF, HAS_FAR_OFFSET, VALUE] = [0x800000ff, 0x100, 0x200, 0x7fffffff];
+const LABEL = 0x800000ff;
+const HAS_LEAF = 0x100;
+const HAS_FAR_OFFSET = 0x200;
+const VALUE = 0x7fffffff;
 const offsetOf = (unit: number): number => (unit >>> 10) << (unit & HAS_FAR_OFFSET ? 8 : 0);
 
 /** @param base64 the trie's size in bytes, the trie, and the replacements, each of which ends with a zero */
@@ -19,7 +22,8 @@ export function characterMap(base64: string): (text: string) => string {
   const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
   const trie = new Uint32Array(bytes.buffer, 4, new DataView(bytes.buffer).getUint32(0, true) / 4);
   const replacements = bytes.subarray(trie.byteOffset + trie.byteLength);
-  const [encoder, decoder] = [new TextEncoder(), new TextDecoder()];
+  const encoder = new TextEncoder();
+  const decoder = new TextDecoder();
 
   /** As in Python, the shortest prefix that has a replacement stands for the whole grapheme. */
   function lookUp(grapheme: string): string | undefined {
@@ -39,5 +43,8 @@ export function characterMap(base64: string): (text: string) => string {
   }
 
   return (text) =>
-    text.replace(GRAPHEME, (whole) => lookUp(whole) ?? [...whole].map((one) => lookUp(one) ?? one).join(""));
+    text.replace(
+      GRAPHEME,
+      (whole) => lookUp(whole) ?? [...whole].map((character) => lookUp(character) ?? character).join(""),
+    );
 }

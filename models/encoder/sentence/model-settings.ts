@@ -85,7 +85,8 @@ export function readModelSettings(read: ReadJson): ModelSettings {
   const optional = (name: string) => new SettingsFile(name, read(name) ?? {});
   const modules = readModules(read(MODEL_FILES.modules));
   const network = readNetwork(required(MODEL_FILES.network));
-  const [input, prompts] = [optional(MODEL_FILES.input), optional(MODEL_FILES.prompts)];
+  const input = optional(MODEL_FILES.input);
+  const prompts = optional(MODEL_FILES.prompts);
   checkInput(input);
   prompts.oneOf("model_type", ["SentenceTransformer"]);
   prompts.oneOf("truncate_dim", [network.width]);
@@ -118,7 +119,8 @@ function readNetwork(file: SettingsFile): NetworkSettings {
   file.oneOf("position_embedding_type", ["absolute"]);
   file.oneOf("is_decoder", [false]);
   file.oneOf("auto_map", [null]); // it names the model's own Python code
-  const [width, heads] = [file.count("hidden_size"), file.count("num_attention_heads")];
+  const width = file.count("hidden_size");
+  const heads = file.count("num_attention_heads");
   if (width % heads !== 0) throw damagedModel(`hidden_size in ${file.name} is no multiple of num_attention_heads`);
   const epsilon = file.values.layer_norm_eps ?? 1e-12; // the default of BertConfig and MPNetConfig
   if (typeof epsilon !== "number" || epsilon < 0)

@@ -31,7 +31,8 @@ export function multiply(tf: TensorOps, a: Float32Array, b: Float32Array, inner:
 }
 
 function multiplyInLoop(a: Float32Array, b: Float32Array, inner: number): Float32Array {
-  const [rows, columns] = [a.length / inner, b.length / inner];
+  const rows = a.length / inner;
+  const columns = b.length / inner;
   const product = new Float32Array(rows * columns);
   for (let row = 0; row < rows; row++) {
     for (let column = 0; column < columns; column++) {

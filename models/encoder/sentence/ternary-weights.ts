@@ -20,7 +20,8 @@ export function roundRow(row: ArrayLike<number>): TernaryRow {
   for (let at = 0; at < row.length; at++) total += Math.abs(row[at]);
   const limit = (ZERO_SHARE * total) / row.length;
   const trits = new Int8Array(row.length);
-  let [keptTotal, keptCount] = [0, 0];
+  let keptTotal = 0;
+  let keptCount = 0;
   for (let at = 0; at < row.length; at++) {
     if (Math.abs(row[at]) <= limit) continue;
     trits[at] = Math.sign(row[at]);

@@ -51,7 +51,9 @@ export function loadTransformer(
     const [project, mixHeads, widen, narrow] = layer.maps.map(loadLinear);
     const [normAttention, normOutput] = layer.norms.map(loadNorm);
     return (rows: Float32Array, texts: TokenisedTexts) => {
-      const byText = unstack(project(rows), 3 * width, texts).map((one) => attend(tf, network, one, positionBiases));
+      const byText = unstack(project(rows), 3 * width, texts).map((projection) =>
+        attend(tf, network, projection, positionBiases),
+      );
       const attended = normAttention(add(mixHeads(stack(byText)), rows));
       return normOutput(add(narrow(gelu(widen(attended))), attended));
     };

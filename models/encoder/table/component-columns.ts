@@ -22,7 +22,7 @@ export function findForeignColumns(headings: readonly string[], rows: readonly F
   const families = [...Map.groupBy(all, (at) => headings[at].replace(/\d+/g, "0")).values()];
   // Counting passes 1, unlike the percentiles p25 and p75.
   const series = new Set(
-    families.filter((one) => one.length > 1 && one.some((at) => /(?<!\d)0*1\D*$/.test(headings[at]))).flat(),
+    families.filter((family) => family.length > 1 && family.some((at) => /(?<!\d)0*1\D*$/.test(headings[at]))).flat(),
   );
   const isText = (at: number) => rows.every((row) => Number.isNaN(row[at]));
   const whole = all.filter((at) => rows.every((row) => !(row[at] % 1)));

@@ -88,7 +88,8 @@ function matchWindows(
       "group (optional), recording, start (s), end (s) (optional) and the components, without the samples",
       INPUTS_HINT,
     );
-  const keyOf = (parts: readonly string[], sample: number) => `${parts.map((one) => one.trim()).join("\0")}\0${sample}`;
+  const keyOf = (parts: readonly string[], sample: number) =>
+    `${parts.map((part) => part.trim()).join("\0")}\0${sample}`;
   const windows = new Map(
     starts.map(({ recording: { group, name }, sample }, at) => [keyOf([group, name].slice(-keys.length), sample), at]),
   );

@@ -68,7 +68,12 @@ function statistics(format: WindowFormat): FeatureSet {
     for (let channel = 0; channel < channels; channel++) {
       const other = (channel + channels - 1) % channels;
       const mean = meanOf(samples, channel, length);
-      let [squares, cubes, fourths, steps, peak, products] = [0, 0, 0, 0, 0, 0];
+      let squares = 0;
+      let cubes = 0;
+      let fourths = 0;
+      let steps = 0;
+      let peak = 0;
+      let products = 0;
       for (let t = 0, at = channel; t < length; t++, at += channels) {
         const x = samples[at] - mean;
         squares += x * x;

@@ -126,7 +126,8 @@ function readLayout(value: unknown, windowLength: number): FeatureLayout {
     const [first, last] = list<number>(band, "features", isCount, 2);
     return first <= last && last <= fftSize(length) / 2 && length >= MIN_SEGMENT_LENGTH;
   };
-  for (const one of [bands, envelope]) check(list<Band>(one, "features", isBand).length <= MAX_BANDS, "features");
+  for (const bandList of [bands, envelope])
+    check(list<Band>(bandList, "features", isBand).length <= MAX_BANDS, "features");
   return { statistics, segments, bands, envelope } as FeatureLayout;
 }
 
@@ -172,11 +173,14 @@ function readNetwork(
         weights: readFloats(layer.weights, where, count),
         biases: readFloats(layer.biases, where, outputs),
       };
-    const [biases, multipliers] = [layer.biases, layer.multipliers].map((one) =>
-      Int32Array.from(list<number>(one, where, isInt32, outputs)),
+    const [biases, multipliers] = [layer.biases, layer.multipliers].map((numbers) =>
+      Int32Array.from(list<number>(numbers, where, isInt32, outputs)),
     );
     const shift = layer.shift as number;
-    check(isInt32(shift) && shift >= 0 && shift <= MAX_SHIFT && multipliers.every((one) => one >= 0), where);
+    check(
+      isInt32(shift) && shift >= 0 && shift <= MAX_SHIFT && multipliers.every((multiplier) => multiplier >= 0),
+      where,
+    );
     return { ...shape, weights: readIntegers(layer.weights, where, count, format), biases, multipliers, shift };
   });
   check(layers.length > 0 && extent.length === 1 && extent.channels === finalOutputs, part);

@@ -79,7 +79,8 @@ export function networkWork(
   let modelBytes = 0;
   let activations = 0;
   shape.layers.forEach(({ kernel, outputs, pool }, at) => {
-    const [input, output] = [extents[at], extents[at + 1]];
+    const input = extents[at];
+    const output = extents[at + 1];
     const weights = kernel * input.channels * outputs;
     // At each position the bias, ReLU and pooling; for each output the multiplier, shift and clamp.
     operations += output.length * (pool * (2 * weights + 3 * outputs) + (isFloat ? 0 : 3 * outputs));

@@ -131,18 +131,20 @@ export function settingDifferences(found: object, expected: object): string[] {
   const shown = (json: string) =>
     json === "null" ? "unset" : json.length > SHOWN_LENGTH ? `${json.slice(0, SHOWN_LENGTH)}…` : json;
   return Object.entries(expected).flatMap(([name, value]) => {
-    const [one, other] = [found[name as never] ?? null, value].map((each) => JSON.stringify(each));
-    return one === other ? [] : [`${SENSOR_NAMES[name] ?? name} ${shown(one)} instead of ${shown(other)}`];
+    const [foundText, other] = [found[name as never] ?? null, value].map((each) => JSON.stringify(each));
+    return foundText === other ? [] : [`${SENSOR_NAMES[name] ?? name} ${shown(foundText)} instead of ${shown(other)}`];
   });
 }
 
 /** How a model differs from the one that a scenario needs, in its settings and its data. */
 export function provenanceDifferences(model: Provenance, needed: Provenance): readonly string[] {
   const data = settingDifferences(model.sensor, needed.sensor);
-  const [had, needs] = [new Set(model.trainingGroups), new Set(needed.trainingGroups)];
+  const had = new Set(model.trainingGroups);
+  const needs = new Set(needed.trainingGroups);
   const odd = [...had, ...needs].find((group) => had.has(group) !== needs.has(group));
   if (odd !== undefined) data.push(`other training groups (${had.has(odd) ? "with" : "without"} ${odd})`);
-  const [found, expected] = [model.fingerprint, needed.fingerprint];
+  const found = model.fingerprint;
+  const expected = needed.fingerprint;
   const isSameData =
     found.starts === expected.starts && (found.hop !== expected.hop || found.windows === expected.windows);
   if (data.length === 0 && !isSameData) data.push("other samples or labels in the training groups");

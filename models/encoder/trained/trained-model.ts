@@ -53,12 +53,11 @@ export class TrainedModel implements WindowModel {
     const features = featureSet(signal, file.features);
     const values = signal.length * signal.channels.length;
     const dimensions = file.settings.dimensions!;
-    const [raw, unscaled, direction] = [
-      new Float32Array(values),
-      new Float64Array(features.count),
-      new Float64Array(dimensions),
-    ];
-    const [samples, scaled] = [new Int8Array(values), new Int8Array(features.count)];
+    const raw = new Float32Array(values);
+    const unscaled = new Float64Array(features.count);
+    const direction = new Float64Array(dimensions);
+    const samples = new Int8Array(values);
+    const scaled = new Int8Array(features.count);
     this.file = file;
     this.#signal = signal;
     this.#work = stageWork(file, signal, table);
@@ -76,8 +75,11 @@ export class TrainedModel implements WindowModel {
       const infer = createInference(network);
       return network.reads === "features" ? (from) => infer(this.#computeFeatures(from, scaled)) : infer;
     };
-    const [encode, ofChannels] = [networks.encoder && ofSamples(networks.encoder), ofSamples(networks.channels)];
-    const [ofVector, ofFeatures] = [networks.vector, networks.features].map((one) => createInference(one));
+    const encode = networks.encoder && ofSamples(networks.encoder);
+    const ofChannels = ofSamples(networks.channels);
+    const [ofVector, ofFeatures] = [networks.vector, networks.features].map((modelNetwork) =>
+      createInference(modelNetwork),
+    );
     this.#encodeSamples = (from) => quantiseToInt8(encode!(from));
     this.#samples = byWindow(values, this.#scaleSamples);
     this.#features = byWindow(features.count, (window, row) =>
@@ -222,7 +224,8 @@ export class TrainedModel implements WindowModel {
   /** The first window that still counts in an average with `stepsPerWindow` updates for each window. */
   #historyStart(window: number, smoothing: number, stepsPerWindow: number): number {
     const { recordings } = this.#signal;
-    let [low, high] = [0, recordings.length - 1];
+    let low = 0;
+    let high = recordings.length - 1;
     while (low < high) {
       const middle = (low + high + 1) >> 1;
       if (recordings[middle].first <= window) low = middle;

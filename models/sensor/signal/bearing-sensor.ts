@@ -114,7 +114,7 @@ export const bearing = defineModel({
       })),
       read(burst, into) {
         const from = (burst % count) * length;
-        into.set(waveforms[Math.floor(burst / count)]!().subarray(from, from + length));
+        into.set(waveforms[Math.floor(burst / count)]().subarray(from, from + length));
       },
     };
     const origin = [
@@ -132,7 +132,8 @@ const LOAD_TIME_CONSTANT_US = 120 * US_PER_S;
 
 /** A machine's condition at each burst: healthy stretches alternate with one of the three faults. */
 function drawConditions(machineKey: RngKey, count: number, everyUs: number, lastsUs: number): Condition[] {
-  const [key, loadKey] = [deriveKey(machineKey, "faults"), deriveKey(machineKey, "load")];
+  const key = deriveKey(machineKey, "faults");
+  const loadKey = deriveKey(machineKey, "load");
   let ordinal = 0;
   const between = (low: number, high: number) => low + (high - low) * uniform(key, ordinal++);
   const meanLoad = between(...MEAN_LOAD);
@@ -141,7 +142,7 @@ function drawConditions(machineKey: RngKey, count: number, everyUs: number, last
   let drift = normal(loadKey, 0);
   for (let isFaulty = between(0, 1) < 0.5; conditions.length < count; isFaulty = !isFaulty) {
     const bursts = Math.max(1, Math.round(exponentialFromUniform(between(0, 1), lastsUs) / everyUs));
-    const state = BEARING_STATES[isFaulty ? 1 + uniformBelow(key, ordinal++, BEARING_STATES.length - 1) : 0]!;
+    const state = BEARING_STATES[isFaulty ? 1 + uniformBelow(key, ordinal++, BEARING_STATES.length - 1) : 0];
     const first = between(...FIRST_SEVERITY);
     const last = between(first, 1);
     for (let i = 0; i < bursts && conditions.length < count; i++) {

@@ -96,8 +96,10 @@ export function synthesiseBurst(
   // The resonance is a decaying phasor, in radians and nepers per sample.
   const turn = (TWO_PI * machine.resonanceHz) / rateHz;
   const decay = machine.dampingRatio * turn;
-  const [poleRe, poleIm] = [exp(-decay) * cos(turn), exp(-decay) * sin(turn)];
-  const [stepRe, stepIm] = [cos(step), sin(step)];
+  const poleRe = exp(-decay) * cos(turn);
+  const poleIm = exp(-decay) * sin(turn);
+  const stepRe = cos(step);
+  const stepIm = sin(step);
   const isDefective = state === "inner-race" || state === "outer-race";
   const interval = isDefective ? rateHz / (speedHz * BALL_PASS_ORDERS[state]) : 0;
   const slipKey = deriveKey(key, "slip");
@@ -118,7 +120,7 @@ export function synthesiseBurst(
       ringRe += amplitude * cos(turn * age);
       ringIm += amplitude * sin(turn * age);
     }
-    const broadband = noiseLevel * noise[n]!;
+    const broadband = noiseLevel * noise[n];
     into[n] = machine.gain * (tone * shaftIm + machine.misalignment * 2 * shaftRe * shaftIm + ringIm + broadband);
     const drivenRe = ringRe + NOISE_COUPLING * broadband;
     ringRe = drivenRe * poleRe - ringIm * poleIm;

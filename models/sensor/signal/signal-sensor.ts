@@ -113,7 +113,7 @@ export function signalSensor({ signal, labels, periodUs, diagnostics, origin, is
     : heldOut;
   let filled = 0;
   for (const { first, count } of ordered) for (let i = 0; i < count; i++) loop[filled++] = first + i;
-  const signalLabels: WindowLabels = { stateOf: (window) => labels[window]! };
+  const signalLabels: WindowLabels = { stateOf: (window) => labels[window] };
   const groups = [...new Set(heldOut.map(({ group }) => group))];
   const groupCount = new Set(signal.recordings.map(({ group }) => group)).size;
   return {
@@ -128,7 +128,7 @@ export function signalSensor({ signal, labels, periodUs, diagnostics, origin, is
     ],
     series(_nodeName, _nodeIndex, key, phaseUs, durationUs, site) {
       const offset = uniformBelow(deriveKey(key, "start"), 0, loop.length);
-      const windowAt = (ordinal: number) => loop[(offset + ordinal) % loop.length]!;
+      const windowAt = (ordinal: number) => loop[(offset + ordinal) % loop.length];
       return {
         ...periodicTimes({ periodUs, ...seriesSpan(phaseUs, durationUs, site) }),
         signal,
@@ -138,7 +138,7 @@ export function signalSensor({ signal, labels, periodUs, diagnostics, origin, is
           anomalous.fill(0, 0, to - from);
         },
         subjects: {
-          at: (ordinal) => labels[windowAt(ordinal)]! + 1,
+          at: (ordinal) => labels[windowAt(ordinal)] + 1,
           nameOf: (subject) => signal.states[subject - 1] ?? "",
           isAbout: (value, subject) => stateOfValue(value) + 1 === subject,
         },

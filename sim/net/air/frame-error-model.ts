@@ -1,14 +1,12 @@
 /** Decides whether frames are received. The draw depends only on transmitter, receiver and start time. */
 
 import { exp } from "../../../models/base/maths.ts";
-import type { RngKeyArray } from "../../../models/base/random.ts";
-import { wordsToUniform } from "../../../models/base/random.ts";
+import { type RngKeyArray, wordsToUniform } from "../../../models/base/random.ts";
 import { threefryEach } from "../../../models/base/threefry.ts";
 import { TWO_POW_32 } from "../../../models/base/units.ts";
 import type { EndedReceptions } from "./channel-types.ts";
 import type { SinrPhy } from "./physical-layer.ts";
-import type { RadioRows } from "./power-rows.ts";
-import { longestRow, NOISE_UNITS } from "./power-rows.ts";
+import { longestRow, NOISE_UNITS, type RadioRows } from "./power-rows.ts";
 
 /** An error rate below 10⁻⁹ counts as 0, which saves the draw. */
 const CERTAIN_LOG = -1e-9;

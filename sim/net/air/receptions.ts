@@ -4,8 +4,7 @@
  */
 
 import { fromDecibel } from "../../../models/base/maths.ts";
-import type { EndedReceptions } from "./channel-types.ts";
-import { RADIO_MODE, TO_ALL, type WirelessChannelOptions } from "./channel-types.ts";
+import { type EndedReceptions, RADIO_MODE, TO_ALL, type WirelessChannelOptions } from "./channel-types.ts";
 import type { PowerThresholds } from "./frame-error-model.ts";
 import {
   CHUNK_START,
@@ -23,8 +22,7 @@ import {
   SIGNAL_POWER,
   STATE_SHIFT,
 } from "./interference.ts";
-import type { RadioRows } from "./power-rows.ts";
-import { longestRow, NOISE_UNITS } from "./power-rows.ts";
+import { longestRow, NOISE_UNITS, type RadioRows } from "./power-rows.ts";
 
 const IMPOSSIBLE = Number.NEGATIVE_INFINITY;
 

@@ -7,10 +7,8 @@
 import { fromDecibel } from "../../../models/base/maths.ts";
 import { memoiseByDistance } from "../../../models/channel/distance-cache.ts";
 import type { PathLoss } from "../../../models/channel/path-loss.ts";
-import type { Position } from "../../../models/placement/placement.ts";
-import { distanceM } from "../../../models/placement/placement.ts";
-import type { RadioRows, RowSource } from "./power-rows.ts";
-import { buildRows } from "./power-rows.ts";
+import { distanceM, type Position } from "../../../models/placement/placement.ts";
+import { buildRows, type RadioRows, type RowSource } from "./power-rows.ts";
 
 /** Square cells whose side is the cut-off distance, so that all nodes within it are in the same or an adjacent cell. */
 export class SpatialGrid {

@@ -11,14 +11,19 @@
 
 import type { RngKeyArray } from "../../../models/base/random.ts";
 import { type FrameOutcome, frameOutcomeIndex, RECEIVED } from "../frame-outcome.ts";
-import type { EndedReceptions, WirelessChannelListener, WirelessChannelOptions } from "./channel-types.ts";
-import { allocateEndedReceptions, NOT_REPORTED, RADIO_MODE, TO_ALL } from "./channel-types.ts";
+import {
+  allocateEndedReceptions,
+  type EndedReceptions,
+  NOT_REPORTED,
+  RADIO_MODE,
+  TO_ALL,
+  type WirelessChannelListener,
+  type WirelessChannelOptions,
+} from "./channel-types.ts";
 import { DenseInterference, PowerMatrix } from "./dense-interference.ts";
 import { FrameErrorModel, PowerThresholds } from "./frame-error-model.ts";
-import type { Interference } from "./interference.ts";
-import { NO_NODE } from "./interference.ts";
-import type { RadioRows } from "./power-rows.ts";
-import { findLink, longestRow, thresholdUnits } from "./power-rows.ts";
+import { type Interference, NO_NODE } from "./interference.ts";
+import { findLink, longestRow, type RadioRows, thresholdUnits } from "./power-rows.ts";
 import { Receptions } from "./receptions.ts";
 import { SparseInterference } from "./sparse-interference.ts";
 

@@ -1,12 +1,11 @@
 /** User-defined objective functions for RPL. */
 
 import type { Parameters, Values } from "../../../models/base/parameters.ts";
-import type { OwnPart, WithSettings } from "../../../models/custom/validation.ts";
 import * as is from "../../../models/custom/validation.ts";
 import { type CandidateLead, MRHOF, type Objective, type ParentCandidate } from "./objective.ts";
 
 /** Its functions must be pure, since all nodes share them. */
-export interface ObjectiveDefinition<G extends Parameters> extends WithSettings<G>, Pick<Objective, "lossesMax"> {
+export interface ObjectiveDefinition<G extends Parameters> extends is.WithSettings<G>, Pick<Objective, "lossesMax"> {
   /** What the node adds to the candidate's rank, or `Infinity` if it is unusable. Less than 1 counts as 1. The least sum wins. */
   cost(candidate: ParentCandidate, settings: Values<G>): number;
   /** Whether to leave a usable parent for a better candidate. Default: as MRHOF, for a gain of 1.5 or for one that lasts 10 min. */
@@ -27,7 +26,7 @@ const COST = is.rule("a number of at least 0, or Infinity for an unusable candid
  */
 export function defineObjective<const G extends Parameters = Record<never, never>>(
   definition: ObjectiveDefinition<G>,
-): OwnPart<"objective"> {
+): is.OwnPart<"objective"> {
   const { part, check } = is.validateDefinition("objective", definition, { fixed: MEMBERS, shared: {} });
   const build = (settings: Values<G>): Objective => ({
     cost(candidate) {

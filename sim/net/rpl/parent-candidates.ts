@@ -175,7 +175,7 @@ export class ParentCandidates {
     const priorityOf = ([neighbour, { rank, linkCost, lastTxUs: usedUs }]: (typeof stale)[number]) =>
       neighbour === parent ? Number.NEGATIVE_INFINITY : isForBest ? rank + linkCost : Math.max(0, usedUs);
     let target = stale[0];
-    for (const one of stale) if (priorityOf(one) < priorityOf(target)) target = one;
+    for (const entry of stale) if (priorityOf(entry) < priorityOf(target)) target = entry;
     return target?.[0];
   }
 
@@ -189,10 +189,11 @@ export class ParentCandidates {
     nowUs: number,
     isDescendant: (neighbour: number) => boolean,
   ): number | undefined {
-    if (this.dependsOnCharge) for (const one of this.all.values()) this.evaluate(one);
+    if (this.dependsOnCharge) for (const candidate of this.all.values()) this.evaluate(candidate);
     const parentCost = parent === undefined ? INFINITE_RANK : this.rankThrough(parent);
-    for (const one of this.all.values())
-      one.betterSinceUs = this.costOf(one) < parentCost ? Math.min(one.betterSinceUs, nowUs) : Number.POSITIVE_INFINITY;
+    for (const candidate of this.all.values())
+      candidate.betterSinceUs =
+        this.costOf(candidate) < parentCost ? Math.min(candidate.betterSinceUs, nowUs) : Number.POSITIVE_INFINITY;
     const isStale = (neighbour: number) => !isFresh(this.all.get(neighbour)!, nowUs);
     let best = this.findBest(parent, nowUs, isDescendant);
     if (!this.prefersFresh || best === undefined || !isStale(best)) this.urgentTarget = undefined;
@@ -251,9 +252,10 @@ export class ParentCandidates {
   }
 
   /** Between equal ranks, the one that was lower before rounding wins, and then the lower index. */
-  private winsTie(one: number, other: number): boolean {
-    const [a, b] = [this.all.get(one)!, this.all.get(other)!];
-    return (a.rank + a.increase - (b.rank + b.increase) || one - other) < 0;
+  private winsTie(challenger: number, other: number): boolean {
+    const a = this.all.get(challenger)!;
+    const b = this.all.get(other)!;
+    return (a.rank + a.increase - (b.rank + b.increase) || challenger - other) < 0;
   }
 
   private evaluate(candidate: Candidate): void {

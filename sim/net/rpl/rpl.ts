@@ -9,17 +9,14 @@
  * it should forward (`rpl_process_hbh`). Our packets have no hop-by-hop option for that check, so the broadcast warns the children.
  */
 
-import type { RngKeyArray } from "../../../models/base/random.ts";
-import { uniform } from "../../../models/base/random.ts";
+import { type RngKeyArray, uniform } from "../../../models/base/random.ts";
 import type { SendOutcome } from "../../host.ts";
-import type { Kernel } from "../../kernel/kernel.ts";
-import { NO_EVENT } from "../../kernel/kernel.ts";
+import { type Kernel, NO_EVENT } from "../../kernel/kernel.ts";
 import type { RoutingCallbacks, StochasticLinkLayer } from "../link-layer.ts";
 import type { SlowRadio } from "../medium.ts";
 import type { Routes } from "../routes.ts";
 import { ALL_NODES } from "../sixlowpan/address-and-checksum.ts";
-import type { Packet, UdpPacket } from "../sixlowpan/iphc.ts";
-import { COMPRESSED_BYTES, INITIAL_HOP_LIMIT, UDP_PORT_BASE } from "../sixlowpan/iphc.ts";
+import { COMPRESSED_BYTES, INITIAL_HOP_LIMIT, type Packet, UDP_PORT_BASE, type UdpPacket } from "../sixlowpan/iphc.ts";
 import type { RplCounters } from "./counters.ts";
 import { CandidateView, ETX_UNIT, INFINITE_RANK, PATH_COST_MAX, ParentCandidates } from "./parent-candidates.ts";
 import { RPL_DEFAULTS, type RplSettings } from "./settings.ts";
@@ -625,7 +622,8 @@ export class Rpl implements RoutingCallbacks {
     const { routes, radio, settings, batteryLeft } = this.parts;
     const parent = routes.nextHopToGateway(node);
     if (parent === undefined) return ETX_UNIT;
-    const [rank, linkCost] = [this.initialRank(parent), this.linkCost(node, parent)];
+    const rank = this.initialRank(parent);
+    const linkCost = this.linkCost(node, parent);
     const link = { rank, linkCost, signalStrengthDbm: radio.signalStrengthDbm?.(node, parent) };
     const increase = new CandidateView(() => batteryLeft(node)).rankIncrease(settings.objective, link);
     return Math.min(INFINITE_RANK, rank + (increase === Infinity ? linkCost : Math.round(increase)));

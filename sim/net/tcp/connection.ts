@@ -3,10 +3,8 @@
  * flight, immediate or piggybacked ACKs, out-of-order segments dropped, RTO per RFC 6298, reset after eight retransmissions. Performs no
  * I/O itself.
  */
-import type { Segment } from "./segment.ts";
-import { FLAG, seqAdd, seqDiff, sequenceLength } from "./segment.ts";
-import type { SegmentSizes, SendBuffer } from "./send-buffer.ts";
-import { takeSegmentPayload, unsentBytes } from "./send-buffer.ts";
+import { FLAG, type Segment, seqAdd, seqDiff, sequenceLength } from "./segment.ts";
+import { type SegmentSizes, type SendBuffer, takeSegmentPayload, unsentBytes } from "./send-buffer.ts";
 
 /** Why the peer or the network ended a connection. */
 export type TcpCloseReason = "closed" | "reset" | "timed-out" | "refused";

@@ -2,10 +2,24 @@
 
 import { catchExpected } from "../../../models/base/codec-errors.ts";
 import { TWO_POW_32 } from "../../../models/base/units.ts";
-import type { ConnectionPort, ConnectionState, TcpCloseReason, TcpPeer } from "./connection.ts";
-import { NO_TIMER, TcpConnection } from "./connection.ts";
-import type { Segment } from "./segment.ts";
-import { decodeSegment, encodeSegment, FLAG, seqAdd, seqDiff, sequenceLength, TcpError } from "./segment.ts";
+import {
+  type ConnectionPort,
+  type ConnectionState,
+  NO_TIMER,
+  type TcpCloseReason,
+  TcpConnection,
+  type TcpPeer,
+} from "./connection.ts";
+import {
+  decodeSegment,
+  encodeSegment,
+  FLAG,
+  type Segment,
+  seqAdd,
+  seqDiff,
+  sequenceLength,
+  TcpError,
+} from "./segment.ts";
 import type { SegmentSizes } from "./send-buffer.ts";
 
 /** An entry of a stack's connection table. Most nodes have at most one. */
@@ -44,9 +58,9 @@ class ConnectionTable {
     if (this.entries.length > MAX_LINEAR_SCAN) this.#index ??= { byId: new Map(), byEnds: new Map() };
     if (this.#index === undefined) return;
     const unlisted = this.#index.byId.size === 0 ? this.entries : [entry];
-    for (const one of unlisted) {
-      this.#index.byId.set(one.peer.id, one);
-      this.#index.byEnds.set(endpointsKey(one.peer.address, one.peer.port, one.peer.localPort), one);
+    for (const entry of unlisted) {
+      this.#index.byId.set(entry.peer.id, entry);
+      this.#index.byEnds.set(endpointsKey(entry.peer.address, entry.peer.port, entry.peer.localPort), entry);
     }
   }
 

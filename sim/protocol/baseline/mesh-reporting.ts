@@ -7,11 +7,16 @@ import { describe, type Quantity, quantity, type Values, variant } from "../../.
 import { US_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
 import type { Host, PlainData, SampleBlock, Work } from "../../host.ts";
 import type { Comparison } from "../framework/change-comparison.ts";
-import { floodParameters, heartbeatUs, meshHeartbeats } from "../gossip/settings.ts";
 import { type Heartbeat, type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
-import type { SemanticFilterRule } from "../semantic-filter/semantic-filter.ts";
-import { exceedsThreshold, requireEncoder, THRESHOLD_PARAMETER, thresholdNotes } from "../semantic-filter/semantic-filter.ts";
 import { timeOfDayUs } from "../framework/timestamp-generator.ts";
+import { floodParameters, heartbeatUs, meshHeartbeats } from "../gossip/settings.ts";
+import {
+  exceedsThreshold,
+  requireEncoder,
+  type SemanticFilterRule,
+  THRESHOLD_PARAMETER,
+  thresholdNotes,
+} from "../semantic-filter/semantic-filter.ts";
 import { DELTA_PARAMETER } from "./mqtt/settings.ts";
 import { PeriodicTimer } from "./periodic-timer.ts";
 import { deadbandWork, ReportRule, unitSuffix } from "./report-rule.ts";

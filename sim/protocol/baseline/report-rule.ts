@@ -175,7 +175,8 @@ export class RecentTextRule extends ReportRule {
 
   override published(text: number): void {
     super.published(text);
-    const [times, key] = [this.#publishedUs, this.#keyOf(text)];
+    const times = this.#publishedUs;
+    const key = this.#keyOf(text);
     times.delete(key);
     if (times.size === RECENT_TEXTS_MAX) times.delete(times.keys().next().value!);
     times.set(key, this.#clock.clockUs());

@@ -3,6 +3,7 @@
 import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
 import { BaseNode } from "../framework/base-node.ts";
 import type { Comparison } from "../framework/change-comparison.ts";
+import { TimestampGenerator } from "../framework/timestamp-generator.ts";
 import {
   type Change,
   HOLD_TIMER,
@@ -10,7 +11,6 @@ import {
   type RateLimitSettings,
   ReportRateLimiter,
 } from "../semantic-filter/report-rate-limit.ts";
-import { TimestampGenerator } from "../framework/timestamp-generator.ts";
 import type { DestinationTopics } from "./mqtt/destination-topics.ts";
 import {
   BATCH_BYTES_MAX,
@@ -169,8 +169,8 @@ export class SampleReporter {
     const message = this.#stamp(sizeBytes, takenAtUs);
     const payload = topics.encode(host.address!, message);
     host.published(ordinal, message.timestampMs);
-    for (const one of to) {
-      if (sink.hasRoom()) sink.publish(payload, topics.topicOf(one));
+    for (const destination of to) {
+      if (sink.hasRoom()) sink.publish(payload, topics.topicOf(destination));
       else host.note("crowded-out");
     }
   }

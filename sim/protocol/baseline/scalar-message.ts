@@ -94,11 +94,11 @@ export function encodeScalar(message: Draft, values?: ValueCodec): Uint8Array {
     throw new ScalarMessageError("out-of-range", `The time ${timestampMs} does not fit in 48 bits.`);
   if (!(Number.isInteger(ttl) && ttl >= 0 && ttl <= TTL_MAX))
     throw new ScalarMessageError("out-of-range", `The TTL ${ttl} does not fit in a byte.`);
-  for (const number of [value, perSample, ...earlier.map((one) => one.value)])
+  for (const number of [value, perSample, ...earlier.map((reading) => reading.value)])
     if (!Number.isFinite(Math.fround(number)))
       throw new ScalarMessageError("out-of-range", `The value ${number} is not a finite float32.`);
   const hasSlope = Math.fround(perSample) !== 0;
-  const encoded = values && [message, ...earlier].map((one) => values.bytes(one.value));
+  const encoded = values && [message, ...earlier].map((reading) => values.bytes(reading.value));
   const valueBytes = encoded?.reduce((sum, { length }) => sum + length, 0) ?? FLOAT_BYTES * (1 + earlier.length);
   const slopeBytes = hasSlope ? SLOPE_BYTES : 0;
   const bytes = new Uint8Array(HEADER_BYTES + name.length + valueBytes + slopeBytes + AGE_BYTES * earlier.length);
@@ -111,9 +111,9 @@ export function encodeScalar(message: Draft, values?: ValueCodec): Uint8Array {
   view.setUint8(timeAt + 6, ttl);
   let at = writeValue(view, timeAt + 7, value, encoded?.[0]) + slopeBytes;
   if (hasSlope) view.setFloat32(timeAt + 11, perSample);
-  earlier.forEach((one, i) => {
-    view.setUint32(at, one.agoMs);
-    at = writeValue(view, at + AGE_BYTES, one.value, encoded?.[i + 1]);
+  earlier.forEach((reading, i) => {
+    view.setUint32(at, reading.agoMs);
+    at = writeValue(view, at + AGE_BYTES, reading.value, encoded?.[i + 1]);
   });
   return bytes;
 }

@@ -3,10 +3,12 @@
 import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
 import { BaseNode } from "../framework/base-node.ts";
 import type { Comparison } from "../framework/change-comparison.ts";
-import { DuplicateFilter } from "../gossip/duplicate-filter.ts";
-import { createRelay, type FloodSettings } from "../gossip/settings.ts";
 import type { AddressedTraffic } from "../framework/protocol-model.ts";
+import { TimestampGenerator } from "../framework/timestamp-generator.ts";
+import { DuplicateFilter } from "../gossip/duplicate-filter.ts";
 import { hopCount, type MessageCodec, type Relay } from "../gossip/relay.ts";
+import type { MessageIdTable } from "../gossip/seen-cache.ts";
+import { createRelay, type FloodSettings } from "../gossip/settings.ts";
 import {
   type Change,
   HOLD_TIMER,
@@ -14,8 +16,6 @@ import {
   type RateLimitSettings,
   ReportRateLimiter,
 } from "../semantic-filter/report-rate-limit.ts";
-import type { MessageIdTable } from "../gossip/seen-cache.ts";
-import { TimestampGenerator } from "../framework/timestamp-generator.ts";
 import { type FloodedMessage, MULTICAST, trafficCodec, withDestination } from "./addressed-message.ts";
 import type { ScalarReport, ScalarRule } from "./report-rule.ts";
 import { BATCH_TIMER } from "./sample-reporter.ts";
@@ -145,7 +145,9 @@ export class ScalarNode extends BaseNode {
     const message = encodeScalar(fields, TRAFFIC_PAYLOAD);
     if (this.#network.route === "flood")
       this.#relay.originate(withDestination(to.length === 1 ? to[0] : MULTICAST, message), timestampMs);
-    else for (const one of to) host.sendDatagram!(message, one === this.#network.addressed!.sink ? undefined : one);
+    else
+      for (const destination of to)
+        host.sendDatagram!(message, destination === this.#network.addressed!.sink ? undefined : destination);
   }
 
   onDatagram(datagram: Uint8Array): void {
@@ -205,7 +207,7 @@ export class ScalarNode extends BaseNode {
   #deliver(message: ScalarMessage): void {
     const { nodeId, timestampMs, value, perSample, earlier } = message;
     const hops = hopCount(message, this.#relay.initialTtl);
-    for (const one of earlier) this.#host.deliver(nodeId, timestampMs - one.agoMs, one.value, hops);
+    for (const reading of earlier) this.#host.deliver(nodeId, timestampMs - reading.agoMs, reading.value, hops);
     this.#host.deliver(nodeId, timestampMs, value, hops, perSample);
   }
 
@@ -215,7 +217,8 @@ export class ScalarNode extends BaseNode {
     this.#batch.push({ value, ordinal, timestampMs });
     if (this.#batch.length === 1) this.#host.setTimer(BATCH_TIMER, this.#network.batchUs!, "batch delay");
     const { bytesOf } = this.#network;
-    const meanBytes = bytesOf && this.#batch.reduce((sum, one) => sum + bytesOf(one.value), 0) / this.#batch.length;
+    const meanBytes =
+      bytesOf && this.#batch.reduce((sum, reading) => sum + bytesOf(reading.value), 0) / this.#batch.length;
     if (!isUrgent && this.#batch.length < batchCapacity(meanBytes)) return;
     this.#sendBatch();
   }
@@ -225,8 +228,8 @@ export class ScalarNode extends BaseNode {
     if (newest === undefined) return;
     this.#host.cancelTimer(BATCH_TIMER);
     const { value, ordinal, timestampMs } = newest;
-    const earlier = this.#batch.map((one) => ({ agoMs: timestampMs - one.timestampMs, value: one.value }));
-    for (const one of [...this.#batch, newest]) this.#host.published(one.ordinal, one.timestampMs);
+    const earlier = this.#batch.map((reading) => ({ agoMs: timestampMs - reading.timestampMs, value: reading.value }));
+    for (const reading of [...this.#batch, newest]) this.#host.published(reading.ordinal, reading.timestampMs);
     this.#batch = [];
     this.#send(ordinal, { timestampMs, value, earlier });
   }

@@ -139,7 +139,7 @@ export class WindowCodec {
   fromJson(encoded: unknown): number | undefined {
     if (!Array.isArray(encoded) || encoded.length !== this.length || !encoded.every(Number.isInteger)) return undefined;
     const components = Int8Array.from(encoded);
-    return components.every((one, i) => one === encoded[i]) ? this.#valueOf(components) : undefined;
+    return components.every((component, i) => component === encoded[i]) ? this.#valueOf(components) : undefined;
   }
   bytes(window: number): Uint8Array {
     return new Uint8Array(this.#description.describe(window));

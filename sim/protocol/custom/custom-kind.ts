@@ -24,7 +24,9 @@ type Section = "rpl" | "resonance";
 
 /** The family of modules that a setting with this key accepts, other than a protocol. */
 export function familyOfKey(key: string, section: Section | undefined): CustomFamily | undefined {
-  return CUSTOM_FAMILIES.find((one) => one === key && one !== "protocol" && (SECTIONS[one] ?? section) === section);
+  return CUSTOM_FAMILIES.find(
+    (family) => family === key && family !== "protocol" && (SECTIONS[family] ?? section) === section,
+  );
 }
 
 /** Tag on a user module's export. */

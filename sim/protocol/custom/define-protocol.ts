@@ -3,21 +3,21 @@
 import { diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Parameters, Values } from "../../../models/base/parameters.ts";
 import { US_PER_MS } from "../../../models/base/units.ts";
-import type {
-  Host,
-  NetworkAssert,
-  NetworkCheck,
-  NodeHost,
-  NodeState,
-  PlainData,
-  Protocol,
-  ProtocolNeeds,
-  ProtocolNode,
-  Work,
+import {
+  type Host,
+  type NetworkAssert,
+  type NetworkCheck,
+  NO_SAMPLE,
+  type NodeHost,
+  type NodeState,
+  type PlainData,
+  type Protocol,
+  type ProtocolNeeds,
+  type ProtocolNode,
+  recordProblem,
+  type Work,
 } from "../../host.ts";
-import { NO_SAMPLE, recordProblem } from "../../host.ts";
 import type { PhyEvents } from "../../phy.ts";
-import type { ProtocolContext, ProtocolModel } from "../framework/protocol-model.ts";
 import * as model from "../framework/protocol-model.ts";
 import { checkedPhy, refusedMacCalls } from "./checked-phy.ts";
 import type { CustomKind } from "./custom-kind.ts";
@@ -205,7 +205,7 @@ function checkedRecordCalls(
     requireArgument(isTaken, call, expected, ordinal);
   };
   const areAddresses = (all: readonly number[]) =>
-    all.length > 0 && all.every((one) => isCount(one) && one < bounds.nodes);
+    all.length > 0 && all.every((node) => isCount(node) && node < bounds.nodes);
   return {
     destinationsOf(ordinal) {
       requireOrdinal("destinationsOf", ordinal);
@@ -258,29 +258,29 @@ export interface NodeReactions<State extends PlainData = PlainData> extends Part
 
 /** A user-defined protocol: its settings and node behaviour. `H` is the host that its nodes need, at most {@link NodeHost}. */
 export interface ProtocolDefinition<G extends Parameters, State extends PlainData = PlainData, H extends Host = Host>
-  extends Partial<Pick<ProtocolModel<G>, "source" | "notes" | "heartbeats" | "facts">>,
-    Pick<ProtocolModel<G>, "summary" | "needsNoSensor"> {
+  extends Partial<Pick<model.ProtocolModel<G>, "source" | "notes" | "heartbeats" | "facts">>,
+    Pick<model.ProtocolModel<G>, "summary" | "needsNoSensor"> {
   /** Warnings about surprising effects of the settings, shown before the run and with the results. */
-  warnings?(values: Values<G>, context: ProtocolContext): string[];
+  warnings?(values: Values<G>, context: model.ProtocolContext): string[];
   /** What it needs from the network; without it, it gets routes. Where that depends on settings, return it from `traits`. */
   readonly needs?: ProtocolNeeds;
   /** Its `sampleWork` covers texts and quantities, so the codec's is not added. Every module gets these workloads. */
   readonly carriesTexts?: true;
   /** @deprecated The former name of `heartbeats`. */
-  readonly signsOfLife?: ProtocolModel<G>["heartbeats"];
+  readonly signsOfLife?: model.ProtocolModel<G>["heartbeats"];
   /** Its settings, with units, bounds and defaults; none by default. */
   readonly parameters?: G;
   /** Creates a node. Keep all state in here, since one process runs many nodes and runs. */
-  node(host: H, settings: Values<G>, context: ProtocolContext): NodeReactions<State>;
+  node(host: H, settings: Values<G>, context: model.ProtocolContext): NodeReactions<State>;
   /** Asserts properties of all nodes that are up, at one instant. Checked runs call it between callbacks; it must keep no state. */
   check?(nodes: readonly NodeState<State>[], assert: NetworkAssert, settings: Values<G>): void;
   /** Properties of all nodes: work per sample (none by default), use of datagrams or streams, and names of frames. */
-  traits?(settings: Values<G>, context: ProtocolContext): Partial<Omit<Protocol, "create" | "restore">>;
+  traits?(settings: Values<G>, context: model.ProtocolContext): Partial<Omit<Protocol, "create" | "restore">>;
 }
 
 /** A protocol that scenarios can name by file path, and programs can pass to `run` and `sweep`. */
 export interface OwnProtocol<G extends Parameters = Parameters>
-  extends ProtocolModel<G>,
+  extends model.ProtocolModel<G>,
     Pick<ProtocolDefinition<G>, "warnings">,
     CustomKind<"protocol"> {
   /** Stack trace of the definition, from which worker threads locate its file. */
@@ -312,7 +312,7 @@ export function defineProtocol<const G extends Parameters = Record<never, never>
     facts = {},
   } = protocol;
   const definedAt = new Error().stack ?? "";
-  const build = (settings: Values<G>, context: ProtocolContext): Protocol => {
+  const build = (settings: Values<G>, context: model.ProtocolContext): Protocol => {
     // Without windows, a module's own setting `of` may mean anything.
     const workload = resolveWorkload(protocol.parameters?.of && !context.signal ? {} : settings, context);
     const traits = resolveTraits(protocol, protocol.traits?.(settings, context), definedAt);

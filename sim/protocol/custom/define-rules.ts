@@ -2,7 +2,6 @@
 
 import type { Parameters, Values } from "../../../models/base/parameters.ts";
 import { US_PER_MS } from "../../../models/base/units.ts";
-import type { OwnPart, WithSettings } from "../../../models/custom/validation.ts";
 import * as is from "../../../models/custom/validation.ts";
 import type { Host } from "../../host.ts";
 import { type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
@@ -13,7 +12,7 @@ import { type RulePort, withHookedNodes } from "./hooked-node.ts";
 
 /** At least one rule. An omitted one stays as built in. All nodes share the functions, so state belongs in `node.state`. */
 export interface RulesDefinition<G extends Parameters, State = undefined>
-  extends WithSettings<G>,
+  extends is.WithSettings<G>,
     RuleFunctions<Values<G>, State> {}
 
 const EFFECTS: { readonly [name in RuleName]: string } = {
@@ -47,7 +46,7 @@ const MEMBERS = {
  */
 export function defineRules<const G extends Parameters = Record<never, never>, State = undefined>(
   definition: RulesDefinition<G, State>,
-): OwnPart<"rules"> {
+): is.OwnPart<"rules"> {
   const { part } = is.validateDefinition("rules", definition, { fixed: MEMBERS, shared: {} });
   const names = RULE_NAMES.filter((name) => definition[name] !== undefined);
   if (names.length === 0) throw new Error(`there is no rule; give at least one of ${RULE_NAMES.join(", ")}`);
@@ -88,7 +87,7 @@ export function defineRules<const G extends Parameters = Record<never, never>, S
     };
   };
   const notes = (name: string): string[] => [
-    `The module ${name} decides ${names.map((one) => EFFECTS[one]).join(", and ")}. Its computation is not charged.`,
+    `The module ${name} decides ${names.map((name) => EFFECTS[name]).join(", and ")}. Its computation is not charged.`,
   ];
   return Object.assign(part, { replaces, build, notes } satisfies RulesModel);
 }

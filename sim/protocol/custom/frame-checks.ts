@@ -10,7 +10,7 @@ const PAIRS = is.rule(
 );
 
 function isPairOfTexts(pair: unknown): boolean {
-  return Array.isArray(pair) && pair.length === 2 && pair.every((one) => typeof one === "string");
+  return Array.isArray(pair) && pair.length === 2 && pair.every((part) => typeof part === "string");
 }
 
 /** The checks of the frames that a rule sends and accepts, in a network of this many nodes. */

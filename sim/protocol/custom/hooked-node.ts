@@ -111,13 +111,13 @@ class HookedNode extends NodeLayer implements RulePort {
 
   send(frame: RuleFrame | readonly RuleFrame[]): void {
     const frames = [frame].flat();
-    for (const one of frames) this.#require("send", this.#settings.checks.send(one, "frame"));
-    for (const [to, batch] of Map.groupBy(frames, (one) => one.to)) {
-      const bytes = this.#settings.codec.joinBatch(batch.map((one) => this.#settings.codec.encode(one)));
-      for (const [position, one] of batch.entries()) this.#recordSent(one, position);
+    for (const frame of frames) this.#require("send", this.#settings.checks.send(frame, "frame"));
+    for (const [to, batch] of Map.groupBy(frames, (frame) => frame.to)) {
+      const bytes = this.#settings.codec.joinBatch(batch.map((frame) => this.#settings.codec.encode(frame)));
+      for (const [position, frame] of batch.entries()) this.#recordSent(frame, position);
       const [{ from }] = batch;
       if (to !== undefined) this.#host.send(to, bytes, 0);
-      else this.#host.broadcast(bytes, 0, batch.every((one) => one.from === from) ? from : undefined);
+      else this.#host.broadcast(bytes, 0, batch.every((frame) => frame.from === from) ? from : undefined);
     }
   }
 
@@ -161,7 +161,8 @@ class HookedNode extends NodeLayer implements RulePort {
 
   #recordSent({ origin, timestampMs }: RuleFrame, position: number): void {
     this.#host.ruleStep?.("send", origin, timestampMs, position);
-    const [atUs, identity] = [this.#host.clockUs(), messageIdentity(origin, timestampMs)];
+    const atUs = this.#host.clockUs();
+    const identity = messageIdentity(origin, timestampMs);
     if (this.#forwarded.atUs !== atUs) this.#forwarded = { atUs, identities: new Set() };
     if (origin === this.#host.name || this.#forwarded.identities.has(identity)) return;
     this.#forwarded.identities.add(identity);

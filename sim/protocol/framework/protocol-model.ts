@@ -8,10 +8,10 @@ import type { RngKey } from "../../../models/base/random.ts";
 import { ModelError } from "../../../models/base/setting-error.ts";
 import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
 import type { Address, Protocol } from "../../host.ts";
+import type { AlarmLimits, ReportTimes } from "../semantic-filter/report-rate-limit.ts";
 import { type Facts, NETWORK_COUNTERS, WINDOW_COUNTERS } from "./counters.ts";
 import type { Machine } from "./machine.ts";
 import type { ProtocolTraits } from "./protocol-traits.ts";
-import type { AlarmLimits, ReportTimes } from "../semantic-filter/report-rate-limit.ts";
 
 /** What all nodes know of the traffic that has destinations (`traffic.to`). */
 export interface AddressedTraffic {

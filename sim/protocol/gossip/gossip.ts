@@ -8,8 +8,7 @@
  * most TTL hops. Copies are not sent back to the previous hop, except that a shared medium reaches it anyway.
  */
 import type { Address, Host } from "../../host.ts";
-import type { Forwarder } from "./forward-queue.ts";
-import { FORWARD_TIMER, ForwardQueue } from "./forward-queue.ts";
+import { FORWARD_TIMER, type Forwarder, ForwardQueue } from "./forward-queue.ts";
 import type { Message, MessageCodec, OverhearingHooks, PendingForward, Relay } from "./relay.ts";
 
 /** A stateless forwarding strategy, shared by all nodes. */

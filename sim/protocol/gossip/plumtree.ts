@@ -10,8 +10,6 @@ import type { Address, Host } from "../../host.ts";
 import { armForEarliest } from "../framework/deadline-timer.ts";
 import { DecodeCache } from "../framework/decode-cache.ts";
 import { EventError } from "../framework/event-error.ts";
-import type { Forwarder } from "./forward-queue.ts";
-import { FORWARD_TIMER, ForwardQueue } from "./forward-queue.ts";
 import {
   fieldTag,
   LENGTH_DELIMITED,
@@ -22,6 +20,7 @@ import {
   VARINT,
   writeMessage,
 } from "../framework/protobuf-fields.ts";
+import { FORWARD_TIMER, type Forwarder, ForwardQueue } from "./forward-queue.ts";
 import type { Message, MessageCodec, OverhearingHooks, PendingForward, Relay, SeenMessages } from "./relay.ts";
 
 // Control frames: a zero byte, then (proto3)
@@ -204,7 +203,7 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
   }
 
   onFirstCopy(message: M): void {
-    const index = this.#missing.findIndex((one) => isSameMessage(one.message, message));
+    const index = this.#missing.findIndex((missing) => isSameMessage(missing.message, message));
     if (index >= 0) this.#missing.splice(index, 1);
   }
 
@@ -257,7 +256,7 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
   }
 
   #onIhave(message: MessageId, from: Address): void {
-    const index = this.#missing.findIndex((one) => isSameMessage(one.message, message));
+    const index = this.#missing.findIndex((missing) => isSameMessage(missing.message, message));
     const known = this.#missing[index];
     if (index < 0)
       this.#missing.push({ message, dueUs: this.host.clockUs() + this.#settings.graftAfter, announcers: [from] });
@@ -274,7 +273,7 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
 
   #onGraft(message: MessageId, from: Address): void {
     this.#lazy.delete(from);
-    const cached = this.#cache.find((one) => isSameMessage(one, message));
+    const cached = this.#cache.find((cached) => isSameMessage(cached, message));
     if (cached !== undefined) this.host.send(from, cached.frame, 0);
   }
 

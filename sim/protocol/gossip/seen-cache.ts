@@ -419,7 +419,7 @@ export class SeenCache {
     if (this.largeSet === undefined) {
       const entries = this.others();
       this.largeSet = new OrderedIntSet();
-      for (const one of entries) this.largeSet.push(one);
+      for (const entry of entries) this.largeSet.push(entry);
       chunks.drop(this.chunk);
       this.chunk = NO_CHUNK;
       this.length = 0;

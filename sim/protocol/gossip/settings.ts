@@ -11,15 +11,20 @@ import {
   variant,
 } from "../../../models/base/parameters.ts";
 import type { Host, PlainData, Protocol, ProtocolNeeds } from "../../host.ts";
-import type { CountedForward, ForwardingStrategy } from "./gossip.ts";
-import { CounterGossip, fanoutForwarding, flooding, Gossip, probabilisticForwarding } from "./gossip.ts";
-import type { PlumtreeState } from "./plumtree.ts";
-import { isControl, Plumtree } from "./plumtree.ts";
-import type { Heartbeat, ProtocolContext } from "../framework/protocol-model.ts";
-import { ProtocolSettingError } from "../framework/protocol-model.ts";
+import { type Heartbeat, type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
 import type { ProtocolTraits } from "../framework/protocol-traits.ts";
-import type { Message, MessageCodec, PendingForward, Relay } from "./relay.ts";
 import { defaultHeartbeatUs } from "../semantic-filter/report-rate-limit.ts";
+import {
+  type CountedForward,
+  CounterGossip,
+  type ForwardingStrategy,
+  fanoutForwarding,
+  flooding,
+  Gossip,
+  probabilisticForwarding,
+} from "./gossip.ts";
+import { isControl, Plumtree, type PlumtreeState } from "./plumtree.ts";
+import type { Message, MessageCodec, PendingForward, Relay } from "./relay.ts";
 import { TreeRoute } from "./tree-route.ts";
 
 const BACKOFFS = { values: [0.03, 0.1, 0.3, 1, 3, 10], times: "latency" } as const;

@@ -7,9 +7,11 @@ import type { TextTable } from "../../../models/base/text-table.ts";
 import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
 import { BaseNode } from "../framework/base-node.ts";
 import type { Comparison } from "../framework/change-comparison.ts";
+import { TimestampGenerator } from "../framework/timestamp-generator.ts";
 import { DuplicateFilter } from "../gossip/duplicate-filter.ts";
-import { createRelay, type FloodSettings } from "../gossip/settings.ts";
 import { hopCount, type Relay } from "../gossip/relay.ts";
+import type { MessageIdTable } from "../gossip/seen-cache.ts";
+import { createRelay, type FloodSettings } from "../gossip/settings.ts";
 import {
   type Change,
   HOLD_TIMER,
@@ -17,13 +19,11 @@ import {
   type RateLimitSettings,
   ReportRateLimiter,
 } from "../semantic-filter/report-rate-limit.ts";
-import type { MessageIdTable } from "../gossip/seen-cache.ts";
 import { exceedsThreshold, findFirstChange, isWithinThreshold } from "../semantic-filter/semantic-filter.ts";
-import { TimestampGenerator } from "../framework/timestamp-generator.ts";
-import type { EventFraming, FramedEvent } from "./v-frames/v-frames.ts";
 import type { NodeRules, Rules } from "./rules.ts";
 import { encodeEvent, textContent } from "./semantic-event.ts";
 import type { StateCodec } from "./state-codec.ts";
+import type { EventFraming, FramedEvent } from "./v-frames/v-frames.ts";
 import { VectorError } from "./vector/packing.ts";
 
 /** Configuration shared by all nodes. */

@@ -7,10 +7,10 @@ import { resultOrError } from "../framework/decode-cache.ts";
 import { EventError } from "../framework/event-error.ts";
 import { fieldTag, LENGTH_DELIMITED, readFields, writeMessage } from "../framework/protobuf-fields.ts";
 import { isEnvelope } from "./alignment/session-routes.ts";
-import type { EventFraming } from "./v-frames/v-frames.ts";
 import type { RuleCodec, RuleFrame } from "./rules.ts";
 import { encodeEvent } from "./semantic-event.ts";
 import { isAnchorExchange, peekStreamId } from "./stream-ids.ts";
+import type { EventFraming } from "./v-frames/v-frames.ts";
 
 /** The codec of rules' frames in a framing. */
 export function ruleCodec(framing: EventFraming): RuleCodec {
@@ -31,7 +31,8 @@ function decodeRuleFrame(
   const event = isEnvelope(bytes) || isAnchorExchange(peekStreamId(bytes)) ? undefined : framing.decode(bytes);
   if (event === undefined) return undefined;
   const { nodeId: origin, timestampMs, ttl, dimensions, label, meta, spaceHash32 } = event;
-  const [vector, data] = [event.vector.slice(), new Uint8Array(event.data ?? [])];
+  const vector = event.vector.slice();
+  const data = new Uint8Array(event.data ?? []);
   return { origin, timestampMs, ttl, vector, data, dimensions, label, meta, spaceHash32, ...ends };
 }
 

@@ -11,8 +11,7 @@ import { UNIT_THRESHOLD_LADDER } from "../../../models/base/ladder.ts";
 import { real } from "../../../models/base/parameters.ts";
 import type { WindowModel } from "../../../models/base/window-model.ts";
 import type { SampleBlock } from "../../host.ts";
-import type { ProtocolContext } from "../framework/protocol-model.ts";
-import { ProtocolSettingError } from "../framework/protocol-model.ts";
+import { type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
 
 export interface SemanticFilterRule {
   readonly encoder: Encoder;

@@ -6,8 +6,7 @@
  * channel at a time, and `link-layer.ts` delivers the first copy that it receives.
  */
 
-import type { RngKeyArray } from "../../../models/base/random.ts";
-import { uniformBelow } from "../../../models/base/random.ts";
+import { type RngKeyArray, uniformBelow } from "../../../models/base/random.ts";
 import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { RADIO_MODE } from "../../net/air/channel-types.ts";

@@ -1,7 +1,6 @@
 /** The three Bluetooth LE advertising channels, each a separate `WirelessChannel`, and the scanners' hopping between them. */
 
-import type { RngKeyArray } from "../../../models/base/random.ts";
-import { uniformBelow } from "../../../models/base/random.ts";
+import { type RngKeyArray, uniformBelow } from "../../../models/base/random.ts";
 import {
   RADIO_MODE,
   type RadioMode,

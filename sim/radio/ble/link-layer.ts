@@ -3,10 +3,8 @@
 import type { RngKeyArray, RngPurpose } from "../../../models/base/random.ts";
 import { POWER_STATE, type PowerState } from "../../energy/ledger.ts";
 import type { Address } from "../../host.ts";
-import type { EndedReceptions } from "../../net/air/channel-types.ts";
-import { NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../net/air/channel-types.ts";
-import type { RadioRows } from "../../net/air/power-rows.ts";
-import { findLink, longestRow } from "../../net/air/power-rows.ts";
+import { type EndedReceptions, NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../net/air/channel-types.ts";
+import { findLink, longestRow, type RadioRows } from "../../net/air/power-rows.ts";
 import { BaseRadioLinkLayer } from "../../net/base-radio-link-layer.ts";
 import type { FrameDetails } from "../../net/frame-details.ts";
 import { RECEIVED } from "../../net/frame-outcome.ts";

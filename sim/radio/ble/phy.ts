@@ -11,8 +11,10 @@ import { airtimeUs, LONGEST_FRAME_BYTES } from "./standard.ts";
 
 /** Our choice, to match both the sensitivity and the co-channel rejection in data sheets. */
 const EFFICIENCY = 0.68;
-/** Boltzmann's constant, J/K, and the reference temperature for noise figures, K. */
-const [BOLTZMANN, REFERENCE_K] = [1.380649e-23, 290];
+/** Boltzmann's constant, J/K. */
+const BOLTZMANN = 1.380649e-23;
+/** The reference temperature for noise figures. */
+const REFERENCE_K = 290;
 /** Equal to the bit rate, so that SNR equals Eb/N0. */
 const BANDWIDTH_HZ = 1e6;
 const THERMAL_NOISE_DBM = toDecibel(BOLTZMANN * REFERENCE_K * BANDWIDTH_HZ * 1000);

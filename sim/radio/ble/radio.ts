@@ -3,8 +3,7 @@
 import { POWER_LADDER } from "../../../models/base/ladder.ts";
 import { choice, describe, integer, quantity, type Values } from "../../../models/base/parameters.ts";
 import { US_PER_MS, US_PER_S } from "../../../models/base/units.ts";
-import type { Board } from "../../../models/board/board.ts";
-import { boardRadio } from "../../../models/board/board.ts";
+import { type Board, boardRadio } from "../../../models/board/board.ts";
 import { transmitCurrentA } from "../../energy/ledger.ts";
 import { noiseFloorDbm } from "../../net/air/physical-layer.ts";
 import { radioMediumBase } from "../../net/air/power-rows.ts";
@@ -12,14 +11,12 @@ import type { Medium } from "../../net/medium.ts";
 import { withWeakLinks } from "../../net/reachability.ts";
 import { FEWER_FRAMES } from "../radio-advice.ts";
 import { defineRadio } from "../radio-model.ts";
-import type { RadioSite } from "../radio-site.ts";
-import { RadioError } from "../radio-site.ts";
+import { RadioError, type RadioSite } from "../radio-site.ts";
 import { INTER_FRAME_SPACE_US } from "./advertiser.ts";
 import { BleLinkLayer } from "./link-layer.ts";
 import { layer } from "./phy.ts";
 import { bleReachability } from "./reachability.ts";
-import type { BleSpec } from "./spec.ts";
-import { SCAN } from "./spec.ts";
+import { type BleSpec, SCAN } from "./spec.ts";
 import { BEACON_BYTES, CHANNELS } from "./standard.ts";
 
 // Lists the Bluetooth LE modelling assumptions that affect all protocols.

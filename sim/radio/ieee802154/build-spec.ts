@@ -36,7 +36,7 @@ export function planIeee802154(radio: RadioSettings, site: RadioSite): Ieee80215
   const { vertices, boards, loss } = site;
   checkModes(radio);
   // Until the roles are known, any battery node may have to wake on a CCA.
-  const provisional = [radio.listening, radio.leaves].find((one) => one && modeOf(one).wakesOnCca) ?? ALWAYS_ON;
+  const provisional = [radio.listening, radio.leaves].find((mode) => mode && modeOf(mode).wakesOnCca) ?? ALWAYS_ON;
   const ccaAboveNoiseDb = boards.map((board) => aboveNoiseDb(layer, ccaThresholdDb(radio, board)));
   const overAllChannels = site.rowsOf({
     transmitPowerDbm: radio.txPower,
@@ -97,7 +97,7 @@ function defaultRetries({ listening, leaves, errorRule }: RadioSettings): number
 /** @throws RadioError if the modes of relays and leaves do not work together */
 function checkModes({ listening, leaves }: RadioSettings): void {
   if (leaves === undefined) return;
-  const own = [listening, leaves].find((one) => modeOf(one).mac !== undefined)?.kind;
+  const own = [listening, leaves].find((mode) => modeOf(mode).mac !== undefined)?.kind;
   if (own !== undefined)
     throw new RadioError(
       ["leaves"],

@@ -46,7 +46,7 @@ export function formerCcaDefault(
   boards: readonly Board[],
 ): FormerDefault<RadioSettings> | undefined {
   const { board, lowestDb, lowestDbm } = lowestCcaThreshold(radio, boards);
-  const wakesOnCca = [radio.listening, radio.leaves].some((one) => one && modeOf(one).wakesOnCca);
+  const wakesOnCca = [radio.listening, radio.leaves].some((mode) => mode && modeOf(mode).wakesOnCca);
   if (!wakesOnCca || lowestDb <= CONTIKI_THRESHOLD_DB || (radio.ccaThreshold ?? lowestDb) !== lowestDb)
     return undefined;
   // `tune` writes the lowest threshold, where its former ladder started at the sensitivity.

@@ -16,8 +16,7 @@ import { RADIO_MODE } from "../../net/air/channel-types.ts";
 import type { DataListener } from "../../net/air/radio-listener.ts";
 import * as csl from "./csl-timing.ts";
 import { ATTACH_ATTEMPT_US, ParentSearch } from "./parent-search.ts";
-import type { LeafOptions } from "./polling.ts";
-import { dataRequest } from "./polling.ts";
+import { dataRequest, type LeafOptions } from "./polling.ts";
 import * as phy from "./standard.ts";
 import type { ListeningPolicy } from "./wake-schedule.ts";
 

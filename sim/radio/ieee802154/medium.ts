@@ -43,7 +43,7 @@ export function ieee802154Medium(spec: Ieee802154Spec): Medium {
   return {
     payloadBytes: mac?.payloadBytes ?? MAX_PAYLOAD_BYTES,
     ipMtuBytes: spec.ipMtuBytes,
-    needsParents: mac !== undefined || listening.some((one) => modeOf(one).leaf !== undefined),
+    needsParents: mac !== undefined || listening.some((mode) => modeOf(mode).leaf !== undefined),
     queueFrames: spec.queueFrames,
     reachability: () => ieee802154Reachability(spec),
     ...radioMediumBase(rows),
@@ -68,6 +68,6 @@ export function radioField({ rows, listening, ccaAboveNoiseDb }: Ieee802154Spec<
 /** Computes the usable links. No route leads through a node that depends on a parent. */
 export function ieee802154Reachability(spec: Ieee802154Spec<ModeSpec>): Reachability {
   const { graph, meanLoss } = radioReachability(radioField(spec), spec.loss);
-  const isPolling = Uint8Array.from(spec.listening, (one) => Number(modeOf(one).leaf !== undefined));
+  const isPolling = Uint8Array.from(spec.listening, (mode) => Number(modeOf(mode).leaf !== undefined));
   return { graph, meanLoss: isPolling.includes(1) ? Object.assign(meanLoss, { isPolling }) : meanLoss };
 }

@@ -10,8 +10,7 @@
  */
 import { LINK_SECURITY_BYTES } from "../../../models/security/security-overhead.ts";
 import type { SendOutcome } from "../../host.ts";
-import type { Kernel } from "../../kernel/kernel.ts";
-import { NO_EVENT } from "../../kernel/kernel.ts";
+import { type Kernel, NO_EVENT } from "../../kernel/kernel.ts";
 import { RADIO_MODE } from "../../net/air/channel-types.ts";
 import type { DataListener, RadioListener } from "../../net/air/radio-listener.ts";
 import type { WirelessChannel } from "../../net/air/wireless-channel.ts";

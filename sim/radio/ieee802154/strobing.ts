@@ -21,9 +21,7 @@ import { type FrameOutcome, frameOutcomeIndex, RECEIVED } from "../../net/frame-
 import { CopySchedule, NO_COPY } from "./copy-schedule.ts";
 import type { ListenTimeAccount } from "./listen-time-account.ts";
 import * as lpl from "./lpl-timing.ts";
-import { COPY_GAP_US } from "./lpl-timing.ts";
 import * as phy from "./standard.ts";
-import { TURNAROUND_US } from "./standard.ts";
 import { UNKNOWN, WakePredictor } from "./wake-predictor.ts";
 import type { WakeSchedule } from "./wake-schedule.ts";
 
@@ -128,15 +126,15 @@ export class StrobeTable {
   /** Suspends copies while the sender is receiving. */
   hold(node: number): void {
     this.words[(node << WORD_BITS) | COPY] |= HELD;
-    this.times[(node << TIME_BITS) | RESUME] = this.clock.nowUs + TURNAROUND_US;
+    this.times[(node << TIME_BITS) | RESUME] = this.clock.nowUs + phy.TURNAROUND_US;
   }
 
   /** Resumes with the next copy due. Returns whether the strobe was suspended. */
   release(node: number): boolean {
     const { times, words } = this;
     if ((words[(node << WORD_BITS) | COPY] & (ACTIVE | HELD)) !== (ACTIVE | HELD)) return false;
-    const periodUs = this.copyUs(node) + COPY_GAP_US;
-    const fromUs = this.clock.nowUs + TURNAROUND_US;
+    const periodUs = this.copyUs(node) + lpl.COPY_GAP_US;
+    const fromUs = this.clock.nowUs + phy.TURNAROUND_US;
     const missed = Math.ceil((fromUs - times[(node << TIME_BITS) | RESUME]) / periodUs);
     words[(node << WORD_BITS) | SKIPPED] += missed;
     words[(node << WORD_BITS) | COPY] &= ~HELD;
@@ -146,18 +144,18 @@ export class StrobeTable {
 
   /** Complete copies sent by a strobe that ends now, after `lastedUs`. */
   copiesSent(node: number, lastedUs: number): number {
-    const periodUs = this.copyUs(node) + COPY_GAP_US;
-    const dueCopies = Math.floor((lastedUs + COPY_GAP_US) / periodUs);
+    const periodUs = this.copyUs(node) + lpl.COPY_GAP_US;
+    const dueCopies = Math.floor((lastedUs + lpl.COPY_GAP_US) / periodUs);
     const isHeld = (this.words[(node << WORD_BITS) | COPY] & HELD) !== 0;
     const heldUs = this.clock.nowUs - this.times[(node << TIME_BITS) | RESUME];
-    const heldCopies = isHeld ? Math.floor((heldUs + COPY_GAP_US) / periodUs) : 0;
+    const heldCopies = isHeld ? Math.floor((heldUs + lpl.COPY_GAP_US) / periodUs) : 0;
     return dueCopies - this.words[(node << WORD_BITS) | SKIPPED] - heldCopies;
   }
 
   /** Airtime of the partial copy when a strobe is cut after `lastedUs`; 0 in a gap. */
   cutCopyUs(node: number, lastedUs: number): number {
-    const periodUs = this.copyUs(node) + COPY_GAP_US;
-    const sinceUs = lastedUs - Math.floor((lastedUs + COPY_GAP_US) / periodUs) * periodUs;
+    const periodUs = this.copyUs(node) + lpl.COPY_GAP_US;
+    const sinceUs = lastedUs - Math.floor((lastedUs + lpl.COPY_GAP_US) / periodUs) * periodUs;
     const isHeld = (this.words[(node << WORD_BITS) | COPY] & HELD) !== 0;
     const isSent = !isHeld && this.clock.nowUs - sinceUs >= this.times[(node << TIME_BITS) | RESUME];
     return isSent ? Math.max(0, sinceUs) : 0;
@@ -345,7 +343,7 @@ export class Strobing {
   /** After a corrupted or aborted reception of a strobe in progress: returns whether the receiver stays on for the next copy. */
   waitsForNextCopy(node: number, transmitter: number): boolean {
     const schedule = this.schedules[transmitter];
-    const afterUs = schedule === undefined ? COPY_GAP_US : this.untilCopyUs(transmitter, schedule.copy + 1);
+    const afterUs = schedule === undefined ? lpl.COPY_GAP_US : this.untilCopyUs(transmitter, schedule.copy + 1);
     if (!this.staysOnFor(node, transmitter, afterUs)) return false;
     if (schedule === undefined) this.scheduleCopy(afterUs, this.retryKind, node, transmitter);
     else schedule.retry(this.parts.air.lastLink(node));
@@ -390,7 +388,7 @@ export class Strobing {
     const { mode } = air;
     const { receiver, power, start, split } = air.rows;
     const inRangeUnits = air.thresholds.inRangeUnits(air.frameBytes[transmitter]);
-    const periodUs = strobes.copyUs(transmitter) + COPY_GAP_US;
+    const periodUs = strobes.copyUs(transmitter) + lpl.COPY_GAP_US;
     const schedule = this.spareSchedules.pop() ?? new CopySchedule(missedNodes.length);
     this.schedules[transmitter] = schedule;
     let count = 0;
@@ -424,7 +422,7 @@ export class Strobing {
 
   private untilCopyUs(transmitter: number, copy: number): number {
     const { air, kernel } = this.parts;
-    return air.startUs[transmitter] + copy * (this.strobes.copyUs(transmitter) + COPY_GAP_US) - kernel.nowUs;
+    return air.startUs[transmitter] + copy * (this.strobes.copyUs(transmitter) + lpl.COPY_GAP_US) - kernel.nowUs;
   }
 
   /** Like {@link catchCopy} for all receivers that wait for this copy of a broadcast. */
@@ -444,7 +442,7 @@ export class Strobing {
       const edge = copyEdges[i];
       const node = receiver[edge];
       if (air.lockOf(node) === transmitter) isCaught = true;
-      else if (this.staysOnFor(node, transmitter, copyUs + COPY_GAP_US)) schedule.retry(edge);
+      else if (this.staysOnFor(node, transmitter, copyUs + lpl.COPY_GAP_US)) schedule.retry(edge);
       else this.giveUp(node, transmitter, edge);
     }
     if (isCaught) kernel.after(copyUs, transmitter, this.copyEndsKind, serial);
@@ -516,7 +514,7 @@ export class Strobing {
     }
     const edge = strobes.targetEdge(transmitter);
     const copyUs = strobes.copyUs(transmitter);
-    const retryUs = copyUs + COPY_GAP_US;
+    const retryUs = copyUs + lpl.COPY_GAP_US;
     this.wake(node, hasStayedOn);
     if (strobes.sendsNow(transmitter) && air.catchCopy(transmitter, edge)) {
       kernel.after(copyUs, node, this.caughtKind, transmitter, serial);
@@ -626,9 +624,9 @@ export class Strobing {
     const { air, kernel } = this.parts;
     if (!strobes.isRunning(node, serial) || strobes.leftUs(node) <= 0) return;
     air.mode[node] = RADIO_MODE.listening;
-    air.startTurnaround(node, TURNAROUND_US);
+    air.startTurnaround(node, phy.TURNAROUND_US);
     // Latest turnaround for the next copy; an ACK would have begun by then.
-    kernel.after(COPY_GAP_US - TURNAROUND_US, node, this.leaveGapKind, serial);
+    kernel.after(lpl.COPY_GAP_US - phy.TURNAROUND_US, node, this.leaveGapKind, serial);
   }
 
   private leaveGap(node: number, serial: number): void {

@@ -1,7 +1,6 @@
 /** Each node's duty-cycling policy and wake-up times. Wake-ups are computed, so an idle one needs no event. */
 
-import type { RngKeyArray } from "../../../models/base/random.ts";
-import { uniformBelow } from "../../../models/base/random.ts";
+import { type RngKeyArray, uniformBelow } from "../../../models/base/random.ts";
 import { CHECK_ON_US } from "./lpl-timing.ts";
 
 /** A node's MAC mode. */

@@ -6,21 +6,16 @@
  */
 
 import { fromDecibel, toDecibel } from "../../../models/base/maths.ts";
-import type { RngKeyArray } from "../../../models/base/random.ts";
-import { deriveKeyFrom, uniform } from "../../../models/base/random.ts";
+import { deriveKeyFrom, type RngKeyArray, uniform } from "../../../models/base/random.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
-import type { RadioRows } from "../../net/air/power-rows.ts";
-import { findLink, findLinkInRange, longestRow } from "../../net/air/power-rows.ts";
+import { findLink, findLinkInRange, longestRow, type RadioRows } from "../../net/air/power-rows.ts";
 import { frameOutcomeIndex, RECEIVED } from "../../net/frame-outcome.ts";
-import type { CaptureRule } from "./capture.ts";
-import { captureRatioDb, LOCKING_SYMBOLS } from "./capture.ts";
+import { type CaptureRule, captureRatioDb, LOCKING_SYMBOLS } from "./capture.ts";
 import { DEMODULATION_WIDTH_DB, demodulationThresholdDb, successProbability } from "./demodulation.ts";
 import { SPREADING_FACTORS, symbolUs } from "./modulation.ts";
-import type { Mode } from "./receivers.ts";
-import { LoraReceivers, MODE } from "./receivers.ts";
+import { LoraReceivers, MODE, type Mode } from "./receivers.ts";
 import type { LoraSpec } from "./spec.ts";
-import type { LoraTransmission, LoraTxParameters } from "./transmission.ts";
-import { LoraTransmissionPool, spectralShare } from "./transmission.ts";
+import { type LoraTransmission, LoraTransmissionPool, type LoraTxParameters, spectralShare } from "./transmission.ts";
 
 // Received power by node pair, for the random access that interference calculation needs.
 

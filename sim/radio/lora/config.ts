@@ -2,20 +2,15 @@
 
 import type { Values } from "../../../models/base/parameters.ts";
 import { US_PER_MS } from "../../../models/base/units.ts";
-import type { Board } from "../../../models/board/board.ts";
-import { boardRadio } from "../../../models/board/board.ts";
+import { type Board, boardRadio } from "../../../models/board/board.ts";
 import { RadioError } from "../radio-site.ts";
 import { airtimeUs, MAX_PAYLOAD_BYTES } from "./airtime.ts";
 import type { DownlinkConfig } from "./class-a-timing.ts";
 import type { DutyRule } from "./duty-cycle.ts";
-import type { Modulation } from "./modulation.ts";
-import { BANDWIDTHS_HZ } from "./modulation.ts";
-import type { Preset } from "./presets.ts";
-import { findPreset, presetsByRegion } from "./presets.ts";
-import type { Region, SubBand } from "./regions.ts";
-import { findBand, regions } from "./regions.ts";
-import type { parameters } from "./settings.ts";
-import { GATEWAY_DEMODULATORS, LORAWAN_HEADER_BYTES, MESH_HEADER_BYTES } from "./settings.ts";
+import { BANDWIDTHS_HZ, type Modulation } from "./modulation.ts";
+import { findPreset, type Preset, presetsByRegion } from "./presets.ts";
+import { findBand, type Region, regions, type SubBand } from "./regions.ts";
+import { GATEWAY_DEMODULATORS, LORAWAN_HEADER_BYTES, MESH_HEADER_BYTES, type parameters } from "./settings.ts";
 
 type Settings = Values<typeof parameters>;
 

@@ -3,8 +3,7 @@
 import { NO_BYTES } from "../../../models/base/bytes.ts";
 import { toDecibel } from "../../../models/base/maths.ts";
 import type { RngKeyArray } from "../../../models/base/random.ts";
-import type { PowerState } from "../../energy/ledger.ts";
-import { POWER_STATE } from "../../energy/ledger.ts";
+import { POWER_STATE, type PowerState } from "../../energy/ledger.ts";
 import type { Address, SendOutcome } from "../../host.ts";
 import { DEFAULT_NETWORK_SERVER } from "../../lorawan/adr-algorithms.ts";
 import { DEFAULT_DELAYS_US, type ReceiveDelays, receiveDelaysUs } from "../../lorawan/receive-delays.ts";
@@ -17,13 +16,10 @@ import { type StochasticLinkLayer, UNTRACKED_TOKEN } from "../../net/link-layer.
 import type { LinkLayerParts } from "../../net/medium.ts";
 import { deriveNodeKeys } from "../../net/purpose-keys.ts";
 import { AdrState } from "./adaptive-data-rate.ts";
-import type { LoraAirListener } from "./air.ts";
-import { LoraAir } from "./air.ts";
+import { LoraAir, type LoraAirListener } from "./air.ts";
 import { DeviceSession } from "./device-session.ts";
-import type { Refusal, Uplink } from "./downlink-scheduler.ts";
-import { DownlinkScheduler } from "./downlink-scheduler.ts";
-import type { LoraMacListener } from "./mac.ts";
-import { ACKNOWLEDGEMENT_BYTES, LoraMac } from "./mac.ts";
+import { DownlinkScheduler, type Refusal, type Uplink } from "./downlink-scheduler.ts";
+import { ACKNOWLEDGEMENT_BYTES, LoraMac, type LoraMacListener } from "./mac.ts";
 import { loraNeighbours, reportedSnrDb } from "./reachability.ts";
 import { frequencyHzOf, ReceiveWindows, RX2_CHANNEL, rx1Channel, tuneAll } from "./receive-windows.ts";
 import { MODE } from "./receivers.ts";
@@ -412,7 +408,9 @@ export class LoraLinkLayer
     if (isNew) session.adapt();
     this.downlinks?.onUplink(gateway, tx, session.needsAnswer);
     // A broadcast is for every gateway that receives it: each may subscribe, relay or reply.
-    for (const recipient of uplink.to === TO_ALL ? session.receptions.map((one) => one.gateway) : [gateway]) {
+    for (const recipient of uplink.to === TO_ALL
+      ? session.receptions.map((reception) => reception.gateway)
+      : [gateway]) {
       if (recipient !== gateway) this.downlinks?.onUplink(recipient, tx);
       if (isNew && uplink.token !== OWN_TOKEN) this.deliver(recipient, uplink.frame, device);
     }

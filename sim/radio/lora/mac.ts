@@ -10,8 +10,7 @@
  */
 
 import { NO_BYTES } from "../../../models/base/bytes.ts";
-import type { RngKeyArray } from "../../../models/base/random.ts";
-import { uniformBelow } from "../../../models/base/random.ts";
+import { type RngKeyArray, uniformBelow } from "../../../models/base/random.ts";
 import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { TO_ALL } from "../../net/air/channel-types.ts";

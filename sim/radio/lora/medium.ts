@@ -1,8 +1,7 @@
 /** Creates the LoRa medium: reachability, airtime limits and link layer. */
 
 import { US_PER_S } from "../../../models/base/units.ts";
-import type { Board } from "../../../models/board/board.ts";
-import { boardRadio } from "../../../models/board/board.ts";
+import { type Board, boardRadio } from "../../../models/board/board.ts";
 import { radioMediumBase } from "../../net/air/power-rows.ts";
 import type { Medium, SlowRadio } from "../../net/medium.ts";
 import { airtimeUs } from "./airtime.ts";

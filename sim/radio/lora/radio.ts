@@ -11,10 +11,8 @@ import type { RadioSite } from "../radio-site.ts";
 import type { RateRange } from "./adaptive-data-rate.ts";
 import { airtimeUs } from "./airtime.ts";
 import { bareMedium, withoutMac } from "./bare/medium.ts";
-import type { CaptureRule } from "./capture.ts";
-import { captureRatioDb, captureRules } from "./capture.ts";
-import type { LoraConfig } from "./config.ts";
-import { defaultPowerDbm, LORAWAN_DBM, resolveLoraConfig } from "./config.ts";
+import { type CaptureRule, captureRatioDb, captureRules } from "./capture.ts";
+import { defaultPowerDbm, LORAWAN_DBM, type LoraConfig, resolveLoraConfig } from "./config.ts";
 import {
   DEMODULATION_WIDTH_DB,
   demodulationThresholdDb,
@@ -26,8 +24,7 @@ import { FASTEST, isLorawan, lorawanServer, payloadsByFactor, toLorawanSettings 
 import { loraMedium } from "./medium.ts";
 import { BANDWIDTHS_HZ, SPREADING_FACTORS, symbolUs } from "./modulation.ts";
 import { loraReachability } from "./reachability.ts";
-import type { Region } from "./regions.ts";
-import { regions } from "./regions.ts";
+import { type Region, regions } from "./regions.ts";
 import { parameters } from "./settings.ts";
 import type { LoraSpec } from "./spec.ts";
 

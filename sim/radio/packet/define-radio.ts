@@ -4,7 +4,6 @@ import { exp, fromDecibel, ln, toDecibel } from "../../../models/base/maths.ts";
 import type { Parameters, Values } from "../../../models/base/parameters.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { Board } from "../../../models/board/board.ts";
-import type { OwnPart } from "../../../models/custom/validation.ts";
 import * as is from "../../../models/custom/validation.ts";
 import type { SinrPhy } from "../../net/air/physical-layer.ts";
 import { radioMediumBase } from "../../net/air/power-rows.ts";
@@ -14,8 +13,15 @@ import { radioReachability, withWeakLinks } from "../../net/reachability.ts";
 import { FEWER_FRAMES } from "../radio-advice.ts";
 import type { RadioModel } from "../radio-model.ts";
 import type { RadioSite } from "../radio-site.ts";
-import type { PacketFigures, PacketSpec, RadioDefinition } from "./definition.ts";
-import { FIXED_FIGURE_RULES, MIN_PAYLOAD_BYTES, PACKET_RADIO_SETTINGS, VARYING_FIGURE_RULES } from "./definition.ts";
+import {
+  FIXED_FIGURE_RULES,
+  MIN_PAYLOAD_BYTES,
+  PACKET_RADIO_SETTINGS,
+  type PacketFigures,
+  type PacketSpec,
+  type RadioDefinition,
+  VARYING_FIGURE_RULES,
+} from "./definition.ts";
 import { PacketLinkLayer } from "./link-layer.ts";
 
 function packetMedium(spec: PacketSpec): Medium {
@@ -55,8 +61,11 @@ function describeAssumptions(spec: PacketSpec): readonly string[] {
 type Settings = Values<typeof PACKET_RADIO_SETTINGS> & { readonly kind: string };
 type Check = ReturnType<typeof is.validateDefinition>["check"];
 
-/** Our choices: the BER treated as zero, the maximum dB above the capture ratio at which it must be reached, and the table size. */
-const [NO_ERRORS, CURVE_DB, STEPS] = [1e-10, 25, 8192];
+/** The BER that is treated as zero. Our choice. */
+const NO_ERRORS = 1e-10;
+/** The BER must be zero this far above the capture ratio. Our choice, as is the size of the table, `STEPS`. */
+const CURVE_DB = 25;
+const STEPS = 8192;
 /** Log success probability per µs that no frame survives. */
 const CERTAIN_LOSS_LOG = -1e6;
 
@@ -66,7 +75,7 @@ const CERTAIN_LOSS_LOG = -1e6;
  */
 export function defineRadio<const G extends Parameters = Record<never, never>>(
   definition: RadioDefinition<G>,
-): OwnPart<"radio"> {
+): is.OwnPart<"radio"> {
   const { part, check, figuresAt } = is.validateDefinition("radio", definition, {
     fixed: FIXED_FIGURE_RULES,
     varying: VARYING_FIGURE_RULES,

@@ -2,7 +2,6 @@
 
 import { POWER_LADDER } from "../../../models/base/ladder.ts";
 import { choice, describe, integer, type Parameters, quantity, type Values } from "../../../models/base/parameters.ts";
-import type { BySettings, WithSettings } from "../../../models/custom/validation.ts";
 import * as is from "../../../models/custom/validation.ts";
 import type { LossModel } from "../../../models/link/loss-model.ts";
 import { LINK_SECURITY_BYTES } from "../../../models/security/security-overhead.ts";
@@ -41,8 +40,8 @@ export interface PacketFigures {
   readonly acknowledgements?: { readonly backoffUs: Backoff; readonly retries: number } | undefined;
 }
 
-export type RadioDefinition<G extends Parameters> = WithSettings<G> &
-  BySettings<PacketFigures, G> & {
+export type RadioDefinition<G extends Parameters> = is.WithSettings<G> &
+  is.BySettings<PacketFigures, G> & {
     /** Determines the path loss at 1 m. */
     readonly frequencyHz: number;
     /** `[dBm, A]` in ascending power. Selected by `radio.txPower`, by default the highest; a power in between draws the next higher current. */

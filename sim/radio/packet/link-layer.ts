@@ -8,12 +8,10 @@
  * Each node has one pending step. Sending an ACK cancels that step, and the node then restarts its own frame.
  */
 
-import type { RngKeyArray } from "../../../models/base/random.ts";
-import { uniform } from "../../../models/base/random.ts";
+import { type RngKeyArray, uniform } from "../../../models/base/random.ts";
 import { POWER_STATE } from "../../energy/ledger.ts";
 import type { SendOutcome } from "../../host.ts";
-import type { EndedReceptions } from "../../net/air/channel-types.ts";
-import { NOT_REPORTED, RADIO_MODE, type RadioMode, TO_ALL } from "../../net/air/channel-types.ts";
+import { type EndedReceptions, NOT_REPORTED, RADIO_MODE, type RadioMode, TO_ALL } from "../../net/air/channel-types.ts";
 import { WirelessChannel } from "../../net/air/wireless-channel.ts";
 import { BaseRadioLinkLayer } from "../../net/base-radio-link-layer.ts";
 import type { FrameDetails } from "../../net/frame-details.ts";
@@ -219,7 +217,7 @@ export class PacketLinkLayer extends BaseRadioLinkLayer<PacketSpec> implements S
     }
     frame.isDelivered = frame.to !== TO_ALL;
     if (frame.isDelivered)
-      station.framePending = this.stations[from].queue.some((one) => one !== frame && one.to === node);
+      station.framePending = this.stations[from].queue.some((queued) => queued !== frame && queued.to === node);
     if (frame.isDelivered && this.spec.acknowledgements !== undefined) {
       station.isBusy = true;
       this.transmit(node, { ...frame, to: from, bytes: new Uint8Array(0), answers: frame });

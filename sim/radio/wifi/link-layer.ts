@@ -20,13 +20,11 @@ import type { RoutingCallbacks, StochasticLinkLayer } from "../../net/link-layer
 import type { LinkLayerParts } from "../../net/medium.ts";
 import { cachedDatagram, cachedPacket, copyFrame } from "../../net/packet-cache.ts";
 import { deriveNodeKeys } from "../../net/purpose-keys.ts";
-import type { RadioField } from "../../net/reachability.ts";
-import { radioNeighbours } from "../../net/reachability.ts";
+import { type RadioField, radioNeighbours } from "../../net/reachability.ts";
 import { isRplPacket } from "../../net/rpl/rpl.ts";
 import { uncompressedBytes } from "../../net/sixlowpan/iphc.ts";
 import { AccessPointSurvey } from "./access-point-survey.ts";
-import type { WifiMacListener, WifiTxParameters } from "./mac.ts";
-import { WifiMac } from "./mac.ts";
+import { WifiMac, type WifiMacListener, type WifiTxParameters } from "./mac.ts";
 import { wifiRates } from "./rates.ts";
 import type { WifiSpec } from "./spec.ts";
 import {

@@ -9,12 +9,16 @@
  */
 
 import { NO_BYTES } from "../../../models/base/bytes.ts";
-import type { RngKeyArray } from "../../../models/base/random.ts";
-import { uniformBelow } from "../../../models/base/random.ts";
+import { type RngKeyArray, uniformBelow } from "../../../models/base/random.ts";
 import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
-import type { EndedReceptions } from "../../net/air/channel-types.ts";
-import { NOT_REPORTED, RADIO_MODE, TO_ALL, type WirelessChannelOptions } from "../../net/air/channel-types.ts";
+import {
+  type EndedReceptions,
+  NOT_REPORTED,
+  RADIO_MODE,
+  TO_ALL,
+  type WirelessChannelOptions,
+} from "../../net/air/channel-types.ts";
 import { findLink } from "../../net/air/power-rows.ts";
 import { WirelessChannel } from "../../net/air/wireless-channel.ts";
 import { FRAME_OUTCOMES, type FrameOutcome, RECEIVED } from "../../net/frame-outcome.ts";

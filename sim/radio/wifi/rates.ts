@@ -12,8 +12,10 @@ export interface WifiRate {
   readonly window: number;
 }
 
-/** Boltzmann's constant, J/K, and the reference temperature for noise figures, K. */
-const [BOLTZMANN, REFERENCE_K] = [1.380649e-23, 290];
+/** Boltzmann's constant, J/K. */
+const BOLTZMANN = 1.380649e-23;
+/** The reference temperature for noise figures. */
+const REFERENCE_K = 290;
 /** DSSS channel width; also used for 802.11n's 20 MHz. */
 const BANDWIDTH_HZ = 22e6;
 const THERMAL_NOISE_DBM = toDecibel(BOLTZMANN * REFERENCE_K * BANDWIDTH_HZ * 1000);

@@ -41,6 +41,7 @@ export function dsssUs(mpduBytes: number, mbitPerS: number): number {
 
 /** Time on air in 20 MHz channels of 802.11n, mixed format, with the extension of the 2.4 GHz band, µs (clause 19.4.3). */
 export function ht20Us(mpduBytes: number, bitsPerSymbol: number): number {
-  const [service, tail] = [16, 6];
+  const service = 16;
+  const tail = 6;
   return 36 + 4 * Math.ceil((service + BITS_PER_BYTE * mpduBytes + tail) / bitsPerSymbol) + 6;
 }

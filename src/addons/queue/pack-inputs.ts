@@ -58,7 +58,11 @@ export function packInputs(source: InputFiles): PackedInputs {
   const vectors = formatStoredVectors(source.encodeTexts());
   const vectorsPath = join(source.directory, VECTORS_FILE);
   const listed = source.list().filter(({ path }) => path !== vectorsPath);
-  const inputs = listed.map((one) => ({ name: source.relativeName(one.path), kind: one.kind, hash: contentKey(one) }));
+  const inputs = listed.map((file) => ({
+    name: source.relativeName(file.path),
+    kind: file.kind,
+    hash: contentKey(file),
+  }));
   const changed = findDifferingInput(source.directory, inputs);
   if (changed !== undefined) throw new InputError(`${changed} has changed since the sweep began: restart the sweep.`);
 

@@ -26,8 +26,8 @@ export async function runJob(
 ): Promise<JobResult | undefined> {
   if (!trustsCode && namesCode(job, directory)) throw new InputError(UNTRUSTED_CODE);
   if (signal.aborted) return undefined;
-  const run = <Job extends SweepJob>(one: Job) =>
-    pool.run<Job>({ ...one, directory }, signal, true).catch(({ message }: Error) => {
+  const run = <Job extends SweepJob>(sweepJob: Job) =>
+    pool.run<Job>({ ...sweepJob, directory }, signal, true).catch(({ message }: Error) => {
       throw new CrashError(relabel(message));
     });
   const relabelled = (outcome: SimulationOutcome): SimulationOutcome =>

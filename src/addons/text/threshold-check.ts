@@ -19,8 +19,8 @@ const ROUNDED_SHARE = 0.55;
 
 /** Warns if the threshold is near or above the texts' median distance, and a usual one would separate more of them. */
 export function thresholdWarnings(threshold: number, encoder: Encoder, { texts }: TextTable): Diagnostic[] {
-  const medians = (encoder.list ?? [encoder]).flatMap((one) => {
-    const distances = textDistances(one, texts);
+  const medians = (encoder.list ?? [encoder]).flatMap((encoder) => {
+    const distances = textDistances(encoder, texts);
     const median = distances[distances.length >> 1] ?? 0;
     const mergesMore = distances.some((distance) => distance > USUAL_SHARE * median && distance <= threshold);
     return threshold > HIGH_SHARE * median && mergesMore ? [median] : [];
@@ -33,7 +33,9 @@ export function thresholdWarnings(threshold: number, encoder: Encoder, { texts }
 
 /** Warns if a rounded model keeps the float model's threshold, which is too high even though it may be well below the median. */
 function roundingWarnings(threshold: number, encoder: Encoder): Diagnostic[] {
-  const isRounded = (encoder.list ?? [encoder]).some((one) => one.hasRoundedWeights && one.form === "float");
+  const isRounded = (encoder.list ?? [encoder]).some(
+    (encoder) => encoder.hasRoundedWeights && encoder.form === "float",
+  );
   if (!isRounded || threshold < PUBLISHED_THRESHOLD) return [];
   const usual = Number((ROUNDED_SHARE * PUBLISHED_THRESHOLD).toPrecision(2));
   const text = `a threshold of ${threshold} may miss events: the published ${PUBLISHED_THRESHOLD} is for MiniLM's float weights, and corresponds to about ${usual} with ternary ones.`;

@@ -20,7 +20,7 @@ export function breakEvenAnswer(study: BreakEven): Answer {
     return [
       encoder.name,
       energyText(decisionJ),
-      ...messages.map((one) => shareText(requiredSuppression(decisionJ, one))),
+      ...messages.map((message) => shareText(requiredSuppression(decisionJ, message))),
     ];
   });
   const table = simpleTable(
@@ -36,7 +36,7 @@ export function breakEvenAnswer(study: BreakEven): Answer {
     title: study.scenario,
     facts: [
       `encoding on ${processorText(study)}`,
-      `a sample every ${duration(everyS[0]!)}${batch === 1 ? "" : `, ${batch} decided at once`}`,
+      `a sample every ${duration(everyS[0])}${batch === 1 ? "" : `, ${batch} decided at once`}`,
     ],
     tables: [table],
     sections: [{ id: "conclusion", title: "Conclusion", lines: formatBreakEvenFindings(study) }],
@@ -50,7 +50,9 @@ function weightNotes({ encoders, processor, board }: BreakEven): string[] {
   const formats = [...Map.groupBy(networks, ({ weights }) => weights)].map(
     ([weights, some]) => `${weights} for ${joinList(some.map(({ name }) => name))}`,
   );
-  const isUnfit = networks.some(({ decisions }) => decisions.some((one) => one.processor === processor && one.isUnfit));
+  const isUnfit = networks.some(({ decisions }) =>
+    decisions.some((decision) => decision.processor === processor && decision.isUnfit),
+  );
   const fallback = `${processor} runs only ternary weights, so the board’s processor (${board}) runs the others.`;
   return [`The weights are costed as ${formats.join("; ")}.`, ...(isUnfit ? [fallback] : [])];
 }
@@ -62,9 +64,9 @@ export function costTables({ encoders, messages, everyS, board }: BreakEven): re
     simpleTable(
       "decisions",
       ["Processor", ...encoders.map(({ name }) => name)],
-      encoders[0]!.decisions.map(({ processor, power, isHypothetical }, i) => [
+      encoders[0].decisions.map(({ processor, power, isHypothetical }, i) => [
         `${processor === "cpu" ? board : processor} (${isHypothetical ? "hypothetical" : power})`,
-        ...encoders.map(({ decisions }) => energiesText(decisions[i]!)),
+        ...encoders.map(({ decisions }) => energiesText(decisions[i])),
       ]),
       {
         caption: `Energy per decision, with a sample every ${periods}`,
@@ -93,7 +95,7 @@ export function costTables({ encoders, messages, everyS, board }: BreakEven): re
 /** Energy range over all sampling intervals, with an asterisk if the processor is too slow for some. */
 function energiesText({ energyJ, isUnfit }: DecisionCost): string {
   if (isUnfit) return "cannot run it";
-  const energies = energyJ.filter((one) => one !== null);
+  const energies = energyJ.filter((processorJ) => processorJ !== null);
   if (energies.length === 0) return "too slow";
   const text = rangeText([Math.min(...energies), Math.max(...energies)]);
   return energies.length < energyJ.length ? `${text}*` : text;
@@ -108,15 +110,17 @@ const PREFIXES = [
 
 /** Formats an energy with two significant digits: 0.31 mJ, 62 mJ, 1,100 J. */
 export function energyText(energyJ: number): string {
-  const [size, unit] = PREFIXES.find(([one]) => energyJ >= one) ?? PREFIXES.at(-1)!;
+  const [size, unit] = PREFIXES.find(([scale]) => energyJ >= scale) ?? PREFIXES.at(-1)!;
   return `${twoDigits(energyJ / size)} ${unit}`;
 }
 
 /** Formats an energy range, with a shared unit once: 21–60 mJ. */
 export function rangeText([min, max]: readonly [number, number]): string {
-  const [from, to] = [energyText(min), energyText(max)];
+  const from = energyText(min);
+  const to = energyText(max);
   if (from === to) return to;
-  const [[low, unit], [high, other]] = [from.split(" "), to.split(" ")];
+  const [low, unit] = from.split(" ");
+  const [high, other] = to.split(" ");
   return unit === other ? `${low}–${high} ${unit}` : `${from}–${to}`;
 }
 
@@ -171,7 +175,7 @@ function formatEncoderFinding({ energyJ: [decisionJ], isUnfit }: DecisionCost, s
 
 /** The cost of a decision on the scenario's processor. */
 function scenarioDecision({ decisions }: EncoderCost, { processor }: BreakEven): DecisionCost {
-  return decisions.find((one) => one.processor === processor)!;
+  return decisions.find((decision) => decision.processor === processor)!;
 }
 
 /** Assumed range of the fraction of messages suppressed. */

@@ -21,7 +21,9 @@ export function breakEvenChart(study: BreakEven, labelGap = LABEL_GAP): Chart {
   const { encoders, messages } = study;
   const bars = encoders.flatMap(({ name, decisions }) =>
     decisions.flatMap((decision) => {
-      const energies = decision.energyJ.flatMap((one) => (one === null ? [] : breakEvenMessageJ(one)));
+      const energies = decision.energyJ.flatMap((decisionJ) =>
+        decisionJ === null ? [] : breakEvenMessageJ(decisionJ),
+      );
       if (decision.isUnfit || energies.length === 0) return [];
       const processor = processorLabel(decision, study);
       return [{ encoder: name, processor, from: Math.min(...energies), to: Math.max(...energies) }];
@@ -38,7 +40,7 @@ export function breakEvenChart(study: BreakEven, labelGap = LABEL_GAP): Chart {
   return {
     id: "break-even" as Chart["id"],
     title: "Break-even message energy of semantic filtering",
-    description: `For ${encoders.length} encoders on ${encoders[0]!.decisions.length} processors, against the energy per message of ${messages.length} radios; see the tables for values.`,
+    description: `For ${encoders.length} encoders on ${encoders[0].decisions.length} processors, against the energy per message of ${messages.length} radios; see the tables for values.`,
     signals: {},
     isWide: true,
     spec: vegaLiteSpec({

@@ -34,7 +34,7 @@ ${answer.sections.flatMap(({ lines }) => lines.map((sentence) => html`<p>${keepU
 <section aria-labelledby="picture"><h2 id="picture">Message cost and break-even cost</h2>
 <p>${keepUnitsTogether(LEGEND)}</p>
 ${await renderStaticChart(chart, phoneChart(study))}
-${tableHtml(answer.tables[0]!)}
+${tableHtml(answer.tables[0])}
 </section>
 ${answerDetailsHtml({ ...answer, tables: [...answer.tables, ...costTables(study)], sections: [notes] })}`;
   const facts = html`${line([answer.title, ...answer.facts].join(" · "))}`;

@@ -1,8 +1,13 @@
 /** Break-even analysis: the energy of encoding and comparing a sample against that of sending it. */
 
 import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
-import type { Processor } from "../../../models/accelerator/processor.ts";
-import { boardProcessor, canRun, selectProcessor, workDurationUs } from "../../../models/accelerator/processor.ts";
+import {
+  boardProcessor,
+  canRun,
+  type Processor,
+  selectProcessor,
+  workDurationUs,
+} from "../../../models/accelerator/processor.ts";
 import type { Encoder } from "../../../models/base/encoder.ts";
 import { bits32, streamKey } from "../../../models/base/random.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
@@ -120,7 +125,7 @@ export function countOwnEncoders(scenario: Scenario, text: FileTexts): readonly 
     const about = `a ${encoding.texts ? "text" : "sample"} of the sensor as ${dimensions} dimensions, with ${work.weights} weights${fallback}${measured}`;
     return { name: `${settings.kind} (${label})`, about, work, isHypothetical: assumedWeights(encoder) === "ternary" };
   });
-  return [...new Map(counted.map((one) => [one.name, one])).values()];
+  return [...new Map(counted.map((entry) => [entry.name, entry])).values()];
 }
 
 function countedEncoders(): readonly CountedEncoder[] {
@@ -253,7 +258,7 @@ export function computeBreakEven(
 
 /** The mean sampling period, to two digits. */
 function scenarioPeriodS({ durationS, warmupS = 0, nodes, protocols }: RunResult): number {
-  const { samples } = Object.values(protocols)[0]!.metrics;
+  const { samples } = Object.values(protocols)[0].metrics;
   return Number((((durationS - warmupS) * nodes) / samples).toPrecision(2));
 }
 

@@ -58,7 +58,8 @@ export function pricedMessages({ protocols }: RunResult): number {
  */
 export function simulatedCost({ protocols, scenario }: RunResult, radio: string): MessageCost | undefined {
   const costs = (Object.keys(FORMATS) as Format[]).flatMap((format) => {
-    const [unfiltered, filtered] = [protocols[format]?.metrics, protocols[suppressedName(format)]?.metrics];
+    const unfiltered = protocols[format]?.metrics;
+    const filtered = protocols[suppressedName(format)]?.metrics;
     if (unfiltered === undefined || filtered === undefined || unfiltered.deliveries === 0) return [];
     if (unfiltered.transmissions <= filtered.transmissions) return [];
     const energyJ = (unfiltered.energyJ - filtered.energyJ) / (unfiltered.transmissions - filtered.transmissions);
@@ -85,7 +86,7 @@ export const measuredCosts: readonly MessageCost[] = [
   { name: "Wi-Fi", chargesC: [108.6e-3, 341.3e-3], between: "MQTT with a fixed address, and HTTP with DHCP" },
 ].map(({ name, chargesC: [min, max], between }) => ({
   name,
-  energyJ: [(min! - START_C) * MEASURED_AT_V, (max! - START_C) * MEASURED_AT_V],
+  energyJ: [(min - START_C) * MEASURED_AT_V, (max - START_C) * MEASURED_AT_V],
   source: `measured: ${MICROPYTHON}; ${between}`,
   from: "measured",
 }));

@@ -27,7 +27,7 @@ export function calibrationAnswer({ radio, channel, checks, diagnostics }: Calib
     scale = 1,
   ): [string, string, string] => {
     if (value === undefined) return [label, "not fitted", ""];
-    const format = (one: number) => (scale * one).toFixed(unit === "" ? 2 : 1).replace(/^-(?=[0.]+$)/, "");
+    const format = (figure: number) => (scale * figure).toFixed(unit === "" ? 2 : 1).replace(/^-(?=[0.]+$)/, "");
     return [
       label,
       format(value) + unit,

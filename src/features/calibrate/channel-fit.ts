@@ -26,7 +26,7 @@ export function totalsOf({ samples }: MeasuredLink, site: TestSite): Map<TestRad
       sumOf(reported.map(({ heard, sent, signalDb }) => (heard / sent) * term(radio.losslessDb - signalDb!)));
     const levels = total(() => 1);
     const meanDb = levels === 0 ? 0 : total((lossDb) => lossDb) / levels;
-    const [sent, heard] = (["sent", "heard"] as const).map((key) => sumOf(group.map((one) => one[key])));
+    const [sent, heard] = (["sent", "heard"] as const).map((key) => sumOf(group.map((sample) => sample[key])));
     const squares = total((lossDb) => (lossDb - meanDb) ** 2);
     const dispersion = site.measurements.kind === "k7" ? dispersionOf(group, heard / sent) : 1;
     const { budgetDb, widthDb } = radio;
@@ -53,7 +53,7 @@ export function fitChannel(links: readonly MeasuredLink[], site: TestSite): Fitt
   const distinct = new Map<string, FrameTotals[]>();
   const totals = links.map((link) => {
     const own = [...totalsOf(link, site).values()];
-    const key = own.map((one) => Object.values(one)).join();
+    const key = own.map((totals) => Object.values(totals)).join();
     return distinct.get(key) ?? setAndReturn(distinct, key, own);
   });
   const { freeSpaceDb, widthDb } = site.radioOf(links[0].samples[0]);
@@ -83,13 +83,13 @@ export function fitChannel(links: readonly MeasuredLink[], site: TestSite): Fitt
     signal !== undefined && hasLosses ? withWeakAsBounds(placed, Math.hypot(shared.fadingDb, widthDb)) : placed;
   const regression = fitPathLoss(usable, freeSpaceDb + shared.offsetDb, lacksScale ? widthDb : undefined);
   const { pathLoss, fadingDb = shared.fadingDb } = regression ?? {};
-  const fitted = (lacksScale ? estimatesWith({ ...shared, fadingDb }) : first).map((one, i) => {
+  const fitted = (lacksScale ? estimatesWith({ ...shared, fadingDb }) : first).map((estimate, i) => {
     const { from, to, distanceM, floors } = links[i];
     return {
       from,
       to,
-      pathLossDb: expectedLossDb({ ...one, distanceM, floors }, pathLoss),
-      deviationDb: one.deviationDb,
+      pathLossDb: expectedLossDb({ ...estimate, distanceM, floors }, pathLoss),
+      deviationDb: estimate.deviationDb,
     };
   });
   const intervals = { ...shared.intervals, ...regression?.intervals };
@@ -101,8 +101,10 @@ export function fitChannel(links: readonly MeasuredLink[], site: TestSite): Fitt
   return { ...shared, fadingDb, pathLoss, intervals, links: fitted, ...floorsOf(site) };
 }
 
-/** Own choices: the reserve, in deviations, at which 90 % of the frames arrive; and enough such links for a regression. */
-const [CLEAR_RESERVE, CLEAR_LINKS] = [1.28, 20];
+/** Own choice: the reserve, in deviations, at which 90 % of the frames arrive. */
+const CLEAR_RESERVE = 1.28;
+/** Own choice: enough clear links for a regression. */
+const CLEAR_LINKS = 20;
 
 /**
  * In a table of one mean level per link, turns weak links into bounds, if enough others remain.
@@ -133,7 +135,10 @@ function cutOffOf(
   if (listed.length === 0) return undefined;
   const worst = listed.reduce((a, b) => (b.heard / b.sent < a.heard / a.sent ? b : a));
   if (hasLosses && worst.heard < 1.5) return undefined;
-  const weakestDb = estimates.reduce((most, one) => (one.censored === 1 ? most : Math.max(most, one.pathLossDb)), 0);
+  const weakestDb = estimates.reduce(
+    (most, estimate) => (estimate.censored === 1 ? most : Math.max(most, estimate.pathLossDb)),
+    0,
+  );
   const byDelivery = fitLink([{ ...worst, heard: worst.heard - 0.5, levels: 0 }], shared);
   const isByDelivery = hasLosses && (worst.levels === 0 || byDelivery.pathLossDb < weakestDb);
   return { ...(isByDelivery ? byDelivery : { pathLossDb: weakestDb, errorDb: 0 }), censored: 1 };

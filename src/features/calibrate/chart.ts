@@ -14,7 +14,10 @@ export function calibrationChart(checks: readonly CalibrationCheck[]): TopLevelS
   const encoding = { x: axis("measured"), y: axis("simulated") };
   const diagonal = [0, 100].map((value) => ({ measured: value, simulated: value }));
   const panel = (check: CalibrationCheck, stage: "before" | "after") => {
-    const pairs = check.points.map((one) => ({ measured: percentOf(one.measured), simulated: percentOf(one[stage]) }));
+    const pairs = check.points.map((point) => ({
+      measured: percentOf(point.measured),
+      simulated: percentOf(point[stage]),
+    }));
     const groups = Map.groupBy(pairs, ({ measured, simulated }) => `${measured} ${simulated}`);
     const values = Array.from(groups.values(), (group) => ({ ...group[0], links: group.length }));
     const size = { field: "links", type: "quantitative", scale: { type: "log", rangeMin: 20, rangeMax: 400 } } as const;

@@ -40,8 +40,10 @@ interface CheckError {
 }
 
 const GOOD_DELIVERY = 0.9;
-/** Own choices: the least that a held-back ratio rests on, and the links below which path loss is not worth a check. */
-const [MIN_FRAMES, MIN_LINKS] = [10, 20];
+/** Own choice: the least that a held-back ratio rests on. */
+const MIN_FRAMES = 10;
+/** Own choice: with fewer links, path loss is not worth a check. */
+const MIN_LINKS = 20;
 /** Own choice: simulated frames per sender, as many as about a second's worth of receptions allows. */
 const FRAMES = { least: 20, most: 1000, receptions: 1e6 };
 
@@ -89,8 +91,8 @@ function checkByNodes(site: TestSite, links: readonly MeasuredLink[]): Calibrati
 function uncalibrated(site: TestSite, links: readonly MeasuredLink[]): FittedChannel {
   const constant = (site.measurements.positions.size > 0 ? [] : links).map((link) => {
     const totals = [...totalsOf(link, site).values()];
-    const levels = sumOf(totals.map((one) => one.levels));
-    const meanDb = levels === 0 ? 0 : sumOf(totals.map((one) => one.levels * one.meanDb)) / levels;
+    const levels = sumOf(totals.map((counted) => counted.levels));
+    const meanDb = levels === 0 ? 0 : sumOf(totals.map((counted) => counted.levels * counted.meanDb)) / levels;
     return { from: link.from, to: link.to, pathLossDb: isHeard(link) ? meanDb : Number.POSITIVE_INFINITY };
   });
   return { offsetDb: 0, fadingDb: 0, loss: 0, links: constant, ...floorsOf(site) };
@@ -117,7 +119,7 @@ function simulate(
   const frames = Math.min(FRAMES.most, Math.max(FRAMES.least, Math.round(FRAMES.receptions / receptions)));
   const groups = [...Map.groupBy(cells, ({ radio }) => radio)];
   const points = groups.flatMap(([radio, group]) => {
-    const [before, after] = channels.map((one) => simulateLinkTest(radio, one, group, frames, positions));
+    const [before, after] = channels.map((channel) => simulateLinkTest(radio, channel, group, frames, positions));
     return group.map(({ from, to, sent, heard }, i) => {
       const ratios = { measured: heard / sent, before: before[i], after: after[i] };
       return { from, to, setting: radio.setting, frames: sent, ...ratios };

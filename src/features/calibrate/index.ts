@@ -52,8 +52,8 @@ const WEAK_SHARE = 0.01;
 export function calibrate(file: string, options: CalibrateOptions = {}): Calibration {
   warnOfUnknownOptions("calibrate", options, CALIBRATE_OPTIONS);
   try {
-    const { height = [], set = [] } = Object.groupBy(options.set ?? [], (one) =>
-      one.split("=")[0].trim() === FLOOR_HEIGHT ? "height" : "set",
+    const { height = [], set = [] } = Object.groupBy(options.set ?? [], (assignment) =>
+      assignment.split("=")[0].trim() === FLOOR_HEIGHT ? "height" : "set",
     );
     const floorHeightM = height.length === 0 ? undefined : parseFloorHeightM(height.at(-1)!, options);
     return calibrateMeasurements(readMeasurements(file, options.places, floorHeightM), { ...options, set });
@@ -94,7 +94,7 @@ export function calibrateMeasurements(
     return calibrateLevels(measurements, "Half or more of the frames are lost at any level", { set, linksFile });
   const isPlaced = measurements.positions.size > 0;
   const radio = site.radioOf(heard[0].samples[0]).description;
-  const weak = totals.filter((link) => link.some((one) => one.heard < one.sent / 2));
+  const weak = totals.filter((link) => link.some((totals) => totals.heard < totals.sent / 2));
   const { hasLosses } = measurements;
   const diagnostics = [...measurements.diagnostics];
   const warn = (code: DiagnosticCode, text: string, values: Diagnostic["values"] = {}) =>

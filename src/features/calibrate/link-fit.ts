@@ -149,8 +149,10 @@ export const STRONG_DELIVERY = 0.7;
 /** Whether these frames show the loss at any level, which on a weak link cannot be told from fading. */
 export const isStrong = ({ sent, heard }: FrameTotals): boolean => sent >= 5 && heard >= STRONG_DELIVERY * sent;
 
-/** Own choices: enough links for three parameters; a weak prior that keeps the offset near 0 where no link is near the threshold. */
-const [SHARED_LINKS, OFFSET_PRIOR_DB] = [300, 6];
+/** Own choice: enough links for three parameters. */
+const SHARED_LINKS = 300;
+/** Own choice: a weak prior that keeps the offset near 0 where no link is near the threshold. */
+const OFFSET_PRIOR_DB = 6;
 
 /**
  * Fits the shared parameters to an even sample of the links, with each link's own parameters profiled out.

@@ -18,7 +18,8 @@ export interface RadioSetup {
 }
 
 /** A silent gateway with a strong link to every node, since a scenario is refused if most nodes reach none. */
-const [HUB, HUB_LOSS_DB] = ["gateway", 40];
+const HUB = "gateway";
+const HUB_LOSS_DB = 40;
 /** Own choice: longer than any back-off before a frame. */
 const PAUSE_US = 10e6;
 

@@ -41,13 +41,14 @@ export function readMeasurements(file: string, positionsFile?: string, statedFlo
   const { positions = new Map<string, Position>(), floorHeightM = statedFloorHeightM } = site ?? {};
   const links = log.links.flatMap((link) => {
     if (positionsFile === undefined) return byDistance(link);
-    const [from, to] = [positions.get(link.from), positions.get(link.to)];
+    const from = positions.get(link.from);
+    const to = positions.get(link.to);
     const floors = from && to && floorHeightM && Math.abs(floorOf(from, floorHeightM) - floorOf(to, floorHeightM));
     return { ...link, distanceM: from && to && distanceM(from, to), floors };
   });
   const unplaced = links.flatMap(({ from, to }) => [from, to]).filter((name) => positionsFile && !positions.has(name));
   const diagnostics = warningAbout("left-out", "Without a position, and so not used for path loss", unplaced);
-  if (positionsFile && log.links.some(({ samples }) => samples.some((one) => one.distanceM !== undefined)))
+  if (positionsFile && log.links.some(({ samples }) => samples.some((sample) => sample.distanceM !== undefined)))
     diagnostics.push(diagnose("unused-columns", "The file's distances are not used: the positions give them."));
   if (unplaced.length === 0 || links.some((link) => link.distanceM !== undefined))
     return {

@@ -10,8 +10,10 @@ function exactLogBelow(z: number): number {
   return z < FAR_TAIL ? logDensity(z) - Math.log(-z) : Math.log(erfc(-z / Math.SQRT2) / 2);
 }
 
-/** Own choices: beyond this z, Φ rounds to 1; and enough knots for an error below 1e-9. */
-const [MAX_Z, KNOTS_PER_UNIT] = [9, 64];
+/** Own choice: beyond this z, Φ rounds to 1. */
+const MAX_Z = 9;
+/** Own choice: enough knots for an error below 1e-9. */
+const KNOTS_PER_UNIT = 64;
 const knotAt = (i: number): number => i / KNOTS_PER_UNIT - MAX_Z;
 const VALUES = Float64Array.from({ length: 2 * MAX_Z * KNOTS_PER_UNIT + 2 }, (_, i) => exactLogBelow(knotAt(i)));
 const SLOPES = VALUES.map((value, i) => millsRatio(knotAt(i), value) / KNOTS_PER_UNIT);

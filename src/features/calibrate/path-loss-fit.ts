@@ -40,9 +40,11 @@ interface Regression {
 /** Own choice: a weak prior around free space at 1 m, which decides only where links are few or equally long. */
 const REFERENCE_PRIOR_DB = 10;
 /** Own choices: limits that keep the fit finite where loss does not grow with distance, or links lie on a line. */
-export const [MIN_EXPONENT, MIN_SHADOWING_DB] = [1, 0.1];
+export const MIN_EXPONENT = 1;
+export const MIN_SHADOWING_DB = 0.1;
 /** Own choice: a weak prior on the logarithm of the width of the transition, fading included. */
-const [USUAL_WIDTH_DB, LOG_WIDTH_SPREAD] = [3, 1.5];
+const USUAL_WIDTH_DB = 3;
+const LOG_WIDTH_SPREAD = 1.5;
 /** Own choice: how far beyond its bound a censored link is put without a model, well clear of the receiver's transition. */
 const BEYOND_BOUND_DB = 10;
 

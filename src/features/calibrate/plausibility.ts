@@ -6,8 +6,10 @@ import { type FrameTotals, MAX_LOSS, STRONG_DELIVERY } from "./link-fit.ts";
 import type { MeasuredLink } from "./measurements.ts";
 import { MIN_EXPONENT } from "./path-loss-fit.ts";
 
-/** Own choices: a reserve that fading rarely uses up, and the frames that a delivery ratio needs. */
-const [STRONG_RESERVE_DB, MIN_FRAMES] = [10, 10];
+/** Own choice: a reserve that fading rarely uses up. */
+const STRONG_RESERVE_DB = 10;
+/** Own choice: the frames that a delivery ratio needs. */
+const MIN_FRAMES = 10;
 /** Own choice: more than calibration and interference usually explain. */
 const LARGE_OFFSET_DB = 15;
 
@@ -18,7 +20,7 @@ const LARGE_OFFSET_DB = 15;
 export function implausibleDelivery(totals: readonly FrameTotals[]): number | undefined {
   const reserveDb = ({ budgetDb, meanDb }: FrameTotals) => budgetDb - meanDb;
   const strong = totals
-    .filter((one) => one.levels > 0 && one.sent >= MIN_FRAMES && reserveDb(one) >= STRONG_RESERVE_DB)
+    .filter((counted) => counted.levels > 0 && counted.sent >= MIN_FRAMES && reserveDb(counted) >= STRONG_RESERVE_DB)
     .sort((a, b) => reserveDb(b) - reserveDb(a));
   if (strong.length === 0) return undefined;
   const delivery = medianOf(strong.slice(0, Math.ceil(strong.length / 4)).map(({ heard, sent }) => heard / sent));

@@ -43,7 +43,9 @@ const FRAME_BYTES = 20;
  * @throws InputError for other overrides, and for those that contradict the log
  */
 export function createTestSite(measurements: Measurements, set: readonly string[]): TestSite {
-  const given = new Map(set.map((one) => [one.split("=")[0].trim(), one.slice(one.indexOf("=") + 1).trim()]));
+  const given = new Map(
+    set.map((assignment) => [assignment.split("=")[0].trim(), assignment.slice(assignment.indexOf("=") + 1).trim()]),
+  );
   const other = [...given.keys()].find((path) => !path.startsWith("radio.") && path !== "nodes.board");
   if (other !== undefined)
     throw new InputError(`${other} cannot be set here.`, "Set radio.*, nodes.board or channel.pathLoss.floorHeight.");
@@ -100,7 +102,8 @@ function describeRadio(setup: RadioSetup, setting: string, signal: Measurements[
 /** Mean and standard deviation of the SNR that a frame needs. Every radio's curve rises within ±40 dB. */
 function transitionOf(layer: PhysicalLayer, frameBytes: number): { meanDb: number; widthDb: number } {
   const stepDb = 0.05;
-  let [meanDb, square] = [0, 0];
+  let meanDb = 0;
+  let square = 0;
   for (let snrDb = -40; snrDb < 40; snrDb += stepDb) {
     const rise =
       layer.chanceInNoise(frameBytes, snrDb + stepDb / 2) - layer.chanceInNoise(frameBytes, snrDb - stepDb / 2);

@@ -34,15 +34,16 @@ export class Captures {
   }
 
   /** The `observe` option of the run. */
-  readonly observe: ReturnType<typeof observing> = (spec, one) => {
+  readonly observe: ReturnType<typeof observing> = (spec, builtProtocol) => {
     checkSelection(this.request, spec);
     return observing((context) => {
-      const [name, usesTls] = [`${one.name}.pcapng`, spec.security === "tls"];
+      const name = `${builtProtocol.name}.pcapng`;
+      const usesTls = spec.security === "tls";
       makeFolder(this.request.staging);
       const writer = new CaptureWriter(join(this.request.staging, name), context, this.request, usesTls);
-      this.files.push({ name, writer, options: decodingOptions(one, usesTls) });
+      this.files.push({ name, writer, options: decodingOptions(builtProtocol, usesTls) });
       return writer;
-    })(spec, one);
+    })(spec, builtProtocol);
   };
 
   /** Completes the folder, and returns the lines that show how to open each capture. */

@@ -3,8 +3,7 @@ import { catchExpected } from "../../../models/base/codec-errors.ts";
 import { TLS } from "../../../models/security/security-overhead.ts";
 import { isRplPacket } from "../../../sim/net/rpl/rpl.ts";
 import { parseFragment } from "../../../sim/net/sixlowpan/fragmentation.ts";
-import type { Packet } from "../../../sim/net/sixlowpan/iphc.ts";
-import { decompressWithoutAddresses, SixlowpanError } from "../../../sim/net/sixlowpan/iphc.ts";
+import { decompressWithoutAddresses, type Packet, SixlowpanError } from "../../../sim/net/sixlowpan/iphc.ts";
 import { decodeSegmentUnchecked, TcpError } from "../../../sim/net/tcp/segment.ts";
 import type { FrameEvent } from "../../run/observers.ts";
 

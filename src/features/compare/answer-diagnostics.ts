@@ -62,7 +62,10 @@ export function answerDiagnostics(
           ...unobservedDiagnostics(study.arms, { requested }).filter(
             ({ code, protocol, values }) =>
               !stored.some(
-                (one) => one.code === code && one.protocol === protocol && one.values.metric === values.metric,
+                (diagnostic) =>
+                  diagnostic.code === code &&
+                  diagnostic.protocol === protocol &&
+                  diagnostic.values.metric === values.metric,
               ),
           ),
         ])),
@@ -91,7 +94,10 @@ function outdatedLimitWarnings({ arms, verdict }: Study): Diagnostic[] {
 function warningLines(study: Study, diagnostics: readonly Diagnostic[]): string[] {
   const names = new ArmNames(study);
   return diagnosticLines(
-    diagnostics.map((one) => ({ ...one, protocol: one.protocol && names.protocol(one.protocol) })),
+    diagnostics.map((diagnostic) => ({
+      ...diagnostic,
+      protocol: diagnostic.protocol && names.protocol(diagnostic.protocol),
+    })),
     "warning",
   );
 }
@@ -102,7 +108,9 @@ function summarisedArms(study: Study, decision: Decision): readonly Arm[] {
   const named =
     findSizingSeries(decision).length > 0 ? findAnswerGroups(decision).flatMap(({ entries }) => entries) : [];
   const chosen =
-    named.length > 0 ? named : decision.groups.flatMap(({ entries }) => entries.filter((one) => !rejected.has(one)));
+    named.length > 0
+      ? named
+      : decision.groups.flatMap(({ entries }) => entries.filter((entry) => !rejected.has(entry)));
   return decision.isAsked && chosen.length > 0 ? chosen.map(({ arm }) => arm) : study.arms;
 }
 
@@ -113,14 +121,14 @@ function markUnquotedSeeds(study: Study, decision: Decision): Study {
   const concerns = rows.map(({ arm, entry }) => new Set(diagnosticsOfArms(study, [entry?.arm ?? arm])));
   // Under `find`, the fresh seeds follow the first ones instead of replacing them.
   const areEntriesFresh = study.added !== undefined && !decision.isUnconfirmed && !hasFind(study);
-  const diagnostics = study.diagnostics.map((one): Diagnostic => {
-    const seedIndex = study.seeds.indexOf(one.values.exampleSeed as string);
+  const diagnostics = study.diagnostics.map((diagnostic): Diagnostic => {
+    const seedIndex = study.seeds.indexOf(diagnostic.values.exampleSeed as string);
     const hasSeed = ({ arm, entry }: SummaryRow): boolean =>
       !(entry && areEntriesFresh) && arm.worlds[seedIndex] !== undefined;
-    const own = rows.filter((_, i) => concerns[i].has(one));
-    if (seedIndex < 0 || own.length === 0 || own.some(hasSeed)) return one;
-    const text = `${one.text} Seed ${one.values.exampleSeed} is not among those of the table.`;
-    return { ...one, values: { ...one.values, isSeedInTable: false }, text };
+    const own = rows.filter((_, i) => concerns[i].has(diagnostic));
+    if (seedIndex < 0 || own.length === 0 || own.some(hasSeed)) return diagnostic;
+    const text = `${diagnostic.text} Seed ${diagnostic.values.exampleSeed} is not among those of the table.`;
+    return { ...diagnostic, values: { ...diagnostic.values, isSeedInTable: false }, text };
   });
   return { ...study, diagnostics };
 }
@@ -138,9 +146,12 @@ export function withAllDiagnostics(answer: Answer, stored: Study, decision: Deci
     ...reliabilityWarnings(decision),
   ];
   const unchosen = (study.diagnostics ?? [])
-    .filter((one) => !beside.includes(one))
+    .filter((diagnostic) => !beside.includes(diagnostic))
     // A filter that sends nothing is the natural end of a range.
-    .map((one): Diagnostic => (one.code === "nothing-measured" ? { ...one, level: "note" } : one));
+    .map(
+      (diagnostic): Diagnostic =>
+        diagnostic.code === "nothing-measured" ? { ...diagnostic, level: "note" } : diagnostic,
+    );
   const diagnostics = [...beside, ...unchosen];
   if (!setsApart) return { ...answer, diagnostics, warnings: warningLines(study, diagnostics) };
   // Without a question, the summary gives no advice on ranges, and interpolates only filters that have no comparison. `find` tries values that no search can save.
@@ -153,7 +164,7 @@ export function withAllDiagnostics(answer: Answer, stored: Study, decision: Deci
   const { merged, leftOut } = mergeByCause(
     study,
     [...new Set([...listed.map(({ arm, entry }) => entry?.arm ?? arm), ...summarised])],
-    beside.filter((one) => !isAside(one)),
+    beside.filter((diagnostic) => !isAside(diagnostic)),
   );
   const others = section(
     "other-warnings",

@@ -75,15 +75,15 @@ export function interpolationWarnings({ study, rule, groups }: Decision): Diagno
   if (!limit?.isMatched || limit.comparison === "=" || limit.metric === objective.metric) return [];
   const meanOfArm = (arm: Arm) => Math.abs(estimateMetric(arm, objective, "none")?.mean ?? Number.NaN);
   const slackOf = ({ arm }: DecisionEntry) => {
-    const ends = (arm.match?.between ?? []).map((one) => meanOfArm(one) / meanOfArm(arm) || 1);
+    const ends = (arm.match?.between ?? []).map((neighbour) => meanOfArm(neighbour) / meanOfArm(arm) || 1);
     return { arm, up: Math.max(1, ...ends), down: 1 / Math.min(1, ...ends) };
   };
   const risks = groups.flatMap(({ entries }) => {
     const slacks = entries.filter(isEligible).map(slackOf);
     const [first] = slacks;
-    return slacks.map((one) => ({
-      arm: (one.up * one.down > first.up * first.down ? one : first).arm,
-      factor: one === first ? Math.max(one.up, one.down) : Math.max(one.up * first.down, one.down * first.up),
+    return slacks.map((slack) => ({
+      arm: (slack.up * slack.down > first.up * first.down ? slack : first).arm,
+      factor: slack === first ? Math.max(slack.up, slack.down) : Math.max(slack.up * first.down, slack.down * first.up),
     }));
   });
   const [worst] = risks.filter(({ factor }) => factor > INTERPOLATION_FACTOR).sort((a, b) => b.factor - a.factor);

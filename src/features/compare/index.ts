@@ -42,7 +42,7 @@ import { betterFamily } from "../../study/conclusion/released/verdict.ts";
 
 /** A run's result as text, in full with all metrics. @param appendix goes before the closing line */
 export function resultText(result: RunResult, options: TerminalOptions, appendix = ""): string {
-  const trials = trialAnswers(result).map((one) => answerText(one, options));
+  const trials = trialAnswers(result).map((answer) => answerText(answer, options));
   return [answerText(printedRunAnswer(result), { ...options, appendix }), ...trials].join("\n");
 }
 
@@ -50,7 +50,7 @@ export function resultText(result: RunResult, options: TerminalOptions, appendix
 export function resultMarkdown(result: RunResult, appendix = ""): string {
   const { validation, ...body } = printedRunAnswer(result);
   const closing = validation === undefined ? "" : `\n${markdownText(validation)}\n`;
-  const trials = trialAnswers(result).map((one) => `\n#${answerMarkdown(one)}`);
+  const trials = trialAnswers(result).map((answer) => `\n#${answerMarkdown(answer)}`);
   return `${answerMarkdown(body)}${appendix}${trials.join("")}${closing}`;
 }
 

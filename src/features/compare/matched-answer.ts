@@ -35,7 +35,10 @@ export function matchedTable(original: Study, context: MatchedContext, scaledBy?
   const followed = original.axes.filter((axis) => !context.study.axes.includes(axis));
   const tied = followed
     .flatMap(({ paths }) => paths)
-    .filter((path) => ownerOf(path) === undefined && Object.values(matched.settings).every((one) => one.path !== path));
+    .filter(
+      (path) =>
+        ownerOf(path) === undefined && Object.values(matched.settings).every((setting) => setting.path !== path),
+    );
   const names = new SettingNames(original);
   const also = tied.length === 0 ? "" : `, which also differ in ${joinList(tied.map((path) => names.name(path)))}`;
   const method = `Each seed's curve is interpolated between two neighbouring settings${also}.`;

@@ -48,8 +48,12 @@ export function mergeByCause(
     );
     const { text } = withoutScope(lead);
     const isGeneral = quotesOneRow(study, lead, alike);
-    if (!isGeneral && alike.every((one) => one.text === lead.text && one.values.swept === undefined)) return alike;
-    leftOut.push(...alike.filter((one) => isGeneral || withoutScope(one).text !== text));
+    if (
+      !isGeneral &&
+      alike.every((diagnostic) => diagnostic.text === lead.text && diagnostic.values.swept === undefined)
+    )
+      return alike;
+    leftOut.push(...alike.filter((diagnostic) => isGeneral || withoutScope(diagnostic).text !== text));
     const { protocols, places } = nameRows(study, rows, alike);
     const statement = isGeneral ? stateCause(lead, alike) : text;
     const values = { ...countRuns(alike), isExample: !isGeneral && lead.values.isExample === true };
@@ -62,10 +66,10 @@ export function mergeByCause(
 
 function groupByCause(warnings: readonly Diagnostic[]): Diagnostic[][] {
   const counts = new Map<string, number>();
-  const groups = Map.groupBy(warnings, (one) => {
-    const cause = `${causeOf(one)} ${one.values.condition}`;
+  const groups = Map.groupBy(warnings, (warning) => {
+    const cause = `${causeOf(warning)} ${warning.values.condition}`;
     // Two warnings of one code about the same rows have different subjects.
-    const scope = `${cause} ${one.code} ${one.protocol} ${one.values.arms}`;
+    const scope = `${cause} ${warning.code} ${warning.protocol} ${warning.values.arms}`;
     counts.set(scope, (counts.get(scope) ?? 0) + 1);
     return `${cause} ${counts.get(scope)}`;
   });
@@ -86,7 +90,7 @@ const concerns = (study: Study, diagnostics: readonly Diagnostic[], arm: Arm): b
 function quotesOneRow(study: Study, lead: Diagnostic, alike: readonly Diagnostic[]): boolean {
   if (QUOTED_CODES.includes(lead.code)) return false;
   const compared = COVERAGE_CODES.includes(lead.code) ? alike.filter(({ code }) => code === lead.code) : alike;
-  if (compared.some((one) => withoutScope(one).text !== withoutScope(lead).text)) return true;
+  if (compared.some((diagnostic) => withoutScope(diagnostic).text !== withoutScope(lead).text)) return true;
   if (!compared.some(({ values }) => values.isExample)) return false;
   return [...study.arms, ...(study.added?.refined ?? [])].filter((arm) => concerns(study, alike, arm)).length > 1;
 }
@@ -97,7 +101,7 @@ function stateCause({ code, path, values }: Diagnostic, alike: readonly Diagnost
     return stateLoss(values.cause as MissCause, alike);
   const { cause, summary = cause.split(/(?<=\.) /u)[0] } = definitionOf(code);
   if (path === "warmup" && values.suggestedWarmupS !== undefined) {
-    const durationS = Math.max(...alike.map((one) => Number(one.values.suggestedDurationS ?? 0)));
+    const durationS = Math.max(...alike.map((diagnostic) => Number(diagnostic.values.suggestedDurationS ?? 0)));
     const duration = durationS > 0 ? ` and duration to ${lengthText(durationS)}` : "";
     return `${summary} Set warmup to ${lengthText(Number(values.suggestedWarmupS))}${duration}.`;
   }

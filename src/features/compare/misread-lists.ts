@@ -12,8 +12,10 @@ import { estimateMetric } from "../../study/estimate.ts";
 import { type Arm, completedRuns } from "../../study/study.ts";
 import type { ComparisonContext } from "./tables.ts";
 
-/** The settings that are listed, and the confusions of each. Our choices. */
-const [ARMS_MAX, ROWS_MAX] = [8, 5];
+/** The settings that are listed. Our choice. */
+const ARMS_MAX = 8;
+/** The confusions that are listed for each setting. Our choice. */
+const ROWS_MAX = 5;
 /** Confused log lines often differ only near their ends. Our choice. */
 const TEXT_WIDTH_MAX = 200;
 
@@ -40,7 +42,7 @@ const quote = (text: string): string =>
 function describeCommonest(arm: Arm): string[] {
   const all = completedRuns(arm).flatMap(({ misreadTexts = [] }) => misreadTexts);
   return [...Map.groupBy(all, ({ sent, readAs }) => JSON.stringify([sent, readAs])).values()]
-    .map((alike) => ({ ...alike[0], total: sumOf(alike.map((one) => one.count)) }))
+    .map((alike) => ({ ...alike[0], total: sumOf(alike.map((confusion) => confusion.count)) }))
     .sort((a, b) => b.total - a.total)
     .slice(0, ROWS_MAX)
     .map(({ sent, readAs, total }) => `${quote(sent)} was read as ${quote(readAs)} ${formatTimes(total)}.`);

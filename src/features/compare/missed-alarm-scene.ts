@@ -23,7 +23,7 @@ export function findMissedAlarmScene(
   const comparison = better.find(({ arm }) => JSON.stringify(arm.circumstances) === factorKey) ?? better[0];
   const shown = comparison === undefined ? [summary] : [summary, comparison];
   const protocols = shown.map(({ arm }) => arm.protocol);
-  return { arm: summary.arm.id, seed: seeds[seedIndex]!, set: bestSettingOverrides(shown), protocols };
+  return { arm: summary.arm.id, seed: seeds[seedIndex], set: bestSettingOverrides(shown), protocols };
 }
 
 /** 0 for a seed that was not simulated. */

@@ -54,12 +54,16 @@ function confusionTable({ groups }: Decision, states: readonly string[], names: 
   // A state may be estimated without ever being true.
   const pairs = new Set(chosen.flatMap(({ runs }) => runs.flatMap(({ confusion }) => Object.keys(confusion ?? {}))));
   const prefixes = states.map((state) => confusionKey(state, ""));
-  const estimated = [...pairs].map((pair) => pair.slice(prefixes.findLast((one) => pair.startsWith(one))?.length));
+  const estimated = [...pairs].map((pair) =>
+    pair.slice(prefixes.findLast((prefix) => pair.startsWith(prefix))?.length),
+  );
   const estimates = [...new Set([...states, ...estimated.sort()])];
   const matrices = chosen.map(({ heading, runs }) => ({
     heading: heading.filter(Boolean).join(", "),
     rows: states.flatMap((state) => {
-      const shares = estimates.map((one) => sumOf(runs.map((run) => run.confusion?.[confusionKey(state, one)] ?? 0)));
+      const shares = estimates.map((estimate) =>
+        sumOf(runs.map((run) => run.confusion?.[confusionKey(state, estimate)] ?? 0)),
+      );
       const total = sumOf(shares);
       return total === 0 ? [] : { label: state, cells: shares.map((share) => ((100 * share) / total).toFixed(1)) };
     }),

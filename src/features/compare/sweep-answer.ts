@@ -123,7 +123,8 @@ export function interimHeadline(study: Study): string | undefined {
   if (new Set(arms.flatMap((arm) => (arm.readsTruth ? [] : arm.protocol))).size < 2) return undefined;
   // Any of those still running may win.
   const names = new ArmNames(study);
-  const without = pending.size === 0 ? "" : `, without ${joinList([...pending].map((one) => names.protocol(one)))}`;
+  const without =
+    pending.size === 0 ? "" : `, without ${joinList([...pending].map((protocol) => names.protocol(protocol)))}`;
   const leader = leaderText({ ...study, arms });
   return `First look${without}: ${leader === undefined ? writeAnswer(concludeStudy({ ...study, arms }))[0] : `${leader}.`}`;
 }

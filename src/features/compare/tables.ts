@@ -45,8 +45,8 @@ function ratioCells(
   cells: readonly Cell[],
 ): readonly Cell[] {
   const sides = ids.map((id) => {
-    const arm = study.arms.find((one) => one.id === id)!;
-    const entry = entries?.find((one) => one.arm.id === id);
+    const arm = study.arms.find((arm) => arm.id === id)!;
+    const entry = entries?.find((entry) => entry.arm.id === id);
     return { arm, ...(entry && { entry }) };
   });
   const { objection } = findGain(study, sides);
@@ -223,8 +223,8 @@ export function explainingTables(context: ComparisonContext, decision: Decision)
   if (comparison.primary === "tokensPerS") return [];
   const isCostly = study.arms.some((arm) => completedRuns(arm).some(isEncodingCostly));
   const startsUp = (arm: Arm) =>
-    completedRuns(arm).some((one) =>
-      [one.startupS, one.alignedShare, one.lockedShare].some((value) => typeof value === "number"),
+    completedRuns(arm).some((measures) =>
+      [measures.startupS, measures.alignedShare, measures.lockedShare].some((value) => typeof value === "number"),
     );
   const hasEnergy = comparison.metrics.includes("energyJ");
   const assumed = hasEnergy ? lifeAssumptions(study.leavesOpen ?? []) : undefined;
@@ -338,16 +338,16 @@ export function referenceTables(context: ComparisonContext): readonly Table[] {
   const published = [...Map.groupBy(references, ({ source }) => source)].map(([source, [first, ...others]]) => ({
     heading: `Reference: ${source}`,
     rows: [
-      ...[first, ...others].map((one) => ({
-        label: label(one),
+      ...[first, ...others].map((reference) => ({
+        label: label(reference),
         cells: columns.map(({ metric, perBase }) =>
-          metric in one.values ? { value: one.values[metric] * perBase } : null,
+          metric in reference.values ? { value: reference.values[metric] * perBase } : null,
         ),
       })),
-      ...others.map((one) => ({
-        label: `${label(one)} ÷ ${label(first)}`,
+      ...others.map((reference) => ({
+        label: `${label(reference)} ÷ ${label(first)}`,
         cells: metrics
-          .map((metric) => one.values[metric] / first.values[metric])
+          .map((metric) => reference.values[metric] / first.values[metric])
           .map((value) => (Number.isFinite(value) ? { value } : "")),
         isRatio: true as const,
       })),

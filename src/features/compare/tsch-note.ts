@@ -11,7 +11,7 @@ export function tschNotes({ study: { search }, groups }: Decision): Diagnostic[]
   const ranked = groups.flatMap(({ entries }) => entries.map(({ arm }) => arm.protocol));
   // Orchestra has few cells for broadcasts, so a routed protocol is the stronger rival.
   const routed = ranked.filter((name) =>
-    search.searches.some((one) => one.protocol === name && one.listening?.isRouted),
+    search.searches.some((search) => search.protocol === name && search.listening?.isRouted),
   );
   const override = [...routed, ...ranked].map((name) => search.tschRivals?.[name]).find(Boolean);
   if (override === undefined) return [];

@@ -7,21 +7,18 @@
 
 import { NameIndex } from "../../../models/base/name-index.ts";
 import { deriveKey, RngKeyArray } from "../../../models/base/random.ts";
-import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
-import { formatSampleValue, isSymbolic } from "../../../models/base/symbolic-samples.ts";
+import { formatSampleValue, isSymbolic, type SampleSymbols } from "../../../models/base/symbolic-samples.ts";
 import { Digest } from "../../../sim/digest.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { ObserverHub } from "../../../sim/observer-hub.ts";
 import { World } from "../../../sim/world.ts";
 import { runProtocol } from "../../run/protocol-run.ts";
 import type { ProtocolResult } from "../../run/result.ts";
-import type { BuiltScenario } from "../../run/setup/build.ts";
-import { partOf } from "../../run/setup/build.ts";
+import { type BuiltScenario, partOf } from "../../run/setup/build.ts";
 import type { BuiltProtocol } from "../../run/setup/protocol.ts";
 import { mapYields, runInSlices, SLICES } from "../../run/slices.ts";
 import { compareMetrics, type MetricDifference } from "./compare-metrics.ts";
-import type { Observable } from "./observable.ts";
-import { observablesEqual } from "./observable.ts";
+import { type Observable, observablesEqual } from "./observable.ts";
 
 /** The interval [`fromUs`, `toUs`). */
 interface TimeSpan {

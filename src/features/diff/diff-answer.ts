@@ -37,8 +37,8 @@ const SHOWN_NAMES = 10;
 
 /** The comparison as a JSON document. */
 export function diffDocument({ comparisons, ...diffed }: DiffResult, isSame: boolean): object {
-  const toJson = (one: Observable | undefined) =>
-    one === undefined ? null : { ...observableDocument(one), words: formatObservable(one) };
+  const toJson = (observable: Observable | undefined) =>
+    observable === undefined ? null : { ...observableDocument(observable), words: formatObservable(observable) };
   const pairOf = (pair: Pair<readonly Observable[]>) => pair.map((events) => events.map(toJson));
   return {
     same: isSame,
@@ -119,17 +119,17 @@ function onlyLines(runs: Pair<string>, only: Pair<readonly string[]>, what: stri
 }
 
 function differenceLines({ atUs, node, here, next, before }: FirstDifference): readonly string[] {
-  const line = (mark: string, one: Observable) =>
-    `  ${mark}  ${timeText(one.atUs)}  ${one.node}  ${formatObservable(one)}`;
+  const line = (mark: string, observable: Observable) =>
+    `  ${mark}  ${timeText(observable.atUs)}  ${observable.node}  ${formatObservable(observable)}`;
   return [
     `The first difference is at ${timeText(atUs)}, at ${node}.`,
-    ...before.map((one) => line(" ", one)),
+    ...before.map((observable) => line(" ", observable)),
     ...(["A", "B"] as const).map((mark, i) => {
-      const one = here[i];
-      return one === undefined ? `  ${mark}  ${node} has no further events` : line(mark, one);
+      const observable = here[i];
+      return observable === undefined ? `  ${mark}  ${node} has no further events` : line(mark, observable);
     }),
     ...next.flatMap((events, i) =>
-      events.length === 0 ? [] : [`Then ${node} in ${"AB"[i]}:`, ...events.map((one) => line(" ", one))],
+      events.length === 0 ? [] : [`Then ${node} in ${"AB"[i]}:`, ...events.map((event) => line(" ", event))],
     ),
   ];
 }
@@ -151,13 +151,13 @@ function metricLines(metrics: RunComparison["metrics"]): readonly string[] {
     shown.length === metrics.length
       ? "Metrics that differ:"
       : `The largest of ${metrics.length} differences in metrics (--json lists all):`,
-    ...shown.map((one) => {
-      const digits = Math.max(4, 2 - Math.floor(Math.log10(relativeDifference(one))));
-      const { unit = "", isFlag = false } = metricColumn(one.metric) ?? {};
-      const [a, b] = one.values.map((value) =>
+    ...shown.map((difference) => {
+      const digits = Math.max(4, 2 - Math.floor(Math.log10(relativeDifference(difference))));
+      const { unit = "", isFlag = false } = metricColumn(difference.metric) ?? {};
+      const [a, b] = difference.values.map((value) =>
         value === null ? "none" : isFlag ? String(value === 1) : `${Number(value.toPrecision(digits))} ${unit}`.trim(),
       );
-      return `  ${one.metric.padEnd(width)}  A ${a.padEnd(12)}  B ${b}`;
+      return `  ${difference.metric.padEnd(width)}  A ${a.padEnd(12)}  B ${b}`;
     }),
   ];
 }

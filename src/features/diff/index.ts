@@ -35,7 +35,9 @@ export function diffRuns({ runs, set, protocol, context, fromUs }: DiffOptions, 
     throw new InputError(`The runs have ${what} in common: ${lists}.`);
   }
   const comparisons = selected.map((name, i) => {
-    const pair = sides.map(({ built }) => new ComparedRun(built, built.protocols.find((one) => one.name === name)!));
+    const pair = sides.map(
+      ({ built }) => new ComparedRun(built, built.protocols.find((protocol) => protocol.name === name)!),
+    );
     const steps = compareRuns(pair[0], pair[1], { context, fromUs });
     return { protocol: name, ...runPart(steps, i, selected.length, onStage) };
   });
@@ -46,7 +48,7 @@ export function diffRuns({ runs, set, protocol, context, fromUs }: DiffOptions, 
   const storedBy: Pair<string | null> = [storedVersion(sides[0].run) ?? null, storedVersion(sides[1].run) ?? null];
   const changes = storedBy.map((version) => changesSince(version ?? VERSION)).sort((a, b) => b.length - a.length)[0];
   const result = { runs, storedBy, changes, drifts, only, comparisons };
-  const unmatched = [...only, ...comparisons.flatMap((one) => one.only)].flat();
+  const unmatched = [...only, ...comparisons.flatMap((comparison) => comparison.only)].flat();
   const isSame =
     unmatched.length === 0 &&
     comparisons.every(({ first, metrics }) => first === undefined && (metrics ?? []).length === 0);

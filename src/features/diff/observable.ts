@@ -39,6 +39,7 @@ export function observableDocument(observable: Observable): { readonly [name: st
 
 /** Exact equality; 0 and −0 differ. */
 export function observablesEqual(a: Observable, b: Observable): boolean {
-  const [one, other] = [observableDocument(a), observableDocument(b)];
-  return a.what === b.what && Object.keys(one).every((name) => Object.is(one[name], other[name]));
+  const leftDocument = observableDocument(a);
+  const other = observableDocument(b);
+  return a.what === b.what && Object.keys(leftDocument).every((name) => Object.is(leftDocument[name], other[name]));
 }

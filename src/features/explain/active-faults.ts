@@ -12,10 +12,10 @@ export function findLinkFault(
   channel = DEFAULT_CHANNEL,
 ): FrameLossFault | undefined {
   const active = faultsOfKind(faults, "loss").filter(
-    (one) => one.atUs <= atUs && atUs < one.untilUs && one.channels?.includes(channel) !== false,
+    (fault) => fault.atUs <= atUs && atUs < fault.untilUs && fault.channels?.includes(channel) !== false,
   );
   const matching = active.filter(
-    (one) => (one.isInwards && affectsLink(one, to, from)) || (one.isOutwards && affectsLink(one, from, to)),
+    (fault) => (fault.isInwards && affectsLink(fault, to, from)) || (fault.isOutwards && affectsLink(fault, from, to)),
   );
   return matching.sort((a, b) => b.share - a.share)[0];
 }
@@ -27,7 +27,7 @@ function affectsLink({ nodes, others }: FrameLossFault, node: number, other: num
 
 /** Whether a fault delays the frames arriving at a node. */
 export function hasDelayFault(faults: readonly WorldFault[] | undefined, node: number, atUs: number): boolean {
-  return faultsOfKind(faults, "arrivals").some((one) => one.delayUs > 0 && isActiveAt(one, node, atUs));
+  return faultsOfKind(faults, "arrivals").some((fault) => fault.delayUs > 0 && isActiveAt(fault, node, atUs));
 }
 
 /** Whether a node has a wrong clock, receives corrupted messages, or transmits continuously. */
@@ -37,7 +37,7 @@ export function hasFault(
   node: number,
   atUs: number,
 ): boolean {
-  return faultsOfKind(faults, kind).some((one) => isActiveAt(one, node, atUs));
+  return faultsOfKind(faults, kind).some((fault) => isActiveAt(fault, node, atUs));
 }
 
 function isActiveAt({ nodes, atUs, untilUs }: IntervalFault, node: number, nowUs: number): boolean {
@@ -51,6 +51,6 @@ export function describeSensorFaults(
   when: TimePhrases,
 ): readonly string[] {
   return faultsOfKind(faults, "sensor")
-    .filter((one) => one.nodes.includes(node) && one.atUs < untilUs && one.untilUs > fromUs)
+    .filter((fault) => fault.nodes.includes(node) && fault.atUs < untilUs && fault.untilUs > fromUs)
     .map(({ atUs, isStuck }) => `Its sensor was ${isStuck ? "stuck" : "faulty"} ${when.from(atUs)}: a fault.`);
 }

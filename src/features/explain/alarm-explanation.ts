@@ -106,7 +106,7 @@ function describeOutages({ recorder, world, alarm, untilUs, when }: AlarmContext
   const sensors = describeSensorFaults(world.spec.faults, { node: alarm.node, fromUs: alarm.beginUs, untilUs }, when);
   const [reported, truth] = sensors.length === 0 ? [] : recorder.readingsOf(alarm);
   if (reported === undefined || reported === truth) return [...outages, ...sensors];
-  const [measured, actual] = [reported, truth!].map((value) => formatReading(value, recorder.built));
+  const [measured, actual] = [reported, truth].map((value) => formatReading(value, recorder.built));
   return [...outages, ...sensors, `It reported ${measured} when the true value was ${actual}.`];
 }
 
@@ -116,21 +116,21 @@ function describeMessages(context: AlarmContext): readonly Cause[] {
   if (trace.stoppedUs !== undefined && trace.stoppedUs <= alarm.beginUs)
     return [{ text: "Its messages were not recorded: the trace was already full." }];
   const query = { node: alarm.node, fromUs: alarm.beginUs, untilUs, sinks };
-  const journeys = traceJourneys(trace, query).filter((one) => carriesAlarmReading(one, context));
+  const journeys = traceJourneys(trace, query).filter((journey) => carriesAlarmReading(journey, context));
   if (journeys.length === 0) return [describeSuppression(context)];
-  const arrivals = journeys.filter((one) => firstArrival(one, sinks) !== undefined);
-  const lost = journeys.filter((one) => !arrivals.includes(one));
+  const arrivals = journeys.filter((journey) => firstArrival(journey, sinks) !== undefined);
+  const lost = journeys.filter((journey) => !arrivals.includes(journey));
   return [
-    ...describeLateSending(context, journeys[0]!),
+    ...describeLateSending(context, journeys[0]),
     ...describeFailures(lost, recorder.lossContext(context.world, alarm.node, untilUs), when),
-    ...arrivals.slice(-1).map((one) => describeArrival(context, one)),
+    ...arrivals.slice(-1).map((arrival) => describeArrival(context, arrival)),
     ...recorder.describeGap(untilUs),
   ];
 }
 
 /** Whether a message has a reading from the alarm, rather than repeating an earlier one. */
 function carriesAlarmReading({ samples }: Journey, { recorder, alarm }: AlarmContext): boolean {
-  const sensor = recorder.built.world.nodes[alarm.node]!.sensor!;
+  const sensor = recorder.built.world.nodes[alarm.node].sensor!;
   return samples.some((ordinal) => {
     const takenUs = sensor.timeUs(ordinal);
     return takenUs >= alarm.beginUs && takenUs < alarm.endUs;
@@ -144,7 +144,7 @@ function firstArrival({ deliveries }: Journey, sinks: ReadonlySet<number>) {
 /** Why the node sent no reading of the alarm. */
 function describeSuppression(context: AlarmContext): Cause {
   const { recorder, alarm, world, untilUs } = context;
-  const name = recorder.names[alarm.node]!;
+  const name = recorder.names[alarm.node];
   const isDown = world.power.outagesOf(alarm.node).some((down) => overlaps(down, alarm.beginUs, alarm.beginUs + 1));
   if (isDown) return { text: `So ${name} measured nothing when it began.` };
   return embedCause(`${name} sent no reading of it`, suppressionReason(context, untilUs), ".");
@@ -161,7 +161,7 @@ function suppressionReason(context: AlarmContext, untilUs: number): Cause {
       fullQueues: [dropped, stall].flatMap((cause) => cause?.fullQueues ?? []),
     };
   }
-  const sensor = recorder.built.world.nodes[node]!.sensor!;
+  const sensor = recorder.built.world.nodes[node].sensor!;
   const encodedUs = sensor.texts && context.world.sampling.finishUs(node, sensor.countBefore(beginUs));
   if (encodedUs !== undefined && encodedUs >= untilUs) {
     const time = formatRoundedDuration(encodedUs - recorder.measuredUs(alarm));
@@ -181,7 +181,8 @@ function suppressionReason(context: AlarmContext, untilUs: number): Cause {
 function describeLateSending(context: AlarmContext, { publishedUs }: Journey): readonly Cause[] {
   const { recorder, alarm, untilUs } = context;
   const measuredUs = recorder.measuredUs(alarm);
-  const [samplingDelayUs, waitedUs] = [measuredUs - alarm.beginUs, publishedUs - measuredUs];
+  const samplingDelayUs = measuredUs - alarm.beginUs;
+  const waitedUs = publishedUs - measuredUs;
   const minUs = Math.max(MIN_DELAY_US, (untilUs - alarm.beginUs) * MIN_DELAY_SHARE);
   const causes: Cause[] = [];
   if (samplingDelayUs >= minUs)
@@ -218,7 +219,7 @@ function describeDelay(context: AlarmContext, { publishedUs }: Journey, row: num
   // Several short waits are retransmission pauses.
   const single = waits.findLast(({ waitedUs }) => waitedUs * 2 >= latencyUs);
   const { node, waitedUs, fromUs, to } = single ?? { node: alarm.node, waitedUs: latencyUs, fromUs: publishedUs };
-  if (to !== undefined && built.world.nodes[to]!.isLeaf === true)
+  if (to !== undefined && built.world.nodes[to].isLeaf === true)
     return {
       text: `, since a frame waited ${formatRoundedDuration(waitedUs)} at ${names[node]} until ${names[to]} polled for it`,
     };
@@ -232,7 +233,7 @@ function describeEstimate(context: AlarmContext): readonly string[] {
   const { recorder, alarm, untilUs, when } = context;
   const { built, names } = recorder;
   if (built.audience.rules.bySubject === true && alarm.state === undefined) return describeMisreading(context);
-  const sinks = formatNameList([...recorder.sinks].map((node) => names[node]!));
+  const sinks = formatNameList([...recorder.sinks].map((node) => names[node]));
   const estimates = recorder.sinkEstimates(alarm.node, untilUs);
   if (alarm.state !== undefined) return describeHeldState(context, sinks, estimates);
   if (alarm.heardUs < Number.POSITIVE_INFINITY) return describeDetection(context, sinks, estimates);
@@ -254,14 +255,14 @@ function describeEstimate(context: AlarmContext): readonly string[] {
 
 /** The first of an alarm's texts that arrived, but was taken for another. */
 function describeMisreading({ recorder, alarm, untilUs }: AlarmContext): string[] {
-  const sensor = recorder.built.world.nodes[alarm.node]!.sensor!;
+  const sensor = recorder.built.world.nodes[alarm.node].sensor!;
   if (sensor.texts === undefined || sensor.texts.lessons !== undefined) return [];
   const updates = recorder.record.updates(SINK_SLOT, alarm.node);
   const subjects = recorder.sinkEstimates(alarm.node, untilUs);
   for (let i = 0; i < updates.length && updates.atUs(i) <= untilUs; i++) {
     const takenUs = updates.takenUs(i);
     if (takenUs < alarm.beginUs || takenUs >= alarm.endUs || !Number.isNaN(subjects.value(i))) continue;
-    const sinks = formatNameList([...recorder.sinks].map((node) => recorder.names[node]!));
+    const sinks = formatNameList([...recorder.sinks].map((node) => recorder.names[node]));
     const written = quotedText(sensor.texts.textOf(textAt(sensor, ordinalAt(sensor, takenUs))));
     const read = sensor.texts.texts[updates.value(i)];
     return [
@@ -279,7 +280,7 @@ function describeHeldState(
 ): string[] {
   const last = lastBefore(estimates, untilUs);
   if (last < 0 || Number.isNaN(estimates.value(last))) return [`So ${sinks} had no estimate of its state.`];
-  const state = quoted(recorder.built.world.nodes[alarm.node]!.sensor!.subjects!.nameOf(estimates.value(last)));
+  const state = quoted(recorder.built.world.nodes[alarm.node].sensor!.subjects!.nameOf(estimates.value(last)));
   const held = `${state}, received ${when.at(estimates.atUs(last))}`;
   if (alarm.heardUs === alarm.beginUs) return [`${sinks} already held ${held}.`];
   if (estimates.takenUs(last) < alarm.beginUs) return [`So ${sinks} held ${held} from an earlier window.`];

@@ -3,8 +3,7 @@
 import type { EventIntervals } from "../../run/estimates/detection.ts";
 import { EstimateRecord } from "../../run/estimates/estimate-record.ts";
 import { isSubscribed } from "../../run/estimates/evaluated-subscribers.ts";
-import type { EvaluationInput } from "../../run/estimates/evaluation-rules.ts";
-import { hasLimit, rulesFor } from "../../run/estimates/evaluation-rules.ts";
+import { type EvaluationInput, hasLimit, rulesFor } from "../../run/estimates/evaluation-rules.ts";
 import { matchAnyDelivery, matchEvents, subscriberView } from "../../run/estimates/event-matching.ts";
 import { EventFinder, GroundTruth } from "../../run/estimates/ground-truth.ts";
 import { findIncidents, matchIncidents, reportsIncidents } from "../../run/estimates/incidents.ts";
@@ -33,7 +32,7 @@ const NO_EVENTS: EventIntervals = { startUs: new Float64Array(), endUs: new Floa
 export function findAlarmEvents(built: BuiltWorld, node: number): EventIntervals {
   const { world, audience } = built;
   const { evaluated: judged, rules, samplePeriodUs } = audience;
-  const spec = world.nodes[node]!;
+  const spec = world.nodes[node];
   if (spec.sensor === undefined || !isSubscribed(judged, SINK_SLOT, node)) return NO_EVENTS;
   if (reportsIncidents(spec)) return incidentsOf(built, node);
   const truth = new GroundTruth(spec, world.durationUs, samplePeriodUs);
@@ -54,13 +53,13 @@ function evaluateIncidents(built: BuiltWorld, record: EstimateRecord, node: numb
   return Array.from(incidents.startUs, (beginUs, i) => ({
     node,
     beginUs,
-    endUs: incidents.endUs[i]!,
+    endUs: incidents.endUs[i],
     heardUs: beginUs + (delaysUs.get(i) ?? Infinity),
-    reports: incidents.reports[i]!.map((one) => ({
-      node: one.node,
-      beginUs: one.startUs,
-      endUs: one.endUs,
-      heardUs: detections.get(one)?.atUs ?? Infinity,
+    reports: incidents.reports[i].map((report) => ({
+      node: report.node,
+      beginUs: report.startUs,
+      endUs: report.endUs,
+      heardUs: detections.get(report)?.atUs ?? Infinity,
     })),
   }));
 }
@@ -71,8 +70,10 @@ export function findOnsets(
   node: number,
   events: EventIntervals,
 ): Pick<Alarm, "node" | "beginUs">[][] {
-  if (!reportsIncidents(built.world.nodes[node]!)) return Array.from(events.startUs, (beginUs) => [{ node, beginUs }]);
-  return incidentsOf(built, node).reports.map((all) => all.map((one) => ({ node: one.node, beginUs: one.startUs })));
+  if (!reportsIncidents(built.world.nodes[node])) return Array.from(events.startUs, (beginUs) => [{ node, beginUs }]);
+  return incidentsOf(built, node).reports.map((all) =>
+    all.map((report) => ({ node: report.node, beginUs: report.startUs })),
+  );
 }
 
 /** Creates the observer that records the subscribers' estimates. */
@@ -105,19 +106,19 @@ export function evaluateAlarms(
   untilUs: number,
 ) {
   const { audience, world } = built;
-  if (reportsIncidents(world.nodes[node]!)) return evaluateIncidents(built, record, node);
+  if (reportsIncidents(world.nodes[node])) return evaluateIncidents(built, record, node);
   const view = subscriberView(record, buildEvaluationCase(built, untilUs), SINK_SLOT, node);
   const rules = rulesFor(audience.rules, node);
   const heardUs = new Float64Array(events.startUs.length).fill(Number.POSITIVE_INFINITY);
   const onDetected = (event: number, delayUs: number) => {
-    heardUs[event] = events.startUs[event]! + delayUs;
+    heardUs[event] = events.startUs[event] + delayUs;
   };
   if (audience.rules.bySubject === true || hasLimit(audience.rules, "alarm"))
-    matchEvents(events, view, world.nodes[node]!, rules, untilUs, onDetected);
+    matchEvents(events, view, world.nodes[node], rules, untilUs, onDetected);
   else matchAnyDelivery(events, view, rules, untilUs, onDetected);
-  const { signal, subjects } = world.nodes[node]!.sensor ?? {};
+  const { signal, subjects } = world.nodes[node].sensor ?? {};
   return Array.from(events.startUs, (beginUs, i): Alarm => {
-    const state = signal && isSubjectEvents(events) ? subjects!.nameOf(events.subjects[i]!) : undefined;
-    return { node, beginUs, endUs: events.endUs[i]!, heardUs: heardUs[i]!, ...(state !== undefined && { state }) };
+    const state = signal && isSubjectEvents(events) ? subjects!.nameOf(events.subjects[i]) : undefined;
+    return { node, beginUs, endUs: events.endUs[i], heardUs: heardUs[i], ...(state !== undefined && { state }) };
   });
 }

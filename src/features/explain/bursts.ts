@@ -38,9 +38,9 @@ export class BurstDetector implements Observer {
     const minFrames = Math.max(MIN_FRAMES, FACTOR * this.medianFrames);
     const bursts: TrafficBurst[] = [];
     for (let bin = 0; bin < this.#counts.length; bin++) {
-      if (this.#counts[bin]! < minFrames) continue;
+      if (this.#counts[bin] < minFrames) continue;
       const from = bin;
-      while (this.#counts[bin + 1]! >= minFrames) bin++;
+      while (this.#counts[bin + 1] >= minFrames) bin++;
       const frames = this.#counts.subarray(from, bin + 1).reduce((sum, count) => sum + count, 0);
       bursts.push({ fromUs: from * MINUTE_US, toUs: (bin + 1) * MINUTE_US, frames });
     }

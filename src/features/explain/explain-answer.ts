@@ -56,10 +56,10 @@ export function explainAnswer(protocols: readonly Explained[], names: readonly s
       ...texts.map((table) => (hasFindings ? { ...table, followsSections: true as const } : table)),
     ],
     method: hasFindings ? "For the causes, repeat the command with the options at the end of a line below." : "",
-    sections: worstFirst.flatMap(({ diagram, ...one }) => {
-      const lines = protocolLines(one, names);
-      const story = lines.length === 0 ? [] : [listing(one.protocol, `${one.protocol}:`, lines)];
-      return diagram === undefined ? story : [...story, diagramSection(`${one.protocol}-sequence`, diagram)];
+    sections: worstFirst.flatMap(({ diagram, ...explained }) => {
+      const lines = protocolLines(explained, names);
+      const story = lines.length === 0 ? [] : [listing(explained.protocol, `${explained.protocol}:`, lines)];
+      return diagram === undefined ? story : [...story, diagramSection(`${explained.protocol}-sequence`, diagram)];
     }),
   });
 }
@@ -75,7 +75,7 @@ function describeUnlisted({ counts, findings, lost }: Survey): string[] {
   const parts = FINDINGS.flatMap((kind) => {
     if (kind !== "cut off") return more(counts[kind], NOUNS[kind]);
     // This count is of nodes, and one line may name several.
-    const isCut = findings.filter((one) => one.kind === kind).length > SHOWN;
+    const isCut = findings.filter((finding) => finding.kind === kind).length > SHOWN;
     return isCut ? [`further disconnections (of ${formatCountOf(counts[kind], "node")} in all)`] : [];
   }).concat(more(lost?.count ?? 0, "undelivered message"));
   return parts.length === 0 ? [] : [`These lists leave out ${formatNameList(parts, parts.length)}.`];
@@ -86,7 +86,9 @@ function protocolLines(
   names: readonly string[],
 ): string[] {
   const line = (sentence: string, ...words: string[]) => [sentence, shellCommand("--protocol", protocol, ...words)];
-  const worst = FINDINGS.flatMap((kind) => survey?.findings.filter((one) => one.kind === kind).slice(0, SHOWN) ?? []);
+  const worst = FINDINGS.flatMap(
+    (kind) => survey?.findings.filter((finding) => finding.kind === kind).slice(0, SHOWN) ?? [],
+  );
   const findingLine = ({ kind, sentence, event, node, window, message }: Finding) => {
     // Only a whole run is checked, so a window would not show it.
     if (kind === "violation") return line(sentence, "--node", names[node!]);
@@ -97,10 +99,10 @@ function protocolLines(
   };
   const slowest = survey?.slowest.slice(0, SHOWN) ?? [];
   const [measured, warmup] = [undefined, true].map((isInWarmup) => ({
-    findings: worst.filter((one) => one.isInWarmup === isInWarmup).map(findingLine),
+    findings: worst.filter((finding) => finding.isInWarmup === isInWarmup).map(findingLine),
     slowest: slowest
-      .filter((one) => one.isInWarmup === isInWarmup)
-      .map((one) => line(one.sentence, "--message", one.message)),
+      .filter((slow) => slow.isInWarmup === isInWarmup)
+      .map((slow) => line(slow.sentence, "--message", slow.message)),
   }));
   const list = (rows: readonly string[][], ...title: string[]) =>
     rows.length === 0 ? [] : [...title, ...alignedLines(rows)];

@@ -76,7 +76,7 @@ type Steps = Generator<number, Explained>;
 export function* explainRun(built: BuiltScenario, protocol: BuiltProtocol, target: ExplainTarget): Steps {
   const { atUs, message, fromUs, untilUs } = target;
   const node = target.node === undefined ? undefined : findNode(built, target.node);
-  if ([atUs, message, fromUs ?? untilUs].filter((one) => one !== undefined).length > 1)
+  if ([atUs, message, fromUs ?? untilUs].filter((selector) => selector !== undefined).length > 1)
     throw new QuestionError("found more than one of an event, a message and a time window, expected one at a time.");
   if (message !== undefined) return yield* explainMessage(built, protocol, message, node);
   const answer = (inquiries: readonly Inquiry[]) => runInquiries(built, protocol, inquiries);
@@ -110,8 +110,12 @@ export function* explainRun(built: BuiltScenario, protocol: BuiltProtocol, targe
   const examples = [survey.lost?.first ?? [], survey.slowest].flatMap((some): readonly TimedMessage[] =>
     some.slice(0, node === undefined ? 0 : 1),
   );
-  const messages = examples.map((one) => messageInquiry(built, one));
-  const steps = answer([...violations.map((one) => violationInquiry(built, one)), ...inquiries, ...messages]);
+  const messages = examples.map((example) => messageInquiry(built, example));
+  const steps = answer([
+    ...violations.map((violation) => violationInquiry(built, violation)),
+    ...inquiries,
+    ...messages,
+  ]);
   // Violations are rare, so the progress reserves no share for them.
   const explained = {
     ...(yield* node === undefined ? mapYields(steps, () => 1) : part(steps, 1, 2)),
@@ -131,8 +135,12 @@ export function* computeDigest(built: BuiltScenario, { protocol, changes }: Buil
 }
 
 /** Simulates to the end, since a queue or a batch can delay a text beyond any window. */
-function* listTexts(built: BuiltScenario, one: BuiltProtocol, record: TextRecord): Generator<number, TextDecisions> {
-  const world = new World(built.world, one.protocol, [record], one.changes);
+function* listTexts(
+  built: BuiltScenario,
+  protocol: BuiltProtocol,
+  record: TextRecord,
+): Generator<number, TextDecisions> {
+  const world = new World(built.world, protocol.protocol, [record], protocol.changes);
   record.begin(world);
   for (const slice of runInSlices(world, built.world.durationUs)) yield slice / SLICES;
   return record.result();
@@ -145,7 +153,7 @@ function part<T>(steps: Generator<number, T>, index: number, parts: number): Gen
 
 function findNode({ world: { nodes } }: BuiltScenario, wanted: string): number {
   const node = nodes.findIndex(({ name }) => name === wanted);
-  if (node === -1) throw new QuestionError(`found no node ${wanted}, expected one such as ${nodes[0]!.name}.`);
+  if (node === -1) throw new QuestionError(`found no node ${wanted}, expected one such as ${nodes[0].name}.`);
   return node;
 }
 
@@ -156,8 +164,10 @@ function* explainMessage(built: BuiltScenario, protocol: BuiltProtocol, name: st
   const origin = findNode(built, message.origin);
   const { nodes } = built.world;
   const subscribers = [...built.members.keys()].filter(
-    (one) =>
-      one !== origin && built.members[one] !== NOT_A_SUBSCRIBER && isInReach(built.audience.rules.nearby, one, origin),
+    (subscriber) =>
+      subscriber !== origin &&
+      built.members[subscriber] !== NOT_A_SUBSCRIBER &&
+      isInReach(built.audience.rules.nearby, subscriber, origin),
   );
   const found = new SlowestMessages(
     built,
@@ -172,15 +182,15 @@ function* explainMessage(built: BuiltScenario, protocol: BuiltProtocol, name: st
   const to = found.last?.to;
   if (node !== undefined && to !== undefined && !to.includes(destinationAddresses(nodes)(node)))
     throw new QuestionError(
-      `${name} is for ${formatNameList(to.map((one) => nodes[one].name))}: name one of these, or no node.`,
+      `${name} is for ${formatNameList(to.map((destination) => nodes[destination].name))}: name one of these, or no node.`,
     );
   if (node !== undefined && to === undefined && !subscribers.includes(node))
     throw new QuestionError(`the node is not a subscriber of ${name}: name one of its receivers, or no node.`);
   const reached = found.list[0] ?? found.last;
-  const one = reached && { ...reached, ...(to && { to: node === undefined ? to : [node] }) };
-  const explained = yield* part(runInquiries(built, protocol, one ? [messageInquiry(built, one, node)] : []), 1, 3);
-  const receiver = nodes[one?.delivery?.node ?? node ?? to?.[0] ?? -1]?.name;
-  const diagram = one && (yield* part(buildSequenceDiagram(built, protocol, { message, node: receiver }), 2, 3));
+  const timed = reached && { ...reached, ...(to && { to: node === undefined ? to : [node] }) };
+  const explained = yield* part(runInquiries(built, protocol, timed ? [messageInquiry(built, timed, node)] : []), 1, 3);
+  const receiver = nodes[timed?.delivery?.node ?? node ?? to?.[0] ?? -1]?.name;
+  const diagram = timed && (yield* part(buildSequenceDiagram(built, protocol, { message, node: receiver }), 2, 3));
   return { ...explained, diagram };
 }
 
@@ -227,10 +237,10 @@ function alarmInquiries(built: BuiltScenario, interval: RunInterval, only?: numb
     const all = Array.from(events.startUs, (beginUs, i) => ({
       node,
       beginUs,
-      endUs: events.endUs[i]!,
-      onsets: onsets[i]!,
+      endUs: events.endUs[i],
+      onsets: onsets[i],
     }));
-    return all.filter((one) => one.beginUs < interval.untilUs && one.endUs >= interval.atUs);
+    return all.filter((alarm) => alarm.beginUs < interval.untilUs && alarm.endUs >= interval.atUs);
   });
   const starting = current.filter(({ beginUs }) => beginUs >= interval.atUs);
   const active = only === undefined ? [] : current.filter(({ endUs }) => endUs > interval.atUs);
@@ -252,7 +262,7 @@ function* runInquiries(built: BuiltScenario, protocol: BuiltProtocol, inquiries:
   let pending = inquiries.toSorted((a, b) => a.fromUs - b.fromUs);
   while (pending.length > 0) {
     const [first] = pending;
-    const trace = new Trace(MAX_TRACE_ROWS, first!.fromUs);
+    const trace = new Trace(MAX_TRACE_ROWS, first.fromUs);
     const recorder = new RunRecorder(built, trace);
     const deferred: Inquiry[] = [];
     const answer = (inquiry: Inquiry, world: World) => {
@@ -261,10 +271,13 @@ function* runInquiries(built: BuiltScenario, protocol: BuiltProtocol, inquiries:
       const { fullQueues = [], causes, ...story } = inquiry.explain(recorder, world);
       // An alarm's story has the gap in its place.
       const rest = causes === undefined ? [] : [...causes, ...recorder.describeGap(inquiry.untilUs)];
-      for (const queue of [...fullQueues, ...rest.flatMap((one) => one.fullQueues ?? [])]) queues.add(queue);
+      for (const queue of [...fullQueues, ...rest.flatMap((cause) => cause.fullQueues ?? [])]) queues.add(queue);
       stories.push({ ...story, sentences: [...story.sentences, ...rest.map(({ text }) => text)] });
     };
-    const ends = pending.map((one) => ({ atUs: one.untilUs, reached: (world: World) => answer(one, world) }));
+    const ends = pending.map((inquiry) => ({
+      atUs: inquiry.untilUs,
+      reached: (world: World) => answer(inquiry, world),
+    }));
     const probes = recorder.probes(pending.flatMap(({ readings = [] }) => readings));
     const instants = [...probes, ...ends].sort((a, b) => a.atUs - b.atUs);
     const world = new World({ ...built.world, trace }, protocol.protocol, [recorder.record], protocol.changes);
@@ -284,9 +297,9 @@ function windowInquiry(built: BuiltScenario, protocol: BuiltProtocol, window: Wi
     const nodes = node === undefined ? [...names.keys()] : [node];
     const deaths = nodes
       .flatMap((each) => findFalseDeaths(recorder, world, protocol, each))
-      .filter((one) => one.fromUs >= fromUs);
-    const deathCauses = limitSentences(deaths, MAX_EXPLANATIONS, "more false reports followed").flatMap((one) =>
-      "silentUs" in one ? [one, ...explainFalseDeath(recorder, world, one)] : [one],
+      .filter((death) => death.fromUs >= fromUs);
+    const deathCauses = limitSentences(deaths, MAX_EXPLANATIONS, "more false reports followed").flatMap((cause) =>
+      "silentUs" in cause ? [cause, ...explainFalseDeath(recorder, world, cause)] : [cause],
     );
     const length = untilUs - fromUs === MINUTE_US ? "minute" : formatRoundedDuration(untilUs - fromUs);
     const traffic = describeTraffic(recorder, fromUs, untilUs, node);
@@ -321,7 +334,7 @@ function describeFaults(recorder: RunRecorder, { fromUs, untilUs }: Window, node
     if (effect === undefined || !("nodes" in fault)) return [];
     const { atUs, untilUs: endUs, nodes } = fault as IntervalFault;
     if (atUs >= untilUs || endUs <= fromUs || (node !== undefined && !nodes.includes(node))) return [];
-    const who = nodes.length === names.length ? "all nodes" : formatNameList(nodes.map((one) => names[one]!));
+    const who = nodes.length === names.length ? "all nodes" : formatNameList(nodes.map((node) => names[node]));
     return [{ text: `${effect(fault, who)} ${when.from(atUs, endUs > untilUs ? undefined : endUs)}: a fault.` }];
   });
   return limitSentences(sentences, MAX_EXPLANATIONS, "more faults were active then");

@@ -24,22 +24,28 @@ interface FalseDeath extends Cause {
 }
 
 /** Returns the false reports about a node, as far as the world has run. */
-export function findFalseDeaths(recorder: RunRecorder, world: World, one: BuiltProtocol, node: number): FalseDeath[] {
+export function findFalseDeaths(
+  recorder: RunRecorder,
+  world: World,
+  protocol: BuiltProtocol,
+  node: number,
+): FalseDeath[] {
   const { built, record, names, timePhrases: when } = recorder;
   const { samplePeriodUs, evaluated } = built.audience;
   const { diedUs, spec, kernel, power } = world;
-  const { samples, startUs } = new GroundTruth(spec.nodes[node]!, spec.durationUs, samplePeriodUs);
-  const { sensor } = spec.nodes[node]!;
-  const sendsEachSample = one.heartbeats.some(({ everyUs }) => everyUs === "sample");
+  const { samples, startUs } = new GroundTruth(spec.nodes[node], spec.durationUs, samplePeriodUs);
+  const { sensor } = spec.nodes[node];
+  const sendsEachSample = protocol.heartbeats.some(({ everyUs }) => everyUs === "sample");
   return (samples === 0 ? [] : subscribedSlots(evaluated, node)).flatMap((slot) => {
     const subscriber = evaluated.slotOf.indexOf(slot);
-    const heartbeat = heartbeatGuarantee(one.heartbeats, samplePeriodUs, spec.nodes[subscriber]!.isGateway);
-    const [updates, statuses] = [record.updates(slot, node), record.statuses(slot, node)];
-    const endUs = Math.min(diedUs[node]!, diedUs[subscriber]!, kernel.nowUs);
+    const heartbeat = heartbeatGuarantee(protocol.heartbeats, samplePeriodUs, spec.nodes[subscriber].isGateway);
+    const updates = record.updates(slot, node);
+    const statuses = record.statuses(slot, node);
+    const endUs = Math.min(diedUs[node], diedUs[subscriber], kernel.nowUs);
     const suspicions = findFalseSuspicions(updates, statuses, heartbeat, [startUs, endUs], power.outagesOf(node));
     return suspicions.map(([fromUs, toUs]) => {
       const isWill = statuses.some(({ atUs }) => atUs === fromUs);
-      const everyUs = (isWill ? heartbeatGuarantee(one.heartbeats, samplePeriodUs, true) : heartbeat)?.everyUs;
+      const everyUs = (isWill ? heartbeatGuarantee(protocol.heartbeats, samplePeriodUs, true) : heartbeat)?.everyUs;
       const silenceUs = everyUs === undefined ? MAX_STALL_US : TIMEOUT_FACTOR * everyUs;
       const why = isWill ? "the broker published its last will" : `no message for ${formatRoundedDuration(silenceUs)}`;
       const text = `${names[subscriber]} took ${names[node]} for dead ${when.from(fromUs, toUs < endUs ? toUs : undefined)}: ${why}.`;

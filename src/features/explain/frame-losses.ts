@@ -50,7 +50,7 @@ export function limitSentences<T extends Cause>(all: readonly T[], most: number,
 /** Returns the most frequent cause with its count; ties go to the earliest. */
 export function mostFrequent(causes: readonly Cause[]): (Cause & { readonly count: number }) | undefined {
   const [largest] = [...Map.groupBy(causes, ({ text }) => text).values()].sort((a, b) => b.length - a.length);
-  return largest && { ...largest[0]!, count: largest.length };
+  return largest && { ...largest[0], count: largest.length };
 }
 
 /** Reason text by frame outcome. */
@@ -82,11 +82,13 @@ function hasArrived({ to, outcomes }: Transfer): boolean {
 export function furthestLoss({ transfers, receptions }: Journey): Transfer | undefined {
   const hops = (node: number) => receptions.get(node)?.hops ?? 0;
   const furthest = [...receptions.keys()].reduce((best, node) => Math.max(best, hops(node)), 0);
-  const lost = transfers.filter((one) => !hasArrived(one) && one.outcomes.length > 0 && hops(one.from) >= furthest);
+  const lost = transfers.filter(
+    (transfer) => !hasArrived(transfer) && transfer.outcomes.length > 0 && hops(transfer.from) >= furthest,
+  );
   const last = lost.at(-1);
   if (last === undefined) return undefined;
   const sameLink = lost.filter(({ from, to }) => from === last.from && to === last.to);
-  const transmissions = sameLink.reduce((sum, one) => sum + one.transmissions, 0);
+  const transmissions = sameLink.reduce((sum, transfer) => sum + transfer.transmissions, 0);
   return { ...last, transmissions, outcomes: sameLink.flatMap(({ outcomes }) => outcomes) };
 }
 
@@ -118,7 +120,7 @@ function describeLossReason({ kind, node, row, atUs }: Outcome, from: number, co
   const { names, faults } = context;
   if (kind === "collision") return describeCollision(row, context);
   if (kind === "receiver-down" && atUs < context.bootUs(node)) return `${names[node]} had not joined yet`;
-  if (kind !== "link-loss") return LOSS_REASONS[kind]?.(names[from]!, names[node]!) ?? kind;
+  if (kind !== "link-loss") return LOSS_REASONS[kind]?.(names[from], names[node]) ?? kind;
   const fault = findLinkFault(faults, from, node, atUs, context.trace.labelOf(row)?.channel);
   if (fault === undefined) return "the link lost it";
   if (fault.channels !== undefined) return "its channel was jammed";
@@ -129,10 +131,10 @@ function describeLossReason({ kind, node, row, atUs }: Outcome, from: number, co
 function describeCollision(row: number, { trace, names, medium }: LossContext): string {
   const others = findInterferers(trace, row);
   if (others.length === 0) return "a collision with an unknown sender";
-  if (others.length === 1) return `a collision with ${names[others[0]!]}`;
+  if (others.length === 1) return `a collision with ${names[others[0]]}`;
   const { node } = trace.row(row);
-  const inRange = others.filter((one) => nodesInRange(medium, one).includes(node));
-  const named = (inRange.length > 0 ? inRange : others).map((one) => names[one]!);
+  const inRange = others.filter((other) => nodesInRange(medium, other).includes(node));
+  const named = (inRange.length > 0 ? inRange : others).map((interferer) => names[interferer]);
   return `a collision, while ${formatNameList(named)} ${named.length === 1 ? "was" : "were"} sending`;
 }
 
@@ -156,14 +158,14 @@ function findInterferers(trace: Trace, row: number): readonly number[] {
   const channel = trace.labelOf(collision.cause)?.channel;
   const others = new Set<number>();
   for (let at = row - 1; at >= 0; at--) {
-    const one = trace.row(at);
-    if (one.timeUs < lost.timeUs - AIRTIME_MAX_US) break;
-    const { name } = trace.kinds[one.kind]!;
-    const fromUs = name === FRAME_KINDS.copies && one.cause !== NO_ROW ? trace.row(one.cause).timeUs : one.timeUs;
-    const untilUs = name === FRAME_KINDS.copies ? one.timeUs : one.timeUs + one.b;
+    const row = trace.row(at);
+    if (row.timeUs < lost.timeUs - AIRTIME_MAX_US) break;
+    const { name } = trace.kinds[row.kind];
+    const fromUs = name === FRAME_KINDS.copies && row.cause !== NO_ROW ? trace.row(row.cause).timeUs : row.timeUs;
+    const untilUs = name === FRAME_KINDS.copies ? row.timeUs : row.timeUs + row.b;
     const isSending =
       (name === FRAME_KINDS.onAir || name === FRAME_KINDS.copies) && trace.labelOf(at)?.channel === channel;
-    if (isSending && one.node !== lost.node && untilUs > lost.timeUs && fromUs < collision.timeUs) others.add(one.node);
+    if (isSending && row.node !== lost.node && untilUs > lost.timeUs && fromUs < collision.timeUs) others.add(row.node);
   }
   return [...others];
 }
@@ -200,7 +202,7 @@ export function findStalls(node: number, sinceUs: number, context: LossContext, 
       const lost = furthestLoss(journey);
       if (lost !== undefined) {
         const { from, to, outcomes } = lost;
-        const what = journey.transfers[0]!.from === node ? `${data} from` : "a reply to";
+        const what = journey.transfers[0].from === node ? `${data} from` : "a reply to";
         const where = `${what} ${names[node]} was lost on the way from ${names[from]} to ${names[to] ?? "its neighbours"}: `;
         return outcomes.filter(isLoss).map((loss) => ({
           ...embedCause(where, describeLossReasons([loss], from, context)),

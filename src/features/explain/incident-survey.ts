@@ -64,7 +64,7 @@ class ContactObserver implements Observer {
   }
 
   frameOnAir(node: number, _startUs: number, _airtimeUs: number, _onAirBytes: number, to: number): void {
-    this.destinations[node]!.add(to);
+    this.destinations[node].add(to);
   }
 
   delivered(node: number, origin: string, _stampMs: number, _value: number, _hops: number, atUs: number): void {
@@ -98,9 +98,9 @@ function findDisconnections(world: World, { publishedUs, deliveredUs, destinatio
       const nodes = spec.nodes.flatMap(({ sensor }, node) => {
         if (sensor === undefined || !ledger.isUp(node) || reported.has(node)) return [];
         if (!leadsThrough(parents, node, failedNode)) return [];
-        if (deliveredUs[node]! > fromUs + IN_FLIGHT_US) return [];
+        if (deliveredUs[node] > fromUs + IN_FLIGHT_US) return [];
         // A node that has not sent since may still be connected, if it has an alternative route.
-        const hasSent = publishedUs[node]! > fromUs;
+        const hasSent = publishedUs[node] > fromUs;
         const hasSingleRoute = others[node] === NO_PARENT || (isRouted && spec.routing !== "rpl");
         return hasSent || hasSingleRoute ? [node] : [];
       });
@@ -120,8 +120,8 @@ function findLongestScan({ linkLayer, spec }: World, node: number) {
 }
 
 function leadsThrough(parents: Int32Array, node: number, failedNode: number): boolean {
-  let at = parents[node]!;
-  while (at !== NO_PARENT && at !== failedNode) at = parents[at]!;
+  let at = parents[node];
+  while (at !== NO_PARENT && at !== failedNode) at = parents[at];
   return at === failedNode;
 }
 
@@ -175,7 +175,7 @@ const MAX_FINDINGS = 20;
  */
 export function* surveyRun(
   built: BuiltScenario,
-  one: BuiltProtocol,
+  protocol: BuiltProtocol,
   onlyNode?: number,
   texts?: TextRecord,
 ): Generator<number, Survey> {
@@ -195,12 +195,12 @@ export function* surveyRun(
   const losses = new LossRecord(names.length, spec.warmupUs);
   // A run that exceeds its budget of events is worth explaining.
   const check = built.check && { ...built.check, eventBudget: Number.POSITIVE_INFINITY };
-  const invariants = new Invariants(spec, one.protocol, { ...one, members: built.members, check });
+  const invariants = new Invariants(spec, protocol.protocol, { ...protocol, members: built.members, check });
   const world = new World(
     spec,
-    one.protocol,
+    protocol.protocol,
     [record, traffic, contacts, messages, measured, losses, ...invariants.observers, ...(texts ? [texts] : [])],
-    one.changes,
+    protocol.changes,
   );
   losses.begin(world);
   invariants.begin(world);
@@ -224,21 +224,23 @@ export function* surveyRun(
   const missed = alarms.filter(({ heardUs }) => heardUs === Number.POSITIVE_INFINITY);
   // Late means delayed by more than one sample period. Messages come in bursts, so their period may be too short to be a deadline.
   const deadlineUs = (node: number): number =>
-    Math.max(audience.samplePeriodUs, spec.nodes[node]!.sensor?.texts ? audience.rules.grace : 0);
+    Math.max(audience.samplePeriodUs, spec.nodes[node].sensor?.texts ? audience.rules.grace : 0);
   const late = alarms.filter(
     ({ node, beginUs, heardUs }) => Number.isFinite(heardUs) && heardUs - beginUs > deadlineUs(node),
   );
   const outages = nodes.flatMap((node) => world.power.outagesOf(node).map((down) => ({ ...down, node })));
-  const cutOff = findDisconnections(world, contacts).flatMap((one) => {
-    const nodes = one.nodes.filter((node) => [undefined, node, one.failedNode].includes(onlyNode));
-    return nodes.length === 0 ? [] : [{ ...one, nodes }];
+  const cutOff = findDisconnections(world, contacts).flatMap((disconnection) => {
+    const nodes = disconnection.nodes.filter((node) => [undefined, node, disconnection.failedNode].includes(onlyNode));
+    return nodes.length === 0 ? [] : [{ ...disconnection, nodes }];
   });
   const undelivered = findMissedDestinations(world, messages.record, MAX_FINDINGS, onlyNode);
-  const unreached = undelivered.cutOff.filter(({ node }) => !cutOff.some((one) => one.nodes.includes(node)));
+  const unreached = undelivered.cutOff.filter(
+    ({ node }) => !cutOff.some((disconnection) => disconnection.nodes.includes(node)),
+  );
   const scans = nodes.flatMap((node) => findLongestScan(world, node));
   // The end of a log is no incident of the network, although the metric counts it.
   const deaths = nodes
-    .flatMap((node) => findFalseDeaths(recorder, world, one, node))
+    .flatMap((node) => findFalseDeaths(recorder, world, protocol, node))
     .filter((death) => !death.isAfterLastSample);
   const bursts = traffic.findBursts();
   const alarmFinding = (kind: "missed" | "late", alarm: Alarm) =>
@@ -265,7 +267,7 @@ export function* surveyRun(
     // Disconnections last to the end of the run, and the scans of the warm-up are left out.
     ...worst(cutOff, (cut) => -cut.fromUs).map(({ failedNode, fromUs, nodes }) => {
       const [are, their] = nodes.length === 1 ? ["is", "its"] : ["are", "their"];
-      const who = formatNameList(nodes.map((node) => names[node]!));
+      const who = formatNameList(nodes.map((node) => names[node]));
       const sentence = `${who} ${are} cut off ${when.from(fromUs)}, since ${names[failedNode]} is down: ${their} alarms would be missed.`;
       return toFinding("cut off", fromUs, failedNode, sentence);
     }),
@@ -311,11 +313,11 @@ export function* surveyRun(
     sentence: describeMessage(message, names, when),
     ...(message.publishedUs < warmupUs && IN_WARMUP),
   }));
-  const first = undelivered.first.map((one) => ({ ...one, sentence: describeMessage(one, names, when) }));
+  const first = undelivered.first.map((message) => ({ ...message, sentence: describeMessage(message, names, when) }));
   const { count } = undelivered;
   const lost = (count > 0 || messages.record.addressingNodes.size > 0) && { lost: { count, first } };
   const [origins, noun] = onlyNode === undefined ? [] : [nodes, `deliveries from ${names[onlyNode]}`];
-  const found = createMissSurvey({ world, record: measured, losses, protocol: one })(origins);
+  const found = createMissSurvey({ world, record: measured, losses, protocol: protocol })(origins);
   const missing = found && { missing: { ...found, sentence: describeMissing(found, noun) } };
   return { digest: world.digest.total(), alarms: alarms.length, counts, findings, slowest, ...lost, ...missing };
 }

@@ -6,8 +6,7 @@ import { type LoadedScenario, withSetupErrors } from "../../platform/node/load-s
 import { type OptionNames, warnOfUnknownOptions } from "../../platform/node/unknown-options.ts";
 import { QuestionError } from "../../run/input-error.ts";
 import { versionSentence } from "../../run/result-changes.ts";
-import type { BuiltScenario } from "../../run/setup/build.ts";
-import { partOf } from "../../run/setup/build.ts";
+import { type BuiltScenario, partOf } from "../../run/setup/build.ts";
 import type { CommandResult, OnStage } from "../command-result.ts";
 import type { RunOptions } from "../run/index.ts";
 import {
@@ -93,9 +92,9 @@ export function explainPath(options: ExplainPathOptions, onStage: OnStage): Expl
   onStage(buildingStage(run));
   const built = withRunErrors(run, () => buildRun(run));
   if (isMermaid && protocol === undefined && built.protocols.length > 1)
-    throw new QuestionError(`--mermaid draws one protocol: add one such as --protocol ${built.protocols[0]!.name}.`);
+    throw new QuestionError(`--mermaid draws one protocol: add one such as --protocol ${built.protocols[0].name}.`);
   const protocols = explainProtocols(built, protocol, target, onStage);
-  const mermaid = isMermaid && listing("mermaid", "", sequenceMermaid(protocols[0]!.diagram!));
+  const mermaid = isMermaid && listing("mermaid", "", sequenceMermaid(protocols[0].diagram!));
   const stored = set.length > 0 ? undefined : run.manifest?.digests;
   const drifted = protocols.flatMap(({ protocol: name, survey }) =>
     stored === undefined || survey === undefined || survey.digest === stored[name] ? [] : [name],
@@ -105,8 +104,9 @@ export function explainPath(options: ExplainPathOptions, onStage: OnStage): Expl
   const version = storedBy && versionSentence(path, storedBy);
   const drift = [`${drifted.join(", ")}: the digest differs from the stored run's.`, ...(version ? [version] : [])];
   const digests = (withDigests ? protocols : []).map(({ protocol: name, survey }, i) => {
-    const one = built.protocols.find((each) => each.name === name)!;
-    const digest = survey?.digest ?? runPart(computeDigest(partOf(built, name), one), i, protocols.length, onStage);
+    const protocol = built.protocols.find((each) => each.name === name)!;
+    const digest =
+      survey?.digest ?? runPart(computeDigest(partOf(built, name), protocol), i, protocols.length, onStage);
     return [name, { digest }] as const;
   });
   return {
@@ -123,8 +123,8 @@ function explainProtocols(built: BuiltScenario, protocol: string | undefined, ta
     const names = built.protocols.map(({ name }) => name).join(", ");
     throw new QuestionError(`found no protocol ${protocol}, expected one of ${names}.`);
   }
-  const all = selected.map((one, i) =>
-    runPart(explainRun(partOf(built, one.name), one, target), i, selected.length, onStage),
+  const all = selected.map((protocol, i) =>
+    runPart(explainRun(partOf(built, protocol.name), protocol, target), i, selected.length, onStage),
   );
   if (target.message === undefined || all.some(({ stories }) => stories.length > 0)) return all;
   throw new QuestionError(

@@ -78,7 +78,8 @@ interface JourneyQuery {
 /** Returns a node's journeys in the order in which they started. */
 export function traceJourneys(trace: Trace, query: JourneyQuery): readonly Journey[] {
   const { node: origin, sinks, startsAt = "message" } = query;
-  const [firstRow, endRow] = [trace.firstFrom(query.fromUs), trace.firstFrom(query.untilUs)];
+  const firstRow = trace.firstFrom(query.fromUs);
+  const endRow = trace.firstFrom(query.untilUs);
   const journeys: Journey[] = [];
   const journeyByMessage = new Map<number, Journey>();
   const transferByQueuedRow = new Map<number, Transfer>();
@@ -97,7 +98,7 @@ export function traceJourneys(trace: Trace, query: JourneyQuery): readonly Journ
   function recordRow(row: number): Journey | undefined {
     const cause = trace.causeOf(row);
     const inherited = cause < firstRow ? undefined : journeyByRow[cause - firstRow];
-    const { name, group } = trace.kinds[trace.kindOf(row)]!;
+    const { name, group } = trace.kinds[trace.kindOf(row)];
     if (group === "message" && startsAt === "message") {
       if (name === NODE_KINDS.published) return recordPublication(row, inherited);
       if (name !== NODE_KINDS.delivered) return recordRuleStep(row, name);
@@ -146,7 +147,7 @@ export function traceJourneys(trace: Trace, query: JourneyQuery): readonly Journ
       events.push(readCounterEvent(trace, row));
       return journey;
     }
-    const entry = events.findLastIndex((one) => one.node === node && one.counter === rule);
+    const entry = events.findLastIndex((event) => event.node === node && event.counter === rule);
     if (entry >= 0) events.splice(entry, 1);
     if (kind === RULE_KINDS.accept) return journey;
     batch = { row, journeys: (position > 0 && batch?.journeys) || [] };
@@ -159,7 +160,7 @@ export function traceJourneys(trace: Trace, query: JourneyQuery): readonly Journ
     const { node, cause, about: to } = trace.row(row);
     if (inherited !== undefined) return inherited.receptions.get(node)?.previousHop === to;
     if (node !== origin || to === BROADCAST) return false;
-    return cause === NO_ROW || trace.kinds[trace.kindOf(cause)]!.group !== "frame";
+    return cause === NO_ROW || trace.kinds[trace.kindOf(cause)].group !== "frame";
   }
 
   /** Starts a transfer; returns `undefined` if the frame does not carry the message. */
@@ -219,7 +220,7 @@ function dropPartialReceptions(journey: Journey, packetByTransfer: ReadonlyMap<T
     ...transfers.map(({ from }) => from),
     ...counterEvents.map(({ node }) => node),
   ]);
-  for (const fragments of Map.groupBy(transfers, (one) => packetByTransfer.get(one)).values()) {
+  for (const fragments of Map.groupBy(transfers, (transfer) => packetByTransfer.get(transfer)).values()) {
     const heard = fragments.map(({ outcomes }) =>
       outcomes.flatMap(({ kind, node }) => (kind === "received" ? node : [])),
     );
@@ -231,5 +232,5 @@ function dropPartialReceptions(journey: Journey, packetByTransfer: ReadonlyMap<T
 /** Decodes a row of the trace group "node". */
 export function readCounterEvent(trace: Trace, row: number): CounterEvent {
   const { timeUs: atUs, node, kind, a: amount, b: limit } = trace.row(row);
-  return { atUs, node, counter: trace.kinds[kind]!.name, amount: amount / MILLIONTHS, limit: limit / MILLIONTHS };
+  return { atUs, node, counter: trace.kinds[kind].name, amount: amount / MILLIONTHS, limit: limit / MILLIONTHS };
 }

@@ -27,8 +27,9 @@ export function findWaits(trace: Trace, deliveryRow: number, publishedUs: number
     causeRow = findRuleEntry(trace, row, message, publishedUs) ?? effect.cause;
     const cause = causeRow === NO_ROW ? { ...effect, timeUs: publishedUs } : trace.row(causeRow);
     const fromUs = Math.max(cause.timeUs, publishedUs);
-    const [before, after] = [trace.kinds[cause.kind]!.name, trace.kinds[effect.kind]!.name];
-    const isTimer = trace.kinds[effect.kind]!.group === "event" && trace.labelOf(row) !== undefined;
+    const before = trace.kinds[cause.kind].name;
+    const after = trace.kinds[effect.kind].name;
+    const isTimer = trace.kinds[effect.kind].group === "event" && trace.labelOf(row) !== undefined;
     const isOnAir = !isTimer && (before === FRAME_KINDS.onAir || before === FRAME_KINDS.copies);
     const frameKind = before === FRAME_KINDS.queued ? "queue" : isOnAir ? "air" : "event";
     const kind = after === "late frame" ? "fault" : frameKind;
@@ -42,11 +43,11 @@ export function findWaits(trace: Trace, deliveryRow: number, publishedUs: number
 /** For a row in which a rule passes the message on, the one in which the rule got it. Its timer may have been set for another message. */
 function findRuleEntry(trace: Trace, row: number, message: number, publishedUs: number): number | undefined {
   const { node, kind, about } = trace.row(row);
-  const entryKind = RULE_ENTRIES.get(trace.kinds[kind]!.name);
+  const entryKind = RULE_ENTRIES.get(trace.kinds[kind].name);
   if (entryKind === undefined || about !== message) return undefined;
   for (let earlier = row - 1, first = trace.firstFrom(publishedUs); earlier >= first; earlier--) {
     const entry = trace.row(earlier);
-    if (entry.node === node && entry.about === message && trace.kinds[entry.kind]!.name === entryKind) return earlier;
+    if (entry.node === node && entry.about === message && trace.kinds[entry.kind].name === entryKind) return earlier;
   }
   return undefined;
 }

@@ -40,25 +40,26 @@ export function findMissedDestinations(
       message: messageName(nodes[node].name, record.timestampMs.at(index)),
       node,
       publishedUs: record.publishedUs.at(index),
-      to: missed.filter((one) => isSelected(node, one)),
+      to: missed.filter((destination) => isSelected(node, destination)),
       ...(record.receiverCount(index) > 0 && { isPartial: true }),
     };
   };
   const lost: number[] = [];
   const streaks = new Map<number, { first: number; count: number }>();
   for (let index = 0; index < record.origin.length; index++) {
-    const [node, publishedUs] = [record.origin.at(index), record.publishedUs.at(index)];
+    const node = record.origin.at(index);
+    const publishedUs = record.publishedUs.at(index);
     if (publishedUs < warmupUs) continue;
-    const due = record.destinationsOf(index)?.filter((one) => isSelected(node, one)) ?? [];
+    const due = record.destinationsOf(index)?.filter((destination) => isSelected(node, destination)) ?? [];
     const missed = new Set(record.missedDestinationsOf(index));
-    for (const one of due) if (!missed.has(one)) streaks.delete(one);
-    const to = due.filter((one) => missed.has(one));
+    for (const destination of due) if (!missed.has(destination)) streaks.delete(destination);
+    const to = due.filter((destination) => missed.has(destination));
     const isLost = isSelected(node) ? record.receiverCount(index) < record.expectedOf(index) : to.length > 0;
     if (!isLost || publishedUs > settledUs) continue;
     lost.push(index);
-    for (const one of to) {
-      const { first = index, count = 0 } = streaks.get(one) ?? {};
-      streaks.set(one, { first, count: count + 1 });
+    for (const destination of to) {
+      const { first = index, count = 0 } = streaks.get(destination) ?? {};
+      streaks.set(destination, { first, count: count + 1 });
     }
   }
   const cutOff = [...streaks].flatMap(([node, { first, count }]) =>

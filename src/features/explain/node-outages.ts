@@ -24,7 +24,7 @@ export function describeOutage(
 ): string {
   const then = when.from(fromUs, toUs > world.kernel.nowUs ? undefined : toUs);
   const cause = reason === "empty" ? `its battery was empty${describeMainEnergyUse(world, node)}` : `a ${reason}`;
-  return `${world.spec.nodes[node]!.name} was down ${then}: ${cause}.`;
+  return `${world.spec.nodes[node].name} was down ${then}: ${cause}.`;
 }
 
 /** Describes the outages of these nodes that overlap an interval. */
@@ -44,10 +44,10 @@ export function describeOutagesIn(
 /** Returns the time of the node's last restart with loss of memory up to `atUs`, if any. */
 export function lastColdRestartUs({ power, spec }: World, node: number, atUs: number): number | undefined {
   const keepsMemory = (upUs: number) =>
-    faultsOfKind(spec.faults, "up").some((one) => one.node === node && one.atUs === upUs && one.keepsMemory);
+    faultsOfKind(spec.faults, "up").some((fault) => fault.node === node && fault.atUs === upUs && fault.keepsMemory);
   const spans = power.downSpansOf(node);
   // An outage that only delays the first boot loses nothing.
-  const isColdRestart = ({ fromUs, toUs }: Span) => fromUs > spec.nodes[node]!.bootUs && !keepsMemory(toUs);
+  const isColdRestart = ({ fromUs, toUs }: Span) => fromUs > spec.nodes[node].bootUs && !keepsMemory(toUs);
   return spans.findLast((span) => span.toUs <= atUs && isColdRestart(span))?.toUs;
 }
 
@@ -59,6 +59,6 @@ export function overlaps({ fromUs, toUs }: Outage, beginUs: number, endUs: numbe
 function describeMainEnergyUse(world: World, node: number): string {
   const uses = Object.entries(nodeEnergyByState(world, node)) as [keyof typeof ENERGY_USE_LABELS, number][];
   const total = uses.reduce((sum, [, joules]) => sum + joules, 0);
-  const [use, joules] = uses.reduce((most, one) => (one[1] > most[1] ? one : most));
+  const [use, joules] = uses.reduce((most, use) => (use[1] > most[1] ? use : most));
   return total > 0 ? `; ${Math.round((100 * joules) / total)} % of its energy went into ${ENERGY_USE_LABELS[use]}` : "";
 }

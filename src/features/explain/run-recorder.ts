@@ -86,34 +86,35 @@ export class RunRecorder {
 
   /** Returns callbacks, in time order, that query each node's comparison of an alarm's first sample. */
   probes(alarms: readonly AlarmStart[]): readonly TimedCallback[] {
-    const callbacks = alarms.map((one) => ({
-      atUs: this.measuredUs(one),
-      reached: (world: World) => this.#probe(one, world),
+    const callbacks = alarms.map((alarm) => ({
+      atUs: this.measuredUs(alarm),
+      reached: (world: World) => this.#probe(alarm, world),
     }));
     return callbacks.filter(({ atUs }) => atUs < this.built.world.durationUs).sort((a, b) => a.atUs - b.atUs);
   }
 
   /** Time of an alarm's first sample; a labelled alarm may begin between samples. */
   measuredUs({ node, beginUs }: AlarmStart): number {
-    const sensor = this.built.world.nodes[node]!.sensor!;
+    const sensor = this.built.world.nodes[node].sensor!;
     const first = sensor.countBefore(beginUs);
     return first < sensor.count ? sensor.timeUs(first) : Number.POSITIVE_INFINITY;
   }
 
   /** How an alarm's first sample compared with the node's last value sent, if recorded. */
   comparisonOf({ node, beginUs }: AlarmStart): Comparison | undefined {
-    return this.#comparisons.get(`${node} ${this.#measured[node]!.sensor!.countBefore(beginUs)}`);
+    return this.#comparisons.get(`${node} ${this.#measured[node].sensor!.countBefore(beginUs)}`);
   }
 
   /** Measured and true value at an alarm's start; empty for symbolic sensors. */
   readingsOf({ node, beginUs }: AlarmStart): readonly number[] {
-    const sensor = this.built.world.nodes[node]!.sensor!;
+    const sensor = this.built.world.nodes[node].sensor!;
     const first = sensor.countBefore(beginUs);
     if (isSymbolic(sensor) || first >= sensor.count) return [];
-    const [values, labels] = [new Float64Array(1), new Uint8Array(1)];
-    return [this.#measured[node]!.sensor!, sensor].map((one) => {
-      one.read(first, first + 1, values, labels);
-      return values[0]!;
+    const values = new Float64Array(1);
+    const labels = new Uint8Array(1);
+    return [this.#measured[node].sensor!, sensor].map((series) => {
+      series.read(first, first + 1, values, labels);
+      return values[0];
     });
   }
 
@@ -141,12 +142,12 @@ export class RunRecorder {
     };
     const sinks = receiver === undefined || this.sinks.has(receiver) ? this.sinks : new Set([receiver]);
     const { faults, nodes, movement } = world.spec;
-    const bootUs = (one: number) => nodes[one]!.bootUs;
+    const bootUs = (index: number) => nodes[index].bootUs;
     const { trace, names } = this;
-    const hasRestarted = (one: number, atUs: number) => lastColdRestartUs(world, one, atUs) !== undefined;
+    const hasRestarted = (index: number, atUs: number) => lastColdRestartUs(world, index, atUs) !== undefined;
     const explainHold = (from: number, to: number) => {
       if (this.built.context.hearsAfterSending && to >= 0 && world.medium.sleepsUnasked?.(to))
-        return `${names[to]} is a class A device, which receives only after an uplink${nodes[to]!.sensor ? "" : ", and it has no sensor or traffic of its own"}`;
+        return `${names[to]} is a class A device, which receives only after an uplink${nodes[to].sensor ? "" : ", and it has no sensor or traffic of its own"}`;
       const endUs = world.linkLayer.dutyCycleWaitEndUs?.(from) ?? 0;
       if (endUs < untilUs) return undefined;
       return `${names[from]} had reached its duty-cycle limit, and could send again ${this.timePhrases.at(endUs)}`;
@@ -158,13 +159,14 @@ export class RunRecorder {
   }
 
   #probe({ node, beginUs }: AlarmStart, world: World): void {
-    const sensor = this.#measured[node]!.sensor!;
+    const sensor = this.#measured[node].sensor!;
     const first = sensor.countBefore(beginUs);
     if (!world.ledger.isUp(node)) return;
-    const [values, labels] = [new Float64Array(1), new Uint8Array(1)];
+    const values = new Float64Array(1);
+    const labels = new Uint8Array(1);
     sensor.read(first, first + 1, values, labels);
-    this.#compare(world, node, first, values[0]!, labels[0]!);
-    if (this.built.world.nodes[node]!.sensor!.texts === undefined) return;
+    this.#compare(world, node, first, values[0], labels[0]);
+    if (this.built.world.nodes[node].sensor!.texts === undefined) return;
     // A text may wait for the encoder, and is then compared with one that has been sent meanwhile.
     world.sampling.watcher ??= {
       judged: (at, block, count) => {

@@ -8,8 +8,10 @@ import { BROADCAST } from "./message-journeys.ts";
 
 /** Causes are followed from this long before the window, so that frames under way are attributed. Our choice. */
 export const LEAD_US = 10e6;
-/** Our choices: what fits a terminal's width, and about two screens. */
-export const [MAX_PARTICIPANTS, MAX_STEPS] = [12, 80];
+/** This many lifelines fit a terminal's width. Our choice. */
+export const MAX_PARTICIPANTS = 12;
+/** This many steps fill about two screens. Our choice. */
+export const MAX_STEPS = 80;
 
 export interface SequenceScope {
   readonly title: string;
@@ -44,10 +46,11 @@ export function drawSequence(
   const nodes = [...new Set(nodesOf(all))];
   const kept = all.length > maxSteps || nodes.length > MAX_PARTICIPANTS ? mergeHops(trace, all) : all;
   const ends = new Set(nodesOf(kept.filter(({ to }) => to !== undefined || nodes.length <= MAX_PARTICIPANTS)));
-  const shown = new Set([...new Set([...path, ...ends])].filter((one) => ends.has(one)).slice(0, MAX_PARTICIPANTS));
+  const shown = new Set([...new Set([...path, ...ends])].filter((node) => ends.has(node)).slice(0, MAX_PARTICIPANTS));
   const visible = kept.filter(({ from, to }) => shown.has(from) && shown.has(to ?? from));
   const steps: SequenceStep[] = visible.map(({ row, ...step }) => step);
-  const [gap, excess] = [scope.keepsOnlyEnd ? 0 : maxSteps / 2, steps.length - maxSteps + 1];
+  const gap = scope.keepsOnlyEnd ? 0 : maxSteps / 2;
+  const excess = steps.length - maxSteps + 1;
   if (excess > 1) steps.splice(gap, excess, { atUs: steps[gap].atUs, label: `${excess} steps omitted` });
   const notes = [
     kept.length < all.length && "Hops without loss are merged; link ACKs and polls are shown only if lost.",
@@ -60,7 +63,9 @@ export function drawSequence(
 }
 
 /** Whose traffic a row belongs to. It inherits that from its cause. */
-const [UNCLAIMED, OWN, FOREIGN] = [0, 1, 2];
+const UNCLAIMED = 0;
+const OWN = 1;
+const FOREIGN = 2;
 
 /** Returns the steps in time order, and the nodes that matter most: the source, the sinks, and those between them. */
 function collectSteps(trace: Trace, names: readonly string[], scope: SequenceScope) {
@@ -77,7 +82,8 @@ function collectSteps(trace: Trace, names: readonly string[], scope: SequenceSco
     if (chain.has(row) || (groupOf(row) === "message" && sinks.has(trace.row(row).node) && isWanted(row)))
       chain.add(row).add(trace.causeOf(row));
   const path = new Set([source ?? [], ...sinks].flat().map((node) => names[node]));
-  const [owners, steps] = [new Uint8Array(end - lead), new Map<string, TracedStep>()];
+  const owners = new Uint8Array(end - lead);
+  const steps = new Map<string, TracedStep>();
   const addArrow = (row: number, to: number, outcome?: string) => {
     const { timeUs: atUs, node, a: bytes } = trace.row(row);
     const { text: label = `frame of ${bytes} B`, isRetry } = trace.labelOf(row) ?? {};
@@ -87,7 +93,8 @@ function collectSteps(trace: Trace, names: readonly string[], scope: SequenceSco
   };
   for (let row = lead; row < end; row++) {
     const { timeUs: atUs, node, kind, cause, about } = trace.row(row);
-    const [{ name, group }, from] = [trace.kinds[kind], names[node]];
+    const { name, group } = trace.kinds[kind];
+    const from = names[node];
     let owner = owners[cause - lead] ?? UNCLAIMED;
     const isBatched = owner === OWN && groupOf(cause) === "message";
     if (source === undefined || chain.has(row)) owner = OWN;

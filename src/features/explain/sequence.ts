@@ -4,8 +4,7 @@ import type { Observer } from "../../../sim/observer.ts";
 import { Trace, type TracedMessage } from "../../../sim/trace/trace.ts";
 import { World } from "../../../sim/world.ts";
 import { QuestionError } from "../../run/input-error.ts";
-import type { BuiltScenario } from "../../run/setup/build.ts";
-import { partOf } from "../../run/setup/build.ts";
+import { type BuiltScenario, partOf } from "../../run/setup/build.ts";
 import type { BuiltProtocol } from "../../run/setup/protocol.ts";
 import { runInSlices, SLICES } from "../../run/slices.ts";
 import { messageName } from "../message-name.ts";
@@ -33,12 +32,13 @@ export function* buildSequenceDiagram(
   query: SequenceQuery,
 ): Generator<number, SequenceDiagram | undefined> {
   const { world: spec } = partOf(built, name);
-  const names = spec.nodes.map((one) => one.name);
+  const names = spec.nodes.map((node) => node.name);
   const node = query.node === undefined ? undefined : names.indexOf(query.node);
   if (node === -1) throw new QuestionError(`found no node ${query.node}, expected one such as ${names[0]}.`);
   const message = "message" in query ? query.message : undefined;
   const source = message === undefined ? node : names.indexOf(message.origin);
-  const receivers = message && node !== undefined ? [node] : [...findSinkNodes(built)].filter((one) => one !== source);
+  const receivers =
+    message && node !== undefined ? [node] : [...findSinkNodes(built)].filter((sink) => sink !== source);
   const sinks = new Set(receivers.length > 0 ? receivers : names.keys());
   let { fromUs, untilUs } = "message" in query ? { fromUs: Infinity, untilUs: Infinity } : query;
   let supersededUs = Infinity;

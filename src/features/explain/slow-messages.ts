@@ -68,7 +68,7 @@ export class SlowestMessages implements Observer {
     to?: readonly number[],
   ): void {
     this.record.published(node, ordinal, timestampMs, takenAtUs, atUs, to);
-    const origin = this.#names[node]!;
+    const origin = this.#names[node];
     if (this.#selects(origin, timestampMs))
       this.last = { message: messageName(origin, timestampMs), node, publishedUs: atUs, ...(to && { to }) };
   }
@@ -84,7 +84,7 @@ export class SlowestMessages implements Observer {
     if (this.list.length === MAX_LISTED && this.#compare(timing, this.list.at(-1)!) >= 0) return;
     const message = messageName(origin, timestampMs);
     const added = { message, node: this.#names.indexOf(origin), ...timing };
-    const all = [...this.list.filter((one) => one.message !== message), added];
+    const all = [...this.list.filter((slow) => slow.message !== message), added];
     this.list = all.sort((a, b) => this.#compare(a, b)).slice(0, MAX_LISTED);
   }
 
@@ -97,9 +97,9 @@ export class SlowestMessages implements Observer {
 const formatTime = (us: number) => formatInUnit(us, 3, ["s", "ms"]);
 
 /** "Message node-47:1767225735026, sent after 2 min 15 s, took 138.2 s to gateway." */
-export function describeMessage(one: TimedMessage, names: readonly string[], when: TimePhrases): string {
-  const { message, publishedUs, delivery, to } = one;
-  const missed = to === undefined ? "" : ` to ${formatNameList(to.map((node) => names[node]!))}`;
+export function describeMessage(timed: TimedMessage, names: readonly string[], when: TimePhrases): string {
+  const { message, publishedUs, delivery, to } = timed;
+  const missed = to === undefined ? "" : ` to ${formatNameList(to.map((node) => names[node]))}`;
   const outcome = delivery
     ? `took ${formatTime(delivery.latencyUs)} to ${names[delivery.node]}`
     : `was not delivered${missed}`;
@@ -110,22 +110,28 @@ export function describeMessage(one: TimedMessage, names: readonly string[], whe
  * Asks what became of a message.
  * @param receiver the subscriber to explain; default: the last one reached, or else its first destination or the sink
  */
-export function messageInquiry(built: BuiltScenario, one: TimedMessage, receiver?: number): Inquiry {
-  const { message, node, publishedUs, delivery } = one;
+export function messageInquiry(built: BuiltScenario, timed: TimedMessage, receiver?: number): Inquiry {
+  const { message, node, publishedUs, delivery } = timed;
   const untilUs = Math.min(built.world.durationUs, delivery ? delivery.atUs + 1 : publishedUs + FOLLOWED_US);
   const explain = (recorder: RunRecorder, world: World) => {
     const { trace, names, timePhrases: when } = recorder;
-    const context = recorder.lossContext(world, node, untilUs, receiver ?? (one.to && (delivery?.node ?? one.to[0])));
-    const story = { node, beginUs: publishedUs, message, sentences: [describeMessage(one, names, when)] };
+    const context = recorder.lossContext(
+      world,
+      node,
+      untilUs,
+      receiver ?? (timed.to && (delivery?.node ?? timed.to[0])),
+    );
+    const story = { node, beginUs: publishedUs, message, sentences: [describeMessage(timed, names, when)] };
     if (delivery === undefined) {
-      const isBroker = (at: number) => one.to !== undefined && world.spec.nodes[at].isGateway && !context.sinks.has(at);
+      const isBroker = (at: number) =>
+        timed.to !== undefined && world.spec.nodes[at].isGateway && !context.sinks.has(at);
       const brokers = new Set([...names.keys()].filter(isBroker));
       const journeys = traceJourneys(trace, { ...context, node, fromUs: publishedUs, brokers }).slice(0, 1);
       return { ...story, causes: describeFailures(journeys, context, when) };
     }
     const isIt = ({ origin, timestampMs }: TracedMessage) => messageName(origin, timestampMs) === message;
     const isDelivery = ({ kind, node: at, about }: TraceRow) =>
-      trace.kinds[kind]!.name === NODE_KINDS.delivered && at === delivery.node && isIt(trace.messages[about]!);
+      trace.kinds[kind].name === NODE_KINDS.delivered && at === delivery.node && isIt(trace.messages[about]);
     let row = trace.firstFrom(delivery.atUs);
     while (row < trace.length && !isDelivery(trace.row(row))) row++;
     if (row === trace.length) return { ...story, causes: [] };
@@ -135,7 +141,7 @@ export function messageInquiry(built: BuiltScenario, one: TimedMessage, receiver
     const sinceUs = waits.find(({ kind }) => kind === "event")?.causedUs ?? untilUs;
     const stalls = findStalls(node, publishedUs, context).filter(({ atUs }) => atUs >= sinceUs);
     const losses = Array.from(Map.groupBy(stalls, ({ text }) => text).values(), (same) =>
-      embedCause(`From ${when.text(same[0]!.atUs)}, `, same[0]!, ` (${formatTimes(same.length)}).`),
+      embedCause(`From ${when.text(same[0].atUs)}, `, same[0], ` (${formatTimes(same.length)}).`),
     );
     const times = stages.map(({ durationUs, stage }) => ({ text: `${formatTime(durationUs)}: ${stage}.` }));
     return { ...story, stages, causes: [...times, ...limitSentences(losses, MAX_LISTED, "more links lost frames")] };
@@ -151,11 +157,11 @@ const STAGES = {
 
 /** Adds up the waits of each stage, longest first, and names its nodes in the same order. */
 function sumStages({ trace, names }: RunRecorder, waits: readonly Wait[], unpublishedUs: number) {
-  const nameOf = (row: number) => trace.labelOf(row)?.text ?? `"${trace.kinds[trace.kindOf(row)]!.name}"`;
+  const nameOf = (row: number) => trace.labelOf(row)?.text ?? `"${trace.kinds[trace.kindOf(row)].name}"`;
   const stageOf = ({ kind, row }: Wait) => (kind === "event" ? `waiting for ${nameOf(row)}` : STAGES[kind]);
   const longestFirst = waits.toSorted((a, b) => b.waitedUs - a.waitedUs);
   const stages = Array.from(Map.groupBy(longestFirst, stageOf), ([stage, some]) => ({
-    stage: `${stage}, ${formatTimes(some.length)} at ${formatNameList([...new Set(some.map(({ node }) => names[node]!))])}`,
+    stage: `${stage}, ${formatTimes(some.length)} at ${formatNameList([...new Set(some.map(({ node }) => names[node]))])}`,
     durationUs: some.reduce((sum, { waitedUs }) => sum + waitedUs, 0),
   }));
   if (unpublishedUs > 0) stages.push({ stage: "from the sample to its publication", durationUs: unpublishedUs });

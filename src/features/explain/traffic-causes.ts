@@ -29,9 +29,14 @@ const CAUSE_LABELS: { readonly [event: string]: string } = {
 
 /** Counts the frames in an interval, of one sender or all: readings by origin, empty ones (ACKs, polls), and others by root event. */
 function classifyTraffic({ trace, built }: RunRecorder, fromUs: number, untilUs: number, node?: number) {
-  const kindOf = ({ kind }: TraceRow) => trace.kinds[kind]!.name;
-  const [readings, others, queuedRows] = [new Map<number, number>(), new Map<string, number>(), new Set<number>()];
-  let [frames, empty, retransmissions, forwarded] = [0, 0, 0, 0];
+  const kindOf = ({ kind }: TraceRow) => trace.kinds[kind].name;
+  const readings = new Map<number, number>();
+  const others = new Map<string, number>();
+  const queuedRows = new Set<number>();
+  let frames = 0;
+  let empty = 0;
+  let retransmissions = 0;
+  let forwarded = 0;
   const end = trace.firstFrom(untilUs);
   for (let row = trace.firstFrom(fromUs); row < end; row++) {
     const sent = trace.row(row);
@@ -113,7 +118,7 @@ const MAX_READINGS_SHOWN = 3;
 
 /** Lists a node's readings in an interval; empty if there are too many to explain individually. */
 export function listReadings({ world }: BuiltWorld, node: number, fromUs: number, untilUs: number): AlarmStart[] {
-  const { sensor } = world.nodes[node]!;
+  const { sensor } = world.nodes[node];
   if (sensor === undefined) return [];
   const first = sensor.countBefore(fromUs);
   const count = sensor.countBefore(untilUs) - first;
@@ -128,12 +133,13 @@ export function listReadings({ world }: BuiltWorld, node: number, fromUs: number
 export function describeSendReasons(recorder: RunRecorder, readings: readonly AlarmStart[]): readonly string[] {
   const { built, trace, timePhrases: when } = recorder;
   if (readings.length === 0) return [];
-  const { node, beginUs: fromUs } = readings[0]!;
-  const sensor = built.world.nodes[node]!.sensor!;
+  const { node, beginUs: fromUs } = readings[0];
+  const sensor = built.world.nodes[node].sensor!;
   if (sensor.traffic !== undefined) return [`Its traffic generator made ${formatCountOf(readings.length, "message")}.`];
-  const byOrdinal = new Map(readings.map((one) => [sensor.countBefore(one.beginUs), one]));
+  const byOrdinal = new Map(readings.map((reading) => [sensor.countBefore(reading.beginUs), reading]));
   const sentences: string[] = [];
-  let [uncompared, timed] = [0, 0];
+  let uncompared = 0;
+  let timed = 0;
   for (const { ordinal, isTimed } of findPublications(trace, node, fromUs)) {
     const reading = byOrdinal.get(ordinal);
     const comparison = reading && recorder.comparisonOf(reading);
@@ -168,7 +174,7 @@ function findPublications(trace: Trace, node: number, fromUs: number) {
     if (trace.kindOf(at) !== published || trace.row(at).node !== node) continue;
     let cause = trace.causeOf(at);
     while (cause !== NO_ROW && trace.kindOf(cause) === published) cause = trace.causeOf(cause);
-    const isTimed = cause !== NO_ROW && trace.kinds[trace.kindOf(cause)]!.name === "timer";
+    const isTimed = cause !== NO_ROW && trace.kinds[trace.kindOf(cause)].name === "timer";
     publications.push({ ordinal: trace.row(at).a, isTimed });
   }
   return publications;

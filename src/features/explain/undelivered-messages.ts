@@ -68,14 +68,14 @@ const MAX_OUTCOMES = 4;
 
 /** One sentence for each way in which these messages failed. */
 export function describeFailures(lost: readonly Journey[], context: LossContext, when: TimePhrases): readonly Cause[] {
-  const failures = lost.map((one) => ({
-    sent: `sent ${when.at(one.publishedUs)}`,
-    ...explainDeliveryFailure(one, context),
+  const failures = lost.map((journey) => ({
+    sent: `sent ${when.at(journey.publishedUs)}`,
+    ...explainDeliveryFailure(journey, context),
   }));
   const sentences = Array.from(Map.groupBy(failures, ({ groupKey }) => groupKey).values(), ([first, ...others]) => {
-    const othersText = others.length === 1 ? `the one ${others[0]!.sent}` : `${others.length} others`;
+    const othersText = others.length === 1 ? `the one ${others[0].sent}` : `${others.length} others`;
     const also = others.length === 0 ? "" : ` The same happened to ${othersText}.`;
-    return embedCause(`Its message ${first!.sent} `, first!, `.${also}`);
+    return embedCause(`Its message ${first.sent} `, first, `.${also}`);
   });
   return limitSentences(sentences, MAX_OUTCOMES, "more had other outcomes");
 }
@@ -92,11 +92,11 @@ export function explainDeliveryFailure(journey: Journey, context: LossContext): 
 function describeUnicastEnd(journey: Journey, context: LossContext): Cause | DeliveryFailure {
   const { names, trace, untilUs } = context;
   const later = ` ${formatRoundedDuration(Math.min(trace.stoppedUs ?? untilUs, untilUs) - journey.publishedUs)} later`;
-  const [origin] = [...journey.receptions.keys()];
-  const [node, { hops, atUs }] = [...journey.receptions].reduce((best, one) =>
-    one[1].hops > best[1].hops ? one : best,
+  const [origin] = journey.receptions.keys();
+  const [node, { hops, atUs }] = [...journey.receptions].reduce((best, reception) =>
+    reception[1].hops > best[1].hops ? reception : best,
   );
-  const drop = findDrops(journey, context).find((one) => one.node === node);
+  const drop = findDrops(journey, context).find((drop) => drop.node === node);
   if (drop !== undefined) return embedCause(`ended at ${names[node]}, since `, drop);
   const unwanted = journey.counterEvents.find(({ counter }) => counter === "no-subscriber");
   if (unwanted !== undefined) {
@@ -114,7 +114,7 @@ function describeUnicastEnd(journey: Journey, context: LossContext): Cause | Del
     if (hasDelayFault(context.faults, node, atUs)) return { text: `reached ${names[node]}, where a fault delayed it` };
     if (isWaiting) return { text: `reached ${names[node]}, but got no further${later}`, groupKey: `waiting ${node}` };
     if (context.sinks.has(node) && context.hasLostState(node, atUs))
-      return { text: `reached ${names[node]}, which had been restarted and had lost its state for ${names[origin!]}` };
+      return { text: `reached ${names[node]}, which had been restarted and had lost its state for ${names[origin]}` };
     const stall = explainBrokerStall(node, atUs, context);
     if (stall !== undefined) return embedCause(`waited at ${names[node]}, since `, stall);
     return { text: `reached ${names[node]}; what happened to it there is not known${clockFaultNote(node, context)}` };
@@ -144,7 +144,8 @@ function describeLoss(
     return { ...cause, groupKey: cause.text };
   }
   const way = `on the way from ${names[from]} to ${names[to] ?? "its neighbours"}`;
-  const [firstUs, lastUs] = [outcomes[0]!.atUs, outcomes.at(-1)!.atUs];
+  const firstUs = outcomes[0].atUs;
+  const lastUs = outcomes.at(-1)!.atUs;
   const later = firstUs - publishedUs < MIN_REPORTED_US ? "" : ` ${formatRoundedDuration(firstUs - publishedUs)} later`;
   const within = lastUs - firstUs < MIN_REPORTED_US ? "" : ` within ${formatRoundedDuration(lastUs - firstUs)}`;
   const attemptsText = transmissions > 1 ? `, ${formatTimes(transmissions)}${within}` : "";
@@ -175,13 +176,13 @@ function describeFloodEnd(
   // The medium has the links of time 0.
   if (reached.length === 0 && moved === undefined && nodesInRange(context.medium, from).length === 0)
     return { text: `reached no node: none is in range of ${names[from]}` };
-  const forwarderCount = new Set(floods.map((one) => one.from)).size - 1;
+  const forwarderCount = new Set(floods.map((flood) => flood.from)).size - 1;
   const forwardersText = forwarderCount === 0 ? "none" : forwarderCount.toLocaleString("en");
   const extent =
     reached.length === 0
       ? "reached no node"
-      : `reached ${formatNameList(reached.map((node) => names[node]!))}, of which ${forwardersText} forwarded it`;
-  const lost = floods.flatMap((one) => one.outcomes.map((outcome) => ({ ...outcome, from: one.from })));
+      : `reached ${formatNameList(reached.map((node) => names[node]))}, of which ${forwardersText} forwarded it`;
+  const lost = floods.flatMap((flood) => flood.outcomes.map((outcome) => ({ ...outcome, from: flood.from })));
   const sinkLosses = lost.filter(({ node, kind }) => sinks.has(node) && kind !== "received");
   // Being out of range is a cause only if the flood reached no node.
   const otherLosses = lost.filter(
@@ -227,7 +228,7 @@ function describeOutageInRule({ node, counter, atUs }: CounterEvent, trace: Trac
   if (![...RULE_ENTRIES.values()].includes(counter)) return undefined;
   for (let row = trace.firstFrom(atUs), end = trace.firstFrom(untilUs); row < end; row++) {
     const { node: at, kind, timeUs } = trace.row(row);
-    if (at === node && trace.kinds[kind]!.name === NODE_KINDS.died)
+    if (at === node && trace.kinds[kind].name === NODE_KINDS.died)
       return {
         text: `its ${counter} had not passed it on when the node went down, ${formatRoundedDuration(timeUs - atUs)} later`,
       };
@@ -253,9 +254,9 @@ export function countDroppedReadings(trace: Trace, node: number, fromUs: number,
   const causes: Cause[] = [];
   const end = trace.firstFrom(untilUs);
   for (let row = trace.firstFrom(fromUs); row < end; row++) {
-    if (trace.kinds[trace.kindOf(row)]!.group !== "node" || trace.row(row).node !== node) continue;
+    if (trace.kinds[trace.kindOf(row)].group !== "node" || trace.row(row).node !== node) continue;
     const trigger = trace.causeOf(row);
-    if (trigger === NO_ROW || !SAMPLE_EVENTS.has(trace.kinds[trace.kindOf(trigger)]!.name)) continue;
+    if (trigger === NO_ROW || !SAMPLE_EVENTS.has(trace.kinds[trace.kindOf(trigger)].name)) continue;
     const cause = describeDrop(readCounterEvent(trace, row));
     if (cause !== undefined) causes.push(cause);
   }

@@ -18,14 +18,15 @@ const SHOWN = { faults: 5, states: 9, stateChars: 200, steps: 30 } as const;
 /** Asks for the faults and states at a violation: the states that `check` saw, or else that of its node just afterwards. */
 export function violationInquiry(built: BuiltScenario, finding: Finding): Inquiry {
   const { atUs, sentence } = finding;
-  const [node, { untilUs }] = [finding.node!, finding.window!];
+  const node = finding.node!;
+  const { untilUs } = finding.window!;
   const explain: Inquiry["explain"] = (_, world) => {
     const { name, isGateway } = world.spec.nodes[node];
     const own = () => ({ name, address: node, isGateway, state: copyCheckedState(world.protocolNode(node)!) });
     const states = finding.states ?? (world.ledger.isUp(node) ? [own()] : []);
     const lines = sortByLikeness(states, node)
       .slice(0, SHOWN.states)
-      .map((one) => `State of ${one.name}: ${truncate(formatState(one.state), SHOWN.stateChars)}`);
+      .map((state) => `State of ${state.name}: ${truncate(formatState(state.state), SHOWN.stateChars)}`);
     const rest = states.length > lines.length ? [`--json has the states of all ${states.length} nodes.`] : [];
     const sentences = [sentence, ...describeLatestFaults(built, atUs), ...lines, ...rest];
     return { beginUs: atUs, node, sentences, states };
@@ -42,7 +43,8 @@ export function violationSequence({ world: { nodes } }: BuiltScenario, { node, w
 
 /** Of the faults that had begun, describes those that ended last. */
 function describeLatestFaults({ faults = [], world: { durationUs } }: BuiltScenario, atUs: number): readonly string[] {
-  const endUs = (one: DrawnFault) => (one.for === undefined ? durationUs : parseTimeUs(one.at) + parseTimeUs(one.for));
+  const endUs = (fault: DrawnFault) =>
+    fault.for === undefined ? durationUs : parseTimeUs(fault.at) + parseTimeUs(fault.for);
   const begun = faults.filter(({ at }) => parseTimeUs(at) <= atUs).sort((a, b) => endUs(a) - endUs(b));
   const count = begun.length > SHOWN.faults ? [`These are the last of ${begun.length} faults until then.`] : [];
   return [...describeFaults(begun.slice(-SHOWN.faults), durationUs / US_PER_S), ...count];

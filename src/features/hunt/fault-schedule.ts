@@ -88,15 +88,15 @@ export function drawFaults(dice: Dice, site: FaultSite, isDense: boolean): Drawn
   const faults = Array.from({ length: pick(isDense ? DENSE_FAULT_COUNTS : FAULT_COUNTS) }, () => {
     const kind = pick(kinds);
     const eligible = kind === "added" || kind.startsWith("sensor") ? sensing : [...names.keys()];
-    const one = [pick(sensing)];
+    const victims = [pick(sensing)];
     const drawGroup = () => {
       const most = eligible.filter(() => !oneIn(3));
       // A quorum tolerates faults of single nodes.
-      return pick(isDense ? [one, gateways, most, most, most] : [one, one, one, gateways, most]);
+      return pick(isDense ? [victims, gateways, most, most, most] : [victims, victims, victims, gateways, most]);
     };
     // A fault may strike the nodes of the one before, while that lasts or as they recover from it.
     const group = before && oneIn(3) ? before.nodes : drawGroup();
-    const nodes = group.length > 0 && group.every((node) => eligible.includes(node)) ? group : one;
+    const nodes = group.length > 0 && group.every((node) => eligible.includes(node)) ? group : victims;
     const aloneS = oneIn(8) ? logUpTo(phaseS) - 1 : below(phaseS);
     const atS = Math.min(before && oneIn(2) ? before.atS + below(before.forS + 10) : aloneS, phaseS - 2);
     const maxS = Math.min(phaseS - 1 - atS, kind === "babbling" ? MAX_BABBLING_S : longestS);

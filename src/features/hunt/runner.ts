@@ -43,7 +43,8 @@ export async function runHunt(request: Request, plan: HuntPlan): Promise<HuntRes
   const { runs, timeS, workers, shard, out, onProgress, onFinding } = plan;
   const startMs = performance.now();
   const elapsedS = () => (performance.now() - startMs) / MS_PER_S;
-  const [failed, stopped] = [new AbortController(), new AbortController()];
+  const failed = new AbortController();
+  const stopped = new AbortController();
   const signal = AbortSignal.any([failed.signal, plan.signal ?? []].flat());
   const searching = AbortSignal.any([signal, stopped.signal]);
   const pool = new ThreadPool(() => startThread(WORKER));

@@ -131,14 +131,16 @@ export class SearchSpace {
 /** A user's nodes need not have `snapshot` and `restore`, which shows only when one resumes. This runs none of its handlers for events. */
 function keepsMemory(built: BuiltScenario): boolean {
   const own = findCustomKindUses(built.scenario.settings).find(({ model }) => model.ownKind === "protocol");
-  const [one] = built.protocols;
+  const [protocol] = built.protocols;
   const create = (host: Host) => {
-    one.protocol.restore(host, null);
+    protocol.protocol.restore(host, null);
     throw new Error("The first node has resumed.");
   };
   try {
     if (own !== undefined)
-      Array.from(runProtocol(built, { ...one, protocol: { ...one.protocol, create } }, { omitsFollowedLife: true }));
+      Array.from(
+        runProtocol(built, { ...protocol, protocol: { ...protocol.protocol, create } }, { omitsFollowedLife: true }),
+      );
     return true;
   } catch (error) {
     // Only an error in the definition has its stack.
@@ -164,7 +166,9 @@ function reduceScenario(scenario: Scenario, protocol: string, count: number | un
   const trial: Trial = { ...kept, protocols, ...(claims.length > 0 && { expect: claims }) };
   if (count === undefined) return trial;
   // At the same density, fewer scattered nodes still reach each other.
-  const [{ placement }, { topology }, scale] = [settings.nodes, settings, Math.sqrt(count / settings.nodes.count!)];
+  const { placement } = settings.nodes;
+  const { topology } = settings;
+  const scale = Math.sqrt(count / settings.nodes.count!);
   const side = (lengthM: number) => `${Math.ceil(lengthM * scale)} m`;
   const movementSides = [settings.nodes, ...(settings.nodes.groups ?? [])].flatMap(({ mobility }, at) =>
     (["width", "height"] as const).flatMap((name) => {
@@ -198,7 +202,8 @@ export function withCount(trial: Trial, count: number): Trial {
 /** The trial with swept values; those of other protocols do not apply. `null` leaves a setting out. */
 export function withValues(trial: Trial, parameters: Parameters): Trial {
   const copy = structuredClone(trial);
-  for (const one of readOverrides(cellOverrides(parameters), undefined).overrides)
-    if (one.path[0] !== "protocols" || Object.hasOwn(trial.protocols as object, one.path[1])) applyOverride(copy, one);
+  for (const override of readOverrides(cellOverrides(parameters), undefined).overrides)
+    if (override.path[0] !== "protocols" || Object.hasOwn(trial.protocols as object, override.path[1]))
+      applyOverride(copy, override);
   return copy;
 }

@@ -47,7 +47,7 @@ export function shrinkTrial(
     if (!judged.has(key) && judged.size <= MAX_RUNS && !shouldStop()) judged.set(key, judge(candidate).find(isSame));
     return judged.get(key);
   };
-  const reseeded = (one: Trial): Trial => ({ ...one, seed: `${one.seed}b` });
+  const reseeded = (trial: Trial): Trial => ({ ...trial, seed: `${trial.seed}b` });
   /** Takes the first candidate that fails. One that needs a lucky seed would not survive unrelated changes of the code. */
   const step = (pass: Pass, keepsRobustness: boolean): boolean => {
     for (const candidate of pass(best.trial, best.failure)) {
@@ -62,10 +62,10 @@ export function shrinkTrial(
   };
   const built = space.build(trial);
   // The scenario's own faults may be random or strike a role; from here on each has its nodes and time.
-  if (!faultsOf(trial).every(isExplicit)) step((one) => [withFaults(one, built?.faults ?? [])], false);
+  if (!faultsOf(trial).every(isExplicit)) step((trial) => [withFaults(trial, built?.faults ?? [])], false);
   const prefix = built?.scenario.settings.nodes.prefix ?? "node";
-  const structure: Pass[] = [shorterRun, fewerFaults, (one) => fewerNodes(one, prefix), fewerTargets];
-  const details: Pass[] = [fewerSettings, (one) => earlierValues(one, space.sweep), earlierFaults, weakerFaults];
+  const structure: Pass[] = [shorterRun, fewerFaults, (trial) => fewerNodes(trial, prefix), fewerTargets];
+  const details: Pass[] = [fewerSettings, (trial) => earlierValues(trial, space.sweep), earlierFaults, weakerFaults];
   for (let before: unknown; before !== best; ) {
     before = best;
     for (const pass of [...structure, ...details]) while (step(pass, details.includes(pass)));
@@ -97,7 +97,7 @@ function* changeEachFault(trial: Trial, change: (fault: DrawnFault) => readonly 
 function smaller(value: number, min: number): number[] {
   const whole = Math.ceil(value);
   const shrunk = whole > min ? fc.integer({ min, max: whole }).shrink(whole, undefined).take(2) : [];
-  return [...shrunk].map((one) => one.value);
+  return [...shrunk].map((fault) => fault.value);
 }
 
 /** Ends the run after the failure, or starts the recovery phase as soon as the faults have ended. */
@@ -105,7 +105,7 @@ function* shorterRun(trial: Trial, failure: Failure): Iterable<Trial> {
   const faults = faultsOf(trial);
   if (["expect", "parts"].includes(failure.kind) || trial.duration === undefined || !faults.every(isExplicit)) return;
   const { recovery, ...check } = (trial.check ?? {}) as FreeSettings;
-  const calmS = faults.reduce((last, one) => Math.max(last, seconds(one.at) + seconds(one.for)), 0);
+  const calmS = faults.reduce((last, fault) => Math.max(last, seconds(fault.at) + seconds(fault.for)), 0);
   const endS = needsTime(failure) ? calmS + seconds(recovery) : (failure.atUs ?? 0) / US_PER_S;
   // Whole minutes, with some time to spare, in case a change of the code delays the failure.
   for (const minutes of smaller(seconds(trial.duration) / S_PER_MIN, Math.ceil((endS + 10) / S_PER_MIN)))
@@ -133,10 +133,10 @@ function* fewerNodes(trial: Trial, prefix: string): Iterable<Trial> {
         return number > 0 ? `${prefix}-${Math.max(1, Math.min(number - skipped, fewer))}` : name;
       };
       const renamed = (names: unknown) => (Array.isArray(names) ? [...new Set(names.map(rename))] : names);
-      const moved = faultsOf(trial).map((one) => ({
-        ...one,
-        who: renamed(one.who),
-        ...(Array.isArray(one.from) && { from: renamed(one.from) }),
+      const moved = faultsOf(trial).map((fault) => ({
+        ...fault,
+        who: renamed(fault.who),
+        ...(Array.isArray(fault.from) && { from: renamed(fault.from) }),
       }));
       yield withFaults(withCount(trial, fewer), moved as DrawnFault[]);
     }
@@ -147,7 +147,7 @@ function* earlierFaults(trial: Trial): Iterable<Trial> {
   const faults = faultsOf(trial);
   if (faults.length === 0 || !faults.every(isExplicit)) return;
   const firstS = Math.floor(faults.reduce((first, { at }) => Math.min(first, seconds(at)), Infinity));
-  const shifted = (byS: number) => faults.map((one) => ({ ...one, at: secondsText(seconds(one.at) - byS) }));
+  const shifted = (byS: number) => faults.map((fault) => ({ ...fault, at: secondsText(seconds(fault.at) - byS) }));
   for (const atS of smaller(firstS, 0)) yield withFaults(trial, shifted(firstS - atS));
   yield* changeEachFault(trial, ({ at }) => smaller(seconds(at), firstS).map((atS) => ({ at: secondsText(atS) })));
 }
@@ -168,12 +168,14 @@ function* earlierValues(trial: Trial, { axes, except }: SearchSpace["sweep"]): I
     axis.steps.slice(0, MAX_RUNS).map((_, step) => withValues(trial, parametersAt([axis], [step]))),
   );
   // A trial may have a value in its long form.
-  const expanded = (one: Trial) => {
-    const copy = structuredClone(one);
+  const expanded = (trial: Trial) => {
+    const copy = structuredClone(trial);
     expandScenario(copy);
     return copy;
   };
-  const current = variants.map((all) => all.findIndex((one) => isDeepStrictEqual(expanded(one), expanded(trial))));
+  const current = variants.map((all) =>
+    all.findIndex((candidate) => isDeepStrictEqual(expanded(candidate), expanded(trial))),
+  );
   const isExcluded = compileExclusions(axes, except);
   for (const [axis, all] of variants.entries())
     if (!axes[axis].paths.some((path) => /^(nodes|nodes\.count|duration|faults)$/u.test(path)))
@@ -186,12 +188,13 @@ const KEPT = new Set(["title", "seed", "duration", "faults", "check", "kind", "f
 /** Leaves out settings, so that their defaults apply. */
 function* fewerSettings(trial: Trial, failure: Failure): Iterable<Trial> {
   const expect = (trial.expect ?? []) as readonly string[];
-  if (failure.kind === "expect" && expect.length > 1) yield* expect.map((one) => ({ ...trial, expect: [one] }));
+  if (failure.kind === "expect" && expect.length > 1)
+    yield* expect.map((expectation) => ({ ...trial, expect: [expectation] }));
   // With default timers, a sound protocol may miss the scenario's deadlines too.
   const hasDeadline = needsTime(failure) || failure.kind === "eventually";
   // The default period of a sensor may be far shorter, which would add traffic.
   const needed = (trial.sensor as FreeSettings | undefined)?.every === undefined ? [] : ["sensor", "sensor.every"];
-  for (const path of settingPaths(trial).filter((one) => !needed.includes(one)))
+  for (const path of settingPaths(trial).filter((path) => !needed.includes(path)))
     if (hasDeadline ? /^(tieShuffle|expect)$/u.test(path) : !/^(nodes|protocols(\.[^.]+)?)$/u.test(path))
       yield withValues(trial, { [path]: null });
 }

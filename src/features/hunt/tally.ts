@@ -59,7 +59,8 @@ export class Tally {
   /** @param hazards possible causes of nondeterminism in users' code */
   summarise(protocols: readonly string[], hazards: readonly string[]): Summary {
     const { runs } = this;
-    const [refused, coverage] = [this.#refused, this.#coverage];
+    const refused = this.#refused;
+    const coverage = this.#coverage;
     const zeros = (counts: HuntCoverage["checked"]) => Object.keys(counts).filter((name) => counts[name] === 0);
     const neverTrue = zeros(coverage.sometimes);
     const unjudged = zeros(coverage.checked)
@@ -86,14 +87,14 @@ export class Tally {
       neverDecided,
       untried,
       coverage,
-      warnings: warnings.flatMap((one) => one || []),
+      warnings: warnings.flatMap((warning) => warning || []),
     };
   }
 
   #group(index: number, failure: HuntFailure, isFatal = false): void {
     const isSame = (other: HuntFailure) =>
       other.protocol === failure.protocol && other.kind === failure.kind && other.property === failure.property;
-    const group = this.groups.find((one) => isSame(one.failure));
+    const group = this.groups.find((group) => isSame(group.failure));
     if (group !== undefined) group.count++;
     else if (this.groups.length < MAX_GROUPS) this.groups.push({ index, failure, isFatal, count: 1 });
     if (this.groups.length === MAX_GROUPS) this.stoppedBy ??= "findings";

@@ -21,7 +21,8 @@ export function trialArbitrary(space: SearchSpace, turn?: number, isDense = fals
   const isExcluded = compileExclusions(axes, except);
   return fc.gen().map((generate) => {
     const dice = createDice(generate);
-    const [protocol, size] = [turn ?? dice.below(2 ** 20), dice.pick(SIZES)];
+    const protocol = turn ?? dice.below(2 ** 20);
+    const size = dice.pick(SIZES);
     let setup: Setup | undefined;
     for (let attempts = 0; setup?.site === undefined && attempts < CELL_ATTEMPTS; ) {
       const steps = axes.map((axis) => dice.below(axis.steps.length));

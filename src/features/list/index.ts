@@ -52,7 +52,10 @@ const cataloguesOf = ({ catalogues }: Match) => Object.entries(catalogues) as [C
 function toData(match: Match) {
   const { query } = match;
   return Object.fromEntries(
-    cataloguesOf(match).map(([name, one]) => [name, query ? listMatchingKinds(name, one, query) : listKinds(one)]),
+    cataloguesOf(match).map(([name, catalogue]) => [
+      name,
+      query ? listMatchingKinds(name, catalogue, query) : listKinds(catalogue),
+    ]),
   );
 }
 
@@ -64,8 +67,8 @@ function toSections(match: Match, width: number): readonly Section[] {
   // The summaries of units are their whole content.
   if (isCatalogue && Object.keys(catalogue).length > 1 && first !== "units")
     return [overviewSection(first, catalogue, width), more("Settings and sources: resonance list NAME")];
-  const sections = catalogues.flatMap(([name, one]) =>
-    (query ? matchSections(name, one, query, width) : kindSections(one, width, true)).map((section) =>
+  const sections = catalogues.flatMap(([name, catalogue]) =>
+    (query ? matchSections(name, catalogue, query, width) : kindSections(catalogue, width, true)).map((section) =>
       (query || catalogues.length > 1) && section.title !== name
         ? { ...section, title: `${section.title} (${name})` }
         : section,
@@ -94,6 +97,6 @@ async function lookUpModule(file: string): Promise<ListLookup> {
   const { requireModule } = await import("../../platform/node/user-modules/require-module.ts");
   const { name, model } = requireModule(file);
   const { ownKind, ...entry } = model;
-  const catalogue = catalogueNames.find((one) => SINGULARS[one] === ownKind) ?? ownKind;
+  const catalogue = catalogueNames.find((name) => SINGULARS[name] === ownKind) ?? ownKind;
   return { ok: true, catalogues: { [catalogue]: { [name]: entry } } };
 }

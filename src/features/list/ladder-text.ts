@@ -21,7 +21,9 @@ export function formatLadder(ladder: Ladder): string | undefined {
     presets === undefined ? `${formatValues([start ?? ""])}${isScaled ? "" : scale}` : `preset ${Number(start) + 1}`;
   const conditions = [
     ...Object.entries(site).map(([trait, is]) => (is ? trait : `not ${trait}`)),
-    ...Object.entries(when).map(([path, one]) => `${path} is ${one === null ? "left out" : [one].flat().join(" or ")}`),
+    ...Object.entries(when).map(
+      ([path, required]) => `${path} is ${required === null ? "left out" : [required].flat().join(" or ")}`,
+    ),
   ];
   return [
     conditions.length === 0 ? "" : `if ${conditions.join(" and ")}: `,
@@ -40,7 +42,7 @@ const MAX_LISTED = 8;
 
 function formatValues(values: readonly LadderValue[]): string {
   if (values.length > MAX_LISTED) return `${values[0]} to ${values.at(-1)}`;
-  return values.map((one) => (typeof one === "number" ? Number(one.toPrecision(6)) : one)).join(", ");
+  return values.map((value) => (typeof value === "number" ? Number(value.toPrecision(6)) : value)).join(", ");
 }
 
 function formatPreset(preset: { readonly [path: string]: LadderValue }): string {

@@ -116,7 +116,7 @@ const firstSentence = (text: string): string => text.split(/(?<!\bal)\.(?: (?=[A
 
 /** Aligns names, each with as many words of its text's first sentence as fit. A name is never cut, and a long one moves only its own text. */
 function itemLines(items: readonly (readonly [name: string, text: string])[], width: number): readonly string[] {
-  const column = Math.max(0, ...items.map(([name]) => displayWidth(name)).filter((one) => one < width / 2));
+  const column = Math.max(0, ...items.map(([name]) => displayWidth(name)).filter((nameWidth) => nameWidth < width / 2));
   return items.map(([name, text]) => {
     const line = `${padEnd(name, column)}  ${firstSentence(text)}`;
     const cut = truncate(line, Math.max(width, displayWidth(name) + 2));
@@ -179,7 +179,7 @@ function sentence(doc: string): string {
 /** One line per figure, flattening one level of nesting. */
 function figureLines(name: string, value: unknown): readonly string[] {
   if (typeof value !== "object" || value === null || Array.isArray(value)) return [`${name} = ${formatValue(value)}`];
-  return Object.entries(value).map(([key, one]) => `${name}.${key} = ${formatValue(one)}`);
+  return Object.entries(value).map(([key, member]) => `${name}.${key} = ${formatValue(member)}`);
 }
 
 /** A value in scenario-file syntax. */

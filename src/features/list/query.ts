@@ -32,36 +32,45 @@ export type ListLookup =
  * @param rowsOf the settings that a word can name
  */
 export function lookUp(word: string, rowsOf: ListQuery["rowsOf"] = settingRows): ListLookup {
-  const name = catalogueNames.find((one) => one === word || SINGULARS[one] === word);
+  const name = catalogueNames.find((name) => name === word || SINGULARS[name] === word);
   if (name !== undefined) return { ok: true, catalogues: { [name]: CATALOGUES[name] }, isCatalogue: true };
-  const all = catalogueNames.map((one) => [one, CATALOGUES[one]] as const);
+  const all = catalogueNames.map((name) => [name, CATALOGUES[name]] as const);
   const withKind = all.filter(([, catalogue]) => Object.hasOwn(catalogue, word));
-  const entries = withKind.map(([one, catalogue]) => [one, withSharedSettings(one, catalogue, word)]);
+  const entries = withKind.map(([catalogueName, catalogue]) => [
+    catalogueName,
+    withSharedSettings(catalogueName, catalogue, word),
+  ]);
   if (entries.length > 0) return { ok: true, catalogues: Object.fromEntries(entries) };
-  const isNamed: ListQuery["matchesSetting"] = (one, kind, row) =>
-    isNamedBy(word, row, pathPrefixes(one, kind)) || row.choices?.some((choice) => choice.name === word) === true;
-  const isSetting = all.some(([one, catalogue]) =>
+  const isNamed: ListQuery["matchesSetting"] = (catalogueName, kind, row) =>
+    isNamedBy(word, row, pathPrefixes(catalogueName, kind)) ||
+    row.choices?.some((choice) => choice.name === word) === true;
+  const isSetting = all.some(([catalogueName, catalogue]) =>
     Object.entries(catalogue).some(([kind, { parameters = {} }]) =>
-      rowsOf(parameters).some((row) => isNamedBy(word, row, pathPrefixes(one, kind))),
+      rowsOf(parameters).some((row) => isNamedBy(word, row, pathPrefixes(catalogueName, kind))),
     ),
   );
-  const asksForDetails: ListQuery["asksForDetails"] = (one, kind, { path }) =>
-    word === `${one}.${kind}` || pathPrefixes(one, kind).some((owner) => `.${owner}.${path}`.endsWith(`.${word}`));
+  const asksForDetails: ListQuery["asksForDetails"] = (catalogueName, kind, { path }) =>
+    word === `${catalogueName}.${kind}` ||
+    pathPrefixes(catalogueName, kind).some((owner) => `.${owner}.${path}`.endsWith(`.${word}`));
   const query: ListQuery = isSetting
     ? { matchesSetting: isNamed, asksForDetails, rowsOf, matchesText: () => false }
     : searchFor(word);
-  const matches = all.flatMap(([one, catalogue]) => {
+  const matches = all.flatMap(([catalogueName, catalogue]) => {
     const kinds = Object.entries(catalogue).filter(
       ([kind, entry]) =>
         query.matchesText(kind, entry.summary) ||
-        query.rowsOf(entry.parameters ?? {}).some((row) => query.matchesSetting(one, kind, row)),
+        query.rowsOf(entry.parameters ?? {}).some((row) => query.matchesSetting(catalogueName, kind, row)),
     );
-    return kinds.length === 0 ? [] : [[one, Object.fromEntries(kinds)] as const];
+    return kinds.length === 0 ? [] : [[catalogueName, Object.fromEntries(kinds)] as const];
   });
   if (matches.length > 0) return { ok: true, catalogues: Object.fromEntries(matches), query };
-  const names = [...catalogueNames, ...Object.values(SINGULARS), ...all.flatMap(([, one]) => Object.keys(one))];
+  const names = [
+    ...catalogueNames,
+    ...Object.values(SINGULARS),
+    ...all.flatMap(([, catalogue]) => Object.keys(catalogue)),
+  ];
   const settings = all
-    .flatMap(([, one]) => Object.values(one))
+    .flatMap(([, catalogue]) => Object.values(catalogue))
     .flatMap(({ parameters = {} }) => rowsOf(parameters).flatMap(({ path }) => path.split(".")));
   return { ok: false, hint: didYouMean(word, [...new Set([...names, ...settings])]) };
 }
@@ -85,7 +94,7 @@ function searchFor(word: string): ListQuery {
 /** A kind together with its catalogue's shared settings, if listed separately. */
 function withSharedSettings(name: CatalogueName, all: Catalogue, kind: string): Catalogue {
   const commonKey = `every ${SINGULARS[name]}`;
-  return { [kind]: all[kind]!, ...(Object.hasOwn(all, commonKey) && { [commonKey]: all[commonKey]! }) };
+  return { [kind]: all[kind], ...(Object.hasOwn(all, commonKey) && { [commonKey]: all[commonKey] }) };
 }
 
 /** Possible prefixes of a setting's path: its section, singular or plural, and its protocol. */

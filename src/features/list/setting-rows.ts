@@ -52,7 +52,9 @@ export function settingRows(parameters: Parameters, prefix = "", where?: string)
     if (parameter.type !== "variant") return [row];
     return [
       row,
-      ...kindsOf(parameter).flatMap(([kind, one]) => settingRows(one.parameters, `${path}.`, `${path}.kind = ${kind}`)),
+      ...kindsOf(parameter).flatMap(([kind, entry]) =>
+        settingRows(entry.parameters, `${path}.`, `${path}.kind = ${kind}`),
+      ),
     ];
   });
 }

@@ -29,7 +29,7 @@ export function summariseMessageSensor(scenario: Scenario, text: FileTexts): Mes
   const { nodeNames = [""], durationUs = 0, ...built } = buildSensor(sensor, text);
   const series = nodeNames.map((name) => built.series(name, 0, streamKey("", "sensor"), 0, durationUs));
   const value = new Float64Array(1);
-  series[0]!.read(0, 1, value, new Uint8Array(1));
+  series[0].read(0, 1, value, new Uint8Array(1));
   const eventCounts = series.map(({ count, subjects }) =>
     subjects === undefined ? undefined : Array.from({ length: count }, (_, k) => subjects.at(k)).filter(Boolean).length,
   );
@@ -38,8 +38,8 @@ export function summariseMessageSensor(scenario: Scenario, text: FileTexts): Mes
     rows: series.reduce((sum, { count }) => sum + count, 0),
     nodes: nodeNames.length,
     texts: built.texts?.texts.length ?? null,
-    aboutEvents: eventCounts[0] === undefined ? null : eventCounts.reduce<number>((sum, one) => sum + one!, 0),
-    first: formatSampleValue(built, value[0]!),
+    aboutEvents: eventCounts[0] === undefined ? null : eventCounts.reduce<number>((sum, count) => sum + count!, 0),
+    first: formatSampleValue(built, value[0]),
   };
 }
 

@@ -40,9 +40,9 @@ export function summariseSignalSensor({ settings: { sensor } }: Scenario, text: 
     windows,
     groups: new Set(recordings.map(({ group }) => group)).size,
     heldOutGroups: [...new Set(heldOut.map(({ group }) => group))],
-    heldOutWindows: heldOut.reduce((sum, one) => sum + one.count, 0),
-    states: states.map((name, state) => ({ name, windows: counts[state + 1]! })),
-    unlabelledWindows: counts[0]!,
+    heldOutWindows: heldOut.reduce((sum, recording) => sum + recording.count, 0),
+    states: states.map((name, state) => ({ name, windows: counts[state + 1] })),
+    unlabelledWindows: counts[0],
     timeColumns,
   };
 }
@@ -51,7 +51,7 @@ export function summariseSignalSensor({ settings: { sensor } }: Scenario, text: 
 export function formatSignalSummary(summary: SignalSummary): string {
   const { file, channels, samplesPerWindow, windows, groups, heldOutGroups, heldOutWindows, unlabelledWindows } =
     summary;
-  const states = shortList(summary.states.map((one) => `${one.name} ${count(one.windows)}`));
+  const states = shortList(summary.states.map((state) => `${state.name} ${count(state.windows)}`));
   const shape = `${formatCountWithNoun(samplesPerWindow, "sample")} × ${formatCountWithNoun(channels.length, "channel")}`;
   const unlabelled = unlabelledWindows === 0 ? "" : `; ${count(unlabelledWindows)} unlabelled`;
   return printable(

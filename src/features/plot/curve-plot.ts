@@ -68,9 +68,11 @@ export function buildCurvePlot(study: Study, metric: string, by: string, facets:
   );
   const panelAxes = facets.length > 0 ? facetAxes : shared;
   const lineAxes = varied.filter((axis) => !panelAxes.includes(axis));
-  const [names, settingNames, method] = [new ArmNames(study), new SettingNames(study), intervalMethod(study)];
+  const names = new ArmNames(study);
+  const settingNames = new SettingNames(study);
+  const method = intervalMethod(study);
   const followedPaths = ({ axis, path }: CurveSetting) =>
-    axis.paths.filter((one) => one === path || ownerOf(one) === undefined);
+    axis.paths.filter((axisPath) => axisPath === path || ownerOf(axisPath) === undefined);
   const settingText = (setting: CurveSetting) =>
     followedPaths(setting)
       .map((path) => settingNames.name(path))
@@ -79,9 +81,11 @@ export function buildCurvePlot(study: Study, metric: string, by: string, facets:
     const line = names.label({ protocol, settings: pickParameters(fixed, lineAxes) });
     const own = Object.entries(pickParameters(fixed, panelAxes));
     // A protocol that does not read a panel's parameter appears in each of its panels.
-    const panels = axisCombinations(panelAxes).filter((one) => own.every(([path, value]) => one[path] === value));
+    const panels = axisCombinations(panelAxes).filter((parameters) =>
+      own.every(([path, value]) => parameters[path] === value),
+    );
     return points.flatMap(({ arm }, order) => {
-      const [x, y] = [by, metric].map((one) => estimateMetric(arm, one, method));
+      const [x, y] = [by, metric].map((path) => estimateMetric(arm, path, method));
       const text =
         setting === undefined
           ? ""
@@ -174,7 +178,7 @@ export function curveFigure(plot: CurvePlot, ineligibleIds: ReadonlySet<string> 
     marks.length < points.length && "Infinite and undefined values are not drawn.",
     unreachedNote(
       points.flatMap(({ line, setting, x, y }) =>
-        [x, y].map((one) => ({ line: [line, setting].filter(Boolean).join(", "), ...unreachedRemark(one) })),
+        [x, y].map((estimate) => ({ line: [line, setting].filter(Boolean).join(", "), ...unreachedRemark(estimate) })),
       ),
     ),
   ];

@@ -18,7 +18,7 @@ export type FigureFormat = keyof typeof EXTENSIONS;
  * @throws {PlotError} with the names that exist, if none has
  */
 export function pickPicture(pictures: readonly Picture[], name: string): Picture {
-  const find = (wanted: string) => pictures.find((one) => one.name === wanted);
+  const find = (wanted: string) => pictures.find((picture) => picture.name === wanted);
   const picture = find(name) ?? find(EXAMPLE_PREFIX + name);
   if (picture !== undefined) return picture;
   const shortName = ({ name }: Picture) => {

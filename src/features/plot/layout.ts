@@ -38,11 +38,11 @@ export function chooseLayout(axes: readonly SweptAxis[], { metric, by, facets }:
   const freeAxes = axes.filter((axis) => !facetAxes.includes(axis));
   const axis =
     by === undefined
-      ? (freeAxes.find((one) => numericSteps(one, one.paths[0]) !== undefined) ?? freeAxes.at(0))
+      ? (freeAxes.find((axis) => numericSteps(axis, axis.paths[0]) !== undefined) ?? freeAxes.at(0))
       : findAxis(axes, "--by", by);
   if (axis !== undefined && facetAxes.includes(axis))
     throw new PlotError(`${by} cannot be both on the x axis and in panels: give --facet another parameter.`);
-  const rest = freeAxes.filter((one) => one !== axis);
+  const rest = freeAxes.filter((freeAxis) => freeAxis !== axis);
   const x = axis && { axis, path: by ?? axis.paths[0] };
   return facets.length === 0 ? { x, panels: rest, lines: [] } : { x, panels: facetAxes, lines: rest };
 }
@@ -110,7 +110,7 @@ function findAxis(axes: readonly SweptAxis[], flag: string, path: string): Swept
   const axis = axes.find(({ paths }) => paths.includes(path));
   if (axis !== undefined) return axis;
   const sweptPaths = axes.flatMap(({ paths }) => paths);
-  const suffixMatch = sweptPaths.find((one) => one.endsWith(`.${path}`));
+  const suffixMatch = sweptPaths.find((swept) => swept.endsWith(`.${path}`));
   const takesMetric = flag === "--by";
   const hint =
     didYouMean(suffixMatch ?? path, takesMetric ? [...sweptPaths, "node", "hops"] : sweptPaths) ??

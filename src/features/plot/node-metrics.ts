@@ -46,7 +46,7 @@ export function resolveNodeMetrics(metric: string | undefined, by: string): read
   if (metric === undefined) return MAIN_METRICS;
   const path = resolveMetric(metric);
   if (NODE_METRICS.has(path)) return [path];
-  const labels = [...NODE_METRICS.keys()].map((one) => describeMetric(one).label).join(", ");
+  const labels = [...NODE_METRICS.keys()].map((path) => describeMetric(path).label).join(", ");
   throw new PlotError(`--by ${by} reads the table of nodes, which lacks ${metric}: choose one of ${labels}.`);
 }
 

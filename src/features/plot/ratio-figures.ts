@@ -27,7 +27,8 @@ export function ratioFigures(decision: Decision): { readonly [name: string]: Top
   const { study } = decision;
   const [x, y, ...rest] = listedFactors(study).filter(({ steps }) => steps.length > 1);
   if (x === undefined) return {};
-  const [names, settingNames] = [new ArmNames(study), new SettingNames(study)];
+  const names = new ArmNames(study);
+  const settingNames = new SettingNames(study);
   const { primary, method } = compareStudy(study);
   const pairs = listedDecisions(decision).flatMap((group) => {
     const { factors: circumstances, entries, rule } = group;
@@ -51,7 +52,8 @@ export function ratioFigures(decision: Decision): { readonly [name: string]: Top
     const place = { x: settingNames.step(x, factors), y: y && settingNames.step(y, factors) };
     const others = rivals.filter((rival) => rival !== subject && rival !== baseline && entryOf(rival) !== undefined);
     return [baseline, ...others].flatMap((rival) => {
-      const [own, other] = [entryOf(subject)!, entryOf(rival)!];
+      const own = entryOf(subject)!;
+      const other = entryOf(rival)!;
       const measured = rival === baseline ? toBaseline : estimateRatio(own.quoted, other.quoted, primary, method);
       const { ratio, objection } = findGain(study, [own, other], measured);
       isAnyWithheld ||= objection !== undefined;

@@ -38,7 +38,9 @@ interface Drawn {
 }
 
 export function compareWithCurves(study: Study): ReferenceComparison {
-  const [tables, headline, warnings]: [Table[], string[], string[]] = [[], [], []];
+  const tables: Table[] = [];
+  const headline: string[] = [];
+  const warnings: string[] = [];
   const figures: { [name: string]: TopLevelSpec } = {};
   for (const curves of curvesByAxes(study)) {
     try {
@@ -132,7 +134,8 @@ function ringedFigure(plot: CurvePlot, chosen: readonly Arm[]): CurveFigure {
 /** The cumulative distribution of a metric whose parts are `below10`, `below20` and so on, with a line for each arm. */
 function drawDistribution(study: Study, curves: readonly ReferenceCurve[]): Drawn {
   const [{ metric }] = curves;
-  const [parts, names] = [metricParts(metric), new ArmNames(study)];
+  const parts = metricParts(metric);
+  const names = new ArmNames(study);
   const y = { ...columnFor(parts[0], []), title: `messages with less ${metric}` };
   const points = study.arms.map((arm) => ({
     arm,
@@ -159,7 +162,8 @@ function drawDistribution(study: Study, curves: readonly ReferenceCurve[]): Draw
 export function curveAt({ points }: Pick<ReferenceCurve, "points">, x: number): number | undefined {
   const next = points.findIndex(([at]) => at >= x);
   if (next <= 0) return points[next]?.[0] === x ? points[0][1] : undefined;
-  const [[x0, y0], [x1, y1]] = [points[next - 1], points[next]];
+  const [x0, y0] = points[next - 1];
+  const [x1, y1] = points[next];
   return y0 + ((y1 - y0) * (x - x0)) / (x1 - x0);
 }
 

@@ -13,7 +13,8 @@ import { lineColours } from "./plot.ts";
 import { markField, marksKey } from "./point-marks.ts";
 
 /** More lines or panels cannot be told apart. Our choice. */
-const [LINES_MAX, PANELS_MAX] = [12, 8];
+const LINES_MAX = 12;
+const PANELS_MAX = 8;
 /** A label's size as a share of the axes. */
 const LABEL_SIZE = { x: 0.12, mean: 0.08 };
 
@@ -29,7 +30,7 @@ export function savingFigure(decision: Decision): CurveFigure | undefined {
       : [MESSAGES_SAVED, "messages saved (%)"];
   const points = listGrid(decision, compareStudy(study)).flatMap(({ factors, rows }) =>
     rows.flatMap(({ arm, settings }) => {
-      const [missed, share] = [MISSED_ALARMS, metric].map((one) => estimateMetric(arm, one, "none")?.mean);
+      const [missed, share] = [MISSED_ALARMS, metric].map((path) => estimateMetric(arm, path, "none")?.mean);
       if (missed === undefined || share === undefined) return [];
       const path = filterPathOf(arm);
       return {
@@ -41,7 +42,7 @@ export function savingFigure(decision: Decision): CurveFigure | undefined {
       };
     }),
   );
-  const [lines, panels] = (["line", "panel"] as const).map((key) => [...new Set(points.map((one) => one[key]))]);
+  const [lines, panels] = (["line", "panel"] as const).map((key) => [...new Set(points.map((point) => point[key]))]);
   if (points.length === 0 || lines.length > LINES_MAX || panels.length > PANELS_MAX) return undefined;
   const marks = [...Map.groupBy(points, ({ panel, line }) => `${panel}\n${line}`).values()].flatMap((curve) =>
     curve.sort((a, b) => Number(a.label) - Number(b.label)).map((point, order) => ({ ...point, order })),
@@ -63,7 +64,7 @@ export function savingFigure(decision: Decision): CurveFigure | undefined {
 /** Gives neighbours on a curve one label, "0.2–0.3", and drops other labels that would overlap. */
 function mergeLabels(marks: readonly CurveMark[]): readonly CurveMark[] {
   const [width, height] = (["x", "mean"] as const).map(
-    (axis) => LABEL_SIZE[axis] * Math.max(...marks.map((one) => one[axis])),
+    (axis) => LABEL_SIZE[axis] * Math.max(...marks.map((mark) => mark[axis])),
   );
   const labels = new Map<CurveMark, string>();
   for (const mark of marks.filter(({ label }) => label)) {

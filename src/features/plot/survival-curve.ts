@@ -50,12 +50,12 @@ export function estimateSurvival(records: readonly LossRecord[], method: Interva
   const losses = records.map(listLosses);
   const times = [...new Set(losses.flat().map(({ days }) => days))].sort((a, b) => a - b);
   const censored = records.filter((_, seed) => !losses[seed].some(({ percent }) => percent === 100));
-  const endDays = censored.length === 0 ? times.at(-1)! : Math.min(...censored.map((one) => one.observedDays));
+  const endDays = censored.length === 0 ? times.at(-1)! : Math.min(...censored.map((record) => record.observedDays));
   const steps = times.filter((days) => days < endDays);
   const stride = Math.ceil(steps.length / STEPS_MAX);
   return [...new Set([0, ...steps.filter((_, i) => i % stride === 0), endDays])].map((days) => {
     const left = losses.map(
-      (own) => (100 - own.reduce((most, one) => (one.days <= days ? Math.max(most, one.percent) : most), 0)) / 100,
+      (own) => (100 - own.reduce((most, loss) => (loss.days <= days ? Math.max(most, loss.percent) : most), 0)) / 100,
     );
     const { interval, ...estimate } = meanEstimate(left, method)!;
     const bounded = interval && { interval: { low: Math.max(0, interval.low), high: Math.min(1, interval.high) } };

@@ -52,7 +52,7 @@ function ordinaryDays({ study }: Decision, arm: Arm): number {
   const { duration } = arm.circumstances;
   const days = duration === undefined ? study.durationS / S_PER_DAY : toCommonUnit(["1 d", duration])?.values[1];
   const losses = completedRuns(arm).flatMap((run) => listLosses({ lostByDays: run.deadByDays }));
-  return losses.reduce((latest, one) => Math.max(latest, one.days), days ?? 0);
+  return losses.reduce((latest, loss) => Math.max(latest, loss.days), days ?? 0);
 }
 
 /**
@@ -148,10 +148,10 @@ export function survivalFigure(plot: SurvivalPlot): SurvivalFigure {
   // A line has one entry in the key, so it gets only the marks that it has in all panels.
   const byLine = Map.groupBy(plot.curves, ({ line }) => line);
   const curves = plot.curves.map(({ mark = "", ...curve }) => {
-    const shared = byLine.get(curve.line)!.every((one) => one.mark === mark) ? mark : "";
+    const shared = byLine.get(curve.line)!.every((curve) => curve.mark === mark) ? mark : "";
     return { ...curve, mark: shared, line: `${curve.line} ${shared}`.trimEnd() };
   });
-  const [panels, lines] = (["panel", "line"] as const).map((key) => [...new Set(curves.map((one) => one[key]))]);
+  const [panels, lines] = (["panel", "line"] as const).map((key) => [...new Set(curves.map((curve) => curve[key]))]);
   checkFigureSize({ panels, lines }, "--facet");
   const marks = curves.flatMap(({ panel, line, points }) =>
     points.map(({ days, estimate: { mean, interval } }) => ({
@@ -188,7 +188,7 @@ export function survivalPageFigure(decision: Decision): TopLevelSpec | undefined
   const drawn = { ...decision, groups };
   if (!quotedRuns(drawn).some(hasLoss)) return undefined;
   const figure = survivalFigure(buildSurvivalPlot(drawn));
-  const [shown, all] = [drawn, decision].map((one) => one.groups.flatMap(({ entries }) => entries).length);
+  const [shown, all] = [drawn, decision].map((decision) => decision.groups.flatMap(({ entries }) => entries).length);
   const rest = shown < all ? ` ${shown} of the table's ${all} rows are drawn; --metric alive --by time has all.` : "";
   return survivalSpec({ ...figure, note: figure.note + rest, isWide: true });
 }

@@ -27,18 +27,18 @@ export function reportInvariants(
     violations.length === 0
       ? []
       : [
-          ...violations.map((one) => formatViolation(name, one)),
+          ...violations.map((violation) => formatViolation(name, violation)),
           ...debugCommands(name, violations[0], request, isResumed),
         ],
   );
   const counts = Object.entries(protocols).flatMap(([name, { properties }]) => {
     if (properties === undefined) return [];
     const all = Object.values(properties);
-    const parts = VERDICTS.map((verdict) => `${all.filter((one) => one === verdict).length} ${verdict}`);
+    const parts = VERDICTS.map((verdict) => `${all.filter((given) => given === verdict).length} ${verdict}`);
     return [`Properties of ${name}: ${parts.join(", ")}.`];
   });
   if (sentences.length > 0) return { notes: counts, failure: sentences };
-  const judged = checkedInvariants({ unchecked: Object.values(protocols).flatMap((one) => one.unchecked ?? []) });
+  const judged = checkedInvariants({ unchecked: Object.values(protocols).flatMap((result) => result.unchecked ?? []) });
   return { notes: [`Checked: ${judged.map((name) => INVARIANTS[name]).join("; ")}. ${NOT_CHECKED}`, ...counts] };
 }
 

@@ -17,9 +17,10 @@ import { findCustomKindUses } from "../../scenario/custom-modules.ts";
 import { neuralEncoders } from "../../scenario/trained-encoders.ts";
 import { contentKey } from "../../study/store/cache-keys.ts";
 import type { OnStage } from "../command-result.ts";
-import type { OpenedRun, RunPart } from "../simulation/index.ts";
 import {
   buildingStage,
+  type OpenedRun,
+  type RunPart,
   reportWarnings,
   type SimulationOptions,
   type SimulationOutput,

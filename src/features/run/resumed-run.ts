@@ -15,8 +15,7 @@ import { CHECKPOINT_FILE, SCENARIO_FILE } from "../../run/store/result-folder.ts
 import { sha256Hex } from "../../run/store/sha256.ts";
 import { StoreError } from "../../run/store/store-error.ts";
 import { VERSION } from "../../run/version.ts";
-import type { CodeSource } from "../simulation/index.ts";
-import { type OpenedRun, openPart, openRun } from "../simulation/index.ts";
+import { type CodeSource, type OpenedRun, openPart, openRun } from "../simulation/index.ts";
 
 type ResumedRun = OpenedRun & { readonly checkpoint: Checkpoint };
 

@@ -2,8 +2,7 @@
 
 import { resolve } from "node:path";
 import { stringify } from "yaml";
-import type { Request } from "../../platform/node/command.ts";
-import { formatCommand } from "../../platform/node/command.ts";
+import { formatCommand, type Request } from "../../platform/node/command.ts";
 import { displayPath, withDisplayPaths } from "../../platform/node/display-path.ts";
 import { copyInputs, type InputCopies } from "../../platform/node/input-copies.ts";
 import { checkpointDocument } from "../../run/checkpoint/checkpoint.ts";
@@ -15,8 +14,13 @@ import { VERSION } from "../../run/version.ts";
 import { withFilePaths } from "../../scenario/file-references.ts";
 import { formatSettingPath } from "../../scenario/problem.ts";
 import { type Conclusion, concludeRun } from "../../study/conclusion/index.ts";
-import type { OpenedRun, SavedState, SimulationOutput } from "../simulation/index.ts";
-import { runFileTexts, runInputFiles } from "../simulation/index.ts";
+import {
+  type OpenedRun,
+  runFileTexts,
+  runInputFiles,
+  type SavedState,
+  type SimulationOutput,
+} from "../simulation/index.ts";
 
 /**
  * The checkpoint document for the requested instant, or else for the one resumed from, since a fork is repeated from there. `undefined` if
@@ -44,8 +48,8 @@ function buildCheckpoint(run: OpenedRun, { copyOf }: InputCopies, saved: SavedSt
 /** The run's request without machine-specific paths. */
 function displayRequest(run: OpenedRun): Request {
   const { file, seed, set } = run.invocation.request;
-  const absolute = runInputFiles(run).map((one) => one.absolute);
-  return { file: displayPath(file), seed, set: set.map((one) => withDisplayPaths(one, absolute)) };
+  const absolute = runInputFiles(run).map((file) => file.absolute);
+  return { file: displayPath(file), seed, set: set.map((assignment) => withDisplayPaths(assignment, absolute)) };
 }
 
 /** The command that made a run, and the one that repeats it from its folder. */

@@ -70,7 +70,8 @@ export function* simulation(run: OpenedRun, options: SimulationOptions = {}): Ge
     marks.push({ atUs: saveAtUs, reached });
   }
   const onBuilt = (built: BuiltScenario) => {
-    const [needs, machineBytes] = [estimateMemory(built), machineMemoryBytes()];
+    const needs = estimateMemory(built);
+    const machineBytes = machineMemoryBytes();
     checkMemory(needs, machineBytes);
     onMemoryEstimate?.(
       Math.max(...needs.map(({ bytes }) => bytes)),

@@ -56,5 +56,7 @@ function parseOrNothing(text: string | Uint8Array): unknown {
 
 function modulePaths(value: unknown, directory: string): readonly string[] {
   if (isModulePath(value) || isFirmwarePath(value)) return [resolve(directory, value)];
-  return Object.values(typeof value === "object" ? (value ?? {}) : {}).flatMap((one) => modulePaths(one, directory));
+  return Object.values(typeof value === "object" ? (value ?? {}) : {}).flatMap((member) =>
+    modulePaths(member, directory),
+  );
 }

@@ -66,7 +66,7 @@ export async function readStoredCell(folder: string, cell?: string, seed?: strin
   );
   // Prefer the user's own file with a few overrides; fall back on the stored settings if that gives another run.
   // The file's expectations may name protocols that the sweep left out.
-  const expectations = shortRequest.set.filter((one) => one.startsWith("expect="));
+  const expectations = shortRequest.set.filter((assignment) => assignment.startsWith("expect="));
   // Only a scenario in the folder reads its vectors.
   const needsFolder = usesCopies || existsSync(join(folder, VECTORS_FILE));
   const stored =

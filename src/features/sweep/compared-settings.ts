@@ -25,7 +25,7 @@ export function atComparedSettings(decision: Decision): Decision {
   const groups = decision.groups.map((group) => ({
     ...group,
     entries: group.entries.map((entry): DecisionEntry => {
-      const arm = group.arms.find((one) => one.protocol === entry.arm.protocol && isCompared(one));
+      const arm = group.arms.find((arm) => arm.protocol === entry.arm.protocol && isCompared(arm));
       return arm ? { ...entry, arm, simulated: arm, quoted: arm } : entry;
     }),
   }));

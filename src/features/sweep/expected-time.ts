@@ -7,8 +7,7 @@ import { ScenarioError } from "../../platform/node/load-scenario.ts";
 import { build } from "../../run/setup/build.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
 import { sumOf } from "../../run/statistics/averages.ts";
-import type { Settings } from "../../scenario/resolved.ts";
-import { simulatingOutOfRange } from "../../scenario/resolved.ts";
+import { type Settings, simulatingOutOfRange } from "../../scenario/resolved.ts";
 import { CellGrid } from "../../scenario/sweep/cell-grid.ts";
 import { parametersAt } from "../../scenario/sweep/cells.ts";
 import { writtenConditions } from "../../scenario/sweep/check-conditions.ts";
@@ -22,8 +21,10 @@ import { type StudyPlan, toJobBase } from "./study-plan.ts";
 
 /** The time is stated from this many processor seconds on. Our choice, as are the next two. */
 export const STATED_FROM_S = 300;
-/** A run is timed for this many processor seconds. The first runs also compile the code, so a shorter one is repeated, up to this often. */
-const [PROBE_S, REPEATS] = [3, 4];
+/** A run is timed for this many processor seconds. */
+const PROBE_S = 3;
+/** The first runs also compile the code, so a shorter one is repeated, up to this often. */
+const REPEATS = 4;
 /** The places in a grid of the cells that are timed. */
 const TIMED_PLACES = [1 / 6, 1 / 2, 5 / 6];
 /** A followed life simulates about this long, whatever the network's size. Our estimate. */
@@ -86,7 +87,7 @@ export async function timeRun(
     kind: "probe",
     limits: { enoughS, maxS: PROBE_S },
   };
-  for (let [spentS, repeats] = [0, 1]; ; repeats++) {
+  for (let spentS = 0, repeats = 1; ; repeats++) {
     const result = await executor.run(job, signal ?? new AbortController().signal);
     signal?.throwIfAborted();
     const timing: JobTiming = result === undefined || "failure" in result ? { done: 1, spentS: 0, steadyS: 0 } : result;
@@ -117,7 +118,7 @@ export function withAllValues({ varied }: StudyPlan, times: Partial<StageTimes>)
 /** Adds up the times of some parts of a sweep; `undefined` if it ends within a few minutes. */
 export function toExpectedTime({ varied }: StudyPlan, parts: readonly Partial<StageTimes>[]): ExpectedTime | undefined {
   const stages = Object.keys(STAGES) as (keyof StageTimes)[];
-  const sums = stages.map((stage) => [stage, Math.round(sumOf(parts.map((one) => one[stage] ?? 0)))]);
+  const sums = stages.map((stage) => [stage, Math.round(sumOf(parts.map((part) => part[stage] ?? 0)))]);
   const times: StageTimes = Object.fromEntries(sums);
   const totalS = totalOf(times);
   return totalS < STATED_FROM_S
@@ -159,7 +160,7 @@ export async function estimateGridTime(plan: StudyPlan, options: TimingOptions):
     const unread = axes.filter(({ paths }) => paths.every((path) => (ownerOf(path) ?? protocol) !== protocol));
     const countOf = (some: typeof axes): number => some.reduce((product, { steps }) => product * steps.length, 1);
     const runs = (plan.seeds.length * plan.cellCount) / countOf(unread);
-    const chosenRuns = plan.seeds.length * countOf(axes.filter((one) => !one.isChoice && !unread.includes(one)));
+    const chosenRuns = plan.seeds.length * countOf(axes.filter((axis) => !axis.isChoice && !unread.includes(axis)));
     for (const { parameters, cutOut, scale } of cells) {
       const { settings } = plan.open(parameters).scenario;
       const conditions = settings.verdict?.also === "usual" ? USUAL_RUNS : writtenConditions(settings).length;

@@ -89,22 +89,22 @@ async function openShard(folder: string): Promise<ShardFolder> {
   throw new SweepStoreError(`${folder} holds no results yet: run the sweep of this shard again.`);
 }
 
-function requireSameStudy(one: ShardFolder, other: ShardFolder): void {
-  const both = `${one.folder} and ${other.folder}`;
-  if (one.planned.code !== other.planned.code) {
-    const [a, b] = [one, other].map(({ store }) => loadStudyHeader(store)?.version ?? "unknown");
+function requireSameStudy(folder: ShardFolder, other: ShardFolder): void {
+  const both = `${folder.folder} and ${other.folder}`;
+  if (folder.planned.code !== other.planned.code) {
+    const [a, b] = [folder, other].map(({ store }) => loadStudyHeader(store)?.version ?? "unknown");
     throw new SweepStoreError(
       `${both} were simulated by different versions (${a === b ? `two builds of ${a}` : `${a} and ${b}`}), whose results may differ. Run the older one's command again with the newer version, then merge them.`,
     );
   }
-  const differing = differingFiles(loadInputVersions(one.store), loadInputVersions(other.store));
+  const differing = differingFiles(loadInputVersions(folder.store), loadInputVersions(other.store));
   if (differing.length > 0)
     throw new SweepStoreError(
       `${both} were simulated with different versions of ${differing.join(", ")}. Copy the same file to every machine, rerun the shards that used a different one, then merge them.`,
     );
-  if (one.planned.fingerprint !== other.planned.fingerprint)
+  if (folder.planned.fingerprint !== other.planned.fingerprint)
     throw new SweepStoreError(
-      `${both} hold different studies: ${describeDifferences(one, other)}. Merge only shards of the same command: --shard divides a sweep, and --seeds gives it more seeds.`,
+      `${both} hold different studies: ${describeDifferences(folder, other)}. Merge only shards of the same command: --shard divides a sweep, and --seeds gives it more seeds.`,
     );
 }
 
@@ -143,9 +143,9 @@ function mergeInto(out: string, target: SweepStore, shards: readonly ShardFolder
       copyFileHashes(target, first.store);
     }
     const shardCounts = new Set(shards.flatMap(({ store }) => store.getMeta(SHARD_COUNT_KEY) ?? []));
-    if (shardCounts.size === 1) target.note(SHARD_COUNT_KEY, [...shardCounts][0]!);
+    if (shardCounts.size === 1) target.note(SHARD_COUNT_KEY, [...shardCounts][0]);
     for (const { folder, store } of shards) {
-      for (const one of mergeResults(target, store)) differences.push({ ...one, folder });
+      for (const conflict of mergeResults(target, store)) differences.push({ ...conflict, folder });
       // If shards have different seed counts, the header with the most seeds wins.
       const [old, header] = [target, store].map(loadStudyHeader);
       if (header === undefined) continue;

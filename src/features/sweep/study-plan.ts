@@ -153,11 +153,11 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
   const cellAt = (index: number): Cell => ({ index, parameters: parametersAt(axes, grid.stepsAt(index)) });
   const first = cellAt(0);
   const openFirst = (changes: Parameters) => tryOpen(withChanges(first.parameters, changes));
-  const asSimulated = (one: OpenedScenario): OpenedScenario =>
-    simulatesOutOfRange ? { ...one, scenario: simulatingOutOfRange(one.scenario) } : one;
+  const asSimulated = (scenario: OpenedScenario): OpenedScenario =>
+    simulatesOutOfRange ? { ...scenario, scenario: simulatingOutOfRange(scenario.scenario) } : scenario;
   const openCell = (cell: Cell, values: Parameters = {}, changes: Parameters = {}, seed?: string): OpenedScenario => {
     const opened = tryOpen(withChanges({ ...cell.parameters, ...values }, changes), seed);
-    if (!opened.ok) throw new ScenarioError(opened.problems.map((one) => inCell(one, cell)));
+    if (!opened.ok) throw new ScenarioError(opened.problems.map((problem) => inCell(problem, cell)));
     return asSimulated(opened);
   };
   const opened = openCell(first);

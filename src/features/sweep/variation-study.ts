@@ -176,7 +176,7 @@ export async function runVariationStudy(
   const plan = { ...own, seeds: chooseSeeds(study, shortRuns?.isLarge === false ? own.seeds : undefined) };
   const { context, planned } = planWithinCost(groups, { decision, plan, testsUsual, faults, shortRuns, omitted: 0 });
   const results = await simulate(
-    planned.flatMap((one) => [...conditionRuns(one), ...faultRuns(one)]),
+    planned.flatMap((group) => [...conditionRuns(group), ...faultRuns(group)]),
     context.plan,
     options,
   );
@@ -231,7 +231,8 @@ function planGroups(groups: readonly FactorGroup[], context: Context): readonly 
   return groups
     .filter(({ best }) => best.length > 0)
     .map((group, at) => {
-      const trials = testsUsual || (faults && at === 0) ? group.best.map((one) => planFaultTrial(one, context)) : [];
+      const trials =
+        testsUsual || (faults && at === 0) ? group.best.map((summary) => planFaultTrial(summary, context)) : [];
       const conditions = group.best.flatMap(({ arm }, i) => planConditions(arm, trials[i], context));
       return { group, factors: group.decision.factors, trials, conditions };
     });
@@ -249,16 +250,16 @@ function planWithinCost(
   const allowedS =
     search === undefined
       ? Infinity
-      : sumOf(search.searches.map((one) => one.runs * one.durationS)) + arms.length * seeds.length * durationS;
+      : sumOf(search.searches.map((search) => search.runs * search.durationS)) + arms.length * seeds.length * durationS;
   const lengthS = ({ arm, overrides }: VariedRun): number =>
     (whole.plan.open(parametersOf(arm), overrides).scenario.settings.duration ?? durationS * US_PER_S) / US_PER_S;
   const keyOf = ({ arm, overrides }: VariedRun): string => `${arm.id} ${parametersKey(overrides)}`;
   for (let context = whole; ; ) {
     const { plan, faults, omitted } = context;
     const planned = planGroups(groups, context);
-    const optional = planned.flatMap((one) => [
-      ...conditionRuns({ conditions: one.conditions.filter(({ condition }) => !condition.isRequired) }),
-      ...(faults ? [] : faultRuns(one)),
+    const optional = planned.flatMap((group) => [
+      ...conditionRuns({ conditions: group.conditions.filter(({ condition }) => !condition.isRequired) }),
+      ...(faults ? [] : faultRuns(group)),
     ]);
     const distinct = new Map(optional.map((run) => [keyOf(run), run]));
     for (const { condition, run } of planned.flatMap(({ conditions }) => conditions))
@@ -341,7 +342,8 @@ function reportFaults(
 ): FaultImpactReport {
   const protocols = trials.map(({ arm, label, pairs, network, timing }) => {
     const harms = pairs.flatMap(({ fault, run, baseline }) => {
-      const [faulted, undisturbed] = [results.get(run), baseline ? results.get(baseline) : arm];
+      const faulted = results.get(run);
+      const undisturbed = baseline ? results.get(baseline) : arm;
       const impact = faulted && undisturbed && impactOf(fault, faulted, undisturbed, timing);
       return impact === undefined ? [] : [[fault.name, impact]];
     });
@@ -349,11 +351,11 @@ function reportFaults(
   });
   const [{ network, isProjected, isCutOut }] = trials;
   // The table's notes name the protocols that lack a test which others had.
-  const leftOut = [...new Map(trials.flatMap((one) => one.leftOut).map((one) => [one.fault, one])).values()].filter(
-    ({ fault }) => protocols.every(({ harms }) => !(fault in harms)),
-  );
+  const leftOut = [
+    ...new Map(trials.flatMap((trial) => trial.leftOut).map((fault) => [fault.fault, fault])).values(),
+  ].filter(({ fault }) => protocols.every(({ harms }) => !(fault in harms)));
   return {
-    ...trials.find((one) => one.network.relayDownShare !== undefined)?.network,
+    ...trials.find((trial) => trial.network.relayDownShare !== undefined)?.network,
     ...network,
     protocols: leftOut.length > 0 || trials.some(({ pairs }) => pairs.length > 0) ? protocols : [],
     ...(leftOut.length > 0 && { leftOut }),
@@ -373,10 +375,11 @@ function planConditions(arm: Arm, trial: FaultTrial | undefined, context: Contex
     const opened = plan.open(parameters, conditionBase(arm, decision.study.verdict?.also === "usual", context));
     const built = buildWorld(scenarioOfProtocols(opened.scenario, [arm.protocol]), opened.text);
     return usualConditions(opened.scenario, built)
-      .filter((usual) => !named.some((one) => isRepeatOf(usual, one)))
-      .map((one, at, { length }) => {
-        if (losesRelay(one.faults) && trial!.network.relayLoss.relays === 0) return { ...one, leftOut: NO_RELAY };
-        return !one.isRequired && at > length - omitted ? { leftOut: TOO_COSTLY, ...one } : one;
+      .filter((usual) => !named.some((condition) => isRepeatOf(usual, condition)))
+      .map((condition, at, { length }) => {
+        if (losesRelay(condition.faults) && trial!.network.relayLoss.relays === 0)
+          return { ...condition, leftOut: NO_RELAY };
+        return !condition.isRequired && at > length - omitted ? { leftOut: TOO_COSTLY, ...condition } : condition;
       });
   };
   return [...named, ...(testsUsual ? listUsual() : [])].map((written) => {
@@ -420,7 +423,7 @@ function reportCondition(
   { decision, plan }: Context,
 ): TestedCondition {
   const applied = planned.filter(({ run }) => run !== undefined);
-  const { condition, base } = applied[0] ?? planned.find((one) => one.condition.remedy) ?? planned[0];
+  const { condition, base } = applied[0] ?? planned.find((run) => run.condition.remedy) ?? planned[0];
   const { name, isRequired, leftOut, remedy } = condition;
   const common = { name, factors, isRequired, changes: overridesOf(condition, { readable: {} }) };
   if (leftOut !== undefined) return { ...common, leftOut, ...(remedy && { remedy }), outcomes: [] };
@@ -432,21 +435,23 @@ function reportCondition(
     return ranges.convert(result, plan.seeds, { ...whole, ...base }, whole);
   });
   const searches = decision.study.search?.searches.filter(
-    (one) => parametersKey(one.factors) === parametersKey(factors),
+    (search) => parametersKey(search.factors) === parametersKey(factors),
   );
-  const outcomes = judgeCondition(decision, arms).map((one): ConditionOutcome => {
+  const outcomes = judgeCondition(decision, arms).map((outcome): ConditionOutcome => {
     const wasDropped = searches?.some(
-      ({ protocol, unmetConditions }) => protocol === one.protocol && unmetConditions?.includes(name),
+      ({ protocol, unmetConditions }) => protocol === outcome.protocol && unmetConditions?.includes(name),
     );
-    return wasDropped ? { ...one, isUnmetInSearch: true } : one;
+    return wasDropped ? { ...outcome, isUnmetInSearch: true } : outcome;
   });
   const diagnostics = applied.flatMap(({ arm, run }) => {
     const known = new Set([...NOT_OF_CONDITION, ...diagnosticsOfArms(decision.study, [arm]).map(({ code }) => code)]);
     const own = isRequired ? (results.get(run!)?.diagnostics ?? []) : [];
     return own
       .filter(({ code, level }) => level === "warning" && !known.has(code))
-      .map((one) =>
-        one.code === "fault-without-target" && losesRelay(condition.faults) ? { ...one, text: NO_RELAY_IN_SOME } : one,
+      .map((diagnostic) =>
+        diagnostic.code === "fault-without-target" && losesRelay(condition.faults)
+          ? { ...diagnostic, text: NO_RELAY_IN_SOME }
+          : diagnostic,
       )
       .map(withoutScope);
   });

@@ -11,8 +11,15 @@ import { parseQuantity } from "../../scenario/quantity.ts";
 import type { CommandResult } from "../command-result.ts";
 import { messageName, parseMessageName } from "../message-name.ts";
 import { type OpenedRun, openRun, runFileTexts } from "../simulation/index.ts";
-import type { OpenedTrace, StoredTrace } from "./read-trace.ts";
-import { causeChain, findLastRow, findLosses, findMessageRows, openTrace } from "./read-trace.ts";
+import {
+  causeChain,
+  findLastRow,
+  findLosses,
+  findMessageRows,
+  type OpenedTrace,
+  openTrace,
+  type StoredTrace,
+} from "./read-trace.ts";
 import { formatTraceRow } from "./trace-text.ts";
 
 export { createInstruments, type InstrumentRequest } from "./run-instruments.ts";
@@ -30,8 +37,10 @@ export interface TraceQuestion {
 
 /** Names suggested for an unknown node. */
 const NAMES_MAX = 12;
-/** Rows shown of a long chain, and of each of its ends. Our choice: one screen. */
-const [ROWS_MAX, END_ROWS] = [40, 5];
+/** Rows shown of a long chain. Our choice: one screen. */
+const ROWS_MAX = 40;
+/** Rows shown of each end of a long chain. Our choice. */
+const END_ROWS = 5;
 
 /** The row whose causes a query asks for, and the other deliveries of its message. */
 interface Selection {
@@ -62,7 +71,7 @@ export async function traceCauses(
   const fields = (at: number) => Object.entries(columns).map(([name, values]) => [name, values[at]]);
   const event = (at: number) => ({ row: at, ...Object.fromEntries(fields(at)), text: line(at) });
   const losses = findLosses(trace, chain);
-  const rows = [...new Set([...chain, ...losses, published])].sort((one, other) => one - other);
+  const rows = [...new Set([...chain, ...losses, published])].sort((row, other) => row - other);
   const sections = [
     listing("causes", title, question.all ? rows.map(line) : abridge(trace, rows, line)),
     ...(others.length === 0 ? [] : [listing("others", "Other deliveries:", others.map(line))]),
@@ -98,7 +107,7 @@ function selectRow(opened: OpenedTrace, { node, at, message }: TraceQuestion): S
   const row = findLastRow(trace, node, at === undefined ? Number.POSITIVE_INFINITY : timeUs(at));
   if (row !== undefined) return { title: `What led to the last event at ${node}, in ${protocol}:`, row, others: [] };
   // The trace may start later than the run.
-  const first = formatElapsedTime(trace.timeUs[trace.node.indexOf(node)]!);
+  const first = formatElapsedTime(trace.timeUs[trace.node.indexOf(node)]);
   throw new InputError(`The trace of ${protocol} has nothing of ${node} by ${at}: it begins there after ${first}.`);
 }
 
@@ -139,15 +148,16 @@ function loadSampleFormatter(folder: string): ((node: string, ordinal: number) =
       return undefined;
     throw error;
   }
-  const { scenario } = run.parts[0]!.opened;
+  const { scenario } = run.parts[0].opened;
   if (!["text", "quantities", "windows", "bearing"].includes(scenario.settings.sensor.kind)) return undefined;
   const { world, context } = buildWorld(splitByNetwork(scenario)[0], runFileTexts(run));
   if (!isSymbolic(context)) return undefined;
   const sensors = new Map(world.nodes.map(({ name, sensor }) => [name, sensor]));
   return (node, ordinal) => {
-    const [sensor, value] = [sensors.get(node)!, new Float64Array(1)];
+    const sensor = sensors.get(node)!;
+    const value = new Float64Array(1);
     sensor.read(ordinal, ordinal + 1, value, new Uint8Array(1));
     const state = sensor.signal && (sensor.subjects!.nameOf(sensor.subjects!.at(ordinal)) || "unlabelled");
-    return `${formatSampleValue(context, value[0]!)}${state === undefined ? "" : ` (${state})`}`;
+    return `${formatSampleValue(context, value[0])}${state === undefined ? "" : ` (${state})`}`;
   };
 }

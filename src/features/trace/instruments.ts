@@ -1,7 +1,6 @@
 /** Tracing and profiling of a run. Neither affects its results. */
 import { POWER_STATE } from "../../../sim/energy/ledger.ts";
-import type { KindProfile } from "../../../sim/kernel/profiling-kernel.ts";
-import { ProfilingKernel } from "../../../sim/kernel/profiling-kernel.ts";
+import { type KindProfile, ProfilingKernel } from "../../../sim/kernel/profiling-kernel.ts";
 import { Trace } from "../../../sim/trace/trace.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";

@@ -1,7 +1,6 @@
 /** Reads and queries stored traces. */
 import { join } from "node:path";
-import type { ColumnData, DecodedArray, FileMetaData } from "hyparquet";
-import { parquetMetadata, parquetRead } from "hyparquet";
+import { type ColumnData, type DecodedArray, type FileMetaData, parquetMetadata, parquetRead } from "hyparquet";
 import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
 import { readManifest, readVerifiedFile } from "../../run/store/open-results.ts";
 import { describeColumns } from "../../run/store/read-table.ts";
@@ -65,7 +64,7 @@ async function readColumns(file: ArrayBuffer, metadata: FileMetaData, path: stri
     chunks.get(columnName)?.push({ at: rowStart, data: columnData });
   await parquetRead({ file, metadata, onChunk });
   const column = (name: TraceColumnName) => {
-    const parts = (chunks.get(name) ?? []).sort((one, other) => one.at - other.at);
+    const parts = (chunks.get(name) ?? []).sort((chunk, other) => chunk.at - other.at);
     const rows = parts.reduce((sum, { data }) => sum + data.length, 0);
     if (rows !== length) throw new StoreError(path, `${rows} rows of ${name}`, `${length}, as in the metadata`);
     return parts;

@@ -101,7 +101,11 @@ export function scoreWarnings({ file, input, heldOut: { groups, windows }, score
   ];
   return [
     ...fewGroupsWarnings(groups.length),
-    ...ofModel.map((one) => ({ ...one, values: { ...one.values, file }, text: `${file}: ${one.text}` })),
+    ...ofModel.map((diagnostic) => ({
+      ...diagnostic,
+      values: { ...diagnostic.values, file },
+      text: `${file}: ${diagnostic.text}`,
+    })),
   ];
 }
 

@@ -60,7 +60,8 @@ export function measureScalings(
     }
   };
   const samples = measureScaling(channels, withoutWildValues(eachSample, channels, windows.length * signal.length));
-  const [scaled, unscaled] = [new Int8Array(raw.length), new Float64Array(count)];
+  const scaled = new Int8Array(raw.length);
+  const unscaled = new Float64Array(count);
   const features = measureScaling(count, (visit) => {
     for (const window of windows) {
       signal.read(window, raw);
@@ -104,10 +105,12 @@ function withoutWildValues(each: ValueSource, columns: number, rows: number): Va
 }
 
 function fencesOf(sorted: Float64Array) {
-  let [lowest, highest] = [Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY];
+  let lowest = Number.NEGATIVE_INFINITY;
+  let highest = Number.POSITIVE_INFINITY;
   for (const { share, widths } of FENCES) {
     const omitted = Math.ceil(share * sorted.length);
-    const [low, high] = [sorted[omitted], sorted[sorted.length - 1 - omitted]];
+    const low = sorted[omitted];
+    const high = sorted[sorted.length - 1 - omitted];
     // In a channel that is otherwise constant, the rare values are the signal.
     if (!(high > low)) continue;
     lowest = Math.max(lowest, low - widths * (high - low));

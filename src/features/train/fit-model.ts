@@ -134,7 +134,8 @@ export async function fitJob(
     const pick = () => examples[Math.floor(random() * examples.length)];
     const draw = (input: Float32Array, target: Float32Array) => {
       const example = pick();
-      const [values, goal] = [inputOf(example, random), targetOf(example)];
+      const values = inputOf(example, random);
+      const goal = targetOf(example);
       for (let i = 0; i < input.length; i++) input[i] = values[i] / unit;
       if (typeof goal === "number") target[goal] = 1;
       else for (let i = 0; i < target.length; i++) target[i] = goal[i] / scaling.features.unit;
@@ -172,7 +173,8 @@ export async function fitJob(
   const variants = isWaveform(signal) ? Math.ceil(pooled / examples.length) : 1;
   const pool = new Map(examples.map((example): [Example, Int8Array[]] => [example, []]));
   const variedFeatures = (example: Example, random: () => number): Int8Array => {
-    const [rows, variant] = [pool.get(example)!, Math.floor(random() * variants)];
+    const rows = pool.get(example)!;
+    const variant = Math.floor(random() * variants);
     rows[variant] ??= featuresOf(vary(example, random));
     return rows[variant];
   };
@@ -186,7 +188,9 @@ export async function fitJob(
   const targetOf = ({ state }: Pick<Example, "state">) => state;
 
   async function encoderJob() {
-    const goals = new Map(objective === "labels" ? [] : examples.map((one) => [one, featuresOf(one.samples)]));
+    const goals = new Map(
+      objective === "labels" ? [] : examples.map((example) => [example, featuresOf(example.samples)]),
+    );
     const encoder = await teach("encoder", {
       shape,
       format: weights,

@@ -22,7 +22,8 @@ export interface FitTask {
 /** Our choices, on the training groups of HAPT. The rate falls linearly in the second half; at a higher one, ternary weights keep flipping. */
 const LEARNING_RATES = { ternary: 0.004, int8: 0.01, float: 0.01 } as const;
 const WEIGHT_DECAY = 0.02;
-const [BETA_1, BETA_2] = [0.9, 0.99];
+const BETA_1 = 0.9;
+const BETA_2 = 0.99;
 /** Wider layers than this learn at a lower rate, which keeps the change of their outputs in a step the same. */
 const FULL_RATE_FAN_IN = 64;
 
@@ -58,7 +59,8 @@ export async function fitLayers(
   const [inputs, outputs] = [extents[0], extents.at(-1)!].map(({ length, channels }) => length * channels);
   for (let step = 1; step <= steps; step++) {
     await onStep((step - 1) / steps);
-    const [x, y] = [new Float32Array(batch * inputs), new Float32Array(batch * outputs)];
+    const x = new Float32Array(batch * inputs);
+    const y = new Float32Array(batch * outputs);
     for (let i = 0; i < batch; i++)
       task.draw(x.subarray(i * inputs, (i + 1) * inputs), y.subarray(i * outputs, (i + 1) * outputs));
     const quantised = layers.map((layer, at) => ({
@@ -89,9 +91,11 @@ function effectiveWeights(layer: RealLayer, format: WeightFormat): Float32Array 
 
 /** The update of one array of parameters, in place. */
 function adamW(values: Float32Array, rateShare: number): (gradient: Float32Array, rate: number, step: number) => void {
-  const [mean, square] = [new Float64Array(values.length), new Float64Array(values.length)];
+  const mean = new Float64Array(values.length);
+  const square = new Float64Array(values.length);
   return (gradient, rate, step) => {
-    const [meanBias, squareBias] = [1 - BETA_1 ** step, 1 - BETA_2 ** step];
+    const meanBias = 1 - BETA_1 ** step;
+    const squareBias = 1 - BETA_2 ** step;
     for (let i = 0; i < values.length; i++) {
       mean[i] = BETA_1 * mean[i] + (1 - BETA_1) * gradient[i];
       square[i] = BETA_2 * square[i] + (1 - BETA_2) * gradient[i] * gradient[i];

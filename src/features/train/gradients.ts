@@ -168,7 +168,9 @@ function normalise(values: Float32Array, rows: number): Step {
   const unit = values.map((value, i) => value / norms[Math.floor(i / width)]);
   const back = (outer: Float32Array) => {
     const along = rowMeans(outer, unit);
-    return outer.map((one, i) => (one - unit[i] * along[Math.floor(i / width)]) / norms[Math.floor(i / width)]);
+    return outer.map(
+      (gradient, i) => (gradient - unit[i] * along[Math.floor(i / width)]) / norms[Math.floor(i / width)],
+    );
   };
   return [unit, back];
 }

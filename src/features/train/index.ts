@@ -1,7 +1,12 @@
 /** Trains the models of a scenario's trained encoders: the entry for the library. */
 
-import type { CheckedSource, LoadOptions, ScenarioSource } from "../../platform/node/load-scenario.ts";
-import { resolveSource, ScenarioError } from "../../platform/node/load-scenario.ts";
+import {
+  type CheckedSource,
+  type LoadOptions,
+  resolveSource,
+  ScenarioError,
+  type ScenarioSource,
+} from "../../platform/node/load-scenario.ts";
 import { type OptionNames, warnOfUnknownOptions } from "../../platform/node/unknown-options.ts";
 import { changesOf } from "../../platform/node/user-modules/protocol-objects.ts";
 import { inputErrorLines, QuestionError } from "../../run/input-error.ts";

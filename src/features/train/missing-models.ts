@@ -29,7 +29,7 @@ export interface ModelNeed extends Omit<FitOptions, "backend"> {
 export function findMissingModels(need: ModelNeed) {
   const { request, command } = need;
   const loaded = loadSimulated(need);
-  const scenarios = loaded.every((one) => one.ok) ? loaded.map(({ scenario }) => scenario) : [];
+  const scenarios = loaded.every((result) => result.ok) ? loaded.map(({ scenario }) => scenario) : [];
   checkDistilledAreCurrent(request, scenarios);
   const encoders = scenarios.flatMap(({ settings }) => [...trainedEncoders(settings), ...distilledEncoders(settings)]);
   const named = new Set(encoders.map(({ settings }) => resolve(dirname(request.file), settings.model!)));
@@ -45,7 +45,7 @@ export function findMissingModels(need: ModelNeed) {
 function loadSimulated({ request: { file, text, set, only }, command }: ModelNeed): readonly LoadResult[] {
   const read = text === undefined ? readScenario(file) : ({ ok: true, bytes: text } as const);
   // Most scenarios need not be parsed twice.
-  if (!read.ok || ![read.bytes, ...set].some((one) => /\b(model|table|distilled)\b/.test(String(one)))) return [];
+  if (!read.ok || ![read.bytes, ...set].some((source) => /\b(model|table|distilled)\b/.test(String(source)))) return [];
   if (command === "run") return [parseScenario(read.bytes, { file, set })];
   const whole = loadSweep(read.bytes, { file, set });
   if (!whole.ok) return [];

@@ -58,14 +58,14 @@ export function planModels(request: Request, scenarios: readonly Scenario[], isW
   const sensors = new Map<string, Sensor>();
   const files = new Map<string, ReturnType<ReadFile>>();
   for (const scenario of scenarios) {
-    const encoders = trainedEncoders(scenario.settings).map((one) => ({
-      ...one,
-      file: resolve(dirname(request.file), one.settings.model),
+    const encoders = trainedEncoders(scenario.settings).map((encoder) => ({
+      ...encoder,
+      file: resolve(dirname(request.file), encoder.settings.model),
     }));
     const wanted = encoders.filter(({ file }) => isWanted(file));
     if (wanted.length === 0) continue;
     const read: ReadFile = (file, guest) => {
-      if (encoders.some((one) => one.file === file)) return { text: "", sha256: "" };
+      if (encoders.some((encoder) => encoder.file === file)) return { text: "", sha256: "" };
       return files.get(file) ?? files.set(file, readInputFile(file, guest)).get(file)!;
     };
     for (const { file } of wanted) checkModelPath(file);

@@ -24,10 +24,13 @@ export interface RealLayer extends LayerShape {
 export function quantiseWeights({ weights, outputs }: RealLayer, format: "ternary" | "int8") {
   const fanIn = weights.length / outputs;
   const limit = format === "ternary" ? 1 : INT8_MAX;
-  const [integers, scales] = [new Int8Array(weights.length), new Float64Array(outputs)];
+  const integers = new Int8Array(weights.length);
+  const scales = new Float64Array(outputs);
   for (let output = 0; output < outputs; output++) {
-    const [from, to] = [output * fanIn, (output + 1) * fanIn];
-    let [sum, largest] = [0, 0];
+    const from = output * fanIn;
+    const to = (output + 1) * fanIn;
+    let sum = 0;
+    let largest = 0;
     for (let i = from; i < to; i++) {
       sum += Math.abs(weights[i]);
       largest = Math.max(largest, Math.abs(weights[i]));
@@ -72,7 +75,7 @@ export function toNetwork(
         ...layer,
         weights,
         biases,
-        multipliers: Int32Array.from(factors, (one) => Math.round(one * 2 ** shift)),
+        multipliers: Int32Array.from(factors, (factor) => Math.round(factor * 2 ** shift)),
         shift,
       };
     };
@@ -90,5 +93,9 @@ export function toNetwork(
 
 function toFloatLayer(layer: RealLayer, unit: number): FloatLayer {
   const { weights, biases, pool } = layer;
-  return { ...layer, weights: weights.map((one) => one / unit / pool), biases: biases.map((one) => one / pool) };
+  return {
+    ...layer,
+    weights: weights.map((weight) => weight / unit / pool),
+    biases: biases.map((bias) => bias / pool),
+  };
 }

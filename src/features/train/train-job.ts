@@ -43,7 +43,8 @@ export async function trainModels(
   const { request, backend, only } = job;
   const scenarios = only?.scenarios ?? loadScenarios(request);
   const isWanted = (path: string): boolean => only?.paths.includes(path) ?? true;
-  const [ofWindows, ofTexts] = [planModels(request, scenarios, isWanted), planDistilled(request, scenarios, isWanted)];
+  const ofWindows = planModels(request, scenarios, isWanted);
+  const ofTexts = planDistilled(request, scenarios, isWanted);
   if (ofWindows.plans.size + ofTexts.size === 0)
     throw new InputError(
       `${request.file} has no encoder to train.`,

@@ -52,7 +52,8 @@ export async function fitInThreads(
   const failure = new AbortController();
   const stops = signal === undefined ? [failure.signal] : [signal, failure.signal];
   // Models wait for their turn too, since each holds its examples in memory.
-  const [modelInTurn, jobInTurn] = [limiter(workers, stops), limiter(workers, stops)];
+  const modelInTurn = limiter(workers, stops);
+  const jobInTurn = limiter(workers, stops);
   const runJob = (path: string, request: FitRequest, stop: AbortSignal): Promise<FittedNetworks> =>
     callWorker(pool, { kind: "networks", ...request }, { failure, stop }, (progress: FitProgress) =>
       onProgress(path, progress),

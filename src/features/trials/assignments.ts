@@ -46,13 +46,15 @@ export function listCandidates(opened: OpenedScenario, { arm, goals, diagnostics
   const changes: readonly Change[] = [
     ...goals.flatMap(({ figure }): readonly Change[] => CHANGES[figure]),
     ...diagnostics.flatMap(({ code, path }) => [code, path ?? ""].flatMap((key) => CHANGES_BY_DIAGNOSTIC[key] ?? [])),
-    ...[...Object.values(CHANGES).flat(), ...CHANGES_BY_PATH].filter((one) => "path" in one && named.has(one.path)),
+    ...[...Object.values(CHANGES).flat(), ...CHANGES_BY_PATH].filter(
+      (change) => "path" in change && named.has(change.path),
+    ),
   ];
   const candidates = [
-    ...diagnostics.flatMap((one) => writer.computed(one)),
-    ...changes.flatMap((one) => writer.write(one)),
+    ...diagnostics.flatMap((diagnostic) => writer.computed(diagnostic)),
+    ...changes.flatMap((change) => writer.write(change)),
   ];
-  return [...new Map(candidates.map((one) => [one.set.join("\n"), one])).values()];
+  return [...new Map(candidates.map((candidate) => [candidate.set.join("\n"), candidate])).values()];
 }
 
 /** A diagnostic's path, as a change names it. */
@@ -73,8 +75,12 @@ class AssignmentWriter {
     this.#opened = opened;
     this.#protocol = protocol;
     this.#view = protocolSettings(opened.scenario, protocol);
-    const active = this.#view.all.filter(({ conditions }) => conditions.every((one) => holds(one, {}, this.#view)));
-    this.#settings = new Map(active.map((one) => [SHARED_SECTION.test(one.path) ? one.path : `*.${one.path}`, one]));
+    const active = this.#view.all.filter(({ conditions }) =>
+      conditions.every((condition) => holds(condition, {}, this.#view)),
+    );
+    this.#settings = new Map(
+      active.map((setting) => [SHARED_SECTION.test(setting.path) ? setting.path : `*.${setting.path}`, setting]),
+    );
   }
 
   /** A change's candidates: one for each of its settings that the scenario has, and that it would alter. */
@@ -129,7 +135,8 @@ class AssignmentWriter {
     return [...this.#settings].flatMap(([path, { path: own, parameter }]) => {
       const ladder = typeof parameter.tuning === "object" ? parameter.tuning : undefined;
       const applies =
-        ladder?.spends === spends && ladderConditions(ladder!, own).every((one) => holds(one, {}, this.#view));
+        ladder?.spends === spends &&
+        ladderConditions(ladder!, own).every((condition) => holds(condition, {}, this.#view));
       return applies ? this.#locate(path) : [];
     });
   }

@@ -76,7 +76,7 @@ async function simulateRound(
   const fractions = jobs.map(() => 0);
   const report = (at: number, done: number): void => {
     fractions[at] = done;
-    onProgress(fractions.reduce((sum, one) => sum + one, 0) / jobs.length);
+    onProgress(fractions.reduce((sum, fraction) => sum + fraction, 0) / jobs.length);
   };
   const workHere = async (): Promise<void> => {
     for (const [at, job] of waiting) {

@@ -91,7 +91,9 @@ function planTrials(source: TrialSource, affected: AffectedProtocol, written: Pl
 function isInactive({ paths }: Candidate, { scenario }: OpenedScenario, protocol: string): boolean {
   const inactive = findInactiveSettings(scenarioOfProtocols(scenario, [protocol]).settings);
   const own = `protocols.${protocol}.`;
-  return paths.every((path) => inactive.some((one) => isWithin(path, one.path) || isWithin(path, own + one.path)));
+  return paths.every((path) =>
+    inactive.some((setting) => isWithin(path, setting.path) || isWithin(path, own + setting.path)),
+  );
 }
 
 /** Whether the set-up refuses a pasted row, which runs all protocols. A job that ran has already set up its own. */
@@ -109,9 +111,9 @@ function isRefused({ scenario, text }: OpenedScenario, outcome: SimulationOutcom
 /** The job has the resolved settings, so it keeps the defaults that the other protocols decide. */
 function toJob({ file }: Request, { scenario, files, text }: OpenedScenario, protocol: string): PlannedJob {
   const inputs = new InputFiles(file);
-  const placed = files.map((one) => ({ ...one, place: inputs.relativeName(one.absolute) }));
+  const placed = files.map((file) => ({ ...file, place: inputs.relativeName(file.absolute) }));
   const { world, arms } = computeCacheKeys(scenario, placed, text.usedVectors?.predatesRounding);
-  const arm = arms.find((one) => one.protocol === protocol)!;
+  const arm = arms.find((arm) => arm.protocol === protocol)!;
   return {
     kind: "trial",
     seed: scenario.settings.seed,
@@ -119,7 +121,7 @@ function toJob({ file }: Request, { scenario, files, text }: OpenedScenario, pro
     scenarioJson: JSON.stringify(world.settings),
     arms: [{ ...arm, id: 0, entry: JSON.stringify(arm.entry) }],
     directory: inputs.directory,
-    hashes: Object.fromEntries(placed.map((one) => [one.place, contentKey(one)])),
+    hashes: Object.fromEntries(placed.map((file) => [file.place, contentKey(file)])),
     eventLimit: undefined,
   };
 }

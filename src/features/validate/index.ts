@@ -45,7 +45,9 @@ export function validateScenario(
     };
   }
   const { scenario, text, site, tracks } = checked;
-  const diagnostics = checked.diagnostics.filter((one) => !hasPlaceholders || holdsWithoutVectors(one, scenario));
+  const diagnostics = checked.diagnostics.filter(
+    (diagnostic) => !hasPlaceholders || holdsWithoutVectors(diagnostic, scenario),
+  );
   const readings = importers?.summariseLog(scenario.settings.sensor, scenario.sensorUnit, text);
   const messages = summariseMessageSensor(scenario, text);
   const signal = summariseSignalSensor(scenario, text);
@@ -58,7 +60,7 @@ export function validateScenario(
   // The notes that say how the input was read.
   const ofInput = diagnostics.filter(
     ({ code, values }) =>
-      code === "capacity-as-energy" || code === "site-reading" || tracks.some((one) => one.file === values.file),
+      code === "capacity-as-energy" || code === "site-reading" || tracks.some((track) => track.file === values.file),
   );
   const lines = [
     site,
@@ -67,7 +69,11 @@ export function validateScenario(
     messages && formatMessageSummary(messages),
     signal && formatSignalSummary(signal),
     formatColumnRoles(scenario.settings.sensor, signal?.timeColumns),
-    ...new Set(diagnostics.flatMap((one) => (one.code === "vector-columns" && one.level === "note" ? one.text : []))),
+    ...new Set(
+      diagnostics.flatMap((diagnostic) =>
+        diagnostic.code === "vector-columns" && diagnostic.level === "note" ? diagnostic.text : [],
+      ),
+    ),
     `${file} can be run.`,
     isEncoded ? undefined : NOT_ENCODED,
     size && (scenario.tune === undefined ? formatStudySize(size) : TUNED_SIZE),
@@ -95,7 +101,7 @@ export function validateScenario(
       ...diagnosticLines(diagnostics, "warning").map((warning) => `Warning: ${warning}`),
       ...diagnosticLines(ofInput, "note").map((note) => `Note: ${note}`),
       ...(size?.notes ?? []),
-      ...problemLines(found).map((one) => (isValid ? `Warning: a sweep cannot start. ${one}` : one)),
+      ...problemLines(found).map((line) => (isValid ? `Warning: a sweep cannot start. ${line}` : line)),
       ...(isValid ? ignoredSectionNotes(scenario) : []),
     ],
   };

@@ -114,7 +114,7 @@ export function findAcceleratorRanges(
   const fixed = figures.filter(({ path }) => ![...sweptPaths].some((swept) => isWithin(path, swept)));
   return [...Map.groupBy(fixed, ({ name }) => name)].flatMap(([name, group]) => {
     // Each network of a scenario lists the common accelerator.
-    const found = [...new Map(group.map((one) => [one.path, one]))];
+    const found = [...new Map(group.map((figure) => [figure.path, figure]))];
     const { plausible, source } = group[0].parameter;
     return buildSteps({ name, paths: found.map(([path]) => path), values: plausible!, source: source! }, found) ?? [];
   });
@@ -151,9 +151,9 @@ function buildSteps(range: PlausibleRange, settings: readonly Located[]): Sensit
   const { name, source, values } = range;
   const paths = settings.map(([path]) => path);
   const baselines = settings.map(([, setting]) => normalizeValue(setting.value));
-  const baseline = baselines.every((one) => one === baselines[0]) ? baselines[0]! : null;
+  const baseline = baselines.every((baseline) => baseline === baselines[0]) ? baselines[0]! : null;
   const isOrdered = values !== "options" && baseline !== null;
-  const candidates = candidateValues(range, settings[0]![1]);
+  const candidates = candidateValues(range, settings[0][1]);
   const keys = toComparisonKeys([baseline, ...candidates]);
   const others = candidates.filter((_, i) => baseline === null || keys[i + 1] !== keys[0]);
   if (others.length === 0) return undefined;
@@ -161,7 +161,7 @@ function buildSteps(range: PlausibleRange, settings: readonly Located[]): Sensit
     value,
     changes: Object.fromEntries(paths.map((path, i) => [path, values[i]!])),
   });
-  const steps = others.map((one) => step(one));
+  const steps = others.map((value) => step(value));
   const index = isOrdered ? baselineIndex(range, keys, others.length) : 0;
   return { name, source, isOrdered, steps: steps.toSpliced(index, 0, step(baseline, baselines)), own: index };
 }
@@ -179,7 +179,7 @@ function candidateValues(
   if (values === "options") return parameter.type === "choice" ? parameter.options : [];
   if (!("widths" in values)) return values;
   const widened = values.widths.filter((width) => width !== 1).map((width) => scaleInterval(width, baseline));
-  return widened.flatMap((one) => one ?? []);
+  return widened.flatMap((value) => value ?? []);
 }
 
 const AMOUNT = /^(-?[\d.]+(?:e[+-]?\d+)?)\s*(.*)$/iu;
@@ -190,9 +190,12 @@ const DIGITS = 6;
 function scaleInterval(factor: number, interval: unknown): SweptValue | undefined {
   if (!Array.isArray(interval)) return undefined;
   const [low, high] = interval.map((bound) => AMOUNT.exec(String(bound)) ?? []);
-  const [from, to, unit] = [Number(low?.[1]), Number(high?.[1]), low?.[2] ?? ""];
+  const from = Number(low?.[1]);
+  const to = Number(high?.[1]);
+  const unit = low?.[2] ?? "";
   if (!Number.isFinite(from + to) || unit !== (high?.[2] ?? "")) return undefined;
-  const [middle, half] = [(from + to) / 2, (factor * (to - from)) / 2];
+  const middle = (from + to) / 2;
+  const half = (factor * (to - from)) / 2;
   const bounds = [middle - half, middle + half].map((bound) => Number(bound.toPrecision(DIGITS)));
   return toSweptValue(bounds.map((bound) => (unit === "" ? bound : `${bound} ${unit}`)));
 }

@@ -42,7 +42,7 @@ export function planFlip(
   if (factor !== undefined) {
     const found = `several values of ${factor.paths.join(" with ")}`;
     const expected = "a single combination of factors, whose conclusion --flip tests";
-    const hint = `give it one value, as in ${shellCommand("--set", `${factor.paths[0]}=${factor.steps[0]![0]}`)}; --flip varies the factors itself`;
+    const hint = `give it one value, as in ${shellCommand("--set", `${factor.paths[0]}=${factor.steps[0][0]}`)}; --flip varies the factors itself`;
     throw new ScenarioError([problemAt(place, ["sweep"], { found, expected, hint }, "")]);
   }
   const swept = new Set(axes.flatMap(({ paths }) => paths));
@@ -52,7 +52,7 @@ export function planFlip(
   const openAnyway = (changes: Parameters) => open(isOutOfRange ? { ...changes, outOfRange: "simulate" } : changes);
   // A protocol inherits the network's value where its search kept that.
   const kept = tuned.flatMap((path) => [path, path.replace(/^protocols\.[^.]+\./u, "")]);
-  const isTuned = (path: string) => kept.some((one) => isWithin(path, one) || isWithin(one, path));
+  const isTuned = (path: string) => kept.some((keptPath) => isWithin(path, keptPath) || isWithin(keptPath, path));
   const ranges = [
     ...findSensitivityRanges(own.scenario, swept),
     ...findAcceleratorRanges(assumedFiguresOf(openAnyway({})), swept),
@@ -95,7 +95,7 @@ function planSensitivity(
   cells: number,
   whyInfeasible: (changes: Parameters) => string | undefined,
 ): FlipPlan {
-  const ownValues = Object.assign({}, ...ranges.map(({ steps, own }) => steps[own]!.changes)) as Parameters;
+  const ownValues = Object.assign({}, ...ranges.map(({ steps, own }) => steps[own].changes)) as Parameters;
   const steps: Variation[] = [UNCHANGED];
   const notes: string[] = [];
   const planned = ranges.flatMap((range) => {

@@ -30,7 +30,7 @@ export interface Variation {
 export const UNCHANGED: Variation = { name: "no change", changes: {} };
 
 /** Whether two faults do the same to the same nodes for as long, whenever they start. */
-export function isSameFault(one: FreeSettings, other: FreeSettings): boolean {
+export function isSameFault(fault: FreeSettings, other: FreeSettings): boolean {
   const identify = ({ kind = "down", who = "all", pick = null, for: lasts, every }: FreeSettings) =>
     canonicalJson([
       kind,
@@ -38,7 +38,7 @@ export function isSameFault(one: FreeSettings, other: FreeSettings): boolean {
       pick,
       ...[lasts, every].map((time) => (time === undefined ? null : parseTimeUs(String(time)))),
     ]);
-  return identify(one) === identify(other);
+  return identify(fault) === identify(other);
 }
 
 /** A scenario's faults in their written form. */
@@ -47,7 +47,7 @@ export function faultsOf({ readable }: Pick<Scenario, "readable">): readonly Fre
 }
 
 const faultsBeside = (added: readonly FreeSettings[], scenario: Pick<Scenario, "readable">): readonly FreeSettings[] =>
-  faultsOf(scenario).filter((own) => !added.some((one) => isSameFault(own, one)));
+  faultsOf(scenario).filter((own) => !added.some((fault) => isSameFault(own, fault)));
 
 /** The overrides of a variation. Its faults replace the same ones of the scenario, and recovery is measured only from them. */
 export function overridesOf(
@@ -55,8 +55,8 @@ export function overridesOf(
   scenario: Pick<Scenario, "readable">,
 ): Parameters {
   if (faults === undefined) return changes;
-  const replacing = faults.filter((one) => !hasWrittenTimes || one.for === undefined);
-  const kept = faultsBeside(replacing, scenario).map((one) => ({ ...one, recovery: "ignored" }));
+  const replacing = faults.filter((fault) => !hasWrittenTimes || fault.for === undefined);
+  const kept = faultsBeside(replacing, scenario).map((fault) => ({ ...fault, recovery: "ignored" }));
   return { ...changes, faults: toSweptValue([...kept, ...faults]) };
 }
 

@@ -69,7 +69,7 @@ export function findUntested(
       if (unstruck.size > 0) continue;
       const unrepaired = findStaticByDefault(built);
       if (unrepaired.length === 0) return undefined;
-      if (losesRelay(faults) || unrepaired.some((one) => losesRoute(built, one, first))) return STATIC_ROUTES;
+      if (losesRelay(faults) || unrepaired.some((protocol) => losesRoute(built, protocol, first))) return STATIC_ROUTES;
       // With another seed, a destroyed node may lie on a route.
       if (!built.destroyedByEntry?.slice(first).some((nodes) => nodes.length > 0)) return undefined;
     }

@@ -47,8 +47,9 @@ export interface LinkLog<Link extends SampledLink = SampledLink> {
 /** The time from `b` to `a` in µs, for sorting. */
 export const byTime = (a: Pick<LinkSample, "timeUs">, b: typeof a): number => (a.timeUs ?? 0) - (b.timeUs ?? 0);
 
-/** Our choice, to stay within Node's default heap. */
-const [MAX_SAMPLES, MAX_LINKS] = [10_000_000, 1_000_000];
+/** The limits on samples and links keep a file within Node's default heap. Our choices. */
+const MAX_SAMPLES = 10_000_000;
+const MAX_LINKS = 1_000_000;
 
 /** @throws LogError if there would be too many samples or links */
 export function checkSize(samples: number, links: number): void {

@@ -47,7 +47,7 @@ function withNames(table: NamedTable<Column>): NamedTable<Column> {
 function readLinkTable(text: string, file: string) {
   const table = withNames(readNamedTable(text, file, columnsOf(text))!);
   const { columns } = table;
-  if (!columns.has("received") || RATIOS.some((one) => columns.has(one))) return table;
+  if (!columns.has("received") || RATIOS.some((ratio) => columns.has(ratio))) return table;
   const rows = table.rows.map(({ cells, ...row }) => {
     const share = parseDecimal(cells.received, true) / parseDecimal(cells.sent, true);
     if (!isGap(cells.received) && !(share >= 0 && share <= 1)) throw ratioError(file, `line ${row.line}`);
@@ -73,7 +73,7 @@ function tableLog(text: string, file: string): LinkLog | undefined {
   const { columns, rows } = table;
   const listed = linksOfTable(table as Parameters<typeof linksOfTable>[0], file, notes);
   const rowAt = new Map(rows.map((row) => [`line ${row.line}`, row]));
-  const measure = RATIOS.find((one) => columns.has(one));
+  const measure = RATIOS.find((ratio) => columns.has(ratio));
   const selected = listed.map(({ where, heard, receiver, quality }) => {
     const { line, cells } = rowAt.get(where)!;
     // This may be a converted LQI.
@@ -88,7 +88,8 @@ function tableLog(text: string, file: string): LinkLog | undefined {
   const read = readLinkRows(kept, file, used, readLinkTimes(kept, file));
   const { signal, levelOf, hasSnr } = chooseLevels(read.rows);
   const measured = read.rows.flatMap((row, i) => {
-    const [{ cells }, { where, deviationDb }] = [selected[i], listed[i]];
+    const { cells } = selected[i];
+    const { where, deviationDb } = listed[i];
     const levelDb = levelOf(row);
     if (measure === undefined ? levelDb === undefined : isGap(cells[measure])) return [];
     const { counter, rate, frequencyHz, snrDb, rssiDbm, ...sample } = row;
@@ -102,19 +103,23 @@ function tableLog(text: string, file: string): LinkLog | undefined {
   const byPair = Map.groupBy(measured, ({ from, to }) => `${from}\n${to}`);
   const links = Array.from(byPair.values(), (own): SampledLink => {
     const samples = own.map(({ from, to, ratio, sent = frames, ...rest }) => ({ sent, heard: ratio * sent, ...rest }));
-    return { from: own[0]!.from, to: own[0]!.to, samples: samples.sort(byTime) };
+    return { from: own[0].from, to: own[0].to, samples: samples.sort(byTime) };
   });
   // A table that lists silent pairs omits only what was not measured; any other omits what was not heard.
   const isHeard = (from: string, to: string) => byPair.get(`${from}\n${to}`)?.some(({ ratio }) => ratio > 0);
   const listsDead = links.some(({ from, to }) => !isHeard(from, to) && !isHeard(to, from));
-  const [senders, receivers] = [new Set(links.map(({ from }) => from)), new Set(links.map(({ to }) => to))];
+  const senders = new Set(links.map(({ from }) => from));
+  const receivers = new Set(links.map(({ to }) => to));
   if (!listsDead) checkSize(0, senders.size * receivers.size);
   // An unlisted pair missed the frames of each of its sender's settings.
   const silent = new Map(
     Array.from(
       Map.groupBy(measured, ({ from }) => from),
       ([from, own]) => {
-        const settings = Map.groupBy(own, (one) => `${one.spreadingFactor} ${one.bandwidthHz} ${one.txPowerDbm}`);
+        const settings = Map.groupBy(
+          own,
+          (reception) => `${reception.spreadingFactor} ${reception.bandwidthHz} ${reception.txPowerDbm}`,
+        );
         const samples = Array.from(settings.values(), ([{ spreadingFactor, bandwidthHz, txPowerDbm }]) => ({
           sent: measure === undefined ? 1 : frames,
           heard: 0,
@@ -132,7 +137,7 @@ function tableLog(text: string, file: string): LinkLog | undefined {
   const unheard = pairs.filter(({ from, to }) => from !== to && !isHeard(from, to) && !isHeard(to, from));
   if (measured.length < listed.length)
     notes.push(`Rows without a value are left out (${listed.length - measured.length}).`);
-  const numbered = [measure, signal].flatMap((one) => (one && columns.get(one)?.match(/^[^([]*\d.*/u)) ?? []);
+  const numbered = [measure, signal].flatMap((column) => (column && columns.get(column)?.match(/^[^([]*\d.*/u)) ?? []);
   if (numbered.length > 0) notes.push(`Of numbered columns, only the first is read: ${numbered.join(", ")}.`);
   const arrows = unheard.map(({ from, to }) => `${from} → ${to}`);
   const diagnostics = warningAbout("assumed", "Pairs without a row count as not heard", arrows);

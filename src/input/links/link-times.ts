@@ -43,7 +43,9 @@ export function readLinkTimes({ columns, rows }: LinkCells, file: string): LinkT
   const unread = rows.filter(({ cells }, at) => Number.isNaN(timesUs[at]) && !isGap(cells.time));
   const isDateUsed = time?.columns.some(({ index }) => index > 0) ?? false;
   if (unread.length === 0) return { timesUs, isDateUsed, diagnostics: [] };
-  const [column, count, [{ line, cells }]] = [headings.get("time")!, unread.length, unread];
+  const column = headings.get("time")!;
+  const count = unread.length;
+  const [{ line, cells }] = unread;
   const text = `${file}: ${count} of the ${rows.length} times in ${quotedCells([column])} cannot be read, such as ${quotedCells([cells.time])} in line ${line}. Write them with the year first, as in 2026-03-14 13:00:00.`;
   return {
     timesUs,

@@ -18,7 +18,8 @@ const LINEAR_SNR_DB = 5;
  */
 export function chooseLevels(rows: readonly Levels[]) {
   const count = (key: keyof Levels) => rows.filter((row) => row[key] !== undefined).length;
-  const [snrs, rssis] = [count("snrDb"), count("rssiDbm")];
+  const snrs = count("snrDb");
+  const rssis = count("rssiDbm");
   const isClipped = rows.some(({ snrDb = 0 }) => snrDb > LINEAR_SNR_DB);
   const isPower = isClipped ? 2 * rssis > snrs : rssis > 2 * snrs;
   const signal: LinkLog["signal"] = isPower ? "rssi" : snrs > 0 ? "snr" : undefined;

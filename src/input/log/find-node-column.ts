@@ -19,7 +19,7 @@ export function findNodeColumn(
   const candidates = columns.filter(({ isReceiverField }) => !isReceiverField);
   const search = new NodeColumnSearch(candidates.map(({ name }, index) => ({ name, index })));
   const rows = timesUs.flatMap((us, row) =>
-    Number.isNaN(us) ? [] : { us, cells: candidates.map(({ cells }) => cells[row]!) },
+    Number.isNaN(us) ? [] : { us, cells: candidates.map(({ cells }) => cells[row]) },
   );
   // No column explains why the rows of an overlap are late.
   const hashes = Uint32Array.from(rows, ({ cells }) => hashCells(cells, []));
@@ -33,7 +33,8 @@ export function findNodeColumn(
   if (found !== undefined) return candidates.find(({ name }) => name === found.name);
   const isConstant = ({ cells }: Column) => cells.every((cell) => cell === cells[0] && cell !== "");
   return candidates.find(
-    (one) =>
-      isConstant(one) && (hasHeader ? SENSOR.test(one.name) : one.kind === "number" && /^\d+$/.test(one.cells[0]!)),
+    (candidate) =>
+      isConstant(candidate) &&
+      (hasHeader ? SENSOR.test(candidate.name) : candidate.kind === "number" && /^\d+$/.test(candidate.cells[0])),
   );
 }

@@ -39,7 +39,7 @@ export function findPartialDate(columns: readonly Column[]) {
       [month, day, clock],
       [day, clock],
     ]),
-    ...columns.filter((one) => one.kind === "date" && !hasWholeDates(one)).map((column) => [column]),
+    ...columns.filter((column) => column.kind === "date" && !hasWholeDates(column)).map((column) => [column]),
   ];
   for (const choice of choices) {
     const time = choice.every((column) => column !== undefined) ? fromPartialDate(choice) : undefined;
@@ -56,14 +56,15 @@ export function fromPartialDate(columns: readonly Column[]) {
   const read = joinedTimeReader({ time: "log", decimal: "point", order: "oldest-first" }, columns.length);
   const rowAt = (row: number) => columns.map(({ cells }) => cells[row] ?? "");
   if (Number.isNaN(read(rowAt(0)))) return undefined;
-  const { cells } = columns[0]!;
+  const { cells } = columns[0];
   const timesUs = cells.map((_, row) => read(rowAt(row))).filter((us) => !Number.isNaN(us));
   const days = [...new Set(timesUs.map((us) => Math.floor(us / US_PER_DAY)))];
   // If digits are read in the wrong order, each midnight is a jump by a month or a year.
-  const isJumpy = days.length > 1 && days.every((day, at) => at === 0 || Math.abs(day - days[at - 1]!) >= 28);
-  if (timesUs.length < MIN_SHARE * cells.length || (isJumpy && columns.length < 3 && /^\d/.test(cells[0]!)))
+  const isJumpy = days.length > 1 && days.every((day, at) => at === 0 || Math.abs(day - days[at - 1]) >= 28);
+  if (timesUs.length < MIN_SHARE * cells.length || (isJumpy && columns.length < 3 && /^\d/.test(cells[0])))
     return undefined;
-  const [written, first] = [rowAt(0).join(" "), timestampText(timesUs[0]!)];
+  const written = rowAt(0).join(" ");
+  const first = timestampText(timesUs[0]);
   const assumed = first.startsWith(String(ASSUMED_YEAR)) ? `; a date without a year is put in ${ASSUMED_YEAR}` : "";
   const notes = [`${quotedCells([written])} is read as ${first}${assumed}`];
   return { name: columns.map(({ name }) => name).join(" + "), columns, form: "log", isZoned: false, notes } as const;

@@ -35,9 +35,9 @@ const FRACTION_DIGITS = { ms: 3, us: 6, ns: 9 } as const satisfies { readonly [f
 function detectFractionUnit({ name, kind, cells }: Column): Fraction | undefined {
   if (kind !== "number") return undefined;
   return FRACTIONS.find(
-    (one) =>
-      FRACTION_NAMES[one].test(name) &&
-      cells.every((cell) => cell === "" || (/^\d+$/.test(cell) && cell.length <= FRACTION_DIGITS[one])),
+    (fraction) =>
+      FRACTION_NAMES[fraction].test(name) &&
+      cells.every((cell) => cell === "" || (/^\d+$/.test(cell) && cell.length <= FRACTION_DIGITS[fraction])),
   );
 }
 
@@ -109,7 +109,7 @@ function completeTime(choice: TimeColumn | undefined, columns: readonly Column[]
   const whole = findPartialDate(columns);
   if (whole !== undefined || choice?.form !== "clock") return whole ?? choice;
   const day = columns.find(
-    ({ name, kind, cells }) => kind !== "clock" && isDayName(name) && /^\d/.test(cells[0]!) && new Set(cells).size > 1,
+    ({ name, kind, cells }) => kind !== "clock" && isDayName(name) && /^\d/.test(cells[0]) && new Set(cells).size > 1,
   );
   if (day === undefined) return choice;
   const note = `the column ${quotedCells([day.name])} is not read as a date; to use it, write it as 2026-03-14`;
@@ -123,7 +123,9 @@ export function isNamelessIndex({ name, cells }: Column): boolean {
 
 /** Finds a column of numbers that is named as a time and behaves like one; for use when no column has a known time format. */
 export function findUnitlessTime({ columns }: Columns): Column | undefined {
-  return columns.find((one) => one.kind === "number" && TIME_NAME.test(one.name) && isMonotonic(nonEmptyCells(one)));
+  return columns.find(
+    (column) => column.kind === "number" && TIME_NAME.test(column.name) && isMonotonic(nonEmptyCells(column)),
+  );
 }
 
 /** Adds a fractional-seconds column, unless it is the only numeric column left. */
@@ -154,10 +156,10 @@ function resolveNamed(columns: readonly Column[], requested: string, hints: LogH
   const parts = splitNames(requested, names);
   const [date] = parts as readonly [string];
   const bare = names.includes(date) ? date : date.replace(/(?<!\s)\s*\([^()]+\)$/, "");
-  const matches = [bare, ...parts.slice(1)].map((name) => columns.find((one) => one.name === name));
+  const matches = [bare, ...parts.slice(1)].map((name) => columns.find((column) => column.name === name));
   const column = matches[0];
   if (column === undefined || matches.includes(undefined)) {
-    const cause = `${fileName} has no column ${quotedCells([parts[matches.indexOf(undefined)]!])}`;
+    const cause = `${fileName} has no column ${quotedCells([parts[matches.indexOf(undefined)]])}`;
     throw new LogError({ path: "timestamp", cause, cure: `Choose one of its columns: ${shortList(names)}` });
   }
   const last = matches.at(-1)!;
@@ -207,14 +209,15 @@ function rankColumn(
   const numeric = fromNumbers(column);
   if (numeric === undefined) return undefined;
   const clock =
-    numeric.form === "compact" && /^\d{8}$/.test(nonEmptyCells(column)[0]!) ? findClock(column, columns) : undefined;
+    numeric.form === "compact" && /^\d{8}$/.test(nonEmptyCells(column)[0]) ? findClock(column, columns) : undefined;
   if (clock !== undefined) {
     const make = (): TimeColumn => ({ ...joinColumns(column, clock), form: "compact", isZoned: false, notes: [] });
     return { make, rank: 54 + bonus };
   }
   // An epoch time is in UTC and outranks a local time, but only if its name suggests a time.
   // A time of reception yields to a date with a zone.
-  const yields = /^rx[ _-]?time/i.test(column.name) && columns.some((one) => one.kind === "date" && hasZone(one));
+  const yields =
+    /^rx[ _-]?time/i.test(column.name) && columns.some((column) => column.kind === "date" && hasZone(column));
   const isEpoch = numeric.form.startsWith("unix") && bonus > 100 && !yields;
   return { make: () => numeric, rank: (numeric.form.startsWith("elapsed") ? 20 : isEpoch ? 65 : 50) + bonus };
 }
@@ -224,7 +227,7 @@ function findDateParts(columns: readonly Column[]): readonly Column[] | undefine
   const found = PARTS.map((name) => columns.find((column) => column.kind === "number" && name.test(column.name)));
   const end = found.indexOf(undefined);
   const parts = (end < 0 ? found : found.slice(0, end)) as readonly Column[];
-  return parts.length >= 3 && parts[0]!.cells.every((cell) => cell === "" || /^\d{4}$/.test(cell)) ? parts : undefined;
+  return parts.length >= 3 && parts[0].cells.every((cell) => cell === "" || /^\d{4}$/.test(cell)) ? parts : undefined;
 }
 
 function fromDateParts(columns: readonly Column[]): TimeColumn {
@@ -306,15 +309,15 @@ function inferOrder({ name, cells }: Column, requested: DateOrder | undefined, f
   if (requested !== undefined) return { order: requested, notes: [] };
   const { orders: possible, isOneDay, mayBeYearFirst } = detectDateOrders(cells, name);
   const [order] = possible;
-  const cell = cells.find((one) => splitDate(one) !== undefined)!;
+  const cell = cells.find((cell) => splitDate(cell) !== undefined)!;
   const notes = mayBeYearFirst
     ? [`${quotedCells([cell])} is read as ${order}; if it begins with the year, use --date-order ymd`]
     : [];
-  if (possible.length === 1) return { order: order!, notes };
+  if (possible.length === 1) return { order: order, notes };
   const ambiguity = `${quotedCells([cell])} may begin with the day or with the month`;
   if (isOneDay) {
     const note = `${ambiguity}, and is read as day first; use --date-order mdy for month first (all rows are from one day, so the intervals are the same)`;
-    return { order: order!, notes: [note, ...notes] };
+    return { order: order, notes: [note, ...notes] };
   }
   throw new LogError({
     path: "format.time",
@@ -372,7 +375,7 @@ function fromNumbers(column: Column): TimeColumn | undefined {
  */
 function hasOddSteps(timesS: readonly number[]): boolean {
   const stepS = medianStep(timesS);
-  const regular = timesS.filter((atS, row) => Math.abs(Math.abs(atS - timesS[row - 1]!) / stepS - 1) < 0.2);
+  const regular = timesS.filter((atS, row) => Math.abs(Math.abs(atS - timesS[row - 1]) / stepS - 1) < 0.2);
   return (
     stepS > 950 &&
     Math.abs(stepS - 300 * Math.round(stepS / 300)) > 30 &&
@@ -382,15 +385,15 @@ function hasOddSteps(timesS: readonly number[]): boolean {
 
 /** The median of the steps between values, other than 0; infinite without any. */
 export function medianStep(values: readonly number[]): number {
-  const steps = values.map((value, row) => Math.abs(value - values[row - 1]!)).filter((step) => step > 0);
+  const steps = values.map((value, row) => Math.abs(value - values[row - 1])).filter((step) => step > 0);
   return steps.sort((a, b) => a - b)[steps.length >> 1] ?? Number.POSITIVE_INFINITY;
 }
 
 /** Whether values mostly move in one direction. A byte counter may too, but its name identifies it. */
 export function isMonotonic(cells: readonly string[]): boolean {
   const values = cells.map((cell) => Number(cell.replace(/[TZ]/g, "").replace(",", ".")));
-  const up = values.filter((value, at) => at > 0 && value > values[at - 1]!).length;
-  const down = values.filter((value, at) => at > 0 && value < values[at - 1]!).length;
+  const up = values.filter((value, at) => at > 0 && value > values[at - 1]).length;
+  const down = values.filter((value, at) => at > 0 && value < values[at - 1]).length;
   return up + down > 0 && Math.min(up, down) * 4 <= Math.max(up, down);
 }
 
@@ -438,11 +441,11 @@ export function timeCandidates(
   headings: ReadonlyMap<string, string>,
   rows: readonly { readonly cells: { readonly time: string; readonly date?: string } }[],
 ): readonly Column[] {
-  const present = (["time", "date"] as const).filter((one) => headings.has(one));
-  const columns = present.map((one, at) =>
+  const present = (["time", "date"] as const).filter((role) => headings.has(role));
+  const columns = present.map((role, at) =>
     toColumn(
-      headings.get(one)!,
-      rows.map(({ cells }) => cells[one]!),
+      headings.get(role)!,
+      rows.map(({ cells }) => cells[role]!),
       at,
     ),
   );
@@ -454,11 +457,11 @@ export function timeCandidates(
  * @param columns all columns, possibly filtered to fewer rows
  */
 export function parseRowTimes(columns: readonly Column[], time: TimeColumn): readonly number[] {
-  const timeColumns = time.columns.map(({ index }) => columns[index]!);
+  const timeColumns = time.columns.map(({ index }) => columns[index]);
   const format: TimeFormat = { time: time.form, fraction: time.fraction, decimal: "comma", order: "oldest-first" };
-  if (timeColumns.length === 1) return timeColumns[0]!.cells.map(timeReader(format));
+  if (timeColumns.length === 1) return timeColumns[0].cells.map(timeReader(format));
   const read = joinedTimeReader(format, timeColumns.length);
-  return timeColumns[0]!.cells.map((_, row) => read(timeColumns.map(({ cells }) => cells[row]!)));
+  return timeColumns[0].cells.map((_, row) => read(timeColumns.map(({ cells }) => cells[row])));
 }
 
 /**

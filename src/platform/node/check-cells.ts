@@ -75,7 +75,8 @@ export function checkCells(
     if (!checkedIn.has(key)) checkedIn.set(key, index);
     return checkedIn.get(key) === index;
   };
-  let [checked, nodes] = [0, 0];
+  let checked = 0;
+  let nodes = 0;
   const needs: MemoryNeed[] = [];
   const machineBytes = machineMemoryBytes();
   const findProblems = (cell: Cell, seed: string): readonly ScenarioProblem[] => {
@@ -106,12 +107,12 @@ export function checkCells(
     onProgress?.({ done: checked, total: cells.length });
     const found = findProblems(cell, firstSeed);
     const isInvalid = found.length > 0 && otherSeeds.every((seed) => findProblems(cell, seed).length > 0);
-    for (const one of isInvalid ? found : [])
-      if (!problems.has(formatProblem(one))) problems.set(formatProblem(one), inCell(one, cell));
+    for (const problem of isInvalid ? found : [])
+      if (!problems.has(formatProblem(problem))) problems.set(formatProblem(problem), inCell(problem, cell));
     if (++checked === cells.length || nodes >= maxNodes || problems.size >= MAX_PROBLEMS) break;
   }
   const ofConditions = problems.size === 0 ? checkConditionRuns(sweep, cells[0], request, read) : [];
-  for (const one of ofConditions) problems.set(formatProblem(one), one);
+  for (const problem of ofConditions) problems.set(formatProblem(problem), problem);
   const isWhole = checked === cells.length && checked < MAX_CELLS;
   return { problems: [...problems.values()], checked: isWhole ? countCells(sweep.axes, sweep.except) : checked, needs };
 }

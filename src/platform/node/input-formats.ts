@@ -29,7 +29,7 @@ export function resolveLogFormat(
     return { log: typeof content === "string" ? toLogText(content) : content, sha256 };
   });
   if (detected === undefined) return scenario;
-  const definedFields = Object.fromEntries(Object.entries(detected.format).filter(([, one]) => one !== undefined));
+  const definedFields = Object.fromEntries(Object.entries(detected.format).filter(([, value]) => value !== undefined));
   return deepFreeze({
     ...scenario,
     settings: { ...settings, sensor: { ...settings.sensor, ...(detected as object) } },
@@ -45,8 +45,8 @@ export function convertMeshes(
   { nodes, topology, channel }: Settings,
   textOf: (path: string) => string | undefined,
 ): ReadonlyMap<string, string> {
-  const [links = channel?.links?.file, positions] = [topology, nodes.placement].map((one) =>
-    one?.kind === "file" ? one.path : undefined,
+  const [links = channel?.links?.file, positions] = [topology, nodes.placement].map((source) =>
+    source?.kind === "file" ? source.path : undefined,
   );
   return importers?.convertMeshes({ links, positions }, textOf) ?? new Map();
 }

@@ -32,7 +32,7 @@ export interface JobRun {
 /** Returns the outcome of one of a job's arms. */
 export function toOutcome(job: JobBase, arm: JobArm, run: JobRun): SimulationOutcome {
   const name = run.protocolNames.get(arm.id)!;
-  const protocolResult = run.result.protocols[name]!;
+  const protocolResult = run.result.protocols[name];
   const { digest, notes, readsTruth, alarms } = protocolResult;
   return {
     arm: arm.id,

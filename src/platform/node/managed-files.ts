@@ -103,8 +103,8 @@ function hashesOf(folder: string, paths: readonly string[]): FileHashes {
   return Object.fromEntries(existing.map((path) => [path, [hashOf(join(folder, path))]]));
 }
 
-function isSameFile(one: string, other: string | undefined): boolean {
-  return other !== undefined && existsSync(one) && existsSync(other) && realpathSync(one) === realpathSync(other);
+function isSameFile(path: string, other: string | undefined): boolean {
+  return other !== undefined && existsSync(path) && existsSync(other) && realpathSync(path) === realpathSync(other);
 }
 
 /** Converts a file system or SQLite write error to a user-facing one. Other errors pass through. */

@@ -32,7 +32,7 @@ export async function withOutputFolder<A>(
     signal?.throwIfAborted(); // An abort can leave partial results that cause other errors.
     const { name, message } = cause as Error;
     if (!Object.hasOwn(PUBLIC_ERRORS, name)) throw cause;
-    throw new PUBLIC_ERRORS[name]!(withOptionNames(message), { cause });
+    throw new PUBLIC_ERRORS[name](withOptionNames(message), { cause });
   } finally {
     if (out === undefined) rmSync(folder, { recursive: true, force: true });
   }

@@ -15,12 +15,12 @@ import { basename, dirname, join } from "node:path";
 import { CHART_IDS } from "../../../reports/charts/chart.ts";
 import { isDesktopFile } from "../../bundle/bundled.mjs";
 import { readManifest } from "../../run/store/open-results.ts";
-import type { FolderFiles } from "../../run/store/result-folder.ts";
 import {
   CAPTURE_FOLDER,
   CAPTURE_INDEX_FILE,
   CHARTS_FOLDER,
   DISSECTOR_FILE,
+  type FolderFiles,
   INPUTS_FOLDER,
   LOG_FILE,
   MANIFEST_FILE,

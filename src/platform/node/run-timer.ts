@@ -3,8 +3,10 @@
 import { US_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
 import type { JobTiming, ProbeLimits } from "../../study/job.ts";
 
-/** A network's first minutes can cost a hundred times its later pace. A probe therefore covers this time, or else this share. Our choice. */
-const [SETTLED_US, SETTLED_SHARE] = [120 * US_PER_MIN, 0.2];
+/** A network's first minutes can cost a hundred times its later pace, so a probe covers this time. Our choice. */
+const SETTLED_US = 120 * US_PER_MIN;
+/** A probe that does not reach `SETTLED_US` covers this share of the run. Our choice. */
+const SETTLED_SHARE = 0.2;
 /** A probe that has not got so far ends after this multiple of its time. Our choice. */
 const UNSETTLED_MULTIPLE = 20;
 
@@ -31,7 +33,8 @@ export class RunTimer {
   /** Records a simulated time, and returns whether the probe ends there. */
   reach(atUs: number, durationUs: number): boolean {
     const { enoughS, maxS } = this.#limits;
-    const [done, spentS] = [atUs / durationUs, this.#spentS()];
+    const done = atUs / durationUs;
+    const spentS = this.#spentS();
     const isSettled = atUs >= SETTLED_US || done >= SETTLED_SHARE;
     this.#marks.push({ done, spentS });
     return spentS > maxS * (isSettled ? 1 : UNSETTLED_MULTIPLE) || spentS < enoughS * done;

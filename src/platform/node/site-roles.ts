@@ -21,7 +21,7 @@ export function rolesFromFiles(
   withLogFormat: () => Scenario,
 ): FreeSettings | undefined {
   const { topology, nodes } = settings;
-  const files = [topology, nodes.placement].flatMap((one) => (one?.kind === "file" ? one : []));
+  const files = [topology, nodes.placement].flatMap((source) => (source?.kind === "file" ? source : []));
   const own = (written.nodes ?? {}) as FreeSettings;
   const statesGateways =
     own.gateways !== undefined ||

@@ -129,7 +129,10 @@ export function sweepCommand(file: string): string {
 function formatSweepCommand({ file, text, seed, set, flip, only }: HeaderSource["request"], seeds: number): string {
   // A scenario in memory has no file but the folder's copy.
   const command = sweepCommand(text === undefined ? file : SCENARIO_FILE);
-  const options = [...(seed === undefined ? [] : ["--seed", seed]), ...set.flatMap((one) => ["--set", one])];
+  const options = [
+    ...(seed === undefined ? [] : ["--seed", seed]),
+    ...set.flatMap((assignment) => ["--set", assignment]),
+  ];
   return shellCommand(
     command,
     ...(only ? ["--only", only.join(",")] : []),

@@ -116,7 +116,7 @@ export function readCopies(sweep: SweepFolder): CopyList | undefined {
 /** Makes stored settings, as JSON, name the copies. It does not use the settings' descriptions, since loading those runs modules. */
 export function withCopies(json: string, { files }: CopyList): string {
   const relocate = (key: string, value: unknown): unknown => {
-    if (Array.isArray(value)) return value.map((one) => relocate(key, one));
+    if (Array.isArray(value)) return value.map((item) => relocate(key, item));
     return files.find((file) => file.key === key && file.name === value)?.copy ?? value;
   };
   return JSON.stringify(JSON.parse(json, relocate));

@@ -80,9 +80,9 @@ export class InputFiles {
     const { files, scenario } = opened;
     const { sensor, encoder, protocols } = scenario.settings;
     // Word anchors are texts too, and the first model of a list supplies their words.
-    const anchors = Object.values(protocols).flatMap((one) => {
-      const { from, seed, anchors } = (one as { alignment?: FreeSettings }).alignment ?? {};
-      return from === "words" ? [one.encoder ?? encoder, seed, anchors] : [];
+    const anchors = Object.values(protocols).flatMap((protocol) => {
+      const { from, seed, anchors } = (protocol as { alignment?: FreeSettings }).alignment ?? {};
+      return from === "words" ? [protocol.encoder ?? encoder, seed, anchors] : [];
     });
     for (const { network, settings } of neuralEncoders(scenario.settings)) {
       const masks = Object.entries(settings).filter(([name]) => name in maskSettings);
@@ -90,7 +90,7 @@ export class InputFiles {
       if (!this.withNetworks.has(key)) this.withNetworks.set(key, opened);
     }
     for (const file of files) {
-      const key = file.path.findLast((one) => typeof one === "string")!;
+      const key = file.path.findLast((key) => typeof key === "string")!;
       this.used.set(`${key} ${file.absolute}`, { ...file, written: file.absolute, key });
     }
   }
@@ -203,8 +203,8 @@ export function loadInputVersions(store: SweepStore): InputVersions {
 
 /** Names the files whose content differs between two plans. Only the copies tell a module from its imports. */
 export function differingFiles(a: InputVersions, b: InputVersions): readonly string[] {
-  const differing = (one: InputHashes, other: InputHashes) =>
-    Object.keys(one).filter((name) => (other[name] ?? one[name]) !== one[name]);
+  const differing = (hashes: InputHashes, other: InputHashes) =>
+    Object.keys(hashes).filter((name) => (other[name] ?? hashes[name]) !== hashes[name]);
   const names = differing(a.hashes, b.hashes).flatMap((name) => {
     const sources = differing(sourceHashes(name, a.copies), sourceHashes(name, b.copies));
     return sources.length > 0 ? sources : describeInput(name);

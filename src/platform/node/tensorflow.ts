@@ -133,7 +133,7 @@ async function withoutGlobalErrorHandlers<T>(run: () => Promise<T>): Promise<T> 
   const previous = events.map((event) => process.rawListeners(event));
   const result = await run();
   for (const [at, event] of events.entries()) {
-    const added = process.rawListeners(event).filter((listener) => !previous[at]!.includes(listener));
+    const added = process.rawListeners(event).filter((listener) => !previous[at].includes(listener));
     for (const listener of added) process.off(event, listener as () => void);
   }
   return result;

@@ -85,7 +85,7 @@ export class TextVectors {
           texts.map((text, at) => [text, encoded[at]]),
         );
         if (model.network.weights === written.weights) return encoded;
-        return encoded.map((one) => ({ ...one, isUnrounded: true }));
+        return encoded.map((text) => ({ ...text, isUnrounded: true }));
       },
       words: (written) => {
         const { key, ...model } = locate(written);

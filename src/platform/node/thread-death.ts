@@ -22,6 +22,6 @@ const FAILED_ALLOCATION = /Array buffer allocation failed|could not allocate mem
 
 /** Explains the first of a job's failures that comes from a lack of memory, if there is one. */
 export function allocationError(failures: readonly string[]): Error | undefined {
-  const failure = failures.find((one) => FAILED_ALLOCATION.test(one));
+  const failure = failures.find((failure) => FAILED_ALLOCATION.test(failure));
   return failure === undefined ? undefined : new InputError(`A worker thread ran out of memory: ${failure}`);
 }

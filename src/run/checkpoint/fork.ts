@@ -14,8 +14,7 @@ import { scenarioOfProtocols } from "../../scenario/network-overrides.ts";
 import { quantityText } from "../../scenario/quantity.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
 import { buildEvaluationSetup } from "../estimates/evaluation-setup.ts";
-import type { BuiltScenario } from "../setup/build.ts";
-import { build, joinParts } from "../setup/build.ts";
+import { type BuiltScenario, build, joinParts } from "../setup/build.ts";
 import type { FileTexts } from "../setup/file-texts.ts";
 import { buildProtocol } from "../setup/protocol.ts";
 import { SetupError } from "../setup/setup-error.ts";
@@ -83,7 +82,7 @@ function canChange([first, name, ...inner]: SettingPath, { protocols }: Settings
     const isCustom = inner.length > 0 && customKind !== undefined;
     return isCustom
       ? !["kind", "from", "encoder", ...(customKind.isGuest ? FIXED_GUEST_SETTINGS : [])].includes(inner[0])
-      : FORKABLE_SETTINGS.some((one) => one === inner.join("."));
+      : FORKABLE_SETTINGS.some((setting) => setting === inner.join("."));
   }
   return first === "seed" || first === "sensor";
 }
@@ -167,7 +166,9 @@ function splicedEpisodes(
   after: readonly SharedEpisode[] = [],
 ): SharedEpisode[] {
   return [
-    ...before.flatMap((one) => (one.startUs < atUs ? [{ ...one, endUs: Math.min(one.endUs, atUs) }] : [])),
+    ...before.flatMap((episode) =>
+      episode.startUs < atUs ? [{ ...episode, endUs: Math.min(episode.endUs, atUs) }] : [],
+    ),
     ...after.flatMap(({ id, startUs, endUs }) =>
       endUs > atUs ? [{ id: `${atUs}:${id}`, startUs: Math.max(startUs, atUs), endUs }] : [],
     ),
@@ -232,27 +233,34 @@ function applyFork(built: BuiltScenario, before: Scenario, fork: Fork, text: Fil
   const nodes = changes.seed || changes.sensor ? forkSensors(built, fork, text) : world.nodes;
   // The encoder, and the seed that selects the evaluated subscribers, do not change.
   const { seed, encoder } = built.scenario.settings;
-  const protocols = built.protocols.map((one) => {
-    if (one.protocol.hasNoSnapshots && changes.protocols.includes(one.name))
-      throw new SetupError(["protocols", one.name], "other settings", "the same", "a running program cannot be copied");
+  const protocols = built.protocols.map((protocol) => {
+    if (protocol.protocol.hasNoSnapshots && changes.protocols.includes(protocol.name))
+      throw new SetupError(
+        ["protocols", protocol.name],
+        "other settings",
+        "the same",
+        "a running program cannot be copied",
+      );
     const change: WorldChange = {
       atUs,
       ...(changes.seed && { seed: after.settings.seed }),
-      ...(changes.protocols.includes(one.name) && {
-        protocol: buildProtocol(built, one.name, { ...scenarioOfProtocols(after, [one.name]).settings, encoder })
-          .protocol,
+      ...(changes.protocols.includes(protocol.name) && {
+        protocol: buildProtocol(built, protocol.name, {
+          ...scenarioOfProtocols(after, [protocol.name]).settings,
+          encoder,
+        }).protocol,
       }),
     };
-    if (one.protocol.routes === "none" && change.protocol?.needs?.routes)
+    if (protocol.protocol.routes === "none" && change.protocol?.needs?.routes)
       throw new SetupError(
-        ["protocols", one.name],
+        ["protocols", protocol.name],
         "settings that need routes",
         "settings that need none, since the run began without routing",
         "start a new run with them",
       );
-    if (change.protocol !== undefined && change.protocol.usesPhy !== one.protocol.usesPhy)
-      throw new SetupError(["protocols", one.name], "another usesPhy", "the same", "a run cannot change its MAC");
-    return { ...one, changes: [...one.changes, change] };
+    if (change.protocol !== undefined && change.protocol.usesPhy !== protocol.protocol.usesPhy)
+      throw new SetupError(["protocols", protocol.name], "another usesPhy", "the same", "a run cannot change its MAC");
+    return { ...protocol, changes: [...protocol.changes, change] };
   });
   const sampled = { nodes, durationUs: world.durationUs, samplePeriodUs: audience.samplePeriodUs };
   return {
@@ -319,7 +327,8 @@ function requireSameSymbols(before: SampleSymbols, after: SampleSymbols): void {
   if (symbolKey(before) === symbolKey(after)) return;
   const kindOf = ({ texts, quantities, signal }: SampleSymbols) =>
     texts ? "texts" : quantities ? "several quantities" : signal ? "windows" : "single readings";
-  const [found, expected] = [kindOf(after), kindOf(before)];
+  const found = kindOf(after);
+  const expected = kindOf(before);
   throw new SetupError(["sensor"], found === expected ? `other ${found}` : found, `the ${expected} of the beginning`);
 }
 

@@ -1,8 +1,7 @@
 /** Replays a run for its digests only, without metrics or tables. */
 import { World } from "../../../sim/world.ts";
 import type { ProtocolRunOptions } from "../protocol-run.ts";
-import type { BuiltScenario } from "../setup/build.ts";
-import { partOf } from "../setup/build.ts";
+import { type BuiltScenario, partOf } from "../setup/build.ts";
 import { runInSlices, SLICES } from "../slices.ts";
 
 /**

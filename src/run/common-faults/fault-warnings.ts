@@ -44,11 +44,11 @@ export function faultLifetimeWarnings(
   durationUs: number,
 ): readonly Diagnostic[] {
   const hasTemporaryFault = faults.some(
-    (one) =>
-      one.at !== undefined &&
-      "for" in one &&
-      one.for !== undefined &&
-      (typeof one.at !== "number" || one.at + one.for > warmup),
+    (fault) =>
+      fault.at !== undefined &&
+      "for" in fault &&
+      fault.for !== undefined &&
+      (typeof fault.at !== "number" || fault.at + fault.for > warmup),
   );
   if (!hasTemporaryFault || radio.kind === "link" || lifetime?.kind === "followed") return [];
   const period = printQuantity("time", durationUs - warmup);

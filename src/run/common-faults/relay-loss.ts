@@ -25,7 +25,7 @@ export interface RelayLoss {
  */
 function descendantCounts(parents: Int32Array): Int32Array {
   const descendants = new Int32Array(parents.length);
-  for (const first of parents) for (let at = first; at !== NO_PARENT; at = parents[at]!) descendants[at]!++;
+  for (const first of parents) for (let at = first; at !== NO_PARENT; at = parents[at]) descendants[at]++;
   return descendants;
 }
 
@@ -73,14 +73,14 @@ export function breaksRoutes({ nodes, medium, movement }: WorldSpec, lost: Reado
 export function relayLoss({ nodes, medium, routing }: Pick<WorldSpec, "nodes" | "medium" | "routing">): RelayLoss {
   const { parents, without } = routingTree({ nodes, medium });
   const descendants = descendantCounts(parents);
-  const relays = nodes.flatMap(({ isGateway }, node) => (!isGateway && descendants[node]! > 0 ? [node] : []));
+  const relays = nodes.flatMap(({ isGateway }, node) => (!isGateway && descendants[node] > 0 ? [node] : []));
   const strandedBy = (relay: number): number =>
     without(relay).filter((parent, node) => parent === NO_PARENT && parents[node] !== NO_PARENT).length;
-  const [main] = mainRelay(parents, (node) => nodes[node]!.isGateway);
+  const [main] = mainRelay(parents, (node) => nodes[node].isGateway);
   return {
     relays: relays.length,
     vital: relays.filter((relay) => strandedBy(relay) > 0).length,
-    behind: main === undefined ? 0 : descendants[main]!,
+    behind: main === undefined ? 0 : descendants[main],
     stranded: main === undefined ? 0 : strandedBy(main),
     isRepaired: routing === "rpl",
   };

@@ -41,14 +41,18 @@ export function weakEncoderWarnings(trial: EncoderTrial): Diagnostic[] {
 }
 
 /** The warnings of one protocol's run; none unless the sensor has windows. */
-export function diagnoseHeldOut({ context: { signal }, signalLabels }: BuiltWorld, one: BuiltProtocol): Diagnostic[] {
-  const model = one.encoder?.encoder.windowModel;
+export function diagnoseHeldOut(
+  { context: { signal }, signalLabels }: BuiltWorld,
+  builtProtocol: BuiltProtocol,
+): Diagnostic[] {
+  const model = builtProtocol.encoder?.encoder.windowModel;
   if (signal === undefined || signalLabels === undefined || !(model instanceof TrainedModel)) return [];
   const ofSplit = fewGroupsWarnings(groupsOfSplit(signal, "held-out").length);
-  if (one.of === "features" || one.of === "feature-label" || one.of === "channels") return ofSplit;
+  if (builtProtocol.of === "features" || builtProtocol.of === "feature-label" || builtProtocol.of === "channels")
+    return ofSplit;
   if (!trials.has(model)) trials.set(model, tryEncoder(model, signal, signalLabels));
   // Unless a protocol has an encoder of its own, the warning concerns the whole comparison.
-  const protocol = one.encoder!.path.length > 1 ? one.name : null;
+  const protocol = builtProtocol.encoder!.path.length > 1 ? builtProtocol.name : null;
   return [...ofSplit, ...weakEncoderWarnings(trials.get(model)!).map((warning) => ({ ...warning, protocol }))];
 }
 

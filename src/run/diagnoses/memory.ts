@@ -41,7 +41,7 @@ export interface MemoryNeed {
 
 /** Estimates the memory of each protocol's run. */
 export function estimateMemory(built: BuiltScenario): MemoryNeed[] {
-  return built.protocols.map((one) => estimateProtocol(partOf(built, one.name), one));
+  return built.protocols.map((protocol) => estimateProtocol(partOf(built, protocol.name), protocol));
 }
 
 function estimateProtocol(
@@ -101,8 +101,8 @@ export function memoryWarnings(needs: readonly MemoryNeed[], machineBytes: numbe
   const { protocol, messages, bytes, mostBytes } = isMuch ? mostDue : largest("mostBytes");
   const mayNotFit = mostBytes > LITTLE_BYTES && workers * mostBytes > machineBytes;
   if (!isMuch && !mayNotFit) return [];
-  const amount = (one: number) =>
-    gigabytes(one) + (workers > 1 ? ` (${gigabytes(workers * one)} with ${workers} workers)` : "");
+  const amount = (amountBytes: number) =>
+    gigabytes(amountBytes) + (workers > 1 ? ` (${gigabytes(workers * amountBytes)} with ${workers} workers)` : "");
   const parts = [
     isMuch && `about ${amount(bytes)} for its ${millions(messages)} messages, if all nodes last`,
     mayNotFit && mostBytes > bytes && `up to ${amount(mostBytes)} if every sample is sent`,

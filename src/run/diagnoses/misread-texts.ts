@@ -28,7 +28,7 @@ function describeMisreading(understanding: Understanding): Diagnostic {
   const { texts, delivered, misread, changesMeaning, confusions, worstEncoder: worst } = understanding;
   const commonest = confusions.slice(0, CONFUSIONS_MAX);
   const [sent, readAs] = (["sent", "readAs"] as const).map((side) =>
-    commonest.map((one) => texts.texts[one[side]] ?? ""),
+    commonest.map((confusion) => texts.texts[confusion[side]] ?? ""),
   );
   const example = `${quotedText(sent[0])} as ${readAs[0] === "" ? "no known text" : quotedText(readAs[0])}`;
   const ending = changesMeaning ? "" : " Each kept its label, such as routine, or its words apart from numbers.";

@@ -304,10 +304,13 @@ export class MissJudge {
         // Routes and sessions need the way back too.
         ...(this.#isRouted ? [this.#findOutage(from, atUs), this.#findCut(to, from, atUs)] : []),
       ])
-      .filter((one) => one !== undefined);
+      .filter((judgement) => judgement !== undefined);
     if (found.length === 0) return undefined;
     const [{ cause }] = found;
-    return { cause, nodes: [...new Set(found.flatMap((one) => (one.cause === cause && one.nodes) || []))] };
+    return {
+      cause,
+      nodes: [...new Set(found.flatMap((judgement) => (judgement.cause === cause && judgement.nodes) || []))],
+    };
   }
 
   /** Sessions and routes take time to return, so a fault with which a pair's silence began lasts until their next delivery. */

@@ -66,7 +66,7 @@ export function createMissSurvey(
     if (!isNotable(ranked.flat().length / sampled)) return undefined;
     const [alike] = [...Map.groupBy(ranked[0], ({ during }) => during).values()].sort((a, b) => b.length - a.length);
     const [{ during }] = alike;
-    const named = new Set(alike.flatMap((one) => one.nodes ?? []));
+    const named = new Set(alike.flatMap((judgement) => judgement.nodes ?? []));
     return {
       deliveries,
       expectedDeliveries,
@@ -95,8 +95,13 @@ function sampleMisses({ record, world }: RecordedRun, untilUs: number, origins?:
     const offer: typeof visit = (count, origin, atUs, message) => {
       if (count > 0 && atUs <= untilUs && selected?.has(origin) !== false) visit(count, origin, atUs, message);
     };
-    for (let one = record.warmupMessages; one < record.origin.length; one++)
-      offer(record.expectedOf(one) - record.receiverCount(one), record.origin.at(one), record.publishedUs.at(one), one);
+    for (let message = record.warmupMessages; message < record.origin.length; message++)
+      offer(
+        record.expectedOf(message) - record.receiverCount(message),
+        record.origin.at(message),
+        record.publishedUs.at(message),
+        message,
+      );
     for (let drop = 0; drop < record.droppedBy.length; drop++)
       offer(record.expectedReceivers[record.droppedBy.at(drop)], record.droppedBy.at(drop), record.droppedUs.at(drop));
   };

@@ -10,18 +10,23 @@ import { settlingTimeUs } from "../metrics/settling.ts";
 import type { BuiltWorld } from "../setup/world.ts";
 import { LOST_MESSAGES_MIN } from "./silent-nodes.ts";
 
-/** A kind is much worse if its median latency is this multiple of the pooled one, or its PDR is this much lower. Our choices. */
-const [LATENCY_FACTOR, PDR_GAP] = [2, 0.1];
+/** A kind is much worse if its median latency is this multiple of the pooled one. Our choice. */
+const LATENCY_FACTOR = 2;
+/** A kind is much worse if its PDR is this much below the pooled one. Our choice. */
+const PDR_GAP = 0.1;
 /** More senders are not spelt out in the remedy. Our choice. */
 const SENDERS_SHOWN = 3;
 
 /** A message's latency is that to its last receiver. One that may still be under way does not count as lost. */
 function measure(record: RunRecord, settledUs: number, includes: (message: number) => boolean) {
-  const [senders, latenciesUs] = [new Set<number>(), new NumberColumn()];
-  let [due, arrived] = [0, 0];
+  const senders = new Set<number>();
+  const latenciesUs = new NumberColumn();
+  let due = 0;
+  let arrived = 0;
   for (let message = record.warmupMessages; message < record.origin.length; message++) {
     if (!includes(message)) continue;
-    const [publishedUs, spreadUs] = [record.publishedUs.at(message), record.spreadUs.at(message)];
+    const publishedUs = record.publishedUs.at(message);
+    const spreadUs = record.spreadUs.at(message);
     senders.add(record.origin.at(message));
     if (spreadUs >= 0) latenciesUs.push(publishedUs + spreadUs - record.sinceUs.at(message));
     if (publishedUs > settledUs) continue;
@@ -38,12 +43,11 @@ export function diagnoseMixedTraffic({ groups }: BuiltWorld, world: World, recor
   return (["commands", "readings"] as const).flatMap((kind) => {
     const isCommands = kind === "commands";
     const own = measure(record, settledUs, (message) => (record.destinationsOf(message) !== undefined) === isCommands);
-    const [isSlower, isLossier] = [own.medianUs > LATENCY_FACTOR * pooled.medianUs, own.pdr < pooled.pdr - PDR_GAP];
+    const isSlower = own.medianUs > LATENCY_FACTOR * pooled.medianUs;
+    const isLossier = own.pdr < pooled.pdr - PDR_GAP;
     if (own.due < LOST_MESSAGES_MIN || !(isSlower || isLossier)) return [];
-    const [time, percent] = [
-      (us: number) => formatInUnit(us, 3, ["s", "ms"]),
-      (pdr: number) => `${Math.round(100 * pdr)} %`,
-    ];
+    const time = (us: number) => formatInUnit(us, 3, ["s", "ms"]);
+    const percent = (pdr: number) => `${Math.round(100 * pdr)} %`;
     const figures = [
       ...(isSlower ? [`a median latency of ${time(own.medianUs)} (pooled: ${time(pooled.medianUs)})`] : []),
       ...(isLossier ? [`a PDR of ${percent(own.pdr)} (pooled: ${percent(pooled.pdr)})`] : []),

@@ -77,7 +77,7 @@ export function diagnoseProjection(
 ): Diagnostic[] {
   if (!lifeDays?.projected) return [];
   const { isChargeRead } = world.depletion;
-  const known = lifetimes.filter((one) => one !== undefined);
+  const known = lifetimes.filter((lifetime) => lifetime !== undefined);
   const depleted = known.filter(({ isMeasured }) => isMeasured).length / known.length;
   const { firstDead, tenthDead, median } = lifeDays;
   // On links without airtime, lifetimes are not compared.

@@ -89,7 +89,7 @@ export class TrickleRecord implements Observer {
     const lives = this.listLives(world, baseline);
     if (lives.length === 0) return undefined;
     const first = lives
-      .map((one) => ({ ...one, days: nodeLifetimeDays(one) }))
+      .map((life) => ({ ...life, days: nodeLifetimeDays(life) }))
       .reduce((a, b) => (b.days < a.days ? b : a));
     return { maxIntervalUs: this.maxIntervalUs, effect: first.excessC / first.steadyC };
   }
@@ -101,8 +101,8 @@ export class TrickleRecord implements Observer {
   steadyInputs(world: World, baseline: WarmupTotals): readonly LifetimeInput[] {
     const expectedMax = Math.ceil(this.intervalsUntil(world.spec.durationUs) - this.intervalsUntil(this.warmupUs)) + 1;
     // Further broadcasts come from resets of the timer or from a lost route, which are real costs of the settings.
-    return this.listLives(world, baseline).map((one) =>
-      this.nodes[one.node].measuredSent > expectedMax ? one : { ...one, drawnC: one.steadyC },
+    return this.listLives(world, baseline).map((life) =>
+      this.nodes[life.node].measuredSent > expectedMax ? life : { ...life, drawnC: life.steadyC },
     );
   }
 

@@ -29,7 +29,9 @@ function hasSensorOtherThan(settings: Settings, kinds: readonly string[]): boole
 
 /** Labelled samples are judged without such a limit. */
 function hasAudienceLimit(settings: Settings, key: "alarm" | "tolerance"): boolean {
-  const isSet = [settings.audience, ...(settings.audience.perNode ?? [])].some((one) => one[key] !== undefined);
+  const isSet = [settings.audience, ...(settings.audience.perNode ?? [])].some(
+    (settings) => settings[key] !== undefined,
+  );
   return hasSensorOtherThan(settings, isSet ? [] : SINGLE_READINGS);
 }
 

@@ -5,8 +5,7 @@ import type { LogMapping, SensorSeries } from "../../../models/sensor/sensor.ts"
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { AlarmOutcome } from "../result.ts";
 import type { AlarmRule } from "./alarm-intervals.ts";
-import type { EventIntervals } from "./detection.ts";
-import { lastStartedIndex } from "./detection.ts";
+import { type EventIntervals, lastStartedIndex } from "./detection.ts";
 import { EventFinder, GroundTruth } from "./ground-truth.ts";
 
 /** The alarms of a whole log. */

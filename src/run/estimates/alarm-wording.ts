@@ -65,7 +65,8 @@ function countAlarmLines({ nodes, durationUs, samplePeriodUs, warmupUs = 0 }: Tr
         if (isCounted) alarms++;
       }
       if (!isCounted || previous === 0) continue;
-      const [before, text] = [texts[textAt(sensor, ordinal - 1)], texts[textAt(sensor, ordinal)]];
+      const before = texts[textAt(sensor, ordinal - 1)];
+      const text = texts[textAt(sensor, ordinal)];
       if (text === before) continue;
       if (subject === previous) {
         if (subjects.isByWording && numbersOf(text) !== numbersOf(before)) joinedLines++;

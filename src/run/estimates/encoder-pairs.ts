@@ -19,7 +19,8 @@ export class EncoderPairAccuracy {
   /** Adds one subscriber's estimate of one node. */
   add(node: number, subscriber: number, { evaluatedUs, exactUs }: Readonly<ScoredTime>): void {
     if (evaluatedUs === 0) return;
-    const [sender, receiver] = [this.#encoderOfNode[node], this.#encoderOfNode[subscriber]];
+    const sender = this.#encoderOfNode[node];
+    const receiver = this.#encoderOfNode[subscriber];
     this.#times[sender] ??= [];
     this.#times[sender][receiver] ??= { evaluatedUs: 0, exactUs: 0 };
     this.#times[sender][receiver].evaluatedUs += evaluatedUs;

@@ -40,7 +40,9 @@ export function extrapolateTrends(
   endUs: number,
   clockRate = 1,
 ): UpdateSeries {
-  const [atUs, takenUs, values] = [new NumberColumn(), new NumberColumn(), new NumberColumn()];
+  const atUs = new NumberColumn();
+  const takenUs = new NumberColumn();
+  const values = new NumberColumn();
   const pushEstimate = (instantUs: number, i: number, value: number): void => {
     atUs.push(instantUs);
     takenUs.push(updates.takenUs(i));

@@ -19,8 +19,7 @@ import type { EstimateRecord } from "./estimate-record.ts";
 import { buildEstimateTrace } from "./estimate-trace.ts";
 import { subscribedSlots } from "./evaluated-subscribers.ts";
 import type { Evaluation } from "./evaluation-result.ts";
-import type { EvaluationInput } from "./evaluation-rules.ts";
-import { rulesFor } from "./evaluation-rules.ts";
+import { type EvaluationInput, rulesFor } from "./evaluation-rules.ts";
 import { EvaluationTotals } from "./evaluation-totals.ts";
 import {
   type DetectionCallback,

@@ -42,7 +42,9 @@ export function selectSubscribers(
   }
   const slots = new Map(chosen.sort((a, b) => a - b).map((member, slot) => [member, slot]));
   const slotOf = Int32Array.from(members, (member) => slots.get(member) ?? -1);
-  const nearbySlots = nearby?.subscribersOf.map((all) => all.map((one) => slotOf[one]).filter((slot) => slot >= 0));
+  const nearbySlots = nearby?.subscribersOf.map((all) =>
+    all.map((subscriber) => slotOf[subscriber]).filter((slot) => slot >= 0),
+  );
   return { slotOf, slots: slots.size, members: distinct.length, ...(nearbySlots && { nearbySlots }) };
 }
 

@@ -145,7 +145,7 @@ export function describePerNodeLimits(
 }
 
 function formatAlarmRule({ outside, above, below, rate }: NonNullable<NodeLimits["alarm"]>, unit?: string): string {
-  const value = (one: number) => printQuantity("sensor", one, unit);
+  const value = (amount: number) => printQuantity("sensor", amount, unit);
   if (outside !== undefined) return `below ${value(outside[0])} or above ${value(outside[1])}`;
   if (rate !== undefined) return `at a change of ${value(rate.change)} within ${printQuantity("time", rate.within)}`;
   return above !== undefined ? `above ${value(above)}` : `below ${value(below!)}`;

@@ -5,10 +5,8 @@ import { US_PER_S } from "../../../models/base/units.ts";
 import type { NodeSpec, WorldSpec } from "../../../sim/world-spec.ts";
 import { EstimateAlarms } from "./alarm-intervals.ts";
 import { detectEvents } from "./detection.ts";
-import type { EvaluatedSubscribers } from "./evaluated-subscribers.ts";
-import { selectSubscribers } from "./evaluated-subscribers.ts";
-import type { EvaluationRules } from "./evaluation-rules.ts";
-import { describePerNodeLimits, hasLimit, rulesFor } from "./evaluation-rules.ts";
+import { type EvaluatedSubscribers, selectSubscribers } from "./evaluated-subscribers.ts";
+import { describePerNodeLimits, type EvaluationRules, hasLimit, rulesFor } from "./evaluation-rules.ts";
 import { GroundTruth } from "./ground-truth.ts";
 
 /** Shared by all protocols of a scenario. */

@@ -3,8 +3,7 @@
 import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { bisectFirst } from "../statistics/bisect.ts";
-import type { AlarmIntervals } from "./alarm-intervals.ts";
-import { estimateAlarms } from "./alarm-intervals.ts";
+import { type AlarmIntervals, estimateAlarms } from "./alarm-intervals.ts";
 import { detectEvents, type EventIntervals, lastStartedIndex } from "./detection.ts";
 import type { EstimateRecord, UpdateSeries } from "./estimate-record.ts";
 import type { EvaluationRules, TruthInput } from "./evaluation-rules.ts";

@@ -5,8 +5,7 @@ import { toSimulationUs } from "../../../models/sensor/sampling-clock.ts";
 import { ABSENT_PERIODS } from "../../../models/sensor/sensor.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { NumberColumn } from "../metrics/number-column.ts";
-import type { AlarmRule } from "./alarm-intervals.ts";
-import { AlarmIntervals } from "./alarm-intervals.ts";
+import { AlarmIntervals, type AlarmRule } from "./alarm-intervals.ts";
 import type { EventIntervals } from "./detection.ts";
 import { stateChanges } from "./state-changes.ts";
 import { groupOfWindow } from "./state-tally.ts";
@@ -116,7 +115,8 @@ export class GroundTruth {
    */
   eachState(onStep: TruthStep, onGroup?: (group: string) => void): void {
     const sensor = this.#node.sensor!;
-    const [window, flag] = [new Float64Array(1), new Uint8Array(1)];
+    const window = new Float64Array(1);
+    const flag = new Uint8Array(1);
     let last = -1;
     let lastGroup = "";
     for (let ordinal = this.#first; ordinal < this.#first + this.samples; ordinal++) {

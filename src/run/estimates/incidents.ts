@@ -54,7 +54,8 @@ function groupReports({ nodes, durationUs, samplePeriodUs }: TruthInput): NodeRe
   const latest = new Map<string, { id: string; incident: Report[]; openUntilUs: number }>();
   for (const { node, event, startUs } of inTimeOrder) {
     const { events, reports } = byNode[node];
-    const [sensor, endUs] = [nodes[node].sensor!, events!.endUs[event]];
+    const sensor = nodes[node].sensor!;
+    const endUs = events!.endUs[event];
     const subject = sensor.subjects!.nameOf(events!.subjects[event]);
     if (startUs > (latest.get(subject)?.openUntilUs ?? -1))
       latest.set(subject, { id: `${node}/${event}`, incident: [], openUntilUs: 0 });

@@ -14,7 +14,9 @@ import { ordinalAt, type SubjectEvents } from "./subject-events.ts";
  * @param endUs the end of the run
  */
 export function stateChanges(sensor: SensorSeries, first: number, endUs: number, periodUs: number): SubjectEvents {
-  const [starts, ends, states] = [new NumberColumn(), new NumberColumn(), new NumberColumn()];
+  const starts = new NumberColumn();
+  const ends = new NumberColumn();
+  const states = new NumberColumn();
   const subjects = sensor.subjects!;
   const end = sensor.countBefore(endUs);
   let current = 0;

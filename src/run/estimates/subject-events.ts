@@ -22,7 +22,9 @@ export function isSubjectEvents(events: EventIntervals): events is SubjectEvents
 export function subjectEvents(sensor: SensorSeries, first: number, endUs: number, periodUs: number): SubjectEvents {
   const subjects = sensor.subjects!;
   const end = sensor.countBefore(endUs);
-  const [starts, ends, eventSubjects] = [new NumberColumn(), new NumberColumn(), new NumberColumn()];
+  const starts = new NumberColumn();
+  const ends = new NumberColumn();
+  const eventSubjects = new NumberColumn();
   let current = 0;
   for (let ordinal = first; ordinal <= end; ordinal++) {
     const subject = ordinal < end ? subjects.at(ordinal) : 0;

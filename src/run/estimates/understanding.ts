@@ -64,7 +64,8 @@ export function scoreUnderstanding(
     for (const slot of subscribedSlots(record.evaluated, node)) {
       const updates = record.updates(slot, node);
       for (let i = 0; i < updates.length; i++) {
-        const [readAs, takenUs] = [updates.value(i), updates.takenUs(i)];
+        const readAs = updates.value(i);
+        const takenUs = updates.takenUs(i);
         if (updates.atUs(i) < warmupUs || (Number.isNaN(readAs) && !encodes)) continue;
         totals.delivered++;
         score.delivered++;

@@ -56,7 +56,7 @@ export function checkExpectations(
     const { text, about, limit, unit } = expectation;
     const names = Object.keys(protocols).filter((name) => about?.includes(name) ?? true);
     if (names.length === 0) return [];
-    const values = names.map((name) => [name, evaluateExpectation(expectation, protocols[name]!.metrics)] as const);
+    const values = names.map((name) => [name, evaluateExpectation(expectation, protocols[name].metrics)] as const);
     const isMet = values.every(([, value]) => value.isMet);
     return [{ text, isMet, limit, unit: unit.word, protocols: Object.fromEntries(values) }];
   });

@@ -6,8 +6,13 @@
 
 import { US_PER_DAY, US_PER_S } from "../../../models/base/units.ts";
 import { unitsOf } from "../../scenario/units.ts";
-import type { InvalidValue } from "../../scenario/value-error.ts";
-import { describeValue, didYouMean, excerpt, formatAlternatives } from "../../scenario/value-error.ts";
+import {
+  describeValue,
+  didYouMean,
+  excerpt,
+  formatAlternatives,
+  type InvalidValue,
+} from "../../scenario/value-error.ts";
 import { splitGroupPath } from "../metrics/metric-columns.ts";
 import {
   ABSOLUTE_ERRORS,
@@ -71,12 +76,12 @@ const ENERGIES: UnitFactors = {
 
 /** Divides by whole numbers, so that 20 uA is exactly 2e-5. */
 const CURRENTS: UnitFactors = Object.fromEntries(
-  Object.entries(unitsOf("current").factors).map(([word, one]) => [word, [1, Math.round(1 / Number(one))]]),
+  Object.entries(unitsOf("current").factors).map(([word, factor]) => [word, [1, Math.round(1 / Number(factor))]]),
 );
 
 function unitFactors(dimension: "time" | "size" | "data-rate", per: number): UnitFactors {
   return Object.fromEntries(
-    Object.entries(unitsOf(dimension).factors).map(([word, one]) => [word, [Number(one), per]]),
+    Object.entries(unitsOf(dimension).factors).map(([word, factor]) => [word, [Number(factor), per]]),
   );
 }
 
@@ -191,7 +196,7 @@ export function readExpectation(text: string, protocols?: readonly string[]): Ex
 
 function parseProtocolNames(text: string): readonly string[] | undefined {
   const names = text.split(/,|\sand\s/u).map((name) => name.trim());
-  return names.length === 1 && names[0]!.toLowerCase() === "all" ? undefined : names;
+  return names.length === 1 && names[0].toLowerCase() === "all" ? undefined : names;
 }
 
 function unknownProtocol(name: string, protocols: readonly string[]): ExpectationError {
@@ -207,7 +212,7 @@ type Claim = Pick<Expectation, "metric" | "isShare" | "comparison" | "limit" | "
 
 function readClaim(claim: string): Claim | ExpectationError {
   const recovers = RECOVERS.exec(claim);
-  if (recovers !== null) return buildClaim(RECOVERY, "<=", recovers[1]!, "");
+  if (recovers !== null) return buildClaim(RECOVERY, "<=", recovers[1], "");
   const match = COMPARISON.exec(claim);
   if (match === null) {
     const hint = "comparisons are <, <=, >, >= and =";
@@ -216,7 +221,7 @@ function readClaim(claim: string): Claim | ExpectationError {
   const name = claim.slice(0, match.index).trim();
   const metric = resolveMetric(name);
   if ("expected" in metric) return metric;
-  const comparison = COMPARISONS[match[0].toLowerCase()]!;
+  const comparison = COMPARISONS[match[0].toLowerCase()];
   return buildClaim(metric, comparison, claim.slice(match.index + match[0].length), name);
 }
 

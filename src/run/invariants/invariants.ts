@@ -5,8 +5,7 @@ import { formatInUnit } from "../../../models/base/durations.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { createFullState } from "../../../models/battery/battery.ts";
 import { destinationAddresses } from "../../../sim/destinations.ts";
-import type { PowerState } from "../../../sim/energy/ledger.ts";
-import { nodeCurrents, POWER_STATE, transmitCurrentA } from "../../../sim/energy/ledger.ts";
+import { nodeCurrents, POWER_STATE, type PowerState, transmitCurrentA } from "../../../sim/energy/ledger.ts";
 import { faultsOfKind } from "../../../sim/faults/fault.ts";
 import type { Protocol } from "../../../sim/host.ts";
 import { Assertions } from "../../../sim/node/assertions.ts";
@@ -360,7 +359,9 @@ function stateSizes(world: World): readonly StateSize[] {
 }
 
 function measureState(state: unknown): StateSize {
-  let [unboundedChars, queuedChars, bufferChars] = [0, 0, 0];
+  let unboundedChars = 0;
+  let queuedChars = 0;
+  let bufferChars = 0;
   const outline = JSON.stringify(state, function (this: { queueLimits?: Record<string, number> }, key, value) {
     if (Array.isArray(value) && value.length <= (this.queueLimits?.[key] ?? -1)) {
       const queue = measureState(value);
@@ -416,7 +417,7 @@ export class MessageChecker implements Observer {
   booted(node: number, atUs: number): void {
     this.#isUp[node] = true;
     const keepsMemory = this.#spec.faults?.some(
-      (one) => one.kind === "up" && one.node === node && one.atUs === atUs && one.keepsMemory,
+      (fault) => fault.kind === "up" && fault.node === node && fault.atUs === atUs && fault.keepsMemory,
     );
     if (keepsMemory !== true) this.#received[node].clear();
   }
@@ -475,7 +476,7 @@ export class MessageChecker implements Observer {
     }
     if (sent.to?.includes(this.#addressOf(node)) === false && this.#spec.nodes[node].name !== origin) {
       const describe = () =>
-        `was handed ${message()}, which is for ${formatNameList(sent.to!.map((one) => this.#spec.nodes[one].name))}`;
+        `was handed ${message()}, which is for ${formatNameList(sent.to!.map((destination) => this.#spec.nodes[destination].name))}`;
       this.#violations.add("destination", node, atUs, describe);
     }
     const times = (this.#received[node].get(sent) ?? 0) + 1;
@@ -602,7 +603,7 @@ export class Invariants {
     credited?: ArrayLike<number>,
     hasMessages = true,
   ): Pick<ProtocolResult, "unchecked" | "properties" | "sometimes"> & { readonly violations: readonly Violation[] } {
-    const warn = (one: Diagnostic) => this.diagnostics.push(one);
+    const warn = (diagnostic: Diagnostic) => this.diagnostics.push(diagnostic);
     const obstacle = this.#watchdog.guard(() => {
       world.assertions!.end();
       this.#energy.checkAll(world);

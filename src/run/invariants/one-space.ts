@@ -55,13 +55,14 @@ export class SpaceChecker implements Observer {
     const { durationUs, nodes, faults = [] } = spec;
     const sinceUs = Math.max(this.#changedUs, this.#calmUs);
     const isDisturbed = faults.some(
-      (one) => (one.kind === "corrupt" || one.kind === "babble") && one.untilUs >= durationUs,
+      (fault) => (fault.kind === "corrupt" || fault.kind === "babble") && fault.untilUs >= durationUs,
     );
     if (this.#hopUs === 0 || isDisturbed || medium.hourlyAirtimeUs !== undefined) return false;
     if (sinceUs + this.#hopUs > durationUs) return false;
     for (const key of this.#links.keys()) {
-      const [node, other] = [Math.floor(key / this.#nodes), key % this.#nodes];
-      const takesPart = [node, other].every((one) => ledger.isUp(one) && nodes[one].isLeaf !== true);
+      const node = Math.floor(key / this.#nodes);
+      const other = key % this.#nodes;
+      const takesPart = [node, other].every((end) => ledger.isUp(end) && nodes[end].isLeaf !== true);
       if (!takesPart || !this.#isGood(node, other) || !this.#isGood(other, node)) continue;
       if (this.#spaces.get(node) === this.#spaces.get(other)) continue;
       const what = `and its neighbour ${nodes[other].name} use different spaces, although nothing has changed since ${formatClock(sinceUs)}`;

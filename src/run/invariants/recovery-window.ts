@@ -66,7 +66,7 @@ export class RecoveryWindow implements Observer {
 
   died(node: number, atUs: number): void {
     this.hasEmptyBattery ||= !this.#spec.faults?.some(
-      (one) => one.kind === "down" && one.node === node && one.atUs === atUs,
+      (fault) => fault.kind === "down" && fault.node === node && fault.atUs === atUs,
     );
   }
 

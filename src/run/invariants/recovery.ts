@@ -176,7 +176,10 @@ export class RecoveryChecker {
       // A node that goes deaf keeps its state, such as pruned links, and hears no request to change it.
       // Partial loss keeps its time too: from the start, it would prune other links before the cut.
       const keepsTime = (fault: WorldFault) => isOneWayCut(fault) || (fault.kind === "loss" && fault.share < 1);
-      const { arrivals } = observe([...lasting.filter((one) => !keepsTime(one)), ...this.#lasting.filter(keepsTime)]);
+      const { arrivals } = observe([
+        ...lasting.filter((fault) => !keepsTime(fault)),
+        ...this.#lasting.filter(keepsTime),
+      ]);
       starved = starved.filter(({ key, node }) => arrivals.has(key) || run.messages[node] === 0);
     }
     if (starved.length > 0 && lasting.some(({ kind }) => kind === "replay")) {

@@ -1,8 +1,7 @@
 /** Network lifetime (time until the first node, 10 % and 50 % of the nodes are dead), nominal and worst case. */
 
 import { S_PER_DAY, US_PER_S } from "../../../models/base/units.ts";
-import type { BatteryModel } from "../../../models/battery/battery.ts";
-import { createFullState } from "../../../models/battery/battery.ts";
+import { type BatteryModel, createFullState } from "../../../models/battery/battery.ts";
 import type { Panel } from "../../../models/solar/panel.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { Life, NetworkLife } from "./metric-types.ts";
@@ -128,7 +127,7 @@ export function networkLifetimeDays(sources: readonly LifetimeInput[]): Life | n
 
 /** The network lifetime with the last death, if that is not a projection; `null` without batteries. */
 export function networkLife(lifetimes: NodeLifetimes): NetworkLife | null {
-  const known = lifetimes.filter((one) => one !== undefined);
+  const known = lifetimes.filter((lifetime) => lifetime !== undefined);
   const life = summariseLifetimes(known);
   const lastDays = known.reduce((last, { days }) => Math.max(last, days), 0);
   return life && { ...life, lastDead: known.every(({ isMeasured }) => isMeasured) ? lastDays : null };

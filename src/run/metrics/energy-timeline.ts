@@ -50,8 +50,8 @@ function ratesBetween(from: Snapshot, to: Snapshot, isCounted = (_node: number) 
     .filter((_, node) => isCounted(node));
   return {
     bytesPerS: (to.bytes - from.bytes) / spanS,
-    totalA: drawnC.reduce((sum, one) => sum + one, 0) / spanS,
-    busiestA: drawnC.reduce((most, one) => Math.max(most, one), 0) / spanS,
+    totalA: drawnC.reduce((sum, chargeC) => sum + chargeC, 0) / spanS,
+    busiestA: drawnC.reduce((most, chargeC) => Math.max(most, chargeC), 0) / spanS,
   };
 }
 
@@ -81,7 +81,7 @@ export class EnergyTimeline {
 
   /** Rates over the intervals that begin at or after `atUs`, but at least over the second half. */
   ratesFrom(atUs: number, isCounted?: (node: number) => boolean): Rates {
-    const from = this.snapshots.find((one, interval) => one.atUs >= atUs || interval === HALF)!;
+    const from = this.snapshots.find((snapshot, interval) => snapshot.atUs >= atUs || interval === HALF)!;
     return ratesBetween(from, this.snapshots[HALF + 1], isCounted);
   }
 
@@ -100,6 +100,6 @@ export class EnergyTimeline {
     return intervalsJ
       .sort((a, b) => b - a)
       .slice(0, BUSIEST_INTERVALS)
-      .reduce((sum, one) => sum + one, 0);
+      .reduce((sum, chargeC) => sum + chargeC, 0);
   }
 }

@@ -160,7 +160,8 @@ export class RecoveryMeter {
     const isCutOff = (): boolean => regular.length > 0 && regular.every((receiver) => isSplit(origin, receiver));
     let longestUs = 0;
     for (const receiver of [ANY_RECEIVER, ...awaited]) {
-      const [own, usual] = [this.record.contact(origin, receiver), control.contact(origin, receiver)];
+      const own = this.record.contact(origin, receiver);
+      const usual = control.contact(origin, receiver);
       const isAny = receiver === ANY_RECEIVER;
       for (const silence of own.silences) {
         const isEndless = silence.untilUs === this.#spec.durationUs;

@@ -37,10 +37,10 @@ export function findFirstDepleted(
   relays: ReadonlySet<number>,
   groups: readonly FirstBattery["among"][] = [],
 ): FirstBattery | undefined {
-  const shortest = lifetimes.reduce((min, one) => Math.min(min, one?.days ?? min), Number.POSITIVE_INFINITY);
-  const candidates = lifetimes.flatMap((one, node) => {
-    const source = one?.days === shortest && lifetimeInput(world, node, true, baseline);
-    return source ? { node, source, isAtShelfLife: one.isAtShelfLife } : [];
+  const shortest = lifetimes.reduce((min, lifetime) => Math.min(min, lifetime?.days ?? min), Number.POSITIVE_INFINITY);
+  const candidates = lifetimes.flatMap((lifetime, node) => {
+    const source = lifetime?.days === shortest && lifetimeInput(world, node, true, baseline);
+    return source ? { node, source, isAtShelfLife: lifetime.isAtShelfLife } : [];
   });
   if (candidates.length === 0) return undefined;
   const { node, source, isAtShelfLife } = candidates.reduce((a, b) =>

@@ -11,7 +11,9 @@ type Energy = Pick<Metrics, "energyJ" | "energyWithoutIdleListeningJ" | "airtime
 /** Smallest idle-listening share among the results; 0 for zero-airtime links, where bytes are compared instead. */
 function minIdleShare(results: readonly Energy[]): number {
   if (!results.some(({ airtimeS }) => airtimeS > 0)) return 0;
-  const shares = results.map((one) => (one.energyJ > 0 ? 1 - one.energyWithoutIdleListeningJ / one.energyJ : 0));
+  const shares = results.map((result) =>
+    result.energyJ > 0 ? 1 - result.energyWithoutIdleListeningJ / result.energyJ : 0,
+  );
   return shares.reduce((min, share) => Math.min(min, share));
 }
 

@@ -54,9 +54,11 @@ function survey(spec: WorldSpec): LinkDynamics | null {
   const offset = uniform(streamKey(spec.seed, "mobility"), 0);
   const chosen =
     moves ?? Array.from({ length: sampled }, (_, i) => first + Math.floor(((i + offset) * (end - first)) / sampled));
-  let [changes, outOfRange] = [0, 0];
+  let changes = 0;
+  let outOfRange = 0;
   for (const [i, step] of chosen.entries()) {
-    const [before, after] = [neighboursAt(step), neighboursAt(step + 1)];
+    const before = neighboursAt(step);
+    const after = neighboursAt(step + 1);
     outOfRange += countOutOfRange(spec, before) * (moves === undefined ? 1 : step - (moves[i - 1] ?? first - 1));
     for (const [node, { isGateway }] of nodes.entries())
       if (!isGateway) changes += countDifferences(before[node], after[node]);
@@ -86,8 +88,8 @@ function findMoves({ tracks, stepUs }: Movement, first: number, end: number, cou
   return [...moves].sort((a, b) => a - b);
 }
 
-function countDifferences(one: readonly number[], other: readonly number[]): number {
-  return 2 * new Set([...one, ...other]).size - one.length - other.length;
+function countDifferences(neighbours: readonly number[], other: readonly number[]): number {
+  return 2 * new Set([...neighbours, ...other]).size - neighbours.length - other.length;
 }
 
 function countOutOfRange({ nodes, usesAccessPoints }: WorldSpec, neighbours: Neighbours): number {

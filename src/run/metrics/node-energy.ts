@@ -3,8 +3,14 @@ import { US_PER_S } from "../../../models/base/units.ts";
 import { POWER_STATE, type PowerState } from "../../../sim/energy/ledger.ts";
 import type { WorldFault } from "../../../sim/faults/fault.ts";
 import type { World } from "../../../sim/world.ts";
-import type { Consumption, LifetimeInput, NodeLifetimes } from "./battery-lifetime.ts";
-import { applyWorstCase, nodeLifetime, worstCaseAssumptions } from "./battery-lifetime.ts";
+import {
+  applyWorstCase,
+  type Consumption,
+  type LifetimeInput,
+  type NodeLifetimes,
+  nodeLifetime,
+  worstCaseAssumptions,
+} from "./battery-lifetime.ts";
 import type { EnergyByState } from "./metric-types.ts";
 
 /** A node's totals since the start. Metrics subtract those at the end of the warm-up. */
@@ -38,7 +44,10 @@ export function nodeEnergyByState(world: World, node: number, baseline: WarmupTo
   if (before === undefined) return energy;
   const states = Object.keys(energy) as (keyof EnergyByState)[];
   // Radios account for some time retroactively, so a state's total may fall slightly.
-  return { ...energy, ...Object.fromEntries(states.map((one) => [one, Math.max(0, energy[one]! - before[one]!)])) };
+  return {
+    ...energy,
+    ...Object.fromEntries(states.map((state) => [state, Math.max(0, energy[state]! - before[state]!)])),
+  };
 }
 
 /** Energy drawn by the node's accelerator, active and asleep, J. No side effects. */

@@ -167,13 +167,17 @@ export class RecoveryRecord implements Observer {
     const at = origin.offsets.get(receiver);
     const [firstFault, heardUs, deliveredUs, longestGapUs, latest] =
       at === undefined ? NO_CONTACT : origin.fields.slice(at, at + NO_CONTACT.length);
-    const [lastFault, untilUs] = [this.#faults.length - 1, this.#durationUs];
+    const lastFault = this.#faults.length - 1;
+    const untilUs = this.#durationUs;
     const silences =
       firstFault > lastFault ? [] : [{ firstFault, lastFault, heardUs, deliveredUs, readyUs: 0, untilUs }];
-    for (let one = latest, next = firstFault; one >= 0; ) {
-      const [previous, firstFault, heardUs, deliveredUs, readyUs, untilUs] = origin.fields.slice(one, one + 6);
+    for (let position = latest, next = firstFault; position >= 0; ) {
+      const [previous, firstFault, heardUs, deliveredUs, readyUs, untilUs] = origin.fields.slice(
+        position,
+        position + 6,
+      );
       silences.push({ firstFault, lastFault: next - 1, heardUs, deliveredUs, readyUs, untilUs });
-      [one, next] = [previous, firstFault];
+      [position, next] = [previous, firstFault];
     }
     return { origin, silences: silences.reverse(), heardUs, longestGapUs: Math.max(longestGapUs, untilUs - heardUs) };
   }

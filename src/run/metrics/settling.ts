@@ -71,7 +71,8 @@ export function countInFlight(record: RunRecord, world: SettlingWorld): InFlight
   const settlingUs = settlingTimeUs(record, world, "publication");
   const cutoffUs = world.spec.durationUs - settlingUs;
   const { origin, publishedUs, droppedBy, droppedUs, expectedReceivers } = record;
-  let [expected, delivered] = [0, 0];
+  let expected = 0;
+  let delivered = 0;
   for (let message = origin.length - 1; message >= 0 && publishedUs.at(message) > cutoffUs; message--) {
     expected += record.expectedOf(message);
     delivered += record.receiverCount(message);
@@ -96,7 +97,8 @@ export function countSettledFlows(
   settlingUs: number,
 ): { readonly sent: readonly SettledFlow[]; readonly addressed: readonly SettledFlow[] } {
   const createFlows = (): SettledFlow[] => nodes.map((_, node) => ({ node, messages: 0, expected: 0, delivered: 0 }));
-  const [sent, addressed] = [createFlows(), createFlows()];
+  const sent = createFlows();
+  const addressed = createFlows();
   const add = (flow: SettledFlow, expected: number, delivered: number, messages = 1): void => {
     flow.messages += messages;
     flow.expected += messages * expected;

@@ -96,7 +96,7 @@ export class StartupRecord implements Observer {
       goal === "alignment"
         ? this.#alignment.history(endUs).map(({ atS, alignedShare }) => ({ atUs: atS * US_PER_S, share: alignedShare }))
         : this.#coherence.snapshots.map(({ atUs, lockedShare }) => ({ atUs, share: lockedShare }));
-    const peak = shares.reduce((best, one) => (one.share > best.share ? one : best), { atUs: 0, share: 0 });
+    const peak = shares.reduce((best, share) => (share.share > best.share ? share : best), { atUs: 0, share: 0 });
     // Anchors count for the lock too, since their bursts crowd out its beacons.
     return Math.max(peak.atUs, this.lastBootUs, this.#alignment.lastChunkUs);
   }

@@ -138,9 +138,9 @@ export function measureRates(world: World, record: RunRecord, credit: Credit | u
     return messages > 0 || traffic?.isSaturated ? [{ offered: messages * bps, delivered: credited[node] * bps }] : [];
   });
   return {
-    offeredLoadBps: hasTraffic ? sumOf(senders.map((one) => one.offered)) : null,
-    throughputBps: hasTraffic ? sumOf(senders.map((one) => one.delivered)) : null,
-    fairness: jainIndex(senders.map((one) => one.delivered)),
+    offeredLoadBps: hasTraffic ? sumOf(senders.map((sender) => sender.offered)) : null,
+    throughputBps: hasTraffic ? sumOf(senders.map((sender) => sender.delivered)) : null,
+    fairness: jainIndex(senders.map((sender) => sender.delivered)),
   };
 }
 

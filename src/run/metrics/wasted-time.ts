@@ -2,7 +2,11 @@
 import { bisectFirst } from "../statistics/bisect.ts";
 
 /** The fields of a span. `BEFORE` is the place of its sender's previous one. */
-const [START_US, END_US, TO, BEFORE, FIELDS] = [0, 1, 2, 3, 4];
+const START_US = 0;
+const END_US = 1;
+const TO = 2;
+const BEFORE = 3;
+const FIELDS = 4;
 const NONE = -1;
 
 export class WastedTime {

@@ -52,7 +52,7 @@ export function findWorstNode(all: readonly SettledFlow[]): WorstNode | undefine
     if (pdrOf(flow) < bound)
       bound = Math.min(bound, upperShareBound(pdrOf(flow), flow.messages, ALPHA / 2 / flows.length));
   const pdr = pdrOf(worst);
-  return { node: worst.node, pdr, messages: worst.messages, bound, standsOut: flows.some((one) => pdrOf(one) > pdr) };
+  return { node: worst.node, pdr, messages: worst.messages, bound, standsOut: flows.some((flow) => pdrOf(flow) > pdr) };
 }
 
 /** Names the node, since a metric can only hold its figure. */

@@ -7,8 +7,7 @@ import { scoreUnderstanding, type Understanding } from "../estimates/understandi
 import type { Invariants } from "../invariants/invariants.ts";
 import { type FollowedLife, followLife } from "../life/follow-life.ts";
 import { type LifeHistory, observeLife } from "../life/life-history.ts";
-import type { NodeLifetimes } from "../metrics/battery-lifetime.ts";
-import { firstDeadCurrentA, networkLifetimeDays } from "../metrics/battery-lifetime.ts";
+import { firstDeadCurrentA, type NodeLifetimes, networkLifetimeDays } from "../metrics/battery-lifetime.ts";
 import type { ControlRunner, Recovery } from "../metrics/fault-recovery.ts";
 import { type FirstBattery, findFirstDepleted } from "../metrics/first-depleted-node.ts";
 import { measureRadios, type RadioActivity } from "../metrics/radio-activity.ts";

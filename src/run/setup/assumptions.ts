@@ -40,7 +40,7 @@ export function describeAssumptions(
           TIE_SHUFFLE_NOTE,
         ]),
     ...("rows" in medium && medium.rows.fading === undefined ? [IDEALISED_NOTE] : []),
-    ...new Set(media.flatMap((one) => one.assumptions(security))),
+    ...new Set(media.flatMap((medium) => medium.assumptions(security))),
     ...[...new Set(nodes.map(({ accelerator }) => accelerator))].flatMap(describeAccelerator),
     ...(usesNetwork && network.carriesPackets !== false
       ? [findRadio(medium.kind)?.carriesStreams === false ? DATAGRAM_NOTE : STREAM_NOTE]
@@ -143,7 +143,8 @@ export function describeParts(
   });
   if (shares.length === 0) return [NO_PARTS_NOTE];
   shares.sort((a, b) => a.share - b.share);
-  const [lowest, highest] = [shares[0]!, shares.at(-1)!];
+  const lowest = shares[0];
+  const highest = shares.at(-1)!;
   const isUniform = percent(lowest.share) === percent(highest.share);
   // Name a lone protocol: a sweep may simulate others separately, and shows this note for all.
   const lowText = `${percent(lowest.share)} of the energy${isUniform && shares.length > 1 ? "" : ` with ${lowest.name}`}`;

@@ -68,7 +68,9 @@ export function createBoardLookup(
 
 /** The catalogue name of the board that {@link createBoardLookup} finds for these groups. */
 export function groupBoardName(nodes: Settings["nodes"], own: readonly number[]): string {
-  const last = own.map((group) => nodes.groups![group]).findLast((one) => one.board ?? one.currents ?? one.machine);
+  const last = own
+    .map((group) => nodes.groups![group])
+    .findLast((group) => group.board ?? group.currents ?? group.machine);
   return last?.board ?? similarComputer(last?.machine) ?? nodes.board;
 }
 

@@ -45,7 +45,9 @@ export function build(scenario: Scenario, text: FileTexts, dataSeed?: string): B
   // Only reports use them, but an error should come before the simulation.
   for (const check of [referenceValues, referenceCurves]) check(scenario.settings);
   const parts = splitByNetwork(scenario).flatMap((part) =>
-    withOverrideErrors(scenario, part, () => withAdrFallback(part, (one) => buildExactly(one, text, dataSeed))),
+    withOverrideErrors(scenario, part, () =>
+      withAdrFallback(part, (candidate) => buildExactly(candidate, text, dataSeed)),
+    ),
   );
   const built = parts[0].scenario === scenario ? parts[0] : joinParts(scenario, parts);
   return { ...built, diagnostics: [...unusedSettingWarnings([scenario]), ...built.diagnostics] };
@@ -55,14 +57,19 @@ function buildExactly(scenario: Scenario, text: FileTexts, dataSeed: string | un
   const { settings } = scenario;
   const world = buildWorld(scenario, text, dataSeed);
   const protocols = Object.keys(settings.protocols).map((name) => {
-    const one = buildProtocol(world, name, settings);
-    const ofSizes = [...oversizedMessageWarnings(world, one, settings), ...burstOverflowWarnings(world, one, settings)];
-    return { ...one, diagnostics: [...one.diagnostics, ...ofSizes] };
+    const protocol = buildProtocol(world, name, settings);
+    const ofSizes = [
+      ...oversizedMessageWarnings(world, protocol, settings),
+      ...burstOverflowWarnings(world, protocol, settings),
+    ];
+    return { ...protocol, diagnostics: [...protocol.diagnostics, ...ofSizes] };
   });
   // The network's own warning counts on relays, and names fewer nodes.
-  const isReachDiagnosed = protocols.every((one) => one.diagnoses.some(({ code }) => code === "beyond-access-point"));
+  const isReachDiagnosed = protocols.every((built) =>
+    built.diagnoses.some(({ code }) => code === "beyond-access-point"),
+  );
   const diagnostics = distinctDiagnostics([
-    ...world.diagnostics.filter((one) => !(isReachDiagnosed && one.code === "unreachable-nodes")),
+    ...world.diagnostics.filter((diagnostic) => !(isReachDiagnosed && diagnostic.code === "unreachable-nodes")),
     ...inferredNetworkWarnings(scenario),
     ...mixedNetworkWarnings(world, protocols),
     ...routingLoadWarnings(world, protocols, scenario),
@@ -74,7 +81,7 @@ function buildExactly(scenario: Scenario, text: FileTexts, dataSeed: string | un
       world.world,
       protocols.map(({ protocol }) => protocol),
     ),
-    ...protocols.flatMap((one) => one.diagnostics),
+    ...protocols.flatMap((protocol) => protocol.diagnostics),
   ]);
   return { ...world, protocols, diagnostics, scenario };
 }
@@ -89,9 +96,10 @@ export function partOf<Built extends BuiltWorld & Pick<BuiltScenario, "parts">>(
 
 /** Joins the parts of a scenario. The first provides what they have in common, such as positions and samples. */
 export function joinParts(scenario: Scenario, parts: readonly BuiltScenario[]): BuiltScenario {
-  const byName = new Map(parts.flatMap(({ protocols }) => protocols.map((one) => [one.name, one])));
+  const byName = new Map(parts.flatMap(({ protocols }) => protocols.map((protocol) => [protocol.name, protocol])));
   const protocols = Object.keys(scenario.settings.protocols).map((name) => byName.get(name)!);
-  const roles = ({ world, faults }: BuiltScenario) => JSON.stringify([world.nodes.map((one) => !one.battery), faults]);
+  const roles = ({ world, faults }: BuiltScenario) =>
+    JSON.stringify([world.nodes.map((node) => !node.battery), faults]);
   const unequal = diagnose(
     "unequal-roles",
     "its radio settings change which nodes are mains-powered or fail, compared with the first protocol. Name those nodes (nodes.mains, faults) to keep them equal.",
@@ -108,7 +116,7 @@ export function joinParts(scenario: Scenario, parts: readonly BuiltScenario[]): 
   );
   // The common routing has an effect if any protocol uses it.
   const inheritsRouting = ({ name }: BuiltProtocol) => !overriddenPaths(scenario, name).includes("routing");
-  const isRplUsed = protocols.some((one) => one.protocol.routes === "rpl" && inheritsRouting(one));
+  const isRplUsed = protocols.some((protocol) => protocol.protocol.routes === "rpl" && inheritsRouting(protocol));
   const diagnostics = attributeDiagnostics(parts, (part) => [
     ...part.diagnostics.filter(
       ({ code }) => !(code === "rpl-unused" && isRplUsed && part.protocols.every(inheritsRouting)),
@@ -125,11 +133,13 @@ function attributeDiagnostics(
   parts: readonly BuiltScenario[],
   diagnosticsOf: (part: BuiltScenario) => readonly Diagnostic[],
 ): Diagnostic[] {
-  const found = parts.flatMap((part) => distinctDiagnostics(diagnosticsOf(part)).map((one) => ({ part, one })));
-  return [...Map.groupBy(found, ({ one }) => JSON.stringify(one)).values()].flatMap((holders) => {
-    const [{ one }] = holders;
-    if (one.protocol !== null || holders.length === parts.length) return [one];
-    return holders.flatMap(({ part }) => part.protocols.flatMap(({ name }) => aboutProtocol(name, [one])));
+  const found = parts.flatMap((part) =>
+    distinctDiagnostics(diagnosticsOf(part)).map((diagnostic) => ({ part, diagnostic })),
+  );
+  return [...Map.groupBy(found, ({ diagnostic }) => JSON.stringify(diagnostic)).values()].flatMap((holders) => {
+    const [{ diagnostic }] = holders;
+    if (diagnostic.protocol !== null || holders.length === parts.length) return [diagnostic];
+    return holders.flatMap(({ part }) => part.protocols.flatMap(({ name }) => aboutProtocol(name, [diagnostic])));
   });
 }
 
@@ -157,7 +167,7 @@ function withOverrideErrors<T>(scenario: Scenario, part: Scenario, build: () => 
     const paths = part === scenario ? [] : overriddenPaths(scenario, name);
     if (!(error instanceof SetupError) || paths.length === 0 || error.path[0] === "protocols") throw error;
     const { path, found, expected, hint, cause } = error;
-    if (paths.some((one) => isWithin(path.join("."), one) || isWithin(one, path.join("."))))
+    if (paths.some((given) => isWithin(path.join("."), given) || isWithin(given, path.join("."))))
       throw new SetupError(["protocols", name, ...path], found, expected, hint, cause);
     const own = `with ${name}'s own ${paths.join(", ")}`;
     throw new SetupError(path, `${found}, ${own}`, expected, hint, `${own}, ${cause}`);

@@ -160,7 +160,8 @@ export function checkProcessorKeepsUp(
 
 /** Warns if the run ends before the nodes have worked off a burst of texts. */
 export function waitingTextWarnings(protocol: Protocol, nodes: readonly NodeSpec[], durationUs: number): Diagnostic[] {
-  let [count, neededUs] = [0, 0];
+  let count = 0;
+  let neededUs = 0;
   for (const queue of sampleQueues(nodes, sampleWorkOn(nodes, protocol)).values()) {
     const last = queue.count - 1;
     if (!queue.waits(last)) continue;
@@ -180,7 +181,7 @@ export function droppedWindowWarnings({ sampleWork }: Protocol, nodes: readonly 
   const { name: slowest, sensor } = nodes[node];
   const workMs = workDurationUs(sampleWork, selectProcessor(sampleWork, nodes[node])) / US_PER_MS;
   const periodMs = (sensor!.timeUs(1) - sensor!.timeUs(0)) / US_PER_MS;
-  const count = `${strides.length} of ${nodes.filter((one) => one.sensor !== undefined).length} nodes`;
+  const count = `${strides.length} of ${nodes.filter((node) => node.sensor !== undefined).length} nodes`;
   const text = `${count} cannot keep up and drop windows (counter window-dropped). ${slowest} drops ${Number((100 - 100 / stride).toPrecision(3))} %: it needs ${Number(workMs.toPrecision(3))} ms for each, and gets one every ${periodMs} ms.`;
   return [
     diagnose("windows-dropped", text, {

@@ -25,6 +25,6 @@ export function networkConnectivity({
 /** Counts the nodes that have no direct link to a gateway. */
 export function countMultiHopNodes({ world: { nodes }, medium }: Pick<BuiltWorld, "world" | "medium">): number {
   const { neighbours } = medium.reachability().graph;
-  const isMultiHop = (node: number) => !neighbours[node]!.some((one) => nodes[one]!.isGateway);
+  const isMultiHop = (node: number) => !neighbours[node].some((neighbour) => nodes[neighbour].isGateway);
   return nodes.filter(({ isGateway }, node) => !isGateway && isMultiHop(node)).length;
 }

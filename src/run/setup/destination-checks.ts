@@ -11,8 +11,8 @@ import type { BuiltWorld } from "./world.ts";
 export function checkCarriesDestinations(name: string, kind: string, { trafficBytes }: BuiltWorld["context"]): void {
   const { protocols } = builtInCatalogues;
   if (protocols[kind as keyof typeof protocols].carriesDestinations) return;
-  const capable = Object.entries(protocols).flatMap(([one, { carriesDestinations, carriesTraffic }]) =>
-    carriesDestinations && (carriesTraffic || trafficBytes === undefined) ? [one] : [],
+  const capable = Object.entries(protocols).flatMap(([protocolName, { carriesDestinations, carriesTraffic }]) =>
+    carriesDestinations && (carriesTraffic || trafficBytes === undefined) ? [protocolName] : [],
   );
   throw new SetupError(
     ["protocols", name],

@@ -13,7 +13,7 @@ type EncoderCheck = (encoder: Encoder | undefined, nodes: readonly NodeSpec[]) =
 /** "2 (e5-small-v2)": its place in the list, and its model, file or kind. */
 function nameOf(settings: object, index: number): string {
   const { model, file, kind } = (settings as { of: Record<string, unknown>[] }).of[index];
-  return `${index + 1} (${oneLine(baseName([model, file, kind].find((one) => typeof one === "string")!))})`;
+  return `${index + 1} (${oneLine(baseName([model, file, kind].find((label) => typeof label === "string")!))})`;
 }
 
 /**
@@ -29,11 +29,13 @@ export function createEncoderChecker(
     const found = check(encoder, nodes);
     if (encoder?.list === undefined || found.length === 0) return found;
     const nodesOf = (index: number) => nodes.filter(({ name }) => encoder.indexOf!(name) === index);
-    const alone = encoder.list.map((one, index) => check(one, nodesOf(index)).map(({ text }) => text));
-    return distinctDiagnostics(found).map((one) => {
-      const encoders = alone.flatMap((texts, index) => (texts.includes(one.text) ? nameOf(settings!, index) : []));
-      const text = `${one.text} This concerns ${encoders.length > 1 ? "encoders" : "encoder"} ${formatNameList(encoders)}.`;
-      return { ...one, text, values: { ...one.values, encoders } };
+    const alone = encoder.list.map((encoder, index) => check(encoder, nodesOf(index)).map(({ text }) => text));
+    return distinctDiagnostics(found).map((diagnostic) => {
+      const encoders = alone.flatMap((texts, index) =>
+        texts.includes(diagnostic.text) ? nameOf(settings!, index) : [],
+      );
+      const text = `${diagnostic.text} This concerns ${encoders.length > 1 ? "encoders" : "encoder"} ${formatNameList(encoders)}.`;
+      return { ...diagnostic, text, values: { ...diagnostic.values, encoders } };
     });
   };
 }

@@ -98,5 +98,5 @@ function buildPart(draw: DrawSettings[number], path: readonly (string | number)[
   if (currentA !== undefined && lastsUs !== undefined) return { steadyA, sample: { currentA, lastsUs } };
   const [missing, expected] = lastsUs === undefined ? ["for", "a time"] : ["sample", "a current"];
   const hint = "a part that draws current per sample needs both: { sample: 5 mA, for: 300 ms }";
-  throw new SetupError([...path, missing!], "nothing", expected!, hint);
+  throw new SetupError([...path, missing], "nothing", expected, hint);
 }

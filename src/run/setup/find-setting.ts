@@ -16,12 +16,12 @@ export function findSetting(
   settings: unknown,
 ): FoundSetting | undefined {
   const [name, ...rest] = path;
-  const parameter = parameters[name!];
-  const value = (settings as { readonly [key: string]: unknown } | undefined)?.[name!];
+  const parameter = parameters[name];
+  const value = (settings as { readonly [key: string]: unknown } | undefined)?.[name];
   if (parameter === undefined || value === undefined || value === null) return undefined;
   if (rest.length === 0) return { parameter, value };
   const group = parameter.type === "one-of" && parameter.options.find(({ type }: Parameter) => type === "group");
-  if (group) return findSetting(path, { [name!]: group }, settings);
+  if (group) return findSetting(path, { [name]: group }, settings);
   if (parameter.type === "group") return findSetting(rest, parameter.members, value);
   if (parameter.type !== "variant") return undefined;
   const kind = (value as { readonly kind?: string }).kind;

@@ -58,19 +58,27 @@ const isMeshFirmware = ({ kind }: AnyProtocolSettings) => ["meshtastic", "meshco
 /** Whether a protocol is Resonance, or one of its presets. */
 export const isFilteredByMeaning = ({ kind }: Pick<AnyProtocolSettings, "kind">): boolean =>
   kind.startsWith("resonance");
-const usesLorawan = (one: AnyProtocolSettings, { radio }: Settings) =>
-  one.kind === "lorawan" || (isMqtt(one) && findRadio(radio.kind)?.server !== undefined);
-const drivesRadio = (one: AnyProtocolSettings, settings: Settings) => isMeshFirmware(one) || usesLorawan(one, settings);
-const encodes = (one: AnyProtocolSettings) =>
-  isCustom(one) || isFilteredByMeaning(one) || one.kind === "asking" || one.report?.kind === "semantic";
+const usesLorawan = (protocol: AnyProtocolSettings, { radio }: Settings) =>
+  protocol.kind === "lorawan" || (isMqtt(protocol) && findRadio(radio.kind)?.server !== undefined);
+const drivesRadio = (protocol: AnyProtocolSettings, settings: Settings) =>
+  isMeshFirmware(protocol) || usesLorawan(protocol, settings);
+const encodes = (protocol: AnyProtocolSettings) =>
+  isCustom(protocol) ||
+  isFilteredByMeaning(protocol) ||
+  protocol.kind === "asking" ||
+  protocol.report?.kind === "semantic";
 /** With windows of a signal, every protocol's receivers use the trained encoder's models. */
-const usesEncoder = (one: AnyProtocolSettings, { encoder }: Settings) =>
-  encodes(one) || hasReceivers(one.encoder ?? encoder);
+const usesEncoder = (protocol: AnyProtocolSettings, { encoder }: Settings) =>
+  encodes(protocol) || hasReceivers(protocol.encoder ?? encoder);
 const runsNetwork = ({ kind, of }: AnyProtocolSettings) => kind === "label-on-change" || isLabel(of) || of === "vector";
-const usesAccelerator = (one: AnyProtocolSettings) =>
-  isCustom(one) || ((encodes(one) || runsNetwork(one) || one.kind === "inference") && one.accelerator === undefined);
-const reportsChanges = (one: AnyProtocolSettings) =>
-  isCustom(one) || isFilteredByMeaning(one) || one.kind === "prediction" || (one.delta ?? one.margin) !== undefined;
+const usesAccelerator = (protocol: AnyProtocolSettings) =>
+  isCustom(protocol) ||
+  ((encodes(protocol) || runsNetwork(protocol) || protocol.kind === "inference") && protocol.accelerator === undefined);
+const reportsChanges = (protocol: AnyProtocolSettings) =>
+  isCustom(protocol) ||
+  isFilteredByMeaning(protocol) ||
+  protocol.kind === "prediction" ||
+  (protocol.delta ?? protocol.margin) !== undefined;
 const usesTree = ({ route }: AnyProtocolSettings, { audience, nodes }: Settings) =>
   route === undefined ? audience.who === "sink" && nodes.gateways > 0 : route === "tree";
 const hasOwnHeartbeat = ({ heartbeat, report }: AnyProtocolSettings) =>
@@ -78,15 +86,18 @@ const hasOwnHeartbeat = ({ heartbeat, report }: AnyProtocolSettings) =>
 
 function sharedRules(settings: Settings, protocols: readonly AnyProtocolSettings[]): InactiveRule[] {
   const { radio, nodes, security, routing, channel } = settings;
-  const bypassesIp = findRadio(radio.kind)?.isDrivable === true && protocols.every((one) => drivesRadio(one, settings));
+  const bypassesIp =
+    findRadio(radio.kind)?.isDrivable === true && protocols.every((protocol) => drivesRadio(protocol, settings));
   return [
     [
-      !protocols.some((one) => usesEncoder(one, settings) && sharesEncoder(one.encoder, settings.encoder)),
+      !protocols.some(
+        (protocol) => usesEncoder(protocol, settings) && sharesEncoder(protocol.encoder, settings.encoder),
+      ),
       ["encoder"],
       "no protocol encodes its samples with it",
     ],
     [
-      !protocols.some((one) => isCustom(one) || (isMqtt(one) && !usesLorawan(one, settings))),
+      !protocols.some((protocol) => isCustom(protocol) || (isMqtt(protocol) && !usesLorawan(protocol, settings))),
       ["nodes.segmentSize"],
       "no protocol uses TCP over 6LoWPAN",
     ],
@@ -150,19 +161,23 @@ function topologyRules({ topology, radio, nodes, channel }: Settings): InactiveR
 
 function radioRules(settings: Settings, protocols: readonly AnyProtocolSettings[]): readonly InactiveRule[] {
   const { radio, routing, security } = settings;
-  const serverUsers = protocols.filter((one) => usesLorawan(one, settings)).length;
-  const areAll = (test: (one: AnyProtocolSettings) => boolean) => routing === "known" && protocols.every(test);
-  const isRouted = (one: AnyProtocolSettings) =>
-    !isCustom(one) && "forward" in one && usesTree(one, settings) && surveySources(settings).hasDestinations;
-  const isIp = (one: AnyProtocolSettings) =>
-    isMqtt(one) || one.kind === "mqtt-sn" || one.kind === "coap" || isRouted(one);
-  const isRelayed = (one: AnyProtocolSettings) => !isCustom(one) && "forward" in one && !isRouted(one);
-  const isOnTree = (one: AnyProtocolSettings) => isRelayed(one) && usesTree(one, settings);
-  const keepsToRoutes = (one: AnyProtocolSettings) =>
-    isIp(one) || (isOnTree(one) && one.alignment?.with !== "neighbour");
-  const floods = (one: AnyProtocolSettings) => isRelayed(one) && !isOnTree(one);
+  const serverUsers = protocols.filter((protocol) => usesLorawan(protocol, settings)).length;
+  const areAll = (test: (protocol: AnyProtocolSettings) => boolean) => routing === "known" && protocols.every(test);
+  const isRouted = (protocol: AnyProtocolSettings) =>
+    !isCustom(protocol) &&
+    "forward" in protocol &&
+    usesTree(protocol, settings) &&
+    surveySources(settings).hasDestinations;
+  const isIp = (protocol: AnyProtocolSettings) =>
+    isMqtt(protocol) || protocol.kind === "mqtt-sn" || protocol.kind === "coap" || isRouted(protocol);
+  const isRelayed = (protocol: AnyProtocolSettings) =>
+    !isCustom(protocol) && "forward" in protocol && !isRouted(protocol);
+  const isOnTree = (protocol: AnyProtocolSettings) => isRelayed(protocol) && usesTree(protocol, settings);
+  const keepsToRoutes = (protocol: AnyProtocolSettings) =>
+    isIp(protocol) || (isOnTree(protocol) && protocol.alignment?.with !== "neighbour");
+  const floods = (protocol: AnyProtocolSettings) => isRelayed(protocol) && !isOnTree(protocol);
   const rules = findRadio(radio.kind)?.inactiveSettings?.(radio, {
-    areAllDriving: protocols.every((one) => drivesRadio(one, settings)),
+    areAllDriving: protocols.every((protocol) => drivesRadio(protocol, settings)),
     viaServer: serverUsers === 0 ? "none" : serverUsers === protocols.length ? "all" : "some",
     traffic: areAll(isIp) ? "ip" : areAll(isRelayed) ? "neighbours" : "mixed",
     alongRoutes: protocols.every(keepsToRoutes) ? "all" : protocols.every(floods) ? "none" : "some",

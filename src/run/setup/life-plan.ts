@@ -129,9 +129,10 @@ function findDatedInput({ battery, sensor, nodes }: Settings): Omit<DirectSpan, 
   const owners = [{ battery, sensor, mobility: nodes.mobility }, ...(nodes.groups ?? [])];
   const has = (settings: object | undefined, key: string) =>
     (settings as { [key: string]: unknown })?.[key] !== undefined;
-  if (owners.some((one) => has(one.battery, "solar"))) return { cause: "solar panels", path: "battery.solar" };
-  if (owners.some((one) => has(one.sensor, "file"))) return { cause: "recorded data", path: "sensor.file" };
-  if (owners.some((one) => one.mobility?.kind === "file")) return { cause: "recorded tracks", path: "nodes.mobility" };
+  if (owners.some((owner) => has(owner.battery, "solar"))) return { cause: "solar panels", path: "battery.solar" };
+  if (owners.some((owner) => has(owner.sensor, "file"))) return { cause: "recorded data", path: "sensor.file" };
+  if (owners.some((owner) => owner.mobility?.kind === "file"))
+    return { cause: "recorded tracks", path: "nodes.mobility" };
   return undefined;
 }
 

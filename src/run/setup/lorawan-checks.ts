@@ -55,7 +55,7 @@ export function mixedNetworkWarnings(
   protocols: readonly (ProtocolWorld & { readonly name: string })[],
 ): readonly Diagnostic[] {
   const lorawanNames = protocols
-    .filter((one) => one.protocol.usesLorawan === true && one.world.medium !== world.medium)
+    .filter((protocol) => protocol.protocol.usesLorawan === true && protocol.world.medium !== world.medium)
     .map(({ name }) => name);
   if (lorawanNames.length === 0 || lorawanNames.length === protocols.length) return [];
   const text = `LoRaWAN devices sleep, while the other protocols' mesh nodes always listen: this, not their traffic, determines the energy. To compare them in one network, write radio.preset: ${context.remedies.lorawanPreset}.`;

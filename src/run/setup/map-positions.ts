@@ -21,7 +21,7 @@ export function mapPositions(
   graph: Graph,
   vertices: readonly { name: string }[],
 ) {
-  const file = [placement, topology].find((one) => one?.kind === "file") as { readonly path: string } | undefined;
+  const file = [placement, topology].find((source) => source?.kind === "file") as { readonly path: string } | undefined;
   if (file === undefined || (placement === undefined && !hasPositions(text(file.path)))) return NO_POSITIONS;
   const byName = withSetupErrors(["nodes", "placement"], () => readNodePositions(text(file.path), file.path));
   const positions = vertices.map(({ name }) => byName.get(name));
@@ -44,7 +44,7 @@ function fillMissingPositions(
   const isPlaced = (position: Position | undefined) => position !== undefined;
   const centre = centroid(positions.filter(isPlaced));
   return positions.map((position, vertex) => {
-    const placedNeighbours = neighbours[vertex]!.map((other) => positions[other]).filter(isPlaced);
+    const placedNeighbours = neighbours[vertex].map((other) => positions[other]).filter(isPlaced);
     return position ?? (placedNeighbours.length > 0 ? centroid(placedNeighbours) : centre);
   });
 }

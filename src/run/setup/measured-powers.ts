@@ -159,7 +159,7 @@ export function measuredPowers(
 /** The SNR at which a link has this frame loss; −∞ for total loss. */
 function snrForLoss(chance: (snrDb: number) => number, loss: number): number {
   if (loss >= 1) return Number.NEGATIVE_INFINITY;
-  let [low, high]: [number, number] = [...SNR_RANGE_DB];
+  let [low, high]: readonly number[] = SNR_RANGE_DB;
   for (let halving = 0; halving < BISECTION_STEPS; halving++) {
     const middle = (low + high) / 2;
     if (1 - chance(middle) > loss) low = middle;

@@ -27,7 +27,7 @@ const HYPOTHETICAL_WEIGHTS = diagnose(
 
 /** States the assumed weight formats, and warns of a ternary one. */
 export function weightFormatNotes(encoders: readonly Encoder[]): { notes: string[]; diagnostics: Diagnostic[] } {
-  const formats = [...new Set(encoders.flatMap((one) => assumedWeights(one) ?? []))];
+  const formats = [...new Set(encoders.flatMap((encoder) => assumedWeights(encoder) ?? []))];
   return {
     notes: formats.map((format) => FORMAT_NOTES[format]),
     diagnostics: formats.includes("ternary") ? [HYPOTHETICAL_WEIGHTS] : [],

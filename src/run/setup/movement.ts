@@ -27,7 +27,7 @@ export function findMobility({
   groups = [],
 }: Pick<MovementSettings, "mobility" | "groups">): readonly (string | number)[] | undefined {
   const index = [mobility, ...groups.map((group) => group.mobility)].findIndex(
-    (one) => one !== undefined && one.kind !== "none",
+    (mobility) => mobility !== undefined && mobility.kind !== "none",
   );
   return index < 0 ? undefined : mobilityPath(index - 1);
 }
@@ -70,7 +70,7 @@ export function buildMovement(
       const trackOf = mobilityCatalogue[own.kind].build(own as never, { ...context, nodes });
       for (const node of chosen) tracks[node] = trackOf(nodes[node]);
       if (own.kind !== "file") return;
-      const unused = nodes.flatMap((one, node) => (groupOf(node) !== group && trackOf(one) ? [one.name] : []));
+      const unused = nodes.flatMap((vertex, node) => (groupOf(node) !== group && trackOf(vertex) ? [vertex.name] : []));
       if (unused.length > 0)
         context.warn(
           diagnose(

@@ -127,7 +127,7 @@ export function checkGroups({ groups = [] }: GroupSettings, vertices: readonly V
     if (typeof who === "string" && mainsPowered.length < members.length) return [];
     throw new SetupError(
       ["nodes", "groups", group, "battery"],
-      `a battery for ${mainsPowered[0]!.name}, which is mains-powered (nodes.mains)`,
+      `a battery for ${mainsPowered[0].name}, which is mains-powered (nodes.mains)`,
       "a battery only for battery-powered nodes",
       "omit the battery, or list the node in nodes.relays (battery-powered relays)",
     );

@@ -7,8 +7,9 @@ import { didYouMean, formatAlternatives, type SettingPath } from "../../scenario
 import { visitSettings } from "../../scenario/visit-settings.ts";
 import { SetupError } from "./setup-error.ts";
 
-const namesNodes = (one: Parameter) =>
-  (one.type === "by-node" && one.keys === undefined) || (one.type === "text" && one.names === "node");
+const namesNodes = (parameter: Parameter) =>
+  (parameter.type === "by-node" && parameter.keys === undefined) ||
+  (parameter.type === "text" && parameter.names === "node");
 
 const toUtf8 = new TextEncoder();
 /** A refused name is quoted up to this length. */
@@ -21,8 +22,9 @@ const QUOTED_CHARS = 40;
  */
 export function checkNamesFit(names: readonly string[], path: SettingPath): void {
   // A UTF-16 unit takes at most three bytes, so ordinary names need no encoding.
-  const isTooLong = (one: string) => 3 * one.length > NAME_BYTES_MAX && toUtf8.encode(one).length > NAME_BYTES_MAX;
-  const name = names.find((one) => one === "" || isTooLong(one) || !one.isWellFormed());
+  const isTooLong = (candidate: string) =>
+    3 * candidate.length > NAME_BYTES_MAX && toUtf8.encode(candidate).length > NAME_BYTES_MAX;
+  const name = names.find((name) => name === "" || isTooLong(name) || !name.isWellFormed());
   if (name === undefined) return;
   const quoted = JSON.stringify(name.length > QUOTED_CHARS ? `${name.slice(0, QUOTED_CHARS)}…` : name);
   throw new SetupError(
@@ -98,10 +100,10 @@ function expectedName(names: readonly string[]): string {
 function suggestName(name: string, names: readonly string[], keywords: readonly string[]): string | undefined {
   const [start, end, ...more] = name.split("*");
   if (end !== undefined && more.length === 0) {
-    const matches = names.filter((one) => one.startsWith(start) && one.slice(start.length).endsWith(end));
+    const matches = names.filter((name) => name.startsWith(start) && name.slice(start.length).endsWith(end));
     const isListed = matches.length > 0 && matches.length <= MAX_MATCHES_LISTED;
     return `patterns are not expanded, so list the names${isListed ? `: ${JSON.stringify(matches)}` : ""}`;
   }
-  const numbered = /^\d+$/.test(name) ? names.find((one) => one.endsWith(`-${name}`)) : undefined;
+  const numbered = /^\d+$/.test(name) ? names.find((candidate) => candidate.endsWith(`-${name}`)) : undefined;
   return numbered === undefined ? didYouMean(name, [...keywords, ...names]) : `did you mean ${numbered}?`;
 }

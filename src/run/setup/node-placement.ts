@@ -59,7 +59,7 @@ export function placementAdvice(radio?: RadioChoice): UnreachableAdvice {
     radio === undefined || radioRemedies(radio).isAtFullPower === true ? undefined : "raise radio.txPower",
     "lower channel.pathLoss.exponent, or add gateways",
   ];
-  return { path: ["nodes", "placement"], advice: remedies.filter((one) => one !== undefined).join(", ") };
+  return { path: ["nodes", "placement"], advice: remedies.filter((remedy) => remedy !== undefined).join(", ") };
 }
 
 /** For connectivity given by a topology. */
@@ -110,7 +110,7 @@ export function placeNodes({ seed, names, gateways, placement, text, ...options 
   );
   const positions = [...placed.nodes, ...placed.gateways];
   const floorHeightM = placed.floorHeightM ?? options.pathLoss.floorHeight;
-  const floors = floorHeightM === undefined ? undefined : positions.map((one) => floorOf(one, floorHeightM));
+  const floors = floorHeightM === undefined ? undefined : positions.map((position) => floorOf(position, floorHeightM));
   const shadowingKey = streamKey(seed, "shadowing");
   const pathLoss = pathLosses[options.pathLoss.kind].build(options.pathLoss as never, {
     nodeKeys: vertices.map(({ name }) => deriveKey(shadowingKey, name)),

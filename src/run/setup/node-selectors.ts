@@ -28,8 +28,8 @@ export function selectNodes(who: NodeSelector, world: SelectableNetwork, path: S
   const { nodes } = world;
   const nodesWhere = (predicate: (node: number) => boolean) =>
     nodes.flatMap((_, node) => (predicate(node) ? [node] : []));
-  if (who === "gateways") return nodesWhere((node) => nodes[node]!.isGateway);
-  if (who === "all") return nodesWhere((node) => !nodes[node]!.isGateway);
+  if (who === "gateways") return nodesWhere((node) => nodes[node].isGateway);
+  if (who === "all") return nodesWhere((node) => !nodes[node].isGateway);
   if (isList(who)) return nodesNamed(who, world);
 
   if (typeof who !== "string") return nodesWhere(regionPredicate(who, world, path));
@@ -38,9 +38,9 @@ export function selectNodes(who: NodeSelector, world: SelectableNetwork, path: S
     return named.length > 0 ? named : (world.groups?.get(who) ?? []);
   }
   const { parents } = routingTree(world);
-  if (who === "main-relay") return mainRelay(parents, (node) => nodes[node]!.isGateway);
+  if (who === "main-relay") return mainRelay(parents, (node) => nodes[node].isGateway);
   const relays = new Set(parents);
-  return nodesWhere((node) => !nodes[node]!.isGateway && relays.has(node) === (who === "relays"));
+  return nodesWhere((node) => !nodes[node].isGateway && relays.has(node) === (who === "relays"));
 }
 
 /** The nodes that have these names, ascending. */
@@ -75,10 +75,10 @@ function regionPredicate(
     range === undefined || (at >= range[0] && at <= range[1]);
   const centre =
     typeof near === "string"
-      ? positions[nodes.findIndex(({ name }) => name === near)]!
-      : near && { x: near[0]!, y: near[1]! };
+      ? positions[nodes.findIndex(({ name }) => name === near)]
+      : near && { x: near[0], y: near[1] };
   return (node) => {
-    const at = positions[node]!;
+    const at = positions[node];
     const isNear = centre === undefined || (at.x - centre.x) ** 2 + (at.y - centre.y) ** 2 <= within! ** 2;
     return isNear && isBetween(x, at.x) && isBetween(y, at.y);
   };

@@ -42,10 +42,8 @@ export function buildNodeSources(settings: Settings, text: FileTexts): NodeSourc
     { sensor, traffic }: { readonly [K in "sensor" | "traffic"]?: Settings[K] | undefined },
     at: SettingPath,
   ): (NodeSource & { readonly isEmpty?: boolean })[] => {
-    const [sensorPath, path] = [
-      [...at, "sensor"],
-      [...at, "traffic"],
-    ];
+    const sensorPath = [...at, "sensor"];
+    const path = [...at, "traffic"];
     const sensors =
       sensor === undefined
         ? []
@@ -59,7 +57,7 @@ export function buildNodeSources(settings: Settings, text: FileTexts): NodeSourc
   const byGroup = (settings.nodes.groups ?? []).map((group, index) => build(group, ["nodes", "groups", index]));
   const used = [common, ...byGroup].flat().filter(({ isEmpty }) => !isEmpty);
   const main = used.find(({ sensor }) => sensor.traffic === undefined) ?? used[0] ?? common[0];
-  for (const one of used) if (one !== common[0]) checkFurtherSource(one, main);
+  for (const source of used) if (source !== common[0]) checkFurtherSource(source, main);
   const of = (groups: readonly number[]) =>
     [common, ...groups.map((group) => byGroup[group])].flat().findLast(({ from }) => from === undefined)!;
   const ungrouped = of([]);
@@ -127,7 +125,7 @@ export const EPISODES_MAX = 50_000_000;
 /** @throws SetupError if the sensors of these nodes would draw more episodes than the heap holds */
 export function checkEpisodeTotal(sources: readonly NodeSource[], durationUs: number): void {
   const episodesOf = ({ sensor }: NodeSource) => durationUs / (sensor.episodeCycleUs ?? Number.POSITIVE_INFINITY);
-  const episodes = sources.reduce((sum, one) => sum + episodesOf(one), 0);
+  const episodes = sources.reduce((sum, source) => sum + episodesOf(source), 0);
   if (episodes <= EPISODES_MAX) return;
   const busiest = sources.reduce((a, b) => (episodesOf(b) > episodesOf(a) ? b : a));
   throw new SetupError(

@@ -1,7 +1,6 @@
 /** Builds the nodes of a network: names, hardware, boot times, clocks and sensors. */
 
-import type { RngKey } from "../../../models/base/random.ts";
-import { deriveKey, streamKey, uniform } from "../../../models/base/random.ts";
+import { deriveKey, type RngKey, streamKey, uniform } from "../../../models/base/random.ts";
 import { US_PER_MS } from "../../../models/base/units.ts";
 import type { Position } from "../../../models/placement/placement.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
@@ -147,11 +146,11 @@ function withCopies(logNames: readonly string[], count: number): SensingNodes {
   const taken = new Set(logNames);
   const numbers = logNames.map(() => 2);
   for (let i = 0; names.length < count; i = (i + 1) % logNames.length) {
-    while (taken.has(`${logNames[i]}-${numbers[i]}`)) numbers[i]!++;
+    while (taken.has(`${logNames[i]}-${numbers[i]}`)) numbers[i]++;
     const name = `${logNames[i]}-${numbers[i]}`;
     taken.add(name);
     names.push(name);
-    originals.set(name, logNames[i]!);
+    originals.set(name, logNames[i]);
   }
   return { names, originals };
 }
@@ -161,6 +160,6 @@ export function copyAssumptions({ names, originals }: SensingNodes): string[] {
   if (originals.size === 0) return [];
   const [first] = originals;
   return [
-    `The log has ${names.length - originals.size} nodes, the scenario ${names.length}: ${originals.size} are copies (${first![0]} of ${first![1]}), each with its original's readings from a random offset in the log, wrapping around at its end.`,
+    `The log has ${names.length - originals.size} nodes, the scenario ${names.length}: ${originals.size} are copies (${first[0]} of ${first[1]}), each with its original's readings from a random offset in the log, wrapping around at its end.`,
   ];
 }

@@ -23,13 +23,13 @@ import {
 } from "./measured-powers.ts";
 import { buildMovement, findMobility, type MovementSettings, movementAssumptions } from "./movement.ts";
 import { assignGroups, findRelays, groupPowerDbm, hasRoleGroups, ownPowersDbm } from "./node-groups.ts";
-import type { UnreachableAdvice } from "./node-placement.ts";
 import {
   checkReachability,
   floorDiagnostics,
   type PlacementOptions,
   placementAdvice,
   placeNodes,
+  type UnreachableAdvice,
 } from "./node-placement.ts";
 import { assignRoles, type RoleSettings, withRelayAdvice, withRoles } from "./node-roles.ts";
 import { RecentRows } from "./recent-rows.ts";
@@ -75,7 +75,7 @@ export function buildRadioNetwork(settings: PlacedSettings & { readonly duration
     area: placed.area,
     durationUs: settings.durationUs,
     tracksIn: (path: string) => settings.trackFiles!.find(({ file }) => file.path === path)!.tracks,
-    warn: (one: Diagnostic) => diagnostics.push(one),
+    warn: (diagnostic: Diagnostic) => diagnostics.push(diagnostic),
   };
   const movement = buildMovement(settings, vertices, placed.positions, context);
   const cursors = movement && createCursors(movement);
@@ -103,12 +103,14 @@ function rolesAtPlacement(
 ): Pick<NetworkPlan, "vertices"> & Partial<RoleSettings> {
   const { mains } = settings;
   if (mains !== "relays" && !hasRoleGroups(settings)) {
-    const [groups, onMains] = [
-      assignGroups(settings, placed.vertices),
-      new Set(typeof mains === "object" ? mains : []),
-    ];
+    const groups = assignGroups(settings, placed.vertices);
+    const onMains = new Set(typeof mains === "object" ? mains : []);
     return {
-      vertices: placed.vertices.map((one, at) => ({ ...one, groups: groups[at], isOnMains: onMains.has(one.name) })),
+      vertices: placed.vertices.map((vertex, at) => ({
+        ...vertex,
+        groups: groups[at],
+        isOnMains: onMains.has(vertex.name),
+      })),
     };
   }
   const { vertices, medium } = planPlaced(settings, placed);
@@ -188,7 +190,8 @@ function planPlaced(settings: PlacedSettings, placed: PlacedNodes, movement?: Mo
   // The reach at time 0 says little about nodes that move, but the others still lose the links of a former default.
   const standing = new Set(names.filter((_, node) => movement?.tracks[node] === undefined));
   const losesRange = nodesNamedBy(site, "former-range").some((name) => standing.has(name));
-  const holds = (one: Diagnostic) => (one.code === "former-range" ? losesRange : !isAboutReach(one));
+  const holds = (diagnostic: Diagnostic) =>
+    diagnostic.code === "former-range" ? losesRange : !isAboutReach(diagnostic);
   const ofFloors = channel === undefined ? [] : floorDiagnostics(placed, channel.pathLoss.floorLoss);
   const diagnostics = [...ofFloors, ...(moving ? site.diagnostics.filter(holds) : site.diagnostics)];
   const plan = { ...site, floorHeightM, diagnostics };
@@ -206,7 +209,9 @@ function planPlaced(settings: PlacedSettings, placed: PlacedNodes, movement?: Mo
 const isAboutReach = ({ code }: Diagnostic): boolean => code === "unreachable-nodes" || code === "weak-links";
 
 function nodesNamedBy({ diagnostics }: NetworkPlan, code: Diagnostic["code"]): readonly string[] {
-  return diagnostics.flatMap((one) => (one.code === code ? (one.values.nodes as readonly string[]) : []));
+  return diagnostics.flatMap((diagnostic) =>
+    diagnostic.code === code ? (diagnostic.values.nodes as readonly string[]) : [],
+  );
 }
 
 /**

@@ -110,7 +110,7 @@ function sleepingRelayWarnings({ medium: spec, vertices }: NetworkPlan): Diagnos
   const medium = createMedium(spec);
   if (medium.sleepsUnasked === undefined) return [];
   const { neighbours } = medium.reachability().graph;
-  const sensing = vertices.flatMap(({ isGateway }, vertex) => (isGateway ? [] : [neighbours[vertex]!]));
+  const sensing = vertices.flatMap(({ isGateway }, vertex) => (isGateway ? [] : [neighbours[vertex]]));
   const cutOff = sensing.filter((others) => others.length > 0 && others.every((other) => medium.sleepsUnasked!(other)));
   if (cutOff.length === 0) return [];
   const text = `${cutOff.length} of ${sensing.length} nodes have only neighbours that sleep and do not relay, so their messages are lost.`;

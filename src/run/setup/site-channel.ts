@@ -29,7 +29,9 @@ export function buildFading(
   vertices: readonly Vertex[],
   links: MeasuredGraph | undefined,
 ): Fading | undefined {
-  const [frame, slow, linkDeviationsDb] = [channel?.fading, channel?.slowFading, links?.measured?.deviationsDb];
+  const frame = channel?.fading;
+  const slow = channel?.slowFading;
+  const linkDeviationsDb = links?.measured?.deviationsDb;
   const selective = findRadio(radio.kind)?.hasChannels ? channel?.selectiveFading : undefined;
   if ((frame ?? slow ?? selective ?? linkDeviationsDb) === undefined) return undefined;
   const key = streamKey(seed, "fading");

@@ -93,8 +93,8 @@ export function readSiteNames(
 ): SiteNames {
   const { nodes, topology } = settings;
   if (topology?.kind !== "file" && nodes.placement?.kind !== "file") return NO_NAMES;
-  const [linksPath, positionsPath] = [topology, nodes.placement].map((one) =>
-    one?.kind === "file" ? one.path : undefined,
+  const [linksPath, positionsPath] = [topology, nodes.placement].map((source) =>
+    source?.kind === "file" ? source.path : undefined,
   );
   const { links, positions, gateways: marked } = readSiteHeaders(settings, text);
   const sensing = new Set(ownNames);
@@ -114,7 +114,8 @@ export function readSiteNames(
     diagnostics.push(...fileDiagnostics(linksPath, "topology.path", notes));
   }
   if (positionsPath !== undefined) {
-    const [reported, placed] = [new Set(links.names), new Set(site.placedNames)];
+    const reported = new Set(links.names);
+    const placed = new Set(site.placedNames);
     const byCause = Map.groupBy(
       missing(positions).filter((name) => !reported.has(name)),
       (name) => (linksPath ? "unlinked-nodes" : placed.has(name) ? "nodes-unused" : "unplaced-nodes"),
@@ -176,7 +177,7 @@ function chooseNames(
     const component = largestComponent(withSetupErrors(["topology"], () => file.build(topology, context)));
     if (component.graph.order <= gateways) return withoutGateways(names, undefined);
     const chosen = [...placeGateways(component.graph, gateways, gateway)].map(
-      (vertex) => names[component.vertices[vertex]!]!,
+      (vertex) => names[component.vertices[vertex]],
     );
     if (gateway === "first") return withoutGateways(names, chosen);
     const choice = `${shortList(chosen)} ${gateways === 1 ? "was chosen as the graph's centre" : "were chosen from the graph"}`;

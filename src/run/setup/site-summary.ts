@@ -9,17 +9,17 @@ export function summariseSite(
   { nodes: nodeSettings, topology }: Settings,
   { world, medium }: BuiltWorld,
 ): string | undefined {
-  const file = [topology, nodeSettings.placement].find((one) => one?.kind === "file") as
+  const file = [topology, nodeSettings.placement].find((source) => source?.kind === "file") as
     | { readonly path: string }
     | undefined;
   if (file === undefined) return undefined;
   const { nodes } = world;
   const { neighbours } = medium.reachability().graph;
   const gateways = nodes.filter(({ isGateway }) => isGateway).map(({ name }) => name);
-  const isolated = nodes.filter((_, node) => neighbours[node]!.length === 0).map(({ name }) => name);
+  const isolated = nodes.filter((_, node) => neighbours[node].length === 0).map(({ name }) => name);
   const gatewayText =
     gateways.length === 0 ? "no gateway" : `${formatNames(gateways)} as the gateway${gateways.length > 1 ? "s" : ""}`;
-  const links = neighbours.reduce((sum, one) => sum + one.length, 0) / 2;
+  const links = neighbours.reduce((sum, adjacent) => sum + adjacent.length, 0) / 2;
   const rest =
     isolated.length === 0 ? "" : `; ${formatNames(isolated)} ${isolated.length === 1 ? "has" : "have"} no links`;
   return `${file.path}: ${nodes.length} nodes, with ${gatewayText}, and ${links} usable links${rest}.`;

@@ -10,7 +10,8 @@ const CHUNK_SAMPLES = 1024;
 
 /** The indices of the texts that these nodes sample between their boot and `endUs`, with repeats. */
 export function* sampledTexts(nodes: readonly NodeSpec[], endUs: number): Generator<number> {
-  const [values, labels] = [new Float64Array(CHUNK_SAMPLES), new Uint8Array(CHUNK_SAMPLES)];
+  const values = new Float64Array(CHUNK_SAMPLES);
+  const labels = new Uint8Array(CHUNK_SAMPLES);
   for (const { sensor, bootUs } of nodes) {
     if (sensor?.texts === undefined) continue;
     const end = sensor.countBefore(endUs);

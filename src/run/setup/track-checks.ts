@@ -21,7 +21,9 @@ export function trackWarnings(
   durationUs: number,
 ): Diagnostic[] {
   if (files.length === 0) return [];
-  const gateways = plan.vertices.filter((one) => one.isGateway && !one.groups?.some((group) => groups[group].mobility));
+  const gateways = plan.vertices.filter(
+    (vertex) => vertex.isGateway && !vertex.groups?.some((group) => groups[group].mobility),
+  );
   for (const assigned of files) {
     checkTimes(assigned, durationUs);
     const { file, tracks, setting } = assigned;

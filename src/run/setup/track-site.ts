@@ -40,7 +40,8 @@ export function readTrackFiles({ nodes, topology }: Settings, text: (path: strin
   const sources: TrackSource[] = [];
   for (const [index, { mobility }] of [nodes, ...(nodes.groups ?? [])].entries()) {
     if (topology || mobility?.kind !== "file" || sources.some(({ file }) => file.path === mobility.path)) continue;
-    const [setting, file] = [mobilityPath(index - 1), new TrackFile(mobility.path)];
+    const setting = mobilityPath(index - 1);
+    const file = new TrackFile(mobility.path);
     withSetupErrors(setting, () => readTracks(text(file.path), file, importers?.tracks));
     sources.push({ setting, file });
   }
@@ -137,7 +138,7 @@ export function placeOnTracks(
   names: readonly string[],
   gatewayNames: readonly string[],
 ): Placement {
-  const tracks = new Map(files.flatMap((one) => [...one.tracks]));
+  const tracks = new Map(files.flatMap((file) => [...file.tracks]));
   const missing = names.filter((name) => !tracks.has(name));
   if (missing.length > 0)
     throw new SetupError(

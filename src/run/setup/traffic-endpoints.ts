@@ -43,7 +43,7 @@ export function assignSenders(sources: NodeSources, network: Network, seed: stri
     }
   }
   for (const source of sources.all) {
-    const senders = assigned.flatMap((one, node) => (one === source ? [node] : []));
+    const senders = assigned.flatMap((sender, node) => (sender === source ? [node] : []));
     const gateway = senders.find((node) => nodes[node].isGateway);
     if (source.from !== undefined && senders.length === 0)
       throw new SetupError(
@@ -67,7 +67,8 @@ export function assignSenders(sources: NodeSources, network: Network, seed: stri
 }
 
 function select(source: NodeSource, key: "from" | "to", network: Network): readonly number[] {
-  const [selector, path] = [source[key] === "random" && key === "to" ? "all" : source[key]!, [...source.path, key]];
+  const selector = source[key] === "random" && key === "to" ? "all" : source[key]!;
+  const path = [...source.path, key];
   const selected = selectNodes(selector, network, path);
   if (selected.length > 0) return selected;
   const found = `${typeof selector === "string" ? selector : "a region"}, which matches no node`;
@@ -92,7 +93,7 @@ function planDestinations(source: NodeSource, network: Network, seed: string): (
     );
   const addressOf = destinationAddresses(nodes);
   const candidates = toDestinations(select(source, "to", network), addressOf);
-  const singles = candidates.map((one) => [one]);
+  const singles = candidates.map((candidate) => [candidate]);
   const { periodUs } = source.sensor;
   const key = streamKey(seed, "destination");
   return (sender) => {

@@ -16,7 +16,7 @@ export function findUnusedSettings(scenarios: readonly Scenario[]): InactiveSett
   const written = inactive.flatMap((found, i) => found.filter(({ path }) => isWritten(scenarios[i], path.split("."))));
   return [...Map.groupBy(written, ({ path }) => path)].flatMap(([path, [first]]) => {
     const isActive = ({ readable }: Scenario, i: number) =>
-      valueAt(readable, path.split(".")) !== undefined && !inactive[i].some((one) => one.path === path);
+      valueAt(readable, path.split(".")) !== undefined && !inactive[i].some((setting) => setting.path === path);
     return scenarios.some(isActive) ? [] : [first];
   });
 }
@@ -30,7 +30,7 @@ function findInactiveWithOverrides(scenario: Scenario): InactiveSetting[] {
     const overridden = overriddenPaths(scenario, name);
     for (const { path, reason } of found) {
       if (isWithin(path, "protocols")) own.push({ path, reason });
-      else if (overridden.some((one) => isWithin(path, one) || isWithin(one, path)))
+      else if (overridden.some((override) => isWithin(path, override) || isWithin(override, path)))
         own.push({ path: `protocols.${name}.${path}`, reason });
     }
     // A repeated kind still inherits the common kind's settings.
@@ -38,7 +38,9 @@ function findInactiveWithOverrides(scenario: Scenario): InactiveSetting[] {
     return [...replaced.map((path) => ({ path, reason: "each protocol that would use it has its own" })), ...found];
   });
   if (scenario.replacesProtocols) lists.push(findInactiveSettings(withOmittedProtocols(scenario)));
-  const common = lists.flat().filter(({ path }) => lists.every((list) => list.some((one) => isWithin(path, one.path))));
+  const common = lists
+    .flat()
+    .filter(({ path }) => lists.every((list) => list.some((setting) => isWithin(path, setting.path))));
   return [...common, ...own];
 }
 

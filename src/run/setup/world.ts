@@ -14,22 +14,20 @@ import type { Medium } from "../../../sim/net/medium.ts";
 import { computeSegmentSizes, tcpWriteCost } from "../../../sim/net/tcp/segment-sizes.ts";
 import type { ProtocolContext } from "../../../sim/protocol/framework/protocol-model.ts";
 import type { AlarmLimits } from "../../../sim/protocol/semantic-filter/report-rate-limit.ts";
-import type { MediumSpec } from "../../../sim/radio/medium-factory.ts";
-import { createMedium, findRadio } from "../../../sim/radio/medium-factory.ts";
+import { createMedium, findRadio, type MediumSpec } from "../../../sim/radio/medium-factory.ts";
 import type { RadioProtocolHints } from "../../../sim/radio/radio-model.ts";
 import type { NodeSpec, WorldSpec } from "../../../sim/world-spec.ts";
 import { quantityText } from "../../scenario/quantity.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
 import { faultLifetimeWarnings, silentLogWarnings } from "../common-faults/fault-warnings.ts";
 import type { DrawnFault } from "../drawn-fault.ts";
-import type { AlarmRule } from "../estimates/alarm-intervals.ts";
-import { alarmBounds } from "../estimates/alarm-intervals.ts";
+import { type AlarmRule, alarmBounds } from "../estimates/alarm-intervals.ts";
 import { wordingDiagnostics } from "../estimates/alarm-wording.ts";
 import { destroyedAlarmWarnings } from "../estimates/destroyed-alarms.ts";
 import { buildEvaluationRules, type EvaluationRules, hasLimit, rulesFor } from "../estimates/evaluation-rules.ts";
-import type { EvaluationSetup } from "../estimates/evaluation-setup.ts";
 import {
   buildEvaluationSetup,
+  type EvaluationSetup,
   evaluationAssumptions,
   evaluationWarnings,
   undetectableEventWarnings,
@@ -45,15 +43,13 @@ import {
   checkGroupPowers,
   logEndWarnings,
 } from "./checks.ts";
-import type { SampledValues } from "./encoder-range.ts";
-import { sampledValues, typicalValue } from "./encoder-range.ts";
+import { type SampledValues, sampledValues, typicalValue } from "./encoder-range.ts";
 import { createEquipmentLookup } from "./equipment.ts";
 import { applyJoins, buildFaults, markDestroyed, planRecovery, type RecoveryPlan } from "./faults.ts";
 import type { FileTexts } from "./file-texts.ts";
 import { defaultGatewayNames } from "./gateways.ts";
 import { type LifePlan, planLife } from "./life-plan.ts";
-import type { NetworkPlan } from "./link-network.ts";
-import { buildLinkNetwork } from "./link-network.ts";
+import { buildLinkNetwork, type NetworkPlan } from "./link-network.ts";
 import { describeMachines, machineAssumptions } from "./machines.ts";
 import { findMobility } from "./movement.ts";
 import { findNearbySubscriptions, type NearbySubscriptions } from "./nearby-subscriptions.ts";
@@ -68,16 +64,14 @@ import {
   type NodeSource,
   type NodeSources,
 } from "./node-sources.ts";
-import type { SensingNodes } from "./nodes.ts";
-import { buildNodes, copyAssumptions, durationForSeries, nameSensingNodes } from "./nodes.ts";
+import { buildNodes, copyAssumptions, durationForSeries, nameSensingNodes, type SensingNodes } from "./nodes.ts";
 import { percentWarnings } from "./percent-unit.ts";
 import { buildRadioNetwork } from "./radio-network.ts";
 import { buildRadioTopology } from "./radio-topology.ts";
 import { resolveRouting } from "./rpl.ts";
 import { estimateSaturatedMessages } from "./saturated-messages.ts";
 import { SetupError, withSetupErrors } from "./setup-error.ts";
-import type { SiteNames } from "./site-names.ts";
-import { readSiteNames, siteAssumptions, withSiteNotes } from "./site-names.ts";
+import { readSiteNames, type SiteNames, siteAssumptions, withSiteNotes } from "./site-names.ts";
 import { assignSubscribers, NOT_A_SUBSCRIBER } from "./subscribers.ts";
 import { trackWarnings } from "./track-checks.ts";
 import { type AssignedTracks, assignTracks, namesInTracks, readTrackFiles } from "./track-site.ts";

@@ -87,7 +87,7 @@ export function anytimeValidInterval(sample: Sample, alpha: number, count: numbe
   const radius = factor * sample.deviation;
   const rank = Math.floor(((count - majority) * observed) / count);
   return {
-    low: Math.min(sample.mean - radius, sample.sorted[rank]!),
-    high: Math.max(sample.mean + radius, sample.sorted[observed - 1 - rank]!),
+    low: Math.min(sample.mean - radius, sample.sorted[rank]),
+    high: Math.max(sample.mean + radius, sample.sorted[observed - 1 - rank]),
   };
 }

@@ -122,7 +122,8 @@ export function forecastExtraSeeds(
   if (seen > 0 && !Number.isFinite(sample.deviation)) return undefined;
   if (seen < FORECAST_MIN) return (isFixed ? FORECAST_MIN : minSeeds(alpha)) - seen;
   if (!isOpen(seen)) return 0;
-  let [few, enough] = [seen, 2 * seen];
+  let few = seen;
+  let enough = 2 * seen;
   while (isOpen(enough)) {
     if (enough > FORECAST_MAX) return undefined;
     [few, enough] = [enough, 2 * enough];

@@ -45,7 +45,8 @@ export function proportionBounds(counts: SuccessCount, errors: BoundErrors): Int
   const logMarginal = logMarginalLikelihood(counts);
   const bound = (end: 0 | 1, error: number): number => {
     if (observed === end) return end;
-    let [outside, inside]: [number, number] = [end, observed];
+    let outside: number = end;
+    let inside = observed;
     for (let i = 0; i < BISECTION_STEPS; i++) {
       const middle = (outside + inside) / 2;
       if (logMarginal - logLikelihood(counts, middle) >= -ln(error)) outside = middle;

@@ -12,7 +12,8 @@ export function shareDivergence(observed: number, truth: number): number {
 
 /** The highest true share under which independent trials give so low a one with a probability of `alpha`. */
 export function upperShareBound(share: number, trials: number, alpha: number): number {
-  let [low, high] = [share, 1];
+  let low = share;
+  let high = 1;
   for (let step = 0; step < HALVINGS && low < high; step++) {
     const middle = (low + high) / 2;
     if (trials * shareDivergence(share, middle) < -ln(alpha)) low = middle;

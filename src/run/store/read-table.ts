@@ -33,7 +33,7 @@ export async function readParquetTable<Name extends TableName>(
 function checkSchema(name: TableName, { schema }: FileMetaData, file: string): void {
   const actual = describeColumns(schema);
   const expected = describeColumns(tableSchema(name));
-  const missing = expected.find((column) => !actual.includes(column) && !isAddedLater(name, column.split(" ")[0]!));
+  const missing = expected.find((column) => !actual.includes(column) && !isAddedLater(name, column.split(" ")[0]));
   const unexpected = actual.find((column) => !expected.includes(column));
   if (missing === undefined && unexpected === undefined) return;
   const hint = "other versions of resonance-sim have other columns: run the folder's resolved.yaml again";

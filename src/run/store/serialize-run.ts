@@ -37,7 +37,7 @@ export interface RunArtifacts {
 /** Returns the folder's files, byte-identical for the same run. Does not modify the tables. */
 export function serializeRun(artifacts: RunArtifacts): FolderFiles {
   const { result, tables, scenarioText, resolvedText, inputs, traces, checkpointText, manifest } = artifacts;
-  const hasRows = (name: TableName) => Object.values(tables[name])[0]!.length > 0;
+  const hasRows = (name: TableName) => Object.values(tables[name])[0].length > 0;
   const stored = TABLE_NAMES.filter((name) => !OPTIONAL_TABLES.includes(name) || hasRows(name));
   const files: FolderFiles = {
     [RESULT_FILE]: formatJsonDocument(result),

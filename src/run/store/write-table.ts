@@ -97,5 +97,7 @@ function toWriterColumn(
 
 function columnDocs(columns: readonly (readonly [string, ColumnDescription])[], sensorUnit: string | null) {
   const unitOf = ({ unit }: ColumnDescription) => (unit === "sensor" ? (sensorUnit ?? undefined) : unit);
-  return Object.fromEntries(columns.map(([column, one]) => [column, { doc: one.doc, unit: unitOf(one) }]));
+  return Object.fromEntries(
+    columns.map(([column, description]) => [column, { doc: description.doc, unit: unitOf(description) }]),
+  );
 }

@@ -61,8 +61,10 @@ export class EventRows implements Observer {
   appendMessages(protocol: string, record: RunRecord, table: TableBuilder<"messages">): void {
     for (let row = 0; row < this.latencyUs.length; row++) {
       const message = record.warmupMessages + row;
-      const [origin, ordinal] = [record.origin.at(message), record.ordinal.at(message)];
-      const [sentUs, spreadUs] = [record.publishedUs.at(message), record.spreadUs.at(message)];
+      const origin = record.origin.at(message);
+      const ordinal = record.ordinal.at(message);
+      const sentUs = record.publishedUs.at(message);
+      const spreadUs = record.spreadUs.at(message);
       table.push({
         protocol,
         origin: this.spec.nodes[origin].name,

@@ -62,7 +62,8 @@ export function buildSignalTable(excerpt: SignalExcerpt | undefined): Table<"sig
     const endS = (i + 1 < windows.length ? sensor.timeUs(first + i + 1) : untilUs) / US_PER_S;
     const state = sensor.subjects!.nameOf(sensor.subjects!.at(first + i));
     channels.slice(0, MAX_CHANNELS).forEach((channel, c) => {
-      let [low, high] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+      let low = Number.POSITIVE_INFINITY;
+      let high = Number.NEGATIVE_INFINITY;
       for (let sample = Math.max(0, length - hop); sample < length; sample++) {
         low = Math.min(low, samples[sample * channels.length + c]);
         high = Math.max(high, samples[sample * channels.length + c]);

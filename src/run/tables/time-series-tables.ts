@@ -46,7 +46,9 @@ function selectM4Rows(truth: readonly StepRow[], intervals: number): Set<number>
   const startS = truth.at(0)?.atS ?? 0;
   const widthS = ((truth.at(-1)?.atS ?? 0) - startS) / intervals;
   let interval = -1;
-  let [first, minRow, maxRow] = [0, 0, 0];
+  let first = 0;
+  let minRow = 0;
+  let maxRow = 0;
   const keep = (last: number) => {
     for (const row of [first, minRow, maxRow, last]) kept.add(row);
   };
@@ -148,7 +150,7 @@ export function buildTimeSeriesTables(
 export function selectPlottedNodes(sensing: readonly number[], missed: readonly Float64Array[]): readonly number[] {
   const missedOf = (node: number) =>
     missed.reduce((sum, counts) => (Number.isNaN(counts[node]) ? sum : sum + counts[node]), 0);
-  const withMisses = sensing.map((node) => ({ node, missed: missedOf(node) })).filter((one) => one.missed > 0);
+  const withMisses = sensing.map((node) => ({ node, missed: missedOf(node) })).filter((count) => count.missed > 0);
   withMisses.sort((a, b) => b.missed - a.missed || a.node - b.node);
   const chosen = new Set(withMisses.slice(0, MOST_MISSED_MAX).map(({ node }) => node));
   const others = sensing.filter((node) => !chosen.has(node));

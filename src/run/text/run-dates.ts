@@ -7,8 +7,7 @@ import type { LogMapping } from "../../../models/sensor/sensor.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { scenarioDescription } from "../../scenario/description.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
-import type { LogTime, TimeFormatter } from "./time-format.ts";
-import { createTimeFormatter } from "./time-format.ts";
+import { createTimeFormatter, type LogTime, type TimeFormatter } from "./time-format.ts";
 
 // Mapping from simulation time to the dates of the replayed log.
 
@@ -42,7 +41,7 @@ export function buildLogTime({ world, scenario }: DatedRun): LogTime | undefined
     const beganUs = playedUs;
     playedUs += (untilUs - fromUs) / log.speedup;
     // A change of UTC offset starts a new segment.
-    const changes = zone.map((one) => one.fromUs - log.originUs).filter((us) => us > fromUs && us < untilUs);
+    const changes = zone.map((offset) => offset.fromUs - log.originUs).filter((us) => us > fromUs && us < untilUs);
     return [firstSampleUs(log, fromUs), ...changes].map((logUs) => ({
       fromUs: beganUs + (logUs - fromUs) / log.speedup,
       logMs: localMs(logUs),

@@ -28,7 +28,7 @@ export function createTimeFormatter(log: LogTime | undefined): TimeFormatter {
 }
 
 function formatLogTime({ stretches, periodMs, speedup, zone }: LogTime, atUs: number): string {
-  const { fromUs, logMs } = stretches.findLast((one) => one.fromUs <= atUs) ?? stretches[0]!;
+  const { fromUs, logMs } = stretches.findLast((stretch) => stretch.fromUs <= atUs) ?? stretches[0];
   // Nodes replay a reading up to one period late, so that they do not all send at once.
   const periods = Math.max(0, Math.floor(((atUs - fromUs) * speedup) / US_PER_MS / periodMs));
   const time = new Date(logMs + periods * periodMs).toISOString().slice(0, 16).replace("T", " ");
@@ -51,6 +51,6 @@ export function parseClockUs(text: string): number | undefined {
   const [, days = "0", time] = /^(?:(\d{1,6}) d )?(\d{1,2}(?::\d\d){1,2})$/.exec(text.trim()) ?? [];
   if (time === undefined) return undefined;
   const parts = time.split(":").reverse().map(Number);
-  const s = parts.reduce((sum, part, i) => sum + part * SECONDS_PER_FIELD[i]!, 0);
+  const s = parts.reduce((sum, part, i) => sum + part * SECONDS_PER_FIELD[i], 0);
   return (Number(days) * H_PER_DAY * SECONDS_PER_FIELD[2] + s) * US_PER_S;
 }

@@ -1,7 +1,6 @@
 /** Parses user-supplied times: simulation times, or dates of the replayed log. */
 import { US_PER_MS, US_PER_S } from "../../../models/base/units.ts";
-import type { LogTime } from "./time-format.ts";
-import { parseClockUs } from "./time-format.ts";
+import { type LogTime, parseClockUs } from "./time-format.ts";
 
 const MS_PER_MIN = 60_000;
 /** "2026-12-15 03:40 UTC", as explanations print it. */

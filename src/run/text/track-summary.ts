@@ -12,7 +12,9 @@ export type TrackSummary = ReturnType<typeof summariseTracks>;
 /** The mean speed is that of the moving nodes, from their first waypoint to their last, pauses included. */
 export function summariseTracks({ path, format, rows, columns }: TrackFile, tracks: ReadonlyMap<string, ListedTrack>) {
   const moving = [...tracks].filter(([, track]) => track.speedMaxMps > 0);
-  let [lengthM, travelUs, speedMaxMps] = [0, 0, 0];
+  let lengthM = 0;
+  let travelUs = 0;
+  let speedMaxMps = 0;
   for (const [, { points, speedMaxMps: ownMps }] of moving) {
     for (let i = 1; i < points.length; i++) lengthM += distanceM(points[i - 1], points[i]);
     travelUs += points.at(-1)!.atUs - points[0].atUs;

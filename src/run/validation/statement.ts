@@ -56,13 +56,14 @@ export function validationOf(
     ),
   );
   const closest = new Set(uses.flatMap((use) => closestErrors(use, table)));
-  const errors = table.filter((one) => closest.has(one));
+  const errors = table.filter((error) => closest.has(error));
   const unmeasured = unique(
     uses.flatMap((use) => {
-      const hasBoard = table.some((one) => one.board === use.board && one.radio === use.radio);
+      const hasBoard = table.some((error) => error.board === use.board && error.radio === use.radio);
       // A protocol's latencies do not validate the board, whose lifetimes are then those of others.
-      if (!hasBoard && table.some((one) => one.quantity === "lifetime" && one.radio === use.radio)) return [use.board];
-      if (table.some((one) => appliesTo(one, use, "radio", "board", "protocol"))) return [];
+      if (!hasBoard && table.some((error) => error.quantity === "lifetime" && error.radio === use.radio))
+        return [use.board];
+      if (table.some((error) => appliesTo(error, use, "radio", "board", "protocol"))) return [];
       return [hasBoard ? use.protocol : use.board];
     }),
   );
@@ -94,13 +95,13 @@ function currentsText(group: readonly MeasuredError[], boards: string): string |
   const nodes = group.every(({ radio }) => findRadio(radio)?.hasChildren) ? "polling nodes" : "nodes";
   const span = (ratios: readonly number[]) =>
     unique([Math.min(...ratios), Math.max(...ratios)].map((ratio) => ratio.toFixed(1))).join(" to ");
-  const loaded = group.flatMap((one) => one.loadedRatios ?? [one.lowRatio, one.highRatio]);
-  const withLoads = group.some((one) => one.loadedRatios) ? ` (${span(loaded)} with their published loads)` : "";
+  const loaded = group.flatMap((error) => error.loadedRatios ?? [error.lowRatio, error.highRatio]);
+  const withLoads = group.some((error) => error.loadedRatios) ? ` (${span(loaded)} with their published loads)` : "";
   return `${nodes}${boards} drew ${span(extremeRatios(group))} times the model's mean current${withLoads}`;
 }
 
 function extremeRatios(group: readonly MeasuredError[]): readonly [low: number, high: number] {
-  return [Math.min(...group.map((one) => one.lowRatio)), Math.max(...group.map((one) => one.highRatio))];
+  return [Math.min(...group.map((error) => error.lowRatio)), Math.max(...group.map((error) => error.highRatio))];
 }
 
 function skipErrorText(skipError: number | undefined): string {
@@ -142,12 +143,12 @@ function appliesTo(error: MeasuredError, use: Use, ...tags: (keyof Use)[]): bool
  * Other quantities hold for their own protocol only.
  */
 function closestErrors(use: Use, table: readonly MeasuredError[]): readonly MeasuredError[] {
-  const ofRadio = table.filter((one) => appliesTo(one, use, "radio"));
+  const ofRadio = table.filter((error) => appliesTo(error, use, "radio"));
   const lifetimes = ofRadio.filter(({ quantity }) => quantity === "lifetime");
-  const ofBoard = lifetimes.filter((one) => appliesTo(one, use, "board"));
+  const ofBoard = lifetimes.filter((error) => appliesTo(error, use, "board"));
   return [
     ...(ofBoard.length > 0 ? ofBoard : lifetimes),
-    ...ofRadio.filter((one) => one.quantity !== "lifetime" && appliesTo(one, use, "board", "protocol")),
+    ...ofRadio.filter((error) => error.quantity !== "lifetime" && appliesTo(error, use, "board", "protocol")),
   ];
 }
 
@@ -155,7 +156,7 @@ function validationText(errors: readonly MeasuredError[], unmeasured: readonly s
   if (errors.length === 0)
     return "No published measurements validate this radio and these protocols, so the models' error is not known.";
   const clauses = [...Map.groupBy(errors, ({ quantity }) => quantity)].map(([quantity, group], i) => {
-    const count = group.reduce((sum, one) => sum + one.count, 0);
+    const count = group.reduce((sum, error) => sum + error.count, 0);
     const boards = unique(group.flatMap(({ board }) => board ?? []));
     const protocols = unique(group.flatMap(({ protocol }) => protocol ?? []));
     const subject = boards.length > 0 ? `${boards.map(displayName).join(", ")} or similar nodes` : protocols.join(", ");

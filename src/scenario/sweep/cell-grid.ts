@@ -60,7 +60,9 @@ export class CellGrid {
 
   /** The steps of the cell with this number. */
   stepsAt(index: number): Steps {
-    let [rest, low, span] = [index, 0, this.#codeCount];
+    let rest = index;
+    let low = 0;
+    let span = this.#codeCount;
     return this.#sizes.map((_, axis) => {
       const free = this.#freeAfter[axis];
       if (!this.#tested.includes(axis)) {
@@ -105,7 +107,9 @@ export class CellGrid {
 
   /** Counts the cells that differ first on each axis, by a lower step. */
   #indexOf(steps: Steps): number {
-    let [index, low, span] = [0, 0, this.#codeCount];
+    let index = 0;
+    let low = 0;
+    let span = this.#codeCount;
     for (const [axis, step] of steps.entries()) {
       if (this.#tested.includes(axis)) {
         span = this.#testedAfter[axis];
@@ -135,7 +139,8 @@ export class CellGrid {
 
   /** The number of allowed codes below this one. */
   #rank(code: number): number {
-    let [low, high] = [0, this.#allowed.length];
+    let low = 0;
+    let high = this.#allowed.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
       if (this.#allowed[middle] < code) low = middle + 1;

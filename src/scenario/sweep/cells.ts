@@ -52,7 +52,7 @@ export function sortOuterFirst(paths: readonly string[]): readonly string[] {
 export function parametersAt(axes: readonly SweptAxis[], steps: readonly number[]): Parameters {
   const parameters: { [path: string]: Parameters[string] } = {};
   for (const [axis, { paths, steps: values }] of axes.entries()) {
-    const step = values[steps[axis]!]!;
+    const step = values[steps[axis]];
     for (const [at, path] of paths.entries()) parameters[path] = step[at]!;
   }
   return parameters;

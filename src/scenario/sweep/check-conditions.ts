@@ -121,7 +121,7 @@ function checkFreePath(path: string, { axes }: TuneContext["sweep"]): InvalidVal
       expected: "a list under faults",
       hint: "write the whole fault; it joins the scenario's",
     };
-  const swept = axes.flatMap(({ paths }) => paths).find((one) => isWithin(one, path));
+  const swept = axes.flatMap(({ paths }) => paths).find((swept) => isWithin(swept, path));
   if (swept === undefined || ["faults", "duration", "warmup"].includes(path)) return undefined;
   return {
     found: `${swept}, which is also swept`,

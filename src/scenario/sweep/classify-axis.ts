@@ -23,12 +23,12 @@ export function classifyAxis({ paths, steps }: Pick<SweptAxis, "paths" | "steps"
     const values = texts.map((text, step) => readOverrides(text, undefined).overrides[0]?.value ?? steps[step][i]);
     return variedPaths(path.split(/[.[]/u), values);
   });
-  const tunings = varied.map((one) => tuningAt(one, settings));
+  const tunings = varied.map((setting) => tuningAt(setting, settings));
   const isChoice = !tunings.includes("factor");
   const isListedAsFactor = isChoice && tunings.includes("tuned-listed-as-factor");
   // CSV files classify a setting by the key under its section.
   const outer = varied.map(({ path }) => ({ path: path.slice(0, path[0] === "protocols" ? 4 : 2), values: [] }));
-  const isListedAsTuned = !isChoice && outer.every((one) => tuningAt(one, settings) === "tuned");
+  const isListedAsTuned = !isChoice && outer.every((setting) => tuningAt(setting, settings) === "tuned");
   const filters = paths.filter((path) => isDeclaredFilter(path, settings) ?? isFilterSetting(path));
   return {
     paths,
@@ -69,7 +69,7 @@ function variedPaths(path: readonly string[], values: readonly unknown[]): Varie
   const keys = new Set(values.filter(isSettings).flatMap(Object.keys));
   const inside = [...keys].flatMap((key) => {
     const inner = values.map((value) => (isSettings(value) ? value[key] : undefined));
-    return new Set(inner.map((one) => JSON.stringify(one))).size > 1 ? variedPaths([...path, key], inner) : [];
+    return new Set(inner.map((value) => JSON.stringify(value))).size > 1 ? variedPaths([...path, key], inner) : [];
   });
   return [{ path, values }, ...inside];
 }

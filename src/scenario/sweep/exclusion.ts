@@ -78,7 +78,7 @@ function settingOperand(path: string, { swept, fixed }: ConditionScope): Operand
 
 function literalOperand(text: string): Operand | undefined {
   const { ok, overrides } = readOverrides([`value=${text}`], undefined);
-  return ok ? { value: toSweptValue(overrides[0]!.value) } : undefined;
+  return ok ? { value: toSweptValue(overrides[0].value) } : undefined;
 }
 
 /** A swept setting's axis index and values. */
@@ -104,24 +104,29 @@ export function indexAxisColumns(axes: readonly SweptAxis[]): AxisColumns {
 /** Returns a test for whether `except` excludes a cell. */
 export function compileExclusions(axes: readonly SweptAxis[], except: readonly Exclusion[]): StepPredicate {
   const columns = indexAxisColumns(axes);
-  const exclusions = except.map((all) => all.map((one) => compileComparison(one, columns)));
+  const exclusions = except.map((all) => all.map((comparison) => compileComparison(comparison, columns)));
   return (steps) => exclusions.some((tests) => tests.every((test) => test(steps)));
 }
 
 /** The swept settings that a condition reads. */
 export function pathsIn(exclusion: Exclusion): readonly string[] {
-  return exclusion.flatMap(({ left, right }) => [left, right].flatMap((one) => ("path" in one ? [one.path] : [])));
+  return exclusion.flatMap(({ left, right }) =>
+    [left, right].flatMap((operand) => ("path" in operand ? [operand.path] : [])),
+  );
 }
 
 /** Compiles a comparison into a predicate over step indices. */
 function compileComparison({ left, relation, right }: Comparison, columns: AxisColumns): StepPredicate {
-  const [a, b] = [operandColumn(left, columns), operandColumn(right, columns)];
+  const a = operandColumn(left, columns);
+  const b = operandColumn(right, columns);
   const keys = toComparisonKeys([...a.values, ...b.values]);
-  const [keysA, keysB] = [keys.slice(0, a.values.length), keys.slice(a.values.length)];
+  const keysA = keys.slice(0, a.values.length);
+  const keysB = keys.slice(a.values.length);
   const holds = RELATIONS[relation];
   const isOrder = relation !== "=" && relation !== "!=";
   return (steps) => {
-    const [x, y] = [keysA[steps[a.axis] ?? 0]!, keysB[steps[b.axis] ?? 0]!];
+    const x = keysA[steps[a.axis] ?? 0];
+    const y = keysB[steps[b.axis] ?? 0];
     return isOrder && (typeof x !== "number" || typeof y !== "number") ? false : holds(x, y);
   };
 }

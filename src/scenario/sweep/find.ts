@@ -50,7 +50,7 @@ export function readFind(
   const isRange = low !== undefined && high !== undefined && low !== high;
   const error =
     checkSweptPath(path) ??
-    (swept.some((one) => isWithin(one, path))
+    (swept.some((sweptPath) => isWithin(sweptPath, path))
       ? { found: "a swept setting", expected: "one that is not swept", hint: "remove it from the sweep, or from find" }
       : undefined);
   if (isRange && error === undefined) return { path, values: ascending(ends as SweptValue[]), location };
@@ -72,7 +72,7 @@ export function readFind(
 export function ascending(written: readonly SweptValue[]): readonly SweptValue[] {
   const { values = [] } = toCommonUnit(written) ?? {};
   const numeric = values.flatMap((value, i) => (value === undefined ? [] : { value, written: written[i] }));
-  return numeric.sort((a, b) => a.value - b.value).map((one) => one.written);
+  return numeric.sort((a, b) => a.value - b.value).map((step) => step.written);
 }
 
 /**
@@ -85,7 +85,7 @@ export function roundMiddle(
   high: SweptValue,
   isAllowed: (value: SweptValue) => boolean,
 ): SweptValue | undefined {
-  const written = [low, high].flatMap((one) => splitUnit(one)!.unit || []);
+  const written = [low, high].flatMap((value) => splitUnit(value)!.unit || []);
   const units = written.some((unit) => unit in UNITS.time.factors) ? UNITS.time.printed : written.toReversed();
   const scales = (units.length === 0 ? [""] : units).map((unit) => {
     const [, a, b] = toCommonUnit([`1 ${unit}`, low, high])!.values as readonly number[];
@@ -94,12 +94,14 @@ export function roundMiddle(
   });
   const { unit, at } =
     scales.find(
-      (one) => Math.abs(one.at(0.5)) >= (CLOCK_UNITS.some((name) => name === one.unit) ? CLOCK_AMOUNT_MIN : 1),
+      (scale) => Math.abs(scale.at(0.5)) >= (CLOCK_UNITS.some((name) => name === scale.unit) ? CLOCK_AMOUNT_MIN : 1),
     ) ?? scales.at(-1)!;
   // Radios set their levels in whole decibels.
   const rounded = unit === "dBm" ? [] : [1, 2, 3, 4, 5, 6].map((digits) => Number(at(0.5).toPrecision(digits)));
-  const whole = OFFSETS.map((offset) => Math.round(at(0.5)) + offset).filter((one) => one > at(0.01) && one < at(0.99));
-  return [...rounded.filter((one) => one >= at(0.25) && one <= at(0.75)), ...whole]
+  const whole = OFFSETS.map((offset) => Math.round(at(0.5)) + offset).filter(
+    (candidate) => candidate > at(0.01) && candidate < at(0.99),
+  );
+  return [...rounded.filter((candidate) => candidate >= at(0.25) && candidate <= at(0.75)), ...whole]
     .map((value) => (unit === "" ? value : `${value} ${unit}`))
     .find(isAllowed);
 }
@@ -136,13 +138,15 @@ export function withAddedValues<G extends Grid>(grid: G, added: readonly Paramet
   if (axis === undefined || added.length === 0) return grid;
   const [path] = axis.paths;
   const valuesOf = (some: readonly Parameters[]) => {
-    const all = ascending([...axis.steps.flat(), ...some.map((one) => one[path])]);
+    const all = ascending([...axis.steps.flat(), ...some.map((parameters) => parameters[path])]);
     const { values } = toCommonUnit(all)!;
     return all.filter((_, at) => values[at] !== values[at - 1]);
   };
   const combinations = listOtherFactors(grid).map((factors) => Object.entries(factors));
   const unneeded = combinations.map((factors): Exclusion => {
-    const own = added.filter((one) => factors.every(([key, value]) => !(key in one) || one[key] === value));
+    const own = added.filter((parameters) =>
+      factors.every(([key, value]) => !(key in parameters) || parameters[key] === value),
+    );
     return [
       ...factors.map(([key, value]) => ({ left: { path: key }, relation: "=" as const, right: { value } })),
       ...valuesOf(own).map((value) => ({ left: { path }, relation: "!=" as const, right: { value } })),
@@ -150,7 +154,9 @@ export function withAddedValues<G extends Grid>(grid: G, added: readonly Paramet
   });
   return {
     ...grid,
-    axes: grid.axes.map((one) => (one === axis ? { ...axis, steps: valuesOf(added).map((value) => [value]) } : one)),
+    axes: grid.axes.map((swept) =>
+      swept === axis ? { ...axis, steps: valuesOf(added).map((value) => [value]) } : swept,
+    ),
     except: [...grid.except, ...(combinations.length > 1 ? unneeded : [])],
   };
 }

@@ -64,12 +64,12 @@ export function loadSweep(input: string | Uint8Array, options: LoadSweepOptions)
   const loadCell = (parameters: Parameters, seed: string, places: SweepDefinition["locations"]): LoadResult => {
     const all = { ...sweep.fixed, ...parameters };
     const locations = new Map(
-      Object.entries(all).map(([path, value]) => [formatAssignment(path, value), places[path]!]),
+      Object.entries(all).map(([path, value]) => [formatAssignment(path, value), places[path]]),
     );
     const loaded = loader.load(cellOverrides(all), seed, (text) => locations.get(text)?.line !== undefined);
     const problems = loaded.ok
       ? checkVariedTitles(loaded.scenario, parameters, places)
-      : loaded.problems.map((one) => relocateProblem(locations, one));
+      : loaded.problems.map((problem) => relocateProblem(locations, problem));
     return problems.length === 0 ? loaded : { ok: false, problems: sortProblems(problems) };
   };
   const locations = { ...sweep.locations };
@@ -117,7 +117,8 @@ export function loadSweep(input: string | Uint8Array, options: LoadSweepOptions)
 export function checkFind(sweep: SweepDefinition, { settings, tune }: Scenario): readonly ScenarioProblem[] {
   const axis = sweep.axes.find(({ isBisected }) => isBisected);
   if (axis === undefined) return [];
-  const [[path], [end]] = [axis.paths, axis.steps.at(-1)!];
+  const [path] = axis.paths;
+  const [end] = axis.steps.at(-1)!;
   const refuse = (found: string, expected: string, hint: string) => [
     problemAt(sweep.locations[path], ["find"], { found, expected, hint }, ""),
   ];

@@ -19,18 +19,19 @@ export function toCommonUnit(
   written: readonly SweptValue[],
 ): { readonly unit: string; readonly values: readonly (number | undefined)[] } | undefined {
   const quantities = written.map(splitUnit);
-  const units = [...new Set(quantities.flatMap((one) => one?.unit || []))];
+  const units = [...new Set(quantities.flatMap((quantity) => quantity?.unit || []))];
   const [unit = ""] = units;
   const known = Object.values(UNITS).map(({ factors }): Factors => factors);
-  const factors = [...known, { [unit]: "1" }].find((one) => units.every((name) => Object.hasOwn(one, name)));
+  const factors = [...known, { [unit]: "1" }].find((factors) => units.every((name) => Object.hasOwn(factors, name)));
   if (factors === undefined) return undefined;
   // A bare number is a fraction or, as a sensor value, has the unit of the others.
   const isFraction =
-    factors === UNITS.fraction.factors && quantities.every((one) => one?.unit !== "" || one.value <= 1);
-  const values = quantities.map((one) => {
-    if (one === undefined || one.unit === unit || (one.unit === "" && !isFraction)) return one?.value;
+    factors === UNITS.fraction.factors && quantities.every((quantity) => quantity?.unit !== "" || quantity.value <= 1);
+  const values = quantities.map((quantity) => {
+    if (quantity === undefined || quantity.unit === unit || (quantity.unit === "" && !isFraction))
+      return quantity?.value;
     // Rounding removes the error of binary arithmetic: 1.1 s is 1100 ms, not 1100.0000000000002.
-    return Number(((one.value * Number(factors[one.unit] ?? 1)) / Number(factors[unit])).toPrecision(15));
+    return Number(((quantity.value * Number(factors[quantity.unit] ?? 1)) / Number(factors[unit])).toPrecision(15));
   });
   return { unit, values };
 }

@@ -44,7 +44,8 @@ export function readRange(input: string): ParsedRange | undefined {
   const units = [unit, toUnit ?? unit, stepUnit === "dB" && unit === "dBm" ? unit : (stepUnit ?? unit)];
   const scale = commonScale(units);
   if (scale === undefined) return { ok: false, expected: "a range whose ends and step have compatible units" };
-  const [low, high] = [scale.read(from!, units[0]), scale.read(to!, units[1])];
+  const low = scale.read(from!, units[0]);
+  const high = scale.read(to!, units[1]);
   if (BigDecimal.isGreaterThan(low, high))
     return { ok: false, expected: "a range from the smaller value to the larger" };
   const values =
@@ -93,13 +94,13 @@ interface Scale {
 function commonScale(units: readonly (string | undefined)[]): Scale | undefined {
   const [unit] = units;
   if (unit === undefined) return { read: decimal, write: BigDecimal.toNumberUnsafe };
-  if (units.every((one) => one === unit))
+  if (units.every((found) => found === unit))
     return { read: decimal, write: (value) => `${BigDecimal.format(value)} ${unit}` };
-  const fitting = Object.entries(UNITS).find(([, { factors }]) => units.every((one) => Object.hasOwn(factors, one!)));
+  const fitting = Object.entries(UNITS).find(([, { factors }]) => units.every((unit) => Object.hasOwn(factors, unit!)));
   if (fitting === undefined) return undefined;
   const [dimension, { factors }] = fitting;
   return {
-    read: (digits, word) => BigDecimal.multiply(decimal(digits), decimal(factors[word!]!)),
+    read: (digits, word) => BigDecimal.multiply(decimal(digits), decimal(factors[word!])),
     write: (value) => printQuantity(dimension as Dimension, BigDecimal.toNumberUnsafe(value)),
   };
 }

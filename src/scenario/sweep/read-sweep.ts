@@ -13,8 +13,13 @@ import { type Exclusion, indexAxisColumns, readExclusion } from "./exclusion.ts"
 import { readFind } from "./find.ts";
 import { assignAxes, axisGroups } from "./protocol-axes.ts";
 import { applySetOptions } from "./set-options.ts";
-import type { LocateSetting, ZippedSettings } from "./swept-settings.ts";
-import { checkSweptPath, ProblemCollector, readSweptValues } from "./swept-settings.ts";
+import {
+  checkSweptPath,
+  type LocateSetting,
+  ProblemCollector,
+  readSweptValues,
+  type ZippedSettings,
+} from "./swept-settings.ts";
 
 const TOGETHER_EXPECTED = "settings varied together, such as { nodes.count: [20, 50], duration: [6 h, 3 h] }";
 
@@ -141,9 +146,9 @@ function buildAxes(groups: readonly ZippedSettings[], report: ProblemCollector) 
   const notes: string[] = [];
   const seenPaths = new Set<string>();
   for (const group of groups) {
-    const { path, location } = group[0]!;
-    const duplicate = group.find((one) => seenPaths.has(one.path));
-    for (const one of group) seenPaths.add(one.path);
+    const { path, location } = group[0];
+    const duplicate = group.find((setting) => seenPaths.has(setting.path));
+    for (const setting of group) seenPaths.add(setting.path);
     const built =
       duplicate === undefined
         ? buildAxis(group)
@@ -155,7 +160,7 @@ function buildAxes(groups: readonly ZippedSettings[], report: ProblemCollector) 
     const { axis, repeated } = built;
     if (repeated > 0) notes.push(`${axis.paths.join(" with ")}: duplicate values count once.`);
     if (axis.steps.length > 1) axes.push(axis);
-    else for (const [at, path] of axis.paths.entries()) fixed[path] = axis.steps[0]![at]!;
+    else for (const [at, path] of axis.paths.entries()) fixed[path] = axis.steps[0][at]!;
   }
   return { axes, fixed, notes };
 }

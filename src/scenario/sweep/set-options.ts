@@ -4,8 +4,13 @@ import { formatSettingPath, type ProblemLocation } from "../problem.ts";
 import type { Parameters } from "./axis.ts";
 import { toSweptValue } from "./format-value.ts";
 import { readRange } from "./range.ts";
-import type { ProblemCollector } from "./swept-settings.ts";
-import { checkSweptPath, isStudyLevelPath, readSweptValues, type ZippedSettings } from "./swept-settings.ts";
+import {
+  checkSweptPath,
+  isStudyLevelPath,
+  type ProblemCollector,
+  readSweptValues,
+  type ZippedSettings,
+} from "./swept-settings.ts";
 
 /** Several values replace a setting's swept values, even within a zipped group; a single value fixes the setting. */
 export function applySetOptions(groups: readonly ZippedSettings[], set: readonly string[], report: ProblemCollector) {
@@ -22,10 +27,12 @@ export function applySetOptions(groups: readonly ZippedSettings[], set: readonly
     const [override] = readOverrides([text], undefined).overrides;
     if (override === undefined) continue; // reported when the scenario is loaded
     const path = formatSettingPath(override.path);
-    swept = swept.map((group) => group.filter((one) => one.path !== path)).filter(({ length }) => length > 0);
+    swept = swept.map((group) => group.filter((setting) => setting.path !== path)).filter(({ length }) => length > 0);
     if (!isStudyLevelPath(path)) fixed.set(path, toSweptValue(override.value));
     // A fixed value inside a swept setting would be overwritten.
-    const outer = swept.flat().find((one) => path.startsWith(`${one.path}.`) || path.startsWith(`${one.path}[`));
+    const outer = swept
+      .flat()
+      .find((setting) => path.startsWith(`${setting.path}.`) || path.startsWith(`${setting.path}[`));
     if (outer === undefined) continue;
     report.add(location, path, {
       found: "one of its settings",
@@ -64,6 +71,6 @@ function addSweptSetting(
   if (error !== undefined) report.add(location, path, error);
   if (error !== undefined || "expected" in values) return groups;
   const swept = { path, values, location };
-  if (!groups.some((group) => group.some((one) => one.path === path))) return [...groups, [swept]];
-  return groups.map((group) => group.map((one) => (one.path === path ? swept : one)));
+  if (!groups.some((group) => group.some((setting) => setting.path === path))) return [...groups, [swept]];
+  return groups.map((group) => group.map((setting) => (setting.path === path ? swept : setting)));
 }

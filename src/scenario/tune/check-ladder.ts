@@ -95,21 +95,23 @@ function checkLadder(
         : formatAlternatives(SITE_TRAITS),
     ),
     ...entriesOf(".when", when, (key, value) => {
-      const values = [value].flat().filter((one) => one !== null);
+      const values = [value].flat().filter((item) => item !== null);
       if (describe(key, false) === undefined) return checkSetting(false)(key, value);
-      return values.map((one) => checkSetting(false)(key, one)).find(Boolean) ?? false;
+      return values.map((value) => checkSetting(false)(key, value)).find(Boolean) ?? false;
     }),
   ];
   if (per !== undefined && (parameter.type !== "integer" || !parseQuantity("time", per).ok))
     errors.push([".per", per, "a time, for a setting that is an integer"]);
   if (ladder.factors !== undefined && !Array.isArray(ladder.factors))
     errors.push([".factors", ladder.factors, "a list"]);
-  if ([ladder.values, ladder.from, presets].filter((one) => one !== undefined).length > 1)
+  if ([ladder.values, ladder.from, presets].filter((source) => source !== undefined).length > 1)
     errors.push(["", ladder, "only one of values, from and presets"]);
   if (presets === undefined) errors.push(...checkValues(ladder, parameter));
   else if (!Array.isArray(presets) || presets.length === 0) errors.push([".presets", presets, "a list of mappings"]);
   else {
-    errors.push(...presets.flatMap((one, i) => entriesOf(`.presets[${i}]`, one, checkSetting(hasMembers(parameter)))));
+    errors.push(
+      ...presets.flatMap((preset, i) => entriesOf(`.presets[${i}]`, preset, checkSetting(hasMembers(parameter)))),
+    );
     if (typeof start !== "number" || !(start in presets))
       errors.push([".start", start, `the index of a preset, from 0 to ${presets.length - 1}`]);
   }
@@ -128,31 +130,35 @@ function checkValues(ladder: Ladder, parameter: Parameter): LadderError[] {
     const isValid = isMultiple(value, key) ? (value as number) >= 0 : accepts(parameter, value);
     return value === undefined || isValid ? [] : [[`.${key}`, value, formatExpected(parameter)]];
   };
-  if (!isNumeric && [from, to, times, typeof values === "string" ? values : undefined].some((one) => one !== undefined))
+  if (
+    !isNumeric &&
+    [from, to, times, typeof values === "string" ? values : undefined].some((field) => field !== undefined)
+  )
     return [["", ladder, "a list of values, since the setting is not a number"]];
   const ends = [...check("from", from), ...check("to", to), ...check("start", start)];
   if (ends.length > 0) return ends;
   if (from !== undefined) {
     if (to === undefined) return [[".to", to, "the highest value"]];
     const isComparable = isMultiple(from, "from") === isMultiple(to, "to");
-    const [low, high] = [numberOf(from, "from")!, numberOf(to, "to")!];
+    const low = numberOf(from, "from")!;
+    const high = numberOf(to, "to")!;
     return low > 0 && (low < high || !isComparable) ? [] : [[".from", from, "a value above 0 and below `to`"]];
   }
   if (values === undefined)
-    return [to, start, times, spends].every((one) => one === undefined)
+    return [to, start, times, spends].every((field) => field === undefined)
       ? []
       : [["", ladder, "values, from and to, or presets"]];
   if (SITE_SERIES.includes(values as never)) return [];
   if (!Array.isArray(values) || values.length === 0)
     return [[".values", values, `a list, ${formatAlternatives(SITE_SERIES)}`]];
-  const invalid = values.flatMap((one, i) => check(`values[${i}]`, one));
+  const invalid = values.flatMap((value, i) => check(`values[${i}]`, value));
   if (invalid.length > 0) return invalid;
-  const numbers = values.map((one) => numberOf(one, "values"));
-  if (!unordered && numbers.some((one, i) => one! <= numbers[i - 1]!))
+  const numbers = values.map((value) => numberOf(value, "values"));
+  if (!unordered && numbers.some((step, i) => step! <= numbers[i - 1]!))
     return [[".values", values, "ascending values, or unordered: true"]];
   const isListed =
     start === undefined || values.includes(start) || numbers.includes(numberOf(start, "start") ?? Number.NaN);
   return isListed || times !== undefined
     ? []
-    : [[".start", start, `one of the values: ${values.map((one) => describeValue(one)).join(", ")}`]];
+    : [[".start", start, `one of the values: ${values.map((value) => describeValue(value)).join(", ")}`]];
 }

@@ -74,7 +74,7 @@ export function protocolSettings(whole: Scenario, name: string): ProtocolSetting
   ];
   const resolved = (path: string) => {
     const keys = path.split(".");
-    const root = rootsOf(readable, keys[0]).find((one) => valueAt(one as object, [keys[0]]) !== undefined);
+    const root = rootsOf(readable, keys[0]).find((root) => valueAt(root as object, [keys[0]]) !== undefined);
     return valueAt(root as object, keys);
   };
   const isWrittenIn = (root: unknown, keys: readonly string[]): boolean => {
@@ -145,12 +145,12 @@ export function ladderConditions({ when = {} }: Ladder, path: string): SettingCo
  */
 export function holds({ path, values }: SettingCondition, patch: FreeSettings, view: ProtocolSettings): boolean {
   if (values !== undefined) return values.includes(patch[path] ?? usualValue(path, view) ?? null);
-  return Object.keys(patch).some((one) => one.startsWith(`${path}.`)) || isSettings(view.resolved(path));
+  return Object.keys(patch).some((key) => key.startsWith(`${path}.`)) || isSettings(view.resolved(path));
 }
 
 /** A setting's value if nothing changes it. One of a kind that the scenario does not have yet takes its default. */
 export function usualValue(path: string, view: ProtocolSettings): unknown {
-  const { parameter } = view.all.find((one) => one.path === path || `${one.path}.kind` === path) ?? {};
+  const { parameter } = view.all.find((setting) => setting.path === path || `${setting.path}.kind` === path) ?? {};
   return (
     view.resolved(path) ?? (parameter && !parameter.optional && "default" in parameter ? parameter.default : undefined)
   );

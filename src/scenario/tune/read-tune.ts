@@ -65,7 +65,7 @@ export function readTune(section: unknown, context: TuneContext): TuneDefinition
     const problems = new Map<string, ScenarioProblem>();
     const kinds = findEnablingKinds(path, scenario, Object.keys(section as object));
     for (const value of values) {
-      const attempts = kinds.map((one) => loadWith({ ...one, [path]: value }, location));
+      const attempts = kinds.map((kind) => loadWith({ ...kind, [path]: value }, location));
       const loaded = attempts.find(({ ok }) => ok) ?? attempts[0];
       for (const problem of loaded.ok ? [] : loaded.problems) problems.set(formatProblem(problem), problem);
       if (problems.size >= MAXIMUM_PROBLEMS) break;
@@ -89,28 +89,30 @@ function findEnablingKinds(path: string, scenario: Scenario, listed: readonly st
     const prefix = path.startsWith(own) ? own : "";
     const view = protocolSettings(scenario, name);
     const isSearched = ({ path: kindPath, values: kinds }: SettingCondition): boolean => {
-      const { path: outer, parameter } = view.all.find((one) => `${one.path}.kind` === kindPath)!;
+      const { path: outer, parameter } = view.all.find((setting) => `${setting.path}.kind` === kindPath)!;
       const { values, presets, site } = typeof parameter.tuning === "object" ? parameter.tuning : {};
       // No network is built yet, so the route stands in for the site's trait.
       const isPreset =
         presets?.some(({ kind }) => kinds!.includes(kind)) === true &&
         (!site?.floods || view.resolved("route") === "flood");
-      const isListed = [outer, kindPath].some((one) => listed.includes(one) || listed.includes(own + one));
+      const isListed = [outer, kindPath].some(
+        (candidate) => listed.includes(candidate) || listed.includes(own + candidate),
+      );
       return !view.isWritten(kindPath) && (isListed || values !== undefined || isPreset);
     };
     return view.all
-      .filter((one) => prefix + one.path === path)
+      .filter((setting) => prefix + setting.path === path)
       .flatMap(({ conditions }): Parameters[] => {
-        const unmet = conditions.filter((one) => one.values !== undefined && !holds(one, {}, view));
+        const unmet = conditions.filter((condition) => condition.values !== undefined && !holds(condition, {}, view));
         if (!unmet.every(isSearched)) return [];
-        return [Object.fromEntries(unmet.map((one) => [prefix + one.path, String(one.values![0])]))];
+        return [Object.fromEntries(unmet.map((condition) => [prefix + condition.path, String(condition.values![0])]))];
       });
   });
-  return [...new Map([...changes, {}].map((one) => [JSON.stringify(one), one])).values()];
+  return [...new Map([...changes, {}].map((change) => [JSON.stringify(change), change])).values()];
 }
 
 function checkFreePath(path: string, { sweep, scenario: { settings } }: TuneContext): InvalidValue | undefined {
-  const swept = Object.keys(sweep.locations).find((one) => isWithin(path, one) || isWithin(one, path));
+  const swept = Object.keys(sweep.locations).find((located) => isWithin(path, located) || isWithin(located, path));
   if (swept !== undefined) {
     const hint = "a swept setting takes its swept values: remove it from tune or from the sweep";
     return { found: `${swept}, which is also swept`, expected: "a setting that is not swept", hint };

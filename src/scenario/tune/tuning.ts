@@ -44,14 +44,16 @@ export function findTuning(
   values: readonly unknown[] = [],
 ): TuningRole | undefined {
   const radios: VariantCatalogue = scenarioDescription.settings.radio.catalogue;
-  const classifying = [radios[radioKind], ...Object.values(radios)].filter((one) => one?.parameters[path[1]]?.tuning);
+  const classifying = [radios[radioKind], ...Object.values(radios)].filter(
+    (radio) => radio?.parameters[path[1]]?.tuning,
+  );
   const along =
     path[0] === "radio"
       ? describePath([classifying[0]?.parameters ?? {}], path.slice(1))
       : describePath([scenarioDescription.settings as Parameters], path);
   const tunings = along.flatMap(({ tuning }) => tuning ?? []);
   const own = along.at(-1)?.tuning;
-  if (typeof own === "object" && own.factors?.some((one) => values.includes(one))) return "factor";
+  if (typeof own === "object" && own.factors?.some((factor) => values.includes(factor))) return "factor";
   return tunings.length === 0 ? undefined : (tunings.map(statedRole).findLast(Boolean) ?? "tuned");
 }
 

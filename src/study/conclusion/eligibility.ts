@@ -47,8 +47,9 @@ export interface Eligibility {
  */
 export function testEligibility(arm: Arm, tuning: TuningResult, rule: TuningRule, alpha: number): Eligibility {
   const { chosen, fewestMisses, bestDelivery } = tuning.choices.at(-1)!;
-  const totals = [arm, fewestMisses, bestDelivery].map((one) => sumReliability(one, tuning.judging));
-  const [own, best] = [totals[0], bestReliability(totals)];
+  const totals = [arm, fewestMisses, bestDelivery].map((arm) => sumReliability(arm, tuning.judging));
+  const own = totals[0];
+  const best = bestReliability(totals);
   const hasEvaluationRuns = tuning.judging.some((position) => arm.worlds[position] !== undefined);
   const failing = hasEvaluationRuns ? checkTarget(own, best, rule.question) : undefined;
   const missed = pooledMissRate(own);
@@ -88,7 +89,8 @@ function excessPerRun(arm: Arm, { choices, judging }: TuningResult, failing: Tar
   const { fewestMisses, bestDelivery } = choices.at(-1)!;
   const perRun = (other: Arm, getExcess: (own: Measures, best: Measures) => number | null) =>
     judging.flatMap((position) => {
-      const [own, best] = [arm.worlds[position], other.worlds[position]];
+      const own = arm.worlds[position];
+      const best = other.worlds[position];
       return own === undefined || best === undefined ? [] : (getExcess(own, best) ?? []);
     });
   if (failing === "silent") return { excesses: perRun(arm, (own) => (isSilentRun(arm, own) ? 1 : 0)), limit: 0.5 };
@@ -100,7 +102,8 @@ function excessPerRun(arm: Arm, { choices, judging }: TuningResult, failing: Tar
     return { excesses: perRun(bestDelivery, shortfall), limit: 0 };
   }
   const excesses = perRun(fewestMisses, (own, best) => {
-    const [armMisses, bestMisses] = [countSettledMisses(own), countSettledMisses(best)];
+    const armMisses = countSettledMisses(own);
+    const bestMisses = countSettledMisses(best);
     if (armMisses === null) return null;
     if (allowed !== undefined) return armMisses.missed / armMisses.total;
     return bestMisses === null ? null : armMisses.missed / armMisses.total - bestMisses.missed / bestMisses.total;

@@ -73,14 +73,14 @@ function beatenAmong(arms: readonly Arm[], kind: CostMetric, mayMiss: MayMiss, m
 }
 
 /** Compared on the seeds of `other`. */
-function missesNoMore(one: Arm, other: Arm): boolean {
+function missesNoMore(arm: Arm, other: Arm): boolean {
   const positions = [...other.worlds.keys()].filter((position) => other.worlds[position] !== undefined);
-  return pooledMissRate(sumReliability(one, positions)) <= pooledMissRate(sumReliability(other, positions));
+  return pooledMissRate(sumReliability(arm, positions)) <= pooledMissRate(sumReliability(other, positions));
 }
 
 /** The cheapest arm of each candidate, cheapest first. */
 function bestPerCandidate(arms: readonly Arm[], candidateOf: (arm: Arm) => string, kind: CostMetric): readonly Arm[] {
   const costs = arms.map((arm) => ({ arm, cost: meanCost(arm, kind) }));
   const sorted = costs.toSorted((a, b) => a.cost - b.cost).map(({ arm }) => arm);
-  return [...Map.groupBy(sorted, candidateOf).values()].map(([first]) => first!);
+  return [...Map.groupBy(sorted, candidateOf).values()].map(([first]) => first);
 }

@@ -49,13 +49,13 @@ const WORST_FIRST: readonly ExpectedOutcome[] = ["not met", "open", "met"];
 
 /** Evaluates each expectation. It is met only if met by every arm that it applies to. */
 export function evaluateExpectations({ expect, arms }: Pick<Study, "expect" | "arms">): readonly StudyExpectation[] {
-  return parseExpectations(expect).flatMap((one) => {
-    const matchingArms = arms.filter(({ protocol }) => one.about?.includes(protocol) ?? true);
+  return parseExpectations(expect).flatMap((expectation) => {
+    const matchingArms = arms.filter(({ protocol }) => expectation.about?.includes(protocol) ?? true);
     if (matchingArms.length === 0) return [];
     // A false "met" needs an error in one particular arm; a false "not met" can come from any, hence the Bonferroni correction.
     const errors = { low: STUDY_ALPHA, high: STUDY_ALPHA / matchingArms.length };
-    const protocols = matchingArms.map((arm) => evaluateArm(one, arm, errors));
-    const { text, worlds: wanted, limit, unit } = one;
+    const protocols = matchingArms.map((arm) => evaluateArm(expectation, arm, errors));
+    const { text, worlds: wanted, limit, unit } = expectation;
     const outcome = WORST_FIRST.find((worst) => protocols.some((arm) => arm.outcome === worst))!;
     return [{ text, outcome, wanted, limit, unit: unit.word, error: STUDY_ALPHA, protocols }];
   });
@@ -98,7 +98,7 @@ function evaluateArm(expected: Expectation, arm: Arm, errors: BoundErrors): Expe
     high: proportionBounds({ ...counts, holds: mayHold }, errors).high,
   };
   const { worlds: required } = expected;
-  const why = values.find((one) => one.why !== undefined)?.why;
+  const why = values.find((value) => value.why !== undefined)?.why;
   return {
     protocol: arm.protocol,
     settings: parametersOf(arm),

@@ -51,7 +51,7 @@ export function findFactorSeries(decision: Decision): readonly FactorSeries[] {
   const { study, rule, groups } = decision;
   const varied = study.axes.filter(({ steps }) => steps.length > 1);
   const factors = varied.filter(({ isChoice }) => !isChoice);
-  const isNumeric = (one: SweptAxis) => numericSteps(one, one.paths[0]) !== undefined;
+  const isNumeric = (axis: SweptAxis) => numericSteps(axis, axis.paths[0]) !== undefined;
   const axis = factors.find(({ isBisected }) => isBisected) ?? factors.find(isNumeric) ?? factors.at(0);
   const hasFailed = ({ arms }: GroupDecision): boolean => hasFind(study) && arms.every((arm) => arm.hasFailed);
   if (axis === undefined || groups.some((group) => group.isPending && !hasFailed(group))) return [];
@@ -77,7 +77,7 @@ export function findSettingSeries(decision: Decision): readonly FactorSeries[] {
   const steps = arms.map(({ choices }) => axis.paths.map((path) => choices[path]));
   // The chosen value is judged as in its row, with the seeds that were added for it.
   const judged = chosen.isLaterQualityUnknown ? [all] : [groups[0], unchosen];
-  return buildSeries({ ...axis, steps }, judged, (_, one) => one.simulated.choices).filter(
+  return buildSeries({ ...axis, steps }, judged, (_, entry) => entry.simulated.choices).filter(
     ({ isNumeric }) => isNumeric,
   );
 }
@@ -104,7 +104,7 @@ function buildSeries(
       .filter(({ arm }) => !arm.readsTruth)
       .map((entry) => {
         const at = valuesOf(group, entry);
-        const together = Object.fromEntries(tied.flatMap((one) => (one in at ? [[one, at[one]]] : [])));
+        const together = Object.fromEntries(tied.flatMap((key) => (key in at ? [[key, at[key]]] : [])));
         const status: FactorPoint["status"] = failed.includes(entry) ? "failed" : statusOf(entry);
         const point = { value: at[path], place: places.get(at[path])!, together, group, entry, status, leaders };
         return { point, protocol: entry.arm.protocol, others: omitPaths(at, axis.paths) };
@@ -138,8 +138,8 @@ function findLeaders({ entries, leads, contender, rule }: GroupDecision): readon
   // One seed has no test, so its values decide.
   const unbeaten =
     rule.method === "none"
-      ? entries.filter((one) => isEligible(one) && leads.get(one)!.mean === 0)
-      : entries.filter((one) => one === contender || (isEligible(one) && leads.get(one)!.outcome !== "first"));
+      ? entries.filter((entry) => isEligible(entry) && leads.get(entry)!.mean === 0)
+      : entries.filter((entry) => entry === contender || (isEligible(entry) && leads.get(entry)!.outcome !== "first"));
   return [...new Set(unbeaten.map(({ arm }) => arm.protocol))].sort();
 }
 
@@ -178,7 +178,7 @@ export const leadersKey = ({ leaders }: FactorPoint): string => JSON.stringify(l
 
 /** Whether a series has neighbours that differ in its protocol's limits, or in the leaders. */
 export function hasBoundary({ points }: FactorSeries): boolean {
-  return points.some((one) => one.status !== points[0].status || leadersKey(one) !== leadersKey(points[0]));
+  return points.some((point) => point.status !== points[0].status || leadersKey(point) !== leadersKey(points[0]));
 }
 
 /** The values at which the limits hold, while they do not at a neighbour. */

@@ -36,7 +36,7 @@ export function findRemedy(groups: readonly GroupDecision[], { study, rule }: De
   const tooShort = open.flatMap(({ contender }) => {
     const { doubtful } = contender!;
     if (needsLongerRuns(contender!)) return contender!;
-    const limits = doubtful ? rule.question.limits.map((one) => checkLimit(doubtful, one, "none")) : [];
+    const limits = doubtful ? rule.question.limits.map((limit) => checkLimit(doubtful, limit, "none")) : [];
     return limits.some(({ lackingMultiple }) => lackingMultiple) ? { ...contender!, limits } : [];
   });
   if (tooShort.length > 0) return findLongerRun(tooShort, study);
@@ -82,7 +82,7 @@ function findLongerRun(entries: readonly DecisionEntry[], study: Study): Remedy 
     return { kind: "smallerBattery", ...(isFixed && undrained.length === 1 && capacityC > 0 && { capacityC }) };
   }
   const multiples = entries.flatMap(({ limits, quoted }) =>
-    limits.flatMap((one) => findNeededMultiple(quoted, one) ?? []),
+    limits.flatMap((limit) => findNeededMultiple(quoted, limit) ?? []),
   );
   const lacking = entries.flatMap(({ limits }) => limits.filter(({ lackingMultiple }) => lackingMultiple));
   // A weak panel only delays the first outage, so no duration can be promised to show it.

@@ -134,7 +134,9 @@ function sameCountPair(some: Profiles, others: Profiles): AblationPair | undefin
 /** The arms with the largest and the smallest figure at equal message counts, if they differ by more than a factor. */
 function extremePair(profiles: Profiles, figure: "bytes" | "txPerMessage", factor: number): AblationPair | undefined {
   const [largest, ...others] = profiles.toSorted((a, b) => b[figure] - a[figure]);
-  const smallest = others.findLast((one) => hasSameCount(largest, one) && largest[figure] > factor * one[figure]);
+  const smallest = others.findLast(
+    (traffic) => hasSameCount(largest, traffic) && largest[figure] > factor * traffic[figure],
+  );
   return smallest && [largest, smallest];
 }
 
@@ -148,7 +150,7 @@ const sizeRatio = (a: TrafficProfile, b: TrafficProfile): number => factorBetwee
 function extraMissRate(from: Arm, to: Arm): number {
   const [before, after] = [from, to].map((arm) => sumReliability(arm));
   const isEquivalent = [before, after].every(
-    (one) => checkReliabilityTarget(one, bestReliability([before, after]), undefined) !== "missed",
+    (totals) => checkReliabilityTarget(totals, bestReliability([before, after]), undefined) !== "missed",
   );
   return isEquivalent ? 0 : pooledMissRate(after) - pooledMissRate(before);
 }

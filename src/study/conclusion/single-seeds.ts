@@ -19,7 +19,7 @@ import { type CheckedLimit, checkLimit, countSeedsMissing, type Limit } from "./
 export function judgeBySeeds(arm: Arm, ofCompleted: readonly CheckedLimit[]): readonly CheckedLimit[] {
   // The runs that failed may be those that would have missed.
   const byMeans = ofCompleted.map(
-    (one): CheckedLimit => (arm.hasFailed && one.status === "met" ? { ...one, status: "borderline" } : one),
+    (limit): CheckedLimit => (arm.hasFailed && limit.status === "met" ? { ...limit, status: "borderline" } : limit),
   );
   const worlds = completedRuns(arm).length;
   const holdsIn = (some: readonly CheckedLimit[]): number =>
@@ -51,7 +51,7 @@ export function findSamplingMultiple(arm: Arm, { limit, estimate, isMetByMean }:
   const holds = (share: number): boolean => HOLDS[limit.comparison](share, limit.value);
   const missing = counts.filter(({ hits, of }) => !holds(hits / of));
   const unexplained = missing
-    .map((one) => wilsonInterval([one])!)
+    .map((count) => wilsonInterval([count])!)
     .filter(({ low, high }) => !holds(low) && !holds(high));
   if (
     missing.length === unexplained.length ||

@@ -60,7 +60,8 @@ export function findCellArms(
   { pair, across, up }: Omit<SilenceMap, "cells">,
   cell: Pick<SilenceCell, "across" | "up">,
 ): readonly Arm[] {
-  const [[x], [y]] = [across.steps[cell.across], up.steps[cell.up]];
+  const [x] = across.steps[cell.across];
+  const [y] = up.steps[cell.up];
   const inCell = arms.filter((arm) => axisValue(arm, across) === x && axisValue(arm, up) === y);
   return [pair.everyReading, pair.changes].flatMap((name) => inCell.find(({ protocol }) => protocol === name) ?? []);
 }
@@ -68,7 +69,7 @@ export function findCellArms(
 const rankOf = ({ paths }: SweptAxis): number => (paths[0] === SAMPLING_PATH ? 0 : 1);
 
 function axisValue({ choices, circumstances }: Arm, { paths }: SweptAxis): SweptValue | undefined {
-  return choices[paths[0]!] ?? circumstances[paths[0]!];
+  return choices[paths[0]] ?? circumstances[paths[0]];
 }
 
 /** A single setting with numeric values, with or without a unit. */

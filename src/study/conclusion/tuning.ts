@@ -132,11 +132,11 @@ export function isRunning({ droppedAfter }: Arm): boolean {
 }
 
 /** The preferred ones if there are any, otherwise all. */
-function preferring(list: readonly RankedArm[], isPreferred: (one: RankedArm) => boolean): readonly RankedArm[] {
+function preferring(list: readonly RankedArm[], isPreferred: (arm: RankedArm) => boolean): readonly RankedArm[] {
   return list.some(isPreferred) ? list.filter(isPreferred) : list;
 }
 
 /** The first of equals wins. */
-function minBy(list: readonly RankedArm[], value: (one: RankedArm) => number): RankedArm {
-  return list.reduce((least, one) => (value(one) < value(least) ? one : least));
+function minBy(list: readonly RankedArm[], value: (arm: RankedArm) => number): RankedArm {
+  return list.reduce((least, arm) => (value(arm) < value(least) ? arm : least));
 }

@@ -13,8 +13,12 @@ import type { Parameters } from "../study.ts";
 
 /** A site with more sensing nodes is large. */
 export const SMALL_NODES_MAX = 120;
-/** The seeds of a search on many nodes, those that decide between the stages' choices, and the default of the confirming ones. */
-export const [FEW_SEEDS, FINAL_SEEDS, LARGE_FRESH_SEEDS] = [2, 1, 3];
+/** The seeds of a search on many nodes. */
+export const FEW_SEEDS = 2;
+/** The seeds that decide between the stages' choices. */
+export const FINAL_SEEDS = 1;
+/** The default number of confirming seeds on many nodes. */
+export const LARGE_FRESH_SEEDS = 3;
 /** A cell gets its neighbours until they have this many nodes together. */
 const NEIGHBOURHOOD_NODES = 100;
 
@@ -63,15 +67,15 @@ export function cutSite(built: BuiltScenario): SiteParts {
     .sort((a, b) => a.spread - b.spread)
     .map(({ cell }) => cell);
   const taken = [
-    leastOf(innerFirst, ({ gateway, nodes }) => -Math.round(sumOf(nodes.map((one) => distanceM(one, gateway))))),
+    leastOf(innerFirst, ({ gateway, nodes }) => -Math.round(sumOf(nodes.map((node) => distanceM(node, gateway))))),
   ];
   const cell = toPart(taken, built);
   if (cell.nodes === whole.nodes) return { whole };
   while (taken.length < 2 || sumOf(taken.map(({ nodes }) => nodes.length)) < NEIGHBOURHOOD_NODES)
     taken.push(
       leastOf(
-        all.filter((one) => !taken.includes(one)),
-        (one) => spreadM(one, taken),
+        all.filter((cell) => !taken.includes(cell)),
+        (cell) => spreadM(cell, taken),
       ),
     );
   return { whole, cell, neighbourhood: taken.length === all.length ? whole : toPart(taken, built) };
@@ -100,7 +104,9 @@ function leastOf(cells: readonly Cell[], costOf: (cell: Cell) => number): Cell {
 function toPart(cells: readonly Cell[], { floorHeightM }: BuiltScenario): SitePart {
   // Heights are rounded less, since that could change a node's floor.
   const toPoint = ({ x, y, z }: Position) =>
-    [x.toFixed(2), y.toFixed(2), ...(z === undefined ? [] : [z.toFixed(6)])].map((one) => `${Number(one)} m`);
+    [x.toFixed(2), y.toFixed(2), ...(z === undefined ? [] : [z.toFixed(6)])].map(
+      (coordinate) => `${Number(coordinate)} m`,
+    );
   const nodes = cells.flatMap((cell) => cell.nodes.map(toPoint));
   const placement = { kind: "points", nodes, gateways: cells.map(({ gateway }) => toPoint(gateway)) };
   return {

@@ -11,7 +11,8 @@ import type { Executor } from "../runner.ts";
  * Speculation leaves this share of the workers free, and at least this number, since cancelling a job costs its thread a restart.
  * Our choice; `npm run bench -- many-cores` measures its effect.
  */
-const [RESERVED_SHARE, RESERVED_MIN] = [0.25, 4];
+const RESERVED_SHARE = 0.25;
+const RESERVED_MIN = 4;
 /** Beyond this many speculative results per worker, the oldest are dropped, which bounds their memory. Our choice. */
 const KEPT_PER_WORKER = 32;
 

@@ -69,7 +69,7 @@ export function createAlarmOutcomeReader(
     const numbers = new Float64Array(bytes.slice().buffer);
     return Array.from({ length: numbers.length / VALUES_PER_ALARM }, (_, i): AlarmOutcome => {
       const [alarm, delayS, staleS] = numbers.subarray(VALUES_PER_ALARM * i);
-      return { ...alarms.get(alarm!)!, delayS: numberOrNull(delayS!), staleS: numberOrNull(staleS!) };
+      return { ...alarms.get(alarm)!, delayS: numberOrNull(delayS), staleS: numberOrNull(staleS) };
     });
   };
 }

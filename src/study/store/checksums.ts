@@ -4,8 +4,7 @@
  */
 import { crc32 } from "node:zlib";
 import { GRID_KEY } from "./plan-identity.ts";
-import type { StoreConnection } from "./store-connection.ts";
-import { SweepStoreError } from "./store-connection.ts";
+import { type StoreConnection, SweepStoreError } from "./store-connection.ts";
 
 /** Fields covered by a result's checksum, besides its numbers. */
 export interface ChecksumFields {

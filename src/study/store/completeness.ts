@@ -24,7 +24,8 @@ export function createSurplusTable(
 ): void {
   store.statement("DROP TABLE IF EXISTS temp.ahead").run();
   store.statement("CREATE TEMP TABLE ahead (id INTEGER PRIMARY KEY)").run();
-  const [all, after] = [JSON.stringify(seeds), JSON.stringify(dropped)];
+  const all = JSON.stringify(seeds);
+  const after = JSON.stringify(dropped);
   store.statement(`INSERT INTO ahead SELECT r.id ${SURPLUS_RESULTS_SQL}`).run(after, all, code);
 }
 
@@ -69,7 +70,7 @@ function shardsMissing(store: SweepStore, code: string, seeds: readonly string[]
   const shards = new Set<number>();
   for (const { seed, scenarioIndex, arms } of store.missing(code, seeds, 1)) {
     const shard = shardFor(scenarioIndex, seedIndices.get(seed)!, shardCount);
-    if (shards.has(shard) || result.get(code, seed, arms[0]!.id) !== undefined) continue;
+    if (shards.has(shard) || result.get(code, seed, arms[0].id) !== undefined) continue;
     shards.add(shard);
     if (shards.size === shardCount) break;
   }

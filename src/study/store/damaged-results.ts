@@ -1,6 +1,5 @@
 /** Reports and deletes corrupt result rows. */
-import type { StoreConnection } from "./store-connection.ts";
-import { SweepStoreError } from "./store-connection.ts";
+import { type StoreConnection, SweepStoreError } from "./store-connection.ts";
 
 /** Maximum number of results named in the message. */
 const MAX_LISTED = 3;

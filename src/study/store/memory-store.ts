@@ -40,7 +40,7 @@ export class MemoryStore implements StudyStore {
     cache: ResultCache = new Map(),
   ) {
     this.#cache = cache;
-    this.#firstSeed = plan.seeds[0]!;
+    this.#firstSeed = plan.seeds[0];
     const ids = new Map<string, number>();
     for (const { index, parameters, world, arms } of plan.cells()) {
       if (!ids.has(world.key)) ids.set(world.key, this.#worlds.push(JSON.stringify(world.settings)) - 1);
@@ -65,14 +65,15 @@ export class MemoryStore implements StudyStore {
   missing(seed: string): readonly SimulationGroup[] {
     const rows = this.#arms.filter(({ id }) => !this.#get(id, seed)).sort((a, b) => a.world - b.world);
     return groupIntoJobs(rows, MAX_ARMS_PER_JOB).map((arms) => {
-      const { world } = arms[0]!;
-      return { seed, scenarioIndex: world, scenarioJson: this.#worlds[world]!, arms };
+      const { world } = arms[0];
+      return { seed, scenarioIndex: world, scenarioJson: this.#worlds[world], arms };
     });
   }
 
   save(results: readonly GroupResult[]): void {
     for (const { outcomes, ...metadata } of results)
-      for (const one of outcomes) this.#cache.set(this.#key(one.arm, one.seed), { ...one, ...metadata });
+      for (const outcome of outcomes)
+        this.#cache.set(this.#key(outcome.arm, outcome.seed), { ...outcome, ...metadata });
   }
 
   metadata(): RunMetadata | undefined {
@@ -82,8 +83,8 @@ export class MemoryStore implements StudyStore {
   /** The digests of the first cell and seed, by protocol. */
   digests(): { readonly [protocol: string]: string } {
     const entries = this.#cells[0].arms.flatMap(({ arm, protocol }) => {
-      const one = this.#get(arm, this.#firstSeed);
-      return one !== undefined && "digest" in one ? [[protocol, one.digest]] : [];
+      const result = this.#get(arm, this.#firstSeed);
+      return result !== undefined && "digest" in result ? [[protocol, result.digest]] : [];
     });
     return Object.fromEntries(entries);
   }
@@ -104,34 +105,35 @@ export class MemoryStore implements StudyStore {
     // By arm and seed: `undefined` if not simulated, `null` if the run failed.
     const results = this.#arms.map(({ id, protocol }) =>
       header.seeds.map((seed) => {
-        const one = this.#get(id, seed);
-        if (one === undefined || "digest" in one) return one && { ...one, numbers: flatten(one.metrics) };
-        failures.push(`${protocol}, seed ${seed}: ${one.failure}`);
+        const result = this.#get(id, seed);
+        if (result === undefined || "digest" in result)
+          return result && { ...result, numbers: flatten(result.metrics) };
+        failures.push(`${protocol}, seed ${seed}: ${result.failure}`);
         return null;
       }),
     );
     const measuresOf = createMeasuresReader([...columns.keys()], header);
     const records = this.#arms.map((arm) => {
-      const armResults = results[arm.id]!;
+      const armResults = results[arm.id];
       return {
         ...arm,
-        readsTruth: armResults.some((one) => one?.readsTruth),
+        readsTruth: armResults.some((result) => result?.readsTruth),
         hasFailed: armResults.includes(null),
-        worlds: armResults.map((one) =>
-          one ? { ...measuresOf(one.numbers), ...diagnosedFields(one.diagnostics ?? []) } : undefined,
+        worlds: armResults.map((result) =>
+          result ? { ...measuresOf(result.numbers), ...diagnosedFields(result.diagnostics ?? []) } : undefined,
         ),
-        fates: armResults.some((one) => one?.alarms) ? armResults.map((one) => one?.alarms) : undefined,
+        fates: armResults.some((result) => result?.alarms) ? armResults.map((result) => result?.alarms) : undefined,
       };
     });
     const arms = buildArms(records, this.#cellArms, { ...header, ...(dropped && { dropped }) });
     const tally = new DiagnosticTally();
     for (const { id, key } of this.#arms)
-      for (const [seedIndex, one] of results[id]!.slice(0, dropped?.[key]).entries())
+      for (const [seedIndex, result] of results[id].slice(0, dropped?.[key]).entries())
         tally.add(
           key,
           seedIndex,
           { cell: this.#firstCells[id], seed: header.seeds[seedIndex] },
-          one?.diagnostics ?? [],
+          result?.diagnostics ?? [],
         );
     return withDiagnostics({ ...header, arms, failures }, tally);
   }
@@ -141,6 +143,6 @@ export class MemoryStore implements StudyStore {
   }
 
   #key(arm: number, seed: string): string {
-    return `${this.#arms[arm]!.key} ${seed}`;
+    return `${this.#arms[arm].key} ${seed}`;
   }
 }

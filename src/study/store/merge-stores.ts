@@ -93,9 +93,9 @@ function supersedes(result: StoredResult, existing: StoredResult | undefined): b
 
 /** All digests recorded for one key, sorted. */
 function collectDigests(...results: readonly (StoredResult | undefined)[]): readonly string[] {
-  const found = results.flatMap((one) => [
-    ...(one?.digest ? [one.digest] : []),
-    ...(one?.digest && one.failure ? (one.failure.match(DIGEST) ?? []) : []),
+  const found = results.flatMap((result) => [
+    ...(result?.digest ? [result.digest] : []),
+    ...(result?.digest && result.failure ? (result.failure.match(DIGEST) ?? []) : []),
   ]);
   return [...new Set(found)].sort();
 }
@@ -135,7 +135,7 @@ function createColumnMapper(target: SweepStore, from: SweepStore): (metrics: Uin
     const numbers = decodeMetricValues(metrics);
     const reordered = new Float64Array(Math.max(...targetIndices) + 1).fill(Number.NaN);
     numbers.forEach((value, at) => {
-      reordered[targetIndices[at]!] = value;
+      reordered[targetIndices[at]] = value;
     });
     return new Uint8Array(reordered.buffer);
   };
@@ -154,7 +154,7 @@ function* readPlan(store: SweepStore): Generator<PlannedCell> {
     yield {
       index: Number(id),
       parameters: JSON.parse(String(parameters)),
-      world: { key: rows[0]!.world!, settings: JSON.parse(rows[0]!.settings!) },
+      world: { key: rows[0].world, settings: JSON.parse(rows[0].settings) },
       arms: rows.map(({ key, protocol, kind, entry }) => ({ key, protocol, kind, entry: JSON.parse(entry) })),
     };
   }

@@ -53,7 +53,7 @@ export function* missingJobs(
     let rows = pageAfter({ world: -1, id: -1 });
     while (rows.length > 0) {
       for (const arms of groupIntoJobs(rows, armsMax)) {
-        const { world } = arms[0]!;
+        const { world } = arms[0];
         yield { seed, scenarioIndex: indexByWorld.get(world)!, scenarioJson: worldText(store, world), arms };
       }
       rows = rows.length < PAGE ? [] : pageAfter(rows.at(-1)!);

@@ -9,12 +9,10 @@ import { checkColumns, resultChecksum, writeColumnsChecksum, writePlanChecksum }
 import { visitNumbers } from "./flat-metrics.ts";
 import { missingJobs } from "./missing-jobs.ts";
 import { countPlanCells, type PlanGrid } from "./plan-cells.ts";
-import type { PlanIdentity } from "./plan-identity.ts";
-import { formatPlanIdentity, GRID_KEY, PLAN_KEY } from "./plan-identity.ts";
+import { formatPlanIdentity, GRID_KEY, PLAN_KEY, type PlanIdentity } from "./plan-identity.ts";
 import { ALL_CELLS, ARMS_IN_RANGE, type CellRange } from "./plan-parts.ts";
 import { storeDiagnostics } from "./run-diagnostics.ts";
-import type { StoreConnection } from "./store-connection.ts";
-import { SweepStoreError } from "./store-connection.ts";
+import { type StoreConnection, SweepStoreError } from "./store-connection.ts";
 import { FORMAT_WITH_ALL_CELLS, openDatabase, SCHEMA, STORE_FORMAT, SUM_COLUMN, SUM_TRIGGERS } from "./store-file.ts";
 import { saveWorldInfo } from "./world-facts.ts";
 
@@ -170,18 +168,18 @@ export class SweepStore implements StoreConnection {
       this.statement("UPDATE codes SET version = ? WHERE id = ?").run(version, codeId);
       const put = this.statement(`${PUT_RESULT} WHERE results.failure IS NOT NULL`);
       const describe = this.statement("UPDATE arms SET notes = ?, reads_truth = ? WHERE id = ? AND notes IS NULL");
-      for (const one of outcomes) {
-        const seedId = this.ensureRow("seeds", one.seed);
-        if ("failure" in one) {
-          put.run(codeId, seedId, one.arm, null, one.failure, one.tookS, null, null);
+      for (const outcome of outcomes) {
+        const seedId = this.ensureRow("seeds", outcome.seed);
+        if ("failure" in outcome) {
+          put.run(codeId, seedId, outcome.arm, null, outcome.failure, outcome.tookS, null, null);
         } else {
-          const metrics = this.encodeMetrics(one.metrics);
-          const sum = resultChecksum(one, metrics);
-          const { changes } = put.run(codeId, seedId, one.arm, one.digest, null, one.tookS, metrics, sum);
-          const key = { code: codeId, seed: seedId, arm: one.arm };
-          if (one.alarms !== undefined && changes > 0) storeAlarmOutcomes(this, key, one.alarms);
-          if (one.diagnostics !== undefined && changes > 0) storeDiagnostics(this, key, one.diagnostics);
-          describe.run(JSON.stringify(one.notes), one.readsTruth ? 1 : 0, one.arm);
+          const metrics = this.encodeMetrics(outcome.metrics);
+          const sum = resultChecksum(outcome, metrics);
+          const { changes } = put.run(codeId, seedId, outcome.arm, outcome.digest, null, outcome.tookS, metrics, sum);
+          const key = { code: codeId, seed: seedId, arm: outcome.arm };
+          if (outcome.alarms !== undefined && changes > 0) storeAlarmOutcomes(this, key, outcome.alarms);
+          if (outcome.diagnostics !== undefined && changes > 0) storeDiagnostics(this, key, outcome.diagnostics);
+          describe.run(JSON.stringify(outcome.notes), outcome.readsTruth ? 1 : 0, outcome.arm);
         }
       }
       const [first] = outcomes;

@@ -40,7 +40,7 @@ function withOlderDiagnoses(first: RunMetadata, others: Iterable<RunMetadata>): 
   if (all.length === 0) return first;
   return {
     ...first,
-    warnings: first.warnings.filter((one) => !first.diagnoses?.some(({ text }) => one.endsWith(`: ${text}`))),
-    diagnoses: [...new Map(all.map((one) => [`${one.arm} ${one.text}`, one])).values()],
+    warnings: first.warnings.filter((warning) => !first.diagnoses?.some(({ text }) => warning.endsWith(`: ${text}`))),
+    diagnoses: [...new Map(all.map((warning) => [`${warning.arm} ${warning.text}`, warning])).values()],
   };
 }

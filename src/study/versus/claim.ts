@@ -124,7 +124,7 @@ export function contrast(
     if (!isNotable) return { ...measured, outcome: "alike" };
     const others = valuesBySeed(b, judged(b));
     const differences = valuesBySeed(a, judged(a))
-      .map((one, seed) => one! - others[seed]!)
+      .map((value, seed) => value! - others[seed]!)
       .filter(Number.isFinite);
     const outcome = losses[0] > losses[1] ? "worse" : "better";
     return { ...measured, outcome, ...doubtOf(meanEstimate(differences, method), method) };
@@ -148,7 +148,9 @@ export interface Claim {
 }
 
 const pick = (contrasts: readonly Contrast[], ...aspects: Aspect[]): Contrast[] =>
-  aspects.flatMap((aspect) => contrasts.filter((one) => one.aspect === aspect && one.outcome !== undefined));
+  aspects.flatMap((aspect) =>
+    contrasts.filter((contrast) => contrast.aspect === aspect && contrast.outcome !== undefined),
+  );
 
 const isLarge = ({ ratio }: Contrast): boolean => !ratio || Math.max(ratio.mean, 1 / ratio.mean) >= TRAFFIC_FACTOR;
 
@@ -172,17 +174,21 @@ export function findClaim(
   if (main === undefined) return undefined;
   // For texts, the messages are stated already, and the bytes always follow.
   const isOfTexts = views[subject].some(({ aspect }) => aspect === "saved");
-  const others = views[subject].filter((one) => one !== main && !(isOfTexts && one.aspect === "messages"));
+  const others = views[subject].filter(
+    (contrast) => contrast !== main && !(isOfTexts && contrast.aspect === "messages"),
+  );
   // Fewer messages are worth naming only where they gain nothing else, and then never without more bytes.
   const gain = pick(others, "pdr", "missed", "error", "accuracy", "bytes", "latency", "messages").find(
-    (one) =>
-      one.outcome === "better" &&
-      !one.isUncertain &&
-      (isOfTexts || isLarge(one)) &&
-      (one.aspect !== "messages" || main.outcome === "alike"),
+    (contrast) =>
+      contrast.outcome === "better" &&
+      !contrast.isUncertain &&
+      (isOfTexts || isLarge(contrast)) &&
+      (contrast.aspect !== "messages" || main.outcome === "alike"),
   );
   const prices = pick(others, "pdr", "missed", "error", "accuracy", "latency", "bytes")
-    .filter((one) => one.outcome === "worse" && (isOfTexts || isLarge(one) || gain?.aspect === "messages"))
+    .filter(
+      (contrast) => contrast.outcome === "worse" && (isOfTexts || isLarge(contrast) || gain?.aspect === "messages"),
+    )
     .slice(0, PRICES_MAX);
   return { subject, main, gains: gain && prices.length < PRICES_MAX ? [gain] : [], prices };
 }

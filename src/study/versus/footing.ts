@@ -17,13 +17,15 @@ export function footingColumns({ footing, routing }: ProtocolResult): Pick<Measu
   const fields = Object.entries({ ...footing, ...(routing && { routing }) });
   if (fields.length === 0) return {};
   return {
-    footing: Object.fromEntries(fields.map(([key, one]) => [key, typeof one === "string" ? { [one]: 1 } : one])),
+    footing: Object.fromEntries(
+      fields.map(([key, value]) => [key, typeof value === "string" ? { [value]: 1 } : value]),
+    ),
   };
 }
 
 function readFooting({ footing }: Measures): ArmFooting {
-  const fields = Object.entries(footing ?? {}).flatMap(([key, one]) =>
-    one === null ? [] : [[key, typeof one === "number" ? one : Object.keys(one).find((word) => one[word])]],
+  const fields = Object.entries(footing ?? {}).flatMap(([key, value]) =>
+    value === null ? [] : [[key, typeof value === "number" ? value : Object.keys(value).find((word) => value[word])]],
   );
   return Object.fromEntries(fields);
 }
@@ -46,8 +48,10 @@ export function footingOf(study: Study, arm: Arm): ArmFooting {
   return { ...(link && { link }), ...usual[0], ...(shares.length > 0 && { usableShare: medianOf(shares) }) };
 }
 
-/** Check intervals and usable shares differ if they are more than these factors apart. Our choices; the second alone would break a tie. */
-const [INTERVAL_FACTOR, SHARE_FACTOR] = [1.5, 1.05];
+/** Check intervals differ if they are more than this factor apart. Our choice. */
+const INTERVAL_FACTOR = 1.5;
+/** Usable shares differ if they are more than this factor apart, which alone would break a tie. Our choice. */
+const SHARE_FACTOR = 1.05;
 
 /** Nearer intervals count too if they could explain this share of a gain, on a logarithmic scale. Our choice. */
 const EXPLAINED_SHARE = 0.75;

@@ -16,8 +16,10 @@ interface Side {
   readonly entry?: DecisionEntry;
 }
 
-/** A side must achieve this share of the deliveries and detections, and this share of its rival's. Our choices. */
-const [DONE_MIN, OF_RIVAL_MIN] = [0.5, 0.75];
+/** A side must achieve this share of the deliveries and detections. Our choice. */
+const DONE_MIN = 0.5;
+/** A side must achieve this share of its rival's deliveries and detections. Our choice. */
+const OF_RIVAL_MIN = 0.75;
 
 /** Why the costs of two sides show no gain. */
 export interface Objection {
@@ -98,7 +100,7 @@ function findObjection(study: Study, sides: readonly [Side, Side]): Objection | 
  * @param ratio in the form that the output needs; left out where only the objection is shown
  */
 export function findGain<Ratio>(study: Study, pair: readonly (Side | DecisionEntry)[], ratio?: Ratio): Gain<Ratio> {
-  const [own, other] = pair.map((one): Side => ("quoted" in one ? { arm: one.quoted, entry: one } : one));
+  const [own, other] = pair.map((entry): Side => ("quoted" in entry ? { arm: entry.quoted, entry: entry } : entry));
   const objection = own.arm.protocol === other.arm.protocol ? undefined : findObjection(study, [own, other]);
   return objection ? { objection } : { ratio };
 }

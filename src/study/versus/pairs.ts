@@ -46,7 +46,7 @@ export interface Pair<Side extends Contender = Contender> {
 /** The arm that has a contender's settings, which an interpolated one lacks. */
 export const simulatedOf = ({ arm, entry }: Contender): Arm => entry?.simulated ?? arm;
 
-const hasRules = (one: Contender): boolean => simulatedOf(one).filter?.rules !== undefined;
+const hasRules = (contender: Contender): boolean => simulatedOf(contender).filter?.rules !== undefined;
 const isMqtt = ({ arm }: Contender): boolean => protocolFamily(arm.kind) === "MQTT";
 const isResonance = ({ arm }: Contender): boolean => protocolFamily(arm.kind) === "Resonance";
 
@@ -69,8 +69,8 @@ function sweptBesideFilter(arm: Arm): Parameters {
 }
 
 /** Identifies the settings of a protocol that differ only in its filter. */
-function curveOf(one: Contender): string {
-  const arm = simulatedOf(one);
+function curveOf(contender: Contender): string {
+  const arm = simulatedOf(contender);
   return `${arm.protocol} ${hasFilter(arm)} ${parametersKey(sweptBesideFilter(arm))}`;
 }
 
@@ -138,25 +138,25 @@ export function findPairs<Side extends Contender>(
   const order = [...new Set(study.arms.map(({ protocol }) => protocol))];
   const written = ranked.toSorted((a, b) => order.indexOf(a.arm.protocol) - order.indexOf(b.arm.protocol));
 
-  const filters = (one: Side): boolean =>
-    hasFilter(simulatedOf(one)) || (study.hasTexts === true && savedBy(one) >= FILTERING_SHARE);
-  const unfiltered = written.filter((one) => isMqtt(one) && !filters(one));
+  const filters = (side: Side): boolean =>
+    hasFilter(simulatedOf(side)) || (study.hasTexts === true && savedBy(side) >= FILTERING_SHARE);
+  const unfiltered = written.filter((side) => isMqtt(side) && !filters(side));
   const first = unfiltered.find(({ arm }) => arm.kind === "mqtt") ?? unfiltered.at(0) ?? written.find(isMqtt);
-  const filtering = ranked.filter((one) => isMqtt(one) && filters(one));
+  const filtering = ranked.filter((side) => isMqtt(side) && filters(side));
   const filtered = study.hasTexts ? bestRival(filtering) : filtering.at(0);
   // For texts, the best MQTT sets the misses at which all are compared.
   const standard = study.hasTexts && (filtered ?? first);
   const strongest = standard ? matchMisses(leads, standard) : leads[0];
-  const others = written.filter((one) => isResonance(one) && one.arm.protocol !== strongest.arm.protocol);
-  const distance = (one: Side): number => distanceBetween(study, simulatedOf(strongest), simulatedOf(one));
-  const suppressing = filtering.filter((one) => hasFilter(simulatedOf(one)));
+  const others = written.filter((side) => isResonance(side) && side.arm.protocol !== strongest.arm.protocol);
+  const distance = (side: Side): number => distanceBetween(study, simulatedOf(strongest), simulatedOf(side));
+  const suppressing = filtering.filter((side) => hasFilter(simulatedOf(side)));
   const repeats =
     standard && suppressing.length > 0 && !suppressing.includes(standard) && matchMisses(suppressing, standard);
   const rivals = {
     plain: first !== filtered && first,
     filtered,
     repeats,
-    stock: hasRules(strongest) && others.toSorted((a, b) => distance(a) - distance(b)).find((one) => !hasRules(one)),
+    stock: hasRules(strongest) && others.toSorted((a, b) => distance(a) - distance(b)).find((side) => !hasRules(side)),
     variant: !hasRules(strongest) && first && others.toSorted((a, b) => countParts(b) - countParts(a)).at(0),
   };
 

@@ -18,7 +18,7 @@ const missedBy = (side: Side): number | undefined => meanOf(side, MISSED_ALARMS)
 export const savedBy = (side: Side): number => meanOf(side, MESSAGES_SAVED) ?? 0;
 
 const fewestMisses = (sides: readonly Side[]): number =>
-  sides.reduce((fewest, one) => Math.min(fewest, missedBy(one) ?? 0), 1);
+  sides.reduce((fewest, side) => Math.min(fewest, missedBy(side) ?? 0), 1);
 
 /** The costs that break ties, in order. The encoder's time stands for its energy where that is not measured, or idle power hides it. */
 const TIE_COSTS = ["energyJ", "encodingComputeS", "bytesOnAir"];
@@ -26,7 +26,7 @@ const TIE_COSTS = ["energyJ", "encodingComputeS", "bytesOnAir"];
 const EQUAL_COST_FACTOR = 1.05;
 
 function cheapest<One extends Side>(sides: readonly One[], metric: string): readonly One[] {
-  const costs = sides.map((one) => meanOf(one, metric) ?? 0);
+  const costs = sides.map((side) => meanOf(side, metric) ?? 0);
   const limit = Math.min(...costs) * EQUAL_COST_FACTOR;
   return sides.filter((_, at) => costs[at] <= limit);
 }
@@ -36,8 +36,8 @@ function bestWithin<One extends Side>(sides: readonly One[], mayMiss: number): O
   const by = (metric: string, a: One, b: One): number => meanOf(a, metric)! - meanOf(b, metric)! || 0;
   const byQuality = (a: One, b: One): number =>
     savedBy(b) - savedBy(a) || by(MISSED_ALARMS, a, b) || by(UNDERSTOOD, b, a);
-  const ranked = sides.filter((one) => (missedBy(one) ?? 0) <= mayMiss).sort(byQuality);
-  const tied = ranked.filter((one) => byQuality(one, ranked[0]) === 0);
+  const ranked = sides.filter((side) => (missedBy(side) ?? 0) <= mayMiss).sort(byQuality);
+  const tied = ranked.filter((side) => byQuality(side, ranked[0]) === 0);
   return TIE_COSTS.reduce<readonly One[]>(cheapest, tied).at(0);
 }
 

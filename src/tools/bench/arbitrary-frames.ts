@@ -1,7 +1,12 @@
 /** A generator of valid V-Frames. */
 import fc from "fast-check";
-import type { Frame, Slice } from "../../../sim/protocol/resonance/v-frames/frame-format.ts";
-import { DTYPE, type FrameType, type Modality } from "../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import {
+  DTYPE,
+  type Frame,
+  type FrameType,
+  type Modality,
+  type Slice,
+} from "../../../sim/protocol/resonance/v-frames/frame-format.ts";
 import { byteSlice, f16Slice, q4Slice, sparseSlice } from "../../../sim/protocol/resonance/v-frames/tensor.ts";
 
 const half = fc.integer({ min: -2048, max: 2048 }).map((steps) => steps / 64);

@@ -45,7 +45,7 @@ ${names.map((name) => `  ${name}: ${PROTOCOLS[name]}\n`).join("")}`;
 }
 
 orRefused(() => scenarioOf(scenario(BURSTS[0], "a"), [], "burst-parity"));
-const mean = (numbers: readonly number[]) => numbers.reduce((sum, one) => sum + one, 0) / numbers.length;
+const mean = (numbers: readonly number[]) => numbers.reduce((sum, value) => sum + value, 0) / numbers.length;
 
 console.log(`| bursts of |${names.map((name) => ` ${name} |`).join("")}`);
 console.log(`|---:|${names.map(() => "---|").join("")}`);

@@ -91,7 +91,7 @@ function measureInFreshProcess(protocol: string, nodes: number): Row {
     `--scenario=${name}`,
     `--protocol=${protocol}`,
     `--nodes=${nodes}`,
-    ...set.map((one) => `--set=${one}`),
+    ...set.map((assignment) => `--set=${assignment}`),
   ];
   const { status, stdout } = spawnSync(process.execPath, [...process.execArgv, process.argv[1], ...words], {
     encoding: "utf8",

@@ -37,7 +37,7 @@ export function recentred(values: readonly number[], truth: number, centre: Cent
   const middle =
     centre === "mean"
       ? values.reduce((sum, value) => sum + value, 0) / values.length
-      : (sorted[Math.ceil(half) - 1]! + sorted[Math.floor(half)]!) / 2;
+      : (sorted[Math.ceil(half) - 1] + sorted[Math.floor(half)]) / 2;
   return values.map((value) => value - middle + truth);
 }
 
@@ -112,7 +112,7 @@ export function errorRate({ truth, population, worlds, studies, judge }: Trial):
   for (let study = 0; study < studies; study++) {
     const seen: number[] = [];
     while (seen.length < worlds) {
-      seen.push(population[Math.floor(draw() * population.length)]!);
+      seen.push(population[Math.floor(draw() * population.length)]);
       if (!isWrong(judge(seen))) continue;
       wrong++;
       break;
@@ -127,13 +127,13 @@ export function errorRate({ truth, population, worlds, studies, judge }: Trial):
  */
 export function worldsToSettle({ population, worlds, studies, judge }: Omit<Trial, "truth">): readonly number[] {
   const draw = seedrandom("worlds to settle");
-  const one = () => {
+  const trial = () => {
     const seen: number[] = [];
     while (seen.length < worlds) {
-      seen.push(population[Math.floor(draw() * population.length)]!);
+      seen.push(population[Math.floor(draw() * population.length)]);
       if (judge(seen) !== "open") return seen.length;
     }
     return Number.POSITIVE_INFINITY;
   };
-  return Array.from({ length: studies }, one).sort((a, b) => a - b);
+  return Array.from({ length: studies }, trial).sort((a, b) => a - b);
 }

@@ -66,7 +66,7 @@ for (const { name, logRatios } of REAL_PAIRS) {
     const population = recentred(logRatios, Math.log(1 - lead));
     const settled = worldsToSettle({ population, worlds, studies, judge });
     const at = (part: number) => {
-      const count = settled[Math.ceil(part * studies) - 1]!;
+      const count = settled[Math.ceil(part * studies) - 1];
       return Number.isFinite(count) ? String(count) : `> ${worlds}`;
     };
     return `${at(0.5)} (${at(0.9)})`;

@@ -115,7 +115,7 @@ function seriesAt(timesUs: readonly number[]): SensorSeries {
 function unionOfRings(order: number, random: () => number): Graph {
   const lists: number[][] = Array.from({ length: order }, () => []);
   const ring = Int32Array.from({ length: order }, (_, node) => node);
-  for (let one = 0; one < RINGS; one++) {
+  for (let round = 0; round < RINGS; round++) {
     for (let i = order - 1; i > 0; i--) {
       const j = Math.floor(random() * (i + 1));
       [ring[i], ring[j]] = [ring[j], ring[i]];

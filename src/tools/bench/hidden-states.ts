@@ -78,7 +78,8 @@ export interface Activations {
 export function transformerActivations(): Activations {
   const tokens = Array.from({ length: TOKENS }, (_, n) => gaussians(DIMENSIONS, 1000 + n));
   const normed = tokens.map(layerNormed);
-  const [keyWeights, valueWeights] = [matrix(1), matrix(2)];
+  const keyWeights = matrix(1);
+  const valueWeights = matrix(2);
   const keys = normed.map((token) => applied(keyWeights, token));
   const values = normed.map((token) => applied(valueWeights, token));
   const mixed = attended(applied(matrix(3), normed.at(-1)!), keys, values);

@@ -1,7 +1,6 @@
 /** Sweep stores with any number of synthetic results, built without simulating. */
 import type { SimulationOutcome } from "../../study/job.ts";
-import type { PlannedCell } from "../../study/store/sweep-store.ts";
-import { SweepStore } from "../../study/store/sweep-store.ts";
+import { type PlannedCell, SweepStore } from "../../study/store/sweep-store.ts";
 
 export const PLANNED = { fingerprint: "plan", code: "code" };
 /** Cells that share one network configuration. */
@@ -13,7 +12,8 @@ export function* madeCells(
   protocols: readonly string[] = ["mqtt", "resonance"],
 ): Generator<PlannedCell> {
   for (let index = 0; index < count; index++) {
-    const [nodes, threshold] = [10 + Math.floor(index / WORLD_CELLS), ((index % WORLD_CELLS) + 1) / WORLD_CELLS];
+    const nodes = 10 + Math.floor(index / WORLD_CELLS);
+    const threshold = ((index % WORLD_CELLS) + 1) / WORLD_CELLS;
     yield {
       index,
       parameters: { "nodes.count": nodes, "protocols.resonance.threshold": threshold },

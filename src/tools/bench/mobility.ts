@@ -36,6 +36,7 @@ function secondsOf(...set: string[]): number {
 }
 
 for (let pair = 0; pair < pairs; pair++) {
-  const [standingS, walkingS] = [secondsOf("nodes.mobility="), secondsOf()];
+  const standingS = secondsOf("nodes.mobility=");
+  const walkingS = secondsOf();
   console.log(JSON.stringify({ standingS, walkingS, ratio: walkingS / standingS }));
 }

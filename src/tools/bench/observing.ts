@@ -33,7 +33,7 @@ if (values.protocol !== undefined) {
   choiceOf(
     "protocol",
     values.protocol,
-    built.protocols.map((one) => one.name),
+    built.protocols.map((protocol) => protocol.name),
   );
 }
 const instruments = new RunInstruments({

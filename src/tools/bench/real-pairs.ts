@@ -52,7 +52,7 @@ const found = SOURCES.flatMap(({ scenario, duration, exponent, site = [], pairs 
   const file = fileOfShipped(scenario);
   const worlds = Array.from({ length: seeds }, (_, i) => {
     const { protocols } = run(loadScenario(file, { seed: `world-${i + 1}`, set })).result;
-    return (name: string): Metrics => protocols[name]!.metrics;
+    return (name: string): Metrics => protocols[name].metrics;
   });
   return pairs.map(([first, second, of]) => ({
     name: `${scenario}, ${duration}: ${of} of ${first} / ${second}`,

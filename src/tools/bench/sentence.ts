@@ -30,8 +30,8 @@ const short = messages.slice(0, 16);
 const WORKLOADS = { single: short.map((text) => [text]), batch: [short], overlong: [[messages.join(" ")]] };
 
 function summarise(samples: number[]): string {
-  const [middle, least, most] = [medianOf(samples), Math.min(...samples), Math.max(...samples)].map((one) =>
-    Number(one.toPrecision(3)),
+  const [middle, least, most] = [medianOf(samples), Math.min(...samples), Math.max(...samples)].map((sample) =>
+    Number(sample.toPrecision(3)),
   );
   return `${middle} (${least}–${most})`;
 }
@@ -41,7 +41,8 @@ const python = values.python === undefined ? undefined : await startPython(value
 await onBackend(backend === "wasm" ? "training-wasm" : backend, async (tf) => {
   const network = openSentenceNetwork(tf, folder, undefined);
   for (const [workload, calls] of Object.entries(WORKLOADS)) {
-    const [oursMs, pythonMs]: number[][] = [[], []];
+    const oursMs: number[] = [];
+    const pythonMs: number[] = [];
     let largestDifference = 0;
     for (let round = 0; round <= rounds; round++) {
       const startS = cpuSeconds();
@@ -55,7 +56,7 @@ await onBackend(backend === "wasm" ? "training-wasm" : backend, async (tf) => {
       for (const [text, { vector }] of encoded.entries())
         largestDifference = Math.max(
           largestDifference,
-          ...vector.map((one, at) => Math.abs(one - reference.vectors[text][at])),
+          ...vector.map((component, at) => Math.abs(component - reference.vectors[text][at])),
         );
     }
     const ratios = pythonMs.map((ms, round) => oursMs[round] / ms);

@@ -64,7 +64,7 @@ const environment = { ...process.env, NODE_COMPILE_CACHE: join(programs, "cache"
 
 const atWork = new Set<ChildProcess>();
 process.on("exit", () => {
-  for (const one of atWork) one.kill("SIGKILL");
+  for (const child of atWork) child.kill("SIGKILL");
 });
 exitOnSignals();
 
@@ -117,7 +117,7 @@ async function countIn(out: string): Promise<number> {
   const store = await openResults(out);
   try {
     const [check] = store.statement("PRAGMA integrity_check").all();
-    if (check!.integrity_check !== "ok") throw new Error(`the store is damaged: ${JSON.stringify(check)}`);
+    if (check.integrity_check !== "ok") throw new Error(`the store is damaged: ${JSON.stringify(check)}`);
     const counts = store.statement(
       `SELECT count(*) n, count(DISTINCT code || ' ' || seed || ' ' || arm) keys FROM results`,
     );
@@ -136,7 +136,10 @@ async function listIn(out: string): Promise<string> {
   return text;
 }
 
-let [kills, early, rounds, startMs] = [0, 0, 0, 1000];
+let kills = 0;
+let early = 0;
+let rounds = 0;
+let startMs = 1000;
 
 /** Kills and restarts one sweep until it completes. */
 async function round(out: string, expected: string, random: () => number): Promise<void> {

@@ -102,13 +102,14 @@ function countFalseWinners(study: Study) {
 
 async function measureSite(site: string, folder: string) {
   const names = Array.from({ length: searchCount }, (_, i) => `search-${i + 1}`);
-  const [searchS, runs]: number[][] = [[], []];
+  const searchS: number[] = [];
+  const runs: number[] = [];
   const scenarios = [];
   for (const name of names) {
     const [{ plan, searches }, cpuS] = await timed(() => search(site, join(folder, name), `${site}/${name}`));
     scenarios.push({ name, scenario: plan.opened.scenario });
     searchS.push(cpuS);
-    runs.push(sumOf(searches.map((one) => one.runs)));
+    runs.push(sumOf(searches.map((search) => search.runs)));
   }
   if (values.large) {
     const set = (["seeds", "budget"] as const).map((key) => `tune.${key}=${LARGE_FACTOR * TUNE_COUNTS[key].default}`);
@@ -155,8 +156,8 @@ async function measureSite(site: string, folder: string) {
 async function measureConditions(site: string, folder: string) {
   const measure = async (set: readonly string[]) => {
     const { plan, searches } = await search(site, folder, `${site}/search-1`, set);
-    return measureHeldOut(plan, site, freshSeeds).map((one, at) => ({
-      ...one,
+    return measureHeldOut(plan, site, freshSeeds).map((result, at) => ({
+      ...result,
       runs: searches[at].runs,
       unmet: searches[at].unmetConditions,
     }));

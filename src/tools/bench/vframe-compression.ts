@@ -6,8 +6,7 @@
  */
 import { blockI8, blockQ4 } from "../../../sim/protocol/resonance/v-frames/block-scales.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/v-frames/encode.ts";
-import type { TensorSlices } from "../../../sim/protocol/resonance/v-frames/message.ts";
-import { think } from "../../../sim/protocol/resonance/v-frames/message.ts";
+import { type TensorSlices, think } from "../../../sim/protocol/resonance/v-frames/message.ts";
 import { f16Slice, sparseSlice } from "../../../sim/protocol/resonance/v-frames/tensor.ts";
 import { gaussians, transformerActivations } from "./hidden-states.ts";
 import { optionsOf } from "./options.ts";

@@ -27,7 +27,7 @@ const USES: { readonly [part in ModelPart]: (settings: Settings) => boolean } = 
     Object.values(settings.protocols).some(({ kind }) => kind === "mqtt" || kind === "mqtt-deadband"),
   gateways: ({ nodes }) => nodes.gateways > 1,
   mobility: ({ nodes }) => findMobility(nodes) !== undefined,
-  traffic: ({ traffic, nodes }) => [{ traffic }, ...(nodes.groups ?? [])].some((one) => one.traffic !== undefined),
+  traffic: ({ traffic, nodes }) => [{ traffic }, ...(nodes.groups ?? [])].some((owner) => owner.traffic !== undefined),
   windows: ({ sensor }) => sensor.kind === "windows",
   // Logs of readings or texts, and files of positions, links or tracks.
   tables: (settings) =>

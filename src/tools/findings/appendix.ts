@@ -64,7 +64,7 @@ function renderLatencyCurves(results: Results, site: CurveSite): string {
         .map(([path, value]) => `${path.split(".").at(-1)} ${value}`)
         .join(", "),
       latencyS.toFixed(2),
-      ...PRICES_UC.map((priceUc) => whole(own.find((one) => one.priceUc === priceUc)!.days)),
+      ...PRICES_UC.map((priceUc) => whole(own.find((point) => point.priceUc === priceUc)!.days)),
     ]);
   return `## Latency curves: ${SITE_LABELS[site].toLowerCase()}
 
@@ -107,7 +107,7 @@ export function renderAppendix(results: Results, stale: readonly Stale[]): strin
     ...VARIANTS.map((site) => renderSite(results, site, VARIANT_LABELS[site])),
     renderSite(results, "corruption", "Undetected corruption"),
     renderTopicData(results),
-    renderLaterCorrections(stale.map((one) => ({ ...one, name: topicOf(one.name)?.name ?? one.name }))) ?? [],
+    renderLaterCorrections(stale.map((study) => ({ ...study, name: topicOf(study.name)?.name ?? study.name }))) ?? [],
   ];
   return `${sections.flat().join("\n\n")}\n`;
 }

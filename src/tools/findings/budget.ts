@@ -6,7 +6,9 @@ import { US_PER_S } from "../../../models/base/units.ts";
 import { nrf52840 } from "../../../models/board/nrf52-boards.ts";
 
 const RADIO = nrf52840.radios.ieee802154;
-const [HOUR_S, DAY_S, YEAR_S] = [3600, 86_400, 365 * 86_400];
+const HOUR_S = 3600;
+const DAY_S = 86_400;
+const YEAR_S = 365 * 86_400;
 
 /** A CR2032 holds 225 mAh, and loses 1.5 % a year (models/battery/cells.ts). */
 const CAPACITY_C = 0.225 * HOUR_S;

@@ -100,7 +100,7 @@ export function summariseConclusion(study: Study, metrics: readonly string[] = [
     };
   });
   const all = groups.flatMap(({ protocols }) => Object.values(protocols));
-  const unknown = metrics.find((path) => all.every((one) => one.metrics[path] === null));
+  const unknown = metrics.find((path) => all.every((summary) => summary.metrics[path] === null));
   assert.equal(unknown, undefined, `${study.title}: no protocol has a value for ${unknown}.`);
   // A search has seeds of its own, so all those of a tuned study are fresh.
   const freshSeeds = (study.added?.seeds ?? (study.search && study.seeds) ?? []).length;

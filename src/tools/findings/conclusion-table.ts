@@ -25,10 +25,12 @@ const listSettings = (protocol: string, { settings }: EntrySummary): string =>
 export function conclusionTable({ protocols }: GroupSummary, nameOf: Namer): string {
   const entries = Object.entries(protocols);
   // Only a protocol that fails the default reliability target lists it.
-  const limits = [...new Map(entries.flatMap(([, one]) => one.limits.map((limit) => [limit.text, limit]))).values()];
+  const limits = [
+    ...new Map(entries.flatMap(([, entry]) => entry.limits.map((limit) => [limit.text, limit]))).values(),
+  ];
   const limitCells = (entry: EntrySummary) =>
     limits.map(({ text }) => {
-      const own = entry.limits.find((one) => one.text === text);
+      const own = entry.limits.find((limit) => limit.text === text);
       return own === undefined ? "" : limitValue(own) + LIMIT_MARKS[own.isMeanBeyond ? "missed" : own.status];
     });
   const rows = entries.map(([protocol, entry]) => [

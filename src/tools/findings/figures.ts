@@ -35,9 +35,9 @@ const CURVES = {
 function latencySpec(results: Results, site: CurveSite): TopLevelSpec {
   const points = Object.entries(CURVES).flatMap(([protocol, [series]]) =>
     results[`${site}-latency`].best
-      .filter((one) => one.protocol === protocol && one.priceUc === USUAL_UC)
+      .filter((point) => point.protocol === protocol && point.priceUc === USUAL_UC)
       .map(({ limitS, days }) => {
-        const [y, low, high] = [days.mean, days.low, days.high].map((one) => one / DAYS_PER_YEAR);
+        const [y, low, high] = [days.mean, days.low, days.high].map((figure) => figure / DAYS_PER_YEAR);
         return { series, x: limitS, y, low, high };
       }),
   );

@@ -8,13 +8,13 @@ import type { Quantity } from "./contest.ts";
 export function ratio({ mean, low = mean, high = mean }: Quantity): string {
   // Near the edge of a tie, two decimals would hide on which side it lies.
   const decimals = ["0.95", "1.05"].includes(mean.toFixed(2)) ? 3 : 2;
-  const [centre, from, to] = [mean, low, high].map((one) => one.toFixed(decimals));
+  const [centre, from, to] = [mean, low, high].map((figure) => figure.toFixed(decimals));
   return from === to ? centre : `${centre} (${from}–${to})`;
 }
 
 /** The least and the greatest of some values, or one value if they are equal after rounding. */
 export function range(values: readonly number[], decimals: number, separator = "–"): string {
-  const [low, high] = [Math.min(...values), Math.max(...values)].map((one) => one.toFixed(decimals));
+  const [low, high] = [Math.min(...values), Math.max(...values)].map((end) => end.toFixed(decimals));
   return low === high ? low : `${low}${separator}${high}`;
 }
 

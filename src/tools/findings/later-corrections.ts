@@ -9,7 +9,7 @@ const listNames = (names: readonly string[]): string => listAll(names.map((name)
 /** Names the version that measured most studies, and then the exceptions. */
 export function describeVersions(versions: Results["versions"]): string {
   const studiesByVersion = Map.groupBy(Object.keys(versions), (name) => versions[name]);
-  const [[usual], ...others] = [...studiesByVersion].sort(([, one], [, other]) => other.length - one.length);
+  const [[usual], ...others] = [...studiesByVersion].sort(([, studies], [, other]) => other.length - studies.length);
   const exceptions = others.map(([version, names]) => `${listNames(names)} (${version})`);
   return `The results were measured with resonance-sim ${usual}${others.length > 0 ? `, except for ${listAll(exceptions)}` : ""}.`;
 }
@@ -17,7 +17,7 @@ export function describeVersions(versions: Results["versions"]): string {
 /** The corrections that can affect a stored result, each with its studies; `undefined` if there are none. */
 export function renderLaterCorrections(stale: readonly Stale[], changes = SOURCES.changes): string | undefined {
   const rows = changes.flatMap((change) => {
-    const affected = stale.filter((one) => one.cause === "resultChanges" && one.changes.includes(change));
+    const affected = stale.filter((study) => study.cause === "resultChanges" && study.changes.includes(change));
     const names = [...new Set(affected.map(({ name }) => name))];
     return names.length === 0 ? [] : [[changeText(change), listNames(names)]];
   });

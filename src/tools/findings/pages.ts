@@ -25,7 +25,9 @@ export function renderPages(
   return {
     "docs/findings.md": renderPaper(results, stale),
     "docs/findings-data.md": renderAppendix(results, stale),
-    ...Object.fromEntries(TOPICS.map((one) => [`docs/findings/${one.name}.md`, renderTopic(one, results, stale)])),
+    ...Object.fromEntries(
+      TOPICS.map((topic) => [`docs/findings/${topic.name}.md`, renderTopic(topic, results, stale)]),
+    ),
     ...insert("README.md", `${renderHeadlineClaims(results)}\n\n${ANSWER}\n\n`),
     ...insert("docs/models/trained-encoders.md", `${renderUnfilteredAccuracies(results)}\n\n`),
   };

@@ -114,11 +114,11 @@ export const worthOf = (results: Results, { site, pair: [part, rival] }: Compari
 
 /** One row for each part. */
 export function partsTable(results: Results): string {
-  const rows = Object.entries(PARTS).map(([part, one]) => [
+  const rows = Object.entries(PARTS).map(([part, definition]) => [
     part,
-    { ...SITE_LABELS, ...VARIANT_LABELS, corruption: "Undetected corruption" }[one.site],
-    one.rival,
-    ratio(worthOf(results, one)),
+    { ...SITE_LABELS, ...VARIANT_LABELS, corruption: "Undetected corruption" }[definition.site],
+    definition.rival,
+    ratio(worthOf(results, definition)),
   ]);
   return table(["Part", "Site", "Best simple rival", "Lifetime, part ÷ rival"], rows);
 }

@@ -111,7 +111,7 @@ const LIMITS = `## Limits
 const RELATED = `**Further findings:** ${TOPICS.map(({ name, title }) => `[${title}](findings/${name}.md)`).join(" · ")}`;
 
 function renderReproduction({ cpuS, versions }: Results, stale: readonly Stale[]): string {
-  const hours = sumOf(Object.values(cpuS).map((one) => one ?? 0)) / 3600;
+  const hours = sumOf(Object.values(cpuS).map((seconds) => seconds ?? 0)) / 3600;
   const own = Object.fromEntries(Object.entries(versions).filter(([name]) => !topicOf(name)));
   const isLagging = stale.some(({ name, cause }) => name in own && cause === "resultChanges");
   return `## Reproduce

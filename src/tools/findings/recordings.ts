@@ -16,7 +16,7 @@ import { inputOverrides, sweptFile } from "./study-command.ts";
 export function findRecording({ variable, file, companion = file }: Recording): string | undefined {
   const folder = process.env[variable];
   if (folder === undefined) return undefined;
-  return [file, companion].every((one) => existsSync(resolve(folder, one))) ? resolve(folder, file) : undefined;
+  return [file, companion].every((path) => existsSync(resolve(folder, path))) ? resolve(folder, file) : undefined;
 }
 
 /** Writes a study's derived inputs, if it has any, and returns what the derivation measured. */

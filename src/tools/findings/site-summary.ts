@@ -3,7 +3,9 @@ import type { Study } from "../../study/study.ts";
 import { type ConclusionSummary, summariseConclusion } from "./conclusion-summary.ts";
 import { findArm, ratioOf, type Value } from "./contest.ts";
 
-export const [MESSAGES, BYTES, MEDIAN_LIFE] = ["transmissions", "bytesOnAir", "lifeDays.median"];
+export const MESSAGES = "transmissions";
+export const BYTES = "bytesOnAir";
+export const MEDIAN_LIFE = "lifeDays.median";
 
 export interface SiteSummary extends ConclusionSummary {
   /** Each protocol's lifetime divided by that of each later one, paired by seed. */

@@ -41,7 +41,7 @@ export const entryOf = (study: ConclusionSummary, protocol: string): EntrySummar
 /** One protocol's lifetime divided by another's, paired by seed. */
 export function ratioBetween({ ratios }: SiteSummary, protocol: string, other: string): Value {
   const { of, mean, low, high } = ratios.find(({ of, to }) =>
-    [of, to].every((one) => [protocol, other].includes(one)),
+    [of, to].every((name) => [protocol, other].includes(name)),
   )!;
   return of === protocol ? { mean, low, high } : { mean: 1 / mean, low: 1 / high, high: 1 / low };
 }
@@ -71,14 +71,16 @@ export function floodLead(
   priceUc: number,
   rivals: readonly string[] = ["mqtt-sn", "mqtt-sn-tsch"],
 ): number {
-  const points = results[`${site}-latency`].best.filter((one) => one.limitS === limitS && one.priceUc === priceUc);
-  const daysOf = (protocol: string) => points.find((one) => one.protocol === protocol)!.days.mean;
+  const points = results[`${site}-latency`].best.filter(
+    (point) => point.limitS === limitS && point.priceUc === priceUc,
+  );
+  const daysOf = (protocol: string) => points.find((point) => point.protocol === protocol)!.days.mean;
   return daysOf("flood") / Math.max(...rivals.map(daysOf));
 }
 
 /** The lifetime with a deadband divided by that of sending every sample. */
 export function filterGain(results: Results, load: LoadStudy, everyS: number, priceUc = USUAL_UC): Value {
-  return results[load].points.find((one) => one.everyS === everyS && one.priceUc === priceUc)!.gain;
+  return results[load].points.find((point) => point.everyS === everyS && point.priceUc === priceUc)!.gain;
 }
 
 /** A protocol's mean time to lock, in a study that limits it. */

@@ -74,11 +74,13 @@ export function checkStatements(results: Results): void {
       "the semantic filter ties with a deadband": ties(ratioBetween(published, "resonance", "mqtt-sn").mean),
       "phase locking ties with FTSP within the limits, and locks sooner":
         ties(ratioBetween(results.synchronisation, "flood", "ftsp-flood").mean) &&
-        Object.values(groupOf(results.synchronisation).protocols).every((one) => listMissedLimits(one).length === 0) &&
+        Object.values(groupOf(results.synchronisation).protocols).every(
+          (protocol) => listMissedLimits(protocol).length === 0,
+        ) &&
         lockTimeS(results.synchronisation, "flood") < lockTimeS(results.synchronisation, "ftsp-flood"),
       "gossip adds lifetime, and the other parts none":
         leads(worthOf(results, gossip).low) &&
-        Object.values(otherParts).every((one) => !leads(worthOf(results, one).mean)),
+        Object.values(otherParts).every((part) => !leads(worthOf(results, part).mean)),
       "gossip by unicast delivers fewer messages": pdrOf("unicast") < pdrOf("flood"),
       "MQTT-SN leads in the grid": trails(leadOver("grid", "flood")),
       "in the long tunnel, all meet the limits, and the full stack leads and keeps its locks":

@@ -3,7 +3,7 @@ import { writeSync } from "node:fs";
 import { type FuzzOptions, MAX_BYTES, type Progress } from "./fuzz.ts";
 import { mutatedInput, type Targets } from "./mutate.ts";
 
-const { module, only, cases, seed, maxCpuMs }: Required<FuzzOptions> = JSON.parse(process.argv[2]!);
+const { module, only, cases, seed, maxCpuMs }: Required<FuzzOptions> = JSON.parse(process.argv[2]);
 const { TARGETS }: { TARGETS: Targets } = await import(module);
 const print = (progress: Progress) => writeSync(1, `${JSON.stringify(progress)}\n`);
 

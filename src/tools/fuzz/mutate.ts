@@ -65,7 +65,7 @@ export function mutatedInput({ examples }: Target, seed: number, index: number):
   const pick = <Item>(items: readonly Item[]) => items[below(items.length)]!;
   // In Latin-1 a character is a byte, so that text and binary files share the mutations.
   const latin1 = (content: string | Uint8Array) => Buffer.from(content).toString("latin1");
-  let text = latin1(examples[index % examples.length]!);
+  let text = latin1(examples[index % examples.length]);
   const splice = (at: number, length: number, insert: string) => text.slice(0, at) + insert + text.slice(at + length);
   const replaceOne = (pattern: RegExp, replace: (found: string) => string) => {
     const match = pick([...text.matchAll(pattern)]);

@@ -35,7 +35,7 @@ async function runTest(test: string, bug?: PlantedBug): Promise<"passed" | "fail
   const { testModules } = await vitest.runTestSpecifications([vitest.getRootProject().createSpecification(path)]);
   const module = testModules.find(({ moduleId }) => join(moduleId) === path)!;
   if (module.state() === "passed") return "passed";
-  const errors = [...module.children.allTests("failed")].flatMap((one) => one.result().errors ?? []);
+  const errors = [...module.children.allTests("failed")].flatMap((test) => test.result().errors ?? []);
   return errors.some(isFailedAssertion) ? "failed" : "crashed";
 }
 

@@ -74,7 +74,7 @@ function chartOf(title: string, compared: readonly Comparison[], { width, from, 
   const size = textPx === 0 ? DOT : DOT / 2;
   const name = { align: "left", baseline: textPx === 0 ? "middle" : "top", lineHeight: LINE, clip: true, color: INK };
   return {
-    id: `validation-${compared[0]!.model}` as Chart["id"],
+    id: `validation-${compared[0].model}` as Chart["id"],
     title,
     description: `Relative errors of ${compared.length} rows, ${missed} of them missed; the table has the numbers.`,
     signals: {},

@@ -27,19 +27,19 @@ export const validation = Command.make(
   { ...pageFlags(FOLDER, "row"), model },
   Effect.fnUntraced(function* (options) {
     const name = Option.getOrUndefined(options.model);
-    const models = publishedModels.filter((one) => name === undefined || one.name === name);
+    const models = publishedModels.filter((model) => name === undefined || model.name === name);
     if (models.length === 0) {
-      const names = publishedModels.map((one) => one.name).join(", ");
+      const names = publishedModels.map((model) => model.name).join(", ");
       return yield* wrongInput(`There is no model ${JSON.stringify(name)} to compare; there are ${names}.`);
     }
     const folder = yield* prepared(FOLDER, options.out, options.json);
     const done: ComparedModel[] = [];
-    for (const one of models) {
-      yield* Effect.promise(async () => one.prepare?.());
-      if (one.skipped !== undefined) yield* printToStderr(one.skipped);
-      const compared = compare(one);
+    for (const model of models) {
+      yield* Effect.promise(async () => model.prepare?.());
+      if (model.skipped !== undefined) yield* printToStderr(model.skipped);
+      const compared = compare(model);
       if (compared.length === 0) continue;
-      done.push({ model: one, compared });
+      done.push({ model: model, compared });
       if (options.json) yield* print(compared.map((row) => `${jsonLine(row)}\n`).join(""));
     }
     if (!options.json) yield* print(summaryOf(done));
@@ -53,8 +53,8 @@ export const validation = Command.make(
 
 /** The figures at the top of the page, and every miss. */
 function summaryOf(models: readonly ComparedModel[]): string {
-  const compared = models.flatMap((one) => one.compared);
-  const misses = missesOf(compared).map((one) => `  ${one.model}: ${missText(one)}\n`);
+  const compared = models.flatMap((model) => model.compared);
+  const misses = missesOf(compared).map((comparison) => `  ${comparison.model}: ${missText(comparison)}\n`);
   const kinds = summaries(compared).map((kind) => `  ${kindText(kind)}\n`);
   const ranges = checkRanges(models.map(({ model }) => model));
   const coverage = ranges.length === 0 ? "" : `${coverageText(ranges)}\n`;

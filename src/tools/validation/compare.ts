@@ -60,10 +60,10 @@ export interface KindSummary {
 /** One summary for each kind that has rows, exact ones first. */
 export function summaries(compared: readonly Comparison[]): readonly KindSummary[] {
   return (["exact", "fitted", "restated", "measured", "calculated"] as const).flatMap((kind) => {
-    const rows = byError(compared.filter((one) => one.kind === kind));
+    const rows = byError(compared.filter((comparison) => comparison.kind === kind));
     if (rows.length === 0) return [];
     const medianError = medianOf(rows.map(errorSize));
-    return [{ kind, rows: rows.length, missed: missesOf(rows).length, medianError, worst: rows[0]! }];
+    return [{ kind, rows: rows.length, missed: missesOf(rows).length, medianError, worst: rows[0] }];
   });
 }
 
@@ -82,7 +82,7 @@ function errorSize({ relativeError }: Comparison): number {
 }
 
 /** One line of JSON; `null` where ours is not finite. */
-export function jsonLine(one: Comparison): string {
-  const { model, row, published, ours, relativeError, kind, unit, source, tags } = one;
+export function jsonLine(comparison: Comparison): string {
+  const { model, row, published, ours, relativeError, kind, unit, source, tags } = comparison;
   return JSON.stringify({ model, row, published, ours, relativeError, kind, unit, source, ...tags });
 }

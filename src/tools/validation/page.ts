@@ -48,7 +48,7 @@ export interface ComparedModel {
 /** The whole page, UTF-8. */
 export async function renderValidation(models: readonly ComparedModel[]): Promise<string> {
   const sections: Html[] = [];
-  for (const one of models) sections.push(await sectionOf(one));
+  for (const model of models) sections.push(await sectionOf(model));
   return renderStaticPage(
     "How far off the models are",
     html`resonance-sim · validation`,
@@ -61,7 +61,7 @@ ${sections}`,
 }
 
 function overview(models: readonly ComparedModel[]): Html {
-  const compared = models.flatMap((one) => one.compared);
+  const compared = models.flatMap((model) => model.compared);
   const misses = missesOf(compared);
   return html`<section class="verdict" aria-labelledby="overview"><h2 id="overview">In short</h2>
 <p class="headline">${keepUnitsTogether(openingOf(compared))} ${predictionsText(compared)}</p>
@@ -81,11 +81,11 @@ ${tableHtml(rangeTable(ranges))}
 
 /** For each model with misses, the name of the worst and the number of others. @param misses sorted worst first */
 function worstOfEach(models: readonly ComparedModel[], misses: readonly Comparison[]): readonly Html[] {
-  return [...new Set(misses.map((one) => one.model))].map((name) => {
+  return [...new Set(misses.map((miss) => miss.model))].map((name) => {
     const { title } = models.find(({ model }) => model.name === name)!.model;
-    const [worst, ...others] = misses.filter((one) => one.model === name);
+    const [worst, ...others] = misses.filter((miss) => miss.model === name);
     const more = others.length === 0 ? "" : ` (${others.length} more)`;
-    return html`<li><a href="#${name}">${title.replace(/:.*/, "")}</a>: ${keepUnitsTogether(missText(worst!))}${more}</li>`;
+    return html`<li><a href="#${name}">${title.replace(/:.*/, "")}</a>: ${keepUnitsTogether(missText(worst))}${more}</li>`;
   });
 }
 
@@ -123,14 +123,14 @@ const GROUPS: readonly (readonly [heading: string, kinds: readonly Kind[]])[] = 
 
 function groupsOf(compared: readonly Comparison[], sources: readonly string[]): readonly Html[] {
   return GROUPS.flatMap(([heading, kinds]) => {
-    const rows = compared.filter(({ kind }) => kinds.includes(kind)).map((one) => rowOf(one, sources));
+    const rows = compared.filter(({ kind }) => kinds.includes(kind)).map((comparison) => rowOf(comparison, sources));
     if (rows.length === 0) return [];
     return [html`<tbody><tr class="group"><th scope="rowgroup" colspan="7">${heading}</th></tr>${rows}</tbody>`];
   });
 }
 
-function rowOf(one: Comparison, sources: readonly string[]): Html {
-  const { model, row, unit, printed, ours, relativeError, kind, source, isMissed, tags } = one;
+function rowOf(comparison: Comparison, sources: readonly string[]): Html {
+  const { model, row, unit, printed, ours, relativeError, kind, source, isMissed, tags } = comparison;
   const simulatedWith = [tags.radio, tags.board, tags.protocol].flatMap((tag) => tag ?? []).join(", ");
   const ordinal = String(sources.indexOf(source) + 1);
   const label = unit === "" ? html`${row}` : html`${row} <small>${unit}</small>`;

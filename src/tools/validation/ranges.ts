@@ -29,14 +29,14 @@ export function checkRanges(models: readonly PublishedModel[]): readonly Checked
 
 /** The counts and widths of some ranges. */
 export function coverageOf(ranges: readonly CheckedRange[]) {
-  const count = (position: CheckedRange["position"]) => ranges.filter((one) => one.position === position).length;
+  const count = (position: CheckedRange["position"]) => ranges.filter((range) => range.position === position).length;
   const widths = ranges.map(({ width }) => width);
   return {
     nodes: ranges.length,
     inside: count("inside"),
     below: count("below"),
     above: count("above"),
-    insideOnWorstCell: ranges.filter((one) => one.isInsideOnWorstCell).length,
+    insideOnWorstCell: ranges.filter((range) => range.isInsideOnWorstCell).length,
     medianWidth: medianOf(widths),
     leastWidth: Math.min(...widths),
     greatestWidth: Math.max(...widths),
@@ -60,11 +60,11 @@ export function rangeTable(ranges: readonly CheckedRange[]): Table {
       { title: "Width", unit: "×" },
       textColumn("Measured is"),
     ],
-    ranges.map((one) => [
-      one.row,
-      ...[one.worstDays, one.nominalDays, one.measuredDays].map(valueText),
-      one.width.toFixed(1),
-      one.position,
+    ranges.map((range) => [
+      range.row,
+      ...[range.worstDays, range.nominalDays, range.measuredDays].map(valueText),
+      range.width.toFixed(1),
+      range.position,
     ]),
     {
       notes: [

@@ -34,7 +34,7 @@ export function watched(
   read: (path: string) => string = noFiles,
 ): void {
   const { world, protocols } = build(builtInScenario(text, set), read);
-  new World(world, protocols[0]!.protocol, [observer]).run();
+  new World(world, protocols[0].protocol, [observer]).run();
 }
 
 /** The world specification of a scenario that names no files. @throws Error if the text is not a valid scenario */
@@ -45,7 +45,7 @@ export function worldOf(text: string, set: readonly string[] = []): WorldSpec {
 /** The nodes as a scenario's first protocol runs them, with the charge that their cells yield under it. */
 export function nodesOf(text: string, set: readonly string[]): WorldSpec["nodes"] {
   const { world, protocols } = build(builtInScenario(text, set), noFiles);
-  return new World(world, protocols[0]!.protocol).spec.nodes;
+  return new World(world, protocols[0].protocol).spec.nodes;
 }
 
 /** A protocol in which all nodes but gateways repeatedly broadcast a frame and ignore samples. @param waitUs the delay before each frame */

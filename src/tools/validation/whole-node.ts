@@ -22,13 +22,13 @@ export interface WholeNode {
 /** The tags of a scenario with one board and one protocol. */
 export function tagsOf(text: string, set: readonly string[] = []): Tags {
   const { radio, nodes, protocols } = builtInScenario(text, set).settings;
-  return { radio: radio.kind, board: nodes.board, protocol: Object.values(protocols)[0]!.kind };
+  return { radio: radio.kind, board: nodes.board, protocol: Object.values(protocols)[0].kind };
 }
 
 /** The only sensing node of a scenario with one protocol. */
 export function wholeNode(text: string, set: readonly string[] = []): WholeNode {
   const simulate = once(() => {
-    const { energyJ, aliveS, lifeDays, lifeAtWorstDays } = Object.values(simulated(text, set).protocols)[0]!.metrics;
+    const { energyJ, aliveS, lifeDays, lifeAtWorstDays } = Object.values(simulated(text, set).protocols)[0].metrics;
     const spec = nodesOf(text, set).find(({ isGateway }) => !isGateway)!;
     const meanA = energyJ / spec.board.supplyV / aliveS;
     return { spec, meanA, nominalDays: lifeDays!.firstDead, worstDays: lifeAtWorstDays!.firstDead };

@@ -11,6 +11,6 @@ import type { ArmSummary } from "../protocols/arm-summary.ts";
 export function pickAnimatedProtocols(ranked: readonly ArmSummary[]): readonly string[] {
   const isDistributed = ({ arm }: ArmSummary) =>
     isInference(arm) && arm.worlds.some((run) => (run?.bytesOnAir ?? 0) > 0);
-  const preferred = [ranked.find(isDistributed), ranked.find((one) => !isDistributed(one)), ...ranked];
-  return [...new Set(preferred.flatMap((one) => one?.arm.protocol ?? []))].slice(0, 2);
+  const preferred = [ranked.find(isDistributed), ranked.find((summary) => !isDistributed(summary)), ...ranked];
+  return [...new Set(preferred.flatMap((summary) => summary?.arm.protocol ?? []))].slice(0, 2);
 }

@@ -25,8 +25,8 @@ function batteryLivesChart(result: RunResult, { nodes }: RunTables): Chart | und
     const protocolRows = (rows.get(protocol) ?? []).filter(
       (row) => nodes.isGateway[row] !== 1 && !keptDown.has(nodes.node[row]),
     );
-    const days = protocolRows.map((row) => nodes.lifeDays[row]!);
-    const livesS = days.map((one) => (Number.isNaN(one) ? Number.POSITIVE_INFINITY : one * DAY_S));
+    const days = protocolRows.map((row) => nodes.lifeDays[row]);
+    const livesS = days.map((nodeDays) => (Number.isNaN(nodeDays) ? Number.POSITIVE_INFINITY : nodeDays * DAY_S));
     return { protocol, livesS: livesS.sort((a, b) => (a === b ? 0 : a - b)) };
   });
   const ending = lives.flatMap(({ livesS }) => livesS).filter((life) => life <= LIFE_MAX_S);
@@ -54,7 +54,7 @@ function batteryLivesChart(result: RunResult, { nodes }: RunTables): Chart | und
 /** The nodes that have no lifetime because of faults, and so are neither alive nor dead in a projection. */
 function findKeptDown({ diagnostics = [] }: RunResult, protocol: string): ReadonlySet<string> {
   const notes = diagnostics.filter(
-    (one) => one.code === "lifetime-not-known" && (one.protocol ?? protocol) === protocol,
+    (diagnostic) => diagnostic.code === "lifetime-not-known" && (diagnostic.protocol ?? protocol) === protocol,
   );
   return new Set(notes.flatMap(({ values }) => values.nodes as readonly string[]));
 }
@@ -88,7 +88,7 @@ export function batteryChart(result: RunResult, tables: RunTables): Chart | unde
   const study = runAsStudy(result);
   if (chooseCostMetric(study) === "bytes") return undefined;
   const { lines, time } = chargeLines(result, tables);
-  const charges = lines.flatMap(({ value }) => value.filter((one) => one !== null));
+  const charges = lines.flatMap(({ value }) => value.filter((sample) => sample !== null));
   if (charges.length === 0) return undefined;
   if (Math.min(...charges) > PROJECTION_THRESHOLD)
     return hasFollowedLife(study) ? undefined : batteryLivesChart(result, tables);
@@ -114,9 +114,9 @@ function chargeLines(result: RunResult, { timeline }: RunTables) {
     const protocolRows = rows.get(protocol) ?? [];
     const stride = Math.max(1, Math.ceil(protocolRows.length / POINTS_MAX));
     const sampled = protocolRows.filter((_, i) => (protocolRows.length - 1 - i) % stride === 0);
-    if (sampled.length === 0 || !Number.isFinite(timeline.batteryLeftMin[sampled[0]!]))
+    if (sampled.length === 0 || !Number.isFinite(timeline.batteryLeftMin[sampled[0]]))
       return { protocol, t: [], value: [] };
-    const timesS = [timeline.startS[protocolRows[0]!]!, ...sampled.map((row) => timeline.endS[row]!)];
+    const timesS = [timeline.startS[protocolRows[0]], ...sampled.map((row) => timeline.endS[row])];
     const value = [1, ...sampled.map((row) => roundSignificant(timeline.batteryLeftMin[row], SHARE_DIGITS))];
     return { protocol, t: timesS.map((at) => at / time.seconds), value };
   });

@@ -55,7 +55,7 @@ function stackedBarChart(bars: readonly Bar[], options: StackedBarsOptions): Cha
   const scale = { paddingInner: 0.6, paddingOuter: 0.3 };
   const y = { field: "protocol", type: "nominal", sort: { field: "rank", op: "min" }, axis: null, scale };
   const values = bars.flatMap(({ protocol, values }, rank) =>
-    values.map((value, i) => ({ protocol, rank, part: parts[i]!, order: i, value: roundSignificant(value) ?? 0 })),
+    values.map((value, i) => ({ protocol, rank, part: parts[i], order: i, value: roundSignificant(value) ?? 0 })),
   );
   const names = bars.map(({ protocol, values }, rank) => ({
     protocol,
@@ -199,7 +199,7 @@ export function energyChart(result: RunResult, { nodes }: RunTables): Chart | un
     ? ["energy without communication", "No radio was simulated, so sending and receiving cost nothing here."]
     : ["energy of all battery-powered nodes", "Where the batteries' energy goes."];
   const isDrawn = (state: keyof EnergyByState) =>
-    drawn.some(({ values }) => values[STATES.findIndex(([one]) => one === state)] > 0);
+    drawn.some(({ values }) => values[STATES.findIndex(([listed]) => listed === state)] > 0);
   return stackedBarChart(drawn, {
     id: "energy",
     title: "Where the energy goes",

@@ -43,21 +43,21 @@ function buildEstimateData(tables: RunTables, durationS: number, time: TimeUnit)
   const { truth, beliefs } = tables;
   const estimatedNodes = new Set(beliefs.node);
   const steps = (table: RunTables["truth"] | RunTables["beliefs"], rows: readonly number[]) => {
-    const t = [...rows.map((row) => table.atS[row]!), durationS].map((at) =>
+    const t = [...rows.map((row) => table.atS[row]), durationS].map((at) =>
       roundSignificant(at / time.seconds, TIME_DIGITS),
     );
     const value = rows.map((row) => roundSignificant(table.value[row]));
     return { t, value: [...value, value.at(-1) ?? null] };
   };
   const measured = groupRowIndices(truth.node);
-  const estimated = groupRowIndices(beliefs.node.map((node, row) => protocolNodeKey(beliefs.protocol[row]!, node)));
+  const estimated = groupRowIndices(beliefs.node.map((node, row) => protocolNodeKey(beliefs.protocol[row], node)));
   return {
     // A sink has no estimate of itself.
     nodes: [...measured.keys()].filter((node) => estimatedNodes.has(node)).toSorted(BY_NAME.compare),
     truth: [...measured].map(([node, rows]) => ({ node, ...steps(truth, rows) })),
     beliefs: [...estimated.values()].map((rows) => ({
-      protocol: beliefs.protocol[rows[0]!]!,
-      node: beliefs.node[rows[0]!]!,
+      protocol: beliefs.protocol[rows[0]],
+      node: beliefs.node[rows[0]],
       ...steps(beliefs, rows),
     })),
     ...groupEvents(tables.events, time),
@@ -65,23 +65,23 @@ function buildEstimateData(tables: RunTables, durationS: number, time: TimeUnit)
 }
 
 function groupEvents(events: RunTables["events"], time: TimeUnit) {
-  const at = (column: Float64Array) => (row: number) => roundSignificant(column[row]! / time.seconds, TIME_DIGITS);
+  const at = (column: Float64Array) => (row: number) => roundSignificant(column[row] / time.seconds, TIME_DIGITS);
   const spans = (rows: readonly number[]) => ({
-    node: events.node[rows[0]!]!,
+    node: events.node[rows[0]],
     start: rows.map(at(events.startS)),
     end: rows.map(at(events.endS)),
   });
   const all = events.node.map((_, row) => row);
   const byEvent = Map.groupBy(all, (row) => JSON.stringify([events.node[row], events.startS[row], events.endS[row]]));
-  const unique = Array.from(byEvent.values(), (rows) => rows[0]!);
+  const unique = Array.from(byEvent.values(), (rows) => rows[0]);
   const missed = all.filter((row) => orZero(events.detected[row]) === 0);
-  const byNode = Map.groupBy(unique.slice(0, EVENTS_MAX), (row) => events.node[row]!);
+  const byNode = Map.groupBy(unique.slice(0, EVENTS_MAX), (row) => events.node[row]);
   const byProtocol = Map.groupBy(missed.slice(0, EVENTS_MAX), (row) =>
-    protocolNodeKey(events.protocol[row]!, events.node[row]!),
+    protocolNodeKey(events.protocol[row], events.node[row]),
   );
   return {
     events: Array.from(byNode.values(), spans),
-    missed: Array.from(byProtocol.values(), (rows) => ({ protocol: events.protocol[rows[0]!]!, ...spans(rows) })),
+    missed: Array.from(byProtocol.values(), (rows) => ({ protocol: events.protocol[rows[0]], ...spans(rows) })),
     isCut: unique.length > EVENTS_MAX || missed.length > EVENTS_MAX,
   };
 }
@@ -112,9 +112,9 @@ function estimateChartSpec(result: RunResult, data: EstimateData, node: string, 
   ];
   const names = Object.keys(protocols);
   const rows = data.missed.length > 0 ? names.length * MISSED_ROW_PX + 4 : 0;
-  const missed = data.missed.map((one) => ({
-    ...one,
-    row: names.indexOf(one.protocol) * MISSED_ROW_PX + MISSED_ROW_PX / 2,
+  const missed = data.missed.map((span) => ({
+    ...span,
+    row: names.indexOf(span.protocol) * MISSED_ROW_PX + MISSED_ROW_PX / 2,
   }));
   const x = {
     field: "t",
@@ -134,8 +134,8 @@ function estimateChartSpec(result: RunResult, data: EstimateData, node: string, 
     data: { name: "beliefs" },
     transform: [NODE_FILTER, SELECTED_PROTOCOLS_FILTER, { flatten: ["t", "value"] }],
   };
-  const marked = [...data.beliefs.filter(({ value }) => value.some((one) => one !== null)), ...data.missed];
-  const nodesOf = (name: string) => [...new Set(marked.flatMap((one) => (one.protocol === name ? one.node : [])))];
+  const marked = [...data.beliefs.filter(({ value }) => value.some((sample) => sample !== null)), ...data.missed];
+  const nodesOf = (name: string) => [...new Set(marked.flatMap((mark) => (mark.protocol === name ? mark.node : [])))];
   const legend = protocolLegend(names, (name) => `indexof(${JSON.stringify(nodesOf(name))}, node) >= 0`);
   const color = protocolColourEncoding(protocols, legend);
   const line = { type: "line", interpolate: "step-after", clip: true };
@@ -212,7 +212,8 @@ const WINDOWS_PER_RUN_MAX = 150;
 /** Charts one node's ground truth, estimates and events over time, with selectors for node and window. */
 export function estimateChart(result: RunResult, tables: RunTables): Chart | undefined {
   const data = buildEstimateData(tables, result.durationS, chooseTimeUnit(result.durationS));
-  if (data.nodes.length === 0 || data.truth.every(({ value }) => value.every((one) => one === null))) return undefined;
+  if (data.nodes.length === 0 || data.truth.every(({ value }) => value.every((sample) => sample === null)))
+    return undefined;
   const node = mostEventfulNode(data);
   const isDownsampled = hasFewerThanSamples(data, tables.nodes, node);
   return {
@@ -238,7 +239,7 @@ export function estimateChart(result: RunResult, tables: RunTables): Chart | und
 /** The node with the most missed events over all protocols, and then with the most events; the first on ties. */
 function mostEventfulNode({ nodes, missed, events }: EstimateData): string {
   const total = (spans: readonly EventSpans[], node: string) =>
-    spans.reduce((sum, one) => sum + (one.node === node ? one.start.length : 0), 0);
+    spans.reduce((sum, span) => sum + (span.node === node ? span.start.length : 0), 0);
   return nodes.toSorted((a, b) => total(missed, b) - total(missed, a) || total(events, b) - total(events, a))[0];
 }
 
@@ -247,7 +248,7 @@ const DOWNSAMPLED_BELOW = 0.9;
 
 function hasFewerThanSamples({ truth }: EstimateData, nodes: RunTables["nodes"], node: string): boolean {
   const points = truth.find((line) => line.node === node)?.t.length ?? 0;
-  const samples = nodes.node.reduce((max, name, row) => (name === node ? Math.max(max, nodes.samples[row]!) : max), 0);
+  const samples = nodes.node.reduce((max, name, row) => (name === node ? Math.max(max, nodes.samples[row]) : max), 0);
   return points < DOWNSAMPLED_BELOW * samples;
 }
 
@@ -256,17 +257,19 @@ function windowParams(data: EstimateData, node: string, result: RunResult, time:
   const { durationS, warmupS = 0 } = result;
   const { truth, events, missed } = data;
   const changes = truth.find((line) => line.node === node)?.t.length ?? 0;
-  const shorter = WINDOWS_S.filter((one) => 1.5 * one <= durationS && WINDOWS_PER_RUN_MAX * one >= durationS);
+  const shorter = WINDOWS_S.filter(
+    (windowS) => 1.5 * windowS <= durationS && WINDOWS_PER_RUN_MAX * windowS >= durationS,
+  );
   const lengthsS = [durationS, ...shorter];
   const max = isDownsampled ? DOWNSAMPLED_CHANGES_SHOWN : CHANGES_SHOWN;
-  const spans = lengthsS.map((one) => one / time.seconds);
-  const end = spans[0]!;
+  const spans = lengthsS.map((lengthS) => lengthS / time.seconds);
+  const end = spans[0];
   const warmup = warmupS / time.seconds;
-  const span = spans.find((one) => one <= end - warmup && (changes * one) / end <= max) ?? spans.at(-1)!;
-  const nodeEvents = [...missed, ...events].filter((one) => one.node === node);
+  const span = spans.find((span) => span <= end - warmup && (changes * span) / end <= max) ?? spans.at(-1)!;
+  const nodeEvents = [...missed, ...events].filter((mark) => mark.node === node);
   const firstOf = (list: readonly EventSpans[]) =>
     Math.min(...list.flatMap(({ start }) => start.filter((at) => at !== null)));
-  const firstMiss = firstOf(nodeEvents.filter((one) => "protocol" in one));
+  const firstMiss = firstOf(nodeEvents.filter((event) => "protocol" in event));
   const first = Number.isFinite(firstMiss) ? firstMiss : firstOf(nodeEvents);
   const from = Math.max(warmup, Math.min(end - span, Number.isFinite(first) ? first - span / 4 : 0));
   // One significant digit keeps the slider's value readable.

@@ -107,5 +107,5 @@ function latencyCdf(latencies: RunTables["latencies"], protocol: string, rows: r
   if (sampled.length === 0) return [];
   const t = sampled.map((row) => Math.max(MIN_LATENCY_S, roundSignificant(latencies.latencyS[row]) ?? 0));
   const share = sampled.map((row) => roundSignificant(latencies.share[row]));
-  return [{ protocol, t: [t[0]!, ...t], share: [0, ...share] }];
+  return [{ protocol, t: [t[0], ...t], share: [0, ...share] }];
 }

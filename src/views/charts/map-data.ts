@@ -41,9 +41,9 @@ export function buildMapData({ nodes, links, positions: tracks }: RunTables, res
   const floors = layOutFloors(hasPositions ? drawn.map((row) => nodes.floor[row]) : [], points);
   const mapNodes = drawn.map((row) => {
     const { shiftX = 0, shiftY = 0 } = floors.find(({ floor }) => floor === nodes.floor[row]) ?? {};
-    const position = positions?.get(nodes.node[row]!) ?? { x: nodes.xM[row] + shiftX, y: nodes.yM[row] + shiftY };
+    const position = positions?.get(nodes.node[row]) ?? { x: nodes.xM[row] + shiftX, y: nodes.yM[row] + shiftY };
     return {
-      node: nodes.node[row]!,
+      node: nodes.node[row],
       x: roundSignificant(position.x) ?? 0,
       y: roundSignificant(position.y) ?? 0,
       isGateway: nodes.isGateway[row] === 1,
@@ -119,14 +119,14 @@ function subsampleNodes(
   const others = rows.filter((row) => !isKept(row));
   const room = NODES_MAX - rows.filter((row) => isGateway[row] !== 1 && isKept(row)).length;
   if (others.length <= room) return rows;
-  const chosen = new Set(Array.from({ length: room }, (_, i) => others[Math.floor((i * others.length) / room)]!));
+  const chosen = new Set(Array.from({ length: room }, (_, i) => others[Math.floor((i * others.length) / room)]));
   return rows.filter((row) => isKept(row) || chosen.has(row));
 }
 
 function ringPositions(nodes: RunTables["nodes"], links: RunTables["links"], rows: readonly number[]) {
-  const drawn = new Set(rows.map((row) => nodes.node[row]!));
+  const drawn = new Set(rows.map((row) => nodes.node[row]));
   const routes = markedRoutes(links).filter(([from, to]) => drawn.has(from) && drawn.has(to));
-  const placed = rows.map((row) => ({ name: nodes.node[row]!, hops: nodes.hopsToGateway[row]! }));
+  const placed = rows.map((row) => ({ name: nodes.node[row], hops: nodes.hopsToGateway[row] }));
   return ringLayout(placed, routes);
 }
 
@@ -141,7 +141,8 @@ function markedRoutes({ from, to, isRoute }: RunTables["links"]): NamedLink[] {
 function uniqueLinks(links: readonly NamedLink[], indices: ReadonlyMap<string, number>) {
   const pairs = new Map<number, readonly [number, number]>();
   for (const [from, to] of links) {
-    const [a, b] = [indices.get(from), indices.get(to)];
+    const a = indices.get(from);
+    const b = indices.get(to);
     if (a !== undefined && b !== undefined && a !== b)
       pairs.set(Math.min(a, b) * indices.size + Math.max(a, b), [a, b]);
   }
@@ -163,7 +164,7 @@ const VISIBLE_SHARE = 0.02;
 export function differVisibly(shares: Float64Array): boolean {
   const known = shares.filter(Number.isFinite);
   const max = known.reduce((a, b) => Math.max(a, b), 0);
-  return known.some((one) => max - one >= VISIBLE_SHARE);
+  return known.some((share) => max - share >= VISIBLE_SHARE);
 }
 
 /** The quantity that nodes are coloured by: remaining charge if it differs visibly and the life was not followed, otherwise lifetime, otherwise energy used. */
@@ -179,7 +180,7 @@ function chooseColourMetric(nodes: RunTables["nodes"], isLifeFollowed: boolean):
 function rowsInNodeOrder(names: readonly string[], rows: readonly number[], indices: ReadonlyMap<string, number>) {
   const ordered = new Array<number | undefined>(indices.size).fill(undefined);
   for (const row of rows) {
-    const index = indices.get(names[row]!);
+    const index = indices.get(names[row]);
     if (index !== undefined) ordered[index] = row;
   }
   return ordered;

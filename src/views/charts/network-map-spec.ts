@@ -141,7 +141,7 @@ export function mapSpec(title: string, data: MapData, shadings: readonly NodeVal
 
 /** Nodes without a value, such as gateways, get the theme's default colour. */
 function fillEncoding({ shade }: MapData, shadings: readonly NodeValues[]) {
-  const values = shadings.flatMap((one) => one.shade.filter((value) => value !== null));
+  const values = shadings.flatMap((shading) => shading.shade.filter((value) => value !== null));
   const min = values.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
   const max = values.reduce((a, b) => Math.max(a, b), Number.NEGATIVE_INFINITY);
   const isLog = shade!.column !== "settledDeliveryRatio" && min > 0 && max > LOG_SCALE_RATIO * min;

@@ -91,7 +91,7 @@ function describeColours(
   nodes: RunTables["nodes"],
 ): string {
   if (shade === undefined) return "";
-  const isVaried = new Set(shadings.flatMap((one) => one.shade.filter((value) => value !== null))).size > 1;
+  const isVaried = new Set(shadings.flatMap((shading) => shading.shade.filter((value) => value !== null))).size > 1;
   const quantity = shade.title.split(",")[0];
   return sentenceOf(
     isVaried
@@ -111,7 +111,7 @@ function describeGrey({ column }: NonNullable<MapData["shade"]>, nodes: RunTable
 
 function describeLimits({ nodes, routes, hasPositions, unroutedNodes, areLinksLeftOut, hasMovement }: MapData): string {
   const unrouted = Math.max(...unroutedNodes);
-  const bound = unroutedNodes.some((one) => one < unrouted) ? "depending on the protocol, up to " : "";
+  const bound = unroutedNodes.some((node) => node < unrouted) ? "depending on the protocol, up to " : "";
   return sentenceOf(
     hasMovement && "nodes move, so positions and links are those of time 0, and routes are left out",
     !hasPositions && "without positions, nodes are placed on rings by hop count",
@@ -130,19 +130,19 @@ function collectNodeValues(
   const index = protocolRows.flatMap((row, i) => (row === undefined ? [] : [i]));
   const mapColumn = (value: (row: number) => number) => index.map((i) => roundSignificant(value(protocolRows[i]!)));
   const awake = [nodes.cpuJ, nodes.transmitJ, nodes.receiveJ, nodes.idleListeningJ, nodes.partsJ];
-  const energyJ = (row: number) => awake.reduce((sum, column) => sum + orZero(column[row]), nodes.sleepJ[row]!);
+  const energyJ = (row: number) => awake.reduce((sum, column) => sum + orZero(column[row]), nodes.sleepJ[row]);
   const column = shade?.column ?? "energyJ";
   const unitDays = shade?.unitDays ?? DAYS_PER_YEAR;
-  const life = (row: number) => Math.min(nodes.lifeDays[row]!, LIFE_HORIZON_YEARS * DAYS_PER_YEAR) / unitDays;
-  const value = column === "lifeDays" ? life : column === "energyJ" ? energyJ : (row: number) => nodes[column][row]!;
+  const life = (row: number) => Math.min(nodes.lifeDays[row], LIFE_HORIZON_YEARS * DAYS_PER_YEAR) / unitDays;
+  const value = column === "lifeDays" ? life : column === "energyJ" ? energyJ : (row: number) => nodes[column][row];
   return {
     protocol,
     index,
     hops: mapColumn((row) => (hasMovement ? Number.NaN : nodes.hopsToGateway[row])),
     shade: mapColumn(value),
-    transmissions: mapColumn((row) => nodes.transmissions[row]!),
+    transmissions: mapColumn((row) => nodes.transmissions[row]),
     energyJ: mapColumn(energyJ),
-    missed: mapColumn((row) => nodes.missedEvents[row]!),
+    missed: mapColumn((row) => nodes.missedEvents[row]),
   };
 }
 

@@ -23,7 +23,7 @@ export function phasesChart(result: RunResult, { phases }: RunTables): Chart | u
   const maps = protocols.map((protocol) => buildCells(phases, protocol, rows.get(protocol)!));
   const maxErrorMs = Math.max(2 * MIN_PHASE_ERROR_MS, ...maps.flatMap(({ off }) => off.map(orZero)));
   const title = "Phase locking: error by node";
-  const nodes = [...new Set(maps[0]!.node)];
+  const nodes = [...new Set(maps[0].node)];
   return {
     id: "phases",
     title,
@@ -87,26 +87,27 @@ export function phasesChart(result: RunResult, { phases }: RunTables): Chart | u
 /** One protocol's heat map as columns; `off` is the absolute offset from the mean phase, ms. Each cell extends back to the previous one. */
 function buildCells(phases: RunTables["phases"], protocol: string, rows: readonly number[]) {
   // The logarithmic axis has no time 0.
-  const instants = [...new Set(rows.map((row) => phases.atS[row]!))].filter((atS) => atS > 0);
+  const instants = [...new Set(rows.map((row) => phases.atS[row]))].filter((atS) => atS > 0);
   const kept = thinLogarithmically(instants);
   const previous = new Map(kept.map((atS, i) => [atS, kept[i - 1] ?? atS / 2]));
-  const drawn = rows.filter((row) => previous.has(phases.atS[row]!));
+  const drawn = rows.filter((row) => previous.has(phases.atS[row]));
   const at = (seconds: number) => roundSignificant(seconds) ?? 0;
   return {
     protocol,
-    node: drawn.map((row) => phases.node[row]!),
-    from: drawn.map((row) => at(previous.get(phases.atS[row]!)!)),
-    to: drawn.map((row) => at(phases.atS[row]!)),
-    off: drawn.map((row) => roundSignificant(Math.abs(phases.aheadS[row]!) * 1000, 3)),
+    node: drawn.map((row) => phases.node[row]),
+    from: drawn.map((row) => at(previous.get(phases.atS[row])!)),
+    to: drawn.map((row) => at(phases.atS[row])),
+    off: drawn.map((row) => roundSignificant(Math.abs(phases.aheadS[row]) * 1000, 3)),
   };
 }
 
 /** Keeps the last instant of each column; columns have equal width in log time. */
 function thinLogarithmically(instants: readonly number[]): readonly number[] {
-  const [first, last] = [instants[0]!, instants.at(-1)!];
+  const first = instants[0];
+  const last = instants.at(-1)!;
   const columnOf = (atS: number) =>
     Math.floor((COLUMNS_MAX * Math.log(atS / first)) / Math.log((last * 1.001) / first));
-  return instants.filter((atS, i) => i + 1 === instants.length || columnOf(atS) !== columnOf(instants[i + 1]!));
+  return instants.filter((atS, i) => i + 1 === instants.length || columnOf(atS) !== columnOf(instants[i + 1]));
 }
 
 /** Charts the Kuramoto order parameter over time, one line per phase-locking protocol. */
@@ -117,7 +118,7 @@ export function coherenceChart(result: RunResult, { coherence }: RunTables): Cha
   if (locking.length === 0) return undefined;
   const lines = locking.map((protocol) => ({
     protocol,
-    t: rows.get(protocol)!.map((row) => coherence.atS[row]!),
+    t: rows.get(protocol)!.map((row) => coherence.atS[row]),
     value: rows.get(protocol)!.map((row) => roundSignificant(coherence.orderParameter[row])),
   }));
   return timeSeriesChart(lines, {

@@ -98,9 +98,12 @@ function withReadableNames(result: RunResult, tables: RunTables, named: readonly
   const names = new Map(named.map(({ protocol, name }) => [protocol, name]));
   const renamed = Object.entries(tables).map(([table, columns]: [string, object]) => {
     const { protocol } = columns as { readonly protocol?: readonly string[] };
-    return [table, protocol === undefined ? columns : { ...columns, protocol: protocol.map((one) => names.get(one)!) }];
+    return [
+      table,
+      protocol === undefined ? columns : { ...columns, protocol: protocol.map((name) => names.get(name)!) },
+    ];
   });
-  const protocols = named.map(({ protocol, name, colour }) => [name, { ...result.protocols[protocol]!, colour }]);
+  const protocols = named.map(({ protocol, name, colour }) => [name, { ...result.protocols[protocol], colour }]);
   return {
     result: { ...result, protocols: Object.fromEntries(protocols) } as RunResult,
     tables: Object.fromEntries(renamed) as RunTables,

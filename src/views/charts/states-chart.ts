@@ -39,12 +39,12 @@ type ToAxis = (timeS: number) => number | null;
 export function statesChart(result: RunResult, tables: RunTables): Chart | undefined {
   const { signal } = tables;
   if (signal.node.length === 0) return undefined;
-  const lengthS = signal.endS.at(-1)! - signal.startS[0]!;
+  const lengthS = signal.endS.at(-1)! - signal.startS[0];
   return {
     id: "states",
     title: TITLE,
     description: joinSentences(
-      `${duration(lengthS)} of ${printable(signal.node[0]!)}: the range of its samples in each window (at most four channels), its true state, and the state that the sink holds with each protocol.`,
+      `${duration(lengthS)} of ${printable(signal.node[0])}: the range of its samples in each window (at most four channels), its true state, and the state that the sink holds with each protocol.`,
       "A tick below a band is a message sent. Blank: not labelled, or no estimate.",
     ),
     spec: statesSpec(Object.keys(result.protocols), tables, lengthS),
@@ -56,8 +56,8 @@ export function statesChart(result: RunResult, tables: RunTables): Chart | undef
 /** Each channel's envelope in pixels, scaled to its own lane. */
 function channelLanes(signal: RunTables["signal"], at: ToAxis) {
   return [...groupRowIndices(signal.channel)].map(([channel, rows], lane) => {
-    const least = Math.min(...rows.map((row) => signal.low[row]!));
-    const most = Math.max(...rows.map((row) => signal.high[row]!));
+    const least = Math.min(...rows.map((row) => signal.low[row]));
+    const most = Math.max(...rows.map((row) => signal.high[row]));
     const top = lane * (LABEL_PX + CHANNEL_PX) + LABEL_PX;
     const toPx = (value: number) =>
       roundSignificant(top + CHANNEL_PX * (most > least ? (most - value) / (most - least) : 0.5));
@@ -65,9 +65,9 @@ function channelLanes(signal: RunTables["signal"], at: ToAxis) {
     return {
       label: `${printable(channel)}: ${roundSignificant(least, 3)} to ${roundSignificant(most, 3)}`,
       top,
-      start: [...rows.map((row) => at(signal.startS[row]!)), at(signal.endS.at(-1)!)],
-      low: padded.map((row) => toPx(signal.low[row]!)),
-      high: padded.map((row) => toPx(signal.high[row]!)),
+      start: [...rows.map((row) => at(signal.startS[row])), at(signal.endS.at(-1)!)],
+      low: padded.map((row) => toPx(signal.low[row])),
+      high: padded.map((row) => toPx(signal.high[row])),
     };
   });
 }
@@ -87,17 +87,18 @@ function statesSpec(protocols: readonly string[], { signal, states, sends }: Run
   const channels = channelLanes(signal, at);
   const truthTop = channels.length * (LABEL_PX + CHANNEL_PX) + LABEL_PX;
   const truth = stateSpans(
-    signal.state.map((state, row) => [signal.startS[row]!, state]),
+    signal.state.map((state, row) => [signal.startS[row], state]),
     endS,
     at,
   );
-  const [heldRows, sentRows] = [groupRowIndices(states.protocol), groupRowIndices(sends.protocol)];
+  const heldRows = groupRowIndices(states.protocol);
+  const sentRows = groupRowIndices(sends.protocol);
   const held = protocols.flatMap((protocol) => {
-    const steps = (heldRows.get(protocol) ?? []).map((row) => [states.atS[row]!, states.state[row]!] as const);
+    const steps = (heldRows.get(protocol) ?? []).map((row) => [states.atS[row], states.state[row]] as const);
     return stateSpans(steps, endS, at).map((span) => ({ protocol, ...span }));
   });
   const lanes = protocols.map((protocol) => {
-    const start = (sentRows.get(protocol) ?? []).map((row) => at(sends.atS[row]!));
+    const start = (sentRows.get(protocol) ?? []).map((row) => at(sends.atS[row]));
     return { protocol, label: `${protocol}: ${formatCountWithNoun(start.length, "message")}`, start };
   });
   const names = [...new Set([...truth, ...held].map(({ state }) => state))].sort();
@@ -117,7 +118,7 @@ function statesSpec(protocols: readonly string[], { signal, states, sends }: Run
     field: "start",
     type: "quantitative",
     title: `time, ${time.unit}`,
-    scale: { domain: [at(signal.startS[0]!), at(endS)], nice: false, zero: false },
+    scale: { domain: [at(signal.startS[0]), at(endS)], nice: false, zero: false },
     axis: { grid: false, format: "~r", tickCount: { expr: "max(2, floor(width / 80))" } },
   };
   const label = fittingLabel(

@@ -63,9 +63,9 @@ function collectEvents(heard: RunTables["heard"], time: TimeUnit): readonly Text
   const events = new Map<string, TextEvent>();
   heard.node.forEach((node, row) => {
     const key = JSON.stringify([node, heard.startS[row]]);
-    const start = roundSignificant(heard.startS[row]! / time.seconds);
-    const event = events.get(key) ?? { node, start, text: heard.text[row]!, delays: new Map<string, number>() };
-    event.delays.set(heard.protocol[row]!, heard.delayS[row]!);
+    const start = roundSignificant(heard.startS[row] / time.seconds);
+    const event = events.get(key) ?? { node, start, text: heard.text[row], delays: new Map<string, number>() };
+    event.delays.set(heard.protocol[row], heard.delayS[row]);
     events.set(key, event);
   });
   return [...events.values()];

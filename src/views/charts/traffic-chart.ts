@@ -22,7 +22,7 @@ export function trafficChart(result: RunResult, { timeline }: RunTables): Chart 
   const time = chooseTimeUnit(result.durationS);
   const rows = groupRowIndices(timeline.protocol);
   const lines = protocols.map((protocol) => binnedLine(timeline, protocol, rows.get(protocol) ?? [], time));
-  if (lines.every(({ value }) => value.every((one) => orZero(one) === 0))) return undefined;
+  if (lines.every(({ value }) => value.every((sample) => orZero(sample) === 0))) return undefined;
   const isBinned = [...rows.values()].some(({ length }) => length > POINTS_MAX);
   return timeSeriesChart(lines, {
     id: "traffic",
@@ -47,8 +47,8 @@ function binnedLine(timeline: RunTables["timeline"], protocol: string, rows: rea
   const value: (number | null)[] = [];
   for (let first = 0; first < rows.length; first += size) {
     const group = rows.slice(first, first + size);
-    const startS = timeline.startS[group[0]!]!;
-    const endS = timeline.endS[group.at(-1)!]!;
+    const startS = timeline.startS[group[0]];
+    const endS = timeline.endS[group.at(-1)!];
     if (!(endS > startS)) continue;
     const bytes = group.reduce((sum, row) => sum + orZero(timeline.bytesOnAir[row]), 0);
     t.push((startS + endS) / 2 / time.seconds);

@@ -25,11 +25,11 @@ export function alarmLines(
   );
   const shown = sorted.length <= maxLines ? sorted : sorted.slice(0, maxLines - 1);
   const omitted = sorted.slice(shown.length);
-  const missed = omitted.filter((one) => one.missed > 0).length;
+  const missed = omitted.filter((alarm) => alarm.missed > 0).length;
   const start = protocol === undefined ? "" : `with ${protocol} `;
   const rest = `${start}${missed === 0 ? "all noticed" : `${count(missed)} of them missed at times`}`;
   return [
-    ...shown.map((one) => `Alarm ${alarmLabel(one, clock)}: ${start}${alarmOutcome(one)}.`),
+    ...shown.map((alarm) => `Alarm ${alarmLabel(alarm, clock)}: ${start}${alarmOutcome(alarm)}.`),
     ...(omitted.length === 0 ? [] : [`… and ${count(omitted.length)} more, ${rest}.`]),
   ];
 }

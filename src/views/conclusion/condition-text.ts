@@ -41,7 +41,7 @@ const MAX_LINES = 4;
 const MAX_RELAYS = 8;
 
 function conditionsOf({ conditions = [] }: Study, { factors }: GroupDecision): readonly TestedCondition[] {
-  return conditions.filter((one) => parametersKey(one.factors) === parametersKey(factors));
+  return conditions.filter((condition) => parametersKey(condition.factors) === parametersKey(factors));
 }
 
 function outcomeOf({ outcomes }: TestedCondition, { simulated }: DecisionEntry): ConditionOutcome | undefined {
@@ -135,7 +135,7 @@ function conditionNotes(decision: Decision, names: ArmNames): readonly string[] 
   if (failed.length === 0) {
     const held = [...new Set(outcomes.map(({ name }) => name))];
     // A row that fails a required condition is marked in the table.
-    const holdsInAll = groups.every(({ entries }) => entries.every((one) => findFailedConditions(one).size === 0));
+    const holdsInAll = groups.every(({ entries }) => entries.every((entry) => findFailedConditions(entry).size === 0));
     return held.length > 0 && holdsInAll && hasStatedLimits(study)
       ? [`On average, the limits also hold with ${joinList(held)}.`]
       : [];
@@ -160,9 +160,9 @@ function describeEntry(
   conditions: readonly TestedCondition[],
   hasLimits: boolean,
 ): string | undefined {
-  const tested = conditions.flatMap((one) => {
-    const outcome = outcomeOf(one, entry);
-    return outcome === undefined ? [] : { name: one.name, ...outcome };
+  const tested = conditions.flatMap((condition) => {
+    const outcome = outcomeOf(condition, entry);
+    return outcome === undefined ? [] : { name: condition.name, ...outcome };
   });
   const failed = tested.filter(({ status }) => status !== "met");
   const list = (some: typeof failed) => joinList(some.map(conditionClause));
@@ -173,11 +173,11 @@ function describeEntry(
     seedsMissing === 0 ? "" : ` (${joinList(labels)} ${labels.length === 1 ? "fails" : "fail"} in the rest)`;
   const written = `the limits hold in ${count(seeds - seedsMissing)} of ${formatCountWithNoun(seeds, "seed")}${others}.`;
   if (tested.length === 0) return written;
-  const { limits, target } = Object.groupBy(failed, (one) => (missesOnlyTarget(one) ? "target" : "limits"));
+  const { limits, target } = Object.groupBy(failed, (outcome) => (missesOnlyTarget(outcome) ? "target" : "limits"));
   const ofTarget = target && `reliability target, which applies beside them, fails ${list(target)}`;
   if (limits) return `${written} They fail ${list(limits)}${ofTarget ? `; the ${ofTarget}` : ""}.`;
   if (ofTarget) return `${written} The ${ofTarget}.`;
-  const held = tested.map((one) => `${one.name}${isBorderline(one) ? " (borderline)" : ""}`);
+  const held = tested.map((outcome) => `${outcome.name}${isBorderline(outcome) ? " (borderline)" : ""}`);
   return `${written} On average, they also hold with ${joinList(held)}.`;
 }
 
@@ -209,7 +209,7 @@ const isBorderline = ({ limits = [] }: ConditionOutcome): boolean =>
 /** Says which conditions were left out, and whether the others ran on a part of the site. */
 function scopeNotes({ study: { conditions = [] }, groups }: Decision): readonly string[] {
   const leftOut = Map.groupBy(
-    conditions.filter((one) => one.leftOut !== undefined && !isWarnedOf(one)),
+    conditions.filter((condition) => condition.leftOut !== undefined && !isWarnedOf(condition)),
     ({ name, leftOut }) => `${name}, since ${leftOut}`,
   );
   const clauses = Array.from(leftOut, ([text, { length }]) =>
@@ -232,7 +232,7 @@ export function conditionTables(decision: Decision): readonly Table[] {
     ...Map.groupBy(study.conditions?.filter(({ leftOut }) => leftOut === undefined) ?? [], ({ name }) => name),
   ];
   const hasMisses = () =>
-    groups.some(({ entries }) => entries.some((one) => isEligible(one) && countSeeds(one).seedsMissing > 0));
+    groups.some(({ entries }) => entries.some((entry) => isEligible(entry) && countSeeds(entry).seedsMissing > 0));
   if (tested.length === 0 && !hasMisses()) return [];
   const names = new ArmNames(study);
   const share = ({ seeds = 0, seedsMissing = 0 }) =>
@@ -251,7 +251,7 @@ export function conditionTables(decision: Decision): readonly Table[] {
   const rowsOf = (group: GroupDecision) =>
     group.entries.map((entry) => {
       const isMet = writtenLimits(entry).every(({ isMetByMean }) => isMetByMean) && entry.target.failure === undefined;
-      const own = tested.map(([name]) => conditionsOf(study, group).find((one) => one.name === name));
+      const own = tested.map(([name]) => conditionsOf(study, group).find((condition) => condition.name === name));
       const status = entry.isLaterQualityUnknown
         ? "undecided"
         : `${isMet ? "met" : "missed"}${share(countSeeds(entry))}`;
@@ -259,7 +259,7 @@ export function conditionTables(decision: Decision): readonly Table[] {
       return {
         id: entry.arm.protocol,
         label: nameOf(entry, decision, names),
-        cells: [written, ...own.map((one) => cellOf(one, entry))],
+        cells: [written, ...own.map((condition) => cellOf(condition, entry))],
       };
     });
   const rows = groups.map((group) => ({
@@ -270,7 +270,7 @@ export function conditionTables(decision: Decision): readonly Table[] {
     hasStatedLimits(study)
       ? "The limits are met if the means over the seeds are within them, and narrowly if an interval contains a limit. Brackets count the single seeds that meet all limits."
       : "The scenario states no limits, so the default reliability target applies.",
-    rows.some((one) => one.rows.some(({ cells }) => cells.includes("–"))) &&
+    rows.some((row) => row.rows.some(({ cells }) => cells.includes("–"))) &&
       "– marks a condition that does not apply, as where no node relays.",
     ...scopeNotes(decision),
   ].filter((note) => note !== false);
@@ -308,7 +308,7 @@ export function conditionWarnings(decision: Decision): readonly Diagnostic[] {
   const names = new ArmNames(study);
   const rejected = new Set(findRejectedEntries(decision));
   const quoted = groups.flatMap((group) =>
-    group.entries.every((one) => rejected.has(one)) ? [] : conditionsOf(study, group),
+    group.entries.every((entry) => rejected.has(entry)) ? [] : conditionsOf(study, group),
   );
   return [...Map.groupBy(study.conditions, ({ name }) => name)].flatMap(([condition, all]) => {
     const untested = Array.from(Map.groupBy(all.filter(isWarnedOf), ({ leftOut }) => leftOut).values(), (same) => {
@@ -318,15 +318,15 @@ export function conditionWarnings(decision: Decision): readonly Diagnostic[] {
       return warn(`The condition "${condition}" was not tested${where}, since ${leftOut}. ${remedy}`, { condition });
     });
     const ofRuns = Map.groupBy(
-      all.flatMap((one) => (quoted.includes(one) && one.diagnostics) || []),
+      all.flatMap((condition) => (quoted.includes(condition) && condition.diagnostics) || []),
       ({ code, protocol }) => `${code} ${protocol}`,
     );
     return [
       ...untested,
-      ...Array.from(ofRuns.values(), ([one]) => ({
-        ...one,
-        text: `${one.text} This occurs with ${condition}.`,
-        values: { ...one.values, condition },
+      ...Array.from(ofRuns.values(), ([diagnostic]) => ({
+        ...diagnostic,
+        text: `${diagnostic.text} This occurs with ${condition}.`,
+        values: { ...diagnostic.values, condition },
       })),
     ];
   });

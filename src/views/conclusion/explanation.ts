@@ -21,7 +21,8 @@ export function referenceSentence(study: Study): string | undefined {
   const references = simulatedReferences(study);
   const total = references.flatMap(({ values }) => Object.keys(values)).length;
   if (total === 0) return undefined;
-  const [comparison, names] = [compareStudy(study), new ArmNames(study)];
+  const comparison = compareStudy(study);
+  const names = new ArmNames(study);
   const byId = new Map(study.arms.map((arm) => [arm.id, arm]));
   const countMatches = ({ arm }: ComparedArm, values: (typeof references)[number]["values"]) =>
     Object.entries(values).filter(([metric, value]) => {
@@ -30,7 +31,7 @@ export function referenceSentence(study: Study): string | undefined {
     }).length;
   const matchesIn = ({ arms }: ComparedGroup, { protocol, values }: (typeof references)[number]) =>
     Math.max(0, ...arms.filter((arm) => arm.protocol === protocol).map((arm) => countMatches(arm, values)));
-  const matches = comparison.groups.map((group) => sumOf(references.map((one) => matchesIn(group, one))));
+  const matches = comparison.groups.map((group) => sumOf(references.map((reference) => matchesIn(group, reference))));
   const highest = Math.max(...matches);
   const within = `within ${wholePercent(REPRODUCED_WITHIN)}`;
   if (highest < total) {
@@ -80,7 +81,7 @@ export function causesSentence(decision: Decision): string | undefined {
     if (entries.some(({ quoted }) => isCappedByShelfLife(quoted, objective.metric))) return undefined;
     return findGain(decision.study, entries, pair.ratios[objective.metric]?.mean ?? Number.NaN).ratio;
   });
-  if (!ratios.every((one) => one !== undefined)) return undefined;
+  if (!ratios.every((ratio) => ratio !== undefined)) return undefined;
   const names = new ArmNames(decision.study);
   const [subjects, baselines] = (["arm", "baseline"] as const).map((side) => [
     ...new Set(groups.map(({ pairs: [pair] }) => names.protocol(pair[side]))),

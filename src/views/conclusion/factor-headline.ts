@@ -73,7 +73,8 @@ function withDoubts(series: FactorSeries): FactorSeries {
 
 /** For each series its boundary, and then what is in doubt. */
 function limitLines(all: readonly FactorSeries[], decision: Decision): readonly string[] {
-  const [names, settings] = [new ArmNames(decision.study), new SettingNames(decision.study)];
+  const names = new ArmNames(decision.study);
+  const settings = new SettingNames(decision.study);
   return all.map(withDoubts).flatMap((series) => {
     const places = [names.values(series.others), hasRivals(decision) ? names.protocol(series.protocol) : ""];
     const failed = valuesWith("failed", series, settings);
@@ -157,10 +158,11 @@ function doubtLine(series: FactorSeries, { study }: Decision, settings: SettingN
 /** One line for a break-even of two protocols; otherwise one for each stretch with the same leaders. */
 function leaderLines({ path, others, points }: FactorSeries, { study, rule }: Decision): readonly string[] {
   const { objective } = rule.question;
-  const [names, settings] = [new ArmNames(study), new SettingNames(study)];
+  const names = new ArmNames(study);
+  const settings = new SettingNames(study);
   const place = names.values(others);
   const placeOf = ({ value }: FactorPoint): string => settings.phrase(path, value);
-  const nameOf = ({ leaders }: FactorPoint): string => joinList(leaders.map((one) => names.protocol(one)));
+  const nameOf = ({ leaders }: FactorPoint): string => joinList(leaders.map((leader) => names.protocol(leader)));
   const ranking = (line: string, some: readonly FactorPoint[]): string =>
     withObjections(
       line,
@@ -179,7 +181,8 @@ function leaderLines({ path, others, points }: FactorSeries, { study, rule }: De
       isInDoubt(point) ||
       `${leadersKey(point)} ${isWon(point)} ${isOpen(point)} ${point.group.contender?.isLaterQualityUnknown}`,
   );
-  const [last, next] = [stretches[0].at(-1)!, stretches.at(-1)![0]];
+  const last = stretches[0].at(-1)!;
+  const next = stretches.at(-1)![0];
   const isOpenBetween = stretches.slice(1, -1).every(([point]) => point.leaders.length > 1 || isInDoubt(point));
   if (isWon(last) && isWon(next) && nameOf(last) !== nameOf(next) && isOpenBetween) {
     // A protocol that misses a limit may last longer than the winner.

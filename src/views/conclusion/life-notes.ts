@@ -39,7 +39,7 @@ const nameSpans = (text: string): string => (/ to \d/.test(text) ? " (lowest to 
 /** "3.1 to 3.9 h". */
 function formatTimeSpan(days: readonly number[]): string {
   const { unit, seconds } = chooseTimeUnit(days.reduce((a, b) => Math.max(a, b)) * S_PER_DAY);
-  return `${formatSpan(days, (one) => formatTwoDigits((one * S_PER_DAY) / seconds))} ${unit}`;
+  return `${formatSpan(days, (spanDays) => formatTwoDigits((spanDays * S_PER_DAY) / seconds))} ${unit}`;
 }
 
 /**
@@ -104,7 +104,7 @@ function serviceClause(runs: readonly Measures[]): string {
     const some = days.length < runs.length ? ` in ${count(days.length)} of ${count(runs.length)} runs` : "";
     if (days.length === 0) continue;
     // Nodes that were never heard say nothing of the deaths.
-    return days.every((one) => one === 0) ? "" : `, where ${text} after ${formatTimeSpan(days)}${some}`;
+    return days.every((figure) => figure === 0) ? "" : `, where ${text} after ${formatTimeSpan(days)}${some}`;
   }
   return "";
 }

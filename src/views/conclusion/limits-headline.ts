@@ -33,7 +33,9 @@ export function limitsLine(group: GroupDecision, decision: Decision, names: ArmN
       (missed.length > 1
         ? FORMS.failsWith({ name: list(missed, "or") })
         : (isNamed ? FORMS.misses : FORMS.fails)({ name: list(missed), figure: figure! })),
-    ...inDoubt.map((one) => (one.isLaterQualityUnknown ? FORMS.laterUnknown : FORMS.inDoubt)({ name: list([one]) })),
+    ...inDoubt.map((entry) =>
+      (entry.isLaterQualityUnknown ? FORMS.laterUnknown : FORMS.inDoubt)({ name: list([entry]) }),
+    ),
   ];
   return sentences.filter(Boolean).join(" ");
 }

@@ -12,13 +12,13 @@ import { objectionClause } from "../versus/objection-text.ts";
 export function withObjections(sentence: string, groups: readonly GroupDecision[], study: Study): string {
   const names = new ArmNames(study);
   const clauses = groups.flatMap(({ entries }) => {
-    const pair = [...entries.filter(isEligible), ...entries.filter((one) => !isEligible(one))];
+    const pair = [...entries.filter(isEligible), ...entries.filter((entry) => !isEligible(entry))];
     if (pair.length < 2) return [];
     const { objection } = findGain(study, pair);
     const footings = pair.slice(0, 2).map(({ simulated }) => footingOf(study, simulated));
     if (objection === undefined) {
-      const [paying, free] = ["handshake", "network-key"].map((one) =>
-        footings.findIndex(({ security }) => security === one),
+      const [paying, free] = ["handshake", "network-key"].map((kind) =>
+        footings.findIndex(({ security }) => security === kind),
       );
       if (paying < 0 || free < 0) return [];
       const [payer, rival] = [paying, free].map((at) => names.protocol(pair[at].arm.protocol));

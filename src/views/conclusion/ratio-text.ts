@@ -35,7 +35,7 @@ export function objectiveTerms({ kind, metric, isMoreBetter }: StudyObjective): 
 export function ratioSentence(subject: string, baseline: string, ratio: Measured, terms: QuantityTerms): string {
   const { verb, noun } = terms;
   if (!Number.isFinite(ratio.value)) return `${subject} and ${baseline} have no finite ratio in ${noun}`;
-  const isTie = [ratio.value, ratio.low ?? 1, ratio.high ?? 1].every((one) => one === 1);
+  const isTie = [ratio.value, ratio.low ?? 1, ratio.high ?? 1].every((figure) => figure === 1);
   if (isTie) return `${subject} ${verb} the same ${noun} as ${baseline}`;
   return `${subject} ${verb} ${formatMeasured(ratio).value} times the ${noun} of ${baseline}${intervalClause(ratio)}`;
 }
@@ -76,7 +76,7 @@ export function percentOf(share: number): string {
 /** ", at NRMSE 0.057 against 0.021" if the errors of two arms differ; otherwise "". */
 export function unequalErrorClause(arm: Arm, baseline: Arm): string {
   const metric = chooseErrorMetric({ arms: [arm, baseline] });
-  const [a, b] = [arm, baseline].map((one) => (metric === undefined ? undefined : estimateMetric(one, metric, "none")));
+  const [a, b] = [arm, baseline].map((arm) => (metric === undefined ? undefined : estimateMetric(arm, metric, "none")));
   if (isEqualError(metric, a, b)) return "";
   return `, at ${describeMetric(metric!).label} ${errorText(metric!, [a!.mean])} against ${errorText(metric!, [b!.mean])}`;
 }

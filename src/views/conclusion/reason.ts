@@ -90,7 +90,9 @@ export function findReason(decision: Decision, run: GroupRun | undefined): Reaso
   if (findWorstMiss(first)?.condition || deciding.some(({ metric }) => metric.startsWith("groups."))) return {};
   // With unequal batteries, another node may draw most.
   if (
-    first.limits.some(({ decidedBy, limit }) => decidedBy === HIGHEST_CURRENT && deciding.some((one) => one === limit))
+    first.limits.some(
+      ({ decidedBy, limit }) => decidedBy === HIGHEST_CURRENT && deciding.some((criterion) => criterion === limit),
+    )
   )
     return {};
   // One node explains neither a total nor a later death.
@@ -110,7 +112,7 @@ interface Boundary {
 }
 
 function findBoundary(decision: Decision): Boundary {
-  const series = findSizingSeries(decision).find((one) => findAnswerPoints(one).length > 0);
+  const series = findSizingSeries(decision).find((series) => findAnswerPoints(series).length > 0);
   if (series === undefined) return { misses: [] };
   const misses = findNearestMisses(series).flatMap(({ entry }) => {
     // The larger miss need not be the limit that binds first.

@@ -56,8 +56,8 @@ export function barredSentence(
   return `${nameOf(arm)} ${failureClause({ ...target, arm, state, missedLimits })}${doubt}.`;
 }
 
-function uncomparedText(objection: Objection, one: string, other: string): string {
-  return `costs of ${one} and ${other} are not compared, because ${objectionClause(objection, [one, other])}`;
+function uncomparedText(objection: Objection, name: string, other: string): string {
+  return `costs of ${name} and ${other} are not compared, because ${objectionClause(objection, [name, other])}`;
 }
 
 /** The best entry against the runner-up, and what that ratio hides; or else why there is no such pair. */
@@ -69,7 +69,8 @@ export function leadSentences(
   const { objective, hasObjective } = rule.question;
   const rivals = entries.filter(({ arm }) => !arm.readsTruth).slice(0, 2);
   if (rivals.length < 2 || !hasObjective) return [];
-  if (!rivals.every(isEligible)) return rivals.flatMap((one) => (isEligible(one) ? [] : barredSentence(one, nameOf)));
+  if (!rivals.every(isEligible))
+    return rivals.flatMap((rival) => (isEligible(rival) ? [] : barredSentence(rival, nameOf)));
   const { ratio: measured, gaps, worlds } = leads.get(rivals[1])!;
   if (measured === undefined || worlds === 0) return [];
   const [a, b] = rivals.map(({ arm }) => arm);
@@ -170,7 +171,7 @@ export function methodNotes(decision: Decision): readonly string[] {
   ];
   const dropped = `Protocols that cost at least 1.5 times as much as the best over ${formatSeeds(ELIMINATION_MIN_SEEDS)} were not simulated further.`;
   return [
-    ...(counts.length === 0 ? [] : method.filter((one) => one !== false)),
+    ...(counts.length === 0 ? [] : method.filter((sentence) => sentence !== false)),
     ...(arms.every(isRunning) ? [] : [dropped]),
     ...lifeNotes(decision.study, quotedArms(decision)),
   ];
@@ -197,7 +198,7 @@ export function leaderText(study: Study): string | undefined {
   }
   const names = led.map(({ entries: [{ arm }] }) => nameOf(rule.comparesSettings ? arm : { ...arm, choices: {} }));
   const [leader] = [...Map.groupBy(names, (name) => name)].toSorted(([, a], [, b]) => b.length - a.length);
-  return `${leader![0]} leads in ${count(leader![1].length)} of ${count(led.length)}`;
+  return `${leader[0]} leads in ${count(leader[1].length)} of ${count(led.length)}`;
 }
 
 const PART_TITLES: { readonly [part in SavingSource]: string } = {
@@ -221,9 +222,10 @@ export function describeSavings(
   { study, rule, groups }: Decision,
   attributed: readonly AttributedSaving[],
 ): readonly Saving[] {
-  const [terms, nameOf] = [objectiveTerms(rule.question.objective), armNames(study)];
-  return attributed.map((one) => {
-    const { part, alsoDiffersIn, from, to, comparison, missedMore } = one;
+  const terms = objectiveTerms(rule.question.objective);
+  const nameOf = armNames(study);
+  return attributed.map((saving) => {
+    const { part, alsoDiffersIn, from, to, comparison, missedMore } = saving;
     const misses =
       missedMore === 0
         ? ""
@@ -243,6 +245,6 @@ export function describeSavings(
       ? `the ${uncomparedText(objection, nameOf(to), nameOf(from))}${misses && `; the former ${misses}`}`
       : `${ratio} over ${formatSeeds(comparison.worlds)}${unequalErrorClause(to, from)}${unfair}`;
     const sentence = `${PART_TITLES[part]}${also}: ${effect}.`;
-    return { ...one, sentence, from: from.id, to: to.id };
+    return { ...saving, sentence, from: from.id, to: to.id };
   });
 }

@@ -33,7 +33,7 @@ export function collapseWarnings(
       // The label of a row omits the protocol where there is only one.
       return collapses ? [{ ...impact, label: armNames(study)(arm), protocol: arm.protocol }] : [];
     });
-    const isCutOut = reports.some((one) => one.isCutOut && (one.factors ?? "") === label);
+    const isCutOut = reports.some((report) => report.isCutOut && (report.factors ?? "") === label);
     return collapsed.length === 0 ? [] : warn(collapsed, label, isCutOut);
   });
 }
@@ -48,7 +48,7 @@ function describeLosses({ harms }: ProtocolFaultImpact): readonly string[] {
     pdr &&
       pdr.faulted < COLLAPSED_PDR_SHARE * pdr.undisturbed &&
       `PDR falls from ${wholePercent(pdr.undisturbed)} to ${wholePercent(pdr.faulted)}`,
-  ].filter((one) => typeof one === "string");
+  ].filter((clause) => typeof clause === "string");
 }
 
 /** Quotes the first protocol's figures; the table of faults has the others'. */
@@ -57,7 +57,7 @@ function warn(
   factors: string,
   isCutOut: boolean,
 ): Diagnostic {
-  const first = group[0]!;
+  const first = group[0];
   const { worstLifetimeDays: lifetime, worstPdr: pdr, strikes } = first.harms.relay!;
   const isAlone = group.length === 1;
   const where = factors === "" ? "" : ` with ${factors}`;

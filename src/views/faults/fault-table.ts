@@ -32,10 +32,10 @@ const COLUMNS: readonly FaultColumn[] = [
 /** Builds the table, without rows that were not simulated and columns that are wholly unknown. Unless `isFull`, its only notes are caveats. */
 export function buildFaultTable(report: FaultImpactReport, { isFull = true } = {}): Table {
   const reports = [report, ...(report.others ?? [])];
-  const simulated = reports.flatMap((one) =>
+  const simulated = reports.flatMap((report) =>
     FAULTS.flatMap((name) => {
-      const heading = `If ${describeFault(name, one)}${one.factors === undefined ? "" : `, with ${one.factors}`}`;
-      return one.protocols.flatMap(({ label, harms }) =>
+      const heading = `If ${describeFault(name, report)}${report.factors === undefined ? "" : `, with ${report.factors}`}`;
+      return report.protocols.flatMap(({ label, harms }) =>
         harms[name] ? [{ name, heading, label, impact: harms[name] }] : [],
       );
     }),

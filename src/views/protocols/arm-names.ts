@@ -29,7 +29,7 @@ export function radioOf({ axes, radio }: Omit<NamedStudy, "arms">): string | und
 
 /** What an arm's name depends on. The link is the one that its runs recorded. */
 export function namingEntry({ protocol, kind, of, filter, worlds }: Arm): ProtocolEntry {
-  const run = worlds.find((one) => one !== undefined);
+  const run = worlds.find((measures) => measures !== undefined);
   const link = run?.footing?.link;
   const usesAccessPoints = run && typeof link === "object" && Boolean(link?.["access-point"]);
   return { protocol, kind, of, filter, usesAccessPoints };
@@ -50,7 +50,7 @@ export function titleOrKey({ protocolTitles = {} }: Titled, protocol: string): s
 
 /** A study's failed runs, with a title in place of the protocol's key that begins each. */
 export function titledFailures(study: Titled & Pick<Study, "failures">): string[] {
-  return study.failures.map((one) => one.replace(/^[^,]+/u, (protocol) => titleOrKey(study, protocol)));
+  return study.failures.map((failure) => failure.replace(/^[^,]+/u, (protocol) => titleOrKey(study, protocol)));
 }
 
 /** Names an arm in a sentence. */

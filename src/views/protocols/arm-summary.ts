@@ -58,7 +58,8 @@ const WORST_CASE_GAP_MIN = 0.1;
 /** Returns the function that summarises a study's settings. */
 export function summariserOf(study: Study, metric: PrimaryMetric): Summariser {
   const isLife = metric.kind === "life";
-  const [names, settingNames] = [protocolsOf(study), new SettingNames(study)];
+  const names = protocolsOf(study);
+  const settingNames = new SettingNames(study);
   const labelsBySettings =
     names.size === 1 && new Set(study.arms.map(({ choices }) => settingNames.list(choices))).size > 1;
   return ({ rule, tuning }, arm, quoted = arm) => {

@@ -24,10 +24,10 @@ export function tabulate(
   const columns = rows.every(({ label, named }) => matchesScenarioName(label, named))
     ? given
     : [...given, SCENARIO_NAME];
-  const toRow = (one: ArmSummary) => ({
-    id: one.arm.protocol,
-    label: one.label,
-    cells: columns.map(({ cell }) => cell(one)),
+  const toRow = (summary: ArmSummary) => ({
+    id: summary.arm.protocol,
+    label: summary.label,
+    cells: columns.map(({ cell }) => cell(summary)),
   });
   return {
     columns: columns.map(({ title, isText }) => ({ title, unit: "", ...(isText && { isText }) })),
@@ -44,10 +44,10 @@ const NOT_KNOWN = "not known";
 export function primaryColumns(metric: PrimaryMetric, formatMissedCell = formatMissed): readonly TableColumn[] {
   if (metric.kind === "speed") return INFERENCE_COLUMNS;
   return [
-    { title: metric.name, cell: (one) => formatCost(one, metric) },
+    { title: metric.name, cell: (summary) => formatCost(summary, metric) },
     metric.events === "questions"
       ? { title: "answered correctly", cell: ({ missed }) => formatAnswered(missed) }
-      : { title: describeMetric(MISSED_ALARMS).label, cell: (one) => formatMissedCell(one.missed) },
+      : { title: describeMetric(MISSED_ALARMS).label, cell: (summary) => formatMissedCell(summary.missed) },
   ];
 }
 
@@ -104,8 +104,8 @@ export function answerColumns(metric: PrimaryMetric, rows: readonly ArmSummary[]
 /** The median detection delay in the first run, if any alarm was detected. */
 export function delayColumns(rows: readonly ArmSummary[]): readonly TableColumn[] {
   const delayS = ({ arm }: ArmSummary) => arm.worlds.find((run) => run !== undefined)?.detectionDelayS?.p50;
-  if (rows.every((one) => delayS(one) === undefined || isInference(one.arm))) return [];
-  return [{ title: "detection delay", cell: (one) => formatDelay(delayS(one)) }];
+  if (rows.every((row) => delayS(row) === undefined || isInference(row.arm))) return [];
+  return [{ title: "detection delay", cell: (summary) => formatDelay(delayS(summary)) }];
 }
 
 /** The error of the subscribers' estimates, if they hold any. */

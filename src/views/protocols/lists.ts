@@ -30,7 +30,7 @@ export function missedAlarmList(
   const items = groups.flatMap(({ best, label: factors }) =>
     best
       // Only the simulated setting has runs to animate.
-      .map((one) => ({ ...one, missed: missStatistics(one.arm) }))
+      .map((summary) => ({ ...summary, missed: missStatistics(summary.arm) }))
       .filter(({ missed }) => (missed?.missed ?? 0) > 0)
       .map(({ arm, named, settings, missed }) => {
         const name = [named.name, settings, factors].filter((part) => part !== "").join(", ");

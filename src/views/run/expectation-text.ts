@@ -102,7 +102,7 @@ function formatPassCounts(
   study: Titled,
 ): string {
   const { limit, unit } = expectation;
-  const { holds, worlds, share } = arms[0]!;
+  const { holds, worlds, share } = arms[0];
   const names = arms.slice(0, NAMES_MAX).map(({ protocol, settings }) => {
     const list = words.list(settings);
     return titleOrKey(study, protocol) + (list === "" ? "" : ` (${list})`);
@@ -124,5 +124,5 @@ function formatPassCounts(
 function formatRange(values: readonly number[], limit: number): string {
   const ends = [Math.min(...values), Math.max(...values)];
   const [low, high] = ends.map((value) => (Number.isFinite(value) ? formatNearLimit(value, limit) : "without end"));
-  return low === high ? low! : `${low} to ${high}`;
+  return low === high ? low : `${low} to ${high}`;
 }

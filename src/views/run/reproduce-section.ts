@@ -25,10 +25,10 @@ export function reproduceSection(result: RunResult, provenance: ReproductionFact
   );
   const [, verb, file] = LOCAL_FILE_COMMAND.exec(provenance.command) ?? [];
   const repeatCommand =
-    file === undefined ? html`npx ${provenance.command}` : html`npx resonance ${verb!} ${localFilePath(file)}`;
+    file === undefined ? html`npx ${provenance.command}` : html`npx resonance ${verb} ${localFilePath(file)}`;
   const moreSeeds =
     verb === "run"
-      ? html`<h3>More seeds, for confidence intervals</h3>${copyableCommand("more", html`npx resonance sweep ${localFilePath(file!)} --until certain`)}`
+      ? html`<h3>More seeds, for confidence intervals</h3>${copyableCommand("more", html`npx resonance sweep ${localFilePath(file)} --until certain`)}`
       : "";
   const commands = html`<p>In a clone of resonance-sim<span data-without-folder>, with the path to this page’s folder before the file’s name</span>:</p>
 ${moreSeeds}

@@ -51,7 +51,7 @@ export function renderPage(input: PageInput): string {
   const ranked = rankRun(result);
   const protocols = ranked.rows.map(({ named }) => named);
   const main = answerSvg === undefined ? charts.find(({ chart }) => chart.id === "trade-off") : undefined;
-  const details = charts.filter((one) => one !== main);
+  const details = charts.filter((chart) => chart !== main);
   const chart =
     answerSvg === undefined
       ? main && renderFigures([main])
@@ -115,7 +115,7 @@ function chartSection(
   const why = whyIds.flatMap((id) => charts.filter(({ chart }) => chart.id === id));
   return html`<div class="rest">${renderChartControls(protocols, charts)}
 ${renderFigures(why)}
-${folded("More charts", renderFigures(charts.filter((one) => !why.includes(one))))}</div>`;
+${folded("More charts", renderFigures(charts.filter((chart) => !why.includes(chart))))}</div>`;
 }
 
 /**
@@ -129,7 +129,7 @@ function metricsCsv({ protocols }: RunResult, shown: readonly NamedProtocol[]): 
   return {
     columns: ["protocol", "kind", "name", ...paths],
     rows: shown.map(({ protocol, name }) => {
-      const { kind, metrics } = protocols[protocol]!;
+      const { kind, metrics } = protocols[protocol];
       return [protocol, kind, name, ...paths.map((path) => valueAt(metrics, path))];
     }),
   };

@@ -104,7 +104,7 @@ function trialColumns(decision: Decision, goals: readonly string[], arms: readon
   const denominators = ["settledDeliveries", ...(isMeasured({ metric: MISSED_ALARMS }) ? ["events"] : [])];
   const usual = ["deliveryRatio", ...main, MISSED_ALARMS, "latencyS.p90", ...denominators];
   return [...new Set([...goals, ...limits.map(({ metric }) => metric), ...usual])]
-    .map((metric) => limits.find((one) => one.metric === metric) ?? { metric })
+    .map((metric) => limits.find((limit) => limit.metric === metric) ?? { metric })
     .filter(isMeasured)
     .map((quantity) => {
       const column = summaryColumn(study, arms, quantity);
@@ -116,6 +116,6 @@ function trialColumns(decision: Decision, goals: readonly string[], arms: readon
 
 function cellOf(arm: Arm, { metric, quantity, perBase }: SummaryColumn, limits: readonly Limit[]): Cell {
   const cell = estimateCell(estimateMetric(arm, quantity, "none"), perBase);
-  const misses = limits.some((one) => one.metric === metric && checkLimit(arm, one, "none").status === "missed");
+  const misses = limits.some((limit) => limit.metric === metric && checkLimit(arm, limit, "none").status === "missed");
   return misses && cell !== null && typeof cell === "object" ? { ...cell, mark: MISSED_MARK } : cell;
 }

@@ -54,7 +54,7 @@ export interface AdvisedArm {
 /** Restricts a study to the arms of a recommendation; `undefined` if the results have changed since. */
 export function selectAdvisedArms(study: Study, { arms, asked }: StudyAdvice): Study | undefined {
   const matching = arms.flatMap(({ id, worlds }) => {
-    const arm = study.arms.find((one) => one.id === id);
+    const arm = study.arms.find((arm) => arm.id === id);
     return arm?.worlds.filter((run) => run !== undefined).length === worlds ? [arm] : [];
   });
   if (matching.length < arms.length) return undefined;

@@ -60,22 +60,22 @@ export function costChart(
   if (misses.some(({ missed }) => missed > 0)) return undefined;
   const endsOf = ({ cost }: ArmSummary) => cost!.interval ?? { low: cost!.mean, high: cost!.mean };
   const highs = drawn
-    .flatMap(({ best }) => best.map((one) => endsOf(one).high * metric.perBase))
+    .flatMap(({ best }) => best.map((summary) => endsOf(summary).high * metric.perBase))
     .filter(Number.isFinite);
   const top = Math.max(0, ...highs) || 1;
   const cost = (value: number) => (Number.isFinite(value) ? roundSignificant(value * metric.perBase)! : top);
   const rows = drawn.flatMap(({ group, best }) =>
-    best.map((one) => ({
+    best.map((summary) => ({
       site: group.label,
-      protocol: one.label,
-      colour: String(one.named.colour),
-      settings: one.quoted.match ? names.list(one.quoted.choices) : one.settings,
-      cost: cost(one.cost!.mean),
-      low: cost(Math.max(0, endsOf(one).low)),
-      high: cost(endsOf(one).high),
-      shownCost: metric.show(one.cost!.mean),
-      shownMissed: missedLabel(one.missed),
-      worlds: one.worlds,
+      protocol: summary.label,
+      colour: String(summary.named.colour),
+      settings: summary.quoted.match ? names.list(summary.quoted.choices) : summary.settings,
+      cost: cost(summary.cost!.mean),
+      low: cost(Math.max(0, endsOf(summary).low)),
+      high: cost(endsOf(summary).high),
+      shownCost: metric.show(summary.cost!.mean),
+      shownMissed: missedLabel(summary.missed),
+      worlds: summary.worlds,
       isFit: true,
     })),
   );

@@ -34,7 +34,8 @@ export function factorGroups(
   metric: PrimaryMetric,
   runsOf: (entry: DecisionEntry) => Arm = quotedSetting,
 ): readonly FactorGroup[] {
-  const [settingNames, summarise] = [new SettingNames(study), summariserOf(study, metric)];
+  const settingNames = new SettingNames(study);
+  const summarise = summariserOf(study, metric);
   const known = new Map([...study.arms, ...(study.added?.refined ?? [])].map((arm) => [armKey(arm), arm]));
   return groups.map((decision) => {
     const entries = decision.entries.filter(({ simulated }) => known.has(armKey(simulated)));

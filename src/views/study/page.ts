@@ -52,10 +52,10 @@ export function renderStudyPage(
   const ordered = orderFigures(view, charts, paperSvgs);
   // Without an answer, the curves open the page. They do not show what texts save against what they miss.
   const chart = answer.headline.length === 0 && paperSvgs.has("curves") && !study.hasTexts ? undefined : ordered.at(0);
-  const moreCharts = ordered.filter((one) => one !== chart);
+  const moreCharts = ordered.filter((section) => section !== chart);
   const protocols = view.sites.flatMap(({ best }) => best.map(({ named }) => named));
   const exampleNames = [...new Set(exampleCharts.flatMap(({ chart }) => chart.signals.protocols ?? []))];
-  const toggles = exampleNames.map((name) => protocols.find((one) => one.name === name) ?? { name });
+  const toggles = exampleNames.map((name) => protocols.find((protocol) => protocol.name === name) ?? { name });
   const figure = (name: string, title: string) =>
     paperSvgs.has(name) ? paperFigure(name, title, paperSvgs.get(name)!) : "";
   return renderReport({
@@ -91,11 +91,11 @@ function orderFigures(view: StudyView, charts: readonly Html[], svgs: ReadonlyMa
 function exampleSection({ example }: StudyView, controls: Html, charts: readonly PlacedChart[]): Html {
   if (example === undefined || charts.length === 0) return html``;
   const { seed, factors, settings, cells, options } = example;
-  const targets = cells?.options.map((one) => html`${LOCAL_FOLDER} ${one}`) ?? [
+  const targets = cells?.options.map((option) => html`${LOCAL_FOLDER} ${option}`) ?? [
     html`${localFilePath(SCENARIO_FILE)} ${options}`,
   ];
   return html`<div class="rest"><p>These charts show ${line(settings)} at seed “${line(seed)}”${factors === "" ? "" : `, with ${factors}`}:</p>
-${targets.map((one, at) => copyableCommand(at === 0 ? "example" : `example-${at}`, html`npx resonance run ${one}`))}
+${targets.map((target, at) => copyableCommand(at === 0 ? "example" : `example-${at}`, html`npx resonance run ${target}`))}
 ${cells?.hasCopies === false ? html`<p class="none">The folder has no copies of the scenario’s input files, so run this in the directory in which the sweep was started.</p>` : ""}
 ${controls}${renderFigures(charts)}</div>`;
 }
@@ -134,9 +134,10 @@ function adviceTables({ study, sites: factorGroups, metric, answer }: StudyView)
   const seeds = study.seeds.length;
   // A page that answers several questions has no ranking.
   const caption = `${seeds === 1 ? "One seed" : "Medians over the seeds"}${answer.asked === undefined ? ", the best first" : ""}.`;
-  const factors = new Map(factorGroups.flatMap(({ best, label }) => best.map((one) => [one, label])));
+  const factors = new Map(factorGroups.flatMap(({ best, label }) => best.map((summary) => [summary, label])));
   const columns = [...primaryColumns(metric, formatMissedCi), ...settingsColumns(rows)];
-  if (factorGroups[0].label !== "") columns.push({ title: "factors", isText: true, cell: (one) => factors.get(one)! });
+  if (factorGroups[0].label !== "")
+    columns.push({ title: "factors", isText: true, cell: (summary) => factors.get(summary)! });
   columns.push(...costColumns(metric), ...answerColumns(metric, rows));
   if (rows.some(({ worlds }) => worlds !== seeds))
     columns.push({ title: "seeds", cell: ({ worlds }) => `${worlds} of ${seeds}` });

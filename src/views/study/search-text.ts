@@ -18,7 +18,7 @@ const STEADY_SEEDS = 12;
 /** The sentences below the summary; none for a study that was not tuned. */
 export function searchNotes({ search }: Study): readonly string[] {
   if (search === undefined) return [];
-  const runs = search.searches.reduce((sum, one) => sum + one.runs, 0);
+  const runs = search.searches.reduce((sum, search) => sum + search.runs, 0);
   return [
     `Each protocol was tuned on other seeds, in ${count(runs)} short runs altogether; ${TUNED_FILE} has the settings.`,
     "The intervals do not cover the search, which can miss a better setting.",
@@ -57,7 +57,7 @@ const UNTUNED_NOTE = "– marks a setting that is written, keeps its default, or
 function settingRows(chosen: readonly ProtocolSearch["settings"][]) {
   const isShared = (path: string) => Number(/^(radio|rpl)\./u.test(path));
   const paths = [...new Set(chosen.flatMap(Object.keys))].sort().sort((a, b) => isShared(a) - isShared(b));
-  return paths.map((label) => ({ label, cells: chosen.map((one) => String(one[label] ?? "–")) }));
+  return paths.map((label) => ({ label, cells: chosen.map((parameters) => String(parameters[label] ?? "–")) }));
 }
 
 /** Most columns of settings that follow the headline. Our choice. */
@@ -73,7 +73,7 @@ export function leaderSettingTables(decision: Decision): readonly Table[] {
     (leaders.length > 0 ? leaders : entries.slice(0, 1).filter(isEligible)).flatMap(
       ({ arm }) =>
         study.search?.searches.find(
-          (one) => one.protocol === arm.protocol && parametersKey(one.factors) === parametersKey(factors),
+          (search) => search.protocol === arm.protocol && parametersKey(search.factors) === parametersKey(factors),
         ) ?? [],
     ),
   );
@@ -129,9 +129,9 @@ function methodLines(
       count,
     )} runs for each protocol, of a budget of ${count(budget)}.`,
     `The chosen settings' runs there lasted ${length}, with a warm-up of ${warmup}. The results are from fresh seeds and runs of ${duration(study.durationS)}, with a warm-up of ${duration(study.warmupS ?? 0)}.`,
-    ...searches.flatMap((one) => describeCourse(one, new ArmNames(study))),
+    ...searches.flatMap((search) => describeCourse(search, new ArmNames(study))),
     isFollowed &&
-      (searches.some((one) => one.isFollowed)
+      (searches.some((search) => search.isFollowed)
         ? "Where a projection could not answer the question, the search followed each life too."
         : "The search projected the lifetimes; the results follow them."),
     standIn &&
@@ -156,7 +156,7 @@ function describeCourse(
       `At full size, the ${stages[0].isChosen ? "first choice did better" : "second choice did no worse"}, and was taken.`,
     endedCandidates > 0 &&
       `The runs of ${formatCountWithNoun(endedCandidates, "candidate")} were ended for far too many events.`,
-  ].filter((one) => typeof one === "string");
+  ].filter((sentence) => typeof sentence === "string");
   return sentences.length === 0 ? [] : [sentences.join(" ")];
 }
 
@@ -209,7 +209,7 @@ export function searchDiagnostics(
   const faultsText = `The settings were chosen without ${joinList(leftOut)}, which the search's short runs do not cover at their real rate. ${counted}`;
   return [
     ...[...Map.groupBy(searches, ({ protocol }) => protocol)].flatMap(([protocol, own]) =>
-      choiceWarnings(own).map((one) => ({ ...one, protocol })),
+      choiceWarnings(own).map((diagnostic) => ({ ...diagnostic, protocol })),
     ),
     ...Array.from(cutShort, budgetWarning),
     ...(leftOut.length === 0
@@ -223,9 +223,9 @@ function choiceWarnings(searches: readonly ProtocolSearch[]): Diagnostic[] {
   const warnings: Diagnostic[] = [];
   const where = ({ length }: readonly unknown[]) =>
     searches.length === 1 ? "" : ` in ${count(length)} of ${count(searches.length)} combinations`;
-  const failed = searches.flatMap((one) => one.failed ?? []);
+  const failed = searches.flatMap((search) => search.failed ?? []);
   if (failed.length > 0) {
-    const candidates = failed.reduce((sum, one) => sum + one.candidates, 0);
+    const candidates = failed.reduce((sum, failure) => sum + failure.candidates, 0);
     const values = Object.entries(failed[0].settings).map(([path, value]) => `${path}=${value}`);
     const text = `the search left out ${formatCountWithNoun(candidates, "candidate")} whose simulations failed, so better settings may exist. The first had ${values.join(", ")}; ${failed[0].failure}`;
     warnings.push(diagnose("simulations-failed", text, { values: { candidates } }));

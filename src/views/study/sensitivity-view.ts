@@ -12,12 +12,14 @@ import {
   needsLongerRuns,
   STUDY_ALPHA,
 } from "../../study/conclusion/index.ts";
-import type { RangeResult, Sensitivity, StepResult } from "../../study/sensitivity-analysis.ts";
 import {
   analyseSensitivity,
   changesResult,
   hasCertainEffect,
   hasCertainLeaders,
+  type RangeResult,
+  type Sensitivity,
+  type StepResult,
 } from "../../study/sensitivity-analysis.ts";
 import type { SweptValue } from "../../study/study.ts";
 import { findGain } from "../../study/versus/objection.ts";
@@ -47,8 +49,10 @@ function sensitivityText({ ranges, baseline, comparisons }: Sensitivity, decisio
     return { headline, turning: [], others: [], confidence: "" };
   }
   const withEffect = (...turns: readonly RangeResult["turn"][]) => ranges.filter(({ turn }) => turns.includes(turn));
-  const [sure, likely] = [withEffect("turns", "ends"), withEffect("may")];
-  const [open, holding] = [withEffect("open"), withEffect("holds")];
+  const sure = withEffect("turns", "ends");
+  const likely = withEffect("may");
+  const open = withEffect("open");
+  const holding = withEffect("holds");
   const result = hasCertainLeaders(baseline) ? "the result" : "the result, which this stricter test has yet to confirm";
   const settle = `; ${moreSeedsText([...likely, ...open])} may settle it`;
   const headline = (): string => {
@@ -98,7 +102,7 @@ function stepAnswer({ group, leaders = [] }: StepResult, decision: Decision): st
   const outcome = leaders.length === 0 ? withoutLeader : leaders.length === 1 ? "winner" : "tie";
   const [answer] = writeAnswer({ ...decision, rule: group.rule, groups: [{ ...group, outcome, leaders }] });
   const hasLed = ({ arm }: DecisionEntry): boolean =>
-    decision.groups[0].leaders.some((one) => one.arm.protocol === arm.protocol);
+    decision.groups[0].leaders.some((leader) => leader.arm.protocol === arm.protocol);
   // Without leaders, the answer has its own reason.
   const barred = leaders.length === 0 ? [] : group.entries.filter((entry) => !isEligible(entry) && hasLed(entry));
   return [answer, ...barred.map((entry) => barredSentence(entry, armNames(decision.study)))].join(" ");
@@ -115,18 +119,19 @@ function nearerValueNote(range: RangeResult, changed: readonly number[]): string
   const distance = (index: number): number => Math.abs(index - own);
   const nearest = Math.min(...changed.map(distance));
   const nearer = steps.findIndex((step, i) => isOrdered && step.effect === "may" && distance(i) < nearest);
-  return nearer < 0 ? "" : ` The result may already change at ${formatStepValue(steps[nearer]!.value)}.`;
+  return nearer < 0 ? "" : ` The result may already change at ${formatStepValue(steps[nearer].value)}.`;
 }
 
 /** "1 s or more" for values at one end of the range; otherwise a list. */
 function formatSteps({ steps, isOrdered, own }: RangeResult, indices: readonly number[]): string {
-  const [first, last] = [indices[0]!, indices.at(-1)!];
+  const first = indices[0];
+  const last = indices.at(-1)!;
   const isWhole = isOrdered && indices.length > 1 && last - first === indices.length - 1;
-  const isInterval = String(steps[own]!.value).startsWith("[");
+  const isInterval = String(steps[own].value).startsWith("[");
   if (isWhole && last === steps.length - 1)
-    return `${formatStepValue(steps[first]!.value)} or ${isInterval ? "wider" : "more"}`;
-  if (isWhole && first === 0) return `${formatStepValue(steps[last]!.value)} or ${isInterval ? "narrower" : "less"}`;
-  return joinList(indices.map((index) => formatStepValue(steps[index]!.value)));
+    return `${formatStepValue(steps[first].value)} or ${isInterval ? "wider" : "more"}`;
+  if (isWhole && first === 0) return `${formatStepValue(steps[last].value)} or ${isInterval ? "narrower" : "less"}`;
+  return joinList(indices.map((index) => formatStepValue(steps[index].value)));
 }
 
 /** "keep-alive (1 min to 18 h) and payload (json, compact, binary)". */

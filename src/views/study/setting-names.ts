@@ -109,7 +109,7 @@ export class SettingNames {
 
   /** A `null` in a `together` step is not shown, unless the whole step is `null`. */
   #isOmitted(path: string, parameters: Parameters): boolean {
-    const isNull = (one: string) => parameters[one] === null;
+    const isNull = (key: string) => parameters[key] === null;
     return isNull(path) && this.#axes.some(({ paths }) => paths.includes(path) && !paths.every(isNull));
   }
 }

@@ -167,7 +167,8 @@ const SUPPRESSION_METHOD = `Lifetimes are capped at ${LIFE_HORIZON_YEARS} years,
 function suppressionText(map: JudgedMap, axes: Axes): SuppressionText {
   const comparable = map.cells.filter(isCompared);
   const withEffect = (effect: SuppressionEffect) => comparable.filter((cell) => cell.effect === effect);
-  const [gains, losses] = [withEffect("pays"), withEffect("costs")];
+  const gains = withEffect("pays");
+  const losses = withEffect("costs");
   const sentences = [
     ...(losses.length === 0 ? [] : [lossSentence(losses, axes)]),
     ...failureSentences(map, axes),
@@ -176,7 +177,8 @@ function suppressionText(map: JudgedMap, axes: Axes): SuppressionText {
   if (comparable.length === 0) return { headline: "In no case can the lifetimes be compared.", sentences };
   if (gains.length === 0) return { headline: "Report by exception never extends the network lifetime.", sentences };
   const best = gains.reduce((a, b) => (b.factor > a.factor ? b : a));
-  const [now, before] = [formatYears(best.yearsWithChanges), formatYears(best.yearsWithAll)];
+  const now = formatYears(best.yearsWithChanges);
+  const before = formatYears(best.yearsWithAll);
   const maxGain = `by a median factor of up to ${short(best.factor)}, from ${before} to ${now} (${cellSettings(best, axes)})`;
   const ends = [...noGainEnds(axes[0], map.cells, "across"), ...noGainEnds(axes[1], map.cells, "up")];
   const noGain = ends.length === 0 ? "" : ` It gains nothing where ${ends.join(", and where ")}.`;
@@ -187,7 +189,7 @@ function suppressionText(map: JudgedMap, axes: Axes): SuppressionText {
 
 /** "sampling interval 10 s, polling interval 20 s". */
 function cellSettings({ across, up }: SilenceCell, [x, y]: Axes): string {
-  return `${x.title} ${x.steps[across]!}, ${y.title} ${y.steps[up]!}`;
+  return `${x.title} ${x.steps[across]}, ${y.title} ${y.steps[up]}`;
 }
 
 /** The ends of an axis without a gain: "the sampling interval is 5 min or more". */
@@ -196,9 +198,10 @@ function noGainEnds({ title, steps }: NamedAxis, cells: readonly SilenceCell[], 
   const mayGain = steps.map((_, step) =>
     cells.some((cell) => cell[axis] === step && (cell.effect === "pays" || !isCompared(cell))),
   );
-  const [first, last] = [mayGain.indexOf(true), mayGain.lastIndexOf(true)];
+  const first = mayGain.indexOf(true);
+  const last = mayGain.lastIndexOf(true);
   const describeEnd = (step: number, more: string, isEnd: boolean) =>
-    `the ${title} is ${steps[step]!}${isEnd ? "" : ` or ${more}`}`;
+    `the ${title} is ${steps[step]}${isEnd ? "" : ` or ${more}`}`;
   return [
     ...(first > 0 ? [describeEnd(first - 1, "less", first === 1)] : []),
     ...(last < steps.length - 1 ? [describeEnd(last + 1, "more", last === steps.length - 2)] : []),
@@ -220,7 +223,7 @@ function failureSentences({ cells }: JudgedMap, axes: Axes): readonly string[] {
       clauseOf,
     ),
     ([clause, matching]) =>
-      `In ${count(matching.length)} ${matching.length === 1 ? "case" : "cases"} ${clause}: ${cellSettings(matching[0]!, axes)}${matching.length > 1 ? " and others" : ""}.`,
+      `In ${count(matching.length)} ${matching.length === 1 ? "case" : "cases"} ${clause}: ${cellSettings(matching[0], axes)}${matching.length > 1 ? " and others" : ""}.`,
   );
 }
 
@@ -260,12 +263,12 @@ export function suppressionView(study: Study, words: SettingNames): SuppressionV
 function gainCsv({ across, up, cells }: SilenceMap): CsvTable {
   const plain = ["factor", "effect", "isAgreed", "worlds", "yearsWithAll", "yearsWithChanges"] as const;
   const numbers = numberColumns(valuesByPath([across, up]));
-  const stepOf = ({ paths, steps }: typeof across, at: number) => paths.map((path, i) => [path, steps[at]![i]]);
+  const stepOf = ({ paths, steps }: typeof across, at: number) => paths.map((path, i) => [path, steps[at][i]]);
   return {
-    columns: [across.paths[0]!, up.paths[0]!, ...plain, "failing", ...numbers.names],
+    columns: [across.paths[0], up.paths[0], ...plain, "failing", ...numbers.names],
     rows: cells.map((cell) => [
-      sweptCell(across.steps[cell.across]![0]),
-      sweptCell(up.steps[cell.up]![0]),
+      sweptCell(across.steps[cell.across][0]),
+      sweptCell(up.steps[cell.up][0]),
       ...plain.map((name) => cell[name]),
       cell.failing && `${cell.failing.isQuiet ? "changes" : "every reading"}: ${cell.failing.why}`,
       ...numbers.cells(Object.fromEntries([...stepOf(across, cell.across), ...stepOf(up, cell.up)])),

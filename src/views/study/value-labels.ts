@@ -13,10 +13,10 @@ type Collection = { readonly [key: string]: unknown };
  */
 export function valueLabels(values: readonly SweptValue[]): readonly string[] {
   const data = values.map(parseSweptValue);
-  const present = data.filter((one) => one !== null);
+  const present = data.filter((value) => value !== null);
   const labelsAt = (detail: Detail): readonly string[] => {
     const texts = describe(present, detail).values();
-    return data.map((one) => (one === null ? "left out" : texts.next().value!.replaceAll(", ", ",\u00a0")));
+    return data.map((value) => (value === null ? "left out" : texts.next().value!.replaceAll(", ", ",\u00a0")));
   };
   for (const detail of present.length > 1 ? (["differences", "kinds", "all"] as const) : []) {
     const labels = labelsAt(detail);
@@ -39,8 +39,8 @@ export function faultLabels(values: readonly SweptValue[]): readonly string[] | 
   const isOfSite = (fault: Collection): boolean =>
     fault.kind === "clock" &&
     fault.recovery === "ignored" &&
-    lists.every((faults) => faults.some((one) => JSON.stringify(one) === JSON.stringify(fault)));
-  const events = lists.map((faults) => faults.filter((one) => !isOfSite(one)));
+    lists.every((faults) => faults.some((own) => JSON.stringify(own) === JSON.stringify(fault)));
+  const events = lists.map((faults) => faults.filter((fault) => !isOfSite(fault)));
   const labels = events.map((faults) => faults.map(labelOf).join(" + ") || "no faults");
   return new Set(labels).size === labels.length ? labels : undefined;
 }
@@ -59,20 +59,21 @@ const hasMembers = (value: unknown): value is Collection =>
 /** Describes what each value has at one position; "" where it is absent (`undefined`) or not shown. */
 function describe(written: readonly unknown[], detail: Detail): readonly string[] {
   // Among mappings, a word is short for `{ kind: word }`.
-  const hasKinds = written.some((one) => isMapping(one) && "kind" in one);
-  const values = written.map((one) => (hasKinds && typeof one === "string" ? { kind: one } : one));
+  const hasKinds = written.some((value) => isMapping(value) && "kind" in value);
+  const values = written.map((value) => (hasKinds && typeof value === "string" ? { kind: value } : value));
   if (!values.some(hasMembers)) {
     const texts = values.map(leafText);
     return detail !== "all" && texts.every((text) => text === texts[0]) ? texts.map(() => "") : texts;
   }
-  const at = (key: string) => values.map((one) => (hasMembers(one) && Object.hasOwn(one, key) ? one[key] : undefined));
+  const at = (key: string) =>
+    values.map((value) => (hasMembers(value) && Object.hasOwn(value, key) ? value[key] : undefined));
   const kindCounts = Map.groupBy(at("kind"), (kind) => kind);
   const keys = new Set(values.filter(hasMembers).flatMap(Object.keys));
   const members = new Map(
     [...keys].map((key) => {
       const column = at(key);
       const texts = describe(column, key === "kind" && detail === "kinds" ? "all" : detail);
-      const [only, ...others] = column.filter((one) => one !== undefined);
+      const [only, ...others] = column.filter((value) => value !== undefined);
       return [key, { texts, isOwnNumber: others.length === 0 && splitUnit(only) !== undefined }];
     }),
   );

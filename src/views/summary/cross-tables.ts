@@ -10,8 +10,10 @@ import { capital, joinList } from "../protocols/metric-text.ts";
 import { ALARMING_PDR, losesManyMessages, missesManyAlarms } from "./columns.ts";
 import { GRID_ROWS_MAX } from "./rows.ts";
 
-/** About this many characters fit beside the keys, and a figure takes about this many. */
-const [BLOCK_WIDTH, FIGURE_WIDTH] = [60, 6];
+/** About this many characters fit beside the keys. */
+const BLOCK_WIDTH = 60;
+/** A figure takes about this many characters. */
+const FIGURE_WIDTH = 6;
 const ALARMING_MARK = "!";
 
 /**

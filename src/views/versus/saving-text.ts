@@ -44,13 +44,15 @@ export function savingText(pair: VersusPair, names: readonly string[]): string {
 function sharesText(pair: VersusPair, names: readonly string[]): string {
   const { saving, role, sides } = pair;
   const { misses, threshold, isByWording, alarms } = saving!;
-  const [saved, missed] = [percentsOf(pair, "saved"), percentsOf(pair, "missed")];
+  const saved = percentsOf(pair, "saved");
+  const missed = percentsOf(pair, "missed");
   const swept = Object.keys(sides[0].settings);
   const isNamed = threshold === undefined || swept.some((path) => path.endsWith(".threshold"));
   const joint = Object.values(sides[0].settings).every(isSwitch) ? "at" : "and";
   const lead = isNamed ? names[0] : `${names[0]} ${joint} threshold ${threshold}`;
   const rival = role === "filtered" && misses !== "unknown" ? `the best rival, ${names[1]},` : names[1];
-  const [own, other] = [`${lead} saves ${saved[0]} % of the messages`, `${rival} saves ${saved[1]} %`];
+  const own = `${lead} saves ${saved[0]} % of the messages`;
+  const other = `${rival} saves ${saved[1]} %`;
   // Unless both save the same, the objection follows.
   if (misses === "unknown") return `${own}, and ${other}.`;
   const all = alarms === 1 ? "the only alarm" : `the ${count(alarms!)} alarms`;
@@ -86,7 +88,7 @@ export function repeatsText(pair: VersusPair, name: string): string {
 }
 
 function percentsOf({ contrasts }: VersusPair, aspect: Aspect, firstSide = 0): readonly string[] {
-  const shares = contrasts.find((one) => one.aspect === aspect)?.values.slice(firstSide) ?? [];
+  const shares = contrasts.find((contrast) => contrast.aspect === aspect)?.values.slice(firstSide) ?? [];
   return distinctFigures(
     shares.map((share) => 100 * share),
     "%",

@@ -27,8 +27,12 @@ import { footingText, sentText } from "./footing-text.ts";
 import { objectionClause, objectionText } from "./objection-text.ts";
 import { misreadText, perMessageText, repeatsText, savingText } from "./saving-text.ts";
 
-/** Our choices: the combinations of factors that get a table, those that a line names, and the lines on what else differs. */
-const [TABLES_MAX, PLACES_MAX, DIFFERENCES_MAX] = [2, 3, 4];
+/** The combinations of factors that get a table. Our choice. */
+const TABLES_MAX = 2;
+/** The combinations of factors that a line names. Our choice. */
+const PLACES_MAX = 3;
+/** The lines on what else differs. Our choice. */
+const DIFFERENCES_MAX = 4;
 
 interface Context {
   readonly study: Study;
@@ -53,7 +57,7 @@ export function writeVersus(
   const { pairs, extremes, leads } = versus;
   const combinations = Map.groupBy(pairs, ({ factors }) => factors);
   const columnOf = (metric: string): SummaryColumn =>
-    columns.find((one) => one.metric === metric) ?? summaryColumn(study, study.arms, { metric });
+    columns.find((column) => column.metric === metric) ?? summaryColumn(study, study.arms, { metric });
   const context: Context = { study, names: new ArmNames(study), combinations, columnOf };
 
   // For custom rules, the comparison with stock Resonance is the main result.
@@ -62,7 +66,7 @@ export function writeVersus(
     .flat();
   // Messages are saved from plain MQTT's, so a better rival's sentence covers it.
   const isCovered = ({ saving, role, factors }: VersusPair): boolean =>
-    saving !== undefined && role === "plain" && combinations.get(factors)!.some((one) => one.role === "filtered");
+    saving !== undefined && role === "plain" && combinations.get(factors)!.some((pair) => pair.role === "filtered");
   const merge = (some: readonly VersusPair[]): VersusPair[][] => [
     ...Map.groupBy(
       some.filter((pair) => (pair.claim || pair.saving || pair.objection) && !isCovered(pair)),
@@ -132,7 +136,7 @@ function namesOfUnknown(sides: readonly VersusSide[], { names }: Context): strin
 }
 
 function clauses(contrasts: readonly Contrast[], { columnOf }: Context): string {
-  return joinList(contrasts.map((one) => clauseText(one, columnOf(one.metric))));
+  return joinList(contrasts.map((contrast) => clauseText(contrast, columnOf(contrast.metric))));
 }
 
 /** For texts, what is saved and missed precedes the costs. The table has that for a second Resonance. */
@@ -222,7 +226,7 @@ function linkRemedy({ sides, unlike }: VersusPair): string {
 function differenceLines(pairs: readonly VersusPair[], context: Context): readonly string[] {
   // Older results know only that the radio's settings differ.
   const unlike = pairs.filter(
-    (one) => one.unlike.length > 0 || (one.hasUnequalRadios && !one.sides[0].footing.listening),
+    (pair) => pair.unlike.length > 0 || (pair.hasUnequalRadios && !pair.sides[0].footing.listening),
   );
   const lines = Array.from(Map.groupBy(unlike, (pair) => unlikeTexts(pair).join("\n")).values(), (some) => {
     const [leads, rivals] = [0, 1].map((side) => [
@@ -296,13 +300,16 @@ function isWithheld(contrast: Contrast, { objection, unlike }: VersusPair): bool
 function headToHead(all: readonly VersusPair[], context: Context): Table {
   const { study, names, columnOf } = context;
   const pairs = all.filter(({ role }) => role !== "variant").slice(-2);
-  const [lead, ...rivals] = [pairs[0].sides[0], ...pairs.map(({ sides }) => sides[1])];
+  const lead = pairs[0].sides[0];
+  const rivals = pairs.map(({ sides }) => sides[1]);
   const isMain = (metric: string): boolean => pairs.some(({ claim }) => claim?.main.metric === metric);
-  const measured = new Map(pairs.flatMap(({ contrasts }) => contrasts.map((one) => [one.metric, one] as const)));
+  const measured = new Map(
+    pairs.flatMap(({ contrasts }) => contrasts.map((contrast) => [contrast.metric, contrast] as const)),
+  );
   const shown = [...measured.values()].filter(({ aspect, metric }) => aspect !== "current" || isMain(metric));
   const rows = shown.map(({ aspect, metric, values }): Row => {
     const { title, unit, perBase, isCount } = columnOf(metric);
-    const contrasts = pairs.map((pair) => pair.contrasts.find((one) => one.metric === metric));
+    const contrasts = pairs.map((pair) => pair.contrasts.find((contrast) => contrast.metric === metric));
     const figure = (value: number | undefined): string | null =>
       value === undefined ? null : `${(isCount ? significant : threeDigits)(value * perBase)} ${unit}`.trimEnd();
     const label = LABELS[aspect] ?? (aspect === "latency" ? title : capital(title));
@@ -310,10 +317,10 @@ function headToHead(all: readonly VersusPair[], context: Context): Table {
       id: metric,
       label,
       cells: [
-        ...contrasts.map((one) => figure(one?.values[1])),
+        ...contrasts.map((contrast) => figure(contrast?.values[1])),
         figure(values[0]),
-        ...contrasts.map((one, i) =>
-          one && isWithheld(one, pairs[i]) ? "not compared" : outcomeText(one, columnOf(metric)),
+        ...contrasts.map((contrast, i) =>
+          contrast && isWithheld(contrast, pairs[i]) ? "not compared" : outcomeText(contrast, columnOf(metric)),
         ),
       ],
     };

@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { encodeEnvelope } from "../../../sim/protocol/resonance/alignment/session-routes.ts";
-import { framings } from "../../../sim/protocol/resonance/v-frames/v-frames.ts";
 import { decodeBeacon, encodeBeacon } from "../../../sim/protocol/resonance/phase-locking/beacon.ts";
 import { decodeEvent, encodeEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
 import { encodeOnStream } from "../../../sim/protocol/resonance/stream-ids.ts";
 import { think } from "../../../sim/protocol/resonance/v-frames/message.ts";
 import { byteSlice } from "../../../sim/protocol/resonance/v-frames/tensor.ts";
+import { framings } from "../../../sim/protocol/resonance/v-frames/v-frames.ts";
 import { read } from "../../../src/tools/project.ts";
 import { HAS_TSHARK } from "../../support/tshark.ts";
 import { DISSECTOR, dissect, hex, sampleVFrames } from "./dissect.ts";

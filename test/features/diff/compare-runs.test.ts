@@ -3,8 +3,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ComparedRun, compareRuns, type RunComparison } from "../../../src/features/diff/compare-runs.ts";
-import type { Observable } from "../../../src/features/diff/observable.ts";
-import { observableDocument } from "../../../src/features/diff/observable.ts";
+import { type Observable, observableDocument } from "../../../src/features/diff/observable.ts";
 import { formatObservable } from "../../../src/features/diff/observable-text.ts";
 import { buildForked } from "../../../src/run/checkpoint/fork.ts";
 import { scenarioOf } from "../../support/scenarios.ts";

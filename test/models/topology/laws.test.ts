@@ -4,8 +4,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { topologyCatalogue as topologies } from "../../../models/topology/catalogue.ts";
-import type { Graph, TopologyContext } from "../../../models/topology/topology.ts";
-import { TopologyError } from "../../../models/topology/topology.ts";
+import { type Graph, type TopologyContext, TopologyError } from "../../../models/topology/topology.ts";
 import { checkGraphLaws, degrees, graphOf } from "../../support/laws/graph.ts";
 import { contextOf } from "./support.ts";
 

@@ -3,8 +3,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { evaluateExpectation } from "../../../src/run/expect/check.ts";
-import type { Expectation } from "../../../src/run/expect/parse-expectation.ts";
-import { readExpectation } from "../../../src/run/expect/parse-expectation.ts";
+import { type Expectation, readExpectation } from "../../../src/run/expect/parse-expectation.ts";
 import { METRIC_ENTRIES } from "../../../src/run/metrics/registry.ts";
 import { mqttMetrics } from "../../reports/sample.ts";
 

@@ -3,8 +3,12 @@
 import { describe, expect, it } from "vitest";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import type { LifetimeInput } from "../../../src/run/metrics/battery-lifetime.ts";
-import { applyWorstCase, nodeLifetimeDays, worstCaseAssumptions } from "../../../src/run/metrics/battery-lifetime.ts";
+import {
+  applyWorstCase,
+  type LifetimeInput,
+  nodeLifetimeDays,
+  worstCaseAssumptions,
+} from "../../../src/run/metrics/battery-lifetime.ts";
 import { runText } from "../../support/scenarios.ts";
 
 const S = 1e6;

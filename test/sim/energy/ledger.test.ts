@@ -3,8 +3,13 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { ChargeMeter } from "../../../sim/energy/charge-meter.ts";
-import type { ChargeReading } from "../../../sim/energy/ledger.ts";
-import { EnergyLedger, POWER_STATE, POWER_STATE_COUNT, type PowerState } from "../../../sim/energy/ledger.ts";
+import {
+  type ChargeReading,
+  EnergyLedger,
+  POWER_STATE,
+  POWER_STATE_COUNT,
+  type PowerState,
+} from "../../../sim/energy/ledger.ts";
 
 const BOARDS = [boardCatalogue.nrf52840, boardCatalogue.telosb].map(({ sleepA, radios }) => ({
   ...radios.ieee802154,

@@ -68,7 +68,7 @@ export class AdvertisingBearer {
     const overtakes = !isRelayed && this.#buffers === undefined;
     const at = overtakes ? this.#queue.findIndex((waiting, index) => index > 0 && waiting.isRelayed) : -1;
     this.#queue.splice(at < 0 ? this.#queue.length : at, 0, to === undefined ? message : { ...message, to });
-    if (this.#queue.length === 1) this.#begin(this.#queue[0]!);
+    if (this.#queue.length === 1) this.#begin(this.#queue[0]);
     return true;
   }
 
@@ -85,7 +85,7 @@ export class AdvertisingBearer {
       return head.frame;
     }
     this.#queue.shift();
-    if (this.#queue.length > 0) this.#begin(this.#queue[0]!);
+    if (this.#queue.length > 0) this.#begin(this.#queue[0]);
     return undefined;
   }
 

@@ -7,10 +7,8 @@ import { MS_PER_S } from "../../../../models/base/units.ts";
 import type { Address, Host, PlainData, SampleBlock } from "../../../host.ts";
 import { BaseNode } from "../../framework/base-node.ts";
 import type { Comparison } from "../../framework/change-comparison.ts";
-import type { MessageIdTable } from "../../gossip/seen-cache.ts";
-import { SeenCache } from "../../gossip/seen-cache.ts";
-import type { ReportingPolicy } from "../mesh-reporting.ts";
-import { MeshReporter, type MeshReporterState } from "../mesh-reporting.ts";
+import { type MessageIdTable, SeenCache } from "../../gossip/seen-cache.ts";
+import { MeshReporter, type MeshReporterState, type ReportingPolicy } from "../mesh-reporting.ts";
 import type { NumericIds } from "../numeric-ids.ts";
 import {
   type AdvertiserSettings,

@@ -5,8 +5,17 @@
 import { US_PER_MS } from "../../../../models/base/units.ts";
 import type { Address, Host, PlainData } from "../../../host.ts";
 import type { AdvertisingBearer } from "./advertising-bearer.ts";
-import type { MeshReading, Poll } from "./packet.ts";
-import { decodePoll, encodeOffer, encodePacket, encodePoll, encodeRequest, encodeUpdate, isRequest } from "./packet.ts";
+import {
+  decodePoll,
+  encodeOffer,
+  encodePacket,
+  encodePoll,
+  encodeRequest,
+  encodeUpdate,
+  isRequest,
+  type MeshReading,
+  type Poll,
+} from "./packet.ts";
 
 export const RESPONSE_TIMER = 4;
 /** ReceiveDelay (BT_MESH_LPN_RECV_DELAY) and ReceiveWindow (BT_MESH_FRIEND_RECV_WIN). */

@@ -62,8 +62,11 @@ function decode(frame: Uint8Array): MeshPacket {
   if (frame.length !== PACKET_BYTES)
     throw new EventError("malformed", `A reading takes ${PACKET_BYTES} bytes, not ${frame.length}.`);
   const view = new DataView(frame.buffer, frame.byteOffset);
-  const [control, value] = [view.getUint32(1), view.getFloat32(PAYLOAD_OFFSET + 4)];
-  const [ttl, sequence, from] = [control >>> 24, control % SEQUENCE_MODULUS, view.getUint16(5)];
+  const control = view.getUint32(1);
+  const value = view.getFloat32(PAYLOAD_OFFSET + 4);
+  const ttl = control >>> 24;
+  const sequence = control % SEQUENCE_MODULUS;
+  const from = view.getUint16(5);
   if (ttl > TTL_MAX || from === 0 || from > ADDRESS_MAX || !Number.isFinite(value))
     throw new EventError("malformed", "The frame is not a single node's reading.");
   return { from, sequence, ttl, timeS: view.getUint32(PAYLOAD_OFFSET), value, identity: `${from}/${sequence}` };
@@ -98,7 +101,10 @@ export function encodeRelayed({ from, sequence, ttl, timeS, value, identity }: M
  */
 const OPCODE_OFFSET = 9;
 const CONTROL = 0x80;
-const [POLL, UPDATE, REQUEST, OFFER] = [1, 2, 3, 4];
+const POLL = 1;
+const UPDATE = 2;
+const REQUEST = 3;
+const OFFER = 4;
 const POLL_BYTES = OPCODE_OFFSET + 1 + 1 + 8;
 const UPDATE_BYTES = OPCODE_OFFSET + 1 + 6 + 8;
 const REQUEST_BYTES = OPCODE_OFFSET + 1 + 10 + 8;
@@ -131,7 +137,7 @@ export function encodePoll({ from, fsn }: Poll): Uint8Array {
 /** Decodes a Friend Poll; `undefined` for any other frame. */
 export function decodePoll(frame: Uint8Array): Poll | undefined {
   if (!isControlMessage(frame, POLL_BYTES, POLL)) return undefined;
-  return { from: (frame[5]! << 8) | frame[6]!, fsn: frame[OPCODE_OFFSET + 1]! & 1 };
+  return { from: (frame[5] << 8) | frame[6], fsn: frame[OPCODE_OFFSET + 1] & 1 };
 }
 
 /** Encodes a Friend Update, which signals an empty queue. */

@@ -5,8 +5,12 @@ import { describe, flag, quantity, type Values } from "../../../../models/base/p
 import { US_PER_DAY, US_PER_S } from "../../../../models/base/units.ts";
 import type { Address, Host, PlainData, Protocol, ProtocolNode } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../framework/counters.ts";
-import type { Heartbeat, ProtocolContext } from "../../framework/protocol-model.ts";
-import { defineProtocol, ProtocolSettingError } from "../../framework/protocol-model.ts";
+import {
+  defineProtocol,
+  type Heartbeat,
+  type ProtocolContext,
+  ProtocolSettingError,
+} from "../../framework/protocol-model.ts";
 import { defaultHeartbeatUs, HOLD_TIMER, rateLimitSettings } from "../../semantic-filter/report-rate-limit.ts";
 import { batchNotes, batchUs, everySampleHeartbeat } from "../batch.ts";
 import { DELTA_PARAMETER, MQTT_PARAMETERS } from "../mqtt/settings.ts";
@@ -15,9 +19,9 @@ import { recoverTimestamp } from "../reading-timestamps.ts";
 import { deadbandNotes, reportingWork } from "../report-rule.ts";
 import { NULL_SINK, ReportingNode } from "../sample-reporter.ts";
 import { DEADBAND_PARAMETERS } from "../window-codec.ts";
-import type { CoapMessage } from "./message.ts";
 import {
   CODE,
+  type CoapMessage,
   decodeMessage,
   emptyMessage,
   encodeMessage,
@@ -29,11 +33,9 @@ import {
   textOption,
 } from "./message.ts";
 import { buildNotification, TOKEN_BYTES } from "./notification.ts";
-import type { ObservationPort, ObservedResource } from "./observation.ts";
-import { Observation } from "./observation.ts";
+import { Observation, type ObservationPort, type ObservedResource } from "./observation.ts";
 import { DIRECTORY_PATH, readEndpointName } from "./resource-directory.ts";
-import type { ServerSettings } from "./server-node.ts";
-import { CoapServerNode } from "./server-node.ts";
+import { CoapServerNode, type ServerSettings } from "./server-node.ts";
 
 // The CoAP gateway: a resource directory for node registrations, and a client that observes each node.
 
@@ -59,7 +61,7 @@ class CoapGatewayNode extends ReportingNode {
     this.#resource = settings;
     this.#nextId = saved?.nextId ?? 0;
     this.#observations = new Map(
-      saved?.observations.map(([node, one]) => [node, new Observation(settings, this.#createPort(node), one)]),
+      saved?.observations.map(([node, state]) => [node, new Observation(settings, this.#createPort(node), state)]),
     );
   }
 

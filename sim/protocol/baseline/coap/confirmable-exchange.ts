@@ -3,8 +3,7 @@
  * (NSTART = 1, §4.7).
  */
 import type { PlainData } from "../../../host.ts";
-import type { CoapMessage } from "./message.ts";
-import { encodeMessage } from "./message.ts";
+import { type CoapMessage, encodeMessage } from "./message.ts";
 
 /** RFC 7252 §4.8. */
 const ACK_TIMEOUT_US = 2_000_000;

@@ -100,7 +100,7 @@ export function uintOption(number: number, value: number): CoapOption {
 
 /** Reads a uint option; `undefined` if absent. */
 export function readUintOption({ options }: CoapMessage, number: number): number | undefined {
-  const option = options.find((one) => one.number === number);
+  const option = options.find((option) => option.number === number);
   return option?.value.reduce((sum, byte) => sum * 256 + byte, 0);
 }
 
@@ -110,7 +110,7 @@ export function textOption(number: number, text: string): CoapOption {
 
 /** Reads all string options with this number, in order. */
 export function readTextOptions({ options }: CoapMessage, number: number): readonly string[] {
-  return options.filter((one) => one.number === number).map(({ value }) => fromUtf8.decode(value));
+  return options.filter((option) => option.number === number).map(({ value }) => fromUtf8.decode(value));
 }
 
 /** Splits a path into Uri-Path options. */

@@ -169,7 +169,7 @@ export class Observation {
     const freshness = this.#classifyFreshness(sequence);
     const accepted = readings.filter((reading) => this.#deliverIfNew(reading, freshness));
     if (accepted.length > 0) {
-      const times = [accepted[0]!.timestampMs, accepted.at(-1)!.timestampMs] as const;
+      const times = [accepted[0].timestampMs, accepted.at(-1)!.timestampMs] as const;
       this.#state.recentRanges = [...(this.#state.recentRanges ?? []).slice(1 - RECENT_NOTIFICATIONS), times];
     }
     if (sequence !== undefined && (freshness === "newer" || accepted.length > 0))

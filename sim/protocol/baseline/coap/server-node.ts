@@ -11,12 +11,11 @@ import type { Host, PlainData } from "../../../host.ts";
 import type { Comparison } from "../../framework/change-comparison.ts";
 import { heartbeatDelayUs } from "../../semantic-filter/report-rate-limit.ts";
 import { decodeReadings } from "../payload.ts";
-import type { PayloadSink, SampleReporterSettings } from "../sample-reporter.ts";
-import { ReportingNode } from "../sample-reporter.ts";
+import { type PayloadSink, ReportingNode, type SampleReporterSettings } from "../sample-reporter.ts";
 import { ConfirmableExchange, MAX_TRANSMIT_WAIT_US } from "./confirmable-exchange.ts";
-import type { CoapMessage } from "./message.ts";
 import {
   CODE,
+  type CoapMessage,
   decodeMessage,
   emptyMessage,
   encodeMessage,
@@ -27,8 +26,7 @@ import {
   readUintOption,
   readUriPath,
 } from "./message.ts";
-import type { ContentSettings } from "./notification.ts";
-import { buildNotification, contentResponse } from "./notification.ts";
+import { buildNotification, type ContentSettings, contentResponse } from "./notification.ts";
 import { buildRegistration } from "./resource-directory.ts";
 
 /** Configuration shared by all CoAP nodes. */

@@ -10,8 +10,7 @@ import type { PlainData } from "../../../host.ts";
 import { DeviceAdr, type DeviceAdrState } from "../../../lorawan/device-adr.ts";
 import { FCNT_MODULUS } from "../../../lorawan/link-adr-commands.ts";
 import type { LorawanHost } from "../../../lorawan-host.ts";
-import type { DataFrame } from "./frame.ts";
-import { encodeFrame } from "./frame.ts";
+import { type DataFrame, encodeFrame } from "./frame.ts";
 
 export interface UplinkSettings {
   /** From the end of an uplink to RX2. */

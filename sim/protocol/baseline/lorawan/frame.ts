@@ -58,7 +58,7 @@ export function encodeFrame(frame: DataFrame): Uint8Array {
   const payloadAt = portAt + (port === undefined ? 0 : 1);
   const bytes = new Uint8Array(payloadAt + payload.length + MIC_BYTES);
   const view = new DataView(bytes.buffer);
-  const kind = MESSAGE_TYPES.findIndex((one) => one?.direction === direction && one.isConfirmed === isConfirmed);
+  const kind = MESSAGE_TYPES.findIndex((type) => type?.direction === direction && type.isConfirmed === isConfirmed);
   bytes[0] = kind << MTYPE_SHIFT;
   view.setUint32(1, device, true);
   bytes[5] =
@@ -141,7 +141,7 @@ export function encodeJoinAccept(devAddr: number): Uint8Array {
 /** Decodes a join frame; `undefined` for anything else. Never throws. */
 export function decodeJoin(bytes: Uint8Array): JoinFrame | undefined {
   const kind = JOIN_KINDS.find(
-    (one) => JOIN_LAYOUTS[one].header === bytes[0] && JOIN_LAYOUTS[one].bytes === bytes.length,
+    (kind) => JOIN_LAYOUTS[kind].header === bytes[0] && JOIN_LAYOUTS[kind].bytes === bytes.length,
   );
   if (kind === undefined) return undefined;
   return { kind, device: new DataView(bytes.buffer, bytes.byteOffset).getUint32(JOIN_LAYOUTS[kind].deviceAt, true) };
@@ -157,7 +157,8 @@ function encodeJoin(kind: JoinFrame["kind"], devAddr: number): Uint8Array {
 
 /** Names a frame for traces: "LoRaWAN confirmed uplink FCnt 17". */
 export function lorawanName(bytes: Uint8Array): string | undefined {
-  const [frame, join] = [decodeFrame(bytes), decodeJoin(bytes)];
+  const frame = decodeFrame(bytes);
+  const join = decodeJoin(bytes);
   if (frame === undefined) return join && `LoRaWAN join ${join.kind}`;
   const { isConfirmed, direction, counter, acknowledges } = frame;
   return `LoRaWAN ${isConfirmed ? "confirmed " : ""}${direction}link FCnt ${counter}${acknowledges ? " (ACK)" : ""}`;

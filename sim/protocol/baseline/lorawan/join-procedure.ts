@@ -10,8 +10,7 @@ import { receiveDelaysUs } from "../../../lorawan/receive-delays.ts";
 import type { LorawanHost } from "../../../lorawan-host.ts";
 import { UPLINK_TIMER } from "./class-a-mac.ts";
 import { encodeJoinRequest, JOIN_REQUEST_BYTES } from "./frame.ts";
-import type { DeviceStackName } from "./join-strategies.ts";
-import { deviceStacks, drawDataRate } from "./join-strategies.ts";
+import { type DeviceStackName, deviceStacks, drawDataRate } from "./join-strategies.ts";
 
 // Airtime budget for Join-Requests, which protects a network when all devices reboot (LoRaWAN 1.0.3, clause 7). As in LoRaMac-node v4.7
 // (RegionCommon.c: `UpdateTimeCredits`), a period's budget may be spent at once.
@@ -39,7 +38,7 @@ export function createJoinBudget(bootedUs: number): JoinBudget {
 export function spendJoinBudget(budget: JoinBudget, airtimeUs: number, nowUs: number): JoinBudget | undefined {
   const { bootedUs } = budget;
   const uptimeUs = nowUs - bootedUs;
-  const { fromUs, budgetUs } = JOIN_BUDGET_PERIODS.find((one) => one.fromUs <= uptimeUs)!;
+  const { fromUs, budgetUs } = JOIN_BUDGET_PERIODS.find((period) => period.fromUs <= uptimeUs)!;
   const periodUs = fromUs === JOIN_BUDGET_PERIODS[0].fromUs ? uptimeUs - ((uptimeUs - fromUs) % US_PER_DAY) : fromUs;
   const spentUs = (periodUs === budget.periodUs ? budget.spentUs : 0) + airtimeUs;
   return spentUs > budgetUs ? undefined : { bootedUs, periodUs, spentUs };

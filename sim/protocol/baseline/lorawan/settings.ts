@@ -1,16 +1,14 @@
 /** LoRaWAN settings and network configuration. Settings shared with MQTT have the same meaning. */
 
 import { choice, describe, flag, integer, type Values } from "../../../../models/base/parameters.ts";
-import type { NetworkServerName } from "../../../lorawan/adr-algorithms.ts";
-import { DEFAULT_NETWORK_SERVER, networkServers } from "../../../lorawan/adr-algorithms.ts";
+import { DEFAULT_NETWORK_SERVER, type NetworkServerName, networkServers } from "../../../lorawan/adr-algorithms.ts";
 import { DELTA_PARAMETER, MQTT_PARAMETERS } from "../mqtt/settings.ts";
 import type { NumericIds } from "../numeric-ids.ts";
 import type { SampleReporterSettings } from "../sample-reporter.ts";
 import { REPEAT_PARAMETERS } from "../text-repeats.ts";
 import { DEADBAND_PARAMETERS } from "../window-codec.ts";
 import type { UplinkSettings } from "./class-a-mac.ts";
-import type { DeviceStackName } from "./join-strategies.ts";
-import { deviceStacks } from "./join-strategies.ts";
+import { type DeviceStackName, deviceStacks } from "./join-strategies.ts";
 
 const { unit, decimals, batch } = MQTT_PARAMETERS;
 

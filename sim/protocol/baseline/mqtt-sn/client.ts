@@ -10,8 +10,7 @@ import type { Host, PlainData, SessionEvent } from "../../../host.ts";
 import { heartbeatDelayUs } from "../../semantic-filter/report-rate-limit.ts";
 import { hasWildcard } from "../mqtt/topic.ts";
 import { backoffUs } from "../reconnect-backoff.ts";
-import type { PublishPacket, SnPacket, SnQos } from "./packet.ts";
-import { RETURN_CODE } from "./packet.ts";
+import { type PublishPacket, RETURN_CODE, type SnPacket, type SnQos } from "./packet.ts";
 
 export const SN_TIMERS = { response: 0, keepAlive: 1, reconnect: 2 } as const;
 export const TIMER_NAMES = ["MQTT-SN retry", "MQTT-SN keep-alive", "MQTT-SN reconnect back-off"] as const;

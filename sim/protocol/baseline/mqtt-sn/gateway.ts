@@ -9,8 +9,7 @@ import type { Address, PlainData } from "../../../host.ts";
 import { type Bridge, type BridgeEvent, mergeFilters } from "../mqtt/bridge.ts";
 import type { Subscription } from "../mqtt/packet.ts";
 import { hasWildcard, SubscriptionSet } from "../mqtt/topic.ts";
-import type { PublishPacket, SnPacket } from "./packet.ts";
-import { RETURN_CODE } from "./packet.ts";
+import { type PublishPacket, RETURN_CODE, type SnPacket } from "./packet.ts";
 
 const MESSAGE_ID_MAX = 65_535;
 
@@ -120,13 +119,13 @@ export class SnGateway {
     this.#topics = [...(saved?.topics ?? [])];
     this.#topicIds = new Map(this.#topics.map((topic, i) => [topic, i + 1]));
     this.#sessions = new Map(
-      saved?.sessions.map(([address, one]) => [
+      saved?.sessions.map(([address, session]) => [
         address,
         {
-          ...one,
-          queue: [...one.queue],
-          registeredIds: new Set(one.registeredIds),
-          subscriptions: new SubscriptionSet(one.subscriptions),
+          ...session,
+          queue: [...session.queue],
+          registeredIds: new Set(session.registeredIds),
+          subscriptions: new SubscriptionSet(session.subscriptions),
         },
       ]),
     );
@@ -212,13 +211,13 @@ export class SnGateway {
   }
 
   snapshot(): PlainData {
-    const sessions = Array.from(this.#sessions, ([address, one]): GatewaySnapshot["sessions"][number] => [
+    const sessions = Array.from(this.#sessions, ([address, session]): GatewaySnapshot["sessions"][number] => [
       address,
       {
-        ...one,
-        queue: [...one.queue],
-        registeredIds: [...one.registeredIds],
-        subscriptions: one.subscriptions.snapshot(),
+        ...session,
+        queue: [...session.queue],
+        registeredIds: [...session.registeredIds],
+        subscriptions: session.subscriptions.snapshot(),
         queueLimits: { queue: this.#settings.queueMessages },
       },
     ]);

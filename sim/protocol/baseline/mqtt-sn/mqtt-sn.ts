@@ -5,14 +5,17 @@ import { choice, describe, integer, quantity, type Values } from "../../../../mo
 import type { Address, Host, PlainData, Protocol, SessionEvent } from "../../../host.ts";
 import type { Comparison } from "../../framework/change-comparison.ts";
 import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../framework/counters.ts";
-import type { Heartbeat, ProtocolContext } from "../../framework/protocol-model.ts";
-import { defineProtocol, ProtocolSettingError } from "../../framework/protocol-model.ts";
+import {
+  defineProtocol,
+  type Heartbeat,
+  type ProtocolContext,
+  ProtocolSettingError,
+} from "../../framework/protocol-model.ts";
 import { defaultHeartbeatUs, heartbeatDelayUs, rateLimitSettings } from "../../semantic-filter/report-rate-limit.ts";
 import { batchNotes, batchUs, everySampleHeartbeat } from "../batch.ts";
 import { type BridgeEvent, type BridgeFactory, planBridge } from "../mqtt/bridge.ts";
 import { DESTINATION_COUNTERS, DestinationTopics, destinationNotes } from "../mqtt/destination-topics.ts";
-import type { KeepAlivePlan } from "../mqtt/keep-alive.ts";
-import { heartbeatGuarantees, planKeepAlive } from "../mqtt/keep-alive.ts";
+import { heartbeatGuarantees, type KeepAlivePlan, planKeepAlive } from "../mqtt/keep-alive.ts";
 import { ReadingReceiver } from "../mqtt/reading-receiver.ts";
 import type { MqttReporterSettings } from "../mqtt/report-message.ts";
 import { DELTA_PARAMETER, MQTT_PARAMETERS } from "../mqtt/settings.ts";
@@ -21,16 +24,12 @@ import { TopicTemplate } from "../mqtt/topic.ts";
 import { NumericIds } from "../numeric-ids.ts";
 import { datagramNote, encodeReadings, resolvePayloadFormat, typicalReading } from "../payload.ts";
 import { deadbandNotes, reportingWork } from "../report-rule.ts";
-import type { PayloadSink } from "../sample-reporter.ts";
-import { ReportingNode } from "../sample-reporter.ts";
+import { type PayloadSink, ReportingNode } from "../sample-reporter.ts";
 import { REPEAT_PARAMETERS, resolveRepeats } from "../text-repeats.ts";
 import { DEADBAND_PARAMETERS } from "../window-codec.ts";
-import type { SnClientSettings } from "./client.ts";
-import { SN_TIMERS, SnClient, TIMER_NAMES } from "./client.ts";
-import type { SnGatewaySettings } from "./gateway.ts";
-import { SnGateway } from "./gateway.ts";
-import type { SnPacket, SnQos } from "./packet.ts";
-import { decodeSn, encodeSn, snName } from "./packet.ts";
+import { SN_TIMERS, SnClient, type SnClientSettings, TIMER_NAMES } from "./client.ts";
+import { SnGateway, type SnGatewaySettings } from "./gateway.ts";
+import { decodeSn, encodeSn, type SnPacket, type SnQos, snName } from "./packet.ts";
 
 // MQTT-SN client and gateway nodes, which connect the state machines to the host.
 

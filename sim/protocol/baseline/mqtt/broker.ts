@@ -5,18 +5,18 @@ import { US_PER_S } from "../../../../models/base/units.ts";
 import type { PlainData } from "../../../host.ts";
 import { type Bridge, type BridgeEvent, type BrokerSummary, mergeFilters } from "./bridge.ts";
 import { encodeAndCache, PacketDecoder } from "./codec.ts";
-import type { OutboxLimits } from "./outbox.ts";
-import { Outbox } from "./outbox.ts";
-import type {
-  ConnectPacket,
-  Message,
-  MqttPacket,
-  PublishPacket,
-  Qos,
-  SubscribePacket,
-  Subscription,
+import { Outbox, type OutboxLimits } from "./outbox.ts";
+import {
+  type ConnectPacket,
+  type Message,
+  type MqttPacket,
+  PACKET_LIMIT,
+  PROTOCOL_LEVEL,
+  type PublishPacket,
+  type Qos,
+  type SubscribePacket,
+  type Subscription,
 } from "./packet.ts";
-import { PACKET_LIMIT, PROTOCOL_LEVEL } from "./packet.ts";
 import { hasWildcard, isTopicFilter, SubscriptionSet, topicMatches } from "./topic.ts";
 import { WriteBacklog } from "./write-backlog.ts";
 
@@ -37,7 +37,8 @@ interface BrokerConnection {
 type ConnectionState = Omit<BrokerConnection, "decoder" | "backlog"> & { pending?: Uint8Array; backlog?: Uint8Array };
 
 function createConnection({ clientId, lastHeardUs, timeoutUs, will, ...saved }: ConnectionState): BrokerConnection {
-  const [decoder, backlog] = [new PacketDecoder(saved.pending), new WriteBacklog(saved.backlog)];
+  const decoder = new PacketDecoder(saved.pending);
+  const backlog = new WriteBacklog(saved.backlog);
   return { decoder, backlog, clientId, lastHeardUs, timeoutUs: fromSavedUs(timeoutUs), will };
 }
 
@@ -339,7 +340,10 @@ export class Broker {
 
   snapshot(): PlainData {
     return {
-      connections: Array.from(this.#connections, ([stream, one]) => ({ stream, connection: saveConnection(one) })),
+      connections: Array.from(this.#connections, ([stream, connection]) => ({
+        stream,
+        connection: saveConnection(connection),
+      })),
       sessions: Array.from(this.#sessions.values(), (session) => session.snapshot()),
       retained: this.#retained.snapshot(),
       timerAtUs: toSavedUs(this.#timerAtUs),
@@ -454,7 +458,9 @@ export class Broker {
     for (const { filter, qos } of valid) session.subscriptions.add(filter, qos);
     this.#subscribers = undefined;
     this.#filters = undefined;
-    const granted = subscriptions.map((one) => (isTopicFilter(one.filter) ? one.qos : SUBSCRIPTION_REFUSED));
+    const granted = subscriptions.map((subscription) =>
+      isTopicFilter(subscription.filter) ? subscription.qos : SUBSCRIPTION_REFUSED,
+    );
     this.#send(stream, { cmd: "suback", messageId, granted });
     for (const { filter, qos } of valid)
       for (const stored of this.#retained.matching(filter))

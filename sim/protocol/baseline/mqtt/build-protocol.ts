@@ -2,28 +2,30 @@
 
 import type { Host, PlainData, Protocol, ProtocolNode, SampleBlock, StreamClosure, StreamId } from "../../../host.ts";
 import type { Comparison } from "../../framework/change-comparison.ts";
-import type { ProtocolContext } from "../../framework/protocol-model.ts";
-import { ProtocolSettingError } from "../../framework/protocol-model.ts";
+import { type ProtocolContext, ProtocolSettingError } from "../../framework/protocol-model.ts";
 import { HOLD_TIMER, heartbeatDelayUs, rateLimitSettings } from "../../semantic-filter/report-rate-limit.ts";
 import { batchUs } from "../batch.ts";
 import { resolvePayloadFormat } from "../payload.ts";
 import { reportingWork } from "../report-rule.ts";
-import type { PayloadSink } from "../sample-reporter.ts";
-import { ReportingNode } from "../sample-reporter.ts";
+import { type PayloadSink, ReportingNode } from "../sample-reporter.ts";
 import { resolveRepeats } from "../text-repeats.ts";
 import type { DeadbandSettings } from "../window-codec.ts";
 import { type BridgeEvent, type BridgeFactory, planBridge } from "./bridge.ts";
-import type { BrokerSettings } from "./broker.ts";
-import { Broker } from "./broker.ts";
-import type { ClientPort, ClientSettings, ClientTimer } from "./client.ts";
-import { CLIENT_TIMERS, ClientSession, TIMER_NAMES } from "./client.ts";
+import { Broker, type BrokerSettings } from "./broker.ts";
+import {
+  CLIENT_TIMERS,
+  type ClientPort,
+  ClientSession,
+  type ClientSettings,
+  type ClientTimer,
+  TIMER_NAMES,
+} from "./client.ts";
 import { packetName } from "./codec.ts";
 import { DestinationTopics } from "./destination-topics.ts";
 import { connectsPerMessage, planKeepAlive } from "./keep-alive.ts";
 import type { Login, Message, Qos } from "./packet.ts";
 import { ReadingReceiver } from "./reading-receiver.ts";
-import type { MqttReporterSettings } from "./report-message.ts";
-import { buildReportMessage } from "./report-message.ts";
+import { buildReportMessage, type MqttReporterSettings } from "./report-message.ts";
 import type { MqttValues } from "./settings.ts";
 import { StatusMessages } from "./status-messages.ts";
 import { subscriberFilters, subscriberPredicate } from "./subscribers.ts";

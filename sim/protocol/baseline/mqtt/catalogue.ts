@@ -1,10 +1,8 @@
 /** Protocol definitions for `mqtt` and `mqtt-deadband`, with their notes for the user. */
 
 import { describe } from "../../../../models/base/parameters.ts";
-import type { Facts } from "../../framework/counters.ts";
-import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../framework/counters.ts";
-import type { ProtocolContext } from "../../framework/protocol-model.ts";
-import { defineProtocol, ProtocolSettingError } from "../../framework/protocol-model.ts";
+import { CROWDED_OUT_COUNTER, type Facts, FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../framework/counters.ts";
+import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../framework/protocol-model.ts";
 import { batchNotes, everySampleHeartbeat } from "../batch.ts";
 import { withLorawanFallback } from "../lorawan/mqtt-over-lorawan.ts";
 import { encodeReadings, resolvePayloadFormat, typicalReading } from "../payload.ts";
@@ -15,8 +13,7 @@ import { buildMqttProtocol } from "./build-protocol.ts";
 import { encodePacket } from "./codec.ts";
 import { DESTINATION_COUNTERS, destinationNotes } from "./destination-topics.ts";
 import { heartbeatGuarantees, planKeepAlive } from "./keep-alive.ts";
-import type { MqttValues } from "./settings.ts";
-import { DELTA_PARAMETER, MQTT_PARAMETERS, ONLY_PARAMETER } from "./settings.ts";
+import { DELTA_PARAMETER, MQTT_PARAMETERS, type MqttValues, ONLY_PARAMETER } from "./settings.ts";
 import { TopicTemplate } from "./topic.ts";
 
 // `only: urgent` publishes only texts of urgent priority, like a syslog filter.
@@ -70,7 +67,8 @@ function reportSizeNote(values: ReportValues, context: ProtocolContext): string 
   const body = encodeReadings([reading], resolvePayloadFormat(values, context));
   const qos = values.qos === 0 ? 0 : 1;
   const bytes = encodePacket({ cmd: "publish", topic: name, payload: body, qos, dup: false, messageId: qos }).length;
-  const [topic, payload] = [new TextEncoder().encode(name).length, body.length];
+  const topic = new TextEncoder().encode(name).length;
+  const payload = body.length;
   const header = bytes - topic - payload;
   const sentence = `A report of one ${context.signal !== undefined ? "window" : context.texts === undefined ? "reading" : "text"} is a PUBLISH of about ${bytes} bytes: ${topic} of topic, ${payload} of payload and ${header} of header`;
   if (context.streamTransport === undefined) return `${sentence}.`;

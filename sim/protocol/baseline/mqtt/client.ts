@@ -11,10 +11,16 @@ import type { Host, PlainData } from "../../../host.ts";
 import { heartbeatDelayUs } from "../../semantic-filter/report-rate-limit.ts";
 import { backoffUs } from "../reconnect-backoff.ts";
 import { encodeAndCache, PacketDecoder } from "./codec.ts";
-import type { OutboxLimits } from "./outbox.ts";
-import { Outbox } from "./outbox.ts";
-import type { ConnackPacket, Login, Message, MqttPacket, PublishPacket, Subscription } from "./packet.ts";
-import { PROTOCOL_LEVEL } from "./packet.ts";
+import { Outbox, type OutboxLimits } from "./outbox.ts";
+import {
+  type ConnackPacket,
+  type Login,
+  type Message,
+  type MqttPacket,
+  PROTOCOL_LEVEL,
+  type PublishPacket,
+  type Subscription,
+} from "./packet.ts";
 import type { StatusMessages } from "./status-messages.ts";
 import { WriteBacklog } from "./write-backlog.ts";
 

@@ -117,7 +117,8 @@ export class Outbox {
   }
 
   snapshot(): PlainData {
-    const [queue, unacknowledged] = [[...this.#queue], [...this.#unacknowledged]];
+    const queue = [...this.#queue];
+    const unacknowledged = [...this.#unacknowledged];
     // A birth message may exceed the capacity: see offerFirst.
     const queueLimits = { queue: this.#limits.queueMessages + 1, unacknowledged: this.#limits.inflightMessages };
     const state: OutboxState = { queue, unacknowledged, queueLimits, lastMessageId: this.#lastMessageId };

@@ -60,7 +60,7 @@ export class SubscriptionSet {
 
   delete(filter: string): void {
     this.#qos.delete(filter);
-    this.#wildcards = this.#wildcards.filter((one) => one !== filter);
+    this.#wildcards = this.#wildcards.filter((wildcard) => wildcard !== filter);
   }
 
   /** Highest QoS among the filters matching a topic, or `undefined`. */

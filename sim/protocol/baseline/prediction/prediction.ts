@@ -8,11 +8,10 @@ import { describe, integer, quantity } from "../../../../models/base/parameters.
 import { shortestFloat32Decimal } from "../../../../models/base/reading-precision.ts";
 import type { PlainData, SampleBlock } from "../../../host.ts";
 import { FORWARDING_COUNTERS } from "../../framework/counters.ts";
-import { meshHeartbeats, routeTraits } from "../../gossip/settings.ts";
 import { defineProtocol, ProtocolSettingError } from "../../framework/protocol-model.ts";
+import { meshHeartbeats, routeTraits } from "../../gossip/settings.ts";
 import { FILTER_PARAMETER } from "../../semantic-filter/smoothing.ts";
-import type { ScalarReport, ScalarRule } from "../report-rule.ts";
-import { unitSuffix } from "../report-rule.ts";
+import { type ScalarReport, type ScalarRule, unitSuffix } from "../report-rule.ts";
 import { buildScalarProtocol, scalarNotes, scalarParameters } from "../scalar-protocols.ts";
 
 // After U. Raza, A. Camerra, A. L. Murphy, T. Palpanas, G. P. Picco, IEEE TKDE 27(8), 2015. The slope is taken between the means of a

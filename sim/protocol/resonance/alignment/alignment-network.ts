@@ -3,14 +3,12 @@ import { catchExpected } from "../../../../models/base/codec-errors.ts";
 import { setAndReturn } from "../../../../models/base/set-and-return.ts";
 import { repeatWork } from "../../../../models/base/work.ts";
 import type { Host, Work } from "../../../host.ts";
-import type { Capabilities } from "../handshake/capabilities.ts";
-import { PLAIN_CAPABILITIES } from "../handshake/capabilities.ts";
-import type { Packing } from "../vector/packing.ts";
+import { type Capabilities, PLAIN_CAPABILITIES } from "../handshake/capabilities.ts";
 import { decodeFloat16, encodeFloat16 } from "../v-frames/float16-array.ts";
+import type { Packing } from "../vector/packing.ts";
 import type { AnchorPlan } from "./anchor-chunks.ts";
 import type { NodeEmbeddingSpace, NodeEmbeddingSpaces } from "./embedding-space.ts";
-import type { Alignment, PointSet } from "./procrustes.ts";
-import { AlignmentError, cachedProcrustes, HALF_PRECISION } from "./procrustes.ts";
+import { type Alignment, AlignmentError, cachedProcrustes, HALF_PRECISION, type PointSet } from "./procrustes.ts";
 import { fitSpaceMap, type MapKind } from "./space-map.ts";
 
 /** Fires when the node's encoder is replaced, to record the new true error. */

@@ -3,8 +3,8 @@ import type { Codeword, Encoder } from "../../../../models/base/encoder.ts";
 import { setAndReturn } from "../../../../models/base/set-and-return.ts";
 import type { Host, Work } from "../../../host.ts";
 import { type DecodedState, SharedSpaceCodec } from "../state-codec.ts";
-import type { Packing } from "../vector/packing.ts";
 import { spaceHash32 } from "../v-frames/space-hash.ts";
+import type { Packing } from "../vector/packing.ts";
 import { AnchorCollection, type AnchorCollectionState, type AnchorPlan } from "./anchor-chunks.ts";
 import type { SpaceId } from "./space-election.ts";
 

@@ -4,10 +4,9 @@
  */
 import type { Address, Host, PlainData, SendOutcome } from "../../../host.ts";
 import { NodeLayer } from "../../framework/node-layer.ts";
-import type { FramedEvent } from "../v-frames/v-frames.ts";
 import { type ResonanceNetwork, ResonanceNode, type ResonanceState } from "../resonance-node.ts";
-import type { AlignmentNetwork } from "./alignment-network.ts";
-import { rotationWork } from "./alignment-network.ts";
+import type { FramedEvent } from "../v-frames/v-frames.ts";
+import { type AlignmentNetwork, rotationWork } from "./alignment-network.ts";
 import { COLLECT_TIMER, GatewaySessions, type GatewayState, SOLVE_WORK } from "./gateway-sessions.ts";
 import { CHUNK_TOKEN, ENCODE_WORK, SENSOR_TIMERS, SensorSession, type SensorState } from "./sensor-session.ts";
 import { SensorSpaceCodec } from "./sensor-space-codec.ts";

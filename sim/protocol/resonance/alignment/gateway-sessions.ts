@@ -7,22 +7,18 @@
 import { xxh3Hex } from "../../../../models/base/hashes.ts";
 import { setAndReturn } from "../../../../models/base/set-and-return.ts";
 import type { Host } from "../../../host.ts";
-import type { FramedEvent } from "../v-frames/v-frames.ts";
 import { admitFrame } from "../handshake/agreement.ts";
-import type { ResponderState } from "../handshake/responder.ts";
-import { HandshakeResponder } from "../handshake/responder.ts";
+import { HandshakeResponder, type ResponderState } from "../handshake/responder.ts";
 import { decodeFloat16 } from "../v-frames/float16-array.ts";
 import { TYPE } from "../v-frames/frame-format.ts";
 import type { JsonObject } from "../v-frames/json-slice.ts";
-import type { AlignmentNetwork } from "./alignment-network.ts";
-import { BACKGROUND_WORK, rotationWork, solvingWork } from "./alignment-network.ts";
-import type { AnchorCollectionState } from "./anchor-chunks.ts";
-import { AnchorCollection } from "./anchor-chunks.ts";
-import type { Alignment } from "./procrustes.ts";
-import { alignmentResidual } from "./procrustes.ts";
+import type { FramedEvent } from "../v-frames/v-frames.ts";
+import { type AlignmentNetwork, BACKGROUND_WORK, rotationWork, solvingWork } from "./alignment-network.ts";
+import { AnchorCollection, type AnchorCollectionState } from "./anchor-chunks.ts";
+import { type Alignment, alignmentResidual } from "./procrustes.ts";
 import { formatSpaceHash, SPACE_KEY } from "./sensor-space-codec.ts";
-import type { AnchorChunk } from "./session-frames.ts";
 import {
+  type AnchorChunk,
   alignedDocument,
   controlFrame,
   readAnchors,

@@ -66,13 +66,15 @@ export function singularValueDecomposition(
 ): { u: Float64Array; values: number[]; vTransposed: Float64Array } {
   const reduction = new HouseholderReduction(kernels, matrix, n);
   const { m } = reduction;
-  const [s, e] = [new Float64Array(n), new Float64Array(n)];
+  const s = new Float64Array(n);
+  const e = new Float64Array(n);
   for (let k = 0; k < n; k++) {
     s[k] = k < n - 1 ? reduction.reduceColumn(k) : m[k * n + k];
     if (k < n - 1) e[k] = k < n - 2 ? reduction.reduceRow(k) : m[k * n + k + 1];
   }
   // U and V replace their reflectors, transposed so that the vectors to rotate are contiguous.
-  const [uAt, vAt] = [n * n, 2 * n * n];
+  const uAt = n * n;
+  const vAt = 2 * n * n;
   m.set(transpose(reduction.accumulate("left"), n), uAt);
   m.set(transpose(reduction.accumulate("right"), n), vAt);
   const rotator =
@@ -81,7 +83,8 @@ export function singularValueDecomposition(
       kernels.rotate(at + i * n, at + j * n, n, cos, sin);
   diagonalise({ s, e, rotateU: rotator(uAt), rotateV: rotator(vAt) });
   const order = Array.from(s.keys()).sort((i, j) => Math.abs(s[j]) - Math.abs(s[i]));
-  const [u, vTransposed] = [new Float64Array(n * n), new Float64Array(n * n)];
+  const u = new Float64Array(n * n);
+  const vTransposed = new Float64Array(n * n);
   for (let to = 0; to < n; to++) {
     const from = order[to];
     const sign = s[from] <= 0 ? -1 : 1;
@@ -126,7 +129,9 @@ class HouseholderReduction {
     const vector = this.#vectorAt("right", k + 1);
     const element = this.#makeReflector(vector, k * n + k + 1, 1, length);
     if (element === 0) return element;
-    const [corner, dots, scaled] = [(k + 1) * (n + 1), 3 * n * n, 3 * n * n + n];
+    const corner = (k + 1) * (n + 1);
+    const dots = 3 * n * n;
+    const scaled = 3 * n * n + n;
     m.fill(0, dots, scaled);
     for (let j = 0; j < length; j++) m[scaled + j] = -m[vector + j] / m[vector];
     this.#kernels.multiplyAdd(dots, 1, corner, n, vector, 1, length, length, 1);
@@ -165,7 +170,8 @@ class HouseholderReduction {
   #reflect(vector: number, row: number, column: number): void {
     const { m } = this;
     const n = this.#n;
-    const [corner, dots] = [row * n + column, 3 * n * n];
+    const corner = row * n + column;
+    const dots = 3 * n * n;
     m.fill(0, dots, dots + n);
     this.#kernels.multiplyAdd(dots, 0, vector, 0, corner, n, 1, n - row, n - column);
     for (let j = 0; j < n - column; j++) m[dots + j] /= -m[vector];

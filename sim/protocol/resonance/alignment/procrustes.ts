@@ -109,7 +109,8 @@ export function procrustes(source: PointSet, target: PointSet, options: Procrust
   const { u, values: diagonal, vTransposed } = singularValueDecomposition(crossProduct, dimensions);
   requireFullRank(diagonal, Math.max(source.count, dimensions) * 2 * DOUBLE_PRECISION + precision * precision);
   const trace = diagonal.reduce((sum, value) => sum + value, 0);
-  const [sourceSquares, targetSquares] = [sumOfSquares(source), sumOfSquares(target)];
+  const sourceSquares = sumOfSquares(source);
+  const targetSquares = sumOfSquares(target);
   const scale = scaling ? trace / sourceSquares : 1;
   // ‖s A R − B‖² = s²‖A‖² − 2 s tr Σ + ‖B‖² saves N d² operations, but cannot resolve residuals below 1e-8.
   const squaredError = Math.max(0, scale * scale * sourceSquares - 2 * scale * trace + targetSquares);

@@ -1,15 +1,12 @@
 /** V-Frames of gateway alignment sessions: Sync frames for control, and Think frames on dedicated streams for anchors. */
 
 import { catchExpected } from "../../../../models/base/codec-errors.ts";
-import type { HandshakeDocument } from "../handshake/messages.ts";
-import { HandshakeError, readHandshake } from "../handshake/messages.ts";
-import type { Range } from "../ranges.ts";
-import { isRange } from "../ranges.ts";
+import { type HandshakeDocument, HandshakeError, readHandshake } from "../handshake/messages.ts";
+import { isRange, type Range } from "../ranges.ts";
 import { encodeOnStream, STREAM } from "../stream-ids.ts";
 import { decodeFrame } from "../v-frames/decode.ts";
 import { FrameError } from "../v-frames/frame-error.ts";
-import type { Frame } from "../v-frames/frame-format.ts";
-import { DTYPE, TYPE } from "../v-frames/frame-format.ts";
+import { DTYPE, type Frame, TYPE } from "../v-frames/frame-format.ts";
 import type { JsonObject } from "../v-frames/json-slice.ts";
 import { readMessage, sync, think } from "../v-frames/message.ts";
 import { f16Slice } from "../v-frames/tensor.ts";

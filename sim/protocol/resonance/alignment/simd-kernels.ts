@@ -95,7 +95,7 @@ function multiplyAddBody(): Code {
 function rotateBody(): Code {
   // Five parameters, then the locals.
   const [x, y, length, cos, sin, i, xAt, yAt, cosines, sines, first, second] = Array(12).keys();
-  const times = (one: number, other: number) => f64x2.mul(get(one), get(other));
+  const times = (factor: number, other: number) => f64x2.mul(get(factor), get(other));
   const block = (width: number): Code => [
     [set(xAt, i32.add(get(x), get(i))), set(yAt, i32.add(get(y), get(i)))],
     Array.from({ length: Math.ceil(width / 2) }, (_, pair) => [

@@ -22,7 +22,7 @@ export function unalignedCodecs(
   const codecOf = (own: NodeEmbeddingSpace): StateCodec => {
     const misread = bySpace((sender, packed: Uint8Array) => {
       const sent = packing.decode(packed, encoder.dimensions);
-      return decodeVector(encoder, own.rotateBack(sender.rotate(sent)), (one) => quantiseLike(one, sent));
+      return decodeVector(encoder, own.rotateBack(sender.rotate(sent)), (vector) => quantiseLike(vector, sent));
     });
     return {
       spaceHash32: own.spaceHash32,

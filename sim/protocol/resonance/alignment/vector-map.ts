@@ -24,7 +24,8 @@ export function fitPlainMap(kind: MapKind, source: PointSet, target: PointSet): 
  * narrow cone, which no rotation can widen. Only the direction of a mapped vector matters.
  */
 export function fitCentredMap(kind: MapKind, source: PointSet, target: PointSet): VectorMap {
-  const [from, to] = [standardise(source), standardise(target)];
+  const from = standardise(source);
+  const to = standardise(target);
   const map = fitPlainMap(kind, from.anchors, to.anchors);
   return {
     // If the target's anchors are all equal, the shift alone fits them.
@@ -45,21 +46,21 @@ function standardise(points: PointSet) {
   const scale = hasSpread ? spread : 1;
   return {
     hasSpread,
-    anchors: { ...points, values: centred.map((one) => one / scale) },
-    reduce: (vector: ArrayLike<number>) => toUnitVector(vector).map((one, i) => (one - mean[i]) / scale),
-    restore: (vector: Float64Array) => vector.map((one, i) => one * scale + mean[i]),
+    anchors: { ...points, values: centred.map((component) => component / scale) },
+    reduce: (vector: ArrayLike<number>) => toUnitVector(vector).map((component, i) => (component - mean[i]) / scale),
+    restore: (vector: Float64Array) => vector.map((component, i) => component * scale + mean[i]),
   };
 }
 
 function norm(vector: Float64Array): number {
-  return Math.sqrt(vector.reduce((sum, one) => sum + one * one, 0));
+  return Math.sqrt(vector.reduce((sum, component) => sum + component * component, 0));
 }
 
 /** Scales a vector to length 1; a zero vector stays zero. */
 export function toUnitVector(vector: ArrayLike<number>): Float64Array {
   const copy = new Float64Array(vector);
   const length = norm(copy) || 1;
-  return copy.map((one) => one / length);
+  return copy.map((component) => component / length);
 }
 
 /** The first `dimensions` components of each row, scaled to length 1. */

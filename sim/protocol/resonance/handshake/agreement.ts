@@ -1,7 +1,6 @@
 /** The result of a completed handshake, its session salt, and the check of data frames against it. */
 import { bytesToHex, hexToBytes } from "@noble/hashes/utils.js";
-import type { Frame } from "../v-frames/frame-format.ts";
-import { TYPE } from "../v-frames/frame-format.ts";
+import { type Frame, TYPE } from "../v-frames/frame-format.ts";
 import type { Capabilities, Terms } from "./capabilities.ts";
 import { SALT_DIGITS } from "./messages.ts";
 

@@ -5,8 +5,7 @@
  */
 import { UINT32_MAX } from "../v-frames/frame-format.ts";
 import type { Json, JsonObject } from "../v-frames/json-slice.ts";
-import type { Capabilities, Refusal, Terms } from "./capabilities.ts";
-import { UNSPECIFIED_SPACE } from "./capabilities.ts";
+import { type Capabilities, type Refusal, type Terms, UNSPECIFIED_SPACE } from "./capabilities.ts";
 
 /** A malformed handshake message. */
 export class HandshakeError extends Error {
@@ -130,7 +129,8 @@ function readCapability(document: JsonObject): HandshakeDocument {
   const compress = offer.compress.includes("zstd") ? "zstd" : "none";
   const crypto = offer.crypto.includes("xchacha20poly1305") ? "xchacha20poly1305" : "none";
   const terms: Terms = { protocol, compress, crypto, critique, dtypes, align };
-  const [echo, salt] = [optionalSalt(document, "echo"), optionalSalt(document, "salt")];
+  const echo = optionalSalt(document, "echo");
+  const salt = optionalSalt(document, "salt");
   return { kind: "capability", offer, terms, echo, salt };
 }
 

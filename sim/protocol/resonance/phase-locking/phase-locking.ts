@@ -19,8 +19,7 @@ import { exp, sin, TWO_PI } from "../../../../models/base/maths.ts";
 import type { Address, Host } from "../../../host.ts";
 import type { Rules } from "../rules.ts";
 import { FrameError } from "../v-frames/frame-error.ts";
-import type { Beacon, BeaconCodec, BeaconCodecs } from "./beacon.ts";
-import { encodeBeacon, timeAtArrivalUs } from "./beacon.ts";
+import { type Beacon, type BeaconCodec, type BeaconCodecs, encodeBeacon, timeAtArrivalUs } from "./beacon.ts";
 import { wrapPhase } from "./phase-math.ts";
 import { type ClockReadings, returnPace, updateRate } from "./rate-consensus.ts";
 

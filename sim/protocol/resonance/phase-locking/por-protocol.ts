@@ -4,12 +4,11 @@ import { type Diagnostic, diagnose } from "../../../../models/base/diagnostics/d
 import { choice, describe, quantity, real, type Values } from "../../../../models/base/parameters.ts";
 import type { Host, PlainData, Protocol } from "../../../host.ts";
 import { BaseNode } from "../../framework/base-node.ts";
-import type { Facts } from "../../framework/counters.ts";
-import { FORWARDING_COUNTERS } from "../../framework/counters.ts";
+import { type Facts, FORWARDING_COUNTERS } from "../../framework/counters.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../framework/protocol-model.ts";
 import { BeaconCodecs, isIntactBeacon } from "./beacon.ts";
-import type { PhaseNetwork } from "./phase-locking.ts";
 import { withPhaseLock } from "./phase-locked-node.ts";
+import type { PhaseNetwork } from "./phase-locking.ts";
 
 export const phaseParameters = describe({
   coupling: choice(["mean", "kuramoto", "pulse", "root"], {
@@ -108,8 +107,8 @@ export function phaseNotes({ coupling, beacon, guard }: PhaseSettings, name: str
 function driftWarnings({ beacon, guard }: PhaseSettings, { clockDriftPpm = 0 }: ProtocolContext): Diagnostic[] {
   const divergenceUs = 2e-6 * clockDriftPpm * beacon;
   if (divergenceUs <= guard) return [];
-  const [divergenceMs, limitS] = [divergenceUs / 1e3, guard / (2 * clockDriftPpm)].map((one) =>
-    Number(one.toPrecision(3)),
+  const [divergenceMs, limitS] = [divergenceUs / 1e3, guard / (2 * clockDriftPpm)].map((figure) =>
+    Number(figure.toPrecision(3)),
   );
   const text = `clocks of ±${clockDriftPpm} ppm can diverge by ${divergenceMs} ms between two beacons, more than the guard time of ${guard / 1e3} ms. Phase locking then relies on learnt clock rates.`;
   return [

@@ -2,14 +2,15 @@
 import { crc32 } from "node:zlib";
 import type { Opener } from "./encryption.ts";
 import { FrameError, formatHex } from "./frame-error.ts";
-import type { DecodedFrame, FrameHeader, Slice } from "./frame-format.ts";
 import {
   CRC_BYTES,
+  type DecodedFrame,
   DIMENSION_BYTES,
   FLAG,
   FLAGS_KNOWN,
   FRAME_BYTES_MAX,
   FRAME_BYTES_MIN,
+  type FrameHeader,
   HEADER_OFFSET,
   headerBytes,
   isDtype,
@@ -18,6 +19,7 @@ import {
   RANK_MAX,
   SLICE_HEAD_BYTES,
   SLICE_LEN_BYTES,
+  type Slice,
   TYPE,
   VERSION,
 } from "./frame-format.ts";

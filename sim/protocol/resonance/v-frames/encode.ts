@@ -2,12 +2,12 @@
 import { crc32 } from "node:zlib";
 import { type Sealer, TAG_BYTES } from "./encryption.ts";
 import { FrameError } from "./frame-error.ts";
-import type { Frame, Slice } from "./frame-format.ts";
 import {
   CRC_BYTES,
   DIMENSION_BYTES,
   FLAG,
   FRAME_BYTES_MAX,
+  type Frame,
   HEADER_OFFSET,
   headerBytes,
   isDtype,
@@ -16,6 +16,7 @@ import {
   RANK_MAX,
   SLICE_HEAD_BYTES,
   SLICE_LEN_BYTES,
+  type Slice,
   UINT32_MAX,
   UINT64_MAX,
   VERSION,

@@ -2,8 +2,7 @@
 import { utf8ToBytes } from "@noble/hashes/utils.js";
 import { catchExpected } from "../../../../models/base/codec-errors.ts";
 import { FrameError } from "./frame-error.ts";
-import type { Slice } from "./frame-format.ts";
-import { DTYPE } from "./frame-format.ts";
+import { DTYPE, type Slice } from "./frame-format.ts";
 import { byteSlice } from "./tensor.ts";
 
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject;

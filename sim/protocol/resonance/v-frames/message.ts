@@ -6,8 +6,7 @@
 
 import { areBlockScales, blockValues } from "./block-scales.ts";
 import { FrameError } from "./frame-error.ts";
-import type { Frame, Slice } from "./frame-format.ts";
-import { DTYPE, type FrameType, TYPE, TYPE_NAMES } from "./frame-format.ts";
+import { DTYPE, type Frame, type FrameType, type Slice, TYPE, TYPE_NAMES } from "./frame-format.ts";
 import { type JsonObject, jsonSlice, readJson, tryReadJson } from "./json-slice.ts";
 import { sliceValues } from "./tensor.ts";
 

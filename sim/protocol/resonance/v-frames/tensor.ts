@@ -1,10 +1,8 @@
 /** Conversion between numbers and tensor slices (F16, I8, Q4, SparseCoo), and payload validation. */
 
 import { decodeFloat16, encodeFloat16 } from "./float16-array.ts";
-import type { FrameErrorDetails } from "./frame-error.ts";
-import { FrameError } from "./frame-error.ts";
-import type { Dtype, Slice } from "./frame-format.ts";
-import { DTYPE, DTYPE_NAMES, FRAME_BYTES_MAX, UINT32_MAX } from "./frame-format.ts";
+import { FrameError, type FrameErrorDetails } from "./frame-error.ts";
+import { DTYPE, DTYPE_NAMES, type Dtype, FRAME_BYTES_MAX, type Slice, UINT32_MAX } from "./frame-format.ts";
 
 // Payload sizes and validation.
 

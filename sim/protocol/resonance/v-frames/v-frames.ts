@@ -61,7 +61,8 @@ const vFrame: EventFraming = {
   decode: (frame) => memo.tryDecode(frame),
   forwardedCopy(event: Unwrapped) {
     if (event.copy !== undefined) return event.copy;
-    const [inner, spaceHash32] = [forwardedCopy(event.bare), event.spaceHash32!];
+    const inner = forwardedCopy(event.bare);
+    const spaceHash32 = event.spaceHash32!;
     const bare = protobuf.decode(inner)!;
     event.copy = wrap(inner, spaceHash32);
     // All hops then share one vector, and what has been computed from it.

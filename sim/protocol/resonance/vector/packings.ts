@@ -1,8 +1,7 @@
 /** The vector packings (ternary, binary, integer and floating-point) by scenario name. */
 
 import { fromFloat16Bits, toFloat16Bits } from "./float16.ts";
-import type { Packing } from "./packing.ts";
-import { requireLength, requireTrit, VectorError } from "./packing.ts";
+import { type Packing, requireLength, requireTrit, VectorError } from "./packing.ts";
 
 // `binary`: one sign bit per component, LSB first; 1 means positive (the reference encoder's `vectors > 0`). Lossless only for bipolar
 // vectors. Unused bits are 0.

@@ -43,6 +43,6 @@ export function channelOf({ frequencyKhz, bandwidthHz, isIqInverted, syncWord }:
 }
 
 /** Whether two channels differ at most in the sync word, which follows the preamble. */
-export function haveSameChirps(one: number, other: number): boolean {
-  return one >> SYNC_WORD_BITS === other >> SYNC_WORD_BITS;
+export function haveSameChirps(tuning: number, other: number): boolean {
+  return tuning >> SYNC_WORD_BITS === other >> SYNC_WORD_BITS;
 }

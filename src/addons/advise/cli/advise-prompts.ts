@@ -35,7 +35,7 @@ const askEventValues = ({ column, values }: PriorityColumn) =>
   ask(
     `Which messages must not be missed? Those whose ${printable(column)} is … (${printable(values.join(", "))}; Enter: not known)`,
     `some of ${printable(values.join(", "))}, separated by commas`,
-    (text) => (text.split(",").every((one) => values.includes(one.trim())) ? text : undefined),
+    (text) => (text.split(",").every((choice) => values.includes(choice.trim())) ? text : undefined),
   );
 const askAlarm = ask(
   'Which readings are an alarm? (such as ">62 °C"; Enter: guess from the log)',

@@ -18,29 +18,31 @@ export function parseAlarm(input: string): ParsedAlarm | undefined {
   const text = normalizeDecimalCommas(input);
   const change = /^±?\s*(.+?)\s+(?:in|within)\s+(.+)$/iu.exec(text.trim());
   if (change !== null) {
-    const [size, time] = [parseQuantity("sensor", change[1]!), parseQuantity("time", change[2]!)];
+    const size = parseQuantity("sensor", change[1]);
+    const time = parseQuantity("time", change[2]);
     if (!size.ok || !time.ok || size.value <= 0 || time.value <= 0) return undefined;
     return { rule: { rate: { change: change[1], within: change[2] } }, unit: size.unit };
   }
   const limits = text.split(/\s+or\s+|,/iu).map(parseLimit);
-  const [above, below] = (["above", "below"] as const).map((side) => limits.filter((one) => one?.side === side));
-  if (limits.includes(undefined) || above!.length > 1 || below!.length > 1) return undefined;
-  const [high, low] = [above![0], below![0]];
+  const [above, below] = (["above", "below"] as const).map((side) => limits.filter((limit) => limit?.side === side));
+  if (limits.includes(undefined) || above.length > 1 || below.length > 1) return undefined;
+  const high = above[0];
+  const low = below[0];
   const unit = high?.unit ?? low?.unit;
   if (high !== undefined && low !== undefined) {
     const fits = low.value < high.value && (low.unit ?? unit) === (high.unit ?? unit);
     const withUnit = (value: number) => (unit === undefined ? value : `${value} ${unit}`);
     return fits ? { rule: { outside: [withUnit(low.value), withUnit(high.value)] }, unit } : undefined;
   }
-  const one = (high ?? low)!;
-  return { rule: { [one.side]: one.unit === undefined ? one.value : `${one.value} ${one.unit}` }, unit };
+  const limit = (high ?? low)!;
+  return { rule: { [limit.side]: limit.unit === undefined ? limit.value : `${limit.value} ${limit.unit}` }, unit };
 }
 
 function parseLimit(text: string) {
   const match = /^\s*(>=?|≥|above|over|<=?|≤|below|under)\s*(.+)$/iu.exec(text);
-  const limit = match === null ? undefined : parseQuantity("sensor", match[2]!);
+  const limit = match === null ? undefined : parseQuantity("sensor", match[2]);
   if (match === null || !limit?.ok) return undefined;
-  const side = /^(>|≥|above|over)/iu.test(match[1]!) ? ("above" as const) : ("below" as const);
+  const side = /^(>|≥|above|over)/iu.test(match[1]) ? ("above" as const) : ("below" as const);
   return { side, value: limit.value, unit: limit.unit };
 }
 

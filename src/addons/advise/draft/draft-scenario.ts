@@ -91,7 +91,7 @@ export function draftScenario(file: string, log: LogText | string, options: Draf
     unit,
     sentences: [formatLogSummary(summary), ...summary.warnings.map((warning) => `Note: ${warning}`)],
     alike: detected.alikeValues,
-    ranges: (rows.nodeNames ?? []).map((node, at) => ({ node, ...findValueRange([nodes[at]!.values]) })),
+    ranges: (rows.nodeNames ?? []).map((node, at) => ({ node, ...findValueRange([nodes[at].values]) })),
     extremes: findValueRange([rows.values]),
   };
 }

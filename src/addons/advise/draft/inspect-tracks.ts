@@ -23,7 +23,8 @@ const MARKED_FORMATS: readonly TrackFile["format"][] = ["ns-2", "four columns", 
 export function inspectTracks(path: string, isReadOtherwise: boolean) {
   const log = openLog(path);
   if (log.length > MAX_TRACK_CHARS) return undefined;
-  const [text, file] = [log.slice(0, log.length), new TrackFile(baseName(path))];
+  const text = log.slice(0, log.length);
+  const file = new TrackFile(baseName(path));
   try {
     projectTracks([readTracks(text, file, importTracks)]);
     const summary = summariseTracks(file, file.toTracks());

@@ -31,7 +31,8 @@ export interface MinilmLoad {
 
 /** A node encodes its messages one at a time, in order. */
 function longestWaitUs(timesUs: Iterable<number>, encodingUs: number): number {
-  let [doneUs, longestUs] = [0, 0];
+  let doneUs = 0;
+  let longestUs = 0;
   for (const us of timesUs) {
     doneUs = Math.max(doneUs, us) + encodingUs;
     longestUs = Math.max(longestUs, doneUs - us);

@@ -64,7 +64,9 @@ export function openRecordings(
   const name = `${basename(resolve(sources[0]))}${sources.length > 1 ? ` and ${sources.length - 1} more` : ""}`;
   const notes = [...described.notes];
   if (window.isShortened) {
-    const shortest = described.recordings.reduce((best, one) => (one.durationS < best.durationS ? one : best));
+    const shortest = described.recordings.reduce((best, recording) =>
+      recording.durationS < best.durationS ? recording : best,
+    );
     notes.push(
       `Short recordings limit the window to ${count(window.samples)} samples; the shortest is ${shortest.name} (${duration(shortest.durationS)}).`,
     );

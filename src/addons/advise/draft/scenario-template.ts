@@ -35,7 +35,7 @@ export function renderNumericScenario(
   suggestion: SuggestedSettings,
   { unit, alarm }: { readonly unit: string | undefined; readonly alarm: FreeSettings | undefined },
 ): string {
-  const value = (one: number) => (unit === undefined ? String(one) : `${one} ${unit}`);
+  const value = (amount: number) => (unit === undefined ? String(amount) : `${amount} ${unit}`);
   const { range, tolerance, threshold, dimensions } = suggestion;
   return `${openingLines(log, "readings", `, one every ${duration(log.recordings.periodUs / 1e6)}`)}
 ${durationLine(log, SHARED_LOG_NODES)}
@@ -103,7 +103,9 @@ function firstPartS(log: DraftedLog, copies: number): number | undefined {
 
 /** Runs the whole log unless that would take too long. */
 function durationLine(log: DraftedLog, copies: number): string {
-  const [spanS, partS, samples] = [spanOf(log), firstPartS(log, copies), countSamples(log, copies)];
+  const spanS = spanOf(log);
+  const partS = firstPartS(log, copies);
+  const samples = countSamples(log, copies);
   if (partS === undefined) {
     return `# The run covers the whole log.${spanS > 2 * DAY_S ? " For a first look at less of it: duration: 1 d" : ""}`;
   }
@@ -138,7 +140,7 @@ function audienceLines(
 ): string {
   const example = ({ above }: SuggestedLimits) => `alarm: { above: ${value(above)}, example: true }`;
   const nodeLines = (perNode ?? []).map((limits, node) => {
-    const start = `    - { node: ${formatYamlString(rows.nodeNames![node]!)}, tolerance: ${value(limits.tolerance)}`;
+    const start = `    - { node: ${formatYamlString(rows.nodeNames![node])}, tolerance: ${value(limits.tolerance)}`;
     return alarm ? `${start} }` : `${start}, ${example(limits)} } # ${describeEvents(limits)}`;
   });
   return [
@@ -214,9 +216,10 @@ const BURST_S = 10;
 /** The most messages that all nodes write within {@link BURST_S}. */
 function largestBurst({ recordings }: DraftedLog): number {
   const timesUs = Float64Array.from(recordings.nodes.flatMap((node) => [...node.timesUs])).sort();
-  let [first, most] = [0, 0];
+  let first = 0;
+  let most = 0;
   for (const [last, us] of timesUs.entries()) {
-    while (timesUs[first]! <= us - BURST_S * 1e6) first++;
+    while (timesUs[first] <= us - BURST_S * 1e6) first++;
     most = Math.max(most, last - first + 1);
   }
   return most;

@@ -32,7 +32,9 @@ export function suggestWindow({ sensor, recordings }: RecordingsDescription): Wi
   const { rateHz, channels } = sensor;
   // Resampling may lose the last sample.
   const lengths = recordings
-    .map((one) => (one.rateHz === rateHz ? one.samples : Math.floor(one.durationS * rateHz) - 1))
+    .map((recording) =>
+      recording.rateHz === rateHz ? recording.samples : Math.floor(recording.durationS * rateHz) - 1,
+    )
     .sort((a, b) => a - b);
   const wanted = Math.max(MIN_SAMPLES, Math.min(MAX_SAMPLES, Math.round(USUAL_WINDOW_S * rateHz)));
   const fitsMost = Math.min(wanted, lengths[Math.floor(SHORT_SHARE * lengths.length)]);

@@ -62,7 +62,7 @@ export function suggestSettings(recordings: readonly Float64Array[]): SuggestedS
   const highs = sorted.map((values) => quantile(values, TYPICAL_QUANTILES[1]));
   const rangesOverlap = Math.max(...lows) <= Math.min(...highs);
   const common = rangesOverlap ? suggestLimits(recordings, mergeSorted(sorted)) : undefined;
-  const perNode = rangesOverlap ? undefined : recordings.map((values, node) => suggestLimits([values], sorted[node]!));
+  const perNode = rangesOverlap ? undefined : recordings.map((values, node) => suggestLimits([values], sorted[node]));
   const tolerance = common?.tolerance ?? Math.min(...perNode!.map((limits) => limits.tolerance));
   const range = encoderRange(recordings, Math.max(tolerance, ...(perNode ?? []).map((limits) => limits.tolerance)));
   const width = range[1] - range[0];
@@ -80,7 +80,7 @@ function suggestLimits(recordings: readonly Float64Array[], sorted: Float64Array
   const typicalRange = quantile(sorted, TYPICAL_QUANTILES[1]) - quantile(sorted, TYPICAL_QUANTILES[0]);
   const steps = mergeSorted(recordings.map(sortedSteps));
   const step = steps.length === 0 ? 0 : quantile(steps, 0.5);
-  const highest = sorted[sorted.length - 1]!;
+  const highest = sorted[sorted.length - 1];
   const rawTolerance = Math.max(TOLERANCE_STEPS * step, MIN_TOLERANCE_SHARE * typicalRange);
   // Constant except for floating-point error: derive the tolerance from the magnitude.
   const isConstant = rawTolerance <= Math.max(Math.abs(highest), 1) * 1e-12;
@@ -88,19 +88,19 @@ function suggestLimits(recordings: readonly Float64Array[], sorted: Float64Array
     (isConstant ? Math.max(Math.abs(highest) * MIN_TOLERANCE_SHARE, 1e-6) : rawTolerance).toPrecision(2),
   );
   // Only noise: no limit within the range is meaningful.
-  if (highest - sorted[0]! <= 2 * tolerance) {
+  if (highest - sorted[0] <= 2 * tolerance) {
     return { tolerance, above: trimFloatError(highest + tolerance), share: 1, events: 0, detected: 0 };
   }
   const all = ALARM_QUANTILES.map((share) => {
     const above = roundLimit(sorted, share);
     const counts = recordings.map((values) => countEventsAbove(values, above, tolerance));
-    const sumOf = (name: "events" | "detected") => counts.reduce((sum, one) => sum + one[name], 0);
+    const sumOf = (name: "events" | "detected") => counts.reduce((sum, count) => sum + count[name], 0);
     return { above, events: sumOf("events"), detected: sumOf("detected") };
   });
   const reliable = all.filter(({ events, detected }) => detected > 0 && detected >= MIN_DETECTED_SHARE * events);
   const candidates = reliable.length > 0 ? reliable : all; // the whole log may be noisy
   const best = candidates.reduce((a, b) => (b.detected > a.detected ? b : a));
-  const { above, events, detected } = candidates.find((one) => one.detected >= MIN_EVENTS) ?? best;
+  const { above, events, detected } = candidates.find((candidate) => candidate.detected >= MIN_EVENTS) ?? best;
   const share = (sorted.findLastIndex((value) => value <= above) + 1) / sorted.length;
   return { tolerance, above, share, events, detected };
 }
@@ -119,9 +119,11 @@ function roundLimit(sorted: Float64Array, share: number): number {
 
 /** Counts upward crossings of a limit, and those that a deadband at the tolerance reports. */
 function countEventsAbove(values: Float64Array, limit: number, tolerance: number) {
-  let [events, detected] = [0, 0];
+  let events = 0;
+  let detected = 0;
   let lastReported = Number.NaN;
-  let [isAbove, isDetected] = [false, false];
+  let isAbove = false;
+  let isDetected = false;
   for (const value of values) {
     if (value > limit && !isAbove) {
       events++;
@@ -143,7 +145,7 @@ function sortedSteps(values: Float64Array): Float64Array {
   const stride = samplingStride(values);
   const steps: number[] = [];
   for (let i = 1; i < values.length; i += stride) {
-    const step = Math.abs(values[i]! - values[i - 1]!);
+    const step = Math.abs(values[i] - values[i - 1]);
     if (step > 0) steps.push(step);
   }
   return Float64Array.from(steps).sort();
@@ -153,7 +155,8 @@ function encoderRange(recordings: readonly Float64Array[], tolerance: number): r
   const { min: low, max: high } = findValueRange(recordings);
   const margin = Math.max((high - low) * RANGE_MARGIN, 2 * tolerance);
   const step = 10 ** Math.floor(Math.log10(margin));
-  const [from, to] = [Math.floor((low - margin) / step), Math.ceil((high + margin) / step)];
+  const from = Math.floor((low - margin) / step);
+  const to = Math.ceil((high + margin) / step);
   return [trimFloatError(from * step), trimFloatError(to * step)];
 }
 
@@ -167,7 +170,7 @@ function samplingStride({ length }: Float64Array): number {
 }
 
 function mergeSorted(parts: readonly Float64Array[]): Float64Array {
-  if (parts.length === 1) return parts[0]!;
+  if (parts.length === 1) return parts[0];
   const all = new Float64Array(parts.reduce((sum, { length }) => sum + length, 0));
   let filled = 0;
   for (const part of parts) {
@@ -179,7 +182,7 @@ function mergeSorted(parts: readonly Float64Array[]): Float64Array {
 
 /** Returns the lowest value that has more than this share of the values at or below it. It is never interpolated. */
 function quantile(sorted: Float64Array, share: number): number {
-  return sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))]!;
+  return sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))];
 }
 
 function trimFloatError(value: number): number {

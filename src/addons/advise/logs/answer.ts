@@ -75,7 +75,7 @@ export function adviceAnswer(advice: AdviceResult, folder: string, options: Answ
 export function adviceTable(advice: AdviceResult, prices?: Prices): Table {
   const { question, metric, adviceFor } = advice;
   const summaries = tableColumns(advice);
-  const row = (id: string, label: string, cell: (one: ArmSummary) => string) => ({
+  const row = (id: string, label: string, cell: (summary: ArmSummary) => string) => ({
     id,
     label,
     cells: summaries.map(cell),
@@ -84,14 +84,16 @@ export function adviceTable(advice: AdviceResult, prices?: Prices): Table {
   const changesPerYear = ({ estimate }: ArmSummary) =>
     question.nodes / (estimate(halfLifeYears)?.mean ?? Number.POSITIVE_INFINITY);
   const rows = [
-    row("threshold", "sends", (one) => thresholdText(adviceFor(one), question)),
-    row("dutyCycle", sleepersLabel(question), (one) => adviceFor(one).radio),
-    row("lifetime", "network lifetime", (one) => formatCostRange(one, metric)),
-    row("changes", "battery replacements", (one) => `${short(changesPerYear(one))} a year`),
+    row("threshold", "sends", (summary) => thresholdText(adviceFor(summary), question)),
+    row("dutyCycle", sleepersLabel(question), (summary) => adviceFor(summary).radio),
+    row("lifetime", "network lifetime", (summary) => formatCostRange(summary, metric)),
+    row("changes", "battery replacements", (summary) => `${short(changesPerYear(summary))} a year`),
   ];
   if (prices !== undefined) {
     const { battery, visit, currency } = prices;
-    rows.push(row("cost", "cost", (one) => `${short(changesPerYear(one) * (battery + visit))} ${currency} a year`));
+    rows.push(
+      row("cost", "cost", (summary) => `${short(changesPerYear(summary) * (battery + visit))} ${currency} a year`),
+    );
   }
   if (summaries.some(({ missed }) => missed !== undefined)) {
     rows.push(row("missed", "missed alarms", ({ missed }) => formatMissedCi(missed)));
@@ -119,10 +121,10 @@ export function buildPageAdvice(advice: AdviceResult): StudyAdvice {
       "The range of missed alarms is a 95 % confidence interval, for alarms like those of the log.",
       "Lifetime ranges are anytime-valid 95 % intervals. Lifetimes within 5 % count as equal.",
     ],
-    arms: best.map((one) => {
-      const armAdvice = adviceFor(one);
+    arms: best.map((summary) => {
+      const armAdvice = adviceFor(summary);
       const settings = `sends ${thresholdText(armAdvice, question)}, ${sleepersLabel(question)} ${armAdvice.radio}`;
-      return { id: one.arm.id, settings, worlds: one.worlds };
+      return { id: summary.arm.id, settings, worlds: summary.worlds };
     }),
     answer: { ...answer, isSettled: answer.isSettled && missing === undefined },
     alarms,
@@ -145,8 +147,10 @@ function delayText({ arm, estimate }: ArmSummary): string {
   const delays = arm.worlds.flatMap((run) => run?.detectionDelayS ?? []);
   const median = estimate((run) => run.detectionDelayS?.p50)?.mean;
   if (median === undefined) return "-";
-  const all = [median, Math.max(...delays.map(({ max }) => max))].map((one) => duration(Math.max(1, Math.ceil(one))));
-  return all[0] === all[1] ? all[0]! : `${all[0]}, at most ${all[1]}`;
+  const all = [median, Math.max(...delays.map(({ max }) => max))].map((delayS) =>
+    duration(Math.max(1, Math.ceil(delayS))),
+  );
+  return all[0] === all[1] ? all[0] : `${all[0]}, at most ${all[1]}`;
 }
 
 /** Names the nodes that duty-cycle their radios. */

@@ -25,7 +25,7 @@ export function listAssumptions(
   if (deployment.alarm === undefined && alarm !== undefined) assumed.push([alarm, "--alarm"]);
   if (deployment.nodes === undefined) assumed.push([`${nodes} nodes`, "--nodes"]);
   if (alike.length > 1)
-    assumed.push([`all nodes replay the column ${printable(alike[0]!)}`, "--value all: each column is a node"]);
+    assumed.push([`all nodes replay the column ${printable(alike[0])}`, "--value all: each column is a node"]);
   if (deployment.sockets === undefined && power.kind === "mains") assumed.push(["mains-powered relays", "--sockets"]);
   if (deployment.areaM === undefined) assumed.push([`${spacing} apart`, "--area"]);
   const { environment } = (world.channel ?? {}) as FreeSettings;

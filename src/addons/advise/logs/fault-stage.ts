@@ -60,7 +60,7 @@ export function planFaultRuns<Protocol>(
   const seedCount = Math.min(MAX_FAULT_SEEDS, Math.max(1, Math.floor(simulations / pairCount)));
   // Relay faults come last, since their effect follows from the topology.
   const [relay, others] = [true, false].map((is) => faults.filter(({ name }) => (name === "relay") === is));
-  const candidates = [others!, relay!].flatMap((faultSubset) =>
+  const candidates = [others, relay].flatMap((faultSubset) =>
     protocols.flatMap((protocol) => faultSubset.map((fault) => ({ protocol, fault }))),
   );
   return { seedCount, pairs: candidates.slice(0, Math.floor(simulations / seedCount)) };

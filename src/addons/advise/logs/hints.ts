@@ -115,7 +115,7 @@ function coverageNotes({ parts, question }: AdviceResult): readonly string[] {
   const { readings, holdoutFromUs, signal } = question;
   const { durationUs, series, alarms } = readings;
   if (parts === undefined) return [];
-  if (parts.length === 1 && parts[0]![0] === holdoutFromUs && parts[0]![1] >= durationUs) return [];
+  if (parts.length === 1 && parts[0][0] === holdoutFromUs && parts[0][1] >= durationUs) return [];
   const included = alarms.filter(({ startUs }) => isWithin(parts, startUs)).length;
   const which = included === alarms.length ? "all of its" : `${count(included)} of its ${count(alarms.length)}`;
   const [simulated, whole] = [partsLengthUs(parts), durationUs].map((us) => formatCoarseDuration(us, US_PER_S));
@@ -137,13 +137,15 @@ function relayNotes({ power, relays, nodes }: AdviceQuestion): readonly string[]
 
 /** @param holds list the variations under which the advice holds, or those under which it fails */
 function sensitivityNotes({ variations }: AdviceResult, holds: boolean): readonly string[] {
-  const words = variations.filter((one) => one.holds === holds && !one.isOutOfReach).map((one) => one.words);
+  const words = variations
+    .filter((variation) => variation.holds === holds && !variation.isOutOfReach)
+    .map((variation) => variation.words);
   if (words.length === 0) return [];
   return [`${holds ? "The advice also holds" : "Another protocol may be better"} ${joinList(words, "or")}.`];
 }
 
 function reachNotes({ variations }: AdviceResult): readonly string[] {
-  const words = variations.filter((one) => one.isOutOfReach).map((one) => one.words);
+  const words = variations.filter((variation) => variation.isOutOfReach).map((variation) => variation.words);
   return words.length === 0 ? [] : [`Most nodes would be out of reach ${joinList(words, "or")}.`];
 }
 

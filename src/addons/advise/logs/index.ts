@@ -45,7 +45,7 @@ function columnsAsNodesNote(alike: readonly string[], nodes: number | undefined)
     return `${nodes} nodes, and as many columns of readings: each column is read as a node.`;
   const names = new Set(alike.map((name) => name.replace(/\d+/g, "#")));
   if (nodes !== undefined || alike.length < NUMBERED_MIN || names.size !== 1) return undefined;
-  return `${alike.length} columns that differ by a number, such as ${printable(alike[0]!)}: each column is read as a node.`;
+  return `${alike.length} columns that differ by a number, such as ${printable(alike[0])}: each column is read as a node.`;
 }
 
 /**

@@ -44,12 +44,13 @@ export function selectParts(readings: Readings, options: PartsOptions): LogParts
   const lengthUs = days < PIECES_MIN ? (toUs - fromUs) / PIECES_MIN : DAY_US * Math.ceil(days / PIECES_MAX);
   const count = Math.ceil((toUs - fromUs) / lengthUs);
   const pieces = Array.from({ length: count }, (_, i) => {
-    const [start, end] = [fromUs + i * lengthUs, Math.min(toUs, fromUs + (i + 1) * lengthUs)];
+    const start = fromUs + i * lengthUs;
+    const end = Math.min(toUs, fromUs + (i + 1) * lengthUs);
     return { start, end, alarms: alarms.filter(({ startUs, endUs }) => startUs < end && endUs > start) };
   });
   const [busy, quiet] = [true, false].map((isBusy) => pieces.filter(({ alarms }) => alarms.length > 0 === isBusy));
-  const pieceCount = Math.max(1, Math.min(busy!.length, ALARM_PIECES_MIN), Math.round(share * count));
-  const chosen = [...pickEvenly(busy!, pieceCount), ...pickEvenly(quiet!, pieceCount - busy!.length)];
+  const pieceCount = Math.max(1, Math.min(busy.length, ALARM_PIECES_MIN), Math.round(share * count));
+  const chosen = [...pickEvenly(busy, pieceCount), ...pickEvenly(quiet, pieceCount - busy.length)];
   // Extend pieces so that no alarm is cut.
   const extended = chosen.map(({ start, end, alarms }): readonly [number, number] => [
     Math.max(fromUs, Math.min(start, ...alarms.map(({ startUs }) => startUs - periodUs))),
@@ -68,7 +69,8 @@ function mergeParts(parts: LogParts): LogParts {
   for (const [from, to] of parts.toSorted(([a], [b]) => a - b)) {
     const last = merged.at(-1);
     // Scenarios use whole seconds.
-    const [start, end] = [Math.floor(from / 1e6) * 1e6, Math.ceil(to / 1e6) * 1e6];
+    const start = Math.floor(from / 1e6) * 1e6;
+    const end = Math.ceil(to / 1e6) * 1e6;
     if (last !== undefined && start <= last[1]) last[1] = Math.max(last[1], end);
     else merged.push([start, end]);
   }
@@ -81,11 +83,12 @@ export function partsLengthUs(parts: LogParts): number {
 
 /** Report rate within the parts relative to the whole log, at threshold `delta`. */
 export function relativeActivity(parts: LogParts, { series, durationUs }: Readings, delta: number): number {
-  let [all, within] = [0, 0];
-  for (const one of series) {
-    for (const i of reportedIndices(one, delta)) {
+  let all = 0;
+  let within = 0;
+  for (const readings of series) {
+    for (const i of reportedIndices(readings, delta)) {
       all++;
-      if (isWithin(parts, one.timesUs[i]!)) within++;
+      if (isWithin(parts, readings.timesUs[i])) within++;
     }
   }
   return all === 0 ? 1 : within / all / (partsLengthUs(parts) / durationUs);

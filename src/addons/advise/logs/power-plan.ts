@@ -81,7 +81,7 @@ export function starPowerPlan({ path, value, words }: DeviceSetting, hardware: s
 
 /** The shortest keep-alive interval among these values of `radio`. */
 export function minKeepAliveUs({ radio, keepAlivesUs }: PowerPlan, values: readonly SweptValue[]): number {
-  return Math.min(...values.map((value) => keepAlivesUs[radio.values.indexOf(value)]!));
+  return Math.min(...values.map((value) => keepAlivesUs[radio.values.indexOf(value)]));
 }
 
 /** Applies a power plan to a scenario's settings. */

@@ -123,7 +123,7 @@ function analyzeDraft(drafted: FreeSettings, deployment: Deployment, file: strin
   const range = encoderRange(readings);
   const { protocols, choices } = buildSearchSpace(readings, {
     ...{ signal, mayMiss, sensorUnit, range },
-    isForTuning: (alarm) => holdoutFromUs === undefined || readings.alarms[alarm]!.startUs < holdoutFromUs,
+    isForTuning: (alarm) => holdoutFromUs === undefined || readings.alarms[alarm].startUs < holdoutFromUs,
     dimensions: (encoder as { readonly dimensions?: number }).dimensions ?? DIMENSIONS,
   });
   const inUnit = (value: number): SweptValue => (sensorUnit === undefined ? value : `${value} ${sensorUnit}`);
@@ -154,7 +154,8 @@ function encoderRange({ series }: Readings): readonly [number, number] {
     [alarm?.above, alarm?.below, ...(alarm?.outside ?? [])].filter((limit) => limit !== undefined),
   );
   const { min, max } = findValueRange(series.map(({ values }) => values));
-  const [low, high] = [Math.min(min, ...limits), Math.max(max, ...limits)];
+  const low = Math.min(min, ...limits);
+  const high = Math.max(max, ...limits);
   const margin = (high - low || Math.abs(high) || 1) * RANGE_MARGIN;
   return [Number((low - margin).toPrecision(4)), Number((high + margin).toPrecision(4))];
 }

@@ -70,7 +70,7 @@ export function loadReadings(
     // A log of messages starts at the boot, and so ends later than its length.
     const endUs = encoding.texts ? world.durationUs : durationUs;
     const alarms = distinct.flatMap(({ sensor }, number) =>
-      findAlarms(new GroundTruth({ sensor, bootUs: 0 }, endUs, periodUs), series[number]!.alarm, number),
+      findAlarms(new GroundTruth({ sensor, bootUs: 0 }, endUs, periodUs), series[number].alarm, number),
     );
     return { series, alarms, samples, durationUs, periodUs, graceUs: audience.rules.grace, encoding };
   });
@@ -81,5 +81,5 @@ function findAlarms(truth: GroundTruth, rule: AlarmRule | undefined, series: num
   const finder = new EventFinder(truth, rule);
   truth.eachStep((atUs, value) => finder.step(atUs, value));
   const { startUs = [], endUs = [], before } = finder.events() ?? {};
-  return Array.from(startUs, (us, i) => ({ series, startUs: us, endUs: endUs[i]!, before: before?.[i] ?? Number.NaN }));
+  return Array.from(startUs, (us, i) => ({ series, startUs: us, endUs: endUs[i], before: before?.[i] ?? Number.NaN }));
 }

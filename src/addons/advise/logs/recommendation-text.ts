@@ -54,7 +54,7 @@ export function formatHeadline(recommendation: Recommendation, question: AdviceQ
       decision.outcome === "none" ? "No protocol meets the reliability target." : "The ranking is not certain.";
     return [start + outcome, ...lead, `With ${selected.label}, ${results}.`, ...end].join(" ");
   }
-  const runnerUp = best.find((one) => one !== selected && !unable.has(one));
+  const runnerUp = best.find((summary) => summary !== selected && !unable.has(summary));
   const comparisons = runnerUp ? [`With ${runnerUp.label} it is ${formatCostRange(runnerUp, metric)}.`] : lead;
   const use = `${start}Use ${selected.label}${setupText(selected, recommendation, question)}: ${results}.`;
   return [use, ...comparisons, ...end].join(" ");
@@ -66,7 +66,7 @@ function tieText(recommendation: Recommendation, question: AdviceQuestion): stri
   const [first, ...others] = tied;
   if (others.length === 0) return undefined;
   const chosen = recommendedSummaries(recommendation);
-  const inTable = others.filter((one) => chosen.includes(one) || sideOf(one.arm) !== "other");
+  const inTable = others.filter((summary) => chosen.includes(summary) || sideOf(summary.arm) !== "other");
   // Nothing outlasts the battery's shelf life, whatever else one might try.
   const subject =
     first.isAtShelfLife && tied.length === recommendation.best.length
@@ -99,7 +99,7 @@ function listWarnings({ arm, staleS = 0, delivered }: ArmSummary): readonly stri
     staleS >= STALE_S && `The gateway clears an alarm up to ${formatCoarseDuration(staleS * US_PER_S)} after its end.`,
     delivered < MIN_PDR && `The PDR is only ${formatShare(delivered)}.`,
     load > CONGESTED && `The channel is congested: its load reaches ${formatShare(Math.min(1, load))}.`,
-  ].filter((one) => one !== false);
+  ].filter((sentence) => sentence !== false);
 }
 
 /** The headline, preceded by a warning if the log is short. If mains power is unspecified, it covers both cases. */
@@ -149,7 +149,7 @@ export function shortLogNote({ readings, isTextLog }: AdviceQuestion): string {
 /** "take MQTT-SN: the network lifetime is 5 years": the rest of a sentence. */
 function choiceText(evaluation: AdviceEvaluation): string {
   const { best, decision, metric } = evaluation;
-  const first = best[0]!;
+  const first = best[0];
   const cost = costClause(first, metric);
   if (settingText(evaluation) !== undefined) return `take ${first.label}: ${cost}`;
   if (decision.outcome === "none") return "no protocol meets the reliability target";
@@ -164,8 +164,8 @@ function settingText(evaluation: AdviceEvaluation): string | undefined {
 }
 
 /** " on Thread or Zigbee nodes, report changes above 0.5 °C and poll every 4 min". */
-function setupText(one: ArmSummary, { adviceFor }: Recommendation, question: AdviceQuestion): string {
-  const advice = adviceFor(one);
+function setupText(summary: ArmSummary, { adviceFor }: Recommendation, question: AdviceQuestion): string {
+  const advice = adviceFor(summary);
   return ` on ${question.power.hardware}, ${question.isTextLog ? "send" : "report"} ${thresholdText(advice, question)} and ${advice.radio}`;
 }
 

@@ -26,7 +26,7 @@ export interface AdvisedSettings {
 export interface Recommendation extends Ranking {
   readonly study: Study;
   readonly conclusion: Decision;
-  readonly adviceFor: (one: ArmSummary) => AdvisedSettings;
+  readonly adviceFor: (summary: ArmSummary) => AdvisedSettings;
   /** The recommended protocol; `undefined` if there are no results. */
   readonly selected: ArmSummary | undefined;
   /** Outcome of the log's alarms with that protocol. */
@@ -51,7 +51,7 @@ export function recommend(study: Study, { question, fixed, isSpent }: RecommendO
   return {
     ...group,
     // Tables, animations and files list the recommended protocol first.
-    best: selected === undefined ? group.best : [selected, ...group.best.filter((one) => one !== selected)],
+    best: selected === undefined ? group.best : [selected, ...group.best.filter((summary) => summary !== selected)],
     metric,
     study,
     conclusion,
@@ -80,7 +80,7 @@ function armAdvice({ protocol, choices }: Arm, fixed: Parameters, question: Advi
 /** The protocols shown in the table, best first. */
 export function tableColumns(ranking: Ranking): readonly ArmSummary[] {
   const recommended = recommendedSummaries(ranking);
-  return ranking.best.filter((one) => sideOf(one.arm) !== "other" || recommended.includes(one));
+  return ranking.best.filter((summary) => sideOf(summary.arm) !== "other" || recommended.includes(summary));
 }
 
 /** Counts the seeds simulated for all arms. */

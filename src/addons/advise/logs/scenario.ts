@@ -64,7 +64,7 @@ function stageSettings({ world, protocols }: AdviceQuestion, plan: StagePlan): F
     seed: plan.seed,
     sensor: {
       ...(sensor as FreeSettings),
-      ...(plan.parts !== undefined && { parts: plan.parts.map((one) => one.map(formatTime)) }),
+      ...(plan.parts !== undefined && { parts: plan.parts.map((part) => part.map(formatTime)) }),
     },
     nodes,
     ...others,

@@ -96,7 +96,7 @@ export function buildSearchSpace(readings: Readings, options: SpaceOptions): Adv
   const quantizedTrials = tryThresholds(readings, signal, (reading) => low + Math.round((reading - low) / step) * step);
   const toShare = (delta: number) => Number((delta / (high - low)).toPrecision(3));
   const resonanceThreshold = parameterOf("protocols.resonance.threshold", quantizedTrials, toShare);
-  const [delta] = deadbands[0]!.values;
+  const [delta] = deadbands[0].values;
   const protocols = {
     mqtt: { payload: "compact" },
     ...Object.fromEntries(Object.entries(DEADBANDS).map(([name, settings]) => [name, { delta, ...settings }])),

@@ -200,7 +200,7 @@ function withNeighbours(choice: TunedParameter, best: readonly Arm[]): TunedPara
   const chosen = bestValues(choice, best);
   if (values.length <= MAX_DUTY_CYCLES) return { ...choice, values: chosen };
   const indices = chosen.map((value) => values.indexOf(value));
-  return { ...choice, values: values.filter((_, index) => indices.some((one) => Math.abs(one - index) <= 1)) };
+  return { ...choice, values: values.filter((_, index) => indices.some((tried) => Math.abs(tried - index) <= 1)) };
 }
 
 /** Sums, over protocols, the combinations of protocol-specific and common settings. */

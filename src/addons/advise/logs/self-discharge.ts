@@ -35,7 +35,8 @@ export function selfDischargeNotes(
   battery: FreeSettings,
   lifetimes: readonly { readonly years: number; readonly radio?: string }[],
 ): readonly string[] {
-  const [loss, liIon] = [yearlyLoss(battery), yearlyLoss({ kind: LI_ION })];
+  const loss = yearlyLoss(battery);
+  const liIon = yearlyLoss({ kind: LI_ION });
   const percent = (share: number) => `${short(100 * share)} %`;
   const drain = `${percent(loss)} a year, which limits its lifetime to ${formatYears(1 / loss)}`;
   if (lifetimes.some(({ years }) => years * loss > WARN_AT.maxChargeLost))

@@ -50,15 +50,15 @@ export function filterLog(log: TextLog, isSent: (text: number, last: number | un
       if (!isSent(text, last)) return [];
       last = text;
       texts.push(text);
-      return [timesUs[i]!];
+      return [timesUs[i]];
     });
     const nodeAlarms = log.alarms.filter(({ series }) => series === node);
     // Alarms are in time order, so each search continues the previous one.
     let firstInAlarm = 0;
     return nodeAlarms.map(({ startUs, endUs }, alarm) => {
-      while (sentUs[firstInAlarm]! < startUs) firstInAlarm++;
+      while (sentUs[firstInAlarm] < startUs) firstInAlarm++;
       let firstAfter = firstInAlarm;
-      while (sentUs[firstAfter]! < endUs) firstAfter++;
+      while (sentUs[firstAfter] < endUs) firstAfter++;
       const isDetected = firstAfter > firstInAlarm;
       const nextUs = sentUs[firstAfter] ?? log.durationUs;
       const untilUs = Math.min(nextUs, nodeAlarms[alarm + 1]?.startUs ?? log.durationUs);
@@ -85,7 +85,7 @@ export function trafficLines(texts: TextTable, log: TextLog, resonance: TextTria
   const lengths = texts.texts.map((text) => utf8.encode(text).length);
   const applyFilter = (how: string, isSent: Parameters<typeof filterLog>[1]): Filter => {
     const sent = filterLog(log, isSent);
-    const bytes = sent.texts.reduce((sum, text) => sum + lengths[text]!, 0);
+    const bytes = sent.texts.reduce((sum, text) => sum + lengths[text], 0);
     return { ...sent, how, messages: sent.texts.length, bytes };
   };
   const all = applyFilter("", () => true);
@@ -256,5 +256,5 @@ export const countMissed = ({ detected }: ThresholdTrial): number =>
 
 /** The coarsest threshold that misses no more than allowed, else the finest. */
 function coarsestSafe(trials: readonly TextTrial[], mayMiss: number): TextTrial {
-  return trials.findLast((one) => countMissed(one) <= mayMiss * one.detected.length) ?? trials[0]!;
+  return trials.findLast((trial) => countMissed(trial) <= mayMiss * trial.detected.length) ?? trials[0];
 }

@@ -87,10 +87,11 @@ const NORMAL_QUANTILE = 0.95;
 /** Distance from normal readings to each alarm limit. */
 function alarmMargins(values: Float64Array, { above, below, outside, rate }: AlarmRule): readonly number[] {
   if (rate !== undefined) return [rate.change];
-  const [low, high] = [outside?.[0] ?? below, outside?.[1] ?? above];
+  const low = outside?.[0] ?? below;
+  const high = outside?.[1] ?? above;
   const normal = values.filter((value) => !(value < (low ?? value) || value > (high ?? value))).sort();
   if (normal.length === 0) return [];
-  const at = (share: number) => normal[Math.round(share * (normal.length - 1))]!;
+  const at = (share: number) => normal[Math.round(share * (normal.length - 1))];
   return [
     ...(high === undefined ? [] : [high - at(NORMAL_QUANTILE)]),
     ...(low === undefined ? [] : [at(1 - NORMAL_QUANTILE) - low]),
@@ -106,12 +107,12 @@ function stepStats(series: readonly ReadingSeries[]): Pick<SignalStats, "resolut
   let count = 0;
   for (const { values } of series) {
     for (let i = 1; i < values.length; i++) {
-      if (values[i] !== values[i - 1]) all[count++] = Math.abs(values[i]! - values[i - 1]!);
+      if (values[i] !== values[i - 1]) all[count++] = Math.abs(values[i] - values[i - 1]);
     }
   }
   const differences = all.subarray(0, count).sort();
   // Round off floating-point error, or a threshold of 0.1 might fall short of a noise of 0.1.
-  const at = (index: number) => Number(differences[index]!.toPrecision(DIGITS));
+  const at = (index: number) => Number(differences[index].toPrecision(DIGITS));
   return count === 0 ? { resolution: 1, noise: 1 } : { resolution: at(Math.floor(count / 100)), noise: at(count >> 1) };
 }
 
@@ -123,7 +124,7 @@ function tryThreshold({ series, graceUs, alarms }: Readings, delta: number, quan
     const estimate = alarm && new EstimateAlarms(alarm);
     for (const i of reportedIndices(sensor, delta, quantize)) {
       reports++;
-      estimate?.step(timesUs[i]!, quantize(values[i]!));
+      estimate?.step(timesUs[i], quantize(values[i]));
     }
     if (estimate === undefined) return;
     const seriesAlarms = alarms.filter((event) => event.series === index);
@@ -147,7 +148,7 @@ export function* reportedIndices(
 ): Generator<number> {
   let last = Number.NaN;
   for (let i = 0; i < values.length; i++) {
-    const value = quantize(values[i]!);
+    const value = quantize(values[i]);
     if (Math.abs(value - last) <= delta) continue;
     last = value;
     yield i;

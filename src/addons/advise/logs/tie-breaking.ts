@@ -34,9 +34,11 @@ export function tiedProtocols(ranking: Ranking): readonly ArmSummary[] {
   const { best, unable, metric } = ranking;
   const [first] = best;
   const chosen = recommendedSummaries(ranking);
-  const isAsGood = (one: ArmSummary) =>
-    !unable.has(one) && isEquivalent(one.cost!.mean, first.cost!.mean, metric) && hasEqualMisses(one, first);
-  const tied = best.filter((one) => one === first || chosen.includes(one) || isAsGood(one));
+  const isAsGood = (summary: ArmSummary) =>
+    !unable.has(summary) &&
+    isEquivalent(summary.cost!.mean, first.cost!.mean, metric) &&
+    hasEqualMisses(summary, first);
+  const tied = best.filter((summary) => summary === first || chosen.includes(summary) || isAsGood(summary));
   const byMedian = bestByMedianNode(tied, metric);
   const longestLived = bestInWorstCase([...byMedian], metric);
   return tied.toSorted(
@@ -57,10 +59,10 @@ export function bestByMedianNode(tied: readonly ArmSummary[], metric: PrimaryMet
   return longestBy(tied, metric, ({ estimate }) => Math.min(estimate(halfLifeYears)!.mean, LIFE_HORIZON_YEARS));
 }
 
-function longestBy(tied: readonly ArmSummary[], metric: PrimaryMetric, getYears: (one: ArmSummary) => number) {
+function longestBy(tied: readonly ArmSummary[], metric: PrimaryMetric, getYears: (summary: ArmSummary) => number) {
   if (metric.kind !== "life") return new Set(tied);
   const longest = Math.max(...tied.map(getYears));
-  return new Set(tied.filter((one) => isEquivalent(getYears(one), longest, metric)));
+  return new Set(tied.filter((summary) => isEquivalent(getYears(summary), longest, metric)));
 }
 
 /** Whether a tie must be broken: several protocols are recommended, or the ranking is not yet significant. */

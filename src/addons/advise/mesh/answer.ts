@@ -65,9 +65,13 @@ export function simulationAnswer(
 ): Answer {
   const figures = [{ title: "All answers, with all names", path: join(folder, ANSWERS_FILE) }];
   if (findings === undefined) return createAnswer({ headline: [whyNotSimulated(analysis)], figures });
-  const rows = findings.configurations.map((one) => {
-    const cells = [percent(one.pdr), percent(one.channelLoad), `${count(one.missed)} of ${count(one.alarms)}`];
-    return [describe(one, analysis), ...cells, count(one.seeds)] as const;
+  const rows = findings.configurations.map((configuration) => {
+    const cells = [
+      percent(configuration.pdr),
+      percent(configuration.channelLoad),
+      `${count(configuration.missed)} of ${count(configuration.alarms)}`,
+    ];
+    return [describe(configuration, analysis), ...cells, count(configuration.seeds)] as const;
   });
   const head = ["configuration", "PDR", "channel load", "missed alarms", "seeds"] as const;
   const unanswered = unansweredQuestions(analysis, findings);
@@ -122,10 +126,10 @@ export function meshJson(analysis: MeshAnalysis, findings: MeshFindings | undefi
 export function meshPageAdvice(analysis: MeshAnalysis, findings: MeshFindings): StudyAdvice | undefined {
   const text = headline(analysis, findings);
   if (text === undefined) return undefined;
-  const arms = findings.configurations.map((one) => ({
-    id: one.id,
-    settings: describe(one, analysis),
-    worlds: one.seeds,
+  const arms = findings.configurations.map((configuration) => ({
+    id: configuration.id,
+    settings: describe(configuration, analysis),
+    worlds: configuration.seeds,
   }));
   const questions = allQuestions(analysis, findings, MAX_NAMES);
   return { headline: text, asked: questions, sentences: [formatMeshAssumptions(analysis)], confidence: [], arms };
@@ -287,8 +291,9 @@ function effectText(effect: MeshEffect, condition: string, extraClauses: (string
 }
 
 function clause({ changed, baseline }: MeshEffect, metric: MeshEffect["by"] | "load"): string {
-  const both = (format: (one: Configuration) => string) => {
-    const [after, before] = [format(changed), format(baseline)];
+  const both = (format: (configuration: Configuration) => string) => {
+    const after = format(changed);
+    const before = format(baseline);
     return after === before ? `still ${after}` : `${after} instead of ${before}`;
   };
   if (metric === "pdr") return `the PDR is ${both(({ pdr }) => percent(pdr))}`;

@@ -24,15 +24,17 @@ export function computeRelayDependence(topology: MeshTopology) {
   dominator[root] = root;
   const intersect = (a: number, b: number): number => {
     while (a !== b) {
-      if (bfsIndex[a]! > bfsIndex[b]!) a = dominator[a]!;
-      else b = dominator[b]!;
+      if (bfsIndex[a] > bfsIndex[b]) a = dominator[a];
+      else b = dominator[b];
     }
     return a;
   };
   const isGateway = new Set(topology.gateways);
   const findDominator = (vertex: number): number => {
     if (isGateway.has(vertex)) return root;
-    const predecessors = graph.neighbours[vertex]!.filter((one) => dominator[one] !== NONE && forwards(topology, one));
+    const predecessors = graph.neighbours[vertex].filter(
+      (neighbour) => dominator[neighbour] !== NONE && forwards(topology, neighbour),
+    );
     return predecessors.reduce((idom, other) => (idom === NONE ? other : intersect(idom, other)), NONE);
   };
   for (let hasConverged = false; !hasConverged; ) {
@@ -47,9 +49,9 @@ export function computeRelayDependence(topology: MeshTopology) {
   const cutOff = Array.from({ length: graph.order }, (): number[] => []);
   for (let vertex = 0; vertex < graph.order; vertex++) {
     if (dominator[vertex] === NONE) continue;
-    for (let at = dominator[vertex]!; at !== root; at = dominator[at]!) cutOff[at]!.push(vertex);
+    for (let at = dominator[vertex]; at !== root; at = dominator[at]) cutOff[at].push(vertex);
   }
-  return { isReached: Array.from(dominator.subarray(0, graph.order), (one) => one !== NONE), cutOff };
+  return { isReached: Array.from(dominator.subarray(0, graph.order), (parent) => parent !== NONE), cutOff };
 }
 
 function forwards({ gateways, isLeaf }: MeshTopology, vertex: number): boolean {
@@ -63,9 +65,9 @@ function breadthFirstOrder(topology: MeshTopology) {
   const order = [...gateways];
   for (const [i, gateway] of gateways.entries()) bfsIndex[gateway] = i;
   for (let next = 0; next < order.length; next++) {
-    const vertex = order[next]!;
+    const vertex = order[next];
     if (!forwards(topology, vertex)) continue;
-    for (const other of graph.neighbours[vertex]!) {
+    for (const other of graph.neighbours[vertex]) {
       if (bfsIndex[other] !== NONE) continue;
       bfsIndex[other] = order.length;
       order.push(other);

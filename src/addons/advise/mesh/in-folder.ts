@@ -58,7 +58,8 @@ const OVERRUN_SHARE = 0.2;
 
 /** Returns a function that tells whether the time limit and its allowed overrun are used up. Call it when the sweep has ended. */
 export function overrunCheck(limitS: number, remainingS: number): () => boolean {
-  const [startMs, startCpu] = [performance.now(), process.threadCpuUsage()];
+  const startMs = performance.now();
+  const startCpu = process.threadCpuUsage();
   return () =>
     performance.now() - startMs > remainingS * MS_PER_S &&
     process.threadCpuUsage(startCpu).user > OVERRUN_SHARE * limitS * US_PER_S;
@@ -87,14 +88,14 @@ function analyzeResults(analysis: MeshAnalysis, study: Study, file: string, isLa
   const set = preset === undefined ? [] : [`radio.preset=${preset}`];
   const loaded = loadScenario(file, { set });
   const { settings } = loaded.scenario;
-  const protocols = { [ARMS.baseline]: settings.protocols[ARMS.baseline]! };
+  const protocols = { [ARMS.baseline]: settings.protocols[ARMS.baseline] };
   const scenario = { ...loaded.scenario, settings: { ...settings, protocols } };
   const tables = runUnlessLate({ ...loaded, scenario }, isLate);
   if (tables === undefined) return partial;
   const { node: names, lifeDays, deliveries, expectedDeliveries } = tables.nodes;
   // NaN marks nodes that send nothing, or have no battery.
-  const nodes = names.map((node, row) => ({ node, pdr: deliveries[row]! / expectedDeliveries[row]! }));
-  const lifetimes = names.map((node, row) => [node, lifeDays[row]!] as const).filter(([, days]) => !Number.isNaN(days));
+  const nodes = names.map((node, row) => ({ node, pdr: deliveries[row] / expectedDeliveries[row] }));
+  const lifetimes = names.map((node, row) => [node, lifeDays[row]] as const).filter(([, days]) => !Number.isNaN(days));
   const other = preset === undefined ? undefined : topologyWithPreset(analysis, preset, file);
   return {
     ...sweepFindings,

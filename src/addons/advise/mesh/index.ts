@@ -130,7 +130,7 @@ function buildTopology({ mesh, system, hasLinks }: MeshPlan, connectivity: Netwo
     gateways,
     graph: { order: all.length, neighbours: [...graph.neighbours, ...isolated.map(() => [])] },
     isLeaf: (vertex) => roles[vertex] === "leaf" || (onlyRelaysForward && roles[vertex] !== "relay"),
-    isOnBattery: (vertex) => nodes.get(all[vertex]!)?.isOnMains === false,
-    isOnMains: (vertex) => nodes.get(all[vertex]!)?.isOnMains === true || roles[vertex] === "relay",
+    isOnBattery: (vertex) => nodes.get(all[vertex])?.isOnMains === false,
+    isOnMains: (vertex) => nodes.get(all[vertex])?.isOnMains === true || roles[vertex] === "relay",
   };
 }

@@ -47,7 +47,7 @@ export function summarizeMesh({ kind, ...mesh }: ParsedMesh, file: string): Mesh
   const names = nodes.map(({ name }) => name);
   const graph = buildMeshGraph(mesh);
   const hasAllLinks = links.length > 0 && mesh.linksOf === undefined;
-  const isolated = !hasAllLinks ? [] : names.filter((_, node) => graph.neighbours[node]!.length === 0);
+  const isolated = !hasAllLinks ? [] : names.filter((_, node) => graph.neighbours[node].length === 0);
   const hardware: Record<string, number> = {};
   for (const { hardware: board } of nodes) if (board !== undefined) hardware[board] = (hardware[board] ?? 0) + 1;
   const withRole = (role: MeshRole) => nodes.filter((node) => node.role === role).map(({ name }) => name);
@@ -55,7 +55,7 @@ export function summarizeMesh({ kind, ...mesh }: ParsedMesh, file: string): Mesh
   const positions = meshPositions.length === 0 ? [] : projectToPlane(meshPositions);
   const span = (axis: "x" | "y") => {
     const sorted = Float64Array.from(positions, (position) => position[axis]).sort();
-    return sorted.at(-1)! - sorted[0]!;
+    return sorted.at(-1)! - sorted[0];
   };
   const floors = [...new Set(meshPositions.flatMap(({ floor }) => floor ?? []))].sort((a, b) => a - b);
   return {
@@ -70,7 +70,9 @@ export function summarizeMesh({ kind, ...mesh }: ParsedMesh, file: string): Mesh
     apart: hasAllLinks ? findDisconnected(graph, names, new Set(isolated)) : [],
     hardware,
     onMains: nodes.filter(({ isOnMains }) => isOnMains === true).map(({ name }) => name),
-    ...diagnosticFields(meshDiagnostics(mesh).map((one) => ({ ...one, values: { file, ...one.values } }))),
+    ...diagnosticFields(
+      meshDiagnostics(mesh).map((diagnostic) => ({ ...diagnostic, values: { file, ...diagnostic.values } })),
+    ),
   };
 }
 
@@ -79,9 +81,10 @@ export function buildMeshGraph({ nodes, links }: Mesh): Graph {
   const vertices = new Map(nodes.map(({ name }, vertex) => [name, vertex]));
   const neighbours = nodes.map(() => new Set<number>());
   for (const { receiver, heard } of links) {
-    const [a, b] = [vertices.get(receiver)!, vertices.get(heard)!];
-    neighbours[a]!.add(b);
-    neighbours[b]!.add(a);
+    const a = vertices.get(receiver)!;
+    const b = vertices.get(heard)!;
+    neighbours[a].add(b);
+    neighbours[b].add(a);
   }
   return { order: nodes.length, neighbours: neighbours.map((adjacent) => [...adjacent].sort((a, b) => a - b)) };
 }
@@ -90,7 +93,7 @@ function findDisconnected(graph: Graph, names: readonly string[], isolated: Read
   const [first] = largestComponent(graph).vertices;
   if (first === undefined) return [];
   const hops = hopDistances(graph, first);
-  return names.filter((name, node) => hops[node]! < 0 && !isolated.has(name));
+  return names.filter((name, node) => hops[node] < 0 && !isolated.has(name));
 }
 
 /** Longer files are treated as logs. Our choice: a map of a million nodes. */

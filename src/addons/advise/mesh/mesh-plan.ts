@@ -65,7 +65,7 @@ export function planMesh(mesh: ParsedMesh, options: MeshOptions, exporter = mesh
   const { gateway, battery = DEFAULT_BATTERY } = options;
   // One node's neighbour table does not describe the whole mesh.
   const hasLinks = mesh.linksOf === undefined && mesh.links.length > 0;
-  const isMeasured = hasLinks && mesh.links[0]!.quality !== undefined;
+  const isMeasured = hasLinks && mesh.links[0].quality !== undefined;
   const linked = new Set(mesh.links.flatMap(({ receiver, heard }) => [receiver, heard]));
   const nodes = mesh.nodes.filter(({ name, place }) => (hasLinks ? linked.has(name) : place !== undefined));
   if (nodes.length < 2) {
@@ -108,13 +108,14 @@ function chooseGateways(
 
 function graphCentreNode(mesh: ParsedMesh): string {
   const { graph, vertices } = largestComponent(buildMeshGraph(mesh));
-  return mesh.nodes[vertices[centre(graph)]!]!.name;
+  return mesh.nodes[vertices[centre(graph)]].name;
 }
 
 /** The node nearest the centroid. Treats degrees of longitude and latitude alike, which suffices here. */
 function geometricCentreNode(nodes: readonly MeshNode[]): string {
   const mean = (axis: "x" | "y") => nodes.reduce((sum, { place }) => sum + place![axis], 0) / nodes.length;
-  const [x, y] = [mean("x"), mean("y")];
+  const x = mean("x");
+  const y = mean("y");
   const squaredDistance = ({ place }: MeshNode) => (place!.x - x) ** 2 + (place!.y - y) ** 2;
   return nodes.reduce((best, node) => (squaredDistance(node) < squaredDistance(best) ? node : best)).name;
 }

@@ -60,14 +60,16 @@ export function parseEdgeList(text: string, fileName: string): ParsedMesh | unde
     const hasReadings = names.some((name) =>
       /^-\d|^\d+[.,]\d*[1-9]\d*$|^\d{10}|^\d{4}-\d\d-|^\d+:\d\d(:\d\d)?$/u.test(name),
     );
-    const [firsts, seconds] = (["receiver", "heard"] as const).map((end) => new Set(mesh.links.map((one) => one[end])));
+    const [firsts, seconds] = (["receiver", "heard"] as const).map(
+      (end) => new Set(mesh.links.map((link) => link[end])),
+    );
     const { length } = mesh.links;
     // Each time occurs once in a log, and its readings repeat.
     const isSeries = firsts.size === length && seconds.size > 1 && 4 * seconds.size < length;
     const isStar = length > 1 && Math.min(firsts.size, seconds.size) === 1;
     const isGraph = isListOfNames(text)
       ? names.length < 2 * length
-      : isStar || (!isSeries && [...firsts].some((one) => seconds.has(one)));
+      : isStar || (!isSeries && [...firsts].some((name) => seconds.has(name)));
     const columns = namedColumns(text, ALIASES);
     const hasEnds = columns.has("receiver") && columns.has("heard");
     if ((!hasEnds || columns.has("time")) && holdsMessages(text)) return undefined;

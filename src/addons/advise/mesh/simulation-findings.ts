@@ -141,18 +141,18 @@ function choosePreset(all: readonly Arm[]): PresetChoice | undefined {
     .toSorted((a, b) => b.result.pdr! - a.result.pdr!);
   const [best] = ranked;
   const contenders = ranked.filter(({ arm, result }) => {
-    const pairs = pairBySeed(bySeed(best!.arm, pdrMetric), bySeed(arm, pdrMetric));
+    const pairs = pairBySeed(bySeed(best.arm, pdrMetric), bySeed(arm, pdrMetric));
     const isNeverBetter = pairs.length > 0 && !pairs.some(([bestPdr, pdr]) => bestPdr < pdr);
-    return best!.result.pdr! - result.pdr! < MIN_RELEVANT_DIFFERENCE || !isNeverBetter;
+    return best.result.pdr! - result.pdr! < MIN_RELEVANT_DIFFERENCE || !isNeverBetter;
   });
   const [chosen, ...tied] = contenders
     .map(({ result }) => result)
     .toSorted((a, b) => (a.channelLoad ?? 1) - (b.channelLoad ?? 1));
-  const unmeasured = candidates.filter((one) => !ranked.includes(one)).map(({ arm }) => arm);
+  const unmeasured = candidates.filter((candidate) => !ranked.includes(candidate)).map(({ arm }) => arm);
   return {
     chosen,
     tied,
-    worse: ranked.filter((one) => !contenders.includes(one)).map(({ result }) => result),
+    worse: ranked.filter((candidate) => !contenders.includes(candidate)).map(({ result }) => result),
     partitioned: unmeasured.filter(({ hasFailed }) => hasFailed).map((arm) => presetOf(arm)!),
     untried: unmeasured.filter(({ hasFailed }) => !hasFailed).map((arm) => presetOf(arm)!),
   };
@@ -194,7 +194,7 @@ function lifetimeEffect(changed: Arm, baseline: Arm): MeshEffect | undefined {
 }
 
 /** By more than two standard deviations of the difference of two counts. */
-function missesFewer(one: Configuration, other: Configuration): boolean {
-  const difference = other.missed - one.missed;
-  return difference > 0 && difference ** 2 > 4 * (one.missed + other.missed);
+function missesFewer(configuration: Configuration, other: Configuration): boolean {
+  const difference = other.missed - configuration.missed;
+  return difference > 0 && difference ** 2 > 4 * (configuration.missed + other.missed);
 }

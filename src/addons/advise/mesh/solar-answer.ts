@@ -35,7 +35,7 @@ export function solarAnswers(plan: MeshPlan, lifetimes: ReadonlyMap<string, numb
   const canCharge =
     "solar" in builtInCatalogues.batteries[battery.kind as keyof typeof builtInCatalogues.batteries].parameters;
   if (system === "thread" || latitudes.length === 0 || !canCharge) return [];
-  const latitude = latitudes.reduce((sum, one) => sum + one, 0) / latitudes.length;
+  const latitude = latitudes.reduce((sum, latitude) => sum + latitude, 0) / latitudes.length;
   const isSouth = latitude < 0;
   const isDark = Math.abs(latitude) >= DARK_WINTER.latitude;
   const winters = buildWeatherWorlds(latitude, battery, isDark);
@@ -60,7 +60,7 @@ function formatBoardLine(board: string, system: string, livesDays: number[], win
   const firmwares: { readonly [name: string]: { readonly savingA: number } } | undefined =
     "lora" in radios ? radios.lora?.firmwares : undefined;
   const savingA = firmwares?.[system]?.savingA;
-  const { capacityC } = winters[0]!.world.nodes.find(({ battery }) => battery !== undefined)!.battery!;
+  const { capacityC } = winters[0].world.nodes.find(({ battery }) => battery !== undefined)!.battery!;
   const lifeDays = Math.min(...livesDays);
   const currentA = capacityC / (lifeDays * S_PER_DAY);
   const savingText =

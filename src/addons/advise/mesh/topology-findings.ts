@@ -31,7 +31,7 @@ export interface TopologyFindings {
 
 export function analyzeTopology(topology: NamedTopology): TopologyFindings {
   const { names, gateways, graph } = topology;
-  const namesOf = (vertices: readonly number[]) => vertices.map((vertex) => names[vertex]!);
+  const namesOf = (vertices: readonly number[]) => vertices.map((vertex) => names[vertex]);
   const { cutOff, isReached } = computeRelayDependence(topology);
   const { relays, reached } = selectRelays(topology);
   const soleGateway = gateways.length === 1 ? gateways[0] : undefined;
@@ -42,12 +42,12 @@ export function analyzeTopology(topology: NamedTopology): TopologyFindings {
     connected: reached,
     critical: cutOff
       .flatMap((lost, vertex) =>
-        lost.length === 0 || vertex === soleGateway ? [] : [{ node: names[vertex]!, cutOff: namesOf(lost) }],
+        lost.length === 0 || vertex === soleGateway ? [] : [{ node: names[vertex], cutOff: namesOf(lost) }],
       )
       .toSorted((a, b) => b.cutOff.length - a.cutOff.length),
     splitByGateway: soleGateway === undefined ? null : splitBy(topology, soleGateway),
-    isolated: names.filter((_, vertex) => graph.neighbours[vertex]!.length === 0),
-    unreachable: names.filter((_, vertex) => !isReached[vertex] && graph.neighbours[vertex]!.length > 0),
+    isolated: names.filter((_, vertex) => graph.neighbours[vertex].length === 0),
+    unreachable: names.filter((_, vertex) => !isReached[vertex] && graph.neighbours[vertex].length > 0),
     relays: namesOf(relays),
     onBattery: names.filter((_, vertex) => topology.isOnBattery(vertex)),
   };
@@ -57,10 +57,10 @@ export function analyzeTopology(topology: NamedTopology): TopologyFindings {
 function splitBy({ names, graph }: NamedTopology, failed: number): readonly string[] {
   const hops = hopDistances(graph, failed);
   const neighbours = graph.neighbours.map((adjacent, vertex) =>
-    vertex === failed ? [] : adjacent.filter((one) => one !== failed),
+    vertex === failed ? [] : adjacent.filter((neighbour) => neighbour !== failed),
   );
   const rest = new Set(largestComponent({ order: graph.order, neighbours }).vertices);
-  return names.filter((_, vertex) => vertex !== failed && hops[vertex]! >= 0 && !rest.has(vertex));
+  return names.filter((_, vertex) => vertex !== failed && hops[vertex] >= 0 && !rest.has(vertex));
 }
 
 /**
@@ -75,18 +75,19 @@ function selectRelays({ graph, gateways, isLeaf, isOnMains }: NamedTopology) {
   const relays: number[] = [];
   const reach = (from: number): void => {
     candidates.delete(from);
-    for (const vertex of graph.neighbours[from]!) {
+    for (const vertex of graph.neighbours[from]) {
       if (isReached[vertex] === 1) continue;
       isReached[vertex] = 1;
       if (!isLeaf(vertex)) candidates.add(vertex);
     }
   };
   const newlyCovered = (vertex: number): number =>
-    graph.neighbours[vertex]!.filter((other) => isReached[other] === 0).length;
+    graph.neighbours[vertex].filter((other) => isReached[other] === 0).length;
   for (const gateway of gateways) isReached[gateway] = 1;
   gateways.forEach(reach);
   for (;;) {
-    let [best, bestGain] = [-1, 0];
+    let best = -1;
+    let bestGain = 0;
     for (const vertex of candidates) {
       const gain = newlyCovered(vertex);
       if (gain === 0) candidates.delete(vertex);

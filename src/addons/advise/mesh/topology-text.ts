@@ -99,7 +99,7 @@ export function criticalText({ critical, gateways, nodes }: TopologyFindings, ma
   const rest = critical.slice(shown.length);
   const text = `${capital(clauses.join("; "))}.`;
   if (rest.length === 0) return text;
-  return `${text} Not listed: ${count(rest.length)} more, with at most ${formatCountOf(rest[0]!.cutOff.length, "dependent node")}.`;
+  return `${text} Not listed: ${count(rest.length)} more, with at most ${formatCountOf(rest[0].cutOff.length, "dependent node")}.`;
 }
 
 function relayText(topology: TopologyFindings, system: MeshSystem, maxNames: number): string {

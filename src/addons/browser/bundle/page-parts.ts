@@ -34,7 +34,7 @@ async function loadOrBuild(): Promise<PageParts | string> {
   } catch (error) {
     // A page without the simulator is better than none.
     const { code, message } = error as NodeJS.ErrnoException;
-    const reason = code === "ERR_MODULE_NOT_FOUND" ? "npm ci installs what packs it" : message.split("\n")[0]!;
+    const reason = code === "ERR_MODULE_NOT_FOUND" ? "npm ci installs what packs it" : message.split("\n")[0];
     return `This page was written without the simulator: ${reason}.`;
   }
 }

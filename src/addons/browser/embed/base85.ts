@@ -14,7 +14,7 @@ export function encodeBase85(bytes: Uint8Array): string {
     for (let i = 0; i < GROUP_BYTES; i++) number = number * 256 + (bytes[from + i] ?? 0);
     let group = "";
     for (let i = 0; i < GROUP_CHARACTERS; i++) {
-      group = ALPHABET[number % 85]! + group;
+      group = ALPHABET[number % 85] + group;
       number = Math.floor(number / 85);
     }
     pieces.push(group.slice(0, length + 1));
@@ -32,7 +32,7 @@ export function decodeBase85(text: string): Uint8Array<ArrayBuffer> {
     // Padding with the highest digit keeps the remaining bytes intact.
     for (let i = 0; i < GROUP_CHARACTERS; i++) {
       const code = text.charCodeAt(from + i);
-      number = number * 85 + (Number.isNaN(code) ? 84 : values[code]!);
+      number = number * 85 + (Number.isNaN(code) ? 84 : values[code]);
     }
     for (let i = GROUP_BYTES - 1; i >= 0; i--) {
       if (to + i < bytes.length) bytes[to + i] = number % 256;

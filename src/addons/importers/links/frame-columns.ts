@@ -19,7 +19,7 @@ const SENDER_HEADINGS = NODE_HEADINGS.filter((heading) => !PLACE_HEADINGS.includ
 export function chooseFrameColumns(read: Table, file: string) {
   const isUplink = /f_?cnt/iu.test(read.columns.get("counter")!);
   // Beside a delivery ratio, a counter numbers the rows.
-  if (!isUplink && [...RATIOS, "received" as const].some((one) => read.columns.has(one))) return undefined;
+  if (!isUplink && [...RATIOS, "received" as const].some((column) => read.columns.has(column))) return undefined;
   const diagnostics: Diagnostic[] = [];
   const warn = (column: string, text: string) =>
     diagnostics.push(diagnose("doubtful-column", `${file}: ${text}`, { values: { file, column } }));
@@ -38,7 +38,7 @@ export function chooseFrameColumns(read: Table, file: string) {
     else if (
       distinct("heard") > 1 &&
       table.columns.has("receiver") &&
-      ["snr", "rssi", "lqi"].some((one) => read.columns.has(one as Column))
+      ["snr", "rssi", "lqi"].some((column) => read.columns.has(column as Column))
     )
       return undefined;
     else

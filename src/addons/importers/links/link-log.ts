@@ -105,7 +105,7 @@ function k7Log(text: string, file: string): LinkLog {
       // A burst without a row was lost. It takes the time of one that only others heard.
       const missed = [...silent].filter(([burst]) => known.size === silent.size || !known.has(burst));
       const length = isUnicast ? 0 : bursts.get(from)! - heard.length;
-      const lost = Array.from({ length }, (_, i) => missed[Math.floor((i * missed.length) / length)]![1]);
+      const lost = Array.from({ length }, (_, i) => missed[Math.floor((i * missed.length) / length)][1]);
       const all = [...heard.map(({ sample }) => sample), ...lost].sort(byTime);
       return to === from || all.length === 0 ? [] : { from, to, samples: all };
     });

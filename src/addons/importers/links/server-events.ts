@@ -53,7 +53,7 @@ function jsonRows(events: readonly { text: string; line: number }[]) {
       fields.some(([path]) => PROTOBUF_UPLINK.test(path)) && !fields.some(([path]) => /phy_?payload/iu.test(path));
     // Gateways' clocks differ, and a time stamp may be a mere counter: all rows take one time, if possible the message's.
     const time = firstOf([shared, ...own], [...COLUMNS.time, "nstime", "gwtime"]);
-    const rows = (own.length > 0 ? own : [shared!]).map((values) => {
+    const rows = (own.length > 0 ? own : [shared]).map((values) => {
       const cells = Object.fromEntries(
         Object.entries(COLUMNS).map(([name, keys]) => [name, firstOf([shared, values], keys)]),
       );

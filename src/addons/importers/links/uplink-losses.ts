@@ -46,7 +46,7 @@ export function uplinkLog(rows: readonly Reception[], isLorawan: boolean, ofRows
   const gateways = [...new Set(rows.map(({ to }) => to))];
   const hasRates = rows.some(({ spreadingFactor }) => spreadingFactor !== undefined);
   const isLora = isLorawan || hasRates || hasSnr;
-  const receptions = isLorawan || hasRates ? rows : rows.map((one) => ({ ...one, bandwidthHz: undefined }));
+  const receptions = isLorawan || hasRates ? rows : rows.map((reception) => ({ ...reception, bandwidthHz: undefined }));
   const devices = Map.groupBy(receptions.toSorted(byTime), ({ from }) => from);
   let count = 0;
   const reserve = (frames: number) => {
@@ -67,7 +67,7 @@ export function uplinkLog(rows: readonly Reception[], isLorawan: boolean, ofRows
     uplinks.sort((a, b) => byTime(a.lost, b.lost));
     return (uplinks.length === 0 ? [] : receivers.filter((to) => to !== from)).map((to) => {
       const samples = uplinks.map(({ lost, frame }) => {
-        const reception = frame.find((one) => one.to === to);
+        const reception = frame.find((reception) => reception.to === to);
         return reception ? { ...lost, heard: 1, signalDb: levelOf(reception), distanceM: reception.distanceM } : lost;
       });
       return { from, to, samples };
@@ -80,29 +80,32 @@ export function uplinkLog(rows: readonly Reception[], isLorawan: boolean, ofRows
   return { ...kind, isLora, signal, hasLosses: true, links, diagnostics: [...ofRows, ...diagnostics] };
 }
 
-const fallsOf = (rows: readonly Reception[]) => rows.filter((one, i) => one.counter < rows[i - 1]?.counter).length;
-const settingOf = (one: Reception) => `${one.rate},${one.bandwidthHz},${one.txPowerDbm}`;
+const fallsOf = (rows: readonly Reception[]) =>
+  rows.filter((reception, i) => reception.counter < rows[i - 1]?.counter).length;
+const settingOf = (reception: Reception) => `${reception.rate},${reception.bandwidthHz},${reception.txPowerDbm}`;
 
 /** Splits a device's rows by counter. LoRaWAN has one; test firmware may keep one per setting, or per setting and channel. */
 function counterSeries(own: readonly Reception[], found: Findings): readonly (readonly Reception[])[] {
-  const keys = [() => "", settingOf, (one: Reception) => `${settingOf(one)},${one.frequencyHz}`];
+  const keys = [() => "", settingOf, (reception: Reception) => `${settingOf(reception)},${reception.frequencyHz}`];
   const splits = keys.map((key) => [...Map.groupBy(own, key).values()]);
   const falls = splits.map((split) => split.reduce((sum, rows) => sum + fallsOf(rows), 0));
   // A finer split has to explain most falls, which a few restarts do not give it.
-  const index = falls.findIndex((one) => one < MIN_FRAMES + 2 * Math.min(...falls));
-  if (index < 2) return splits[index]!;
+  const index = falls.findIndex((fall) => fall < MIN_FRAMES + 2 * Math.min(...falls));
+  if (index < 2) return splits[index];
   // Only a channel with its own counter can fake losses.
   const ghosts = ghostChannelsHz(own);
   found.ghosts.push(...ghosts.map((frequencyHz) => `${frequencyHz / 1e6} MHz`));
-  return splits[index]!.filter(([one]) => !ghosts.includes(one.frequencyHz!));
+  return splits[index].filter(([first]) => !ghosts.includes(first.frequencyHz!));
 }
 
 /** A frame that leaks into the next channel keeps its power but loses SNR, so the noise (RSSI − SNR) seems higher there. */
 function ghostChannelsHz(own: readonly Reception[]): readonly number[] {
-  const complete = own.filter((one) => ![one.spreadingFactor, one.rssiDbm, one.snrDb].includes(undefined));
+  const complete = own.filter(
+    (reception) => ![reception.spreadingFactor, reception.rssiDbm, reception.snrDb].includes(undefined),
+  );
   const channels = [...Map.groupBy(complete, ({ frequencyHz }) => frequencyHz!)]
     .filter(([, rows]) => rows.length >= MIN_FRAMES)
-    .map(([hz, rows]) => ({ hz, noiseDbm: medianOf(rows.map((one) => one.rssiDbm! - one.snrDb!)) }));
+    .map(([hz, rows]) => ({ hz, noiseDbm: medianOf(rows.map((reception) => reception.rssiDbm! - reception.snrDb!)) }));
   const isGhost = ({ hz, noiseDbm }: (typeof channels)[0]) =>
     channels.some((next) => Math.abs(next.hz - hz) <= CHANNEL_SPACING_HZ && noiseDbm - next.noiseDbm > GHOST_NOISE_DB);
   return channels.filter(isGhost).map(({ hz }) => hz);
@@ -111,38 +114,39 @@ function ghostChannelsHz(own: readonly Reception[]): readonly number[] {
 /** Joins the rows of each transmission. */
 function toFrames(series: readonly Reception[], found: Findings): readonly Frame[] {
   const frames: Frame[] = [];
-  for (const one of series) {
+  for (const reception of series) {
     const last = frames.at(-1);
-    if (!last || last[0].counter !== one.counter || byTime(one, last[0]) > REPEAT_US) frames.push([one]);
-    else if (byTime(one, last[0]!) >= SAME_FRAME_US) found.repeats.push(one.from);
-    else last.push(one);
+    if (!last || last[0].counter !== reception.counter || byTime(reception, last[0]) > REPEAT_US)
+      frames.push([reception]);
+    else if (byTime(reception, last[0]) >= SAME_FRAME_US) found.repeats.push(reception.from);
+    else last.push(reception);
   }
   for (const frame of frames) {
     frame.sort((a, b) => (b.snrDb ?? b.rssiDbm ?? 0) - (a.snrDb ?? a.rssiDbm ?? 0));
-    if (frame.some(({ frequencyHz }) => frequencyHz !== frame[0]!.frequencyHz)) found.copies.push(frame[0]!.from);
+    if (frame.some(({ frequencyHz }) => frequencyHz !== frame[0].frequencyHz)) found.copies.push(frame[0].from);
   }
   // A gateway that only has a ghost copy did not receive the frame.
-  return frames.map((frame) => frame.filter(({ frequencyHz }) => frequencyHz === frame[0]!.frequencyHz));
+  return frames.map((frame) => frame.filter(({ frequencyHz }) => frequencyHz === frame[0].frequencyHz));
 }
 
 /** Adds an empty frame for each missing counter. `lost` is the sample of a gateway that did not receive the frame. */
 function withLosses(frames: readonly Frame[], found: Findings, reserve: (frames: number) => void) {
-  const gaps = frames.map(([one], i) => {
-    const next = frames[i + 1]?.[0] ?? { ...one, counter: one.counter + 1 };
-    const wrap = next.counter > one.counter ? 0 : one.counter < 2 ** 16 ? 2 ** 16 : 2 ** 32;
-    return { one, next, step: next.counter + wrap - one.counter, elapsedUs: byTime(next, one) };
+  const gaps = frames.map(([reception], i) => {
+    const next = frames[i + 1]?.[0] ?? { ...reception, counter: reception.counter + 1 };
+    const wrap = next.counter > reception.counter ? 0 : reception.counter < 2 ** 16 ? 2 ** 16 : 2 ** 32;
+    return { reception, next, step: next.counter + wrap - reception.counter, elapsedUs: byTime(next, reception) };
   });
   const periodUs = medianOf(gaps.map(({ step, elapsedUs }) => elapsedUs / step));
   const steps = Map.groupBy(gaps.slice(0, -1), ({ step }) => step);
   // With random losses, in bursts or not, 1 is the most frequent step.
   const tooMany = MIN_FRAMES + 2 * (steps.get(1)?.length ?? 0);
-  if ([...steps.values()].some(({ length }) => length > tooMany)) found.regular.push(gaps[0]!.one.from);
-  const samples = gaps.flatMap(({ one, next, step, elapsedUs }, i) => {
+  if ([...steps.values()].some(({ length }) => length > tooMany)) found.regular.push(gaps[0].reception.from);
+  const samples = gaps.flatMap(({ reception, next, step, elapsedUs }, i) => {
     // A restart can resemble a wrap, but leaves no time for the frames between.
     const isJump = step > MAX_STEP || (step > MIN_FRAMES && 4 * elapsedUs < step * periodUs);
-    if (isJump) found.resets.push(one.from);
-    else if (step > 1 && settingOf(one) !== settingOf(next)) found.changes.push(one.from);
-    const { timeUs: startUs, spreadingFactor, bandwidthHz, txPowerDbm } = one;
+    if (isJump) found.resets.push(reception.from);
+    else if (step > 1 && settingOf(reception) !== settingOf(next)) found.changes.push(reception.from);
+    const { timeUs: startUs, spreadingFactor, bandwidthHz, txPowerDbm } = reception;
     const count = isJump ? 1 : step;
     reserve(count);
     const stride = Math.max(1, Math.ceil((count - 1) / GAP_SAMPLES));
@@ -151,11 +155,11 @@ function withLosses(frames: readonly Frame[], found: Findings, reserve: (frames:
       const sent = piece === 0 ? 1 : Math.min(stride, count - k);
       const timeUs = startUs && Math.round(startUs + (k * elapsedUs) / step);
       const lost: LinkSample = { sent, heard: 0, timeUs, spreadingFactor, bandwidthHz, txPowerDbm };
-      return { lost, frame: k === 0 ? frames[i]! : [] };
+      return { lost, frame: k === 0 ? frames[i] : [] };
     });
   });
   const usualStep = medianOf(gaps.map(({ step }) => step));
   if (gaps.length < MIN_FRAMES || usualStep <= MAX_USUAL_STEP || usualStep > MAX_STEP) return samples;
-  const cause = `The counter of ${gaps[0]!.one.from} usually rises by ${usualStep}, so it does not count frames, or the log is a sample`;
+  const cause = `The counter of ${gaps[0].reception.from} usually rises by ${usualStep}, so it does not count frames, or the log is a sample`;
   throw new LogError({ path: "file", cause, cure: "Give the whole log, with the radio's frame counter" });
 }

@@ -86,7 +86,7 @@ export function offerAlarms(
   priority: PriorityColumn | undefined,
   counts: ValueCounts,
 ): AlarmOffer | undefined {
-  const offerOf = (one: PriorityColumn) => toOffer(one, counts, one.column === priority?.column);
+  const offerOf = (column: PriorityColumn) => toOffer(column, counts, column.column === priority?.column);
   const byPriority = priority && offerOf(priority);
   if (state === undefined) return byPriority;
   const byState = offerOf(state);

@@ -20,7 +20,7 @@ export function inferDstOffsets(rows: Rows, isReversed: boolean, periodUs: numbe
   for (let k = 0; k < timesUs.length; k++) {
     const at = isReversed ? timesUs.length - 1 - k : k;
     const node = nodes?.[at] ?? 0;
-    const us = timesUs[at]!;
+    const us = timesUs[at];
     const change = changeBetween(lastUs.get(node) ?? us - 1, us, periodUs);
     if (change !== undefined) changes.set(change.localUs, change);
     lastUs.set(node, us);

@@ -32,7 +32,8 @@ export function detectLines(beginning: string): DetectedLines | undefined {
   const parsedSample = sample.map((line) => parseLogLine(line));
   const start = findLogStart(sample, parsedSample);
   if (start === undefined) return undefined;
-  const [lines, all] = [sample.slice(start), parsedSample.slice(start)];
+  const lines = sample.slice(start);
+  const all = parsedSample.slice(start);
   const parsed = all.filter((line) => line !== undefined);
   const layouts = [",", ";", "\t", "|"].map((separator) => layoutOf(lines, all, separator));
   const most = (test: (line: LogLine) => boolean) => parsed.filter(test).length * 2 >= parsed.length;
@@ -90,7 +91,7 @@ function layoutOf(
     .filter((_, at) => parsed[at])
     .map(width)
     .sort((a, b) => a - b);
-  const median = widths[widths.length >> 1]!;
+  const median = widths[widths.length >> 1];
   if (median < 2) return undefined;
   const firstRow = lines.findIndex((line, at) => parsed[at] && width(line) === median);
   const above = lines.slice(0, firstRow).filter((_, at) => !parsed[at]);
@@ -117,7 +118,7 @@ function areVaried(texts: readonly string[]): boolean {
 /** Unlike space-separated tables, prose varies in word count and has few numbers. */
 function isProse(texts: readonly string[]): boolean {
   const words = texts.map((text) => text.trim().split(/\s+/));
-  const firstLength = words[0]!.length;
+  const firstLength = words[0].length;
   const others = words.filter(({ length }) => length !== firstLength).length;
   const numbers = words.filter((row) => row.some((word) => /^[-+]?\d+(?:[.,]\d+)?$/.test(word))).length;
   return others * 10 >= texts.length && numbers * 2 < texts.length;

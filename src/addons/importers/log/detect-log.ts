@@ -66,7 +66,7 @@ export function detectLog(text: LogText, fileName: string, hints: LogHints = {})
     // Garbled headings and texts may be why no column was recognised.
     if (garbledNote === undefined || !(error instanceof LogError)) throw error;
     const [cause, cure] = error.sentences.map((sentence) => sentence.replace(/\.$/, ""));
-    throw new LogError({ path: error.path, cause: cause!, cure: `${cure}. Also, ${garbledNote}` });
+    throw new LogError({ path: error.path, cause: cause, cure: `${cure}. Also, ${garbledNote}` });
   }
 }
 
@@ -78,7 +78,7 @@ function detectReadings(text: LogText, fileName: string, requested: LogHints): D
   const context = { hints, table, fileName };
   const metric = selectQuantity(context, time);
   const columns = metric === undefined ? table.columns : filterRows(table.columns, metric.column, metric.name);
-  const filtered = (column: Column) => columns[column.index]!;
+  const filtered = (column: Column) => columns[column.index];
   const timeColumns = time.columns.map(filtered);
   const timesUs = parseRowTimes(columns, time);
   const assigned = metric === undefined ? timeColumns : [...timeColumns, filtered(metric.column)];
@@ -116,7 +116,7 @@ function detectReadings(text: LogText, fileName: string, requested: LogHints): D
       ? [`${guess}, and may describe the reception; confirm it or name another column with --value`]
       : [];
   const used = [...timeColumns, ...value.columns, node];
-  const unread = columns.filter((one) => one.kind === "number" && !used.includes(one)).map(({ name }) => name);
+  const unread = columns.filter((column) => column.kind === "number" && !used.includes(column)).map(({ name }) => name);
   const unreadNotes =
     hints.value === ALL && first.name !== ALL && unread.length > 0
       ? [
@@ -128,7 +128,7 @@ function detectReadings(text: LogText, fileName: string, requested: LogHints): D
       ? undefined
       : table.separator === "spaces" && detectLines(sampleLog(text).head)
         ? "to read the lines as messages, use --value text"
-        : offerMessages(columns.filter((one) => one !== node));
+        : offerMessages(columns.filter((column) => column !== node));
   const notes = [guessNotes, offer ?? [], unreadNotes, time.notes, resolved.notes, number.notes, stateNotes].flat();
   return {
     fileName,
@@ -142,9 +142,7 @@ function detectReadings(text: LogText, fileName: string, requested: LogHints): D
 }
 
 function toSeries(timesUs: readonly number[], node: Column | undefined): RowsByNode {
-  const rows = [...timesUs.keys()]
-    .filter((row) => !Number.isNaN(timesUs[row]))
-    .sort((a, b) => timesUs[a]! - timesUs[b]!);
+  const rows = [...timesUs.keys()].filter((row) => !Number.isNaN(timesUs[row])).sort((a, b) => timesUs[a] - timesUs[b]);
   return [...Map.groupBy(rows, (row) => node?.cells[row]).values()];
 }
 
@@ -168,7 +166,7 @@ function selectQuantity(
   const [reading] = rankValueColumns(columns, time.columns);
   const tagged = reading && findTagColumn(columns, reading);
   const quantities = [
-    ...findQuantityColumns(columns, time.columns[0]!),
+    ...findQuantityColumns(columns, time.columns[0]),
     ...(tagged === undefined ? [] : [tagged]),
   ].filter(({ column }) => column.name !== node);
   if (requested !== undefined) {
@@ -186,7 +184,7 @@ function selectQuantity(
     const only = quantities.find(({ column, names: [name] }) =>
       column.cells.some((cell) => cell !== "" && cell !== name),
     );
-    return only && { column: only.column, name: only.names[0]! };
+    return only && { column: only.column, name: only.names[0] };
   }
   throw new LogError({
     path: "format.metric",
@@ -258,7 +256,9 @@ function selectValueColumns(
   const state = isNamed ? undefined : findStateColumn(columns, numbers.every(isMetadata));
   const readings = state === undefined ? numbers : [state, ...numbers];
   const [first] = readings;
-  const texts = columns.filter((one) => one.kind === "text" && !assigned.includes(one)).map(({ name }) => name);
+  const texts = columns
+    .filter((column) => column.kind === "text" && !assigned.includes(column))
+    .map(({ name }) => name);
   const orTexts = texts.length === 0 ? "" : `; for a log of messages, name their column: ${shortList(texts)}`;
   if (first === undefined && (requested === undefined || isAll)) {
     throw new LogError({
@@ -267,7 +267,7 @@ function selectValueColumns(
       cure: `Name a column of numbers with --value, or save the readings as CSV in a column of their own, such as time,value${orTexts}`,
     });
   }
-  if (requested === undefined && state === undefined && isMetadata(first!)) {
+  if (requested === undefined && state === undefined && isMetadata(first)) {
     throw new LogError({
       path: "value",
       cause: `No column of ${fileName} is clearly the reading: its numbers seem to be times, counters, ids or fields of receivers`,
@@ -275,15 +275,15 @@ function selectValueColumns(
     });
   }
   const chosen = isAll
-    ? sameQuantityColumns(readings, first!)
+    ? sameQuantityColumns(readings, first)
     : requested === undefined
-      ? [first!]
+      ? [first]
       : splitNames(requested, names).map((name) => requireColumn(columns, "value", name, fileName));
-  const others = readings.filter((one) => !chosen.includes(one) && mayBeReading(one));
+  const others = readings.filter((reading) => !chosen.includes(reading) && mayBeReading(reading));
   return {
     columns: chosen,
     others: others.map(({ name }) => name),
-    peers: sameQuantityColumns(readings, chosen[0]!).map(({ name }) => name),
+    peers: sameQuantityColumns(readings, chosen[0]).map(({ name }) => name),
     rivals: requested === undefined && state === undefined ? findRivals(numbers).map(({ name }) => name) : [],
   };
 }

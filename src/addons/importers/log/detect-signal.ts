@@ -52,7 +52,8 @@ export function detectSignal(
     return table === undefined ? { format: undefined } : describeSignalTable(table, fileName, settings);
   } catch (error) {
     if (!(error instanceof LogError)) throw error;
-    const [path, expected] = [error.path === "timestamp" ? error.path : "file", "a table with one row per sample"];
+    const path = error.path === "timestamp" ? error.path : "file";
+    const expected = "a table with one row per sample";
     // The remedy for a column of times names flags of `init` that do not apply to signals.
     const advice = path === "timestamp" ? error.sentences[0] : error.message;
     // A hint's first letter is capitalised.
@@ -88,9 +89,9 @@ function findTable(text: LogText, fileName: string, { channels, state }: SignalS
 export function describeSignalTable(table: Table, fileName: string, settings: SignalSettings) {
   const { separator, names, data, columns } = table;
   const headings = columns.map(({ name }) => name);
-  const channels = settings.channels.map((name) => columns[columnIndex("channels", name, headings, fileName)]!);
+  const channels = settings.channels.map((name) => columns[columnIndex("channels", name, headings, fileName)]);
   const commas = { hasCommas: separator === "comma", hasDecimalCommas: columns.some(hasDecimalComma) };
-  const allChannels = { ...channels[0]!, cells: channels.flatMap(({ cells }) => cells) };
+  const allChannels = { ...channels[0], cells: channels.flatMap(({ cells }) => cells) };
   const number = detectNumberFormat(allChannels, { ...commas, decimal: undefined, fileName });
   const recording = columns.find(({ name }) => name === (settings.node ?? settings.group));
   const time = findTime(table, recording, fileName, settings);
@@ -123,13 +124,13 @@ function findTime(table: Table, recording: Column | undefined, fileName: string,
     .filter((cell, row) => cell !== "" && recording?.cells[row] === recording?.cells[0])
     .map((cell) => Number(cell.replace(",", ".")))
     .filter(Number.isFinite);
-  const steps = counts.slice(1).map((count, at) => Math.abs(count - counts[at]!));
+  const steps = counts.slice(1).map((count, at) => Math.abs(count - counts[at]));
   const step = steps.sort((a, b) => a - b)[steps.length >> 1] ?? 0;
   const periodsIn = (form: TimeForm) => (step * TIME_SCALES[form as NumericTimeForm].unitUs * rate) / US_PER_S;
   // The rate settles the unit. A guess whose steps are too short stays, since samples may arrive in bursts.
   if (guess.form === "compact" || !(periodsIn(guess.form) >= MAX_PERIODS)) return guess;
   const most = guess === seconds ? MAX_PERIODS : MAX_PERIODS_AGAINST_GUESS;
-  const form = ELAPSED_FORMS.find((one) => periodsIn(one) > 1 / most && periodsIn(one) < most);
+  const form = ELAPSED_FORMS.find((form) => periodsIn(form) > 1 / most && periodsIn(form) < most);
   return form === undefined ? guess : { ...seconds, form };
 }
 
@@ -139,7 +140,7 @@ export function findTimeOfAnyDate(
   timestamp: string | undefined,
   fileName: string,
 ): TimeColumn | undefined {
-  const columns = table.columns.filter((one) => timestamp !== undefined || !isNamelessIndex(one));
+  const columns = table.columns.filter((column) => timestamp !== undefined || !isNamelessIndex(column));
   try {
     return findTimeColumn({ columns }, { timestamp }, fileName);
   } catch (error) {

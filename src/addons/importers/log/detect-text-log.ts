@@ -168,7 +168,7 @@ export function detectTextLog(text: LogText, fileName: string, requested: LogHin
     columns,
     texts,
     different: texts.length,
-    first: texts[0]!,
+    first: texts[0],
     eventRowCount,
   };
 }

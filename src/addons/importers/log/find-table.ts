@@ -35,7 +35,7 @@ export function findTimedTable(text: LogText, fileName: string, hints: LogHints,
   if (!isJson) rejectSingleLine(sample, fileName);
   const candidates = isJson ? (["json"] as const) : separators;
   // A single JSON object is not a table.
-  const isTable = ({ columns }: Table) => !isJson || columns[0]!.cells.length > 1;
+  const isTable = ({ columns }: Table) => !isJson || columns[0].cells.length > 1;
   const tables = candidates.flatMap((separator) => detectTable(probe, separator) ?? []).filter(isTable);
   const scores = tables.map(
     (table) => scoreTable(table, hints, fileName) + (SEPARATORS[table.separator] === declaredSeparator ? 2 : 0),
@@ -149,7 +149,7 @@ function withHeadings(table: Table, text: string): Table {
   if (/\d/.test(above) || lower.length !== table.columns.length) return table;
   const upper = splitWords(above);
   const headed = (column: Column): Column => {
-    const { from, to, text } = lower[column.index]!;
+    const { from, to, text } = lower[column.index];
     const over = upper.filter((word) => word.from < to && word.to > from).map((word) => word.text);
     return over.length === 0 ? column : { ...column, heading: [...over, text].join(" ") };
   };

@@ -57,7 +57,7 @@ export function summarizeLog(detected: DetectedLog, diagnostics: readonly Diagno
   const { columns, format, rows, recordings, unit, fileName } = detected;
   const { first, last, min, max } = findBounds(detected);
   const { otherValues, alikeValues } = detected;
-  const named = rows.nodeNames?.map((name, at) => ({ name, timesUs: recordings.nodes[at]!.timesUs })) ?? [];
+  const named = rows.nodeNames?.map((name, at) => ({ name, timesUs: recordings.nodes[at].timesUs })) ?? [];
   const unread = `only ${columns.value} is read; if ${shortList(alikeValues)} are separate sensors, --value all reads each as a node`;
   const notes = [...detected.notes, ...(alikeValues.length < 2 ? [] : [unread]), ...describeSilentNodes(named)];
   return {

@@ -82,7 +82,7 @@ function stripUnits(cells: readonly string[]): { numbers: string[]; unit: string
   const candidates = [...units].filter(([unit, count]) => isUnit(unit) || count >= MIN_UNIT_SHARE * numbers.length);
   const [commonest] = candidates.sort((a, b) => b[1] - a[1]);
   const base = [...units.keys()].find(
-    (one) => commonest !== undefined && one.length < commonest[0].length && unitScale(commonest[0], one),
+    (suffix) => commonest !== undefined && suffix.length < commonest[0].length && unitScale(commonest[0], suffix),
   );
   return { numbers, unit: base ?? commonest?.[0] };
 }

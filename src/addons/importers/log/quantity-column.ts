@@ -40,13 +40,13 @@ export function findTagColumn(columns: readonly Column[], readings: Column): Qua
       continue;
     const ranges = new Map<string, readonly [least: number, most: number]>();
     for (const [row, letters] of tags.entries()) {
-      const value = Number(readings.cells[row]!.replace(",", "."));
+      const value = Number(readings.cells[row].replace(",", "."));
       if (letters === undefined || readings.cells[row] === "" || Number.isNaN(value)) continue;
       const [min, max] = ranges.get(letters) ?? [value, value];
       ranges.set(letters, [Math.min(min, value), Math.max(max, value)]);
     }
     const sorted = [...ranges.values()].sort((a, b) => a[0] - b[0]);
-    const areDisjoint = sorted.every(([least], i) => i === 0 || least > sorted[i - 1]![1]);
+    const areDisjoint = sorted.every(([least], i) => i === 0 || least > sorted[i - 1][1]);
     if (sorted.length < 2 || !areDisjoint) continue;
     const names = [...new Set(column.cells)].filter((cell) => cell !== "");
     if (names.length <= MAX_QUANTITIES) return { column, names };
@@ -58,7 +58,7 @@ export function findTagColumn(columns: readonly Column[], readings: Column): Qua
 function namedQuantities(column: Column, readings: Column): QuantityColumn | undefined {
   if (column.kind !== "text") return undefined;
   const names = [
-    ...new Set(column.cells.filter((cell, row) => cell !== "" && /^[-+]?[\d.,]+/.test(readings.cells[row]!))),
+    ...new Set(column.cells.filter((cell, row) => cell !== "" && /^[-+]?[\d.,]+/.test(readings.cells[row]))),
   ];
   if (names.length < 2 || names.length > MAX_QUANTITIES) return undefined;
   const words = names.map((name) => QUANTITY_AT_END.exec(name)?.[1]?.toLowerCase());
@@ -76,9 +76,9 @@ const TAG = /^([A-Z]{1,4})[-_ ]?\d+(?:[._-]\w+)*$/;
  * @throws LogError if there is none
  */
 export function requireColumn(columns: readonly Column[], setting: string, name: string, fileName: string): Column {
-  const column = columns.find((one) => one.name === name);
+  const column = columns.find((column) => column.name === name);
   if (column !== undefined) return column;
   const orNone = setting === "node" ? `; --node ${NONE} reads all rows as one node` : "";
-  const cure = `Choose one of its columns with --${setting}: ${shortList(columns.map((one) => one.name))}${orNone}`;
+  const cure = `Choose one of its columns with --${setting}: ${shortList(columns.map((column) => column.name))}${orNone}`;
   throw new LogError({ path: setting, cause: `${fileName} has no column ${quotedCells([name])}`, cure });
 }

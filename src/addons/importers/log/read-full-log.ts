@@ -79,12 +79,13 @@ function datesOnlyError({ name, columns }: TimeColumn, fileName: string): LogErr
 }
 
 function resolveZone(rows: Rows, { columns }: TimeColumn, { order }: TableFormat, { timezone }: LogHints) {
-  let [fromUs, toUs] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+  let fromUs = Number.POSITIVE_INFINITY;
+  let toUs = Number.NEGATIVE_INFINITY;
   for (const us of rows.timesUs) {
     fromUs = Math.min(fromUs, us);
     toUs = Math.max(toUs, us);
   }
-  const zone = timezone ?? columns.map(({ name }) => zoneInName(name)).find((one) => one !== undefined);
+  const zone = timezone ?? columns.map(({ name }) => zoneInName(name)).find((zone) => zone !== undefined);
   if (zone !== undefined) return { offsets: offsetsBetween(zone, fromUs, toUs), notes: [] };
   const offsets = inferDstOffsets(rows, order === "newest-first", medianStepUs(rows));
   if (offsets === undefined) return undefined;
@@ -98,7 +99,7 @@ function medianStepUs({ timesUs, nodes }: Rows): number {
   const nodeTimesUs = nodes === undefined ? timesUs : timesUs.filter((_, row) => nodes[row] === nodes[0]);
   const steps = nodeTimesUs
     .subarray(1)
-    .map((us, at) => Math.abs(us - nodeTimesUs[at]!))
+    .map((us, at) => Math.abs(us - nodeTimesUs[at]))
     .sort();
   return steps[steps.length >>> 1] ?? 0;
 }

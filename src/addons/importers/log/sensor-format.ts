@@ -34,7 +34,7 @@ const CACHE_MAX = 64;
 export function detectSensorFormat(sensor: SensorSettings, open: Parameters<Importers["detectFormat"]>[1]) {
   if (!(hasKind(sensor, "csv") || hasKind(sensor, "windows") || readsTextLog(sensor)) || sensor.format !== undefined)
     return undefined;
-  const file = [sensor.file].flat()[0]!;
+  const file = [sensor.file].flat()[0];
   const { log, sha256 } = open(file);
   const key = JSON.stringify([sha256, sensor.kind === "csv" ? [sensor.timestamp, sensor.value, sensor.node] : sensor]);
   if (!found.has(key)) {

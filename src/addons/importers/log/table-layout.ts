@@ -52,7 +52,7 @@ export function detectTable(sample: LogSample, separator: SeparatorName): Table 
   const header: Header = hasOwnNames
     ? { names: head[0], units: [], top: undefined }
     : findHeader(head.slice(0, start), kinds);
-  const first = header.top ?? head[start]!;
+  const first = header.top ?? head[start];
   const names = distinctNames(columnNames(header.names?.cells ?? [], first.cells));
   const partlyTimed = head
     .slice(head.indexOf(first), start)
@@ -69,22 +69,22 @@ export function detectTable(sample: LogSample, separator: SeparatorName): Table 
       unit: header.units[index] || undefined,
       cells,
       kind: columnKind(cells),
-      isReceiverField: receiverFields[index]!,
+      isReceiverField: receiverFields[index],
     };
   });
   const last = columns.at(-1)!;
   const isNameless = last.name === `column ${columns.length}` && columns.length > (header.names?.cells.length ?? 0);
   return {
-    ...{ separator, columns, names: header.names?.line ?? 0, data: first.line, first: head[start]!.cells },
+    ...{ separator, columns, names: header.names?.line ?? 0, data: first.line, first: head[start].cells },
     isOverfull: header.names !== undefined && isNameless && last.kind !== "gap" && last.kind !== "text",
   };
 }
 
 /** The kinds of cells that mark a data row. Beside dates in most rows, a column of rare dates, such as times of repair, marks none. */
 function inferKinds(rows: readonly Row[], width: number): readonly CellKind[] {
-  const columns = Array.from({ length: width }, (_, at) => rows.map(({ cells }) => cells[at]!));
+  const columns = Array.from({ length: width }, (_, at) => rows.map(({ cells }) => cells[at]));
   const kinds = columns.map(columnKind);
-  const isMostlyFilled = (at: number) => columns[at]!.filter((cell) => !isGap(cell)).length * 2 > rows.length;
+  const isMostlyFilled = (at: number) => columns[at].filter((cell) => !isGap(cell)).length * 2 > rows.length;
   if (!kinds.some((kind, at) => kind === "date" && isMostlyFilled(at))) return kinds;
   return kinds.map((kind, at) => (kind === "date" && !isMostlyFilled(at) ? "gap" : kind));
 }
@@ -121,7 +121,7 @@ function parseRows(text: string, separator: SeparatorName): readonly Row[] {
 function commonWidth(records: readonly Row[]): number {
   const counts = new Map<number, number>();
   for (const { cells } of records) counts.set(cells.length, (counts.get(cells.length) ?? 0) + 1);
-  return [...counts].reduce((best, one) => (one[1] > best[1] ? one : best), [0, 0])[0];
+  return [...counts].reduce((best, tally) => (tally[1] > best[1] ? tally : best), [0, 0])[0];
 }
 
 /** Whether the time and number cells match their columns, and at least one is present. */
@@ -149,20 +149,20 @@ function findHeader(preamble: readonly Row[], kinds: readonly CellKind[]): Heade
   let units: readonly (string | undefined)[] = [];
   let firstDataRow: Row | undefined;
   // Further down, a row without a time holds units or damaged data.
-  const topRow = preamble.find(({ cells }) => cells.length >= kinds.length && !cells[0]!.startsWith("#"));
+  const topRow = preamble.find(({ cells }) => cells.length >= kinds.length && !cells[0].startsWith("#"));
   const hasNames = (row: Row) => isNameRow(row.cells, kinds) || (row === topRow && hasUnnamedTimes(row.cells, kinds));
   const nameRows = preamble.filter(
     (row) => row.cells.length >= kinds.length && hasNames(row) && !hasReading(row.cells, kinds),
   );
-  const namesAbove = (at: number) => nameRows.findLast(({ line }) => line < preamble[at]!.line)?.cells;
+  const namesAbove = (at: number) => nameRows.findLast(({ line }) => line < preamble[at].line)?.cells;
   for (const [at, record] of [...preamble.entries()].reverse()) {
     if (hasTime(record.cells, kinds)) firstDataRow = record;
-    else if (at > 0 && isUnitRow(record.cells) && hasNames(preamble[at - 1]!)) {
+    else if (at > 0 && isUnitRow(record.cells) && hasNames(preamble[at - 1])) {
       const unitCells = record.cells.map((cell) => cell.replace(/^[[(]|[\])]$/g, ""));
       if (unitCells.some((cell) => cell !== "" && !/^(avg|smp|min|max|std|tot)$/i.test(cell))) units = unitCells;
     } else if (isDamagedRow(record.cells, kinds, namesAbove(at))) firstDataRow = record;
     else if (hasNames(record)) return { names: record, units, top: firstDataRow };
-    else if (!record.cells[0]!.startsWith("#")) break;
+    else if (!record.cells[0].startsWith("#")) break;
   }
   return { names: undefined, units: [], top: firstDataRow };
 }
@@ -185,10 +185,10 @@ function isDamagedRow(
   names: readonly string[] | undefined,
 ): boolean {
   const wordColumns = [...cells.keys()].filter(
-    (at) => kinds[at] !== "text" && WORD.test(cells[at]!) && cellKind(cells[at]!) === "text",
+    (at) => kinds[at] !== "text" && WORD.test(cells[at]) && cellKind(cells[at]) === "text",
   );
   const timeAt = names?.findIndex((name) => TIME_HEADING.test(name)) ?? -1;
-  if (cells.length <= timeAt) return !cells[0]!.startsWith("#");
+  if (cells.length <= timeAt) return !cells[0].startsWith("#");
   const isFull = cells.length === kinds.length;
   if (timeAt >= 0 && isFull && !TIME_HEADING.test(cells[timeAt] ?? "")) return wordColumns.every((at) => at === timeAt);
   return wordColumns.length === 0 && hasReading(cells, kinds) && (names !== undefined || isFull);
@@ -228,7 +228,7 @@ function hasUnnamedTimes(cells: readonly string[], kinds: readonly CellKind[]): 
 
 /** A name row has text in the time columns, and fills at least half of all columns. */
 function isNameRow(cells: readonly string[], kinds: readonly CellKind[]): boolean {
-  if (/^sep=/i.test(cells[0]!)) return false;
+  if (/^sep=/i.test(cells[0])) return false;
   const keyKinds = keyCellKinds(cells, kinds);
   const namedCount = kinds.filter((_, at) => (cells[at] ?? "") !== "").length;
   return keyKinds.length > 0 && keyKinds.every((kind) => kind === "text") && namedCount * 2 >= kinds.length;

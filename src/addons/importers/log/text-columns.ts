@@ -68,14 +68,14 @@ function findEventColumn(free: readonly Column[], hints: LogHints, fileName: str
   const { event: requested, value, node } = hints;
   if (requested === null) return undefined;
   if (requested === undefined) {
-    const column = free.find((one) => one.name !== value && one.name !== node && marksEvents(one));
+    const column = free.find((column) => column.name !== value && column.name !== node && marksEvents(column));
     return column && { column, values: undefined };
   }
   const exactMatch = free.find(({ name }) => name === requested);
   if (exactMatch !== undefined) return { column: exactMatch, values: undefined };
   const [, name = requested, list] = /^(.*?)(?<!\s)\s*=\s*(.*)$/s.exec(requested) ?? [];
-  const column = free.find((one) => one.name === name);
-  const values = list?.split(",").flatMap((one) => one.trim() || []);
+  const column = free.find((column) => column.name === name);
+  const values = list?.split(",").flatMap((name) => name.trim() || []);
   if (column !== undefined && values?.length !== 0) return { column, values };
   throw new LogError({
     path: "event",
@@ -83,7 +83,7 @@ function findEventColumn(free: readonly Column[], hints: LogHints, fileName: str
       column === undefined
         ? `${fileName} has no column ${quotedCells([name])}`
         : `--event specifies no value for ${quotedCells([name])}`,
-    cure: `Write --event COLUMN, or --event "COLUMN=VALUE,VALUE", or --event ${NONE}. COLUMN is one of its columns: ${shortList(free.map((one) => one.name))}`,
+    cure: `Write --event COLUMN, or --event "COLUMN=VALUE,VALUE", or --event ${NONE}. COLUMN is one of its columns: ${shortList(free.map((column) => column.name))}`,
   });
 }
 
@@ -93,7 +93,7 @@ function findEventColumn(free: readonly Column[], hints: LogHints, fileName: str
  */
 function rankPriorityColumns(free: readonly Column[]): readonly string[] {
   const named = (names: RegExp) => free.filter(({ name }) => names.test(name));
-  const ranked = [named(PRIORITIES[0]!), free.filter(holdsSeverities), named(PRIORITIES[1]!), named(EVENT)].flat();
+  const ranked = [named(PRIORITIES[0]), free.filter(holdsSeverities), named(PRIORITIES[1]), named(EVENT)].flat();
   return ranked.map(({ name }) => name);
 }
 
@@ -106,7 +106,7 @@ export function findPriorityColumn(
   const columns = candidates.map((column) => ({ column, values: counts.valuesOf(column) }));
   return (
     columns.find(({ values }) => values.length >= 2 && values.length <= MAX_COLUMN_STATES) ??
-    columns.find(({ column, values }) => values.length === 1 && isAlarm(values[0]!) && counts.countOf(column, "") > 0)
+    columns.find(({ column, values }) => values.length === 1 && isAlarm(values[0]) && counts.countOf(column, "") > 0)
   );
 }
 
@@ -147,7 +147,8 @@ export function findTextColumns(
   const others = free.filter((column) => column !== eventColumn?.column && column.name !== hints.node);
   const unflagged = findUnflaggedMessage(free, hints);
   // Naming the column of events or nodes changes neither the kind of log nor its texts.
-  const message = others.find((one) => one === unflagged) ?? chooseMessageColumn(others, eventColumn?.column, hints);
+  const message =
+    others.find((column) => column === unflagged) ?? chooseMessageColumn(others, eventColumn?.column, hints);
   if (message === undefined) return undefined;
   const remaining = others.filter((column) => column !== message);
   const event = hints.event === undefined && message === eventColumn?.column ? undefined : eventColumn;
@@ -158,12 +159,12 @@ export function findTextColumns(
         ? undefined
         : requireColumn(columns, "node", hints.node, fileName);
   const rivals = findReadings(remaining)
-    .filter((one) => one !== node)
+    .filter((column) => column !== node)
     .map(({ name }) => name);
   const otherTexts =
     hints.value === undefined
       ? findOtherTexts(
-          remaining.filter((one) => one !== node),
+          remaining.filter((column) => column !== node),
           message,
         )
       : [];
@@ -179,7 +180,10 @@ export function findTextColumns(
 /** Names the other columns of sentences whose headings suggest messages no less than the chosen one's. */
 function findOtherTexts(columns: readonly Column[], chosen: Column): readonly string[] {
   return columns
-    .filter((one) => one !== chosen && holdsSentences(one) && (MESSAGE.test(one.name) || !MESSAGE.test(chosen.name)))
+    .filter(
+      (column) =>
+        column !== chosen && holdsSentences(column) && (MESSAGE.test(column.name) || !MESSAGE.test(chosen.name)),
+    )
     .map(({ name }) => name);
 }
 
@@ -190,9 +194,9 @@ export function formatTextFlags(names: readonly string[]): string {
 
 /** The column of messages as it is chosen without `--event` and `--node`. */
 function findUnflaggedMessage(free: readonly Column[], { value }: LogHints): Column | undefined {
-  const event = free.find((one) => one.name !== value && marksEvents(one));
+  const event = free.find((column) => column.name !== value && marksEvents(column));
   return chooseMessageColumn(
-    free.filter((one) => one !== event),
+    free.filter((column) => column !== event),
     event,
     { value },
   );
@@ -216,17 +220,17 @@ function findOrigin(
 ): Column | undefined {
   // Rows without a node are left out, so the column must be filled.
   const timed = ({ cells }: Column) => cells.filter((_, row) => !Number.isNaN(timesUs[row]));
-  const filled = columns.filter((one) => shareOf(timed(one), (cell) => cell !== "") >= 0.9);
-  const mayName = (one: Column) =>
-    one.kind === "text" &&
-    !KIND.test(one.name) &&
-    !holdsSentences(one) &&
-    !holdsSeverities(one) &&
-    (hasOriginName(one) || (findBinaryStates(one) === undefined && sharesMessages(one, message)));
+  const filled = columns.filter((column) => shareOf(timed(column), (cell) => cell !== "") >= 0.9);
+  const mayName = (column: Column) =>
+    column.kind === "text" &&
+    !KIND.test(column.name) &&
+    !holdsSentences(column) &&
+    !holdsSeverities(column) &&
+    (hasOriginName(column) || (findBinaryStates(column) === undefined && sharesMessages(column, message)));
   const recurs = ({ cells }: Column) => new Set(cells).size > 1 && new Set(cells).size * 2 <= cells.length;
   return (
     findNodeColumn(filled.filter(mayName), timesUs, hasHeader) ??
-    filled.find((one) => DEVICE.test(one.name) && recurs(one))
+    filled.find((column) => DEVICE.test(column.name) && recurs(column))
   );
 }
 
@@ -253,7 +257,7 @@ function findReadings(columns: readonly Column[]): readonly Column[] {
   const holdsAddresses = ({ cells }: Column) =>
     cells.some((cell) => /^\d+(?:\.\d+){3}$/.test(cell) && /\.\d\d?\b/.test(cell));
   return rankValueColumns(columns, []).filter(
-    (one) => mayBeReading(one) && !holdsAddresses(one) && !METADATA_NAMES.test(one.name),
+    (column) => mayBeReading(column) && !holdsAddresses(column) && !METADATA_NAMES.test(column.name),
   );
 }
 
@@ -285,7 +289,7 @@ function holdsSentences(column: Column): boolean {
 /** Finds the column with a sentence in most rows: one named as a message, or else the most varied, since templates and categories repeat. */
 function findSentenceColumn(columns: readonly Column[]): Column | undefined {
   const variety = (column: Column) => new Set(filledCells(column)).size;
-  const found = columns.filter((one) => holdsSentences(one) && isMostlyFilled(one) && variety(one) > 1);
+  const found = columns.filter((column) => holdsSentences(column) && isMostlyFilled(column) && variety(column) > 1);
   return (
     found.find(({ name }) => MESSAGE.test(name)) ??
     found.sort((a, b) => variety(b) - variety(a) || meanWords(b) - meanWords(a))[0]
@@ -304,13 +308,16 @@ function findMessageColumn(columns: readonly Column[], { value }: LogHints): Col
   const sentences = findSentenceColumn(texts);
   const readings = findReadings(columns);
   if (sentences !== undefined) {
-    const hasLevels = columns.some((one) => PRIORITIES[0]!.test(one.name) || shareOf(one.cells, isLogLevel) > 0.5);
+    const hasLevels = columns.some(
+      (column) => PRIORITIES[0].test(column.name) || shareOf(column.cells, isLogLevel) > 0.5,
+    );
     if (!hasLevels && readings.some(isMeasurement)) return undefined;
     return named !== undefined && isMostlyFilled(named) && !MESSAGE.test(sentences.name) ? named : sentences;
   }
   if (named !== undefined) return readings.length > 0 ? undefined : named;
   // Beside short texts under another name, any numeric column may be the reading.
-  if (!rankValueColumns(columns, []).every((one) => isRowNumber(one) || EVENT.test(one.name))) return undefined;
+  if (!rankValueColumns(columns, []).every((column) => isRowNumber(column) || EVENT.test(column.name)))
+    return undefined;
   return wordiestColumn(texts.filter(({ name }) => !MACHINE.test(name))) ?? texts.find(({ name }) => CODE.test(name));
 }
 
@@ -331,14 +338,16 @@ const ALARM_STEM = /all?arm|alert/i;
 
 /** Advice on reading a table as messages; `undefined` if no column may hold any. */
 export function offerMessages(columns: readonly Column[]): string | undefined {
-  const texts = columns.filter((one) => one.kind === "text" && isMostlyFilled(one) && !MACHINE.test(one.name));
+  const texts = columns.filter(
+    (column) => column.kind === "text" && isMostlyFilled(column) && !MACHINE.test(column.name),
+  );
   const besideCodes = findReadings(columns).some(isMeasurement) ? [] : texts;
   const column =
     findSentenceColumn(texts) ??
     texts.find(({ name }) => MESSAGE.test(name)) ??
     besideCodes.find(({ name }) => EVENT.test(name)) ??
     wordiestColumn(besideCodes) ??
-    columns.find((one) => one.kind === "text" && ALARM_STEM.test(one.name));
+    columns.find((column) => column.kind === "text" && ALARM_STEM.test(column.name));
   if (column === undefined) return undefined;
   const names = [column.name, ...findOtherTexts(texts, column)];
   return `to read the texts of ${names.length > 1 ? "a column" : quotedCells(names)} as messages, use ${formatTextFlags(names)}`;

@@ -25,7 +25,8 @@ export function offsetsBetween(zone: string, fromUs: number, toUs: number): read
   let offsetS = offsetAt(startUs);
   const entries = [offsetText(offsetS)];
   for (let us = startUs; us < endUs; us += STEP_US) {
-    let [before, after] = [us, Math.min(us + STEP_US, endUs)];
+    let before = us;
+    let after = Math.min(us + STEP_US, endUs);
     if (offsetAt(after) === offsetS) continue;
     while (after - before > 1e6) {
       const middle = Math.round((before + after) / 2e6) * 1e6;

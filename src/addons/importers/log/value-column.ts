@@ -79,13 +79,13 @@ function rankInSeries(column: Column, series: RowsByNode): number {
   const rank = rankColumn(column);
   if (rank < 4 || rank === 5) return rank;
   const steps = series.flatMap((rows) => {
-    const values = rows.map((row) => Number.parseFloat(column.cells[row]!.replace(",", "."))).filter(Number.isFinite);
-    return values.slice(1).map((value, at) => value - values[at]!);
+    const values = rows.map((row) => Number.parseFloat(column.cells[row].replace(",", "."))).filter(Number.isFinite);
+    return values.slice(1).map((value, at) => value - values[at]);
   });
   if (steps.length < MIN_STEPS) return rank;
   if (series.length > 1 && steps.every((step) => step === 0)) return 3;
   const rise = steps.reduce((sum, step) => sum + step) / series.length;
-  if (SYMBOL.test(column.name) && rise < MAX_RISE && Number(column.cells[series[0]![0]!]) !== 0) return rank;
+  if (SYMBOL.test(column.name) && rise < MAX_RISE && Number(column.cells[series[0][0]]) !== 0) return rank;
   const isUnknown = rank === 4 && !column.unit && unitInName(column.name) === undefined;
   return isUnknown && steps.every((step) => step >= 0) && steps.filter(Boolean).length * 2 > steps.length ? 3.5 : rank;
 }
@@ -106,16 +106,16 @@ export function isMetadata(column: Column): boolean {
  */
 export function findRivals([first, ...others]: readonly Column[]): readonly Column[] {
   if (first === undefined) return [];
-  if (rankColumn(first) < 3) return others.filter((one) => mayBeReading(one) || one.isReceiverField);
+  if (rankColumn(first) < 3) return others.filter((column) => mayBeReading(column) || column.isReceiverField);
   const { name: ownName, heading: name = ownName, unit, cells } = first;
-  const hasUnit = Boolean(unit || unitInName(name) || splitUnit(cells[0]!));
+  const hasUnit = Boolean(unit || unitInName(name) || splitUnit(cells[0]));
   if (isNamedReading(first) || hasUnit || QUANTITIES.test(name)) return [];
-  return others.filter((one) => rankColumn(one) >= 3);
+  return others.filter((column) => rankColumn(column) >= 3);
 }
 
 /** Whether a column is a signal level in a log that names receivers, and so probably describes the reception. */
 export function isReceivedSignal({ name }: Column, columns: readonly Column[]): boolean {
-  return /rssi|snr/i.test(name) && columns.some((one) => one.isReceiverField);
+  return /rssi|snr/i.test(name) && columns.some((column) => column.isReceiverField);
 }
 
 /** Whether a column is named after a quantity, or as the reading itself. */
@@ -180,7 +180,8 @@ function rankColumn(column: Column): number {
 function isTimeOrCount({ name: ownName, heading: name = ownName, cells }: Column): boolean {
   const normalized = normalizeName(name);
   const values = cells.filter((cell) => cell !== "");
-  const [isNamed, isUnix] = [RISING_NAMES.test(normalized), values.every((cell) => UNIX_TIME.test(cell))];
+  const isNamed = RISING_NAMES.test(normalized);
+  const isUnix = values.every((cell) => UNIX_TIME.test(cell));
   if (!(isNamed || isUnix) || isMeasured(normalized) || unitInName(name)?.endsWith("Wh")) return false;
   return (isNamed && isUnix) || isMonotonic(values);
 }
@@ -219,7 +220,7 @@ export function resolveMixedColumn(
     const textEntities = findNonNumericEntities(names.cells, readings.cells);
     if (textEntities === undefined) continue;
     const subject = `${quotedCells(textEntities.slice(0, 3))}${textEntities.length > 3 ? ` and ${textEntities.length - 3} more` : ""} of ${quotedCells([names.name])}`;
-    const isTextRow = (row: number) => textEntities.includes(names.cells[row]!);
+    const isTextRow = (row: number) => textEntities.includes(names.cells[row]);
     if (names.cells.filter((_, row) => isTextRow(row)).length * 2 > names.cells.length) {
       throw new LogError({
         path: "value",
@@ -228,7 +229,10 @@ export function resolveMixedColumn(
       });
     }
     const note = `${subject} ${textEntities.length === 1 ? "contains" : "contain"} text, not numbers, and ${textEntities.length === 1 ? "is" : "are"} left out`;
-    return { columns: columns.map((one) => (one === readings ? { ...one, kind: "number" } : one)), notes: [note] };
+    return {
+      columns: columns.map((column) => (column === readings ? { ...column, kind: "number" } : column)),
+      notes: [note],
+    };
   }
   return { columns, notes: [] };
 }
@@ -237,9 +241,9 @@ const isNumericReading = (column: Column) => column.kind === "number" && isNamed
 
 /** Returns the entities without numbers, provided that all others have only numbers. */
 function findNonNumericEntities(names: readonly string[], readings: readonly string[]): readonly string[] | undefined {
-  const filled = [...names.keys()].filter((row) => !isGap(readings[row]!));
-  const kinds = [...Map.groupBy(filled, (row) => names[row]!)].map(([name, rows]) => {
-    return { name, kind: columnKind(rows.map((row) => readings[row]!)), rows: rows.length };
+  const filled = [...names.keys()].filter((row) => !isGap(readings[row]));
+  const kinds = [...Map.groupBy(filled, (row) => names[row])].map(([name, rows]) => {
+    return { name, kind: columnKind(rows.map((row) => readings[row])), rows: rows.length };
   });
   const numbers = kinds.filter(({ kind }) => kind === "number");
   const isSeparable = numbers.length > 0 && numbers.some(({ rows }) => rows > 1) && kinds.length * 2 <= names.length;

@@ -15,7 +15,7 @@ export class ValueCounts {
   /** @param cells one row's cells, in the order of `columns` */
   addRow(cells: readonly string[]): void {
     for (const [at, counts] of this.#counts.entries()) {
-      const cell = cells[at]!;
+      const cell = cells[at];
       const count = counts.get(cell) ?? 0;
       if (count > 0 || counts.size < MAX_VALUES) counts.set(cell, count + 1);
     }

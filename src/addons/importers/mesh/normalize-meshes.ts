@@ -19,7 +19,8 @@ export function normalizeMeshes(
     const text = path === undefined ? undefined : textOf(path);
     return text === undefined ? undefined : parseMesh(text);
   };
-  const [links, positions] = [read(linksPath), read(positionsPath)];
+  const links = read(linksPath);
+  const positions = read(positionsPath);
   const converted = new Map<string, string>();
   if (positionsPath !== undefined && positions !== undefined) converted.set(positionsPath, meshToCsv(positions));
   if (linksPath === undefined || linksPath === positionsPath) return converted;

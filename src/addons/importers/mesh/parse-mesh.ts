@@ -44,7 +44,7 @@ export interface ParsedMesh extends Mesh {
  */
 export function parseMesh(text: string): ParsedMesh | undefined {
   const file = new MeshText(text);
-  const format = MESH_FORMATS.find((one) => one.matches(file));
+  const format = MESH_FORMATS.find((format) => format.matches(file));
   if (format === undefined) return undefined;
   const mesh = completeMesh(resolveNames(format.read(file)));
   if (mesh.nodes.length > 0) return { kind: format.name, ...mesh };

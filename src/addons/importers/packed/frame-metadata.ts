@@ -6,7 +6,7 @@ import { isObject, tryParseJson } from "../../../../models/data/table/json-recor
 export function namedIndexColumns(json: string | undefined): readonly string[] {
   const frame = tryParseJson(json ?? "");
   const index: readonly unknown[] = isObject(frame) && Array.isArray(frame.index_columns) ? frame.index_columns : [];
-  return index.filter((one) => typeof one === "string").filter((name) => !name.startsWith("__index_level_"));
+  return index.filter((level) => typeof level === "string").filter((name) => !name.startsWith("__index_level_"));
 }
 
 // Field numbers and enumerations of Apache Arrow's Message.fbs and Schema.fbs.

@@ -70,9 +70,9 @@ export async function parquetToCsv(
           for (const value of values) if (typeof value === "string") texts.add(value.length);
           cells.push(values);
         }
-        writers ??= columns.map((column, at) => elapsedTimeWriter(column, cells[at]!) ?? cellWriter(column.element));
+        writers ??= columns.map((column, at) => elapsedTimeWriter(column, cells[at]) ?? cellWriter(column.element));
         for (let row = 0; row < rowEnd - rowStart; row++) {
-          csv.row(writers.map((write, at) => formatCell(cells[at]![row], write)));
+          csv.row(writers.map((write, at) => formatCell(cells[at][row], write)));
         }
       }
     csv.end();
@@ -120,11 +120,11 @@ function topLevelColumns({ schema, key_value_metadata: entries }: FileMetaData):
   const elements: Element[] = [];
   let at = 1;
   const skip = (): void => {
-    const children = schema[at++]!.num_children ?? 0;
+    const children = schema[at++].num_children ?? 0;
     for (let child = 0; child < children; child++) skip();
   };
   while (at < schema.length) {
-    elements.push(schema[at]!);
+    elements.push(schema[at]);
     skip();
   }
   const entry = (name: string) => entries?.find(({ key }) => key === name)?.value;
@@ -172,7 +172,7 @@ function cellWriter({ type, converted_type: converted, logical_type: logical, sc
 function formatCell(cell: unknown, write: CellFormatter): string {
   if (cell === null || cell === undefined) return "";
   return typeof cell === "object"
-    ? JSON.stringify(cell, (_, one) => (typeof one === "bigint" ? jsonInteger(one) : one))
+    ? JSON.stringify(cell, (_, member) => (typeof member === "bigint" ? jsonInteger(member) : member))
     : write(cell);
 }
 

@@ -35,8 +35,8 @@ export class PartError extends LogError {
  */
 export function selectPart<Content>(parts: readonly Part<Content>[], { name, part, kind }: PartRequest): Part<Content> {
   const tables = parts.filter(({ isTable }) => isTable);
-  const names = (tables.length > 0 ? tables : parts).map((one) => one.name);
-  const named = parts.find((one) => part === one.name || part?.startsWith(`${one.name}#`));
+  const names = (tables.length > 0 ? tables : parts).map((part) => part.name);
+  const named = parts.find((candidate) => part === candidate.name || part?.startsWith(`${candidate.name}#`));
   const only = tables.length === 1 ? tables[0] : parts.length === 1 ? parts[0] : undefined;
   const selected = part === undefined ? only : named;
   if (selected !== undefined) return selected;

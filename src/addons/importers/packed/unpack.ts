@@ -45,7 +45,7 @@ export async function unpackFile(file: PackedFile, unpackers: Unpackers): Promis
   let { part } = file;
   const limit = new SizeLimit(file.name, file.most);
   for (let depth = 0; depth < MAX_DEPTH && packedKind(pieces[0] ?? new Uint8Array()) !== undefined; depth++) {
-    const bytes = pieces.length === 1 ? pieces[0]! : (concatBytes(pieces) as Bytes);
+    const bytes = pieces.length === 1 ? pieces[0] : (concatBytes(pieces) as Bytes);
     const layer = await unpackLayer({ ...file, bytes, part }, limit.fresh(), unpackers);
     ({ pieces, part } = layer);
   }

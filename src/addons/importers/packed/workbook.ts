@@ -173,7 +173,8 @@ function parseSheet(xml: string, parts: WorkbookParts, grow: (characters: number
       rowNumber = Number(attributes().r ?? rowNumber + 1);
     } else if (element === "mergeCell") {
       const [, letters = "", from, to] = /^([A-Z]+)(\d+):[A-Z]+(\d+)$/.exec(String(attributes().ref)) ?? [];
-      const [firstRow, lastRow] = [Number(from), Number(to)];
+      const firstRow = Number(from);
+      const lastRow = Number(to);
       if (lastRow > firstRow) sheet.merges.push({ column: columnIndex(letters), firstRow, lastRow });
     }
     if (element !== "c") return;
@@ -306,10 +307,10 @@ function* sheetRows(sheet: Sheet, grow: (characters: number) => void): Generator
       row[column] = text;
     };
     for (let at = start; at < end; at++) {
-      const cell = cells[at]!;
-      put(columns[at]!, typeof cell === "string" ? cell : formatDate(cell, timeColumns.has(columns[at]!)));
+      const cell = cells[at];
+      put(columns[at], typeof cell === "string" ? cell : formatDate(cell, timeColumns.has(columns[at])));
     }
-    const rowNumber = rowNumbers[index]!;
+    const rowNumber = rowNumbers[index];
     for (const [column, { text, lastRow }] of repeats) {
       if (rowNumber > lastRow) repeats.delete(column);
       else if (!row[column]) {

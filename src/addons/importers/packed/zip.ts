@@ -65,7 +65,8 @@ export function listZip(bytes: Uint8Array, name: string, limit: SizeLimit): read
       let wide = 0;
       const [size = 0, packed = 0, header = 0] = numbers.map((n) => (n === IN_ZIP64 ? u64(extra + 4 + 8 * wide++) : n));
       const from = header + 30 + u16(header + 26) + u16(header + 28);
-      const [method, crc] = [u16(at + 10), u32(at + 16)];
+      const method = u16(at + 10);
+      const crc = u32(at + 16);
       limit.add(size);
       const extract = () => orRefuse(name, () => inflate(bytes.subarray(from, from + packed), path, size, method, crc));
       entries.push({ path, size, extract });

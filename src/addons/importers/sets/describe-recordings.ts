@@ -42,12 +42,12 @@ export function describeRecordings(
   if (hints.state !== undefined && hints.labels !== undefined)
     throw new LogError({ path: "state", cause: "--state and --labels both give the states", cure: "Omit one" });
   const paths = sources.map((source) => resolve(source));
-  if (paths.length === 1 && !isSet(paths[0]!)) return describeTable(sources[0]!, hints);
+  if (paths.length === 1 && !isSet(paths[0])) return describeTable(sources[0], hints);
   try {
     return describeSet(paths, hints);
   } catch (error) {
-    if (!(error instanceof LogError) || paths.length > 1 || !ZIP.test(paths[0]!) || error.path === "file") throw error;
-    const cure = `${error.expected}; or select one log, as in "${sources[0]}#${openSet(paths).members[0]!.name}"`;
+    if (!(error instanceof LogError) || paths.length > 1 || !ZIP.test(paths[0]) || error.path === "file") throw error;
+    const cure = `${error.expected}; or select one log, as in "${sources[0]}#${openSet(paths).members[0].name}"`;
     throw new LogError({ path: error.path, cause: error.found, cure });
   }
 }
@@ -70,7 +70,8 @@ function describeTable(path: string, hints: RecordingHints): RecordingsDescripti
 }
 
 function openTable(path: string, hints: RecordingHints) {
-  const [name, text] = [nameSet([path]), openLog(path, "recordings")];
+  const name = nameSet([path]);
+  const text = openLog(path, "recordings");
   rejectUnsupportedFormat(text.slice(0, 256), name);
   const table = openTextTable(name, text, () => text, new BoundedCache(1));
   if (table !== undefined) return { text, table, roles: inferColumns(table, hints, name) };
@@ -135,7 +136,7 @@ function describeSet(paths: readonly string[], hints: RecordingHints): Recording
     notes.push(`Recordings labelled ${quoted(NO_STATE)} have no known state, and are not scored.`);
   const described = { sensor, recordings, notes };
   if ((roles.group ?? roles.node) !== undefined) return withSplit(described, roles.group, inferHeldOut(recordings));
-  const names = new Set(recordings.map((one) => one.name));
+  const names = new Set(recordings.map((recording) => recording.name));
   const testFolder = findTestFolder([...names]);
   const testFiles = findTestFiles(fitting.filter((member) => names.has(member.name)));
   if (testFolder !== undefined && testFiles.every((file) => file.startsWith(testFolder)))
@@ -149,7 +150,7 @@ function describeSet(paths: readonly string[], hints: RecordingHints): Recording
   if (isOneEach && recordings.length > 1)
     notes.push("At least half of the states have only one file, so all files form one group.");
   const group = isOneEach ? "none" : (inferGroupPart(recordings) ?? "file");
-  const grouped = recordings.map((one) => ({ ...one, group: pathPart(one.name, group)! }));
+  const grouped = recordings.map((recording) => ({ ...recording, group: pathPart(recording.name, group)! }));
   return withSplit({ ...described, recordings: grouped }, group, inferHeldOut(grouped));
 }
 
@@ -159,8 +160,8 @@ function findTypical(members: readonly Member[], { channels = [] }: RecordingHin
   const kinds = [...Map.groupBy(fitting.length > 0 ? fitting : members, ({ columns }) => columns.join()).values()];
   // Among equally common ones the first counts, unless it is as short as a table of results.
   const outranks = (a: readonly Member[], b: readonly Member[]) =>
-    a.length === b.length ? a[0]!.maxRows > 10 * b[0]!.maxRows : a.length > b.length;
-  return kinds.reduce((best, kind) => (outranks(kind, best) ? kind : best))[0]!;
+    a.length === b.length ? a[0].maxRows > 10 * b[0].maxRows : a.length > b.length;
+  return kinds.reduce((best, kind) => (outranks(kind, best) ? kind : best))[0];
 }
 
 function findStateColumn({ states }: ColumnRoles, { labels }: RecordingHints, name: string): string | undefined {
@@ -199,7 +200,8 @@ function readSettings(
 function suggestRate({ name, step }: RisingColumn): string {
   // The coarsest unit that gives at least 1 Hz.
   const power = Math.min(3, Math.max(step < 1 ? 0 : 1, Math.ceil(Math.log10(step) / 3)));
-  const [unit, perS] = [["seconds", "milliseconds", "microseconds", "nanoseconds"][power], 1000 ** power];
+  const unit = ["seconds", "milliseconds", "microseconds", "nanoseconds"][power];
+  const perS = 1000 ** power;
   return `Give --rate "${Number((perS / step).toPrecision(3))} Hz" if ${quoted(name)} holds ${unit}, or else the true rate`;
 }
 
@@ -239,13 +241,13 @@ function describeRows(
   const counts = new Uint32Array(rows.recordingNames.length);
   const seen = rows.recordingNames.map(() => new Set<number>());
   rows.recordings.forEach((recording, row) => {
-    counts[recording]!++;
+    counts[recording]++;
     if (recording !== rows.recordings[row - 1] || rows.states[row] !== rows.states[row - 1])
-      seen[recording]!.add(rows.states[row]!);
+      seen[recording].add(rows.states[row]);
   });
   const recordings = rows.recordingNames.map(({ name, group }, at): RecordingSummary => {
-    const states = [...seen[at]!].flatMap((index) => rows.stateNames[index]?.name ?? []).sort();
-    return { name, group, states, rateHz: ratesHz[at]!, samples: counts[at]!, durationS: counts[at]! / ratesHz[at]! };
+    const states = [...seen[at]].flatMap((index) => rows.stateNames[index]?.name ?? []).sort();
+    return { name, group, states, rateHz: ratesHz[at], samples: counts[at], durationS: counts[at] / ratesHz[at] };
   });
   const notes = [
     `Channels (--channels): ${quotedList(channels)}${roles.unused.length > 0 ? `; not used: ${quotedList(roles.unused)}` : ""}.`,
@@ -255,7 +257,7 @@ function describeRows(
       : `${note} The unit of ${quoted(roles.slowEpoch)} is a guess; if it counts from boot, give --rate.`,
     state === undefined
       ? `States come from ${hints.labels}.`
-      : `States (--state ${state}): ${shortList(rows.stateNames.map((one) => one.name).sort())}.`,
+      : `States (--state ${state}): ${shortList(rows.stateNames.map((state) => state.name).sort())}.`,
   ];
   return { sensor: { channels, rateHz, resample, state, labels: hints.labels, node }, recordings, notes, rows };
 }
@@ -265,7 +267,7 @@ function withSplit(
   group: string | undefined,
   heldOut: readonly string[] | undefined,
 ): RecordingsDescription {
-  const groups = [...new Set(recordings.map((one) => one.group))];
+  const groups = [...new Set(recordings.map((recording) => recording.group))];
   const source =
     group === "file"
       ? "Each file is a group; if several share a person or machine, name that with --group."

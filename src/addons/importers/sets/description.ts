@@ -51,7 +51,7 @@ export class AmbiguousSetError extends LogError {
 
   constructor(questions: readonly LogError[], files: AmbiguousSetError["files"]) {
     const cause = questions.map(({ found }) => found).join(". ");
-    super({ path: questions[0]!.path, cause, cure: questions.map(({ expected }) => expected).join(". ") });
+    super({ path: questions[0].path, cause, cure: questions.map(({ expected }) => expected).join(". ") });
     this.questions = questions;
     this.files = files.map(({ name, columns }) => ({ name, columns }));
   }

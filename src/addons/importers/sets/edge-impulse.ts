@@ -49,7 +49,7 @@ export function readEdgeImpulse(bytes: Buffer): Waveform {
     throw new Error("it needs a positive interval_ms, and lists of sensors and values");
   const rows: unknown[][] = values.map((row) => (Array.isArray(row) ? row : [row]));
   const odd = rows.findIndex(({ length }) => length !== sensors.length);
-  if (odd >= 0) throw new Error(`sample ${odd + 1} has ${rows[odd]!.length} values for ${sensors.length} sensors`);
+  if (odd >= 0) throw new Error(`sample ${odd + 1} has ${rows[odd].length} values for ${sensors.length} sensors`);
   return {
     channels: sensors.map(({ name }) => String(name)),
     rateHz: MS_PER_S / intervalMs,

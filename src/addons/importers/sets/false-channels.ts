@@ -20,10 +20,10 @@ export function findFalseChannels(rows: SignalRows): readonly (string | undefine
     if (state === INCOMPLETE) return;
     count++;
     rows.copyRow(row, cells, 0);
-    const recording = rows.recordings[row]!;
+    const recording = rows.recordings[row];
     for (let channel = 0; channel < cells.length; channel++) {
-      const tally = tallies[channel]!;
-      const value = cells[channel]!;
+      const tally = tallies[channel];
+      const value = cells[channel];
       const step = value - (tally.byRecording[recording] ?? value);
       tally.byRecording[recording] = value;
       if (step !== 0) tally.changes++;

@@ -65,24 +65,32 @@ export function inferColumns(
       isLabelledSignal: false,
     };
   const free = names.filter((name) => name !== hints.state && name !== hints.group && !hints.channels?.includes(name));
-  const columns = table.columns.filter(({ index }) => free.includes(names[index]!));
+  const columns = table.columns.filter(({ index }) => free.includes(names[index]));
   const isLabel = ({ cells }: Column) =>
     !cells.some((cell) => /^-?\d*[.,]\d*[1-9]/.test(cell)) && 2 * new Set(cells).size <= cells.length;
   const named = (pattern: RegExp) =>
-    columns.filter((one) => pattern.test(one.name) && isLabel(one)).map(({ name }) => name);
-  const [states, groups, nodes] = [named(STATE), named(GROUP), named(RECORDING)];
+    columns.filter((column) => pattern.test(column.name) && isLabel(column)).map(({ name }) => name);
+  const states = named(STATE);
+  const groups = named(GROUP);
+  const nodes = named(RECORDING);
   const ordered = { ...table, columns: columns.filter(({ kind, cells }) => kind !== "number" || isMonotonic(cells)) };
   const known = findTimeOfAnyDate(ordered, undefined, fileName);
   const unitless = known ? undefined : findUnitlessTime(ordered);
   const rest = columns.filter(
-    (one) => one !== unitless && !known?.columns.includes(one) && ![...states, ...groups, ...nodes].includes(one.name),
+    (column) =>
+      column !== unitless &&
+      !known?.columns.includes(column) &&
+      ![...states, ...groups, ...nodes].includes(column.name),
   );
-  const numeric = rest.filter((one) => one.kind === "number" && !BOOKKEEPING.test(one.name) && !isCounter(one));
-  const channels = hints.channels ?? numeric.map(({ index }) => names[index]!);
+  const numeric = rest.filter(
+    (column) => column.kind === "number" && !BOOKKEEPING.test(column.name) && !isCounter(column),
+  );
+  const channels = hints.channels ?? numeric.map(({ index }) => names[index]);
   const stepUs = known ? medianStep(parseRowTimes(table.columns, known)) : 0;
   const isFrequent = channels.length > 0 && stepUs <= MAX_STEP_US[channels.length > 1 ? "several" : "oneChannel"];
   // Sentences that last as states do only describe them.
-  const isLog = findMessageSentences(rest.filter((one) => one.kind !== "text" || !hasLastingStates(one))) !== undefined;
+  const isLog =
+    findMessageSentences(rest.filter((column) => column.kind !== "text" || !hasLastingStates(column))) !== undefined;
   const counters = rest.filter(isCounter).map(toRising);
   const counted = known?.isDoubtful ? known.columns[0] : unitless;
   const uptime = counted && toRising(counted);
@@ -90,13 +98,14 @@ export function inferColumns(
     uptime: uptime && uptime.step > MAX_UNITLESS_STEP && Number.isFinite(uptime.step) ? uptime : undefined,
     slowEpoch: known?.isUnitGuessed && stepUs > MAX_STEP_US.oneChannel ? known.name : undefined,
     rising: counters.find(({ step }) => step !== 1),
-    isLabelledSignal: isFrequent && !isLog && columns.some((one) => states.includes(one.name) && hasLastingStates(one)),
+    isLabelledSignal:
+      isFrequent && !isLog && columns.some((column) => states.includes(column.name) && hasLastingStates(column)),
     channels,
     states,
     node: nodes[0],
     group: hints.group ?? groups[0],
     time: known ? "known" : unitless ? "unitless" : "none",
-    unused: rest.map(({ index }) => names[index]!).filter((name) => !channels.includes(name)),
+    unused: rest.map(({ index }) => names[index]).filter((name) => !channels.includes(name)),
   };
 }
 

@@ -12,15 +12,16 @@ const NEITHER =
 const NUMBERED_GROUP = /^(?:s|p|u|sub|subject|user|person|participant|machine|id|day|session)[ _-]?\d+$/i;
 const hasLetter = (value: string) => /\p{L}/u.test(value);
 const countDistinct = (values: readonly unknown[]) => new Set(values).size;
-const countPairs = (a: readonly string[], b: readonly string[]) => countDistinct(a.map((one, at) => `${one}/${b[at]}`));
+const countPairs = (a: readonly string[], b: readonly string[]) =>
+  countDistinct(a.map((label, at) => `${label}/${b[at]}`));
 
 /** The parts of the paths that may be labels. Of those that divide the files alike, the first is kept. */
 function labelParts(paths: readonly string[]): readonly (readonly [part: string, values: readonly string[]])[] {
   const parts: [string, readonly string[]][] = [];
   for (const [part, values] of varyingPathParts(paths)) {
     // A number in a name counts trials, unless it comes first and more follows.
-    const mayBeNumber = part.startsWith("folder") || (part === "name:1" && pathPart(paths[0]!, "name:2") !== undefined);
-    if (values.every((one) => NEITHER.test(one)) || !(mayBeNumber || values.every(hasLetter))) continue;
+    const mayBeNumber = part.startsWith("folder") || (part === "name:1" && pathPart(paths[0], "name:2") !== undefined);
+    if (values.every((value) => NEITHER.test(value)) || !(mayBeNumber || values.every(hasLetter))) continue;
     if (!parts.some(([, other]) => isSameDivision(values, other))) parts.push([part, values]);
   }
   return parts;
@@ -38,23 +39,23 @@ export function inferStatePart(paths: readonly string[], group: string | undefin
   const fixesGroup = (values: readonly string[]) =>
     countDistinct(groups) > 1 && countPairs(values, groups) === countDistinct(values);
   const parts = labelParts(paths).filter(
-    ([, values]) => !values.every((one) => NUMBERED_GROUP.test(one)) && !fixesGroup(values),
+    ([, values]) => !values.every((value) => NUMBERED_GROUP.test(value)) && !fixesGroup(values),
   );
   const repeated = parts.filter(
     ([part, values]) => countDistinct(values) <= (part.startsWith("folder") ? paths.length - 1 : paths.length / 2),
   );
   // Otherwise each state may have one file.
   const candidates =
-    repeated.length > 0 ? repeated : parts.filter(([, values]) => values.every((one) => /\p{L}$/u.test(one)));
-  if (candidates.length === 1) return candidates[0]![0];
+    repeated.length > 0 ? repeated : parts.filter(([, values]) => values.every((value) => /\p{L}$/u.test(value)));
+  if (candidates.length === 1) return candidates[0][0];
   // Long numbers that never repeat are times or serial numbers.
   const varying = [...varyingPathParts(paths)].filter(
-    ([, values]) => countDistinct(values) < paths.length || !values.every((one) => /^\d{6,}$/.test(one)),
+    ([, values]) => countDistinct(values) < paths.length || !values.every((value) => /^\d{6,}$/.test(value)),
   );
   if (varying.length === 0)
     throw new LogError({
       path: "state",
-      cause: `The paths in ${setName} give only one state, as in ${quoted(paths[0]!)}`,
+      cause: `The paths in ${setName} give only one state, as in ${quoted(paths[0])}`,
       cure: "Add recordings of another, or choose --state COLUMN or --labels FILE",
     });
   const options = (candidates.length > 0 ? candidates : varying).map(
@@ -70,10 +71,10 @@ export function inferStatePart(paths: readonly string[], group: string | undefin
 /** The folders COLUMN=VALUE of a partitioned table give states only if the column is named so. */
 function rejectPartitionedTable(paths: readonly string[], setName: string): void {
   if (!paths.every((path) => /^(?:[^/=]+=[^/]*\/)+[^/]+\.parquet$/i.test(path))) return;
-  const columns = paths[0]!
+  const columns = paths[0]
     .split("/")
     .slice(0, -1)
-    .map((folder) => folder.split("=")[0]!);
+    .map((folder) => folder.split("=")[0]);
   if (columns.some((column) => STATE.test(column))) return;
   throw new LogError({
     path: "file",
@@ -88,9 +89,9 @@ function isSameDivision(a: readonly string[], b: readonly string[]): boolean {
 
 /** Finds a part of the paths that occurs with most states, as a person or machine does. */
 export function inferGroupPart(recordings: readonly RecordingSummary[]): string | undefined {
-  const states = recordings.map((one) => one.states.join());
+  const states = recordings.map((recording) => recording.states.join());
   return labelParts(recordings.map(({ name }) => name)).find(([, values]) => {
-    if (values.every((one) => NUMBERED_GROUP.test(one))) return true;
+    if (values.every((value) => NUMBERED_GROUP.test(value))) return true;
     return (
       countDistinct(states) > 1 && 4 * countPairs(values, states) >= 3 * countDistinct(values) * countDistinct(states)
     );
@@ -101,7 +102,7 @@ export function inferGroupPart(recordings: readonly RecordingSummary[]): string 
 export function findTestFolder(paths: readonly string[]): string | undefined {
   const folders = paths.map((path) => /^(?:.*\/)?test(?:ing)?\//i.exec(path)?.[0]);
   return countDistinct(folders) === 2 && folders.includes(undefined)
-    ? folders.find((one) => one !== undefined)
+    ? folders.find((folder) => folder !== undefined)
     : undefined;
 }
 
@@ -119,7 +120,7 @@ export function inferHeldOut(recordings: readonly RecordingSummary[]): readonly 
   if (names.length < 2) return undefined;
   const states = Array.from(groupsByState(recordings).values(), (groups) => [...groups]);
   const isSplit = (groups: readonly string[], heldOut: ReadonlySet<string>) =>
-    groups.some((one) => heldOut.has(one)) && groups.some((one) => !heldOut.has(one));
+    groups.some((group) => heldOut.has(group)) && groups.some((group) => !heldOut.has(group));
   const countSplit = (heldOut: ReadonlySet<string>) => states.filter((groups) => isSplit(groups, heldOut)).length;
   const usual = selectHeldOut(names, undefined);
   // A state's only group must be trained on.

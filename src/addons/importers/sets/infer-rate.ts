@@ -43,12 +43,12 @@ export function inferRate(
       cause: `The times in ${name} do not advance`,
       cure: "Give the rate with --rate",
     });
-  if (givenHz === undefined && isUnitless && typicalHz! <= 1 + TOLERANCE) {
-    const cure = `Give --rate "${round(1000 * typicalHz!, 3)} Hz" if they are milliseconds, or else the true rate`;
+  if (givenHz === undefined && isUnitless && typicalHz <= 1 + TOLERANCE) {
+    const cure = `Give --rate "${round(1000 * typicalHz, 3)} Hz" if they are milliseconds, or else the true rate`;
     throw new LogError({ path: "rate", cause: `The times in ${name} have no unit`, cure });
   }
-  const [lowHz, highHz] = [measured[0], measured.at(-1)].map((one) => one && round(one.hz, EXACT_DIGITS));
-  const rateHz = givenHz ?? (lowHz === highHz && isRegular(rows, lowHz!) ? lowHz! : roundRate(typicalHz!));
+  const [lowHz, highHz] = [measured[0], measured.at(-1)].map((rate) => rate && round(rate.hz, EXACT_DIGITS));
+  const rateHz = givenHz ?? (lowHz === highHz && isRegular(rows, lowHz!) ? lowHz! : roundRate(typicalHz));
   const resample = (measured.length > 0 && !isRegular(rows, rateHz)) || undefined;
   const ratesHz = rows.recordingNames.map(() => rateHz);
   for (const { recording, hz } of measured) ratesHz[recording] = round(hz, EXACT_DIGITS);
@@ -68,8 +68,8 @@ function roundRate(hz: number): number {
 function isRegular({ timesUs, recordings, recordingNames }: SignalRows, rateHz: number): boolean {
   const lastUs = new Float64Array(recordingNames.length).fill(Number.NaN);
   return !timesUs?.some((us, row) => {
-    const periods = (Math.abs(us - lastUs[recordings[row]!]!) * rateHz) / US_PER_S;
-    lastUs[recordings[row]!] = us;
+    const periods = (Math.abs(us - lastUs[recordings[row]]) * rateHz) / US_PER_S;
+    lastUs[recordings[row]] = us;
     return Math.abs(periods - 1) > TOLERANCE;
   });
 }

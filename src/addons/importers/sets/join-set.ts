@@ -80,7 +80,7 @@ export function withChannels(members: readonly Member[], channels: readonly stri
   const fitting = members.filter(({ columns }) => channels.every((name) => columns.includes(name)));
   if (!channels.every((name) => /^column \d+$/.test(name))) return fitting;
   const byWidth = [...Map.groupBy(fitting, ({ columns }) => columns.length).values()];
-  return byWidth.reduce((best, one) => (one.length > best.length ? one : best), []);
+  return byWidth.reduce((best, group) => (group.length > best.length ? group : best), []);
 }
 
 /** The first setting that names something which the file lacks. */
@@ -98,8 +98,8 @@ function findMissing({ name: path, columns, labels }: Member, settings: ReadSett
 function missingColumnError(members: readonly Member[], settings: ReadSettings, setName: string): SettingError {
   const nearest =
     withChannels(members, settings.channels)[0] ??
-    members.find(({ columns }) => columns.includes(settings.channels[0]!)) ??
-    members[0]!;
+    members.find(({ columns }) => columns.includes(settings.channels[0])) ??
+    members[0];
   const { setting, name } = findMissing(nearest, settings)!;
   const parts = setting === "channels" ? "" : ", or a part of its path: folder, folder:1, name, name:1 …";
   return new SettingError({
@@ -160,16 +160,16 @@ class RowJoiner {
     for (let step = 0; step < length; step++) {
       const row = isReversed ? length - 1 - step : step;
       const at = this.#count++;
-      const own = rows.states[row]!;
+      const own = rows.states[row];
       rows.copyRow(row, this.#samples, at * channels.length);
-      this.#lines[at] = rows.lines[row]!;
-      this.#recordings[at] = firstRecording + rows.recordings[row]!;
-      this.#states[at] = own === UNLABELLED ? spanStates[row]! : own === INCOMPLETE ? own : indices[own]!;
+      this.#lines[at] = rows.lines[row];
+      this.#recordings[at] = firstRecording + rows.recordings[row];
+      this.#states[at] = own === UNLABELLED ? spanStates[row] : own === INCOMPLETE ? own : indices[own];
       this.#timesUs[at] = rows.timesUs?.[row] ?? (step * US_PER_S) / rate;
-      if (own === INCOMPLETE) this.#incomplete.add(rows.lines[row]!);
+      if (own === INCOMPLETE) this.#incomplete.add(rows.lines[row]);
     }
     this.#notes.push(...(rows.notes ?? []));
-    for (const one of rows.timeColumns ?? []) this.#timeColumns.set(JSON.stringify(one), one);
+    for (const column of rows.timeColumns ?? []) this.#timeColumns.set(JSON.stringify(column), column);
     this.#hasTimes ||= rows.timesUs !== undefined;
     this.#firstIncomplete ??= rows.firstIncomplete && `${rows.firstIncomplete} of ${member.name}`;
   }
@@ -181,7 +181,7 @@ class RowJoiner {
   }
 
   #stateIndex(name: string): number {
-    const known = this.#stateNames.findIndex((one) => one.name === name);
+    const known = this.#stateNames.findIndex((state) => state.name === name);
     if (known >= 0) return known;
     if (this.#stateNames.length < MAX_STATES) return this.#stateNames.push({ name }) - 1;
     const cause = `${quoted(this.#settings.state!)} gives more than ${MAX_STATES} states, such as ${quoted(name)}`;
@@ -189,7 +189,9 @@ class RowJoiner {
   }
 
   finish(): SignalRows {
-    const [samples, count, width] = [this.#samples, this.#count, this.#settings.channels.length];
+    const samples = this.#samples;
+    const count = this.#count;
+    const width = this.#settings.channels.length;
     return {
       width,
       lines: this.#lines.subarray(0, count),
@@ -203,7 +205,7 @@ class RowJoiner {
       notes: [...Map.groupBy(this.#notes, ({ code }) => code).values()].map(mergeNotes),
       firstIncomplete: this.#firstIncomplete,
       copyRow(row, into, at) {
-        for (let channel = 0; channel < width; channel++) into[at + channel] = samples[row * width + channel]!;
+        for (let channel = 0; channel < width; channel++) into[at + channel] = samples[row * width + channel];
       },
     };
   }

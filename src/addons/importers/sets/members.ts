@@ -66,7 +66,7 @@ export function openMembers(files: readonly SetFile[], setName: string): OpenedS
   const rowsByColumns = new Map<string, number>();
   const members: Member[] = [];
   const unread: string[] = [];
-  for (const file of files.filter((one) => !isLabelsFile(one.name) && !TRIAL_MARK.test(one.name))) {
+  for (const file of files.filter((file) => !isLabelsFile(file.name) && !TRIAL_MARK.test(file.name))) {
     const member = BINARY_RECORDING.test(file.name) ? undefined : openMember(file, layouts);
     const trial = findTrial(file, member?.columns);
     if (member === undefined) {
@@ -87,7 +87,7 @@ export function openMembers(files: readonly SetFile[], setName: string): OpenedS
     rowsByColumns.set(member.columns.join(), rows);
   }
   const binaries = unread.filter((name) => BINARY_RECORDING.test(name));
-  if (binaries.length > members.length) throw binaryRecordingError(binaries[0]!);
+  if (binaries.length > members.length) throw binaryRecordingError(binaries[0]);
   if (members.length > 0) return { members, unread, strayLabels };
   const cause = `${setName} holds no recordings${unread.length > 0 ? `: no table of samples was found in ${unread[0]}` : ""}`;
   throw new LogError({

@@ -19,8 +19,8 @@ export function mixedUnitWarnings(rows: SignalRows, fileName: string): Diagnosti
   const odd = [...Map.groupBy(measured, ({ states }) => states).values()].flatMap((peers) => {
     peers.sort((a, b) => a.size - b.size);
     const middle = (peers.length - 1) >> 1;
-    const gaps = [...peers.keys()].filter((at) => at > 0 && peers[at]!.size >= MIN_RATIO * peers[at - 1]!.size);
-    const usual = peers[middle]!;
+    const gaps = [...peers.keys()].filter((at) => at > 0 && peers[at].size >= MIN_RATIO * peers[at - 1].size);
+    const usual = peers[middle];
     return peers
       .filter((_, at) => gaps.some((gap) => Math.min(at, middle) < gap && gap <= Math.max(at, middle)))
       .map(({ name, size }) => ({ name, usual: usual.name, ratio: Number((size / usual.size).toPrecision(2)) }));
@@ -41,14 +41,14 @@ function measureRecordings({ recordings, recordingNames, states, width, copyRow 
     norms: [] as number[],
     own: new Set<number>(),
   }));
-  for (let row = 0; row < recordings.length; row++) tallies[recordings[row]!]!.rows++;
+  for (let row = 0; row < recordings.length; row++) tallies[recordings[row]].rows++;
   const cells = new Float32Array(width);
   for (let row = 0; row < recordings.length; row++) {
-    const tally = tallies[recordings[row]!]!;
+    const tally = tallies[recordings[row]];
     if (states[row] === INCOMPLETE || tally.seen++ * SAMPLED_ROWS < tally.norms.length * tally.rows) continue;
     copyRow(row, cells, 0);
     tally.norms.push(Math.sqrt(cells.reduce((sum, value) => sum + value * value, 0)));
-    if (states[row]! >= 0) tally.own.add(states[row]!);
+    if (states[row] >= 0) tally.own.add(states[row]);
   }
   return tallies.map(({ name, norms, own }) => ({
     name,

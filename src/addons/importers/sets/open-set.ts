@@ -75,7 +75,7 @@ function hashFiles(files: readonly SetFile[]): string {
 export function openSet(paths: readonly string[], labels = ""): OpenedSet {
   const files = orUnreadable(paths, () => expandArchives(listDiskFiles(paths)));
   const namesakes = files.filter(({ name }) => basename(name) === basename(labels));
-  return openMembers(namesakes.length === 1 ? files.filter((one) => one !== namesakes[0]) : files, nameSet(paths));
+  return openMembers(namesakes.length === 1 ? files.filter((file) => file !== namesakes[0]) : files, nameSet(paths));
 }
 
 /** For messages. */

@@ -15,7 +15,7 @@ export function isPathPart(setting: string): boolean {
 export function pathPart(path: string, part: string): string | undefined {
   if (part === "file") return path;
   if (part === "none") return "all";
-  const folders = path.split("/").map((one) => one.replace(READABLE, ""));
+  const folders = path.split("/").map((part) => part.replace(READABLE, ""));
   const stem = folders.pop()!;
   if (part === "name") return /^.*\p{L}/u.exec(stem)?.[0] ?? stem;
   const [kind, position = "-1"] = part.split(":");
@@ -27,7 +27,7 @@ export function pathPart(path: string, part: string): string | undefined {
 export function varyingPathParts(paths: readonly string[]): ReadonlyMap<string, readonly string[]> {
   const numbered = (kind: string) => {
     const parts: string[] = [];
-    for (let at = 1; pathPart(paths[0]!, `${kind}:${at}`) !== undefined; at++) parts.push(`${kind}:${at}`);
+    for (let at = 1; pathPart(paths[0], `${kind}:${at}`) !== undefined; at++) parts.push(`${kind}:${at}`);
     return parts;
   };
   const found = new Map<string, readonly string[]>();

@@ -24,8 +24,8 @@ export function runsBackwards({ timesUs, recordings, recordingNames }: SignalRow
   const lastUs = new Float64Array(recordingNames.length).fill(Number.NaN);
   let forwards = 0;
   for (let row = 0; timesUs && row < timesUs.length; row++) {
-    forwards += Math.sign(timesUs[row]! - lastUs[recordings[row]!]!) || 0;
-    lastUs[recordings[row]!] = timesUs[row]!;
+    forwards += Math.sign(timesUs[row] - lastUs[recordings[row]]) || 0;
+    lastUs[recordings[row]] = timesUs[row];
   }
   return forwards < 0;
 }

@@ -86,7 +86,7 @@ function matches(pattern: string): readonly string[] {
 
 function commonFolder(sources: readonly string[]): string {
   const folders = sources.map(existingAncestor).map((path) => (statSync(path).isDirectory() ? path : dirname(path)));
-  let common = folders[0]!;
+  let common = folders[0];
   while (folders.some((folder) => relative(common, folder).split(sep)[0] === "..")) common = dirname(common);
   return common;
 }

@@ -42,7 +42,7 @@ export function openTextTable(
     read(requested) {
       const settings = {
         ...requested,
-        channels: requested.channels.map((one) => headings[columns.indexOf(one)] ?? one),
+        channels: requested.channels.map((channel) => headings[columns.indexOf(channel)] ?? channel),
       };
       const content = reopen();
       const { format, timestamp = settings.timestamp } = settings.format

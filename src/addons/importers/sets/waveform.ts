@@ -57,9 +57,10 @@ export function waveformTable({ channels, rateHz, samples }: Waveform, name: str
   return {
     columns: channels,
     read(settings) {
-      const selected = settings.channels.map((channel) => samples[channels.indexOf(channel)]!);
-      const { length } = selected[0]!;
-      const [lines, timesUs] = [new Uint32Array(length), new Float64Array(length)];
+      const selected = settings.channels.map((channel) => samples[channels.indexOf(channel)]);
+      const { length } = selected[0];
+      const lines = new Uint32Array(length);
+      const timesUs = new Float64Array(length);
       const states = new Int16Array(length).fill(UNLABELLED);
       for (let row = 0; row < length; row++) {
         lines[row] = row + 1;
@@ -78,7 +79,7 @@ export function waveformTable({ channels, rateHz, samples }: Waveform, name: str
         incomplete: new LineTally(),
         firstIncomplete: missing < 0 ? undefined : `a missing value in sample ${missing + 1}`,
         copyRow(row, into, at) {
-          for (let channel = 0; channel < selected.length; channel++) into[at + channel] = selected[channel]![row]!;
+          for (let channel = 0; channel < selected.length; channel++) into[at + channel] = selected[channel][row];
         },
       };
     },

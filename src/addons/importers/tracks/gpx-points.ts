@@ -30,7 +30,10 @@ export function streamGpx(text: string, onPoint: (point: GpxPoint) => void): Gpx
   const tracks: GpxTrack[] = [];
   let root: string | undefined;
   let point: GpxPoint | undefined;
-  let [content, otherPoints, hasHeights, isBroken] = ["", 0, false, false];
+  let content = "";
+  let otherPoints = 0;
+  let hasHeights = false;
+  let isBroken = false;
   const parser = new Parser();
   parser.on("openTag", (tag, attributes, decode) => {
     const name = localName(tag);
@@ -46,7 +49,8 @@ export function streamGpx(text: string, onPoint: (point: GpxPoint) => void): Gpx
     }
   });
   parser.on("closeTag", () => {
-    const [name, parent] = [open.pop(), open.at(-1)];
+    const name = open.pop();
+    const parent = open.at(-1);
     if (name === "name" && parent === "trk") tracks.at(-1)!.name ||= oneLine(content);
     if (point === undefined) return;
     if (name === "time" && parent === "trkpt") point.time ||= oneLine(content);

@@ -67,7 +67,8 @@ function readFixes(text: string, file: TrackFile) {
       skipped.get(reason)!.push({ line });
       return;
     }
-    const [x, y] = [readNumber(lon, file), readNumber(lat, file)];
+    const x = readNumber(lon, file);
+    const y = readNumber(lat, file);
     if (Math.abs(x) > 180 || Math.abs(y) > 90)
       file.refuse(`latitude ${y} and longitude ${x}`, "degrees within ±90 and ±180", "check whether they are swapped");
     fixes.push({ track, line, x, y, time, atUs: Number.NaN });

@@ -108,7 +108,9 @@ export function readTrackTable(text: string, file: TrackFile, lineOffset = 0): v
     file.line = line;
     if (width > table.width)
       file.refuse(`${width} cells`, `${table.width}, as in the header`, "name every column, and quote decimal commas");
-    const [atUs, x, y] = [datesUs?.[index] ?? readUs(cells.time), readX(cells[axes[0]]), readY(cells[axes[1]])];
+    const atUs = datesUs?.[index] ?? readUs(cells.time);
+    const x = readX(cells[axes[0]]);
+    const y = readY(cells[axes[1]]);
     if (isGeographic && (Math.abs(x) > 180 || Math.abs(y) > 90))
       file.refuse(`latitude ${y} and longitude ${x}`, "degrees within ±90 and ±180", "check whether they are swapped");
     if (columns.has("node") && cells.node === "") file.refuse("no node", "a name or number in each row");
@@ -118,7 +120,7 @@ export function readTrackTable(text: string, file: TrackFile, lineOffset = 0): v
   file.columns = { time: dates?.name ?? columns.get("time")!, node };
   if (dates !== undefined) startAtFirstFix(file);
   const used = (["time", ...axes, dates && "date", isGeographic && "visible"] as const).map(
-    (one) => one && columns.get(one),
+    (column) => column && columns.get(column),
   );
   const others = table.headings.filter((heading) => heading !== "" && heading !== node && !used.includes(heading));
   const isSiteLost = matchHeadings(others, [...POSITION_ALIASES.floor, ...POSITION_ALIASES.role]).length > 0;

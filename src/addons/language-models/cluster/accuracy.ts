@@ -28,11 +28,11 @@ export function predictionErrors(
     const { model, machines, settings, network } = cluster;
     if (board === undefined || isFitted || settings.split !== kind) return [];
     if (machines.length < minMachines || machines.length > maxMachines) return [];
-    const speeds = machines.map(() => parseMachines(board)[0]!.speed);
+    const speeds = machines.map(() => parseMachines(board)[0].speed);
     const shares = machines.map((_, index) =>
       kind === "tensor"
         ? { layers: model.layers, part: 1 / machines.length, output: 1 / machines.length }
-        : { layers: settings.layers![index]!, part: 1, output: Number(index === machines.length - 1) },
+        : { layers: settings.layers![index], part: 1, output: Number(index === machines.length - 1) },
     );
     const split: Split = { kind, machines: speeds, shares, users: 1, batch: 1 };
     const { tokensPerS } = estimate(model, split, parseClusterNetwork(network.network), TOKEN_COUNTS);
@@ -42,12 +42,12 @@ export function predictionErrors(
 
 /** States the accuracy for the kinds of split in the results; "" if there is none. */
 export function accuracyText(results: readonly ClusterResult[]): string {
-  const kinds = (["pipeline", "tensor"] as const).filter((kind) => results.some((one) => one.kind === kind));
+  const kinds = (["pipeline", "tensor"] as const).filter((kind) => results.some((result) => result.kind === kind));
   if (kinds.length === 0) return "";
   const errors = kinds.map((kind) => {
-    const all = predictionErrors(kind).toSorted((one, other) => Math.abs(one) - Math.abs(other));
+    const all = predictionErrors(kind).toSorted((error, other) => Math.abs(error) - Math.abs(other));
     const fast = all.filter((error) => error > 0).length;
-    const median = Math.abs(all[all.length >> 1]!);
+    const median = Math.abs(all[all.length >> 1]);
     return `${wholePercent(median)} for ${NAMES[kind]} (${all.length} published clusters, ${fast} of them slower than predicted, the worst by ${wholePercent(Math.abs(all.at(-1)!))})`;
   });
   return `The median error against published measurements is ${joinList(errors)}. Ranges span the measured speeds of such clusters relative to their predictions, without the slowest tenth.${largeClusterNote(results)}`;
@@ -64,21 +64,21 @@ const BATCHING_EXPONENT = Math.log(71 / 24) / Math.log(8);
 
 /** The predicted speed, scaled by what published clusters reached. One machine with one user has no range: its speed is fitted. */
 export function speedRange({ tokensPerS, strategy }: ClusterResult, results: readonly ClusterResult[]): SpeedRange {
-  const { kind, machines, users } = strategy.parts[0]!.split;
+  const { kind, machines, users } = strategy.parts[0].split;
   const batch = Math.max(...strategy.parts.map(({ split }) => split.batch));
   const batched = tokensPerS * batch ** (BATCHING_EXPONENT - 1);
   if (kind === "one-machine") return [batched, tokensPerS];
   const sizes = kind === "pipeline" ? [] : machines.length < MANY ? [1, MANY - 1] : [MANY];
   const reached = predictionErrors(kind, ...sizes)
     .map((error) => 1 / (1 + error))
-    .toSorted((one, other) => one - other);
+    .toSorted((factor, other) => factor - other);
   // Rounded outwards to tenths, since a few clusters do not locate the ends more exactly.
-  const low = (batched * Math.floor(10 * reached[Math.floor(reached.length / 10)]!)) / 10;
+  const low = (batched * Math.floor(10 * reached[Math.floor(reached.length / 10)])) / 10;
   const high = tokensPerS * Math.max(1, Math.ceil(10 * reached.at(-1)!) / 10);
   // For one user the stages of a pipeline take turns, so no error lets it overtake a machine that is predicted to be faster.
-  const faster = results.filter((one) => one.kind === "alone" && one.tokensPerS >= tokensPerS);
+  const faster = results.filter((result) => result.kind === "alone" && result.tokensPerS >= tokensPerS);
   const isCapped = kind === "pipeline" && users === 1 && faster.length > 0;
-  const cap = isCapped ? Math.max(...faster.map((one) => one.tokensPerS)) : high;
+  const cap = isCapped ? Math.max(...faster.map((result) => result.tokensPerS)) : high;
   return [low, Math.min(high, cap)];
 }
 
@@ -87,6 +87,7 @@ function largeClusterNote(results: readonly ClusterResult[]): string {
   const split = results.find(({ kind }) => kind === "tensor")?.strategy.parts.flatMap(({ machines }) => machines) ?? [];
   if (split.length < MANY) return "";
   const reached = predictionErrors("tensor", MANY).map((error) => 1 / (1 + error));
-  const [min, max] = [Math.min(...reached), Math.max(...reached)];
+  const min = Math.min(...reached);
+  const max = Math.max(...reached);
   return ` The ${reached.length} clusters of ${MANY} or more machines reached ${wholePercent(min)} to ${wholePercent(max)} of the prediction; the cause is not known.`;
 }

@@ -19,7 +19,7 @@ export function conclusionSentences({ question, strategies, results }: ClusterFi
   if (strategies.length === 0) return tooLargeSentences(question);
   if (results.length === 0) {
     const best = maxBy(strategies, expectedSpeed);
-    const { machines } = best.parts[0]!;
+    const { machines } = best.parts[0];
     const speed = `${formatMachines(machines, machines)} is about ${formatTokenRate(expectedSpeed(best))}`;
     return [`No simulation finished within the time limit (--time). The analytical estimate for ${speed}.`];
   }
@@ -67,7 +67,7 @@ export function clusterJson(findings: ClusterFindings, folder: string) {
       parts: result.strategy.parts.map(({ protocol, machines: participants, split, times }) => ({
         protocol,
         times,
-        machines: participants.map(({ name }, index) => ({ name, layers: split.shares[index]!.layers })),
+        machines: participants.map(({ name }, index) => ({ name, layers: split.shares[index].layers })),
       })),
     })),
     ...(study !== undefined && { scenario: join(folder, SCENARIO_FILE), page: join(folder, "report.html") }),
@@ -89,5 +89,5 @@ export function clusterAdvice(findings: ClusterFindings): StudyAdvice {
       .filter(({ worlds }) => worlds > 0);
   });
   const confidence = [accuracyText(results), assumed].filter((sentence) => sentence !== "");
-  return { headline: headline!, sentences, confidence, arms };
+  return { headline: headline, sentences, confidence, arms };
 }

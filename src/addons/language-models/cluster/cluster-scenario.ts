@@ -42,7 +42,7 @@ export function groupIntoRounds(strategies: readonly Strategy[]): readonly (read
   const speed = (group: readonly Strategy[]) => Math.max(...group.map(expectedSpeed));
   return [strategies.filter(({ kind }) => kind === "tensor"), strategies.filter(({ kind }) => kind !== "tensor")]
     .filter((group) => group.length > 0)
-    .toSorted((one, other) => speed(other) - speed(one));
+    .toSorted((group, other) => speed(other) - speed(group));
 }
 
 /** Returns the scenario as YAML. */
@@ -57,7 +57,7 @@ export function buildClusterScenario(
   const participants = new Set(parts.flatMap((part) => part.machines));
   const machines = question.machines.filter((machine) => participants.has(machine));
   const names = new Map(machines.map((machine, index) => [machine, `machine-${index + 1}`]));
-  const { board } = machines[0]!.kind;
+  const { board } = machines[0].kind;
   // The first kind's board is the default, so it needs a group only for its overrides.
   const groups = [...Map.groupBy(machines, ({ kind }) => kind)]
     .filter(([kind], index) => index > 0 || kind.written !== undefined)

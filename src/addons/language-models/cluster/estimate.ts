@@ -77,7 +77,7 @@ export function estimate(
 /** The costs of one step: of all machines and messages, and of the slowest machine. */
 function stepTime(model: LanguageModel, split: Split, network: ClusterNetwork, batch: TokenBatch) {
   const { kind, machines, shares } = split;
-  const computing = machines.map((machine, index) => computingCosts(model, machine, shares[index]!, batch));
+  const computing = machines.map((machine, index) => computingCosts(model, machine, shares[index], batch));
   const longest = maxBy(computing, sumOf);
   const sequential = kind === "tensor" ? [longest] : computing;
   const all = sequential.concat(messageCosts(model, split, network, batch)).reduce(addCosts);
@@ -122,9 +122,9 @@ function stateSizer(width: number, format: Format, states: "f16" | "i8"): (token
   return sizer;
 }
 
-function addCosts(one: Costs, other: Costs): Costs {
-  const names = new Set([...Object.keys(one), ...Object.keys(other)]) as Set<CostKind>;
-  return Object.fromEntries([...names].map((name) => [name, (one[name] ?? 0) + (other[name] ?? 0)]));
+function addCosts(costs: Costs, other: Costs): Costs {
+  const names = new Set([...Object.keys(costs), ...Object.keys(other)]) as Set<CostKind>;
+  return Object.fromEntries([...names].map((name) => [name, (costs[name] ?? 0) + (other[name] ?? 0)]));
 }
 
 function sumOf(costs: Costs): number {

@@ -61,7 +61,7 @@ function weightBits(reader: Reader, tensors: number): number | undefined {
     const dimensions = reader.uint32();
     if (dimensions > LIMITS.dimensions) throw new ModelFileError(`one of its tensors has ${dimensions} dimensions`);
     let weights = 1;
-    for (let one = 0; one < dimensions; one++) weights *= reader.uint64();
+    for (let dimension = 0; dimension < dimensions; dimension++) weights *= reader.uint64();
     reader.uint32(); // tensor type
     offsets.push({ at: reader.uint64(), weights });
   }
@@ -122,7 +122,7 @@ class Reader {
     if (type !== STRING && type !== ARRAY && length <= LIMITS.pairs)
       return Array.from({ length }, () => this.value(type));
     if (type !== STRING && type !== ARRAY) this.offset += length * sizeOf(type);
-    else for (let one = 0; one < length; one++) type === STRING ? this.skipText() : this.array(depth + 1);
+    else for (let item = 0; item < length; item++) type === STRING ? this.skipText() : this.array(depth + 1);
     return { skippedElements: length };
   }
 

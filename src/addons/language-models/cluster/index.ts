@@ -102,7 +102,7 @@ export async function simulateCluster(
   } finally {
     await options.threads.end();
   }
-  return { ...query, results: collectResults(studies, strategies, question.tokenCounts), study: studies[0]! };
+  return { ...query, results: collectResults(studies, strategies, question.tokenCounts), study: studies[0] };
 }
 
 /** Scenario file and result folder of each round, relative to the output folder. */

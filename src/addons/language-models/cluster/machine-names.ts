@@ -42,20 +42,20 @@ export function findComputer(name: string): NamedComputer & { readonly isGuessed
   const words = keywords(name);
   const chip = chipOf(words);
   const isSpecific = chip !== undefined || words.some((word) => word.length > 1);
-  const all = kinds.flatMap((one) =>
-    [one.id, one.board.name]
-      .map((own) => ({ one, own: keywords(own) }))
+  const all = kinds.flatMap((computer) =>
+    [computer.id, computer.board.name]
+      .map((own) => ({ computer, own: keywords(own) }))
       .filter(({ own }) => !chip || chipOf(own) === chip),
   );
   const nameMatches = all.filter(({ own }) => isSpecific && words.every((word) => own.includes(word)));
   const matches = nameMatches.length > 0 || chip === undefined ? nameMatches : all;
   // Prefer the fewest extra words, then the newest.
   const [best] = matches.toSorted(
-    (a, b) => a.own.length - b.own.length || b.one.id.localeCompare(a.one.id, "en", { numeric: true }),
+    (a, b) => a.own.length - b.own.length || b.computer.id.localeCompare(a.computer.id, "en", { numeric: true }),
   );
   if (best === undefined) throw new ClusterError(notFoundText(name, chip));
-  const isUnique = matches.every(({ one }) => one === best.one);
-  return { ...best.one, isGuessed: matches !== nameMatches || (!isUnique && best.own.length > words.length) };
+  const isUnique = matches.every(({ computer }) => computer === best.computer);
+  return { ...best.computer, isGuessed: matches !== nameMatches || (!isUnique && best.own.length > words.length) };
 }
 
 function notFoundText(name: string, chip: string | undefined): string {
@@ -74,7 +74,9 @@ export function withMemory({ board: { name } }: NamedComputer, memoryGib: number
 }
 
 /** All computers, least model memory first. */
-export const bySize = computers.toSorted((one, other) => one.board.models.keptBytes - other.board.models.keptBytes);
+export const bySize = computers.toSorted(
+  (computer, other) => computer.board.models.keptBytes - other.board.models.keptBytes,
+);
 
 /** "Mac mini M4 with 16 GB". */
 export function sizedName({ board: { name, memoryGib } }: NamedComputer): string {

@@ -112,7 +112,7 @@ export function parseMachines(text: string): readonly MachineKind[] {
     throw new ClusterError(`--machines lists ${total} machines; at most ${MACHINES_MAX} can be simulated.`);
   const keyOf = ({ name, board, written }: MachineKind) => JSON.stringify([name, board, written]);
   const kinds = Map.groupBy(listed, keyOf);
-  return [...kinds.values()].map((same) => ({ ...same[0]!, count: same.reduce((sum, { count }) => sum + count, 0) }));
+  return [...kinds.values()].map((same) => ({ ...same[0], count: same.reduce((sum, { count }) => sum + count, 0) }));
 }
 
 /** Groups each machine with the specifications that follow it, which are also comma-separated. */
@@ -128,7 +128,7 @@ function splitList(text: string): readonly (readonly string[])[] {
       grouped.at(-1)!.push(piece);
     } else {
       const [, name, first] = /^([^:]+):\s*(.*)$/u.exec(piece) ?? [undefined, piece, ""];
-      grouped.push([`${name!.trim()}${name === piece ? "" : ":"}`, ...(first === "" ? [] : [first!])]);
+      grouped.push([`${name.trim()}${name === piece ? "" : ":"}`, ...(first === "" ? [] : [first])]);
     }
   }
   return grouped;
@@ -142,11 +142,11 @@ function namelessError(pieces: readonly string[]): string {
 }
 
 function parseMachine([written, ...figures]: readonly string[]): MachineKind {
-  if (written!.endsWith(":")) {
-    const { count, name } = parseCount(written!.slice(0, -1));
+  if (written.endsWith(":")) {
+    const { count, name } = parseCount(written.slice(0, -1));
     return customMachine(name, count, parseSpecs(name, figures));
   }
-  const { rest, size } = splitMemory(written!);
+  const { rest, size } = splitMemory(written);
   const { count, name } = parseCount(rest);
   const { memory, power, bandwidth } = parseSpecs(name, size === undefined ? figures : [size, ...figures]);
   if (bandwidth === undefined) return catalogueMachine(name, count, { memory, power });
@@ -191,7 +191,7 @@ function parseCount(written: string): { readonly count: number; readonly name: s
   const [, before, rest] = /^(\d+)\s*(?:[x×*]\s*|\s)(?=\S)(.+)$/iu.exec(text) ?? [];
   const count = Number(after ?? before);
   if (count === 0) throw new ClusterError(`--machines ${JSON.stringify(text)}: expected one or more of them.`);
-  if (count > 0) return { count, name: name ?? rest! };
+  if (count > 0) return { count, name: name ?? rest };
   const [first = "", ...others] = text.split(/\s+/u);
   const number = NUMBERS.indexOf(first.toLowerCase()) + 1;
   return number > 0 && others.length > 0 ? { count: number, name: others.join(" ") } : { count: 1, name: text };

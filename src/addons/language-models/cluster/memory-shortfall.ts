@@ -53,7 +53,7 @@ function suggestOthers(question: ClusterQuestion, needed: number): readonly stri
     .map((computer) => {
       const [kind] = parseMachines(computer.id);
       const shares = [{ layers: model.layers, part: 1, output: 1 }];
-      const split = { kind: "one-machine", machines: [kind!.speed], shares, users, batch: users } as const;
+      const split = { kind: "one-machine", machines: [kind.speed], shares, users, batch: users } as const;
       const { tokensPerS } = estimate(model, split, network, tokenCounts);
       return `a ${sizedName(computer)} alone (about ${formatTokenRate(tokensPerS)})`;
     });

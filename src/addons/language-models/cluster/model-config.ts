@@ -28,7 +28,7 @@ export function modelFields(source: string, lookup: (key: string) => unknown) {
       const value = lookup(key);
       if (value === undefined || value === null) continue;
       // Some models give one value per layer; the largest determines the memory needed.
-      const figure = Array.isArray(value) ? value.reduce((max, one) => Math.max(max, Number(one)), 0) : value;
+      const figure = Array.isArray(value) ? value.reduce((max, item) => Math.max(max, Number(item)), 0) : value;
       if (typeof figure !== "number" || !Number.isInteger(figure) || figure < 0 || figure > FIELD_MAX)
         throw new ModelFileError(`${key} in ${source} is ${JSON.stringify(value)?.slice(0, 40)}, not a valid number`);
       if (figure > 0) return figure;

@@ -5,8 +5,7 @@ import { basename, dirname, extname, join } from "node:path";
 import { systemReason } from "../../../platform/node/system-reason.ts";
 import { tryRead } from "../../../platform/node/try-read.ts";
 import { joinList } from "../../../views/protocols/metric-text.ts";
-import type { LanguageModel, ModelShape } from "../protocol/inference/language-model.ts";
-import { withWeightBits } from "../protocol/inference/language-model.ts";
+import { type LanguageModel, type ModelShape, withWeightBits } from "../protocol/inference/language-model.ts";
 import { languageModels } from "../protocol/inference/model-catalogue.ts";
 import { readGguf } from "./gguf.ts";
 import { type FileBytes, ModelFileError, type ModelInfo, readModelConfig, withBytes } from "./model-config.ts";
@@ -82,7 +81,7 @@ function findModelByName(name: string) {
   const [only] = matches.length === 1 ? matches : [];
   const id = exact?.id ?? OLLAMA_DEFAULTS[words.join(" ")] ?? only?.id;
   if (id !== undefined) return { id, model: languageModels[id], isGuessed: exact === undefined };
-  const ids = matches.map((one) => one.id);
+  const ids = matches.map((match) => match.id);
   throw new ClusterError(`--model ${JSON.stringify(name)} is ambiguous: it matches ${joinList(ids)}.`);
 }
 
@@ -207,7 +206,7 @@ function readSafetensorsBits(file: FileBytes): number | undefined {
     if (typeof dtype !== "string" || !Array.isArray(offsets)) continue;
     bytesByType.set(dtype, (bytesByType.get(dtype) ?? 0) + Number(offsets[1]) - Number(offsets[0]));
   }
-  const [dominant] = [...bytesByType].toSorted(([, one], [, other]) => other - one);
+  const [dominant] = [...bytesByType].toSorted(([, bytes], [, other]) => other - bytes);
   if (dominant === undefined) throw new ModelFileError("its header lists no tensors");
   const [dtype] = dominant;
   const bits = DTYPE_BITS.exec(dtype)?.[1];

@@ -47,8 +47,8 @@ const SLOW_FIRST_TOKEN_S = 10;
  * @param results fastest first
  */
 export function chooseStrategy(results: readonly ClusterResult[]): ClusterResult {
-  const candidates = results.filter(({ answerS }) => compare(answerS, results[0]!.answerS, POLICIES.cluster) <= 0);
-  return candidates.toSorted(simplestFirst)[0]!;
+  const candidates = results.filter(({ answerS }) => compare(answerS, results[0].answerS, POLICIES.cluster) <= 0);
+  return candidates.toSorted(simplestFirst)[0];
 }
 
 /** Variants of a pipeline share its error, so they are not alternatives to it. */
@@ -64,9 +64,9 @@ export function unrankedStrategies(results: readonly ClusterResult[]): readonly 
   const [low, high] = speedRange(best, results);
   const overlaps = ([otherLow, otherHigh]: SpeedRange) => otherLow < high && otherHigh > low;
   const others = MAIN_KINDS.filter((kind) => kind !== bestKind).flatMap(
-    (kind) => results.find((one) => one.kind === kind) ?? [],
+    (kind) => results.find((result) => result.kind === kind) ?? [],
   );
-  return [best, ...others.filter((one) => overlaps(speedRange(one, results)))];
+  return [best, ...others.filter((result) => overlaps(speedRange(result, results)))];
 }
 
 /**
@@ -76,7 +76,7 @@ export function unrankedStrategies(results: readonly ClusterResult[]): readonly 
 export function formatRecommendation(question: ClusterQuestion, results: readonly ClusterResult[]): readonly string[] {
   const { tokenCounts } = question;
   const unranked = unrankedStrategies(results);
-  const best = unranked[0]!;
+  const best = unranked[0];
   const findings = { question, results, best };
   const sentences =
     unranked.length > 1
@@ -110,11 +110,12 @@ function formatSpeedUnit(users: number): string {
 function describeUnranked(findings: Findings, unranked: readonly ClusterResult[]): readonly string[] {
   const { question, results, best } = findings;
   const { machines, network, users } = question;
-  const speeds = unranked.toSorted(simplestFirst).map((one) => {
-    const used = formatMachines(machinesUsed(one), machines);
-    const across = `${one.kind === "tensor" ? "tensor parallelism" : "a pipeline"} across ${used} over ${network.name}`;
-    const how = one.kind === "alone" ? `${used} alone` : one.kind === "copies" ? "a copy on each machine" : across;
-    return `${formatSpeed(one, results)} with ${how}`;
+  const speeds = unranked.toSorted(simplestFirst).map((result) => {
+    const used = formatMachines(machinesUsed(result), machines);
+    const across = `${result.kind === "tensor" ? "tensor parallelism" : "a pipeline"} across ${used} over ${network.name}`;
+    const how =
+      result.kind === "alone" ? `${used} alone` : result.kind === "copies" ? "a copy on each machine" : across;
+    return `${formatSpeed(result, results)} with ${how}`;
   });
   const isSlower = best.kind === "alone" && !unranked.some(({ kind }) => kind === findDistributed(findings)?.kind);
   return [
@@ -146,10 +147,10 @@ function describeAlternatives(findings: Findings): readonly string[] {
     ];
   }
   if (best.kind === "copies") {
-    const one = findDistributed(findings);
+    const result = findDistributed(findings);
     const over =
-      one && `One copy distributed across ${formatMachines(machinesUsed(one), machines)} over ${network.name}`;
-    return [aloneText, over && `${over}: ${formatSpeed(one, results)}.`].filter((text) => text !== undefined);
+      result && `One copy distributed across ${formatMachines(machinesUsed(result), machines)} over ${network.name}`;
+    return [aloneText, over && `${over}: ${formatSpeed(result, results)}.`].filter((text) => text !== undefined);
   }
   if (aloneText !== undefined) return [aloneText];
   const other = results.find(({ kind }) => kind !== best.kind && (kind === "tensor" || kind === "pipeline"));
@@ -168,7 +169,7 @@ function describeDistributed(findings: Findings): readonly string[] {
     rest.length < used.length
       ? `with ${formatOtherMachines(rest, machines)}`
       : `among ${formatMachines(used, machines)}`;
-  const isForMany = users === 1 && machines.filter(({ kind }) => kind === bestMachines[0]!.kind).length > 1;
+  const isForMany = users === 1 && machines.filter(({ kind }) => kind === bestMachines[0].kind).length > 1;
   return [
     `Shared ${how} over ${network.name}: ${formatSpeed(distributed, findings.results)}.`,
     `More machines help with models that do not fit ${formatMachines(bestMachines, machines)}${isForMany ? ", and with several users at a time" : ""}.`,
@@ -178,7 +179,7 @@ function describeDistributed(findings: Findings): readonly string[] {
 /** The fastest distributed strategy, preferring one that uses all machines. */
 function findDistributed({ question, results }: Findings): ClusterResult | undefined {
   const distributed = results.filter(({ kind }) => kind === "pipeline" || kind === "tensor");
-  return distributed.find((one) => machinesUsed(one).length === question.machines.length) ?? distributed[0];
+  return distributed.find((result) => machinesUsed(result).length === question.machines.length) ?? distributed[0];
 }
 
 /** "the 2 Raspberry Pi 5", "the 9 others". */

@@ -36,10 +36,10 @@ export function collectResults(
     const firstTokenS = Math.max(...parts.map((part) => part.firstTokenS));
     const answerS = Math.max(...parts.map((part) => part.answerS));
     const tokenJ = parts.reduce((sum, part) => sum + part.tokenJ * part.tokensPerS, 0) / tokensPerS;
-    const { limit } = strategy.parts[0]!.expected;
+    const { limit } = strategy.parts[0].expected;
     return [{ kind: strategy.kind, strategy, tokensPerS, limit, firstTokenS, answerS, tokenJ }];
   });
-  return results.toSorted((one, other) => one.answerS - other.answerS);
+  return results.toSorted((result, other) => result.answerS - other.answerS);
 }
 
 /** Medians over the runs; `undefined` if no token was generated. */

@@ -75,7 +75,7 @@ function singleMachinePart(question: ClusterQuestion, machine: Machine, users: n
 
 /** "mac-mini-m4"; or "machine-1" if that is not unique, or cannot begin a protocol's name. */
 function machineSlug({ machines }: ClusterQuestion, { kind, name }: Machine): string {
-  const slugOf = (one: MachineKind) => one.name.toLowerCase().replaceAll(/[^\p{L}\p{N}]+/gu, "-");
+  const slugOf = (kind: MachineKind) => kind.name.toLowerCase().replaceAll(/[^\p{L}\p{N}]+/gu, "-");
   const slug = slugOf(kind);
   const isUnique = machines.every((other) => other.kind === kind || slugOf(other.kind) !== slug);
   return isUnique && /^(?!machine-\d+$)[a-z][a-z0-9-]{0,45}$/.test(slug) ? slug : name;
@@ -104,13 +104,13 @@ function copyStrategies(question: ClusterQuestion): readonly Strategy[] {
     });
     const best = gains.indexOf(Math.max(...gains));
     if (gains[best] === Number.NEGATIVE_INFINITY) return [];
-    served[best]!.users++;
+    served[best].users++;
   }
   const busy = served.filter(({ users }) => users > 0);
   if (busy.length < 2) return [];
   const groups = Map.groupBy(busy, ({ machine, users }) => `${machine.kind.name} ${users}`);
   const parts = [...groups.values()].map((same) => {
-    const { machine, users } = same[0]!;
+    const { machine, users } = same[0];
     const protocol = `${machineSlug(question, machine)}-for-${users}-of-${question.users}`;
     return { ...singleMachinePart(question, machine, users)!, protocol, times: same.length };
   });
@@ -122,14 +122,14 @@ function pipelineStrategies(question: ClusterQuestion): readonly Strategy[] {
   const { model, machines } = question;
   const timeUs = (machine: Machine) => layerTimeUs(model, machine);
   // The fastest machine goes last, as it also computes the output.
-  const slowestFirst = machines.toSorted((one, other) => timeUs(other) - timeUs(one));
+  const slowestFirst = machines.toSorted((machine, other) => timeUs(other) - timeUs(machine));
   const candidates = machines.flatMap((_, dropped) => {
     const participants = slowestFirst.slice(dropped);
     return participants.length < 2 ? [] : (pipelinePart(question, participants) ?? []);
   });
   if (candidates.length === 0) return [];
   const best = maxBy(candidates, ({ expected }) => expected.tokensPerS);
-  const all = candidates[0]!.machines.length === machines.length ? candidates[0]! : best;
+  const all = candidates[0].machines.length === machines.length ? candidates[0] : best;
   const strategies: Strategy[] = [...new Set([all, best])].map((part) => ({ kind: "pipeline", parts: [part] }));
   const forms = [
     { kind: "json", form: { format: "json" } },
@@ -155,7 +155,7 @@ function pipelinePart(question: ClusterQuestion, machines: readonly Machine[]): 
   const groups = Math.min(users, machines.length);
   const partition = partitionLayers(model, machines, conversations);
   const shares = partition.map((layers, i) => ({ layers, part: 1, output: i === partition.length - 1 ? 1 : 0 }));
-  const fits = shares.every((share, index) => shareBytes(model, share, tokens) <= machines[index]!.memoryBytes);
+  const fits = shares.every((share, index) => shareBytes(model, share, tokens) <= machines[index].memoryBytes);
   if (!fits) return undefined;
   const split = { kind: "pipeline", machines, shares, users, batch: Math.ceil(users / groups) } as const;
   return createPart(question, `pipeline-of-${machines.length}`, split);
@@ -169,7 +169,7 @@ function tensorStrategies(question: ClusterQuestion): readonly Strategy[] {
     equal.flatMap((_, index): readonly StrategyPart[] => {
       const participants = equal.slice(0, index + 1);
       const share = { layers: model.layers, part: 1 / participants.length, output: 1 / participants.length };
-      const fits = shareBytes(model, share, tokens) <= participants[0]!.memoryBytes;
+      const fits = shareBytes(model, share, tokens) <= participants[0].memoryBytes;
       if (participants.length < 2 || model.keyHeads % participants.length !== 0 || !fits) return [];
       const shares = participants.map(() => share);
       const split = { kind: "tensor", machines: participants, users, batch: users, shares } as const;

@@ -39,11 +39,11 @@ export function formatStrategy({ machines }: ClusterQuestion, result: ClusterRes
 
 /** Formats the layers per machine: "Raspberry Pi 5 1 + 1, Mac mini M4 30". */
 export function formatLayerAssignment({ kind, strategy }: ClusterResult): string {
-  const { split, machines } = strategy.parts[0]!;
+  const { split, machines } = strategy.parts[0];
   if (kind === "alone" || kind === "copies") return "all";
   if (kind === "tensor") return `1/${machines.length} of each on ${formatMachines(machines, machines, "")}`;
   const byKind = Map.groupBy(
-    machines.map((machine, index) => ({ machine, layers: split.shares[index]!.layers })),
+    machines.map((machine, index) => ({ machine, layers: split.shares[index].layers })),
     ({ machine }) => machine.kind.name,
   );
   return [...byKind].map(([name, own]) => `${name} ${formatSum(own.map(({ layers }) => layers))}`).join(", ");
@@ -51,6 +51,8 @@ export function formatLayerAssignment({ kind, strategy }: ClusterResult): string
 
 /** "3 + 3 + 2", or "10 × 3". */
 function formatSum(layers: readonly number[]): string {
-  const equal = Map.groupBy(layers, (one) => one);
-  return [...equal].map(([one, all]) => (all.length > 1 ? `${all.length} × ${one}` : String(one))).join(" + ");
+  const equal = Map.groupBy(layers, (layerCount) => layerCount);
+  return [...equal]
+    .map(([layerCount, all]) => (all.length > 1 ? `${all.length} × ${layerCount}` : String(layerCount)))
+    .join(" + ");
 }

@@ -2,17 +2,18 @@
 import { createReadStream } from "node:fs";
 import { distance } from "fastest-levenshtein";
 import type { SealedSession } from "../../../../sim/protocol/resonance/v-frames/encryption.ts";
-import type { Dtype, Frame, Slice } from "../../../../sim/protocol/resonance/v-frames/frame-format.ts";
 import {
   DTYPE,
   DTYPE_NAMES,
+  type Dtype,
   FLAG,
   FRAME_BYTES_MAX,
+  type Frame,
   MODALITY_NAMES,
+  type Slice,
   TYPE_NAMES,
 } from "../../../../sim/protocol/resonance/v-frames/frame-format.ts";
-import type { JsonObject } from "../../../../sim/protocol/resonance/v-frames/json-slice.ts";
-import { jsonSlice } from "../../../../sim/protocol/resonance/v-frames/json-slice.ts";
+import { type JsonObject, jsonSlice } from "../../../../sim/protocol/resonance/v-frames/json-slice.ts";
 import { f16Slice, i8Slice, q4Slice, sparseSlice } from "../../../../sim/protocol/resonance/v-frames/tensor.ts";
 import { decodeText } from "../../../platform/node/file-text.ts";
 import { systemReason } from "../../../platform/node/system-reason.ts";

@@ -5,9 +5,9 @@ import { type Answer, createAnswer, listing } from "../../../../reports/answer/a
 import { decodeFrame } from "../../../../sim/protocol/resonance/v-frames/decode.ts";
 import type { Opener } from "../../../../sim/protocol/resonance/v-frames/encryption.ts";
 import { FrameError } from "../../../../sim/protocol/resonance/v-frames/frame-error.ts";
-import type { DecodedFrame, Slice } from "../../../../sim/protocol/resonance/v-frames/frame-format.ts";
 import {
   CRC_BYTES,
+  type DecodedFrame,
   DIMENSION_BYTES,
   DTYPE_NAMES,
   FLAG,
@@ -17,6 +17,7 @@ import {
   MODALITY_NAMES,
   SLICE_HEAD_BYTES,
   SLICE_LEN_BYTES,
+  type Slice,
   TYPE_NAMES,
 } from "../../../../sim/protocol/resonance/v-frames/frame-format.ts";
 
@@ -150,11 +151,9 @@ function splitFields(bytes: Uint8Array): { readonly fields: readonly DumpedField
     fields.push({ offset, length, hex: firstHex(bytes.subarray(offset, offset + length)), name, meaning });
     offset += length;
   };
-  const [u8, u32, u64] = [
-    () => view.getUint8(offset),
-    () => view.getUint32(offset, true),
-    () => view.getBigUint64(offset, true),
-  ];
+  const u8 = () => view.getUint8(offset);
+  const u32 = () => view.getUint32(offset, true);
+  const u64 = () => view.getBigUint64(offset, true);
   add("version", 1, u8);
   add("type", 1, () => TYPE_NAMES[u8()] ?? "unknown");
   add("flags", 2, () => flagNames(view.getUint16(offset, true)).join(" + ") || "none");

@@ -28,7 +28,8 @@ export function createNodeSession(options: NodeOptions): NodeSession {
   const endpoint = listen === undefined ? peers?.get(name) : requireEndpoint(listen);
   const streams = options.streams === undefined ? undefined : requireEndpoint(options.streams, "tcp");
   const login = resolveLogin(planned, { username, password: process.env[PASSWORD_VARIABLE] || undefined }, streams);
-  const [stdout, stderr] = [resultStream, process.stderr];
+  const stdout = resultStream;
+  const stderr = process.stderr;
   return new NodeSession({
     planned,
     endpoint: endpoint ?? requireEndpoint("udp://127.0.0.1:0"),

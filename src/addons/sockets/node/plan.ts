@@ -12,8 +12,8 @@ import { drawHeartbeatPhase, spreadDelayUs } from "../../../../sim/node/heartbea
 import { deriveNodeKeys } from "../../../../sim/node/node-rng.ts";
 import { MQTT_PROTOCOLS } from "../../../../sim/protocol/baseline/mqtt/catalogue.ts";
 import { PLAIN_CAPABILITIES } from "../../../../sim/protocol/resonance/handshake/capabilities.ts";
-import { packings } from "../../../../sim/protocol/resonance/vector/packings.ts";
 import { spaceHash32 } from "../../../../sim/protocol/resonance/v-frames/space-hash.ts";
+import { packings } from "../../../../sim/protocol/resonance/vector/packings.ts";
 import { withAccelerator } from "../../../../sim/protocol-world-spec.ts";
 import { createMedium } from "../../../../sim/radio/medium-factory.ts";
 import type { NodeSpec } from "../../../../sim/world-spec.ts";

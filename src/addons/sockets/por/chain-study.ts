@@ -88,12 +88,12 @@ export function studyChains(overrides: Partial<ChainQuestion> = {}): ChainStudy 
   validate(question);
   const runs = Array.from({ length: question.chains }, (_, chain) => simulateChain(question, chain));
   const growthSince = (from: number) =>
-    summarize(runs.map((snapshots) => mapFigures((name) => snapshots[2]![name] - snapshots[from]![name])));
+    summarize(runs.map((snapshots) => mapFigures((name) => snapshots[2][name] - snapshots[from][name])));
   return {
     ...question,
-    first: summarize(runs.map((snapshots) => snapshots[0]!)),
-    halfway: summarize(runs.map((snapshots) => snapshots[1]!)),
-    last: summarize(runs.map((snapshots) => snapshots[2]!)),
+    first: summarize(runs.map((snapshots) => snapshots[0])),
+    halfway: summarize(runs.map((snapshots) => snapshots[1])),
+    last: summarize(runs.map((snapshots) => snapshots[2])),
     growth: growthSince(0),
     lateGrowth: growthSince(1),
   };
@@ -127,7 +127,7 @@ function simulateChain(question: ChainQuestion, ordinal: number): readonly Chain
     chain.step();
     if (iteration !== 1 && iteration !== Math.ceil(iterations / 2) && iteration !== iterations) continue;
     const { before, values } = chain;
-    const moved = [0, chainLength - 1].map((end) => values[end]! - initialValues[end]!);
+    const moved = [0, chainLength - 1].map((end) => values[end] - initialValues[end]);
     snapshots.push({
       stability: stability(values),
       coherence: coherence(values),

@@ -84,8 +84,8 @@ function scoreTask(task: string, soloScore: number | undefined, turns: readonly 
 }
 
 /** The published “semantic distance”: the difference in length, in hundreds of characters. */
-function distance(one: string, other: string): number {
-  return Math.abs([...one].length - [...other].length) / 100;
+function distance(text: string, other: string): number {
+  return Math.abs([...text].length - [...other].length) / 100;
 }
 
 function similarity(distances: readonly number[]): number {

@@ -49,7 +49,8 @@ export function vectorAnswer(study: VectorStudy): Answer {
   const before = areDisjoint(related.coherenceBefore, unrelated.coherenceBefore);
   const after = areDisjoint(related.coherenceAfter, unrelated.coherenceAfter);
   const name = isGiven ? "The given vectors" : "Related vectors";
-  const [relatedRange, unrelatedRange] = [range(related.coherenceAfter), range(unrelated.coherenceAfter)];
+  const relatedRange = range(related.coherenceAfter);
+  const unrelatedRange = range(unrelated.coherenceAfter);
   const others = relatedRange === unrelatedRange ? "and so do unrelated ones" : `unrelated ones at ${unrelatedRange}`;
   const table = simpleTable(
     "vectors",
@@ -76,13 +77,14 @@ export function vectorAnswer(study: VectorStudy): Answer {
 }
 
 /** Whether two ranges are disjoint at the displayed precision. */
-function areDisjoint(one: Range, other: Range): boolean {
+function areDisjoint(range: Range, other: Range): boolean {
   const toDisplay = (value: number) => Number(decimals(value));
-  return toDisplay(one.lowest) > toDisplay(other.highest) || toDisplay(other.lowest) > toDisplay(one.highest);
+  return toDisplay(range.lowest) > toDisplay(other.highest) || toDisplay(other.lowest) > toDisplay(range.highest);
 }
 
 function range({ lowest, highest }: Range, format = decimals): string {
-  const [low, high] = [format(lowest), format(highest)];
+  const low = format(lowest);
+  const high = format(highest);
   return low === high ? low : `${low} to ${high}`;
 }
 
@@ -90,7 +92,8 @@ const twoDigits = (value: number): string => value.toPrecision(2);
 
 /** The scores by task, and how little the texts contribute to them. */
 export function gainAnswer({ tasks, meanGain, meanTotal, withoutTexts }: GainStudy): Answer {
-  const [total, emptyTotal] = [decimals(meanTotal), decimals(withoutTexts.meanTotal)];
+  const total = decimals(meanTotal);
+  const emptyTotal = decimals(withoutTexts.meanTotal);
   const unscored = tasks.filter(({ soloScore }) => soloScore === 0).length;
   const zeros =
     unscored === 0

@@ -63,7 +63,9 @@ function readText(path: string, what: string): string {
 }
 
 function isVector(value: unknown): value is readonly number[] {
-  return Array.isArray(value) && value.every((one) => typeof one === "number" && Number.isFinite(one));
+  return (
+    Array.isArray(value) && value.every((component) => typeof component === "number" && Number.isFinite(component))
+  );
 }
 
 function isSoloAnswer(value: unknown): value is SoloAnswer {

@@ -72,7 +72,7 @@ export function studyVectors(overrides: Partial<VectorQuestion> = {}): VectorStu
   const random = setupStream(seed, "node");
   const related = pair ? [pair] : Array.from({ length: pairs }, () => drawRelatedPair(dimensions, random));
   const unrelated = Array.from({ length: pairs }, (_, i): VectorPair => {
-    const [first, second] = related[i % related.length]!;
+    const [first, second] = related[i % related.length];
     return [first, shuffle(second, random)];
   });
   const approach = (some: readonly VectorPair[]) => measureApproach(some, alpha, steps);
@@ -121,7 +121,7 @@ function shuffle(values: readonly number[], random: () => number): readonly numb
   const shuffled = [...values];
   for (let last = shuffled.length - 1; last > 0; last--) {
     const other = Math.floor(random() * (last + 1));
-    [shuffled[last], shuffled[other]] = [shuffled[other]!, shuffled[last]!];
+    [shuffled[last], shuffled[other]] = [shuffled[other], shuffled[last]];
   }
   return shuffled;
 }
@@ -133,7 +133,7 @@ function measureApproach(pairs: readonly VectorPair[], alpha: number, steps: num
     coherenceAfter: rangeOf(converged.map(({ a, b }) => cosine(a, b))),
     distanceLeft: rangeOf(
       converged.map(({ first, second, distances }) => {
-        const before = Math.hypot(...first.map((value, i) => value - second[i]!));
+        const before = Math.hypot(...first.map((value, i) => value - second[i]));
         return before === 0 ? 0 : distances.at(-1)! / before;
       }),
     ),
@@ -150,9 +150,9 @@ function cosine(a: ArrayLike<number>, b: ArrayLike<number>): number {
   let squareA = 0;
   let squareB = 0;
   for (let i = 0; i < a.length; i++) {
-    dot += a[i]! * b[i]!;
-    squareA += a[i]! * a[i]!;
-    squareB += b[i]! * b[i]!;
+    dot += a[i] * b[i];
+    squareA += a[i] * a[i];
+    squareB += b[i] * b[i];
   }
   const norms = Math.sqrt(squareA) * Math.sqrt(squareB);
   return norms === 0 ? 0 : dot / norms;

@@ -37,7 +37,8 @@ export function alignSpaces(
   const testPairs = pairs.slice(half).filter(({ first, second }) => !anchors.has(first) && !anchors.has(second));
   if (anchors.size < Math.min(MIN_ANCHORS, 2 * from.dimensions, 2 * to.dimensions) || testPairs.length === 0)
     return undefined;
-  const [anchorTexts, texts] = [[...anchors], [...uniqueTexts(testPairs)]];
+  const anchorTexts = [...anchors];
+  const texts = [...uniqueTexts(testPairs)];
   const [fromAnchors, toAnchors] = [from, to].map(({ dimensions, vectors }) =>
     unitRows(anchors.size, dimensions, (row) => vectors.get(anchorTexts[row])!),
   );
@@ -64,15 +65,16 @@ export function alignSpaces(
 
 /** Returns a shuffled copy, deterministic for a key. */
 export function shuffleByKey<T>(list: readonly T[], key: RngKey): readonly T[] {
-  const drawn = list.map((one, i) => ({ one, draw: uniform(key, i) }));
-  return drawn.sort((a, b) => a.draw - b.draw).map(({ one }) => one);
+  const drawn = list.map((item, i) => ({ item, draw: uniform(key, i) }));
+  return drawn.sort((a, b) => a.draw - b.draw).map(({ item }) => item);
 }
 
 type Vectors = ReadonlyMap<string, Float64Array>;
 
 /** The RMS error of the aligned vectors, relative to the targets' RMS distance from a centre. */
 function relativeError(aligned: Vectors, target: Vectors, centre: Float64Array): number {
-  let [error, spread] = [0, 0];
+  let error = 0;
+  let spread = 0;
   for (const [text, expected] of target)
     for (const [i, found] of aligned.get(text)!.entries()) {
       error += (found - expected[i]) * (found - expected[i]);
@@ -83,7 +85,8 @@ function relativeError(aligned: Vectors, target: Vectors, centre: Float64Array):
 
 /** The test text with the nearest vector. */
 function nearest(vector: Float64Array, texts: readonly string[], vectors: Vectors): string | undefined {
-  let [best, minDistance] = [undefined as string | undefined, Number.POSITIVE_INFINITY];
+  let best = undefined as string | undefined;
+  let minDistance = Number.POSITIVE_INFINITY;
   for (const text of texts) {
     const distance = embeddingDistance(vector, vectors.get(text)!);
     if (distance < minDistance) [best, minDistance] = [text, distance];

@@ -13,12 +13,10 @@ import {
   wrappingLegend,
 } from "../../../../reports/charts/spec-helpers.ts";
 import { COLOUR_RANGE, SOFT_INK } from "../../../../reports/charts/theme.ts";
-import type { CsvTable } from "../../../../reports/csv.ts";
-import { formatCsv } from "../../../../reports/csv.ts";
+import { type CsvTable, formatCsv } from "../../../../reports/csv.ts";
 import { dataFigure } from "../../../../reports/page/data-figure.ts";
 import { buildClientChartData } from "../../../../reports/page/figures.ts";
-import type { Html } from "../../../../reports/page/html.ts";
-import { html } from "../../../../reports/page/html.ts";
+import { type Html, html } from "../../../../reports/page/html.ts";
 import { renderInteractivePage } from "../../../../reports/page/page-template.ts";
 import { renderSvg } from "../../../../reports/render/svg.ts";
 import type { EncodersResult } from "./encoder-results.ts";

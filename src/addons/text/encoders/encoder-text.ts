@@ -20,12 +20,12 @@ function formatCorrelation(value: number): string {
 /** The encoders' error rates, the best of them, and the results of alignment and eavesdropping. */
 export function encodersAnswer({ encoders, mayMiss, pairs, alignments, observers = [] }: EncodersResult): Answer {
   const [best, ...others] = encoders.toSorted(byRank);
-  const { repeatsSent, repeatsSentInterval, threshold } = best!.wanted;
+  const { repeatsSent, repeatsSentInterval, threshold } = best.wanted;
   const ties = others.filter(({ wanted }) => wanted.repeatsSentInterval.low <= repeatsSentInterval.high);
   const conclusion =
     threshold < 0
       ? `A node that may miss ${wholePercent(mayMiss)} of the changes in meaning has to send every text: no encoder separates these changes from paraphrases.`
-      : `A node that may miss ${wholePercent(mayMiss)} of the changes in meaning still sends ${wholePercent(repeatsSent)} of the paraphrases, with ${best!.name} and the threshold θ = ${threshold}.`;
+      : `A node that may miss ${wholePercent(mayMiss)} of the changes in meaning still sends ${wholePercent(repeatsSent)} of the paraphrases, with ${best.name} and the threshold θ = ${threshold}.`;
   const sections = [
     {
       id: "published",
@@ -84,10 +84,10 @@ function publishedSentence(encoders: readonly EncoderResult[]): readonly string[
 /** Alignment is poor below this fraction of the within-encoder correlation. Our choice. */
 const POOR_ALIGNMENT_RATIO = 0.5;
 
-function alignmentSentence(one: AlignmentResult): string {
-  const { from, to, correlation, correlationInterval, correlationWithin, recognised, texts } = one;
+function alignmentSentence(result: AlignmentResult): string {
+  const { from, to, correlation, correlationInterval, correlationWithin, recognised, texts } = result;
   const much = correlation < POOR_ALIGNMENT_RATIO * correlationWithin ? "little" : "much";
-  return `Nodes with ${to} understand ${much} of the vectors of ${from}, after aligning both spaces on ${count(one.anchors)} texts: the correlation of similarity with the scores is ${formatCorrelationWithInterval(correlation, correlationInterval)}, against ${formatCorrelation(correlationWithin)} among themselves. They recognise ${wholePercent(recognised)} of ${count(texts)} texts.`;
+  return `Nodes with ${to} understand ${much} of the vectors of ${from}, after aligning both spaces on ${count(result.anchors)} texts: the correlation of similarity with the scores is ${formatCorrelationWithInterval(correlation, correlationInterval)}, against ${formatCorrelation(correlationWithin)} among themselves. They recognise ${wholePercent(recognised)} of ${count(texts)} texts.`;
 }
 
 function describeAlignmentAlternatives(textBytes: number): string {
@@ -123,7 +123,7 @@ function encoderTable(encoders: readonly EncoderResult[]): Table {
 
 /** One column per number of known texts. */
 function observerTable(observers: readonly ObserverResult[]): Table {
-  const { encoder, named } = observers[0]!;
+  const { encoder, named } = observers[0];
   const notes = named
     .slice(0, 1)
     .map(
@@ -138,11 +138,11 @@ function observerTable(observers: readonly ObserverResult[]): Table {
       ...named.map(({ known }) => `${count(known)} known`),
       "correlation",
     ],
-    observers.map((one) => [
-      one.encoder,
-      one.travels,
-      ...one.named.map(({ share, interval }) => formatShare(share, interval)),
-      formatCorrelation(one.correlation),
+    observers.map((observer) => [
+      observer.encoder,
+      observer.travels,
+      ...observer.named.map(({ share, interval }) => formatShare(share, interval)),
+      formatCorrelation(observer.correlation),
     ]),
     { caption: "Texts that an observer identifies, by the number of known texts", notes },
   );

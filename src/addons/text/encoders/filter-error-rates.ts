@@ -20,7 +20,7 @@ interface ClassDistances {
 /** Splits the distances (one per pair) by the pairs' class. */
 export function splitDistances(pairs: readonly TextPair[], distances: readonly number[]): ClassDistances {
   const select = (isPart: (pair: TextPair) => boolean) =>
-    distances.filter((_, i) => isPart(pairs[i]!)).toSorted((a, b) => a - b);
+    distances.filter((_, i) => isPart(pairs[i])).toSorted((a, b) => a - b);
   return { different: select(hasDifferentMeaning), same: select(hasSameMeaning) };
 }
 
@@ -60,8 +60,8 @@ function repeatsSentInterval(sent: number, mayMiss: number, classes: ClassDistan
     (share) => operatingPointAt(thresholdFor(share, classes), classes).repeatsSent,
   );
   return {
-    low: Math.max(0, sent - rootSumSquare(sent - atThreshold.low, sent - min!)),
-    high: Math.min(1, sent + rootSumSquare(atThreshold.high - sent, max! - sent)),
+    low: Math.max(0, sent - rootSumSquare(sent - atThreshold.low, sent - min)),
+    high: Math.min(1, sent + rootSumSquare(atThreshold.high - sent, max - sent)),
   };
 }
 
@@ -84,12 +84,15 @@ function proportionInterval(share: number, total: number): Interval {
 
 /** Pearson's correlation; 0 if either series is constant. */
 export function correlation(a: readonly number[], b: readonly number[]): number {
-  const [meanA, meanB] = [meanOf(a), meanOf(b)];
-  let [crossSum, squareA, squareB] = [0, 0, 0];
+  const meanA = meanOf(a);
+  const meanB = meanOf(b);
+  let crossSum = 0;
+  let squareA = 0;
+  let squareB = 0;
   for (const [i, value] of a.entries()) {
-    crossSum += (value - meanA) * (b[i]! - meanB);
+    crossSum += (value - meanA) * (b[i] - meanB);
     squareA += (value - meanA) * (value - meanA);
-    squareB += (b[i]! - meanB) * (b[i]! - meanB);
+    squareB += (b[i] - meanB) * (b[i] - meanB);
   }
   return squareA === 0 || squareB === 0 ? 0 : crossSum / Math.sqrt(squareA * squareB);
 }

@@ -46,7 +46,7 @@ const OBFUSCATIONS: readonly Obfuscation[] = [
   },
   {
     name: "with noise as strong",
-    apply: (rotated, noise) => rotated.map((component, i) => component + noise[i]!),
+    apply: (rotated, noise) => rotated.map((component, i) => component + noise[i]),
     // Both are longer by √2.
     expectedCosine: (cosine) => cosine / 2,
   },
@@ -63,12 +63,12 @@ export function measureRotationLeakage(
   const originals = texts.map((text) => toUnitVector(vectors.get(text)!));
   const noiseKey = deriveKey(key, "noise");
   const noise = originals.map((_, i) =>
-    normals(noiseKey, i * dimensions, dimensions).map((one) => one / Math.sqrt(dimensions)),
+    normals(noiseKey, i * dimensions, dimensions).map((noise) => noise / Math.sqrt(dimensions)),
   );
   const rotatedVectors = originals.map((vector) => rotateVector(vector, rotation));
   return OBFUSCATIONS.map((obfuscation) => {
-    const observed = rotatedVectors.map((vector, i) => obfuscation.apply(vector, noise[i]!));
-    const observedByText = new Map(texts.map((text, i) => [text, observed[i]!]));
+    const observed = rotatedVectors.map((vector, i) => obfuscation.apply(vector, noise[i]));
+    const observedByText = new Map(texts.map((text, i) => [text, observed[i]]));
     return {
       encoder: name,
       travels: obfuscation.name,
@@ -94,7 +94,7 @@ function identifyTexts(
   { expectedCosine: cosineOf }: Obfuscation,
 ) {
   const profilesOf = (vectors: readonly Vector[]) =>
-    vectors.slice(known).map((one) => vectors.slice(0, known).map((other) => 1 - embeddingDistance(one, other)));
+    vectors.slice(known).map((vector) => vectors.slice(0, known).map((other) => 1 - embeddingDistance(vector, other)));
   const expected = profilesOf(originals).map((profile) => profile.map(cosineOf));
   const profiles = profilesOf(observed);
   const identified = profiles.filter((profile, i) => nearest(profile, expected) === i).length;
@@ -106,9 +106,10 @@ function identifyTexts(
 }
 
 function nearest(profile: readonly number[], all: readonly (readonly number[])[]): number {
-  let [best, minSquare] = [-1, Number.POSITIVE_INFINITY];
+  let best = -1;
+  let minSquare = Number.POSITIVE_INFINITY;
   all.forEach((other, i) => {
-    const square = other.reduce((sum, similarity, k) => sum + (similarity - profile[k]!) ** 2, 0);
+    const square = other.reduce((sum, similarity, k) => sum + (similarity - profile[k]) ** 2, 0);
     if (square < minSquare) [best, minSquare] = [i, square];
   });
   return best;

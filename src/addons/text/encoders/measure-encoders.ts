@@ -64,7 +64,7 @@ export async function buildEmbeddingSpace(encoder: MeaningEncoder, texts: readon
   const vectors = await encoder.vectorsOf(texts);
   // Tables, charts and CSV files show the name, so it includes a back end that is not the default.
   const name = encoder.backend === "native" ? `${encoder.name} (native)` : encoder.name;
-  return { name, dimensions: vectors[0].length, vectors: new Map(texts.map((text, i) => [text, vectors[i]!])) };
+  return { name, dimensions: vectors[0].length, vectors: new Map(texts.map((text, i) => [text, vectors[i]])) };
 }
 
 function evaluateEncoder(

@@ -118,5 +118,5 @@ export const MESSAGE_PAIRS: readonly TextPair[] = PAIRS.trim()
   .split("\n")
   .map((line) => {
     const [score, first, second] = line.split("\t");
-    return { score: Number(score), first: first!, second: second! };
+    return { score: Number(score), first: first, second: second };
   });

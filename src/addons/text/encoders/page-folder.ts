@@ -19,7 +19,7 @@ export function requirePageFolderFree(pageFiles: readonly string[], folder: stri
     .filter((entry) => !entry.isDirectory() && !isDesktopFile(entry.name))
     .map((entry) => relative(folder, join(entry.parentPath, entry.name)));
   const hasEarlierPage = pageFiles.every((path) => files.includes(join(path)));
-  const foreign = hasEarlierPage ? files.filter((path) => !pageFiles.some((one) => join(one) === path)) : files;
+  const foreign = hasEarlierPage ? files.filter((path) => !pageFiles.some((file) => join(file) === path)) : files;
   const examples = foreign.slice(0, 3).join(", ");
   if (foreign.length > 0)
     throw new FolderError(`Cannot write the page to ${folder}: it holds other files (${examples}).`);

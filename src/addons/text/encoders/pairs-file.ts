@@ -87,7 +87,7 @@ function findColumns(head: string, fileName: string): Columns {
   throw pairsError(
     head.trim() === ""
       ? `${fileName} is empty`
-      : `${fileName} has no header that names the pair columns (${quotedCells([lines[0]!])})`,
+      : `${fileName} has no header that names the pair columns (${quotedCells([lines[0]])})`,
     "Start with a header line: sentence1, sentence2 and score, separated by tabs, commas or semicolons",
   );
 }
@@ -95,7 +95,8 @@ function findColumns(head: string, fileName: string): Columns {
 /** @returns `undefined` if the pair has no score */
 function parsePair(cells: readonly string[], indices: Columns["indices"], where: string): TextPair | undefined {
   const raw = cells[indices.score] ?? "";
-  const [first, second] = [cells[indices.first], cells[indices.second]];
+  const first = cells[indices.first];
+  const second = cells[indices.second];
   if (!first || !second) throw pairsError(`A text is missing on ${where}`, "Give two texts and a score per line");
   if (isGap(raw)) return undefined;
   const score = parseDecimal(raw, true);
@@ -113,7 +114,8 @@ function toStsScale(pair: TextPair): TextPair {
 }
 
 function requireBothClasses(pairs: readonly TextPair[], fileName: string): void {
-  const [same, different] = [pairs.filter(hasSameMeaning).length, pairs.filter(hasDifferentMeaning).length];
+  const same = pairs.filter(hasSameMeaning).length;
+  const different = pairs.filter(hasDifferentMeaning).length;
   if (Math.min(same, different) >= MIN_PAIRS_PER_CLASS) return;
   throw pairsError(
     `${fileName} has ${same} pairs with the same meaning (score 4 or more) and ${different} with different ones (2 or less)`,

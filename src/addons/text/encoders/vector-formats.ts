@@ -27,11 +27,13 @@ export function vectorByteLength({ packing }: VectorFormat, dimensions: number):
 /** Cosine distance; a zero vector is 1 from any other, and 0 from another zero vector. */
 export function embeddingDistance(a: ArrayLike<number>, b: ArrayLike<number>): number {
   if (a instanceof Int8Array && b instanceof Int8Array) return cosineDistance(a, b);
-  let [dot, squareA, squareB] = [0, 0, 0];
+  let dot = 0;
+  let squareA = 0;
+  let squareB = 0;
   for (let i = 0; i < a.length; i++) {
-    dot += a[i]! * b[i]!;
-    squareA += a[i]! * a[i]!;
-    squareB += b[i]! * b[i]!;
+    dot += a[i] * b[i];
+    squareA += a[i] * a[i];
+    squareB += b[i] * b[i];
   }
   if (squareA === 0 || squareB === 0) return squareA === squareB ? 0 : 1;
   return Math.max(0, 1 - dot / Math.sqrt(squareA * squareB));

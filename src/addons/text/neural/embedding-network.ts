@@ -4,8 +4,14 @@ import { EncoderError } from "../../../../models/encoder/encoder-model.ts";
 import type { Backend } from "../../../../models/encoder/text-encoder.ts";
 import type { EncodedText } from "../../../../models/encoder/text-network.ts";
 import type { Tokeniser } from "../../../../models/encoder/tokenisers.ts";
-import type { GraphModel, KernelRun, Tensor, TensorFlow, TensorPort } from "../../../platform/node/tensorflow.ts";
-import { onBackend } from "../../../platform/node/tensorflow.ts";
+import {
+  type GraphModel,
+  type KernelRun,
+  onBackend,
+  type Tensor,
+  type TensorFlow,
+  type TensorPort,
+} from "../../../platform/node/tensorflow.ts";
 import type { ModelFiles } from "./tfjs-model-files.ts";
 
 // Cost of one neural network inference, counted from its profiled kernels.
@@ -96,16 +102,16 @@ export class EmbeddingNetwork {
     );
     const [texts, dimensions] = output.shape;
     output.dispose();
-    if (output.shape.length !== 2 || texts !== 1 || !(dimensions! > 1))
+    if (output.shape.length !== 2 || texts !== 1 || !(dimensions > 1))
       throw wrongOutputError(file, `numbers in the shape ${output.shape.join(" × ") || "of one"} for one text`);
-    return new EmbeddingNetwork(tf, compute, tokenise, dimensions!);
+    return new EmbeddingNetwork(tf, compute, tokenise, dimensions);
   }
 
   /** Batches texts of equal length, which is bit-exact in WebAssembly. A text without letters gives a zero vector. */
   async encode(texts: readonly string[]): Promise<readonly Inference[]> {
     const tokens = texts.map((text) => this.#tokenise(text).slice(0, MAX_TOKENS));
     const encoded: Inference[] = new Array(texts.length);
-    for (const [length, indices] of Map.groupBy(tokens.keys(), (at) => tokens[at]!.length)) {
+    for (const [length, indices] of Map.groupBy(tokens.keys(), (at) => tokens[at].length)) {
       if (length === 0) for (const at of indices) encoded[at] = this.#zeroVector();
       else await this.#encodeSameLength(length, indices, tokens, encoded);
     }
@@ -120,12 +126,12 @@ export class EmbeddingNetwork {
   ): Promise<void> {
     const operations =
       this.#operationsByLength.get(length) ??
-      (await onBackend("wasm", () => this.#reference.#profileWork(tokens[indices[0]!]!)));
+      (await onBackend("wasm", () => this.#reference.#profileWork(tokens[indices[0]])));
     this.#operationsByLength.set(length, operations);
     const batchSize = Math.max(1, Math.floor(BATCH_TOKENS / length));
     for (let from = 0; from < indices.length; from += batchSize) {
       const batch = indices.slice(from, from + batchSize);
-      const output = await this.#compute(batch.map((at) => tokens[at]!));
+      const output = await this.#compute(batch.map((at) => tokens[at]));
       const numbers = Float32Array.from(await output.data());
       output.dispose();
       if (!numbers.every(Number.isFinite)) throw nonFiniteError();
@@ -162,20 +168,20 @@ async function firstRun(tf: TensorFlow, model: GraphModel): Promise<{ compute: C
     createComputation(tf, model, method),
   );
   try {
-    return { compute: staticGraph!, output: await staticGraph!([[1]]) };
+    return { compute: staticGraph, output: await staticGraph([[1]]) };
   } catch (error) {
     // Graphs with dynamic shapes fail with an error that names executeAsync.
     if (!/executeAsync/.test((error as Error).message)) throw error;
-    return { compute: dynamicGraph!, output: await dynamicGraph!([[1]]) };
+    return { compute: dynamicGraph, output: await dynamicGraph([[1]]) };
   }
 }
 
 function createComputation(tf: TensorFlow, model: GraphModel, method: "execute" | "executeAsync"): Computation {
   return async (texts) => {
-    const inputs = isSparse(model.inputs) ? sparseInputs(tf, texts) : denseInput(tf, model.inputs[0]!, texts);
+    const inputs = isSparse(model.inputs) ? sparseInputs(tf, texts) : denseInput(tf, model.inputs[0], texts);
     try {
       const output = await model[method](inputs);
-      return Array.isArray(output) ? (output as readonly Tensor[])[0]! : (output as Tensor);
+      return Array.isArray(output) ? (output as readonly Tensor[])[0] : (output as Tensor);
     } finally {
       for (const input of Object.values(inputs)) input.dispose();
     }
@@ -194,14 +200,14 @@ function sparseInputs(tf: TensorFlow, texts: readonly (readonly number[])[]) {
 /** One row per text; truncated or zero-padded if rows have a fixed length. */
 function denseInput(tf: TensorFlow, { name, shape, dtype }: TensorPort, texts: readonly (readonly number[])[]) {
   const fixed = shape?.[1] ?? -1;
-  const length = fixed > 0 ? fixed : texts[0]!.length;
+  const length = fixed > 0 ? fixed : texts[0].length;
   const numbers = texts.flatMap((tokens) => Array.from({ length }, (_, at) => tokens[at] ?? 0));
   return { [name]: tf.tensor(numbers, [texts.length, length], dtype) };
 }
 
 function requireInputs(inputs: readonly TensorPort[], file: string): void {
   const [only] = inputs;
-  const isDense = inputs.length === 1 && (only!.shape?.length ?? 2) === 2 && ["int32", "float32"].includes(only!.dtype);
+  const isDense = inputs.length === 1 && (only.shape?.length ?? 2) === 2 && ["int32", "float32"].includes(only.dtype);
   if (isSparse(inputs) || isDense) return;
   const found = inputs.map(({ name, dtype, shape }) => `${name} (${dtype}${shape ? `, ${shape.join(" × ")}` : ""})`);
   throw new EncoderError(

@@ -88,7 +88,7 @@ async function findRevision({ network: { model, revision }, isDry }: EncodeJob):
 function findLocalModel({ network: { format, revision }, places }: EncodeJob): string | undefined {
   if (places.length === 0) return undefined;
   // Files without a hash are no model, and opening them names the cause.
-  const place = places.find((one) => hashModel(one) === revision);
+  const place = places.find((place) => hashModel(place) === revision);
   if (place === undefined)
     throw new EncoderError(
       `Some texts have no stored vector, and the model ${places.at(-1)} has changed or is missing.`,

@@ -37,7 +37,7 @@ export async function encodeInThreads(
         const batch = waiting.splice(0, BATCH_TEXTS);
         worker.postMessage(batch);
         const [answer] = (await once(worker, "message")) as [Answer<readonly EncodedText[]>];
-        const encoded = new Map(fromAnswer(answer).map((one, at) => [batch[at], one]));
+        const encoded = new Map(fromAnswer(answer).map((encoded, at) => [batch[at], encoded]));
         handover = handover.then(() => onBatch(encoded));
         await handover;
       }

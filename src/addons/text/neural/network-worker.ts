@@ -38,7 +38,7 @@ function openSentenceModel({ path, prompt, weights, backend }: TextNetwork): Pro
   const { weightCount } = describeModel(path!);
   return onBackend(backend === "wasm" ? "training-wasm" : backend, async (tf) => {
     const model = openSentenceNetwork(tf, path!, prompt, weights);
-    return async (texts) => model.encode(texts).map((one) => ({ ...one, weightCount }));
+    return async (texts) => model.encode(texts).map((encoded) => ({ ...encoded, weightCount }));
   });
 }
 
@@ -46,7 +46,8 @@ async function openGraph({ path, backend }: TextNetwork): Promise<EncodeBatch> {
   const files = readTfjsModel(path ?? findUseLite());
   const { weightCount } = files;
   const graph = await EmbeddingNetwork.open(backend, files, path ?? USE_LITE_PACKAGE);
-  return async (texts) => (await onBackend(backend, () => graph.encode(texts))).map((one) => ({ ...one, weightCount }));
+  return async (texts) =>
+    (await onBackend(backend, () => graph.encode(texts))).map((inference) => ({ ...inference, weightCount }));
 }
 
 /** The path of the Universal Sentence Encoder lite, whose weights are by Google, under Apache-2.0. */

@@ -33,7 +33,7 @@ export function* exportCsv({ parameters, metrics, results, valuesOf }: ResultLis
   for (const result of results()) {
     if (result.cell !== last?.cell || result.parameters !== last.parameters) {
       last = result;
-      rowPrefix = [result.cell, ...settings!.map((path) => sweptCell(result.parameters[path]))]
+      rowPrefix = [result.cell, ...settings.map((path) => sweptCell(result.parameters[path]))]
         .map(formatCsvCell)
         .join(",");
       sweptNumbers = ["", ...numbers.cells(result.parameters)].map(formatCsvCell).join(",");
@@ -57,8 +57,8 @@ function formatCsvMetrics(
 ): string {
   let cells = "";
   for (let i = from; i < to; i++) {
-    const number = numbers[i]!;
-    cells += `,${metrics[i]!.isFlag && !Number.isNaN(number) ? number === 1 : formatCsvCell(number)}`;
+    const number = numbers[i];
+    cells += `,${metrics[i].isFlag && !Number.isNaN(number) ? number === 1 : formatCsvCell(number)}`;
   }
   return cells;
 }
@@ -89,9 +89,9 @@ function formatJsonRow(
   const { numbers, parameters, cell, seed, protocol, kind, digest, failure, simulation } = result;
   let line = JSON.stringify({ cell, ...parameters, seed, protocol, kind, digest, failure }).slice(0, -1);
   for (let i = 0; i < numbers.length; i++) {
-    const number = numbers[i]!;
+    const number = numbers[i];
     const value = Number.isFinite(number) ? number : null;
-    line += `${names[i]}${metrics[i]!.isFlag && value !== null ? value === 1 : value}`;
+    line += `${names[i]}${metrics[i].isFlag && value !== null ? value === 1 : value}`;
     if (i === split - 1) line += `,"simulation":"${simulation}"`;
   }
   return `${line}}`;

@@ -24,7 +24,9 @@ const ROWS_MAX = 10_000;
  */
 export async function runsAnswer(folder: string, list: ResultList, storedColumns: readonly string[]): Promise<Answer> {
   const study = await loadStoredStudy(folder);
-  const [names, settings, columns] = [new ArmNames(study), new SettingNames(study), summaryColumns(study)];
+  const names = new ArmNames(study);
+  const settings = new SettingNames(study);
+  const columns = summaryColumns(study);
   // A field that an earlier release lacks must be absent, and not null, for its predecessor to be read.
   const fields = new Set(storedColumns.map((path) => path.split(".")[0]));
   const paths = list.metrics.map(({ path }) => (fields.has(path.split(".")[0]) ? path : ""));
@@ -73,7 +75,8 @@ export async function runsAnswer(folder: string, list: ResultList, storedColumns
 
 /** The summary's columns, without those of conditions, whose runs are in another folder. */
 function summaryColumns(study: Study): SummaryColumn[] {
-  const [decision, { groups, columns }] = [concludeStudy(study), compareStudy(study)];
+  const decision = concludeStudy(study);
+  const { groups, columns } = compareStudy(study);
   if (groups.length === 0) return [];
   const arms = decision.isAsked ? listEntries(decision).flatMap(({ rows }) => rows.map(({ arm }) => arm)) : study.arms;
   return chooseColumns(decision, columns, arms).filter(

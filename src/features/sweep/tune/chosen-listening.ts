@@ -52,7 +52,9 @@ function batteryNodes({ world, protocols: [{ protocol, traits, medium }] }: Buil
 function isModeStated({ scenario, protocol, parameters }: SearchJob): boolean {
   const written = valueAt(scenarioOfProtocols(scenario, [protocol]).written, ["radio", "listening"]);
   const values = parameters.flatMap(({ patches }) => patches.flatMap(Object.values));
-  return Boolean(isSettings(written) ? written.kind : written) || values.some((one) => /\btsch\b/u.test(String(one)));
+  return (
+    Boolean(isSettings(written) ? written.kind : written) || values.some((value) => /\btsch\b/u.test(String(value)))
+  );
 }
 
 /** Returns the override that adds a copy of a protocol on TSCH; `undefined` if a sweep would refuse it. */

@@ -50,7 +50,7 @@ export async function estimateSearchTime(
       const { protocol, factors, parameters, changes, length } = job;
       const timesAt = (cost: RunCost) =>
         withAllValues(plan, estimateStages(site, job, fresh, plan.varied.tune!.budget, cost));
-      let known = timed.filter((one) => one.protocol === protocol);
+      let known = timed.filter((run) => run.protocol === protocol);
       if (known.length === 0 || sumOf(timed.map(({ spentS }) => spentS)) < TIMING_MAX_S) {
         const part = site.parts.neighbourhood ?? site.parts.whole;
         const scaled =

@@ -154,7 +154,7 @@ function toTunedSite(
   // The usual conditions need time for the start-up, a repair and the outage, but not for RPL's timers to slow down.
   const short = lengthChanges(
     { ...length, measuredUs: Math.min(measuredUs, Math.max(length.measuredUs, OUTAGE_RUN_S * US_PER_S)) },
-    Math.min(warmupUs, Math.max(length.written.warmupUs, ...own.map((one) => 2 * one.warmupUs))),
+    Math.min(warmupUs, Math.max(length.written.warmupUs, ...own.map((search) => 2 * search.warmupUs))),
   );
   return {
     factors,

@@ -197,10 +197,10 @@ export class TrialRunner {
     const stored = [...this.#cells.keys()]
       .sort()
       .flatMap((key) => this.#cells.get(key) ?? [])
-      .filter((one) => one.seeds > 0);
+      .filter((cell) => cell.seeds > 0);
     const cells = stored.map(({ planned }, index) => ({ ...planned, index }));
     const seedsRun = Map.groupBy(stored, ({ planned }) => planned.arms[0].key);
-    const dropped = Array.from(seedsRun, ([key, all]) => [key, Math.max(...all.map((one) => one.seeds))] as const);
+    const dropped = Array.from(seedsRun, ([key, all]) => [key, Math.max(...all.map((cell) => cell.seeds))] as const);
     const factors = varied.axes.filter(({ isChoice }) => !isChoice);
     this.#file.transaction(() => {
       this.#file.plan(files.updateStoredPaths(this.#file, cells, true), { fingerprint, code });

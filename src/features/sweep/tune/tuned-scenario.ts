@@ -58,7 +58,7 @@ export function writeTunedScenario(
   options: TunedScenarioOptions,
 ): TunedScenario {
   const all = sites.map((site) => writtenSettings(plan, site, options.directory));
-  const valuesAt = (path: string) => all.map((one) => valueAt(one, splitPath(path)));
+  const valuesAt = (path: string) => all.map((settings) => valueAt(settings, splitPath(path)));
   const differing = (path: string): string[] => {
     const values = valuesAt(path);
     if (new Set(values.map((value) => canonicalJson(value ?? null))).size === 1) return [];
@@ -72,7 +72,7 @@ export function writeTunedScenario(
     .flatMap(differing)
     .filter((path) => !factors.includes(path));
   const together = Object.fromEntries(
-    [...factors, ...tuned].map((path) => [path, valuesAt(path).map((one) => one ?? null)]),
+    [...factors, ...tuned].map((path) => [path, valuesAt(path).map((value) => value ?? null)]),
   );
   const also = writeConditions(plan, sites[0], options.directory);
   const scenario = {

@@ -74,7 +74,8 @@ function equationOf(
 ): { readonly input: SparseRow; readonly residual: Float64Array } {
   const sum = new Float64Array(target.length);
   for (const [row, count] of counts) addMultiple(sum, count, rows[row]);
-  const [sumScale, targetScale] = [inverseLength(sum), inverseLength(target)];
+  const sumScale = inverseLength(sum);
+  const targetScale = inverseLength(target);
   return {
     input: new Map([...counts].map(([row, count]) => [row, sumScale * count])),
     residual: sum.map((value, i) => targetScale * target[i] - sumScale * value),

@@ -89,7 +89,11 @@ export function checkDistilledAreCurrent(request: Request, scenarios: readonly S
 }
 
 /** Visits each distinct encoder once, and locates the visitor's errors at its settings. */
-function forEachEncoder(request: Request, scenarios: readonly Scenario[], visit: (one: LocatedEncoder) => void): void {
+function forEachEncoder(
+  request: Request,
+  scenarios: readonly Scenario[],
+  visit: (encoder: LocatedEncoder) => void,
+): void {
   const locate = (written: string | undefined) => written && resolve(dirname(request.file), written);
   const visited = new Set<string>();
   for (const scenario of scenarios)

@@ -93,7 +93,7 @@ async function bundle(): Promise<BundlerReply> {
     logLevel: "silent",
     plugins: [imports],
     transform: {
-      define: Object.fromEntries(Object.entries(constants).map(([key, one]) => [key, JSON.stringify(one)])),
+      define: Object.fromEntries(Object.entries(constants).map(([key, constant]) => [key, JSON.stringify(constant)])),
     },
     // Its comments would hold paths.
     experimental: { attachDebugInfo: "none" },

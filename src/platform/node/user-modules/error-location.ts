@@ -22,7 +22,7 @@ const STACK_FRAME = /^(?:\s+at (?:async )?(?:[^(\n]*\()?)?((?:file:|\/|[A-Z]:\\)
 /** Parses a stack trace, innermost frame first. */
 export function parseStackLocations(stack: string): readonly SourceLocation[] {
   return Array.from(stack.matchAll(STACK_FRAME), ([, name, line, column = 1]) => {
-    const file = name!.startsWith("file:") ? fileURLToPath(name!) : name!;
+    const file = name.startsWith("file:") ? fileURLToPath(name) : name;
     const written = { lineNumber: Number(line), columnNumber: Number(column) };
     const origin = { ...written, ...userSourceMaps.get(file)?.findOrigin(written.lineNumber, written.columnNumber) };
     return { file, line: origin.lineNumber, column: origin.columnNumber };

@@ -52,7 +52,8 @@ const COMMENT = /^\s*(?:\/\*|\*).*|\/\/.*/;
  */
 export function scanModule(path: string): ModuleCode {
   const files = new Map<string, Buffer>();
-  const [hash, lfHash] = [createHash("sha256"), createHash("sha256")];
+  const hash = createHash("sha256");
+  const lfHash = createHash("sha256");
   let unsteady: string | undefined;
   const visit = (file: string): void => {
     if (files.has(file)) return;
@@ -65,12 +66,12 @@ export function scanModule(path: string): ModuleCode {
     const text = bytes.toString("utf8");
     unsteady ??= findNondeterminism(file, text);
     for (const [, , name] of text.matchAll(IMPORT_PATTERN)) {
-      if (isBuiltin(name!) || /^resonance-sim(\/|$)/.test(name!)) continue;
-      const userFile = resolveUserFile(name!, file);
+      if (isBuiltin(name) || /^resonance-sim(\/|$)/.test(name)) continue;
+      const userFile = resolveUserFile(name, file);
       if (userFile !== undefined && ENTRY_NAMES.has(userFile)) continue;
       if (userFile !== undefined) visit(userFile);
-      const { version, linked } = inspectPackage(name!, file);
-      for (const one of [hash, lfHash]) one.update(`${version}\n`);
+      const { version, linked } = inspectPackage(name, file);
+      for (const digest of [hash, lfHash]) digest.update(`${version}\n`);
       linked.forEach(visit);
     }
   };

@@ -29,7 +29,7 @@ export function changesOf(protocols: GivenProtocols = {}, needsFiles = false): r
     const callers = parseStackLocations((model as OwnProtocol).definedAt)
       .slice(1, 3)
       .map(({ file }) => file);
-    const file = callers.find((one) => isDefaultExport(one, model));
+    const file = callers.find((caller) => isDefaultExport(caller, model));
     const replaceSetting = (former: string, change: string) => [
       `protocols.${name}.${former}=null`,
       `protocols.${name}.${change}`,

@@ -16,7 +16,10 @@ const POLL_MS = 500;
 
 /** Layout of the record: the number of calls begun and ended (odd during a call), then three zero-terminated texts. */
 const TEXT_LENGTH = 256;
-const [COUNT, MODULE, CALL, NODE] = [0, 1, 1 + TEXT_LENGTH, 1 + 2 * TEXT_LENGTH];
+const COUNT = 0;
+const MODULE = 1;
+const CALL = 1 + TEXT_LENGTH;
+const NODE = 1 + 2 * TEXT_LENGTH;
 
 /** Creates a thread's record, to be passed as `workerData.userCall`. */
 export function createCallRecord(): Int32Array {
@@ -113,7 +116,8 @@ export async function watchThread(
   while (worker.threadId > 0) {
     await sleep(pollMs, undefined, { ref: false });
     const count = Atomics.load(record, COUNT);
-    const [name, isCallback] = [describeCall(record), readText(record, NODE) !== ""];
+    const name = describeCall(record);
+    const isCallback = readText(record, NODE) !== "";
     if (name === undefined) continue;
     const usage = await worker.cpuUsage().catch(() => undefined); // rejected if the thread has ended
     if (usage === undefined || Atomics.load(record, COUNT) !== count) continue;

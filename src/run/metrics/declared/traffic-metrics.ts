@@ -27,7 +27,7 @@ export const TRAFFIC_METRICS = {
     better: "less",
     isTotal: true,
     doc: "messages that were due but dropped, because their node's queue was full; those counted as `crowded-out` are also in `transmissions`",
-    compute: ({ record }) => record.droppedAtSource.reduce((sum, one) => sum + one, record.crowdedOutAtSource),
+    compute: ({ record }) => record.droppedAtSource.reduce((sum, dropped) => sum + dropped, record.crowdedOutAtSource),
     rows: [{ as: "count" }],
   }),
   forwards: metric("number", "", {

@@ -77,7 +77,7 @@ export function buildAnswer(group: GroupDecision): SupportedChoice {
     recommended: rivals.length === 0 && group.arms.length < 2 ? [] : group.leaders.map(({ simulated }) => simulated.id),
     isSettled: isSettled(group),
     claims: [
-      ...(comparison === undefined ? [] : costClaim(arms[0]!, arms[1]!, comparison)),
+      ...(comparison === undefined ? [] : costClaim(arms[0], arms[1], comparison)),
       ...(third === undefined ? [] : costClaim(third.arm, best!.arm, third.comparison)),
       ...arms.flatMap((arm) => armClaims(arm, judging)),
     ],

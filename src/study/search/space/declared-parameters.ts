@@ -67,7 +67,8 @@ export function declaredParameter(
   return { ...common, patches: values.map((value) => ({ [target]: value })), start, isUnordered };
 }
 
-const [LEAF_PHASE, LEAF_INTERVAL] = ["radio.leaves.phase", "radio.leaves.interval"];
+const LEAF_PHASE = "radio.leaves.phase";
+const LEAF_INTERVAL = "radio.leaves.interval";
 
 /** A phase lock pays only if listening leaves follow it too. They then take the relays' interval, so they must not have their own. */
 function canSteerLeaves(view: ProtocolSettings): boolean {
@@ -83,7 +84,7 @@ function withoutCommonFactors(ladder: Ladder, path: string, view: ProtocolSettin
   });
   const { values } = ladder;
   if (typeof values !== "object") return ladder;
-  return { ...ladder, values: values.filter((one) => written.every((length) => length % Number(one) !== 0)) };
+  return { ...ladder, values: values.filter((value) => written.every((length) => length % Number(value) !== 0)) };
 }
 
 /** Whether another kind would drop a written setting, such as a check interval, or disable an active group, such as a phase lock. */
@@ -94,7 +95,7 @@ function dropsFixedSetting(kindPath: string, kind: LadderValue, view: ProtocolSe
       ? ladderConditions(tuning, path)
       : []),
   ]);
-  return fixed.some((one) => holds(one, {}, view) && !holds(one, { [kindPath]: kind }, view));
+  return fixed.some((condition) => holds(condition, {}, view) && !holds(condition, { [kindPath]: kind }, view));
 }
 
 /** Removes what the user fixed from the presets, and then those that no longer differ. */
@@ -106,10 +107,11 @@ function fitPresets(
   isTaken: (path: string) => boolean,
 ): Pick<DraftParameter, "patches" | "start"> | undefined {
   const prefix = hasMembers(parameter) ? `${path}.` : siblingPrefix(path);
-  const describe = (at: string) => view.all.find((one) => one.path === at)?.parameter;
+  const describe = (at: string) => view.all.find((setting) => setting.path === at)?.parameter;
   const isUsual = ([at, value]: readonly [string, LadderValue]) => {
-    const [described, usual] = [describe(at), view.resolved(at)];
-    const [a, b] = [value, usual].map((one) => (described && toNumber(described, one)) ?? one);
+    const described = describe(at);
+    const usual = view.resolved(at);
+    const [a, b] = [value, usual].map((setting) => (described && toNumber(described, setting)) ?? setting);
     return a === b;
   };
   // If the user wrote another number, the rest of the preset still applies. Another mode, or a disabled group, rules it out.
@@ -131,10 +133,12 @@ function fitPresets(
     );
     if (entries.some(contradicts)) return undefined;
     const open = entries.filter(([at]) => !view.isWritten(at) && !isTaken(at));
-    return { patch: Object.fromEntries(open), effect: JSON.stringify(open.filter((one) => !isUsual(one))) };
+    return { patch: Object.fromEntries(open), effect: JSON.stringify(open.filter((entry) => !isUsual(entry))) };
   });
-  const distinct = fitted.filter((one, i) => one && fitted.findIndex((other) => other?.effect === one.effect) === i);
-  if (distinct.every((one) => one!.effect === "[]")) return undefined;
-  const first = distinct.findIndex((one) => one!.effect === fitted[Number(start)]?.effect);
-  return { patches: distinct.map((one) => one!.patch), start: Math.max(0, first) };
+  const distinct = fitted.filter(
+    (preset, i) => preset && fitted.findIndex((other) => other?.effect === preset.effect) === i,
+  );
+  if (distinct.every((preset) => preset!.effect === "[]")) return undefined;
+  const first = distinct.findIndex((preset) => preset!.effect === fitted[Number(start)]?.effect);
+  return { patches: distinct.map((preset) => preset!.patch), start: Math.max(0, first) };
 }

@@ -70,17 +70,17 @@ export function limitTimer(parameter: Parameter, value: LadderValue, site: Site)
 
 /** The index of the number nearest to another. */
 export function nearestIndex(numbers: readonly number[], to: number): number {
-  const distances = numbers.map((one) => Math.abs(one - to));
+  const distances = numbers.map((step) => Math.abs(step - to));
   return distances.indexOf(Math.min(...distances));
 }
 
 function preferredNumbers(low: number, high: number): number[] {
   if (!(low > 0 && low < high)) return [high];
-  const [first, last] = [low, high].map((one) => Number(one.toExponential().split("e")[1]));
+  const [first, last] = [low, high].map((end) => Number(end.toExponential().split("e")[1]));
   const numbers = Array.from({ length: last - first + 1 }, (_, decade) =>
     R20.map((mantissa) => Number(`${mantissa}e${first + decade}`)),
   ).flat();
-  const inside = numbers.filter((one) => one >= low && one <= high);
+  const inside = numbers.filter((step) => step >= low && step <= high);
   return inside.length > 0 ? inside : [high];
 }
 
@@ -92,21 +92,25 @@ export function fitLadder(parameter: Parameter, ladder: Ladder, site: Site, usua
   const { values, from, times, per } = ladder;
   const scale = times && site.scales[times];
   const form = numericForm(parameter);
-  const isWord = (one: LadderValue) => typeof one !== "number" && toNumber(parameter, one) === undefined;
+  const isWord = (value: LadderValue) => typeof value !== "number" && toNumber(parameter, value) === undefined;
   if (typeof values === "object" && (form === undefined || values.some(isWord))) {
-    const toValue = (one: LadderValue): LadderValue => {
-      if (typeof one !== "number" || !scale || form === undefined) return limitTimer(parameter, one, site);
-      return print(form, Math.min(multiple(form, one, scale), isTime(form) ? longestUs(site, ladder) : Infinity), site);
+    const toValue = (value: LadderValue): LadderValue => {
+      if (typeof value !== "number" || !scale || form === undefined) return limitTimer(parameter, value, site);
+      return print(
+        form,
+        Math.min(multiple(form, value, scale), isTime(form) ? longestUs(site, ladder) : Infinity),
+        site,
+      );
     };
-    const limited = [...new Set(values.map(toValue))].filter((one) => !scale || isValid(parameter, one));
+    const limited = [...new Set(values.map(toValue))].filter((value) => !scale || isValid(parameter, value));
     const start = toValue(ladder.start ?? (usual as LadderValue | undefined) ?? values[0]);
     if (!limited.includes(start)) return { values: [start, ...limited], start: 0, isUnordered: true };
     return { values: limited, start: limited.indexOf(start), ...(ladder.unordered && { isUnordered: true }) };
   }
   if (form === undefined) return undefined;
   const unitUs = per === undefined ? (isTime(form) ? 1 : undefined) : parseTimeUs(per);
-  const amount = (one: LadderValue, factor = per === undefined ? scale : undefined): number =>
-    typeof one !== "number" || factor === undefined ? toNumber(form, one)! : multiple(form, one, factor);
+  const amount = (value: LadderValue, factor = per === undefined ? scale : undefined): number =>
+    typeof value !== "number" || factor === undefined ? toNumber(form, value)! : multiple(form, value, factor);
   const highest = Math.min(
     ladder.to === undefined ? Infinity : amount(ladder.to),
     unitUs === undefined ? Infinity : longestUs(site, ladder) / unitUs,
@@ -114,24 +118,25 @@ export function fitLadder(parameter: Parameter, ladder: Ladder, site: Site, usua
   );
   const stated = ladder.start === undefined ? undefined : amount(ladder.start, scale && scale / (unitUs ?? 1));
   const unstated = toNumber(form, usual);
-  let [numbers, start] = [[] as readonly number[], stated ?? unstated];
+  let numbers = [] as readonly number[];
+  let start = stated ?? unstated;
   if (values === "power-levels") [numbers, start] = [site.powerLevelsDbm(), stated ?? site.powerLevelsDbm().at(-1)];
   else if (values === "hop-limits") [numbers, start] = [SPARE_HOPS.map((spare) => site.hops + spare), site.hops + 1];
   else if (values === "cca-thresholds")
     numbers = CCA_THRESHOLDS_DB.map((db) => Math.max(db, site.lowestCcaDb)).filter((db) => db <= highest);
   else if (values === undefined) numbers = preferredNumbers(amount(from!), highest);
-  else numbers = [...values.map((one) => amount(one)), ...(stated === undefined ? [unstated ?? []].flat() : [])];
+  else numbers = [...values.map((value) => amount(value)), ...(stated === undefined ? [unstated ?? []].flat() : [])];
   // Slotframes and beacon intervals can have only the listed values.
   const isExact = per !== undefined || ladder.spends === "latency";
-  const limited = isExact ? numbers.filter((one) => one <= highest) : numbers.map((one) => Math.min(one, highest));
+  const limited = isExact ? numbers.filter((step) => step <= highest) : numbers.map((step) => Math.min(step, highest));
   const isWhole = form.type === "integer" || isTime(form);
   const keepValid = (all: readonly number[]): number[] =>
-    [...new Set(all.map((one) => (isWhole ? Math.round(one) : one)))]
-      .filter((one) => isValid(parameter, print(form, one, site)))
+    [...new Set(all.map((step) => (isWhole ? Math.round(step) : step)))]
+      .filter((step) => isValid(parameter, print(form, step, site)))
       .sort((a, b) => a - b);
   const within = keepValid(limited);
   // If all values exceed a limit, the lowest comes nearest to meeting it.
   const valid = within.length > 0 ? within : keepValid(from === undefined ? numbers : [amount(from)]).slice(0, 1);
   if (valid.length === 0) return undefined;
-  return { values: valid.map((one) => print(form, one, site)), start: nearestIndex(valid, start ?? valid[0]) };
+  return { values: valid.map((step) => print(form, step, site)), start: nearestIndex(valid, start ?? valid[0]) };
 }

@@ -66,23 +66,24 @@ export function narrowedParameters(
   site: Site,
 ): DraftParameter[] {
   const settings = view.all.filter(
-    (one) => one.path === path || (one.parameter.type === "variant" && `${one.path}.kind` === path),
+    (setting) => setting.path === path || (setting.parameter.type === "variant" && `${setting.path}.kind` === path),
   );
   const isDeclared = settings.some(({ parameter }) => typeof parameter.tuning === "object");
   if (isNeverTuned(path) && !isDeclared) throw refusal(key, "a setting that is never tuned", SWEEP_IT);
   if (settings.length === 0)
     throw refusal(key, "no such setting", "`resonance list KIND` shows the settings of a protocol or radio");
-  const values = listed.map((one) => readOverrides([formatAssignment(path, one)], undefined).overrides[0]?.value);
+  const values = listed.map((value) => readOverrides([formatAssignment(path, value)], undefined).overrides[0]?.value);
   const errorsOf = ({ parameter }: ProtocolSetting) => {
     const decoder = new SettingsDecoder();
     // A kind's required settings may come from other parameters.
-    const isKind = (one: unknown) => parameter.type === "variant" && Object.hasOwn(parameter.catalogue, String(one));
+    const isKind = (value: unknown) =>
+      parameter.type === "variant" && Object.hasOwn(parameter.catalogue, String(value));
     return values.flatMap((value, i) => {
       if (!isKind(value)) decoder.decode(parameter, value);
       return decoder.errors.splice(0).map((error) => ({ ...error, found: String(listed[i]) }));
     });
   };
-  const valid = settings.filter((one) => errorsOf(one).length === 0);
+  const valid = settings.filter((setting) => errorsOf(setting).length === 0);
   if (valid.length === 0) {
     const [{ found, expected, hint }] = errorsOf(settings[0]);
     throw new SetupError(["tune", key], found, expected, hint);
@@ -96,7 +97,7 @@ export function narrowedParameters(
 
 function checkTunable(path: string, value: unknown, key: string, view: ProtocolSettings): void {
   const keys = path.split(".");
-  const { tuning } = view.all.find((one) => one.path === path)?.parameter ?? {};
+  const { tuning } = view.all.find((setting) => setting.path === path)?.parameter ?? {};
   const role = ["radio", "rpl"].includes(keys[0])
     ? (findTuning(keys, view.scenario.settings.radio.kind, [value]) ?? "factor")
     : statedRole(tuning);
@@ -116,7 +117,7 @@ function toParameter(
 ): DraftParameter {
   const { path, parameter } = setting;
   const declared = declaredParameter(setting, view, site);
-  const isOrdered = values.every((one) => toNumber(parameter, one) !== undefined);
+  const isOrdered = values.every((value) => toNumber(parameter, value) !== undefined);
   const sorted = isOrdered ? values.toSorted((a, b) => toNumber(parameter, a)! - toNumber(parameter, b)!) : values;
   const patches: Patch[] = sorted.map((value) =>
     Object.fromEntries(flatten(path, parameter.type === "variant" && !isSettings(value) ? { kind: value } : value)),
@@ -127,7 +128,7 @@ function toParameter(
   const start =
     isOrdered && number !== undefined
       ? nearestIndex(
-          sorted.map((one) => toNumber(parameter, one)!),
+          sorted.map((value) => toNumber(parameter, value)!),
           number,
         )
       : patches.findIndex((patch) => patch[target] === preferred);

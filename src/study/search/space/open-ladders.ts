@@ -43,14 +43,14 @@ export function findOpenLadders(scenario: Scenario, protocol: string): OpenLadde
   };
   const active = view.all.filter(
     ({ path, conditions }) =>
-      conditions.every((one) => holds(one, {}, view)) && !inactive.some((outer) => isWithin(path, outer)),
+      conditions.every((condition) => holds(condition, {}, view)) && !inactive.some((outer) => isWithin(path, outer)),
   );
   const untried = active.flatMap((setting) => {
     const { path, parameter } = setting;
     const ladder = selectLadder(setting, view, facts);
     if (ladder === undefined || ladder.presets !== undefined) return [];
     const isOpen = !view.isWritten(parameter.type === "variant" ? `${path}.kind` : path);
-    return isOpen && ladderConditions(ladder, path).every((one) => holds(one, {}, view)) ? path : [];
+    return isOpen && ladderConditions(ladder, path).every((condition) => holds(condition, {}, view)) ? path : [];
   });
   const filters = active.filter(
     ({ path, parameter }) =>

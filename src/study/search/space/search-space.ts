@@ -120,11 +120,11 @@ export function searchSpace(
     Object.keys(range).length === 0 ? usual : draft(surveySite(view.scenario, text, latencyLimitUs, range));
   const unused = [...entries].filter(([path]) => !drafts.some(({ name }) => name === path || `${name}.kind` === path));
   const unaffected = (path: string): string =>
-    view.all.some((one) => one.path === path && isPowerIgnored(one.parameter, site))
+    view.all.some((setting) => setting.path === path && isPowerIgnored(setting.parameter, site))
       ? "links whose strength is given, so it stays fixed. Give their pathLoss to tune it"
       : "this protocol here";
   return {
-    parameters: drafts.map((one) => toParameter(one, view, protocol)),
+    parameters: drafts.map((draft) => toParameter(draft, view, protocol)),
     floods: site.traits.floods,
     diagnostics: aboutProtocol(protocol, [
       ...(isUndeclared ? [NO_LADDERS] : []),
@@ -162,7 +162,7 @@ function startOfRange(drafts: readonly DraftParameter[], view: ProtocolSettings)
   return Object.fromEntries(
     starts.flatMap(([path, value]) => {
       const [section, key, ...deeper] = path.split(".");
-      const { parameter } = view.all.find((one) => one.path === path) ?? {};
+      const { parameter } = view.all.find((setting) => setting.path === path) ?? {};
       if (section !== "radio" || deeper.length > 0 || parameter === undefined) return [];
       return [[key, new SettingsDecoder().decode(parameter, value)]];
     }),
@@ -170,7 +170,7 @@ function startOfRange(drafts: readonly DraftParameter[], view: ProtocolSettings)
 }
 
 function influences(draft: DraftParameter, { path }: SettingCondition): boolean {
-  return pathsOf(draft).some((one) => isWithin(one, path));
+  return pathsOf(draft).some((draftPath) => isWithin(draftPath, path));
 }
 
 /** Drops parameters that no candidate uses and conditions that always hold. Each parameter follows those that it depends on. */

@@ -34,7 +34,7 @@ export function selectLadder(
 ): Ladder | undefined {
   const applies = (ladder: Ladder): boolean =>
     Object.entries(ladder.site ?? {}).every(([trait, is]) => facts.traits[trait as SiteTrait] === is) &&
-    (ladder.otherwise === undefined || ladderConditions(ladder, path).every((one) => holds(one, {}, view)));
+    (ladder.otherwise === undefined || ladderConditions(ladder, path).every((condition) => holds(condition, {}, view)));
   let ladder = typeof parameter.tuning === "object" ? parameter.tuning : undefined;
   while (ladder !== undefined && !applies(ladder)) ladder = ladder.otherwise;
   if (ladder === undefined || (ladder.values ?? ladder.from ?? ladder.presets) === undefined) return undefined;

@@ -113,7 +113,9 @@ function filterScale({ context, scenario, protocols, sampled }: BuiltScenario): 
   if (context.signal) return isLabel(of) ? LABEL_MARGIN : TOLERANCE_IN_DEVIATIONS;
   if (context.quantities) return TOLERANCE_IN_RANGES;
   const { tolerance, perNode = [] } = scenario.settings.audience;
-  const stated = [tolerance, ...perNode.map((one) => one.tolerance)].filter((one): one is number => Boolean(one));
+  const stated = [tolerance, ...perNode.map((audience) => audience.tolerance)].filter(
+    (tolerance): tolerance is number => Boolean(tolerance),
+  );
   if (stated.length > 0) return Math.min(...stated);
   const values = sampled().values.filter(Number.isFinite);
   const mean = values.reduce((sum, value) => sum + value, 0) / values.length;

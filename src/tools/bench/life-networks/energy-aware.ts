@@ -7,9 +7,12 @@ export default defineProtocol({
   needs: { broadcast: true },
   node(host, { aware }) {
     const heard = new Map<number, { hops: number; level: number }>();
-    let [parent, hops, advertised] = [-1, host.isGateway ? 0 : 255, ""];
+    let parent = -1;
+    let hops = host.isGateway ? 0 : 255;
+    let advertised = "";
     const level = () => Math.ceil((host.batteryLeft() ?? 1) * 20); // a fuel gauge with steps of 5 %
-    const cost = (one: number) => heard.get(one)!.hops * 100 - (aware ? heard.get(one)!.level : 0) + one / 1000;
+    const cost = (neighbour: number) =>
+      heard.get(neighbour)!.hops * 100 - (aware ? heard.get(neighbour)!.level : 0) + neighbour / 1000;
     return {
       start: () => host.setTimer(0, 12e6 + host.random() * 5e6),
       onTimer() {
@@ -26,7 +29,7 @@ export default defineProtocol({
           parent,
           Uint8Array.of(
             1,
-            ...encodeReading({ node: host.name, timestampMs, value: block.values[index]!, hopsLeft: 0 }, host.codec),
+            ...encodeReading({ node: host.name, timestampMs, value: block.values[index], hopsLeft: 0 }, host.codec),
           ),
           0,
         );
@@ -34,8 +37,8 @@ export default defineProtocol({
       onFrame(frame, from) {
         if (frame[0] === 0) {
           if (host.isGateway) return;
-          heard.set(from, { hops: frame[1]!, level: frame[2]! });
-          parent = [...heard.keys()].sort((a, b) => cost(a) - cost(b))[0]!;
+          heard.set(from, { hops: frame[1], level: frame[2] });
+          parent = [...heard.keys()].sort((a, b) => cost(a) - cost(b))[0];
           hops = heard.get(parent)!.hops + 1;
         } else if (!host.isGateway) host.send(parent, frame, 0);
         else {

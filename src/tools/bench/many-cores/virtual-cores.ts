@@ -39,7 +39,7 @@ export class VirtualCores {
     return Object.assign(thread, {
       postMessage: (job: WorkerJob) => this.#start(thread, structuredClone(job)),
       terminate: async () => {
-        this.#running = this.#running.filter((one) => one.thread !== thread);
+        this.#running = this.#running.filter((job) => job.thread !== thread);
         setImmediate(() => thread.emit("exit", 1));
         return 1;
       },

@@ -13,7 +13,9 @@ import { formatOverride } from "../study-command.ts";
 import { type SiteName, siteFile } from "./sites.ts";
 
 /** The price of a wake-up in µC: the model's, and the ends of the measured range (docs/models/energy.md). */
-export const [CHEAP_UC, USUAL_UC, COSTLY_UC] = [1.9, 4.7, 7.3];
+export const CHEAP_UC = 1.9;
+export const USUAL_UC = 4.7;
+export const COSTLY_UC = 7.3;
 export const PRICES_UC = [CHEAP_UC, USUAL_UC, COSTLY_UC];
 const BOARDS = ["cheap", undefined, "costly"].map((price) =>
   price === undefined ? "nrf52840" : `./src/tools/findings/scenarios/${price}-wake-up.ts`,

@@ -108,7 +108,7 @@ export const studiesOf = (name: EncoderCaseName) =>
   trainingsOf(ENCODER_CASES[name]).map((seed) => `${name}-${seed}` as const);
 
 export const ENCODER_STUDIES = Object.fromEntries(
-  Object.entries(ENCODER_CASES).flatMap(([name, one]) =>
-    trainingsOf(one).map((seed) => [`${name}-${seed}`, defineStudy(one, seed)]),
+  Object.entries(ENCODER_CASES).flatMap(([name, encoderCase]) =>
+    trainingsOf(encoderCase).map((seed) => [`${name}-${seed}`, defineStudy(encoderCase, seed)]),
   ),
 ) as { readonly [name in `${EncoderCaseName}-${(typeof TRAININGS)[number]}`]: ReturnType<typeof defineStudy> };

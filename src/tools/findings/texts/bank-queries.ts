@@ -58,7 +58,7 @@ function openEncoders(scenarioFile: string) {
   return mapFilters(ENCODERS, (name) => {
     const settings = scenario.settings.protocols[name].encoder as { kind: "minilm" };
     const encoder: Encoder = builtInCatalogues.encoders[settings.kind].build(settings as never, encoding);
-    const encode = (one: string) => encoder.encode(encoding.texts!.numberOf(one)!, 0);
+    const encode = (sentence: string) => encoder.encode(encoding.texts!.numberOf(sentence)!, 0);
     return { work: encoder.work, distance: (a: string, b: string) => encoder.distance(encode(a), encode(b)) };
   });
 }

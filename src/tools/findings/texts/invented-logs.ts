@@ -91,10 +91,11 @@ export function judgePairs(
     }),
   );
   return halves.flatMap((half, at) => {
-    const fitted = (kind: "same" | "different") => halves[1 - at].flatMap((one) => one[kind]).sort((a, b) => a - b);
+    const fitted = (kind: "same" | "different") =>
+      halves[1 - at].flatMap((distances) => distances[kind]).sort((a, b) => a - b);
     const { threshold } = findTargetOperatingPoint(mayLose, { same: fitted("same"), different: fitted("different") });
     const count = (distances: readonly number[]) => ({
-      hits: distances.filter((one) => one <= threshold).length,
+      hits: distances.filter((distance) => distance <= threshold).length,
       of: distances.length,
     });
     return half.map(({ same, different }) => ({ repeats: count(same), changes: count(different) }));

@@ -8,7 +8,9 @@ import type { Results } from "../summary.ts";
 import { figure, scenarioLink, type Topic, type TopicContent } from "./topic.ts";
 
 /** Swept values of `nodes.accelerator`. */
-const [SLOW, FAST, CUTIE] = ["{kind: slim-llama, clock: 25 MHz}", "slim-llama", "tcn-cutie"];
+const SLOW = "{kind: slim-llama, clock: 25 MHz}";
+const FAST = "slim-llama";
+const CUTIE = "tcn-cutie";
 const SLOW_WAKING_LATE = "{kind: slim-llama, clock: 25 MHz, wakeUp: 5 ms}";
 
 /** The published operating points. */
@@ -39,11 +41,11 @@ const DENSE_OPERATIONS_PER_BYTE = 2 * WEIGHTS_PER_BYTE;
 /** Each model and sampling period at which the processor keeps up. Gains above 1 favour the accelerator. */
 function listGains({ accelerator: { points } }: Results, processor: string, isDense = false) {
   const ofShape = points.filter(
-    (one) => (Math.round(one.operations / one.modelBytes) === DENSE_OPERATIONS_PER_BYTE) === isDense,
+    (point) => (Math.round(point.operations / point.modelBytes) === DENSE_OPERATIONS_PER_BYTE) === isDense,
   );
   return ofShape.flatMap((point) => {
     const cpu = ofShape.find(
-      (one) => one.processor === "cpu" && one.every === point.every && one.operations === point.operations,
+      (other) => other.processor === "cpu" && other.every === point.every && other.operations === point.operations,
     );
     if (point.processor !== processor || cpu === undefined) return [];
     return { ...point, cpu, lifetimeGain: point.lifeDays / cpu.lifeDays, latencyGain: cpu.latencyS / point.latencyS };
@@ -52,9 +54,10 @@ function listGains({ accelerator: { points } }: Results, processor: string, isDe
 
 /** The most operations up to which the accelerator loses at every rate, and the fewest from which it gains at every rate. */
 function findBreakEven(gains: ReturnType<typeof listGains>, gain: "lifetimeGain" | "latencyGain") {
-  const operationsOf = (pays: boolean) => gains.flatMap((one) => (one[gain] > 1 === pays ? one.operations : []));
+  const operationsOf = (pays: boolean) => gains.flatMap((point) => (point[gain] > 1 === pays ? point.operations : []));
   const [losing, paying] = [false, true].map(operationsOf);
-  const [lastLoss, firstGain] = [Math.max(...losing), Math.min(...paying)];
+  const lastLoss = Math.max(...losing);
+  const firstGain = Math.min(...paying);
   return {
     low: Math.max(...losing.filter((operations) => operations < firstGain)),
     high: Math.min(...paying.filter((operations) => operations > lastLoss)),
@@ -78,7 +81,7 @@ function gainSpec(results: Results): TopLevelSpec {
     points: Object.entries(CHIPS).flatMap(([series, chip]) =>
       listGains(results, chip)
         .filter(({ every }) => every === "1 s" || every === "1 min")
-        .map((one) => ({ series, dash: one.every, x: one.operations, y: one.lifetimeGain })),
+        .map((point) => ({ series, dash: point.every, x: point.operations, y: point.lifetimeGain })),
     ),
   });
 }
@@ -99,7 +102,7 @@ function renderData(results: Results): string {
   const worthwhile = Object.entries(CHIPS).map(([label, chip]) => [
     label,
     ...periods.map((period) => {
-      const first = listGains(results, chip).find((one) => one.every === period && one.lifetimeGain > TIE_FACTOR);
+      const first = listGains(results, chip).find((point) => point.every === period && point.lifetimeGain > TIE_FACTOR);
       return first === undefined ? "none" : whole(first.operations);
     }),
   ]);
@@ -125,9 +128,9 @@ function write(results: Results): TopicContent {
   const [slow, cutie, fast] = Object.values(CHIPS).map((chip) => paysFrom(results, chip));
   const gainsOf = (chip: string) => [...listGains(results, chip), ...listGains(results, chip, true)];
   const slowGains = gainsOf(SLOW);
-  const againstSlow = [CUTIE, FAST].flatMap(gainsOf).map((one) => ({
-    ...one,
-    slow: slowGains.find(({ cpu }) => cpu === one.cpu)!,
+  const againstSlow = [CUTIE, FAST].flatMap(gainsOf).map((point) => ({
+    ...point,
+    slow: slowGains.find(({ cpu }) => cpu === point.cpu)!,
   }));
   const breakEvens = Object.values(VARIANTS)
     .filter((chip) => chip.includes("25 MHz") || chip.includes(CUTIE))
@@ -152,8 +155,8 @@ An accelerator spends most of a call waking and loading its weights from flash, 
     ],
     statements: {
       "the chips pay in the order of their power": slow < cutie && cutie < fast,
-      "the lowest power lasts longest": againstSlow.every((one) => one.slow.lifeDays >= one.lifeDays),
-      "rare samples gain less": often.every((one, i) => one.lifetimeGain > rarely[i].lifetimeGain),
+      "the lowest power lasts longest": againstSlow.every((point) => point.slow.lifeDays >= point.lifeDays),
+      "rare samples gain less": often.every((point, i) => point.lifetimeGain > rarely[i].lifetimeGain),
       "the sampling rate moves the break-even only at 200 MHz":
         breakEvens.every(({ dependsOnRate }) => !dependsOnRate) &&
         findBreakEven(listGains(results, FAST), "lifetimeGain").dependsOnRate,

@@ -11,7 +11,7 @@ type Values = readonly (readonly number[])[];
 /** What the published demo counts with MiniLM. Its texts are not ours to ship; the page gives the method. */
 const DEMO_PERCENT = 33;
 
-const claimOf = ({ claims }: Results, number: number) => claims.find((one) => one.number === number)!;
+const claimOf = ({ claims }: Results, number: number) => claims.find((claim) => claim.number === number)!;
 /** The values found for a claim, by trial and case. */
 const valuesIn = (results: Results, number: number): Values =>
   claimOf(results, number).found.map((cases) => cases.map(({ value }) => value));
@@ -103,7 +103,7 @@ function write(results: Results): TopicContent {
   const { pairs } = results["bank-queries"];
   const valuesOf = (number: number) => valuesIn(results, number);
   const endIn = (verdict: string, ...numbers: number[]) =>
-    numbers.every((one) => claimOf(results, one).verdict === verdict);
+    numbers.every((claimNumber) => claimOf(results, claimNumber).verdict === verdict);
   const rows = claims.map(({ number, says, verdict }) => [
     says,
     verdictText(verdict),

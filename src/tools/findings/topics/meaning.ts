@@ -36,13 +36,13 @@ const sizeBytes = ({ works }: Bank, name: string) => works[name].tableBytes ?? w
 const filtersOf = ({ lora }: FilterComparison) => FILTERS.filter((name) => name in lora);
 
 function percents({ mean, low, high }: Value, decimals = 0): string {
-  const [centre, from, to] = [mean, low, high].map((one) => (100 * one).toFixed(decimals));
+  const [centre, from, to] = [mean, low, high].map((figure) => (100 * figure).toFixed(decimals));
   return `${centre} (${from}–${to})`;
 }
 
 /** The range of some shares, in per cent. */
 function span(shares: readonly number[], decimals = 0): string {
-  const inPercent = shares.map((one) => 100 * one);
+  const inPercent = shares.map((share) => 100 * share);
   return `${range(inPercent, decimals, " to ")} %`;
 }
 

@@ -41,7 +41,7 @@ export function renderTopic({ name, title, studies, write }: Topic, results: Res
   requireStatements(statements, `topics/${name}.ts`);
   const cpuS = sumOf(studies.map((study) => results.cpuS[study] ?? 0));
   const time = cpuS < 60 ? "under a minute" : `about ${whole(cpuS / 60)} min`;
-  const isLagging = stale.some((one) => studies.includes(one.name as SummaryName));
+  const isLagging = stale.some((study) => studies.includes(study.name as SummaryName));
   const anchor = title.toLowerCase().replaceAll(" ", "-").replace("?", "");
   const reproduction = [
     ...(data === undefined ? [] : [`[The data page](../findings-data.md#${anchor}) has the method and more results.`]),

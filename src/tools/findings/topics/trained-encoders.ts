@@ -21,7 +21,7 @@ const CASES = Object.keys(ENCODER_CASES) as readonly EncoderCaseName[];
 const MAIN_CASES = CASES.filter((name) => !("isVariation" in ENCODER_CASES[name]));
 
 /** A case's conclusion for each training. */
-const groupsOf = (results: Results, name: EncoderCaseName) => studiesOf(name).map((one) => results[one].groups[0]);
+const groupsOf = (results: Results, name: EncoderCaseName) => studiesOf(name).map((study) => results[study].groups[0]);
 
 /** A protocol's lifetime divided by that of sending the features, for each training. Both are paired with the same leader, so this is paired too. */
 const gainsOf = (results: Results, name: EncoderCaseName, protocol: string) =>
@@ -31,7 +31,7 @@ const gainsOf = (results: Results, name: EncoderCaseName, protocol: string) =>
 export function renderUnfilteredAccuracies(results: Results): string {
   const cases = { "HAPT, ternary": "hapt", "SKAB, float": "skab", "SKAB, ternary": "skab-ternary" } as const;
   const rows = Object.entries(cases).map(([label, name]) => {
-    const percents = (sent: string) => studiesOf(name).map((one) => 100 * results[one].unfiltered[sent]!);
+    const percents = (sent: string) => studiesOf(name).map((study) => 100 * results[study].unfiltered[sent]!);
     const cells = ["label", "vector", "features", "channels"].map((sent) => range(percents(sent), 1));
     return [label, String(studiesOf(name).length), ...cells];
   });
@@ -58,7 +58,8 @@ function write(results: Results): TopicContent {
     ...["feature-labels", "labels", "resonance"].map((protocol) => range(gainsOf(results, name, protocol), 2)),
   ]);
   const all = CASES.flatMap((name) => groupsOf(results, name));
-  const [[few], [more]] = [groupsOf(results, "bearings"), groupsOf(results, "bearings-machines")];
+  const [few] = groupsOf(results, "bearings");
+  const [more] = groupsOf(results, "bearings-machines");
   const isFiner = (protocol: string, setting: string) => {
     const path = `protocols.${protocol}.${setting}`;
     return Number(more.protocols[protocol].settings[path]) < Number(few.protocols[protocol].settings[path]);

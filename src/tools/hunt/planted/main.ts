@@ -40,7 +40,8 @@ function measure(name: string, seeds: readonly number[]): string[] {
   const { title, source, missesTargets = false } = BUGS[name];
   const searches = seeds.map((seed) => search([name], seed));
   const found = searches.flatMap(({ findings }) => findings.slice(0, 1));
-  const meetsTargets = (one: HuntFinding) => one.isShrunk && nodesOf(one) <= MAX_NODES && one.faults <= MAX_FAULTS;
+  const meetsTargets = (finding: HuntFinding) =>
+    finding.isShrunk && nodesOf(finding) <= MAX_NODES && finding.faults <= MAX_FAULTS;
   if (!missesTargets && found.filter(meetsTargets).length < seeds.length) process.exitCode = 1;
   const largest = (values: number[]) => (values.length === 0 ? "" : String(Math.ceil(Math.max(...values))));
   return [
@@ -70,6 +71,6 @@ const printRow = (cells: readonly string[]) => console.log(`| ${cells.join(" | "
 const HEADER = ["Bug", "Source", "Found by", "Runs needed", "CPU (s)", "Nodes", "Faults"];
 printRow(HEADER);
 printRow(HEADER.map(() => "---"));
-for (const name of names.filter((one) => one !== "sound")) printRow(measure(name, seeds));
+for (const name of names.filter((name) => name !== "sound")) printRow(measure(name, seeds));
 if (names.includes("sound"))
   console.log(`\nRuns of the sound copies: ${seeds.map((seed) => search([], seed).runs).join(", ")}`);

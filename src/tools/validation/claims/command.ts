@@ -32,15 +32,17 @@ export const claims = Command.make(
     for (const { title, claims } of wanted) {
       const judgedClaims: JudgedClaim[] = [];
       for (const claim of claims) {
-        const one = yield* Effect.promise(() => judged(claim));
-        judgedClaims.push(one);
+        const result = yield* Effect.promise(() => judged(claim));
+        judgedClaims.push(result);
         yield* print(
-          options.json ? `${JSON.stringify(one)}\n` : `${String(one.number).padStart(2)}  ${verdictWithReason(one)}\n`,
+          options.json
+            ? `${JSON.stringify(result)}\n`
+            : `${String(result.number).padStart(2)}  ${verdictWithReason(result)}\n`,
         );
       }
       done.push({ title, claims: judgedClaims });
     }
-    if (!options.json) yield* print(`${countsText(done.flatMap((one) => one.claims))}\n`);
+    if (!options.json) yield* print(`${countsText(done.flatMap((chapter) => chapter.claims))}\n`);
     if (folder !== undefined) yield* written(folder, renderClaims(done, systemChapters));
   }),
 ).pipe(
@@ -52,7 +54,7 @@ function selectChapters(only: string | undefined) {
   if (only === undefined) return Effect.succeed(chapters);
   const numbers = only.split(",").map(Number);
   const known = chapters.flatMap((chapter) => chapter.claims.map(({ number }) => number));
-  const unknown = only.split(",").filter((_, i) => !known.includes(numbers[i]!));
+  const unknown = only.split(",").filter((_, i) => !known.includes(numbers[i]));
   if (unknown.length > 0)
     return Effect.fail(
       wrongInput(
@@ -61,7 +63,7 @@ function selectChapters(only: string | undefined) {
     );
   const chosen = ({ title, claims }: Chapter) => ({
     title,
-    claims: claims.filter((one) => numbers.includes(one.number)),
+    claims: claims.filter((claim) => numbers.includes(claim.number)),
   });
   return Effect.succeed(chapters.map(chosen).filter((chapter) => chapter.claims.length > 0));
 }

@@ -69,7 +69,7 @@ export async function judged(claim: Claim): Promise<JudgedClaim> {
   }
   const decisive = trials.filter(({ claimed }) => claimed !== undefined);
   const verdicts = decisive.map(verdictOf);
-  const worst = claim.untried?.because ?? WORST_FIRST.find((one) => verdicts.includes(one)) ?? "not known";
+  const worst = claim.untried?.because ?? WORST_FIRST.find((verdict) => verdicts.includes(verdict)) ?? "not known";
   const holdsIf = worst === "holds if" ? [...new Set(decisive.flatMap((trial) => clauseOf(trial) ?? []))] : [];
   const verdict = qualified(worst, claim, verdicts);
   return { ...claim, trials, verdict, holdsIf, turns: decisive.flatMap(turnsOf) };
@@ -94,9 +94,9 @@ const WORST_FIRST: readonly ClaimVerdict[] = [
 
 async function runTrial(trial: Trial): Promise<TriedTrial> {
   const cases: TriedCase[] = [];
-  for (const one of trial.cases) {
-    const found = clipped(await one.find(), trial.within);
-    cases.push({ ...one, found, ...(trial.claimed && { outcome: outcomeOf(trial.claimed, found) }) });
+  for (const variant of trial.cases) {
+    const found = clipped(await variant.find(), trial.within);
+    cases.push({ ...variant, found, ...(trial.claimed && { outcome: outcomeOf(trial.claimed, found) }) });
   }
   return { ...trial, cases, ...(trial.turn && { turnsAt: trial.turn.find() }) };
 }
@@ -109,10 +109,10 @@ function clipped(found: Found, within: Trial["within"]): Found {
 /** Judges one quantity. Cases outside the stated conditions are ignored. */
 export function verdictOf({ cases }: Pick<TriedTrial, "cases">): ClaimVerdict {
   const stated = cases.filter(({ isBeside }) => !isBeside);
-  const some = (outcome: Outcome) => stated.filter((one) => one.outcome === outcome);
+  const some = (outcome: Outcome) => stated.filter((tried) => tried.outcome === outcome);
   if (some("met").length > 0) return some("met").length === stated.length ? "holds" : "holds if";
   if (some("unclear").length > 0) return "not known";
-  const by = (means: Case["by"]) => some("missed").some((one) => one.by === means);
+  const by = (means: Case["by"]) => some("missed").some((tried) => tried.by === means);
   if (by("arithmetic")) return "contradicted by arithmetic";
   // A measurement on this machine cannot contradict one made on another.
   return by("simulation") ? "contradicted by simulation" : "not known";
@@ -128,10 +128,10 @@ export function clauseOf(trial: TriedTrial): string | undefined {
 /** Where the outcome changes from one case to the next. */
 function turnsOf({ cases }: TriedTrial): readonly string[] {
   const sure = cases.filter(({ outcome }) => outcome !== "unclear");
-  return sure.slice(1).flatMap((one, i) => {
-    const before = sure[i]!;
-    if (one.outcome === before.outcome) return [];
-    const [met, missed] = one.outcome === "met" ? [one, before] : [before, one];
+  return sure.slice(1).flatMap((tried, i) => {
+    const before = sure[i];
+    if (tried.outcome === before.outcome) return [];
+    const [met, missed] = tried.outcome === "met" ? [tried, before] : [before, tried];
     return [`met if ${met.when}, missed if ${missed.when}`];
   });
 }

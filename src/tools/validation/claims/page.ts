@@ -88,18 +88,18 @@ function trialOf(trial: TriedTrial): Html {
   const claimed = trial.claimed === undefined ? "" : figureText(trial.claimed, trial);
   return html`<div class="scroll" tabindex="0" role="region" aria-label="${trial.what}"><table>
 <thead><tr><th scope="col">${trial.what}<small>${keepUnitsTogether(claimed)}</small></th><th scope="col">Our value</th><th scope="col">Computed by</th></tr></thead>
-<tbody>${trial.cases.map((one) => caseOf(one, trial))}</tbody></table></div>`;
+<tbody>${trial.cases.map((tried) => caseOf(tried, trial))}</tbody></table></div>`;
 }
 
-function caseOf(one: TriedCase, trial: TriedTrial): Html {
-  const { when, by, found, outcome, command, isBeside } = one;
+function caseOf(tried: TriedCase, trial: TriedTrial): Html {
+  const { when, by, found, outcome, command, isBeside } = tried;
   const beside = isBeside === true ? html`<small>beside the stated conditions</small>` : html``;
   const how = found.over === undefined ? by : `${by}: ${found.over}`;
   const repeated =
     command === undefined
       ? html``
       : html`<details><summary>Repeat one world</summary><code>${command}</code></details>`;
-  return html`<tr><th scope="row">if ${when}${beside}</th><td>${keepUnitsTogether(foundText(one, trial))}<small>${outcome ?? ""}</small></td><td>${keepUnitsTogether(how)}${repeated}</td></tr>`;
+  return html`<tr><th scope="row">if ${when}${beside}</th><td>${keepUnitsTogether(foundText(tried, trial))}<small>${outcome ?? ""}</small></td><td>${keepUnitsTogether(how)}${repeated}</td></tr>`;
 }
 
 function systemsOf(chapters: readonly SystemChapter[]): Html {

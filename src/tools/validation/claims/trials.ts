@@ -45,9 +45,9 @@ export function simulation(
 ): Case {
   const find = () => {
     const worlds = settings.map(runSeeds);
-    const { nodes, durationS } = worlds[0]![0]!;
+    const { nodes, durationS } = worlds[0][0];
     return typical(
-      SEEDS.map((_, i) => value(...worlds.map((results) => metricsOf(results[i]!)))),
+      SEEDS.map((_, i) => value(...worlds.map((results) => metricsOf(results[i])))),
       `${nodes} ${nodes === 1 ? "node" : "nodes"} for ${duration(durationS)}, seeds ${SEEDS[0]} to ${SEEDS.at(-1)}`,
     );
   };

@@ -79,7 +79,7 @@ export function foundText({ found }: Pick<TriedCase, "found">, { unit }: Pick<Tr
 /** Our value for a claim: that of its first deciding quantity, under each of the stated conditions. */
 export function oursText({ trials, verdict }: Pick<JudgedClaim, "trials" | "verdict">): string {
   const isQualified = verdict === "holds for a stand-in" || verdict === "holds in part";
-  const trial = trials.find((one) => one.claimed !== undefined && (isQualified || verdictOf(one) === verdict));
+  const trial = trials.find((trial) => trial.claimed !== undefined && (isQualified || verdictOf(trial) === verdict));
   if (trial === undefined) return "–";
   const stated = trial.cases.filter(({ isBeside }) => isBeside !== true);
   return `${trial.what}: ${withUnit(

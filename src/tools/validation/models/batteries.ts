@@ -14,7 +14,7 @@ const minutes = (currentMa: number, count: number): Load => ({
 function lifeMin(battery: BatteryModel, loads: readonly Load[]): number {
   const state = createFullState(battery);
   for (let elapsedS = 0, i = 0; ; i++) {
-    const load = loads[i % loads.length]!;
+    const load = loads[i % loads.length];
     const leftS = battery.secondsToEmpty(state, 0, load.currentA);
     if (leftS <= load.durationS) return (elapsedS + leftS) / S_PER_MIN;
     battery.draw(state, 0, load);
@@ -164,8 +164,8 @@ const PROFILES: readonly (readonly [string, readonly (readonly [mA: number, from
     ],
     "251.2",
   ],
-  ["C20: 494.7 and 628 mA in turn", each(1, 100, (i) => [494.7, 628][i % 2]!), "33.2"],
-  ["C21: 494.7, 628 and 57.6 mA in turn", each(1, 150, (i) => [494.7, 628, 57.6][i % 3]!), "55.9"],
+  ["C20: 494.7 and 628 mA in turn", each(1, 100, (i) => [494.7, 628][i % 2]), "33.2"],
+  ["C21: 494.7, 628 and 57.6 mA in turn", each(1, 150, (i) => [494.7, 628, 57.6][i % 3]), "55.9"],
   ["C22: 5 mA more each minute", each(1, 150, (i) => 5 + 5 * i), "94.5"],
 ];
 

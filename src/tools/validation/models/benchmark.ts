@@ -26,11 +26,11 @@ export const benchmark: PublishedModel = {
   about:
     "One node, 12,000 samples of vibration. The published filter compared texts that were chosen by the ground-truth label; a node in the field has its samples alone. The same result file reports 9.5 % more bytes and energy for Resonance.",
   rows: [
-    row("anomalous samples", "578", "exact", () => protocols().mqtt!.metrics.anomalousSamples ?? Number.NaN),
-    row("packets of MQTT", "12000", "exact", () => protocols().mqtt!.metrics.transmissions),
-    row("packets of Resonance, by label", "1095", "exact", () => protocols().labels!.metrics.transmissions),
+    row("anomalous samples", "578", "exact", () => protocols().mqtt.metrics.anomalousSamples ?? Number.NaN),
+    row("packets of MQTT", "12000", "exact", () => protocols().mqtt.metrics.transmissions),
+    row("packets of Resonance, by label", "1095", "exact", () => protocols().labels.metrics.transmissions),
     {
-      ...row("packets of Resonance, by value", "1095", "measured", () => protocols().values!.metrics.transmissions),
+      ...row("packets of Resonance, by value", "1095", "measured", () => protocols().values.metrics.transmissions),
       reason: "the published program looked at the labels; by values alone, with this threshold, anomalies are missed",
     },
   ],

@@ -74,7 +74,7 @@ class Hops implements Observer {
   }
   delivered(_node: number, origin: string, timestampMs: number, _value: number, _hops: number, atUs: number): void {
     const node = Number(origin.slice("node-".length)) - 1;
-    this.delaysMs[hopsFrom(node)]!.push((atUs - this.#takenUs.get(`${origin}/${timestampMs}`)!) / US_PER_MS);
+    this.delaysMs[hopsFrom(node)].push((atUs - this.#takenUs.get(`${origin}/${timestampMs}`)!) / US_PER_MS);
   }
 }
 
@@ -117,7 +117,8 @@ const SECOND_HOP = "no time for each hop explains why the second takes 84 ms the
 function delays(published: string, index: number): PublishedRow[] {
   const hops = index + 1;
   const row = `mesh: delay over ${hops} ${hops === 1 ? "hop" : "hops"}`;
-  const meanMs = ({ delaysMs }: Hops) => delaysMs[hops]!.reduce((sum, one) => sum + one, 0) / delaysMs[hops]!.length;
+  const meanMs = ({ delaysMs }: Hops) =>
+    delaysMs[hops].reduce((sum, delayMs) => sum + delayMs, 0) / delaysMs[hops].length;
   const delay = cited(TI, "ms");
   const withProcessing = `${row}, with a fitted processing time of ${FITTED_PROCESSING}`;
   return [
@@ -131,7 +132,7 @@ const arrival = (hops: number, published: string): PublishedRow => ({
   ...{ published, unit: "%", source: TI, kind: "measured" },
   ours: () => {
     const { delaysMs, sent } = line();
-    return (PER_CENT * delaysMs[hops]!.length) / sent[hops]!;
+    return (PER_CENT * delaysMs[hops].length) / sent[hops];
   },
 });
 
@@ -140,7 +141,9 @@ const SENSORS = "[bme280, 0.002 mA]";
 const raw = (messageBytes: number, everyMs: number) =>
   beacon({ messageBytes, everyMs, sampledMs: 1000, draws: SENSORS, battery: "cr2477" });
 /** Payloads of 14 and 24 bytes plus three bytes of flags; the interval includes the advertising delay of up to 10 ms. */
-const [rawV1, rawV2, slow] = [raw(17, 1285), raw(27, 1285), raw(27, 6425)];
+const rawV1 = raw(17, 1285);
+const rawV2 = raw(27, 1285);
+const slow = raw(27, 6425);
 
 const release = citedNode("ruuvi/ruuvitag_fw, release notes of 2.5.9, at 3 V", "µA");
 const wiki = citedNode("ruuvi/ruuvitag_fw, wiki, FAQ: battery, firmware 2.4.2", "µA");

@@ -59,16 +59,16 @@ const grid = runs(
   ]).flat(),
 );
 
-const mean = (all: () => Metrics[], value: (metrics: Metrics) => number) => () => meanOf(all().map(value))!;
-const pdr = (all: () => Metrics[]) => mean(all, (one) => 100 * one.deliveryRatio!);
+const mean = (all: () => Metrics[], value: (metrics: Metrics) => number) => () => meanOf(all().map(value));
+const pdr = (all: () => Metrics[]) => mean(all, (metrics) => 100 * metrics.deliveryRatio!);
 /** The median over the seeds of the longest time without a message from some node. */
 const longestGapS = (all: () => Metrics[]) => () => {
-  const gapsS = all().map((one) => one.aoiS!.max);
+  const gapsS = all().map((metrics) => metrics.aoiS!.max);
   return gapsS.sort((a, b) => a - b)[SEEDS.length >> 1];
 };
-const medianLatencyS = mean(grid, (one) => one.latencyS!.p50);
-const meanLatencyS = mean(grid, (one) => one.latencyS!.mean);
-const joinS = mean(grid, (one) => one.rplJoinS!.mean);
+const medianLatencyS = mean(grid, (metrics) => metrics.latencyS!.p50);
+const meanLatencyS = mean(grid, (metrics) => metrics.latencyS!.mean);
+const joinS = mean(grid, (metrics) => metrics.rplJoinS!.mean);
 
 const contiki = (unit: string) => cited("Own runs of Contiki-NG 9f80681d3 on the bare IEEE 802.15.4 radio", unit);
 const tschSim = (unit: string) => cited("Own runs of TSCH-Sim 20890b2", unit);
@@ -97,7 +97,7 @@ export const contikiNg: PublishedModel = {
         `25 moving nodes: ${name}`,
         count,
         "fitted",
-        mean(moving, (one) => one[metric]!),
+        mean(moving, (metrics) => metrics[metric]!),
       ),
     ),
     contiki("s")("TSCH link cut for 130 s: longest gap", "230", "fitted", longestGapS(tschPair)),
@@ -110,7 +110,7 @@ export const contikiNg: PublishedModel = {
       "TSCH grid: time in each radio state, as energy at our prices",
       "16.18",
       "measured",
-      mean(grid, (one) => one.energyJ),
+      mean(grid, (metrics) => metrics.energyJ),
     ),
     tschSim("s")("TSCH-Sim's grid: time to a parent", "73", "fitted", joinS),
     tschSim("%")("TSCH-Sim's grid: PDR", "93.5", "measured", pdr(grid)),
@@ -120,7 +120,7 @@ export const contikiNg: PublishedModel = {
       "TSCH-Sim's grid: radio duty cycle",
       "2.09",
       "measured",
-      mean(grid, (one) => 100 * one.radioDutyCycle!),
+      mean(grid, (metrics) => 100 * metrics.radioDutyCycle!),
     ),
   ],
 };

@@ -252,7 +252,7 @@ export const loraMeshes: PublishedModel = {
       kind: "measured",
       tags: { protocol: "meshcore" },
       outcome: "delivery",
-      ours: () => 100 * (simulated(BENCH).protocols.meshcore!.metrics.deliveryRatio ?? Number.NaN),
+      ours: () => 100 * (simulated(BENCH).protocols.meshcore.metrics.deliveryRatio ?? Number.NaN),
       reason:
         "two messages a minute hardly collide; receivers a metre apart are overdriven, which is not modelled, and 60 messages leave 74 to 92 % open",
     },

@@ -152,7 +152,7 @@ protocols:
     roles: { router: [node-1], clientMute: [node-2, node-3, node-4, node-5, node-6, node-7, node-8, node-9, node-10] }
     background: { nodeInfo: off, position: off, deviceMetrics: off }
 `;
-const delays = once(() => simulated(ROUTED).protocols.meshtastic!.metrics.latencyS!);
+const delays = once(() => simulated(ROUTED).protocols.meshtastic.metrics.latencyS!);
 
 const thesis: readonly PublishedRow[] = [
   {

@@ -22,7 +22,7 @@ protocols: { lorawan: }
 
 /** Transmit current, mA. */
 function transmittingMa(powerDbm: number): number {
-  const { metrics } = simulated(DEVICE, [`radio.txPower=${powerDbm} dBm`]).protocols.lorawan!;
+  const { metrics } = simulated(DEVICE, [`radio.txPower=${powerDbm} dBm`]).protocols.lorawan;
   return (metrics.energyByStateJ.transmit / SUPPLY_V / metrics.airtimeS) * MILLI;
 }
 

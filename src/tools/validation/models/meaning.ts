@@ -11,8 +11,7 @@ import { measureEncoders } from "../../../addons/text/encoders/measure-encoders.
 import { MESSAGE_PAIRS } from "../../../addons/text/encoders/message-pairs.ts";
 import { readPairs } from "../../../addons/text/encoders/pairs-file.ts";
 import { openEncoder } from "../../../addons/text/neural/open-encoder.ts";
-import type { PublishedModel, PublishedRow } from "../published.ts";
-import { cited } from "../published.ts";
+import { cited, type PublishedModel, type PublishedRow } from "../published.ts";
 
 /** The folder with the sentence pairs, which are not part of the project. */
 const FOLDER = process.env.RESONANCE_DATA;

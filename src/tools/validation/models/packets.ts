@@ -86,7 +86,7 @@ export const packets: PublishedModel = {
       source: "RFC 6282, 2011, sections 3.1 and 4.3: IPHC 2 bytes at best, UDP 4",
       kind: "exact",
       ours: () => {
-        const { metrics } = simulated(ONE_HOP).protocols["send-all"]!;
+        const { metrics } = simulated(ONE_HOP).protocols["send-all"];
         return metrics.bytesByLayer.network / metrics.transmissions;
       },
       reason: "short addresses are sent in the IPv6 header too, although they follow from the MAC header",

@@ -14,7 +14,7 @@ function windingDeviation(order: number): number {
   for (let ring = 0; ring < RINGS; ring++) {
     const key = deriveKey(streamKey("validation", "node"), `ring ${order} ${ring}`);
     let phases = Float64Array.from({ length: order }, (_, i) => uniform(key, i));
-    const ahead = (i: number, j: number) => wrapPhaseDifference(phases[(j + order) % order]! - phases[i]!);
+    const ahead = (i: number, j: number) => wrapPhaseDifference(phases[(j + order) % order] - phases[i]);
     for (let step = 0; step < RING_STEPS; step++)
       phases = phases.map((phase, i) => phase + meanShift(RING_STRENGTH, [ahead(i, i - 1), ahead(i, i + 1)]));
     let winding = 0;

@@ -26,7 +26,7 @@ protocols: { send-all: }
 /** Own choice of cell: a larger one would last its shelf life, whatever the error. */
 const sleepy = wholeNode(SLEEPY, ["battery=cr2032"]);
 const drawn = once(() => {
-  const { transmissions, energyJ, energyByStateJ } = simulated(SLEEPY).protocols["send-all"]!.metrics;
+  const { transmissions, energyJ, energyByStateJ } = simulated(SLEEPY).protocols["send-all"].metrics;
   if (transmissions > 0) throw new Error("The sleepy end device was to send nothing.");
   const perMinuteC = energyJ / SUPPLY_V / MINUTES;
   const sleepA = energyByStateJ.sleep / SUPPLY_V / (MINUTES * S_PER_MIN);
@@ -59,7 +59,7 @@ const WINDOWS_A_MINUTE = 60;
 const S_PER_POLL = 19;
 
 const synchronised = once(() => {
-  const { energyJ, energyByStateJ } = simulated(SYNCHRONISED).protocols["send-all"]!.metrics;
+  const { energyJ, energyByStateJ } = simulated(SYNCHRONISED).protocols["send-all"].metrics;
   const { sleep, idleListening, transmit, receive } = energyByStateJ;
   const chargeOf = (energy: number, parts: number) => energy / SUPPLY_V / parts;
   return {

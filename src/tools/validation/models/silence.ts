@@ -22,7 +22,7 @@ protocols: { send-all: { route: tree } }
 
 /** Network lifetime (time to first node death), days. */
 function lifeDays(set: readonly string[]): number {
-  return simulated(TUNNEL, set).protocols["send-all"]!.metrics.lifeDays?.firstDead ?? Number.NaN;
+  return simulated(TUNNEL, set).protocols["send-all"].metrics.lifeDays?.firstDead ?? Number.NaN;
 }
 
 const reportingDays = once(() => lifeDays([]));

@@ -23,7 +23,7 @@ audience: sink
 /** The charge above sleep for each reading of the measured device, with its tuned firmware, mC. */
 function readingMc(protocol: string, set: readonly string[] = []): number {
   const { protocols } = simulated(`${DEVICE}protocols: { ${protocol}: }\n`, ["radio.boot=tuned", ...set]);
-  const { energyJ, samples } = protocols[protocol]!.metrics;
+  const { energyJ, samples } = protocols[protocol].metrics;
   return (MILLI * (energyJ / esp32.supplyV - esp32.sleepA * S_PER_DAY)) / samples;
 }
 

@@ -7,8 +7,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { fromDecibel } from "../../../../models/base/maths.ts";
 import { RADIO_MODE, TO_ALL } from "../../../../sim/net/air/channel-types.ts";
-import type { RadioRows } from "../../../../sim/net/air/power-rows.ts";
-import { buildRows, NOISE_UNITS } from "../../../../sim/net/air/power-rows.ts";
+import { buildRows, NOISE_UNITS, type RadioRows } from "../../../../sim/net/air/power-rows.ts";
 import { airOver, field, NODES, NOISE_DBM, sourcesOf, withIsolatedNode } from "./air-field.ts";
 
 const FRAME_BYTES = 5;

@@ -3,8 +3,7 @@
  * `rows` lists the links among 60 random nodes, by transmitter: from `start` to `split` those whose receivers can lock on.
  */
 import { expect, test } from "vitest";
-import type { EndedReceptions } from "../../../../sim/net/air/channel-types.ts";
-import { NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../../../sim/net/air/channel-types.ts";
+import { type EndedReceptions, NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../../../sim/net/air/channel-types.ts";
 import { WirelessChannel } from "../../../../sim/net/air/wireless-channel.ts";
 import { FRAME_OUTCOMES } from "../../../../sim/net/frame-outcome.ts";
 import { layer } from "../../../../sim/radio/ieee802154/phy.ts";

@@ -7,8 +7,7 @@ import { expect, test } from "vitest";
 import { fromDecibel, toDecibel } from "../../../../models/base/maths.ts";
 import { logDistance, type PathLoss } from "../../../../models/channel/path-loss.ts";
 import { distanceM, type Position } from "../../../../models/placement/placement.ts";
-import type { RadioRows } from "../../../../sim/net/air/power-rows.ts";
-import { NOISE_UNITS, toPowerUnits } from "../../../../sim/net/air/power-rows.ts";
+import { NOISE_UNITS, type RadioRows, toPowerUnits } from "../../../../sim/net/air/power-rows.ts";
 import {
   buildRowsFromPositions,
   type Culling,

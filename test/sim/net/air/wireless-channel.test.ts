@@ -6,11 +6,16 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { fromDecibel, toDecibel } from "../../../../models/base/maths.ts";
-import type { EndedReceptions } from "../../../../sim/net/air/channel-types.ts";
-import { NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../../../sim/net/air/channel-types.ts";
+import { type EndedReceptions, NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../../../sim/net/air/channel-types.ts";
 import { PowerThresholds } from "../../../../sim/net/air/frame-error-model.ts";
-import type { RadioRows } from "../../../../sim/net/air/power-rows.ts";
-import { buildRows, findLink, NOISE_UNITS, type RowSource, toPowerUnits } from "../../../../sim/net/air/power-rows.ts";
+import {
+  buildRows,
+  findLink,
+  NOISE_UNITS,
+  type RadioRows,
+  type RowSource,
+  toPowerUnits,
+} from "../../../../sim/net/air/power-rows.ts";
 import { WirelessChannel } from "../../../../sim/net/air/wireless-channel.ts";
 import { FRAME_OUTCOMES } from "../../../../sim/net/frame-outcome.ts";
 import { layer } from "../../../../sim/radio/ieee802154/phy.ts";

@@ -4,10 +4,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Host, Protocol } from "../../../../sim/host.ts";
-import { framings } from "../../../../sim/protocol/resonance/v-frames/v-frames.ts";
 import { encodeEvent } from "../../../../sim/protocol/resonance/semantic-event.ts";
 import { decodeFrame } from "../../../../sim/protocol/resonance/v-frames/decode.ts";
 import { DTYPE, TYPE } from "../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import { framings } from "../../../../sim/protocol/resonance/v-frames/v-frames.ts";
 import { World } from "../../../../sim/world.ts";
 import { runProtocol } from "../../../../src/run/protocol-run.ts";
 import { build } from "../../../../src/run/setup/build.ts";

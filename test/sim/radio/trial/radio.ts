@@ -3,11 +3,9 @@
 import { exp, fromDecibel } from "../../../../models/base/maths.ts";
 import { describe } from "../../../../models/base/parameters.ts";
 import { POWER_STATE } from "../../../../sim/energy/ledger.ts";
-import type { EndedReceptions } from "../../../../sim/net/air/channel-types.ts";
-import { NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../../../sim/net/air/channel-types.ts";
+import { type EndedReceptions, NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../../../sim/net/air/channel-types.ts";
 import type { SinrPhy } from "../../../../sim/net/air/physical-layer.ts";
-import type { RadioRows } from "../../../../sim/net/air/power-rows.ts";
-import { receivedDbm } from "../../../../sim/net/air/power-rows.ts";
+import { type RadioRows, receivedDbm } from "../../../../sim/net/air/power-rows.ts";
 import { SuccessTable } from "../../../../sim/net/air/success-table.ts";
 import { WirelessChannel } from "../../../../sim/net/air/wireless-channel.ts";
 import { FRAME_OUTCOMES, type FrameOutcome } from "../../../../sim/net/frame-outcome.ts";

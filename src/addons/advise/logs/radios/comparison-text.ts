@@ -115,7 +115,7 @@ function reversalLines({ trials, selected, reversals }: RadioRanking): readonly 
     return selected.includes(trial) ? [] : trial.variations.filter(({ variation }) => !variation.isCommon);
   });
   const labels = new Set(relevant.map(({ variation }) => variation.name));
-  const conditions = joinList([`in each of ${trials[0]!.lives.length} simulations`, ...labels]);
+  const conditions = joinList([`in each of ${trials[0].lives.length} simulations`, ...labels]);
   return [`The choice of radio also holds ${conditions}.`];
 }
 
@@ -132,7 +132,7 @@ function radioCaveats({ trials }: RadioRanking): readonly string[] {
   const worlds = trials.map(({ question }) => question.world);
   if (worlds.length === 0) return [];
   const lifetimes = trials.map(({ technology, life }) => ({ years: life.years, radio: technology.name }));
-  return [...selfDischargeNotes(worlds[0]!.battery as FreeSettings, lifetimes), ...boardCaveats(worlds)];
+  return [...selfDischargeNotes(worlds[0].battery as FreeSettings, lifetimes), ...boardCaveats(worlds)];
 }
 
 /** Explains how the figures were obtained. */
@@ -151,7 +151,7 @@ function basisLines(trials: readonly RadioTrial[]): readonly string[] {
 
 /** Explains why the table counts fewer alarms than the log has. */
 function alarmNotes(trials: readonly RadioTrial[]): readonly string[] {
-  const { readings, holdoutFromUs } = trials[0]!.question;
+  const { readings, holdoutFromUs } = trials[0].question;
   const all = readings.alarms.length;
   if (trials.every(({ summary }) => (summary.missed?.alarms ?? 0) >= all)) return [];
   const why =

@@ -27,7 +27,7 @@ export interface Reversal {
 export function findReversals(trials: readonly RadioTrial[], selected: readonly RadioTrial[]): readonly Reversal[] {
   const [first] = selected;
   if (first === undefined) return [];
-  const rivals = trials.filter((one) => !selected.includes(one));
+  const rivals = trials.filter((trial) => !selected.includes(trial));
   return [...bySeed(first, rivals), ...byRadioChange(selected, rivals), ...byCommonChange(trials, selected)];
 }
 
@@ -53,19 +53,20 @@ function byRadioChange([first, ...tied]: readonly RadioTrial[], rivals: readonly
         better: winner.technology.name,
       }));
   return [
-    ...(second === undefined ? [] : reversalsOf(first!, second, (life) => isClearlyBetter(second.baseline, life))),
-    ...rivals.flatMap((rival) => reversalsOf(rival, rival, (life) => isClearlyBetter(life, first!.baseline))),
+    ...(second === undefined ? [] : reversalsOf(first, second, (life) => isClearlyBetter(second.baseline, life))),
+    ...rivals.flatMap((rival) => reversalsOf(rival, rival, (life) => isClearlyBetter(life, first.baseline))),
   ];
 }
 
 function byCommonChange(trials: readonly RadioTrial[], [first]: readonly RadioTrial[]): readonly Reversal[] {
   const common = trials.flatMap(({ variations }) => variations.filter(({ variation }) => variation.isCommon));
-  return [...new Set(common.map(({ variation }) => variation.name))].flatMap((one) => {
-    const changedIn = ({ variations }: RadioTrial) => variations.find(({ variation }) => variation.name === one);
+  return [...new Set(common.map(({ variation }) => variation.name))].flatMap((variationName) => {
+    const changedIn = ({ variations }: RadioTrial) =>
+      variations.find(({ variation }) => variation.name === variationName);
     const lifeOf = (technology: RadioTrial): Lifetime => changedIn(technology)?.life ?? NO_LIFETIME;
     const [best] = trials.toSorted((a, b) => compareLifetimes(lifeOf(a), lifeOf(b), POLICIES.exact));
-    if (best === undefined || !isClearlyBetter(lifeOf(best), lifeOf(first!))) return [];
-    const words = `${one}${changedIn(best)?.variation.proviso ?? ""}`;
+    if (best === undefined || !isClearlyBetter(lifeOf(best), lifeOf(first))) return [];
+    const words = `${variationName}${changedIn(best)?.variation.proviso ?? ""}`;
     return [{ words, radio: undefined, better: best.technology.name }];
   });
 }
@@ -153,7 +154,8 @@ export function reachM(world: FreeSettings, request: Request): number {
     };
     return countInWorstSeed(countMultiHopNodes, topologyScenario(layout, 1), request, SEARCH_SEEDS.slice(0, 1)) === 0;
   };
-  let [near, far] = [1, MAX_RANGE_M];
+  let near = 1;
+  let far = MAX_RANGE_M;
   if (!reaches(near)) return 0;
   while (far / near > STEP) {
     const middle = Math.sqrt(near * far);

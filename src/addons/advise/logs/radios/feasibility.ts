@@ -38,12 +38,12 @@ export function keepFeasible<Q extends FeasibilityQuestion>(
   const built = buildWorld(scenario, text);
   const fits = Object.keys(question.protocols).flatMap((name): readonly ProtocolFit[] => {
     try {
-      const one = buildProtocol(built, name, scenario.settings);
-      const technology = technologies.find((option) => option.carries(one.protocol));
-      return technology === undefined ? [] : [{ name, technology, ...checkLoad(one, question, built) }];
+      const protocol = buildProtocol(built, name, scenario.settings);
+      const technology = technologies.find((option) => option.carries(protocol.protocol));
+      return technology === undefined ? [] : [{ name, technology, ...checkLoad(protocol, question, built) }];
     } catch (error) {
       if (!(error instanceof SetupError)) throw error;
-      return [{ name, technology: technologies[0]!, error }];
+      return [{ name, technology: technologies[0], error }];
     }
   });
   const feasible = fits.filter(({ error }) => error === undefined);
@@ -56,11 +56,13 @@ export function keepFeasible<Q extends FeasibilityQuestion>(
     !path.startsWith("protocols.") || feasible.some(({ name }) => appliesTo(path, name));
   return {
     ...question,
-    protocols: Object.fromEntries(feasible.map(({ name }) => [name, question.protocols[name]!])),
+    protocols: Object.fromEntries(feasible.map(({ name }) => [name, question.protocols[name]])),
     choices: question.choices
       .filter(({ path }) => isApplicable(path))
-      .map((one) =>
-        batchPaths.has(one.path) ? { ...one, values: one.values.slice(1), labels: one.labels!.slice(1) } : one,
+      .map((choice) =>
+        batchPaths.has(choice.path)
+          ? { ...choice, values: choice.values.slice(1), labels: choice.labels!.slice(1) }
+          : choice,
       ),
     ...(technologies.length > 1 && {
       over: Object.fromEntries(feasible.map(({ name, technology }) => [name, technology.name])),
@@ -73,9 +75,9 @@ function batchPath(protocol: string): string {
 }
 
 /** Checks frame size and airtime at the protocol's lowest message rate. */
-function checkLoad(one: BuiltProtocol, question: FeasibilityQuestion, built: BuiltWorld): Partial<ProtocolFit> {
-  const { name } = one;
-  const airtime = messageAirtime(one, built);
+function checkLoad(protocol: BuiltProtocol, question: FeasibilityQuestion, built: BuiltWorld): Partial<ProtocolFit> {
+  const { name } = protocol;
+  const airtime = messageAirtime(protocol, built);
   if (airtime === undefined) return {};
   const { frames, airtimeUs, share } = airtime;
   const misfit = (found: string, expected: string) => ({ error: new SetupError(["protocols", name], found, expected) });

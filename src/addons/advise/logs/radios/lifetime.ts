@@ -33,8 +33,10 @@ export function isCapped(years: number): boolean {
  */
 export function armLifetime(arm: Arm, mayMiss: number, seedIndex?: number): Lifetime {
   const runs = arm.worlds.filter((_, i) => seedIndex === undefined || seedIndex === i);
-  const median = (metric: (one: Measures) => number | undefined) =>
-    medianOverRuns({ worlds: runs }, (one) => Math.min(LIFE_HORIZON_YEARS, metric(one) ?? LIFE_HORIZON_YEARS));
+  const median = (metric: (measures: Measures) => number | undefined) =>
+    medianOverRuns({ worlds: runs }, (measures) =>
+      Math.min(LIFE_HORIZON_YEARS, metric(measures) ?? LIFE_HORIZON_YEARS),
+    );
   const years = median(lifeYears);
   if (years === undefined) return NO_LIFETIME;
   const meetsTarget = !findIneligibleArms([arm], mayMiss).has(arm);

@@ -46,7 +46,11 @@ function listVariations(
       ? [{ name: `if nodes ${labels![next]}`, changes: { [path]: values[next] } }]
       : []),
     ...(technology.others ?? []).map(({ words, path, value }) => ({ name: words, changes: { [path]: value } })),
-    ...[...doubleSpacing(world), ...siteExponents(world)].map((one) => ({ ...one, isCommon: true as const, proviso })),
+    ...[...doubleSpacing(world), ...siteExponents(world)].map((variation) => ({
+      ...variation,
+      isCommon: true as const,
+      proviso,
+    })),
   ];
 }
 
@@ -155,7 +159,9 @@ function narrowSearch({ power, choices, protocols, ...question }: AdviceQuestion
   return {
     ...question,
     power: { ...power, radio, keepAlivesUs: power.keepAlivesUs.filter(isKept) },
-    choices: choices.filter(({ path }) => !path.endsWith(".batch")).map((one) => (one === power.radio ? radio : one)),
+    choices: choices
+      .filter(({ path }) => !path.endsWith(".batch"))
+      .map((choice) => (choice === power.radio ? radio : choice)),
     protocols: Object.fromEntries(Object.entries(protocols).filter(([name]) => RELAYING.protocols.includes(name))),
   };
 }

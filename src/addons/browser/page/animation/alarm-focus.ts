@@ -88,7 +88,7 @@ export class AlarmFocus {
     const alarm = goal && this.#find(goal);
     if (goal === undefined || alarm === undefined) return false;
     if (alarm !== null) this.focusOn(alarm, goal === "missed" ? undefined : goal);
-    else if (goal === "missed") this.#notFoundText = `${this.#protocols[0]!.label} missed no alarm in this run.`;
+    else if (goal === "missed") this.#notFoundText = `${this.#protocols[0].label} missed no alarm in this run.`;
     else this.#notFoundText = `The changed run has no alarm of ${goal.node} at ${formatClock(goal.beginUs)}.`;
     this.#goal = undefined;
     return true;
@@ -101,11 +101,11 @@ export class AlarmFocus {
 
   /** Finds the goal's alarm; `undefined` if not yet simulated, `null` if there is none. */
   #find(goal: AlarmGoal): RecordedAlarm | undefined | null {
-    const { alarms, measuredAlarms, untilUs } = this.#protocols[0]!.recording;
+    const { alarms, measuredAlarms, untilUs } = this.#protocols[0].recording;
     const { durationUs, nodes } = this.#site;
     if (goal === "missed")
       return measuredAlarms.find(({ missedUs }) => missedUs < Infinity) ?? (untilUs >= durationUs ? null : undefined);
-    const alarm = alarms.list.find(({ node, beginUs }) => beginUs === goal.beginUs && nodes[node]!.name === goal.node);
+    const alarm = alarms.list.find(({ node, beginUs }) => beginUs === goal.beginUs && nodes[node].name === goal.node);
     return untilUs > goal.measuredUs ? (alarm ?? null) : undefined;
   }
 
@@ -114,13 +114,13 @@ export class AlarmFocus {
    * @param before the alarm followed so far
    */
   #follow(alarm: RecordedAlarm, before?: FollowedAlarm): FollowedAlarm {
-    const node = this.#site.nodes[alarm.node]!.name;
+    const node = this.#site.nodes[alarm.node].name;
     const isSame = before?.node === node && before.beginUs === alarm.beginUs;
     const now = this.#protocols.flatMap(({ protocol, recording }): readonly (readonly [string, string])[] => {
       const outcome = formatAlarmOutcome(recording, alarm);
       return outcome === undefined ? [] : [[protocol, outcome]];
     });
-    const { recording } = this.#protocols[0]!;
+    const { recording } = this.#protocols[0];
     return {
       node,
       beginUs: alarm.beginUs,
@@ -150,7 +150,7 @@ export class AlarmFocus {
   caption(): string {
     const { atUs } = this.#playhead;
     const goal = this.#goal;
-    if (goal === "missed") return `Looking for an alarm that ${this.#protocols[0]!.label} missed …`;
+    if (goal === "missed") return `Looking for an alarm that ${this.#protocols[0].label} missed …`;
     if (goal !== undefined)
       return `The same alarm with the new settings: ${goal.node} at ${formatClock(goal.beginUs)} …`;
     if (this.#isAhead()) return `Advancing to ${formatClock(atUs)} …`;

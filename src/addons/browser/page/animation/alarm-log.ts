@@ -34,7 +34,7 @@ export class AlarmLog {
 
   /** Marks an alarm as detected or missed. It is identified by its onset, since a later one may have begun. */
   setOutcome(node: number, beginUs: number, what: "heardUs" | "missedUs", atUs: number): void {
-    const alarm = this.#byNode.get(node)?.find((one) => one.beginUs === beginUs);
+    const alarm = this.#byNode.get(node)?.find((alarm) => alarm.beginUs === beginUs);
     if (alarm !== undefined) alarm[what] = atUs;
   }
 

@@ -34,7 +34,7 @@ export function captionAt(
   const alarm = latestAlarm(0) ?? (last && last.endUs > lastFaultUs ? last : undefined);
   const faultStatus = formatFaultStatus(site, protocols, atUs);
   if (alarm === undefined) return faultStatus || formatTotals(site, protocols, atUs);
-  const { name } = site.nodes[alarm.node]!;
+  const { name } = site.nodes[alarm.node];
   const detections = protocols.map(({ label, recording }) => `${label}: ${formatDetection(recording, alarm, atUs)}.`);
   const caption = `${formatOnset(site, alarm)}: ${name} ${atUs < alarm.endUs ? "is" : "was"} in alarm. ${detections.join(" ")}`;
   return faultStatus === "" ? caption : `${faultStatus} ${caption}`;
@@ -49,12 +49,12 @@ function formatOnset({ warmupUs = 0 }: SiteLayout, { beginUs }: RecordedAlarm): 
 function formatFaultStatus(site: SiteLayout, protocols: readonly DisplayedProtocol[], atUs: number): string {
   const cutOff = protocols.map(({ recording }) => formatCutOff(site, findCutOffNodes(site, recording, atUs)));
   const isSame = cutOff.every((words) => words === cutOff[0]);
-  const parts = isSame ? cutOff.slice(0, 1) : cutOff.map((words, i) => words && `${protocols[i]!.label}: ${words}`);
+  const parts = isSame ? cutOff.slice(0, 1) : cutOff.map((words, i) => words && `${protocols[i].label}: ${words}`);
   return [formatActiveFaults(site, atUs), ...parts].filter((words) => words !== "").join(" ");
 }
 
 function formatTotals({ writes }: SiteLayout, protocols: readonly DisplayedProtocol[], atUs: number): string {
-  const since = formatSince(protocols[0]!.recording.countedFromUs(atUs));
+  const since = formatSince(protocols[0].recording.countedFromUs(atUs));
   if (writes) {
     const written = protocols.map(({ label, recording }) => `${count(countsAt(recording, atUs).tokens)} with ${label}`);
     return `${formatClock(atUs)}: tokens written ${since}: ${written.join(", ")}.`;
@@ -98,5 +98,5 @@ export function alarmCaption(
     const previous = before.get(protocol);
     return `${label}: ${previous === undefined || previous === now ? now : `before ${previous}, now ${now}`}.`;
   });
-  return `${formatOnset(site, alarm)}: an alarm of ${site.nodes[alarm.node]!.name}. ${outcomes.join(" ")}`;
+  return `${formatOnset(site, alarm)}: an alarm of ${site.nodes[alarm.node].name}. ${outcomes.join(" ")}`;
 }

@@ -43,8 +43,8 @@ export function formatCountedTime(recording: Recording, atUs: number): string {
 
 /** Returns each counter's maximum, for scaling the bars. */
 export function maxCounters(counts: readonly CounterValues[]): CounterValues {
-  const maxOf = (name: keyof CounterValues) => Math.max(...counts.map((one) => one[name] ?? 0));
-  const names = Object.keys(counts[0]!) as readonly (keyof CounterValues)[];
+  const maxOf = (name: keyof CounterValues) => Math.max(...counts.map((count) => count[name] ?? 0));
+  const names = Object.keys(counts[0]) as readonly (keyof CounterValues)[];
   return Object.fromEntries(names.map((name) => [name, maxOf(name)])) as Record<keyof CounterValues, number>;
 }
 
@@ -89,7 +89,8 @@ export class CounterBars {
 
   constructor({ writes }: SiteLayout) {
     this.#cells = (writes ? INFERENCE_ROWS : SENSOR_ROWS).map((row) => {
-      const [value, bar] = [make("span"), make("i")];
+      const value = make("span");
+      const bar = make("i");
       const cell = make("dd", {}, value, make("b", { "aria-hidden": "true" }, bar));
       this.element.append(make("div", {}, make("dt", {}, row.title), cell));
       return { row, value, bar };

@@ -16,16 +16,18 @@ export function findCutOffNodes(
   recording: Recording,
   atUs: number,
 ): ReadonlyMap<number, FaultInterval> {
-  const outages = new Map(activeFaultsAt(site, atUs).flatMap((one) => (one.what === "down" ? [[one.node, one]] : [])));
+  const outages = new Map(
+    activeFaultsAt(site, atUs).flatMap((interval) => (interval.what === "down" ? [[interval.node, interval]] : [])),
+  );
   const cutOff = new Map<number, FaultInterval>();
   if (outages.size === 0 || site.nodes.every(({ role }, node) => role !== "gateway" || outages.has(node)))
     return cutOff;
   // With route repair, only frames sent since the outage show the current route.
-  const fromUs = site.seeksRoutes ? Math.min(...Array.from(outages.values(), (one) => one.fromUs)) : 0;
+  const fromUs = site.seeksRoutes ? Math.min(...Array.from(outages.values(), (interval) => interval.fromUs)) : 0;
   const next = nextHops(site, recording, fromUs, atUs);
   for (const node of next.keys()) {
     let at = node;
-    for (let hops = 0; hops < MAX_HOPS && at !== UNKNOWN && !outages.has(at); hops++) at = next[at]!;
+    for (let hops = 0; hops < MAX_HOPS && at !== UNKNOWN && !outages.has(at); hops++) at = next[at];
     const down = outages.get(at);
     if (down !== undefined && at !== node) cutOff.set(node, down);
   }
@@ -39,11 +41,11 @@ function nextHops({ nodes, movement }: SiteLayout, { frames }: Recording, fromUs
   const isKnown = new Uint8Array(nodes.length);
   let remaining = nodes.length;
   const last = frames.before(atUs) - 1;
-  for (let row = last; row >= 0 && row > last - MAX_SCANNED_FRAMES && remaining > 0 && sentUs[row]! >= fromUs; row--) {
-    const node = from[row]!;
+  for (let row = last; row >= 0 && row > last - MAX_SCANNED_FRAMES && remaining > 0 && sentUs[row] >= fromUs; row--) {
+    const node = from[row];
     if (isKnown[node] === 1 || origin[row] !== node) continue;
     isKnown[node] = 1;
-    if (!(movement?.offsetsM[node] ?? movement?.offsetsM[to[row]!])) next[node] = to[row]!;
+    if (!(movement?.offsetsM[node] ?? movement?.offsetsM[to[row]])) next[node] = to[row];
     remaining--;
   }
   return next;

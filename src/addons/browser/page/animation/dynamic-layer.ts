@@ -71,13 +71,12 @@ function drawLines(draw: DrawContext, marks: Marks, colour: string, alpha: numbe
     context.globalAlpha = alpha * (1 - step / AGE_BUCKETS);
     context.beginPath();
     for (let i = 0; i < count; i++) {
-      if (to[i]! < 0 || Math.floor(age[i]! * AGE_BUCKETS) !== step) continue;
-      const [source, target, progress] = [node[i]!, to[i]!, reducesMotion ? 1 : Math.min(1, age[i]! / TRAVEL_FRACTION)];
-      context.moveTo(x[source]!, y[source]!);
-      context.lineTo(
-        x[source]! + (x[target]! - x[source]!) * progress,
-        y[source]! + (y[target]! - y[source]!) * progress,
-      );
+      if (to[i] < 0 || Math.floor(age[i] * AGE_BUCKETS) !== step) continue;
+      const source = node[i];
+      const target = to[i];
+      const progress = reducesMotion ? 1 : Math.min(1, age[i] / TRAVEL_FRACTION);
+      context.moveTo(x[source], y[source]);
+      context.lineTo(x[source] + (x[target] - x[source]) * progress, y[source] + (y[target] - y[source]) * progress);
     }
     context.stroke();
   }
@@ -97,10 +96,10 @@ function drawRings(
     context.globalAlpha = alpha * (1 - step / AGE_BUCKETS);
     context.beginPath();
     for (let i = 0; i < Math.min(count, MAX_RINGS); i++) {
-      if (to[i]! >= 0 || Math.floor(age[i]! * AGE_BUCKETS) !== step) continue;
-      const ring = radius + (reducesMotion ? 0.5 : age[i]!) * Math.min(RING_PX, radius * 5);
-      context.moveTo(x[node[i]!]! + ring, y[node[i]!]!);
-      context.arc(x[node[i]!]!, y[node[i]!]!, ring, 0, FULL_CIRCLE);
+      if (to[i] >= 0 || Math.floor(age[i] * AGE_BUCKETS) !== step) continue;
+      const ring = radius + (reducesMotion ? 0.5 : age[i]) * Math.min(RING_PX, radius * 5);
+      context.moveTo(x[node[i]] + ring, y[node[i]]);
+      context.arc(x[node[i]], y[node[i]], ring, 0, FULL_CIRCLE);
     }
     context.stroke();
   }
@@ -113,7 +112,7 @@ function drawComputing({ context, site, projection: { x, y, radius }, colours, c
   context.fillStyle = colours.heard;
   site.nodes.forEach((_, node) => {
     context.globalAlpha = Math.min(1, cpuLoad(node));
-    fillCircle(context, x[node]!, y[node]!, radius * 1.7);
+    fillCircle(context, x[node], y[node], radius * 1.7);
   });
   context.globalAlpha = 1;
 }
@@ -124,11 +123,11 @@ function drawAwake({ context, site, projection }: DrawContext, { count, node, to
   const half = Math.max(1, radius * 0.55);
   context.fillStyle = colour;
   for (let i = 0; i < 2 * count; i++) {
-    const one = i < count ? node[i]! : to[i - count]!;
-    if (one < 0 || listeningMode(site.nodes[one]!) === "always") continue;
+    const drawn = i < count ? node[i] : to[i - count];
+    if (drawn < 0 || listeningMode(site.nodes[drawn]) === "always") continue;
     // Thousands of squares are much faster than thousands of circles.
-    if (half < 2) context.fillRect(x[one]! - half, y[one]! - half, 2 * half, 2 * half);
-    else fillCircle(context, x[one]!, y[one]!, half);
+    if (half < 2) context.fillRect(x[drawn] - half, y[drawn] - half, 2 * half, 2 * half);
+    else fillCircle(context, x[drawn], y[drawn], half);
   }
 }
 
@@ -144,11 +143,11 @@ function drawDeliveries({ context, site, projection, colours }: DrawContext, { c
   context.lineWidth = Math.max(1, projection.radius / 3);
   context.beginPath();
   for (let i = 0; i < Math.min(count, MAX_RINGS); i++) {
-    if (age[i]! < TRAVEL_FRACTION / 2) continue; // still drawn in flight
-    const scale = site.nodes[node[i]!]!.role === "gateway" ? GATEWAY_SCALE * 1.4 : 1;
+    if (age[i] < TRAVEL_FRACTION / 2) continue; // still drawn in flight
+    const scale = site.nodes[node[i]].role === "gateway" ? GATEWAY_SCALE * 1.4 : 1;
     const ring = projection.radius * scale + 3;
-    context.moveTo(projection.x[node[i]!]! + ring, projection.y[node[i]!]!);
-    context.arc(projection.x[node[i]!]!, projection.y[node[i]!]!, ring, 0, FULL_CIRCLE);
+    context.moveTo(projection.x[node[i]] + ring, projection.y[node[i]]);
+    context.arc(projection.x[node[i]], projection.y[node[i]], ring, 0, FULL_CIRCLE);
   }
   context.stroke();
 }
@@ -160,12 +159,12 @@ function drawHeads(
   const half = Math.max(1, radius / 3);
   context.fillStyle = colours.message;
   for (let i = 0; i < count; i++) {
-    if (to[i]! < 0 || age[i]! >= TRAVEL_FRACTION) continue;
-    const [source, target, progress] = [node[i]!, to[i]!, age[i]! / TRAVEL_FRACTION];
-    const [atX, atY] = [
-      x[source]! + (x[target]! - x[source]!) * progress,
-      y[source]! + (y[target]! - y[source]!) * progress,
-    ];
+    if (to[i] < 0 || age[i] >= TRAVEL_FRACTION) continue;
+    const source = node[i];
+    const target = to[i];
+    const progress = age[i] / TRAVEL_FRACTION;
+    const atX = x[source] + (x[target] - x[source]) * progress;
+    const atY = y[source] + (y[target] - y[source]) * progress;
     context.fillRect(atX - half, atY - half, 2 * half, 2 * half);
   }
 }
@@ -176,8 +175,9 @@ function drawLosses({ context, projection: { x, y, radius }, colours }: DrawCont
   context.lineWidth = Math.max(1.2, radius / 3);
   context.beginPath();
   for (let i = 0; i < count; i++) {
-    const half = Math.max(2.5, radius * 0.8) * (to[i]! < 0 ? 0.5 : 1);
-    const [atX, atY] = [x[node[i]!]! + radius * 1.6, y[node[i]!]! - radius * 1.6];
+    const half = Math.max(2.5, radius * 0.8) * (to[i] < 0 ? 0.5 : 1);
+    const atX = x[node[i]] + radius * 1.6;
+    const atY = y[node[i]] - radius * 1.6;
     context.moveTo(atX - half, atY - half);
     context.lineTo(atX + half, atY + half);
     context.moveTo(atX + half, atY - half);
@@ -195,7 +195,7 @@ function drawAlarms(
   const size = Math.max(4, radius * 1.7);
   for (const { node, heardUs } of alarms) {
     context.fillStyle = heardUs <= atUs ? colours.heard : colours.alarm;
-    fillCircle(context, x[node]!, y[node]!, size);
+    fillCircle(context, x[node], y[node], size);
   }
 }
 
@@ -207,8 +207,9 @@ function drawFaults({ context, site, projection: { x, y, radius }, colours, cutO
   context.lineWidth = Math.max(1.2, radius / 4);
   context.setLineDash([4, 3]);
   for (const { node, what } of activeFaultsAt(site, atUs)) {
-    const half = Math.max(4, radius * 1.3) * (site.nodes[node]!.role === "gateway" ? GATEWAY_SCALE : 1);
-    const [atX, atY] = [x[node]!, y[node]!];
+    const half = Math.max(4, radius * 1.3) * (site.nodes[node].role === "gateway" ? GATEWAY_SCALE : 1);
+    const atX = x[node];
+    const atY = y[node];
     if (what === "jammed") {
       context.beginPath();
       context.arc(atX, atY, half * 1.5, 0, FULL_CIRCLE);
@@ -222,7 +223,9 @@ function drawFaults({ context, site, projection: { x, y, radius }, colours, cutO
   }
   context.restore();
   for (const node of cutOff) {
-    const [atX, atY, ring] = [x[node]!, y[node]!, Math.max(6, radius * 1.6)];
+    const atX = x[node];
+    const atY = y[node];
+    const ring = Math.max(6, radius * 1.6);
     const side = ring * Math.SQRT1_2;
     crosses.moveTo(atX + ring, atY);
     crosses.arc(atX, atY, ring, 0, FULL_CIRCLE);
@@ -249,7 +252,7 @@ function drawNames(draw: DrawContext, { alarms }: VisibleMarks, selected: number
     context.strokeStyle = colours.ink;
     context.lineWidth = 2;
     context.beginPath();
-    context.arc(projection.x[selected]!, projection.y[selected]!, Math.max(8, projection.radius * 2.4), 0, FULL_CIRCLE);
+    context.arc(projection.x[selected], projection.y[selected], Math.max(8, projection.radius * 2.4), 0, FULL_CIRCLE);
     context.stroke();
   }
   context.font = "600 12px system-ui, sans-serif";
@@ -263,7 +266,7 @@ function drawNames(draw: DrawContext, { alarms }: VisibleMarks, selected: number
     if (load >= MIN_BUSY_SHARE) drawLabel(draw, node, `computes ${percent(load)}`, true);
   }
   for (const node of labelled) {
-    const { name, machine = name } = site.nodes[node]!;
+    const { name, machine = name } = site.nodes[node];
     drawLabel(draw, node, machine);
   }
 }
@@ -277,9 +280,9 @@ function drawLabel(
 ): void {
   const half = context.measureText(name).width / 2 + 2;
   const offset = Math.max(10, radius * 2.4);
-  const atX = Math.max(half, Math.min(width - half, x[node]!));
+  const atX = Math.max(half, Math.min(width - half, x[node]));
   const atY =
-    !isBelow && y[node]! - offset > LABEL_HEIGHT_PX ? y[node]! - offset - 3 : y[node]! + offset + LABEL_HEIGHT_PX;
+    !isBelow && y[node] - offset > LABEL_HEIGHT_PX ? y[node] - offset - 3 : y[node] + offset + LABEL_HEIGHT_PX;
   context.strokeText(name, atX, atY);
   context.fillText(name, atX, atY);
 }

@@ -24,7 +24,7 @@ interface FaultAction {
   readonly entry: (site: SiteLayout, node: number) => FaultEntry;
 }
 
-const nameOf = ({ nodes }: SiteLayout, node: number) => nodes[node]!.name;
+const nameOf = ({ nodes }: SiteLayout, node: number) => nodes[node].name;
 const gatewayNames = ({ nodes }: SiteLayout) => nodes.filter(({ role }) => role === "gateway").map(({ name }) => name);
 
 const ACTIONS: readonly FaultAction[] = [
@@ -54,8 +54,8 @@ export function jammedArea(site: SiteLayout, node: number): FaultEntry["who"] {
     return { near: nameOf(site, node), within: `${Math.max(1, Math.round(longer * JAM_RADIUS_FRACTION))} m` };
   }
   // Links are [from, to, from, to …], so i ^ 1 is the other end.
-  const others = links.flatMap((one, i) => (one === node ? [links[i ^ 1]!] : []));
-  return [node, ...others].map((one) => nameOf(site, one));
+  const others = links.flatMap((end, i) => (end === node ? [links[i ^ 1]] : []));
+  return [node, ...others].map((index) => nameOf(site, index));
 }
 
 export class FaultMenu {
@@ -69,7 +69,7 @@ export class FaultMenu {
   readonly #durationSelect = make(
     "select",
     {},
-    ...DURATIONS.map((one) => make("option", { value: one }, one || "the rest of the run")),
+    ...DURATIONS.map((duration) => make("option", { value: duration }, duration || "the rest of the run")),
   );
   readonly #durationLabel = make("label", {}, "For ", this.#durationSelect);
   readonly #menu = make(
@@ -92,7 +92,7 @@ export class FaultMenu {
     this.#durationSelect.value = DEFAULT_DURATION;
     this.toggleButton.addEventListener("click", () => this.#open(!this.isOpen));
     this.#actionButtons.forEach((button, i) => {
-      button.addEventListener("click", () => this.#inject(ACTIONS[i]!));
+      button.addEventListener("click", () => this.#inject(ACTIONS[i]));
     });
     this.#open(isOpen);
     this.#renderFaults();
@@ -109,7 +109,7 @@ export class FaultMenu {
     const isOver = atUs >= this.#site.durationUs;
     this.#durationLabel.hidden = isOver;
     this.#actionButtons.forEach((button, i) => {
-      const text = ACTIONS[i]!.text(this.#site, node);
+      const text = ACTIONS[i].text(this.#site, node);
       button.hidden = text === undefined || isOver;
       setText(button, text ?? "");
     });
@@ -151,7 +151,7 @@ export class FaultMenu {
       const text = formatFaultEntry(fault);
       const button = make("button", { type: "button", "aria-label": `Remove: ${text}`, title: "Remove" });
       button.append(text, make("span", { "aria-hidden": "true" }, " ✕"));
-      button.addEventListener("click", () => this.#change(this.#faults.filter((one) => one !== fault)));
+      button.addEventListener("click", () => this.#change(this.#faults.filter((entry) => entry !== fault)));
       return button;
     });
     this.#list.replaceChildren(...(hiddenCount > 0 ? [`${count(hiddenCount)} more, and`] : []), ...buttons);

@@ -41,7 +41,7 @@ const formatNames = (names: readonly string[]) =>
 
 /** Formats "node-7, node-8", or a count. */
 export const formatNodeNames = ({ nodes }: SiteLayout, indices: readonly number[]) =>
-  formatNames(indices.map((node) => nodes[node]!.name));
+  formatNames(indices.map((node) => nodes[node].name));
 
 /** Returns the fault intervals that contain an instant. */
 export function activeFaultsAt({ faults }: SiteLayout, atUs: number): readonly FaultInterval[] {
@@ -50,7 +50,7 @@ export function activeFaultsAt({ faults }: SiteLayout, atUs: number): readonly F
 
 /** Formats a node's active faults as a suffix: "; down since 12:34, until 22:34". */
 export function formatNodeFaults(site: SiteLayout, node: number, atUs: number): string {
-  const nodeFaults = activeFaultsAt(site, atUs).filter((one) => one.node === node);
+  const nodeFaults = activeFaultsAt(site, atUs).filter((interval) => interval.node === node);
   const clauses = nodeFaults.map(({ what, fromUs, untilUs }) => {
     return `; ${what} since ${formatClock(fromUs)}, ${formatEnd(site, untilUs)}`;
   });
@@ -71,7 +71,7 @@ export function formatActiveFaults(site: SiteLayout, atUs: number): string {
   return Array.from(byState, ([state, intervals]) => {
     const nodes = [...new Set(intervals.map(({ node }) => node))];
     const names = formatNodeNames(site, nodes);
-    const who = names === "gateway" && site.nodes[nodes[0]!]!.role === "gateway" ? "The gateway" : names;
+    const who = names === "gateway" && site.nodes[nodes[0]].role === "gateway" ? "The gateway" : names;
     return `${who} ${nodes.length === 1 ? "is" : "are"} ${state}`;
   }).join(" ");
 }

@@ -37,8 +37,8 @@ export class LayoutEditor {
   }
 
   move(node: number, [byX, byY]: Metres): void {
-    this.#nodes[node]!.x += byX;
-    this.#nodes[node]!.y += byY;
+    this.#nodes[node].x += byX;
+    this.#nodes[node].y += byY;
   }
 
   /** Reports the new positions, which starts a new simulation. */
@@ -87,10 +87,10 @@ function freePositionNear(node: SiteNode, nodes: readonly SiteNode[]): Point {
   const offset = others.length === 0 ? 1 : distanceToNearest(node, others) / 2;
   const candidates = DIRECTIONS.map(([, , x, y]) => ({ x: node.x + x * offset, y: node.y + y * offset }));
   const isWithin = ({ x, y }: Point) =>
-    nodes.some((one) => one.x <= x) &&
-    nodes.some((one) => one.x >= x) &&
-    nodes.some((one) => one.y <= y) &&
-    nodes.some((one) => one.y >= y);
+    nodes.some((node) => node.x <= x) &&
+    nodes.some((node) => node.x >= x) &&
+    nodes.some((node) => node.y <= y) &&
+    nodes.some((node) => node.y >= y);
   const inside = candidates.filter(isWithin);
   return (inside.length > 0 ? inside : candidates).reduce((best, place) =>
     distanceToNearest(place, others) > distanceToNearest(best, others) ? place : best,

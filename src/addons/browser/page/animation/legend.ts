@@ -66,7 +66,7 @@ export class Legend {
   /** Reveals the entries that now occur. */
   update(recordings: readonly Recording[]): void {
     DYNAMIC_ENTRIES.forEach(([, , occursIn], i) => {
-      this.#dynamicEntries[i]!.hidden &&= !recordings.some(occursIn);
+      this.#dynamicEntries[i].hidden &&= !recordings.some(occursIn);
     });
   }
 }

@@ -31,7 +31,10 @@ const MARGIN_PX = 24;
 const HIT_RADIUS_PX = 22;
 
 function boundingBox(nodes: readonly Point[]) {
-  let [left, bottom, right, top] = [Infinity, Infinity, -Infinity, -Infinity];
+  let left = Infinity;
+  let bottom = Infinity;
+  let right = -Infinity;
+  let top = -Infinity;
   for (const { x, y } of nodes) {
     left = Math.min(left, x);
     right = Math.max(right, x);
@@ -57,10 +60,12 @@ export function projectNodes(
   corners: readonly Point[] = [],
 ): MapProjection {
   const box = boundingBox([...nodes, ...corners]);
-  const [roomX, roomY] = [widthPx - 2 * MARGIN_PX, heightPx - 2 * MARGIN_PX];
+  const roomX = widthPx - 2 * MARGIN_PX;
+  const roomY = heightPx - 2 * MARGIN_PX;
   const scale = Math.min(box.width > 0 ? roomX / box.width : Infinity, box.height > 0 ? roomY / box.height : Infinity);
   const pxPerMetre = scale === Infinity ? 0 : scale;
-  const [centreX, centreY] = [box.left + box.width / 2, box.bottom + box.height / 2];
+  const centreX = box.left + box.width / 2;
+  const centreY = box.bottom + box.height / 2;
   const spacingPx = Math.sqrt((roomX * roomY) / Math.max(1, nodes.length));
   return {
     x: Float32Array.from(nodes, ({ x }) => widthPx / 2 + (x - centreX) * pxPerMetre),
@@ -95,7 +100,8 @@ export function projectSite(
   const heightPx = mapHeightPx([...shifted, ...corners], widthPx);
   const { x, y } = projectNodes(corners, widthPx, heightPx, shifted);
   const floors = panels.map(({ floor }, i) => {
-    const [from, to] = [2 * i, 2 * i + 1];
+    const from = 2 * i;
+    const to = 2 * i + 1;
     return { floor, box: [x[from], y[from], x[to] - x[from], y[to] - y[from]] as const };
   });
   return { projection: { ...projectNodes(shifted, widthPx, heightPx, corners), floors }, heightPx };
@@ -114,8 +120,8 @@ export function projectMovement(
     const offsets = offsetsM[node];
     if (offsets === undefined) return 0;
     const step = Math.max(0, Math.min(atUs / stepUs, offsets.length / 2 - 1));
-    const from = offsets[2 * Math.floor(step) + axis]!;
-    const to = offsets[2 * Math.ceil(step) + axis]!;
+    const from = offsets[2 * Math.floor(step) + axis];
+    const to = offsets[2 * Math.ceil(step) + axis];
     return (from + (step % 1) * (to - from)) * initial.pxPerMetre;
   };
   return {
@@ -130,7 +136,7 @@ export function nodeAt({ x, y }: MapProjection, atX: number, atY: number): numbe
   let nearest: number | undefined;
   let minDistance = HIT_RADIUS_PX * HIT_RADIUS_PX;
   for (let node = 0; node < x.length; node++) {
-    const distance = (x[node]! - atX) ** 2 + (y[node]! - atY) ** 2;
+    const distance = (x[node] - atX) ** 2 + (y[node] - atY) ** 2;
     if (distance >= minDistance) continue;
     minDistance = distance;
     nearest = node;

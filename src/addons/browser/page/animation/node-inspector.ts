@@ -32,8 +32,8 @@ const LISTENING_LABELS = {
   asleep: "sleeps between messages",
 };
 
-const formatTimedValue = (one: TimedValue | undefined) =>
-  one === undefined ? "not known" : `${formatReading(one.value)}, at ${formatClock(one.atUs)}`;
+const formatTimedValue = (value: TimedValue | undefined) =>
+  value === undefined ? "not known" : `${formatReading(value.value)}, at ${formatClock(value.atUs)}`;
 
 const PENDING = "being simulated …";
 
@@ -58,9 +58,9 @@ function formatBattery({ charge, isSimulated }: NodeStatus, { isOnMains }: SiteN
 
 /** Formats the largest shares: "idle listening 61 %, sleeping 30 %, sending 5 % (of 1.2 J since 1:10:00)". */
 function formatEnergyBreakdown({ energyJ, countedFromUs }: NodeStatus): string {
-  const total = energyJ.reduce((sum, one) => sum + one, 0);
+  const total = energyJ.reduce((sum, stateJ) => sum + stateJ, 0);
   if (total === 0) return `0 J ${formatSince(countedFromUs)}`;
-  const parts = ENERGY_COLUMNS.map((state, i) => [STATE_LABELS[state], energyJ[i]! / total] as const);
+  const parts = ENERGY_COLUMNS.map((state, i) => [STATE_LABELS[state], energyJ[i] / total] as const);
   const largest = parts
     .filter(([, share]) => share >= MIN_LISTED_SHARE)
     .sort(([, a], [, b]) => b - a)
@@ -113,11 +113,11 @@ export class NodeInspector {
     this.#content.hidden = node === undefined;
     this.#tools.hidden = node === undefined;
     if (node === undefined) return;
-    const { name, role, listens = "always" } = this.#site.nodes[node]!;
+    const { name, role, listens = "always" } = this.#site.nodes[node];
     const statuses = protocols.map(({ recording }) => nodeStatusAt(recording, this.#site, node, atUs));
     const heads = protocols.map(({ label }) => make("th", { scope: "col" }, label));
     const rows = ROWS.map(([title, format]) => {
-      const cells = statuses.map((one) => make("td", {}, format(one, this.#site.nodes[node]!)));
+      const cells = statuses.map((status) => make("td", {}, format(status, this.#site.nodes[node])));
       return make("tr", {}, make("th", { scope: "row" }, title), ...cells);
     });
     const table = make(

@@ -76,7 +76,8 @@ export class NodeMap {
     });
     canvas.addEventListener("pointermove", ({ clientX, clientY }) => {
       if (drag === undefined) return;
-      const [byX, byY] = [clientX - drag.x, clientY - drag.y];
+      const byX = clientX - drag.x;
+      const byY = clientY - drag.y;
       drag.isMoving ||= Math.hypot(byX, byY) > CLICK_PX;
       if (!drag.isMoving) return;
       const { pxPerMetre } = this.#layout!.projection;
@@ -98,7 +99,7 @@ export class NodeMap {
     };
     const preventScrolling = (event: TouchEvent) => {
       const { left, top } = canvas.getBoundingClientRect();
-      const { clientX, clientY } = event.touches[0]!;
+      const { clientX, clientY } = event.touches[0];
       const node = this.#nodeAt(clientX - left, clientY - top);
       if (node !== undefined && node === this.#selected) event.preventDefault();
     };
@@ -112,8 +113,8 @@ export class NodeMap {
   moveNode(node: number, [byX, byY]: readonly [x: number, y: number]): void {
     if (this.#layout === undefined) return;
     const { x, y, pxPerMetre } = this.#layout.projection;
-    x[node]! += byX * pxPerMetre;
-    y[node]! -= byY * pxPerMetre;
+    x[node] += byX * pxPerMetre;
+    y[node] -= byY * pxPerMetre;
     this.#drawnSnapshot = null;
   }
 

@@ -36,7 +36,7 @@ export function nodeStatusAt(recording: Recording, site: SiteLayout, node: numbe
   const drawnJ = (column: number) =>
     snapshots.between(countedFromUs, atUs, ({ energyJ }) => energyJ?.[node * ENERGY_COLUMNS.length + column]) ?? 0;
   const isDelivery = (row: number, events: EventColumns) =>
-    events.origin[row] === node && isSink(site, events.node[row]!);
+    events.origin[row] === node && isSink(site, events.node[row]);
   return {
     measured: findLastEvent(recording, atUs, eventCode("sampled"), isSampleOf(site, node)),
     estimate: findLastEvent(recording, atUs, eventCode("delivered"), isDelivery),
@@ -57,20 +57,20 @@ export function measuredUs(
 ) {
   const { columns, length } = events;
   for (let row = events.before(beginUs); row < length; row++)
-    if (columns.node[row] === node && columns.what[row] === eventCode("sampled")) return columns.atUs[row]!;
+    if (columns.node[row] === node && columns.what[row] === eventCode("sampled")) return columns.atUs[row];
   return beginUs;
 }
 
 /** Whether a node must receive alarms. */
 export function isSink({ listener, nodes }: SiteLayout, node: number): boolean {
-  return listener === undefined ? nodes[node]!.role === "gateway" : node === listener;
+  return listener === undefined ? nodes[node].role === "gateway" : node === listener;
 }
 
 /** The trace has samples even while a node is down, so exclude those. */
 function isSampleOf({ faults }: SiteLayout, node: number) {
-  const outages = faults?.intervals.filter((one) => one.node === node && one.what === "down") ?? [];
+  const outages = faults?.intervals.filter((interval) => interval.node === node && interval.what === "down") ?? [];
   return (row: number, { node: nodes, atUs }: EventColumns) =>
-    nodes[row] === node && !outages.some(({ fromUs, untilUs }) => fromUs <= atUs[row]! && atUs[row]! < untilUs);
+    nodes[row] === node && !outages.some(({ fromUs, untilUs }) => fromUs <= atUs[row] && atUs[row] < untilUs);
 }
 
 type EventColumns = Recording["events"]["columns"];
@@ -84,7 +84,7 @@ function findLastEvent(
   const { columns } = events;
   for (let row = events.before(atUs + 1) - 1; row >= 0; row--) {
     if (columns.what[row] !== what || !matches(row, columns)) continue;
-    return { value: columns.value[row]!, atUs: columns.atUs[row]! };
+    return { value: columns.value[row], atUs: columns.atUs[row] };
   }
   return undefined;
 }
@@ -96,7 +96,8 @@ function countFrames(
   untilUs: number,
 ): readonly [sent: number, lost: number] {
   const { from, became } = frames.columns;
-  let [sent, lost] = [0, 0];
+  let sent = 0;
+  let lost = 0;
   for (let row = frames.before(fromUs), end = frames.before(untilUs); row < end; row++) {
     if (from[row] !== node) continue;
     sent++;

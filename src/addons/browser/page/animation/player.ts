@@ -32,7 +32,7 @@ interface PlayerState {
 function initialProtocols({ protocols, writes }: SiteLayout, state: PlayerState | undefined): readonly string[] {
   const names = protocols.map(({ name }) => name);
   const remaining = state?.protocols.filter((name) => names.includes(name)) ?? [];
-  return remaining.length > 0 ? remaining : [...new Set([names[0]!, names.at(writes ? 1 : -1) ?? names[0]!])];
+  return remaining.length > 0 ? remaining : [...new Set([names[0], names.at(writes ? 1 : -1) ?? names[0]])];
 }
 
 const SLIDER_STEPS = 2000;
@@ -83,13 +83,13 @@ class PlaybackControls {
   drawTimeline(recordings: readonly Recording[]): void {
     const strip = this.#timeline;
     const colours = readColours(strip);
-    const key = [strip.clientWidth, colours.faint, ...recordings.map((one) => one.untilUs)].join();
+    const key = [strip.clientWidth, colours.faint, ...recordings.map((recording) => recording.untilUs)].join();
     if (key === this.#timelineKey) return;
     this.#timelineKey = key;
     strip.width = strip.clientWidth;
     const context = strip.getContext("2d")!;
     const x = (atUs: number) => (atUs / this.#durationUs) * strip.width;
-    const untilUs = Math.min(...recordings.map((one) => one.untilUs));
+    const untilUs = Math.min(...recordings.map((recording) => recording.untilUs));
     context.fillStyle = colours.faint;
     context.fillRect(0, 3, x(untilUs), 4);
     for (const isMissed of [false, true]) {
@@ -269,7 +269,7 @@ export class AnimationPlayer {
 
   #play(isPlaying: boolean): void {
     // Playing while held resumes without the change, which may have been rejected.
-    if (this.#wasPlaying !== undefined) this.#recordAll(this.#panels[0]!.recording.window.fromUs);
+    if (this.#wasPlaying !== undefined) this.#recordAll(this.#panels[0].recording.window.fromUs);
     this.#wasPlaying = undefined;
     if (isPlaying && this.#playhead.atUs >= this.#site.durationUs) this.#playhead.atUs = this.#site.warmupUs ?? 0;
     this.#playhead.isPlaying = isPlaying;
@@ -302,7 +302,7 @@ export class AnimationPlayer {
   #playAlarm({ node, beginUs }: RecordedAlarm): void {
     this.#inspector.select(node);
     if (!this.#panels.every(({ recording }) => recording.covers(beginUs))) {
-      const { fromUs, untilUs } = this.#panels[0]!.recording.window;
+      const { fromUs, untilUs } = this.#panels[0].recording.window;
       this.#recordAll(Math.max(0, beginUs - (untilUs - fromUs) * PRE_ALARM_FRACTION));
     }
     const { measuredUs } = this.#focus;
@@ -360,7 +360,7 @@ export class AnimationPlayer {
     const counts = recordings.map((recording) => countsAt(recording, atUs));
     const maxima = maxCounters(counts);
     this.#panels.forEach((panel, i) => {
-      panel.update(atUs, counts[i]!, maxima);
+      panel.update(atUs, counts[i], maxima);
       panel.explain(alarm, before.get(panel.protocol));
     });
     this.#legend.update(recordings);

@@ -42,7 +42,7 @@ export function defaultPlaybackSpeed({ samplePeriodUs = 0, durationUs, writes }:
   // Tokens appear at the pace that a user would see.
   if (writes && durationUs <= MAX_REAL_TIME_RUN_US) return REAL_TIME;
   const targetFactor = Math.max(samplePeriodUs, durationUs / MAX_WATCH_S) / US_PER_S;
-  const logDistance = (speed: number) => Math.abs(Math.log(PLAYBACK_SPEEDS[speed]!.factor(durationUs) / targetFactor));
+  const logDistance = (speed: number) => Math.abs(Math.log(PLAYBACK_SPEEDS[speed].factor(durationUs) / targetFactor));
   return DEFAULT_SPEED_CANDIDATES.reduce((best, speed) => (logDistance(speed) < logDistance(best) ? speed : best));
 }
 
@@ -75,7 +75,7 @@ export class Playhead {
   }
 
   get factor(): number {
-    return PLAYBACK_SPEEDS[this.speed]!.factor(this.#durationUs);
+    return PLAYBACK_SPEEDS[this.speed].factor(this.#durationUs);
   }
 
   /** Simulated time for which a message is visible. */

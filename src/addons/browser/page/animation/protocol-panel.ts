@@ -28,7 +28,7 @@ function explanationSentences(site: SiteLayout, recording: Recording, alarm: Rec
     const end = recording.isCutShort(alarm) ? ["The run ends before its time for detection is over."] : [];
     return explanation.toSpliced(1, 0, ...end, ...(outage === undefined ? [] : [outage]));
   }
-  const onset = `Alarm of ${formatClock(beginUs)} at ${site.nodes[node]!.name}.`;
+  const onset = `Alarm of ${formatClock(beginUs)} at ${site.nodes[node].name}.`;
   if (Math.min(missedUs, heardUs) < Infinity) return [onset, "The cause is not known."];
   return [onset, recording.untilUs > beginUs ? "No node has received it yet." : "Simulating …"];
 }
@@ -44,17 +44,17 @@ export function explainRelayOutage(site: SiteLayout, recording: Recording, alarm
   const { beginUs, endUs, missedUs } = alarm;
   const untilUs = Math.min(endUs, missedUs, recording.untilUs);
   const outages = site.faults?.intervals.filter(
-    (one) => one.what === "down" && one.fromUs < untilUs && one.untilUs > beginUs,
+    (interval) => interval.what === "down" && interval.fromUs < untilUs && interval.untilUs > beginUs,
   );
   if (outages === undefined || outages.length === 0) return undefined;
   if (outages.some(({ node }) => node === alarm.node || isSink(site, node))) return undefined;
   let node = alarm.node;
   for (let hops = 0; hops < MAX_HOPS; hops++) {
     const next = lastNextHop(recording, node, untilUs);
-    const down = outages.find((one) => one.node === next);
+    const down = outages.find((outage) => outage.node === next);
     if (down !== undefined) {
       const until = down.untilUs < site.durationUs ? `to ${formatClock(down.untilUs)}` : "on";
-      const { name } = site.nodes[down.node]!;
+      const { name } = site.nodes[down.node];
       return `${name}, which relays for it, was down from ${formatClock(down.fromUs)} ${until} due to a fault.`;
     }
     if (next === undefined) return undefined;
@@ -68,7 +68,7 @@ function lastNextHop(recording: Recording, node: number, untilUs: number): numbe
   const { frames } = recording;
   const { from, to } = frames.columns;
   for (let row = frames.before(untilUs) - 1; row >= 0; row--)
-    if (from[row] === node && recording.hasReading(row)) return to[row]! < 0 ? undefined : to[row];
+    if (from[row] === node && recording.hasReading(row)) return to[row] < 0 ? undefined : to[row];
   return undefined;
 }
 
@@ -152,7 +152,7 @@ export class ProtocolPanel {
     const { untilUs } = this.#recording;
     this.#outcomeLine.dataset.now = alarmStatus(local, untilUs);
     const now = (local && formatAlarmOutcome(this.#recording, local)) ?? "being simulated …";
-    const name = `${this.#site.nodes[node]!.name} at ${formatClock(beginUs)}`;
+    const name = `${this.#site.nodes[node].name} at ${formatClock(beginUs)}`;
     if (before !== undefined && before !== now) setText(this.#outcomeLine, `${name}. Before: ${before}. Now: ${now}.`);
     else setText(this.#outcomeLine, `${name}: ${now}${before === now ? ", as before" : ""}.`);
   }

@@ -47,7 +47,8 @@ export function startRecording(
   const msToRerun = (atUs: number) => (elapsedMs / recording.untilUs) * atUs;
   const msUntil = (atUs: number) => {
     if (atUs <= recording.untilUs) return 0;
-    const [[fromMs, fromUs], [toMs, toUs]] = [recent[0] ?? [0, 0], recent.at(-1) ?? [0, 0]];
+    const [fromMs, fromUs] = recent[0] ?? [0, 0];
+    const [toMs, toUs] = recent.at(-1) ?? [0, 0];
     return toUs > fromUs ? ((toMs - fromMs) / (toUs - fromUs)) * Math.max(0, atUs - toUs) : undefined;
   };
   const waitedMs = () => performance.now() - requestedMs;

@@ -1,7 +1,14 @@
 /** The recording of one protocol's run, assembled from the engine's trace chunks. */
 
-import type { AlarmExplanation, TraceChunk } from "../messages.ts";
-import { EVENT_COLUMNS, EVENT_KINDS, FRAME_COLUMNS, OUTCOME_COLUMNS, OUTCOME_KINDS } from "../messages.ts";
+import {
+  type AlarmExplanation,
+  EVENT_COLUMNS,
+  EVENT_KINDS,
+  FRAME_COLUMNS,
+  OUTCOME_COLUMNS,
+  OUTCOME_KINDS,
+  type TraceChunk,
+} from "../messages.ts";
 import { AlarmLog, type RecordedAlarm } from "./alarm-log.ts";
 import { Snapshots } from "./snapshots.ts";
 
@@ -42,7 +49,7 @@ class ColumnTable<Shape extends Columns> {
     let high = this.length;
     while (low < high) {
       const middle = (low + high) >> 1;
-      if (times[middle]! < atUs) low = middle + 1;
+      if (times[middle] < atUs) low = middle + 1;
       else high = middle;
     }
     return low;
@@ -211,37 +218,37 @@ export class Recording {
 
   /** Whether a frame carries a reading; true for all if origins are unknown. */
   hasReading(frame: number): boolean {
-    return !this.#hasOrigins || this.frames.columns.origin[frame]! >= 0;
+    return !this.#hasOrigins || this.frames.columns.origin[frame] >= 0;
   }
 
   /** Time of the next reading sent or alarm onset; Infinity if none is recorded. */
   nextAfter(atUs: number): number {
     let message = this.frames.before(atUs + 1);
     while (message < this.frames.length && !this.hasReading(message)) message++;
-    const messageUs = message < this.frames.length ? this.frames.columns.atUs[message]! : Infinity;
+    const messageUs = message < this.frames.length ? this.frames.columns.atUs[message] : Infinity;
     return Math.min(messageUs, this.alarms.list.find(({ beginUs }) => beginUs > atUs)?.beginUs ?? Infinity);
   }
 
   #addFrames({ frames, outcomes }: TraceChunk, isRecorded: boolean): void {
     let next = 0;
     for (let i = 0; i < frames.length; i += FRAME_COLUMNS.length) {
-      for (; isRecorded && next < outcomes.length && outcomes[next]! <= frames[i]!; next += OUTCOME_COLUMNS.length)
+      for (; isRecorded && next < outcomes.length && outcomes[next] <= frames[i]; next += OUTCOME_COLUMNS.length)
         this.#addOutcome(outcomes, next);
       if (this.#isAcknowledgement(frames, i)) continue;
       this.#sent++;
-      if (frames[i]! < this.warmupUs) this.#sentInWarmup++;
+      if (frames[i] < this.warmupUs) this.#sentInWarmup++;
       if (isRecorded) this.#addFrame(frames, i);
     }
     for (; isRecorded && next < outcomes.length; next += OUTCOME_COLUMNS.length) this.#addOutcome(outcomes, next);
   }
 
   #isAcknowledgement(frames: Float64Array, at: number): boolean {
-    const atUs = frames[at]!;
-    const endUs = atUs + frames[at + 1]!;
-    const from = frames[at + 2]!;
-    const to = frames[at + 3]!;
-    const isReply = to !== BROADCAST && this.#lastTo[to] === from && atUs - this.#lastEndUs[to]! <= ACK_WINDOW_US;
-    if (isReply && atUs >= this.#lastEndUs[to]!) {
+    const atUs = frames[at];
+    const endUs = atUs + frames[at + 1];
+    const from = frames[at + 2];
+    const to = frames[at + 3];
+    const isReply = to !== BROADCAST && this.#lastTo[to] === from && atUs - this.#lastEndUs[to] <= ACK_WINDOW_US;
+    if (isReply && atUs >= this.#lastEndUs[to]) {
       this.#lastAckEndUs[from] = endUs;
       return true;
     }
@@ -253,26 +260,26 @@ export class Recording {
   #addFrame(frames: Float64Array, at: number): void {
     const row = this.frames.add();
     const { columns } = this.frames;
-    const from = frames[at + 2]!;
-    columns.atUs[row] = frames[at]!;
+    const from = frames[at + 2];
+    columns.atUs[row] = frames[at];
     columns.from[row] = from;
-    columns.to[row] = frames[at + 3]!;
-    columns.origin[row] = frames[at + 5]!;
-    this.#hasOrigins ||= frames[at + 5]! >= 0;
+    columns.to[row] = frames[at + 3];
+    columns.origin[row] = frames[at + 5];
+    this.#hasOrigins ||= frames[at + 5] >= 0;
     if (this.hasReading(row)) this.has.readings = true;
     else this.has.others = true;
     columns.became[row] = OUTCOME_UNKNOWN;
-    columns.previous[row] = this.#lastFrame[from]!;
+    columns.previous[row] = this.#lastFrame[from];
     this.#lastFrame[from] = row;
   }
 
   #addOutcome(outcomes: Float64Array, at: number): void {
-    const atUs = outcomes[at]!;
-    const receiver = outcomes[at + 1]!;
-    const from = outcomes[at + 2]!;
-    const what = outcomes[at + 3]!;
+    const atUs = outcomes[at];
+    const receiver = outcomes[at + 1];
+    const from = outcomes[at + 2];
+    const what = outcomes[at + 3];
     // Skip the outcome of an ACK, which coincides with its end.
-    if (Math.abs(atUs - this.#lastAckEndUs[from]!) <= 1) return;
+    if (Math.abs(atUs - this.#lastAckEndUs[from]) <= 1) return;
     let isCopy = false;
     if (receiver !== from) {
       const row = this.#frameFor(from, receiver, atUs);
@@ -298,33 +305,33 @@ export class Recording {
    */
   #frameFor(from: number, receiver: number, atUs: number): number {
     const { columns } = this.frames;
-    let row = this.#lastFrame[from]!;
-    for (let tries = 0; row !== NO_ROW && tries < MAX_IN_FLIGHT; tries++, row = columns.previous[row]!) {
-      const to = columns.to[row]!;
+    let row = this.#lastFrame[from];
+    for (let tries = 0; row !== NO_ROW && tries < MAX_IN_FLIGHT; tries++, row = columns.previous[row]) {
+      const to = columns.to[row];
       const isOpen = tries === 0 || columns.became[row] === OUTCOME_UNKNOWN;
-      if (isOpen && (to === BROADCAST || to === receiver) && columns.atUs[row]! <= atUs) return row;
+      if (isOpen && (to === BROADCAST || to === receiver) && columns.atUs[row] <= atUs) return row;
     }
     return NO_ROW;
   }
 
   #addEvents({ events }: TraceChunk, isRecorded: boolean): void {
     for (let i = 0; i < events.length; i += EVENT_COLUMNS.length) {
-      const atUs = events[i]!;
-      const node = events[i + 1]!;
-      const what = events[i + 2]!;
-      const value = events[i + 3]!;
+      const atUs = events[i];
+      const node = events[i + 1];
+      const what = events[i + 2];
+      const value = events[i + 3];
       if (EVENT_KINDS[what] === "token") {
         this.#tokensUs.push(atUs);
         continue;
       }
-      if (this.#handleAlarmEvent(EVENT_KINDS[what]!, node, atUs, value) || !isRecorded) continue;
+      if (this.#handleAlarmEvent(EVENT_KINDS[what], node, atUs, value) || !isRecorded) continue;
       const row = this.events.add();
       const { columns } = this.events;
       columns.atUs[row] = atUs;
       columns.node[row] = node;
       columns.what[row] = what;
       columns.value[row] = value;
-      columns.origin[row] = events[i + 4]!;
+      columns.origin[row] = events[i + 4];
     }
   }
 

@@ -95,14 +95,15 @@ export class Snapshots {
   /** Fraction of the recent past in which a node computed; 0 if unknown. */
   busyShare(node: number, atUs: number): number {
     const last = Math.min(this.#indexAfter(atUs), this.#list.length - 1);
-    const [from, to] = [this.#list[last - LOAD_WINDOW], this.#list[last]];
+    const from = this.#list[last - LOAD_WINDOW];
+    const to = this.#list[last];
     if (to?.computedUs === undefined) return 0;
-    return (to.computedUs[node]! - (from?.computedUs?.[node] ?? 0)) / (to.atUs - (from?.atUs ?? 0));
+    return (to.computedUs[node] - (from?.computedUs?.[node] ?? 0)) / (to.atUs - (from?.atUs ?? 0));
   }
 
   /** Index of the first snapshot after an instant. */
   #indexAfter(atUs: number): number {
-    const after = this.#list.findIndex((one) => one.atUs > atUs);
+    const after = this.#list.findIndex((snapshot) => snapshot.atUs > atUs);
     return after < 0 ? this.#list.length : after;
   }
 }
@@ -110,6 +111,6 @@ export class Snapshots {
 function drawnByBatteries(energyJ: Float64Array, charge: Float64Array): number {
   let sumJ = 0;
   for (let i = 0; i < energyJ.length; i++)
-    if (!Number.isNaN(charge[Math.floor(i / ENERGY_COLUMNS.length)]!)) sumJ += energyJ[i]!;
+    if (!Number.isNaN(charge[Math.floor(i / ENERGY_COLUMNS.length)])) sumJ += energyJ[i];
   return sumJ;
 }

@@ -39,12 +39,12 @@ export function drawStaticLayer(
   }
   context.beginPath();
   for (let i = 0; i < Math.min(links.length, 2 * MAX_LINKS); i += 2) {
-    context.moveTo(x[links[i]!]!, y[links[i]!]!);
-    context.lineTo(x[links[i + 1]!]!, y[links[i + 1]!]!);
+    context.moveTo(x[links[i]], y[links[i]]);
+    context.lineTo(x[links[i + 1]], y[links[i + 1]]);
   }
   context.stroke();
   site.nodes.forEach((node, i) => {
-    const circle = { x: x[i]!, y: y[i]!, radius };
+    const circle = { x: x[i], y: y[i], radius };
     if (node.role === "gateway") drawGateway(context, circle, colours);
     else drawNode(context, circle, colours, node, nodeState(snapshot, i, node));
   });
@@ -54,7 +54,7 @@ export function drawStaticLayer(
 export function appearanceHash(site: SiteLayout, snapshot: Snapshot | undefined): number {
   let hash = 0;
   for (let i = 0; i < site.nodes.length; i++) {
-    const { charge, phase } = nodeState(snapshot, i, site.nodes[i]!);
+    const { charge, phase } = nodeState(snapshot, i, site.nodes[i]);
     const gauge = charge > FULL_CHARGE ? GAUGE_STEPS : Math.ceil(charge * GAUGE_STEPS);
     const hue = Number.isNaN(phase) ? 0 : 1 + Math.round(phase * GAUGE_STEPS);
     hash = (Math.imul(hash, 31) + gauge * 2 * GAUGE_STEPS + hue) | 0;

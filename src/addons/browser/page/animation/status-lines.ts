@@ -20,10 +20,10 @@ export class ProgressLine {
   }
 
   update(sessions: readonly RecordingSession[], atUs: number, isShownElsewhere: boolean): void {
-    const problems = sessions.flatMap((one) => one.problems());
+    const problems = sessions.flatMap((session) => session.problems());
     const windows = sessions.map(({ recording }) => recording.window);
-    const fromUs = Math.max(...windows.map((one) => one.fromUs));
-    const untilUs = Math.min(...windows.map((one) => one.untilUs));
+    const fromUs = Math.max(...windows.map((window) => window.fromUs));
+    const untilUs = Math.min(...windows.map((window) => window.untilUs));
     const isOutside = atUs < fromUs || (atUs > untilUs && sessions.some(({ recording }) => recording.isFull));
     const needsRerun = problems.length === 0 && isOutside;
     this.#rerunButton.hidden = !needsRerun;
@@ -41,7 +41,7 @@ export class ProgressLine {
 
 /** Extrapolated from the time taken so far. */
 function formatRerunTime(sessions: readonly RecordingSession[], atUs: number): string {
-  const ms = Math.max(...sessions.map((one) => one.msToRerun(atUs)));
+  const ms = Math.max(...sessions.map((session) => session.msToRerun(atUs)));
   return Number.isFinite(ms) ? ` (simulates for ${formatRoundedDuration(ms * US_PER_MS)})` : "";
 }
 
@@ -69,11 +69,11 @@ export class CaptionLine {
 
 /** Formats the wait for an instant: "Simulated up to 12:03 of 2:00:00; 14 s remaining." */
 export function formatWaitTime({ nodes }: SiteLayout, sessions: readonly RecordingSession[], atUs: number): string {
-  const remainingMs = Math.max(...sessions.map((one) => one.msUntil(atUs) ?? Infinity));
+  const remainingMs = Math.max(...sessions.map((session) => session.msUntil(atUs) ?? Infinity));
   if (remainingMs === Infinity) {
-    const waitedS = Math.floor(Math.max(...sessions.map((one) => one.waitedMs())) / 1000);
+    const waitedS = Math.floor(Math.max(...sessions.map((session) => session.waitedMs())) / 1000);
     return `Starting ${count(nodes.length)} nodes${waitedS > 0 ? `, ${count(waitedS)} s so far` : ""} …`;
   }
-  const untilUs = Math.min(atUs, ...sessions.map((one) => one.simulatedUs()));
+  const untilUs = Math.min(atUs, ...sessions.map((session) => session.simulatedUs()));
   return `Simulated up to ${formatClock(untilUs)} of ${formatClock(atUs)}; ${formatRoundedDuration(remainingMs * US_PER_MS)} remaining.`;
 }

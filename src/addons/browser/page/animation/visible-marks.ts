@@ -73,15 +73,15 @@ export class MarkCollector {
       [visible.others, false],
     ] as const) {
       const sender = (row: number) =>
-        this.#recording.hasReading(row) === withReading && this.#isNew(from[row]!, to[row]!) && from[row]!;
+        this.#recording.hasReading(row) === withReading && this.#isNew(from[row], to[row]) && from[row];
       this.#collect(marks, frames, atUs, glowUs, sender, to);
     }
     const { node: lostAt, to: lostFor } = losses.columns;
-    const lossNode = (row: number) => this.#isNew(lostAt[row]!, lostFor[row]!) && lostAt[row]!;
+    const lossNode = (row: number) => this.#isNew(lostAt[row], lostFor[row]) && lostAt[row];
     this.#collect(visible.losses, losses, atUs, glowUs, lossNode, lostFor);
     const { node, what, origin } = events.columns;
     const receiver = (row: number) =>
-      what[row] === DELIVERED && origin[row] !== node[row] && this.#isNew(node[row]!, BROADCAST) && node[row]!;
+      what[row] === DELIVERED && origin[row] !== node[row] && this.#isNew(node[row], BROADCAST) && node[row];
     this.#collect(visible.deliveries, events, atUs, glowUs, receiver);
     visible.alarms.length = 0;
     for (const alarm of alarms.list) {
@@ -113,12 +113,12 @@ export class MarkCollector {
     const times = table.columns.atUs;
     const last = table.before(atUs + 1) - 1;
     for (let row = last; row >= 0 && row > last - MAX_SCANNED_ROWS && marks.count < MAX_MARKS; row--) {
-      const age = (atUs - times[row]!) / glowUs;
+      const age = (atUs - times[row]) / glowUs;
       if (age >= 1) return;
       const node = nodeOf(row);
       if (node === false) continue;
       marks.node[marks.count] = node;
-      marks.to[marks.count] = to === undefined ? BROADCAST : to[row]!;
+      marks.to[marks.count] = to === undefined ? BROADCAST : to[row];
       marks.age[marks.count++] = age;
     }
   }

@@ -12,7 +12,7 @@ function renderAdvice(advice: AdviceView, onScene: AdviceFollowUp["watch"]): HTM
   const watch = (row: Row, column: number) => {
     const scene = row.id === "missed" ? scenes[column] : undefined;
     if (!scene) return [];
-    const name = `Watch an alarm that ${table.columns[column]!.title} missed`;
+    const name = `Watch an alarm that ${table.columns[column].title} missed`;
     return [" ", button("Watch", () => onScene(scene), { "aria-label": name })];
   };
   const reasons = sentences.map((sentence) => {
@@ -39,7 +39,7 @@ function nextStepButton(advice: AdviceView, onScene: AdviceFollowUp["watch"]): H
   const index = comparisonIndex >= 0 ? comparisonIndex : scenes.findIndex((scene) => scene !== null);
   const scene = scenes[index] ?? silence?.scene;
   const label = scenes[index]
-    ? `See how ${table.columns[index]!.title} missed an alarm`
+    ? `See how ${table.columns[index].title} missed an alarm`
     : scene
       ? "See what is missed if sensors report less"
       : "Watch the network";
@@ -89,7 +89,7 @@ function renderTable(
     const before = rowsOf(earlier).find(({ id }) => id === row.id)?.cells;
     const cells = table.columns.map(({ title }, i) => {
       const cell = row.cells[i] ?? null;
-      const isNew = (before?.[earlier.columns.findIndex((one) => one.title === title)] ?? cell) !== cell;
+      const isNew = (before?.[earlier.columns.findIndex((column) => column.title === title)] ?? cell) !== cell;
       return make(
         "td",
         { "data-title": title, ...(isNew && { class: "log-new" }) },
@@ -109,10 +109,10 @@ function renderTable(
 /** Reorders columns to match an earlier table, so that they do not jump. New columns come last. */
 export function alignColumns(table: Table, earlier: Table = table): Table {
   const titles = [...earlier.columns, ...table.columns].map(({ title }) => title);
-  const rank = (i: number) => titles.indexOf(table.columns[i]!.title);
+  const rank = (i: number) => titles.indexOf(table.columns[i].title);
   const order = [...table.columns.keys()].sort((a, b) => rank(a) - rank(b));
   const rows = rowsOf(table).map((row) => ({ ...row, cells: order.map((i) => row.cells[i]!) }));
-  return { ...table, columns: order.map((i) => table.columns[i]!), groups: [{ heading: "", rows }] };
+  return { ...table, columns: order.map((i) => table.columns[i]), groups: [{ heading: "", rows }] };
 }
 
 /** Renders the box with the page's conclusion. */

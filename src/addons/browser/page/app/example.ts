@@ -18,5 +18,5 @@ export async function findExample(file: {
   const buttons = [...document.querySelectorAll<HTMLElement>("[data-example]")];
   const button = buttons.find(({ dataset }) => dataset.name === file.name);
   if (button === undefined || (await readEmbeddedPart(button.dataset.example!)) !== file.text) return undefined;
-  return { title: button.textContent!, presets: JSON.parse(button.dataset.known ?? "null") ?? {} };
+  return { title: button.textContent, presets: JSON.parse(button.dataset.known ?? "null") ?? {} };
 }

@@ -17,7 +17,7 @@ function describeCell(cell: string): Pick<RunSpec, "unlike"> {
 /** Resolves once all the scenario's input files are available. */
 async function readScenario(container: HTMLElement): Promise<RunSpec> {
   const { scenario, files, missing, protocols, seeds, cell } = JSON.parse(
-    document.getElementById("live-data")!.textContent!,
+    document.getElementById("live-data")!.textContent,
   ) as PageScenario;
   const spec = {
     scenario,

@@ -87,7 +87,8 @@ export function mountLogView(
 
 /** The deployment form, hidden until the log has been parsed. */
 function createForm(presets: FormValues) {
-  const [deployment, advanced] = [new FieldSet(DEPLOYMENT_FIELDS, presets), new FieldSet(ADVANCED_FIELDS, presets)];
+  const deployment = new FieldSet(DEPLOYMENT_FIELDS, presets);
+  const advanced = new FieldSet(ADVANCED_FIELDS, presets);
   const submit = make("button", { type: "submit", class: "log-go" }, "Recommend a protocol");
   const hasPresets = Object.keys(presets).length > 0;
   const form = make(

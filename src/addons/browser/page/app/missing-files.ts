@@ -41,7 +41,7 @@ export class MissingFilesPrompt {
       const isOnly = files.length === 1 && remaining.length === 1;
       for (const name of isOnly
         ? remaining
-        : remaining.filter((one) => one.split("/").at(-1) === file.name || one.startsWith(`${file.name}#`))) {
+        : remaining.filter((path) => path.split("/").at(-1) === file.name || path.startsWith(`${file.name}#`))) {
         try {
           this.#texts[name] = await this.#read(file, partName(name, file));
         } catch (error) {

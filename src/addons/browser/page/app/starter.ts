@@ -59,8 +59,8 @@ function setUpUploads(section: HTMLElement, status: HTMLElement, withApi: WithAp
     if (example === undefined) return;
     const parts = [[name, example], ...(JSON.parse(files) as readonly string[]).map((file) => [file, file])];
     const embedded = parts.map(async ([name, part]) => ({
-      name: name!,
-      content: new Blob([await readEmbeddedPart(part!)]),
+      name: name,
+      content: new Blob([await readEmbeddedPart(part)]),
     }));
     await openFiles(await Promise.all(embedded));
   });
@@ -82,13 +82,13 @@ function addWatchButtons(withApi: WithApi): void {
 function setUp(section: HTMLElement): void {
   const [status, place] = [".live-said", ".live-place"].map((name) => section.querySelector<HTMLElement>(name)!);
   const withApi: WithApi = async (act) => {
-    status!.textContent = "Unpacking the simulator …";
+    status.textContent = "Unpacking the simulator …";
     try {
       const parts = await live();
-      status!.textContent = "";
-      await act(parts, place!);
+      status.textContent = "";
+      await act(parts, place);
     } catch (error) {
-      status!.textContent = error instanceof Error ? error.message : String(error);
+      status.textContent = error instanceof Error ? error.message : String(error);
     }
   };
   section.hidden = false;
@@ -96,7 +96,7 @@ function setUp(section: HTMLElement): void {
     const part = target instanceof HTMLElement ? (target.dataset.live as PaneId | undefined) : undefined;
     if (part !== undefined) void withApi((live, place) => live.show(part, place));
   });
-  setUpUploads(section, status!, withApi);
+  setUpUploads(section, status, withApi);
   void documentReady.then(() => addWatchButtons(withApi));
   const handleHash = (): void => {
     if (!location.hash.startsWith("#ask=")) return;

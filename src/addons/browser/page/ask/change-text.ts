@@ -15,5 +15,5 @@ export function formatChanges(changes: readonly WhatIfChange[]): string {
 /** Drops the leading words that `before` shares with `label`: "every 125 ms instead of 250 ms". */
 export function dropCommonPrefix(before: string, label: string): string {
   const [current, other] = [before, label].map((text) => /^(\D*) (\d.*)$/.exec(text));
-  return current && other && current[1] === other[1] ? current[2]! : before;
+  return current && other && current[1] === other[1] ? current[2] : before;
 }

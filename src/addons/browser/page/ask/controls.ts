@@ -34,7 +34,7 @@ export function createControls(settings: readonly AdjustableSetting[], onMove: O
     show: (state) => {
       for (const [i, control] of controls.entries()) {
         control.element.hidden = !isSettingVisible(state, i);
-        control.show(state.stepIndices[i]!);
+        control.show(state.stepIndices[i]);
       }
     },
   };
@@ -50,11 +50,12 @@ const SPACE_AFTER_NUMBER = /(?<=\d) /g;
 function createSlider(setting: AdjustableSetting, move: (step: number) => void): Control {
   const { name, steps, own } = setting;
   const value = make("output");
-  const [first, last] = [steps[0]!.label, steps.at(-1)!.label];
+  const first = steps[0].label;
+  const last = steps.at(-1)!.label;
   // Shortened, since the value above shows the full label.
   const [minLabel, defaultLabel, maxLabel] = [
     dropCommonPrefix(first, last),
-    `baseline: ${dropCommonPrefix(steps[own]!.label, own === 0 ? last : first)}`,
+    `baseline: ${dropCommonPrefix(steps[own].label, own === 0 ? last : first)}`,
     dropCommonPrefix(last, first),
   ].map((text) => make("small", {}, text.replace(SPACE_AFTER_NUMBER, "\u00a0")));
   const input = make("input", {
@@ -75,9 +76,9 @@ function createSlider(setting: AdjustableSetting, move: (step: number) => void):
       make("span", { class: "ask-ends", "aria-hidden": "true" }, minLabel, defaultLabel, maxLabel),
     ),
     show: (step) => {
-      const { label } = steps[step]!;
+      const { label } = steps[step];
       input.value = String(step);
-      input.setAttribute("aria-valuetext", step === own ? label : `${label}; baseline: ${steps[own]!.label}`);
+      input.setAttribute("aria-valuetext", step === own ? label : `${label}; baseline: ${steps[own].label}`);
       value.textContent = label;
       defaultLabel.hidden = step === own;
     },
@@ -94,11 +95,11 @@ function createRadioPair({ name, steps }: AdjustableSetting, move: (step: number
     input.addEventListener("change", () => move(step));
     return input;
   });
-  const choices = steps.map(({ label }, step) => make("label", {}, inputs[step]!, label));
+  const choices = steps.map(({ label }, step) => make("label", {}, inputs[step], label));
   return {
     element: make("fieldset", { class: "ask-setting" }, make("legend", {}, name), ...choices),
     show: (step) => {
-      inputs[step]!.checked = true;
+      inputs[step].checked = true;
     },
   };
 }

@@ -66,7 +66,9 @@ export function createResultView(unlike?: string, onScene?: OnScene): ResultView
       const focused = figures.contains(document.activeElement) ? document.activeElement?.ariaLabel : undefined;
       figures.replaceChildren(...renderFigures(update, onScene));
       if (focused)
-        [...figures.querySelectorAll<HTMLElement>("[aria-label]")].find((one) => one.ariaLabel === focused)?.focus();
+        [...figures.querySelectorAll<HTMLElement>("[aria-label]")]
+          .find((element) => element.ariaLabel === focused)
+          ?.focus();
       warnings.hidden = update.warnings.length === 0;
       warningTitle.textContent = update.warnings.length === 1 ? "1 warning" : `${update.warnings.length} warnings`;
       warningList.replaceChildren(...update.warnings.map((warning) => make("li", {}, warning)));

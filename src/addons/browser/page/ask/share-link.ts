@@ -69,7 +69,7 @@ async function readLimited(stream: ReadableStream<Uint8Array>): Promise<string |
 
 function validateRunSpec(data: unknown): RunSpec | undefined {
   const { scenario, set, moved = 0, seed, seeds } = data as { readonly [key: string]: unknown };
-  const isText = (one: unknown): one is string => typeof one === "string";
+  const isText = (field: unknown): field is string => typeof field === "string";
   if (!isText(scenario) || !Array.isArray(set) || !set.every(isText)) return undefined;
   if (seed !== undefined && !isText(seed)) return undefined;
   if (typeof moved !== "number" || !Number.isInteger(moved) || moved < 0 || moved > set.length) return undefined;

@@ -7,14 +7,15 @@ import { createControls } from "./controls.ts";
 import { createResultView, type OnScene } from "./result-view.ts";
 import { createSharePanel } from "./share-panel.ts";
 import { WHAT_IF_STYLE } from "./style.ts";
-import type { NodePosition, WhatIfState } from "./what-if-state.ts";
 import {
   baselineSpec,
   baselineState,
   countSeeds,
   listChanges,
+  type NodePosition,
   restoreState,
   toRunSpec,
+  type WhatIfState,
   withFaults,
   withPositions,
   withStep,
@@ -73,7 +74,7 @@ function anchorTouchedControl(container: HTMLElement, controls: string): () => v
   for (const leave of RELEASE_EVENTS) document.addEventListener(leave, release, listenerOptions);
   document.addEventListener("scroll", onScroll, listenerOptions);
   const resized = new ResizeObserver(restorePosition);
-  for (const one of [document.body, container]) resized.observe(one);
+  for (const element of [document.body, container]) resized.observe(element);
   return () => {
     release();
     abort.abort();

@@ -39,12 +39,12 @@ export function restoreState(baseline: WhatIfState, { set = [], moved = 0 }: Run
   const unmatched = new Set(moved === 0 ? [] : set.slice(-moved));
   const { settings } = baseline.adjustable;
   const stepIndices = settings.map(({ steps, own }) => {
-    const step = steps.findIndex((one) => one.set.length > 0 && one.set.every((change) => unmatched.has(change)));
+    const step = steps.findIndex((step) => step.set.length > 0 && step.set.every((change) => unmatched.has(change)));
     for (const change of steps[step]?.set ?? []) unmatched.delete(change);
     return step < 0 ? own : step;
   });
-  const faults = [...unmatched].findLast((one) => one.startsWith(FAULTS_PREFIX));
-  const brought = [...unmatched].filter((one) => one !== faults);
+  const faults = [...unmatched].findLast((override) => override.startsWith(FAULTS_PREFIX));
+  const brought = [...unmatched].filter((override) => override !== faults);
   return {
     ...baseline,
     stepIndices,
@@ -55,8 +55,8 @@ export function restoreState(baseline: WhatIfState, { set = [], moved = 0 }: Run
 
 /** Sets a setting to a step. Changing the node count resets positions and faults. */
 export function withStep(state: WhatIfState, setting: number, step: number): WhatIfState {
-  const changesNodeCount = state.adjustable.settings[setting]!.steps.some(({ set }) =>
-    set.some((one) => one.startsWith("nodes.count=")),
+  const changesNodeCount = state.adjustable.settings[setting].steps.some(({ set }) =>
+    set.some((override) => override.startsWith("nodes.count=")),
   );
   const { placed: _placed, brought: _brought, faults: _faults, ...reset } = state;
   return { ...(changesNodeCount ? reset : state), stepIndices: state.stepIndices.with(setting, step) };
@@ -86,7 +86,7 @@ export function withFaults(
 
 /** Whether a setting applies: battery relays have a listening interval, sleepy leaves a poll interval. */
 export function isSettingVisible({ adjustable, stepIndices }: WhatIfState, setting: number): boolean {
-  const { onlyWith } = adjustable.settings[setting]!;
+  const { onlyWith } = adjustable.settings[setting];
   return onlyWith === undefined || stepIndices[onlyWith.setting] === onlyWith.step;
 }
 
@@ -101,11 +101,11 @@ export interface WhatIfChange {
 /** Lists the differences from the scenario. */
 export function listChanges(state: WhatIfState): readonly WhatIfChange[] {
   const moved = activeSteps(state).flatMap(({ setting: { name, doing = name, steps, own }, step }) =>
-    step === own ? [] : [{ doing, label: steps[step]!.label, before: steps[own]!.label }],
+    step === own ? [] : [{ doing, label: steps[step].label, before: steps[own].label }],
   );
   const { placed, brought = [], faults } = state;
-  const isPlaced = placed !== undefined || brought.some((one) => one.startsWith(PLACEMENT_PREFIX));
-  const others = brought.filter((one) => !/^nodes\.(?:count|gateways|placement)=/.test(one));
+  const isPlaced = placed !== undefined || brought.some((override) => override.startsWith(PLACEMENT_PREFIX));
+  const others = brought.filter((override) => !/^nodes\.(?:count|gateways|placement)=/.test(override));
   const faultText =
     faults === "[]"
       ? { doing: "without", label: "faults" }
@@ -120,14 +120,16 @@ export function listChanges(state: WhatIfState): readonly WhatIfChange[] {
 
 /** Returns the spec to simulate. */
 export function toRunSpec(state: WhatIfState): RunSpec {
-  const steps = activeSteps(state).flatMap(({ setting, step }) => setting.steps[step]!.set);
+  const steps = activeSteps(state).flatMap(({ setting, step }) => setting.steps[step].set);
   const set = [...steps, ...positionOverrides(state), ...faultOverrides(state)];
   if (set.length === 0) return state.asked;
   return { ...state.asked, set: [...(state.asked.set ?? []), ...set], moved: set.length };
 }
 
-/** Our choices: as many seeds as the README's sweeps have, and at most as many as a user waits for. */
-const [USUAL_SEEDS, MAX_SEEDS] = [5, 20];
+/** As many seeds as the README's sweeps have. Our choice. */
+const USUAL_SEEDS = 5;
+/** As many seeds as a user waits for. Our choice. */
+const MAX_SEEDS = 20;
 
 /** The number of seeds to simulate. It is fixed beforehand, so that Student's intervals hold. */
 export function countSeeds({ seeds = 1 }: RunSpec): number {
@@ -136,8 +138,10 @@ export function countSeeds({ seeds = 1 }: RunSpec): number {
 
 /** Returns the shell command that prints the same figures. */
 export function toShellCommand(state: WhatIfState): string {
-  const stepArgs = activeSteps(state).map(({ setting, step }) => setting.steps[step]!.typed);
-  const extraArgs = [...positionOverrides(state), ...faultOverrides(state)].map((one) => shellCommand(" --set", one));
+  const stepArgs = activeSteps(state).map(({ setting, step }) => setting.steps[step].typed);
+  const extraArgs = [...positionOverrides(state), ...faultOverrides(state)].map((override) =>
+    shellCommand(" --set", override),
+  );
   return [state.adjustable.command, ...stepArgs, ...extraArgs, ` --seeds ${countSeeds(state.asked)}`].join("");
 }
 
@@ -149,7 +153,8 @@ const CM_PER_M = 100;
 /** Overrides for the dragged layout, shifted to start at (0, 0). */
 function positionOverrides({ placed, adjustable, brought = [] }: WhatIfState): readonly string[] {
   if (placed === undefined) return brought;
-  const [left, low] = [Math.min(...placed.map(({ x }) => x)), Math.min(...placed.map(({ y }) => y))];
+  const left = Math.min(...placed.map(({ x }) => x));
+  const low = Math.min(...placed.map(({ y }) => y));
   const formatMetres = (metres: number) => `${Math.round(metres * CM_PER_M) / CM_PER_M}m`;
   // Heights are rounded less, since that could change a node's floor.
   const formatHeight = (z: number | undefined) => (z === undefined ? "" : `,${Number(z.toFixed(6))}m`);
@@ -177,7 +182,7 @@ function faultOverrides({ faults, placed = [] }: WhatIfState): readonly string[]
 function activeSteps(state: WhatIfState): readonly { readonly setting: AdjustableSetting; readonly step: number }[] {
   const { settings } = state.adjustable;
   const controlling = new Set(settings.map(({ onlyWith }) => onlyWith?.setting));
-  const all = settings.map((setting, i) => ({ setting, step: state.stepIndices[i]!, i }));
+  const all = settings.map((setting, i) => ({ setting, step: state.stepIndices[i], i }));
   return all
     .filter(({ i }) => isSettingVisible(state, i))
     .toSorted((a, b) => +controlling.has(b.i) - +controlling.has(a.i));

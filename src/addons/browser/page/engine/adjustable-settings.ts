@@ -61,7 +61,7 @@ function unlessOverridden(setting: AdjustableSetting | undefined, scenario: Scen
     ...Object.keys(protocols).flatMap((name) => overriddenPaths(scenario, name)),
     ...(nodes.groups?.some(({ battery }) => battery !== undefined) ? ["battery"] : []),
   ];
-  const paths = setting?.steps.flatMap(({ set }) => set.map((one) => one.split("=")[0])) ?? [];
+  const paths = setting?.steps.flatMap(({ set }) => set.map((assignment) => assignment.split("=")[0])) ?? [];
   return paths.some((path) => overridden.some((own) => isWithin(path, own))) ? undefined : setting;
 }
 
@@ -72,7 +72,7 @@ function settingsFromText(scenario: Scenario): readonly AdjustableSetting[] {
     thresholdSetting(readable, sensorUnit),
     unlessOverridden(batterySetting(readable), scenario),
     lossSetting(readable),
-  ].flatMap((one) => one ?? []);
+  ].flatMap((setting) => setting ?? []);
 }
 
 function settingsFromWorld(spec: RunSpec, opened: ReturnType<typeof openRunSpec>): readonly AdjustableSetting[] {
@@ -85,11 +85,11 @@ function settingsFromWorld(spec: RunSpec, opened: ReturnType<typeof openRunSpec>
   }
   const current = settingsByKind(scenario, world, (set) => tryBuildWorld(spec, set) !== undefined);
   const relays = unlessOverridden(relayPowerSetting(scenario.readable), scenario);
-  if (relays === undefined) return current.flatMap((one) => one ?? []);
-  const switched = relays.steps[1 - relays.own]!.set;
+  if (relays === undefined) return current.flatMap((setting) => setting ?? []);
+  const switched = relays.steps[1 - relays.own].set;
   const other = tryBuildWorld(spec, switched);
   if (other === undefined || !relayPowerMatters((relays.own === 1 ? world : other.world).nodes))
-    return current.flatMap((one) => one ?? []);
+    return current.flatMap((setting) => setting ?? []);
   const alternative = settingsByKind(
     other,
     other.world,
@@ -142,7 +142,7 @@ function keepValidSteps(setting: AdjustableSetting | undefined, isValid: IsValid
     if (i === own) return true;
     return isOrdered ? isNeighbourValid[i < own ? 0 : 1] : isValid(step.set);
   });
-  return validSteps.length < 2 ? undefined : { ...setting, steps: validSteps, own: validSteps.indexOf(steps[own]!) };
+  return validSteps.length < 2 ? undefined : { ...setting, steps: validSteps, own: validSteps.indexOf(steps[own]) };
 }
 
 /** Builds the world with further overrides; `undefined` on any error. */
@@ -164,11 +164,11 @@ function mergeByRelayPower(
   const isSame = (i: number) => JSON.stringify(current[i]) === JSON.stringify(alternative[i]);
   const relayIndex = isSame(0)
     ? Number(current[0] !== undefined)
-    : [current[0], alternative[0]].filter((one) => one !== undefined).length;
+    : [current[0], alternative[0]].filter((setting) => setting !== undefined).length;
   const onlyAtStep = (some: AdjustableSetting | undefined, step: number) =>
     some === undefined ? [] : [{ ...some, onlyWith: { setting: relayIndex, step } }];
-  const all = current.flatMap((one, i) =>
-    isSame(i) ? (one ?? []) : [...onlyAtStep(one, relays.own), ...onlyAtStep(alternative[i], 1 - relays.own)],
+  const all = current.flatMap((setting, i) =>
+    isSame(i) ? (setting ?? []) : [...onlyAtStep(setting, relays.own), ...onlyAtStep(alternative[i], 1 - relays.own)],
   );
   return all.toSpliced(relayIndex, 0, relays);
 }

@@ -41,7 +41,7 @@ export class AlarmTracker {
     this.observer = createEstimateRecord(built);
     this.#nodes = world.nodes.flatMap(({ sensor, bootUs }, node): readonly TrackedNode[] => {
       if (sensor === undefined) return [];
-      const truth = new GroundTruth(world.nodes[node]!, world.durationUs, audience.samplePeriodUs);
+      const truth = new GroundTruth(world.nodes[node], world.durationUs, audience.samplePeriodUs);
       const events = findAlarmEvents(built, node);
       return [
         { node, truth, events, samples: sensor.countBefore(bootUs), onsetCount: 0, endCount: 0, open: new Set() },
@@ -67,14 +67,14 @@ export class AlarmTracker {
   update(world: World, emit: EmitEvent, onDecided?: OnAlarmDecided): void {
     const { nowUs } = world.kernel;
     for (const tracked of this.#nodes) {
-      this.#emitSamples(tracked, Math.min(nowUs, world.diedUs[tracked.node]!), emit);
+      this.#emitSamples(tracked, Math.min(nowUs, world.diedUs[tracked.node]), emit);
       this.#emitAlarms(tracked, nowUs, emit);
       if (tracked.open.size > 0) this.#emitOutcomes(tracked, nowUs, emit, onDecided);
     }
   }
 
   #emitSamples(tracked: TrackedNode, untilUs: number, emit: EmitEvent): void {
-    const sensor = this.#built.world.nodes[tracked.node]!.sensor!;
+    const sensor = this.#built.world.nodes[tracked.node].sensor!;
     const end = Math.max(tracked.samples, sensor.countBefore(untilUs));
     const values = this.#valuesOf(tracked, tracked.samples, end);
     values.forEach((value, i) => {
@@ -86,7 +86,7 @@ export class AlarmTracker {
   /** NaN for texts and multi-quantity samples. */
   #valuesOf({ node, truth }: TrackedNode, from: number, to: number): Float64Array {
     const values = new Float64Array(to - from).fill(Number.NaN);
-    const sensor = this.#built.world.nodes[node]!.sensor!;
+    const sensor = this.#built.world.nodes[node].sensor!;
     if (!truth.isOfSubjects) sensor.read(from, to, values, new Uint8Array(to - from));
     return values;
   }
@@ -94,14 +94,14 @@ export class AlarmTracker {
   #emitAlarms(tracked: TrackedNode, nowUs: number, emit: EmitEvent): void {
     const { node, events } = tracked;
     const { startUs, endUs } = events;
-    for (; startUs[tracked.onsetCount]! < nowUs; tracked.onsetCount++) {
-      const beganUs = startUs[tracked.onsetCount]!;
-      const first = this.#built.world.nodes[node]!.sensor!.countBefore(beganUs);
+    for (; startUs[tracked.onsetCount] < nowUs; tracked.onsetCount++) {
+      const beganUs = startUs[tracked.onsetCount];
+      const first = this.#built.world.nodes[node].sensor!.countBefore(beganUs);
       emit(beganUs, node, "alarm begins", this.#valuesOf(tracked, first, first + 1)[0]);
       tracked.open.add(tracked.onsetCount);
     }
     // A node shows one alarm at a time, but its incidents may overlap.
-    const shownUntilUs = (i: number) => (startUs[i + 1]! < endUs[i]! ? startUs[i + 1]! - 1 : endUs[i]!);
+    const shownUntilUs = (i: number) => (startUs[i + 1] < endUs[i] ? startUs[i + 1] - 1 : endUs[i]);
     for (; shownUntilUs(tracked.endCount) < nowUs; tracked.endCount++)
       emit(shownUntilUs(tracked.endCount), node, "alarm ends");
   }
@@ -111,7 +111,7 @@ export class AlarmTracker {
     const { world, audience } = this.#built;
     const alarms = evaluateAlarms(this.#built, this.observer, node, events, nowUs);
     for (const event of open) {
-      const alarm = alarms[event]!;
+      const alarm = alarms[event];
       const isDetected = alarm.heardUs < Infinity;
       const deadlineUs = Math.min(alarm.endUs + audience.rules.grace, world.durationUs);
       if (!isDetected && nowUs <= deadlineUs && nowUs < world.durationUs) continue;

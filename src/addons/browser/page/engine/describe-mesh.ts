@@ -27,7 +27,7 @@ export function describeUploadedMesh({ files, gateway }: UploadedMesh): MeshDesc
   });
   const main = meshFiles.find(({ mesh }) => mesh.links.length > 0 && mesh.linksOf === undefined) ?? meshFiles[0];
   if (main === undefined) return undefined;
-  const others = meshFiles.filter((one) => one !== main);
+  const others = meshFiles.filter((file) => file !== main);
   const positionsFile = others.find(({ mesh }) => mesh.nodes.some(({ place }) => place !== undefined)) ?? others[0];
   const positions = positionsFile && { ...positionsFile, path: `${POSITIONS_FOLDER}/${positionsFile.name}` };
   const used = positions === undefined ? [main] : [main, positions];

@@ -140,7 +140,8 @@ async function runPreview(sides: readonly Side[], signal: AbortSignal): Promise<
  */
 function summarise([own, baseline]: readonly Side[], seeds: number): ComparisonSummary {
   const study = readStudy(own, seeds);
-  const [decision, comparison] = [concludeStudy(study), compareStudy(study)];
+  const decision = concludeStudy(study);
+  const comparison = compareStudy(study);
   const answer = withAllDiagnostics(bareComparison(study, decision, comparison), study, decision, true);
   const summary = answer.tables.find(({ isSummary }) => isSummary);
   if (summary === undefined) throw new Refusal(study.failures.slice(0, 1));
@@ -158,9 +159,11 @@ function summarise([own, baseline]: readonly Side[], seeds: number): ComparisonS
     table: tables[0],
     footnote: [footnote, ...new Set(caveats)].join(" "),
     warnings: answer.warnings,
-    scenes: inTableOrder.flatMap((one) => {
-      const scene = one.missed?.missed ? missedAlarmScene(one, best, { asked: own.spec, seeds: study.seeds }) : null;
-      return scene === null ? [] : { label: one.label, scene };
+    scenes: inTableOrder.flatMap((summary) => {
+      const scene = summary.missed?.missed
+        ? missedAlarmScene(summary, best, { asked: own.spec, seeds: study.seeds })
+        : null;
+      return scene === null ? [] : { label: summary.label, scene };
     }),
   };
 }

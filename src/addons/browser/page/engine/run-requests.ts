@@ -82,8 +82,8 @@ function progressInstants(durationUs: number, onProgress: OnProgress): readonly 
 }
 
 function* streamTrace(built: BuiltScenario, name: string, onProgress: OnProgress): Generator<ResponseBody, void> {
-  const one = built.protocols.find((protocol) => protocol.name === name);
-  if (one === undefined) {
+  const builtProtocol = built.protocols.find((protocol) => protocol.name === name);
+  if (builtProtocol === undefined) {
     const available = built.protocols.map((other) => other.name).join(", ");
     throw new Refusal([`${name}: not in this scenario, which has ${available}.`]);
   }
@@ -91,7 +91,7 @@ function* streamTrace(built: BuiltScenario, name: string, onProgress: OnProgress
   const recorder = new TraceRecorder(built);
   let chunk: TraceChunk | undefined;
   const traced = { ...built, world: { ...built.world, trace: recorder.trace } };
-  const steps = runProtocol(traced, one, {
+  const steps = runProtocol(traced, builtProtocol, {
     omitsFollowedLife: true,
     observers: recorder.observers,
     instants: [...recorder.probeInstants, ...progressInstants(built.world.durationUs, onProgress)].sort(

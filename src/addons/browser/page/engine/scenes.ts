@@ -13,11 +13,11 @@ export interface SimulatedRuns {
  * @param all best first
  */
 export function missedAlarmScene(
-  one: ArmSummary,
+  summary: ArmSummary,
   all: readonly ArmSummary[],
   { asked: spec, seeds }: SimulatedRuns,
 ): Scene | null {
-  const found = findMissedAlarmScene(one, all, seeds);
+  const found = findMissedAlarmScene(summary, all, seeds);
   if (found === undefined) return null;
   const { seed, set, protocols } = found;
   return { asked: { ...spec, seed, set: [...(spec.set ?? []), ...set] }, protocols };

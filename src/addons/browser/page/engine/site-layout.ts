@@ -32,7 +32,7 @@ export function buildSiteLayout(built: BuiltScenario): SiteLayout {
   const writes = protocols.every(isInference);
   const nodes = world.nodes.map(({ name, isGateway, isLeaf, battery, board }, node): SiteNode => {
     const role = isGateway ? "gateway" : isLeaf === true ? "leaf" : hasLeaves ? "relay" : "node";
-    const { x, y } = coordinates[node]!;
+    const { x, y } = coordinates[node];
     const z = positions?.[node].z;
     const floor = floorHeightM !== undefined && { floor: floorOf(coordinates[node], floorHeightM), floorHeightM };
     const machine = writes && CATALOGUE_BOARDS.has(board) && { machine: board.name };
@@ -81,7 +81,7 @@ export function buildSiteLayout(built: BuiltScenario): SiteLayout {
 /** With several subscribers, the animation follows the first. */
 function findListener({ audience, world }: BuiltScenario): Pick<SiteLayout, "listener"> {
   const first = audience.evaluated.slotOf.indexOf(0);
-  return first < 0 || world.nodes[first]!.isGateway ? {} : { listener: first };
+  return first < 0 || world.nodes[first].isGateway ? {} : { listener: first };
 }
 
 /** Classifies a node's idle radio behaviour. */
@@ -108,9 +108,9 @@ function neighbourPairs(medium: Medium, nodes: number): readonly Pair[] {
 function layoutInRings(nodes: BuiltScenario["world"]["nodes"], pairs: readonly Pair[]) {
   const gateways = nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : []));
   const hops = hopsFrom(gateways, pairs, nodes.length);
-  const nameOf = (node: number) => nodes[node]!.name;
+  const nameOf = (node: number) => nodes[node].name;
   const coordinates = ringLayout(
-    nodes.map(({ name }, node) => ({ name, hops: hops[node]! })),
+    nodes.map(({ name }, node) => ({ name, hops: hops[node] })),
     pairs.map(([from, to]) => [nameOf(from), nameOf(to)]),
   );
   return nodes.map(({ name }) => coordinates.get(name)!);
@@ -120,8 +120,8 @@ function layoutInRings(nodes: BuiltScenario["world"]["nodes"], pairs: readonly P
 function hopsFrom(roots: readonly number[], pairs: readonly Pair[], nodes: number): readonly number[] {
   const neighbours = Array.from({ length: nodes }, (): number[] => []);
   for (const [from, to] of pairs) {
-    neighbours[from]!.push(to);
-    neighbours[to]!.push(from);
+    neighbours[from].push(to);
+    neighbours[to].push(from);
   }
   // A virtual vertex, one hop from all roots.
   neighbours.push(roots.length > 0 ? [...roots] : [0]);
@@ -137,7 +137,7 @@ function buildFaultTimeline(built: BuiltScenario): FaultTimeline | undefined {
   const written = readable.faults as readonly FaultEntry[];
   return {
     entries: faults.map(({ at }, i) => ({
-      entry: written[i]!,
+      entry: written[i],
       atUs: at === undefined ? undefined : faultTimeUs(at, i, built),
     })),
     intervals: [...downIntervals(built.world.faults ?? []), ...jamIntervals(built.world.faults)],

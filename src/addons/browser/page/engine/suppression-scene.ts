@@ -2,8 +2,8 @@
 import { count } from "../../../../../reports/number-format.ts";
 import { formatAssignment } from "../../../../scenario/sweep/format-value.ts";
 import type { ArmSummary } from "../../../../views/protocols/arm-summary.ts";
-import type { AdviceResult } from "../../../advise/page-api.ts";
 import {
+  type AdviceResult,
   findLossyThreshold,
   isWithin,
   lossyThresholdText,
@@ -23,14 +23,14 @@ export function suppressionScene(advice: AdviceResult, { asked: spec, seeds }: S
   const unlike = [describeDeviation(advice, suppressing, lossy.delta), ...describeLogCoverage(advice)].join(" ");
   return {
     words: lossyThresholdText(lossy, advice.question.sensorUnit),
-    scene: { asked: { ...spec, seed: seeds[0]!, set, unlike }, protocols: [SUPPRESSION_PROTOCOL, rival.arm.protocol] },
+    scene: { asked: { ...spec, seed: seeds[0], set, unlike }, protocols: [SUPPRESSION_PROTOCOL, rival.arm.protocol] },
   };
 }
 
 /** "Unlike the advice, Resonance sends changes above 0.2 °C here, not changes above 0.1 °C." */
 function describeDeviation({ question, adviceFor }: AdviceResult, suppressing: ArmSummary, delta: number): string {
   const own = adviceFor(suppressing);
-  const [here, there] = [{ ...own, delta }, own].map((one) => thresholdText(one, question));
+  const [here, there] = [{ ...own, delta }, own].map((settings) => thresholdText(settings, question));
   return `Unlike the advice, ${suppressing.named.name} sends ${here} here, not ${there}.`;
 }
 

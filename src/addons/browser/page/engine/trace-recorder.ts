@@ -144,7 +144,7 @@ export class TraceRecorder implements Observer {
       frames: Float64Array.from(this.#frames),
       outcomes: Float64Array.from(this.#outcomes),
       // Sensor events were appended last, so sort by time.
-      events: Float64Array.from(this.#events.sort(([a], [b]) => a! - b!).flat()),
+      events: Float64Array.from(this.#events.sort(([a], [b]) => a - b).flat()),
       stories,
       charge: Float64Array.from(nodes, (_, node) => batteryShareLeft(world, node)),
       energyJ: energyTable(world),
@@ -152,7 +152,7 @@ export class TraceRecorder implements Observer {
       ...(this.#isInference && {
         computedUs: Float64Array.from(nodes, (_, node) => world.processors.busyUs(node, nowUs)),
       }),
-      ...(this.#rhythms.some((one) => one !== undefined) && {
+      ...(this.#rhythms.some((rhythm) => rhythm !== undefined) && {
         phase: Float64Array.from(this.#rhythms, (rhythm) => phaseAt(nowUs, rhythm)),
       }),
     };

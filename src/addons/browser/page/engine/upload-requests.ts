@@ -9,7 +9,6 @@ import { logErrorSentences } from "../../../../input/log/log-error.ts";
 import { ScenarioError } from "../../../../platform/node/load-scenario.ts";
 import type { SweepProgress } from "../../../../study/progress.ts";
 import type { ResultCache } from "../../../../study/store/memory-store.ts";
-import type { Stage } from "../../../advise/page-api.ts";
 import {
   type AdviceResult,
   adviceTable,
@@ -22,6 +21,7 @@ import {
   problemSentences,
   readLog,
   recommendProtocol,
+  type Stage,
   tableColumns,
 } from "../../../advise/page-api.ts";
 import type { LogSummary, TextLogInspection } from "../../../importers/api.ts";
@@ -178,7 +178,7 @@ function toAdviceView(advice: AdviceResult, log: UploadedLog, runner: MemoryStag
   const { scenario, files } = pageScenario(text, request, () => log.text)!;
   const spec = { scenario, files };
   const simulated = { asked: spec, seeds: advice.study.seeds };
-  const scenes = tableColumns(advice).map((one) => missedAlarmScene(one, advice.best, simulated));
+  const scenes = tableColumns(advice).map((summary) => missedAlarmScene(summary, advice.best, simulated));
   const silence = suppressionScene(advice, simulated);
   return { headline, sentences, table: adviceTable(advice), scenes, silence, asked: spec };
 }

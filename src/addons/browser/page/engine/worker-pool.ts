@@ -76,7 +76,7 @@ export class WorkerPool {
 
   /** Sends a message about a running task. @returns its slot */
   #notify(task: Task, kind: "stop" | "conclude"): Slot | undefined {
-    const slot = this.#slots.find((one) => one.task === task);
+    const slot = this.#slots.find((slot) => slot.task === task);
     slot?.worker?.postMessage({ id: task.request.id, kind } satisfies WorkerRequest);
     return slot;
   }

@@ -21,7 +21,7 @@ export const crc32: typeof original.crc32 = (data, before = 0) => {
       ? new TextEncoder().encode(data)
       : new Uint8Array(data.buffer, data.byteOffset, data.byteLength);
   let sum = ~before;
-  for (const byte of bytes) sum = table[(sum ^ byte) & 0xff]! ^ (sum >>> 8);
+  for (const byte of bytes) sum = table[(sum ^ byte) & 0xff] ^ (sum >>> 8);
   return ~sum >>> 0;
 };
 

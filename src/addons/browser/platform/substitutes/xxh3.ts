@@ -14,13 +14,22 @@ const secret = Uint8Array.from({ length: SECRET_HEX.length / 2 }, (_, i) =>
 );
 const secretView = new DataView(secret.buffer);
 
-const [P32_1, P32_2, P32_3] = [0x9e3779b1n, 0x85ebca77n, 0xc2b2ae3dn];
-const [P64_1, P64_2, P64_3] = [0x9e3779b185ebca87n, 0xc2b2ae3d27d4eb4fn, 0x165667b19e3779f9n];
-const [P64_4, P64_5] = [0x85ebca77c2b2ae63n, 0x27d4eb2f165667c5n];
-const [MIX_1, MIX_2] = [0x165667919e3779f9n, 0x9fb21c651e98df25n];
+const P32_1 = 0x9e3779b1n;
+const P32_2 = 0x85ebca77n;
+const P32_3 = 0xc2b2ae3dn;
+const P64_1 = 0x9e3779b185ebca87n;
+const P64_2 = 0xc2b2ae3d27d4eb4fn;
+const P64_3 = 0x165667b19e3779f9n;
+const P64_4 = 0x85ebca77c2b2ae63n;
+const P64_5 = 0x27d4eb2f165667c5n;
+const MIX_1 = 0x165667919e3779f9n;
+const MIX_2 = 0x9fb21c651e98df25n;
 
 /** Maximum input length of each variant, in bytes. */
-const [TINY, SMALL, SHORT, MEDIUM] = [3, 8, 16, 240];
+const TINY = 3;
+const SMALL = 8;
+const SHORT = 16;
+const MEDIUM = 240;
 const STRIPE = 64;
 const STRIPES_PER_BLOCK = (secret.length - STRIPE) / 8;
 
@@ -58,7 +67,7 @@ export function xxh3(bytes: Uint8Array): bigint {
 
 function hash1To3(bytes: Uint8Array): bigint {
   const { length } = bytes;
-  const combined = (bytes[length - 1]! | (length << 8) | (bytes[0]! << 16) | (bytes[length >> 1]! << 24)) >>> 0;
+  const combined = (bytes[length - 1] | (length << 8) | (bytes[0] << 16) | (bytes[length >> 1] << 24)) >>> 0;
   const key = secretView.getUint32(0, true) ^ secretView.getUint32(4, true);
   return avalancheXxh64(BigInt((combined ^ key) >>> 0));
 }
@@ -124,7 +133,7 @@ function hashLong(view: DataView): bigint {
   const all = new BigUint64Array(sums.buffer);
   let sum = wrap64(BigInt(length) * P64_1);
   for (let i = 0; i < 4; i++) {
-    sum += mulFold64(all[2 * i]! ^ secretAt(11 + 16 * i), all[2 * i + 1]! ^ secretAt(19 + 16 * i));
+    sum += mulFold64(all[2 * i] ^ secretAt(11 + 16 * i), all[2 * i + 1] ^ secretAt(19 + 16 * i));
   }
   return avalanche(wrap64(sum));
 }
@@ -142,9 +151,9 @@ function accumulate(view: DataView, at: number, key: number): void {
 }
 
 function add(lane: number, low: number, high: number): void {
-  const sum = sums[lane]! + low;
+  const sum = sums[lane] + low;
   sums[lane] = sum;
-  sums[lane + 1] = sums[lane + 1]! + high + (sum > 0xffff_ffff ? 1 : 0);
+  sums[lane + 1] = sums[lane + 1] + high + (sum > 0xffff_ffff ? 1 : 0);
 }
 
 /** The high word of a 32 × 32-bit product; every step is exact in a double. */
@@ -156,7 +165,7 @@ function mulHigh32(a: number, b: number): number {
 function scramble(): void {
   const all = new BigUint64Array(sums.buffer);
   for (let lane = 0; lane < 8; lane++) {
-    const value = all[lane]!;
+    const value = all[lane];
     all[lane] = (value ^ (value >> 47n) ^ secretAt(secret.length - STRIPE + 8 * lane)) * P32_1;
   }
 }

@@ -40,11 +40,15 @@ const MAX_DISK_MOTES = 1000;
 /** As Cooja's `UDGM.getRxSuccessProbability` at full power: reception falls with the squared distance, to `success_ratio_rx` at the range. */
 function unitDisk(medium: XmlElement, nodes: readonly MeshNode[]): Omit<Mesh, "nodes"> {
   const read = (name: string) => Number.parseFloat(childText(medium, name) || "1");
-  const [rangeM, tx, rx] = [read("transmitting_range"), read("success_ratio_tx"), read("success_ratio_rx")];
+  const rangeM = read("transmitting_range");
+  const tx = read("success_ratio_tx");
+  const rx = read("success_ratio_rx");
   const links = nodes.flatMap(({ name: heard, where, place: a }) =>
     nodes.flatMap(({ name: receiver, place: b }): MeasuredLink[] => {
       if (a === undefined || b === undefined || a === b) return [];
-      const [dx, dy, dz] = [a.x - b.x, a.y - b.y, (a.heightM ?? 0) - (b.heightM ?? 0)];
+      const dx = a.x - b.x;
+      const dy = a.y - b.y;
+      const dz = (a.heightM ?? 0) - (b.heightM ?? 0);
       const reach = (dx * dx + dy * dy + dz * dz) / (rangeM * rangeM);
       const ratio = tx * (1 - reach * (1 - rx));
       return reach <= 1 && ratio > 0 && ratio <= 1
@@ -79,12 +83,14 @@ function parseMotes(simulation: XmlElement | undefined): readonly MeshNode[] {
 /** Coordinates are attributes of `pos`, or sibling elements in older files. */
 function parseMote(mote: XmlElement, i: number): MeshNode {
   const settings = findElements(mote, "interface_config");
-  const id = settings.map((one) => childText(one, "id")).find((text) => text !== "") ?? String(i + 1);
+  const id = settings.map((setting) => childText(setting, "id")).find((text) => text !== "") ?? String(i + 1);
   const [at] = findElements(mote, "pos");
-  const legacyPos = settings.find((one) => childText(one, "x") !== "");
+  const legacyPos = settings.find((setting) => childText(setting, "x") !== "");
   const read = (axis: "x" | "y" | "z") =>
     Number.parseFloat(at?.attributes[axis] ?? (legacyPos ? childText(legacyPos, axis) : ""));
-  const [x, y, z] = [read("x"), read("y"), read("z")];
+  const x = read("x");
+  const y = read("y");
+  const z = read("z");
   const place = Number.isNaN(x) || Number.isNaN(y) ? undefined : { x, y, isGeographic: false, heightM: z || undefined };
   return { name: `mote-${id}`, ids: [id], where: `mote ${id}`, place };
 }
@@ -92,7 +98,8 @@ function parseMote(mote: XmlElement, i: number): MeshNode {
 /** An edge's `ratio` is its frame delivery ratio. */
 function parseEdge(edge: XmlElement): readonly MeasuredLink[] {
   const [to] = findElements(edge, "dest");
-  const [heard, receiver] = [childText(edge, "source"), to === undefined ? "" : childText(to, "radio")];
+  const heard = childText(edge, "source");
+  const receiver = to === undefined ? "" : childText(to, "radio");
   const ratio = Number.parseFloat(to === undefined ? "" : childText(to, "ratio"));
   if (receiver === "" || !(ratio > 0 && ratio <= 1)) return [];
   return [

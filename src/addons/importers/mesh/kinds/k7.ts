@@ -20,7 +20,7 @@ export const k7: MeshFormat = {
     const { rows, sent, frameBytes, isUnicast, notes, repeats } = readK7(text);
     // The mean PDR over all channels and times equals the PDR with channel hopping.
     const links = Array.from(Map.groupBy(rows, linkKey).values(), (own): MeasuredLink => {
-      const { receiver, heard } = own[0]!;
+      const { receiver, heard } = own[0];
       const pdr = own.reduce((sum, { ratio }) => sum + ratio, 0) / (isUnicast ? own.length : sent.get(heard)!);
       return {
         where: `${heard} to ${receiver}`,
@@ -64,7 +64,8 @@ function linksByChannel(rows: Rows, links: readonly MeasuredLink[], isUnicast: b
   const working = links.filter(({ quality }) => quality.value < 1);
   return [...Map.groupBy(rows, ({ channel }) => Number(channel))].flatMap(([channel, own]) => {
     if (!isChannel(channel)) return [];
-    const [byLink, bySender] = [Map.groupBy(own, linkKey), Map.groupBy(own, ({ heard }) => heard)];
+    const byLink = Map.groupBy(own, linkKey);
+    const bySender = Map.groupBy(own, ({ heard }) => heard);
     const sent = new Map(Array.from(bySender, ([name, bursts]) => [name, countBursts(bursts, 1)]));
     return working.flatMap((link): MeasuredLink[] => {
       const bursts = byLink.get(linkKey(link));
@@ -85,14 +86,14 @@ export function readK7(text: string) {
     linkKey(row),
     [lines[row.line - FIRST_LINE].slice(row.cells[0].length)],
   ]);
-  const short = lines.flatMap((one, at) =>
-    parsed[at].length === 0 && /^\s*[^\s#]/u.test(one) ? { line: at + FIRST_LINE } : [],
+  const short = lines.flatMap((line, at) =>
+    parsed[at].length === 0 && /^\s*[^\s#]/u.test(line) ? { line: at + FIRST_LINE } : [],
   );
   const notes = skippedNotes(SKIP_REASONS.incomplete, short);
   const channels = new Set(rows.map(({ channel }) => channel)).size;
   const bySender = Map.groupBy(rows, ({ heard }) => heard);
   const sent = new Map(Array.from(bySender, ([name, own]) => [name, countBursts(own, channels)]));
-  const header = (tryParseJson(first!) ?? {}) as JsonObject;
+  const header = (tryParseJson(first) ?? {}) as JsonObject;
   const length = Number(header.tx_length);
   // SmartMesh's neighbour reports count unicasts on the links in use: a missing row was not measured.
   const isUnicast = header.type === "SOL_TYPE_DUST_NOTIF_HRNEIGHBORS";

@@ -23,7 +23,9 @@ export const kml: MeshFormat = {
       const [longitude, latitude, heightM] =
         point === undefined ? [] : childText(point, "coordinates").split(",").map(Number.parseFloat);
       const data = [...findElements(mark, "Data"), ...findElements(mark, "SimpleData")];
-      const fields = Object.fromEntries(data.map((one) => [one.attributes.name, childText(one, "value") || one.text]));
+      const fields = Object.fromEntries(
+        data.map((element) => [element.attributes.name, childText(element, "value") || element.text]),
+      );
       // An unknown height is written as 0.
       return toRecord(mark, where, { longitude, latitude, ...(heightM ? { altitude: heightM } : {}) }, fields);
     });
@@ -38,7 +40,7 @@ export const gpx: MeshFormat = {
     const records = [...findElements(xml, "wpt"), ...findElements(xml, "rtept")].map((point, i) => {
       const { lon: longitude, lat: latitude } = point.attributes;
       const extensions = findElements(point, "extensions").flatMap(({ children }) =>
-        children.flatMap((one) => [one, ...one.children]),
+        children.flatMap((child) => [child, ...child.children]),
       );
       // GPX has no other element for a role, but most types are symbols of a map.
       const type = childText(point, "type");

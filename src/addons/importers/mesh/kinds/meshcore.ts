@@ -27,7 +27,7 @@ function toNode(contact: JsonObject, i: number): MeshNode {
   return {
     name: String(contact.adv_name ?? ids[0]),
     ids,
-    where: ids[0]!,
+    where: ids[0],
     place: toPosition(contact),
     role: ROLES[Number(contact.type)],
   };

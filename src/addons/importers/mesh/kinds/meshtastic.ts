@@ -4,8 +4,15 @@ import { parseQuality } from "../../../../../models/data/site/link-quality.ts";
 import type { MeshLink, MeshNode, MeshPosition } from "../../../../../models/data/site/mesh.ts";
 import { parseRoles } from "../../../../../models/data/site/role-labels.ts";
 import { tryParseJson } from "../../../../../models/data/table/json-records.ts";
-import type { JsonObject, MeshFormat, MeshText } from "../mesh-format.ts";
-import { framedRows, geoPosition, isObject, objectAfter } from "../mesh-format.ts";
+import {
+  framedRows,
+  geoPosition,
+  isObject,
+  type JsonObject,
+  type MeshFormat,
+  type MeshText,
+  objectAfter,
+} from "../mesh-format.ts";
 
 /** Formats a node number as the usual Meshtastic ID: "!" and eight hex digits. */
 function nodeId(number: unknown): string {
@@ -45,7 +52,7 @@ export const meshtasticInfo: MeshFormat = {
     const entries = Object.values(objectAfter(text, NODES) ?? parsePythonDicts(text)).filter(isObject);
     const ownNumber = objectAfter(text, /^My info:/mu)?.myNodeNum;
     const self = ownNumber === undefined ? undefined : nodeId(ownNumber);
-    const links = self === undefined ? [] : entries.flatMap((one) => directLink(self, one));
+    const links = self === undefined ? [] : entries.flatMap((entry) => directLink(self, entry));
     return { nodes: entries.map(infoNode), links, linksOf: self };
   },
 };
@@ -97,8 +104,8 @@ export const meshtasticMap: MeshFormat = {
   read(file) {
     const nodes = findMapNodes(file);
     return {
-      nodes: nodes.map(([id, one]) => mapNode(id, one)),
-      links: nodes.flatMap(([id, one]) => mapLinks(id, one)),
+      nodes: nodes.map(([id, entry]) => mapNode(id, entry)),
+      links: nodes.flatMap(([id, entry]) => mapLinks(id, entry)),
     };
   },
 };
@@ -107,13 +114,13 @@ function findMapNodes({ json }: MeshText): readonly (readonly [id: string, node:
   if (!isObject(json)) return [];
   const listed = Array.isArray(json.nodes) ? json.nodes.filter(isObject) : undefined;
   const nodes = listed
-    ? listed.map((one) => [nodeId(one.node_id), one] as const)
-    : Object.entries(json).flatMap(([number, one]) => (isObject(one) ? [[nodeId(number), one] as const] : []));
-  const isMapNode = ([, one]: (typeof nodes)[number]) => "hwModel" in one || "hardware_model" in one;
+    ? listed.map((neighbour) => [nodeId(neighbour.node_id), neighbour] as const)
+    : Object.entries(json).flatMap(([number, entry]) => (isObject(entry) ? [[nodeId(number), entry] as const] : []));
+  const isMapNode = ([, entry]: (typeof nodes)[number]) => "hwModel" in entry || "hardware_model" in entry;
   // An excerpt without the hardware still has each node once, and coordinates that are too large for degrees.
   const isExcerpt =
-    new Set(listed?.map((one) => one.node_id).filter(Boolean)).size === nodes.length &&
-    nodes.some(([, one]) => Math.abs(Number(one.latitude)) > 90);
+    new Set(listed?.map((neighbour) => neighbour.node_id).filter(Boolean)).size === nodes.length &&
+    nodes.some(([, entry]) => Math.abs(Number(entry.latitude)) > 90);
   return isExcerpt || nodes.every(isMapNode) ? nodes : [];
 }
 
@@ -133,10 +140,12 @@ function mapNode(id: string, entry: JsonObject): MeshNode {
 
 function mapLinks(receiver: string, { neighbors, neighbours }: JsonObject): readonly MeshLink[] {
   const listed = Array.isArray(neighbours)
-    ? neighbours.filter(isObject).map((one) => [one.node_id, one] as const)
-    : Object.entries(isObject(neighbors) ? neighbors : {}).flatMap(([id, one]) => (isObject(one) ? [[id, one]] : []));
-  return listed.map(([heard, one]) => {
-    const quality = parseQuality(String((one as JsonObject).snr), "snr");
+    ? neighbours.filter(isObject).map((neighbour) => [neighbour.node_id, neighbour] as const)
+    : Object.entries(isObject(neighbors) ? neighbors : {}).flatMap(([id, neighbour]) =>
+        isObject(neighbour) ? [[id, neighbour]] : [],
+      );
+  return listed.map(([heard, neighbour]) => {
+    const quality = parseQuality(String((neighbour as JsonObject).snr), "snr");
     return { where: receiver, receiver, heard: nodeId(heard), quality };
   });
 }
@@ -157,7 +166,7 @@ function findRows({ text }: MeshText): readonly Row[] {
 }
 
 function rowNode(row: Row): MeshNode {
-  const id = row.id!;
+  const id = row.id;
   return {
     name: row.user || id,
     ids: [id, row.aka || id],
@@ -184,9 +193,9 @@ export const neighbourInfo: MeshFormat = {
   read(file) {
     const reports = findReports(file);
     const links = reports.flatMap(({ where, receiver, neighbours }) =>
-      neighbours.map((one): MeshLink => {
-        const quality = parseQuality(String(one.snr), "snr");
-        return { where, receiver, heard: nodeId(one.node_id ?? one.nodeId), quality };
+      neighbours.map((neighbour): MeshLink => {
+        const quality = parseQuality(String(neighbour.snr), "snr");
+        return { where, receiver, heard: nodeId(neighbour.node_id ?? neighbour.nodeId), quality };
       }),
     );
     const senders = new Set(reports.map(({ sender }) => sender));

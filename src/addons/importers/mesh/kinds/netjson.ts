@@ -37,7 +37,8 @@ function toNodes(objects: readonly JsonObject[], notes: SiteNote[]): readonly Me
 
 /** OLSR reports the delivery ratio from (lq) and to (nlq) the neighbour; others report only a combined cost. */
 function toLinks({ source, target, cost, properties }: JsonObject, isEtx: boolean): readonly MeshLink[] {
-  const [from, to] = [String(source), String(target)];
+  const from = String(source);
+  const to = String(target);
   const { lq, nlq } = isObject(properties) ? properties : {};
   const where = `the link from ${from} to ${to}`;
   if (typeof lq === "number" && typeof nlq === "number") {

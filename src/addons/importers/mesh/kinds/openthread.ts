@@ -17,13 +17,13 @@ export const threadNeighbours: MeshFormat = {
     const self = selfRow?.["extended mac"] ?? SELF;
     const rows = allRows.filter((row) => row !== selfRow);
     const nodes = rows.map((row): MeshNode => {
-      const name = row["extended mac"]!;
+      const name = row["extended mac"];
       // The low nine bits of a child's RLOC16 are non-zero (Thread specification, 5.9.1).
       const isChild = row.role === "C" || (Number(row.rloc16) & 0x1ff) !== 0;
-      return { name, ids: [row.rloc16!], where: name, role: isChild ? "leaf" : "relay" };
+      return { name, ids: [row.rloc16], where: name, role: isChild ? "leaf" : "relay" };
     });
     const links = rows.flatMap((row): readonly MeshLink[] => {
-      const heard = row["extended mac"]!;
+      const heard = row["extended mac"];
       const rssi = Number(row["avg rssi"]);
       const quality: Quality | undefined = rssi < 0 ? { kind: "rssi", value: rssi } : linkMargin(row["lq in"]);
       if (quality === undefined) return [];
@@ -75,7 +75,7 @@ export const threadTopology: MeshFormat = {
       const [, id, address, name, rest = ""] = ROUTER.exec(line) ?? [];
       if (name !== undefined) {
         const role = /\bbr\b/u.test(rest) ? "gateway" : "relay";
-        nodes.push({ name, ids: [`router ${Number(id)}`, address!], where: `router ${id}`, role });
+        nodes.push({ name, ids: [`router ${Number(id)}`, address], where: `router ${id}`, role });
       }
       receiver = name ?? receiver;
       if (receiver === undefined) continue;
@@ -86,7 +86,7 @@ export const threadTopology: MeshFormat = {
         links.push({ where: child, receiver: child, heard: receiver, quality: linkMargin(childQuality) });
       }
       for (const [, quality, ids] of line.matchAll(LINKS)) {
-        for (const heard of ids!.trim().split(/\s+/u)) {
+        for (const heard of ids.trim().split(/\s+/u)) {
           if (heard === "") continue;
           links.push({ where: receiver, receiver, heard: `router ${Number(heard)}`, quality: linkMargin(quality) });
         }

@@ -22,7 +22,7 @@ function findDevices({ json }: MeshText): readonly JsonObject[] {
   const data = isObject(json) && isObject(json.data) ? json.data : json;
   const list = [data, isObject(data) && data.devices, isObject(data) && data.result].find(Array.isArray) ?? [];
   const devices = list.filter(isObject);
-  return devices.some((one) => "ieee" in one && Array.isArray(one.neighbors)) ? devices : [];
+  return devices.some((device) => "ieee" in device && Array.isArray(device.neighbors)) ? devices : [];
 }
 
 function zhaNode(device: JsonObject): MeshNode {
@@ -40,8 +40,8 @@ function zhaNode(device: JsonObject): MeshNode {
 
 function zhaLinks({ ieee, neighbors }: JsonObject): readonly MeshLink[] {
   const receiver = String(ieee);
-  return (Array.isArray(neighbors) ? neighbors.filter(isObject) : []).map((one) => {
-    return { where: receiver, receiver, heard: String(one.ieee), quality: rssiFromLqi(Number(one.lqi)) };
+  return (Array.isArray(neighbors) ? neighbors.filter(isObject) : []).map((neighbour) => {
+    return { where: receiver, receiver, heard: String(neighbour.ieee), quality: rssiFromLqi(Number(neighbour.lqi)) };
   });
 }
 

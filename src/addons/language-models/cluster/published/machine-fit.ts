@@ -44,7 +44,11 @@ export function fitMachineWithSlowOutput(
 
 /** Non-negative least-squares solution of a · x + b · y = 1. */
 function leastSquares(rows: readonly (readonly number[])[]): readonly [number, number] {
-  let [xx, xy, yy, x1, y1] = [0, 0, 0, 0, 0];
+  let xx = 0;
+  let xy = 0;
+  let yy = 0;
+  let x1 = 0;
+  let y1 = 0;
   for (const [x, y] of rows) {
     xx += x * x;
     xy += x * y;
@@ -53,6 +57,7 @@ function leastSquares(rows: readonly (readonly number[])[]): readonly [number, n
     y1 += y;
   }
   const determinant = xx * yy - xy * xy;
-  const [a, b] = [(x1 * yy - y1 * xy) / determinant, (y1 * xx - x1 * xy) / determinant];
+  const a = (x1 * yy - y1 * xy) / determinant;
+  const b = (y1 * xx - x1 * xy) / determinant;
   return b > 0 ? [a, b] : [x1 / xx, 0];
 }

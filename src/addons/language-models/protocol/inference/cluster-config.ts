@@ -2,8 +2,7 @@
 
 import { streamKey } from "../../../../../models/base/random.ts";
 import type { Machine, MachineSpeed } from "../../../../../sim/protocol/framework/machine.ts";
-import type { ProtocolContext } from "../../../../../sim/protocol/framework/protocol-model.ts";
-import { ProtocolSettingError } from "../../../../../sim/protocol/framework/protocol-model.ts";
+import { type ProtocolContext, ProtocolSettingError } from "../../../../../sim/protocol/framework/protocol-model.ts";
 import type { LanguageModel } from "./language-model.ts";
 import type { InferenceStep } from "./message.ts";
 import { languageModels } from "./model-catalogue.ts";
@@ -39,7 +38,7 @@ export function batchForStep(
   { groups, promptTokens }: InferenceNetwork,
   { group, written }: InferenceStep,
 ): TokenBatch {
-  const users = groups[group]!;
+  const users = groups[group];
   if (written === 0) return { users, tokens: promptTokens, before: 0 };
   return { users, tokens: 1, before: promptTokens + written - 1 };
 }
@@ -73,7 +72,7 @@ export function selectMachines(settings: InferenceSettings, { machines }: Protoc
   }
   const model = resolveModel(settings);
   const timeUs = (machine: Machine) => layerTimeUs(model, effectiveSpeed(model, machine));
-  return [...all].sort((one, other) => timeUs(other) - timeUs(one));
+  return [...all].sort((machine, other) => timeUs(other) - timeUs(machine));
 }
 
 /**
@@ -102,7 +101,7 @@ function assignShares(
     split === "pipeline" && layers !== undefined
       ? layers
       : partitionLayers(model, machines, { users, tokens: users * (prompt + answer) });
-  const sum = partition.reduce((all, one) => all + one, 0);
+  const sum = partition.reduce((all, layers) => all + layers, 0);
   if (partition.length !== machines.length || sum !== model.layers)
     throw new ProtocolSettingError(
       `${partition.length} machines with ${sum} layers; there are ${machines.length} machines, and ${model.name} has ${model.layers} layers.`,
@@ -115,7 +114,7 @@ function assignShares(
 /** @throws ProtocolSettingError unless the machine count divides the KV heads */
 function checkHeads({ name, keyHeads }: LanguageModel, machines: number): void {
   if (keyHeads % machines === 0) return;
-  const divisors = Array.from({ length: keyHeads }, (_, i) => i + 1).filter((one) => keyHeads % one === 0);
+  const divisors = Array.from({ length: keyHeads }, (_, i) => i + 1).filter((divisor) => keyHeads % divisor === 0);
   throw new ProtocolSettingError(
     `The ${keyHeads} key heads of ${name} cannot be split across ${machines} machines.`,
     ["machines"],
@@ -138,7 +137,7 @@ export function buildInferenceNetwork(settings: InferenceSettings, context: Prot
   );
   const key = context.networkKey ?? streamKey("inference", "encoder");
   const computingUs = speeds.reduce((sum, speed, index) => {
-    const { layers, part } = shares[index]!;
+    const { layers, part } = shares[index];
     return sum + layers * part * layerTimeUs(model, speed, prompt);
   }, 0);
   return {

@@ -25,7 +25,7 @@ export class ConversationTracker {
 
   /** Starts a new prompt for each user of a group. */
   startPrompt(group: number): InferenceStep {
-    const question = this.states[group]!.question + 1;
+    const question = this.states[group].question + 1;
     this.states[group] = { question, written: 0, sinceUs: this.#host.clockUs() };
     return { group, question, written: 0 };
   }
@@ -46,9 +46,9 @@ export class ConversationTracker {
    * @returns the next step, of this answer or of a new prompt
    */
   emitToken(group: number): InferenceStep {
-    const { question, written } = this.states[group]!;
+    const { question, written } = this.states[group];
     const waitedUs = this.#waitedUs(group);
-    for (let user = 0; user < this.#network.groups[group]!; user++) {
+    for (let user = 0; user < this.#network.groups[group]; user++) {
       this.#host.note(written === 0 ? "first-token" : "token", waitedUs);
       if (written + 1 === this.#network.answerTokens) this.#host.note("answered");
     }
@@ -58,6 +58,6 @@ export class ConversationTracker {
   }
 
   #waitedUs(group: number): number {
-    return this.#host.clockUs() - this.states[group]!.sinceUs;
+    return this.#host.clockUs() - this.states[group].sinceUs;
   }
 }

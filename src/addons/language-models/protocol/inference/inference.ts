@@ -3,25 +3,32 @@
 import { type Diagnostic, diagnose } from "../../../../../models/base/diagnostics/diagnostic.ts";
 import type { Address, Host, PlainData, Protocol, ProtocolNode } from "../../../../../sim/host.ts";
 import { BaseNode } from "../../../../../sim/protocol/framework/base-node.ts";
-import type { Facts } from "../../../../../sim/protocol/framework/counters.ts";
-import { FORWARDING_COUNTERS } from "../../../../../sim/protocol/framework/counters.ts";
+import { type Facts, FORWARDING_COUNTERS } from "../../../../../sim/protocol/framework/counters.ts";
 import {
   defineProtocol,
   type ProtocolContext,
   ProtocolSettingError,
 } from "../../../../../sim/protocol/framework/protocol-model.ts";
-import type { InferenceNetwork } from "./cluster-config.ts";
-import { batchForStep, buildInferenceNetwork, contextTokens, selectMachines } from "./cluster-config.ts";
-import type { ConversationState } from "./conversations.ts";
-import { ConversationTracker } from "./conversations.ts";
-import type { InferenceStep, MessageKind } from "./message.ts";
-import { messageName, readMessage, tokenMessageBytes, writeMessage } from "./message.ts";
+import {
+  batchForStep,
+  buildInferenceNetwork,
+  contextTokens,
+  type InferenceNetwork,
+  selectMachines,
+} from "./cluster-config.ts";
+import { type ConversationState, ConversationTracker } from "./conversations.ts";
+import {
+  type InferenceStep,
+  type MessageKind,
+  messageName,
+  readMessage,
+  tokenMessageBytes,
+  writeMessage,
+} from "./message.ts";
 import { effectiveSpeed } from "./pipeline-partition.ts";
-import type { InferenceSettings } from "./settings.ts";
-import { inferenceSettings } from "./settings.ts";
+import { type InferenceSettings, inferenceSettings } from "./settings.ts";
 import { shareBytes, stepWork } from "./step-work.ts";
-import type { TensorState } from "./tensor-node.ts";
-import { TensorNode } from "./tensor-node.ts";
+import { TensorNode, type TensorState } from "./tensor-node.ts";
 
 // One stage of a pipeline: computes its layers and passes the hidden state on. The last stage returns the token to the first.
 
@@ -112,7 +119,7 @@ class PipelineNode extends BaseNode {
     const network = this.#network;
     const step = { group, question, written };
     this.#computing.set(this.#nextJobId, step);
-    const share = network.shares[this.#stage]!;
+    const share = network.shares[this.#stage];
     const work = stepWork(network.model, share, batchForStep(network, step), contextTokens(network));
     this.#host.work(work, this.#nextJobId++);
   }
@@ -124,7 +131,7 @@ class PipelineNode extends BaseNode {
 
   #returnToken(step: InferenceStep): void {
     if (this.#stage === 0) this.#onToken(step);
-    else this.#send(0, "token", step, tokenMessageBytes(this.#network.groups[step.group]!));
+    else this.#send(0, "token", step, tokenMessageBytes(this.#network.groups[step.group]));
   }
 
   #onToken(step: InferenceStep): void {
@@ -132,7 +139,7 @@ class PipelineNode extends BaseNode {
   }
 
   #send(stage: number, kind: MessageKind, step: InferenceStep, bytes: number): void {
-    this.#host.send(this.#network.machines[stage]!.address, writeMessage({ ...step, kind, sum: 0 }, bytes), 0);
+    this.#host.send(this.#network.machines[stage].address, writeMessage({ ...step, kind, sum: 0 }, bytes), 0);
   }
 }
 
@@ -154,7 +161,9 @@ function checkLinks(
     return sums.through === "all" && !hasAllNodes ? machines : [machines[0]];
   };
   for (const [at, from] of machines.entries()) {
-    const to = addresseesOf(at).find((one) => one !== from && from.linkedTo?.includes(one.address) === false);
+    const to = addresseesOf(at).find(
+      (machine) => machine !== from && from.linkedTo?.includes(machine.address) === false,
+    );
     if (to !== undefined)
       throw new ProtocolSettingError(
         `${from.name} sends to ${to.name}, but they have no link.`,
@@ -187,7 +196,7 @@ const SPARSE_NOTE =
 function notes(settings: InferenceSettings, context: ProtocolContext): string[] {
   const network = buildInferenceNetwork(settings, context);
   const { model, machines, shares } = network;
-  const layerCounts = machines.map(({ name }, index) => `${name} ${shares[index]!.layers}`).join(", ");
+  const layerCounts = machines.map(({ name }, index) => `${name} ${shares[index].layers}`).join(", ");
   return [
     settings.split === "pipeline"
       ? `Layers of ${model.name}: ${layerCounts}.`
@@ -201,7 +210,7 @@ function notes(settings: InferenceSettings, context: ProtocolContext): string[] 
 function diagnostics(settings: InferenceSettings, context: ProtocolContext): Diagnostic[] {
   const network = buildInferenceNetwork(settings, context);
   return selectMachines(settings, context).flatMap((machine, index) => {
-    const requiredBytes = shareBytes(network.model, network.shares[index]!, contextTokens(network));
+    const requiredBytes = shareBytes(network.model, network.shares[index], contextTokens(network));
     const { memoryBytes } = effectiveSpeed(network.model, machine);
     if (requiredBytes <= memoryBytes) return [];
     const text = `${machine.name} has ${formatGigabytes(memoryBytes)} of memory, but its part of ${network.model.name} needs ${formatGigabytes(requiredBytes)}, so it reads from disk for every token.`;

@@ -44,19 +44,19 @@ export function partitionLayers(
 ): readonly number[] {
   const last = machines.length - 1;
   const timesUs = machines.map((machine) => layerTimeUs(model, machine));
-  const outputUs = (US_PER_S * outputCost(model).readBytes) / machines[last]!.bytesPerS;
+  const outputUs = (US_PER_S * outputCost(model).readBytes) / machines[last].bytesPerS;
   const capacity = machines.map((machine, index) => layerCapacity(model, machine, conversations, index === last));
   const layers = machines.map(() => 1);
   const cost = (machine: number) =>
     conversations.users > 1
-      ? timesUs[machine]! * (layers[machine]! + 1) + (machine === last ? outputUs : 0)
-      : timesUs[machine]!;
+      ? timesUs[machine] * (layers[machine] + 1) + (machine === last ? outputUs : 0)
+      : timesUs[machine];
   const cheapest = (candidates: readonly number[]) =>
-    candidates.reduce((best, one) => (cost(one) < cost(best) ? one : best));
+    candidates.reduce((best, candidate) => (cost(candidate) < cost(best) ? candidate : best));
   const all = machines.map((_, machine) => machine);
   for (let remaining = model.layers - machines.length; remaining > 0; remaining--) {
-    const withRoom = all.filter((machine) => layers[machine]! < capacity[machine]!);
-    layers[cheapest(withRoom.length > 0 ? withRoom : all)]!++;
+    const withRoom = all.filter((machine) => layers[machine] < capacity[machine]);
+    layers[cheapest(withRoom.length > 0 ? withRoom : all)]++;
   }
   return layers;
 }

@@ -74,7 +74,7 @@ export class TensorNode extends BaseNode {
 
   override onWorkDone(token: number): void {
     const group = token % this.#progress.length;
-    const progress = this.#progress[group]!;
+    const progress = this.#progress[group];
     if (token !== this.#workToken(group)) return;
     this.#progress[group] = { ...progress, isComputed: true };
     const isOutput = progress.sum === this.#allReduceCount;
@@ -104,7 +104,7 @@ export class TensorNode extends BaseNode {
 
   /** Whether a message is current; a message of a later step advances this machine to it. */
   #catchUp({ group, question, written }: InferenceMessage): boolean {
-    const current = this.#progress[group]!;
+    const current = this.#progress[group];
     if (question === current.question && written === current.written) return true;
     const isLater = question > current.question || (question === current.question && written > current.written);
     if (isLater) this.#progress[group] = { ...INITIAL_PROGRESS, question, written };
@@ -112,7 +112,7 @@ export class TensorNode extends BaseNode {
   }
 
   #onMessage({ group, kind, sum }: InferenceMessage): void {
-    const progress = this.#progress[group]!;
+    const progress = this.#progress[group];
     if (kind === "begin") this.#compute(group);
     else if (kind === "sum") this.#next(group);
     else if (kind === "part") {
@@ -123,7 +123,7 @@ export class TensorNode extends BaseNode {
   }
 
   #advanceIfComplete(group: number): void {
-    const { isComputed, received, sum, question, written } = this.#progress[group]!;
+    const { isComputed, received, sum, question, written } = this.#progress[group];
     const { machines, sums } = this.#network;
     const isOutput = sum === this.#allReduceCount;
     const isWaiting = this.#rank > 0 && (isOutput || sums.through === "first");
@@ -139,7 +139,7 @@ export class TensorNode extends BaseNode {
   }
 
   #next(group: number): void {
-    const { sum, received, ...position } = this.#progress[group]!;
+    const { sum, received, ...position } = this.#progress[group];
     this.#progress[group] = { ...position, sum: sum + 1, isComputed: false, received: [received[1], 0] };
     this.#compute(group);
   }
@@ -147,34 +147,34 @@ export class TensorNode extends BaseNode {
   /** Queues this machine's work for the next sum or the output. */
   #compute(group: number): void {
     const { model, shares, sums } = this.#network;
-    const { question, written, sum } = this.#progress[group]!;
-    const { part, output } = shares[this.#rank]!;
+    const { question, written, sum } = this.#progress[group];
+    const { part, output } = shares[this.#rank];
     const isOutput = sum === this.#allReduceCount;
     if (isOutput && output === 0) return;
     const share = isOutput ? { layers: 0, part: 0, output } : { layers: 1 / sums.perLayer, part, output: 0 };
     const work = stepWork(model, share, batchForStep(this.#network, { group, question, written }), 0);
-    this.#jobs[group]!++;
+    this.#jobs[group]++;
     this.#host.work(work, this.#workToken(group));
   }
 
   /** Unique token of a group's latest job. */
   #workToken(group: number): number {
-    return (this.#jobs[group]! % JOB_ID_MODULUS) * this.#jobs.length + group;
+    return (this.#jobs[group] % JOB_ID_MODULUS) * this.#jobs.length + group;
   }
 
   #sendPartToFirst(group: number): void {
     const frame = writeMessage({ ...this.#currentStep(group), kind: "part" }, this.#partBytes(group));
-    this.#host.send(this.#network.machines[0]!.address, frame, 0);
+    this.#host.send(this.#network.machines[0].address, frame, 0);
   }
 
   #currentStep(group: number): Omit<InferenceMessage, "kind"> {
-    const { question, written, sum } = this.#progress[group]!;
+    const { question, written, sum } = this.#progress[group];
     return { group, question, written, sum };
   }
 
   #partBytes(group: number): number {
     const { model, machines, stateBytes } = this.#network;
-    const { question, written, sum } = this.#progress[group]!;
+    const { question, written, sum } = this.#progress[group];
     const { users, tokens } = batchForStep(this.#network, { group, question, written });
     if (sum < this.#allReduceCount) return stateBytes(users * tokens);
     return tokenMessageBytes(0) + Math.ceil((users * model.vocabulary * LOGIT_BYTES) / machines.length);

@@ -6,8 +6,7 @@ import { TREE_HOPS_MAX } from "../../../../../sim/protocol/gossip/tree-route.ts"
 import { HandshakeError, readHandshake } from "../../../../../sim/protocol/resonance/handshake/messages.ts";
 import { decodeFrame, readHeader } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
 import { FrameError } from "../../../../../sim/protocol/resonance/v-frames/frame-error.ts";
-import type { FrameHeader } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
-import { TYPE } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import { type FrameHeader, TYPE } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
 import { readJson } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
 import { isPacket } from "../vstream/packets/packet-codec.ts";
 import { ReliableTransport, type ReliableTransportState } from "../vstream/packets/reliable-transport.ts";
@@ -160,7 +159,7 @@ export class LatentNode extends BaseNode {
     if (latent === undefined) return;
     const hops = latent.hops + 1;
     // After a change of route, a state that was not acknowledged arrives through a second neighbour.
-    const isCopy = () => [...this.#downlinks].some(([peer, one]) => peer !== from && one.hasReceived(latent));
+    const isCopy = () => [...this.#downlinks].some(([peer, receiver]) => peer !== from && receiver.hasReceived(latent));
     if (this.#host.isGateway && isCopy()) this.#host.note("duplicate");
     else if (this.#host.isGateway) this.#deliver(latent, hops);
     else if (hops >= TREE_HOPS_MAX) this.#host.note("ttl-expired");

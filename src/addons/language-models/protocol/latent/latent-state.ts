@@ -1,9 +1,9 @@
 /** Hidden states and KV caches: splitting into stream frames, and reassembly. */
 import { concatBytes } from "../../../../../models/base/bytes.ts";
 import { TAG_BYTES } from "../../../../../sim/protocol/resonance/v-frames/encryption.ts";
-import type { DecodedFrame } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
 import {
   CRC_BYTES,
+  type DecodedFrame,
   DIMENSION_BYTES,
   headerBytes,
   SLICE_HEAD_BYTES,

@@ -8,13 +8,17 @@
 import { choice, describe, flag, integer, quantity, type Values } from "../../../../../models/base/parameters.ts";
 import { streamKey } from "../../../../../models/base/random.ts";
 import type { Protocol } from "../../../../../sim/host.ts";
-import { CROWDED_OUT_COUNTER, type Facts, FORWARDING_COUNTERS } from "../../../../../sim/protocol/framework/counters.ts";
-import { resolveRoute } from "../../../../../sim/protocol/gossip/settings.ts";
+import {
+  CROWDED_OUT_COUNTER,
+  type Facts,
+  FORWARDING_COUNTERS,
+} from "../../../../../sim/protocol/framework/counters.ts";
 import {
   defineProtocol,
   type ProtocolContext,
   ProtocolSettingError,
 } from "../../../../../sim/protocol/framework/protocol-model.ts";
+import { resolveRoute } from "../../../../../sim/protocol/gossip/settings.ts";
 import { PACKET_OVERHEAD_BYTES, packetName } from "../vstream/packets/packet-codec.ts";
 import { SHARDS_MAX } from "../vstream/reed-solomon.ts";
 import { LINK_LIMITS } from "../vstream/stream-multiplexer.ts";

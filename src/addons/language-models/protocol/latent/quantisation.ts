@@ -3,8 +3,11 @@
 import { BLOCK_ELEMENTS, blockI8, blockQ4 } from "../../../../../sim/protocol/resonance/v-frames/block-scales.ts";
 import { decodeFloat16, encodeFloat16 } from "../../../../../sim/protocol/resonance/v-frames/float16-array.ts";
 import { DTYPE } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
-import type { Tensor, TensorSlices } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
-import { tensorValues } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
+import {
+  type Tensor,
+  type TensorSlices,
+  tensorValues,
+} from "../../../../../sim/protocol/resonance/v-frames/message.ts";
 
 /** Finest first: 16, 8 and 4 bits. */
 export const PRECISIONS = ["f16", "i8", "q4"] as const;
@@ -57,10 +60,13 @@ export function relativeError(
   reference: Uint8Array,
   dimensions: number = reference.length / FLOAT16_BYTES,
 ): number {
-  const [values, trueValues] = [decodeFloat16(f16Bytes), decodeFloat16(reference)];
-  let [sum, tokens] = [0, 0];
+  const values = decodeFloat16(f16Bytes);
+  const trueValues = decodeFloat16(reference);
+  let sum = 0;
+  let tokens = 0;
   for (let start = 0; start < trueValues.length; start += dimensions) {
-    let [errorSquares, truthSquares] = [0, 0];
+    let errorSquares = 0;
+    let truthSquares = 0;
     for (let i = start; i < start + dimensions; i++) {
       const difference = values[i] - trueValues[i];
       errorSquares += difference * difference;

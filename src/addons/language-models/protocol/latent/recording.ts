@@ -42,7 +42,8 @@ export function readRecording(content: string): Recording {
   return recordings.get(content, () => {
     const { shape, elementBytes, dataAt } = readHeader(content);
     const [rows, dimensions] = matrixShape(shape);
-    const [found, needed] = [content.length - dataAt, rows * dimensions * elementBytes];
+    const found = content.length - dataAt;
+    const needed = rows * dimensions * elementBytes;
     if (found !== needed) throw refusal(`the file has ${found} bytes of values, but its shape needs ${needed}`);
     return { rows, dimensions, f16Bytes: toFloat16(bytesOf(content.slice(dataAt)), elementBytes, dimensions) };
   });

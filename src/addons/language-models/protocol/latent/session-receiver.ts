@@ -1,15 +1,13 @@
 /** Receiving end of a latent-stream session: answers the handshake, reassembles streams, and sends NACKs and ACKs. */
 import type { Address, Host, PlainData } from "../../../../../sim/host.ts";
-import type { Agreement } from "../../../../../sim/protocol/resonance/handshake/agreement.ts";
-import { admitFrame } from "../../../../../sim/protocol/resonance/handshake/agreement.ts";
+import { type Agreement, admitFrame } from "../../../../../sim/protocol/resonance/handshake/agreement.ts";
 import { reportSpaceMismatch } from "../../../../../sim/protocol/resonance/handshake/handshake-port.ts";
 import type { HandshakeDocument } from "../../../../../sim/protocol/resonance/handshake/messages.ts";
 import { HandshakeResponder, type ResponderState } from "../../../../../sim/protocol/resonance/handshake/responder.ts";
 import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
 import type { Sealer, SealerState } from "../../../../../sim/protocol/resonance/v-frames/encryption.ts";
 import { FrameError } from "../../../../../sim/protocol/resonance/v-frames/frame-error.ts";
-import type { FrameHeader } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
-import { MODALITY } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import { type FrameHeader, MODALITY } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
 import type { JsonObject } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
 import { sync } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
 import { ackDocument } from "../vstream/control-frames.ts";

@@ -6,19 +6,15 @@
 import type { Address, Host, PlainData, SendOutcome } from "../../../../../sim/host.ts";
 import type { Agreement } from "../../../../../sim/protocol/resonance/handshake/agreement.ts";
 import { reportSpaceMismatch } from "../../../../../sim/protocol/resonance/handshake/handshake-port.ts";
-import type { InitiatorState } from "../../../../../sim/protocol/resonance/handshake/initiator.ts";
-import { HandshakeInitiator } from "../../../../../sim/protocol/resonance/handshake/initiator.ts";
+import { HandshakeInitiator, type InitiatorState } from "../../../../../sim/protocol/resonance/handshake/initiator.ts";
 import type { HandshakeDocument } from "../../../../../sim/protocol/resonance/handshake/messages.ts";
 import type { Sealer, SealerState } from "../../../../../sim/protocol/resonance/v-frames/encryption.ts";
 import type { JsonObject } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
 import type { StreamControl } from "../vstream/control-frames.ts";
 import type { LatentState } from "./latent-state.ts";
-import type { OutgoingStreamsState } from "./outgoing-streams.ts";
-import { OutgoingStreams } from "./outgoing-streams.ts";
-import type { Precision } from "./quantisation.ts";
-import { GROUP_BYTES, PRECISIONS } from "./quantisation.ts";
-import type { LatentNetwork } from "./session.ts";
-import { createSealer, handshakeFrame, SESSION_STREAMS_MAX } from "./session.ts";
+import { OutgoingStreams, type OutgoingStreamsState } from "./outgoing-streams.ts";
+import { GROUP_BYTES, PRECISIONS, type Precision } from "./quantisation.ts";
+import { createSealer, handshakeFrame, type LatentNetwork, SESSION_STREAMS_MAX } from "./session.ts";
 
 // Adaptive precision: coarser when a state takes longer to transfer than the interval between states, finer when there is headroom.
 // Transfer time reflects loss, interference and link speed.
@@ -58,7 +54,7 @@ export function recordTransfer(state: AdaptivePrecisionState, durationUs: number
 
 /** Rescales the expected transfer time by the new size. */
 function switchLevel(state: AdaptivePrecisionState, level: number): AdaptivePrecisionState {
-  const [from, to] = [state.level, level].map((one) => GROUP_BYTES[PRECISIONS[one]]);
+  const [from, to] = [state.level, level].map((precisionLevel) => GROUP_BYTES[PRECISIONS[precisionLevel]]);
   return { ...state, level, transferUs: (state.transferUs * to) / from };
 }
 

@@ -11,8 +11,12 @@ import {
   Sealer,
   type SealerState,
 } from "../../../../../sim/protocol/resonance/v-frames/encryption.ts";
-import type { FrameHeader } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
-import { FLAG, HEADER_OFFSET, TYPE } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import {
+  FLAG,
+  type FrameHeader,
+  HEADER_OFFSET,
+  TYPE,
+} from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
 import type { JsonObject } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
 import { sync } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
 import { spaceHash32 } from "../../../../../sim/protocol/resonance/v-frames/space-hash.ts";

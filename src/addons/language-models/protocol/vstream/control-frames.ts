@@ -3,8 +3,7 @@
  * and receivers answer with `nack` or `ack`. 64-bit hashes are 16 hexadecimal digits.
  */
 
-import type { Range } from "../../../../../sim/protocol/resonance/ranges.ts";
-import { isRange } from "../../../../../sim/protocol/resonance/ranges.ts";
+import { isRange, type Range } from "../../../../../sim/protocol/resonance/ranges.ts";
 import type { Direction } from "../../../../../sim/protocol/resonance/v-frames/encryption.ts";
 import type { Slice } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
 import type { JsonObject } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";

@@ -3,8 +3,7 @@ import { isSameBytes } from "../../../../../models/base/bytes.ts";
 import { missingRanges, type Range } from "../../../../../sim/protocol/resonance/ranges.ts";
 import { type DecodeOptions, decodeFrame } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
 import { FrameError } from "../../../../../sim/protocol/resonance/v-frames/frame-error.ts";
-import type { DecodedFrame } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
-import { TYPE } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import { type DecodedFrame, TYPE } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
 import { type JsonObject, tryReadJson } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
 import {
   ackDocument,

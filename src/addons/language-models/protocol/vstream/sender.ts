@@ -1,7 +1,6 @@
 /** Stream sender: emits frames in order and retransmits those that are NACKed. */
 import { md5Hex, xxh3Hex } from "../../../../../models/base/hashes.ts";
-import type { EncodeOptions } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
-import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
+import { type EncodeOptions, encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
 import type { Direction } from "../../../../../sim/protocol/resonance/v-frames/encryption.ts";
 import type { Frame } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
 import type { JsonObject } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
@@ -111,7 +110,9 @@ function encodeStream(messages: readonly Message[], options: StreamOptions): Sen
   const tail = sync(tailDocument({ frames, xxh3 }));
   const encode = (message: Message, frameSeq: bigint, strongTail: boolean) =>
     encodeFrame({ ...message, streamId, frameSeq, spaceHash32, modality, strongTail }, options);
-  const wires = [head, ...messages, tail].map((one, seq) => encode(one, BigInt(seq), seq === 0 || seq === frames + 1));
+  const wires = [head, ...messages, tail].map((message, seq) =>
+    encode(message, BigInt(seq), seq === 0 || seq === frames + 1),
+  );
   if (plan === undefined) return wires.map((wire, seq) => [seq, wire]);
   if (!(plan.data >= 1)) throw new StreamError("bad-control", `Parity of ${plan.data} frames.`);
   // Parity frames follow each block of frames.

@@ -1,7 +1,6 @@
 /** Demultiplexes the frames of several streams on one link by stream_id. */
 import { type DecodeOptions, decodeFrame } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
-import type { DecodedFrame } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
-import { TYPE } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import { type DecodedFrame, TYPE } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
 import type { StreamControl } from "./control-frames.ts";
 import { parseControl, RECEIVER_LIMITS, type ReceiveOutcome, type ReceiverState, StreamReceiver } from "./receiver.ts";
 import { sequenceSpace } from "./sequence-spaces.ts";

@@ -8,11 +8,8 @@ import { MS_PER_S } from "../../../../../models/base/units.ts";
 import type { Host, PlainData } from "../../../../../sim/host.ts";
 import type { NumericIds } from "../../../../../sim/protocol/baseline/numeric-ids.ts";
 import { armForEarliest } from "../../../../../sim/protocol/framework/deadline-timer.ts";
-import type { MessageIdTable } from "../../../../../sim/protocol/gossip/seen-cache.ts";
-import { SeenCache } from "../../../../../sim/protocol/gossip/seen-cache.ts";
-import type { DirectMessageSource } from "../direct-messages.ts";
-import { countDirectMessageArrival } from "../direct-messages.ts";
-import type { MeshCorePacket, MeshCoreReading, PathReturn } from "./packet.ts";
+import { type MessageIdTable, SeenCache } from "../../../../../sim/protocol/gossip/seen-cache.ts";
+import { countDirectMessageArrival, type DirectMessageSource } from "../direct-messages.ts";
 import {
   ackCode,
   decodeAck,
@@ -23,11 +20,13 @@ import {
   encodePathReturn,
   encodeReading,
   GATEWAY_HASH,
+  type MeshCorePacket,
+  type MeshCoreReading,
   nodeHash,
+  type PathReturn,
   TYPE,
 } from "./packet.ts";
-import type { SendPacket } from "./send-queue.ts";
-import { PRIORITY } from "./send-queue.ts";
+import { PRIORITY, type SendPacket } from "./send-queue.ts";
 
 // Retransmission: a reading is resent until acknowledged, the last time as a flood.
 // Source: examples/companion_radio/MyMesh.cpp and docs/faq.md §5.3.
@@ -148,10 +147,10 @@ export class Delivery {
     const path = this.#path;
     const content = { type: TYPE.text, payload: encodeReading(reading, this.#flow.to) };
     const sent = this.#node.send({ content, path, priority: path === undefined ? PRIORITY.flood : PRIORITY.direct });
-    const isSame = (one: PendingAck) => one.reading.timeS === reading.timeS;
+    const isSame = (ack: PendingAck) => ack.reading.timeS === reading.timeS;
     const acks = [...(this.#pending.find(isSame)?.acks ?? []), ackCode(sent.identity)];
     const dueUs = this.#host.clockUs() + ackTimeoutUs(this.#node.airtimeUs(sent.bytes), path?.length);
-    this.#pending = [...this.#pending.filter((one) => !isSame(one)), { reading, acks, dueUs }].slice(-PENDING_ACKS_MAX);
+    this.#pending = [...this.#pending.filter((ack) => !isSame(ack)), { reading, acks, dueUs }].slice(-PENDING_ACKS_MAX);
     this.start();
   }
 
@@ -160,7 +159,7 @@ export class Delivery {
     const nowUs = this.#host.clockUs();
     const overdue = this.#pending.filter(({ dueUs }) => dueUs <= nowUs);
     const retries = overdue.filter(({ reading }) => reading.attempt + 1 < ATTEMPTS_MAX);
-    this.#pending = this.#pending.filter((one) => !overdue.includes(one) || retries.includes(one));
+    this.#pending = this.#pending.filter((ack) => !overdue.includes(ack) || retries.includes(ack));
     for (let i = retries.length; i < overdue.length; i++) this.#host.note("given-up");
     if (retries.length === 0) this.start();
     for (const { reading } of retries) {
@@ -199,8 +198,8 @@ export class Delivery {
   }
 
   #processAck(ack: number): boolean {
-    const match = this.#pending.find((one) => one.acks.includes(ack));
-    this.#pending = this.#pending.filter((one) => one !== match);
+    const match = this.#pending.find((pending) => pending.acks.includes(ack));
+    this.#pending = this.#pending.filter((ack) => ack !== match);
     if (match !== undefined) this.#flow.onAcknowledged(match.reading);
     return match !== undefined;
   }

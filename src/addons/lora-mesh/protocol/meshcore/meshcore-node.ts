@@ -5,20 +5,30 @@
 
 import { MS_PER_S, US_PER_S } from "../../../../../models/base/units.ts";
 import type { Host, PlainData, SampleBlock, SendOutcome } from "../../../../../sim/host.ts";
-import type { MeshReporterState, ReportingPolicy } from "../../../../../sim/protocol/baseline/mesh-reporting.ts";
-import { MeshReporter, REPORT_TIMER } from "../../../../../sim/protocol/baseline/mesh-reporting.ts";
+import {
+  MeshReporter,
+  type MeshReporterState,
+  REPORT_TIMER,
+  type ReportingPolicy,
+} from "../../../../../sim/protocol/baseline/mesh-reporting.ts";
 import { exponentialGap, PeriodicTimer } from "../../../../../sim/protocol/baseline/periodic-timer.ts";
 import { BaseNode } from "../../../../../sim/protocol/framework/base-node.ts";
 import type { Comparison } from "../../../../../sim/protocol/framework/change-comparison.ts";
 import { SeenCache } from "../../../../../sim/protocol/gossip/seen-cache.ts";
-import type { DirectMessageTraffic } from "../direct-messages.ts";
-import { DirectMessageSource } from "../direct-messages.ts";
-import type { DeliveryNetwork } from "./delivery.ts";
-import { createReadingFlow, createTextFlow, Delivery, persistentPaths } from "./delivery.ts";
-import type { MeshCorePacket, Route } from "./packet.ts";
-import { decodePacket, encodeAdvert, encodePacket, encodeText, nodeHash, TYPE, withPath } from "./packet.ts";
-import type { OutgoingPacket } from "./send-queue.ts";
-import { PRIORITY, SEND_TIMER, type SendPacket, SendQueue } from "./send-queue.ts";
+import { DirectMessageSource, type DirectMessageTraffic } from "../direct-messages.ts";
+import { createReadingFlow, createTextFlow, Delivery, type DeliveryNetwork, persistentPaths } from "./delivery.ts";
+import {
+  decodePacket,
+  encodeAdvert,
+  encodePacket,
+  encodeText,
+  type MeshCorePacket,
+  nodeHash,
+  type Route,
+  TYPE,
+  withPath,
+} from "./packet.ts";
+import { type OutgoingPacket, PRIORITY, SEND_TIMER, type SendPacket, SendQueue } from "./send-queue.ts";
 
 // MeshCore background traffic: adverts (name, position, key) and users' channel texts.
 // Source: meshcore-dev/MeshCore v1.17.1 (commit d929643), examples/simple_repeater/MyMesh.cpp.
@@ -80,7 +90,7 @@ class BackgroundTraffic {
   }
 
   snapshot(): PlainData {
-    return { serial: this.#serial, recurrences: this.#timers.map((one) => one?.snapshot() ?? null) };
+    return { serial: this.#serial, recurrences: this.#timers.map((timer) => timer?.snapshot() ?? null) };
   }
 }
 

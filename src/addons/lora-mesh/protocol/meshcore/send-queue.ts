@@ -57,8 +57,8 @@ export class SendQueue {
     if (this.#inFlight !== undefined) return;
     const nowUs = this.#host.clockUs();
     let next: QueuedPacket | undefined;
-    for (const one of this.#packets)
-      if (one.dueUs <= nowUs && (next === undefined || one.priority < next.priority)) next = one;
+    for (const packet of this.#packets)
+      if (packet.dueUs <= nowUs && (next === undefined || packet.priority < next.priority)) next = packet;
     if (next === undefined) this.#armTimer();
     else if (this.#host.isChannelBusy?.() === true) {
       const slots = 1 + Math.floor(this.#host.random() * CAD_RETRY_SLOTS_MAX);

@@ -5,13 +5,15 @@
  */
 
 import { type Diagnostic, diagnose } from "../../../../../models/base/diagnostics/diagnostic.ts";
-import type { ReportSetting } from "../../../../../sim/protocol/baseline/mesh-reporting.ts";
-import { formatInterval, reportIntervalWarnings } from "../../../../../sim/protocol/baseline/mesh-reporting.ts";
+import {
+  formatInterval,
+  type ReportSetting,
+  reportIntervalWarnings,
+} from "../../../../../sim/protocol/baseline/mesh-reporting.ts";
 import type { ProtocolContext } from "../../../../../sim/protocol/framework/protocol-model.ts";
 import type { BackgroundSettings } from "./background-traffic.ts";
 import { congestionFactor } from "./online-nodes.ts";
-import type { Role, RoleName } from "./roles.ts";
-import { ROLES } from "./roles.ts";
+import { ROLES, type Role, type RoleName } from "./roles.ts";
 
 const MINUTE_US = 60e6;
 const HOUR_US = 60 * MINUTE_US;

@@ -5,23 +5,22 @@
 
 import { MS_PER_S, US_PER_S } from "../../../../../models/base/units.ts";
 import type { Address, Host, PlainData, SampleBlock, SendOutcome } from "../../../../../sim/host.ts";
-import type { MeshReporterState, ReportingPolicy } from "../../../../../sim/protocol/baseline/mesh-reporting.ts";
-import { MeshReporter, REPORT_TIMER } from "../../../../../sim/protocol/baseline/mesh-reporting.ts";
+import {
+  MeshReporter,
+  type MeshReporterState,
+  REPORT_TIMER,
+  type ReportingPolicy,
+} from "../../../../../sim/protocol/baseline/mesh-reporting.ts";
 import type { NumericIds } from "../../../../../sim/protocol/baseline/numeric-ids.ts";
 import { BaseNode } from "../../../../../sim/protocol/framework/base-node.ts";
 import type { Comparison } from "../../../../../sim/protocol/framework/change-comparison.ts";
-import type { DirectMessageTraffic } from "../direct-messages.ts";
-import { countDirectMessageArrival, DirectMessageSource } from "../direct-messages.ts";
-import type { BackgroundSettings } from "./background-traffic.ts";
-import { BackgroundTraffic, UTILISATION_LIMIT } from "./background-traffic.ts";
-import type { IntervalSettings } from "./broadcast-intervals.ts";
-import { effectiveIntervals } from "./broadcast-intervals.ts";
+import { countDirectMessageArrival, DirectMessageSource, type DirectMessageTraffic } from "../direct-messages.ts";
+import { type BackgroundSettings, BackgroundTraffic, UTILISATION_LIMIT } from "./background-traffic.ts";
+import { effectiveIntervals, type IntervalSettings } from "./broadcast-intervals.ts";
 import { congestionFactor, OnlineNodes } from "./online-nodes.ts";
-import type { Packet } from "./packet.ts";
-import { PORT, sampleContent } from "./packet.ts";
+import { type Packet, PORT, sampleContent } from "./packet.ts";
 import type { Role } from "./roles.ts";
-import type { RouterState, RoutingNetwork } from "./router.ts";
-import { Router } from "./router.ts";
+import { Router, type RouterState, type RoutingNetwork } from "./router.ts";
 import { PRIORITY } from "./transmit-queue.ts";
 
 // A power-saving sensor sleeps between readings with its radio off, so it neither receives nor relays.

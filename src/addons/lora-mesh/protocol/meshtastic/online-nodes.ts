@@ -61,7 +61,8 @@ export class OnlineNodes {
 
   #grow(): void {
     if (this.#size++ < this.#nodes.length) return;
-    const [nodes, heardUs] = [this.#nodes, this.#heardUs];
+    const nodes = this.#nodes;
+    const heardUs = this.#heardUs;
     this.#nodes = new Uint32Array(2 * nodes.length);
     this.#heardUs = new Float64Array(2 * nodes.length);
     this.#nodes.set(nodes);

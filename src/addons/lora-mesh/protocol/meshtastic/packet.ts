@@ -186,8 +186,10 @@ function decode(frame: Uint8Array): Packet {
     return true;
   });
   const reading = decodeSample(port, payload);
-  const [hopLimit, hopStart] = [frame[12] & 7, frame[12] >> 5];
-  const [to, wantsAck] = [view.getUint32(0, true), (frame[12] & WANTS_ACK) > 0];
+  const hopLimit = frame[12] & 7;
+  const hopStart = frame[12] >> 5;
+  const to = view.getUint32(0, true);
+  const wantsAck = (frame[12] & WANTS_ACK) > 0;
   const addressing = { to, wantsAck, nextHop: frame[14], relay: frame[15], requestId };
   return { from, id, identity: `${from}/${id}`, hopLimit, hopStart, port, payload, ...addressing, reading };
 }

@@ -5,14 +5,11 @@
  */
 import type { Address, Host, PlainData, SendOutcome } from "../../../../../sim/host.ts";
 import { armForEarliest } from "../../../../../sim/protocol/framework/deadline-timer.ts";
-import type { MessageIdTable } from "../../../../../sim/protocol/gossip/seen-cache.ts";
-import { SeenCache } from "../../../../../sim/protocol/gossip/seen-cache.ts";
+import { type MessageIdTable, SeenCache } from "../../../../../sim/protocol/gossip/seen-cache.ts";
 import { retransmissionTimeoutUs } from "./contention-window.ts";
 import { hopsAway, lastByte, NextHopTable } from "./next-hop-table.ts";
-import type { Packet, PacketDraft } from "./packet.ts";
-import { BROADCAST, decodePacket, encodePacket, PORT, relayedCopy } from "./packet.ts";
-import type { Role } from "./roles.ts";
-import { BASE_ROLE_FOR_FAVOURITES } from "./roles.ts";
+import { BROADCAST, decodePacket, encodePacket, type Packet, type PacketDraft, PORT, relayedCopy } from "./packet.ts";
+import { BASE_ROLE_FOR_FAVOURITES, type Role } from "./roles.ts";
 import { PRIORITY, TRANSMIT_TIMER, TransmitQueue } from "./transmit-queue.ts";
 
 // Packets are retransmitted until a neighbour is heard relaying them (implicit ACK): originated ones, and direct ones given to a next hop.
@@ -40,7 +37,9 @@ class Retransmissions {
   constructor(host: Host, slotUs: number, state?: PlainData) {
     this.#host = host;
     this.#slotUs = slotUs;
-    this.#pending = ((state ?? []) as unknown as readonly PendingRetransmission[]).map((one) => ({ ...one }));
+    this.#pending = ((state ?? []) as unknown as readonly PendingRetransmission[]).map((retransmission) => ({
+      ...retransmission,
+    }));
   }
 
   start(): void {
@@ -60,7 +59,7 @@ class Retransmissions {
   }
 
   cancel(identity: string): void {
-    const index = this.#pending.findIndex((one) => one.identity === identity);
+    const index = this.#pending.findIndex((retransmission) => retransmission.identity === identity);
     if (index >= 0) this.#pending.splice(index, 1);
   }
 
@@ -68,24 +67,24 @@ class Retransmissions {
   extendByAirtime(frame: Uint8Array): void {
     if (this.#pending.length === 0) return;
     const airtimeUs = this.#host.airtimeUs?.(frame.length) ?? 0;
-    for (const one of this.#pending) one.dueUs += airtimeUs;
+    for (const retransmission of this.#pending) retransmission.dueUs += airtimeUs;
   }
 
   /** Returns the packets to retransmit. */
   onTimer(): readonly (OutgoingPacket & { readonly left: number })[] {
     const nowUs = this.#host.clockUs();
     const due = this.#pending.filter(({ dueUs }) => dueUs <= nowUs);
-    for (const one of due) {
-      one.left--;
-      one.dueUs = this.#nextUs(one.frame);
-      if (one.left === 0) this.cancel(one.identity);
+    for (const retransmission of due) {
+      retransmission.left--;
+      retransmission.dueUs = this.#nextUs(retransmission.frame);
+      if (retransmission.left === 0) this.cancel(retransmission.identity);
     }
     armForEarliest(this.#host, RETRANSMIT_TIMER, this.#pending, "Meshtastic retransmission");
     return due;
   }
 
   snapshot(): PlainData {
-    return this.#pending.map((one) => ({ ...one })) as unknown as PlainData;
+    return this.#pending.map((retransmission) => ({ ...retransmission })) as unknown as PlainData;
   }
 
   #nextUs(frame: Uint8Array): number {

@@ -137,7 +137,8 @@ export class TransmitQueue {
   }
 
   snapshot(): PlainData {
-    const [dueUs, inFlight] = [this.#dueUs ?? null, this.#inFlight ?? null];
+    const dueUs = this.#dueUs ?? null;
+    const inFlight = this.#inFlight ?? null;
     const state: QueueState = { packets: [...this.#packets], dueUs, inFlight, token: this.#token };
     return state as unknown as PlainData;
   }
@@ -181,8 +182,8 @@ export class TransmitQueue {
 }
 
 /** Queue order: postponed last, then by priority, then relayed before originated. */
-function comesBefore(one: QueuedPacket, other: QueuedPacket): boolean {
-  if (one.lateUs > 0 !== other.lateUs > 0) return other.lateUs > 0;
-  if (one.priority !== other.priority) return one.priority > other.priority;
-  return !one.isOwn && other.isOwn;
+function comesBefore(packet: QueuedPacket, other: QueuedPacket): boolean {
+  if (packet.lateUs > 0 !== other.lateUs > 0) return other.lateUs > 0;
+  if (packet.priority !== other.priority) return packet.priority > other.priority;
+  return !packet.isOwn && other.isOwn;
 }

@@ -70,17 +70,16 @@ export class EventColumn {
     const topics = Uint32Array.from(lines, (line, k) => {
       const subject = this.#byLine.get(line) ?? 0;
       if (subject === 0 || wordsOf === undefined) return subject;
-      const key = `${subject} ${wordsOf(values[k]!)}`;
+      const key = `${subject} ${wordsOf(values[k])}`;
       return this.#byWording.get(key) ?? setAndReturn(this.#byWording, key, this.#splitSubject(subject));
     });
     const subjects = topics.slice();
     for (let k = 1; k < topics.length; k++) {
-      const topic = topics[k]!;
+      const topic = topics[k];
       if (topic === 0 || topic !== topics[k - 1]) continue;
       const name = this.nameOf(topic);
-      const isNewEvent =
-        timesUs[k]! - timesUs[k - 1]! > PAUSE_US && (this.#isSeverity(name) || this.#ownTexts.has(name));
-      subjects[k] = isNewEvent ? this.#splitSubject(topic) : subjects[k - 1]!;
+      const isNewEvent = timesUs[k] - timesUs[k - 1] > PAUSE_US && (this.#isSeverity(name) || this.#ownTexts.has(name));
+      subjects[k] = isNewEvent ? this.#splitSubject(topic) : subjects[k - 1];
     }
     return subjects;
   }
@@ -136,8 +135,8 @@ export function eventWindows({ timesUs }: Recording, subjects: Uint32Array, peri
   const windows: TimeWindow[] = [];
   subjects.forEach((subject, k) => {
     if (subject === 0) return;
-    const endUs = Math.min(timesUs[k]! + periodUs, timesUs[k + 1] ?? Number.POSITIVE_INFINITY);
-    windows.push([timesUs[k]!, endUs]);
+    const endUs = Math.min(timesUs[k] + periodUs, timesUs[k + 1] ?? Number.POSITIVE_INFINITY);
+    windows.push([timesUs[k], endUs]);
   });
   return windows;
 }

@@ -37,26 +37,27 @@ export function readLabelTable(
   format: TimeFormat,
 ): LabelTable {
   const text = [...pieces].join("");
-  const head = text.trimStart().split(/[\r\n]/, 1)[0]!;
-  const separator = (["\t", ";", ","] as const).find((one) => head.includes(one)) ?? " ";
+  const head = text.trimStart().split(/[\r\n]/, 1)[0];
+  const separator = (["\t", ";", ","] as const).find((separator) => head.includes(separator)) ?? " ";
   const records: { readonly cells: readonly string[]; readonly line: number }[] = [];
   forEachRecord([text], separator, fileName, (cells, line) => {
     if (cells.join("").trim() !== "") records.push({ cells: cells.map((cell) => cell.trim()), line });
   });
   const firstCells = records[0]?.cells ?? [];
   const isHapt = separator === " " && firstCells.length === 5 && firstCells.every((cell) => NUMBER.test(cell));
-  const isBare = firstCells.length === 3 && NUMBER.test(firstCells[0]!);
+  const isBare = firstCells.length === 3 && NUMBER.test(firstCells[0]);
   const header = isHapt ? ["run", "person", "state", "first", "last"] : isBare ? ["start", "end", "state"] : firstCells;
   const columns = findColumns(header, recordingColumn, fileName);
   const { isByRows } = columns;
-  const [readDate, readAny] = [timeReader(format), anyTimeReader(false)];
+  const readDate = timeReader(format);
+  const readAny = anyTimeReader(false);
   const intervals = records.slice(isHapt || isBare ? 0 : 1).map(({ cells, line }) => {
     const [start, to] = [columns.from, columns.to].map((at) => {
       const cell = cells[at] ?? "";
       if (isByRows) return /^0*[1-9]\d*$/.test(cell) ? Number(cell) : Number.NaN;
       if (!NUMBER.test(cell)) return [readDate(cell), readAny(cell)].find(Number.isFinite) ?? Number.NaN;
       const value = Number(cell.replace(",", "."));
-      const us = Math.round(value * (/ms\W?$/i.test(header[at]!) ? US_PER_MS : US_PER_S));
+      const us = Math.round(value * (/ms\W?$/i.test(header[at]) ? US_PER_MS : US_PER_S));
       return us < FIRST_DATE_US ? us : epochUs(value) || readDate(cell);
     }) as [number, number];
     if (!(start <= to))

@@ -55,20 +55,20 @@ export function toRecordings(rows: Rows, fileName: string, format?: TimeSettings
     if (areUndatedLines || format?.time.startsWith("elapsed")) return joinRestarts(timesUs, areUndatedLines);
     return format?.separator === "lines" ? joinDatedBoots(timesUs) : [];
   };
-  const restarts = tallyLines(parts.flatMap(({ timesUs, lines }) => join(timesUs).map((row) => lines[row]!)));
+  const restarts = tallyLines(parts.flatMap(({ timesUs, lines }) => join(timesUs).map((row) => lines[row])));
   // Overlapping exports may have been joined in any order.
-  const isMisjoined = (timesUs: Float64Array) => rows.repeated.count > 0 && timesUs.some((us) => us < timesUs[0]!);
+  const isMisjoined = (timesUs: Float64Array) => rows.repeated.count > 0 && timesUs.some((us) => us < timesUs[0]);
   // Logs of messages are often joined, and their late lines would make a burst that never happened.
   const maxSetbacks = rows.areMessages ? 0 : MAX_SETBACKS;
   const unordered = areUndatedLines
     ? []
     : parts.filter(({ timesUs }) => isUnordered(timesUs, maxSetbacks) || isMisjoined(timesUs));
   const backwardSteps = tallyLines(
-    unordered.flatMap(({ timesUs, lines }) => [...lines.filter((_, k) => k > 0 && timesUs[k]! < timesUs[k - 1]!)]),
+    unordered.flatMap(({ timesUs, lines }) => [...lines.filter((_, k) => k > 0 && timesUs[k] < timesUs[k - 1])]),
   );
   for (const part of unordered) sortByTime(part);
   const sortedCount = unordered.reduce((sum, { timesUs }) => sum + timesUs.length, 0);
-  const originUs = parts.reduce((earliest, { timesUs }) => Math.min(earliest, timesUs[0]!), Number.POSITIVE_INFINITY);
+  const originUs = parts.reduce((earliest, { timesUs }) => Math.min(earliest, timesUs[0]), Number.POSITIVE_INFINITY);
   const line = new TimeNormalizer(rows.timesUs.length, originUs, resolutionUs);
   for (const part of parts) line.normalize(part);
   const { outOfOrder, duplicates, backwards, forwardSteps } = line;
@@ -100,12 +100,14 @@ const EXCEPTION_SHARE = 0.1;
 
 /** Whether times go back too often and too far for a corrected clock, yet are not simply newest first. */
 function isUnordered(timesUs: Float64Array, maxSetbacks: number): boolean {
-  let [backwards, forwards, late] = [0, 0, 0];
-  let newestUs = timesUs[0]!;
+  let backwards = 0;
+  let forwards = 0;
+  let late = 0;
+  let newestUs = timesUs[0];
   for (let k = 1; k < timesUs.length; k++) {
-    const us = timesUs[k]!;
-    if (us < timesUs[k - 1]!) backwards++;
-    else if (us > timesUs[k - 1]!) forwards++;
+    const us = timesUs[k];
+    if (us < timesUs[k - 1]) backwards++;
+    else if (us > timesUs[k - 1]) forwards++;
     if (us < newestUs) late++;
     else newestUs = us;
   }
@@ -114,8 +116,8 @@ function isUnordered(timesUs: Float64Array, maxSetbacks: number): boolean {
 
 /** Sorts in place; equal times keep their order. */
 function sortByTime({ timesUs, values, lines }: Recording): void {
-  const order = Uint32Array.from(timesUs.keys()).sort((a, b) => timesUs[a]! - timesUs[b]! || a - b);
-  for (const column of [timesUs, values, lines]) column.set(Float64Array.from(order, (row) => column[row]!));
+  const order = Uint32Array.from(timesUs.keys()).sort((a, b) => timesUs[a] - timesUs[b] || a - b);
+  for (const column of [timesUs, values, lines]) column.set(Float64Array.from(order, (row) => column[row]));
 }
 
 type TimeSettings = Pick<TableFormat, "order" | "time" | "zone"> & Partial<Pick<TableFormat, "separator">>;
@@ -128,7 +130,7 @@ function resolutionOf(timesUs: Float64Array, format: TimeSettings | undefined): 
 function toInstants(timesUs: Float64Array, offsets: readonly ZoneOffset[]): void {
   let lastUs = Number.NEGATIVE_INFINITY;
   for (let k = 0; k < timesUs.length; k++) {
-    lastUs = localToUtcUs(timesUs[k]!, offsets, lastUs);
+    lastUs = localToUtcUs(timesUs[k], offsets, lastUs);
     timesUs[k] = lastUs;
   }
 }
@@ -158,7 +160,7 @@ class TimeNormalizer {
     let newestUs = Number.NEGATIVE_INFINITY;
     let lastUs = Number.NEGATIVE_INFINITY;
     for (let k = 0, end = 0; k < timesUs.length; k = end) {
-      const stampUs = timesUs[k]!;
+      const stampUs = timesUs[k];
       for (end = k + 1; timesUs[end] === stampUs; ) end++;
       const nextUs = stampUs - this.#originUs;
       const isLate = nextUs <= lastUs;
@@ -169,9 +171,9 @@ class TimeNormalizer {
       for (let i = k; i < end; i++) {
         lastUs = isLate ? lastUs + 1 : Math.max(lastUs + 1, nextUs + Math.floor((i - k) * stepUs));
         timesUs[i] = lastUs;
-        if (isLate) this.outOfOrder.add(lines[i]!);
+        if (isLate) this.outOfOrder.add(lines[i]);
         else {
-          if (i > k) this.duplicates.add(lines[i]!);
+          if (i > k) this.duplicates.add(lines[i]);
           if (i > 0) this.#steps[this.#stepCount++] = lastUs - newestUs;
           newestUs = lastUs;
         }
@@ -181,7 +183,7 @@ class TimeNormalizer {
 
   /** The lower median. */
   medianStepUs(): number {
-    return this.#steps.subarray(0, this.#stepCount).sort()[(this.#stepCount - 1) >>> 1]!;
+    return this.#steps.subarray(0, this.#stepCount).sort()[(this.#stepCount - 1) >>> 1];
   }
 }
 
@@ -189,7 +191,7 @@ class TimeNormalizer {
 function splitByNode({ timesUs, values, lines, nodes, nodeNames }: Rows): Recording[] {
   if (nodes === undefined || nodeNames === undefined) return [{ timesUs, values, lines }];
   const counts = new Uint32Array(nodeNames.length);
-  for (const node of nodes) counts[node] = counts[node]! + 1;
+  for (const node of nodes) counts[node] = counts[node] + 1;
   const parts = Array.from(counts, (count) => ({
     timesUs: new Float64Array(count),
     values: new Float64Array(count),
@@ -197,12 +199,12 @@ function splitByNode({ timesUs, values, lines, nodes, nodeNames }: Rows): Record
   }));
   const filled = new Uint32Array(nodeNames.length);
   for (let i = 0; i < nodes.length; i++) {
-    const part = parts[nodes[i]!]!;
-    const k = filled[nodes[i]!]!;
-    part.timesUs[k] = timesUs[i]!;
-    part.values[k] = values[i]!;
-    part.lines[k] = lines[i]!;
-    filled[nodes[i]!] = k + 1;
+    const part = parts[nodes[i]];
+    const k = filled[nodes[i]];
+    part.timesUs[k] = timesUs[i];
+    part.values[k] = values[i];
+    part.lines[k] = lines[i];
+    filled[nodes[i]] = k + 1;
   }
   return parts;
 }
@@ -239,10 +241,10 @@ export function joinRestarts(timesUs: Float64Array, areLines = false): readonly 
   if (restarts.length === 0 || (!areLines && restarts.length * MIN_ROWS_PER_RESTART > timesUs.length)) return [];
   const stepUs = medianForwardStepUs(timesUs);
   for (let r = 0; r < restarts.length; r++) {
-    const from = restarts[r]!;
-    const shiftUs = timesUs[from - 1]! + stepUs - timesUs[from]!;
+    const from = restarts[r];
+    const shiftUs = timesUs[from - 1] + stepUs - timesUs[from];
     const end = restarts[r + 1] ?? timesUs.length;
-    for (let k = from; k < end; k++) timesUs[k] = timesUs[k]! + shiftUs;
+    for (let k = from; k < end; k++) timesUs[k] = timesUs[k] + shiftUs;
   }
   return restarts;
 }
@@ -256,13 +258,15 @@ function joinDatedBoots(timesUs: Float64Array): readonly number[] {
   if (!isUnordered(timesUs, 0)) return [];
   const restarts = findRestarts(timesUs, MAX_LINE_DELAY_US);
   const spans = [0, ...restarts]
-    .map((from, r) => ({ firstUs: timesUs[from]!, lastUs: timesUs[(restarts[r] ?? timesUs.length) - 1]! }))
+    .map((from, r) => ({ firstUs: timesUs[from], lastUs: timesUs[(restarts[r] ?? timesUs.length) - 1] }))
     .sort((a, b) => a.firstUs - b.firstUs);
-  const overlaps = spans.some(({ firstUs }, r) => r > 0 && firstUs < spans[r - 1]!.lastUs);
+  const overlaps = spans.some(({ firstUs }, r) => r > 0 && firstUs < spans[r - 1].lastUs);
   if (!overlaps || restarts.length * MIN_ROWS_PER_RESTART > timesUs.length) return [];
   const stepUs = medianForwardStepUs(timesUs);
   const starts = new Set(restarts);
-  let [shiftUs, clockUs, newestUs] = [0, timesUs[0]!, timesUs[0]!];
+  let shiftUs = 0;
+  let clockUs = timesUs[0];
+  let newestUs = timesUs[0];
   for (const [k, us] of timesUs.entries()) {
     if (starts.has(k)) shiftUs += clockUs + stepUs - us;
     // A clock that is set again, as by NTP, skips time that has already passed.
@@ -279,7 +283,7 @@ function findRestarts(timesUs: Float64Array, maxDelayUs: number): readonly numbe
   const restarts: number[] = [];
   let newestUs = Number.NEGATIVE_INFINITY;
   for (let k = 0; k < timesUs.length; k++) {
-    const us = timesUs[k]!;
+    const us = timesUs[k];
     // A boot may be shorter than the delay.
     const isBack = us < newestUs - Math.min(maxDelayUs, Math.abs(newestUs) / 2);
     if (isBack && (timesUs[k + 1] ?? us) <= newestUs) {
@@ -292,7 +296,7 @@ function findRestarts(timesUs: Float64Array, maxDelayUs: number): readonly numbe
 
 /** Lower median of the positive steps. */
 function medianForwardStepUs(timesUs: Float64Array): number {
-  const steps = timesUs.subarray(1).map((us, at) => us - timesUs[at]!);
+  const steps = timesUs.subarray(1).map((us, at) => us - timesUs[at]);
   const forwards = steps.filter((us) => us > 0).sort();
   return forwards[(forwards.length - 1) >>> 1] ?? 1;
 }

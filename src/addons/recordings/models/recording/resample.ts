@@ -20,11 +20,11 @@ export function resampleStretch(
   const { first, count } = stretch;
   const positions = stretch.positions!;
   const values = new Float32Array(count * width);
-  for (let row = 0; row < count; row++) copyRow(order[first + row]!, values, row * width);
+  for (let row = 0; row < count; row++) copyRow(order[first + row], values, row * width);
   if (count < 2) return changeRate(values, width, 1, sampleCount(stretch));
-  const span = positions[count - 1]! - positions[0]!;
+  const span = positions[count - 1] - positions[0];
   let shortest = span;
-  for (let row = 1; row < count; row++) shortest = Math.min(shortest, positions[row]! - positions[row - 1]!);
+  for (let row = 1; row < count; row++) shortest = Math.min(shortest, positions[row] - positions[row - 1]);
   const steps = Math.min(Math.round(span / shortest), MAX_OVERSAMPLING * count);
   const even = interpolate(values, width, positions, steps);
   return changeRate(even, width, steps / span, sampleCount(stretch));
@@ -35,19 +35,19 @@ function interpolate(values: Float32Array, width: number, positions: Float64Arra
   const last = positions.length - 1;
   const even = new Float32Array((steps + 1) * width);
   for (let step = 0, row = 0; step <= steps; step++) {
-    const position = positions[0]! + ((positions[last]! - positions[0]!) * step) / steps;
-    while (row + 1 < last && positions[row + 1]! <= position) row++;
+    const position = positions[0] + ((positions[last] - positions[0]) * step) / steps;
+    while (row + 1 < last && positions[row + 1] <= position) row++;
     const before = Math.max(row - 1, 0);
     const after = Math.min(row + 2, last);
-    const gap = positions[row + 1]! - positions[row]!;
-    const t = (position - positions[row]!) / gap;
-    const leaving = (t * (1 - t) * (1 - t) * gap) / (positions[row + 1]! - positions[before]!);
-    const arriving = (t * t * (t - 1) * gap) / (positions[after]! - positions[row]!);
+    const gap = positions[row + 1] - positions[row];
+    const t = (position - positions[row]) / gap;
+    const leaving = (t * (1 - t) * (1 - t) * gap) / (positions[row + 1] - positions[before]);
+    const arriving = (t * t * (t - 1) * gap) / (positions[after] - positions[row]);
     for (let channel = 0; channel < width; channel++) {
-      const from = values[row * width + channel]!;
-      const to = values[(row + 1) * width + channel]!;
+      const from = values[row * width + channel];
+      const to = values[(row + 1) * width + channel];
       const bend =
-        leaving * (to - values[before * width + channel]!) + arriving * (values[after * width + channel]! - from);
+        leaving * (to - values[before * width + channel]) + arriving * (values[after * width + channel] - from);
       even[step * width + channel] = from + t * t * (3 - 2 * t) * (to - from) + bend;
     }
   }
@@ -71,12 +71,12 @@ function changeRate(values: Float32Array, width: number, rowsPerSample: number, 
     let total = 0;
     sums.fill(0);
     for (let row = Math.ceil(centre - reach); row <= centre + reach; row++) {
-      const weight = kernel[(Math.abs(row - centre) * entriesPerRow + 0.5) | 0]!;
+      const weight = kernel[(Math.abs(row - centre) * entriesPerRow + 0.5) | 0];
       const at = Math.min(Math.max(row, 0), last) * width;
       total += weight;
-      for (let channel = 0; channel < width; channel++) sums[channel]! += weight * values[at + channel]!;
+      for (let channel = 0; channel < width; channel++) sums[channel] += weight * values[at + channel];
     }
-    for (let channel = 0; channel < width; channel++) samples[sample * width + channel] = sums[channel]! / total;
+    for (let channel = 0; channel < width; channel++) samples[sample * width + channel] = sums[channel] / total;
   }
   return samples;
 }

@@ -113,7 +113,9 @@ export function readRows(
   let header: readonly string[] = [];
   let keyPaths: readonly string[] | undefined;
   let messageColumns: MessageColumns | undefined;
-  const [above, untimed, withoutLevel] = [new LineTally(), new LineTally(), new LineTally()];
+  const above = new LineTally();
+  const untimed = new LineTally();
+  const withoutLevel = new LineTally();
   let firstUntimed: UnreadRows["firstUntimed"];
   const readsLevels = tableFormat.separator === "lines" && requested.event === LOG_COLUMNS[LEVEL_AT];
   const readerFor = (first: readonly string[]) => {
@@ -214,9 +216,9 @@ class RowReader {
     this.#headings = headings;
     this.#areMessages = areMessages;
     if (times.length === 1) {
-      if (format.fraction !== undefined) throw fractionError(names[times[0]!]!);
+      if (format.fraction !== undefined) throw fractionError(names[times[0]]);
       const read = timeReader(format);
-      this.#parseTime = (cells) => read((cells[times[0]!] ?? "").trim());
+      this.#parseTime = (cells) => read((cells[times[0]] ?? "").trim());
     } else {
       const read = joinedTimeReader(format, times.length);
       this.#parseTime = (cells) => read(times.map((at) => (cells[at] ?? "").trim()));
@@ -258,10 +260,10 @@ class RowReader {
       this.#overfull.add(line);
       if (this.#areMessages) return;
     }
-    if (Number.isNaN(timeUs)) this.#skip({ setting: "timestamp", cell: (cells[times[0]!] ?? "").trim(), line });
+    if (Number.isNaN(timeUs)) this.#skip({ setting: "timestamp", cell: (cells[times[0]] ?? "").trim(), line });
     else if (values.length === 1) {
       const name = node === undefined ? undefined : (cells[node] ?? "").trim();
-      if (this.#addReading(cells, values[0]!.index, timeUs, name, line)) this.#search?.addRow(cells, timeUs);
+      if (this.#addReading(cells, values[0].index, timeUs, name, line)) this.#search?.addRow(cells, timeUs);
     } else for (const { name, index } of values) this.#addReading(cells, index, timeUs, name, line);
     const hash = hashCells(cells, times);
     while (this.#hashes.length < this.count) this.#hashes.push(hash);
@@ -274,7 +276,7 @@ class RowReader {
     if (cells.slice(names.length).some((cell) => cell.trim() !== "")) return true;
     if (!this.#areMessages) return false;
     // A split text may push only an empty cell out. The space after its comma shows the split, unless the text is padded too.
-    const textAt = this.#layout.values[0]!.index;
+    const textAt = this.#layout.values[0].index;
     return /^ \S/.test(cells[textAt + 1] ?? "") && !cells.slice(1, textAt + 1).some((cell) => cell.startsWith(" "));
   }
 
@@ -316,14 +318,15 @@ class RowReader {
       throw overfullError(this.#overfull, fileName);
     const hasNodes = this.#layout.node !== undefined || this.#layout.values.length > 1;
     const timesUs = this.#isClock ? fromFirstDay(this.#timesUs.values()) : this.#timesUs.values();
-    const [lines, nodes] = [this.#lines.values(), hasNodes ? this.#nodes.values() : undefined];
+    const lines = this.#lines.values();
+    const nodes = hasNodes ? this.#nodes.values() : undefined;
     // A program does write the same lines twice within a second.
     const isCopy = this.#isLines
       ? undefined
       : markRepeatedRows({ timesUs, nodes, hashes: this.#hashes.values() }, this.#isElapsed);
     const repeated = new LineTally();
     isCopy?.forEach((mark, row) => {
-      if (mark === 1 && lines[row] !== lines[row - 1]) repeated.add(lines[row]!);
+      if (mark === 1 && lines[row] !== lines[row - 1]) repeated.add(lines[row]);
     });
     const once = <A extends Float64Array | Uint32Array>(column: A) =>
       isCopy === undefined ? column : (column.filter((_, row) => isCopy[row] === 0) as A);

@@ -24,13 +24,13 @@ export function applyLabels(
   const intervals = table.intervals.filter(({ state }) => !NO_LABEL.test(state));
   const stateNames = Array.from(
     Map.groupBy(intervals, ({ state }) => state),
-    ([name, own]) => ({ name, line: own[0]!.line }),
+    ([name, own]) => ({ name, line: own[0].line }),
   );
   if (stateNames.length > MAX_STATES)
     throw labelError(`${stateNames.length} states in ${fileName}`, `at most ${MAX_STATES}`, "Merge them into classes.");
   const stateIndex = new Map(stateNames.map(({ name }, at) => [name, at]));
   const hasDates = !isByRows && intervals.every(({ from }) => from >= FIRST_DATE_US);
-  const rowsByName = Map.groupBy(rows.recordings.keys(), (row) => rows.recordingNames[rows.recordings[row]!]!.name);
+  const rowsByName = Map.groupBy(rows.recordings.keys(), (row) => rows.recordingNames[rows.recordings[row]].name);
   const names = [...rowsByName.keys()];
   const isShared = intervals.every(({ recording }) => recording === undefined);
   if (isShared && names.length > 1 && !hasDates)
@@ -50,14 +50,14 @@ export function applyLabels(
     const clock = Float64Array.from(own, (row, at) =>
       isByRows ? at : (rows.timesUs?.[row] ?? Math.round((at * US_PER_S) / rateHz)),
     );
-    const earliest = clock.reduce((least, one) => (Number.isNaN(one) ? least : Math.min(least, one)), Infinity);
-    const latest = clock.reduce((most, one) => (Number.isNaN(one) ? most : Math.max(most, one)), -Infinity);
+    const earliest = clock.reduce((least, time) => (Number.isNaN(time) ? least : Math.min(least, time)), Infinity);
+    const latest = clock.reduce((most, time) => (Number.isNaN(time) ? most : Math.max(most, time)), -Infinity);
     const origin = earliest >= FIRST_DATE_US && !hasDates ? earliest : 0;
     const end = isByRows ? own.length : latest - origin + US_PER_S / rateHz + OVERHANG * (latest - earliest);
     const used = new Set<LabelledInterval>();
     own.forEach((row, at) => {
-      const span = spans[lastAtMost(starts, clock[at]! - origin)];
-      if (span === undefined || clock[at]! - origin >= span.to) return;
+      const span = spans[lastAtMost(starts, clock[at] - origin)];
+      if (span === undefined || clock[at] - origin >= span.to) return;
       if (states[row] !== INCOMPLETE) states[row] = stateIndex.get(span.state)!;
       used.add(span);
     });
@@ -96,11 +96,11 @@ function recordingMatcher(names: readonly string[], fileName: string) {
   const [byName, byStem, byBase, byNumbers] = [String, stem, base, numbers].map((key) => Map.groupBy(names, key));
   return ({ recording = "", line }: LabelledInterval): string | undefined => {
     const found =
-      byName!.get(recording) ??
-      byStem!.get(stem(recording)) ??
-      byBase!.get(stem(recording)) ??
-      byStem!.get(base(recording)) ??
-      byNumbers!.get(recording) ??
+      byName.get(recording) ??
+      byStem.get(stem(recording)) ??
+      byBase.get(stem(recording)) ??
+      byStem.get(base(recording)) ??
+      byNumbers.get(recording) ??
       [];
     if (found.length < 2) return found[0];
     throw labelError(
@@ -114,15 +114,15 @@ function recordingMatcher(names: readonly string[], fileName: string) {
 /** Sorts intervals, and drops those within another of the same state. */
 function buildTimeline(intervals: readonly LabelledInterval[], fileName: string) {
   const spans: LabelledInterval[] = [];
-  for (const one of intervals.toSorted((a, b) => a.from - b.from || b.to - a.to)) {
+  for (const interval of intervals.toSorted((a, b) => a.from - b.from || b.to - a.to)) {
     const last = spans.at(-1);
-    if (last !== undefined && one.from < last.to && one.state !== last.state)
+    if (last !== undefined && interval.from < last.to && interval.state !== last.state)
       throw labelError(
-        `${quoted(last.state)} and ${quoted(one.state)} overlapping on lines ${last.line} and ${one.line} of ${fileName}`,
+        `${quoted(last.state)} and ${quoted(interval.state)} overlapping on lines ${last.line} and ${interval.line} of ${fileName}`,
         "one state at a time",
         "Shorten one: an interval includes its last row, but not its end time.",
       );
-    if (last === undefined || one.to > last.to) spans.push(one);
+    if (last === undefined || interval.to > last.to) spans.push(interval);
   }
   return { spans, starts: spans.map(({ from }) => from) };
 }

@@ -53,11 +53,15 @@ export function checkRates(
   const rates = measureRates(rows, timing, cut);
   refuseRates(rates, timing, fileName);
 
-  const chosen = new Set(rates.filter((one) => resample || one.differs || one.isUneven).map((one) => one.recording));
-  const timed = stretches.map((one) =>
-    chosen.has(one.recording) ? { ...one, positions: findPositions(elapsedTimesUs(rows, order, one), periodUs) } : one,
+  const chosen = new Set(
+    rates.filter((rate) => resample || rate.differs || rate.isUneven).map((rate) => rate.recording),
   );
-  const samples = timed.reduce((sum, one) => sum + sampleCount(one), 0);
+  const timed = stretches.map((stretch) =>
+    chosen.has(stretch.recording)
+      ? { ...stretch, positions: findPositions(elapsedTimesUs(rows, order, stretch), periodUs) }
+      : stretch,
+  );
+  const samples = timed.reduce((sum, stretch) => sum + sampleCount(stretch), 0);
   if (samples > MAX_SIGNAL_ROWS) throw tooManyRowsError(`${Math.ceil(samples / 1e6)}`, `${fileName} at ${rateHz} Hz`);
   const changed = new Set(timed.filter(({ positions }) => positions).map(({ recording }) => recording));
   const resampled = rates.filter(({ recording }) => changed.has(recording));
@@ -73,9 +77,9 @@ export function measureRates(rows: SignalRows, timing: Timing, cut = cutStretche
   const rates = Array.from(
     Map.groupBy(cut.stretches, ({ recording }) => recording),
     ([recording, own]) => {
-      const stretchesUs = own.map((one) => elapsedTimesUs(rows, cut.order, one));
-      const rate = measureRate(stretchesUs, cut.usualStepsUs[recording]!, US_PER_S / timing.rateHz);
-      return { recording, name: rows.recordingNames[recording]!.name, ...rate };
+      const stretchesUs = own.map((stretch) => elapsedTimesUs(rows, cut.order, stretch));
+      const rate = measureRate(stretchesUs, cut.usualStepsUs[recording], US_PER_S / timing.rateHz);
+      return { recording, name: rows.recordingNames[recording].name, ...rate };
     },
   );
   return rates.filter(({ hz }) => Number.isFinite(hz)).sort((a, b) => a.hz - b.hz);
@@ -83,7 +87,7 @@ export function measureRates(rows: SignalRows, timing: Timing, cut = cutStretche
 
 function elapsedTimesUs({ timesUs }: SignalRows, order: Uint32Array, { first, count }: Stretch): Float64Array {
   const elapsedUs = new Float64Array(count);
-  for (let i = 0; i < count; i++) elapsedUs[i] = timesUs![order[first + i]!]! - timesUs![order[first]!]!;
+  for (let i = 0; i < count; i++) elapsedUs[i] = timesUs![order[first + i]] - timesUs![order[first]];
   return elapsedUs;
 }
 
@@ -101,7 +105,7 @@ function measureRate(stretchesUs: readonly Float64Array[], usualUs: number, peri
     hz: hz > 1000 ? Math.round(hz) : Number(hz.toPrecision(4)),
     differs: Math.abs(elapsedUs - steps * periodUs) > RATE_TOLERANCE * steps * periodUs + slackUs,
     isUneven: stretchesUs.some((times) =>
-      times.some((us, at) => at >= UNEVEN_STEPS && isOff(us - times[at - UNEVEN_STEPS]!)),
+      times.some((us, at) => at >= UNEVEN_STEPS && isOff(us - times[at - UNEVEN_STEPS])),
     ),
   };
 }
@@ -109,15 +113,16 @@ function measureRate(stretchesUs: readonly Float64Array[], usualUs: number, peri
 /** A clock that is coarser than the samples is exact only where it ticks. */
 function meanStepUs(timesUs: Float64Array): number {
   const endUs = timesUs.at(-1)!;
-  const [first, last] = [timesUs.lastIndexOf(0) + 1, timesUs.indexOf(endUs)];
+  const first = timesUs.lastIndexOf(0) + 1;
+  const last = timesUs.indexOf(endUs);
   const isCoarse = first < last && (first > 1 || last < timesUs.length - 1);
-  return isCoarse ? (endUs - timesUs[first]!) / (last - first) : endUs / Math.max(1, timesUs.length - 1);
+  return isCoarse ? (endUs - timesUs[first]) / (last - first) : endUs / Math.max(1, timesUs.length - 1);
 }
 
 /** @param rates slowest first */
 function refuseRates(rates: readonly MeasuredRate[], { rateHz, resample }: Timing, fileName: string): void {
   // If all recordings agree on another rate, the setting is more likely wrong than meant.
-  const isMistaken = rates.every(({ differs, hz }) => differs && hz <= (1 + RATE_TOLERANCE) * rates[0]!.hz);
+  const isMistaken = rates.every(({ differs, hz }) => differs && hz <= (1 + RATE_TOLERANCE) * rates[0].hz);
   const mayResample = resample ?? !isMistaken;
   const refused = rates.filter(({ differs, isUneven, hz }) =>
     mayResample ? differs && hz * MAX_UPSAMPLING < rateHz : differs || isUneven,
@@ -125,8 +130,8 @@ function refuseRates(rates: readonly MeasuredRate[], { rateHz, resample }: Timin
   if (refused.length === 0) return;
   const isEven = isMistaken && !refused.some(({ isUneven }) => isUneven);
   const remedy = mayResample
-    ? `Check the unit of their times, such as ms written for s. If it is right, leave them out, or lower the rate to ${rates[0]!.hz} Hz.`
-    : `Set ${isEven ? `rate: ${rates[rates.length >> 1]!.hz} Hz, or ` : ""}resample: true. If the rows of several recordings alternate, name their column under node; to ignore the times, set timestamp: none.`;
+    ? `Check the unit of their times, such as ms written for s. If it is right, leave them out, or lower the rate to ${rates[0].hz} Hz.`
+    : `Set ${isEven ? `rate: ${rates[rates.length >> 1].hz} Hz, or ` : ""}resample: true. If the rows of several recordings alternate, name their column under node; to ignore the times, set timestamp: none.`;
   throw new SettingError({
     path: "rate",
     found: `${rateHz} Hz, but the times in ${fileName} give ${listRates(refused)}`,
@@ -152,8 +157,8 @@ function findPositions(timesUs: Float64Array, periodUs: number): Float64Array | 
   const positions = new Float64Array(timesUs.length);
   for (let from = 0, to = 0; from < timesUs.length; from = to) {
     while (timesUs[to] === timesUs[from]) to++;
-    const endUs = timesUs[to] ?? timesUs[from]! + (to - from) * meanUs;
-    const spreadUs = (endUs - timesUs[from]!) / (to - from);
+    const endUs = timesUs[to] ?? timesUs[from] + (to - from) * meanUs;
+    const spreadUs = (endUs - timesUs[from]) / (to - from);
     const stepUs = from === 0 && tickUs > meanUs ? Math.min(spreadUs, meanUs) : spreadUs;
     for (let at = from; at < to; at++) positions[at] = (endUs - (to - at) * stepUs) / periodUs;
   }
@@ -171,7 +176,7 @@ function describeResampling(
     ? ` Slower ones lack the high frequencies, which a model may take for a state; set sensor.rate: ${slow.hz} Hz.`
     : "";
   const farthestFirst = rates.toSorted((a, b) => Math.abs(b.hz - rateHz) - Math.abs(a.hz - rateHz));
-  const listed = listRates(farthestFirst.map((one) => ({ ...one, isUneven: one.isUneven || one.hz === rateHz })));
+  const listed = listRates(farthestFirst.map((rate) => ({ ...rate, isUneven: rate.isUneven || rate.hz === rateHz })));
   const text = `Recordings in "${fileName}" were resampled to ${rateHz} Hz, from ${listed}.${risk}${resample ? "" : " If their times are right, confirm with sensor.resample: true."}`;
   return diagnose("recordings-resampled", text, {
     level: resample && !slow ? "note" : "warning",
@@ -180,7 +185,7 @@ function describeResampling(
       file: fileName,
       count: rates.length,
       recordings: farthestFirst.slice(0, MAX_NAMED).map(({ name }) => name),
-      lowestHz: rates[0]!.hz,
+      lowestHz: rates[0].hz,
       highestHz: rates.at(-1)!.hz,
     },
   });

@@ -88,7 +88,8 @@ export function readSignalRows(
 ): SignalRows {
   let reader = undefined as SignalRowReader | undefined;
   let header: readonly string[] = [];
-  const [above, repeated] = [new LineTally(), new LineTally()];
+  const above = new LineTally();
+  const repeated = new LineTally();
   forEachRecord(pieces, SEPARATORS[format.separator], fileName, (cells, line) => {
     if (line === format.names) header = cells;
     else if (line < format.data && looksLikeReading(cells)) above.add(line);
@@ -113,14 +114,14 @@ function dropOverlaps(rows: SignalRows, isElapsed: boolean, repeated: LineTally)
   const bits = new Int32Array(sample.buffer);
   const hashes = lines.map((_, row) => {
     copyRow(row, sample, 0);
-    return states[row] === INCOMPLETE ? 0 : bits.reduce(mix, states[row]!);
+    return states[row] === INCOMPLETE ? 0 : bits.reduce(mix, states[row]);
   });
   // A row without a time takes the previous one, so that it does not interrupt an overlap.
   const filledUs = timesUs.slice();
   for (const row of filledUs.keys()) if (Number.isNaN(filledUs[row])) filledUs[row] = filledUs[row - 1] ?? 0;
   const isCopy = markRepeatedRows({ timesUs: filledUs, nodes: recordings, hashes }, isElapsed);
   if (isCopy === undefined) return rows;
-  for (const row of lines.keys()) if (isCopy[row] === 1) repeated.add(lines[row]!);
+  for (const row of lines.keys()) if (isCopy[row] === 1) repeated.add(lines[row]);
   const isKept = (_: number, row: number) => isCopy[row] === 0;
   const kept = lines.map((_, row) => row).filter(isKept);
   return {
@@ -129,7 +130,7 @@ function dropOverlaps(rows: SignalRows, isElapsed: boolean, repeated: LineTally)
     recordings: recordings.filter(isKept),
     states: states.filter(isKept),
     timesUs: timesUs.filter(isKept),
-    copyRow: (row, into, at) => copyRow(kept[row]!, into, at),
+    copyRow: (row, into, at) => copyRow(kept[row], into, at),
   };
 }
 
@@ -179,7 +180,7 @@ class SignalRowReader {
     const readOne = timeReader(format);
     const readJoined = timeNames.length > 1 ? joinedTimeReader(format, timeNames.length) : undefined;
     this.#parseTime = (cells) =>
-      readJoined?.(this.#times.map((at) => cellAt(cells, at))) ?? readOne(cellAt(cells, this.#times[0]!));
+      readJoined?.(this.#times.map((at) => cellAt(cells, at))) ?? readOne(cellAt(cells, this.#times[0]));
     this.#parseNumber = numberReader({ decimal: format.decimal, isGrouped: format.grouped, unit: format.unit });
     this.#gaps = format.gaps ?? [];
   }
@@ -196,7 +197,7 @@ class SignalRowReader {
     else this.#recording = this.#recordingIndex(name, group, line);
     if (this.#times.length > 0) {
       const timeUs = this.#parseTime(cells);
-      if (Number.isNaN(timeUs)) missing = this.#times[0]!;
+      if (Number.isNaN(timeUs)) missing = this.#times[0];
       this.#timesUs.push(timeUs);
     }
     this.#lines.push(line);
@@ -204,7 +205,7 @@ class SignalRowReader {
     this.#states.push(missing < 0 ? this.#stateIndex(cellAt(cells, this.#state), line) : INCOMPLETE);
     if (missing < 0) return;
     this.#incomplete.add(line);
-    const text = `${quoted(cellAt(cells, missing))} in the column ${quoted(this.#names[missing]!)} on line ${line}`;
+    const text = `${quoted(cellAt(cells, missing))} in the column ${quoted(this.#names[missing])} on line ${line}`;
     this.#firstIncomplete ??= { column: missing, text };
   }
 
@@ -212,19 +213,19 @@ class SignalRowReader {
   #storeChannels(cells: readonly string[], row: number): number {
     const channels = this.#channels;
     this.#blocks[row >>> BLOCK_BITS] ??= new Float32Array(channels.length << BLOCK_BITS);
-    const block = this.#blocks[row >>> BLOCK_BITS]!;
+    const block = this.#blocks[row >>> BLOCK_BITS];
     const at = (row & BLOCK_MASK) * channels.length;
     for (let channel = 0; channel < channels.length; channel++) {
-      const value = this.#parseNumber(cellAt(cells, channels[channel]!));
+      const value = this.#parseNumber(cellAt(cells, channels[channel]));
       block[at + channel] = value;
-      if (!Number.isFinite(block[at + channel]) || this.#gaps.includes(value)) return channels[channel]!;
+      if (!Number.isFinite(block[at + channel]) || this.#gaps.includes(value)) return channels[channel];
     }
     return -1;
   }
 
   #recordingIndex(name: string, group: string, line: number): number {
     const known = this.#recordingByName.get(name);
-    if (known !== undefined && this.#recordingNames[known]!.group === group) return known;
+    if (known !== undefined && this.#recordingNames[known].group === group) return known;
     const index = this.#recordingNames.push({ name: detached(name), group: detached(group), line }) - 1;
     this.#recordingByName.set(name, index);
     return index;
@@ -249,7 +250,9 @@ class SignalRowReader {
   }
 
   finish(): SignalRows {
-    const [incomplete, first, blocks] = [this.#incomplete, this.#firstIncomplete, this.#blocks];
+    const incomplete = this.#incomplete;
+    const first = this.#firstIncomplete;
+    const blocks = this.#blocks;
     const width = this.#channels.length;
     if (incomplete.count * 2 > this.#lines.length) {
       const others = { [this.#group]: "group", [this.#node]: "node", [this.#times[0] ?? -1]: "timestamp" };
@@ -279,9 +282,9 @@ class SignalRowReader {
 /** Outside the reader, so that the closure retains only the samples. */
 function rowCopier(blocks: readonly Float32Array[], width: number): SignalRows["copyRow"] {
   return (row, into, at) => {
-    const block = blocks[row >>> BLOCK_BITS]!;
+    const block = blocks[row >>> BLOCK_BITS];
     const from = (row & BLOCK_MASK) * width;
-    for (let channel = 0; channel < width; channel++) into[at + channel] = block[from + channel]!;
+    for (let channel = 0; channel < width; channel++) into[at + channel] = block[from + channel];
   };
 }
 
@@ -298,11 +301,11 @@ function detached(cell: string): string {
 export function locateRows({ lines, recordings, recordingNames, isSet }: SignalRows, rows: readonly number[]): string {
   const [first = 0] = rows;
   if (isSet) {
-    const { name } = recordingNames[recordings[first]!]!;
+    const { name } = recordingNames[recordings[first]];
     return `${/\.(?:wav|json)$/i.test(name) ? "sample" : "line"} ${lines[first]} of ${name}${rows.length > 1 ? " and others" : ""}`;
   }
   const tally = new LineTally();
-  for (const row of rows) tally.add(lines[row]!);
+  for (const row of rows) tally.add(lines[row]);
   return String(tally);
 }
 

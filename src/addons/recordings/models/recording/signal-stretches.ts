@@ -46,11 +46,11 @@ export function cutStretches(rows: SignalRows, { rateHz, isNewestFirst, resample
   const { recordings, states, timesUs } = rows;
   const order = sortByRecording(rows, isNewestFirst);
   const continues = (at: number) =>
-    at > 0 && recordings[order[at]!] === recordings[order[at - 1]!] && states[order[at - 1]!] !== INCOMPLETE;
-  const stepUs = (at: number) => (timesUs === undefined ? 0 : timesUs[order[at]!]! - timesUs[order[at - 1]!]!);
+    at > 0 && recordings[order[at]] === recordings[order[at - 1]] && states[order[at - 1]] !== INCOMPLETE;
+  const stepUs = (at: number) => (timesUs === undefined ? 0 : timesUs[order[at]] - timesUs[order[at - 1]]);
   const sampledUs = rows.recordingNames.map((): number[] => []);
   for (let at = 1; at < order.length && timesUs !== undefined; at++) {
-    const own = sampledUs[recordings[order[at]!]!]!;
+    const own = sampledUs[recordings[order[at]]];
     if (own.length < SAMPLED_STEPS && continues(at) && stepUs(at) > 0) own.push(stepUs(at));
   }
   const usualStepsUs = findUsualSteps(sampledUs, US_PER_S / rateHz);
@@ -61,15 +61,15 @@ export function cutStretches(rows: SignalRows, { rateHz, isNewestFirst, resample
   const stretches: Stretch[] = [];
   const jumps: number[] = [];
   for (let at = 0; at < order.length; at++) {
-    const row = order[at]!;
+    const row = order[at];
     if (states[row] === INCOMPLETE) continue;
     const us = continues(at) ? stepUs(at) : undefined;
-    if (us !== undefined && us >= 0 && us <= longestStepsUs[recordings[row]!]!) {
+    if (us !== undefined && us >= 0 && us <= longestStepsUs[recordings[row]]) {
       stretches.at(-1)!.count++;
       continue;
     }
     if (us !== undefined) jumps.push(row);
-    stretches.push({ recording: recordings[row]!, first: at, count: 1 });
+    stretches.push({ recording: recordings[row], first: at, count: 1 });
   }
   return { order, stretches, jumps, usualStepsUs };
 }
@@ -93,21 +93,22 @@ function findUsualSteps(sampledUs: readonly (readonly number[])[], periodUs: num
 export function sampleCount({ count, positions, samples }: Stretch): number {
   if (samples !== undefined) return samples;
   if (positions === undefined || count < 2) return count;
-  return Math.round(((positions[count - 1]! - positions[0]!) * count) / (count - 1));
+  return Math.round(((positions[count - 1] - positions[0]) * count) / (count - 1));
 }
 
 /** The last row at or before a stretch's sample, as an index into `order`. */
 export function rowOfSample({ first, positions }: Stretch, sample: number): number {
   // The margin absorbs rounding errors.
-  return first + (positions === undefined ? sample : lastAtMost(positions, positions[0]! + sample + 1e-6));
+  return first + (positions === undefined ? sample : lastAtMost(positions, positions[0] + sample + 1e-6));
 }
 
 /** The index of the last of the ascending values that does not exceed `limit`, or −1. */
 export function lastAtMost(values: ArrayLike<number>, limit: number): number {
-  let [low, high] = [-1, values.length];
+  let low = -1;
+  let high = values.length;
   while (high - low > 1) {
     const middle = (low + high) >> 1;
-    if (values[middle]! <= limit) low = middle;
+    if (values[middle] <= limit) low = middle;
     else high = middle;
   }
   return low;
@@ -116,12 +117,12 @@ export function lastAtMost(values: ArrayLike<number>, limit: number): number {
 /** Stable counting sort. */
 function sortByRecording({ recordings, recordingNames }: SignalRows, isNewestFirst: boolean): Uint32Array {
   const next = new Uint32Array(recordingNames.length + 1);
-  for (const recording of recordings) next[recording + 1]!++;
-  for (let recording = 1; recording < next.length; recording++) next[recording]! += next[recording - 1]!;
+  for (const recording of recordings) next[recording + 1]++;
+  for (let recording = 1; recording < next.length; recording++) next[recording] += next[recording - 1];
   const order = new Uint32Array(recordings.length);
   for (let i = 0; i < order.length; i++) {
     const row = isNewestFirst ? order.length - 1 - i : i;
-    order[next[recordings[row]!]!++] = row;
+    order[next[recordings[row]]++] = row;
   }
   return order;
 }

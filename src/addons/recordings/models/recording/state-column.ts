@@ -46,7 +46,7 @@ export class StateSearch {
     for (const [at, candidate] of this.#candidates.entries()) {
       const { values, histories } = candidate;
       if (values.size > MAX_COLUMN_STATES) continue;
-      const cell = cells[at]!;
+      const cell = cells[at];
       if (cell !== "") values.add(cell);
       const history =
         histories.get(message) ?? setAndReturn(histories, message, { first: cell, last: cell, changeCount: 0 });

@@ -7,7 +7,8 @@ export interface ValueRange {
 
 /** Returns the minimum and maximum over all recordings. */
 export function findValueRange(recordings: readonly Float64Array[]): ValueRange {
-  let [min, max] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+  let min = Number.POSITIVE_INFINITY;
+  let max = Number.NEGATIVE_INFINITY;
   for (const values of recordings) {
     for (const value of values) {
       if (value < min) min = value;

@@ -36,7 +36,7 @@ export function readWindows(
         hint,
       });
     if (!Array.isArray(entry) || entry.length !== 2) {
-      const isCut = Array.isArray(entry) && entry.length > 2 && entry.every((one) => typeof one === "number");
+      const isCut = Array.isArray(entry) && entry.length > 2 && entry.every((item) => typeof item === "number");
       throw windowError(
         JSON.stringify(entry),
         "[start, end]",
@@ -49,8 +49,8 @@ export function readWindows(
         throw windowError(String(instant), TIMESTAMP_FORMS, isAmbiguousDate(instant) ? YEAR_FIRST : undefined);
       return us;
     });
-    if (start! > end!) throw windowError(JSON.stringify(entry), "a start that is not after the end");
-    return [start!, end!];
+    if (start > end) throw windowError(JSON.stringify(entry), "a start that is not after the end");
+    return [start, end];
   });
 }
 
@@ -92,7 +92,7 @@ function selectWindows(content: unknown, windowsName: string, fileName: string):
 function findKey(keys: readonly string[], windowsName: string, fileName: string): string {
   if (keys.includes(fileName)) return fileName;
   const inFolders = keys.filter((key) => baseName(key) === fileName);
-  if (inFolders.length === 1) return inFolders[0]!;
+  if (inFolders.length === 1) return inFolders[0];
   throw new SettingError({
     path: "windows",
     found: `${inFolders.length === 0 ? "no" : "more than one"} entry for ${quoted(fileName)} in ${windowsName}, which has ${quotedList(keys)}`,
@@ -113,10 +113,10 @@ function timeParser(
   format?: Pick<TableFormat, "time" | "zone">,
 ): (instant: unknown) => number {
   const offsets = parseZoneOffsets(format?.zone ?? []);
-  const dates = instants.flatMap((one) => splitDate(String(one).trim()) ?? []);
+  const dates = instants.flatMap((instant) => splitDate(String(instant).trim()) ?? []);
   const validOrders = ORDERS.filter((order) => dates.every((date) => !Number.isNaN(epochDays(date, order))));
   const order =
-    validOrders.find((one) => one === format?.time) ?? (validOrders.length === 1 ? validOrders[0] : undefined);
+    validOrders.find((order) => order === format?.time) ?? (validOrders.length === 1 ? validOrders[0] : undefined);
   const read = anyTimeReader(true, order);
   return (instant) => {
     const text = String(instant).trim();
@@ -140,7 +140,7 @@ const FENCE = /^[ \t]*(?:```|~~~).*$/m;
 function parseWindows(text: string, notes: string[]): unknown {
   const parts = text.replace(/^\uFEFF/, "").split(FENCE);
   // The text above a fence becomes empty lines, which keeps the line numbers.
-  const inner = parts.length === 2 || parts.length === 3 ? parts[0]!.replace(/.+/g, "") + parts[1]! : parts.join("\n");
+  const inner = parts.length === 2 || parts.length === 3 ? parts[0].replace(/.+/g, "") + parts[1] : parts.join("\n");
   const keepTexts = (found: string) => (found.startsWith('"') ? found : "");
   try {
     return JSON.parse(inner.replace(COMMENT, keepTexts).replace(TRAILING_COMMA, keepTexts));
@@ -159,7 +159,7 @@ function parseTable(text: string, notes: string[]): readonly (readonly string[])
     forEachRecord([text], separator, "", (cells, line) => {
       if (cells.some((cell) => cell.trim() !== "")) records.push({ cells: cells.slice(0, 2), line });
     });
-    const rows = records.filter(({ cells }) => !cells[0]!.startsWith("#"));
+    const rows = records.filter(({ cells }) => !cells[0].startsWith("#"));
     const first = rows.findIndex(isWindow);
     if (first < 0 || !rows.slice(first).every(isWindow)) continue;
     const used = new Set(rows.slice(first));

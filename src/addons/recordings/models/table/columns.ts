@@ -42,7 +42,7 @@ export interface ColumnLayout {
  */
 export function columnNames(header: readonly string[], first: readonly string[] = []): readonly string[] {
   const isShort = first.length === header.length + 1 && first.at(-1)!.trim() !== "";
-  const skipped = !isShort ? undefined : first[0]!.trim() === "1" ? 0 : /^\d{1,2}:\d/.test(first[1]!) ? 1 : undefined;
+  const skipped = !isShort ? undefined : first[0].trim() === "1" ? 0 : /^\d{1,2}:\d/.test(first[1]) ? 1 : undefined;
   const aligned = skipped === undefined ? header : [...header.slice(0, skipped), "", ...header.slice(skipped)];
   return Array.from({ length: Math.max(aligned.length, first.length) }, (_, at) => {
     return (aligned[at] ?? "").trim().replace(/^#\s*(?=\S)/, "") || `column ${at + 1}`;
@@ -122,7 +122,7 @@ export function columnIndex(setting: string, name: string, columns: readonly str
       path: setting,
       found: `two columns ${quoted(name)} in ${fileName}`,
       expected: "one column of that name",
-      hint: `Select one by its number: ${quoted(distinctNames(columns)[index]!)}.`,
+      hint: `Select one by its number: ${quoted(distinctNames(columns)[index])}.`,
     });
   }
   return index;

@@ -40,7 +40,7 @@ export function defaultFormat(
   const matchCount = ({ names }: { names: readonly string[] }) =>
     required.filter((name) => names.includes(name)).length;
   candidates.sort((a, b) => matchCount(b) - matchCount(a) || b.names.length - a.names.length);
-  const { separator, line } = candidates[0]!;
+  const { separator, line } = candidates[0];
   return {
     ...{ separator, names: line, data: line + 1, time: "any", order: "oldest-first" },
     ...{ decimal: separator === "comma" ? "point" : "comma", grouped: false },

@@ -1,10 +1,9 @@
 /** Types for exchanging messages with the published reference programs. */
 import { EventError } from "../../../../../sim/protocol/framework/event-error.ts";
-import type { Capabilities } from "../../../../../sim/protocol/resonance/handshake/capabilities.ts";
-import { formatSpace } from "../../../../../sim/protocol/resonance/handshake/capabilities.ts";
+import { type Capabilities, formatSpace } from "../../../../../sim/protocol/resonance/handshake/capabilities.ts";
 import type { SemanticEvent } from "../../../../../sim/protocol/resonance/semantic-event.ts";
-import { VectorError } from "../../../../../sim/protocol/resonance/vector/packing.ts";
 import { FrameError } from "../../../../../sim/protocol/resonance/v-frames/frame-error.ts";
+import { VectorError } from "../../../../../sim/protocol/resonance/vector/packing.ts";
 
 /** For a protocol whose messages are semantic events. */
 export interface EventAdapter {

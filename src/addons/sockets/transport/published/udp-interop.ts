@@ -3,8 +3,13 @@
  * Source: ryssroad/resonant.layer-chan.tun, python/send_think.py, python/recv_think.py and specs/capability_handshake.md.
  */
 import { catchExpected } from "../../../../../models/base/codec-errors.ts";
-import type { Capabilities, Refusal } from "../../../../../sim/protocol/resonance/handshake/capabilities.ts";
-import { formatSpace, negotiate, spaceMismatch } from "../../../../../sim/protocol/resonance/handshake/capabilities.ts";
+import {
+  type Capabilities,
+  formatSpace,
+  negotiate,
+  type Refusal,
+  spaceMismatch,
+} from "../../../../../sim/protocol/resonance/handshake/capabilities.ts";
 import {
   capabilityDocument,
   errorDocument,
@@ -17,8 +22,7 @@ import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/enco
 import { FrameError, formatHex } from "../../../../../sim/protocol/resonance/v-frames/frame-error.ts";
 import { MODALITY } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
 import type { JsonObject } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
-import type { Message } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
-import { readMessage, sync, think } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
+import { type Message, readMessage, sync, think } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
 import { f16Slice } from "../../../../../sim/protocol/resonance/v-frames/tensor.ts";
 import { ackDocument, FEEDBACK_BASE } from "../../../language-models/index.ts";
 import type { RejectReason } from "../links.ts";

@@ -10,8 +10,16 @@ import { EventError } from "../../../../../sim/protocol/framework/event-error.ts
 import { decodeEvent, encodeEvent } from "../../../../../sim/protocol/resonance/semantic-event.ts";
 import { StreamParser, withLengthPrefix } from "../../protocol/length-prefix-framing.ts";
 import type { Endpoint } from "../endpoint.ts";
-import type { InteropOptions, LinkListener, Links, Peer, RejectReason, SendResult } from "../links.ts";
-import { waitUntilListening, zeroLinkCounts } from "../links.ts";
+import {
+  type InteropOptions,
+  type LinkListener,
+  type Links,
+  type Peer,
+  type RejectReason,
+  type SendResult,
+  waitUntilListening,
+  zeroLinkCounts,
+} from "../links.ts";
 import { eventSpaceName, type InteropMessage, tryEncode } from "../published/interop.ts";
 import { parsePointState, toPointEvent } from "../published/tcp-interop.ts";
 

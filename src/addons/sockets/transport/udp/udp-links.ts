@@ -12,8 +12,15 @@ import { FRAME_BYTES_MAX, MODALITY } from "../../../../../sim/protocol/resonance
 import { readMessage, sync } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
 import { byteSlice } from "../../../../../sim/protocol/resonance/v-frames/tensor.ts";
 import { type Endpoint, formatEndpoint } from "../endpoint.ts";
-import type { InteropOptions, LinkListener, Links, Peer, SendResult } from "../links.ts";
-import { waitUntilListening, zeroLinkCounts } from "../links.ts";
+import {
+  type InteropOptions,
+  type LinkListener,
+  type Links,
+  type Peer,
+  type SendResult,
+  waitUntilListening,
+  zeroLinkCounts,
+} from "../links.ts";
 import { eventSpaceName, tryEncode } from "../published/interop.ts";
 import {
   handleReferenceDatagram,

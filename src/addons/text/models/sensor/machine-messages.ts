@@ -118,7 +118,9 @@ const subjectByText = topics.flatMap(({ wordings }, topic) =>
   wordings.flat().map(() => Math.max(0, topic - routineTopics.length + 1)),
 );
 /** Text indices by topic and wording. */
-const textIndices = topics.map(({ wordings }) => wordings.map((one) => one.map((text) => texts.numberOf(text)!)));
+const textIndices = topics.map(({ wordings }) =>
+  wordings.map((wording) => wording.map((text) => texts.numberOf(text)!)),
+);
 
 export function createMachineMessageSensor(settings: MachineSettings): Sensor {
   return {
@@ -170,11 +172,11 @@ function createMessageGenerator(settings: MachineSettings, key: RngKey) {
   const faultOf = (episode: number) => (episode < 0 ? 0 : 1 + uniformBelow(faultKey, episode, faultTopics.length));
   /** @param occasion unique index of the fault or time slot */
   const text = (topic: number, occasion: number, ordinal: number) => {
-    const wordings = textIndices[topic]!;
+    const wordings = textIndices[topic];
     const isReworded = uniform(rewordedKey, ordinal) < settings.reworded;
     const [choiceKey, draw] = isReworded ? [wordingKey, ordinal] : [firstKey, occasion];
-    const withNumbers = wordings[uniformBelow(choiceKey, draw, wordings.length)]!;
-    return withNumbers[uniformBelow(numberKey, ordinal, withNumbers.length)]!;
+    const withNumbers = wordings[uniformBelow(choiceKey, draw, wordings.length)];
+    return withNumbers[uniformBelow(numberKey, ordinal, withNumbers.length)];
   };
   return {
     faultOf,

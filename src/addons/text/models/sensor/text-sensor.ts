@@ -71,7 +71,7 @@ export const text = defineModel({
   source: "own definition; what counts as an event as documented with its settings",
   parameters,
   build({ file, machine, questions, ...columns }, context: SensorContext): Sensor {
-    const sourceCount = [file, machine, questions].filter((one) => one !== undefined).length;
+    const sourceCount = [file, machine, questions].filter((source) => source !== undefined).length;
     const conflict = questions === undefined ? "a machine beside a log" : "questions beside other texts";
     if (sourceCount !== 1)
       throw new SettingError({

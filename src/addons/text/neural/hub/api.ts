@@ -98,7 +98,8 @@ async function requestTree(source: HubSource, commit: string): Promise<readonly 
 
 /** Reads a file's size and hash from the headers that `get_hf_file_metadata` reads in Python. */
 async function requestMetadata(source: HubSource, commit: string, path: string): Promise<HubFile> {
-  let [hash, size]: (string | undefined)[] = [];
+  let hash: string | undefined;
+  let size: string | undefined;
   const options: RequestOptions = {
     timeout: "HF_HUB_ETAG_TIMEOUT",
     method: "HEAD",

@@ -41,7 +41,9 @@ export async function* request(
   }
   // Node's own fetch uses a proxy only if the process was started for that. The import is late, since a warm run needs none.
   const { EnvHttpProxyAgent, fetch } = await import("undici");
-  const [hub, token, limitMs] = [hubEndpoint(), hubToken(), timeoutMs(timeout)];
+  const hub = hubEndpoint();
+  const token = hubToken();
+  const limitMs = timeoutMs(timeout);
   let url = URL.parse(address, hub.href);
   for (let hop = 0; hop <= MAX_REDIRECTS && url !== null && /^https?:$/.test(url.protocol); hop++) {
     const proxy = proxyFor(url.protocol === "https:" ? "https" : "http");

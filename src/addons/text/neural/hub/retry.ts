@@ -33,10 +33,10 @@ export async function withRetries<T>(source: HubSource, subject: string, attempt
       if (!mayPass) throw error;
       const { failure, reason, hint, retryAfterS } = error;
       if (retries === BACKOFFS_S.length)
-        throw new DownloadError(source, failure, `${reason}, even after ${retries} retries`, hint!);
+        throw new DownloadError(source, failure, `${reason}, even after ${retries} retries`, hint);
       const waitS = retryAfterS ?? BACKOFFS_S[retries];
       if (waitS > MAX_WAIT_S)
-        throw new DownloadError(source, failure, `${reason}, and asks for a wait of ${waitS} s`, hint!);
+        throw new DownloadError(source, failure, `${reason}, and asks for a wait of ${waitS} s`, hint);
       source.onRetry?.(
         `Waiting ${waitS} s before retry ${retries + 1} of ${BACKOFFS_S.length} for ${subject}: ${reason}`,
       );

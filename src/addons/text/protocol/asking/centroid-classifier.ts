@@ -28,7 +28,7 @@ export class CentroidClassifier {
 
   /** @throws RangeError where there are no examples, or no room for one component of each class */
   constructor(examples: readonly Example[], { weights, subsetIndex }: ModelCapacity) {
-    const classes = [...new Set(examples.map((one) => one.class))];
+    const classes = [...new Set(examples.map((example) => example.class))];
     const dimensions = examples[0]?.vector.length ?? 0;
     const componentCount = Math.min(dimensions, Math.floor(weights / classes.length));
     if (!(componentCount >= 1)) throw new RangeError(`${weights} weights are too few for ${classes.length} classes.`);
@@ -36,7 +36,9 @@ export class CentroidClassifier {
     this.#components = Array.from({ length: componentCount }, (_, i) => (first + i) % dimensions);
     this.centroids = classes.map((label) => [
       label,
-      normalise(sumVectors(examples.filter((one) => one.class === label).map(({ vector }) => this.#project(vector)))),
+      normalise(
+        sumVectors(examples.filter((example) => example.class === label).map(({ vector }) => this.#project(vector))),
+      ),
     ]);
     const weightCount = componentCount * classes.length;
     this.work = { operations: 2 * weightCount, bytes: WEIGHT_BYTES * weightCount };
@@ -45,7 +47,8 @@ export class CentroidClassifier {
   /** The class with the most similar centroid; the first learned on a tie. */
   classify(vector: ArrayLike<number>): number {
     const projected = this.#project(vector);
-    let [best, bestSimilarity] = [this.centroids[0][0], Number.NEGATIVE_INFINITY];
+    let best = this.centroids[0][0];
+    let bestSimilarity = Number.NEGATIVE_INFINITY;
     for (const [label, centroid] of this.centroids) {
       const similarity = dot(centroid, projected);
       if (similarity > bestSimilarity) [best, bestSimilarity] = [label, similarity];

@@ -50,13 +50,16 @@ export class OnlineLearner {
     const unit = normalise(Float64Array.from(vector));
     const answer = Number(explanation?.answer);
     // Earlier critiques of this class gave the same centroid.
-    this.#examples = this.#examples.filter((one) => one.class !== answer);
+    this.#examples = this.#examples.filter((example) => example.class !== answer);
     const centroid = unit.map((component, i) => component + delta[i]);
     this.#learn(centroid, answer);
   }
 
   classify(vector: ArrayLike<number>): number {
-    const examples = this.#examples.map((one) => ({ vector: decodeFloat16(one.f16Bytes), class: one.class }));
+    const examples = this.#examples.map((example) => ({
+      vector: decodeFloat16(example.f16Bytes),
+      class: example.class,
+    }));
     return new CentroidClassifier(examples, { weights: this.#learning.weights, subsetIndex: 0 }).classify(vector);
   }
 

@@ -7,8 +7,7 @@ import type { Address } from "../../../../../sim/host.ts";
 import { decodeFrame } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
 import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
 import { FrameError } from "../../../../../sim/protocol/resonance/v-frames/frame-error.ts";
-import type { DecodedFrame } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
-import { MODALITY } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import { type DecodedFrame, MODALITY } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
 import { ask, type Message, readMessage, think } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
 import { byteSlice } from "../../../../../sim/protocol/resonance/v-frames/tensor.ts";
 

@@ -1,8 +1,8 @@
 /** A node that sends questions to the gateway and, if it is a specialist, answers those routed to it. */
 import type { Address, Host, PlainData, SampleBlock } from "../../../../../sim/host.ts";
 import { BaseNode } from "../../../../../sim/protocol/framework/base-node.ts";
-import { messageIdentity } from "../../../../../sim/protocol/gossip/relay.ts";
 import { TimestampGenerator } from "../../../../../sim/protocol/framework/timestamp-generator.ts";
+import { messageIdentity } from "../../../../../sim/protocol/gossip/relay.ts";
 import { sync } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
 import {
   answerFrame,

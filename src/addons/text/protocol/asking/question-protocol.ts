@@ -4,29 +4,25 @@ import { choice, describe, integer, quantity, type Values } from "../../../../..
 import type { TrainingExample } from "../../../../../models/base/text-table.ts";
 import type { Address, Host, PlainData, Protocol, ProtocolNode, SampleBlock } from "../../../../../sim/host.ts";
 import { BaseNode } from "../../../../../sim/protocol/framework/base-node.ts";
-import type { Facts } from "../../../../../sim/protocol/framework/counters.ts";
-import { FORWARDING_COUNTERS } from "../../../../../sim/protocol/framework/counters.ts";
-import type { ProtocolContext } from "../../../../../sim/protocol/framework/protocol-model.ts";
-import { defineProtocol, ProtocolSettingError } from "../../../../../sim/protocol/framework/protocol-model.ts";
-import { messageIdentity } from "../../../../../sim/protocol/gossip/relay.ts";
-import { requireEncoder } from "../../../../../sim/protocol/semantic-filter/semantic-filter.ts";
+import { type Facts, FORWARDING_COUNTERS } from "../../../../../sim/protocol/framework/counters.ts";
+import {
+  defineProtocol,
+  type ProtocolContext,
+  ProtocolSettingError,
+} from "../../../../../sim/protocol/framework/protocol-model.ts";
 import { TimestampGenerator } from "../../../../../sim/protocol/framework/timestamp-generator.ts";
-import { VectorError } from "../../../../../sim/protocol/resonance/vector/packing.ts";
-import { PACKING_NAMES, packings } from "../../../../../sim/protocol/resonance/vector/packings.ts";
+import { messageIdentity } from "../../../../../sim/protocol/gossip/relay.ts";
 import { vFrameName } from "../../../../../sim/protocol/resonance/v-frames/frame-name.ts";
 import { sync } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
-import type { LearnerState, LearningSettings } from "./online-learner.ts";
-import { OnlineLearner } from "./online-learner.ts";
-import type { ReceivedQuestion } from "./question-frames.ts";
-import { encodeDatagram, questionFrames, readAnswer, readDatagram } from "./question-frames.ts";
-import type { QuestionNetwork } from "./question-network.ts";
-import { answeringWork, QuestionQueue } from "./question-network.ts";
-import type { QuestionNodeState } from "./question-node.ts";
-import { QuestionNode } from "./question-node.ts";
-import type { RouterState } from "./router-node.ts";
-import { RouterNode } from "./router-node.ts";
-import type { TrainingSetup } from "./train-network.ts";
-import { NO_WORK, trainNetwork } from "./train-network.ts";
+import { VectorError } from "../../../../../sim/protocol/resonance/vector/packing.ts";
+import { PACKING_NAMES, packings } from "../../../../../sim/protocol/resonance/vector/packings.ts";
+import { requireEncoder } from "../../../../../sim/protocol/semantic-filter/semantic-filter.ts";
+import { type LearnerState, type LearningSettings, OnlineLearner } from "./online-learner.ts";
+import { encodeDatagram, questionFrames, type ReceivedQuestion, readAnswer, readDatagram } from "./question-frames.ts";
+import { answeringWork, type QuestionNetwork, QuestionQueue } from "./question-network.ts";
+import { QuestionNode, type QuestionNodeState } from "./question-node.ts";
+import { RouterNode, type RouterState } from "./router-node.ts";
+import { NO_WORK, type TrainingSetup, trainNetwork } from "./train-network.ts";
 
 // A node that asks the gateway until it is trained, and then answers its own questions.
 

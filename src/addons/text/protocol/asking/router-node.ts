@@ -145,13 +145,13 @@ export class RouterNode extends BaseNode {
 
   /** Decides on a majority, or else on the first plurality once all have answered. */
   #onAnswer(stream: number, answer: number): void {
-    const pending = [...this.#pending.values()].find((one) => one.stream === stream);
+    const pending = [...this.#pending.values()].find((question) => question.stream === stream);
     if (pending === undefined || Number.isNaN(answer)) return;
     const { question, specialists } = pending;
     this.#pending.delete(parseQuestionId(question.id).name);
     const answers = [...pending.answers, answer];
-    const votesFor = (one: number) => answers.filter((other) => other === one).length;
-    const leading = answers.reduce((best, one) => (votesFor(one) > votesFor(best) ? one : best));
+    const votesFor = (candidate: number) => answers.filter((other) => other === candidate).length;
+    const leading = answers.reduce((best, answer) => (votesFor(answer) > votesFor(best) ? answer : best));
     const isDecided = answers.length === specialists.length || 2 * votesFor(leading) > specialists.length;
     if (isDecided) this.#reply(question, leading);
     else this.#askNext(question, specialists, answers);

@@ -4,11 +4,9 @@ import { catchExpected } from "../../../../../models/base/codec-errors.ts";
 import { type Encoder, exactVector } from "../../../../../models/base/encoder.ts";
 import type { TextTable, TrainingExample } from "../../../../../models/base/text-table.ts";
 import type { Work } from "../../../../../sim/host.ts";
-import type { Packing } from "../../../../../sim/protocol/resonance/vector/packing.ts";
-import { VectorError } from "../../../../../sim/protocol/resonance/vector/packing.ts";
+import { type Packing, VectorError } from "../../../../../sim/protocol/resonance/vector/packing.ts";
 import { CentroidClassifier } from "./centroid-classifier.ts";
-import type { LearningSettings } from "./online-learner.ts";
-import { buildCritique } from "./online-learner.ts";
+import { buildCritique, type LearningSettings } from "./online-learner.ts";
 import type { QuestionNetwork } from "./question-network.ts";
 
 /** Selects a specialist without vectors: each word of a question votes for the topics whose training texts contain it. */
@@ -76,7 +74,7 @@ export function trainNetwork(setup: TrainingSetup): QuestionNetwork {
     models,
     answerBytes,
     correctionFor: createCorrections(models[0], setup.learning),
-    answerText: (answer) => trainingSet.find((one) => one.answer === answer)?.text ?? Number.NaN,
+    answerText: (answer) => trainingSet.find((example) => example.answer === answer)?.text ?? Number.NaN,
     ...(setup.who === "keywords" ? keywordRouting(setup) : vectorRouting(setup)),
   };
 }
@@ -134,7 +132,8 @@ function vectorRouting(setup: TrainingSetup): QueryRouting {
 function keywordRouting(setup: TrainingSetup): QueryRouting {
   const { encoder, texts, trainingSet } = setup;
   const keywords = new KeywordRouter(trainingSet.map(({ text, topic }) => ({ text: texts.textOf(text), topic })));
-  const [toUtf8, fromUtf8] = [new TextEncoder(), new TextDecoder()];
+  const toUtf8 = new TextEncoder();
+  const fromUtf8 = new TextDecoder();
   return {
     queryOf: (text) => toUtf8.encode(texts.textOf(text)),
     vectorOf(query) {

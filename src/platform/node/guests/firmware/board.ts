@@ -5,8 +5,11 @@ import { fail } from "./core.ts";
 import type { BoardCall } from "./firmware-node.ts";
 import { RADIO_BOARD } from "./radio-board.ts";
 
-const [BROADCAST, NOBODY, FOREVER] = [-1, -2, -1];
-const [WASI_CHARACTER_DEVICE, WASI_EBADF] = [2, 8];
+const BROADCAST = -1;
+const NOBODY = -2;
+const FOREVER = -1;
+const WASI_CHARACTER_DEVICE = 2;
+const WASI_EBADF = 8;
 
 /** Timer 0 belongs to `loop()`. */
 const hostTimer = (timer: number) => (timer >= 0 && timer < 256 ? timer + 1 : fail("a timer outside 0 to 255"));

@@ -171,7 +171,8 @@ export class Core {
   }
 
   private regionAt(base: number): Region {
-    const [{ buffer }, { length }] = [this.wasm.memory, this.atReset.ram];
+    const { buffer } = this.wasm.memory;
+    const { length } = this.atReset.ram;
     return { base, ram: new Uint8Array(buffer, base, length), view: new DataView(buffer, base, length) };
   }
 

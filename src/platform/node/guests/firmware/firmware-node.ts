@@ -14,7 +14,8 @@ const PHY_FRAMES = 2;
 const ACK = { bytes: 3, typeBits: 7, type: 2, requestBit: 0x20, sequenceAt: 2 } as const;
 /** The events of `resonance-radio.h`, and the call of `on_timer` or `on_sent`. */
 const ON = { rxStart: 1, rxEnd: 2, txEnd: 4, sensed: 8, sample: 16, serial: 32, handler: 64 } as const;
-const [HEADER_EVENTS, ALWAYS] = [ON.handler - 1, 0];
+const HEADER_EVENTS = ON.handler - 1;
+const ALWAYS = 0;
 /** The firmware's own timers are 1 to 256. */
 const TIMER = { loop: 0, console: 257, off: 258, boot: 259 } as const;
 /** Thrown through the firmware's calls. */
@@ -199,7 +200,8 @@ export class FirmwareNode {
   /** Starts the timer for the node's next console line. One that fell due while the node was down follows at once. */
   private scheduleLine(): void {
     const { host } = this;
-    const [lines, cursors] = [this.core.settings.console, host.guests.consoleCursors];
+    const lines = this.core.settings.console;
+    const cursors = host.guests.consoleCursors;
     let next = cursors[host.address] ?? 0;
     while (next < lines.length && !lines[next].isFor(host)) next++;
     if (lines.length > 0) cursors[host.address] = next;

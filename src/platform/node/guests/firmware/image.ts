@@ -51,7 +51,7 @@ export function compileFirmware(bytes: Uint8Array): Image {
   const instantiate = (running?: () => FirmwareNode) => {
     const bind = (call: BoardCall) => (a: number, b: number, c: number, d: number) => call(running!(), a, b, c, d);
     const board = Object.fromEntries(imports.map(({ name }) => [name, bind(BOARD[name])]));
-    return new WebAssembly.Instance(module, Object.fromEntries(imports.map((one) => [one.module, board]))).exports;
+    return new WebAssembly.Instance(module, Object.fromEntries(imports.map((entry) => [entry.module, board]))).exports;
   };
   return setAndReturn(images, bytes, Object.assign(instantiate, { imports: names }));
 }

@@ -10,14 +10,48 @@ const IMPORT_CALL_INSTRUCTIONS = 100;
 
 export const PAGE_BYTES = 65_536;
 
-const [CUSTOM, TYPE, FUNCTION, MEMORY, GLOBAL, EXPORT, CODE] = [0, 1, 3, 5, 6, 7, 10];
+const CUSTOM = 0;
+const TYPE = 1;
+const FUNCTION = 3;
+const MEMORY = 5;
+const GLOBAL = 6;
+const EXPORT = 7;
+const CODE = 10;
 /** In their prescribed order. The start section and exception tags are not supported. */
 const SECTIONS = [TYPE, 2, FUNCTION, 4, MEMORY, GLOBAL, EXPORT, 9, 12, CODE, 11, CUSTOM];
-const [FUNCTION_TYPE, GLOBAL_KIND, MEMORY_64] = [0x60, 3, 4];
-const [UNREACHABLE, BLOCK, LOOP, IF, END, BR, BR_IF, BR_TABLE] = [0, 2, 3, 4, 0x0b, 0x0c, 0x0d, 0x0e];
-const [CALL, CALL_INDIRECT, DROP, LOCAL_GET, LOCAL_SET] = [0x10, 0x11, 0x1a, 0x20, 0x21];
-const [GET, SET, LOAD, FIRST_STORE, LAST_STORE, SIZE, GROW, CONST] = [0x23, 0x24, 0x28, 0x36, 0x3e, 0x3f, 0x40, 0x41];
-const [LT_S, GT_U, ADD, SUB, PREFIX, MEMORY_COPY, MEMORY_FILL, I32, VOID] = [72, 75, 106, 107, 0xfc, 10, 11, 127, 64];
+const FUNCTION_TYPE = 0x60;
+const GLOBAL_KIND = 3;
+const MEMORY_64 = 4;
+const UNREACHABLE = 0;
+const BLOCK = 2;
+const LOOP = 3;
+const IF = 4;
+const END = 0x0b;
+const BR = 0x0c;
+const BR_IF = 0x0d;
+const BR_TABLE = 0x0e;
+const CALL = 0x10;
+const CALL_INDIRECT = 0x11;
+const DROP = 0x1a;
+const LOCAL_GET = 0x20;
+const LOCAL_SET = 0x21;
+const GET = 0x23;
+const SET = 0x24;
+const LOAD = 0x28;
+const FIRST_STORE = 0x36;
+const LAST_STORE = 0x3e;
+const SIZE = 0x3f;
+const GROW = 0x40;
+const CONST = 0x41;
+const LT_S = 72;
+const GT_U = 75;
+const ADD = 106;
+const SUB = 107;
+const PREFIX = 0xfc;
+const MEMORY_COPY = 10;
+const MEMORY_FILL = 11;
+const I32 = 127;
+const VOID = 64;
 /** A load from the last address traps like any access outside the memory. */
 const TRAP_IF_GREATER = [GT_U, IF, VOID, CONST, 127, LOAD, 0, 0, DROP, UNREACHABLE, END];
 /** The width of each load and store. */
@@ -97,7 +131,8 @@ export function instrument(bytes: Uint8Array, imports: number): Uint8Array {
   const needed = [TYPE, FUNCTION, MEMORY, GLOBAL, EXPORT, CODE];
   const sections = new Map(needed.map((id) => [id, new Reader(Uint8Array.of(0))]));
   for (const file = new Reader(bytes.subarray(8)); file.at < file.bytes.length; ) {
-    const [id, content] = [file.integer(), file.take(file.integer())];
+    const id = file.integer();
+    const content = file.take(file.integer());
     if (!SECTIONS.includes(id)) throw new Error(`section ${id} is not supported`);
     // Of the custom sections, only the functions' names are needed, for crash reports.
     if (id !== CUSTOM || Buffer.from(content).indexOf("\x04name") === 0) sections.set(id, new Reader(content));
@@ -119,7 +154,9 @@ export function instrument(bytes: Uint8Array, imports: number): Uint8Array {
     return { isMutable, value: op === CONST ? value : undefined, bytes: globals.bytes.subarray(start, globals.at) };
   });
   const ownExports = exports.vector(() => {
-    const [name, kind, index] = [exports.take(exports.integer()), exports.integer(), exports.integer()];
+    const name = exports.take(exports.integer());
+    const kind = exports.integer();
+    const index = exports.integer();
     return { name: Buffer.from(name), kind, index };
   });
   const bodies = code.vector(() => code.take(code.integer()));
@@ -140,7 +177,7 @@ export function instrument(bytes: Uint8Array, imports: number): Uint8Array {
   const replace = (id: number, entries: readonly ArrayLike<number>[]) =>
     sections.set(id, new Reader(join([leb(entries.length), ...entries])));
   replace(MEMORY, [[0, ...leb(pages)]]);
-  replace(GLOBAL, [...ownGlobals.map((one) => one.bytes), ...added]);
+  replace(GLOBAL, [...ownGlobals.map((global) => global.bytes), ...added]);
   replace(
     EXPORT,
     [...ownExports, ...addedExports].map(({ name, kind, index }) => [...sized(name), kind, ...leb(index)]),
@@ -173,7 +210,11 @@ function rewrite(bytes: Uint8Array, parameters: number, fuel: number, imports: n
   const locals = readLocals(body);
   const first = locals.reduce((sum, [count]) => sum + count, parameters);
   // The added locals: instructions not yet taken from the fuel, the base, two operands, and a stored value in each type.
-  const [USED, BASE, ADDRESS, LENGTH, VALUE] = [0, 1, 2, 3, 4];
+  const USED = 0;
+  const BASE = 1;
+  const ADDRESS = 2;
+  const LENGTH = 3;
+  const VALUE = 4;
   locals.push([5, I32], [1, I32 - 1], [1, I32 - 2], [1, I32 - 3]);
   const [get, set] = [LOCAL_GET, LOCAL_SET].map((op) => Array.from({ length: 8 }, (_, i) => [op, ...leb(first + i)]));
   const [getFuel, setFuel] = [GET, SET].map((op) => [op, ...leb(fuel)]);
@@ -184,7 +225,8 @@ function rewrite(bytes: Uint8Array, parameters: number, fuel: number, imports: n
   const relocated = (local: number) => [...get[local], ...get[BASE], ADD];
   /** Takes an address, checks that with the offset it is within both bounds, and leaves it relocated. */
   const emitAddress = (offset: number, lowest: number, highest: number) => {
-    const [from, to] = [Math.max(0, lowest - offset), highest - offset];
+    const from = Math.max(0, lowest - offset);
+    const to = highest - offset;
     // Unsigned, so one comparison tests both ends.
     if (to < from) emit(set[ADDRESS], i32(1), i32(0));
     else emit(set[ADDRESS], get[ADDRESS], from === 0 ? [] : [...i32(from), SUB], i32(to - from));

@@ -136,7 +136,7 @@ export function loadFirmware(
     return core;
   };
   const indexFor = ({ isGateway }: { readonly isGateway: boolean }) => (isGateway ? files.length - 1 : 0);
-  const countNodes = ({ nodes }: WorldSpec, index: number) => nodes.filter((one) => indexFor(one) === index).length;
+  const countNodes = ({ nodes }: WorldSpec, index: number) => nodes.filter((node) => indexFor(node) === index).length;
   const checkWorld = (spec: WorldSpec) => {
     for (const [index, file] of files.entries()) checkRam(file, countNodes(spec, index));
   };

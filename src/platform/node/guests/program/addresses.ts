@@ -4,7 +4,8 @@ import type { Address } from "../../../../../sim/host.ts";
 import { host } from "./process.ts";
 
 /** The ephemeral ports (RFC 6335 §6). */
-const [FIRST_EPHEMERAL_PORT, PORT_COUNT] = [49_152, 65_536];
+const FIRST_EPHEMERAL_PORT = 49_152;
+const PORT_COUNT = 65_536;
 
 /** Nodes are numbered from 10.0.0.1. */
 export function ipOf(address: Address): string {

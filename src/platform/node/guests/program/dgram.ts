@@ -72,7 +72,8 @@ export function createDgram(Emitter: typeof EventEmitter) {
 
     /** Whether a datagram to its port is for this socket. */
     takes(from: Address, sourcePort: number, group: string | undefined): boolean {
-      const [local, remote] = [this.#local, this.#remote];
+      const local = this.#local;
+      const remote = this.#remote;
       if (remote && (groupOf(remote.name) || resolveHost(remote.name) !== from || remote.port !== sourcePort))
         return false;
       if (this.#options.receiveBlockList?.check(ipOf(from))) return false;
@@ -105,7 +106,8 @@ export function createDgram(Emitter: typeof EventEmitter) {
       this.#demandOpen();
       this.#demandConnected(false);
       const { port: given, host: name, done } = parseEndpoint(args);
-      const [port, error] = [portOf(given), this.#blocked(name)];
+      const port = portOf(given);
+      const error = this.#blocked(name);
       if (error) return void nextTick(done ?? (() => this.emit("error", error)), error);
       this.#remote = { port, name };
       if (done) this.once("connect", done);
@@ -196,7 +198,8 @@ export function createDgram(Emitter: typeof EventEmitter) {
 
     /** Returns the error code, if any. */
     #transmit(bytes: Uint8Array, port: number, name: string | undefined): string | undefined {
-      const [group, own] = [groupOf(name), host().address];
+      const group = groupOf(name);
+      const own = host().address;
       if (group && BROADCAST.test(group) && !this.#mayBroadcast) return "EACCES";
       const to = group ? "neighbours" : resolveHost(name);
       // The network is given a datagram that is too long as well, and counts it.
@@ -224,7 +227,8 @@ export function createDgram(Emitter: typeof EventEmitter) {
       this.#demandOpen();
       if (!MULTICAST.test(given)) throw systemError(call, "EINVAL");
       if (!isWildcard(via) && via !== ipOf(host().address)) noteUnsimulated("A membership on another interface");
-      const [group, joins] = [groupOf(given)!, call === "addMembership"];
+      const group = groupOf(given)!;
+      const joins = call === "addMembership";
       if (this.#memberships.has(group) === joins) throw systemError(call, codeIfUnchanged);
       if (this.#port === 0) this.bind();
       this.#memberships[joins ? "add" : "delete"](group);

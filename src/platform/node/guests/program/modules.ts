@@ -122,7 +122,9 @@ export function createModules(realm: Realm) {
   const Emitter = realm.load("events/", {}) as typeof EventEmitter;
   const provided = { buffer, events: Emitter, "process/": { nextTick }, "string_decoder/": complete("string_decoder") };
   const stream = realm.load("readable-stream/lib/ours/browser.js", provided) as typeof Stream;
-  const [net, dgram, crypto] = [createNet(Emitter, stream), createDgram(Emitter), complete("crypto", createCrypto())];
+  const net = createNet(Emitter, stream);
+  const dgram = createDgram(Emitter);
+  const crypto = complete("crypto", createCrypto());
 
   const promisify = (call: Callback & { [PROMISIFY]?: Callback }) =>
     call[PROMISIFY] ??

@@ -1,7 +1,15 @@
 /** `node:net` on the host's streams. */
 import type { EventEmitter } from "node:events";
-import type { ListenOptions, ServerOpts, TcpNetConnectOpts } from "node:net";
-import { BlockList, isIP, isIPv4, isIPv6, SocketAddress } from "node:net";
+import {
+  BlockList,
+  isIP,
+  isIPv4,
+  isIPv6,
+  type ListenOptions,
+  type ServerOpts,
+  SocketAddress,
+  type TcpNetConnectOpts,
+} from "node:net";
 import type * as Stream from "node:stream";
 import type { Address, StreamClosure, StreamId } from "../../../../../sim/host.ts";
 import { canBind, ipOf, parseEndpoint, portOf, reaches, resolveHost } from "./addresses.ts";
@@ -79,7 +87,8 @@ export function createNet(Emitter: typeof EventEmitter, { Duplex }: typeof Strea
     connect(...args: unknown[]): this {
       const options: Options = Object(args[0]);
       const { port: given, host: name, done } = parseEndpoint(args);
-      const [to, port] = [resolveHost(name), portOf(given)];
+      const to = resolveHost(name);
+      const port = portOf(given);
       if (this.destroyed) (this as unknown as { _undestroy(): void })._undestroy();
       if (done) this.once("connect", done);
       this.connecting = true;
@@ -247,7 +256,7 @@ export function createNet(Emitter: typeof EventEmitter, { Duplex }: typeof Strea
       const options: ListenOptions = Object(args[0]);
       const { port: given, host: local, done } = parseEndpoint(args);
       const port = portOf(given, own().servers);
-      const backlog = args.slice(1).find((one) => typeof one === "number");
+      const backlog = args.slice(1).find((arg) => typeof arg === "number");
       const handle = options instanceof Server || options instanceof Socket;
       noteOptions({ backlog, handle, ...options }, "backlog fd handle ipv6Only reusePort readableAll writableAll");
       if (done) this.once("listening", done);

@@ -52,7 +52,7 @@ export class Realm {
       return Reflect.apply(
         then,
         this,
-        handlers.map((one) => (typeof one === "function" ? adopt(one) : one)),
+        handlers.map((handler) => (typeof handler === "function" ? adopt(handler) : handler)),
       );
     });
     // `await` bypasses `then`, but reads `constructor`. So does `Promise.resolve`, which handles nothing.
@@ -70,7 +70,8 @@ export class Realm {
       return value && Object.getPrototypeOf(value) === this.prototype ? value : Reflect.apply(resolve, this, [value]);
     } as typeof resolve;
     for (const name of LENT_TYPES) {
-      const [own, lent] = [Reflect.get(global, name), Reflect.get(globalThis, name)];
+      const own = Reflect.get(global, name);
+      const lent = Reflect.get(globalThis, name);
       Object.defineProperty(own, Symbol.hasInstance, {
         value(value: unknown) {
           return Function.prototype[Symbol.hasInstance].call(this, value) || (this === own && value instanceof lent);

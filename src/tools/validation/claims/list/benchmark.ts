@@ -45,7 +45,7 @@ const energySaved: Trial = {
         ["a real radio listens every 125 ms, and that costs nothing", CHECKING, "energyWithoutIdleListeningJ"],
       ] as const
     ).map(([when, setting, energy]) =>
-      simulation(when, [setting], (found) => savedPercent(found["resonance-oracle"]![energy], found.mqtt![energy]), {
+      simulation(when, [setting], (found) => savedPercent(found["resonance-oracle"][energy], found.mqtt[energy]), {
         isBeside: true,
       }),
     ),
@@ -69,7 +69,7 @@ const claims: readonly Claim[] = [
         unit: "%",
         claimed: { is: "at least", printed: "90" },
         cases: FILTERS.map(([when, name]) =>
-          simulation(when, [LINKS], (found) => savedPercent(found[name]!.transmissions, found.mqtt!.transmissions)),
+          simulation(when, [LINKS], (found) => savedPercent(found[name].transmissions, found.mqtt.transmissions)),
         ).concat(readingCases("savedPercent")),
       },
       {
@@ -79,7 +79,7 @@ const claims: readonly Claim[] = [
         claimed: { is: "at most", printed: "5", isReading: true },
         cases: FILTERS.map(([when, name]) =>
           simulation(when, [LINKS], (found) => {
-            const { missedAnomalousWindows, anomalousWindows } = found[name]!;
+            const { missedAnomalousWindows, anomalousWindows } = found[name];
             return (100 * missedAnomalousWindows!) / anomalousWindows!;
           }),
         ).concat(readingCases("missedPercent")),
@@ -101,7 +101,7 @@ const claims: readonly Claim[] = [
           simulation(
             "the filter is told which samples are anomalies",
             [LINKS],
-            (found) => found["resonance-oracle"]!.transmissions,
+            (found) => found["resonance-oracle"].transmissions,
           ),
         ],
         // n p (1 − p) separate anomalies among n samples.
@@ -135,7 +135,7 @@ const claims: readonly Claim[] = [
           simulation(
             "vectors travel as trits, in 77 bytes, and all headers count",
             [LINKS],
-            (found) => savedPercent(found["resonance-oracle"]!.bytesOnAir, found.mqtt!.bytesOnAir),
+            (found) => savedPercent(found["resonance-oracle"].bytesOnAir, found.mqtt.bytesOnAir),
             { isBeside: true },
           ),
         ],
@@ -181,7 +181,7 @@ const claims: readonly Claim[] = [
           simulation(
             "a real radio listens every 125 ms with Resonance, and always with MQTT",
             [CHECKING, ALWAYS_ON],
-            (checking, always) => firstDead(checking!["resonance-oracle"]!) / firstDead(always!.mqtt!),
+            (checking, always) => firstDead(checking["resonance-oracle"]) / firstDead(always.mqtt),
             { isBeside: true },
           ),
         ],
@@ -204,7 +204,7 @@ const claims: readonly Claim[] = [
             savedPercent(REPORTED_PACKETS * VECTOR_BYTES, SAMPLES * MQTT_BYTES),
           ),
           simulation("vectors travel as trits, in 77 bytes", [CHECKING], (found) =>
-            savedPercent(found["resonance-oracle"]!.bytesOnAir, found.mqtt!.bytesOnAir),
+            savedPercent(found["resonance-oracle"].bytesOnAir, found.mqtt.bytesOnAir),
           ),
         ],
       },
@@ -214,12 +214,12 @@ const claims: readonly Claim[] = [
         claimed: { is: "at least", printed: "90" },
         cases: [
           simulation("both receivers are always on", [ALWAYS_ON], (found) =>
-            savedPercent(found["resonance-oracle"]!.energyJ, found.mqtt!.energyJ),
+            savedPercent(found["resonance-oracle"].energyJ, found.mqtt.energyJ),
           ),
           simulation(
             "Resonance's receiver is on every 125 ms, and the other one always",
             [CHECKING, ALWAYS_ON],
-            (checking, always) => savedPercent(checking!["resonance-oracle"]!.energyJ, always!.mqtt!.energyJ),
+            (checking, always) => savedPercent(checking["resonance-oracle"].energyJ, always.mqtt.energyJ),
           ),
         ],
       },

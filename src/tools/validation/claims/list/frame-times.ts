@@ -96,7 +96,7 @@ async function timed(act: (ordinal: number) => unknown): Promise<Found> {
       await act(round * FRAMES_PER_ROUND + i);
       times.push(performance.now() - start);
     }
-    medians.push(times.sort((a, b) => a - b)[FRAMES_PER_ROUND >> 1]!);
+    medians.push(times.sort((a, b) => a - b)[FRAMES_PER_ROUND >> 1]);
   }
   return typical(medians.slice(ROUNDS), `${ROUNDS} rounds of ${FRAMES_PER_ROUND} frames`);
 }

@@ -33,12 +33,12 @@ const byRadio = (listening: string, protocol = FLOOD, ...more: readonly string[]
 
 const byListening = (value: (metrics: Metrics) => number): readonly Case[] => [
   simulation("they talk by radio, and receivers are always on", [byRadio("always-on")], (found) =>
-    value(found.resonance!),
+    value(found.resonance),
   ),
   simulation(
     "they talk by radio, and receivers are on every 125 ms",
     [byRadio("{ kind: lpl, interval: 125 ms, phase: steered }")],
-    (found) => value(found.resonance!),
+    (found) => value(found.resonance),
   ),
 ];
 
@@ -61,7 +61,7 @@ const claims: readonly Claim[] = [
           simulation(
             `messages travel up to ${ttl} hops`,
             [byLinks(ttl)],
-            (found) => 100 * found.resonance!.deliveryRatio!,
+            (found) => 100 * found.resonance.deliveryRatio!,
           ),
         ),
       },
@@ -70,7 +70,7 @@ const claims: readonly Claim[] = [
         unit: "ms",
         claimed: { is: "at most", printed: "100" },
         cases: [
-          simulation("each hop takes 1 to 10 ms", [byLinks(9)], (found) => spreadMs(found.resonance!)),
+          simulation("each hop takes 1 to 10 ms", [byLinks(9)], (found) => spreadMs(found.resonance)),
           ...byListening(spreadMs),
         ],
       },
@@ -93,12 +93,12 @@ const claims: readonly Claim[] = [
         unit: "ms",
         cases: [
           simulation("receivers are always on", [byRadio("always-on", LOCAL_BROKER)], (found) =>
-            latencyMs(found["mqtt-sn"]!),
+            latencyMs(found["mqtt-sn"]),
           ),
           simulation(
             "receivers are on every 125 ms",
             [byRadio("{ kind: lpl, interval: 125 ms }", LOCAL_BROKER)],
-            (found) => latencyMs(found["mqtt-sn"]!),
+            (found) => latencyMs(found["mqtt-sn"]),
           ),
         ],
       },
@@ -136,7 +136,7 @@ const claims: readonly Claim[] = [
                 ],
               },
             ],
-            (found) => found["resonance-aligned"]!.alignmentS!.max,
+            (found) => found["resonance-aligned"].alignmentS!.max,
           ),
         ],
       },
@@ -154,7 +154,7 @@ const LIVING_SHARE = 9 / 10;
 function withoutGateway(when: string, protocol: string, ...more: readonly string[]): Case {
   const failure = "faults=[{ who: gateways, at: 5 min }]";
   const setting = byRadio("always-on", protocol, failure, ...more);
-  return simulation(when, [setting], (found) => (100 * Object.values(found)[0]!.deliveryRatio!) / LIVING_SHARE);
+  return simulation(when, [setting], (found) => (100 * Object.values(found)[0].deliveryRatio!) / LIVING_SHARE);
 }
 
 const CHAIN_POSITIONS = [-5, -4, -3, -2, -1, 1, 2, 3, 4, 5].map((step) => `[${70 * step} m, 0 m]`);

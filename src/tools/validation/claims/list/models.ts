@@ -1,7 +1,6 @@
 /** Claims about models that work together. */
 
-import type { Capabilities } from "../../../../../sim/protocol/resonance/handshake/capabilities.ts";
-import { negotiate } from "../../../../../sim/protocol/resonance/handshake/capabilities.ts";
+import { type Capabilities, negotiate } from "../../../../../sim/protocol/resonance/handshake/capabilities.ts";
 import { spaceHash32 } from "../../../../../sim/protocol/resonance/v-frames/space-hash.ts";
 import type { Metrics } from "../../../../run/result.ts";
 import type { Chapter, Claim } from "../claim.ts";
@@ -55,7 +54,8 @@ function nodeOf(arch: string): Capabilities {
 }
 
 /** 1 if both nodes agree to exchange states, 0 if the handshake is refused. */
-const agreed = (one: string, other: string): number => ("code" in negotiate(nodeOf(one), nodeOf(other), false) ? 0 : 1);
+const agreed = (space: string, other: string): number =>
+  "code" in negotiate(nodeOf(space), nodeOf(other), false) ? 0 : 1;
 
 const claims: readonly Claim[] = [
   {
@@ -81,14 +81,14 @@ const claims: readonly Claim[] = [
             ["the general model is as large as all four together", "four-times"],
           ] as const
         ).map(([when, rival]) =>
-          simulation(when, [RIVALS], (found) => rightPercent(found.specialists!) - rightPercent(found[rival]!)),
+          simulation(when, [RIVALS], (found) => rightPercent(found.specialists) - rightPercent(found[rival])),
         ),
       },
       {
         what: "questions for which the router picks the right specialist",
         unit: "%",
         cases: [
-          simulation("it goes by 64 bytes of a sentence vector", [ROUTER], (found) => rightPercent(found.specialists!)),
+          simulation("it goes by 64 bytes of a sentence vector", [ROUTER], (found) => rightPercent(found.specialists)),
         ],
       },
     ],
@@ -106,7 +106,7 @@ const claims: readonly Claim[] = [
         unit: "",
         claimed: { is: "at least", printed: "1", isReading: true },
         cases: LEARNING.map(([when, setting]) =>
-          simulation(when, [setting], (found) => rightPercent(found.critiques!) - rightPercent(found.labels!)),
+          simulation(when, [setting], (found) => rightPercent(found.critiques) - rightPercent(found.labels)),
         ),
       },
       {
@@ -129,14 +129,14 @@ const claims: readonly Claim[] = [
             ["the teacher's whole model is sent instead", "model"],
           ] as const
         ).map(([when, name]) =>
-          simulation(when, [BY_SENTENCES], (found) => found[name]!.bytesOnAir / found.labels!.bytesOnAir),
+          simulation(when, [BY_SENTENCES], (found) => found[name].bytesOnAir / found.labels.bytesOnAir),
         ),
       },
       {
         what: "right answers with the teacher's whole model, beyond those with critiques, in percentage points",
         unit: "",
         cases: LEARNING.map(([when, setting]) =>
-          simulation(when, [setting], (found) => rightPercent(found.model!) - rightPercent(found.critiques!)),
+          simulation(when, [setting], (found) => rightPercent(found.model) - rightPercent(found.critiques)),
         ),
       },
     ],

@@ -44,10 +44,12 @@ const rounded = (value: number): number => Math.round(value * 1e9) / 1e9;
 function gradientDeviationPercent(): number {
   const chain = Float64Array.from({ length: REFERENCE_LENGTH }, (_, i) => ((i * i * 7) % 23) / 11 - 1);
   const locked = lockChain(chain, REFERENCE_CHAIN_SETTINGS.strength);
-  let [apart, largest] = [0, 0];
+  let apart = 0;
+  let largest = 0;
   for (let i = 1; i < chain.length - 1; i++) {
-    const slope = 2 * chain[i]! - chain[i - 1]! - chain[i + 1]!;
-    const [step, descent] = [locked[i]! - chain[i]!, (-REFERENCE_CHAIN_SETTINGS.strength / 3) * slope];
+    const slope = 2 * chain[i] - chain[i - 1] - chain[i + 1];
+    const step = locked[i] - chain[i];
+    const descent = (-REFERENCE_CHAIN_SETTINGS.strength / 3) * slope;
     apart = Math.max(apart, Math.abs(step - descent));
     largest = Math.max(largest, Math.abs(step), Math.abs(descent));
   }
@@ -97,7 +99,7 @@ const SIZES = [
 
 const atEachSize = (metric: "orderParameter" | "lockTimeS"): readonly Case[] =>
   SIZES.map(([nodes, columns]) =>
-    simulation(`there are ${nodes} nodes`, [locking(nodes, columns)], (found) => found["beacons-only"]![metric]!),
+    simulation(`there are ${nodes} nodes`, [locking(nodes, columns)], (found) => found["beacons-only"][metric]!),
   );
 
 const claims: readonly Claim[] = [

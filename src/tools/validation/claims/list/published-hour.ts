@@ -40,4 +40,4 @@ export const firstDead = ({ lifeDays }: Metrics): number => lifeDays?.firstDead 
 
 /** Resonance's network lifetime divided by the baseline's. */
 export const lifeRatio = (found: { readonly [name: string]: Metrics }, rival: string): number =>
-  firstDead(found["resonance-oracle"]!) / firstDead(found[rival]!);
+  firstDead(found["resonance-oracle"]) / firstDead(found[rival]);

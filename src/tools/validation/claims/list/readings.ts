@@ -20,7 +20,9 @@ const { values, labels } = publishedSamples(SAMPLES);
 
 function filter(distance: Distance, threshold: number, from = 0, to = SAMPLES): Outcome {
   const reported = new Set<number>();
-  let [last, sent, anomalies] = [from, 0, 0];
+  let last = from;
+  let sent = 0;
+  let anomalies = 0;
   for (let i = from; i < to; i++) {
     if (labels[i] === 1 && (i === from || labels[i - 1] === 0)) anomalies++;
     if (i > from && distance(last, i) <= threshold) continue;

@@ -18,7 +18,7 @@ const byEvents = (value: (resonance: Metrics) => number): readonly Case[] =>
     ["something happens about 120 times an hour", "25 s"] as const,
   ].map(([when, everyOther]) =>
     simulation(when, [changing(everyOther, ["duration=1 h", `protocols={ ${ORACLE} }`])], (found) =>
-      value(found["resonance-oracle"]!),
+      value(found["resonance-oracle"]),
     ),
   );
 
@@ -76,7 +76,7 @@ const claims: readonly Claim[] = [
         what: "share of time on the air",
         unit: "%",
         cases: [
-          simulation("every sample is sent", [BESIDE_ALL], (found) => found["send-all"]!.airtimeS / 12),
+          simulation("every sample is sent", [BESIDE_ALL], (found) => found["send-all"].airtimeS / 12),
           ...byEvents(({ airtimeS }) => airtimeS / 36),
         ],
       },
@@ -98,9 +98,7 @@ const claims: readonly Claim[] = [
       {
         what: "the same, to compare",
         unit: "KB",
-        cases: [
-          simulation("every sample is sent", [BESIDE_ALL], (found) => (3 * found["send-all"]!.bytesOnAir) / 1000),
-        ],
+        cases: [simulation("every sample is sent", [BESIDE_ALL], (found) => (3 * found["send-all"].bytesOnAir) / 1000)],
       },
     ],
   },
@@ -120,7 +118,7 @@ const claims: readonly Claim[] = [
           simulation(
             "Resonance's receiver is on every 125 ms, and the other one always",
             [BESIDE_ALL, BESIDE_ALL_ON],
-            (checking, always) => firstDead(checking!["resonance-oracle"]!) / firstDead(always!["send-all"]!),
+            (checking, always) => firstDead(checking["resonance-oracle"]) / firstDead(always["send-all"]),
           ),
         ],
       },

@@ -51,8 +51,8 @@ export async function recognisedPercent(other: "a turned copy" | "letters"): Pro
  */
 export async function namedPercent(known: number, travels: "the whole vector" | "its signs"): Promise<Found> {
   observations ??= spaceBy("use-lite", messages).then((space) => measureRotationLeakage(space, MESSAGE_PAIRS));
-  const { named } = (await observations).find((one) => one.travels === travels)!;
-  const { share, interval, texts: others } = named.find((one) => one.known === known)!;
+  const { named } = (await observations).find((result) => result.travels === travels)!;
+  const { share, interval, texts: others } = named.find((result) => result.known === known)!;
   return { value: 100 * share, low: 100 * interval.low, high: 100 * interval.high, over: `${others} texts` };
 }
 

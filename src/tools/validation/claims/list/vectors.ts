@@ -25,7 +25,7 @@ function ternaryAdvantage(accelerator: string): number {
   const { nodes } = builtInScenario(NODE).settings;
   const board = buildBoard(nodes);
   const energyJ = (name: string, weights: WeightFormat) => {
-    const { processor } = availableProcessors(board, nodes.accelerator).find((one) => one.name === name)!;
+    const { processor } = availableProcessors(board, nodes.accelerator).find((processor) => processor.name === name)!;
     return decisionEnergyJ(miniLmWork(weights), processor, board.supplyV, A_MINUTE_US) ?? Number.NaN;
   };
   return energyJ("cpu", "int8") / energyJ(accelerator, "ternary");
@@ -46,10 +46,11 @@ function distanceAligned(): number {
     return { count: ANCHORS, dimensions: DIMENSIONS, values };
   };
   const alignment = procrustes(pointSet(turned), pointSet(plain));
-  const [one, other] = [plain(ANCHORS), Float32Array.from(applyAlignment(alignment, turned(ANCHORS)))];
-  const dot = (a: Float32Array, b: Float32Array) => a.reduce((sum, value, i) => sum + value * b[i]!, 0);
+  const anchors = plain(ANCHORS);
+  const other = Float32Array.from(applyAlignment(alignment, turned(ANCHORS)));
+  const dot = (a: Float32Array, b: Float32Array) => a.reduce((sum, value, i) => sum + value * b[i], 0);
   // Rounding can push the cosine of equal vectors above 1.
-  return Math.max(0, 1 - dot(one, other) / Math.sqrt(dot(one, one) * dot(other, other)));
+  return Math.max(0, 1 - dot(anchors, other) / Math.sqrt(dot(anchors, anchors) * dot(other, other)));
 }
 
 const bytesOf = (name: keyof typeof packings, dimensions = DIMENSIONS): number =>
@@ -233,7 +234,7 @@ const hardware: readonly Claim[] = [
                 ],
               },
             ],
-            ({ resonance }) => (1000 * resonance!.energyJ) / resonance!.aliveS,
+            ({ resonance }) => (1000 * resonance.energyJ) / resonance.aliveS,
           ),
         ),
       },

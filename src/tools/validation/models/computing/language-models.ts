@@ -27,7 +27,11 @@ interface Constants {
 
 /** Fits the constants to the published rates by least squares on the relative error of the time per token, which is linear in them. */
 function fitted(all: readonly Weights[]): Constants {
-  let [aa, ab, bb, a, b] = [0, 0, 0, 0, 0];
+  let aa = 0;
+  let ab = 0;
+  let bb = 0;
+  let a = 0;
+  let b = 0;
   for (const weights of all) {
     const rate = Number(weights.published);
     const perLayer = rate * layersOf(weights);
@@ -78,7 +82,7 @@ const BITNET = "J. Wang et al., 1-bit AI infra, arXiv 2410.16144, 2024, and micr
 const SIZES = [0.125, 0.35, 0.7, 1, 1.5, 2.5, 3.8, 7, 13, 30, 70, 100];
 /** Models of increasing size, up to the largest that fits in the machine's memory. */
 const growing = (what: string, bits: number, published: readonly string[]): readonly Weights[] =>
-  published.map((rate, i) => ({ row: `${SIZES[i]}B, ${what}`, billions: SIZES[i]!, bits, published: rate }));
+  published.map((rate, i) => ({ row: `${SIZES[i]}B, ${what}`, billions: SIZES[i], bits, published: rate }));
 
 const M2_FLOATS = ["434.40", "185.56", "114.47", "85.60", "60.95", "39.73", "28.31", "15.61", "8.79", "3.78", "1.71"];
 const M2_TERNARY = [
@@ -99,8 +103,8 @@ interface Energy {
 /** Energy as the modelled time multiplied by a constant power, which is fitted to the first row. */
 function energies(name: string, source: string, rows: readonly Energy[]): readonly PublishedRow[] {
   const secondsOf = ({ all, billions }: Energy) =>
-    1 / tokensPerS(all.find((one) => one.billions === billions)!, fitted(settingOf(all)));
-  const powerW = once(() => Number(rows[0]!.published) / secondsOf(rows[0]!));
+    1 / tokensPerS(all.find((weights) => weights.billions === billions)!, fitted(settingOf(all)));
+  const powerW = once(() => Number(rows[0].published) / secondsOf(rows[0]));
   return rows.map((row, i) => ({
     row: `${name}: ${row.all.find(({ billions }) => billions === row.billions)!.row}, energy (package)`,
     published: row.published,

@@ -12,10 +12,10 @@ import { connect, createServer, type Server } from "node:net";
 import fc from "fast-check";
 import { afterEach, describe, expect, it } from "vitest";
 import { encodeEvent } from "../../../../../sim/protocol/resonance/semantic-event.ts";
-import { trit5 } from "../../../../../sim/protocol/resonance/vector/packings.ts";
 import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
 import type { JsonObject } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
 import { sync } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
+import { trit5 } from "../../../../../sim/protocol/resonance/vector/packings.ts";
 import { parseEndpoint } from "../../../../../src/addons/sockets/transport/endpoint.ts";
 import { parsePointState } from "../../../../../src/addons/sockets/transport/published/tcp-interop.ts";
 import {

@@ -1,8 +1,7 @@
 /** A CoAP node and its gateway, connected by a link that can drop datagrams. */
 
 import type { Address, Protocol, ProtocolNode, SampleBlock } from "../../../../../sim/host.ts";
-import type { CoapValues } from "../../../../../sim/protocol/baseline/coap/coap.ts";
-import { coap } from "../../../../../sim/protocol/baseline/coap/coap.ts";
+import { type CoapValues, coap } from "../../../../../sim/protocol/baseline/coap/coap.ts";
 import {
   CODE,
   type CoapMessage,

@@ -4,7 +4,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { solvingWork } from "../../../../../sim/protocol/resonance/alignment/alignment-network.ts";
-import type { PointSet } from "../../../../../sim/protocol/resonance/alignment/procrustes.ts";
 import {
   type Alignment,
   AlignmentError,
@@ -12,6 +11,7 @@ import {
   applyAlignment,
   cachedProcrustes,
   HALF_PRECISION,
+  type PointSet,
   procrustes,
 } from "../../../../../sim/protocol/resonance/alignment/procrustes.ts";
 import { rotateVectorBack } from "../../../../../sim/protocol/resonance/alignment/rotation.ts";

@@ -3,8 +3,8 @@ import { expect, it } from "vitest";
 import type { Protocol, SendOutcome } from "../../../../../sim/host.ts";
 import { BaseNode } from "../../../../../sim/protocol/framework/base-node.ts";
 import { BeaconCodecs } from "../../../../../sim/protocol/resonance/phase-locking/beacon.ts";
-import { BEACON_TIMER, BEACON_TOKEN } from "../../../../../sim/protocol/resonance/phase-locking/phase-locking.ts";
 import { withPhaseLock } from "../../../../../sim/protocol/resonance/phase-locking/phase-locked-node.ts";
+import { BEACON_TIMER, BEACON_TOKEN } from "../../../../../sim/protocol/resonance/phase-locking/phase-locking.ts";
 import { FakeHost } from "../../../../support/fake-host.ts";
 
 const passedOn: unknown[] = [];

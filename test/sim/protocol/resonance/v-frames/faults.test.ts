@@ -3,7 +3,11 @@
 // 32 modality. `changed(frame, { offset: byte })` edits a frame and repairs its CRC.
 import { crc32 } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { decodeFrame, readHeader, UNCOMPRESSED_WARNING } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
+import {
+  decodeFrame,
+  readHeader,
+  UNCOMPRESSED_WARNING,
+} from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
 import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
 import { FrameError, type FrameErrorCode } from "../../../../../sim/protocol/resonance/v-frames/frame-error.ts";
 import type { Frame } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";

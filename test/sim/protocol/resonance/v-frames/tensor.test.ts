@@ -1,7 +1,6 @@
 /** The slices (tensors) of a V-Frame in their four data types: float16, 8-bit integers, 4-bit integers (Q4), and sparse. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { fromFloat16Bits, toFloat16Bits } from "../../../../../sim/protocol/resonance/vector/float16.ts";
 import { decodeFloat16, encodeFloat16 } from "../../../../../sim/protocol/resonance/v-frames/float16-array.ts";
 import {
   f16Slice,
@@ -12,6 +11,7 @@ import {
   sparseSlice,
   sparseValues,
 } from "../../../../../sim/protocol/resonance/v-frames/tensor.ts";
+import { fromFloat16Bits, toFloat16Bits } from "../../../../../sim/protocol/resonance/vector/float16.ts";
 import { hexOf } from "./support.ts";
 
 const errorWithCode = (fault: string) => expect.objectContaining({ fault });

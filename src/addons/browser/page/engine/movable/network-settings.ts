@@ -9,15 +9,17 @@ import { parseQuantity, printQuantity } from "../../../../../scenario/quantity.t
 import type { Scenario } from "../../../../../scenario/resolved.ts";
 import { toComparisonKeys } from "../../../../../scenario/sweep/comparison-keys.ts";
 import type { AdjustableSetting } from "../../messages.ts";
-import type { LocatedSetting, ReadableSettings, SettingOverrides } from "./setting-steps.ts";
 import {
   createOrderedSetting,
   createStep,
   formatInterval,
   isWithinBounds,
+  type LocatedSetting,
   locateSetting,
+  type ReadableSettings,
   roundNumber,
   roundTime,
+  type SettingOverrides,
   STEP_FACTORS,
 } from "./setting-steps.ts";
 
@@ -92,11 +94,11 @@ export function nodeCountSetting(readable: ReadableSettings): AdjustableSetting 
 export function lossSetting(readable: ReadableSettings): AdjustableSetting | undefined {
   const setting = locateSetting("channel.loss", readable) ?? locateSetting("topology.link.loss", readable);
   const { kind, rate } = (setting?.value ?? {}) as { readonly kind?: string; readonly rate?: string };
-  const current = kind === "none" || setting?.value === "none" ? LOSSES[0]! : kind === "bernoulli" ? rate : undefined;
+  const current = kind === "none" || setting?.value === "none" ? LOSSES[0] : kind === "bernoulli" ? rate : undefined;
   if (setting === undefined || current === undefined) return undefined;
   const [ownKey, ...keys] = toComparisonKeys([current, ...LOSSES]);
   const others = LOSSES.flatMap((loss, i) =>
-    keys[i] === ownKey ? [] : [{ isMore: keys[i]! > ownKey!, step: createStep(loss, [[setting.path, loss]]) }],
+    keys[i] === ownKey ? [] : [{ isMore: keys[i] > ownKey, step: createStep(loss, [[setting.path, loss]]) }],
   );
   return createOrderedSetting({ name: "losses by interference" }, createStep(current, []), others);
 }
@@ -114,7 +116,7 @@ export function batterySetting({ battery, radio, topology, verdict }: ReadableSe
   const steps = Object.entries(cells).map(([name, { summary, parameters }]) => {
     const keepsParameters = capacity === undefined && Object.keys(more).every((key) => key in parameters);
     const change = [keepsParameters ? "battery.kind" : "battery", name] as const;
-    return createStep(summary.split(":")[0]!, name === kind ? [] : [change]);
+    return createStep(summary.split(":")[0], name === kind ? [] : [change]);
   });
   const current = Object.keys(cells).indexOf(kind);
   if (current >= 0) return { name: "battery", isOrdered: false, steps, own: current };
@@ -181,7 +183,7 @@ export function listeningSetting(scenario: Scenario, { leaves, relays }: Sleeper
   const inOrder = relays ? paths : paths.toSorted((a, b) => +isLeafPath(b) - +isLeafPath(a));
   for (const path of inOrder) {
     const intervals = Object.keys(scenario.settings.protocols).map((name) => findInterval(scenario, name, path));
-    if (intervals.every((one) => one !== undefined)) return intervalSetting(path, intervals);
+    if (intervals.every((interval) => interval !== undefined)) return intervalSetting(path, intervals);
   }
   return undefined;
 }
@@ -204,12 +206,15 @@ function intervalSetting(path: string, intervals: readonly Interval[]): Adjustab
   const shortestUs = Math.min(...intervals.map(({ us }) => us));
   const others = STEP_FACTORS.flatMap((factor) => {
     const scale = roundTime(shortestUs * factor) / shortestUs;
-    const scaled = intervals.map((one) => ({ ...one, us: Math.round((one.us * scale) / US_PER_MS) * US_PER_MS }));
+    const scaled = intervals.map((interval) => ({
+      ...interval,
+      us: Math.round((interval.us * scale) / US_PER_MS) * US_PER_MS,
+    }));
     if (factor === 1 || !scaled.every(({ us, parameter }) => isWithinBounds(us, parameter))) return [];
-    const changes = new Map(scaled.map((one) => [one.path, printQuantity("time", one.us)]));
+    const changes = new Map(scaled.map((interval) => [interval.path, printQuantity("time", interval.us)]));
     return [{ isMore: factor > 1, step: createStep(formatIntervals(scaled), [...changes]) }];
   });
-  return createOrderedSetting(INTERVAL_LABELS[path]!, createStep(formatIntervals(intervals), []), others);
+  return createOrderedSetting(INTERVAL_LABELS[path], createStep(formatIntervals(intervals), []), others);
 }
 
 function formatIntervals(intervals: readonly Interval[]): string {

@@ -27,7 +27,7 @@ export function locateSetting(path: string, readable: ReadableSettings): Located
 /** Creates a step. Units follow their numbers without a space, to avoid shell quoting. */
 export function createStep(label: string, changes: SettingOverrides): SettingStep {
   const set = changes.map(([path, value]) => `${path}=${String(value).replace(/^([\d.]+) (?=\S+$)/u, "$1")}`);
-  return { label, set, typed: set.map((one) => shellCommand(" --set", one)).join("") };
+  return { label, set, typed: set.map((assignment) => shellCommand(" --set", assignment)).join("") };
 }
 
 /** Creates a setting with ascending steps around the scenario's own; `undefined` if there is no other step. */
@@ -40,9 +40,9 @@ export function createOrderedSetting(
   const different = others.filter(({ step: { label } }) => !labels.has(label) && labels.add(label));
   if (different.length === 0) return undefined;
   const [lower, higher] = [false, true].map((side) =>
-    different.flatMap((one) => (one.isMore === side ? one.step : [])),
+    different.flatMap((candidate) => (candidate.isMore === side ? candidate.step : [])),
   );
-  return { ...texts, isOrdered: true, steps: [...lower!, current, ...higher!], own: lower!.length };
+  return { ...texts, isOrdered: true, steps: [...lower, current, ...higher], own: lower.length };
 }
 
 interface Bounds {
@@ -82,8 +82,8 @@ export function roundNumber(value: number): number {
 
 /** Nearest by ratio. */
 function nearest(value: number, numbers: readonly number[]): number {
-  const deviation = (one: number) => Math.max(one / value, value / one);
-  return numbers.reduce((best, one) => (deviation(one) < deviation(best) ? one : best));
+  const deviation = (candidate: number) => Math.max(candidate / value, value / candidate);
+  return numbers.reduce((best, candidate) => (deviation(candidate) < deviation(best) ? candidate : best));
 }
 
 const ONCE_LABELS = new Map([

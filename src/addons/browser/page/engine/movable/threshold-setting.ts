@@ -37,9 +37,9 @@ export function thresholdSetting(
 ): AdjustableSetting | undefined {
   const { kind, range } = (readable.encoder ?? {}) as { readonly kind?: string; readonly range?: unknown };
   const span = encoderSpan(range);
-  const thresholds = findThresholds(readable).map((one): Threshold => {
-    const isSemantic = one.path.endsWith("threshold");
-    return { ...one, change: one.own * (isSemantic ? (span ?? 1) : 1) };
+  const thresholds = findThresholds(readable).map((found): Threshold => {
+    const isSemantic = found.path.endsWith("threshold");
+    return { ...found, change: found.own * (isSemantic ? (span ?? 1) : 1) };
   });
   // With windows, each method has a threshold on a scale of its own.
   if (thresholds.length === 0 || isTrainedKind(kind)) return undefined;
@@ -69,11 +69,11 @@ export function thresholdSetting(
     const values = thresholds.map(({ own }) => Number((own * factor).toPrecision(PRECISION)));
     // A semantic threshold cannot exceed the whole range.
     const isPossible = thresholds.every(({ parameter, path }, i) =>
-      path.endsWith("threshold") ? values[i]! < 1 : isWithinBounds(values[i]!, parameter),
+      path.endsWith("threshold") ? values[i] < 1 : isWithinBounds(values[i], parameter),
     );
     if (multiplier === 1 || !isPossible || factor < 1 !== multiplier < 1) return [];
     const changes = thresholds.map(
-      ({ path, unit }, i) => [path, unit === undefined ? values[i]! : `${values[i]} ${unit}`] as const,
+      ({ path, unit }, i) => [path, unit === undefined ? values[i] : `${values[i]} ${unit}`] as const,
     );
     return [{ isMore: multiplier > 1, step: createStep(labelOf(factor), changes) }];
   });

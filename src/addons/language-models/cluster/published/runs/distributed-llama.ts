@@ -3,8 +3,7 @@ import type { MachineSpeed } from "../../../../../../sim/protocol/framework/mach
 import type { LanguageModel } from "../../../protocol/inference/language-model.ts";
 import { languageModels } from "../../../protocol/inference/model-catalogue.ts";
 import { fitBandwidth, fitMachineWithSlowOutput } from "../machine-fit.ts";
-import type { ClusterNetwork, PublishedRun } from "../published-run.ts";
-import { cloud, gigabit, lowLatencyWifi } from "../published-run.ts";
+import { type ClusterNetwork, cloud, gigabit, lowLatencyWifi, type PublishedRun } from "../published-run.ts";
 
 const REPOSITORY = "b4rtaz/distributed-llama";
 const README = `${REPOSITORY}, README, June 2024`;
@@ -16,7 +15,9 @@ const q40 = (name: keyof typeof languageModels): LanguageModel => ({
   outputBits: 4.5,
 });
 const tiny = q40("tinyllama-1.1b");
-const [llama7, llama13, llama70] = [q40("llama-2-7b"), q40("llama-2-13b"), q40("llama-2-70b")];
+const llama7 = q40("llama-2-7b");
+const llama13 = q40("llama-2-13b");
+const llama70 = q40("llama-2-70b");
 const llama8 = q40("llama-3-8b");
 
 /** Single-machine compute times from the README. Up to version 0.11 the output matrix is slower than its size implies. */

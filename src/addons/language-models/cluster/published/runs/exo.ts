@@ -3,8 +3,7 @@ import { MS_PER_S } from "../../../../../../models/base/units.ts";
 import type { LanguageModel } from "../../../protocol/inference/language-model.ts";
 import { languageModels } from "../../../protocol/inference/model-catalogue.ts";
 import { fitBandwidth, fitMachine } from "../machine-fit.ts";
-import type { PublishedRun } from "../published-run.ts";
-import { gigabit, thunderbolt, thunderboltRdma, wifi } from "../published-run.ts";
+import { gigabit, type PublishedRun, thunderbolt, thunderboltRdma, wifi } from "../published-run.ts";
 
 const EXO = "exo-explore/exo";
 const unit = "tokens/s";
@@ -16,8 +15,10 @@ const mlx = (name: "llama-4-scout" | "llama-4-maverick", bits: number): Language
   weightBits: bits + 0.5,
   outputBits: bits + 0.5,
 });
-const [scout4, scout8] = [mlx("llama-4-scout", 4), mlx("llama-4-scout", 8)];
-const [maverick4, maverick6] = [mlx("llama-4-maverick", 4), mlx("llama-4-maverick", 6)];
+const scout4 = mlx("llama-4-scout", 4);
+const scout8 = mlx("llama-4-scout", 8);
+const maverick4 = mlx("llama-4-maverick", 4);
+const maverick6 = mlx("llama-4-maverick", 6);
 
 const m3Ultra = fitMachine([
   { model: scout4, ms: MS_PER_S / 46.7 },

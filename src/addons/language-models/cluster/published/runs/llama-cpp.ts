@@ -3,8 +3,7 @@ import { MS_PER_S } from "../../../../../../models/base/units.ts";
 import type { MachineSpeed } from "../../../../../../sim/protocol/framework/machine.ts";
 import { languageModels } from "../../../protocol/inference/model-catalogue.ts";
 import { fitBandwidth, fitMachine } from "../machine-fit.ts";
-import type { PublishedRun } from "../published-run.ts";
-import { fiveGigabit, gb10Cable, gigabit } from "../published-run.ts";
+import { fiveGigabit, gb10Cable, gigabit, type PublishedRun } from "../published-run.ts";
 
 const CLUSTER = "geerlingguy/ai-benchmarks, issue 21";
 

@@ -3,8 +3,7 @@ import { MS_PER_S } from "../../../../../../models/base/units.ts";
 import type { LanguageModel } from "../../../protocol/inference/language-model.ts";
 import { languageModels } from "../../../protocol/inference/model-catalogue.ts";
 import { fitBandwidth, fitMachine } from "../machine-fit.ts";
-import type { PublishedRun } from "../published-run.ts";
-import { fiveGigabit, gb10Cable, slowInternet } from "../published-run.ts";
+import { fiveGigabit, gb10Cable, type PublishedRun, slowInternet } from "../published-run.ts";
 import { framework } from "./llama-cpp.ts";
 
 const unit = "tokens/s";

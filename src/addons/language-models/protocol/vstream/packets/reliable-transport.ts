@@ -1,8 +1,14 @@
 /** QUIC-like reliable transport between a node and its neighbours: acknowledgements, loss detection and retransmission. */
 
 import type { Address, Host } from "../../../../../../sim/host.ts";
-import type { Acknowledgement, FramePacket } from "./packet-codec.ts";
-import { decodePacket, encodeAcknowledgement, encodePacket, WINDOW } from "./packet-codec.ts";
+import {
+  type Acknowledgement,
+  decodePacket,
+  encodeAcknowledgement,
+  encodePacket,
+  type FramePacket,
+  WINDOW,
+} from "./packet-codec.ts";
 
 // RTT estimation and loss timers: RFC 9002, 5.3, 6.1.2 and 6.2.1. TCP with RACK is similar (RFC 8985).
 
@@ -284,8 +290,8 @@ export class ReliableTransport {
     this.#host = host;
     this.#timer = timer;
     this.#isOrdered = isOrdered;
-    this.#outbound = new Map(state?.outbound.map(([to, one]) => [to, this.#outboundTo(to, one)]));
-    this.#inbound = new Map(state?.inbound.map(([from, one]) => [from, this.#inboundFrom(from, one)]));
+    this.#outbound = new Map(state?.outbound.map(([to, state]) => [to, this.#outboundTo(to, state)]));
+    this.#inbound = new Map(state?.inbound.map(([from, state]) => [from, this.#inboundFrom(from, state)]));
   }
 
   /** Like the host's `send`; the outcome is reported once the window has room. */
@@ -318,7 +324,7 @@ export class ReliableTransport {
 
   onTimer(): void {
     const nowUs = this.#host.clockUs();
-    for (const one of [...this.#inbound.values(), ...this.#outbound.values()]) one.onTimer(nowUs);
+    for (const peer of [...this.#inbound.values(), ...this.#outbound.values()]) peer.onTimer(nowUs);
     this.setTimer();
   }
 

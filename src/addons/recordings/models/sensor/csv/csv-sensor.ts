@@ -5,8 +5,7 @@ import { SettingError } from "../../../../../../models/base/setting-error.ts";
 import type { TimeWindow } from "../../../../../../models/base/time-window.ts";
 import { baseName } from "../../../../../../models/data/table/name-text.ts";
 import { mergeWindows } from "../../../../../../models/sensor/alarm-windows.ts";
-import type { Sensor, SensorContext } from "../../../../../../models/sensor/sensor.ts";
-import { ABSENT_PERIODS } from "../../../../../../models/sensor/sensor.ts";
+import { ABSENT_PERIODS, type Sensor, type SensorContext } from "../../../../../../models/sensor/sensor.ts";
 import { type Recording, toRecordings } from "../../recording/recording.ts";
 import { readRows } from "../../recording/rows.ts";
 import { readWindows } from "../../recording/windows-file.ts";
@@ -43,15 +42,15 @@ export function detectStateChanges(timesUs: Float64Array, values: Float64Array, 
   let side = 0;
   let beganUs = 0;
   for (let k = 0; k < values.length; k++) {
-    const timeUs = timesUs[k]!;
-    const delta = values[k]! - held;
+    const timeUs = timesUs[k];
+    const delta = values[k] - held;
     const newSide = Math.abs(delta) > change ? Math.sign(delta) : 0;
-    const wasAbsent = k > 0 && timeUs - timesUs[k - 1]! > absentAfterUs;
+    const wasAbsent = k > 0 && timeUs - timesUs[k - 1] > absentAfterUs;
     if (newSide !== side || wasAbsent) beganUs = timeUs;
     side = newSide;
     if (side !== 0 && timeUs - beganUs >= holdUs) {
       windows.push([beganUs, timeUs + 1]);
-      held = values[k]!;
+      held = values[k];
       side = 0;
     }
   }

@@ -25,9 +25,9 @@ export function findGaps({ nodes }: Pick<Recordings, "nodes">, absentAfterUs: nu
   let longestUs = 0;
   for (const { timesUs, lines } of nodes) {
     for (let k = 1; k < timesUs.length; k++) {
-      const stepUs = timesUs[k]! - timesUs[k - 1]!;
+      const stepUs = timesUs[k] - timesUs[k - 1];
       if (stepUs <= absentAfterUs) continue;
-      tally.add(lines[k]!);
+      tally.add(lines[k]);
       longestUs = Math.max(longestUs, stepUs);
     }
   }
@@ -192,7 +192,7 @@ function rowWarnings({ fileName, rows, recordings, traces, noun, listed }: Trace
 
 function readingWarnings({ fileName, rows, recordings, gaps, listed, traces }: TraceWarningInput): Diagnostic[] {
   const diagnostics: Diagnostic[] = [];
-  const first = rows.values[0]!;
+  const first = rows.values[0];
   if (rows.values.every((value) => value === first))
     diagnostics.push(
       diagnose(
@@ -223,10 +223,10 @@ function windowWarnings(
   const endUs = nodes.reduce((latest, { timesUs }) => Math.max(latest, timesUs.at(-1)!), 0);
   if (windows.length > 0 && windows.every(([start, end]) => end <= 0 || start > endUs)) {
     const span = (from: number, to: number) => `${timestampText(originUs + from)} … ${timestampText(originUs + to)}`;
-    const text = `${listed.fileName}: no window (${span(windows[0]![0], windows.at(-1)![1] - 1)}) overlaps ${fileName} (${span(0, endUs)}); nothing in it counts as anomalous. Check that both files cover the same dates.`;
+    const text = `${listed.fileName}: no window (${span(windows[0][0], windows.at(-1)![1] - 1)}) overlaps ${fileName} (${span(0, endUs)}); nothing in it counts as anomalous. Check that both files cover the same dates.`;
     return [diagnose("windows-outside-log", text, { values: { file: listed.fileName } })];
   }
-  const scaled = traces[0]!.windows ?? [];
+  const scaled = traces[0].windows ?? [];
   const empty = scaled.filter(([start, end]) =>
     traces.every(({ timesUs }) => firstNotBefore(timesUs, start) === firstNotBefore(timesUs, end)),
   );

@@ -32,7 +32,7 @@ export function checkParts(parts: LogExcerpts, { nodes, periodUs }: Recordings, 
     const part = `the part from ${formatInUnit(from, 6, ["d", "h", "min", "s"])} to ${formatInUnit(to, 6, ["d", "h", "min", "s"])}`;
     if (from < (parts[i - 1]?.[1] ?? 0))
       throw partsError(
-        `${part} after one that ends at ${formatInUnit(parts[i - 1]![1], 6, ["d", "h", "min", "s"])}`,
+        `${part} after one that ends at ${formatInUnit(parts[i - 1][1], 6, ["d", "h", "min", "s"])}`,
         "non-overlapping parts in chronological order",
       );
     if (to > lengthUs)
@@ -61,8 +61,8 @@ export function excerptRecording({ timesUs, values, lines }: Recording, parts: L
   let filled = 0;
   let offsetUs = 0;
   rows.forEach(([first, end], part) => {
-    const [from, to] = parts[part]!;
-    for (const until = filled + end - first; filled < until; filled++) times[filled]! += offsetUs - from;
+    const [from, to] = parts[part];
+    for (const until = filled + end - first; filled < until; filled++) times[filled] += offsetUs - from;
     offsetUs += to - from;
   });
   return { timesUs: times, values: sliceColumn(values, rows), lines: sliceColumn(lines, rows) };

@@ -3,8 +3,12 @@
 import { SettingError } from "../../../../../../models/base/setting-error.ts";
 import { didYouMean, quoted, quotedList } from "../../../../../../models/data/table/name-text.ts";
 import { lazily } from "../../../../../../models/sensor/alarm-windows.ts";
-import type { LogMapping, Sensor, SensorSeries } from "../../../../../../models/sensor/sensor.ts";
-import { ABSENT_PERIODS } from "../../../../../../models/sensor/sensor.ts";
+import {
+  ABSENT_PERIODS,
+  type LogMapping,
+  type Sensor,
+  type SensorSeries,
+} from "../../../../../../models/sensor/sensor.ts";
 import type { Recording, Recordings } from "../../recording/recording.ts";
 import { alarmRowDiagnostics } from "./alarm-rows.ts";
 import { findGaps, type TraceWarningInput, traceWarnings } from "./csv-warnings.ts";
@@ -37,13 +41,14 @@ export function logSensor(log: ReplayLog): Sensor {
   const { fileName, rows, recordings, annotate, speedup, parts, listed, noun } = log;
   const periodUs = scaledPeriod(recordings, speedup);
   if (parts !== undefined) checkParts(parts, recordings, fileName);
-  const replayed = parts === undefined ? recordings.nodes : recordings.nodes.map((one) => excerptRecording(one, parts));
+  const replayed =
+    parts === undefined ? recordings.nodes : recordings.nodes.map((recording) => excerptRecording(recording, parts));
   const annotated = recordings.nodes.map(annotate);
   const traces = recordings.nodes.map((recording, n): Trace => {
-    const annotations = annotated[n]!;
+    const annotations = annotated[n];
     const { windows, messages } = parts === undefined ? annotations : excerptAnnotations(recording, annotations, parts);
     return {
-      ...createTrace(replayed[n]!, speedup, windows),
+      ...createTrace(replayed[n], speedup, windows),
       messages,
       log: createLogMapping(log, recording, annotations, n),
     };

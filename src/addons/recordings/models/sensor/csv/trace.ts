@@ -77,7 +77,7 @@ export function firstNotBefore(timesUs: Float64Array, timeUs: number): number {
   let high = timesUs.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if (timesUs[middle]! < timeUs) low = middle + 1;
+    if (timesUs[middle] < timeUs) low = middle + 1;
     else high = middle;
   }
   return low;
@@ -118,7 +118,7 @@ export function traceSeries(trace: Trace, { lengthUs, shiftUs, startUs = 0, dura
   const subjects = messages?.subjects;
   const timeUs = (ordinal: number): number => {
     const index = first + ordinal;
-    return index < total ? traceUs[index]! + delayUs - lengthUs : traceUs[index - total]! + delayUs;
+    return index < total ? traceUs[index] + delayUs - lengthUs : traceUs[index - total] + delayUs;
   };
   const notBefore = (instantUs: number): number => {
     const wrapped = firstNotBefore(traceUs, instantUs - delayUs + lengthUs) - first;
@@ -147,7 +147,7 @@ export function traceSeries(trace: Trace, { lengthUs, shiftUs, startUs = 0, dura
     ...(messages?.quantities && { quantities: messages.quantities }),
     ...(log && { log: { ...log, ordinalOf: (ordinal) => log.ordinalOf((first + ordinal) % total) } }),
     ...(messages &&
-      subjects && { subjects: { at: (ordinal) => subjects[(first + ordinal) % total]!, ...messages.meanings } }),
+      subjects && { subjects: { at: (ordinal) => subjects[(first + ordinal) % total], ...messages.meanings } }),
   };
 }
 

@@ -83,7 +83,7 @@ function createLogSensor(file: string, settings: LogSettings, context: SensorCon
   const fileName = baseName(file);
   const pieces = context.long?.(file) ?? [context.text(file)];
   const [first, ...others] = settings.quantities.map(({ name }) => name);
-  const columns = { timestamp, value: first!, valueSetting: "quantities", quantities: others, node, event } as const;
+  const columns = { timestamp, value: first, valueSetting: "quantities", quantities: others, node, event } as const;
   const format = settings.format ?? defaultFormat(pieces, fileName, columns);
   const parseNumber = numberReader({ ...format, isGrouped: format.grouped });
   const events = new EventColumn();
@@ -94,7 +94,7 @@ function createLogSensor(file: string, settings: LogSettings, context: SensorCon
     const row = [cell, ...otherCells].map(parseNumber);
     if (row.some(Number.isNaN)) return Number.NaN;
     row.forEach((reading, i) => {
-      extents[i]!.add(reading);
+      extents[i].add(reading);
       collected.push(reading);
     });
     events.addCell(label, line);
@@ -104,7 +104,7 @@ function createLogSensor(file: string, settings: LogSettings, context: SensorCon
   const unpacked = toRecordings(rows, fileName, format);
   const maxSteps = maxStepsPerQuantity(extents.length);
   const quantities = new PackedQuantities(
-    settings.quantities.map(({ name, unit = "", range }, i) => ({ name, unit, range, ...extents[i]!.steps(maxSteps) })),
+    settings.quantities.map(({ name, unit = "", range }, i) => ({ name, unit, range, ...extents[i].steps(maxSteps) })),
   );
   const readings = collected.values();
   const count = settings.quantities.length;

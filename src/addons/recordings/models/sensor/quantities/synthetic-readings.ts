@@ -88,8 +88,10 @@ function createSeries(
   const episodeProcess = { gapUs: fault.every, lastsUs: fault.lasts, magnitude: fault.shift };
   const episodes = drawEpisodes(deriveKey(key, "faults"), episodeProcess, durationUs);
   const keysOf = (purpose: string) => quantities.all.map(({ name }) => deriveKey(deriveKey(key, purpose), name));
-  const [noiseKeys, signKeys] = [keysOf("noise"), keysOf("sign")];
-  const [togetherKey, whichKey] = [deriveKey(key, "together"), deriveKey(key, "which")];
+  const noiseKeys = keysOf("noise");
+  const signKeys = keysOf("sign");
+  const togetherKey = deriveKey(key, "together");
+  const whichKey = deriveKey(key, "which");
   const readings = new Float64Array(quantities.all.length);
   const subjects: Subjects = {
     at: (ordinal) => subjectOf(episodeAt(episodes, times.timeUs(ordinal))),
@@ -119,11 +121,11 @@ function createSeries(
 
   function sample(ordinal: number, episode: number): number {
     const subject = subjectOf(episode);
-    const shift = episode < 0 ? 0 : Math.abs(episodes.offsets[episode]!);
+    const shift = episode < 0 ? 0 : Math.abs(episodes.offsets[episode]);
     quantities.all.forEach(({ range: [low, high] }, i) => {
-      const noise = settings.noise * normal(noiseKeys[i]!, ordinal);
+      const noise = settings.noise * normal(noiseKeys[i], ordinal);
       const isShifted = subject === 1 || subject === i + 2;
-      const sign = isShifted && uniform(signKeys[i]!, episode) < 0.5 ? -1 : 1;
+      const sign = isShifted && uniform(signKeys[i], episode) < 0.5 ? -1 : 1;
       readings[i] = low + (high - low) * (0.5 + noise + (isShifted ? sign * shift : 0));
     });
     return quantities.numberOf(readings);

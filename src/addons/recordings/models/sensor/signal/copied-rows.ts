@@ -47,16 +47,16 @@ export function copyWarnings(
     hashRuns(
       rows,
       order,
-      parts.filter((one) => one.isHeldOut === isHeldOut),
+      parts.filter((part) => part.isHeldOut === isHeldOut),
     );
   const replayed = side(true);
   const copies = findCopies(replayed, side(false), length).sort((a, b) => b.count - a.count);
   if (copies.length === 0) return [];
   const rowsOf = (all: readonly { readonly count: number }[]) => all.reduce((sum, { count }) => sum + count, 0);
   const pairs = [...new Set(copies.map(({ heldOut, training }) => `"${heldOut.group}" repeats "${training.group}"`))];
-  const { heldOut, training } = copies[0]!;
-  const text = `${rowsOf(copies)} of the ${rowsOf(replayed.parts)} held-out rows of ${fileName} are also trained on, which inflates the accuracy: ${shortList(pairs, MAX_NAMED)}. The longest copy begins on ${locateRows(rows, [order[heldOut.at]!])} and ${locateRows(rows, [order[training.at]!])}. Remove the copies, or put such groups on one side with sensor.heldOut.`;
-  const groupsOf = (key: "heldOut" | "training") => [...new Set(copies.map((one) => one[key].group))];
+  const { heldOut, training } = copies[0];
+  const text = `${rowsOf(copies)} of the ${rowsOf(replayed.parts)} held-out rows of ${fileName} are also trained on, which inflates the accuracy: ${shortList(pairs, MAX_NAMED)}. The longest copy begins on ${locateRows(rows, [order[heldOut.at]])} and ${locateRows(rows, [order[training.at]])}. Remove the copies, or put such groups on one side with sensor.heldOut.`;
+  const groupsOf = (key: "heldOut" | "training") => [...new Set(copies.map((copy) => copy[key].group))];
   const values = { file: fileName, rows: rowsOf(copies), heldOut: groupsOf("heldOut"), training: groupsOf("training") };
   return [diagnose("copied-recordings", text, { path: "sensor.heldOut", values })];
 }
@@ -70,13 +70,13 @@ function hashRuns({ copyRow, width }: SignalRows, order: Uint32Array, parts: rea
   let runs = 0;
   for (const { first, count } of parts) {
     for (let at = first, previous = 0; at < first + count; at++) {
-      copyRow(order[at]!, cells, 0);
+      copyRow(order[at], cells, 0);
       let hash = 1;
       // Saving a file again may turn −0 into 0.
       for (let channel = 0; channel < width; channel++)
-        hash = avalanche(hash ^ (cells[channel] === 0 ? 0 : words[channel]!));
+        hash = avalanche(hash ^ (cells[channel] === 0 ? 0 : words[channel]));
       if (at === first || hash !== previous) firstRows[runs++] = at;
-      hashes[runs - 1] = avalanche((hashes[runs - 1]! + hash) | 0);
+      hashes[runs - 1] = avalanche((hashes[runs - 1] + hash) | 0);
       previous = hash;
     }
     bounds.push(runs);
@@ -93,9 +93,9 @@ function roll(hash: number, run: number): number {
 function indexBlocks({ parts, bounds, hashes }: Runs): Map<number, number> {
   const index = new Map<number, number>();
   for (let part = 0; part < parts.length; part++)
-    for (let end = bounds[part]! + BLOCK; end <= bounds[part + 1]!; end += BLOCK) {
+    for (let end = bounds[part] + BLOCK; end <= bounds[part + 1]; end += BLOCK) {
       let hash = 0;
-      for (let run = end - BLOCK; run < end; run++) hash = roll(hash, hashes[run]!);
+      for (let run = end - BLOCK; run < end; run++) hash = roll(hash, hashes[run]);
       index.set(hash, end - 1);
     }
   return index;
@@ -103,7 +103,7 @@ function indexBlocks({ parts, bounds, hashes }: Runs): Map<number, number> {
 
 function isVaried(hashes: Int32Array, last: number): boolean {
   const transitions = new Set<number>();
-  for (let run = last - BLOCK + 1; run < last; run++) transitions.add(roll(hashes[run]!, hashes[run + 1]!));
+  for (let run = last - BLOCK + 1; run < last; run++) transitions.add(roll(hashes[run], hashes[run + 1]));
   return transitions.size >= MIN_TRANSITIONS;
 }
 
@@ -112,27 +112,30 @@ function findCopies(heldOut: Runs, training: Runs, length: number): Copy[] {
   const { hashes, bounds, firstRows } = heldOut;
   const copies: Copy[] = [];
   heldOut.parts.forEach((part, at) => {
-    const end = bounds[at + 1]!;
+    const end = bounds[at + 1];
     const minRows = (MIN_WINDOW_SHARE * length * part.count) / sampleCount(part);
     // Runs before `done` belong to an earlier match, and are not compared again.
-    for (let run = bounds[at]!, done = run, hash = 0; run < end; run++) {
-      hash = roll(hash, hashes[run]!);
+    for (let run = bounds[at], done = run, hash = 0; run < end; run++) {
+      hash = roll(hash, hashes[run]);
       const twin = run - done >= BLOCK - 1 ? index.get(hash) : undefined;
       if (twin === undefined || !isVaried(hashes, run)) continue;
       const source = lastAtMost(training.bounds, twin);
       const shift = twin - run;
-      const [low, high] = [training.bounds[source]! - shift, training.bounds[source + 1]! - shift];
-      const matches = (one: number) => one >= low && one < high && hashes[one] === training.hashes[one + shift];
-      let [from, to] = [run + 1, run + 1];
+      const low = training.bounds[source] - shift;
+      const high = training.bounds[source + 1] - shift;
+      const matches = (position: number) =>
+        position >= low && position < high && hashes[position] === training.hashes[position + shift];
+      let from = run + 1;
+      let to = run + 1;
       while (from > done && matches(from - 1)) from--;
       if (to - from < BLOCK) continue;
       while (to < end && matches(to)) to++;
       done = to;
-      const count = (to < end ? firstRows[to]! : part.first + part.count) - firstRows[from]!;
+      const count = (to < end ? firstRows[to] : part.first + part.count) - firstRows[from];
       if (count === part.count || (to - from >= 2 * BLOCK && count >= minRows))
         copies.push({
-          heldOut: { group: part.group, at: firstRows[from]! },
-          training: { group: training.parts[source]!.group, at: training.firstRows[from + shift]! },
+          heldOut: { group: part.group, at: firstRows[from] },
+          training: { group: training.parts[source].group, at: training.firstRows[from + shift] },
           count,
         });
     }

@@ -17,7 +17,8 @@ export function gapWarnings(
   fileName: string,
 ): Diagnostic[] {
   const { incomplete, firstIncomplete } = rows;
-  const [jumps, short] = [locateRows(rows, jumpRows), locateRows(rows, shortStarts)];
+  const jumps = locateRows(rows, jumpRows);
+  const short = locateRows(rows, shortStarts);
   return [
     incomplete.count > 0 &&
       diagnose(
@@ -48,12 +49,14 @@ export function spellingWarnings(
 ): Diagnostic[] {
   const firsts = new Map<string | number, NameAtLine>();
   const pairs = new Map<string, string>();
-  for (const one of names) {
-    const key = Number.isNaN(Number(one.name)) ? one.name.toLowerCase().replace(/[\s_-]+/g, " ") : Number(one.name);
+  for (const entry of names) {
+    const key = Number.isNaN(Number(entry.name))
+      ? entry.name.toLowerCase().replace(/[\s_-]+/g, " ")
+      : Number(entry.name);
     const first = firsts.get(key);
-    if (first === undefined) firsts.set(key, one);
-    else if (first.name !== one.name && !pairs.has(one.name))
-      pairs.set(one.name, `${located(first)} and ${located(one)}`);
+    if (first === undefined) firsts.set(key, entry);
+    else if (first.name !== entry.name && !pairs.has(entry.name))
+      pairs.set(entry.name, `${located(first)} and ${located(entry)}`);
   }
   if (pairs.size === 0) return [];
   const text = `In ${fileName}, ${shortList([...pairs.values()], 3)} count as different ${what}; if they are the same, spell them alike.`;
@@ -70,7 +73,8 @@ export function checkStates(
   states: readonly NameAtLine[],
   fileName: string,
 ): Diagnostic[] {
-  const [trained, replayed] = [new Set<number>(), new Set<number>()];
+  const trained = new Set<number>();
+  const replayed = new Set<number>();
   for (const { isHeldOut, first, count } of recordings)
     for (const state of labels.subarray(first, first + count))
       if (state >= 0) (isHeldOut ? replayed : trained).add(state);
@@ -78,7 +82,7 @@ export function checkStates(
   if (states.length < 2)
     throw new SettingError({
       path: "state",
-      found: `${states.length === 0 ? "no state" : `only the state ${located(states[0]!)}`} in the windows of ${fileName}`,
+      found: `${states.length === 0 ? "no state" : `only the state ${located(states[0])}`} in the windows of ${fileName}`,
       expected: "a column with at least two states",
       hint: "Name the column with the ground truth; a window has the state of its last row.",
     });
@@ -90,7 +94,8 @@ export function checkStates(
       hint: "List other groups under heldOut.",
     });
   const missingFrom = (side: Set<number>) => states.flatMap(({ name }, at) => (side.has(at) ? [] : [name]));
-  const [untrained, untested] = [list((state) => !trained.has(state)), list((state) => !replayed.has(state))];
+  const untrained = list((state) => !trained.has(state));
+  const untested = list((state) => !replayed.has(state));
   return [
     untrained !== "" &&
       diagnose(

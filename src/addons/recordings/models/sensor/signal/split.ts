@@ -28,8 +28,8 @@ export function splitStretches(
   requested: readonly (string | number)[] | undefined,
   fileName: string,
 ): { readonly parts: readonly Part[]; readonly splitWarnings: Diagnostic[] } {
-  const grouped = stretches.map((one) => ({ ...one, group: rows.recordingNames[one.recording]!.group }));
-  const isSingle = grouped.every(({ group }) => group === grouped[0]!.group);
+  const grouped = stretches.map((stretch) => ({ ...stretch, group: rows.recordingNames[stretch.recording].group }));
+  const isSingle = grouped.every(({ group }) => group === grouped[0].group);
   const pieces = isSingle ? cutBlocks(rows, order, stretches, length) : grouped;
   const groups = [...new Set(pieces.map(({ group }) => group))];
   if (groups.length < 2)
@@ -40,7 +40,7 @@ export function splitStretches(
       hint: "Shorten it, or record and label more.",
     });
   const heldOut = selectHeldOut(groups, requested);
-  const parts = pieces.map((one) => ({ ...one, isHeldOut: heldOut.has(one.group) }));
+  const parts = pieces.map((piece) => ({ ...piece, isHeldOut: heldOut.has(piece.group) }));
   if (!isSingle) return { parts, splitWarnings: [] };
   const text = `${fileName} is read as one group, so it was split into ${groups.length} blocks of time that share no sample. The accuracy does not cover other machines, people or days; for that, record several and name them under sensor.group.`;
   const values = { file: fileName, blocks: groups.length };
@@ -49,19 +49,20 @@ export function splitStretches(
 
 /** The blocks of a recording have equal numbers of labelled windows, laid end to end: they depend neither on `every` nor on `heldOut`. */
 function cutBlocks({ states }: SignalRows, order: Uint32Array, stretches: readonly Stretch[], length: number) {
-  const windowStates = stretches.map((one) =>
+  const windowStates = stretches.map((stretch) =>
     Array.from(
-      { length: Math.floor(sampleCount(one) / length) },
-      (_, at) => states[order[rowOfSample(one, (at + 1) * length - 1)]!]!,
+      { length: Math.floor(sampleCount(stretch) / length) },
+      (_, at) => states[order[rowOfSample(stretch, (at + 1) * length - 1)]],
     ),
   );
-  const byRecording = Map.groupBy(windowStates, (_, at) => stretches[at]!.recording);
+  const byRecording = Map.groupBy(windowStates, (_, at) => stretches[at].recording);
   const blocks = assignBlocks(Array.from(byRecording.values(), (own) => own.flat().filter((state) => state >= 0)));
-  let [seen, block] = [0, 0];
+  let seen = 0;
+  let block = 0;
   return stretches.flatMap((stretch, index) => {
     const starts: { readonly first: number; readonly sample: number; readonly block: number }[] = [];
-    windowStates[index]!.forEach((state, at) => {
-      if (state >= 0) block = blocks[seen++]!;
+    windowStates[index].forEach((state, at) => {
+      if (state >= 0) block = blocks[seen++];
       if (block !== starts.at(-1)?.block)
         starts.push({ first: rowOfSample(stretch, at * length), sample: at * length, block });
     });
@@ -95,7 +96,7 @@ function assignBlocks(statesByRecording: readonly (readonly number[])[]): number
       own.map((_, at) => (own.length < count ? turn++ % count : Math.floor((at * count) / own.length))),
     );
     const score = windowsByState.reduce((sum, windows) => {
-      const share = windows.filter((at) => blocks[at]! % 3 === 0).length / windows.length;
+      const share = windows.filter((at) => blocks[at] % 3 === 0).length / windows.length;
       return sum + Math.min(1, Math.min(share, 1 - share) / MIN_STATE_SHARE);
     }, 0);
     if (score > best.score) best = { score, blocks };

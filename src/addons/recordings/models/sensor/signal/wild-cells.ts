@@ -30,20 +30,20 @@ export function wildCellWarnings(
   const scan = (stride: number, visit: (channel: number, value: number, row: number) => void) => {
     for (const { first, count } of stretches)
       for (let at = Math.ceil(first / stride) * stride; at < first + count; at += stride) {
-        rows.copyRow(order[at]!, cells, 0);
-        for (let channel = 0; channel < cells.length; channel++) visit(channel, cells[channel]!, order[at]!);
+        rows.copyRow(order[at], cells, 0);
+        for (let channel = 0; channel < cells.length; channel++) visit(channel, cells[channel], order[at]);
       }
   };
   const total = stretches.reduce((sum, { count }) => sum + count, 0);
   const sampled = channels.map((): number[] => []);
-  scan(Math.ceil(total / MEDIAN_ROWS), (channel, value) => sampled[channel]!.push(value));
+  scan(Math.ceil(total / MEDIAN_ROWS), (channel, value) => sampled[channel].push(value));
   const medians = sampled.map((values) => Float32Array.from(values).sort()[values.length >> 1] ?? 0);
   const octaveOf = (channel: number, value: number) => {
-    distance[0] = Math.abs(value - medians[channel]!);
-    return distanceBits[0]! >>> 23;
+    distance[0] = Math.abs(value - medians[channel]);
+    return distanceBits[0] >>> 23;
   };
   const histograms = channels.map(() => new Uint32Array(OCTAVES));
-  scan(1, (channel, value) => histograms[channel]![octaveOf(channel, value)]!++);
+  scan(1, (channel, value) => histograms[channel][octaveOf(channel, value)]++);
   const limits = histograms.map((histogram) => firstWildOctave(histogram, Math.ceil(MAX_WILD_SHARE * total)));
   if (limits.every((limit) => limit === OCTAVES)) return [];
 
@@ -57,35 +57,37 @@ export function wildCellWarnings(
     high: -Infinity,
   }));
   scan(1, (channel, value, row) => {
-    const one = found[channel]!;
-    const isWild = octaveOf(channel, value) >= limits[channel]!;
+    const cells = found[channel];
+    const isWild = octaveOf(channel, value) >= limits[channel];
     if (!isWild) {
-      one.low = Math.min(one.low, value);
-      one.high = Math.max(one.high, value);
-    } else if (one.count++ === 0) Object.assign(one, { row, value });
-    else if (Math.abs(value - one.previous) > 0) one.changes++;
-    one.previous = isWild ? value : Number.NaN;
+      cells.low = Math.min(cells.low, value);
+      cells.high = Math.max(cells.high, value);
+    } else if (cells.count++ === 0) Object.assign(cells, { row, value });
+    else if (Math.abs(value - cells.previous) > 0) cells.changes++;
+    cells.previous = isWild ? value : Number.NaN;
   });
   const shown = (value: number) => Number(value.toPrecision(7));
   return found.flatMap(({ count, changes, row, value, low, high }, at) => {
     // Long runs of varying values are a rare state, such as a machine that seldom runs.
     if (count === 0 || changes > VARYING_SHARE * count) return [];
-    const channel = channels[at]!;
+    const channel = channels[at];
     const text = `The channel ${quoted(channel)} of ${fileName} lies between ${shown(low)} and ${shown(high)}, except for ${shown(value)} on ${locateRows(rows, [row])}${count > 1 ? ` and ${count - 1} more` : ""}. If such cells are errors, empty them, so that no window includes them.`;
-    const recording = rows.recordingNames[rows.recordings[row]!]!.name;
-    const values = { file: fileName, channel, count, recording, line: rows.lines[row]!, value: shown(value) };
+    const recording = rows.recordingNames[rows.recordings[row]].name;
+    const values = { file: fileName, channel, count, recording, line: rows.lines[row], value: shown(value) };
     return [diagnose("wild-cells", text, { path: "sensor.file", values })];
   });
 }
 
 /** Octave 0 holds the median itself, and is no evidence of a scale: a switch that is seldom on has no wild cells. */
 function firstWildOctave(histogram: Uint32Array, maxCount: number): number {
-  let [limit, above, count] = [OCTAVES, OCTAVES, 0];
+  let limit = OCTAVES;
+  let above = OCTAVES;
+  let count = 0;
   for (let octave = OCTAVES - 1; octave > 0 && count <= maxCount; octave--) {
     if (histogram[octave] === 0) continue;
     if (above - octave > EMPTY_OCTAVES) limit = above;
     above = octave;
-    count += histogram[octave]!;
+    count += histogram[octave];
   }
   return limit;
 }

@@ -115,11 +115,11 @@ export const windows = defineModel({
     const cut = cutStretches(rows, timing);
     const { order, jumps } = cut;
     const { stretches, rateWarnings } = checkRates(rows, cut, timing, fileName);
-    const usable = stretches.filter((one) => sampleCount(one) >= length);
+    const usable = stretches.filter((stretch) => sampleCount(stretch) >= length);
     const gaps = gapWarnings(
       rows,
       jumps,
-      stretches.filter((one) => sampleCount(one) < length).map(({ first }) => order[first]!),
+      stretches.filter((stretch) => sampleCount(stretch) < length).map(({ first }) => order[first]),
       fileName,
     );
     if (usable.length === 0) throw noWindowError(length, stretches, gaps.map(diagnosticText), fileName);
@@ -129,11 +129,11 @@ export const windows = defineModel({
     const unsorted = new Int16Array(recordings.at(-1)!.first + recordings.at(-1)!.count);
     recordings.forEach(({ first, count }, at) => {
       for (let i = 0; i < count; i++)
-        unsorted[first + i] = rows.states[order[rowOfSample(parts[at]!, i * hop + length - 1)]!]!;
+        unsorted[first + i] = rows.states[order[rowOfSample(parts[at], i * hop + length - 1)]];
     });
     const used = new Set(unsorted);
     const stateNames = rows.stateNames.filter((_, at) => used.has(at)).sort((a, b) => (a.name < b.name ? -1 : 1));
-    const sortedIndex = rows.stateNames.map((one) => stateNames.indexOf(one));
+    const sortedIndex = rows.stateNames.map((state) => stateNames.indexOf(state));
     const labels = unsorted.map((at) => sortedIndex[at] ?? -1);
     const states = stateNames.map(({ name }) => name);
     const read = windowReader(rows, order, parts, recordings, { length, hop });
@@ -184,8 +184,8 @@ function readSource(settings: WindowsSettings, context: SensorContext, fileName:
       expected: "one table",
       hint: "Use the command line, or join them.",
     });
-  const pieces = long ?? [context.text(paths[0]!)];
-  const format = settings.format ?? defaultFormat(pieces, fileName, { timestamp: state, value: channels[0]! });
+  const pieces = long ?? [context.text(paths[0])];
+  const format = settings.format ?? defaultFormat(pieces, fileName, { timestamp: state, value: channels[0] });
   const timestamp = settings.timestamp === "none" ? undefined : settings.timestamp;
   return { rows: readSignalRows(pieces, fileName, { ...settings, timestamp }, format), diagnostics: [], format };
 }
@@ -238,14 +238,15 @@ function listRecordings(
   { length, hop }: WindowShape,
 ): Recording[] {
   const samplesSoFar = new Map<string, number>();
-  let [end, next] = [0, 0];
+  let end = 0;
+  let next = 0;
   return parts.map((part) => {
     const { recording, group, isHeldOut } = part;
-    const { name } = rows.recordingNames[recording]!;
+    const { name } = rows.recordingNames[recording];
     const samples = sampleCount(part);
-    while (rows.recordings[order[next]!] !== recording) next++;
+    while (rows.recordings[order[next]] !== recording) next++;
     const skipped = Math.round(((part.first - next) * samples) / part.count);
-    const key = `${rows.recordingNames[recording]!.group}\n${name}`;
+    const key = `${rows.recordingNames[recording].group}\n${name}`;
     const offset = (samplesSoFar.get(key) ?? 0) + skipped;
     samplesSoFar.set(key, offset + samples);
     next = part.first + part.count;
@@ -268,10 +269,10 @@ function windowReader(
   const resampled = parts.map((part) => part.positions && resampleStretch({ copyRow, width }, order, part));
   return (window, into) => {
     const part = lastAtMost(firstWindows, window);
-    const start = (window - firstWindows[part]!) * hop;
+    const start = (window - firstWindows[part]) * hop;
     const samples = resampled[part];
     if (samples !== undefined) into.set(samples.subarray(start * width, (start + length) * width));
-    else for (let i = 0; i < length; i++) copyRow(order[firstRows[part]! + start + i]!, into, i * width);
+    else for (let i = 0; i < length; i++) copyRow(order[firstRows[part] + start + i], into, i * width);
   };
 }
 
@@ -281,7 +282,7 @@ function noWindowError(
   gaps: readonly string[],
   fileName: string,
 ): SettingError {
-  const longest = stretches.reduce((most, one) => Math.max(most, sampleCount(one)), 0);
+  const longest = stretches.reduce((most, stretch) => Math.max(most, sampleCount(stretch)), 0);
   return new SettingError({
     path: "window",
     found: `${length} samples, but no recording in ${fileName} has more than ${longest} without a gap`,

@@ -2,14 +2,19 @@
 
 import { BITS_PER_BYTE, US_PER_S } from "../../../../../../models/base/units.ts";
 import type { MachineSpeed } from "../../../../../../sim/protocol/framework/machine.ts";
-import type { Cluster, ClusterNetwork } from "../../../../../addons/language-models/cluster/published/published-run.ts";
-import { publishedTokensPerS } from "../../../../../addons/language-models/cluster/published/published-run.ts";
+import {
+  type Cluster,
+  type ClusterNetwork,
+  publishedTokensPerS,
+} from "../../../../../addons/language-models/cluster/published/published-run.ts";
 import { publishedRuns } from "../../../../../addons/language-models/cluster/published/published-runs.ts";
-import type { LocalNetwork } from "../../../../../addons/language-models/models/local-networks.ts";
-import { localNetworks } from "../../../../../addons/language-models/models/local-networks.ts";
+import { type LocalNetwork, localNetworks } from "../../../../../addons/language-models/models/local-networks.ts";
 import { wireBytes } from "../../../../../addons/language-models/net/ethernet-overhead.ts";
-import type { LanguageModel } from "../../../../../addons/language-models/protocol/inference/language-model.ts";
-import { layerCost, outputCost } from "../../../../../addons/language-models/protocol/inference/language-model.ts";
+import {
+  type LanguageModel,
+  layerCost,
+  outputCost,
+} from "../../../../../addons/language-models/protocol/inference/language-model.ts";
 import { GROUP_BYTES, GROUP_ELEMENTS } from "../../../../../addons/language-models/protocol/latent/quantisation.ts";
 import { medianOf } from "../../../../../run/statistics/averages.ts";
 import { defaultInferenceSettings } from "./simulate-cluster.ts";
@@ -34,7 +39,7 @@ export function estimateTokensPerS(cluster: Cluster): number {
     (model.width * GROUP_BYTES[states === "sparse" ? "f16" : states]) / GROUP_ELEMENTS,
   );
   if (settings.split !== "tensor") {
-    const computingUs = machines.reduce((sum, machine, i) => sum + layers[i]! * layerUs(model, machine), 0);
+    const computingUs = machines.reduce((sum, machine, i) => sum + layers[i] * layerUs(model, machine), 0);
     const handedOn =
       machines.length > 1 ? machines.length * delayUs + (machines.length - 1) * (handling + messageUs) : 0;
     return US_PER_S / (computingUs + outputUs(model, machines.at(-1)!) + handedOn);
@@ -45,7 +50,7 @@ export function estimateTokensPerS(cluster: Cluster): number {
   // Sums are returned in sequence, which also staggers the next partial results.
   const sumUs = sums.through === "all" ? delayUs + others : 2 * delayUs + others + messageUs;
   const scoresUs = delayUs + sendingUs(network, 4 * model.vocabulary * (1 - part));
-  const writingUs = outputUs(model, machines[0]!) * (sums.through === "all" ? part : 1);
+  const writingUs = outputUs(model, machines[0]) * (sums.through === "all" ? part : 1);
   const startUs = sums.through === "all" ? scoresUs + delayUs : delayUs;
   return US_PER_S / (model.layers * (slowestUs + sums.perLayer * sumUs) + writingUs + startUs);
 }

@@ -51,7 +51,7 @@ export function simulatedTokensPerS({ model, machines, network, settings }: Clus
     if (untilUs > DURATION_US) throw new Error("A published cluster writes nothing.");
     world.runUntil(untilUs);
   }
-  return (US_PER_S * (last - users)) / (timesUs[last - 1]! - timesUs[users - 1]!);
+  return (US_PER_S * (last - users)) / (timesUs[last - 1] - timesUs[users - 1]);
 }
 
 /** Tokens timed per user after the first; one suffices if delays are constant. */

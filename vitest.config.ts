@@ -11,36 +11,50 @@ setFlagsFromString("--external-memory-accounted-in-global-limit");
 
 const root = import.meta.dirname;
 
-/** The seconds that each costly file took. The gate measures them again where `RESONANCE_TEST_COSTS` names a file. */
-const COSTS_S: { readonly [path: string]: number } = JSON.parse(readFileSync(join(root, "test/costs.json"), "utf8"));
-/** The mean of the files that are not listed. */
-const UNLISTED_COST_S = 1;
-/** Nine in ten files take less than this, and together only a third of the time. */
-const LONG_S = 20;
+/** Each costly file's share of the time of all tests. The gate measures them again where `RESONANCE_TEST_COSTS` names a file. */
+const COSTS: { readonly [path: string]: number } = JSON.parse(readFileSync(join(root, "test/costs.json"), "utf8"));
+/** The mean share of the files that are not listed. */
+const UNLISTED_COST = 0.0004;
 
 /** The folders of the core. A file in them is quick if it has property tests or catches a planted bug. */
 const CORE = [
-  /^test\/sim\/(kernel|radio|net\/(air|radio)|node\/(node-power|sample-scheduler)|energy|protocol\/(mesh|resonance))/,
+  /^test\/sim\/(kernel|radio|net\/(air|radio)|node\/(node-power|sample-scheduler)|energy)/,
+  /^test\/sim\/protocol\/(framework|semantic-filter|gossip|resonance)/,
   /^test\/models\/(accelerator|battery|channel|link)\//,
 ];
 /** The other quick tests. Any further file is slow, so `npm test` does not grow with the features. */
 const BASICS = /^test\/(house\/|determinism\/pinned-runs|cli\/four-uses|models\/encoder\/sentence\/)/;
+/** The tests of the compatibility promises: stored results, command lines, the library's exports, and scenarios. */
+const PROMISES = [
+  /^test\/(releases\/|features\/(run\/older-folders|sweep\/results\.))/,
+  /^test\/(cli\/(releases|json|usage|metric-output|run\.)|docs\/reference)/,
+  /^test\/features\/run\/package/,
+  /^test\/scenario\/(load\.|json-schema|scenario-object)/,
+];
+const COMPOSITION_LAWS = "test/run/composition/laws.test.ts";
 
 const toPosix = (path: string): string => path.replaceAll("\\", "/");
+const textOf = (path: string): string => readFileSync(join(root, path), "utf8");
 
-const hasProperties = (path: string): boolean => readFileSync(join(root, path), "utf8").includes('"fast-check"');
+const hasProperties = (path: string): boolean => textOf(path).includes('"fast-check"');
 const catchesPlantedBug = (path: string): boolean => PLANTED_BUGS.some(({ test }) => test === path);
 const isCore = (path: string): boolean => CORE.some((folders) => folders.test(path));
 const isQuick = (path: string): boolean =>
   BASICS.test(path) || (isCore(path) && (hasProperties(path) || catchesPlantedBug(path)));
-const costOf = (path: string): number => COSTS_S[path] ?? UNLISTED_COST_S;
+/** Any other file guards a promise too if it opens a release's fixtures, or speaks of something released. */
+const guardsPromise = (path: string): boolean =>
+  PROMISES.some((files) => files.test(path)) || /releases\/fixtures|\breleased\b/i.test(textOf(path));
+/** Only `.ci/run full` runs the long files. */
+const isLong = (path: string): boolean =>
+  path in COSTS && !(isQuick(path) || catchesPlantedBug(path) || guardsPromise(path) || path === COMPOSITION_LAWS);
+const costOf = (path: string): number => COSTS[path] ?? UNLISTED_COST;
 
 /** By Vitest's mode, whether a file belongs to `npm test`, `npm run test:slow`, one of its two parts, or `npm run test:random`. */
 const SUITES: { readonly [mode: string]: (path: string) => boolean } = {
   quick: isQuick,
   slow: (path) => !isQuick(path),
-  short: (path) => !isQuick(path) && costOf(path) < LONG_S,
-  long: (path) => !isQuick(path) && costOf(path) >= LONG_S,
+  short: (path) => !isQuick(path) && !isLong(path),
+  long: isLong,
   properties: hasProperties,
 };
 const ALL_TESTS = "test/**/*.test.ts";
@@ -57,10 +71,10 @@ class CostSequencer extends BaseSequencer {
   /** Gives each file, longest first, to the shard that costs least so far. Paths break ties, so that all machines divide alike. */
   override async shard(files: TestSpecification[]): Promise<TestSpecification[]> {
     const { index, count } = this.ctx.config.shard!;
-    const shards = Array.from({ length: count }, () => ({ costS: 0, files: [] as TestSpecification[] }));
+    const shards = Array.from({ length: count }, () => ({ cost: 0, files: [] as TestSpecification[] }));
     for (const file of files.toSorted((a, b) => longerFirst(a, b) || (pathOf(a) < pathOf(b) ? -1 : 1))) {
-      const cheapest = shards.reduce((least, shard) => (shard.costS < least.costS ? shard : least));
-      cheapest.costS += costOf(pathOf(file));
+      const cheapest = shards.reduce((least, shard) => (shard.cost < least.cost ? shard : least));
+      cheapest.cost += costOf(pathOf(file));
       cheapest.files.push(file);
     }
     return shards[index - 1].files;

@@ -13,13 +13,14 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
+        # Together they run all of `.ci/run full`.
         half: [1/2, 2/2]
     runs-on: ubuntu-latest
     # The script installs Debian's packages. Ubuntu offers Chromium only as a snap.
     container:
       image: node:24-bookworm
       options: --init
-    timeout-minutes: 60
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v6
       - run: bash .ci/run ${{ matrix.half }}

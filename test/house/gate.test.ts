@@ -4,6 +4,7 @@ import { chmodSync, existsSync, readFileSync } from "node:fs";
 import { delimiter, join, relative } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { parse } from "yaml";
+import { PLANTED_BUGS } from "../../src/tools/planted-bugs/table.ts";
 import { projectFiles, read, root } from "../../src/tools/project.ts";
 import configure from "../../vitest.config.ts";
 import { temporaryFolder } from "../cli/temporary.ts";
@@ -34,7 +35,7 @@ describe.runIf(process.platform !== "win32" && existsSync("/bin/bash"))(".ci/run
 
   it("runs the steps after a failed one, and lists it at the end", () => {
     const ended = runWithStubs(INSTALLS, { CI: "true", FAILS: "test" });
-    expect([ended.status, failuresOf(ended), ended.calls.at(-1)]).toEqual([1, ["npm test"], "run test:determinism"]);
+    expect([ended.status, failuresOf(ended), ended.calls.at(-1)]).toEqual([1, ["npm test"], "run test:slow:short"]);
   });
 
   it("prints a failure before the next step, and ends with the failed tests", () => {
@@ -47,29 +48,37 @@ describe.runIf(process.platform !== "win32" && existsSync("/bin/bash"))(".ci/run
   it("runs the cheap steps first", () => {
     expect(runWithStubs(INSTALLS, { CI: "true" })).toMatchObject({
       status: 0,
-      calls: [
-        "ci",
-        "apt-get",
-        "apt-get",
-        "run check",
-        "run build",
-        "run test:core",
-        "test",
-        "run test:slow:short",
-        "run test:slow:long",
-        "run test:hunt -- --runs 40",
-        "run test:determinism",
-      ],
+      calls: ["ci", "apt-get", "apt-get", "run check", "run build", "run test:core", "test", "run test:slow:short"],
     });
   });
 
-  it("runs each step in one half, or a shard of it in each, after the same set-up", () => {
-    const [complete, first, second] = [[], ["1/2"], ["2/2"]].map((words) => runWithStubs(INSTALLS, {}, ...words).calls);
+  it("runs the plain gate first for `full`, and then the costly files, the hunt, the matrix and the planted bugs", () => {
+    expect(runWithStubs(INSTALLS, {}, "full").calls).toEqual([
+      ...runWithStubs(INSTALLS, {}).calls,
+      "run test:slow:long",
+      "run test:hunt -- --runs 40",
+      "run test:determinism",
+      "run test:planted",
+      "run test:hunt:planted",
+    ]);
+  });
+
+  it("states the plain gate's time after its last step in the summary of `full`", () => {
+    expect(runWithStubs(INSTALLS, {}, "full").stdout).toMatch(/test:slow:short\n +\d+ s {2}in the plain gate\n/);
+  });
+
+  it.each(["run test:planted", "run test:hunt:planted"])("fails `full` if `npm %s` fails", (FAILS) => {
+    const ended = runWithStubs(INSTALLS, { CI: "true", FAILS }, "full");
+    expect([ended.status, failuresOf(ended)]).toEqual([1, [`npm ${FAILS}`]]);
+  });
+
+  it("runs each step of `full` in one half, or a shard of it in each, after the same set-up", () => {
+    const callsOf = (mode: string) => runWithStubs(INSTALLS, {}, mode).calls;
     const inBothHalves = (call: string) => {
       if (call.startsWith("run test:slow")) return [`${call} -- --shard=1/2`, `${call} -- --shard=2/2`];
       return ["ci", "run build"].includes(call) ? [call, call] : [call];
     };
-    expect([...first, ...second].sort()).toEqual(complete.flatMap(inBothHalves).sort());
+    expect([...callsOf("1/2"), ...callsOf("2/2")].sort()).toEqual(callsOf("full").flatMap(inBothHalves).sort());
   });
 
   it.each(["1/2", "2/2"])("exits with the outcome of the half %s", (half) => {
@@ -78,7 +87,7 @@ describe.runIf(process.platform !== "win32" && existsSync("/bin/bash"))(".ci/run
   });
 
   it("gives the suites a temporary folder behind a symbolic link", () => {
-    const linked = runWithStubs(INSTALLS, {}).stdout.match(/(?<=^linked: ).*/gm);
+    const linked = runWithStubs(INSTALLS, {}, "full").stdout.match(/(?<=^linked: ).*/gm);
     expect(linked).toEqual(["test", "run test:slow:short", "run test:slow:long"]);
   });
 
@@ -117,9 +126,12 @@ describe.runIf(process.platform !== "win32" && existsSync("/bin/bash"))(".ci/run
 });
 
 describe("the suites of the gate", () => {
-  const COSTS_S = JSON.parse(read("test/costs.json"));
+  const COSTS = JSON.parse(read("test/costs.json"));
   const { scripts } = JSON.parse(read("package.json"));
   const configOf = (script: string) => configure({ mode: /--mode (\w+)/.exec(scripts[script])[1] }).test;
+  const costOf = (files: readonly string[]) => files.reduce((sum, path) => sum + COSTS[path], 0);
+  const testFiles = projectFiles().filter((path) => /^test\/.*\.test\.ts$/.test(path));
+  const plainFiles = ["test", "test:slow:short"].flatMap((script) => configOf(script).include);
 
   async function shardOf(files: readonly string[], index: number): Promise<string[]> {
     const { sequencer: Sequencer } = configOf("test").sequence;
@@ -134,19 +146,53 @@ describe("the suites of the gate", () => {
       const { include } = configOf(script);
       files.push(...(await shardOf(include, 1)), ...(await shardOf(include.toReversed(), 2)));
     }
-    const testFiles = projectFiles().filter((path) => /^test\/.*\.test\.ts$/.test(path));
-    expect(files.sort()).toEqual(testFiles.sort());
+    expect(files.sort()).toEqual(testFiles.toSorted());
+  });
+
+  it.each([
+    ["every file that a planted bug names", PLANTED_BUGS.map(({ test }) => test)],
+    ["the composition laws", ["test/run/composition/laws.test.ts"]],
+    ["the tests of stored results", testFiles.filter((path) => /releases|older-folders/.test(path))],
+    [
+      "every file that opens a release's fixtures",
+      testFiles.filter((path) => read(path).includes("releases/fixtures")),
+    ],
+    [
+      "the tests of released programs, command lines and scenarios",
+      [
+        "test/features/run/package.test.ts",
+        "test/docs/reference.test.ts",
+        "test/cli/json.test.ts",
+        "test/cli/json-failures.test.ts",
+        "test/cli/usage.test.ts",
+        "test/run/metrics/registry.test.ts",
+        "test/scenario/load.test.ts",
+        "test/scenario/json-schema.test.ts",
+        "test/scenario/scenario-object.test.ts",
+      ],
+    ],
+  ])("keep %s in the plain gate", (_, files) => {
+    expect(files).not.toEqual([]);
+    expect(files.filter((path) => !plainFiles.includes(path))).toEqual([]);
+  });
+
+  it("leave at least half of the tests' time to `full`", () => {
+    expect(costOf(configOf("test:slow:long").include)).toBeGreaterThanOrEqual(0.5);
+  });
+
+  it("have costs that are shares, of files that exist", () => {
+    expect(costOf(Object.keys(COSTS))).toBeLessThan(1);
+    expect(Object.keys(COSTS).filter((path) => !testFiles.includes(path))).toEqual([]);
   });
 
   it("divide the long files into halves whose costs differ by less than 5 %", async () => {
     const { include } = configOf("test:slow:long");
-    const costOfShard = async (index: number) =>
-      (await shardOf(include, index)).reduce((sum, path) => sum + COSTS_S[path], 0);
+    const costOfShard = async (index: number) => costOf(await shardOf(include, index));
     expect(Math.abs((await costOfShard(1)) / (await costOfShard(2)) - 1)).toBeLessThan(0.05);
   });
 });
 
-it("the workflow runs both halves of the gate, and installs the supported tfjs-node", () => {
+it("the workflow runs both halves of the full gate, and installs the supported tfjs-node", () => {
   const { gate, native } = parse(read(".github/workflows/check.yml")).jobs;
   expect(gate.strategy.matrix.half).toEqual(["1/2", "2/2"]);
   const version = JSON.parse(read("package.json")).peerDependencies["@tensorflow/tfjs-node"];

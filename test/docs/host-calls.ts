@@ -10,24 +10,28 @@ export interface DeclaredMember {
   readonly doc: string;
 }
 
-/** The members of an exported interface, without inherited ones. */
+/** The members of an exported interface, after those that it inherits from interfaces of the same source. */
 export function declaredMembers(source: string, interfaceName: string): readonly DeclaredMember[] {
   const { program, comments } = parseSync("declarations.ts", source);
-  const declared = program.body
+  const interfaces = program.body
     .map((statement) => (statement.type === "ExportNamedDeclaration" ? statement.declaration : undefined))
-    .find(
-      (one): one is ESTree.TSInterfaceDeclaration =>
-        one?.type === "TSInterfaceDeclaration" && one.id.name === interfaceName,
-    );
+    .filter((declaration) => declaration?.type === "TSInterfaceDeclaration");
+  const find = (name: string) => interfaces.find(({ id }) => id.name === name);
+  const membersOf = (declaration: ESTree.TSInterfaceDeclaration): ESTree.TSSignature[] => [
+    ...declaration.extends.flatMap(({ start, end }) => find(source.slice(start, end)) ?? []).flatMap(membersOf),
+    ...declaration.body.body,
+  ];
+  const declared = find(interfaceName);
   if (declared === undefined) throw new Error(`no interface ${interfaceName} is exported`);
-  return declared.body.body.map(({ start, end }) => {
+  return membersOf(declared).map(({ start, end }) => {
     const signature = source
       .slice(start, end)
       .replaceAll(/\/\*\*.*?\*\/|\breadonly (?=\w+\??:)|;$/gs, "")
       .replaceAll(/\s+/g, " ")
       .replaceAll(/(?<=\() |,? (?=\))/g, "");
     const docstring = comments.find(
-      (one) => one.value.startsWith("*") && one.end <= start && source.slice(one.end, start).trim() === "",
+      (comment) =>
+        comment.value.startsWith("*") && comment.end <= start && source.slice(comment.end, start).trim() === "",
     );
     return { name: /^\w+/.exec(signature)![0], signature, doc: toMarkdown(docstring?.value ?? "") };
   });

@@ -10,13 +10,8 @@ import type { Comparison } from "../framework/change-comparison.ts";
 import { type Heartbeat, type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
 import { timeOfDayUs } from "../framework/timestamp-generator.ts";
 import { floodParameters, heartbeatUs, meshHeartbeats } from "../gossip/settings.ts";
-import {
-  exceedsThreshold,
-  requireEncoder,
-  type SemanticFilterRule,
-  THRESHOLD_PARAMETER,
-  thresholdNotes,
-} from "../semantic-filter/semantic-filter.ts";
+import { exceedsThreshold, type SemanticFilterRule } from "../semantic-filter/semantic-filter.ts";
+import { requireEncoder, THRESHOLD_PARAMETER, thresholdNotes } from "../semantic-filter/settings.ts";
 import { DELTA_PARAMETER } from "./mqtt/settings.ts";
 import { PeriodicTimer } from "./periodic-timer.ts";
 import { deadbandWork, ReportRule, unitSuffix } from "./report-rule.ts";

@@ -3,10 +3,10 @@
 import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
 import { BaseNode } from "../framework/base-node.ts";
 import type { Comparison } from "../framework/change-comparison.ts";
+import { TIMER } from "../framework/timers.ts";
 import { TimestampGenerator } from "../framework/timestamp-generator.ts";
 import {
   type Change,
-  HOLD_TIMER,
   heartbeatDelayUs,
   type RateLimitSettings,
   ReportRateLimiter,
@@ -192,7 +192,7 @@ export class SampleReporter {
   /** Handles the reporter's timers and ignores others. */
   onTimer(timer: number, sink: PayloadSink): void {
     if (timer === BATCH_TIMER) this.#sendBatch(sink);
-    else if (timer === HOLD_TIMER) this.#reportChange(this.#rateLimiter.release(), false, sink);
+    else if (timer === TIMER.hold) this.#reportChange(this.#rateLimiter.release(), false, sink);
     else if (timer === HEARTBEAT_TIMER && this.#rule.last !== undefined) {
       // Queued messages serve as a heartbeat too.
       if (sink.hasRoom()) this.sendHeartbeat(sink);

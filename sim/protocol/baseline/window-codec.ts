@@ -6,8 +6,14 @@ import { type SignalWindows, stateOfValue, stateValue } from "../../../models/ba
 import type { NodeClassifier, WindowModel, WindowView } from "../../../models/base/window-model.ts";
 import type { Work } from "../../host.ts";
 import { type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
-import { CLASSIFICATION_NOTE, requireWindowModel, THRESHOLD_PARAMETER } from "../semantic-filter/semantic-filter.ts";
-import { FILTER_PARAMETER, type FilterSettings, smoothingOf } from "../semantic-filter/smoothing.ts";
+import {
+  CLASSIFICATION_NOTE,
+  FILTER_PARAMETER,
+  type FilterSettings,
+  requireWindowModel,
+  smoothingOf,
+  THRESHOLD_PARAMETER,
+} from "../semantic-filter/settings.ts";
 import type { RepeatSettings } from "./text-repeats.ts";
 
 /** The settings that go with a deadband. */

@@ -3,6 +3,7 @@
 import * as is from "../../../models/custom/validation.ts";
 import type { Address, Host, PlainData, Protocol, ProtocolNode } from "../../host.ts";
 import { NodeLayer } from "../framework/node-layer.ts";
+import { TIMER } from "../framework/timers.ts";
 import { messageIdentity } from "../gossip/relay.ts";
 import type { RuleCodec, RuleFrame, Rules } from "../resonance/rules.ts";
 import { createInstantCounter, withOverrides } from "./define-protocol.ts";
@@ -37,8 +38,6 @@ interface HookSettings extends Pick<Rules, "replaces"> {
 /** `dueUs` is when the timer expires, on the node's clock. */
 type HookedState = { readonly protocol: PlainData; readonly dueUs: number | null; readonly isNew: boolean };
 
-/** Resonance's other parts use 1 to 3, and 11 and above. */
-const RULE_TIMER = 4;
 /** Our choice: far more calls than a node needs at one instant, even as a relay over links without delay. */
 const SAME_INSTANT_CALLS_MAX = 1_000_000;
 
@@ -95,7 +94,7 @@ class HookedNode extends NodeLayer implements RulePort {
   }
 
   override onTimer(timer: number): void {
-    if (timer !== RULE_TIMER) {
+    if (timer !== TIMER.rule) {
       this.inner.onTimer(timer);
       return;
     }
@@ -142,7 +141,7 @@ class HookedNode extends NodeLayer implements RulePort {
     );
     const waitUs = Math.max(0, Math.ceil(delayUs));
     this.#dueUs = this.#host.clockUs() + waitUs;
-    this.#host.setTimer(RULE_TIMER, waitUs, "the rule's timer");
+    this.#host.setTimer(TIMER.rule, waitUs, "the rule's timer");
   }
 
   /** @returns false for the frames of alignment, which no rule sees */

@@ -6,7 +6,7 @@ import { FLOAT_CODEC, resolveSampleCodec, type SampleCodec } from "../baseline/p
 import { reportingWork } from "../baseline/report-rule.ts";
 import { DEADBAND_PARAMETERS, type DeadbandSettings, isLabel } from "../baseline/window-codec.ts";
 import { type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
-import { CLASSIFICATION_NOTE } from "../semantic-filter/semantic-filter.ts";
+import { CLASSIFICATION_NOTE } from "../semantic-filter/settings.ts";
 
 export const CODEC_PARAMETERS = describe({
   of: {

@@ -8,7 +8,6 @@ import type { RngKey } from "../../../models/base/random.ts";
 import { ModelError } from "../../../models/base/setting-error.ts";
 import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
 import type { Address, Protocol } from "../../host.ts";
-import type { AlarmLimits, ReportTimes } from "../semantic-filter/report-rate-limit.ts";
 import { type Facts, NETWORK_COUNTERS, WINDOW_COUNTERS } from "./counters.ts";
 import type { Machine } from "./machine.ts";
 import type { ProtocolTraits } from "./protocol-traits.ts";
@@ -28,6 +27,19 @@ export interface AddressedTraffic {
   /** Whether a destination is among those that an origin's messages can be for. */
   isCandidate(origin: string, destination: Address): boolean;
 }
+
+/** Bounds on report intervals, applied equally to all protocols. */
+export interface ReportTimes {
+  /** Minimum interval between change reports, µs. */
+  readonly apartUs: number;
+  /** Maximum interval between a live node's messages, µs; `undefined` for no limit. */
+  readonly silenceUs: number | undefined;
+}
+
+/** An alarm condition: outside [low, high], or a change of `change` within `withinUs`. */
+export type AlarmLimits =
+  | { readonly low: number; readonly high: number }
+  | { readonly change: number; readonly withinUs: number };
 
 /** Scenario information available while building a protocol. */
 export interface ProtocolContext extends SampleSymbols {

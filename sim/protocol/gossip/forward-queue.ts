@@ -3,13 +3,11 @@
  * earliest frame is sent early rather than dropped.
  */
 import type { Host } from "../../host.ts";
+import { TIMER } from "../framework/timers.ts";
 import type { PendingForward } from "./relay.ts";
 
 /** Our choice: the frames heard in one jitter period with about ten neighbours, plus margin. */
 const PENDING_MAX = 16;
-
-/** ID of the node timer reserved for the queue. */
-export const FORWARD_TIMER = 1;
 
 const NO_FRAME = new Uint8Array(0);
 
@@ -52,7 +50,7 @@ export class ForwardQueue<P extends PendingForward> {
   /** Arms the timer for the earliest entry. */
   start({ host }: Forwarder<P>): void {
     if (this.#size > 0)
-      host.setTimer(FORWARD_TIMER, Math.max(0, this.#entries[0].dueUs - host.clockUs()), "forwarding jitter");
+      host.setTimer(TIMER.forward, Math.max(0, this.#entries[0].dueUs - host.clockUs()), "forwarding jitter");
   }
 
   enqueue(entry: P, forwarder: Forwarder<P>): void {

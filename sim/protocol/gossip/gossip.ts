@@ -1,60 +1,47 @@
 /**
- * Hop-limited gossip: flooding, probabilistic, fan-out and counter-based.
+ * Gossip: each node forwards a new message once, until the hop limit is reached.
  *
  * The origin sends a message with `originate`. A receiver drops copies that it has seen (`duplicate-filter.ts`), delivers a new message and
- * passes it to `onAccepted`. If hops remain and the strategy agrees, that forwards it once, after a random jitter.
- *
+ * passes it to `onAccepted`. If hops remain, the node broadcasts it after a random jitter (`forward-queue.ts`).
  * As published, the origin sends TTL − 1, and a relay decrements and forwards if the received value is above 0, so a message travels at
  * most TTL hops. Copies are not sent back to the previous hop, except that a shared medium reaches it anyway.
+ *
+ * That is flooding. The other strategies send fewer copies: with a probability, to a few neighbours, unless enough copies were overheard
+ * ({@link CounterGossip}), or along a spanning tree (`plumtree.ts`). If only the gateway subscribes, `tree-route.ts` replaces gossip by default.
  */
-import type { Address, Host } from "../../host.ts";
-import { FORWARD_TIMER, type Forwarder, ForwardQueue } from "./forward-queue.ts";
+import type { Address, Host, PlainData } from "../../host.ts";
+import { TIMER } from "../framework/timers.ts";
+import { type Forwarder, ForwardQueue } from "./forward-queue.ts";
+import { Plumtree, type PlumtreeState } from "./plumtree.ts";
 import type { Message, MessageCodec, OverhearingHooks, PendingForward, Relay } from "./relay.ts";
+import { type FloodSettings, resolveBackoffUs } from "./settings.ts";
+import { TreeRoute } from "./tree-route.ts";
 
-/** A stateless forwarding strategy, shared by all nodes. */
-export interface ForwardingStrategy {
-  /** May consume random numbers. */
-  shouldForward(host: Host): boolean;
-  /**
-   * Sends a copy.
-   * @param from the previous hop, which is skipped; `undefined` at the origin
-   */
-  send(host: Host, frame: Uint8Array, from: Address | undefined): void;
-}
-
-/** Forwards every message to all neighbours. */
-export const flooding: ForwardingStrategy = {
-  shouldForward: () => true,
-  send: (host, frame, from) => host.broadcast(frame, 0, from),
-};
-
-/** Forwards to all neighbours with a probability in [0, 1]. */
-export function probabilisticForwarding(probability: number): ForwardingStrategy {
-  return { shouldForward: (host) => host.random() < probability, send: flooding.send };
-}
-
-/** Forwards each message to `peers` (at least 1) random neighbours. */
-export function fanoutForwarding(peers: number): ForwardingStrategy {
-  return {
-    shouldForward: () => true,
-    send(host, frame, from) {
-      for (const peer of drawPeers(host, peers, from)) host.send(peer, frame, 0);
-    },
-  };
-}
-
-/** Samples up to `count` distinct neighbours other than `from` (R. W. Floyd's algorithm, CACM 30(9), 1987). */
-function drawPeers(host: Host, count: number, from: Address | undefined): Address[] {
-  const neighbours = host.neighbours();
-  const excluded = from === undefined ? -1 : neighbours.indexOf(from);
-  const candidates = neighbours.length - (excluded < 0 ? 0 : 1);
-  const indices: number[] = [];
-  for (let last = Math.max(0, candidates - count); last < candidates; last++) {
-    const index = Math.floor(host.random() * (last + 1));
-    indices.push(indices.includes(index) ? last : index);
+/** Creates the configured relay, optionally from a snapshot. */
+export function createRelay<M extends Message>(
+  route: "flood" | "tree",
+  settings: FloodSettings,
+  host: Host,
+  codec: MessageCodec<M>,
+  state?: PlainData,
+): Relay<M> {
+  if (route === "tree") return new TreeRoute(host, codec);
+  const { forward, ttl, jitter } = settings;
+  if (forward.kind === "counter") {
+    const { threshold } = forward;
+    const backoff = resolveBackoffUs(forward.backoff, host.timing?.strobeUs);
+    return new CounterGossip(host, codec, { ttl, threshold, backoff }, state as CountedForward[] | undefined);
   }
-  // Skip over the excluded neighbour's index.
-  return indices.map((index) => neighbours[excluded >= 0 && index >= excluded ? index + 1 : index]);
+  if (forward.kind === "plumtree")
+    return new Plumtree(host, codec, { ...forward, ttl, jitter }, state as PlumtreeState | undefined);
+  return new Gossip(host, codec, settings, selectForwarding(forward), state as PendingForward[] | undefined);
+}
+
+function selectForwarding(
+  forward: Exclude<FloodSettings["forward"], { readonly kind: "counter" | "plumtree" }>,
+): ForwardingStrategy {
+  if (forward.kind === "probabilistic") return probabilisticForwarding(forward.probability);
+  return forward.kind === "fanout" ? fanoutForwarding(forward.peers) : flooding;
 }
 
 export interface GossipSettings {
@@ -120,7 +107,7 @@ export class Gossip<M extends Message> implements Relay<M>, Forwarder<ReusableFo
   }
 
   onTimer(timer: number): void {
-    if (timer !== FORWARD_TIMER || this.queue === undefined) return;
+    if (timer !== TIMER.forward || this.queue === undefined) return;
     this.queue.onTimer(this);
     if (this.queue.size > 0) return;
     idleQueues.push(this.queue);
@@ -149,6 +136,52 @@ export class Gossip<M extends Message> implements Relay<M>, Forwarder<ReusableFo
     this.host.note("forwarded");
     this.forwarding.send(this.host, frame, from);
   }
+}
+
+/** A stateless forwarding strategy, shared by all nodes. */
+export interface ForwardingStrategy {
+  /** May consume random numbers. */
+  shouldForward(host: Host): boolean;
+  /**
+   * Sends a copy.
+   * @param from the previous hop, which is skipped; `undefined` at the origin
+   */
+  send(host: Host, frame: Uint8Array, from: Address | undefined): void;
+}
+
+/** Forwards every message to all neighbours. */
+export const flooding: ForwardingStrategy = {
+  shouldForward: () => true,
+  send: (host, frame, from) => host.broadcast(frame, 0, from),
+};
+
+/** Forwards to all neighbours with a probability in [0, 1]. */
+export function probabilisticForwarding(probability: number): ForwardingStrategy {
+  return { shouldForward: (host) => host.random() < probability, send: flooding.send };
+}
+
+/** Forwards each message to `peers` (at least 1) random neighbours. */
+export function fanoutForwarding(peers: number): ForwardingStrategy {
+  return {
+    shouldForward: () => true,
+    send(host, frame, from) {
+      for (const peer of drawPeers(host, peers, from)) host.send(peer, frame, 0);
+    },
+  };
+}
+
+/** Samples up to `count` distinct neighbours other than `from` (R. W. Floyd's algorithm, CACM 30(9), 1987). */
+function drawPeers(host: Host, count: number, from: Address | undefined): Address[] {
+  const neighbours = host.neighbours();
+  const excluded = from === undefined ? -1 : neighbours.indexOf(from);
+  const candidates = neighbours.length - (excluded < 0 ? 0 : 1);
+  const indices: number[] = [];
+  for (let last = Math.max(0, candidates - count); last < candidates; last++) {
+    const index = Math.floor(host.random() * (last + 1));
+    indices.push(indices.includes(index) ? last : index);
+  }
+  // Skip over the excluded neighbour's index.
+  return indices.map((index) => neighbours[excluded >= 0 && index >= excluded ? index + 1 : index]);
 }
 
 // Counter-based gossip: a node counts duplicates during a random back-off, and suppresses its own copy if there were enough.
@@ -222,7 +255,7 @@ export class CounterGossip<M extends Message> implements Relay<M>, Forwarder<Cou
   }
 
   onTimer(timer: number): void {
-    if (timer === FORWARD_TIMER) this.#queue.onTimer(this);
+    if (timer === TIMER.forward) this.#queue.onTimer(this);
   }
 
   snapshot(): readonly CountedForward[] {

@@ -7,7 +7,6 @@
  */
 
 import type { Address, Host } from "../../host.ts";
-import { armForEarliest } from "../framework/deadline-timer.ts";
 import { DecodeCache } from "../framework/decode-cache.ts";
 import { EventError } from "../framework/event-error.ts";
 import {
@@ -20,7 +19,8 @@ import {
   VARINT,
   writeMessage,
 } from "../framework/protobuf-fields.ts";
-import { FORWARD_TIMER, type Forwarder, ForwardQueue } from "./forward-queue.ts";
+import { armForEarliest, TIMER } from "../framework/timers.ts";
+import { type Forwarder, ForwardQueue } from "./forward-queue.ts";
 import type { Message, MessageCodec, OverhearingHooks, PendingForward, Relay, SeenMessages } from "./relay.ts";
 
 // Control frames: a zero byte, then (proto3)
@@ -130,9 +130,6 @@ export interface PlumtreeSettings {
   readonly keep: number;
 }
 
-/** GRAFT timer ID, distinct from those of {@link ForwardQueue} and the heartbeat. */
-export const GRAFT_TIMER = 3;
-
 type CachedMessage = MessageId & { readonly frame: Uint8Array };
 type PlumtreeForward = PendingForward & MessageId;
 
@@ -172,7 +169,7 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
 
   start(): void {
     this.#queue.start(this);
-    armForEarliest(this.host, GRAFT_TIMER, this.#missing, "Plumtree GRAFT timer");
+    armForEarliest(this.host, TIMER.graft, this.#missing, "Plumtree GRAFT timer");
   }
 
   originate(frame: Uint8Array, timestampMs: number): void {
@@ -218,8 +215,8 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
   }
 
   onTimer(timer: number): void {
-    if (timer === FORWARD_TIMER) this.#queue.onTimer(this);
-    if (timer !== GRAFT_TIMER) return;
+    if (timer === TIMER.forward) this.#queue.onTimer(this);
+    if (timer !== TIMER.graft) return;
     const nowUs = this.host.clockUs();
     // A message is forgotten after the request to its last announcer.
     this.#missing = this.#missing.flatMap((entry) => {
@@ -228,7 +225,7 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
       const announcers = entry.announcers.slice(1);
       return announcers.length === 0 ? [] : { ...entry, dueUs: nowUs + this.#settings.graftRetry, announcers };
     });
-    armForEarliest(this.host, GRAFT_TIMER, this.#missing, "Plumtree GRAFT timer");
+    armForEarliest(this.host, TIMER.graft, this.#missing, "Plumtree GRAFT timer");
   }
 
   forward({ nodeId, timestampMs, from }: PlumtreeForward, frame: Uint8Array): void {
@@ -263,7 +260,7 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
     else if (!known.announcers.includes(from))
       this.#missing[index] = { ...known, announcers: [...known.announcers, from] };
     if (this.#missing.length > MISSING_MAX) this.#sendGraft(this.#missing.shift()!);
-    armForEarliest(this.host, GRAFT_TIMER, this.#missing, "Plumtree GRAFT timer");
+    armForEarliest(this.host, TIMER.graft, this.#missing, "Plumtree GRAFT timer");
   }
 
   #sendGraft({ message, announcers: [announcer] }: MissingMessage): void {

@@ -1,4 +1,4 @@
-/** Settings of the multi-hop forwarding protocols, and the relay factory. */
+/** Settings of gossip and of the route, with their checks and notes. */
 
 import {
   choice,
@@ -10,26 +10,16 @@ import {
   type Values,
   variant,
 } from "../../../models/base/parameters.ts";
-import type { Host, PlainData, Protocol, ProtocolNeeds } from "../../host.ts";
+import type { Protocol, ProtocolNeeds } from "../../host.ts";
 import { type Heartbeat, type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
 import type { ProtocolTraits } from "../framework/protocol-traits.ts";
 import { defaultHeartbeatUs } from "../semantic-filter/report-rate-limit.ts";
-import {
-  type CountedForward,
-  CounterGossip,
-  type ForwardingStrategy,
-  fanoutForwarding,
-  flooding,
-  Gossip,
-  probabilisticForwarding,
-} from "./gossip.ts";
-import { isControl, Plumtree, type PlumtreeState } from "./plumtree.ts";
-import type { Message, MessageCodec, PendingForward, Relay } from "./relay.ts";
-import { TreeRoute } from "./tree-route.ts";
+import { isControl } from "./plumtree.ts";
+import type { Message, MessageCodec } from "./relay.ts";
 
 const BACKOFFS = { values: [0.03, 0.1, 0.3, 1, 3, 10], times: "latency" } as const;
 
-/** Forwarding strategies by scenario name. A new one needs an entry here and a case in {@link createRelay}. */
+/** Forwarding strategies by scenario name. A new one needs an entry here and a case in `createRelay` (`gossip.ts`). */
 const forwardCatalogue = {
   flood: { summary: "Flooding: every node rebroadcasts every message once.", parameters: describe({}) },
   probabilistic: {
@@ -220,33 +210,6 @@ export function frameReaders(
   if (route === "flood" && forward.kind === "plumtree") return { isRouting: isControl };
   if (route === "flood" && forward.kind === "counter") return {};
   return { identityIn: (frame) => decode(frame)?.identity };
-}
-
-/** Creates the configured relay, optionally from a snapshot. */
-export function createRelay<M extends Message>(
-  route: "flood" | "tree",
-  settings: FloodSettings,
-  host: Host,
-  codec: MessageCodec<M>,
-  state?: PlainData,
-): Relay<M> {
-  if (route === "tree") return new TreeRoute(host, codec);
-  const { forward, ttl, jitter } = settings;
-  if (forward.kind === "counter") {
-    const { threshold } = forward;
-    const backoff = resolveBackoffUs(forward.backoff, host.timing?.strobeUs);
-    return new CounterGossip(host, codec, { ttl, threshold, backoff }, state as CountedForward[] | undefined);
-  }
-  if (forward.kind === "plumtree")
-    return new Plumtree(host, codec, { ...forward, ttl, jitter }, state as PlumtreeState | undefined);
-  return new Gossip(host, codec, settings, selectForwarding(forward), state as PendingForward[] | undefined);
-}
-
-function selectForwarding(
-  forward: Exclude<Settings["forward"], { readonly kind: "counter" | "plumtree" }>,
-): ForwardingStrategy {
-  if (forward.kind === "probabilistic") return probabilisticForwarding(forward.probability);
-  return forward.kind === "fanout" ? fanoutForwarding(forward.peers) : flooding;
 }
 
 // The `route` setting: a tree to the gateway, or flooding.

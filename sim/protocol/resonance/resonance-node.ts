@@ -7,14 +7,15 @@ import type { TextTable } from "../../../models/base/text-table.ts";
 import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
 import { BaseNode } from "../framework/base-node.ts";
 import type { Comparison } from "../framework/change-comparison.ts";
+import { TIMER } from "../framework/timers.ts";
 import { TimestampGenerator } from "../framework/timestamp-generator.ts";
 import { DuplicateFilter } from "../gossip/duplicate-filter.ts";
+import { createRelay } from "../gossip/gossip.ts";
 import { hopCount, type Relay } from "../gossip/relay.ts";
 import type { MessageIdTable } from "../gossip/seen-cache.ts";
-import { createRelay, type FloodSettings } from "../gossip/settings.ts";
+import type { FloodSettings } from "../gossip/settings.ts";
 import {
   type Change,
-  HOLD_TIMER,
   heartbeatDelayUs,
   type RateLimitSettings,
   ReportRateLimiter,
@@ -67,8 +68,6 @@ export type ResonanceState = {
   readonly rules?: PlainData;
 };
 
-/** Heartbeat timer ID; {@link Gossip} uses another. */
-export const HEARTBEAT_TIMER = 2;
 const NO_CODEWORDS: readonly Codeword[] = [];
 
 export class ResonanceNode extends BaseNode {
@@ -183,8 +182,8 @@ export class ResonanceNode extends BaseNode {
   }
 
   override onTimer(timer: number): void {
-    if (timer === HEARTBEAT_TIMER) this.resendLast();
-    else if (timer === HOLD_TIMER) this.reportHeldChange();
+    if (timer === TIMER.heartbeat) this.resendLast();
+    else if (timer === TIMER.hold) this.reportHeldChange();
     else this.relay.onTimer(timer);
   }
 
@@ -318,6 +317,6 @@ export class ResonanceNode extends BaseNode {
   private setHeartbeat(): void {
     const { heartbeatUs } = this.network;
     if (heartbeatUs !== undefined)
-      this.host.setTimer(HEARTBEAT_TIMER, heartbeatDelayUs(this.host, heartbeatUs), "heartbeat");
+      this.host.setTimer(TIMER.heartbeat, heartbeatDelayUs(this.host, heartbeatUs), "heartbeat");
   }
 }

@@ -6,14 +6,8 @@
 import { RateOfChangeAlarm } from "../../../models/base/rate-of-change-alarm.ts";
 import { US_PER_MS } from "../../../models/base/units.ts";
 import type { Host, PlainData } from "../../host.ts";
-
-/** Bounds on report intervals, applied equally to all protocols. */
-export interface ReportTimes {
-  /** Minimum interval between change reports, µs. */
-  readonly apartUs: number;
-  /** Maximum interval between a live node's messages, µs; `undefined` for no limit. */
-  readonly silenceUs: number | undefined;
-}
+import type { AlarmLimits, ReportTimes } from "../framework/protocol-model.ts";
+import { TIMER } from "../framework/timers.ts";
 
 /** Our choice: delays the heartbeat so that a reading due at the same time replaces it. */
 const HEARTBEAT_GRACE_US = 1_000_000;
@@ -28,11 +22,6 @@ export function defaultHeartbeatUs({ reportTimes }: { readonly reportTimes?: Rep
 export function heartbeatDelayUs(host: Pick<Host, "heartbeatDelayUs">, intervalUs: number, idleUs = 0): number {
   return host.heartbeatDelayUs?.(intervalUs, idleUs) ?? intervalUs;
 }
-
-/** An alarm condition: outside [low, high], or a change of `change` within `withinUs`. */
-export type AlarmLimits =
-  | { readonly low: number; readonly high: number }
-  | { readonly change: number; readonly withinUs: number };
 
 export interface RateLimitSettings {
   /** Minimum interval between reports, µs. */
@@ -57,9 +46,6 @@ export type Urgency = "now" | "soon" | "later";
 
 /** Stands for infinity, which JSON lacks. */
 const INDEFINITE_US = Number.MAX_SAFE_INTEGER;
-
-/** Timer ID reserved on every reporting node. It is negative, since a CoAP gateway uses addresses as IDs. */
-export const HOLD_TIMER = -2;
 
 /** Our choice: exceeds the rounding of timestamps to 1 ms, so that a sample taken as the interval ends supersedes the held one. */
 const HOLD_GRACE_US = 2 * US_PER_MS;
@@ -119,7 +105,7 @@ export class ReportRateLimiter {
   }
 
   /**
-   * Urgency of a change, which supersedes any held one. If it is `later`, the change is held until {@link HOLD_TIMER} expires.
+   * Urgency of a change, which supersedes any held one. If it is `later`, the change is held until {@link TIMER.hold} expires.
    * @param lastMs timestamp of the last report
    */
   offer(change: Change, lastMs: number): Urgency {
@@ -134,11 +120,11 @@ export class ReportRateLimiter {
   /** Discards any held change for a newer sample, unless that is a missing reading. Call it for samples that are no change. */
   supersede(value: number): void {
     if (this.#held === undefined || !Number.isFinite(value)) return;
-    this.#host.cancelTimer(HOLD_TIMER);
+    this.#host.cancelTimer(TIMER.hold);
     this.#host.superseded?.(this.release().ordinal);
   }
 
-  /** Hands over the held change when {@link HOLD_TIMER} expires. */
+  /** Hands over the held change when {@link TIMER.hold} expires. */
   release(): Change {
     const held = this.#held!;
     this.#held = undefined;
@@ -149,7 +135,7 @@ export class ReportRateLimiter {
   #hold(change: Change, untilUs: number): void {
     const timeUs = Math.max(change.timeUs, untilUs);
     this.#held = { ...change, timeUs };
-    this.#host.setTimer(HOLD_TIMER, timeUs - change.timeUs + HOLD_GRACE_US, "minimum interval");
+    this.#host.setTimer(TIMER.hold, timeUs - change.timeUs + HOLD_GRACE_US, "minimum interval");
   }
 
   #classify(value: number, takenAtUs: number, lastMs: number): Urgency {

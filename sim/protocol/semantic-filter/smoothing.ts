@@ -1,50 +1,8 @@
 /** `filter.smoothing`: an exponential average of a node's samples, ahead of any protocol's filter. */
-import { real, setting } from "../../../models/base/parameters.ts";
 import type { PlainData, Protocol, ProtocolNode, SampleBlock } from "../../host.ts";
 import type { Comparison } from "../framework/change-comparison.ts";
 import { TransparentLayer } from "../framework/node-layer.ts";
 import { type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
-
-export const SMOOTHING_PARAMETER = real({
-  // Without a bound on the error, the strongest smoothing would always win.
-  tuning: {
-    values: [0, 0.1, 0.2, 0.35, 0.6, 0.85],
-    // The search follows more smoothing with a lower threshold, but rarely finds the higher threshold that less smoothing allows.
-    start: 0,
-    site: { reducedWindows: true, boundsError: true },
-    source: "own choice: the application decides",
-  },
-  doc: "Weight of the past in an exponential average of the filter's input, from 0 (none) to below 1. The average is what is compared and sent. Not for texts.",
-  minimum: 0,
-  maximum: 0.9999,
-  default: 0,
-  source: "own choice: no smoothing unless requested",
-});
-
-/** The `filter` setting of protocols whose filter has no other setting. */
-export const FILTER_PARAMETER = setting({
-  type: "group",
-  doc: "Processing of samples before they are compared and sent.",
-  optional: true,
-  isAlwaysActive: true,
-  members: { smoothing: SMOOTHING_PARAMETER },
-});
-
-export interface FilterSettings {
-  readonly filter?: { readonly smoothing: number } | undefined;
-}
-
-/** The weight of the past; 0 without smoothing. */
-export function smoothingOf({ filter }: FilterSettings): number {
-  return filter?.smoothing ?? 0;
-}
-
-/** Describes the smoothing, if any, for the user. */
-export function smoothingNotes(smoothing: number): string[] {
-  if (smoothing === 0) return [];
-  const lag = Number((smoothing / (1 - smoothing)).toPrecision(2));
-  return [`Nodes compare and send an exponential average, whose inputs are on average ${lag} steps old.`];
-}
 
 /** Per quantity: a subtraction and a multiply-accumulate on two doubles. */
 const AVERAGE_WORK = { operations: 3, bytes: 16 };

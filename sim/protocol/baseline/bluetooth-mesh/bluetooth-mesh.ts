@@ -6,7 +6,7 @@ import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, RELAY_COUNTERS } from "../../framework/counters.ts";
 import { defineProtocol, type ProtocolContext } from "../../framework/protocol-model.ts";
 import { MessageIdTable } from "../../gossip/seen-cache.ts";
-import { FILTER_PARAMETER } from "../../semantic-filter/smoothing.ts";
+import { FILTER_PARAMETER } from "../../semantic-filter/settings.ts";
 import { reportHeartbeats, reportNotes, reportSetting, resolveReportingPolicy } from "../mesh-reporting.ts";
 import { createRoleAssigner, nodeSelectionSetting } from "../node-selection.ts";
 import { NumericIds } from "../numeric-ids.ts";

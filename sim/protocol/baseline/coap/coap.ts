@@ -11,7 +11,8 @@ import {
   type ProtocolContext,
   ProtocolSettingError,
 } from "../../framework/protocol-model.ts";
-import { defaultHeartbeatUs, HOLD_TIMER, rateLimitSettings } from "../../semantic-filter/report-rate-limit.ts";
+import { TIMER } from "../../framework/timers.ts";
+import { defaultHeartbeatUs, rateLimitSettings } from "../../semantic-filter/report-rate-limit.ts";
 import { batchNotes, batchUs, everySampleHeartbeat } from "../batch.ts";
 import { DELTA_PARAMETER, MQTT_PARAMETERS } from "../mqtt/settings.ts";
 import { datagramNote, encodeReadings, resolvePayloadFormat, typicalReading } from "../payload.ts";
@@ -85,7 +86,7 @@ class CoapGatewayNode extends ReportingNode {
   }
 
   override onTimer(timer: number): void {
-    if (timer === HOLD_TIMER) this.reporter.onTimer(timer, this.sink);
+    if (timer === TIMER.hold) this.reporter.onTimer(timer, this.sink);
     else if (this.#observations.get(timer)?.onTimer() === false) this.#observations.delete(timer);
   }
 

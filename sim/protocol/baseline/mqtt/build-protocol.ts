@@ -3,7 +3,8 @@
 import type { Host, PlainData, Protocol, ProtocolNode, SampleBlock, StreamClosure, StreamId } from "../../../host.ts";
 import type { Comparison } from "../../framework/change-comparison.ts";
 import { type ProtocolContext, ProtocolSettingError } from "../../framework/protocol-model.ts";
-import { HOLD_TIMER, heartbeatDelayUs, rateLimitSettings } from "../../semantic-filter/report-rate-limit.ts";
+import { TIMER } from "../../framework/timers.ts";
+import { heartbeatDelayUs, rateLimitSettings } from "../../semantic-filter/report-rate-limit.ts";
 import { batchUs } from "../batch.ts";
 import { resolvePayloadFormat } from "../payload.ts";
 import { reportingWork } from "../report-rule.ts";
@@ -84,7 +85,7 @@ export class MqttClientNode extends ReportingNode {
 
   override onTimer(timer: number): void {
     this.reporter.onTimer(timer, this.sink);
-    if (timer === HOLD_TIMER) this.session.retry();
+    if (timer === TIMER.hold) this.session.retry();
     for (const clientTimer of Object.values(CLIENT_TIMERS))
       if (clientTimer === timer) this.session.onTimer(clientTimer);
   }

@@ -10,7 +10,7 @@ import type { PlainData, SampleBlock } from "../../../host.ts";
 import { FORWARDING_COUNTERS } from "../../framework/counters.ts";
 import { defineProtocol, ProtocolSettingError } from "../../framework/protocol-model.ts";
 import { meshHeartbeats, routeTraits } from "../../gossip/settings.ts";
-import { FILTER_PARAMETER } from "../../semantic-filter/smoothing.ts";
+import { FILTER_PARAMETER } from "../../semantic-filter/settings.ts";
 import { type ScalarReport, type ScalarRule, unitSuffix } from "../report-rule.ts";
 import { buildScalarProtocol, scalarNotes, scalarParameters } from "../scalar-protocols.ts";
 

@@ -3,6 +3,7 @@ import { catchExpected } from "../../../../models/base/codec-errors.ts";
 import { setAndReturn } from "../../../../models/base/set-and-return.ts";
 import { repeatWork } from "../../../../models/base/work.ts";
 import type { Host, Work } from "../../../host.ts";
+import { TIMER } from "../../framework/timers.ts";
 import { type Capabilities, PLAIN_CAPABILITIES } from "../handshake/capabilities.ts";
 import { decodeFloat16, encodeFloat16 } from "../v-frames/float16-array.ts";
 import type { Packing } from "../vector/packing.ts";
@@ -11,8 +12,6 @@ import type { NodeEmbeddingSpace, NodeEmbeddingSpaces } from "./embedding-space.
 import { type Alignment, AlignmentError, cachedProcrustes, HALF_PRECISION, type PointSet } from "./procrustes.ts";
 import { fitSpaceMap, type MapKind } from "./space-map.ts";
 
-/** Fires when the node's encoder is replaced, to record the new true error. */
-export const REPLACED_TIMER = 15;
 /** Token for work that costs time and energy but needs no completion handler. */
 export const BACKGROUND_WORK = 0;
 
@@ -92,7 +91,7 @@ export class AlignmentNetwork {
     const error = errors.get(space) ?? setAndReturn(errors, space, space.trueError(alignment.rotation, target));
     host.note("alignment-error", error, errorMax);
     if (replacedAtUs !== undefined && host.clockUs() < replacedAtUs)
-      host.setTimer(REPLACED_TIMER, replacedAtUs - host.clockUs(), "encoder replacement");
+      host.setTimer(TIMER.encoderReplaced, replacedAtUs - host.clockUs(), "encoder replacement");
   }
 
   /**

@@ -4,10 +4,11 @@
  */
 import type { Address, Host, PlainData, SendOutcome } from "../../../host.ts";
 import { NodeLayer } from "../../framework/node-layer.ts";
+import { TIMER } from "../../framework/timers.ts";
 import { type ResonanceNetwork, ResonanceNode, type ResonanceState } from "../resonance-node.ts";
 import type { FramedEvent } from "../v-frames/v-frames.ts";
 import { type AlignmentNetwork, rotationWork } from "./alignment-network.ts";
-import { COLLECT_TIMER, GatewaySessions, type GatewayState, SOLVE_WORK } from "./gateway-sessions.ts";
+import { GatewaySessions, type GatewayState, SOLVE_WORK } from "./gateway-sessions.ts";
 import { CHUNK_TOKEN, ENCODE_WORK, SENSOR_TIMERS, SensorSession, type SensorState } from "./sensor-session.ts";
 import { SensorSpaceCodec } from "./sensor-space-codec.ts";
 import { type DownwardRoutes, isEnvelope, SessionRoutes } from "./session-routes.ts";
@@ -74,7 +75,7 @@ export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
 
   override onTimer(timer: number): void {
     if (SENSOR_TIMERS.includes(timer)) this.#sensor?.onTimer(timer);
-    else if (timer === COLLECT_TIMER) this.#gateway?.onTimer();
+    else if (timer === TIMER.chunkTimeout) this.#gateway?.onTimer();
     else this.inner.onTimer(timer);
   }
 

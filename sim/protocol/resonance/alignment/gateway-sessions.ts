@@ -7,6 +7,7 @@
 import { xxh3Hex } from "../../../../models/base/hashes.ts";
 import { setAndReturn } from "../../../../models/base/set-and-return.ts";
 import type { Host } from "../../../host.ts";
+import { TIMER } from "../../framework/timers.ts";
 import { admitFrame } from "../handshake/agreement.ts";
 import { HandshakeResponder, type ResponderState } from "../handshake/responder.ts";
 import { decodeFloat16 } from "../v-frames/float16-array.ts";
@@ -168,7 +169,6 @@ class GatewaySession {
   }
 }
 
-export const COLLECT_TIMER = 13;
 export const SOLVE_WORK = 13;
 
 /** Timeout before re-requesting chunks; doubles each time. Our choice: a few strobes per hop. */
@@ -324,7 +324,7 @@ export class GatewaySessions {
 
   /** Starts collecting from the next waiting sensor that still has a session. */
   #collectNext(): void {
-    this.#host.cancelTimer(COLLECT_TIMER);
+    this.#host.cancelTimer(TIMER.chunkTimeout);
     this.#active = undefined;
     for (let name = this.#waiting.shift(); name !== undefined; name = this.#waiting.shift()) {
       const session = this.#sessions.get(name)?.session;
@@ -347,7 +347,7 @@ export class GatewaySessions {
     const request = requestDocument({ session: collection.session, count, chunkComponents, missing });
     const ranges = request.missing as readonly (readonly [number, number])[];
     this.#active = { ...collection, requests: collection.requests + 1, last: ranges[ranges.length - 1]?.[1] ?? 0 };
-    this.#host.setTimer(COLLECT_TIMER, CHUNK_TIMEOUT_US * (1 << collection.requests), "anchor chunk timeout");
+    this.#host.setTimer(TIMER.chunkTimeout, CHUNK_TIMEOUT_US * (1 << collection.requests), "anchor chunk timeout");
     this.#sendControl(collection.name, request);
   }
 
@@ -358,7 +358,7 @@ export class GatewaySessions {
     if (isNew) {
       this.#host.note("anchor-chunk");
       this.#active = { ...this.#active, requests: 0 };
-      this.#host.setTimer(COLLECT_TIMER, CHUNK_TIMEOUT_US, "anchor chunk timeout");
+      this.#host.setTimer(TIMER.chunkTimeout, CHUNK_TIMEOUT_US, "anchor chunk timeout");
     }
     if (!session.anchors.isComplete) {
       if (isNew && number === this.#active.last) this.#request();
@@ -370,7 +370,7 @@ export class GatewaySessions {
     if (this.#active === undefined) return;
     const { count, dimensions } = this.#network.settings.plan;
     this.#active = { ...this.#active, isSolving: true };
-    this.#host.cancelTimer(COLLECT_TIMER);
+    this.#host.cancelTimer(TIMER.chunkTimeout);
     this.#host.work(solvingWork(count, dimensions), SOLVE_WORK);
   }
 

@@ -7,6 +7,7 @@
  */
 import { CodedError } from "../../../../models/base/codec-errors.ts";
 import { xxh3Hex } from "../../../../models/base/hashes.ts";
+import { sumOf } from "../../../../models/base/sums.ts";
 import { multiply, singularValueDecomposition, transpose } from "./linear-algebra.ts";
 import { rotateVector } from "./rotation.ts";
 
@@ -108,7 +109,7 @@ export function procrustes(source: PointSet, target: PointSet, options: Procrust
   const crossProduct = multiply(transpose(source.values, dimensions), target.values, dimensions);
   const { u, values: diagonal, vTransposed } = singularValueDecomposition(crossProduct, dimensions);
   requireFullRank(diagonal, Math.max(source.count, dimensions) * 2 * DOUBLE_PRECISION + precision * precision);
-  const trace = diagonal.reduce((sum, value) => sum + value, 0);
+  const trace = sumOf(diagonal);
   const sourceSquares = sumOfSquares(source);
   const targetSquares = sumOfSquares(target);
   const scale = scaling ? trace / sourceSquares : 1;

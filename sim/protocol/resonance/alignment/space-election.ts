@@ -7,6 +7,7 @@
 import { US_PER_MS, US_PER_S } from "../../../../models/base/units.ts";
 import type { Address, Host } from "../../../host.ts";
 import { DecodeCache } from "../../framework/decode-cache.ts";
+import { TIMER } from "../../framework/timers.ts";
 import { encodeOnStream, STREAM } from "../stream-ids.ts";
 import { decodeFrame } from "../v-frames/decode.ts";
 import { FrameError } from "../v-frames/frame-error.ts";
@@ -71,8 +72,6 @@ export function decodeAdvertisement(frame: Uint8Array): Advertisement {
 
 const decodeCache = new DecodeCache(decodeAdvertisement, FrameError);
 
-export const ADVERTISE_TIMER = 16;
-export const CANDIDATE_TIMER = 17;
 const ADVERTISEMENT_TOKEN = 13;
 
 /** Trickle's intervals. Our choices: 16 strobes of 125 ms, and about that of phase beacons. */
@@ -154,7 +153,7 @@ export class SpaceElection {
   }
 
   onTimer(timer: number): void {
-    if (timer === ADVERTISE_TIMER) this.#advertise();
+    if (timer === TIMER.spaceAdvertisement) this.#advertise();
     else this.#endWait();
   }
 
@@ -183,12 +182,12 @@ export class SpaceElection {
 
   #awaitCandidate(): void {
     const waitUs = CANDIDACY_US + this.#state.hops * PATIENCE_PER_HOP_US;
-    this.#host.setTimer(CANDIDATE_TIMER, Math.ceil(this.#slowdown * waitUs), "space candidate");
+    this.#host.setTimer(TIMER.spaceCandidate, Math.ceil(this.#slowdown * waitUs), "space candidate");
   }
 
   #endWait(): void {
     const state = this.#state;
-    if (this.#node.isBusy()) this.#host.setTimer(CANDIDATE_TIMER, CANDIDACY_US, "space candidate");
+    if (this.#node.isBusy()) this.#host.setTimer(TIMER.spaceCandidate, CANDIDACY_US, "space candidate");
     else if (this.#node.heldSpace() !== undefined || this.#host.isLeaf === true) return;
     else if (state.hops === 0) this.#node.introduce(state.candidate);
     else {
@@ -200,7 +199,7 @@ export class SpaceElection {
   #beginInterval(intervalUs: number): void {
     Object.assign(this.#state, { intervalUs, consistent: 0 });
     this.#host.setTimer(
-      ADVERTISE_TIMER,
+      TIMER.spaceAdvertisement,
       Math.floor((intervalUs * (1 + this.#host.random())) / 2),
       "space advertisement",
     );

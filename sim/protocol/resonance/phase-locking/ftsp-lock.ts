@@ -8,10 +8,13 @@
  * FTSP does not prescribe strobes, so they follow those of our own lock: a beacon is strobed for a whole interval only to request a reply,
  * to reply, or for discovery.
  */
+
+import { sumBy } from "../../../../models/base/sums.ts";
 import type { Host } from "../../../host.ts";
+import { TIMER } from "../../framework/timers.ts";
 import { FrameError } from "../v-frames/frame-error.ts";
 import { type BeaconCodec, encodeBeacon, timeAtArrivalUs } from "./beacon.ts";
-import { BEACON_TIMER, BEACON_TOKEN, CORRECTION_US, DISCOVERY_US, type PhaseNetwork } from "./phase-locking.ts";
+import { BEACON_TOKEN, CORRECTION_US, DISCOVERY_US, type PhaseNetwork } from "./phase-locking.ts";
 
 /** Regression table size, and the points needed to send and to count as locked. */
 const POINTS_MAX = 8;
@@ -108,7 +111,7 @@ export class FtspLock {
     }
     this.#updateWakeSchedule();
     const delayUs = Math.min(CORRECTION_US, Math.ceil(this.#state.beaconUs - nowUs));
-    this.#host.setTimer(BEACON_TIMER, delayUs, "PoR beacon timer");
+    this.#host.setTimer(TIMER.beacon, delayUs, "PoR beacon timer");
   }
 
   onSent(): void {
@@ -167,8 +170,8 @@ export class FtspLock {
     const count = this.#state.points.length;
     const [first] = this.#state.points;
     // Centre first: squares of epoch times would lose precision.
-    const meanAtUs = this.#state.points.reduce((sum, { atUs }) => sum + (atUs - first.atUs), 0) / count;
-    const meanOriginUs = this.#state.points.reduce((sum, { originUs }) => sum + (originUs - first.originUs), 0) / count;
+    const meanAtUs = sumBy(this.#state.points, ({ atUs }) => atUs - first.atUs) / count;
+    const meanOriginUs = sumBy(this.#state.points, ({ originUs }) => originUs - first.originUs) / count;
     let squares = 0;
     let products = 0;
     for (const { atUs, originUs } of this.#state.points) {

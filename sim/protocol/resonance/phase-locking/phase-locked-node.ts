@@ -1,9 +1,10 @@
 /** Adds phase locking to any protocol's node: beacons go to the lock, everything else to the wrapped node. */
 import type { Address, Host, PlainData, Protocol, ProtocolNode, SendOutcome } from "../../../host.ts";
 import { TransparentLayer } from "../../framework/node-layer.ts";
+import { TIMER } from "../../framework/timers.ts";
 import { looksLikeBeacon } from "./beacon.ts";
 import { FtspLock, type FtspState } from "./ftsp-lock.ts";
-import { BEACON_TIMER, BEACON_TOKEN, PhaseLock, type PhaseNetwork, type PhaseState } from "./phase-locking.ts";
+import { BEACON_TOKEN, PhaseLock, type PhaseNetwork, type PhaseState } from "./phase-locking.ts";
 
 /** `phase` is null after a restart, and on a sleepy node. */
 export type PhaseLockedState = { readonly phase: PhaseState | FtspState | null; readonly protocol: PlainData };
@@ -16,7 +17,7 @@ export class PhaseLockedNode extends TransparentLayer {
   readonly #lock: Lock;
   readonly #isBeacon: BeaconTest;
 
-  /** @param inner must not use {@link BEACON_TIMER} or {@link BEACON_TOKEN} */
+  /** @param inner must not use {@link TIMER.beacon} or {@link BEACON_TOKEN} */
   constructor(inner: ProtocolNode, lock: Lock, isBeacon: BeaconTest = looksLikeBeacon) {
     super(inner);
     this.#isBeacon = isBeacon;
@@ -36,7 +37,7 @@ export class PhaseLockedNode extends TransparentLayer {
     else this.inner.onSendOutcome(token, outcome);
   }
   override onTimer(timer: number): void {
-    if (timer === BEACON_TIMER) this.#lock?.onTimer();
+    if (timer === TIMER.beacon) this.#lock?.onTimer();
     else this.inner.onTimer(timer);
   }
   override checkedState(): PlainData {

@@ -1,22 +1,24 @@
 /**
- * Distributed phase locking: nodes exchange cycle counts in beacons, and pass the locked phase to their radios.
+ * Phase locking: nodes agree by beacons on when to wake, so that a sender's strobe need only cover the guard time around that wake-up.
  *
- * A node starts at a random phase. During a round, `onFrame` records how far each neighbour's beacon is ahead. At its end (`onTimer`), the
- * node shifts its phase towards theirs, moves its radio's channel checks to match, and broadcasts a beacon. Once locked, neighbours wake
- * together, so a strobe need only cover the guard time around that wake-up.
+ * A node starts at a random phase, and works in rounds. During a round, `onFrame` records how far each neighbour's beacon is ahead. At its
+ * end (`onTimer`), the node shifts its phase towards theirs by a coupling rule, moves its radio's channel checks to match, and broadcasts a
+ * beacon. It is locked after three rounds with all neighbours within half the guard. Rounds are jittered, short while unlocked and then ever
+ * longer. As in Trickle (RFC 6206), a node suppresses its beacon after hearing enough consistent ones.
  *
- * A node adopts the count of any neighbour ahead by more than the guard, so the oldest node's phase spreads like a flood. Coupling alone
- * would converge in time quadratic in the hop count and can lock into a twisted state on a ring (D. Wiley, S. Strogatz, M. Girvan, Chaos
- * 16, 2006). Within the guard, the coupling rule corrects the phase once per round (on each beacon for pulses). Clock rates are agreed
- * separately ({@link updateRate}). A locked node catches up with a small lead instead of adopting it. If it does adopt a phase, it announces
- * that repeatedly to the neighbours that it leaves behind.
- * Rounds are jittered, short while unlocked and then ever longer. As in Trickle (RFC 6206), a node suppresses its beacon after hearing
- * enough consistent ones. A node that hears nobody requests a reply. It is locked after three rounds with all neighbours within half the
- * guard. A search that makes no progress backs off to the beacon interval, or a node on a weak link would drain its battery.
- * The design is ours: the published engine couples a chain in one process and defines no network.
+ * Coupling acts only within the guard. A node adopts the cycle count of a neighbour that is further ahead, so the oldest node's phase spreads
+ * like a flood. Coupling alone would converge in time quadratic in the hop count and can lock into a twisted state on a ring (D. Wiley,
+ * S. Strogatz, M. Girvan, Chaos 16, 2006). A locked node catches up with a small lead instead of adopting it. If it does adopt a phase, it
+ * announces that repeatedly to the neighbours that it leaves behind. A node that hears nobody requests a reply. A search that makes no
+ * progress backs off to the beacon interval, or a node on a weak link would drain its battery.
+ *
+ * `phase-locked-node.ts` puts the lock around any protocol's node, `rate-consensus.ts` agrees on clock rates, and `ftsp-lock.ts` replaces
+ * this lock for `coupling: root`. The design is ours: the published engine couples a chain in one process and defines no network.
  */
 import { exp, sin, TWO_PI } from "../../../../models/base/maths.ts";
+import { sumBy, sumOf } from "../../../../models/base/sums.ts";
 import type { Address, Host } from "../../../host.ts";
+import { TIMER } from "../../framework/timers.ts";
 import type { Rules } from "../rules.ts";
 import { FrameError } from "../v-frames/frame-error.ts";
 import { type Beacon, type BeaconCodec, type BeaconCodecs, encodeBeacon, timeAtArrivalUs } from "./beacon.ts";
@@ -30,9 +32,7 @@ type CouplingRule = "mean" | "kuramoto" | "pulse" | "root";
 
 /** A fraction of the neighbours' mean lead; 0 if there are none. */
 export function meanShift(strength: number, leads: readonly number[]): number {
-  let sum = 0;
-  for (const difference of leads) sum += difference;
-  return leads.length === 0 ? 0 : (strength * sum) / leads.length;
+  return leads.length === 0 ? 0 : (strength * sumOf(leads)) / leads.length;
 }
 
 /**
@@ -40,8 +40,7 @@ export function meanShift(strength: number, leads: readonly number[]): number {
  * half a cycle.
  */
 export function kuramotoShift(strength: number, leads: readonly number[]): number {
-  let sum = 0;
-  for (const difference of leads) sum += sin(TWO_PI * difference);
+  const sum = sumBy(leads, (lead) => sin(TWO_PI * lead));
   return leads.length === 0 ? 0 : (strength * sum) / leads.length / TWO_PI;
 }
 
@@ -112,8 +111,6 @@ export type PhaseState = {
   beacons: number;
 };
 
-/** The timer of the next round; negative, since protocols number theirs from 0. */
-export const BEACON_TIMER = -64;
 /** Send token of beacons. */
 export const BEACON_TOKEN = -64;
 
@@ -264,7 +261,7 @@ export class PhaseLock {
     // The radio runs on the uncorrected clock in between, and may use up half of the guard time.
     const correctionUs = Math.min(CORRECTION_US, Math.ceil(this.#network.guardUs / 2 / Math.abs(this.#state.rate)));
     const delayUs = Math.min(correctionUs, this.#state.roundEndUs - this.#host.clockUs());
-    this.#host.setTimer(BEACON_TIMER, delayUs, "PoR beacon timer");
+    this.#host.setTimer(TIMER.beacon, delayUs, "PoR beacon timer");
   }
 
   /** Whether a beacon is queued that needs a strobe of a whole interval. */

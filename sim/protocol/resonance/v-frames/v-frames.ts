@@ -1,9 +1,11 @@
 /**
- * Wire framing of semantic events: bare protobuf, or the single I8 slice of a Think V-Frame.
+ * V-Frames: an envelope that names the embedding space of its vectors, and ends in a CRC.
  *
- * With V-Frames, the sender's `wrap` puts a header with the hash of its embedding space before the event, and a CRC after it
- * (`vframe/encode.ts`). A receiver's `decode` checks the frame (`vframe/decode.ts`) and returns the event with that hash, by which the node
- * rejects unknown spaces. A relay wraps the event again with a lower TTL.
+ * With `framing: v-frame`, the sender's `wrap` makes an event the single I8 slice of a Think frame, whose header has the hash of the sender's
+ * space (`encode.ts`). A receiver's `decode` checks the frame (`decode.ts`) and returns the event with that hash, by which the node rejects
+ * unknown spaces. A relay wraps the event again with a lower TTL. By default, events travel as bare protobuf instead.
+ *
+ * Anchors, handshakes and beacons are always V-Frames. `frame-format.ts` has the byte layout, and `message.ts` the five frame types.
  */
 
 import { DecodeCache } from "../../framework/decode-cache.ts";

@@ -1,7 +1,7 @@
 /** Counter-based gossip: a node waits for a random back-off, and rebroadcasts only if it heard fewer than `threshold` copies. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { FORWARD_TIMER } from "../../../../sim/protocol/gossip/forward-queue.ts";
+import { TIMER } from "../../../../sim/protocol/framework/timers.ts";
 import { CounterGossip } from "../../../../sim/protocol/gossip/gossip.ts";
 import type { Message, MessageCodec } from "../../../../sim/protocol/gossip/relay.ts";
 import { FakeHost } from "../../../support/fake-host.ts";
@@ -51,7 +51,7 @@ test("the rebroadcast follows a random back-off, and a message with TTL 0 is not
   const relay = new CounterGossip(host, codec, settings);
   relay.onAccepted(messageOf(1, { ttl: 0 }), SENDER);
   expect(host.notes).toEqual(["ttl-expired"]);
-  expect(host.timers.has(FORWARD_TIMER)).toBe(false);
+  expect(host.timers.has(TIMER.forward)).toBe(false);
   relay.onAccepted(messageOf(2), SENDER);
   relay.onAccepted(messageOf(3), SENDER);
   const node = { onTimer: (timer: number) => relay.onTimer(timer) } as never;

@@ -3,8 +3,9 @@
 // In a `FakeNetwork`, `sample(node, value)` originates a message, and `settle()` runs until the network is idle.
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { TIMER } from "../../../../sim/protocol/framework/timers.ts";
 import { DuplicateFilter } from "../../../../sim/protocol/gossip/duplicate-filter.ts";
-import { FORWARD_TIMER, ForwardQueue } from "../../../../sim/protocol/gossip/forward-queue.ts";
+import { ForwardQueue } from "../../../../sim/protocol/gossip/forward-queue.ts";
 import { flooding, Gossip } from "../../../../sim/protocol/gossip/gossip.ts";
 import type { Message, MessageCodec } from "../../../../sim/protocol/gossip/relay.ts";
 import { MessageIdTable } from "../../../../sim/protocol/gossip/seen-cache.ts";
@@ -87,7 +88,7 @@ describe("jitter", () => {
     expect(host.sent.map(({ frame }) => frame[0])).toEqual([15]);
     expect(relay.snapshot().length).toBe(16);
     // The timer belongs to the new head of the queue, not to the copy that was sent early.
-    expect(host.timers.get(FORWARD_TIMER)).toBe(relay.snapshot()[0].dueUs);
+    expect(host.timers.get(TIMER.forward)).toBe(relay.snapshot()[0].dueUs);
     host.advance(20_000, { onTimer: (timer: number) => relay.onTimer(timer) } as never);
     expect(host.sent.map(({ frame }) => frame[0]).toSorted((a, b) => a - b)).toEqual(
       Array.from({ length: 17 }, (_, i) => i),
@@ -101,7 +102,7 @@ describe("jitter", () => {
     const later = new FakeHost({ nowUs: host.nowUs + 30_000 });
     const restored = new Gossip(later, codec, { ttl: 3, jitter: 20_000 }, flooding, structuredClone(relay.snapshot()));
     restored.start();
-    expect(later.timers.get(FORWARD_TIMER)).toBe(later.nowUs);
+    expect(later.timers.get(TIMER.forward)).toBe(later.nowUs);
     later.advance(0, { onTimer: (timer: number) => restored.onTimer(timer) } as never);
     expect(later.sent).toMatchObject([{ frame: Uint8Array.of(1, 1), except: 7 }]);
   });
@@ -126,7 +127,7 @@ describe("jitter", () => {
 
   test("a timer with an empty queue has no effect", () => {
     const host = new FakeHost();
-    floodingRelay(host, { jitterUs: 20_000 }).relay.onTimer(FORWARD_TIMER);
+    floodingRelay(host, { jitterUs: 20_000 }).relay.onTimer(TIMER.forward);
     floodingRelay(host, { jitterUs: 20_000 }).relay.onTimer(99);
     expect(host.sent).toEqual([]);
   });

@@ -2,12 +2,12 @@
 // announcements (IHAVE) to its lazy ones. A duplicate makes a link lazy (PRUNE); requesting a missed message makes it eager (GRAFT).
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { TIMER } from "../../../../sim/protocol/framework/timers.ts";
 import { DuplicateFilter } from "../../../../sim/protocol/gossip/duplicate-filter.ts";
 import {
   decodeControlOrError,
   encodeControl,
   type GossipControl,
-  GRAFT_TIMER,
   Plumtree,
   type PlumtreeSettings,
 } from "../../../../sim/protocol/gossip/plumtree.ts";
@@ -131,7 +131,7 @@ function runNode(
     const [tree, seen] = [structuredClone(relay.snapshot()), filter.identities];
     relay = make(host, codec, SETTINGS, tree);
     filter = new DuplicateFilter(host, codec, cacheSettings, relay.overhears, seen);
-    host.timers.delete(GRAFT_TIMER);
+    host.timers.delete(TIMER.graft);
     relay.start();
   });
   return { frames: host.sent.map(({ to, frame }) => formatFrame(to!, frame)), lazy: relay.snapshot().lazy };

@@ -4,7 +4,8 @@
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type AlarmLimits, ReportRateLimiter } from "../../../../sim/protocol/semantic-filter/report-rate-limit.ts";
+import type { AlarmLimits } from "../../../../sim/protocol/framework/protocol-model.ts";
+import { ReportRateLimiter } from "../../../../sim/protocol/semantic-filter/report-rate-limit.ts";
 
 const HOST = { name: "n", clockUs: () => 0, setTimer: () => {}, cancelTimer: () => {} };
 const change = (value: number, timeUs: number) => ({ value, timeUs, ordinal: 0 });

@@ -7,7 +7,7 @@
 import { MS_PER_S } from "../../../../../models/base/units.ts";
 import type { Host, PlainData } from "../../../../../sim/host.ts";
 import type { NumericIds } from "../../../../../sim/protocol/baseline/numeric-ids.ts";
-import { armForEarliest } from "../../../../../sim/protocol/framework/deadline-timer.ts";
+import { armForEarliest } from "../../../../../sim/protocol/framework/timers.ts";
 import { type MessageIdTable, SeenCache } from "../../../../../sim/protocol/gossip/seen-cache.ts";
 import { countDirectMessageArrival, type DirectMessageSource } from "../direct-messages.ts";
 import {

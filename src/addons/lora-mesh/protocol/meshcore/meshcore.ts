@@ -19,7 +19,7 @@ import {
   ProtocolSettingError,
 } from "../../../../../sim/protocol/framework/protocol-model.ts";
 import { MessageIdTable } from "../../../../../sim/protocol/gossip/seen-cache.ts";
-import { FILTER_PARAMETER } from "../../../../../sim/protocol/semantic-filter/smoothing.ts";
+import { FILTER_PARAMETER } from "../../../../../sim/protocol/semantic-filter/settings.ts";
 import { DIRECT_MESSAGE_COUNTERS, MESSAGE_PARAMETERS, resolveDirectMessageTraffic } from "../direct-messages.ts";
 import { MeshCoreNode, persistentState } from "./meshcore-node.ts";
 import { DATA_BYTES_MAX, decodePacket, encodeReading, frameBytes, PATH_MAX, packetName, TYPE } from "./packet.ts";

@@ -3,7 +3,7 @@
  * Source: meshcore-dev/MeshCore v1.17.1 (commit d929643), src/Dispatcher.cpp and src/helpers/StaticPoolPacketManager.cpp.
  */
 import type { Host, PlainData } from "../../../../../sim/host.ts";
-import { armForEarliest } from "../../../../../sim/protocol/framework/deadline-timer.ts";
+import { armForEarliest } from "../../../../../sim/protocol/framework/timers.ts";
 import type { MeshCorePacket } from "./packet.ts";
 
 /** Queue capacity of repeaters and sensors. */

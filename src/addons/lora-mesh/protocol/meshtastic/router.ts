@@ -4,7 +4,7 @@
  * Source: meshtastic/firmware v2.7.26 (commit 54e0d8d), src/mesh/FloodingRouter.cpp, NextHopRouter.cpp and ReliableRouter.cpp.
  */
 import type { Address, Host, PlainData, SendOutcome } from "../../../../../sim/host.ts";
-import { armForEarliest } from "../../../../../sim/protocol/framework/deadline-timer.ts";
+import { armForEarliest } from "../../../../../sim/protocol/framework/timers.ts";
 import { type MessageIdTable, SeenCache } from "../../../../../sim/protocol/gossip/seen-cache.ts";
 import { retransmissionTimeoutUs } from "./contention-window.ts";
 import { hopsAway, lastByte, NextHopTable } from "./next-hop-table.ts";

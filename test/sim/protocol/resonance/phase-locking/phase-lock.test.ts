@@ -3,10 +3,10 @@
 // A `TimedHost` records the wake-up schedule (`rhythm`) that the node gives its radio; the guard time is set there only while locked.
 import { describe, expect, it } from "vitest";
 import type { PlainData } from "../../../../../sim/host.ts";
+import { TIMER } from "../../../../../sim/protocol/framework/timers.ts";
 import { BeaconCodecs, encodeBeacon } from "../../../../../sim/protocol/resonance/phase-locking/beacon.ts";
 import { FtspLock } from "../../../../../sim/protocol/resonance/phase-locking/ftsp-lock.ts";
 import {
-  BEACON_TIMER,
   BEACON_TOKEN,
   PhaseLock,
   type PhaseNetwork,
@@ -127,7 +127,7 @@ describe("a round", () => {
         cycles: expect.closeTo(10.25, 6),
         wantsReply: true,
       });
-      expect(host.timers.has(BEACON_TIMER)).toBe(true);
+      expect(host.timers.has(TIMER.beacon)).toBe(true);
     }
   });
 
@@ -232,7 +232,7 @@ describe("a node", () => {
     expect(lock.isLocked).toBe(false);
     expect(host.rhythm.guardUs).toBeUndefined();
     expect(host.count("out-of-step")).toBe(1);
-    expect(host.timers.get(BEACON_TIMER)! - host.nowUs).toBeLessThanOrEqual(network.searchUs);
+    expect(host.timers.get(TIMER.beacon)! - host.nowUs).toBeLessThanOrEqual(network.searchUs);
   });
 
   it.each([
@@ -243,7 +243,7 @@ describe("a node", () => {
     const { host, lock } = lockedNode();
     lock.onFrame(beaconAhead(host, offsetUs, { wantsReply }), AGE_ZERO);
     expect(lock.isLocked).toBe(true);
-    expect(host.timers.get(BEACON_TIMER)! - host.nowUs).toBeLessThanOrEqual(network.searchUs);
+    expect(host.timers.get(TIMER.beacon)! - host.nowUs).toBeLessThanOrEqual(network.searchUs);
     endRound(host, lock);
     expect(host.sent).toHaveLength(1);
     expect(host.rhythm.guardUs).toBe(guardUs);
@@ -324,8 +324,8 @@ describe("a node", () => {
     expect(restored.snapshot()).toEqual(state);
     for (const one of [host, restoredHost]) one.nowUs += network.beaconUs;
     host.sent.length = 0;
-    node.onTimer(BEACON_TIMER);
-    restored.onTimer(BEACON_TIMER);
+    node.onTimer(TIMER.beacon);
+    restored.onTimer(TIMER.beacon);
     expect(restoredHost.sent.map(({ frame }) => frame)).toEqual(host.sent.map(({ frame }) => frame));
     expect(restoredHost.rhythm).toEqual(host.rhythm);
   });

@@ -2,9 +2,10 @@
 import { expect, it } from "vitest";
 import type { Protocol, SendOutcome } from "../../../../../sim/host.ts";
 import { BaseNode } from "../../../../../sim/protocol/framework/base-node.ts";
+import { TIMER } from "../../../../../sim/protocol/framework/timers.ts";
 import { BeaconCodecs } from "../../../../../sim/protocol/resonance/phase-locking/beacon.ts";
 import { withPhaseLock } from "../../../../../sim/protocol/resonance/phase-locking/phase-locked-node.ts";
-import { BEACON_TIMER, BEACON_TOKEN } from "../../../../../sim/protocol/resonance/phase-locking/phase-locking.ts";
+import { BEACON_TOKEN } from "../../../../../sim/protocol/resonance/phase-locking/phase-locking.ts";
 import { FakeHost } from "../../../../support/fake-host.ts";
 
 const passedOn: unknown[] = [];
@@ -39,7 +40,7 @@ it("hides beacons, their timer and their send outcomes from the wrapped protocol
   const node = withPhaseLock(inner, { ...network, codecs: new BeaconCodecs() }).create(host);
   node.start();
   host.nowUs += network.searchUs;
-  node.onTimer(BEACON_TIMER);
+  node.onTimer(TIMER.beacon);
   const [{ frame, token }] = host.sent;
   expect(token).toBe(BEACON_TOKEN);
   node.onSendOutcome(token, "sent");
@@ -56,8 +57,8 @@ it("randomises the round length by ±50 %, so that the order of beacons varies",
   const delayWith = (draw: number) => {
     const host = new FakeHost({ draws: [draw] });
     const node = withPhaseLock(inner, { ...network, codecs: new BeaconCodecs() }).create(host);
-    node.onTimer(BEACON_TIMER);
-    return (host.timers.get(BEACON_TIMER)! - host.nowUs) / network.searchUs;
+    node.onTimer(TIMER.beacon);
+    return (host.timers.get(TIMER.beacon)! - host.nowUs) / network.searchUs;
   };
   expect([0, 0.5, 0.999_999].map(delayWith)).toEqual([0.5, 1, 1.5].map((share) => expect.closeTo(share, 4)));
 });

@@ -1,6 +1,7 @@
 /** Byte array helpers: concatenation, comparison and UTF-8 encoding. */
 import { arenaBytes } from "./arena.ts";
 import { writeBytes } from "./byte-tags.ts";
+import { sumBy } from "./sums.ts";
 
 /**
  * Concatenates byte arrays.
@@ -10,7 +11,7 @@ export function concatBytes(
   pieces: readonly Uint8Array[],
   allocate = (bytes: number) => new Uint8Array(bytes),
 ): Uint8Array {
-  const result = allocate(pieces.reduce((sum, piece) => sum + piece.length, 0));
+  const result = allocate(sumBy(pieces, (piece) => piece.length));
   let offset = 0;
   for (const piece of pieces) {
     writeBytes(result, piece, offset);

@@ -59,6 +59,7 @@ export function formatRoundedDuration(us: number): string {
   return us < 2 * US_PER_H ? `${Math.round(us / US_PER_MIN)} min` : `${Math.round(us / US_PER_H)} h`;
 }
 
-function groupThousands(digits: string): string {
+/** Puts commas between the thousands of an integer's digits. */
+export function groupThousands(digits: string): string {
   return digits.replace(/\B(?=(\d{3})+$)/g, ",");
 }

@@ -1,4 +1,5 @@
 /** The error for invalid settings and the files that they name. */
+import { capital } from "./text-format.ts";
 
 type Keys = readonly (string | number)[];
 
@@ -25,7 +26,7 @@ export function problemText(problem: SettingProblem): string {
 }
 
 function toSentence(text: string): string {
-  const capitalized = text.charAt(0).toUpperCase() + text.slice(1);
+  const capitalized = capital(text);
   return /[.?!]$/u.test(capitalized) ? capitalized : `${capitalized}.`;
 }
 

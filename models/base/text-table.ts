@@ -1,4 +1,5 @@
 /** Table of the texts that a text sensor's sample values refer to. */
+import { sumBy } from "./sums.ts";
 
 /** A labelled text from which models learn. */
 export interface TrainingExample {
@@ -38,7 +39,7 @@ export class TextTable {
     this.urgent = urgent;
     this.lessons = examples;
     const utf8 = new TextEncoder();
-    this.meanBytes = texts.reduce((sum, text) => sum + utf8.encode(text).length, 0) / texts.length;
+    this.meanBytes = sumBy(texts, (text) => utf8.encode(text).length) / texts.length;
   }
 
   /** @throws RangeError if the index is out of range */

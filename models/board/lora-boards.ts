@@ -1,4 +1,6 @@
 /** LoRa transceivers (SX1262, SX1276) and the boards built on them: Heltec V3, RAK4631 and T-Beam. */
+
+import { sumOf } from "../base/sums.ts";
 import type { Board, LoraFigures } from "./board.ts";
 import { ESP32_FLOATS_PER_CYCLE, ESP32_S3_FLOATS_PER_CYCLE } from "./float-rate.ts";
 import { nrf52840 } from "./nrf52-boards.ts";
@@ -78,7 +80,7 @@ function addBoardCurrent({ sleepA: _, ...chip }: LoraChip, baseA: number): LoraF
 
 /** Sums currents, rounded to 1 nA (the resolution of all inputs). */
 function sumA(...currents: readonly number[]): number {
-  return Math.round(currents.reduce((sum, currentA) => sum + currentA, 0) * 1e9) / 1e9;
+  return Math.round(sumOf(currents) * 1e9) / 1e9;
 }
 
 // Heltec WiFi LoRa 32 V3 (ESP32-S3 and SX1262).

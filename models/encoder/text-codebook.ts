@@ -17,7 +17,7 @@ export class TextCodebook implements Encoder {
   readonly backend: Backend | undefined;
   readonly form: Form;
   readonly hasSteps: boolean;
-  /** This and the next three are not methods, so that copies of the encoder keep them. */
+  // The encoder's functions are properties and not methods, so that copies of it keep them.
   readonly quantise: (vector: ArrayLike<number>) => Codeword;
   readonly recogniseFloats: Encoder["recogniseFloats"];
   readonly inSteps: Encoder["inSteps"];

@@ -1,6 +1,7 @@
 /** Node placements available to a scenario. */
 
 import { cos, PI, sin, TWO_PI } from "../base/maths.ts";
+import { formatCountOf } from "../base/number-format.ts";
 import { choice, defineModel, describe, integer, type Quantity, quantity } from "../base/parameters.ts";
 import { SettingError } from "../base/setting-error.ts";
 import { file } from "./file-placement.ts";
@@ -110,7 +111,7 @@ function pointsToPositions(
   if (coordinates.length === count) return coordinates.map(([x, y, z]) => ({ x, y, ...(z !== undefined && { z }) }));
   throw new SettingError({
     path,
-    found: `${coordinates.length} ${coordinates.length === 1 ? "point" : "points"} for ${count} ${path}`,
+    found: `${formatCountOf(coordinates.length, "point")} for ${count} ${path}`,
     expected: "a point for each",
     hint: `set nodes.${path === "nodes" ? "count" : path} to ${coordinates.length}`,
   });

@@ -3,6 +3,7 @@
 import { cos, erfc, exp, expm1, ln, PI, sin } from "../base/maths.ts";
 import { describe, quantity, real, setting, type Values } from "../base/parameters.ts";
 import { normal, type RngKey } from "../base/random.ts";
+import { sumBy } from "../base/sums.ts";
 import { MS_PER_DAY, US_PER_MIN } from "../base/units.ts";
 
 // Daily clearness index: the fraction of extraterrestrial irradiation that reaches the ground, common to all nodes.
@@ -268,8 +269,8 @@ function dailyIrradiance(site: PanelSite, day: number, drawClearness: (maxClearn
   const suns = Array.from({ length: STEPS_PER_DAY }, (_, step) =>
     sunPosition(site, day, ((step + 0.5) * 24) / STEPS_PER_DAY),
   );
-  const extraterrestrial = suns.reduce((sum, sun) => sum + extraterrestrialIrradiance(sun, day), 0);
-  const clearSky = suns.reduce((sum, sun) => sum + clearSkyIrradiance(sun), 0);
+  const extraterrestrial = sumBy(suns, (sun) => extraterrestrialIrradiance(sun, day));
+  const clearSky = sumBy(suns, clearSkyIrradiance);
   if (clearSky === 0) return new Float64Array(STEPS_PER_DAY);
   const clearness = drawClearness(clearSky / extraterrestrial);
   const cloudFactor = (clearness * extraterrestrial) / clearSky;

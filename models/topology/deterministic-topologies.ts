@@ -1,4 +1,6 @@
 /** Deterministic topologies: line, ring, grid and complete graph. */
+
+import { formatCountOf } from "../base/number-format.ts";
 import { defineModel, describe, flag } from "../base/parameters.ts";
 import { checkEdgeCount, EdgeCollection } from "./graph.ts";
 import { type Graph, type TopologyContext, TopologyError } from "./topology.ts";
@@ -103,7 +105,7 @@ function torusRemedy(order: number, columnSetting: number | undefined): string {
   const added = size - order;
   const changes = [
     columns !== columnSetting && `set columns: ${columns}`,
-    added > 0 && `add ${added} ${added === 1 ? "node" : "nodes"}`,
+    added > 0 && `add ${formatCountOf(added, "node")}`,
   ];
   return changes.filter(Boolean).join(" and ");
 }

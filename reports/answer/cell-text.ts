@@ -1,5 +1,5 @@
 /** Formats the numbers of a table, identically for every output format. */
-import { count, NOT_AVAILABLE, roundOutward } from "../number-format.ts";
+import { count, digitsBelowHundred, NOT_AVAILABLE, roundOutward } from "../../models/base/number-format.ts";
 import type { Cell, Column, Measured } from "./answer.ts";
 
 const DIGITS = 3;
@@ -17,9 +17,15 @@ function fixed(value: number, decimals: number): string {
   return `${value < 0 ? "−" : ""}${count(Number(whole))}${fraction === undefined ? "" : `.${fraction}`}`;
 }
 
+/** The digits beyond three that keep a share below 100 % from printing as 100. */
+function extraDigits(value: number): number {
+  return Math.max(0, digitsBelowHundred(value) - DIGITS);
+}
+
 /** Three significant digits, or all before the point; a whole number has no decimals. */
 export function significant(value: number): string {
-  return fixed(value, Number.isInteger(value) ? 0 : decimalPlaces(Number(value.toPrecision(DIGITS))));
+  const extra = extraDigits(value);
+  return fixed(value, Number.isInteger(value) ? 0 : decimalPlaces(Number(value.toPrecision(DIGITS + extra))) + extra);
 }
 
 /** At most three significant digits: 17,300. */
@@ -35,7 +41,9 @@ export function formatMeasured(measured: Measured, isPrecise = false): MeasuredT
   if (measured.objection !== undefined) return { value: NOT_AVAILABLE };
   const text = formatNumbers(measured, isPrecise);
   const { isNearLimit, mark = "", remark } = measured;
-  const value = (isNearLimit ? Number(measured.value.toPrecision(5)) : text.value) + mark;
+  const value =
+    (isNearLimit ? Number(measured.value.toPrecision(Math.max(5, digitsBelowHundred(measured.value)))) : text.value) +
+    mark;
   return { ...text, value: remark === undefined ? value : `${value} (${remark})` };
 }
 
@@ -63,16 +71,17 @@ function formatNumbers({ value, low, high }: Measured, isPrecise: boolean): Meas
   const size = value === 0 ? radius : value;
   const isNarrow = Math.abs(value) < 10 ** DIGITS && radius < 10 ** -decimalPlaces(size);
   // A share of 100 % keeps the decimal of its lower end.
+  const extra = extraDigits(value);
   const decimals = isPrecise
-    ? decimalPlaces(size) + (isNarrow ? EXTRA_DECIMALS_MAX : 0)
-    : thirdDigitPlace(0.999 * size);
+    ? decimalPlaces(size) + Math.max(extra, isNarrow ? EXTRA_DECIMALS_MAX : 0)
+    : thirdDigitPlace(0.999 * size) + extra;
   const placeOf = (figure: number) =>
-    isPrecise || figure === 0 ? decimals : Math.min(decimals, thirdDigitPlace(figure));
+    isPrecise || figure === 0 ? decimals : Math.min(decimals, thirdDigitPlace(figure) + extra);
   const print = (figure: number) => fixed(figure, Math.max(0, placeOf(figure)));
   const roundUp = (figure: number) => roundOutward(0, figure, placeOf(figure))[1];
   const from = -roundUp(-low);
   const to = roundUp(high);
-  const shown = Number(isPrecise ? value.toFixed(decimals) : value.toPrecision(DIGITS));
+  const shown = Number(isPrecise ? value.toFixed(decimals) : value.toPrecision(DIGITS + extra));
   const side = (length: number) => print(roundUp(length));
   // From the printed value, so that the sum is the printed end: a share never passes 100 %.
   const toEnd = (end: number) => side(Math.abs(end - shown)).replace(/^0\.0+$/, "0");

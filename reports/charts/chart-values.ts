@@ -1,5 +1,5 @@
 /** Value helpers for charts: rounding, formatting, time units, log ticks and row grouping. */
-import { count, number } from "../number-format.ts";
+import { count, number } from "../../models/base/number-format.ts";
 
 /** Sufficient, since a 1,000 px chart resolves three digits. */
 const DIGITS = 4;

@@ -1,5 +1,6 @@
 /** A chart or figure with the name of its file, and its form for a paper: no text but labels, and a caption beside it. */
 import type { TopLevelSpec } from "vega-lite";
+import { capital } from "../../models/base/text-format.ts";
 import type { Chart } from "../charts/chart.ts";
 
 /** A chart, which a page themes and sizes, or a figure, which has its own style and draws its note below. */
@@ -36,7 +37,7 @@ export function withoutTitle({ title: _, ...spec }: TopLevelSpec): TopLevelSpec 
 export function writeCaption(picture: Picture, source: string): Caption {
   const shown = "chart" in picture ? shownChoices(picture.chart) : [];
   const text = describePicture(picture);
-  const subject = [picture.title.charAt(0).toUpperCase() + picture.title.slice(1), ...shown].join(", ");
+  const subject = [capital(picture.title), ...shown].join(", ");
   const all = [`${subject} (${source}).`, ...text.split(SENTENCE_END).filter((sentence) => sentence !== "")];
   return { sentences: all.slice(0, CAPTION_SENTENCES_MAX), notes: all.slice(CAPTION_SENTENCES_MAX) };
 }

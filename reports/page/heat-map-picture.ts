@@ -1,8 +1,8 @@
 /** The explorer's heat map as a picture. */
 import type { TopLevelSpec } from "vega-lite";
+import { formatCountOf } from "../../models/base/number-format.ts";
 import type { Picture } from "../figure/picture.ts";
 import { MARKS } from "../figure/vega-specs.ts";
-import { formatCountWithNoun } from "../number-format.ts";
 import { type Explorer, METRIC_TITLE, PANELS_SHOWN } from "./explorer.ts";
 
 /** The first heat map, with the metric and the panels that the page opens on; none if the explorer has no values for one. */
@@ -22,5 +22,5 @@ export function heatMapPictures({ views, metrics, first, seeds }: Explorer): rea
   const { length } = view.panels;
   const panels = length > PANELS_SHOWN ? `, first ${PANELS_SHOWN} of ${length} panels` : "";
   const subject = length === 1 ? ` of ${view.panels[0]}` : panels;
-  return [{ name: "heat-map", title: `${metric.title}${subject}, ${formatCountWithNoun(seeds.length, "seed")}`, spec }];
+  return [{ name: "heat-map", title: `${metric.title}${subject}, ${formatCountOf(seeds.length, "seed")}`, spec }];
 }

@@ -2,6 +2,7 @@
 import * as vega from "vega";
 import { expressionInterpreter } from "vega-interpreter";
 import { compile, type TopLevelSpec } from "vega-lite";
+import { sumBy } from "../../models/base/sums.ts";
 import type { Chart, Theme } from "../charts/chart.ts";
 import { compilePicture, createVegaLogger, pictureWidthPx, type WarningListener } from "../charts/compile.ts";
 import { type Picture, withoutTitle } from "../figure/picture.ts";
@@ -13,7 +14,7 @@ const { textMetrics } = vega as unknown as { readonly textMetrics: { width: type
 function textWidthPx({ fontSize }: { readonly fontSize: number }, text: unknown): number {
   const advanceEm = (char: string) =>
     /[fijlrt .,:;'()]/.test(char) ? 0.35 : /[A-Zmw%]|\P{ASCII}/u.test(char) ? 0.8 : 0.63;
-  return fontSize * [...String(text ?? "")].reduce((sum, char) => sum + advanceEm(char), 0);
+  return fontSize * sumBy(String(text ?? ""), advanceEm);
 }
 
 /** Characters that XML 1.0 (§2.2) forbids; names may contain them. */

@@ -1,5 +1,6 @@
 /** Gives each node the charge that its cell yields at the node's peak current. That is set once, so batteries stay linear. */
 import { selectProcessor } from "../../models/accelerator/processor.ts";
+import { sumBy } from "../../models/base/sums.ts";
 import type { Protocol } from "../host.ts";
 import { sampleWorkOn, workAt } from "../node/processor.ts";
 import { nodePowerDbm } from "../radio/medium-factory.ts";
@@ -23,7 +24,7 @@ export function peakCurrents(spec: WorldSpec, protocol: Protocol): (node: number
     const nodeSpec = spec.nodes[node];
     const { board, accelerator, boot, sensor, parts = [] } = nodeSpec;
     const steadyA = parts.reduce((sum, part) => sum + part.steadyA, accelerator?.sleepA ?? 0);
-    const sensorsA = parts.reduce((sum, { sample }) => sum + (sample?.currentA ?? 0), 0);
+    const sensorsA = sumBy(parts, ({ sample }) => sample?.currentA ?? 0);
     const { activeA } = selectProcessor(workAt(work, node), nodeSpec);
     const sampleA = sensor === undefined ? 0 : Math.max(boot?.currentA ?? 0, sensorsA, activeA);
     return steadyA + Math.max(radioPeakA(spec, node), board.cpuA, board.sleepA + sampleA);

@@ -1,5 +1,6 @@
 /** Charge drawn by peripherals and by boots from deep sleep. It is a closed form of a node's uptime and sample count, so it needs no events. */
 
+import { sumBy } from "../../models/base/sums.ts";
 import { US_PER_S } from "../../models/base/units.ts";
 import type { PeripheralDraw, SampleDraw } from "../../models/part/peripheral.ts";
 import type { SensorSeries } from "../../models/sensor/sensor.ts";
@@ -26,7 +27,7 @@ export class PeripheralLoads {
       node.boot === undefined ? node : { ...node, parts: [...(node.parts ?? []), { steadyA: 0, sample: node.boot }] },
     );
     this.upUs = upUs;
-    this.steadyA = Float64Array.from(nodes, ({ parts = [] }) => parts.reduce((sum, part) => sum + part.steadyA, 0));
+    this.steadyA = Float64Array.from(nodes, ({ parts = [] }) => sumBy(parts, (part) => part.steadyA));
     this.earlierC = new Float64Array(nodes.length);
     this.earlierBootsC = new Float64Array(nodes.length);
     this.firstOrdinal = new Float64Array(nodes.length).fill(Number.POSITIVE_INFINITY);

@@ -1,6 +1,7 @@
 /** Injects the faults that duplicate or delay received frames. A fault with `delayUs` 0 duplicates; any other delays. */
 
 import { deriveKeyFrom, uniformAt } from "../../models/base/random.ts";
+import { sumBy } from "../../models/base/sums.ts";
 import { ActiveFaults, affectedNodeMask } from "../faults/active-faults.ts";
 import { type ArrivalFault, faultsOfKind, type WorldFault } from "../faults/fault.ts";
 import type { Address, SendOutcome } from "../host.ts";
@@ -66,7 +67,7 @@ class FaultyReceiver implements FrameReceiver {
     const repeat = this.counts.add(from, node);
     const applicable = current.filter(({ fault }) => this.isAffected(fault, from, node, repeat));
     for (const { fault } of applicable) effectiveFaults.add(fault);
-    const delayUs = applicable.reduce((sum, { fault }) => sum + fault.delayUs, 0);
+    const delayUs = sumBy(applicable, ({ fault }) => fault.delayUs);
     const duplicating = applicable.filter(({ fault }) => fault.delayUs === 0);
     // The original, then one copy for each duplicating fault.
     for (const duplicate of [undefined, ...duplicating]) {

@@ -3,7 +3,6 @@ import { faultsOfKind } from "../faults/fault.ts";
 import { FrameTrace } from "../trace/frame-trace.ts";
 import { PacketLabels } from "../trace/packet-labels.ts";
 import type { NodeSpec, WorldSpec } from "../world-spec.ts";
-import { accessPointLinks } from "./access-point-links.ts";
 import { withArrivalFaults } from "./arrival-faults.ts";
 import { startBabbling } from "./babble-faults.ts";
 import { withCorruptionFaults } from "./corruption-faults.ts";
@@ -17,8 +16,9 @@ import type { LinkLayerParts, Medium } from "./medium.ts";
 import type { Network, NetworkListener } from "./network.ts";
 import { interceptOwnMacs } from "./own-mac-faults.ts";
 import { deriveNodeKeys } from "./purpose-keys.ts";
+import type { Reachability } from "./reachability.ts";
 import { createReplayLayer } from "./replay-faults.ts";
-import { buildRoutes, hasBackbone } from "./routes.ts";
+import { buildRoutes, hasBackbone, type RoutingRole } from "./routes.ts";
 import { RplCounters } from "./rpl/counters.ts";
 import { Rpl } from "./rpl/rpl.ts";
 import { RPL_DEFAULTS } from "./rpl/settings.ts";
@@ -146,4 +146,30 @@ function firstSampleAfterUs(series: NodeSpec["sensor"], nowUs: number): number |
     else low = middle + 1;
   }
   return low < series.count ? series.timeUs(low) : undefined;
+}
+
+/**
+ * Keeps only the links between stations and access points. A station with none in range gets a nominal link to one, so that its packets
+ * reach its radio, which then searches in vain.
+ * @param hasNominalLinks false if such a station gets no link
+ */
+function accessPointLinks(
+  nodes: readonly RoutingRole[],
+  { graph, meanLoss }: Reachability,
+  hasNominalLinks: boolean,
+): Reachability {
+  const accessPoints = [...nodes.keys()].filter((node) => nodes[node].isGateway);
+  const neighbours = graph.neighbours.map((all, node) =>
+    all.filter((other) => nodes[other].isGateway !== nodes[node].isGateway),
+  );
+  const beyond = new Set<number>();
+  for (const [node, { isGateway }] of nodes.entries()) {
+    if (isGateway || neighbours[node].length > 0 || accessPoints.length === 0 || !hasNominalLinks) continue;
+    const accessPoint = accessPoints[node % accessPoints.length];
+    beyond.add(node);
+    neighbours[node].push(accessPoint);
+    neighbours[accessPoint].push(node);
+  }
+  const loss = (from: number, to: number) => (beyond.has(from) || beyond.has(to) ? 0 : meanLoss(from, to));
+  return { graph: { order: graph.order, neighbours }, meanLoss: Object.assign(loss, { strength: meanLoss.strength }) };
 }

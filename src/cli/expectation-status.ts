@@ -1,5 +1,6 @@
 /** Turns a scenario's expectation outcomes into the command's exit status. */
 import * as Effect from "effect/Effect";
+import { formatCountOf } from "../../models/base/number-format.ts";
 import type { ExpectedOutcome } from "../study/conclusion/index.ts";
 import { type Failure, wrongResult } from "./failure.ts";
 
@@ -19,6 +20,6 @@ export function requireExpectationsMet(
   });
   if (phrases.length === 0) return Effect.void;
   if (isInSummary) return Effect.fail(wrongResult());
-  const totalText = `${outcomes.length} ${outcomes.length === 1 ? "expectation" : "expectations"}`;
+  const totalText = formatCountOf(outcomes.length, "expectation");
   return Effect.fail(wrongResult(`Of ${totalText}, ${phrases.join(" and ")}.`));
 }

@@ -2,8 +2,8 @@
 import { basename, extname, join } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
+import { duration, formatCountOf } from "../../models/base/number-format.ts";
 import { US_PER_S } from "../../models/base/units.ts";
-import { duration, formatCountWithNoun } from "../../reports/number-format.ts";
 import { printable, truncate } from "../../reports/terminal-text.ts";
 import type { HuntProgress } from "../features/hunt/index.ts";
 import { approveCode, codeFlags } from "./code-gate.ts";
@@ -59,6 +59,6 @@ export const hunt = Command.make(
 
 /** "1,200 runs in 12 s, 2 findings, shrinking 1". */
 function progressText({ runs, findings, shrinking, elapsedS }: HuntProgress): string {
-  const done = `${formatCountWithNoun(runs, "run")} in ${duration(Math.round(elapsedS))}`;
-  return `${done}, ${formatCountWithNoun(findings, "finding")}${shrinking > 0 ? `, shrinking ${shrinking}` : ""}`;
+  const done = `${formatCountOf(runs, "run")} in ${duration(Math.round(elapsedS))}`;
+  return `${done}, ${formatCountOf(findings, "finding")}${shrinking > 0 ? `, shrinking ${shrinking}` : ""}`;
 }

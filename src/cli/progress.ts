@@ -1,5 +1,5 @@
 /** Progress display with time estimates: a self-replacing line on a terminal, occasional lines elsewhere. */
-import { formatCountWithNoun } from "../../reports/number-format.ts";
+import { formatCountOf } from "../../models/base/number-format.ts";
 import type { JobStage } from "../features/command-result.ts";
 import { observeBlockingCalls } from "../platform/node/blocking-call.ts";
 import { runBlocking } from "./interruption.ts";
@@ -248,7 +248,7 @@ export function stageText(stage: Exclude<JobStage, { name: "trained" | "preparin
   if (stage.name === "building")
     return stage.nodes === undefined
       ? "building the network"
-      : `building a network of ${formatCountWithNoun(stage.nodes, "node")}`;
+      : `building a network of ${formatCountOf(stage.nodes, "node")}`;
   if (stage.name === "drawing") return "rendering the page";
   const scope = stage.name === "training" && remainingMs !== undefined ? " for this network" : "";
   const { isRepeat, isTrial } = stage.name === "simulating" ? stage : {};

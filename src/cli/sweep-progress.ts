@@ -1,7 +1,8 @@
 /** What `sweep` shows on stderr while it runs: a status line, and in a terminal a provisional table below it. */
+
+import { count, formatCountOf } from "../../models/base/number-format.ts";
 import { MS_PER_S } from "../../models/base/units.ts";
 import { tableLines } from "../../reports/answer/terminal-table.ts";
-import { count } from "../../reports/number-format.ts";
 import { displayWidth, PLAIN, truncate } from "../../reports/terminal-text.ts";
 import type { ProvisionalTable } from "../features/sweep/index.ts";
 import type { SweepProgress, SweepStage } from "../study/progress.ts";
@@ -102,7 +103,7 @@ function provisionalLines({ seeds, table }: ProvisionalTable, width: number, hei
 export function progressText(progress: SweepProgress, width: number): string {
   if (progress.queue === undefined) return workText(progress, width);
   const { workers, cores } = progress.queue;
-  const capacity = `${count(workers)} ${workers === 1 ? "worker" : "workers"}, ${count(cores)} ${cores === 1 ? "core" : "cores"}; `;
+  const capacity = `${formatCountOf(workers, "worker")}, ${formatCountOf(cores, "core")}; `;
   return truncate(capacity + workText(progress, Math.max(1, width - capacity.length)), width);
 }
 

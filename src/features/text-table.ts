@@ -1,10 +1,11 @@
 /** The table of a run's texts, with each protocol's distances and decisions. */
+
+import { formatCountOf } from "../../models/base/number-format.ts";
 import { US_PER_S } from "../../models/base/units.ts";
 import { type Column, type Table, textColumn } from "../../reports/answer/answer.ts";
 import { truncate } from "../../reports/terminal-text.ts";
 import type { TextDecision, TextDecisions } from "../run/result.ts";
 import { formatElapsedTime } from "../run/text/run-dates.ts";
-import { formatCountOf } from "../run/text/text-format.ts";
 
 interface ProtocolTexts {
   readonly name: string;

@@ -1,6 +1,7 @@
 /** Validates the setting descriptions of a user module, since Node does not check its types. */
 
 import type { Parameter, Parameters } from "../../models/base/parameters.ts";
+import { joinList } from "../../models/base/text-format.ts";
 import type { CustomKind } from "../../sim/protocol/custom/custom-kind.ts";
 import { inheritedParameters } from "./custom-kinds.ts";
 import { SettingsDecoder } from "./decode.ts";
@@ -9,7 +10,7 @@ import { formatExpected } from "./expected-text.ts";
 import { isSettings } from "./shape.ts";
 import { checkTuning } from "./tune/check-ladder.ts";
 import { DIMENSIONS } from "./units.ts";
-import { describeValue, formatAlternatives, type InvalidValue } from "./value-error.ts";
+import { describeValue, type InvalidValue } from "./value-error.ts";
 
 const REQUIRED_MEMBER: { readonly [type in Parameter["type"]]: string } = {
   integer: "type",
@@ -65,12 +66,12 @@ function checkParameter(parameter: Parameter, location: string): readonly Invali
   ];
   if (!isSettings(parameter)) return invalid("", parameter, '{ type: "integer", doc: "What it is.", default: 3 }');
   if (!Object.hasOwn(REQUIRED_MEMBER, parameter.type))
-    return invalid(".type", parameter.type, formatAlternatives(Object.keys(REQUIRED_MEMBER)));
+    return invalid(".type", parameter.type, joinList(Object.keys(REQUIRED_MEMBER), "or"));
   if (typeof parameter.doc !== "string") return invalid(".doc", parameter.doc, "a one-sentence description");
   if (parameter.type === "quantity" && !DIMENSIONS.includes(parameter.dimension))
-    return invalid(".dimension", parameter.dimension, formatAlternatives(DIMENSIONS));
+    return invalid(".dimension", parameter.dimension, joinList(DIMENSIONS, "or"));
   if (parameter.type === "quantity" && parameter.or !== undefined && !DIMENSIONS.includes(parameter.or))
-    return invalid(".or", parameter.or, formatAlternatives(DIMENSIONS));
+    return invalid(".or", parameter.or, joinList(DIMENSIONS, "or"));
   const isTime = parameter.type === "quantity" && parameter.dimension === "time";
   for (const mark of ["isTimeScale", "isInstant"]) {
     const { [mark]: value = false } = parameter as unknown as { readonly [key: string]: unknown };

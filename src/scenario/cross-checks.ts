@@ -1,5 +1,6 @@
 /** Validation that involves more than one setting of a scenario. */
 
+import { joinList } from "../../models/base/text-format.ts";
 import { RECORDED_NAME } from "../../sim/host.ts";
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
 import { builtInCatalogues } from "./built-in-catalogues.ts";
@@ -9,7 +10,7 @@ import type { DecodedScenario, FreeSettings } from "./description.ts";
 import { isSettings } from "./shape.ts";
 import { hasTrackFile } from "./short-forms.ts";
 import { substituteForObjective } from "./substitutes.ts";
-import { describeValue, formatAlternatives, type InvalidSetting, type SettingPath } from "./value-error.ts";
+import { describeValue, type InvalidSetting, type SettingPath } from "./value-error.ts";
 
 /** Protocol names are used as keys, columns and file names. */
 const PROTOCOL_NAME = /^[a-z][a-z0-9-]{0,63}$/i;
@@ -127,7 +128,7 @@ function checkTopologyOrPlacement(root: FreeSettings): InvalidSetting[] {
 function checkPlacedRadio({ radio }: FreeSettings): InvalidSetting[] {
   if (kindOf(radio) !== "link") return [];
   const path = isSettings(radio) ? ["radio", "kind"] : ["radio"];
-  const expected = `${formatAlternatives(Object.keys(radioCatalogue))}, since a placement requires a radio model`;
+  const expected = `${joinList(Object.keys(radioCatalogue), "or")}, since a placement requires a radio model`;
   return [{ path, about: "value", found: describeValue("link"), expected }];
 }
 
@@ -224,7 +225,10 @@ function checkSensor(decoded: DecodedScenario): InvalidSetting[] {
   const models: { readonly [kind: string]: { readonly needsNoSensor?: true } } = builtInCatalogues.protocols;
   const reporting = Object.keys(protocols).find((name) => models[protocols[name].kind].needsNoSensor !== true);
   if (reporting === undefined || sourcesOf(decoded).some((source) => source.hasSensor || source.hasTraffic)) return [];
-  const kinds = formatAlternatives(Object.keys(builtInCatalogues.sensors).filter((kind) => kind !== "none"));
+  const kinds = joinList(
+    Object.keys(builtInCatalogues.sensors).filter((kind) => kind !== "none"),
+    "or",
+  );
   const hint = `${reporting} needs sensor readings to send, or traffic`;
   return [{ path: ["sensor"], about: "value", expected: `settings of one kind: ${kinds}`, hint }];
 }

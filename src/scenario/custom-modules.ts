@@ -5,6 +5,7 @@
 
 import { relative, resolve, sep } from "node:path";
 import type { GuestKind } from "../../models/base/parameters.ts";
+import { capital } from "../../models/base/text-format.ts";
 import { type CustomFamily, familyOfKey, isModulePath } from "../../sim/protocol/custom/custom-kind.ts";
 import { type CustomKindEntry, findCustomKind, isBuiltIn, registerCustomKind, takesRules } from "./custom-kinds.ts";
 import type { MutableSettings } from "./description.ts";
@@ -80,7 +81,7 @@ function withArticle(family: CustomFamily): string {
 }
 
 function expectedDefinition(family: CustomFamily): InvalidValue {
-  const define = `define${family[0].toUpperCase()}${family.slice(1)}`;
+  const define = `define${capital(family)}`;
   const entry = family === "protocol" ? "protocol" : "models";
   return {
     expected: `export default ${define}({ ${family === "objective" ? "summary, cost" : "…"} })`,

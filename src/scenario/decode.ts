@@ -10,20 +10,14 @@ import type {
   Quantity,
   Variant,
 } from "../../models/base/parameters.ts";
+import { joinList } from "../../models/base/text-format.ts";
 import { type DecodedScenario, type FreeSettings, scenarioDescription } from "./description.ts";
 import { checkBounds, formatExpected, formatKinds } from "./expected-text.ts";
 import { dimensionsOf, findDimension, parseQuantity } from "./quantity.ts";
 import { acceptsShape, isOption, isSettings, meansOff } from "./shape.ts";
 import { substituteForKey, substituteForKind } from "./substitutes.ts";
 import { FIND_EXPECTED } from "./sweep/describe-sweep.ts";
-import {
-  describeValue,
-  didYouMean,
-  formatAlternatives,
-  type InvalidSetting,
-  type InvalidValue,
-  type SettingPath,
-} from "./value-error.ts";
+import { describeValue, didYouMean, type InvalidSetting, type InvalidValue, type SettingPath } from "./value-error.ts";
 
 export const PROTOCOLS_DOC =
   "The protocols to compare, each under a unique name; `kind` is optional if the name is a kind. A list of kinds selects their defaults.";
@@ -267,7 +261,7 @@ export class SettingsDecoder {
     hints: { readonly [key: string]: string } = {},
   ): void {
     for (const key of Object.keys(input).filter((name) => !validKeys.includes(name))) {
-      const expected = validKeys.length === 0 ? "no settings" : formatAlternatives(validKeys);
+      const expected = validKeys.length === 0 ? "no settings" : joinList(validKeys, "or");
       const hint = Object.hasOwn(hints, key) ? hints[key] : (didYouMean(key, validKeys) ?? substituteForKey(key));
       this.errors.push({
         path: [...path, key],
@@ -295,7 +289,7 @@ export class SettingsDecoder {
       if (typeof entry !== "string" || !kinds.includes(entry)) {
         const hint =
           (typeof entry === "string" && (substituteForKind(path, entry) ?? didYouMean(entry, kinds))) || asMapping;
-        this.#fail(path, { expected: `a kind: ${formatAlternatives(kinds)}`, hint });
+        this.#fail(path, { expected: `a kind: ${joinList(kinds, "or")}`, hint });
       } else if (entries.indexOf(entry) < i)
         this.#fail(path, { found: `${entry} a second time`, expected: "each kind once", hint: asMapping });
     }
@@ -312,7 +306,7 @@ export class SettingsDecoder {
     const hint =
       substituteForKind(path, name) ??
       `the name is not a kind, so specify one with kind: …${suggestion ? `; ${suggestion}` : ""}`;
-    return this.#fail(path, { expected: `a kind: ${formatAlternatives(kinds)}`, hint });
+    return this.#fail(path, { expected: `a kind: ${joinList(kinds, "or")}`, hint });
   }
 }
 
@@ -325,7 +319,7 @@ function suggestOption({ options }: OneOf, input: unknown): string | undefined {
       ? option.options.filter((name) => option.kinds?.[name]?.toLowerCase().split(", ").includes(category))
       : [],
   );
-  if (matches.length > 0) return `did you mean ${formatAlternatives(matches)}?`;
+  if (matches.length > 0) return `did you mean ${joinList(matches, "or")}?`;
   const words = options.flatMap((option) =>
     option.type === "choice" ? option.options : option.type === "variant" ? Object.keys(option.catalogue) : [],
   );

@@ -1,8 +1,8 @@
 /** Describes the values that a setting accepts, for error messages, tables and the JSON Schema. */
 import type { Choice, Numeric, Parameter, Quantity, VariantCatalogue } from "../../models/base/parameters.ts";
+import { joinList } from "../../models/base/text-format.ts";
 import { dimensionsOf, expectedQuantity, printQuantity } from "./quantity.ts";
 import { unitsOf } from "./units.ts";
-import { formatAlternatives } from "./value-error.ts";
 
 /** Returns a noun phrase: "a time such as 10 s", "always-on or when-addressed". */
 export function formatExpected(parameter: Parameter): string {
@@ -19,7 +19,7 @@ export function formatExpected(parameter: Parameter): string {
     case "file":
       return "the path of a file";
     case "choice":
-      return formatAlternatives(formatOptions(parameter));
+      return joinList(formatOptions(parameter), "or");
     case "interval":
       return `a pair [low, high], each ${formatExpected(parameter.of)}`;
     case "list":
@@ -53,7 +53,7 @@ function formatOptions({ options, kinds }: Choice): readonly string[] {
 
 /** Lists a catalogue's kinds. */
 export function formatKinds(catalogue: VariantCatalogue): string {
-  return formatAlternatives(Object.keys(catalogue));
+  return joinList(Object.keys(catalogue), "or");
 }
 
 /** Describes the allowed range if `value` is outside it; otherwise `undefined`. */

@@ -5,6 +5,7 @@ import { dirname, resolve } from "node:path";
 import { BoundedCache } from "../../models/base/bounded-cache.ts";
 import type { Parameter } from "../../models/base/parameters.ts";
 import { shellCommand } from "../../models/base/shell-command.ts";
+import { joinList } from "../../models/base/text-format.ts";
 import { checkSettings, checkStructure, parseEpochMs, reportIncompatibleEncoders } from "./cross-checks.ts";
 import { findCustomKindUses, loadCustomModules } from "./custom-modules.ts";
 import { SettingsDecoder } from "./decode.ts";
@@ -31,7 +32,7 @@ import { isSettings } from "./shape.ts";
 import { expandScenario, expandShortForm, hasWindows } from "./short-forms.ts";
 import { nameModels, shortEncoderPath } from "./trained-encoders.ts";
 import { applyTuneDefaults } from "./tune/tune-defaults.ts";
-import { describeValue, formatAlternatives, type InvalidSetting, type SettingPath } from "./value-error.ts";
+import { describeValue, type InvalidSetting, type SettingPath } from "./value-error.ts";
 import { YamlLocator } from "./yaml-locator.ts";
 
 const LOG_EXTENSION = /\.(csv|tsv)$/i;
@@ -343,7 +344,11 @@ function misplacedKeyHint(path: SettingPath): string | undefined {
   if (path[0] === "protocols") {
     if (path.length > 3 && ["radio", "rpl"].includes(String(path[2]))) return undefined;
     const kinds = Object.entries(protocol.catalogue).filter(([, { parameters }]) => Object.hasOwn(parameters, key));
-    if (kinds.length > 0) return `${key} is a setting of ${formatAlternatives(kinds.map(([kind]) => kind))}`;
+    if (kinds.length > 0)
+      return `${key} is a setting of ${joinList(
+        kinds.map(([kind]) => kind),
+        "or",
+      )}`;
   }
   // "nodes" inside nodes is a wrong key, not a misplaced one.
   if (path.length > 1 && key !== path[0] && Object.hasOwn(settings, key)) {
@@ -355,5 +360,8 @@ function misplacedKeyHint(path: SettingPath): string | undefined {
   );
   return groups.length === 0
     ? undefined
-    : `write it as ${formatAlternatives(groups.map(([group]) => `${group}.${key}`))}`;
+    : `write it as ${joinList(
+        groups.map(([group]) => `${group}.${key}`),
+        "or",
+      )}`;
 }

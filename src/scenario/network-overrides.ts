@@ -4,6 +4,7 @@
  */
 
 import type { VariantCatalogue } from "../../models/base/parameters.ts";
+import { joinList } from "../../models/base/text-format.ts";
 import { SettingsDecoder } from "./decode.ts";
 import {
   type FreeSettings,
@@ -16,7 +17,7 @@ import type { Scenario } from "./resolved.ts";
 import { isSettings } from "./shape.ts";
 import { expandRadio } from "./short-forms.ts";
 import { findTuning } from "./tune/tuning.ts";
-import { formatAlternatives, type InvalidSetting, type SettingPath } from "./value-error.ts";
+import type { InvalidSetting, SettingPath } from "./value-error.ts";
 
 type Section = keyof typeof networkOverrideSettings;
 type Entries = { [protocol: string]: MutableSettings };
@@ -93,7 +94,7 @@ export function resolveNetworkOverrides(
 function checkRadioOverride(own: unknown, kind: string, path: SettingPath): InvalidSetting[] {
   const known = Object.keys((described.radio.catalogue as VariantCatalogue)[kind].parameters);
   const allowed = known.filter((key) => findTuning(["radio", key], kind) !== undefined);
-  const expected = `settings of the radio ${kind} that a protocol may override: ${formatAlternatives(allowed)}`;
+  const expected = `settings of the radio ${kind} that a protocol may override: ${joinList(allowed, "or")}`;
   const hint = "all protocols share the kind of radio, its hardware and the channel: set or sweep it at the top level";
   if (!isSettings(own)) return own === kind ? [] : [{ path, about: "value", expected, hint }];
   return Object.keys(own)

@@ -39,12 +39,6 @@ export function describeValue(value: unknown): string {
   return String(value);
 }
 
-/** Joins words as `a, b or c`. */
-export function formatAlternatives(words: readonly string[]): string {
-  if (words.length < 2) return words.join("");
-  return `${words.slice(0, -1).join(", ")} or ${words[words.length - 1]}`;
-}
-
 const SYNONYMS: ReadonlyMap<string, readonly string[]> = new Map([
   ["everyone", ["all"]],
   ["everybody", ["all"]],

@@ -2,6 +2,7 @@
  * Every rule for "is A better than B?", side by side. Cheap questions use few seeds and therefore wider margins. All thresholds are our
  * choices.
  */
+import { sumBy } from "../../models/base/sums.ts";
 
 export interface Policy {
   /** Smaller differences are ties. */
@@ -56,7 +57,7 @@ export function pairBySeed(a: ValuesBySeed, b: ValuesBySeed): readonly (readonly
 /** Returns −1 if `a` is less than `b` under the policy, 1 if it is greater, otherwise 0. Per-seed values are compared by their means. */
 export function compare(a: ValuesBySeed, b: ValuesBySeed, { margin, scale, isConsistent }: Policy): -1 | 0 | 1 {
   const pairs = pairBySeed(a, b);
-  const mean = (side: 0 | 1) => pairs.reduce((sum, pair) => sum + pair[side], 0) / pairs.length;
+  const mean = (side: 0 | 1) => sumBy(pairs, (pair) => pair[side]) / pairs.length;
   const low = Math.min(mean(0), mean(1));
   const high = Math.max(mean(0), mean(1));
   const isBeyondMargin = {

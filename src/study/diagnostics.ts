@@ -11,11 +11,11 @@ import {
   storedDiagnostics,
 } from "../../models/base/diagnostics/diagnostic.ts";
 import { shellCommand } from "../../models/base/shell-command.ts";
+import { sumOf } from "../../models/base/sums.ts";
 import { type Question, unobservedWarnings, withLevelsForQuestion } from "../run/diagnoses/relevance.ts";
 import { idleListeningWarnings } from "../run/metrics/idle-listening-warning.ts";
 import { metricValue } from "../run/metrics/metric-value.ts";
 import { withLevelAfterRuns } from "../run/predictions.ts";
-import { sumOf } from "../run/statistics/averages.ts";
 import { type DiagnosticTally, type Occurrence, warmupOf } from "./diagnostic-tally.ts";
 import { OUT_OF_RANGE_COLUMN, type RunMetadata } from "./job.ts";
 import { driftDiagnostics } from "./settling.ts";

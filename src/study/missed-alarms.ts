@@ -1,7 +1,7 @@
 /** Statistics of an arm's missed alarms. A logged alarm counts once, however many nodes and runs replay it. */
 
+import { sumOf } from "../../models/base/sums.ts";
 import { countRunMisses } from "../run/metrics/miss-count.ts";
-import { sumOf } from "../run/statistics/averages.ts";
 import type { Interval } from "../run/statistics/confidence-sequence.ts";
 import { type HitCount, wilsonInterval } from "../run/statistics/wilson-interval.ts";
 import { isInference } from "./candidates.ts";

@@ -1,3 +1,5 @@
+import { sumOf } from "../../models/base/sums.ts";
+
 /** Progress of a sweep and its estimated remaining time. */
 export interface SweepProgress {
   /**
@@ -52,5 +54,5 @@ export function estimateTimeLeftS(
   if (timesS.length < (hasWholeSeed ? 1 : MIN_SAMPLES)) return undefined;
   const perWorker = Math.max(left / workers, Math.min(left, 1));
   const recentS = timesS.slice(-WINDOW);
-  return (perWorker * recentS.reduce((sum, seconds) => sum + seconds, 0)) / recentS.length;
+  return (perWorker * sumOf(recentS)) / recentS.length;
 }

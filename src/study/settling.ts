@@ -1,7 +1,7 @@
 /** Detects arms whose mean current or error differs between the halves of the measured time. */
 import { type Diagnostic, diagnose } from "../../models/base/diagnostics/diagnostic.ts";
+import { meanOf } from "../../models/base/sums.ts";
 import { US_PER_S } from "../../models/base/units.ts";
-import { meanOf } from "../run/statistics/averages.ts";
 import { summarizeSample } from "../run/statistics/confidence-sequence.ts";
 import { studentInterval } from "../run/statistics/paired-comparison.ts";
 import { quantityText } from "../scenario/quantity.ts";

@@ -64,8 +64,6 @@ describe("a benchmark started by name", () => {
 
 describe("the benchmarks that build their world without a scenario file", () => {
   it.each([
-    ["scale", "--nodes 100 --minutes 1 --medium links"],
-    ["scale", "--nodes 100 --minutes 1 --medium radio"],
     ["gossip", "--nodes 50"],
     ["ieee802154", "--nodes 9 --seconds 5"],
   ])("%s %s simulates events", (name, options) => {
@@ -78,8 +76,6 @@ describe("the benchmarks that build their world without a scenario file", () => 
 it.each([
   ["campus", "--nodes 20 --duration 1min"],
   ["errors", "--studies 2"],
-  ["lora-town", "--nodes 10 --hours 1"],
-  ["mobility", "--nodes 10 --pairs 1"],
   ["observing", "--scenario line-of-ten --trace"],
   ["programs", "--nodes 3 --minutes 1"],
   ["vframe-soak", "--cases 100 --seed 1"],

@@ -1,7 +1,7 @@
 /** What a run's tables and charts state about deaths and lifetimes, on a line whose first relay dies early. */
 import { describe, expect, it } from "vitest";
+import { formatTwoDigits } from "../../models/base/number-format.ts";
 import { orderedTables } from "../../reports/answer/answer.ts";
-import { formatTwoDigits } from "../../reports/number-format.ts";
 import { renderForPaper } from "../../reports/render/svg.ts";
 import { runAnswer } from "../../src/features/compare/index.ts";
 import { runSurvivalPicture } from "../../src/features/plot/index.ts";

@@ -1,10 +1,10 @@
 /** Results by node and by hop count agree with the run's metrics. */
 
 import { expect, it } from "vitest";
+import { sumOf } from "../../models/base/sums.ts";
 import { buildNodePlot, nodeAnswer, nodeFigure } from "../../src/features/plot/node-plot.ts";
 import { nodeGrouping } from "../../src/features/plot/output.ts";
 import { simulateTables } from "../../src/platform/node/tables-job.ts";
-import { sumOf } from "../../src/run/statistics/averages.ts";
 
 function runOf(count: number, set: string[] = []) {
   const text = `title: A lossy grid

@@ -78,6 +78,8 @@ export function isDeterministic(path: string): boolean {
 
 /** Declarations of metrics. Reports read them as they are, so that they bring nothing along. */
 const DECLARED = "src/run/metrics/declared/";
+/** What those declarations may import to compute their values. */
+const ARITHMETIC = ["models/base/units.ts", "models/base/sums.ts"];
 const METRICS = [
   "src/run/metrics/catalogue.ts",
   "src/run/metrics/metric-columns.ts",
@@ -159,7 +161,7 @@ export function forbiddenImports(path: string, source: string): readonly string[
     if (bypassesEntry(path, target)) return [`${where} must not import ${target}, which is not an entry open to it`];
     if (isShut(path, target))
       return [`${where} a radio answers by its object in sim/radio/catalogue.ts, not by ${target}`];
-    if (path.startsWith(DECLARED) && !typeOnly && target !== "models/base/units.ts" && !target.startsWith(DECLARED)) {
+    if (path.startsWith(DECLARED) && !typeOnly && !ARITHMETIC.includes(target) && !target.startsWith(DECLARED)) {
       return [`${where} metrics are declared as data, which reports read: import type`];
     }
     const isKnown =

@@ -19,12 +19,11 @@ const FEATURES = [
   "src/addons/queue-client.ts",
   ...PLATFORM,
 ];
-const PAGE_UI = [
-  "src/addons/browser/page/dom.ts",
-  "src/addons/browser/page/messages.ts",
-  "models/base/units.ts",
-  "models/base/durations.ts",
-];
+/** Units, sums and formats, which even the layers that know no model may import. */
+const FORMATS = ["units", "durations", "sums", "median", "number-format", "text-format"].map(
+  (name) => `models/base/${name}.ts`,
+);
+const PAGE_UI = ["src/addons/browser/page/dom.ts", "src/addons/browser/page/messages.ts", ...FORMATS];
 const PROTOCOLS = ["sim/protocol/resonance/", "sim/protocol/baseline/", ...SHARED_PARTS];
 const IMPORTERS = "src/addons/importers/api.ts";
 const RECORDINGS = "src/addons/recordings/models/api.ts";
@@ -95,20 +94,13 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   "sim/guest/": ["sim/protocol/custom/", ...ENGINE],
   "sim/": ENGINE,
 
-  "reports/": ["reports/", "models/base/diagnostics/", "models/base/units.ts", "models/base/durations.ts"],
+  "reports/": ["reports/", "models/base/diagnostics/", ...FORMATS],
 
   "src/input/": ["src/input/", "models/data/", "models/base/"],
   "src/scenario/": ["src/scenario/", ...LIST, ...ENGINE],
   "src/run/": RUN,
   "src/study/": STUDY,
-  "src/views/": [
-    "src/views/",
-    "models/base/diagnostics/",
-    "src/study/",
-    "src/run/",
-    "reports/",
-    "models/base/units.ts",
-  ],
+  "src/views/": ["src/views/", "models/base/diagnostics/", "src/study/", "src/run/", "reports/", ...FORMATS],
   "src/platform/node/": PLATFORM,
   "src/features/": FEATURES,
   "src/cli/": ["src/cli/", "src/addons/commands.ts", ...FEATURES],

@@ -2,6 +2,8 @@
  * Turns texts into vectors as Python's sentence-transformers does: prompt, tokens, transformer, pooling and normalisation.
  * Source: N. Reimers, I. Gurevych, "Sentence-BERT", EMNLP 2019.
  */
+
+import { sumBy } from "../../base/sums.ts";
 import { damagedModel } from "./model-errors.ts";
 import { MODEL_FILES, type ModelSettings } from "./model-settings.ts";
 import type { TensorOps } from "./products.ts";
@@ -62,7 +64,7 @@ function pool(rows: Float32Array, { width, pooling, isNormalised }: ModelSetting
   const mean = new Float64Array(width);
   for (let token = 0; token < tokens; token++)
     for (let at = 0; at < width; at++) mean[at] += rows[token * width + at] / tokens;
-  const norm = Math.sqrt(mean.reduce((sum, value) => sum + value * value, 0));
+  const norm = Math.sqrt(sumBy(mean, (value) => value * value));
   if (!Number.isFinite(norm))
     throw damagedModel(`the weights in ${MODEL_FILES.weights} give a vector that is not finite`);
   return new Float32Array(isNormalised ? mean.map((value) => value / Math.max(norm, MIN_NORM)) : mean);

@@ -3,6 +3,8 @@
  * combines rows, and it takes one text at a time, so no text affects another's bits.
  * Source: J. Devlin et al., "BERT", NAACL 2019; K. Song et al., "MPNet", NeurIPS 2020; the weights' names are those of Python's transformers.
  */
+
+import { sumBy } from "../../base/sums.ts";
 import { add, gelu, layerNorm } from "./activations.ts";
 import { attend, POSITION_BUCKETS } from "./attention.ts";
 import { MPNET_PADDING, type NetworkSettings } from "./model-settings.ts";
@@ -138,7 +140,7 @@ function mpnetPositions(ids: readonly number[]): number[] {
 
 function stack(parts: readonly Float32Array[]): Float32Array {
   if (parts.length === 1) return parts[0];
-  const whole = new Float32Array(parts.reduce((sum, part) => sum + part.length, 0));
+  const whole = new Float32Array(sumBy(parts, (part) => part.length));
   let start = 0;
   for (const part of parts) {
     whole.set(part, start);

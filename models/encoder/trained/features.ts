@@ -1,5 +1,6 @@
 /** The hand-made features of a window: statistics, band energies and the envelope spectrum, with their cost on a node. */
 import { ln } from "../../base/maths.ts";
+import { sumBy } from "../../base/sums.ts";
 import { isWaveform, type WindowFormat } from "./inputs.ts";
 import { createSpectrum, fftSize, spectrumOperations } from "./spectrum.ts";
 
@@ -34,7 +35,7 @@ export function featureSet(format: WindowFormat, layout: FeatureLayout): Feature
   const parts = layout.statistics ? [statistics(format)] : [];
   for (const kind of ["bands", "envelope"] as const)
     if (layout[kind].length > 0) parts.push(spectralFeatures(format, layout, kind));
-  const total = (name: "count" | "operations" | "bytes") => parts.reduce((sum, part) => sum + part[name], 0);
+  const total = (name: "count" | "operations" | "bytes") => sumBy(parts, (part) => part[name]);
   const compute = (samples: Int8Array, into: Float64Array): void => {
     let at = 0;
     for (const part of parts) {

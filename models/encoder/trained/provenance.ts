@@ -1,6 +1,7 @@
 /** What a model was trained on and with which settings, and the check that a scenario still agrees with it. */
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { SignalWindows, WindowLabels } from "../../base/signal-windows.ts";
+import { sumBy } from "../../base/sums.ts";
 import type { Work } from "../../base/work.ts";
 import type { TrainedSettings } from "./settings.ts";
 
@@ -82,7 +83,7 @@ function mixWord(hash: number, word: number): number {
 /** All windows of the training groups or of the held-out ones, ascending. */
 export function windowsOfSplit({ recordings }: SignalWindows, split: "training" | "held-out"): Int32Array {
   const chosen = recordings.filter(({ isHeldOut }) => isHeldOut === (split === "held-out"));
-  const windows = new Int32Array(chosen.reduce((sum, { count }) => sum + count, 0));
+  const windows = new Int32Array(sumBy(chosen, ({ count }) => count));
   let at = 0;
   for (const { first, count } of chosen) for (let i = 0; i < count; i++) windows[at++] = first + i;
   return windows;

@@ -1,5 +1,6 @@
 /** The power spectrum of a stretch of any length, by a radix-2 FFT with bit-exact twiddle factors, and its cost on a node. */
 import { cos, PI, sin, TWO_PI } from "../../base/maths.ts";
+import { sumBy } from "../../base/sums.ts";
 
 /** Each end of a stretch fades over this share of it (a Tukey window). Our choice: a Hann window would waste half of the samples. */
 const TAPER_SHARE = 1 / 4;
@@ -35,7 +36,7 @@ export function createSpectrum(length: number): (values: Float64Array) => Float6
     const fromEnd = Math.min(t + 0.5, length - t - 0.5) / length;
     return (1 - cos(PI * Math.min(1, fromEnd / TAPER_SHARE))) / 2;
   });
-  const scale = 2 / size / taper.reduce((sum, weight) => sum + weight * weight, 0);
+  const scale = 2 / size / sumBy(taper, (weight) => weight * weight);
   const bitReversed = new Int32Array(size);
   for (let i = 1; i < size; i++) bitReversed[i] = (bitReversed[i >> 1] + (i & 1) * size) >> 1;
   return (values) => {

@@ -5,6 +5,7 @@ import { setting } from "../../base/parameters.ts";
 import { deriveKey, streamKey, uniform, uniformBelow } from "../../base/random.ts";
 import { SettingError } from "../../base/setting-error.ts";
 import { type SignalWindows, stateOfValue, type WindowLabels } from "../../base/signal-windows.ts";
+import { sumBy } from "../../base/sums.ts";
 import { US_PER_S } from "../../base/units.ts";
 import { didYouMean, quoted, quotedList, shortList } from "../../data/table/name-text.ts";
 import { periodicTimes, seriesSpan } from "../periodic-times.ts";
@@ -106,7 +107,7 @@ export interface LabelledSignal {
  */
 export function signalSensor({ signal, labels, periodUs, diagnostics, origin, isShuffled }: LabelledSignal): Sensor {
   const heldOut = signal.recordings.filter(({ isHeldOut }) => isHeldOut);
-  const loop = new Uint32Array(heldOut.reduce((sum, { count }) => sum + count, 0));
+  const loop = new Uint32Array(sumBy(heldOut, ({ count }) => count));
   const orderKey = streamKey("order", "sensor");
   const ordered = isShuffled
     ? heldOut.toSorted((a, b) => uniform(orderKey, a.first) - uniform(orderKey, b.first))

@@ -72,7 +72,7 @@
     const watcher = new IntersectionObserver(
       (entries) => {
         for (const { isIntersecting, target } of entries) {
-          const drawing = drawings.charts.find((one) => placeOf(one) === target);
+          const drawing = drawings.charts.find((chart) => placeOf(chart) === target);
           if (!isIntersecting || drawing === undefined) continue;
           watcher.unobserve(target);
           if (!views.has(drawing.id)) draw(drawing);
@@ -133,7 +133,7 @@
   function chooseFirst() {
     for (const name of ["node", "protocol"]) {
       const drawing = drawings.charts.find(({ signals }) => signals.includes(name));
-      const signal = drawing?.spec.signals?.find((one) => one.name === name);
+      const signal = drawing?.spec.signals?.find((candidate) => candidate.name === name);
       if (signal !== undefined && "value" in signal) choose(name, signal.value);
     }
   }
@@ -146,7 +146,7 @@
 
   /** The list below a chart that sets a signal. @param {import("vega").Spec} spec @param {string} name */
   function listOf(spec, name) {
-    const signal = spec.signals?.find((one) => one.name === name);
+    const signal = spec.signals?.find((candidate) => candidate.name === name);
     const bind = signal !== undefined && "bind" in signal ? signal.bind : undefined;
     return bind !== undefined && "options" in bind ? bind : undefined;
   }
@@ -187,7 +187,7 @@
 
   /** Saves a chart with what is chosen in it. @param {string} id @param {string} form */
   async function save(id, form) {
-    const drawing = drawings.charts.find((one) => one.id === id);
+    const drawing = drawings.charts.find((chart) => chart.id === id);
     const view = views.get(id);
     if (drawing === undefined || view === undefined) return;
     download(await pictureOf(drawing, view, form), `${id}.${form}`);

@@ -21,7 +21,7 @@ function startExplorer({ vega, showTip, download, element }) {
   const data = JSON.parse(document.getElementById("explorer-data")?.textContent ?? "");
   /** Figures are laid out in points, for paper; a screen shows them larger. */
   const ZOOM = 1.8;
-  const metricAt = (/** @type {string} */ path) => data.metrics.find((one) => one.path === path);
+  const metricAt = (/** @type {string} */ path) => data.metrics.find((metric) => metric.path === path);
   const missed = metricAt("missedAlarms");
 
   /** Gives a list its options, keeps its choice if that is among them, and returns it. @param {HTMLSelectElement} list @param {string[]} options */
@@ -122,7 +122,7 @@ function startExplorer({ vega, showTip, download, element }) {
       const by = data.axes[shared.by.selectedIndex]?.path;
       const xMetric = chosenXMetric();
       const layoutKind = xMetric === undefined ? kind : "trade-off";
-      const layouts = data.views.filter((one) => one.kind === layoutKind && (one.by ?? by) === by);
+      const layouts = data.views.filter((candidate) => candidate.kind === layoutKind && (candidate.by ?? by) === by);
       const variants = layouts.map(({ variant }) => variant);
       const layout = layouts[offer(own.variant, variants)];
       card.hidden = layout === undefined;
@@ -142,7 +142,7 @@ function startExplorer({ vega, showTip, download, element }) {
       caption.textContent = [
         missed && [metric, xMetric].includes(missed) && layout.missedNote ? `${layout.missedNote} ` : "",
         known.length < all.length ? "Infinite and undefined values are not drawn. " : "",
-        ...[...new Set([metric, xMetric])].map((one) => (one?.note ? `${one.note} ` : "")),
+        ...[...new Set([metric, xMetric])].map((shown) => (shown?.note ? `${shown.note} ` : "")),
         wantsLog && !isLog ? "The scale stays linear, because some values are zero." : "",
         known.some(isCut) ? "Intervals that reach zero are not drawn on a log scale." : "",
       ].join("");
@@ -160,8 +160,8 @@ function startExplorer({ vega, showTip, download, element }) {
       view.addEventListener("click", (_, item) => markOf(item) && runs.replaceChildren(...runsOf(markOf(item))));
       view.addEventListener("pointermove", (event, item) => {
         const mark = markOf(item);
-        const values = [metricAt(mark?.metric), xMetric].flatMap((one) =>
-          mark && one ? [[one.title, estimateText(one, mark.arm)]] : [],
+        const values = [metricAt(mark?.metric), xMetric].flatMap((shown) =>
+          mark && shown ? [[shown.title, estimateText(shown, mark.arm)]] : [],
         );
         showTip(null, event, null, mark && Object.fromEntries([["protocol", data.arms[mark.arm].label], ...values]));
       });

@@ -5,6 +5,7 @@
  */
 
 import { fromDecibel } from "../../../models/base/maths.ts";
+import { sumBy } from "../../../models/base/sums.ts";
 import { memoiseByDistance } from "../../../models/channel/distance-cache.ts";
 import type { PathLoss } from "../../../models/channel/path-loss.ts";
 import { distanceM, type Position } from "../../../models/placement/placement.ts";
@@ -37,7 +38,7 @@ export class SpatialGrid {
       return Math.floor((y - bottom) / sideM) * this.columns + Math.floor((x - left) / sideM);
     });
     for (let node = 0; node < positions.length; node++) this.members[this.cellOf[node]].push(node);
-    this.weights = Float64Array.from(this.members, (nodes) => nodes.reduce((sum, node) => sum + weights[node], 0));
+    this.weights = Float64Array.from(this.members, (nodes) => sumBy(nodes, (node) => weights[node]));
   }
 
   /** Nodes in the same and adjacent cells, ascending and including `node`. */

@@ -1,17 +1,19 @@
 /** A node that sends plain sensor values (all, or only changes) over the same mesh as Resonance. */
 
+import { sumBy } from "../../../models/base/sums.ts";
 import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
 import { BaseNode } from "../framework/base-node.ts";
 import type { Comparison } from "../framework/change-comparison.ts";
 import type { AddressedTraffic } from "../framework/protocol-model.ts";
+import { TIMER } from "../framework/timers.ts";
 import { TimestampGenerator } from "../framework/timestamp-generator.ts";
 import { DuplicateFilter } from "../gossip/duplicate-filter.ts";
+import { createRelay } from "../gossip/gossip.ts";
 import { hopCount, type MessageCodec, type Relay } from "../gossip/relay.ts";
 import type { MessageIdTable } from "../gossip/seen-cache.ts";
-import { createRelay, type FloodSettings } from "../gossip/settings.ts";
+import type { FloodSettings } from "../gossip/settings.ts";
 import {
   type Change,
-  HOLD_TIMER,
   heartbeatDelayUs,
   type RateLimitSettings,
   ReportRateLimiter,
@@ -180,7 +182,7 @@ export class ScalarNode extends BaseNode {
 
   override onTimer(timer: number): void {
     if (timer === BATCH_TIMER) this.#sendBatch();
-    else if (timer === HOLD_TIMER) this.#reportChange(this.#rateLimiter.release(), false);
+    else if (timer === TIMER.hold) this.#reportChange(this.#rateLimiter.release(), false);
     else if (timer === HEARTBEAT_TIMER) this.#sendHeartbeat();
     else this.#relay.onTimer(timer);
   }
@@ -217,8 +219,7 @@ export class ScalarNode extends BaseNode {
     this.#batch.push({ value, ordinal, timestampMs });
     if (this.#batch.length === 1) this.#host.setTimer(BATCH_TIMER, this.#network.batchUs!, "batch delay");
     const { bytesOf } = this.#network;
-    const meanBytes =
-      bytesOf && this.#batch.reduce((sum, reading) => sum + bytesOf(reading.value), 0) / this.#batch.length;
+    const meanBytes = bytesOf && sumBy(this.#batch, (reading) => bytesOf(reading.value)) / this.#batch.length;
     if (!isUrgent && this.#batch.length < batchCapacity(meanBytes)) return;
     this.#sendBatch();
   }

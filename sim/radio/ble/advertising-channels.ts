@@ -1,6 +1,7 @@
 /** The three Bluetooth LE advertising channels, each a separate `WirelessChannel`, and the scanners' hopping between them. */
 
 import { type RngKeyArray, uniformBelow } from "../../../models/base/random.ts";
+import { sumBy } from "../../../models/base/sums.ts";
 import {
   RADIO_MODE,
   type RadioMode,
@@ -126,7 +127,7 @@ export class AdvertisingChannels {
 
   /** Total time that a node has spent receiving. */
   lockedUs(node: number): number {
-    return this.channels.reduce((sum, air) => sum + air.lockedUs(node), 0);
+    return sumBy(this.channels, (air) => air.lockedUs(node));
   }
 
   private drop(node: number, why: FrameOutcome): void {

@@ -1,19 +1,19 @@
 /** The IEEE 802.15.4 medium: reachability, listening costs, modelling assumptions and link layer. */
 
+import { formatShare } from "../../../models/base/number-format.ts";
 import { radioMediumBase, thresholdUnits } from "../../net/air/power-rows.ts";
 import type { Medium } from "../../net/medium.ts";
 import { type RadioField, type Reachability, radioReachability } from "../../net/reachability.ts";
 import { MTU_BYTES } from "../../net/sixlowpan/fragmentation.ts";
 import { RadioLinkLayer } from "./link-layer.ts";
 import { modeOf, modesInUse } from "./modes/catalogue.ts";
-import { packetUs } from "./packet-time.ts";
 import { layer } from "./phy.ts";
 import type { Ieee802154Spec, ModeSpec } from "./spec.ts";
-import { DEFAULT_CSMA, longestFirstBackoffUs, MAX_FRAME_RETRIES, MAX_PAYLOAD_BYTES } from "./standard.ts";
+import * as phy from "./standard.ts";
 
 /** Lists the IEEE 802.15.4 modelling assumptions that affect all protocols. */
 function describeIeee802154Assumptions(spec: Ieee802154Spec): string[] {
-  const { access, errorRule, listening, loss, retries = MAX_FRAME_RETRIES, transmitPowerDbm } = spec;
+  const { access, errorRule, listening, loss, retries = phy.MAX_FRAME_RETRIES, transmitPowerDbm } = spec;
   const method = modeOf(listening[0]).mac?.access ?? (access === "csma-ca" ? "unslotted CSMA-CA" : "pure ALOHA");
   return [
     `IEEE 802.15.4 at 2.4 GHz, ${transmitPowerDbm} dBm, ${method}; unicast frames are acknowledged on the air and repeated up to ${retries} times, broadcasts are not.`,
@@ -21,7 +21,7 @@ function describeIeee802154Assumptions(spec: Ieee802154Spec): string[] {
     ...modesInUse(listening).flatMap(({ mode, specs }) => mode.assumptions?.(specs[0]) ?? []),
     ...(loss.meanLoss > 0
       ? [
-          `In addition to noise and interference, ${percent(loss.meanLoss)} % of frames are lost in transit (channel.loss or topology.link.loss).`,
+          `In addition to noise and interference, ${formatShare(loss.meanLoss)} of frames are lost in transit (channel.loss or topology.link.loss).`,
         ]
       : []),
     ...((spec.ipMtuBytes ?? MTU_BYTES) > MTU_BYTES
@@ -31,17 +31,13 @@ function describeIeee802154Assumptions(spec: Ieee802154Spec): string[] {
   ];
 }
 
-function percent(fraction: number): string {
-  return String(Number((fraction * 100).toPrecision(2)));
-}
-
 export function ieee802154Medium(spec: Ieee802154Spec): Medium {
   const { rows, listening } = spec;
   const field = radioField(spec);
-  const meanBackoffUs = longestFirstBackoffUs(spec.csma ?? DEFAULT_CSMA) / 2;
+  const meanBackoffUs = phy.longestFirstBackoffUs(spec.csma ?? phy.DEFAULT_CSMA) / 2;
   const { mac } = modeOf(listening[0]);
   return {
-    payloadBytes: mac?.payloadBytes ?? MAX_PAYLOAD_BYTES,
+    payloadBytes: mac?.payloadBytes ?? phy.MAX_PAYLOAD_BYTES,
     ipMtuBytes: spec.ipMtuBytes,
     needsParents: mac !== undefined || listening.some((mode) => modeOf(mode).leaf !== undefined),
     queueFrames: spec.queueFrames,
@@ -70,4 +66,13 @@ export function ieee802154Reachability(spec: Ieee802154Spec<ModeSpec>): Reachabi
   const { graph, meanLoss } = radioReachability(radioField(spec), spec.loss);
   const isPolling = Uint8Array.from(spec.listening, (mode) => Number(modeOf(mode).leaf !== undefined));
   return { graph, meanLoss: isPolling.includes(1) ? Object.assign(meanLoss, { isPolling }) : meanLoss };
+}
+
+/**
+ * Counts every frame as a full one.
+ * @param frameIntervalUs the time between a node's frames under a MAC that replaces CSMA-CA
+ */
+function packetUs(bytes: number, meanBackoffUs: number, frameIntervalUs: number | undefined): number {
+  const csmaUs = meanBackoffUs + phy.airtimeUs(phy.MAX_MPDU_BYTES) + phy.ACK_WAIT_US + phy.LONG_INTERFRAME_US;
+  return Math.ceil(bytes / phy.MAX_PAYLOAD_BYTES) * (frameIntervalUs ?? csmaUs);
 }

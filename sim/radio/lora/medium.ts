@@ -1,5 +1,7 @@
 /** Creates the LoRa medium: reachability, airtime limits and link layer. */
 
+import { formatShare } from "../../../models/base/number-format.ts";
+import { sumBy } from "../../../models/base/sums.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { type Board, boardRadio } from "../../../models/board/board.ts";
 import { radioMediumBase } from "../../net/air/power-rows.ts";
@@ -33,7 +35,7 @@ export function describeCapture({ capture }: LoraSpec): string {
 export function describeExtraLoss({ loss }: LoraSpec): string[] {
   if (!(loss.meanLoss > 0)) return [];
   return [
-    `In addition to noise and interference, ${Number((loss.meanLoss * 100).toPrecision(2))} % of frames are lost in transit (channel.loss or topology.link.loss).`,
+    `In addition to noise and interference, ${formatShare(loss.meanLoss)} of frames are lost in transit (channel.loss or topology.link.loss).`,
   ];
 }
 
@@ -142,7 +144,7 @@ function hourlyAirtime({ dutyRule, channels, shares, downlink }: LoraSpec): Pick
   if (downlink !== undefined) bands.add(downlink.second.band);
   // One hour can span two allowances.
   const allowances = dutyRule === "allowance" ? 2 : 1;
-  const share = [...bands].reduce((sum, band) => sum + shares[band], 0);
+  const share = sumBy(bands, (band) => shares[band]);
   return dutyRule === "none" || share >= 1 ? {} : { hourlyAirtimeUs: allowances * share * OBSERVATION_US };
 }
 

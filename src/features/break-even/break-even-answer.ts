@@ -1,7 +1,8 @@
 /** The break-even study as an answer: the suppression required for each encoder and radio, and the costs behind it. */
+
+import { count, duration } from "../../../models/base/number-format.ts";
+import { capital, joinList } from "../../../models/base/text-format.ts";
 import { type Answer, createAnswer, simpleTable, type Table, textColumn } from "../../../reports/answer/answer.ts";
-import { count, duration } from "../../../reports/number-format.ts";
-import { capital, joinList } from "../../views/protocols/metric-text.ts";
 import type { BreakEven, DecisionCost, EncoderCost, MessageCost } from "./break-even-result.ts";
 
 const BATCH_NOTE =

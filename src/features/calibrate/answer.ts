@@ -1,8 +1,8 @@
 /** A calibration as tables and sentences. */
 
 import { diagnosticLines } from "../../../models/base/diagnostics/diagnostic.ts";
+import { count, formatCountOf } from "../../../models/base/number-format.ts";
 import { type Answer, createAnswer, section, simpleTable, textColumn } from "../../../reports/answer/answer.ts";
-import { count, formatCountWithNoun } from "../../../reports/number-format.ts";
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
 import type { Calibration } from "./index.ts";
 
@@ -82,7 +82,7 @@ export function calibrationAnswer({ radio, channel, checks, diagnostics }: Calib
   );
   return createAnswer({
     title: "Calibration",
-    facts: [formatCountWithNoun(links.length, "link"), radio],
+    facts: [formatCountOf(links.length, "link"), radio],
     tables: checks.length > 0 ? [parameters, errors] : [parameters],
     sections: section("notes", "Notes", diagnosticLines(diagnostics, "note")),
     warnings: diagnosticLines(diagnostics, "warning"),

@@ -8,7 +8,7 @@
  * Weak priors keep the fit finite on few links.
  */
 import { setAndReturn } from "../../../models/base/set-and-return.ts";
-import { sumOf } from "../../run/statistics/averages.ts";
+import { sumOf } from "../../../models/base/sums.ts";
 import type { FittedChannel } from "./fragment.ts";
 import { around } from "./intervals.ts";
 import { type FrameTotals, fitLink, fitShared, type LinkEstimate, type SharedFit } from "./link-fit.ts";

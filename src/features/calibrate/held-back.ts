@@ -1,5 +1,7 @@
 /** Checks a calibration: fits one half of the measurements, and simulates the other. */
-import { meanOf, medianOf, sumOf } from "../../run/statistics/averages.ts";
+
+import { medianOf } from "../../../models/base/median.ts";
+import { meanOf, sumOf } from "../../../models/base/sums.ts";
 import { fitChannel, floorsOf, totalsOf } from "./channel-fit.ts";
 import type { FittedChannel } from "./fragment.ts";
 import { simulateLinkTest } from "./link-test.ts";

@@ -2,6 +2,7 @@
 
 import { stringify } from "yaml";
 import { type Diagnostic, type DiagnosticCode, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { formatShare } from "../../../models/base/number-format.ts";
 import { type OptionNames, warnOfUnknownOptions } from "../../platform/node/unknown-options.ts";
 import { InputError, inputErrorLines, QuestionError } from "../../run/input-error.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
@@ -11,7 +12,6 @@ import { type CalibrationCheck, checkCalibration } from "./held-back.ts";
 import { isStrong, MAX_LOSS } from "./link-fit.ts";
 import { type Measurements, readMeasurements } from "./measurements.ts";
 import { implausibleDelivery, parametersAtLimit, withoutLosses } from "./plausibility.ts";
-import { rolesComment, withRoles } from "./roles.ts";
 import { createTestSite } from "./test-radio.ts";
 
 export interface CalibrateOptions {
@@ -86,7 +86,7 @@ export function calibrateMeasurements(
   const totals = links.map((link) => [...totalsOf(link, site).values()]);
   const delivery = measurements.hasLosses ? implausibleDelivery(totals.flat()) : undefined;
   if (delivery !== undefined) {
-    const cause = `The strongest links deliver only ${(100 * delivery).toPrecision(2)} % of their frames, which their levels do not explain`;
+    const cause = `The strongest links deliver only ${formatShare(delivery)} of their frames, which their levels do not explain`;
     return calibrateLevels(measurements, cause, { set, linksFile });
   }
   const channel = fitChannel(links, site);
@@ -161,4 +161,23 @@ function calibrateLevels(measurements: Measurements, cause: string, options: Cal
 
 function withWarnings(diagnostics: readonly Diagnostic[]): Pick<Calibration, "warnings" | "diagnostics"> {
   return { warnings: diagnostics.map(({ code, text }) => ({ code, text })), diagnostics };
+}
+
+interface Sections {
+  readonly topology?: object;
+  readonly channel: object;
+}
+
+/** Names the gateways in the topology. The stops of a range test are no network, so its fragment has only the channel. */
+function withRoles({ topology, channel }: Sections, { gateways = [], isRangeTest }: Measurements): Sections {
+  if (topology === undefined || (isRangeTest && "pathLoss" in channel)) return { channel };
+  // A topology determines the links itself, and excludes path loss.
+  const rest = { ...channel, pathLoss: undefined };
+  return { topology: { ...topology, ...(gateways.length > 0 && { gatewayNodes: gateways }) }, channel: rest };
+}
+
+/** A comment on the gateways of placed nodes, which only the scenario's own placement can name; empty otherwise. */
+function rolesComment({ gateways = [], positions }: Measurements): string {
+  const placed = gateways.filter((name) => positions.has(name));
+  return placed.length === 0 ? "" : `# In nodes.placement, set gatewayNodes: ${JSON.stringify(placed)}\n`;
 }

@@ -2,9 +2,11 @@
  * Likelihood of one link. Each frame's path loss is Gaussian in dB, and the receiver's curve is taken as a probit, so that the delivery
  * ratio and the moments of the heard frames' levels have closed forms.
  */
+
+import { medianOf } from "../../../models/base/median.ts";
 import { setAndReturn } from "../../../models/base/set-and-return.ts";
+import { sumOf } from "../../../models/base/sums.ts";
 import { MAX_DEVIATION_DB } from "../../../models/channel/fading.ts";
-import { medianOf, sumOf } from "../../run/statistics/averages.ts";
 import { bisectFirst } from "../../run/statistics/bisect.ts";
 import { around, covarianceAt, type Intervals, robustMargin, Z_95 } from "./intervals.ts";
 import { minimise } from "./minimise.ts";

@@ -1,6 +1,8 @@
 /** Recognises measurements and fits that no radio channel explains. */
+
+import { medianOf } from "../../../models/base/median.ts";
+import { formatShare } from "../../../models/base/number-format.ts";
 import { MAX_DEVIATION_DB } from "../../../models/channel/fading.ts";
-import { medianOf } from "../../run/statistics/averages.ts";
 import type { FittedChannel } from "./fragment.ts";
 import { type FrameTotals, MAX_LOSS, STRONG_DELIVERY } from "./link-fit.ts";
 import type { MeasuredLink } from "./measurements.ts";
@@ -38,7 +40,7 @@ export function parametersAtLimit({ pathLoss, fadingDb, loss, offsetDb }: Fitted
   return [
     pathLoss !== undefined && pathLoss.exponent <= MIN_EXPONENT && `the exponent (${MIN_EXPONENT})`,
     fadingDb >= MAX_DEVIATION_DB && `the fading (${MAX_DEVIATION_DB} dB)`,
-    loss >= MAX_LOSS && `the loss at any level (${100 * MAX_LOSS} %)`,
+    loss >= MAX_LOSS && `the loss at any level (${formatShare(MAX_LOSS)})`,
     Math.abs(offsetDb) > LARGE_OFFSET_DB && `the level offset (beyond ${LARGE_OFFSET_DB} dB)`,
   ].filter((name) => name !== false);
 }

@@ -2,18 +2,20 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { formatCountOf } from "../../../models/base/number-format.ts";
 import { shellCommand } from "../../../models/base/shell-command.ts";
+import { SERVICE_PORT, UDP_PORT_BASE } from "../../../sim/net/sixlowpan/iphc.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { PACKAGE_ROOT } from "../../bundle/bundled.mjs";
 import { withSlashes } from "../../platform/node/display-path.ts";
 import { makeFolder } from "../../platform/node/fs-helpers.ts";
 import { InputError } from "../../run/input-error.ts";
 import { observing } from "../../run/observers.ts";
+import type { BuiltProtocol } from "../../run/setup/protocol.ts";
 import { CAPTURE_INDEX_FILE, DISSECTOR_FILE } from "../../run/store/result-folder.ts";
-import { formatCountOf } from "../../run/text/text-format.ts";
+import { protocolFamilies } from "../../scenario/built-in-catalogues.ts";
 import { didYouMean } from "../../scenario/value-error.ts";
 import { type CaptureSelection, CaptureWriter } from "./capture-writer.ts";
-import { decodingOptions } from "./wireshark.ts";
 
 export interface CaptureRequest extends CaptureSelection {
   /** The staging folder to write to. The caller publishes or removes it. */
@@ -69,4 +71,20 @@ function checkSelection({ nodes: selected = [], fromUs = 0 }: CaptureSelection, 
     throw new InputError(`--pcap-nodes: found no node ${JSON.stringify(unknown)}; ${hint}`);
   }
   if (fromUs >= durationUs) throw new InputError("--pcap-from must be before the end of the run.");
+}
+
+/** Wireshark's dissector for the datagrams of a kind of protocol. All kinds use the same ports. */
+const UDP_DISSECTORS: { readonly [kind: string]: string } = { coap: "coap", "mqtt-sn": "mqttsn" };
+
+/** The options beside the file and the Lua dissector. */
+function decodingOptions({ kind, protocol }: BuiltProtocol, usesTls: boolean): readonly string[] {
+  if (protocol.drivesRadio || protocol.usesPhy) return [];
+  const ip = ["-o", "6lowpan.context0:2001:db8::/64", "-d", "loratap.syncword==0,resonance_link"];
+  // A truncated TLS record cannot be distinguished from padding.
+  if (!usesTls) ip.push("-d", "wpan.panid==0-65534,resonance_link");
+  const udp = Object.hasOwn(protocolFamilies.resonance, kind) ? "resonance" : (UDP_DISSECTORS[kind] ?? "data");
+  // Wireshark takes a forwarded segment for a retransmission, and would not decode it.
+  if (protocol.streamPort !== undefined || kind === "program") ip.push("-o", "tcp.analyze_sequence_numbers:FALSE");
+  if (protocol.streamPort === undefined) return [...ip, "-d", `udp.port==${UDP_PORT_BASE}-${SERVICE_PORT},${udp}`];
+  return [...ip, "-d", `tcp.port==${protocol.streamPort},${usesTls ? "tls" : "mqtt"}`];
 }

@@ -6,8 +6,9 @@ import {
   diagnosticLines,
   distinctDiagnostics,
 } from "../../../models/base/diagnostics/diagnostic.ts";
+import { formatShare } from "../../../models/base/number-format.ts";
+import { joinList } from "../../../models/base/text-format.ts";
 import { type Answer, section } from "../../../reports/answer/answer.ts";
-import { wholePercent } from "../../../reports/number-format.ts";
 import { withLevelsForQuestion } from "../../run/diagnoses/relevance.ts";
 import { parseLimits } from "../../run/expect/parse-verdict.ts";
 import { DOWNTIME, HIGHEST_CURRENT, MEAN_CURRENT } from "../../run/metrics/registry.ts";
@@ -32,7 +33,6 @@ import { diagnosticsOfArms, unobservedDiagnostics } from "../../study/diagnostic
 import { estimateMetric } from "../../study/estimate.ts";
 import { type Arm, hasFind, type Study } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
-import { joinList } from "../../views/protocols/metric-text.ts";
 import { listEntries, type SummaryRow } from "../../views/summary/rows.ts";
 import { mergeByCause } from "./merged-warnings.ts";
 import { gapWarnings } from "./study-text.ts";
@@ -193,8 +193,8 @@ function reliabilityWarnings({ study, groups }: Decision): Diagnostic[] {
   if (worst === undefined || Math.max(worst.lost, worst.missed) <= MAX_MISS_RATE) return [];
   const { factors, lost, missed } = worst;
   const losses = [
-    ...(lost > MAX_MISS_RATE ? [`${wholePercent(lost)} of the messages are lost`] : []),
-    ...(missed > MAX_MISS_RATE ? [`${wholePercent(missed)} of the alarms are missed`] : []),
+    ...(lost > MAX_MISS_RATE ? [`${formatShare(lost)} of the messages are lost`] : []),
+    ...(missed > MAX_MISS_RATE ? [`${formatShare(missed)} of the alarms are missed`] : []),
   ];
   const where = groups.length > 1 ? ` with ${new ArmNames(study).values(factors)}` : "";
   const limit = lost > MAX_MISS_RATE ? "pdr >= 95 %" : "missed alarms <= 5 %";

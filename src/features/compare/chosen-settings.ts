@@ -1,7 +1,8 @@
 /** The settings that a decision chose, and the caveats on that choice. */
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
-import { wholePercent } from "../../../reports/number-format.ts";
+import { formatShare } from "../../../models/base/number-format.ts";
+import { joinList } from "../../../models/base/text-format.ts";
 import { cellOverrides } from "../../scenario/sweep/cells.ts";
 import { describeTunedSetting } from "../../scenario/sweep/classify-axis.ts";
 import {
@@ -16,7 +17,6 @@ import { type Arm, parametersOf } from "../../study/study.ts";
 import { choiceText } from "../../views/conclusion/result-text.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { valueText } from "../../views/protocols/metric-column.ts";
-import { joinList } from "../../views/protocols/metric-text.ts";
 
 /** The chosen settings as overrides, for each combination of factors; none if there was no choice. */
 export function bestSettingLines(decision: Decision): readonly string[] {
@@ -96,7 +96,7 @@ export function interpolationWarnings({ study, rule, groups }: Decision): Diagno
   return [
     diagnose(
       "coarse-interpolation",
-      `Interpolation could move the result by over ${wholePercent(INTERPOLATION_FACTOR - 1)}: ${name} lies between ${joinList(ends)}. To simulate it, add to the scenario: verdict: { require: [${limit.text}] }`,
+      `Interpolation could move the result by over ${formatShare(INTERPOLATION_FACTOR - 1)}: ${name} lies between ${joinList(ends)}. To simulate it, add to the scenario: verdict: { require: [${limit.text}] }`,
       { path: "verdict.require", values: { factor: worst.factor, limit: limit.text } },
     ),
   ];

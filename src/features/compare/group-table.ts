@@ -1,6 +1,7 @@
 /** The table of a run's metrics by named group of nodes. */
+
+import { count } from "../../../models/base/number-format.ts";
 import type { Table } from "../../../reports/answer/answer.ts";
-import { count } from "../../../reports/number-format.ts";
 import { namedProtocols } from "../../../reports/protocol-names.ts";
 import { metricValue } from "../../run/metrics/metric-value.ts";
 import { LATENCY, LIFETIME } from "../../run/metrics/registry.ts";

@@ -1,8 +1,9 @@
 /** The table and text of a comparison at one value of a metric. */
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { count } from "../../../models/base/number-format.ts";
+import { joinList } from "../../../models/base/text-format.ts";
 import { type Answer, createAnswer, type Table } from "../../../reports/answer/answer.ts";
-import { count } from "../../../reports/number-format.ts";
 import { describeMetric } from "../../run/metrics/registry.ts";
 import type { StudyComparison } from "../../study/comparison.ts";
 import { type Decision, decideAt } from "../../study/conclusion/index.ts";
@@ -12,7 +13,6 @@ import { writeHeadline } from "../../views/conclusion/headline.ts";
 import { writeQuestion } from "../../views/conclusion/target-text.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { targetLabel, valueText } from "../../views/protocols/metric-column.ts";
-import { joinList } from "../../views/protocols/metric-text.ts";
 import { SettingNames } from "../../views/study/setting-names.ts";
 import { answerDiagnostics } from "./answer-diagnostics.ts";
 import { interpolationWarnings } from "./chosen-settings.ts";

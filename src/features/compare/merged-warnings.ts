@@ -1,16 +1,16 @@
 /** A summary has one warning for each cause. It names its rows as the table does, and quotes no figures that only one of them has. */
 
 import { type Diagnostic, type DiagnosticCode, definitionOf } from "../../../models/base/diagnostics/diagnostic.ts";
-import { count } from "../../../reports/number-format.ts";
+import { count } from "../../../models/base/number-format.ts";
+import { sumOf } from "../../../models/base/sums.ts";
+import { joinList } from "../../../models/base/text-format.ts";
 import type { MissCause } from "../../run/diagnoses/miss-judge.ts";
 import { CAUSE_TEXTS, describeNodes, joinCause } from "../../run/diagnoses/miss-text.ts";
-import { sumOf } from "../../run/statistics/averages.ts";
 import { warmupOf } from "../../study/diagnostic-tally.ts";
 import { diagnosticsOfArms, distinguishingPaths, withoutScope, withScope } from "../../study/diagnostics.ts";
 import { lengthText } from "../../study/settling.ts";
 import { type Arm, parametersOf, type Study } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
-import { joinList } from "../../views/protocols/metric-text.ts";
 
 /** The texts of these codes quote a module or an error, or compute a value for one protocol, so no statement can replace them. */
 const QUOTED_CODES: readonly DiagnosticCode[] = [

@@ -1,7 +1,8 @@
 /** The table of all metrics of a run: a column for each protocol, and its ratio to a reference. */
+
+import { count, number, ratio } from "../../../models/base/number-format.ts";
 import type { Column, Row, Table } from "../../../reports/answer/answer.ts";
 import { columnTitle } from "../../../reports/answer/cell-text.ts";
-import { count, number, ratio } from "../../../reports/number-format.ts";
 import { absenceOf } from "../../run/metrics/metric-columns.ts";
 import type { RunResult } from "../../run/result.ts";
 import { messageMetric } from "../../study/estimate.ts";

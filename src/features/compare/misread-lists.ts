@@ -1,12 +1,12 @@
 /** Lists the texts that receivers most often took for others. */
 
+import { count } from "../../../models/base/number-format.ts";
+import { sumOf } from "../../../models/base/sums.ts";
 import { oneLine } from "../../../models/base/text-table.ts";
 import { type Section, section } from "../../../reports/answer/answer.ts";
-import { count } from "../../../reports/number-format.ts";
 import { truncate } from "../../../reports/terminal-text.ts";
 import { CONFUSIONS_MAX } from "../../run/diagnoses/misread-texts.ts";
 import { UNDERSTOOD } from "../../run/metrics/registry.ts";
-import { sumOf } from "../../run/statistics/averages.ts";
 import { formatTimes } from "../../run/text/text-format.ts";
 import { estimateMetric } from "../../study/estimate.ts";
 import { type Arm, completedRuns } from "../../study/study.ts";

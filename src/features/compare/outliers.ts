@@ -1,10 +1,10 @@
 /** Finds outlier runs, and builds the commands that explain them. */
 
+import { medianOf } from "../../../models/base/median.ts";
 import { shellCommand } from "../../../models/base/shell-command.ts";
 import type { NextCommand } from "../../../reports/answer/answer.ts";
 import { significant } from "../../../reports/answer/cell-text.ts";
 import { describeMetric } from "../../run/metrics/registry.ts";
-import { medianOf } from "../../run/statistics/averages.ts";
 import { OUTLIER_MIN_SEEDS, splitOutliers } from "../../run/statistics/outliers.ts";
 import { valuesBySeed } from "../../study/estimate.ts";
 import type { Arm, Study } from "../../study/study.ts";

@@ -1,15 +1,16 @@
 /** What a comparison shows of a signal's states: recall, confusion, the commonest state, and the limits of a held-out trial. */
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { formatShare } from "../../../models/base/number-format.ts";
+import { meanOf, sumOf } from "../../../models/base/sums.ts";
+import { joinList } from "../../../models/base/text-format.ts";
 import { quotedList } from "../../../models/data/table/name-text.ts";
 import type { Table } from "../../../reports/answer/answer.ts";
 import { confusionKey } from "../../run/estimates/state-tally.ts";
-import { meanOf, sumOf } from "../../run/statistics/averages.ts";
 import { type Decision, hasChoice, isEligible } from "../../study/conclusion/index.ts";
 import { estimateMetric } from "../../study/estimate.ts";
 import { type Arm, completedRuns } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { valueText } from "../../views/protocols/metric-column.ts";
-import { joinList } from "../../views/protocols/metric-text.ts";
 import { type ComparisonContext, metricTable } from "./tables.ts";
 
 const BASELINE = "commonestStateShare";
@@ -65,7 +66,9 @@ function confusionTable({ groups }: Decision, states: readonly string[], names: 
         sumOf(runs.map((run) => run.confusion?.[confusionKey(state, estimate)] ?? 0)),
       );
       const total = sumOf(shares);
-      return total === 0 ? [] : { label: state, cells: shares.map((share) => ((100 * share) / total).toFixed(1)) };
+      return total === 0
+        ? []
+        : { label: state, cells: shares.map((share) => formatShare(share / total, 1).replace(" %", "")) };
     }),
   }));
   const isInterpolated = groups.some(({ entries }) => entries.some(({ arm }) => arm.match?.between));

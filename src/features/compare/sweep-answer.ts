@@ -1,11 +1,14 @@
 /** Builds the answer of a sweep: the comparison, followed by any other requested analyses. */
 
-import { diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { shellQuote } from "../../../models/base/shell-command.ts";
+import { joinList } from "../../../models/base/text-format.ts";
 import { type Answer, section } from "../../../reports/answer/answer.ts";
 import { hasFaultEvents } from "../../run/drawn-fault.ts";
 import { LATENCY } from "../../run/metrics/registry.ts";
 import { compareStudy } from "../../study/comparison.ts";
 import { concludeStudy, type Decision } from "../../study/conclusion/index.ts";
+import { assumesLowPowerListening } from "../../study/search/summary.ts";
 import { completedRuns, type Study } from "../../study/study.ts";
 import { conditionTables } from "../../views/conclusion/condition-text.ts";
 import { writeAnswer } from "../../views/conclusion/headline.ts";
@@ -14,14 +17,12 @@ import { untunedNotes } from "../../views/conclusion/untuned-note.ts";
 import { collapseWarnings } from "../../views/faults/collapse.ts";
 import { omittedFaultLines } from "../../views/faults/fault-text.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
-import { joinList } from "../../views/protocols/metric-text.ts";
 import { leaderSettingTables, searchSections, searchTables } from "../../views/study/search-text.ts";
 import type { StudyView } from "../../views/study/view.ts";
 import { bareComparison, notesSection } from "./answer.ts";
 import { withAllDiagnostics } from "./answer-diagnostics.ts";
 import { bestSettingLines } from "./chosen-settings.ts";
 import { outlierCommands, type RunCommands } from "./outliers.ts";
-import { tschNotes } from "./tsch-note.ts";
 
 const COARSE_GRID =
   "The results of --flip are not shown: its variations repeat the grid, which is too coarse to give this conclusion. Add the chosen values to the sweep.";
@@ -133,4 +134,18 @@ export function interimHeadline(study: Study): string | undefined {
 export function pageAnswer(answer: Answer): Answer {
   const sections = answer.sections.filter(({ id }) => !["sensitivity", "expectations", "assumptions"].includes(id));
   return { ...answer, sections };
+}
+
+/** One note with the flag that adds a rival; none if the study has one, or if the site refuses TSCH. */
+function tschNotes({ study: { search }, groups }: Decision): Diagnostic[] {
+  if (search === undefined || !assumesLowPowerListening(search)) return [];
+  const ranked = groups.flatMap(({ entries }) => entries.map(({ arm }) => arm.protocol));
+  // Orchestra has few cells for broadcasts, so a routed protocol is the stronger rival.
+  const routed = ranked.filter((name) =>
+    search.searches.some((search) => search.protocol === name && search.listening?.isRouted),
+  );
+  const override = [...routed, ...ranked].map((name) => search.tschRivals?.[name]).find(Boolean);
+  if (override === undefined) return [];
+  const text = `TSCH can change the answer. To tune a rival on it, sweep again with:\n--set ${shellQuote(override)}`;
+  return [diagnose("tsch-not-tried", text, { values: { override } })];
 }

@@ -1,8 +1,9 @@
 /** The tables of a comparison. */
 
+import { count } from "../../../models/base/number-format.ts";
+import { joinList } from "../../../models/base/text-format.ts";
 import type { Cell, Row, RowGroup, Table } from "../../../reports/answer/answer.ts";
 import { significant } from "../../../reports/answer/cell-text.ts";
-import { count } from "../../../reports/number-format.ts";
 import { LATENCY, LIFETIME, MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import type { Reference } from "../../run/result.ts";
 import { type ComparedArm, type ComparedGroup, compareEntries, type StudyComparison } from "../../study/comparison.ts";
@@ -23,7 +24,7 @@ import {
   type ScaledColumn,
   studyColumn,
 } from "../../views/protocols/metric-column.ts";
-import { formatSeeds, joinList, lifeAssumptions } from "../../views/protocols/metric-text.ts";
+import { formatSeeds, lifeAssumptions } from "../../views/protocols/metric-text.ts";
 import { missedTitle } from "../../views/summary/columns.ts";
 import { objectionNotes, withObjection } from "../../views/versus/ratio-cells.ts";
 

@@ -1,6 +1,8 @@
 /** Explains why an alarm was missed or how it was detected, using only the causes in a trace. */
 
 import { formatRoundedDuration } from "../../../models/base/durations.ts";
+import { formatCountOf } from "../../../models/base/number-format.ts";
+import { formatNameList } from "../../../models/base/text-format.ts";
 import { quotedText } from "../../../models/base/text-table.ts";
 import { quoted } from "../../../models/data/table/name-text.ts";
 import type { World } from "../../../sim/world.ts";
@@ -10,7 +12,7 @@ import type { UpdateSeries } from "../../run/estimates/estimate-record.ts";
 import { rulesFor } from "../../run/estimates/evaluation-rules.ts";
 import { ordinalAt, textAt } from "../../run/estimates/subject-events.ts";
 import type { TimePhrases } from "../../run/text/run-dates.ts";
-import { formatCountOf, formatFigure, formatNameList, formatReading, formatTimes } from "../../run/text/text-format.ts";
+import { formatFigure, formatReading, formatTimes } from "../../run/text/text-format.ts";
 import { describeSensorFaults } from "./active-faults.ts";
 import { type Alarm, SINK_SLOT } from "./alarms.ts";
 import { type Cause, embedCause, explainStall } from "./frame-losses.ts";

@@ -1,4 +1,6 @@
 /** Detects traffic bursts: minutes with far more frames than the median. */
+
+import { sumOf } from "../../../models/base/sums.ts";
 import type { Observer } from "../../../sim/observer.ts";
 
 /** Bin width. Our choice. */
@@ -41,7 +43,7 @@ export class BurstDetector implements Observer {
       if (this.#counts[bin] < minFrames) continue;
       const from = bin;
       while (this.#counts[bin + 1] >= minFrames) bin++;
-      const frames = this.#counts.subarray(from, bin + 1).reduce((sum, count) => sum + count, 0);
+      const frames = sumOf(this.#counts.subarray(from, bin + 1));
       bursts.push({ fromUs: from * MINUTE_US, toUs: (bin + 1) * MINUTE_US, frames });
     }
     return bursts;

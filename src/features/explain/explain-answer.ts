@@ -1,10 +1,12 @@
 /** Presents explanations: a table of incident counts, each protocol's worst incidents and their causes, and the texts. */
+
+import { formatCountOf } from "../../../models/base/number-format.ts";
 import { shellCommand } from "../../../models/base/shell-command.ts";
+import { formatNameList } from "../../../models/base/text-format.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { type Answer, createAnswer, diagramSection, listing, simpleTable } from "../../../reports/answer/answer.ts";
 import { alignedLines } from "../../../reports/terminal-text.ts";
 import { formatElapsedTime } from "../../run/text/run-dates.ts";
-import { formatCountOf, formatNameList } from "../../run/text/text-format.ts";
 import { textTables } from "../text-table.ts";
 import type { Explained } from "./explain-run.ts";
 import { FINDINGS, type Finding, type Survey } from "./incident-survey.ts";

@@ -1,6 +1,7 @@
 /** Explains a run: lists its worst incidents, or traces one event, node, message or time window. */
 
 import { formatRoundedDuration } from "../../../models/base/durations.ts";
+import { formatNameList } from "../../../models/base/text-format.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { SequenceDiagram } from "../../../reports/sequence/diagram.ts";
 import { destinationAddresses } from "../../../sim/destinations.ts";
@@ -15,7 +16,7 @@ import type { BuiltProtocol } from "../../run/setup/protocol.ts";
 import { NOT_A_SUBSCRIBER } from "../../run/setup/subscribers.ts";
 import { mapYields, runInSlices, SLICES } from "../../run/slices.ts";
 import { createTimePhrases, findRunDates, formatElapsedTime } from "../../run/text/run-dates.ts";
-import { formatFigure, formatNameList } from "../../run/text/text-format.ts";
+import { formatFigure } from "../../run/text/text-format.ts";
 import { dateToInterval, type ParsedDate, type RunInterval } from "../../run/text/time-parser.ts";
 import { observeTexts, type TextRecord } from "../../run/text-decisions.ts";
 import { messageName, parseMessageName } from "../message-name.ts";

@@ -1,9 +1,12 @@
 /** Explains why frames were lost. */
+
+import { sumBy } from "../../../models/base/sums.ts";
+import { formatNameList } from "../../../models/base/text-format.ts";
 import type { Medium } from "../../../sim/net/medium.ts";
 import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import { NO_ROW, type Trace } from "../../../sim/trace/trace.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { formatNameList, formatTimes } from "../../run/text/text-format.ts";
+import { formatTimes } from "../../run/text/text-format.ts";
 import { findLinkFault, hasDelayFault } from "./active-faults.ts";
 import { type Journey, type Outcome, type Transfer, traceJourneys } from "./message-journeys.ts";
 import type { MovementText } from "./movement.ts";
@@ -88,7 +91,7 @@ export function furthestLoss({ transfers, receptions }: Journey): Transfer | und
   const last = lost.at(-1);
   if (last === undefined) return undefined;
   const sameLink = lost.filter(({ from, to }) => from === last.from && to === last.to);
-  const transmissions = sameLink.reduce((sum, transfer) => sum + transfer.transmissions, 0);
+  const transmissions = sumBy(sameLink, (transfer) => transfer.transmissions);
   return { ...last, transmissions, outcomes: sameLink.flatMap(({ outcomes }) => outcomes) };
 }
 

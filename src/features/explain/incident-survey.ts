@@ -1,5 +1,7 @@
 /** Finds the worst incidents in a protocol's run. */
 
+import { formatCountOf } from "../../../models/base/number-format.ts";
+import { formatNameList } from "../../../models/base/text-format.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { NodeState } from "../../../sim/host.ts";
 import { NO_PARENT } from "../../../sim/net/etx-tree.ts";
@@ -18,7 +20,6 @@ import type { BuiltScenario } from "../../run/setup/build.ts";
 import type { BuiltProtocol } from "../../run/setup/protocol.ts";
 import { runInSlices, SLICES } from "../../run/slices.ts";
 import { formatElapsedTime } from "../../run/text/run-dates.ts";
-import { formatCountOf, formatNameList } from "../../run/text/text-format.ts";
 import type { TextRecord } from "../../run/text-decisions.ts";
 import { headline } from "./alarm-explanation.ts";
 import { type Alarm, evaluateAlarms, findAlarmEvents } from "./alarms.ts";

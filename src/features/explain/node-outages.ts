@@ -1,5 +1,7 @@
 /** Describes node outages and their cause: an empty battery, a fault or a crash. */
 
+import { formatShare } from "../../../models/base/number-format.ts";
+import { sumBy } from "../../../models/base/sums.ts";
 import { faultsOfKind } from "../../../sim/faults/fault.ts";
 import type { Outage, Span } from "../../../sim/node/outages.ts";
 import type { World } from "../../../sim/world.ts";
@@ -58,7 +60,7 @@ export function overlaps({ fromUs, toUs }: Outage, beginUs: number, endUs: numbe
 /** "; 61 % of its energy went into sending" */
 function describeMainEnergyUse(world: World, node: number): string {
   const uses = Object.entries(nodeEnergyByState(world, node)) as [keyof typeof ENERGY_USE_LABELS, number][];
-  const total = uses.reduce((sum, [, joules]) => sum + joules, 0);
+  const total = sumBy(uses, ([, joules]) => joules);
   const [use, joules] = uses.reduce((most, use) => (use[1] > most[1] ? use : most));
-  return total > 0 ? `; ${Math.round((100 * joules) / total)} % of its energy went into ${ENERGY_USE_LABELS[use]}` : "";
+  return total > 0 ? `; ${formatShare(joules / total)} of its energy went into ${ENERGY_USE_LABELS[use]}` : "";
 }

@@ -1,5 +1,7 @@
 /** Finds the slowest messages of a run, and explains where a message's time went or why it never arrived. */
 import { formatInUnit } from "../../../models/base/durations.ts";
+import { sumBy } from "../../../models/base/sums.ts";
+import { formatNameList } from "../../../models/base/text-format.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
@@ -8,7 +10,7 @@ import type { World } from "../../../sim/world.ts";
 import { RunRecord } from "../../run/metrics/run-record.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
 import type { TimePhrases } from "../../run/text/run-dates.ts";
-import { formatNameList, formatTimes } from "../../run/text/text-format.ts";
+import { formatTimes } from "../../run/text/text-format.ts";
 import { messageName } from "../message-name.ts";
 import { embedCause, findStalls, limitSentences, MAX_STALL_US } from "./frame-losses.ts";
 import { traceJourneys } from "./message-journeys.ts";
@@ -162,7 +164,7 @@ function sumStages({ trace, names }: RunRecorder, waits: readonly Wait[], unpubl
   const longestFirst = waits.toSorted((a, b) => b.waitedUs - a.waitedUs);
   const stages = Array.from(Map.groupBy(longestFirst, stageOf), ([stage, some]) => ({
     stage: `${stage}, ${formatTimes(some.length)} at ${formatNameList([...new Set(some.map(({ node }) => names[node]))])}`,
-    durationUs: some.reduce((sum, { waitedUs }) => sum + waitedUs, 0),
+    durationUs: sumBy(some, ({ waitedUs }) => waitedUs),
   }));
   if (unpublishedUs > 0) stages.push({ stage: "from the sample to its publication", durationUs: unpublishedUs });
   return stages.sort((a, b) => b.durationUs - a.durationUs);

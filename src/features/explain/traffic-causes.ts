@@ -1,9 +1,13 @@
 /** Explains the traffic in an interval of a trace: the cause of each frame, and why a node sent its readings. */
+
+import { formatCountOf } from "../../../models/base/number-format.ts";
+import { sumBy } from "../../../models/base/sums.ts";
+import { formatNameList } from "../../../models/base/text-format.ts";
 import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
 import { NO_ROW, type Trace, type TraceRow } from "../../../sim/trace/trace.ts";
 import type { BuiltWorld } from "../../run/setup/world.ts";
-import { formatCountOf, formatFigure, formatNameList, formatReading } from "../../run/text/text-format.ts";
+import { formatFigure, formatReading } from "../../run/text/text-format.ts";
 import { hasFault } from "./active-faults.ts";
 import { MAX_MESSAGE_AGE_US } from "./message-journeys.ts";
 import type { AlarmStart, RunRecorder } from "./run-recorder.ts";
@@ -86,7 +90,7 @@ export function describeTraffic(recorder: RunRecorder, fromUs: number, untilUs: 
   const { frames, empty, retransmissions, readings, forwarded, others } = traffic;
   if (frames === 0) return ["Nothing was sent."];
   const byOrigin = [...readings].sort((a, b) => b[1] - a[1]);
-  const dataFrames = byOrigin.reduce((sum, [, count]) => sum + count, 0);
+  const dataFrames = sumBy(byOrigin, ([, count]) => count);
   const top = byOrigin.slice(0, 3).map(([node, count]) => `${recorder.names[node]} (${count.toLocaleString("en")})`);
   const rest = [...others]
     .sort((a, b) => b[1] - a[1])

@@ -1,10 +1,11 @@
 /** Explains where and why an undelivered message was lost. */
 
 import { formatRoundedDuration } from "../../../models/base/durations.ts";
+import { formatNameList } from "../../../models/base/text-format.ts";
 import { NODE_KINDS, RULE_KINDS } from "../../../sim/trace/message-trace.ts";
 import { NO_ROW, type Trace } from "../../../sim/trace/trace.ts";
 import type { TimePhrases } from "../../run/text/run-dates.ts";
-import { formatFigure, formatNameList, formatTimes } from "../../run/text/text-format.ts";
+import { formatFigure, formatTimes } from "../../run/text/text-format.ts";
 import { hasDelayFault, hasFault } from "./active-faults.ts";
 import {
   type Cause,

@@ -1,6 +1,7 @@
 /** Presents a hunt: each finding with its command and diagram, or else what was covered. */
+
+import { count, formatCountOf as counted, duration } from "../../../models/base/number-format.ts";
 import { type Answer, createAnswer, diagramSection, listing, simpleTable } from "../../../reports/answer/answer.ts";
-import { count, formatCountWithNoun as counted, duration } from "../../../reports/number-format.ts";
 import { VERDICTS } from "../../run/invariants/violation.ts";
 import type { HuntFinding, HuntResult } from "./findings.ts";
 

@@ -1,12 +1,12 @@
 /** Lists the kinds and settings that a scenario can contain. */
 
 import type { Variant } from "../../../models/base/parameters.ts";
+import { joinList } from "../../../models/base/text-format.ts";
 import { createAnswer, listing, type Section } from "../../../reports/answer/answer.ts";
 import { alignedLines, wrap } from "../../../reports/terminal-text.ts";
 import { isModulePath } from "../../../sim/protocol/custom/custom-kind.ts";
 import { InputError } from "../../run/input-error.ts";
 import { scenarioDescription } from "../../scenario/description.ts";
-import { formatAlternatives } from "../../scenario/value-error.ts";
 import type { CommandResult } from "../command-result.ts";
 import { type Catalogue, type CatalogueName, catalogueNames, SINGULARS } from "./catalogue-names.ts";
 import { CATALOGUES } from "./catalogues.ts";
@@ -37,7 +37,7 @@ export async function listMatches(word: string, width: number): Promise<CommandR
   if (!lookup.ok) {
     const hint = lookup.hint === undefined ? "" : ` ${lookup.hint.replace(/^d/u, "D")}`;
     throw new InputError(
-      `There is no ${JSON.stringify(word)} to list, and no name or description contains it; you can list ${formatAlternatives(catalogueNames)}, their kinds and their settings.${hint}`,
+      `There is no ${JSON.stringify(word)} to list, and no name or description contains it; you can list ${joinList(catalogueNames, "or")}, their kinds and their settings.${hint}`,
     );
   }
   // JSON keeps its released rows, which omit the settings inside a setting's forms.
@@ -90,7 +90,7 @@ function sharedSettingsText(kind: string): string {
   const { catalogue }: Variant = scenarioDescription.protocol;
   const own = CATALOGUES.protocols[kind].parameters ?? {};
   const names = Object.keys(catalogue[kind].parameters).filter((name) => !(name in own));
-  return `It may also have its own ${formatAlternatives(names)}.`;
+  return `It may also have its own ${joinList(names, "or")}.`;
 }
 
 async function lookUpModule(file: string): Promise<ListLookup> {

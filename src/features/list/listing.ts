@@ -1,6 +1,7 @@
 /** Presents catalogues as data and as sections of an answer. */
 
 import type { Parameters } from "../../../models/base/parameters.ts";
+import { capital } from "../../../models/base/text-format.ts";
 import type { BoardRadios } from "../../../models/board/board.ts";
 import { listing, type Section } from "../../../reports/answer/answer.ts";
 import { displayWidth, padEnd, truncate, wrap } from "../../../reports/terminal-text.ts";
@@ -172,7 +173,7 @@ function settingText(row: SettingRow, width: number): readonly string[] {
 /** Capitalises and adds a full stop if needed. */
 function sentence(doc: string): string {
   const isName = /^\w+:/u.test(doc);
-  const begin = isName ? doc : doc.charAt(0).toUpperCase() + doc.slice(1);
+  const begin = isName ? doc : capital(doc);
   return /[.!?:…]$/u.test(begin) ? begin : `${begin}.`;
 }
 

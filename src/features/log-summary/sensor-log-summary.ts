@@ -1,10 +1,11 @@
 /** Summarises a scenario's sensor log (texts or several quantities) for `validate` and `run`. */
 
+import { count } from "../../../models/base/number-format.ts";
 import { streamKey } from "../../../models/base/random.ts";
+import { sumBy } from "../../../models/base/sums.ts";
 import { formatSampleValue } from "../../../models/base/symbolic-samples.ts";
 import { quotedText } from "../../../models/base/text-table.ts";
 import { baseName } from "../../../models/data/table/name-text.ts";
-import { count } from "../../../reports/number-format.ts";
 import type { FileTexts } from "../../run/setup/file-texts.ts";
 import { buildSensor } from "../../run/setup/sensor.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
@@ -35,10 +36,10 @@ export function summariseMessageSensor(scenario: Scenario, text: FileTexts): Mes
   );
   return {
     file: baseName(file),
-    rows: series.reduce((sum, { count }) => sum + count, 0),
+    rows: sumBy(series, ({ count }) => count),
     nodes: nodeNames.length,
     texts: built.texts?.texts.length ?? null,
-    aboutEvents: eventCounts[0] === undefined ? null : eventCounts.reduce<number>((sum, count) => sum + count!, 0),
+    aboutEvents: eventCounts[0] === undefined ? null : sumBy(eventCounts, (count) => count!),
     first: formatSampleValue(built, value[0]),
   };
 }

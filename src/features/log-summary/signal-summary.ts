@@ -1,8 +1,9 @@
 /** Summarises a sensor's windows for `validate` and `run`, so that a misread file or a poor split shows at once. */
 
+import { count, formatCountOf } from "../../../models/base/number-format.ts";
+import { sumBy } from "../../../models/base/sums.ts";
 import { baseName, shortList } from "../../../models/data/table/name-text.ts";
 import type { TimeReading } from "../../../models/data/table/time-format.ts";
-import { count, formatCountWithNoun } from "../../../reports/number-format.ts";
 import { printable } from "../../../reports/terminal-text.ts";
 import type { FileTexts } from "../../run/setup/file-texts.ts";
 import { buildSensor } from "../../run/setup/sensor.ts";
@@ -40,7 +41,7 @@ export function summariseSignalSensor({ settings: { sensor } }: Scenario, text: 
     windows,
     groups: new Set(recordings.map(({ group }) => group)).size,
     heldOutGroups: [...new Set(heldOut.map(({ group }) => group))],
-    heldOutWindows: heldOut.reduce((sum, recording) => sum + recording.count, 0),
+    heldOutWindows: sumBy(heldOut, (recording) => recording.count),
     states: states.map((name, state) => ({ name, windows: counts[state + 1] })),
     unlabelledWindows: counts[0],
     timeColumns,
@@ -52,7 +53,7 @@ export function formatSignalSummary(summary: SignalSummary): string {
   const { file, channels, samplesPerWindow, windows, groups, heldOutGroups, heldOutWindows, unlabelledWindows } =
     summary;
   const states = shortList(summary.states.map((state) => `${state.name} ${count(state.windows)}`));
-  const shape = `${formatCountWithNoun(samplesPerWindow, "sample")} × ${formatCountWithNoun(channels.length, "channel")}`;
+  const shape = `${formatCountOf(samplesPerWindow, "sample")} × ${formatCountOf(channels.length, "channel")}`;
   const unlabelled = unlabelledWindows === 0 ? "" : `; ${count(unlabelledWindows)} unlabelled`;
   return printable(
     `${file ?? "Synthetic data"}: ${count(windows)} windows of ${shape} (${states}${unlabelled}). Nodes replay ${count(heldOutWindows)} of them, from ${count(heldOutGroups.length)} of the ${count(groups)} groups.`,

@@ -1,6 +1,7 @@
 /** The metrics that a run's table of nodes has for each node. */
+
+import { sumOf } from "../../../models/base/sums.ts";
 import { describeMetric, LIFETIME, MEAN_CURRENT } from "../../run/metrics/registry.ts";
-import { sumOf } from "../../run/statistics/averages.ts";
 import type { Table } from "../../run/tables/table-schemas.ts";
 import { PlotError, resolveMetric } from "./layout.ts";
 

@@ -1,5 +1,5 @@
 /** The share of nodes that are alive, or of pairs that are served, against time, estimated over seeds. */
-import { ROUNDING_TOLERANCE } from "../../../reports/number-format.ts";
+import { ROUNDING_TOLERANCE } from "../../../models/base/number-format.ts";
 import { type Estimate, type IntervalMethod, meanEstimate } from "../../study/estimate.ts";
 
 /** One seed's losses. */

@@ -5,6 +5,7 @@
 import { statSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { setImmediate, setTimeout as sleep } from "node:timers/promises";
+import { sumBy } from "../../../models/base/sums.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { codeIdentity } from "../../bundle/code-identity.ts";
 import { machineMemoryBytes } from "../../platform/node/machine-memory.ts";
@@ -140,7 +141,7 @@ class DelegatedProtocols {
 
   /** The sum of the fractions done of the protocols not yet taken. */
   progress(): number {
-    return [...this.#delegations.values()].reduce((sum, { slices }) => sum + Atomics.load(slices, 0), 0) / SLICES;
+    return sumBy(this.#delegations.values(), ({ slices }) => Atomics.load(slices, 0)) / SLICES;
   }
 
   /** Waits for a protocol if another thread is simulating it. Protocols must be taken in order. */

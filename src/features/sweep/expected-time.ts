@@ -2,11 +2,11 @@
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { formatRoundedDuration } from "../../../models/base/durations.ts";
+import { sumOf } from "../../../models/base/sums.ts";
 import { US_PER_DAY, US_PER_S } from "../../../models/base/units.ts";
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
 import { build } from "../../run/setup/build.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
-import { sumOf } from "../../run/statistics/averages.ts";
 import { type Settings, simulatingOutOfRange } from "../../scenario/resolved.ts";
 import { CellGrid } from "../../scenario/sweep/cell-grid.ts";
 import { parametersAt } from "../../scenario/sweep/cells.ts";
@@ -19,11 +19,11 @@ import type { KeyedSettings } from "../../study/store/cache-keys.ts";
 import { hasFind, ownerOf, type Parameters } from "../../study/study.ts";
 import { type StudyPlan, toJobBase } from "./study-plan.ts";
 
-/** The time is stated from this many processor seconds on. Our choice, as are the next two. */
+/** The time is stated from this many processor seconds on. Our choice. */
 export const STATED_FROM_S = 300;
-/** A run is timed for this many processor seconds. */
+/** A run is timed for this many processor seconds. Our choice. */
 const PROBE_S = 3;
-/** The first runs also compile the code, so a shorter one is repeated, up to this often. */
+/** The first runs also compile the code, so a shorter one is repeated, up to this often. Our choice. */
 const REPEATS = 4;
 /** The places in a grid of the cells that are timed. */
 const TIMED_PLACES = [1 / 6, 1 / 2, 5 / 6];

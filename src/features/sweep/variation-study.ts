@@ -1,11 +1,11 @@
 /** Collects the variations that a sweep asks for (conditions and common faults), and runs its chosen settings under them. */
 
 import { join } from "node:path";
+import { sumOf } from "../../../models/base/sums.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { toWriteError } from "../../platform/node/managed-files.ts";
 import type { FaultImpactReport, OmittedFault } from "../../run/common-faults/fault-impact.ts";
 import { buildWorld } from "../../run/setup/world.ts";
-import { sumOf } from "../../run/statistics/averages.ts";
 import { scenarioOfProtocols } from "../../scenario/network-overrides.ts";
 import {
   type ConclusionOptions,

@@ -1,7 +1,8 @@
 /** Formats the output of `--profile`. */
 
+import { count, duration, formatShare, NOT_AVAILABLE, number } from "../../../models/base/number-format.ts";
+import { sumBy } from "../../../models/base/sums.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
-import { count, duration, number, percent } from "../../../reports/number-format.ts";
 import { alignedLines } from "../../../reports/terminal-text.ts";
 import type { ProtocolProfile } from "./instruments.ts";
 
@@ -20,18 +21,18 @@ export function profileText(profiles: readonly ProtocolProfile[]): string {
 function protocolText({ protocol, wallNs, simulatedUs, kinds, shares }: ProtocolProfile): string {
   const wallS = wallNs / NS_PER_S;
   const simulatedS = simulatedUs / US_PER_S;
-  const eventCount = kinds.reduce((sum, kind) => sum + kind.fired, 0);
-  const inEventsNs = kinds.reduce((sum, kind) => sum + kind.realNs, 0);
-  const shareOf = (ns: number) => `${percent(wallNs === 0 ? null : ns / wallNs)} %`;
+  const eventCount = sumBy(kinds, (kind) => kind.fired);
+  const inEventsNs = sumBy(kinds, (kind) => kind.realNs);
+  const shareOf = (ns: number) => (wallNs === 0 ? NOT_AVAILABLE : formatShare(ns / wallNs));
   const rows = kinds
     .filter((kind) => kind.fired > 0)
     .map(({ name, fired, realNs }) => [name, count(fired), number(realNs / NS_PER_MS), shareOf(realNs)]);
   return [
     `Profile of ${protocol}: ${duration(simulatedS)} simulated in ${number(wallS)} s, ` +
       `${number(simulatedS / wallS)} × real time; ${count(eventCount)} events, ${number(eventCount / wallS)} per second.`,
-    `  Node time: transmitting ${percent(shares.transmit)} %, listening ${percent(shares.listen)} %, ` +
-      `asleep with channel checks ${percent(shares.sampling)} %, radio off ${percent(shares.radioOff)} %; ` +
-      `computing ${percent(shares.cpu)} %.`,
+    `  Node time: transmitting ${formatShare(shares.transmit)}, listening ${formatShare(shares.listen)}, ` +
+      `asleep with channel checks ${formatShare(shares.sampling)}, radio off ${formatShare(shares.radioOff)}; ` +
+      `computing ${formatShare(shares.cpu)}.`,
     ...alignedLines(
       [
         ["event", "count", "ms", "of real time"],

@@ -1,6 +1,7 @@
 /** Reads and queries stored traces. */
 import { join } from "node:path";
 import { type ColumnData, type DecodedArray, type FileMetaData, parquetMetadata, parquetRead } from "hyparquet";
+import { sumBy } from "../../../models/base/sums.ts";
 import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
 import { readManifest, readVerifiedFile } from "../../run/store/open-results.ts";
 import { describeColumns } from "../../run/store/read-table.ts";
@@ -65,7 +66,7 @@ async function readColumns(file: ArrayBuffer, metadata: FileMetaData, path: stri
   await parquetRead({ file, metadata, onChunk });
   const column = (name: TraceColumnName) => {
     const parts = (chunks.get(name) ?? []).sort((chunk, other) => chunk.at - other.at);
-    const rows = parts.reduce((sum, { data }) => sum + data.length, 0);
+    const rows = sumBy(parts, ({ data }) => data.length);
     if (rows !== length) throw new StoreError(path, `${rows} rows of ${name}`, `${length}, as in the metadata`);
     return parts;
   };

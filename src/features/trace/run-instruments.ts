@@ -1,6 +1,7 @@
 /** `--trace` and `--profile`: the instruments of a run, and the notes on what they recorded. */
+
+import { count } from "../../../models/base/number-format.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
-import { count } from "../../../reports/number-format.ts";
 import type { TraceFile } from "../../run/protocol-run.ts";
 import { RunInstruments } from "./instruments.ts";
 import { profileText } from "./profile-text.ts";

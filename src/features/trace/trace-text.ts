@@ -1,5 +1,6 @@
 /** Formats trace rows as sentences. */
 
+import { formatCountOf } from "../../../models/base/number-format.ts";
 import { quotedText } from "../../../models/base/text-table.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { isFaultRow } from "../../../sim/faults/fault-events.ts";
@@ -56,5 +57,5 @@ function describeMessageRow(trace: StoredTrace, row: number, kind: string): stri
     return `publishes ${message}${trace.a[row] === NO_SAMPLE ? "" : `, sample ${trace.a[row]}`}`;
   if (kind !== NODE_KINDS.delivered) return `${kind} ${message}`;
   const hops = trace.a[row];
-  return `receives ${message}${hops > 0 ? ` after ${hops} hop${hops === 1 ? "" : "s"}` : ""}`;
+  return `receives ${message}${hops > 0 ? ` after ${formatCountOf(hops, "hop")}` : ""}`;
 }

@@ -1,12 +1,12 @@
 /** The result of training, as data and as an answer. */
 
 import { type Diagnostic, diagnose, diagnosticLines } from "../../../models/base/diagnostics/diagnostic.ts";
+import { count, formatCountOf, formatShare } from "../../../models/base/number-format.ts";
+import { sumOf } from "../../../models/base/sums.ts";
 import { US_PER_MS } from "../../../models/base/units.ts";
 import type { ModelFile } from "../../../models/encoder/trained/model-file.ts";
 import { type Answer, createAnswer, section, simpleTable, type Table } from "../../../reports/answer/answer.ts";
-import { count } from "../../../reports/number-format.ts";
 import { fewGroupsWarnings, weakEncoderWarnings } from "../../run/diagnoses/held-out.ts";
-import { sumOf } from "../../run/statistics/averages.ts";
 import type { TableScore } from "./distil/distil-model.ts";
 import type { Method, Score } from "./evaluate.ts";
 import type { NetworkName } from "./fit-model.ts";
@@ -76,7 +76,7 @@ const METHOD_NAMES: { readonly [method in Method]: string } = {
 /** Most held-out groups that are named. */
 const GROUPS_MAX = 6;
 
-const percent = (share: number): string => `${(100 * share).toFixed(1)} %`;
+const percent = (share: number): string => formatShare(share, 1);
 
 /** For each model, the accuracy of each method and the confusion matrix of the vectors; for each table, its cost and agreement. */
 export function trainingAnswer({ models, distilled = [], diagnostics }: Training): Answer {
@@ -151,8 +151,7 @@ function modelTables({
   heldOut,
   scores,
 }: TrainedFile): Table[] {
-  const split = ({ windows, groups }: Split) =>
-    `${count(windows)} windows of ${count(groups.length)} ${groups.length === 1 ? "group" : "groups"}`;
+  const split = ({ windows, groups }: Split) => `${count(windows)} windows of ${formatCountOf(groups.length, "group")}`;
   const perState = scores.vector.confusion.map(sumOf);
   const commonest = Math.max(...perState);
   const baseline = `Always answering ${states[perState.indexOf(commonest)]} would give ${percent(commonest / heldOut.windows)}.`;

@@ -37,10 +37,12 @@ export function evaluateModel(model: TrainedModel, plan: ModelPlan) {
     const { accuracy = null, interval = null, recall = {} } = tally.scores() ?? {};
     return { accuracy, interval, recall, confusion: tally.matrix.map((row) => row.slice(0, -1)), operations };
   };
-  const [vector, ternaryVector] = [false, true].map((isTernary) => {
+  const scoreVector = (isTernary: boolean) => {
     const { work, encode, decode } = model.encoder(0, isTernary);
     return score(work, (window) => stateOfValue(decode(encode(window, 0).components)));
-  });
+  };
+  const vector = scoreVector(false);
+  const ternaryVector = scoreVector(true);
   const [features, samples] = [model.features(0), model.channels(0)].map(({ work, describe, classify }) =>
     score(work, (window) => classify(describe(window))),
   );

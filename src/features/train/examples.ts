@@ -1,5 +1,6 @@
 /** A bounded sample of the labelled windows of one split, and the scaling that the training groups give. */
 import { streamKey, uniformBelow } from "../../../models/base/random.ts";
+import { sumBy } from "../../../models/base/sums.ts";
 import type { FeatureSet } from "../../../models/encoder/trained/features.ts";
 import { type Scaling, scaleInto } from "../../../models/encoder/trained/inputs.ts";
 import { INT8_MAX } from "../../../models/encoder/trained/network.ts";
@@ -33,7 +34,7 @@ export function sampleWindows(
   );
   const byState = signal.states.map((): number[] => []);
   for (const window of windowsOfSplit(signal, split)) byState[labels.stateOf(window)]?.push(window);
-  const share = limit / byState.reduce((sum, { length }) => sum + length, 0);
+  const share = limit / sumBy(byState, ({ length }) => length);
   const key = streamKey("examples", "encoder");
   return byState.flatMap((windows) => {
     if (share >= 1) return windows;

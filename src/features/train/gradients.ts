@@ -3,6 +3,8 @@
  * of the arithmetic. A convolution is such a product with the patches of its input (im2col). Its automatic differentiation is not used:
  * the core package omits it in Node, and the JavaScript back end is slow at convolutions, transposes and broadcasts.
  */
+
+import { sumBy } from "../../../models/base/sums.ts";
 import { type Extent, type LayerShape, layerExtents } from "../../../models/encoder/trained/network.ts";
 import type { TensorFlow } from "../../platform/node/tensorflow.ts";
 import type { RealLayer } from "./quantise.ts";
@@ -182,7 +184,7 @@ function crossEntropy(logits: Float32Array, targets: Float32Array, rows: number)
   for (let from = 0; from < logits.length; from += width) {
     const row = logits.subarray(from, from + width);
     const largest = Math.max(...row);
-    const logSum = largest + Math.log(row.reduce((sum, logit) => sum + Math.exp(logit - largest), 0));
+    const logSum = largest + Math.log(sumBy(row, (logit) => Math.exp(logit - largest)));
     for (let i = from; i < from + width; i++) {
       gradient[i] = (Math.exp(logits[i] - logSum) - targets[i]) / rows;
       loss += (targets[i] * (logSum - logits[i])) / rows;

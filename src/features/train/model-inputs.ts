@@ -7,13 +7,13 @@ import {
   diagnosticFields,
   diagnosticLines,
 } from "../../../models/base/diagnostics/diagnostic.ts";
+import { count } from "../../../models/base/number-format.ts";
 import type { SignalWindows, WindowLabels } from "../../../models/base/signal-windows.ts";
 import { quotedList } from "../../../models/data/table/name-text.ts";
 import { windowStarts } from "../../../models/encoder/table/window-vectors.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
 import { createAnswer } from "../../../reports/answer/answer.ts";
 import { FORMULA } from "../../../reports/csv.ts";
-import { count } from "../../../reports/number-format.ts";
 import { writeAtomically } from "../../platform/node/atomic-file.ts";
 import type { Request } from "../../platform/node/command.ts";
 import { requireOpened, ScenarioError, withSetupErrors } from "../../platform/node/load-scenario.ts";

@@ -1,6 +1,7 @@
 /** Simulates the jobs of a run's trials, in this thread alone or with further ones. Both give the same rows. */
 
 import { setImmediate } from "node:timers/promises";
+import { sumOf } from "../../../models/base/sums.ts";
 import { codeIdentity } from "../../bundle/code-identity.ts";
 import { readInputFile } from "../../platform/node/scenario-file.ts";
 import { simulateJobStepwise } from "../../platform/node/simulate-job.ts";
@@ -76,7 +77,7 @@ async function simulateRound(
   const fractions = jobs.map(() => 0);
   const report = (at: number, done: number): void => {
     fractions[at] = done;
-    onProgress(fractions.reduce((sum, fraction) => sum + fraction, 0) / jobs.length);
+    onProgress(sumOf(fractions) / jobs.length);
   };
   const workHere = async (): Promise<void> => {
     for (const [at, job] of waiting) {

@@ -2,8 +2,11 @@
 
 import { availableParallelism } from "node:os";
 import { type Diagnostic, diagnosticFields, diagnosticLines } from "../../../models/base/diagnostics/diagnostic.ts";
+import { formatCountOf } from "../../../models/base/number-format.ts";
+import { quoted } from "../../../models/data/table/name-text.ts";
+import type { TimeForm, TimeReading } from "../../../models/data/table/time-format.ts";
 import { createAnswer, listing } from "../../../reports/answer/answer.ts";
-import { formatCountWithNoun } from "../../../reports/number-format.ts";
+import { printable } from "../../../reports/terminal-text.ts";
 import type { DryOutcome } from "../../addons/addon.ts";
 import { importers, networkRunner } from "../../addons/assembled.ts";
 import { checkCells } from "../../platform/node/check-cells.ts";
@@ -24,7 +27,6 @@ import {
 } from "../log-summary/index.ts";
 import { ignoredSectionNotes } from "../simulation/index.ts";
 import type { loadSearchCheck } from "../sweep/index.ts";
-import { formatColumnRoles } from "./column-roles.ts";
 
 /** The notes repeat the data's problems and warnings. `scenario` is absent if a single run is invalid. */
 export function validateScenario(
@@ -162,6 +164,30 @@ function checkStudy(
 /** The size in words. */
 function formatStudySize({ combinations, seeds, runs, checked }: StudySize): string {
   const limit =
-    checked < combinations ? ` Only ${formatCountWithNoun(checked, "combination")} could be checked in advance.` : "";
-  return `A sweep has ${formatCountWithNoun(combinations, "combination")} of settings and ${formatCountWithNoun(seeds, "seed")}: ${formatCountWithNoun(runs, "run")}.${limit}`;
+    checked < combinations ? ` Only ${formatCountOf(checked, "combination")} could be checked in advance.` : "";
+  return `A sweep has ${formatCountOf(combinations, "combination")} of settings and ${formatCountOf(seeds, "seed")}: ${formatCountOf(runs, "run")}.${limit}`;
+}
+
+/** The settings of the sensors that read tables, after detection. */
+interface TableSettings {
+  readonly kind: string;
+  readonly file?: unknown;
+  readonly timestamp?: string | undefined;
+  readonly node?: string | undefined;
+  readonly format?: { readonly time: TimeForm } | undefined;
+}
+
+/**
+ * One line; `undefined` if the sensor reads no times from a file.
+ * @param ofSignal a signal's time columns, which may differ between its files
+ */
+function formatColumnRoles(
+  { file, timestamp, node, format }: TableSettings,
+  ofSignal: readonly TimeReading[] | undefined,
+): string | undefined {
+  const times = ofSignal ?? (timestamp === undefined ? [] : [{ column: timestamp, format: format?.time ?? "any" }]);
+  if (file === undefined || times.length === 0) return undefined;
+  const listed = times.map(({ column, format }) => `${quoted(column)} as ${format}`).join(", ");
+  const nodes = node === undefined ? "" : ` ${ofSignal ? "Recordings" : "Nodes"} (sensor.node): ${quoted(node)}.`;
+  return printable(`Times (sensor.timestamp, sensor.${ofSignal ? "rate" : "format.time"}): ${listed}.${nodes}`);
 }

@@ -28,6 +28,8 @@ const UNSTRUCK: { readonly [code in DiagnosticCode]?: Untested } = {
   "fault-without-target": { leftOut: "its fault affects no node", remedy: "Change the fault's `who`." },
 };
 
+const UNREAD_REMEDY = "Let it change a setting that the site uses.";
+
 /** The reason for a condition that destroys a relay or gateway. */
 export const STATIC_ROUTES: Untested = {
   leftOut: "routes are static by default, which would bar every protocol that needs them",
@@ -57,7 +59,7 @@ export function findUntested(
       const built = build(opened.scenario, opened.text);
       if (pathLoss !== undefined && built.isFullyMeasured) return unread(pathLoss, "all links are measured");
       const idle = built.diagnostics.find(({ code, path }) => code === "no-effect" && paths.includes(path ?? ""));
-      if (idle !== undefined) return unread(idle.path!, idle.text.replace(/^.*?, since |\.$/gu, ""));
+      if (idle !== undefined) return { leftOut: idle.text.replace(/\.$/u, ""), remedy: UNREAD_REMEDY };
       for (const entry of unstruck.keys()) {
         // A warning with a protocol holds only in that protocol's network.
         const warning = built.diagnostics.find(
@@ -102,5 +104,5 @@ function losesRoute(built: BuiltScenario, { name, protocol }: BuiltProtocol, fir
 }
 
 function unread(path: string, reason: string): Untested {
-  return { leftOut: `${path} has no effect (${reason})`, remedy: "Let it change a setting that the site uses." };
+  return { leftOut: `${path} has no effect (${reason})`, remedy: UNREAD_REMEDY };
 }

@@ -1,6 +1,7 @@
 /** Chooses the level of each reception from its RSSI and SNR. */
 
 import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
+import { sumBy, sumOf } from "../../../models/base/sums.ts";
 import { type LinkLog, warningAbout } from "./link-samples.ts";
 
 interface Levels {
@@ -54,6 +55,6 @@ export function clippedLinks({ signal, links }: LinkLog): Diagnostic[] {
 }
 
 function spreadOf(values: readonly number[]): number {
-  const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
-  return values.reduce((sum, value) => sum + (value - mean) ** 2, 0);
+  const mean = sumOf(values) / values.length;
+  return sumBy(values, (value) => (value - mean) ** 2);
 }

@@ -1,6 +1,7 @@
 /** Warns a program that gives a library function an option that it does not have. */
 import type { DiagnosticCode } from "../../../models/base/diagnostics/diagnostic.ts";
-import { didYouMean, formatAlternatives } from "../../scenario/value-error.ts";
+import { joinList } from "../../../models/base/text-format.ts";
+import { didYouMean } from "../../scenario/value-error.ts";
 
 /** The names of a function's options, as keys. The compiler refuses a list that lacks one, or has another. */
 export type OptionNames<Options> = { readonly [Name in keyof Options]-?: true };
@@ -18,7 +19,7 @@ export function warnOfUnknownOptions<Options extends object>(
   const names = Object.keys(known);
   for (const [name, value] of Object.entries(options)) {
     if (value === undefined || names.includes(name)) continue;
-    const hint = didYouMean(name, names) ?? `use ${formatAlternatives(names)}.`;
+    const hint = didYouMean(name, names) ?? `use ${joinList(names, "or")}.`;
     const text = `${functionName}() has no option ${JSON.stringify(name)}; ${hint}`;
     if (!emitted.has(text)) process.emitWarning(text, { code: "unknown-option" satisfies DiagnosticCode });
     emitted.add(text);

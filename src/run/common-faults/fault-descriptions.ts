@@ -1,14 +1,15 @@
 /** Describes a run's faults, one sentence each. */
+
+import { formatNameList } from "../../../models/base/text-format.ts";
 import { parseTimeUs } from "../../scenario/quantity.ts";
 import { type DrawnFault, isClockWander } from "../drawn-fault.ts";
-import { formatNameList } from "../text/text-format.ts";
 import { formatClock } from "../text/time-format.ts";
 
 /** Further faults are only counted. Our choice. */
 const MAX_FAULTS_SHOWN = 5;
 
 /** Verb phrases, singular and plural. */
-const EFFECTS: { readonly [kind in DrawnFault["kind"]]: readonly [one: string, several: string] } = {
+const EFFECTS: { readonly [kind in DrawnFault["kind"]]: readonly [singular: string, plural: string] } = {
   down: ["was down", "were down"],
   added: ["joined", "joined"],
   jammed: ["was jammed", "were jammed"],

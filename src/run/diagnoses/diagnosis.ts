@@ -1,7 +1,7 @@
 /** Diagnostics that name the nodes affected, and the released field `diagnoses` that repeats them. */
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
-import { formatNameList } from "../text/text-format.ts";
+import { formatNameList } from "../../../models/base/text-format.ts";
 
 /** A cause is reported if this share of the deliveries is missing, and it dropped as many frames per message. Our choice. */
 export const NOTABLE_SHARE = 0.05;

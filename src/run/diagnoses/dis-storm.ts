@@ -1,4 +1,6 @@
 /** Recognises a collapse of RPL in which nodes without a parent strobe so many DIS that they cannot get one. */
+
+import { sumOf } from "../../../models/base/sums.ts";
 import type { World } from "../../../sim/world.ts";
 import { CONGESTION_LOAD, computeChannelLoad } from "../metrics/channel-load.ts";
 import type { TrafficCounters } from "../metrics/traffic-counters.ts";
@@ -15,6 +17,6 @@ export const DIS_STORM = {
 /** Whether DIS congested the channel after the warm-up. */
 export function hasDisStorm({ spec, linkLayer, rplCounters }: World, traffic: TrafficCounters): boolean {
   const disUs = (rplCounters?.counts.dis ?? 0) * (linkLayer.strobeUs ?? 0);
-  const occupiedUs = traffic.occupiedUs.reduce((sum, timeUs) => sum + timeUs, 0);
+  const occupiedUs = sumOf(traffic.occupiedUs);
   return disUs > DIS_SHARE * occupiedUs && (computeChannelLoad(spec, traffic)?.max ?? 0) > CONGESTION_LOAD;
 }

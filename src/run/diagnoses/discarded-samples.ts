@@ -1,11 +1,12 @@
 /** Diagnoses samples of events that the minimum interval between reports discarded. */
+
+import { formatNameList } from "../../../models/base/text-format.ts";
 import { lastStartedIndex } from "../estimates/detection.ts";
 import { rulesFor } from "../estimates/evaluation-rules.ts";
 import { EventFinder, GroundTruth } from "../estimates/ground-truth.ts";
 import type { IndexSet } from "../metrics/index-set.ts";
 import type { RunRecord } from "../metrics/run-record.ts";
 import type { BuiltWorld } from "../setup/world.ts";
-import { formatNameList } from "../text/text-format.ts";
 import { diagnoseNodes, type NodeDiagnostic } from "./diagnosis.ts";
 
 /** Warns if a sample of an event passed its node's filter, but a newer one superseded it while it was held. */

@@ -1,12 +1,12 @@
 /** Warnings about a trial on held-out groups, which training and runs share. */
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { formatCountOf, formatShare } from "../../../models/base/number-format.ts";
 import { streamKey, uniformBelow } from "../../../models/base/random.ts";
 import { type SignalWindows, stateOfValue, type WindowLabels } from "../../../models/base/signal-windows.ts";
 import { groupsOfSplit, windowsOfSplit } from "../../../models/encoder/trained/provenance.ts";
 import { TrainedModel } from "../../../models/encoder/trained/trained-model.ts";
 import type { BuiltProtocol } from "../setup/protocol.ts";
 import type { BuiltWorld } from "../setup/world.ts";
-import { formatCountOf } from "../text/text-format.ts";
 
 /** Our choice: with fewer, the interval of a perfect score reaches down to about a half. */
 const MIN_GROUPS = 5;
@@ -36,7 +36,7 @@ export function weakEncoderWarnings(trial: EncoderTrial): Diagnostic[] {
   const { encoder, features, windows } = trial;
   const error = Math.sqrt((encoder * (1 - encoder) + features * (1 - features)) / windows);
   if (!(features - encoder >= Math.max(CLEAR_GAP, STANDARD_ERRORS * error))) return [];
-  const text = `The encoder is less accurate than the features: ${Math.round(100 * encoder)} % against ${Math.round(100 * features)} % on ${windows} held-out windows.`;
+  const text = `The encoder is less accurate than the features: ${formatShare(encoder)} against ${formatShare(features)} on ${windows} held-out windows.`;
   return [diagnose("weak-encoder", text, { path: "encoder", values: { ...trial } })];
 }
 

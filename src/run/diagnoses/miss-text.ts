@@ -1,6 +1,7 @@
 /** Words the causes of missing deliveries. */
 import type { DiagnosticCode } from "../../../models/base/diagnostics/diagnostic.ts";
-import { formatNameList } from "../text/text-format.ts";
+import { formatShare } from "../../../models/base/number-format.ts";
+import { formatNameList } from "../../../models/base/text-format.ts";
 import { formatClock } from "../text/time-format.ts";
 import type { MissCause } from "./miss-judge.ts";
 import type { MissingDeliveries } from "./missing-deliveries.ts";
@@ -112,7 +113,7 @@ function describeCause(found: MissingDeliveries, noun: string): string {
   const summary = `${missing} of ${expectedDeliveries} ${noun} ${missing === 1 ? "is" : "are"} missing`;
   const whole = sampledUntilUs === undefined ? "them" : `those before ${formatClock(sampledUntilUs)}`;
   const [about, all] = sampled < missing ? ["about ", "all or nearly all"] : ["", "all"];
-  const share = count === sampled ? all : `${about}${Math.round((100 * count) / sampled)} %`;
+  const share = count === sampled ? all : `${about}${formatShare(count / sampled)}`;
   const part = `${share} of ${whole}`;
   if (cause === "unknown") return `${summary}. The cause${count < sampled ? ` of ${part}` : ""} is not known.`;
   return joinCause(summary, cause, describeNodes(nodes), during, part);

@@ -1,9 +1,9 @@
 /** Finds the largest cause of a run's missing deliveries, from a sample of them. Warnings and `explain` share it. */
 
 import { avalanche } from "../../../models/base/random.ts";
+import { sumOf } from "../../../models/base/sums.ts";
 import { reportsIncidents } from "../estimates/incidents.ts";
 import { countInFlight, countSettledFlows, type SettledFlow } from "../metrics/settling.ts";
-import { sumOf } from "../statistics/averages.ts";
 import { NOTABLE_SHARE } from "./diagnosis.ts";
 import { type Miss, type MissCause, MissJudge, type RecordedRun, rankCauses } from "./miss-judge.ts";
 

@@ -2,6 +2,7 @@
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { formatInUnit } from "../../../models/base/durations.ts";
+import { formatShare } from "../../../models/base/number-format.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { World } from "../../../sim/world.ts";
 import { computeQuantiles, NumberColumn } from "../metrics/number-column.ts";
@@ -47,10 +48,9 @@ export function diagnoseMixedTraffic({ groups }: BuiltWorld, world: World, recor
     const isLossier = own.pdr < pooled.pdr - PDR_GAP;
     if (own.due < LOST_MESSAGES_MIN || !(isSlower || isLossier)) return [];
     const time = (us: number) => formatInUnit(us, 3, ["s", "ms"]);
-    const percent = (pdr: number) => `${Math.round(100 * pdr)} %`;
     const figures = [
       ...(isSlower ? [`a median latency of ${time(own.medianUs)} (pooled: ${time(pooled.medianUs)})`] : []),
-      ...(isLossier ? [`a PDR of ${percent(own.pdr)} (pooled: ${percent(pooled.pdr)})`] : []),
+      ...(isLossier ? [`a PDR of ${formatShare(own.pdr)} (pooled: ${formatShare(pooled.pdr)})`] : []),
     ];
     const isOwn = (members: readonly number[]) =>
       members.filter((node) => pooled.senders.has(node)).length === own.senders.size &&

@@ -1,9 +1,10 @@
 /** Warns if a user's RPL objective leaves nodes without a parent. */
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { formatNameList } from "../../../models/base/text-format.ts";
 import { ETX_UNIT, PATH_COST_MAX, RANK_INCREASE_MAX } from "../../../sim/net/rpl/parent-candidates.ts";
 import type { World } from "../../../sim/world.ts";
-import { formatFigure, formatNameList } from "../text/text-format.ts";
+import { formatFigure } from "../text/text-format.ts";
 
 /** Diagnoses one protocol's run. */
 export function diagnoseObjective({ spec, network, ledger, rplCounters }: World): Diagnostic[] {

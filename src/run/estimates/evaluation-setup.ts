@@ -1,6 +1,8 @@
 /** Sets up the evaluation of subscribers' estimates: its rules, the subscribers evaluated, and its assumptions and warnings. */
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { formatCountOf, formatShare } from "../../../models/base/number-format.ts";
+import { sumOf } from "../../../models/base/sums.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { NodeSpec, WorldSpec } from "../../../sim/world-spec.ts";
 import { EstimateAlarms } from "./alarm-intervals.ts";
@@ -59,10 +61,10 @@ export function evaluationAssumptions(
 function describeNearby({ nearby }: EvaluationRules, nodes: readonly NodeSpec[]): string[] {
   if (nearby === undefined) return [];
   const counts = nearby.subscribersOf.flatMap(({ length }, node) => (nodes[node].sensor === undefined ? [] : [length]));
-  const pairs = counts.reduce((sum, count) => sum + count, 0);
+  const pairs = sumOf(counts);
   const unwanted = counts.filter((count) => count === 0).length;
   return [
-    `Subscribers want the nodes within ${nearby.hops} ${nearby.hops === 1 ? "hop" : "hops"} of the fault-free network, which makes ${pairs} pairs of a sensing node and a subscriber. Other deliveries are not counted.`,
+    `Subscribers want the nodes within ${formatCountOf(nearby.hops, "hop")} of the fault-free network, which makes ${pairs} pairs of a sensing node and a subscriber. Other deliveries are not counted.`,
     ...(unwanted > 0
       ? [`No subscriber is within audience.hops of ${unwanted} of the ${counts.length} sensing nodes.`]
       : []),
@@ -161,6 +163,6 @@ export function undetectableEventWarnings(
   }
   const undetectableShare = events === 0 ? 0 : 1 - detectable / events;
   if (undetectableShare <= UNDETECTABLE_SHARE_LIMIT) return [];
-  const text = `About ${Math.round(undetectableShare * 100)} % of the sensor's labelled events never reach audience.alarm, so every protocol misses them: set limits that they cross, such as outside: [low, high].`;
+  const text = `About ${formatShare(undetectableShare)} of the sensor's labelled events never reach audience.alarm, so every protocol misses them: set limits that they cross, such as outside: [low, high].`;
   return [diagnose("events-below-alarm", text, { path: "audience.alarm", values: { share: undetectableShare } })];
 }

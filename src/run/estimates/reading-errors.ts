@@ -1,5 +1,6 @@
 /** The normalised error of the subscribers' estimates, for sensors with one quantity or several. */
 import type { PackedQuantities } from "../../../models/base/packed-quantities.ts";
+import { sumBy } from "../../../models/base/sums.ts";
 
 /** Totals of one quantity, in its unit. */
 class QuantityTotals {
@@ -92,7 +93,7 @@ export class ReadingErrors {
         return Math.sqrt((ownUs + 2 * variance * unknownUs) / totalUs) / range;
       });
     if (totalUs === 0 || errors.length === 0) return null;
-    return Math.sqrt(errors.reduce((sum, error) => sum + error * error, 0) / errors.length);
+    return Math.sqrt(sumBy(errors, (error) => error * error) / errors.length);
   }
 
   /** The RMS error in the sensor's unit; `null` without time, or with several quantities. */

@@ -1,6 +1,6 @@
 /** Tallies estimated against true states, and by group. Training adds windows, and a run adds time. */
 import type { SignalWindows } from "../../../models/base/signal-windows.ts";
-import { sumOf } from "../statistics/averages.ts";
+import { sumOf } from "../../../models/base/sums.ts";
 import { bisectFirst } from "../statistics/bisect.ts";
 import { groupInterval } from "../statistics/group-interval.ts";
 

@@ -1,5 +1,6 @@
 /** Checks a scenario's expectations against results. */
 
+import { formatCountOf } from "../../../models/base/number-format.ts";
 import { absenceOf, isNeverProjected, RAW } from "../metrics/metric-columns.ts";
 import { limitedPaths, metricValue } from "../metrics/metric-value.ts";
 import { DOWNTIME, isRecorded } from "../metrics/registry.ts";
@@ -81,7 +82,7 @@ function whyTooShort(path: string, multiple: number): string {
 function whyUnreached(metric: NamedMetric, metrics: object): string {
   if (metric !== RECOVERY) return "it was not reached within the run";
   const unheard = metricValue(metrics, UNHEARD);
-  return `${unheard} ${unheard === 1 ? "node" : "nodes"} did not recover`;
+  return `${formatCountOf(unheard!, "node")} did not recover`;
 }
 
 function whyUnknown(metric: NamedMetric, metrics: object, total: number | null | undefined): string {

@@ -4,15 +4,10 @@
  * [PROTOCOL, … :] recovers within TIME [in SHARE of seeds]
  */
 
+import { joinList } from "../../../models/base/text-format.ts";
 import { US_PER_DAY, US_PER_S } from "../../../models/base/units.ts";
 import { unitsOf } from "../../scenario/units.ts";
-import {
-  describeValue,
-  didYouMean,
-  excerpt,
-  formatAlternatives,
-  type InvalidValue,
-} from "../../scenario/value-error.ts";
+import { describeValue, didYouMean, excerpt, type InvalidValue } from "../../scenario/value-error.ts";
 import { splitGroupPath } from "../metrics/metric-columns.ts";
 import {
   ABSOLUTE_ERRORS,
@@ -203,7 +198,7 @@ function unknownProtocol(name: string, protocols: readonly string[]): Expectatio
   const hint = didYouMean(name, protocols) ?? (findMetric(name) && "a metric is followed by a comparison, not a colon");
   return {
     found: describeValue(name),
-    expected: `a protocol: ${formatAlternatives(protocols)}`,
+    expected: `a protocol: ${joinList(protocols, "or")}`,
     ...(hint && { hint }),
   };
 }
@@ -258,7 +253,7 @@ function resolveMetric(name: string, example = excerpt(EXAMPLE)): NamedMetric | 
   if (entry !== undefined && isName && !isNamedCounter(entry.path)) return expectedMetric(entry);
   const found = describeValue(name);
   const parts = NAME.test(name) ? metricParts(name) : [];
-  if (parts.length > 0) return { found, expected: `one of its numbers: ${formatAlternatives(parts)}` };
+  if (parts.length > 0) return { found, expected: `one of its numbers: ${joinList(parts, "or")}` };
   const hint =
     entry !== undefined && isName
       ? "a counter cannot be named here; --metric and `results` show it"

@@ -1,7 +1,8 @@
 /** Parses a scenario's `verdict`: the objective `[min | max] METRIC`, and limits written as the comparisons of `expect`. */
 
+import { joinList } from "../../../models/base/text-format.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
-import { describeValue, formatAlternatives } from "../../scenario/value-error.ts";
+import { describeValue } from "../../scenario/value-error.ts";
 import { findMetric, metricParts, suggestMetric } from "../metrics/registry.ts";
 import type { VerdictSettings } from "../result.ts";
 import { isWritten } from "../setup/unused-settings.ts";
@@ -55,7 +56,7 @@ function readObjective(by: string): StatedObjective | ExpectationError {
   if (entry === undefined) {
     const parts = metricParts(name);
     const found = describeValue(name);
-    if (parts.length > 0) return { found, expected: `one of its numbers: ${formatAlternatives(parts)}` };
+    if (parts.length > 0) return { found, expected: `one of its numbers: ${joinList(parts, "or")}` };
     const hint = suggestMetric(name) ?? "all metrics are listed in docs/reference/metrics.md";
     return { found, expected: "a metric, such as lifetime, p90 latency or min recorded.NAME.mean", hint };
   }

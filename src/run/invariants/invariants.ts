@@ -2,6 +2,8 @@
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { formatInUnit } from "../../../models/base/durations.ts";
+import { sumBy } from "../../../models/base/sums.ts";
+import { formatNameList } from "../../../models/base/text-format.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { createFullState } from "../../../models/battery/battery.ts";
 import { destinationAddresses } from "../../../sim/destinations.ts";
@@ -16,15 +18,14 @@ import { World } from "../../../sim/world.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { Settings } from "../../scenario/resolved.ts";
+import { poolGateways } from "../metrics/payload-record.ts";
 import type { ProtocolResult } from "../result.ts";
 import type { TimedCallback } from "../slices.ts";
-import { formatNameList } from "../text/text-format.ts";
 import { formatClock } from "../text/time-format.ts";
 import { SpaceChecker } from "./one-space.ts";
 import { PartsChecker } from "./parts.ts";
 import { areDecisive, propertyFields, propertyWarnings } from "./properties.ts";
 import { RecoveryChecker, type WorldFactory } from "./recovery.ts";
-import { ThroughputChecker } from "./throughput.ts";
 import { RECOVERY_INVARIANTS, type Violation, Violations } from "./violation.ts";
 import { Watchdog } from "./watchdog.ts";
 
@@ -238,7 +239,7 @@ class EnergyChecker implements Observer {
   /** Radio state times must not exceed the uptime; for an always-on radio they must equal it. */
   #checkRadioTime({ ledger, medium, spec, radioRests }: World, node: number, atUs: number): void {
     const upUs = this.#upUs(node, atUs);
-    const onUs = RADIO_STATES.reduce((sum, state) => sum + ledger.residency(node, state, atUs), 0);
+    const onUs = sumBy(RADIO_STATES, (state) => ledger.residency(node, state, atUs));
     const isDeepSleeping = this.#protocol.firmware?.sleepOf(spec.nodes[node].name) === "deep";
     const isAlwaysOn = medium.isAlwaysOn(node) && medium.sleepsUnasked?.(node) !== true && !isDeepSleeping;
     if (isAlwaysOn && radioRests.get(node) !== true ? onUs === upUs : onUs <= upUs) return;
@@ -652,5 +653,30 @@ export class Invariants {
       ],
       ...propertyFields(assertions),
     };
+  }
+}
+
+class ThroughputChecker implements Observer {
+  readonly #spec: WorldSpec;
+  readonly #onAirBytes: Float64Array;
+
+  constructor(spec: WorldSpec) {
+    this.#spec = spec;
+    this.#onAirBytes = new Float64Array(spec.nodes.length);
+  }
+
+  frameOnAir(node: number, startUs: number, _airtimeUs: number, onAirBytes: number): void {
+    if (startUs >= (this.#spec.warmupUs ?? 0)) this.#onAirBytes[node] += onAirBytes;
+  }
+
+  /** @param credited per node, the messages that its throughput counts */
+  end(credited: ArrayLike<number>, violations: Violations): void {
+    const sentBytes = poolGateways(this.#spec.nodes, this.#onAirBytes);
+    for (const [node, { sensor }] of this.#spec.nodes.entries()) {
+      const bytes = Math.round(credited[node] * (sensor?.traffic?.sizeBytes ?? 0));
+      if (bytes <= sentBytes[node]) continue;
+      const describe = () => `was credited with ${bytes} B, but sent only ${sentBytes[node]} B`;
+      violations.add("throughput", node, this.#spec.durationUs, describe);
+    }
   }
 }

@@ -3,6 +3,8 @@
  * The second half of the time after the last fault began or ended is compared with control runs, since a node may also be out of range,
  * filtered or drowned in congestion. They keep the faults that stay in force, which explain silence and retries too.
  */
+
+import { meanOf, sumOf } from "../../../models/base/sums.ts";
 import { US_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
 import { faultsOfKind, type WorldFault } from "../../../sim/faults/fault.ts";
 import type { Protocol } from "../../../sim/host.ts";
@@ -11,7 +13,6 @@ import type { World } from "../../../sim/world.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { HEALTHY_SENSOR } from "../setup/faults.ts";
-import { meanOf, sumOf } from "../statistics/averages.ts";
 import { formatClock } from "../text/time-format.ts";
 import { probedNodes, probeFaults } from "./probe.ts";
 import { EVERY_PART, PARTS, RecoveryWindow } from "./recovery-window.ts";

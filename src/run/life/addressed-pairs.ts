@@ -3,6 +3,7 @@
  * one, and its service then ends with the last that ever arrives. Times are calendar times.
  */
 
+import { sumBy } from "../../../models/base/sums.ts";
 import { destinationAddresses } from "../../../sim/destinations.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 
@@ -30,7 +31,7 @@ export class AddressedPairs {
   constructor(nodes: readonly NodeSpec[]) {
     this.nodes = nodes;
     this.addressOf = destinationAddresses(nodes);
-    const total = nodes.reduce((sum, { destinations }) => sum + (destinations?.candidates.length ?? 0), 0);
+    const total = sumBy(nodes, ({ destinations }) => destinations?.candidates.length ?? 0);
     const stride = Math.ceil(total / PAIRS_MAX);
     for (const [origin, { destinations }] of nodes.entries()) {
       if (destinations === undefined) continue;

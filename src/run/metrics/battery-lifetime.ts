@@ -1,5 +1,6 @@
 /** Network lifetime (time until the first node, 10 % and 50 % of the nodes are dead), nominal and worst case. */
 
+import { sumBy } from "../../../models/base/sums.ts";
 import { S_PER_DAY, US_PER_S } from "../../../models/base/units.ts";
 import { type BatteryModel, createFullState } from "../../../models/battery/battery.ts";
 import type { Panel } from "../../../models/solar/panel.ts";
@@ -83,7 +84,7 @@ function computeYear(panel: Panel): readonly SolarDay[] {
   return Array.from({ length: DAYS_A_YEAR }, (_, day) => {
     const currentsA = Array.from({ length: steps }, (_, step) => panel.currentA(day * steps + step));
     const brightS = currentsA.filter((currentA) => currentA > 0).length * stepS;
-    const harvestC = currentsA.reduce((sum, currentA) => sum + currentA * stepS, 0);
+    const harvestC = sumBy(currentsA, (currentA) => currentA * stepS);
     return { darkS: S_PER_DAY - brightS, brightS, brightA: brightS === 0 ? 0 : harvestC / brightS };
   });
 }

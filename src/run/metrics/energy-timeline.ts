@@ -1,4 +1,6 @@
 /** Tracks energy use over time, to detect runs whose total is dominated by a few hours or by the start-up. */
+
+import { sumOf } from "../../../models/base/sums.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
@@ -50,7 +52,7 @@ function ratesBetween(from: Snapshot, to: Snapshot, isCounted = (_node: number) 
     .filter((_, node) => isCounted(node));
   return {
     bytesPerS: (to.bytes - from.bytes) / spanS,
-    totalA: drawnC.reduce((sum, chargeC) => sum + chargeC, 0) / spanS,
+    totalA: sumOf(drawnC) / spanS,
     busiestA: drawnC.reduce((most, chargeC) => Math.max(most, chargeC), 0) / spanS,
   };
 }
@@ -97,9 +99,6 @@ export class EnergyTimeline {
   /** Energy drawn in the busiest tenth of the intervals. */
   get busiestTenthJ(): number {
     const intervalsJ = this.drawnJ.slice(1).map((endJ, interval) => endJ - this.drawnJ[interval]);
-    return intervalsJ
-      .sort((a, b) => b - a)
-      .slice(0, BUSIEST_INTERVALS)
-      .reduce((sum, chargeC) => sum + chargeC, 0);
+    return sumOf(intervalsJ.sort((a, b) => b - a).slice(0, BUSIEST_INTERVALS));
   }
 }

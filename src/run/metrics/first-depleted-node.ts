@@ -1,7 +1,8 @@
 /** Finds the node that sets the network lifetime, and what drains its battery. */
+
+import { sumOf } from "../../../models/base/sums.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { World } from "../../../sim/world.ts";
-import { sumOf } from "../statistics/averages.ts";
 import { type LifetimeInput, type NodeLifetimes, steadyCurrentA } from "./battery-lifetime.ts";
 import type { EnergyByState } from "./metric-types.ts";
 import { lifetimeInput, nodeEnergyByState, type WarmupTotals } from "./node-energy.ts";

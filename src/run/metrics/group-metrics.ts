@@ -1,7 +1,7 @@
 /** Computes the metrics of the named groups of `nodes.groups`. A message belongs to the groups of its origin. */
 
+import { sumOf } from "../../../models/base/sums.ts";
 import type { World } from "../../../sim/world.ts";
-import { sumOf } from "../statistics/averages.ts";
 import { type NodeLifetimes, networkLife, networkLifetimeDays } from "./battery-lifetime.ts";
 import type { GroupMetrics, MetricValueTypes } from "./metric-types.ts";
 import { nodeEnergyByState, worstCaseLifetimeInput } from "./node-energy.ts";

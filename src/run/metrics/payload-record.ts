@@ -1,11 +1,11 @@
 /** Upper bounds on the payload that each node sent and received after the warm-up. They cap the throughput. */
 
+import { sumOf } from "../../../models/base/sums.ts";
 import type { Protocol } from "../../../sim/host.ts";
 import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { Recorder } from "../recorder.ts";
-import { sumOf } from "../statistics/averages.ts";
 import { applicationBytesIn } from "./layer-breakdown.ts";
 
 export class PayloadRecord implements Recorder {

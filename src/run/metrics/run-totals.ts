@@ -1,9 +1,9 @@
 /** Collects the totals from which a finished run's metrics are computed. */
 
+import { sumOf } from "../../../models/base/sums.ts";
 import type { World } from "../../../sim/world.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { subscriberCount } from "../setup/subscribers.ts";
-import { sumOf } from "../statistics/averages.ts";
 import {
   firstDeadCurrentA,
   type LifetimeInput,

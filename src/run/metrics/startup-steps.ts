@@ -1,6 +1,7 @@
 /** The steps of a finished run's start-up, and when each ended. */
+
+import { sumOf } from "../../../models/base/sums.ts";
 import type { World } from "../../../sim/world.ts";
-import { sumOf } from "../statistics/averages.ts";
 import type { StartupRecord } from "./startup-cost.ts";
 
 export interface StartupStep {

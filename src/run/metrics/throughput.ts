@@ -1,11 +1,11 @@
 /** Offered load, throughput and fairness of generated traffic, and of messages that protocols make themselves. */
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { sumOf } from "../../../models/base/sums.ts";
 import { BITS_PER_BYTE, US_PER_S } from "../../../models/base/units.ts";
 import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import type { World } from "../../../sim/world.ts";
-import { sumOf } from "../statistics/averages.ts";
 import { type MetricValueTypes, TENTHS } from "./metric-types.ts";
 import { samplesTaken } from "./missed-anomalies.ts";
 import { type PayloadRecord, poolGateways } from "./payload-record.ts";

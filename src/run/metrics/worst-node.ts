@@ -1,8 +1,8 @@
 /** Finds the node whose messages fare worst, which the pooled PDR hides. */
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { sumOf } from "../../../models/base/sums.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import { sumOf } from "../statistics/averages.ts";
 import { upperShareBound } from "../statistics/share-bound.ts";
 import type { RunRecord } from "./run-record.ts";
 import type { SettledFlow } from "./settling.ts";

@@ -39,11 +39,11 @@ export type Recorders = {
   readonly startup: StartupRecord;
   /** The values that a user's module records. */
   readonly moduleValues: RecordedValues;
-  /** This and the next fill the tables of a result folder. */
+  /** `collector` and `eventRows` fill the tables of a result folder. */
   readonly collector: RunCollector | undefined;
   readonly eventRows: EventRows | undefined;
   readonly recovery: RecoveryRecord | undefined;
-  /** This and the next measure the throughput of a workload without sensors. */
+  /** `airtime` and `payload` measure the throughput of a workload without sensors. */
   readonly airtime: AirtimeRecord | undefined;
   readonly payload: PayloadRecord | undefined;
   readonly relays: RelayRecord;

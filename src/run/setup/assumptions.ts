@@ -1,6 +1,7 @@
 /** The modelling assumptions listed with every result. */
 
 import type { Processor } from "../../../models/accelerator/processor.ts";
+import { formatShare } from "../../../models/base/number-format.ts";
 import { DTLS, LINK_SECURITY_BYTES, type Security, TLS } from "../../../models/security/security-overhead.ts";
 import { hasBackbone } from "../../../sim/net/routes.ts";
 import { COMPRESSED_BYTES } from "../../../sim/net/sixlowpan/iphc.ts";
@@ -120,7 +121,7 @@ export function describeAssumedFigure({ path, figure, parameter, value, isDefaul
   const effect = figure === "load" ? "the model is reloaded for each sample, which takes" : "it accounts for";
   const whole = figure === "sleepCurrent" ? "the accelerator's energy" : "each call's time and energy";
   const others = plausible.map(formatFigure).join(", ");
-  return `${path} is ${formatFigure(value)}, ${origin}: ${effect} up to ${Math.round(100 * share)} % of ${whole}. sweep --flip tries ${others}.`;
+  return `${path} is ${formatFigure(value)}, ${origin}: ${effect} up to ${formatShare(share)} of ${whole}. sweep --flip tries ${others}.`;
 }
 
 function formatFigure(value: string | number): string {
@@ -145,10 +146,10 @@ export function describeParts(
   shares.sort((a, b) => a.share - b.share);
   const lowest = shares[0];
   const highest = shares.at(-1)!;
-  const isUniform = percent(lowest.share) === percent(highest.share);
+  const isUniform = formatShare(lowest.share) === formatShare(highest.share);
   // Name a lone protocol: a sweep may simulate others separately, and shows this note for all.
-  const lowText = `${percent(lowest.share)} of the energy${isUniform && shares.length > 1 ? "" : ` with ${lowest.name}`}`;
-  const range = isUniform ? lowText : `from ${lowText} to ${percent(highest.share)} with ${highest.name}`;
+  const lowText = `${formatShare(lowest.share)} of the energy${isUniform && shares.length > 1 ? "" : ` with ${lowest.name}`}`;
+  const range = isUniform ? lowText : `from ${lowText} to ${formatShare(highest.share)} with ${highest.name}`;
   const withoutParts = batteryNodes.filter(({ parts = [] }) => parts.length === 0).length;
   return [
     `Sensors and other parts (nodes.draws) take ${range}, independently of the protocol.`,
@@ -156,10 +157,4 @@ export function describeParts(
       ? []
       : [`${withoutParts} of ${batteryNodes.length} battery-powered nodes have no such parts in the energy model.`]),
   ];
-}
-
-function percent(share: number): string {
-  const rounded = Math.round(share * 100);
-  if (rounded === 0 && share > 0) return "less than 1 %";
-  return rounded === 100 && share < 1 ? "more than 99 %" : `${rounded} %`;
 }

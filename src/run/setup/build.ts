@@ -6,14 +6,18 @@ import {
   diagnose,
   distinctDiagnostics,
 } from "../../../models/base/diagnostics/diagnostic.ts";
+import { formatShare } from "../../../models/base/number-format.ts";
+import { C_PER_MAH } from "../../../models/base/units.ts";
+import { capacityChargeC } from "../../../models/battery/battery.ts";
 import { rplProbingDutyCycle } from "../../../sim/net/rpl/rpl.ts";
+import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { valueAt } from "../../scenario/load.ts";
 import { isWithin, overriddenPaths, splitByNetwork } from "../../scenario/network-overrides.ts";
-import type { Scenario } from "../../scenario/resolved.ts";
+import { quantityText } from "../../scenario/quantity.ts";
+import type { Scenario, Settings } from "../../scenario/resolved.ts";
 import { placeholdersIn } from "../../scenario/tune/tune-defaults.ts";
 import { referenceCurves, referenceValues } from "../reference-values.ts";
 import { burstOverflowWarnings } from "./burst-overflow.ts";
-import { capacityNotes } from "./capacity-notes.ts";
 import type { FileTexts } from "./file-texts.ts";
 import { inferredNetworkWarnings, mixedNetworkWarnings } from "./lorawan-checks.ts";
 import { withAdrFallback } from "./lorawan-fallback.ts";
@@ -219,6 +223,21 @@ function routingLoadWarnings(
   const share = maxProbers * rplProbingDutyCycle(medium.slow, rpl);
   if (share < ROUTING_LOAD_LIMIT) return [];
   const { name } = nodes[proberCounts.indexOf(maxProbers)];
-  const text = `With routing: rpl, link probing alone uses ${Math.round(100 * share)} % of the channel around ${name}, regardless of the protocol (rpl.probeInterval).`;
+  const text = `With routing: rpl, link probing alone uses ${formatShare(share)} of the channel around ${name}, regardless of the protocol (rpl.probeInterval).`;
   return [diagnose("probing-load", text, { path: "rpl.probeInterval", values: { share, node: name } })];
+}
+
+/** One note for each such capacity and each supply voltage at which nodes use it. */
+function capacityNotes(settings: Settings, nodes: readonly NodeSpec[]): Diagnostic[] {
+  return [settings, ...(settings.nodes.groups ?? [])].flatMap(({ battery }, place) => {
+    const capacity = battery && "capacity" in battery ? battery.capacity : undefined;
+    if (typeof capacity !== "object") return [];
+    const path = `${place === 0 ? "" : `nodes.groups.${place - 1}.`}battery.capacity`;
+    const users = nodes.filter((node) => node.battery?.capacityC === capacityChargeC(capacity, node.board));
+    return [...new Set(users.map(({ board }) => board.supplyV))].map((supplyV) => {
+      const capacityMah = capacityChargeC(capacity, { supplyV }) / C_PER_MAH;
+      const text = `A capacity of ${quantityText("energy", capacity.energy)} is ${Number(capacityMah.toPrecision(3))} mAh at the board's supply voltage of ${supplyV} V.`;
+      return diagnose("capacity-as-energy", text, { path, values: { energyJ: capacity.energy, supplyV, capacityMah } });
+    });
+  });
 }

@@ -4,6 +4,7 @@ import { selectProcessor, workDurationUs } from "../../../models/accelerator/pro
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { formatWholeDuration } from "../../../models/base/durations.ts";
 import type { Quantity } from "../../../models/base/parameters.ts";
+import { joinList } from "../../../models/base/text-format.ts";
 import { US_PER_MS, US_PER_S } from "../../../models/base/units.ts";
 import { type Board, type BoardRadio, type RadioFigures, radioFiguresForMedium } from "../../../models/board/board.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
@@ -17,7 +18,7 @@ import { windowStrides } from "../../../sim/node/window-dropping.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import { formatAlternatives, type SettingPath } from "../../scenario/value-error.ts";
+import type { SettingPath } from "../../scenario/value-error.ts";
 import { buildBoard, groupBoardName } from "./board.ts";
 import { hasPowerGroups } from "./node-groups.ts";
 import type { NodeSource } from "./node-sources.ts";
@@ -117,7 +118,7 @@ function figuresFor(board: Board, name: string, kind: BoardRadio, path: SettingP
   throw new SetupError(
     path,
     `${name}, a board for which no ${kind} radio is modelled`,
-    `a board that has one: ${formatAlternatives(suitableBoards)}`,
+    `a board that has one: ${joinList(suitableBoards, "or")}`,
     `this board supports the radio ${radioKinds}`,
   );
 }

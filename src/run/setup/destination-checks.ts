@@ -1,8 +1,8 @@
 /** Refuses the protocols and radios that cannot carry messages to their destinations. */
 
+import { formatNameList } from "../../../models/base/text-format.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import { findDeafDestinations } from "../diagnoses/before-run.ts";
-import { formatNameList } from "../text/text-format.ts";
 import type { ProtocolWorld } from "./protocol-world.ts";
 import { SetupError } from "./setup-error.ts";
 import type { BuiltWorld } from "./world.ts";

@@ -1,7 +1,9 @@
 /** Checks that an encoder's range covers the sensor readings; samples beyond either end all encode alike. */
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { formatShare } from "../../../models/base/number-format.ts";
 import { roundForText } from "../../../models/base/reading-precision.ts";
+import { sumBy } from "../../../models/base/sums.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { SetupError } from "./setup-error.ts";
 
@@ -20,10 +22,7 @@ export interface SampledValues {
 export function sampledValues(all: readonly NodeSpec[], maxSamples = SAMPLES_MAX): SampledValues {
   // The samples of a node with destinations are sizes, and no readings.
   const nodes = all.filter(({ destinations }) => destinations === undefined);
-  const total = nodes.reduce(
-    (sum, { sensor, bootUs }) => sum + (sensor ? sensor.count - sensor.countBefore(bootUs) : 0),
-    0,
-  );
+  const total = sumBy(nodes, ({ sensor, bootUs }) => (sensor ? sensor.count - sensor.countBefore(bootUs) : 0));
   const step = Math.max(1, Math.ceil(total / maxSamples));
   const values = new Float64Array(Math.ceil(total / step));
   const value = new Float64Array(1);
@@ -87,7 +86,7 @@ export function rangeWarnings(
     );
   }
   const setting = (path[0] === "protocols" ? path.with(1, "*") : path).join(".");
-  const percent = `${Math.min(99.9, Number((share * 100).toPrecision(2)))} % of the samples`;
+  const percent = `${formatShare(share)} of the samples`;
   const text = `${isComplete ? "" : "about "}${percent} (${span(min, max)}) lie outside the encoder's range ${span(low, high)} and are indistinguishable.`;
   return [diagnose("outside-encoder-range", text, { path: setting, values: { share, min, max, isComplete } })];
 }

@@ -1,5 +1,6 @@
 /** Plans the second run of `lifetime: followed`: how far it goes, and what restricts its skips. */
 
+import { sumBy } from "../../../models/base/sums.ts";
 import { S_PER_DAY, US_PER_DAY, US_PER_S } from "../../../models/base/units.ts";
 import { boundingBox } from "../../../models/placement/placement.ts";
 import type { WorldFault } from "../../../sim/faults/fault.ts";
@@ -66,7 +67,7 @@ export function planLife(settings: Settings, { world, senders, trackFiles, popul
   const shelfLifeS = world.nodes.reduce((most, { battery }) => Math.max(most, battery?.shelfLifeS ?? 0), 0);
   const wantedUs = Math.min(writtenHorizonUs(settings), shelfLifeS * US_PER_S);
   const horizonUs = Math.ceil(Math.max(world.durationUs, Math.min(wantedUs, dataEndUs)));
-  const episodesPerUs = senders.reduce((sum, { sensor }) => sum + 1 / (sensor.episodeCycleUs ?? Infinity), 0);
+  const episodesPerUs = sumBy(senders, ({ sensor }) => 1 / (sensor.episodeCycleUs ?? Infinity));
   let latest: WorldSpec | undefined;
   return {
     horizonUs,

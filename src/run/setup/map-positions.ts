@@ -1,5 +1,6 @@
 /** Node positions for maps of measured topologies. They are for display only, since the measured links determine connectivity. */
 
+import { sumBy } from "../../../models/base/sums.ts";
 import { hasPositions } from "../../../models/data/site/position-table.ts";
 import { readNodePositions } from "../../../models/placement/file-placement.ts";
 import type { Position } from "../../../models/placement/placement.ts";
@@ -50,7 +51,6 @@ function fillMissingPositions(
 }
 
 function centroid(positions: readonly Position[]): Position {
-  const mean = (coordinate: (position: Position) => number) =>
-    positions.reduce((sum, position) => sum + coordinate(position), 0) / positions.length;
+  const mean = (coordinate: (position: Position) => number) => sumBy(positions, coordinate) / positions.length;
   return { x: mean(({ x }) => x), y: mean(({ y }) => y) };
 }

@@ -2,6 +2,7 @@
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { fromDecibel, toDecibel } from "../../../models/base/maths.ts";
+import { formatShare } from "../../../models/base/number-format.ts";
 import { setAndReturn } from "../../../models/base/set-and-return.ts";
 import type { Fading } from "../../../models/channel/fading.ts";
 import type { MeasuredGraph } from "../../../models/topology/topology.ts";
@@ -140,7 +141,7 @@ export function measuredPowers(
     return radios.noiseDbm(to) + Math.max(fittedDb, wakingDb);
   };
   const underFading =
-    fading === undefined ? "" : ` They are means over the fades, of ${100 * LEAST_FADED_LOSS} % or more.`;
+    fading === undefined ? "" : ` They are means over the fades, of ${formatShare(LEAST_FADED_LOSS)} or more.`;
   const aboutLosses = levelsDbm
     ? "Links have the trace's mean RSSI. The part of their measured loss that noise does not explain hits frames of every length alike."
     : `The file's losses are taken as those of ${frameBytes}-byte frames: longer frames are lost more often.${underFading}`;

@@ -1,6 +1,7 @@
 /** Warns where a protocol relies on a list of texts that its receivers could not have had. */
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { formatShare } from "../../../models/base/number-format.ts";
 import { newTextShare, type TextSeries } from "../../../models/base/text-novelty.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 
@@ -25,6 +26,6 @@ export function newTextWarnings(entry: object, encodes: boolean, nodes: readonly
   const share = newTextShare(readLogs(nodes));
   if (share <= 0.5) return [];
   const remedy = payload === "vector" ? "text" : "compact";
-  const text = `receivers can read the ${payload}s only because they are given all texts beforehand, but ${Math.round(100 * share)} % of the lines in the log's second half are new (payload).`;
+  const text = `receivers can read the ${payload}s only because they are given all texts beforehand, but ${formatShare(share)} of the lines in the log's second half are new (payload).`;
   return [diagnose("new-texts", text, { path: "protocols.*.payload", values: { share, remedy } })];
 }

@@ -1,9 +1,10 @@
 /** Validates the names of nodes, and those that appear in settings. */
 
 import type { Parameter } from "../../../models/base/parameters.ts";
+import { joinList } from "../../../models/base/text-format.ts";
 import { NAME_BYTES_MAX } from "../../../sim/protocol/baseline/scalar-message.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import { didYouMean, formatAlternatives, type SettingPath } from "../../scenario/value-error.ts";
+import { didYouMean, type SettingPath } from "../../scenario/value-error.ts";
 import { visitSettings } from "../../scenario/visit-settings.ts";
 import { SetupError } from "./setup-error.ts";
 
@@ -93,7 +94,7 @@ function expectedName(names: readonly string[]): string {
       ? series.map((group) => [...new Set([group[0], group.at(-1)])].join(" to "))
       : names;
   const more = ranges.length > MAX_NAMES_LISTED ? ` and ${ranges.length - MAX_NAMES_LISTED} more` : "";
-  return `the name of a node: ${more === "" ? formatAlternatives(ranges) : ranges.slice(0, MAX_NAMES_LISTED).join(", ")}${more}`;
+  return `the name of a node: ${more === "" ? joinList(ranges, "or") : ranges.slice(0, MAX_NAMES_LISTED).join(", ")}${more}`;
 }
 
 /** A bare number suggests the node with that suffix, and a pattern such as "floor1-*" the nodes that it matches. */

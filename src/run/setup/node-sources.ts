@@ -1,5 +1,6 @@
 /** Builds what each node has to send: the scenario's sensor or traffic generator, or that of its group. */
 
+import { sumBy } from "../../../models/base/sums.ts";
 import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
@@ -125,7 +126,7 @@ export const EPISODES_MAX = 50_000_000;
 /** @throws SetupError if the sensors of these nodes would draw more episodes than the heap holds */
 export function checkEpisodeTotal(sources: readonly NodeSource[], durationUs: number): void {
   const episodesOf = ({ sensor }: NodeSource) => durationUs / (sensor.episodeCycleUs ?? Number.POSITIVE_INFINITY);
-  const episodes = sources.reduce((sum, source) => sum + episodesOf(source), 0);
+  const episodes = sumBy(sources, episodesOf);
   if (episodes <= EPISODES_MAX) return;
   const busiest = sources.reduce((a, b) => (episodesOf(b) > episodesOf(a) ? b : a));
   throw new SetupError(

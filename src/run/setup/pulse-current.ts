@@ -2,6 +2,7 @@
 
 import { isAccelerated } from "../../../models/accelerator/processor.ts";
 import { aboutProtocol, type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { formatShare } from "../../../models/base/number-format.ts";
 import { peakCurrents, radioPeakA } from "../../../sim/energy/peak-load.ts";
 import { sampleWorkOn, workAt } from "../../../sim/node/processor.ts";
 import { adaptWorldToProtocol, type EquippedProtocol, withAccelerator } from "../../../sim/protocol-world-spec.ts";
@@ -31,7 +32,7 @@ export function sagWarnings(world: WorldSpec, protocols: readonly BuiltProtocol[
     const count = weak.filter(({ share }) => !fails || share === 0).length;
     const effect = fails
       ? "sags below the cut-off even when fresh, so its lifetime is 0"
-      : `yields only ${Number((100 * worst.share).toPrecision(2))} % of its charge`;
+      : `yields only ${formatShare(worst.share)} of its charge`;
     const text = `At a peak of ${toMilli(worst.currentA)} mA, the coin cell of ${worst.node} ${effect}${count === 1 ? "" : ` (${count} nodes are overloaded)`}. This assumes that no capacitor supplies the peak (battery.buffered).`;
     const level = fails ? "warning" : "note";
     return aboutProtocol(name, [diagnose("cell-sags", text, { level, path: "battery", values: { count, ...worst } })]);

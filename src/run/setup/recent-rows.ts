@@ -3,6 +3,7 @@
  * cells of a sweep, their check and the example run share it.
  */
 
+import { sumBy } from "../../../models/base/sums.ts";
 import type { RadioRows } from "../../../sim/net/air/power-rows.ts";
 import { buildRowsFromPositions, type PositionedField } from "../../../sim/net/air/rows-from-positions.ts";
 
@@ -42,7 +43,7 @@ export class RecentRows {
   }
 
   #makeRoom(): void {
-    let links = [...this.#tables.values()].reduce((sum, { power }) => sum + power.length, 0);
+    let links = sumBy(this.#tables.values(), ({ power }) => power.length);
     for (const [key, { power }] of this.#tables) {
       if (links <= this.#maxLinks && this.#tables.size < MAX_TABLES) return;
       this.#tables.delete(key);

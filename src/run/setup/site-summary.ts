@@ -1,4 +1,6 @@
 /** Summarises the nodes and links read from a mesh file, for scenario validation. */
+
+import { sumBy } from "../../../models/base/sums.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { BuiltWorld } from "./world.ts";
 
@@ -19,7 +21,7 @@ export function summariseSite(
   const isolated = nodes.filter((_, node) => neighbours[node].length === 0).map(({ name }) => name);
   const gatewayText =
     gateways.length === 0 ? "no gateway" : `${formatNames(gateways)} as the gateway${gateways.length > 1 ? "s" : ""}`;
-  const links = neighbours.reduce((sum, adjacent) => sum + adjacent.length, 0) / 2;
+  const links = sumBy(neighbours, (adjacent) => adjacent.length) / 2;
   const rest =
     isolated.length === 0 ? "" : `; ${formatNames(isolated)} ${isolated.length === 1 ? "has" : "have"} no links`;
   return `${file.path}: ${nodes.length} nodes, with ${gatewayText}, and ${links} usable links${rest}.`;

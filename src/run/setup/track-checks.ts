@@ -1,5 +1,6 @@
 /** Warns of track files that do not fit their scenario. */
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { formatShare } from "../../../models/base/number-format.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { shortList } from "../../../models/data/table/name-text.ts";
 import { boundingBox } from "../../../models/placement/placement.ts";
@@ -86,7 +87,7 @@ function rangeWarnings(
   const { left, right, bottom, top } = boundingBox(files.flatMap(({ file }) => file.rows));
   const { x, y } = positions![gateway];
   const share = 1 - inRange / RANGE_SAMPLES;
-  const text = `For ${Math.round(100 * share)} % of the run, no track is in range of a gateway: ${vertices[gateway].name} stands at ${formatPoint(x, y)}, and the tracks span ${formatPoint(left, bottom)} to ${formatPoint(right, top)}.`;
+  const text = `For ${formatShare(share)} of the run, no track is in range of a gateway: ${vertices[gateway].name} stands at ${formatPoint(x, y)}, and the tracks span ${formatPoint(left, bottom)} to ${formatPoint(right, top)}.`;
   return [diagnose("gateway-far", text, { path: "nodes.placement", values: { share, xM: x, yM: y } })];
 }
 

@@ -5,6 +5,7 @@
  * Statistics 1956), but the sign sequence gives one for the median. An interval here is the hull of both.
  */
 import { pow } from "../../../models/base/maths.ts";
+import { sumBy, sumOf } from "../../../models/base/sums.ts";
 import { bisectFirst } from "./bisect.ts";
 import { tFactor } from "./t-sequence.ts";
 
@@ -25,7 +26,7 @@ const BETS: readonly (readonly [p: number, share: number])[] = [
 
 /** Wealth after these hits and misses, starting from 1. */
 export function signTestWealth(hits: number, misses: number): number {
-  return BETS.reduce((sum, [p, share]) => sum + share * pow(2 * p, hits) * pow(2 * (1 - p), misses), 0);
+  return sumBy(BETS, ([p, share]) => share * pow(2 * p, hits) * pow(2 * (1 - p), misses));
 }
 
 /** By α and sample size: the search costs more than the rest of a comparison. */
@@ -65,8 +66,8 @@ export interface Sample {
 export function summarizeSample(values: readonly number[]): Sample {
   const sorted = values.toSorted((a, b) => a - b);
   // Sum in sorted order, so that the result is independent of arrival order.
-  const mean = sorted.reduce((sum, value) => sum + value, 0) / sorted.length;
-  const deviation = Math.sqrt(sorted.reduce((sum, value) => sum + (value - mean) * (value - mean), 0) / sorted.length);
+  const mean = sumOf(sorted) / sorted.length;
+  const deviation = Math.sqrt(sumBy(sorted, (value) => (value - mean) * (value - mean)) / sorted.length);
   // Equal values have zero deviation, despite rounding in the mean.
   return sorted[0] === sorted.at(-1)
     ? { sorted, mean: sorted[0] ?? Number.NaN, deviation: 0 }

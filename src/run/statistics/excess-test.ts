@@ -2,6 +2,8 @@
  * Sequential test of whether a share (e.g. of missed events) exceeds a limit. Each seed is one observation, since misses within a run are
  * correlated.
  */
+
+import { sumOf } from "../../../models/base/sums.ts";
 import { anytimeValidInterval, summarizeSample } from "./confidence-sequence.ts";
 
 /** Bet sizes as fractions of the largest possible bet, mixed with equal weights. */
@@ -26,5 +28,5 @@ export function bettingWealth(excesses: readonly number[], allowed: number): num
     const bet = part / (1 + allowed);
     return excesses.reduce((stake, excess) => stake * (1 + bet * (excess - allowed)), 1);
   });
-  return stakes.reduce((sum, stake) => sum + stake, 0) / BETS.length;
+  return sumOf(stakes) / BETS.length;
 }

@@ -1,5 +1,5 @@
 /** Confidence interval for an accuracy, with groups (people, machines, days) as the independent units. */
-import { sumOf } from "./averages.ts";
+import { sumOf } from "../../../models/base/sums.ts";
 import type { Interval } from "./confidence-sequence.ts";
 import { type HitCount, wilsonInterval } from "./wilson-interval.ts";
 

@@ -1,6 +1,6 @@
 /** Detects outlier seeds, which may dominate a total, and bounds the frequency of unobserved ones. */
 import { pow } from "../../../models/base/maths.ts";
-import { medianOf } from "./averages.ts";
+import { medianOf } from "../../../models/base/median.ts";
 
 /** Modified z-score from which a value is an outlier (B. Iglewicz, D. Hoaglin, "How to Detect and Handle Outliers", 1993). */
 const OUTLIER_Z_SCORE = 3.5;

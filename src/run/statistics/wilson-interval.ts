@@ -1,4 +1,6 @@
 /** Confidence interval for a proportion pooled over several seeds. */
+
+import { sumBy } from "../../../models/base/sums.ts";
 import type { Interval } from "./confidence-sequence.ts";
 import { studentQuantile } from "./student-quantile.ts";
 
@@ -20,9 +22,9 @@ const POISSON_LIMITS = [0, 0.0513, 0.3554, 0.8177];
  */
 export function wilsonInterval(seeds: readonly HitCount[]): Interval | undefined {
   const nonEmpty = seeds.filter(({ of: total }) => total > 0);
-  const cases = nonEmpty.reduce((sum, { of: total }) => sum + total, 0);
+  const cases = sumBy(nonEmpty, ({ of: total }) => total);
   if (cases === 0) return undefined;
-  const share = nonEmpty.reduce((sum, { hits }) => sum + hits, 0) / cases;
+  const share = sumBy(nonEmpty, ({ hits }) => hits) / cases;
   const effect = designEffect(nonEmpty, share, cases);
   const n = cases / Math.max(1, effect);
   const z = effect > 1 ? studentQuantile(0.975, nonEmpty.length - 1) : Z;
@@ -47,6 +49,6 @@ function lowerLimit(share: number, n: number, z: number): number {
 function designEffect(seeds: readonly HitCount[], share: number, cases: number): number {
   const count = seeds.length;
   if (count < 2 || share === 0 || share === 1) return 1;
-  const squares = seeds.reduce((sum, { hits, of: total }) => sum + (hits - share * total) ** 2, 0);
+  const squares = sumBy(seeds, ({ hits, of: total }) => (hits - share * total) ** 2);
   return (squares * count) / (count - 1) / (cases * share * (1 - share));
 }

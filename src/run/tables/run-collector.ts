@@ -1,10 +1,10 @@
 /** Observer that counts a run's activity per node and time interval, in memory independent of the event count. */
 
+import { meanOf } from "../../../models/base/sums.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { totalBatteryEnergyJ } from "../metrics/energy-timeline.ts";
 import type { Recorder } from "../recorder.ts";
-import { meanOf } from "../statistics/averages.ts";
 import { EventRows } from "./event-tables.ts";
 
 /** Counters indexed by node or by interval. */

@@ -1,5 +1,6 @@
 /** Builds a run's result tables, one protocol at a time. */
 
+import { sumBy } from "../../../models/base/sums.ts";
 import { formatSampleValue } from "../../../models/base/symbolic-samples.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { floorOf } from "../../../models/placement/floors.ts";
@@ -288,7 +289,7 @@ function buildHeardTable(nodes: readonly NodeSpec[], evaluations: readonly Proto
     if (sensor?.subjects === undefined || sensor.signal !== undefined) continue;
     const { subjects } = sensor;
     const traces = evaluations.map(({ evaluation }) => evaluation.trace([node], MAX_HEARD_ROWS).events);
-    rows += traces.reduce((sum, { length }) => sum + length, 0);
+    rows += sumBy(traces, ({ length }) => length);
     if (rows > MAX_HEARD_ROWS) break;
     evaluations.forEach(({ protocol }, i) => {
       for (const { startS, endS, isDetected, delayS } of traces[i]) {

@@ -71,7 +71,10 @@ const nodes = {
   diedS: optional("number", "Time of death, from the start of the run; undefined if it survives.", "s"),
   events: optional("integer", "Its ground-truth events, counted per subscriber; undefined where no alarm is defined."),
   missedEvents: optional("integer", "Of these, the ones that a subscriber did not detect."),
-  falseAlarms: optional("integer", "Alarms that subscribers raised about it outside every event; undefined as above."),
+  falseAlarms: optional(
+    "integer",
+    "Alarms that subscribers raised about it outside every event; undefined where no alarm is defined.",
+  ),
   zM: { ...optional("number", "Height; undefined where the placement has none.", "m"), isLater: true },
   floor: { ...optional("integer", "Floor; undefined where the site has none."), isLater: true },
   hopsAfterWarmup: {

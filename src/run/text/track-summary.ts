@@ -1,11 +1,12 @@
 /** Summarises a track file, for `inspect` and `validate`. */
 import { formatWholeDuration } from "../../../models/base/durations.ts";
+import { formatCountOf } from "../../../models/base/number-format.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { quoted, shortList } from "../../../models/data/table/name-text.ts";
 import type { ListedTrack } from "../../../models/mobility/listed-track.ts";
 import type { TrackFile } from "../../../models/mobility/track-file.ts";
 import { boundingBox, distanceM } from "../../../models/placement/placement.ts";
-import { formatCountOf, formatFigure } from "./text-format.ts";
+import { formatFigure } from "./text-format.ts";
 
 export type TrackSummary = ReturnType<typeof summariseTracks>;
 

@@ -1,9 +1,11 @@
 /** States how far the models behind a result are from published measurements. */
 
+import { formatShare } from "../../../models/base/number-format.ts";
+import { sumBy } from "../../../models/base/sums.ts";
+import { formatNameList } from "../../../models/base/text-format.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import { formatNameList } from "../text/text-format.ts";
 import { MEASURED_ERRORS, type MeasuredError } from "./measured-errors.ts";
 import { findSkipError } from "./skip-errors.ts";
 
@@ -107,7 +109,7 @@ function extremeRatios(group: readonly MeasuredError[]): readonly [low: number, 
 function skipErrorText(skipError: number | undefined): string {
   return skipError === undefined
     ? ""
-    : ` In similar networks, followed lives were within ${Math.round(100 * skipError)} % of direct simulation.`;
+    : ` In similar networks, followed lives were within ${formatShare(skipError)} of direct simulation.`;
 }
 
 const HELD_BACK = {
@@ -156,7 +158,7 @@ function validationText(errors: readonly MeasuredError[], unmeasured: readonly s
   if (errors.length === 0)
     return "No published measurements validate this radio and these protocols, so the models' error is not known.";
   const clauses = [...Map.groupBy(errors, ({ quantity }) => quantity)].map(([quantity, group], i) => {
-    const count = group.reduce((sum, error) => sum + error.count, 0);
+    const count = sumBy(group, (error) => error.count);
     const boards = unique(group.flatMap(({ board }) => board ?? []));
     const protocols = unique(group.flatMap(({ protocol }) => protocol ?? []));
     const subject = boards.length > 0 ? `${boards.map(displayName).join(", ")} or similar nodes` : protocols.join(", ");

@@ -1,4 +1,6 @@
 /** Numbers the cells of a sweep, and finds cells without forming the product of the axes. */
+
+import { sumBy } from "../../../models/base/sums.ts";
 import type { SweptAxis } from "./axis.ts";
 import { compileExclusions, type Exclusion, pathsIn } from "./exclusion.ts";
 
@@ -99,7 +101,7 @@ export class CellGrid {
     if (tested.length === 0) return [this.#allowed[0]];
     const first = new Map<number, number>();
     for (const code of this.#allowed) {
-      const key = tested.reduce((sum, axis) => sum + this.#digit(code, axis) * this.#testedAfter[axis], 0);
+      const key = sumBy(tested, (axis) => this.#digit(code, axis) * this.#testedAfter[axis]);
       if (!first.has(key)) first.set(key, code);
     }
     return first.values();

@@ -1,7 +1,8 @@
 /** Conditions that exclude cells from a sweep: `nodes.count > 100 and protocols.resonance.ttl < 4`. */
 
+import { joinList } from "../../../models/base/text-format.ts";
 import { readOverrides } from "../overrides.ts";
-import { describeValue, didYouMean, formatAlternatives, type InvalidValue } from "../value-error.ts";
+import { describeValue, didYouMean, type InvalidValue } from "../value-error.ts";
 import type { Parameters, SweptAxis, SweptValue } from "./axis.ts";
 import { type ComparisonKey, toComparisonKeys } from "./comparison-keys.ts";
 import { toSweptValue } from "./format-value.ts";
@@ -63,7 +64,7 @@ function readComparison(text: string, scope: ConditionScope): Comparison | Inval
     const names = [...scope.swept, ...Object.keys(scope.fixed)];
     const hint = didYouMean(path, names);
     const expected =
-      names.length === 0 ? "a setting that is swept" : `a setting that is swept: ${formatAlternatives(names)}`;
+      names.length === 0 ? "a setting that is swept" : `a setting that is swept: ${joinList(names, "or")}`;
     return { found: path, expected, ...(hint && { hint }) };
   }
   const right = settingOperand(value, scope) ?? literalOperand(value);

@@ -12,13 +12,13 @@ import type { Exclusion } from "./exclusion.ts";
 import { splitUnit, toCommonUnit } from "./numeric-steps.ts";
 import { checkSweptPath, type LocateSetting, type ProblemCollector, type SweptSetting } from "./swept-settings.ts";
 
-/** The most values for each combination of the other factors. Our choice, as are the following. */
+/** The most values for each combination of the other factors. Our choice. */
 export const FIND_VALUES_MAX = 20;
-/** The seeds of a scenario without `repeat`. */
+/** The seeds of a scenario without `repeat`. Our choice. */
 export const FIND_SEEDS = 5;
-/** The most combinations of the other factors. Each gets its own sentence. */
+/** The most combinations of the other factors. Each gets its own sentence. Our choice. */
 export const FIND_SERIES_MAX = 32;
-/** The longest value of an interval must fit this often into the measured time. */
+/** The longest value of an interval must fit this often into the measured time. Our choice. */
 export const FIND_INTERVALS_MIN = 5;
 /** Whole numbers this far from the middle are tried too, for a setting such as a slotframe's length, which refuses some. */
 const OFFSETS = [0, 1, -1, 2, -2, 3, -3];

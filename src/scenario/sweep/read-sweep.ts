@@ -1,5 +1,6 @@
 /** Validates a scenario's `sweep` and `find` sections and the command line's `--set` options, and turns them into axes. */
 
+import { sumBy } from "../../../models/base/sums.ts";
 import { SWEEP_EXPECTED } from "../decode.ts";
 import type { ProblemLocation, ScenarioProblem } from "../problem.ts";
 import { isSettings } from "../shape.ts";
@@ -168,7 +169,7 @@ function buildAxes(groups: readonly ZippedSettings[], report: ProblemCollector) 
 function checkSize(axes: readonly SweptAxis[], except: readonly Exclusion[]): InvalidValue | undefined {
   if (axes.length > MAXIMUM_AXES) return { found: `${axes.length} axes`, expected: `at most ${MAXIMUM_AXES}` };
   const all = countCombinations(axes);
-  const planned = axisGroups(assignAxes(axes, except)).reduce((sum, group) => sum + countCombinations(axes, group), 0);
+  const planned = sumBy(axisGroups(assignAxes(axes, except)), (group) => countCombinations(axes, group));
   const sizes = [
     [Math.min(all, planned), "combinations", MAXIMUM_CELLS],
     [countCombinations(axes, testedAxes(axes, except)), "combinations of the settings in except", MAXIMUM_CELLS],

@@ -2,11 +2,12 @@
 
 import { LADDER_SCALES, type Ladder, SITE_SERIES, SITE_TRAITS, TUNING_ROLES } from "../../../models/base/ladder.ts";
 import type { Parameter, Parameters } from "../../../models/base/parameters.ts";
+import { joinList } from "../../../models/base/text-format.ts";
 import { SettingsDecoder } from "../decode.ts";
 import { formatExpected } from "../expected-text.ts";
 import { parseQuantity } from "../quantity.ts";
 import { isSettings } from "../shape.ts";
-import { describeValue, formatAlternatives } from "../value-error.ts";
+import { describeValue } from "../value-error.ts";
 import { describePath, hasMembers, numericForm, OWN_SECTION, toNumber } from "./tuning.ts";
 
 /** An error in a declaration: the path below `tuning`, what is there, and what should be. */
@@ -64,7 +65,7 @@ function checkLadder(
   describe: (key: string, inside: boolean) => Parameter | undefined,
 ): LadderError[] {
   if (!isSettings(ladder as unknown))
-    return [["", ladder, `a ladder such as { values: [1, 2, 3], start: 1 }, or ${formatAlternatives(TUNING_ROLES)}`]];
+    return [["", ladder, `a ladder such as { values: [1, 2, 3], start: 1 }, or ${joinList(TUNING_ROLES, "or")}`]];
   const { presets, start = 0, site = {}, when = {}, otherwise, per } = ladder;
   const entriesOf = (
     member: string,
@@ -86,13 +87,11 @@ function checkLadder(
   };
   const errors = [
     ...entriesOf("", ladder, (key, value) => {
-      if (!KEYS.includes(key)) return `one of the keys ${formatAlternatives(KEYS)}`;
-      return value !== undefined && WORDS[key]?.includes(value) === false && formatAlternatives(WORDS[key].map(String));
+      if (!KEYS.includes(key)) return `one of the keys ${joinList(KEYS, "or")}`;
+      return value !== undefined && WORDS[key]?.includes(value) === false && joinList(WORDS[key].map(String), "or");
     }),
     ...entriesOf(".site", site, (key, value) =>
-      SITE_TRAITS.includes(key as never)
-        ? typeof value !== "boolean" && "true or false"
-        : formatAlternatives(SITE_TRAITS),
+      SITE_TRAITS.includes(key as never) ? typeof value !== "boolean" && "true or false" : joinList(SITE_TRAITS, "or"),
     ),
     ...entriesOf(".when", when, (key, value) => {
       const values = [value].flat().filter((item) => item !== null);
@@ -150,7 +149,7 @@ function checkValues(ladder: Ladder, parameter: Parameter): LadderError[] {
       : [["", ladder, "values, from and to, or presets"]];
   if (SITE_SERIES.includes(values as never)) return [];
   if (!Array.isArray(values) || values.length === 0)
-    return [[".values", values, `a list, ${formatAlternatives(SITE_SERIES)}`]];
+    return [[".values", values, `a list, ${joinList(SITE_SERIES, "or")}`]];
   const invalid = values.flatMap((value, i) => check(`values[${i}]`, value));
   if (invalid.length > 0) return invalid;
   const numbers = values.map((value) => numberOf(value, "values"));

@@ -1,5 +1,5 @@
 /** The cost metrics by which protocols are compared, and how they are read from a run's results. */
-import { meanOf } from "../../run/statistics/averages.ts";
+import { meanOf } from "../../../models/base/sums.ts";
 import { logRatios } from "../../run/statistics/paired-comparison.ts";
 import { isInference } from "../candidates.ts";
 import { POLICIES } from "../comparison-policies.ts";

@@ -1,11 +1,11 @@
 /** A delivery ratio lies near its ceiling, so it is judged by the messages that are lost. */
 
 import { ln } from "../../../models/base/maths.ts";
+import { sumOf } from "../../../models/base/sums.ts";
 import { HOLDS } from "../../run/expect/check.ts";
 import { MULTIPLES } from "../../run/expect/short-runs.ts";
 import { splitGroupPath } from "../../run/metrics/metric-columns.ts";
 import { WORST_PDR } from "../../run/metrics/registry.ts";
-import { sumOf } from "../../run/statistics/averages.ts";
 import { type HitCount, wilsonInterval } from "../../run/statistics/wilson-interval.ts";
 import { pairBySeed } from "../comparison-policies.ts";
 import { hitCounts, valuesBySeed } from "../estimate.ts";

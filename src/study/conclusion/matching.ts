@@ -1,6 +1,6 @@
 /** Brings every protocol to one value of a metric, usually an error, by interpolating between its settings. */
 
-import { meanOf } from "../../run/statistics/averages.ts";
+import { meanOf } from "../../../models/base/sums.ts";
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
 import { isFilterSetting } from "../../scenario/sweep/axis.ts";
 import { protocolFamily } from "../candidates.ts";

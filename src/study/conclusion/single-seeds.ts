@@ -1,11 +1,11 @@
 /** A user sizes one site, and each seed is one. A value of `find` must therefore hold in nine seeds of ten, and not only on average. */
 
+import { meanOf } from "../../../models/base/sums.ts";
 import { HOLDS } from "../../run/expect/check.ts";
 import { DEFAULT_SEED_SHARE } from "../../run/expect/parse-expectation.ts";
 import { MULTIPLES } from "../../run/expect/short-runs.ts";
 import { countRunMisses } from "../../run/metrics/miss-count.ts";
 import { MISSED_ALARMS, WORST_PDR } from "../../run/metrics/registry.ts";
-import { meanOf } from "../../run/statistics/averages.ts";
 import { type HitCount, wilsonInterval } from "../../run/statistics/wilson-interval.ts";
 import { hitCounts } from "../estimate.ts";
 import { type Arm, completedRuns } from "../study.ts";

@@ -1,5 +1,5 @@
 /** Traffic figures that show in which respect two protocols differ. */
-import { sumOf } from "../../run/statistics/averages.ts";
+import { sumOf } from "../../../models/base/sums.ts";
 import type { Measures } from "../study.ts";
 
 export interface TrafficProfile {

@@ -1,8 +1,8 @@
 /** Tells whether a candidate of the search gains at the cost of single nodes, which pooled limits do not show. */
 
 import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
+import { meanOf } from "../../../models/base/sums.ts";
 import { WORST_PDR } from "../../run/metrics/registry.ts";
-import { meanOf } from "../../run/statistics/averages.ts";
 import { upperShareBound } from "../../run/statistics/share-bound.ts";
 import { type Limit, pooledPdrLimit } from "../conclusion/index.ts";
 import { OUT_OF_RANGE_KINDS } from "../job.ts";

@@ -3,11 +3,11 @@
  * range, so the same error would look several times as large in it.
  */
 
+import { meanOf } from "../../../models/base/sums.ts";
 import { sharedSymbols } from "../../../models/base/symbolic-samples.ts";
 import { GroundTruth } from "../../run/estimates/ground-truth.ts";
 import { ReadingErrors } from "../../run/estimates/reading-errors.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
-import { meanOf } from "../../run/statistics/averages.ts";
 import type { StudyQuestion } from "../conclusion/index.ts";
 import type { Measures } from "../study.ts";
 

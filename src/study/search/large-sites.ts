@@ -1,9 +1,9 @@
 /** Plans the stages of a search. A large site is first searched on a part that is cut out around one of its gateways. */
 
+import { sumOf } from "../../../models/base/sums.ts";
 import { distanceM, type Position } from "../../../models/placement/placement.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
 import { namesAnyNode } from "../../run/setup/node-names.ts";
-import { sumOf } from "../../run/statistics/averages.ts";
 import { writtenConditions } from "../../scenario/sweep/check-conditions.ts";
 import { toSweptValue } from "../../scenario/sweep/format-value.ts";
 import { MAX_SEED_MULTIPLE } from "../conclusion/index.ts";

@@ -1,6 +1,7 @@
 /** Determines which results of a study are missing, allowing for eliminated arms, and which shards they belong to. */
 
-import { sumOf } from "../../run/statistics/averages.ts";
+import { sumBy, sumOf } from "../../../models/base/sums.ts";
+import { joinList } from "../../../models/base/text-format.ts";
 import { type AddedPlan, planParts } from "./plan-parts.ts";
 import type { StoreConnection } from "./store-connection.ts";
 import type { SweepStore } from "./sweep-store.ts";
@@ -54,7 +55,7 @@ export function findResultGaps(
   const { seeds, dropped = {}, added } = plan;
   const parts = planParts(plan).map((part) => store.counts(code, part.seeds, part.cells));
   const ended = sumOf(parts.map(({ done, failed }) => done + failed));
-  const skipped = Object.values(dropped).reduce((sum, seedsRun) => sum + Math.max(0, seeds.length - seedsRun), 0);
+  const skipped = sumBy(Object.values(dropped), (seedsRun) => Math.max(0, seeds.length - seedsRun));
   const total = sumOf(parts.map(({ arms, doneBySeed }) => arms * doneBySeed.length)) - skipped;
   const surplus = store.statement(`SELECT count(*) n ${SURPLUS_RESULTS_SQL}`);
   const missing = total - ended + Number(surplus.get(JSON.stringify(dropped), JSON.stringify(seeds), code)!.n);
@@ -87,6 +88,6 @@ export function describeGaps({ missing, all, shards }: ResultGaps): string | und
   const named = shards.slice(0, MAX_LISTED);
   const left = shards.length - named.length;
   const list = left > 0 ? [...named, `${left} more`] : named;
-  const words = list.length === 1 ? list[0] : `${list.slice(0, -1).join(", ")} and ${list.at(-1)}`;
+  const words = joinList(list.map(String));
   return `results of shard${shards.length === 1 ? "" : "s"} ${words} are missing`;
 }

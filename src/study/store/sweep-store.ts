@@ -1,6 +1,7 @@
 /** SQLite store for a sweep's plan and results. */
 import { existsSync } from "node:fs";
 import type { DatabaseSync, StatementSync } from "node:sqlite";
+import { sumBy, sumOf } from "../../../models/base/sums.ts";
 import type { SimulationGroup, SimulationOutcome } from "../job.ts";
 import type { Parameters } from "../study.ts";
 import { storeAlarmOutcomes } from "./alarm-outcomes.ts";
@@ -196,9 +197,9 @@ export class SweepStore implements StoreConnection {
       WHERE code = (SELECT id FROM codes WHERE code = ?) AND seed = (SELECT id FROM seeds WHERE seed = ?)
         AND EXISTS (SELECT 1 FROM cell_arms m WHERE m.arm = results.arm AND m.cell >= ? AND m.cell < ?)`);
     const bySeed = seeds.map((seed) => count.get(code, seed, ...range)!);
-    const failed = bySeed.reduce((sum, row) => sum + Number(row.failed), 0);
+    const failed = sumBy(bySeed, (row) => Number(row.failed));
     const doneBySeed = bySeed.map((row) => Number(row.n) - Number(row.failed));
-    const done = doneBySeed.reduce((sum, n) => sum + n, 0);
+    const done = sumOf(doneBySeed);
     return { cells, arms, done, failed, doneBySeed };
   }
 

@@ -1,6 +1,6 @@
 /** Finds the loads for which one arm uses more energy than another, summed over the nodes. */
 
-import { sumOf } from "../../run/statistics/averages.ts";
+import { sumOf } from "../../../models/base/sums.ts";
 import { estimateMetric } from "../estimate.ts";
 import type { Arm } from "../study.ts";
 

@@ -1,10 +1,10 @@
 /** Stores each run's footing, and finds what differs between those of two arms. */
 
 import { ln } from "../../../models/base/maths.ts";
+import { medianOf } from "../../../models/base/median.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { Footing } from "../../run/footing.ts";
 import type { ProtocolResult } from "../../run/result.ts";
-import { medianOf } from "../../run/statistics/averages.ts";
 import { protocolFamily } from "../candidates.ts";
 import { type Arm, completedRuns, type Measures, parametersOf, type Study } from "../study.ts";
 import { kindOf, parseSweptValue } from "../swept-values.ts";

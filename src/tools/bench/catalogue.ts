@@ -7,26 +7,21 @@ interface Benchmark {
 }
 
 export const BENCHMARKS: { readonly [name: string]: Benchmark } = {
-  "burst-parity": { summary: "parity frames against bursts of loss" },
   campus: { summary: "time and memory of large scenarios" },
   errors: { summary: "error rates of the statistics" },
   firmware: { summary: "time per event of WebAssembly nodes" },
   gossip: { summary: "floods over links, as compared with ns-3" },
   ieee802154: { summary: "an IEEE 802.15.4 grid, as compared with ns-3" },
   life: { summary: "followed lives against direct simulation", runsFromSource: true },
-  "lora-town": { summary: "a town of Meshtastic or MeshCore nodes" },
   "many-cores": { summary: "sweeps on simulated cores, from recorded job times", runsFromSource: true },
-  mobility: { summary: "walking against standing nodes" },
   observing: { summary: "overhead of tracing and profiling" },
   phold: { summary: "the event queue" },
   programs: { summary: "MQTT.js against the built-in MQTT", runsFromSource: true },
   "real-pairs": { summary: "regenerates the paired results that errors resamples" },
-  scale: { summary: "the engine with up to a million nodes" },
   sentence: { summary: "a sentence model against PyTorch", runsFromSource: true },
   "sweep-soak": { summary: "kills sweeps and checks their results", runsFromSource: true },
   trials: { summary: "how often run --try finds a change that helps, and its cost" },
   tuning: { summary: "the search of tune against the best known settings", runsFromSource: true },
   vframe: { summary: "encoding and decoding of V-Frames" },
-  "vframe-compression": { summary: "sizes of V-Frames with zstd" },
   "vframe-soak": { summary: "decodes damaged V-Frames" },
 };

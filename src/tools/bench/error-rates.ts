@@ -4,6 +4,7 @@
  * wrong.
  */
 import seedrandom from "seedrandom";
+import { sumOf } from "../../../models/base/sums.ts";
 import { summarizeSample } from "../../run/statistics/confidence-sequence.ts";
 import {
   type ComparisonOutcome,
@@ -35,9 +36,7 @@ export function recentred(values: readonly number[], truth: number, centre: Cent
   const sorted = values.toSorted((a, b) => a - b);
   const half = sorted.length / 2;
   const middle =
-    centre === "mean"
-      ? values.reduce((sum, value) => sum + value, 0) / values.length
-      : (sorted[Math.ceil(half) - 1] + sorted[Math.floor(half)]) / 2;
+    centre === "mean" ? sumOf(values) / values.length : (sorted[Math.ceil(half) - 1] + sorted[Math.floor(half)]) / 2;
   return values.map((value) => value - middle + truth);
 }
 

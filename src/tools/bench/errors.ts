@@ -4,6 +4,8 @@
  * Usage: npm run bench -- errors [--studies 2000] [--worlds 40]
  * Prints Markdown tables; exits with code 1 if a conclusion about the median is wrong in more than 5 % of the studies.
  */
+
+import { formatShare } from "../../../models/base/number-format.ts";
 import {
   ALPHA,
   errorRate,
@@ -27,7 +29,7 @@ const studies = numberOf("studies", values.studies, { least: 1, isWhole: true })
 const worlds = numberOf("worlds", values.worlds, { least: 1, isWhole: true });
 const LEADS = [0.4, 0.2, 0.1, 0];
 
-const percent = (share: number) => `${(100 * share).toFixed(1)} %`;
+const percent = (share: number) => formatShare(share, 1);
 const row = (cells: readonly string[]) => console.log(`| ${cells.join(" | ")} |`);
 let worst = 0;
 

@@ -16,7 +16,8 @@ const round = (value: number): number => Number(value.toFixed(1));
 for (const name of values.only.map((text) => choiceOf("only", text, NAMES))) {
   const { file, set = [] }: LifeNetwork = LIFE_NETWORKS[name];
   const network = { file, set: [...set, ...values.set] };
-  const [followed, direct] = [true, false].map((skip) => orRefused(() => followNetwork(network, skip)));
+  const followed = orRefused(() => followNetwork(network, true));
+  const direct = orRefused(() => followNetwork(network, false));
   console.log(
     JSON.stringify({
       name,

@@ -5,6 +5,7 @@
  */
 import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
+import { sumBy } from "../../../models/base/sums.ts";
 import { World } from "../../../sim/world.ts";
 import { RunInstruments } from "../../features/trace/instruments.ts";
 import { encodeParquetTrace } from "../../features/trace/write-trace.ts";
@@ -54,7 +55,7 @@ for (const { name, protocol } of built.protocols) {
   instruments.end(name, world);
   runsS += cpuSeconds() - startS;
 }
-const rows = instruments.traces.reduce((sum, trace) => sum + trace.rows, 0);
-const bytes = instruments.traces.reduce((sum, trace) => sum + trace.bytes.length, 0);
+const rows = sumBy(instruments.traces, (trace) => trace.rows);
+const bytes = sumBy(instruments.traces, (trace) => trace.bytes.length);
 const peakRssMb = Math.round(memoryMb().peak);
 console.log(JSON.stringify({ events, rows, bytes, runsS, cpuSeconds: cpuSeconds(), peakRssMb }));

@@ -7,8 +7,9 @@
  * the order, and therefore the hash, is that of real-valued time.
  * Prints one line of JSON.
  */
+
+import { PerformanceObserver } from "node:perf_hooks";
 import { Kernel } from "../../../sim/kernel/kernel.ts";
-import { countCollections } from "./collections.ts";
 import { choiceOf, numberOf, optionsOf } from "./options.ts";
 import { Xoshiro } from "./xoshiro.ts";
 
@@ -91,3 +92,20 @@ console.log(
     collections: await collections(),
   }),
 );
+
+/**
+ * Starts counting. The returned function stops and gives the number of collections.
+ * (Entries are delivered by the event loop, so it waits one turn for those of synchronous work.)
+ */
+function countCollections(): () => Promise<number> {
+  let count = 0;
+  const observer = new PerformanceObserver((list) => {
+    count += list.getEntries().length;
+  });
+  observer.observe({ entryTypes: ["gc"] });
+  return async () => {
+    await new Promise((resolve) => setTimeout(resolve, 10));
+    observer.disconnect();
+    return count;
+  };
+}

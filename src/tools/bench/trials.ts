@@ -5,13 +5,14 @@
  * Prints one line of JSON per strained site to stderr, and the totals to stdout. 100 sites take about 2 minutes of CPU.
  */
 import { isDeepStrictEqual } from "node:util";
+import { medianOf } from "../../../models/base/median.ts";
+import { sumBy } from "../../../models/base/sums.ts";
 import { simulation, toOpenedRun } from "../../features/simulation/index.ts";
 import { findAffected, simulateTrials } from "../../features/trials/index.ts";
 import { loadScenario, type Metrics, ScenarioError } from "../../index.ts";
 import { LIFETIME } from "../../run/metrics/registry.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
 import { runToEnd } from "../../run/slices.ts";
-import { medianOf } from "../../run/statistics/averages.ts";
 import { threadCpuSeconds } from "./measure.ts";
 import { numberOf, optionsOf } from "./options.ts";
 import { drawSite } from "./strained-sites.ts";
@@ -86,7 +87,7 @@ function measureSite(index: number) {
 type Site = NonNullable<ReturnType<typeof measureSite>>;
 
 function totalsOf(sites: readonly Site[]) {
-  const sum = (count: (site: Site) => number): number => sites.reduce((total, site) => total + count(site), 0);
+  const sum = (count: (site: Site) => number): number => sumBy(sites, count);
   const costs = sites.map(({ costRuns }) => costRuns);
   return {
     sites: sites.length,

@@ -9,7 +9,7 @@ import { Opener, type SealedSession, Sealer } from "../../../sim/protocol/resona
 import type { Frame } from "../../../sim/protocol/resonance/v-frames/frame-format.ts";
 import { think } from "../../../sim/protocol/resonance/v-frames/message.ts";
 import { f16Slice, sliceValues } from "../../../sim/protocol/resonance/v-frames/tensor.ts";
-import { gaussians } from "./hidden-states.ts";
+import { gaussians } from "./gaussians.ts";
 import { optionsOf } from "./options.ts";
 
 optionsOf({});

@@ -1,6 +1,7 @@
 /** The text on the energy budget: its section of the paper, and its equations and tests on the data page. */
-import { wholePercent } from "../../../reports/number-format.ts";
-import { medianOf } from "../../run/statistics/averages.ts";
+
+import { medianOf } from "../../../models/base/median.ts";
+import { formatShare } from "../../../models/base/number-format.ts";
 import {
   AIRTIME_S,
   CHECK_RADIO_C,
@@ -36,7 +37,7 @@ export function renderBudget(results: Results): string {
 
 Once messages are rare, a node spends its charge on sleep and on listening. A receiver wakes at intervals to check the channel, and each hop waits for such a check. The more hops must fit into the latency limit, the more often every relay must wake. Gossip's lead therefore grows with a tighter limit and a more distant broker.
 
-[Three formulas](findings-data.md#the-energy-budget) turn this into an estimate of the lifetime. In ${cells.filter(isHit).length} of ${cells.length} cases, the estimate is within ${wholePercent(HIT_SHARE)} of the simulation, but we knew some of those results when we chose its inputs. We therefore also made ${predictions.length} predictions for new sites. The lifetime was that close in ${predictions.filter(isHit).length} of them, although only ${hits.length} also met the limits on latency and alarms.`;
+[Three formulas](findings-data.md#the-energy-budget) turn this into an estimate of the lifetime. In ${cells.filter(isHit).length} of ${cells.length} cases, the estimate is within ${formatShare(HIT_SHARE)} of the simulation, but we knew some of those results when we chose its inputs. We therefore also made ${predictions.length} predictions for new sites. The lifetime was that close in ${predictions.filter(isHit).length} of them, although only ${hits.length} also met the limits on latency and alarms.`;
 }
 
 function renderLoads(): string {
@@ -111,14 +112,14 @@ A node that must receive checks the channel once per interval T, and a sender re
 
 ${table(["Input", "Meaning", "Value", "Source"], inputs)}
 
-The lifetime is the cell's [usable charge](models/energy.md#coin-cells), ${wholePercent(USABLE_SHARE)} of 225 mAh, divided by I. A filter lowers only F. Once T exceeds ${whole(cheapestIntervalS(USUAL_UC * 1e-6))} s, finding neighbours costs more than the rarer checks save.
+The lifetime is the cell's [usable charge](models/energy.md#coin-cells), ${formatShare(USABLE_SHARE)} of 225 mAh, divided by I. A filter lowers only F. Once T exceeds ${whole(cheapestIntervalS(USUAL_UC * 1e-6))} s, finding neighbours costs more than the rarer checks save.
 If every node reaches a gateway and none subscribes, H is 0, and little more than I₀ remains.
 
 <img src="figures/budget.png" width="460" alt="The budget's lifetime against the simulated one, with a band of 20 %">
 
-Given the check interval, the budget's median error is ${wholePercent(medianOf(errors.map(Math.abs)))}. The budget has no retries, lost locks or route repairs, so it can fail at check intervals of over a second, where its lifetime is up to ${(1 + Math.max(...errors)).toFixed(1)} times too long. It ignores the length of frames, and so overrates the full stack. It underrates the machines' MQTT-SN, which has by far the most frames. It does not cover TCP or TSCH's time slots.
+Given the check interval, the budget's median error is ${formatShare(medianOf(errors.map(Math.abs)))}. The budget has no retries, lost locks or route repairs, so it can fail at check intervals of over a second, where its lifetime is up to ${(1 + Math.max(...errors)).toFixed(1)} times too long. It ignores the length of frames, and so overrates the full stack. It underrates the machines' MQTT-SN, which has by far the most frames. It does not cover TCP or TSCH's time slots.
 
-As a test, the budget chose the interval and predicted the current at three new sites, before we ran them. A prediction is a hit if the lifetime is within ${wholePercent(HIT_SHARE)} and the protocol meets all limits.
+As a test, the budget chose the interval and predicted the current at three new sites, before we ran them. A prediction is a hit if the lifetime is within ${formatShare(HIT_SHARE)} and the protocol meets all limits.
 
 ${predictionTable(results)}
 

@@ -1,5 +1,5 @@
 /** The formats of numbers and tables in the findings. */
-import { count } from "../../../reports/number-format.ts";
+import { count, formatShare } from "../../../models/base/number-format.ts";
 import { DAYS_PER_YEAR } from "../../study/conclusion/index.ts";
 import type { LimitSummary } from "./conclusion-summary.ts";
 import type { Quantity } from "./contest.ts";
@@ -28,7 +28,6 @@ export function wholeWithInterval({ mean, low = mean, high = mean }: Quantity): 
   return whole(low) === whole(high) ? whole(mean) : `${whole(mean)} (${whole(Math.max(0, low))}–${whole(high)})`;
 }
 
-export const capitalise = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 export const code = (text: string) => `\`${text}\``;
 export const listAll = (texts: readonly string[]) => new Intl.ListFormat("en-GB").format(texts);
 
@@ -42,7 +41,7 @@ export function table(head: readonly string[], rows: readonly (readonly string[]
   return [head, rule, ...rows].map((cells) => `| ${cells.filter(isUsed).map(bindUnit).join(" | ")} |`).join("\n");
 }
 
-export const share = (value: number) => `${(100 * value).toFixed(1)} %`;
+export const share = (value: number) => formatShare(value, 1);
 const LIMITED: { readonly [metric: string]: readonly [name: string, format: (value: number) => string] } = {
   overallNrmse: ["error", (value) => value.toFixed(3)],
   deliveryRatio: ["PDR", share],

@@ -1,14 +1,29 @@
 /** Reruns the experiments behind docs/findings.md, and rewrites their summaries, the figures and the pages that quote them. */
+
+import assert from "node:assert/strict";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { sweepInFolder } from "../../features/sweep/index.ts";
 import { read, root } from "../project.ts";
 import { summariseClaims } from "./claims.ts";
+import type { StudyDefinition } from "./definition.ts";
 import { writeFigures } from "./figures.ts";
 import { needsRecording, parseOptions, USAGE } from "./options.ts";
 import { renderPages } from "./pages.ts";
-import { summariseStudy } from "./run-study.ts";
+import { deriveInputs, prepareInputs } from "./recordings.ts";
 import { findStale, keepActionable, remedy } from "./staleness.ts";
-import { cpuTimeS, missingRecording, readResults, type SummaryName, saveStudy } from "./summary.ts";
+import { STUDIES, type StudyName } from "./studies.ts";
+import { sweptFile } from "./study-command.ts";
+import {
+  cpuTimeS,
+  currentProvenance,
+  hashStudy,
+  missingRecording,
+  readResults,
+  type Summary,
+  type SummaryName,
+  saveStudy,
+} from "./summary.ts";
 
 function readOptions() {
   if (process.argv.includes("--help")) {
@@ -67,4 +82,28 @@ if (lagging.length > 0) {
     `Some results predate corrections of the models, which the data page lists. To measure them again, run:\n${remedy(lagging)}`,
   );
   if (lagging.some(({ name }) => names.includes(name as SummaryName))) process.exitCode = 1;
+}
+
+/** Simulates what `out/findings/NAME` lacks, and summarises it. */
+async function summariseStudy(name: StudyName, workers: number | undefined): Promise<Summary> {
+  const definition: StudyDefinition = STUDIES[name];
+  const { file, set = [], only, seeds, measure } = definition;
+  const provenance = currentProvenance(hashStudy(name, [file]));
+  const folder = `out/findings/${name}`;
+  mkdirSync(join(root, folder), { recursive: true });
+  const derived = await deriveInputs(definition);
+  const inputs = await prepareInputs(definition, workers);
+  const request = {
+    file: join(root, sweptFile(definition)),
+    set: [...inputs.set, ...set],
+    seed: undefined,
+    only,
+    seeds,
+  };
+  const options = { workers, hasPage: false, onNote: console.error };
+  const { failed, ...swept } = await sweepInFolder(request, join(root, folder), options);
+  const study = swept.study!;
+  assert.equal(failed, 0, `${failed} simulations of ${name} failed.`);
+  const results = { file, nodes: study.nodes, seeds: study.seeds.length, ...derived, ...measure(study, inputs.models) };
+  return { provenance, files: [file], results };
 }

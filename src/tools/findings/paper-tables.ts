@@ -1,4 +1,6 @@
 /** The paper's tables of results. */
+
+import { capital } from "../../../models/base/text-format.ts";
 import { threeDigits } from "../../../reports/answer/cell-text.ts";
 import { read } from "../project.ts";
 import { errorOf, isHit, listBudgetCells } from "./budget-cells.ts";
@@ -12,7 +14,7 @@ import {
   VARIANT_LABELS,
   type VariantName,
 } from "./definitions/sites.ts";
-import { capitalise, limitName, listAll, ratio, table, whole, years } from "./format.ts";
+import { limitName, listAll, ratio, table, whole, years } from "./format.ts";
 import { P90_LATENCY } from "./latency-curve.ts";
 import { parseContent } from "./scenario-content.ts";
 import { BYTES, MESSAGES } from "./site-summary.ts";
@@ -146,5 +148,5 @@ export function lifetimeTable(results: Results): string {
     SITE_DESCRIPTIONS[site],
     ...columns.map((column) => cell(site, column)),
   ]);
-  return table(["Site", "Layout", ...columns.map((column) => capitalise(nameOf(column)))], rows);
+  return table(["Site", "Layout", ...columns.map((column) => capital(nameOf(column)))], rows);
 }

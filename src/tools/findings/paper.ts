@@ -1,6 +1,6 @@
 /** The text of docs/findings.md. `statements.ts` has the conditions on which its sentences hold. */
-import { wholePercent } from "../../../reports/number-format.ts";
-import { sumOf } from "../../run/statistics/averages.ts";
+import { formatShare } from "../../../models/base/number-format.ts";
+import { sumOf } from "../../../models/base/sums.ts";
 import { SEARCH_SCATTER } from "../../study/conclusion/index.ts";
 import { renderBudget } from "./budget-text.ts";
 import { CHEAP_UC, COSTLY_UC } from "./definitions/curves.ts";
@@ -27,7 +27,7 @@ All results are for nRF52840 nodes with IEEE 802.15.4 on CR2032 cells, and *life
 function renderLifetimes(results: Results): string {
   return `## Lifetimes by site
 
-The table gives lifetimes in years, with the best settings that we know for a latency limit of 3 s. MQTT and MQTT-SN have a deadband. We call a lead below ${wholePercent(SEARCH_SCATTER)} a tie, as we do [after a search](guides/tuning.md#how-far-to-trust-it).
+The table gives lifetimes in years, with the best settings that we know for a latency limit of 3 s. MQTT and MQTT-SN have a deadband. We call a lead below ${formatShare(SEARCH_SCATTER)} a tie, as we do [after a search](guides/tuning.md#how-far-to-trust-it).
 
 ${lifetimeTable(results)}
 
@@ -58,7 +58,7 @@ function renderFilter(results: Results): string {
   const gain = (everyS: number) => filterGain(results, "filtering", everyS);
   return `## The filter's gain
 
-**A filter pays only if messages, and not samples or sleep, drain the cell.** Six nodes sleep beside their gateway, and use MQTT-SN with or without a deadband. On a bare board, the deadband makes them last ${times(gain(1))} as long at one sample a second, but only ${wholePercent(gain(60).mean - 1)} longer at one sample a minute.
+**A filter pays only if messages, and not samples or sleep, drain the cell.** Six nodes sleep beside their gateway, and use MQTT-SN with or without a deadband. On a bare board, the deadband makes them last ${times(gain(1))} as long at one sample a second, but only ${formatShare(gain(60).mean - 1)} longer at one sample a minute.
 
 <img src="figures/filtering.png" width="600" alt="The deadband's gain against the time between samples, for three loads">
 

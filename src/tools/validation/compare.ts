@@ -1,5 +1,6 @@
 /** Compares published values with ours: the relative error, and whether it counts as a miss. */
-import { medianOf } from "../../run/statistics/averages.ts";
+
+import { medianOf } from "../../../models/base/median.ts";
 import type { Kind, PublishedModel, PublishedRow, Tags } from "./published.ts";
 
 /** Values that are not exact count as missed from this relative error on. Own choice. */

@@ -1,6 +1,7 @@
 /** How often the printed range of lifetimes contains the measured one, and how wide the ranges are. */
+
+import { medianOf } from "../../../models/base/median.ts";
 import { simpleTable, type Table, textColumn } from "../../../reports/answer/answer.ts";
-import { medianOf } from "../../run/statistics/averages.ts";
 import type { LifetimeRange, PublishedModel } from "./published.ts";
 import { valueText } from "./words.ts";
 

@@ -1,5 +1,5 @@
 /** Formats comparisons as text. */
-import { number } from "../../../reports/number-format.ts";
+import { number } from "../../../models/base/number-format.ts";
 import type { Comparison, KindSummary } from "./compare.ts";
 import type { Kind } from "./published.ts";
 

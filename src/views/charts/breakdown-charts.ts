@@ -1,5 +1,7 @@
 /** Stacked-bar charts: bytes on air by layer, energy by hardware state, latency by stage and lost frames by cause. */
 
+import { count } from "../../../models/base/number-format.ts";
+import { sumBy, sumOf } from "../../../models/base/sums.ts";
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { formatSiQuantity, joinSentences, orZero, roundSignificant } from "../../../reports/charts/chart-values.ts";
 import { fittingLabel } from "../../../reports/charts/short-labels.ts";
@@ -15,11 +17,9 @@ import {
   wrappingLegend,
 } from "../../../reports/charts/spec-helpers.ts";
 import { COLOUR_RANGE, INK } from "../../../reports/charts/theme.ts";
-import { count } from "../../../reports/number-format.ts";
 import { printable } from "../../../reports/terminal-text.ts";
 import { LIFETIME } from "../../run/metrics/registry.ts";
 import type { ByLayer, EnergyByState, Metrics, RunResult } from "../../run/result.ts";
-import { sumOf } from "../../run/statistics/averages.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 import { ignoresBatteries, poseQuestion } from "../../study/conclusion/index.ts";
 import { runAsStudy } from "../../study/single-run-study.ts";
@@ -274,7 +274,7 @@ export function lossesChart(result: RunResult, { losses }: RunTables): Chart | u
   const rest = causes.slice(topCauses.length).map(([cause]) => cause);
   const bars = Object.keys(result.protocols).map((protocol) => {
     const lost = (cause: string) => orZero(frames.get(JSON.stringify([protocol, cause])));
-    const others = rest.reduce((sum, cause) => sum + lost(cause), 0);
+    const others = sumBy(rest, lost);
     return { protocol, values: [...topCauses.map(lost), ...(rest.length > 0 ? [others] : [])] };
   });
   return stackedBarChart(bars, {

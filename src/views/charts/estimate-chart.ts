@@ -1,5 +1,7 @@
 /** Chart of a node's ground truth against the sink's estimate under each protocol. */
 
+import { count, duration } from "../../../models/base/number-format.ts";
+import { sumBy } from "../../../models/base/sums.ts";
 import type { Chart } from "../../../reports/charts/chart.ts";
 import {
   chooseTimeUnit,
@@ -21,7 +23,6 @@ import {
   vegaLiteSpec,
 } from "../../../reports/charts/spec-helpers.ts";
 import { INK, SOFT_INK } from "../../../reports/charts/theme.ts";
-import { count, duration } from "../../../reports/number-format.ts";
 import { printable } from "../../../reports/terminal-text.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
@@ -239,7 +240,7 @@ export function estimateChart(result: RunResult, tables: RunTables): Chart | und
 /** The node with the most missed events over all protocols, and then with the most events; the first on ties. */
 function mostEventfulNode({ nodes, missed, events }: EstimateData): string {
   const total = (spans: readonly EventSpans[], node: string) =>
-    spans.reduce((sum, span) => sum + (span.node === node ? span.start.length : 0), 0);
+    sumBy(spans, (span) => (span.node === node ? span.start.length : 0));
   return nodes.toSorted((a, b) => total(missed, b) - total(missed, a) || total(events, b) - total(events, a))[0];
 }
 

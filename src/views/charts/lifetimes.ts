@@ -1,8 +1,8 @@
 /** What the charts of lifetimes share: the order in which nodes die, and one unit. */
 
+import { medianOf } from "../../../models/base/median.ts";
 import { groupRowIndices } from "../../../reports/charts/chart-values.ts";
 import type { RunResult } from "../../run/result.ts";
-import { medianOf } from "../../run/statistics/averages.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 import { DAYS_PER_YEAR } from "../../study/conclusion/index.ts";
 

@@ -1,8 +1,9 @@
 /** Network map: node positions, links, hop counts, and battery state or PDR. */
 
+import { count } from "../../../models/base/number-format.ts";
+import { capital } from "../../../models/base/text-format.ts";
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { joinSentences, orZero, roundSignificant } from "../../../reports/charts/chart-values.ts";
-import { count } from "../../../reports/number-format.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 import { DAYS_PER_YEAR, ignoresBatteries, LIFE_HORIZON_YEARS } from "../../study/conclusion/index.ts";
@@ -59,7 +60,7 @@ function drawMap(
 /** Joins the clauses that apply into one sentence, since a figure's caption has at most three. */
 function sentenceOf(...clauses: readonly (string | false)[]): string {
   const text = clauses.filter((clause) => clause !== false).join("; ");
-  return text && `${text[0].toUpperCase()}${text.slice(1)}.`;
+  return text && `${capital(text)}.`;
 }
 
 function describeMarks(

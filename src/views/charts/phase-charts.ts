@@ -1,11 +1,11 @@
 /** Phase-locking charts: a heat map of each node's offset from the mean phase, and the order parameter over time. */
 
+import { count } from "../../../models/base/number-format.ts";
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { groupRowIndices, joinSentences, orZero, roundSignificant } from "../../../reports/charts/chart-values.ts";
 import { selectParam, vegaLiteSpec, wrappingLegend } from "../../../reports/charts/spec-helpers.ts";
 import { COLOUR_RANGE } from "../../../reports/charts/theme.ts";
 import { LOG_TIME, timeSeriesChart } from "../../../reports/charts/time-series-chart.ts";
-import { count } from "../../../reports/number-format.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 

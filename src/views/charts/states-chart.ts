@@ -1,5 +1,6 @@
 /** Chart of one node's signal and true state, with the sink's state and the node's messages under each protocol. */
 
+import { duration, formatCountOf } from "../../../models/base/number-format.ts";
 import type { Chart } from "../../../reports/charts/chart.ts";
 import {
   chooseTimeUnit,
@@ -18,7 +19,6 @@ import {
   wrappingLegend,
 } from "../../../reports/charts/spec-helpers.ts";
 import { COLOUR_RANGE, INK, SOFT_INK } from "../../../reports/charts/theme.ts";
-import { duration, formatCountWithNoun } from "../../../reports/number-format.ts";
 import { printable } from "../../../reports/terminal-text.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
@@ -99,7 +99,7 @@ function statesSpec(protocols: readonly string[], { signal, states, sends }: Run
   });
   const lanes = protocols.map((protocol) => {
     const start = (sentRows.get(protocol) ?? []).map((row) => at(sends.atS[row]));
-    return { protocol, label: `${protocol}: ${formatCountWithNoun(start.length, "message")}`, start };
+    return { protocol, label: `${protocol}: ${formatCountOf(start.length, "message")}`, start };
   });
   const names = [...new Set([...truth, ...held].map(({ state }) => state))].sort();
   const isDrawn = (name: string) =>

@@ -1,5 +1,6 @@
 /** Chart of which text events each protocol detected: one row per event, one mark per protocol. */
 
+import { count } from "../../../models/base/number-format.ts";
 import type { Chart } from "../../../reports/charts/chart.ts";
 import {
   chooseTimeUnit,
@@ -17,7 +18,6 @@ import {
   vegaLiteSpec,
 } from "../../../reports/charts/spec-helpers.ts";
 import { INK } from "../../../reports/charts/theme.ts";
-import { count } from "../../../reports/number-format.ts";
 import { printable, truncate } from "../../../reports/terminal-text.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";

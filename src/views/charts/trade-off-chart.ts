@@ -1,5 +1,7 @@
 /** A run's main chart: each protocol's cost against its missed events. */
 
+import { formatShare } from "../../../models/base/number-format.ts";
+import { capital } from "../../../models/base/text-format.ts";
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { joinSentences, roundSignificant } from "../../../reports/charts/chart-values.ts";
 import { protocolBarsSpec } from "../../../reports/charts/protocol-bars.ts";
@@ -9,14 +11,7 @@ import { medianOverRuns } from "../../study/quartiles.ts";
 import { hasTraffic } from "../../study/study.ts";
 import type { RunRanking } from "../conclusion/run-ranking.ts";
 import type { ArmSummary } from "../protocols/arm-summary.ts";
-import {
-  barsNote,
-  capital,
-  formatAnswered,
-  formatShare,
-  missedLabel,
-  shelfLifeNote,
-} from "../protocols/metric-text.ts";
+import { barsNote, formatAnswered, missedLabel, shelfLifeNote } from "../protocols/metric-text.ts";
 
 /** Charts lifetime (bytes if no radio uses energy; tokens/s for language models) with missed alarms or accuracy, one row per protocol. */
 export function tradeOffChart({ rows: summaries, ineligible, metric, hasObjective }: RunRanking): Chart | undefined {
@@ -42,7 +37,7 @@ export function tradeOffChart({ rows: summaries, ineligible, metric, hasObjectiv
       low: cost,
       high: cost,
       shownCost: metric.show(median),
-      shownMissed: accuracy === undefined ? events : `accuracy ${(100 * accuracy).toFixed(1)} %`,
+      shownMissed: accuracy === undefined ? events : `accuracy ${formatShare(accuracy, 1)}`,
       isFit: !ineligible.has(summary),
     };
   });

@@ -1,5 +1,6 @@
 /** Chart of traffic over time. */
 
+import { sumBy } from "../../../models/base/sums.ts";
 import type { Chart } from "../../../reports/charts/chart.ts";
 import {
   chooseTimeUnit,
@@ -50,7 +51,7 @@ function binnedLine(timeline: RunTables["timeline"], protocol: string, rows: rea
     const startS = timeline.startS[group[0]];
     const endS = timeline.endS[group.at(-1)!];
     if (!(endS > startS)) continue;
-    const bytes = group.reduce((sum, row) => sum + orZero(timeline.bytesOnAir[row]), 0);
+    const bytes = sumBy(group, (row) => orZero(timeline.bytesOnAir[row]));
     t.push((startS + endS) / 2 / time.seconds);
     value.push(roundSignificant(bytes / (endS - startS)));
   }

@@ -1,6 +1,6 @@
 /** Formats the outcome of each logged alarm as a line: missed ones first, then the slowest. */
 
-import { count, duration } from "../../../reports/number-format.ts";
+import { count, duration } from "../../../models/base/number-format.ts";
 import type { LoggedAlarm } from "../../study/missed-alarms.ts";
 import type { Study } from "../../study/study.ts";
 import { STALE_S } from "../protocols/metric-text.ts";

@@ -1,5 +1,5 @@
 /** Every sentence of an answer and its reason. A decision picks a form, which only fills its slots with names and figures. */
-import { capital } from "../protocols/metric-text.ts";
+import { capital } from "../../../models/base/text-format.ts";
 
 /** The slots that forms can have. */
 interface Slots {

@@ -1,10 +1,11 @@
 /** Words where the limits hold: in how many seeds of the written site, and under which conditions. */
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { count, formatCountOf } from "../../../models/base/number-format.ts";
+import { meanOf } from "../../../models/base/sums.ts";
+import { joinList } from "../../../models/base/text-format.ts";
 import { type Section, section, type Table, textColumn } from "../../../reports/answer/answer.ts";
-import { count, formatCountWithNoun } from "../../../reports/number-format.ts";
 import { describeMetric, LIFETIME } from "../../run/metrics/registry.ts";
-import { meanOf } from "../../run/statistics/averages.ts";
 import {
   countSeedsMissing,
   type Decision,
@@ -33,7 +34,6 @@ import {
 } from "../../study/study.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 import { valueText } from "../protocols/metric-column.ts";
-import { joinList } from "../protocols/metric-text.ts";
 import { metricNoun, objectiveTexts } from "./entry-text.ts";
 
 /** A note has at most this many lines on single protocols. Our choice. */
@@ -145,7 +145,7 @@ function conditionNotes(decision: Decision, names: ArmNames): readonly string[] 
     Map.groupBy(failed, ({ name }) => name),
     ([name, own]) => {
       const protocols = new Set(own.map(({ protocol }) => names.protocol(protocol)));
-      const which = groups.length === 1 ? joinList([...protocols]) : formatCountWithNoun(own.length, "row");
+      const which = groups.length === 1 ? joinList([...protocols]) : formatCountOf(own.length, "row");
       return `with ${name}${own.length === eligible.length ? "" : ` (${which})`}`;
     },
   );
@@ -171,7 +171,7 @@ function describeEntry(
   if (seedsMissing === 0 && tested.length === 0) return undefined;
   const others =
     seedsMissing === 0 ? "" : ` (${joinList(labels)} ${labels.length === 1 ? "fails" : "fail"} in the rest)`;
-  const written = `the limits hold in ${count(seeds - seedsMissing)} of ${formatCountWithNoun(seeds, "seed")}${others}.`;
+  const written = `the limits hold in ${count(seeds - seedsMissing)} of ${formatCountOf(seeds, "seed")}${others}.`;
   if (tested.length === 0) return written;
   const { limits, target } = Object.groupBy(failed, (outcome) => (missesOnlyTarget(outcome) ? "target" : "limits"));
   const ofTarget = target && `reliability target, which applies beside them, fails ${list(target)}`;

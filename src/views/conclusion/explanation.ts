@@ -1,8 +1,10 @@
 /** The sentences that explain a result: whether it reproduces reference values, and what causes its differences. */
+
+import { formatShare } from "../../../models/base/number-format.ts";
+import { meanOf, sumOf } from "../../../models/base/sums.ts";
+import { joinList } from "../../../models/base/text-format.ts";
 import { significant } from "../../../reports/answer/cell-text.ts";
-import { wholePercent } from "../../../reports/number-format.ts";
 import type { Reference, RunResult } from "../../run/result.ts";
-import { meanOf, sumOf } from "../../run/statistics/averages.ts";
 import { type ComparedArm, type ComparedGroup, compareEntries, compareStudy } from "../../study/comparison.ts";
 import type { Decision } from "../../study/conclusion/index.ts";
 import { estimateMetric } from "../../study/estimate.ts";
@@ -10,7 +12,6 @@ import type { Study } from "../../study/study.ts";
 import { isCappedByShelfLife } from "../../study/versus/claim.ts";
 import { findGain } from "../../study/versus/objection.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
-import { joinList } from "../protocols/metric-text.ts";
 import { objectiveTerms, ratioSentence } from "./ratio-text.ts";
 
 /** A simulated value within this fraction of a reference value reproduces it. Our choice. */
@@ -33,7 +34,7 @@ export function referenceSentence(study: Study): string | undefined {
     Math.max(0, ...arms.filter((arm) => arm.protocol === protocol).map((arm) => countMatches(arm, values)));
   const matches = comparison.groups.map((group) => sumOf(references.map((reference) => matchesIn(group, reference))));
   const highest = Math.max(...matches);
-  const within = `within ${wholePercent(REPRODUCED_WITHIN)}`;
+  const within = `within ${formatShare(REPRODUCED_WITHIN)}`;
   if (highest < total) {
     const bound = matches.length > 1 && highest > 0 ? "at most " : "";
     return `The reference values are not reproduced: the simulation matches ${bound}${highest} of ${total} ${within}.`;

@@ -1,5 +1,6 @@
 /** Picks the forms of an answer along one number: the values at which the limits hold, and those at which each protocol wins. */
 
+import { joinList } from "../../../models/base/text-format.ts";
 import {
   classifyLeaders,
   countSeedsWithin,
@@ -24,7 +25,6 @@ import {
 import { hasFind, type SweptValue } from "../../study/study.ts";
 import { splitUnit } from "../../study/swept-values.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
-import { joinList } from "../protocols/metric-text.ts";
 import { SettingNames } from "../study/setting-names.ts";
 import { atPlace, FORMS, MAX_ANSWER_LINES } from "./answer-forms.ts";
 import { barringFigure, objectiveSlots, spanText } from "./entry-text.ts";

@@ -1,8 +1,8 @@
 /** What a result states about its lifetimes and deaths, beside its table and in the page's simulator. */
 
+import { count, formatTwoDigits } from "../../../models/base/number-format.ts";
 import { S_PER_DAY } from "../../../models/base/units.ts";
 import { chooseTimeUnit } from "../../../reports/charts/chart-values.ts";
-import { count, formatTwoDigits } from "../../../reports/number-format.ts";
 import type { Decision } from "../../study/conclusion/index.ts";
 import { type Arm, completedRuns, type Measures, type Study } from "../../study/study.ts";
 import { ArmNames } from "../protocols/arm-names.ts";

@@ -1,6 +1,7 @@
 /** Picks the forms that say which protocols meet the limits, without ranking them. */
 
-import { count } from "../../../reports/number-format.ts";
+import { count } from "../../../models/base/number-format.ts";
+import { joinList } from "../../../models/base/text-format.ts";
 import {
   type Decision,
   type DecisionEntry,
@@ -11,7 +12,6 @@ import {
   statusOf,
 } from "../../study/conclusion/index.ts";
 import type { ArmNames } from "../protocols/arm-names.ts";
-import { joinList } from "../protocols/metric-text.ts";
 import { atPlace, FORMS } from "./answer-forms.ts";
 import { barringFigure } from "./entry-text.ts";
 import { remedyLine } from "./remedy-text.ts";

@@ -1,11 +1,11 @@
 /** Qualifies a ranking that shows no gain, within its sentence, since a headline is read alone. */
 
+import { joinList } from "../../../models/base/text-format.ts";
 import { type GroupDecision, isEligible } from "../../study/conclusion/index.ts";
 import type { Study } from "../../study/study.ts";
 import { footingOf } from "../../study/versus/footing.ts";
 import { findGain } from "../../study/versus/objection.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
-import { joinList } from "../protocols/metric-text.ts";
 import { objectionClause } from "../versus/objection-text.ts";
 
 /** Ends a sentence that ranks some groups with any objection between their best two entries, or else with their unequal security. */

@@ -1,5 +1,6 @@
 /** Formats the ratio between two protocols, with the same wording everywhere. */
 
+import { formatShare } from "../../../models/base/number-format.ts";
 import type { Measured } from "../../../reports/answer/answer.ts";
 import { formatMeasured, threeDigits } from "../../../reports/answer/cell-text.ts";
 import { describeMetric } from "../../run/metrics/registry.ts";
@@ -62,15 +63,10 @@ export function comparisonText(subject: string, baseline: string, costs: CostCom
   return ratioSentence(subject, baseline, quantityRatio(costs, terms), terms);
 }
 
-/** A share with two digits: "2.8 %", "22 %". */
-export function percentOf(share: number): string {
-  const percent = share * 100;
-  if (percent === 0) return "0 %";
-  if (percent >= 99.5 && percent < 100) return `${percent.toFixed(1)} %`;
-  const rounded = Number(percent.toPrecision(2));
-  // The result changes at the margin, so it must be clear on which side a share lies.
-  if (rounded === 100 * EQUIVALENCE_MARGIN) return `${Number(percent.toPrecision(3))} %`;
-  return `${percent >= 10 ? percent.toFixed(0) : rounded} %`;
+/** A share in a conclusion. The result changes at the margin, so a share that would print as the margin gets a third digit. */
+export function formatJudgedShare(share: number): string {
+  const text = formatShare(share);
+  return text === formatShare(EQUIVALENCE_MARGIN) ? `${Number((100 * share).toPrecision(3))} %` : text;
 }
 
 /** ", at NRMSE 0.057 against 0.021" if the errors of two arms differ; otherwise "". */

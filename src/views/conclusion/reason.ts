@@ -1,10 +1,11 @@
 /** The reason for an answer: the condition or limit that decides or, where energy does, what drains the battery. */
 
-import { wholePercent } from "../../../reports/number-format.ts";
+import { formatShare } from "../../../models/base/number-format.ts";
+import { sumOf } from "../../../models/base/sums.ts";
+import { joinList } from "../../../models/base/text-format.ts";
 import type { BatteryDrain, FirstBattery } from "../../run/metrics/first-depleted-node.ts";
 import { DOWNTIME, HIGHEST_CURRENT, MEAN_CURRENT } from "../../run/metrics/registry.ts";
 import type { ProtocolResult, RunResult } from "../../run/result.ts";
-import { sumOf } from "../../run/statistics/averages.ts";
 import {
   type CheckedLimit,
   checkLimit,
@@ -26,7 +27,6 @@ import {
 } from "../../study/conclusion/index.ts";
 import { estimateMetric } from "../../study/estimate.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
-import { joinList } from "../protocols/metric-text.ts";
 import { atPlace, FORMS } from "./answer-forms.ts";
 import { figureText, metricNoun } from "./entry-text.ts";
 import { factorHeadline } from "./factor-headline.ts";
@@ -207,7 +207,7 @@ export function writeReason(decision: Decision, run: GroupRun | undefined): read
 }
 
 function drainLine({ node, isRelay, isAtShelfLife, share }: Drain, noun: string, hasOutages: boolean): string {
-  const slots = { noun, ratio: wholePercent(share) };
+  const slots = { noun, ratio: formatShare(share) };
   if (node === undefined) return FORMS.networkLoad(slots);
   if (isAtShelfLife) return FORMS.shelfLife(slots);
   // An outage may end another node earlier.

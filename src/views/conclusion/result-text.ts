@@ -1,8 +1,9 @@
 /** The sentences beside an answer: the leader's ratio, why others are barred, the method, and the savings. */
 
+import { count, formatCountOf, formatShare } from "../../../models/base/number-format.ts";
+import { meanOf } from "../../../models/base/sums.ts";
+import { joinList } from "../../../models/base/text-format.ts";
 import { significant } from "../../../reports/answer/cell-text.ts";
-import { count, formatCountWithNoun } from "../../../reports/number-format.ts";
-import { meanOf } from "../../run/statistics/averages.ts";
 import { splitOutliers, unseenShare } from "../../run/statistics/outliers.ts";
 import { ELIMINATION_MIN_SEEDS } from "../../run/statistics/paired-comparison.ts";
 import { eventNoun, isInference } from "../../study/candidates.ts";
@@ -29,14 +30,14 @@ import {
 import { type Arm, hasFind, isLaterQualityUnknown, type Study } from "../../study/study.ts";
 import { findGain, type Objection } from "../../study/versus/objection.ts";
 import { type ArmNamer, armNames } from "../protocols/arm-names.ts";
-import { CONGESTED, formatSeeds, joinList } from "../protocols/metric-text.ts";
+import { CONGESTED, formatSeeds } from "../protocols/metric-text.ts";
 import { objectionClause } from "../versus/objection-text.ts";
 import { FORMS } from "./answer-forms.ts";
 import { lifeNotes, quotedArms } from "./life-notes.ts";
 import {
   comparisonText,
+  formatJudgedShare,
   objectiveTerms,
-  percentOf,
   type QuantityTerms,
   quantityRatio,
   ratioSentence,
@@ -93,10 +94,10 @@ export function failureClause({ failure, arm, missedLimits, state }: BarredArm):
   if (failure === undefined) return state === "out" ? "has no value for the objective" : state === "doubt" ? doubt : "";
   const { failing, share, best, allowed } = failure;
   if (failing === "silent") return isInference(arm) ? "generates no token" : "reports no messages";
-  if (failing === "undelivered") return `has a PDR of ${percentOf(share)} (best: ${percentOf(best!)})`;
-  const limit = allowed === undefined ? `best: ${percentOf(best!)}` : `allowed: ${percentOf(allowed)}`;
+  if (failing === "undelivered") return `has a PDR of ${formatJudgedShare(share)} (best: ${formatJudgedShare(best!)})`;
+  const limit = allowed === undefined ? `best: ${formatJudgedShare(best!)}` : `allowed: ${formatJudgedShare(allowed)}`;
   const events = sumReliability(arm).holdsStates ? "changes" : eventNoun(arm.kind);
-  return `misses ${percentOf(share)} of the ${events} (${limit})`;
+  return `misses ${formatJudgedShare(share)} of the ${events} (${limit})`;
 }
 
 /** Outliers and busy hours are mentioned if they move the log ratio by this much. Our choice. */
@@ -121,7 +122,7 @@ export function pairRemarks(
   const shift = (logs: readonly number[]) => Math.abs(mean - meanOf(logs));
   const { ordinary, outliers } = splitOutliers(ratios);
   if (outliers.length > 0 && shift(ordinary) >= NOTABLE_SHIFT)
-    remarks.push(`Without ${formatCountWithNoun(outliers.length, "outlier")}, the ratio is ${ratio(ordinary)}.`);
+    remarks.push(`Without ${formatCountOf(outliers.length, "outlier")}, the ratio is ${ratio(ordinary)}.`);
   if (quietRatios.length > 0 && shift(quietRatios) >= Math.max(NOTABLE_SHIFT, Math.abs(mean) / 2))
     remarks.push(`Without the busiest tenth of the time, the ratio is ${ratio(quietRatios)}.`);
   for (const { arm } of rivals) {
@@ -161,8 +162,8 @@ export function methodNotes(decision: Decision): readonly string[] {
   const seeds = Math.min(...counts);
   const method = [
     !rule.isSequential
-      ? `Protocols are compared by paired ${percentOf(1 - STUDY_ALPHA)} t intervals.`
-      : `The sequential test uses anytime-valid ${percentOf(1 - STUDY_ALPHA)} confidence sequences for the median${groups.length === 1 ? "" : ", jointly over all combinations"}.`,
+      ? `Protocols are compared by paired ${formatShare(1 - STUDY_ALPHA)} t intervals.`
+      : `The sequential test uses anytime-valid ${formatShare(1 - STUDY_ALPHA)} confidence sequences for the median${groups.length === 1 ? "" : ", jointly over all combinations"}.`,
     kind === "firstBattery" && read !== undefined && `Lifetimes count up to ${LIFE_HORIZON_YEARS} years.`,
     hasChoice(decision) && choiceText(decision),
     unseenShare(seeds, STUDY_ALPHA) > RARE_SHARE &&
@@ -229,7 +230,7 @@ export function describeSavings(
     const misses =
       missedMore === 0
         ? ""
-        : `misses ${percentOf(Math.abs(missedMore))} ${missedMore > 0 ? "more" : "fewer"} of the alarms`;
+        : `misses ${formatJudgedShare(Math.abs(missedMore))} ${missedMore > 0 ? "more" : "fewer"} of the alarms`;
     const unfair = misses && `, but ${misses}, so the two are not comparable`;
     const also = alsoDiffersIn.length === 0 ? "" : `, together with differences in ${joinList(alsoDiffersIn)}`;
     const [own, other] = [to, from].map((arm) => ({

@@ -1,6 +1,7 @@
 /** States a question in words: its objective, its limits and the reliability target. */
 
-import { wholePercent } from "../../../reports/number-format.ts";
+import { formatShare } from "../../../models/base/number-format.ts";
+import { capital, joinList } from "../../../models/base/text-format.ts";
 import { eventNoun, isInference } from "../../study/candidates.ts";
 import {
   type Decision,
@@ -17,7 +18,6 @@ import {
 } from "../../study/conclusion/index.ts";
 import type { Study } from "../../study/study.ts";
 import { limitLabel, type ScaledColumn } from "../protocols/metric-column.ts";
-import { capital, joinList } from "../protocols/metric-text.ts";
 import { SettingNames } from "../study/setting-names.ts";
 import { objectiveSlots } from "./entry-text.ts";
 
@@ -28,7 +28,7 @@ export function targetText(study: Study): string {
   const question = poseQuestion(study);
   const pdr = !question.checksPdr
     ? "it reports no messages"
-    : `its PDR is below ${wholePercent(MIN_RELATIVE_PDR)} of the best`;
+    : `its PDR is below ${formatShare(MIN_RELATIVE_PDR)} of the best`;
   if (question.mayMiss === 1 || arms.some((arm) => arm.worlds.some((run) => typeof run?.fairness === "number")))
     return pdr;
   if (mayMiss === undefined && arms.some((arm) => sumReliability(arm).holdsStates))
@@ -40,7 +40,7 @@ export function targetText(study: Study): string {
       ? `over ${Number((100 * mayMiss).toPrecision(3))} % of the ${events}`
       : mayMiss === "as-the-best"
         ? `${events} by ${aboveBest}`
-        : `over ${wholePercent(MAX_MISS_RATE)} of the ${events} (or ${aboveBest})`;
+        : `over ${formatShare(MAX_MISS_RATE)} of the ${events} (or ${aboveBest})`;
   const tolerance = typeof mayMiss === "number" ? "" : `. One or two such misses pass, if under half of the ${events}`;
   return `${pdr}, or it misses ${limit}${tolerance}`;
 }
@@ -93,7 +93,7 @@ function failedTargetLabel(entry: DecisionEntry): readonly string[] {
       ? ["reliability near the best"]
       : [];
   if (failure.failing === "silent") return [isInference(arm) ? "tokens > 0" : "messages > 0"];
-  if (failure.failing === "undelivered") return [`PDR ≥ ${wholePercent(MIN_RELATIVE_PDR)} of the best`];
+  if (failure.failing === "undelivered") return [`PDR ≥ ${formatShare(MIN_RELATIVE_PDR)} of the best`];
   const missed = `missed ${sumReliability(arm).holdsStates ? "changes" : eventNoun(arm.kind)}`;
   return [
     failure.allowed === undefined

@@ -1,9 +1,9 @@
 /** The note that a sweep's losers might do better with settings that it did not try. */
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { joinList } from "../../../models/base/text-format.ts";
 import { type Decision, hasStatedLimits } from "../../study/conclusion/index.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
-import { joinList } from "../protocols/metric-text.ts";
 
 /** Settings that the line names. Our choice. */
 const MAX_NAMED = 3;

@@ -1,12 +1,12 @@
 /** Warns where a leading protocol's worst seed collapses without its busiest relay. */
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
-import { formatTwoDigits, wholePercent } from "../../../reports/number-format.ts";
+import { formatShare, formatTwoDigits } from "../../../models/base/number-format.ts";
+import { joinList } from "../../../models/base/text-format.ts";
 import type { FaultImpactReport, ProtocolFaultImpact } from "../../run/common-faults/fault-impact.ts";
 import { isEligible } from "../../study/conclusion/index.ts";
 import { armKey, type Study } from "../../study/study.ts";
 import { armNames } from "../protocols/arm-names.ts";
-import { joinList } from "../protocols/metric-text.ts";
 import type { FactorGroup } from "../study/factor-groups.ts";
 
 /** Our choice: a relay that takes over another's whole load may lose half its lifetime, which is no collapse. */
@@ -47,7 +47,7 @@ function describeLosses({ harms }: ProtocolFaultImpact): readonly string[] {
       `lifetime falls from ${formatTwoDigits(lifetime.undisturbed)} to ${formatTwoDigits(lifetime.faulted)} days`,
     pdr &&
       pdr.faulted < COLLAPSED_PDR_SHARE * pdr.undisturbed &&
-      `PDR falls from ${wholePercent(pdr.undisturbed)} to ${wholePercent(pdr.faulted)}`,
+      `PDR falls from ${formatShare(pdr.undisturbed)} to ${formatShare(pdr.faulted)}`,
   ].filter((clause) => typeof clause === "string");
 }
 

@@ -1,9 +1,9 @@
 /** Table of fault impact by fault and protocol, for pages and terminals. */
 
+import { count, formatShare, formatTwoDigits } from "../../../models/base/number-format.ts";
 import type { Table } from "../../../reports/answer/answer.ts";
 import { foldedTable } from "../../../reports/answer/html.ts";
 import { tableLines } from "../../../reports/answer/terminal-table.ts";
-import { count, formatTwoDigits, wholePercent } from "../../../reports/number-format.ts";
 import { type Html, html } from "../../../reports/page/html.ts";
 import { resolveTerminal } from "../../../reports/terminal-text.ts";
 import type { FaultImpact, FaultImpactReport, FaultName } from "../../run/common-faults/fault-impact.ts";
@@ -72,7 +72,7 @@ function formatWorstSeed({ worstLifetimeLostS, worstLifetimeDays: days, worstPdr
   if (worstLifetimeLostS !== undefined) return `${formatLostTime(worstLifetimeLostS)} lost`;
   const parts = [
     ...(days ? [`lasts ${formatTwoDigits(days.faulted)} of ${formatTwoDigits(days.undisturbed)} d`] : []),
-    ...(worstPdr ? [`PDR ${wholePercent(worstPdr.faulted)}`] : []),
+    ...(worstPdr ? [`PDR ${formatShare(worstPdr.faulted)}`] : []),
   ];
   return parts.join(", ") || undefined;
 }

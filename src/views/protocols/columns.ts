@@ -1,7 +1,7 @@
 /** Column definitions for the protocol tables on HTML pages. */
 
+import { duration, formatShare } from "../../../models/base/number-format.ts";
 import type { Table } from "../../../reports/answer/answer.ts";
-import { duration } from "../../../reports/number-format.ts";
 import { matchesScenarioName } from "../../../reports/protocol-names.ts";
 import type { TextColumn } from "../../../reports/terminal-text.ts";
 import { metricValue } from "../../run/metrics/metric-value.ts";
@@ -9,7 +9,7 @@ import { describeMetric, MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import { isInference } from "../../study/candidates.ts";
 import { hasTraffic } from "../../study/study.ts";
 import type { ArmSummary } from "./arm-summary.ts";
-import { formatAnswered, formatCost, formatMissed, formatShare } from "./metric-text.ts";
+import { formatAnswered, formatCost, formatMissed } from "./metric-text.ts";
 import { formatSize, type PrimaryMetric, short } from "./primary-metric.ts";
 
 export type TableColumn = TextColumn<ArmSummary>;

@@ -1,20 +1,20 @@
 /** Formats protocol metrics (lifetime, missed alarms, shares) for tables and sentences. */
 
-import { count, formatCountWithNoun, ROUNDING_TOLERANCE, roundOutward } from "../../../reports/number-format.ts";
+import {
+  count,
+  formatCountOf,
+  formatShare,
+  ROUNDING_TOLERANCE,
+  roundOutward,
+} from "../../../models/base/number-format.ts";
+import { joinList } from "../../../models/base/text-format.ts";
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
 import { eventNoun } from "../../study/candidates.ts";
 import { LIFE_HORIZON_YEARS } from "../../study/conclusion/index.ts";
 import type { MissStatistics } from "../../study/missed-alarms.ts";
 import type { UnspecifiedInput } from "../../study/study.ts";
 import type { ArmSummary } from "./arm-summary.ts";
-import { formatYears, type PrimaryMetric, short } from "./primary-metric.ts";
-
-/** A fraction as a percentage, never rounded to 0 or 100: "0.3 %". */
-export function formatShare(share: number): string {
-  const percent = share * 100;
-  if (percent > 99 && percent < 100) return "over 99 %";
-  return `${short(percent)} %`;
-}
+import { formatYears, type PrimaryMetric } from "./primary-metric.ts";
 
 /** An interval of fractions, rounded outwards: "0.1 to 1.7 %". */
 export function shareRange({ low, high }: Interval): string {
@@ -66,12 +66,7 @@ function missedCountText(missed: MissStatistics, share: string | undefined): str
 
 /** "1 seed", "20 seeds". */
 export function formatSeeds(seeds: number): string {
-  return formatCountWithNoun(seeds, "seed");
-}
-
-/** "a", "a and b", "a, b and c"; or with another word in place of "and". */
-export function joinList(names: readonly string[], word = "and"): string {
-  return names.length < 2 ? (names[0] ?? "") : `${names.slice(0, -1).join(", ")} ${word} ${names.at(-1)}`;
+  return formatCountOf(seeds, "seed");
 }
 
 /** The primary metric: "6.8 years", marked if capped by shelf life. */
@@ -96,11 +91,6 @@ export function missedLabel(missed: MissStatistics | undefined): string {
   if (missed === undefined) return "";
   if (missed.missed === 0) return "none missed";
   return missed.missed === missed.events ? "all missed" : `${formatMissed(missed)} missed`;
-}
-
-/** Capitalises the first letter. */
-export function capital(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 /** "the network lifetime is 6.7 to 6.9 years". */

@@ -1,6 +1,6 @@
 /** The metric by which a study ranks protocols (lifetime, energy, bytes or token rate), with its unit and formatting. */
 
-import { fittingScale, type UnitScale } from "../../../reports/number-format.ts";
+import { fittingScale, type UnitScale } from "../../../models/base/number-format.ts";
 import { printable } from "../../../reports/terminal-text.ts";
 import { describeMetric, LIFETIME } from "../../run/metrics/registry.ts";
 import { eventNoun } from "../../study/candidates.ts";

@@ -1,6 +1,7 @@
 /** Formats the outcome of a scenario's expectations, one sentence each. */
 
-import { count, wholePercent } from "../../../reports/number-format.ts";
+import { count, formatShare } from "../../../models/base/number-format.ts";
+import { joinList } from "../../../models/base/text-format.ts";
 import type { CheckedExpectation, FoundValue, RunResult } from "../../run/result.ts";
 import {
   type ExpectedOfArm,
@@ -10,7 +11,7 @@ import {
 } from "../../study/conclusion/index.ts";
 import { metricNoun } from "../conclusion/entry-text.ts";
 import { type Titled, titleOrKey } from "../protocols/arm-names.ts";
-import { formatSeeds, joinList } from "../protocols/metric-text.ts";
+import { formatSeeds } from "../protocols/metric-text.ts";
 import type { SettingNames } from "../study/setting-names.ts";
 
 /** Default and maximum number of significant digits. */
@@ -82,7 +83,7 @@ export function studyExpectationLines(
     const groups = [...Map.groupBy(deciding, ({ holds, worlds }) => `${holds} of ${worlds}`).values()];
     const clauses = groups.slice(0, GROUPS_MAX).map((arms) => formatPassCounts(arms, expectation, words, study));
     const left = groups.length > clauses.length ? ["and others"] : [];
-    return `Expectation ${OUTCOMES[outcome]} in ${wholePercent(wanted)} of seeds: ${text} (${[...clauses, ...left].join("; ")}).${formatSeedsNeeded(expectation)}`;
+    return `Expectation ${OUTCOMES[outcome]} in ${formatShare(wanted)} of seeds: ${text} (${[...clauses, ...left].join("; ")}).${formatSeedsNeeded(expectation)}`;
   });
 }
 
@@ -115,7 +116,7 @@ function formatPassCounts(
   const why = arms.find((arm) => arm.why !== undefined)?.why;
   return [
     `${count(holds)} of ${count(worlds)} with ${armList}`,
-    `so ${Math.round(share.low * 100)} to ${wholePercent(share.high)} of all`,
+    `so ${Math.round(share.low * 100)} to ${formatShare(share.high, 0)} of all`,
     ...(typical.length === 0 ? [] : [`${atWorst}typically ${formatRange(typical, limit)}${unit && ` ${unit}`}`]),
     ...(why === undefined ? [] : [`without a value where ${why}`]),
   ].join(", ");

@@ -1,6 +1,6 @@
 /** Reads the rows that metrics declare from the results of all protocols. */
 
-import type { UnitScale } from "../../../reports/number-format.ts";
+import type { UnitScale } from "../../../models/base/number-format.ts";
 import { METRICS, type MetricName } from "../../run/metrics/catalogue.ts";
 import { hasRunTimeNames, RAW, rawColumn } from "../../run/metrics/metric-columns.ts";
 import type { MetricFormat } from "../../run/metrics/metric-types.ts";

@@ -1,16 +1,17 @@
 /** Bar chart of each protocol's primary metric at its best setting, drawn only if no alarm is known to be missed. */
 
+import { count } from "../../../models/base/number-format.ts";
+import { capital, joinList } from "../../../models/base/text-format.ts";
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { joinSentences, roundSignificant } from "../../../reports/charts/chart-values.ts";
 import { protocolBarsSpec } from "../../../reports/charts/protocol-bars.ts";
 import { selectParam, tooltipEntries } from "../../../reports/charts/spec-helpers.ts";
-import { count } from "../../../reports/number-format.ts";
 import { statisticOf } from "../../study/estimate.ts";
 import { missStatistics } from "../../study/missed-alarms.ts";
 import { completedRuns, type Study } from "../../study/study.ts";
 import { protocolsOf } from "../protocols/arm-names.ts";
 import type { ArmSummary } from "../protocols/arm-summary.ts";
-import { barsNote, capital, joinList, missedLabel, shelfLifeNote } from "../protocols/metric-text.ts";
+import { barsNote, missedLabel, shelfLifeNote } from "../protocols/metric-text.ts";
 import type { PrimaryMetric } from "../protocols/primary-metric.ts";
 import { BY_WORDING } from "../versus/saving-text.ts";
 import type { FactorGroup } from "./factor-groups.ts";

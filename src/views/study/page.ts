@@ -1,10 +1,11 @@
 /** Renders a study's HTML page and the files beside it. */
 
 import { diagnosticLines, storedDiagnostics } from "../../../models/base/diagnostics/diagnostic.ts";
+import { count, formatCountOf } from "../../../models/base/number-format.ts";
+import { joinList } from "../../../models/base/text-format.ts";
 import { type Answer, createAnswer, section, type Table } from "../../../reports/answer/answer.ts";
 import type { PageChart } from "../../../reports/charts/chart.ts";
 import { formatCsv } from "../../../reports/csv.ts";
-import { count } from "../../../reports/number-format.ts";
 import { renderChartControls } from "../../../reports/page/controls.ts";
 import { dataFigure, dataLink } from "../../../reports/page/data-figure.ts";
 import type { PageSimulator } from "../../../reports/page/embedded-simulator.ts";
@@ -19,7 +20,7 @@ import { faultsSection } from "../faults/fault-table.ts";
 import { radioOf, titledFailures } from "../protocols/arm-names.ts";
 import { answerColumns, costColumns, primaryColumns, settingsColumns, tabulate } from "../protocols/columns.ts";
 import { glossary, missedAlarmList } from "../protocols/lists.ts";
-import { formatMissedCi, joinList } from "../protocols/metric-text.ts";
+import { formatMissedCi } from "../protocols/metric-text.ts";
 import { copyableCommand, LOCAL_FOLDER, localFilePath } from "../run/reproduce-section.ts";
 import type { QuestionAndAnswer } from "./advice.ts";
 import { FACTORS_FILE } from "./factors-csv.ts";
@@ -116,7 +117,7 @@ function adviceReasons({ answer: { sentences, asked = [] }, study }: StudyView):
   const list = sentences.map((sentence) => html`<li>${keepUnitsTogether(sentence)}</li>`);
   if (failures > 0) {
     list.push(
-      html`<li>${count(failures)} ${failures === 1 ? "run" : "runs"} failed and ${failures === 1 ? "is" : "are"} missing here: <a href="#failed">see why</a>.</li>`,
+      html`<li>${formatCountOf(failures, "run")} failed and ${failures === 1 ? "is" : "are"} missing here: <a href="#failed">see why</a>.</li>`,
     );
   }
   return html`${list.length === 0 ? "" : html`<ul>${list}</ul>`}

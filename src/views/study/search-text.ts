@@ -1,8 +1,10 @@
 /** Words the search of a tuned study: its choices, its method and its caveats. */
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { count, duration, formatCountOf } from "../../../models/base/number-format.ts";
+import { sumBy } from "../../../models/base/sums.ts";
+import { joinList } from "../../../models/base/text-format.ts";
 import { type Column, type Section, section, type Table, textColumn } from "../../../reports/answer/answer.ts";
-import { count, duration, formatCountWithNoun } from "../../../reports/number-format.ts";
 import { describeMetric, LIFETIME } from "../../run/metrics/registry.ts";
 import { type Decision, findAnswerPoints, findSizingSeries, isEligible } from "../../study/conclusion/index.ts";
 import type { ProtocolSearch, SearchSummary } from "../../study/search/summary.ts";
@@ -10,7 +12,6 @@ import { TUNED_FILE } from "../../study/store/study-files.ts";
 import { hasFind, parametersKey, type Study } from "../../study/study.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 import { valueText } from "../protocols/metric-column.ts";
-import { joinList } from "../protocols/metric-text.ts";
 
 /** With fewer choosing seeds, the choices depend on the seed. Our choice: half of the default. */
 const STEADY_SEEDS = 12;
@@ -18,7 +19,7 @@ const STEADY_SEEDS = 12;
 /** The sentences below the summary; none for a study that was not tuned. */
 export function searchNotes({ search }: Study): readonly string[] {
   if (search === undefined) return [];
-  const runs = search.searches.reduce((sum, search) => sum + search.runs, 0);
+  const runs = sumBy(search.searches, (search) => search.runs);
   return [
     `Each protocol was tuned on other seeds, in ${count(runs)} short runs altogether; ${TUNED_FILE} has the settings.`,
     "The intervals do not cover the search, which can miss a better setting.",
@@ -124,7 +125,7 @@ function methodLines(
   const isFollowed = study.arms.some(({ worlds }) => worlds.some((run) => typeof run?.followedDays === "number"));
   const standIn = searches.find(({ metric }) => metric !== objective && metric === LIFETIME);
   return [
-    `A pattern search screened settings on ${formatCountWithNoun(screeningSeeds, "seed")}, and chose on ${choosingSeeds}, where it sought a margin to each limit. It used ${range(
+    `A pattern search screened settings on ${formatCountOf(screeningSeeds, "seed")}, and chose on ${choosingSeeds}, where it sought a margin to each limit. It used ${range(
       searches.map(({ runs }) => runs),
       count,
     )} runs for each protocol, of a budget of ${count(budget)}.`,
@@ -155,7 +156,7 @@ function describeCourse(
     stages.length > 1 &&
       `At full size, the ${stages[0].isChosen ? "first choice did better" : "second choice did no worse"}, and was taken.`,
     endedCandidates > 0 &&
-      `The runs of ${formatCountWithNoun(endedCandidates, "candidate")} were ended for far too many events.`,
+      `The runs of ${formatCountOf(endedCandidates, "candidate")} were ended for far too many events.`,
   ].filter((sentence) => typeof sentence === "string");
   return sentences.length === 0 ? [] : [sentences.join(" ")];
 }
@@ -225,9 +226,9 @@ function choiceWarnings(searches: readonly ProtocolSearch[]): Diagnostic[] {
     searches.length === 1 ? "" : ` in ${count(length)} of ${count(searches.length)} combinations`;
   const failed = searches.flatMap((search) => search.failed ?? []);
   if (failed.length > 0) {
-    const candidates = failed.reduce((sum, failure) => sum + failure.candidates, 0);
+    const candidates = sumBy(failed, (failure) => failure.candidates);
     const values = Object.entries(failed[0].settings).map(([path, value]) => `${path}=${value}`);
-    const text = `the search left out ${formatCountWithNoun(candidates, "candidate")} whose simulations failed, so better settings may exist. The first had ${values.join(", ")}; ${failed[0].failure}`;
+    const text = `the search left out ${formatCountOf(candidates, "candidate")} whose simulations failed, so better settings may exist. The first had ${values.join(", ")}; ${failed[0].failure}`;
     warnings.push(diagnose("simulations-failed", text, { values: { candidates } }));
   }
   const withoutMargin = searches.filter(

@@ -1,8 +1,9 @@
 /** Presents the sensitivity analysis as sentences, an HTML section (no script or colour needed), CSV and JSON. */
 
+import { count, formatCountOf, formatShare } from "../../../models/base/number-format.ts";
+import { capital, joinList } from "../../../models/base/text-format.ts";
 import { significant } from "../../../reports/answer/cell-text.ts";
 import type { CsvTable } from "../../../reports/csv.ts";
-import { count, formatCountWithNoun } from "../../../reports/number-format.ts";
 import { dataLink } from "../../../reports/page/data-figure.ts";
 import { type Html, html, keepUnitsTogether, renderBulletList } from "../../../reports/page/html.ts";
 import {
@@ -25,10 +26,9 @@ import type { SweptValue } from "../../study/study.ts";
 import { findGain } from "../../study/versus/objection.ts";
 import { atPlace } from "../conclusion/answer-forms.ts";
 import { entryName, writeAnswer } from "../conclusion/headline.ts";
-import { objectiveTerms, percentOf } from "../conclusion/ratio-text.ts";
+import { objectiveTerms } from "../conclusion/ratio-text.ts";
 import { barredSentence } from "../conclusion/result-text.ts";
 import { ArmNames, armNames } from "../protocols/arm-names.ts";
-import { capital, joinList } from "../protocols/metric-text.ts";
 import { type SensitivityData, type SensitivityText, sensitivityCsv, sensitivityData } from "./sensitivity-data.ts";
 import { settingText } from "./setting-names.ts";
 
@@ -57,8 +57,8 @@ function sensitivityText({ ranges, baseline, comparisons }: Sensitivity, decisio
   const settle = `; ${moreSeedsText([...likely, ...open])} may settle it`;
   const headline = (): string => {
     const more = likely.length > 0 ? `, and ${count(likely.length)} more may` : "";
-    if (sure.length > 0) return `${formatCountWithNoun(sure.length, "setting")} would change ${result}${more}.`;
-    if (likely.length > 0) return `${formatCountWithNoun(likely.length, "setting")} may change ${result}${settle}.`;
+    if (sure.length > 0) return `${formatCountOf(sure.length, "setting")} would change ${result}${more}.`;
+    if (likely.length > 0) return `${formatCountOf(likely.length, "setting")} may change ${result}${settle}.`;
     return `No setting tried ${open.length > 0 ? `seems to change ${result}${settle}` : `changes ${result}`}.`;
   };
   return {
@@ -68,7 +68,7 @@ function sensitivityText({ ranges, baseline, comparisons }: Sensitivity, decisio
       ...(open.length === 0 ? [] : [`The result seems to hold, but is unconfirmed, for ${formatRanges(open)}.`]),
       ...(holding.length === 0 ? [] : [`The result holds for ${formatRanges(holding)}.`]),
     ],
-    confidence: `Settings were varied one at a time. The ${count(comparisons)} comparisons hold jointly at ${percentOf(1 - STUDY_ALPHA)}, so each needs more seeds than the main result.`,
+    confidence: `Settings were varied one at a time. The ${count(comparisons)} comparisons hold jointly at ${formatShare(1 - STUDY_ALPHA)}, so each needs more seeds than the main result.`,
   };
 }
 
@@ -79,7 +79,7 @@ function moreSeedsText(ranges: readonly RangeResult[]): string {
     ({ group: { leads, contender } }) => (contender && leads.get(contender)!.forecastSeeds()) ?? Number.NaN,
   );
   const maxSeeds = Math.max(...counts);
-  return Number.isFinite(maxSeeds) ? `about ${formatCountWithNoun(maxSeeds, "more seed")}` : "more seeds";
+  return Number.isFinite(maxSeeds) ? `about ${formatCountOf(maxSeeds, "more seed")}` : "more seeds";
 }
 
 /** "Poll interval 2.5 s or less (at 2.5 s): csl lasts 3.16 years, 23 % longer than polling …." */

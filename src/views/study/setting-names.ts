@@ -1,6 +1,6 @@
 /** Display names of swept settings: "threshold 0.1", "listening interval 125 ms". */
 
-import { formatCountWithNoun } from "../../../reports/number-format.ts";
+import { formatCountOf } from "../../../models/base/number-format.ts";
 import { printable } from "../../../reports/terminal-text.ts";
 import type { Parameters, Study, SweptAxis, SweptValue } from "../../study/study.ts";
 import { valuesByPath } from "../../study/swept-values.ts";
@@ -70,7 +70,7 @@ export class SettingNames {
 
   /** A value that can stand alone: "line", "10 s", "4 gateways", "0.1 (threshold)". */
   phrase(path: string, value: SweptValue): string {
-    if (COUNTED.has(path) && typeof value === "number") return formatCountWithNoun(value, COUNTED.get(path)!);
+    if (COUNTED.has(path) && typeof value === "number") return formatCountOf(value, COUNTED.get(path)!);
     return this.value(path, value) + (typeof value === "string" ? "" : ` (${this.name(path)})`);
   }
 

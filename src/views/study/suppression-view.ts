@@ -1,5 +1,6 @@
 /** The lifetime gain from report by exception over two swept settings, as sentences, a heat map and a table. */
 
+import { count, formatCountOf, formatShare } from "../../../models/base/number-format.ts";
 import { simpleTable } from "../../../reports/answer/answer.ts";
 import { tableHtml } from "../../../reports/answer/html.ts";
 import type { Chart } from "../../../reports/charts/chart.ts";
@@ -7,7 +8,6 @@ import { joinSentences, roundSignificant } from "../../../reports/charts/chart-v
 import { tooltipEntries, vegaLiteSpec } from "../../../reports/charts/spec-helpers.ts";
 import { COLOUR_RANGE, SOFT_INK } from "../../../reports/charts/theme.ts";
 import type { CsvTable } from "../../../reports/csv.ts";
-import { count } from "../../../reports/number-format.ts";
 import type { StudyChart } from "../../../reports/page/data-figure.ts";
 import { folded, type Html, line } from "../../../reports/page/html.ts";
 import {
@@ -22,7 +22,6 @@ import {
 import type { Study } from "../../study/study.ts";
 import { numberColumns, sweptCell, valuesByPath } from "../../study/swept-values.ts";
 import { findGain, type Objection } from "../../study/versus/objection.ts";
-import { percentOf } from "../conclusion/ratio-text.ts";
 import { formatYears, short } from "../protocols/primary-metric.ts";
 import { objectionClause } from "../versus/objection-text.ts";
 import type { NamedAxis, SettingNames } from "./setting-names.ts";
@@ -162,7 +161,7 @@ function chartDescription(cells: readonly SilenceCell[]): string {
 }
 
 /** The method and its limits. */
-const SUPPRESSION_METHOD = `Lifetimes are capped at ${LIFE_HORIZON_YEARS} years, and count as equal within ${percentOf(EQUIVALENCE_MARGIN)}. Both protocols see the same readings and losses.`;
+const SUPPRESSION_METHOD = `Lifetimes are capped at ${LIFE_HORIZON_YEARS} years, and count as equal within ${formatShare(EQUIVALENCE_MARGIN)}. Both protocols see the same readings and losses.`;
 
 function suppressionText(map: JudgedMap, axes: Axes): SuppressionText {
   const comparable = map.cells.filter(isCompared);
@@ -210,7 +209,7 @@ function noGainEnds({ title, steps }: NamedAxis, cells: readonly SilenceCell[], 
 
 function lossSentence(losses: readonly SilenceCell[], axes: Axes): string {
   const worst = losses.reduce((a, b) => (b.factor < a.factor ? b : a));
-  return `In ${count(losses.length)} ${losses.length === 1 ? "case" : "cases"} it shortens the lifetime, by a factor down to ${short(worst.factor)} (${cellSettings(worst, axes)}).`;
+  return `In ${formatCountOf(losses.length, "case")} it shortens the lifetime, by a factor down to ${short(worst.factor)} (${cellSettings(worst, axes)}).`;
 }
 
 /** Says where the lifetimes are not compared, and why. */
@@ -223,7 +222,7 @@ function failureSentences({ cells }: JudgedMap, axes: Axes): readonly string[] {
       clauseOf,
     ),
     ([clause, matching]) =>
-      `In ${count(matching.length)} ${matching.length === 1 ? "case" : "cases"} ${clause}: ${cellSettings(matching[0], axes)}${matching.length > 1 ? " and others" : ""}.`,
+      `In ${formatCountOf(matching.length, "case")} ${clause}: ${cellSettings(matching[0], axes)}${matching.length > 1 ? " and others" : ""}.`,
   );
 }
 

@@ -1,5 +1,6 @@
 /** Adds to the summary of a changed scenario what each figure was before the change. */
 
+import { joinList } from "../../../models/base/text-format.ts";
 import type { Cell, Measured, Row, Table } from "../../../reports/answer/answer.ts";
 import type { Decision } from "../../study/conclusion/index.ts";
 import { estimateMetric, type IntervalMethod, valuesBySeed } from "../../study/estimate.ts";
@@ -7,7 +8,6 @@ import type { Arm, Study } from "../../study/study.ts";
 import { findGain } from "../../study/versus/objection.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 import { estimateCell } from "../protocols/metric-column.ts";
-import { joinList } from "../protocols/metric-text.ts";
 import { objectionClause } from "../versus/objection-text.ts";
 import type { SummaryColumn } from "./columns.ts";
 import type { SummaryGroup } from "./rows.ts";

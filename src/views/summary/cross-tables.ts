@@ -1,12 +1,12 @@
 /** Abridges a large grid: one metric at a time, with one setting across the columns and the others down the rows. */
 
+import { formatShare } from "../../../models/base/number-format.ts";
+import { sumOf } from "../../../models/base/sums.ts";
+import { capital, joinList } from "../../../models/base/text-format.ts";
 import type { Cell, Row, Table } from "../../../reports/answer/answer.ts";
 import { columnTitle } from "../../../reports/answer/cell-text.ts";
-import { wholePercent } from "../../../reports/number-format.ts";
-import { sumOf } from "../../run/statistics/averages.ts";
 import { MAX_MISS_RATE } from "../../study/conclusion/index.ts";
 import type { Arm } from "../../study/study.ts";
-import { capital, joinList } from "../protocols/metric-text.ts";
 import { ALARMING_PDR, losesManyMessages, missesManyAlarms } from "./columns.ts";
 import { GRID_ROWS_MAX } from "./rows.ts";
 
@@ -30,7 +30,7 @@ export function crossTables(grid: Table, arms: readonly Arm[], metrics: readonly
   const notes = [
     ...(alarming.size > 0
       ? [
-          `${ALARMING_MARK} A node's PDR is below ${wholePercent(ALARMING_PDR)}, or over ${wholePercent(MAX_MISS_RATE)} of the alarms are missed.`,
+          `${ALARMING_MARK} A node's PDR is below ${formatShare(ALARMING_PDR)}, or over ${formatShare(MAX_MISS_RATE)} of the alarms are missed.`,
         ]
       : []),
     "report --full prints the other metrics and the intervals.",

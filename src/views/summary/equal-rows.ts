@@ -1,7 +1,7 @@
 /** The note that a sweep's values made no difference, without which equal rows look like a mistake. */
 
+import { formatShare } from "../../../models/base/number-format.ts";
 import type { Cell, Table } from "../../../reports/answer/answer.ts";
-import { wholePercent } from "../../../reports/number-format.ts";
 
 /** About the last of three printed digits. Our choice. */
 const EQUAL_SHARE = 0.01;
@@ -23,6 +23,6 @@ export function equalRowNotes(tables: readonly Pick<Table, "columns" | "groups">
       columns.every(({ isDetail }, i) => isDetail || areEqual(rows[at].map(({ cells }) => cells[i]))),
   );
   return isFlat && rows[0].length > 1
-    ? [`The swept values change none of these figures by more than ${wholePercent(EQUAL_SHARE)}.`]
+    ? [`The swept values change none of these figures by more than ${formatShare(EQUAL_SHARE)}.`]
     : [];
 }

@@ -1,6 +1,6 @@
 /** Words one contrast between two protocols, with two significant digits. */
 
-import { count, roundOutward } from "../../../reports/number-format.ts";
+import { count, roundOutward } from "../../../models/base/number-format.ts";
 import type { Aspect, Contrast } from "../../study/versus/claim.ts";
 import type { ScaledColumn } from "../protocols/metric-column.ts";
 

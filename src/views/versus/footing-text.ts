@@ -1,11 +1,11 @@
 /** Words what a protocol does, and what it runs on. */
 
-import { wholePercent } from "../../../reports/number-format.ts";
+import { formatShare } from "../../../models/base/number-format.ts";
+import { capital, joinList } from "../../../models/base/text-format.ts";
 import { protocolFamily } from "../../study/candidates.ts";
 import { type Arm, completedRuns, type Study } from "../../study/study.ts";
 import { type ArmFooting, footingOf } from "../../study/versus/footing.ts";
 import { hasFilter } from "../../study/versus/pairs.ts";
-import { capital, joinList } from "../protocols/metric-text.ts";
 import { filterText, hasSamples } from "../summary/filters.ts";
 
 /** The names of links, listening modes and sources of routes. */
@@ -37,7 +37,7 @@ export function footingText(footing: ArmFooting, key: keyof ArmFooting): string 
   if (value === "access-point" && footing.listening === "deep-sleep")
     return `${WORDS[value]} (rejoined after each sleep)`;
   if (typeof value === "string") return WORDS[value] ?? value;
-  if (key === "usableShare") return `${wholePercent(value)} of the cell's charge`;
+  if (key === "usableShare") return `${formatShare(value)} of the cell's charge`;
   if (key === "txPowerDbm") return `${Number(value.toFixed(1))} dBm`;
   if (key === "spreadingFactor") return `SF${value}`;
   const [amount, unit] = value < 1 ? [1000 * value, "ms"] : [value, "s"];

@@ -1,8 +1,8 @@
 /** Words why the costs of two protocols are not compared. */
 
+import { joinList } from "../../../models/base/text-format.ts";
 import type { Objection } from "../../study/versus/objection.ts";
 import type { VersusPair } from "../../study/versus/versus.ts";
-import { joinList } from "../protocols/metric-text.ts";
 import { distinctFigures } from "./contrast-text.ts";
 import { misreadText } from "./saving-text.ts";
 

@@ -1,8 +1,8 @@
 /** Withholds the ratios of a table that show no gain, and says why. */
 
+import { joinList } from "../../../models/base/text-format.ts";
 import type { Cell, RowGroup } from "../../../reports/answer/answer.ts";
 import type { Objection } from "../../study/versus/objection.ts";
-import { joinList } from "../protocols/metric-text.ts";
 import { objectionClause } from "./objection-text.ts";
 
 /** Marks a ratio with the objection of its pair, if there is one. */

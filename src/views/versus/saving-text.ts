@@ -1,6 +1,6 @@
 /** Words what two filters of texts save and miss. */
 
-import { count } from "../../../reports/number-format.ts";
+import { count } from "../../../models/base/number-format.ts";
 import { printable } from "../../../reports/terminal-text.ts";
 import { parametersOf, type Study } from "../../study/study.ts";
 import type { Aspect } from "../../study/versus/claim.ts";

@@ -1,8 +1,9 @@
 /** Words the comparison of MQTT and Resonance: its sentences, what else differs, and the head-to-head table. */
 
+import { count } from "../../../models/base/number-format.ts";
+import { capital, joinList } from "../../../models/base/text-format.ts";
 import type { Row, Table, VersusText } from "../../../reports/answer/answer.ts";
 import { significant, threeDigits } from "../../../reports/answer/cell-text.ts";
-import { count } from "../../../reports/number-format.ts";
 import { LIFETIME } from "../../run/metrics/registry.ts";
 import { type Parameters, parametersOf, type Study } from "../../study/study.ts";
 import { filterPathOf } from "../../study/threshold.ts";
@@ -12,7 +13,6 @@ import type { Versus, VersusPair, VersusSide } from "../../study/versus/versus.t
 import { atPlace } from "../conclusion/answer-forms.ts";
 import { metricNoun } from "../conclusion/entry-text.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
-import { capital, joinList } from "../protocols/metric-text.ts";
 import { type SummaryColumn, summaryColumn } from "../summary/columns.ts";
 import {
   clauseText,

@@ -1,13 +1,13 @@
 /** Draws channels, simulates a measurement of each frame by frame, and fits it. */
 import { normalFromUniforms } from "../../../models/base/maths.ts";
 import { setupStream } from "../../../models/base/random.ts";
+import { meanOf } from "../../../models/base/sums.ts";
 import { layer } from "../../../sim/radio/ieee802154/phy.ts";
 import { successProbability } from "../../../sim/radio/lora/demodulation.ts";
 import { fitChannel } from "../../../src/features/calibrate/channel-fit.ts";
 import type { Intervals } from "../../../src/features/calibrate/intervals.ts";
 import type { Measurements } from "../../../src/features/calibrate/measurements.ts";
 import { createTestSite } from "../../../src/features/calibrate/test-radio.ts";
-import { meanOf } from "../../../src/run/statistics/averages.ts";
 
 const [LINKS, FRAMES, BURSTS] = [40, 50, 16];
 

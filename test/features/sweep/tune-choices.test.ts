@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { stringify } from "yaml";
-import { meanOf } from "../../../src/run/statistics/averages.ts";
+import { meanOf } from "../../../models/base/sums.ts";
 import { called } from "../../cli/call.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { sweepHere } from "../../support/threads-here.ts";

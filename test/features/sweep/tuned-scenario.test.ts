@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { parse, stringify } from "yaml";
-import { meanOf } from "../../../src/run/statistics/averages.ts";
+import { meanOf } from "../../../models/base/sums.ts";
 import { called } from "../../cli/call.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { sweepHere } from "../../support/threads-here.ts";

@@ -1,10 +1,10 @@
 // A custom protocol's own metrics and messages in whole runs: results, the tables `recorded` and `messages`, and what a node may read.
 import { describe, expect, it } from "vitest";
+import { sumOf } from "../../../models/base/sums.ts";
 import { NO_SAMPLE } from "../../../sim/host.ts";
 import { defineProtocol } from "../../../sim/protocol/custom/define-protocol.ts";
 import { run } from "../../../src/features/run/index.ts";
 import { loadScenario } from "../../../src/platform/node/load-scenario.ts";
-import { sumOf } from "../../../src/run/statistics/averages.ts";
 import { EVENT_ROWS_MAX, EventRows } from "../../../src/run/tables/event-tables.ts";
 import { TableBuilder } from "../../../src/run/tables/table-builder.ts";
 

@@ -1,7 +1,7 @@
 import seedrandom from "seedrandom";
 import { expect, it } from "vitest";
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
-import { meanOf } from "../../../src/run/statistics/averages.ts";
+import { meanOf } from "../../../models/base/sums.ts";
 import { checkLimit, poseQuestion } from "../../../src/study/conclusion/index.ts";
 import { FRESH_SEEDS, Scorer } from "../../../src/study/search/score.ts";
 import type { Arm } from "../../../src/study/study.ts";

@@ -3,9 +3,9 @@
  * that ends within them. Giving either simulator the other's CCA removes the difference.
  */
 import { expect, it, onTestFinished, vi } from "vitest";
+import { meanOf } from "../../../models/base/sums.ts";
 import { WirelessChannel } from "../../../sim/net/air/wireless-channel.ts";
 import { CCA_US } from "../../../sim/radio/ieee802154/standard.ts";
-import { meanOf } from "../../../src/run/statistics/averages.ts";
 import { runShipped } from "../../support/scenarios.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 import { sweepClassic } from "./support.ts";

@@ -1,12 +1,14 @@
 /** How reports name protocols and swept settings, and how they format lifetimes, sizes and missed alarms. */
 import { describe, expect, it } from "vitest";
+import { formatShare } from "../../../models/base/number-format.ts";
+import { capital } from "../../../models/base/text-format.ts";
 import type { Board } from "../../../models/board/board.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { glossaryEntries, namedProtocols } from "../../../reports/protocol-names.ts";
 import { builtInCatalogues } from "../../../src/scenario/built-in-catalogues.ts";
 import type { MissStatistics } from "../../../src/study/missed-alarms.ts";
 import type { ArmSummary } from "../../../src/views/protocols/arm-summary.ts";
-import { capital, formatMissed, formatShare, missedClause } from "../../../src/views/protocols/metric-text.ts";
+import { formatMissed, missedClause } from "../../../src/views/protocols/metric-text.ts";
 import { formatSize, formatYears } from "../../../src/views/protocols/primary-metric.ts";
 import { SettingNames } from "../../../src/views/study/setting-names.ts";
 import { axisOf } from "../../support/studies.ts";

@@ -2,8 +2,8 @@
 import { existsSync } from "node:fs";
 import { dirname, join, parse, resolve } from "node:path";
 import { diagnosticLines } from "../../../../models/base/diagnostics/diagnostic.ts";
+import { count } from "../../../../models/base/number-format.ts";
 import { MAX_NEURAL_TEXTS } from "../../../../models/encoder/text-kinds.ts";
-import { count } from "../../../../reports/number-format.ts";
 import { printable } from "../../../../reports/terminal-text.ts";
 import { openLog } from "../../../platform/node/open-log.ts";
 import { parseScenario } from "../../../scenario/load.ts";

@@ -1,11 +1,11 @@
 /** Reports how a log or mesh file is parsed, for `resonance inspect`. */
 
 import { diagnosticFields } from "../../../../models/base/diagnostics/diagnostic.ts";
+import { count, formatCountOf } from "../../../../models/base/number-format.ts";
 import { baseName } from "../../../../models/data/table/name-text.ts";
 import type { LogText } from "../../../../models/data/table/sample.ts";
 import { ABSENT_PERIODS } from "../../../../models/sensor/sensor.ts";
 import { type Answer, createAnswer, listing } from "../../../../reports/answer/answer.ts";
-import { count, formatCountWithNoun } from "../../../../reports/number-format.ts";
 import { printable } from "../../../../reports/terminal-text.ts";
 import { formatMessageSummary } from "../../../features/log-summary/index.ts";
 import { openLog } from "../../../platform/node/open-log.ts";
@@ -160,7 +160,7 @@ function meshAnswer(mesh: MeshSummary): Answer {
   const { file, kind, nodes, links, linksOf, quality, placed, roles } = mesh;
   const boards = Object.entries(mesh.hardware).toSorted((a, b) => b[1] - a[1]);
   const scope = linksOf === null ? "" : `; only the neighbours of ${linksOf}`;
-  return inspectionAnswer(`${file}: ${kind}, with ${formatCountWithNoun(nodes.length, "node")}.`, {
+  return inspectionAnswer(`${file}: ${kind}, with ${formatCountOf(nodes.length, "node")}.`, {
     nodes: formatNames(nodes),
     position: placed === nodes.length ? "known for all" : placed === 0 ? "not known" : `known for ${count(placed)}`,
     extent: mesh.extentM?.map((spanM) => `${formatFigure(spanM)} m`).join(" × ") ?? "",

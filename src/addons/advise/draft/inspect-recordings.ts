@@ -1,9 +1,9 @@
 /** Lists labelled recordings with their groups and states, for `resonance inspect`. */
 import { posix } from "node:path";
 import { diagnosticFields } from "../../../../models/base/diagnostics/diagnostic.ts";
+import { count, formatCountOf } from "../../../../models/base/number-format.ts";
 import { shortList } from "../../../../models/data/table/name-text.ts";
 import { type Column, createAnswer, type Row, type Table } from "../../../../reports/answer/answer.ts";
-import { count, formatCountWithNoun } from "../../../../reports/number-format.ts";
 import { AmbiguousSetError, type LogHints, type RecordingHints } from "../../importers/api.ts";
 import { type Inspection, inspectFile } from "./inspect-log.ts";
 import {
@@ -55,7 +55,7 @@ function inspectAmbiguousSet({ files, questions }: AmbiguousSetError): Inspectio
     }),
   );
   const names = [...new Set(files.flatMap((file) => file.columns))];
-  const headline = [`${formatCountWithNoun(files.length, "file")} with the columns ${shortList(names, MAX_ROWS)}.`];
+  const headline = [`${formatCountOf(files.length, "file")} with the columns ${shortList(names, MAX_ROWS)}.`];
   const undecided = questions.map(({ path, message }) => ({ flag: `--${path}`, message }));
   const sections = [{ id: "undecided", title: "Needed to read them", lines: undecided.map(({ message }) => message) }];
   const answer = createAnswer({ headline, tables: [table("folder", columns, rows)], sections });

@@ -1,5 +1,6 @@
 /** Bounds the time that MiniLM needs for a log of messages, without downloading its vocabulary. */
 import { boardProcessor, workDurationUs } from "../../../../models/accelerator/processor.ts";
+import { sumBy } from "../../../../models/base/sums.ts";
 import { US_PER_S } from "../../../../models/base/units.ts";
 import type { Board } from "../../../../models/board/board.ts";
 import { DEFAULT_WEIGHTS, networkWork } from "../../../../models/encoder/model-cost.ts";
@@ -46,7 +47,7 @@ function longestWaitUs(timesUs: Iterable<number>, encodingUs: number): number {
  */
 export function boundMinilmLoad({ texts, recordings }: DetectedTextLog, board: Board): MinilmLoad | undefined {
   if (texts.length > MAX_NEURAL_TEXTS) return undefined;
-  const operations = texts.reduce((sum, text) => sum + transformerOperations(MINI_LM, mostTokens(text)), 0);
+  const operations = sumBy(texts, (text) => transformerOperations(MINI_LM, mostTokens(text)));
   const work = networkWork(operations / texts.length, transformerWeights(MINI_LM), DEFAULT_WEIGHTS);
   const encodingUs = workDurationUs(work, boardProcessor(board));
   const messages = recordings.nodes.reduce((most, { timesUs }) => Math.max(most, timesUs.length), 0);

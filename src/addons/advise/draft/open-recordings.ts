@@ -1,9 +1,10 @@
 /** Opens labelled recordings as a drafted study will, so that `init` and `inspect` report what it will read. */
 import { basename, join, resolve } from "node:path";
 import type { Diagnostic } from "../../../../models/base/diagnostics/diagnostic.ts";
+import { count, duration, formatCountOf } from "../../../../models/base/number-format.ts";
+import { sumBy } from "../../../../models/base/sums.ts";
 import { shortList } from "../../../../models/data/table/name-text.ts";
 import type { Sensor } from "../../../../models/sensor/sensor.ts";
-import { count, duration, formatCountWithNoun } from "../../../../reports/number-format.ts";
 import { openLog } from "../../../platform/node/open-log.ts";
 import { openScenarioText } from "../../../platform/node/scenario-file.ts";
 import { InputError, inputErrorLines } from "../../../run/input-error.ts";
@@ -118,23 +119,22 @@ function countWindows({ signal, signalLabels }: Sensor): Pick<OpenedRecordings, 
 
 /** "fans: 12 recordings of 4 min in all, with 3 channels (x, y, z) at 50 Hz and 2 states (off, on)." */
 export function summariseRecordings({ name, recordings, sensor, states }: OpenedRecordings): string {
-  const totalS = recordings.reduce((sum, { durationS }) => sum + durationS, 0);
-  const list = (names: readonly string[], noun: string) =>
-    `${formatCountWithNoun(names.length, noun)} (${shortList(names)})`;
+  const totalS = sumBy(recordings, ({ durationS }) => durationS);
+  const list = (names: readonly string[], noun: string) => `${formatCountOf(names.length, noun)} (${shortList(names)})`;
   const stateNames = states.map((state) => state.name);
-  return `${name}: ${formatCountWithNoun(recordings.length, "recording")} of ${duration(totalS)} in all, with ${list(sensor.channels, "channel")} at ${sensor.rateHz} Hz and ${list(stateNames, "state")}.`;
+  return `${name}: ${formatCountOf(recordings.length, "recording")} of ${duration(totalS)} in all, with ${list(sensor.channels, "channel")} at ${sensor.rateHz} Hz and ${list(stateNames, "state")}.`;
 }
 
 /** The number of windows on one side of the split. */
 export function windowsOn(side: "training" | "heldOut", { groups }: OpenedRecordings): number {
-  return groups.reduce((sum, group) => sum + group[side], 0);
+  return sumBy(groups, (group) => group[side]);
 }
 
 /** "Windows of 2 s: 64 in 4 groups for training, and 32 in 2 groups held out (ann, dan)." */
 export function summariseSplit(opened: OpenedRecordings): string {
   const [training, heldOut] = (["training", "heldOut"] as const).map((side) => {
     const groups = opened.groups.filter((group) => group[side] > 0);
-    return `${count(windowsOn(side, opened))} in ${formatCountWithNoun(groups.length, "group")}`;
+    return `${count(windowsOn(side, opened))} in ${formatCountOf(groups.length, "group")}`;
   });
   const names = opened.groups.filter((group) => group.heldOut > 0).map(({ name }) => name);
   return `Windows of ${duration(opened.window.windowS)}: ${training} for training, and ${heldOut} held out (${shortList(names, 4)}).`;

@@ -1,7 +1,7 @@
 /** YAML templates of the scenarios drafted for numeric and text logs. Their comments explain each guessed value. */
 
+import { count, duration } from "../../../../models/base/number-format.ts";
 import { boardCatalogue } from "../../../../models/board/catalogue.ts";
-import { count, duration } from "../../../../reports/number-format.ts";
 import { formatMessageSummary } from "../../../features/log-summary/index.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import {

@@ -1,4 +1,6 @@
 /** Suggests how labelled recordings are cut into windows and replayed. All constants are our choices. */
+
+import { sumBy } from "../../../../models/base/sums.ts";
 import { US_PER_S } from "../../../../models/base/units.ts";
 import { MTU_BYTES } from "../../../../sim/net/sixlowpan/fragmentation.ts";
 import type { RecordingsDescription } from "../../importers/api.ts";
@@ -39,7 +41,7 @@ export function suggestWindow({ sensor, recordings }: RecordingsDescription): Wi
   const wanted = Math.max(MIN_SAMPLES, Math.min(MAX_SAMPLES, Math.round(USUAL_WINDOW_S * rateHz)));
   const fitsMost = Math.min(wanted, lengths[Math.floor(SHORT_SHARE * lengths.length)]);
   const samples = Math.max(1, lengths[0] >= MIN_SHRUNK_SHARE * fitsMost ? Math.min(wanted, lengths[0]) : fitsMost);
-  const windows = lengths.reduce((sum, length) => sum + Math.floor(length / samples), 0);
+  const windows = sumBy(lengths, (length) => Math.floor(length / samples));
   const toSeconds = (count: number) => Math.round((count * US_PER_S) / rateHz) / US_PER_S;
   const everyS = toSeconds(windows < FEW_WINDOWS ? Math.ceil(samples / 2) : samples);
   const periodS = Math.max(everyS, Math.ceil((samples * channels.length) / MAX_VALUES_PER_S));

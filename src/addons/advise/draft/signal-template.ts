@@ -1,5 +1,5 @@
 /** The YAML template of the study drafted for labelled recordings. Its comments explain each value. */
-import { count } from "../../../../reports/number-format.ts";
+import { count } from "../../../../models/base/number-format.ts";
 import type { RecordingsDescription } from "../../importers/api.ts";
 import type { RunLength, WindowSettings } from "./signal-settings.ts";
 import { formatYamlString, printable } from "./yaml-text.ts";

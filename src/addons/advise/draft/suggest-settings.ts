@@ -1,4 +1,6 @@
 /** Suggests tolerance, alarm limits and encoder range from a log's readings. */
+
+import { sumBy } from "../../../../models/base/sums.ts";
 import { findValueRange } from "../../recordings/models/api.ts";
 
 /** Per node; enough to estimate the 99 % quantile to 0.05 percentage points. Our choice. */
@@ -94,7 +96,7 @@ function suggestLimits(recordings: readonly Float64Array[], sorted: Float64Array
   const all = ALARM_QUANTILES.map((share) => {
     const above = roundLimit(sorted, share);
     const counts = recordings.map((values) => countEventsAbove(values, above, tolerance));
-    const sumOf = (name: "events" | "detected") => counts.reduce((sum, count) => sum + count[name], 0);
+    const sumOf = (name: "events" | "detected") => sumBy(counts, (count) => count[name]);
     return { above, events: sumOf("events"), detected: sumOf("detected") };
   });
   const reliable = all.filter(({ events, detected }) => detected > 0 && detected >= MIN_DETECTED_SHARE * events);
@@ -171,7 +173,7 @@ function samplingStride({ length }: Float64Array): number {
 
 function mergeSorted(parts: readonly Float64Array[]): Float64Array {
   if (parts.length === 1) return parts[0];
-  const all = new Float64Array(parts.reduce((sum, { length }) => sum + length, 0));
+  const all = new Float64Array(sumBy(parts, ({ length }) => length));
   let filled = 0;
   for (const part of parts) {
     all.set(part, filled);

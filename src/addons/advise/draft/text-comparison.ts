@@ -1,5 +1,5 @@
 /** Drafts the comparison of filters for a log of messages, with thresholds that are found from the log. */
-import { count } from "../../../../reports/number-format.ts";
+import { count } from "../../../../models/base/number-format.ts";
 import { requireOpened } from "../../../platform/node/load-scenario.ts";
 import { openScenarioText } from "../../../platform/node/scenario-file.ts";
 import { countMissed, findTextThreshold, type TextThreshold } from "../logs/text-question.ts";

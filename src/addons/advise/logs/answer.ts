@@ -1,8 +1,8 @@
 /** Presents a recommendation: as an `Answer`, and as the data that is stored for its page. */
 
 import { join } from "node:path";
+import { duration, formatCountOf } from "../../../../models/base/number-format.ts";
 import { type Answer, createAnswer, type Table, textColumn } from "../../../../reports/answer/answer.ts";
-import { count, duration } from "../../../../reports/number-format.ts";
 import { sweepAgain } from "../../../features/sweep/sweep-again.ts";
 import { halfLifeYears } from "../../../study/conclusion/index.ts";
 import { buildAnswer } from "../../../study/conclusion/released/answers.ts";
@@ -51,7 +51,7 @@ export function adviceAnswer(advice: AdviceResult, folder: string, options: Answ
   ];
   const answerWith = (hints: readonly string[]): Answer =>
     createAnswer({
-      title: `Protocols for ${count(question.nodes)} ${question.nodes === 1 ? "node" : "nodes"}, best first`,
+      title: `Protocols for ${formatCountOf(question.nodes, "node")}, best first`,
       tables: [adviceTable(advice, prices)],
       headline: [fullHeadline(advice)],
       reason: settingSentences(advice),

@@ -59,7 +59,8 @@ export function planFaultRuns<Protocol>(
   const pairCount = faults.length * protocols.length;
   const seedCount = Math.min(MAX_FAULT_SEEDS, Math.max(1, Math.floor(simulations / pairCount)));
   // Relay faults come last, since their effect follows from the topology.
-  const [relay, others] = [true, false].map((is) => faults.filter(({ name }) => (name === "relay") === is));
+  const relay = faults.filter(({ name }) => name === "relay");
+  const others = faults.filter(({ name }) => name !== "relay");
   const candidates = [others, relay].flatMap((faultSubset) =>
     protocols.flatMap((protocol) => faultSubset.map((fault) => ({ protocol, fault }))),
   );

@@ -1,14 +1,15 @@
 /** Notes on a recommendation's certainty and what would change it, one sentence each. */
 
 import { formatCoarseDuration } from "../../../../models/base/durations.ts";
+import { count, duration } from "../../../../models/base/number-format.ts";
+import { joinList } from "../../../../models/base/text-format.ts";
 import { US_PER_S } from "../../../../models/base/units.ts";
-import { count, duration } from "../../../../reports/number-format.ts";
 import { commonFaults } from "../../../features/variations/index.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import { attributeSavings, EQUIVALENCE_MARGIN, isSettled } from "../../../study/conclusion/index.ts";
 import { describeSavings } from "../../../views/conclusion/result-text.ts";
 import { faultSentences } from "../../../views/faults/fault-text.ts";
-import { formatSeeds, joinList } from "../../../views/protocols/metric-text.ts";
+import { formatSeeds } from "../../../views/protocols/metric-text.ts";
 import { describeSilentNodes } from "../../importers/api.ts";
 import { boardCaveats } from "./assumptions.ts";
 import type { AdviceResult } from "./index.ts";

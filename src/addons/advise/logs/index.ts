@@ -4,6 +4,7 @@
  */
 
 import { parse } from "yaml";
+import { sumBy } from "../../../../models/base/sums.ts";
 import type { LogText } from "../../../../models/data/table/sample.ts";
 import { printable } from "../../../../reports/terminal-text.ts";
 import { ScenarioError } from "../../../platform/node/load-scenario.ts";
@@ -178,7 +179,7 @@ function estimateEffort(
   { armCount, searchDurationS, study, best }: AdviceEvaluation,
   variations: readonly AdviceVariation[],
 ) {
-  const confirmationRuns = study.arms.reduce((sum, arm) => sum + completedRuns(arm).length, 0);
+  const confirmationRuns = sumBy(study.arms, (arm) => completedRuns(arm).length);
   return (armCount * searchDurationS) / study.durationS + confirmationRuns + variations.length * best.length;
 }
 

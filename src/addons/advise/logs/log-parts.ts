@@ -48,7 +48,8 @@ export function selectParts(readings: Readings, options: PartsOptions): LogParts
     const end = Math.min(toUs, fromUs + (i + 1) * lengthUs);
     return { start, end, alarms: alarms.filter(({ startUs, endUs }) => startUs < end && endUs > start) };
   });
-  const [busy, quiet] = [true, false].map((isBusy) => pieces.filter(({ alarms }) => alarms.length > 0 === isBusy));
+  const busy = pieces.filter(({ alarms }) => alarms.length > 0);
+  const quiet = pieces.filter(({ alarms }) => alarms.length === 0);
   const pieceCount = Math.max(1, Math.min(busy.length, ALARM_PIECES_MIN), Math.round(share * count));
   const chosen = [...pickEvenly(busy, pieceCount), ...pickEvenly(quiet, pieceCount - busy.length)];
   // Extend pieces so that no alarm is cut.

@@ -1,5 +1,5 @@
 /** The finest threshold at which suppression misses alarms, computed from the log alone. */
-import { count } from "../../../../reports/number-format.ts";
+import { count } from "../../../../models/base/number-format.ts";
 import type { SweptValue } from "../../../scenario/sweep/axis.ts";
 import type { AdviceEvaluation } from "./evaluation.ts";
 import { isWithin } from "./log-parts.ts";

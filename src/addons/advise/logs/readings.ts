@@ -1,3 +1,4 @@
+import { sumBy } from "../../../../models/base/sums.ts";
 import type { Request } from "../../../platform/node/command.ts";
 import { withSetupErrors } from "../../../platform/node/load-scenario.ts";
 import type { OpenedScenario } from "../../../platform/node/scenario-file.ts";
@@ -66,7 +67,7 @@ export function loadReadings(
       const timesUs = values.map((_, ordinal) => sensor.timeUs(ordinal));
       return { name: nodeNames?.[number], timesUs, values, alarm, tolerance };
     });
-    const samples = sensing.reduce((sum, { sensor }) => sum + sensor.count, 0);
+    const samples = sumBy(sensing, ({ sensor }) => sensor.count);
     // A log of messages starts at the boot, and so ends later than its length.
     const endUs = encoding.texts ? world.durationUs : durationUs;
     const alarms = distinct.flatMap(({ sensor }, number) =>

@@ -1,23 +1,16 @@
 /** Text of a protocol recommendation, shared by the terminal and the report page. */
 import { formatCoarseDuration } from "../../../../models/base/durations.ts";
+import { count, formatShare } from "../../../../models/base/number-format.ts";
+import { sumBy } from "../../../../models/base/sums.ts";
+import { capital, joinList } from "../../../../models/base/text-format.ts";
 import { US_PER_S } from "../../../../models/base/units.ts";
-import { count } from "../../../../reports/number-format.ts";
 import { sideOf } from "../../../study/candidates.ts";
 import { isSettled } from "../../../study/conclusion/index.ts";
 import { medianOverRuns } from "../../../study/quartiles.ts";
 import type { Study } from "../../../study/study.ts";
 import { leadSentences } from "../../../views/conclusion/result-text.ts";
 import type { ArmSummary } from "../../../views/protocols/arm-summary.ts";
-import {
-  CONGESTED,
-  capital,
-  costClause,
-  formatCostRange,
-  formatShare,
-  joinList,
-  missedClause,
-  STALE_S,
-} from "../../../views/protocols/metric-text.ts";
+import { CONGESTED, costClause, formatCostRange, missedClause, STALE_S } from "../../../views/protocols/metric-text.ts";
 import { type AdviceEvaluation, MIN_SEEDS } from "./evaluation.ts";
 import type { AdviceResult } from "./index.ts";
 import type { AdviceQuestion } from "./question.ts";
@@ -140,7 +133,7 @@ const MIN_READINGS = 50;
 
 /** Warns that the log is too short (with a trailing space); otherwise "". */
 export function shortLogNote({ readings, isTextLog }: AdviceQuestion): string {
-  const total = readings.series.reduce((sum, { timesUs }) => sum + timesUs.length, 0);
+  const total = sumBy(readings.series, ({ timesUs }) => timesUs.length);
   if (total >= MIN_READINGS) return "";
   const noun = isTextLog ? "message" : "reading";
   return `The log has only ${count(total)} ${total === 1 ? noun : `${noun}s`}, so this result is unreliable. `;

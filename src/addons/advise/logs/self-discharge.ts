@@ -1,10 +1,12 @@
 /** Warns when self-discharge, rather than the node's load, limits battery life. */
+
+import { formatShare } from "../../../../models/base/number-format.ts";
+import { joinList } from "../../../../models/base/text-format.ts";
 import { cells } from "../../../../models/battery/cells.ts";
 import { builtInCatalogues } from "../../../scenario/built-in-catalogues.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import { parseQuantity } from "../../../scenario/quantity.ts";
-import { joinList } from "../../../views/protocols/metric-text.ts";
-import { formatYears, short } from "../../../views/protocols/primary-metric.ts";
+import { formatYears } from "../../../views/protocols/primary-metric.ts";
 import { isCapped } from "./radios/lifetime.ts";
 
 /** Warn if less than this share of the lifetime remains, or more than this share of the charge is lost. Our choices. */
@@ -37,8 +39,7 @@ export function selfDischargeNotes(
 ): readonly string[] {
   const loss = yearlyLoss(battery);
   const liIon = yearlyLoss({ kind: LI_ION });
-  const percent = (share: number) => `${short(100 * share)} %`;
-  const drain = `${percent(loss)} a year, which limits its lifetime to ${formatYears(1 / loss)}`;
+  const drain = `${formatShare(loss)} a year, which limits its lifetime to ${formatYears(1 / loss)}`;
   if (lifetimes.some(({ years }) => years * loss > WARN_AT.maxChargeLost))
     return [`The cell self-discharges by ${drain}.`];
   // The user chose a specific cell.
@@ -52,6 +53,6 @@ export function selfDischargeNotes(
   });
   if (limits.length === 0) return [];
   return [
-    `A Li-ion cell of this size (self-discharge about ${percent(liIon)} a year, not ${percent(loss)}) lasts at most ${limits.join(", ")}.`,
+    `A Li-ion cell of this size (self-discharge about ${formatShare(liIon)} a year, not ${formatShare(loss)}) lasts at most ${limits.join(", ")}.`,
   ];
 }

@@ -1,17 +1,18 @@
 /** The search space for a log of text messages, and its traffic under each filter, computed without simulation. */
 import { formatCoarseDuration } from "../../../../models/base/durations.ts";
 import type { Encoder } from "../../../../models/base/encoder.ts";
+import { count } from "../../../../models/base/number-format.ts";
+import { sumBy } from "../../../../models/base/sums.ts";
+import { joinList } from "../../../../models/base/text-format.ts";
 import { isCodable } from "../../../../models/base/text-novelty.ts";
 import type { TextTable } from "../../../../models/base/text-table.ts";
 import { textDistances } from "../../../../models/encoder/text-distances.ts";
-import { count } from "../../../../reports/number-format.ts";
 import type { Request } from "../../../platform/node/command.ts";
 import { withSetupErrors } from "../../../platform/node/load-scenario.ts";
 import type { OpenedScenario } from "../../../platform/node/scenario-file.ts";
 import { withSetupErrors as atSetting, SetupError } from "../../../run/setup/setup-error.ts";
 import type { BuiltWorld } from "../../../run/setup/world.ts";
 import { builtInCatalogues } from "../../../scenario/built-in-catalogues.ts";
-import { joinList } from "../../../views/protocols/metric-text.ts";
 import { loadReadings, type ReadingSeries, type Readings } from "./readings.ts";
 import { type AdviceSpace, otherParameters } from "./search-space.ts";
 import { type SignalStats, safeThresholds, type ThresholdTrial } from "./thresholds.ts";
@@ -85,7 +86,7 @@ export function trafficLines(texts: TextTable, log: TextLog, resonance: TextTria
   const lengths = texts.texts.map((text) => utf8.encode(text).length);
   const applyFilter = (how: string, isSent: Parameters<typeof filterLog>[1]): Filter => {
     const sent = filterLog(log, isSent);
-    const bytes = sent.texts.reduce((sum, text) => sum + lengths[text], 0);
+    const bytes = sumBy(sent.texts, (text) => lengths[text]);
     return { ...sent, how, messages: sent.texts.length, bytes };
   };
   const all = applyFilter("", () => true);

@@ -3,6 +3,7 @@
  * lossless delivery.
  */
 
+import { sumBy } from "../../../../models/base/sums.ts";
 import { type AlarmRule, EstimateAlarms } from "../../../run/estimates/alarm-intervals.ts";
 import { detectEvents } from "../../../run/estimates/detection.ts";
 import { findValueRange } from "../../recordings/models/api.ts";
@@ -103,7 +104,7 @@ const DIGITS = 9;
 
 /** Statistics of the non-zero differences between consecutive readings. */
 function stepStats(series: readonly ReadingSeries[]): Pick<SignalStats, "resolution" | "noise"> {
-  const all = new Float64Array(series.reduce((sum, { values }) => sum + values.length, 0));
+  const all = new Float64Array(sumBy(series, ({ values }) => values.length));
   let count = 0;
   for (const { values } of series) {
     for (let i = 1; i < values.length; i++) {

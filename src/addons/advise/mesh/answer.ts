@@ -1,15 +1,15 @@
 /** Presents the findings about a mesh: as `Answer`s, as JSON, and for the report page. */
 
 import { join } from "node:path";
+import { count, formatCountOf, formatShare } from "../../../../models/base/number-format.ts";
 import { shellCommand } from "../../../../models/base/shell-command.ts";
+import { formatNameList, joinList } from "../../../../models/base/text-format.ts";
 import { type Answer, createAnswer, type Section, section, simpleTable } from "../../../../reports/answer/answer.ts";
-import { count } from "../../../../reports/number-format.ts";
 import { sweepAgain } from "../../../features/sweep/sweep-again.ts";
-import { formatCountOf, formatNameList } from "../../../run/text/text-format.ts";
 import { DAYS_PER_YEAR } from "../../../study/conclusion/index.ts";
 import { SCENARIO_FILE } from "../../../study/store/study-files.ts";
-import { formatSeeds, joinList } from "../../../views/protocols/metric-text.ts";
-import { formatYears, short } from "../../../views/protocols/primary-metric.ts";
+import { formatSeeds } from "../../../views/protocols/metric-text.ts";
+import { formatYears } from "../../../views/protocols/primary-metric.ts";
 import type { QuestionAndAnswer, StudyAdvice } from "../../../views/study/advice.ts";
 import type { MeshAnalysis } from "./index.ts";
 import { ARMS, EXAMPLE_ALARM_NOTE } from "./mesh-scenario.ts";
@@ -139,8 +139,7 @@ function toSection({ question, answer, lines = [] }: QuestionAndAnswer, i: numbe
   return { id: `question-${i + 1}`, title: question, lines: [answer, ...lines] };
 }
 
-const percent = (share: number | undefined) =>
-  share === undefined ? "not known" : `${short(Math.round(share * 1000) / 10)} %`;
+const percent = (share: number | undefined) => (share === undefined ? "not known" : formatShare(share));
 const lowPdrNodes = ({ nodes }: MeshFindings) => nodes.filter(({ pdr }) => pdr < LOW_PDR);
 
 function headline({ plan, topology, router }: MeshAnalysis, findings: MeshFindings): string | undefined {

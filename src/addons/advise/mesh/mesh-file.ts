@@ -1,6 +1,7 @@
 /** Reads a mesh file and summarises it. */
 
 import { type Diagnostic, diagnosticFields } from "../../../../models/base/diagnostics/diagnostic.ts";
+import { sumBy } from "../../../../models/base/sums.ts";
 import type { Mesh, MeshRole } from "../../../../models/data/site/mesh.ts";
 import { meshDiagnostics } from "../../../../models/data/site/site-notes.ts";
 import { baseName } from "../../../../models/data/table/name-text.ts";
@@ -63,7 +64,7 @@ export function summarizeMesh({ kind, ...mesh }: ParsedMesh, file: string): Mesh
     extentM: meshPositions.length === 0 ? null : [span("x"), span("y")],
     ...(floors.length > 0 && { floors }),
     roles: { gateway: withRole("gateway"), relay: withRole("relay"), leaf: withRole("leaf") },
-    links: graph.neighbours.reduce((sum, adjacent) => sum + adjacent.length, 0) / 2,
+    links: sumBy(graph.neighbours, (adjacent) => adjacent.length) / 2,
     quality: links.find(({ quality }) => quality !== undefined)?.quality?.kind ?? null,
     linksOf: mesh.linksOf ?? null,
     alone: isolated,

@@ -1,5 +1,6 @@
 /** Infers a mesh's protocol stack, usable nodes and gateways from its files, before simulation. */
 
+import { sumBy } from "../../../../models/base/sums.ts";
 import type { MeshNode } from "../../../../models/data/site/mesh.ts";
 import { centre, largestComponent } from "../../../../models/topology/graph.ts";
 import { builtInCatalogues } from "../../../scenario/built-in-catalogues.ts";
@@ -113,7 +114,7 @@ function graphCentreNode(mesh: ParsedMesh): string {
 
 /** The node nearest the centroid. Treats degrees of longitude and latitude alike, which suffices here. */
 function geometricCentreNode(nodes: readonly MeshNode[]): string {
-  const mean = (axis: "x" | "y") => nodes.reduce((sum, { place }) => sum + place![axis], 0) / nodes.length;
+  const mean = (axis: "x" | "y") => sumBy(nodes, ({ place }) => place![axis]) / nodes.length;
   const x = mean("x");
   const y = mean("y");
   const squaredDistance = ({ place }: MeshNode) => (place!.x - x) ** 2 + (place!.y - y) ** 2;

@@ -13,7 +13,6 @@ import { hasOnlyPositions, hasPositions } from "../../../../models/data/site/pos
 import { readPlacedNodeNames } from "../../../../models/placement/file-placement.ts";
 import { applyNodeNames, detectLines, type ParsedMesh, parseMesh } from "../../importers/api.ts";
 import { isJsonSite } from "./json-site.ts";
-import { hasStationHeader } from "./station-header.ts";
 
 /**
  * Parses a mesh; `undefined` if the text is not one.
@@ -109,4 +108,13 @@ export function mergeMeshPositions(mesh: ParsedMesh, positions: ParsedMesh): Par
   const exporterIndex = mesh.nodes.findIndex(({ name }) => name === mesh.linksOf);
   const { positionNotes } = positions;
   return { ...mesh, nodes: [...byName.values()], links, linksOf: nodes[exporterIndex]?.name, positionNotes };
+}
+
+const HEADER_LINES = 10;
+const TIME = /^"?(?:timestamp|time|date|datum|zeit|uhrzeit|fecha|horodatage)\b/i;
+
+/** Whether the header row, starting with a time column, follows another table. */
+function hasStationHeader(text: string): boolean {
+  const lines = text.slice(0, 10_000).split(/\r\n?|\n/, HEADER_LINES);
+  return lines.some((line, at) => at > 1 && TIME.test(line) && /^"?\d{4}/.test(lines[at + 1] ?? ""));
 }

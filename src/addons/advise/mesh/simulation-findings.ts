@@ -1,4 +1,6 @@
 /** Findings from the sweep of a mesh: the best LoRa preset, and the effect of other roles and reporting rates under it. */
+
+import { sumBy } from "../../../../models/base/sums.ts";
 import { compare, POLICIES, pairBySeed } from "../../../study/comparison-policies.ts";
 import type { Arm, Measures, Study } from "../../../study/study.ts";
 import { ARMS, SEEDS } from "./mesh-scenario.ts";
@@ -116,7 +118,7 @@ function summarize(arm: Arm, paired = arm): Configuration {
   const runs = arm.worlds.flatMap((run, seed) => (run === undefined || paired.worlds[seed] === undefined ? [] : [run]));
   const mean = (metric: Metric) => {
     const pairs = pairBySeed(bySeed(arm, metric), bySeed(paired, metric));
-    return pairs.length === 0 ? undefined : pairs.reduce((sum, [value]) => sum + value, 0) / pairs.length;
+    return pairs.length === 0 ? undefined : sumBy(pairs, ([value]) => value) / pairs.length;
   };
   return {
     id: arm.id,
@@ -127,8 +129,8 @@ function summarize(arm: Arm, paired = arm): Configuration {
     channelLoad: mean(({ channelLoad }) => channelLoad?.mean),
     peakChannelLoad: mean(({ channelLoad }) => channelLoad?.max),
     lifetimeDays: mean(lifetimeMetric),
-    alarms: runs.reduce((sum, { events }) => sum + (events ?? 0), 0),
-    missed: runs.reduce((sum, { missedEvents }) => sum + (missedEvents ?? 0), 0),
+    alarms: sumBy(runs, ({ events }) => events ?? 0),
+    missed: sumBy(runs, ({ missedEvents }) => missedEvents ?? 0),
   };
 }
 

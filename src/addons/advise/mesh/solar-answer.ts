@@ -1,16 +1,17 @@
 /** Sizes the solar panel that powers each board of a mesh through the darkest month. */
 
-import { S_PER_DAY } from "../../../../models/base/units.ts";
+import { formatCountOf } from "../../../../models/base/number-format.ts";
+import { sumOf } from "../../../../models/base/sums.ts";
+import { S_PER_DAY, US_PER_S } from "../../../../models/base/units.ts";
+import { createFullState } from "../../../../models/battery/battery.ts";
 import { requireOpened } from "../../../platform/node/load-scenario.ts";
 import { openScenarioText } from "../../../platform/node/scenario-file.ts";
 import { type BuiltWorld, buildWorld } from "../../../run/setup/world.ts";
-import { formatCountOf } from "../../../run/text/text-format.ts";
 import { builtInCatalogues } from "../../../scenario/built-in-catalogues.ts";
 import { short } from "../../../views/protocols/primary-metric.ts";
 import type { QuestionAndAnswer } from "../../../views/study/advice.ts";
 import type { MeshPlan } from "./mesh-plan.ts";
 import { meshNodeBoard } from "./mesh-scenario.ts";
-import { daysWithPanel } from "./solar-lifetime.ts";
 
 /** Panel ratings sold for such nodes. Our collection. */
 const PANELS_W = [0.5, 1, 2, 3, 5, 6, 10, 20, 50];
@@ -35,7 +36,7 @@ export function solarAnswers(plan: MeshPlan, lifetimes: ReadonlyMap<string, numb
   const canCharge =
     "solar" in builtInCatalogues.batteries[battery.kind as keyof typeof builtInCatalogues.batteries].parameters;
   if (system === "thread" || latitudes.length === 0 || !canCharge) return [];
-  const latitude = latitudes.reduce((sum, latitude) => sum + latitude, 0) / latitudes.length;
+  const latitude = sumOf(latitudes) / latitudes.length;
   const isSouth = latitude < 0;
   const isDark = Math.abs(latitude) >= DARK_WINTER.latitude;
   const winters = buildWeatherWorlds(latitude, battery, isDark);
@@ -91,4 +92,36 @@ function buildWeatherWorlds(latitude: number, battery: MeshPlan["battery"], isDa
   return Array.from({ length: WEATHER_SEEDS }, (_, winter) =>
     buildWorld({ ...scenario, settings: { ...scenario.settings, seed: `sky ${winter + 1}` } }, opened.text),
   );
+}
+
+export interface PanelLifetimeOptions {
+  /** Lifetime of a full battery without a panel. */
+  readonly lifeDays: number;
+  /** Time horizon. */
+  readonly days: number;
+}
+
+/**
+ * Lifetime of the first sensing node with a scaled panel.
+ * @param share panel size relative to its own
+ * @returns days until its initially full battery is empty; `Infinity` if it outlasts the horizon
+ */
+function daysWithPanel(
+  { world }: Pick<BuiltWorld, "world">,
+  share: number,
+  { lifeDays, days }: PanelLifetimeOptions,
+): number {
+  const { battery, panel } = world.nodes.find(({ isGateway }) => !isGateway)!;
+  if (battery === undefined || panel === undefined)
+    throw new Error("Solar data was requested for a node without a panel.");
+  const state = createFullState(battery);
+  const drawnA = battery.capacityC / (lifeDays * S_PER_DAY);
+  const durationS = panel.stepUs / US_PER_S;
+  for (let step = 0; step * durationS < days * S_PER_DAY; step++) {
+    const gainA = panel.currentA(step) * share - drawnA;
+    if (gainA > 0) battery.charge(state, 0, { currentA: gainA, durationS });
+    else if (battery.secondsToEmpty(state, 0, -gainA) <= durationS) return (step * durationS) / S_PER_DAY;
+    else battery.draw(state, 0, { currentA: -gainA, durationS });
+  }
+  return Number.POSITIVE_INFINITY;
 }

@@ -1,4 +1,6 @@
 /** Findings from a mesh's graph alone: single points of failure, isolated nodes and a choice of relays. */
+
+import { sumBy, sumOf } from "../../../../models/base/sums.ts";
 import { hopDistances, largestComponent } from "../../../../models/topology/graph.ts";
 import { computeRelayDependence, type MeshTopology } from "./dominators.ts";
 
@@ -37,7 +39,7 @@ export function analyzeTopology(topology: NamedTopology): TopologyFindings {
   const soleGateway = gateways.length === 1 ? gateways[0] : undefined;
   return {
     gateways: namesOf(gateways),
-    links: graph.neighbours.reduce((sum, adjacent) => sum + adjacent.length, 0) / 2,
+    links: sumBy(graph.neighbours, (adjacent) => adjacent.length) / 2,
     nodes: names.length - gateways.length,
     connected: reached,
     critical: cutOff
@@ -98,5 +100,5 @@ function selectRelays({ graph, gateways, isLeaf, isOnMains }: NamedTopology) {
     relays.push(best);
     reach(best);
   }
-  return { relays, reached: isReached.reduce((sum, is) => sum + is, 0) - gateways.length };
+  return { relays, reached: sumOf(isReached) - gateways.length };
 }

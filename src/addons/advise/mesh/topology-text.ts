@@ -1,8 +1,8 @@
 /** The assumptions about a mesh and the findings from its graph, as questions and answers. */
+
+import { count, formatCountOf } from "../../../../models/base/number-format.ts";
+import { capital, formatNameList } from "../../../../models/base/text-format.ts";
 import { meshDiagnostics } from "../../../../models/data/site/site-notes.ts";
-import { count } from "../../../../reports/number-format.ts";
-import { formatCountOf, formatNameList } from "../../../run/text/text-format.ts";
-import { capital } from "../../../views/protocols/metric-text.ts";
 import type { QuestionAndAnswer } from "../../../views/study/advice.ts";
 import type { LinkBasis, MeshAnalysis } from "./index.ts";
 import type { GatewayReason, MeshSystem } from "./mesh-plan.ts";

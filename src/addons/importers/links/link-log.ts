@@ -1,6 +1,7 @@
 /** Turns K7 traces and logs with frame counters into samples of links. */
 
 import { diagnose } from "../../../../models/base/diagnostics/diagnostic.ts";
+import { sumOf } from "../../../../models/base/sums.ts";
 import { parseMeasure } from "../../../../models/data/site/link-quality.ts";
 import { namedColumns, readNamedTable } from "../../../../models/data/site/named-columns.ts";
 import { dropRepeatedRows } from "../../../../models/data/table/repeated-rows.ts";
@@ -89,7 +90,7 @@ function k7Log(text: string, file: string): LinkLog {
   const { rows, sent: bursts, frameBytes, header, isUnicast, notes, repeats } = readK7(text);
   const txPowerDbm = finite(header.txpower as number);
   const names = [...new Set(rows.flatMap(({ heard, receiver }) => [heard, receiver]))];
-  checkSize(isUnicast ? 0 : names.length * [...bursts.values()].reduce((a, b) => a + b, 0), names.length ** 2);
+  checkSize(isUnicast ? 0 : names.length * sumOf(bursts.values()), names.length ** 2);
   const samples = rows.map(({ heard: from, receiver: to, channel, ratio, timeUs, cells: [time, rssi, frames] }) => {
     const sent = Number(frames) > 0 ? Number(frames) : DEFAULT_FRAMES;
     const signalDb = ratio > 0 ? parseMeasure(rssi, "rssi", "")?.value : undefined;

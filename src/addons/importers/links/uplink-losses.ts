@@ -1,6 +1,7 @@
 /** Finds the lost frames of a LoRaWAN log or a link test from its frame counters, and the signs that they cannot be trusted. */
 
 import { medianOf } from "../../../../models/base/median.ts";
+import { sumBy } from "../../../../models/base/sums.ts";
 import type { LinkRow as Reception } from "../../../input/links/link-rows.ts";
 import { byTime, checkSize, type LinkLog, type LinkSample, warningAbout } from "../../../input/links/link-samples.ts";
 import { chooseLevels } from "../../../input/links/signal-levels.ts";
@@ -88,7 +89,7 @@ const settingOf = (reception: Reception) => `${reception.rate},${reception.bandw
 function counterSeries(own: readonly Reception[], found: Findings): readonly (readonly Reception[])[] {
   const keys = [() => "", settingOf, (reception: Reception) => `${settingOf(reception)},${reception.frequencyHz}`];
   const splits = keys.map((key) => [...Map.groupBy(own, key).values()]);
-  const falls = splits.map((split) => split.reduce((sum, rows) => sum + fallsOf(rows), 0));
+  const falls = splits.map((split) => sumBy(split, fallsOf));
   // A finer split has to explain most falls, which a few restarts do not give it.
   const index = falls.findIndex((fall) => fall < MIN_FRAMES + 2 * Math.min(...falls));
   if (index < 2) return splits[index];

@@ -1,6 +1,8 @@
 /** Chooses the columns, and those of their values, that `inspect` and `init` offer as a log's alarms. */
 
+import { formatCountOf } from "../../../../models/base/number-format.ts";
 import { shellCommand } from "../../../../models/base/shell-command.ts";
+import { joinList } from "../../../../models/base/text-format.ts";
 import { quotedText } from "../../../../models/base/text-table.ts";
 import { isLogLevel } from "../../../../models/data/table/log-levels.ts";
 import { isNoEvent, isSeverity, MAX_COLUMN_STATES, type StateColumn } from "../../recordings/models/api.ts";
@@ -106,10 +108,9 @@ export function formatAlarmFlag({ column, alarms }: AlarmOffer): string {
 /** Asks which values of a column are alarms. Unless they are known, each value comes with its number of rows. */
 export function formatAlarmPrompt(offer: AlarmOffer): string {
   const { column, values, rowCounts, alarms } = offer;
-  const rowsOf = (at: number) => ` (${rowCounts[at]} ${rowCounts[at] === 1 ? "row" : "rows"})`;
+  const rowsOf = (at: number) => ` (${formatCountOf(rowCounts[at], "row")})`;
   const named = values.map((value, at) => quotedText(value) + (alarms.length === 0 ? rowsOf(at) : ""));
-  const listed =
-    named.length === 1 ? `value ${named[0]}` : `values ${named.slice(0, -1).join(", ")} or ${named.at(-1)}`;
+  const listed = named.length === 1 ? `value ${named[0]}` : `values ${joinList(named, "or")}`;
   const question =
     alarms.length === 0
       ? "none is a usual alarm. If one must not be missed, specify"

@@ -1,6 +1,7 @@
 /** Detects the format of a log of text messages and reads it; `detectLog` in detect-log.ts handles numeric logs. */
 
 import { SettingError } from "../../../../models/base/setting-error.ts";
+import { sumBy } from "../../../../models/base/sums.ts";
 import { codePageNote } from "../../../../models/data/table/code-page.ts";
 import { LOG_COLUMNS } from "../../../../models/data/table/log-lines.ts";
 import { ASSUMED_YEAR } from "../../../../models/data/table/log-time.ts";
@@ -136,9 +137,9 @@ export function detectTextLog(text: LogText, fileName: string, requested: LogHin
     isTable ? [] : [...levelNote(counts), ...nulNote(nulCount)],
     codePageNote(text.pieces()) ?? [],
   ].flat();
-  const eventRowCount = parsed.recordings.nodes.reduce(
-    (sum, recording) => sum + collector.events.subjectsOf(recording).filter((subject) => subject > 0).length,
-    0,
+  const eventRowCount = sumBy(
+    parsed.recordings.nodes,
+    (recording) => collector.events.subjectsOf(recording).filter((subject) => subject > 0).length,
   );
   if (event?.values !== undefined && eventRowCount === 0) throw noEventsError(event, counts, fileName);
   const { texts } = collector.texts();
@@ -183,7 +184,7 @@ function hostNote(hosts: readonly string[]): readonly string[] {
 const NOTABLE_SHARE = 0.01;
 
 function levelNote(counts: ValueCounts): readonly string[] {
-  const withCount = counts.valuesOf(SEVERITY).reduce((sum, level) => sum + counts.countOf(SEVERITY, level), 0);
+  const withCount = sumBy(counts.valuesOf(SEVERITY), (level) => counts.countOf(SEVERITY, level));
   const withoutCount = counts.countOf(SEVERITY, "");
   const total = withCount + withoutCount;
   if (withCount === 0 || withoutCount < NOTABLE_SHARE * total) return [];

@@ -2,10 +2,11 @@
 
 import { type Diagnostic, diagnose, diagnosticFields } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { formatCoarseDuration } from "../../../../models/base/durations.ts";
+import { count, duration, formatCountOf } from "../../../../models/base/number-format.ts";
+import { capital } from "../../../../models/base/text-format.ts";
 import { US_PER_S } from "../../../../models/base/units.ts";
 import { shortList } from "../../../../models/data/table/name-text.ts";
 import { timestampText } from "../../../../models/data/table/timestamp.ts";
-import { count, duration, formatCountWithNoun } from "../../../../reports/number-format.ts";
 import { printable } from "../../../../reports/terminal-text.ts";
 import { findValueRange } from "../../recordings/models/api.ts";
 import type { DetectedLog } from "./detect-log.ts";
@@ -67,9 +68,7 @@ export function summarizeLog(detected: DetectedLog, diagnostics: readonly Diagno
     ...{ leftOut: rows.skipped.count, empty: rows.emptyCount, periodS: recordings.periodUs / 1e6 },
     ...{ spanS: (last.us - first.us) / 1e6, first: first.reading, last: last.reading, min, max },
     ...diagnosticFields([
-      ...notes.map((note) =>
-        diagnose("log-reading", `${note.charAt(0).toUpperCase()}${note.slice(1)}.`, { values: { file: fileName } }),
-      ),
+      ...notes.map((note) => diagnose("log-reading", `${capital(note)}.`, { values: { file: fileName } })),
       ...diagnostics,
     ]),
   };
@@ -130,12 +129,12 @@ export function formatLogSummary(log: LogSummary): string {
     .filter((word) => word !== null)
     .join(" ");
   const nodesText =
-    nodes.length === 0 ? "" : ` of ${formatCountWithNoun(nodes.length, "node")}${node === null ? "" : ` (${node})`}`;
+    nodes.length === 0 ? "" : ` of ${formatCountOf(nodes.length, "node")}${node === null ? "" : ` (${node})`}`;
   const why = empty === leftOut ? "missing" : "missing or unreadable";
-  const missingText = leftOut === 0 ? "" : ` ${formatCountWithNoun(leftOut, "reading")} ${why}.`;
+  const missingText = leftOut === 0 ? "" : ` ${formatCountOf(leftOut, "reading")} ${why}.`;
   const steps = `${duration(spanS)}, one every ${duration(periodS)}`;
   return printable(
-    `${file}: ${formatCountWithNoun(rows, "reading")} of ${quantityText}${nodesText} over ${steps}; first ${formatReading(first)}, last ${formatReading(last)}; from ${min} to ${max}.${missingText}`,
+    `${file}: ${formatCountOf(rows, "reading")} of ${quantityText}${nodesText} over ${steps}; first ${formatReading(first)}, last ${formatReading(last)}; from ${min} to ${max}.${missingText}`,
   );
 }
 

@@ -1,6 +1,7 @@
 /** Detects the message, node, event and priority columns of a text log. */
 
 import { shellCommand } from "../../../../models/base/shell-command.ts";
+import { sumBy } from "../../../../models/base/sums.ts";
 import { isLogLevel } from "../../../../models/data/table/log-levels.ts";
 import { shortList } from "../../../../models/data/table/name-text.ts";
 import { countsRows, isNodeHeading } from "../../../../models/data/table/node-column.ts";
@@ -325,7 +326,7 @@ function meanWords(column: Column): number {
   const cells = filledCells(column);
   // A cell without letters, such as "240 : 1", is one code.
   const countWords = (cell: string) => (/\p{L}/u.test(cell) ? withWordBreaks(cell).split(/\s+/).length : 1);
-  return cells.reduce((sum, cell) => sum + countWords(cell), 0) / Math.max(1, cells.length);
+  return sumBy(cells, countWords) / Math.max(1, cells.length);
 }
 
 function wordiestColumn(columns: readonly Column[]): Column | undefined {

@@ -2,6 +2,7 @@
 
 import { type Compressors, type FileMetaData, type ParquetParsers, parquetMetadata, parquetScan } from "hyparquet";
 import { parquetHeader } from "hyparquet/src/column.js";
+import { sumBy } from "../../../../models/base/sums.ts";
 import { MS_PER_DAY } from "../../../../models/base/units.ts";
 import { wrapAsLogError } from "../../../input/log/log-error.ts";
 import { isMonotonic } from "../../../input/log/time-column.ts";
@@ -90,7 +91,7 @@ function checkDeclaredSizes(
   columns: number,
   limit: SizeLimit,
 ): void {
-  const rows = groups.reduce((sum, group) => sum + Math.abs(Number(group.num_rows)), 0);
+  const rows = sumBy(groups, (group) => Math.abs(Number(group.num_rows)));
   if (rows > MAX_ROWS) throw limit.error(`it declares ${rows} rows, and the limit is ${MAX_ROWS / 1e6} million`);
   if (columns > MAX_COLUMNS) throw limit.error(`it declares ${columns} columns, and the limit is ${MAX_COLUMNS}`);
   limit.fresh().add(rows * columns);

@@ -2,6 +2,7 @@
 
 import { createHash } from "node:crypto";
 import { existsSync, statSync } from "node:fs";
+import { sumBy } from "../../../../models/base/sums.ts";
 import { baseName } from "../../../../models/data/table/name-text.ts";
 import type { LogText } from "../../../../models/data/table/sample.ts";
 import { bundledOrSource } from "../../../bundle/bundled.mjs";
@@ -70,7 +71,7 @@ function unpackInWorker({ path, part }: PackedPath): readonly Uint8Array<ArrayBu
 }
 
 function decodePieces(pieces: readonly Buffer[]): string | LogText {
-  const size = pieces.reduce((sum, { length }) => sum + length, 0);
+  const size = sumBy(pieces, ({ length }) => length);
   if (size <= LONGEST_TEXT) return decodeText(Buffer.concat(pieces));
   return chunkedText({ size, at: (from, to) => bytesAt(pieces, from, to), pieces: () => pieces });
 }

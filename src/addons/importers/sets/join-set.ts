@@ -2,6 +2,7 @@
 
 import { type Diagnostic, diagnose } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { SettingError } from "../../../../models/base/setting-error.ts";
+import { sumBy } from "../../../../models/base/sums.ts";
 import { US_PER_S } from "../../../../models/base/units.ts";
 import { didYouMean, quoted, quotedList, shortList } from "../../../../models/data/table/name-text.ts";
 import type { TimeReading } from "../../../../models/data/table/time-format.ts";
@@ -35,7 +36,7 @@ export function joinSet(
     (member) => findMissing(member, settings) === undefined,
   );
   if (usable.length === 0) throw missingColumnError(members, settings, setName);
-  const maxRows = usable.reduce((sum, member) => sum + member.maxRows, 0);
+  const maxRows = sumBy(usable, (member) => member.maxRows);
   if (maxRows > MAX_SIGNAL_ROWS) throw largeSetError(maxRows, usable.length, setName);
   const joiner = new RowJoiner(maxRows, settings);
   for (const member of usable) joiner.add(member);
@@ -214,7 +215,7 @@ class RowJoiner {
 /** One note for all files, since a set may have thousands. */
 function mergeNotes([first, ...others]: readonly Diagnostic[]): Diagnostic {
   if (others.length === 0) return first;
-  const otherRows = others.reduce((sum, { values }) => sum + Number(values.count), 0);
+  const otherRows = sumBy(others, ({ values }) => Number(values.count));
   return {
     ...first,
     values: { ...first.values, otherRows },

@@ -1,6 +1,7 @@
 /** Opens the files of a set, whatever their format, as tables of samples. */
 import { posix } from "node:path";
 import { BoundedCache } from "../../../../models/base/bounded-cache.ts";
+import { sumBy } from "../../../../models/base/sums.ts";
 import { type LogText, toLogText } from "../../../../models/data/table/sample.ts";
 import { LogError, wrapAsLogError } from "../../../input/log/log-error.ts";
 import { BINARY_RECORDING, binaryRecordingError } from "../../../input/log/unsupported-formats.ts";
@@ -97,7 +98,7 @@ export function openMembers(files: readonly SetFile[], setName: string): OpenedS
   });
 }
 
-const totalBytes = (files: readonly SetFile[]) => files.reduce((sum, { size }) => sum + size, 0);
+const totalBytes = (files: readonly SetFile[]) => sumBy(files, ({ size }) => size);
 
 /** The error for a set with too many samples per channel. */
 export function largeSetError(samples: number, fileCount: number, setName: string): LogError {

@@ -1,5 +1,6 @@
 /** Finds recordings whose values have another magnitude than others of the same states, such as mg among m/s². */
 import { type Diagnostic, diagnose } from "../../../../models/base/diagnostics/diagnostic.ts";
+import { sumBy } from "../../../../models/base/sums.ts";
 import { shortList } from "../../../../models/data/table/name-text.ts";
 import { INCOMPLETE, type SignalRows } from "../../recordings/models/api.ts";
 
@@ -47,7 +48,7 @@ function measureRecordings({ recordings, recordingNames, states, width, copyRow 
     const tally = tallies[recordings[row]];
     if (states[row] === INCOMPLETE || tally.seen++ * SAMPLED_ROWS < tally.norms.length * tally.rows) continue;
     copyRow(row, cells, 0);
-    tally.norms.push(Math.sqrt(cells.reduce((sum, value) => sum + value * value, 0)));
+    tally.norms.push(Math.sqrt(sumBy(cells, (value) => value * value)));
     if (states[row] >= 0) tally.own.add(states[row]);
   }
   return tallies.map(({ name, norms, own }) => ({

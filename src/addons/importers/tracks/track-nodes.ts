@@ -1,6 +1,7 @@
 /** Tests the guess of the column that names a table's tracks. */
 
 import { diagnose } from "../../../../models/base/diagnostics/diagnostic.ts";
+import { sumBy } from "../../../../models/base/sums.ts";
 import { cellsUnder, type NamedTable, spareHeadings, withColumn } from "../../../../models/data/site/named-columns.ts";
 import { quoted } from "../../../../models/data/table/name-text.ts";
 import { countsRows } from "../../../../models/data/table/node-column.ts";
@@ -119,5 +120,5 @@ function explainsZigzag(names: readonly string[], { rows }: TrackFile): boolean 
   const points = rows.map((row, at) => ({ ...row, node: names[at] })).sort((a, b) => a.atUs - b.atUs);
   const lengthOf = (path: typeof points) => path.slice(1).reduce((sum, to, at) => sum + distanceM(path[at], to), 0);
   const paths = [...Map.groupBy(points, ({ node }) => node).values()];
-  return 2 * paths.reduce((sum, path) => sum + lengthOf(path), 0) < lengthOf(points);
+  return 2 * sumBy(paths, lengthOf) < lengthOf(points);
 }

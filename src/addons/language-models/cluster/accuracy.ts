@@ -1,6 +1,6 @@
 /** Accuracy of cluster predictions against published measurements. */
-import { wholePercent } from "../../../../reports/number-format.ts";
-import { joinList } from "../../../views/protocols/metric-text.ts";
+import { formatShare } from "../../../../models/base/number-format.ts";
+import { joinList } from "../../../../models/base/text-format.ts";
 import { estimate, type Split } from "./estimate.ts";
 import { parseMachines } from "./machines.ts";
 import { parseClusterNetwork } from "./network-option.ts";
@@ -48,7 +48,7 @@ export function accuracyText(results: readonly ClusterResult[]): string {
     const all = predictionErrors(kind).toSorted((error, other) => Math.abs(error) - Math.abs(other));
     const fast = all.filter((error) => error > 0).length;
     const median = Math.abs(all[all.length >> 1]);
-    return `${wholePercent(median)} for ${NAMES[kind]} (${all.length} published clusters, ${fast} of them slower than predicted, the worst by ${wholePercent(Math.abs(all.at(-1)!))})`;
+    return `${formatShare(median)} for ${NAMES[kind]} (${all.length} published clusters, ${fast} of them slower than predicted, the worst by ${formatShare(Math.abs(all.at(-1)!))})`;
   });
   return `The median error against published measurements is ${joinList(errors)}. Ranges span the measured speeds of such clusters relative to their predictions, without the slowest tenth.${largeClusterNote(results)}`;
 }
@@ -89,5 +89,5 @@ function largeClusterNote(results: readonly ClusterResult[]): string {
   const reached = predictionErrors("tensor", MANY).map((error) => 1 / (1 + error));
   const min = Math.min(...reached);
   const max = Math.max(...reached);
-  return ` The ${reached.length} clusters of ${MANY} or more machines reached ${wholePercent(min)} to ${wholePercent(max)} of the prediction; the cause is not known.`;
+  return ` The ${reached.length} clusters of ${MANY} or more machines reached ${formatShare(min)} to ${formatShare(max)} of the prediction; the cause is not known.`;
 }

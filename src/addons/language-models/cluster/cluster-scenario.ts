@@ -1,5 +1,6 @@
 /** Generates the editable scenario file that `resonance cluster` simulates. */
 import { stringify } from "yaml";
+import { sumBy } from "../../../../models/base/sums.ts";
 import { US_PER_S } from "../../../../models/base/units.ts";
 import type { ResolvedModel } from "./model-option.ts";
 import type { ClusterNetwork } from "./network-option.ts";
@@ -30,7 +31,7 @@ function timeForTokensS(strategies: readonly Strategy[], tokens: number): number
 
 function messagesPerS(strategies: readonly Strategy[]): number {
   const parts = strategies.flatMap(({ parts }) => parts);
-  return parts.reduce((sum, { expected, split }) => sum + (expected.messages * expected.tokensPerS) / split.batch, 0);
+  return sumBy(parts, ({ expected, split }) => (expected.messages * expected.tokensPerS) / split.batch);
 }
 
 /**

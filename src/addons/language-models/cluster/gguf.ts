@@ -2,6 +2,8 @@
  * Reads a model's shape and bits per weight from a GGUF header (llama.cpp, Ollama).
  * Source: ggml-org/ggml, docs/gguf.md, version 3 (which differs from 2 only in byte order).
  */
+
+import { sumBy } from "../../../../models/base/sums.ts";
 import { BITS_PER_BYTE } from "../../../../models/base/units.ts";
 import { type FileBytes, ModelFileError, type ModelInfo, modelFields } from "./model-config.ts";
 
@@ -66,7 +68,7 @@ function weightBits(reader: Reader, tensors: number): number | undefined {
     offsets.push({ at: reader.uint64(), weights });
   }
   const last = offsets.reduce((best, next) => (next.at > best.at ? next : best), { at: 0, weights: 0 });
-  const before = offsets.reduce((sum, { weights }) => sum + weights, 0) - last.weights;
+  const before = sumBy(offsets, ({ weights }) => weights) - last.weights;
   return before > 0 && last.at > 0 ? (BITS_PER_BYTE * last.at) / before : undefined;
 }
 

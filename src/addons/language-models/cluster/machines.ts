@@ -1,5 +1,6 @@
 /** Parses `--machines "mac mini m4, 2x Raspberry Pi 5"`, including custom specifications. */
 
+import { sumBy } from "../../../../models/base/sums.ts";
 import { computers } from "../../../../models/board/computer/catalogue.ts";
 import { usableMemoryBytes } from "../../../../models/board/computer/computer.ts";
 import {
@@ -107,12 +108,12 @@ const NUMBERS = ["one", "two", "three", "four", "five", "six", "seven", "eight",
 export function parseMachines(text: string): readonly MachineKind[] {
   const listed = splitList(text).map(parseMachine);
   if (listed.length === 0) throw new ClusterError(`--machines lists no machines. Example: ${EXAMPLE}.`);
-  const total = listed.reduce((sum, { count }) => sum + count, 0);
+  const total = sumBy(listed, ({ count }) => count);
   if (total > MACHINES_MAX)
     throw new ClusterError(`--machines lists ${total} machines; at most ${MACHINES_MAX} can be simulated.`);
   const keyOf = ({ name, board, written }: MachineKind) => JSON.stringify([name, board, written]);
   const kinds = Map.groupBy(listed, keyOf);
-  return [...kinds.values()].map((same) => ({ ...same[0], count: same.reduce((sum, { count }) => sum + count, 0) }));
+  return [...kinds.values()].map((same) => ({ ...same[0], count: sumBy(same, ({ count }) => count) }));
 }
 
 /** Groups each machine with the specifications that follow it, which are also comma-separated. */

@@ -1,5 +1,7 @@
 /** Suggests hardware for a model that does not fit the user's machines. */
-import { capital, joinList } from "../../../views/protocols/metric-text.ts";
+
+import { sumBy } from "../../../../models/base/sums.ts";
+import { capital, joinList } from "../../../../models/base/text-format.ts";
 import { estimate, maxBy } from "./estimate.ts";
 import { bySize, sizedName } from "./machine-names.ts";
 import { parseMachines } from "./machines.ts";
@@ -15,7 +17,7 @@ const MAX_OTHERS = 2;
 export function tooLargeSentences(question: ClusterQuestion): readonly string[] {
   const { model, machines } = question;
   const needed = neededBytes(question);
-  const available = machines.reduce((sum, { memoryBytes }) => sum + memoryBytes, 0);
+  const available = sumBy(machines, ({ memoryBytes }) => memoryBytes);
   const machinesText = formatMachines(machines, machines);
   const memory = `${formatGigabytes(available)} for models`;
   const capacityText =

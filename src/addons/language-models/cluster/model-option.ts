@@ -2,9 +2,9 @@
 
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, extname, join } from "node:path";
+import { joinList } from "../../../../models/base/text-format.ts";
 import { systemReason } from "../../../platform/node/system-reason.ts";
 import { tryRead } from "../../../platform/node/try-read.ts";
-import { joinList } from "../../../views/protocols/metric-text.ts";
 import { type LanguageModel, type ModelShape, withWeightBits } from "../protocol/inference/language-model.ts";
 import { languageModels } from "../protocol/inference/model-catalogue.ts";
 import { readGguf } from "./gguf.ts";

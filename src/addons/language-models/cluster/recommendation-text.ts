@@ -1,7 +1,7 @@
 /** The recommendation of `resonance cluster` as text: best strategy, its speed, alternatives and assumptions. */
-import { count, formatTwoDigits } from "../../../../reports/number-format.ts";
+import { count, formatTwoDigits } from "../../../../models/base/number-format.ts";
+import { capital, joinList } from "../../../../models/base/text-format.ts";
 import { compare, POLICIES } from "../../../study/comparison-policies.ts";
-import { capital, joinList } from "../../../views/protocols/metric-text.ts";
 import { type SpeedRange, speedRange } from "./accuracy.ts";
 import type { ClusterResult } from "./results.ts";
 import { type ClusterQuestion, type Machine, neededBytes, type StrategyKind } from "./strategies.ts";

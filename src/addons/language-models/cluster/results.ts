@@ -1,5 +1,7 @@
 /** Extracts simulation results for each strategy of distributing a language model. */
-import { medianOf } from "../../../run/statistics/averages.ts";
+
+import { medianOf } from "../../../../models/base/median.ts";
+import { sumBy } from "../../../../models/base/sums.ts";
 import type { Arm, Measures, Study } from "../../../study/study.ts";
 import type { CostKind, TokenCounts } from "./estimate.ts";
 import type { Strategy, StrategyKind, StrategyPart } from "./strategies.ts";
@@ -32,10 +34,10 @@ export function collectResults(
       return (arm && measurePart(arm, part, tokenCounts)) ?? [];
     });
     if (parts.length < strategy.parts.length) return [];
-    const tokensPerS = parts.reduce((sum, part) => sum + part.tokensPerS, 0);
+    const tokensPerS = sumBy(parts, (part) => part.tokensPerS);
     const firstTokenS = Math.max(...parts.map((part) => part.firstTokenS));
     const answerS = Math.max(...parts.map((part) => part.answerS));
-    const tokenJ = parts.reduce((sum, part) => sum + part.tokenJ * part.tokensPerS, 0) / tokensPerS;
+    const tokenJ = sumBy(parts, (part) => part.tokenJ * part.tokensPerS) / tokensPerS;
     const { limit } = strategy.parts[0].expected;
     return [{ kind: strategy.kind, strategy, tokensPerS, limit, firstTokenS, answerS, tokenJ }];
   });

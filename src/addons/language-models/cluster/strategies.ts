@@ -1,4 +1,6 @@
 /** Candidate strategies for running a language model on a cluster: one machine, copies, pipeline or tensor parallelism. */
+
+import { sumBy } from "../../../../models/base/sums.ts";
 import type { MachineSpeed } from "../../../../sim/protocol/framework/machine.ts";
 import type { LanguageModel } from "../protocol/inference/language-model.ts";
 import { layerCapacity, layerTimeUs, partitionLayers } from "../protocol/inference/pipeline-partition.ts";
@@ -181,5 +183,5 @@ function tensorStrategies(question: ClusterQuestion): readonly Strategy[] {
 
 /** Analytical estimate of tokens/s, summed over all parts. */
 export function expectedSpeed({ parts }: Strategy): number {
-  return parts.reduce((sum, { expected, times }) => sum + times * expected.tokensPerS, 0);
+  return sumBy(parts, ({ expected, times }) => times * expected.tokensPerS);
 }

@@ -1,7 +1,8 @@
 /** The table that compares strategies for running a model. */
 
+import { formatTwoDigits } from "../../../../models/base/number-format.ts";
+import { sumBy } from "../../../../models/base/sums.ts";
 import { simpleTable, type Table, textColumn } from "../../../../reports/answer/answer.ts";
-import { formatTwoDigits } from "../../../../reports/number-format.ts";
 import { formatMachines, formatSpeed, machinesUsed } from "./recommendation-text.ts";
 import type { ClusterResult } from "./results.ts";
 import type { ClusterQuestion } from "./strategies.ts";
@@ -29,8 +30,7 @@ export function strategyTables(question: ClusterQuestion, results: readonly Clus
 export function formatStrategy({ machines }: ClusterQuestion, result: ClusterResult): string {
   const used = machinesUsed(result);
   if (result.kind === "alone") return `${formatMachines(used, used, "")} alone`;
-  if (result.kind === "copies")
-    return `a copy on each of ${result.strategy.parts.reduce((sum, { times }) => sum + times, 0)}`;
+  if (result.kind === "copies") return `a copy on each of ${sumBy(result.strategy.parts, ({ times }) => times)}`;
   const countText = used.length === machines.length ? `all ${used.length}` : String(used.length);
   if (result.kind === "tensor") return `tensor parallelism of ${countText}`;
   const form = { pipeline: "", json: ", states as JSON", "8-bit": ", states in 8 bits" }[result.kind];

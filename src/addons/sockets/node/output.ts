@@ -1,4 +1,6 @@
 /** Output of a node on real sockets: each event is a line of text or of JSON. */
+
+import { formatCountOf } from "../../../../models/base/number-format.ts";
 import {
   formatSampleValue,
   isSymbolic,
@@ -66,7 +68,7 @@ export function createNodeOutput({ isJson, stdout, stderr, name, unit, symbols }
     },
     delivered(origin: string, timestampMs: number, value: number, hops: number, label?: string): void {
       const sample = Number.isNaN(value) ? { value: null } : sampleValueToJson(symbols, value);
-      const path = hops === 0 ? "" : `, ${hops} ${hops === 1 ? "hop" : "hops"}`;
+      const path = hops === 0 ? "" : `, ${formatCountOf(hops, "hop")}`;
       const text = `${formatTimestamp(timestampMs)} ${oneLine(origin)}: ${formatValue(value, label)}${path}`;
       emit({ event: "delivered", origin, timestampMs, ...sample, hops, label }, text);
     },

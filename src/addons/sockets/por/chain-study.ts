@@ -2,6 +2,7 @@
 
 import { normalFromUniforms } from "../../../../models/base/maths.ts";
 import { setupStream } from "../../../../models/base/random.ts";
+import { sumBy } from "../../../../models/base/sums.ts";
 import { type OptionNames, warnOfUnknownOptions } from "../../../platform/node/unknown-options.ts";
 import { QuestionError } from "../../../run/input-error.ts";
 import { type Interval, summarizeSample } from "../../../run/statistics/confidence-sequence.ts";
@@ -133,7 +134,7 @@ function simulateChain(question: ChainQuestion, ordinal: number): readonly Chain
       coherence: coherence(values),
       phaseDrift: phaseDrift(before, values),
       porScore: porScore(before, values),
-      endsMovedSquared: moved.reduce((sum, distance) => sum + distance * distance, 0) / moved.length,
+      endsMovedSquared: sumBy(moved, (distance) => distance * distance) / moved.length,
     });
   }
   return snapshots;

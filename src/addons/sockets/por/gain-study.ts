@@ -4,8 +4,8 @@
  * text lengths, and are marked there as placeholders.
  */
 
+import { meanOf } from "../../../../models/base/sums.ts";
 import { QuestionError } from "../../../run/input-error.ts";
-import { meanOf } from "../../../run/statistics/averages.ts";
 import { SCORE_WEIGHTS } from "../protocol/chain.ts";
 
 /** A line of the file that `run_solo.py` writes. */

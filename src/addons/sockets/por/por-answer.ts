@@ -1,7 +1,7 @@
 /** Presents the studies of the Proof-of-Resonance engine. */
 
+import { count, number } from "../../../../models/base/number-format.ts";
 import { type Answer, createAnswer, simpleTable } from "../../../../reports/answer/answer.ts";
-import { count, number, percent } from "../../../../reports/number-format.ts";
 import type { ChainFigures, ChainStudy, Mean } from "./chain-study.ts";
 import type { GainStudy } from "./gain-study.ts";
 import type { Range, VectorStudy } from "./vector-study.ts";
@@ -114,7 +114,7 @@ export function gainAnswer({ tasks, meanGain, meanTotal, withoutTexts }: GainStu
       }),
     ],
     headline: [
-      `By the published formula, two alternating models gain ${percent(meanGain)} % over one.`,
+      `By the published formula, two alternating models gain ${number(100 * meanGain)} % over one.`,
       `If every answer were empty, the gain would be the same, and the total score ${emptyTotal === total ? "too" : `${emptyTotal} instead of ${total}`}: the formula counts turns and the length difference between the texts of a turn.`,
     ],
   });

@@ -1,9 +1,9 @@
 /** Presents an encoder evaluation. */
 
+import { count, formatShare } from "../../../../models/base/number-format.ts";
+import { capital } from "../../../../models/base/text-format.ts";
 import { type Answer, createAnswer, simpleTable, type Table, textColumn } from "../../../../reports/answer/answer.ts";
-import { count, wholePercent } from "../../../../reports/number-format.ts";
 import type { Interval } from "../../../run/statistics/confidence-sequence.ts";
-import { capital } from "../../../views/protocols/metric-text.ts";
 import { PUBLISHED_THRESHOLD } from "../threshold-check.ts";
 import type { AlignmentResult, EncoderResult, EncodersResult, ObserverResult } from "./encoder-results.ts";
 
@@ -24,8 +24,8 @@ export function encodersAnswer({ encoders, mayMiss, pairs, alignments, observers
   const ties = others.filter(({ wanted }) => wanted.repeatsSentInterval.low <= repeatsSentInterval.high);
   const conclusion =
     threshold < 0
-      ? `A node that may miss ${wholePercent(mayMiss)} of the changes in meaning has to send every text: no encoder separates these changes from paraphrases.`
-      : `A node that may miss ${wholePercent(mayMiss)} of the changes in meaning still sends ${wholePercent(repeatsSent)} of the paraphrases, with ${best.name} and the threshold θ = ${threshold}.`;
+      ? `A node that may miss ${formatShare(mayMiss)} of the changes in meaning has to send every text: no encoder separates these changes from paraphrases.`
+      : `A node that may miss ${formatShare(mayMiss)} of the changes in meaning still sends ${formatShare(repeatsSent)} of the paraphrases, with ${best.name} and the threshold θ = ${threshold}.`;
   const sections = [
     {
       id: "published",
@@ -74,7 +74,7 @@ function publishedSentence(encoders: readonly EncoderResult[]): readonly string[
     const at = curve.find(({ threshold }) => threshold === PUBLISHED_THRESHOLD);
     if (at === undefined) return [];
     return [
-      `${encoder} misses ${wholePercent(at.changesMissed)} of the changes and sends ${wholePercent(at.repeatsSent)} of the paraphrases`,
+      `${encoder} misses ${formatShare(at.changesMissed)} of the changes and sends ${formatShare(at.repeatsSent)} of the paraphrases`,
     ];
   });
   if (clauses.length === 0) return [];
@@ -87,7 +87,7 @@ const POOR_ALIGNMENT_RATIO = 0.5;
 function alignmentSentence(result: AlignmentResult): string {
   const { from, to, correlation, correlationInterval, correlationWithin, recognised, texts } = result;
   const much = correlation < POOR_ALIGNMENT_RATIO * correlationWithin ? "little" : "much";
-  return `Nodes with ${to} understand ${much} of the vectors of ${from}, after aligning both spaces on ${count(result.anchors)} texts: the correlation of similarity with the scores is ${formatCorrelationWithInterval(correlation, correlationInterval)}, against ${formatCorrelation(correlationWithin)} among themselves. They recognise ${wholePercent(recognised)} of ${count(texts)} texts.`;
+  return `Nodes with ${to} understand ${much} of the vectors of ${from}, after aligning both spaces on ${count(result.anchors)} texts: the correlation of similarity with the scores is ${formatCorrelationWithInterval(correlation, correlationInterval)}, against ${formatCorrelation(correlationWithin)} among themselves. They recognise ${formatShare(recognised)} of ${count(texts)} texts.`;
 }
 
 function describeAlignmentAlternatives(textBytes: number): string {
@@ -100,8 +100,8 @@ function shortCount(value: number): string {
 }
 
 /** "41 % (36–47 %)". */
-function formatShare(share: number, { low, high }: Interval): string {
-  return `${wholePercent(share)} (${Math.round(low * 100)}–${wholePercent(high)})`;
+function formatShareWithInterval(share: number, { low, high }: Interval): string {
+  return `${formatShare(share, 0)} (${Math.round(low * 100)}–${formatShare(high, 0)})`;
 }
 
 function encoderTable(encoders: readonly EncoderResult[]): Table {
@@ -115,8 +115,8 @@ function encoderTable(encoders: readonly EncoderResult[]): Table {
       shortCount(operations),
       formatCorrelationWithInterval(correlation, correlationInterval),
       String(wanted.threshold).replace("-", "−"),
-      formatShare(wanted.changesMissed, wanted.changesMissedInterval),
-      formatShare(wanted.repeatsSent, wanted.repeatsSentInterval),
+      formatShareWithInterval(wanted.changesMissed, wanted.changesMissedInterval),
+      formatShareWithInterval(wanted.repeatsSent, wanted.repeatsSentInterval),
     ]),
   );
 }
@@ -128,7 +128,7 @@ function observerTable(observers: readonly ObserverResult[]): Table {
     .slice(0, 1)
     .map(
       ({ known, share, texts }) =>
-        `A secret rotation hides little, since it preserves all angles: with ${encoder}, an observer who knows ${count(known)} texts identifies ${wholePercent(share)} of ${count(texts)} other candidates. Hiding more leaves less for the cloud to compute with: see the correlation. On-device processing reveals nothing; over TLS only the cloud reads the texts.`,
+        `A secret rotation hides little, since it preserves all angles: with ${encoder}, an observer who knows ${count(known)} texts identifies ${formatShare(share)} of ${count(texts)} other candidates. Hiding more leaves less for the cloud to compute with: see the correlation. On-device processing reveals nothing; over TLS only the cloud reads the texts.`,
     );
   return simpleTable(
     "observer",
@@ -141,7 +141,7 @@ function observerTable(observers: readonly ObserverResult[]): Table {
     observers.map((observer) => [
       observer.encoder,
       observer.travels,
-      ...observer.named.map(({ share, interval }) => formatShare(share, interval)),
+      ...observer.named.map(({ share, interval }) => formatShareWithInterval(share, interval)),
       formatCorrelation(observer.correlation),
     ]),
     { caption: "Texts that an observer identifies, by the number of known texts", notes },

@@ -1,6 +1,6 @@
 /** Error rates of a semantic filter on text pairs, from the distances of their embeddings. */
 import { exp, ln } from "../../../../models/base/maths.ts";
-import { meanOf } from "../../../run/statistics/averages.ts";
+import { meanOf } from "../../../../models/base/sums.ts";
 import type { Interval } from "../../../run/statistics/confidence-sequence.ts";
 import { wilsonInterval } from "../../../run/statistics/wilson-interval.ts";
 import type { OperatingPoint, TargetOperatingPoint } from "./encoder-results.ts";

@@ -1,4 +1,6 @@
 /** Benchmarks text encoders against pairs of texts with similarity scores. */
+
+import { sumBy } from "../../../../models/base/sums.ts";
 import type { MeaningEncoder } from "../../../../models/encoder/text-encoder.ts";
 import { alignSpaces, type EmbeddingSpace } from "./embedding-alignment.ts";
 import type { EncoderResult, EncodersResult } from "./encoder-results.ts";
@@ -37,7 +39,7 @@ export async function measureEncoders(
   const spaces: EmbeddingSpace[] = [];
   for (const encoder of encoders) {
     const space = await buildEmbeddingSpace(encoder, texts);
-    const operations = texts.reduce((sum, text) => sum + encoder.workOf(text).operations, 0) / texts.length;
+    const operations = sumBy(texts, (text) => encoder.workOf(text).operations) / texts.length;
     const { backend } = encoder;
     for (const format of VECTOR_FORMATS)
       results.push({ ...evaluateEncoder(space, format, options, operations), ...(backend && { backend }) });
@@ -50,7 +52,7 @@ export async function measureEncoders(
       count: pairs.length,
       different: pairs.filter(hasDifferentMeaning).length,
       same: pairs.filter(hasSameMeaning).length,
-      textBytes: texts.reduce((sum, text) => sum + Buffer.byteLength(text), 0) / texts.length,
+      textBytes: sumBy(texts, (text) => Buffer.byteLength(text)) / texts.length,
     },
     mayMiss,
     encoders: results,

@@ -1,9 +1,9 @@
 /** Reads a table of scored text pairs, such as the STS Benchmark. */
 
+import { count } from "../../../../models/base/number-format.ts";
 import { baseName } from "../../../../models/data/table/name-text.ts";
 import { isGap, parseDecimal } from "../../../../models/data/table/number.ts";
 import { forEachRecord, type Separator, splitCells } from "../../../../models/data/table/records.ts";
-import { count } from "../../../../reports/number-format.ts";
 import { LogError, quotedCells } from "../../../input/log/log-error.ts";
 import { rejectUnsupportedFormat } from "../../../input/log/unsupported-formats.ts";
 import { openLog } from "../../../platform/node/open-log.ts";

@@ -1,5 +1,6 @@
 /** Runs a TensorFlow.js text embedding network. */
 
+import { sumBy } from "../../../../models/base/sums.ts";
 import { EncoderError } from "../../../../models/encoder/encoder-model.ts";
 import type { Backend } from "../../../../models/encoder/text-encoder.ts";
 import type { EncodedText } from "../../../../models/encoder/text-network.ts";
@@ -31,7 +32,7 @@ export function countInferenceOperations(kernels: readonly KernelRun[]): number 
   for (const kernel of kernels) {
     if (FREE_KERNELS.has(kernel.name)) continue;
     const inputs = kernel.inputShapes.map((shape) => elementCount(shape ?? []));
-    const output = kernel.outputShapes.reduce((sum, shape) => sum + elementCount(shape), 0);
+    const output = sumBy(kernel.outputShapes, elementCount);
     operations += countOperations(kernel, output, Math.max(output, ...inputs));
   }
   return operations;

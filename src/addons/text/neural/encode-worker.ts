@@ -2,12 +2,12 @@
 
 import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
+import { formatCountOf } from "../../../../models/base/number-format.ts";
 import { EncoderError } from "../../../../models/encoder/encoder-model.ts";
 import { type InputTable, readInputTable } from "../../../../models/encoder/sentence/input-table.ts";
 import { MODEL_FILES } from "../../../../models/encoder/sentence/model-settings.ts";
 import { readWords } from "../../../../models/encoder/sentence/vocabulary.ts";
 import { type EncodedText, networkKey, type TextNetwork } from "../../../../models/encoder/text-network.ts";
-import { formatCountWithNoun } from "../../../../reports/number-format.ts";
 import { codeHashes } from "../../../bundle/code-identity.ts";
 import { reportTask, serveBlockingCall } from "../../../platform/node/blocking-call.ts";
 import { sha256Hex } from "../../../run/store/sha256.ts";
@@ -48,7 +48,7 @@ async function supplyVectors(job: EncodeJob): Promise<EncodeResult> {
       const missing = findMissing();
       if (missing.length === 0) return;
       const path = network.model === undefined ? local : await download(network);
-      const task = `Encoding ${formatCountWithNoun(missing.length, "text")} with ${name}`;
+      const task = `Encoding ${formatCountOf(missing.length, "text")} with ${name}`;
       const knownBefore = known.size;
       const notice = nativeBackendNotice(network, missing.length);
       if (notice !== undefined) reportTask({ task: notice });

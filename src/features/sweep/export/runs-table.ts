@@ -1,8 +1,8 @@
 /** A sweep's runs as a table for a terminal: what identifies each run, and the metrics of the summary. */
 
+import { count } from "../../../../models/base/number-format.ts";
 import { shellCommand } from "../../../../models/base/shell-command.ts";
 import { type Answer, createAnswer, type Row, textColumn } from "../../../../reports/answer/answer.ts";
-import { count } from "../../../../reports/number-format.ts";
 import { compareStudy } from "../../../study/comparison.ts";
 import { concludeStudy } from "../../../study/conclusion/index.ts";
 import { valuesBySeed } from "../../../study/estimate.ts";

@@ -1,6 +1,6 @@
 /** Estimates the time of a tuned sweep's stages, from a timed run of each protocol's starting values. */
 
-import { meanOf, sumOf } from "../../../run/statistics/averages.ts";
+import { meanOf, sumOf } from "../../../../models/base/sums.ts";
 import { FINAL_SEEDS } from "../../../study/search/large-sites.ts";
 import { settingsAt } from "../../../study/search/pattern-search.ts";
 import { planConfirmation, type RunLength } from "../../../study/search/run-lengths.ts";

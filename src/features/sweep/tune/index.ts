@@ -10,9 +10,9 @@ import {
   diagnose,
   distinctDiagnostics,
 } from "../../../../models/base/diagnostics/diagnostic.ts";
+import { sumOf } from "../../../../models/base/sums.ts";
 import { US_PER_S } from "../../../../models/base/units.ts";
 import { claimFiles, toWriteError, writeManaged } from "../../../platform/node/managed-files.ts";
-import { sumOf } from "../../../run/statistics/averages.ts";
 import { isSettings } from "../../../scenario/shape.ts";
 import type { Executor } from "../../../study/runner.ts";
 import { FINAL_SEEDS, mostSeeds } from "../../../study/search/large-sites.ts";

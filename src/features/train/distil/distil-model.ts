@@ -1,12 +1,12 @@
 /** Runs a teacher on a site's texts, fits a table to its vectors, and scores that table. It blocks its thread. */
 import { cosineDistance } from "../../../../models/base/cosine-distance.ts";
+import { formatCountOf } from "../../../../models/base/number-format.ts";
+import { sumOf } from "../../../../models/base/sums.ts";
 import { formatDistilledModel, trainingHashes } from "../../../../models/encoder/distilled/model-file.ts";
 import { PieceTable } from "../../../../models/encoder/distilled/piece-table.ts";
 import { isCommit } from "../../../../models/encoder/text-network.ts";
-import { formatCountWithNoun } from "../../../../reports/number-format.ts";
 import { networkRunner } from "../../../addons/assembled.ts";
 import type { TaskProgress } from "../../../platform/node/blocking-call.ts";
-import { sumOf } from "../../../run/statistics/averages.ts";
 import { fitTable, type TeacherExample } from "./fit-table.ts";
 import type { DistilPlan } from "./plan.ts";
 
@@ -45,7 +45,7 @@ export function distilModel(plan: DistilPlan, onProgress: (progress: TaskProgres
   const inputTable = runner.readInputTable(model);
   const all = [...texts.training, ...texts.heldOut];
   const examples = runner.encode({ ...model, texts: all }).map((encoded, at) => ({ ...encoded, text: all[at] }));
-  onProgress({ task: `Fitting a table to ${formatCountWithNoun(texts.training.length, "text")}` });
+  onProgress({ task: `Fitting a table to ${formatCountOf(texts.training.length, "text")}` });
   const rows = fitTable(inputTable, examples.slice(0, texts.training.length), settings.pieces);
   return {
     text: formatDistilledModel({ settings, teacherVersion, textHashes: trainingHashes(texts.training), rows }),

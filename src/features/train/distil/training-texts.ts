@@ -1,12 +1,12 @@
 /** Reads the earlier texts of a site, and divides them into training and held-out texts. */
 import { basename } from "node:path";
+import { formatCountOf } from "../../../../models/base/number-format.ts";
 import { SettingError } from "../../../../models/base/setting-error.ts";
 import { TextTable } from "../../../../models/base/text-table.ts";
 import { forEachRecord, type Separator, type TextChunks } from "../../../../models/data/table/records.ts";
 import { hashText, hashWords } from "../../../../models/encoder/distilled/model-file.ts";
 import type { DistilledSettings } from "../../../../models/encoder/distilled/settings.ts";
 import { maskedTexts } from "../../../../models/encoder/text-masks.ts";
-import { formatCountWithNoun } from "../../../../reports/number-format.ts";
 import { displayPath } from "../../../platform/node/display-path.ts";
 import { readInputFile } from "../../../platform/node/scenario-file.ts";
 
@@ -43,7 +43,7 @@ export function readTrainingTexts(path: string, sensorColumn: string, settings: 
   if (texts.length < MIN_TEXTS)
     throw new SettingError({
       path: "texts",
-      found: `${formatCountWithNoun(texts.length, "distinct text")} in ${displayPath(path)}${masked.size < written.length ? " after masking" : ""}`,
+      found: `${formatCountOf(texts.length, "distinct text")} in ${displayPath(path)}${masked.size < written.length ? " after masking" : ""}`,
       expected: `at least ${MIN_TEXTS}`,
       hint: "collect more texts, or use the encoder letter-grams, which needs none",
     });

@@ -1,6 +1,7 @@
 /** Surveys a protocol's site for the facts that ladders refer to. It builds the network, and simulates nothing. */
 
 import type { LadderScale, SiteTrait } from "../../../../models/base/ladder.ts";
+import { sumBy, sumOf } from "../../../../models/base/sums.ts";
 import { US_PER_S } from "../../../../models/base/units.ts";
 import type { RadioFigures } from "../../../../models/board/board.ts";
 import type { Graph } from "../../../../models/topology/topology.ts";
@@ -118,8 +119,8 @@ function filterScale({ context, scenario, protocols, sampled }: BuiltScenario): 
   );
   if (stated.length > 0) return Math.min(...stated);
   const values = sampled().values.filter(Number.isFinite);
-  const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
-  const squares = values.reduce((sum, value) => sum + (value - mean) * (value - mean), 0);
+  const mean = sumOf(values) / values.length;
+  const squares = sumBy(values, (value) => (value - mean) * (value - mean));
   return TOLERANCE_IN_DEVIATIONS * Math.sqrt(squares / Math.max(1, values.length));
 }
 

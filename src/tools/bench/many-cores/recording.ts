@@ -1,8 +1,8 @@
 /** Records the result and the processor time of each simulation, and answers a sweep's jobs from those records. */
 
+import { meanOf, sumOf } from "../../../../models/base/sums.ts";
 import { simulateJob } from "../../../platform/node/simulate-job.ts";
 import { handleJob, type WorkerJob } from "../../../platform/node/worker-job.ts";
-import { meanOf, sumOf } from "../../../run/statistics/averages.ts";
 import {
   endedAfter,
   endedFailure,

@@ -1,9 +1,9 @@
 /** Runs tuned settings on sites that differ a little from the one that was written, and that no search has seen. */
 import { streamKey, uniform } from "../../../../models/base/random.ts";
+import { meanOf } from "../../../../models/base/sums.ts";
 import type { StudyPlan } from "../../../features/sweep/study-plan.ts";
 import { relayFaultInWarmup } from "../../../features/variations/common-faults.ts";
 import { run } from "../../../run/run.ts";
-import { meanOf } from "../../../run/statistics/averages.ts";
 import { valueAt } from "../../../scenario/load.ts";
 import { printQuantity } from "../../../scenario/quantity.ts";
 import { toSweptValue } from "../../../scenario/sweep/format-value.ts";

@@ -1,6 +1,6 @@
 /** The shipped example of the whole system at three sizes, with its parts added one at a time. */
 import { parse } from "yaml";
-import { sumOf } from "../../../run/statistics/averages.ts";
+import { sumOf } from "../../../../models/base/sums.ts";
 import { valuesBySeed } from "../../../study/estimate.ts";
 import type { Study } from "../../../study/study.ts";
 import { read } from "../../project.ts";

@@ -1,5 +1,5 @@
 /** Summarises the sweeps of filters on texts. The parts of a log, or its invented orders, are the units of the intervals. */
-import { meanOf, sumOf } from "../../../run/statistics/averages.ts";
+import { meanOf, sumOf } from "../../../../models/base/sums.ts";
 import { type HitCount, wilsonInterval } from "../../../run/statistics/wilson-interval.ts";
 import { ratioEstimate, valuesBySeed } from "../../../study/estimate.ts";
 import { type Arm, parametersKey, parametersOf } from "../../../study/study.ts";

@@ -1,5 +1,5 @@
 /** Judges a filter on messages that its setting was not fitted to. */
-import { sumOf } from "../../../run/statistics/averages.ts";
+import { sumOf } from "../../../../models/base/sums.ts";
 
 /** What a filter did with a log, or with a part of it. */
 export interface FilterRun {

@@ -1,6 +1,6 @@
 /** docs/findings/accelerators.md */
 import type { TopLevelSpec } from "vega-lite";
-import { formatTwoDigits, wholePercent } from "../../../../reports/number-format.ts";
+import { formatShare, formatTwoDigits } from "../../../../models/base/number-format.ts";
 import { lineSpec } from "../charts.ts";
 import { TIE_FACTOR } from "../contest.ts";
 import { table, whole } from "../format.ts";
@@ -55,7 +55,8 @@ function listGains({ accelerator: { points } }: Results, processor: string, isDe
 /** The most operations up to which the accelerator loses at every rate, and the fewest from which it gains at every rate. */
 function findBreakEven(gains: ReturnType<typeof listGains>, gain: "lifetimeGain" | "latencyGain") {
   const operationsOf = (pays: boolean) => gains.flatMap((point) => (point[gain] > 1 === pays ? point.operations : []));
-  const [losing, paying] = [false, true].map(operationsOf);
+  const losing = operationsOf(false);
+  const paying = operationsOf(true);
   const lastLoss = Math.max(...losing);
   const firstGain = Math.min(...paying);
   return {
@@ -115,7 +116,7 @@ At 200 MHz, Slim-Llama's peak current costs some of the cell's [usable charge](m
 
 ${table(["Accelerator", "Break-even in lifetime", "In lifetime, for a dense network", "In latency"], breakEvens)}
 
-These are the fewest simulated operations that gain ${wholePercent(TIE_FACTOR - 1)} in lifetime:
+These are the fewest simulated operations that gain ${formatShare(TIE_FACTOR - 1)} in lifetime:
 
 ${table(["One sample every", ...periods], worthwhile)}
 

@@ -1,6 +1,6 @@
 /** docs/findings/claims.md */
-import { count, formatTwoDigits, wholePercent } from "../../../../reports/number-format.ts";
-import { meanOf } from "../../../run/statistics/averages.ts";
+import { count, formatShare, formatTwoDigits } from "../../../../models/base/number-format.ts";
+import { meanOf } from "../../../../models/base/sums.ts";
 import { TIE_FACTOR } from "../contest.ts";
 import { table, whole } from "../format.ts";
 import type { Results } from "../summary.ts";
@@ -19,7 +19,7 @@ const valuesIn = (results: Results, number: number): Values =>
 /** The shares of E5's and MPNet's messages that MiniLM understands, by the kind of anchors. */
 function describeUnderstood({ "word-anchors": words, "vector-anchors": vectors }: Results) {
   const both = (shareOf: (model: "e5" | "mpnet") => number) =>
-    `${whole(100 * shareOf("e5"))} and ${wholePercent(shareOf("mpnet"))}`;
+    `${whole(100 * shareOf("e5"))} and ${formatShare(shareOf("mpnet"))}`;
   return {
     none: both((model) => words[model].unaligned),
     vectors: both((model) => vectors[model]),

@@ -1,6 +1,6 @@
 /** docs/findings/meaning.md */
 import type { TopLevelSpec } from "vega-lite";
-import { formatTwoDigits, wholePercent } from "../../../../reports/number-format.ts";
+import { formatShare, formatTwoDigits } from "../../../../models/base/number-format.ts";
 import { lineSpec } from "../charts.ts";
 import { TIE_FACTOR, type Value } from "../contest.ts";
 import { BGL_EARLIER, THRESHOLDS } from "../definitions/meaning.ts";
@@ -30,7 +30,7 @@ const TRANSFORMERS = ["ternary", "minilm"] as const;
 /** Of the nRF52840, which both boards have. */
 const FLASH_BYTES = 2 ** 20;
 
-const saved = ({ delivered, texts }: FilterRun) => wholePercent(1 - delivered / texts);
+const saved = ({ delivered, texts }: FilterRun) => formatShare(1 - delivered / texts);
 const lengthsLabel = ({ mean, isFixed }: Lengths) => `${isFixed ? "always" : "on average"} ${mean} reports`;
 const sizeBytes = ({ works }: Bank, name: string) => works[name].tableBytes ?? works[name].modelBytes ?? 0;
 const filtersOf = ({ lora }: FilterComparison) => FILTERS.filter((name) => name in lora);
@@ -55,7 +55,7 @@ function renderEncoders(bank: Bank): string {
   ]);
   return `## The encoders, on pairs of texts
 
-Banking77 has ${whole(bank.texts)} queries that people sent to a bank, on ${bank.topics} topics. We call a second query on the same topic a *repeat*, and one on another topic a *change*. Each encoder has the threshold at which it suppresses about ${wholePercent(DESIGN.mayLoseChanges)} of the changes.
+Banking77 has ${whole(bank.texts)} queries that people sent to a bank, on ${bank.topics} topics. We call a second query on the same topic a *repeat*, and one on another topic a *change*. Each encoder has the threshold at which it suppresses about ${formatShare(DESIGN.mayLoseChanges)} of the changes.
 
 ${table(["Encoder", "Weights, kB", "Operations per text", "Repeats suppressed, %"], rows)}
 
@@ -139,11 +139,11 @@ function renderMethod({ "bank-queries": bank, turbine, supercomputer }: Results)
   const { minilm, masked } = supercomputer.wholeLog;
   return `LoRa runs at DR5, and Resonance masks with \`codes: false\`. The models compare floats. Letter-grams keep their default ternary form, which did better than floats on the pairs. The MiniLMs' sizes count only the layers, at 2 and 8 bits a weight. Energies against masked repeats include the protocols' different headers.
 
-**Pairs.** Each query is paired with one repeat and one change. Each half of the topics takes the threshold that loses ${wholePercent(DESIGN.mayLoseChanges)} of the other half's changes. The distilled table is trained on ${whole(bank.earlierTexts)} other queries, without their labels; one in ten of them is held out. The intervals are over the topics, and treat the thresholds as fixed. The pairs are one random draw, and another can shift an encoder's share by a few points.
+**Pairs.** Each query is paired with one repeat and one change. Each half of the topics takes the threshold that loses ${formatShare(DESIGN.mayLoseChanges)} of the other half's changes. The distilled table is trained on ${whole(bank.earlierTexts)} other queries, without their labels; one in ten of them is held out. The intervals are over the topics, and treat the thresholds as fixed. The pairs are one random draw, and another can shift an encoder's share by a few points.
 
 ${table(["Encoder", "Repeats suppressed, points over letter-grams", "Changes lost, %"], pairs)}
 
-**Queries.** An incident has one query every ${DESIGN.periodS / 60} minutes, and its length is fixed or geometric. Each length runs in ${DESIGN.judgedOrders} orders, each of a random half of the topics. Every encoder takes the threshold that misses ${wholePercent(DESIGN.mayMissIncidents)} of the incidents in ${DESIGN.fittedOrders} orders of the other half, bisected to 0.001. All orders share one set of queries and one table, so their intervals do not cover another site.
+**Queries.** An incident has one query every ${DESIGN.periodS / 60} minutes, and its length is fixed or geometric. Each length runs in ${DESIGN.judgedOrders} orders, each of a random half of the topics. Every encoder takes the threshold that misses ${formatShare(DESIGN.mayMissIncidents)} of the incidents in ${DESIGN.fittedOrders} orders of the other half, bisected to 0.001. All orders share one set of queries and one table, so their intervals do not cover another site.
 
 **Machines' logs.** The turbine's ${whole(turbine.lora.masked.texts)} lines are cut into ${turbine.parts} parts, and the supercomputer's ${whole(supercomputer.lora.masked.texts)} into ${supercomputer.parts}. Each part runs with the setting that misses the fewest alarms in all the others, and then sends the least. The thresholds tried are ${listAll(THRESHOLDS.map(String))}, and masking chooses between repeats of the last text and of the last hour.
 The supercomputer's distilled table is fitted to the log's first ${BGL_EARLIER.lines} lines, which the parts leave out. On that whole log, with hindsight and without a miss, MiniLM sends ${whole(minilm.sent)} messages, and masked repeats send ${whole(masked.sent)}.

@@ -1,6 +1,6 @@
 /** A short page in docs/findings/: advice, evidence, limits, and how to repeat it. */
 import type { TopLevelSpec } from "vega-lite";
-import { sumOf } from "../../../run/statistics/averages.ts";
+import { sumOf } from "../../../../models/base/sums.ts";
 import { code, whole } from "../format.ts";
 import { requireStatements, type Statements } from "../guards.ts";
 import { describeVersions } from "../later-corrections.ts";

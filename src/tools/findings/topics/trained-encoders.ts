@@ -1,5 +1,5 @@
 /** docs/findings/trained-encoders.md, and the table of accuracies in docs/models/trained-encoders.md. */
-import { wholePercent } from "../../../../reports/number-format.ts";
+import { formatShare } from "../../../../models/base/number-format.ts";
 import { SEARCH_SCATTER } from "../../../study/conclusion/index.ts";
 import { conclusionTable, describeOutcome } from "../conclusion-table.ts";
 import { TIE_FACTOR } from "../contest.ts";
@@ -77,7 +77,7 @@ ${table(["Signal", "Required accuracy", "Feature labels", "Encoder labels", "Vec
 
 An encoder computes on every window in order to send fewer messages, so it loses where messages are cheap and rare. On LoRa, labels reach the battery's shelf life, which caps their lead.`,
     limits: [
-      `A label answers only the question that the node was trained for. The accuracy is over all windows: on SKAB, no method recognises more than ${wholePercent(skabRecall)} of the windows of its hardest state.`,
+      `A label answers only the question that the node was trained for. The accuracy is over all windows: on SKAB, no method recognises more than ${formatShare(skabRecall)} of the windows of its hardest state.`,
       "The results come from the machines or people on which the filters were tuned. With 48 more bearings, features and vectors both need finer filters, so leave a margin.",
       "On HAPT, the vectors' lead over features is within the [scatter of the search](../guides/tuning.md#how-far-to-trust-it) that tuned them.",
       "SKAB's encoder has float weights, which we chose after ternary ones [missed the features' accuracy](../models/trained-encoders.md#training). That favours the encoder.",

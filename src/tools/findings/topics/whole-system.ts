@@ -1,5 +1,5 @@
 /** docs/findings/whole-system.md */
-import { wholePercent } from "../../../../reports/number-format.ts";
+import { formatShare } from "../../../../models/base/number-format.ts";
 import { TIE_FACTOR } from "../contest.ts";
 import { FORWARDING_PROBABILITY, STEPS } from "../definitions/whole-system.ts";
 import { listAll, range, ratio, share, table, whole, wholeWithInterval } from "../format.ts";
@@ -40,8 +40,8 @@ function write(results: Results): TopicContent {
   );
   const wholeSystems = sites.map((site) => stepOf(site, "whole"));
   const outcomes = [
-    row("Messages saved", (site) => wholePercent(stepOf(site, "whole").messagesSaved)),
-    row("Messages saved by MQTT that skips repeats", (site) => wholePercent(stepOf(site, "mqtt-masked").messagesSaved)),
+    row("Messages saved", (site) => formatShare(stepOf(site, "whole").messagesSaved)),
+    row("Messages saved by MQTT that skips repeats", (site) => formatShare(stepOf(site, "mqtt-masked").messagesSaved)),
     row("PDR", (site) => share(stepOf(site, "whole").pdr)),
     row("Alarms missed", (site) => share(stepOf(site, "whole").missedAlarms)),
     row("Forwards of each message", (site) => stepOf(site, "whole").forwardsEach.toFixed(1)),
@@ -53,7 +53,7 @@ function write(results: Results): TopicContent {
 
 ${table(["Step", ...sizes], lifetimes)}
 
-No filter can gain much here, since idle listening takes ${wholePercent(stepOf(small, "mqtt").idleShare)} of plain MQTT's energy. The protocols without gossip delivered every message, and missed no alarm. The whole system delivered at least ${share(Math.min(...wholeSystems.map(({ pdr }) => pdr)))} of its messages, and missed up to ${share(Math.max(...wholeSystems.map(({ missedAlarms }) => missedAlarms)))} of the alarms.`,
+No filter can gain much here, since idle listening takes ${formatShare(stepOf(small, "mqtt").idleShare)} of plain MQTT's energy. The protocols without gossip delivered every message, and missed no alarm. The whole system delivered at least ${share(Math.min(...wholeSystems.map(({ pdr }) => pdr)))} of its messages, and missed up to ${share(Math.max(...wholeSystems.map(({ missedAlarms }) => missedAlarms)))} of the alarms.`,
     limits: [
       "The nRF52840 holds neither MiniLM's weights nor the matrices for alignment. External memory draws no current here, so those parts cost at least this much.",
       "The nodes' spaces are rotations of one model. [Different models](alignment.md#sentence-models) cost far more to align.",

@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { duration } from "../../../../reports/number-format.ts";
+import { duration, formatCountOf } from "../../../../models/base/number-format.ts";
 import { run } from "../../../features/run/run.ts";
 import { loadScenario } from "../../../platform/node/load-scenario.ts";
 import type { Metrics, RunResult } from "../../../run/result.ts";
@@ -48,7 +48,7 @@ export function simulation(
     const { nodes, durationS } = worlds[0][0];
     return typical(
       SEEDS.map((_, i) => value(...worlds.map((results) => metricsOf(results[i])))),
-      `${nodes} ${nodes === 1 ? "node" : "nodes"} for ${duration(durationS)}, seeds ${SEEDS[0]} to ${SEEDS.at(-1)}`,
+      `${formatCountOf(nodes, "node")} for ${duration(durationS)}, seeds ${SEEDS[0]} to ${SEEDS.at(-1)}`,
     );
   };
   return { when, by: "simulation", command: settings.map(commandOf).join(" && "), find, ...more };

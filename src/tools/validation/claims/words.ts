@@ -1,6 +1,6 @@
 /** Formats claims, values and results as text. */
-import { count } from "../../../../reports/number-format.ts";
-import { joinList } from "../../../views/protocols/metric-text.ts";
+import { count } from "../../../../models/base/number-format.ts";
+import { joinList } from "../../../../models/base/text-format.ts";
 import { printedText } from "../words.ts";
 import type { Figure, Trial } from "./claim.ts";
 import {
@@ -52,7 +52,7 @@ export function countsText(claims: readonly JudgedClaim[]): string {
   return `Of ${claims.length} published ${claims.length === 1 ? "claim" : "claims"}, ${joinList(parts)}.`;
 }
 
-const COUNTED: { readonly [V in ClaimVerdict]: readonly [one: string, several: string] } = {
+const COUNTED: { readonly [V in ClaimVerdict]: readonly [singular: string, plural: string] } = {
   holds: ["holds", "hold"],
   "holds if": ["holds under a condition", "hold under a condition"],
   "holds for a stand-in": ["holds for a stand-in", "hold for a stand-in"],

@@ -1,5 +1,7 @@
 /** Bluetooth LE: current draw of beacons, and latency and PDR of a mesh. */
 
+import { formatCountOf } from "../../../../models/base/number-format.ts";
+import { sumOf } from "../../../../models/base/sums.ts";
 import { US_PER_MS, US_PER_S } from "../../../../models/base/units.ts";
 import type { Observer } from "../../../../sim/observer.ts";
 import { World } from "../../../../sim/world.ts";
@@ -116,9 +118,8 @@ const SECOND_HOP = "no time for each hop explains why the second takes 84 ms the
 
 function delays(published: string, index: number): PublishedRow[] {
   const hops = index + 1;
-  const row = `mesh: delay over ${hops} ${hops === 1 ? "hop" : "hops"}`;
-  const meanMs = ({ delaysMs }: Hops) =>
-    delaysMs[hops].reduce((sum, delayMs) => sum + delayMs, 0) / delaysMs[hops].length;
+  const row = `mesh: delay over ${formatCountOf(hops, "hop")}`;
+  const meanMs = ({ delaysMs }: Hops) => sumOf(delaysMs[hops]) / delaysMs[hops].length;
   const delay = cited(TI, "ms");
   const withProcessing = `${row}, with a fitted processing time of ${FITTED_PROCESSING}`;
   return [
@@ -128,7 +129,7 @@ function delays(published: string, index: number): PublishedRow[] {
 }
 
 const arrival = (hops: number, published: string): PublishedRow => ({
-  row: `mesh: messages that arrive over ${hops} ${hops === 1 ? "hop" : "hops"}, at least`,
+  row: `mesh: messages that arrive over ${formatCountOf(hops, "hop")}, at least`,
   ...{ published, unit: "%", source: TI, kind: "measured" },
   ours: () => {
     const { delaysMs, sent } = line();

@@ -1,6 +1,7 @@
 /** RPL and TSCH against unedited Contiki-NG, run as firmware on the bare radio, and against TSCH-Sim. */
+
+import { meanOf } from "../../../../models/base/sums.ts";
 import type { RunResult } from "../../../run/result.ts";
-import { meanOf } from "../../../run/statistics/averages.ts";
 import { cited, once, type PublishedModel } from "../published.ts";
 import { simulated } from "../simulated.ts";
 

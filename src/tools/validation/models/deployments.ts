@@ -2,11 +2,11 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { meanOf } from "../../../../models/base/sums.ts";
 import { calibrateMeasurements } from "../../../features/calibrate/index.ts";
 import { simulateLinkTest } from "../../../features/calibrate/link-test.ts";
 import { type Measurements, readMeasurements } from "../../../features/calibrate/measurements.ts";
 import { createTestSite } from "../../../features/calibrate/test-radio.ts";
-import { meanOf } from "../../../run/statistics/averages.ts";
 import { once, type PublishedModel, type PublishedRow } from "../published.ts";
 
 const FOLDER = process.env.RESONANCE_DEPLOYMENTS;

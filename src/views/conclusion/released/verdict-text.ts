@@ -1,6 +1,6 @@
 /** The sentences of the released `verdict`. */
 
-import { count, formatCountWithNoun } from "../../../../reports/number-format.ts";
+import { count, formatCountOf } from "../../../../models/base/number-format.ts";
 import { describeMetric } from "../../../run/metrics/registry.ts";
 import { type Decision, type GroupDecision, tieMargin } from "../../../study/conclusion/index.ts";
 import {
@@ -16,8 +16,8 @@ import { formatSeeds } from "../../protocols/metric-text.ts";
 import {
   comparisonText,
   errorText,
+  formatJudgedShare,
   objectiveTerms,
-  percentOf,
   type QuantityTerms,
   quantityRatio,
   unequalErrorClause,
@@ -50,7 +50,7 @@ export function describeTestResult(study: Study, decision: Decision): ResultText
     ...finding,
     rivals: finding.rivals.map((rival) => ({ ...rival, reason: failureClause(rival) })),
     isSettled: isFindingSettled(finding),
-    headline: `${findingSentence(finding, nameOf)}.${finding.moreWorlds ? ` About ${formatCountWithNoun(finding.moreWorlds, "more seed")} may settle it.` : ""}`,
+    headline: `${findingSentence(finding, nameOf)}.${finding.moreWorlds ? ` About ${formatCountOf(finding.moreWorlds, "more seed")} may settle it.` : ""}`,
     remarks: findingRemarks(finding, nameOf),
   }));
   return {
@@ -113,7 +113,7 @@ function findingRemarks(finding: GroupFinding, nameOf: ArmNamer): readonly strin
 function outcomeClause(group: GroupDecision, nameOf: ArmNamer): string {
   const { outcome, leaders } = group;
   if (outcome === "winner") return `${nameOf({ ...leaders[0].arm, choices: {} })} is best`;
-  if (outcome === "tie") return `the best are within ${percentOf(tieMargin(group))}`;
+  if (outcome === "tie") return `the best are within ${formatJudgedShare(tieMargin(group))}`;
   return outcome === "none" ? "none is eligible" : "the ranking is not certain";
 }
 

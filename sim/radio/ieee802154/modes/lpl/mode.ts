@@ -1,4 +1,6 @@
 /** Low-power listening as in ContikiMAC. The built-in MAC runs it in `strobing.ts`. */
+
+import { formatShare } from "../../../../../models/base/number-format.ts";
 import { choice, quantity } from "../../../../../models/base/parameters.ts";
 import { US_PER_S } from "../../../../../models/base/units.ts";
 import { FEWER_FRAMES } from "../../../radio-advice.ts";
@@ -110,7 +112,7 @@ export const lpl = defineMacMode({
   checksA: (spec, board) => (checkC(board, CCA_GAP_US, spec.checkOnUs) * US_PER_S) / spec.intervalUs,
   assumptions: ({ intervalUs, checkOnUs, phase }) => [
     "A node with low-power listening uses only links whose signal its channel checks detect, even to a gateway.",
-    `Low-power listening: channel checks every ${intervalUs / 1000} ms keep the receiver on ${Number((samplingFraction(intervalUs, checkOnUs) * 100).toPrecision(2))} % of the time and each cost a full chip wake-up; a unicast sender predicts a neighbour's wake-up from its last acknowledgement; a broadcast is repeated ${BROADCAST_REPEATED[phase]}.${phase === "independent" ? "" : SHORTER_GUARD}`,
+    `Low-power listening: channel checks every ${intervalUs / 1000} ms keep the receiver on ${formatShare(samplingFraction(intervalUs, checkOnUs))} of the time and each cost a full chip wake-up; a unicast sender predicts a neighbour's wake-up from its last acknowledgement; a broadcast is repeated ${BROADCAST_REPEATED[phase]}.${phase === "independent" ? "" : SHORTER_GUARD}`,
   ],
   inactiveSettings({ phase }, role, { leaves, minBackoffExponent }) {
     const defersAll = role === "leaves" || leaves === undefined;

@@ -1,5 +1,8 @@
 /** Formats a radio comparison for the terminal and as JSON: conclusion, tables and caveats. */
+
+import { count, duration, formatShare } from "../../../../../models/base/number-format.ts";
 import { shellCommand } from "../../../../../models/base/shell-command.ts";
+import { capital, joinList } from "../../../../../models/base/text-format.ts";
 import {
   type Answer,
   createAnswer,
@@ -7,19 +10,12 @@ import {
   type Table,
   textColumn,
 } from "../../../../../reports/answer/answer.ts";
-import { count, duration } from "../../../../../reports/number-format.ts";
 import { glossaryEntries } from "../../../../../reports/protocol-names.ts";
 import { sweepAgain } from "../../../../features/sweep/sweep-again.ts";
 import type { FreeSettings } from "../../../../scenario/description.ts";
 import { compare, POLICIES } from "../../../../study/comparison-policies.ts";
 import { LIFE_HORIZON_YEARS } from "../../../../study/conclusion/index.ts";
-import {
-  capital,
-  formatCostRange,
-  formatMissedCi,
-  joinList,
-  worstCaseNote,
-} from "../../../../views/protocols/metric-text.ts";
+import { formatCostRange, formatMissedCi, worstCaseNote } from "../../../../views/protocols/metric-text.ts";
 import { assumedLines, boardCaveats, boardName } from "../assumptions.ts";
 import { thresholdText } from "../recommendation-text.ts";
 import { selfDischargeNotes } from "../self-discharge.ts";
@@ -86,7 +82,7 @@ function radioHeadline({ trials, selected }: RadioRanking): string {
     selected.length === 1 &&
     second?.life.meetsTarget &&
     compare(second.life.years, first.life.years, POLICIES.radio) >= 0;
-  const equal = `. Their lifetimes differ by at most ${100 * POLICIES.radio.margin} %, which is within the noise: choose by price and range`;
+  const equal = `. Their lifetimes differ by at most ${formatShare(POLICIES.radio.margin)}, which is within the noise: choose by price and range`;
   const why = selected.length > 1 ? equal : isClose ? ", which lasts longest in poor conditions" : "";
   const names = selected.map(({ technology }) => technology.name);
   return `${capital(lifetimes.join(", "))}: take ${joinList(names, "or")}${why}.${caveat}`;

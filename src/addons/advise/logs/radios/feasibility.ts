@@ -1,5 +1,6 @@
 /** Checks, before simulating, which protocols a radio can carry for a log. */
-import { duration } from "../../../../../reports/number-format.ts";
+import { duration } from "../../../../../models/base/number-format.ts";
+import { sumBy } from "../../../../../models/base/sums.ts";
 import type { Request } from "../../../../platform/node/command.ts";
 import { requireOpened, ScenarioError } from "../../../../platform/node/load-scenario.ts";
 import { openScenarioText, setupProblem } from "../../../../platform/node/scenario-file.ts";
@@ -94,6 +95,6 @@ function messageGapUs(question: FeasibilityQuestion, protocol: string): number {
   const { series, durationUs } = question.readings;
   const { deltas = [], trials = [] } = thresholdParameter(question, protocol) ?? {};
   const reports = trials.find(({ delta }) => delta === deltas.at(-1))?.reports;
-  const readings = series.reduce((sum, { timesUs }) => sum + timesUs.length, 0);
+  const readings = sumBy(series, ({ timesUs }) => timesUs.length);
   return (series.length * durationUs) / Math.max(1, reports ?? readings);
 }

@@ -1,10 +1,12 @@
 /** Captions of the animation, also read by screen readers. */
+
+import { count } from "../../../../../models/base/number-format.ts";
 import type { SiteLayout } from "../messages.ts";
 import type { RecordedAlarm } from "./alarm-log.ts";
 import { countsAt } from "./counters.ts";
 import { findCutOffNodes, formatCutOff } from "./cut-off.ts";
 import { activeFaultsAt, formatActiveFaults } from "./fault-text.ts";
-import { count, formatClock, formatRoundedDuration, formatSince } from "./format.ts";
+import { formatClock, formatRoundedDuration, formatSince } from "./format.ts";
 import type { Recording } from "./recording.ts";
 
 export interface DisplayedProtocol {

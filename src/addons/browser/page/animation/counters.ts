@@ -1,7 +1,9 @@
 /** A protocol's running totals, shown as bars on a scale common to all protocols. */
+
+import { count } from "../../../../../models/base/number-format.ts";
 import { make, setText } from "../dom.ts";
 import type { SiteLayout } from "../messages.ts";
-import { count, formatClock, formatEnergy, formatSince } from "./format.ts";
+import { formatClock, formatEnergy, formatSince } from "./format.ts";
 import type { Recording } from "./recording.ts";
 
 export interface CounterValues {

@@ -1,8 +1,9 @@
 /** Draws a map's moving marks: frames in flight, losses, alarms, faults and labels. */
+
+import { formatShare } from "../../../../../models/base/number-format.ts";
 import type { SiteLayout } from "../messages.ts";
 import type { AnimationColours } from "./colours.ts";
 import { activeFaultsAt } from "./fault-text.ts";
-import { percent } from "./format.ts";
 import type { MapProjection } from "./map-projection.ts";
 import { GATEWAY_SCALE, listeningMode } from "./static-layer.ts";
 import type { Marks, VisibleMarks } from "./visible-marks.ts";
@@ -263,7 +264,7 @@ function drawNames(draw: DrawContext, { alarms }: VisibleMarks, selected: number
   for (const node of machines) {
     labelled.add(node);
     const load = cpuLoad(node);
-    if (load >= MIN_BUSY_SHARE) drawLabel(draw, node, `computes ${percent(load)}`, true);
+    if (load >= MIN_BUSY_SHARE) drawLabel(draw, node, `computes ${formatShare(load)}`, true);
   }
   for (const node of labelled) {
     const { name, machine = name } = site.nodes[node];

@@ -1,10 +1,10 @@
 /** Menu for injecting faults at the animation's current time, and for removing them. */
 
+import { count } from "../../../../../models/base/number-format.ts";
 import { MS_PER_S, US_PER_MS } from "../../../../../models/base/units.ts";
 import { make, setText } from "../dom.ts";
 import type { FaultEntry, SiteLayout, TimedFaultEntry } from "../messages.ts";
 import { formatFaultEntry } from "./fault-text.ts";
-import { count } from "./format.ts";
 
 /** Relative to the field's longer side. Our choice. */
 const JAM_RADIUS_FRACTION = 1 / 6;

@@ -1,6 +1,8 @@
 /** Formats injected faults for the animation. */
+
+import { count } from "../../../../../models/base/number-format.ts";
 import type { FaultEntry, FaultInterval, SiteLayout, TimedFaultEntry } from "../messages.ts";
-import { count, formatClock, formatReading } from "./format.ts";
+import { formatClock, formatReading } from "./format.ts";
 
 /** Longer lists are shown as a count. Our choice: fits one line. */
 const MAX_LISTED_NAMES = 3;

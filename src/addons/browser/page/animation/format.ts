@@ -25,9 +25,6 @@ export function formatPlayhead(atUs: number, durationUs: number): string {
   return timeBase === undefined ? `${formatClock(atUs)} / ${formatClock(durationUs)}` : formatClock(atUs);
 }
 
-/** Formats an integer: "2,007". */
-export const count = (value: number) => Math.round(value).toLocaleString("en");
-
 /** Formats energy with three digits: "1.24 J", "13.2 mJ". */
 export function formatEnergy(joules: number): string {
   if (joules === 0) return "0 J";
@@ -38,6 +35,3 @@ export function formatEnergy(joules: number): string {
 
 /** Formats a reading with up to four significant digits. */
 export const formatReading = (value: number) => value.toLocaleString("en", { maximumSignificantDigits: 4 });
-
-/** Formats a fraction: "98 %". */
-export const percent = (share: number) => `${Math.round(share * 100)} %`;

@@ -1,10 +1,13 @@
 /** The card below the maps that shows the selected node's status under each protocol. */
+
+import { count, formatShare } from "../../../../../models/base/number-format.ts";
+import { sumOf } from "../../../../../models/base/sums.ts";
 import { make } from "../dom.ts";
 import { ENERGY_COLUMNS, type SiteLayout, type SiteNode } from "../messages.ts";
 import type { DisplayedProtocol } from "./captions.ts";
 import type { FaultMenu } from "./fault-menu.ts";
 import { formatNodeFaults } from "./fault-text.ts";
-import { count, formatClock, formatEnergy, formatReading, formatSince, percent } from "./format.ts";
+import { formatClock, formatEnergy, formatReading, formatSince } from "./format.ts";
 import type { LayoutButtons } from "./layout-editor.ts";
 import { type NodeStatus, nodeStatusAt, type TimedValue } from "./node-status.ts";
 
@@ -52,20 +55,20 @@ function formatMessages({ recordedFromUs, sent, lost }: NodeStatus): string {
 
 function formatBattery({ charge, isSimulated }: NodeStatus, { isOnMains }: SiteNode): string {
   if (isOnMains) return "mains-powered";
-  if (charge !== undefined) return `${percent(charge)} left`;
+  if (charge !== undefined) return `${formatShare(charge)} left`;
   return isSimulated ? "not known" : PENDING;
 }
 
 /** Formats the largest shares: "idle listening 61 %, sleeping 30 %, sending 5 % (of 1.2 J since 1:10:00)". */
 function formatEnergyBreakdown({ energyJ, countedFromUs }: NodeStatus): string {
-  const total = energyJ.reduce((sum, stateJ) => sum + stateJ, 0);
+  const total = sumOf(energyJ);
   if (total === 0) return `0 J ${formatSince(countedFromUs)}`;
   const parts = ENERGY_COLUMNS.map((state, i) => [STATE_LABELS[state], energyJ[i] / total] as const);
   const largest = parts
     .filter(([, share]) => share >= MIN_LISTED_SHARE)
     .sort(([, a], [, b]) => b - a)
     .slice(0, MAX_LISTED_STATES);
-  const shares = largest.map(([name, share]) => `${name} ${percent(share)}`).join(", ");
+  const shares = largest.map(([name, share]) => `${name} ${formatShare(share)}`).join(", ");
   return `${shares} (of ${formatEnergy(total)} ${formatSince(countedFromUs)})`;
 }
 

@@ -1,9 +1,10 @@
 /** Status lines of the animation: the caption and the simulation's progress. */
 
+import { count } from "../../../../../models/base/number-format.ts";
 import { US_PER_MS } from "../../../../../models/base/units.ts";
 import { make, setText } from "../dom.ts";
 import type { SiteLayout } from "../messages.ts";
-import { count, formatClock, formatRoundedDuration } from "./format.ts";
+import { formatClock, formatRoundedDuration } from "./format.ts";
 import type { RecordingSession } from "./recording-session.ts";
 
 export class ProgressLine {

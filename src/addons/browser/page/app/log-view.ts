@@ -1,4 +1,6 @@
 /** View of an uploaded log: a form about the deployment, the advice, and how the log was parsed. */
+
+import { formatCountOf } from "../../../../../models/base/number-format.ts";
 import { button, make } from "../dom.ts";
 import type { PageEngine } from "../engine/client.ts";
 import type { EngineResponse, LogDescription, UploadedLog } from "../messages.ts";
@@ -134,7 +136,7 @@ class ParseDetailsView {
   }
 
   #show(text: string, notes: readonly string[]): void {
-    const count = notes.length === 0 ? "" : `, with ${notes.length} ${notes.length === 1 ? "note" : "notes"}`;
+    const count = notes.length === 0 ? "" : `, with ${formatCountOf(notes.length, "note")}`;
     this.#summary.textContent = `How the log was read${count}`;
     this.#details.textContent = optionsToFieldNames(text.trimEnd());
     this.#notes.replaceChildren(...notes.map((note) => make("li", {}, optionsToFieldNames(note))));

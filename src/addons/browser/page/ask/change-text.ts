@@ -1,12 +1,12 @@
 /** Describes what-if changes in one sentence. */
 
+import { capital } from "../../../../../models/base/text-format.ts";
 import type { WhatIfChange } from "./what-if-state.ts";
 
 /** Formats changes: "Listening every 125 ms instead of 250 ms"; "" for none. */
 export function formatChanges(changes: readonly WhatIfChange[]): string {
   const words = changes.map(({ doing, label, before }, i) => {
-    const start =
-      i === 0 ? doing.charAt(0).toUpperCase() + doing.slice(1) : doing.charAt(0).toLowerCase() + doing.slice(1);
+    const start = i === 0 ? capital(doing) : doing.charAt(0).toLowerCase() + doing.slice(1);
     return `${start} ${label}${before === undefined ? "" : ` instead of ${dropCommonPrefix(before, label)}`}`;
   });
   return words.join(", ");

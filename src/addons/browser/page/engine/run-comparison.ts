@@ -3,6 +3,7 @@
  * the first run comes first.
  */
 
+import { sumBy } from "../../../../../models/base/sums.ts";
 import { US_PER_S } from "../../../../../models/base/units.ts";
 import { toShortForm } from "../../../../../reports/answer/short-form.ts";
 import type { WorldSpec } from "../../../../../sim/world-spec.ts";
@@ -120,7 +121,7 @@ function buildWorldOrRefuse({ opened, request }: StudyPlan): WorldSpec {
  */
 async function runPreview(sides: readonly Side[], signal: AbortSignal): Promise<ComparisonSummary | undefined> {
   const { durationUs, warmupUs, nodes, faults } = buildWorldOrRefuse(sides[0].plan);
-  const samples = nodes.reduce((sum, { sensor }) => sum + (sensor?.count ?? 0), 0);
+  const samples = sumBy(nodes, ({ sensor }) => sensor?.count ?? 0);
   if (faults !== undefined || warmupUs !== undefined || samples < 2 * PREVIEW_SAMPLES) return undefined;
   if (sides.some(({ plan }) => plan.opened.scenario.settings.faults?.length)) return undefined;
   const previewS = Math.ceil((durationUs / US_PER_S) * (PREVIEW_SAMPLES / samples));

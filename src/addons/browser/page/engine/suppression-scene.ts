@@ -1,5 +1,5 @@
 /** Finds a run that shows what too high a threshold misses. */
-import { count } from "../../../../../reports/number-format.ts";
+import { count } from "../../../../../models/base/number-format.ts";
 import { formatAssignment } from "../../../../scenario/sweep/format-value.ts";
 import type { ArmSummary } from "../../../../views/protocols/arm-summary.ts";
 import {

@@ -1,9 +1,9 @@
 /** Handles requests about uploaded logs and meshes: the page's `resonance inspect` and `resonance advise`. */
 
+import { count, duration } from "../../../../../models/base/number-format.ts";
 import { SettingError } from "../../../../../models/base/setting-error.ts";
 import { toLogText } from "../../../../../models/data/table/sample.ts";
 import { answerText } from "../../../../../reports/answer/terminal.ts";
-import { count, duration } from "../../../../../reports/number-format.ts";
 import { bestSettingOverrides } from "../../../../features/compare/best-settings.ts";
 import { logErrorSentences } from "../../../../input/log/log-error.ts";
 import { ScenarioError } from "../../../../platform/node/load-scenario.ts";

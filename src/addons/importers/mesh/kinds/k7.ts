@@ -2,6 +2,7 @@
 
 import { isChannel } from "../../../../../models/base/channel-numbers.ts";
 import { SettingError } from "../../../../../models/base/setting-error.ts";
+import { sumBy } from "../../../../../models/base/sums.ts";
 import type { MeasuredLink } from "../../../../../models/data/site/mesh.ts";
 import { tryParseJson } from "../../../../../models/data/table/json-records.ts";
 import { dropRepeatedRows } from "../../../../../models/data/table/repeated-rows.ts";
@@ -21,7 +22,7 @@ export const k7: MeshFormat = {
     // The mean PDR over all channels and times equals the PDR with channel hopping.
     const links = Array.from(Map.groupBy(rows, linkKey).values(), (own): MeasuredLink => {
       const { receiver, heard } = own[0];
-      const pdr = own.reduce((sum, { ratio }) => sum + ratio, 0) / (isUnicast ? own.length : sent.get(heard)!);
+      const pdr = sumBy(own, ({ ratio }) => ratio) / (isUnicast ? own.length : sent.get(heard)!);
       return {
         where: `${heard} to ${receiver}`,
         receiver,
@@ -55,8 +56,8 @@ const linkKey = ({ receiver, heard }: Pick<MeasuredLink, "receiver" | "heard">):
 function meanRssiDbm(bursts: Rows): number | undefined {
   const heard = bursts.filter(({ ratio, rssiDbm }) => ratio > 0 && rssiDbm < 0);
   if (heard.length === 0) return undefined;
-  const weight = heard.reduce((sum, { ratio }) => sum + ratio, 0);
-  return heard.reduce((sum, { ratio, rssiDbm }) => sum + ratio * rssiDbm, 0) / weight;
+  const weight = sumBy(heard, ({ ratio }) => ratio);
+  return sumBy(heard, ({ ratio, rssiDbm }) => ratio * rssiDbm) / weight;
 }
 
 /** Each working link's mean loss on each channel of the trace. */

@@ -1,6 +1,7 @@
 /** Configuration shared by an inference cluster: the model, its partition and message sizes. */
 
 import { streamKey } from "../../../../../models/base/random.ts";
+import { sumOf } from "../../../../../models/base/sums.ts";
 import type { Machine, MachineSpeed } from "../../../../../sim/protocol/framework/machine.ts";
 import { type ProtocolContext, ProtocolSettingError } from "../../../../../sim/protocol/framework/protocol-model.ts";
 import type { LanguageModel } from "./language-model.ts";
@@ -45,7 +46,7 @@ export function batchForStep(
 
 /** Tokens of all conversations at full length, which size the KV cache. */
 export function contextTokens({ groups: batchSizes, promptTokens, answerTokens }: InferenceNetwork): number {
-  return batchSizes.reduce((sum, users) => sum + users, 0) * (promptTokens + answerTokens);
+  return sumOf(batchSizes) * (promptTokens + answerTokens);
 }
 
 /** Our choice: a token times out after this multiple of the compute time, plus a network allowance. */
@@ -101,7 +102,7 @@ function assignShares(
     split === "pipeline" && layers !== undefined
       ? layers
       : partitionLayers(model, machines, { users, tokens: users * (prompt + answer) });
-  const sum = partition.reduce((all, layers) => all + layers, 0);
+  const sum = sumOf(partition);
   if (partition.length !== machines.length || sum !== model.layers)
     throw new ProtocolSettingError(
       `${partition.length} machines with ${sum} layers; there are ${machines.length} machines, and ${model.name} has ${model.layers} layers.`,

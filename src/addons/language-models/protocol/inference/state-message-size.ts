@@ -1,5 +1,6 @@
 /** Size of messages with hidden states, by precision and format. */
 import { normals, type RngKey } from "../../../../../models/base/random.ts";
+import { sumBy } from "../../../../../models/base/sums.ts";
 import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
 import { decodeFloat16, encodeFloat16 } from "../../../../../sim/protocol/resonance/v-frames/float16-array.ts";
 import { FrameError } from "../../../../../sim/protocol/resonance/v-frames/frame-error.ts";
@@ -39,10 +40,10 @@ export function createStateSizer(key: RngKey, width: number, encoding: StateEnco
   }
   const slices: readonly Slice[] = "payload" in tensor ? [tensor] : tensor;
   if (encoding.format === "json") {
-    const bytes = slices.reduce((sum, slice) => sum + JSON.stringify(Array.from(sliceValues(slice))).length, 0);
+    const bytes = sumBy(slices, (slice) => JSON.stringify(Array.from(sliceValues(slice))).length);
     return (tokens) => HTTP_HEAD.length + tokens * bytes;
   }
-  const bytes = slices.reduce((sum, { payload }) => sum + payload.length, 0);
+  const bytes = sumBy(slices, ({ payload }) => payload.length);
   return (tokens) => HEADER_BYTES + tokens * bytes;
 }
 

@@ -1,5 +1,6 @@
 /** Stream sender: emits frames in order and retransmits those that are NACKed. */
 import { md5Hex, xxh3Hex } from "../../../../../models/base/hashes.ts";
+import { sumBy } from "../../../../../models/base/sums.ts";
 import { type EncodeOptions, encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
 import type { Direction } from "../../../../../sim/protocol/resonance/v-frames/encryption.ts";
 import type { Frame } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
@@ -102,7 +103,7 @@ export class StreamSender {
 function encodeStream(messages: readonly Message[], options: StreamOptions): SenderState["frames"] {
   const { streamId, spaceHash32, modality, direction, parity: plan, extensions } = options;
   const pieces = messages.flatMap(({ slices }) => slices.map(({ payload }) => payload));
-  const totalBytes = pieces.reduce((sum, piece) => sum + piece.length, 0);
+  const totalBytes = sumBy(pieces, (piece) => piece.length);
   const frames = messages.length;
   const xxh3 = xxh3Hex(pieces);
   const announced = { totalBytes, frames, xxh3, md5: md5Hex(pieces), direction };

@@ -1,5 +1,6 @@
 /** A stream's length and hashes as announced by HEAD and TAIL, and the checks of received frames against them. */
 import { md5Hex, xxh3Hex } from "../../../../../models/base/hashes.ts";
+import { sumBy } from "../../../../../models/base/sums.ts";
 import type { Head, StreamControl, Tail } from "./control-frames.ts";
 import { StreamError } from "./stream-error.ts";
 
@@ -73,7 +74,7 @@ export class StreamManifest {
   /** Whether the payloads, in order, match the announced length and hashes. */
   matches(pieces: readonly Uint8Array[]): boolean {
     const head = this.head;
-    const length = pieces.reduce((sum, piece) => sum + piece.length, 0);
+    const length = sumBy(pieces, (piece) => piece.length);
     if (head === undefined || length !== head.totalBytes) return false;
     const xxh3 = xxh3Hex(pieces);
     const strong = this.#tail?.xxh3 ?? xxh3;

@@ -2,6 +2,7 @@
 
 import { type Diagnostic, diagnose } from "../../../../../models/base/diagnostics/diagnostic.ts";
 import { describe, flag, integer, type Values } from "../../../../../models/base/parameters.ts";
+import { sumOf } from "../../../../../models/base/sums.ts";
 import type { Protocol } from "../../../../../sim/host.ts";
 import {
   reportHeartbeats,
@@ -17,7 +18,7 @@ import {
   ProtocolSettingError,
 } from "../../../../../sim/protocol/framework/protocol-model.ts";
 import { MessageIdTable } from "../../../../../sim/protocol/gossip/seen-cache.ts";
-import { FILTER_PARAMETER } from "../../../../../sim/protocol/semantic-filter/smoothing.ts";
+import { FILTER_PARAMETER } from "../../../../../sim/protocol/semantic-filter/settings.ts";
 import { DIRECT_MESSAGE_COUNTERS, MESSAGE_PARAMETERS, resolveDirectMessageTraffic } from "../direct-messages.ts";
 import { BACKGROUND_PARAMETERS } from "./background-traffic.ts";
 import {
@@ -109,7 +110,7 @@ type Settings = Values<typeof parameters>;
 
 function build(settings: Settings, context: ProtocolContext): Protocol {
   const shares = Object.values(settings.roles).filter((share) => typeof share === "number");
-  if (shares.reduce((sum, share) => sum + share, 0) > 1)
+  if (sumOf(shares) > 1)
     throw new ProtocolSettingError("the role shares add up to more than 100 %", ["roles"], "make them smaller");
   const reporting = resolveReportingPolicy(settings.report, context, PAYLOAD_BYTES_MAX);
   const symbolUs = context.symbolUs ?? LONG_FAST_SYMBOL_US;

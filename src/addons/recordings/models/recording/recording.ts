@@ -1,5 +1,6 @@
 /** Splits a file's rows into one recording per node, with strictly increasing times. */
 import { SettingError } from "../../../../../models/base/setting-error.ts";
+import { sumBy } from "../../../../../models/base/sums.ts";
 import { localToUtcUs, parseZoneOffsets, type ZoneOffset } from "../../../../../models/data/table/timestamp.ts";
 import type { TableFormat } from "../table/format.ts";
 import { LineTally } from "../table/line-tally.ts";
@@ -67,7 +68,7 @@ export function toRecordings(rows: Rows, fileName: string, format?: TimeSettings
     unordered.flatMap(({ timesUs, lines }) => [...lines.filter((_, k) => k > 0 && timesUs[k] < timesUs[k - 1])]),
   );
   for (const part of unordered) sortByTime(part);
-  const sortedCount = unordered.reduce((sum, { timesUs }) => sum + timesUs.length, 0);
+  const sortedCount = sumBy(unordered, ({ timesUs }) => timesUs.length);
   const originUs = parts.reduce((earliest, { timesUs }) => Math.min(earliest, timesUs[0]), Number.POSITIVE_INFINITY);
   const line = new TimeNormalizer(rows.timesUs.length, originUs, resolutionUs);
   for (const part of parts) line.normalize(part);

@@ -1,6 +1,8 @@
 /** Measures each recording's rate, and decides which stretches are resampled. */
 import { type Diagnostic, diagnose } from "../../../../../models/base/diagnostics/diagnostic.ts";
+import { formatShare } from "../../../../../models/base/number-format.ts";
 import { SettingError } from "../../../../../models/base/setting-error.ts";
+import { sumBy } from "../../../../../models/base/sums.ts";
 import { US_PER_S } from "../../../../../models/base/units.ts";
 import { shortList } from "../../../../../models/data/table/name-text.ts";
 import { MAX_SIGNAL_ROWS, type SignalRows, tooManyRowsError } from "./signal-rows.ts";
@@ -61,7 +63,7 @@ export function checkRates(
       ? { ...stretch, positions: findPositions(elapsedTimesUs(rows, order, stretch), periodUs) }
       : stretch,
   );
-  const samples = timed.reduce((sum, stretch) => sum + sampleCount(stretch), 0);
+  const samples = sumBy(timed, sampleCount);
   if (samples > MAX_SIGNAL_ROWS) throw tooManyRowsError(`${Math.ceil(samples / 1e6)}`, `${fileName} at ${rateHz} Hz`);
   const changed = new Set(timed.filter(({ positions }) => positions).map(({ recording }) => recording));
   const resampled = rates.filter(({ recording }) => changed.has(recording));
@@ -94,11 +96,11 @@ function elapsedTimesUs({ timesUs }: SignalRows, order: Uint32Array, { first, co
 /** @param stretchesUs the times of each stretch's rows, from 0 */
 function measureRate(stretchesUs: readonly Float64Array[], usualUs: number, periodUs: number) {
   const steps = stretchesUs.reduce((sum, { length }) => sum + length - 1, 0);
-  const elapsedUs = stretchesUs.reduce((sum, times) => sum + times.at(-1)!, 0);
+  const elapsedUs = sumBy(stretchesUs, (times) => times.at(-1)!);
   const hasRepeats = stretchesUs.some((times) => times.some((us, at) => at > 0 && us === times[at - 1]));
   // Times that are coarser than the samples hide up to one step of each stretch.
   const slackUs = hasRepeats ? stretchesUs.length * usualUs : END_JITTER * periodUs;
-  const hz = (steps * US_PER_S) / stretchesUs.reduce((sum, times) => sum + (times.length - 1) * meanStepUs(times), 0);
+  const hz = (steps * US_PER_S) / sumBy(stretchesUs, (times) => (times.length - 1) * meanStepUs(times));
   const spanUs = (UNEVEN_STEPS * elapsedUs) / steps;
   const isOff = (us: number) => Math.abs(us - spanUs) > UNEVEN_SHARE * spanUs + usualUs;
   return {
@@ -137,7 +139,7 @@ function refuseRates(rates: readonly MeasuredRate[], { rateHz, resample }: Timin
     found: `${rateHz} Hz, but the times in ${fileName} give ${listRates(refused)}`,
     expected: mayResample
       ? `at least ${rateHz / MAX_UPSAMPLING} Hz in each recording`
-      : `each recording's rate, within ${RATE_TOLERANCE * 100} %`,
+      : `each recording's rate, within ${formatShare(RATE_TOLERANCE)}`,
     hint: remedy,
   });
 }

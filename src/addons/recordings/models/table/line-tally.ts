@@ -1,4 +1,5 @@
 /** Counts the lines of a file that have some problem, and keeps the first few ranges for messages. */
+import { joinList } from "../../../../../models/base/text-format.ts";
 
 const MAX_RANGES = 5;
 
@@ -26,7 +27,6 @@ export class LineTally {
     const ranges = this.#ranges.map(([first, last]) => (first === last ? `${first}` : `${first}–${last}`));
     const plural = this.#count === 1 ? "line" : "lines";
     if (this.#isTruncated) return `${plural} ${ranges.join(", ")} and others`;
-    const head = ranges.slice(0, -1).join(", ");
-    return `${plural} ${head === "" ? "" : `${head} and `}${ranges.at(-1) ?? ""}`;
+    return `${plural} ${joinList(ranges)}`;
   }
 }

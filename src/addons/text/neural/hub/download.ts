@@ -1,6 +1,7 @@
 /** Downloads a sentence model from the Hugging Face hub into the cache that Python uses too. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { sumOf } from "../../../../../models/base/sums.ts";
 import { makeFolder } from "../../../../platform/node/fs-helpers.ts";
 import { type HubFile, requestCommit, requestContent, requestFiles, requestStart } from "./api.ts";
 import {
@@ -76,7 +77,7 @@ async function fillSnapshot(
   const pending = new Map(
     listed.filter((file) => !hasContent(model, commit, file)).map((file) => [file.hash, file.sizeBytes]),
   );
-  const totalBytes = [...pending.values()].reduce((sum, sizeBytes) => sum + sizeBytes, 0);
+  const totalBytes = sumOf(pending.values());
   const receivedBytes = new Map<string, number>();
   async function* download(file: HubFile, startBytes: number): AsyncGenerator<Uint8Array> {
     let position = startBytes;

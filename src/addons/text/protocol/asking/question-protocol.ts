@@ -1,6 +1,8 @@
 /** The `asking` protocol definition: nodes send free-text questions, which the gateway answers or routes to specialists. */
 
+import { formatCountOf } from "../../../../../models/base/number-format.ts";
 import { choice, describe, integer, quantity, type Values } from "../../../../../models/base/parameters.ts";
+import { sumBy } from "../../../../../models/base/sums.ts";
 import type { TrainingExample } from "../../../../../models/base/text-table.ts";
 import type { Address, Host, PlainData, Protocol, ProtocolNode, SampleBlock } from "../../../../../sim/host.ts";
 import { BaseNode } from "../../../../../sim/protocol/framework/base-node.ts";
@@ -16,7 +18,7 @@ import { vFrameName } from "../../../../../sim/protocol/resonance/v-frames/frame
 import { sync } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
 import { VectorError } from "../../../../../sim/protocol/resonance/vector/packing.ts";
 import { PACKING_NAMES, packings } from "../../../../../sim/protocol/resonance/vector/packings.ts";
-import { requireEncoder } from "../../../../../sim/protocol/semantic-filter/semantic-filter.ts";
+import { requireEncoder } from "../../../../../sim/protocol/semantic-filter/settings.ts";
 import { type LearnerState, type LearningSettings, OnlineLearner } from "./online-learner.ts";
 import { encodeDatagram, questionFrames, type ReceivedQuestion, readAnswer, readDatagram } from "./question-frames.ts";
 import { answeringWork, type QuestionNetwork, QuestionQueue } from "./question-network.ts";
@@ -267,10 +269,10 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
 function notes(settings: Settings, context: ProtocolContext): string[] {
   const network = buildCheckedNetwork(settings, context);
   const datagrams = questionFrames({ stream: 0, id: `${context.epochMs}/node-10`, query: network.queryOf(0) });
-  const bytes = datagrams.reduce((sum, { length }) => sum + length, 0);
+  const bytes = sumBy(datagrams, ({ length }) => length);
   const frames = datagrams.map(({ length }) => context.datagramFrames?.(length) ?? 1).reduce((a, b) => a + b);
   return [
-    `A question of ${network.queryOf(0).length} bytes is sent in V-Frames of ${bytes} and takes ${frames} ${frames === 1 ? "frame" : "frames"} per hop.`,
+    `A question of ${network.queryOf(0).length} bytes is sent in V-Frames of ${bytes} and takes ${formatCountOf(frames, "frame")} per hop.`,
     "An answer counts once it reaches the gateway, which forwards it to the asking node.",
   ];
 }

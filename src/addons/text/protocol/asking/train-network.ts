@@ -2,6 +2,7 @@
 
 import { catchExpected } from "../../../../../models/base/codec-errors.ts";
 import { type Encoder, exactVector } from "../../../../../models/base/encoder.ts";
+import { sumOf } from "../../../../../models/base/sums.ts";
 import type { TextTable, TrainingExample } from "../../../../../models/base/text-table.ts";
 import type { Work } from "../../../../../sim/host.ts";
 import { type Packing, VectorError } from "../../../../../sim/protocol/resonance/vector/packing.ts";
@@ -30,7 +31,7 @@ export class KeywordRouter {
     const votes = Array.from({ length: this.#topics }, () => 0);
     for (const word of tokenise(text)) {
       const counts = this.#counts.get(word) ?? [];
-      const total = counts.reduce((sum, count) => sum + count, 0);
+      const total = sumOf(counts);
       counts.forEach((count, topic) => {
         votes[topic] += count / total;
       });

@@ -1,4 +1,6 @@
 /** The quality of MiniLM's filter with float and with ternary weights, on the shipped pairs of messages. */
+
+import { formatShare } from "../../../../../models/base/number-format.ts";
 import type { EncoderResult } from "../../../../addons/text/encoders/encoder-results.ts";
 import { measureEncoders } from "../../../../addons/text/encoders/measure-encoders.ts";
 import { MESSAGE_PAIRS } from "../../../../addons/text/encoders/message-pairs.ts";
@@ -49,7 +51,7 @@ export const roundingTrials: readonly Trial[] = [
     cases: casesOf(missedAsPublished),
   },
   {
-    what: `paraphrases that are sent at each model's own θ, fitted to miss at most ${100 * MAY_MISS} % of these changes`,
+    what: `paraphrases that are sent at each model's own θ, fitted to miss at most ${formatShare(MAY_MISS)} of these changes`,
     unit: "%",
     cases: casesOf(({ wanted }) => ({ value: wanted.repeatsSent, ...wanted.repeatsSentInterval })),
   },

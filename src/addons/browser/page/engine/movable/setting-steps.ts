@@ -39,9 +39,8 @@ export function createOrderedSetting(
   const labels = new Set([current.label]);
   const different = others.filter(({ step: { label } }) => !labels.has(label) && labels.add(label));
   if (different.length === 0) return undefined;
-  const [lower, higher] = [false, true].map((side) =>
-    different.flatMap((candidate) => (candidate.isMore === side ? candidate.step : [])),
-  );
+  const lower = different.flatMap(({ isMore, step }) => (isMore ? [] : step));
+  const higher = different.flatMap(({ isMore, step }) => (isMore ? step : []));
   return { ...texts, isOrdered: true, steps: [...lower, current, ...higher], own: lower.length };
 }
 

@@ -2,6 +2,7 @@
 
 import { type Diagnostic, diagnose } from "../../../../../../models/base/diagnostics/diagnostic.ts";
 import { formatCoarseDuration } from "../../../../../../models/base/durations.ts";
+import { sumBy } from "../../../../../../models/base/sums.ts";
 import { quoted, shortList } from "../../../../../../models/data/table/name-text.ts";
 import { PAUSE_US } from "../../recording/event-column.ts";
 import type { Rows } from "../../recording/rows.ts";
@@ -19,8 +20,8 @@ export function alarmRowDiagnostics(file: string, rows: Rows, nodes: readonly Sa
   if (event === undefined) return [];
   const { marking, stateOf, isByWording } = nodes[0].meanings;
   const total = rows.lines.length;
-  const alarmRows = nodes.reduce((sum, { subjects }) => sum + subjects!.filter((subject) => subject > 0).length, 0);
-  const repeatRows = nodes.reduce((sum, { subjects }) => sum + countRepeats(subjects!), 0);
+  const alarmRows = sumBy(nodes, ({ subjects }) => subjects!.filter((subject) => subject > 0).length);
+  const repeatRows = sumBy(nodes, ({ subjects }) => countRepeats(subjects!));
   const within = isByWording || event === text ? ` within ${formatCoarseDuration(PAUSE_US)}` : "";
   const marks = marking
     ? `is ${marking.eventValues.length > 1 ? "one of " : ""}${shortList(marking.eventValues.map(quoted), LISTED_MAX)}`

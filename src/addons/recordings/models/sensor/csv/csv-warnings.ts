@@ -1,6 +1,7 @@
 /** Warnings about irregularities in a replayed log file. */
 
 import { type Diagnostic, diagnose } from "../../../../../../models/base/diagnostics/diagnostic.ts";
+import { formatCountOf } from "../../../../../../models/base/number-format.ts";
 import type { TimeWindow } from "../../../../../../models/base/time-window.ts";
 import { quoted, quotedList } from "../../../../../../models/data/table/name-text.ts";
 import { unitInName } from "../../../../../../models/data/table/number.ts";
@@ -112,7 +113,7 @@ function rowWarnings({ fileName, rows, recordings, traces, noun, listed }: Trace
     diagnostics.push(
       diagnose(
         "rows-skipped",
-        `${fileName}: ${counted(skipped.count, what)} left out (${skipped}).${isDamaged ? " Correct them, or check sensor.format." : ""}${nodeAdvice}`,
+        `${fileName}: ${formatCountOf(skipped.count, what)} left out (${skipped}).${isDamaged ? " Correct them, or check sensor.format." : ""}${nodeAdvice}`,
         {
           level: emptyCount < skipped.count ? "warning" : "note",
           values: { file: fileName, count: skipped.count, lines: String(skipped), emptyCount },
@@ -138,7 +139,7 @@ function rowWarnings({ fileName, rows, recordings, traces, noun, listed }: Trace
     diagnostics.push(
       diagnose(
         "rows-sorted",
-        `${fileName}: ${counted(backwardSteps.count, "backward step")} in time (${backwardSteps}), so ${counted(sortedCount, noun)} are sorted by time.${hint}`,
+        `${fileName}: ${formatCountOf(backwardSteps.count, "backward step")} in time (${backwardSteps}), so ${formatCountOf(sortedCount, noun)} are sorted by time.${hint}`,
         {
           level,
           values: {
@@ -154,7 +155,7 @@ function rowWarnings({ fileName, rows, recordings, traces, noun, listed }: Trace
     diagnostics.push(
       diagnose(
         "rows-out-of-order",
-        `${fileName}: ${counted(outOfOrder.count, noun)} with out-of-order timestamps (${outOfOrder}), as after a clock was set back; kept in file order, 1 µs apart.${hint}`,
+        `${fileName}: ${formatCountOf(outOfOrder.count, noun)} with out-of-order timestamps (${outOfOrder}), as after a clock was set back; kept in file order, 1 µs apart.${hint}`,
         { level, values: { file: fileName, count: outOfOrder.count, lines: String(outOfOrder) } },
       ),
     );
@@ -163,7 +164,7 @@ function rowWarnings({ fileName, rows, recordings, traces, noun, listed }: Trace
     diagnostics.push(
       diagnose(
         "repeated-timestamps",
-        `${fileName}: ${counted(duplicates.count, noun)} repeating the previous timestamp (${duplicates}); spread evenly up to the next possible timestamp.${hint}`,
+        `${fileName}: ${formatCountOf(duplicates.count, noun)} repeating the previous timestamp (${duplicates}); spread evenly up to the next possible timestamp.${hint}`,
         { level, values: { file: fileName, count: duplicates.count, lines: String(duplicates) } },
       ),
     );
@@ -205,7 +206,7 @@ function readingWarnings({ fileName, rows, recordings, gaps, listed, traces }: T
     diagnostics.push(
       diagnose(
         "log-gaps",
-        `${fileName}: ${counted(gaps.lines.count, "gap")} of more than three periods of ${seconds(recordings.periodUs)}, the longest ${seconds(gaps.longestUs)} (before ${gaps.lines}); the sensor is treated as absent there; no samples are filled in.`,
+        `${fileName}: ${formatCountOf(gaps.lines.count, "gap")} of more than three periods of ${seconds(recordings.periodUs)}, the longest ${seconds(gaps.longestUs)} (before ${gaps.lines}); the sensor is treated as absent there; no samples are filled in.`,
         { values: { file: fileName, count: gaps.lines.count, lines: String(gaps.lines), longestUs: gaps.longestUs } },
       ),
     );
@@ -231,12 +232,8 @@ function windowWarnings(
     traces.every(({ timesUs }) => firstNotBefore(timesUs, start) === firstNotBefore(timesUs, end)),
   );
   if (empty.length === 0) return [];
-  const text = `${fileName}: ${empty.length} of ${counted(scaled.length, "labelled window")} with no samples.`;
+  const text = `${fileName}: ${empty.length} of ${formatCountOf(scaled.length, "labelled window")} with no samples.`;
   return [diagnose("empty-windows", text, { values: { file: fileName, count: empty.length, total: scaled.length } })];
-}
-
-function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 function seconds(us: number): string {

@@ -4,6 +4,7 @@
  */
 import { type Diagnostic, diagnose } from "../../../../../../models/base/diagnostics/diagnostic.ts";
 import { avalanche } from "../../../../../../models/base/random.ts";
+import { sumBy } from "../../../../../../models/base/sums.ts";
 import { shortList } from "../../../../../../models/data/table/name-text.ts";
 import { locateRows, type SignalRows } from "../../recording/signal-rows.ts";
 import { lastAtMost, sampleCount } from "../../recording/signal-stretches.ts";
@@ -52,7 +53,7 @@ export function copyWarnings(
   const replayed = side(true);
   const copies = findCopies(replayed, side(false), length).sort((a, b) => b.count - a.count);
   if (copies.length === 0) return [];
-  const rowsOf = (all: readonly { readonly count: number }[]) => all.reduce((sum, { count }) => sum + count, 0);
+  const rowsOf = (all: readonly { readonly count: number }[]) => sumBy(all, ({ count }) => count);
   const pairs = [...new Set(copies.map(({ heldOut, training }) => `"${heldOut.group}" repeats "${training.group}"`))];
   const { heldOut, training } = copies[0];
   const text = `${rowsOf(copies)} of the ${rowsOf(replayed.parts)} held-out rows of ${fileName} are also trained on, which inflates the accuracy: ${shortList(pairs, MAX_NAMED)}. The longest copy begins on ${locateRows(rows, [order[heldOut.at]])} and ${locateRows(rows, [order[training.at]])}. Remove the copies, or put such groups on one side with sensor.heldOut.`;
@@ -62,7 +63,7 @@ export function copyWarnings(
 }
 
 function hashRuns({ copyRow, width }: SignalRows, order: Uint32Array, parts: readonly Part[]): Runs {
-  const hashes = new Int32Array(parts.reduce((sum, { count }) => sum + count, 0));
+  const hashes = new Int32Array(sumBy(parts, ({ count }) => count));
   const firstRows = new Uint32Array(hashes.length);
   const cells = new Float32Array(width);
   const words = new Int32Array(cells.buffer);

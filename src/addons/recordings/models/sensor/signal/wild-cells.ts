@@ -1,5 +1,6 @@
 /** Finds cells far outside the rest of their channel, such as a logger's 999999. */
 import { type Diagnostic, diagnose } from "../../../../../../models/base/diagnostics/diagnostic.ts";
+import { sumBy } from "../../../../../../models/base/sums.ts";
 import { quoted } from "../../../../../../models/data/table/name-text.ts";
 import { locateRows, type SignalRows } from "../../recording/signal-rows.ts";
 import type { Stretch } from "../../recording/signal-stretches.ts";
@@ -34,7 +35,7 @@ export function wildCellWarnings(
         for (let channel = 0; channel < cells.length; channel++) visit(channel, cells[channel], order[at]);
       }
   };
-  const total = stretches.reduce((sum, { count }) => sum + count, 0);
+  const total = sumBy(stretches, ({ count }) => count);
   const sampled = channels.map((): number[] => []);
   scan(Math.ceil(total / MEDIAN_ROWS), (channel, value) => sampled[channel].push(value));
   const medians = sampled.map((values) => Float32Array.from(values).sort()[values.length >> 1] ?? 0);

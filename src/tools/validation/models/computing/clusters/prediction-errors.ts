@@ -1,5 +1,6 @@
 /** Error of an analytic throughput estimate against the published cluster benchmarks. */
 
+import { medianOf } from "../../../../../../models/base/median.ts";
 import { BITS_PER_BYTE, US_PER_S } from "../../../../../../models/base/units.ts";
 import type { MachineSpeed } from "../../../../../../sim/protocol/framework/machine.ts";
 import {
@@ -16,7 +17,6 @@ import {
   outputCost,
 } from "../../../../../addons/language-models/protocol/inference/language-model.ts";
 import { GROUP_BYTES, GROUP_ELEMENTS } from "../../../../../addons/language-models/protocol/latent/quantisation.ts";
-import { medianOf } from "../../../../../run/statistics/averages.ts";
 import { defaultInferenceSettings } from "./simulate-cluster.ts";
 
 // Closed-form single-user throughput. Nearly equal to the simulator's result, and 1,000 times faster.

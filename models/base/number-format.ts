@@ -1,7 +1,7 @@
-/** Locale-independent formatting of numbers, ratios and durations. */
+/** Locale-independent formatting of numbers, shares, ratios and durations. */
 
-import { formatDuration } from "../models/base/durations.ts";
-import { US_PER_S } from "../models/base/units.ts";
+import { formatDuration, groupThousands } from "./durations.ts";
+import { US_PER_S } from "./units.ts";
 
 /** Placeholder for an undefined quantity. */
 export const NOT_AVAILABLE = "n/a";
@@ -23,17 +23,31 @@ export function number(value: number | null): string {
   if (magnitude >= 1000)
     return magnitude < 1e15 ? groupThousands(value.toFixed(0)) : value.toExponential(SIGNIFICANT_DIGITS - 1);
   if (magnitude < 0.0001) return value.toExponential(SIGNIFICANT_DIGITS - 1);
-  return value.toPrecision(SIGNIFICANT_DIGITS);
+  return value.toPrecision(Math.max(SIGNIFICANT_DIGITS, digitsBelowHundred(value)));
 }
 
-/** Formats a fraction as a percentage: 99.95. */
-export function percent(fraction: number | null): string {
-  return fraction === null ? NOT_AVAILABLE : number(fraction * 100);
+/** The fewest significant digits with which a value just below 100 prints as less: 4 for 99.97. Other values need 1. */
+export function digitsBelowHundred(value: number): number {
+  let digits = 1;
+  if (value < 100 - ROUNDING_TOLERANCE) while (Number(value.toPrecision(digits)) >= 100) digits++;
+  return digits;
 }
 
-/** Formats a fraction as a whole percentage: "42 %". */
-export function wholePercent(fraction: number): string {
-  return `${Math.round(fraction * 100)} %`;
+/**
+ * Formats a fraction as a percentage with two significant digits: "0.35 %", "42 %", "250 %". A share below 1 never prints as 100, but gets
+ * more digits: "99.6 %".
+ * @param decimals a fixed number of decimals instead, for figures that readers compare: "85.3 %"
+ */
+export function formatShare(share: number, decimals?: number): string {
+  const percent = 100 * share;
+  const digits = Math.max(2, digitsBelowHundred(percent));
+  if (decimals !== undefined) return `${percent.toFixed(Math.max(decimals, digits - 2))} %`;
+  return `${Math.abs(percent) >= 100 ? count(percent) : Number(percent.toPrecision(digits))} %`;
+}
+
+/** Formats a count with its noun: "1 node", "2,000 nodes". */
+export function formatCountOf(amount: number, noun: string): string {
+  return `${count(amount)} ${noun}${amount === 1 ? "" : "s"}`;
 }
 
 /** Formats with two significant digits, or as an integer from 10 up; predictions are no more precise. */
@@ -85,13 +99,4 @@ export function fittingScale(values: readonly (number | null)[], scales: readonl
   const largest = Math.max(0, ...values.map((value) => Math.abs(value ?? 0)).filter(Number.isFinite));
   if (largest === 0) return scales[0];
   return scales.find(({ perBase }) => largest * perBase >= 1) ?? scales.at(-1)!;
-}
-
-function groupThousands(digits: string): string {
-  return digits.replace(/\B(?=(\d{3})+$)/g, ",");
-}
-
-/** Formats a count with its noun: "1 node", "2,000 nodes". */
-export function formatCountWithNoun(amount: number, noun: string): string {
-  return `${count(amount)} ${noun}${amount === 1 ? "" : "s"}`;
 }

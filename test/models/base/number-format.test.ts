@@ -1,5 +1,15 @@
+import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { count, duration, fittingScale, NOT_AVAILABLE, number, percent, ratio } from "../../reports/number-format.ts";
+import {
+  count,
+  duration,
+  fittingScale,
+  formatShare,
+  NOT_AVAILABLE,
+  number,
+  ratio,
+} from "../../../models/base/number-format.ts";
+import { cellText } from "../../../reports/answer/cell-text.ts";
 
 describe("number formatting", () => {
   it.each([
@@ -19,9 +29,41 @@ describe("number formatting", () => {
     expect(number(value)).toBe(text);
   });
 
-  it("formats counts without decimals, and percentages with two", () => {
+  it("formats counts without decimals", () => {
     expect([0, 999, 1000, 1234567, null].map(count)).toEqual(["0", "999", "1,000", "1,234,567", NOT_AVAILABLE]);
-    expect(percent(0.5)).toBe("50.00");
+  });
+});
+
+describe("share formatting", () => {
+  it.each([
+    [0, undefined, "0 %"],
+    [0.003456, undefined, "0.35 %"],
+    [0.424, undefined, "42 %"],
+    [0.996, undefined, "99.6 %"],
+    [0.99997, undefined, "99.997 %"],
+    [1 - 1e-15, undefined, "100 %"],
+    [12.34, undefined, "1,234 %"],
+    [0.85, 1, "85.0 %"],
+    [0.996, 0, "99.6 %"],
+    [0.9997, 1, "99.97 %"],
+  ])("formats %s with %s decimals as %s", (share, decimals, text) => {
+    expect(formatShare(share, decimals)).toBe(text);
+  });
+
+  it("never prints a share below 100 % as 100, in a sentence or in a table", () => {
+    fc.assert(
+      fc.property(fc.double({ min: -7.5, max: 0, noNaN: true }), (exponent) => {
+        const share = 1 - 10 ** exponent;
+        const value = 100 * share;
+        const cells = [{ value }, { value, isNearLimit: true }, { value, low: value - 0.3, high: 100 }];
+        const texts = [
+          ...[undefined, 0, 1].map((decimals) => formatShare(share, decimals)),
+          number(value),
+          ...cells.flatMap((cell) => [cellText(cell, "short"), cellText(cell, "full", true)]),
+        ];
+        for (const text of texts) expect(Number.parseFloat(text), text).toBeLessThan(100);
+      }),
+    );
   });
 });
 

@@ -41,7 +41,8 @@ function findOwnNode() {
 async function restartWithOwnNode() {
   const node = findOwnNode();
   if (node === undefined || node === realpathSync(process.execPath)) return fail(versionError);
-  const [{ spawn }, { isatty }] = [await import("child_process"), await import("tty")];
+  const { spawn } = await import("child_process");
+  const { isatty } = await import("tty");
   // A terminal sends Ctrl-C to both processes.
   const isTerminal = [0, 1, 2].some(isatty);
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"])

@@ -127,7 +127,8 @@ function startExplorer({ vega, showTip, download, element }) {
       const layout = layouts[offer(own.variant, variants)];
       card.hidden = layout === undefined;
       if (layout === undefined) return;
-      const [count, shown] = [layout.panels.length, data.panelsShown];
+      const count = layout.panels.length;
+      const shown = data.panelsShown;
       const pages = Array.from(
         { length: Math.ceil(count / shown) },
         (_, i) => `panels ${i * shown + 1} to ${Math.min(count, (i + 1) * shown)} of ${count}`,

@@ -45,6 +45,11 @@ export function formatShare(share: number, decimals?: number): string {
   return `${Math.abs(percent) >= 100 ? count(percent) : Number(percent.toPrecision(digits))} %`;
 }
 
+/** {@link formatShare} without the sign, for a column or for the start of a range: "42". */
+export function formatShareFigure(share: number, decimals?: number): string {
+  return formatShare(share, decimals).replace(" %", "");
+}
+
 /** Formats a count with its noun: "1 node", "2,000 nodes". */
 export function formatCountOf(amount: number, noun: string): string {
   return `${count(amount)} ${noun}${amount === 1 ? "" : "s"}`;
@@ -60,7 +65,7 @@ export const ROUNDING_TOLERANCE = 1e-6;
 
 /** Rounds a range outward to `decimals` places, so that it never narrows. */
 export function roundOutward(low: number, high: number, decimals: number): readonly [low: number, high: number] {
-  const scale = 10 ** decimals;
+  const scale = Number(`1e${decimals}`);
   return [Math.floor(low * scale + ROUNDING_TOLERANCE) / scale, Math.ceil(high * scale - ROUNDING_TOLERANCE) / scale];
 }
 

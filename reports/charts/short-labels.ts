@@ -20,7 +20,7 @@ export function shortenLabels(labels: readonly string[], length: number): readon
 }
 
 function sharedLength(words: readonly string[], other: readonly string[]): number {
-  const at = words.findIndex((character, i) => character !== other[i]);
+  const at = words.findIndex((word, i) => word !== other[i]);
   return at < 0 ? words.length : at;
 }
 

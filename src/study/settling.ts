@@ -1,5 +1,7 @@
 /** Detects arms whose mean current or error differs between the halves of the measured time. */
+
 import { type Diagnostic, diagnose } from "../../models/base/diagnostics/diagnostic.ts";
+import { formatShare } from "../../models/base/number-format.ts";
 import { meanOf } from "../../models/base/sums.ts";
 import { US_PER_S } from "../../models/base/units.ts";
 import { summarizeSample } from "../run/statistics/confidence-sequence.ts";
@@ -63,8 +65,8 @@ function testDrift({ figure, keys, runs }: DriftTest, alpha: number, isLifeFollo
   if (Math.max(first, second) <= DRIFT_FACTOR * Math.min(first, second)) return undefined;
   const { low, high } = studentInterval(summarizeSample(runs.map((run) => run[keys[1]] - run[keys[0]])), alpha);
   if (low <= 0 && high >= 0) return undefined;
-  const percent = Math.round(100 * (1 - Math.min(first, second) / Math.max(first, second)));
-  const finding = `the mean ${figure} is ${percent} % lower in the ${first < second ? "first" : "second"} half of the measured time`;
+  const gap = formatShare(1 - Math.min(first, second) / Math.max(first, second), 0);
+  const finding = `the mean ${figure} is ${gap} lower in the ${first < second ? "first" : "second"} half of the measured time`;
   const values = { reason: "drift", figure, [keys[0]]: first, [keys[1]]: second };
   if (runs.some(({ driftExpected }) => driftExpected === 1))
     return diagnose("not-settled", `${finding}, as faults, deaths, daylight or recorded data can cause.`, {

@@ -43,9 +43,9 @@ describe("the current of peripherals (nodes.draws)", () => {
 
   it("is listed among the assumptions, with its energy share or as not counted", () => {
     expect(aboutParts(runText(QUIET))).toEqual([expect.not.stringContaining("%")]);
-    expect(aboutParts(runWithParts("[gps]"))).toEqual([expect.stringMatching(/ 99 %.* lorawan/)]);
+    expect(aboutParts(runWithParts("[gps]"))).toEqual([expect.stringMatching(/ 99\.\d+ %.* lorawan/)]);
     expect(aboutParts(runWithParts("[gps]", ["protocols.send-all={}"]))).toEqual([
-      expect.stringMatching(/ 99 %(?!.*(lorawan|send-all))/),
+      expect.stringMatching(/ 99\.\d+ %(?!.*(lorawan|send-all))/),
     ]);
     const twoProtocols = runWithParts("[5 uA]", ["protocols.send-all={}"]);
     const share = ({ energyByStateJ, energyJ }) => Math.round((100 * energyByStateJ.parts) / energyJ);

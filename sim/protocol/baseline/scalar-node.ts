@@ -68,9 +68,6 @@ export function batchCapacity(valueBytes: number | undefined): number {
   return Math.max(1, Math.floor(BATCH_BYTES / (AGE_BYTES + valueBytes)));
 }
 
-/** Heartbeat timer ID; gossip uses another. */
-export const HEARTBEAT_TIMER = 2;
-
 export class ScalarNode extends BaseNode {
   readonly #host: Host;
   readonly #network: ScalarNetwork;
@@ -183,7 +180,7 @@ export class ScalarNode extends BaseNode {
   override onTimer(timer: number): void {
     if (timer === BATCH_TIMER) this.#sendBatch();
     else if (timer === TIMER.hold) this.#reportChange(this.#rateLimiter.release(), false);
-    else if (timer === HEARTBEAT_TIMER) this.#sendHeartbeat();
+    else if (timer === TIMER.heartbeat) this.#sendHeartbeat();
     else this.#relay.onTimer(timer);
   }
 
@@ -254,6 +251,6 @@ export class ScalarNode extends BaseNode {
   #setHeartbeat(): void {
     const { heartbeatUs } = this.#network;
     if (heartbeatUs !== undefined)
-      this.#host.setTimer(HEARTBEAT_TIMER, heartbeatDelayUs(this.#host, heartbeatUs), "heartbeat");
+      this.#host.setTimer(TIMER.heartbeat, heartbeatDelayUs(this.#host, heartbeatUs), "heartbeat");
   }
 }

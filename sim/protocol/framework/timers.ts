@@ -12,7 +12,7 @@ export const TIMER = {
   hold: -2,
   /** A frame has waited out its forwarding jitter or back-off. */
   forward: 1,
-  /** A Resonance node has been idle for the heartbeat interval, and repeats its last state. */
+  /** A node has been idle for the heartbeat interval, and repeats its last state. */
   heartbeat: 2,
   /** Plumtree requests a message that was announced but has not arrived. */
   graft: 3,

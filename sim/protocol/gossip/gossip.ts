@@ -1,13 +1,15 @@
 /**
- * Gossip: each node forwards a new message once, until the hop limit is reached.
+ * Gossip: each relay forwards a new message once, until the hop limit is reached.
  *
  * The origin sends a message with `originate`. A receiver drops copies that it has seen (`duplicate-filter.ts`), delivers a new message and
  * passes it to `onAccepted`. If hops remain, the node broadcasts it after a random jitter (`forward-queue.ts`).
+ * `../resonance/resonance-node.ts` makes these calls, and can reject a message by its meaning first. Leaves do not forward.
  * As published, the origin sends TTL − 1, and a relay decrements and forwards if the received value is above 0, so a message travels at
  * most TTL hops. Copies are not sent back to the previous hop, except that a shared medium reaches it anyway.
  *
- * That is flooding. The other strategies send fewer copies: with a probability, to a few neighbours, unless enough copies were overheard
- * ({@link CounterGossip}), or along a spanning tree (`plumtree.ts`). If only the gateway subscribes, `tree-route.ts` replaces gossip by default.
+ * That is flooding. Four other strategies send fewer copies. A relay forwards with a probability; or to a few neighbours; or unless it has
+ * overheard enough copies ({@link CounterGossip}); or along a spanning tree (`plumtree.ts`).
+ * If only the gateway subscribes, `tree-route.ts` replaces gossip by default.
  */
 import type { Address, Host, PlainData } from "../../host.ts";
 import { TIMER } from "../framework/timers.ts";

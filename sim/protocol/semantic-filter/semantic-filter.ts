@@ -1,12 +1,12 @@
 /**
- * The semantic filter: a node transmits a state only when its embedding has moved by more than θ.
+ * The semantic filter: after its first sample, a node sends a new state only when its embedding has moved by more than θ.
  *
  * The node keeps the last vector that it sent. `findFirstChange` encodes the coming samples and finds the first whose cosine distance from
  * that vector exceeds θ; those before it are suppressed and need no event. When that sample is due, the node sends its vector, which becomes
  * the new reference. With `filter.scope: mesh`, an accepted state of another node also becomes the reference, and one within θ is dropped.
  *
  * `../resonance/resonance-node.ts` applies the rule. Before it, `smoothing.ts` can average the samples; after it, `report-rate-limit.ts`
- * holds back a change that follows the last report too soon.
+ * holds back a change that follows the last report too soon. Heartbeats repeat the last state regardless.
  */
 
 import type { Codeword, Encoder } from "../../../models/base/encoder.ts";

@@ -1,6 +1,8 @@
 /** Settings of the semantic filter and its smoothing, with their checks, notes and counters. */
+
 import { type Encoder, effectiveDeadband } from "../../../models/base/encoder.ts";
 import { UNIT_THRESHOLD_LADDER } from "../../../models/base/ladder.ts";
+import { formatShare } from "../../../models/base/number-format.ts";
 import { real, setting } from "../../../models/base/parameters.ts";
 import type { WindowModel } from "../../../models/base/window-model.ts";
 import type { Facts } from "../framework/counters.ts";
@@ -128,9 +130,9 @@ export function thresholdNotes(
   if (quantities !== undefined) {
     const count = quantities.all.length;
     const singleChange = count * threshold;
-    const singleText = singleChange < 1 ? `one alone by ${percent(singleChange)} %` : "no single one alone";
+    const singleText = singleChange < 1 ? `one alone by ${formatShare(singleChange)}` : "no single one alone";
     return [
-      `A sample is sent when its ${count} quantities change by more than ${percent(threshold)} % of their ranges on average: all of them by that much, or ${singleText}.`,
+      `A sample is sent when its ${count} quantities change by more than ${formatShare(threshold)} of their ranges on average: all of them by that much, or ${singleText}.`,
     ];
   }
   const deadband = encoder.distanceInSensorUnits(threshold);
@@ -143,10 +145,6 @@ export function thresholdNotes(
     // Opposite ends of the encoder's range are at distance 1, and no two values are farther apart.
     ...(threshold >= 1 ? ["Distances never exceed 1, so only first samples are sent."] : []),
   ];
-}
-
-function percent(fraction: number): number {
-  return Number((100 * fraction).toPrecision(3));
 }
 
 /** Describes the mean effective deadband, since quantisation shifts it by up to half a level. */

@@ -1,6 +1,7 @@
 /** The Bluetooth LE radio model: its scenario settings and catalogue entry. */
 
 import { POWER_LADDER } from "../../../models/base/ladder.ts";
+import { formatShare } from "../../../models/base/number-format.ts";
 import { choice, describe, integer, quantity, type Values } from "../../../models/base/parameters.ts";
 import { US_PER_MS, US_PER_S } from "../../../models/base/units.ts";
 import { type Board, boardRadio } from "../../../models/board/board.ts";
@@ -23,11 +24,11 @@ import { BEACON_BYTES, CHANNELS } from "./standard.ts";
 
 function describeBleAssumptions(spec: BleSpec): string[] {
   const { events, intervalUs, scans, scanWindowUs, scanIntervalUs, transmitPowerDbm, loss } = spec;
-  const share = Math.round((100 * scanWindowUs) / scanIntervalUs);
+  const share = formatShare(scanWindowUs / scanIntervalUs);
   const scanning = scans.filter((scan) => scan === SCAN.always).length;
   return [
     `Bluetooth LE, advertisements at 1 Mbit/s and ${transmitPowerDbm} dBm: a message of up to ${BEACON_BYTES} bytes goes out ${events} times, every ${intervalUs / US_PER_MS} ms, on all three channels. There are no acknowledgements and no carrier sensing.`,
-    `${scanning} of ${scans.length} nodes, including gateways, scan ${share} % of the time, one channel at a time. All others only transmit.`,
+    `${scanning} of ${scans.length} nodes, including gateways, scan ${share} of the time, one channel at a time. All others only transmit.`,
     ...(spec.beaconScans ? ["Under protocols other than Bluetooth mesh, only gateways scan (radio.scan: mesh)."] : []),
     "Wi-Fi and other networks in the band are not modelled, except through channel.loss or topology.link.loss.",
     ...(loss.meanLoss > 0

@@ -1,6 +1,6 @@
 /** The break-even study as an answer: the suppression required for each encoder and radio, and the costs behind it. */
 
-import { count, duration } from "../../../models/base/number-format.ts";
+import { count, duration, formatShareFigure } from "../../../models/base/number-format.ts";
 import { capital, joinList } from "../../../models/base/text-format.ts";
 import { type Answer, createAnswer, simpleTable, type Table, textColumn } from "../../../reports/answer/answer.ts";
 import type { BreakEven, DecisionCost, EncoderCost, MessageCost } from "./break-even-result.ts";
@@ -129,7 +129,7 @@ export function rangeText([min, max]: readonly [number, number]): string {
 export function shareText([min, max]: readonly [number, number]): string {
   if (min > 1) return "never";
   if (max < 0.01) return "< 1 %";
-  const [from, to] = [min, Math.min(max, 1)].map((share) => Math.max(1, Math.round(share * 100)));
+  const [from, to] = [min, Math.min(max, 1)].map((share) => formatShareFigure(Math.max(0.01, share), 0));
   if (max > 1) return `from ${from} %`;
   return from === to ? `${from} %` : `${from}–${to} %`;
 }

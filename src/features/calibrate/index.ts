@@ -94,7 +94,7 @@ export function calibrateMeasurements(
     return calibrateLevels(measurements, "Half or more of the frames are lost at any level", { set, linksFile });
   const isPlaced = measurements.positions.size > 0;
   const radio = site.radioOf(heard[0].samples[0]).description;
-  const weak = totals.filter((link) => link.some((totals) => totals.heard < totals.sent / 2));
+  const weak = totals.filter((link) => link.some(({ heard, sent }) => heard < sent / 2));
   const { hasLosses } = measurements;
   const diagnostics = [...measurements.diagnostics];
   const warn = (code: DiagnosticCode, text: string, values: Diagnostic["values"] = {}) =>

@@ -1,6 +1,6 @@
 /** What a comparison shows of a signal's states: recall, confusion, the commonest state, and the limits of a held-out trial. */
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
-import { formatShare } from "../../../models/base/number-format.ts";
+import { formatShareFigure } from "../../../models/base/number-format.ts";
 import { meanOf, sumOf } from "../../../models/base/sums.ts";
 import { joinList } from "../../../models/base/text-format.ts";
 import { quotedList } from "../../../models/data/table/name-text.ts";
@@ -66,9 +66,7 @@ function confusionTable({ groups }: Decision, states: readonly string[], names: 
         sumOf(runs.map((run) => run.confusion?.[confusionKey(state, estimate)] ?? 0)),
       );
       const total = sumOf(shares);
-      return total === 0
-        ? []
-        : { label: state, cells: shares.map((share) => formatShare(share / total, 1).replace(" %", "")) };
+      return total === 0 ? [] : { label: state, cells: shares.map((share) => formatShareFigure(share / total, 1)) };
     }),
   }));
   const isInterpolated = groups.some(({ entries }) => entries.some(({ arm }) => arm.match?.between));

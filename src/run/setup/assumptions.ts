@@ -146,7 +146,7 @@ export function describeParts(
   shares.sort((a, b) => a.share - b.share);
   const lowest = shares[0];
   const highest = shares.at(-1)!;
-  const isUniform = formatShare(lowest.share) === formatShare(highest.share);
+  const isUniform = Math.round(100 * lowest.share) === Math.round(100 * highest.share);
   // Name a lone protocol: a sweep may simulate others separately, and shows this note for all.
   const lowText = `${formatShare(lowest.share)} of the energy${isUniform && shares.length > 1 ? "" : ` with ${lowest.name}`}`;
   const range = isUniform ? lowText : `from ${lowText} to ${formatShare(highest.share)} with ${highest.name}`;

@@ -43,7 +43,7 @@ export function assignSenders(sources: NodeSources, network: Network, seed: stri
     }
   }
   for (const source of sources.all) {
-    const senders = assigned.flatMap((sender, node) => (sender === source ? [node] : []));
+    const senders = assigned.flatMap((assignedSource, node) => (assignedSource === source ? [node] : []));
     const gateway = senders.find((node) => nodes[node].isGateway);
     if (source.from !== undefined && senders.length === 0)
       throw new SetupError(

@@ -150,7 +150,7 @@ export function buildTimeSeriesTables(
 export function selectPlottedNodes(sensing: readonly number[], missed: readonly Float64Array[]): readonly number[] {
   const missedOf = (node: number) =>
     missed.reduce((sum, counts) => (Number.isNaN(counts[node]) ? sum : sum + counts[node]), 0);
-  const withMisses = sensing.map((node) => ({ node, missed: missedOf(node) })).filter((count) => count.missed > 0);
+  const withMisses = sensing.map((node) => ({ node, missed: missedOf(node) })).filter(({ missed }) => missed > 0);
   withMisses.sort((a, b) => b.missed - a.missed || a.node - b.node);
   const chosen = new Set(withMisses.slice(0, MOST_MISSED_MAX).map(({ node }) => node));
   const others = sensing.filter((node) => !chosen.has(node));

@@ -1,6 +1,6 @@
 /** Tables of a run's accuracy by the encoders of sender and receiver. */
 
-import { formatShare } from "../../../models/base/number-format.ts";
+import { formatShareFigure } from "../../../models/base/number-format.ts";
 import { simpleTable, type Table } from "../../../reports/answer/answer.ts";
 import type { RunResult } from "../../run/result.ts";
 import { titleOrKey } from "../protocols/arm-names.ts";
@@ -15,7 +15,7 @@ export function encoderTables(result: RunResult): Table[] {
     const [senders, receivers] = [0, 1].map((side) =>
       [...new Set(pairs.map((pair) => pair[side]))].sort((a, b) => a - b),
     );
-    const cell = (share: number | undefined) => (share === undefined ? null : formatShare(share, 1).replace(" %", ""));
+    const cell = (share: number | undefined) => (share === undefined ? null : formatShareFigure(share, 1));
     return simpleTable(
       `encoders-${name}`,
       ["Sender", ...receivers.map((receiver) => ({ title: `receiver ${receiver}`, unit: "%" }))],

@@ -1,6 +1,6 @@
 /** Formats the outcome of a scenario's expectations, one sentence each. */
 
-import { count, formatShare } from "../../../models/base/number-format.ts";
+import { count, formatShare, formatShareFigure } from "../../../models/base/number-format.ts";
 import { joinList } from "../../../models/base/text-format.ts";
 import type { CheckedExpectation, FoundValue, RunResult } from "../../run/result.ts";
 import {
@@ -116,7 +116,7 @@ function formatPassCounts(
   const why = arms.find((arm) => arm.why !== undefined)?.why;
   return [
     `${count(holds)} of ${count(worlds)} with ${armList}`,
-    `so ${Math.round(share.low * 100)} to ${formatShare(share.high, 0)} of all`,
+    `so ${formatShareFigure(share.low, 0)} to ${formatShare(share.high, 0)} of all`,
     ...(typical.length === 0 ? [] : [`${atWorst}typically ${formatRange(typical, limit)}${unit && ` ${unit}`}`]),
     ...(why === undefined ? [] : [`without a value where ${why}`]),
   ].join(", ");

@@ -69,7 +69,7 @@ describe("the warning about samples outside the encoder's range", () => {
     const own = { range: [20, 30], path: ["protocols", "fine", "encoder", "range"], unit: undefined } as const;
     const warnings = rangeWarnings(sampled(values, { isComplete: false }), own);
     expect(warnings).toMatchObject([{ path: "protocols.*.encoder.range", values: { isComplete: false } }]);
-    expect(warnings[0].text).toContain("99.9 %");
+    expect(warnings[0].text).toContain("99.99 %");
   });
 
   it("becomes an error if no sample is inside the range", () => {

@@ -60,7 +60,7 @@ it("a duplication fault has no effect on a protocol if the duplicate filter drop
     world.run();
     return {
       madeCopies: world.effectiveFaults.has(fault),
-      copiesPassedFilter: world.copies!.effectiveFaults.has(fault),
+      copiesPassedFilter: world.duplicateFaults!.effectiveFaults.has(fault),
     };
   };
   expect(effectOn("send-all", duplicateAtOnce)).toEqual({ madeCopies: true, copiesPassedFilter: false });

@@ -93,7 +93,13 @@ describe("quantities", () => {
   });
 
   it("never round a small share to 0 % or a large one to 100 %", () => {
-    expect([0, 0.0047, 0.12, 0.996, 1].map(formatShare)).toEqual(["0 %", "0.47 %", "12 %", "over 99 %", "100 %"]);
+    expect([0, 0.0047, 0.12, 0.996, 1].map((share) => formatShare(share))).toEqual([
+      "0 %",
+      "0.47 %",
+      "12 %",
+      "99.6 %",
+      "100 %",
+    ]);
     const spread = { median: 0, low: 0, high: 0 };
     const all = { spread, interval: undefined, everMissed: undefined };
     expect(formatMissed({ ...all, missed: 0, events: 1, share: 0, alarms: 1 })).toBe("none of 1");

@@ -3,13 +3,14 @@
  *
  * A node starts at a random phase, and works in rounds. During a round, `onFrame` records how far each neighbour's beacon is ahead. At its
  * end (`onTimer`), the node shifts its phase towards theirs by a coupling rule, moves its radio's channel checks to match, and broadcasts a
- * beacon. It is locked after three rounds with all neighbours within half the guard. Rounds are jittered, short while unlocked and then ever
- * longer. As in Trickle (RFC 6206), a node suppresses its beacon after hearing enough consistent ones.
+ * beacon. Only the rule `pulse` shifts at each beacon. A node is locked after three rounds with its neighbours within half the guard; it
+ * ignores those that lag by more than the guard. Rounds are jittered. They are short while it is unlocked, and then grow to the beacon
+ * interval. As in Trickle (RFC 6206), a node suppresses its beacon after hearing enough consistent ones.
  *
  * Coupling acts only within the guard. A node adopts the cycle count of a neighbour that is further ahead, so the oldest node's phase spreads
  * like a flood. Coupling alone would converge in time quadratic in the hop count and can lock into a twisted state on a ring (D. Wiley,
  * S. Strogatz, M. Girvan, Chaos 16, 2006). A locked node catches up with a small lead instead of adopting it. If it does adopt a phase, it
- * announces that repeatedly to the neighbours that it leaves behind. A node that hears nobody requests a reply. A search that makes no
+ * announces that repeatedly to the neighbours that it leaves behind. An unlocked node requests a reply. A search that makes no
  * progress backs off to the beacon interval, or a node on a weak link would drain its battery.
  *
  * `phase-locked-node.ts` puts the lock around any protocol's node, `rate-consensus.ts` agrees on clock rates, and `ftsp-lock.ts` replaces

@@ -96,7 +96,7 @@ function suggestLimits(recordings: readonly Float64Array[], sorted: Float64Array
   const all = ALARM_QUANTILES.map((share) => {
     const above = roundLimit(sorted, share);
     const counts = recordings.map((values) => countEventsAbove(values, above, tolerance));
-    const sumOf = (name: "events" | "detected") => sumBy(counts, (count) => count[name]);
+    const sumOf = (name: "events" | "detected") => sumBy(counts, (tally) => tally[name]);
     return { above, events: sumOf("events"), detected: sumOf("detected") };
   });
   const reliable = all.filter(({ events, detected }) => detected > 0 && detected >= MIN_DETECTED_SHARE * events);

@@ -279,7 +279,7 @@ function selectValueColumns(
     : requested === undefined
       ? [first]
       : splitNames(requested, names).map((name) => requireColumn(columns, "value", name, fileName));
-  const others = readings.filter((reading) => !chosen.includes(reading) && mayBeReading(reading));
+  const others = readings.filter((column) => !chosen.includes(column) && mayBeReading(column));
   return {
     columns: chosen,
     others: others.map(({ name }) => name),

@@ -51,8 +51,8 @@ function encodersChart({ encoders, mayMiss }: EncodersResult): Chart {
       height: CHART_HEIGHT_PX,
       data: { values },
       transform: [
-        { calculate: percentOf("datum.missed", ".0%"), as: "shownMissed" },
-        { calculate: percentOf("datum.sent", ".0%"), as: "shownSent" },
+        { calculate: percentOf("datum.missed", ".2~%"), as: "shownMissed" },
+        { calculate: percentOf("datum.sent", ".2~%"), as: "shownSent" },
       ],
       layer: [
         {

@@ -1,6 +1,6 @@
 /** Presents an encoder evaluation. */
 
-import { count, formatShare } from "../../../../models/base/number-format.ts";
+import { count, formatShare, formatShareFigure } from "../../../../models/base/number-format.ts";
 import { capital } from "../../../../models/base/text-format.ts";
 import { type Answer, createAnswer, simpleTable, type Table, textColumn } from "../../../../reports/answer/answer.ts";
 import type { Interval } from "../../../run/statistics/confidence-sequence.ts";
@@ -101,7 +101,7 @@ function shortCount(value: number): string {
 
 /** "41 % (36–47 %)". */
 function formatShareWithInterval(share: number, { low, high }: Interval): string {
-  return `${formatShare(share, 0)} (${Math.round(low * 100)}–${formatShare(high, 0)})`;
+  return `${formatShare(share, 0)} (${formatShareFigure(low, 0)}–${formatShare(high, 0)})`;
 }
 
 function encoderTable(encoders: readonly EncoderResult[]): Table {

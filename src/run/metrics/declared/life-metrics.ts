@@ -56,7 +56,7 @@ export const LIFE_METRICS = {
   }),
   unservedByDays: metric("byName", "d", {
     label: "day of lost service",
-    doc: "the same for the pairs of `serviceDays`",
+    doc: "as `deadByDays`, for the pairs of `serviceDays`",
     compute: ({ serviceEndDays }) => curveOf(serviceEndDays),
   }),
 } satisfies MetricDeclarations<LifeHistory>;

@@ -50,7 +50,7 @@ export const ROUTING_METRICS = {
   unicastDioMessages: rplCount(
     "unicastDio",
     "unicast DIO messages",
-    "of those, link probes and DIOs to sleeping leaves; Trickle sends the others",
+    "the `dioMessages` that are link probes or DIOs to sleeping leaves; Trickle sends the others",
   ),
   disMessages: rplCount("dis", "DIS messages", "DIS messages that nodes originated"),
   daoMessages: rplCount("dao", "DAO messages", "DAOs that nodes originated, without forwarded copies and DAO-ACKs"),

@@ -18,7 +18,7 @@ export const WORST_NODE_METRICS = {
     label: "worst PDR bound",
     better: "more",
     isShare: true,
-    doc: "its upper 95 % confidence limit, which allows for the number of nodes",
+    doc: "the upper 95 % confidence limit of `worstDeliveryRatio`, which allows for the number of nodes",
     compute: ({ worstNode }) => worstNode?.bound ?? null,
     rows: [{ as: "percent" }],
   }),

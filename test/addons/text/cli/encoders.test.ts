@@ -29,7 +29,7 @@ describe("resonance encoders", () => {
   it("prints with --observer how many rotated vectors an eavesdropper identifies", async () => {
     const { code, stdout } = await called("encoders", "--encoder", "letter-grams", "--observer");
     expect(code).toBe(0);
-    expect(stdout).toMatch(/^letter-grams +the whole vector +9\d % \(9\d–100 %\) +100 %/m);
+    expect(stdout).toMatch(/^letter-grams +the whole vector +9\d % \(9\d–99\.\d+ %\) +100 %/m);
   });
 
   it("writes a page with user text escaped", async () => {

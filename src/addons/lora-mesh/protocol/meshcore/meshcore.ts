@@ -1,6 +1,7 @@
 /** MeshCore protocol definition and settings: a LoRa mesh in which only repeaters forward. */
 
 import { type Diagnostic, diagnose } from "../../../../../models/base/diagnostics/diagnostic.ts";
+import { formatShare } from "../../../../../models/base/number-format.ts";
 import { choice, describe, flag, integer, quantity, type Values } from "../../../../../models/base/parameters.ts";
 import type { Protocol } from "../../../../../sim/host.ts";
 import {
@@ -208,7 +209,7 @@ function repeaterWarnings(settings: Settings, context: ProtocolContext): Diagnos
   const fraction = effectiveRepeaters(settings, context) as number;
   if (fraction === 0 || fraction === 1) return [];
   const among = relays === undefined ? "the nodes" : "the nodes that relay";
-  const text = `${Number((fraction * 100).toPrecision(3))} % of ${among}, chosen at random, are repeaters, and delivery depends on which. The setting repeaters can name them instead.`;
+  const text = `${formatShare(fraction)} of ${among}, chosen at random, are repeaters, and delivery depends on which. The setting repeaters can name them instead.`;
   return [diagnose("random-repeaters", text, { path: "protocols.*.repeaters", values: { share: fraction } })];
 }
 

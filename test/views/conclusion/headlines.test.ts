@@ -4,6 +4,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { stringify } from "yaml";
 import { diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { digitsBelowHundred } from "../../../models/base/number-format.ts";
 import { orderedTables } from "../../../reports/answer/answer.ts";
 import { formatMeasured } from "../../../reports/answer/cell-text.ts";
 import { answerLatex } from "../../../reports/answer/latex.ts";
@@ -194,7 +195,7 @@ it("--at gives LaTeX one table, with each protocol at that error instead of the 
   expect(answerLatex(answer).match(/begin\{tabular/g)).toHaveLength(1);
 });
 
-it("a summary's numbers have at most three significant digits", () => {
+it("a summary's numbers have at most three significant digits, unless those would round up to 100", () => {
   expect(formatMeasured({ value: 100, low: 99.97, high: 100 })).toMatchObject({ value: "100", low: "99.9" });
   const digitsOf = (text: string) =>
     (text.includes(".") ? text : text.replace(/[0,]+$/, "")).replace(/\D/g, "").replace(/^0+/, "");
@@ -202,7 +203,8 @@ it("a summary's numbers have at most three significant digits", () => {
   fc.assert(
     fc.property(values, fc.double({ min: 1e-5, max: 3, noNaN: true }), (value, part) => {
       const texts = Object.values(formatMeasured({ value, low: value / (1 + part), high: value * (1 + part) }));
-      for (const text of texts.join(" ").match(/[\d.,]+/g)!) expect(digitsOf(text).length).toBeLessThanOrEqual(3);
+      const most = Math.max(3, digitsBelowHundred(value));
+      for (const text of texts.join(" ").match(/[\d.,]+/g)!) expect(digitsOf(text).length).toBeLessThanOrEqual(most);
     }),
   );
 });

@@ -18,6 +18,9 @@ export interface LinkLoss {
 /** Links within this ETX of a leaf's best link count as equally good. Own choice: a smaller gain does not repay another hop. */
 const LEAF_ETX_MARGIN = 0.05;
 
+/** Costs within this share of each other are equal. Own choice: far above rounding, and far below any loss that matters. */
+const ROUNDING_SHARE = 1e-12;
+
 /** Parent of roots and unreachable vertices. */
 export const NO_PARENT = -1;
 
@@ -82,6 +85,11 @@ export function expectedTransmissions(from: number, to: number, linkLoss: LinkLo
   return 1 / ((1 - forward) * (1 - reverse));
 }
 
+/** Sums of the same links in another order differ by rounding, which must not decide a tie. */
+function compareCosts(cost: number, other: number): number {
+  return Math.abs(cost - other) < ROUNDING_SHARE * cost ? 0 : cost - other;
+}
+
 /** The best known path to each vertex, with a binary heap of the unsettled vertices. */
 class ShortestPaths {
   readonly cost: Float64Array;
@@ -110,7 +118,7 @@ class ShortestPaths {
   /** Relaxes the path to an unsettled vertex. */
   relax(vertex: number, cost: number, hops: number, parent: number): void {
     const difference =
-      cost - this.cost[vertex] ||
+      compareCosts(cost, this.cost[vertex]) ||
       hops - this.hops[vertex] ||
       this.#strength(vertex, this.parent[vertex]) - this.#strength(vertex, parent) ||
       parent - this.parent[vertex];

@@ -19,6 +19,7 @@ export const FRAME_OUTCOMES = [
   "no-parent", // the sender was a leaf that had detached from its parent
   "gateway-busy", // a LoRaWAN gateway was transmitting as each of the device's receive windows opened; counted at the sender
   "child-lost", // a parent held the frame for a leaf that stopped polling, or changed its parent
+  "poll-dropped", // a leaf's poll, or its parent's answer, found the transmit queue full; the frame waits for the next poll
 ] as const;
 
 export type FrameOutcome = (typeof FRAME_OUTCOMES)[number];

@@ -21,6 +21,16 @@ export interface Network {
   nodeDown(node: number): void;
 }
 
+/** Why the network layer dropped something. Each is a counter that `NETWORK_COUNTERS` describes. */
+export type NetworkDrop =
+  | "too-long"
+  | "not-routed"
+  | "packet-not-routed"
+  | "hop-limit"
+  | "not-reassembled"
+  | "powered-off"
+  | "session-lost";
+
 /** Callbacks from the network layer to the nodes. */
 export interface NetworkListener {
   /** @param sentUs simulation time of the send call, for timed broadcasts */
@@ -30,10 +40,8 @@ export interface NetworkListener {
   sendEnded(node: number, token: number, outcome: SendOutcome): void;
   /** A frame could not be decoded as a packet. */
   malformed(node: number): void;
-  /** The sender dropped a packet that exceeds the MTU. */
-  tooLong(node: number): void;
-  /** The node dropped a datagram for lack of a route. */
-  notRouted?(node: number): void;
+  /** The node dropped a packet, or a write to a stream. */
+  dropped(node: number, reason: NetworkDrop): void;
   /** The node has completed its DTLS handshake. */
   secured?(node: number): void;
   streamOpened(node: number, stream: StreamId, incoming: boolean): void;

@@ -64,6 +64,7 @@ export class TcpStreams {
       data: (node, id, bytes) => listener.streamData(node, id, bytes),
       writable: (node, id) => listener.streamWritable(node, id),
       closed: (node, id, why) => listener.streamClosed(node, id, why),
+      writeLost: (node) => listener.dropped(node, "session-lost"),
     };
   }
 
@@ -89,7 +90,7 @@ export class TcpStreams {
   }
 
   nodeDown(node: number): void {
-    this.stacks[node]?.stopTimers();
+    this.stacks[node]?.abandon();
     this.stacks[node] = undefined;
   }
 

@@ -3,7 +3,7 @@
 import type { EnergyLedger } from "../energy/ledger.ts";
 import type { Address, Fact, ProtocolNode, SendOutcome, StreamClosure, StreamId, UdpPorts } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
-import type { NetworkListener } from "../net/network.ts";
+import type { NetworkDrop, NetworkListener } from "../net/network.ts";
 import type { Clocks } from "./clocks.ts";
 
 export interface DispatcherDependencies {
@@ -44,12 +44,8 @@ export class NetworkEventDispatcher implements NetworkListener {
     this.deps.note(node, "malformed");
   }
 
-  tooLong(node: number): void {
-    this.deps.note(node, "too-long");
-  }
-
-  notRouted(node: number): void {
-    this.deps.note(node, "not-routed");
+  dropped(node: number, reason: NetworkDrop): void {
+    this.deps.note(node, reason);
   }
 
   secured(node: number): void {

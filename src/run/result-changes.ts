@@ -634,6 +634,34 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       text: "A node stays awake, within a budget, for anchors from a source that is too weak to wake it. In a flood, a node without a route also asks the gateways for them.",
     },
   ],
+  "0.15.0": [
+    {
+      onlyWith: ["lpl"],
+      text: "A frame to an awake receiver is repeated at once. A back-off by check intervals follows the receiver, the sender or its neighbours, not the longest interval of the network. So do a leaf's search for a parent and the protocols' own delays.",
+    },
+    {
+      onlyWith: ["lpl"],
+      text: "A low-power listener strobes a broadcast for at least its own interval, even if no sleeping node can hear it.",
+    },
+    {
+      onlyWith: ["lpl"],
+      text: "Independent channel checks drift with their node's clock, and a sender predicts them on its own clock. A node that goes down forgets its neighbours' phases.",
+    },
+    {
+      onlyWith: ["tsch"],
+      text: "Orchestra's cells are drawn from the seed and the node's name, instead of following the order of the nodes.",
+    },
+    {
+      onlyWith: ["radio"],
+      text: "Among frames that start in the same microsecond, a receiver locks on the strongest, and ties are drawn. It took the first in the order of the nodes.",
+    },
+    "Rounding no longer decides between precomputed routes of equal cost.",
+    {
+      onlyWith: ["radio"],
+      text: "A gateway reassembles 6LoWPAN fragments within Linux's limits, instead of two packets and 0.5 s.",
+    },
+    "Packets that are lost in reassembly, with a session, with their node or at their hop limit have counters, which changes the digests of runs that have any.",
+  ],
 };
 
 const order = new Intl.Collator("en", { numeric: true });

@@ -46,6 +46,8 @@ export interface WirelessChannelOptions {
   /** Each node's key for the "frame-error" RNG stream. */
   readonly frameErrorKeys: RngKeyArray;
   readonly lockThresholdDb: number;
+  /** A frame is lost unless it exceeds the sum of overlapping frames by this much: at most the SINR from which the PHY has no errors. */
+  readonly captureDb?: number;
   /** CCA energy threshold. A list has one for each node. */
   readonly ccaAboveNoiseDb: number | readonly number[];
   /**

@@ -223,7 +223,7 @@ export class DenseInterference extends Interference {
   }
 
   private change(transmitter: number, sign: 1 | -1): void {
-    const { state, received, open, openCount, successes, steps, gains, changeUnits } = this;
+    const { state, received, open, openCount, gains, changeUnits } = this;
     const { table } = this.matrix;
     const { noise } = this.rows;
     const { nowUs } = this.clock;
@@ -242,7 +242,7 @@ export class DenseInterference extends Interference {
         const durationUs = nowUs - state[at | CHUNK_START];
         const log =
           state[at | LOG_SUCCESS] +
-          chunkLogSuccess(successes, steps * gains[node], state[at | SIGNAL_POWER], noiseUnits, units, durationUs);
+          chunkLogSuccess(this, gains[node], state[at | SIGNAL_POWER], noiseUnits, units, durationUs);
         state[at | LOG_SUCCESS] = log;
         if (log <= HOPELESS_LOG) state[at | ERROR_FREE_LIMIT] = NO_LIMIT;
       }

@@ -1,7 +1,7 @@
 /** Decides whether frames are received. The draw depends only on transmitter, receiver and start time. */
 
 import { exp } from "../../../models/base/maths.ts";
-import { type RngKeyArray, wordsToUniform } from "../../../models/base/random.ts";
+import { deriveKeyFrom, type RngKeyArray, uniformAt, wordsToUniform } from "../../../models/base/random.ts";
 import { threefryEach } from "../../../models/base/threefry.ts";
 import { TWO_POW_32 } from "../../../models/base/units.ts";
 import type { EndedReceptions } from "./channel-types.ts";
@@ -110,6 +110,11 @@ export class FrameErrorModel {
       draws[index] = wordsToUniform(words[0], words[1]);
     }
     return isBelow(draws[index], log);
+  }
+
+  /** Ranks equally strong frames that start together at a receiver. The instant's first draw decides the errors, so this is its second. */
+  drawRank(transmitter: number, receiver: number, startUs: number): number {
+    return uniformAt(deriveKeyFrom(this.keys.at(transmitter), this.keys.at(receiver)), startUs, 1);
   }
 
   /** Draws for the first `count` undecided receptions, into the first two of each four words. */

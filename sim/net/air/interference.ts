@@ -8,6 +8,7 @@
  * CCAs need no events: while one is pending, the peak power at its node is updated whenever a transmission begins or ends.
  * Powers are in the integer power units of `power-rows.ts`: one unit is 2⁻²⁴ of the receiver's noise.
  */
+import { fromDecibel } from "../../../models/base/maths.ts";
 import type { EndedReceptions, WirelessChannelOptions } from "./channel-types.ts";
 import type { RadioRows } from "./power-rows.ts";
 
@@ -57,14 +58,17 @@ export abstract class Interference {
   /** The PHY's success table, and its entries per unit of SINR. */
   readonly successes: Float64Array;
   readonly steps: number;
+  /** The least signal-to-interference ratio that a frame survives; 0 without a capture margin. */
+  readonly captureRatio: number;
 
   /** @param capacity maximum number of open and starting receptions */
-  constructor({ rows, clock, layer: { success } }: WirelessChannelOptions, capacity: number) {
+  constructor({ rows, clock, layer: { success }, captureDb }: WirelessChannelOptions, capacity: number) {
     const { nodes } = rows;
     this.rows = rows;
     this.clock = clock;
     this.successes = success.fillAll();
     this.steps = success.stepsPerUnit;
+    this.captureRatio = captureDb === undefined ? 0 : fromDecibel(captureDb);
     this.locks = new Int32Array(nodes << LOCK_SHIFT);
     this.state = new Float64Array(nodes << STATE_SHIFT);
     this.received = new Float64Array(nodes);
@@ -105,18 +109,19 @@ export abstract class Interference {
 
 /**
  * Returns a chunk's contribution to the log success probability. Kept small so that V8 inlines it.
- * @param steps the table's entries per unit of SINR, times the frame's fade
+ * @param gain the frame's fade
  * @param units total received power, including the frame's own
  */
 export function chunkLogSuccess(
-  successes: Float64Array,
-  steps: number,
+  { successes, steps, captureRatio }: Interference,
+  gain: number,
   signal: number,
   noise: number,
   units: number,
   durationUs: number,
 ): number {
-  const position = (signal / (noise + units - signal)) * steps;
+  if (signal * gain < captureRatio * (units - signal) && durationUs > 0) return Number.NEGATIVE_INFINITY;
+  const position = (signal / (noise + units - signal)) * (steps * gain);
   const step = position | 0;
   const left = successes[step];
   const perUs = left + (successes[step + 1] - left) * (position - step);

@@ -53,6 +53,8 @@ export class Receptions {
   private readonly jammedLinks: Int32Array;
   /** Latest end of any radio's TX-to-RX turnaround. */
   private deafUntilUs = 0.5; // fractional, so that V8 stores the field as a double from the start
+  /** When a receiver last tried to lock. */
+  latestLockUs = -0.5;
   /** By transmitter: the receivers that can lock without interference; computed lazily. */
   private readonly audible: (Int32Array | undefined)[];
   private readonly airtimeUs: (frameBytes: number) => number;
@@ -189,10 +191,10 @@ export class Receptions {
     const { state, received, locks, open, gains } = interference;
     const { receiver, power, noise, fading } = this.rows;
     const { nowUs } = this.clock;
+    this.latestLockUs = nowUs;
     for (let i = 0; fading !== undefined && i < count; i++) {
       const node = receiver[candidateLinks[i]];
-      const isMeant = destination === TO_ALL || node === destination;
-      gains[node] = isMeant ? fading.gain(transmitter, node, this.startUs[transmitter]) : 1;
+      gains[node] = this.fadeAt(node, transmitter, destination, this.startUs[transmitter]);
     }
     const hopelessUnits = this.thresholds.hopelessUnits(frameBytes);
     const isBroadcast = destination === TO_ALL;
@@ -228,9 +230,22 @@ export class Receptions {
     return count - jammedCount;
   }
 
+  /** A frame's fade at a receiver. It is not evaluated at a node that only overhears the frame. */
+  fadeAt(node: number, transmitter: number, destination: number, startUs: number): number {
+    const isMeant = destination === TO_ALL || node === destination;
+    return isMeant ? (this.rows.fading?.gain(transmitter, node, startUs) ?? 1) : 1;
+  }
+
+  /** The faded power of the frame on which a node has locked at this instant; `undefined` if it has not. */
+  freshLockUnits(node: number): number | undefined {
+    const { state, gains } = this.interference;
+    const at = node << STATE_SHIFT;
+    const isFresh = this.mode[node] === RADIO_MODE.receiving && state[at | LOCKED_FROM] === this.clock.nowUs;
+    return isFresh ? state[at | SIGNAL_POWER] * gains[node] : undefined;
+  }
+
   /** Log success probability of a frame that starts after `afterUs`, without interference. */
   noiseOnlyLogSuccess(transmitter: number, link: number, afterUs: number, frameBytes: number): number {
-    const { successes, steps } = this.interference;
     const { power, receiver, fading } = this.rows;
     const signal = power[link];
     const gain = fading === undefined ? 1 : fading.gain(transmitter, receiver[link], this.clock.nowUs + afterUs);
@@ -240,7 +255,7 @@ export class Receptions {
     if (Math.min(signal, faded) <= this.lockRatio * noise || faded < this.thresholds.hopelessUnits(frameBytes))
       return IMPOSSIBLE;
     if (faded * this.inverseCertainRatio >= noise) return 0;
-    return chunkLogSuccess(successes, steps * gain, signal, noise, signal, this.airtimeUs(frameBytes));
+    return chunkLogSuccess(this.interference, gain, signal, noise, signal, this.airtimeUs(frameBytes));
   }
 
   /** Adds an interference-free transmission's duration to all listeners in range. */
@@ -303,7 +318,7 @@ export class Receptions {
   release(transmitter: number, finished: EndedReceptions, from: number, to: number): void {
     const { nodes, sinceUs, logSuccess } = finished;
     const { interference, totalLockedUs, mode } = this;
-    const { state, received, locks, successes, steps, gains } = interference;
+    const { state, received, locks, gains } = interference;
     const { noise } = this.rows;
     const { nowUs } = this.clock;
     for (let i = from; i < to; i++) {
@@ -324,8 +339,8 @@ export class Receptions {
         logSuccess[i] =
           log +
           chunkLogSuccess(
-            successes,
-            steps * gains[node],
+            interference,
+            gains[node],
             state[at | SIGNAL_POWER],
             noiseUnits,
             units,

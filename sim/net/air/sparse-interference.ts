@@ -90,7 +90,7 @@ export class SparseInterference extends Interference {
   }
 
   private change(transmitter: number, sign: 1 | -1): void {
-    const { state, received, trackedLinks, successes, steps, gains } = this;
+    const { state, received, trackedLinks, gains } = this;
     const { receiver, power, noise } = this.rows;
     const { nowUs } = this.clock;
     const trackedCount = this.add(transmitter, sign);
@@ -103,7 +103,7 @@ export class SparseInterference extends Interference {
         const durationUs = nowUs - state[at | CHUNK_START];
         const log =
           state[at | LOG_SUCCESS] +
-          chunkLogSuccess(successes, steps * gains[node], state[at | SIGNAL_POWER], noise[node], units, durationUs);
+          chunkLogSuccess(this, gains[node], state[at | SIGNAL_POWER], noise[node], units, durationUs);
         state[at | LOG_SUCCESS] = log;
         if (log <= HOPELESS_LOG) this.markHopeless(node);
       }

@@ -3,7 +3,8 @@
  *
  * A MAC calls `begin`, and `end` one airtime later; the channel schedules no events. `begin` adds the frame's power to the interference at
  * the transmitter's row of receivers. Each idle, listening one locks on the frame if the SINR exceeds the lock threshold, and stays locked,
- * as in ns-3's lr-wpan. Each period of constant interference ("chunk") adds bits · ln(1 − BER) to the log of the success probability. `end`
+ * as in ns-3's lr-wpan. Among frames that start in the same microsecond, it takes the strongest, and draws ties.
+ * Each period of constant interference ("chunk") adds bits · ln(1 − BER) to the log of the success probability. `end`
  * removes the power, decides each reception by one draw, and passes the outcomes to the MAC's `ended`.
  *
  * A node sends one frame at a time, so a transmission is identified by its transmitter.
@@ -165,6 +166,7 @@ export class WirelessChannel {
     const { receptions, listener, missedLinks } = this;
     const { receiver } = this.rows;
     this.rows.refresh?.(transmitter);
+    this.freeFromWeaker(transmitter, destination);
     this.startInterfering(transmitter, frameBytes, destination);
     const missedCount = receptions.lockAll(transmitter, frameBytes, destination, missedLinks);
     for (let i = 0; i < missedCount; i++) {
@@ -190,6 +192,28 @@ export class WirelessChannel {
     }
   }
 
+  /** Frees the receivers that have just locked on a weaker frame than the one that begins now, so that the order of events decides nothing. */
+  freeFromWeaker(transmitter: number, destination: number): void {
+    const { nowUs } = this.clock;
+    if (this.receptions.latestLockUs !== nowUs) return;
+    const { start, split } = this.rows;
+    for (let link = start[transmitter]; link < split[transmitter]; link++)
+      this.freeIfWeaker(transmitter, destination, link, nowUs);
+  }
+
+  /** @param startUs the start of the transmission, which keys its fade */
+  private freeIfWeaker(transmitter: number, destination: number, link: number, startUs: number): void {
+    const { receptions, errorModel } = this;
+    const node = this.rows.receiver[link];
+    const rivalUnits = receptions.freshLockUnits(node);
+    if (rivalUnits === undefined) return;
+    const { nowUs } = this.clock;
+    const lead =
+      this.rows.power[link] * receptions.fadeAt(node, transmitter, destination, startUs) - rivalUnits ||
+      errorModel.drawRank(transmitter, node, nowUs) - errorModel.drawRank(receptions.lockedOn(node), node, nowUs);
+    if (lead > 0) this.dropLock(node, "receiver-busy");
+  }
+
   /** Fast path for a frame that ends before any other event. Returns false, without effect, if it might still be lost. */
   tryFastPath(transmitter: number, frameBytes: number, destination: number): boolean {
     this.rows.refresh?.(transmitter);
@@ -206,6 +230,7 @@ export class WirelessChannel {
 
   /** Locks a listening receiver on a copy that starts now within a train. Returns whether it locked. */
   catchCopy(transmitter: number, link: number): boolean {
+    this.freeIfWeaker(transmitter, TO_ALL, link, this.startUs[transmitter]);
     return this.receptions.lockOne(transmitter, this.frameBytes[transmitter], link);
   }
 
@@ -216,6 +241,8 @@ export class WirelessChannel {
     let idleCount = 0;
     for (let i = 0; i < count; i++) {
       const node = receiver[links[i]];
+      if (mode[node] === RADIO_MODE.receiving)
+        this.freeIfWeaker(transmitter, TO_ALL, links[i], this.startUs[transmitter]);
       idleLinks[idleCount] = links[i];
       if (mode[node] === RADIO_MODE.listening && !receptions.isDeaf(node)) idleCount++;
     }

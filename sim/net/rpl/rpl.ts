@@ -98,7 +98,7 @@ const MAX_BACKOFF_US = 1_200_000_000;
 export interface SleepyLeavesParts
   extends Pick<RplParts, "kernel" | "routes" | "settings" | "counters" | "batteryLeft"> {
   readonly nodes: number;
-  readonly radio: Pick<StochasticLinkLayer, "seekParent" | "changeParent" | "strobeUs" | "signalStrengthDbm">;
+  readonly radio: Pick<StochasticLinkLayer, "seekParent" | "changeParent" | "strobeUsAt" | "signalStrengthDbm">;
   readonly linkCost: (from: number, to: number) => number;
   readonly sendDis: (leaf: number) => void;
   readonly sendDao: (leaf: number) => void;
@@ -129,8 +129,8 @@ class SleepyLeaves {
     const { settings, batteryLeft } = this.parts;
     this.responses.set(leaf, new ParentCandidates(settings.objective, false, () => batteryLeft(leaf)));
     this.parts.sendDis(leaf);
-    const { strobeUs = 0 } = this.parts.radio;
-    this.parts.kernel.after(Math.ceil(2 * strobeUs) + PARENT_REQUEST_TIMEOUT_US, leaf, this.chooseKind);
+    const strobeUs = this.parts.radio.strobeUsAt?.(leaf) ?? 0;
+    this.parts.kernel.after(2 * strobeUs + PARENT_REQUEST_TIMEOUT_US, leaf, this.chooseKind);
   }
 
   handleDio(leaf: number, from: number, rank: number): void {
@@ -410,7 +410,7 @@ export class Rpl implements RoutingCallbacks {
       message[0] === RPL_CODE.solicitation &&
       (keepsRoute ? state.rank !== INFINITE_RANK : this.trickle.isRunning(node))
     ) {
-      const deafUs = hearsBroadcasts(from) ? 0 : Math.ceil(this.parts.radio.strobeUs ?? 0);
+      const deafUs = hearsBroadcasts(from) ? 0 : (this.parts.radio.strobeUsAt?.(node) ?? 0);
       if (hearsBroadcasts(from) && !keepsRoute) this.trickle.reset(node);
       else kernel.after(deafUs + Math.floor(this.random(node) * PARENT_RESPONSE_MAX_US), node, this.responseKind, from);
     }

@@ -40,6 +40,8 @@ export interface ConnectionPort {
   writable(peer: TcpPeer): void;
   /** The peer or the network ended the connection. Never called after a local close; a half-closed one may still fail. */
   closed(peer: TcpPeer, reason: TcpCloseReason): void;
+  /** The connection ended with this many writes that the peer had not acknowledged. */
+  discarded(writes: number): void;
 }
 
 // TCP retransmission timeout (RTO), RFC 6298.
@@ -99,6 +101,8 @@ export type TcpPhase = "syn-sent" | "syn-received" | "open" | "time-wait" | "clo
 interface InFlight {
   readonly flags: number;
   readonly payload: Uint8Array;
+  /** The writes that end in it. */
+  readonly writes: number;
   readonly sentAtUs: number;
   readonly retries: number;
 }
@@ -382,8 +386,9 @@ export class TcpConnection {
       const maxBytes = Math.max(1, Math.min(mss, s.peerMss, s.peerWindow));
       if (s.unsent.length > 0) {
         const [payload, remaining] = takeSegmentPayload(s.unsent, { longest: maxBytes, framed: unfragmented });
+        const writes = s.unsent.length - remaining.length;
         s.unsent = remaining;
-        this.#sendReliably(FLAG.psh | FLAG.ack, payload);
+        this.#sendReliably(FLAG.psh | FLAG.ack, payload, writes);
         isAckDue = false;
       } else if (s.isClosing) {
         s.finSent = true;
@@ -408,8 +413,8 @@ export class TcpConnection {
     }
   }
 
-  #sendReliably(flags: number, payload: Uint8Array): void {
-    const inFlight: InFlight = { flags, payload, sentAtUs: this.#port.clockUs(), retries: 0 };
+  #sendReliably(flags: number, payload: Uint8Array, writes = 0): void {
+    const inFlight: InFlight = { flags, payload, writes, sentAtUs: this.#port.clockUs(), retries: 0 };
     this.#s.inFlight = inFlight;
     this.#emit(flags, payload);
     this.#port.setTimer(this.#peer, this.#s.rto.timeoutUs, "TCP RTO");
@@ -440,7 +445,13 @@ export class TcpConnection {
     if (shouldNotify) this.#port.closed(this.#peer, reason);
   }
 
+  /** Ends the connection without a segment or a callback, as when its node goes down. */
+  abandon(): void {
+    this.#end();
+  }
+
   #end(): void {
+    this.#port.discarded(this.#s.unsent.length + (this.#s.inFlight?.writes ?? 0));
     this.#port.cancelTimer(this.#peer);
     this.#s.phase = "closed";
     this.#s.inFlight = undefined;

@@ -97,6 +97,8 @@ export interface TcpEnvironment {
   writable(node: number, id: number): void;
   /** A connection ended. Not called after {@link TcpStack.close}. */
   closed(node: number, id: number, why: TcpCloseReason): void;
+  /** An unacknowledged write was dropped with its connection. */
+  writeLost?(node: number): void;
 }
 
 export interface TcpOptions {
@@ -187,9 +189,9 @@ export class TcpStack implements ConnectionPort {
     this.#removeIfAbandoned(entry);
   }
 
-  /** Cancels all connection timers when the node goes down. */
-  stopTimers(): void {
-    for (const { peer } of this.connections.entries) this.cancelTimer(peer);
+  /** Ends all connections silently when the node goes down. */
+  abandon(): void {
+    for (const { connection } of this.connections.entries) connection.abandon();
   }
 
   /** {@link ConnectionPort} implementation. */
@@ -225,6 +227,10 @@ export class TcpStack implements ConnectionPort {
 
   closed({ id }: TcpPeer, why: TcpCloseReason): void {
     this.#environment.closed(this.#options.node, id, why);
+  }
+
+  discarded(writes: number): void {
+    for (let left = writes; left > 0; left--) this.#environment.writeLost?.(this.#options.node);
   }
 
   /** Handles a segment with no connection: accepts a SYN to a listening port, resets anything else (RFC 9293 §3.10.7.1). */

@@ -35,4 +35,10 @@ export const WINDOW_COUNTERS = {
 export const NETWORK_COUNTERS = {
   "too-long": "a message was dropped because it does not fit into a packet",
   "not-routed": FORWARDING_COUNTERS["not-routed"],
+  "packet-not-routed": "a TCP segment or an RPL message had no route; its sender repeats it",
+  "hop-limit": "a routed packet was dropped because its IPv6 hop limit was exhausted",
+  "not-reassembled": "all fragments of a packet arrived, but the receiver had no buffer for it, or had given it up",
+  "powered-off": "a packet was still in the transmit queue when its node went down",
+  "session-lost":
+    "a message was dropped with its MQTT or MQTT-SN session, or an unacknowledged write with its TCP connection; MQTT writes a packet at a time, and repeats those of QoS 1 and 2",
 } as const satisfies Facts;

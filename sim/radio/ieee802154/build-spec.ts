@@ -57,6 +57,7 @@ export function planIeee802154(radio: RadioSettings, site: RadioSite): Ieee80215
     isChannelSet: radio.channel !== undefined,
     transmitPowerDbm: radio.txPower,
     lockThresholdDb: radio.lockThreshold,
+    ...(radio.captureMargin !== "off" && { captureDb: radio.captureMargin }),
     ccaAboveNoiseDb,
     lowestCcaDb: lowestCcaThreshold(radio, boards).lowestDb,
     loss,

@@ -233,7 +233,7 @@ export class CslWindows implements DataListener {
   seekParent(leaf: number): void {
     if (this.isSoliciting(leaf)) this.isAwake[leaf] = 1;
     this.parts.hold(leaf, true);
-    this.scheduleClose(leaf, this.parts.responseDelayUs() + ATTACH_ATTEMPT_US);
+    this.scheduleClose(leaf, this.parts.responseDelayUs(leaf) + ATTACH_ATTEMPT_US);
     this.parts.parentSought?.(leaf);
   }
 
@@ -373,7 +373,7 @@ export class CslWindows implements DataListener {
     this.schedulePoll(
       leaf,
       this.search.isSearching(leaf)
-        ? this.parts.responseDelayUs() + ATTACH_ATTEMPT_US + this.search.pauseUs(leaf)
+        ? this.parts.responseDelayUs(leaf) + ATTACH_ATTEMPT_US + this.search.pauseUs(leaf)
         : periodUs,
     );
   }

@@ -98,9 +98,13 @@ export class IndirectQueue {
   release(leaf: number): boolean {
     const buffer = this.queues.get(leaf);
     if (buffer === undefined || buffer.sending !== undefined) return buffer !== undefined;
-    const { queue, wake } = this.parts;
+    const { queue, wake, listener } = this.parts;
     const [oldest] = buffer.waiting;
-    if (oldest === undefined || !queue.push(buffer.parent, leaf, oldest.frame, FIRST_TOKEN - leaf)) return false;
+    if (oldest === undefined) return false;
+    if (!queue.push(buffer.parent, leaf, oldest.frame, FIRST_TOKEN - leaf)) {
+      listener.outcomeAt(buffer.parent, buffer.parent, "poll-dropped");
+      return false;
+    }
     buffer.waiting.shift();
     buffer.sending = oldest;
     wake(buffer.parent);

@@ -3,6 +3,7 @@
 import type { RngKeyArray, RngPurpose } from "../../../models/base/random.ts";
 import { POWER_STATE, type PowerState } from "../../energy/ledger.ts";
 import type { Address } from "../../host.ts";
+import { TO_ALL } from "../../net/air/channel-types.ts";
 import type { RadioListener, RadioState } from "../../net/air/radio-listener.ts";
 import { BaseRadioLinkLayer } from "../../net/base-radio-link-layer.ts";
 import type { FrameDetails } from "../../net/frame-details.ts";
@@ -46,7 +47,6 @@ export class RadioLinkLayer extends BaseRadioLinkLayer<Ieee802154Spec> implement
       isSecured: parts.isSecured,
       parentSought: (leaf) => this.parentSought?.(leaf),
       canSolicit: () => this.parentSought !== undefined,
-      responseDelayUs: () => (this.parentSought === undefined ? 0 : Math.ceil(2 * this.strobeUs)),
     });
     const { listening } = this.mac;
     this.strobeUs = listening.longestIntervalUs;
@@ -80,6 +80,10 @@ export class RadioLinkLayer extends BaseRadioLinkLayer<Ieee802154Spec> implement
       (us, startUs, node) => (strobing.isStrobing(node) ? Math.min(us, startUs) : us),
       Infinity,
     );
+  }
+
+  strobeUsAt(node: number): number {
+    return this.mac.strobing.intervalUs(node, TO_ALL);
   }
 
   expectAnswer(node: number, isExpected: boolean): void {

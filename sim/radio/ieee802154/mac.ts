@@ -3,7 +3,8 @@
  *
  * `send` queues a frame. The node backs off at random (`startCsmaCa`), finds the channel clear (`performCca`), turns its radio around and
  * transmits. The destination delivers the frame and returns an ACK, a frame on the air like any other (`receiveUnicast`). `finish` then
- * reports the outcome and starts the next frame. A busy channel or a missing ACK leads to `retry`; a broadcast needs no ACK.
+ * reports the outcome and starts the next frame. After a busy channel or a missing ACK, it contends again or waits (`defer`).
+ * A broadcast needs no ACK.
  *
  * Each node serves one frame at a time, but one that waits for its receiver to wake up may be overtaken. Idle nodes have no events.
  *
@@ -49,7 +50,10 @@ export interface RadioKeys {
 }
 
 export interface MacOptions
-  extends Pick<WirelessChannelOptions, "rows" | "lockThresholdDb" | "ccaAboveNoiseDb" | "errorRule" | "isTaken"> {
+  extends Pick<
+    WirelessChannelOptions,
+    "rows" | "lockThresholdDb" | "captureDb" | "ccaAboveNoiseDb" | "errorRule" | "isTaken"
+  > {
   readonly kernel: Kernel;
   readonly keys: RadioKeys;
   /** Each node's MAC mode. */
@@ -65,7 +69,7 @@ export interface MacOptions
   readonly queueFrames: number;
   /** Per-node capacity, for gateways with larger queues. Default: `queueFrames`. */
   readonly queueFramesOf?: Uint16Array | undefined;
-  /** Positive if the clock runs fast. Default: 0. Used for steered phases. */
+  /** Positive if the clock runs fast. Default: 0. */
   readonly clockDriftPpm?: (node: number) => number;
   /** End of the run, if known. Used for CSL energy accounting. */
   readonly endUs?: number | undefined;
@@ -75,8 +79,6 @@ export interface MacOptions
   readonly parentSought?: ((leaf: number) => void) | undefined;
   /** Whether {@link parentSought} solicits parents. Default: false. */
   readonly canSolicit?: () => boolean;
-  /** How much later than usual parents then answer. Default: 0. */
-  readonly responseDelayUs?: () => number;
 }
 
 /**
@@ -207,7 +209,8 @@ export class Mac implements WirelessChannelListener {
     const wake = (node: number): void => this.serveQueue(node);
     const hold = (node: number, isHeld: boolean): void => this.holdAwake(node, isHeld);
     const frameWaitUs = phy.frameWaitUs(this.csma);
-    const { canSolicit = () => false, responseDelayUs = () => 0 } = options;
+    const { canSolicit = () => false } = options;
+    const responseDelayUs = (leaf: number): number => (canSolicit() ? 2 * this.strobing.intervalUs(leaf, TO_ALL) : 0);
     const search = { parentSought, canSolicit, responseDelayUs };
     const leaves = { ...common, ...search, wake, hold, frameWaitUs, clockDriftPpm, isSecured };
     if (modes.includes("sleepy-leaf")) {
@@ -394,9 +397,9 @@ export class Mac implements WirelessChannelListener {
   // Frame scheduling: selects a node's next frame and its send time.
   // Each neighbour has its own queue, so a frame waiting for a wake-up or a retry blocks no other (Contiki 3.0, core/net/mac/csma.c). Ready
   // frames leave in FIFO order.
-  // A strobe can occupy the channel for a whole check interval. With low-power listening, a frame that meets a busy channel or gets no ACK
-  // therefore backs off by such intervals, and only missing ACKs cause a drop (`packet_sent` there). The same holds for CSL frames
-  // (OpenThread, src/core/mac/data_poll_handler.cpp).
+  // A strobe can occupy the channel for a whole check interval. Among low-power listeners, a frame that meets a busy channel therefore backs
+  // off by such intervals, and only missing ACKs cause a drop (`packet_sent` there). The same holds for CSL frames (OpenThread,
+  // src/core/mac/data_poll_handler.cpp). A frame between two nodes that make no checks is deferred only after CSMA-CA has failed.
 
   /** Call after queuing a frame. It may overtake a frame that is waiting. */
   private serveQueue(node: number): void {
@@ -438,18 +441,27 @@ export class Mac implements WirelessChannelListener {
     return this.windows?.mustWait(node, this.queue.destination(slot)) ?? false;
   }
 
+  /** Whether a frame's receiver takes it only in a channel check or a CSL window. */
+  private isToSleeper(node: number, slot: number): boolean {
+    return this.isForWindow(node, slot) || this.strobing.isNeeded(node, this.queue.destination(slot));
+  }
+
   /** Whether a frame must wait for its receiver's wake-up or for a retry. */
   private hasToWait(node: number, slot: number): boolean {
-    if (this.isForWindow(node, slot) || this.strobing.isNeeded(node, this.queue.destination(slot))) return true;
+    if (this.isToSleeper(node, slot)) return true;
     return this.queue.attemptUs[slot] > this.kernel.nowUs && this.isDeferrable(node, slot);
   }
 
   /** Whether a frame may be deferred repeatedly and for long. Not so for a leaf that has just polled. */
   isDeferrable(node: number, slot: number): boolean {
-    const { listening } = this;
     if (this.isForWindow(node, slot)) return true;
     const to = this.queue.destination(slot);
-    return listening.hasLplNodes && (to === TO_ALL || !listening.isLeaf(to));
+    return (to === TO_ALL || !this.listening.isLeaf(to)) && this.deferralUnitUs(node, to) > 0;
+  }
+
+  /** The check interval of a frame's receiver, or else the longest of its sender and that node's neighbours; 0 if none of them checks. */
+  private deferralUnitUs(node: number, to: number): number {
+    return this.strobing.intervalUs(node, to) || this.strobing.intervalUs(node, TO_ALL);
   }
 
   /** Sets a waiting frame's `attemptUs`: the next CSL window, or the receiver's first wake-up after `delayUs`. */
@@ -524,22 +536,33 @@ export class Mac implements WirelessChannelListener {
       else account.book(node, lpl.SENDER_CHECK_US, 0, lpl.SENDER_CHECKS * listening.checkOnUs(node));
     }
     const isReceivingBurst = (this.heldAwake[node] & HOLD.frame) !== 0 && listening.isLpl(node);
-    if (isReceivingBurst) this.retry(node);
+    if (isReceivingBurst) this.defer(node);
     else if (!isBusy) {
       if (this.isForWindow(node, slot)) this.windows!.open(queue.destination(slot));
       this.scheduleTransmit(node, phy.TURNAROUND_US);
-    } else if (this.isDeferrable(node, slot) || ++queue.busyAttempts[slot] <= this.csma.maxBackoffs) this.retry(node);
+    } else this.onBusyChannel(node, slot);
+  }
+
+  private onBusyChannel(node: number, slot: number): void {
+    const isDeferrable = this.isDeferrable(node, slot);
+    const defersAtOnce = isDeferrable && (this.listening.intervalOf(node) > 0 || this.isToSleeper(node, slot));
+    if (!defersAtOnce && ++this.queue.busyAttempts[slot] <= this.csma.maxBackoffs) this.startCsmaCa(node);
+    else if (isDeferrable) this.defer(node);
     else this.fail(node, "dropped", "channel-access-failure");
   }
 
-  /** Retries the current frame. A deferrable frame is postponed, and others may overtake it. */
-  private retry(node: number): void {
+  /**
+   * Postpones the current frame, so that others may overtake it. One that cannot be deferred contends again.
+   * @param backsOff false to send at the receiver's next wake-up
+   */
+  private defer(node: number, backsOff = true): void {
     const slot = this.slot[node];
     if (!this.isDeferrable(node, slot)) {
       this.startCsmaCa(node);
       return;
     }
-    this.planAttempt(node, slot, this.isForWindow(node, slot) ? 0 : this.drawStrobeDelayUs(node, slot));
+    this.queue.busyAttempts[slot] = 0;
+    this.planAttempt(node, slot, backsOff && !this.isForWindow(node, slot) ? this.drawStrobeDelayUs(node, slot) : 0);
     this.startNextFrame(node);
   }
 
@@ -556,7 +579,7 @@ export class Mac implements WirelessChannelListener {
 
   /** One wake interval, plus up to 2^n more after n unacknowledged transmissions (Contiki 3.0, core/net/mac/csma.c: `packet_sent`). */
   private drawStrobeDelayUs(node: number, slot: number): number {
-    const intervalUs = this.strobing.intervalUs(node, this.queue.destination(slot)) || this.listening.longestIntervalUs;
+    const intervalUs = this.deferralUnitUs(node, this.queue.destination(slot));
     const maxIntervals = 1 << Math.min(this.queue.missedAcks[slot], MAX_STROBE_EXPONENT);
     return Math.floor(intervalUs * (1 + uniform(this.backoffKey(node), this.backoffDraws[node]++) * maxIntervals));
   }
@@ -682,10 +705,10 @@ export class Mac implements WirelessChannelListener {
     this.burstEndUs[node] = 0;
     this.phase[node] = PHASE.contending;
     this.sleepIfIdle(node);
-    if (++queue.missedAcks[slot] <= this.retryLimit(node, slot)) {
-      queue.busyAttempts[slot] = 0;
-      this.retry(node);
-    } else this.fail(node, "lost", "no-acknowledgement");
+    queue.busyAttempts[slot] = 0;
+    if (++queue.missedAcks[slot] > this.retryLimit(node, slot)) this.fail(node, "lost", "no-acknowledgement");
+    else if (this.isToSleeper(node, slot)) this.defer(node, this.listening.hasRetryWait(queue.destination(slot)));
+    else this.startCsmaCa(node);
   }
 
   private retryLimit(node: number, slot: number): number {

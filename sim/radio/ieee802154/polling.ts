@@ -67,7 +67,7 @@ export interface LeafOptions {
   /** Whether {@link parentSought} solicits parents. If not, only the old parent can answer, and only a poll. */
   canSolicit(): boolean;
   /** Lengthens an attach attempt: a parent may hear the request at the end of its strobe, and then waits for as long again. */
-  responseDelayUs(): number;
+  responseDelayUs(leaf: number): number;
 }
 
 export interface PollingOptions extends LeafOptions {
@@ -180,7 +180,7 @@ export class Polling implements DataListener {
 
   /** Keeps a leaf awake for one attach attempt. */
   seekParent(leaf: number): void {
-    const delayUs = this.parts.responseDelayUs();
+    const delayUs = this.parts.responseDelayUs(leaf);
     this.stayOn(leaf, delayUs + ATTACH_ATTEMPT_US);
     this.attemptEndUs[leaf] = this.parts.kernel.nowUs + delayUs + ATTACH_ATTEMPT_US;
     // A poll's own strobe would drown the responses.
@@ -245,7 +245,11 @@ export class Polling implements DataListener {
     this.schedulePoll(leaf);
     this.framePending[leaf] = 0;
     if (isAlone && this.tryEmptyPollFastPath(leaf)) return;
-    if (this.isPollPending[leaf] === 1 || !queue.push(leaf, this.parentOf[leaf], this.dataRequest, POLL_TOKEN)) return;
+    if (this.isPollPending[leaf] === 1) return;
+    if (!queue.push(leaf, this.parentOf[leaf], this.dataRequest, POLL_TOKEN)) {
+      this.parts.listener.outcomeAt(leaf, leaf, "poll-dropped");
+      return;
+    }
     this.isPollPending[leaf] = 1;
     this.isFrameExpected[leaf] = 0;
     wake(leaf);

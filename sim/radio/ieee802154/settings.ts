@@ -97,6 +97,17 @@ export const parameters = describe({
     maximum: 20,
     source: "ns-3 3.37, LrWpanPhy::StartRx",
   }),
+  captureMargin: {
+    type: "one-of",
+    tuning: "factor",
+    doc: "the margin by which a frame must exceed the sum of all overlapping frames to survive; off: they only count as noise, so a frame usually survives an equally strong one",
+    options: [
+      choice(["off"], { doc: "Overlapping frames count as noise." }),
+      quantity("decibel", { doc: "The least signal-to-interference ratio.", minimum: 0, maximum: 6 }),
+    ],
+    default: "off",
+    source: "ns-3 3.37, lr-wpan; Cooja's LogisticLoss has 3 dB (CO_CHANNEL_REJECTION)",
+  },
   errorRule: choice(["physical", "ns3"], {
     doc: "whether interference that ends within a frame counts (physical) or is ignored (ns3, as in ns-3 3.37)",
     default: "physical",

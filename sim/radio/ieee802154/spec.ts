@@ -28,6 +28,8 @@ export interface Ieee802154Spec<Mode extends ModeSpec = ListeningSpec> {
   readonly transmitPowerDbm: number;
   /** SINR above which a receiver locks on to a frame. */
   readonly lockThresholdDb: number;
+  /** A frame is lost unless it exceeds the sum of overlapping frames by this much. Default: they only count as noise. */
+  readonly captureDb?: number;
   /** CCA threshold, relative to the noise floor. A list has one for each node. */
   readonly ccaAboveNoiseDb: number | readonly number[];
   /** The lowest CCA threshold above the sensitivity that all boards can be set to. */

@@ -314,10 +314,11 @@ export class Strobing {
     if (air.destination[node] !== TO_ALL) this.chargeOverhearing(node);
   }
 
-  /** Aborts the strobe of a node that has gone down. */
+  /** Aborts the strobe of a node that has gone down, and forgets its neighbours' phases. */
   stop(node: number): void {
     this.finishStrobe(node);
     this.strobes.abort(node);
+    this.predictor.forget(node);
   }
 
   /** Records an ACK, which reveals a sleeping destination's phase. */

@@ -1,8 +1,13 @@
 /**
  * Predicts when LPL receivers wake up, and so when and for how long a sender strobes.
- * An ACK reveals the neighbour's phase. With clock tolerance θ, after a time L the wake-up lies within ±2 θ L of the prediction (A.
- * El-Hoiydi, J.-D. Decotignie, WiseMAC, ISCC 2004: a preamble of min(4 θ L, T_W)). A sender starts one guard time early, as in ContikiMAC,
- * or earlier if drift requires it. Senders assume worst-case drift, while wake-ups occur at their nominal times.
+ *
+ * An ACK tells the sender when the neighbour last checked, as in WiseMAC. The sender counts intervals from then on its own clock, and starts
+ * one guard time early. Both clocks drift, and three rules allow for that:
+ * - `worst-case`: with the tolerance θ, after a time L the wake-up lies within ±2 θ L of the prediction, and the strobe covers all of that
+ *   (A. El-Hoiydi, J.-D. Decotignie, WiseMAC, ISCC 2004: a preamble of min(4 θ L, T_W)).
+ * - `fixed-guard`: the strobe covers only the guard, as in ContikiMAC. A sender that keeps missing forgets the phase.
+ * - `learnt`: the sender measures the neighbour's interval between its ACKs, and covers only the error of that measurement.
+ *
  * With locked phases the spread comes from the settings, and synchronisation costs nothing. With steered phases a sender relies on the
  * guard time that its protocol declares.
  */
@@ -10,73 +15,88 @@
 import { TO_ALL } from "../../net/air/channel-types.ts";
 import type { RadioRows } from "../../net/air/power-rows.ts";
 import { NO_ACKS_MAX, NO_ACKS_MAX_US } from "./lpl-timing.ts";
-import type { WakeSchedule } from "./wake-schedule.ts";
+import { type ListeningPolicy, nextPeriodicUs, type WakeSchedule } from "./wake-schedule.ts";
 
-// Per link: time of the last ACK, and misses since. Most nodes send only to their parent, so the first receiver is stored in an array and
-// any others in a map.
+type LplPolicy = Extract<ListeningPolicy, { readonly kind: "lpl" }>;
 
-const NO_NODE = -1;
+/** What a sender has learnt from one neighbour's ACKs. */
+interface Contact {
+  ackUs: number;
+  /** The neighbour's checks before the latest ACK and before the first, and the number of intervals between them. */
+  checkUs: number;
+  firstCheckUs: number;
+  intervals: number;
+  /** Missed ACKs since the latest one, and the time of the first of them. */
+  misses: number;
+  missingSinceUs: number;
+}
 
+/** The contacts of all senders. */
 export class AckHistory {
   private readonly clock: { readonly nowUs: number };
-  private readonly firstReceiver: Int32Array;
-  private readonly firstAckUs: Float64Array;
-  private readonly nodes: number;
-  /** Keyed by transmitter · nodes + receiver. */
-  private readonly otherAcksUs = new Map<number, number>();
-  /** Missed ACKs since the last contact, keyed as above. Sparse. */
-  private readonly misses = new Map<number, { count: number; readonly sinceUs: number }>();
+  /** By sender and receiver. */
+  private readonly contacts: (Map<number, Contact> | undefined)[];
 
   constructor(nodes: number, clock: { readonly nowUs: number }) {
     this.clock = clock;
-    this.nodes = nodes;
-    this.firstReceiver = new Int32Array(nodes).fill(NO_NODE);
-    this.firstAckUs = new Float64Array(nodes);
+    this.contacts = new Array(nodes).fill(undefined);
   }
 
-  /** Time since the last ACK; `undefined` if there was none or it has expired. */
-  sinceAckUs(transmitter: number, receiver: number): number | undefined {
-    const { nowUs } = this.clock;
-    if (this.firstReceiver[transmitter] === receiver) return nowUs - this.firstAckUs[transmitter];
-    const lastUs = this.otherAcksUs.get(transmitter * this.nodes + receiver);
-    return lastUs === undefined ? undefined : nowUs - lastUs;
+  /** `undefined` if there was no ACK, or the contact has expired. */
+  contact(transmitter: number, receiver: number): Readonly<Contact> | undefined {
+    return this.contacts[transmitter]?.get(receiver);
   }
 
-  note(transmitter: number, receiver: number): void {
-    const { firstReceiver: first } = this;
-    if (this.misses.size > 0) this.misses.delete(transmitter * this.nodes + receiver);
-    const { nowUs } = this.clock;
-    if (first[transmitter] === NO_NODE) {
-      first[transmitter] = receiver;
-      this.otherAcksUs.delete(transmitter * this.nodes + receiver);
+  /**
+   * Records an ACK that followed the receiver's check at `checkUs`.
+   * @param intervals those since the check of the previous ACK; `undefined` if the sender cannot count them
+   */
+  note(transmitter: number, receiver: number, checkUs: number, intervals?: number): void {
+    const ackUs = this.clock.nowUs;
+    this.contacts[transmitter] ??= new Map();
+    const contacts = this.contacts[transmitter];
+    const contact = contacts.get(receiver);
+    if (contact === undefined || intervals === undefined) {
+      contacts.set(receiver, { ackUs, checkUs, firstCheckUs: checkUs, intervals: 0, misses: 0, missingSinceUs: ackUs });
+      return;
     }
-    if (first[transmitter] === receiver) this.firstAckUs[transmitter] = nowUs;
-    else this.otherAcksUs.set(transmitter * this.nodes + receiver, nowUs);
+    contact.ackUs = ackUs;
+    contact.checkUs = checkUs;
+    contact.intervals += intervals;
+    contact.misses = 0;
   }
 
   /** Forgets the contact after too many misses, or after missing for too long. */
   recordMiss(transmitter: number, receiver: number): void {
-    if (this.sinceAckUs(transmitter, receiver) === undefined) return;
-    const pair = transmitter * this.nodes + receiver;
+    const contacts = this.contacts[transmitter];
+    const contact = contacts?.get(receiver);
+    if (contact === undefined) return;
     const { nowUs } = this.clock;
-    const misses = this.misses.get(pair) ?? { count: 0, sinceUs: nowUs };
-    misses.count++;
-    this.misses.set(pair, misses);
-    if (misses.count >= NO_ACKS_MAX || nowUs - misses.sinceUs >= NO_ACKS_MAX_US) this.forget(transmitter, receiver);
+    if (contact.misses++ === 0) contact.missingSinceUs = nowUs;
+    if (contact.misses >= NO_ACKS_MAX || nowUs - contact.missingSinceUs >= NO_ACKS_MAX_US) contacts!.delete(receiver);
   }
 
-  private forget(transmitter: number, receiver: number): void {
-    this.misses.delete(transmitter * this.nodes + receiver);
-    if (this.firstReceiver[transmitter] === receiver) this.firstReceiver[transmitter] = NO_NODE;
-    else this.otherAcksUs.delete(transmitter * this.nodes + receiver);
+  /** Forgets all contacts of a node that goes down. */
+  clear(transmitter: number): void {
+    this.contacts[transmitter] = undefined;
   }
 }
 
 /** The phase is unknown, so the sender strobes for a whole interval. */
 export const UNKNOWN = -1;
 const MILLION = 1_000_000;
+/** A measured span between two checks is exact to a microsecond at each end, like the timestamps of phase locking. */
+const SPAN_ERROR_US = 2;
+/** A sender that has learnt a rate still allows for this change of the two clocks' rates. Our choice: 1 ppm each. */
+const WANDER_PPM = 2;
 
-/** Summary of the LPL receivers that a transmitter can wake. */
+/** The most that the neighbour's measured interval can be wrong; infinite before there is one, and under the other rules. */
+function learntErrorPpm({ drift }: LplPolicy, { checkUs, firstCheckUs, intervals }: Contact): number {
+  if (drift !== "learnt" || intervals === 0) return Number.POSITIVE_INFINITY;
+  return WANDER_PPM + (MILLION * SPAN_ERROR_US) / (checkUs - firstCheckUs);
+}
+
+/** Summary of the LPL receivers that a transmitter can wake. It counts itself among them, since it cannot know that nobody listens. */
 interface LplNeighbourhood {
   /** Their longest check interval and guard time; 0 if there are none. */
   readonly intervalUs: number;
@@ -137,7 +157,10 @@ export class WakePredictor {
     const { nowUs } = this.clock;
     const fromUs = nowUs + afterUs;
     if (this.declaredGuardUs(node, to) !== undefined) return this.listening.nextCheckUs(node, fromUs) - nowUs;
-    if (to !== TO_ALL && this.phaseOf(to) !== "locked") return this.listening.nextWakeUs(to, fromUs) - nowUs;
+    if (to !== TO_ALL && this.phaseOf(to) !== "locked") {
+      const contact = this.acks.contact(node, to)!;
+      return nextPeriodicUs(this.expectedPeriodUs(node, to, contact), contact.checkUs, fromUs) - nowUs;
+    }
     const intervalUs = this.intervalUs(node, to);
     return Math.ceil(fromUs / intervalUs) * intervalUs - nowUs;
   }
@@ -160,16 +183,41 @@ export class WakePredictor {
     }
     const policy = this.listening.policies[to];
     if (policy.kind !== "lpl") return UNKNOWN;
-    if (policy.phase === "locked") return policy.guardUs;
-    const agoUs = this.acks.sinceAckUs(node, to);
-    if (agoUs === undefined || this.phaseChanged(to, agoUs)) return UNKNOWN;
-    const driftUs = Math.ceil((2 * policy.clockTolerancePpm * (agoUs + afterUs)) / MILLION);
+    return policy.phase === "locked" ? policy.guardUs : this.assumedDriftUs(node, to, afterUs);
+  }
+
+  /** The drift that a sender allows for, between its latest contact and the first check after `afterUs`; or {@link UNKNOWN}. */
+  private assumedDriftUs(node: number, to: number, afterUs: number): number {
+    const contact = this.acks.contact(node, to);
+    if (contact === undefined || this.listening.phaseChangedSince(to, contact.ackUs)) return UNKNOWN;
+    const policy = this.listening.policies[to] as LplPolicy;
+    if (policy.drift === "fixed-guard") return 0;
+    const driftPpm = Math.min(2 * policy.clockTolerancePpm, learntErrorPpm(policy, contact));
+    const elapsedUs = this.clock.nowUs - contact.checkUs + afterUs + policy.intervalUs;
+    const driftUs = Math.ceil((driftPpm * elapsedUs) / MILLION);
     return 2 * driftUs > policy.intervalUs ? UNKNOWN : driftUs;
+  }
+
+  /** The time between a neighbour's checks, as the sender's own clock has measured it or counts it. */
+  private expectedPeriodUs(node: number, to: number, contact: Contact): number {
+    const policy = this.listening.policies[to] as LplPolicy;
+    return learntErrorPpm(policy, contact) < 2 * policy.clockTolerancePpm
+      ? (contact.checkUs - contact.firstCheckUs) / contact.intervals
+      : this.listening.simulatedUs(node, policy.intervalUs);
+  }
+
+  /** Forgets what a node that goes down has learnt. */
+  forget(node: number): void {
+    this.acks.clear(node);
   }
 
   /** Records an acknowledged strobe. */
   recordAck(node: number, to: number): void {
-    this.acks.note(node, to);
+    const { nowUs } = this.clock;
+    const checkUs = nowUs - this.listening.sinceWakeUs(to, nowUs);
+    const contact = this.assumedDriftUs(node, to, 0) === UNKNOWN ? undefined : this.acks.contact(node, to);
+    const intervals = contact && Math.round((checkUs - contact.checkUs) / this.expectedPeriodUs(node, to, contact));
+    this.acks.note(node, to, checkUs, intervals);
     if (this.distrusted.size > 0) this.distrusted.delete(node * this.rows.nodes + to);
   }
 
@@ -182,11 +230,6 @@ export class WakePredictor {
   private phaseOf(node: number): "independent" | "locked" | "steered" | undefined {
     const policy = this.listening.policies[node];
     return policy.kind === "lpl" ? policy.phase : undefined;
-  }
-
-  /** Whether a node's phase has changed in the last `agoUs`. */
-  private phaseChanged(node: number, agoUs: number): boolean {
-    return this.listening.phaseChangedSince(node, this.clock.nowUs - agoUs);
   }
 
   /** Maximum offset of the receivers' checks from the sender's own, as declared by its protocol. */
@@ -206,10 +249,8 @@ export class WakePredictor {
     const { rows, listening, neighbourhoods } = this;
     if (rows.refresh !== undefined) {
       // Any other node may have come into range.
-      const nodes = [...listening.policies.keys()];
-      const sleepers = nodes.filter((node) => listening.isLpl(node));
-      neighbourhoods.push(this.summarise(nodes), NO_LPL_NEIGHBOURS);
-      return Int32Array.from(nodes, (node) => Number(sleepers.length === 1 && node === sleepers[0]));
+      neighbourhoods.push(this.summarise(listening.policies.keys()));
+      return new Int32Array(rows.nodes);
     }
     const indexByKey = new Map<string, number>();
     return Int32Array.from({ length: rows.nodes }, (_, node) => {
@@ -223,7 +264,8 @@ export class WakePredictor {
 
   private summariseNeighbours(node: number): LplNeighbourhood {
     const { start, split, receiver } = this.rows;
-    return this.summarise(receiver.subarray(start[node], split[node]).filter((_, i) => this.canWake(start[node] + i)));
+    const woken = receiver.subarray(start[node], split[node]).filter((_, i) => this.canWake(start[node] + i));
+    return this.summarise([node, ...woken]);
   }
 
   private summarise(receivers: Iterable<number>): LplNeighbourhood {

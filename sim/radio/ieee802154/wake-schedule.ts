@@ -3,13 +3,16 @@
 import { type RngKeyArray, uniformBelow } from "../../../models/base/random.ts";
 import { CHECK_ON_US } from "./lpl-timing.ts";
 
+/** How a sender allows for the drift of a neighbour's checks; see `wake-predictor.ts`. */
+export const DRIFT_RULES = ["worst-case", "fixed-guard", "learnt"] as const;
+
 /** A node's MAC mode. */
 export type ListeningPolicy =
   /** The receiver is on whenever the node does not transmit. */
   | { readonly kind: "always-on" }
   /**
-   * Low-power listening: one channel check per interval. `independent`: each node has its own phase, which senders learn from ACKs, with an
-   * uncertainty that grows over time. `locked`: all phases lie within `spreadUs`, so broadcasts need not strobe for a whole interval.
+   * Low-power listening: one channel check per interval. `independent`: each node has its own phase, which drifts with its clock, and which
+   * senders learn from ACKs. `locked`: all phases lie within `spreadUs`, so broadcasts need not strobe for a whole interval.
    * `steered`: each node follows its own drifting clock and its protocol sets the phase; senders rely on the guard time that their protocol
    * declares.
    */
@@ -20,8 +23,12 @@ export type ListeningPolicy =
       readonly guardUs: number;
       readonly phase: "independent" | "locked" | "steered";
       readonly spreadUs: number;
-      /** Drift that senders assume for both clocks since the last contact. */
+      /** The most that a clock may drift, by its data sheet. */
       readonly clockTolerancePpm: number;
+      /** Default: `worst-case`. */
+      readonly drift?: (typeof DRIFT_RULES)[number];
+      /** Whether a sender waits for several intervals after an unacknowledged strobe. Default: `intervals`. */
+      readonly retryWait?: "intervals" | "none";
       /** Receiver on-time of an idle check. Default: ContikiMAC on an nRF52840. */
       readonly checkOnUs?: number;
     }
@@ -49,8 +56,7 @@ const PER_MILLION = 1e6;
 interface SteeredSchedules {
   /** Nominal check interval. */
   readonly checkIntervalUs: number;
-  /** Check interval by each node's clock, including gateways, which track the schedule without checking. */
-  readonly intervalUs: Float64Array;
+  /** Each node's phase, including that of gateways, which track the schedule without checking. */
   readonly phaseUs: Float64Array;
   readonly guardUs: Float64Array;
   /** When each node last changed its phase. */
@@ -66,13 +72,16 @@ export class WakeSchedule {
   private readonly phaseUs: Float64Array;
   /** Each node's {@link POLICY_CODE}. */
   private readonly policyCode: Uint8Array;
-  /** Each node's check interval; 0 if it makes no checks. */
+  /** Each node's check interval on its own clock; 0 if it makes no checks. */
   private readonly intervalUs: Float64Array;
+  /** The simulation time between its checks. */
+  private readonly periodUs: Float64Array;
+  private readonly clockRate: Float64Array;
   private readonly steered: SteeredSchedules | undefined;
 
   /**
    * @param keys each node's "listening-phase" key
-   * @param clockDriftPpm positive if the clock runs fast; used for steered phases
+   * @param clockDriftPpm positive if the clock runs fast
    */
   constructor(policies: readonly ListeningPolicy[], keys: RngKeyArray, clockDriftPpm?: (node: number) => number) {
     this.policies = policies;
@@ -87,8 +96,13 @@ export class WakeSchedule {
       const rangeUs = policy.phase === "locked" ? policy.spreadUs + 1 : policy.intervalUs;
       this.phaseUs[node] = uniformBelow(keys.at(node), 0, rangeUs);
     });
-    this.steered = createSteeredSchedules(policies, clockDriftPpm);
-    this.intervalUs = checkIntervals(policies, this.steered);
+    this.steered = createSteeredSchedules(policies);
+    this.clockRate = Float64Array.from(policies, (_, node) => 1 + (clockDriftPpm?.(node) ?? 0) / PER_MILLION);
+    this.intervalUs = Float64Array.from(policies, (policy) => (policy.kind === "lpl" ? policy.intervalUs : 0));
+    this.periodUs = Float64Array.from(policies, (policy, node) => {
+      if (policy.kind !== "lpl") return 0;
+      return policy.phase === "locked" ? policy.intervalUs : this.simulatedUs(node, policy.intervalUs);
+    });
     this.longestIntervalUs = this.intervalUs.reduce((most, each) => Math.max(most, each), 0);
   }
 
@@ -105,7 +119,7 @@ export class WakeSchedule {
   keepRhythm(node: number, beatUs: number, guardUs: number | undefined, nowUs: number): void {
     const { steered } = this;
     if (steered === undefined) return;
-    const interval = steered.intervalUs[node];
+    const interval = this.simulatedUs(node, steered.checkIntervalUs);
     const phaseUs = beatUs - Math.floor(beatUs / interval) * interval;
     steered.phaseUs[node] = phaseUs;
     steered.guardUs[node] = guardUs === undefined ? NO_GUARD : Math.ceil(guardUs);
@@ -128,7 +142,7 @@ export class WakeSchedule {
 
   /** The first check of a node's steered schedule at or after `fromUs`. */
   nextCheckUs(node: number, fromUs: number): number {
-    return nextPeriodicUs(this.steered!.intervalUs[node], this.steered!.phaseUs[node], fromUs);
+    return nextPeriodicUs(this.simulatedUs(node, this.steered!.checkIntervalUs), this.steered!.phaseUs[node], fromUs);
   }
 
   /** Suspends or resumes the policy of a node that is no leaf. Its neighbours still expect it to follow that policy. */
@@ -165,6 +179,17 @@ export class WakeSchedule {
     return this.intervalUs[node];
   }
 
+  /** The simulation time in which a node's clock advances by `localUs`. */
+  simulatedUs(node: number, localUs: number): number {
+    return localUs / this.clockRate[node];
+  }
+
+  /** Whether a sender backs off after a strobe that this node has not acknowledged. */
+  hasRetryWait(node: number): boolean {
+    const policy = this.policies[node];
+    return policy.kind !== "lpl" || policy.retryWait !== "none";
+  }
+
   /** Receiver on-time of an idle check. */
   checkOnUs(node: number): number {
     const policy = this.policies[node];
@@ -173,7 +198,7 @@ export class WakeSchedule {
 
   /** The first wake-up of an LPL node at or after `fromUs`. */
   nextWakeUs(node: number, fromUs: number): number {
-    return nextPeriodicUs(this.intervalOf(node), this.phaseUs[node], fromUs);
+    return nextPeriodicUs(this.periodUs[node], this.phaseUs[node], fromUs);
   }
 
   /** The first window of a CSL leaf at or after `fromUs`. */
@@ -184,30 +209,19 @@ export class WakeSchedule {
 
   /** Time since an LPL node's last wake-up. */
   sinceWakeUs(node: number, nowUs: number): number {
-    const interval = this.intervalOf(node);
+    const interval = this.periodUs[node];
     const phase = this.phaseUs[node];
     return nowUs - Math.ceil(phase + Math.floor((nowUs - phase) / interval) * interval);
   }
 }
 
-/** Rounded up to whole µs. */
-function nextPeriodicUs(interval: number, phase: number, fromUs: number): number {
+/** The first instant of a periodic series at or after `fromUs`, rounded up to whole µs. */
+export function nextPeriodicUs(interval: number, phase: number, fromUs: number): number {
   return Math.ceil(phase + Math.max(0, Math.ceil((fromUs - phase) / interval)) * interval);
 }
 
-/** Nominal intervals, or local-clock intervals for steered nodes. */
-function checkIntervals(policies: readonly ListeningPolicy[], steered: SteeredSchedules | undefined): Float64Array {
-  return Float64Array.from(policies, (policy, node) => {
-    if (policy.kind !== "lpl") return 0;
-    return policy.phase === "steered" ? steered!.intervalUs[node] : policy.intervalUs;
-  });
-}
-
 /** @throws RangeError if steered intervals differ, which scenario validation should have rejected */
-function createSteeredSchedules(
-  policies: readonly ListeningPolicy[],
-  clockDriftPpm: ((node: number) => number) | undefined,
-): SteeredSchedules | undefined {
+function createSteeredSchedules(policies: readonly ListeningPolicy[]): SteeredSchedules | undefined {
   const steered = policies.filter((policy) => policy.kind === "lpl" && policy.phase === "steered");
   const intervals = new Set(steered.map((policy) => (policy.kind === "lpl" ? policy.intervalUs : 0)));
   if (intervals.size > 1) throw new RangeError("checks that follow their nodes have one interval");
@@ -216,10 +230,6 @@ function createSteeredSchedules(
   const count = policies.length;
   return {
     checkIntervalUs,
-    intervalUs: Float64Array.from(
-      policies,
-      (_, node) => checkIntervalUs / (1 + (clockDriftPpm?.(node) ?? 0) / PER_MILLION),
-    ),
     phaseUs: new Float64Array(count),
     guardUs: new Float64Array(count).fill(NO_GUARD),
     changedUs: new Float64Array(count).fill(-1),

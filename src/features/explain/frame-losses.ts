@@ -72,6 +72,7 @@ const LOSS_REASONS: { readonly [outcome: string]: (from: string, to: string) => 
   "duty-cycle": (from) => `${from} had reached its duty-cycle limit`,
   "gateway-busy": (from) => `${from} was transmitting in both receive windows`,
   "child-lost": (from) => `${from} held it for a leaf that stopped polling or changed its parent`,
+  "poll-dropped": (from) => `${from} had no room for a poll or its answer`,
   "switch-full": (_, to) => `the switch had no room left for ${to}`,
 };
 /** This outcome means that the sender gave up; it gives no cause for the loss. */

@@ -57,6 +57,9 @@ const DROP_REASONS: { readonly [counter: string]: (event: CounterEvent) => strin
   "not-routed": () => "it had no route",
   "not-joined": () => "it had not joined its network yet",
   "too-long": () => "it does not fit into a packet",
+  "hop-limit": () => "its hop limit was reached",
+  "not-reassembled": () => "it had no buffer for its fragments, or had given them up",
+  "session-lost": () => "its session had ended",
   malformed: () => "it could not decode it",
   "not-aligned": () => "it was not yet aligned with the sender",
 };

@@ -33,6 +33,24 @@ export const PLAUSIBLE_RANGES: readonly PlausibleRange[] = [
       "from Contiki's 8 checks per second (A. Dunkels, SICS T2011:13) to one in 4 s, our choice: alarms then take seconds for each hop",
   },
   {
+    name: "rule for drift",
+    paths: ["radio.listening.drift", "radio.leaves.drift"],
+    values: "options",
+    source: "WiseMAC's worst case, ContikiMAC's fixed guard, and a rate learnt from acknowledgements",
+  },
+  {
+    name: "wait after a strobe",
+    paths: ["radio.listening.retryWait", "radio.leaves.retryWait"],
+    values: "options",
+    source: "Contiki 3.0 waits after an unacknowledged strobe, and its later versions do not (csma.c)",
+  },
+  {
+    name: "capture margin",
+    paths: ["radio.captureMargin"],
+    values: ["off", "3 dB"],
+    source: "ns-3's lr-wpan has none, and Cooja's LogisticLoss has 3 dB",
+  },
+  {
     name: "poll interval",
     paths: ["radio.listening.pollInterval", "radio.leaves.pollInterval"],
     values: ["1 s", "2.5 s", "5 s", "7.5 s"],

@@ -20,11 +20,24 @@ const UNDER_WAY_US = 1_000_000;
 /** LoRa reports no outcome of an inaudible broadcast or uplink on a link that loses more than this share. */
 const UNREPORTED_LOSS = 0.5;
 /** A node drops these as it receives. Its other drops concern only what it sends. */
-const RECEIVER_DROPS: readonly LossKind[] = ["not-aligned", "unknown-space", "suppressed", "not-accepted"];
+const RECEIVER_DROPS: readonly LossKind[] = [
+  "not-reassembled",
+  "not-aligned",
+  "unknown-space",
+  "suppressed",
+  "not-accepted",
+];
 const FULL_QUEUES: readonly MissCause[] = ["queue-full", "cell-full"];
 const FAULTS: readonly MissCause[] = ["receiver-down", "jammed", "partition"];
 /** Retries cause these too: they fill queues and the channel, and a node gives up a parent that does not answer. */
-const SYMPTOMS: readonly MissCause[] = [...FULL_QUEUES, "overflow", "backlog", "collision", "not-routed"];
+const SYMPTOMS: readonly MissCause[] = [
+  ...FULL_QUEUES,
+  "overflow",
+  "backlog",
+  "collision",
+  "not-routed",
+  "not-reassembled",
+];
 /** If more than this share of the attempts fails, most of a link's traffic is retries. */
 const MOSTLY_FAILING = 0.5;
 /** A link that wastes more than this share is the cause even if nothing arrives, since it triples the load. Our choice. */

@@ -89,6 +89,9 @@ export const CAUSE_TEXTS: { readonly [cause in MissCause]: CauseText } = {
   "not-synchronised": { clause: () => "a TSCH node was not synchronised", namedBy: ["not-synchronised"] },
   "no-subscriber": { clause: () => "their destination had no subscription", namedBy: ["no-subscriber"] },
   "too-long": { clause: () => "they did not fit into a packet", namedBy: ["too-long"] },
+  "not-reassembled": {
+    clause: (nodes) => `${nodes} had no buffer to reassemble their fragments, or had given them up`,
+  },
   unknown: {
     clause: () => "",
     // These causes leave no loss on a path.

@@ -28,6 +28,7 @@ const SYNONYMS = {
   "not-synchronised": [],
   "no-subscriber": [],
   "too-long": [],
+  "not-reassembled": [],
   "not-aligned": [],
   "unknown-space": [],
   suppressed: [],

@@ -30,7 +30,7 @@ class Line {
   readonly opened: { node: number; incoming: boolean }[] = [];
   readonly streamBytes: { node: number; bytes: number }[] = [];
   malformed = 0;
-  tooLong = 0;
+  readonly dropped: string[] = [];
   private readonly frames: Uint8Array[] = [];
 
   constructor(nodes: number, isDelivered: DeliveryRule = () => true) {
@@ -75,7 +75,7 @@ class Line {
           this.received.push(`${node}: ${frame.length} bytes, ${frame[0]}…${frame.at(-1)}`),
         sendEnded: (_node, token, outcome) => this.outcomes.push({ token, outcome }),
         malformed: () => this.malformed++,
-        tooLong: () => this.tooLong++,
+        dropped: (_, reason) => this.dropped.push(reason),
         streamOpened: (node, _stream, incoming) => this.opened.push({ node, incoming }),
         streamData: (node, _stream, bytes) => this.streamBytes.push({ node, bytes: bytes.length }),
         streamWritable() {},
@@ -164,7 +164,7 @@ describe("a datagram as long as the MTU", () => {
       { token: 3, outcome: "dropped" },
       { token: 1, outcome: "acknowledged" },
     ]);
-    expect(line.tooLong).toBe(2);
+    expect(line.dropped).toEqual(["too-long", "too-long"]);
   });
 });
 
@@ -203,7 +203,7 @@ describe("a stream over many hops", () => {
     expect(streamOverLine(65).streamBytes).toEqual([{ node: GATEWAY, bytes: 50 }]);
     const beyond = streamOverLine(66);
     expect(beyond.streamBytes).toEqual([]);
-    expect(beyond.malformed).toBeGreaterThan(0);
+    expect([beyond.malformed, beyond.dropped[0]]).toEqual([0, "hop-limit"]);
   });
 
   it("stops its timer when its node dies", () => {

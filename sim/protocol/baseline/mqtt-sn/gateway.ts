@@ -70,6 +70,8 @@ export interface SnGatewayPort {
   predefinedTopic(topicId: number): string | undefined;
   /** Reports a message dropped from a client's full queue. */
   overflow(): void;
+  /** Reports a message dropped with its session, or for lack of one. */
+  sessionLost?(): void;
   /** Reports a message that no client got. Not called if there are other gateways, whose clients may have. */
   unsubscribed?(topic: string): void;
   /** Set if there are other gateways. */
@@ -135,7 +137,7 @@ export class SnGateway {
   /** At boot, retransmits the requests of any restored sessions. */
   start(): void {
     // Clients may have moved to another gateway meanwhile, and would take this one's topic IDs for that one's.
-    if (this.#port.bridge !== undefined) this.#sessions.clear();
+    if (this.#port.bridge !== undefined) for (const address of this.#sessions.keys()) this.#endSession(address);
     this.onTimer();
   }
 
@@ -156,11 +158,14 @@ export class SnGateway {
     if (packet.cmd === "publish" && packet.qos === -1) {
       const topic = packet.topicKind === "predefined" ? this.#port.predefinedTopic(packet.topicId) : undefined;
       if (topic !== undefined) this.#dispatch(topic, packet.payload);
+      else this.#refuse(packet);
       return;
     }
     const session = this.#sessions.get(from);
-    if (session === undefined) this.#rejectUnknownClient(from);
-    else {
+    if (session === undefined) {
+      if (packet.cmd === "publish") this.#refuse(packet);
+      this.#rejectUnknownClient(from);
+    } else {
       session.lastHeardUs = this.#port.clockUs();
       this.#handlePacket(packet, session, from);
       this.#flush(session, from);
@@ -180,7 +185,7 @@ export class SnGateway {
     for (const [address, session] of this.#sessions) {
       if (session.subscriptions.qosFor(topic) === undefined) continue;
       if (this.#isLost(session)) {
-        this.#sessions.delete(address);
+        this.#endSession(address);
         continue;
       }
       isWanted = true;
@@ -231,6 +236,7 @@ export class SnGateway {
       this.#rejectUnknownClient(from);
       return;
     }
+    if (cleanSession) this.#countQueueAsLost(from);
     const session = previous ?? {
       subscriptions: new SubscriptionSet(),
       registeredIds: new Set<number>(),
@@ -282,7 +288,7 @@ export class SnGateway {
         break;
       case "disconnect":
         this.#port.send(from, { cmd: "disconnect", durationS: undefined });
-        if (packet.durationS === undefined) this.#sessions.delete(from);
+        if (packet.durationS === undefined) this.#endSession(from);
         else Object.assign(session, { isAsleep: true, isPolling: false, keepAliveS: packet.durationS });
         break;
       case "regack":
@@ -304,6 +310,21 @@ export class SnGateway {
     const returnCode = topic === undefined ? RETURN_CODE.unknownTopic : RETURN_CODE.accepted;
     if (qos === 1 || topic === undefined) this.#port.send(from, { cmd: "puback", topicId, messageId, returnCode });
     if (topic !== undefined) this.#dispatch(topic, payload);
+    else this.#refuse(packet);
+  }
+
+  /** Counts a publication with an unknown session or topic. A client repeats one of QoS 1, so that is not lost. */
+  #refuse({ qos }: PublishPacket): void {
+    if (qos !== 1) this.#port.sessionLost?.();
+  }
+
+  #endSession(client: Address): void {
+    this.#countQueueAsLost(client);
+    this.#sessions.delete(client);
+  }
+
+  #countQueueAsLost(client: Address): void {
+    for (const _ of this.#sessions.get(client)?.queue ?? []) this.#port.sessionLost?.();
   }
 
   #dispatch(topic: string, payload: Uint8Array): void {
@@ -355,7 +376,7 @@ export class SnGateway {
   #retransmit(session: Session, to: Address): void {
     const { packet, retriesLeft } = session.request!;
     if (retriesLeft === 0) {
-      this.#sessions.delete(to);
+      this.#endSession(to);
       session.request = undefined;
       return;
     }

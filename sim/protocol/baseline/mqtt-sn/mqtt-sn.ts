@@ -154,6 +154,7 @@ class SnGatewayNode extends SnNode {
         return name === undefined ? undefined : reporter.topic.topicFor(name);
       },
       overflow: () => host.note("overflow"),
+      sessionLost: () => host.note("session-lost"),
       unsubscribed: (topic: string) => reporter.destinations?.noteUnsubscribed(host, topic),
       bridge: createBridge?.(host),
     };

@@ -68,6 +68,8 @@ interface BrokerPort {
   malformed(): void;
   /** Reports a message dropped from a full queue. */
   overflow(): void;
+  /** Reports a message dropped with its session, or a packet with its connection. */
+  sessionLost?(): void;
   /** Reports a message that was passed on, but not retained for lack of room. */
   notRetained?(): void;
   /** Reports a message that no client got. Not called if there are other brokers, whose clients may have. */
@@ -303,8 +305,9 @@ export class Broker {
     if (session?.stream === stream) {
       session.stream = NO_STREAM;
       session.outbox.connectionLost();
-      if (session.cleanSession) this.#sessions.delete(session.clientId);
+      if (session.cleanSession) this.#endSession(session.clientId);
     }
+    if (!connection.backlog.isEmpty) this.#port.sessionLost?.();
     if (connection.will !== null) this.#dispatch(connection.will);
   }
 
@@ -402,7 +405,8 @@ export class Broker {
     const previous = this.#sessions.get(clientId);
     // Clause 3.1.4: a client's new connection replaces its old one.
     if (previous !== undefined && previous.stream !== NO_STREAM) this.#drop(previous.stream);
-    const stored = packet.cleanSession ? undefined : this.#sessions.get(clientId);
+    if (packet.cleanSession) this.#endSession(clientId);
+    const stored = this.#sessions.get(clientId);
     const session =
       stored ?? new BrokerSession({ clientId, cleanSession: packet.cleanSession, stream }, this.#settings);
     session.stream = stream;
@@ -444,8 +448,14 @@ export class Broker {
   /** Ends the session of a client that has moved to another broker. Its will would contradict its newer birth message. */
   #releaseClient(clientId: string): void {
     const stream = this.#sessions.get(clientId)?.stream ?? NO_STREAM;
-    this.#sessions.delete(clientId);
+    this.#endSession(clientId);
     if (this.#connections.delete(stream)) this.#port.close(stream);
+  }
+
+  /** Deletes a session, and counts the messages that it held. */
+  #endSession(clientId: string): void {
+    for (let held = this.#sessions.get(clientId)?.outbox.size ?? 0; held > 0; held--) this.#port.sessionLost?.();
+    this.#sessions.delete(clientId);
   }
 
   #summarise(): BrokerSummary {

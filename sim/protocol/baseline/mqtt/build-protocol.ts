@@ -197,6 +197,10 @@ class HostClientPort implements ClientPort {
   malformed(): void {
     this.#host.note("malformed");
   }
+
+  sessionLost(): void {
+    this.#host.note("session-lost");
+  }
 }
 
 // The MQTT gateway node: runs the broker and delivers received readings to the application.
@@ -241,6 +245,7 @@ export class MqttGatewayNode extends ReportingNode {
       },
       malformed: () => host.note("malformed"),
       overflow: () => host.note("overflow"),
+      sessionLost: () => host.note("session-lost"),
       notRetained: () => host.note("not-retained"),
       unsubscribed: (topic: string) => settings.destinations?.noteUnsubscribed(host, topic),
       bridge: settings.createBridge?.(host),

@@ -50,6 +50,8 @@ export interface ClientPort extends Pick<Host, "heartbeatDelayUs"> {
   onReconnected(): void;
   /** Reports invalid bytes or a protocol violation. */
   malformed(): void;
+  /** Reports a packet that a full socket had not taken when its connection ended. */
+  sessionLost?(): void;
   /** Reports the return code of each CONNACK. */
   onConnack?(returnCode: number): void;
   /** Reports each PINGREQ. */
@@ -352,6 +354,7 @@ export class ClientSession {
     this.#phase = "off";
     this.#awaitsPingresp = false;
     this.#decoder = new PacketDecoder();
+    if (!this.#backlog.isEmpty) this.#port.sessionLost?.();
     this.#backlog.clear();
     this.#outbox.connectionLost();
     this.#port.stopTimer(CLIENT_TIMERS.keepAlive);

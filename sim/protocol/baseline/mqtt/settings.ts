@@ -111,7 +111,7 @@ export const MQTT_PARAMETERS = describe({
     minimum: 1,
     maximum: 65_535,
     default: 32,
-    doc: "Queue capacity per node, including unacknowledged messages; further ones are dropped and counted.",
+    doc: "Queue capacity per node, including unacknowledged messages; further ones are dropped and counted. Messages of QoS 0 leave it for the socket, which holds 2,048 B more.",
     source: "own choice: about 4 KB of RAM",
   }),
   inflightMessages: integer({

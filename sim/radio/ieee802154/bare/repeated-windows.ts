@@ -75,7 +75,10 @@ export class WindowedLinkLayer extends BareLinkLayer {
     const beginForAll = air.begin.bind(air);
     air.begin = (from, bytes, to) => {
       if (!this.isForListeners) beginForAll(from, bytes, to);
-      else air.beginAmong(from, bytes, to, this.listeningLinks, findListening(air, from, this.listeningLinks));
+      else {
+        air.freeFromWeaker(from, to);
+        air.beginAmong(from, bytes, to, this.listeningLinks, findListening(air, from, this.listeningLinks));
+      }
     };
     return air;
   }

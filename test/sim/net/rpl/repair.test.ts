@@ -21,6 +21,8 @@ const CSMA = "radio={ kind: ieee802154, listening: always-on, retries: 7 }";
 const TSCH = "radio={ kind: ieee802154, listening: tsch }";
 const metricsOf = (...set) => runText(TEXT, set).protocols.p.metrics;
 const cut = (length) => `faults=[{ kind: partition, who: [node-1], from: [gateway], at: 10 min, for: ${length} }]`;
+const medianGapS = (...set) =>
+  [1, 2, 3, 4, 5].map((seed) => metricsOf(...set, `seed=${seed}`).aoiS.max).sort((a, b) => a - b)[2];
 const stub = (method, value?) => vi.spyOn(Rpl.prototype, method).mockReturnValue(value);
 
 afterEach(() => {
@@ -31,13 +33,9 @@ describe("a node without a parent", () => {
   const ring = [CSMA, "topology.kind=ring", "nodes.count=13", "rpl.start=cold", "warmup=10 min"];
 
   it("takes a long detour within a minute (median), unless the rank limit stays", () => {
-    const medianGapS = () =>
-      [1, 2, 3, 4, 5]
-        .map((seed) => metricsOf(...ring, cut("10 min"), `seed=${seed}`).aoiS.max)
-        .sort((a, b) => a - b)[2];
-    expect(medianGapS()).toBeLessThan(60);
+    expect(medianGapS(...ring, cut("10 min"))).toBeLessThan(60);
     stub("isCutOff", true);
-    expect(medianGapS()).toBeGreaterThan(300);
+    expect(medianGapS(...ring, cut("10 min"))).toBeGreaterThan(300);
   });
 
   it("does not count to infinity without a gateway, unless the rank limit always goes", () => {
@@ -104,9 +102,9 @@ describe("a DAO", () => {
 
 describe("over TSCH", () => {
   it("a node trusts its link again once it has resynchronised, unless RPL is not notified", () => {
-    expect(metricsOf(TSCH, cut("130 s")).aoiS.max).toBeLessThan(300);
+    expect(medianGapS(TSCH, cut("130 s"))).toBeLessThan(300);
     stub("synchronisationLost");
-    expect(metricsOf(TSCH, cut("130 s")).aoiS.max).toBeGreaterThan(300);
+    expect(medianGapS(TSCH, cut("130 s"))).toBeGreaterThan(300);
   });
 
   it("keep-alives keep a link's estimate fresh, so that it needs no probes", () => {

@@ -264,6 +264,17 @@ describe("reassembly", () => {
     expect(reassembler.accept(2, frames[1], 0)).toEqual(compress({ ...UDP, payload: counting(200) }));
   });
 
+  it("reports a packet whose fragments all arrive without a buffer, but none that its link cut short", () => {
+    const frames = fragment(compress({ ...UDP, payload: counting(200) }), MAX_PAYLOAD_BYTES, 1);
+    let dropped = 0;
+    const reassembler = new Reassembler({ packets: 1, timeoutUs: 1_000 }, undefined, () => dropped++);
+    for (const from of [1, 2, 3]) reassembler.accept(from, frames[0], 0);
+    expect([reassembler.accept(2, frames[1], 0), dropped]).toEqual([undefined, 1]);
+    // A new packet evicts that of sender 1, which has timed out.
+    reassembler.accept(4, frames[0], 1_000);
+    expect([reassembler.accept(1, frames[1], 1_000), dropped]).toEqual([undefined, 2]);
+  });
+
   it("handles garbage and corrupted fragments in bounded memory", () => {
     const frame = fc.oneof(
       fc.uint8Array({ maxLength: 30 }),

@@ -32,7 +32,7 @@ function matchesModel(history: AckHistory, clock: { nowUs: number }, steps: read
     const { nowUs } = clock;
     const entry = expected.get(`${from} ${to}`);
     if (isAcked) {
-      history.note(from, to);
+      history.note(from, to, nowUs);
       expected.set(`${from} ${to}`, { atUs: nowUs, misses: 0, missingSinceUs: 0 });
     } else {
       history.recordMiss(from, to);
@@ -43,10 +43,8 @@ function matchesModel(history: AckHistory, clock: { nowUs: number }, steps: read
       }
     }
     for (let a = 0; a < NODES; a++)
-      for (let b = 0; b < NODES; b++) {
-        const lastUs = expected.get(`${a} ${b}`)?.atUs;
-        if (history.sinceAckUs(a, b) !== (lastUs === undefined ? undefined : nowUs - lastUs)) return false;
-      }
+      for (let b = 0; b < NODES; b++)
+        if (history.contact(a, b)?.ackUs !== expected.get(`${a} ${b}`)?.atUs) return false;
     return true;
   });
 }

@@ -43,8 +43,8 @@ test.each([
   { loss: 0, lpl: false, culled: false, digest: "e39ca95ad131d690" },
   { loss: 0.2, lpl: false, culled: false, digest: "37e435275fd20d0e" },
   { loss: 0.2, lpl: false, culled: true, digest: "9799086957b6be74" },
-  { loss: 0.2, lpl: true, culled: false, digest: "8ba8bad6582c2548" },
-  { loss: 0.2, lpl: true, culled: true, digest: "5802a0c59563bd83" },
+  { loss: 0.2, lpl: true, culled: false, digest: "f51139624e790679" },
+  { loss: 0.2, lpl: true, culled: true, digest: "68e08a4ac1c9dae9" },
 ])("a grid keeps its digest with a loss of $loss, LPL: $lpl, culling: $culled", ({ digest, ...grid }) => {
   expect(digestOf(grid)).toBe(digest);
 });

@@ -87,17 +87,17 @@ describe("a channel check", () => {
 });
 
 describe("the length of a broadcast strobe", () => {
-  test("depends only on the wake intervals of the sender's neighbours", () => {
+  test("is the longest wake interval of the sender and its neighbours", () => {
     const quick: ListeningPolicy = { ...LPL, intervalUs: 20_000 };
-    // 0 reaches only 1, which is always on; 2 reaches only 3, which wakes every 20 ms; 4 (125 ms) is isolated.
+    // 0 (125 ms) reaches only 1, which is always on; 2 is always on, and reaches only 3, which wakes every 20 ms; 4 is isolated.
     const pairs = (from: number, to: number): number => (from < 4 && to === (from ^ 1) ? 20 : SILENT);
-    const harness = new Harness(pairs, [LPL, ALWAYS_ON, LPL, quick, LPL]);
+    const harness = new Harness(pairs, [LPL, ALWAYS_ON, ALWAYS_ON, quick, { ...LPL, intervalUs: 500_000 }]);
     send(harness, { atUs: 0, from: 0 });
     send(harness, { atUs: 0, from: 2 });
     harness.run(1_000_000);
-    expect(harness.of("copies", 0)).toEqual([]);
-    // One interval of node 3, and 2,488 µs for two channel checks.
-    expect(copiesOf(harness, 2)[0]).toBe(Math.ceil((20_000 + 2488 + COPY_GAP_US) / COPY_PERIOD_US));
+    // A strobe lasts for one interval, and 2,488 µs for two channel checks.
+    const copiesIn = (intervalUs: number) => Math.ceil((intervalUs + 2488 + COPY_GAP_US) / COPY_PERIOD_US);
+    expect([copiesOf(harness, 0)[0], copiesOf(harness, 2)[0]]).toEqual([copiesIn(125_000), copiesIn(20_000)]);
     expect(harness.of("delivered")).toHaveLength(2);
   });
 });

@@ -1,4 +1,4 @@
-/** Low-power listening as in ContikiMAC. The built-in MAC runs it in `strobing.ts`. */
+/** Low-power listening with the timing of ContikiMAC. The built-in MAC runs it in `strobing.ts`. */
 
 import { formatShare } from "../../../../../models/base/number-format.ts";
 import { choice, quantity } from "../../../../../models/base/parameters.ts";
@@ -8,6 +8,7 @@ import { RadioError } from "../../../radio-site.ts";
 import { CCA_GAP_US, samplingFraction } from "../../lpl-timing.ts";
 import type { BuiltInSpec } from "../../spec.ts";
 import { DEFAULT_CSMA } from "../../standard.ts";
+import { DRIFT_RULES } from "../../wake-schedule.ts";
 import { checkC, checkOnUs, frameWakeC } from "../../wake-up-charge.ts";
 import { defineMacMode } from "../mac-mode.ts";
 
@@ -26,8 +27,16 @@ const BROADCAST_REPEATED = {
     "for a whole interval, or around one check if the protocol keeps nodes phase-locked (its beacons are transmitted and counted); beacon timestamps have no error beyond clock error",
 } as const;
 
+/** How a unicast sender allows for drift, by rule. */
+const DRIFT_ALLOWANCE = {
+  "worst-case": "allows for the worst drift since then, as in WiseMAC",
+  "fixed-guard": "allows only the guard time for drift, as in ContikiMAC",
+  learnt: "learns its drift from earlier ones",
+} as const;
+
 export const lpl = defineMacMode({
-  summary: "low-power listening: one channel check per interval; senders strobe frames until received (ContikiMAC)",
+  summary:
+    "low-power listening: one channel check per interval; senders strobe frames until received (ContikiMAC's timing)",
   parameters: {
     interval: quantity("time", {
       tuning: {
@@ -52,11 +61,24 @@ export const lpl = defineMacMode({
         when: { phase: ["independent", "steered"] },
         source: "Contiki's CONTIKIMAC_CONF_GUARD_TIME; 2 ms is our choice",
       },
-      doc: "guard time: how long before a neighbour's predicted wake-up a strobe starts; longer if clock drift since the last contact may exceed it (nodes.clockDrift); with locked phases, twice the spread is enough",
+      doc: "guard time: how long before a neighbour's predicted wake-up a strobe starts; longer if the rule for drift allows for more; with locked phases, twice the spread is enough",
       default: "12.4 ms",
       minimum: 0,
       source:
         "Contiki 3.0, contikimac.c: GUARD_TIME = 10 · CHECK_TIME + CHECK_TIME_TX = 16.2 ms, of which the sender's six CCAs take 3.7 ms",
+    }),
+    drift: choice(DRIFT_RULES, {
+      tuning: "factor",
+      doc: "how a sender allows for the drift of a neighbour's checks since its last acknowledgement. worst-case: the strobe covers the tolerance of both clocks (nodes.clockDrift); fixed-guard: it covers only the guard time, and the phase is forgotten after 16 misses or 30 s; learnt: the sender measures the neighbour's rate from its acknowledgements, and allows 2 ppm for changes",
+      default: "worst-case",
+      source:
+        "WiseMAC (A. El-Hoiydi, J.-D. Decotignie, ISCC 2004); fixed-guard is ContikiMAC's rule (phase.c, without PHASE_DRIFT_CORRECT); learnt is our own, after that option",
+    }),
+    retryWait: choice(["intervals", "none"], {
+      tuning: "factor",
+      doc: "the wait after an unacknowledged strobe. intervals: one to nine check intervals, at random; none: the sender tries the neighbour's next check, where hidden senders can collide again",
+      default: "intervals",
+      source: "Contiki 3.0, csma.c; later versions of that file back off only after a busy channel",
     }),
     phase: choice(["independent", "locked", "steered"], {
       tuning: { factors: ["locked"] },
@@ -78,7 +100,7 @@ export const lpl = defineMacMode({
       source: "own choice",
     }),
   },
-  plan({ interval, check, guard, phase, spread }, { role, board, site }): BuiltInSpec<"lpl"> {
+  plan({ interval, check, guard, drift, retryWait, phase, spread }, { role, board, site }): BuiltInSpec<"lpl"> {
     if (phase === "locked" && spread > guard)
       throw new RadioError(
         [role, "spread"],
@@ -94,6 +116,8 @@ export const lpl = defineMacMode({
       phase,
       spreadUs: spread,
       clockTolerancePpm: site.clockTolerancePpm,
+      drift,
+      retryWait,
     };
   },
   // Steered nodes need a common interval for their checks to coincide.
@@ -110,17 +134,19 @@ export const lpl = defineMacMode({
   // Nodes mostly wake after a channel check, so no back-off counts.
   wakeC: (_, board) => frameWakeC(board, 0),
   checksA: (spec, board) => (checkC(board, CCA_GAP_US, spec.checkOnUs) * US_PER_S) / spec.intervalUs,
-  assumptions: ({ intervalUs, checkOnUs, phase }) => [
+  assumptions: ({ intervalUs, checkOnUs, drift = "worst-case", phase }) => [
     "A node with low-power listening uses only links whose signal its channel checks detect, even to a gateway.",
-    `Low-power listening: channel checks every ${intervalUs / 1000} ms keep the receiver on ${formatShare(samplingFraction(intervalUs, checkOnUs))} of the time and each cost a full chip wake-up; a unicast sender predicts a neighbour's wake-up from its last acknowledgement; a broadcast is repeated ${BROADCAST_REPEATED[phase]}.${phase === "independent" ? "" : SHORTER_GUARD}`,
+    `Low-power listening: channel checks every ${intervalUs / 1000} ms keep the receiver on ${formatShare(samplingFraction(intervalUs, checkOnUs))} of the time and each cost a full chip wake-up; a unicast sender predicts a neighbour's wake-up from its last acknowledgement, and ${DRIFT_ALLOWANCE[drift]} (drift); a broadcast is repeated ${BROADCAST_REPEATED[phase]}.${phase === "independent" ? "" : SHORTER_GUARD}`,
   ],
   inactiveSettings({ phase }, role, { leaves, minBackoffExponent }) {
-    const defersAll = role === "leaves" || leaves === undefined;
+    // Beside leaves, relays can be always on, and they use CSMA-CA among themselves.
+    const defersAll = leaves === undefined;
     const reason = "with lpl, a busy channel defers a frame by whole check intervals";
     return [
       [defersAll, ["maxBackoffs"], reason],
       // A large macMinBE is valid only beside a large macMaxBE.
       [defersAll && minBackoffExponent <= DEFAULT_CSMA.maxBackoffExponent, ["maxBackoffExponent"], reason],
+      [phase === "locked", [`${role}.drift`], "locked phases do not drift"],
       [phase !== "locked", [`${role}.spread`], "it applies with phase: locked"],
     ];
   },

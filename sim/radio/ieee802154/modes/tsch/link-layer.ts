@@ -1,7 +1,7 @@
 /** Presents the nodes' TSCH MACs as an ordinary link layer. */
 
 import { arenaBytes } from "../../../../../models/base/arena.ts";
-import { type RngKeyArray, uniform } from "../../../../../models/base/random.ts";
+import { type RngKeyArray, uniform, uniformBelow } from "../../../../../models/base/random.ts";
 import { LINK_SECURITY_BYTES } from "../../../../../models/security/security-overhead.ts";
 import { NO_EVENT } from "../../../../kernel/kernel.ts";
 import { TO_ALL } from "../../../../net/air/channel-types.ts";
@@ -20,6 +20,9 @@ import { NO_SOURCE, TschMac, type TschPort, type TschSpec } from "./mac.ts";
 import { TschRecord } from "./record.ts";
 import { cellsOf, channelOf, isActive, listeningFraction, type NodeCells } from "./schedule.ts";
 import { SLOT_US, type SlotClock } from "./slot-clock.ts";
+
+/** A hash has 16 bits, so that it can name any slot of the longest slotframe. */
+const ADDRESS_HASHES = 0x10000;
 
 export class TschLinkLayer
   extends BaseRadioLinkLayer<Ieee802154Spec<TschSpec>>
@@ -71,7 +74,10 @@ export class TschLinkLayer
     this.securityBytes = parts.isSecured === true ? LINK_SECURITY_BYTES : 0;
     this.beaconTemplate = beaconTemplate(schedule.kind === "minimal" ? schedule.slotframe : undefined);
     this.macs = new Array(nodes).fill(undefined);
-    this.cells = this.macs.map((_, node) => cellsOf(schedule, node, channels.length));
+    // A chip's maker assigns the address without regard to the node's place.
+    const addressKeys = deriveNodeKeys(parts, parts.seed, "listening-phase");
+    const hashOf = (node: number): number => uniformBelow(addressKeys.at(node), 0, ADDRESS_HASHES);
+    this.cells = this.macs.map((_, node) => cellsOf(schedule, hashOf(node), channels.length));
     this.unicastSlots = Int32Array.from(this.cells, ({ unicast }) => unicast.slot);
     this.unicastOffsets = Int32Array.from(this.cells, ({ unicast }) => unicast.channelOffset);
     this.sourceSlots = new Int32Array(nodes).fill(-1);

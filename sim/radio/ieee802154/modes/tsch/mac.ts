@@ -41,6 +41,8 @@ export interface TschSpec {
   /** The keep-alive timeout once a node has learned its drift, and before. */
   readonly keepAliveUs: number;
   readonly firstKeepAliveUs: number;
+  /** Whether the clocks' tolerance has shortened the default of `firstKeepAliveUs`. */
+  readonly isFirstKeepAliveShortened: boolean;
   readonly isColdStart: boolean;
   /** The gateways. */
   readonly coordinators: readonly number[];
@@ -225,7 +227,7 @@ export class TschMac implements PhyEvents, RepeatedWindows {
     const { port } = this;
     if (this.isRoot || !port.tsch.roots.includes(sender) || this.hasRootCell(sender)) return;
     const length = rootSlotframeOf(port.tsch.schedule)!;
-    const cell = { length, slot: this.node % length, channelOffset: port.cellsOf(sender).unicast.channelOffset };
+    const cell = { length, slot: this.cells.hash % length, channelOffset: port.cellsOf(sender).unicast.channelOffset };
     this.rootCells ??= new Map();
     this.rootCells.set(sender, cell);
     const queue = this.queueFor(sender);

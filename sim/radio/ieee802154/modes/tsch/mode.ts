@@ -1,6 +1,7 @@
 /** Time-slotted channel hopping (TSCH), a MAC of its own on the bare radio. */
 
 import { CHANNEL_RANGE } from "../../../../../models/base/channel-numbers.ts";
+import { formatInUnit } from "../../../../../models/base/durations.ts";
 import type { Ladder } from "../../../../../models/base/ladder.ts";
 import { choice, integer, quantity, setting, type Values, variant } from "../../../../../models/base/parameters.ts";
 import { US_PER_S } from "../../../../../models/base/units.ts";
@@ -146,10 +147,17 @@ export const tsch = defineMacMode({
         source:
           "Contiki-NG's TSCH_CONF_MAX_KEEPALIVE_TIMEOUT; twice 5 min still fits the 16 bits of slots over which it learns the drift.",
       },
-      doc: "a node that has heard nothing from its time source for this long (at most 12 s while it learns its drift) sends a keep-alive; after twice as long it scans again",
+      doc: "a node that has heard nothing from its time source for this long (firstKeepAlive while it learns its drift) sends a keep-alive; after twice as long it scans again",
       default: "60 s",
       minimum: US_PER_S,
       source: "Contiki-NG, TSCH_MAX_KEEPALIVE_TIMEOUT and TSCH_DESYNC_THRESHOLD",
+    }),
+    firstKeepAlive: quantity("time", {
+      tuning: "factor",
+      doc: "replaces a longer keepAlive until a node has learnt its drift, after a cold start or a reboot; left out: 12 s, or less if two clocks at nodes.clockDrift would drift out of the receive window in that time",
+      optional: true,
+      minimum: SLOT_US,
+      source: "Contiki-NG, TSCH_KEEPALIVE_TIMEOUT, which is 12 s whatever the clocks",
     }),
     start: choice(["warm", "cold"], {
       tuning: "factor",
@@ -158,7 +166,8 @@ export const tsch = defineMacMode({
       source: "own choice, like the precomputed routes",
     }),
   },
-  plan({ schedule: written, channels, receiveWindow, beaconInterval, keepAlive, start }, { site }): TschSpec {
+  plan(settings, { site }): TschSpec {
+    const { schedule: written, channels, receiveWindow, beaconInterval, keepAlive, firstKeepAlive, start } = settings;
     const schedule = written.kind === "minimal" ? written : planOrchestra(written, channels.length);
     checkCoprime(schedule);
     checkHopping(schedule, channels.length);
@@ -171,7 +180,9 @@ export const tsch = defineMacMode({
       receiveWindowUs: receiveWindow,
       beaconIntervalUs: beaconInterval,
       keepAliveUs: keepAlive,
-      firstKeepAliveUs: Math.min(keepAlive, FIRST_KEEP_ALIVE_US, driftLimitUs),
+      firstKeepAliveUs: Math.min(keepAlive, firstKeepAlive ?? Math.min(FIRST_KEEP_ALIVE_US, driftLimitUs)),
+      isFirstKeepAliveShortened:
+        firstKeepAlive === undefined && driftLimitUs < Math.min(keepAlive, FIRST_KEEP_ALIVE_US),
       isColdStart: start === "cold",
       coordinators,
       roots: rootSlotframeOf(schedule) === undefined ? [] : coordinators,
@@ -181,9 +192,14 @@ export const tsch = defineMacMode({
   wakeC: (_, board) => frameWakeC(board, 0),
   checksA: ({ schedule, receiveWindowUs, roots }, board, node) =>
     (emptyCellC(board, receiveWindowUs) * listeningFraction(schedule, roots.includes(node)) * US_PER_S) / SLOT_US,
-  assumptions: ({ schedule, channels, receiveWindowUs, isColdStart, coordinators, roots }) => [
+  assumptions: ({ schedule, channels, receiveWindowUs, isColdStart, coordinators, roots, ...keepAlives }) => [
     `TSCH with ${schedule.kind === "minimal" ? "the minimal schedule" : "Orchestra"} on channel${channels.length > 1 ? "s" : ""} ${channels.join(", ")}: empty cells keep the receiver on ${Number(((100 * listeningFraction(schedule) * receiveWindowUs) / SLOT_US).toPrecision(2))} % of the time and each cost the CPU time of a low-power listener's channel check; beacons and keep-alives are transmitted and counted; timestamps have no error beyond clock error.`,
     `${coordinators.length > 0 ? "Gateways share the network's time for free" : "The first node keeps the network's time"}; the other nodes ${isColdStart ? "scan for a beacon after booting" : "start synchronised, at no cost"}.`,
+    ...(keepAlives.isFirstKeepAliveShortened
+      ? [
+          `Until a node has learnt its drift, its keep-alive is shortened from ${FIRST_KEEP_ALIVE_US / US_PER_S} s to ${formatInUnit(keepAlives.firstKeepAliveUs, 3, ["s"])}, so that the clocks stay within the receive window (radio.listening.firstKeepAlive).`,
+        ]
+      : []),
     ...(rootSlotframeOf(schedule) === undefined
       ? []
       : [

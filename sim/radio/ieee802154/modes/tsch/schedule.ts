@@ -1,7 +1,7 @@
 /**
  * TSCH schedules: in which cells a node sends and listens. `minimal` has one shared cell for everything (RFC 8180). `orchestra` has
  * Contiki-NG's default rules (os/services/orchestra): a beacon cell per node, a shared unicast cell per receiver, and a common cell for
- * broadcasts. Cells follow from a node's index, which stands for the hash of its extended address, so none are negotiated.
+ * broadcasts. Cells follow from the hash of a node's extended address, so none are negotiated.
  * The optional root rule (orchestra-rule-special-for-root.c) lets a gateway listen in every slot, and gives its neighbours a cell to it.
  */
 
@@ -25,6 +25,8 @@ export interface Cell {
 
 /** The cells that belong to one node. Where they coincide, they take precedence in this order. */
 export interface NodeCells {
+  /** The hash of the node's address, from which its cells follow. */
+  readonly hash: number;
   /** The node sends beacons in it, and the nodes that take their time from it listen. */
   readonly beacon: Cell;
   /** The node listens in it, and its neighbours send to it. */
@@ -33,17 +35,18 @@ export interface NodeCells {
 }
 
 /** @param channels the length of the hopping sequence */
-export function cellsOf(schedule: ScheduleSpec, node: number, channels: number): NodeCells {
+export function cellsOf(schedule: ScheduleSpec, hash: number, channels: number): NodeCells {
   if (schedule.kind === "minimal") {
     const cell = { length: schedule.slotframe, slot: 0, channelOffset: 0 };
-    return { beacon: cell, unicast: cell, broadcast: cell };
+    return { hash, beacon: cell, unicast: cell, broadcast: cell };
   }
-  const hashed = (length: number, channelOffset: number): Cell => ({ length, slot: node % length, channelOffset });
+  const hashed = (length: number, channelOffset: number): Cell => ({ length, slot: hash % length, channelOffset });
   // Unicast cells share the channel offsets that the other two leave.
   const lowest = channels > 2 ? 2 : 1;
   return {
+    hash,
     beacon: hashed(schedule.beaconSlotframe, 1),
-    unicast: hashed(schedule.unicastSlotframe, lowest + (node % Math.max(1, channels - lowest))),
+    unicast: hashed(schedule.unicastSlotframe, lowest + (hash % Math.max(1, channels - lowest))),
     broadcast: { length: schedule.broadcastSlotframe, slot: 0, channelOffset: 0 },
   };
 }

@@ -39,6 +39,7 @@ const OUTCOME_CATEGORIES: { readonly [outcome in FrameOutcome]: OutcomeKind } = 
   "no-parent": "not sent",
   "gateway-busy": "not sent",
   "child-lost": "given up",
+  "poll-dropped": "not sent",
 };
 
 /** A node's most recently reported beat and period. */

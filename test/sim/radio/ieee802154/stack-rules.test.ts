@@ -1,0 +1,109 @@
+/** The rules in which real stacks differ, each on a small network in which it decides the result. */
+import { describe, expect, it } from "vitest";
+import { runText } from "../../../support/scenarios.ts";
+
+const metricsOf = (text, ...set) => runText(text, set).protocols.p.metrics;
+
+const THROUGH_RELAY = `
+title: A far node reports through a sleeping relay
+duration: 25 h
+warmup: 2 h
+nodes: { count: 2, clockDrift: 20 ppm, placement: { kind: line, spacing: 45 m, gateway: end } }
+radio: { kind: ieee802154, listening: { kind: lpl, interval: 1 s, guard: 2 ms } }
+traffic: { kind: periodic, every: 30 min, size: 12 B }
+protocols: { p: { kind: mqtt-sn, qos: -1 } }
+`;
+
+describe("a neighbour's drift", () => {
+  const withRule = (drift, ...set) => metricsOf(THROUGH_RELAY, `radio.listening.drift=${drift}`, ...set);
+
+  it("makes a sender with a fixed guard miss its checks, but not with exact clocks", () => {
+    expect(withRule("fixed-guard").losses["not-listening"]).toBeGreaterThan(20);
+    expect(withRule("fixed-guard", "nodes.clockDrift=0 ppm").losses["not-listening"]).toBeUndefined();
+  });
+
+  it.each(["worst-case", "learnt"])("is covered by the rule %s", (drift) => {
+    const { losses, settledDeliveryRatio } = withRule(drift);
+    expect([losses["not-listening"], settledDeliveryRatio]).toEqual([undefined, 1]);
+  });
+
+  it("takes far shorter strobes once it is learnt", () => {
+    expect(withRule("learnt").copiesOnAir).toBeLessThan(withRule("worst-case").copiesOnAir / 5);
+  });
+
+  it("is not known before it is learnt, so the first two strobes are those of the worst case", () => {
+    const [learnt, worst] = ["learnt", "worst-case"].map((drift) => withRule(drift, "warmup=0 s", "duration=1 h"));
+    expect(learnt.copiesOnAir).toBe(worst.copiesOnAir);
+  });
+});
+
+describe("a retry", () => {
+  const frequent = ["duration=4 h", "traffic.every=1 min"];
+
+  it("to an awake receiver follows at once", () => {
+    expect(metricsOf(THROUGH_RELAY, ...frequent, "channel.loss=30 %", "nodes.count=1").latencyS.max).toBeLessThan(0.1);
+  });
+
+  it("to a sleeping receiver comes sooner with retryWait: none", () => {
+    const meanS = (wait) =>
+      metricsOf(THROUGH_RELAY, ...frequent, "channel.fading=rayleigh", `radio.listening.retryWait=${wait}`).latencyS
+        .mean;
+    expect(meanS("none")).toBeLessThan(meanS("intervals") / 1.5);
+  });
+});
+
+describe("of two hidden senders that start together", () => {
+  const HIDDEN = `
+title: Two hidden senders
+duration: 10 min
+nodes: { count: 2, clockDrift: 0 ppm, bootSpread: 0 s, samplingPhase: aligned }
+radio: { kind: ieee802154, listening: always-on, minBackoffExponent: 0, retries: 0 }
+traffic: { kind: periodic, every: 2 s, size: 12 B }
+protocols: { p: { kind: send-all } }
+`;
+  /** The share of each sender's messages that arrives. */
+  const shares = (westM, eastM, ...set) => {
+    const { groups } = runText(HIDDEN, [
+      `nodes.placement={ kind: points, gateways: [[0 m, 0 m]], nodes: [[-${westM} m, 0 m], [${eastM} m, 0 m]] }`,
+      "nodes.groups=[{ name: west, who: [node-1] }, { name: east, who: [node-2] }]",
+      ...set,
+    ]).protocols.p.metrics;
+    return [groups.west.deliveryRatio, groups.east.deliveryRatio];
+  };
+
+  it("each wins as often if they are equally strong", () => {
+    for (const share of shares(20, 20)) expect(share).toBeCloseTo(0.47, 0.7);
+  });
+
+  it("the stronger wins, wherever it stands in the list", () => {
+    expect(shares(10, 20)).toEqual([1, 0]);
+    expect(shares(20, 10)).toEqual([0, 1]);
+  });
+
+  it("only one that exceeds the capture margin survives", () => {
+    // With a path-loss exponent of 3, these distances give leads of 2.1 and 3.7 dB.
+    expect(shares(17, 20, "radio.captureMargin=3 dB")).toEqual([0, 0]);
+    expect(shares(15, 20, "radio.captureMargin=3 dB")).toEqual([1, 0]);
+  });
+});
+
+describe("TSCH's first keep-alive", () => {
+  const POOR_CLOCKS = `
+title: TSCH with poor crystals
+duration: 30 min
+nodes: { count: 8, clockDrift: 300 ppm, placement: { kind: grid, spacing: 10 m } }
+radio: { kind: ieee802154, listening: { kind: tsch, start: cold } }
+traffic: { kind: periodic, every: 1 min, size: 20 B }
+protocols: { p: { kind: send-all } }
+`;
+  const isNamed = (...set) => JSON.stringify(runText(POOR_CLOCKS, set).assumptions).includes("firstKeepAlive");
+
+  it("is named among the assumptions only if it is shortened", () => {
+    expect([isNamed(), isNamed("nodes.clockDrift=20 ppm")]).toEqual([true, false]);
+  });
+
+  it("lets poor clocks lose their synchronisation at Contiki-NG's 12 s", () => {
+    expect(metricsOf(POOR_CLOCKS).deliveryRatio).toBeGreaterThan(0.9);
+    expect(metricsOf(POOR_CLOCKS, "radio.listening.firstKeepAlive=12 s").deliveryRatio).toBeLessThan(0.7);
+  });
+});

@@ -31,7 +31,7 @@ const PROMISES = [
   /^test\/features\/run\/package/,
   /^test\/scenario\/(load\.|json-schema|scenario-object)/,
 ];
-const COMPOSITION_LAWS = "test/run/composition/laws.test.ts";
+const COMPOSITION_LAWS = /^test\/run\/composition\/(radio-)?laws\./;
 
 const toPosix = (path: string): string => path.replaceAll("\\", "/");
 const textOf = (path: string): string => readFileSync(join(root, path), "utf8");
@@ -46,7 +46,7 @@ const guardsPromise = (path: string): boolean =>
   PROMISES.some((files) => files.test(path)) || /releases\/fixtures|\breleased\b/i.test(textOf(path));
 /** Only `.ci/run full` runs the long files. */
 const isLong = (path: string): boolean =>
-  path in COSTS && !(isQuick(path) || catchesPlantedBug(path) || guardsPromise(path) || path === COMPOSITION_LAWS);
+  path in COSTS && !(isQuick(path) || catchesPlantedBug(path) || guardsPromise(path) || COMPOSITION_LAWS.test(path));
 const costOf = (path: string): number => COSTS[path] ?? UNLISTED_COST;
 
 /** By Vitest's mode, whether a file belongs to `npm test`, `npm run test:slow`, one of its two parts, or `npm run test:random`. */

@@ -19,6 +19,7 @@ import { loraMeshes } from "./models/lora-meshes.ts";
 import { loraNodes } from "./models/lora-nodes.ts";
 import { lorawanDevices } from "./models/lorawan.ts";
 import { meaning } from "./models/meaning.ts";
+import { ns3Stack } from "./models/ns3.ts";
 import { packets } from "./models/packets.ts";
 import { phases } from "./models/phases.ts";
 import { polling } from "./models/polling.ts";
@@ -37,6 +38,7 @@ export const publishedModels: readonly PublishedModel[] = [
   deployments,
   gossip,
   contikiNg,
+  ns3Stack,
   lora,
   loraMeshes,
   lorawanDevices,

@@ -23,6 +23,11 @@ it.each(["mqtt", "mqtt-sn"])("%s counts the message that each client loses with 
   expect([missing(metrics), metrics.facts["session-lost"]]).toEqual([12, 12]);
 });
 
+it("CoAP counts the notifications that a restarted gateway refuses, although their nodes send the latest again", () => {
+  const metrics = metricsOf("protocols.p={ kind: coap }", "faults=[{ who: gateways, at: 25 min, for: 1 s }]");
+  expect([missing(metrics), metrics.facts["session-lost"]]).toEqual([0, 12]);
+});
+
 const LONG_MESSAGES = [
   "radio={ kind: ieee802154, listening: tsch, queue: 64 }",
   "traffic={ kind: poisson, every: 30 s, size: 300 B }",

@@ -40,5 +40,5 @@ export const NETWORK_COUNTERS = {
   "not-reassembled": "all fragments of a packet arrived, but the receiver had no buffer for it, or had given it up",
   "powered-off": "a packet was still in the transmit queue when its node went down",
   "session-lost":
-    "a message was dropped with its MQTT or MQTT-SN session, or an unacknowledged write with its TCP connection; MQTT writes a packet at a time, and repeats those of QoS 1 and 2",
+    "a message was dropped with its MQTT or MQTT-SN session or its CoAP observation, or an unacknowledged write with its TCP connection; MQTT writes a packet at a time, and a node may send a dropped message again",
 } as const satisfies Facts;

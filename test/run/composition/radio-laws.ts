@@ -86,12 +86,16 @@ const conservation: RadioLaw = (site) => {
   // No bridged broker knows that a destination has a subscription at none of them.
   const isBridged = site.direction === "down" && site.gateways > 1 && /^(sn|mqtt)/.test(site.protocol);
   if (floods(site) || isBridged || !isAccepted(scenario)) return undefined;
-  const { metrics, messages, nodes } = simulate(scenario);
-  // A session keeps its messages for as long as its node has no route.
-  const waiting = nodes.node.filter((name, row) => name.startsWith("node") && nodes.parent[row] === null);
+  const { metrics, messages } = simulate(scenario);
+  // Under RPL, a node can lack a route until the end, and its session then still holds its latest messages.
+  const mayWait = (row: number) =>
+    site.routing === "rpl" &&
+    !messages.origin.some(
+      (origin, later) => later > row && origin === messages.origin[row] && messages.deliveries[later] > 0,
+    );
   const settledS = Number.parseFloat(scenario.duration) - Math.max(60, 2 * (metrics.latencyS?.max ?? 0));
   const lost = messages.origin.filter(
-    (origin, row) => messages.deliveries[row] === 0 && messages.sentS[row] < settledS && !waiting.includes(origin),
+    (_, row) => messages.deliveries[row] === 0 && messages.sentS[row] < settledS && !mayWait(row),
   );
   const counted =
     metrics.droppedAtSource +

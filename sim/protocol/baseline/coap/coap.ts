@@ -101,6 +101,8 @@ class CoapGatewayNode extends ReportingNode {
   /** Acknowledges a confirmable notification; resets anything that matches no observation. */
   #handleNotification(message: CoapMessage, from: Address): void {
     const isKnown = message.code !== CODE.empty && this.#observations.get(from)?.onNotification(message) === true;
+    // A node repeats a confirmable notification after it has registered again.
+    if (!isKnown && message.type === "non") this.host.note("session-lost");
     if (!isKnown) this.#send(emptyMessage("rst", message.id), from);
     else if (message.type === "con") this.#send(emptyMessage("ack", message.id), from);
   }

@@ -41,8 +41,10 @@ export function scenarioJsonSchema(
   const named = Object.fromEntries(
     kinds.map((kind) => [kind, orModule(variantSchema({ ...protocol, default: kind }, protocolRef), GUESTS)]),
   );
+  const { topology, link } = withSharedLink(propertySchemas(settings).topology);
   const properties = {
     ...propertySchemas(settings),
+    ...(topology && { topology }),
     ...(settings.nodes && { nodes: withSharedSources(settingSchema(settings.nodes)) }),
     ...(settings.plannedChannel && {
       plannedChannel: { description: settings.plannedChannel.doc, $ref: "#/properties/channel" },
@@ -76,6 +78,7 @@ export function scenarioJsonSchema(
         description: "A custom module, program or firmware, with its settings.",
         ...(modules.length > 0 && { allOf: modules.map(moduleSchema) }),
       },
+      ...(link && { link }),
       ...protocolDefs(protocol.catalogue),
     },
   };
@@ -88,6 +91,18 @@ function withSharedSources(nodes: JsonSchema): JsonSchema {
       ? { description: value.description, $ref: `#/properties/${key}` }
       : value,
   );
+}
+
+/** All kinds of topology have the same `link`, whose schema is large. */
+function withSharedLink(whole: JsonSchema | undefined): { topology?: JsonSchema; link?: JsonSchema | undefined } {
+  if (whole === undefined) return {};
+  let link: JsonSchema | undefined;
+  const topology = JSON.parse(JSON.stringify(whole), (key, value) => {
+    if (key !== "link") return value;
+    link = value;
+    return { description: value.description, $ref: "#/$defs/link" };
+  });
+  return { topology, link };
 }
 
 /** Also allows a module: its path, or settings with the path in `from`. */

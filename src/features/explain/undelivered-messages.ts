@@ -112,6 +112,8 @@ function describeUnicastEnd(journey: Journey, context: LossContext): Cause | Del
   }
   const waiting = journey.transfers.find(({ from, outcomes }) => from === node && outcomes.length === 0);
   const isWaiting = waiting !== undefined;
+  const downUs = isWaiting ? findDeathUs(trace, node, atUs, untilUs) : undefined;
+  if (downUs !== undefined) return { text: `was in the transmit queue of ${names[node]} when that went down` };
   const hold = waiting?.transmissions === 0 ? context.explainHold?.(node, waiting.to) : undefined;
   if (hold !== undefined) return { text: `still waited at ${names[node]}${later}, since ${hold}`, groupKey: hold };
   if (hops > 0) {
@@ -230,12 +232,18 @@ function describeDrop(event: CounterEvent): Cause | undefined {
 /** An outage may have ended the wait of a message that a rule held. */
 function describeOutageInRule({ node, counter, atUs }: CounterEvent, trace: Trace, untilUs: number): Cause | undefined {
   if (![...RULE_ENTRIES.values()].includes(counter)) return undefined;
-  for (let row = trace.firstFrom(atUs), end = trace.firstFrom(untilUs); row < end; row++) {
+  const downUs = findDeathUs(trace, node, atUs, untilUs);
+  if (downUs === undefined) return undefined;
+  return {
+    text: `its ${counter} had not passed it on when the node went down, ${formatRoundedDuration(downUs - atUs)} later`,
+  };
+}
+
+/** When a node first went down in an interval. */
+function findDeathUs(trace: Trace, node: number, fromUs: number, untilUs: number): number | undefined {
+  for (let row = trace.firstFrom(fromUs), end = trace.firstFrom(untilUs); row < end; row++) {
     const { node: at, kind, timeUs } = trace.row(row);
-    if (at === node && trace.kinds[kind].name === NODE_KINDS.died)
-      return {
-        text: `its ${counter} had not passed it on when the node went down, ${formatRoundedDuration(timeUs - atUs)} later`,
-      };
+    if (at === node && trace.kinds[kind].name === NODE_KINDS.died) return timeUs;
   }
   return undefined;
 }

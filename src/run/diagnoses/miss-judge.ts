@@ -17,6 +17,8 @@ import { forwardingTests } from "./hop-limit.ts";
 
 /** A message counts as under way for at least this long, beside strobes and slow frames. Our choice. */
 const UNDER_WAY_US = 1_000_000;
+/** The check intervals that a strobe's retries can take: 15 of them, each after up to nine intervals. */
+const RETRY_INTERVALS_MAX = 135;
 /** LoRa reports no outcome of an inaudible broadcast or uplink on a link that loses more than this share. */
 const UNREPORTED_LOSS = 0.5;
 /** A node drops these as it receives. Its other drops concern only what it sends. */
@@ -173,7 +175,17 @@ export class MissJudge {
     if (found !== undefined) return found;
     if (message === undefined) return { cause: "overflow" };
     if (record.isBehindBacklog(message, atUs + this.#underWayUs(path))) return { cause: "backlog" };
-    return this.#findFaintLink(path, miss) ?? { cause: "unknown" };
+    return this.#findFaintLink(path, miss) ?? this.#findMissedChecks(path, miss) ?? { cause: "unknown" };
+  }
+
+  /** Strobes that miss their receiver's checks are repeated for far longer than a delivery takes. */
+  #findMissedChecks(path: Path, { atUs }: Miss): Judgement | undefined {
+    const { world, losses } = this.#run;
+    const untilUs = atUs + RETRY_INTERVALS_MAX * (world.linkLayer.strobeUs ?? 0);
+    const missed = path.find(([from, to]) =>
+      losses.between(from, to, atUs, untilUs).some(({ kind }) => kind === "not-listening"),
+    );
+    return this.#isRouted && missed ? { cause: "not-listening", nodes: [missed[1]] } : undefined;
   }
 
   /**

@@ -85,6 +85,8 @@ export interface NodeClocks {
   localUs(node: number, atUs: number, isRead?: boolean): number;
   simTimeUs(node: number, localUs: number): number;
   rate(node: number): number;
+  /** How far faults have advanced a node's oscillator. Absent without clock faults. */
+  readonly gainUs?: (node: number, atUs: number) => number;
 }
 
 /** Dependencies of a link layer. */

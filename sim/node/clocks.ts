@@ -100,6 +100,17 @@ class FaultyClocks extends Clocks {
     return this.epochUs + atUs + Math.floor(aheadUs + this.gainedUs[node]);
   }
 
+  /** How far faults have advanced a node's oscillator, fractional µs. */
+  readonly gainUs = (node: number, atUs: number): number => {
+    let gainUs = this.gainedUs[node];
+    for (const { fault, roles } of this.activeFaults.now()) {
+      if (roles[node] === 0 || fault.driftPpm === 0) continue;
+      gainUs += driftOffsetUs(fault, atUs);
+      this.effectiveFaults.add(fault);
+    }
+    return gainUs;
+  };
+
   override simTimeUs(node: number, localUs: number): number {
     if (this.isUndisturbed(node)) return super.simTimeUs(node, localUs);
     const { nowUs } = this.kernel;

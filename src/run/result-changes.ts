@@ -637,7 +637,7 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
   "0.15.0": [
     {
       onlyWith: ["lpl"],
-      text: "A frame to an awake receiver is repeated at once. A back-off by check intervals follows the receiver, the sender or its neighbours, not the longest interval of the network. So do a leaf's search for a parent and the protocols' own delays.",
+      text: "A frame to an awake receiver is repeated at once, for the first half of its retries. A back-off by check intervals follows the receiver, the sender or its neighbours, not the longest interval of the network. So do a leaf's search for a parent and the protocols' own delays.",
     },
     {
       onlyWith: ["lpl"],
@@ -645,7 +645,7 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     },
     {
       onlyWith: ["lpl"],
-      text: "Independent channel checks drift with their node's clock, and a sender predicts them on its own clock. A node that goes down forgets its neighbours' phases.",
+      text: "Independent channel checks drift with their node's clock and its faults, and a sender predicts them on its own clock. A node that goes down forgets its neighbours' phases.",
     },
     {
       onlyWith: ["tsch"],

@@ -66,7 +66,7 @@ describe("every pair of radio and protocol", () => {
   // These two send no readings.
   const kinds = Object.keys(builtInCatalogues.protocols).filter((kind) => kind !== "por" && kind !== "inference");
 
-  const protocols = [...kinds.map((kind) => [kind, SETTINGS[kind] ?? ""]), ["latent-stream", "dimensions: 2048"]];
+  const protocols = [...kinds.map((kind) => [kind, SETTINGS[kind] ?? ""]), ["latent-stream", "dimensions: 4096"]];
 
   it.each(protocols)("%s { %s } is rejected, delivers, or gets a warning before the run", (kind, settings) => {
     const outcomes = RADIOS.flatMap((radio) => {

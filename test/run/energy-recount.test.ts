@@ -97,6 +97,7 @@ describe("receive time", () => {
         const spec = radioWorldOf({ ...recipe, capacityC: 7200 });
         const { world, frameLog } = observe(spec, protocol);
         lockedUs(spec, frameLog).forEach((us, node) => {
+          if (us === undefined) return;
           totalLockedUs += us;
           expect(world.receivingChargeC(node)).toBe(world.ledger.chargeOfC(node, POWER_STATE.listen, us));
         });

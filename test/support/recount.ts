@@ -104,24 +104,34 @@ export function measure(spans: readonly Span[], without: readonly Span[] = []): 
 /**
  * The time for which each radio of an always-on network was locked on frames, µs, excluding frames still on the air at the end.
  * It is replayed from the observed frames and the received powers. A radio locks on a frame's first bit if it is up, idle and
- * neither transmitting nor in turnaround, and the frame's SINR exceeds the lock threshold.
+ * neither transmitting nor in turnaround, and the frame's SINR exceeds the lock threshold. Of frames that start together, it takes the
+ * strongest. The time is `undefined` for a radio that had to draw between equally strong frames of different lengths.
  */
-export function lockedUs(spec: WorldSpec, diary: AirDiary): readonly number[] {
+export function lockedUs(spec: WorldSpec, diary: AirDiary): readonly (number | undefined)[] {
   const { rows, lockThresholdDb } = spec.medium as Ieee802154Spec;
   const sent = diary.sent();
   const ratio = fromDecibel(lockThresholdDb);
   const powerUnits = spec.nodes.map(() => 0);
   const lockedOn = spec.nodes.map(() => NO_FRAME);
+  const lockedUnits = spec.nodes.map(() => 0);
+  const hasDrawn = spec.nodes.map(() => false);
   const total = spec.nodes.map(() => 0);
   const isDeaf = (node: number, atUs: number) =>
     atUs < spec.nodes[node].bootUs ||
     sent.some((own) => own.node === node && own.fromUs - TURNAROUND_US <= atUs && atUs < own.toUs + TURNAROUND_US);
   const begin = (frame: number) => {
-    const { node, fromUs } = sent[frame];
+    const { node, fromUs, toUs } = sent[frame];
     for (const { receiver, units, canLock } of receiversOf(rows, node)) {
+      const rival = sent[lockedOn[receiver]];
+      if (canLock && rival?.fromUs === fromUs) {
+        if (units === lockedUnits[receiver] && rival.toUs !== toUs) hasDrawn[receiver] = true;
+        if (units > lockedUnits[receiver]) lockedOn[receiver] = NO_FRAME;
+      }
       const isAbove = units > ratio * (rows.noise[receiver] + powerUnits[receiver]);
-      if (canLock && isAbove && lockedOn[receiver] === NO_FRAME && !isDeaf(receiver, fromUs))
+      if (canLock && isAbove && lockedOn[receiver] === NO_FRAME && !isDeaf(receiver, fromUs)) {
         lockedOn[receiver] = frame;
+        lockedUnits[receiver] = units;
+      }
       powerUnits[receiver] += units;
     }
   };
@@ -140,7 +150,7 @@ export function lockedUs(spec: WorldSpec, diary: AirDiary): readonly number[] {
   ]);
   steps.sort((a, b) => a.atUs - b.atUs || a.node - b.node);
   for (const { act } of steps) act();
-  return total;
+  return total.map((us, node) => (hasDrawn[node] ? undefined : us));
 }
 
 function receiversOf(rows: RadioRows, node: number) {

@@ -43,6 +43,7 @@ export class RadioLinkLayer extends BaseRadioLinkLayer<Ieee802154Spec> implement
       isTaken: this.frameLossOn(spec.channel),
       queueFramesOf: spec.queueFramesOf && Uint16Array.from(spec.queueFramesOf),
       clockDriftPpm: parts.clockDriftPpm,
+      clockGainUs: parts.clocks?.gainUs,
       endUs: parts.endUs,
       isSecured: parts.isSecured,
       parentSought: (leaf) => this.parentSought?.(leaf),

@@ -71,6 +71,8 @@ export interface MacOptions
   readonly queueFramesOf?: Uint16Array | undefined;
   /** Positive if the clock runs fast. Default: 0. */
   readonly clockDriftPpm?: (node: number) => number;
+  /** How far faults have advanced a clock. Default: 0. */
+  readonly clockGainUs?: ((node: number, atUs: number) => number) | undefined;
   /** End of the run, if known. Used for CSL energy accounting. */
   readonly endUs?: number | undefined;
   /** Whether frames are encrypted, which lengthens polls. */
@@ -167,7 +169,7 @@ export class Mac implements WirelessChannelListener {
     const { kernel, keys, rows, listener, clockDriftPpm, isSecured, endUs, parentSought } = options;
     const { nodes } = rows;
     const modes = options.listening.map(({ kind }) => kind);
-    const listening = new WakeSchedule(options.listening, keys.listeningPhase, clockDriftPpm);
+    const listening = new WakeSchedule(options.listening, keys.listeningPhase, clockDriftPpm, options.clockGainUs);
     const isCslLeaf = modes.includes("csl") ? Uint8Array.from(modes, (mode) => (mode === "csl" ? 1 : 0)) : undefined;
     this.kernel = kernel;
     this.listener = listener;
@@ -399,7 +401,8 @@ export class Mac implements WirelessChannelListener {
   // frames leave in FIFO order.
   // A strobe can occupy the channel for a whole check interval. Among low-power listeners, a frame that meets a busy channel therefore backs
   // off by such intervals, and only missing ACKs cause a drop (`packet_sent` there). The same holds for CSL frames (OpenThread,
-  // src/core/mac/data_poll_handler.cpp). A frame between two nodes that make no checks is deferred only after CSMA-CA has failed.
+  // src/core/mac/data_poll_handler.cpp). A frame between two nodes that make no checks is deferred only after CSMA-CA, or half of its
+  // retries, have failed.
 
   /** Call after queuing a frame. It may overtake a frame that is waiting. */
   private serveQueue(node: number): void {
@@ -706,8 +709,11 @@ export class Mac implements WirelessChannelListener {
     this.phase[node] = PHASE.contending;
     this.sleepIfIdle(node);
     queue.busyAttempts[slot] = 0;
-    if (++queue.missedAcks[slot] > this.retryLimit(node, slot)) this.fail(node, "lost", "no-acknowledgement");
+    const retries = this.retryLimit(node, slot);
+    if (++queue.missedAcks[slot] > retries) this.fail(node, "lost", "no-acknowledgement");
     else if (this.isToSleeper(node, slot)) this.defer(node, this.listening.hasRetryWait(queue.destination(slot)));
+    // A hidden neighbour's strobe would outlast all immediate retries. Our choice: the later half waits.
+    else if (queue.missedAcks[slot] > Math.ceil(retries / 2)) this.defer(node);
     else this.startCsmaCa(node);
   }
 

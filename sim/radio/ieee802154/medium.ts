@@ -18,7 +18,17 @@ function describeIeee802154Assumptions(spec: Ieee802154Spec): string[] {
   return [
     `IEEE 802.15.4 at 2.4 GHz, ${transmitPowerDbm} dBm, ${method}; unicast frames are acknowledged on the air and repeated up to ${retries} times, broadcasts are not.`,
     "Energy and lifetime are shown with and without idle listening.",
-    ...modesInUse(listening).flatMap(({ mode, specs }) => mode.assumptions?.(specs[0]) ?? []),
+    // Relays and leaves can have the same mode with other settings.
+    ...new Set(
+      modesInUse(listening).flatMap(({ mode, specs }) =>
+        [...new Set(specs)].flatMap((each) => mode.assumptions?.(each) ?? []),
+      ),
+    ),
+    ...(spec.captureDb === undefined
+      ? []
+      : [
+          `A frame is lost unless it exceeds the sum of overlapping frames by ${spec.captureDb} dB (radio.captureMargin).`,
+        ]),
     ...(loss.meanLoss > 0
       ? [
           `In addition to noise and interference, ${formatShare(loss.meanLoss)} of frames are lost in transit (channel.loss or topology.link.loss).`,

@@ -100,7 +100,7 @@ export const parameters = describe({
   captureMargin: {
     type: "one-of",
     tuning: "factor",
-    doc: "the margin by which a frame must exceed the sum of all overlapping frames to survive; off: they only count as noise, so a frame usually survives an equally strong one",
+    doc: "the margin, of 0 to 6 dB, by which a frame must exceed the sum of overlapping frames to survive; off: they only count as noise",
     options: [
       choice(["off"], { doc: "Overlapping frames count as noise." }),
       quantity("decibel", { doc: "The least signal-to-interference ratio.", minimum: 0, maximum: 6 }),

@@ -5,9 +5,10 @@
  * one guard time early. Both clocks drift, and three rules allow for that:
  * - `worst-case`: with the tolerance θ, after a time L the wake-up lies within ±2 θ L of the prediction, and the strobe covers all of that
  *   (A. El-Hoiydi, J.-D. Decotignie, WiseMAC, ISCC 2004: a preamble of min(4 θ L, T_W)).
- * - `fixed-guard`: the strobe covers only the guard, as in ContikiMAC. A sender that keeps missing forgets the phase.
+ * - `fixed-guard`: the strobe covers only the guard, as in ContikiMAC.
  * - `learnt`: the sender measures the neighbour's interval between its ACKs, and covers only the error of that measurement.
  *
+ * Under all three, a sender that keeps missing forgets the phase.
  * With locked phases the spread comes from the settings, and synchronisation costs nothing. With steered phases a sender relies on the
  * guard time that its protocol declares.
  */
@@ -15,14 +16,14 @@
 import { TO_ALL } from "../../net/air/channel-types.ts";
 import type { RadioRows } from "../../net/air/power-rows.ts";
 import { NO_ACKS_MAX, NO_ACKS_MAX_US } from "./lpl-timing.ts";
-import { type ListeningPolicy, nextPeriodicUs, type WakeSchedule } from "./wake-schedule.ts";
+import type { ListeningPolicy, WakeSchedule } from "./wake-schedule.ts";
 
 type LplPolicy = Extract<ListeningPolicy, { readonly kind: "lpl" }>;
 
 /** What a sender has learnt from one neighbour's ACKs. */
 interface Contact {
   ackUs: number;
-  /** The neighbour's checks before the latest ACK and before the first, and the number of intervals between them. */
+  /** The neighbour's checks before the latest ACK and before the first, in the sender's `wanderedUs`, and the number of intervals between them. */
   checkUs: number;
   firstCheckUs: number;
   intervals: number;
@@ -159,7 +160,9 @@ export class WakePredictor {
     if (this.declaredGuardUs(node, to) !== undefined) return this.listening.nextCheckUs(node, fromUs) - nowUs;
     if (to !== TO_ALL && this.phaseOf(to) !== "locked") {
       const contact = this.acks.contact(node, to)!;
-      return nextPeriodicUs(this.expectedPeriodUs(node, to, contact), contact.checkUs, fromUs) - nowUs;
+      return (
+        this.listening.nextOnClockUs(node, this.expectedPeriodUs(node, to, contact), contact.checkUs, fromUs) - nowUs
+      );
     }
     const intervalUs = this.intervalUs(node, to);
     return Math.ceil(fromUs / intervalUs) * intervalUs - nowUs;
@@ -193,7 +196,7 @@ export class WakePredictor {
     const policy = this.listening.policies[to] as LplPolicy;
     if (policy.drift === "fixed-guard") return 0;
     const driftPpm = Math.min(2 * policy.clockTolerancePpm, learntErrorPpm(policy, contact));
-    const elapsedUs = this.clock.nowUs - contact.checkUs + afterUs + policy.intervalUs;
+    const elapsedUs = this.listening.wanderedUs(node, this.clock.nowUs) - contact.checkUs + afterUs + policy.intervalUs;
     const driftUs = Math.ceil((driftPpm * elapsedUs) / MILLION);
     return 2 * driftUs > policy.intervalUs ? UNKNOWN : driftUs;
   }
@@ -214,7 +217,7 @@ export class WakePredictor {
   /** Records an acknowledged strobe. */
   recordAck(node: number, to: number): void {
     const { nowUs } = this.clock;
-    const checkUs = nowUs - this.listening.sinceWakeUs(to, nowUs);
+    const checkUs = this.listening.wanderedUs(node, nowUs - this.listening.sinceWakeUs(to, nowUs));
     const contact = this.assumedDriftUs(node, to, 0) === UNKNOWN ? undefined : this.acks.contact(node, to);
     const intervals = contact && Math.round((checkUs - contact.checkUs) / this.expectedPeriodUs(node, to, contact));
     this.acks.note(node, to, checkUs, intervals);

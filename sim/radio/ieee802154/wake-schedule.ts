@@ -1,6 +1,7 @@
 /** Each node's duty-cycling policy and wake-up times. Wake-ups are computed, so an idle one needs no event. */
 
 import { type RngKeyArray, uniformBelow } from "../../../models/base/random.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import { CHECK_ON_US } from "./lpl-timing.ts";
 
 /** How a sender allows for the drift of a neighbour's checks; see `wake-predictor.ts`. */
@@ -77,13 +78,22 @@ export class WakeSchedule {
   /** The simulation time between its checks. */
   private readonly periodUs: Float64Array;
   private readonly clockRate: Float64Array;
+  private readonly clockGainUs: ((node: number, atUs: number) => number) | undefined;
+  /** 1 if clock faults move a node's checks, since nothing else sets their phase. */
+  private readonly isWandering: Uint8Array;
   private readonly steered: SteeredSchedules | undefined;
 
   /**
    * @param keys each node's "listening-phase" key
    * @param clockDriftPpm positive if the clock runs fast
+   * @param clockGainUs how far faults have advanced a clock
    */
-  constructor(policies: readonly ListeningPolicy[], keys: RngKeyArray, clockDriftPpm?: (node: number) => number) {
+  constructor(
+    policies: readonly ListeningPolicy[],
+    keys: RngKeyArray,
+    clockDriftPpm?: (node: number) => number,
+    clockGainUs?: (node: number, atUs: number) => number,
+  ) {
     this.policies = policies;
     this.hasLplNodes = policies.some(({ kind }) => kind === "lpl");
     this.policyCode = Uint8Array.from(policies, ({ kind }) => POLICY_CODE[kind]);
@@ -98,6 +108,10 @@ export class WakeSchedule {
     });
     this.steered = createSteeredSchedules(policies);
     this.clockRate = Float64Array.from(policies, (_, node) => 1 + (clockDriftPpm?.(node) ?? 0) / PER_MILLION);
+    this.clockGainUs = clockGainUs;
+    this.isWandering = Uint8Array.from(policies, (policy) =>
+      Number(clockGainUs !== undefined && policy.kind === "lpl" && policy.phase !== "locked"),
+    );
     this.intervalUs = Float64Array.from(policies, (policy) => (policy.kind === "lpl" ? policy.intervalUs : 0));
     this.periodUs = Float64Array.from(policies, (policy, node) => {
       if (policy.kind !== "lpl") return 0;
@@ -126,6 +140,7 @@ export class WakeSchedule {
     const policy = this.policies[node];
     if (policy.kind !== "lpl" || policy.phase !== "steered") return;
     this.phaseUs[node] = phaseUs;
+    this.isWandering[node] = 0;
     steered.changedUs[node] = nowUs;
   }
 
@@ -184,6 +199,18 @@ export class WakeSchedule {
     return localUs / this.clockRate[node];
   }
 
+  /** A simulation time, plus what faults have added to a node's clock by then. */
+  wanderedUs(node: number, atUs: number): number {
+    return atUs + (this.clockGainUs?.(node, atUs) ?? 0);
+  }
+
+  /** The simulation time at or after `fromUs` at which a node reaches the next instant of a series in {@link wanderedUs}. */
+  nextOnClockUs(node: number, periodUs: number, phaseUs: number, fromUs: number): number {
+    const startUs = this.wanderedUs(node, fromUs);
+    const rate = (this.wanderedUs(node, fromUs + US_PER_S) - startUs) / US_PER_S;
+    return Math.ceil(fromUs + (nextPeriodicUs(periodUs, phaseUs, startUs) - startUs) / rate);
+  }
+
   /** Whether a sender backs off after a strobe that this node has not acknowledged. */
   hasRetryWait(node: number): boolean {
     const policy = this.policies[node];
@@ -198,7 +225,9 @@ export class WakeSchedule {
 
   /** The first wake-up of an LPL node at or after `fromUs`. */
   nextWakeUs(node: number, fromUs: number): number {
-    return nextPeriodicUs(this.periodUs[node], this.phaseUs[node], fromUs);
+    return this.isWandering[node] === 1
+      ? this.nextOnClockUs(node, this.periodUs[node], this.phaseUs[node], fromUs)
+      : nextPeriodicUs(this.periodUs[node], this.phaseUs[node], fromUs);
   }
 
   /** The first window of a CSL leaf at or after `fromUs`. */
@@ -211,12 +240,13 @@ export class WakeSchedule {
   sinceWakeUs(node: number, nowUs: number): number {
     const interval = this.periodUs[node];
     const phase = this.phaseUs[node];
-    return nowUs - Math.ceil(phase + Math.floor((nowUs - phase) / interval) * interval);
+    const atUs = this.isWandering[node] === 1 ? Math.ceil(this.wanderedUs(node, nowUs)) : nowUs;
+    return atUs - Math.ceil(phase + Math.floor((atUs - phase) / interval) * interval);
   }
 }
 
 /** The first instant of a periodic series at or after `fromUs`, rounded up to whole µs. */
-export function nextPeriodicUs(interval: number, phase: number, fromUs: number): number {
+function nextPeriodicUs(interval: number, phase: number, fromUs: number): number {
   return Math.ceil(phase + Math.max(0, Math.ceil((fromUs - phase) / interval)) * interval);
 }
 

@@ -24,6 +24,9 @@ describe("the ranges of the sensitivity analysis", () => {
     const found = variedIn(HALL);
     expect(Object.keys(found)).toEqual([
       "listening interval",
+      "rule for drift",
+      "wait after a strobe",
+      "capture margin",
       "keep-alive",
       "longest silence",
       "encoder range",

@@ -127,7 +127,11 @@ const reversedList: RadioLaw = (site) => {
  * a session when its gateway restarts.
  */
 const sessions: RadioLaw = (site) => {
-  const bounded = { ...site, routing: "known", sizeBytes: 12, lossPercent: Math.min(site.lossPercent, 30) };
+  // TSCH's back-offs exceed TCP's timeout sooner, whose repeats then fill the cells.
+  const lossPercent = Math.min(site.lossPercent, hasSlots(site) ? 10 : 30);
+  // On a path of fading links that barely wake their receivers, retries outlast every protocol's timeout.
+  const fading = site.layout === "star" ? site.fading : "none";
+  const bounded = { ...site, routing: "known", sizeBytes: 12, lossPercent, fading };
   const [bare, session] = [{ ...bounded, protocol: "udp" }, bounded].map((each) => scenarioOf(each));
   if (!/^(sn\d|mqtt|coap)/.test(site.protocol) || site.fault === "gateway") return undefined;
   if (!isAccepted(bare) || !isAccepted(session) || figuresOf(bare, 1).pdr < 0.9) return undefined;

@@ -72,7 +72,7 @@ describe("a probabilistic flood", () => {
 
 it("a flood on TSCH recovers with the advised jitter", () => {
   const site = `warmup: 20 min
-nodes: { count: 13, gateways: 1, placement: { kind: grid, spacing: 25 m, columns: 7 } }
+nodes: { count: 20, gateways: 1, placement: { kind: grid, spacing: 25 m, columns: 10 } }
 channel: { environment: office }
 radio: { kind: ieee802154, listening: tsch }
 audience: all`;

@@ -80,7 +80,7 @@ it.each([
   ["link-loss", "channel.loss={ kind: gilbert-elliott, rate: 35 %, burst: 30 s }", RADIO, ["radio.listening=lpl"]],
   ["queue-full", OVERSIZED, RADIO, []],
   // Retries fill the queues, collide, or make a leaf leave its parent.
-  ["jammed", jam(30), BUSY, []],
+  ["jammed", jam(80), BUSY, []],
   ["link-loss", "channel.loss=30 %", BUSY, []],
   [
     "link-loss",
@@ -140,7 +140,12 @@ it.each([
   [
     "backlog",
     BUSY,
-    ["duration=2 min", "traffic.every=100 ms", "protocols.p={ kind: mqtt, queueMessages: 2000 }"],
+    [
+      "duration=2 min",
+      "traffic.every=100 ms",
+      "nodes.placement.spacing=30 m",
+      "protocols.p={ kind: mqtt, queueMessages: 2000 }",
+    ],
     "traffic.every=5 s",
   ],
   [
@@ -310,7 +315,7 @@ it("names a backlog, even if only messages of the warm-up arrive", () => {
 warmup: 1 min
 radio: ieee802154
 traffic: { kind: periodic, every: 100 ms, size: 20 B }
-nodes: { count: 6, placement: { kind: line, spacing: 40 m } }
+nodes: { count: 6, placement: { kind: line, spacing: 30 m } }
 protocols: { mqtt: { queueMessages: 2000 } }`;
   expect(causesIn(runText(site))).toMatchObject([{ code: "lost", values: { cause: "backlog" } }]);
 });

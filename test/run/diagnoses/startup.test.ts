@@ -139,7 +139,7 @@ describe("a start-up without progress", () => {
     ["phase-lock", ["protocols={ por: { guard: 1 us } }"], "protocols.por.guard=5 ms"],
   ])("has stalled once the run is long enough to tell, and the remedy works: %s", (reason, set, remedy) => {
     expect(warningOf(...set, "duration=2 min")!.values).toEqual({ reason });
-    const long = [...set, "warmup=10 min", "duration=40 min"];
+    const long = [...set, "warmup=10 min", "duration=70 min"];
     expect(warningOf(...long)!.values).toMatchObject({ reason, isStalled: true });
     expect(warningOf(...long, remedy)).toBeUndefined();
   });

@@ -22,6 +22,20 @@ describe("a neighbour's drift", () => {
     expect(withRule("fixed-guard", "nodes.clockDrift=0 ppm").losses["not-listening"]).toBeUndefined();
   });
 
+  it.each([["node-1"], ["node-2"]])(
+    "follows a fault of the clock of %s, which a learnt rate does not foresee",
+    (node) => {
+      const fault = `faults=[{ kind: clock, who: [${node}], at: 6 h, for: 3 h, drift: 10 ppm }]`;
+      const missed = (drift) => withRule(drift, "nodes.clockDrift=100 ppm", fault).losses["not-listening"] ?? 0;
+      expect([missed("learnt") > 0, missed("worst-case")]).toEqual([true, 0]);
+    },
+  );
+
+  it("is named as the cause of a fixed guard's losses", () => {
+    const { diagnostics } = runText(THROUGH_RELAY, ["radio.listening.drift=fixed-guard", "radio.retries=3"]);
+    expect(diagnostics.flatMap(({ values }) => values?.cause ?? [])).toEqual(["not-listening"]);
+  });
+
   it.each(["worst-case", "learnt"])("is covered by the rule %s", (drift) => {
     const { losses, settledDeliveryRatio } = withRule(drift);
     expect([losses["not-listening"], settledDeliveryRatio]).toEqual([undefined, 1]);
@@ -41,7 +55,7 @@ describe("a retry", () => {
   const frequent = ["duration=4 h", "traffic.every=1 min"];
 
   it("to an awake receiver follows at once", () => {
-    expect(metricsOf(THROUGH_RELAY, ...frequent, "channel.loss=30 %", "nodes.count=1").latencyS.max).toBeLessThan(0.1);
+    expect(metricsOf(THROUGH_RELAY, ...frequent, "channel.loss=30 %", "nodes.count=1").latencyS.p90).toBeLessThan(0.02);
   });
 
   it("to a sleeping receiver comes sooner with retryWait: none", () => {

@@ -69,14 +69,14 @@ export const lpl = defineMacMode({
     }),
     drift: choice(DRIFT_RULES, {
       tuning: "factor",
-      doc: "how a sender allows for the drift of a neighbour's checks since its last acknowledgement. worst-case: the strobe covers the tolerance of both clocks (nodes.clockDrift); fixed-guard: it covers only the guard time, and the phase is forgotten after 16 misses or 30 s; learnt: the sender measures the neighbour's rate from its acknowledgements, and allows 2 ppm for changes",
+      doc: "how a strobe to these nodes allows for their drift. worst-case: it covers both clocks' tolerance (nodes.clockDrift); fixed-guard: only the guard time; learnt: the error of a rate measured from acknowledgements",
       default: "worst-case",
       source:
         "WiseMAC (A. El-Hoiydi, J.-D. Decotignie, ISCC 2004); fixed-guard is ContikiMAC's rule (phase.c, without PHASE_DRIFT_CORRECT); learnt is our own, after that option",
     }),
     retryWait: choice(["intervals", "none"], {
       tuning: "factor",
-      doc: "the wait after an unacknowledged strobe. intervals: one to nine check intervals, at random; none: the sender tries the neighbour's next check, where hidden senders can collide again",
+      doc: "the wait after an unacknowledged strobe to these nodes. intervals: one to nine check intervals, at random; none: until their next check",
       default: "intervals",
       source: "Contiki 3.0, csma.c; later versions of that file back off only after a busy channel",
     }),
@@ -134,9 +134,9 @@ export const lpl = defineMacMode({
   // Nodes mostly wake after a channel check, so no back-off counts.
   wakeC: (_, board) => frameWakeC(board, 0),
   checksA: (spec, board) => (checkC(board, CCA_GAP_US, spec.checkOnUs) * US_PER_S) / spec.intervalUs,
-  assumptions: ({ intervalUs, checkOnUs, drift = "worst-case", phase }) => [
+  assumptions: ({ intervalUs, checkOnUs, drift = "worst-case", retryWait, phase }) => [
     "A node with low-power listening uses only links whose signal its channel checks detect, even to a gateway.",
-    `Low-power listening: channel checks every ${intervalUs / 1000} ms keep the receiver on ${formatShare(samplingFraction(intervalUs, checkOnUs))} of the time and each cost a full chip wake-up; a unicast sender predicts a neighbour's wake-up from its last acknowledgement, and ${DRIFT_ALLOWANCE[drift]} (drift); a broadcast is repeated ${BROADCAST_REPEATED[phase]}.${phase === "independent" ? "" : SHORTER_GUARD}`,
+    `Low-power listening: channel checks every ${intervalUs / 1000} ms keep the receiver on ${formatShare(samplingFraction(intervalUs, checkOnUs))} of the time and each cost a full chip wake-up; a unicast sender predicts a neighbour's wake-up from its last acknowledgement, and ${DRIFT_ALLOWANCE[drift]} (drift)${retryWait === "none" ? "; it retries at the next check (retryWait)" : ""}; a broadcast is repeated ${BROADCAST_REPEATED[phase]}.${phase === "independent" ? "" : SHORTER_GUARD}`,
   ],
   inactiveSettings({ phase }, role, { leaves, minBackoffExponent }) {
     // Beside leaves, relays can be always on, and they use CSMA-CA among themselves.

@@ -83,9 +83,11 @@ describe("an hour without the gateway", () => {
     expect(costPercent(BACK_OFF)).toBeLessThan(0.08);
   });
 
-  /** From the end of the outage until the last node delivers again; the median of five seeds. */
+  /** From the end of the outage until the last node delivers again; the median of 31 seeds, since they range from 3 to 23 min. */
   const rejoinS = (...set: string[]) =>
-    [1, 2, 3, 4, 5].map((seed) => resultOf(`seed=${seed}`, ...set).metrics.aoiS.max - 3600).sort((a, b) => a - b)[2];
+    Array.from({ length: 31 }, (_, index) => resultOf(`seed=${index + 1}`, ...set).metrics.aoiS.max - 3600).sort(
+      (a, b) => a - b,
+    )[15];
 
   it("ends later with a back-off if the gateway was only cut off, and so waits for a DIS", () => {
     expect(rejoinS(PARTITION)).toBeLessThan(300);

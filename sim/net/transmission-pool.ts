@@ -134,6 +134,13 @@ export class TransmissionQueues {
     return at !== NO_TRANSMISSION;
   }
 
+  /** A node's first transmission with this token, or {@link NO_TRANSMISSION}. */
+  find(node: number, token: number): number {
+    let index = this.first(node);
+    while (index !== NO_TRANSMISSION && this.pool.at(index).token !== token) index = this.pool.at(index).next;
+    return index;
+  }
+
   /** Whether a node has queued a frame for this destination. */
   hasFrameFor(node: number, to: number): boolean {
     let index = this.first(node);

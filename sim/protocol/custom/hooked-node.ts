@@ -50,6 +50,8 @@ class HookedNode extends NodeLayer implements RulePort {
   /** Whether the rules' state is new, and `onTimer` has not yet had its first call. */
   #isNew: boolean;
   #perSample: number | undefined;
+  /** The event that Resonance is sending, and its token. If the rule sends it alone and at once, Resonance can still withdraw it. */
+  #outgoing: { readonly origin: string; readonly timestampMs: number; readonly token: number } | undefined;
   /** The events forwarded at one instant. Copies for several neighbours count once, as without rules. */
   #forwarded = { atUs: -1, identities: new Set<string>() };
 
@@ -62,8 +64,9 @@ class HookedNode extends NodeLayer implements RulePort {
     this.#dueUs = state?.dueUs ?? null;
     this.#isNew = state?.isNew ?? true;
     const link = withOverrides(host, {
-      send: (to, bytes, token) => this.#takeOutgoing(bytes, { to }) || host.send(to, bytes, token),
-      broadcast: (bytes, token, from) => this.#takeOutgoing(bytes, { from }) || host.broadcast(bytes, token, from),
+      send: (to, bytes, token) => this.#takeOutgoing(bytes, token, { to }) || host.send(to, bytes, token),
+      broadcast: (bytes, token, from) =>
+        this.#takeOutgoing(bytes, token, { from }) || host.broadcast(bytes, token, from),
       // A forward counts once the rule has sent it.
       note: (counter, amount, limit) => counter === "forwarded" || host.note(counter, amount, limit),
       deliver: (origin, timestampMs, value, hops) => host.deliver(origin, timestampMs, value, hops, this.#perSample),
@@ -114,9 +117,11 @@ class HookedNode extends NodeLayer implements RulePort {
     for (const [to, batch] of Map.groupBy(frames, (frame) => frame.to)) {
       const bytes = this.#settings.codec.joinBatch(batch.map((frame) => this.#settings.codec.encode(frame)));
       for (const [position, frame] of batch.entries()) this.#recordSent(frame, position);
-      const [{ from }] = batch;
+      const [{ from, origin, timestampMs }] = batch;
+      const outgoing = batch.length === 1 ? this.#outgoing : undefined;
+      const token = outgoing?.origin === origin && outgoing.timestampMs === timestampMs ? outgoing.token : 0;
       if (to !== undefined) this.#host.send(to, bytes, 0);
-      else this.#host.broadcast(bytes, 0, batch.every((frame) => frame.from === from) ? from : undefined);
+      else this.#host.broadcast(bytes, token, batch.every((frame) => frame.from === from) ? from : undefined);
     }
   }
 
@@ -145,11 +150,13 @@ class HookedNode extends NodeLayer implements RulePort {
   }
 
   /** @returns false for the frames of alignment, which no rule sees */
-  #takeOutgoing(bytes: Uint8Array, ends: Pick<RuleFrame, "to" | "from">): boolean {
+  #takeOutgoing(bytes: Uint8Array, token: number, ends: Pick<RuleFrame, "to" | "from">): boolean {
     const frame = this.#settings.codec.decode(bytes, ends);
     if (frame === undefined) return false;
+    this.#outgoing = { origin: frame.origin, timestampMs: frame.timestampMs, token };
     if (this.#settings.replaces.outgoing) this.#hook("outgoing", frame);
     else this.send(frame);
+    this.#outgoing = undefined;
     return true;
   }
 

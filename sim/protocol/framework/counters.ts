@@ -9,11 +9,17 @@ export const FORWARDING_COUNTERS = {
   "not-routed": "there was no route to the destination",
   "ttl-expired": "a message was accepted but not forwarded, because its hop limit was reached",
   withheld: "the forwarding strategy suppressed a message that still had hops left",
+  withdrawn: "a message that counts as forwarded was withheld after all, while it waited in the radio's queue",
 } as const satisfies Facts;
 
-const { "not-routed": _, withheld: __, ...relayCounters } = FORWARDING_COUNTERS;
+const { "not-routed": _, withheld: __, withdrawn: ___, ...relayCounters } = FORWARDING_COUNTERS;
 /** Those of a mesh whose relays forward everything, without routes. */
 export const RELAY_COUNTERS = relayCounters;
+
+/** The copies that were forwarded and not withdrawn. One may be forwarded during the warm-up, and withdrawn after it. */
+export function countForwards(counters: ReadonlyMap<string, number>): number {
+  return Math.max(0, (counters.get("forwarded") ?? 0) - (counters.get("withdrawn") ?? 0));
+}
 
 /** For bounded queues. */
 export const OVERFLOW_COUNTER = { overflow: "a message was dropped because a queue was full" } as const satisfies Facts;

@@ -30,9 +30,8 @@ export function createRelay<M extends Message>(
   if (route === "tree") return new TreeRoute(host, codec);
   const { forward, ttl, jitter } = settings;
   if (forward.kind === "counter") {
-    const { threshold } = forward;
     const backoff = resolveBackoffUs(forward.backoff, host.timing?.strobeUs);
-    return new CounterGossip(host, codec, { ttl, threshold, backoff }, state as CountedForward[] | undefined);
+    return new CounterGossip(host, codec, { ...forward, ttl, backoff }, state as CounterState | undefined);
   }
   if (forward.kind === "plumtree")
     return new Plumtree(host, codec, { ...forward, ttl, jitter }, state as PlumtreeState | undefined);
@@ -189,6 +188,7 @@ function drawPeers(host: Host, count: number, from: Address | undefined): Addres
 // Counter-based gossip: a node counts duplicates during a random back-off, and suppresses its own copy if there were enough.
 // Source: S.-Y. Ni, Y.-C. Tseng, Y.-S. Chen, J.-P. Sheu, "The broadcast storm problem in a mobile ad hoc network", MobiCom 1999, section
 // 3.2. The hop limit works as in {@link Gossip}.
+// A duty-cycled radio sends long after the back-off has ended, so the node counts on, and withdraws its copy from the radio's queue.
 
 export interface CounterGossipSettings {
   /** Hop limit of originated messages, at least 1. */
@@ -197,10 +197,21 @@ export interface CounterGossipSettings {
   readonly threshold: number;
   /** A node decides after U(0, backoff) µs. */
   readonly backoff: number;
+  /** Whether a gateway forwards at once, and its copy alone suppresses forwarding. Default: false. */
+  readonly gatewayEcho?: boolean;
 }
 
 /** A pending forward, with the number of copies heard so far. */
 export type CountedForward = PendingForward & { readonly identity: string; copies: number };
+
+/** A copy that the radio has been given, with its send token. */
+type SubmittedCopy = { readonly identity: string; copies: number; readonly token: number };
+
+/** The copies that the radio has been given, and then those in their back-off. */
+export type CounterState = readonly (SubmittedCopy | CountedForward)[];
+
+/** The latest copies that can be withdrawn. Their tokens run from −1 to minus this. Our choice: twice a node's default queue. */
+const SUBMITTED_MAX = 16;
 
 export class CounterGossip<M extends Message> implements Relay<M>, Forwarder<CountedForward>, OverhearingHooks<M> {
   readonly initialTtl: number;
@@ -210,19 +221,17 @@ export class CounterGossip<M extends Message> implements Relay<M>, Forwarder<Cou
   readonly #codec: MessageCodec<M>;
   readonly #settings: CounterGossipSettings;
   readonly #queue: ForwardQueue<CountedForward>;
+  /** Oldest first. Most have left the radio's queue, which then refuses to withdraw them. */
+  readonly #submitted: SubmittedCopy[];
 
-  /** @param pending a {@link snapshot} to restore */
-  constructor(
-    host: Host,
-    codec: MessageCodec<M>,
-    settings: CounterGossipSettings,
-    pending: readonly CountedForward[] = [],
-  ) {
+  /** @param state a {@link snapshot} to restore */
+  constructor(host: Host, codec: MessageCodec<M>, settings: CounterGossipSettings, state: CounterState = []) {
     this.initialTtl = settings.ttl - 1;
     this.host = host;
     this.#codec = codec;
     this.#settings = settings;
-    this.#queue = new ForwardQueue(pending);
+    this.#queue = new ForwardQueue(state.filter((copy) => "frame" in copy));
+    this.#submitted = state.filter((copy) => "token" in copy).map((copy) => ({ ...copy }));
   }
 
   start(): void {
@@ -234,20 +243,36 @@ export class CounterGossip<M extends Message> implements Relay<M>, Forwarder<Cou
   }
 
   onAccepted(message: M, from: Address): void {
-    if (message.ttl === 0) {
-      this.host.note("ttl-expired");
-      return;
+    const { host } = this;
+    if (message.ttl === 0) host.note("ttl-expired");
+    else if (this.#isEcho(from)) host.note("withheld");
+    else if (host.isGateway && this.#settings.gatewayEcho) this.#send(this.#codec.forwardedCopy(message), 0, from);
+    else {
+      const dueUs = host.clockUs() + Math.floor(host.random() * this.#settings.backoff);
+      const { identity } = message;
+      this.#queue.enqueue({ dueUs, frame: this.#codec.forwardedCopy(message), from, identity, copies: 1 }, this);
     }
-    const dueUs = this.host.clockUs() + Math.floor(this.host.random() * this.#settings.backoff);
-    const { identity } = message;
-    this.#queue.enqueue({ dueUs, frame: this.#codec.forwardedCopy(message), from, identity, copies: 1 }, this);
   }
 
-  onDuplicate({ identity }: M): void {
+  onDuplicate({ identity }: M, from: Address): void {
+    const { threshold } = this.#settings;
+    const copies = this.#isEcho(from) ? threshold : 1;
     for (let index = 0; index < this.#queue.size; index++) {
-      const copy = this.#queue.at(index);
-      if (copy.identity === identity) copy.copies++;
+      const waiting = this.#queue.at(index);
+      if (waiting.identity === identity) waiting.copies += copies;
     }
+    for (const submitted of this.#submitted) {
+      if (submitted.copies >= threshold || submitted.identity !== identity) continue;
+      submitted.copies += copies;
+      if (submitted.copies < threshold || !this.host.withdraw?.(submitted.token)) return;
+      this.host.note("withdrawn");
+      this.host.note("withheld");
+    }
+  }
+
+  /** Whether a copy from this neighbour shows that a gateway has the message. */
+  #isEcho(from: Address): boolean {
+    return this.#settings.gatewayEcho === true && this.host.gateways?.().includes(from) === true;
   }
 
   onFirstCopy(): void {}
@@ -260,17 +285,23 @@ export class CounterGossip<M extends Message> implements Relay<M>, Forwarder<Cou
     if (timer === TIMER.forward) this.#queue.onTimer(this);
   }
 
-  snapshot(): readonly CountedForward[] {
-    return this.#queue.pending;
+  snapshot(): CounterState {
+    return [...this.#submitted.map((copy) => ({ ...copy })), ...this.#queue.pending];
   }
 
   /** Forwards or suppresses a copy after its back-off. */
-  forward({ from, copies }: CountedForward, frame: Uint8Array): void {
+  forward({ from, copies, identity }: CountedForward, frame: Uint8Array): void {
     if (copies >= this.#settings.threshold) {
       this.host.note("withheld");
       return;
     }
+    const token = ((this.#submitted.at(-1)?.token ?? 0) % SUBMITTED_MAX) - 1;
+    if (this.#submitted.push({ identity, copies, token }) > SUBMITTED_MAX) this.#submitted.shift();
+    this.#send(frame, token, from);
+  }
+
+  #send(frame: Uint8Array, token: number, from: Address): void {
     this.host.note("forwarded");
-    this.host.broadcast(frame, 0, from);
+    this.host.broadcast(frame, token, from);
   }
 }

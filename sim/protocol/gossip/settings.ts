@@ -3,6 +3,7 @@
 import {
   choice,
   describe,
+  flag,
   integer,
   quantity,
   real,
@@ -36,7 +37,7 @@ const forwardCatalogue = {
     }),
   },
   counter: {
-    summary: "A node waits, and cancels forwarding if it hears enough copies meanwhile.",
+    summary: "A node waits, and cancels forwarding if it hears enough copies before its own is on the air.",
     parameters: describe({
       threshold: integer({
         // Over many hops, a threshold of 2 loses messages, and the search would make up for that with a finer filter.
@@ -69,6 +70,12 @@ const forwardCatalogue = {
         source:
           "own choice: a duty-cycled node hears about one copy per check, and 100 ms hold some 20 of the longest IEEE 802.15.4 frames",
       },
+      gatewayEcho: flag({
+        tuning: { values: [false, true], start: true, site: { floods: true, sinkOnly: true } },
+        doc: "Whether a gateway repeats a message at once, and every node that hears that copy withholds its own. Only gateways may subscribe.",
+        default: false,
+        source: "own rule, which neither the published scheme nor Resonance has",
+      }),
     }),
   },
   fanout: {
@@ -185,15 +192,26 @@ export function meshHeartbeats(settings: Pick<Settings, "heartbeat">, context: P
 }
 
 /**
- * Checks that the forwarding strategy suits the medium.
- * @throws ProtocolSettingError for a unicast strategy on a shared medium
+ * Checks that the forwarding strategy suits the medium and the subscribers.
+ * @throws ProtocolSettingError for a unicast strategy on a shared medium, or an echo that would withhold messages from other subscribers
  */
 export function checkForward(
   route: "flood" | "tree",
   { forward }: Pick<Settings, "forward">,
-  { sharedMedium }: ProtocolContext,
+  { sharedMedium, audience, addressed, gateways }: ProtocolContext,
 ): void {
-  if (route === "tree" || sharedMedium !== true || !UNICAST_STRATEGIES.includes(forward.kind)) return;
+  if (route === "tree") return;
+  if (
+    forward.kind === "counter" &&
+    forward.gatewayEcho &&
+    (audience !== "sink" || addressed?.receivers.size || gateways === 0)
+  )
+    throw new ProtocolSettingError(
+      "a gateway's echo ends the flood, so it suits only messages that are for gateways alone",
+      ["forward", "gatewayEcho"],
+      "leave it out, or write audience: sink, without traffic.to",
+    );
+  if (sharedMedium !== true || !UNICAST_STRATEGIES.includes(forward.kind)) return;
   throw new ProtocolSettingError(
     `${forward.kind} sends to individual neighbours, but does not discover them, so on a radio it would know them at no cost`,
     ["forward", "kind"],

@@ -10,7 +10,12 @@ import { type RngKeyArray, uniformBelow } from "../../../models/base/random.ts";
 import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { RADIO_MODE } from "../../net/air/channel-types.ts";
-import { type Transmission, TransmissionPool, TransmissionQueues } from "../../net/transmission-pool.ts";
+import {
+  NO_TRANSMISSION,
+  type Transmission,
+  TransmissionPool,
+  TransmissionQueues,
+} from "../../net/transmission-pool.ts";
 import type { AdvertisingChannels } from "./advertising-channels.ts";
 import { airtimeUs, CHANNELS, frameBytes, LONGEST_DELAY_US } from "./standard.ts";
 
@@ -99,6 +104,18 @@ export class Advertiser {
     if (waiting > 0) return true;
     if (this.isDriven) this.begin(node);
     else this.parts.kernel.after(this.drawDelayUs(node), node, this.beginKind, this.serial[node]);
+    return true;
+  }
+
+  /** Cancels a queued message. Returns false once its first packet has begun. */
+  withdraw(node: number, token: number): boolean {
+    const index = this.queues.find(node, token);
+    const hasBegun = index === this.queues.first(node) && (this.isOnAir[node] === 1 || this.packetsSent[node] > 0);
+    if (index === NO_TRANSMISSION || hasBegun) return false;
+    this.queues.drop(node, index);
+    // Otherwise, the next message takes over the advertising event that is planned.
+    if (this.queues.length(node) === 0) this.serial[node]++;
+    this.listener.sendEnded(node, token, "dropped");
     return true;
   }
 

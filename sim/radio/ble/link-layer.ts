@@ -108,6 +108,10 @@ export class BleLinkLayer extends BaseRadioLinkLayer<BleSpec> implements Stochas
     this.sendEnded(node, token, "dropped");
   }
 
+  withdraw(node: number, token: number): boolean {
+    return this.advertiser.withdraw(node, token);
+  }
+
   needsNoRoute(node: number): boolean {
     return this.spec.scans[node] === SCAN.never;
   }

@@ -123,6 +123,13 @@ export class FrameQueue {
     return slot !== NO_FRAME;
   }
 
+  /** A node's oldest frame with this token, or {@link NO_FRAME}. */
+  findToken(node: number, token: number): number {
+    let slot = this.first[node];
+    while (slot !== NO_FRAME && this.token[slot] !== token) slot = this.next[slot];
+    return slot;
+  }
+
   destination(slot: number): number {
     return this.to[slot];
   }
@@ -171,9 +178,11 @@ export class FrameQueue {
   }
 
   private drop(node: number, slot: number): void {
-    const successor = this.successor(slot);
-    if (successor !== NO_FRAME) this.isHead[successor] = true;
-    else if (this.isHead[slot]) this.headCount[node]--;
+    if (this.isHead[slot]) {
+      const successor = this.successor(slot);
+      if (successor === NO_FRAME) this.headCount[node]--;
+      else this.isHead[successor] = true;
+    }
     const previous = this.previous[slot];
     const next = this.next[slot];
     if (previous === NO_FRAME) this.first[node] = next;

@@ -69,6 +69,10 @@ export class RadioLinkLayer extends BaseRadioLinkLayer<Ieee802154Spec> implement
     this.mac.send(node, to, frame, token);
   }
 
+  withdraw(node: number, token: number): boolean {
+    return this.mac.withdraw(node, token);
+  }
+
   describeFrame(node: number, to: number, frame: Uint8Array): FrameDetails {
     const details = this.mac.describeFrame(node, to, frame);
     return this.spec.isChannelSet ? { ...details, channel: this.spec.channel } : details;

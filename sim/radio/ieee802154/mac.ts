@@ -259,6 +259,23 @@ export class Mac implements WirelessChannelListener {
     }
   }
 
+  /** Cancels a queued frame (MCPS-PURGE.request). Returns false once the radio has turned around to send it. */
+  withdraw(node: number, token: number): boolean {
+    const { queue } = this;
+    const slot = queue.findToken(node, token);
+    if (slot === NO_FRAME || queue.missedAcks[slot] > 0) return false;
+    if (slot === this.slot[node]) {
+      if (this.phase[node] >= PHASE.turning) return false;
+      this.cancelTimers(node);
+      this.air.endCca(node);
+      this.setIdle(node);
+    }
+    queue.remove(node, slot);
+    this.listener.sendEnded(node, token, "dropped");
+    if (this.phase[node] === PHASE.idle) this.startNextFrame(node);
+    return true;
+  }
+
   /** Describes the frame that a node starts to send. */
   describeFrame(node: number, to: number, frame: Uint8Array): FrameDetails {
     const slot = this.slot[node];

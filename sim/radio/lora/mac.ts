@@ -206,9 +206,8 @@ export class LoraMac {
 
   /** Cancels a queued frame. Returns false if it is not waiting. */
   withdraw(node: number, token: number): boolean {
-    let index = this.queues.first(node);
-    const first = index;
-    while (index !== NO_TRANSMISSION && this.pool.at(index).token !== token) index = this.pool.at(index).next;
+    const first = this.queues.first(node);
+    const index = this.queues.find(node, token);
     if (index === NO_TRANSMISSION || (index === first && this.phase[node] === PHASE.sending)) return false;
     this.dequeue(node, index);
     if (index === first && this.phase[node] === PHASE.waiting) this.startNext(node);

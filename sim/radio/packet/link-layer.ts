@@ -91,6 +91,19 @@ export class PacketLinkLayer extends BaseRadioLinkLayer<PacketSpec> implements S
     }
   }
 
+  withdraw(node: number, token: number): boolean {
+    const { queue, isInCca } = this.stations[node];
+    const index = queue.findIndex((frame) => frame.token === token);
+    const isTurning = index === 0 && this.air.mode[node] === RADIO_MODE.turning;
+    if (index < 0 || queue[index].transmissions > 0 || isTurning) return false;
+    if (index === 0 && isInCca) this.finish(node, "dropped");
+    else {
+      queue.splice(index, 1);
+      this.parts.listener.sendEnded(node, token, "dropped");
+    }
+    return true;
+  }
+
   describeFrame(node: number): FrameDetails {
     return { encapsulation: "opaque", attempt: this.stations[node].onAir!.transmissions };
   }

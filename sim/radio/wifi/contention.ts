@@ -54,6 +54,11 @@ export class Contention {
     this.sense(node);
   }
 
+  /** Whether a station is in its back-off. */
+  has(node: number): boolean {
+    return this.indices[node] !== NOT_CONTENDING;
+  }
+
   /** Ends a station's back-off, if it has one. */
   cancel(node: number): void {
     const { contenders, indices } = this;

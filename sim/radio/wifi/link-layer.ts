@@ -141,6 +141,10 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     this.wakeToSend(node);
   }
 
+  withdraw(node: number, token: number): boolean {
+    return this.mac.withdraw(node, token);
+  }
+
   describeFrame(node: number, to: number, frame: Uint8Array): FrameDetails {
     const isIp = frame.length > 0 && this.isIpPacket(node, to, frame);
     return { encapsulation: isIp ? "ip" : "wlan", attempt: 1 + this.mac.missedAcks[node] };

@@ -168,6 +168,22 @@ export class WifiMac {
     this.queues.push(node, this.pool.allocate(node, to, frame, token, 0));
   }
 
+  /** Cancels a queued frame. Returns false once its first back-off has ended. */
+  withdraw(node: number, token: number): boolean {
+    const index = this.queues.find(node, token);
+    if (index === NO_TRANSMISSION) return false;
+    if (index !== this.queues.first(node) || this.isBusy[node] === 0) {
+      this.queues.drop(node, index);
+      this.listener.sendEnded(node, token, "dropped");
+      return true;
+    }
+    if (this.missedAcks[node] > 0 || !this.contention.has(node)) return false;
+    this.isBusy[node] = 0;
+    this.finish(node, "dropped");
+    if (this.ackDestination[node] === NO_NODE) this.listener.onReady(node);
+    return true;
+  }
+
   /** Gives another receiver to the queued frames for one. None may be in progress. */
   redirect(node: number, former: number, to: number): void {
     for (let index = this.queues.first(node); index !== NO_TRANSMISSION; index = this.pool.at(index).next) {

@@ -1,6 +1,7 @@
 /** Metrics of traffic: samples, messages, frames and bytes. */
 
 import { US_PER_S } from "../../../../models/base/units.ts";
+import { countForwards } from "../../../../sim/protocol/framework/counters.ts";
 import type { MetricDeclarations } from "../metric-types.ts";
 import type { RunTotals } from "../run-totals.ts";
 import type { Throughput } from "../throughput.ts";
@@ -26,7 +27,7 @@ export const TRAFFIC_METRICS = {
     label: "dropped at their source",
     better: "less",
     isTotal: true,
-    doc: "messages that were due but dropped, because their node's queue was full; those counted as `crowded-out` are also in `transmissions`",
+    doc: "messages that were due but dropped, because their node's queue was full or they were `replaced` while it was not aligned; those counted as `crowded-out` are also in `transmissions`",
     compute: ({ record }) => record.droppedAtSource.reduce((sum, dropped) => sum + dropped, record.crowdedOutAtSource),
     rows: [{ as: "count" }],
   }),
@@ -35,7 +36,7 @@ export const TRAFFIC_METRICS = {
     better: "less",
     isTotal: true,
     doc: "messages forwarded by nodes that did not originate them",
-    compute: ({ record }) => record.counters.get("forwarded") ?? 0,
+    compute: ({ record }) => countForwards(record.counters),
     rows: [{ as: "count" }],
   }),
   framesOnAir: metric("number", "", {

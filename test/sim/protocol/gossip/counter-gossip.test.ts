@@ -5,6 +5,7 @@ import { TIMER } from "../../../../sim/protocol/framework/timers.ts";
 import { CounterGossip } from "../../../../sim/protocol/gossip/gossip.ts";
 import type { Message, MessageCodec } from "../../../../sim/protocol/gossip/relay.ts";
 import { FakeHost } from "../../../support/fake-host.ts";
+import { runText } from "../../../support/scenarios.ts";
 
 /** The neighbour from which every message arrives. */
 const SENDER = 7;
@@ -61,4 +62,72 @@ test("the rebroadcast follows a random back-off, and a message with TTL 0 is not
   expect(host.sent.length).toBe(1);
   host.advance(500, node);
   expect(host.sent.map(({ frame }) => frame[0])).toEqual([2, 3]);
+});
+
+/** A host whose radio keeps every frame in its queue until the test sends it. */
+function queueingHost(options = {}) {
+  const host = new FakeHost({ draws: [0.5], ...options });
+  const onAir = new Set();
+  const withdrawn: number[] = [];
+  const withdraw = (token) => {
+    const sent = host.sent.findLast((sent) => sent.token === token);
+    if (sent === undefined || onAir.has(sent)) return false;
+    withdrawn.push(sent.frame[0]);
+    return true;
+  };
+  return { host: Object.assign(host, { sharedMedium: true, withdraw, gateways: () => [GATEWAY] }), onAir, withdrawn };
+}
+const GATEWAY = 9;
+const endBackoffs = (host, relay) => host.advance(1000, { onTimer: (timer: number) => relay.onTimer(timer) } as never);
+
+test("a copy is withdrawn from the radio's queue at the threshold, once, and also across a snapshot", () => {
+  fc.assert(
+    fc.property(fc.array(fc.nat(4), { maxLength: 25 }), fc.subarray([0, 1, 2, 3, 4]), (duplicates, begun) => {
+      const { host, onAir, withdrawn } = queueingHost();
+      let relay = new CounterGossip(host, codec, settings);
+      for (const number of [0, 1, 2, 3, 4]) relay.onAccepted(messageOf(number), SENDER);
+      endBackoffs(host, relay);
+      for (const number of begun) onAir.add(host.sent[number]);
+      for (const number of duplicates) {
+        relay = new CounterGossip(host, codec, settings, structuredClone(relay.snapshot()));
+        relay.onDuplicate(messageOf(number), SENDER);
+      }
+      const isHeardEnough = (number) => duplicates.filter((other) => other === number).length >= 2;
+      const expected = [0, 1, 2, 3, 4].filter((number) => isHeardEnough(number) && !begun.includes(number));
+      expect(withdrawn.toSorted()).toEqual(expected);
+      expect([host.count("withdrawn"), host.count("withheld")]).toEqual([expected.length, expected.length]);
+    }),
+  );
+});
+
+test.each([
+  [true, [3], [2]],
+  [false, [0, 1, 2, 3], []],
+])("with gatewayEcho %s, a gateway's copy alone withholds a node's, whenever it arrives", (gatewayEcho, kept, late) => {
+  const { host, withdrawn } = queueingHost();
+  const relay = new CounterGossip(host, codec, { ...settings, gatewayEcho });
+  relay.onAccepted(messageOf(0), GATEWAY);
+  for (const number of [1, 2, 3]) relay.onAccepted(messageOf(number), SENDER);
+  relay.onDuplicate(messageOf(1), GATEWAY);
+  endBackoffs(host, relay);
+  relay.onDuplicate(messageOf(2), GATEWAY);
+  expect(withdrawn).toEqual(late);
+  expect(host.sent.map(({ frame }) => frame[0]).filter((number) => !late.includes(number))).toEqual(kept);
+});
+
+test.each([true, false])("a gateway forwards without a back-off only with gatewayEcho: %s", (gatewayEcho) => {
+  const { host } = queueingHost({ isGateway: true });
+  new CounterGossip(host, codec, { ...settings, gatewayEcho }).onAccepted(messageOf(1), SENDER);
+  expect(host.sent.length).toBe(Number(gatewayEcho));
+});
+
+test.each(["audience=all", "traffic.to=random"])("gatewayEcho is refused with %s", (setting) => {
+  const text = `
+duration: 1 min
+nodes: { count: 4, gateways: 1, placement: { kind: grid, spacing: 10 m } }
+traffic: { kind: periodic, every: 10 s, size: 8 B }
+audience: sink
+protocols: { p: { kind: send-all, route: flood, forward: { kind: counter, gatewayEcho: true } } }`;
+  expect(runText(text).protocols.p.metrics.deliveryRatio).toBe(1);
+  expect(() => runText(text, [setting])).toThrow("gatewayEcho");
 });

@@ -151,6 +151,10 @@ export class TschLinkLayer
     this.macs[node]?.send(to, frame, token);
   }
 
+  withdraw(node: number, token: number): boolean {
+    return this.macs[node]?.withdraw(token) === true;
+  }
+
   describeFrame(node: number): FrameDetails {
     const { transmissions } = this.macs[node]!.latest!;
     return { ...this.radios.describeFrame(node), attempt: Math.max(1, transmissions) };

@@ -280,6 +280,20 @@ export class TschMac implements PhyEvents, RepeatedWindows {
     }
   }
 
+  /** Cancels a queued frame. Returns false once its first slot has begun. */
+  withdraw(token: number): boolean {
+    const hasToken = (frame: Outgoing): boolean => frame.type === "data" && frame.token === token;
+    const queue = this.queues.find(({ frames }) => frames.some(hasToken));
+    const index = queue?.frames.findIndex(hasToken) ?? -1;
+    if (queue === undefined || queue.frames[index].transmissions > 0) return false;
+    queue.frames.splice(index, 1);
+    if (queue.frames.length === 0) this.queues.splice(this.queues.indexOf(queue), 1);
+    this.queuedFrames--;
+    this.plan();
+    this.port.sendEnded(this.node, token, "dropped");
+    return true;
+  }
+
   private refuse(token: number, reason: FrameOutcome): void {
     this.port.dropped(this.node, reason);
     this.port.sendEnded(this.node, token, "dropped");

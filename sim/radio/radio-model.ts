@@ -172,6 +172,7 @@ export interface RadioProtocolHints {
   readonly forgetsConnections?: boolean;
   readonly missesDatagrams?: boolean;
   readonly hasUnsteeredChecks?: boolean;
+  readonly strobeUs?: number;
   readonly seeksFriends?: boolean;
 }
 

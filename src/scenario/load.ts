@@ -25,6 +25,7 @@ import {
 } from "./overrides.ts";
 import { resolveOwnDimensions, takeOwnDimensions } from "./own-dimensions.ts";
 import { MAXIMUM_PROBLEMS, parseYaml } from "./parse-yaml.ts";
+import { lengthenPhaseDefaults } from "./phase-defaults.ts";
 import { formatProblem, type ProblemLocation, problemAt, type ScenarioProblem, sortProblems } from "./problem.ts";
 import { checkTitles, withoutTitles } from "./protocol-titles.ts";
 import { deepFreeze, type Scenario, type Settings, type TopologySettings } from "./resolved.ts";
@@ -177,6 +178,7 @@ export class ScenarioLoader {
     };
     const unmerged = resolveNetworkOverrides(networkOverrides, scenario, rebase).slice(0, MAXIMUM_PROBLEMS);
     if (unmerged.length > 0) return failure(unmerged.map(locateWritten));
+    lengthenPhaseDefaults(root, scenario);
     return { ok: true, scenario: deepFreeze(scenario) };
   }
 

@@ -132,6 +132,11 @@ export const PROTOCOL_CODES = {
     cause: "Sleeping nodes miss the beacons of phase locking.",
     remedy: "Write `radio.sleep: off`.",
   },
+  "beacons-too-often": {
+    level: "warning",
+    cause: "Beacons of phase locking are due faster than unlocked nodes can strobe them.",
+    remedy: "Leave `search` and `beacon` out, or write at least `suggestedS`.",
+  },
   "drift-beyond-guard": {
     level: "note",
     cause: "Clocks can leave the guard time between two beacons, so the lock relies on learnt rates.",

@@ -87,6 +87,8 @@ export interface ProtocolContext extends SampleSymbols {
   readonly missesDatagrams?: boolean;
   /** False if the MAC's channel checks follow a protocol's phase; omitted if the radio has no MAC that could. */
   readonly hasUnsteeredChecks?: boolean;
+  /** The longest check interval of low-power listening; for warnings only. */
+  readonly strobeUs?: number;
   /** Whether Bluetooth Low Power nodes must find their Friends, because nodes move. */
   readonly seeksFriends?: boolean;
   /** The tolerance of the nodes' crystals; for warnings only. */

@@ -30,7 +30,10 @@ export class PhaseLockedNode extends TransparentLayer {
   }
   override onFrame(frame: Uint8Array, from: Address, ageUs?: number): void {
     if (this.#isBeacon(frame)) this.#lock?.onFrame(frame, ageUs, from);
-    else this.inner.onFrame(frame, from, ageUs);
+    else {
+      if (this.#lock instanceof PhaseLock) this.#lock.onTraffic(from);
+      this.inner.onFrame(frame, from, ageUs);
+    }
   }
   override onSendOutcome(token: number, outcome: SendOutcome): void {
     if (token === BEACON_TOKEN) this.#lock?.onSent();

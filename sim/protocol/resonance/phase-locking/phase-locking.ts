@@ -105,6 +105,8 @@ export type PhaseState = {
   needsFullStrobe?: boolean;
   /** Beacons still owed to the neighbours of a lock that the node has left. Default: 0. */
   announcements?: number;
+  /** Whether the locked node has received another frame than a beacon in this round. Default: false. */
+  hasTraffic?: boolean;
   steadyRounds: number;
   silentRounds: number;
   /** Beacons sent while unlocked, less one per locked round with a beacon, so that a brief lock does not reset the back-off. Default: 0. */
@@ -209,6 +211,11 @@ export class PhaseLock {
     this.#onBeacon(beacon, ageUs ?? 0);
   }
 
+  /** Another frame shows that a neighbour still wakes with this node, so the round is not silent. A sleepy child has no common phase. */
+  onTraffic(from: Address): void {
+    if (this.isLocked && !this.#state.hasTraffic && !this.#host.isSleepy?.(from)) this.#state.hasTraffic = true;
+  }
+
   /** Ends the round, or corrects the radio's schedule for clock drift. */
   onTimer(): void {
     this.#advance(0);
@@ -237,6 +244,7 @@ export class PhaseLock {
     if (this.isLocked) this.#state.searches = Math.max(0, searches - Math.sign(this.#state.aheadUs.length));
     else if (shouldSend && this.#backoffUs < this.#network.beaconUs) this.#state.searches = searches + 1;
     this.#state.aheadUs = [];
+    this.#state.hasTraffic = false;
     this.#state.agreeing = 0;
     const spread = 1 + ROUND_JITTER * (2 * this.#host.random() - 1);
     this.#state.roundEndUs = this.#host.clockUs() + Math.floor(this.#intervalUs * spread);
@@ -381,6 +389,7 @@ export class PhaseLock {
     if (this.#state.aheadUs.length === 0) {
       // Neither the first rounds of a lock nor one cut short for a reply count as silent: the neighbours' rounds may be longer.
       if (wasLocked && this.#intervalUs < Math.min(this.#network.beaconUs, SILENCE_US)) this.#state.steadyRounds++;
+      else if (wasLocked && this.#state.hasTraffic) this.#state.silentRounds = 0;
       else if (!this.#state.owesReply) this.#state.silentRounds = Math.min(SILENT_ROUNDS, this.#state.silentRounds + 1);
       if (this.#state.silentRounds === SILENT_ROUNDS) this.#state.steadyRounds = 0;
     } else {

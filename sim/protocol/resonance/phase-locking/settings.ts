@@ -9,6 +9,13 @@ import { BeaconCodecs, isIntactBeacon } from "./beacon.ts";
 import { withPhaseLock } from "./phase-locked-node.ts";
 import type { PhaseNetwork } from "./phase-locking.ts";
 
+/**
+ * The check intervals to which the defaults of `search` and `beacon` grow, and those below which a written value cannot work. A beacon of an
+ * unlocked node is strobed for a whole interval. Our choices: with checks every minute, eight nodes lasted a tenth as long at three
+ * intervals between beacons as at ten.
+ */
+export const ROUND_INTERVALS = { search: { usual: 2.5, least: 1 }, beacon: { usual: 10, least: 5 } } as const;
+
 export const phaseParameters = describe({
   coupling: choice(["mean", "kuramoto", "pulse", "root"], {
     doc: "Oscillator coupling rule: towards their mean, by the sine of each difference (Kuramoto), with each pulse (Mirollo and Strogatz), or to one gateway's clock alone, which is flooded (FTSP). The first three act only within the guard time: beyond it, a node adopts the oldest node's phase at once, so they hardly change the time to lock.",
@@ -32,14 +39,14 @@ export const phaseParameters = describe({
       source:
         "own choice: real crystals follow the temperature, and only the model's constant drift lets rarer beacons hold the lock",
     },
-    doc: "Beacon interval when phase-locked; a beacon is suppressed after three consistent ones from neighbours.",
+    doc: "Beacon interval when phase-locked; a beacon is suppressed after three consistent ones from neighbours. Left out, it is at least 10 check intervals.",
     minimum: 1_000,
     default: "2 min",
     source:
       "own choice: clocks of ±20 ppm then diverge by less than the guard, even before a node has estimated its drift",
   }),
   search: quantity("time", {
-    doc: "Beacon interval when not phase-locked; it backs off to `beacon` while the search makes no progress.",
+    doc: "Beacon interval when not phase-locked; it backs off to `beacon` while the search makes no progress. Left out, it is at least 2.5 check intervals.",
     minimum: 1_000,
     default: "5 s",
     source: "own choice: a strobe of 125 ms then takes a fortieth of a node's time",
@@ -125,9 +132,24 @@ function driftWarnings({ beacon, guard }: PhaseSettings, { clockDriftPpm = 0 }: 
   ];
 }
 
-/** Warns where the clocks cannot be held together, whatever the radio. */
-export function clockWarnings(settings: PhaseSettings, context: ProtocolContext): Diagnostic[] {
-  if (settings.coupling !== "root" || context.gateways !== 0) return driftWarnings(settings, context);
+/** Warns of rounds that are too short for the strobes of their beacons. */
+function roundWarnings(settings: PhaseSettings, { strobeUs = 0 }: ProtocolContext, prefix: string): Diagnostic[] {
+  return (["search", "beacon"] as const).flatMap((key) => {
+    const { usual, least } = ROUND_INTERVALS[key];
+    if (settings[key] >= least * strobeUs) return [];
+    const suggestedS = (usual * strobeUs) / 1e6;
+    const text = `${prefix}${key} makes a beacon due every ${settings[key] / 1e6} s, but an unlocked node strobes each for a check interval of ${strobeUs / 1e6} s, so beacons crowd the channel. The default here is at least ${suggestedS} s.`;
+    return diagnose("beacons-too-often", text, { path: `protocols.*.${prefix}${key}`, values: { suggestedS } });
+  });
+}
+
+/**
+ * Warns where the clocks cannot be held together, whether or not the radio follows them.
+ * @param prefix the path of the settings within the protocol
+ */
+export function clockWarnings(settings: PhaseSettings, context: ProtocolContext, prefix = ""): Diagnostic[] {
+  if (settings.coupling !== "root" || context.gateways !== 0)
+    return [...roundWarnings(settings, context, prefix), ...driftWarnings(settings, context)];
   const text = "`coupling: root` follows a gateway's clock, and there is no gateway, so no node can lock.";
   return [diagnose("no-time-root", text, { path: "nodes.gateways" })];
 }
@@ -135,7 +157,7 @@ export function clockWarnings(settings: PhaseSettings, context: ProtocolContext)
 /** Warns where phase locking cannot work or pay. */
 export function phaseWarnings(settings: PhaseSettings, context: ProtocolContext): Diagnostic[] {
   const { hasUnsteeredChecks, missesDatagrams } = context;
-  const messages = clockWarnings(settings, context);
+  const messages = clockWarnings(settings, context, "phase.");
   if (hasUnsteeredChecks !== false)
     messages.push(
       diagnose(

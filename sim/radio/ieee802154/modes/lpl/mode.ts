@@ -171,5 +171,8 @@ export const lpl = defineMacMode({
       favours: FEWER_FRAMES,
     },
   ],
-  protocolHints: (specs) => ({ hasUnsteeredChecks: specs.some(({ phase }) => phase !== "steered") }),
+  protocolHints: (specs) => ({
+    hasUnsteeredChecks: specs.some(({ phase }) => phase !== "steered"),
+    strobeUs: specs.reduce((longest, { intervalUs }) => Math.max(longest, intervalUs), 0),
+  }),
 });

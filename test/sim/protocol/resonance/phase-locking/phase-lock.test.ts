@@ -408,3 +408,23 @@ describe("a search", () => {
     expect(roundLengths(host, lock, 1)).toEqual([length]);
   });
 });
+
+it.each([
+  ["an awake neighbour's", false, true],
+  ["a sleepy child's", true, false],
+])(
+  "a locked node that hears no beacons but %s frames keeps its lock and its short strobes: %s",
+  (_, isChild, keeps) => {
+    const host = Object.assign(new TimedHost(), { isSleepy: (node) => node !== undefined && isChild });
+    const lock = newPhaseLock(host);
+    runRounds(host, lock, { count: 10, offsetUs: 0 });
+    const guardsUs = [1, 2, 3, 4, 5].map(() => {
+      lock.onTraffic(7);
+      endRound(host, lock);
+      const { guardUs } = host.rhythm;
+      lock.onSent();
+      return guardUs;
+    });
+    expect([lock.isLocked, !guardsUs.includes(undefined)]).toEqual([keeps, keeps]);
+  },
+);

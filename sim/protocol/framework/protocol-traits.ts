@@ -27,6 +27,8 @@ export interface ProtocolTraits {
   readonly sentAnchors?: { readonly count: number; readonly advised?: number; readonly isToGateway: boolean };
   /** The length of a typical update, where the protocol states no `messageBytes` by which a radio may refuse it. */
   readonly updateBytes?: number;
+  /** The frames of a typical flooded update, if they are several, and its frames without a V-Frame. */
+  readonly floodFrames?: { readonly frames: number; readonly unframed: number };
   readonly alignmentMemory?: AlignmentMemory;
   /** The fixed load per sample, the longest packet, and whether the real transport has a congestion window. */
   readonly stream?:

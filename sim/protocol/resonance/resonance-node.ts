@@ -246,7 +246,7 @@ export class ResonanceNode extends BaseNode {
   private transmit(state: Codeword, ordinal: number, timeUs: number): void {
     const { vectors, encoder, framing } = this.network;
     // Only the newest state is held; the one it replaces counts as dropped.
-    if (this.isHeld && ordinal !== this.sentOrdinal) this.host.note("overflow");
+    if (this.isHeld && ordinal !== this.sentOrdinal) this.host.note("replaced");
     this.lastSent = state;
     this.sentOrdinal = ordinal;
     this.isHeld = vectors.mustWait === true;

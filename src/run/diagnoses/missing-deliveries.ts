@@ -83,8 +83,9 @@ export function createMissSurvey(
 }
 
 function countDrops({ record }: RecordedRun): Pick<MissingDeliveries, "droppedAtSource" | "messages"> {
-  const droppedAtSource = sumOf(record.droppedAtSource);
-  const messages = droppedAtSource + record.transmissions;
+  const unsent = sumOf(record.droppedAtSource);
+  const droppedAtSource = unsent - (record.counters.get("replaced") ?? 0);
+  const messages = unsent + record.transmissions;
   return droppedAtSource > NOTABLE_SHARE * messages ? { droppedAtSource, messages } : {};
 }
 

@@ -37,6 +37,8 @@ export class AlignmentRecord implements Observer {
   private rejections = 0;
   private alive = 0;
   /** Nodes yet to boot; they count as unaligned. */
+  /** The nodes that have postponed a request for anchors, to spare their batteries. */
+  readonly pausedNodes = new Set<number>();
   private unbooted: number;
   private readonly hasBooted: Uint8Array;
   private readonly samples: AlignmentSample[] = [];
@@ -59,6 +61,7 @@ export class AlignmentRecord implements Observer {
       this.isUsed = true;
       this.set(node, Number.NaN, false);
     } else if (fact === "alignment-rejected") this.rejections++;
+    else if (fact === "anchors-paused") this.pausedNodes.add(node);
     else if (fact === "anchor-chunk" && Number.isNaN(this.alignedUs)) {
       this.firstChunkUs ||= atUs;
       this.lastChunkUs = atUs;

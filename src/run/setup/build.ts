@@ -190,9 +190,14 @@ function placeholderWarnings(scenario: Scenario): readonly Diagnostic[] {
 /** Channel share that triggers a warning. Our choice: a tenth of the congestion level (`channel-load.ts`). */
 const ROUTING_LOAD_LIMIT = 0.05;
 
+/** A flood runs without RPL, and so lacks the precomputed routes along which its nodes would ask for anchors. */
+function losesRoutesToAnchors({ protocol, traits }: BuiltProtocol): boolean {
+  return protocol.routes === "none" && traits.sentAnchors !== undefined;
+}
+
 /** Warns if no protocol runs the scenario's RPL, or if its link probing loads the channel. */
 function routingLoadWarnings(
-  { world: { routing, rpl, nodes }, medium, context }: BuiltWorld,
+  { world: { routing, rpl, nodes, movement }, medium, context }: BuiltWorld,
   protocols: readonly BuiltProtocol[],
   { written }: Scenario,
 ): readonly Diagnostic[] {
@@ -201,7 +206,7 @@ function routingLoadWarnings(
   if (protocols.every(({ protocol }) => protocol.drivesRadio ?? protocol.usesPhy)) return [];
   if (protocols.every(({ protocol }) => protocol.routes !== "rpl"))
     // Under `tune`, it may be the default.
-    return written.routing === undefined
+    return written.routing === undefined || (movement === undefined && protocols.some(losesRoutesToAnchors))
       ? []
       : [
           diagnose(

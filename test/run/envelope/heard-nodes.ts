@@ -15,15 +15,17 @@ export function recordHeard(nodes, heard: Set<number>) {
   };
 }
 
-/** The run's own records of alignment and lock, with observers that pass on only the events of the counted nodes. */
-export function recordShares(nodes, isCounted: (node: number) => boolean) {
+/** The run's own records of alignment and lock, with observers that pass on only the events of the counted nodes, up to a time. */
+export function recordShares(nodes, isCounted: (node: number) => boolean, untilUs: number) {
   const gateways = new Set<number>(nodes.flatMap(({ isGateway }, node) => (isGateway ? node : [])));
   const [alignment, coherence] = [new AlignmentRecord(nodes.length, gateways), new CoherenceRecord(nodes.length)];
   const forward =
-    (event: string) =>
+    (event: string, timeIndex: number) =>
     (node: number, ...details) => {
-      if (isCounted(node)) for (const record of [alignment, coherence]) record[event]?.(node, ...details);
+      if (isCounted(node) && !(details[timeIndex] > untilUs))
+        for (const record of [alignment, coherence]) record[event]?.(node, ...details);
     };
-  const events = ["booted", "died", "noted", "keptRhythm", "excludedFromLock"];
-  return { alignment, coherence, observer: Object.fromEntries(events.map((event) => [event, forward(event)])) };
+  const timeIndices = { booted: 0, died: 0, noted: 1, keptRhythm: 3, excludedFromLock: 0 };
+  const observer = Object.fromEntries(Object.entries(timeIndices).map(([event, at]) => [event, forward(event, at)]));
+  return { alignment, coherence, observer };
 }

@@ -28,6 +28,15 @@ export const anySite = fc
   )
   .map((site) => (site.link === "lpl" && site.coupling !== "root" ? site : { ...site, gateways: site.gateways || 1 }));
 
+/** Ten points of PDR are noise on fewer messages. */
+export const MESSAGES_MIN = 300;
+const WARMUP_MIN = 60;
+/** Alignment and locking must be complete by then, however long the run is. */
+const DEADLINE_US = 100 * 60e6;
+
+/** The measured minutes that give the messages with a margin: 0.7 changes a minute on any site, and some heartbeats of each node. */
+const measuredMin = ({ count }) => Math.ceil((1.25 * MESSAGES_MIN) / (0.7 + count / 100));
+
 const hasChecks = ({ link }) => link !== "csl" && link !== "tsch";
 
 /** The scenario of one protocol on a site. The load is light: about one change a minute on the whole site. */
@@ -44,8 +53,8 @@ export function scenarioText(site, protocol) {
   const episode = { every: `${2 * count} min`, lasts: "3 min", magnitude: [15, 25] };
   return JSON.stringify({
     seed,
-    duration: "100 min",
-    warmup: "60 min",
+    duration: `${WARMUP_MIN + measuredMin(site)} min`,
+    warmup: `${WARMUP_MIN} min`,
     nodes: { count, gateways, bootSpread, placement },
     channel: {
       environment: "office",
@@ -97,7 +106,7 @@ export function measure(site, protocol, eventsMax, control?) {
   const heard = new Set<number>();
   let shares!: ReturnType<typeof recordShares>;
   const observers = (_, { world: { nodes } }) => {
-    shares = recordShares(nodes, (node) => control?.heard.has(node) ?? true);
+    shares = recordShares(nodes, (node) => control?.heard.has(node) ?? true, DEADLINE_US);
     return [shares.observer, recordHeard(nodes, heard)];
   };
   const sliceEnds = ({ kernel }) => {
@@ -108,8 +117,8 @@ export function measure(site, protocol, eventsMax, control?) {
       sliceEnds,
       observers,
     });
-    const paths = ["deliveryRatio", "lifeDays.firstDead", "routeHops.max"];
-    const [pdr = 0, days, hops] = paths.map((path) => metricValue(protocols.resonance.metrics, path));
+    const paths = ["deliveryRatio", "lifeDays.firstDead", "routeHops.max", "transmissions"];
+    const [pdr = 0, days, hops, messages] = paths.map((path) => metricValue(protocols.resonance.metrics, path));
     const [aligned, locked] = [shares.alignment.share ?? 1, shares.coherence.lockedShare ?? 1];
     return {
       pdr,
@@ -117,6 +126,7 @@ export function measure(site, protocol, eventsMax, control?) {
       aligned,
       locked,
       hops,
+      messages,
       heard,
       warnings: diagnostics.filter(({ level }) => level === "warning"),
     };
@@ -129,7 +139,7 @@ export function measure(site, protocol, eventsMax, control?) {
 /** The ways in which a part fails. A flood costs more than a tree by its nature. */
 export function findFailures(part, on, off) {
   return [
-    on.pdr < off.pdr - 0.1 && "delivery",
+    off.messages >= MESSAGES_MIN && on.pdr < off.pdr - 0.1 && "delivery",
     on.aligned < 0.9 && "alignment",
     on.locked < 0.9 && "lock",
     part !== "flood" && on.days < off.days / 2 && "lifetime",

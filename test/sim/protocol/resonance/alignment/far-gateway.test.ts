@@ -62,7 +62,8 @@ it("never listens for longer than the initial budget, its refill and the chunks'
   const law = (steps) => {
     let [budget, nowUs, listenedUs, chunks] = [new ListeningBudget(1e6), 0, 0, 0];
     for (const [gapUs, hasNewChunk] of steps) {
-      listenedUs += Math.min(gapUs, budget.startWait(nowUs, hasNewChunk));
+      if (hasNewChunk) budget.earn(nowUs);
+      listenedUs += Math.min(gapUs, budget.startWait(nowUs));
       budget = new ListeningBudget(1e6, budget.state);
       nowUs += gapUs;
       chunks += Number(hasNewChunk);

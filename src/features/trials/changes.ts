@@ -44,6 +44,7 @@ export const CHANGES = {
     { path: "*.floodMax", ladderEnd: "last" },
     { path: "*.forward", to: "flood" },
     { path: "*.jitter", times: 25 },
+    { path: "*.framing", to: "protobuf" },
     { path: "*.semanticDedup", to: 0 },
     { path: "radio.queue", times: 8 },
     { path: "radio.events", times: 8 },

@@ -4,12 +4,15 @@ import { shellQuote } from "../../../models/base/shell-command.ts";
 import type { Request } from "../../platform/node/command.ts";
 import { type OpenedScenario, openScenario } from "../../platform/node/scenario-file.ts";
 import { InputFiles } from "../../platform/node/sweep-inputs.ts";
+import { LIFETIME } from "../../run/metrics/registry.ts";
 import type { SearchFigures } from "../../run/protocol-run.ts";
 import type { Metrics, ProtocolTrials, RunResult } from "../../run/result.ts";
 import { build } from "../../run/setup/build.ts";
 import { findInactiveSettings } from "../../run/setup/inactive-settings.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
 import { isWithin, scenarioOfProtocols } from "../../scenario/network-overrides.ts";
+import { expandSeeds } from "../../scenario/sweep/seeds.ts";
+import { estimateMetric } from "../../study/estimate.ts";
 import { EVENT_FACTOR, EVENT_LIMIT_MIN } from "../../study/event-limit.ts";
 import {
   DEADBAND_COLUMN,
@@ -53,19 +56,33 @@ export function* trialRounds(source: TrialSource): TrialRounds {
   const { opened, result } = source;
   const plans = findAffected(result).map((affected) => {
     const written = toJob(source.requestWith([]), opened, affected.arm.protocol);
-    return { affected, written, trials: planTrials(source, affected, written) };
+    const trials = planTrials(source, affected, written);
+    return { affected, written, trials, repeats: trials.length === 0 ? [] : planOtherSeed(source, affected) };
   });
   const events = new Map(source.kernelEvents);
   const uncounted = plans.filter(({ affected, trials }) => trials.length > 0 && !events.has(affected.arm.protocol));
   const counted = yield uncounted.map(({ written }) => written);
   for (const [i, { affected }] of uncounted.entries()) events.set(affected.arm.protocol, countEvents(counted[i]));
-  const jobs = plans.flatMap(({ affected, trials }) => {
+  const jobs = plans.flatMap(({ affected, trials, repeats }) => {
     const eventLimit = Math.max(EVENT_LIMIT_MIN, EVENT_FACTOR * (events.get(affected.arm.protocol) ?? 0));
-    return trials.map(({ job }) => ({ ...job, eventLimit }));
+    return [...trials.map(({ job }) => job), ...repeats].map((job) => ({ ...job, eventLimit }));
   });
   const outcomes = [...(yield jobs)];
   const study = runAsStudy(result);
-  return plans.map(({ affected, trials }) => toTrials(study, affected, trials, outcomes.splice(0, trials.length)));
+  return plans.map(({ affected, trials, repeats }) => {
+    const tried = toTrials(study, affected, trials, outcomes.splice(0, trials.length));
+    const [repeated] = outcomes.splice(0, repeats.length);
+    if (repeated === undefined || "failure" in repeated) return tried;
+    return { ...tried, otherSeed: { seed: repeated.seed, ...figuresOf(repeated) } };
+  });
+}
+
+/** The job of the unchanged protocol, on the seed that follows the run's in a sweep; none if the loader refuses it. */
+function planOtherSeed({ requestWith, opened: { scenario } }: TrialSource, { arm }: AffectedProtocol): PlannedJob[] {
+  const [, seed] = expandSeeds({ count: 2 }, scenario.settings.seed);
+  const request = { ...requestWith([]), seed };
+  const opened = openScenario({ ...request, text: scenario.text });
+  return opened.ok ? [toJob(request, opened, arm.protocol)] : [];
 }
 
 function countEvents(outcome: SimulationOutcome): number {
@@ -134,7 +151,20 @@ const STUDY_COLUMNS = new Set([
   FOOTING_COLUMNS,
 ]);
 
-/** The rows with the same task go first. Within each part, those with an objection follow the others, and the first goal orders both. */
+function figuresOf(outcome: Exclude<SimulationOutcome, { readonly failure: string }>): {
+  digest: string;
+  metrics: Metrics;
+} {
+  const metrics = Object.fromEntries(Object.entries(outcome.metrics).filter(([key]) => !STUDY_COLUMNS.has(key)));
+  return { digest: outcome.digest, metrics: metrics as Metrics };
+}
+
+const lifetimeOf = (arm: Arm): number => estimateMetric(arm, LIFETIME, "none")?.mean ?? Number.NaN;
+
+/**
+ * The rows with the same task go first. Within each part, those that halve the lifetime follow the others, and then those with an
+ * objection. The first goal orders each kind.
+ */
 function toTrials(
   study: Study,
   { arm: written, goals }: AffectedProtocol,
@@ -155,13 +185,12 @@ function toTrials(
     const arm = { ...written, worlds: [outcome.metrics as Measures] };
     // The rule exempts two settings of one protocol, so the trial stands as a rival.
     const { objection } = findGain(study, [{ arm: { ...arm, protocol: change.label } }, { arm: written }]);
-    const metrics = Object.fromEntries(Object.entries(outcome.metrics).filter(([key]) => !STUDY_COLUMNS.has(key)));
     const objected = objection?.failing.includes(0) && { objection: objection.cause };
-    const figures = { digest: outcome.digest, metrics: metrics as Metrics };
-    return { arm, row: { ...change, status: "finished", ...objected, ...figures } };
+    const costly = lifetimeOf(arm) < lifetimeOf(written) / 2 && ({ halvesLifetime: true } as const);
+    return { arm, row: { ...change, status: "finished", ...objected, ...costly, ...figuresOf(outcome) } };
   });
-  const rankOf = ({ isLighter, status, objection }: ProtocolTrials["rows"][number]): number =>
-    status === "finished" ? 2 * Number(isLighter) + Number(objection !== undefined) : 4;
+  const rankOf = ({ isLighter, status, objection, halvesLifetime }: ProtocolTrials["rows"][number]): number =>
+    status === "finished" ? 3 * Number(isLighter) + (objection ? 2 : halvesLifetime ? 1 : 0) : 6;
   const byGoal = compareBy(goals[0].metric);
   entries.sort((a, b) => rankOf(a.row) - rankOf(b.row) || byGoal(a.arm, b.arm));
   const metrics = [...new Set(goals.map(({ metric }) => metric))];

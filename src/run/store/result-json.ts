@@ -14,7 +14,11 @@ export function parseRunResult(document: string): RunResult {
   const result = JSON.parse(document) as RunResult;
   const protocols = Object.entries(result.protocols).map(([name, protocol]) => [name, restoreLives(protocol)]);
   const trials = result.trials && {
-    trials: result.trials.map((trials) => ({ ...trials, rows: trials.rows.map(restoreLives) })),
+    trials: result.trials.map((trials) => ({
+      ...trials,
+      rows: trials.rows.map(restoreLives),
+      ...(trials.otherSeed && { otherSeed: restoreLives(trials.otherSeed) }),
+    })),
   };
   return { ...result, sensorUnit: result.sensorUnit ?? null, protocols: Object.fromEntries(protocols), ...trials };
 }

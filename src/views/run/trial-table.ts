@@ -23,6 +23,7 @@ const DENOMINATOR_TITLES: { readonly [metric: string]: string | undefined } = {
 };
 const MISSED_MARK = "†";
 const OBJECTION_MARK = "!";
+const LIFETIME_MARK = "↓";
 const NOTHING_TO_TRY =
   "Nothing was tried: no protocol misses a limit, loses over 10 % of its deliveries or alarms, or spends nearly all its energy on listening.";
 
@@ -45,7 +46,7 @@ export function trialAnswers(result: RunResult): readonly Answer[] {
   );
 }
 
-function trialTable(decision: Decision, { protocol, goals, rows }: ProtocolTrials): Table {
+function trialTable(decision: Decision, { protocol, goals, rows, otherSeed }: ProtocolTrials): Table {
   const written = decision.study.arms.find((arm) => arm.protocol === protocol)!;
   const finished = rows.flatMap((row) => (row.metrics ? [{ row, arm: { ...written, worlds: [row.metrics] } }] : []));
   const columns = trialColumns(decision, goals, [written, ...finished.map(({ arm }) => arm)]);
@@ -64,10 +65,14 @@ function trialTable(decision: Decision, { protocol, goals, rows }: ProtocolTrial
       .filter(({ row }) => row.isLighter === isLighter)
       .map(({ row, arm }) => ({
         label: row.label,
-        cells: [...cellsOf(arm), row.objection === undefined ? "" : OBJECTION_MARK],
+        cells: [...cellsOf(arm), (row.objection ? OBJECTION_MARK : "") + (row.halvesLifetime ? LIFETIME_MARK : "")],
       }));
+  const unchanged = [
+    { label: "as written", arm: written },
+    ...(otherSeed ? [{ label: "as written, on another seed", arm: { ...written, worlds: [otherSeed.metrics] } }] : []),
+  ].map(({ label, arm }) => ({ label, cells: [...cellsOf(arm), ""] }));
   const groups = [
-    { heading: "", rows: [{ label: "as written", cells: [...cellsOf(written), ""] }, ...rowsOf(false)] },
+    { heading: "", rows: [...unchanged, ...rowsOf(false)] },
     { heading: "With a lighter task", rows: rowsOf(true) },
   ].filter((group) => group.rows.length > 0);
   const cells = groups.flatMap((group) => group.rows).flatMap((row) => row.cells);
@@ -75,8 +80,10 @@ function trialTable(decision: Decision, { protocol, goals, rows }: ProtocolTrial
   const stopped = rows.filter(({ status }) => status === "stopped");
   const notes = [
     cells.some((cell) => typeof cell === "object" && cell?.mark) && `${MISSED_MARK} misses its limit.`,
-    cells.includes(OBJECTION_MARK) &&
+    moved.some(({ row }) => row.objection) &&
       `${OBJECTION_MARK} loses too much or congests the channel, so its costs show no gain.`,
+    moved.some(({ row }) => row.halvesLifetime) && `${LIFETIME_MARK} more than halves the lifetime.`,
+    otherSeed !== undefined && `The other seed is ${otherSeed.seed}.`,
     same.length > 0 && `No change: ${list(same.map(({ row }) => row))}.`,
     stopped.length > 0 && `Stopped after ${EVENT_FACTOR} times the run's events: ${list(stopped)}.`,
     ...rows.map((row) => row.status === "failed" && `Failed: ${row.label} (${row.failure})`),

@@ -258,3 +258,34 @@ it("lists only settings that exist, since a misspelt one would drop out silently
   expect(changes.flatMap((one) => ("path" in one && !exists(one.path) ? one.path : []))).toEqual([]);
   expect(exists("radio.listening.intervall")).toBe(false);
 });
+
+describe("a site that misses its limit on latency", () => {
+  const set = [
+    "radio.listening={ kind: lpl, interval: 1 s }",
+    "nodes.placement.spacing=40 m",
+    "battery=cr2032",
+    "protocols.p.delta=6 Hz",
+    "verdict={ require: [p90 latency <= 100 ms] }",
+  ];
+
+  it("marks the rows that more than halve the lifetime, and puts them behind the others", () => {
+    const result = tried(EPISODES, ...set);
+    const rows = result.trials![0].rows.filter(({ isLighter, objection }) => !isLighter && !objection);
+    const halves = rows.map(
+      ({ metrics }) => metrics!.lifeDays.firstDead < result.protocols.p.metrics.lifeDays.firstDead / 2,
+    );
+    expect(rows.map(({ halvesLifetime }) => halvesLifetime === true)).toEqual(halves);
+    expect([...new Set(halves)]).toEqual([false, true]);
+    expect(rowOf(result.trials![0], "radio.listening=always-on").halvesLifetime).toBe(true);
+  });
+
+  it("repeats the unchanged protocol on another seed, as a run with that seed does", () => {
+    const result = tried(EPISODES, ...set);
+    const { otherSeed } = result.trials![0];
+    const { digest, metrics } = run(loadScenario({ text: EPISODES }, { set, seed: otherSeed!.seed })).result.protocols
+      .p;
+    expect(otherSeed).toMatchObject({ digest, metrics: { energyJ: metrics.energyJ } });
+    expect(digest).not.toBe(result.protocols.p.digest);
+    expect(trialAnswers(result)[0].tables[0].groups[0].rows.length).toBeGreaterThan(2);
+  });
+});

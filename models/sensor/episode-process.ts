@@ -2,7 +2,7 @@
 
 import { type Diagnostic, diagnose } from "../base/diagnostics/diagnostic.ts";
 import { exp, exponentialFromUniform } from "../base/maths.ts";
-import { describe, quantity } from "../base/parameters.ts";
+import { choice, describe, quantity, type Value } from "../base/parameters.ts";
 import { deriveKey, type RngKey, uniform } from "../base/random.ts";
 import { SettingError } from "../base/setting-error.ts";
 import type { TimeWindow } from "../base/time-window.ts";
@@ -13,6 +13,21 @@ export interface EpisodeProcess {
   readonly gapUs: number;
   readonly lastsUs: number;
   readonly magnitude: readonly [number, number];
+  /** Default: `both`. */
+  readonly direction?: Direction;
+}
+
+export const DIRECTION_SETTING = choice(["both", "up", "down"], {
+  doc: "Whether the shift raises the value, as a leak of gas does, lowers it, or does either at random.",
+  default: "both",
+  source: "own choice",
+});
+
+type Direction = Value<typeof DIRECTION_SETTING>;
+
+/** The sign of a shift, for a uniform draw from 0 to 1. */
+export function signOfShift(draw: number, direction: Direction = "both"): 1 | -1 {
+  return direction === "up" || (direction === "both" && draw < 0.5) ? 1 : -1;
 }
 
 /** Settings for the timing of a synthetic machine's anomalies. */
@@ -44,7 +59,11 @@ const MAX_EPISODES = 10_000_000;
  * episodes.
  * @throws SettingError if more than ten million episodes are expected for one node
  */
-export function drawEpisodes(key: RngKey, { gapUs, lastsUs, magnitude }: EpisodeProcess, durationUs: number): Episodes {
+export function drawEpisodes(
+  key: RngKey,
+  { gapUs, lastsUs, magnitude, direction }: EpisodeProcess,
+  durationUs: number,
+): Episodes {
   checkEpisodeCount(durationUs / (gapUs + lastsUs));
   const gapKey = deriveKey(key, "gap");
   const lengthKey = deriveKey(key, "length");
@@ -60,7 +79,7 @@ export function drawEpisodes(key: RngKey, { gapUs, lastsUs, magnitude }: Episode
     endUs = startUs + wholeUs(exponentialFromUniform(uniform(lengthKey, n), lastsUs));
     windows.push([startUs, endUs]);
     const size = low + (high - low) * uniform(magnitudeKey, n);
-    offsets.push(uniform(signKey, n) < 0.5 ? size : -size);
+    offsets.push(size * signOfShift(uniform(signKey, n), direction));
   }
   if (windows.length === 0) return NO_EPISODES;
   // Copying drops the arrays' spare capacity.

@@ -7,6 +7,7 @@ import type { TimeWindow } from "../base/time-window.ts";
 import { clipWindows, mergeWindows } from "./alarm-windows.ts";
 import { type ArrivalTimes, arrivalParameters, arrivalTimes, isStrictlyPeriodic } from "./arrival-times.ts";
 import {
+  DIRECTION_SETTING,
   drawEpisodes,
   type EpisodeProcess,
   type Episodes,
@@ -112,9 +113,10 @@ export const episodesParameters = describe({
         type: "interval",
         of: quantity("sensor", { minimum: 0, doc: "Distance from the baseline." }),
         default: ["15", "30"],
-        doc: "Each episode shifts the value by one uniform draw from this interval, with random sign.",
+        doc: "Each episode shifts the value by one uniform draw from this interval.",
         source: PUBLISHED_PROCESS,
       },
+      direction: DIRECTION_SETTING,
       radius: quantity("length", {
         minimum: 0.001,
         optional: true,
@@ -135,8 +137,8 @@ export const episodes = defineModel({
   parameters: episodesParameters,
   build(settings, _context: SensorContext): Sensor {
     const { every, baseline, noise, episode } = settings;
-    const episodeProcess = { gapUs: episode.every, lastsUs: episode.lasts, magnitude: episode.magnitude };
-    const { radius } = episode;
+    const { magnitude, direction, radius } = episode;
+    const episodeProcess = { gapUs: episode.every, lastsUs: episode.lasts, magnitude, direction };
     let config: SeriesConfig = {
       periodUs: every,
       baseline,
@@ -147,6 +149,7 @@ export const episodes = defineModel({
     };
     return {
       periodUs: every,
+      ...(direction === "both" && { directionSetting: "episode.direction" }),
       episodeCycleUs: episode.every + episode.lasts,
       diagnostics: missedEpisodeWarnings(every, episode.lasts, radius ? "episodes at each node" : "episodes"),
       series(_nodeName, _nodeIndex, key, phaseUs, durationUs, site) {

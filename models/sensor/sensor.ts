@@ -129,6 +129,8 @@ export interface Sensor extends SampleSymbols {
   readonly timeColumns?: readonly TimeReading[] | undefined;
   /** Caveats for the report (backward timestamps, gaps …), one sentence each. */
   readonly diagnostics: readonly Diagnostic[];
+  /** Present if its events go up or down at random: the path, within the sensor, of the setting that gives them one direction. */
+  readonly directionSetting?: string;
   /** Whether its log names the unit of the readings. */
   readonly statesUnit?: boolean;
   /** Caveats about the unit that the scenario gives its values. */

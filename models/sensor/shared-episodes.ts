@@ -6,7 +6,7 @@
 import { exponentialFromUniform } from "../base/maths.ts";
 import { deriveKey, uniform } from "../base/random.ts";
 import type { TimeWindow } from "../base/time-window.ts";
-import { checkEpisodeCount, type EpisodeProcess, type Episodes, wholeUs } from "./episode-process.ts";
+import { checkEpisodeCount, type EpisodeProcess, type Episodes, signOfShift, wholeUs } from "./episode-process.ts";
 import type { SensorSite, SharedEpisode } from "./sensor.ts";
 
 export type LocatedSite = Required<Pick<SensorSite, "position" | "sharedKey">>;
@@ -24,7 +24,7 @@ export interface LocatedEpisode extends SharedEpisode {
 export function drawNearbyEpisodes(
   { position, sharedKey }: LocatedSite,
   radiusM: number,
-  { gapUs, lastsUs, magnitude: [low, high] }: EpisodeProcess,
+  { gapUs, lastsUs, magnitude: [low, high], direction }: EpisodeProcess,
   durationUs: number,
 ): LocatedEpisode[] {
   checkEpisodeCount(durationUs / (gapUs + lastsUs));
@@ -48,7 +48,7 @@ export function drawNearbyEpisodes(
       if (dx * dx + dy * dy > 1) continue;
       const endUs = startUs + wholeUs(exponentialFromUniform(uniform(lengthKey, n), lastsUs));
       const size = low + (high - low) * uniform(sizeKey, n);
-      seen.push({ id: `${cell},${n}`, startUs, endUs, offset: uniform(signKey, n) < 0.5 ? size : -size });
+      seen.push({ id: `${cell},${n}`, startUs, endUs, offset: size * signOfShift(uniform(signKey, n), direction) });
     }
   }
   return seen.sort((a, b) => a.startUs - b.startUs);

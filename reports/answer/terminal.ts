@@ -46,16 +46,14 @@ export function answerText(
   // A terminal shows the end of the output.
   if (!isFull && answer.footer !== undefined) {
     const { tables, footnote } = toShortForm(answer);
-    const print = (shown: readonly Table[]): string => {
+    const print = (shown: readonly Table[], said = remarks): string => {
       const measured = joinParagraphs([title, ...shown.map(table)]) + joinLines(prose(footnote).map(style.dim));
-      const body = [measured, joinParagraphs(remarks)].filter(Boolean).join("\n") + appendix;
+      const body = [measured, joinParagraphs(said)].filter(Boolean).join("\n") + appendix;
       return [body, joinLines([...conclusion, ...figures])].filter(Boolean).join("\n");
     };
-    const whole = print(tables);
-    // The empty line after the last newline leaves room for the report's path.
-    return whole.split("\n").length <= SCREEN_LINES
-      ? whole
-      : print(tables.filter((table) => table.followsSummary !== "if-room"));
+    // Warnings displace no table, which may explain them. The empty line after the last newline leaves room for the report's path.
+    const hasRoom = print(tables, remarks.slice(0, -1)).split("\n").length <= SCREEN_LINES;
+    return print(tables.filter((table) => hasRoom || table.followsSummary !== "if-room"));
   }
   const opening = [...title, ...(main?.isSummary ? [""] : []), ...(main === undefined ? [] : table(main))];
   const method = prose(answer.method).map(style.dim);

@@ -19,6 +19,7 @@ export type ModelPart =
   | "texts"
   | "text-networks"
   | "float32"
+  | "counter"
   | "phase-lock"
   | "ftsp"
   | "lpl"
@@ -661,6 +662,18 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       text: "A gateway reassembles 6LoWPAN fragments within Linux's limits, instead of two packets and 0.5 s.",
     },
     "Packets that are lost in reassembly, with a session, with their node or at their hop limit have counters, which changes the digests of runs that have any.",
+    {
+      onlyWith: ["counter", "radio"],
+      text: "Counter-based gossip withdraws a copy from the radio's queue until it is on the air. It decided for good at the end of its back-off.",
+    },
+    {
+      onlyWith: ["alignment"],
+      text: "A duty-cycled source serves anchors to three requesters at once, and gives one up after three lost chunks. A requester asks for its next burst at once, and a sleepy leaf has a budget. A state that is replaced before its node is aligned counts as `replaced`, not `overflow`.",
+    },
+    {
+      onlyWith: ["phase-lock"],
+      text: "A round in which a locked node receives other frames is not silent. The defaults of `search` and `beacon` grow with a check interval above 2 and 12 s.",
+    },
   ],
 };
 

@@ -70,6 +70,8 @@ export class SettingsDecoder {
   readonly errors: InvalidSetting[] = [];
   /** The first unit of a sensor value. Later ones must agree; bare numbers agree with any. */
   sensorUnit: string | undefined;
+  /** Whether all sensor values so far are differences in K, which agree with °C too. */
+  #hasOnlyKelvinSteps = false;
   readonly #percentages: { readonly path: SettingPath; readonly value: number }[] = [];
 
   /** The first difference other than 0 that is written in %, unless a reading is too. */
@@ -172,8 +174,13 @@ export class SettingsDecoder {
     if (dimension !== parameter.dimension) return { [dimension]: parsed.value };
     if (parameter.dimension !== "sensor" || parsed.unit === undefined) return parsed.value;
     if (parsed.unit === "%") this.#percentages.push({ path, value: parsed.value });
-    this.sensorUnit ??= parsed.unit;
-    if (this.sensorUnit === parsed.unit) return parsed.value;
+    const isKelvinStep = parsed.unit === "K" && !READING_KEYS.has(path.findLast((key) => typeof key === "string"));
+    if (this.sensorUnit === undefined || (this.#hasOnlyKelvinSteps && parsed.unit === "°C")) {
+      this.sensorUnit = parsed.unit;
+      this.#hasOnlyKelvinSteps = isKelvinStep;
+    }
+    this.#hasOnlyKelvinSteps &&= isKelvinStep;
+    if (this.sensorUnit === parsed.unit || (isKelvinStep && this.sensorUnit === "°C")) return parsed.value;
     const hint = `all sensor values in a scenario share one unit, here ${this.sensorUnit}`;
     return this.#fail(path, { expected: `a sensor value in ${this.sensorUnit}`, hint });
   }

@@ -173,7 +173,8 @@ export const SETUP_CODES = {
   "events-below-alarm": {
     level: "warning",
     cause: "Labelled events never reach the alarm limits.",
-    remedy: "Set limits in `audience.alarm` that they cross.",
+    remedy:
+      "Set limits in `audience.alarm` that they cross. For an alarm with one side, give synthetic events that `direction`.",
   },
   "alarms-by-wording": {
     level: "note",

@@ -4,6 +4,7 @@ import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diag
 import { formatCountOf, formatShare } from "../../../models/base/number-format.ts";
 import { sumOf } from "../../../models/base/sums.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
+import type { Sensor } from "../../../models/sensor/sensor.ts";
 import type { NodeSpec, WorldSpec } from "../../../sim/world-spec.ts";
 import { EstimateAlarms } from "./alarm-intervals.ts";
 import { detectEvents } from "./detection.ts";
@@ -143,8 +144,10 @@ const UNDETECTABLE_SHARE_LIMIT = 0.02;
 export function undetectableEventWarnings(
   rules: EvaluationRules,
   { nodes, durationUs, samplePeriodUs }: SampledWorld,
+  sensors: readonly Pick<Sensor, "directionSetting">[] = [],
 ): Diagnostic[] {
   if (!hasLimit(rules, "alarm")) return [];
+  let isOneSided = false;
   let events = 0;
   let detectable = 0;
   let budget = SAMPLES_MAX;
@@ -154,6 +157,7 @@ export function undetectableEventWarnings(
     const truth = new GroundTruth(node, durationUs, samplePeriodUs);
     budget -= truth.samples;
     if (budget < 0) break;
+    isOneSided ||= (alarm.above === undefined) !== (alarm.below === undefined);
     const alarms = new EstimateAlarms(alarm);
     // The ideal subscriber holds the last reading through a data gap.
     truth.eachStep((atUs, value) => Number.isNaN(value) || alarms.step(atUs, value));
@@ -163,6 +167,10 @@ export function undetectableEventWarnings(
   }
   const undetectableShare = events === 0 ? 0 : 1 - detectable / events;
   if (undetectableShare <= UNDETECTABLE_SHARE_LIMIT) return [];
-  const text = `About ${formatShare(undetectableShare)} of the sensor's labelled events never reach audience.alarm, so every protocol misses them: set limits that they cross, such as outside: [low, high].`;
+  const setting = isOneSided && sensors.find(({ directionSetting }) => directionSetting)?.directionSetting;
+  const remedy = setting
+    ? `they go up or down at random, and the alarm has one side. Write sensor.${setting}: up or down`
+    : "set limits that they cross, such as outside: [low, high]";
+  const text = `About ${formatShare(undetectableShare)} of the sensor's labelled events never reach audience.alarm, so every protocol misses them: ${remedy}.`;
   return [diagnose("events-below-alarm", text, { path: "audience.alarm", values: { share: undetectableShare } })];
 }

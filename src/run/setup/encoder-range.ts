@@ -68,10 +68,15 @@ export function rangeWarnings(
   let min = Number.POSITIVE_INFINITY;
   let max = Number.NEGATIVE_INFINITY;
   let outside = 0;
+  let squaredExcess = 0;
   for (const value of values) {
     min = Math.min(min, value);
     max = Math.max(max, value);
-    if (value < low || value > high) outside++;
+    const excess = Math.max(low - value, value - high);
+    if (excess > 0) {
+      outside++;
+      squaredExcess += excess * excess;
+    }
   }
   const share = values.length === 0 ? 0 : outside / values.length;
   if (share <= OUTSIDE_SHARE_LIMIT) return [];
@@ -88,7 +93,9 @@ export function rangeWarnings(
   const setting = (path[0] === "protocols" ? path.with(1, "*") : path).join(".");
   const percent = `${formatShare(share)} of the samples`;
   const text = `${isComplete ? "" : "about "}${percent} (${span(min, max)}) lie outside the encoder's range ${span(low, high)} and are indistinguishable.`;
-  return [diagnose("outside-encoder-range", text, { path: setting, values: { share, min, max, isComplete } })];
+  // This is the error of a subscriber that receives every reading, clipped to the range.
+  const nrmse = Math.sqrt(squaredExcess / values.length) / (max - min);
+  return [diagnose("outside-encoder-range", text, { path: setting, values: { share, min, max, isComplete, nrmse } })];
 }
 
 function formatNumber(value: number): string {

@@ -366,7 +366,7 @@ function collectDiagnostics(scenario: Scenario, parts: WorldParts): Diagnostic[]
     ...faultLifetimeWarnings(settings, durationUs),
     ...silentLogWarnings(drawn, { nodes, durationUs }, samplePeriodUs),
     ...evaluationWarnings(rules, nodes),
-    ...undetectableEventWarnings(rules, { nodes, durationUs, samplePeriodUs }),
+    ...undetectableEventWarnings(rules, { nodes, durationUs, samplePeriodUs }, sensors),
     ...wordingDiagnostics(truth),
     ...destroyedAlarmWarnings(truth),
     ...distinctDiagnostics(sensors.flatMap((sensor) => sensor.diagnostics)),

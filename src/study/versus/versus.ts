@@ -1,6 +1,7 @@
 /** How Resonance compares with MQTT, or a module with stock Resonance, as data. It ranks nothing, so it needs no question. */
 
 import type { RunResult } from "../../run/result.ts";
+import { isFilteredByMeaning } from "../../run/setup/inactive-settings.ts";
 import { compareStudy, type StudyComparison } from "../comparison.ts";
 import {
   type Conclusion,
@@ -17,6 +18,7 @@ import {
   isEligible,
 } from "../conclusion/index.ts";
 import { diagnosticsOfArms } from "../diagnostics.ts";
+import { estimateMetric } from "../estimate.ts";
 import { runAsStudy } from "../single-run-study.ts";
 import {
   type Arm,
@@ -45,6 +47,8 @@ export interface VersusSide {
   readonly isLaterQualityUnknown?: true;
   /** Present if a warning says that start-up moves its figures. */
   readonly includesStartup?: true;
+  /** Present if readings beyond its encoder's range make up most of its excess in squared error over the other side. */
+  readonly errsByClipping?: true;
 }
 
 /** The lead and one rival, at one combination of factors. */
@@ -128,6 +132,15 @@ function includesStartup(study: Study, arm: Arm): boolean {
   );
 }
 
+/** The warning may concern the whole site. A rival whose error is below that of clipping alone sends its readings unclipped. */
+function errsByClipping(study: Study, sides: readonly Arm[]): boolean {
+  const clipped = diagnosticsOfArms(study, [sides[0]]).find(({ code }) => code === "outside-encoder-range")?.values
+    .nrmse;
+  if (typeof clipped !== "number" || !isFilteredByMeaning(sides[0])) return false;
+  const [own, other] = sides.map((arm) => estimateMetric(arm, "nrmse", "none")?.mean ?? Number.NaN);
+  return other < Math.min(own, clipped) && clipped * clipped > (own * own - other * other) / 2;
+}
+
 /** The lead's sentences must not suggest that every Resonance keeps up with plain MQTT. */
 function findBehind(
   study: Study,
@@ -157,6 +170,9 @@ function comparePair(
       footing: footingOf(study, simulatedOf(side)),
       ...(isLaterQualityUnknown(arm) && { isLaterQualityUnknown: true }),
       ...(includesStartup(study, simulatedOf(side)) && { includesStartup: true }),
+      ...(errsByClipping(study, (side === sides[0] ? sides : sides.toReversed()).map(simulatedOf)) && {
+        errsByClipping: true,
+      }),
     };
   };
   const [lead, rival] = sides.map(describe);

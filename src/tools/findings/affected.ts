@@ -41,6 +41,7 @@ const USES: { readonly [part in ModelPart]: (settings: Settings) => boolean } = 
   logs: (settings) =>
     !USES.windows(settings) && collectFiles(settings, "/").some(({ path }) => path.includes("sensor")),
   "hidden-states": ({ protocols }) => hasSetting(protocols, "precision") || hasSetting(protocols, "states"),
+  counter: ({ protocols }) => hasSetting(protocols, "forward", ({ kind }) => kind === "counter"),
   "phase-lock": ({ protocols }) => hasSetting(protocols, "coupling"),
   ftsp: ({ protocols }) => hasSetting(protocols, "coupling", (value: unknown) => value === "root"),
   lpl: ({ radio, nodes }) => hasSetting([radio, nodes.groups], "kind", (value: unknown) => value === "lpl"),

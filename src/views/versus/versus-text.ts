@@ -179,7 +179,16 @@ function sentence(pair: VersusPair, context: Context, previous?: VersusPair): st
   ];
   const starting = sides.flatMap((side) => (side.includesStartup ? context.names.protocol(side.protocol) : []));
   const caveat = starting.length > 0 ? `; the figures include the start-up of ${joinList(starting)}` : "";
-  return `${parts.filter(Boolean).join(", ")}${caveat}.${perMessageText(pair)}${behindText(pair, context)}`;
+  return `${parts.filter(Boolean).join(", ")}${caveat}.${clippingText(pair, context)}${perMessageText(pair)}${behindText(pair, context)}`;
+}
+
+/** The sentence on an encoder's range that causes a stated difference in error, after a space; otherwise "". */
+function clippingText({ sides, claim }: VersusPair, { names }: Context): string {
+  const clipped = sides.find(({ errsByClipping }) => errsByClipping);
+  const statesError = [claim!.main, ...claim!.gains, ...claim!.prices].some(({ aspect }) => aspect === "error");
+  return clipped && statesError
+    ? ` Most of ${names.protocol(clipped.protocol)}'s extra error comes from readings beyond its encoder's range.`
+    : "";
 }
 
 /** The sentence on a second Resonance that does worse than plain MQTT, after a space; otherwise "". */

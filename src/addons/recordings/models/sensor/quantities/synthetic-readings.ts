@@ -6,10 +6,12 @@ import { deriveKey, normal, type RngKey, uniform, uniformBelow } from "../../../
 import { clipWindows } from "../../../../../../models/sensor/alarm-windows.ts";
 import { arrivalParameters, arrivalTimes } from "../../../../../../models/sensor/arrival-times.ts";
 import {
+  DIRECTION_SETTING,
   drawEpisodes,
   episodeAt,
   episodeTimingSettings,
   missedEpisodeWarnings,
+  signOfShift,
 } from "../../../../../../models/sensor/episode-process.ts";
 import { type SeriesSpan, seriesSpan } from "../../../../../../models/sensor/periodic-times.ts";
 import type { Sensor, SensorSeries, Subjects } from "../../../../../../models/sensor/sensor.ts";
@@ -33,9 +35,10 @@ export const syntheticReadingParameters = describe({
         type: "interval",
         of: { type: "number", minimum: 0, doc: "A share of the range." },
         default: [0.06, 0.12],
-        doc: "How far a fault shifts a quantity, with random sign, as a share of its range: one uniform draw for each fault.",
+        doc: "How far a fault shifts a quantity, as a share of its range: one uniform draw for each fault.",
         source: "own choice: 3 to 6 times the noise",
       },
+      direction: DIRECTION_SETTING,
       together: real({
         minimum: 0,
         maximum: 1,
@@ -125,8 +128,8 @@ function createSeries(
     quantities.all.forEach(({ range: [low, high] }, i) => {
       const noise = settings.noise * normal(noiseKeys[i], ordinal);
       const isShifted = subject === 1 || subject === i + 2;
-      const sign = isShifted && uniform(signKeys[i], episode) < 0.5 ? -1 : 1;
-      readings[i] = low + (high - low) * (0.5 + noise + (isShifted ? sign * shift : 0));
+      const offset = isShifted ? shift * signOfShift(1 - uniform(signKeys[i], episode), fault.direction) : 0;
+      readings[i] = low + (high - low) * (0.5 + noise + offset);
     });
     return quantities.numberOf(readings);
   }

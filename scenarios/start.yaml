@@ -2,11 +2,11 @@ title: "MQTT against Resonance: coin-cell sensors in a plant, with equal filters
 description: >
   Twenty-four vibration sensors stand in three rows, and report to a gateway in the middle. The far ones need relays, which run on
   coin cells too. Each node has an accelerometer and a ternary accelerator. The full Resonance stack has all five parts: semantic
-  filter, gossip, V-Frames, Procrustes alignment and phase locking. Only the gateway needs the readings, so gossip has nothing to gain.
+  filter, gossip, V-Frames, Procrustes alignment and phase locking. Only the gateway needs the readings, so it repeats each event to end the flood.
   All filters withhold the same change, and the three routed ones share their radio settings.
   The settings were chosen on other seeds, for an overall error of at most 5 %, a PDR of at least 95 % and a p90 latency of at most 3 s.
 seed: start
-duration: 190 min
+duration: 430 min # six measured hours, in which each locked node sends one long beacon for discovery
 warmup: 70 min # until a heartbeat has replaced the first readings that the full stack loses while it starts
 nodes:
   count: 24
@@ -24,10 +24,10 @@ sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { 
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
 audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
 faults: [{ kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored }] # the clocks wander
-# `tune` chose most settings with low-power listening, on 12 other seeds (`seed: start-tuning`), for
+# `tune` chose each protocol's settings with low-power listening, on 12 other seeds (`seed: start-tuning`), for
 # verdict: { by: lifetime, require: [overallNrmse <= 0.05, pdr >= 95 %, p90 latency <= 3 s] }
-# The deadbands equal Resonance's threshold, which is 11 of 96 steps over 60 Hz. The routed filters check every 1 s: of 0.9, 1 and 1.12 s,
-# that is the longest at which the 95 % CIs of all three keep the limits, on 48 of those other seeds.
+# The filters were fixed. The deadbands equal Resonance's threshold, which is 11 of 96 steps over 60 Hz. The routed filters check
+# every 1.12 s: of 1.12, 1.25 and 1.4 s, that is the longest at which all three keep the limit on latency, on 12 to 24 of those seeds.
 protocols:
   mqtt-periodic:
     title: MQTT (plain)
@@ -48,8 +48,8 @@ protocols:
     radio:
       ccaThreshold: 8 dB
       retries: 15
-      listening: { interval: 1 s, guard: 2 ms }
-      leaves: { kind: sleepy-leaf, pollInterval: 30 min }
+      listening: { interval: 1.12 s, guard: 2 ms }
+      leaves: { kind: sleepy-leaf, pollInterval: 1 h }
   mqtt-sn:
     qos: -1
     delta: 6.88 Hz
@@ -57,8 +57,8 @@ protocols:
     radio:
       ccaThreshold: 8 dB
       retries: 15
-      listening: { interval: 1 s, guard: 2 ms }
-      leaves: { kind: sleepy-leaf, pollInterval: 30 min }
+      listening: { interval: 1.12 s, guard: 2 ms }
+      leaves: { kind: sleepy-leaf, pollInterval: 1 h }
   resonance-tree:
     title: Resonance (filter)
     kind: resonance
@@ -68,16 +68,16 @@ protocols:
     radio:
       ccaThreshold: 8 dB
       retries: 15
-      listening: { interval: 1 s, guard: 2 ms }
-      leaves: { kind: sleepy-leaf, pollInterval: 30 min }
+      listening: { interval: 1.12 s, guard: 2 ms }
+      leaves: { kind: sleepy-leaf, pollInterval: 1 h }
   resonance-full:
     kind: resonance
     route: flood
     framing: v-frame
     alignment: { anchors: 104, encoders: 3, with: neighbour }
-    threshold: 0.112 # the coarsest that keeps the error within its limit on those seeds
-    ttl: 3
-    radio: { ccaThreshold: 10 dB, listening: { interval: 800 ms, phase: steered } }
-    forward: { kind: counter, threshold: 3, backoff: 90 ms }
-    phase: { search: 30 s, beacon: 7.5 min, guard: 5 ms }
+    threshold: 0.112
+    ttl: 4
+    radio: { ccaThreshold: 10 dB, listening: { interval: 1.25 s, phase: steered } }
+    forward: { kind: counter, threshold: 2, backoff: 300 ms, gatewayEcho: true }
+    phase: { search: 30 s, beacon: 337 s, guard: 2 ms }
 repeat: { seeds: 4 }

@@ -79,12 +79,15 @@ async function fillSnapshot(
   );
   const totalBytes = sumOf(pending.values());
   const receivedBytes = new Map<string, number>();
+  // A server that ignores ranges starts again with each attempt, which is no progress.
+  const furthestBytes = new Map<string, number>();
   async function* download(file: HubFile, startBytes: number): AsyncGenerator<Uint8Array> {
     let position = startBytes;
     for await (const chunk of requestContent(model, commit, file, startBytes)) {
       yield chunk;
       position += chunk.length;
       receivedBytes.set(file.hash, position);
+      furthestBytes.set(file.hash, Math.max(position, furthestBytes.get(file.hash) ?? 0));
       options.onProgress?.(
         [...receivedBytes.values()].reduce((sum, bytes) => sum + bytes),
         totalBytes,
@@ -92,7 +95,12 @@ async function fillSnapshot(
     }
   }
   const add = (file: HubFile) =>
-    withRetries(model, file.path, () => addToSnapshot(model, commit, file, (startBytes) => download(file, startBytes)));
+    withRetries(
+      model,
+      file.path,
+      () => addToSnapshot(model, commit, file, (startBytes) => download(file, startBytes)),
+      () => furthestBytes.get(file.hash) ?? 0,
+    );
   if (totalBytes > 0) options.onProgress?.(0, totalBytes);
   for (const file of others) await add(file);
   for (const path of unknownFiles(model, commit))

@@ -118,7 +118,9 @@ function connectionError(model: HubModel, host: string, proxy: string, cause: No
   // Only the host is quoted, since a proxy's address may contain a password.
   const setting = proxy ? `the proxy ${new URL(proxy).host} and its password` : "HTTPS_PROXY and HF_ENDPOINT";
   const hint = `Check the network, ${setting}, ${OR_FOLDER}.`;
-  const isTransient = ["ECONNRESET", "EPIPE", "UND_ERR_SOCKET"].includes(cause.code ?? "");
+  const isTransient = /^(?:ECONNRESET|EPIPE|UND_ERR_(?:SOCKET|INFO)|ERR_HTTP2_(?:STREAM|SESSION|GOAWAY)_\w+)$/.test(
+    cause.code ?? "",
+  );
   return new DownloadError(model, "unreachable", `${host} cannot be reached (${detail})`, hint, { isTransient });
 }
 

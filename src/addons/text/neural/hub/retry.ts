@@ -6,10 +6,10 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { HubModel } from "./cache.ts";
 import { DownloadError } from "./download-error.ts";
 
-/** The defaults of `http_backoff` in Python's `huggingface_hub`. Their number bounds the retries of a request. */
+/** The defaults of `http_backoff` in Python's `huggingface_hub`. Their number bounds the retries of a request that makes no progress. */
 const BACKOFFS_S = [1, 2, 4, 8, 8];
-/** The hub counts its rate limits in windows of five minutes. */
-const MAX_WAIT_S = 300;
+/** The hub counts its rate limits in windows of five minutes, and a retry waits one second beyond a window. */
+const MAX_WAIT_S = 301;
 
 /** A model to download, with the observer of its retries. */
 export interface HubSource extends HubModel {
@@ -20,10 +20,17 @@ export interface HubSource extends HubModel {
 /**
  * Returns the result of the first attempt that succeeds.
  * @param subject names what is requested, for the notices
+ * @param furthestBytes how far any attempt has come. Whenever that grows, the retries are counted from the start again.
  * @throws EncoderError
  */
-export async function withRetries<T>(source: HubSource, subject: string, attempt: () => Promise<T>): Promise<T> {
+export async function withRetries<T>(
+  source: HubSource,
+  subject: string,
+  attempt: () => Promise<T>,
+  furthestBytes = (): number => 0,
+): Promise<T> {
   for (let retries = 0; ; retries++) {
+    const bytesBefore = furthestBytes();
     try {
       return await attempt();
     } catch (error) {
@@ -31,6 +38,7 @@ export async function withRetries<T>(source: HubSource, subject: string, attempt
       const mayPass =
         error instanceof DownloadError && (error.isTransient || (retries > 0 && error.failure === "unreachable"));
       if (!mayPass) throw error;
+      if (furthestBytes() > bytesBefore) retries = 0;
       const { failure, reason, hint, retryAfterS } = error;
       if (retries === BACKOFFS_S.length)
         throw new DownloadError(source, failure, `${reason}, even after ${retries} retries`, hint);

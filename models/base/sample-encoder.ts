@@ -44,6 +44,8 @@ export interface SampleEncoder {
   readonly columnDiagnostics?: readonly Diagnostic[];
   /** For a distilled encoder: how many of the sensor's texts it was fitted to. */
   readonly trainingOverlap?: Diagnostic;
+  /** For a distilled encoder: the share of the sensor's words that it cannot spell. */
+  readonly spelling?: Diagnostic;
   /** Cost of encoding one sample and comparing it with the previous one. */
   readonly work: Work;
   /**

@@ -366,6 +366,12 @@ export const INPUT_CODES = {
     cause: "A distilled table was fitted to a sample of the file's texts, to bound the time.",
     remedy: "To choose the texts yourself, give a shorter file.",
   },
+  "unspelt-words": {
+    level: "note",
+    cause:
+      "A run counts the words with a character that its distilled table lacks. From 1 % of the words on, it is a warning.",
+    remedy: "Train the table on `texts` in the sensor's script, or use `letter-grams`.",
+  },
   "training-texts": {
     level: "note",
     cause:

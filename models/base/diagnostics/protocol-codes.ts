@@ -293,7 +293,7 @@ export const PROTOCOL_CODES = {
   },
   "table-memory": {
     level: "warning",
-    cause: "The encoder's lookup table exceeds the board's flash.",
+    cause: "The encoder's lookup table leaves less than a quarter of the board's flash to the firmware.",
     remedy: "Lower the encoder's `pieces`, or use a board with more flash.",
   },
 } as const satisfies CodeTable;

@@ -2,6 +2,7 @@
 import { BoundedCache } from "../../base/bounded-cache.ts";
 import { type Diagnostic, diagnose } from "../../base/diagnostics/diagnostic.ts";
 import type { Encoder } from "../../base/encoder.ts";
+import { formatShare } from "../../base/number-format.ts";
 import { defineModel } from "../../base/parameters.ts";
 import { SettingError } from "../../base/setting-error.ts";
 import { TextTable } from "../../base/text-table.ts";
@@ -15,6 +16,7 @@ import { TRAIN_COMMAND } from "../trained/settings.ts";
 import { type DistilledModel, hashWords, parseDistilledModel } from "./model-file.ts";
 import { PieceTable } from "./piece-table.ts";
 import { type DistilledSettings, distilledSettings, maskedFor, requiredSettingsOf } from "./settings.ts";
+import { splitWords } from "./word-pieces.ts";
 
 /** The runs of a sweep share the parsed files. Our choice: as many as a list has encoders. */
 const parsedModels = new BoundedCache<DistilledModel>(16);
@@ -27,7 +29,7 @@ export const distilled = defineModel({
   build(settings, context: EncoderContext): Encoder {
     const sensorTexts = requireTexts(context);
     const model = loadModel(settings, context);
-    const table = new PieceTable(model.rows);
+    const table = new PieceTable(model.rows, model.erasesWords);
     const forTable = (unmasked: TextTable): TextCodebook => {
       const texts = maskedFor(model.settings, unmasked);
       return new TextCodebook(
@@ -41,6 +43,7 @@ export const distilled = defineModel({
       forTexts: (texts: readonly string[]) => forTable(new TextTable(texts)),
       words: () => wholeWords(model.rows.map(({ piece }) => piece)),
       trainingOverlap: trainingOverlap(model, sensorTexts),
+      spelling: describeSpelling(table, maskedFor(model.settings, sensorTexts), model.erasesWords),
     });
   },
 });
@@ -91,4 +94,25 @@ function trainingOverlap({ textHashes, settings }: DistilledModel, table: TextTa
   const total = table.texts.length;
   const text = `Of the sensor's ${total} distinct texts, ${seen} ${seen === 1 ? "was" : "were"} among the distilled table's training texts.`;
   return diagnose("training-texts", text, { path: "encoder.texts", values: { seen, total } });
+}
+
+/** From this share of unspelt words on, the note is a warning. Our choice. */
+const UNSPELT_SHARE_LIMIT = 0.01;
+
+/** States the share of the words in the sensor's distinct texts that have a character which the table lacks. */
+function describeSpelling(table: PieceTable, texts: readonly string[], erasesWords = false): Diagnostic {
+  const words = texts.flatMap(splitWords);
+  const unspeltWords = new Set([...new Set(words)].filter((word) => !table.spells(word)));
+  const unspelt = words.filter((word) => unspeltWords.has(word)).length;
+  const share = unspelt / Math.max(1, words.length);
+  const effect = erasesWords
+    ? " All such words look alike to a table of version 1; train it again."
+    : " All characters that it lacks look alike.";
+  const text = `The distilled table cannot spell ${formatShare(share)} of the words in the sensor's distinct texts.${unspelt > 0 ? effect : ""}`;
+  const level = share < UNSPELT_SHARE_LIMIT ? "note" : "warning";
+  return diagnose("unspelt-words", text, {
+    level,
+    path: "encoder.texts",
+    values: { unspelt, words: words.length, share },
+  });
 }

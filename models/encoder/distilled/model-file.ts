@@ -10,11 +10,14 @@ import {
   parseVersioned,
   record,
 } from "../model-format.ts";
+import { MINILM } from "../text-network.ts";
 import { MAX_ROW_WEIGHT, type PieceRow } from "./piece-table.ts";
 import { type FitSettings, MAX_PIECES } from "./settings.ts";
 import { splitWords, UNKNOWN_PIECE } from "./word-pieces.ts";
 
-const VERSION = 1;
+const VERSION = 2;
+/** A file of version 1 does not count its rows. MiniLM's vocabulary has over this many pieces that a table can take. */
+const MINILM_PIECES_MIN = 27_000;
 
 export interface DistilledModel {
   readonly settings: FitSettings;
@@ -23,6 +26,8 @@ export interface DistilledModel {
   /** The {@link trainingHashes} of the texts that the table was fitted to. */
   readonly textHashes: readonly number[];
   readonly rows: readonly PieceRow[];
+  /** Present for a file of version 1, in which an unknown character makes its whole word unknown. */
+  readonly erasesWords?: true;
 }
 
 /** A hash of 52 bits. */
@@ -47,10 +52,13 @@ export function trainingHashes(texts: readonly string[]): readonly number[] {
 }
 
 /** The text of a model file, with one line for each row. */
-export function formatDistilledModel({ rows, ...header }: DistilledModel): string {
-  const lines = Object.entries({ format: MODEL_FORMATS.distilled, version: VERSION, ...header }).map(
-    ([name, value]) => `  "${name}": ${JSON.stringify(value)},\n`,
-  );
+export function formatDistilledModel({ rows, ...header }: Omit<DistilledModel, "erasesWords">): string {
+  const lines = Object.entries({
+    format: MODEL_FORMATS.distilled,
+    version: VERSION,
+    ...header,
+    rowCount: rows.length,
+  }).map(([name, value]) => `  "${name}": ${JSON.stringify(value)},\n`);
   const stored = rows.map(({ piece, weight, trits }) => `    ${JSON.stringify([piece, weight, formatTrits(trits)])}`);
   return `{\n${lines.join("")}  "rows": [\n${stored.join(",\n")}\n  ]\n}\n`;
 }
@@ -68,7 +76,11 @@ export function parseDistilledModel(text: string): DistilledModel {
   const pieces = new Set(rows.map(({ piece }) => piece));
   check(pieces.size === rows.length && pieces.size <= MAX_PIECES && pieces.has(UNKNOWN_PIECE), "pieces");
   check(new Set(rows.map(({ trits }) => trits.length)).size === 1, "lengths of rows");
+  const isFirstVersion = file.version === 1;
+  const expectedRows = settings.teacher === MINILM.model ? Math.min(Number(settings.pieces), MINILM_PIECES_MIN) : 0;
+  check(isFirstVersion ? rows.length >= expectedRows : rows.length === file.rowCount, "number of rows");
   return {
+    ...(isFirstVersion && { erasesWords: true }),
     settings: settings as unknown as FitSettings,
     teacherVersion: file.teacherVersion,
     textHashes: list(file.textHashes, "textHashes", Number.isSafeInteger),

@@ -1,10 +1,11 @@
 /**
  * Splits a text into word pieces, as BERT's uncased tokeniser does: each word is covered from its start by the longest known pieces.
+ * Unlike there, an unknown character does not erase its word, since a small table lacks most symbols.
  * A node would run this code, so it counts its operations.
  */
 import { WorkCounter } from "../kernels/counted-kernels.ts";
 
-/** The piece for a word that no other pieces cover. */
+/** The piece for a character that no other piece covers, and for an overlong word. */
 export const UNKNOWN_PIECE = "[UNK]";
 /** This prefix marks a piece that continues a word. */
 const CONTINUATION = "##";
@@ -39,9 +40,14 @@ export class WordPieces {
   readonly #indices: ReadonlyMap<string, number>;
   readonly #maxLength: number;
   readonly #probes: number;
+  readonly #erasesWords: boolean;
 
-  /** @param pieces includes {@link UNKNOWN_PIECE} */
-  constructor(pieces: readonly string[]) {
+  /**
+   * @param pieces includes {@link UNKNOWN_PIECE}
+   * @param erasesWords whether an unknown character makes its whole word unknown, as in BERT and in model files of version 1
+   */
+  constructor(pieces: readonly string[], erasesWords = false) {
+    this.#erasesWords = erasesWords;
     this.#indices = new Map(pieces.map((piece, index) => [piece, index]));
     this.#maxLength = pieces.reduce((longest, { length }) => Math.max(longest, length), 0);
     this.#probes = 32 - Math.clz32(pieces.length);
@@ -54,11 +60,22 @@ export class WordPieces {
     return splitWords(text).flatMap((word) => this.#cover(word, counter) ?? this.#indices.get(UNKNOWN_PIECE)!);
   }
 
+  /** Whether the pieces cover every character of a word that {@link splitWords} gave. */
+  spells(word: string): boolean {
+    return this.#cover(word, new WorkCounter())?.includes(this.#indices.get(UNKNOWN_PIECE)!) === false;
+  }
+
   #cover(word: string, counter: WorkCounter): number[] | undefined {
     if (word.length > MAX_WORD_LENGTH) return undefined;
     const found: number[] = [];
     for (let start = 0, end = Math.min(word.length, this.#maxLength); start < word.length; ) {
-      if (end === start) return undefined;
+      if (end === start) {
+        if (this.#erasesWords) return undefined;
+        found.push(this.#indices.get(UNKNOWN_PIECE)!);
+        start += String.fromCodePoint(word.codePointAt(start)!).length;
+        end = Math.min(word.length, start + this.#maxLength);
+        continue;
+      }
       counter.operations += OPERATIONS_PER_PROBE * this.#probes;
       counter.bytes += PIECE_HASH_BYTES * this.#probes;
       const index = this.#indices.get((start === 0 ? "" : CONTINUATION) + word.slice(start, end));

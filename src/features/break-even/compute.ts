@@ -119,7 +119,7 @@ export function countOwnEncoders(scenario: Scenario, text: FileTexts): readonly 
   const counted = all.map(({ path, settings, label }) => {
     const encoder: Encoder = withSetupErrors(path, () => encoders[settings.kind].build(settings as never, encoding));
     const { dimensions, meanWorkOf } = encoder;
-    const work = meanWorkOf?.(sampledTexts(world.nodes, world.durationUs)) ?? encoder.work;
+    const work = meanWorkOf?.(sampledTexts(world.nodes, world.durationUs, world.warmupUs)) ?? encoder.work;
     const fallback = work.weights === "ternary" ? "" : "; beside an accelerator for ternary weights, the board runs it";
     const measured = work.measured ? "; its measured cost is applied to every processor, but holds for one only" : "";
     const about = `a ${encoding.texts ? "text" : "sample"} of the sensor as ${dimensions} dimensions, with ${work.weights} weights${fallback}${measured}`;

@@ -76,3 +76,4 @@ export async function train(source: ScenarioSource, options: TrainOptions = {}):
     throw lines === undefined ? error : new QuestionError(lines.join("\n"));
   }
 }
+export { canTrainOn } from "./distil/training-texts.ts";

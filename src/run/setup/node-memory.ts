@@ -71,11 +71,15 @@ function checkWeights({ node, work, storedBytes, flashBytes }: NodeMemory, needs
   return diagnose("weights-reloaded", text, { path: needs.sizePath, values });
 }
 
+/** The share of the flash that is left to the radio's stack and the application. Our choice. */
+const FIRMWARE_SHARE = 1 / 4;
+
 function checkTable({ node, work, storedBytes, flashBytes }: NodeMemory): Diagnostic | undefined {
   const { tableBytes = 0 } = work;
-  if (storedBytes === 0 || tableBytes <= flashBytes) return undefined;
-  const text = `the encoder's table takes ${sizeText(tableBytes)}, and the flash of the ${node.board.name} holds only ${sizeText(flashBytes)}. External memory is not charged.`;
-  return diagnose("table-memory", text, { path: "encoder.pieces", values: { tableBytes, flashBytes } });
+  const firmwareBytes = FIRMWARE_SHARE * flashBytes;
+  if (storedBytes === 0 || tableBytes + firmwareBytes <= flashBytes) return undefined;
+  const text = `the encoder's table takes ${sizeText(tableBytes)}, and the flash of the ${node.board.name} holds only ${sizeText(flashBytes)}, of which firmware is assumed to need ${sizeText(firmwareBytes)}. External memory is not charged.`;
+  return diagnose("table-memory", text, { path: "encoder.pieces", values: { tableBytes, flashBytes, firmwareBytes } });
 }
 
 function checkAlignment(memory: NodeMemory, { alignment }: MemoryNeeds): Diagnostic | undefined {

@@ -3,7 +3,7 @@
  * each is then rounded to trits and one weight. No step projects, so the sums stay in the teacher's space.
  */
 import { MAX_ROW_WEIGHT, type PieceRow } from "../../../../models/encoder/distilled/piece-table.ts";
-import { lettersOf, UNKNOWN_PIECE, WordPieces } from "../../../../models/encoder/distilled/word-pieces.ts";
+import { lettersOf, splitWords, UNKNOWN_PIECE, WordPieces } from "../../../../models/encoder/distilled/word-pieces.ts";
 import type { InputTable } from "../../../../models/encoder/sentence/input-table.ts";
 import { roundRow } from "../../../../models/encoder/sentence/ternary-weights.ts";
 import { addMultiple, type SparseRow, solveRidge } from "./ridge.ts";
@@ -37,14 +37,40 @@ export function fitTable(teacher: InputTable, examples: readonly TeacherExample[
   return roundRows(pieces, rows);
 }
 
-/** ASCII characters come first, so that any English word can be spelt. The site's pieces follow by frequency, and then the language's. */
+/** The scripts of which BERT's vocabulary has letters. */
+const SCRIPTS =
+  "Latin Greek Cyrillic Armenian Hebrew Arabic Devanagari Bengali Tamil Sinhala Thai Tibetan Myanmar Georgian Hangul Hiragana Katakana Han"
+    .split(" ")
+    .map((name) => new RegExp(`\\p{sc=${name}}`, "u"));
+
+/** The teacher's single letters of every script of which the texts have a letter beyond ASCII. */
+function lettersOfScripts(pieces: readonly string[], examples: readonly TeacherExample[]): number[] {
+  const written = examples
+    .flatMap(({ text }) => splitWords(text))
+    .join("")
+    .replace(/\p{ASCII}/gu, "");
+  const scripts = SCRIPTS.filter((script) => script.test(written));
+  const isLetter = (id: number): boolean => scripts.some((script) => script.test(lettersOf(pieces[id]) ?? ""));
+  return [...pieces.keys()].filter((id) => !hasSeveralLetters(pieces[id]) && isLetter(id));
+}
+
+/**
+ * ASCII characters come first, so that any English word can be spelt. The site's pieces follow by frequency, then the other letters of its
+ * scripts, and then the language's pieces.
+ */
 function choosePieces(pieces: readonly string[], examples: readonly TeacherExample[], maxPieces: number): number[] {
   const vocabulary = new WordPieces(pieces);
   const uses = countEach(examples.flatMap(({ text }) => vocabulary.split(text)));
   const ofSite = [...uses.keys()].sort((a, b) => uses.get(b)! - uses.get(a)! || a - b);
   const characters = [...pieces.keys()].filter((id) => /^(?:[!-@[-~]|##[a-z\d])$/u.test(pieces[id]));
   const ofLanguage = [...pieces.keys()].filter((id) => hasSeveralLetters(pieces[id]));
-  const ranked = new Set([pieces.indexOf(UNKNOWN_PIECE), ...characters, ...ofSite, ...ofLanguage]);
+  const ranked = new Set([
+    pieces.indexOf(UNKNOWN_PIECE),
+    ...characters,
+    ...ofSite,
+    ...lettersOfScripts(pieces, examples),
+    ...ofLanguage,
+  ]);
   return [...ranked].slice(0, maxPieces).sort((a, b) => a - b);
 }
 

@@ -2,7 +2,7 @@
 import { basename } from "node:path";
 import { formatCountOf } from "../../../../models/base/number-format.ts";
 import { SettingError } from "../../../../models/base/setting-error.ts";
-import { TextTable } from "../../../../models/base/text-table.ts";
+import { maskDigits, TextTable } from "../../../../models/base/text-table.ts";
 import { forEachRecord, type Separator, type TextChunks } from "../../../../models/data/table/records.ts";
 import { hashText, hashWords } from "../../../../models/encoder/distilled/model-file.ts";
 import type { DistilledSettings } from "../../../../models/encoder/distilled/settings.ts";
@@ -50,6 +50,11 @@ export function readTrainingTexts(path: string, sensorColumn: string, settings: 
   const sample = texts.slice(0, MAX_TEXTS);
   const heldOut = Math.floor(sample.length / HELD_OUT_ONE_IN);
   return { training: sample.slice(heldOut), heldOut: sample.slice(0, heldOut), distinct: texts.length };
+}
+
+/** Whether enough of these texts remain distinct for a table, even if every word with a digit is masked. */
+export function canTrainOn(texts: readonly string[]): boolean {
+  return new Set(texts.map((text) => hashWords(maskDigits(text)))).size >= MIN_TEXTS;
 }
 
 /** Orders texts by their hashes, and keeps the first of those that the table reads alike. A held-out text is thus new to the table. */

@@ -12,7 +12,7 @@ export interface DateParts {
   readonly order: DateOrder | undefined;
   /** Whether the separator is a dot. */
   readonly isDotted: boolean;
-  /** The text after the date. */
+  /** The text after the date, or a time of day before it. */
   readonly clock: string;
 }
 
@@ -24,6 +24,9 @@ const MONTH_DAY_YEAR = /^(\p{L}{3,10})\.?[-\s]+(\d{1,2})(?:st|nd|rd|th)?[-,\s]+(
 const YEAR_MONTH_DAY = /^(\d{4})[-/\s](\p{L}{3,10})\.?[-/\s](\d{1,2})(?:[\s,:T-]+(.*))?$/su;
 /** The format of C's `ctime` and of `date`. */
 const MONTH_DAY_CLOCK_YEAR = /^(\p{L}{3,10})\.?\s+(\d{1,2})\s+(\d{1,2}:.*)\s(\d{4})$/u;
+
+/** A time of day, and then what may be its date: 04:06:03 10/6/2021. */
+const CLOCK_FIRST = /^(\d\d?:\d\d?(?::\d\d?(?:\.\d+)?)?(?: ?[AP]M)?(?: (?:UTC|GMT))?)(?:,? +| - |[,_])(.{6,})$/i;
 
 /** Month name prefixes in English, German, French, Spanish, Italian, Portuguese and Dutch. */
 export const MONTHS = [
@@ -56,6 +59,13 @@ function dropWeekday(text: string): string {
 
 /** Splits a date into its parts; `undefined` if the text is not a date. */
 export function splitDate(text: string): DateParts | undefined {
+  const [, clock, rest] = CLOCK_FIRST.exec(text) ?? [];
+  if (clock === undefined) return splitDateFirst(text);
+  const date = splitDateFirst(rest);
+  return date?.clock === "" ? { ...date, clock } : undefined;
+}
+
+function splitDateFirst(text: string): DateParts | undefined {
   const numbers = NUMBERS.exec(text) ?? NUMBERS.exec(dropWeekday(text));
   if (numbers !== null) {
     const [, first, separator, second, third, clock = ""] = numbers;

@@ -33,7 +33,7 @@ const LETTERS: { readonly [letter: string]: string } = {
   F: "fatal",
 };
 /** A level that starts the message, or follows a logger's name or a module's. */
-const LEVEL = new RegExp(`^(\\S+ (?:- )?)??[[(]?(\\w+:)?(${LEVELS})[\\])]?(?: ?[:|-]|,)?\\s+(?=\\S)`, "i");
+const LEVEL = new RegExp(`^(\\S+ (?:- )?)??[[(]?(\\w+:)?(${LEVELS})(?: *[\\])])?(?: ?[:|-]|,)?\\s+(?=\\S)`, "i");
 /** Elsewhere in the first fields, a level stands out from prose by capitals or punctuation. */
 const MARKED_LEVELS = [
   new RegExp(`(?:(?:level|lvl|severity)="?|[[<|\\t] ?|^\\w+\\.)(${MORE_LEVELS})(?=[\\]>|"\\s:])`, "i"),
@@ -104,7 +104,7 @@ export function parseLogLine(rawLine: string, hasHosts = true): LogLine | undefi
   const after = line.slice(found.to);
   // Comments, banners, continuations and JSON may mention times too.
   if (/^#|^\s+\w|\b(?:at|on|since):? $|\{|":/.test(before)) return undefined;
-  const startsWithDate = /^\[?$/.test(before) && found.notation < 2;
+  const startsWithDate = /^\[?$/.test(before) && found.notation < 3;
   const shape = startsWithDate ? "" : `${found.notation} ${/^[[\s]*$/.test(before)}`;
   const common = { time: found.cell, host: "", severity, shape, isSinceBoot: found.isSinceBoot };
   const [, host, message] =

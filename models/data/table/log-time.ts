@@ -47,6 +47,8 @@ const NO_TIME_NEXT = "(?!\\W*\\d+[-/.:]\\d+[-/.:]\\d)";
 /** Notations of a time; of those that start at the same place, the first counts. */
 const NOTATIONS = [
   `(?<date>\\d{4}[-/.](?:\\d\\d?|${MONTH})[-/.]\\d\\d?|\\d\\d?[-/.]\\d\\d?[-/.](?:\\d\\d){1,2}|\\d\\d?[-/ ]${MONTH}[-/ ](?:\\d\\d){1,2}|${MONTH} {1,2}\\d\\d?,? \\d{4})${THEN}(?:${CLOCK}|(?<digits>[0-2]\\d-[0-5]\\d-[0-5]\\d(?:\\.\\d{1,9})?))`,
+  // After a clock, 1.2.10 is more likely a version or an address, so a dotted date needs its whole year.
+  `(?<clock>(?:${SECONDS}|\\d\\d?:\\d\\d)${ZONE})(?:,? {1,3}| - )(?<date>\\d{4}[-/.]\\d\\d?[-/.]\\d\\d?|\\d\\d?[-/.]\\d\\d?[-/.]\\d{4}|\\d\\d?[-/]\\d\\d?[-/]\\d\\d|\\d\\d?[-/ ]${MONTH}[-/ ]\\d{4})(?![-/.:]\\d|[ T_]\\d\\d?:\\d)`,
   `(?<month>${MONTH}|${JOURNAL_MONTH})[-/ ] ?(?<day>\\d\\d?)${THEN}${CLOCK}(?: (?<year>(?:19|20)\\d\\d))?`,
   `(?<day>\\d\\d?)[-/ ](?<month>${MONTH})${THEN}${CLOCK}`,
   `(?<year>(?:19|20)?\\d\\d)(?<month>${MM})(?<day>${DD})${THEN}(?:${CLOCK}|(?<digits>[0-2]\\d[0-5]\\d[0-5]\\d(?:\\.\\d{1,9})?))`,

@@ -1,6 +1,7 @@
 /** Splits a file's rows into one recording per node, with strictly increasing times. */
 import { SettingError } from "../../../../../models/base/setting-error.ts";
 import { sumBy } from "../../../../../models/base/sums.ts";
+import { US_PER_DAY, US_PER_S } from "../../../../../models/base/units.ts";
 import { localToUtcUs, parseZoneOffsets, type ZoneOffset } from "../../../../../models/data/table/timestamp.ts";
 import type { TableFormat } from "../table/format.ts";
 import { LineTally } from "../table/line-tally.ts";
@@ -41,22 +42,28 @@ const CALENDAR_RESOLUTIONS_US = [86_400e6, 60e6, ...RESOLUTIONS_US];
  * Splits rows by node, oldest first, and makes times strictly increasing. Duplicates are spread over the timestamp resolution (1 s if none
  * has a fraction). Rows in no order are sorted. Otherwise a late sample is placed 1 µs after its predecessor, which keeps file order and
  * every sample. Elapsed time continues across resets, and so does that of log lines without a date, which are never sorted.
- * Dated lines continue likewise where sorting would interleave their boots.
+ * Dated messages continue likewise where sorting would interleave their boots, and rows of a clock that fell back by years keep their places.
  * @throws SettingError if all timestamps are equal, or most steps go backwards (newest row first)
  */
 export function toRecordings(rows: Rows, fileName: string, format?: TimeSettings): Recordings {
+  const isDated = !/^elapsed|^clock$/.test(format?.time ?? "");
+  const resets = isDated ? placeResetRows(rows.timesUs, format?.order === "newest-first") : [];
+  const resetLines = resets.map((row) => rows.lines[row]);
   const parts = splitByNode(rows);
   if (format?.order === "newest-first")
     for (const part of parts) for (const column of Object.values(part)) column.reverse();
   const resolutionUs = resolutionOf(rows.timesUs, format);
   const offsets = parseZoneOffsets(format?.zone ?? []);
   if (offsets.length > 0) for (const { timesUs } of parts) toInstants(timesUs, offsets);
-  const areUndatedLines = format?.separator === "lines" && /^elapsed|^clock$/.test(format.time);
+  const areUndatedLines = format?.separator === "lines" && !isDated;
   const join = (timesUs: Float64Array): readonly number[] => {
     if (areUndatedLines || format?.time.startsWith("elapsed")) return joinRestarts(timesUs, areUndatedLines);
-    return format?.separator === "lines" ? joinDatedBoots(timesUs) : [];
+    return rows.areMessages ? joinDatedBoots(timesUs, format?.separator === "lines") : [];
   };
-  const restarts = tallyLines(parts.flatMap(({ timesUs, lines }) => join(timesUs).map((row) => lines[row])));
+  const restarts = tallyLines([
+    ...resetLines,
+    ...parts.flatMap(({ timesUs, lines }) => join(timesUs).map((row) => lines[row])),
+  ]);
   // Overlapping exports may have been joined in any order.
   const isMisjoined = (timesUs: Float64Array) => rows.repeated.count > 0 && timesUs.some((us) => us < timesUs[0]);
   // Logs of messages are often joined, and their late lines would make a burst that never happened.
@@ -250,19 +257,64 @@ export function joinRestarts(timesUs: Float64Array, areLines = false): readonly 
   return restarts;
 }
 
+/** A clock that falls back by more has lost its date. Our choice. */
+const RESET_STEP_US = 366 * US_PER_DAY;
+
 /**
- * Continues the time of dated lines across resets, if sorting would interleave the stretches between them. A device without a real-time
+ * Moves the rows of a clock that has lost its date, in place, between their neighbours in the file. They are the minority that lies before
+ * a gap of years, which is longer than the span of all other rows. At least one of them must follow such another row.
+ * @returns the first row of each stretch that was moved
+ */
+function placeResetRows(timesUs: Float64Array, isNewestFirst: boolean): readonly number[] {
+  const sorted = timesUs.toSorted();
+  const firstSet = sorted.findLastIndex(
+    (us, at) => 2 * at < sorted.length && us - sorted[at - 1] > Math.max(RESET_STEP_US, sorted.at(-1)! - us),
+  );
+  if (firstSet < 0) return [];
+  const ordered = isNewestFirst ? timesUs.toReversed() : timesUs.slice();
+  const isReset = Array.from(ordered, (us) => us < sorted[firstSet]);
+  if (isReset.indexOf(false) === firstSet) return [];
+  const stepUs = medianForwardStepUs(ordered.filter((_, row) => !isReset[row]));
+  const starts = [...isReset.keys()].filter((row) => isReset[row] && !isReset[row - 1]);
+  for (const from of starts) {
+    let end = from;
+    const offsetsUs = [stepUs];
+    // A further reset within the stretch takes one typical step too.
+    for (end++; isReset[end]; end++) {
+      const ownUs = ordered[end] - ordered[end - 1];
+      offsetsUs.push(offsetsUs.at(-1)! + (ownUs < 0 || ownUs > RESET_STEP_US ? stepUs : ownUs));
+    }
+    const lengthUs = offsetsUs.at(-1)! + stepUs;
+    const beforeUs = ordered[from - 1] ?? ordered[end] - lengthUs;
+    const roomUs = Math.min(lengthUs, Math.max(0, (ordered[end] ?? Infinity) - beforeUs));
+    // Whole seconds keep the resolution of the other rows.
+    ordered.set(
+      offsetsUs.map((us) => beforeUs + US_PER_S * Math.floor((us * roomUs) / lengthUs / US_PER_S)),
+      from,
+    );
+  }
+  timesUs.set(isNewestFirst ? ordered.reverse() : ordered);
+  return starts.map((row) => (isNewestFirst ? timesUs.length - 1 - row : row));
+}
+
+/** The boots of a device without a real-time clock begin within this time of each other. Our choice. */
+const BOOT_SPREAD_US = 600e6;
+
+/**
+ * Continues the time of dated messages across resets, if sorting would interleave the stretches between them. A device without a real-time
  * clock writes such stretches, whereas rotated files that were joined in another order do not overlap.
+ * @param areLines false for a table, which may be sorted by another column. Its stretches are boots only if they begin at one time.
  * @returns the rows at which time resets
  */
-function joinDatedBoots(timesUs: Float64Array): readonly number[] {
+function joinDatedBoots(timesUs: Float64Array, areLines: boolean): readonly number[] {
   if (!isUnordered(timesUs, 0)) return [];
   const restarts = findRestarts(timesUs, MAX_LINE_DELAY_US);
   const spans = [0, ...restarts]
     .map((from, r) => ({ firstUs: timesUs[from], lastUs: timesUs[(restarts[r] ?? timesUs.length) - 1] }))
     .sort((a, b) => a.firstUs - b.firstUs);
   const overlaps = spans.some(({ firstUs }, r) => r > 0 && firstUs < spans[r - 1].lastUs);
-  if (!overlaps || restarts.length * MIN_ROWS_PER_RESTART > timesUs.length) return [];
+  const areBoots = areLines || spans.at(-1)!.firstUs - spans[0].firstUs <= BOOT_SPREAD_US;
+  if (!overlaps || !areBoots || restarts.length * MIN_ROWS_PER_RESTART > timesUs.length) return [];
   const stepUs = medianForwardStepUs(timesUs);
   const starts = new Set(restarts);
   let shiftUs = 0;

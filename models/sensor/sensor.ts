@@ -93,6 +93,10 @@ export interface Subjects {
   isAbout(text: number, subject: number, written?: number): boolean;
   /** Whether the log has only severities or flags, so that a text in other words has another subject. */
   readonly isByWording?: boolean;
+  /** Whether other numbers begin another alarm too, in some wordings or in all. */
+  readonly hasDeviceNumbers?: boolean;
+  /** Whether a sample repeats an earlier alarm in a state that is no alarm. Absent if the log has no such row. */
+  isAllClear?(ordinal: number): boolean;
   /** Present if listed values of a column mark the alarms. */
   readonly marking?: { readonly column: string; readonly eventValues: readonly string[] } | undefined;
   /** If set, all nodes' events on one subject are one incident, while their messages are at most this far apart. */

@@ -674,6 +674,18 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       onlyWith: ["phase-lock"],
       text: "A round in which a locked node receives other frames is not silent. The defaults of `search` and `beacon` grow with a check interval above 2 and 12 s.",
     },
+    {
+      onlyWith: ["texts", "logs"],
+      text: "An all-clear is urgent, numbers name devices where a log clears them separately, and most rows decide whether an event column holds severities. Stored folders keep their rule. A padded level leaves no bracket in its text.",
+    },
+    {
+      onlyWith: ["logs"],
+      text: "Rows of a clock that fell back by years keep their place in the file, and so do the boots of a table of messages. A date may follow its time.",
+    },
+    {
+      onlyWith: ["texts"],
+      text: "A node's cost for a text is the mean of those after the warm-up. A distilled table is charged for rounding its sum, and in a new one, an unknown character no longer erases its word.",
+    },
   ],
 };
 
@@ -682,6 +694,11 @@ const order = new Intl.Collator("en", { numeric: true });
 /** Whether a version is newer than this one, so that its changes are unknown. */
 export function isNewer(version: string): boolean {
   return order.compare(version, VERSION) > 0;
+}
+
+/** Whether one version is older than another. */
+export function precedes(version: string, later: string): boolean {
+  return order.compare(version, later) < 0;
 }
 
 /** Result-affecting changes since a version; none for this or a newer one. */

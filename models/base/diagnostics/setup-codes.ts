@@ -168,7 +168,8 @@ export const SETUP_CODES = {
   "events-undefined": {
     level: "warning",
     cause: "The scenario does not define which samples are events.",
-    remedy: "Set `sensor.event` to a column that marks them. If the log has none, save it as a table and add one.",
+    remedy:
+      "Set `sensor.event` to a column that marks them. In a log of messages, that can be the texts' own, with the alarms' texts in `sensor.eventValues`.",
   },
   "events-below-alarm": {
     level: "warning",
@@ -179,8 +180,9 @@ export const SETUP_CODES = {
   "alarms-by-wording": {
     level: "note",
     cause:
-      "A log has only severities or flags, so other words or codes begin another alarm, but other numbers do not. It is a warning if lines with other numbers were joined, and then counts them. Where the texts themselves name the alarms, it warns of those that differ from the one before only in numbers.",
-    remedy: "None is needed. If the log has a column that names incidents, it can replace this rule as `sensor.event`.",
+      "A log has only severities or flags, so other words or codes begin another alarm, but other numbers do so only where they name devices. It is a warning if lines with other numbers were joined, and then counts them. Where the texts themselves name the alarms, it warns of those that differ from the one before only in numbers.",
+    remedy:
+      "If numbers name devices, write `sensor.alarms: text`. A column that names incidents can replace this rule as `sensor.event`.",
   },
   "alarms-left-out": {
     level: "warning",

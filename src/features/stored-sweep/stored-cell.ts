@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { shellCommand } from "../../../models/base/shell-command.ts";
 import type { Request } from "../../platform/node/command.ts";
+import { formerAlarmRule } from "../../platform/node/former-alarms.ts";
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
 import { openScenario } from "../../platform/node/scenario-file.ts";
 import { findDamagedCopy, readCopies, withCopies } from "../../platform/node/sweep-copies.ts";
@@ -82,8 +83,8 @@ export async function readStoredCell(folder: string, cell?: string, seed?: strin
             ...(usesCopies ? withoutConditions(storedScenario) : []),
           ],
         };
-  const { outOfRange = "simulate" } = JSON.parse(arms[0].world) as Partial<Settings>;
-  const request = { ...stored, set: [...stored.set, `outOfRange=${outOfRange}`] };
+  const { outOfRange = "simulate", sensor = {} } = JSON.parse(arms[0].world) as Partial<Settings>;
+  const request = { ...stored, set: [...stored.set, `outOfRange=${outOfRange}`, ...formerAlarmRule(sensor, version)] };
   const intact = arms.filter((arm) => arm.digest !== null && isResultIntact(arm));
   return {
     request,

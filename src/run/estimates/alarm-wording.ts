@@ -9,6 +9,9 @@ import { textAt } from "./subject-events.ts";
 const RULE =
   "The log marks alarms by a severity or a flag, so other words or codes begin another alarm, but other numbers do not. Paraphrases thus count separately, which favours masking. Masking also hides codes, and can miss alarms that differ only in those.";
 
+const DEVICE_RULE =
+  "The log marks alarms by a severity or a flag, so other words or codes begin another alarm, and so do other numbers where they name devices (sensor.alarms).";
+
 /**
  * A note if a log has only severities or flags. It is a warning if lines with other numbers were joined, as these may name other devices.
  * Where the texts name the alarms, it warns of lines that their numbers split, as these may be readings.
@@ -16,17 +19,22 @@ const RULE =
 export function wordingDiagnostics(input: TruthInput): Diagnostic[] {
   const { splitAlarms, ...values } = countAlarmLines(input);
   const marking = input.nodes.find(({ sensor }) => sensor?.subjects?.marking)?.sensor?.subjects?.marking;
-  if (!marking && !input.nodes.some(({ sensor }) => sensor?.subjects?.isByWording))
+  if (!input.nodes.some(({ sensor }) => sensor?.subjects?.isByWording))
     return splitAlarms === 0 ? [] : [splitWarning(values.alarms, splitAlarms)];
-  const details = { path: "sensor.event", values: { ...values, ...marking } };
+  const hasDeviceNumbers = input.nodes.some(({ sensor }) => sensor?.subjects?.hasDeviceNumbers);
+  const details = {
+    path: "sensor.event",
+    values: { ...values, ...marking, ...(hasDeviceNumbers && { hasDeviceNumbers }) },
+  };
+  const rule = hasDeviceNumbers ? DEVICE_RULE : RULE;
   if (values.joinedLines === 0)
-    return [diagnose("alarms-by-wording", `${RULE} A column that names incidents replaces that rule.`, details)];
+    return [diagnose("alarms-by-wording", `${rule} A column that names incidents replaces that rule.`, details)];
   const [lines, alarms] = [values.joinedLines, values.alarms].map((count) => count.toLocaleString("en"));
   const joined =
     values.joinedLines === 1
       ? "1 alarm line was joined to the alarm before it although its numbers differ"
       : `${lines} alarm lines were joined to the alarm before them although their numbers differ`;
-  const text = `The run counts ${alarms} ${values.alarms === 1 ? "alarm" : "alarms"}: ${joined}. Dropping such a line counts as no miss, even if its numbers name another device.`;
+  const text = `The run counts ${alarms} ${values.alarms === 1 ? "alarm" : "alarms"}: ${joined}. Dropping such a line counts as no miss, even if its numbers name another device. If they do, write sensor.alarms: text.`;
   return [diagnose("alarms-by-wording", text, { ...details, level: "warning" })];
 }
 

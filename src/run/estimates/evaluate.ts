@@ -11,6 +11,7 @@ import { computeMetricGroup } from "../metrics/metric-types.ts";
 import type { RunRecord } from "../metrics/run-record.ts";
 import { bisectFirst } from "../statistics/bisect.ts";
 import { type AlarmDetection, AlarmOutcomeCollector } from "./alarm-outcomes.ts";
+import { countMissedAllClears, listAllClears } from "./all-clears.ts";
 import { type EventIntervals, firstAfterWarmup } from "./detection.ts";
 import { EncoderPairAccuracy } from "./encoder-pairs.ts";
 import { assessFirstEstimates, errorInHalf } from "./error-settling.ts";
@@ -58,6 +59,7 @@ export function evaluateEstimates(record: EstimateRecord, input: EvaluationInput
     absoluteErrors: computeMetricGroup(ABSOLUTE_ERROR_METRICS, totals),
     overallMetrics: computeMetricGroup(OVERALL_ESTIMATION_METRICS, totals),
     stateMetrics: computeMetricGroup(STATE_METRICS, totals),
+    allClears: totals.allClears,
     stateScores: totals.isCompared ? totals.errors.states?.scores() : undefined,
     halfErrors: [errorInHalf(totals, 0), errorInHalf(totals, 1)],
     firstEstimates: assessFirstEstimates(totals, input, record.lastAfterMiss),
@@ -118,6 +120,15 @@ function evaluateNode(
     const untilUs = Math.min(diedUs[subscriber], durationUs);
     const statuses = record.statuses(slot, node);
     totals.failures.add(updates, statuses, heartbeat, truth.startUs, diedUs[node], untilUs, outages?.(node));
+  }
+
+  const allClears = listAllClears(nodes[node], truth.endUs).filter(
+    ({ startUs, endUs }) =>
+      startUs >= warmupUs && (endUs + rules.grace < durationUs || startUs <= durationUs - (input.settlingUs ?? 0)),
+  );
+  for (const { updates } of pairs) {
+    totals.allClears.due += allClears.length;
+    totals.allClears.missed += countMissedAllClears(allClears, updates, rules.grace);
   }
 
   const events = finder.events();

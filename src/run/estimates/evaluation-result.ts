@@ -7,6 +7,7 @@ import type {
 } from "../metrics/declared/estimation-metrics.ts";
 import type { MetricsOf } from "../metrics/metric-types.ts";
 import type { AlarmOutcome, BeliefMetrics } from "../result.ts";
+import type { AllClearTally } from "./all-clears.ts";
 import type { FirstEstimates } from "./error-settling.ts";
 import type { StateScores } from "./state-tally.ts";
 
@@ -47,6 +48,7 @@ export interface Evaluation {
   readonly metrics: BeliefMetrics;
   readonly overallMetrics: MetricsOf<typeof OVERALL_ESTIMATION_METRICS>;
   readonly absoluteErrors: MetricsOf<typeof ABSOLUTE_ERROR_METRICS>;
+  readonly allClears: AllClearTally;
   readonly stateMetrics: MetricsOf<typeof STATE_METRICS>;
   readonly stateScores: StateScores;
   /** The error in each half of the measured time. */

@@ -125,7 +125,7 @@ export function evaluationWarnings(rules: EvaluationRules, nodes: readonly NodeS
     return [
       diagnose(
         "events-undefined",
-        `The scenario does not define which ${isTexts(sensing) ? "texts" : "readings"} are events, so missed events are not known. Set sensor.event to a column that marks the events; if the log has none, save it as a table and add one.`,
+        `The scenario does not define which ${isTexts(sensing) ? "texts" : "readings"} are events, so missed events are not known. Set sensor.event to a column that marks the events; if the log has none, ${isTexts(sensing) ? "set it to the column of the texts, and list those of the alarms in sensor.eventValues" : "add one"}.`,
         { path: "sensor.event" },
       ),
     ];

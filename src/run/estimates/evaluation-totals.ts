@@ -1,6 +1,7 @@
 /** Accumulates evaluation results over all node–subscriber pairs, for the metrics. */
 import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
 import { NumberColumn } from "../metrics/number-column.ts";
+import type { AllClearTally } from "./all-clears.ts";
 import type { EncoderPairAccuracy } from "./encoder-pairs.ts";
 import { ErrorTotals } from "./estimate-error.ts";
 import { type EvaluationRules, hasLimit, rulesFor } from "./evaluation-rules.ts";
@@ -38,6 +39,7 @@ export class EvaluationTotals {
   /** Over all pairs: events that had time to be detected, and those of them that were missed or unheard. */
   settledEvents = 0;
   settledMisses = 0;
+  readonly allClears: AllClearTally = { due: 0, missed: 0 };
 
   constructor(nodes: number, rules: EvaluationRules, warmupUs = 0, { texts, quantities, signal }: SampleSymbols = {}) {
     this.readingErrors = quantities === undefined ? this.errors : new ErrorTotals();

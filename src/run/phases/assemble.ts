@@ -17,7 +17,7 @@ import {
   SPACE_METRICS,
   STARTUP_METRICS,
 } from "../metrics/declared/startup-metrics.ts";
-import { TEXT_METRICS } from "../metrics/declared/text-metrics.ts";
+import { ALL_CLEAR_METRICS, TEXT_METRICS } from "../metrics/declared/text-metrics.ts";
 import { THROUGHPUT_METRICS } from "../metrics/declared/traffic-metrics.ts";
 import { NO_FAULTS } from "../metrics/fault-recovery.ts";
 import { computeGroupMetrics } from "../metrics/group-metrics.ts";
@@ -97,6 +97,7 @@ function computeMetrics(
     ...computeMetricGroup(LIFE_METRICS, life),
     ...evaluation.absoluteErrors,
     ...computeMetricGroup(TEXT_METRICS, measured.understanding),
+    ...computeMetricGroup(ALL_CLEAR_METRICS, evaluation.allClears),
     ...(world.observers.publishedValues.isAmbiguous && UNKNOWN_LATENCIES),
   });
 }

@@ -2,7 +2,7 @@
 
 import { CONGESTION_LOAD } from "../../run/metrics/channel-load.ts";
 import { metricValue } from "../../run/metrics/metric-value.ts";
-import { MESSAGES_SAVED, MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import { MESSAGES_SAVED, MISSED_ALARMS, MISSED_ALL_CLEARS } from "../../run/metrics/registry.ts";
 import { type DecisionEntry, PDR_METRICS, writtenLimits } from "../conclusion/index.ts";
 import { chooseErrorMetric } from "../error-metric.ts";
 import { estimateMetric, type RunQuantity, valuesBySeed } from "../estimate.ts";
@@ -23,7 +23,7 @@ const OF_RIVAL_MIN = 0.75;
 
 /** Why the costs of two sides show no gain. */
 export interface Objection {
-  readonly cause: "pdr" | "missed" | "link" | "congestion" | "unknown-misses";
+  readonly cause: "pdr" | "missed" | "all-clears" | "link" | "congestion" | "unknown-misses";
   /** The positions of the sides that lose too much or congest the channel; empty for the other causes. */
   readonly failing: readonly (0 | 1)[];
 }
@@ -80,6 +80,7 @@ function findObjection(study: Study, sides: readonly [Side, Side]): Objection | 
       [MISSED_ALARMS],
       alarmed.map((arm) => meanOf(arm, MISSED_ALARMS)).map((share) => (share === undefined ? share : 1 - share)),
     ],
+    ["all-clears", [MISSED_ALL_CLEARS], arms.map((arm) => 1 - (meanOf(arm, MISSED_ALL_CLEARS) ?? 0))],
   ] as const;
   for (const [cause, metrics, done] of jobs) {
     const needed = Math.max(DONE_MIN, ...done.map((share = 0) => OF_RIVAL_MIN * share));

@@ -1,7 +1,7 @@
-/** Compares filters of texts, by the messages that they save at equal missed alarms. */
+/** Compares filters of texts, by the messages that they save at equal losses of alarms and all-clears. */
 
 import { MAX_ALARMS } from "../../run/estimates/alarm-outcomes.ts";
-import { MESSAGES_SAVED, MISSED_ALARMS, UNDERSTOOD } from "../../run/metrics/registry.ts";
+import { MESSAGES_SAVED, MISSED_ALARMS, MISSED_ALL_CLEARS, UNDERSTOOD } from "../../run/metrics/registry.ts";
 import { estimateMetric } from "../estimate.ts";
 import { missStatistics } from "../missed-alarms.ts";
 import { type Arm, completedRuns, type Study } from "../study.ts";
@@ -13,12 +13,14 @@ interface Side {
 
 const meanOf = ({ arm }: Side, metric: string): number | undefined => estimateMetric(arm, metric, "none")?.mean;
 const missedBy = (side: Side): number | undefined => meanOf(side, MISSED_ALARMS);
+/** The shares of the alarms and of the all-clears that a side misses, added up. */
+const lostBy = (side: Side): number => (missedBy(side) ?? 0) + (meanOf(side, MISSED_ALL_CLEARS) ?? 0);
 
 /** The share of the texts that a side does not send. */
 export const savedBy = (side: Side): number => meanOf(side, MESSAGES_SAVED) ?? 0;
 
 const fewestMisses = (sides: readonly Side[]): number =>
-  sides.reduce((fewest, side) => Math.min(fewest, missedBy(side) ?? 0), 1);
+  sides.reduce((fewest, side) => Math.min(fewest, lostBy(side)), Infinity);
 
 /** The costs that break ties, in order. The encoder's time stands for its energy where that is not measured, or idle power hides it. */
 const TIE_COSTS = ["energyJ", "encodingComputeS", "bytesOnAir"];
@@ -35,8 +37,8 @@ function cheapest<One extends Side>(sides: readonly One[], metric: string): read
 function bestWithin<One extends Side>(sides: readonly One[], mayMiss: number): One | undefined {
   const by = (metric: string, a: One, b: One): number => meanOf(a, metric)! - meanOf(b, metric)! || 0;
   const byQuality = (a: One, b: One): number =>
-    savedBy(b) - savedBy(a) || by(MISSED_ALARMS, a, b) || by(UNDERSTOOD, b, a);
-  const ranked = sides.filter((side) => (missedBy(side) ?? 0) <= mayMiss).sort(byQuality);
+    savedBy(b) - savedBy(a) || lostBy(a) - lostBy(b) || by(UNDERSTOOD, b, a);
+  const ranked = sides.filter((side) => lostBy(side) <= mayMiss).sort(byQuality);
   const tied = ranked.filter((side) => byQuality(side, ranked[0]) === 0);
   return TIE_COSTS.reduce<readonly One[]>(cheapest, tied).at(0);
 }
@@ -52,10 +54,9 @@ export function bestRival<One extends Side>(rivals: readonly One[]): One | undef
  * threshold always seems to gain, so the side with the nearest saving is taken.
  */
 export function matchMisses<One extends Side>(sides: readonly One[], rival: Side): One {
-  const mayMiss = missedBy(rival);
   const gap = (side: Side): number => Math.abs(savedBy(side) - savedBy(rival));
-  if (mayMiss === undefined) return sides.toSorted((a, b) => gap(a) - gap(b))[0];
-  return bestWithin(sides, Math.max(mayMiss, fewestMisses(sides)))!;
+  if (missedBy(rival) === undefined) return sides.toSorted((a, b) => gap(a) - gap(b))[0];
+  return bestWithin(sides, Math.max(lostBy(rival), fewestMisses(sides)))!;
 }
 
 /** The terms on which two filters of texts are compared. */
@@ -70,12 +71,16 @@ export interface Saving {
   readonly withKeepAlives?: readonly number[];
   /** Present if other words count as another alarm, and other numbers do not. Both favour a rival that masks numbers. */
   readonly isByWording?: true;
+  /** Present if the log has all-clears: their number, and the share of them that each side misses. */
+  readonly allClears?: { readonly count: number; readonly missed: readonly number[] };
 }
 
 /** Whether a study's alarms are told apart only by their words. */
 export function countsByWording({ diagnostics = [] }: Study): boolean {
-  // With `splitAlarms`, numbers tell alarms apart too.
-  return diagnostics.some(({ code, values }) => code === "alarms-by-wording" && values.splitAlarms === undefined);
+  // With `splitAlarms` or devices, numbers tell alarms apart too.
+  return diagnostics.some(
+    ({ code, values }) => code === "alarms-by-wording" && (values.splitAlarms ?? values.hasDeviceNumbers) === undefined,
+  );
 }
 
 /** Heartbeats are notable above this share of the texts. Our choice. */
@@ -98,6 +103,12 @@ function countAlarms(arm: Arm): number {
   return everMissed === undefined && perRun > MAX_ALARMS ? perRun : alarms;
 }
 
+function describeAllClears(sides: readonly Side[]): Pick<Saving, "allClears"> {
+  const missed = sides.flatMap((side) => meanOf(side, MISSED_ALL_CLEARS) ?? []);
+  if (missed.length < sides.length) return {};
+  return { allClears: { count: Math.round(meanOf(sides[0], "allClears")!), missed } };
+}
+
 /** Describes a pair. @param isMatched whether {@link matchMisses} chose the lead for this rival, from several thresholds */
 export function describeSaving(study: Study, [lead, rival]: readonly [Side, Side], isMatched: boolean): Saving {
   const { filter } = lead.arm;
@@ -107,7 +118,9 @@ export function describeSaving(study: Study, [lead, rival]: readonly [Side, Side
   const counting = {
     alarms: countAlarms(lead.arm),
     ...(countsByWording(study) && { isByWording: true as const }),
+    ...describeAllClears([lead, rival]),
   };
-  if (own > other) return { misses: isMatched ? "unmatched" : "more", ...terms, ...counting };
+  if (own > other)
+    return { misses: isMatched && lostBy(lead) > lostBy(rival) ? "unmatched" : "more", ...terms, ...counting };
   return { misses: own < other ? "fewer" : "equal", ...terms, ...counting };
 }

@@ -10,6 +10,7 @@ import { misreadText } from "./saving-text.ts";
 const FAILURES = {
   pdr: ["loses too many messages", "lose too many messages"],
   missed: ["misses too many alarms", "miss too many alarms"],
+  "all-clears": ["misses too many all-clears", "miss too many all-clears"],
   congestion: ["congests the channel", "congest the channel"],
 } as const;
 

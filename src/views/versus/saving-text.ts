@@ -38,7 +38,20 @@ export function misreadText({ contrasts }: VersusPair, side: number): string | u
 export function savingText(pair: VersusPair, names: readonly string[]): string {
   const sent = pair.saving!.withKeepAlives?.map((messages) => count(Math.round(messages)));
   const caveat = sent ? ` With heartbeats and pings, they send ${sent[0]} and ${sent[1]} messages.` : "";
-  return sharesText(pair, names) + caveat;
+  return sharesText(pair, names) + allClearsText(pair) + caveat;
+}
+
+/** The sentence on the all-clears that a pair misses, after a space; "" if its log has none. */
+function allClearsText({ saving }: VersusPair): string {
+  if (saving?.allClears === undefined) return "";
+  const { count: total, missed } = saving.allClears;
+  const all = total === 1 ? "the only all-clear" : `the ${count(total)} all-clears`;
+  if (missed.every((share) => share === 0)) return ` Neither misses ${total === 1 ? all : `any of ${all}`}.`;
+  const [own, other] = distinctFigures(
+    missed.map((share) => 100 * share),
+    "%",
+  );
+  return own === other ? ` Both miss ${own} % of ${all}.` : ` They miss ${own} and ${other} % of ${all}.`;
 }
 
 function sharesText(pair: VersusPair, names: readonly string[]): string {
@@ -84,7 +97,9 @@ export function repeatsText(pair: VersusPair, name: string): string {
   // The lead's figures are not in this sentence, so no digits are added to tell them apart.
   const [saved, missed] = (["saved", "missed"] as const).map((aspect) => percentsOf(pair, aspect, 1).at(0));
   const misses = missed === undefined ? "" : ` and misses ${missed} % of the alarms`;
-  return `Without using priorities, ${name} saves ${saved} %${misses}.`;
+  const cleared = pair.saving?.allClears?.missed[1];
+  const lost = cleared ? `, and ${distinctFigures([100 * cleared], "%")[0]} % of the all-clears` : "";
+  return `Without using priorities, ${name} saves ${saved} %${misses}${lost}.`;
 }
 
 function percentsOf({ contrasts }: VersusPair, aspect: Aspect, firstSide = 0): readonly string[] {

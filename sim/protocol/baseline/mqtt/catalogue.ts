@@ -48,7 +48,7 @@ function urgentOnlyNotes(only: OnlySetting, { texts }: Pick<ProtocolContext, "te
   if (only === undefined || texts?.urgent === undefined) return [];
   const { size } = texts.urgent;
   return [
-    `Only texts with an event priority are published: ${size} of the ${texts.texts.length} distinct texts. All-clear messages are not included.`,
+    `Only texts with an event priority, and any all-clears of those, are published: ${size} of the ${texts.texts.length} distinct texts.`,
   ];
 }
 

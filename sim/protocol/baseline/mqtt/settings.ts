@@ -158,7 +158,7 @@ export const MQTT_PARAMETERS = describe({
 /** Filters texts by priority. */
 export const ONLY_PARAMETER = choice(["urgent"], {
   optional: true,
-  doc: "urgent: publish only texts whose priority is in sensor.eventValues. Default: every sample is published.",
+  doc: "urgent: publish only texts whose priority is in sensor.eventValues, and their all-clears. Default: every sample is published.",
 });
 
 /** The deadband. */

@@ -46,7 +46,7 @@ export const init = Command.make(
     if (out !== undefined) yield* writeNewFile(out, draft.scenario);
     if (json) return yield* print(jsonText(draft));
     yield* printToStderr(...draft.notes);
-    const { minilmFlags, minilmWarning } = draft;
+    const { minilmFlags, minilmWarning, distilledFlags } = draft;
     const command = (verb: string, ...flags: readonly string[]): string =>
       shellCommand(programName(), verb, out ?? "FILE", ...flags);
     const next = study || minilmFlags !== undefined ? command("sweep") : command("run", "--out", "FOLDER");
@@ -55,6 +55,10 @@ export const init = Command.make(
       : printToStderr(`Wrote ${out}. Review its comments, then: ${next}`);
     if (minilmFlags) yield* printToStderr(`With MiniLM, which is downloaded once: ${command("sweep", ...minilmFlags)}`);
     if (minilmWarning) yield* printToStderr(minilmWarning);
+    if (distilledFlags)
+      yield* printToStderr(
+        `With a table that fits a microcontroller, distilled from MiniLM; name earlier texts if you have them: ${command("sweep", ...distilledFlags)}`,
+      );
   }),
 ).pipe(
   Command.withDescription(

@@ -52,8 +52,8 @@ export interface ScenarioDraft {
   readonly extremes?: ValueRange;
   /** Text logs: a column that may mark events, if no event values were given. */
   readonly priority?: PriorityColumn | undefined;
-  /** Text logs: the number of distinct texts. */
-  readonly textCount?: number;
+  /** Text logs: the distinct texts. */
+  readonly texts?: readonly string[];
   /** Text logs: the seconds that a run with MiniLM needs, if the drafted run may be too short for its encoding. */
   readonly minilmRunS?: number | undefined;
   /** Text logs: a grace that covers the longest wait for MiniLM, if the drafted grace may not. */

@@ -5,6 +5,7 @@ import { diagnosticLines } from "../../../../models/base/diagnostics/diagnostic.
 import { count } from "../../../../models/base/number-format.ts";
 import { MAX_NEURAL_TEXTS } from "../../../../models/encoder/text-kinds.ts";
 import { printable } from "../../../../reports/terminal-text.ts";
+import { canTrainOn } from "../../../features/train/index.ts";
 import { openLog } from "../../../platform/node/open-log.ts";
 import { parseScenario } from "../../../scenario/load.ts";
 import { formatProblem } from "../../../scenario/problem.ts";
@@ -15,7 +16,7 @@ import { type DraftOptions, draftScenario } from "./draft-scenario.ts";
 import { openRecordings, summariseRecordings, summariseSplit, windowsOn } from "./open-recordings.ts";
 import { sampleMessageFrames, suggestRunLength } from "./signal-settings.ts";
 import { NO_SAMPLES_NOTE, renderSignalStudy } from "./signal-template.ts";
-import { draftTextComparison, MINILM_FLAGS } from "./text-comparison.ts";
+import { distilledFlags, draftTextComparison, MINILM_FLAGS } from "./text-comparison.ts";
 
 const UNNAMED_FILE = "scenario.yaml";
 const TOO_MANY_TEXTS_NOTE = `Note: MiniLM takes at most ${count(MAX_NEURAL_TEXTS)} different texts. To try it, draft a part of the log.`;
@@ -30,12 +31,14 @@ export interface DraftResult {
   readonly notes: readonly string[];
   /** For a log of messages: the flags with which `sweep` runs it with MiniLM; `null` if it has too many texts for that. */
   readonly minilmFlags?: readonly string[] | null;
-  /** A warning with its remedy, if a message may wait for MiniLM longer than the grace. */
+  /** Present if a message may wait for MiniLM longer than the drafted grace, so that those flags lengthen it. */
   readonly minilmWarning?: string;
+  /** The flags with which `sweep` distils an encoder from the log and runs it; present if the log has enough texts. */
+  readonly distilledFlags?: readonly string[];
 }
 
 const formatLatenessWarning = (graceS: number): string =>
-  `Warning: With MiniLM, a message might wait for the encoder longer than the grace, and a late alarm counts as missed. To separate lateness from filtering, add: --set audience.grace=${graceS}s`;
+  `Warning: On this board, a message might wait for MiniLM longer than the drafted grace. That command allows ${graceS} s, so that its misses are the filter's; its latency shows the wait.`;
 
 /**
  * Drafts a scenario whose paths are relative to `out`, or else to the working directory. Writes nothing.
@@ -44,16 +47,25 @@ const formatLatenessWarning = (graceS: number): string =>
 export function draftForLog(log: string, out: string | undefined, options: Omit<DraftOptions, "folder">): DraftResult {
   const folder = folderOf(out);
   const draft = draftScenario(log, openLog(log), { ...options, folder, comparesFilters: true });
-  const { text, sentences, extremes, alike, textCount = 0, minilmRunS, minilmGraceS } = draft;
+  const { text, sentences, extremes, alike, texts = [], minilmRunS, minilmGraceS } = draft;
   if (draft.isTextLog) {
     const scenario = text + draftTextComparison(text, out ?? UNNAMED_FILE);
     checkDraft(scenario, out);
-    if (textCount > MAX_NEURAL_TEXTS)
-      return { scenario, file: out ?? null, notes: [...sentences, TOO_MANY_TEXTS_NOTE], minilmFlags: null };
+    const outFlags = (encoder: string) => ["--out", `out/sweep-${parse(out ?? UNNAMED_FILE).name}-${encoder}`];
+    const distilled = canTrainOn(texts) && { distilledFlags: [...distilledFlags(log), ...outFlags("distilled")] };
+    if (texts.length > MAX_NEURAL_TEXTS)
+      return {
+        scenario,
+        file: out ?? null,
+        notes: [...sentences, TOO_MANY_TEXTS_NOTE],
+        minilmFlags: null,
+        ...distilled,
+      };
     const longerRun = minilmRunS === undefined ? [] : ["--set", `duration=${minilmRunS}s`];
-    const minilmFlags = [...MINILM_FLAGS, ...longerRun, "--out", `out/sweep-${parse(out ?? UNNAMED_FILE).name}-minilm`];
+    const longerGrace = minilmGraceS === undefined ? [] : ["--set", `audience.grace=${minilmGraceS}s`];
+    const minilmFlags = [...MINILM_FLAGS, ...longerRun, ...longerGrace, ...outFlags("minilm")];
     const lateness = minilmGraceS === undefined ? {} : { minilmWarning: formatLatenessWarning(minilmGraceS) };
-    return { scenario, file: out ?? null, notes: sentences, minilmFlags, ...lateness };
+    return { scenario, file: out ?? null, notes: sentences, minilmFlags, ...lateness, ...distilled };
   }
   checkDraft(text, out);
   const unreached = extremes && checkAlarmReached(options.alarm?.rule, extremes);

@@ -2,6 +2,7 @@
 
 import { diagnosticFields } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { count, formatCountOf } from "../../../../models/base/number-format.ts";
+import { shellCommand } from "../../../../models/base/shell-command.ts";
 import { baseName } from "../../../../models/data/table/name-text.ts";
 import type { LogText } from "../../../../models/data/table/sample.ts";
 import { ABSENT_PERIODS } from "../../../../models/sensor/sensor.ts";
@@ -139,7 +140,7 @@ function numericLogAnswer(log: LogSummary): Answer {
 function textLogAnswer(log: TextLogInspection, alarmPrompt: string | undefined): Answer {
   const { columns, eventValues } = log;
   const values = eventValues === null ? "" : ` = ${eventValues.join(", ")}`;
-  const noEvents = "no column, such as event, holds the topic of a text, so missed events are not known";
+  const noEvents = `no column, such as event, holds the topic of a text, so missed events are not known; to name the alarms' texts, add ${shellCommand("--event", `${columns.text}=TEXT`)}`;
   return inspectionAnswer(formatMessageSummary(log), {
     time: columns.timestamp,
     text: columns.text,

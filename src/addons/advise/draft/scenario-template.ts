@@ -12,7 +12,7 @@ import {
   savingsWarnings,
   textLogNotes,
 } from "../../importers/api.ts";
-import type { TableFormat } from "../../recordings/models/api.ts";
+import type { AlarmRule, TableFormat } from "../../recordings/models/api.ts";
 import { boundMinilmLoad } from "./minilm-load.ts";
 import type { SuggestedLimits, SuggestedSettings } from "./suggest-settings.ts";
 import { formatYamlString, printable } from "./yaml-text.ts";
@@ -23,6 +23,9 @@ const RADIO_BOARD = "nrf52840";
 const WIRED_BOARD = "raspberry-pi-4";
 const HOUR_S = 3600;
 const DAY_S = 24 * HOUR_S;
+/** OpenThread's default poll period, and the longest that it takes. */
+const USUAL_POLL_S = 236;
+const LONGEST_POLL_S = 18 * HOUR_S;
 
 /**
  * Renders the scenario for a numeric log.
@@ -80,13 +83,17 @@ seed: "1"`;
 }
 
 /** Renders example settings for nodes, radio, channel and battery. */
-function deploymentLines(log: DraftedLog, copies: number, queue = ""): string {
+function deploymentLines(log: DraftedLog, copies: number, queue = "", pollS = USUAL_POLL_S): string {
+  const polling =
+    pollS === USUAL_POLL_S
+      ? "as often as OpenThread does"
+      : `rarely, since OpenThread's ${USUAL_POLL_S} s would take long to simulate`;
   return `nodes:
 ${isShared(log) ? `  count: ${copies}\n` : ""}${isShared(log) && copies === 1 ? "  bootSpread: 0 s\n" : ""}  board: ${RADIO_BOARD}
   gateways: 1
   placement: { kind: grid, spacing: 25 m }
   mains: relays # relays are mains-powered, as with Thread and Zigbee. If all run on batteries: none
-radio: { kind: ieee802154, txPower: 0 dBm, ${queue}leaves: { kind: sleepy-leaf, pollInterval: 236 s } } # the others sleep, and poll as often as OpenThread does
+radio: { kind: ieee802154, txPower: 0 dBm, ${queue}leaves: { kind: sleepy-leaf, pollInterval: ${formatPeriodSetting(pollS)} } } # the others sleep, and poll ${polling}
 channel: { environment: office } # or factory, urban, open-field: path loss and fading. For your own site: resonance calibrate
 battery: { kind: linear, capacity: 2000 mAh }`;
 }
@@ -228,6 +235,12 @@ function largestBurst({ recordings }: DraftedLog): number {
 /** Our choice: this many days, over all nodes, have 37,000 polls in each of the drafted sweep's 30 or more simulations. */
 const POLLING_DAYS_MAX = 100;
 
+/** The poll period that keeps a log's polls within that number; whole minutes unless it is the usual one. */
+function choosePollS(log: DraftedLog): number {
+  const factor = (log.recordings.nodes.length * spanOf(log)) / DAY_S / POLLING_DAYS_MAX;
+  return factor <= 1 ? USUAL_POLL_S : 60 * Math.ceil((USUAL_POLL_S * factor) / 60);
+}
+
 /**
  * What MiniLM needs on a board beyond the drafted settings; each is `undefined` if the draft suffices.
  * `minilmGraceS` adds the longest wait to the drafted grace, which remains for the delivery.
@@ -250,10 +263,7 @@ function findRadioObstacle(log: DetectedTextLog): string | undefined {
   const burst = largestBurst(log);
   if (burst > QUEUED_MESSAGES)
     return `Bursts of ${count(burst)} messages in ${BURST_S} s would overload a sleeping radio`;
-  if (findMinilmNeeds(log, RADIO_BOARD).minilmGraceS !== undefined)
-    return "On a microcontroller, a message might wait for MiniLM longer than the grace";
-  const pollingDays = (log.recordings.nodes.length * spanOf(log)) / DAY_S;
-  return pollingDays > POLLING_DAYS_MAX ? "The polls of sleeping radios would take long to simulate" : undefined;
+  return choosePollS(log) > LONGEST_POLL_S ? "The polls of sleeping radios would take long to simulate" : undefined;
 }
 
 /** Renders a site without a radio. */
@@ -280,7 +290,12 @@ export function draftTextScenario(detected: DetectedTextLog, path: string, compa
   const obstacle = comparesFilters && findRadioObstacle(detected);
   const site = obstacle
     ? wiredLines(detected, obstacle)
-    : deploymentLines(detected, copies, `queue: ${MESSAGE_QUEUE_FRAMES}, `);
+    : deploymentLines(
+        detected,
+        copies,
+        `queue: ${MESSAGE_QUEUE_FRAMES}, `,
+        comparesFilters ? choosePollS(detected) : undefined,
+      );
   const { columns, format, offer } = detected;
   const warnings = savingsWarnings(detected).map((warning) => `Warning: ${printable(warning)}.`);
   const text = `${openingLines(detected, "messages")}
@@ -304,19 +319,25 @@ audience: { who: sink, grace: ${formatPeriodSetting(MESSAGE_GRACE_S)} } # an ala
   const summary = formatMessageSummary(inspection);
   const sentences = [summary, ...prompt, ...textLogNotes(detected).map((note) => `Note: ${note}`), ...warnings];
   const needs = findMinilmNeeds(detected, obstacle ? WIRED_BOARD : RADIO_BOARD);
-  return { text, sentences, priority: inspection.priority ?? undefined, textCount: detected.texts.length, ...needs };
+  return { text, sentences, priority: inspection.priority ?? undefined, texts: detected.texts, ...needs };
 }
 
-function eventLine({ columns: { event }, eventValues, offer }: DetectedTextLog): string {
+const ALARM_RULE_COMMENTS: { readonly [rule in AlarmRule]?: string } = {
+  topic: "most event rows name an incident, so that name alone tells alarms apart",
+  words: "other words begin another alarm, but other numbers do not. If numbers name devices: text",
+  devices: "other words begin another alarm, and so do other numbers where the log clears them separately",
+};
+
+function eventLine({ columns: { event }, eventValues, alarmRule, offer }: DetectedTextLog): string {
   if (event !== undefined) {
     const values =
       eventValues &&
       `\n  eventValues: [${eventValues.map(formatYamlString).join(", ")}] # the values that count as events`;
-    return `  event: ${formatYamlString(event)} # the topic of a message: these are the events that must not be missed${values ?? ""}`;
+    return `  event: ${formatYamlString(event)} # the topic of a message: these are the events that must not be missed${values ?? ""}\n  alarms: ${alarmRule} # ${ALARM_RULE_COMMENTS[alarmRule]}`;
   }
   if (offer !== undefined) {
     const values = offer.alarms.map(formatYamlString).join(", ") || "VALUE";
     return `  # event: ${formatYamlString(offer.column)} # with those of its values that must not be missed; without them missed events are not known\n  # eventValues: [${values}]`;
   }
-  return "  # event: COLUMN # if a column holds the topic of a message; without it missed events are not known";
+  return "  # event: COLUMN # with the topic of a message, or with the texts if eventValues lists the alarms; without it missed events are not known";
 }

@@ -1,5 +1,6 @@
 /** Suggests tolerance, alarm limits and encoder range from a log's readings. */
 
+import { areEqualDeadbands, effectiveDeadband } from "../../../../models/base/encoder.ts";
 import { sumBy } from "../../../../models/base/sums.ts";
 import { findValueRange } from "../../recordings/models/api.ts";
 
@@ -69,7 +70,10 @@ export function suggestSettings(recordings: readonly Float64Array[]): SuggestedS
   const range = encoderRange(recordings, Math.max(tolerance, ...(perNode ?? []).map((limits) => limits.tolerance)));
   const width = range[1] - range[0];
   const levelsNeeded = width / tolerance;
-  const factor = 2 ** Math.max(0, Math.ceil(Math.log2(levelsNeeded / levelCount(DEFAULT_DIMENSIONS))));
+  const resolving = 2 ** Math.max(0, Math.ceil(Math.log2(levelsNeeded / levelCount(DEFAULT_DIMENSIONS))));
+  // With under 2.5 steps in the tolerance, the nearest filter may still differ from the rivals' deadband.
+  const step = width / levelCount(DEFAULT_DIMENSIONS * resolving);
+  const factor = areEqualDeadbands(effectiveDeadband(tolerance, step), tolerance) ? resolving : 2 * resolving;
   return {
     ...{ common, tolerance, perNode, range },
     dimensions: factor === 1 ? undefined : Math.min(65_536, DEFAULT_DIMENSIONS * factor),

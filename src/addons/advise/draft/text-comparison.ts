@@ -2,9 +2,12 @@
 import { count } from "../../../../models/base/number-format.ts";
 import { requireOpened } from "../../../platform/node/load-scenario.ts";
 import { openScenarioText } from "../../../platform/node/scenario-file.ts";
-import { countMissed, findTextThreshold, type TextThreshold } from "../logs/text-question.ts";
+import { countLost, countMissed, findTextThreshold, type TextThreshold } from "../logs/text-question.ts";
 
 const THRESHOLD_PATH = "protocols.resonance.threshold";
+const MINILM_THRESHOLDS = `${THRESHOLD_PATH}=0.02,0.1,0.25,0.35,0.5`;
+const toFlags = (...settings: readonly string[]): readonly string[] =>
+  settings.flatMap((setting) => ["--set", setting]);
 /** The number of thresholds that the draft sweeps. Our choice. */
 const SWEPT_COUNT = 5;
 
@@ -12,11 +15,11 @@ const SWEPT_COUNT = 5;
  * The flags that run the draft with the published filter, which compares MiniLM's floats. Its thresholds are 0.25 and 0.35. The others are
  * our choice: an alarm and its negation can be as close as 0.05.
  */
-export const MINILM_FLAGS: readonly string[] = [
-  "encoder.kind=minilm",
-  "encoder.form=float",
-  `${THRESHOLD_PATH}=0.02,0.1,0.25,0.35,0.5`,
-].flatMap((setting) => ["--set", setting]);
+export const MINILM_FLAGS: readonly string[] = toFlags("encoder.kind=minilm", "encoder.form=float", MINILM_THRESHOLDS);
+
+/** The flags that run the draft with a table distilled from MiniLM, whose distances are alike. @param texts the training texts' file */
+export const distilledFlags = (texts: string): readonly string[] =>
+  toFlags("encoder.kind=distilled", `encoder.texts=${JSON.stringify(texts)}`, MINILM_THRESHOLDS);
 
 const encoderLines = (encodesCodes: boolean): string => `
 # A heartbeat would repeat suppressed messages, and so hide what each filter saves and misses. To notice dead nodes: silence: 1 h
@@ -40,8 +43,8 @@ export function draftTextComparison(site: string, file: string): string {
   const opened = open(false);
   const masked = findTextThreshold(opened, request);
   // MQTT also runs without the mask, so Resonance does too where the mask hides alarms.
-  const unmasked = countMissed(masked.chosen) > 0 ? findTextThreshold(open(true), request) : masked;
-  const hidesAlarms = countMissed(unmasked.chosen) < countMissed(masked.chosen);
+  const unmasked = countLost(masked.chosen) > 0 ? findTextThreshold(open(true), request) : masked;
+  const hidesAlarms = countLost(unmasked.chosen) < countLost(masked.chosen);
   const found = hidesAlarms ? unmasked : masked;
   const maskLine = hidesAlarms
     ? "  encoder.codes: [false, true] # the mask hides some alarms, so both sides run with and without it\n"
@@ -51,7 +54,7 @@ export function draftTextComparison(site: string, file: string): string {
   const mqtt = radio.kind === "link" ? "payload: compact, queueMessages: 65535" : "payload: compact";
   const urgentLine =
     sensor.kind === "text" && sensor.eventValues !== undefined
-      ? `  mqtt-urgent: { kind: mqtt, only: urgent, ${mqtt} } # by priority: sends only the eventValues\n`
+      ? `  mqtt-urgent: { kind: mqtt, only: urgent, ${mqtt} } # by priority: sends only the eventValues and their all-clears\n`
       : "";
   return `${encoderLines(hidesAlarms)}
 # All protocols send the text, so no receiver needs a list of the texts. With such a list, MQTT can have payload: code, and
@@ -86,7 +89,9 @@ function describeThreshold(found: TextThreshold): string {
   if (detected.length === 0) return "The log marks no alarms, so a safe threshold is not known.";
   const missed = countMissed(found.chosen);
   const alarms = `of the log's alarms (${count(detected.length)}, as the run counts them)`;
-  return missed === 0
-    ? `The highest threshold tried that misses none ${alarms} is ${delta}. It is fitted to this log, and may miss later ones.`
-    : `A threshold of ${delta} misses ${count(missed)} ${alarms}, and no threshold tried misses fewer.`;
+  const allClears = (share: string): string =>
+    found.allClears === 0 ? "" : ` and ${share} of its all-clears (${count(found.allClears)})`;
+  return countLost(found.chosen) === 0
+    ? `The highest threshold tried that misses none ${alarms}${allClears("none")} is ${delta}. It is fitted to this log, and may miss later ones.`
+    : `A threshold of ${delta} misses ${count(missed)} ${alarms}${allClears(count(found.chosen.missedAllClears))}, and no threshold tried misses fewer.`;
 }

@@ -3,6 +3,7 @@ import type { Request } from "../../../platform/node/command.ts";
 import { withSetupErrors } from "../../../platform/node/load-scenario.ts";
 import type { OpenedScenario } from "../../../platform/node/scenario-file.ts";
 import type { AlarmRule } from "../../../run/estimates/alarm-intervals.ts";
+import { type AllClear, listAllClears } from "../../../run/estimates/all-clears.ts";
 import { rulesFor } from "../../../run/estimates/evaluation-rules.ts";
 import { EventFinder, GroundTruth } from "../../../run/estimates/ground-truth.ts";
 import { buildSensor } from "../../../run/setup/sensor.ts";
@@ -36,6 +37,8 @@ export interface Readings {
   readonly series: readonly ReadingSeries[];
   /** By sensor, then by time. Each appears once, however many nodes read it. */
   readonly alarms: readonly LogAlarm[];
+  /** In a log of messages: each sensor's all-clears. */
+  readonly allClears?: readonly (readonly AllClear[])[];
   /** Total readings of all nodes. */
   readonly samples: number;
   readonly durationUs: number;
@@ -73,7 +76,8 @@ export function loadReadings(
     const alarms = distinct.flatMap(({ sensor }, number) =>
       findAlarms(new GroundTruth({ sensor, bootUs: 0 }, endUs, periodUs), series[number].alarm, number),
     );
-    return { series, alarms, samples, durationUs, periodUs, graceUs: audience.rules.grace, encoding };
+    const allClears = distinct.map(({ sensor }) => listAllClears({ sensor, bootUs: 0 }, endUs));
+    return { series, alarms, allClears, samples, durationUs, periodUs, graceUs: audience.rules.grace, encoding };
   });
 }
 

@@ -1,7 +1,7 @@
 /** The search space for a log of text messages, and its traffic under each filter, computed without simulation. */
 import { formatCoarseDuration } from "../../../../models/base/durations.ts";
 import type { Encoder } from "../../../../models/base/encoder.ts";
-import { count } from "../../../../models/base/number-format.ts";
+import { count, formatCountOf } from "../../../../models/base/number-format.ts";
 import { sumBy } from "../../../../models/base/sums.ts";
 import { joinList } from "../../../../models/base/text-format.ts";
 import { isCodable } from "../../../../models/base/text-novelty.ts";
@@ -12,12 +12,13 @@ import { withSetupErrors } from "../../../platform/node/load-scenario.ts";
 import type { OpenedScenario } from "../../../platform/node/scenario-file.ts";
 import { withSetupErrors as atSetting, SetupError } from "../../../run/setup/setup-error.ts";
 import type { BuiltWorld } from "../../../run/setup/world.ts";
+import { bisectFirst } from "../../../run/statistics/bisect.ts";
 import { builtInCatalogues } from "../../../scenario/built-in-catalogues.ts";
 import { loadReadings, type ReadingSeries, type Readings } from "./readings.ts";
 import { type AdviceSpace, otherParameters } from "./search-space.ts";
 import { type SignalStats, safeThresholds, type ThresholdTrial } from "./thresholds.ts";
 
-type TextLog = Pick<Readings, "series" | "alarms" | "durationUs">;
+type TextLog = Pick<Readings, "series" | "alarms" | "allClears" | "durationUs">;
 
 /** What a filter sends of a log, assuming instant, lossless delivery. */
 export interface FilteredLog {
@@ -25,17 +26,21 @@ export interface FilteredLog {
   readonly texts: readonly number[];
   /** Per alarm, whether it is reported. */
   readonly detected: readonly boolean[];
+  /** The number of all-clears of which no row is sent. */
+  readonly missedAllClears: number;
   /** Longest time from the end of a reported alarm to the next message. */
   readonly staleUs: number;
 }
 
 /** A Resonance threshold evaluated on the log. */
-type TextTrial = ThresholdTrial & Pick<FilteredLog, "staleUs">;
+export type TextTrial = ThresholdTrial & Pick<FilteredLog, "missedAllClears" | "staleUs">;
 
 /** The thresholds that were tried on a log, and the one chosen. */
 export interface TextThreshold {
-  readonly trials: readonly ThresholdTrial[];
-  readonly chosen: ThresholdTrial;
+  readonly trials: readonly TextTrial[];
+  readonly chosen: TextTrial;
+  /** The number of the log's all-clears. */
+  readonly allClears: number;
 }
 
 /**
@@ -45,6 +50,7 @@ export interface TextThreshold {
 export function filterLog(log: TextLog, isSent: (text: number, last: number | undefined) => boolean): FilteredLog {
   const texts: number[] = [];
   let staleUs = 0;
+  let missedAllClears = 0;
   const detected = log.series.flatMap(({ timesUs, values }, node) => {
     let last: number | undefined;
     const sentUs = Array.from(values).flatMap((text, i) => {
@@ -53,6 +59,10 @@ export function filterLog(log: TextLog, isSent: (text: number, last: number | un
       texts.push(text);
       return [timesUs[i]];
     });
+    for (const { startUs, endUs } of log.allClears?.[node] ?? []) {
+      const firstUs = sentUs[bisectFirst(-1, sentUs.length, (at) => sentUs[at] >= startUs)];
+      if (!(firstUs < endUs)) missedAllClears++;
+    }
     const nodeAlarms = log.alarms.filter(({ series }) => series === node);
     // Alarms are in time order, so each search continues the previous one.
     let firstInAlarm = 0;
@@ -67,10 +77,10 @@ export function filterLog(log: TextLog, isSent: (text: number, last: number | un
       return isDetected;
     });
   });
-  return { texts, detected, staleUs };
+  return { texts, detected, missedAllClears, staleUs };
 }
 
-interface Filter extends Pick<FilteredLog, "detected" | "staleUs"> {
+interface Filter extends Pick<FilteredLog, "detected" | "missedAllClears" | "staleUs"> {
   readonly how: string;
   readonly messages: number;
   /** Bytes of text; `undefined` if vectors are sent. */
@@ -108,11 +118,13 @@ export function trafficLines(texts: TextTable, log: TextLog, resonance: TextTria
 
 /** Describes what filtering loses, if anything. */
 function lossLines(filters: readonly Filter[], all: Filter): readonly string[] {
-  const costs = filters.flatMap(({ how, detected, staleUs }) => {
+  const costs = filters.flatMap(({ how, detected, missedAllClears, staleUs }) => {
     const missed = detected.filter((isDetected) => !isDetected).length;
     const losses: string[] = [];
     if (missed > 0)
       losses.push(`${count(missed)} of ${count(detected.length)} alarms ${missed === 1 ? "is" : "are"} missed`);
+    if (missedAllClears > 0)
+      losses.push(`${formatCountOf(missedAllClears, "all-clear")} ${missedAllClears === 1 ? "is" : "are"} lost`);
     // Even unfiltered, an alarm's end is only seen with the next log entry.
     if (staleUs > all.staleUs)
       losses.push(`an alarm stays raised for up to ${formatCoarseDuration(staleUs)} after its end`);
@@ -179,7 +191,7 @@ export function analyzeTexts(opened: OpenedScenario, request: Request, mayMiss: 
   const vector = PACKINGS[encoder.form!];
   // A receiver can read a vector, like a code, only if it knows all texts beforehand.
   const payload = coded === CODED ? vector && { vector } : { payload: "text" };
-  const trials = tryTextThresholds(encoder, texts, readings);
+  const trials = keepingAllClears(tryTextThresholds(encoder, texts, readings));
   const deltas = safeThresholds(trials, TEXT_STATS, mayMiss).map(({ delta }) => delta);
   return {
     protocols: {
@@ -207,6 +219,12 @@ export function analyzeTexts(opened: OpenedScenario, request: Request, mayMiss: 
   };
 }
 
+/** The trials that lose no more all-clears than the best one. */
+function keepingAllClears(trials: readonly TextTrial[]): readonly TextTrial[] {
+  const fewest = Math.min(...trials.map(({ missedAllClears }) => missedAllClears));
+  return trials.filter(({ missedAllClears }) => missedAllClears === fewest);
+}
+
 function buildEncoder({ scenario }: OpenedScenario, request: Request, encoding: BuiltWorld["encoding"]): Encoder {
   const settings = scenario.settings.encoder;
   return withSetupErrors(request, scenario, () => {
@@ -218,18 +236,19 @@ function buildEncoder({ scenario }: OpenedScenario, request: Request, encoding: 
 
 /**
  * Tries the thresholds of a scenario's encoder on its log.
- * @returns the trials, finest first, and the coarsest of those that miss the fewest alarms; without alarms, the finest
+ * @returns the trials, finest first, and the coarsest of those that lose the fewest alarms and all-clears; without alarms, the finest
  * @throws {ScenarioError} if the world cannot be built
  */
 export function findTextThreshold(opened: OpenedScenario, request: Request): TextThreshold {
   const { encoding, ...readings } = loadReadings(opened, request);
   const encoder = buildEncoder(opened, request, encoding);
   const usual = tryTextThresholds(encoder, encoding.texts!, readings);
-  if (readings.alarms.length === 0) return { trials: usual, chosen: usual[0] };
-  const allMiss = usual.every((trial) => countMissed(trial) > 0);
+  const allClears = readings.allClears?.flat().length ?? 0;
+  if (readings.alarms.length === 0) return { trials: usual, chosen: usual[0], allClears };
+  const allMiss = usual.every((trial) => countLost(trial) > 0);
   const trials = allMiss ? [...tryTextThresholds(encoder, encoding.texts!, readings, FINER_SHARES), ...usual] : usual;
-  const fewest = Math.min(...trials.map(countMissed));
-  return { trials, chosen: trials.findLast((trial) => countMissed(trial) === fewest)! };
+  const fewest = Math.min(...trials.map(countLost));
+  return { trials, chosen: trials.findLast((trial) => countLost(trial) === fewest)!, allClears };
 }
 
 /** Finds the events reported at each threshold, assuming instant, lossless delivery. */
@@ -246,14 +265,17 @@ function tryTextThresholds(
     const delta = Number((share * largest).toPrecision(2));
     const isChanged = (text: number, last: number | undefined) =>
       last === undefined || (text !== last && distance(text, last) > delta);
-    const { texts, detected, staleUs } = filterLog(readings, isChanged);
-    return { delta, reports: texts.length, detected, staleUs };
+    const { texts, ...outcome } = filterLog(readings, isChanged);
+    return { delta, reports: texts.length, ...outcome };
   });
 }
 
 /** Counts the alarms that a threshold misses. */
 export const countMissed = ({ detected }: ThresholdTrial): number =>
   detected.filter((isDetected) => !isDetected).length;
+
+/** Counts the alarms and the all-clears that a threshold loses. */
+export const countLost = (trial: TextTrial): number => countMissed(trial) + trial.missedAllClears;
 
 /** The coarsest threshold that misses no more than allowed, else the finest. */
 function coarsestSafe(trials: readonly TextTrial[], mayMiss: number): TextTrial {

@@ -1,7 +1,7 @@
 /** Detects the format of a log of text messages and reads it; `detectLog` in detect-log.ts handles numeric logs. */
 
 import { SettingError } from "../../../../models/base/setting-error.ts";
-import { sumBy } from "../../../../models/base/sums.ts";
+import { sumBy, sumOf } from "../../../../models/base/sums.ts";
 import { codePageNote } from "../../../../models/data/table/code-page.ts";
 import { LOG_COLUMNS } from "../../../../models/data/table/log-lines.ts";
 import { ASSUMED_YEAR } from "../../../../models/data/table/log-time.ts";
@@ -13,6 +13,7 @@ import { type LogHints, NONE, resolveDeclined } from "../../../input/log/log-hin
 import { isNewestFirst, parseRowTimes } from "../../../input/log/time-column.ts";
 import { rejectUnsupportedFormat } from "../../../input/log/unsupported-formats.ts";
 import {
+  type AlarmRule,
   type CellReader,
   MAX_COLUMN_STATES,
   readTextPrefix,
@@ -46,6 +47,10 @@ export interface DetectedTextLog extends ParsedLog {
   };
   /** Event values that count, if the user listed them. */
   readonly eventValues: readonly string[] | undefined;
+  /** How the file shows its alarms to be told apart. */
+  readonly alarmRule: AlarmRule;
+  /** The number of rows that are all-clears. */
+  readonly allClearCount: number;
   /** A column that may mark events; the user must choose the values. */
   readonly priority: PriorityColumn | undefined;
   /** The columns of a table that have values, but no role. */
@@ -150,6 +155,8 @@ export function detectTextLog(text: LogText, fileName: string, requested: LogHin
   const offer = offerAlarms(state, priority, counts) ?? (byValues.length === 1 ? byValues[0] : undefined);
   const eventInfo = {
     eventValues: event?.values,
+    alarmRule: collector.rule,
+    allClearCount: sumBy(parsed.recordings.nodes, (recording) => sumOf(collector.findAllClears(recording))),
     priority,
     state,
     offer,

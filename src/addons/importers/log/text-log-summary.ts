@@ -1,5 +1,6 @@
 /** Summary of a parsed text log, as a JSON object and as text. */
 
+import { count } from "../../../../models/base/number-format.ts";
 import { shellCommand } from "../../../../models/base/shell-command.ts";
 import { quotedText } from "../../../../models/base/text-table.ts";
 import { shortList } from "../../../../models/data/table/name-text.ts";
@@ -34,13 +35,23 @@ export function inspectTextLog(detected: DetectedTextLog): TextLogInspection {
   };
 }
 
-function readingNotes({ notes, unreadColumns, columns, state, allAlarmsFlags }: DetectedTextLog): string[] {
+/** What the whole file shows about its alarms. */
+function alarmRuleNotes({ alarmRule, allClearCount }: DetectedTextLog): string[] {
+  return [
+    alarmRule === "devices" && "numbers name devices where the log clears them separately, so each has its own alarms",
+    allClearCount > 0 &&
+      `${allClearCount === 1 ? "1 row repeats an alarm" : `${count(allClearCount)} rows repeat an alarm`} in another state; such an all-clear must not be missed either`,
+  ].filter((note) => note !== false);
+}
+
+function readingNotes(detected: DetectedTextLog): string[] {
+  const { notes, unreadColumns, columns, state, allAlarmsFlags } = detected;
   const unread = shortList(unreadColumns.map((name) => quotedText(name)));
   const nodeOffer = columns.node === undefined ? "; --node COLUMN reads one as the nodes' names" : "";
   const unreadNotes = unread === "" ? [] : [`these columns are not read: ${unread}${nodeOffer}`];
   const alarmNotes =
     allAlarmsFlags && state === undefined ? [`if every row is an alarm, add ${shellCommand(...allAlarmsFlags)}`] : [];
-  return [...notes, ...unreadNotes, ...alarmNotes];
+  return [...notes, ...alarmRuleNotes(detected), ...unreadNotes, ...alarmNotes];
 }
 
 /** Asks the user to choose where several columns fit. */

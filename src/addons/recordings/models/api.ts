@@ -1,5 +1,5 @@
 /** What other add-ons use to parse and replay recordings. Simulated code may import it. */
-export { eventWindows, isNoEvent, isSeverity } from "./recording/event-column.ts";
+export { ALARM_RULES, type AlarmRule, eventWindows, isNoEvent, isSeverity } from "./recording/event-column.ts";
 export { type Recording, type Recordings, toRecordings } from "./recording/recording.ts";
 export { type CellReader, isGoodQuality, MAX_COLUMNS, MAX_ROWS, type Rows, readRows } from "./recording/rows.ts";
 export { type MeasuredRate, measureRates } from "./recording/signal-rates.ts";

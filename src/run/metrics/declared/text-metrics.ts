@@ -1,4 +1,5 @@
-/** Whether the subscribers identify the texts that they receive. */
+/** Whether the subscribers identify the texts that they receive, and get a log's all-clears. */
+import type { AllClearTally } from "../../estimates/all-clears.ts";
 import type { EncoderScore, Understanding } from "../../estimates/understanding.ts";
 import type { MetricDeclarations } from "../metric-types.ts";
 import { optionalMetric } from "./constructors.ts";
@@ -36,3 +37,24 @@ export const TEXT_METRICS = {
     rows: [{ as: "percent" }],
   }),
 } satisfies MetricDeclarations<Understanding | undefined>;
+
+export const ALL_CLEAR_METRICS = {
+  allClears: optionalMetric("number", "", {
+    needs: "texts",
+    label: "all-clears",
+    isTotal: true,
+    doc: "rows of a log that repeat an earlier alarm in a state that is no alarm (`sensor.alarms`), summed over subscribers; `null` if there are none",
+    compute: ({ due }) => due || null,
+    rows: [{ as: "count" }],
+  }),
+  missedAllClears: optionalMetric("number", "", {
+    needs: "texts",
+    label: "missed all-clears",
+    better: "less",
+    isShare: true,
+    trials: ({ allClears }) => allClears ?? 1,
+    doc: "share of `allClears` that do not arrive, as written, within `audience.grace` of their node's next other message",
+    compute: ({ due, missed }) => (due === 0 ? null : missed / due),
+    rows: [{ as: "percent" }],
+  }),
+} satisfies MetricDeclarations<AllClearTally>;

@@ -25,6 +25,10 @@ export function isSeverity(cell: string): boolean {
   return SEVERITIES.test(cell);
 }
 
+/** How a log's alarms are told apart; the setting `sensor.alarms` explains each. */
+export const ALARM_RULES = ["topic", "words", "devices", "text", "legacy"] as const;
+export type AlarmRule = (typeof ALARM_RULES)[number];
+
 export class EventColumn {
   /** Lower-case values that mark events; `undefined`: all but the "no event" values. */
   readonly #eventValues: ReadonlySet<string> | undefined;
@@ -39,13 +43,16 @@ export class EventColumn {
   readonly #byLine = new Map<number, number>();
   /** The names that are a row's own text. Like a severity, such a name recurs, and identifies no single incident. */
   readonly #ownTexts = new Set<string>();
+  readonly #rule: AlarmRule | undefined;
   #hasSeverities: boolean | undefined;
 
   /**
    * @param values the values that mark events, such as "high"; by default all but the "no event" values
    * @param wordsOf the words of a sample's value, if the samples are texts
+   * @param rule by default, most of the rows decide between topics and severities
    */
-  constructor(values?: readonly string[], wordsOf?: (value: number) => string) {
+  constructor(values?: readonly string[], wordsOf?: (value: number) => string, rule?: AlarmRule) {
+    this.#rule = rule;
     this.#wordsOf = wordsOf;
     this.#eventValues = values && new Set(values.map((value) => value.toLowerCase()));
   }
@@ -78,7 +85,8 @@ export class EventColumn {
       const topic = topics[k];
       if (topic === 0 || topic !== topics[k - 1]) continue;
       const name = this.nameOf(topic);
-      const isNewEvent = timesUs[k] - timesUs[k - 1] > PAUSE_US && (this.#isSeverity(name) || this.#ownTexts.has(name));
+      const recurs = (wordsOf && this.#rule !== "legacy") || this.#isSeverity(name) || this.#ownTexts.has(name);
+      const isNewEvent = timesUs[k] - timesUs[k - 1] > PAUSE_US && recurs;
       subjects[k] = isNewEvent ? this.#splitSubject(topic) : subjects[k - 1];
     }
     return subjects;
@@ -86,18 +94,25 @@ export class EventColumn {
 
   readonly nameOf = (subject: number): string => this.#names[subject] ?? "";
 
-  /** Whether any value is only a flag or severity. Read it once all rows are added. */
+  /** Whether the column holds flags or severities, which identify no incident. Read it once all rows are added. */
   get hasSeverities(): boolean {
-    this.#hasSeverities ??= this.findSeverity() !== undefined;
+    this.#hasSeverities ??= this.#decideKind();
     return this.#hasSeverities;
   }
 
-  /** A value that is only a flag or severity, and so identifies no incident. Among other values, 1 is a serial number. */
-  findSeverity(): string | undefined {
+  #decideKind(): boolean {
+    if (this.#rule !== undefined && this.#rule !== "legacy") return this.#rule !== "topic";
+    const severities = new Set(this.listSeverities().map((name) => this.#subjects.get(name)));
+    const rows = [...this.#byLine.values()].filter((subject) => severities.has(subject)).length;
+    return this.#rule === "legacy" ? rows > 0 : 2 * rows > this.#byLine.size;
+  }
+
+  /** The values that are only a flag or severity. Among other values, 1 is a serial number. */
+  listSeverities(): string[] {
     const names = [...this.#subjects.keys()].slice(1);
     const isSerial = (name: string) => name === "1" && names.length > 1;
     // In `SEVERITIES`, log4j's highest level would also change where released logs' events begin.
-    return names.find((name) => (this.#isSeverity(name) || /^fatal$/i.test(name)) && !isSerial(name));
+    return names.filter((name) => (this.#isSeverity(name) || /^fatal$/i.test(name)) && !isSerial(name));
   }
 
   /** The subject that {@link addCell} assigned to the same name. */

@@ -1,12 +1,13 @@
 /** Sensor that produces text messages instead of numeric readings. */
 
 import { type Diagnostic, diagnose } from "../../../../../models/base/diagnostics/diagnostic.ts";
-import { defineModel, describe, quantity, type Values } from "../../../../../models/base/parameters.ts";
+import { choice, defineModel, describe, quantity, type Values } from "../../../../../models/base/parameters.ts";
 import { SettingError } from "../../../../../models/base/setting-error.ts";
 import { codePageNote } from "../../../../../models/data/table/code-page.ts";
 import { baseName, quoted, quotedList } from "../../../../../models/data/table/name-text.ts";
 import type { Sensor, SensorContext } from "../../../../../models/sensor/sensor.ts";
 import {
+  ALARM_RULES,
   csvParameters,
   eventWindows,
   logSensor,
@@ -32,7 +33,7 @@ const parameters = describe({
   event: {
     type: "text",
     optional: true,
-    doc: "Column with the topic of a message, such as an incident ID. Consecutive messages on the same topic are one event; empty, 0, no, none, normal, ok, notice, info and debug mean no event. With only a priority or a flag, such as high, other words or a pause of over two hours begin another event.",
+    doc: "Column with the topic of a message, such as an incident ID. Consecutive messages on the same topic are one event; empty, 0, no, none, normal, ok, notice, info and debug mean no event. If most event rows have only a priority or a flag, such as high, other words or a pause of over two hours begin another event.",
   },
   eventValues: {
     type: "list",
@@ -40,6 +41,10 @@ const parameters = describe({
     optional: true,
     doc: "The values of the column `event` that mark events, such as the priorities high and urgent. The column then holds each message's state, which its sender knows. Default: all but the no-event values.",
   },
+  alarms: choice(ALARM_RULES, {
+    optional: true,
+    doc: "How alarms are told apart. topic: by the value of `event` alone. words: also by their words, while numbers are readings. devices: also by their numbers, in the wordings that the log clears number by number. text: by all their words and numbers. With the last three and `eventValues`, a row that repeats an alarm in another state is its all-clear. legacy: as in 0.14.0, whose folders keep that rule. Left out: topic unless most event rows have only a severity or a flag; otherwise devices, or words if the log has no such wording.",
+  }),
   sharedWithin: quantity("time", {
     minimum: 0,
     optional: true,
@@ -86,6 +91,12 @@ export const text = defineModel({
         found: "shared incidents without a log that names them and their nodes",
         expected: "the settings file, event and node beside it",
       });
+    if (columns.alarms !== undefined && [file, columns.event].includes(undefined))
+      throw new SettingError({
+        path: "alarms",
+        found: "a rule for alarms without a log that marks them",
+        expected: "the settings file and event beside it",
+      });
     if (machine !== undefined) return createMachineMessageSensor(machine);
     return questions === undefined
       ? createLogSensor(file!, columns, context)
@@ -99,19 +110,24 @@ function createLogSensor(
   settings: Omit<TextSettings, "file" | "machine" | "questions">,
   context: SensorContext,
 ): Sensor {
-  const { timestamp, text, event, eventValues, sharedWithin, node, format, speedup, parts } = settings;
+  const { timestamp, text, event, eventValues, alarms, sharedWithin, node, format, speedup, parts } = settings;
   const fileName = baseName(file);
-  const collector = new TextCollector(fileName, eventValues);
+  const collector = new TextCollector(fileName, eventValues, alarms);
   const readPieces = () => context.long?.(file) ?? [context.text(file)];
   const columns = { timestamp, value: text, valueSetting: "text", node, event } as const;
   const rows = { ...readRows(readPieces(), fileName, columns, format, collector.read), cut: collector.cut };
   const recordings = toRecordings(rows, fileName, format);
-  const texts = collector.texts();
-  const severity = sharedWithin === undefined ? undefined : collector.events.findSeverity();
-  if (severity !== undefined)
+  const allClears = new Map(recordings.nodes.map((recording) => [recording, collector.findAllClears(recording)]));
+  const clearing = [...allClears].flatMap(([{ values }, marks]) => [...values.filter((_, row) => marks[row] === 1)]);
+  const texts = collector.texts(clearing);
+  const [severity] = collector.events.listSeverities();
+  if (sharedWithin !== undefined && (collector.events.hasSeverities || eventValues !== undefined))
     throw new SettingError({
       path: "sharedWithin",
-      found: `the severity ${quoted(severity)} in the column ${quoted(event!)} of ${fileName}`,
+      found:
+        severity === undefined
+          ? `alarms: ${alarms}`
+          : `the severity ${quoted(severity)} in the column ${quoted(event!)} of ${fileName}`,
       expected: "names of incidents, such as INC-1, and no eventValues",
       hint: "Unrelated faults have the same severity. Set event to a column of incident IDs, or remove sharedWithin.",
     });
@@ -120,7 +136,10 @@ function createLogSensor(
   const annotate = (recording: Recording) => {
     const subjects = event === undefined ? undefined : collector.events.subjectsOf(recording);
     const windows = subjects && eventWindows(recording, subjects, Number.POSITIVE_INFINITY);
-    return { windows, messages: { texts, subjects, meanings } };
+    return {
+      windows,
+      messages: { texts, subjects, allClears: clearing.length > 0 ? allClears.get(recording) : undefined, meanings },
+    };
   };
   const replayed = logSensor({ fileName, rows, recordings, annotate, speedup, parts, noun: "message" });
   const garbled = codePageNote(readPieces());

@@ -2,7 +2,7 @@
 
 import { type Diagnostic, diagnose } from "../../../../../../models/base/diagnostics/diagnostic.ts";
 import { formatCoarseDuration } from "../../../../../../models/base/durations.ts";
-import { sumBy } from "../../../../../../models/base/sums.ts";
+import { sumBy, sumOf } from "../../../../../../models/base/sums.ts";
 import { quoted, shortList } from "../../../../../../models/data/table/name-text.ts";
 import { PAUSE_US } from "../../recording/event-column.ts";
 import type { Rows } from "../../recording/rows.ts";
@@ -22,6 +22,7 @@ export function alarmRowDiagnostics(file: string, rows: Rows, nodes: readonly Sa
   const total = rows.lines.length;
   const alarmRows = sumBy(nodes, ({ subjects }) => subjects!.filter((subject) => subject > 0).length);
   const repeatRows = sumBy(nodes, ({ subjects }) => countRepeats(subjects!));
+  const allClearRows = sumBy(nodes, ({ allClears = [] }) => sumOf(allClears));
   const within = isByWording || event === text ? ` within ${formatCoarseDuration(PAUSE_US)}` : "";
   const marks = marking
     ? `is ${marking.eventValues.length > 1 ? "one of " : ""}${shortList(marking.eventValues.map(quoted), LISTED_MAX)}`
@@ -34,9 +35,11 @@ export function alarmRowDiagnostics(file: string, rows: Rows, nodes: readonly Sa
     `Alarms come from the ${alarmRows} of ${total} rows whose ${quoted(event)} ${marks}${others && `; the others have ${others}`}.`,
     repeatRows > 0 &&
       `Of the alarm rows, ${repeatRows} ${repeatRows === 1 ? "repeats" : "repeat"} the previous row's alarm${within}; a dropped repeat counts as no miss.`,
+    allClearRows > 0 &&
+      `Of the other rows, ${allClearRows} ${allClearRows === 1 ? "is an all-clear" : "are all-clears"}, each of which repeats an alarm in another state.`,
     unread.length > 0 && `These columns are not read: ${shortList(unread.map(quoted), LISTED_MAX)}.`,
   ];
-  const values = { file, column: event, alarmRows, repeatRows, rows: total, unreadColumns: unread };
+  const values = { file, column: event, alarmRows, repeatRows, allClearRows, rows: total, unreadColumns: unread };
   return [
     diagnose("log-reading", sentences.filter(Boolean).join(" "), { path: "sensor.text", values }),
     ...levelWarnings(file, rows),

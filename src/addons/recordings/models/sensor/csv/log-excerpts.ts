@@ -74,8 +74,13 @@ export function excerptAnnotations(
   { windows, messages }: RecordingAnnotations,
   parts: LogExcerpts,
 ): RecordingAnnotations {
-  const subjects = messages?.subjects && sliceColumn(messages.subjects, rowRanges(timesUs, parts));
-  return { windows: windows && excerptWindows(windows, parts), messages: messages && { ...messages, subjects } };
+  const [subjects, allClears] = [messages?.subjects, messages?.allClears].map(
+    (column) => column && sliceColumn(column, rowRanges(timesUs, parts)),
+  );
+  return {
+    windows: windows && excerptWindows(windows, parts),
+    messages: messages && { ...messages, subjects, allClears },
+  };
 }
 
 /** Returns a mapping from row indices in the excerpts to those in the recording. */

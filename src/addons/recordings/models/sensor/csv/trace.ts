@@ -34,7 +34,12 @@ export interface SampleSemantics {
   readonly quantities?: PackedQuantities;
   /** Each sample's subject, if labelled. */
   readonly subjects: Uint32Array | undefined;
-  readonly meanings: Pick<Subjects, "isAbout" | "nameOf" | "isByWording" | "marking" | "sharedWithinUs"> & {
+  /** 1 for each sample that is an all-clear. */
+  readonly allClears?: Uint32Array | undefined;
+  readonly meanings: Pick<
+    Subjects,
+    "isAbout" | "nameOf" | "isByWording" | "hasDeviceNumbers" | "marking" | "sharedWithinUs"
+  > & {
     /** A message's state in lower case; "" if it has none. */
     stateOf?(message: number): string;
   };
@@ -115,7 +120,7 @@ export function traceSeries(trace: Trace, { lengthUs, shiftUs, startUs = 0, dura
   const first = firstNotBefore(traceUs, lengthUs - shiftUs);
   const delayUs = startUs + shiftUs;
   const { messages, log } = trace;
-  const subjects = messages?.subjects;
+  const { subjects, allClears } = messages ?? {};
   const timeUs = (ordinal: number): number => {
     const index = first + ordinal;
     return index < total ? traceUs[index] + delayUs - lengthUs : traceUs[index - total] + delayUs;
@@ -147,7 +152,13 @@ export function traceSeries(trace: Trace, { lengthUs, shiftUs, startUs = 0, dura
     ...(messages?.quantities && { quantities: messages.quantities }),
     ...(log && { log: { ...log, ordinalOf: (ordinal) => log.ordinalOf((first + ordinal) % total) } }),
     ...(messages &&
-      subjects && { subjects: { at: (ordinal) => subjects[(first + ordinal) % total], ...messages.meanings } }),
+      subjects && {
+        subjects: {
+          at: (ordinal) => subjects[(first + ordinal) % total],
+          ...(allClears && { isAllClear: (ordinal: number) => allClears[(first + ordinal) % total] === 1 }),
+          ...messages.meanings,
+        },
+      }),
   };
 }
 

@@ -1,8 +1,8 @@
-/** A model file of version 1 with invented rows, for a distilled encoder with default settings. */
+/** A model file of version 1 with four invented rows. */
 export const DISTILLED_MODEL = `{
   "format": "resonance-distilled-encoder",
   "version": 1,
-  "settings": {"teacher":"sentence-transformers/all-MiniLM-L6-v2","revision":"1110a243fdf4706b3f48f1d95db1a4f5529b4d41","prompt":null,"pieces":4096,"mask":null},
+  "settings": {"teacher":"sentence-transformers/all-MiniLM-L6-v2","revision":"1110a243fdf4706b3f48f1d95db1a4f5529b4d41","prompt":null,"pieces":4,"mask":null},
   "teacherVersion": "1110a243fdf4706b3f48f1d95db1a4f5529b4d41",
   "textHashes": [2740844652762715],
   "rows": [

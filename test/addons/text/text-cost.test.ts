@@ -88,3 +88,8 @@ it("a followed life pays for the texts after the ordinary run", () => {
   // The processor then adds 3.3 mA for half of the time to the receiver's 6.5 mA.
   expect(days(300) / days(2)).toBeCloseTo(0.8, 1);
 });
+
+it("the texts of the warm-up do not count in the mean", () => {
+  const { protocols } = build(scenarioOf(SITE, ["warmup=100 s", "duration=230 s"]), filesOf([80, 80, 2, 4, 3, 3]));
+  expect(lettersOf(protocols[0])).toEqual([3]);
+});

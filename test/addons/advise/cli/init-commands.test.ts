@@ -126,7 +126,7 @@ async function draftBurst({ texts: [routine, alarm], rows, nodes = 1 }) {
   const log = temporary.write(`${name}.csv`, ["time,node,level,text", ...lines.flat().sort()].join("\n"));
   const file = join(temporary.folder, `${name}.yaml`);
   const init = ["init", log, "--event", "level=error"];
-  const { scenario, minilmWarning } = JSON.parse((await called(...init, "--out", file, "--json")).stdout);
+  const { scenario, minilmFlags, minilmWarning } = JSON.parse((await called(...init, "--out", file, "--json")).stdout);
   const missedAlarms = async (...settings: string[]) => {
     const minilm = ["encoder.kind=minilm", "encoder.form=float", "protocols.resonance.threshold=0.02"];
     const flags = [...minilm, ...settings].flatMap((setting) => ["--set", setting]);
@@ -136,28 +136,28 @@ async function draftBurst({ texts: [routine, alarm], rows, nodes = 1 }) {
     expect(events).toBe(nodes);
     return missedEvents;
   };
-  return { board: parse(scenario).nodes.board, init, minilmWarning, missedAlarms };
+  const grace = minilmFlags.find((flag: string) => flag.startsWith("audience.grace="));
+  return { board: parse(scenario).nodes.board, init, minilmWarning, grace, missedAlarms };
 }
 
 it.each([
-  ["a short burst", { rows: 1 }, "nrf52840"],
-  ["short bursts on several nodes, which queue separately", { rows: 1, nodes: 3 }, "nrf52840"],
-  ["a longer burst in a quiet log", { rows: 25 }, "raspberry-pi-4"],
+  ["a short burst", { rows: 1 }],
+  ["short bursts on several nodes, which queue separately", { rows: 1, nodes: 3 }],
 ])(
   "drafts a site on which MiniLM is in time for %s",
-  async (_, burst, board) => {
+  async (_, burst) => {
     const draft = await draftBurst({ texts: VOCABULARIES.prose, ...burst });
-    expect([draft.board, draft.minilmWarning]).toEqual([board, undefined]);
+    expect([draft.board, draft.minilmWarning]).toEqual(["nrf52840", undefined]);
     expect(await draft.missedAlarms()).toBe(0);
   },
   TIMEOUT_MS,
 );
 
 it(
-  "would miss the alarm of the longer burst on a microcontroller",
+  "keeps a microcontroller for a longer burst, and gives MiniLM's command the grace that it needs there",
   async () => {
-    const { missedAlarms } = await draftBurst({ texts: VOCABULARIES.prose, rows: 25 });
-    expect(await missedAlarms("nodes.board=nrf52840")).toBe(1);
+    const { board, grace, missedAlarms } = await draftBurst({ texts: VOCABULARIES.prose, rows: 25 });
+    expect([board, await missedAlarms(), await missedAlarms(grace)]).toEqual(["nrf52840", 1, 0]);
   },
   TIMEOUT_MS,
 );
@@ -166,10 +166,10 @@ it(
   "gives the grace that separates lateness from filtering where even a computer is late",
   async () => {
     const texts = [VOCABULARIES.dense[0], `The mixer is too hot ${"7+".repeat(100)}`];
-    const { init, minilmWarning, missedAlarms } = await draftBurst({ texts, rows: 900 });
+    const { init, minilmWarning, grace, missedAlarms } = await draftBurst({ texts, rows: 900 });
     expect((await called(...init)).stderr).toContain(minilmWarning);
     expect(await missedAlarms()).toBe(1);
-    expect(await missedAlarms(/--set (audience\.grace=\S+)/.exec(minilmWarning)![1])).toBe(0);
+    expect(await missedAlarms(grace)).toBe(0);
   },
   TIMEOUT_MS,
 );

@@ -25,6 +25,7 @@ it.each([FOLDER, HUB])(
     const { at, read, hub, json, digest, removeModels } = await siteWithTexts(teacher);
     const { protocols, diagnostics } = await json("run", "site.yaml", "--out", "run");
     expect(diagnostics.find(({ code }) => code === "training-texts").values).toMatchObject({ seen: 1, total: 4 });
+    expect(diagnostics.find(({ code }) => code === "unspelt-words").values).toMatchObject({ unspelt: 0, share: 0 });
     await json("sweep", "site.yaml", "--seeds", "1", "--set", "encoder.pieces=128,4096", "--out", "sweep");
     removeModels();
     for (const file of globSync(at("earlier.*"))) rmSync(file);
@@ -47,7 +48,7 @@ it("train writes the same bytes on every machine, and a run refuses them once th
     modelBytes: table.pieces * (32 / 4 + 5),
     texts: { training: 360, heldOut: 40 },
   });
-  expect(sha256Hex(read(MODEL))).toBe("80d267f7a3eb75664e1de36729a6e9192eb1ce830fa67871d1bd57da840ade62");
+  expect(sha256Hex(read(MODEL))).toBe("d05fb9f15406b04f40bb01b7ef5370b88c36ff9ef1d2e6b786ce0043da460b54");
   const exitCode = async (...set: string[]) =>
     (await call("run", "site.yaml", ...set.flatMap((one) => ["--set", one]))).code;
   expect(await exitCode(`encoder.model=${MODEL}`, "encoder.codes=false")).toBe(2);

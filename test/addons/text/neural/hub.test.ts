@@ -276,6 +276,7 @@ describe("a retry", () => {
     ["/revision/", status(429, { "retry-after": "soon" }), 1],
     ["/revision/", (_, response) => response.destroy(), 1],
     ["/tree/", status(429, { ratelimit: '"api";r=0;t=55' }), 56],
+    ["/tree/", status(429, { ratelimit: '"api";r=0;t=300' }), 301],
     ["/tree/", status(500, { ratelimit: '"api";r=9;t=55' }), 1],
     ["/tree/", (_, response) => response.write("[", () => response.socket!.end()), 1],
     ["tokenizer.json", status(503, { "retry-after": "300" }), 300],
@@ -292,7 +293,7 @@ describe("a retry", () => {
     expect([(await refusal()).failure, waitsS, hub.requests.length]).toEqual(["server", [1, 2, 4, 8, 8], 6]);
   });
 
-  it.each([status(429, { "retry-after": "301" }), status(404), status(403), status(501)])(
+  it.each([status(429, { "retry-after": "302" }), status(404), status(403), status(501)])(
     "is not made after a lasting failure (%#)",
     async (listener) => {
       answer("/revision/", listener);
@@ -340,6 +341,23 @@ describe("a retry", () => {
     expect(contents((await download({ onProgress })).folder)).toEqual(FILES);
     expect([rangesAt(store), tokensAt(store)]).toEqual([[undefined, ...ranges], [undefined]]);
     expect([Math.min(...missingBytes), missingBytes.at(-1)]).toEqual([0, 0]);
+  });
+
+  it("is made as often as a transfer makes progress", async () => {
+    let cut = () => {};
+    const store = await startServer((request, response) => {
+      const from = Number(/\d+/.exec(request.headers.range ?? "0")![0]);
+      const range = { "content-range": `bytes ${from}-${whole.length - 1}/${whole.length}` };
+      response.writeHead(from > 0 ? 206 : 200, { "content-length": whole.length - from, ...(from > 0 && range) });
+      response.write(whole.subarray(from, from + 20_000));
+      cut = () => response.destroy();
+    });
+    answer(WEIGHTS, status(302, { location: `${store.url}/${WEIGHTS}` }));
+    const onProgress = (doneBytes: number, totalBytes: number) => {
+      if (doneBytes < totalBytes && (totalBytes - doneBytes) % 20_000 === 0) cut();
+    };
+    expect(contents((await download({ onProgress })).folder)).toEqual(FILES);
+    expect(waitsS).toEqual(Array(9).fill(1));
   });
 });
 

@@ -65,6 +65,12 @@ describe("a fit", () => {
     const kept = fitTable(teacher, training, words.length + 5).map(({ piece }) => piece);
     expect(kept).toEqual(["[UNK]", "a", "##a", "w0", "w1", ...words]);
   });
+
+  it("keeps the other letters of a script that the texts use", () => {
+    const lettered = { ...teacher, pieces: pieces.toSpliced(4, 4, "я", "ж", "##ж", "λ") };
+    const kept = fitTable(lettered, [{ ...training[0], text: "я" }], 7).map(({ piece }) => piece);
+    expect(kept).toEqual(["[UNK]", "a", "##a", "я", "ж", "##ж", "w4"]);
+  });
 });
 
 describe("training texts", () => {

@@ -29,12 +29,15 @@ const anyText = fc.string({
   maxLength: 20,
 });
 
-it("the node's tokeniser gives the pieces that the teacher's gives", () => {
+it("the tokeniser of version 1 gives the pieces that the teacher's gives", () => {
   writeTinyModel(join(temporary.folder, "model"));
   const read = jsonReader(join(temporary.folder, "model"));
   const tokenise = createTokeniser(read, readModelSettings(read));
   const { vocab } = read("tokenizer.json").model;
-  const pieces = new WordPieces(Object.keys(vocab).sort((a, b) => vocab[a] - vocab[b]));
+  const pieces = new WordPieces(
+    Object.keys(vocab).sort((a, b) => vocab[a] - vocab[b]),
+    true,
+  );
   fc.assert(
     fc.property(anyText, (text) => void expect(pieces.split(text)).toEqual(tokenise(text).slice(1, -1))),
     { numRuns: 1000 },
@@ -44,6 +47,17 @@ it("the node's tokeniser gives the pieces that the teacher's gives", () => {
 describe("a table", () => {
   it("sums the weighted rows of a text's pieces", () => {
     expect([...table.vectorOf("Pumping HOT, pump")]).toEqual([2 * 200 - 100, -2 * 200 + 10, 100 + 10, 1]);
+  });
+
+  it("keeps the rest of a word with an unknown character, except in version 1", () => {
+    expect([...table.vectorOf("pump°ing")]).toEqual([200, -200 + 10, 10, 1]);
+    expect([...new PieceTable(model.rows, model.erasesWords).vectorOf("pump°ing")]).toEqual([0, 0, 0, 1]);
+    expect(["pumping", "pump°"].map((word) => table.spells(word))).toEqual([true, false]);
+  });
+
+  it("charges even an empty text for rounding each component", () => {
+    const wide = new PieceTable(model.rows.map((row) => ({ ...row, trits: new Int8Array(384) })));
+    expect(wide.workOf("").operations).toBeGreaterThan(6000);
   });
 
   it("gives two texts together the sum of their vectors", () => {
@@ -65,14 +79,20 @@ describe("a table", () => {
 });
 
 describe("a model file", () => {
-  it("of version 1 is written as it was read", () => {
-    expect(formatDistilledModel(model)).toBe(DISTILLED_MODEL);
-    expect(model.textHashes).toEqual([hashWords("Pump  HOT")]);
+  const { erasesWords, ...content } = model;
+
+  it("is read as it was written, and one of version 1 keeps its rule for unknown characters", () => {
+    expect(parseDistilledModel(formatDistilledModel(content))).toEqual(content);
+    expect([erasesWords, model.textHashes]).toEqual([true, [hashWords("Pump  HOT")]]);
+  });
+
+  it.each([DISTILLED_MODEL, formatDistilledModel(content)])("that lacks a row is refused (%#)", (text) => {
+    expect(() => parseDistilledModel(text.replace(/ *\["hot".*\n/, ""))).toThrow(ModelFileError);
   });
 
   it("of a later version or another kind is refused", () => {
     for (const [from, to] of [
-      ['"version": 1', '"version": 2'],
+      ['"version": 1', '"version": 3'],
       ["distilled", "trained"],
     ])
       expect(() => parseDistilledModel(DISTILLED_MODEL.replace(from, to))).toThrow(ModelFileError);

@@ -41,3 +41,21 @@ describe("a restart of the logger", () => {
     expect(joinRestarts(mixed)).toEqual([]);
   });
 });
+
+describe("a dated table", () => {
+  const hourly = (year: number, hours: number[]) =>
+    hours.map((hour) => new Date(Date.UTC(year, 2, 14, hour)).toISOString());
+  const spanOf = (stamps: string[]) => logged(stamps, "time").spanS / 3600;
+
+  it("keeps the rows of a clock that fell back by years in their places", () => {
+    expect(spanOf([...hourly(2026, [0, 1, 2]), ...hourly(2013, [0]), ...hourly(2026, [4, 5, 6, 7])])).toBe(7);
+  });
+
+  it("keeps a true gap of years", () => {
+    expect(spanOf([...hourly(2013, [0, 1]), ...hourly(2026, [0, 1, 2, 3, 4])])).toBeGreaterThan(13 * 365 * 24);
+  });
+
+  it("may have its times before its dates", () => {
+    expect(spanOf([10, 11, 12, 13, 14, 15].map((day) => `04:06:03 ${day}/6/2026`))).toBe(5 * 24);
+  });
+});

@@ -28,3 +28,11 @@ export function nearestDeadband({ step }: Threshold, wanted: number): number {
 export function filterPathOf({ protocol, filter }: Arm): string {
   return filter === undefined ? "" : `protocols.${protocol}.${filter.path}`;
 }
+
+/** Deadbands within this factor count as equal. Our choice. */
+const EQUAL_FACTOR = 1.25;
+
+/** Whether two filters withhold about the same changes. */
+export function areEqualDeadbands(a: number, b: number): boolean {
+  return Math.max(a / b, b / a) <= EQUAL_FACTOR + 1e-9;
+}

@@ -16,11 +16,6 @@ const { "not-routed": _, withheld: __, withdrawn: ___, ...relayCounters } = FORW
 /** Those of a mesh whose relays forward everything, without routes. */
 export const RELAY_COUNTERS = relayCounters;
 
-/** The copies that were forwarded and not withdrawn. One may be forwarded during the warm-up, and withdrawn after it. */
-export function countForwards(counters: ReadonlyMap<string, number>): number {
-  return Math.max(0, (counters.get("forwarded") ?? 0) - (counters.get("withdrawn") ?? 0));
-}
-
 /** For bounded queues. */
 export const OVERFLOW_COUNTER = { overflow: "a message was dropped because a queue was full" } as const satisfies Facts;
 

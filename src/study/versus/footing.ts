@@ -78,3 +78,5 @@ export function findUnlike(a: ArmFooting, b: ArmFooting, advantage?: number): re
     (key) => isNotable[key] && a[key] !== undefined && b[key] !== undefined && a[key] !== b[key],
   );
 }
+
+export { isFilteredByMeaning } from "../../run/setup/inactive-settings.ts";

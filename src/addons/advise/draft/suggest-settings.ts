@@ -1,7 +1,8 @@
 /** Suggests tolerance, alarm limits and encoder range from a log's readings. */
 
-import { areEqualDeadbands, effectiveDeadband } from "../../../../models/base/encoder.ts";
+import { effectiveDeadband } from "../../../../models/base/encoder.ts";
 import { sumBy } from "../../../../models/base/sums.ts";
+import { areEqualDeadbands } from "../../../study/threshold.ts";
 import { findValueRange } from "../../recordings/models/api.ts";
 
 /** Per node; enough to estimate the 99 % quantile to 0.05 percentage points. Our choice. */

@@ -1,11 +1,15 @@
 /** Metrics of traffic: samples, messages, frames and bytes. */
 
 import { US_PER_S } from "../../../../models/base/units.ts";
-import { countForwards } from "../../../../sim/protocol/framework/counters.ts";
 import type { MetricDeclarations } from "../metric-types.ts";
 import type { RunTotals } from "../run-totals.ts";
 import type { Throughput } from "../throughput.ts";
 import { metric, optionalMetric, quantileRows } from "./constructors.ts";
+
+/** The copies that were forwarded and not withdrawn. One may be forwarded during the warm-up, and withdrawn after it. */
+export function countForwards(counters: ReadonlyMap<string, number>): number {
+  return Math.max(0, (counters.get("forwarded") ?? 0) - (counters.get("withdrawn") ?? 0));
+}
 
 export const TRAFFIC_METRICS = {
   samples: metric("number", "", {

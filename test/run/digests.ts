@@ -47,7 +47,7 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
   },
   "por-locking": {
     resonance: "ea780516c76b213e",
-    "resonance-por": "33bc4c224d7e58ec",
+    "resonance-por": "76d5f8b2070afe5e",
     "beacons-only": "c5fcc4656bcd4416",
   },
   "burst-parity": {
@@ -131,7 +131,7 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
   },
   "por-locking, shortened": {
     resonance: "fe235c16dff2a679",
-    "resonance-por": "72c59cd11da0a2ac",
+    "resonance-por": "00bad6c4a08cb5d0",
     "beacons-only": "5ce9cabd487ae530",
   },
   "burst-parity, shortened": {
@@ -201,7 +201,7 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
   },
   "no-gateway": {
     "shared-encoder": "6e147f0aa58c5311",
-    aligned: "0199002dc1bda225",
+    aligned: "36c63a94bedc82a6",
     "not-aligned": "99a4945dd2dccf0e",
   },
 };

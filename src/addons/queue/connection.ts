@@ -4,7 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Redis } from "ioredis";
 import { tryRead } from "../../platform/node/try-read.ts";
 import { InputError } from "../../run/input-error.ts";
-import { HEARTBEAT_MS, TIMEOUT_MS } from "./messages.ts";
+import { HEARTBEAT_MS, SILENCE_MS, TIMEOUT_MS } from "./messages.ts";
 
 const REMEDIES: readonly (readonly [cause: RegExp, remedy: string])[] = [
   [/WRONGPASS|NOAUTH/, "The password is wrong or missing. Give it as redis://:PASSWORD@HOST:PORT."],
@@ -86,6 +86,22 @@ export async function connect(url: string, onNote: (sentence: string) => void): 
   };
   reportNextOutage();
   return redis.on("ready", reportNextOutage);
+}
+
+/** Waits for some commands, and reports a server that stays silent. One that is stopped or cut off closes no connection. */
+export async function awaitAloud(
+  redis: Redis,
+  commands: Promise<void>,
+  onNote: (sentence: string) => void,
+): Promise<void> {
+  // A count of ticks, unlike one timeout, does not blame the server for a time in which this thread was busy.
+  let silentMs = 0;
+  const timer = setInterval(() => {
+    silentMs += HEARTBEAT_MS;
+    if (silentMs === SILENCE_MS && redis.status === "ready")
+      onNote(`The queue at ${addressOf(redis)} does not answer. Work continues when it does.`);
+  }, HEARTBEAT_MS).unref();
+  await commands.finally(() => clearInterval(timer));
 }
 
 /** Disconnects after some last commands, without waiting long for a server that is gone. */

@@ -2,12 +2,13 @@
 import { randomUUID } from "node:crypto";
 import { Queue } from "bullmq";
 import type { Redis } from "ioredis";
+import { MS_PER_S } from "../../../models/base/units.ts";
 import type { RemoteWorkers } from "../../platform/node/remote-workers.ts";
 import type { InputFiles } from "../../platform/node/sweep-inputs.ts";
 import { InputError } from "../../run/input-error.ts";
 import type { JobResult, SweepJob } from "../../study/job.ts";
 import type { QueueCapacity } from "../../study/progress.ts";
-import { addressOf, connect, disconnectAfter, repeat, serverError } from "./connection.ts";
+import { addressOf, awaitAloud, connect, disconnectAfter, repeat, serverError } from "./connection.ts";
 import {
   buildName,
   chunkKey,
@@ -21,6 +22,7 @@ import {
   RETENTION_S,
   type ResultMessage,
   resultsKey,
+  SILENCE_MS,
 } from "./messages.ts";
 import { type PackedInputs, packInputs } from "./pack-inputs.ts";
 import { listWorkers } from "./roster.ts";
@@ -31,10 +33,15 @@ const MAX_ATTEMPTS = 10;
 const CHECKS_PER_POLL = 3;
 /** Nothing reads BullMQ's events, so their stream is kept short. */
 const KEPT_EVENTS = 100;
+/** After an outage, living workers have this time to renew their entries. Our choice. */
+const RENEWAL_MS = 3 * HEARTBEAT_MS;
+/** This script empties a list and returns its entries. `LPOP` takes a count only from Redis 6.2 on. */
+const TAKE_ALL = "local all = redis.call('LRANGE', KEYS[1], 0, -1) redis.call('DEL', KEYS[1]) return all";
 
 /** A job on the server. It resolves to `undefined` if it is aborted or lost. */
 interface PendingJob extends PromiseWithResolvers<JobResult | undefined> {
-  isSent: boolean;
+  /** A job is gone once BullMQ no longer knows it. Its result is then in the list, or lost. */
+  state: "unsent" | "sent" | "gone";
   checks: number;
 }
 
@@ -77,6 +84,8 @@ class Coordinator implements RemoteWorkers {
   readonly #ended = new AbortController();
   #notes: ReadonlySet<string> = new Set();
   #jobCount = 0;
+  #lastCountMs = performance.now();
+  #outageEndMs = -Infinity;
 
   constructor(build: string, redis: Redis, onNote: (sentence: string) => void) {
     this.#redis = redis;
@@ -91,6 +100,7 @@ class Coordinator implements RemoteWorkers {
     // The main connection reports an outage, and each command its own error.
     this.#receiver.on("error", () => {});
     this.#queue.on("error", () => {});
+    redis.on("ready", () => (this.#outageEndMs = performance.now()));
   }
 
   async start(): Promise<void> {
@@ -98,7 +108,7 @@ class Coordinator implements RemoteWorkers {
     await this.#check().catch(this.#fail);
     if (signal.aborted) await this.close();
     signal.throwIfAborted();
-    repeat(HEARTBEAT_MS, signal, () => this.#check()).catch(this.#fail);
+    repeat(HEARTBEAT_MS, signal, () => awaitAloud(this.#redis, this.#check(), this.#onNote)).catch(this.#fail);
     this.#receiveResults().catch(this.#fail);
   }
 
@@ -155,14 +165,14 @@ class Coordinator implements RemoteWorkers {
   async #submit(message: JobMessage, uploaded: Promise<void>, signal: AbortSignal): Promise<JobResult | undefined> {
     const id = `${this.#sweepId}_${this.#jobCount++}`;
     const lease = leaseKey(this.#sweepId);
-    const pending: PendingJob = { ...Promise.withResolvers(), isSent: false, checks: 0 };
+    const pending: PendingJob = { ...Promise.withResolvers(), state: "unsent", checks: 0 };
     const abort = (): void => pending.resolve(undefined);
     this.#pending.set(id, pending);
     signal.addEventListener("abort", abort);
     const send = async (): Promise<void> => {
       if (!this.#pending.has(id)) return;
       await Promise.all([this.#redis.sadd(lease, id), this.#queue.add("job", message, { jobId: id })]);
-      pending.isSent = true;
+      pending.state = "sent";
     };
     const sent = uploaded.then(send).catch(this.#fail);
     let result: JobResult | undefined;
@@ -178,13 +188,20 @@ class Coordinator implements RemoteWorkers {
     }
   }
 
-  /** Only a job's first result counts; a paused worker may deliver a second. */
+  /** Takes all waiting results in one round trip. Only a job's first result counts; a paused worker may deliver a second. */
   async #receiveResults(): Promise<void> {
+    const key = resultsKey(this.#sweepId);
     while (!this.#ended.signal.aborted) {
-      const [, bytes] = (await this.#receiver.blpopBuffer(resultsKey(this.#sweepId), LEASE_S)) ?? [];
-      if (bytes === undefined) continue;
-      const { id, result } = decode<ResultMessage>(bytes);
-      this.#pending.get(id)?.resolve(result);
+      const gone = [...this.#pending.values()].filter(({ state }) => state === "gone");
+      const [first, others] = await Promise.all([
+        this.#receiver.blpopBuffer(key, HEARTBEAT_MS / MS_PER_S),
+        this.#receiver.callBuffer("eval", TAKE_ALL, 1, key) as Promise<Buffer[]>,
+      ]);
+      for (const bytes of first === null ? others : [first[1], ...others]) {
+        const { id, result } = decode<ResultMessage>(bytes);
+        this.#pending.get(id)?.resolve(result);
+      }
+      for (const { resolve } of gone) resolve(undefined);
     }
   }
 
@@ -201,20 +218,24 @@ class Coordinator implements RemoteWorkers {
 
   /** Detects a job that BullMQ has given up, that a worker has dropped, or that a restarted server has forgotten. */
   async #pollJob(id: string, pending: PendingJob): Promise<void> {
-    if (!pending.isSent || ++pending.checks % CHECKS_PER_POLL !== 0) return;
+    if (pending.state !== "sent" || ++pending.checks % CHECKS_PER_POLL !== 0) return;
     const state = await this.#queue.getJobState(id);
     const failed = state === "failed" ? await this.#queue.getJob(id) : undefined;
     if (failed !== undefined) pending.reject(unfinishedError(failed.failedReason));
-    // A finished job is unknown too. The notice follows its result in the list, and so counts only if there is none.
-    if (state === "unknown") await this.#redis.rpush(resultsKey(this.#sweepId), encode({ id } satisfies ResultMessage));
+    if (state === "unknown") pending.state = "gone";
   }
 
   async #countWorkers(): Promise<void> {
+    const workers = await listWorkers(this.#redis);
+    const nowMs = performance.now();
+    if (nowMs - this.#lastCountMs > SILENCE_MS) this.#outageEndMs = nowMs;
+    this.#lastCountMs = nowMs;
+    if (nowMs - this.#outageEndMs < RENEWAL_MS) return;
     const notes = new Set<string>();
     const capacity = { workers: 0, cores: 0 };
     let occupiedCores = 0;
     let crash: string | undefined;
-    for (const { build, host, cores, busySweepIds, withdrawals } of await listWorkers(this.#redis)) {
+    for (const { build, host, cores, busySweepIds, withdrawals } of workers) {
       const withdrawal = withdrawals[this.#sweepId];
       if (build !== this.#queue.name) {
         notes.add(

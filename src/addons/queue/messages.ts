@@ -16,8 +16,7 @@ export interface JobMessage {
 
 export interface ResultMessage {
   readonly id: string;
-  /** It is absent from the notice of a lost job. */
-  readonly result?: JobResult<SweepJob>;
+  readonly result: JobResult<SweepJob>;
 }
 
 export const PREFIX = "resonance";
@@ -32,6 +31,8 @@ export const resultsKey = (sweepId: string): string => `${PREFIX}:results:${swee
 export const HEARTBEAT_MS = 1000;
 /** A worker or server that is silent for this long counts as lost. Our choice. */
 export const TIMEOUT_MS = 15_000;
+/** A server that has not answered for this long is reported, before its workers count as lost. Our choice. */
+export const SILENCE_MS = 10_000;
 /** The lifetime of a lease, which also covers a sweep that is busy with planning. Our choice. */
 export const LEASE_S = 60;
 /** The time for which the server keeps input files and uncollected results. Our choice. */

@@ -6,7 +6,7 @@ import { DelayedError, type Job, Worker } from "bullmq";
 import type { Redis } from "ioredis";
 import { ThreadPool } from "../../platform/node/thread-pool.ts";
 import type { JobResult, SweepJob } from "../../study/job.ts";
-import { addressOf, connect, disconnectAfter, repeat, serverError } from "./connection.ts";
+import { addressOf, awaitAloud, connect, disconnectAfter, repeat, serverError } from "./connection.ts";
 import { InputCache, LostChunkError } from "./input-cache.ts";
 import {
   buildName,
@@ -97,7 +97,7 @@ class QueueWorker {
     });
     // A lost lock needs no action, since its job runs again. The heartbeat reports the server's errors.
     worker.on("error", () => {});
-    const beat = () => this.#beat().catch(this.#report);
+    const beat = () => awaitAloud(this.#redis, this.#beat(), onNote).catch(this.#report);
     void beat().then(() => {
       onNote(`This worker serves the queue at ${addressOf(this.#redis)}. Version: ${this.#build}. Cores: ${cores}.`);
       return repeat(HEARTBEAT_MS, this.#ended.signal, beat);

@@ -40,9 +40,12 @@ export const worker = Command.make(
       idleTimeoutMs: idleUs && idleUs / US_PER_MS,
       onNote,
     };
+    // A closed terminal would otherwise end the process before it removes its cache.
+    const endGently = (): void => void process.emit("SIGTERM", "SIGTERM");
+    process.on("SIGHUP", endGently);
     const jobs = yield* withAbortSignal(undefined, (signal) =>
       attempt(async () => (await import("../worker.ts")).serveQueue(url, { ...options, signal })),
-    ).pipe(Effect.uninterruptible);
+    ).pipe(Effect.ensuring(Effect.sync(() => process.off("SIGHUP", endGently))), Effect.uninterruptible);
     yield* print(flags.json ? jsonText({ jobs }) : `The idle timeout has passed. Jobs finished: ${jobs}.\n`);
   }),
 ).pipe(Command.withDescription("Simulate the jobs that `sweep --queue` puts on a server"));

@@ -15,6 +15,9 @@ import { complaintOfOldNode } from "../bundle/old-node.mjs";
 /** From sysexits.h. */
 const EX_SOFTWARE = 70;
 
+/** In this environment variable, a launcher tells its process id to the Node that it restarts. */
+const LAUNCHER_VARIABLE = "RESONANCE_LAUNCHER";
+
 const versionError = complaintOfOldNode("resonance");
 
 const readManifest = (path) => JSON.parse(readFileSync(path, "utf8"));
@@ -47,12 +50,27 @@ async function restartWithOwnNode() {
   const isTerminal = [0, 1, 2].some(isatty);
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"])
     process.on(signal, () => (signal === "SIGINT" && isTerminal) || child.kill(signal));
-  const child = spawn(node, [...process.execArgv, ...process.argv.slice(1)], { stdio: "inherit" });
+  const env = Object.assign({}, process.env, { [LAUNCHER_VARIABLE]: String(process.pid) });
+  const child = spawn(node, [...process.execArgv, ...process.argv.slice(1)], { stdio: "inherit", env });
   child.on("error", (error) => fail(`${versionError} The Node installed with it did not start: ${error.message}.`));
   child.on("exit", (code, signal) => {
     if (signal === null) process.exit(code);
     process.removeAllListeners(signal).kill(process.pid, signal);
   });
+}
+
+/** A launcher cannot pass on SIGKILL. A thread watches for its end, since the main one may be simulating. */
+async function endWithLauncher() {
+  const launcher = Number(process.env[LAUNCHER_VARIABLE]);
+  delete process.env[LAUNCHER_VARIABLE];
+  if (!launcher) return;
+  const { Worker } = await import("worker_threads");
+  const watch = `const timer = setInterval(() => {
+    if (process.ppid === ${launcher}) return;
+    clearInterval(timer);
+    process.kill(process.pid, "SIGTERM");
+  }, 250);`;
+  new Worker(watch, { eval: true, execArgv: [] }).unref();
 }
 
 if (versionError !== undefined) {
@@ -68,6 +86,7 @@ if (versionError !== undefined) {
   if (directory !== undefined) process.env.NODE_COMPILE_CACHE = directory; // for threads
   const load = (name) => import(bundledOrSource(`src/cli/${name}.ts`));
   const start = async () => {
+    await endWithLauncher();
     (await load("early-thread")).beginThreadFor(process.argv.slice(2));
     await load("main");
   };

@@ -148,13 +148,13 @@ export class JobQueue {
     // If it is the only seed left, it would wait for threads that a short sweep does not need.
     if (!preparesArms || seedsLeft === 1 || parts === 1) return jobs;
     return jobs.flatMap((job) =>
-      job.arms.length === 1 ? job : splitJob({ ...job, kind: "prepare", runArms: job.arms }, parts),
+      job.arms.length === 1 ? job : splitJob<QueuedJob>({ ...job, kind: "prepare", runArms: job.arms }, parts),
     );
   }
 }
 
-/** Arms are dealt out in turn, since neighbours tend to cost the same. */
-function splitJob(job: QueuedJob, parts: number): QueuedJob[] {
+/** Divides a job into at most this many. Arms are dealt out in turn, since neighbours tend to cost the same. */
+export function splitJob<Job extends SimulationGroup>(job: Job, parts: number): Job[] {
   return Array.from({ length: Math.min(parts, job.arms.length) }, (_, part) => ({
     ...job,
     arms: job.arms.filter((_, i) => i % parts === part),

@@ -4,7 +4,9 @@ import { expect, it } from "vitest";
 import { sumOf } from "../../models/base/sums.ts";
 import { buildNodePlot, nodeAnswer, nodeFigure } from "../../src/features/plot/node-plot.ts";
 import { nodeGrouping } from "../../src/features/plot/output.ts";
-import { simulateTables } from "../../src/platform/node/tables-job.ts";
+import { requireOpened } from "../../src/platform/node/load-scenario.ts";
+import { openScenario } from "../../src/platform/node/scenario-file.ts";
+import { run as simulate } from "../../src/run/run.ts";
 
 function runOf(count: number, set: string[] = []) {
   const text = `title: A lossy grid
@@ -17,12 +19,8 @@ routing: known
 battery: cr2032
 traffic: { kind: periodic, every: 10 s, size: 20 B }
 protocols: [send-all]`;
-  return simulateTables({
-    kind: "tables",
-    code: "",
-    request: { file: "a.yaml", text, seed: "1", set },
-    protocols: ["send-all"],
-  });
+  const opened = requireOpened(openScenario({ file: "a.yaml", text, seed: "1", set }));
+  return simulate(opened.scenario, opened.text, { tables: true });
 }
 
 const run = runOf(8);

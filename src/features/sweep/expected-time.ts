@@ -1,12 +1,15 @@
 /** Estimates the processor time of a sweep, by timing the beginning of some of its runs. */
 
+import { setTimeout as sleep } from "node:timers/promises";
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { formatRoundedDuration } from "../../../models/base/durations.ts";
 import { sumOf } from "../../../models/base/sums.ts";
 import { US_PER_DAY, US_PER_S } from "../../../models/base/units.ts";
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
+import { estimateWorkload } from "../../run/diagnoses/workload.ts";
 import { build } from "../../run/setup/build.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
+import { findCustomKindUses } from "../../scenario/custom-modules.ts";
 import { type Settings, simulatingOutOfRange } from "../../scenario/resolved.ts";
 import { CellGrid } from "../../scenario/sweep/cell-grid.ts";
 import { parametersAt } from "../../scenario/sweep/cells.ts";
@@ -29,6 +32,12 @@ const REPEATS = 4;
 const TIMED_PLACES = [1 / 6, 1 / 2, 5 / 6];
 /** A followed life simulates about this long, whatever the network's size. Our estimate. */
 const FOLLOWED_LIFE_US = 40 * US_PER_DAY;
+/** A sweep that ends sooner needs no estimate. Our choice. */
+const ESTIMATED_AFTER_MS = 10_000;
+/** The most that one periodic event is taken to cost at each node of its network, as in a flood. Our estimate, from the shipped scenarios. */
+const EVENT_AT_NODE_S = 50e-6;
+/** The most that a day of one node's timers and routing is taken to cost. Our estimate. */
+const NODE_DAY_S = 0.1;
 /** The three usual conditions, the gateway's outage and their baseline. */
 export const USUAL_RUNS = 5;
 
@@ -147,13 +156,54 @@ function timedPart(plan: StudyPlan, parameters: Parameters) {
   }
 }
 
+function timedCells({ varied: { axes, except } }: StudyPlan): readonly Parameters[] {
+  const grid = new CellGrid(axes, except);
+  const indices = new Set(TIMED_PLACES.map((place) => Math.floor(place * grid.count)));
+  return Array.from(indices, (index) => parametersAt(axes, grid.stepsAt(index)));
+}
+
+/** Bounds the processor seconds of one run by its settings; `Infinity` where they do not tell its work. */
+function boundRunS(settings: Settings): number {
+  const { nodes, duration = Infinity, lifetime, verdict } = settings;
+  const { count = Infinity } = nodes;
+  const workload = estimateWorkload(settings);
+  const hasOpenWork = lifetime?.kind === "followed" || verdict?.also !== undefined || settings.traffic !== undefined;
+  if (workload === undefined || hasOpenWork || findCustomKindUses(settings).length > 0) return Infinity;
+  return count * (workload.events * EVENT_AT_NODE_S + (duration / US_PER_DAY) * NODE_DAY_S);
+}
+
+/** Whether a sweep may take long enough for its time to be stated, so that timing its runs can matter. */
+export function mayTakeLong(plan: StudyPlan): boolean {
+  if (plan.varied.tune !== undefined || hasFind(plan.varied)) return true;
+  const runs = plan.seeds.length * plan.cellCount * Object.keys(plan.opened.scenario.settings.protocols).length;
+  return timedCells(plan).some((cell) => runs * boundRunS(plan.open(cell).scenario.settings) >= STATED_FROM_S);
+}
+
+/**
+ * States a sweep's expected time while it runs, so that no job waits for the estimate.
+ * @param estimate times the runs, until its signal aborts
+ * @returns a function that ends the timing
+ */
+export function stateTimeMeanwhile(
+  estimate: (signal: AbortSignal) => Promise<ExpectedTime | undefined>,
+  onNote: (sentence: string) => void,
+): () => Promise<void> {
+  const ended = new AbortController();
+  const stated = sleep(ESTIMATED_AFTER_MS, undefined, { signal: ended.signal })
+    .then(() => estimate(ended.signal))
+    .then((time) => time && onNote(expectedTimeNote(time).text))
+    // The sweep's own runs meet any error of a probe, and report it.
+    .catch(() => {});
+  return () => {
+    ended.abort();
+    return stated;
+  };
+}
+
 /** Estimates the time of a sweep without `tune`; `undefined` if it ends within a few minutes. */
 export async function estimateGridTime(plan: StudyPlan, options: TimingOptions): Promise<ExpectedTime | undefined> {
-  const { axes, except } = plan.varied;
-  const grid = new CellGrid(axes, except);
-  const cells = Array.from(new Set(TIMED_PLACES.map((place) => Math.floor(place * grid.count))), (index) =>
-    timedPart(plan, parametersAt(axes, grid.stepsAt(index))),
-  );
+  const { axes } = plan.varied;
+  const cells = timedCells(plan).map((parameters) => timedPart(plan, parameters));
   const protocols = Object.keys(plan.opened.scenario.settings.protocols);
   const parts: Partial<StageTimes>[] = [];
   for (const protocol of protocols) {

@@ -172,12 +172,6 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
   const fingerprintInputs: unknown[] = [textHash, scenario.readable, selected.axes, selected.except, hashes];
   if (flip !== undefined) fingerprintInputs.push(flip.planned);
   if (opened.text.usedVectors?.predatesRounding) fingerprintInputs.push("unrounded");
-  const keysOf = ({ scenario, files, text }: OpenedScenario): KeyedSettings =>
-    computeCacheKeys(
-      scenario,
-      files.map((file) => ({ ...file, place: inputFiles.relativeName(file.absolute) })),
-      text.usedVectors?.predatesRounding,
-    );
   const findCell = (parameters: Parameters) =>
     firstCell(
       axes.map((axis) => narrowAxis(axis, parameters)),
@@ -214,7 +208,7 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
       const cell = findCell(parameters);
       const added = cell && tryOpen(withChanges({ ...cell.parameters, ...parameters }, changes));
       if (!added?.ok) return undefined;
-      const { world, arms } = keysOf(asSimulated(added));
+      const { world, arms } = keysOf(asSimulated(added), inputFiles);
       return { world, arms: arms.filter((arm) => arm.protocol === protocol) };
     },
     *cells(onProgress) {
@@ -222,13 +216,22 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
         for (const [position, index] of planned.entries()) {
           onProgress?.(step * planned.length + position, variations.length * planned.length);
           const cell = cellAt(index);
-          const keys = keysOf(openCell(cell, {}, changes));
+          const keys = keysOf(openCell(cell, {}, changes), inputFiles);
           const parameters = { ...cell.parameters, ...flip?.ownValues, ...changes };
           yield { index: step * grid.count + index, parameters, ...keys };
         }
       }
     },
   };
+}
+
+/** Returns the settings of an opened scenario as jobs carry them, with their cache keys. */
+export function keysOf({ scenario, files, text }: OpenedScenario, inputFiles: InputFiles): KeyedSettings {
+  return computeCacheKeys(
+    scenario,
+    files.map((file) => ({ ...file, place: inputFiles.relativeName(file.absolute) })),
+    text.usedVectors?.predatesRounding,
+  );
 }
 
 function planFirstValues({ axes }: SweepDefinition, accepts: StudyPlan["accepts"]): readonly Parameters[] {
@@ -250,7 +253,12 @@ function canSetUp(opened: OpenResult): boolean {
 }
 
 /** Returns the fields that any job of an added cell has, on one seed and outside the plan. Its arms are numbered from 0. */
-export function toJobBase(plan: StudyPlan, { world, arms }: KeyedSettings, seed: string, code: string): JobBase {
+export function toJobBase(
+  plan: Pick<StudyPlan, "files" | "simulatesOutOfRange">,
+  { world, arms }: KeyedSettings,
+  seed: string,
+  code: string,
+): JobBase {
   const { files, simulatesOutOfRange } = plan;
   return {
     ...{ code, seed, scenarioIndex: 0, scenarioJson: JSON.stringify(world.settings) },

@@ -4,9 +4,8 @@ import type { Count } from "../../study/progress.ts";
 import { type CellCheckJob, checkCells } from "./check-cells.ts";
 import { type ProtocolJob, simulateProtocol } from "./protocol-job.ts";
 import { simulateJob } from "./simulate-job.ts";
-import { simulateTables, type TablesJob } from "./tables-job.ts";
 
-export type WorkerJob = SweepJob | ProtocolJob | TablesJob | CellCheckJob;
+export type WorkerJob = SweepJob | ProtocolJob | CellCheckJob;
 
 /**
  * Runs a job of any kind, and returns its result.
@@ -21,8 +20,6 @@ export function handleJob(job: WorkerJob, onProgress?: (progress: Count) => void
       return simulateJob(job);
     case "protocol":
       return simulateProtocol(job);
-    case "tables":
-      return simulateTables(job);
     case "check-cells":
       return checkCells(job.sweep, onProgress);
   }

@@ -3,8 +3,6 @@
  * metrics.
  */
 
-import { BoundedCache } from "../../../models/base/bounded-cache.ts";
-
 /** Visits every number in a result's metrics. Booleans count as 1 and 0; strings and arrays are skipped. */
 export function visitNumbers(metrics: object, visit: (path: string, value: number) => void, prefix = ""): void {
   for (const [name, value] of Object.entries(metrics)) {
@@ -22,43 +20,54 @@ const BY_STATE = /^(recall|confusion)\.(.*)$/s;
 
 type MetricTree = { [name: string]: unknown };
 
-/** All results have the same few hundred columns. The size is our choice. */
-const parsedColumns = new BoundedCache<ReturnType<typeof parseColumn>>(4096);
-
-function parseColumn(path: string): {
-  readonly steps: readonly string[];
-  readonly last: string;
-  readonly isFlag: boolean;
-} {
-  const ofState = BY_STATE.exec(path);
-  const steps = ofState?.slice(1) ?? path.split(".");
-  const last = steps.pop()!;
-  return { steps, last, isFlag: FLAGS.has(last) && !ofState };
+/** A metric or a group of metrics. A path can be both, since a result without a group's numbers has one `null` in its place. */
+interface MetricNode {
+  /** The position of its number; -1 if it has no column. */
+  index: number;
+  isFlag: boolean;
+  readonly members: Map<string, MetricNode>;
 }
 
-/** Rebuilds metrics from columns. A group without any number is `null`. */
-export function unflattenMetrics(columns: readonly string[], numberAt: (index: number) => number): MetricTree {
-  const root: MetricTree = {};
-  columns.forEach((path, index) => {
-    const { steps, last, isFlag } = parsedColumns.get(path, () => parseColumn(path));
-    const value = numberAt(index);
-    let owner = root;
-    for (const step of steps) {
-      if (typeof owner[step] !== "object" || owner[step] === null) owner[step] = {};
-      owner = owner[step] as MetricTree;
-    }
-    if (typeof owner[last] === "object" && owner[last] !== null && Number.isNaN(value)) return;
-    owner[last] = Number.isNaN(value) ? null : isFlag ? value === 1 : value;
-  });
-  return collapseNullGroups(root) ?? {};
-}
+type Numbers = ArrayLike<number>;
 
-function collapseNullGroups(tree: MetricTree): MetricTree | null {
-  let isAllNull = true;
-  for (const [name, value] of Object.entries(tree)) {
-    const collapsed = typeof value === "object" && value !== null ? collapseNullGroups(value as MetricTree) : value;
-    tree[name] = collapsed;
-    if (collapsed !== null) isAllNull = false;
+const newNode = (): MetricNode => ({ index: -1, isFlag: false, members: new Map() });
+
+/**
+ * Returns a function that rebuilds a result's metrics from its numbers. A group without any number is `null`.
+ * @param columns the path of each wanted column, by the position of its number
+ */
+export function createUnflattener(columns: Iterable<readonly [number, string]>): (numbers: Numbers) => MetricTree {
+  const root = newNode();
+  for (const [index, path] of columns) {
+    const ofState = BY_STATE.exec(path);
+    const steps = ofState?.slice(1) ?? path.split(".");
+    let node = root;
+    for (const step of steps) node = node.members.get(step) ?? node.members.set(step, newNode()).get(step)!;
+    node.index = index;
+    node.isFlag = FLAGS.has(steps.at(-1)!) && !ofState;
   }
-  return isAllNull ? null : tree;
+  const read = createNodeReader(root);
+  return (numbers) => (read(numbers) ?? {}) as MetricTree;
+}
+
+function createNodeReader({ index, isFlag, members }: MetricNode): (numbers: Numbers) => unknown {
+  const readOwn = (numbers: Numbers): number | boolean | null => {
+    const value = index < 0 ? Number.NaN : (numbers[index] ?? Number.NaN);
+    if (Number.isNaN(value)) return null;
+    return isFlag ? value === 1 : value;
+  };
+  if (members.size === 0) return readOwn;
+  const readers = Array.from(members, ([name, member]) => ({ name, read: createNodeReader(member) }));
+  // The copies of one object share its layout, and so take a fraction of the memory of objects that grow key by key.
+  const blank: MetricTree = Object.fromEntries(readers.map(({ name }) => [name, null]));
+  return (numbers) => {
+    let group: MetricTree | undefined;
+    for (const { name, read } of readers) {
+      const value = read(numbers);
+      if (value === null) continue;
+      group ??= { ...blank };
+      group[name] = value;
+    }
+    return group ?? readOwn(numbers);
+  };
 }

@@ -11,7 +11,7 @@ import { StateTally } from "../../../src/run/estimates/state-tally.ts";
 import { CLASSIFICATION_METRICS } from "../../../src/run/metrics/declared/classification-metrics.ts";
 import { run } from "../../../src/run/run.ts";
 import { estimateMetric } from "../../../src/study/estimate.ts";
-import { unflattenMetrics, visitNumbers } from "../../../src/study/store/flat-metrics.ts";
+import { createUnflattener, visitNumbers } from "../../../src/study/store/flat-metrics.ts";
 import { madeUpSensor } from "../../support/made-up-models.ts";
 import { fileOfShipped, scenarioOf } from "../../support/scenarios.ts";
 
@@ -61,7 +61,7 @@ describe("the tally of states", () => {
     const metrics = { recall: { 0: 1, "0.007 in": 0.5, projected: 0.2 }, confusion: { "0.007 in→0": 0.25 } };
     const columns = new Map();
     visitNumbers(metrics, (path, value) => columns.set(path, value));
-    expect(unflattenMetrics([...columns.keys()], (at) => [...columns.values()][at])).toEqual(metrics);
+    expect(createUnflattener([...columns.keys()].entries())([...columns.values()])).toEqual(metrics);
   });
 });
 

@@ -6,7 +6,7 @@ import { readExpectation } from "../../../src/run/expect/parse-expectation.ts";
 import { RECORDED_LIMITS, RecordedValues } from "../../../src/run/metrics/recorded-values.ts";
 import { findMetric, metricParts } from "../../../src/run/metrics/registry.ts";
 import { estimateMetric } from "../../../src/study/estimate.ts";
-import { unflattenMetrics, visitNumbers } from "../../../src/study/store/flat-metrics.ts";
+import { createUnflattener, visitNumbers } from "../../../src/study/store/flat-metrics.ts";
 import { metricRows } from "../../../src/views/run/row-builder.ts";
 
 function recording(values, name = "x") {
@@ -90,7 +90,7 @@ describe("the metrics recorded.NAME", () => {
     const stored = (values) => {
       const columns = new Map(metricParts("recorded.x").map((path) => [path, Number.NaN]));
       visitNumbers(metricsOf(values), (path, value) => columns.set(path, value));
-      return unflattenMetrics([...columns.keys()], (index) => [...columns.values()][index]);
+      return createUnflattener([...columns.keys()].entries())([...columns.values()]);
     };
     const estimate = (path) => {
       const arm = { worlds: [[-1, -3], [-6], []].map(stored) };

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
-import { unflattenMetrics, visitNumbers } from "../../../src/study/store/flat-metrics.ts";
+import { createUnflattener, visitNumbers } from "../../../src/study/store/flat-metrics.ts";
 import { readPlanIdentity } from "../../../src/study/store/plan-identity.ts";
 import { readStudy } from "../../../src/study/store/read-study.ts";
 import { SweepStore, SweepStoreError } from "../../../src/study/store/sweep-store.ts";
@@ -212,7 +212,7 @@ describe("metrics as columns", () => {
           paths.push(path);
           values.push(value);
         });
-        expect(unflattenMetrics(paths, (index) => values[index])).toEqual(normal(metrics) ?? {});
+        expect(createUnflattener(paths.entries())(values)).toEqual(normal(metrics) ?? {});
       }),
     );
   });

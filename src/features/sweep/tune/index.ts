@@ -26,7 +26,7 @@ import { type Parameters, parametersKey } from "../../../study/study.ts";
 import { valueText } from "../../../views/protocols/metric-column.ts";
 import { searchComments, searchDiagnostics } from "../../../views/study/search-text.ts";
 import { OUTAGE_RUN_S } from "../../variations/index.ts";
-import { expectedTimeNote } from "../expected-time.ts";
+import { stateTimeMeanwhile } from "../expected-time.ts";
 import { removeOutdated } from "../outdated-files.ts";
 import { prepareSweep, type SweepOptions } from "../run-sweep.ts";
 import type { StudyPlan, StudyRequest } from "../study-plan.ts";
@@ -256,16 +256,19 @@ async function runSearches(plan: StudyPlan, sites: readonly Site[], folder: stri
     await Promise.all(started);
     signal.throwIfAborted();
   };
+  // The estimate is that of the whole study, so a shard does not state it.
+  const endTiming =
+    onNote && !runner.isResumed && shard === undefined
+      ? stateTimeMeanwhile((ended) => estimateSearchTime(plan, sites, { code, executor, signal: ended }), onNote)
+      : undefined;
   try {
     // An interrupted search must not leave another scenario's answer.
     if (!runner.isResumed) removeOutdated(folder, ["page", "figures", "tuned"], { input: plan.request.file, onNote });
-    // The estimate is that of the whole study, so a shard does not state it.
-    const time = onNote && !runner.isResumed && shard === undefined && (await estimateSearchTime(plan, sites, options));
-    if (time) onNote?.(expectedTimeNote(time).text);
     await advanceAll((searcher) => searcher.search());
     // A shard lacks the neighbours' choices, so the sweep of the merged folder tries them.
     if (shard === undefined) await tryNeighbours(findNeighbours(plan.varied.axes, all), finished, advanceAll);
   } finally {
+    await endTiming?.();
     runner.close();
   }
   return finished;

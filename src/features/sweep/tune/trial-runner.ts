@@ -17,7 +17,7 @@ import { TrialScheduler } from "../../../study/search/trial-scheduler.ts";
 import type { KeyedSettings } from "../../../study/store/cache-keys.ts";
 import { DamagedResultsError, deleteResults } from "../../../study/store/damaged-results.ts";
 import { formatPlanIdentity, PLAN_KEY } from "../../../study/store/plan-identity.ts";
-import { readSearchRuns, type StoredRun, type StudyHeader } from "../../../study/store/read-study.ts";
+import { readSearchRuns, type StoredRun, type StudyHeader, toStoredRun } from "../../../study/store/read-study.ts";
 import { RESULTS_FILE } from "../../../study/store/store-file.ts";
 import { SCENARIO_FILE, STUDY_FILES } from "../../../study/store/study-files.ts";
 import { type PlannedCell, SweepStore } from "../../../study/store/sweep-store.ts";
@@ -46,6 +46,13 @@ interface StoredCell {
   seeds: number;
 }
 
+interface UnsavedRun extends TrialResult {
+  readonly cell: KeyedSettings;
+  readonly run: StoredRun;
+}
+
+const runKey = (armKey: string, seed: string): string => `${armKey} ${seed}`;
+
 export interface TrialRunnerOptions {
   readonly code: string;
   /** The command of the whole study, which `merge` prints. */
@@ -68,6 +75,11 @@ export class TrialRunner {
   readonly #expectedJobs: ExpectedJobs;
   /** The cells by protocol and parameters; `undefined` for invalid ones. */
   readonly #cells = new Map<string, StoredCell | undefined>();
+  /** The runs that wait for the next commit, by {@link runKey}. Searches go on with them meanwhile. */
+  readonly #unsaved = new Map<string, UnsavedRun>();
+  #saveTimer: ReturnType<typeof setTimeout> | undefined;
+  /** The error of a commit, which the next trial throws. */
+  #saveError: unknown;
   /** It says which metrics the question needs. */
   readonly #header: StudyHeader;
   readonly ranges: ReadingRanges;
@@ -100,6 +112,7 @@ export class TrialRunner {
   close(): void {
     this.#scheduler.close();
     try {
+      this.#saveRuns();
       this.#savePlan();
     } finally {
       this.#file.close();
@@ -144,8 +157,10 @@ export class TrialRunner {
 
   /** A damaged result counts as missing. */
   #read(key: string, seeds: readonly string[]): readonly StoredRun[] {
+    const unsaved = seeds.map((seed) => this.#unsaved.get(runKey(key, seed))?.run);
     try {
-      return readSearchRuns(this.#file, { ...this.#header, seeds }, key);
+      const stored = readSearchRuns(this.#file, { ...this.#header, seeds }, key);
+      return stored.map((run, at) => (run.measures === undefined && unsaved[at]) || run);
     } catch (error) {
       if (!(error instanceof DamagedResultsError)) throw error;
       deleteResults(this.#file, error.ids);
@@ -155,28 +170,43 @@ export class TrialRunner {
 
   async #simulate(cell: KeyedSettings, seeds: readonly string[], eventLimit: number | undefined): Promise<void> {
     const { code, signal } = this.#options;
-    const unsaved: TrialResult[] = [];
-    let savedMs = performance.now();
-    const save = (): void => {
-      this.#file.transaction(() => {
-        const arm = this.#file.ensureArm(cell.arms[0], this.#file.ensureWorld(cell.world));
-        for (const { outcome, metadata } of unsaved.splice(0))
-          this.#file.saveResults(code, VERSION, [{ ...outcome, arm }], metadata);
-      });
-      savedMs = performance.now();
-    };
     const jobs = seeds.map(async (seed) => {
       const job: TrialJob = { ...toJobBase(this.#plan, cell, seed, code), kind: "trial", eventLimit };
       const result = await this.#scheduler.run(job);
-      if (result !== undefined) unsaved.push(result);
-      if (performance.now() - savedMs > SAVE_INTERVAL_MS) save();
+      if (result !== undefined) this.#keep(cell, result);
     });
     // A job that throws must not take the results of others with it.
     await Promise.allSettled(jobs);
-    save();
     await Promise.all(jobs);
+    if (this.#saveError !== undefined) throw this.#saveError;
     signal?.throwIfAborted();
     requireOwnPlan(this.#file, { fingerprint: this.#plan.fingerprint, code });
+  }
+
+  #keep(cell: KeyedSettings, result: TrialResult): void {
+    const key = runKey(cell.arms[0].key, result.outcome.seed);
+    // Two searches may ask for one run with different event limits. As in the file, a failure replaces no result.
+    if (this.#unsaved.get(key)?.run.measures !== undefined) return;
+    this.#unsaved.set(key, { ...result, cell, run: toStoredRun(result.outcome, this.#header) });
+    this.#saveTimer ??= setTimeout(() => {
+      try {
+        this.#saveRuns();
+      } catch (error) {
+        this.#saveError = error;
+      }
+    }, SAVE_INTERVAL_MS);
+  }
+
+  #saveRuns(): void {
+    clearTimeout(this.#saveTimer);
+    this.#saveTimer = undefined;
+    this.#file.transaction(() => {
+      for (const { cell, outcome, metadata } of this.#unsaved.values()) {
+        const arm = this.#file.ensureArm(cell.arms[0], this.#file.ensureWorld(cell.world));
+        this.#file.saveResults(this.#options.code, VERSION, [{ ...outcome, arm }], metadata);
+      }
+    });
+    this.#unsaved.clear();
   }
 
   #cellOf(cell: AddedCell, changes: Parameters): StoredCell | undefined {

@@ -94,6 +94,20 @@ describe("an installed package", () => {
     expect(await once(child, "exit")).toEqual([5, null]);
   });
 
+  it("leaves no busy child behind when it is killed", async () => {
+    // The script drops the options that fake the version.
+    const folder = install("killed", `#!/bin/sh\nshift 2; exec "${process.execPath}" "$@"`);
+    mkdirSync(join(folder, "dist/program"), { recursive: true });
+    writeFileSync(join(folder, "dist/program/early-thread.js"), "export const beginThreadFor = () => {};");
+    const blocking = 'console.log("busy"); Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 600_000);';
+    writeFileSync(join(folder, "dist/program/main.js"), blocking);
+    const launcher = spawn(process.execPath, [...OLD_NODE, launcherIn(folder), "list"]);
+    await once(launcher.stdout, "data");
+    launcher.kill("SIGKILL");
+    // The streams close only when the child, which shares them, has ended too.
+    expect(await once(launcher, "close")).toEqual([null, "SIGKILL"]);
+  });
+
   it.each([
     ["missing", undefined],
     ["unusable", "#!/no/such/loader"],

@@ -1,6 +1,6 @@
 // The expected time of a sweep, with runs whose cost is made up.
 import { describe, expect, it } from "vitest";
-import { estimateGridTime } from "../../src/features/sweep/expected-time.ts";
+import { estimateGridTime, mayTakeLong } from "../../src/features/sweep/expected-time.ts";
 import { planStudyFromText, toJobBase } from "../../src/features/sweep/study-plan.ts";
 import { estimateSearchTime } from "../../src/features/sweep/tune/expected-search-time.ts";
 import { planSites } from "../../src/features/sweep/tune/search-jobs.ts";
@@ -68,6 +68,18 @@ describe("the expected time", () => {
     expect(await totalS("5 ppm,9 ppm")).toBe(await totalS("9 ppm,5 ppm"));
     expect(await totalS("5 ppm,9 ppm")).toBeLessThan(await totalS("8 ppm,9 ppm"));
   });
+});
+
+it.each([
+  [[], false],
+  [["duration=2 y"], true],
+  [["nodes.count=100"], true],
+  [["repeat.seeds=1000"], true],
+  [["lifetime=followed"], true],
+  [["verdict.also=usual"], true],
+  [["tune=auto"], true],
+])("with %j, timing a sweep's runs can matter: %s", (set, matters) => {
+  expect(mayTakeLong(planStudyFromText(SITE, { file: "site.yaml", set }))).toBe(matters);
 });
 
 describe("the timing of a run", () => {

@@ -111,7 +111,7 @@ it.skipIf(redisServer === undefined)(
     expect(storedDigests("local").flat().length).toBeGreaterThan(20);
     expect(storedDigests("queued")).toEqual(storedDigests("local"));
 
-    survivor.child.kill("SIGTERM");
+    survivor.child.kill(process.platform === "win32" ? "SIGTERM" : "SIGHUP");
     await survivor.code;
     expect(readdirSync(inside("survivor"))).toEqual([]);
     for (const { stdout, stderr } of [queued, victim, survivor]) expect(stdout + stderr).not.toContain(PASSWORD);

@@ -1,7 +1,8 @@
 /** A real server between coordinators and workers, whose threads are stubs that answer when the test says so. */
+import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { openQueue } from "../../../src/addons/queue/coordinator.ts";
-import { buildName } from "../../../src/addons/queue/messages.ts";
+import { buildName, HEARTBEAT_MS, SILENCE_MS, TIMEOUT_MS } from "../../../src/addons/queue/messages.ts";
 import { sendHeartbeat } from "../../../src/addons/queue/roster.ts";
 import { serveQueue } from "../../../src/addons/queue/worker.ts";
 import { InputFiles } from "../../../src/platform/node/sweep-inputs.ts";
@@ -10,7 +11,7 @@ import { called } from "../../cli/call.ts";
 import { SCENARIO, temporaryFolder } from "../../cli/temporary.ts";
 import { threadHere } from "../../support/threads-here.ts";
 import { freePort } from "../sockets/transport/tcp/mosquitto.ts";
-import { PASSWORD, redisServer, startServer, until } from "./server.ts";
+import { delayed, PASSWORD, redisServer, startServer, until } from "./server.ts";
 
 const temporary = temporaryFolder();
 afterAll(() => temporary.remove());
@@ -70,7 +71,7 @@ async function startSweep(url: string, input = log) {
   files.read(input);
   const run = (seed: string, signal = new AbortController().signal, settings = {}) =>
     remote.run({ kind: "trial", seed, scenarioJson: JSON.stringify(settings), arms: [] }, files, signal);
-  return { remote, run, noteWith: (text: string) => until(() => notes.find((note) => note.includes(text))) };
+  return { remote, run, notes, noteWith: (text: string) => until(() => notes.find((note) => note.includes(text))) };
 }
 
 describe.skipIf(redisServer === undefined)("a shared queue", { timeout: 600_000 }, () => {
@@ -136,6 +137,41 @@ describe.skipIf(redisServer === undefined)("a shared queue", { timeout: 600_000 
     (await nthRun(1)).finish();
     expect(await result).toEqual(resultOf("a"));
     expect(await client.keys("resonance:chunk:*")).toHaveLength(2); // the manifest and the log
+  });
+
+  it("takes the results of many jobs from a distant server in a few round trips", async () => {
+    const { url, client } = await startServer();
+    const callsOf = async (command: string) =>
+      Number(new RegExp(`cmdstat_${command}:calls=(\\d+)`).exec(await client.info("commandstats"))?.[1] ?? 0);
+    startWorker(url, { cores: 128 });
+    const { run } = await startSweep(await delayed(url, 200));
+    const seeds = Array.from({ length: 128 }, (_, seed) => `${seed}`);
+    const results = Promise.all(seeds.map((seed) => run(seed)));
+    await nthRun(127);
+    const [reads, pushes] = [await callsOf("blpop"), await callsOf("rpush")];
+    for (const { finish } of started) finish();
+    expect(await results).toEqual(seeds.map(resultOf));
+    expect((await callsOf("blpop")) - reads).toBeLessThan(32);
+    expect([(await callsOf("rpush")) - pushes, started.length]).toEqual([128, 128]);
+  });
+
+  it.skipIf(process.platform === "win32")("reports a silent server on both sides, and misses no worker", async () => {
+    const { url, signal } = await startServer();
+    const workerNotes: string[] = [];
+    startWorker(url, { onNote: (note: string) => workerNotes.push(note) });
+    await until(() => workerNotes.length > 0);
+    const { run, notes, remote } = await startSweep(url);
+    const result = run("a");
+    await nthRun(0);
+    signal("SIGSTOP");
+    await until(() => notes.length > 0 && workerNotes.length > 1);
+    // By then, the worker's entry is older than its timeout.
+    await sleep(TIMEOUT_MS - SILENCE_MS + 2 * HEARTBEAT_MS);
+    signal("SIGCONT");
+    await sleep(5 * HEARTBEAT_MS);
+    expect([notes, remote.capacity.workers]).toEqual([[workerNotes[1]], 1]);
+    const finisher = setInterval(() => started.at(-1).finish(), 100);
+    expect(await result.finally(() => clearInterval(finisher))).toEqual(resultOf("a"));
   });
 
   it("retries a job that runs out of memory, and then throws", async () => {

@@ -1,6 +1,7 @@
 /** A Redis server of our own on a free loopback port, for the length of one test. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
+import { connect, createServer, type Socket } from "node:net";
 import { Redis } from "ioredis";
 import { onTestFinished, vi } from "vitest";
 import { findProgram } from "../../../src/tools/system-tools.ts";
@@ -37,9 +38,27 @@ export async function startServer(...settings: string[]) {
   return {
     url: `redis://:${PASSWORD}@127.0.0.1:${port}`,
     client,
+    signal: (signal: NodeJS.Signals) => child.kill(signal),
     async restartEmpty(): Promise<void> {
       await kill(child);
       child = start();
     },
   };
+}
+
+/** Returns the URL of a loopback proxy, which delays a server's connections without limiting their throughput. */
+export async function delayed(url: string, roundTripMs: number): Promise<string> {
+  const pass = (from: Socket, to: Socket): void => {
+    from.on("data", (bytes) => setTimeout(() => to.write(bytes), roundTripMs / 2));
+    from.on("close", () => to.destroy()).on("error", () => {});
+  };
+  const proxy = createServer({ noDelay: true }, (near) => {
+    const far = connect({ host: "127.0.0.1", port: Number(new URL(url).port), noDelay: true });
+    pass(near, far);
+    pass(far, near);
+  });
+  const port = await freePort();
+  await once(proxy.listen(port, "127.0.0.1"), "listening");
+  onTestFinished(() => void proxy.close());
+  return url.replace(/\d+$/, `${port}`);
 }

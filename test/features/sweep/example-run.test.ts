@@ -33,7 +33,9 @@ afterAll(() => {
   temporary.remove();
 });
 
-const countExampleRuns = () => calls.mock.calls.filter(([job]) => job.kind === "tables").length;
+/** The arms of a store are numbered from 1, and those of a job outside it from 0. */
+const isExampleJob = (job) => job.arms?.some(({ id }) => id === 0);
+const countExampleRuns = () => calls.mock.calls.filter(([job]) => job.kind === "run" && isExampleJob(job)).length;
 
 /** Of the run, this keeps what an answer reads: its group has closures, and a job gives it another title. */
 async function load(folder: string) {
@@ -88,7 +90,8 @@ it.each([
 
 const ONE_CELL = ["sweep=null"];
 const PLACED = ["topology=null", "nodes.placement={kind: grid, spacing: 10 m}", "radio=ieee802154", "battery=cr2032"];
-const countJobsWithTables = () => calls.mock.calls.filter(([job]) => "collectsTables" in job).length;
+const countJobsWithTables = () =>
+  calls.mock.calls.filter(([job]) => "collectsTables" in job && !isExampleJob(job)).length;
 
 it.each([
   ["plain", 1, []],
@@ -105,6 +108,13 @@ it.each([
   expect(example!.charts.length).toBeGreaterThan(2);
   expect(example).toEqual(await load(repeated.folder));
   expect(kept.study.arms).toEqual(repeated.study.arms);
+});
+
+it("is divided among the workers, with the same charts", async () => {
+  const divided = await swept("divided", [], { workers: 4 });
+  const jobs = calls.mock.calls.flatMap(([job]) => (job.collectsTables ? job.kind : []));
+  expect(jobs).toEqual(["prepare", "prepare", "run"]);
+  expect(await load(divided.folder)).toEqual(await load((await swept("undivided")).folder));
 });
 
 it("is simulated again if the first seed's job lacks a protocol", async () => {

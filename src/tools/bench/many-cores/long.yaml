@@ -1,0 +1,15 @@
+title: Runs of about a minute on 300 nodes
+seed: long
+duration: 12 h
+warmup: 2 h
+nodes: { count: 300, gateways: 6, placement: { kind: grid, spacing: 22 m } }
+radio: { kind: ieee802154, listening: lpl }
+channel: { environment: office }
+battery: cr2032
+sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 2 h, lasts: 2 min } }
+encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
+protocols:
+  mqtt-sn: { delta: 6.88 Hz }
+  tree: { kind: resonance, route: tree }
+sweep: { protocols.tree.threshold: [0.1, 0.15] }
+repeat: { seeds: 400 }

@@ -17,7 +17,12 @@ const readers = new BoundedCache<Reader>(4096);
  * @param path such as "latencyS.p50"; with the prefix "raw.", the field as it is stored
  */
 export function metricValue(run: object, path: string): number | undefined {
-  return readers.get(path, () => createReader(path))(run);
+  return metricReader(path)(run);
+}
+
+/** Returns a function that does what {@link metricValue} does, for many runs. */
+export function metricReader(path: string): Reader {
+  return readers.get(path, () => createReader(path));
 }
 
 /** The number of independent trials behind a counted share in a run that has its value. */
@@ -53,7 +58,9 @@ function locate(path: string): { readonly owner: string[]; readonly field: strin
 }
 
 function valueAt(root: unknown, steps: readonly string[]): unknown {
-  return steps.reduce((owner, step) => (owner as Fields | null | undefined)?.[step], root);
+  let value = root;
+  for (const step of steps) value = (value as Fields | null | undefined)?.[step];
+  return value;
 }
 
 const toNumber = (value: unknown): number | undefined =>
@@ -85,9 +92,7 @@ function createReader(path: string): Reader {
   const absence = absenceOf(path);
   return (run) => {
     const fields = (valueAt(run, owner) ?? {}) as Fields;
-    // Results of earlier releases lack the answering fields.
-    const present = answeredBy.filter((name) => name in fields);
-    const whole = fields[present.find((name) => fields[name] !== null) ?? present.at(0) ?? field];
+    const whole = fields[answeredBy.length === 0 ? field : (findAnswering(fields, answeredBy) ?? field)];
     const value = valueAt(whole, parts);
     // A sum over no batteries is stored as 0. Only a network or group without them has no lifetime.
     if (value === 0 && needs === "battery" && fields.lifeDays === null) return undefined;
@@ -99,6 +104,12 @@ function createReader(path: string): Reader {
     if (absence === "unlimited" && value === null) return Number.POSITIVE_INFINITY;
     return toNumber(value) ?? (absence === "zero" ? 0 : undefined);
   };
+}
+
+/** The first of some fields that has a value, or else the first that exists. Results of earlier releases lack them. */
+function findAnswering(fields: Fields, names: readonly string[]): string | undefined {
+  const present = names.filter((name) => name in fields);
+  return present.find((name) => fields[name] !== null) ?? present.at(0);
 }
 
 /** Whether a statistic over nodes depends on one that still waits. The mean and the maximum depend on all. */

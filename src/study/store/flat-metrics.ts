@@ -3,14 +3,20 @@
  * metrics.
  */
 
+/** By a group's prefix, the paths of its members. A path that is joined anew for each result is also hashed anew. */
+const memberPaths = new Map<string, Map<string, { readonly path: string; readonly prefix: string }>>();
+
 /** Visits every number in a result's metrics. Booleans count as 1 and 0; strings and arrays are skipped. */
 export function visitNumbers(metrics: object, visit: (path: string, value: number) => void, prefix = ""): void {
-  for (const [name, value] of Object.entries(metrics)) {
-    const path = prefix + name;
+  const members = memberPaths.get(prefix) ?? memberPaths.set(prefix, new Map()).get(prefix)!;
+  for (const name of Object.keys(metrics)) {
+    if (!members.has(name)) members.set(name, { path: prefix + name, prefix: `${prefix}${name}.` });
+    const { path, prefix: inner } = members.get(name)!;
+    const value: unknown = metrics[name as keyof object];
     if (typeof value === "number") visit(path, value);
     else if (typeof value === "boolean") visit(path, value ? 1 : 0);
     else if (value === null || value === undefined) visit(path, Number.NaN);
-    else if (typeof value === "object" && !Array.isArray(value)) visitNumbers(value, visit, `${path}.`);
+    else if (typeof value === "object" && !Array.isArray(value)) visitNumbers(value, visit, inner);
   }
 }
 

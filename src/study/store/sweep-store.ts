@@ -87,6 +87,8 @@ export class SweepStore implements StoreConnection {
   private readonly ids = new Map<string, number>();
   private readonly statements = new Map<string, StatementSync>();
   private isInTransaction = false;
+  /** Whether the columns were read within this transaction, in which no other process can add any. */
+  private areColumnsCurrent = false;
 
   private constructor(path: string, db: DatabaseSync) {
     this.path = path;
@@ -235,6 +237,7 @@ export class SweepStore implements StoreConnection {
       throw error;
     } finally {
       this.isInTransaction = false;
+      this.areColumnsCurrent = false;
     }
   }
 
@@ -272,22 +275,26 @@ export class SweepStore implements StoreConnection {
       this.columns.set(String(name), Number(id));
     }
     checkColumns(this, [...this.columns.keys()]);
+    this.areColumnsCurrent = this.isInTransaction;
   }
 
   /** Encodes metrics as float64 values in column order. */
   private encodeMetrics(metrics: object): Uint8Array {
     const values: number[] = [];
     visitNumbers(metrics, (path, value) => {
-      values[this.ensureColumn(path) - 1] = value;
+      const index = this.ensureColumn(path) - 1;
+      while (values.length < index) values.push(Number.NaN);
+      values[index] = value;
     });
-    return new Uint8Array(Float64Array.from(values, (value) => value ?? Number.NaN).buffer);
+    return new Uint8Array(new Float64Array(values).buffer);
   }
 
   /** Returns a column's id (from 1), inserting it if needed. */
   ensureColumn(name: string): number {
-    if (!this.columns.has(name)) this.readColumns();
     const cachedId = this.columns.get(name);
     if (cachedId !== undefined) return cachedId;
+    if (!this.areColumnsCurrent) this.readColumns();
+    if (this.columns.has(name)) return this.columns.get(name)!;
     const id = Number(this.statement("INSERT INTO columns VALUES (NULL, ?)").run(name).lastInsertRowid);
     this.columns.set(name, id);
     writeColumnsChecksum(this, [...this.columns.keys()]);

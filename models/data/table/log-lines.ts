@@ -39,6 +39,9 @@ const MARKED_LEVELS = [
   new RegExp(`(?:(?:level|lvl|severity)="?|[[<|\\t] ?|^\\w+\\.)(${MORE_LEVELS})(?=[\\]>|"\\s:])`, "i"),
   new RegExp(`^(?:\\S+\\s+){0,8}?\\S*?\\b(${MORE_LEVELS.toUpperCase()}|LOG(?=:))\\b`),
 ];
+/** Words in capitals before a record of cells are its heading, as in "SERVICE ALERT: host;disk;OK;…". Only a cell then holds a level. */
+const HEADED_CELLS = /^[A-Z]+(?: [A-Z]+)+: (?:[^;]*;(?! )){3}/;
+const CELL_LEVEL = new RegExp(`;(${MORE_LEVELS});`, "i");
 /** A field begins the text, touches punctuation, or follows a separator or a bracket. */
 const FIELD_START = /(?:^|[:=|\t[\]<>()"-] *|\S)$/;
 /** The length of those fields. Our choice. */
@@ -145,6 +148,7 @@ function splitLevel(prefix: string, rest: string): Level & { readonly text: stri
   if (isLogLevel(word)) return { severity: word.toLowerCase(), text: rest };
   if (/^[DIWEF]$/.test(word)) return { severity: LETTERS[word], text: rest };
   const join = (text: string) => `${prefix} ${text}`.trimStart();
+  if (HEADED_CELLS.test(rest)) return { severity: findLevel([CELL_LEVEL], rest) ?? "", text: join(rest) };
   const level = LEVEL.exec(rest);
   // "Connection error on port 2" is a sentence.
   // A comma ends a level only at the start of a message: "I/O error, dev sda" is a sentence.
@@ -191,7 +195,8 @@ function levelReader(head: readonly LogLine[]): (line: LogLine) => string {
   if (startsWithLevel) return fieldLevel;
   if (most(({ text }) => findLevel(FINAL_LEVELS, text)))
     return ({ severity, text }) => findLevel(FINAL_LEVELS, text) ?? severity;
-  const anywhere = ({ severity, text }: LogLine) => severity || (findLevel(DISTANT_LEVELS, text) ?? "");
+  const anywhere = ({ severity, text }: LogLine) =>
+    severity || (HEADED_CELLS.test(text) ? "" : (findLevel(DISTANT_LEVELS, text) ?? ""));
   return most(anywhere) ? anywhere : fieldLevel;
 }
 

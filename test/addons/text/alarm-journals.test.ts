@@ -119,10 +119,17 @@ describe("init", () => {
     expect(resonance.metrics).toMatchObject({ allClears: 6, missedAllClears: 0, missedEvents: 0 });
   });
 
+  it("lifts the mask for MQTT-SN too, where it hides alarms", async () => {
+    const { sweep } = (await draft("unmasked", FREEZERS)).settings;
+    expect(sweep).toMatchObject({ "encoder.codes": [false, true], "protocols.mqtt-sn.numbers": [false, true] });
+  });
+
   it("offers a distilled table only for enough texts", async () => {
     const wordOf = (n: number) => n.toString(20).replace(/\d/g, (digit) => "qrstuvwxyz"[Number(digit)]);
     const many = Array.from({ length: 60 }, (_, n) => `raised,The valve ${wordOf(n)} is stuck`);
-    expect((await draft("few", JOURNAL)).distilledFlags).toBeUndefined();
+    // A table is trained on the texts without their states.
+    const few = many.slice(0, 30).flatMap((row) => [row, row.replace("raised", "cleared")]);
+    expect((await draft("few", few)).distilledFlags).toBeUndefined();
     expect((await draft("many", [...many, "info,Shift ends"])).distilledFlags).toContain("encoder.kind=distilled");
   });
 });

@@ -52,7 +52,7 @@ export interface ScenarioDraft {
   readonly extremes?: ValueRange;
   /** Text logs: a column that may mark events, if no event values were given. */
   readonly priority?: PriorityColumn | undefined;
-  /** Text logs: the distinct texts. */
+  /** Text logs: the text of each distinct message, as the file has it. */
   readonly texts?: readonly string[];
   /** Text logs: the seconds that a run with MiniLM needs, if the drafted run may be too short for its encoding. */
   readonly minilmRunS?: number | undefined;

@@ -319,7 +319,7 @@ audience: { who: sink, grace: ${formatPeriodSetting(MESSAGE_GRACE_S)} } # an ala
   const summary = formatMessageSummary(inspection);
   const sentences = [summary, ...prompt, ...textLogNotes(detected).map((note) => `Note: ${note}`), ...warnings];
   const needs = findMinilmNeeds(detected, obstacle ? WIRED_BOARD : RADIO_BOARD);
-  return { text, sentences, priority: inspection.priority ?? undefined, texts: detected.texts, ...needs };
+  return { text, sentences, priority: inspection.priority ?? undefined, texts: detected.writtenTexts, ...needs };
 }
 
 const ALARM_RULE_COMMENTS: { readonly [rule in AlarmRule]?: string } = {

@@ -47,7 +47,7 @@ export function draftTextComparison(site: string, file: string): string {
   const hidesAlarms = countLost(unmasked.chosen) < countLost(masked.chosen);
   const found = hidesAlarms ? unmasked : masked;
   const maskLine = hidesAlarms
-    ? "  encoder.codes: [false, true] # the mask hides some alarms, so both sides run with and without it\n"
+    ? "  encoder.codes: [false, true] # the mask hides some alarms, so both sides run with and without it\n  protocols.mqtt-sn.numbers: [false, true]\n"
     : "";
   const { sensor, radio } = opened.scenario.settings;
   // A lossless link queues any number of datagrams, so MQTT gets its largest queue.

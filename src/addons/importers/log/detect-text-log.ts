@@ -69,6 +69,8 @@ export interface DetectedTextLog extends ParsedLog {
   readonly allAlarmsFlags: readonly [string, ...string[]] | undefined;
   /** The distinct texts. */
   readonly texts: readonly string[];
+  /** The same as the file has them, without their states. */
+  readonly writtenTexts: readonly string[];
   /** Number of distinct texts. */
   readonly different: number;
   /** The first text. */
@@ -147,7 +149,8 @@ export function detectTextLog(text: LogText, fileName: string, requested: LogHin
     (recording) => collector.events.subjectsOf(recording).filter((subject) => subject > 0).length,
   );
   if (event?.values !== undefined && eventRowCount === 0) throw noEventsError(event, counts, fileName);
-  const { texts } = collector.texts();
+  const messages = collector.texts();
+  const { texts } = messages;
   const priority = findPriorityColumn(priorities, counts, isKnownAlarm);
   const [state] = states.stateColumns(order === "newest-first").sort((a, b) => b.changeCount - a.changeCount);
   const lacksAlarms = isTable && hints.event === undefined && event === undefined && priority === undefined;
@@ -175,6 +178,7 @@ export function detectTextLog(text: LogText, fileName: string, requested: LogHin
     fileName,
     columns,
     texts,
+    writtenTexts: texts.map((_, index) => messages.withoutState(index)),
     different: texts.length,
     first: texts[0],
     eventRowCount,

@@ -133,3 +133,10 @@ it.each([
 ])("takes a word before a comma for a level only at the start of %s", (message, text) => {
   expect(parseLogLine(`2026-03-02 08:00:00 ${message}`).text).toBe(text);
 });
+
+it("takes a level from the cells after a heading, and not from the heading", () => {
+  const states = ["WARNING", "OK", "CRITICAL", "OK"];
+  const lines = states.map((state) => `[Tue Jan 12 00:00:32 2016] SERVICE ALERT: mill-4;disk;${state};SOFT;1;checked`);
+  const sentence = "[Tue Jan 12 00:00:33 2016] MQTT ERROR: refused; retrying; attempt 2; giving up";
+  expect([...lines, sentence].map((line) => cellsOf(line)[2])).toEqual(["warning", "", "critical", "", "error"]);
+});

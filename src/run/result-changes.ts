@@ -664,7 +664,7 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     "Packets that are lost in reassembly, with a session, with their node or at their hop limit have counters, which changes the digests of runs that have any.",
     {
       onlyWith: ["counter", "radio"],
-      text: "Counter-based gossip withdraws a copy from the radio's queue until it is on the air. It decided for good at the end of its back-off.",
+      text: "Counter-based gossip withdraws a copy from the radio's queue until it is on the air. It decided for good at the end of its back-off. On TSCH, that back-off now follows the broadcast slotframe by default.",
     },
     {
       onlyWith: ["alignment"],

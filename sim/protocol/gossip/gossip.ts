@@ -30,7 +30,7 @@ export function createRelay<M extends Message>(
   if (route === "tree") return new TreeRoute(host, codec);
   const { forward, ttl, jitter } = settings;
   if (forward.kind === "counter") {
-    const backoff = resolveBackoffUs(forward.backoff, host.timing?.strobeUs);
+    const backoff = resolveBackoffUs(forward.backoff, host.timing?.broadcastCellUs ?? host.timing?.strobeUs);
     return new CounterGossip(host, codec, { ...forward, ttl, backoff }, state as CounterState | undefined);
   }
   if (forward.kind === "plumtree")

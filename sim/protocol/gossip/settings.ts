@@ -64,7 +64,9 @@ const forwardCatalogue = {
         doc: "Maximum random back-off before a node decides; replaces the jitter.",
         options: [
           quantity("time", { doc: "A fixed back-off.", exclusiveMinimum: 0 }),
-          choice(["auto"], { doc: "Eight check intervals of a duty-cycled radio, and at least 100 ms." }),
+          choice(["auto"], {
+            doc: "Eight check intervals of a duty-cycled radio, or broadcast cells of TSCH, and at least 100 ms.",
+          }),
         ],
         default: "auto",
         source:
@@ -72,7 +74,7 @@ const forwardCatalogue = {
       },
       gatewayEcho: flag({
         tuning: { values: [false, true], start: true, site: { floods: true, sinkOnly: true } },
-        doc: "Whether a gateway repeats a message at once, and every node that hears that copy withholds its own. Only gateways may subscribe.",
+        doc: "Whether a gateway repeats a message at once, and every node that hears that copy withholds its own. Only gateways may subscribe, and any one of them ends the flood, even if it cannot read the message.",
         default: false,
         source: "own rule, which neither the published scheme nor Resonance has",
       }),

@@ -101,7 +101,9 @@ radio: { kind: ieee802154, listening: { kind: lpl, interval: 500 ms } }`;
   });
 
   it("gets a note if it withholds nothing", () => {
-    expect(outcomeOf(SITE, COUNTER, "protocols.p.forward.backoff=10 ms").found["idle-counter"]).toMatchObject({
+    // With a lower threshold, copies are still withdrawn from the radio's queue.
+    const hasty = ["protocols.p.forward.backoff=10 ms", "protocols.p.forward.threshold=20"];
+    expect(outcomeOf(SITE, COUNTER, ...hasty).found["idle-counter"]).toMatchObject({
       suggestedS: 4,
     });
     expect(outcomeOf(SITE, COUNTER).found).not.toHaveProperty("idle-counter");
@@ -127,4 +129,20 @@ audience: { who: all }`;
   it("is not named without strobes", () => {
     expect(floodOf("radio.listening=always-on").found).not.toHaveProperty("fragmented-flood");
   });
+});
+
+const HALL =
+  "nodes: { count: 12, placement: { kind: grid, spacing: 20 m } }\nradio: { kind: ieee802154, listening: tsch }";
+
+it("the counter's default back-off spans enough of TSCH's broadcast cells to withhold copies", () => {
+  const withheldWith = (backoff: string) =>
+    outcomeOf(HALL, `protocols.p.forward={ kind: counter, backoff: ${backoff} }`).metrics.facts.withheld ?? 0;
+  expect(withheldWith("auto")).toBeGreaterThan(2 * withheldWith("100 ms"));
+});
+
+it("losses after a clock fault point to the faults", () => {
+  const fault = "faults=[{ kind: clock, who: [node-1, node-3], at: 10 min, for: 2 h, drift: 300 ppm }]";
+  const line = ["nodes={ count: 4, placement: { kind: line, spacing: 60 m } }", "sensor.every=5 min"];
+  const { diagnostics } = runText(COMMON + HALL, [...line, "protocols.p.route=tree", "duration=2 h", fault]);
+  expect(diagnostics.find(({ code }) => code === "low-pdr")).toMatchObject({ path: "faults" });
 });

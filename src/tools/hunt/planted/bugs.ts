@@ -7,7 +7,7 @@ export interface HistoricalBug {
   /** The report or the fix, on GitHub. */
   readonly source: string;
   readonly edits: readonly SourceEdit[];
-  /** Set if hunt does not find it, or does not shrink it enough, within the time limit. */
+  /** Set if hunt does not find it, or does not shrink it enough, within the limit of runs. */
   readonly missesTargets?: true;
 }
 

@@ -11,8 +11,8 @@ import type { HuntFinding, HuntResult } from "../../../features/hunt/index.ts";
 import { BUGS } from "./bugs.ts";
 import { CLI, runPlanted } from "./run-planted.ts";
 
-/** The targets: CPU time from start to shrunk scenario, nodes with the gateway, and faults. */
-const LIMIT_S = 60;
+/** The targets: runs until the finding, nodes with the gateway, and faults. A limit of time would make the outcome depend on the machine. */
+const MAX_RUNS = 300;
 const MAX_NODES = 5;
 const MAX_FAULTS = 3;
 
@@ -21,7 +21,7 @@ type Search = HuntResult & { readonly cpuS: number };
 function search(bugs: readonly string[], seed: number): Search {
   const out = mkdtempSync(join(tmpdir(), "resonance-planted-"));
   const program = join(import.meta.dirname, "first-finding.ts");
-  const output: Search = JSON.parse(runPlanted(bugs, program, String(seed), String(LIMIT_S), out).stdout);
+  const output: Search = JSON.parse(runPlanted(bugs, program, String(seed), String(MAX_RUNS), out).stdout);
   const [finding] = output.findings;
   const exitCode = (planted: readonly string[]) => runPlanted(planted, CLI, "run", finding.file!, "--check").status;
   if (finding !== undefined && (bugs.length === 0 || exitCode(bugs) !== 1 || exitCode([]) !== 0)) {

@@ -41,7 +41,7 @@ const ZONE = "(?: ?[AP]M\\b)?(?: ?(?:Z|UTC|GMT|[CEW]ES?T|[ECMP][SD]T|[+-]\\d\\d:
 const ZEPHYR_CLOCK = "\\d{1,6}:\\d\\d:\\d\\d\\.\\d{3},\\d{3}(?=\\])";
 const SECONDS = `(?:${ZEPHYR_CLOCK}|\\d\\d?:\\d\\d?:\\d\\d?(?:[.,:]\\d{1,9})?)`;
 const CLOCK = `(?<clock>(?:${SECONDS}|\\d\\d?:\\d\\d|\\d\\d\\.\\d\\d\\.\\d\\d(?:\\.\\d{1,9})?)${ZONE})`;
-const THEN = "(?:[T:_\\t-]|,? {1,3}| - |\\] ?\\[| time=)";
+const THEN = "(?:[T:_\\t-]|,? {1,3}| [-_] |\\] ?\\[| time=)";
 const NO_TIME_NEXT = "(?!\\W*\\d+[-/.:]\\d+[-/.:]\\d)";
 
 /** Notations of a time; of those that start at the same place, the first counts. */

@@ -13,6 +13,10 @@ import { distinctFigures } from "./contrast-text.ts";
 export const BY_WORDING =
   "Other words or codes begin another alarm, but other numbers do not. Paraphrases thus count separately, which favours masking.";
 
+/** Qualifies the saving of a filter by priority, where no all-clear was recognised. */
+const UNCOUNTED_ALL_CLEARS =
+  "The filter by priority also drops any all-clears, and they count as saved; to keep them, add their state to sensor.eventValues.";
+
 /** Matches the settings that decide which rows a log has, and which of them are alarms. */
 const MARKING_PATH = /^sensor(?:$|\.(?!speedup|parts))/;
 
@@ -99,7 +103,8 @@ export function repeatsText(pair: VersusPair, name: string): string {
   const misses = missed === undefined ? "" : ` and misses ${missed} % of the alarms`;
   const cleared = pair.saving?.allClears?.missed[1];
   const lost = cleared ? `, and ${distinctFigures([100 * cleared], "%")[0]} % of the all-clears` : "";
-  return `Without using priorities, ${name} saves ${saved} %${misses}${lost}.`;
+  const uncounted = cleared === undefined ? `${UNCOUNTED_ALL_CLEARS} ` : "";
+  return `${uncounted}Without using priorities, ${name} saves ${saved} %${misses}${lost}.`;
 }
 
 function percentsOf({ contrasts }: VersusPair, aspect: Aspect, firstSide = 0): readonly string[] {

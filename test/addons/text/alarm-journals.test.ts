@@ -119,6 +119,15 @@ describe("init", () => {
     expect(resonance.metrics).toMatchObject({ allClears: 6, missedAllClears: 0, missedEvents: 0 });
   });
 
+  it("reads a journal with hexadecimal record numbers as messages", async () => {
+    const rows = Array.from({ length: 24 }, (_, n) => {
+      const state = n % 2 ? "Deasserted" : "Asserted";
+      return `${(35 + n).toString(16)} | 2026-03-02 | 10:${10 + n}:00 | Fan #0x41 | Lower Critical going low | ${state}`;
+    });
+    const { stdout } = await called("init", temporary.write("records.log", rows.join("\n")), "--json");
+    expect(parse(JSON.parse(stdout).scenario).sensor.kind).toBe("text");
+  });
+
   it("lifts the mask for MQTT-SN too, where it hides alarms", async () => {
     const { sweep } = (await draft("unmasked", FREEZERS)).settings;
     expect(sweep).toMatchObject({ "encoder.codes": [false, true], "protocols.mqtt-sn.numbers": [false, true] });

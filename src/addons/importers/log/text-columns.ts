@@ -251,14 +251,26 @@ function eventAsMessage(event: Column | undefined, others: readonly Column[]): C
   return event === undefined || !rankValueColumns(others, []).every(isRowNumber) ? undefined : wordiestColumn([event]);
 }
 
-const isRowNumber = (column: Column): boolean => !mayBeReading(column) && countsRows(column.cells);
+/** Record numbers such as 29, 2a and 2b would otherwise pass for readings with a unit. */
+function countsInHexadecimal({ cells }: Column): boolean {
+  const rises = (cell: string, at: number) => at === 0 || Number(`0x${cell}`) > Number(`0x${cells[at - 1]}`);
+  const lastLetters = new Set(cells.flatMap((cell) => /[a-f]$/i.exec(cell)?.[0] ?? []));
+  return lastLetters.size > 1 && cells.every(rises);
+}
+
+const isRowNumber = (column: Column): boolean =>
+  countsInHexadecimal(column) || (!mayBeReading(column) && countsRows(column.cells));
 
 /** The numeric columns that are not known to describe a message. */
 function findReadings(columns: readonly Column[]): readonly Column[] {
   const holdsAddresses = ({ cells }: Column) =>
     cells.some((cell) => /^\d+(?:\.\d+){3}$/.test(cell) && /\.\d\d?\b/.test(cell));
   return rankValueColumns(columns, []).filter(
-    (column) => mayBeReading(column) && !holdsAddresses(column) && !METADATA_NAMES.test(column.name),
+    (column) =>
+      mayBeReading(column) &&
+      !holdsAddresses(column) &&
+      !countsInHexadecimal(column) &&
+      !METADATA_NAMES.test(column.name),
   );
 }
 

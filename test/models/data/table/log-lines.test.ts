@@ -140,3 +140,9 @@ it("takes a level from the cells after a heading, and not from the heading", () 
   const sentence = "[Tue Jan 12 00:00:33 2016] MQTT ERROR: refused; retrying; attempt 2; giving up";
   expect([...lines, sentence].map((line) => cellsOf(line)[2])).toEqual(["warning", "", "critical", "", "error"]);
 });
+
+it("reads a date and a time that a spaced underscore joins", () => {
+  expect(cellsOf("2018-07-10 _ 23:07:05 The fan has stopped")).toEqual(
+    cellsOf("2018-07-10 23:07:05 The fan has stopped"),
+  );
+});

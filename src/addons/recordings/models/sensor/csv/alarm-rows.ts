@@ -36,7 +36,7 @@ export function alarmRowDiagnostics(file: string, rows: Rows, nodes: readonly Sa
     repeatRows > 0 &&
       `Of the alarm rows, ${repeatRows} ${repeatRows === 1 ? "repeats" : "repeat"} the previous row's alarm${within}; a dropped repeat counts as no miss.`,
     allClearRows > 0 &&
-      `Of the other rows, ${allClearRows} ${allClearRows === 1 ? "is an all-clear" : "are all-clears"}, each of which repeats an alarm in another state.`,
+      `Of the other rows, ${allClearRows} ${allClearRows === 1 ? "repeats" : "repeat"} an alarm in another state; each counts as an all-clear, even an acknowledgement.`,
     allClearRows === 0 && marking && "No row repeats an alarm in another state, so missed all-clears are not known.",
     unread.length > 0 && `These columns are not read: ${shortList(unread.map(quoted), LISTED_MAX)}.`,
   ];

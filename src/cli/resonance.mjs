@@ -48,12 +48,16 @@ async function restartWithOwnNode() {
   const { isatty } = await import("tty");
   // A terminal sends Ctrl-C to both processes.
   const isTerminal = [0, 1, 2].some(isatty);
+  // Old versions of Node abort if they exit normally after their terminal has closed.
+  let hangUp = null;
+  process.on("SIGHUP", (signal) => (hangUp = signal));
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"])
     process.on(signal, () => (signal === "SIGINT" && isTerminal) || child.kill(signal));
   const env = Object.assign({}, process.env, { [LAUNCHER_VARIABLE]: String(process.pid) });
   const child = spawn(node, [...process.execArgv, ...process.argv.slice(1)], { stdio: "inherit", env });
   child.on("error", (error) => fail(`${versionError} The Node installed with it did not start: ${error.message}.`));
-  child.on("exit", (code, signal) => {
+  child.on("exit", (code, childSignal) => {
+    const signal = childSignal || hangUp;
     if (signal === null) process.exit(code);
     process.removeAllListeners(signal).kill(process.pid, signal);
   });

@@ -76,6 +76,7 @@ it.each([
   [["nodes.count=100"], true],
   [["repeat.seeds=1000"], true],
   [["lifetime=followed"], true],
+  [["nodes.mobility={ kind: gauss-markov, speed: 1 m/s }"], true],
   [["verdict.also=usual"], true],
   [["tune=auto"], true],
 ])("with %j, timing a sweep's runs can matter: %s", (set, matters) => {

@@ -8,6 +8,7 @@ import { US_PER_DAY, US_PER_S } from "../../../models/base/units.ts";
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
 import { estimateWorkload } from "../../run/diagnoses/workload.ts";
 import { build } from "../../run/setup/build.ts";
+import { findMobility } from "../../run/setup/movement.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
 import { findCustomKindUses } from "../../scenario/custom-modules.ts";
 import { type Settings, simulatingOutOfRange } from "../../scenario/resolved.ts";
@@ -167,7 +168,8 @@ function boundRunS(settings: Settings): number {
   const { nodes, duration = Infinity, lifetime, verdict } = settings;
   const { count = Infinity } = nodes;
   const workload = estimateWorkload(settings);
-  const hasOpenWork = lifetime?.kind === "followed" || verdict?.also !== undefined || settings.traffic !== undefined;
+  const hasOpenWork =
+    lifetime?.kind === "followed" || (verdict?.also ?? settings.traffic ?? findMobility(nodes)) !== undefined;
   if (workload === undefined || hasOpenWork || findCustomKindUses(settings).length > 0) return Infinity;
   return count * (workload.events * EVENT_AT_NODE_S + (duration / US_PER_DAY) * NODE_DAY_S);
 }

@@ -187,7 +187,12 @@ describe("the sensor's unit", () => {
       b: "21 °C",
       c: "22.5 °C",
     });
-    const { errors } = decodeGroup(members, { a: 20, b: "21 °C", c: "22.5 K" });
+    const { errors } = decodeGroup(members, { a: 20, b: "21 °C", c: "22.5 °F" });
     expect(errors).toEqual([expect.stringContaining("c | a sensor value in °C")]);
+  });
+
+  it("may be kelvin for a difference of °C, but not for a reading", () => {
+    const errorsOf = (key: string) => decodeGroup({ a: celsius, [key]: celsius }, { a: "21 °C", [key]: "2 K" }).errors;
+    expect([errorsOf("delta"), errorsOf("baseline")]).toEqual([undefined, [expect.stringContaining("baseline")]]);
   });
 });

@@ -183,7 +183,7 @@ describe("a message", () => {
     ["x", ""],
   ])("in the state %s is not repeated by its all-clear", (on, off) => {
     const { each } = simulate(toggling(on, off), [`sensor.eventValues=["${on}"]`, "encoder.numbers=false", URGENT]);
-    expect(each("updates")).toEqual({ exact: 4, masked: 4, resonance: 4, urgent: 2 });
+    expect(each("updates")).toEqual({ exact: 4, masked: 4, resonance: 4, urgent: 4 });
     expect(each("missedEvents")).toEqual({ exact: 0, masked: 0, resonance: 0, urgent: 0 });
   });
 
@@ -208,7 +208,7 @@ describe("a message", () => {
     expect(Math.max(...texts.map(({ length }) => length))).toBe(1000);
   });
 
-  it("is distinct for each text and state, and urgent only by its own row", () => {
+  it("is distinct for each text and state, and urgent only as an alarm or its all-clear", () => {
     const row = fc.tuple(
       fc.constantFrom("", "info", "error"),
       fc.constantFrom("Hot 1", "Hot 2", "error: Hot 1", "Cold"),
@@ -219,7 +219,12 @@ describe("a message", () => {
         const distinct = [...new Set(rows)];
         const { texts, urgent } = tableOf(rows, ["error"]);
         expect(new Set(texts).size).toBe(distinct.length);
-        expect(texts.map((_, text) => urgent.has(text))).toEqual(distinct.map((line) => line.startsWith("error,")));
+        const isAlarm = (line: string) => line.startsWith("error,");
+        const wordsOf = (line: string) => line.split(",")[1].replace(/\d/, "");
+        const followsItsAlarm = (line: string) =>
+          rows.slice(0, rows.lastIndexOf(line)).some((other) => isAlarm(other) && wordsOf(other) === wordsOf(line));
+        for (const [text, line] of distinct.entries())
+          if (isAlarm(line) || !followsItsAlarm(line)) expect(urgent.has(text), line).toBe(isAlarm(line));
       }),
     );
   });

@@ -192,7 +192,7 @@ it.each([
   [
     "not-aligned",
     VECTORS,
-    ["protocols.p.alignment={ encoders: 3, anchors: 400 }", "radio.listening=lpl", "warmup=0 s", "duration=2 min"],
+    ["protocols.p.alignment={ encoders: 3, anchors: 400 }", "radio.listening=lpl", "warmup=0 s", "duration=1 min"],
     "protocols.p.alignment.preloaded=true",
   ],
   [

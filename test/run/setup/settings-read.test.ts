@@ -146,7 +146,7 @@ const SCENARIOS: readonly string[][] = [
     "text",
     ...each(
       "sensor",
-      [`{ kind: text, ${MACHINE} }`, "{ kind: text, file: log.csv, event: event, eventValues: [stop] }"],
+      [`{ kind: text, ${MACHINE} }`, "{ kind: text, file: log.csv, event: event, eventValues: [stop], alarms: words }"],
       ...TEXTS,
     ),
   ),

@@ -73,14 +73,15 @@ it("drafts a site that carries a server's bursts, and finds an alarm in the last
 });
 
 it.each([
-  [30, "ieee802154"],
-  [300, undefined],
-])("drafts polling radios only where they are quick to simulate: %i days", async (days, radio) => {
+  [30, "236 s"],
+  [300, "12 min"],
+  [30_000, undefined],
+])("drafts only as many polls as are quick to simulate: %i days", async (days, pollInterval) => {
   const lines = BURST.map(
     (line, at) => `${new Date((at * days * 86_400e3) / (BURST.length - 1)).toISOString()},${line}`,
   );
   const { scenario } = await json("init", temporary.write("sparse.csv", ["time,level,message", ...lines].join("\n")));
-  expect(parse(scenario).radio?.kind).toBe(radio);
+  expect(parse(scenario).radio?.leaves.pollInterval).toBe(pollInterval);
 });
 
 it("ends with a warning of an unread state, whose flag keeps all-clears from counting as repeats", async () => {

@@ -1,8 +1,8 @@
-title: Runs of about a minute on 300 nodes
+title: Runs of about a minute on 1,000 nodes
 seed: long
-duration: 12 h
+duration: 18 d
 warmup: 2 h
-nodes: { count: 300, gateways: 6, placement: { kind: grid, spacing: 22 m } }
+nodes: { count: 1000, gateways: 20, placement: { kind: grid, spacing: 22 m } }
 radio: { kind: ieee802154, listening: lpl }
 channel: { environment: office }
 battery: cr2032

@@ -32,16 +32,25 @@ export function windowsFromLabels(times: PeriodicTimes, durationUs: number, read
   return windows;
 }
 
+const lazilyLabelled = new WeakSet<SensorSeries>();
+
+/** Whether a series has windows. Unlike reading them, it computes no samples. */
+export function hasWindows(series: SensorSeries | undefined): boolean {
+  return series !== undefined && (lazilyLabelled.has(series) || series.windows !== undefined);
+}
+
 /** Creates a series whose windows are computed lazily by {@link windowsFromLabels}. */
 export function labelledSeries(times: PeriodicTimes, durationUs: number, read: SensorSeries["read"]): SensorSeries {
   const windows = lazily(() => windowsFromLabels(times, durationUs, read));
-  return {
+  const series = {
     ...times,
     read,
     get windows() {
       return windows();
     },
   };
+  lazilyLabelled.add(series);
+  return series;
 }
 
 /** Sorts windows and merges those that overlap or touch. */

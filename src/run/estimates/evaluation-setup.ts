@@ -4,6 +4,7 @@ import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diag
 import { formatCountOf, formatShare } from "../../../models/base/number-format.ts";
 import { sumOf } from "../../../models/base/sums.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
+import { hasWindows } from "../../../models/sensor/alarm-windows.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
 import type { NodeSpec, WorldSpec } from "../../../sim/world-spec.ts";
 import { EstimateAlarms } from "./alarm-intervals.ts";
@@ -78,7 +79,7 @@ const NO_ALARM_NOTE =
 function eventSentences(rules: EvaluationRules, sensing: readonly NodeSpec[]): string[] {
   if (sensing.some(({ sensor }) => sensor?.traffic !== undefined)) return [];
   if (rules.bySubject) return describeSubjectEvents(rules, sensing);
-  const isLabelled = sensing.some(({ sensor }) => sensor?.windows !== undefined);
+  const isLabelled = sensing.some(({ sensor }) => hasWindows(sensor));
   if (!hasLimit(rules, "alarm")) return isLabelled ? [] : [NO_ALARM_NOTE];
   const event = isLabelled ? "a labelled window that contains a sample" : "a run of ground-truth samples in alarm";
   const exception = sensing.some(({ destroyedUs }) => destroyedUs !== undefined) ? ", unless a fault destroyed it" : "";
@@ -129,7 +130,7 @@ export function evaluationWarnings(rules: EvaluationRules, nodes: readonly NodeS
         { path: "sensor.event" },
       ),
     ];
-  const isLabelled = sensing.some(({ sensor }) => sensor?.windows !== undefined);
+  const isLabelled = sensing.some(({ sensor }) => hasWindows(sensor));
   return rules.grace > 0 && !rules.bySubject && !hasLimit(rules, "alarm") && !isLabelled
     ? [diagnose("ignored-setting", "audience.grace has no effect without audience.alarm.", { path: "audience.grace" })]
     : [];
@@ -153,7 +154,7 @@ export function undetectableEventWarnings(
   let budget = SAMPLES_MAX;
   for (const [index, node] of nodes.entries()) {
     const { alarm, grace } = rulesFor(rules, index);
-    if (node.sensor?.windows === undefined || alarm === undefined) continue;
+    if (!hasWindows(node.sensor) || alarm === undefined) continue;
     const truth = new GroundTruth(node, durationUs, samplePeriodUs);
     budget -= truth.samples;
     if (budget < 0) break;

@@ -18,7 +18,7 @@ afterAll(() => temporary.remove());
 const VERDICT = "verdict={ by: transmissions, require: [nrmse <= 0.15] }";
 const STUDIES = [
   ["a grid", [VERDICT]],
-  ["a search", [VERDICT, "sweep=null", "tune={ seeds: 8, budget: 200 }"]],
+  ["a search", [VERDICT, "sweep=null", "tune={ seeds: 8, budget: 120 }", "sensor.every=5 min"]],
 ] as const;
 
 /** Sweeps on 128 cores, whose jobs all end at different times. Returns the kinds of the jobs. */

@@ -67,7 +67,7 @@ it("delivers fragmented events in a locked flood, and would fail on a loss witho
 
 it("demands alignment only of the nodes that the control hears", () => {
   const site = {
-    seed: 469825046,
+    seed: 4,
     count: 16,
     txPowerDbm: 8,
     spacingAt0DbmM: 36,

@@ -103,10 +103,10 @@ it.each([
 );
 
 it.each([
-  ["on a microcontroller", TOO_FAST_FOR_MICROCONTROLLER, "nodes.board=nrf52840"],
-  ["without a longer run", TOO_FAST_FOR_COMPUTER, "duration=65s"],
+  ["on a microcontroller", TOO_FAST_FOR_MICROCONTROLLER, "duration=140s"],
+  ["on a computer", TOO_FAST_FOR_COMPUTER, "duration=65s"],
 ])(
-  "would be refused with MiniLM %s",
+  "would be refused with MiniLM %s, without a longer run",
   async (_, log, change) => {
     const [, minilm] = await printedCommands(log);
     expect(() => setUp([...minilm, "--set", change])).toThrow("keeps up");

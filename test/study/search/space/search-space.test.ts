@@ -91,7 +91,7 @@ describe("the ladders", () => {
     expect([0, 1, 2].map((index) => keysAt(index).map((one) => one.split(".").at(-1)))).toEqual([
       ["kind"],
       ["kind", "probability"],
-      ["kind", "threshold", "backoff"],
+      ["kind", "threshold", "backoff", "gatewayEcho"],
     ]);
   });
 

@@ -3,7 +3,7 @@
  * metrics.
  */
 
-/** By a group's prefix, the paths of its members. A path that is joined anew for each result is also hashed anew. */
+/** Caches each member's path by its group's prefix, since a concatenated string is hashed again at every lookup. */
 const memberPaths = new Map<string, Map<string, { readonly path: string; readonly prefix: string }>>();
 
 /** Visits every number in a result's metrics. Booleans count as 1 and 0; strings and arrays are skipped. */

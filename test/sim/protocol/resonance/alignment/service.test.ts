@@ -39,7 +39,7 @@ describe("a grid whose far nodes listen for the gateway's answer", () => {
   });
 
   it.each([[[]], [["protocols.p.alignment.preloaded=true"]], [["protocols.p.alignment=off"]]])(
-    "is told that RPL has no effect only if precomputed routes cost the same energy, with %j",
+    "gets the warning that RPL has no effect only if precomputed routes cost the same energy, with %j",
     (set) => {
       const [rpl, known] = ["rpl", "known"].map((routing) =>
         runText(GRID, ["duration=5 min", `routing=${routing}`, ...set]),

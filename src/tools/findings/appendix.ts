@@ -1,6 +1,8 @@
 /** The text of docs/findings-data.md: the results behind the paper, and the commands that repeat them. */
+import { assumptionTable } from "./assumption-text.ts";
 import { renderBudgetData } from "./budget-text.ts";
 import { conclusionTable } from "./conclusion-table.ts";
+import { ASSUMPTION_STUDIES, type AssumptionStudy } from "./definitions/assumptions.ts";
 import { CURVE_SITES, type CurveSite, LOAD_LABELS, LOAD_STUDIES, PRICES_UC, USUAL_UC } from "./definitions/curves.ts";
 import { NEW_SITES, type NewSiteName } from "./definitions/predictions.ts";
 import { SITE_LABELS, SITES, type SiteName, VARIANT_LABELS, VARIANTS, type VariantName } from "./definitions/sites.ts";
@@ -75,6 +77,18 @@ ${table(["Protocol", "Setting", "p90 latency, s", ...PRICES_UC.map((priceUc) => 
 ${commands(`${site}-latency`)}`;
 }
 
+function renderAssumptionData(results: Results): string {
+  const sections = (Object.keys(ASSUMPTION_STUDIES) as readonly AssumptionStudy[]).map(
+    (study) =>
+      `${scenarioLink(results[study], "..")} ran on ${results[study].seeds} seeds.\n\n${assumptionTable(results, study)}\n\n${commands(study)}`,
+  );
+  return `## Assumptions
+
+The limits are those of the sites. Each check interval was chosen on other seeds. A fixed guard time met the limits only where it was a whole interval, so that no sender relies on its prediction. Guard times of 12.4 ms, as in ContikiMAC, to 320 ms did not.
+
+${sections.join("\n\n")}`;
+}
+
 function renderSampling(results: Results): string {
   const rows = LOAD_STUDIES.flatMap((load) =>
     Array.from(new Set(results[load].points.map(({ everyS }) => everyS)), (everyS) => [
@@ -101,6 +115,7 @@ export function renderAppendix(results: Results, stale: readonly Stale[]): strin
     ...Object.entries(NEW_SITES).map(([site, { label }]) => renderSite(results, site as NewSiteName, label)),
     renderLeads(results),
     ...CURVE_SITES.map((site) => renderLatencyCurves(results, site)),
+    renderAssumptionData(results),
     renderSampling(results),
     renderSite(results, "published", "The published benchmark"),
     ...SITES.map((site) => renderSite(results, site, SITE_LABELS[site])),

@@ -28,6 +28,15 @@ export const meanOf = (arm: Arm, metric = LIFETIME): Value => toValue(estimateMe
 export const ratioOf = (arm: Arm, baseline: Arm, metric = LIFETIME): Value =>
   toValue(estimateRatio(arm, baseline, metric, "student"));
 
+/** One protocol's lifetime divided by another's, paired by seed. */
+export type PairRatio = Value & { readonly of: string; readonly to: string };
+
+/** Each arm's lifetime divided by that of each later one. */
+export const listRatios = (arms: readonly Arm[]): readonly PairRatio[] =>
+  arms.flatMap((arm, rank) =>
+    arms.slice(rank + 1).map((other) => ({ of: arm.protocol, to: other.protocol, ...ratioOf(arm, other) })),
+  );
+
 function findArms({ arms }: Study, protocol: string, where: Parameters): readonly Arm[] {
   const matches = (arm: Arm) => Object.entries(where).every(([path, value]) => parametersOf(arm)[path] === value);
   return arms.filter((arm) => arm.protocol === protocol && matches(arm));

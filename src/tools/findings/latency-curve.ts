@@ -5,6 +5,8 @@ import type { Arm } from "../../study/study.ts";
 import { meanOf } from "./contest.ts";
 
 export const P90_LATENCY = "latencyS.p90";
+/** The latency limit of the sites' scenarios. */
+export const USUAL_LIMIT_S = 3;
 /** An interpolated mean can exceed its target by a rounding error. */
 const ROUNDING = 1 + 1e-9;
 

@@ -6,14 +6,7 @@ import { read } from "../project.ts";
 import { errorOf, isHit, listBudgetCells } from "./budget-cells.ts";
 import { CURVE_SITES, LATENCY_LIMITS_S, PRICES_UC } from "./definitions/curves.ts";
 import { NEW_SITES, type NewSiteName } from "./definitions/predictions.ts";
-import {
-  FOUND_BY_TUNE,
-  SITE_LABELS,
-  SITES,
-  type SiteName,
-  VARIANT_LABELS,
-  type VariantName,
-} from "./definitions/sites.ts";
+import { SITE_LABELS, SITES, type SiteName, VARIANT_LABELS, type VariantName } from "./definitions/sites.ts";
 import { limitName, listAll, ratio, table, whole, years } from "./format.ts";
 import { P90_LATENCY } from "./latency-curve.ts";
 import { parseContent } from "./scenario-content.ts";
@@ -140,8 +133,7 @@ export function lifetimeTable(results: Results): string {
   const columns = ["mqtt", "mqtt-sn", "flood", "full-stack"];
   const cell = (site: SiteName, column: string) => {
     const protocol = bestVariant(results[site], column);
-    const marks = (protocol === column ? "" : "ᵀ") + (FOUND_BY_TUNE[site]?.includes(protocol) ? "°" : "");
-    return marks + years(entryOf(results[site], protocol).objective!);
+    return (protocol === column ? "" : "ᵀ") + years(entryOf(results[site], protocol).objective!);
   };
   const rows = SITES.map((site) => [
     `[${SITE_LABELS[site]}](../${results[site].file})`,

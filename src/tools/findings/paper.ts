@@ -2,6 +2,7 @@
 import { formatShare } from "../../../models/base/number-format.ts";
 import { sumOf } from "../../../models/base/sums.ts";
 import { SEARCH_SCATTER } from "../../study/conclusion/index.ts";
+import { renderAssumptions } from "./assumption-text.ts";
 import { renderBudget } from "./budget-text.ts";
 import { CHEAP_UC, COSTLY_UC } from "./definitions/curves.ts";
 import { ratio, times, whole, years } from "./format.ts";
@@ -15,7 +16,7 @@ import type { Results } from "./summary.ts";
 import { TOPICS, topicOf } from "./topics/index.ts";
 
 /** The answer to the title, which the README repeats. */
-export const ANSWER = `**Resonance did not beat MQTT-SN with a deadband where fixed nodes report to a gateway, but its gossip can win where nodes need each other's readings quickly, or move far from the gateway.**`;
+export const ANSWER = `**Where fixed nodes report to a gateway, Resonance did not beat MQTT-SN with a deadband, unless its senders keep ContikiMAC's fixed guard time. Its gossip can win where nodes need each other's readings quickly, or move far from the gateway.**`;
 
 const SUMMARY = `# When does Resonance beat MQTT?
 
@@ -31,7 +32,7 @@ The table gives lifetimes in years, with the best settings that we know for a la
 
 ${lifetimeTable(results)}
 
-ᵀ marks a protocol that runs on TSCH's time slots. ° marks a setting that [\`tune\`](guides/tuning.md) found; **all others were set or improved by hand.**
+ᵀ marks a protocol that runs on TSCH's time slots. **All settings were set or improved by hand.**
 
 The tie among moving nodes ends on a [wider field](findings-data.md#moving-over-a-wider-field) of 360 m. The flood lasts ${years(entryOf(results["wide-field"], "flood").objective!)} years there, while we found no setting of MQTT-SN within the limits. We did not try TSCH for moving nodes.`;
 }
@@ -40,18 +41,18 @@ function renderLatency(results: Results): string {
   const { grid, room, "long-tunnel": long } = results;
   return `## Lifetime against the latency limit
 
-Twenty-four nodes line a tunnel. On the left, they report to a gateway at its end, over up to about 12 hops. On the right, each needs the readings of the nodes within two hops. These take 3 or 4 hops by gossip, and up to about 12 through the broker in the middle. Bands are 95 % intervals.
+Twenty-four nodes line a tunnel. On the left, they report to a gateway at its end, over up to about 12 hops. On the right, each needs the readings of the nodes within two hops. These take 3 hops by the flood, and up to about 12 through the broker in the middle. Bands are 95 % intervals.
 
 <img src="figures/latency.png" width="760" alt="Lifetime against the latency limit, for readings that go to the gateway and to neighbours">
 
 - **If readings go to the gateway, MQTT-SN leads at every limit from 1 to 30 s,** since gossip cannot shorten that path. Up to 3 s, MQTT-SN needs TSCH for this lead.
-- **If readings go to neighbours, the flood leads under a tight limit.** In this tunnel, the order reverses between 10 and 20 s.
+- **If readings go to neighbours, the flood leads under a tight limit.** In this tunnel, MQTT-SN catches up between 10 and 20 s.
 
 The lead among neighbours depends on the layout:
 
 - In a [tunnel of ${whole(long.nodes)} nodes](findings-data.md#neighbours-in-a-long-tunnel) with a broker for every 24, the full stack lasts ${times(ratioBetween(long, "full-stack", bestVariant(long, "mqtt-sn")))} as long as the better MQTT-SN, at a limit of 3 s.
 - If the nodes [surround their broker in a grid](findings-data.md#neighbours-in-a-grid), MQTT-SN wins at that limit. On TSCH, it lasts ${times(ratioBetween(grid, "mqtt-sn-tsch", "flood"))} as long as the flood.
-- If all share [one room](findings-data.md#neighbours-in-one-room) and the limit is 1 s, the full stack lasts ${times(ratioBetween(room, "full-stack", "mqtt-sn-tsch"))} as long as MQTT-SN on TSCH. Hops are therefore not the only cause.`;
+- If all share [one room](findings-data.md#neighbours-in-one-room) and the limit is 1 s, the full stack lasts ${times(ratioBetween(room, "full-stack", bestVariant(room, "mqtt-sn")))} as long as the better MQTT-SN. Hops are therefore not the only cause.`;
 }
 
 function renderFilter(results: Results): string {
@@ -85,11 +86,11 @@ function renderParts(results: Results): string {
   const framed = ratio(ratioBetween(results.machines, "full-stack", "aligned-flood"));
   return `## What each part is worth
 
-**Only gossip clearly outlasts its best simple rival, and it does so in a line but not in a grid.** The latency limit is 3 s, and brackets hold 95 % intervals.
+**Gossip outlasts its best simple rival in a line but not in a grid, and phase locking does so in both. The other parts add no lifetime.** The latency limit is 3 s, and brackets hold 95 % intervals.
 
 ${partsTable(results)}
 
-- **Phase locking** makes the tunnel's flood last ${times(ratioBetween(results.neighbours, "flood", "unlocked-flood"))} as long as it does without synchronisation. But [gossip by unicast](../scenarios/own/unicast-gossip.ts) needs no lock, since each sender learns when its receivers wake. The locked flood clearly beats it only at a limit of 1 s.
+- **Phase locking** makes the tunnel's flood last ${times(ratioBetween(results.neighbours, "flood", "unlocked-flood"))} as long as it does without synchronisation. But [gossip by unicast](../scenarios/own/unicast-gossip.ts) needs no lock, since each sender learns when its receivers wake. In the line, it ties with the locked flood from a limit of 5 s, and wins [if its senders learn the drift](#what-the-conclusions-rest-on).
 - **The semantic filter** sends vectors, which [can pay](findings/trained-encoders.md) where the receiver needs more than a label.
 - **Alignment** is [needed](findings/alignment.md) if nodes with different encoders must exchange vectors.
 - **V-Frames** detect corruption, and cost more where messages are frequent. Among the machines, the lifetime with V-Frames is ${framed} times that without.`;
@@ -116,7 +117,7 @@ function renderReproduction({ cpuS, versions }: Results, stale: readonly Stale[]
   const isLagging = stale.some(({ name, cause }) => name in own && cause === "resultChanges");
   return `## Reproduce
 
-In a clone, \`npm run findings\` repeats these pages in about ${hours.toFixed(1)} hours of CPU time, on busy cores of an AMD EPYC or an Intel Xeon. Studies of public recordings need \`RESONANCE_DATA\`, which \`CONTRIBUTING.md\` describes. ${describeVersions(own)}${isLagging ? " [Later corrections](findings-data.md#later-corrections) can affect them." : ""}`;
+In a clone, \`npm run findings\` repeats these pages in about ${hours.toFixed(1)} hours of CPU time, on an AMD EPYC. Some studies need public recordings or TensorFlow's native back end, as \`CONTRIBUTING.md\` describes. ${describeVersions(own)}${isLagging ? " [Later corrections](findings-data.md#later-corrections) can affect them." : ""}`;
 }
 
 /** The text of the paper. */
@@ -131,6 +132,7 @@ export function renderPaper(results: Results, stale: readonly Stale[]): string {
     renderFilter(results),
     renderBenchmark(results),
     renderParts(results),
+    renderAssumptions(results),
     METHOD,
     LIMITS,
     renderReproduction(results, stale),

@@ -15,6 +15,8 @@ const PROTOCOL_NAMES: { readonly [protocol: string]: string } = {
   "every-sample": "MQTT-SN, every sample",
   resonance: "Resonance",
   tree: "semantic filter",
+  "resonance-tree": "semantic filter",
+  "resonance-full": "full stack",
   "framed-tree": "semantic filter with V-Frames",
   "full-stack": "full stack",
   flood: "flood",
@@ -39,7 +41,7 @@ export const groupOf = ({ groups: [group] }: ConclusionSummary): GroupSummary =>
 export const entryOf = (study: ConclusionSummary, protocol: string): EntrySummary => groupOf(study).protocols[protocol];
 
 /** One protocol's lifetime divided by another's, paired by seed. */
-export function ratioBetween({ ratios }: SiteSummary, protocol: string, other: string): Value {
+export function ratioBetween({ ratios }: Pick<SiteSummary, "ratios">, protocol: string, other: string): Value {
   const { of, mean, low, high } = ratios.find(({ of, to }) =>
     [of, to].every((name) => [protocol, other].includes(name)),
   )!;

@@ -1,6 +1,9 @@
 /** The conditions on which the sentences of the paper and its data page hold. */
 import { SEARCH_SCATTER } from "../../study/conclusion/index.ts";
+import { CONCLUSIONS, testConclusion } from "./assumption-text.ts";
 import { errorOf, isHit, listBudgetCells } from "./budget-cells.ts";
+import type { Value } from "./contest.ts";
+import { ASSUMPTION_NAMES, type Assumption } from "./definitions/assumptions.ts";
 import { type CurveSite, LATENCY_LIMITS_S, LOAD_STUDIES, PRICES_UC } from "./definitions/curves.ts";
 import { NEW_SITES, type NewSiteName } from "./definitions/predictions.ts";
 import { SITES, type SiteName, type VariantName } from "./definitions/sites.ts";
@@ -31,7 +34,17 @@ export function checkStatements(results: Results): void {
     ratioBetween(results[site], protocol, bestVariant(results[site], "mqtt-sn")).mean;
   const pdrOf = (protocol: string) =>
     entryOf(neighbours, protocol).limits.find(({ metric }) => metric === "deliveryRatio")!.mean!;
-  const { "Gossip, in a line": gossip, ...otherParts } = PARTS;
+  const gains = (part: string) => part === "Gossip, in a line" || part.startsWith("Phase locking");
+  /** Whether a conclusion's ratio has a property under some assumptions, with both sides within the limits. */
+  const holds = (
+    conclusion: keyof typeof CONCLUSIONS,
+    has: (ratio: Value) => boolean,
+    assumptions = ASSUMPTION_NAMES,
+  ) =>
+    assumptions
+      .map((assumption) => testConclusion(results, CONCLUSIONS[conclusion], assumption))
+      .every(({ ratio, failing }) => failing.length === 0 && has(ratio));
+  const allBut = (assumption: Assumption) => ASSUMPTION_NAMES.filter((other) => other !== assumption);
   requireStatements(
     {
       "the full stack leads in one room": leads(leadOver("room", bestVariant(results.room, "full-stack"))),
@@ -39,13 +52,27 @@ export function checkStatements(results: Results): void {
         (protocol) =>
           listMissedLimits(entryOf(results["wide-field"], protocol)).length > 0 === (protocol === "mqtt-sn"),
       ),
-      "the flood ties among moving nodes, and with two brokers":
-        ties(leadOver("moving", "flood")) && ties(leadOver("two-brokers", "flood")),
-      "in the table, Resonance leads only among neighbours with a far broker": SITES.every((site) =>
-        ["flood", "full-stack"].every((protocol) => leads(leadOver(site, protocol)) === (site === "neighbours")),
+      "the flood ties among moving nodes": ties(leadOver("moving", "flood")),
+      "in the table, Resonance leads only where neighbours share readings": SITES.every((site) =>
+        ["flood", "full-stack"].every(
+          (protocol) => leads(leadOver(site, protocol)) === (site === "neighbours" || site === "two-brokers"),
+        ),
       ),
-      "the budget underrates only the machines' MQTT-SN": listBudgetCells(results).every(
-        (cell) => isHit(cell) || errorOf(cell) > 0 || (cell.site === "machines" && cell.protocol === "mqtt-sn"),
+      "the filter ties with a deadband under every assumption": holds("The filter ties with a deadband", ({ mean }) =>
+        ties(mean),
+      ),
+      "towards a gateway, gossip loses, and wins only against a fixed guard":
+        holds("Gossip loses towards a gateway", ({ mean }) => trails(mean), allBut("Fixed guard")) &&
+        holds("Gossip loses towards a gateway", ({ low }) => leads(low), ["Fixed guard"]),
+      "among neighbours, gossip wins under every assumption": holds(
+        "Gossip wins among neighbours in a line",
+        ({ low }) => leads(low),
+      ),
+      "phase locking gains, and loses only against senders that learn the drift":
+        holds("Phase locking gains there", ({ low }) => low > 1, allBut("Learnt drift")) &&
+        holds("Phase locking gains there", ({ high }) => high < 1, ["Learnt drift"]),
+      "the budget misses only by overrating": listBudgetCells(results).every(
+        (cell) => isHit(cell) || errorOf(cell) > 0,
       ),
       "the budget ranks MQTT-SN and the flood at the new sites": Object.entries(NEW_SITES).every(
         ([site, { protocols }]) =>
@@ -56,10 +83,8 @@ export function checkStatements(results: Results): void {
       "up to 3 s, it needs TSCH for that": !leadsAt("deep", [1, 2, 3], ["mqtt-sn"]).some(trails),
       "among neighbours, the flood leads up to 5 s": leadsAt("neighbours", [1, 2, 3, 5]).every(leads),
       "it is still ahead at 10 s": leadsAt("neighbours", [10]).every((ratio) => ratio > 1),
-      "the flood beats unicast only at 1 s":
-        leadsAt("neighbours", [1], ["unicast"]).every(leads) &&
-        !leadsAt("neighbours", [2, 3, 5, 10, 20, 30], ["unicast"]).some(leads),
-      "it trails from 20 s": leadsAt("neighbours", [20, 30]).every(trails),
+      "MQTT-SN has caught up from 20 s": leadsAt("neighbours", [20, 30]).every((ratio) => ratio < 1),
+      "the flood ties with unicast from 5 s": leadsAt("neighbours", [5, 10, 20, 30], ["unicast"]).every(ties),
       "the filter gains at every rate, within the limits": LOAD_STUDIES.every((load) =>
         results[load].points.every(({ gain, meetsLimits }) => meetsLimits && gain.low > 1),
       ),
@@ -78,9 +103,12 @@ export function checkStatements(results: Results): void {
           (protocol) => listMissedLimits(protocol).length === 0,
         ) &&
         lockTimeS(results.synchronisation, "flood") < lockTimeS(results.synchronisation, "ftsp-flood"),
-      "gossip adds lifetime, and the other parts none":
-        leads(worthOf(results, gossip).low) &&
-        Object.values(otherParts).every((part) => !leads(worthOf(results, part).mean)),
+      "gossip in a line and phase locking add lifetime, and the other parts none": Object.entries(PARTS).every(
+        ([part, comparison]) => {
+          const { low, high } = worthOf(results, comparison);
+          return gains(part) ? leads(low) : high < 1;
+        },
+      ),
       "gossip by unicast delivers fewer messages": pdrOf("unicast") < pdrOf("flood"),
       "MQTT-SN leads in the grid": trails(leadOver("grid", "flood")),
       "in the long tunnel, all meet the limits, and the full stack leads and keeps its locks":
@@ -88,6 +116,6 @@ export function checkStatements(results: Results): void {
         leads(leadOver("long-tunnel", "full-stack")) &&
         !["outside-guard", "startup-unfinished", "not-settled"].some((code) => long.warnings.includes(code)),
     },
-    "paper.ts, budget-text.ts, study-notes.ts and statements.ts",
+    "paper.ts, assumption-text.ts, budget-text.ts, study-notes.ts and statements.ts",
   );
 }

@@ -1,6 +1,7 @@
 /** The experiments behind docs/findings.md and its short pages, in the order in which they run. */
 
 import type { Studies } from "./definition.ts";
+import { ASSUMPTION_STUDIES } from "./definitions/assumptions.ts";
 import { CURVE_STUDIES } from "./definitions/curves.ts";
 import { ENCODER_STUDIES } from "./definitions/encoders.ts";
 import { MEANING_STUDIES } from "./definitions/meaning.ts";
@@ -12,6 +13,7 @@ import { WHOLE_SYSTEM_STUDIES } from "./definitions/whole-system.ts";
 export const STUDIES = {
   ...SITE_STUDIES,
   ...CURVE_STUDIES,
+  ...ASSUMPTION_STUDIES,
   ...PREDICTION_STUDIES,
   ...PART_STUDIES,
   ...MEANING_STUDIES,

@@ -11,7 +11,7 @@ export const SHARED_METHOD = `## Method
 
 **Clocks** differ by up to 20 ppm, and wander. Every 10 min, a \`clock\` fault speeds up a third of them by 0.4 ppm for an hour, which gives a standard deviation of about 0.5 ppm. That is our assumption for a steady indoor temperature.
 
-**Settings** began with \`tune\` on [these scenarios](../scenarios/findings/map), on earlier models and with constant clocks, or with the settings of a similar site or protocol. We improved them by hand, mostly by using up the search's margin on latency, and then ran them on fresh seeds. If a setting missed a limit there, we tightened it and drew new seeds.
+**Settings** began with \`tune\` on [these scenarios](../scenarios/findings/map), on earlier models and with constant clocks, or with the settings of a similar site or protocol. We improved them by hand, on 2 to 16 other seeds. Every protocol's check interval or slotframe was scaled until its mean p90 latency nearly reached the limit. For gossip, we also tried a few TTLs, guard times and forwarding rules. We then ran the settings on fresh seeds. If one missed a limit there, we tightened it and drew new seeds.
 
 **A projected lifetime** treats a rare repair or lost lock as if it recurred on the same node.
 
@@ -30,6 +30,7 @@ export function listStudyNotes(results: Results): { readonly [study in StudyName
     moving: "The nodes walk at 1 m/s, and each has an alarm every hour.",
     neighbours:
       "The nodes are 36 m apart. Gossip by unicast pays for finding its neighbours, sends a frame to each of them, and delivers fewer messages than the flood.",
+    room: "MQTT-SN without TSCH uses coordinated sampled listening (CSL).",
     machines:
       "Each node classifies its vibration every 20 s on a ternary accelerator, and an accuracy of 90 % replaces the limits on error and alarms. The floods with and without alignment also differ in their encoders and thresholds.",
     "long-tunnel": `Routes have up to eight hops. The full stack has a wider guard time here, 30 ms. It locks within the warm-up of 4 h, and keeps its locks in all ${long.seeds} seeds.`,

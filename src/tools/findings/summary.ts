@@ -2,6 +2,7 @@
 
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { renamePath } from "../../platform/node/fs-helpers.ts";
 import { loadScenario } from "../../platform/node/load-scenario.ts";
 import { type ResultChange, scopedChangesSince } from "../../run/result-changes.ts";
@@ -81,10 +82,10 @@ export function cpuTimeS(): number {
   return (user + system) / 1e6;
 }
 
-/** Stores the summary of a study. A resumed sweep takes almost no time, so the longest time seen for its scenario is kept. */
+/** Stores the summary of a study. A resumed sweep takes almost no time, so the longest time seen for its scenario and version is kept. */
 export function saveStudy(name: SummaryName, summary: Summary, cpuS: number): void {
   const earlier = has(summaryPath(name)) ? readSummary(name) : undefined;
-  const earlierS = earlier?.provenance.scenario === summary.provenance.scenario ? (earlier.cpuS ?? 0) : 0;
+  const earlierS = isDeepStrictEqual(earlier?.provenance, summary.provenance) ? (earlier!.cpuS ?? 0) : 0;
   writeSummary(summaryPath(name), { ...summary, cpuS: Math.max(Number(cpuS.toFixed(1)), earlierS) });
 }
 

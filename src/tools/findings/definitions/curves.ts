@@ -7,7 +7,7 @@ import type { Arm, Study } from "../../../study/study.ts";
 import { read } from "../../project.ts";
 import { meanOf, ratioOf } from "../contest.ts";
 import type { Studies } from "../definition.ts";
-import { findBestWithin, isWithin, P90_LATENCY } from "../latency-curve.ts";
+import { findBestWithin, isWithin, P90_LATENCY, USUAL_LIMIT_S } from "../latency-curve.ts";
 import { parseContent } from "../scenario-content.ts";
 import { formatOverride } from "../study-command.ts";
 import { type SiteName, siteFile } from "./sites.ts";
@@ -92,9 +92,6 @@ function defineSamplingStudy(...load: readonly string[]) {
   };
 }
 
-/** The latency limit of the sites' scenarios. */
-const USUAL_LIMIT_S = 3;
-
 /** The studies of the sampling rate, each with the load of its board. */
 export const LOAD_LABELS = {
   filtering: "bare board",
@@ -107,10 +104,10 @@ export const LOAD_STUDIES = Object.keys(LOAD_LABELS) as readonly LoadStudy[];
 export const CURVE_STUDIES = {
   "deep-latency": defineLatencyStudy("deep", ["mqtt-sn", "mqtt-sn-tsch", "flood"], {
     [interval("mqtt-sn")]: ["71 ms", "250 ms", "630 ms", "1.25 s", "1.6 s", "2 s"],
-    [SLOTFRAME]: [17, 53, 127, 199],
+    [SLOTFRAME]: [17, 73, 199, 397],
     together: {
-      [interval("flood")]: ["80 ms", "260 ms", "800 ms", "1.8 s"],
-      [GUARD]: ["5 ms", "5 ms", "10 ms", "15 ms"],
+      [interval("flood")]: ["80 ms", "280 ms", "900 ms", "1.8 s"],
+      [GUARD]: ["5 ms", "5 ms", "5 ms", "10 ms"],
     },
   }),
   "neighbours-latency": defineLatencyStudy("neighbours", ["mqtt-sn", "mqtt-sn-tsch", "flood", "unicast"], {
@@ -118,8 +115,8 @@ export const CURVE_STUDIES = {
     [SLOTFRAME]: [7, 17, 37, 127, 251, 349],
     [interval("unicast")]: ["224 ms", "450 ms", "950 ms", "2 s", "4 s"],
     together: {
-      [interval("flood")]: ["315 ms", "1 s", "1.6 s", "2.5 s"],
-      [GUARD]: ["5 ms", "10 ms", "15 ms", "20 ms"],
+      [interval("flood")]: ["315 ms", "1.1 s", "1.8 s", "2.5 s"],
+      [GUARD]: ["5 ms", "5 ms", "10 ms", "10 ms"],
     },
   }),
   filtering: defineSamplingStudy(),

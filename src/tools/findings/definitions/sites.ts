@@ -27,11 +27,6 @@ export const VARIANT_LABELS = {
 export type VariantName = keyof typeof VARIANT_LABELS;
 export const VARIANTS = Object.keys(VARIANT_LABELS) as readonly VariantName[];
 
-/** The protocols whose settings are exactly those that `tune` chose. All others were changed by hand. */
-export const FOUND_BY_TUNE: { readonly [site in SiteName]?: readonly string[] } = {
-  moving: ["mqtt-sn"],
-};
-
 /** The scenario with a site's fixed settings. */
 export const siteFile = (site: string): string => `src/tools/findings/scenarios/sites/${site}.yaml`;
 

@@ -79,7 +79,7 @@ export const WHOLE_SYSTEM_STUDIES = {
       "protocols.whole.alignment.preloaded=true",
       ...addSteps(FORWARDING_PROBABILITY[1000]),
     ],
-    seeds: 3,
+    seeds: 6,
     measure,
   },
 } satisfies Studies;

@@ -1,6 +1,6 @@
 # These are the best known settings. None was chosen on the seeds of this file.
 title: Neighbours in a grid share their readings
-seed: confirm-grid-2
+seed: confirm-grid-3
 duration: 10 h
 warmup: 4 h
 nodes: { count: 24, gateways: 1, clockDrift: 20 ppm, placement: { kind: grid, spacing: 36 m } }
@@ -30,7 +30,7 @@ protocols:
     payload: binary
     retryAfter: 2 min
     delta: 10 Hz
-    radio: { retries: 15, listening: { interval: 700 ms, guard: 2 ms } }
+    radio: { retries: 15, listening: { interval: 630 ms, guard: 2 ms } }
     rpl:
       {
         minInterval: 32768 ms,
@@ -57,7 +57,7 @@ protocols:
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
             keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 199, broadcastSlotframe: 2459, rootRule: true },
+            schedule: { beaconSlotframe: 6397, unicastSlotframe: 293, broadcastSlotframe: 2459, rootRule: true },
           },
       }
     rpl:
@@ -74,14 +74,14 @@ protocols:
     kind: deadband
     route: flood
     delta: 10 Hz
-    ttl: 2
+    ttl: 4
     forward: { kind: counter, threshold: 2, backoff: 90 ms }
     phase: { search: 30 s, beacon: 15 min, guard: 5 ms }
-    radio: { listening: { interval: 530 ms, phase: steered } }
+    radio: { listening: { interval: 1.2 s, phase: steered } }
   unicast:
     from: ../../../../../scenarios/own/unicast-gossip.ts
     delta: 10 Hz
-    ttl: 5
-    weakest: -84
-    radio: { listening: { interval: 800 ms, guard: 2 ms } }
-repeat: { seeds: 6 }
+    ttl: 6
+    weakest: -82
+    radio: { listening: { interval: 950 ms, guard: 2 ms } }
+repeat: { seeds: 12 }

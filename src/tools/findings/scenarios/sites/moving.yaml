@@ -1,6 +1,6 @@
 # These are the best known settings. None was chosen on the seeds of this file.
 title: Nodes that move in and out of their gateway's range
-seed: confirm-moving
+seed: confirm-moving-2
 duration: 15 h
 warmup: 3 h
 nodes:
@@ -37,7 +37,7 @@ protocols:
     payload: binary
     responseTimeout: 5 min
     delta: 6.3 Hz
-    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, retries: 15, listening: { interval: 224 ms, guard: 2 ms } }
+    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, retries: 15, listening: { interval: 1.1 s, guard: 2 ms } }
     rpl:
       {
         minInterval: 32768 ms,
@@ -53,7 +53,7 @@ protocols:
     qos: -1
     payload: binary
     delta: 6.3 Hz
-    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, retries: 15, listening: { interval: 630 ms, guard: 2 ms } }
+    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, retries: 15, listening: { interval: 1.4 s, guard: 2 ms } }
     rpl:
       {
         minInterval: 32768 ms,
@@ -69,9 +69,9 @@ protocols:
     route: flood
     delta: 8 Hz
     ttl: 4
-    forward: { kind: counter, threshold: 2, backoff: 90 ms }
+    forward: { kind: counter, threshold: 2, backoff: 90 ms, gatewayEcho: true }
     phase: { search: 30 s, beacon: 15 min, guard: 7 ms }
-    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, listening: { interval: 1.4 s, phase: steered } }
+    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, listening: { interval: 1.8 s, phase: steered } }
   full-stack:
     kind: resonance
     route: flood
@@ -79,7 +79,7 @@ protocols:
     alignment: { anchors: 104, encoders: 3, with: neighbour }
     threshold: 0.112
     ttl: 4
-    forward: { kind: counter, threshold: 2, backoff: 90 ms }
+    forward: { kind: counter, threshold: 2, backoff: 90 ms, gatewayEcho: true }
     phase: { search: 30 s, beacon: 15 min, guard: 7 ms }
-    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, listening: { interval: 1.25 s, phase: steered } }
-repeat: { seeds: 12 }
+    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, listening: { interval: 1.6 s, phase: steered } }
+repeat: { seeds: 24 }

@@ -1,6 +1,6 @@
 # These are the best known settings. None was chosen on the seeds of this file.
 title: Neighbours in a tunnel need each other's readings
-seed: confirm-neighbours-2
+seed: confirm-neighbours-3
 duration: 16 h
 warmup: 4 h
 nodes: { count: 24, gateways: 1, clockDrift: 20 ppm, placement: { kind: line, spacing: 36 m, gateway: middle } }
@@ -50,7 +50,7 @@ protocols:
     payload: binary
     retryAfter: 2 min
     delta: 10 Hz
-    radio: { retries: 15, listening: { interval: 250 ms, guard: 2 ms } }
+    radio: { retries: 15, listening: { interval: 230 ms, guard: 2 ms } }
     rpl:
       {
         minInterval: 32768 ms,
@@ -77,7 +77,7 @@ protocols:
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
             keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 37, broadcastSlotframe: 2459, rootRule: true },
+            schedule: { beaconSlotframe: 6397, unicastSlotframe: 31, broadcastSlotframe: 2459, rootRule: true },
           },
       }
     rpl:
@@ -95,9 +95,9 @@ protocols:
     route: flood
     delta: 10 Hz
     ttl: 3
-    forward: { kind: counter, threshold: 2, backoff: 90 ms }
-    phase: { search: 30 s, beacon: 15 min, guard: 10 ms }
-    radio: { listening: { interval: 1 s, phase: steered } }
+    forward: { kind: counter, threshold: 3, backoff: 90 ms }
+    phase: { search: 30 s, beacon: 15 min, guard: 5 ms }
+    radio: { listening: { interval: 1.1 s, phase: steered } }
   full-stack:
     kind: resonance
     route: flood
@@ -105,20 +105,20 @@ protocols:
     alignment: { anchors: 104, encoders: 3, with: neighbour }
     threshold: 0.16
     ttl: 3
-    forward: { kind: counter, threshold: 2, backoff: 90 ms }
-    phase: { search: 30 s, beacon: 15 min, guard: 10 ms }
-    radio: { listening: { interval: 1 s, phase: steered } }
+    forward: { kind: counter, threshold: 3, backoff: 90 ms }
+    phase: { search: 30 s, beacon: 15 min, guard: 5 ms }
+    radio: { listening: { interval: 1.1 s, phase: steered } }
   unicast:
     from: ../../../../../scenarios/own/unicast-gossip.ts
     delta: 10 Hz
-    ttl: 4
-    weakest: -87
-    radio: { listening: { interval: 950 ms, guard: 2 ms } }
+    ttl: 5
+    weakest: -85
+    radio: { listening: { interval: 980 ms, guard: 2 ms } }
   unlocked-flood:
     kind: deadband
     route: flood
     delta: 10 Hz
     ttl: 3
-    forward: { kind: counter, threshold: 2, backoff: 90 ms }
-    radio: { listening: { interval: 355 ms } }
-repeat: { seeds: 8 }
+    forward: { kind: counter, threshold: 3, backoff: 90 ms }
+    radio: { listening: { interval: 450 ms } }
+repeat: { seeds: 16 }

@@ -1,6 +1,6 @@
 # These are the best known settings. None was chosen on the seeds of this file.
 title: Nodes in one room share their readings within a second
-seed: confirm-room-2
+seed: confirm-room-4
 duration: 10 h
 warmup: 4 h
 nodes: { count: 24, gateways: 1, clockDrift: 20 ppm, placement: { kind: grid, spacing: 6 m } }
@@ -23,6 +23,24 @@ verdict:
 faults: [{ kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored }]
 routing: rpl
 protocols:
+  mqtt-sn:
+    kind: mqtt-sn
+    qos: 0
+    keepAlive: 1 h
+    payload: binary
+    retryAfter: 2 min
+    delta: 10 Hz
+    radio: { retries: 15, listening: { kind: csl, period: 800 ms } }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: "off",
+        disInterval: 512 s,
+        routeLifetime: "off",
+        objective: mrhof,
+      }
   mqtt-sn-tsch:
     kind: mqtt-sn
     qos: 0
@@ -39,7 +57,7 @@ protocols:
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
             keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 89, broadcastSlotframe: 2459, rootRule: true },
+            schedule: { beaconSlotframe: 6397, unicastSlotframe: 59, broadcastSlotframe: 2459, rootRule: true },
           },
       }
     rpl:
@@ -60,6 +78,6 @@ protocols:
     threshold: 0.16
     ttl: 1
     forward: { kind: counter, threshold: 2, backoff: 90 ms }
-    phase: { search: 30 s, beacon: 15 min, guard: 7 ms }
+    phase: { search: 30 s, beacon: 15 min, guard: 5 ms }
     radio: { listening: { interval: 1 s, phase: steered } }
-repeat: { seeds: 6 }
+repeat: { seeds: 12 }

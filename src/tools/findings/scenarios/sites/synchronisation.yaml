@@ -1,6 +1,6 @@
 # This is the flood of neighbours.yaml. On other seeds, both locks lasted longer with a guard of 5 ms than of 10, and FTSP's nodes left one of 2 ms.
 title: Phase locking against FTSP in a tunnel
-seed: confirm-synchronisation
+seed: confirm-synchronisation-2
 duration: 18 h
 warmup: 6 h # both must have locked by then
 nodes: { count: 24, gateways: 1, clockDrift: 20 ppm, placement: { kind: line, spacing: 36 m, gateway: middle } }
@@ -26,15 +26,15 @@ protocols:
     route: flood
     delta: 10 Hz
     ttl: 3
-    forward: { kind: counter, threshold: 2, backoff: 90 ms }
+    forward: { kind: counter, threshold: 3, backoff: 90 ms }
     phase: { search: 30 s, beacon: 15 min, guard: 5 ms }
-    radio: { listening: { interval: 1 s, phase: steered } }
+    radio: { listening: { interval: 1.1 s, phase: steered } }
   ftsp-flood:
     kind: deadband
     route: flood
     delta: 10 Hz
     ttl: 3
-    forward: { kind: counter, threshold: 2, backoff: 90 ms }
+    forward: { kind: counter, threshold: 3, backoff: 90 ms }
     phase: { coupling: root, beacon: 15 min, guard: 5 ms }
-    radio: { listening: { interval: 1 s, phase: steered } }
+    radio: { listening: { interval: 1.1 s, phase: steered } }
 repeat: { seeds: 8 }

@@ -1,6 +1,6 @@
 # These are the best known settings. None was chosen on the seeds of this file.
 title: Neighbours in a tunnel with two brokers
-seed: confirm-two-brokers-2
+seed: confirm-two-brokers-3
 duration: 16 h
 warmup: 4 h
 nodes: { count: 24, gateways: 2, clockDrift: 20 ppm, placement: { kind: line, spacing: 36 m } }
@@ -32,7 +32,7 @@ protocols:
     responseTimeout: 5 min
     retain: true
     delta: 10 Hz
-    radio: { retries: 7, listening: { interval: 425 ms, guard: 2 ms } }
+    radio: { retries: 7, listening: { interval: 490 ms, guard: 2 ms } }
     rpl:
       {
         minInterval: 32768 ms,
@@ -61,7 +61,7 @@ protocols:
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
             keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 71, broadcastSlotframe: 2459, rootRule: true },
+            schedule: { beaconSlotframe: 6397, unicastSlotframe: 101, broadcastSlotframe: 2459, rootRule: true },
           },
       }
     rpl:
@@ -81,7 +81,7 @@ protocols:
     payload: binary
     retryAfter: 2 min
     delta: 10 Hz
-    radio: { retries: 15, listening: { interval: 475 ms, guard: 2 ms } }
+    radio: { retries: 15, listening: { interval: 540 ms, guard: 2 ms } }
     rpl:
       {
         minInterval: 32768 ms,
@@ -108,7 +108,7 @@ protocols:
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
             keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 109, broadcastSlotframe: 2459, rootRule: true },
+            schedule: { beaconSlotframe: 6397, unicastSlotframe: 113, broadcastSlotframe: 2459, rootRule: true },
           },
       }
     rpl:
@@ -126,9 +126,9 @@ protocols:
     route: flood
     delta: 10 Hz
     ttl: 3
-    forward: { kind: counter, threshold: 2, backoff: 90 ms }
-    phase: { search: 30 s, beacon: 15 min, guard: 10 ms }
-    radio: { listening: { interval: 1 s, phase: steered } }
+    forward: { kind: counter, threshold: 3, backoff: 90 ms }
+    phase: { search: 30 s, beacon: 15 min, guard: 5 ms }
+    radio: { listening: { interval: 1.1 s, phase: steered } }
   full-stack:
     kind: resonance
     route: flood
@@ -136,7 +136,7 @@ protocols:
     alignment: { anchors: 104, encoders: 3, with: neighbour }
     threshold: 0.16
     ttl: 3
-    forward: { kind: counter, threshold: 2, backoff: 90 ms }
-    phase: { search: 30 s, beacon: 15 min, guard: 10 ms }
-    radio: { listening: { interval: 1 s, phase: steered } }
-repeat: { seeds: 8 }
+    forward: { kind: counter, threshold: 3, backoff: 90 ms }
+    phase: { search: 30 s, beacon: 15 min, guard: 5 ms }
+    radio: { listening: { interval: 1.1 s, phase: steered } }
+repeat: { seeds: 16 }

@@ -1,6 +1,6 @@
 # These are the best known settings. None was chosen on the seeds of this file.
 title: Nodes that move far from their gateway
-seed: confirm-wide-field
+seed: confirm-wide-field-2
 duration: 9 h
 warmup: 3 h
 nodes:
@@ -33,8 +33,8 @@ protocols:
     kind: mqtt-sn
     qos: -1
     payload: binary
-    delta: 6.3 Hz
-    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, retries: 15, listening: { interval: 200 ms, guard: 2 ms } }
+    delta: 4 Hz
+    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, retries: 15, listening: { interval: 450 ms, guard: 2 ms } }
     rpl:
       {
         minInterval: 32768 ms,
@@ -50,7 +50,7 @@ protocols:
     route: flood
     delta: 5.6 Hz
     ttl: 6
-    forward: { kind: counter, threshold: 2, backoff: 90 ms }
+    forward: { kind: counter, threshold: 2, backoff: 90 ms, gatewayEcho: true }
     phase: { search: 30 s, beacon: 15 min, guard: 7 ms }
-    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, listening: { interval: 1 s, phase: steered } }
-repeat: { seeds: 6 }
+    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, listening: { interval: 1.4 s, phase: steered } }
+repeat: { seeds: 12 }

@@ -75,7 +75,7 @@ export function tableHtml(table: Table, colours?: RowColours): Html {
         : html`<tr class="group"><th scope="rowgroup" colspan="${String(columns.length + 1)}">${heading}</th></tr>`;
     const lines = rows.map((row) => {
       const { id: rowId, label, cells, isRatio, description } = row;
-      const main = html`<tr${isRatio ? html` class="ratio"` : ""}><th scope="row">${labelHtml(label, keyTitles[0] === "" ? colours?.get(rowId) : undefined)}</th>${cells.map((cell, i) => cellHtml(cell, columns[i], table))}</tr>\n`;
+      const main = html`<tr${isRatio ? html` class="ratio"` : ""}><th scope="row">${labelHtml(label, keyTitles[0] === "" ? colours?.get(rowId) : undefined)}</th>${cells.map((cell, i) => cellHtml(cell, columns[i], table, isSupported(row, i)))}</tr>\n`;
       if (!described.has(row)) return main;
       const indent = keyTitles.slice(0, keyTitles.indexOf("")).map(() => html`<td></td>`);
       return html`${main}<tr class="description">${indent}<td colspan="${String(columns.length + 1 - indent.length)}">${description!}</td></tr>\n`;
@@ -92,19 +92,32 @@ function labelHtml(label: string, colour: number | undefined): Html {
   return html`<span class="name"><span class="swatch c${String(colour)}"></span><bdi>${line(label)}</bdi></span>`;
 }
 
-function cellHtml(cell: Cell, column: Column | undefined, table: Table): Html {
-  const title = table.isSummary ? html` data-title="${[column?.title, column?.unit].filter(Boolean).join(", ")}"` : "";
+const excludesOne = ({ low = 1, high = 1 }: Measured): boolean => low > 1 || high < 1;
+
+/** Whether a cell states a difference that the seeds support. */
+function isSupported({ cells, isRatio, supported = [] }: Row, at: number): boolean {
+  const cell = cells[at];
+  if (cell === null || typeof cell === "string") return supported.includes(at);
+  return isRatio === true && cell.objection === undefined && excludesOne(cell);
+}
+
+function cellHtml(cell: Cell, column: Column | undefined, table: Table, isBold: boolean): Html {
+  const name = table.isSummary ? html` data-title="${[column?.title, column?.unit].filter(Boolean).join(", ")}"` : "";
+  const title = html`${name}${isBold ? html` data-supported` : ""}`;
   if (column?.isText) return html`<td class="text"${title}>${keepUnitsTogether(cellText(cell, "none"))}</td>`;
   if (cell === null || typeof cell === "string")
     return html`<td${title}>${keepUnitsTogether(cellText(cell, "none"))}</td>`;
   const { value, low, high } = formatMeasured(cell, isPrecise(table, column));
-  return html`<td${title}>${value}${low === undefined ? "" : html`<small>[${low}, ${high!}]</small>`}${changeHtml(cell, isPrecise(table, column))}</td>`;
+  const { before, ratio } = cell;
+  const was =
+    before === undefined
+      ? ""
+      : html`<span class="before">${cellText(before, "none", isPrecise(table, column))} → </span>`;
+  return html`<td${title}>${was}${value}${low === undefined ? "" : html`<small>[${low}, ${high!}]</small>`}${ratio ? changeHtml(ratio) : ""}</td>`;
 }
 
-function changeHtml({ before, ratio }: Measured, hasAllDigits: boolean): Html {
-  if (before === undefined) return html``;
-  const was = html`<small class="change">was ${cellText(before, "none", hasAllDigits)}</small>`;
-  if (ratio === undefined) return was;
+function changeHtml(ratio: Measured): Html {
   const { value, low, high } = formatMeasured(ratio);
-  return html`${was}<small class="change"><b>${value}</b>${low === undefined ? "" : `[${low}, ${high!}]`}</small>`;
+  const factor = html`<span${excludesOne(ratio) ? html` data-supported` : ""}>${value}</span>`;
+  return html`<small class="change">${factor}${low === undefined ? "" : ` [${low}, ${high!}]`}</small>`;
 }

@@ -65,11 +65,12 @@ function tableMarkdown(table: Table): string {
   const { caption, labelTitle = "", columns, groups, notes } = withKeyColumns(table);
   const rows = groups.flatMap(({ heading, rows }) => [
     ...(heading === "" ? [] : [[`**${markdownText(heading)}**`, ...columns.map(() => "")]]),
-    ...rows.map(({ label, cells }) => [
+    ...rows.map(({ label, cells, supported }) => [
       markdownText(label),
-      ...cells.map((cell, i) =>
-        typeof cell === "string" ? markdownText(cell) : cellText(cell, "full", isPrecise(table, columns[i])),
-      ),
+      ...cells.map((cell, i) => {
+        if (typeof cell !== "string") return cellText(cell, "full", isPrecise(table, columns[i]));
+        return supported?.includes(i) ? `**${markdownText(cell)}**` : markdownText(cell);
+      }),
     ]),
   ]);
   const lines = [

@@ -26,6 +26,9 @@ export interface PageSimulator {
   readonly scenes: readonly PageScene[];
 }
 
+/** The most seeds that "What if?" compares: as many as a user waits for. Our choice. */
+export const WHAT_IF_SEEDS_MAX = 20;
+
 /** A scenario embedded in a page. */
 export interface PageScenario {
   /** Text of the scenario file. */
@@ -47,9 +50,9 @@ export interface PageScenario {
 export function simulatorSection(simulator: PageSimulator | string | undefined): Html {
   if (simulator === undefined) return html``;
   if (typeof simulator === "string") return html`<p class="without-simulator">${simulator}</p>`;
-  return html`<section id="live" class="live" aria-labelledby="live-title" hidden><h3 id="live-title">Try it here</h3>
-<p>This page holds the simulator. It runs in this browser, and nothing leaves this machine. ${describeEmbeddedFiles(simulator.data)}</p>
-<p class="live-choices"><button type="button" data-live="watch">Watch the network</button> <button type="button" data-live="ask">Ask “what if?”</button></p>
+  return html`<section id="live" class="live" aria-label="Try it here" hidden>
+<p class="live-choices"><button type="button" data-live="watch">Watch the network</button> <button type="button" data-live="ask">Ask “what if?”</button>
+<small>This page holds the simulator. It runs in this browser, and nothing leaves this machine. ${describeEmbeddedFiles(simulator.data)}</small></p>
 <p class="live-said" role="status"></p><div class="live-place"></div></section>`;
 }
 

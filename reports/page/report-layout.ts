@@ -1,4 +1,4 @@
-/** The layout of run and sweep pages: Comparison or Answer (if there is one), Measurements, Why, Explore and Method. */
+/** The layout of run and sweep pages: Comparison or Answer (if there is one), the simulator, Measurements, Why, Explore and Method. */
 
 import type { Answer, Section } from "../answer/answer.ts";
 import { foldedTable, type RowColours, sectionHtml, tableHtml } from "../answer/html.ts";
@@ -50,9 +50,11 @@ ${(sections.method ?? []).map((section) => folded(section.title, sectionHtml(sec
   return renderInteractivePage({
     ...content,
     main: html`${hasAnswer ? answerPart(content, sections.answer ?? []) : ""}
+${simulatorSection(simulator)}
+${(answer.versus?.tables ?? []).map((table) => html`<div class="head-to-head">${tableHtml(table)}</div>`)}
 ${part("table", "Measurements", table)}
 ${part("why", "Why", why)}
-${part("explore", "Explore", html`${simulatorSection(simulator)}${content.explore}`, "rest")}
+${part("explore", "Explore", content.explore, "rest")}
 ${part("method", "Method", method, "rest")}`,
   });
 }
@@ -61,14 +63,13 @@ ${part("method", "Method", method, "rest")}`,
 function answerPart({ answer, reasons, chart }: ReportContent, notes: readonly Section[]): Html {
   const { limits, versus } = answer;
   const [headline, below] = openingLines(answer);
-  const sides = (versus?.tables ?? []).map((table) => html`<div class="head-to-head">${tableHtml(table)}</div>`);
   const tables = answer.tables.filter(({ followsHeadline }) => followsHeadline).map((table) => tableHtml(table));
   return html`<section class="verdict lead${chart === undefined ? "" : " split"}${versus ? " versus" : ""}" aria-labelledby="verdict"><div><h2 id="verdict">${versus?.leads ? "Comparison" : "Answer"}</h2>
 ${paragraph("question", limits)}
 <p class="headline">${headline.map((line) => html`<span>${keepUnitsTogether(line)} </span>`)}</p>${below.map((line) => paragraph("reason", line))}${notes.map((note) => html`<div class="limits">${sectionHtml(note)}</div>`)}${tables}</div>
 ${chart === undefined ? "" : html`<div class="lead-chart">${chart}</div>`}
 <div>${warningList(answer)}</div>
-${reasons === undefined ? "" : html`<div class="reasons">${reasons}</div>`}</section>${sides}`;
+${reasons === undefined ? "" : html`<div class="reasons">${reasons}</div>`}</section>`;
 }
 
 function paragraph(kind: string, text: string | undefined): Html {

@@ -16,10 +16,10 @@ function themeProperties(theme: Theme): string {
 
 const SWATCHES = PALETTES.light.protocols.map((_, i) => `.c${i}{background:var(--c${i})}`).join("");
 
-/** On a phone, or in a narrow panel, each row of a summary becomes a block. */
+/** On a phone, or in a panel that is too narrow, each row of a summary becomes a block. */
 const ROWS_AS_BLOCKS = `.arms table,.arms caption,.arms tbody,.arms th{display:block}
 .arms thead{position:absolute;clip-path:inset(50%);width:1px;height:1px;overflow:hidden}
-.arms tbody tr{display:grid;grid-template-columns:repeat(auto-fill,minmax(6.2rem,1fr));gap:.5rem .8rem;border-top:1px solid var(--grid);padding:.7rem 1rem}
+.arms tbody tr{display:grid;grid-template-columns:repeat(auto-fill,minmax(var(--block-width,6.2rem),1fr));gap:.5rem .8rem;border-top:1px solid var(--grid);padding:.7rem 1rem}
 .arms tbody th,.arms tbody td{border:0;padding:0;min-width:0;text-align:left}
 .arms tbody th{grid-column:1/-1;position:static}
 .arms td.settings,.arms td.text{grid-column:1/-1;min-width:0}
@@ -44,6 +44,8 @@ li{margin:.35rem 0}
 .facts{margin:0;font-size:.9rem}
 .about{margin:0;max-width:none;font-size:.92rem;line-height:1.45}
 header{position:relative}
+header details{margin:0;font-size:.92rem;color:var(--soft-ink)}
+header summary{padding:0}
 @media screen and (width>40rem){header .facts{max-width:calc(100% - 26rem)}}
 .theme{position:absolute;top:0;right:0;font-size:.85rem;display:flex;gap:1rem}
 .skip{position:absolute;left:-100vw;background:var(--background);padding:.5rem 1rem;border-radius:.4rem;z-index:3}
@@ -55,8 +57,9 @@ header{position:relative}
 .estimates small{display:block;font-weight:400;color:var(--soft-ink)}
 .arms:not(:has(thead th:nth-child(11))) small{white-space:nowrap}
 .estimates .change{color:var(--c0)}
-.change b{display:block;font-weight:600}
-.estimates .ratio th,.estimates .ratio td{font-weight:600}
+.before{color:var(--soft-ink)}
+[data-supported]{font-weight:600}
+[data-supported] small{font-weight:400}
 .estimates .text{text-align:left;white-space:normal;min-width:6rem}
 .table-notes{max-width:none;font-size:.9rem;color:var(--soft-ink)}
 .answer .verdict{margin:1rem 0 1.2rem}
@@ -87,9 +90,11 @@ summary{cursor:pointer;padding:.3rem 0}
 details>.scroll{margin-top:.5rem}
 .controls{position:sticky;top:.5rem;z-index:2;display:flex;flex-wrap:wrap;gap:.4rem 1.6rem;align-items:center;padding:.6rem 1rem;margin:0 0 1.2rem;font-size:.9rem;box-shadow:0 2px 10px rgb(0 0 0/.06)}
 .controls[hidden],.theme[hidden]{display:none}
-.live-choices{display:flex;flex-wrap:wrap;gap:.6rem}
+.live-choices{display:flex;flex-wrap:wrap;gap:.6rem;align-items:center;max-width:none;margin:.8rem 0}
+.live-choices small{flex:1 1 20rem;line-height:1.35}
+.live-said{margin:0}
 .live-choices button{font-size:1rem;color:var(--ink);border-color:var(--soft-ink);padding:.45rem 1rem;max-width:none}
-.without-simulator{color:var(--soft-ink);margin-top:2rem}
+.without-simulator{color:var(--soft-ink);font-size:.9rem;max-width:none}
 fieldset{border:0;margin:0;padding:0;display:flex;flex-wrap:wrap;gap:.2rem .95rem;min-width:0}
 legend{position:absolute;clip-path:inset(50%);width:1px;height:1px;overflow:hidden;white-space:nowrap}
 label{display:inline-flex;align-items:center;gap:.35rem}
@@ -132,11 +137,11 @@ ${themedSvgStyle(":is(.paper,.plot)")}
 .lead .headline span{display:block;margin-top:.5rem}
 .split .headline{font-size:clamp(1.05rem,1rem + .4vw,1.25rem)}
 .versus .headline{font-size:clamp(1.05rem,1rem + .4vw,1.25rem);max-width:none;margin-bottom:.4rem}
+.versus .headline span+span{font-weight:400}
 .versus .reason{max-width:none;margin:.3rem 0;line-height:1.45}
 .head-to-head{margin-top:1.2rem}
 .head-to-head caption{font-size:1rem;font-weight:600;color:var(--ink)}
 .head-to-head td{white-space:normal}
-.head-to-head tbody :is(td:last-child,td:nth-child(5)){font-weight:600}
 .head-to-head .table-notes{margin:.5rem 0 1rem;font-size:.82rem;line-height:1.4}
 .estimates .description td{border:0;padding-top:0;text-align:left;white-space:normal;font-size:.8rem;color:var(--soft-ink);position:static}
 tr:has(+.description)>*{padding-bottom:.1rem}
@@ -240,6 +245,9 @@ ${ROWS_AS_BLOCKS}
 .command pre{white-space:pre-wrap;overflow-wrap:anywhere}
 }
 @container panel (max-width:40rem){
+${ROWS_AS_BLOCKS}
+}
+.as-blocks{
 ${ROWS_AS_BLOCKS}
 }
 @media print{

@@ -4,6 +4,7 @@ import { effectiveDeadband } from "../../models/base/encoder.ts";
 import { estimateMetric } from "./estimate.ts";
 import { DEADBAND_COLUMN, STEP_COLUMN } from "./job.ts";
 import type { Arm } from "./study.ts";
+import { splitUnit } from "./swept-values.ts";
 
 /** A threshold on vectors, in the sensor's unit. */
 export interface Threshold {
@@ -17,6 +18,15 @@ export interface Threshold {
 export function thresholdOf(arm: Arm): Threshold | undefined {
   const [nominal, step] = [DEADBAND_COLUMN, STEP_COLUMN].map((column) => estimateMetric(arm, column, "none")?.mean);
   return nominal === undefined ? undefined : { nominal, step, effective: effectiveDeadband(nominal, step) };
+}
+
+/** The change of a reading at which an arm sends, in the sensor's unit; `undefined` if that is not known. */
+export function deadbandOf(arm: Arm): number | undefined {
+  // An interpolated arm has no filter of its own.
+  const { filter } = arm.match?.simulated ?? arm;
+  if (!filter?.path.endsWith("delta") || arm.of !== undefined) return thresholdOf(arm)?.effective;
+  const { setting } = arm.match ?? {};
+  return setting?.path.endsWith(`.${filter.path}`) ? setting.value : splitUnit(filter.value)?.value;
 }
 
 /** The effective deadband nearest to a wanted one that any threshold has with the same encoder. */

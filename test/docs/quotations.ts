@@ -1,4 +1,4 @@
-/** The rule for quoted output: a `text` block holds consecutive lines that the last command before it prints. */
+/** The rule for quoted output: a `text` block holds consecutive lines that the last command before it prints, unless that prints nothing. */
 
 /** The code blocks of a page. `before` is the prose since the previous block, and `start` the offset of `text`. */
 export function codeBlocks(page: string) {
@@ -20,7 +20,7 @@ export function renewQuotations(page: string, outputOf: (command: string) => str
   let renewed = "";
   let copiedUntil = 0;
   for (const { before, language, text, start } of codeBlocks(page)) {
-    if (language === "sh") for (const command of linesOf(text)) output = outputOf(command);
+    if (language === "sh") output = linesOf(text).map(outputOf).findLast(Boolean);
     if (language === "bash") output = undefined;
     if (language !== "text" || VARIES.test(before)) continue;
     if (!output) throw new Error(`Put an sh block that prints this before it, or write "This output varies":\n${text}`);

@@ -127,6 +127,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
     "src/addons/browser/page/ask/",
     "models/base/shell-command.ts",
     "reports/answer/html.ts",
+    "reports/page/embedded-simulator.ts",
     ...PAGE_UI,
   ],
   // Only tests and other tools may import a tool, whatever else this table allows.

@@ -1,4 +1,11 @@
 /** Reads the study and the cells of a sweep folder. */
 export { restoreAdvice, resumeAdvice } from "./resume-advice.ts";
 export { readStoredCell } from "./stored-cell.ts";
-export { loadCopies, loadSensorLogs, loadStoredStudy, locateOriginalScenario, openResults } from "./stored-study.ts";
+export {
+  loadCopies,
+  loadCurrentRuns,
+  loadSensorLogs,
+  loadStoredStudy,
+  locateOriginalScenario,
+  openResults,
+} from "./stored-study.ts";

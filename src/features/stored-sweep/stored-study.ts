@@ -1,16 +1,19 @@
 /** Read-only access to a folder of sweep results. */
 import { basename, join } from "node:path";
+import { currentIdentities } from "../../bundle/code-identity.ts";
 import { loadStudyHeader, pickRunMetadata } from "../../platform/node/study-header.ts";
 import { readCopies } from "../../platform/node/sweep-copies.ts";
 import { type CopyList, InputFiles, loadCopyList } from "../../platform/node/sweep-inputs.ts";
 import { checkPlan, translateCorruptionError } from "../../study/store/checksums.ts";
 import { describeGaps, findResultGaps } from "../../study/store/completeness.ts";
+import { exportRuns } from "../../study/store/export-runs.ts";
+import type { ResultCache } from "../../study/store/memory-store.ts";
 import { readStudy, type StudyHeader } from "../../study/store/read-study.ts";
 import { RESULTS_FILE } from "../../study/store/store-file.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import { SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
 import { readWorldInfo } from "../../study/store/world-facts.ts";
-import type { Study } from "../../study/study.ts";
+import type { Arm, Study } from "../../study/study.ts";
 
 /**
  * Loads a study from its folder, without simulating.
@@ -57,6 +60,18 @@ export function openResults(folder: string): Promise<SweepStore> {
 /** The folder's copies of the input files; `undefined` if it has none, or one is damaged. */
 export function loadCopies(folder: string): Promise<CopyList | undefined> {
   return withStoredSweep(folder, (store) => readCopies({ folder, store }));
+}
+
+/** The runs of some of a study's arms on some seeds; `undefined` if other code simulated them. */
+export async function loadCurrentRuns(
+  folder: string,
+  { code }: Pick<Study, "code">,
+  arms: readonly Arm[],
+  seeds: readonly string[],
+): Promise<ResultCache | undefined> {
+  if (!(await currentIdentities()).has(code)) return undefined;
+  const keys = arms.map(({ id, sameAs = id }) => sameAs);
+  return await withStoredSweep(folder, (store) => exportRuns(store, code, keys, seeds));
 }
 
 /** The files that the sensors of a sweep replay, each with the path of its copy if the folder has one. */

@@ -67,7 +67,9 @@ export function computeCacheKeys(
       }),
     ),
   );
-  const world = { key: hashData(byContent.world), settings: byPath.world };
+  // A sweep simulates nodes that are out of range, whether or not its scenario says so.
+  const { outOfRange, ...simulated } = byContent.world;
+  const world = { key: hashData(outOfRange === "simulate" ? simulated : byContent.world), settings: byPath.world };
   const arms = Object.entries(byPath.protocols).map(([protocol, entry]) => ({
     key: hashData([world.key, byContent.protocols[protocol], ...(predatesRounding ? ["unrounded"] : [])]),
     protocol,

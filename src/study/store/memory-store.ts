@@ -21,6 +21,9 @@ import type { PlannedCell } from "./sweep-store.ts";
 /** Outcomes by arm key and seed. Stores that share one simulate nothing twice. */
 export type ResultCache = Map<string, SimulationOutcome & Pick<GroupResult, "metadata">>;
 
+/** The key of an outcome in a {@link ResultCache}. */
+export const resultKey = (armKey: string, seed: string): string => `${armKey} ${seed}`;
+
 export class MemoryStore implements StudyStore {
   /** These results are not persisted, so they need no code hash. */
   readonly code = "";
@@ -143,6 +146,6 @@ export class MemoryStore implements StudyStore {
   }
 
   #key(arm: number, seed: string): string {
-    return `${this.#arms[arm].key} ${seed}`;
+    return resultKey(this.#arms[arm].key, seed);
   }
 }

@@ -52,6 +52,18 @@ export interface Contrast {
   readonly isUncertain?: true;
 }
 
+/** A contrast from the other side's view. */
+export function reverseContrast({ values, ratio, outcome, ...rest }: Contrast): Contrast {
+  const { interval } = ratio ?? {};
+  const inverse = interval && { interval: { low: 1 / interval.high, high: 1 / interval.low } };
+  return {
+    ...rest,
+    values: [values[1], values[0]],
+    ...(ratio && { ratio: { ...ratio, mean: 1 / ratio.mean, ...inverse } }),
+    ...(outcome && { outcome: ({ better: "worse", worse: "better", alike: "alike" } as const)[outcome] }),
+  };
+}
+
 /** Whether a metric is a lifetime of any kind, of the network or of a group. */
 const isLifetime = (metric: string): boolean => /^(groups\..+\.)?(life\w*|service)Days\./u.test(metric);
 

@@ -30,6 +30,7 @@ import {
   parametersOf,
   type Study,
 } from "../study.ts";
+import { deadbandOf } from "../threshold.ts";
 import { type Claim, type Contrast, chooseAspects, contrast, findClaim, type PairRule } from "./claim.ts";
 import { type ExtraEnergy, findExtraEnergy } from "./extra-energy.ts";
 import { type ArmFooting, findUnlike, footingOf } from "./footing.ts";
@@ -43,6 +44,8 @@ export interface VersusSide {
   /** Its swept values; empty with a question, whose conclusion has them. */
   readonly settings: Parameters;
   readonly footing: ArmFooting;
+  /** The change of a reading at which it sends, in the sensor's unit; present if it filters, and that is known. */
+  readonly deadband?: number;
   /** Present if it reads its charge, and its quality was measured on full batteries. */
   readonly isLaterQualityUnknown?: true;
   /** Present if a warning says that start-up moves its figures. */
@@ -164,10 +167,12 @@ function comparePair(
   const describe = (side: Contender): VersusSide => {
     const { arm, entry } = side;
     const settings = entry ? {} : omitPaths(ownSettings({ ...arm, choices: parametersOf(arm) }), Object.keys(factors));
+    const deadband = deadbandOf(arm);
     return {
       protocol: arm.protocol,
       settings,
       footing: footingOf(study, simulatedOf(side)),
+      ...(deadband !== undefined && { deadband }),
       ...(isLaterQualityUnknown(arm) && { isLaterQualityUnknown: true }),
       ...(includesStartup(study, simulatedOf(side)) && { includesStartup: true }),
       ...(errsByClipping(study, (side === sides[0] ? sides : sides.toReversed()).map(simulatedOf)) && {

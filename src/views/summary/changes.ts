@@ -21,21 +21,35 @@ export interface SummaryLayout {
 
 /**
  * Returns a summary in which each figure that differs from the baseline's has that figure, and their ratio. Shares get no ratio.
- * @param baseline the unchanged scenario on the same seeds, with one setting for each protocol
+ * Each column keeps the baseline's unit.
+ * @param baseline the unchanged scenario on the same seeds, with one setting for each protocol, and the columns of its summary
  */
 export function withChanges(
   table: Table,
-  { groups, columns }: SummaryLayout,
+  { groups, columns: own }: SummaryLayout,
   decision: Decision,
-  baseline: Study,
+  baseline: Pick<SummaryLayout, "columns"> & { readonly study: Study },
 ): Table {
   const { study, rule } = decision;
   const names = new ArmNames(study);
+  const columns = own.map((column): SummaryColumn => {
+    const { unit, perBase } = baseline.columns.find(({ metric }) => metric === column.metric) ?? column;
+    return { ...column, unit, perBase };
+  });
+  const inBaselineUnits = (row: Row): Row =>
+    row.isRatio
+      ? row
+      : {
+          ...row,
+          cells: row.cells.map((cell, i) =>
+            i < own.length ? scaled(cell, columns[i].perBase / own[i].perBase) : cell,
+          ),
+        };
   const unchanged: string[] = [];
   const objections: { readonly name: string; readonly clause: string }[] = [];
 
   const compareRow = (row: Row, arm: Arm | undefined): Row => {
-    const before = baseline.arms.find(({ protocol }) => protocol === arm?.protocol);
+    const before = baseline.study.arms.find(({ protocol }) => protocol === arm?.protocol);
     if (arm === undefined || before === undefined) return row;
     const name = names.protocol(arm.protocol);
     const differs = columns.map((column) => !column.isDetail && !hasSameValues(arm, before, column));
@@ -50,12 +64,10 @@ export function withChanges(
   };
   const compared = table.groups.map((group, at) => ({
     ...group,
-    rows: group.rows.map((row, i) => compareRow(row, groups[at].rows.at(i)?.arm)),
+    rows: group.rows.map((row, i) => compareRow(inBaselineUnits(row), groups[at].rows.at(i)?.arm)),
   }));
 
-  const cells = compared.flatMap(({ rows }) => rows).flatMap((row) => row.cells);
   const notes = [
-    ...(cells.some((cell) => typeof cell === "object" && cell?.ratio) ? [RATIO_NOTE] : []),
     ...(unchanged.length > 0 ? [`No change: ${unchanged.join(", ")}.`] : []),
     ...Array.from(
       Map.groupBy(objections, ({ clause }) => clause),
@@ -64,14 +76,20 @@ export function withChanges(
   ];
   return {
     ...table,
+    columns: table.columns.map((head, i) => ({ ...head, unit: columns.at(i)?.unit ?? head.unit })),
     groups: compared,
     notes: [...notes, ...table.notes],
     briefNotes: [...notes, ...(table.briefNotes ?? [])],
   };
 }
 
+function scaled(cell: Cell, factor: number): Cell {
+  if (cell === null || typeof cell === "string") return cell;
+  const { value, low, high } = cell;
+  return { ...cell, value: value * factor, ...(low !== undefined && { low: low * factor, high: high! * factor }) };
+}
+
 const SIDES = ["the changed network", "the baseline"];
-const RATIO_NOTE = "× is the ratio to the baseline. It is taken on each seed, so it can differ from that of the means.";
 
 /** Digests cannot decide this, since another battery changes the lifetime of the same run. */
 function hasSameValues(arm: Arm, before: Arm, { quantity }: SummaryColumn): boolean {

@@ -65,14 +65,15 @@ const PREDICATES: { readonly [aspect in Aspect]?: readonly [string, string] } = 
 };
 
 /** What stands between the two names: "lasts 34 % longer than". */
-export function predicateText(cost: Contrast): string {
+export function predicateText(cost: Contrast, isPlural = false): string {
   const { aspect, outcome, ratio, isUncertain } = cost;
   const [verb, object] = PREDICATES[aspect]!;
   const range = rangeText(cost);
-  if (range) return `${verb}s ${range}${object} as`;
-  const does = isUncertain ? `may ${verb}` : `${verb}s`;
+  const present = isPlural ? verb : `${verb}s`;
+  if (range) return `${present} ${range}${object} as`;
+  const does = isUncertain ? `may ${verb}` : present;
   if (outcome === "alike") return `${does} about ${CHANGES[aspect]![0]}${object} as`;
-  return `${does} ${changeText(cost)}${object} ${ratio!.mean >= FAR_RATIO ? "as" : "than"}`;
+  return `${does} ${changeText(cost).replace("shorter", "less")}${object} ${ratio!.mean >= FAR_RATIO ? "as" : "than"}`;
 }
 
 /** By quality, the words for a higher and a lower value. */

@@ -71,14 +71,20 @@ export function networkServerNotes(study: Study): readonly string[] {
     : [];
 }
 
+/** Which of alignment and phase locking an arm has. */
+export function partsOf(arm: Arm): readonly string[] {
+  const [run] = completedRuns(arm);
+  return [
+    typeof run?.alignedShare === "number" && "alignment",
+    typeof run?.lockedShare === "number" && "phase locking",
+  ].filter((part) => part !== false);
+}
+
 /** The line under a protocol's name: what it sends and how, and then what it runs on. */
 export function describeArm(study: Study, arm: Arm): string {
   const footing = footingOf(study, arm);
   const [run] = completedRuns(arm);
-  const parts = [
-    typeof run?.alignedShare === "number" && "alignment",
-    typeof run?.lockedShare === "number" && "phase locking",
-  ].filter((part) => part !== false);
+  const parts = partsOf(arm);
   const sent = sentText(arm);
   // LoRa carries no IP.
   const carrier = footing.spreadingFactor === undefined && footing.link !== "lorawan" && CARRIERS[arm.kind];

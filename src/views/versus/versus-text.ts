@@ -5,15 +5,17 @@ import { capital, joinList } from "../../../models/base/text-format.ts";
 import type { Row, Table, VersusText } from "../../../reports/answer/answer.ts";
 import { significant, threeDigits } from "../../../reports/answer/cell-text.ts";
 import { LIFETIME } from "../../run/metrics/registry.ts";
-import { type Parameters, parametersOf, type Study } from "../../study/study.ts";
+import { type Arm, type Parameters, parametersOf, type Study } from "../../study/study.ts";
 import { filterPathOf } from "../../study/threshold.ts";
-import type { Aspect, Contrast } from "../../study/versus/claim.ts";
+import { type Aspect, type Claim, type Contrast, reverseContrast } from "../../study/versus/claim.ts";
 import type { Load } from "../../study/versus/extra-energy.ts";
+import type { RivalRole } from "../../study/versus/pairs.ts";
 import type { Versus, VersusPair, VersusSide } from "../../study/versus/versus.ts";
 import { atPlace } from "../conclusion/answer-forms.ts";
 import { metricNoun } from "../conclusion/entry-text.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 import { type SummaryColumn, summaryColumn } from "../summary/columns.ts";
+import { amountText } from "../summary/filters.ts";
 import {
   clauseText,
   distinctFigures,
@@ -23,7 +25,7 @@ import {
   predicateText,
   rangeText,
 } from "./contrast-text.ts";
-import { footingText, sentText } from "./footing-text.ts";
+import { footingText, partsOf, sentText } from "./footing-text.ts";
 import { objectionClause, objectionText } from "./objection-text.ts";
 import { misreadText, perMessageText, repeatsText, savingText } from "./saving-text.ts";
 
@@ -33,6 +35,11 @@ const TABLES_MAX = 2;
 const PLACES_MAX = 3;
 /** The lines on what else differs. Our choice. */
 const DIFFERENCES_MAX = 4;
+
+/** The pairs that are most alike come first. For custom rules, that is the pair with stock Resonance. */
+const ROLE_ORDER: readonly RivalRole[] = ["stock", "filtered", "repeats", "plain", "variant"];
+/** Deadbands within this factor are called equal. One that is 7 % wider can withhold a fifth more. Our choice. */
+const SAME_DEADBAND_FACTOR = 1.01;
 
 interface Context {
   readonly study: Study;
@@ -60,10 +67,7 @@ export function writeVersus(
     columns.find((column) => column.metric === metric) ?? summaryColumn(study, study.arms, { metric });
   const context: Context = { study, names: new ArmNames(study), combinations, columnOf };
 
-  // For custom rules, the comparison with stock Resonance is the main result.
-  const byRole = [...Map.groupBy(pairs, ({ role }) => role).values()]
-    .sort(([a], [b]) => Number(b.role === "stock") - Number(a.role === "stock"))
-    .flat();
+  const byRole = pairs.toSorted((a, b) => ROLE_ORDER.indexOf(a.role) - ROLE_ORDER.indexOf(b.role));
   // Messages are saved from plain MQTT's, so a better rival's sentence covers it.
   const isCovered = ({ saving, role, factors }: VersusPair): boolean =>
     saving !== undefined && role === "plain" && combinations.get(factors)!.some((pair) => pair.role === "filtered");
@@ -153,22 +157,91 @@ function pairLines(pair: VersusPair, context: Context, previous?: VersusPair): r
   ];
 }
 
+function armOf({ protocol, settings }: VersusSide, { study }: Context): Arm {
+  return study.arms.find(
+    (arm) =>
+      arm.protocol === protocol && Object.keys(settings).every((path) => parametersOf(arm)[path] === settings[path]),
+  )!;
+}
+
+/** "5.63 against 6 Hz" for two deadbands that differ, "" for equal ones, and `undefined` unless both are known. */
+function deadbandGap([a, b]: readonly VersusSide[], { study }: Context): string | undefined {
+  if (a.deadband === undefined || b.deadband === undefined) return undefined;
+  const isEqual = Math.max(a.deadband, b.deadband) <= SAME_DEADBAND_FACTOR * Math.min(a.deadband, b.deadband);
+  return isEqual ? "" : `${amountText(a.deadband, null)} against ${amountText(b.deadband, study.sensorUnit)}`;
+}
+
+/** Whether the first side has all of the second's parts of Resonance, and more. */
+function hasMoreParts(sides: readonly VersusSide[], context: Context): boolean {
+  const [own, other] = sides.map((side) => [
+    ...(side.footing.routing === "broadcast" ? ["gossip"] : []),
+    ...partsOf(armOf(side, context)),
+  ]);
+  return own.length > other.length && other.every((part) => own.includes(part));
+}
+
+/** Whether a pair is alike in its main cost without doubt, and no quality differs notably. */
+function isTie({ claim, contrasts, objection, missedLimit }: VersusPair): boolean {
+  const qualities = contrasts.filter((contrast) => !isCost(contrast));
+  const isAlike = claim?.main.outcome === "alike" && !claim.main.isUncertain;
+  return isAlike && !objection && !missedLimit && qualities.every(({ outcome }) => outcome === "alike");
+}
+
+/** A claim as its sentence tells it. */
+interface Telling extends Claim {
+  /** The words before the predicate. */
+  readonly opening: string;
+  readonly isPlural?: boolean;
+}
+
+/** Tells a pair by what sets its sides apart: their filters, filtering as such, or Resonance's other parts. */
+function tell(pair: VersusPair, context: Context, previous?: VersusPair): Telling {
+  const { role, factors, missedLimit, saving } = pair;
+  const claim = pair.claim!;
+  const sides = claim.subject === 0 ? pair.sides : pair.sides.toReversed();
+  const [name, rival] = sides.map((side) => nameOf(side, context));
+  const gap = role === "filtered" ? deadbandGap(sides, context) : undefined;
+  if (gap !== undefined)
+    return { ...claim, opening: `With ${gap ? `unequal filters (${gap})` : "equal filters"}, ${name}` };
+  // The shorter sentences cannot say whom a missed limit concerns, and texts need their bytes.
+  if (missedLimit || saving) return { ...claim, opening: name };
+  const gains = claim.gains.filter((gain) => !isCost(gain));
+  if (
+    role === "plain" &&
+    claim.subject === 0 &&
+    previous?.factors === factors &&
+    previous.role === "filtered" &&
+    isTie(previous)
+  )
+    return { ...claim, gains, opening: "Both", isPlural: true };
+  if (role !== "variant") return { ...claim, opening: name };
+  if (!hasMoreParts(sides.toReversed(), context))
+    return { ...claim, opening: hasMoreParts(sides, context) ? `With its other parts, ${name}` : name };
+  return {
+    subject: claim.subject === 0 ? 1 : 0,
+    main: reverseContrast(claim.main),
+    gains: gains.map(reverseContrast),
+    prices: claim.prices.map(reverseContrast),
+    opening: `With its other parts, ${rival}`,
+  };
+}
+
 /** @param previous the pair of the line above, whose price is not repeated */
 function sentence(pair: VersusPair, context: Context, previous?: VersusPair): string {
   const { sides, role, missedLimit } = pair;
-  const { subject, main, gains, prices } = pair.claim!;
-  const [name, rival] = [subject, 1 - subject].map((side) => nameOf(sides[side], context));
+  const { subject, main, gains, prices, opening, isPlural } = tell(pair, context, previous);
+  const rival = nameOf(sides[1 - subject], context);
   const [gain, price] = [gains, prices].map((some) => clauses(some, context));
   const isRepeated =
     previous?.role === role && !previous.objection && clauses(previous.claim?.prices ?? [], context) === price;
-  // The interval matters where it causes doubt, and for a module, whose author tests a small change.
-  const interval = (role === "stock" || main.isUncertain) && intervalText(main);
-  const doubt = rangeText(main) ? " (95 % CI)" : interval ? ` (95 % CI of the ratio: ${interval})` : "";
+  // The interval matters where it causes doubt or proves a tie, and for a module, whose author tests a small change.
+  const interval = (role === "stock" || main.isUncertain || main.outcome === "alike") && intervalText(main);
+  const doubt = rangeText(main) ? " (95 % CI)" : interval ? ` (${interval} times, 95 % CI)` : "";
   const unknown = namesOfUnknown(missedLimit ? [] : sides, context);
   const measure = main.aspect === "lifetime" && main.metric !== LIFETIME ? ` by ${metricNoun(main.metric)}` : "";
   const misread = misreadText(pair, subject);
   const parts = [
-    `${name} ${predicateText(main)} ${rival}${measure}${doubt}`,
+    `${opening} ${predicateText(main, isPlural)} ${rival}${measure}${doubt}`,
     pair.saving && main.aspect !== "bytes" && "encoding included",
     gain && `with ${gain}`,
     price && (isRepeated ? "but at the same price as above" : `but ${gain ? "" : "with "}${price}`),
@@ -305,6 +378,9 @@ function isWithheld(contrast: Contrast, { objection, unlike }: VersusPair): bool
   return objection !== undefined && (isCost(contrast) || (unlike.includes("link") && contrast.aspect !== "saved"));
 }
 
+const isDifference = ({ outcome, isUncertain }: Contrast): boolean =>
+  (outcome === "better" || outcome === "worse") && !isUncertain;
+
 /** The lead beside at most two rivals, with a row for each metric. */
 function headToHead(all: readonly VersusPair[], context: Context): Table {
   const { study, names, columnOf } = context;
@@ -322,9 +398,15 @@ function headToHead(all: readonly VersusPair[], context: Context): Table {
     const figure = (value: number | undefined): string | null =>
       value === undefined ? null : `${(isCount ? significant : threeDigits)(value * perBase)} ${unit}`.trimEnd();
     const label = LABELS[aspect] ?? (aspect === "latency" ? title : capital(title));
+    const supported = contrasts.flatMap((contrast, i) =>
+      contrast && study.seeds.length > 1 && isDifference(contrast) && !isWithheld(contrast, pairs[i])
+        ? pairs.length + 1 + i
+        : [],
+    );
     return {
       id: metric,
       label,
+      ...(supported.length > 0 && { supported }),
       cells: [
         ...contrasts.map((contrast) => figure(contrast?.values[1])),
         figure(values[0]),
@@ -334,11 +416,16 @@ function headToHead(all: readonly VersusPair[], context: Context): Table {
       ],
     };
   });
-  const armOf = ({ protocol, settings }: VersusSide) =>
-    study.arms.find(
-      (arm) =>
-        arm.protocol === protocol && Object.keys(settings).every((path) => parametersOf(arm)[path] === settings[path]),
-    )!;
+  const filterOf = (side: VersusSide): string =>
+    side.deadband === undefined
+      ? sentText(armOf(side, context))
+      : `deadband of ${amountText(side.deadband, study.sensorUnit)}`;
+  const unequal = rivals.flatMap((rival) => {
+    const gap = deadbandGap([lead, rival], context);
+    return gap
+      ? `The deadbands of ${names.protocol(lead.protocol)} and ${names.protocol(rival.protocol)} differ: ${gap}.`
+      : [];
+  });
   const intervals = pairs.flatMap(({ contrasts, sides, objection }) => {
     const lifetime = contrasts.find(({ aspect, ratio }) => aspect === "lifetime" && ratio?.interval);
     return lifetime && !objection ? `${intervalText(lifetime)} against ${names.protocol(sides[1].protocol)}` : [];
@@ -350,18 +437,19 @@ function headToHead(all: readonly VersusPair[], context: Context): Table {
       `${names.protocol(lead.protocol)} against ${joinList(rivals.map(({ protocol }) => names.protocol(protocol)))}`,
     ),
     columns: [
-      ...[...rivals, lead].map((side) => ({ title: nameOf(side, context), unit: sentText(armOf(side)) })),
+      ...[...rivals, lead].map((side) => ({ title: nameOf(side, context), unit: filterOf(side) })),
       ...rivals.map(({ protocol }) => ({ title: "Change", unit: `from ${names.protocol(protocol)}` })),
     ],
     groups: [{ heading: "", rows }],
     notes: [
+      ...unequal,
       measured.has(LIFETIME) && "The lifetime ends when the first battery is empty or reaches its shelf life.",
       shown.some(({ aspect }) => aspect === "error") &&
         "The error is the RMS error of the receivers' values, over the readings' range.",
       ...namesOfUnknown([lead, ...rivals], context).map(
         (name) => `${name} reads its charge, so its quality here holds only for full batteries.`,
       ),
-      "A quality is called better or worse only if the difference is large.",
+      "A quality is called better or worse only if the difference is large. Bold marks a difference that the seeds support.",
       intervals.length > 0 &&
         `Ratios are taken on each seed, so they can differ from those of the means. The 95 % CI of the lifetime's ratio is ${joinList(intervals)}.`,
     ].filter((note) => note !== false),

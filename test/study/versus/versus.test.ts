@@ -360,6 +360,48 @@ describe("a gain", () => {
   });
 });
 
+describe("the sentences and the table", () => {
+  const threshold = (filterDeadband) => ({ days: 200, filterDeadband });
+  const armsWith = (delta, more = {}) => [
+    arm("mqtt"),
+    arm("mqtt-sn", { days: 200, ...more }, { filter: { path: "delta", value: delta } }),
+    arm("tree", threshold(5.63), RESONANCE),
+    arm("full", { ...threshold(5.63), days: 160, lockedShare: 1 }, RESONANCE),
+  ];
+  const figuresIn = (text) => text.match(/\d[\d.]*\d|\d/gu).map(Number);
+
+  it("open with the two filters, go on to plain MQTT, and end with the cost of the other parts", () => {
+    const { lines, briefLines } = textOf(armsWith(5.63));
+    expect(lines.map(figuresIn)).toEqual([[1, 1, 95], [2], [20]]);
+    expect(lines[1]).not.toContain("tree");
+    expect(briefLines).toEqual(lines);
+  });
+
+  it.each([{ days: 150 }, { nrmse: 0.05 }])(
+    "credit only the lead with its gain if the filters differ in %o",
+    (more) => {
+      expect(textOf(armsWith(5.63, more)).lines[1]).toContain("tree");
+    },
+  );
+
+  it("give both deadbands, and repeat them where they differ", () => {
+    const { sides } = compare(armsWith(6)).pairs.find(({ role }) => role === "filtered");
+    expect(sides.map(({ deadband }) => deadband)).toEqual([expect.closeTo(5.63), 6]);
+    const { lines, tables } = textOf(armsWith(6));
+    expect(tables[0].columns.slice(1, 3).flatMap(({ unit }) => figuresIn(unit))).toEqual([6, 5.63]);
+    for (const text of [lines[0], tables[0].notes[0]]) expect(figuresIn(text).slice(0, 2)).toEqual([5.63, 6]);
+  });
+
+  it.each([
+    ["a certain lead", () => 150, [2]],
+    ["a tie", () => 101, undefined],
+    ["a lead within the noise", (seed) => (seed % 2 ? 90 : 170), undefined],
+  ])("mark only a supported difference: %s", (_, days, supported) => {
+    const [{ groups }] = textOf([arm("mqtt"), arm("resonance", { days })]).tables;
+    expect(groups[0].rows.find(({ id }) => id === "lifeDays.firstDead").supported).toEqual(supported);
+  });
+});
+
 describe("two costs", () => {
   const parts = { verdict: { by: "lifetime", require: ["pdr >= 50 %"] } };
 
@@ -373,7 +415,7 @@ describe("two costs", () => {
     const { main } = compare(arms).pairs[0].claim;
     expect(concludeStudy(studyWith(arms, parts)).groups[0].outcome).toBe(outcome);
     expect(main.isUncertain ? "undecided" : main.outcome === "alike" ? "tie" : "winner").toBe(outcome);
-    expect(/\d to \d/u.test(textOf(arms).lines[0])).toBe(outcome === "undecided");
+    expect(/\d to \d/u.test(textOf(arms).lines[0])).toBe(outcome !== "winner");
   });
 
   it("have the wider margin after a search", () => {

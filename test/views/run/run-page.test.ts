@@ -34,7 +34,7 @@ describe("the page of a run", () => {
   it("has its parts in order, the summary in brief and in full, and every other table and chart once", () => {
     const markup = markupOf(samplePage({ answerSvg: "<svg></svg>", simulator: "None." }));
     const all = (pattern: RegExp) => [...markup.matchAll(pattern)].map(([, id]) => id);
-    expect(all(/<h2 id="(\w+)"/g)).toEqual(["verdict", "table", "why", "explore", "method"]);
+    expect(all(/<h2 id="(\w+)"/g)).toEqual(["verdict", "table", "why", "method"]);
     const tables = [
       ...runAnswer(pageResult).tables.map(({ id }) => id),
       "best",

@@ -3,7 +3,8 @@ import { expect, it } from "vitest";
 import { loadStudy } from "../../../src/features/plot/index.ts";
 import { sweep } from "../../../src/index.ts";
 import { runAsStudy } from "../../../src/study/single-run-study.ts";
-import { deadbandOf, unequalFilterWarnings } from "../../../src/views/summary/filters.ts";
+import { deadbandOf } from "../../../src/study/threshold.ts";
+import { unequalFilterWarnings } from "../../../src/views/summary/filters.ts";
 import { RUNS, SWEEPS } from "../../releases/fixtures.ts";
 import { runText } from "../../support/scenarios.ts";
 

@@ -3,8 +3,10 @@ import type { PageScenario, PageSimulator } from "../../../../reports/page/embed
 import { VECTORS_FILE } from "../../../run/store/result-folder.ts";
 import type { FileReference } from "../../../scenario/file-references.ts";
 import type { ReportScenario } from "../../addon.ts";
+import { packForPage } from "../bundle/pack.ts";
 import { pagePartFiles, pageParts } from "../bundle/page-parts.ts";
 import { hasUserCode, pageScenario } from "./page-scenario.ts";
+import { encodeRuns, RUNS_PART } from "./stored-runs.ts";
 
 /** Shown instead of the animation. */
 export const USER_CODE_NOTICE = "This page has no animation: its scenario uses custom code, which pages do not run.";
@@ -16,16 +18,22 @@ function isInSet({ written, path, isRecordings }: FileReference): boolean {
   return isRecordings === true && (typeof path.at(-1) === "number" || !isTableName);
 }
 
-/** Larger files would slow the page down. Our choice, as for logs. */
-const VECTORS_BYTES_MAX = 5_000_000;
+/** Larger vectors or runs would slow the page down. Our choice, as for logs. */
+const PART_BYTES_MAX = 5_000_000;
 
 /** The vectors reveal a log's texts, so a page that asks for its input files asks for the vectors too. */
 function withVectors(scenario: PageScenario, vectors: string | undefined): PageScenario {
   if (vectors === undefined) return scenario;
   const { files, missing } = scenario;
-  return missing.length > 0 || vectors.length > VECTORS_BYTES_MAX
+  return missing.length > 0 || vectors.length > PART_BYTES_MAX
     ? { ...scenario, missing: [...missing, VECTORS_FILE] }
     : { ...scenario, files: { ...files, [VECTORS_FILE]: vectors } };
+}
+
+/** The runs list a log's alarms, so they are left out with the log. */
+function packRuns({ missing }: PageScenario, runs: ReportScenario["runs"]): PageSimulator["packed"] {
+  const text = runs?.size && missing.length === 0 && encodeRuns(runs);
+  return text && text.length <= PART_BYTES_MAX ? { [RUNS_PART]: packForPage(text) } : {};
 }
 
 /** The simulator with its scenario, or the reason why there is none; `undefined` if this version cannot read the scenario. */
@@ -48,7 +56,13 @@ export async function simulator(source: ReportScenario): Promise<PageSimulator |
     ...(protocols.length > 0 && { protocols }),
     ...source.sweep,
   };
-  return { starter, hashes: [results.hash], packed: results.packed, data, scenes };
+  return {
+    starter,
+    hashes: [results.hash],
+    packed: { ...results.packed, ...packRuns(data, source.runs) },
+    data,
+    scenes,
+  };
 }
 
 /** Loads the scripts that pages embed. */

@@ -7,6 +7,9 @@ export const documentReady = new Promise<void>((resolve) => {
   else document.addEventListener("DOMContentLoaded", () => resolve(), { once: true });
 });
 
+/** Whether the parsed page has a part of this name. */
+export const hasEmbeddedPart = (name: string): boolean => document.getElementById(`packed-${name}`) !== null;
+
 /**
  * Decompresses a part by name: see `pack.ts`.
  * @throws {Error} if the page has no such part

@@ -1,8 +1,10 @@
 /** Entry point of the simulator in a report page, run once it is unpacked. */
 import type { PageScenario } from "../../../../../reports/page/embedded-simulator.ts";
+import { decodeRuns, RUNS_PART } from "../../embed/stored-runs.ts";
+import { offerStoredRuns } from "../ask/comparison-scheduler.ts";
 import { createEngine } from "../engine/client.ts";
 import type { RunSpec } from "../messages.ts";
-import { readEmbeddedPart } from "./embedded-parts.ts";
+import { hasEmbeddedPart, readEmbeddedPart } from "./embedded-parts.ts";
 import { MissingFilesPrompt } from "./missing-files.ts";
 import type { PageGlobals, ReportPageApi } from "./page-api.ts";
 import { ScenarioStage } from "./scenario-stage.ts";
@@ -26,6 +28,7 @@ async function readScenario(container: HTMLElement): Promise<RunSpec> {
     ...(seeds && { seeds }),
     ...(cell && describeCell(cell)),
   };
+  if (hasEmbeddedPart(RUNS_PART)) offerStoredRuns(stage.engine, decodeRuns(await readEmbeddedPart(RUNS_PART)));
   if (missing.length === 0) return spec;
   const pendingFiles = new MissingFilesPrompt(missing).ask(container);
   container.scrollIntoView({ block: "center" });

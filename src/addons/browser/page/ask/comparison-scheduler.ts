@@ -14,6 +14,14 @@ interface KeptResults {
 /** These results survive closing and reopening the panel. */
 const keptByEngine = new WeakMap<Engine, KeptResults>();
 
+/** The runs that came with a page. Their keys hash their settings, so they can stand for no other scenario's. */
+const storedByEngine = new WeakMap<Engine, ComparisonUpdate["baselineRuns"]>();
+
+/** Lets an engine's comparisons use runs that were simulated earlier. */
+export function offerStoredRuns(engine: Engine, runs: ComparisonUpdate["baselineRuns"]): void {
+  storedByEngine.set(engine, runs);
+}
+
 /** Input files are too long for a cache key, so they are keyed by identity. */
 const fileSetIds = new WeakMap<object, number>();
 let lastFileSetId = 0;
@@ -68,7 +76,7 @@ export class ComparisonScheduler {
       asked: spec,
       worlds: countSeeds(spec),
       baseline: spec.moved ? baseline : undefined,
-      baselineRuns: this.#kept.baselineRuns.get(baselineKey),
+      baselineRuns: this.#kept.baselineRuns.get(baselineKey) ?? storedByEngine.get(this.#engine),
     } as const;
     const end = this.#engine.ask(request, (answer) => {
       const isLast = answer.kind === "done" || answer.kind === "refused";

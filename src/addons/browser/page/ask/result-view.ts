@@ -40,10 +40,35 @@ export function createResultView(unlike?: string, onScene?: OnScene): ResultView
   const liveRegion = make("div", { role: "status", "aria-atomic": "true" }, headline, status);
   const origin = make("p", { class: "ask-soft", ...(unlike === undefined && { hidden: "" }) }, unlike ?? "");
   const figures = make("div", { class: "ask-figures" });
+  const intervals = make(
+    "label",
+    { class: "ask-intervals" },
+    make("input", { type: "checkbox" }),
+    "Show intervals and ratios",
+    make("small", {}, "Ratios (×) are taken on each seed, so they can differ from those of the means."),
+  );
   const warningList = make("ul");
   const warningTitle = make("summary");
   const warnings = make("details", { hidden: "" }, warningTitle, warningList);
-  const panel = make("section", { class: "ask-panel" }, errorLine, liveRegion, origin, bar, figures, warnings);
+  const panel = make(
+    "section",
+    { class: "ask-panel" },
+    errorLine,
+    liveRegion,
+    origin,
+    bar,
+    intervals,
+    figures,
+    warnings,
+  );
+  /** A table that would be cut off shows each row as a block. */
+  const fitTable = (): void => {
+    figures.classList.remove("as-blocks");
+    const { scrollWidth = 0, clientWidth = 0 } = figures.querySelector(".scroll") ?? {};
+    figures.classList.toggle("as-blocks", scrollWidth > clientWidth);
+  };
+  new ResizeObserver(fitTable).observe(liveRegion);
+  intervals.addEventListener("change", fitTable);
   /** The result last rendered, to skip redrawing on mere progress. */
   let rendered: Update | undefined;
   return {
@@ -65,6 +90,7 @@ export function createResultView(unlike?: string, onScene?: OnScene): ResultView
       rendered = update;
       const focused = figures.contains(document.activeElement) ? document.activeElement?.ariaLabel : undefined;
       figures.replaceChildren(...renderFigures(update, onScene));
+      fitTable();
       if (focused)
         [...figures.querySelectorAll<HTMLElement>("[aria-label]")]
           .find((element) => element.ariaLabel === focused)

@@ -25,7 +25,12 @@ export const WHAT_IF_STYLE = `
 .ask-soft{color:var(--ask-soft);margin:0;font-size:.92rem}
 .ask progress{width:100%;height:.5rem;accent-color:var(--ask-mark)}
 .ask-figures .scroll{margin-top:.8rem}
-.ask-figures td small{white-space:nowrap}
+.ask-figures{--block-width:7.6rem}
+.ask-figures:not(.as-blocks) .estimates td:not([colspan]){white-space:nowrap}
+.ask-figures .estimates.arms th[scope=row]{width:auto}
+.ask-figures td small{white-space:normal}
+.ask-panel:not(:has(.ask-intervals :checked)) :is(td,.ask-intervals) small{display:none}
+.ask-intervals{font-size:.92rem;margin-top:.4rem;cursor:pointer;flex-wrap:wrap}
 .ask-panel p{max-width:none}
 .ask-scenes{display:flex;flex-wrap:wrap;gap:.4rem;align-items:center;font-size:.92rem}
 .ask-along{margin-top:1rem}

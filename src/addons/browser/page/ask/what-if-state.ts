@@ -1,5 +1,6 @@
 /** State of the what-if panel, and its conversion to scenario overrides. */
 import { shellCommand } from "../../../../../models/base/shell-command.ts";
+import { WHAT_IF_SEEDS_MAX } from "../../../../../reports/page/embedded-simulator.ts";
 import type { AdjustableSetting, AdjustableSettings, FaultEntry, RunSpec, SiteNode } from "../messages.ts";
 
 /** A scenario with the user's changes. */
@@ -128,12 +129,10 @@ export function toRunSpec(state: WhatIfState): RunSpec {
 
 /** As many seeds as the README's sweeps have. Our choice. */
 const USUAL_SEEDS = 5;
-/** As many seeds as a user waits for. Our choice. */
-const MAX_SEEDS = 20;
 
 /** The number of seeds to simulate. It is fixed beforehand, so that Student's intervals hold. */
 export function countSeeds({ seeds = 1 }: RunSpec): number {
-  return seeds > 1 ? Math.min(seeds, MAX_SEEDS) : USUAL_SEEDS;
+  return seeds > 1 ? Math.min(seeds, WHAT_IF_SEEDS_MAX) : USUAL_SEEDS;
 }
 
 /** Returns the shell command that prints the same figures. */

@@ -85,6 +85,8 @@ async function compareSides(
   // An elimination rule makes the runner share the first seed among the workers. This one drops no protocol.
   const beatenIn = (): ReadonlySet<string> => new Set();
   await Promise.all(sides.map(({ plan, store }) => runStudy(plan, { store, executor, signal, beatenIn, onProgress })));
+  // Stored runs may leave nothing to simulate.
+  onProgress();
 }
 
 function openSide(spec: RunSpec, seeds: number, cache: ResultCache): Side {
@@ -146,8 +148,12 @@ function summarise([own, baseline]: readonly Side[], seeds: number): ComparisonS
   const answer = withAllDiagnostics(bareComparison(study, decision, comparison), study, decision, true);
   const summary = answer.tables.find(({ isSummary }) => isSummary);
   if (summary === undefined) throw new Refusal(study.failures.slice(0, 1));
-  const compared = baseline
-    ? withChanges(summary, layOutSummary(decision, comparison), decision, readStudy(baseline, seeds))
+  const before = baseline && readStudy(baseline, seeds);
+  const compared = before
+    ? withChanges(summary, layOutSummary(decision, comparison), decision, {
+        study: before,
+        columns: layOutSummary(concludeStudy(before), compareStudy(before)).columns,
+      })
     : summary;
   const { tables, footnote } = toShortForm({ ...answer, tables: [compared] });
   // A fault that the user has just injected weighs on the lifetime as if it recurred.

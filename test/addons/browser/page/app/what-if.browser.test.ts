@@ -111,21 +111,36 @@ describe.skipIf(chromiumPath === undefined).each(CASES)("What if? with %s", (_, 
       rows.map((row) =>
         Array.from(row.children, (cell) =>
           [...cell.childNodes]
-            .filter((part) => (part as Element).className !== "change")
+            .filter((part) => !["before", "change"].includes((part as Element).className))
             .map((part) => part.textContent)
             .join(" "),
         ),
       ),
     );
+    expect(await page.locator(".ask-figures .scroll").evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
     const [verb, name, ...flags] = await offeredWords();
     // The user saves the page's copy of the scenario.
     const file = temporary.write(name, JSON.parse((await page.textContent("#live-data"))!).scenario);
     const out = join(temporary.folder, "sweep");
     const { code, stdout, stderr } = await called(verb, file, ...flags, "--out", out, "--format", "markdown");
     expect(code, stderr).toBe(0);
-    const [, , ...lines] = /(?:^\|.*\n)+/m.exec(stdout)![0].trim().split("\n");
-    const numbersIn = (cells: readonly string[]) => cells.join(" ").match(/\d[\d,.]*\d|\d/g);
-    expect(shown.map(numbersIn)).toEqual(lines.map((line) => numbersIn([line])));
+    const [titles, , ...rows] = /(?:^\|.*\n)+/m
+      .exec(stdout)![0]
+      .trim()
+      .split("\n")
+      .map((line) => line.split("|").slice(1, -1));
+    // The panel keeps the baseline's units, whose conversion run-comparison.test.ts checks.
+    const units = await page
+      .locator(".ask-figures thead tr > *")
+      .evaluateAll((heads) => heads.map((head) => head.querySelector("small")?.textContent));
+    const hasSameUnit = (_: string, i: number) => !units[i] || titles[i].includes(`(${units[i]})`);
+    expect(titles.filter(hasSameUnit).length).toBeGreaterThan(titles.length / 2);
+    const numbersIn = (cells: readonly string[]) =>
+      cells
+        .filter(hasSameUnit)
+        .join(" ")
+        .match(/\d[\d,.]*\d|\d/g);
+    expect(shown.map(numbersIn)).toEqual(rows.map(numbersIn));
   }
 
   if (scenario.includes("tune:"))
@@ -177,7 +192,7 @@ describe.skipIf(chromiumPath === undefined).each(CASES)("What if? with %s", (_, 
       await opened.page.getByRole("button", { name: "Simulate it" }).click();
       await expect
         .poll(() => opened.page.locator(".ask-panel").allInnerTexts(), { timeout: 60_000 })
-        .toEqual([expect.stringContaining("was ")]);
+        .toEqual([expect.stringContaining(" → ")]);
       expect(await offeredWords()).toEqual(expect.arrayContaining(set));
       await expectFiguresOfCommand();
     });

@@ -51,7 +51,7 @@ describe.skipIf(!hasChromium)(
       expect(await page.locator(".ask-ends:visible").first().textContent()).toContain("baseline: 20\u00a0s");
       await page.getByText("Polling every 10 s instead of 20 s").waitFor();
       await page.getByText("24 h, 5 seeds.").waitFor();
-      expect(await page.getByRole("row", { name: /CoAP/ }).textContent()).toMatch(/3\.50\s*was 3/);
+      expect(await page.getByRole("row", { name: /CoAP/ }).textContent()).toMatch(/3 → 3\.50/);
       expect(await page.locator("img").count()).toBe(0);
       await page.getByRole("button", { name: "Watch an alarm that CoAP misses" }).click();
       expect(await page.evaluate("scenes.map(({ asked, protocols }) => [protocols, asked.set])")).toEqual([

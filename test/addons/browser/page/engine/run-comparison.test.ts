@@ -86,6 +86,17 @@ test("another battery changes the lifetime, and not the messages", async () => {
   expect(figures.transmissions).not.toHaveProperty("before");
 });
 
+test("a column keeps the baseline's unit, however far its figures move", async () => {
+  const unitsOf = ({ table }) => table.columns.map(({ unit }) => unit);
+  const set = "radio.listening=always-on";
+  const [before, alone, after] = [await lastUpdate([]), await lastUpdate([set]), await changedBy(set)];
+  expect(unitsOf(alone)).not.toEqual(unitsOf(before));
+  expect(unitsOf(after)).toEqual(unitsOf(before));
+  const { value, before: former, ratio } = figuresOf(after, "deadband")["lifeDays.firstDead"];
+  expect(former).toEqual(figuresOf(before, "deadband")["lifeDays.firstDead"]);
+  expect(value / former.value / ratio.value).toBeCloseTo(1, 1);
+});
+
 test("a network that no longer delivers has its former figures, but no ratios", async () => {
   const figures = figuresOf(await changedBy('faults=[{"kind":"down","who":["gateway"],"at":"1 min"}]'), "send-all");
   expect(figures.deliveryRatio.value).toBeLessThan(figures.deliveryRatio.before.value / 2);

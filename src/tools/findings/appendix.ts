@@ -84,7 +84,8 @@ function renderAssumptionData(results: Results): string {
   );
   return `## Assumptions
 
-The limits are those of the sites. Each check interval was chosen on other seeds. A fixed guard time met the limits only where it was a whole interval, so that no sender relies on its prediction. Guard times of 12.4 ms, as in ContikiMAC, to 320 ms did not.
+The limits are those of the sites, and hold for the means. Each setting was chosen on other seeds. A sweep lists its combinations in the order of these tables, and \`--full\` prints their ratios.
+With a fixed guard time, senders miss a receiver that they seldom address. Towards a gateway, they therefore send a heartbeat every 150 s, and so does MQTT-SN on TSCH, which needs none. Among neighbours, they strobe whole intervals, which costs about as much.
 
 ${sections.join("\n\n")}`;
 }

@@ -37,7 +37,7 @@ export function renderBudget(results: Results): string {
 
 Once messages are rare, a node spends its charge on sleep and on listening. A receiver wakes at intervals to check the channel, and each hop waits for such a check. The more hops must fit into the latency limit, the more often every relay must wake. Gossip's lead therefore grows with a tighter limit and a more distant broker.
 
-[Three formulas](findings-data.md#the-energy-budget) turn this into an estimate of the lifetime. In ${cells.filter(isHit).length} of ${cells.length} cases, the estimate is within ${formatShare(HIT_SHARE)} of the simulation, but we knew some of those results when we chose its inputs. We therefore also made ${predictions.length} predictions for new sites. The lifetime was that close in ${predictions.filter(isHit).length} of them, although only ${hits.length} also met the limits on latency and alarms.`;
+[Three formulas](findings-data.md#the-energy-budget) estimate the lifetime from the check interval, except for TCP and TSCH. In ${cells.filter(isHit).length} of ${cells.length} cases, the estimate is within ${formatShare(HIT_SHARE)} of the simulation, but we knew some of those results when we chose its inputs. We therefore also made ${predictions.length} predictions for new sites. The lifetime was that close in ${predictions.filter(isHit).length} of them, although only ${hits.length} also met the limits on latency and alarms.`;
 }
 
 function renderLoads(): string {

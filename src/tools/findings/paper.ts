@@ -16,7 +16,7 @@ import type { Results } from "./summary.ts";
 import { TOPICS, topicOf } from "./topics/index.ts";
 
 /** The answer to the title, which the README repeats. */
-export const ANSWER = `**Where fixed nodes report to a gateway, Resonance did not beat MQTT-SN with a deadband, unless its senders keep ContikiMAC's fixed guard time. Its gossip can win where nodes need each other's readings quickly, or move far from the gateway.**`;
+export const ANSWER = `**Where fixed nodes report numbers to a gateway, Resonance did not beat the best MQTT-SN with a deadband. Resonance's gossip can win where nodes need each other's readings quickly, or move far from the gateway.**`;
 
 const SUMMARY = `# When does Resonance beat MQTT?
 
@@ -45,7 +45,7 @@ Twenty-four nodes line a tunnel. On the left, they report to a gateway at its en
 
 <img src="figures/latency.png" width="760" alt="Lifetime against the latency limit, for readings that go to the gateway and to neighbours">
 
-- **If readings go to the gateway, MQTT-SN leads at every limit from 1 to 30 s,** since gossip cannot shorten that path. Up to 3 s, MQTT-SN needs TSCH for this lead.
+- **If readings go to the gateway, MQTT-SN leads at every limit from 1 to 30 s,** since gossip cannot shorten that path. Without TSCH, it only ties up to 5 s, and gains little beyond.
 - **If readings go to neighbours, the flood leads under a tight limit.** In this tunnel, MQTT-SN catches up between 10 and 20 s.
 
 The lead among neighbours depends on the layout:
@@ -78,7 +78,7 @@ ${studyCommand(STUDIES.published)} --full
 
 ${benchmarkTable(results)}
 
-**Without TCP and JSON, the node lasts ${gain("every-sample", "mqtt")} as long. Resonance's filter then extends its life another ${gain("resonance", "every-sample")}, and a deadband ${gain("mqtt-sn", "every-sample")}.** No filter misses an anomaly, but each was tuned on these same samples.
+**Without TCP and JSON, the node lasts ${gain("every-sample", "mqtt")} as long. Resonance's filter then extends its life another ${gain("resonance", "every-sample")}, and a deadband ${gain("mqtt-sn", "every-sample")}.** No filter misses an anomaly, but each was tuned on these same samples. The filters have binary payloads, and Resonance encodes numbers, not sentences.
 The published lifetimes come from a formula and a battery of 2,000 mAh, so compare only the ratios.`;
 }
 
@@ -90,7 +90,8 @@ function renderParts(results: Results): string {
 
 ${partsTable(results)}
 
-- **Phase locking** makes the tunnel's flood last ${times(ratioBetween(results.neighbours, "flood", "unlocked-flood"))} as long as it does without synchronisation. But [gossip by unicast](../scenarios/own/unicast-gossip.ts) needs no lock, since each sender learns when its receivers wake. In the line, it ties with the locked flood from a limit of 5 s, and wins [if its senders learn the drift](#what-the-conclusions-rest-on).
+- **Gossip** is the locked flood here, so its lead includes the lock's gain. In the grid, MQTT-SN needs TSCH to win.
+- **Phase locking** makes the line's flood last ${times(ratioBetween(results.neighbours, "flood", "unlocked-flood"))} as long as it does without synchronisation. But [gossip by unicast](../scenarios/own/unicast-gossip.ts) needs no lock, since each sender learns when its receivers wake. In the line, it ties with the locked flood from a limit of 5 s, or [if its senders learn the drift](#what-the-conclusions-rest-on).
 - **The semantic filter** sends vectors, which [can pay](findings/trained-encoders.md) where the receiver needs more than a label.
 - **Alignment** is [needed](findings/alignment.md) if nodes with different encoders must exchange vectors.
 - **V-Frames** detect corruption, and cost more where messages are frequent. Among the machines, the lifetime with V-Frames is ${framed} times that without.`;
@@ -98,7 +99,7 @@ ${partsTable(results)}
 
 const METHOD = `## Method
 
-Each node samples a noisy value every minute, and has an alarm every 4 h on average. Routes come from RPL, and brokers run on the gateways. Lifetimes are projected from runs of about a day or less.
+At most sites, each node samples a noisy value every minute, and has an alarm every 4 h on average. Routes come from RPL, and brokers run on the gateways. Lifetimes are projected from runs of about a day or less.
 On average over the seeds, a setting must keep the error (NRMSE) within 0.05, deliver 95 % of its messages, miss at most 5 % of the alarms, and keep the p90 latency within its limit. [The data page](findings-data.md#method) describes the links, the clocks and how we chose the settings, and has every result with its interval.`;
 
 const LIMITS = `## Limits
@@ -106,7 +107,7 @@ const LIMITS = `## Limits
 - The settings fit these sites as written, and leave almost no margin.
 - All nodes of a protocol check the channel at the same interval, and all relays run on batteries. A relay on mains power could listen all the time.
 - RPL and TSCH send far fewer control frames than at Contiki-NG's defaults, and TSCH starts synchronised. Among moving nodes, our RPL [delivers more](models/validation.md#rpl-and-tsch) than Contiki-NG's.
-- Gateways have mains power and an ideal backhaul. Boards are bare, except in the filter's curves, and links and signals are synthetic.
+- Gateways have mains power and an ideal backhaul. Boards are bare, except in the filter's curves and in \`npm start\`, and links and signals are synthetic.
 - The intervals cover neither better settings nor the [models' limits](models/limits.md).`;
 
 const RELATED = `**Further findings:** ${TOPICS.map(({ name, title }) => `[${title}](findings/${name}.md)`).join(" · ")}`;

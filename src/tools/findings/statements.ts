@@ -1,6 +1,6 @@
 /** The conditions on which the sentences of the paper and its data page hold. */
 import { SEARCH_SCATTER } from "../../study/conclusion/index.ts";
-import { CONCLUSIONS, testConclusion } from "./assumption-text.ts";
+import { CONCLUSIONS, TSCH_LEAD, testConclusion } from "./assumption-text.ts";
 import { errorOf, isHit, listBudgetCells } from "./budget-cells.ts";
 import type { Value } from "./contest.ts";
 import { ASSUMPTION_NAMES, type Assumption } from "./definitions/assumptions.ts";
@@ -43,7 +43,7 @@ export function checkStatements(results: Results): void {
   ) =>
     assumptions
       .map((assumption) => testConclusion(results, CONCLUSIONS[conclusion], assumption))
-      .every(({ ratio, failing }) => failing.length === 0 && has(ratio));
+      .every((outcome) => typeof outcome !== "string" && has(outcome));
   const allBut = (assumption: Assumption) => ASSUMPTION_NAMES.filter((other) => other !== assumption);
   requireStatements(
     {
@@ -61,16 +61,19 @@ export function checkStatements(results: Results): void {
       "the filter ties with a deadband under every assumption": holds("The filter ties with a deadband", ({ mean }) =>
         ties(mean),
       ),
-      "towards a gateway, gossip loses, and wins only against a fixed guard":
+      "towards a gateway, gossip loses, and is slightly ahead only against a fixed guard":
         holds("Gossip loses towards a gateway", ({ mean }) => trails(mean), allBut("Fixed guard")) &&
-        holds("Gossip loses towards a gateway", ({ low }) => leads(low), ["Fixed guard"]),
+        holds("Gossip loses towards a gateway", ({ low, high }) => low > 1 && high < 1.25, ["Fixed guard"]),
       "among neighbours, gossip wins under every assumption": holds(
         "Gossip wins among neighbours in a line",
         ({ low }) => leads(low),
       ),
-      "phase locking gains, and loses only against senders that learn the drift":
+      "on TSCH, MQTT-SN beats the first example's full stack under every assumption": ASSUMPTION_NAMES.every(
+        (assumption) => leads((testConclusion(results, TSCH_LEAD, assumption) as Value).mean),
+      ),
+      "phase locking gains, except against senders that learn the drift":
         holds("Phase locking gains there", ({ low }) => low > 1, allBut("Learnt drift")) &&
-        holds("Phase locking gains there", ({ high }) => high < 1, ["Learnt drift"]),
+        holds("Phase locking gains there", ({ low }) => low < 1, ["Learnt drift"]),
       "the budget misses only by overrating": listBudgetCells(results).every(
         (cell) => isHit(cell) || errorOf(cell) > 0,
       ),
@@ -80,7 +83,9 @@ export function checkStatements(results: Results): void {
           ratioBetween(results[site as NewSiteName], "flood", "mqtt-sn").mean > 1,
       ),
       "MQTT-SN leads to a gateway at every limit": leadsAt("deep", LATENCY_LIMITS_S).every(trails),
-      "up to 3 s, it needs TSCH for that": !leadsAt("deep", [1, 2, 3], ["mqtt-sn"]).some(trails),
+      "without TSCH, it ties up to 5 s, and leads by at most a quarter beyond":
+        leadsAt("deep", [1, 2, 3, 5], ["mqtt-sn"]).every(ties) &&
+        leadsAt("deep", [10, 20, 30], ["mqtt-sn"]).every((ratio) => ratio > 0.8),
       "among neighbours, the flood leads up to 5 s": leadsAt("neighbours", [1, 2, 3, 5]).every(leads),
       "it is still ahead at 10 s": leadsAt("neighbours", [10]).every((ratio) => ratio > 1),
       "MQTT-SN has caught up from 20 s": leadsAt("neighbours", [20, 30]).every((ratio) => ratio < 1),
@@ -110,7 +115,8 @@ export function checkStatements(results: Results): void {
         },
       ),
       "gossip by unicast delivers fewer messages": pdrOf("unicast") < pdrOf("flood"),
-      "MQTT-SN leads in the grid": trails(leadOver("grid", "flood")),
+      "MQTT-SN leads in the grid, but only on TSCH":
+        trails(leadOver("grid", "flood")) && ratioBetween(results.grid, "flood", "mqtt-sn").mean > 1,
       "in the long tunnel, all meet the limits, and the full stack leads and keeps its locks":
         Object.values(groupOf(long).protocols).every((entry) => listMissedLimits(entry).length === 0) &&
         leads(leadOver("long-tunnel", "full-stack")) &&

@@ -29,55 +29,53 @@ export const ASSUMPTIONS = {
 export type Assumption = keyof typeof ASSUMPTIONS;
 export const ASSUMPTION_NAMES = Object.keys(ASSUMPTIONS) as readonly Assumption[];
 
-interface Contender {
-  /** The check interval under each assumption, chosen on other seeds. */
-  readonly intervalsMs: readonly number[];
-  /** Whether it predicts its receivers' checks from their acknowledgements. */
-  readonly isUnicast?: true;
-}
+/** Values by the path of their setting, one for each assumption. */
+type Steps = { readonly [path: string]: readonly (string | number)[] };
 
-/** A fixed guard shorter than the interval missed the limits at every setting that we tried, so those senders strobe whole intervals. */
-function listSettings(protocol: string, { intervalsMs, isUnicast }: Contender): readonly [string, readonly string[]][] {
-  const path = `protocols.${protocol}.radio.listening`;
-  const intervals = intervalsMs.map((intervalMs) => `${intervalMs} ms`);
-  const guards = intervals.map((interval, i) => (ASSUMPTION_NAMES[i] === "Fixed guard" ? interval : "2 ms"));
-  return isUnicast
-    ? [
-        [`${path}.interval`, intervals],
-        [`${path}.guard`, guards],
-      ]
-    : [[`${path}.interval`, intervals]];
-}
+/** A protocol's settings, chosen on other seeds, by their paths within it. The first says how often its receivers wake. */
+type Contenders = { readonly [protocol: string]: Steps };
 
-function summariseAssumption(study: Study, assumption: Assumption, contenders: { readonly [name: string]: Contender }) {
+const INTERVAL = "radio.listening.interval";
+const GUARD = "radio.listening.guard";
+const SLOTFRAME = "radio.listening.schedule.unicastSlotframe";
+
+const inMs = (...values: readonly number[]): readonly string[] => values.map((value) => `${value} ms`);
+const always = <Value>(value: Value): readonly Value[] => ASSUMPTION_NAMES.map(() => value);
+const withFixedGuard = (own: string, usual: string): readonly string[] =>
+  ASSUMPTION_NAMES.map((assumption) => (assumption === "Fixed guard" ? own : usual));
+
+function summariseAssumption(study: Study, assumption: Assumption, contenders: Contenders) {
   const { limits } = poseQuestion(study);
   const arms = Object.keys(contenders).map((name) => findArm(study, name, ASSUMPTIONS[assumption]));
   return {
     assumption,
     protocols: arms.map((arm) => ({
       protocol: arm.protocol,
-      intervalMs: contenders[arm.protocol].intervalsMs[ASSUMPTION_NAMES.indexOf(assumption)],
+      waking: Object.values(contenders[arm.protocol])[0][ASSUMPTION_NAMES.indexOf(assumption)],
       days: meanOf(arm),
       latencyS: meanOf(arm, P90_LATENCY).mean,
+      error: meanOf(arm, "overallNrmse").mean,
       meetsLimits: isWithin(arm, limits, USUAL_LIMIT_S),
     })),
     ratios: listRatios(arms),
   };
 }
 
-function defineAssumptionStudy(file: string, seed: string, contenders: { readonly [name: string]: Contender }) {
+/** @param shared further settings that change with the assumption */
+function defineAssumptionStudy(file: string, set: readonly string[], contenders: Contenders, shared: Steps = {}) {
+  const assumed = Object.values<Parameters>(ASSUMPTIONS);
   const together = Object.fromEntries([
-    ...Object.keys(DEFAULTS).map((path) => [
-      path,
-      Object.values<Parameters>(ASSUMPTIONS).map((values) => values[path]),
-    ]),
-    ...Object.entries(contenders).flatMap(([name, contender]) => listSettings(name, contender)),
+    ...Object.keys(DEFAULTS).map((path) => [path, assumed.map((values) => values[path])]),
+    ...Object.entries(shared),
+    ...Object.entries(contenders).flatMap(([name, steps]) =>
+      Object.entries(steps).map(([path, values]) => [`protocols.${name}.${path}`, values]),
+    ),
   ]);
   const { verdict } = parseContent(read(siteFile("neighbours")));
   return {
     file,
     only: Object.keys(contenders),
-    set: [`seed=${seed}`, formatOverride("verdict", verdict), formatOverride("sweep", { together })],
+    set: [...set, formatOverride("verdict", verdict), formatOverride("sweep", { together })],
     seeds: 20,
     measure: (study: Study) => ({
       cells: ASSUMPTION_NAMES.map((assumption) => summariseAssumption(study, assumption, contenders)),
@@ -85,16 +83,36 @@ function defineAssumptionStudy(file: string, seed: string, contenders: { readonl
   };
 }
 
+const START = "scenarios/start.yaml";
+const ROUTED = { [INTERVAL]: inMs(1120, 1120, 1150, 1300, 1120, 1000), [GUARD]: withFixedGuard("6 ms", "2 ms") };
+
+/** The first example's MQTT-SN, with the TSCH of the paper's sites. */
+function addTsch(): string {
+  const { radio } = parseContent(read(siteFile("neighbours"))).protocols["mqtt-sn-tsch"] as { readonly radio: object };
+  const own = parseContent(read(START)).protocols["mqtt-sn"];
+  return formatOverride("protocols.mqtt-sn-tsch", { kind: "mqtt-sn", ...own, radio });
+}
+
 export const ASSUMPTION_STUDIES = {
-  "start-assumptions": defineAssumptionStudy("scenarios/start.yaml", "start-assumptions-2", {
-    "mqtt-sn": { intervalsMs: [1120, 500, 1150, 1300, 1120, 1000], isUnicast: true },
-    "resonance-tree": { intervalsMs: [1120, 500, 1150, 1300, 1120, 1000], isUnicast: true },
-    "resonance-full": { intervalsMs: [1300, 1300, 1300, 1300, 1200, 1200] },
-  }),
-  "neighbours-assumptions": defineAssumptionStudy(siteFile("neighbours"), "neighbours-assumptions", {
-    "mqtt-sn": { intervalsMs: [230, 150, 280, 340, 230, 210], isUnicast: true },
-    unicast: { intervalsMs: [980, 250, 1150, 1020, 980, 880], isUnicast: true },
-    flood: { intervalsMs: [1100, 1100, 1100, 1100, 1100, 1100] },
+  "start-assumptions": defineAssumptionStudy(
+    START,
+    ["seed=start-assumptions-3", "protocols.resonance-full.heartbeat=1 h", addTsch()],
+    {
+      "mqtt-sn": ROUTED,
+      "mqtt-sn-tsch": { [SLOTFRAME]: [439, 439, 439, 439, 439, 283] },
+      "resonance-tree": ROUTED,
+      "resonance-full": { [INTERVAL]: inMs(1300, 1300, 1300, 1300, 1200, 1200) },
+    },
+    // Frequent heartbeats keep the drift within a fixed guard.
+    { "reporting.silence": withFixedGuard("150 s", "1 h") },
+  ),
+  "neighbours-assumptions": defineAssumptionStudy(siteFile("neighbours"), ["seed=neighbours-assumptions"], {
+    // With a guard as long as the interval, a sender relies on no prediction.
+    "mqtt-sn": { [INTERVAL]: inMs(230, 150, 280, 340, 230, 210), [GUARD]: withFixedGuard("150 ms", "2 ms") },
+    "mqtt-sn-tsch": { [SLOTFRAME]: always(31) },
+    unicast: { [INTERVAL]: inMs(980, 250, 1150, 1020, 980, 880), [GUARD]: withFixedGuard("250 ms", "2 ms") },
+    "unlocked-flood": { [INTERVAL]: always("450 ms") },
+    flood: { [INTERVAL]: always("1100 ms") },
   }),
 } satisfies Studies;
 

@@ -7,6 +7,7 @@ import { cellText, columnTitle } from "./cell-text.ts";
 import {
   describedRows,
   holdsVerdicts,
+  isBoldLine,
   isPrecise,
   openingLines,
   toShortForm,
@@ -29,7 +30,7 @@ export function answerMarkdown(answer: Answer): string {
     markdownText(answer.limits ?? ""),
     ...(answer.versus
       ? [
-          ...headline.map((line) => `**${markdownText(line)}**`),
+          ...headline.map((line, i) => (isBoldLine(answer, i) ? `**${markdownText(line)}**` : markdownText(line))),
           ...below.map(markdownText),
           ...answer.versus.tables.map(tableMarkdown),
           "## Measurements",

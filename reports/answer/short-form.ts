@@ -101,3 +101,8 @@ export function openingLines(answer: Answer): readonly [readonly string[], reado
   const below = leads ? [...qualifiers, ...headline, ...afterHeadline] : [...afterHeadline, ...lines, ...qualifiers];
   return [leads ? lines : headline, below.filter(Boolean)];
 }
+
+/** Whether an opening line is bold. Of a comparison's sentences, only the first is, and only if the seeds support it. */
+export function isBoldLine({ versus }: Answer, at: number): boolean {
+  return !versus?.leads || (at === 0 && versus.isSupported === true);
+}

@@ -2,7 +2,7 @@
 
 import type { Answer, Section } from "../answer/answer.ts";
 import { foldedTable, type RowColours, sectionHtml, tableHtml } from "../answer/html.ts";
-import { holdsVerdicts, openingLines, toShortForm } from "../answer/short-form.ts";
+import { holdsVerdicts, isBoldLine, openingLines, toShortForm } from "../answer/short-form.ts";
 import { simulatorSection } from "./embedded-simulator.ts";
 import { folded, type Html, html, keepUnitsTogether, renderBulletList } from "./html.ts";
 import { type PageContent, renderInteractivePage } from "./page-template.ts";
@@ -66,7 +66,7 @@ function answerPart({ answer, reasons, chart }: ReportContent, notes: readonly S
   const tables = answer.tables.filter(({ followsHeadline }) => followsHeadline).map((table) => tableHtml(table));
   return html`<section class="verdict lead${chart === undefined ? "" : " split"}${versus ? " versus" : ""}" aria-labelledby="verdict"><div><h2 id="verdict">${versus?.leads ? "Comparison" : "Answer"}</h2>
 ${paragraph("question", limits)}
-<p class="headline">${headline.map((line) => html`<span>${keepUnitsTogether(line)} </span>`)}</p>${below.map((line) => paragraph("reason", line))}${notes.map((note) => html`<div class="limits">${sectionHtml(note)}</div>`)}${tables}</div>
+<p class="headline">${headline.map((line, i) => html`<span${isBoldLine(answer, i) ? "" : html` class="plain"`}>${keepUnitsTogether(line)} </span>`)}</p>${below.map((line) => paragraph("reason", line))}${notes.map((note) => html`<div class="limits">${sectionHtml(note)}</div>`)}${tables}</div>
 ${chart === undefined ? "" : html`<div class="lead-chart">${chart}</div>`}
 <div>${warningList(answer)}</div>
 ${reasons === undefined ? "" : html`<div class="reasons">${reasons}</div>`}</section>`;

@@ -137,7 +137,7 @@ ${themedSvgStyle(":is(.paper,.plot)")}
 .lead .headline span{display:block;margin-top:.5rem}
 .split .headline{font-size:clamp(1.05rem,1rem + .4vw,1.25rem)}
 .versus .headline{font-size:clamp(1.05rem,1rem + .4vw,1.25rem);max-width:none;margin-bottom:.4rem}
-.versus .headline span+span{font-weight:400}
+.headline .plain{font-weight:400}
 .versus .reason{max-width:none;margin:.3rem 0;line-height:1.45}
 .head-to-head{margin-top:1.2rem}
 .head-to-head caption{font-size:1rem;font-weight:600;color:var(--ink)}

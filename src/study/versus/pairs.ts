@@ -16,6 +16,7 @@ import {
   type Study,
 } from "../study.ts";
 import { filterPathOf } from "../threshold.ts";
+import { footingOf } from "./footing.ts";
 import { bestRival, matchMisses, savedBy } from "./saving.ts";
 
 /** A protocol at one setting. */
@@ -32,8 +33,9 @@ export interface Contender {
  * - `repeats`: for texts, if `filtered` goes by priority, the MQTT that suppresses repeats and saves most at the same misses.
  * - `stock`: if the lead has a module of rules, the most similar Resonance without one.
  * - `variant`: otherwise, the other Resonance with most of alignment and phase locking.
+ * - `routed`: if the lead floods, the filtered MQTT again. In this pair alone, the strongest Resonance on routes replaces the lead.
  */
-export type RivalRole = "plain" | "filtered" | "repeats" | "stock" | "variant";
+export type RivalRole = "plain" | "filtered" | "repeats" | "stock" | "variant" | "routed";
 
 export interface Pair<Side extends Contender = Contender> {
   readonly role: RivalRole;
@@ -176,4 +178,19 @@ export function findPairs<Side extends Contender>(
   return Object.entries(rivals).flatMap(([role, rival]) =>
     rival ? { role: role as RivalRole, sides: match([lead], rival) } : [],
   );
+}
+
+/** {@link findPairs}, and the pair that differs only in its filter if the lead's own pair does not. */
+export function findPairsWithRouted<Side extends Contender>(
+  study: Study,
+  all: readonly Side[],
+  target?: number,
+): readonly Pair<Side>[] {
+  const floods = (side: Side): boolean => footingOf(study, simulatedOf(side)).routing === "broadcast";
+  const pairs = findPairs(study, all, target);
+  const [lead] = pairs.find(({ role }) => role === "filtered")?.sides ?? [];
+  if (lead === undefined || study.hasTexts || hasRules(lead) || !floods(lead)) return pairs;
+  const others = all.filter((side) => completedRuns(side.arm).length > 0 && !floods(side));
+  const routed = findPairs(study, others, target).find(({ role }) => role === "filtered");
+  return routed ? [...pairs, { role: "routed", sides: routed.sides }] : pairs;
 }

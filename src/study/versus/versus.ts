@@ -35,7 +35,7 @@ import { type Claim, type Contrast, chooseAspects, contrast, findClaim, type Pai
 import { type ExtraEnergy, findExtraEnergy } from "./extra-energy.ts";
 import { type ArmFooting, findUnlike, footingOf } from "./footing.ts";
 import { findGain, type Objection } from "./objection.ts";
-import { type Contender, findPairs, type Pair, type RivalRole, simulatedOf } from "./pairs.ts";
+import { type Contender, findPairs, findPairsWithRouted, type Pair, type RivalRole, simulatedOf } from "./pairs.ts";
 import { describeSaving, type Saving } from "./saving.ts";
 
 /** A protocol at the setting at which it is compared. */
@@ -96,16 +96,20 @@ interface PlacedPair extends Pair {
 }
 
 /** With a question, the chosen settings are compared; without one, only simulated settings are. */
-export function listPairs({ study, groups, isAsked, matching }: Decision, comparison: StudyComparison): PlacedPair[] {
+export function listPairs(
+  { study, groups, isAsked, matching }: Decision,
+  comparison: StudyComparison,
+  find = findPairs,
+): PlacedPair[] {
   if (isAsked)
     return groups.flatMap((group) => {
       const contenders = group.entries.map((entry) => ({ arm: entry.quoted, entry }));
-      return findPairs(study, contenders).map((pair) => ({ ...pair, factors: group.factors, group }));
+      return find(study, contenders).map((pair) => ({ ...pair, factors: group.factors, group }));
     });
   const arms = new Map(study.arms.map((arm) => [arm.id, arm]));
   return comparison.groups.flatMap(({ factors, ranking }) => {
     const contenders = ranking.map((id) => ({ arm: arms.get(id)! }));
-    return findPairs(study, contenders, matching?.target.value).map((pair) => ({ ...pair, factors }));
+    return find(study, contenders, matching?.target.value).map((pair) => ({ ...pair, factors }));
   });
 }
 
@@ -248,14 +252,14 @@ function findExtremes(pairs: readonly VersusPair[]): number[] {
 /** Compares the two sides of a study; `undefined` if one is missing, and for `find`, whose answer it would repeat. */
 export function compareSides(decision: Decision, comparison: StudyComparison): Versus | undefined {
   const { study, groups, isAsked } = decision;
-  const listed = hasFind(study) ? [] : listPairs(decision, comparison);
+  const listed = hasFind(study) ? [] : listPairs(decision, comparison, findPairsWithRouted);
   if (listed.length === 0) return undefined;
   const aspects = chooseAspects(decision);
   const hasFactors = listed.some(({ factors }) => factors !== listed[0].factors);
   // A second Resonance is compared only where there is one combination of factors.
   const plain = listed.find(({ role }) => role === "plain")?.sides[1];
   const pairs = listed
-    .filter(({ role }) => role !== "variant" || !hasFactors)
+    .filter(({ role }) => !hasFactors || (role !== "variant" && role !== "routed"))
     .map((pair) => comparePair(decision, pair, plain, aspects))
     .filter(({ role, claim }) => role !== "variant" || (claim && claim.main.outcome !== "alike"));
   return {

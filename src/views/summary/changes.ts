@@ -2,6 +2,7 @@
 
 import { joinList } from "../../../models/base/text-format.ts";
 import type { Cell, Measured, Row, Table } from "../../../reports/answer/answer.ts";
+import { cellText } from "../../../reports/answer/cell-text.ts";
 import type { Decision } from "../../study/conclusion/index.ts";
 import { estimateMetric, type IntervalMethod, valuesBySeed } from "../../study/estimate.ts";
 import type { Arm, Study } from "../../study/study.ts";
@@ -104,11 +105,13 @@ function withChange(
   method: IntervalMethod,
   mayStateRatio: boolean,
 ): Cell {
-  if (cell === null || typeof cell === "string") return cell;
+  if (typeof cell === "string") return cell;
+  const former = estimateCell(estimateMetric(before, quantity, method), perBase) as Measured | null;
+  if (cell === null) return former && `${cellText(former, "none")} → ${cellText(cell, "none")}`;
   const ratio = mayStateRatio && unit !== "%" ? pairedRatio(arm, before, quantity, method) : undefined;
   return {
     ...cell,
-    before: estimateCell(estimateMetric(before, quantity, method), perBase) as Measured | null,
+    before: former,
     ...(ratio && { ratio }),
   };
 }

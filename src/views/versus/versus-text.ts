@@ -37,7 +37,7 @@ const PLACES_MAX = 3;
 const DIFFERENCES_MAX = 4;
 
 /** The pairs that are most alike come first. For custom rules, that is the pair with stock Resonance. */
-const ROLE_ORDER: readonly RivalRole[] = ["stock", "filtered", "repeats", "plain", "variant"];
+const ROLE_ORDER: readonly RivalRole[] = ["stock", "routed", "filtered", "repeats", "plain", "variant"];
 /** Deadbands within this factor are called equal. One that is 7 % wider can withhold a fifth more. Our choice. */
 const SAME_DEADBAND_FACTOR = 1.01;
 
@@ -94,7 +94,13 @@ export function writeVersus(
     tables:
       combinations.size > TABLES_MAX ? [] : Array.from(combinations.values(), (some) => headToHead(some, context)),
     leads: leads && stated.length > 0,
+    ...(stated.length > 0 && isSupported(stated[0][0], study) && { isSupported: true }),
   };
+}
+
+/** Whether the seeds support what a pair's sentence claims. */
+function isSupported({ claim, objection }: VersusPair, { seeds }: Study): boolean {
+  return seeds.length > 1 && objection === undefined && claim !== undefined && !claim.main.isUncertain;
 }
 
 /** States the objections of the pairs that have no row of ratios. */
@@ -199,9 +205,9 @@ function tell(pair: VersusPair, context: Context, previous?: VersusPair): Tellin
   const { role, factors, missedLimit, saving } = pair;
   const claim = pair.claim!;
   const sides = claim.subject === 0 ? pair.sides : pair.sides.toReversed();
-  const [name, rival] = sides.map((side) => nameOf(side, context));
-  const gap = role === "filtered" ? deadbandGap(sides, context) : undefined;
-  if (gap !== undefined)
+  const name = nameOf(sides[0], context);
+  const gap = deadbandGap(sides, context);
+  if (gap !== undefined && (role === "filtered" || role === "routed"))
     return { ...claim, opening: `With ${gap ? `unequal filters (${gap})` : "equal filters"}, ${name}` };
   // The shorter sentences cannot say whom a missed limit concerns, and texts need their bytes.
   if (missedLimit || saving) return { ...claim, opening: name };
@@ -215,14 +221,18 @@ function tell(pair: VersusPair, context: Context, previous?: VersusPair): Tellin
   )
     return { ...claim, gains, opening: "Both", isPlural: true };
   if (role !== "variant") return { ...claim, opening: name };
+  const withParts = (order: readonly VersusSide[]): string => {
+    const deadbands = deadbandGap(order, context);
+    return `With its other parts${deadbands ? ` and another filter (${deadbands})` : ""}, ${nameOf(order[0], context)}`;
+  };
   if (!hasMoreParts(sides.toReversed(), context))
-    return { ...claim, opening: hasMoreParts(sides, context) ? `With its other parts, ${name}` : name };
+    return { ...claim, opening: hasMoreParts(sides, context) ? withParts(sides) : name };
   return {
     subject: claim.subject === 0 ? 1 : 0,
     main: reverseContrast(claim.main),
     gains: gains.map(reverseContrast),
     prices: claim.prices.map(reverseContrast),
-    opening: `With its other parts, ${rival}`,
+    opening: withParts(sides.toReversed()),
   };
 }
 
@@ -384,7 +394,7 @@ const isDifference = ({ outcome, isUncertain }: Contrast): boolean =>
 /** The lead beside at most two rivals, with a row for each metric. */
 function headToHead(all: readonly VersusPair[], context: Context): Table {
   const { study, names, columnOf } = context;
-  const pairs = all.filter(({ role }) => role !== "variant").slice(-2);
+  const pairs = all.filter(({ role }) => role !== "variant" && role !== "routed").slice(-2);
   const lead = pairs[0].sides[0];
   const rivals = pairs.map(({ sides }) => sides[1]);
   const isMain = (metric: string): boolean => pairs.some(({ claim }) => claim?.main.metric === metric);

@@ -384,6 +384,19 @@ describe("the sentences and the table", () => {
     },
   );
 
+  it("open with the routed filter if a flood leads", () => {
+    const flood = arm("flood", { ...threshold(5.63), days: 400, footing: { routing: { broadcast: 1 } } }, RESONANCE);
+    const arms = [...armsWith(5.63).slice(0, 3), flood];
+    expect(named(compare(arms)).at(-1)).toEqual(["routed", "tree", "mqtt-sn"]);
+    expect(textOf(arms).lines.map(figuresIn)).toEqual([[1, 1, 95], [2], [4], [2]]);
+    expect(named(compare(armsWith(5.63))).map(([role]) => role)).not.toContain("routed");
+  });
+
+  it("name the other filter of a fuller stack", () => {
+    const full = arm("full", { ...threshold(2), days: 160, lockedShare: 1 }, RESONANCE);
+    expect(figuresIn(textOf(armsWith(5.63).with(3, full)).lines[2])).toEqual([2, 5.63, 20]);
+  });
+
   it("give both deadbands, and repeat them where they differ", () => {
     const { sides } = compare(armsWith(6)).pairs.find(({ role }) => role === "filtered");
     expect(sides.map(({ deadband }) => deadband)).toEqual([expect.closeTo(5.63), 6]);
@@ -397,7 +410,9 @@ describe("the sentences and the table", () => {
     ["a tie", () => 101, undefined],
     ["a lead within the noise", (seed) => (seed % 2 ? 90 : 170), undefined],
   ])("mark only a supported difference: %s", (_, days, supported) => {
-    const [{ groups }] = textOf([arm("mqtt"), arm("resonance", { days })]).tables;
+    const { tables, isSupported } = textOf([arm("mqtt"), arm("resonance", { days })]);
+    const [{ groups }] = tables;
+    expect(isSupported ?? false).toBe(days(0) === days(1));
     expect(groups[0].rows.find(({ id }) => id === "lifeDays.firstDead").supported).toEqual(supported);
   });
 });

@@ -38,6 +38,7 @@ it("the fixtures of each release have rows in all the tables of that release", (
     "0.12.0": 19,
     "0.13.0": 19,
     "0.14.0": 19,
+    "0.15.0": 19,
   });
 });
 
@@ -92,20 +93,27 @@ it.each(RUNS_WITH_MODELS)("the model file of $version is read with its header an
   expect(JSON.parse(formatModelFile(parseModelFile(text)))).toMatchObject(stored);
 });
 
-describe.each(RUNS.filter(({ name }) => name === "runs/distilled"))("the distilled table of $version", ({ unpack }) => {
+/** The hash of the vectors that each release computed with its own table. */
+const DISTILLED_VECTORS = {
+  "0.14.0": "0a9268e9ee365ce6b401c20142e6322317f177e2d43c97911ac8073391ff36c4",
+  "0.15.0": "2c1f8874bc9dafa92e28d82d99ec3d6e88144f8e9bcfc731671a404901cd8af3",
+};
+const DISTILLED_RUNS = RUNS.filter(({ name }) => name === "runs/distilled");
+
+describe.each(DISTILLED_RUNS)("the distilled table of $version", ({ version, unpack }) => {
   it("is read with its header and all rows", () => {
     const text = readFileSync(join(unpack(), "inputs/distilled.json"), "utf8");
     const { version: _, ...stored } = JSON.parse(text);
     expect(JSON.parse(formatDistilledModel(parseDistilledModel(text)))).toMatchObject(stored);
   });
 
-  it("gives the vectors that version 0.14.0 computed, also for characters that it lacks", async () => {
+  it("gives the vectors that its release computed, also for characters that it lacks", async () => {
     const encoder = await openEncoder(join(unpack(), "inputs/distilled.json"));
     const vectors = await encoder.vectorsOf(["The pump is hot", "Oil at 85°C", "насос valve"]);
-    expect(sha256Hex(vectors.join(";"))).toBe("0a9268e9ee365ce6b401c20142e6322317f177e2d43c97911ac8073391ff36c4");
+    expect(sha256Hex(vectors.join(";"))).toBe(DISTILLED_VECTORS[version]);
   });
 
-  // The digest differs from the stored one, since encoding now takes the time of its rounding too.
+  // The digest differs from that of 0.14.0, since encoding now takes the time of its rounding too.
   it("sends the stored messages without its teacher and training texts", async () => {
     const folder = unpack();
     const sentBy = ({ protocols }) => {

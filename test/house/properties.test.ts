@@ -1,0 +1,55 @@
+/** The project's generators reach their stated lengths, and its properties prove that they reach their cases. */
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { damaged } from "../support/damaged-bytes.ts";
+import { assertProperty, reach } from "../support/properties.ts";
+
+it("a generator reaches its `maxLength`", () => {
+  const lengths = fc
+    .sample(fc.array(fc.nat(), { maxLength: 60 }), { numRuns: 2000, seed: 1 })
+    .map(({ length }) => length);
+  expect(Math.max(...lengths)).toBe(60);
+});
+
+describe("assertProperty", () => {
+  /** Runs 100 cases, of which the first `count` reach the situation, each of them twice. */
+  function assertWith(count: number, situations: [string, ...string[]] = ["early"]) {
+    let index = 0;
+    const property = fc.property(fc.nat(), () => {
+      reach("early", index < count);
+      reach("early", index++ < count);
+    });
+    assertProperty(situations, property, { numRuns: 100 });
+  }
+
+  it("passes if 5 of 100 cases reach the situation, and fails if 4 do", () => {
+    assertWith(5);
+    expect(() => assertWith(4)).toThrow("4 of 100");
+  });
+
+  it("fails if a second situation is never reported", () => {
+    expect(() => assertWith(100, ["early", "late"])).toThrow("0 of 100");
+  });
+
+  it("fails if the property is false, although every case reaches the situation", () => {
+    const property = fc.property(fc.nat(), () => {
+      reach("any");
+      return false;
+    });
+    expect(() => assertProperty(["any"], property)).toThrow("Counterexample");
+  });
+});
+
+it("damaged bytes are shorter, longer or altered copies, and the original stays as it was", () => {
+  const original = Uint8Array.of(10, 20, 30, 40, 50, 60);
+  assertProperty(
+    ["shorter", "longer", "altered"],
+    fc.property(damaged(fc.constant(original)), (bytes) => {
+      reach("shorter", bytes.length < 6);
+      reach("longer", bytes.length > 6);
+      reach("altered", bytes.length === 6 && bytes.some((byte, i) => byte !== original[i]));
+      expect([...original]).toEqual([10, 20, 30, 40, 50, 60]);
+    }),
+    { numRuns: 500 },
+  );
+});

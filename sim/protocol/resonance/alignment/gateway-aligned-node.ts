@@ -2,14 +2,16 @@
  * A Resonance node for `alignment.with: gateway`. Sensors send in their own embedding spaces, which the gateway aligns with its own. Events
  * that arrive before alignment, or in a space other than the agreed one, cannot be decoded.
  */
+
 import type { Address, Host, PlainData, SendOutcome } from "../../../host.ts";
 import { NodeLayer } from "../../framework/node-layer.ts";
+import { TOKEN } from "../../framework/send-tokens.ts";
 import { TIMER } from "../../framework/timers.ts";
 import { type ResonanceNetwork, ResonanceNode, type ResonanceState } from "../resonance-node.ts";
 import type { FramedEvent } from "../v-frames/v-frames.ts";
 import { type AlignmentNetwork, rotationWork } from "./alignment-network.ts";
 import { GatewaySessions, type GatewayState, SOLVE_WORK } from "./gateway-sessions.ts";
-import { CHUNK_TOKEN, ENCODE_WORK, SENSOR_TIMERS, SensorSession, type SensorState } from "./sensor-session.ts";
+import { ENCODE_WORK, SENSOR_TIMERS, SensorSession, type SensorState } from "./sensor-session.ts";
 import { SensorSpaceCodec } from "./sensor-space-codec.ts";
 import { type DownwardRoutes, isEnvelope, SessionRoutes } from "./session-routes.ts";
 
@@ -70,7 +72,7 @@ export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
   }
 
   override onSendOutcome(token: number, outcome: SendOutcome): void {
-    if (token === CHUNK_TOKEN) this.#sensor?.onSent(outcome);
+    if (token === TOKEN.gatewayChunk) this.#sensor?.onSent(outcome);
   }
 
   override onTimer(timer: number): void {

@@ -6,6 +6,7 @@
 import { concatBytes } from "../../../../models/base/bytes.ts";
 import { catchExpected } from "../../../../models/base/codec-errors.ts";
 import type { Address, Host } from "../../../host.ts";
+import { TOKEN } from "../../framework/send-tokens.ts";
 import { TREE_HOPS_MAX } from "../../gossip/tree-route.ts";
 
 // V-Frames carry no addresses, so session frames travel in an envelope: a marker byte, a byte with direction and remaining hops, a two-byte
@@ -55,8 +56,6 @@ export function decodeEnvelope(bytes: Uint8Array): Envelope | undefined {
 
 /** Our choice: downward routes per relay, evicted LRU. */
 const ROUTES_MAX = 4096;
-/** Token for frames whose outcome is ignored. */
-const NO_TOKEN = 0;
 
 /** Next hop by sensor name, least recently heard first. */
 export type DownwardRoutes = readonly (readonly [name: string, next: Address])[];
@@ -79,7 +78,7 @@ export class SessionRoutes {
    * Sends a frame of this sensor's session.
    * @returns whether there is a route
    */
-  sendUp(frame: Uint8Array, token: number = NO_TOKEN): boolean {
+  sendUp(frame: Uint8Array, token: number = TOKEN.none): boolean {
     return this.#send({ isToGateway: true, hops: TREE_HOPS_MAX - 1, name: this.#host.name, frame }, token);
   }
 
@@ -99,7 +98,7 @@ export class SessionRoutes {
     if (isToGateway) this.#learn(name, from);
     if (isToGateway ? this.#host.isGateway : name === this.#host.name) return envelope;
     if (hops === 0) this.#host.note("ttl-expired");
-    else this.#send(envelope, NO_TOKEN, bytes.with(1, bytes[1] - 1));
+    else this.#send(envelope, TOKEN.none, bytes.with(1, bytes[1] - 1));
     return undefined;
   }
 
@@ -109,7 +108,7 @@ export class SessionRoutes {
     if (this.#nextHops.size > ROUTES_MAX) this.#nextHops.delete(this.#nextHops.keys().next().value!);
   }
 
-  #send(envelope: Envelope, token = NO_TOKEN, bytes = encodeEnvelope(envelope)): boolean {
+  #send(envelope: Envelope, token: number = TOKEN.none, bytes = encodeEnvelope(envelope)): boolean {
     const next = envelope.isToGateway ? this.#host.nextHopToGateway() : this.#nextHops.get(envelope.name);
     if (next === undefined) this.#host.note("not-routed");
     else this.#host.send(next, bytes, token);

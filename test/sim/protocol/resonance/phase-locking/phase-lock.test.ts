@@ -3,11 +3,11 @@
 // A `TimedHost` records the wake-up schedule (`rhythm`) that the node gives its radio; the guard time is set there only while locked.
 import { describe, expect, it } from "vitest";
 import type { PlainData } from "../../../../../sim/host.ts";
+import { TOKEN } from "../../../../../sim/protocol/framework/send-tokens.ts";
 import { TIMER } from "../../../../../sim/protocol/framework/timers.ts";
 import { BeaconCodecs, encodeBeacon } from "../../../../../sim/protocol/resonance/phase-locking/beacon.ts";
 import { FtspLock } from "../../../../../sim/protocol/resonance/phase-locking/ftsp-lock.ts";
 import {
-  BEACON_TOKEN,
   PhaseLock,
   type PhaseNetwork,
   type PhaseState,
@@ -121,7 +121,7 @@ describe("a round", () => {
       const lock = newPhaseLock(host);
       host.nowUs += 25_000;
       lock.onTimer();
-      expect(host.sent).toEqual([expect.objectContaining({ to: undefined, token: BEACON_TOKEN })]);
+      expect(host.sent).toEqual([expect.objectContaining({ to: undefined, token: TOKEN.beacon })]);
       expect(codec.decodeOrError(host.sent[0].frame)).toMatchObject({
         // The count started 10 periods before the test, and 25 ms is a quarter of a period.
         cycles: expect.closeTo(10.25, 6),

@@ -2,10 +2,10 @@
 import { expect, it } from "vitest";
 import type { Protocol, SendOutcome } from "../../../../../sim/host.ts";
 import { BaseNode } from "../../../../../sim/protocol/framework/base-node.ts";
+import { TOKEN } from "../../../../../sim/protocol/framework/send-tokens.ts";
 import { TIMER } from "../../../../../sim/protocol/framework/timers.ts";
 import { BeaconCodecs } from "../../../../../sim/protocol/resonance/phase-locking/beacon.ts";
 import { withPhaseLock } from "../../../../../sim/protocol/resonance/phase-locking/phase-locked-node.ts";
-import { BEACON_TOKEN } from "../../../../../sim/protocol/resonance/phase-locking/phase-locking.ts";
 import { FakeHost } from "../../../../support/fake-host.ts";
 
 const passedOn: unknown[] = [];
@@ -42,7 +42,7 @@ it("hides beacons, their timer and their send outcomes from the wrapped protocol
   host.nowUs += network.searchUs;
   node.onTimer(TIMER.beacon);
   const [{ frame, token }] = host.sent;
-  expect(token).toBe(BEACON_TOKEN);
+  expect(token).toBe(TOKEN.beacon);
   node.onSendOutcome(token, "sent");
   node.onFrame(frame, 1);
   expect(passedOn).toEqual([]);

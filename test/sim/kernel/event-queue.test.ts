@@ -6,6 +6,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { EventQueue } from "../../../sim/kernel/event-queue.ts";
 import type { EventHandle } from "../../../sim/kernel/event-records.ts";
+import { assertProperty, reach } from "../../support/properties.ts";
 import { SortedArray } from "./sorted-array.ts";
 
 type Queue = Pick<
@@ -36,7 +37,9 @@ class QueueAndModel {
   }
 
   cancel(id: number): void {
-    if (this.queue.cancel(this.handles[id]) !== this.model.cancel(id)) this.difference ??= `cancelling ${id}`;
+    const wasPending = this.model.cancel(id);
+    reach(wasPending ? "a pending event is cancelled" : "a stale handle is cancelled");
+    if (this.queue.cancel(this.handles[id]) !== wasPending) this.difference ??= `cancelling ${id}`;
   }
 
   /** Fires up to `maxEvents` events before `endUs`. Each may schedule another, with a delay from `delaysUs`. */
@@ -59,6 +62,8 @@ class QueueAndModel {
       if (this.difference !== undefined) break;
       queue.pop(slot);
       if (queue.aOf(slot) !== expected.id || queue.nodeOf(slot) !== expected.node) this.difference ??= "order";
+      const next = model.at(0);
+      reach("events of two nodes are due at once", next?.timeUs === timeUs && next.node !== expected.node);
       if (left > 0) this.push(Math.min(LAST_US, timeUs + delaysUs[--left]), (expected.node + left) % 4);
     }
     if (queue.size !== model.size) this.difference ??= `size ${queue.size} instead of ${model.size}`;
@@ -156,9 +161,17 @@ function hold(
 // The argument of `new EventQueue` is its initial capacity; small ones make it grow and reuse slots.
 describe("EventQueue", () => {
   it("agrees with a sorted array under any pushes, bursts, cancellations, events that schedule others, and time limits", () => {
-    fc.assert(
+    assertProperty(
+      [
+        "the queue grows",
+        "a pending event is cancelled",
+        "a stale handle is cancelled",
+        "events of two nodes are due at once",
+      ],
       fc.property(fc.array(command, { maxLength: 60 }), fc.constantFrom(1, 2, 64), (commands, capacity) => {
-        expect(firstDifference(commands, new EventQueue(capacity))).toBeUndefined();
+        const queue = new EventQueue(capacity);
+        expect(firstDifference(commands, queue)).toBeUndefined();
+        reach("the queue grows", queue.capacity > capacity);
       }),
       { numRuns: 300 },
     );

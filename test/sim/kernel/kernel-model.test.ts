@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { EventQueue } from "../../../sim/kernel/event-queue.ts";
 import type { EventHandle } from "../../../sim/kernel/event-records.ts";
 import { Kernel, NO_EVENT } from "../../../sim/kernel/kernel.ts";
+import { assertProperty, reach } from "../../support/properties.ts";
 import { SortedArray } from "./sorted-array.ts";
 
 const LAST_US = Number.MAX_SAFE_INTEGER;
@@ -160,8 +161,11 @@ class ModelCheck {
       this.budget -= 2;
       this.schedule(1 + (what & 1));
     } else if (what === 6 && this.budget-- > 0) this.add(this.kernel.nowUs, this.draw(this.nodes), false);
-    else if (what === 7) this.cancel();
-    else if (what === 8) this.compare("next within a handler", this.kernel.nextTimeUs(), this.nextUs());
+    else if (what === 7) {
+      const pending = this.model.size;
+      this.cancel();
+      reach("a handler cancels a pending event", this.model.size < pending);
+    } else if (what === 8) this.compare("next within a handler", this.kernel.nextTimeUs(), this.nextUs());
     else if (what === 9) this.compare("pending within a handler", this.kernel.pending, this.model.size);
   }
 
@@ -202,11 +206,14 @@ function differenceIn(kernel: Kernel, { seed, steps }: Pick<TestCase, "seed" | "
 
 describe("the kernel", () => {
   it("matches a sorted array for any scheduling, cancellation and queries by handlers", () => {
-    fc.assert(
+    assertProperty(
+      ["the queue grows", "the sequence number changes sign", "a handler cancels a pending event"],
       fc.property(anyCase, (testCase) => {
         const queue = new EventQueue(testCase.capacity);
         queue.order = testCase.order;
         expect(differenceIn(new KernelWithQueue(queue), testCase)).toBeUndefined();
+        reach("the queue grows", queue.capacity > testCase.capacity);
+        reach("the sequence number changes sign", queue.order * testCase.order < 0);
       }),
       { numRuns: 150 },
     );

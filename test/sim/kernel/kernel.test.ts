@@ -2,11 +2,17 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Kernel, NO_EVENT } from "../../../sim/kernel/kernel.ts";
+import { assertProperty, reach } from "../../support/properties.ts";
 
 describe("Kernel", () => {
   it("fires in the order (time, node, own sequence), and time never runs backwards", () => {
     const event = fc.record({ timeUs: fc.nat(20), node: fc.nat(4) });
-    fc.assert(
+    assertProperty(
+      [
+        "events of two nodes are due at once",
+        "events of one node are due at once",
+        "a handler schedules for the present instant",
+      ],
       fc.property(fc.array(event, { maxLength: 60 }), (events) => {
         const kernel = new Kernel();
         const fired: { timeUs: number; node: number; id: number }[] = [];
@@ -15,13 +21,18 @@ describe("Kernel", () => {
           // Some events schedule a further one, 0 to 2 µs later, with an id from 100 on.
           const delayUs = (id * 13) % 7;
           if (id < 60 && delayUs < 3) kernel.schedule(kernel.nowUs + delayUs, node, kind, id + 100);
+          reach("a handler schedules for the present instant", id < 60 && delayUs === 0);
         });
         for (const [id, { timeUs, node }] of events.entries()) kernel.schedule(timeUs, node, kind, id);
         while (kernel.step());
         for (let i = 1; i < fired.length; i++) {
           const [before, after] = [fired[i - 1], fired[i]];
           expect(after.timeUs).toBeGreaterThanOrEqual(before.timeUs);
-          if (after.timeUs === before.timeUs) expect(after.node).toBeGreaterThanOrEqual(before.node);
+          if (after.timeUs !== before.timeUs) continue;
+          expect(after.node).toBeGreaterThanOrEqual(before.node);
+          reach(
+            after.node === before.node ? "events of one node are due at once" : "events of two nodes are due at once",
+          );
         }
         const planned = fired.filter(({ id }) => id < 100);
         const inOrder = events.map((event, id) => ({ ...event, id }));
@@ -84,7 +95,8 @@ describe("Kernel", () => {
 
   it("treats events whose handles it stores in a typed array (a column) like ordinary events", () => {
     const step = fc.record({ index: fc.nat(3), delayUs: fc.nat(30), action: fc.constantFrom("plan", "cancel", "run") });
-    fc.assert(
+    assertProperty(
+      ["a pending event is cancelled", "a stale handle is cancelled"],
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
         const [withColumn, plain] = [new Kernel(), new Kernel()];
         const column = new Float64Array(4).fill(NO_EVENT);
@@ -97,8 +109,10 @@ describe("Kernel", () => {
             withColumn.afterInto(column, index, delayUs, index, kind, id);
             handles[index] = plain.schedule(plain.nowUs + delayUs, index, kind, id);
           } else if (action === "cancel") {
+            const hasHandle = column[index] !== NO_EVENT;
             withColumn.cancelIn(column, index);
-            plain.cancel(handles[index]);
+            const wasPending = plain.cancel(handles[index]);
+            reach(wasPending ? "a pending event is cancelled" : "a stale handle is cancelled", hasHandle);
             expect(column[index]).toBe(NO_EVENT);
           } else for (const kernel of [withColumn, plain]) kernel.runUntil(kernel.nowUs + delayUs);
           expect(withColumn.pending).toBe(plain.pending);

@@ -5,8 +5,10 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { ChunkedIntLists, NO_CHUNK, NOT_FOUND } from "../../../../sim/protocol/gossip/seen-cache.ts";
+import { assertProperty, reach } from "../../../support/properties.ts";
 
 const LISTS = 3;
+const CHUNK_NUMBERS = 7;
 
 /** An operation on one list: `use` moves or appends a number to the end, `forget` removes the oldest, `drop` removes all. */
 const step = fc.record({
@@ -16,14 +18,16 @@ const step = fc.record({
 });
 
 test("lists that share a pool match an array model", () => {
-  fc.assert(
-    fc.property(fc.array(step, { maxLength: 300, size: "max" }), (steps) => {
+  assertProperty(
+    ["a number is removed from an older chunk", "a list of several chunks is dropped"],
+    fc.property(fc.array(step, { maxLength: 300 }), (steps) => {
       const chunks = new ChunkedIntLists();
       const models: number[][] = Array.from({ length: LISTS }, () => []);
       const heads = new Array<number>(LISTS).fill(NO_CHUNK);
       for (const { list, action, number } of steps) {
         const model = models[list];
         if (action === "drop") {
+          reach("a list of several chunks is dropped", model.length > CHUNK_NUMBERS);
           chunks.drop(heads[list]);
           heads[list] = NO_CHUNK;
           model.length = 0;
@@ -34,6 +38,8 @@ test("lists that share a pool match an array model", () => {
           const position = model.indexOf(target);
           expect(newHead === NOT_FOUND).toBe(position < 0);
           if (position >= 0) {
+            const newestChunkStart = model.length - 1 - ((model.length - 1) % CHUNK_NUMBERS);
+            reach("a number is removed from an older chunk", position < newestChunkStart);
             model.splice(position, 1);
             heads[list] = newHead;
           }

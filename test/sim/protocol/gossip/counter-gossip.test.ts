@@ -5,6 +5,7 @@ import { TIMER } from "../../../../sim/protocol/framework/timers.ts";
 import { CounterGossip } from "../../../../sim/protocol/gossip/gossip.ts";
 import type { Message, MessageCodec } from "../../../../sim/protocol/gossip/relay.ts";
 import { FakeHost } from "../../../support/fake-host.ts";
+import { assertProperty, reach } from "../../../support/properties.ts";
 import { runText } from "../../../support/scenarios.ts";
 
 /** The neighbour from which every message arrives. */
@@ -24,8 +25,13 @@ const settings = { ttl: 3, threshold: 3, backoff: 1000 };
 
 test("a message is rebroadcast unless the copy count reaches the threshold during the back-off, also across a snapshot", () => {
   const received = fc.array(fc.nat(4), { maxLength: 25 });
-  fc.assert(
-    fc.property(received, fc.nat(25), fc.integer({ min: 2, max: 4 }), (numbers, restoreAt, threshold) => {
+  assertProperty(
+    [
+      "one message is withheld and another rebroadcast",
+      "copies on both sides of the snapshot just reach the threshold",
+    ],
+    fc.property(received, fc.nat(25), fc.integer({ min: 2, max: 4 }), (numbers, position, threshold) => {
+      const restoreAt = position % (numbers.length + 1);
       const host = new FakeHost({ draws: [0.5] });
       let relay = new CounterGossip(host, codec, { ...settings, threshold });
       numbers.forEach((number, i) => {
@@ -38,6 +44,16 @@ test("a message is rebroadcast unless the copy count reaches the threshold durin
       const copiesOf = (number: number) => numbers.filter((one) => one === number).length;
       const distinct = [...new Set(numbers)];
       const belowThreshold = distinct.filter((number) => copiesOf(number) < threshold);
+      reach(
+        "one message is withheld and another rebroadcast",
+        belowThreshold.length > 0 && belowThreshold.length < distinct.length,
+      );
+      const spansSnapshot = (number: number) =>
+        numbers.indexOf(number) < restoreAt && numbers.lastIndexOf(number) >= restoreAt;
+      reach(
+        "copies on both sides of the snapshot just reach the threshold",
+        distinct.some((number) => copiesOf(number) === threshold && spansSnapshot(number)),
+      );
       const sent = host.sent.map(({ frame, except }) => ({ bytes: [...frame], except }));
       expect(sent).toEqual(belowThreshold.map((number) => ({ bytes: [number, 1], except: SENDER })));
       expect(host.count("forwarded")).toBe(belowThreshold.length);
@@ -81,7 +97,8 @@ const GATEWAY = 9;
 const endBackoffs = (host, relay) => host.advance(1000, { onTimer: (timer: number) => relay.onTimer(timer) } as never);
 
 test("a copy is withdrawn from the radio's queue at the threshold, once, and also across a snapshot", () => {
-  fc.assert(
+  assertProperty(
+    ["a duplicate follows a withdrawal", "a copy is on the air at the threshold"],
     fc.property(fc.array(fc.nat(4), { maxLength: 25 }), fc.subarray([0, 1, 2, 3, 4]), (duplicates, begun) => {
       const { host, onAir, withdrawn } = queueingHost();
       let relay = new CounterGossip(host, codec, settings);
@@ -92,8 +109,14 @@ test("a copy is withdrawn from the radio's queue at the threshold, once, and als
         relay = new CounterGossip(host, codec, settings, structuredClone(relay.snapshot()));
         relay.onDuplicate(messageOf(number), SENDER);
       }
-      const isHeardEnough = (number) => duplicates.filter((other) => other === number).length >= 2;
+      const duplicatesOf = (number) => duplicates.filter((other) => other === number).length;
+      const isHeardEnough = (number) => duplicatesOf(number) >= 2;
       const expected = [0, 1, 2, 3, 4].filter((number) => isHeardEnough(number) && !begun.includes(number));
+      reach(
+        "a duplicate follows a withdrawal",
+        expected.some((number) => duplicatesOf(number) > 2),
+      );
+      reach("a copy is on the air at the threshold", begun.some(isHeardEnough));
       expect(withdrawn.toSorted()).toEqual(expected);
       expect([host.count("withdrawn"), host.count("withheld")]).toEqual([expected.length, expected.length]);
     }),

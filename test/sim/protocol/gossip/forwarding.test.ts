@@ -5,6 +5,7 @@ import { describe, expect, it } from "vitest";
 import { fanoutForwarding, flooding, Gossip, probabilisticForwarding } from "../../../../sim/protocol/gossip/gossip.ts";
 import type { Message, MessageCodec } from "../../../../sim/protocol/gossip/relay.ts";
 import { FakeHost } from "../../../support/fake-host.ts";
+import { assertProperty, reach } from "../../../support/properties.ts";
 
 const SENDER = 5;
 const frame = Uint8Array.of(7);
@@ -12,18 +13,24 @@ const draw = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
 
 describe("fanout forwarding", () => {
   it("selects distinct neighbours other than the sender, up to the fanout", () => {
-    const neighbours = fc.uniqueArray(fc.nat(50), { maxLength: 12 }).map((all) => all.toSorted((a, b) => a - b));
-    fc.assert(
+    const neighbours = fc.uniqueArray(fc.nat(15), { maxLength: 12 }).map((all) => all.toSorted((a, b) => a - b));
+    assertProperty(
+      ["the sender is a neighbour, and the fanout leaves a choice", "the fanout exceeds the candidates"],
       fc.property(
         neighbours,
         fc.integer({ min: 1, max: 6 }),
         fc.array(draw, { minLength: 1 }),
-        fc.nat(50),
+        fc.nat(15),
         (all, peers, draws, from) => {
           const host = new FakeHost({ neighbours: all, draws });
           fanoutForwarding(peers).send(host, frame, from);
           const to = host.sent.map((one) => one.to!);
           const candidates = all.filter((neighbour) => neighbour !== from);
+          reach(
+            "the sender is a neighbour, and the fanout leaves a choice",
+            all.includes(from) && candidates.length > peers,
+          );
+          reach("the fanout exceeds the candidates", peers > candidates.length);
           expect(new Set(to).size).toBe(to.length);
           expect(to.length).toBe(Math.min(peers, candidates.length));
           for (const one of to) expect(candidates).toContain(one);

@@ -9,23 +9,29 @@ import {
   isControl,
 } from "../../../../sim/protocol/gossip/plumtree.ts";
 import { encodeEvent } from "../../../../sim/protocol/resonance/semantic-event.ts";
+import { damaged, damagedOrGarbage } from "../../../support/damaged-bytes.ts";
+import { assertProperty, reach } from "../../../support/properties.ts";
 
 const message = fc.record({
   nodeId: fc.string({ minLength: 1, maxLength: 20 }).filter((name) => name.isWellFormed()),
   timestampMs: fc.maxSafeInteger(),
 });
+const ihaveOrGraft = fc.record({ kind: fc.constantFrom("ihave" as const, "graft" as const), message });
 const control: fc.Arbitrary<GossipControl> = fc.oneof(
-  fc.record({ kind: fc.constantFrom("ihave" as const, "graft" as const), message }),
+  { weight: 3, arbitrary: ihaveOrGraft },
   fc.constant({ kind: "prune" } as const),
 );
 
 describe("a gossip control message", () => {
   it("round-trips, and has the documented byte layout", () => {
-    fc.assert(
+    assertProperty(
+      ["the message is a PRUNE", "the timestamp needs more than 32 bits"],
       fc.property(control, (original) => {
         const frame = encodeControl(original);
         expect(isControl(frame)).toBe(true);
         expect(decodeControlOrError(frame)).toEqual(original);
+        if (original.kind === "prune") reach("the message is a PRUNE");
+        else reach("the timestamp needs more than 32 bits", Math.abs(original.message.timestampMs) >= 2 ** 32);
       }),
     );
     // A marker byte 0, then protobuf fields: 0x08 kind (1 IHAVE, 3 PRUNE), 0x12 node ID, 0x18 timestamp (300 as a varint).
@@ -42,14 +48,16 @@ describe("a gossip control message", () => {
   });
 
   it("decodes from corrupted bytes to a control message or an EventError", () => {
-    const changes = fc.array(fc.tuple(fc.nat(40), fc.nat(255)), { maxLength: 4 });
-    fc.assert(
-      fc.property(fc.oneof(fc.uint8Array({ maxLength: 40 }), control.map(encodeControl)), changes, (frame, all) => {
-        const bytes = frame.slice();
-        for (const [at, value] of all) if (bytes.length > 0) bytes[at % bytes.length] = value;
-        const decoded = decodeControlOrError(bytes);
-        if (!(decoded instanceof EventError)) expect(["ihave", "graft", "prune"]).toContain(decoded.kind);
-      }),
+    assertProperty(
+      ["the bytes decode", "the bytes are refused"],
+      fc.property(
+        fc.oneof(damagedOrGarbage(control.map(encodeControl), 40), damaged(ihaveOrGraft.map(encodeControl))),
+        (bytes) => {
+          const decoded = decodeControlOrError(bytes);
+          reach(decoded instanceof EventError ? "the bytes are refused" : "the bytes decode");
+          if (!(decoded instanceof EventError)) expect(["ihave", "graft", "prune"]).toContain(decoded.kind);
+        },
+      ),
       { numRuns: 1000 },
     );
   });

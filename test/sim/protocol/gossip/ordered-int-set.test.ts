@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { OrderedIntSet } from "../../../../sim/protocol/gossip/seen-cache.ts";
+import { assertProperty, reach } from "../../../support/properties.ts";
 
 const step = fc.oneof(
   { weight: 4, arbitrary: fc.record({ kind: fc.constant("push" as const), number: fc.integer({ min: 1, max: 400 }) }) },
@@ -13,16 +14,20 @@ const step = fc.oneof(
 );
 
 test("matches an array model", () => {
-  fc.assert(
-    fc.property(fc.array(step, { maxLength: 400, size: "max" }), (steps) => {
+  assertProperty(
+    ["a number is removed from the middle", "the ring of 128 entries wraps around"],
+    fc.property(fc.array(step, { maxLength: 400 }), (steps) => {
       const queue = new OrderedIntSet();
       let model: number[] = [];
+      let pushes = 0;
       for (const { kind, number } of steps) {
         if (kind === "push" && !model.includes(number)) {
           queue.push(number);
           model.push(number);
+          reach("the ring of 128 entries wraps around", ++pushes > 128);
         } else if (kind === "remove") {
           expect(queue.remove(number)).toBe(model.includes(number));
+          reach("a number is removed from the middle", model.indexOf(number) > 0 && model.at(-1) !== number);
           model = model.filter((one) => one !== number);
         } else if (kind === "shift" && model.length > 0) expect(queue.shift()).toBe(model.shift());
         expect(queue.size).toBe(model.length);

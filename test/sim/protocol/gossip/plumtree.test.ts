@@ -8,6 +8,7 @@ import {
   decodeControlOrError,
   encodeControl,
   type GossipControl,
+  isControl,
   Plumtree,
   type PlumtreeSettings,
 } from "../../../../sim/protocol/gossip/plumtree.ts";
@@ -15,6 +16,7 @@ import type { Message, MessageCodec } from "../../../../sim/protocol/gossip/rela
 import { MessageIdTable } from "../../../../sim/protocol/gossip/seen-cache.ts";
 import { FakeHost } from "../../../support/fake-host.ts";
 import { FakeNetwork } from "../../../support/fake-network.ts";
+import { assertProperty, reach } from "../../../support/properties.ts";
 import { protocolOf } from "../resonance/support.ts";
 
 const PAYLOAD_MARKER = 9;
@@ -46,8 +48,8 @@ const number = fc.nat(7);
 /** 9 is not a neighbour. */
 const from = fc.constantFrom(...NEIGHBOURS, 9);
 const step: fc.Arbitrary<Step> = fc.oneof(
-  fc.record({ do: fc.constant("message" as const), number, ttl: fc.nat(3), from }),
-  fc.record({ do: fc.constantFrom("ihave" as const, "graft" as const), number, from }),
+  { weight: 2, arbitrary: fc.record({ do: fc.constant("message" as const), number, ttl: fc.nat(3), from }) },
+  { weight: 2, arbitrary: fc.record({ do: fc.constantFrom("ihave" as const, "graft" as const), number, from }) },
   fc.record({ do: fc.constant("prune" as const), from }),
   fc.record({ do: fc.constant("wait" as const), us: fc.nat(120) }),
 );
@@ -57,6 +59,7 @@ class Model {
   readonly sent: string[] = [];
   readonly lazy = new Set<number>();
   readonly known = new Set<number>();
+  readonly forwarded = new Set<number>();
   kept: { number: number; ttl: number }[] = [];
   missing: { number: number; dueUs: number; announcers: number[] }[] = [];
   nowUs = 0;
@@ -69,6 +72,8 @@ class Model {
       this.lazy.delete(step.from);
       const kept = this.kept.find((one) => one.number === step.number);
       if (kept) this.sent.push(`${step.from}:message ${kept.number}/${kept.ttl}`);
+      reach("the node answers a GRAFT", kept !== undefined);
+      reach("a GRAFT comes too late for its message", kept === undefined && this.forwarded.has(step.number));
     } else if (step.do === "ihave" && !this.known.has(step.number)) {
       const waiting = this.missing.find((one) => one.number === step.number);
       if (!waiting)
@@ -87,10 +92,15 @@ class Model {
     this.missing = this.missing.filter((one) => one.number !== number);
     this.lazy.delete(from);
     if (ttl === 0) return;
+    this.forwarded.add(number);
     this.kept = [...this.kept, { number, ttl: ttl - 1 }].slice(-SETTINGS.keep);
     const others = NEIGHBOURS.filter((one) => one !== from);
     for (const one of others) if (!this.lazy.has(one)) this.sent.push(`${one}:message ${number}/${ttl - 1}`);
     for (const one of others) if (this.lazy.has(one)) this.sent.push(`${one}:ihave ${number}`);
+    reach(
+      "a lazy peer gets an announcement",
+      others.some((one) => this.lazy.has(one)),
+    );
   }
 
   private tick(): void {
@@ -99,6 +109,7 @@ class Model {
       const announcer = one.announcers.shift()!;
       this.lazy.delete(announcer);
       this.sent.push(`${announcer}:graft ${one.number}`);
+      reach("the node requests a missed message");
       one.dueUs = this.nowUs + SETTINGS.graftRetry;
     }
     this.missing = this.missing.filter(({ announcers }) => announcers.length > 0);
@@ -144,7 +155,7 @@ function frameOf(one: Exclude<Step, { readonly do: "wait" }>): Uint8Array {
 }
 
 describe("a Plumtree node", () => {
-  const steps = fc.array(step, { maxLength: 60, size: "max" });
+  const steps = fc.array(step, { maxLength: 60 });
   const modelled = (all: readonly Step[]) => {
     const model = new Model();
     for (const one of all) model.take(one);
@@ -152,7 +163,13 @@ describe("a Plumtree node", () => {
   };
 
   it("sends the same frames as the model for any input, also across snapshots", () => {
-    fc.assert(
+    assertProperty(
+      [
+        "a lazy peer gets an announcement",
+        "the node answers a GRAFT",
+        "the node requests a missed message",
+        "a GRAFT comes too late for its message",
+      ],
       fc.property(steps, (all) => {
         expect(runNode(all)).toEqual(modelled(all));
       }),
@@ -234,11 +251,13 @@ describe("a network", () => {
   };
 
   it("converges to a spanning tree: all nodes receive every message, without duplicates from the second on", () => {
-    fc.assert(
+    assertProperty(
+      ["the graph has a cycle"],
       fc.property(graph, fc.nat(99), (neighbours, at) => {
         const network = networkOf(neighbours);
         const order = neighbours.length;
         const edges = neighbours.reduce((sum, { length }) => sum + length, 0) / 2;
+        reach("the graph has a cycle", edges >= order);
         const first = spread(network, at % order, LOW);
         expect(first.reached).toBe(order);
         // The first message is flooded: each node sends it on every link but the one it came from.
@@ -251,7 +270,8 @@ describe("a network", () => {
   });
 
   it("repairs the tree after node failures, and reaches all nodes that are still connected", () => {
-    fc.assert(
+    assertProperty(
+      ["a node grafts a link", "the failures cut off a live node"],
       fc.property(graph, fc.nat(99), (neighbours, at) => {
         const network = networkOf(neighbours);
         const order = neighbours.length;
@@ -264,6 +284,12 @@ describe("a network", () => {
         const reachable = new Set([origin]);
         for (const one of reachable) for (const next of neighbours[one]) if (!dead.has(next)) reachable.add(next);
         expect(spread(network, origin, HIGH).reached).toBe(reachable.size);
+        const frames = network.hosts.flatMap(({ sent }) => sent.map(({ frame }) => frame));
+        reach(
+          "a node grafts a link",
+          frames.some((frame) => isControl(frame) && (decodeControlOrError(frame) as GossipControl).kind === "graft"),
+        );
+        reach("the failures cut off a live node", reachable.size + dead.size < order);
       }),
       { numRuns: 60 },
     );

@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { MessageIdTable, SeenCache } from "../../../../sim/protocol/gossip/seen-cache.ts";
+import { assertProperty, reach } from "../../../support/properties.ts";
 
 /** Reference LRU cache: an array, most recently used last. */
 class Model {
@@ -21,23 +22,34 @@ class Model {
 }
 
 /** A node looks up an identity, or adds it. */
-const step = fc.record({ node: fc.nat(1), isLookup: fc.boolean(), identity: fc.nat(160).map((n) => `m${n}`) });
-const steps = fc.array(step, { maxLength: 400, size: "max" });
+const stepAmong = (identities: number) =>
+  fc.record({ node: fc.nat(1), isLookup: fc.boolean(), identity: fc.nat(identities - 1).map((n) => `m${n}`) });
 
 const joined = (lists: readonly (readonly string[])[]) => lists.map((list) => list.join()).join("; ");
 
-/** Compares two caches that share an ID table with two models; a cache is restored from its snapshot every seventh step. */
+/**
+ * Compares two caches that share an ID table with two models. Each starts with room for at most `free` more identities, and a cache is
+ * restored from its snapshot every seventh step.
+ */
 function expectMatchesModel(
   capacity: number,
+  free: number,
   all: readonly { node: number; isLookup: boolean; identity: string }[],
 ): void {
   const numbers = new MessageIdTable();
   const models = [new Model(capacity), new Model(capacity)];
-  const caches = models.map(() => new SeenCache({ seenCache: capacity, identities: numbers }));
+  for (const model of models) model.used = Array.from({ length: Math.max(0, capacity - free) }, (_, n) => `m${n}`);
+  const caches = models.map(({ used }) => new SeenCache({ seenCache: capacity, identities: numbers }, used));
   all.forEach(({ node, isLookup, identity }, i) => {
     const [cache, model] = [caches[node], models[node]];
-    if (isLookup) expect(cache.has(identity)).toBe(model.has(identity));
-    else if (!model.used.includes(identity)) {
+    if (isLookup) {
+      reach("a lookup renews an older entry", model.used.slice(0, -1).includes(identity));
+      expect(cache.has(identity)).toBe(model.has(identity));
+    } else if (!model.used.includes(identity)) {
+      if (model.used.length === capacity) {
+        const isShared = models[1 - node].used.includes(model.used[0]);
+        reach(isShared ? "a cache evicts an identity that the other holds" : "an eviction frees an ID");
+      }
       cache.add(identity);
       model.add(identity);
     }
@@ -48,11 +60,23 @@ function expectMatchesModel(
   });
 }
 
-test("matches a reference LRU cache while it shares its ID table with another", () => {
-  // Capacities on both sides of 64, the limit for a linear search.
-  fc.assert(fc.property(fc.integer({ min: 1, max: 5 }), steps, expectMatchesModel));
-  fc.assert(fc.property(fc.integer({ min: 6, max: 150 }), steps, expectMatchesModel));
-});
+// A cache searches linearly among its newest entry and up to 64 others, and otherwise uses a hash table.
+test.each([
+  { min: 1, max: 5, identities: 12, free: 5 },
+  { min: 6, max: 60, identities: 80, free: 20 },
+  { min: 61, max: 70, identities: 100, free: 10 },
+  { min: 71, max: 150, identities: 200, free: 20 },
+])(
+  "matches a reference LRU cache of $min to $max entries while it shares its ID table with another",
+  ({ min, max, identities, free }) => {
+    const steps = fc.array(stepAmong(identities), { maxLength: 200 });
+    assertProperty(
+      ["a cache evicts an identity that the other holds", "an eviction frees an ID", "a lookup renews an older entry"],
+      fc.property(fc.integer({ min, max }), fc.nat(free), steps, expectMatchesModel),
+      { numRuns: 50 },
+    );
+  },
+);
 
 test("evicts the least recently used entry, not the oldest", () => {
   const cache = new SeenCache({ seenCache: 2, identities: new MessageIdTable() });

@@ -7,6 +7,8 @@ import { compress, type Packet, UDP_PORT_BASE } from "../../../sim/net/sixlowpan
 import { encodeSegment, FLAG } from "../../../sim/net/tcp/segment.ts";
 import { LAYERS, LayerTally, splitFrameByLayer } from "../../../src/run/metrics/layer-breakdown.ts";
 import type { ByLayer } from "../../../src/run/result.ts";
+import { damagedOrGarbage } from "../../support/damaged-bytes.ts";
+import { assertProperty, reach } from "../../support/properties.ts";
 
 const NONE: ByLayer = {
   application: 0,
@@ -92,9 +94,15 @@ describe("the split of a frame into layers", () => {
   });
 
   it("sums to the bytes on air for arbitrary frames", () => {
-    fc.assert(
-      fc.property(fc.uint8Array({ maxLength: 127 }), fc.nat(50), (frame, overhead) => {
+    const frames = fc
+      .tuple(fc.constantFrom(udp, tcp), fc.nat(200))
+      .chain(([packetOf, bytes]) => fc.constantFrom(...fragment(compress(packetOf(bytes)), 116, 1)));
+    assertProperty(
+      ["the frame has a network header", "the whole frame counts as link layer"],
+      fc.property(damagedOrGarbage(frames, 127), fc.nat(50), (frame, overhead) => {
         const layers = splitFrameByLayer(frame, frame.length + overhead);
+        reach("the frame has a network header", layers.network > 0);
+        reach("the whole frame counts as link layer", layers.link === frame.length + overhead);
         expect(sumOf(layers)).toBe(frame.length + overhead);
         for (const layer of LAYERS) expect(layers[layer]).toBeGreaterThanOrEqual(0);
       }),

@@ -20,6 +20,8 @@ import {
   SixlowpanError,
 } from "../../../../sim/net/sixlowpan/iphc.ts";
 import { MAX_PAYLOAD_BYTES } from "../../../../sim/radio/ieee802154/standard.ts";
+import { damagedOrGarbage } from "../../../support/damaged-bytes.ts";
+import { assertProperty, reach } from "../../../support/properties.ts";
 
 const UDP = {
   kind: "udp",
@@ -40,7 +42,7 @@ const base = {
   source: fc.integer({ min: 0, max: ADDRESS_MAX }),
   destination: fc.integer({ min: 0, max: ALL_NODES }),
   hopLimit: fc.integer({ min: 1, max: 255 }),
-  payload: fc.uint8Array({ maxLength: 1200, size: "max" }),
+  payload: fc.uint8Array({ maxLength: 1200 }),
 };
 const port = fc.oneof(
   fc.integer({ min: 0xf0a0, max: 0xf0cf }),
@@ -123,22 +125,22 @@ describe("header compression", () => {
     );
   });
 
-  it("throws only SixlowpanError for random bytes", () => {
-    // Without the start of a valid header, almost all inputs would fail at their first byte.
-    const start = fc.nat(8).map((length) => head(compress(UDP), length));
-    const faults = new Set<string>();
-    fc.assert(
-      fc.property(start, fc.uint8Array({ maxLength: 20 }), (valid, garbage) => {
+  it("throws only SixlowpanError for damaged bytes", () => {
+    // With a short payload, most damage is to the header.
+    const compressed = packets.map((packet) => compress({ ...packet, payload: packet.payload.subarray(0, 8) }));
+    assertProperty(
+      ["the bytes decode", "the checksum is wrong", "the header is refused"],
+      fc.property(damagedOrGarbage(compressed, 30), (bytes) => {
         try {
-          decompress(Uint8Array.from([...valid, ...garbage]));
+          decompress(bytes);
+          reach("the bytes decode");
         } catch (error) {
           expect(error).toBeInstanceOf(SixlowpanError);
-          faults.add(error.fault);
+          reach(error.fault === "bad-checksum" ? "the checksum is wrong" : "the header is refused");
         }
       }),
       { numRuns: 500 },
     );
-    expect(faults).toContain("bad-checksum");
   });
 });
 
@@ -197,7 +199,7 @@ describe("reassembly", () => {
     return fc.record({
       sent: fc.constant([compress(a), compress(b)]),
       frames: fc.tuple(...frames.map((frame) => fc.constantFrom(frame, frame.slice()))),
-      order: fc.array(fc.nat({ max: frames.length - 1 }), { maxLength: 60, size: "max" }),
+      order: fc.array(fc.nat({ max: frames.length - 1 }), { maxLength: 60 }),
     });
   });
 
@@ -276,8 +278,9 @@ describe("reassembly", () => {
   });
 
   it("handles garbage and corrupted fragments in bounded memory", () => {
+    const firstFragments = packets.map((packet) => fragment(compress(packet), MAX_PAYLOAD_BYTES, 0)[0]);
     const frame = fc.oneof(
-      fc.uint8Array({ maxLength: 30 }),
+      damagedOrGarbage(firstFragments, 30),
       // A valid fragment with one of its first six bytes corrupted.
       fc.tuple(packets, fc.nat(), fc.integer({ min: 0, max: 255 }), fc.nat()).map(([packet, at, mask, which]) => {
         const frames = fragment(compress(packet), MAX_PAYLOAD_BYTES, which % 3).map((f) => f.slice());
@@ -286,25 +289,21 @@ describe("reassembly", () => {
         return chosen;
       }),
     );
-    const outcome = (reassembler: Reassembler, bytes: Uint8Array, nowUs: number): unknown => {
-      try {
-        return reassembler.accept(1, bytes, nowUs);
-      } catch (error) {
-        expect(error).toBeInstanceOf(SixlowpanError);
-        return "error";
-      }
-    };
-    let mostPending = 0;
-    fc.assert(
-      fc.property(fc.array(frame, { maxLength: 30, size: "max" }), (frames) => {
-        const limits = { packets: 3, timeoutUs: 20 };
-        const reassembler = new Reassembler(limits);
-        frames.forEach((bytes, i) => {
-          outcome(reassembler, bytes, i);
-          mostPending = Math.max(mostPending, reassembler.pending);
+    assertProperty(
+      ["a frame is refused", "all buffers are in use"],
+      fc.property(fc.array(frame, { maxLength: 30 }), (frames) => {
+        const reassembler = new Reassembler({ packets: 3, timeoutUs: 20 });
+        frames.forEach((bytes, nowUs) => {
+          try {
+            reassembler.accept(1, bytes, nowUs);
+          } catch (error) {
+            expect(error).toBeInstanceOf(SixlowpanError);
+            reach("a frame is refused");
+          }
+          expect(reassembler.pending).toBeLessThanOrEqual(3);
+          reach("all buffers are in use", reassembler.pending === 3);
         });
       }),
     );
-    expect(mostPending).toBe(3);
   });
 });

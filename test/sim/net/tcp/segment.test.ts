@@ -1,6 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { decodeSegment, encodeSegment, TcpError } from "../../../../sim/net/tcp/segment.ts";
+import {
+  decodeSegment,
+  decodeSegmentUnchecked,
+  encodeSegment,
+  type Segment,
+  TcpError,
+} from "../../../../sim/net/tcp/segment.ts";
+import { damagedOrGarbage } from "../../../support/damaged-bytes.ts";
+import { assertProperty, reach } from "../../../support/properties.ts";
 
 /** Short addresses, which the TCP checksum covers. */
 const [SOURCE, DESTINATION, OTHER_NODE] = [5, 6, 7];
@@ -38,15 +46,28 @@ describe("TCP segments", () => {
     expect([...bytes]).toEqual(expected);
   });
 
-  it("decoded from random bytes throw only TcpError", () => {
-    fc.assert(
-      fc.property(fc.uint8Array({ maxLength: 64 }), (garbage) => {
-        try {
-          decodeSegment(garbage, 1, 2);
-        } catch (error) {
-          expect(error).toBeInstanceOf(TcpError);
+  it("decoded from damaged bytes throw only TcpError", () => {
+    // The checksum refuses almost all damage, so only the unchecked decoder gets as far as the header.
+    const decoders = [(bytes: Uint8Array) => decodeSegment(bytes, SOURCE, DESTINATION), decodeSegmentUnchecked];
+    const encoded = segment.map((sent) => encodeSegment(sent, SOURCE, DESTINATION));
+    assertProperty(
+      ["the bytes decode", "the checksum is wrong", "the header does not fit"],
+      fc.property(damagedOrGarbage(encoded, 64), (bytes) => {
+        for (const decode of decoders) {
+          let decoded: Segment;
+          try {
+            decoded = decode(bytes);
+          } catch (error) {
+            expect(error).toBeInstanceOf(TcpError);
+            reach(error.fault === "bad-checksum" ? "the checksum is wrong" : "the header does not fit");
+            continue;
+          }
+          reach("the bytes decode");
+          // Byte 12 states the header's length in words.
+          expect(decoded.payload.length).toBe(bytes.length - 4 * (bytes[12] >> 4));
         }
       }),
+      { numRuns: 300 },
     );
   });
 });

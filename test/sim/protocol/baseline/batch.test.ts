@@ -3,7 +3,9 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeReadings, encodeReadings } from "../../../../sim/protocol/baseline/payload.ts";
 import { BATCH_TIMER, SampleReporter } from "../../../../sim/protocol/baseline/sample-reporter.ts";
+import { assertProperty, reach } from "../../../support/properties.ts";
 import { runText } from "../../../support/scenarios.ts";
+import { damagedPayloads } from "./damaged-payloads.ts";
 
 const runProtocols = (protocols) =>
   runText(`
@@ -113,16 +115,33 @@ protocols:
     expect(sentTimesMs).toEqual([1000]);
   });
 
-  it("round-trip through their payload; truncated JSON decodes to undefined, and garbage never throws", () => {
-    const reading = fc.record({ timestampMs: fc.nat(2 ** 45), value: fc.integer({ min: -999, max: 999 }) });
-    const form = fc.constantFrom("json", "compact", "binary");
+  const reading = fc.record(
+    { timestampMs: fc.nat(2 ** 45), value: fc.integer({ min: -999, max: 999 }), origin: fc.constant("n") },
+    { noNullPrototype: true },
+  );
+  const batch = fc.array(reading, { minLength: 1, maxLength: 9 });
+  const FORMS = ["json", "compact", "binary"];
+
+  it.each(FORMS)("decode from a damaged %s payload to finite readings or to nothing", (form) => {
+    const payloads = batch.map((readings) => encodeReadings(readings, { form, decimals: 2, unit: "Hz" }));
+    assertProperty(
+      ["the bytes decode", "the bytes are refused"],
+      fc.property(damagedPayloads(payloads, 40), (bytes) => {
+        const readings = decodeReadings(bytes, { form }, "n");
+        reach(readings === undefined ? "the bytes are refused" : "the bytes decode");
+        for (const { timestampMs, value } of readings ?? [])
+          expect([timestampMs, value].every(Number.isFinite)).toBe(true);
+      }),
+      { numRuns: 200 },
+    );
+  });
+
+  it("round-trip through their payload, and truncated JSON decodes to undefined", () => {
     fc.assert(
-      fc.property(fc.array(reading, { minLength: 1, maxLength: 9 }), form, fc.uint8Array(), (list, form, garbage) => {
-        const readings = list.map((fields) => ({ ...fields, origin: "n" }));
+      fc.property(batch, fc.constantFrom(...FORMS), (readings, form) => {
         const payload = encodeReadings(readings, { form, decimals: 2, unit: "Hz" });
         expect(decodeReadings(payload, { form }, "n")).toEqual(readings);
         if (form !== "binary") expect(decodeReadings(payload.subarray(1), { form }, "n")).toBeUndefined();
-        expect(() => decodeReadings(garbage, { form }, "n")).not.toThrow();
       }),
     );
     expect(decodeReadings(new TextEncoder().encode("[]"), { form: "json" }, "n")).toBeUndefined();

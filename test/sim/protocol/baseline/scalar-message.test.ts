@@ -7,6 +7,8 @@ import {
   ScalarMessageError,
   scalarCodec,
 } from "../../../../sim/protocol/baseline/scalar-message.ts";
+import { damagedOrGarbage } from "../../../support/damaged-bytes.ts";
+import { assertProperty, reach } from "../../../support/properties.ts";
 
 const message = fc.record({
   nodeId: fc.string({ unit: "binary", minLength: 1, maxLength: 60 }),
@@ -59,17 +61,21 @@ test("a forwarded copy has a decremented TTL and is cached", () => {
   expect(() => scalarCodec.forwardedCopy(last)).toThrow(RangeError);
 });
 
-test("arbitrary and truncated bytes decode to a canonical message or throw a ScalarMessageError", () => {
-  const cut = fc.tuple(message, fc.nat()).map(([content, length]) => {
-    const bytes = encodeScalar(content);
-    return bytes.slice(0, length % (bytes.length + 1));
-  });
-  fc.assert(
-    fc.property(fc.oneof(fc.uint8Array({ maxLength: 20 }), cut), (bytes) => {
-      const code = errorCodeOf(() => expect(encodeScalar(decodeScalar(bytes))).toEqual(bytes));
-      expect([undefined, "wrong-length", "bad-name", "out-of-range"]).toContain(code);
-      expect(scalarCodec.decode(bytes) === undefined).toBe(code !== undefined);
-    }),
+test("arbitrary and damaged bytes decode to a canonical message or throw a ScalarMessageError", () => {
+  assertProperty(
+    ["the bytes decode", "the bytes are refused"],
+    fc.property(
+      damagedOrGarbage(
+        message.map((content) => encodeScalar(content)),
+        20,
+      ),
+      (bytes) => {
+        const code = errorCodeOf(() => expect(encodeScalar(decodeScalar(bytes))).toEqual(bytes));
+        reach(code !== undefined ? "the bytes are refused" : "the bytes decode");
+        expect([undefined, "wrong-length", "bad-name", "out-of-range"]).toContain(code);
+        expect(scalarCodec.decode(bytes) === undefined).toBe(code !== undefined);
+      },
+    ),
     { numRuns: 500 },
   );
 });

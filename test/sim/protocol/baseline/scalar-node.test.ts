@@ -5,10 +5,12 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { publishedSamples } from "../../../../models/sensor/published-vibration.ts";
 import type { Protocol } from "../../../../sim/host.ts";
-import { decodeScalar, encodeScalar } from "../../../../sim/protocol/baseline/scalar-message.ts";
+import { decodeScalar, encodeScalar, scalarCodec } from "../../../../sim/protocol/baseline/scalar-message.ts";
 import { deadband, sendAll } from "../../../../sim/protocol/baseline/scalar-protocols.ts";
+import { damagedOrGarbage } from "../../../support/damaged-bytes.ts";
 import { EPOCH_US, FakeHost } from "../../../support/fake-host.ts";
 import { FakeNetwork, lineOf } from "../../../support/fake-network.ts";
+import { assertProperty, reach } from "../../../support/properties.ts";
 
 const settings = {
   route: undefined,
@@ -138,11 +140,16 @@ test("a node restored from a snapshot behaves identically", () => {
 });
 
 test("undecodable bytes are counted as malformed", () => {
-  fc.assert(
-    fc.property(fc.uint8Array({ maxLength: 30 }), (bytes) => {
+  const frames = fc.nat(1000).map((n) => encodeScalar({ nodeId: "other", timestampMs: n, ttl: n % 3, value: n }));
+  assertProperty(
+    ["the bytes decode", "the bytes are refused"],
+    fc.property(damagedOrGarbage(frames, 30), (bytes) => {
       const host = new FakeHost();
       sendAll.build(settings, context).create(host).onFrame(bytes, 1);
-      if (host.deliveries.length === 0) expect(host.notes).toEqual(["malformed"]);
+      const message = scalarCodec.decode(bytes);
+      reach(message === undefined ? "the bytes are refused" : "the bytes decode");
+      if (message === undefined) expect([host.notes, host.deliveries]).toEqual([["malformed"], []]);
+      else expect([host.count("malformed"), host.deliveries.length]).toEqual([0, 1 + message.earlier.length]);
     }),
     { numRuns: 300 },
   );

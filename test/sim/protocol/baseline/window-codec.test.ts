@@ -13,7 +13,10 @@ import {
 import { encodeScalar, opaqueMessageCodec } from "../../../../sim/protocol/baseline/scalar-message.ts";
 import { resolveWindowCodec } from "../../../../sim/protocol/baseline/window-codec.ts";
 import { ProtocolSettingError } from "../../../../sim/protocol/framework/protocol-model.ts";
+import { damagedOrGarbage } from "../../../support/damaged-bytes.ts";
 import { expectedMessages, madeUpModel, SIGNAL } from "../../../support/made-up-windows.ts";
+import { assertProperty, reach } from "../../../support/properties.ts";
+import { damagedPayloads } from "./damaged-payloads.ts";
 
 const model = madeUpModel();
 const context = { signal: SIGNAL, encoder: { windowModel: model } };
@@ -36,16 +39,21 @@ describe.each([
 
   it.each(FORMS)("decodes to the classifier's state in the form %s, and garbage to a state or nothing", (payload) => {
     const format = resolvePayloadFormat({ of, payload }, context);
-    const edits = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { maxLength: 3 });
+    const payloadOf = (value) => encodeReadings([{ origin: "a", timestampMs: 7, value }], format).slice();
+    const decode = (bytes) => decodeReadings(bytes, format, "a", () => 7);
     fc.assert(
-      fc.property(anyWindow, edits, fc.uint8Array({ maxLength: 16 }), (value, changes, noise) => {
-        const bytes = encodeReadings([{ origin: "a", timestampMs: 7, value }], format).slice();
-        const decode = (one) => decodeReadings(one, format, "a", () => 7);
-        expect(decode(bytes)).toEqual([{ origin: "a", timestampMs: 7, value: stateOfWindow(value) }]);
-        for (const [at, byte] of changes) bytes[at % bytes.length] = byte;
-        for (const garbage of [bytes, bytes.subarray(1), noise])
-          expect((decode(garbage) ?? []).every((one) => isState(one.value))).toBe(true);
+      fc.property(anyWindow, (value) => {
+        expect(decode(payloadOf(value))).toEqual([{ origin: "a", timestampMs: 7, value: stateOfWindow(value) }]);
       }),
+    );
+    assertProperty(
+      ["the bytes decode", "the bytes are refused"],
+      fc.property(damagedPayloads(anyWindow.map(payloadOf), 16), (bytes) => {
+        const readings = decode(bytes);
+        reach(readings === undefined ? "the bytes are refused" : "the bytes decode");
+        expect((readings ?? []).every((one) => isState(one.value))).toBe(true);
+      }),
+      { numRuns: 400 },
     );
   });
 
@@ -67,13 +75,19 @@ describe.each([
 
   it("decodes a garbled raw message to a state or nothing", () => {
     const { decode } = opaqueMessageCodec(codec);
-    fc.assert(
-      fc.property(fc.nat(3), fc.uint8Array({ maxLength: 40, size: "max" }), (nameBytes, rest) => {
-        const message = decode(Uint8Array.of(nameBytes, 97, 97, ...rest));
+    const frames = fc.tuple(anyWindow, fc.array(anyWindow, { maxLength: 2 })).map(([value, before]) => {
+      const earlier = before.map((one, i) => ({ agoMs: 9 - i, value: one }));
+      return encodeScalar({ nodeId: "pump", timestampMs: 99, ttl: 3, value, earlier }, codec);
+    });
+    assertProperty(
+      ["the bytes decode", "the bytes are refused"],
+      fc.property(damagedOrGarbage(frames, 40), (bytes) => {
+        const message = decode(bytes);
+        reach(message === undefined ? "the bytes are refused" : "the bytes decode");
         if (message !== undefined)
           expect([message, ...message.earlier].every(({ value }) => isState(value))).toBe(true);
       }),
-      { numRuns: 2000 },
+      { numRuns: 1000 },
     );
   });
 });

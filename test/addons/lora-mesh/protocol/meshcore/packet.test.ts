@@ -18,6 +18,8 @@ import {
   TYPE,
   withPath,
 } from "../../../../../src/addons/lora-mesh/protocol/meshcore/packet.ts";
+import { damagedOrGarbage } from "../../../../support/damaged-bytes.ts";
+import { assertProperty, reach } from "../../../../support/properties.ts";
 
 const paths = fc.array(fc.integer({ min: 0, max: 255 }), { maxLength: PATH_MAX });
 const draft = fc.record({
@@ -26,6 +28,17 @@ const draft = fc.record({
   path: paths,
   payload: fc.uint8Array({ maxLength: PAYLOAD_BYTES_MAX }),
 });
+
+const reading = { from: 77, timeS: 1_767_225_600, value: 21.5, attempt: 2 };
+const [TO_NODE, TO_CHANNEL] = [255, undefined];
+const content = fc.constantFrom(
+  { type: TYPE.text, payload: encodeReading(reading, TO_NODE) },
+  { type: TYPE.groupData, payload: encodeReading(reading, TO_CHANNEL) },
+  { type: TYPE.ack, payload: encodeAck(5) },
+  { type: TYPE.path, payload: encodePathReturn({ path: [3, 200], extra: { ack: 5 } }, TO_NODE) },
+);
+/** Valid packets with a payload that one of the decoders reads. */
+const frames = fc.tuple(draft, content).map(([fields, typed]) => encodePacket({ ...fields, ...typed }));
 
 function roundTrip(type: number, payload: Uint8Array): MeshCorePacket {
   return decodePacket(encodePacket({ route: "flood", type, path: [], payload }))!;
@@ -44,13 +57,16 @@ describe("a packet", () => {
   });
 
   it("rejects malformed input without throwing on decode, and an over-long path on encode", () => {
-    fc.assert(
-      fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
+    assertProperty(
+      ["the bytes decode", "the bytes are refused", "the payload decodes"],
+      fc.property(damagedOrGarbage(frames, 300), (bytes) => {
         const packet = decodePacket(bytes);
+        reach(packet === undefined ? "the bytes are refused" : "the bytes decode");
         if (packet === undefined) return;
         // Two bytes hold the header and the path length.
         expect(packet.path.length + packet.payload.length + 2).toBe(bytes.length);
-        for (const read of [decodeReading, decodeAck, decodePathReturn]) read(packet);
+        for (const read of [decodeReading, decodeAck, decodePathReturn])
+          reach("the payload decodes", read(packet) !== undefined);
       }),
     );
     const truncated = [[], [9], [9, 1]];
@@ -66,9 +82,6 @@ describe("a packet", () => {
 });
 
 describe("payloads", () => {
-  const reading = { from: 77, timeS: 1_767_225_600, value: 21.5, attempt: 2 };
-  const [TO_NODE, TO_CHANNEL] = [255, undefined];
-
   it("have the length of their encrypted form", () => {
     // A header of 4 bytes (to a node) or 3 bytes (to the channel), then cipher blocks of 16 bytes.
     expect(encodeReading(reading, TO_NODE)).toHaveLength(4 + 16);

@@ -12,6 +12,8 @@ import {
   PORT,
   relayedCopy,
 } from "../../../../../src/addons/lora-mesh/protocol/meshtastic/packet.ts";
+import { damagedOrGarbage } from "../../../../support/damaged-bytes.ts";
+import { assertProperty, reach } from "../../../../support/properties.ts";
 
 const hops = fc.integer({ min: 0, max: HOPS_MAX });
 const number = fc.integer({ min: 1, max: 2 ** 32 - 1 });
@@ -47,9 +49,11 @@ describe("a packet", () => {
   });
 
   it("is decoded as undefined from malformed input, without throwing", () => {
-    fc.assert(
-      fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
+    assertProperty(
+      ["the bytes decode", "the bytes are refused"],
+      fc.property(damagedOrGarbage(draft.map(encodePacket), 300), (bytes) => {
         const packet = decodePacket(bytes);
+        reach(packet === undefined ? "the bytes are refused" : "the bytes decode");
         if (bytes.length < HEADER_BYTES || bytes.length > 255) expect(packet).toBeUndefined();
       }),
     );
@@ -68,8 +72,16 @@ describe("a reading", () => {
     expect([...encodeReading(reading)]).toEqual([...telemetry.finish()]);
   });
 
-  it("is decoded as undefined from zeros, NaN or a truncated payload, and random bytes cause no exception", () => {
-    fc.assert(fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => void decodeReading(bytes)));
+  it("is decoded as undefined from zeros, NaN or a truncated payload, and damaged bytes cause no exception", () => {
+    const readings = fc.record({ timeS: number, value: fc.float() }).map(encodeReading);
+    assertProperty(
+      ["the bytes decode", "the bytes are refused"],
+      fc.property(damagedOrGarbage(readings, 40), (bytes) => {
+        const reading = decodeReading(bytes);
+        reach(reading === undefined ? "the bytes are refused" : "the bytes decode");
+        if (reading !== undefined) expect(decodeReading(encodeReading(reading))).toEqual(reading);
+      }),
+    );
     expect(decodeReading(new Uint8Array(28))).toBeUndefined();
     expect(decodeReading(encodeReading({ timeS: 5, value: Number.NaN }))).toBeUndefined();
     expect(decodeReading(encodeReading({ timeS: 5, value: 2 }).slice(0, 10))).toBeUndefined();

@@ -24,6 +24,8 @@ import {
 } from "../../../../../src/addons/sockets/transport/published/udp-interop.ts";
 import { TcpLinks } from "../../../../../src/addons/sockets/transport/tcp/tcp-links.ts";
 import { encodeEnvelope, UdpLinks } from "../../../../../src/addons/sockets/transport/udp/udp-links.ts";
+import { damagedOrGarbage } from "../../../../support/damaged-bytes.ts";
+import { assertProperty, reach } from "../../../../support/properties.ts";
 import { anyPort, EventRecorder, outletOf, peer, until } from "../link-support.ts";
 
 /** Concatenates pieces that alternate between hexadecimal digits and text. */
@@ -206,12 +208,20 @@ describe("arbitrary input from a reference program", () => {
         parseHandshakeReply(datagram, outlet, "node-2");
       }),
     );
+    assertProperty(
+      ["the bytes decode", "the bytes are refused"],
+      fc.property(damagedOrGarbage(fc.constant(EVENT.subarray(4)), 60), (message) => {
+        const state = parsePointState(message);
+        reach(state === undefined ? "the bytes are refused" : "the bytes decode");
+        expect(["state", undefined]).toContain(state?.kind);
+      }),
+    );
+    const frames = [THINK, PING, CAPABILITY, CRITIQUE];
     fc.assert(
-      fc.property(fc.uint8Array(), fc.nat(EVENT.length - 5), fc.nat(255), (noise, at, byte) => {
-        const event = Uint8Array.from(EVENT.subarray(4));
-        event[at] = byte;
-        for (const message of [noise, event]) expect(["state", undefined]).toContain(parsePointState(message)?.kind);
-        expect(handleReferenceDatagram(noise, undefined)).toMatchObject({ reason: "malformed" });
+      fc.property(damagedOrGarbage(fc.constantFrom(...frames), 60), (datagram) => {
+        // Some changes leave a frame as it was.
+        fc.pre(!frames.some((frame) => frame.equals(datagram)));
+        expect(handleReferenceDatagram(datagram, undefined)).toMatchObject({ reason: "malformed" });
       }),
     );
   });

@@ -2,12 +2,15 @@
  * An envelope is the V-Frame that wraps a protocol's frame in a UDP datagram, with the sender's address, a sequence number and a hash of
  * the network (`space`).
  */
+import { crc32 } from "node:zlib";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
 import { FrameError } from "../../../../../sim/protocol/resonance/v-frames/frame-error.ts";
 import { heart, sync } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
 import { decodeEnvelope, encodeEnvelope } from "../../../../../src/addons/sockets/transport/udp/udp-links.ts";
+import { damaged } from "../../../../support/damaged-bytes.ts";
+import { assertProperty, reach } from "../../../../support/properties.ts";
 
 const envelopes = fc.record({
   frame: fc.uint8Array({ maxLength: 300 }),
@@ -44,8 +47,24 @@ describe("a frame in a datagram", () => {
       }),
     );
     fc.assert(
-      fc.property(fc.uint8Array(), (bytes) => {
+      fc.property(fc.uint8Array({ maxLength: 100 }), (bytes) => {
         expect(faultOf(() => decodeEnvelope(bytes))).toBeDefined();
+      }),
+    );
+  });
+
+  it("is decoded or rejected with a FrameError after damage under a correct checksum", () => {
+    const datagrams = envelopes.map(encodeEnvelope);
+    const resealed = damaged(datagrams.map((datagram) => datagram.subarray(0, -4))).map((body) => {
+      const datagram = Buffer.concat([body, Buffer.alloc(4)]);
+      datagram.writeUInt32LE(crc32(body), body.length);
+      return datagram;
+    });
+    assertProperty(
+      ["the bytes decode", "the bytes are refused"],
+      fc.property(resealed, (sealed) => {
+        const fault = faultOf(() => decodeEnvelope(sealed));
+        reach(fault === undefined ? "the bytes decode" : "the bytes are refused");
       }),
     );
   });

@@ -11,6 +11,8 @@ import {
   readUintOption,
   uintOption,
 } from "../../../../../sim/protocol/baseline/coap/message.ts";
+import { damagedOrGarbage } from "../../../../support/damaged-bytes.ts";
+import { assertProperty, reach } from "../../../../support/properties.ts";
 
 const bytes = (maxLength: number) => fc.uint8Array({ maxLength });
 const option = fc.record({
@@ -105,14 +107,11 @@ describe("a CoAP message", () => {
 
 describe("a malformed datagram", () => {
   it("never throws, and any decoded message round-trips", () => {
-    const damaged = fc.tuple(message, fc.nat(60), fc.nat(255)).map(([one, at, value]) => {
-      const whole = encodeMessage(one);
-      whole[at % whole.length] = value;
-      return whole.subarray(0, whole.length - (at % 3));
-    });
-    fc.assert(
-      fc.property(fc.oneof(bytes(60), damaged), (garbage) => {
-        const read = decodeMessage(garbage);
+    assertProperty(
+      ["the bytes decode", "the bytes are refused"],
+      fc.property(damagedOrGarbage(message.map(encodeMessage), 60), (datagram) => {
+        const read = decodeMessage(datagram);
+        reach(read === undefined ? "the bytes are refused" : "the bytes decode");
         // Integers have several encodings, so compare decoded messages, not bytes.
         if (read !== undefined) expect(comparable(decodeMessage(encodeMessage(read)))).toEqual(comparable(read));
       }),

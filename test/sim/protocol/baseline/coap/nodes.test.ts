@@ -6,6 +6,7 @@ import { describe, expect, it } from "vitest";
 import { coap } from "../../../../../sim/protocol/baseline/coap/coap.ts";
 import {
   CODE,
+  decodeMessage,
   emptyMessage,
   encodeMessage,
   OPTION,
@@ -16,7 +17,9 @@ import {
   uintOption,
 } from "../../../../../sim/protocol/baseline/coap/message.ts";
 import { ProtocolSettingError } from "../../../../../sim/protocol/framework/protocol-model.ts";
+import { damagedOrGarbage } from "../../../../support/damaged-bytes.ts";
 import { EPOCH_US } from "../../../../support/fake-host.ts";
+import { assertProperty, reach } from "../../../../support/properties.ts";
 import { CONTEXT, DEFAULTS, Pair, protocol, S, summaryOf } from "./support.ts";
 
 const [GATEWAY_ADDRESS, NODE_ADDRESS] = [0, 7];
@@ -248,16 +251,22 @@ describe("CoAP nodes", () => {
     expect(run({}, steps, { isRestoring: true, isForgetful: true })).not.toBe(run({}, steps));
   });
 
-  it("never throw on arbitrary datagrams, and count malformed ones", () => {
-    const pair = observed();
-    fc.assert(
-      fc.property(fc.uint8Array({ maxLength: 30 }), (garbage) => {
-        pair.node.onDatagram(garbage, GATEWAY_ADDRESS);
-        pair.gateway.onDatagram(garbage, NODE_ADDRESS);
+  it("never throw on damaged datagrams, and count malformed ones", () => {
+    const recorded = new Pair({ confirmable: true });
+    for (const value of [0, 1]) recorded.report(value);
+    const datagrams = fc.constantFrom(...recorded.sent.map(encodeMessage));
+    assertProperty(
+      ["the bytes decode", "the bytes are refused"],
+      fc.property(damagedOrGarbage(datagrams, 30), (datagram) => {
+        const pair = observed();
+        pair.node.onDatagram(datagram, GATEWAY_ADDRESS);
+        pair.gateway.onDatagram(datagram, NODE_ADDRESS);
+        const isRefused = decodeMessage(datagram) === undefined;
+        reach(isRefused ? "the bytes are refused" : "the bytes decode");
+        if (isRefused) expect([pair.host.count("malformed"), pair.gatewayHost.count("malformed")]).toEqual([1, 1]);
       }),
+      { numRuns: 300 },
     );
-    expect(pair.host.count("malformed")).toBeGreaterThan(0);
-    expect(pair.gatewayHost.count("malformed")).toBeGreaterThan(0);
   });
 
   it.each([

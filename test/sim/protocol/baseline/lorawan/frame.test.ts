@@ -1,6 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeFrame, encodeFrame, OVERHEAD_BYTES } from "../../../../../sim/protocol/baseline/lorawan/frame.ts";
+import { damagedOrGarbage } from "../../../../support/damaged-bytes.ts";
+import { assertProperty, reach } from "../../../../support/properties.ts";
 
 const up = { direction: "up", isConfirmed: false, device: 0x49be7df1, acknowledges: false, port: 1 } as const;
 const bytesOf = (hex: string) => Uint8Array.from(Buffer.from(hex, "hex"));
@@ -62,12 +64,11 @@ describe("a LoRaWAN frame", () => {
 
   it("is decoded from arbitrary bytes without throwing", () => {
     const golden = fc.constantFrom(...GOLDEN.map(([, hex, integrity]) => bytesOf(hex + integrity)));
-    const damaged = fc
-      .tuple(golden, fc.nat(16), fc.nat(255))
-      .map(([bytes, at, value]) => bytes.with(at % bytes.length, value));
-    fc.assert(
-      fc.property(fc.oneof(damaged, fc.uint8Array({ maxLength: 30 })), (bytes) => {
+    assertProperty(
+      ["the bytes decode", "the bytes are refused"],
+      fc.property(damagedOrGarbage(fc.oneof(golden, frames.map(encodeFrame)), 30), (bytes) => {
         const frame = decodeFrame(bytes);
+        reach(frame === undefined ? "the bytes are refused" : "the bytes decode");
         if (bytes.length < 12) expect(frame).toBeUndefined();
         if (frame !== undefined) expect(decodeFrame(encodeFrame(frame))).toEqual(frame);
       }),

@@ -5,6 +5,8 @@ import type { WorldFault } from "../../../../../sim/faults/fault.ts";
 import { AT_ONCE, channelKhz, NEVER, type Phy } from "../../../../../sim/phy.ts";
 import { parseMacHeader } from "../../../../../sim/radio/ieee802154/bare/mac-header.ts";
 import { nodeEnergyByState } from "../../../../../src/run/metrics/node-energy.ts";
+import { damagedOrGarbage } from "../../../../support/damaged-bytes.ts";
+import { assertProperty, reach } from "../../../../support/properties.ts";
 import { runScripts, type Script } from "./harness.ts";
 
 const on = [0, (phy: Phy) => phy.listen(AT_ONCE, NEVER)] as const;
@@ -163,19 +165,27 @@ describe("frame faults", () => {
 });
 
 describe("parseMacHeader", () => {
-  it.each([
+  const HEADERS = [
     ["a 2006 data frame", dataTo(5, 0), { pan: 1, destination: 5, source: 9, sequence: 7, wantsAck: true, bytes: 9 }],
     ["an ACK", [0x12, 0, 7], { type: 2, isFramePending: true, destination: undefined, bytes: 3 }],
     ["a 2015 frame between extended addresses", [0x21, 0xec, 7, 1, 0, ...Array(16).fill(3)], { pan: 1, bytes: 21 }],
     ["the same without a PAN", [0x61, 0xec, 7, ...Array(16).fill(3)], { pan: undefined, bytes: 19 }],
     ["an enhanced beacon", [0x40, 0xeb, 1, 0, 255, 255, ...Array(8).fill(3)], { sequence: undefined, bytes: 14 }],
-  ])("reads %s", (_, bytes, header) => {
+  ] as const;
+
+  it.each(HEADERS)("reads %s", (_, bytes, header) => {
     expect(parseMacHeader(Uint8Array.from(bytes))).toMatchObject(header);
   });
 
-  it("never reads beyond garbage", () => {
-    fc.assert(
-      fc.property(fc.uint8Array({ maxLength: 30 }), (bytes) => (parseMacHeader(bytes)?.bytes ?? 0) <= bytes.length),
+  it("never reads beyond a damaged frame", () => {
+    const frames = fc.constantFrom(...HEADERS.map(([, bytes]) => Uint8Array.from(bytes)));
+    assertProperty(
+      ["the bytes decode", "the bytes are refused"],
+      fc.property(damagedOrGarbage(frames, 30), (bytes) => {
+        const header = parseMacHeader(bytes);
+        reach(header === undefined ? "the bytes are refused" : "the bytes decode");
+        expect(header?.bytes ?? 0).toBeLessThanOrEqual(bytes.length);
+      }),
     );
   });
 });

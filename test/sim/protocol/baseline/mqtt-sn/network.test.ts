@@ -3,29 +3,15 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createBernoulli } from "../../../../../models/link/loss-catalogue.ts";
 import { mqttSn } from "../../../../../sim/protocol/baseline/mqtt-sn/mqtt-sn.ts";
+import { decodeSn } from "../../../../../sim/protocol/baseline/mqtt-sn/packet.ts";
 import { World } from "../../../../../sim/world.ts";
 import { builtInCatalogues } from "../../../../../src/scenario/built-in-catalogues.ts";
+import { assertProperty, reach } from "../../../../support/properties.ts";
 import { runText } from "../../../../support/scenarios.ts";
 import { Tally, tallied } from "../../../../support/tally.ts";
 import { PLAIN, worldOf } from "../../../../support/worlds.ts";
+import { DEFAULTS, S } from "./support.ts";
 
-const S = 1_000_000;
-const DEFAULTS = {
-  qos: 0,
-  delta: undefined,
-  sleep: "off",
-  keepAlive: 60 * S,
-  topic: "sensors/{node}",
-  payload: "compact",
-  unit: "Hz",
-  decimals: 5,
-  batch: "off",
-  queueMessages: 100,
-  retryAfter: 10 * S,
-  retries: 3,
-  reconnectMin: S,
-  reconnectMax: 120 * S,
-};
 /** The audience is who subscribes: the gateway ("sink"), or "all" nodes. */
 const protocol = (settings = {}, audience = "sink") =>
   mqttSn.build({ ...DEFAULTS, ...settings }, { encoder: undefined, epochMs: 0, audience });
@@ -42,12 +28,31 @@ const anyLine = fc.record({
   loss: fc.constantFrom(0, 0.05, 0.2),
 });
 
+/** The same protocol, which also shows `onPacket` each packet that a node receives. */
+function watched(original, onPacket) {
+  const create = (host) => {
+    const node = original.create(host);
+    const onDatagram = node.onDatagram.bind(node);
+    node.onDatagram = (datagram, from) => {
+      onPacket(decodeSn(datagram));
+      onDatagram(datagram, from);
+    };
+    return node;
+  };
+  return { ...original, create };
+}
+
 describe("MQTT-SN", () => {
   it("with QoS 1 delivers every sample to the gateway exactly once", () => {
-    fc.assert(
+    const reachByPacket = ({ cmd, dup, cleanSession }) => {
+      reach("a message is repeated", cmd === "publish" && dup);
+      reach("a sleeping client wakes to publish", cmd === "connect" && !cleanSession);
+    };
+    assertProperty(
+      ["a message is repeated", "a sleeping client wakes to publish"],
       fc.property(anyLine, fc.constantFrom("off", 30 * S), (line, sleep) => {
         const spec = lossyLine(line);
-        const { tally } = tallied(spec, protocol({ qos: 1, sleep }));
+        const { tally } = tallied(spec, watched(protocol({ qos: 1, sleep }), reachByPacket));
         const { expected, got } = tally.compare(spec, 0);
         expect(expected.length).toBe((line.nodes - 1) * line.samples);
         expect(got).toEqual(expected);
@@ -57,9 +62,12 @@ describe("MQTT-SN", () => {
   });
 
   it("with QoS 0 and −1 delivers no duplicates, and everything on lossless links", () => {
-    fc.assert(
+    assertProperty(
+      ["a message is lost", "lossless links carry several messages"],
       fc.property(anyLine, fc.constantFrom(-1, 0), (line, qos) => {
         const { tally } = tallied(lossyLine({ ...line, quietS: 300 }), protocol({ qos }));
+        reach("a message is lost", tally.got[0].length < tally.sent.length);
+        reach("lossless links carry several messages", line.loss === 0 && tally.sent.length > 1);
         expect(tally.sent).toEqual(expect.arrayContaining(tally.got[0]));
         expect(new Set(tally.got[0]).size).toBe(tally.got[0].length);
         if (line.loss === 0) expect(tally.got[0]).toHaveLength(tally.sent.length);

@@ -2,8 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { SnClient } from "../../../../../sim/protocol/baseline/mqtt-sn/client.ts";
 import { SnGateway } from "../../../../../sim/protocol/baseline/mqtt-sn/gateway.ts";
+import { PAYLOAD, S } from "./support.ts";
 
-const S = 1_000_000;
 const SETTINGS = {
   qos: 0,
   keepAliveUs: 600 * S,
@@ -16,7 +16,6 @@ const SETTINGS = {
   filters: ["sensors/+"],
 };
 const GATEWAY_TIMER = "gateway";
-const PAYLOAD = new Uint8Array([1]);
 
 /**
  * A client and a gateway on a link without delay. `runTo` advances the clock, and `resetGateway` erases the gateway's sessions.

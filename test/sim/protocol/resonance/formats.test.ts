@@ -6,6 +6,7 @@ import protobuf from "protobufjs";
 import { describe, expect, it } from "vitest";
 import * as formats from "../../../../src/formats.ts";
 import { read, root } from "../../../../src/tools/project.ts";
+import { assertProperty, reach } from "../../../support/properties.ts";
 
 const typeOf = (file: string, name: string) =>
   protobuf.loadSync(join(root, "src/protocol/proto", file)).lookupType(name);
@@ -25,8 +26,15 @@ describe("the schemas", () => {
       label: text,
       meta: fc.dictionary(text, text, { maxKeys: 3 }),
     });
-    fc.assert(
+    assertProperty(
+      ["no field has its default value"],
       fc.property(event, ({ meta, ...fields }) => {
+        reach(
+          "no field has its default value",
+          fields.vector.length > 0 &&
+            Object.keys(meta).length > 0 &&
+            [fields.timestampMs, fields.dimensions, fields.ttl].every(Boolean),
+        );
         const bytes = formats.encodeEvent({ ...fields, meta: Object.entries(meta) });
         const { hdcVector, timestamp, ...rest } = plain(type.decode(bytes), type);
         expect([...hdcVector]).toEqual([...fields.vector]);

@@ -5,6 +5,7 @@ import type { PlainData, ProtocolNode } from "../../../../sim/host.ts";
 import { encodeEvent } from "../../../../sim/protocol/resonance/semantic-event.ts";
 import { packings } from "../../../../sim/protocol/resonance/vector/packings.ts";
 import { EPOCH_US, FakeHost } from "../../../support/fake-host.ts";
+import { assertProperty, reach } from "../../../support/properties.ts";
 import { blockOf, encoder, protocolOf, type Settings } from "./support.ts";
 
 type Step =
@@ -68,7 +69,11 @@ function run(
   let node = protocol.create(host);
   node.start();
   steps.forEach((one, i) => {
-    if (i === restoreAt) node = protocol.restore(host, through(node.snapshot()));
+    if (i === restoreAt) {
+      reach("the node is restored after it has published", host.publications.length > 0);
+      reach("the node is restored while a timer runs", host.timers.size > 0);
+      node = protocol.restore(host, through(node.snapshot()));
+    }
     beforeStep?.(node);
     act(host, node, one);
   });
@@ -78,7 +83,8 @@ function run(
 const steps = fc.array(step, { minLength: 1, maxLength: 25 });
 
 test("a node restored from a snapshot behaves identically", () => {
-  fc.assert(
+  assertProperty(
+    ["the node is restored after it has published", "the node is restored while a timer runs"],
     fc.property(settings, steps, fc.nat(24), (changes, schedule, at) => {
       expect(run(changes, schedule, { restoreAt: at % schedule.length })).toEqual(run(changes, schedule));
     }),
@@ -96,9 +102,13 @@ test("the comparison detects a snapshot that omits the last state", () => {
 });
 
 test("taking a snapshot changes nothing", () => {
-  fc.assert(
+  assertProperty(
+    ["the node both publishes and delivers"],
     fc.property(settings, steps, (changes, schedule) => {
-      expect(run(changes, schedule, { beforeStep: (node) => node.snapshot() })).toEqual(run(changes, schedule));
+      const reference = run(changes, schedule);
+      const { publications, deliveries } = reference.observed;
+      reach("the node both publishes and delivers", publications.length > 0 && deliveries.length > 0);
+      expect(run(changes, schedule, { beforeStep: (node) => node.snapshot() })).toEqual(reference);
     }),
   );
 });

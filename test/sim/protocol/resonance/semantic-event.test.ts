@@ -11,6 +11,8 @@ import {
   encodeEvent,
   forwardedCopy,
 } from "../../../../sim/protocol/resonance/semantic-event.ts";
+import { damagedOrGarbage } from "../../../support/damaged-bytes.ts";
+import { assertProperty, reach } from "../../../support/properties.ts";
 
 /** The published schemas, read by protobufjs's own reflection: an implementation to compare with. */
 const schema = protobuf.parse(`syntax = "proto3";
@@ -33,6 +35,12 @@ const event: fc.Arbitrary<Required<EventContent>> = fc.record({
   label: text,
   meta: fc.uniqueArray(fc.tuple(text, text), { selector: ([key]) => key, maxLength: 4 }),
 });
+const point = fc.record({
+  sourceId: fc.string({ unit: "binary", minLength: 1 }),
+  createdAtS: fc.maxSafeInteger(),
+  embedding: fc.array(fc.float({ noNaN: true })).map((values) => Float32Array.from(values)),
+  debugLabel: text,
+});
 const byKey = (a: readonly [string, string], b: readonly [string, string]) => (a[0] < b[0] ? -1 : 1);
 const hex = (bytes: Uint8Array) => Buffer.from(bytes).toString("hex");
 
@@ -52,9 +60,14 @@ describe("sep.SemanticEvent", () => {
   });
 
   test("round-trips to a frozen event with its identity and its meta sorted by key", () => {
-    fc.assert(
+    assertProperty(
+      ["the meta entries are out of order"],
       fc.property(event, (content) => {
         const decoded = decodeEvent(encodeEvent(content));
+        reach(
+          "the meta entries are out of order",
+          content.meta.some(([key], i) => key !== decoded.meta[i]?.[0]),
+        );
         const { identity, ...rest } = decoded;
         expect(rest).toEqual({ ...content, meta: content.meta.toSorted(byKey) });
         expect(identity).toBe(`${content.timestampMs}/${content.nodeId}`);
@@ -64,8 +77,11 @@ describe("sep.SemanticEvent", () => {
   });
 
   test("interoperates with protobufjs's reflection", () => {
-    fc.assert(
+    assertProperty(
+      ["the timestamp is negative and needs over 32 bits", "the event has meta entries"],
       fc.property(event, (content) => {
+        reach("the timestamp is negative and needs over 32 bits", content.timestampMs < -(2 ** 32));
+        reach("the event has meta entries", content.meta.length > 0);
         const bytes = encodeEvent(content);
         const meta = Object.fromEntries(content.meta.toSorted(byKey).filter(([key]) => key !== "__proto__"));
         const message = {
@@ -128,21 +144,25 @@ describe("sep.SemanticEvent", () => {
   });
 
   test("a forwarded copy has a decremented TTL, is cached, and matches its bytes", () => {
-    fc.assert(
-      fc.property(
-        event.filter(({ ttl }) => ttl > 0),
-        (content) => {
-          const bytes = encodeEvent(content);
-          const before = bytes.slice();
-          const received = decodeEvent(bytes);
-          const copy = forwardedCopy(received);
-          expect(forwardedCopy(received)).toBe(copy);
-          expect(bytes).toEqual(before);
-          expect(decodeEvent(copy)).toEqual({ ...received, ttl: received.ttl - 1 });
-          // A copy of the bytes bypasses the decode cache.
-          expect(decodeEvent(copy.slice())).toEqual(decodeEvent(copy));
-        },
-      ),
+    // A TTL of 0 is omitted, and a varint holds seven bits in a byte.
+    const SHORTENING_TTLS = [1, 2 ** 7, 2 ** 14, 2 ** 21, 2 ** 28];
+    const ttls = fc.oneof(fc.integer({ min: 1, max: 4_294_967_295 }), fc.constantFrom(...SHORTENING_TTLS));
+    assertProperty(
+      ["the decrement shortens the encoded TTL", "fields follow the TTL"],
+      fc.property(event, ttls, (fields, ttl) => {
+        const content = { ...fields, ttl };
+        reach("the decrement shortens the encoded TTL", SHORTENING_TTLS.includes(content.ttl));
+        reach("fields follow the TTL", content.label !== "" || content.meta.length > 0);
+        const bytes = encodeEvent(content);
+        const before = bytes.slice();
+        const received = decodeEvent(bytes);
+        const copy = forwardedCopy(received);
+        expect(forwardedCopy(received)).toBe(copy);
+        expect(bytes).toEqual(before);
+        expect(decodeEvent(copy)).toEqual({ ...received, ttl: received.ttl - 1 });
+        // A copy of the bytes bypasses the decode cache.
+        expect(decodeEvent(copy.slice())).toEqual(decodeEvent(copy));
+      }),
     );
     const last = decodeEvent(
       encodeEvent({ nodeId: "n", timestampMs: 1, vector: new Uint8Array(0), dimensions: 0, ttl: 0 }),
@@ -189,14 +209,20 @@ describe("sep.SemanticEvent", () => {
   });
 
   test("arbitrary, truncated and corrupted bytes decode to an event or throw an EventError", () => {
-    const altered = fc.tuple(event, fc.nat(), fc.nat(255), fc.nat()).map(([content, at, byte, length]) => {
-      const bytes = encodeEvent(content);
-      bytes[at % bytes.length] = byte;
-      return bytes.slice(0, length % (bytes.length + 1));
-    });
-    fc.assert(
-      fc.property(fc.oneof(fc.uint8Array({ maxLength: 60 }), altered), (bytes) => {
-        for (const decode of [decodeEvent, decodePointEvent]) errorCodeOf(() => decode(bytes));
+    // Damage to text mostly breaks its UTF-8, so half of the events have little.
+    const valid = fc.oneof(
+      event.map(encodeEvent),
+      point.map(encodePointEvent),
+      event.map((content) => encodeEvent({ ...content, nodeId: "n", label: "", meta: [] })),
+      point.map((content) => encodePointEvent({ ...content, sourceId: "n", debugLabel: "" })),
+    );
+    assertProperty(
+      ["the bytes decode to an event", "the bytes decode to a point event", "both decoders reject the bytes"],
+      fc.property(damagedOrGarbage(valid, 60), (bytes) => {
+        const [asEvent, asPoint] = [decodeEvent, decodePointEvent].map((decode) => errorCodeOf(() => decode(bytes)));
+        reach("the bytes decode to an event", asEvent === undefined);
+        reach("the bytes decode to a point event", asPoint === undefined);
+        reach("both decoders reject the bytes", asEvent !== undefined && asPoint !== undefined);
       }),
       { numRuns: 1000 },
     );
@@ -209,17 +235,11 @@ describe("sep.SemanticEvent", () => {
 });
 
 describe("resonance.SemanticEvent", () => {
-  const single = fc.float({ noNaN: true });
-  const point = fc.record({
-    sourceId: fc.string({ unit: "binary", minLength: 1 }),
-    createdAtS: fc.maxSafeInteger(),
-    embedding: fc.array(single).map((values) => Float32Array.from(values)),
-    debugLabel: text,
-  });
-
   test("round-trips", () => {
-    fc.assert(
+    assertProperty(
+      ["the embedding has several components"],
       fc.property(point, (content) => {
+        reach("the embedding has several components", content.embedding.length > 1);
         expect(decodePointEvent(encodePointEvent(content))).toEqual(content);
       }),
     );
@@ -227,8 +247,10 @@ describe("resonance.SemanticEvent", () => {
 
   test.each(["p.Point", "p.PointUnpacked"])("decodes the protobufjs encoding of %s", (name) => {
     const Point = schema.lookupType(name);
-    fc.assert(
+    assertProperty(
+      ["the embedding has several components"],
       fc.property(point, ({ sourceId, createdAtS, embedding, debugLabel }) => {
+        reach("the embedding has several components", embedding.length > 1);
         const message = { sourceId, createdAt: String(createdAtS), embedding: [...embedding], debugLabel };
         const bytes = new Uint8Array(Point.encode(Point.fromObject(message)).finish());
         expect(decodePointEvent(bytes)).toEqual({ sourceId, createdAtS, embedding, debugLabel });

@@ -11,7 +11,9 @@ import { framings } from "../../../../sim/protocol/resonance/v-frames/v-frames.t
 import { World } from "../../../../sim/world.ts";
 import { runProtocol } from "../../../../src/run/protocol-run.ts";
 import { build } from "../../../../src/run/setup/build.ts";
+import { damagedOrGarbage } from "../../../support/damaged-bytes.ts";
 import { ifKind } from "../../../support/kinds.ts";
+import { assertProperty, reach } from "../../../support/properties.ts";
 import { runShipped, runText, scenarioOf } from "../../../support/scenarios.ts";
 
 const BASE = {
@@ -120,11 +122,23 @@ function networkSettings({ seed, kind, count, gateways, hasRadio, faults }) {
 
 describe("any combination of parts, topology and faults", () => {
   it("keeps the invariants and the TTL, reads no vector wrongly, and is aligned and locked 10 min after the faults", () => {
-    let deliveries = 0;
-    fc.assert(
+    assertProperty(
+      [
+        "an event is delivered over several hops",
+        "aligned nodes deliver despite faults",
+        "locked nodes deliver despite faults",
+      ],
       fc.property(parts, networks, (resonance, network) => {
         const found = runChecked(scenarioText(resonance, networkSettings(network)));
-        deliveries += found.deliveries;
+        reach("an event is delivered over several hops", found.hopsMax > 1);
+        reach(
+          "aligned nodes deliver despite faults",
+          found.deliveries > 0 && network.faults.length > 0 && resonance.alignment !== "off",
+        );
+        reach(
+          "locked nodes deliver despite faults",
+          found.deliveries > 0 && network.faults.length > 0 && resonance.phase !== "off",
+        );
         // The recovery invariant needs a delivery from each node, which a short TTL rules out.
         const isTtlShort = resonance.route === "flood" && resonance.ttl < network.count + network.gateways;
         expect(found.violations.filter(({ invariant }) => !(isTtlShort && invariant === "recovery"))).toEqual([]);
@@ -135,7 +149,6 @@ describe("any combination of parts, topology and faults", () => {
       }),
       { numRuns: 25 },
     );
-    expect(deliveries).toBeGreaterThan(100);
   });
 
   /** Wraps a protocol so that its nodes see a modified host. */
@@ -320,14 +333,33 @@ describe("V-Frames as framing", () => {
 
   it("leave a node's state unchanged if malformed, as do anchor frames", () => {
     const built = build(scenarioOf(scenarioText(ALL_PARTS)), () => "");
-    const world = new World(built.world, built.protocols[0].protocol);
+    const { protocol } = built.protocols[0];
+    const frames: Uint8Array[] = [];
+    const recording = {
+      ...protocol,
+      create(host: Host) {
+        const node = protocol.create(host);
+        const onFrame = node.onFrame.bind(node);
+        node.onFrame = (frame, ...rest) => {
+          frames.push(frame.slice());
+          onFrame(frame, ...rest);
+        };
+        return node;
+      },
+    };
+    const world = new World(built.world, recording);
     world.runUntil(20_000_000);
-    // No prefix, or the first bytes of a V-Frame: version, type, flags and stream ID.
-    const head = fc.constantFrom([], [1, 0, 0, 0, 3, 0, 0, 0], [1, 0, 0, 0, 4, 0, 0, 0], [1, 2, 0, 0, 5, 0, 0, 0]);
+    const ofKind = (isSetUp: boolean) =>
+      fc.constantFrom(...frames.filter((frame) => protocol.isSetUp(frame) === isSetUp));
+    const malformed = damagedOrGarbage(fc.oneof(ofKind(true), ofKind(false)), 80).filter((bytes) =>
+      frames.every((frame) => Buffer.compare(frame, bytes) !== 0),
+    );
     const before = structuredClone(world.protocolNode(1).snapshot());
-    fc.assert(
-      fc.property(head, fc.uint8Array({ maxLength: 80 }), (first, rest) => {
-        world.protocolNode(1).onFrame(Uint8Array.from([...first, ...rest]), 0);
+    assertProperty(
+      ["the bytes begin as a set-up frame", "the bytes begin as another frame"],
+      fc.property(malformed, (bytes) => {
+        reach(protocol.isSetUp(bytes) ? "the bytes begin as a set-up frame" : "the bytes begin as another frame");
+        world.protocolNode(1).onFrame(bytes, 0);
       }),
     );
     expect(world.protocolNode(1).snapshot()).toEqual(before);

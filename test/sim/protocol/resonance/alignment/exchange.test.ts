@@ -9,6 +9,7 @@ import type { GatewayAlignedState } from "../../../../../sim/protocol/resonance/
 import { decodeEnvelope } from "../../../../../sim/protocol/resonance/alignment/session-routes.ts";
 import { decodeFrame } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
 import { TYPE } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
+import { assertProperty, reach } from "../../../../support/properties.ts";
 import { deliveredValues, Exchange, encoder, expectedAnchorBytes, GATEWAY, SENSOR } from "./exchange.ts";
 
 const SECOND_US = 1_000_000;
@@ -20,6 +21,7 @@ type Step =
   | { readonly kind: "damage"; readonly index: number; readonly byte: number }
   | { readonly kind: "lose"; readonly index: number }
   | { readonly kind: "complete" }
+  | { readonly kind: "proceed"; readonly frames: number }
   | { readonly kind: "wait"; readonly us: number }
   | { readonly kind: "sample"; readonly value: number }
   | { readonly kind: "restart"; readonly node: number; readonly crashes: boolean };
@@ -31,6 +33,8 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   { weight: 1, arbitrary: fc.record({ kind: fc.constant("damage" as const), index, byte: fc.nat(400) }) },
   { weight: 2, arbitrary: fc.record({ kind: fc.constant("lose" as const), index }) },
   { weight: 8, arbitrary: fc.record({ kind: fc.constant("complete" as const) }) },
+  // The first chunk reaches the gateway after about 90 deliveries, which single steps do not add up to.
+  { weight: 3, arbitrary: fc.record({ kind: fc.constant("proceed" as const), frames: fc.nat(50) }) },
   {
     weight: 2,
     arbitrary: fc.record({ kind: fc.constant("wait" as const), us: fc.integer({ min: 1, max: 20 * SECOND_US }) }),
@@ -43,11 +47,21 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 );
 const steps = fc.array(step, { minLength: 20, maxLength: 150 });
 
+/** Delivers the next frames in order and without faults. */
+function proceed(exchange: Exchange, frames: number): void {
+  for (let i = 0; i < frames; i++) {
+    exchange.deliver(0);
+    exchange.completePending();
+  }
+}
+
 function act(exchange: Exchange, one: Step): void {
-  if (one.kind === "deliver") exchange.deliver(one.index, one.keeps);
-  else if (one.kind === "damage") exchange.deliver(one.index, false, one.byte);
-  else if (one.kind === "lose") exchange.lose(one.index);
+  const inFlight = Math.max(1, exchange.inFlight.length);
+  if (one.kind === "deliver") exchange.deliver(one.index % inFlight, one.keeps);
+  else if (one.kind === "damage") exchange.deliver(one.index % inFlight, false, one.byte);
+  else if (one.kind === "lose") exchange.lose(one.index % inFlight);
   else if (one.kind === "complete") exchange.completePending();
+  else if (one.kind === "proceed") proceed(exchange, one.frames);
   else if (one.kind === "wait") exchange.advance(one.us);
   else if (one.kind === "sample") exchange.sample(one.value);
   else exchange.restart(one.node, one.crashes);
@@ -59,19 +73,38 @@ function isAnchors(frame: Uint8Array): boolean {
   return envelope !== undefined && decodeFrame(envelope.frame).type === TYPE.think;
 }
 
+/** Whether the gateway has received some of the anchors, and waits for the others. */
+const holdsSomeAnchors = ({ session }: Exchange) => session?.collecting?.anchors.held.includes(1) === true;
+
 describe("an anchor exchange", () => {
   const expectedBytes = expectedAnchorBytes();
 
   it("completes with the correct anchors despite loss, duplication, corruption, reordering and restarts", () => {
-    fc.assert(
+    assertProperty(
+      [
+        "the gateway aligns during the faults",
+        "a node restarts amid the anchors",
+        "a fault strikes a frame amid the anchors",
+      ],
       fc.property(steps, value, (schedule, lastValue) => {
         const exchange = new Exchange();
+        let wasAligned = false;
         for (const one of schedule) {
+          if (one.kind === "restart") reach("a node restarts amid the anchors", holdsSomeAnchors(exchange));
+          if (one.kind === "lose" || one.kind === "damage")
+            reach(
+              "a fault strikes a frame amid the anchors",
+              exchange.inFlight.length > 0 && holdsSomeAnchors(exchange),
+            );
           act(exchange, one);
           const aligned = exchange.session?.aligned;
+          wasAligned ||= Boolean(aligned);
           if (aligned) expect(aligned.f16Bytes).toEqual(expectedBytes);
         }
+        reach("the gateway aligns during the faults", wasAligned);
         exchange.settle();
+        // Faults after the alignment can lose a state, which is not sent again. Another state keeps the filter from suppressing the last.
+        if (wasAligned) exchange.sample((lastValue + 40) % 80);
         exchange.sample(lastValue);
         exchange.settle(30 * SECOND_US);
         expect(exchange.isAligned).toBe(true);
@@ -90,11 +123,15 @@ describe("an anchor exchange", () => {
         const due = [...timers].sort(([a], [b]) => a - b);
         return { sent, deliveries, notes, due };
       });
-    fc.assert(
-      fc.property(steps, fc.nat(149), fc.nat(2), (schedule, at, node) => {
+    assertProperty(
+      ["the node is restored amid the anchors"],
+      fc.property(steps, fc.integer({ min: 1, max: 20 }), fc.nat(2), (schedule, period, node) => {
         const [reference, restored] = [new Exchange(), new Exchange()];
         schedule.forEach((one, i) => {
-          if (i === at % schedule.length) restored.restart(node, KEEPING_TIMERS);
+          if ((i + 1) % period === 0) {
+            reach("the node is restored amid the anchors", holdsSomeAnchors(restored));
+            restored.restart(node, KEEPING_TIMERS);
+          }
           act(reference, one);
           act(restored, one);
         });
@@ -108,11 +145,7 @@ describe("an anchor exchange", () => {
   it("differs if a snapshot omits the collected anchors", () => {
     const [reference, restored] = [new Exchange(), new Exchange()];
     for (const exchange of [reference, restored]) {
-      const holdsAChunk = () => exchange.session?.collecting?.anchors.held.includes(1);
-      while (!holdsAChunk()) {
-        exchange.deliver(0);
-        exchange.completePending();
-      }
+      while (!holdsSomeAnchors(exchange)) proceed(exchange, 1);
     }
     restored.restart(GATEWAY, KEEPING_TIMERS, (state) => {
       const { gateway, ...rest } = state as GatewayAlignedState;

@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { afterEach, expect, it, vi } from "vitest";
 import { VirtualHost } from "../../../../../sim/node/virtual-host.ts";
 import { ListeningBudget } from "../../../../../sim/protocol/resonance/alignment/listening-budget.ts";
+import { assertProperty, reach } from "../../../../support/properties.ts";
 import { runText } from "../../../../support/scenarios.ts";
 
 const SCENARIO = `
@@ -63,12 +64,15 @@ it("never listens for longer than the initial budget, its refill and the chunks'
     let [budget, nowUs, listenedUs, chunks] = [new ListeningBudget(1e6), 0, 0, 0];
     for (const [gapUs, hasNewChunk] of steps) {
       if (hasNewChunk) budget.earn(nowUs);
-      listenedUs += Math.min(gapUs, budget.startWait(nowUs));
+      const waitUs = budget.startWait(nowUs);
+      // A full wait lasts four strobes.
+      reach("the budget cuts a wait short", waitUs < Math.min(gapUs, 4e6));
+      listenedUs += Math.min(gapUs, waitUs);
       budget = new ListeningBudget(1e6, budget.state);
       nowUs += gapUs;
       chunks += Number(hasNewChunk);
     }
     expect(listenedUs).toBeLessThanOrEqual(64e6 + 0.0005 * nowUs + 50_000 * chunks + 1);
   };
-  fc.assert(fc.property(anySteps, law));
+  assertProperty(["the budget cuts a wait short"], fc.property(anySteps, law));
 });

@@ -9,6 +9,7 @@ import {
 } from "../../../../../sim/protocol/resonance/alignment/linear-algebra.ts";
 import { plainKernels } from "../../../../../sim/protocol/resonance/alignment/matrix-kernels.ts";
 import { createSimdKernels } from "../../../../../sim/protocol/resonance/alignment/simd-kernels.ts";
+import { assertProperty, reach } from "../../../../support/properties.ts";
 
 const gaussian = (seed: number, count: number) => normals({ k0: seed, k1: 1 }, 0, count);
 /** Adding 0 turns −0 into 0. */
@@ -37,8 +38,13 @@ describe.each([
 ])("linear algebra on %s kernels equals ml-matrix bit for bit", (_, kernels) => {
   it("multiplies matrices of any shape", () => {
     const size = fc.integer({ min: 1, max: 35 });
-    fc.assert(
+    assertProperty(
+      ["no side is a multiple of 4"],
       fc.property(size, size, size, (rows, inner, columns) => {
+        reach(
+          "no side is a multiple of 4",
+          [rows, inner, columns].every((side) => side % 4 !== 0),
+        );
         const [a, b] = [gaussian(1, rows * inner), gaussian(2, inner * columns)];
         const expected = Matrix.from1DArray(rows, inner, a).mmul(Matrix.from1DArray(inner, columns, b));
         expect(flat(multiply(a, b, columns, kernels))).toEqual(flat(expected));
@@ -48,9 +54,12 @@ describe.each([
   });
 
   it("decomposes into Q R", () => {
-    fc.assert(
+    assertProperty(
+      ["the matrix is singular", "the matrix is regular and has over 4 rows"],
       fc.property(squares, ({ n, values }) => {
         const expected = new QrDecomposition(Matrix.from1DArray(n, n, values));
+        reach("the matrix is singular", !expected.isFullRank());
+        reach("the matrix is regular and has over 4 rows", n > 4 && expected.isFullRank());
         const { q, diagonal } = qrDecomposition(values, n, kernels);
         expect(flat(q)).toEqual(flat(expected.orthogonalMatrix));
         expect(flat(diagonal)).toEqual(flat(expected.upperTriangularMatrix.diag()));
@@ -60,9 +69,12 @@ describe.each([
   });
 
   it("decomposes into U Σ Vᵀ", () => {
-    fc.assert(
+    assertProperty(
+      ["the matrix is singular", "the matrix is regular and has over 4 rows"],
       fc.property(squares, ({ n, values }) => {
         const expected = new SingularValueDecomposition(Matrix.from1DArray(n, n, values));
+        reach("the matrix is singular", expected.rank < n);
+        reach("the matrix is regular and has over 4 rows", n > 4 && expected.rank === n);
         const found = singularValueDecomposition(values, n, kernels);
         expect(found.values).toEqual(expected.diagonal);
         expect(flat(found.u)).toEqual(flat(expected.leftSingularVectors));

@@ -15,6 +15,7 @@ import {
   procrustes,
 } from "../../../../../sim/protocol/resonance/alignment/procrustes.ts";
 import { rotateVectorBack } from "../../../../../sim/protocol/resonance/alignment/rotation.ts";
+import { assertProperty, reach } from "../../../../support/properties.ts";
 import {
   anchors,
   asFloat16,
@@ -132,15 +133,21 @@ describe("an alignment", () => {
   });
 
   it("has a residual no larger than that of any other rotation", () => {
-    fc.assert(
+    assertProperty(
+      ["the noise leaves a residual above 0.1", "the anchors fit almost exactly"],
       fc.property(
         fc.integer({ min: 2, max: 6 }),
         fc.string(),
-        fc.double({ min: 0, max: 2, noNaN: true }),
+        fc.oneof(
+          fc.double({ min: 0, max: 2, noNaN: true }),
+          fc.nat(200).map((percent) => percent / 100),
+        ),
         (dims, seed, sigma) => {
           const x = anchors(dims + 3, dims);
           const y = noisy(rotated(x, rotation(dims, seed)), sigma, seed);
           const best = procrustes(x, y);
+          reach("the noise leaves a residual above 0.1", best.residual > 0.1);
+          reach("the anchors fit almost exactly", best.residual < 1e-6);
           // A random rotation is easy to beat; the one that generated the anchors is nearly optimal.
           for (const name of [`${seed}, another`, seed]) {
             const other = { ...best, rotation: rotation(dims, name) };

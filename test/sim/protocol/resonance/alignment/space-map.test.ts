@@ -11,9 +11,12 @@ import {
 } from "../../../../../sim/protocol/resonance/alignment/space-election.ts";
 import { fitSpaceMap, mapBack, resized } from "../../../../../sim/protocol/resonance/alignment/space-map.ts";
 import { encodeOnStream, STREAM } from "../../../../../sim/protocol/resonance/stream-ids.ts";
+import { decodeFrame } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
 import { FrameError } from "../../../../../sim/protocol/resonance/v-frames/frame-error.ts";
 import { think } from "../../../../../sim/protocol/resonance/v-frames/message.ts";
 import { byteSlice } from "../../../../../sim/protocol/resonance/v-frames/tensor.ts";
+import { damagedOrGarbage } from "../../../../support/damaged-bytes.ts";
+import { assertProperty, reach } from "../../../../support/properties.ts";
 
 const randomVectors = (seed, count, width) =>
   Array.from({ length: count }, (_, row) => [...normals(streamKey(`${seed}`, "encoder"), row * width, width)]);
@@ -23,9 +26,11 @@ const width = fc.integer({ min: 2, max: 12 });
 
 describe("a map between spaces", () => {
   it("recovers, by Procrustes, an embedding into more dimensions and its inverse", () => {
-    fc.assert(
+    assertProperty(
+      ["the spaces differ in width"],
       fc.property(fc.nat(), width, fc.nat(8), (seed, narrow, extraDimensions) => {
         const wide = narrow + extraDimensions;
+        reach("the spaces differ in width", wide > narrow);
         const embed = (row) => rotateVector(resized(row, wide), randomRotation(streamKey(`${seed}`, "boot"), wide));
         const [unseen, ...anchors] = randomVectors(seed, 3 * narrow, narrow);
         const toWide = fitSpaceMap("procrustes", setOf(anchors), setOf(anchors.map(embed)));
@@ -38,8 +43,10 @@ describe("a map between spaces", () => {
   });
 
   it("is the identity between equal spaces, however few the anchors", () => {
-    fc.assert(
+    assertProperty(
+      ["there are fewer anchors than dimensions"],
       fc.property(fc.nat(), width, fc.integer({ min: 1, max: 4 }), (seed, dimensions, count) => {
+        reach("there are fewer anchors than dimensions", count < dimensions);
         const [unseen, ...anchors] = randomVectors(seed, count + 1, dimensions);
         const map = fitSpaceMap("procrustes", setOf(anchors), setOf(anchors));
         expect(distance(applyAlignment(map, unseen), unseen)).toBeLessThan(1e-3);
@@ -59,8 +66,11 @@ describe("a map between spaces", () => {
         .mmul(solve(gram, a.transpose().mmul(new Matrix(to))))
         .getRow(0);
     };
-    fc.assert(
+    assertProperty(
+      ["the spaces differ in width", "there are fewer anchors than dimensions"],
       fc.property(fc.nat(), width, width, fc.integer({ min: 1, max: 30 }), (seed, fromWidth, toWidth, count) => {
+        reach("the spaces differ in width", fromWidth !== toWidth);
+        reach("there are fewer anchors than dimensions", count < Math.max(fromWidth, toWidth));
         const [unseenFrom, ...from] = randomVectors(seed, count + 1, fromWidth);
         const [unseenTo, ...to] = randomVectors(`other ${seed}`, count + 1, toWidth);
         const map = fitSpaceMap("linear", setOf(from), setOf(to));
@@ -74,25 +84,44 @@ describe("a map between spaces", () => {
 });
 
 describe("an advertisement of a space", () => {
+  const space = fc.record({
+    introducedMs: fc.maxSafeInteger(),
+    introducer: fc.string({ unit: "grapheme", minLength: 1 }),
+  });
+  const advertisements = fc.record({ space, isHeld: fc.boolean(), hops: fc.nat(255), dimensions: fc.nat(65535) });
+
   it("is decoded as it was encoded", () => {
-    const space = fc.record({ introducedMs: fc.maxSafeInteger(), introducer: fc.string({ minLength: 1 }) });
-    fc.assert(
-      fc.property(fc.record({ space, isHeld: fc.boolean(), hops: fc.nat(255), dimensions: fc.nat(65535) }), (one) => {
+    assertProperty(
+      ["the time needs more than 32 bits", "the name is not ASCII"],
+      fc.property(advertisements, (one) => {
+        reach("the time needs more than 32 bits", Math.abs(one.space.introducedMs) >= 2 ** 32);
+        reach("the name is not ASCII", Buffer.byteLength(one.space.introducer) > one.space.introducer.length);
         expect(decodeAdvertisement(encodeAdvertisement(one))).toEqual(one);
       }),
     );
   });
 
   it("decodes from any payload with an integer `introducedMs`, or throws a FrameError", () => {
-    fc.assert(
-      fc.property(fc.uint8Array({ minLength: 1, maxLength: 40 }), fc.boolean(), (bytes, isFramed) => {
-        const frame = isFramed ? encodeOnStream(think(byteSlice(bytes)), STREAM.spaces, 0, 0) : bytes;
+    const frames = advertisements.map(encodeAdvertisement);
+    const payloads = frames.map((frame) => decodeFrame(frame).slices[0].payload);
+    // A payload that is damaged before it is framed passes the CRC.
+    const reframed = damagedOrGarbage(payloads, 40).map((bytes) =>
+      encodeOnStream(think(byteSlice(bytes)), STREAM.spaces, 0, 0),
+    );
+    assertProperty(
+      ["the payload decodes", "the payload of an intact frame is rejected"],
+      fc.property(fc.oneof({ weight: 3, arbitrary: reframed }, damagedOrGarbage(frames, 40)), (frame) => {
         let outcome: unknown;
         try {
           outcome = decodeAdvertisement(frame);
         } catch (error) {
           outcome = error;
         }
+        reach("the payload decodes", !(outcome instanceof Error));
+        reach(
+          "the payload of an intact frame is rejected",
+          outcome instanceof FrameError && outcome.fault === "bad-message",
+        );
         expect(outcome instanceof FrameError || Number.isSafeInteger(outcome.space.introducedMs)).toBe(true);
       }),
     );

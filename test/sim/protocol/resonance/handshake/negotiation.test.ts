@@ -22,6 +22,7 @@ import {
 import { OFFER_LIFETIME_US } from "../../../../../sim/protocol/resonance/handshake/responder.ts";
 import { TYPE } from "../../../../../sim/protocol/resonance/v-frames/frame-format.ts";
 import type { JsonObject } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
+import { assertProperty, reach } from "../../../../support/properties.ts";
 import { CAPABILITIES, Conversation } from "./conversation.ts";
 
 const [WITH_SALT, WITHOUT_SALT] = [true, false];
@@ -257,17 +258,20 @@ describe("a handshake document", () => {
       dModel: fc.nat(),
       spaceId: word,
       spaceHash32: fc.nat({ max: 0xffff_ffff }),
-      compress: fc.array(word, { maxLength: 3 }),
-      crypto: fc.array(word, { maxLength: 3 }),
+      compress: fc.array(fc.oneof(word, fc.constant("zstd")), { maxLength: 3 }),
+      crypto: fc.array(fc.oneof(word, fc.constant("xchacha20poly1305")), { maxLength: 3 }),
       critique: fc.boolean(),
       dtypes: fc.array(word, { maxLength: 5 }),
       align: fc.boolean(),
     });
     const roundTrip = (document: JsonObject) => readHandshake(JSON.parse(JSON.stringify(document)));
-    fc.assert(
+    assertProperty(
+      ["the terms include compression", "the terms include encryption"],
       fc.property(offer, salt, fc.boolean(), (own, ownSalt, isSalted) => {
         expect(roundTrip(pingDocument(own, ownSalt, 5))).toEqual({ kind: "ping", offer: own, salt: ownSalt });
         const terms = negotiate({ ...own, protocols: [1] }, { ...own, protocols: [1] }, isSalted) as Terms;
+        reach("the terms include compression", terms.compress !== "none");
+        reach("the terms include encryption", terms.crypto !== "none");
         const parsed = roundTrip(capabilityDocument(own, terms, { echo: ownSalt, salt: ownSalt }));
         expect(parsed).toMatchObject({ kind: "capability", terms, echo: ownSalt, salt: ownSalt });
         expect(roundTrip(readyDocument(ownSalt + ownSalt))).toEqual({ kind: "ready", session: ownSalt + ownSalt });
@@ -280,12 +284,15 @@ describe("a handshake document", () => {
   it("is parsed or rejected with a HandshakeError for any field value", () => {
     const names = fc.constantFrom(...Object.keys(ping), "method", "agreed_proto", "session", "echo", "code");
     const methods = fc.constantFrom("ping", "capability", "ready", "error");
-    fc.assert(
+    assertProperty(
+      ["the document is parsed", "the document is rejected"],
       fc.property(methods, names, fc.jsonValue(), (method, name, value) => {
         const document = { ...ping, agreed_proto: 1, session: "0", code: "", method, [name]: value } as JsonObject;
         try {
-          readHandshake(document);
+          const parsed = readHandshake(document);
+          reach("the document is parsed", parsed !== undefined);
         } catch (error) {
+          reach("the document is rejected");
           expect(error).toBeInstanceOf(HandshakeError);
         }
       }),

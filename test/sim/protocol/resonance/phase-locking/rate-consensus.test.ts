@@ -5,6 +5,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeBeacon, encodeBeacon } from "../../../../../sim/protocol/resonance/phase-locking/beacon.ts";
 import { returnPace, updateRate } from "../../../../../sim/protocol/resonance/phase-locking/rate-consensus.ts";
+import { assertProperty, reach } from "../../../../support/properties.ts";
 import { runText } from "../../../../support/scenarios.ts";
 
 const EPOCH_US = 1.7e15;
@@ -26,9 +27,12 @@ function rateRanges(driftsPpm, senders, update = updateRate, stepUs = 10e6) {
 }
 
 const staysInRange = (update) =>
-  fc.property(drifts, fc.array(fc.nat(), { minLength: 50, maxLength: 600 }), (ppm, senders) =>
-    rateRanges(ppm, senders, update).every(([low, high]) => low > Math.min(...ppm) - 1 && high < Math.max(...ppm) + 1),
-  );
+  fc.property(drifts, fc.array(fc.nat(), { minLength: 50, maxLength: 600 }), (ppm, senders) => {
+    const [slowest, fastest] = [Math.min(...ppm), Math.max(...ppm)];
+    const ranges = rateRanges(ppm, senders, update);
+    reach("a rate is corrected by over 50 ppm", ranges.at(-1)[0] > slowest + 50);
+    return ranges.every(([low, high]) => low > slowest - 1 && high < fastest + 1);
+  });
 
 /** Crystals that differ by little matter too: 0.6 ppm use up a guard of 2 ms within an hour. */
 const closeDrifts = drifts.map((ppm) => ppm.map((one) => one / 100));
@@ -38,12 +42,15 @@ const agrees = (update) =>
     // The fastest rate needs a round per hop, and the pull of the slower nodes on it then has to fade.
     const senders = Array.from({ length: 2 * ppm.length ** 2 }, (_, i) => i);
     const [low, high] = rateRanges(ppm, senders, update, 300e6).at(-1);
+    const spreadPpm = Math.max(...ppm) - Math.min(...ppm);
+    reach("over three crystals differ by 2 ppm at most", ppm.length > 3 && spreadPpm <= 2);
+    reach("over three crystals differ by more than 50 ppm", ppm.length > 3 && spreadPpm > 50);
     return high - low <= 0.02 * (ppm.length - 1);
   });
 
 describe("clock rates", () => {
   it("stay within those of the crystals, in any order of beacons", () => {
-    fc.assert(staysInRange(updateRate));
+    assertProperty(["a rate is corrected by over 50 ppm"], staysInRange(updateRate));
   });
 
   it("leave that range if the update gain is too high", () => {
@@ -52,7 +59,10 @@ describe("clock rates", () => {
   });
 
   it("agree within 0.02 ppm per hop after two rounds of rare beacons per node", () => {
-    fc.assert(agrees(updateRate));
+    assertProperty(
+      ["over three crystals differ by 2 ppm at most", "over three crystals differ by more than 50 ppm"],
+      agrees(updateRate),
+    );
   });
 
   it("do not agree by then if small differences are averaged", () => {

@@ -1,18 +1,37 @@
 // Any input decodes to a V-Frame or throws a FrameError, and the decoded size is bounded by the input.
 // `hostileBytes` generates random bytes and damaged frames; `violationBy` describes how a decoder breaks that rule, if it does.
+import { crc32 } from "node:zlib";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeFrame } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
 import { FrameError } from "../../../../../sim/protocol/resonance/v-frames/frame-error.ts";
 import { type Decode, hostileBytes, verdict as violationBy } from "../../../../../src/tools/bench/hostile-frames.ts";
+import { assertProperty, reach } from "../../../../support/properties.ts";
 
 const RUNS = 3000;
 
+/** Decodes a frame, and records how far the decoder got. */
+const decodeAndRecord: Decode = (bytes, options) => {
+  try {
+    const frame = decodeFrame(bytes, options);
+    reach("the frame decodes");
+    return frame;
+  } catch (error) {
+    const end = bytes.length - 4;
+    reach(
+      "a frame with a valid CRC is rejected",
+      end > 0 && Buffer.from(bytes).readUint32LE(end) === crc32(bytes.subarray(0, end)),
+    );
+    throw error;
+  }
+};
+
 describe("malformed input", () => {
   it("decodes to a bounded frame with a valid CRC, or throws a FrameError", () => {
-    fc.assert(
+    assertProperty(
+      ["the frame decodes", "a frame with a valid CRC is rejected"],
       fc.property(hostileBytes, (bytes) => {
-        expect(violationBy(decodeFrame, bytes)).toBeUndefined();
+        expect(violationBy(decodeAndRecord, bytes)).toBeUndefined();
       }),
       { numRuns: RUNS },
     );

@@ -4,6 +4,7 @@ import { decodeFrame } from "../../../../../sim/protocol/resonance/v-frames/deco
 import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
 import { Opener, Sealer } from "../../../../../sim/protocol/resonance/v-frames/encryption.ts";
 import { frames } from "../../../../../src/tools/bench/arbitrary-frames.ts";
+import { assertProperty, reach } from "../../../../support/properties.ts";
 
 const session = { key: new Uint8Array(32).fill(9), salt: new Uint8Array(12).fill(2), direction: "responder" } as const;
 const forms = fc.record({
@@ -12,7 +13,8 @@ const forms = fc.record({
 });
 
 test("every frame round-trips with any compression, encryption and buffer offset", () => {
-  fc.assert(
+  assertProperty(
+    ["the frame is both compressed and encrypted", "several slices lie at an odd offset"],
     fc.property(frames, forms, fc.nat(7), (frame, { zstd, isSealed }, offset) => {
       const bytes = encodeFrame(frame, { zstd, ...(isSealed && { sealer: new Sealer(session) }) });
       const within = new Uint8Array(bytes.length + offset + 3);
@@ -20,6 +22,8 @@ test("every frame round-trips with any compression, encryption and buffer offset
       const { header, warnings, ...read } = decodeFrame(within.subarray(offset, offset + bytes.length), {
         opener: new Opener(session),
       });
+      reach("the frame is both compressed and encrypted", (header.flags & 3) === 3);
+      reach("several slices lie at an odd offset", frame.slices.length > 1 && offset % 2 === 1);
       expect(read).toEqual(frame);
       expect(warnings).toEqual([]);
       // 1 is ZSTD, 2 XCHACHA (encrypted), and 4 STRONG_TAIL.

@@ -12,6 +12,7 @@ import {
   sparseValues,
 } from "../../../../../sim/protocol/resonance/v-frames/tensor.ts";
 import { fromFloat16Bits, toFloat16Bits } from "../../../../../sim/protocol/resonance/vector/float16.ts";
+import { assertProperty, reach } from "../../../../support/properties.ts";
 import { hexOf } from "./support.ts";
 
 const errorWithCode = (fault: string) => expect.objectContaining({ fault });
@@ -47,8 +48,17 @@ describe("table-based float16 conversions", () => {
   });
 
   it("round any float32 as the scalar conversion does", () => {
-    fc.assert(
-      fc.property(fc.float({ min: -65_504, max: 65_504, noNaN: true }), (value) => {
+    // Most float32 values are so small that they round to zero.
+    const sizes = fc.oneof(fc.float({ min: 0, max: 65_504, noNaN: true }), {
+      weight: 3,
+      arbitrary: fc.float({ min: 2 ** -26, max: 65_504, noNaN: true }),
+    });
+    assertProperty(
+      ["the float16 is normal", "the float16 is subnormal"],
+      fc.property(sizes, fc.constantFrom(1, -1), (size, sign) => {
+        const value = size * sign;
+        reach("the float16 is normal", size >= 2 ** -14);
+        reach("the float16 is subnormal", size >= 2 ** -24 && size < 2 ** -14);
         expect(bitsOf(encodeFloat16([value]))).toBe(toFloat16Bits(value));
       }),
       { numRuns: 2000 },
@@ -74,14 +84,22 @@ describe("a slice", () => {
   });
 
   it("of Q4 is followed by its scales, and has an error of at most half a step", () => {
-    const finite = fc.float({ min: -1000, max: 1000, noNaN: true });
-    fc.assert(
+    const finite = fc.oneof(fc.float({ min: -1000, max: 1000, noNaN: true }), fc.integer({ min: -1000, max: 1000 }));
+    assertProperty(
+      ["the groups have different scales", "a value is rounded by over a quarter of a step"],
       fc.property(fc.array(finite, { minLength: 12, maxLength: 12 }), fc.constantFrom(1, 3, 12), (values, group) => {
         const [slice, scales] = scaledQ4(values, [3, 4], group);
         const steps = sliceValues(scales);
         expect(steps).toHaveLength(12 / group);
         const decoded = sliceValues(slice, steps);
         expect(decoded).toHaveLength(12);
+        reach("the groups have different scales", new Set(steps).size > 1);
+        reach(
+          "a value is rounded by over a quarter of a step",
+          decoded.some(
+            (value, i) => Math.abs(value - values[i]) > Math.max(steps[Math.floor(i / group)] / 4, 2 ** -20),
+          ),
+        );
         decoded.forEach((value, i) => {
           const index = Math.floor(i / group);
           const step = steps[index];
@@ -108,8 +126,13 @@ describe("a slice", () => {
 
   it("that is sparse stores only non-zero elements", () => {
     const halves = fc.integer({ min: -100, max: 100 }).map((n) => n / 8);
-    fc.assert(
+    assertProperty(
+      ["a zero precedes another value"],
       fc.property(fc.array(fc.oneof(fc.constant(0), halves)), (values) => {
+        reach(
+          "a zero precedes another value",
+          values.some((value, i) => value !== 0 && values[i - 1] === 0),
+        );
         const slice = sparseSlice(values);
         expect([...sliceValues(slice)]).toEqual(values);
         // A 4-byte count, then a 4-byte index and a float16 for each element.

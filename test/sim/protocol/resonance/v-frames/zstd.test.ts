@@ -2,8 +2,12 @@
 import { constants, crc32, zstdCompressSync } from "node:zlib";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { catchExpected } from "../../../../../models/base/codec-errors.ts";
 import { decodeFrame } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
+import { FrameError } from "../../../../../sim/protocol/resonance/v-frames/frame-error.ts";
 import { beginsAsZstd, compress, decompress } from "../../../../../sim/protocol/resonance/v-frames/zstd.ts";
+import { damaged } from "../../../../support/damaged-bytes.ts";
+import { assertProperty, reach } from "../../../../support/properties.ts";
 import { hexOf, unhex } from "./support.ts";
 
 /** `offset` is the position of the body in its frame, which errors report. */
@@ -34,23 +38,44 @@ describe("a zstd body", () => {
       fc.uint8Array({ maxLength: 300 }),
       fc.uint8Array({ maxLength: 9 }).map((b) => repeated(b)),
     );
-    fc.assert(
+    assertProperty(
+      ["the body shrinks", "the body is stored as it is"],
       fc.property(
         bodies,
         fc.boolean(),
         fc.constantFrom(1, 3, 19),
         fc.boolean(),
         (body, hasChecksum, level, isStated) => {
+          const compressed = compress(body);
+          reach("the body shrinks", compressed.length < body.length);
+          reach("the body is stored as it is", body.length > 0 && compressed.length > body.length);
           const params = {
             [constants.ZSTD_c_contentSizeFlag]: Number(isStated),
             [constants.ZSTD_c_compressionLevel]: level,
             [constants.ZSTD_c_checksumFlag]: Number(hasChecksum),
           };
           expect(decompressBody(zstdCompressSync(body, { params }), { maxBytes: body.length })).toEqual(body);
-          expect(decompressBody(compress(body), { maxBytes: body.length })).toEqual(body);
+          expect(decompressBody(compressed, { maxBytes: body.length })).toEqual(body);
         },
       ),
       { numRuns: 100 },
+    );
+  });
+
+  it("with damaged bytes stays within the size limit, or throws a FrameError", () => {
+    const compressed = fc.uint8Array({ maxLength: 60 }).map((body) => new Uint8Array(compress(body)));
+    const valid = fc.oneof(
+      { weight: 3, arbitrary: compressed },
+      fc.constantFrom(WITH_STATED_SIZE, STREAMED).map(unhex),
+    );
+    assertProperty(
+      ["the bytes decompress", "the bytes are rejected"],
+      fc.property(damaged(valid), (bytes) => {
+        const body = catchExpected([FrameError], () => decompressBody(bytes, { maxBytes: 50 }));
+        reach(body === undefined ? "the bytes are rejected" : "the bytes decompress");
+        if (body !== undefined) expect(body.length).toBeLessThanOrEqual(50);
+      }),
+      { numRuns: 300 },
     );
   });
 

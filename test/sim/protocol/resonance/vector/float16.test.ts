@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { fromFloat16Bits, toFloat16Bits } from "../../../../../sim/protocol/resonance/vector/float16.ts";
+import { assertProperty, reach } from "../../../../support/properties.ts";
 
 /** The runtime's own half-precision arrays (Node 24 has them). */
 const Oracle = (globalThis as unknown as { Float16Array: new (buffer: ArrayBuffer) => { [index: number]: number } })
@@ -19,9 +20,18 @@ test("all 65,536 float16 values match the runtime's, and round-trip", () => {
 });
 
 test("float32 values are rounded as by the runtime", () => {
-  fc.assert(
-    fc.property(fc.oneof(fc.float({ noNaN: true }), fc.float({ min: -70_000, max: 70_000, noNaN: true })), (value) => {
+  // Most float32 values lie outside the range of float16, which is 2⁻²⁴ to 65,504.
+  const inRange = fc
+    .tuple(fc.float({ min: 2 ** -26, max: 70_000, noNaN: true }), fc.constantFrom(1, -1))
+    .map(([size, sign]) => size * sign);
+  assertProperty(
+    ["the value rounds to a normal float16", "the value rounds to a subnormal float16", "the value is out of range"],
+    fc.property(fc.oneof(fc.float({ noNaN: true }), { weight: 2, arbitrary: inRange }), (value) => {
       asHalf[0] = value;
+      const size = Math.abs(asHalf[0]);
+      reach("the value rounds to a normal float16", asHalf[0] !== value && size >= 2 ** -14 && size <= 65_504);
+      reach("the value rounds to a subnormal float16", asHalf[0] !== value && size > 0 && size < 2 ** -14);
+      reach("the value is out of range", size === 0 || size > 65_504);
       expect(toFloat16Bits(value)).toBe(asBits[0]);
     }),
     { numRuns: 3000 },

@@ -17,5 +17,6 @@ it("the cost of a small transformer equals the operations that it performs", () 
     multiplyMatrix(width, tokens); // weighted sum of the values
   }
   expect(transformerOperations({ layers, width, inner }, tokens)).toBe(counter.operations);
-  expect(transformerWeights({ layers, width, inner })).toBe(layers * (4 * width * width + 2 * width * inner));
+  // Each of the two layers has four attention matrices of 36 weights, and two feed-forward matrices of 60.
+  expect(transformerWeights({ layers, width, inner })).toBe(528);
 });

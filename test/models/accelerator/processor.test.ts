@@ -7,8 +7,11 @@ import { POWER_SCOPES } from "../../../models/accelerator/accelerator-model.ts";
 import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
 import {
   boardProcessor,
+  canRun,
+  hostProcessor,
   type Processor,
   selectProcessor,
+  workCost,
   workDurationUs,
 } from "../../../models/accelerator/processor.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
@@ -172,5 +175,145 @@ describe("the accelerators", () => {
     expect(workDurationUs(network, own)).toBe(Math.ceil(1e6 / 0.35 / 128));
     const sleepy = acceleratorCatalogue["mcu-dsp"].build({ ...values, current: 1e-6 }, context)!;
     expect(sleepy.activeA).toBe(0); // the added current is never negative
+  });
+});
+
+const S = 1_000_000;
+const SLOW: Processor = { wakeUs: 0, operationsPerS: 100, bytesPerS: 100, activeA: 1, sleepA: 0 };
+
+describe("the time of a computation", () => {
+  const models = { keptBytes: 100, loadBytesPerS: 1, reachedShare: 0.5 };
+  const limited: Processor = { ...SLOW, models, floatShare: 0.25, layerUs: 2 * S };
+
+  it.each<{ rule: string; extra: Partial<Work>; samples: number; timeS: number }>([
+    { rule: "follows the peak rate without a model", extra: {}, samples: 1, timeS: 1 },
+    { rule: "follows the rate of networks with a model", extra: { bytes: 1, modelBytes: 1 }, samples: 1, timeS: 2 },
+    { rule: "follows the floating-point rate for floats", extra: { isFloat: true }, samples: 1, timeS: 4 },
+    { rule: "includes the overhead of each layer once per call", extra: { layers: 3 }, samples: 2, timeS: 8 },
+    {
+      rule: "includes a measured time for each sample",
+      extra: { measured: { timeUs: 3 * S, energyJ: undefined } },
+      samples: 2,
+      timeS: 8,
+    },
+  ])("$rule", ({ extra, samples, timeS }) => {
+    expect(workDurationUs({ operations: 100, bytes: 0, ...extra }, limited, samples)).toBe(timeS * S);
+  });
+
+  it("includes neither loading nor layers unless both the work and the processor state them", () => {
+    const forgetful = { ...limited, models: { keptBytes: 0, loadBytesPerS: 1 } };
+    expect(workCost({ operations: 100, bytes: 0 }, { board: boardCatalogue.nrf52840 }, forgetful)).toMatchObject({
+      durationUs: S,
+      loadUs: 0,
+    });
+    expect(workDurationUs({ operations: 100, bytes: 0, layers: 3 }, SLOW)).toBe(S);
+  });
+});
+
+describe("the cost of a call", () => {
+  const board = {
+    ...boardCatalogue.nrf52840,
+    supplyV: 2,
+    operationsPerS: 50,
+    memoryBytesPerS: 1000,
+    cpuA: 0.75,
+    sleepA: 0.25,
+    floatShare: 0.125,
+    layerUs: 7,
+    models: { keptBytes: 1000, loadBytesPerS: 10 },
+  };
+  const accelerator: Processor = { ...SLOW, wakeUs: 300, sleepA: 0.125, models: { keptBytes: 0, loadBytesPerS: 4 } };
+  const network: Work = { operations: 100, bytes: 8, modelBytes: 8, forAccelerator: true };
+  const onBoard = { durationUs: 2 * S, wakeUs: 0, loadUs: 0, activeA: 0.5, isAccelerated: false, hasOwnCurrent: false };
+
+  it("on the board follows the board's figures, without its sleep current", () => {
+    expect(hostProcessor({ board })).toEqual({
+      wakeUs: 0,
+      operationsPerS: 50,
+      bytesPerS: 1000,
+      floatShare: 0.125,
+      layerUs: 7,
+      activeA: 0.5,
+      sleepA: 0,
+      models: board.models,
+    });
+    expect(workCost(network, { board })).toEqual(onBoard);
+  });
+
+  it("on an accelerator consists of waking, loading and computing", () => {
+    expect(workCost(network, { board, accelerator })).toEqual({
+      durationUs: 3 * S + 300,
+      wakeUs: 300,
+      loadUs: 2 * S,
+      activeA: 1,
+      isAccelerated: true,
+      hasOwnCurrent: true,
+    });
+  });
+
+  it("includes neither waking nor loading if there is nothing to compute", () => {
+    expect(workCost({ ...network, operations: 0, bytes: 0 }, { board, accelerator })).toMatchObject({
+      durationUs: 0,
+      wakeUs: 0,
+      loadUs: 0,
+    });
+  });
+
+  it("states the loading time to the nearest microsecond", () => {
+    const models = { keptBytes: 0, loadBytesPerS: 3 };
+    expect(workCost(network, { board, accelerator: { ...accelerator, models } }).loadUs).toBe(2_666_667);
+  });
+
+  it("is the board's if the accelerator cannot run the weights", () => {
+    const ternary: Processor = { ...accelerator, isTernaryOnly: true };
+    expect(workCost({ ...network, weights: "int8" }, { board, accelerator: ternary })).toEqual(onBoard);
+    expect(canRun(ternary, { ...network, weights: "ternary" })).toBe(true);
+    expect(canRun(ternary, network)).toBe(true);
+    expect(canRun(accelerator, { ...network, weights: "float" })).toBe(true);
+  });
+
+  it("has the mean of the measured current and the processor's, weighted by their times", () => {
+    const measuredCost = (energyJ: number | undefined) =>
+      workCost({ operations: 100, bytes: 0, measured: { timeUs: 6 * S, energyJ } }, { board });
+    // 30 J at 2 V are 15 C. The other 2 s at 0.5 A add 1 C, which makes 16 C in 8 s.
+    expect(measuredCost(30)).toMatchObject({ durationUs: 8 * S, activeA: expect.closeTo(2, 12), hasOwnCurrent: true });
+    expect(measuredCost(undefined)).toEqual({ ...onBoard, durationUs: 8 * S });
+  });
+});
+
+describe("a built-in accelerator", () => {
+  const values = { wakeUp: 5, operationsPerSecond: 100, memory: 800, current: 2, sleepCurrent: 1, keeps: 0, load: 80 };
+  const context = { board: { ...boardCatalogue.nrf52840, supplyV: 6 } };
+
+  it("converts its settings to bytes per second, and to currents at the board's voltage", () => {
+    expect(acceleratorCatalogue["cortex-m4"].build({ ...values, keeps: 64 }, context)).toEqual({
+      wakeUs: 5,
+      operationsPerS: 100,
+      bytesPerS: 100,
+      activeA: 1,
+      sleepA: 0.5,
+      models: { keptBytes: 64, loadBytesPerS: 10 },
+      settings: { ...values, keeps: 64 },
+    });
+  });
+
+  it.each([
+    { kind: "esp32-s3", hasOwnStorage: true, isTernaryOnly: undefined },
+    { kind: "tellme", hasOwnStorage: true, isTernaryOnly: true },
+    { kind: "tcn-cutie", hasOwnStorage: undefined, isTernaryOnly: true },
+  ] as const)(
+    "of kind $kind states whether it has its own storage, and whether it needs ternary weights",
+    ({ kind, ...expected }) => {
+      const { hasOwnStorage, isTernaryOnly } = acceleratorCatalogue[kind].build(values, context)!;
+      expect({ hasOwnStorage, isTernaryOnly }).toEqual(expected);
+    },
+  );
+
+  it.each([
+    { clock: undefined, current: "27.357 mA" },
+    { clock: "200 MHz", current: "27.357 mA" },
+    { clock: "25 MHz", current: "1.563 mA" },
+  ])("of kind slim-llama defaults to $current if its clock is $clock", ({ clock, current }) => {
+    expect(acceleratorCatalogue["slim-llama"].parametersFor({ clock }).current.default).toBe(current);
   });
 });

@@ -3,7 +3,13 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { WORST_CASE_USABLE_SHARE } from "../../../models/battery/battery.ts";
-import { type CellDataSheet, usableChargeC } from "../../../models/battery/cell-model.ts";
+import {
+  type CellDataSheet,
+  defineCell,
+  defineRechargeableCell,
+  defineSaggingCell,
+  usableChargeC,
+} from "../../../models/battery/cell-model.ts";
 import { cells } from "../../../models/battery/cells.ts";
 import { checkBatteryLaws } from "../../support/laws/battery.ts";
 import { loads } from "./loads.ts";
@@ -104,5 +110,115 @@ describe("named cells", () => {
     expect(usableChargeC(sheet, { temperature: 10, cutOff: 2.5 })).toBeCloseTo(3600 * 0.75 * 0.5, 9);
     expect(usableChargeC(sheet, { temperature: 40, cutOff: 1 })).toBe(3600);
     expect(usableChargeC(sheet, { temperature: -40, cutOff: 3.5 })).toBe(0);
+  });
+});
+
+describe("a cell of 3600 C whose voltage falls evenly from 3 V to 2 V", () => {
+  const plain: CellDataSheet = {
+    summary: "A cell.",
+    source: "made up",
+    capacityMah: 1000,
+    byVoltage: [
+      [2, 1],
+      [3, 0],
+    ],
+    selfDischarge: { value: "1 %", source: "made up" },
+    shelfLife: { value: "10 y", source: "made up" },
+  };
+  const coldSensitive: CellDataSheet = {
+    ...plain,
+    byTemperature: [
+      [-10, 0.4],
+      [20, 0.8],
+      [40, 1],
+    ],
+  };
+  const sagging: CellDataSheet = {
+    ...plain,
+    ohmsByDepth: [
+      [0, 10],
+      [1, 30],
+    ],
+  };
+  const build = (sheet: CellDataSheet, settings = {}) =>
+    defineCell(sheet).build({ temperature: undefined, cutOff: undefined, ...AGEING, ...settings });
+
+  it("is empty when its voltage under the peak current reaches the cut-off", () => {
+    // Half empty, it has 2.5 V and 20 Ω, so 25 mA take it to 2 V. A quarter empty, it has 2.75 V and 15 Ω.
+    expect(build(sagging).atPeak!(0.025)).toMatchObject({ capacityC: expect.closeTo(1800, 4), failsFresh: false });
+    expect(build(sagging, { cutOff: 2.375 }).atPeak!(0.025).capacityC).toBeCloseTo(900, 4);
+    // At 2 mA, it yields 49/52 of its charge.
+    expect(build(sagging).atPeak!(0.002).capacityC).toBeCloseTo(3392.3077, 4);
+  });
+
+  it("fails fresh, but keeps its charge, if the first peak takes it below the cut-off", () => {
+    expect(build(sagging).atPeak!(0.2)).toMatchObject({ capacityC: 3600, failsFresh: true });
+  });
+
+  it("is one shared model for all nodes with the same peak current", () => {
+    const cell = build(sagging);
+    expect(cell.atPeak!(0.01)).toBe(cell.atPeak!(0.01));
+  });
+
+  it("does not sag behind a capacitor, or if its resistance is unknown", () => {
+    expect(build(sagging, { buffered: true }).atPeak).toBeUndefined();
+    expect(build(plain).atPeak).toBeUndefined();
+    expect(usableChargeC(plain, { peakA: 1 })).toBe(3600);
+  });
+
+  it("states its highest pulse current in amperes, and cites its source", () => {
+    const pulsed = { ...plain, pulse: { currentMa: 250, source: "a pulse rating" } };
+    expect(build(pulsed).pulseA).toBe(0.25);
+    expect(build(plain).pulseA).toBeUndefined();
+    expect(defineCell(pulsed).source).toContain(pulsed.pulse.source);
+    expect(defineCell(plain).source).toBe(plain.source);
+  });
+
+  it("self-discharges by its nominal capacity, whatever the cut-off", () => {
+    // 36 C in a year of 31,536,000 s.
+    expect(build(plain, { cutOff: 2.5 }).leakA * 1e6).toBeCloseTo(1.14155, 5);
+  });
+
+  it.each([
+    { worstCase: "loses nothing without data on temperature", sheet: plain, settings: {}, share: 1 },
+    { worstCase: "has frost in place of room temperature", sheet: coldSensitive, settings: {}, share: 0.5 },
+    { worstCase: "keeps a stated temperature", sheet: coldSensitive, settings: { temperature: 0 }, share: 1 },
+    // 30 % of the 2880 C at room temperature are 60 % of the 1440 C in frost.
+    {
+      worstCase: "does not count the cold twice",
+      sheet: { ...coldSensitive, leastShare: 0.3 },
+      settings: { temperature: -10 },
+      share: 0.6,
+    },
+    {
+      worstCase: "is never better than the stated case",
+      sheet: { ...coldSensitive, leastShare: 0.9 },
+      settings: { temperature: -10 },
+      share: 1,
+    },
+  ])("has a worst case that $worstCase", ({ sheet, settings, share }) => {
+    expect(build(sheet, settings).leastShare).toBeCloseTo(share, 12);
+  });
+
+  it("is rejected only if no charge is left, and the error names the board only for the board's cut-off", () => {
+    expect(build(plain, { cutOff: 2.9999 }).capacityC).toBeCloseTo(0.36, 9);
+    expect(() => build(plain, { cutOff: 3 })).toThrow(expect.objectContaining({ found: "3 V" }));
+    const onBoard = () =>
+      defineCell(plain).build({ temperature: undefined, cutOff: undefined, ...AGEING }, { minimumV: 3 });
+    expect(onBoard).toThrow(expect.objectContaining({ found: expect.stringContaining("board") }));
+  });
+
+  it("accepts only the temperatures that its data cover", () => {
+    expect(defineCell(coldSensitive).parameters.temperature).toMatchObject({ minimum: -10, maximum: 40 });
+    expect(defineCell(plain).parameters.temperature).toMatchObject({ minimum: 20, maximum: 20 });
+  });
+
+  it("needs no settings for its conditions, and takes only a positive cut-off", () => {
+    expect(defineSaggingCell(sagging).parameters).toMatchObject({
+      temperature: { optional: true },
+      cutOff: { optional: true, exclusiveMinimum: 0 },
+      buffered: { optional: true },
+    });
+    expect(defineRechargeableCell(plain).parameters).toHaveProperty("solar");
   });
 });

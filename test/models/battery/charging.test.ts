@@ -34,6 +34,13 @@ describe.each(Object.entries(batteries))("a battery that is charged: %s", (_name
     fc.assert(fc.property(loads, (profile) => checkBatteryLaws(battery, profile)));
   });
 
+  it("rejects a negative current in every operation", () => {
+    const [state, load] = [createFullState(battery), { currentA: -1, durationS: 1 }];
+    expect(() => battery.draw(state, AT, load)).toThrow(RangeError);
+    expect(() => battery.charge(state, AT, load)).toThrow(RangeError);
+    expect(() => battery.secondsToEmpty(state, AT, -1)).toThrow(RangeError);
+  });
+
   it("recharges from empty to full, and then accepts only its self-discharge", () => {
     const state = createFullState(battery);
     battery.draw(state, AT, { currentA: 1, durationS: 1e5 });
@@ -146,5 +153,74 @@ describe("the charging laws catch", () => {
   it("nothing in the correct battery", () => checkChargingLaws(correct, profile));
   it.each(Object.entries(faultyBatteries))("%s", (_name, faulty) => {
     expect(() => checkChargingLaws(faulty, profile)).toThrow();
+  });
+});
+
+describe("a kinetic battery with two wells of 50 C and a recovery time of 1 s", () => {
+  const cell = { capacityC: 100, availableFraction: 0.5, recoveryPerS: 1 };
+  const battery = createKibam(cell, undefined, IS_RECHARGEABLE);
+  /** The state is the total charge, and the gap between the heights of the wells. */
+  const stateOf = ({ availableC, boundC }: { availableC: number; boundC: number }) =>
+    Float64Array.of(availableC + boundC, 2 * (boundC - availableC));
+
+  it.each([
+    // The bound well fills its 25 C of room with a half-life of 2 ln 2 s.
+    { currentA: 100, durationS: 2 * Math.LN2, acceptedC: 12.5, availableC: 50 },
+    // The gap goes from −50 C to −2 C − 48 C ÷ e.
+    { currentA: 1, durationS: 1, acceptedC: 1, availableC: 42.915 },
+    { currentA: 1, durationS: 20, acceptedC: 20, availableC: 48 },
+    { currentA: 8, durationS: 0.5, acceptedC: 4, availableC: 48.656 },
+    { currentA: 1, durationS: 100, acceptedC: 25, availableC: 50 },
+    { currentA: 0, durationS: 100, acceptedC: 0, availableC: 37.5 },
+  ])(
+    "whose available well alone is full accepts $acceptedC C of a current of $currentA A",
+    ({ acceptedC, availableC, ...source }) => {
+      const state = stateOf({ availableC: 50, boundC: 25 });
+      expect(battery.charge(state, AT, source)).toBeCloseTo(acceptedC, 9);
+      expect(100 * battery.readyShare(state, AT)).toBeCloseTo(availableC, 2);
+    },
+  );
+
+  it.each([0.1, 1, 4, 8, 12, 13, 30])("accepts as much of a current of %d A in one step as in many", (currentA) => {
+    for (const durationS of [0.5, 2, 5, 30]) {
+      const [once, stepped] = [stateOf({ availableC: 50, boundC: 25 }), stateOf({ availableC: 50, boundC: 25 })];
+      battery.charge(once, AT, { currentA, durationS });
+      for (let step = 0; step < 50; step++) battery.charge(stepped, AT, { currentA, durationS: durationS / 50 });
+      expect(battery.remainingC(once, AT)).toBeCloseTo(battery.remainingC(stepped, AT), 6);
+    }
+  });
+
+  const settings = { capacity: 100, availableFraction: 0.5, recoveryTime: 1e6, selfDischarge: 0, shelfLife: 1 };
+  it.each([
+    { kind: "a rechargeable one", model: battery, keptC: 50 },
+    {
+      kind: "one with a panel",
+      model: batteryCatalogue.kibam.build({ ...settings, solar: {} }, { supplyV: 3 }),
+      keptC: 50,
+    },
+    { kind: "a primary one", model: createKibam(cell), keptC: 0 },
+    { kind: "one without a panel", model: batteryCatalogue.kibam.build(settings, { supplyV: 3 }), keptC: 0 },
+  ])("recovers $keptC C after a surge has emptied it, if it is $kind", ({ model, keptC }) => {
+    const state = createFullState(model);
+    model.draw(state, AT, { currentA: 1e6, durationS: 60e-6 });
+    expect(model.remainingC(state, AT)).toBe(0);
+    expect(model.readyShare(state, AT)).toBe(0);
+    expect(model.secondsToEmpty(state, AT, 0)).toBe(0);
+    model.charge(state, AT, { currentA: 0, durationS: 100 });
+    expect(model.remainingC(state, AT)).toBeCloseTo(keptC, 2);
+  });
+
+  it("leaks until it is empty if the charging current is too weak", () => {
+    const leaking = createKibam(cell, { leakA: 2, shelfLifeS: 1 }, IS_RECHARGEABLE);
+    const state = createFullState(leaking);
+    expect(leaking.charge(state, AT, { currentA: 1, durationS: 10 })).toBe(10);
+    expect(leaking.remainingC(state, AT)).toBe(90);
+    leaking.charge(state, AT, { currentA: 1, durationS: 1000 });
+    expect([...state]).toEqual([0, 0]);
+  });
+
+  it("lasts forever without a load, and is all usable by default", () => {
+    expect(battery.secondsToEmpty(stateOf({ availableC: 0.1, boundC: 0.1 }), AT, 0)).toBe(Number.POSITIVE_INFINITY);
+    expect(battery.leastShare).toBe(1);
   });
 });

@@ -86,3 +86,32 @@ describe("the battery laws catch", () => {
     expect(() => checkBatteryLaws(faulty, profile)).toThrow();
   });
 });
+
+describe("a linear battery of 10 C", () => {
+  it("may be specified as 30 J on a board of 3 V", () => {
+    const battery = linear.build({ capacity: { energy: 30 }, selfDischarge: 0, shelfLife: 1 }, { supplyV: 3 });
+    expect(battery.capacityC).toBe(10);
+  });
+
+  it("lasts forever without a load unless it is empty, and is all usable by default", () => {
+    const battery = createLinearBattery(10);
+    expect(battery.secondsToEmpty(Float64Array.of(0.5), AT, 0)).toBe(Number.POSITIVE_INFINITY);
+    expect(battery.secondsToEmpty(Float64Array.of(0), AT, 0)).toBe(0);
+    expect(battery).toMatchObject({ leastShare: 1, stateNumbers: 1 });
+  });
+
+  it.each([
+    { fromC: 4, currentA: 3, toC: 8, acceptedC: 6 },
+    { fromC: 9, currentA: 3, toC: 10, acceptedC: 3 },
+    { fromC: 0.5, currentA: 0.25, toC: 0, acceptedC: 0.5 },
+  ])(
+    "that leaks 1 A goes from $fromC C to $toC C if offered $currentA A for 2 s",
+    ({ fromC, currentA, toC, acceptedC }) => {
+      const state = Float64Array.of(fromC);
+      expect(createLinearBattery(10, { leakA: 1, shelfLifeS: 1 }).charge(state, AT, { currentA, durationS: 2 })).toBe(
+        acceptedC,
+      );
+      expect(state[AT]).toBe(toC);
+    },
+  );
+});

@@ -55,3 +55,8 @@ describe("MCU awake overhead around messages", () => {
     expect(AwakeOverhead.of([{}])).toBeUndefined();
   });
 });
+
+it("the largest awake current is the node's own, and zero for a node without the overhead", () => {
+  const awake = new AwakeOverhead([{ awake: AWAKE }, {}]);
+  expect([awake.largestCurrentA(0), awake.largestCurrentA(1)]).toEqual([0.003, 0]);
+});

@@ -7,7 +7,9 @@ import { createKibam } from "../../../models/battery/kibam.ts";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { PeripheralDraw } from "../../../models/part/peripheral.ts";
+import type { SensorSeries } from "../../../models/sensor/sensor.ts";
 import type { Panel } from "../../../models/solar/panel.ts";
+import { type NodePeripherals, PeripheralLoads } from "../../../sim/energy/peripheral-loads.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { flooder, silent } from "../../support/toy-protocols.ts";
@@ -140,5 +142,69 @@ describe("peripheral loads", () => {
     expect(Math.abs(balanceC(drawnC))).toBeLessThan(1e-6);
     // Negative control: the balance fails without the peripherals.
     expect(Math.abs(balanceC(drawnC - world.partsChargeC(1)))).toBeGreaterThan(0.1);
+  });
+});
+
+describe("the peripherals of a node that samples at 10 s, 20 s and 30 s", () => {
+  const NEVER = Number.POSITIVE_INFINITY;
+  const timesUs = [10 * S, 20 * S, 30 * S];
+  const sensor = {
+    count: 3,
+    timeUs: (ordinal: number) => timesUs[ordinal],
+    countBefore: (atUs: number) => timesUs.filter((timeUs) => timeUs < atUs).length,
+  } as SensorSeries;
+  const boot = { currentA: 5, lastsUs: 2 * S };
+  const parts = [{ steadyA: 1 }, { steadyA: 0, sample: { currentA: 10, lastsUs: 4 * S } }];
+
+  function poweredUp(node: NodePeripherals = { sensor, boot, parts }): PeripheralLoads {
+    const loads = PeripheralLoads.of([node, { sensor }], (_node, atUs) => atUs)!;
+    loads.powerUp(0, 0);
+    return loads;
+  }
+
+  it.each([
+    { atUs: 10 * S - 1, currentA: 1, steadyUs: 1 },
+    { atUs: 10 * S, currentA: 16, steadyUs: 2 * S },
+    { atUs: 12 * S - 1, currentA: 16, steadyUs: 1 },
+    { atUs: 12 * S, currentA: 11, steadyUs: 2 * S },
+    { atUs: 14 * S, currentA: 1, steadyUs: 6 * S },
+    { atUs: 34 * S, currentA: 1, steadyUs: NEVER },
+  ])("draw $currentA A at $atUs µs, for another $steadyUs µs", ({ atUs, currentA, steadyUs }) => {
+    expect(poweredUp().currentA(0, atUs)).toBe(currentA);
+    expect(poweredUp().steadyUs(0, atUs)).toBe(steadyUs);
+  });
+
+  it("draw at most all their currents together", () => {
+    expect(poweredUp().largestCurrentA(0)).toBe(16);
+  });
+
+  it("count the boots from deep sleep apart, and no sample while the node is down", () => {
+    const loads = poweredUp();
+    const chargesAt = (atS: number) => ({ bootsC: loads.bootsC(0, atS * S), drawnC: loads.drawnC(0, atS * S) });
+    expect(chargesAt(5)).toEqual({ bootsC: 0, drawnC: 5 });
+    expect(chargesAt(11)).toEqual({ bootsC: 5, drawnC: 26 });
+    loads.powerDown(0, 11 * S);
+    // The steady 1 A follows the uptime, which never stops in this test.
+    expect(chargesAt(21)).toEqual({ bootsC: 5, drawnC: 36 });
+    loads.powerUp(0, 21 * S);
+    expect(loads.currentA(0, 21 * S)).toBe(1);
+    expect(chargesAt(40)).toEqual({ bootsC: 15, drawnC: 105 });
+  });
+
+  it("are tracked only if some node has a part or boots from deep sleep", () => {
+    expect(PeripheralLoads.of([{ sensor }, { sensor, parts: [] }], () => 0)).toBeUndefined();
+    expect(poweredUp({ sensor, boot }).drawnC(0, 40 * S)).toBe(30);
+    expect(poweredUp({ sensor, parts }).bootsC(0, 40 * S)).toBe(0);
+  });
+
+  it.each([
+    { lacking: "a sensor", node: { sensor: undefined, boot, parts } },
+    { lacking: "a draw per sample", node: { sensor, parts: [{ steadyA: 1 }] } },
+  ])("draw only their steady current without $lacking", ({ node }) => {
+    const loads = poweredUp(node);
+    expect(loads.steadyUs(0, 0)).toBe(NEVER);
+    expect(loads.currentA(0, 10 * S)).toBe(1);
+    expect(loads.drawnC(0, 40 * S)).toBe(40);
+    expect(loads.bootsC(0, 40 * S)).toBe(0);
   });
 });

@@ -5,6 +5,7 @@ import { createLinearBattery } from "../../../models/battery/linear.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { Panel } from "../../../models/solar/panel.ts";
 import { POWER_STATE } from "../../../sim/energy/ledger.ts";
+import { createSolarCharger } from "../../../sim/energy/solar-charger.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { flooder, silent } from "../../support/toy-protocols.ts";
@@ -132,5 +133,33 @@ describe("a node whose battery is empty", () => {
     const [outage, another] = simulate(dim, silent(0)).power.outagesOf(1);
     expect(outage.toUs).toBe(Number.POSITIVE_INFINITY);
     expect(another).toBeUndefined();
+  });
+});
+
+describe("a charger whose panel gives 1 A and 5 A in turn, for 10 s each", () => {
+  const panel: Panel = { stepUs: 10 * S, restart: 0.25, currentA: (step) => (step % 2 === 0 ? 1 : 5) };
+  const battery = createLinearBattery(100);
+
+  it("reports the harvest and the lowest charge of each load", () => {
+    const charger = createSolarCharger({ battery, panel })!;
+    const state = Float64Array.of(100);
+    const draw = (fromS: number, durationS: number, currentA: number) => ({
+      harvestedC: charger.draw(state, 0, { currentA, durationS }, fromS * S),
+      lowestC: charger.lowestC,
+      leftC: state[0],
+    });
+    // The battery loses 12 C by 10 s, is full again at 16 s, and loses 4 C from 20 s.
+    expect(draw(4, 18, 3)).toEqual({ harvestedC: 50, lowestC: 88, leftC: 96 });
+    expect(draw(22, 2, 1)).toEqual({ harvestedC: 2, lowestC: Number.POSITIVE_INFINITY, leftC: 96 });
+  });
+
+  it("allows a restart from exactly the panel's threshold", () => {
+    const charger = createSolarCharger({ battery, panel })!;
+    expect([24.9, 25].map((leftC) => charger.canRestart(Float64Array.of(leftC), 0))).toEqual([false, true]);
+  });
+
+  it("needs both a battery and a panel", () => {
+    expect(createSolarCharger({ battery })).toBeUndefined();
+    expect(createSolarCharger({ battery: undefined, panel })).toBeUndefined();
   });
 });

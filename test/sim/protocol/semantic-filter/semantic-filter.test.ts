@@ -9,6 +9,7 @@ import {
   isWithinThreshold,
   type SemanticFilterRule,
 } from "../../../../sim/protocol/semantic-filter/semantic-filter.ts";
+import { assertProperty, reach } from "../../../support/properties.ts";
 
 /** Encodes a value as (rounded value, 1), and 0 as the zero vector. */
 const encoder: Encoder = {
@@ -52,10 +53,15 @@ function sentBy(rule: SemanticFilterRule, samples: readonly number[]): number[] 
 }
 
 test("a block scan selects the same samples as the specification", () => {
-  fc.assert(
+  assertProperty(
+    ["a change follows a suppressed sample"],
     fc.property(values, threshold, (samples, theta) => {
       const model = new Model(theta);
       const expected = samples.flatMap((value, i) => (model.decide(encoder.encode(value, 0)) ? [i] : []));
+      reach(
+        "a change follows a suppressed sample",
+        expected.some((index, order) => index > order),
+      );
       expect(sentBy({ encoder, threshold: theta }, samples)).toEqual(expected);
     }),
   );
@@ -81,4 +87,10 @@ test("the first state is always sent, even with the maximum threshold", () => {
 
 test("a repeated zero vector is suppressed, and a change to or from zero is sent", () => {
   expect(sentBy({ encoder, threshold: 0.35 }, [0, 0, 3, 3, 0])).toEqual([0, 2, 4]);
+});
+
+test("a state is neither sent again nor measured against itself", () => {
+  const state = encoder.encode(1, 0);
+  const farApart = { encoder: { ...encoder, distance: () => 2 }, threshold: 0 };
+  expect(exceedsThreshold(farApart, state, state)).toBe(false);
 });

@@ -59,8 +59,13 @@ describe("smoothing", () => {
 
   it("averages each quantity", () => {
     const quantities = new PackedQuantities(["a", "b"].map((name) => ({ name, low: 0, step: 1, steps: 100 })));
-    const samples = [quantities.numberOf([8, 0]), quantities.numberOf([0, 40])];
-    expect([...quantities.readingsOf(seenBy(samples, { quantities })[1])]).toEqual([6, 10]);
+    const samples = [quantities.numberOf([9, 0]), quantities.numberOf([0, 41])];
+    // The averages, 6.75 and 10.25, are each rounded to a step.
+    expect([...quantities.readingsOf(seenBy(samples, { quantities })[1])]).toEqual([7, 10]);
+  });
+
+  it("leaves the protocol as it is at 0", () => {
+    expect(withSmoothing(PROTOCOLS.deadband, 0, {})).toBe(PROTOCOLS.deadband);
   });
 
   it("adds its work to the protocol's", () => {
@@ -104,5 +109,57 @@ protocols:
     expect(smooth.metrics.deliveries).toBeGreaterThan(0);
     expect(smooth.metrics.transmissions).toBeLessThan(plain.metrics.transmissions);
     expect(smooth.violations).toEqual([]);
+  });
+});
+
+describe("a smoothed node", () => {
+  /** Its inner node suppresses values below 5, and returns the value that it is asked to compare. */
+  function smoothed(context = {}) {
+    const seen = [];
+    const inner = {
+      scanSamples: ({ values }, from, to) => (values[from] < 5 ? to : from),
+      onSample: ({ firstOrdinal, values, labels }, index, atUs) =>
+        seen.push({ ordinal: firstOrdinal + index, values: [...values], labels: [...labels], atUs }),
+      compare: (value) => value,
+      snapshot: () => "all",
+    };
+    const plain = {
+      sampleWork: { operations: 1, bytes: 2 },
+      create: () => inner,
+      storedOf: (state) => `stored of ${state}`,
+    };
+    const protocol = withSmoothing(plain, 0.75, context);
+    return { plain, protocol, node: protocol.create({}), seen };
+  }
+  const block = { firstOrdinal: 10, values: [4, 12], labels: [0, 1] };
+
+  it("passes on only the averages that its filter selects, with their ordinal, label and time", () => {
+    const { node, seen } = smoothed();
+    node.onSample(block, 0, 100);
+    node.onSample(block, 1, 200);
+    expect(seen).toEqual([{ ordinal: 11, values: [6], labels: [1], atUs: 200 }]);
+  });
+
+  it("compares the average that a value would give, without changing its own", () => {
+    const { node } = smoothed();
+    node.onSample(block, 0, 0);
+    expect(node.compare(20, 0)).toBe(8);
+    expect(node.snapshot()).toEqual({ averages: [4], inner: "all" });
+  });
+
+  it("does not store its averages", () => {
+    expect(smoothed().protocol.storedOf({ averages: [4], inner: "all" })).toEqual({
+      averages: [],
+      inner: "stored of all",
+    });
+  });
+
+  it("spends 3 operations and 16 bytes on each quantity", () => {
+    expect(smoothed({ quantities: { all: ["a", "b"] } }).protocol.sampleWork).toEqual({ operations: 7, bytes: 34 });
+  });
+
+  it("is not made for windows, whose models average them", () => {
+    const { plain, protocol } = smoothed({ signal: {} });
+    expect(protocol).toBe(plain);
   });
 });

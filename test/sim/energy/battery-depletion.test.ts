@@ -191,6 +191,11 @@ describe("the tracking of a battery", () => {
     expect(bench.book(10).setCurrent(0).until(999).emptiedS).toEqual([1]);
   });
 
+  it("counts a battery as empty if a check finds less than a microsecond left", () => {
+    const bench = new DepletionBench({ battery: createLinearBattery(10.0000005) }, { steadyUs: () => 2 * S });
+    expect(bench.boot(1).until(999).emptiedS).toEqual([10]);
+  });
+
   it("draws nothing more until a refund is used up", () => {
     const bench = new DepletionBench({ battery }).boot(1).until(10).setCurrent(1).book(-5);
     expect(bench.until(10.5).setCurrent(1).until(12).setCurrent(1).depletion.remainingC(1)).toBe(190);

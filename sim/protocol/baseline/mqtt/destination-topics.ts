@@ -51,7 +51,7 @@ export class DestinationTopics {
 
   /** The destination that a topic is for; `undefined` for any other topic. */
   destinationIn(topic: string): string | undefined {
-    return TEMPLATE.parseSender(topic);
+    return TEMPLATE.parseLevel(topic);
   }
 
   /** Whether a destination's name is that of this node, or of the sink at a gateway. */

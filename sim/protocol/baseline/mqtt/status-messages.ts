@@ -32,7 +32,7 @@ export class StatusMessages {
 
   /** Passes another node's status to the host. Returns false if the message is not a status. */
   handleStatus(host: Host, topic: string, payload: Uint8Array): boolean {
-    const node = this.topic.parseSender(topic);
+    const node = this.topic.parseLevel(topic);
     if (node === undefined) return false;
     if (node !== host.name) host.connection?.(node, fromUtf8.decode(payload) !== OFFLINE);
     return true;

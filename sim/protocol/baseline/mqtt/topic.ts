@@ -125,12 +125,18 @@ export class TopicTemplate {
     return `${this.#prefix}+${this.#suffix}`;
   }
 
-  /** The node name in a topic; `undefined` if the topic does not match. */
+  /** The node name in a topic, which another client may have spread over several levels; `undefined` if the topic does not match. */
   parseSender(topic: string): string | undefined {
     const matches =
       topic.startsWith(this.#prefix) &&
       topic.endsWith(this.#suffix) &&
       topic.length > this.#prefix.length + this.#suffix.length;
     return matches ? unescapeName(topic.slice(this.#prefix.length, topic.length - this.#suffix.length)) : undefined;
+  }
+
+  /** Like {@link parseSender}, but the name must fill one level, so that the topics of a longer template do not match. */
+  parseLevel(topic: string): string | undefined {
+    const name = this.parseSender(topic);
+    return name !== undefined && topicMatches(this.filter, topic) ? name : undefined;
   }
 }

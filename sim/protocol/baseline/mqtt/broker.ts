@@ -103,7 +103,7 @@ const NO_STREAM = -1;
 class BrokerSession {
   readonly clientId: string;
   readonly outbox: Outbox;
-  cleanSession: boolean;
+  readonly cleanSession: boolean;
   /** The current connection, or {@link NO_STREAM}. */
   stream: number;
   readonly subscriptions: SubscriptionSet;
@@ -410,7 +410,6 @@ export class Broker {
     const session =
       stored ?? new BrokerSession({ clientId, cleanSession: packet.cleanSession, stream }, this.#settings);
     session.stream = stream;
-    session.cleanSession = packet.cleanSession;
     this.#sessions.set(clientId, session);
     evictExcessSession(this.#sessions);
     if (packet.clientId !== "") this.#port.bridge?.send({ kind: "connected", clientId });

@@ -1,12 +1,16 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { readTag, setTag } from "../../../../../models/base/byte-tags.ts";
 import {
   decodePacket,
   encodeAndCache,
   encodePacket,
   PacketDecoder,
+  packetName,
 } from "../../../../../sim/protocol/baseline/mqtt/codec.ts";
 import { MqttError, type MqttPacket, PACKET_LIMIT } from "../../../../../sim/protocol/baseline/mqtt/packet.ts";
+import { damaged, damagedOrGarbage } from "../../../../support/damaged-bytes.ts";
+import { assertProperty, reach } from "../../../../support/properties.ts";
 
 const connect = (clientId: string): MqttPacket => ({
   cmd: "connect",
@@ -31,6 +35,8 @@ const publish = ({
   dup: false,
   messageId: qos,
 });
+
+const SHORT_PUBLISH = publish({ topicLength: 1, payloadLength: 1, qos: 1 });
 
 const ascii = (text: string) => new TextEncoder().encode(text);
 
@@ -181,8 +187,10 @@ describe("MQTT 3.1.1 packets", () => {
   });
 
   it("round-trip", () => {
-    fc.assert(
+    assertProperty(
+      ["the length takes two bytes"],
       fc.property(packets, (packet) => {
+        reach("the length takes two bytes", encodePacket(packet)[1] >= 0x80);
         expect(decodePacket(encodePacket(packet))).toEqual(packet);
       }),
     );
@@ -190,7 +198,8 @@ describe("MQTT 3.1.1 packets", () => {
 
   it("round-trip under any segmentation of the stream", () => {
     const cuts = fc.array(fc.integer({ min: 1, max: 50 }), { minLength: 1 });
-    fc.assert(
+    assertProperty(
+      ["a chunk ends one packet and begins another"],
       fc.property(fc.array(packets, { maxLength: 8 }), cuts, (sent, sizes) => {
         const stream = Uint8Array.from(sent.flatMap((packet) => [...encodePacket(packet)]));
         let decoder = new PacketDecoder();
@@ -199,6 +208,7 @@ describe("MQTT 3.1.1 packets", () => {
           const end = at + sizes[i % sizes.length];
           const { packets: some, failure } = decoder.push(stream.subarray(at, end));
           expect(failure).toBeUndefined();
+          reach("a chunk ends one packet and begins another", some.length > 0 && decoder.pending.length > 0);
           got.push(...some);
           decoder = new PacketDecoder(decoder.pending);
           at = end;
@@ -209,14 +219,20 @@ describe("MQTT 3.1.1 packets", () => {
   });
 
   it("decode from corrupted bytes to packets or an MqttError, buffering at most one packet", () => {
-    const chunk = fc.oneof(fc.uint8Array({ maxLength: 40 }), packets.map(encodePacket));
-    const corrupted = fc.tuple(fc.array(chunk, { maxLength: 6 }), fc.nat(), fc.integer({ min: 0, max: 255 }));
-    fc.assert(
-      fc.property(corrupted, ([chunks, position, flippedBits]) => {
-        const stream = Uint8Array.from(chunks.flatMap((c) => [...c]));
-        if (stream.length > 0) stream[position % stream.length] ^= flippedBits;
+    const valid = fc
+      // Damage to a long packet mostly hits its payload, which no decoder checks.
+      .array(
+        packets.filter((packet) => encodePacket(packet).length <= 60),
+        { minLength: 2, maxLength: 6 },
+      )
+      .map((sent) => Uint8Array.from(sent.flatMap((packet) => [...encodePacket(packet)])));
+    assertProperty(
+      ["a failure follows a decoded packet", "the damage goes unnoticed"],
+      fc.property(damagedOrGarbage(valid, 40), (stream) => {
         const decoder = new PacketDecoder();
-        const { failure } = decoder.push(stream);
+        const { packets: decoded, failure } = decoder.push(stream);
+        reach("a failure follows a decoded packet", failure !== undefined && decoded.length > 0);
+        reach("the damage goes unnoticed", failure === undefined && decoded.length > 0);
         expect(failure === undefined || failure instanceof MqttError).toBe(true);
         expect(decoder.pending.length).toBeLessThan(PACKET_LIMIT);
         // After a failure, even a valid PINGREQ is refused.
@@ -235,12 +251,6 @@ describe("MQTT 3.1.1 packets", () => {
         return String(error);
       }
     };
-    const corrupted = fc
-      .tuple(packets.map(encodePacket), fc.nat(), fc.integer({ min: 0, max: 255 }), fc.boolean())
-      .map(([one, position, flippedBits, isCut]) => {
-        one[position % one.length] ^= flippedBits;
-        return isCut ? one.subarray(0, position % one.length) : one;
-      });
     // The codec wraps mqtt-packet, whose parser would retain trailing bytes.
     const withTrailingBytes = fc
       .tuple(packets.map(encodePacket), fc.uint8Array({ minLength: 1, maxLength: 3 }))
@@ -263,14 +273,20 @@ describe("MQTT 3.1.1 packets", () => {
         ...ascii("n1"),
       );
     const any = fc.oneof(
-      corrupted,
+      damaged(packets.map(encodePacket)),
       withTrailingBytes,
       packets.map(encodePacket),
       fc.constantFrom(connectOf(4), connectOf(5, 0)),
     );
-    fc.assert(
+    assertProperty(
+      ["a packet decodes after an error"],
       fc.property(fc.array(any, { minLength: 2, maxLength: 8 }), (all) => {
         const inSequence = all.map(decodeOrError);
+        const isError = inSequence.map((result) => typeof result === "string");
+        reach(
+          "a packet decodes after an error",
+          isError.some((failed, i) => failed && isError[i + 1] === false),
+        );
         const alone = all.map((one) => {
           decodeOrError(connectOf(4));
           return decodeOrError(one);
@@ -296,6 +312,12 @@ describe("MQTT 3.1.1 packets", () => {
       [0x10, 18, 0, 4, ...ascii("MQTT"), 4, 6, 0, 60, 0, 0, 0, 1, ...ascii("+"), 0, 1, 7],
       "malformed",
     ],
+    ["a PUBACK with identifier 0", [0x40, 2, 0, 0], "malformed"],
+    ["a PUBACK with a third byte", [0x40, 3, 0, 1, 0], "malformed"],
+    ["a CONNACK with a third byte", [0x20, 3, 0, 0, 0], "malformed"],
+    ["a PINGREQ with a body", [0xc0, 1, 0], "malformed"],
+    ["a SUBSCRIBE without filters", [0x82, 2, 0, 1], "malformed"],
+    ["a packet of 65,537 bytes", [0x30, 0xfd, 0xff, 0x03], "too-long"],
     ["a reserved packet type", [0x00, 0], "malformed"],
   ] as const)("are rejected by the decoder: %s", (_what, input, kind) => {
     expect(new PacketDecoder().push(Uint8Array.from(input)).failure?.fault).toBe(kind);
@@ -308,21 +330,110 @@ describe("MQTT 3.1.1 packets", () => {
     ],
     ["a keep-alive of more than two bytes", { ...connect("n1"), keepAliveS: 65_536 } as MqttPacket],
     ["a SUBSCRIBE without filters", { cmd: "subscribe", messageId: 1, subscriptions: [] }],
+    ["a PUBLISH without a topic", publish({ topicLength: 0, payloadLength: 1, qos: 0 })],
+    ["a topic of 65,536 bytes", publish({ topicLength: 65_536, payloadLength: 1, qos: 0 })],
+    ["a PUBLISH of QoS 1 with identifier 0", { ...SHORT_PUBLISH, messageId: 0 }],
+    ["a PUBLISH with identifier 65,536", { ...SHORT_PUBLISH, messageId: 65_536 }],
     ["a SUBACK without return codes", { cmd: "suback", messageId: 1, granted: [] }],
   ])("are rejected by the encoder: %s", (_what, packet) => {
     expect(() => encodePacket(packet)).toThrow(expect.objectContaining({ name: "MqttError", fault: "malformed" }));
   });
 
   it("cannot be encoded above the size limit", () => {
-    expect(() => encodePacket(publish({ topicLength: 2, payloadLength: PACKET_LIMIT, qos: 0 }))).toThrow(MqttError);
+    for (const sizes of [
+      { topicLength: 1, payloadLength: 65_530 },
+      { topicLength: 65_535, payloadLength: 0 },
+    ])
+      expect(() => encodePacket(publish({ ...sizes, qos: 0 }))).toThrow(expect.objectContaining({ fault: "too-long" }));
+  });
+
+  // The lengths at which clause 2.2.3 adds a byte, and the longest packet.
+  it.each([
+    { remainingBytes: 127, field: [0x7f] },
+    { remainingBytes: 128, field: [0x80, 1] },
+    { remainingBytes: 16_383, field: [0xff, 0x7f] },
+    { remainingBytes: 16_384, field: [0x80, 0x80, 1] },
+    { remainingBytes: 65_532, field: [0xfc, 0xff, 3] },
+  ])("state a remaining length of $remainingBytes bytes as $field", ({ remainingBytes, field }) => {
+    const encoded = encodePacket(publish({ topicLength: 1, payloadLength: remainingBytes - 3, qos: 0 }));
+    expect([...encoded.subarray(1, -remainingBytes)]).toEqual(field);
+    expect(new PacketDecoder().push(encoded).packets).toHaveLength(1);
+  });
+
+  it.each([1, 65_535])("carry the packet identifier %i", (messageId) => {
+    const packet = { ...SHORT_PUBLISH, messageId };
+    expect(decodePacket(encodePacket(packet))).toEqual(packet);
+  });
+
+  it.each([
+    { login: { username: "u" }, flags: 0x82, tail: [0, 1, ...ascii("u")] },
+    { login: { username: "u", password: "p" }, flags: 0xc2, tail: [0, 1, ...ascii("u"), 0, 1, ...ascii("p")] },
+  ])("carry the login $login after the client identifier", ({ login, flags, tail }) => {
+    const encoded = encodePacket({ ...connect("n1"), login } as MqttPacket);
+    expect({ flags: encoded[9], tail: [...encoded.subarray(16)] }).toEqual({ flags, tail });
+  });
+
+  it("keep the tag of a payload's first byte", () => {
+    const payload = Uint8Array.of(1, 2);
+    setTag(payload, 77);
+    const decoded = decodePacket(encodePacket({ ...SHORT_PUBLISH, payload } as MqttPacket));
+    expect(decoded.cmd === "publish" && readTag(decoded.payload)).toBe(77);
+  });
+
+  it("are malformed if shorter than their declared length", () => {
+    expect(() => decodePacket(Uint8Array.of(0x40, 2, 0))).toThrow(expect.objectContaining({ fault: "malformed" }));
   });
 });
 
 it("a cached packet equals the decoding of its bytes", () => {
-  fc.assert(
+  assertProperty(
+    ["the packet comes from the cache"],
     fc.property(packets, (packet) => {
       const encoded = encodeAndCache(packet);
+      reach("the packet comes from the cache", new PacketDecoder().push(encoded).packets[0] === packet);
       expect(new PacketDecoder().push(encoded).packets).toEqual([decodePacket(encoded)]);
     }),
   );
+});
+
+describe("the cache of encoded packets", () => {
+  const will = { topic: "w", payload: Uint8Array.of(7), qos: 0 };
+
+  it.each([
+    { what: "a PUBLISH", packet: SHORT_PUBLISH, isCached: true },
+    { what: "a PUBLISH to a wildcard", packet: { ...SHORT_PUBLISH, topic: "+" }, isCached: false },
+    { what: "a topic with a lone surrogate", packet: { ...SHORT_PUBLISH, topic: "\ud800" }, isCached: false },
+    { what: "a CONNECT", packet: connect("n1"), isCached: true },
+    { what: "a CONNECT with a will", packet: { ...connect("n1"), will }, isCached: false },
+    { what: "a CONNECT of level 3", packet: { ...connect("n1"), protocolLevel: 3 }, isCached: false },
+    { what: "a client ID with a lone surrogate", packet: connect("\ud800"), isCached: false },
+    { what: "a PUBACK", packet: { cmd: "puback", messageId: 1 }, isCached: true },
+    { what: "a PUBACK with identifier 0", packet: { cmd: "puback", messageId: 0 }, isCached: false },
+    { what: "a CONNACK", packet: { cmd: "connack", sessionPresent: false, returnCode: 0 }, isCached: true },
+    { what: "a PINGREQ", packet: { cmd: "pingreq" }, isCached: true },
+    { what: "a PINGRESP", packet: { cmd: "pingresp" }, isCached: true },
+    { what: "a DISCONNECT", packet: { cmd: "disconnect" }, isCached: false },
+  ])("holds $what: $isCached", ({ packet, isCached }) => {
+    expect(new PacketDecoder().push(encodeAndCache(packet as MqttPacket)).packets[0] === packet).toBe(isCached);
+  });
+
+  it("is not used inside an unfinished packet, or after a failure", () => {
+    const ping = encodeAndCache({ cmd: "pingreq" });
+    const unfinished = new PacketDecoder(Uint8Array.of(0x40, 2));
+    expect(unfinished.push(ping).packets).toEqual([{ cmd: "puback", messageId: 0xc000 }]);
+    const failed = new PacketDecoder(Uint8Array.of(0));
+    const { failure } = failed.push(Uint8Array.of(0));
+    expect(failed.pending).toHaveLength(0);
+    expect(failed.push(ping)).toEqual({ packets: [], failure });
+  });
+});
+
+it.each([
+  { packet: { cmd: "pingreq" }, name: "MQTT PINGREQ" },
+  { packet: { cmd: "puback", messageId: 17 }, name: "MQTT PUBACK 17" },
+  { packet: { ...SHORT_PUBLISH, dup: true }, name: "MQTT PUBLISH 1 (DUP)" },
+  { packet: { ...SHORT_PUBLISH, qos: 0 }, name: "MQTT PUBLISH t" },
+])("a trace names a whole packet as $name, and gives part of it no name", ({ packet, name }) => {
+  const encoded = encodePacket(packet as MqttPacket);
+  expect([packetName(encoded), packetName(encoded.subarray(0, -1))]).toEqual([name, undefined]);
 });

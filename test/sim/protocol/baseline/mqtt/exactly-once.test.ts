@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { Broker } from "../../../../../sim/protocol/baseline/mqtt/broker.ts";
 import { CLIENT_TIMERS, ClientSession } from "../../../../../sim/protocol/baseline/mqtt/client.ts";
+import { assertProperty, reach } from "../../../../support/properties.ts";
 import { runText } from "../../../../support/scenarios.ts";
 
 const LIMITS = { queueMessages: 100, inflightMessages: 3 };
@@ -71,6 +72,10 @@ class Bench {
 
   /** Loses the packets in transit, and reconnects. */
   cut(link) {
+    reach(
+      "a connection breaks before a message is acknowledged",
+      link.client.isConnected && link.client.outstanding > 0,
+    );
     this.broker.onClose(link.stream);
     link.client.onClose();
     link.client.onTimer(CLIENT_TIMERS.reconnect);
@@ -96,9 +101,9 @@ const step = fc.tuple(
   fc.nat(1),
 );
 
-/** Whether broker and subscriber receive exactly the published list in 200 random schedules of [action, client]. */
-function deliversExactlyOnce(settings) {
-  const property = fc.property(fc.array(step, { minLength: 40, maxLength: 90 }), (steps) => {
+/** Broker and subscriber receive exactly the published list, in any schedule of [action, client]. */
+function exactlyOnce(settings) {
+  return fc.property(fc.array(step, { minLength: 40, maxLength: 90 }), (steps) => {
     const bench = new Bench(settings);
     for (const [action, link] of steps) bench[action](bench.links[link]);
     bench.settle();
@@ -106,16 +111,18 @@ function deliversExactlyOnce(settings) {
     expect(bench.atSubscriber).toEqual(bench.published);
     expect(bench.links[0].client.outstanding).toBe(0);
   });
-  return !fc.check(property, { seed: 1, numRuns: 200, endOnFailure: true }).failed;
 }
 
 it("delivers each message once and in order, wherever connections break", () => {
-  expect(deliversExactlyOnce({ qos: 2, cleanSession: false })).toBe(true);
+  const property = exactlyOnce({ qos: 2, cleanSession: false });
+  assertProperty(["a connection breaks before a message is acknowledged"], property, { numRuns: 200 });
 });
 
-it("is not exactly-once with QoS 1, or with clean sessions", () => {
-  expect(deliversExactlyOnce({ qos: 1, cleanSession: false })).toBe(false);
-  expect(deliversExactlyOnce({ qos: 2, cleanSession: true })).toBe(false);
+it.each([
+  { qos: 1, cleanSession: false },
+  { qos: 2, cleanSession: true },
+])("is not exactly-once with %o", (settings) => {
+  expect(fc.check(exactlyOnce(settings), { seed: 1, numRuns: 200, endOnFailure: true }).failed).toBe(true);
 });
 
 it("accepts a packet identifier again in a new session", () => {

@@ -3,10 +3,12 @@
 // and `settle` transfers all pending bytes. Each `host` records what its node wrote, published, delivered and counted (`notes`).
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { mqtt } from "../../../../../sim/protocol/baseline/mqtt/catalogue.ts";
-import { PacketDecoder } from "../../../../../sim/protocol/baseline/mqtt/codec.ts";
+import { mqtt, mqttDeadband } from "../../../../../sim/protocol/baseline/mqtt/catalogue.ts";
+import { encodePacket, PacketDecoder } from "../../../../../sim/protocol/baseline/mqtt/codec.ts";
 import { ProtocolSettingError } from "../../../../../sim/protocol/framework/protocol-model.ts";
+import { TIMER } from "../../../../../sim/protocol/framework/timers.ts";
 import { EPOCH_US, FakeHost } from "../../../../support/fake-host.ts";
+import { assertProperty, reach } from "../../../../support/properties.ts";
 import { context, DEFAULTS, type Member, Network, protocol, S, samples } from "./support.ts";
 
 const report = (network: Network, client: Member, value: number): void => {
@@ -57,7 +59,8 @@ describe("report by exception", () => {
   );
 
   it("publishes the same samples as a reference deadband", () => {
-    fc.assert(
+    assertProperty(
+      ["a reading is published after one that was suppressed"],
       fc.property(fc.array(value, { maxLength: 60 }), fc.integer({ min: 0, max: 40 }), (values, delta) => {
         const host = new FakeHost();
         const node = protocol({ delta, queueMessages: 100 }).create(host);
@@ -74,6 +77,8 @@ describe("report by exception", () => {
           last = reading;
           expected.push(i + 7);
         });
+        const numbersToLast = values.slice(0, (expected.at(-1) ?? 6) - 6).filter(Number.isFinite);
+        reach("a reading is published after one that was suppressed", numbersToLast.length > expected.length);
         expect(host.publications.map((p) => p.ordinal)).toEqual(expected);
       }),
     );
@@ -261,6 +266,14 @@ describe("a last will", () => {
     expect(seenByLateSubscriber({ retain: false })).toEqual({ statuses: [], values: [] });
   });
 
+  it("may have a topic above that of the readings", () => {
+    const { network, a, b } = withWills({ will: "sensors/{node}", topic: "sensors/{node}/value" });
+    report(network, a, 7);
+    expect(network.gatewayHost.connections).toEqual(["b connected", "a connected"]);
+    for (const host of [network.gatewayHost, b.host])
+      expect(host.deliveries).toMatchObject([{ origin: "a", value: 7 }]);
+  });
+
   it("needs a topic of its own with the node's name in it", () => {
     for (const topic of ["sensors/{node}", "status"])
       expect(() => protocol({ will: topic })).toThrow(ProtocolSettingError);
@@ -297,4 +310,143 @@ describe("a persistent session", () => {
     expect(network.gateway.broker.clientCount).toBe(2);
     expect(b.host.deliveries).toHaveLength(1);
   });
+});
+
+describe("a client node", () => {
+  const CONNACK = encodePacket({ cmd: "connack", sessionPresent: false, returnCode: 0 });
+
+  it("ignores the events of any stream but its current one", () => {
+    const { host, node } = new Network(protocol({ port: 1884 })).add("a");
+    node.onStreamOpen(9);
+    expect(host.written).toEqual([]);
+    host.streamRoom = 0;
+    node.onStreamOpen(1);
+    host.streamRoom = 100;
+    node.onStreamWritable(9);
+    node.onStreamData(9, CONNACK);
+    node.onStreamClosed(9, "reset");
+    expect(host).toMatchObject({ written: [], notes: [], openedStreams: [{ stream: 1, port: 1884 }] });
+    expect(node.snapshot()).toMatchObject({ stream: 1, session: { phase: "connecting" } });
+    node.onStreamClosed(1, "reset");
+    expect(node.snapshot()).toMatchObject({ stream: null });
+    expect(host.notes).toEqual(["session-lost"]);
+  });
+
+  it("forgets its stream when it closes it, and at boot", () => {
+    const network = new Network(protocol({ connection: "brief" }));
+    const client = network.add("a");
+    report(network, client, 1);
+    network.connect(client);
+    expect(client.node.snapshot()).toMatchObject({ stream: null });
+    const idle = network.protocol.restore(client.host, { ...(client.node.snapshot() as object), stream: 1 });
+    idle.start();
+    expect(idle.snapshot()).toMatchObject({ stream: null });
+  });
+
+  it("uses its host's login and spread of heartbeats, and reports CONNACK and PINGREQ to it", () => {
+    const events: unknown[] = [];
+    const host = Object.assign(new FakeHost(), {
+      mqtt: { login: { username: "user" }, onConnack: (returnCode: number) => events.push(returnCode) },
+      sessionEvent: (event: string) => events.push(event),
+      heartbeatDelayUs: (intervalUs: number) => intervalUs / 2,
+    });
+    const node = protocol({ keepAlive: 100 * S }).create(host);
+    node.start();
+    node.onStreamOpen(1, false);
+    expect(new TextDecoder().decode(host.writtenTo(1).subarray(-4))).toBe("user");
+    node.onStreamData(1, CONNACK);
+    host.advance(50 * S, node);
+    expect(events).toEqual([0, "ping"]);
+  });
+
+  it("with a deadband compares with its last reading, and republishes it after reconnecting", () => {
+    const network = new Network(protocol({ delta: 5 }));
+    const client = network.add("a");
+    network.connect(client);
+    report(network, client, 7);
+    expect(client.node.compare(9)).toEqual({ found: 2, limit: 5 });
+    network.cut(client);
+    client.host.advance(S, client.node);
+    network.connect(client);
+    expect(network.gatewayHost.deliveries.map((d) => d.value)).toEqual([7, 7]);
+  });
+
+  it("never backs off for less than reconnectMin allows, even if reconnectMax is shorter", () => {
+    const { host, node } = new Network(protocol({ reconnectMin: 8 * S, reconnectMax: S })).add("a");
+    node.onStreamClosed(1, "refused");
+    // The draw of 0.5 gives three quarters of the back-off.
+    expect(host.earliestTimer()?.dueUs).toBe(EPOCH_US + 6 * S);
+  });
+
+  it("with brief connections tries again at a sample that overflows its queue, and when a held change is due", () => {
+    const settings = { ...DEFAULTS, connection: "brief", queueMessages: 1, delta: 0 } as const;
+    const reportTimes = { apartUs: 10 * S, silenceUs: undefined };
+    const network = new Network(mqttDeadband.build(settings, { ...context(), reportTimes }));
+    const client = network.add("a");
+    report(network, client, 1);
+    report(network, client, 2);
+    network.cut(client);
+    expect(client.host.timers.has(TIMER.hold)).toBe(true);
+    client.host.advance(10 * S, client.node);
+    expect(client.host.openedStreams).toHaveLength(2);
+    network.cut(client);
+    report(network, client, 3);
+    expect(client.host.openedStreams).toHaveLength(3);
+  });
+
+  it("stays connected as a subscriber, even if connections are brief", () => {
+    const network = new Network(protocol({ connection: "brief" }, "all"));
+    const client = network.add("a");
+    network.connect(client);
+    expect(client.node.session.isConnected).toBe(true);
+  });
+});
+
+it.each(["a client", "the gateway"])("%s restarts its batch delay at boot, and then publishes the batch", (who) => {
+  const network = new Network(protocol({ batch: 10 * S }, "all"));
+  const [a, b] = ["a", "b"].map((name) => network.add(name));
+  const { host, node } = who === "a client" ? a : { host: network.gatewayHost, node: network.gateway };
+  node.onSample(samples([7]), 0, host.nowUs);
+  host.timers.clear();
+  node.start();
+  for (const client of [a, b]) network.connect(client);
+  host.advance(10 * S, node);
+  network.settle();
+  expect(b.host.deliveries).toMatchObject([{ origin: host.name, value: 7 }]);
+});
+
+describe("a gateway node", () => {
+  it("serves only incoming streams, and forgets them at boot", () => {
+    const { gateway } = new Network(protocol());
+    gateway.onStreamOpen(1, false);
+    gateway.onStreamOpen(2, true);
+    expect(gateway.snapshot()).toMatchObject({ broker: { connections: [{ stream: 2 }] } });
+    gateway.start();
+    expect(gateway.snapshot()).toMatchObject({ broker: { connections: [] } });
+  });
+
+  it("resumes writing when a socket has room again", () => {
+    const network = new Network(protocol());
+    const client = network.add("a");
+    network.gatewayHost.streamRoom = 1;
+    network.connect(client);
+    expect(client.node.session.isConnected).toBe(false);
+    network.gatewayHost.streamRoom = 3;
+    network.gateway.onStreamWritable(client.gatewayStream);
+    network.settle();
+    expect(client.node.session.isConnected).toBe(true);
+  });
+
+  it("holds 1,000 messages for a subscriber, and counts those that overflow or end with the session", () => {
+    const network = new Network(protocol({ qos: 1 }, "all"));
+    const client = network.add("a");
+    network.connect(client);
+    for (let i = 0; i < 1002; i++) network.gateway.onSample(samples([i], i), 0, EPOCH_US);
+    network.cut(client);
+    expect(["overflow", "session-lost"].map((fact) => network.gatewayHost.count(fact))).toEqual([2, 1000]);
+  });
+});
+
+it("the protocol needs routes and streams to the broker's port", () => {
+  expect(protocol({ port: 1884 })).toMatchObject({ needs: { routes: true, streams: true }, streamPort: 1884 });
 });

@@ -5,6 +5,7 @@ import { describe, expect, it } from "vitest";
 import type { ProtocolNode } from "../../../../../sim/host.ts";
 import type { MqttClientNode, MqttGatewayNode } from "../../../../../sim/protocol/baseline/mqtt/build-protocol.ts";
 import type { FakeHost } from "../../../../support/fake-host.ts";
+import { assertProperty, reach } from "../../../../support/properties.ts";
 import { type Member, Network, protocol, S, samples } from "./support.ts";
 
 const report = (network: Network, client: Member, value: number): void => {
@@ -23,6 +24,8 @@ describe("an MQTT node", () => {
       const client = network.add("a");
       steps.forEach((action, i) => {
         if (restoring) {
+          const { session } = client.node;
+          reach("a node is restored with an unacknowledged message", session.isConnected && session.outstanding > 0);
           const recreate = (host: FakeHost, node: ProtocolNode): ProtocolNode =>
             isForgetful
               ? network.protocol.create(host)
@@ -48,7 +51,8 @@ describe("an MQTT node", () => {
         network.gateway.snapshot(),
       ]);
     };
-    fc.assert(
+    assertProperty(
+      ["a node is restored with an unacknowledged message"],
       fc.property(fc.array(step, { maxLength: 25 }), (steps) => {
         expect(run(steps, { restoring: true })).toBe(run(steps));
       }),

@@ -4,7 +4,7 @@ import type { Protocol, SampleBlock } from "../../../../../sim/host.ts";
 import type { MqttClientNode, MqttGatewayNode } from "../../../../../sim/protocol/baseline/mqtt/build-protocol.ts";
 import { mqtt, mqttDeadband } from "../../../../../sim/protocol/baseline/mqtt/catalogue.ts";
 import type { MQTT_PARAMETERS } from "../../../../../sim/protocol/baseline/mqtt/settings.ts";
-import type { ProtocolContext } from "../../../../../sim/protocol/framework/protocol-model.ts";
+import type { AddressedTraffic, ProtocolContext } from "../../../../../sim/protocol/framework/protocol-model.ts";
 import { EPOCH_US, FakeHost } from "../../../../support/fake-host.ts";
 
 export const S = 1_000_000;
@@ -26,6 +26,16 @@ export const DEFAULTS: Values<typeof MQTT_PARAMETERS> = {
   reconnectMin: S,
   reconnectMax: 120 * S,
   port: 1883,
+};
+
+/** Traffic between a gateway and two nodes, of which only b is a destination. */
+export const ADDRESSED: AddressedTraffic = {
+  names: ["gateway", "a", "b"],
+  sink: 0,
+  receivers: new Set(["b"]),
+  sizeBytes: 8,
+  isOnlyTraffic: false,
+  isCandidate: () => true,
 };
 
 export function context(audience: ProtocolContext["audience"] = "sink"): ProtocolContext {

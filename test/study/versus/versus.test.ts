@@ -15,42 +15,7 @@ import { distinctFigures } from "../../../src/views/versus/contrast-text.ts";
 import { alarmRowsText } from "../../../src/views/versus/saving-text.ts";
 import { writeVersus } from "../../../src/views/versus/versus-text.ts";
 import { axisOf } from "../../support/studies.ts";
-import { studyOf } from "../conclusion/made-study.ts";
-
-/** An arm whose figures are constants, or functions of the seed. */
-function arm(protocol, figures = {}, more = {}) {
-  const world = (seed) => {
-    const read = Object.entries(figures).map(([key, one]) => [key, typeof one === "function" ? one(seed) : one]);
-    const { days = 100, pdr = 1, atShelfLife = false, ...rest } = Object.fromEntries(read);
-    return {
-      lifeDays: { firstDead: days, tenthDead: days, median: days, projected: true, atShelfLife },
-      ...{
-        deliveryRatio: pdr,
-        settledDeliveryRatio: pdr,
-        nrmse: 0.02,
-        updates: 100,
-        bytesOnAir: 1000,
-        meanCurrentA: 1,
-      },
-      ...rest,
-    };
-  };
-  return { protocol, energyJ: 1, world, ...more };
-}
-
-function studyWith(arms, parts) {
-  const { verdict: _, ...made } = studyOf(arms, 4);
-  return {
-    ...made,
-    arms: made.arms.map((one, i) => ({ ...one, filter: arms[i].filter, fates: arms[i].fates })),
-    ...parts,
-  };
-}
-
-function compare(arms, parts = {}) {
-  const study = studyWith(arms, parts);
-  return compareSides(concludeStudy(study), compareStudy(study));
-}
+import { alternating, arm, compare, studyWith } from "./made-arms.ts";
 
 const textOf = (arms, parts) => writeVersus(studyWith(arms, parts), compare(arms, parts), [], false);
 
@@ -149,6 +114,128 @@ describe("the pairs", () => {
       );
     expect(over([100, 300, 50, 200]).extremes).toBeUndefined();
     expect(over([100, 300, 50, 200, 80]).extremes).toEqual([1, 2]);
+  });
+});
+
+describe("the comparison", () => {
+  const asked = { verdict: { by: "lifetime", require: ["nrmse <= 0.06"] } };
+  const pairWith = (own, parts, rival = {}) => compare([arm("mqtt", rival), arm("resonance", own)], parts).pairs[0];
+  const atCounts = (counts, armsAt, parts) =>
+    compare(
+      counts.flatMap((count) => armsAt(count).map((one) => ({ ...one, circumstances: { "nodes.count": count } }))),
+      { axes: [axisOf("nodes.count", counts, false)], ...parts },
+    );
+
+  it("leads without a question, or while that is undecided", () => {
+    const arms = [arm("mqtt"), arm("resonance", { days: alternating(80, 125) })];
+    expect([compare(arms).leads, compare(arms, asked).leads]).toEqual([true, true]);
+  });
+
+  it("has a second Resonance only if that differs, and only at one combination of factors", () => {
+    const arms = (days) => [arm("mqtt"), arm("tree", { days: 200 }, RESONANCE), arm("full", { days }, RESONANCE)];
+    expect(named(compare(arms(199)))).toEqual([["plain", "tree", "mqtt"]]);
+    expect(atCounts([50, 60], arms).pairs.map(({ role }) => role)).toEqual(["plain", "plain"]);
+  });
+
+  it("says of no other rival than a second Resonance that it falls behind plain MQTT", () => {
+    const { pairs } = compare([arm("mqtt"), arm("mqtt-deadband", { days: 50 }), arm("resonance", { days: 200 })]);
+    expect(pairs.map(({ behind }) => behind)).toEqual([undefined, undefined]);
+  });
+
+  it("takes a side that fails as the extreme, whatever the ratios", () => {
+    const figures = { 1: { days: 900 }, 2: { days: 900, pdr: 0.1 }, 3: { days: 10 }, 4: {}, 5: {} };
+    const armsAt = (count) => [arm("mqtt", { pdr: count === 4 ? 0.1 : 1 }), arm("resonance", figures[count])];
+    expect(atCounts([1, 2, 3, 4, 5], armsAt).extremes).toEqual([3, 1]);
+  });
+
+  it("takes the fewest bytes as the best, where there is no radio", () => {
+    const armsAt = (bytesOnAir) => [arm("mqtt"), arm("resonance", { bytesOnAir })];
+    expect(atCounts([500, 100, 3000, 2000, 800], armsAt, { radio: "link" }).extremes).toEqual([1, 2]);
+  });
+
+  it("ranks texts by the messages saved beyond the rival's, and further misses last", () => {
+    const sends = (updates, missedEvents = 0) => ({ samples: 100, updates, events: 100, missedEvents });
+    const armsAt = (count) => [
+      arm("mqtt-deadband", sends(count === 20 ? 90 : 50)),
+      arm("resonance", sends(count, count === 5 ? 1 : 0)),
+    ];
+    expect(atCounts([10, 20, 5, 90, 50], armsAt, { hasTexts: true }).extremes).toEqual([1, 2]);
+  });
+
+  it.each([
+    { about: "a tie", own: { days: 101 }, isInAnswer: true },
+    { about: "a lead of the rival", own: { days: 50 }, isInAnswer: true },
+    { about: "an uncertain lead", own: { days: alternating(90, 300) }, isInAnswer: false },
+    {
+      about: "a lead over a protocol that reads its charge",
+      own: { days: 200 },
+      rival: { isUndrained: true },
+      isInAnswer: false,
+    },
+    { about: "a lead across links", own: { days: 200 }, parts: { radio: "wifi" }, isInAnswer: false },
+    {
+      about: "a lead in another metric",
+      own: { days: 200, energyJ: 0.5 },
+      parts: { verdict: { by: "energy" } },
+      isInAnswer: false,
+    },
+    { about: "a lead without a question", own: { days: 200 }, parts: { verdict: undefined }, isInAnswer: false },
+  ])("finds $about in the answer: $isInAnswer", ({ own, rival, parts, isInAnswer }) => {
+    expect(pairWith(own, { ...asked, ...parts }, rival).isInAnswer).toBe(isInAnswer);
+  });
+
+  it("names the missed limit of a rival that gains, unless both miss it", () => {
+    const missedWith = (nrmse) => pairWith({ nrmse }, asked, { days: 200, nrmse: 0.09 }).missedLimit;
+    expect([missedWith(0.02)?.metric, missedWith(0.09)]).toEqual(["nrmse", undefined]);
+  });
+
+  it("marks the side that reads its charge", () => {
+    expect(pairWith({ isUndrained: true }).sides.map((side) => side.isLaterQualityUnknown)).toEqual([true, undefined]);
+  });
+
+  // Clipping alone gives an error of 0.04, whose square is half of 0.064² − 0.03².
+  it.each([
+    { own: 0.063, rival: 0.03, marks: [true, undefined] },
+    { own: 0.065, rival: 0.03, marks: [undefined, undefined] },
+    { own: 0.05, rival: 0.04, marks: [undefined, undefined] },
+    { own: 0.02, rival: 0.03, marks: [undefined, undefined] },
+    { own: 0.03, rival: 0.05, marks: [undefined, undefined] },
+  ])("blames clipping for Resonance's error of $own against $rival: $marks", ({ own, rival, marks }) => {
+    const diagnostics = [diagnose("outside-encoder-range", "", { values: { nrmse: 0.04 } })];
+    const { sides } = pairWith({ nrmse: own }, { diagnostics }, { nrmse: rival });
+    expect(sides.map(({ errsByClipping }) => errsByClipping)).toEqual(marks);
+  });
+
+  it.each([
+    { level: "warning", values: {}, includesStartup: true },
+    { level: "note", values: {} },
+    { level: "warning", values: { hides: "loss" } },
+  ])(
+    "blames the start-up for an unsettled run's $level with $values: $includesStartup",
+    ({ includesStartup, ...details }) => {
+      const diagnostics = [diagnose("not-settled", "", details)];
+      expect(pairWith({}, { diagnostics }).sides[0].includesStartup).toBe(includesStartup);
+    },
+  );
+
+  it("counts near check intervals as unlike only beside a gain that they explain", () => {
+    const checking = (checkIntervalS) => ({ footing: { checkIntervalS } });
+    const unlikeAt = (days) => pairWith({ days, ...checking(1.4) }, {}, checking(1)).unlike;
+    expect([140, 102, 70].map(unlikeAt)).toEqual([["checkIntervalS"], [], []]);
+  });
+
+  it("lists no extra energy for a loser that uses less, or no more for any load", () => {
+    const cell = (usableShare, energyJ, transmit) => ({
+      energyJ,
+      energyByStateJ: { transmit },
+      footing: { usableShare },
+    });
+    const extraWith = (...own) => pairWith({ days: 60, ...cell(0.5, ...own) }, {}, cell(0.9, 2, 1)).extraEnergy;
+    expect([extraWith(3, 2), extraWith(1, 2), extraWith(3, 1)]).toEqual([
+      [{ load: "transmit", energyJ: 1 }],
+      undefined,
+      undefined,
+    ]);
   });
 });
 

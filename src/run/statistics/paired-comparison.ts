@@ -119,7 +119,7 @@ export function forecastExtraSeeds(
   const isOpen = (count: number) =>
     classifyOutcome((isFixed ? studentInterval : anytimeValidInterval)(sample, alpha, count), sample.mean, limit) ===
     "open";
-  if (seen > 0 && !Number.isFinite(sample.deviation)) return undefined;
+  if (!Number.isFinite(sample.deviation)) return undefined;
   if (seen < FORECAST_MIN) return (isFixed ? FORECAST_MIN : minSeeds(alpha)) - seen;
   if (!isOpen(seen)) return 0;
   let few = seen;

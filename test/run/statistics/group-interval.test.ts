@@ -50,6 +50,19 @@ describe("the interval over groups", () => {
     }
   });
 
+  it("is the score interval of the groups' shares mixed with failures, or with successes", () => {
+    // The roots of |0.425 − µ| = 1.96 √(µ (c − µ) / 16), found with SciPy. The 20 groups count as 16, since their sizes differ.
+    const groups = [...Array(10).fill({ hits: 8, of: 10 }), ...Array(10).fill({ hits: 9, of: 30 })];
+    expect(groupInterval(groups)).toEqual({ low: expect.closeTo(0.29452, 5), high: expect.closeTo(0.57934, 5) });
+  });
+
+  it("ignores empty groups, and counts a group with one case", () => {
+    const empty = { hits: 0, of: 0 };
+    expect(groupInterval([empty])).toBeUndefined();
+    // A Poisson mean of 0.0513 gives a hit with probability 5 %.
+    expect(groupInterval([empty, { hits: 1, of: 1 }])).toEqual({ low: expect.closeTo(0.0513, 4), high: 1 });
+  });
+
   it("is narrower for groups that agree", () => {
     const [alike, apart] = [() => 8, (at) => (at % 5 === 0 ? 0 : 10)].map((hitsOf) =>
       groupInterval(Array.from({ length: 100 }, (_, at) => ({ hits: hitsOf(at), of: 10 }))),

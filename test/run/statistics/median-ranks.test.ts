@@ -60,6 +60,8 @@ it("five seeds bound nothing at 95 %, since they agree once in 16; six give thei
 it("a forecast excludes the same share of values as the larger sample would", () => {
   // 32 of 100.
   expect(excludedOf({ seeds: 25, alpha: 0.05, forecastFor: 100 })).toEqual({ below: 8, above: 8 });
+  // 3.2 of 10 are rounded down, which widens the interval.
+  expect(excludedOf({ seeds: 10, alpha: 0.05, forecastFor: 100 })).toEqual({ below: 3, above: 3 });
 });
 
 it("the ranks decide where the t-interval is narrower", () => {

@@ -16,6 +16,15 @@ describe("the confidence sequence for a proportion of seeds", () => {
     expect(bounds(0, { of: 0 })).toEqual({ low: 0, high: 1 });
   });
 
+  it.each([
+    { holds: 0, low: 0, high: expect.closeTo(0.562904299, 8) },
+    { holds: 7, low: expect.closeTo(0.216115215, 8), high: expect.closeTo(0.986744891, 8) },
+    { holds: 10, low: expect.closeTo(0.719679475, 8), high: 1 },
+  ])("ends where the likelihood ratio reaches 1 / α, for $holds successes in 10 seeds", ({ holds, low, high }) => {
+    // The roots of q^holds (1 − q)^misses = α × the marginal likelihood, found with SciPy.
+    expect(proportionBounds({ holds, worlds: 10 }, { low: 0.05, high: 0.01 })).toEqual({ low, high });
+  });
+
   it("contains the observed proportion, and narrows with more seeds", () => {
     fc.assert(
       fc.property(fc.nat(60), fc.nat(60), (successes, misses) => {

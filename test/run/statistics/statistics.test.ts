@@ -3,6 +3,7 @@
 import fc from "fast-check";
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
+import { bisectFirst } from "../../../src/run/statistics/bisect.ts";
 import {
   anytimeValidInterval,
   requiredMajority,
@@ -14,15 +15,72 @@ import { splitOutliers, unseenShare } from "../../../src/run/statistics/outliers
 import {
   comparePaired,
   forecastExtraSeeds,
+  isClearlyWorse,
   logRatios,
+  studentInterval,
   toRatioInterval,
 } from "../../../src/run/statistics/paired-comparison.ts";
+import { shareDivergence, upperShareBound } from "../../../src/run/statistics/share-bound.ts";
 import { PRIOR_PRECISION, tFactor } from "../../../src/run/statistics/t-sequence.ts";
 import { alphaShare } from "../../../src/study/conclusion/tuning.ts";
 
 const ALPHA = 0.05;
 const rule = { alpha: ALPHA, margin: 0.05 };
 const normal = (draw: () => number) => Math.sqrt(-2 * Math.log(1 - draw())) * Math.cos(2 * Math.PI * draw());
+
+const UNBOUNDED = { low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY };
+
+it("finds the first integer at which a predicate holds, without testing either end", () => {
+  for (const first of [4, 5, 8, 9, 10]) {
+    const holds = (at) => {
+      expect([3, 10]).not.toContain(at);
+      return at >= first;
+    };
+    expect(bisectFirst(3, 10, holds)).toBe(first);
+  }
+});
+
+describe("a sample", () => {
+  it("has its values in order, their mean, and the deviation with the divisor n", () => {
+    expect(summarizeSample([9, 2, 4, 4, 5, 4, 5, 7])).toEqual({
+      sorted: [2, 4, 4, 4, 5, 5, 7, 9],
+      mean: 5,
+      deviation: 2,
+    });
+  });
+
+  it("of equal values has exactly that mean, and no deviation", () => {
+    expect(summarizeSample([0.1, 0.1, 0.1])).toMatchObject({ mean: 0.1, deviation: 0 });
+    expect(summarizeSample([0.1])).toMatchObject({ mean: 0.1, deviation: 0 });
+  });
+
+  it.each([
+    { values: [1, 2, 3, 4], low: 0.44574, high: 4.55426 },
+    { values: [1, 3], low: -10.7062, high: 14.7062 },
+    { values: [1, 2, 3, 4], forecastFor: 10, low: 1.65694, high: 3.34306 },
+  ])("of $values has Student's interval $low to $high, as in SciPy", ({ values, forecastFor, low, high }) => {
+    const interval = studentInterval(summarizeSample(values), ALPHA, forecastFor);
+    expect(interval).toEqual({ low: expect.closeTo(low, 4), high: expect.closeTo(high, 4) });
+  });
+
+  it.each([{ values: [1] }, { values: [1, 2, 3, 4, 5, Number.POSITIVE_INFINITY] }])(
+    "of $values bounds nothing",
+    ({ values }) => {
+      for (const intervalOf of [studentInterval, anytimeValidInterval])
+        expect(intervalOf(summarizeSample(values), ALPHA)).toEqual(UNBOUNDED);
+    },
+  );
+
+  it("has the t-sequence's interval where that is wider than its range", () => {
+    // With c² = 0.2 and n = 6: r = (0.05² / 31)^(1/6) = 0.20786, and √((1 − r) / (r − 1/31)) = 2.124 deviations.
+    const interval = anytimeValidInterval(summarizeSample([3, 3, 3, 7, 7, 7]), ALPHA);
+    expect(interval).toEqual({ low: expect.closeTo(5 - 4.248, 2), high: expect.closeTo(5 + 4.248, 2) });
+  });
+
+  it("gives no forecast without values", () => {
+    expect(anytimeValidInterval(summarizeSample([]), ALPHA, 20)).toEqual(UNBOUNDED);
+  });
+});
 
 describe("the t-sequence", () => {
   /** The likelihood ratio averaged over δ ~ N(0, 1/c²), integrated numerically over δ and σ. */
@@ -94,6 +152,51 @@ describe("a comparison", () => {
     expect(comparePaired(ratios, rule).outcome).toBe(outcome);
   });
 
+  // A margin of 5 % allows log ratios of ± 0.0513.
+  it.each([
+    { low: -0.051, mean: 0, high: 0.051, outcome: "equal" },
+    { low: -0.052, mean: 0, high: 0.051, outcome: "open" },
+    { low: -0.051, mean: 0, high: 0.052, outcome: "open" },
+    { low: 0.001, mean: 0.052, high: 0.1, outcome: "second" },
+    { low: 0.001, mean: 0.051, high: 0.1, outcome: "open" },
+    { low: 0, mean: 0.052, high: 0.1, outcome: "open" },
+    { low: -0.1, mean: -0.052, high: -0.001, outcome: "first" },
+    { low: -0.1, mean: -0.051, high: -0.001, outcome: "open" },
+    { low: -0.1, mean: -0.052, high: 0, outcome: "open" },
+    { low: 0, mean: 0, high: 0, margin: 0, outcome: "equal" },
+  ])("with the mean $mean in $low to $high is $outcome", ({ low, mean, high, margin = 0.05, outcome }) => {
+    const interval = { low, high };
+    expect(comparePaired([mean], { ...rule, margin }, interval)).toEqual({ outcome, interval, mean, worlds: 1 });
+  });
+
+  it("is decided by three seeds only if their number was fixed beforehand", () => {
+    const outcomes = [true, false].map((isFixed) => comparePaired([-0.2, -0.21, -0.2], { ...rule, isFixed }).outcome);
+    expect(outcomes).toEqual(["first", "open"]);
+  });
+
+  // For fixed seeds, Student's interval first excludes 0 at 6, 9 and 45 seeds, by SciPy.
+  it.each([
+    { ratios: [-0.2, -0.1, 0], isFixed: true, extra: 3 },
+    { ratios: [-0.3, -0.1, 0.04], isFixed: true, extra: 6 },
+    { ratios: [-0.5, -0.1, 0.3], isFixed: true, extra: 42 },
+    { ratios: [-0.2, -0.21, -0.2], isFixed: true, extra: 0 },
+    { ratios: [-0.2], isFixed: true, extra: 2 },
+    { ratios: [], isFixed: false, extra: 6 },
+    { ratios: [-9, 0, 9], isFixed: true, extra: undefined },
+    { ratios: [0, Number.POSITIVE_INFINITY], isFixed: false, extra: undefined },
+  ])("of $ratios needs $extra further seeds (fixed beforehand: $isFixed)", ({ ratios, isFixed, extra }) => {
+    expect(forecastExtraSeeds(ratios, { ...rule, isFixed })).toBe(extra);
+  });
+
+  it.each([
+    { ratios: [1.5, 3], isWorse: true },
+    { ratios: [1.49, 3], isWorse: false },
+    { ratios: [3], isWorse: false },
+    { ratios: [3], minCount: 1, isWorse: true },
+  ])("finds costs of $ratios times the other's clearly worse: $isWorse", ({ ratios, minCount, isWorse }) => {
+    expect(isClearlyWorse(logRatios(ratios, [1, 1]), minCount)).toBe(isWorse);
+  });
+
   it("is bit-identical in any order of the values", () => {
     const value = fc.double({ min: -3, max: 3, noNaN: true });
     fc.assert(
@@ -114,6 +217,7 @@ describe("a comparison", () => {
   it("skips seeds that either side lacks", () => {
     const ratios = logRatios([1, undefined, 3, 0, Number.NaN, 0], [2, 2, undefined, 0, 1, 4]);
     expect(ratios).toEqual([Math.log(0.5), 0, Number.NEGATIVE_INFINITY]);
+    expect(logRatios([undefined], [undefined])).toEqual([]);
     expect(toRatioInterval({ low: Math.log(0.5), high: 0 }).low).toBeCloseTo(0.5, 12);
   });
 
@@ -146,6 +250,21 @@ describe("the excess test for shares of missed events", () => {
     }
     return found / studies;
   };
+
+  it("averages the wealth of four bets", () => {
+    // Each bet b of 0.05, 0.2, 0.5 and 0.9 gives (1 + 0.6 b) (1 − 0.2 b): 1.0197, 1.0752, 1.17 and 1.2628.
+    expect(bettingWealth([1, 0], 0.25)).toBeCloseTo(1.131925, 9);
+  });
+
+  it("reports an excess once the wealth reaches 2 / α", () => {
+    // Three seeds that miss everything give (1.05³ + 1.2³ + 1.5³ + 1.9³) / 4 = 3.28, which is 2 / 0.61.
+    const seeds = [1, 1, 1, 0, 0];
+    expect([0.62, 0.6].map((alpha) => isExcessive(seeds, 0, alpha))).toEqual([true, false]);
+  });
+
+  it("reports no excess for seeds at exactly the allowed share", () => {
+    expect(isExcessive(Array(6).fill(ALLOWED), ALLOWED, ALPHA)).toBe(false);
+  });
 
   it("reports no excess for one event in one of five seeds", () => {
     expect(isExcessive([0, 0, 0.5, 0, 0], ALLOWED, ALPHA)).toBe(false);
@@ -194,9 +313,40 @@ describe("outliers", () => {
     expect(splitOutliers([...usual, 0.9, 0.91, 0.92, 0.93]).outliers).toEqual([]);
   });
 
+  it.each([
+    // The median is 10 and its absolute deviation 1, so a z-score of 3.5 lies 5.19 away.
+    { values: [9, 9, 10, 11, 15.1], outliers: [] },
+    { values: [9, 9, 10, 11, 15.3], outliers: [15.3] },
+    { values: [4.7, 9, 10, 11, 11], outliers: [4.7] },
+    { values: [9, 9, 10, 11, 20], minDistance: 10, outliers: [] },
+    { values: [1, 1, 1, 9], outliers: [] },
+    { values: [1, 1, 1, 1, 1, 1, 9, 9], outliers: [9, 9] },
+    { values: [1, 1, 1, 1, 1, 9, 9], outliers: [] },
+  ])("of $values are $outliers", ({ values, minDistance, outliers }) => {
+    const ordinary = values.filter((value) => !outliers.includes(value));
+    expect(splitOutliers(values, minDistance)).toEqual({ ordinary, outliers });
+  });
+
   it("may go unobserved in a small number of seeds", () => {
     // An outlier of this frequency is absent from all six seeds with probability 5 %: 1 − 0.05^(1/6).
     expect(unseenShare(6, ALPHA)).toBeCloseTo(0.393, 3);
     expect((1 - unseenShare(20, ALPHA)) ** 20).toBeCloseTo(0.05, 12);
+  });
+});
+
+describe("the Chernoff bound on a share", () => {
+  it("rests on the Kullback–Leibler divergence", () => {
+    // 0.1 ln(1/3) + 0.9 ln(9/7).
+    expect(shareDivergence(0.1, 0.3)).toBeCloseTo(0.116322, 6);
+    expect(shareDivergence(1, 0.5)).toBeCloseTo(Math.LN2, 12);
+  });
+
+  it.each([
+    { share: 0, bound: 1 - 0.05 ** (1 / 100) },
+    // The root of 100 × the divergence = −ln 0.05, found with SciPy.
+    { share: 0.1, bound: 0.188829338 },
+    { share: 1, bound: 1 },
+  ])("is $bound for a share of $share in 100 trials", ({ share, bound }) => {
+    expect(upperShareBound(share, 100, ALPHA)).toBeCloseTo(bound, 8);
   });
 });

@@ -94,7 +94,7 @@ export class HandshakeInitiator {
     const { echo, salt } = answer;
     const { phase } = this.#state;
     // Already established: confirm the current session, whatever the offer.
-    if (phase === "agreed") this.#sendReady();
+    if (phase === "agreed") this.#sendReady(this.agreement!.session === `${echo}${salt}` ? undefined : salt);
     // Ignore answers to an earlier handshake.
     if (phase !== "asking" || (echo !== undefined && echo !== this.#state.salt)) return;
     const session = echo === undefined || salt === undefined ? null : `${echo}${salt}`;
@@ -115,9 +115,9 @@ export class HandshakeInitiator {
     return "code" in terms ? undefined : terms;
   }
 
-  #sendReady(): void {
+  #sendReady(declined?: string): void {
     const session = this.agreement?.session;
-    if (typeof session === "string") this.#port.send(readyDocument(session));
+    if (typeof session === "string") this.#port.send(readyDocument(session, declined));
   }
 
   #onError({ refusal, echo }: HandshakeDocument & { readonly kind: "error" }): void {

@@ -44,7 +44,7 @@ export type HandshakeDocument =
       readonly echo: string | undefined;
       readonly salt: string | undefined;
     }
-  | { readonly kind: "ready"; readonly session: string }
+  | { readonly kind: "ready"; readonly session: string; readonly declined?: string | undefined }
   | { readonly kind: "error"; readonly refusal: Refusal; readonly echo: string | undefined };
 
 /** @param timestampS the sender's clock, s since the Unix epoch */
@@ -70,9 +70,10 @@ export function capabilityDocument(
 /**
  * Builds the initiator's confirmation.
  * @param session both salts, the initiator's first
+ * @param declined the responder's salt in an offer of another session, if this answers one
  */
-export function readyDocument(session: string): JsonObject {
-  return { method: "ready", session };
+export function readyDocument(session: string, declined?: string): JsonObject {
+  return { method: "ready", session, ...(declined !== undefined && { declined }) };
 }
 
 /**
@@ -107,7 +108,11 @@ export function readHandshake(document: JsonObject): HandshakeDocument | undefin
     case "capability":
       return readCapability(document);
     case "ready":
-      return { kind: "ready", session: readHexText(document, "session", 2 * SALT_DIGITS) };
+      return {
+        kind: "ready",
+        session: readHexText(document, "session", 2 * SALT_DIGITS),
+        declined: optionalSalt(document, "declined"),
+      };
     case "error":
       return { kind: "error", refusal: readRefusal(document), echo: optionalSalt(document, "echo") };
     default:

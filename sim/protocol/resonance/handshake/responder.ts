@@ -1,6 +1,7 @@
 /**
  * Responder side of the handshake. An offer becomes an agreement on `ready` or, for peers without salt (the published programs), on their
- * first data. A new ping suspends the current agreement, since the peer may have lost it; if the ping was merely late, `ready` restores it.
+ * first data. A new ping suspends the current agreement, since the peer may have lost it; if the ping was merely late, the peer
+ * declines the new offer with a `ready` that restores the agreement.
  */
 import { type Agreement, drawSalt } from "./agreement.ts";
 import { type Capabilities, formatSpace, negotiate } from "./capabilities.ts";
@@ -43,7 +44,7 @@ export class HandshakeResponder {
 
   receive(document: HandshakeDocument): void {
     if (document.kind === "ping") this.#onPing(document);
-    else if (document.kind === "ready") this.#onReady(document.session);
+    else if (document.kind === "ready") this.#onReady(document);
     else if (document.kind === "error") this.#onError(document);
   }
 
@@ -98,9 +99,12 @@ export class HandshakeResponder {
     return offered !== null && this.#port.clockUs() <= offered.untilUs ? offered.agreement : undefined;
   }
 
-  #onReady(session: string): void {
-    const { agreed, suspended } = this.#state;
-    const existing = [agreed, this.#validOffer(), suspended].find((agreement) => agreement?.session === session);
+  #onReady({ session, declined }: DocumentOfKind<"ready">): void {
+    const { offered, agreed, suspended } = this.#state;
+    // A `ready` that does not decline the open offer may be older than it, and the peer may have accepted that offer since.
+    const isCurrent = offered === null || offered.agreement.session?.slice(SALT_DIGITS) === declined;
+    const candidates = [agreed, this.#validOffer(), isCurrent ? suspended : null];
+    const existing = candidates.find((agreement) => agreement?.session === session);
     if (existing) this.#state = { ...INITIAL_STATE, agreed: existing };
     else this.#port.send(errorDocument(UNKNOWN_SESSION, session.slice(0, SALT_DIGITS)));
   }

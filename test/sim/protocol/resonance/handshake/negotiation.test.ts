@@ -177,11 +177,12 @@ describe("the initiator", () => {
 
 describe("the responder", () => {
   it("returns to its earlier agreement after a late or stray ping", () => {
-    const { responder } = afterHandshake({});
+    const peers = afterHandshake({});
+    const { responder } = peers;
     const before = responder.agreement;
     responder.receive({ kind: "ping", offer: CAPABILITIES, salt: "ffffffffffff" });
     expect(responder.agreement).toBeUndefined();
-    responder.receive({ kind: "ready", session: before!.session! });
+    peers.settle();
     expect(responder.agreement).toEqual(before);
   });
 });

@@ -160,9 +160,9 @@ describe("an MQTT-SN gateway that receives messages", () => {
     expect(bench.gateway.snapshot().sessions.map(([, { publishIds }]) => publishIds)).toEqual([[1, 2], [2]]);
   });
 
-  it("reports congestion when all 65,535 topic IDs are taken", () => {
-    const bench = connected({ state: { topics: new Array(65_534).fill("taken"), sessions: [] } });
-    expect(bench.receive(register("x"))).toEqual([regack({ topicId: 65_535 })]);
+  it("reports congestion when all 65,534 topic IDs are taken", () => {
+    const bench = connected({ state: { topics: new Array(65_533).fill("taken"), sessions: [] } });
+    expect(bench.receive(register("x"))).toEqual([regack({ topicId: 65_534 })]);
     expect(bench.receive(register("y"))).toEqual([regack({ topicId: 0, returnCode: congestion })]);
   });
 

@@ -1,6 +1,7 @@
 /** The project's generators reach their stated lengths, and its properties prove that they reach their cases. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { projectFiles, read } from "../../src/tools/project.ts";
 import { damaged } from "../support/damaged-bytes.ts";
 import { assertProperty, reach } from "../support/properties.ts";
 
@@ -9,6 +10,14 @@ it("a generator reaches its `maxLength`", () => {
     .sample(fc.array(fc.nat(), { maxLength: 60 }), { numRuns: 2000, seed: 1 })
     .map(({ length }) => length);
   expect(Math.max(...lengths)).toBe(60);
+});
+
+it("each property of the five parts, the kernel, MQTT and MQTT-SN counts its cases", () => {
+  const folders = /^test\/sim\/(kernel|protocol\/(semantic-filter|gossip|resonance|baseline\/mqtt(-sn)?))\//;
+  const files = projectFiles().filter((path) => folders.test(path));
+  const filesWith = (call: string) => files.filter((path) => read(path).includes(call));
+  expect(filesWith("fc.assert(")).toEqual([]);
+  expect(filesWith("assertProperty(").length).toBeGreaterThan(30);
 });
 
 describe("assertProperty", () => {

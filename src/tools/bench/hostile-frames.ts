@@ -41,7 +41,7 @@ const damaged = fc.tuple(encoded, mutations, resizing, fc.boolean()).map(([bytes
 
 /** Arbitrary bytes, and truncated, extended or corrupted frames, with or without a corrected CRC. */
 export const hostileBytes: fc.Arbitrary<Uint8Array> = fc.oneof(
-  { arbitrary: fc.uint8Array({ maxLength: 120 }), weight: 1 },
+  { arbitrary: fc.uint8Array({ maxLength: 120, size: "max" }), weight: 1 },
   { arbitrary: damaged, weight: 9 },
 );
 

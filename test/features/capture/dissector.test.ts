@@ -19,7 +19,7 @@ const events = fc
     fc.record({
       nodeId: text,
       timestampMs: fc.maxSafeInteger(),
-      vector: fc.uint8Array({ maxLength: 300, size: "max" }),
+      vector: fc.uint8Array({ maxLength: 300 }),
       dimensions: fc.nat(0xffffffff),
       ttl: fc.nat(2),
       label: fc.oneof(fc.constant(""), text),

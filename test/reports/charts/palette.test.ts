@@ -90,9 +90,7 @@ function lookalikes(colours, patterns) {
 describe("up to 24 lines", () => {
   /** Lists drawn from few of the options, so that hues run out of patterns. */
   const listsOf = (options) =>
-    fc
-      .subarray(options, { minLength: 1 })
-      .chain((some) => fc.array(fc.constantFrom(...some), { maxLength: 24, size: "max" }));
+    fc.subarray(options, { minLength: 1 }).chain((some) => fc.array(fc.constantFrom(...some), { maxLength: 24 }));
 
   it("of a figure never share a hue and a dash pattern, or a hue and a shape", () => {
     const check = (count, colours) => {

@@ -93,7 +93,6 @@ describe.each([true, false])("with shortcuts: %s", (takesShortcuts) => {
 describe("in any network whose events coincide", () => {
   const steps = fc.array(fc.tuple(fc.integer({ min: 1, max: 8 }), fc.constantFrom(0, 0, 0, 1)), {
     maxLength: 20,
-    size: "max",
   });
   const series = steps.map((all) =>
     all.map(([, value], index) => [all.slice(0, index).reduce((sumUs, [gapUs]) => sumUs + gapUs, 0), value]),

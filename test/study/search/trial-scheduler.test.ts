@@ -34,7 +34,7 @@ function setUp(workers, Scheduler = TrialScheduler) {
 
 const jobs = fc.array(
   fc.tuple(fc.nat(30), fc.constantFrom(undefined, 10, 20)).map((pair) => jobOf(...pair)),
-  { maxLength: 12, size: "max" },
+  { maxLength: 12 },
 );
 const steps = fc.array(fc.record({ expected: jobs, needed: jobs, ends: fc.nat(8) }), { maxLength: 4 });
 

@@ -25,7 +25,7 @@ function featuresOf(settings, format, valueAt) {
 describe("a spectrum", () => {
   /** Checks each inner bin against the definition of the Fourier transform, with a Tukey window. */
   const matchesDefinition = (create) =>
-    fc.property(fc.int8Array({ minLength: 4, maxLength: 150, size: "max" }), (bytes) => {
+    fc.property(fc.int8Array({ minLength: 4, maxLength: 150 }), (bytes) => {
       const [values, length, size] = [[...bytes], bytes.length, fftSize(bytes.length)];
       const sum = (term) => values.reduce((total, value, t) => total + term(value, t), 0);
       const mean = sum((value) => value) / length;

@@ -137,18 +137,14 @@ describe("a trained encoder", () => {
   it("decodes any components to a valid state", () => {
     const { windowModel: model, decode } = encoderFor();
     fc.assert(
-      fc.property(
-        fc.int8Array({ maxLength: 80, size: "max" }),
-        fc.int8Array({ minLength: 8, maxLength: 8 }),
-        (any, vector) => {
-          for (const state of [
-            model.channels(UNSMOOTHED).classify(any),
-            model.features(UNSMOOTHED).classify(any),
-            stateOfValue(decode(vector)),
-          ])
-            expect([0, 1, 2]).toContain(state);
-        },
-      ),
+      fc.property(fc.int8Array({ maxLength: 80 }), fc.int8Array({ minLength: 8, maxLength: 8 }), (any, vector) => {
+        for (const state of [
+          model.channels(UNSMOOTHED).classify(any),
+          model.features(UNSMOOTHED).classify(any),
+          stateOfValue(decode(vector)),
+        ])
+          expect([0, 1, 2]).toContain(state);
+      }),
     );
     expect(decode(new Int8Array(7))).toBeNaN();
   });

@@ -32,7 +32,7 @@ function tensorsOf(message: Message): Float32Array[] {
 
 const states = fc
   .record({
-    ordinary: fc.array(fc.integer({ min: -1000, max: 1000 }), { minLength: 1, maxLength: 1500, size: "max" }),
+    ordinary: fc.array(fc.integer({ min: -1000, max: 1000 }), { minLength: 1, maxLength: 1500 }),
     unit: fc.constantFrom(1e-7, 1e-5, 1e-3, 6e-3),
     outliers: fc.array(fc.tuple(fc.nat(), fc.constantFrom(-10_000, 10_000)), { minLength: 1, maxLength: 3 }),
   })

@@ -7,7 +7,7 @@ import type { StochasticLinkLayer } from "../../../net/link-layer.ts";
 import type { LinkLayerParts } from "../../../net/medium.ts";
 import type { RadioField } from "../../../net/reachability.ts";
 import type { InfluentialSetting } from "../../radio-advice.ts";
-import type { InactiveRule, RadioProtocolHints } from "../../radio-model.ts";
+import type { InactiveRule, RadioProtocolHints, RadioUse } from "../../radio-model.ts";
 import type { RadioSite } from "../../radio-site.ts";
 import type { Ieee802154Spec, ModeSpec } from "../spec.ts";
 
@@ -49,6 +49,7 @@ export interface MacMode<
     settings: Settings,
     role: ModeRole,
     radio: { readonly leaves: object | undefined; readonly minBackoffExponent: number },
+    use: RadioUse,
   ): readonly InactiveRule[];
   /** Its settings that can reverse a close comparison. */
   readonly influentialSettings?: readonly InfluentialSetting[];

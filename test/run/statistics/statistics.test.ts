@@ -71,13 +71,13 @@ describe("a sample", () => {
     },
   );
 
-  it("has the t-sequence's interval where that is wider than its range", () => {
+  it("uses the t-sequence's bounds where they lie beyond the sample's smallest and largest value", () => {
     // With c² = 0.2 and n = 6: r = (0.05² / 31)^(1/6) = 0.20786, and √((1 − r) / (r − 1/31)) = 2.124 deviations.
     const interval = anytimeValidInterval(summarizeSample([3, 3, 3, 7, 7, 7]), ALPHA);
     expect(interval).toEqual({ low: expect.closeTo(5 - 4.248, 2), high: expect.closeTo(5 + 4.248, 2) });
   });
 
-  it("gives no forecast without values", () => {
+  it("forecasts an unbounded interval for an empty sample", () => {
     expect(anytimeValidInterval(summarizeSample([]), ALPHA, 20)).toEqual(UNBOUNDED);
   });
 });

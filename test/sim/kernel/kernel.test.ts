@@ -11,7 +11,7 @@ describe("Kernel", () => {
       [
         "events of two nodes are due at once",
         "events of one node are due at once",
-        "a handler schedules for the present instant",
+        "a handler schedules for an instant at which other events are due",
       ],
       fc.property(fc.array(event, { maxLength: 60 }), (events) => {
         const kernel = new Kernel();
@@ -21,7 +21,11 @@ describe("Kernel", () => {
           // Some events schedule a further one, 0 to 2 µs later, with an id from 100 on.
           const delayUs = (id * 13) % 7;
           if (id < 60 && delayUs < 3) kernel.schedule(kernel.nowUs + delayUs, node, kind, id + 100);
-          reach("a handler schedules for the present instant", id < 60 && delayUs === 0);
+          const isShared = events.some(({ timeUs }, other) => other !== id && timeUs === kernel.nowUs);
+          reach(
+            "a handler schedules for an instant at which other events are due",
+            id < 60 && delayUs === 0 && isShared,
+          );
         });
         for (const [id, { timeUs, node }] of events.entries()) kernel.schedule(timeUs, node, kind, id);
         while (kernel.step());

@@ -218,7 +218,7 @@ describe("the comparison", () => {
     },
   );
 
-  it("counts near check intervals as unlike only beside a gain that they explain", () => {
+  it("reports check intervals of 1 and 1.4 s as a difference only if the longer one could explain the gain", () => {
     const checking = (checkIntervalS) => ({ footing: { checkIntervalS } });
     const unlikeAt = (days) => pairWith({ days, ...checking(1.4) }, {}, checking(1)).unlike;
     expect([140, 102, 70].map(unlikeAt)).toEqual([["checkIntervalS"], [], []]);

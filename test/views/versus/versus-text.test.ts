@@ -62,12 +62,12 @@ describe("the lines", () => {
     expect(rivals).toEqual(["Stock", "Routed", "Filtered", "Plain", "Variant"]);
   });
 
-  it("leave out a pair without a claim, and then do not lead", () => {
+  it("omit a pair that has no claim, so that the comparison does not open the output", () => {
     expect(write([pairOf()])).toMatchObject({ lines: [], leads: false });
     expect(write([won()]).leads).toBe(true);
   });
 
-  it("leave out what the answer states, unless the comparison leads or has extremes", () => {
+  it("do not repeat the answer to a question, unless they open the output or state its extremes", () => {
     const pairs = [won({ isInAnswer: true })];
     expect(write(pairs, { leads: false })).toMatchObject({ lines: [], briefLines: [], leads: false });
     expect(write(pairs).lines).toHaveLength(1);

@@ -2,6 +2,8 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { EventError } from "../../../../sim/protocol/framework/event-error.ts";
 import { StreamParser, withLengthPrefix } from "../../../../src/addons/sockets/protocol/length-prefix-framing.ts";
+import { damaged } from "../../../support/damaged-bytes.ts";
+import { assertProperty, reach } from "../../../support/properties.ts";
 
 const events = fc.array(fc.uint8Array({ maxLength: 30 }), { maxLength: 6 });
 
@@ -18,6 +20,25 @@ test("events are recovered however the byte stream is split", () => {
       }
       expect(received).toEqual(sent);
       expect(parser.push(withLengthPrefix(Uint8Array.of(1)))).toEqual([Uint8Array.of(1)]);
+    }),
+  );
+});
+
+test("a damaged stream gives events that fit into it, or an EventError", () => {
+  const streams = events.map((sent) => Uint8Array.from(sent.flatMap((event) => [...withLengthPrefix(event)])));
+  assertProperty(
+    ["events are read", "the stream is refused"],
+    fc.property(damaged(streams), (bytes) => {
+      let received: readonly Uint8Array[] = [];
+      try {
+        received = new StreamParser().push(bytes);
+      } catch (error) {
+        expect(error).toBeInstanceOf(EventError);
+        reach("the stream is refused");
+      }
+      reach("events are read", received.length > 0);
+      const framed = received.flatMap((event) => [...withLengthPrefix(event)]);
+      expect(framed).toEqual([...bytes.subarray(0, framed.length)]);
     }),
   );
 });

@@ -687,6 +687,25 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       text: "A node's cost for a text is the mean of those after the warm-up. A distilled table is charged for rounding its sum, and in a new one, an unknown character no longer erases its word.",
     },
   ],
+  "0.16.0": [
+    {
+      onlyWith: ["phase-lock"],
+      text: "While a known neighbour is overdue, a node strobes a beacon for a whole interval every 20 min, so groups with different phases find each other.",
+    },
+    {
+      onlyWith: ["lpl"],
+      text: "With `drift: fixed-guard`, a sender knows only which copy was acknowledged. Where nodes move, a broadcast covers the check intervals of the nodes that have been in range, and not of all nodes.",
+    },
+    { onlyWith: ["radio"], text: "A gateway gives up a fragmented packet after 60 s, even if no other packet starts." },
+    {
+      onlyWith: ["alignment"],
+      text: "In the handshake with a gateway, a late confirmation no longer restores an earlier session.",
+    },
+    {
+      onlyWith: ["tcp"],
+      text: "An MQTT reading whose topic lies below that of a will is no longer taken for a status.",
+    },
+  ],
 };
 
 const order = new Intl.Collator("en", { numeric: true });

@@ -47,8 +47,8 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
   },
   "por-locking": {
     resonance: "ea780516c76b213e",
-    "resonance-por": "76d5f8b2070afe5e",
-    "beacons-only": "c5fcc4656bcd4416",
+    "resonance-por": "af334f4c061073ae",
+    "beacons-only": "1d3d2365e822cbaa",
   },
   "burst-parity": {
     neither: "49bbe94de185b360",
@@ -131,8 +131,8 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
   },
   "por-locking, shortened": {
     resonance: "fe235c16dff2a679",
-    "resonance-por": "00bad6c4a08cb5d0",
-    "beacons-only": "5ce9cabd487ae530",
+    "resonance-por": "6cd717310371caec",
+    "beacons-only": "26cdb19122c4600d",
   },
   "burst-parity, shortened": {
     neither: "8b4263313a03ee64",

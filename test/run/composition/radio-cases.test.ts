@@ -10,6 +10,8 @@ const CHECKING_LEAVES = { protocol: "mqtt0", leaves: "lpl", lossPercent: 20 };
 
 it.each([
   ["bystander", CHECKING_LEAVES],
+  ["bystander", { ...CHECKING_LEAVES, moving: "outermost" }],
+  ["bystander", { ...CHECKING_LEAVES, protocol: "flood", workload: "readings", moving: "all" }],
   ["conservation", { protocol: "sn0", fault: "gateway" }],
   ["reversedList", { protocol: "udp", listening: "tsch", layout: "line", count: 6 }],
   ["reversedList", { protocol: "flood", workload: "readings", listening: "minimal", layout: "line", count: 6 }],

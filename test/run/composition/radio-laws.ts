@@ -4,7 +4,7 @@
  */
 import { meanOf, sumBy } from "../../../models/base/sums.ts";
 import { loadScenario, run } from "../../../src/index.ts";
-import { floods, hasSlots, pointsOf, type Site, scenarioOf } from "./radio-sites.ts";
+import { FAR_M, floods, hasSlots, pointsOf, type Site, scenarioOf } from "./radio-sites.ts";
 import { fileOf, isAccepted } from "./scenarios.ts";
 
 export type RadioLaw = (site: Site) => string[] | undefined;
@@ -56,7 +56,7 @@ function changedNodes(site: Site, first: object, second: object): string[] {
 const bystander: RadioLaw = (site) => {
   const far = `node-${site.count + 1}`;
   const alone = scenarioOf(site, 15);
-  const beside = scenarioOf(site, 15, [...pointsOf(site), [9000, 0]]);
+  const beside = scenarioOf(site, 15, [...pointsOf(site), [FAR_M, 0]]);
   const nodes = { ...beside.nodes, ...(site.workload === "readings" && { groups: [{ who: [far], sensor: "none" }] }) };
   if (!isAccepted(alone)) return undefined;
   const changed = changedNodes(site, alone, { ...beside, nodes });
@@ -113,8 +113,9 @@ const reversedList: RadioLaw = (site) => {
   const points = pointsOf(site).map((point) => point.map((length) => stretch * length));
   const [written, reversed] = [points, points.toReversed()].map((listed) => scenarioOf(clean, 40, listed));
   if (site.layout === "star" || site.direction === "down" || !isAccepted(written)) return undefined;
+  // A moving leaf chooses its parent while the network runs.
   const [parents, lossyParents] = [0, site.lossPercent].map((lossPercent) =>
-    simulate(scenarioOf({ ...site, lossPercent, routing: "known", fault: "none" }, 1)).nodes.parent.join(),
+    simulate(scenarioOf({ ...site, lossPercent, routing: "known", fault: "none", moving: "none" }, 1)).nodes.parent.join(),
   );
   return [
     ...confirmedChanges(written, reversed, { pdr: 0.05, latency: Math.log(1.25), energy: Math.log(1.1) }),

@@ -2,7 +2,9 @@
  * Small sites with explicit positions, for the laws of fair radios. Unlike the rows of `scenarios.ts`, they vary what a hidden rule of a MAC
  * needs to show: leaves, check intervals, heavy losses, fragments and the order of the nodes.
  */
+import { hash } from "node:crypto";
 import fc from "fast-check";
+import { writeInput } from "./scenarios.ts";
 
 const DELTA = { delta: "3 Hz", payload: "binary" };
 const RESONANCE = { kind: "resonance", threshold: 0.05, vector: "binary" };
@@ -46,6 +48,7 @@ export const FACTORS = {
   fault: ["none", "node", "gateway"],
   fading: ["none", "rician"],
   gateways: [1, 2],
+  moving: ["none", "outermost", "all"],
 };
 export type Site = { readonly [factor in keyof typeof FACTORS]: (typeof FACTORS)[factor][number] };
 export const PLAIN = Object.fromEntries(Object.entries(FACTORS).map(([name, levels]) => [name, levels[0]])) as Site;
@@ -72,6 +75,9 @@ export function arbitrarySite(levels: Partial<typeof FACTORS> = {}): fc.Arbitrar
   const factors = Object.entries({ ...FACTORS, ...levels }).map(([name, all]) => [name, fc.constantFrom(...all)]);
   return fc.noBias(fc.record<Site>(Object.fromEntries(factors))).map(reconcile);
 }
+
+/** The distance of a node that is in nobody's range. */
+export const FAR_M = 9000;
 
 /** The nodes' positions in metres. The first gateway stands at the origin. */
 export function pointsOf({ layout, count }: Site): number[][] {
@@ -112,6 +118,24 @@ function workloadOf({ workload, everyS, sizeBytes, direction, count }: Site) {
   };
 }
 
+/**
+ * The settings under `nodes` with which the outermost nodes, or all, walk 4 m in ten minutes. A track belongs to a position, so the order of
+ * the nodes does not change it. Precomputed routes allow only leaves to move.
+ */
+function movementOf(site: Site, points: number[][]) {
+  const outermostM = Math.max(...points.map(([x]) => x).filter((x) => x < FAR_M));
+  const allMove = site.moving === "all" && (site.routing === "rpl" || floods(site));
+  const nodes = points.map(([x, y], index) => ({ name: `node-${index + 1}`, x, y }));
+  const walkers = nodes.filter(({ x }) => (allMove ? x < FAR_M : x === outermostM));
+  const rows = walkers.flatMap(({ name, x, y }) => [`0,${name},${x},${y}`, `600,${name},${x},${y + 4}`]);
+  const text = ["time,node,x,y", ...rows].join("\n");
+  const relays = nodes.filter((node) => !walkers.includes(node)).map(({ name }) => name);
+  return {
+    mobility: { kind: "file", path: writeInput(`tracks-${hash("md5", text)}.csv`, text) },
+    ...(site.routing === "known" && !floods(site) && { relays }),
+  };
+}
+
 /** The scenario of a site, which measures for `periods` sampling periods. */
 export function scenarioOf(site: Site, periods = 40, points = pointsOf(site)) {
   const time = (count: number) => `${count * site.everyS} s`;
@@ -129,6 +153,7 @@ export function scenarioOf(site: Site, periods = 40, points = pointsOf(site)) {
       count: points.length,
       gateways: site.gateways,
       placement: { kind: "points", nodes: inMetres(points), gateways: inMetres(gateways) },
+      ...(site.moving !== "none" && movementOf(site, points)),
     },
     radio: radioOf(site),
     routing: site.routing,

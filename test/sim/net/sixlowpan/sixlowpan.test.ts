@@ -8,6 +8,7 @@ import { ADDRESS_MAX, ALL_NODES } from "../../../../sim/net/sixlowpan/address-an
 import {
   DATAGRAM_BYTES_MAX,
   fragment,
+  HOST_REASSEMBLY,
   MTU_BYTES,
   parseFragment,
   Reassembler,
@@ -244,7 +245,7 @@ describe("reassembly", () => {
     });
   });
 
-  it("discards a timed-out packet only when a new one starts", () => {
+  it("on a node, discards a timed-out packet only when a new one starts", () => {
     const frames = fragment(compress({ ...UDP, payload: counting(200) }), MAX_PAYLOAD_BYTES, 1);
     // The default timeout is 500 ms.
     const completeLate = ({ isDisturbed }: { isDisturbed: boolean }) => {
@@ -255,6 +256,18 @@ describe("reassembly", () => {
     };
     expect(completeLate({ isDisturbed: false })).toEqual(compress({ ...UDP, payload: counting(200) }));
     expect(completeLate({ isDisturbed: true })).toBeUndefined();
+  });
+
+  it.each([
+    { lastUs: 59_999_999, isComplete: true, dropped: 0 },
+    { lastUs: 60_000_000, isComplete: false, dropped: 1 },
+  ])("on a gateway, gives a packet 60 s: its last fragment comes after $lastUs µs", ({ lastUs, ...expected }) => {
+    const frames = fragment(compress({ ...UDP, payload: counting(200) }), MAX_PAYLOAD_BYTES, 1);
+    let dropped = 0;
+    const reassembler = new Reassembler(HOST_REASSEMBLY, MTU_BYTES, () => dropped++);
+    reassembler.accept(1, frames[0], 0);
+    const isComplete = reassembler.accept(1, frames[1], lastUs) !== undefined;
+    expect({ isComplete, dropped }).toEqual(expected);
   });
 
   it("limits the number of pending packets, and keeps senders apart", () => {

@@ -18,8 +18,14 @@ describe("a neighbour's drift", () => {
   const withRule = (drift, ...set) => metricsOf(THROUGH_RELAY, `radio.listening.drift=${drift}`, ...set);
 
   it("makes a sender with a fixed guard miss its checks, but not with exact clocks", () => {
-    expect(withRule("fixed-guard").losses["not-listening"]).toBeGreaterThan(20);
-    expect(withRule("fixed-guard", "nodes.clockDrift=0 ppm").losses["not-listening"]).toBeUndefined();
+    const guard = "radio.listening.guard=6 ms";
+    expect(withRule("fixed-guard", guard).losses["not-listening"]).toBeGreaterThan(20);
+    expect(withRule("fixed-guard", guard, "nodes.clockDrift=0 ppm").losses["not-listening"]).toBeUndefined();
+  });
+
+  it("is not the only cause of misses under a fixed guard, which must also cover one copy", () => {
+    const missed = (drift) => withRule(drift, "nodes.clockDrift=0 ppm").losses["not-listening"] ?? 0;
+    expect([missed("fixed-guard") > 20, missed("worst-case")]).toEqual([true, 0]);
   });
 
   it.each([["node-1"], ["node-2"]])(
@@ -48,6 +54,73 @@ describe("a neighbour's drift", () => {
   it("is not known before it is learnt, so the first two strobes are those of the worst case", () => {
     const [learnt, worst] = ["learnt", "worst-case"].map((drift) => withRule(drift, "warmup=0 s", "duration=1 h"));
     expect(learnt.copiesOnAir).toBe(worst.copiesOnAir);
+  });
+});
+
+describe("a sender without learnt phases", () => {
+  it("strobes for half an interval on average", () => {
+    const frequent = ["duration=4 h", "traffic={ kind: poisson, every: 20 s, size: 12 B, from: [node-2] }"];
+    const strobeS = (drift) => {
+      const { airtimeS, transmissions } = metricsOf(THROUGH_RELAY, ...frequent, `radio.listening.drift=${drift}`);
+      return airtimeS / transmissions;
+    };
+    // The interval is 1 s, and the gaps between copies take a fifth of a strobe.
+    expect(strobeS("no-phase")).toBeCloseTo(0.41, 1);
+    expect(strobeS("worst-case")).toBeLessThan(0.02);
+  });
+});
+
+describe("after a corrupt copy of a broadcast", () => {
+  const LOSSY = `
+title: One broadcast to sleeping neighbours
+duration: 1 h
+nodes: { count: 4, gateways: 0, placement: { kind: grid, spacing: 3 m } }
+radio: { kind: ieee802154, listening: lpl }
+channel: { loss: 40 % }
+traffic: { kind: poisson, every: 20 s, size: 30 B }
+audience: all
+protocols: { p: { kind: send-all, route: flood, ttl: 1 } }
+`;
+
+  // Each copy is lost with a probability of 0.4, and lasts about 2.7 ms with its gap.
+  it.each([
+    { rule: "sleep", copies: "one copy", pdr: 0.6 },
+    { rule: "fast-sleep", copies: "about two copies", pdr: 0.86 },
+    { rule: "listen", copies: "about five copies", pdr: 0.98 },
+  ])("a receiver with the rule $rule tries $copies", ({ rule, pdr }) => {
+    const { deliveryRatio } = metricsOf(LOSSY, `radio.listening.afterCorruptCopy=${rule}`);
+    expect(Math.abs(deliveryRatio - pdr)).toBeLessThan(0.03);
+  });
+});
+
+describe("a rule that cannot act", () => {
+  const unusedIn = (...set) =>
+    runText(THROUGH_RELAY, ["duration=3 h", ...set]).diagnostics.flatMap(({ code, values }) =>
+      code === "no-effect" ? values.paths : [],
+    );
+  const FLOOD = "protocols.p={ kind: send-all, route: flood }";
+
+  it.each([
+    { setting: "drift=learnt", beside: FLOOD },
+    { setting: "retryWait=none", beside: FLOOD },
+    { setting: "drift=learnt", beside: "nodes.clockDrift=0 ppm" },
+    { setting: "drift=no-phase", beside: "radio.listening.phase=locked" },
+    { setting: "guard=2 ms", beside: "radio.listening.drift=no-phase" },
+  ])("is reported: $setting beside $beside", ({ setting, beside }) => {
+    const path = `radio.listening.${setting.split("=")[0]}`;
+    expect(unusedIn(`radio.listening.${setting}`)).not.toContain(path);
+    expect(unusedIn(`radio.listening.${setting}`, beside)).toContain(path);
+  });
+
+  it("is reported for leaves, unless they get replies", () => {
+    const leaves = "radio.leaves={ kind: lpl, retryWait: none }";
+    expect(unusedIn(leaves)).toEqual(["radio.leaves.retryWait"]);
+    expect(unusedIn(leaves, "protocols.p.qos=1")).toEqual([]);
+  });
+
+  it("is reported for a capture margin between two radios", () => {
+    expect(unusedIn("radio.captureMargin=3 dB")).toEqual([]);
+    expect(unusedIn("radio.captureMargin=3 dB", "nodes.count=1")).toEqual(["radio.captureMargin"]);
   });
 });
 

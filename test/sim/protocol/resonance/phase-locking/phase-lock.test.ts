@@ -38,7 +38,10 @@ function newPhaseLock(host: FakeHost, settings: Partial<PhaseNetwork> = {}): Pha
     asOfUs: host.nowUs,
     rate: 0,
     clocks: [],
+    roundStartUs: host.nowUs,
     roundEndUs: host.nowUs,
+    discoveryShare: 0,
+    heardUs: {},
     aheadUs: [],
     agreeing: 0,
     owesReply: false,
@@ -87,6 +90,39 @@ function lockedNode(settings: Partial<PhaseNetwork> = {}) {
   host.sent.length = 0;
   return { host, lock };
 }
+
+describe("beacons for discovery", () => {
+  const [HEARD, SILENT] = [1, 2];
+  const HOUR_US = 3_600_000_000;
+
+  /** The hours in which a locked node sends one, within a day. It hears one of its neighbours in every round. */
+  function discoveryHours(neighbours: number[], sleepy: number[] = []): number[] {
+    const host = Object.assign(new TimedHost({ neighbours }), { isSleepy: (node) => sleepy.includes(node) });
+    const lock = newPhaseLock(host);
+    const hours: number[] = [];
+    for (const startUs = host.nowUs; host.nowUs < startUs + 23 * HOUR_US; lock.onSent()) {
+      host.nowUs = lock.snapshot().roundEndUs;
+      lock.onFrame(beaconAhead(host, 0), AGE_ZERO, HEARD);
+      lock.onTimer();
+      if (lock.isLocked && host.rhythm.guardUs === undefined) hours.push(Math.floor((host.nowUs - startUs) / HOUR_US));
+    }
+    return hours;
+  }
+
+  it("go out every 6 h while all neighbours are heard", () => {
+    expect(discoveryHours([HEARD])).toEqual([6, 12, 18]);
+  });
+
+  it("go out three times an hour while a neighbour is overdue, until it is taken for dead after 6 h", () => {
+    const hours = discoveryHours([HEARD, SILENT]);
+    expect(hours.filter((hour) => hour === 2 || hour === 3)).toHaveLength(6);
+    expect(hours.filter((hour) => hour > 6)).toHaveLength(2);
+  });
+
+  it("do not wait for a sleepy neighbour, which has no phase", () => {
+    expect(discoveryHours([HEARD, SILENT], [SILENT])).toEqual([6, 12, 18]);
+  });
+});
 
 describe("a round", () => {
   it("moves the phase by `strength` towards the mean of the received beacons", () => {

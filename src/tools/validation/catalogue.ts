@@ -11,6 +11,7 @@ import { computers } from "./models/computing/clusters/computers.ts";
 import { languageModels } from "./models/computing/language-models.ts";
 import { microcontrollers } from "./models/computing/microcontrollers.ts";
 import { contikiNg } from "./models/contiki-ng.ts";
+import { contikiMac } from "./models/contikimac/contikimac.ts";
 import { deployments } from "./models/deployments.ts";
 import { gossip } from "./models/gossip.ts";
 import { leaves } from "./models/leaves.ts";
@@ -37,6 +38,7 @@ export const publishedModels: readonly PublishedModel[] = [
   packets,
   deployments,
   gossip,
+  contikiMac,
   contikiNg,
   ns3Stack,
   lora,

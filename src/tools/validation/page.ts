@@ -95,7 +95,7 @@ function kindTable(kinds: readonly KindSummary[]): Html {
       html`<tr><th scope="row">${kind}</th><td>${sizeText(medianError)}</td><td>${sizeText(worst.relativeError)}</td><td>${String(rows)}</td><td>${String(missed)}</td><td class="meaning">${KIND_MEANS[kind]}</td></tr>`,
   );
   return html`<div class="scroll kinds" tabindex="0" role="region" aria-label="Errors by kind"><table>
-<caption><span>Relative errors by kind of value. Fitted and measured ones count as missed from ${sizeText(MISSED_FROM)} on, which is our choice.</span></caption>
+<caption><span>Relative errors by kind of value. Fitted and measured ones count as missed from ${sizeText(MISSED_FROM)} on, unless a row has its own tolerance. Both are our choice.</span></caption>
 <thead><tr><th scope="col">Kind</th><th scope="col">Median</th><th scope="col">Worst</th><th scope="col">Rows</th><th scope="col">Missed</th><td class="meaning">These values …</td></tr></thead>
 <tbody>${rows}</tbody></table></div>`;
 }

@@ -67,8 +67,8 @@ export const contikiMac: PublishedModel = {
   tags: { radio: "ieee802154" },
   rows: [
     cited(SOURCE, "%")("idle duty cycle", "0.685", "fitted", () => 100 * samplingFraction(INTERVAL_US, CHECK_ON_US)),
-    ...CASES.flatMap((one) =>
-      Object.entries(one.results).flatMap(([build, result]) => rowsOf(one, build as Build, result)),
+    ...CASES.flatMap((testCase) =>
+      Object.entries(testCase.results).flatMap(([build, result]) => rowsOf(testCase, build as Build, result)),
     ),
   ],
 };

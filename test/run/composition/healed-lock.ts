@@ -38,7 +38,14 @@ export function spreadAfterSplit(site, afterMin: number): { whenHealedS: number;
     outOfRange: "simulate",
     nodes: { count: site.count, gateways: 1, clockDrift: "20 ppm", placement: PLACEMENTS[site.layout] },
     radio: { kind: "ieee802154", listening: { kind: "lpl", interval: `${site.intervalMs} ms`, phase: "steered" } },
-    channel: { environment: "factory", pathLoss: { shadowing: "0 dB" }, fading: "none", loss: `${site.lossPercent} %` },
+    // A fade could take the only link between the groups down for hours, and the network would not be whole.
+    channel: {
+      environment: "factory",
+      pathLoss: { shadowing: "0 dB" },
+      fading: "none",
+      slowFading: "none",
+      loss: `${site.lossPercent} %`,
+    },
     traffic: { kind: "poisson", every: "4 min", size: "20 B" },
     audience: "sink",
     faults: [

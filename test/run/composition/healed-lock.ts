@@ -43,7 +43,7 @@ export function spreadAfterSplit(site, afterMin: number): { whenHealedS: number;
       environment: "factory",
       pathLoss: { shadowing: "0 dB" },
       fading: "none",
-      slowFading: "none",
+      slowFading: { deviation: "0 dB" },
       loss: `${site.lossPercent} %`,
     },
     traffic: { kind: "poisson", every: "4 min", size: "20 B" },

@@ -13,6 +13,10 @@ const RECORD_MAX = 16_384;
 /** Whether a record belongs to the handshake. */
 export const isTlsHandshake = (record: Uint8Array): boolean => record[0] === HANDSHAKE;
 
+/** Whether bytes begin with the header of a record. */
+export const startsTlsRecord = (bytes: Uint8Array): boolean =>
+  (bytes[0] === HANDSHAKE || bytes[0] === APPLICATION) && bytes[1] === VERSION && bytes[2] === VERSION;
+
 /** The underlying byte stream, and callbacks to the application. */
 export interface TlsPort {
   /** Queues bytes and returns how many were accepted. */

@@ -15,6 +15,7 @@ describe("in any scenario that validate accepts", () => {
   it.each([
     ["the run passes its checks", LAWS.passesChecks, 20],
     ["a protocol that delivers under half of its messages has a warning", LAWS.warnsOfLosses, 20],
+    ["the bytes by purpose add up to the bytes on air", LAWS.countsEachByteOnce, 20],
     ["the digest is the same without the engine's shortcuts", LAWS.needsNoShortcuts, 20],
     ["a mobility that moves nobody changes no result", LAWS.nobodyMoves, 8],
     ["adding or renaming a protocol changes no other's result", LAWS.ignoresOthers, 8],

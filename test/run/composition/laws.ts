@@ -31,6 +31,15 @@ function differences(one, other): string[] {
 const passesChecks: Law = (row, simulator = simulate) =>
   simulator(scenarioOf(row), true).protocols.subject.violations!.map((one) => JSON.stringify(one));
 
+const countsEachByteOnce: Law = (row, simulator = simulate) => {
+  const scenario = { ...scenarioOf(row), warmup: periods(row, 2) };
+  if (!isAccepted(scenario)) return undefined;
+  const { bytesByPurpose, bytesOnAir } = simulator(scenario).protocols.subject.metrics;
+  const parts = Object.values(bytesByPurpose);
+  const isSplit = parts.every((bytes) => bytes >= 0) && parts.reduce((a, b) => a + b) === bytesOnAir;
+  return isSplit ? [] : [`${JSON.stringify(bytesByPurpose)} against ${bytesOnAir}`];
+};
+
 const needsNoShortcuts: Law = (row, simulator = simulate) => {
   const scenario = scenarioOf(row);
   const stepped = createWorld(scenario, false);
@@ -125,6 +134,7 @@ export const LAWS = {
   passesChecks,
   keepsNumbers,
   warnsOfLosses,
+  countsEachByteOnce,
   needsNoShortcuts,
   nobodyMoves,
   ignoresOthers,

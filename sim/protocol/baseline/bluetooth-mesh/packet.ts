@@ -17,6 +17,7 @@
  * transport.c.
  */
 
+import type { PacketPurpose } from "../../../host.ts";
 import { DecodeCache } from "../../framework/decode-cache.ts";
 import { EventError } from "../../framework/event-error.ts";
 
@@ -158,4 +159,10 @@ export function packetName(frame: Uint8Array): string | undefined {
   if (isRequest(frame) || isOffer(frame)) return isOffer(frame) ? "Friend Offer" : "Friend Request";
   const packet = decodePacket(frame);
   return packet && `Bluetooth mesh SRC ${packet.from} SEQ ${packet.sequence}`;
+}
+
+/** What a frame is for. */
+export function packetPurpose(frame: Uint8Array): PacketPurpose {
+  if (decodePoll(frame) !== undefined || isUpdate(frame)) return "linkControl";
+  return isRequest(frame) || isOffer(frame) ? "connecting" : "messages";
 }

@@ -2,6 +2,7 @@
 
 import { writeBytes } from "../../../../models/base/byte-tags.ts";
 import { NO_BYTES } from "../../../../models/base/bytes.ts";
+import type { PacketPurpose } from "../../../host.ts";
 
 /** Confirmable, non-confirmable, acknowledgement, reset. */
 export type MessageType = "con" | "non" | "ack" | "rst";
@@ -223,4 +224,12 @@ export function messageName(datagram: Uint8Array): string | undefined {
   const { type, code, id } = message;
   const what = ["", " GET", " POST"][code] ?? ` ${code >> 5}.${String(code & 31).padStart(2, "0")}`;
   return `CoAP ${type.toUpperCase()}${what} MID ${id}`;
+}
+
+/** What a message is for, by its code. Readings travel in responses; requests register nodes and observers. */
+export function messagePurpose(datagram: Uint8Array): PacketPurpose {
+  const code = datagram[1];
+  if (code === CODE.content) return "messages";
+  // A reset is empty too, and ends an observation.
+  return code === CODE.empty && decodeMessage(datagram)?.type === "ack" ? "receipts" : "connecting";
 }

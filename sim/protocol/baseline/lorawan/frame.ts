@@ -17,6 +17,7 @@
 
 import { writeBytes } from "../../../../models/base/byte-tags.ts";
 import { NO_BYTES } from "../../../../models/base/bytes.ts";
+import type { PacketPurpose } from "../../../host.ts";
 import type { AdrFields } from "../../../lorawan/link-adr-commands.ts";
 
 export interface DataFrame extends AdrFields {
@@ -162,4 +163,11 @@ export function lorawanName(bytes: Uint8Array): string | undefined {
   if (frame === undefined) return join && `LoRaWAN join ${join.kind}`;
   const { isConfirmed, direction, counter, acknowledges } = frame;
   return `LoRaWAN ${isConfirmed ? "confirmed " : ""}${direction}link FCnt ${counter}${acknowledges ? " (ACK)" : ""}`;
+}
+
+/** What a data frame is for. One without a payload acknowledges, or serves the MAC. */
+export function lorawanPurpose(bytes: Uint8Array): PacketPurpose {
+  const frame = decodeFrame(bytes);
+  if (frame === undefined || frame.payload.length > 0) return "messages";
+  return frame.acknowledges ? "receipts" : "linkControl";
 }

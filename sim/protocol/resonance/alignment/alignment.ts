@@ -10,10 +10,12 @@
  * In the control (`unaligned-codec.ts`), nobody aligns. Encoders differ by a random rotation (`rotated-spaces.ts`) or by their training
  * (`trained-spaces.ts`). This file assembles the nodes for each of these cases.
  */
+
 import { deriveKey, type RngKey, streamKey } from "../../../../models/base/random.ts";
 import { US_PER_MS } from "../../../../models/base/units.ts";
 import type { Host, Protocol } from "../../../host.ts";
 import type { ProtocolContext } from "../../framework/protocol-model.ts";
+import { frameReaders } from "../../gossip/settings.ts";
 import type { ResonanceNetwork } from "../resonance-node.ts";
 import { isAnchorExchange, peekStreamId } from "../stream-ids.ts";
 import type { Packing } from "../vector/packing.ts";
@@ -71,15 +73,18 @@ export function alignedNodeFactory(
   settings: AlignmentValues,
   stack: AlignedStack,
   context: ProtocolContext,
-): Pick<Protocol, "create" | "restore" | "storedOf" | "isSetUp"> {
+): Pick<Protocol, "create" | "restore" | "storedOf" | "isSetUp" | "purposeOf"> {
   const [resonance] = stack.networks;
   const { audience, isAudienceMember } = context;
   checkKind(settings, context);
   checkReaders(settings, resonance, context);
+  const { isRouting } = frameReaders(resonance.framing, resonance.route, resonance);
+  const purposeOf: Protocol["purposeOf"] = (frame) => (isRouting?.(frame) ? "routing" : undefined);
   if (settings.with === "gateway") {
     const network = buildRotatedNetwork(settings, stack, context);
     return {
       isSetUp: isEnvelope,
+      purposeOf,
       storedOf: persistentGatewayAlignedState,
       create: (host) => new GatewayAlignedNode(host, resonance, network),
       restore: (host, state) => new GatewayAlignedNode(host, resonance, network, state as GatewayAlignedState),
@@ -104,6 +109,7 @@ export function alignedNodeFactory(
   const networkOf = ({ name }: Host) => stack.networks[context.encoder?.indexOf?.(name) ?? 0];
   return {
     isSetUp: (datagram) => isAnchorExchange(peekStreamId(datagram)),
+    purposeOf,
     storedOf: persistentNeighbourAlignedState,
     create: (host) => new NeighbourAlignedNode(host, networkOf(host), spaces),
     restore: (host, state) => new NeighbourAlignedNode(host, networkOf(host), spaces, state as NeighbourAlignedState),

@@ -3,6 +3,7 @@
 import { US_PER_S } from "../../../../models/base/units.ts";
 import type { MetricDeclarations } from "../metric-types.ts";
 import type { RunTotals } from "../run-totals.ts";
+import type { SetUpRecord } from "../setup-overhead.ts";
 import type { Throughput } from "../throughput.ts";
 import { metric, optionalMetric, quantileRows } from "./constructors.ts";
 
@@ -202,3 +203,13 @@ export const THROUGHPUT_METRICS = {
     compute: ({ reach }) => reach,
   }),
 } satisfies MetricDeclarations<Throughput>;
+
+export const BYTE_PURPOSE_METRICS = {
+  bytesByPurpose: metric("byPurpose", "B", {
+    label: "bytes by purpose",
+    better: "less",
+    isTotal: true,
+    doc: "`bytesOnAir` by what each packet is for, with its copies, retries and acknowledgements: the `payloads`, `headers` and `copies` of messages, their end-to-end `receipts`, `pings`, `connecting`, `beacons`, `setUp`, `routing`, `linkControl` (polls and other frames of the MAC) and `noise`",
+    compute: ({ bytesByPurpose }) => bytesByPurpose,
+  }),
+} satisfies MetricDeclarations<SetUpRecord>;

@@ -16,6 +16,7 @@
  */
 
 import { catchExpected } from "../../../../../models/base/codec-errors.ts";
+import type { PacketPurpose } from "../../../../../sim/host.ts";
 import { DecodeCache } from "../../../../../sim/protocol/framework/decode-cache.ts";
 import { EventError } from "../../../../../sim/protocol/framework/event-error.ts";
 import {
@@ -219,4 +220,11 @@ export function relayedCopy(packet: Packet): Uint8Array {
 export function packetName(frame: Uint8Array): string | undefined {
   const packet = decodePacket(frame);
   return packet && `Meshtastic ${Object.entries(PORT).find(([, port]) => port === packet.port)?.[0]} ${packet.id}`;
+}
+
+/** What a packet is for. Acknowledgements use the routing port. */
+export function packetPurpose(frame: Uint8Array): PacketPurpose {
+  const port = decodePacket(frame)?.port;
+  if (port === PORT.routing) return "receipts";
+  return port === PORT.nodeInfo || port === PORT.position ? "beacons" : "messages";
 }

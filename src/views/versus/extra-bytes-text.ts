@@ -1,0 +1,41 @@
+/** Words what the extra bytes of a pair's costlier side are for. */
+
+import type { BytePurpose } from "../../run/metrics/metric-types.ts";
+import type { VersusPair } from "../../study/versus/versus.ts";
+
+const NOUNS: { readonly [purpose in BytePurpose]: string } = {
+  payloads: "payloads",
+  headers: "the headers and link acknowledgements of messages",
+  copies: "copies of messages for sleeping receivers",
+  receipts: "end-to-end acknowledgements",
+  pings: "keep-alive pings and their replies",
+  connecting: "packets that open and close connections",
+  beacons: "phase beacons",
+  setUp: "anchors, joins and other set-up traffic",
+  routing: "routing messages",
+  linkControl: "polls and other MAC control frames",
+  noise: "a babbling node's noise",
+};
+
+/** A comma precedes the last noun, since some nouns contain "and". */
+function listNouns(nouns: readonly string[]): string {
+  return nouns.length === 1 ? nouns[0] : `${nouns.slice(0, -1).join(", ")}, and ${nouns.at(-1)}`;
+}
+
+/**
+ * The sentence on a pair's extra bytes; "" if it has none.
+ * @param names those of the two sides
+ * @param standsAlone whether it must name the other side, since no sentence on the pair precedes it
+ */
+export function extraBytesText(
+  { extraBytes, sides }: VersusPair,
+  names: readonly string[],
+  standsAlone = false,
+): string {
+  if (extraBytes === undefined) return "";
+  const { side, parts } = extraBytes;
+  // Bluetooth LE repeats a message whether or not its receivers sleep.
+  const nouns = sides[side].footing.link === "ble" ? { ...NOUNS, copies: "repeated advertisements" } : NOUNS;
+  const rival = standsAlone ? ` over ${names[1 - side]}` : "";
+  return `${names[side]}'s extra bytes${rival} are chiefly ${listNouns(parts.map(({ purpose }) => nouns[purpose]))}.`;
+}

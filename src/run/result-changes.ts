@@ -690,7 +690,7 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
   "0.16.0": [
     {
       onlyWith: ["phase-lock"],
-      text: "While a known neighbour is overdue, a node strobes a beacon for a whole interval every 20 min, so groups with different phases find each other.",
+      text: "While a close neighbour is overdue, a node strobes a beacon for a whole interval every 20 min, so groups with different phases find each other.",
     },
     {
       onlyWith: ["lpl"],

@@ -48,7 +48,7 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
   "por-locking": {
     resonance: "ea780516c76b213e",
     "resonance-por": "af334f4c061073ae",
-    "beacons-only": "1d3d2365e822cbaa",
+    "beacons-only": "5a53569b99cd80ea",
   },
   "burst-parity": {
     neither: "49bbe94de185b360",

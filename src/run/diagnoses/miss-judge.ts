@@ -19,6 +19,8 @@ import { forwardingTests } from "./hop-limit.ts";
 const UNDER_WAY_US = 1_000_000;
 /** The check intervals that a strobe's retries can take: 15 of them, each after up to nine intervals. */
 const RETRY_INTERVALS_MAX = 135;
+/** The time within which a slow packet's last fragment is looked for. Our choice: five times a gateway's timeout of reassembly. */
+const LAST_FRAGMENT_US = 300_000_000;
 /** LoRa reports no outcome of an inaudible broadcast or uplink on a link that loses more than this share. */
 const UNREPORTED_LOSS = 0.5;
 /** A node drops these as it receives. Its other drops concern only what it sends. */
@@ -175,7 +177,11 @@ export class MissJudge {
     if (found !== undefined) return found;
     if (message === undefined) return { cause: "overflow" };
     if (record.isBehindBacklog(message, atUs + this.#underWayUs(path))) return { cause: "backlog" };
-    return this.#findFaintLink(path, miss) ?? this.#findMissedChecks(path, miss) ?? { cause: "unknown" };
+    return (
+      this.#findFaintLink(path, miss) ??
+      this.#findMissedChecks(path, miss) ??
+      this.#findLateFragments(path, miss) ?? { cause: "unknown" }
+    );
   }
 
   /** Strobes that miss their receiver's checks are repeated for far longer than a delivery takes. */
@@ -186,6 +192,14 @@ export class MissJudge {
       losses.between(from, to, atUs, untilUs).some(({ kind }) => kind === "not-listening"),
     );
     return this.#isRouted && missed ? { cause: "not-listening", nodes: [missed[1]] } : undefined;
+  }
+
+  /** A packet that outlasts the timeout of reassembly is counted at its last fragment, which also comes later than any delivery. */
+  #findLateFragments(path: Path, { atUs }: Miss): Judgement | undefined {
+    const late = path.find(([, to]) =>
+      this.#run.losses.between(to, to, atUs, atUs + LAST_FRAGMENT_US).some(({ kind }) => kind === "not-reassembled"),
+    );
+    return late && { cause: "not-reassembled", nodes: [late[1]] };
   }
 
   /**

@@ -174,6 +174,19 @@ protocols: { p: { kind: send-all } }
   });
 });
 
+it("a packet whose fragments take over 60 s is lost at the gateway, and the warning names that cause", () => {
+  const { protocols, diagnostics } = runText(`
+title: One fragment every 15 s
+duration: 2 h
+nodes: { count: 1, placement: { kind: line, spacing: 8 m } }
+radio: { kind: ieee802154, queue: 32, listening: { kind: tsch, schedule: { kind: orchestra, unicastSlotframe: 1499 } } }
+traffic: { kind: periodic, every: 10 min, size: 560 B }
+protocols: { p: { kind: send-all } }
+`);
+  expect(protocols.p.metrics.deliveries).toBe(0);
+  expect(diagnostics.flatMap(({ values }) => values?.cause ?? [])).toEqual(["not-reassembled"]);
+});
+
 describe("TSCH's first keep-alive", () => {
   const POOR_CLOCKS = `
 title: TSCH with poor crystals

@@ -95,14 +95,14 @@ describe("beacons for discovery", () => {
   const [HEARD, SILENT] = [1, 2];
   const HOUR_US = 3_600_000_000;
 
-  /** The hours in which a locked node sends one, within a day. It hears one of its neighbours in every round. */
-  function discoveryHours(neighbours: number[], sleepy: number[] = []): number[] {
-    const host = Object.assign(new TimedHost({ neighbours }), { isSleepy: (node) => sleepy.includes(node) });
+  /** The hours in which a locked node sends one, within a day. It hears the neighbours `heard` in every round. */
+  function discoveryHours(neighbours: number[], ofHost = {}, heard = [HEARD]): number[] {
+    const host = Object.assign(new TimedHost({ neighbours }), ofHost);
     const lock = newPhaseLock(host);
     const hours: number[] = [];
     for (const startUs = host.nowUs; host.nowUs < startUs + 23 * HOUR_US; lock.onSent()) {
       host.nowUs = lock.snapshot().roundEndUs;
-      lock.onFrame(beaconAhead(host, 0), AGE_ZERO, HEARD);
+      for (const from of heard) lock.onFrame(beaconAhead(host, 0), AGE_ZERO, from);
       lock.onTimer();
       if (lock.isLocked && host.rhythm.guardUs === undefined) hours.push(Math.floor((host.nowUs - startUs) / HOUR_US));
     }
@@ -119,8 +119,18 @@ describe("beacons for discovery", () => {
     expect(hours.filter((hour) => hour > 6)).toHaveLength(2);
   });
 
+  it("do not wait for a neighbour beyond the three strongest, unless it is the next hop", () => {
+    const [neighbours, weakest] = [[1, 2, 3, 4], 4];
+    const signals = { signalStrengthDbm: (node) => -60 - node };
+    const heard = [1, 2, 3];
+    expect(discoveryHours(neighbours, signals, heard)).toEqual([6, 12, 18]);
+    expect(discoveryHours(neighbours, { ...signals, nextHopToGateway: () => weakest }, heard).length).toBeGreaterThan(
+      18,
+    );
+  });
+
   it("do not wait for a sleepy neighbour, which has no phase", () => {
-    expect(discoveryHours([HEARD, SILENT], [SILENT])).toEqual([6, 12, 18]);
+    expect(discoveryHours([HEARD, SILENT], { isSleepy: (node) => node === SILENT })).toEqual([6, 12, 18]);
   });
 });
 

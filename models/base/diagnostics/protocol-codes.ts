@@ -170,7 +170,8 @@ export const PROTOCOL_CODES = {
     predicts: "missedAlarms",
     cause:
       "The threshold is near or above the median distance between the texts' vectors, or too high for rounded weights; that is only a note once a run has measured the missed alarms. Or the threshold was left at its default, and most alarms are missed.",
-    remedy: "Sweep lower values of `threshold`, and read the missed alarms: they can occur without this warning.",
+    remedy:
+      "For numeric readings, write `compare`. Otherwise, sweep lower values of `threshold`, and read the missed alarms: they can occur without this warning.",
   },
   "new-texts": {
     level: "warning",

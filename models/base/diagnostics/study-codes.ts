@@ -59,12 +59,18 @@ export const STUDY_CODES = {
     cause: "No run has a value of a metric under `show`.",
     remedy: "Check the metric's definition and, for a recorded one, its name.",
   },
+  "coarser-filter": {
+    level: "warning",
+    cause:
+      "The last row of `compare` aligns its vectors in the board's RAM. That limits their dimensions, and so the number of steps into which they divide `encoder.range`.",
+    remedy: "Narrow `encoder.range`, raise `compare.deadband`, or use a board with more RAM.",
+  },
   "unequal-filters": {
     level: "warning",
     cause:
-      "A threshold that was left at its default stands for over twice a rival's deadband; or a threshold is within one of the encoder's steps of that deadband, but none comes within 25 % of it.",
+      "A threshold that was left at its default stands for over twice a rival's deadband; or a threshold is within one of the encoder's steps of that deadband, but the deadband spans fewer than 2.5 steps.",
     remedy:
-      "Write the equal threshold, which the warning names, or any other that you intend. If there is none, narrow `encoder.range` or raise `encoder.dimensions`.",
+      "Write `compare` instead of the protocols' own filters, or write the threshold in the sensor's unit. If the steps are too wide, narrow `encoder.range` or raise `encoder.dimensions`.",
   },
   "no-estimate": {
     level: "warning",

@@ -246,7 +246,15 @@ export function explainingTables(context: ComparisonContext, decision: Decision)
   ];
   const stagesCaption = "Mean latency by stage, heartbeats included, and the accelerator's share of the energy";
   const energy = hasEnergy ? ["lifeDays.median", "lifeAtWorstDays.firstDead", "energyWithoutIdleListeningJ"] : [];
-  const more = [...energy, "latencyS.p99", "detectionDelayS.p50", "staleAlarmS.max", "falseAlarms", "channelLoad.max"];
+  const more = [
+    ...energy,
+    "rmse",
+    "latencyS.p99",
+    "detectionDelayS.p50",
+    "staleAlarmS.max",
+    "falseAlarms",
+    "channelLoad.max",
+  ];
   const notes = assumed === undefined ? [] : [assumed, "The worst case assumes the opposite."];
   return [
     ...metricTable(

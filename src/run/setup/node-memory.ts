@@ -2,6 +2,7 @@
 import { isAccelerated, modelLoadTimeS, selectProcessor } from "../../../models/accelerator/processor.ts";
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { BITS_PER_WEIGHT, type Work } from "../../../models/base/work.ts";
+import { ramBytesOf } from "../../../models/board/board.ts";
 import type { AlignmentMemory } from "../../../sim/protocol/framework/protocol-traits.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 
@@ -47,13 +48,13 @@ function sizeBytes({ modelBytes = 0, tableBytes = 0 }: Work): number {
 }
 
 function describeMemory(node: NodeSpec, work: Work): NodeMemory {
-  const { models, flashBytes = models.keptBytes, ramBytes = models.keptBytes } = node.board;
+  const { models, flashBytes = models.keptBytes } = node.board;
   const accelerator = isAccelerated(work, node) ? node.accelerator : undefined;
   const isOnAccelerator =
     accelerator !== undefined &&
     (accelerator.hasOwnStorage || sizeBytes(work) <= (accelerator.models?.keptBytes ?? Infinity));
   const storedBytes = node.isGateway || isOnAccelerator ? 0 : sizeBytes(work);
-  return { node, work, storedBytes, flashBytes, ramBytes };
+  return { node, work, storedBytes, flashBytes, ramBytes: ramBytesOf(node.board) };
 }
 
 function checkWeights({ node, work, storedBytes, flashBytes }: NodeMemory, needs: MemoryNeeds): Diagnostic | undefined {

@@ -13,6 +13,7 @@ import { valueAt } from "../load.ts";
 import { scenarioOfProtocols } from "../network-overrides.ts";
 import type { Scenario } from "../resolved.ts";
 import { isSettings } from "../shape.ts";
+import { isFilterSetting } from "../sweep/axis.ts";
 import { OWN_SECTION } from "./tuning.ts";
 
 /** What another setting must be. Without `values`: a group that is present. */
@@ -90,6 +91,8 @@ export function protocolSettings(whole: Scenario, name: string): ProtocolSetting
     return false;
   };
   const isWritten = (path: string) => {
+    // The filters of `compare` stay equal.
+    if (whole.compared?.filtered.includes(name) && isFilterSetting(`protocols.${name}.${path}`)) return true;
     const keys = path.split(".");
     // A whole encoder of the protocol's own inherits nothing.
     const isReplaced = keys[0] === "encoder" && valueAt(written, ["protocols", name, "encoder", "kind"]) !== undefined;

@@ -44,7 +44,7 @@ export function metricGroups(result: RunResult): readonly MetricGroup[] {
     energyGroup(all),
     lifetimeGroup(all, result.nodes),
     optionalGroup("Solar panels", "harvestedJ", "lowestCharge", "downS"),
-    ...(all.some(hasTraffic) ? [] : [suppressionGroup(all)]),
+    ...(all.some(hasTraffic) ? [] : [suppressionGroup(all, result.sensorUnit)]),
     optionalGroup("Start-up", "startupS", "startupBytes", "startupEnergyJ", "warmupBytes", "warmupEnergyJ"),
     ...(all.some((m) => typeof m.dioMessages === "number") ? [optionalGroup("RPL", ...RPL_ROWS)] : []),
     optionalGroup("TSCH", "tschJoinS", "tschUnjoined", "tschSyncLosses", "tschBusiestCellShare"),
@@ -203,7 +203,7 @@ function lifetimeBasis(metrics: Metrics): string | null {
 }
 
 /** Cost of suppression: unsent anomalies, missed events, and age and error of the sinks' estimates. */
-function suppressionGroup(all: readonly Metrics[]): MetricGroup {
+function suppressionGroup(all: readonly Metrics[], sensorUnit: string | null): MetricGroup {
   const alarms = ["falseAlarms", "detectionDelayS", "staleAlarmS"] as const;
   const estimates = [
     "aoiS",
@@ -221,13 +221,15 @@ function suppressionGroup(all: readonly Metrics[]): MetricGroup {
   const hasLateEvents = all.some((m) => (m.settledEvents ?? m.events) !== m.events);
   const settled = hasLateEvents ? (["settledEvents", "settledMissedEvents"] as const) : [];
   const deaths = ["deathNoticeS", "unnoticedDeaths", "falseDeathNotices"] as const;
+  const withSensorUnit = (row: NumberRow): NumberRow =>
+    row.path === "rmse" && sensorUnit ? { ...row, label: `${row.label} (${sensorUnit})` } : row;
   return {
     heading: "Cost of suppression",
     rows: [
       ...metricRows(all, "anomalousWindows", "missedAnomalousWindows", "anomalousSamples", "missedAnomalousSamples"),
       ...defined(metricRows(all, "repeats")),
       ...defined(missedAlarmRows(all)),
-      ...defined(metricRows(all, ...alarms, ...settled, ...estimates, ...deaths)),
+      ...defined(metricRows(all, ...alarms, ...settled, ...estimates, ...deaths)).map(withSensorUnit),
     ],
   };
 }

@@ -115,7 +115,9 @@ const reversedList: RadioLaw = (site) => {
   if (site.layout === "star" || site.direction === "down" || !isAccepted(written)) return undefined;
   // A moving leaf chooses its parent while the network runs.
   const [parents, lossyParents] = [0, site.lossPercent].map((lossPercent) =>
-    simulate(scenarioOf({ ...site, lossPercent, routing: "known", fault: "none", moving: "none" }, 1)).nodes.parent.join(),
+    simulate(
+      scenarioOf({ ...site, lossPercent, routing: "known", fault: "none", moving: "none" }, 1),
+    ).nodes.parent.join(),
   );
   return [
     ...confirmedChanges(written, reversed, { pdr: 0.05, latency: Math.log(1.25), energy: Math.log(1.1) }),

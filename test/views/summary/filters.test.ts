@@ -52,7 +52,7 @@ it.each([undefined, 0, 3 / 480])(
 );
 
 it.each([
-  ["nearly equal", 14, 0.03],
+  ["nearly equal", 26, 0.05],
   ["meant to differ", 3, 0.2],
 ])("filters that are %s get no warning", (_, deltaHz, threshold) => {
   expect(unequalFilterWarnings(studyOf(deltaHz, threshold))).toEqual([]);

@@ -40,7 +40,7 @@ it("names the links in each combination where they differ, for each rival", () =
     [["esp-now", "access-point"], ["link"]],
   ];
   expect(links).toEqual([same, same, unlike, unlike]);
-  expect(result.report.versus.differences).toHaveLength(1);
+  expect(result.report.versus.differences.filter((line) => line.includes("ESP-NOW"))).toHaveLength(1);
 });
 
 it("finds the share of a cell that explains a lead beyond the currents", () => {

@@ -194,15 +194,23 @@ describe("a sentence", () => {
   });
 
   it.each([
-    { role: "filtered", deadbands: [100, 101], opening: /^With equal filters, Lead/u },
-    { role: "routed", deadbands: [102, 100], opening: /^With unequal filters\D+102\D+100 Hz/u },
+    { role: "filtered", deadbands: [100, 101], unequalFilters: [], opening: /^With equal filters, Lead/u },
+    {
+      role: "routed",
+      deadbands: [102, 100],
+      unequalFilters: ["deadband"],
+      opening: /^With unequal filters\D+102\D+100 Hz/u,
+    },
     { role: "filtered", deadbands: [100, undefined], opening: /^Lead/u },
     { role: "filtered", deadbands: [undefined, 100], opening: /^Lead/u },
-    { role: "stock", deadbands: [100, 100], opening: /^Lead/u },
-  ])("on a $role rival with the deadbands $deadbands opens with $opening", ({ role, deadbands, opening }) => {
-    const [lead, rival] = deadbands.map((deadband) => ({ deadband }));
-    expect(sentenceOf({ role, lead, rival })).toMatch(opening);
-  });
+    { role: "stock", deadbands: [100, 100], unequalFilters: [], opening: /^Lead/u },
+  ])(
+    "on a $role rival with the deadbands $deadbands opens with $opening",
+    ({ role, deadbands, unequalFilters, opening }) => {
+      const [lead, rival] = deadbands.map((deadband) => ({ deadband }));
+      expect(sentenceOf({ role, lead, rival, unequalFilters })).toMatch(opening);
+    },
+  );
 
   describe("on plain MQTT", () => {
     const gaining = claimOf(TRIPLE, { gains: [FEWER_BYTES, LATENCY] });
@@ -428,7 +436,7 @@ describe("the head-to-head table", () => {
     },
     {
       about: "unequal deadbands",
-      pair: { lead: { deadband: 5 }, rival: { deadband: 6 } },
+      pair: { lead: { deadband: 5 }, rival: { deadband: 6 }, unequalFilters: ["deadband"] },
       words: /Lead.*Plain\D+5\D+6 Hz/u,
     },
   ])("has a note on $about only where it applies", ({ pair, words }) => {

@@ -66,10 +66,10 @@ function unlessOverridden(setting: AdjustableSetting | undefined, scenario: Scen
 }
 
 function settingsFromText(scenario: Scenario): readonly AdjustableSetting[] {
-  const { readable, sensorUnit } = scenario;
+  const { readable } = scenario;
   return [
     listeningSetting(scenario, { leaves: true, relays: true }),
-    thresholdSetting(readable, sensorUnit),
+    thresholdSetting(scenario),
     unlessOverridden(batterySetting(readable), scenario),
     lossSetting(readable),
   ].flatMap((setting) => setting ?? []);
@@ -121,11 +121,11 @@ function isInferenceOnly({ protocols }: ReadableSettings): boolean {
 
 /** One slot per kind of setting, most influential first. */
 function settingsByKind(scenario: Scenario, world: WorldSpec, isValid: IsValid) {
-  const { readable, sensorUnit } = scenario;
+  const { readable } = scenario;
   if (isInferenceOnly(readable)) return [localNetworkSetting(readable), lossSetting(readable)];
   return [
     listeningSetting(scenario, findSleepers(world)),
-    thresholdSetting(readable, sensorUnit),
+    thresholdSetting(scenario),
     keepValidSteps(unlessOverridden(presetSetting(readable), scenario), isValid),
     unlessOverridden(batterySetting(readable), scenario),
     keepValidSteps(nodeCountSetting(readable), isValid),

@@ -1,4 +1,4 @@
-/** What `advise`, `break-even` and hints need of a radio. The engine reads none of it. */
+/** What `advise`, `break-even`, `compare` and hints need of a radio. The engine reads none of it. */
 
 import type { RadioRemedies } from "../../models/base/radio-remedies.ts";
 import type { Board } from "../../models/board/board.ts";
@@ -19,6 +19,16 @@ export interface RadioAdvice<Settings extends object = object> {
   readonly referenceDevice?: ReferenceDevice;
   /** Use cases with off-the-shelf boards. If omitted, `advise --radio` does not offer the radio. */
   readonly useCases?: readonly RadioUseCase[];
+  /** If omitted, `compare` refuses the radio. */
+  readonly comparison?: RadioComparison;
+}
+
+/** How `compare` puts MQTT and Resonance on one link. */
+export interface RadioComparison {
+  /** The settings that it adds, unless the scenario writes them. */
+  readonly settings?: RawRadioSettings;
+  /** Set if battery nodes hear their neighbours, so that they can flood, exchange anchors and lock their phases. */
+  readonly isMesh?: true;
 }
 
 /** One way to send readings from an off-the-shelf board. A radio has several if protocols use it differently. */

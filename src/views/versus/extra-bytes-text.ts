@@ -6,7 +6,7 @@ import type { VersusPair } from "../../study/versus/versus.ts";
 const NOUNS: { readonly [purpose in BytePurpose]: string } = {
   payloads: "payloads",
   headers: "the headers and link acknowledgements of messages",
-  copies: "copies of messages for sleeping receivers",
+  copies: "copies for receivers that may not be listening",
   receipts: "end-to-end acknowledgements",
   pings: "keep-alive pings and their replies",
   connecting: "packets that open and close connections",
@@ -27,15 +27,9 @@ function listNouns(nouns: readonly string[]): string {
  * @param names those of the two sides
  * @param standsAlone whether it must name the other side, since no sentence on the pair precedes it
  */
-export function extraBytesText(
-  { extraBytes, sides }: VersusPair,
-  names: readonly string[],
-  standsAlone = false,
-): string {
+export function extraBytesText({ extraBytes }: VersusPair, names: readonly string[], standsAlone = false): string {
   if (extraBytes === undefined) return "";
   const { side, parts } = extraBytes;
-  // Bluetooth LE repeats a message whether or not its receivers sleep.
-  const nouns = sides[side].footing.link === "ble" ? { ...NOUNS, copies: "repeated advertisements" } : NOUNS;
   const rival = standsAlone ? ` over ${names[1 - side]}` : "";
-  return `${names[side]}'s extra bytes${rival} are chiefly ${listNouns(parts.map(({ purpose }) => nouns[purpose]))}.`;
+  return `${names[side]}'s extra bytes${rival} are chiefly ${listNouns(parts.map(({ purpose }) => NOUNS[purpose]))}.`;
 }

@@ -354,6 +354,8 @@ describe("V-Frames as framing", () => {
     const malformed = damagedOrGarbage(fc.oneof(ofKind(true), ofKind(false)), 80).filter((bytes) =>
       frames.every((frame) => Buffer.compare(frame, bytes) !== 0),
     );
+    // Any frame shows the phase lock that its sender is still in reach.
+    world.protocolNode(1).onFrame(new Uint8Array(), 0);
     const before = structuredClone(world.protocolNode(1).snapshot());
     assertProperty(
       ["the bytes begin as a set-up frame", "the bytes begin as another frame"],

@@ -43,7 +43,8 @@ export type ModelPart =
   | "modules"
   | "jobs"
   | "meshcore"
-  | "mqtt-sn";
+  | "mqtt-sn"
+  | "nearby-subscribers";
 
 /** A change that can affect any scenario, or only those that use all of some parts. */
 export type ResultChange = string | { readonly text: string; readonly onlyWith: readonly ModelPart[] };
@@ -704,6 +705,10 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     {
       onlyWith: ["tcp"],
       text: "An MQTT reading whose topic lies below that of a will is no longer taken for a status.",
+    },
+    {
+      onlyWith: ["radio", "nearby-subscribers"],
+      text: "With `audience.hops`, a protocol's own listening mode no longer changes who subscribes.",
     },
   ],
 };

@@ -28,7 +28,9 @@ export const verdictSetting = setting({
       type: "one-of",
       doc: "Conditions under which the limits must hold too. A sweep tests its chosen settings under them, and tune searches for settings that meet them. A single run ignores them.",
       options: [
-        choice(["usual"], { doc: "Weak links, three times the events or traffic, and a failed relay." }),
+        choice(["usual"], {
+          doc: "Weak links, three times the events or traffic, a failed relay, and wandering clocks.",
+        }),
         {
           type: "named-changes",
           doc: "Each condition's changes to the site, by path. Its faults join the scenario's.",

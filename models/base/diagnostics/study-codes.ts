@@ -133,8 +133,8 @@ export const STUDY_CODES = {
   },
   "tsch-not-tried": {
     level: "note",
-    cause: "Battery nodes relay, and `tune` tried no TSCH.",
-    remedy: "Add the rival, or write `radio.listening`.",
+    cause: "Battery nodes relay, and the results are from a version before 0.16.0, whose `tune` tried no TSCH.",
+    remedy: "Sweep again.",
   },
   untuned: {
     level: "note",
@@ -145,6 +145,12 @@ export const STUDY_CODES = {
     level: "warning",
     cause: "The search's short runs held so few alarms that a single miss would exceed the limit on missed ones.",
     remedy: "Check the missed alarms in the results, or raise `tune.seeds`.",
+  },
+  "search-refused": {
+    level: "warning",
+    cause:
+      "The search refused a clearly better candidate, because it cuts off or starves a node, or because its runs have a warning.",
+    remedy: "To compare that candidate anyway, write its settings in `tuned.yaml`, and sweep that file.",
   },
   "search-without-margin": {
     level: "warning",

@@ -1,14 +1,12 @@
 /** Builds the answer of a sweep: the comparison, followed by any other requested analyses. */
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
-import { shellQuote } from "../../../models/base/shell-command.ts";
 import { joinList } from "../../../models/base/text-format.ts";
 import { type Answer, section } from "../../../reports/answer/answer.ts";
 import { hasFaultEvents } from "../../run/drawn-fault.ts";
 import { LATENCY } from "../../run/metrics/registry.ts";
 import { compareStudy } from "../../study/comparison.ts";
 import { concludeStudy, type Decision } from "../../study/conclusion/index.ts";
-import { assumesLowPowerListening } from "../../study/search/summary.ts";
 import { completedRuns, type Study } from "../../study/study.ts";
 import { conditionTables } from "../../views/conclusion/condition-text.ts";
 import { writeAnswer } from "../../views/conclusion/headline.ts";
@@ -94,7 +92,7 @@ export function sweepAnswer(
     ...section(
       "tsch",
       "Untried listening mode",
-      tsch.flatMap(({ text }) => text.split("\n")),
+      tsch.map(({ text }) => text),
     ),
     ...section(
       "untuned",
@@ -136,16 +134,9 @@ export function pageAnswer(answer: Answer): Answer {
   return { ...answer, sections };
 }
 
-/** One note with the flag that adds a rival; none if the study has one, or if the site refuses TSCH. */
-function tschNotes({ study: { search }, groups }: Decision): Diagnostic[] {
-  if (search === undefined || !assumesLowPowerListening(search)) return [];
-  const ranked = groups.flatMap(({ entries }) => entries.map(({ arm }) => arm.protocol));
-  // Orchestra has few cells for broadcasts, so a routed protocol is the stronger rival.
-  const routed = ranked.filter((name) =>
-    search.searches.some((search) => search.protocol === name && search.listening?.isRouted),
-  );
-  const override = [...routed, ...ranked].map((name) => search.tschRivals?.[name]).find(Boolean);
-  if (override === undefined) return [];
-  const text = `TSCH can change the answer. To tune a rival on it, sweep again with:\n--set ${shellQuote(override)}`;
-  return [diagnose("tsch-not-tried", text, { values: { override } })];
+/** A note on a stored search that tried no TSCH. */
+function tschNotes({ study: { search } }: Decision): Diagnostic[] {
+  const override = Object.values(search?.tschRivals ?? {}).find(Boolean);
+  const text = "TSCH can change the answer, and the version that wrote these results did not try it. Sweep again.";
+  return override === undefined ? [] : [diagnose("tsch-not-tried", text, { values: { override } })];
 }

@@ -26,6 +26,17 @@ interface FaultTemplate {
 /** The permanent loss of the relay with the most descendants. */
 export const RELAY_FAULT = { kind: "down", who: "main-relay" };
 
+/** It gives each clock's rate a standard deviation of about 0.5 ppm. Our assumption, for a steady indoor temperature. */
+export const CLOCK_WANDER = {
+  kind: "clock",
+  who: "all",
+  pick: "33 %",
+  every: "10 min",
+  for: "1 h",
+  drift: "0.4 ppm",
+  recovery: "ignored",
+};
+
 /** In order of interest. The intervals are our choice. */
 const TEMPLATES: readonly FaultTemplate[] = [
   { name: "gateway", lastsS: 3600, everyS: 6 * 3600, entries: [{ kind: "down", who: "gateways" }] },

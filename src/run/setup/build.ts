@@ -112,7 +112,7 @@ export function joinParts(scenario: Scenario, parts: readonly BuiltScenario[]): 
   const subscriptions = ({ audience }: BuiltScenario) => audience.rules.nearby?.subscribersOf.join(";");
   const unequalAudience = diagnose(
     "unequal-roles",
-    "its radio settings change which nodes lie within audience.hops, compared with the first protocol. Give all protocols the same power, CCA threshold and kind of listening.",
+    "its radio settings change which nodes lie within audience.hops, compared with the first protocol. Give all protocols the same power and CCA threshold.",
     { path: "audience.hops" },
   );
   const meshes = parts.flatMap((part) =>

@@ -1,4 +1,4 @@
-/** Fixes what follows from a site's links on `plannedChannel`, so that `channel` disturbs a site that is already built. */
+/** Fixes what follows from a site's links as it was planned, so that neither `channel` nor a protocol's MAC mode changes that. */
 
 import type { Medium } from "../../../sim/net/medium.ts";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
@@ -35,3 +35,28 @@ export function planBuiltSite(settings: Settings, plan: (settings: Settings) => 
   };
   return { settings: { ...settings, nodes: { ...nodes, ...fixed }, outOfRange: "simulate" }, medium };
 }
+
+/**
+ * Returns the medium of a protocol's radio in the scenario's MAC modes; `undefined` if it has those, or if no audience depends on its links.
+ * A node that must be woken has fewer links, so a protocol's own mode would otherwise change who subscribes.
+ */
+export function planCommonListening(
+  settings: Settings,
+  common: Settings["radio"] | undefined,
+  plan: (settings: Settings) => NetworkPlan,
+): Medium | undefined {
+  const { radio, audience, channel, plannedChannel = channel } = settings;
+  if (audience.hops === undefined || common === undefined) return undefined;
+  const { listening, leaves } = common as RadioModes;
+  const own = radio as RadioModes;
+  if (own.listening?.kind === listening?.kind && own.leaves?.kind === leaves?.kind) return undefined;
+  const changed = {
+    ...settings,
+    radio: { ...radio, listening, leaves },
+    channel: plannedChannel,
+    outOfRange: "simulate",
+  };
+  return createMedium(plan(changed as Settings).medium);
+}
+
+type RadioModes = { readonly [role in "listening" | "leaves"]?: { readonly kind: string } };

@@ -72,6 +72,7 @@ const USES: { readonly [part in ModelPart]: (settings: Settings) => boolean } = 
     Object.values(settings.protocols).some(({ kind }) => kind === "asking"),
   meshcore: ({ protocols }) => Object.values(protocols).some(({ kind }) => kind === "meshcore"),
   "mqtt-sn": ({ protocols }) => Object.values(protocols).some(({ kind }) => kind === "mqtt-sn"),
+  "nearby-subscribers": ({ audience }) => audience.hops !== undefined,
 };
 
 /** Whether a key, at any depth, has a value that is not `off`. */

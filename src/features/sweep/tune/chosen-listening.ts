@@ -1,17 +1,15 @@
-/** Finds the listening modes of the chosen settings, and the rivals on TSCH, which no search tries by itself. */
+/** Finds the listening modes of the chosen settings. */
 
 import { routingTree } from "../../../run/common-faults/relay-loss.ts";
 import { type BuiltScenario, build } from "../../../run/setup/build.ts";
 import { SetupError } from "../../../run/setup/setup-error.ts";
-import type { FreeSettings } from "../../../scenario/description.ts";
 import { valueAt } from "../../../scenario/load.ts";
 import { scenarioOfProtocols } from "../../../scenario/network-overrides.ts";
 import { isSettings } from "../../../scenario/shape.ts";
-import { toSweptValue } from "../../../scenario/sweep/format-value.ts";
 import type { ChosenListening } from "../../../study/search/summary.ts";
 import type { Parameters } from "../../../study/study.ts";
 import type { StudyPlan } from "../study-plan.ts";
-import { findSearchProblems, type SearchJob } from "./search-jobs.ts";
+import type { SearchJob } from "./search-jobs.ts";
 
 /** Whether nodes relay can depend on the seed, so this many networks are built. Our choice. */
 const SURVEYED_SEEDS = 3;
@@ -48,36 +46,11 @@ function batteryNodes({ world, protocols: [{ protocol, traits, medium }] }: Buil
   );
 }
 
-/** Whether the scenario writes or sweeps the mode, or lists TSCH among the values to search. */
+/** Whether the scenario writes or sweeps the mode, or TSCH is among the values to search. */
 function isModeStated({ scenario, protocol, parameters }: SearchJob): boolean {
   const written = valueAt(scenarioOfProtocols(scenario, [protocol]).written, ["radio", "listening"]);
   const values = parameters.flatMap(({ patches }) => patches.flatMap(Object.values));
   return (
     Boolean(isSettings(written) ? written.kind : written) || values.some((value) => /\btsch\b/u.test(String(value)))
   );
-}
-
-/** Returns the override that adds a copy of a protocol on TSCH; `undefined` if a sweep would refuse it. */
-export function findTschRival({ request, opened, varied }: StudyPlan, protocol: string): string | undefined {
-  const { written, settings } = opened.scenario;
-  const name = `${protocol}-tsch`;
-  if (name in settings.protocols) return undefined;
-  // The first value of a swept setting would handicap the rival, so its search chooses one.
-  const swept = varied.axes.flatMap(({ paths }) => paths);
-  const unswept = (...path: string[]): FreeSettings => {
-    const entries = Object.entries(valueAt(written, path) ?? {});
-    return Object.fromEntries(entries.filter(([key]) => !swept.includes([...path, key].join("."))));
-  };
-  const own = unswept("protocols", protocol);
-  const { leaves: _, ...radio } = isSettings(own.radio) ? unswept("protocols", protocol, "radio") : {};
-  // TSCH applies to all nodes.
-  const leaves = valueAt(written, ["radio", "leaves"]) ? { leaves: null } : {};
-  const kind = own.from === undefined && { kind: settings.protocols[protocol].kind };
-  // The rival cannot share a title, but keeps a module's own parameter of that name.
-  const { title, ...untitled } = own;
-  const copied = "title" in settings.protocols[protocol] ? own : untitled;
-  const entry = { ...kind, ...copied, radio: { ...radio, listening: "tsch", ...leaves } };
-  const override = `protocols.${name}=${toSweptValue(entry)}`;
-  const problems = findSearchProblems({ ...request, set: [...request.set, override], only: [name], flip: false });
-  return problems.length === 0 ? override : undefined;
 }

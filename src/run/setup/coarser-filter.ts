@@ -5,8 +5,8 @@ import type { Scenario } from "../../scenario/resolved.ts";
 /** The warning, if the scenario has that row. */
 export function coarserFilterWarnings({ compared, settings }: Scenario): Diagnostic[] {
   if (compared?.coarser === undefined || !Object.hasOwn(settings.protocols, compared.coarser.protocol)) return [];
-  const { protocol, dimensions, neededDimensions } = compared.coarser;
-  const text = `its filter is coarser than the others', since the board's RAM can align only ${dimensions} dimensions. An equal filter needs ${neededDimensions} for this deadband and encoder.range.`;
+  const { protocol, dimensions, neededDimensions, deadband } = compared.coarser;
+  const text = `its encoder is too coarse for an equal filter at a deadband of ${deadband}. That needs ${neededDimensions} dimensions, and the board's RAM can align ${dimensions}. A narrower encoder.range needs fewer.`;
   const values = { dimensions, neededDimensions };
   return aboutProtocol(protocol, [diagnose("coarser-filter", text, { path: "encoder.range", values })]);
 }

@@ -68,7 +68,7 @@ export function protocolSettings(whole: Scenario, name: string): ProtocolSetting
         : listMembers({ [key]: parameter }, "", []),
     ),
     ...listMembers(findRules(entry)?.parameters ?? {}, "rules.", []),
-  ];
+  ].map((setting) => withEqualSizes(setting, whole.compared?.dimensions[name]));
   const rootsOf = (form: object, key: string): unknown[] => [
     ...(inherits(key) && key !== "encoder" ? [] : [valueAt(form, ["protocols", name])]),
     ...(inherits(key) ? [form] : []),
@@ -100,6 +100,13 @@ export function protocolSettings(whole: Scenario, name: string): ProtocolSetting
     return (isReplaced ? roots.slice(0, 1) : roots).some((root) => isWrittenIn(root, keys));
   };
   return { scenario, all, resolved, isWritten };
+}
+
+/** In a row of `compare`, the vector's size may take only the values that keep the filters equal. */
+function withEqualSizes(setting: ProtocolSetting, values: readonly number[] | undefined): ProtocolSetting {
+  const { path, parameter } = setting;
+  if (values === undefined || path !== "encoder.dimensions" || typeof parameter.tuning !== "object") return setting;
+  return { ...setting, parameter: { ...parameter, tuning: { ...parameter.tuning, values, start: values.at(-1)! } } };
 }
 
 function listMembers(members: Parameters, prefix: string, conditions: readonly SettingCondition[]): ProtocolSetting[] {

@@ -9,7 +9,7 @@ export function idleListeningLines(idle: IdleListening | undefined): readonly st
   const { share, settings, isTunable, hasWarning } = idle;
   const predicates = [
     !hasWarning && `takes at least ${Math.floor(100 * share)} % of the energy in every row`,
-    settings.length > 0 && `depends on ${joinList(settings)}${isTunable ? ", which tune can choose" : ""}`,
+    settings.length > 0 && `depends on ${joinList(settings)}${isTunable ? ", which sweep --tune can choose" : ""}`,
   ].filter((predicate) => predicate !== false);
   return predicates.length > 0 ? [`Idle listening ${predicates.join(", and ")}.`] : [];
 }

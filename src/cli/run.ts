@@ -178,9 +178,12 @@ const runScenario = Effect.fnUntraced(function* (flags: RunFlagValues, resume?: 
   const form = flags.json ? "json" : flags.markdown ? "markdown" : flags.full ? "full" : "short";
   // Loaded before simulating: by the end of a long run the program on disk may have changed or gone.
   const show = yield* Effect.promise(() => loadResultPrinter(form));
-  const { findAffected } = yield* Effect.promise(() => import("../features/trials/goals.ts"));
+  const { findAffected, missesLimits } = yield* Effect.promise(() => import("../features/trials/goals.ts"));
   const mayTry = resume === undefined && !flags.withTrials && form !== "json";
-  const trialHint = (result: RunResult) => (mayTry && findAffected(result).length > 0 ? "    Changes: --try" : "");
+  const trialHint = (result: RunResult): string => {
+    if (!mayTry || findAffected(result).length === 0) return "";
+    return `    Changes: --try${missesLimits(result) ? "\nSettings that meet the limits: sweep FILE --tune" : ""}`;
+  };
   const simulate = (staging?: StagingFolder) => {
     const inside = (folder: string) => join(folder, CAPTURE_FOLDER);
     const capture = selection && { ...selection, folder: inside(flags.out!), staging: inside(staging!.temporary) };

@@ -108,6 +108,8 @@ export function scenarios(): fc.Arbitrary<Scenario> {
     radio: _radio,
     channel: _channel,
     plannedChannel: _planned,
+    // It needs a site with readings, a radio and an encoder that suit it.
+    compare: _compare,
     ...settings
   } = scenarioDescription.settings;
   const protocols = fc.dictionary(fc.stringMatching(/^[a-z][a-z0-9-]{0,9}$/), written(scenarioDescription.protocol), {

@@ -98,7 +98,7 @@ export function sweepAnswer(
       "untuned",
       "Untried settings",
       untuned.map(({ text }) => text),
-      true,
+      !untuned.some(({ values }) => values.missesLimits),
     ),
     ...section("best", "Best settings", bestSettingLines(decision), true),
   ];

@@ -19,7 +19,11 @@ function topLevel(): Parameters {
   const isScalar = ([, { type }]: [string, Parameter]) => !["group", "variant", "one-of"].includes(type);
   // Its members are those of `channel`, which has a list of its own.
   const plannedChannel = { ...settings.plannedChannel, members: {} };
-  return { ...Object.fromEntries(Object.entries<Parameter>(settings).filter(isScalar)), plannedChannel };
+  return {
+    ...Object.fromEntries(Object.entries<Parameter>(settings).filter(isScalar)),
+    plannedChannel,
+    compare: settings.compare,
+  };
 }
 
 function groupCatalogue(name: string, { doc, members, tuning }: Group): Catalogue {

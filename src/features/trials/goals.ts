@@ -13,6 +13,7 @@ import { checkLimit, concludeStudy, type Decision } from "../../study/conclusion
 import { estimateMetric } from "../../study/estimate.ts";
 import { runAsStudy } from "../../study/single-run-study.ts";
 import { type Arm, completedRuns } from "../../study/study.ts";
+import { findMissingLimits } from "../../views/conclusion/untuned-note.ts";
 import { statedLimits } from "../../views/run/trial-table.ts";
 import { ALARMING_PDR, losesManyMessages, missesManyAlarms } from "../../views/summary/columns.ts";
 import type { Figure } from "./changes.ts";
@@ -127,6 +128,11 @@ export function findAffected(result: RunResult): readonly AffectedProtocol[] {
     const goals = findGoals(decision, arm, { diagnostics, unmet });
     return goals.length === 0 ? [] : [{ arm, goals, diagnostics }];
   });
+}
+
+/** Whether a run misses a stated limit, which other settings may meet. */
+export function missesLimits(result: RunResult): boolean {
+  return findMissingLimits(concludeStudy(runAsStudy(result))).length > 0;
 }
 
 /** Orders runs by a metric, the best first. Those that lack it go last. */

@@ -1,28 +1,39 @@
-/** The note that a sweep's losers might do better with settings that it did not try. */
+/** The note that a sweep's losers, or the protocols that miss its limits, might do better with settings that it did not try. */
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { joinList } from "../../../models/base/text-format.ts";
-import { type Decision, hasStatedLimits } from "../../study/conclusion/index.ts";
+import { type Decision, findWorstMiss, hasStatedLimits } from "../../study/conclusion/index.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 
 /** Settings that the line names. Our choice. */
 const MAX_NAMED = 3;
 
-/** One note, about the strongest loser that has untried ladders; none for a tuned study, or while nobody has lost. */
-export function untunedNotes({ study, groups, rule }: Decision): Diagnostic[] {
+/** One note, about the strongest protocol that lost or missed a limit, and has untried ladders; none for a tuned study. */
+export function untunedNotes(decision: Decision): Diagnostic[] {
+  const { study, groups, rule } = decision;
   if ("search" in study || rule.comparesSettings || !rule.question.hasObjective) return [];
+  const missing = new Set(findMissingLimits(decision));
   const losers = groups.flatMap(({ outcome, entries, leaders }) =>
-    outcome === "undecided" || entries.length < 2
-      ? []
-      : entries.flatMap((entry) => (leaders.includes(entry) || entry.arm.readsTruth ? [] : entry.arm.protocol)),
+    entries.flatMap((entry) => {
+      const hasLost = outcome !== "undecided" && entries.length > 1 && !leaders.includes(entry);
+      return (hasLost || missing.has(entry.arm.protocol)) && !entry.arm.readsTruth ? entry.arm.protocol : [];
+    }),
   );
   const protocols = [...new Set(losers)].filter((name) => study.ladders?.[name]?.untried.length);
   if (protocols.length === 0) return [];
-  const [protocol] = protocols;
+  const protocol = protocols.find((name) => missing.has(name)) ?? protocols[0];
   const { untried } = study.ladders![protocol];
   const named = untried.length > MAX_NAMED + 1 ? [...untried.slice(0, MAX_NAMED), "others"] : untried;
   const name = new ArmNames(study).protocol(protocol);
   const remedy = hasStatedLimits(study) ? "--tune" : "--tune, with limits in verdict.require,";
   const text = `This holds for these settings: ${name} keeps its default ${joinList(named)}; ${remedy} tunes each protocol.`;
-  return [diagnose("untuned", text, { values: { protocols, untried } })];
+  return [
+    diagnose("untuned", text, { values: { protocols, untried, ...(missing.has(protocol) && { missesLimits: true }) } }),
+  ];
+}
+
+/** The protocols that miss a limit on average, if the scenario states limits. */
+export function findMissingLimits({ study, groups }: Decision): readonly string[] {
+  const entries = hasStatedLimits(study) ? groups.flatMap((group) => group.entries) : [];
+  return entries.flatMap((entry) => (findWorstMiss(entry) ? entry.arm.protocol : []));
 }

@@ -1,11 +1,12 @@
-// A tuned study names its listening modes, and says where it left TSCH untried.
+// A search chooses how the radio listens, and names its choice.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { planStudy } from "../../../src/features/sweep/study-plan.ts";
-import { findListening, findTschRival } from "../../../src/features/sweep/tune/chosen-listening.ts";
+import { findListening } from "../../../src/features/sweep/tune/chosen-listening.ts";
 import { planSites } from "../../../src/features/sweep/tune/search-jobs.ts";
-import { ASSUMED_MODE } from "../../../src/views/conclusion/answer-forms.ts";
+import { build } from "../../../src/run/setup/build.ts";
+import { settingsAt } from "../../../src/study/search/pattern-search.ts";
 import { called } from "../../cli/call.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { sweepHere } from "../../support/threads-here.ts";
@@ -30,65 +31,119 @@ tune: { seeds: 2, budget: 12 }
 );
 const NEAR = "nodes.placement.spacing=2 m";
 
-describe("the listening of chosen settings", () => {
+const jobOf = (name, set = [], path = file) => {
+  const plan = planStudy({ file: path, set, only: [name] });
+  return { plan, job: planSites(plan)[0].jobs[0] };
+};
+const valuesOf = ({ parameters }, path) =>
+  parameters.flatMap(({ patches }) =>
+    patches.flatMap((patch) =>
+      Object.entries(patch).flatMap(([key, value]) => (key.endsWith(`.${path}`) ? [value] : [])),
+    ),
+  );
+
+describe("the modes beside low-power listening", () => {
   it.each([
-    ["mqtt-sn", [], {}, ["lpl"], true],
-    ["mqtt-sn", [], { leaves: "sleepy-leaf" }, ["lpl", "sleepy-leaf"], true],
-    ["mqtt-sn", [NEAR], { leaves: "sleepy-leaf" }, ["sleepy-leaf"], false],
-    ["mqtt-sn", ["nodes.mains=relays"], {}, ["sleepy-leaf"], false],
-    ["mqtt-sn", ["radio.listening=lpl"], {}, ["lpl"], false],
-    ["mqtt-sn", ["radio.listening.interval=1 s"], {}, ["lpl"], true],
-    ["mqtt-sn", ["protocols.mqtt-sn.radio.listening=tsch"], {}, ["tsch"], false],
-    ["flood", [], {}, ["lpl"], true],
-    ["flood", [NEAR], { "listening.kind": "sleepy-leaf" }, ["sleepy-leaf"], false],
-  ])("of %s with %j and the choice %j", (name, set, radio, modes, isAssumed) => {
-    const plan = planStudy({ file, set, only: [name] });
-    const chosen = Object.entries(radio).map(([path, value]) => [`protocols.${name}.radio.${path}`, value]);
-    const found = findListening(plan, planSites(plan)[0].jobs[0], Object.fromEntries(chosen));
-    expect(found).toEqual({ modes, isAssumed, isRouted: name !== "flood" });
+    ["mqtt-sn", [], ["sleepy-leaf", "tsch"]],
+    [
+      "tree",
+      ["protocols.tree={ kind: resonance, route: tree }", "encoder={ kind: level-hdc, range: [0, 100] }"],
+      ["sleepy-leaf", "tsch"],
+    ],
+    ["mqtt-sn", ["nodes.relays=[node-1, node-2]"], ["tsch"]],
+    ["mqtt-sn", ["nodes.mains=relays"], []],
+    ["mqtt-sn", ["radio.listening=lpl"], []],
+    ["mqtt-sn", ["radio.listening.interval=1 s"], []],
+    ["mqtt-sn", ["radio.leaves=sleepy-leaf"], []],
+    ["mqtt-sn", ["protocols.mqtt-sn.radio.listening=tsch"], []],
+    ["flood", [NEAR], ["sleepy-leaf"]],
+    ["flood", ["nodes.count=12"], []],
+  ])("of %s with %j are %j", (name, set, modes) => {
+    expect(valuesOf(jobOf(name, set).job, "radio.listening.kind")).toEqual(modes);
+  });
+
+  it("leave the subscribers of audience.hops as they are", () => {
+    const { plan } = jobOf("mqtt-sn", [
+      "nodes.count=12",
+      "nodes.placement.spacing=12 m",
+      "nodes.gateways=1",
+      "audience={ who: all, hops: 1 }",
+    ]);
+    const subscribers = (changes) => {
+      const { scenario, text } = plan.open({}, changes);
+      return build(scenario, text).audience.rules.nearby.subscribersOf.join(";");
+    };
+    expect(subscribers({ "protocols.mqtt-sn.radio.listening": "tsch" })).toBe(subscribers({}));
+    expect(subscribers({ "radio.listening": "tsch" })).not.toBe(subscribers({}));
   });
 });
 
-describe("a rival on TSCH", () => {
+describe("the listening of chosen settings", () => {
   it.each([
-    "radio.leaves=sleepy-leaf",
-    "protocols.mqtt-sn.radio={ leaves: sleepy-leaf, listening: { interval: 1 s } }",
-    "radio.listening.interval=1 s",
-    "protocols.mqtt-sn.title=Sensors",
-    "protocols=[mqtt-sn]",
-    "protocols.mqtt-sn.delta=2,6",
-    "nodes.count=2,3",
-  ])("is a valid protocol beside %s", (setting) => {
-    const override = findTschRival(planStudy({ file, set: [setting] }), "mqtt-sn");
-    const { protocols } = planSites(planStudy({ file, set: [setting, override] }))[0].settings;
-    expect(protocols["mqtt-sn-tsch"]).toMatchObject({ kind: "mqtt-sn", radio: { listening: { kind: "tsch" } } });
+    ["mqtt-sn", [], {}, { modes: ["lpl"], isAssumed: false }],
+    ["mqtt-sn", [], { leaves: "sleepy-leaf" }, { modes: ["lpl", "sleepy-leaf"], isAssumed: false }],
+    ["mqtt-sn", [], { "listening.kind": "tsch" }, { modes: ["tsch"], isAssumed: false }],
+    ["mqtt-sn", [NEAR], { leaves: "sleepy-leaf" }, { modes: ["sleepy-leaf"], isAssumed: false }],
+    ["mqtt-sn", ["nodes.mains=relays"], {}, { modes: ["sleepy-leaf"], isAssumed: false }],
+    ["mqtt-sn", ["radio.listening=lpl"], {}, { modes: ["lpl"], isAssumed: false, isWritten: true }],
+    ["mqtt-sn", ["radio.listening.interval=1 s"], {}, { modes: ["lpl"], isAssumed: true }],
+    ["flood", [], {}, { modes: ["lpl"], isAssumed: true }],
+    ["flood", [NEAR], { "listening.kind": "sleepy-leaf" }, { modes: ["sleepy-leaf"], isAssumed: false }],
+  ])("of %s with %j and the choice %j", (name, set, radio, expected) => {
+    const { plan, job } = jobOf(name, set);
+    const chosen = Object.entries(radio).map(([path, value]) => [`protocols.${name}.radio.${path}`, value]);
+    expect(findListening(plan, job, Object.fromEntries(chosen))).toEqual({ ...expected, isRouted: name !== "flood" });
+  });
+});
+
+describe("a row of compare", () => {
+  const compared = temporary.write(
+    "compared.yaml",
+    `duration: 3 h
+nodes: { count: 3, placement: { kind: line, spacing: 5 m } }
+radio: ieee802154
+battery: cr2032
+sensor: { kind: episodes, every: 2 min, baseline: 4 °C, noise: 0.15 °C, episode: { every: 1 h, lasts: 10 min, magnitude: [3 °C, 8 °C] } }
+encoder: { kind: level-hdc, range: [-5 °C, 15 °C] }
+compare: { deadband: 1 °C }
+verdict: { by: lifetime, require: [overallNrmse <= 0.2, p90 latency <= 3 s] }
+tune: auto
+`,
+  );
+
+  it.each(["mqtt-deadband", "mqtt-sn", "resonance", "resonance-full"])("%s keeps its filter", (name) => {
+    const { job } = jobOf(name, [], compared);
+    expect(job.parameters.filter(({ isFilter }) => isFilter)).toEqual([]);
   });
 
-  it("is not offered where a sweep would refuse it, or where it would replace a protocol", () => {
-    const rivalOf = (name, setting) => findTschRival(planStudy({ file, set: [setting] }), name);
-    const longest = "a".repeat(64);
-    expect(rivalOf(longest, `protocols.${longest}.kind=mqtt-sn`)).toBeUndefined();
-    expect(rivalOf("mqtt-sn", "protocols.mqtt-sn-tsch.kind=coap")).toBeUndefined();
+  it("tries only vectors with at least 2.5 steps in the deadband, and starts at its own", () => {
+    const { job } = jobOf("resonance", [], compared);
+    expect(valuesOf(job, "encoder.dimensions")).toEqual([100, 140, 180, 220]);
+    expect(settingsAt(job.parameters)["protocols.resonance.encoder.dimensions"]).toBe(220);
   });
 
-  it("is offered with a qualified answer, until the study has it", { timeout: 120_000 }, async () => {
-    const out = join(temporary.folder, "out");
-    const swept = async (...flags) => {
-      const { stdout, stderr, code } = await called("sweep", file, "--out", out, "--json", ...flags);
-      expect(code, stderr).toBe(0);
-      const { report, diagnostics } = JSON.parse(stdout);
-      const { columns, groups } = report.tables.find(({ isSummary }) => isSummary);
-      const at = columns.findIndex(({ id }) => id === "listening");
-      return {
-        isQualified: report.headline[0].startsWith(ASSUMED_MODE),
-        override: diagnostics.find((one) => one.code === "tsch-not-tried")?.values.override,
-        modes: Object.fromEntries(groups[0].rows.map(({ id, cells }) => [id, cells[at]])),
-      };
-    };
-    const first = await swept();
-    expect(first).toMatchObject({ isQualified: true, modes: { flood: "lpl" } });
-    expect(readFileSync(join(out, "report.html"), "utf8")).toContain(`>${ASSUMED_MODE}`);
-    const second = await swept("--set", first.override);
-    expect(second).toMatchObject({ isQualified: false, override: undefined, modes: { "mqtt-sn-tsch": "tsch" } });
+  it("may give up its phase lock to sleep, unless the lock is written", () => {
+    const modes = (set) => valuesOf(jobOf("resonance-full", set, compared).job, "radio.listening.kind");
+    expect(modes([])).toEqual(["sleepy-leaf"]);
+    expect(modes(["protocols.resonance-full.phase.beacon=10 min"])).toEqual([]);
+  });
+});
+
+describe("a search", () => {
+  const swept = async (name, ...set) => {
+    const out = join(temporary.folder, name);
+    const flags = ["tune={ seeds: 2, budget: 60 }", ...set].flatMap((setting) => ["--set", setting]);
+    const { stdout, stderr, code } = await called("sweep", file, "--out", out, "--json", "--only", name, ...flags);
+    expect(code, stderr).toBe(0);
+    const { report } = JSON.parse(stdout);
+    const { columns, groups } = report.tables.find(({ isSummary }) => isSummary);
+    const mode = groups[0].rows[0].cells[columns.findIndex(({ id }) => id === "listening")];
+    return { mode, tuned: readFileSync(join(out, "tuned.yaml"), "utf8") };
+  };
+
+  it("puts a line on TSCH, and names that mode", { timeout: 120_000 }, async () => {
+    const { mode, tuned } = await swept("mqtt-sn", "nodes.count=6", "duration=3 h");
+    expect(mode).toBe("tsch");
+    expect(tuned).toContain("kind: tsch");
   });
 });

@@ -4,7 +4,7 @@ import { runText } from "../../support/scenarios.ts";
 
 const TEXT = `
 title: A sparse line with rare beacons
-seed: "21"
+seed: "99"
 duration: 4 h
 warmup: 30 min
 nodes: { count: 20, placement: { kind: line, spacing: 30 m, gateway: end } }

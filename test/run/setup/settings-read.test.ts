@@ -228,6 +228,7 @@ const SCENARIOS: readonly string[][] = [
 
 /** Read by the loader, by studies, in their written form, or by neural encoders, which are slow to load. */
 const READ_ELSEWHERE = [
+  "compare",
   "description",
   "epoch",
   "nodes.boardFrom",

@@ -61,6 +61,27 @@ describe("the pattern search", () => {
   });
 
   it.each([
+    ["is clearly better", { gain: 3, latency: 1 }, true],
+    ["gains little", { gain: 1.02, latency: 1 }, false],
+    ["misses a limit too", { gain: 3, latency: 1000 }, false],
+  ])("never chooses a vetoed mode that %s, and reports it only in the first case", async (_, vetoed, isReported) => {
+    const { problem } = problemOf({ limit: 10.5, modes: [...ONE_MODE, vetoed] });
+    const veto = { cause: "cut-off", nodes: ["node-3"], struckSeeds: 1 };
+    const { settings, refused } = await searchSettings({
+      ...problem,
+      async measure(settings, seeds) {
+        const score = await problem.measure(settings, seeds);
+        const refusal = settings.mode === 1 ? { veto, constraint: 1 } : undefined;
+        return { ...score, refusal, loads: [...score.loads, refusal ? 4 : 0], margins: [0, 0] };
+      },
+    });
+    expect(settings.mode).toBe(0);
+    expect(refused && { mode: refused.settings.mode, veto: refused.veto }).toEqual(
+      isReported ? { mode: 1, veto } : undefined,
+    );
+  });
+
+  it.each([
     [["radio.listening"], false],
     [["radio.leaves"], true],
   ])("walks the ladder of a mode only if a node uses it: %j", async (unusedModes, isWalked) => {

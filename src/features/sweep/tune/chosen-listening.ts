@@ -31,9 +31,10 @@ export function findListening(plan: StudyPlan, job: SearchJob, parameters: Param
   });
   const nodes = networks.flatMap(batteryNodes).sort((a, b) => Number(b.relays) - Number(a.relays));
   if (nodes.length === 0) return undefined;
-  const isAssumed = !isModeStated(job) && nodes.some(({ mode, relays }) => relays && mode === "lpl");
+  const isWritten = isModeWritten(job);
+  const isAssumed = !isWritten && !triesTsch(job) && nodes.some(({ mode, relays }) => relays && mode === "lpl");
   const isRouted = !networks[0].protocols[0].protocol.needs?.broadcast;
-  return { modes: [...new Set(nodes.map(({ mode }) => mode))], isAssumed, isRouted };
+  return { modes: [...new Set(nodes.map(({ mode }) => mode))], isAssumed, isRouted, ...(isWritten && { isWritten }) };
 }
 
 function batteryNodes({ world, protocols: [{ protocol, traits, medium }] }: BuiltScenario) {
@@ -46,11 +47,14 @@ function batteryNodes({ world, protocols: [{ protocol, traits, medium }] }: Buil
   );
 }
 
-/** Whether the scenario writes or sweeps the mode, or TSCH is among the values to search. */
-function isModeStated({ scenario, protocol, parameters }: SearchJob): boolean {
+/** Whether the scenario writes or sweeps the mode. */
+function isModeWritten({ scenario, protocol }: SearchJob): boolean {
   const written = valueAt(scenarioOfProtocols(scenario, [protocol]).written, ["radio", "listening"]);
-  const values = parameters.flatMap(({ patches }) => patches.flatMap(Object.values));
-  return (
-    Boolean(isSettings(written) ? written.kind : written) || values.some((value) => /\btsch\b/u.test(String(value)))
-  );
+  return Boolean(isSettings(written) ? written.kind : written);
+}
+
+function triesTsch({ parameters }: SearchJob): boolean {
+  return parameters
+    .flatMap(({ patches }) => patches.flatMap(Object.values))
+    .some((value) => /\btsch\b/u.test(String(value)));
 }

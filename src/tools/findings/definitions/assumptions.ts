@@ -99,7 +99,7 @@ export const ASSUMPTION_STUDIES = {
     ["seed=start-assumptions-3", "protocols.resonance-full.heartbeat=1 h", addTsch()],
     {
       "mqtt-sn": ROUTED,
-      "mqtt-sn-tsch": { [SLOTFRAME]: [439, 439, 439, 439, 439, 283] },
+      "mqtt-sn-tsch": { [SLOTFRAME]: always(281) },
       "resonance-tree": ROUTED,
       "resonance-full": { [INTERVAL]: inMs(1300, 1300, 1300, 1300, 1200, 1200) },
     },

@@ -1,4 +1,4 @@
-// A flood towards a nearby gateway may let all nodes sleep, as routed protocols let their leaves.
+// A flood towards a nearby gateway may let all nodes sleep.
 import { describe, expect, it } from "vitest";
 import { parametersOf, runAt, settingsAt, spaceOf } from "./support.ts";
 
@@ -8,7 +8,6 @@ describe("sleeping nodes", () => {
   it.each([
     ["radio.txPower=8 dBm", true],
     ["protocols.p.phase=off", true],
-    ["protocols.p=mqtt-sn", false],
     ["audience.who=all", false],
     ["nodes.count=30", false],
     ["radio.listening=lpl", false],

@@ -246,7 +246,9 @@ export class SessionSender {
   }
 
   #scheduleHandshakeRetry(): void {
-    if (this.#initiator.state.phase === "failed")
+    const { state } = this.#initiator;
+    // After a lost session, the next state to send begins a handshake at once.
+    if (state.phase === "failed" && (state.why !== "session-lost" || this.#hasWork))
       this.#host.setTimer(HANDSHAKE_TIMER, HANDSHAKE_RETRY_US, "handshake retry");
   }
 

@@ -84,7 +84,7 @@ function defineAssumptionStudy(file: string, set: readonly string[], contenders:
 }
 
 const START = "scenarios/start.yaml";
-const ROUTED = { [INTERVAL]: inMs(1120, 1120, 1150, 1300, 1120, 1000), [GUARD]: withFixedGuard("6 ms", "2 ms") };
+const ROUTED = { [INTERVAL]: inMs(1120, 1120, 1150, 1300, 1120, 1000), [GUARD]: withFixedGuard("8 ms", "2 ms") };
 
 /** The first example's MQTT-SN, with the TSCH of the paper's sites. */
 function addTsch(): string {

@@ -1,5 +1,5 @@
 title: Threshold by topology
-description: How do messages, error and lifetime depend on the threshold, in a line and a grid?
+description: How do messages, error and lifetime depend on the threshold, and on the layout of the nodes?
 duration: 130 min
 warmup: 10 min
 nodes: { count: 24, placement: { kind: grid, spacing: 20 m } }
@@ -11,6 +11,11 @@ sensor: { kind: episodes, every: 30 s, baseline: 50 Hz, noise: 2 Hz,
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] } # turns readings into vectors
 protocols: { resonance: { threshold: 0.1 } }
 sweep:
+  variants:
+    layout:
+      line: { nodes.placement: { kind: line, spacing: 20 m } }
+      grid: {} # as written above
+      clusters: { nodes.placement: { kind: clusters, clusters: 4, radius: 10 m, width: 150 m, height: 150 m } }
+      small-world: { topology: { kind: small-world, neighbours: 4, rewire: 10 % } }
   protocols.resonance.threshold: [0.02, 0.05, 0.1, 0.2]
-  nodes.placement.kind: [line, grid]
 repeat: { seeds: 5 }

@@ -113,7 +113,7 @@ function cellHtml(cell: Cell, column: Column | undefined, table: Table, isBold: 
     before === undefined
       ? ""
       : html`<span class="before">${cellText(before, "none", isPrecise(table, column))} → </span>`;
-  return html`<td${title}>${was}${value}${low === undefined ? "" : html`<small>[${low}, ${high!}]</small>`}${ratio ? changeHtml(ratio) : ""}</td>`;
+  return html`<td${title}>${was}${value}${low === undefined || low === high ? "" : html`<small>[${low}, ${high!}]</small>`}${ratio ? changeHtml(ratio) : ""}</td>`;
 }
 
 function changeHtml(ratio: Measured): Html {

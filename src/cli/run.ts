@@ -182,7 +182,7 @@ const runScenario = Effect.fnUntraced(function* (flags: RunFlagValues, resume?: 
   const mayTry = resume === undefined && !flags.withTrials && form !== "json";
   const trialHint = (result: RunResult): string => {
     if (!mayTry || findAffected(result).length === 0) return "";
-    return `    Changes: --try${missesLimits(result) ? "\nSettings that meet the limits: sweep FILE --tune" : ""}`;
+    return `    Changes: --try${missesLimits(result) ? "\nTo search for settings within the limits: sweep FILE --tune" : ""}`;
   };
   const simulate = (staging?: StagingFolder) => {
     const inside = (folder: string) => join(folder, CAPTURE_FOLDER);

@@ -14,6 +14,8 @@ export interface Override {
   readonly value: unknown;
   /** It comes from the file's own `sweep`, so its file names are relative to that file. */
   readonly isInFile?: boolean;
+  /** Where the file has it, if it is a setting of a variant. */
+  readonly source?: SettingPath;
 }
 
 export interface ParsedOverrides {

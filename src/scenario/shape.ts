@@ -71,3 +71,12 @@ export function meansOff({ options }: Choice, input: unknown): boolean {
 function isKind(catalogue: object, word: unknown): boolean {
   return typeof word === "string" && Object.hasOwn(catalogue, word);
 }
+
+/** The value at a path of plain settings; `undefined` if there is none. */
+export function valueAt(root: unknown, path: readonly (string | number)[]): unknown {
+  // A word such as `off` has no settings, although a string has members such as `search`.
+  return path.reduce<unknown>(
+    (at, key) => (typeof at === "object" ? (at as { [key: string]: unknown } | null)?.[key] : undefined),
+    root,
+  );
+}

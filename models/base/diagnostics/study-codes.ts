@@ -131,6 +131,11 @@ export const STUDY_CODES = {
     cause: "The seeds ran out before the ranking was certain.",
     remedy: "Raise `--seeds`.",
   },
+  "mixed-links": {
+    level: "warning",
+    cause: "A sweep has positions in some cells and a topology in others. Only positions imply a radio.",
+    remedy: "Write `radio`, or use `sweep.variants`, which all keep the radio.",
+  },
   "tsch-not-tried": {
     level: "note",
     cause: "Battery nodes relay, and the results are from a version before 0.16.0, whose `tune` tried no TSCH.",

@@ -4,7 +4,7 @@ import type { Request } from "../../platform/node/command.ts";
 import { withSetupErrors } from "../../platform/node/load-scenario.ts";
 import { InputError } from "../../run/input-error.ts";
 import { collectFiles, withFilePaths } from "../../scenario/file-references.ts";
-import { valueAt } from "../../scenario/load.ts";
+import { valueAt } from "../../scenario/shape.ts";
 import { ownEncoders } from "../../scenario/trained-encoders.ts";
 import type { CommandResult, OnStage } from "../command-result.ts";
 import { scenarioRun, simulateWithProgress, withRunErrors } from "../simulation/index.ts";

@@ -2,6 +2,7 @@
 
 import { buildWorld } from "../../run/setup/world.ts";
 import { splitByNetwork } from "../../scenario/network-overrides.ts";
+import { variedPaths } from "../../scenario/sweep/axis.ts";
 import { measureRanges, withRanges } from "../../study/search/error-range.ts";
 import { type Arm, omitPaths, type Parameters, parametersKey } from "../../study/study.ts";
 import type { StudyPlan } from "./study-plan.ts";
@@ -25,7 +26,7 @@ export class ReadingRanges {
 
   #measure(parameters: Parameters, seed: string): readonly number[] {
     // Neither a protocol nor the channel changes the readings. Swept values stay, since `except` may need them.
-    const isSwept = (path: string) => this.#plan.varied.axes.some(({ paths }) => paths.includes(path));
+    const isSwept = (path: string) => variedPaths(this.#plan.varied.axes).includes(path);
     const site = omitPaths(
       parameters,
       Object.keys(parameters).filter((path) => /^(protocols|channel)\./u.test(path) && !isSwept(path)),

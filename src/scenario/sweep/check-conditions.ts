@@ -2,12 +2,11 @@
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { FreeSettings } from "../description.ts";
-import { valueAt } from "../load.ts";
 import { isWithin } from "../network-overrides.ts";
 import { splitPath } from "../overrides.ts";
 import type { ScenarioProblem } from "../problem.ts";
 import type { Scenario, Settings } from "../resolved.ts";
-import { isSettings } from "../shape.ts";
+import { isSettings, valueAt } from "../shape.ts";
 import type { TuneContext } from "../tune/read-tune.ts";
 import type { InvalidValue } from "../value-error.ts";
 import type { Parameters, SweptValue } from "./axis.ts";

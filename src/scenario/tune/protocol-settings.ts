@@ -9,10 +9,9 @@ import {
   scenarioDescription,
   sharedProtocolSettings,
 } from "../description.ts";
-import { valueAt } from "../load.ts";
 import { scenarioOfProtocols } from "../network-overrides.ts";
 import type { Scenario } from "../resolved.ts";
-import { isSettings } from "../shape.ts";
+import { isSettings, valueAt } from "../shape.ts";
 import { isFilterSetting } from "../sweep/axis.ts";
 import { OWN_SECTION } from "./tuning.ts";
 

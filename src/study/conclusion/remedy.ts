@@ -1,6 +1,7 @@
 /** What would settle an undecided outcome or a borderline limit. */
 
 import { DOWNTIME } from "../../run/metrics/registry.ts";
+import { variedPaths } from "../../scenario/sweep/axis.ts";
 import { completedRuns, hasFind, type Study } from "../study.ts";
 import type { Decision, GroupDecision } from "./conclusion.ts";
 import { type DecisionEntry, findUnsettled, needsLongerRuns, writtenLimits } from "./decision.ts";
@@ -71,7 +72,7 @@ export function findBorderlineRemedy(entries: readonly DecisionEntry[], study: S
 /** The duration or the battery that borderline entries need; `undefined` if the length of their runs is not the cause. */
 function findLongerRun(entries: readonly DecisionEntry[], study: Study): Remedy | undefined {
   const { durationS, warmupS = 0, search, axes } = study;
-  const isFixed = search === undefined && axes.every(({ paths }) => !paths.includes("duration"));
+  const isFixed = search === undefined && !variedPaths(axes).includes("duration");
   const undrained = entries.filter((entry) => entry.isLaterQualityUnknown);
   if (undrained.length > 0) {
     // Every seed must drain it. Dead nodes miss their limits, so entries with other currents cannot share a capacity.

@@ -26,7 +26,7 @@ export function untunedNotes(decision: Decision): Diagnostic[] {
   const named = untried.length > MAX_NAMED + 1 ? [...untried.slice(0, MAX_NAMED), "others"] : untried;
   const name = new ArmNames(study).protocol(protocol);
   const remedy = hasStatedLimits(study) ? "--tune" : "--tune, with limits in verdict.require,";
-  const text = `This holds for these settings: ${name} keeps its default ${joinList(named)}; ${remedy} tunes each protocol.`;
+  const text = `Other settings may do better: ${name} keeps its default ${joinList(named)}; ${remedy} tunes each protocol.`;
   return [
     diagnose("untuned", text, { values: { protocols, untried, ...(missing.has(protocol) && { missesLimits: true }) } }),
   ];

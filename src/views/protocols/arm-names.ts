@@ -24,7 +24,8 @@ export function radioOf({ axes, radio }: Omit<NamedStudy, "arms">): string | und
     const at = paths.findIndex((path) => path === "radio" || path === "radio.kind");
     return at < 0 ? [] : steps.map((step) => kindOf(radio ?? "", parseSweptValue(step[at])));
   });
-  return new Set(kinds).size > 1 ? SWEPT_RADIO : radio;
+  const isVariant = axes.some(({ changes = [] }) => changes.includes("radio") || changes.includes("radio.kind"));
+  return isVariant || new Set(kinds).size > 1 ? SWEPT_RADIO : radio;
 }
 
 /** What an arm's name depends on. The link is the one that its runs recorded. */
@@ -123,6 +124,7 @@ export class ArmNames {
   /** Their values alone, for a sentence below the table whose columns name them: "line / 50 nodes". */
   values(parameters: Parameters): string {
     return Object.entries(this.distinguishing(parameters))
+      .filter(([path]) => !this.#settingNames.isOmitted(path, parameters))
       .map(([path, value]) => this.#settingNames.phrase(path, value))
       .join(" / ");
   }

@@ -16,9 +16,11 @@ export function valueLabels(values: readonly SweptValue[]): readonly string[] {
   const present = data.filter((value) => value !== null);
   const labelsAt = (detail: Detail): readonly string[] => {
     const texts = describe(present, detail).values();
-    return data.map((value) => (value === null ? "left out" : texts.next().value!.replaceAll(", ", ",\u00a0")));
+    return data.map((value) => (value === null ? "default" : texts.next().value!.replaceAll(", ", ",\u00a0")));
   };
-  for (const detail of present.length > 1 ? (["differences", "kinds", "all"] as const) : []) {
+  // Beside a value that is left out, a kind is a difference too.
+  const details: readonly Detail[] = present.length < data.length ? ["kinds", "all"] : ["differences", "kinds", "all"];
+  for (const detail of data.length > 1 ? details : []) {
     const labels = labelsAt(detail);
     if (!labels.includes("") && new Set(labels).size === labels.length) return labels;
   }
@@ -73,18 +75,17 @@ function describe(written: readonly unknown[], detail: Detail): readonly string[
     [...keys].map((key) => {
       const column = at(key);
       const texts = describe(column, key === "kind" && detail === "kinds" ? "all" : detail);
-      const [only, ...others] = column.filter((value) => value !== undefined);
-      return [key, { texts, isOwnNumber: others.length === 0 && splitUnit(only) !== undefined }];
+      return [key, { texts, isOwn: column.filter((value) => value !== undefined).length === 1 }];
     }),
   );
   return values.map((value, i) => {
     if (!hasMembers(value)) return leafText(value);
     const text = (key: string) => members.get(key)?.texts[i] ?? "";
     if (Array.isArray(value)) return Object.keys(value).map(text).filter(Boolean).join(" + ");
-    // A kind that occurs once stands for the numbers that only it has: "random-geometric", without its mean degree.
-    const isSoleKind = detail === "differences" && "kind" in value && kindCounts.get(value.kind)!.length === 1;
+    // A kind that occurs once stands for the settings that only it has: "random-geometric", without its mean degree.
+    const isSoleKind = detail !== "all" && "kind" in value && kindCounts.get(value.kind)!.length === 1;
     const settings = Object.keys(value).filter((key) => key !== "kind");
-    const shown = settings.filter((key) => text(key) !== "" && !(isSoleKind && members.get(key)!.isOwnNumber));
+    const shown = settings.filter((key) => text(key) !== "" && !(isSoleKind && members.get(key)!.isOwn));
     // A kind's only quantity needs no name: "lpl 125 ms".
     const isUnnamed = text("kind") !== "" && settings.length === 1 && splitUnit(value[settings[0]])?.unit;
     const parts = shown.flatMap((key) => [isUnnamed ? "" : keyWords(key), text(key)]);

@@ -1,7 +1,7 @@
 /** Generates editable scenario files for the stages of a question. */
 import { parse, stringify } from "yaml";
 import type { FreeSettings } from "../../../scenario/description.ts";
-import { valueAt } from "../../../scenario/load.ts";
+import { valueAt } from "../../../scenario/shape.ts";
 import type { Parameters, SweptValue } from "../../../scenario/sweep/axis.ts";
 import { toSweptValue } from "../../../scenario/sweep/format-value.ts";
 import type { LogParts } from "./log-parts.ts";

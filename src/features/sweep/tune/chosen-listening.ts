@@ -3,9 +3,8 @@
 import { routingTree } from "../../../run/common-faults/relay-loss.ts";
 import { type BuiltScenario, build } from "../../../run/setup/build.ts";
 import { SetupError } from "../../../run/setup/setup-error.ts";
-import { valueAt } from "../../../scenario/load.ts";
 import { scenarioOfProtocols } from "../../../scenario/network-overrides.ts";
-import { isSettings } from "../../../scenario/shape.ts";
+import { isSettings, valueAt } from "../../../scenario/shape.ts";
 import type { ChosenListening } from "../../../study/search/summary.ts";
 import type { Parameters } from "../../../study/study.ts";
 import type { StudyPlan } from "../study-plan.ts";

@@ -18,4 +18,4 @@ sweep:
       clusters: { nodes.placement: { kind: clusters, clusters: 4, radius: 10 m, width: 150 m, height: 150 m } }
       small-world: { topology: { kind: small-world, neighbours: 4, rewire: 10 % } }
   protocols.resonance.threshold: [0.02, 0.05, 0.1, 0.2]
-repeat: { seeds: 5 }
+repeat: { seeds: 6 }

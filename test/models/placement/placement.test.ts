@@ -14,6 +14,10 @@ const made: readonly (readonly [string, (size: Parameters<typeof context>[0]) =>
   ["line", (size) => placements.line.build({ spacing: 30, gateway: "middle" }, context(size))],
   ["random", (size) => placements.random.build({ width: 200, height: 100 }, context(size))],
   ["disc", (size) => placements.disc.build({ radius: 100 }, context(size))],
+  [
+    "clusters",
+    (size) => placements.clusters.build({ clusters: 3, radius: 10, width: 200, height: 100 }, context(size)),
+  ],
 ];
 
 describe.each(made)("%s", (name, place) => {
@@ -81,6 +85,19 @@ test("random positions are uniform over the rectangle", () => {
   expect(Math.abs(inLeftHalf - 2000)).toBeLessThan(127);
   expect(Math.abs(inLowerHalf - 2000)).toBeLessThan(127);
   expect(nodes.every(({ x, y }) => x >= 0 && x < 200 && y >= 0 && y < 100)).toBe(true);
+});
+
+it("clusters get the nodes in turn, each within its radius of one centre", () => {
+  const { nodes, gateways } = placements.clusters.build(
+    { clusters: 3, radius: 10, width: 2000, height: 1000 },
+    context({ count: 300, gateways: 1 }),
+  );
+  const distance = (a, b) => Math.hypot(a.x - b.x, a.y - b.y);
+  const within = nodes.slice(3).map((node, at) => distance(node, nodes[at]));
+  expect(Math.max(...within)).toBeGreaterThan(15);
+  expect(Math.max(...within)).toBeLessThanOrEqual(20);
+  expect(Math.min(distance(nodes[0], nodes[1]), distance(nodes[1], nodes[2]))).toBeGreaterThan(20);
+  expect(gateways).toEqual([{ x: 1000, y: 500 }]);
 });
 
 describe("a disc", () => {

@@ -81,6 +81,27 @@ describe("the pattern search", () => {
     );
   });
 
+  it("tries a mode that cuts off nodes at a lower power at the starting power too", async () => {
+    const parameters = [
+      { name: "power", patches: [{ power: 0 }, { power: 8 }], start: 1, setsRange: true },
+      { name: "mode", patches: [{ mode: "relays" }, { mode: "asleep" }], start: 0, isUnordered: true },
+    ];
+    const { settings } = await searchSettings({
+      ...{ parameters, spent: [], seeds: 16, budget: 500, runsSpent: () => 0 },
+      async measure({ power, mode }, seeds) {
+        // Sleep gains nothing on the first seed, so it loses the race of the modes.
+        const gains = Array.from(
+          { length: seeds },
+          (_, seed) => (mode === "asleep" ? Math.min(1, seed) : 0) - power / 40,
+        );
+        const gain = gains.reduce((a, b) => a + b) / seeds;
+        const refusal = mode === "asleep" && power === 0 ? { veto: { cause: "cut-off" }, constraint: 0 } : undefined;
+        return { gain, gainsBySeed: gains, objective: gain, loads: [refusal ? 4 : 0], margins: [0], refusal };
+      },
+    });
+    expect(settings).toEqual({ power: 8, mode: "asleep" });
+  });
+
   it.each([
     [["radio.listening"], false],
     [["radio.leaves"], true],

@@ -81,6 +81,19 @@ describe("the pattern search", () => {
     );
   });
 
+  it("gives further seeds to a mode that is far better on all but its first", async () => {
+    const { settings } = await searchSettings({
+      parameters: [{ name: "mode", patches: [{ mode: 0 }, { mode: 1 }], start: 0, isUnordered: true }],
+      ...{ spent: [], seeds: 12, budget: 500, runsSpent: () => 0 },
+      async measure({ mode }, seeds) {
+        const gains = Array.from({ length: seeds }, (_, seed) => mode * (seed === 0 ? -1.2 : 0.8));
+        const gain = gains.reduce((a, b) => a + b) / seeds;
+        return { gain, gainsBySeed: gains, objective: gain, loads: [], margins: [] };
+      },
+    });
+    expect(settings.mode).toBe(1);
+  });
+
   it("tries a mode that cuts off nodes at a lower power at the starting power too", async () => {
     const parameters = [
       { name: "power", patches: [{ power: 0 }, { power: 8 }], start: 1, setsRange: true },

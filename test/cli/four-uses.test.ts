@@ -28,7 +28,7 @@ it("a scenario runs, and delivers messages", () => {
 it("a sweep covers thresholds and topologies, and one of its seeds is reproduced", () => {
   outputOf("sweep", SITE, ...SHORT, ...TWO_SEEDS, "--out", "sweep");
   const rows = parse(outputOf("results", "sweep"), { columns: true });
-  expect(rows).toHaveLength(4 * 2 * 2);
+  expect(rows).toHaveLength(4 * 4 * 2);
   expect(existsSync(join(folder, "sweep/report.html"))).toBe(true);
   const { cell, seed, digest } = rows[5];
   const { protocols } = JSON.parse(outputOf("run", "sweep", "--cell", cell, "--seed", seed, "--json"));

@@ -200,6 +200,8 @@ describe("the argument of list", () => {
       "show",
       "expect",
       "references",
+      "compare.deadband",
+      "compare.only",
     ]);
     expect(names("nodes")).toEqual(expect.arrayContaining(["count", "board", "clockDrift", "placement"]));
     expect(names("audience")).toEqual(expect.arrayContaining(["who", "tolerance", "alarm.outside", "grace"]));

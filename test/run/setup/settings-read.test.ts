@@ -103,6 +103,7 @@ const SCENARIOS: readonly string[][] = [
     "encoder=",
   ),
   ["channel.fading=rayleigh", "nodes.placement={ kind: disc, radius: 9 m }"],
+  ["nodes.placement={ kind: clusters, radius: 2 m, width: 9 m, height: 9 m }"],
   ["channel.fading={ kind: nakagami, m: 2 }", "channel.selectiveFading={}"],
   ["channel={ fading: { kind: log-normal, deviation: 1 dB }, gains: { node-1: 1 dB }, links: { file: links.csv } }"],
   ["nodes={}", "topology={ kind: file, path: links.txt }", "radio=lora"],

@@ -250,7 +250,10 @@ ${ROWS_AS_BLOCKS}
 .as-blocks{
 ${ROWS_AS_BLOCKS}
 }
+.print-only{display:none}
 @media print{
+.print-only{display:block}
+.verdict .effect{display:none}
 details pre{columns:2;font-size:7pt}
 :root,:root[data-theme],:root:not([data-theme=light]){${themeProperties("light")};--ground:#fff}
 html{font-size:9.5pt}

@@ -84,7 +84,7 @@ describe("results on a terminal", () => {
     store.close();
     const summary = whole.report.tables.find(({ isSummary }) => isSummary);
     const heads = (all) => all.flatMap(({ id, unit, isDetail }) => (isDetail ? [] : { id, unit }));
-    expect(heads(columns.slice(1))).toEqual(heads(summary.columns));
+    expect(heads(columns.slice(1))).toEqual(heads(summary.columns.filter(({ id }) => id !== "cell")));
     for (const index of columns.slice(1).keys()) {
       const sum = groups[0].rows.slice(0, 6).reduce((total, { cells }) => total + cells[index + 1].value, 0);
       expect(sum / 6).toBeCloseTo(summary.groups[0].rows[0].cells[index].value, 6);

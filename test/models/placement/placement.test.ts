@@ -87,7 +87,7 @@ test("random positions are uniform over the rectangle", () => {
   expect(nodes.every(({ x, y }) => x >= 0 && x < 200 && y >= 0 && y < 100)).toBe(true);
 });
 
-it("clusters get the nodes in turn, each within its radius of one centre", () => {
+test("clusters get the nodes in turn, each within its radius of one centre", () => {
   const { nodes, gateways } = placements.clusters.build(
     { clusters: 3, radius: 10, width: 2000, height: 1000 },
     context({ count: 300, gateways: 1 }),

@@ -76,7 +76,7 @@ describe("settings", () => {
 
   it("are listed with their values", () => {
     expect(names.list({ "radio.listening.interval": "125 ms", "nodes.count": null })).toBe(
-      "listening interval 125 ms, number of nodes left out",
+      "listening interval 125 ms, number of nodes default",
     );
   });
 });

@@ -36,7 +36,7 @@ describe("the labels of a setting's values", () => {
     ],
     [
       ["[{who: all, at: 1 min}, {who: [1, 2]}]", "[]", null],
-      ["who all at 1 min + who (1; 2)", "none", "left out"],
+      ["who all at 1 min + who (1; 2)", "none", "default"],
     ],
     [
       ["[{who: all, at: 1 min}]", "[{who: all, at: 2 min}]"],
@@ -63,7 +63,7 @@ describe("the labels of a setting's values", () => {
     const { value } = fc.letrec((tie) => ({
       value: fc.oneof(
         { maxDepth: 4 },
-        fc.constantFrom(null, true, "true", 1, "1", "1 s", "grid", "a, b", "", " ", "a\nb", "none", "left out"),
+        fc.constantFrom(null, true, "true", 1, "1", "1 s", "grid", "a, b", "", " ", "a\nb", "none", "default"),
         fc.array(tie("value"), { maxLength: 3 }),
         fc.dictionary(fc.constantFrom("kind", "link", "a, b", "constructor", "0"), tie("value"), { maxKeys: 3 }),
       ),
@@ -94,7 +94,7 @@ it("settings that are null in a `together` step are left out of its labels", () 
     "topology grid",
     "topology random-geometric, topology mean degree 6",
     "topology mean degree 6",
-    "topology left out, topology mean degree left out",
+    "topology default, topology mean degree default",
   ]);
   expect(names.axis(axis).steps).toEqual([
     "grid",

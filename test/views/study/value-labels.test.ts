@@ -100,6 +100,6 @@ it("settings that are null in a `together` step are left out of its labels", () 
     "grid",
     "random-geometric / 6",
     "topology mean degree 6",
-    "left out / left out",
+    "default / default",
   ]);
 });

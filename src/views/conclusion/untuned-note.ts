@@ -32,8 +32,9 @@ export function untunedNotes(decision: Decision): Diagnostic[] {
   ];
 }
 
-/** The protocols that miss a limit on average, if the scenario states limits. */
+/** The protocols that miss a limit on average at every combination of factors, if the scenario states limits. */
 export function findMissingLimits({ study, groups }: Decision): readonly string[] {
   const entries = hasStatedLimits(study) ? groups.flatMap((group) => group.entries) : [];
-  return entries.flatMap((entry) => (findWorstMiss(entry) ? entry.arm.protocol : []));
+  const byProtocol = Map.groupBy(entries, ({ arm }) => arm.protocol);
+  return [...byProtocol].flatMap(([protocol, own]) => (own.every(findWorstMiss) ? protocol : []));
 }

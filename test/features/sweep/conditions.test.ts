@@ -241,7 +241,7 @@ describe("with tune", () => {
       "channel.pathLoss.referenceLoss=48 dB",
     ]);
     expect(search.settings["radio.txPower"]).toBe("-20 dBm");
-    expect(conditions.map(({ outcomes }) => outcomes[0]?.status)).toEqual(["missed", "met", undefined]);
+    expect(conditions.map(({ outcomes }) => outcomes[0]?.status)).toEqual(["missed", "met", undefined, undefined]);
     expect(group.outcome).toBe("winner");
     // In the folder of the variations, no run joins the group of another.
     const varied = await loadStoredStudy(join(folder, "faults"));

@@ -355,7 +355,7 @@ describe("an MQTT-SN gateway with a bridge to others", () => {
     expect(bench.unsubscribedTopics).toEqual([]);
   });
 
-  it("passes bridged messages to whoever subscribes by then, and never back over the bridge", () => {
+  it("passes bridged messages to the clients that have subscribed by then, and never back over the bridge", () => {
     const bench = subscribed({ hasBridge: true });
     bench.gateway.onBridge({ kind: "started", gateway: "h" });
     expect(bench.receiveBridged("x")).toEqual([publishPacket()]);

@@ -15,9 +15,9 @@ export function measureShape({ gateways, medium }: World): SiteShape {
   const { neighbours } = medium.reachability().graph;
   const hub = neighbours.reduce((best, { length }, node) => (length > neighbours[best].length ? node : best), 0);
   // A second breadth-first search, from the farthest node, rarely underestimates the diameter.
-  const { reached, hops } = searchFrom(
+  const { reached, hops } = farthestFrom(
     neighbours,
-    gateways.length > 0 ? gateways : [searchFrom(neighbours, [hub]).last],
+    gateways.length > 0 ? gateways : [farthestFrom(neighbours, [hub]).node],
   );
   return {
     neighbours: sumBy(neighbours, ({ length }) => length) / neighbours.length,
@@ -26,7 +26,11 @@ export function measureShape({ gateways, medium }: World): SiteShape {
   };
 }
 
-function searchFrom(neighbours: readonly Iterable<number>[], sources: readonly number[]) {
+/** The node farthest from some sources among those that they reach, with its hops and the number of those nodes. */
+export function farthestFrom(
+  neighbours: readonly Iterable<number>[],
+  sources: readonly number[],
+): { reached: number; node: number; hops: number } {
   const hops = new Int32Array(neighbours.length).fill(-1);
   const queue = [...sources];
   for (const source of sources) hops[source] = 0;
@@ -36,6 +40,6 @@ function searchFrom(neighbours: readonly Iterable<number>[], sources: readonly n
         hops[next] = hops[node] + 1;
         queue.push(next);
       }
-  const last = queue.at(-1)!;
-  return { reached: queue.length, last, hops: hops[last] };
+  const node = queue.at(-1)!;
+  return { reached: queue.length, node, hops: hops[node] };
 }

@@ -1,6 +1,7 @@
-/** Refuses the graph files that are no lists of links, with a line of NetworkX that converts them. */
+/** Refuses the graph files that are no plain lists of links, and says how to convert them. */
 
 import { ModelError } from "../../base/setting-error.ts";
+import { quoted } from "../table/name-text.ts";
 
 /** A file holds a graph in a format that is not read. */
 export class GraphFormatError extends ModelError {
@@ -53,9 +54,10 @@ export function rejectGraphFormat(text: string, path: string): void {
 
 /**
  * @param rows the cells of a text without known headings
- * @throws GraphFormatError if they are a matrix or an adjacency list
+ * @throws ModelError if they are a matrix, an adjacency list or tagged links
  */
 export function rejectGraphLayout(rows: readonly (readonly string[])[], path: string): void {
+  rejectTaggedLinks(rows, path);
   const isEntry = (cell: string) => !Number.isNaN(Number(cell)) || /^(?:True|False)$/u.test(cell);
   const spacedLine = 'l.replace(",", " ").replace(";", " ")';
   // A matrix may have a row of labels, and a column of them.
@@ -84,4 +86,25 @@ export function rejectGraphLayout(rows: readonly (readonly string[])[], path: st
       "an adjacency list",
       `nx.parse_adjlist(${spacedLine} for l in open(FILE) if l.strip())`,
     );
+}
+
+/**
+ * @param rows the cells of a text without known headings
+ * @throws ModelError if most rows begin with one tag, and two columns of the same nodes follow, as in TOSSIM's `gain 0 1 -53.3`
+ */
+export function rejectTaggedLinks(rows: readonly (readonly string[])[], path: string): void {
+  const wide = rows.filter(({ length }) => length > 2);
+  const tagged = [...Map.groupBy(wide, ([first]) => first).values()].find(({ length }) => 2 * length > rows.length);
+  if (tagged === undefined) return;
+  const [tag] = tagged[0];
+  const [firsts, seconds] = [1, 2].map((column) => new Set(tagged.map((row) => row[column])));
+  // The centre of a star begins each row too, but has each neighbour once, and weights that are no nodes.
+  const isStar = firsts.has(tag) || firsts.size === tagged.length;
+  const sharedCount = [...firsts].filter((name) => seconds.has(name)).length;
+  if (isStar || 2 * sharedCount < Math.max(firsts.size, seconds.size)) return;
+  throw new ModelError(
+    `${path} has no headings, and most of its rows begin with ${quoted(tag)}, which seems to be a tag and not a node`,
+    ["path"],
+    "keep only those rows, and name their columns in a first line, such as: tag from to rssi. A gain in dB equals the RSSI at 0 dBm",
+  );
 }

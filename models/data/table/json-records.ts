@@ -1,6 +1,7 @@
 /** Reads JSON as a table: one object per reading, on separate lines, in a list, or after a log line's prefix. */
 import { SettingError } from "../../base/setting-error.ts";
 import { stripColourCodes } from "./colour-codes.ts";
+import { findBatch, unfoldBatch } from "./json-batches.ts";
 
 // Readings nested in one JSON object, as sent by web services: {"channel": {…}, "feeds": [{…}, {…}]}.
 
@@ -107,22 +108,26 @@ interface ParsedObject {
 
 /**
  * Passes the column names to `onRecord` as line 0, then each object's values and end line, until it returns false. Nested keys are columns
- * too. If one object holds all readings in lists, their elements are the rows and the last column names the list.
+ * too. If one object holds all readings in lists, their elements are the rows and the last column names the list. If each object
+ * holds a batch of timed readings, each of those is a row, with the object's other keys.
  * @throws SettingError if an object is too long
  */
 export function forEachObject(pieces: Iterable<string>, fileName: string, onRecord: RecordHandler): void {
   let buffered: ParsedObject[] | undefined = [];
   let charsRead = 0;
   let cellsOf = (_: ParsedObject): string[] => [];
+  let unfold = (object: ParsedObject): readonly ParsedObject[] => [object];
+  const emit = (object: ParsedObject): boolean =>
+    unfold(object).every((row) => onRecord(cellsOf(row), row.line) !== false);
   const fillEntity = entityReader();
   const begin = (parsed: readonly ParsedObject[]): boolean => {
     buffered = undefined;
-    const columns = inferColumns(parsed);
+    const batch = findBatch(parsed.map(({ values }) => values));
+    if (batch !== undefined)
+      unfold = (object) => unfoldBatch(object.values, batch).map((values) => ({ ...object, values }));
+    const columns = inferColumns(parsed.flatMap(unfold));
     cellsOf = columns.cellsOf;
-    return (
-      onRecord(columns.names, 0, columns.paths) !== false &&
-      parsed.every((object) => onRecord(cellsOf(object), object.line) !== false)
-    );
+    return onRecord(columns.names, 0, columns.paths) !== false && parsed.every(emit);
   };
   for (const { text, words, list, line } of scanReadings(pieces, fileName)) {
     const values = flatten(text);
@@ -132,7 +137,7 @@ export function forEachObject(pieces: Iterable<string>, fileName: string, onReco
     const found = { words, values, line };
     charsRead += text.length;
     if (buffered === undefined) {
-      if (onRecord(cellsOf(found), line) === false) return;
+      if (!emit(found)) return;
     } else {
       buffered.push(found);
       if (charsRead > PREFIX_LENGTH && !begin(buffered)) return;

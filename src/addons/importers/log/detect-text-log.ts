@@ -152,7 +152,11 @@ export function detectTextLog(text: LogText, fileName: string, requested: LogHin
   const messages = collector.texts();
   const { texts } = messages;
   const priority = findPriorityColumn(priorities, counts, isKnownAlarm);
-  const [state] = states.stateColumns(order === "newest-first").sort((a, b) => b.changeCount - a.changeCount);
+  const isUnread = (column: string) => !parsed.rows.endColumns?.includes(column);
+  const [state] = states
+    .stateColumns(order === "newest-first")
+    .filter(({ column }) => isUnread(column))
+    .sort((a, b) => b.changeCount - a.changeCount);
   const lacksAlarms = isTable && hints.event === undefined && event === undefined && priority === undefined;
   const byValues = isTable && hints.event === undefined ? offerByValues(mayBeStates, counts) : [];
   const offer = offerAlarms(state, priority, counts) ?? (byValues.length === 1 ? byValues[0] : undefined);
@@ -171,7 +175,7 @@ export function detectTextLog(text: LogText, fileName: string, requested: LogHin
     ...parsed,
     ...eventInfo,
     otherTexts: chosen.otherTexts,
-    unreadColumns: isTable ? chosen.unread.map(({ name }) => name) : [],
+    unreadColumns: isTable ? chosen.unread.map(({ name }) => name).filter(isUnread) : [],
     areNodesGuessed: isTable && hints.node === undefined && parsed.recordings.nodes.length > 1,
     notes,
     rows,

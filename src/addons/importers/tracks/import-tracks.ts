@@ -1,6 +1,7 @@
 /** Recognises the formats of tracks that are tables in some form, and gives them a header. */
 import { diagnose } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { US_PER_S } from "../../../../models/base/units.ts";
+import { rejectTaggedLinks } from "../../../../models/data/site/graph-formats.ts";
 import { splitCells } from "../../../../models/data/table/records.ts";
 import type { TrackFile } from "../../../../models/mobility/track-file.ts";
 import { distanceM } from "../../../../models/placement/placement.ts";
@@ -47,6 +48,7 @@ function readSpaced(lines: readonly string[], file: TrackFile): boolean {
     file.rows = file.rows.map((row) => ({ ...row, atUs: row.atUs - startUs, x: row.x - left, y: row.y - bottom }));
   } else if (first.length === 4 && first.slice(2).every(isNumber)) {
     file.format = "four columns";
+    rejectTaggedLinks(filled, file.path);
     const comments = lines.slice(0, start).map((line) => splitRow(line.replace("#", "")));
     const header = comments.findLast((cells) => cells.length === 4 && isHeader(cells)) ?? inferHeader(filled, file);
     readFrom(start, header);

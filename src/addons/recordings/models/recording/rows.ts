@@ -27,6 +27,7 @@ import { defaultFormat } from "../table/default-format.ts";
 import { SEPARATORS, type TableFormat } from "../table/format.ts";
 import { GrowingArray } from "../table/growing-array.ts";
 import { LineTally } from "../table/line-tally.ts";
+import { EndTimeSearch } from "./end-times.ts";
 import { holdsFractions, type StateColumn, StateSearch } from "./state-column.ts";
 import { OVERFULL_REMEDY, type UnreadRows } from "./unread-rows.ts";
 
@@ -64,6 +65,8 @@ export interface Rows extends UnreadRows {
   readonly likelyNodeColumn: NodeColumn | undefined;
   /** In a table of messages, the unread column that tells the most rows with equal texts apart. */
   readonly unreadState?: StateColumn | undefined;
+  /** In a journal, the columns from which all-clears take their times. */
+  readonly endColumns?: readonly string[];
   /** Rows skipped because their time, value or node was unreadable. */
   readonly skipped: LineTally;
   /** Number of skipped rows that mark a missing reading. */
@@ -154,7 +157,13 @@ export function readRows(
     if (reader.count > MAX_ROWS) throw tooLargeError(`more than ${MAX_ROWS} rows`, fileName);
   });
   reader ??= readerFor([]);
-  return { ...reader.finish(fileName), above, untimed, firstUntimed, areMessages, messageColumns, withoutLevel };
+  const rows = reader.finish(fileName);
+  if (messageColumns !== undefined)
+    messageColumns = {
+      ...messageColumns,
+      unread: messageColumns.unread.filter((name) => !rows.endColumns?.includes(name)),
+    };
+  return { ...rows, above, untimed, firstUntimed, areMessages, messageColumns, withoutLevel };
 }
 
 /** An unreadable row, for the error message. */
@@ -199,6 +208,7 @@ class RowReader {
   readonly #search: NodeColumnSearch | undefined;
   readonly #mayBeStates: readonly Column[];
   readonly #states: StateSearch;
+  readonly #endTimes: EndTimeSearch | undefined;
   readonly #isNewestFirst: boolean;
   #firstUnreadable: RowError | undefined;
 
@@ -219,6 +229,11 @@ class RowReader {
       if (format.fraction !== undefined) throw fractionError(names[times[0]]);
       const read = timeReader(format);
       this.#parseTime = (cells) => read((cells[times[0]] ?? "").trim());
+      // Any count would pass for an elapsed time.
+      const hasDates = !/^elapsed|^clock$/.test(format.time);
+      const further = [...mayBeStates, ...layout.quantities.map((index) => ({ name: names[index], index }))];
+      if (areMessages && hasDates && format.separator !== "lines")
+        this.#endTimes = new EndTimeSearch(further, timeReader(format));
     } else {
       const read = joinedTimeReader(format, times.length);
       this.#parseTime = (cells) => read(times.map((at) => (cells[at] ?? "").trim()));
@@ -296,6 +311,7 @@ class RowReader {
       this.#withoutNode.add(line);
       return false;
     }
+    this.#endTimes?.addRow(this.count, timeUs, text, cells);
     this.#timesUs.push(timeUs);
     this.#values.push(number);
     this.#lines.push(line);
@@ -317,6 +333,7 @@ class RowReader {
     if (this.#areMessages && this.count === 0 && this.#overfull.count > 0)
       throw overfullError(this.#overfull, fileName);
     const hasNodes = this.#layout.node !== undefined || this.#layout.values.length > 1;
+    const endColumns = this.#endTimes?.apply(this.#timesUs.values()) ?? [];
     const timesUs = this.#isClock ? fromFirstDay(this.#timesUs.values()) : this.#timesUs.values();
     const lines = this.#lines.values();
     const nodes = hasNodes ? this.#nodes.values() : undefined;
@@ -336,12 +353,14 @@ class RowReader {
       lines: once(lines),
       nodes: nodes && once(nodes),
       repeated,
+      endColumns,
       otherMetrics: this.#otherMetrics,
       nodeNames: hasNodes ? this.#nodeNames : undefined,
-      likelyNodeColumn: this.#search?.bestColumn(),
+      // The search saw the repeated starts, for which it would take an alarm's number for a node.
+      likelyNodeColumn: endColumns.length > 0 ? undefined : this.#search?.bestColumn(),
       unreadState: this.#states
         .stateColumns(this.#isNewestFirst)
-        .filter((column) => !holdsFractions(column))
+        .filter((column) => !holdsFractions(column) && !endColumns.includes(column.column))
         .sort((a, b) => b.changeCount - a.changeCount)[0],
       [this.#areMessages ? "overfullMessages" : "overfullReadings"]: this.#overfull,
       withoutNode: this.#withoutNode,

@@ -1,6 +1,7 @@
 /** Looks up table columns by name. */
 
 import { SettingError } from "../../../../../models/base/setting-error.ts";
+import { RECEPTION_PATH, unfoldedNames } from "../../../../../models/data/table/json-batches.ts";
 import { didYouMean, quoted, quotedList, splitNames } from "../../../../../models/data/table/name-text.ts";
 
 /** The names of the columns that hold the time, the value and (optionally) the node. */
@@ -49,9 +50,6 @@ export function columnNames(header: readonly string[], first: readonly string[] 
   });
 }
 
-/** Keys under which LoRaWAN servers list the gateways that heard an uplink, and its radio settings. */
-const RECEPTION_PATH =
-  /(?:^|\.)(?:hotspots|gateways|gws|receivers|base_?stations|lrrs|[rt]x_?info|rx_?metadata|uplink_message\.settings)(?:\.|[_[]\d)/i;
 const RECEIVER_NAME =
   /^(?:gateway|gw|hotspot|receiver|rx(?!$)|(?:heard|received)[ _-]?by)[ _.-]?(?:id|eui|name|node|mac|lat(?:itude)?|lon(?:g|gitude)?|lng|alt(?:itude)?|elevation|distance)?$/i;
 
@@ -110,6 +108,9 @@ export function columnIndex(setting: string, name: string, columns: readonly str
   const exactIndex = columns.indexOf(name);
   const index = exactIndex < 0 ? distinctNames(columns).indexOf(name) : exactIndex;
   if (index < 0) {
+    // Scenarios of earlier releases name the first element of a batch.
+    const unfolded = unfoldedNames(name).find((other) => columns.includes(other));
+    if (unfolded !== undefined) return columnIndex(setting, unfolded, columns, fileName);
     throw new SettingError({
       path: setting,
       found: `no column ${quoted(name)} in ${fileName}, which has columns ${quotedList(columns)}`,

@@ -102,6 +102,10 @@ function rowWarnings({ fileName, rows, recordings, traces, noun, listed }: Trace
     ...overfullRowWarnings(fileName, rows),
     ...untimedLineWarnings(fileName, rows, rows.lines.length + skipped.count),
   );
+  if (rows.endColumns?.length) {
+    const text = `${fileName}: rows that repeat an alarm's text and start take their own time from ${quotedList(rows.endColumns)}.`;
+    diagnostics.push(diagnose("log-reading", text, { values: { file: fileName, columns: rows.endColumns } }));
+  }
   if (skipped.count > 0) {
     const withoutNodeCount = rows.withoutNode?.count ?? 0;
     const isDamaged = emptyCount + withoutNodeCount < skipped.count;

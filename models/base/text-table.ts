@@ -16,7 +16,7 @@ export class TextTable {
   readonly texts: readonly string[];
   /** Mean length in UTF-8. */
   readonly meanBytes: number;
-  /** Indices of the texts with a relevant priority, and of their all-clears; `undefined` if the source has no priorities. */
+  /** Indices of the texts with a relevant priority; `undefined` if the source has no priorities. */
   readonly urgent: ReadonlySet<number> | undefined;
   /** Training examples, if any. */
   readonly lessons: readonly TrainingExample[] | undefined;

@@ -710,6 +710,10 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       onlyWith: ["radio", "nearby-subscribers"],
       text: "With `audience.hops`, a protocol's own listening mode no longer changes who subscribes.",
     },
+    {
+      onlyWith: ["logs"],
+      text: "A JSON record's batch of timed readings is read whole, a journal's all-clears take their own times, and `only: urgent` sends no routine row.",
+    },
   ],
 };
 

@@ -29,8 +29,8 @@ export interface SampleReporterSettings {
   readonly delta: number | undefined;
   /** Which texts are repeats; by default, one equal to the last published. */
   readonly repeats?: Repeats | undefined;
-  /** Optional filter applied before the deadband. */
-  readonly isWanted?: ((value: number) => boolean) | undefined;
+  /** If set, only these texts and the node's all-clears are published. */
+  readonly urgent?: ReadonlySet<number> | undefined;
   /** Maximum batching delay, µs; `undefined` disables batching. */
   readonly batchUs: number | undefined;
   /** Idle time after which the last reading is republished, µs; omit if the protocol has its own keep-alive. */
@@ -109,13 +109,17 @@ export class SampleReporter {
   /** See {@link ProtocolNode.scanSamples}. */
   scan(block: SampleBlock, from: number, to: number): number {
     if (this.#rateLimiter.isHolding || this.#rule instanceof RecentTextRule) return from;
-    for (let i = from; i < to; i++) if (this.#isDue(block.values[i])) return i;
+    for (let i = from; i < to; i++) if (this.#isDue(block.values[i], block.firstOrdinal + i)) return i;
     return to;
   }
 
-  #isDue(value: number): boolean {
-    const { isWanted } = this.#settings;
-    return (isWanted === undefined || isWanted(value)) && this.#rule.isDue(value);
+  #isDue(value: number, ordinal: number): boolean {
+    return this.#isWanted(value, ordinal) && this.#rule.isDue(value);
+  }
+
+  #isWanted(value: number, ordinal: number): boolean {
+    const { urgent } = this.#settings;
+    return urgent === undefined || urgent.has(value) || this.#host.isAllClear?.(ordinal) === true;
   }
 
   /** See {@link Comparing.compare}. */
@@ -135,8 +139,8 @@ export class SampleReporter {
       this.#publishTo(to, value, ordinal, takenAtUs, sink);
       return;
     }
-    if (!this.#isDue(value)) {
-      if (this.#settings.isWanted?.(value) !== false) this.#rateLimiter.supersede(value);
+    if (!this.#isDue(value, ordinal)) {
+      if (this.#isWanted(value, ordinal)) this.#rateLimiter.supersede(value);
       return;
     }
     const change = { value, ordinal, timeUs: takenAtUs };

@@ -149,6 +149,10 @@ function splicedSubjects(
     sharedWithinUs: before?.sharedWithinUs,
     at: (ordinal) =>
       ordinal < cut ? (before?.at(ordinal) ?? 0) : offsetSubject(after?.at(ordinal - cut + skipped) ?? 0),
+    ...((before?.isAllClear ?? after?.isAllClear) && {
+      isAllClear: (ordinal: number) =>
+        (ordinal < cut ? before?.isAllClear?.(ordinal) : after?.isAllClear?.(ordinal - cut + skipped)) ?? false,
+    }),
     nameOf: (subject) =>
       (subject < SECOND_SUBJECT_BASE ? before?.nameOf(subject) : after?.nameOf(subject - SECOND_SUBJECT_BASE)) ?? "",
     isAbout(text, subject, written) {

@@ -58,6 +58,15 @@ describe("an all-clear", () => {
     expect(urgent).toMatchObject({ missedAllClears: 0, samples: 8, updates: 6 });
   });
 
+  it("makes no other row of its text urgent", () => {
+    const rows = ["info", "info", "raised", "info", "info"].flatMap((state) => [
+      `${state},Valve moved`,
+      "info,Shift ends",
+    ]);
+    const { urgent } = metricsOf(rows, STATES, "protocols.urgent={ kind: mqtt, only: urgent }");
+    expect(urgent).toMatchObject({ events: 1, allClears: 1, missedAllClears: 0, updates: 2 });
+  });
+
   it("needs an earlier alarm, and counts once for each state", () => {
     const states = ["cleared", "raised", "acknowledged", "cleared", "cleared"];
     const rows = states.map((state) => `${state},${FAULTS[0]}`);

@@ -23,10 +23,10 @@ type OnlySetting = "urgent" | undefined;
 type OnlyValues = Parameters<typeof planKeepAlive>[0] & { readonly only: OnlySetting };
 
 /**
- * The sample filter for `only`, or `undefined`.
+ * The texts that `only` lets pass, or `undefined`.
  * @throws ProtocolSettingError if texts have no priority, or heartbeats would repeat the last one
  */
-function urgentFilter(values: OnlyValues, context: ProtocolContext): ((value: number) => boolean) | undefined {
+function urgentTexts(values: OnlyValues, context: ProtocolContext): ReadonlySet<number> | undefined {
   if (values.only === undefined) return undefined;
   const urgent = context.texts?.urgent;
   if (urgent === undefined)
@@ -41,14 +41,14 @@ function urgentFilter(values: OnlyValues, context: ProtocolContext): ((value: nu
       ["only"],
       "write will: sensors/{node}/status, so that the broker reports which nodes are alive",
     );
-  return (value) => urgent.has(value);
+  return urgent;
 }
 
 function urgentOnlyNotes(only: OnlySetting, { texts }: Pick<ProtocolContext, "texts">): readonly string[] {
   if (only === undefined || texts?.urgent === undefined) return [];
   const { size } = texts.urgent;
   return [
-    `Only texts with an event priority, and any all-clears of those, are published: ${size} of the ${texts.texts.length} distinct texts.`,
+    `Only the texts with an event priority (${size} of the ${texts.texts.length} distinct texts) and their all-clears are published.`,
   ];
 }
 
@@ -116,7 +116,7 @@ export const mqtt = defineProtocol({
   summary: "MQTT 3.1.1 over TCP to a broker at the gateway; every sample is published.",
   source: SOURCE,
   parameters: describe({ ...MQTT_PARAMETERS, only: ONLY_PARAMETER }),
-  build: (values, context) => buildMqttProtocol(values, undefined, context, urgentFilter(values, context)),
+  build: (values, context) => buildMqttProtocol(values, undefined, context, urgentTexts(values, context)),
   notes: (values, context) => [
     ...urgentOnlyNotes(values.only, context),
     ...deadbandNotes({}, context),

@@ -45,21 +45,26 @@ export interface TextThreshold {
 
 /**
  * Applies a send filter to a log.
- * @param isSent whether to send a text, given the last one sent (`undefined` at first)
+ * @param isSent whether to send a text, given the last one sent (`undefined` at first) and whether its row is an all-clear
  */
-export function filterLog(log: TextLog, isSent: (text: number, last: number | undefined) => boolean): FilteredLog {
+export function filterLog(
+  log: TextLog,
+  isSent: (text: number, last: number | undefined, isAllClear: boolean) => boolean,
+): FilteredLog {
   const texts: number[] = [];
   let staleUs = 0;
   let missedAllClears = 0;
   const detected = log.series.flatMap(({ timesUs, values }, node) => {
+    const allClears = log.allClears?.[node] ?? [];
+    const clearedUs = new Set(allClears.map(({ startUs }) => startUs));
     let last: number | undefined;
     const sentUs = Array.from(values).flatMap((text, i) => {
-      if (!isSent(text, last)) return [];
+      if (!isSent(text, last, clearedUs.has(timesUs[i]))) return [];
       last = text;
       texts.push(text);
       return [timesUs[i]];
     });
-    for (const { startUs, endUs } of log.allClears?.[node] ?? []) {
+    for (const { startUs, endUs } of allClears) {
       const firstUs = sentUs[bisectFirst(-1, sentUs.length, (at) => sentUs[at] >= startUs)];
       if (!(firstUs < endUs)) missedAllClears++;
     }
@@ -107,7 +112,9 @@ export function trafficLines(texts: TextTable, log: TextLog, resonance: TextTria
   const { urgent } = texts;
   const filters: readonly Filter[] = [
     applyFilter("without repetitions", (text, last) => text !== last),
-    ...(urgent === undefined ? [] : [applyFilter("by priority", (text) => urgent.has(text))]),
+    ...(urgent === undefined
+      ? []
+      : [applyFilter("by priority", (text, _last, isAllClear) => isAllClear || urgent.has(text))]),
     { ...resonance, how: `with Resonance at ${resonance.delta}`, messages: resonance.reports },
   ];
   const remaining = filters.map(

@@ -75,9 +75,8 @@ export class TextCollector {
   /**
    * The messages as nodes encode and send them. A message begins with its state, unless its text implies that state, even with the
    * numbers masked. Call it once all rows are read.
-   * @param allClears the messages that end an alarm in some row. They are urgent, like the alarms.
    */
-  texts(allClears: readonly number[] = []): TextTable {
+  texts(): TextTable {
     const messages = this.#messages;
     if (!this.#hasStates) return new TextTable(messages.map(({ text }) => text));
     const templates = messages.map(({ text }) => maskDigits(text));
@@ -92,7 +91,7 @@ export class TextCollector {
     });
     return new TextTable(
       messages.map(({ text }, index) => prefixes[index] + text),
-      new Set([...[...messages.keys()].filter((index) => messages[index].isAlarm), ...allClears]),
+      new Set([...messages.keys()].filter((index) => messages[index].isAlarm)),
       undefined,
       prefixes,
     );

@@ -118,8 +118,8 @@ function createLogSensor(
   const rows = { ...readRows(readPieces(), fileName, columns, format, collector.read), cut: collector.cut };
   const recordings = toRecordings(rows, fileName, format);
   const allClears = new Map(recordings.nodes.map((recording) => [recording, collector.findAllClears(recording)]));
-  const clearing = [...allClears].flatMap(([{ values }, marks]) => [...values.filter((_, row) => marks[row] === 1)]);
-  const texts = collector.texts(clearing);
+  const hasAllClears = [...allClears.values()].some((marks) => marks.includes(1));
+  const texts = collector.texts();
   const [severity] = collector.events.listSeverities();
   if (sharedWithin !== undefined && (collector.events.hasSeverities || eventValues !== undefined))
     throw new SettingError({
@@ -138,7 +138,7 @@ function createLogSensor(
     const windows = subjects && eventWindows(recording, subjects, Number.POSITIVE_INFINITY);
     return {
       windows,
-      messages: { texts, subjects, allClears: clearing.length > 0 ? allClears.get(recording) : undefined, meanings },
+      messages: { texts, subjects, allClears: hasAllClears ? allClears.get(recording) : undefined, meanings },
     };
   };
   const replayed = logSensor({ fileName, rows, recordings, annotate, speedup, parts, noun: "message" });

@@ -170,6 +170,10 @@ function checkAlarm({ audience }: FreeSettings): InvalidSetting[] {
 function checkRule(alarm: unknown, path: SettingPath): InvalidSetting[] {
   if (!isSettings(alarm)) return [];
   const rules = ALARM_RULES.filter((rule) => Object.hasOwn(alarm, rule));
+  if (rules.includes("rate") && Object.hasOwn(alarm, "hysteresis")) {
+    const expected = "a hysteresis only with outside, above or below";
+    return [{ path: [...path, "hysteresis"], about: "key", found: "one with rate", expected, hint: "remove it" }];
+  }
   if (rules.length === 1) return [];
   const found = rules.length === 0 ? "no rule" : rules.join(" and ");
   return [{ path, about: "value", found, expected: "exactly one of outside, above, below, rate" }];

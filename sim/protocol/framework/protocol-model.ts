@@ -2,6 +2,7 @@
 
 import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Encoder } from "../../../models/base/encoder.ts";
+import type { LevelLimits } from "../../../models/base/limit-alarm.ts";
 import type { Model, Parameters, Values } from "../../../models/base/parameters.ts";
 import type { RadioRemedies } from "../../../models/base/radio-remedies.ts";
 import type { RngKey } from "../../../models/base/random.ts";
@@ -37,9 +38,7 @@ export interface ReportTimes {
 }
 
 /** An alarm condition: outside [low, high], or a change of `change` within `withinUs`. */
-export type AlarmLimits =
-  | { readonly low: number; readonly high: number }
-  | { readonly change: number; readonly withinUs: number };
+export type AlarmLimits = LevelLimits | { readonly change: number; readonly withinUs: number };
 
 /** Scenario information available while building a protocol. */
 export interface ProtocolContext extends SampleSymbols {

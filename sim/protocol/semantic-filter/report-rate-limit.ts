@@ -3,6 +3,7 @@
  * The limit is bypassed when an alarm starts or ends. As in firmware, nodes are configured with the alarm limits.
  */
 
+import { isInAlarm, type LevelLimits } from "../../../models/base/limit-alarm.ts";
 import { RateOfChangeAlarm } from "../../../models/base/rate-of-change-alarm.ts";
 import { US_PER_MS } from "../../../models/base/units.ts";
 import type { Host, PlainData } from "../../host.ts";
@@ -172,7 +173,7 @@ export class ReportRateLimiter {
 
   #alarmedUntilUs(value: number, atUs: number): number {
     if (this.#rateAlarm !== undefined) return Math.max(0, this.#rateAlarm.alarmEndUs(atUs, value));
-    const { low, high } = this.#limits as { readonly low: number; readonly high: number };
-    return value < low || value > high ? INDEFINITE_US : 0;
+    const wasInAlarm = (this.#reportedAlarmUntilUs ?? 0) > atUs;
+    return isInAlarm(value, this.#limits as LevelLimits, wasInAlarm) ? INDEFINITE_US : 0;
   }
 }

@@ -1,11 +1,12 @@
 /** Applies an alarm rule to a time series, the same way for ground truth and estimates. */
+import { isInAlarm, type LevelLimits } from "../../../models/base/limit-alarm.ts";
 import { RateOfChangeAlarm } from "../../../models/base/rate-of-change-alarm.ts";
 import type { AudienceSettings } from "../../scenario/resolved.ts";
 import { NumberColumn } from "../metrics/number-column.ts";
 import type { AlarmUpdates } from "./detection.ts";
 import type { UpdateSeries } from "./estimate-record.ts";
 
-/** The scenario's alarm rule; exactly one field is set. */
+/** The scenario's alarm rule; exactly one condition is set. */
 export type AlarmRule = NonNullable<AudienceSettings["alarm"]>;
 
 /**
@@ -76,15 +77,20 @@ function alarmedUntil(rule: AlarmRule): AlarmedUntil {
     const change = new RateOfChangeAlarm(rate.change, rate.within);
     return (atUs, value) => change.alarmEndUs(atUs, value);
   }
-  // NaN fails both comparisons.
-  const { low, high } = alarmBounds(rule);
-  return (_atUs, value) => (value < low || value > high ? Number.POSITIVE_INFINITY : Number.NEGATIVE_INFINITY);
+  const limits = alarmBounds(rule);
+  let wasInAlarm = false;
+  return (_atUs, value) => {
+    // The hysteresis holds across a data gap.
+    if (Number.isNaN(value)) return Number.NEGATIVE_INFINITY;
+    wasInAlarm = isInAlarm(value, limits, wasInAlarm);
+    return wasInAlarm ? Number.POSITIVE_INFINITY : Number.NEGATIVE_INFINITY;
+  };
 }
 
 /** The range of readings that a threshold rule treats as normal. */
-export function alarmBounds({ outside, above, below }: Partial<AlarmRule> = {}) {
+export function alarmBounds({ outside, above, below, hysteresis }: Partial<AlarmRule> = {}): LevelLimits {
   const low = outside?.[0] ?? below ?? Number.NEGATIVE_INFINITY;
-  return { low, high: outside?.[1] ?? above ?? Number.POSITIVE_INFINITY };
+  return { low, high: outside?.[1] ?? above ?? Number.POSITIVE_INFINITY, ...(hysteresis && { hysteresis }) };
 }
 
 /** The alarm intervals of one estimate, and the updates that left it in alarm. */

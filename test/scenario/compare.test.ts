@@ -31,6 +31,21 @@ function filterOf({ threshold, encoder: { range, dimensions, levels = dimensions
 }
 
 describe("compare", () => {
+  it("gives an added row the settings of the usual row of its kind", () => {
+    const added = [
+      "protocols.udp=deadband",
+      "protocols.twin=resonance",
+      "protocols.own={ kind: mqtt-sn, delta: 2 °C }",
+    ];
+    const { protocols } = settingsOf(...added, "protocols.gossip={ kind: resonance, route: flood }");
+    expect(protocols.twin).toEqual({ ...protocols.resonance, title: undefined });
+    expect(protocols).toMatchObject({
+      udp: { delta: 1 },
+      own: { delta: 2, qos: -1 },
+      gossip: { threshold: protocols.resonance.threshold, ttl: 16 },
+    });
+  });
+
   it("expands into five rows with the same deadband and lean payloads", () => {
     const { protocols } = settingsOf();
     expect(Object.keys(protocols)).toEqual(ROWS);

@@ -3,6 +3,7 @@
 import { relative, resolve, sep } from "node:path";
 import { baseName } from "../../../../models/data/table/name-text.ts";
 import { type LogText, toLogText } from "../../../../models/data/table/sample.ts";
+import type { FreeSettings } from "../../../scenario/description.ts";
 import { parseQuantity } from "../../../scenario/quantity.ts";
 import {
   detectLog,
@@ -13,7 +14,7 @@ import {
   summarizeLog,
 } from "../../importers/api.ts";
 import { findValueRange, type ValueRange } from "../../recordings/models/api.ts";
-import { checkAlarmFits, type ParsedAlarm } from "./alarm-option.ts";
+import { checkAlarmFits, type ParsedAlarm, withHysteresis } from "./alarm-option.ts";
 import { draftTextScenario, renderNumericScenario } from "./scenario-template.ts";
 import { suggestSettings } from "./suggest-settings.ts";
 
@@ -44,6 +45,8 @@ export interface ScenarioDraft {
   readonly isTextLog: boolean;
   /** The unit of the readings, if known. */
   readonly unit?: string | undefined;
+  /** For readings: adds a hysteresis that suits the log to the user's alarm rule. */
+  readonly completeAlarm?: (rule: FreeSettings) => FreeSettings;
   /** A summary of the log, then any warnings. */
   readonly sentences: readonly string[];
   /** One per node named in the log. */
@@ -84,11 +87,13 @@ export function draftScenario(file: string, log: LogText | string, options: Draf
   const unit = options.unit ?? usableUnit(detected.unit) ?? alarm?.unit;
   checkAlarmFits(alarm, { isTextLog: false, unit }, fileName);
   const suggestion = suggestSettings(nodes.map(({ values }) => values));
-  const text = renderNumericScenario(detected, path, suggestion, { unit, alarm: alarm?.rule });
+  const completeAlarm = (rule: FreeSettings) => withHysteresis(rule, suggestion, unit);
+  const text = renderNumericScenario(detected, path, suggestion, { unit, alarm: alarm && completeAlarm(alarm.rule) });
   return {
     text,
     isTextLog: false,
     unit,
+    completeAlarm,
     sentences: [formatLogSummary(summary), ...summary.warnings.map((warning) => `Note: ${warning}`)],
     alike: detected.alikeValues,
     ranges: (rows.nodeNames ?? []).map((node, at) => ({ node, ...findValueRange([nodes[at].values]) })),

@@ -39,31 +39,29 @@ export function renderNumericScenario(
   { unit, alarm }: { readonly unit: string | undefined; readonly alarm: FreeSettings | undefined },
 ): string {
   const value = (amount: number) => (unit === undefined ? String(amount) : `${amount} ${unit}`);
-  const { range, tolerance, threshold, dimensions } = suggestion;
+  const { range, tolerance, deadband } = suggestion;
   return `${openingLines(log, "readings", `, one every ${duration(log.recordings.periodUs / 1e6)}`)}
 ${durationLine(log, SHARED_LOG_NODES)}
 
 # Board, distances and battery are not in the log: replace these examples with yours ("resonance list boards").
 ${nodesComment(log)}
 ${deploymentLines(log, SHARED_LOG_NODES)}
-reporting: zigbee2mqtt # reports at least 10 s apart, but alarms at once; a heartbeat every hour
+reporting: { silence: 1 h } # a filter repeats its last reading after an hour without a change
 
 ${sensorLines(log, path)}
 
 ${audienceLines(log, suggestion, value, alarm)}
 
 # Resonance's range covers the log's readings with a 10 % margin on either side. Values outside it are indistinguishable.
-${dimensions === undefined ? "" : `# This many dimensions resolve ${value(tolerance)} in this range, but make messages longer.\n`}encoder: { kind: level-hdc, range: [${value(range[0])}, ${value(range[1])}]${dimensions === undefined ? "" : `, dimensions: ${dimensions}`} }
+encoder: { kind: level-hdc, range: [${value(range[0])}, ${value(range[1])}] }
 
-# Compared: sending every reading, a deadband at the tolerance, and Resonance with the equivalent threshold
-# (${threshold} of the encoder's range is ${value(tolerance)}).
-protocols:
-  mqtt:
-  mqtt-deadband: { delta: ${value(tolerance)}, payload: compact }
-  mqtt-sn: { delta: ${value(tolerance)}, payload: compact }
-  deadband: { delta: ${value(tolerance)} }
-  resonance: { threshold: ${threshold}, route: flood }
-  resonance-tree: { kind: resonance, threshold: ${threshold}, route: tree }
+# Plain MQTT sends every reading. All other rows send only changes beyond the deadband, which is ${deadband === tolerance ? "the tolerance" : "the finest that this range allows"}.
+compare: { deadband: ${value(deadband)}, only: [mqtt, mqtt-deadband, mqtt-sn] }
+protocols: # these rows get the same deadband
+  deadband: # bare UDP datagrams
+  resonance: { title: Resonance (gossip), route: flood } # relays flood each message, as published
+  resonance-tree: { kind: resonance, route: tree } # on the same routes as MQTT
+warmup: 0 s # every alarm of the log counts
 `;
 }
 
@@ -95,7 +93,7 @@ ${isShared(log) ? `  count: ${copies}\n` : ""}${isShared(log) && copies === 1 ? 
   mains: relays # relays are mains-powered, as with Thread and Zigbee. If all run on batteries: none
 radio: { kind: ieee802154, txPower: 0 dBm, ${queue}leaves: { kind: sleepy-leaf, pollInterval: ${formatPeriodSetting(pollS)} } } # the others sleep, and poll ${polling}
 channel: { environment: office } # or factory, urban, open-field: path loss and fading. For your own site: resonance calibrate
-battery: { kind: linear, capacity: 2000 mAh }`;
+battery: { kind: cr2032 } # a coin cell. On a larger battery, most protocols would reach its shelf life`;
 }
 
 const countSamples = (log: DraftedLog, copies: number) => log.rows.values.length * (isShared(log) ? copies : 1);
@@ -145,7 +143,8 @@ function audienceLines(
   value: (reading: number) => string,
   alarm: FreeSettings | undefined,
 ): string {
-  const example = ({ above }: SuggestedLimits) => `alarm: { above: ${value(above)}, example: true }`;
+  const example = (limits: SuggestedLimits) =>
+    `alarm: { above: ${value(limits.above)}, hysteresis: ${value(limits.hysteresis)}, example: true }`;
   const nodeLines = (perNode ?? []).map((limits, node) => {
     const start = `    - { node: ${formatYamlString(rows.nodeNames![node])}, tolerance: ${value(limits.tolerance)}`;
     return alarm ? `${start} }` : `${start}, ${example(limits)} } # ${describeEvents(limits)}`;
@@ -154,11 +153,13 @@ function audienceLines(
     !alarm &&
       "# The log defines no alarm, so enter your own limits. These are examples that the log reaches, to show what each protocol misses.",
     "# Differences below the tolerance are ignored: it is 1.5 times the typical step between readings.",
+    !alarm?.rate &&
+      "# An alarm lasts until the reading is back by its hysteresis, so that noise at the limit does not split it.",
     "audience:",
     "  who: sink # the gateway",
     `  tolerance: ${value(tolerance)}`,
     alarm
-      ? `  alarm: ${formatYamlFlow(alarm)} # as given`
+      ? `  alarm: ${formatYamlFlow(alarm)} # your limit`
       : common && `  ${example(common)} # ${describeEvents(common)}`,
     `  grace: ${formatPeriodSetting(recordings.periodUs / 1e6)} # an alarm still counts when it arrives up to one reading after the event`,
     perNode && `  perNode:${alarm ? "" : " # the nodes' readings lie too far apart for one alarm"}`,
@@ -213,23 +214,29 @@ function formatPeriodSetting(periodS: number): string {
 const SHARED_LOG_NODES = 8;
 /** Messages come in bursts, so the gaps between them are no deadline. Our choice. */
 const MESSAGE_GRACE_S = 60;
-/** The default of MQTT's `queueMessages`. */
-const QUEUED_MESSAGES = 32;
-/** The radio holds as many of the longest texts, at 11 fragments each, so that bursts do not count against datagrams alone. */
-const MESSAGE_QUEUE_FRAMES = 11 * QUEUED_MESSAGES;
-/** Our choice: a sleeping MQTT client, at about 4 messages a second, empties its queue in this time. */
-const BURST_S = 10;
+/** The largest `radio.queue`, so that bursts do not count against datagrams alone. */
+const MESSAGE_QUEUE_FRAMES = 1024;
+/** A 6LoWPAN fragment carries about this much of a packet, whose headers take at most half of one. */
+const FRAGMENT_BYTES = 96;
+/** Our choice: a quarter of the full frames that IEEE 802.15.4 carries, which leaves room for relays and retries. */
+const FRAMES_PER_S = 50;
 
-/** The most messages that all nodes write within {@link BURST_S}. */
-function largestBurst({ recordings }: DraftedLog): number {
-  const timesUs = Float64Array.from(recordings.nodes.flatMap((node) => [...node.timesUs])).sort();
-  let first = 0;
+/** The most frames that would wait if all nodes sent every message through one relay. */
+function largestBacklog({ recordings, texts }: DetectedTextLog): number {
+  const utf8 = new TextEncoder();
+  const framesOf = texts.map((text) => Math.ceil(utf8.encode(text).length / FRAGMENT_BYTES + 0.5));
+  const messages = recordings.nodes
+    .flatMap(({ timesUs, values }) => Array.from(timesUs, (atUs, row) => ({ atUs, frames: framesOf[values[row]] })))
+    .sort((a, b) => a.atUs - b.atUs);
+  let waiting = 0;
   let most = 0;
-  for (const [last, us] of timesUs.entries()) {
-    while (timesUs[first] <= us - BURST_S * 1e6) first++;
-    most = Math.max(most, last - first + 1);
+  let lastUs = 0;
+  for (const { atUs, frames } of messages) {
+    waiting = Math.max(0, waiting - (FRAMES_PER_S * (atUs - lastUs)) / 1e6) + frames;
+    most = Math.max(most, waiting);
+    lastUs = atUs;
   }
-  return most;
+  return Math.round(most);
 }
 
 /** Our choice: this many days, over all nodes, have 37,000 polls in each of the drafted sweep's 30 or more simulations. */
@@ -260,9 +267,9 @@ function findMinilmNeeds(log: DetectedTextLog, board: typeof RADIO_BOARD | typeo
 
 /** Why the example's radio nodes do not suit a log of messages; `undefined` if they do. */
 function findRadioObstacle(log: DetectedTextLog): string | undefined {
-  const burst = largestBurst(log);
-  if (burst > QUEUED_MESSAGES)
-    return `Bursts of ${count(burst)} messages in ${BURST_S} s would overload a sleeping radio`;
+  const backlog = largestBacklog(log);
+  if (backlog > MESSAGE_QUEUE_FRAMES)
+    return `The log's bursts would queue about ${count(backlog)} frames on IEEE 802.15.4, whose radios hold at most ${count(MESSAGE_QUEUE_FRAMES)}`;
   return choosePollS(log) > LONGEST_POLL_S ? "The polls of sleeping radios would take long to simulate" : undefined;
 }
 
@@ -317,7 +324,16 @@ audience: { who: sink, grace: ${formatPeriodSetting(MESSAGE_GRACE_S)} } # an ala
   const prompt = offer === undefined || columns.event !== undefined ? [] : [`${formatAlarmPrompt(offer)}.`];
   const inspection = inspectTextLog(detected);
   const summary = formatMessageSummary(inspection);
-  const sentences = [summary, ...prompt, ...textLogNotes(detected).map((note) => `Note: ${note}`), ...warnings];
+  const wired = obstacle
+    ? [`Warning: ${obstacle}. The draft has computers on lossless links instead, and so no lifetimes.`]
+    : [];
+  const sentences = [
+    summary,
+    ...prompt,
+    ...textLogNotes(detected).map((note) => `Note: ${note}`),
+    ...warnings,
+    ...wired,
+  ];
   const needs = findMinilmNeeds(detected, obstacle ? WIRED_BOARD : RADIO_BOARD);
   return { text, sentences, priority: inspection.priority ?? undefined, texts: detected.writtenTexts, ...needs };
 }

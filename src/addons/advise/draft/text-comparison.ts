@@ -49,9 +49,9 @@ export function draftTextComparison(site: string, file: string): string {
   const maskLine = hidesAlarms
     ? "  encoder.codes: [false, true] # the mask hides some alarms, so both sides run with and without it\n  protocols.mqtt-sn.numbers: [false, true]\n"
     : "";
-  const { sensor, radio } = opened.scenario.settings;
-  // A lossless link queues any number of datagrams, so MQTT gets its largest queue.
-  const mqtt = radio.kind === "link" ? "payload: compact, queueMessages: 65535" : "payload: compact";
+  const { sensor } = opened.scenario.settings;
+  // The site queues all datagrams of a burst, so MQTT gets its largest queue.
+  const mqtt = "payload: compact, queueMessages: 65535";
   const urgentLine =
     sensor.kind === "text" && sensor.eventValues !== undefined
       ? `  mqtt-urgent: { kind: mqtt, only: urgent, ${mqtt} } # by priority: sends only the eventValues and their all-clears\n`

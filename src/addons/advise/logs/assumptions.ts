@@ -54,7 +54,7 @@ function alarmSummary({ alarm, perNode }: FreeSettings): string | undefined {
 }
 
 /** "outside 84.2 … 100". */
-function limitText({ example: _example, ...alarm }: FreeSettings): string {
+function limitText({ example: _example, hysteresis: _hysteresis, ...alarm }: FreeSettings): string {
   return Object.entries(alarm)
     .map(([side, limit]) => `${side} ${Array.isArray(limit) ? limit.join(" … ") : limit}`)
     .join(" ");

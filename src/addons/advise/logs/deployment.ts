@@ -4,7 +4,7 @@ import { builtInCatalogues } from "../../../scenario/built-in-catalogues.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import type { RadioOption } from "./radio-options.ts";
 
-/** Omitted fields stay as drafted. Quantities use scenario notation. */
+/** Omitted fields stay as drafted, except the battery. Quantities use scenario notation. */
 export interface Deployment {
   /** Alarm rule: `{ above: "62 °C" }`. */
   readonly alarm?: FreeSettings | undefined;
@@ -25,9 +25,12 @@ export interface Deployment {
   readonly technologies?: readonly [RadioOption, ...RadioOption[]] | undefined;
 }
 
+/** About what two AA cells hold. */
+const USUAL_BATTERY = "2000 mAh";
+
 /** Applies a deployment to a drafted scenario with `count` nodes. */
 export function applyDeployment(drafted: FreeSettings, deployment: Deployment, count: number): FreeSettings {
-  const { nodes, areaM, battery, gateways, alarm, technologies } = deployment;
+  const { nodes, areaM, battery = USUAL_BATTERY, gateways, alarm, technologies } = deployment;
   const board = deployment.board ?? technologies?.[0].board;
   const radio = technologies?.[0].radio;
   return {
@@ -42,11 +45,9 @@ export function applyDeployment(drafted: FreeSettings, deployment: Deployment, c
       ...(gateways !== undefined && { gateways }),
       ...(areaM && { placement: gridPlacement(areaM, count) }),
     },
-    ...(battery && {
-      battery: Object.hasOwn(builtInCatalogues.batteries, battery)
-        ? { kind: battery }
-        : { ...(drafted.battery as FreeSettings), capacity: battery },
-    }),
+    battery: Object.hasOwn(builtInCatalogues.batteries, battery)
+      ? { kind: battery }
+      : { kind: "linear", capacity: battery },
     ...(alarm && { audience: withAlarm(drafted.audience as FreeSettings, alarm) }),
   };
 }
@@ -55,7 +56,11 @@ export function applyDeployment(drafted: FreeSettings, deployment: Deployment, c
 function withAlarm({ perNode, ...audience }: FreeSettings, alarm: FreeSettings): FreeSettings {
   const withoutAlarms = ((perNode ?? []) as readonly FreeSettings[]).map(({ alarm: _alarm, ...others }) => others);
   const remaining = withoutAlarms.filter((limits) => Object.keys(limits).length > 1);
-  return { ...audience, alarm, ...(remaining.length > 0 && { perNode: remaining }) };
+  return {
+    ...audience,
+    alarm,
+    ...(remaining.length > 0 && { perNode: remaining }),
+  };
 }
 
 /** A square grid that spreads the nodes evenly over a rectangle. */

@@ -91,10 +91,7 @@ function preliminary(
   // To continue, the user sweeps the confirmation scenario.
   const command = sweepCommand(runner.scenarioPath("judge"));
   const first = recommend({ ...study, command, arms: chosen }, { question, fixed: {}, isSpent: false });
-  const plan =
-    unbeatable === undefined
-      ? planConfirmation(question, chosen)
-      : planConfirmation(question, withResonance(unbeatable, question), SAMPLES_UNBEATABLE);
+  const plan = planConfirmation(question, chosen, unbeatable && SAMPLES_UNBEATABLE);
   const search = { armCount, searchDurationS: study.durationS, parts };
   return { ...first, ...search, question, plan, isUnconfirmed: true, missing: "it is not yet confirmed" };
 }
@@ -142,17 +139,6 @@ function progressText(done: number, seedCount: number): string {
 }
 
 type Chosen = Pick<Arm, "protocol" | "choices">;
-
-/** Pairs the unbeatable arm with Resonance at its finest threshold: two fixed arms need the fewest seeds. */
-function withResonance(unbeatable: Arm, question: AdviceQuestion): readonly Chosen[] {
-  const { path } = question.power.radio;
-  const threshold = thresholdParameter(question, "resonance");
-  const choices = {
-    [path]: unbeatable.choices[path]!,
-    ...(threshold !== undefined && { [threshold.path]: threshold.values[0]! }),
-  };
-  return [unbeatable, { protocol: "resonance", choices }];
-}
 
 /**
  * Plans the confirmation: each protocol with its chosen threshold and the next finer one (in case other seeds miss too many alarms), under

@@ -80,7 +80,8 @@ export function openLogQuestion(
   const substitute = substituteAlarmNote(draft, alarm);
   const rule = substitute === undefined ? deployment.alarm : undefined;
   for (const note of [substitute, constantAlarmWarning(rule, draft.ranges)]) if (note !== undefined) notify(note);
-  return { deployment: { ...deployment, alarm: rule }, mayMiss, drafted: parse(draft.text), alike: draft.alike };
+  const completed = rule && draft.completeAlarm?.(rule);
+  return { deployment: { ...deployment, alarm: completed }, mayMiss, drafted: parse(draft.text), alike: draft.alike };
 }
 
 /**

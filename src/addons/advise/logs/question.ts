@@ -1,11 +1,13 @@
 /** The problem to solve for a log: its network and the settings that protocols can tune. */
 
+import { STEPS_FOR_EQUAL } from "../../../../models/base/encoder.ts";
 import type { Request } from "../../../platform/node/command.ts";
 import { requireOpened, ScenarioError } from "../../../platform/node/load-scenario.ts";
 import { type OpenedScenario, openScenarioText, setupProblem } from "../../../platform/node/scenario-file.ts";
 import { countMultiHopNodes } from "../../../run/setup/connectivity.ts";
 import { buildSensor } from "../../../run/setup/sensor.ts";
 import { SetupError } from "../../../run/setup/setup-error.ts";
+import { dimensionsFor } from "../../../scenario/deadband-threshold.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import type { SweptValue } from "../../../scenario/sweep/axis.ts";
 import { findValueRange } from "../../recordings/models/api.ts";
@@ -59,8 +61,8 @@ export const SEARCH_SEED = "first look";
 const RANGE_MARGIN = 0.1;
 /** The default for texts; it needs no download. */
 const TEXT_ENCODER = { kind: "letter-grams" };
-/** Default encoder dimensions. */
-const DIMENSIONS = 384;
+/** The encoder's default size, and its largest. */
+const DIMENSIONS = { usual: 384, max: 65_536 };
 
 /**
  * Validates the scenario and analyses the log.
@@ -81,7 +83,7 @@ export function buildQuestion(
 }
 
 function analyzeDraft(drafted: FreeSettings, deployment: Deployment, file: string, mayMiss: number): AdviceQuestion {
-  const { protocols: _protocols, duration: _duration, encoder, ...draft } = drafted;
+  const { protocols: _protocols, compare: _compare, warmup: _warmup, duration: _duration, encoder, ...draft } = drafted;
   const request = { file, seed: SEARCH_SEED, set: [] };
   const count = deployment.nodes ?? nodeCount(openDraft(draft, request));
   const deployed = applyDeployment(draft, deployment, count);
@@ -121,13 +123,13 @@ function analyzeDraft(drafted: FreeSettings, deployment: Deployment, file: strin
   const signal = signalStats(readings);
   const holdoutFromUs = holdoutStartUs(readings);
   const range = encoderRange(readings);
+  const dimensions = resolvingDimensions(readings, range);
   const { protocols, choices } = buildSearchSpace(readings, {
-    ...{ signal, mayMiss, sensorUnit, range },
+    ...{ signal, mayMiss, sensorUnit, range, dimensions },
     isForTuning: (alarm) => holdoutFromUs === undefined || readings.alarms[alarm].startUs < holdoutFromUs,
-    dimensions: (encoder as { readonly dimensions?: number }).dimensions ?? DIMENSIONS,
   });
   const inUnit = (value: number): SweptValue => (sensorUnit === undefined ? value : `${value} ${sensorUnit}`);
-  const ranged = { ...(encoder as FreeSettings), range: range.map(inUnit) };
+  const ranged = { ...(encoder as FreeSettings), range: range.map(inUnit), dimensions };
   const ranked = { ...world, encoder: ranged, verdict: rankingSettings(mayMiss) };
   return { ...common, world: ranked, protocols, choices: [power.radio, ...choices], readings, signal, holdoutFromUs };
 }
@@ -158,4 +160,10 @@ function encoderRange({ series }: Readings): readonly [number, number] {
   const high = Math.max(max, ...limits);
   const margin = (high - low || Math.abs(high) || 1) * RANGE_MARGIN;
   return [Number((low - margin).toPrecision(4)), Number((high + margin).toPrecision(4))];
+}
+
+/** The encoder's usual size, or more if a filter at the smallest tolerance needs that. */
+function resolvingDimensions({ series }: Readings, [low, high]: readonly [number, number]): number {
+  const deadband = Math.min(...series.map(({ tolerance = high - low }) => tolerance));
+  return Math.min(DIMENSIONS.max, Math.max(DIMENSIONS.usual, dimensionsFor({ deadband, low, high }, STEPS_FOR_EQUAL)));
 }

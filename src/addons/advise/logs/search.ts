@@ -29,6 +29,8 @@ export const SAMPLES_UNBEATABLE = 10_000;
 const MAX_DUTY_CYCLES = 3;
 /** The protocols that users decide between. */
 const MAIN_PROTOCOLS = ["mqtt", "resonance"];
+/** Resonance is never tried without the first of these deadbands that the radio has, since it could otherwise win by default. */
+const DEADBAND_RIVALS = ["mqtt-sn", "mqtt-deadband"];
 /** Never eliminated: users ask about them, and they show what suppression saves. */
 const ALWAYS_KEPT = [...MAIN_PROTOCOLS, "mqtt-deadband"];
 /** Number of other protocols kept. Our choice. */
@@ -67,6 +69,8 @@ export async function searchSettings(
 ): Promise<SearchResult> {
   const { choices, power } = question;
   const all = Object.keys(question.protocols);
+  const rival = DEADBAND_RIVALS.find((name) => all.includes(name));
+  const few = all.filter((name) => MAIN_PROTOCOLS.includes(name) || name === rival);
   const rounds: SearchResult[] = [];
   const searchRound = async (round: Round): Promise<SearchResult> => {
     // Any answer needs the first round.
@@ -86,7 +90,7 @@ export async function searchSettings(
   // Rarely polling radios reach the shelf life most easily; low-power listening never does.
   if (!isThorough && power.kind !== "batteries" && MAIN_PROTOCOLS.every((name) => all.includes(name))) {
     const plain = await searchRound({
-      protocols: MAIN_PROTOCOLS,
+      protocols: few,
       choices: choices.map((choice) => ({ ...choice, values: choice.values.slice(0, 1) })),
       seedCount: 1,
       samples: SAMPLES_UNBEATABLE,
@@ -97,9 +101,9 @@ export async function searchSettings(
   }
   let dutyCycles = power.radio.values;
   if (dutyCycles.length > 1) {
-    // The best duty cycle hardly depends on the protocol, so one chatty and one quiet protocol suffice.
+    // The best duty cycle hardly depends on the protocol, so these few suffice.
     const radios = await searchRound({
-      protocols: all.filter((name) => MAIN_PROTOCOLS.includes(name)),
+      protocols: few,
       choices: coarsest.map((choice) => ({
         ...choice,
         values: choice === power.radio ? everyOther(choice.values) : choice.values.slice(0, 1),

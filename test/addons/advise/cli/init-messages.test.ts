@@ -58,16 +58,39 @@ it("lets an alarm last until the next message, however short the gaps of a burst
   expect(run.protocols.mqtt.metrics).toMatchObject({ events: BURSTS, missedEvents: 0 });
 });
 
-it("drafts a site that carries a server's bursts, and finds an alarm in the last line", async () => {
-  const lines = Array.from({ length: 300 }, (_, i) => `2026-03-01T00:00:0${Math.floor(i / 100)}Z,${BURST[i % 3]} ${i}`);
+it("keeps the radio for a burst that its queue holds", async () => {
+  const lines = Array.from({ length: 150 }, (_, i) => `2026-03-01T00:00:0${Math.floor(i / 50)}Z,${BURST[i % 3]} ${i}`);
+  const text = ["time,level,message", ...lines, `2026-03-01T09:00:00Z,${BURST[3]}`].join("\n");
+  const file = join(temporary.folder, "boot.yaml");
+  await json("init", temporary.write("boot.csv", text), "--event", "level=error", "--out", file);
+  const { protocols } = await json("run", file, "--only", "mqtt,mqtt-sn,resonance");
+  for (const { metrics } of Object.values(protocols)) {
+    expect(metrics).toMatchObject({ deliveryRatio: 1, missedEvents: 0 });
+    expect(metrics.lifeDays).toMatchObject({ atShelfLife: false });
+  }
+});
+
+it("drafts wires for bursts that no radio holds, warns of that, and finds an alarm in the last line", async () => {
+  const lines = Array.from(
+    { length: 1500 },
+    (_, i) => `2026-03-01T00:00:0${Math.floor(i / 500)}Z,${BURST[i % 3]} ${i}`,
+  );
   const text = ["time,level,message", ...lines, `2026-03-09T00:00:00Z,${BURST[3]}`].join("\n");
   const file = join(temporary.folder, "server.yaml");
-  const { scenario } = await json("init", temporary.write("server.csv", text), "--event", "level=error", "--out", file);
+  const { scenario, notes } = await json(
+    "init",
+    temporary.write("server.csv", text),
+    "--event",
+    "level=error",
+    "--out",
+    file,
+  );
+  expect(notes.filter((note) => note.startsWith("Warning:"))).toHaveLength(1);
   const draft = parse(scenario);
   expect(draft.sweep["protocols.resonance.threshold"][2]).toBe(draft.protocols.resonance.threshold);
   const { protocols, versus } = await json("run", file);
-  expect(protocols.mqtt.metrics).toMatchObject({ deliveries: 301, events: 1, missedEvents: 0 });
-  for (const name of ["mqtt-masked", "mqtt-sn"]) expect(protocols[name].metrics.updates).toBe(201);
+  expect(protocols.mqtt.metrics).toMatchObject({ deliveries: 1501, events: 1, missedEvents: 0 });
+  for (const name of ["mqtt-masked", "mqtt-sn"]) expect(protocols[name].metrics.updates).toBe(1001);
   expect(versus.pairs.map(({ role }) => role)).toEqual(["plain", "filtered", "repeats"]);
   for (const metric of draft.show) expect(metricValue(protocols.resonance.metrics, metric)).toBeGreaterThan(0);
 });

@@ -61,7 +61,7 @@ describe("the scenario drafted for a log", () => {
     const alarm = parseAlarm(">22 °C")!;
     const { settings, scenario } = drafted(text, { alarm });
     expect(settings.audience).toMatchObject({ alarm: { above: 22 } });
-    expect(scenario).toContain("alarm: { above: 22 °C } # as given");
+    expect(scenario).toContain("alarm: { above: 22 °C, hysteresis: ");
     expect(() => drafted(text, { alarm: parseAlarm(">72 °F")! })).toThrow(
       expect.objectContaining({ sentences: expect.arrayContaining([expect.stringMatching(/--alarm.*°F.*°C/)]) }),
     );
@@ -149,7 +149,7 @@ describe("settings suggested for a log", () => {
     fc.assert(
       fc.property(fc.array(series, { minLength: 1, maxLength: 4 }), (lists) => {
         const recordings = lists.map((one) => Float64Array.from(one));
-        const { common, perNode, range, tolerance, threshold } = suggestSettings(recordings);
+        const { common, perNode, range, tolerance, deadband } = suggestSettings(recordings);
         const judged =
           common === undefined
             ? recordings.map((values, node) => ({ values, limits: perNode![node]! }))
@@ -164,24 +164,23 @@ describe("settings suggested for a log", () => {
           expect(range[1]).toBeGreaterThan(Math.max(high, limits.above));
           expect(limits.tolerance).toBeGreaterThanOrEqual(tolerance);
         }
-        // The threshold is the tolerance as a fraction of the encoder's range.
-        expect((threshold * (range[1] - range[0])) / tolerance).toBeCloseTo(1, 1);
+        expect(deadband).toBeGreaterThanOrEqual(Math.max(tolerance, (range[1] - range[0]) / 308));
       }),
     );
   });
 
   it("match a hand calculation for a noisy level with two failures", () => {
     const values = Float64Array.from({ length: 1000 }, (_, i) => 50 + (i % 2) + (i % 500 >= 490 ? 40 : 0));
-    const { common, range, tolerance, dimensions } = suggestSettings([values]);
+    const { common, range, tolerance, deadband } = suggestSettings([values]);
     // All steps but four are 1. 2 % of the readings are 90 or more, and 51 is a round limit below them.
-    expect(common).toEqual({ tolerance: 1.5, above: 51, share: 0.98, events: 2, detected: 2 });
-    expect({ range, tolerance, dimensions }).toEqual({ range: [45, 96], tolerance: 1.5, dimensions: undefined });
+    expect(common).toEqual({ tolerance: 1.5, above: 51, hysteresis: 0, share: 0.98, events: 2, detected: 2 });
+    expect({ range, tolerance, deadband }).toEqual({ range: [45, 96], tolerance: 1.5, deadband: 1.5 });
   });
 
   it("raise no alarm for a constant reading with quantisation noise", () => {
     const resting = Float64Array.from({ length: 60 }, (_, i) => (i % 3 === 0 ? 20.6 : 20.5));
     const { common } = suggestSettings([resting]);
-    expect(common).toEqual({ tolerance: 0.15, above: 20.75, share: 1, events: 0, detected: 0 });
+    expect(common).toEqual({ tolerance: 0.15, above: 20.75, hysteresis: 0, share: 1, events: 0, detected: 0 });
   });
 
   it("are computed per node, not from the pooled readings of a freezer and a boiler", () => {

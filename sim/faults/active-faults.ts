@@ -38,6 +38,8 @@ export class ActiveFaults<F extends IntervalFault> {
   /** When the next fault starts or an active one expires. */
   private nextChangeUs: number;
   private active: readonly ActiveFault<F>[] = [];
+  /** By node, those of `active` that affect it, as far as they have been asked for. */
+  private byNode: (readonly ActiveFault<F>[] | undefined)[] = [];
 
   /** @param faults in time order */
   constructor(
@@ -60,11 +62,15 @@ export class ActiveFaults<F extends IntervalFault> {
     return this.active;
   }
 
-  /** The active faults that affect a node. Allocates nothing if there are none. */
+  /** The active faults that affect a node. */
   at(node: number): readonly ActiveFault<F>[] {
     const current = this.now();
-    for (const { roles } of current) if (roles[node] !== 0) return current.filter((fault) => fault.roles[node] !== 0);
-    return NONE;
+    return current.length === 0 ? NONE : (this.byNode[node] ?? this.findAt(node));
+  }
+
+  private findAt(node: number): readonly ActiveFault<F>[] {
+    this.byNode[node] = this.active.filter(({ roles }) => roles[node] !== 0);
+    return this.byNode[node];
   }
 
   private refresh(): void {
@@ -81,6 +87,7 @@ export class ActiveFaults<F extends IntervalFault> {
       if (isActive(fault)) active.push({ fault, roles: this.rolesOf(fault) });
     }
     this.active = active;
+    this.byNode = new Array(active[0]?.roles.length ?? 0).fill(undefined);
     this.nextChangeUs = this.startedCount < faults.length ? faults[this.startedCount].atUs : Number.POSITIVE_INFINITY;
     for (const { fault } of active) this.nextChangeUs = Math.min(this.nextChangeUs, fault.untilUs + lingersUs);
   }

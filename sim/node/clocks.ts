@@ -103,8 +103,8 @@ class FaultyClocks extends Clocks {
   /** How far faults have advanced a node's oscillator, fractional µs. */
   readonly gainUs = (node: number, atUs: number): number => {
     let gainUs = this.gainedUs[node];
-    for (const { fault, roles } of this.activeFaults.now()) {
-      if (roles[node] === 0 || fault.driftPpm === 0) continue;
+    for (const { fault } of this.activeFaults.at(node)) {
+      if (fault.driftPpm === 0) continue;
       gainUs += driftOffsetUs(fault, atUs);
       this.effectiveFaults.add(fault);
     }

@@ -1,9 +1,10 @@
 /**
- * Estimates a run's memory, which grows with its messages and deliveries, and compares it with the machine's. The caller supplies that, and
+ * Estimates a run's memory, which grows with its nodes, messages and deliveries, and compares it with the machine's. The caller supplies that, and
  * no result depends on it. The record lies in typed arrays, outside V8's heap and its limits.
  */
 
 import { aboutProtocol, type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { formatCountOf } from "../../../models/base/number-format.ts";
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
 import type { Heartbeat } from "../../../sim/protocol/framework/protocol-model.ts";
 import { subscribedSlots } from "../estimates/evaluated-subscribers.ts";
@@ -14,10 +15,10 @@ import type { BuiltProtocol } from "../setup/protocol.ts";
 import { SetupError } from "../setup/setup-error.ts";
 
 /**
- * Peak resident memory, fitted to runs of up to 4 million messages and 5 million deliveries, without tables.
+ * Peak resident memory, fitted to runs of up to 20,000 nodes, 4 million messages and 5 million deliveries, without tables.
  * An update is a delivery to an evaluated subscriber.
  */
-const PEAK_BYTES = { process: 400e6, message: 130, delivery: 60, update: 60 };
+const PEAK_BYTES = { process: 400e6, node: 30e3, message: 130, delivery: 60, update: 60 };
 /** The columns of `RunRecord` that every message fills, whether or not it arrives. */
 const LEAST_MESSAGE_BYTES = 96;
 /** A run gets a warning from this much memory on, or from this share of the machine's. Our choices. */
@@ -26,9 +27,10 @@ const MUCH_SHARE = 0.5;
 /** Below this, a shorter run would save little. Our choice. */
 const LITTLE_BYTES = 2 * PEAK_BYTES.process;
 
-/** The memory of one protocol's run, without that of the network. */
+/** The memory of one protocol's run. */
 export interface MemoryNeed {
   readonly protocol: string;
+  readonly nodes: number;
   /** Messages that are due at fixed intervals (samples without a filter, generated traffic, heartbeats), if all nodes last. */
   readonly messages: number;
   /** The peak if all of them arrive. */
@@ -49,7 +51,9 @@ function estimateProtocol(
   { name, heartbeats }: BuiltProtocol,
 ): MemoryNeed {
   const receivers = countReceivers(members, audience.rules.nearby, world.nodes);
-  const need = { protocol: name, messages: 0, bytes: PEAK_BYTES.process, mostBytes: PEAK_BYTES.process, leastBytes: 0 };
+  const nodes = world.nodes.length;
+  const idleBytes = PEAK_BYTES.process + nodes * PEAK_BYTES.node;
+  const need = { protocol: name, nodes, messages: 0, bytes: idleBytes, mostBytes: idleBytes, leastBytes: 0 };
   world.nodes.forEach(({ sensor, bootUs }, node) => {
     if (sensor === undefined) return;
     const updates = sensor.traffic === undefined ? subscribedSlots(audience.evaluated, node).length : 0;
@@ -98,13 +102,14 @@ export function memoryWarnings(needs: readonly MemoryNeed[], machineBytes: numbe
   const mostDue = largest("bytes");
   const isMuch =
     mostDue.bytes > LITTLE_BYTES && workers * mostDue.bytes > Math.min(workers * MUCH_BYTES, MUCH_SHARE * machineBytes);
-  const { protocol, messages, bytes, mostBytes } = isMuch ? mostDue : largest("mostBytes");
+  const { protocol, nodes, messages, bytes, mostBytes } = isMuch ? mostDue : largest("mostBytes");
   const mayNotFit = mostBytes > LITTLE_BYTES && workers * mostBytes > machineBytes;
   if (!isMuch && !mayNotFit) return [];
   const amount = (amountBytes: number) =>
     gigabytes(amountBytes) + (workers > 1 ? ` (${gigabytes(workers * amountBytes)} with ${workers} workers)` : "");
   const parts = [
-    isMuch && `about ${amount(bytes)} for its ${millions(messages)} messages, if all nodes last`,
+    isMuch &&
+      `about ${amount(bytes)} for its ${formatCountOf(nodes, "node")} and ${millions(messages)} messages, if all nodes last`,
     mayNotFit && mostBytes > bytes && `up to ${amount(mostBytes)} if every sample is sent`,
   ].filter(Boolean);
   const fitting = Math.floor(machineBytes / (isMuch ? bytes : mostBytes));

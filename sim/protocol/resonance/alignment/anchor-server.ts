@@ -171,9 +171,13 @@ export class AnchorServer {
     if (chunks.size > 0) this.#queues.set(to, chunks);
     this.#countInFlight(to, 1);
     const { space, anchors } = this.#heldSet();
-    const frames = to === BROADCAST && anchors === space.anchors ? space.chunkFrames : [];
-    const bytes = chunkBytes(space.plan, anchors.bytes, chunk);
-    frames[chunk] ??= encodeOnStream(think(byteSlice(bytes)), anchorStream(to !== BROADCAST), chunk, space.anchorHash);
+    const frames = anchors === space.anchors ? space.chunkFrames[to === BROADCAST ? "broadcast" : "unicast"] : [];
+    frames[chunk] ??= encodeOnStream(
+      think(byteSlice(chunkBytes(space.plan, anchors.bytes, chunk))),
+      anchorStream(to !== BROADCAST),
+      chunk,
+      space.anchorHash,
+    );
     if (to === BROADCAST) this.#host.broadcast(frames[chunk], TOKEN.neighbourChunk + to);
     else this.#host.send(to, frames[chunk], TOKEN.neighbourChunk + to);
   }

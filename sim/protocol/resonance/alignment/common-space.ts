@@ -76,8 +76,11 @@ export class CommonSpace {
   readonly anchorHash: number;
   /** Packs its vectors, and has the hash in its events. */
   readonly codec: SharedSpaceCodec;
-  /** Broadcast frames by chunk, so that each is encoded and decoded once. */
-  readonly chunkFrames: Uint8Array[] = [];
+  /** The frames of the anchors by chunk, so that each is encoded and decoded once. */
+  readonly chunkFrames: { readonly broadcast: Uint8Array[]; readonly unicast: Uint8Array[] } = {
+    broadcast: [],
+    unicast: [],
+  };
   readonly #encoders: EncoderSpaces;
   #anchors: AnchorCollection | undefined;
   /** By anchors, then by encoder. Each node is still charged the simulated work. */

@@ -90,10 +90,10 @@ export function rejectGraphLayout(rows: readonly (readonly string[])[], path: st
 
 /**
  * @param rows the cells of a text without known headings
- * @throws ModelError if most rows begin with one tag, and two columns of the same nodes follow, as in TOSSIM's `gain 0 1 -53.3`
+ * @throws ModelError if most rows begin with one word, and two columns of the same nodes follow, as in TOSSIM's `gain 0 1 -53.3`
  */
 export function rejectTaggedLinks(rows: readonly (readonly string[])[], path: string): void {
-  const wide = rows.filter(({ length }) => length > 2);
+  const wide = rows.filter((row) => row.length > 2 && /^\p{L}/u.test(row[0]));
   const tagged = [...Map.groupBy(wide, ([first]) => first).values()].find(({ length }) => 2 * length > rows.length);
   if (tagged === undefined) return;
   const [tag] = tagged[0];

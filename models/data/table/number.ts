@@ -63,14 +63,24 @@ export function splitUnit(cell: string): { readonly number: string; readonly uni
   return match === null || /^e[+-]?\d+$/i.test(match[2]) ? undefined : { number: match[1].trim(), unit: match[2] };
 }
 
+/** The name before a number, as firmware prints it: Temp=17.1. */
+const LABEL = /^(\p{L}[\p{L}\d_]*)=(?=[+-]?\.?\d)/u;
+
+/** Splits a cell such as Temp=17.1 into its label and the rest; `undefined` if it has no label. */
+export function splitLabel(cell: string): { readonly label: string; readonly rest: string } | undefined {
+  const match = LABEL.exec(cell);
+  return match === null ? undefined : { label: match[1], rest: cell.slice(match[0].length) };
+}
+
 /** Creates a parser for a column's numbers. It returns NaN for cells in another format. */
 export function numberReader({ decimal, isGrouped, unit }: NumberForm): (cell: string) => number {
   const hasComma = decimal === "comma";
   const groups = hasComma ? /[.'’\s\u202F](?=\d{3}(?!\d))/g : /[,'’\s\u202F](?=\d{3}(?!\d))/g;
   const parse = (text: string) => parseDecimal(isGrouped ? text.replace(groups, "") : text, hasComma);
-  return (cell) => {
-    const value = parse(cell);
+  return (written) => {
+    const value = parse(written);
     if (!Number.isNaN(value)) return value;
+    const cell = splitLabel(written)?.rest ?? written;
     const parts = unit === undefined ? undefined : splitUnit(cell);
     if (parts === undefined) return parse(cell.replace("\u2212", "-"));
     const scale = unitScale(parts.unit, unit);

@@ -15,7 +15,7 @@ import {
 } from "../../importers/api.ts";
 import { findValueRange, type ValueRange } from "../../recordings/models/api.ts";
 import { checkAlarmFits, type ParsedAlarm, withHysteresis } from "./alarm-option.ts";
-import { draftTextScenario, renderNumericScenario } from "./scenario-template.ts";
+import { draftTextScenario, renderNumericScenario, shortLogWarnings } from "./scenario-template.ts";
 import { suggestSettings } from "./suggest-settings.ts";
 
 export interface DraftOptions {
@@ -28,7 +28,7 @@ export interface DraftOptions {
   readonly alarm?: ParsedAlarm | undefined;
   /** The folder that will hold the scenario. */
   readonly folder: string;
-  /** For a log of messages: whether the site must carry each message once, and lose none, so that only the filters differ. */
+  /** Whether the draft is run as it is. A site for messages must then carry each once, and lose none, so that only the filters differ. */
   readonly comparesFilters?: boolean;
 }
 
@@ -94,7 +94,11 @@ export function draftScenario(file: string, log: LogText | string, options: Draf
     isTextLog: false,
     unit,
     completeAlarm,
-    sentences: [formatLogSummary(summary), ...summary.warnings.map((warning) => `Note: ${warning}`)],
+    sentences: [
+      formatLogSummary(summary),
+      ...summary.warnings.map((warning) => `Note: ${warning}`),
+      ...(options.comparesFilters ? shortLogWarnings(detected) : []),
+    ],
     alike: detected.alikeValues,
     ranges: (rows.nodeNames ?? []).map((node, at) => ({ node, ...findValueRange([nodes[at].values]) })),
     extremes: findValueRange([rows.values]),

@@ -69,7 +69,8 @@ export function draftForLog(log: string, out: string | undefined, options: Omit<
   }
   checkDraft(text, out);
   const unreached = extremes && checkAlarmReached(options.alarm?.rule, extremes);
-  const remedy = alike.length > 1 ? "Read all columns with --value all, or give" : "Give";
+  const remedy =
+    alike.length > 1 ? "Read all columns with --value all, or give" : "Check the columns that are read, or give";
   const warning = `Warning: The readings never reach your alarm limit: ${unreached?.words}. So no run shows whether it would be missed. ${remedy} a limit that they cross.`;
   return { scenario: text, file: out ?? null, notes: unreached === undefined ? sentences : [...sentences, warning] };
 }

@@ -218,25 +218,45 @@ const MESSAGE_GRACE_S = 60;
 const MESSAGE_QUEUE_FRAMES = 1024;
 /** A 6LoWPAN fragment carries about this much of a packet, whose headers take at most half of one. */
 const FRAGMENT_BYTES = 96;
-/** Our choice: a quarter of the full frames that IEEE 802.15.4 carries, which leaves room for relays and retries. */
-const FRAMES_PER_S = 50;
+/** Our choice: half of the full frames that IEEE 802.15.4 carries, which leaves room for a relay. */
+const FRAMES_PER_S = 100;
+/** A sleeping MQTT client sends about this many messages, since it polls for each acknowledgement. Our estimate. */
+const MQTT_MESSAGES_PER_S = 4;
+/** A shorter log is more likely a moment, such as a boot, than a device's usual load. Our choice. */
+const MIN_TYPICAL_S = 600;
 
-/** The most frames that would wait if all nodes sent every message through one relay. */
-function largestBacklog({ recordings, texts }: DetectedTextLog): number {
-  const utf8 = new TextEncoder();
-  const framesOf = texts.map((text) => Math.ceil(utf8.encode(text).length / FRAGMENT_BYTES + 0.5));
-  const messages = recordings.nodes
-    .flatMap(({ timesUs, values }) => Array.from(timesUs, (atUs, row) => ({ atUs, frames: framesOf[values[row]] })))
+/** The longest queue that these nodes' messages would form together. @param sizeOf a text's size, in the unit of the rate */
+function largestBacklog(
+  nodes: DraftedLog["recordings"]["nodes"],
+  sizeOf: (text: number) => number,
+  perS: number,
+): number {
+  const messages = nodes
+    .flatMap(({ timesUs, values }) => Array.from(timesUs, (atUs, row) => ({ atUs, size: sizeOf(values[row]) })))
     .sort((a, b) => a.atUs - b.atUs);
   let waiting = 0;
   let most = 0;
   let lastUs = 0;
-  for (const { atUs, frames } of messages) {
-    waiting = Math.max(0, waiting - (FRAMES_PER_S * (atUs - lastUs)) / 1e6) + frames;
+  for (const { atUs, size } of messages) {
+    waiting = Math.max(0, waiting - (perS * (atUs - lastUs)) / 1e6) + size;
     most = Math.max(most, waiting);
     lastUs = atUs;
   }
   return Math.round(most);
+}
+
+/** The grace on a radio, in whole minutes. It covers MQTT's longest queue, so that the misses are the filters'. */
+function radioGraceS({ recordings }: DraftedLog): number {
+  const waiting = Math.max(...recordings.nodes.map((node) => largestBacklog([node], () => 1, MQTT_MESSAGES_PER_S)));
+  return MESSAGE_GRACE_S * (1 + Math.round(waiting / MQTT_MESSAGES_PER_S / MESSAGE_GRACE_S));
+}
+
+/** Warns of a log that is too short to stand for a battery's life. */
+export function shortLogWarnings(log: DraftedLog): readonly string[] {
+  if (spanOf(log) >= MIN_TYPICAL_S) return [];
+  return [
+    `Warning: The log covers only ${duration(spanOf(log))}. The lifetimes assume that its load never ends, so use a longer one for them.`,
+  ];
 }
 
 /** Our choice: this many days, over all nodes, have 37,000 polls in each of the drafted sweep's 30 or more simulations. */
@@ -252,22 +272,24 @@ function choosePollS(log: DraftedLog): number {
  * What MiniLM needs on a board beyond the drafted settings; each is `undefined` if the draft suffices.
  * `minilmGraceS` adds the longest wait to the drafted grace, which remains for the delivery.
  */
-function findMinilmNeeds(log: DetectedTextLog, board: typeof RADIO_BOARD | typeof WIRED_BOARD) {
+function findMinilmNeeds(log: DetectedTextLog, board: typeof RADIO_BOARD | typeof WIRED_BOARD, draftedGraceS: number) {
   const { totalS = 0, waitS = 0 } = boundMinilmLoad(log, boardCatalogue[board]) ?? {};
-  const graceS = Math.ceil(waitS) + MESSAGE_GRACE_S;
+  const graceS = Math.ceil(waitS) + draftedGraceS;
   const partS = firstPartS(log, 1);
-  const isRunTooShort = totalS > (partS ?? spanOf(log) + MESSAGE_GRACE_S);
+  const isRunTooShort = totalS > (partS ?? spanOf(log) + draftedGraceS);
   // A stated duration does not grow with the grace, so a run of the whole log includes it.
   const runS = partS === undefined ? spanOf(log) + graceS : totalS;
   return {
     minilmRunS: isRunTooShort ? Math.ceil(runS) : undefined,
-    minilmGraceS: waitS > MESSAGE_GRACE_S ? graceS : undefined,
+    minilmGraceS: waitS > draftedGraceS ? graceS : undefined,
   };
 }
 
 /** Why the example's radio nodes do not suit a log of messages; `undefined` if they do. */
 function findRadioObstacle(log: DetectedTextLog): string | undefined {
-  const backlog = largestBacklog(log);
+  const utf8 = new TextEncoder();
+  const frames = log.texts.map((text) => Math.ceil(utf8.encode(text).length / FRAGMENT_BYTES + 0.5));
+  const backlog = largestBacklog(log.recordings.nodes, (text) => frames[text], FRAMES_PER_S);
   if (backlog > MESSAGE_QUEUE_FRAMES)
     return `The log's bursts would queue about ${count(backlog)} frames on IEEE 802.15.4, whose radios hold at most ${count(MESSAGE_QUEUE_FRAMES)}`;
   return choosePollS(log) > LONGEST_POLL_S ? "The polls of sleeping radios would take long to simulate" : undefined;
@@ -303,6 +325,7 @@ export function draftTextScenario(detected: DetectedTextLog, path: string, compa
         `queue: ${MESSAGE_QUEUE_FRAMES}, `,
         comparesFilters ? choosePollS(detected) : undefined,
       );
+  const graceS = comparesFilters && !obstacle ? radioGraceS(detected) : MESSAGE_GRACE_S;
   const { columns, format, offer } = detected;
   const warnings = savingsWarnings(detected).map((warning) => `Warning: ${printable(warning)}.`);
   const text = `${openingLines(detected, "messages")}
@@ -319,22 +342,26 @@ ${warnings.map((warning) => `# ${warning}\n`).join("")}sensor:
 ${eventLine(detected)}
 ${nodeLine(detected, columns.node)}  format: ${formatTableSettings(format)} # how the log is written: "resonance list text"
 
-audience: { who: sink, grace: ${formatPeriodSetting(MESSAGE_GRACE_S)} } # an alarm still counts when it arrives up to this long after the next message has ended it
+audience: { who: sink, grace: ${formatPeriodSetting(graceS)} } # an alarm still counts when it arrives up to this long after the next message has ended it
 `;
   const prompt = offer === undefined || columns.event !== undefined ? [] : [`${formatAlarmPrompt(offer)}.`];
   const inspection = inspectTextLog(detected);
   const summary = formatMessageSummary(inspection);
-  const wired = obstacle
-    ? [`Warning: ${obstacle}. The draft has computers on lossless links instead, and so no lifetimes.`]
-    : [];
+  const siteWarnings = obstacle
+    ? [
+        `Warning: ${obstacle}. The draft has computers on lossless links instead, and so no lifetimes. For those, draft a part of the log.`,
+      ]
+    : comparesFilters
+      ? shortLogWarnings(detected)
+      : [];
   const sentences = [
     summary,
     ...prompt,
     ...textLogNotes(detected).map((note) => `Note: ${note}`),
+    ...siteWarnings,
     ...warnings,
-    ...wired,
   ];
-  const needs = findMinilmNeeds(detected, obstacle ? WIRED_BOARD : RADIO_BOARD);
+  const needs = findMinilmNeeds(detected, obstacle ? WIRED_BOARD : RADIO_BOARD, graceS);
   return { text, sentences, priority: inspection.priority ?? undefined, texts: detected.writtenTexts, ...needs };
 }
 

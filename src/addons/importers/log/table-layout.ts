@@ -1,6 +1,6 @@
 /** Detects a table's layout in a file: separator, column names, units and first data row. */
 
-import { isGap, isUnit } from "../../../../models/data/table/number.ts";
+import { isGap, isUnit, splitLabel } from "../../../../models/data/table/number.ts";
 import { forEachRecord, isLoggerRecord } from "../../../../models/data/table/records.ts";
 import type { LogSample } from "../../../../models/data/table/sample.ts";
 import { type CellKind, type Column, cellKind, columnKind } from "../../../input/log/column.ts";
@@ -62,9 +62,10 @@ export function detectTable(sample: LogSample, separator: SeparatorName): Table 
   );
   const receiverFields = markReceiverFields(header.names?.paths ?? names);
   const columns = names.map((name, index) => {
-    const cells = rows.map((row) => row.cells[index] ?? "");
+    const { cells, heading } = withoutLabels(rows.map((row) => row.cells[index] ?? ""));
     return {
       name,
+      ...(heading && { heading }),
       index,
       unit: header.units[index] || undefined,
       cells,
@@ -78,6 +79,14 @@ export function detectTable(sample: LogSample, separator: SeparatorName): Table 
     ...{ separator, columns, names: header.names?.line ?? 0, data: first.line, first: head[start].cells },
     isOverfull: header.names !== undefined && isNameless && last.kind !== "gap" && last.kind !== "text",
   };
+}
+
+/** Where a column's numbers all have one label, as in Temp=17.1, that label is its heading. */
+function withoutLabels(cells: readonly string[]): Pick<Column, "cells" | "heading"> {
+  const parts = cells.map(splitLabel);
+  const [heading, ...others] = new Set(parts.flatMap((part) => part?.label ?? []));
+  if (heading === undefined || others.length > 0) return { cells };
+  return { cells: cells.map((cell, row) => parts[row]?.rest ?? cell), heading };
 }
 
 /** The kinds of cells that mark a data row. Beside dates in most rows, a column of rare dates, such as times of repair, marks none. */
@@ -109,7 +118,9 @@ function parseRows(text: string, separator: SeparatorName): readonly Row[] {
   const records: Row[] = [];
   try {
     forEachRecord([text], SEPARATORS[separator], "", (cells, line, paths) => {
-      if (!isLoggerRecord(cells)) records.push({ cells: cells.map((cell) => cell.trim()), line, paths });
+      // A power cut leaves NULs in a file. Such a row is damaged, and says nothing about the layout.
+      if (!isLoggerRecord(cells) && !cells[0]?.startsWith("\0"))
+        records.push({ cells: cells.map((cell) => cell.trim()), line, paths });
     });
   } catch {
     // The rows so far suffice for detection; the full read reports the error.

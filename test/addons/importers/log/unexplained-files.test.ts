@@ -87,3 +87,13 @@ describe("rows that begin with one word", () => {
     expect(neighbourMesh("hub 1 2\nhub 2 3\nhub 3 1", "a.txt").nodes).toHaveLength(4);
   });
 });
+
+it("reads numbers that have labels as readings, and not as texts that a mask would erase", () => {
+  const lines = Array.from(
+    { length: 40 },
+    (_, i) => `${1638202643 + 30 * i} Humidity=${60 + (i % 3)} and Temp=17.${i % 10} C`,
+  );
+  const log = toLogText(lines.join("\n"));
+  expect(detectTextLog(log, "a.log")).toBeUndefined();
+  expect([...detectLog(log, "a.log", { value: "column 4" }).rows.values.slice(0, 2)]).toEqual([17, 17.1]);
+});

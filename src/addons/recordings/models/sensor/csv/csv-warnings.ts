@@ -195,6 +195,10 @@ function rowWarnings({ fileName, rows, recordings, traces, noun, listed }: Trace
   return diagnostics;
 }
 
+/** Rows come in bursts if a gap precedes this share of them, and the longest takes this many periods. Our choices. */
+const BURSTY_SHARE = 0.1;
+const BURSTY_RATIO = 10_000;
+
 function readingWarnings({ fileName, rows, recordings, gaps, listed, traces }: TraceWarningInput): Diagnostic[] {
   const diagnostics: Diagnostic[] = [];
   const first = rows.values[0];
@@ -214,6 +218,10 @@ function readingWarnings({ fileName, rows, recordings, gaps, listed, traces }: T
         { values: { file: fileName, count: gaps.lines.count, lines: String(gaps.lines), longestUs: gaps.longestUs } },
       ),
     );
+  if (gaps.lines.count >= BURSTY_SHARE * rows.values.length && gaps.longestUs > BURSTY_RATIO * recordings.periodUs) {
+    const text = `${fileName}: the rows come in bursts, ${seconds(recordings.periodUs)} apart. Each counts as a reading, which a protocol without a filter sends. If a burst repeats one reading, as radio sensors do, keep only one of its rows.`;
+    diagnostics.push(diagnose("log-reading", text, { level: "warning", values: { file: fileName } }));
+  }
   if (listed !== undefined) diagnostics.push(...windowWarnings(fileName, listed, recordings, traces));
   return diagnostics;
 }

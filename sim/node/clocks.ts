@@ -1,7 +1,7 @@
 /** Per-node clocks with constant drift, and a variant with injected clock faults. */
 
 import { US_PER_MS } from "../../models/base/units.ts";
-import { ActiveFaults, affectedNodeMask, type Calendar } from "../faults/active-faults.ts";
+import { type ActiveFault, ActiveFaults, affectedNodeMask, type Calendar } from "../faults/active-faults.ts";
 import { type ClockFault, faultsOfKind, type WorldFault } from "../faults/fault.ts";
 import type { WorldSpec } from "../world-spec.ts";
 
@@ -67,6 +67,36 @@ export function createClocks(spec: WorldSpec, kernel: Calendar, effectiveFaults:
   return faults.length === 0 ? new Clocks(spec) : new FaultyClocks(spec, faults, kernel, effectiveFaults);
 }
 
+/** Those of a node's active faults that change its clock's rate, in columns. */
+class Drifts {
+  readonly active: readonly ActiveFault<ClockFault>[];
+  readonly ppm: Float64Array;
+  private readonly fromUs: Float64Array;
+  private readonly faults: readonly ClockFault[];
+  private isMarked = false;
+
+  constructor(active: readonly ActiveFault<ClockFault>[]) {
+    this.active = active;
+    this.faults = active.flatMap(({ fault }) => (fault.driftPpm === 0 ? [] : fault));
+    this.ppm = Float64Array.from(this.faults, ({ driftPpm }) => driftPpm);
+    this.fromUs = Float64Array.from(this.faults, ({ atUs }) => atUs);
+  }
+
+  /** Adds the offset of each fault up to a time, fractional µs. */
+  addOffsetsUs(sumUs: number, atUs: number): number {
+    let totalUs = sumUs;
+    for (let i = 0; i < this.ppm.length; i++) totalUs += driftOffsetUs(this.fromUs[i], this.ppm[i], atUs);
+    return totalUs;
+  }
+
+  /** Records that a node has read a time that these faults altered. */
+  markEffective(effectiveFaults: Set<WorldFault>): void {
+    if (this.isMarked) return;
+    this.isMarked = true;
+    for (const fault of this.faults) effectiveFaults.add(fault);
+  }
+}
+
 /** Clocks with injected faults. Recent past times are converted with the current clock state. */
 class FaultyClocks extends Clocks {
   private readonly kernel: Calendar;
@@ -74,41 +104,47 @@ class FaultyClocks extends Clocks {
   private readonly effectiveFaults: Set<WorldFault>;
   /** Oscillator offset accumulated by ended faults, µs. */
   private readonly gainedUs: Float64Array;
+  private readonly drifts: Drifts[];
 
   constructor(spec: WorldSpec, faults: readonly ClockFault[], kernel: Calendar, effectiveFaults: Set<WorldFault>) {
     super(spec);
     this.kernel = kernel;
     this.effectiveFaults = effectiveFaults;
     this.gainedUs = new Float64Array(spec.nodes.length);
+    this.drifts = spec.nodes.map(() => new Drifts([]));
     this.activeFaults = new ActiveFaults(faults, kernel, (fault) => affectedNodeMask(fault, spec.nodes.length), {
       ended: (fault) => {
-        for (const node of fault.nodes) this.gainedUs[node] += driftOffsetUs(fault, fault.untilUs);
+        for (const node of fault.nodes) this.gainedUs[node] += driftOffsetUs(fault.atUs, fault.driftPpm, fault.untilUs);
       },
     });
   }
 
+  /** The drifts of a node's active faults. Every reading of a clock needs them, so they are kept until those faults change. */
+  private driftsAt(node: number): Drifts {
+    const active = this.activeFaults.at(node);
+    if (this.drifts[node].active !== active) this.drifts[node] = new Drifts(active);
+    return this.drifts[node];
+  }
+
   override driftPpm(node: number): number {
-    return this.activeFaults.at(node).reduce((sum, { fault }) => sum + fault.driftPpm, super.driftPpm(node));
+    const { ppm } = this.driftsAt(node);
+    let sum = super.driftPpm(node);
+    for (let i = 0; i < ppm.length; i++) sum += ppm[i];
+    return sum;
   }
 
   override localUs(node: number, atUs: number, isRead = true): number {
-    let aheadUs = (atUs * super.driftPpm(node)) / PER_MILLION;
-    for (const { fault } of this.activeFaults.at(node)) {
-      aheadUs += driftOffsetUs(fault, atUs);
-      if (isRead && fault.driftPpm !== 0) this.effectiveFaults.add(fault);
-    }
+    const drifts = this.driftsAt(node);
+    if (isRead) drifts.markEffective(this.effectiveFaults);
+    const aheadUs = drifts.addOffsetsUs((atUs * super.driftPpm(node)) / PER_MILLION, atUs);
     return this.epochUs + atUs + Math.floor(aheadUs + this.gainedUs[node]);
   }
 
   /** How far faults have advanced a node's oscillator, fractional µs. */
   readonly gainUs = (node: number, atUs: number): number => {
-    let gainUs = this.gainedUs[node];
-    for (const { fault } of this.activeFaults.at(node)) {
-      if (fault.driftPpm === 0) continue;
-      gainUs += driftOffsetUs(fault, atUs);
-      this.effectiveFaults.add(fault);
-    }
-    return gainUs;
+    const drifts = this.driftsAt(node);
+    drifts.markEffective(this.effectiveFaults);
+    return drifts.addOffsetsUs(this.gainedUs[node], atUs);
   };
 
   override simTimeUs(node: number, localUs: number): number {
@@ -136,11 +172,11 @@ class FaultyClocks extends Clocks {
 
   /** Whether an oscillator runs as it would without faults. Its times must then be rounded in the same way too. */
   private isUndisturbed(node: number): boolean {
-    return this.activeFaults.at(node).every(({ fault }) => fault.driftPpm === 0) && this.gainedUs[node] === 0;
+    return this.driftsAt(node).ppm.length === 0 && this.gainedUs[node] === 0;
   }
 }
 
 /** Oscillator offset caused by a fault up to `untilUs`, fractional µs. */
-function driftOffsetUs({ atUs, driftPpm }: ClockFault, untilUs: number): number {
-  return (Math.max(0, untilUs - atUs) * driftPpm) / PER_MILLION;
+function driftOffsetUs(fromUs: number, driftPpm: number, untilUs: number): number {
+  return (Math.max(0, untilUs - fromUs) * driftPpm) / PER_MILLION;
 }

@@ -10,7 +10,7 @@ import { approveCode, codeFlags } from "./code-gate.ts";
 import { attempt } from "./failure.ts";
 import { file, intFlag, json, parseShard, parseTimeFlag, seed, set, textFlag } from "./flags.ts";
 import { withAbortSignal } from "./interruption.ts";
-import { progressLine } from "./progress.ts";
+import { progressLine } from "./live-status.ts";
 import { printResult, printToStderr, stderrColumns } from "./terminal.ts";
 
 const flags = {

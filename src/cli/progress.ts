@@ -2,7 +2,9 @@
 import { formatCountOf } from "../../models/base/number-format.ts";
 import type { JobStage } from "../features/command-result.ts";
 import { observeBlockingCalls } from "../platform/node/blocking-call.ts";
+import type { RunResult } from "../run/result.ts";
 import { runBlocking } from "./interruption.ts";
+import { liveStatus, type Stream } from "./live-status.ts";
 
 /** No estimate during JIT warm-up. Our choice. */
 const WARM_UP_MS = 3000;
@@ -131,45 +133,20 @@ class RunEta {
   }
 }
 
-const CLEAR_LINE = "\r\u001b[K";
-/** Frequent enough to look live, at negligible cost. */
-const MIN_INTERVAL_MS = 100;
-/** Interval of log lines; a short run writes none. */
-const LINE_INTERVAL_MS = 30_000;
+/** A run shows provisional rows from this time on. Our choice. */
+const ROWS_FROM_MS = 1500;
 /** Networks this large take long enough to build (about 10 s with radios) to deserve a log line. Our choice. */
 const MANY_NODES = 50_000;
-
-type Stream = Pick<NodeJS.WriteStream, "isTTY" | "write">;
-
-/**
- * Creates a rate-limited status line.
- * @param now any clock, in ms
- */
-export function progressLine(stream: Stream = process.stderr, now = () => performance.now()) {
-  const { isTTY } = stream;
-  let shownMs = isTTY ? Number.NEGATIVE_INFINITY : now();
-  /** On a terminal only. */
-  const replace = (text: string): void => {
-    shownMs = now();
-    if (isTTY) stream.write(`${CLEAR_LINE}${text}`);
-  };
-  /** Writes a permanent line. */
-  const log = (sentence: string): void => void stream.write(`${isTTY ? CLEAR_LINE : ""}${sentence}\n`);
-  /** Updates the line or logs one, unless the last update was too recent. */
-  const update = (text: () => string): void => {
-    if (now() - shownMs < (isTTY ? MIN_INTERVAL_MS : LINE_INTERVAL_MS)) return;
-    shownMs = now();
-    (isTTY ? replace : log)(text());
-  };
-  return { replace, log, update, clear: () => replace("") };
-}
 
 /**
  * Creates a display of job stages on a stream.
  * @param now any clock, in ms
  */
 export function createProgress(stream: Stream, now: () => number) {
-  const line = progressLine(stream, now);
+  const line = liveStatus(stream, now);
+  const startMs = now();
+  let ended: RunResult | undefined;
+  let tables: typeof import("./provisional-lines.ts") | undefined;
   /** The networks in training, in the order of their start. Only the first is shown. */
   const etas = new Map<string, EtaEstimator>();
   let runEta: RunEta | undefined;
@@ -180,7 +157,18 @@ export function createProgress(stream: Stream, now: () => number) {
     if (!logged.has(text)) line.log(text);
     logged.add(text);
   };
-  const update = (verb: string, text: () => string) => line.update(stream.isTTY ? text : () => `${verb}: ${text()}.`);
+  const update = (verb: string, text: () => string) => line.show(stream.isTTY ? text : () => `${verb}: ${text()}.`);
+  // The tables' code is loaded only by a run that lasts long enough to show one.
+  const showRows = (result: RunResult): void =>
+    line.setBelow((width) => {
+      if (now() - startMs < ROWS_FROM_MS) return [];
+      if (tables === undefined)
+        void import("./provisional-lines.ts").then(
+          (loaded) => (tables = loaded),
+          () => {},
+        );
+      return tables?.endedProtocolLines(result, width) ?? [];
+    });
   const show = (stage: JobStage): void => {
     if (stage.name === "building") for (const warning of stage.warnings ?? []) logOnce(`Warning: ${warning}`);
     if (stage.name === "simulating") {
@@ -188,6 +176,9 @@ export function createProgress(stream: Stream, now: () => number) {
       if (stage.done === 0 || runEta === undefined) runEta = new RunEta(now(), stage);
       else runEta.note(now(), stage);
       update("Simulating", () => stageText(stage, runEta?.leftMs));
+    } else if (stage.name === "ended") {
+      ended = { ...stage.provisional, protocols: { ...ended?.protocols, ...stage.provisional.protocols } };
+      showRows(ended);
     } else if (stage.name === "training") {
       const { network, done } = stage;
       logOnce(`Training ${network}.`);
@@ -201,10 +192,10 @@ export function createProgress(stream: Stream, now: () => number) {
       if (!logged.has(`${task}.`) || done === 0) taskStartMs = now();
       logOnce(`${task}.`);
       if (done === 1) line.clear();
-      else if (done !== undefined) line.update(() => progressBar(done, now() - taskStartMs));
+      else if (done !== undefined) line.show(() => progressBar(done, now() - taskStartMs));
     } else if (stage.name === "trained") {
       for (const note of stage.notes) line.log(note);
-    } else if (stream.isTTY) line.replace(stageText(stage));
+    } else if (stream.isTTY) line.show(() => stageText(stage), true);
     else if (stage.name === "building" && (stage.nodes ?? 0) >= MANY_NODES) line.log(`Now ${stageText(stage)}.`);
   };
   return { show, clear: line.clear };
@@ -244,7 +235,10 @@ export function showBlockingCalls(): void {
  * "42 %, about 7 s left".
  * @param remainingMs remaining time, if known
  */
-export function stageText(stage: Exclude<JobStage, { name: "trained" | "preparing" }>, remainingMs?: number): string {
+export function stageText(
+  stage: Exclude<JobStage, { name: "trained" | "preparing" | "ended" }>,
+  remainingMs?: number,
+): string {
   if (stage.name === "building")
     return stage.nodes === undefined
       ? "building the network"

@@ -35,6 +35,7 @@ import {
   textFlag,
   withLog,
 } from "./flags.ts";
+import { canReplaceLines } from "./live-status.ts";
 import { disclosureLines } from "./log-disclosure.ts";
 import { print, printNotes, printToStderr, terminalStyle } from "./terminal.ts";
 import { inThread } from "./worker-client.ts";
@@ -174,6 +175,7 @@ const runScenario = Effect.fnUntraced(function* (flags: RunFlagValues, resume?: 
     isChecked: flags.check,
     isProfiled: flags.profile,
     workers: flags.workers,
+    showsRows: !flags.json && canReplaceLines(process.stderr),
   };
   const form = flags.json ? "json" : flags.markdown ? "markdown" : flags.full ? "full" : "short";
   // Loaded before simulating: by the end of a long run the program on disk may have changed or gone.

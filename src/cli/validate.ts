@@ -29,16 +29,22 @@ export const validate = Command.make(
       notes = [],
       ...result
     } = runBlocking(() => validateScenario(file, set, warnEarly, checkSearch));
-    const expected =
-      canTimeSweep && !resolved
-        ? yield* attempt((signal) => estimateSweepTime({ file, set, seed: undefined }, signal))
-        : undefined;
-    if (!json) yield* printToStderr(...notes, ...(expected ? [expected.note.text] : []));
+    const timeSweep = attempt(async (signal) =>
+      canTimeSweep && !resolved ? estimateSweepTime({ file, set, seed: undefined }, signal) : undefined,
+    );
+    if (!json) yield* printToStderr(...notes);
     if (resolved && scenario !== undefined) {
       const { stringify } = yield* Effect.promise(() => import("yaml"));
       yield* print(stringify(scenario.readable));
-    } else
-      yield* printResult(json, expected ? { ...result, data: withTime(result.data as Validated, expected) } : result);
+    } else if (json) {
+      const expected = yield* timeSweep;
+      yield* printResult(true, expected ? { ...result, data: withTime(result.data as Validated, expected) } : result);
+    } else {
+      // The timing simulates for a few seconds, so the verdict does not wait for it.
+      yield* printResult(false, result);
+      const expected = yield* timeSweep;
+      if (expected !== undefined) yield* printToStderr(expected.note.text);
+    }
     if (!isValid) return yield* wrongInput();
   }),
 ).pipe(

@@ -1,6 +1,7 @@
 /** What a feature hands to the command line: its result, and its progress on the way. All of it is plain data, which threads can send. */
 import type { Answer } from "../../reports/answer/answer.ts";
 import type { TaskProgress } from "../platform/node/blocking-call.ts";
+import type { RunResult } from "../run/result.ts";
 
 export interface CommandResult<Data = unknown> {
   /** What `--json` prints. */
@@ -24,6 +25,8 @@ export type JobStage =
       readonly isRepeat?: true;
       readonly isTrial?: true;
     }
+  /** A protocol has ended, while others may still run. */
+  | { readonly name: "ended"; readonly provisional: RunResult }
   | { readonly name: "training"; readonly network: string; readonly done: number }
   /** A model is downloaded, or encodes texts. */
   | ({ readonly name: "preparing" } & TaskProgress)

@@ -7,6 +7,9 @@ const FIRST_SEED_JOBS = 2;
 /** Seeds per worker that may start while an earlier one is incomplete. Our choice. */
 const LOOKAHEAD_SEEDS = 4;
 
+/** Up to this many arms of the first seed get a job each, since protocols differ tenfold in cost. Each job builds the site again. Our choice. */
+const SINGLE_ARMS_MAX = 8;
+
 /** A job before the runner adds the study's context. */
 export type QueuedJob = Omit<RunJob, keyof JobContext> | Omit<PrepareJob, keyof JobContext>;
 
@@ -145,11 +148,11 @@ export class JobQueue {
     if (seedIndex > 0 && this.#seeds[seedIndex] !== this.#lowestSeed)
       return jobs.flatMap((job) => splitJob(job, parts));
     // This seed provides the warnings and assumptions, so its run jobs stay whole and only prepare jobs can divide them.
-    // If it is the only seed left, it would wait for threads that a short sweep does not need.
-    if (!preparesArms || seedsLeft === 1 || parts === 1) return jobs;
-    return jobs.flatMap((job) =>
-      job.arms.length === 1 ? job : splitJob<QueuedJob>({ ...job, kind: "prepare", runArms: job.arms }, parts),
-    );
+    if (!preparesArms || parts === 1) return jobs;
+    return jobs.flatMap((job) => {
+      const count = job.arms.length <= SINGLE_ARMS_MAX ? job.arms.length : parts;
+      return count === 1 ? job : splitJob<QueuedJob>({ ...job, kind: "prepare", runArms: job.arms }, count);
+    });
   }
 }
 

@@ -14,6 +14,8 @@ export interface SweepProgress {
   readonly seeds: number;
   readonly simulationsDone: number;
   readonly simulations: number;
+  /** While long simulations run: the share of all simulations that is done, with theirs. */
+  readonly done?: number;
   /** Estimated remaining time; `undefined` if unknown. */
   readonly leftS: number | undefined;
   /** With a stopping rule: the estimated remaining time if all seeds are needed. */
@@ -55,4 +57,12 @@ export function estimateTimeLeftS(
   const perWorker = Math.max(left / workers, Math.min(left, 1));
   const recentS = timesS.slice(-WINDOW);
   return (perWorker * sumOf(recentS)) / recentS.length;
+}
+
+/** The slow start-up of a large network would dominate an estimate from fewer simulations. Our choice. */
+const MIN_DONE = 0.3;
+
+/** Estimates the time left before enough simulations have ended, from the fractions of those that are running. */
+export function extrapolateTimeLeftS(elapsedS: number, done: number, left: number): number | undefined {
+  return done < MIN_DONE || Number.isInteger(done) ? undefined : (elapsedS * left) / done;
 }

@@ -60,7 +60,7 @@ describe("progress", () => {
     progress.show({ name: "building", nodes: 10 });
     for (nowMs = 300_000; nowMs <= 340_000; nowMs += 1000) progress.show(simulating((nowMs - 300_000) / 80_000));
     // The simulation takes 80 s. The last update is 40 s into it on a terminal, and 30 s in a log.
-    expect(written.at(-1)).toMatch(isTTY ? /50 %, about 40 s left$/ : /37 %, about 50 s left\.\n$/);
+    expect(written.at(-1)).toMatch(isTTY ? /50 %, about 40 s left \[5:40\]$/ : /37 %, about 50 s left\.\n$/);
   });
 
   /** The seconds left that are shown after each of the 100 steps of each protocol. */
@@ -74,7 +74,7 @@ describe("progress", () => {
         nowMs += stepMs;
         const protocol = { name: `p${index}`, done: (step + 1) / 100, isLast: index === stepsMs.length - 1 };
         progress.show({ ...simulating((index + protocol.done) / stepsMs.length), protocol });
-        return Number(/(\d+) s left$/.exec(written.at(-1)!)?.[1]);
+        return Number(/(\d+) s left/.exec(written.at(-1)!)?.[1]);
       }),
     );
   }

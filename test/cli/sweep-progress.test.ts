@@ -82,3 +82,12 @@ it("counts the time left down between results, and drops an estimate that has ru
 it("requests no provisional table if stderr is not a terminal", () => {
   expect(sweepDisplay({ isTTY: false }).onProvisional).toBeUndefined();
 });
+
+it("keeps changing while no result arrives, and shows the share of the running simulations", () => {
+  const { lines, display } = terminal();
+  display.onProgress({ ...progress, seedsDone: 0, simulationsDone: 0, done: 0.129, leftS: undefined });
+  expect(lines[0]).toContain("12 %");
+  const shown = Array.from({ length: 5 }, () => vi.advanceTimersByTime(2000) && lines[0]);
+  expect(new Set(shown).size).toBe(5);
+  display.clear();
+});

@@ -1,6 +1,6 @@
 // The expected time of a sweep, with runs whose cost is made up.
 import { describe, expect, it } from "vitest";
-import { estimateGridTime, mayTakeLong } from "../../src/features/sweep/expected-time.ts";
+import { estimateGridTime } from "../../src/features/sweep/expected-time.ts";
 import { planStudyFromText, toJobBase } from "../../src/features/sweep/study-plan.ts";
 import { estimateSearchTime } from "../../src/features/sweep/tune/expected-search-time.ts";
 import { planSites } from "../../src/features/sweep/tune/search-jobs.ts";
@@ -23,7 +23,7 @@ repeat: { seeds: 10 }
 function estimate(timingOf, ...set) {
   const plan = planStudyFromText(SITE, { file: "site.yaml", set, simulatesOutOfRange: true });
   const executor = { run: async ({ scenarioJson }) => timingOf(JSON.parse(scenarioJson)) };
-  const options = { code: "", executor };
+  const options = { code: "", executor, budgetS: Infinity };
   return plan.varied.tune ? estimateSearchTime(plan, planSites(plan), options) : estimateGridTime(plan, options);
 }
 const taking =
@@ -70,17 +70,16 @@ describe("the expected time", () => {
   });
 });
 
-it.each([
-  [[], false],
-  [["duration=2 y"], true],
-  [["nodes.count=100"], true],
-  [["repeat.seeds=1000"], true],
-  [["lifetime=followed"], true],
-  [["nodes.mobility={ kind: gauss-markov, speed: 1 m/s }"], true],
-  [["verdict.also=usual"], true],
-  [["tune=auto"], true],
-])("with %j, timing a sweep's runs can matter: %s", (set, matters) => {
-  expect(mayTakeLong(planStudyFromText(SITE, { file: "site.yaml", set }))).toBe(matters);
+it("keeps all probes within the budget, and says if they saw only a start-up", async () => {
+  const plan = planStudyFromText(SITE, { file: "site.yaml", set: ["nodes.count=2,4,6"], simulatesOutOfRange: true });
+  const spent = [];
+  const run = async ({ limits: { cutOffS } }) => {
+    spent.push(cutOffS);
+    return { done: 0.01, spentS: cutOffS, steadyS: 100 * cutOffS, isOfStartup: true };
+  };
+  const time = await estimateGridTime(plan, { code: "", executor: { run }, budgetS: 4 });
+  expect(spent).toEqual([2, 2]);
+  expect(time).toMatchObject({ isUpperBound: true, totalS: 60 * 200 });
 });
 
 describe("the timing of a run", () => {
@@ -89,7 +88,7 @@ describe("the timing of a run", () => {
   /** A day takes 24 s, and its first quarter of an hour `startupS` more. */
   function timeWith(limits, startupS, days = 1) {
     let nowS = 0;
-    const timer = new RunTimer({ enoughS: 0, maxS: 3, ...limits }, () => nowS);
+    const timer = new RunTimer({ enoughS: 0, maxS: 3, cutOffS: 60, ...limits }, () => nowS);
     const isCut = PROBED_TIMES_US.filter((atUs) => atUs <= days * DAY_US).some((atUs) => {
       nowS = startupS * Math.min(1, atUs / STARTUP_US) + (24 * atUs) / DAY_US;
       return timer.reach(atUs, days * DAY_US);
@@ -108,7 +107,8 @@ describe("the timing of a run", () => {
   });
 
   it("ends within a start-up that is far too long, and then overestimates", () => {
-    const { spentS, steadyS } = timeWith({}, 1000);
+    const { spentS, steadyS, isOfStartup } = timeWith({}, 1000);
+    expect(isOfStartup).toBe(true);
     expect(spentS).toBeLessThan(65);
     expect(steadyS).toBeGreaterThan(1024);
   });
@@ -121,7 +121,7 @@ describe("the timing of a run", () => {
   it("stops a real simulation within its first slice", () => {
     const plan = planStudyFromText(SITE, { file: "site.yaml", set: [] });
     const job = toJobBase(plan, plan.addedCell({ protocol: "mqtt-sn", parameters: {} }), "1", "");
-    const doneWith = (maxS) => simulateJob({ ...job, kind: "probe", limits: { enoughS: 0, maxS } }).done;
+    const doneWith = (maxS) => simulateJob({ ...job, kind: "probe", limits: { enoughS: 0, maxS, cutOffS: maxS } }).done;
     expect(doneWith(-1)).toBeLessThan(1e-6);
     expect(doneWith(Infinity)).toBe(1);
   });

@@ -4,7 +4,8 @@
  */
 import { expect, it } from "vitest";
 import { planStudyFromText } from "../../src/features/sweep/study-plan.ts";
-import { simulateJob } from "../../src/platform/node/simulate-job.ts";
+import { readInputFile } from "../../src/platform/node/scenario-file.ts";
+import { simulateJob, simulateJobStepwise } from "../../src/platform/node/simulate-job.ts";
 import { JobQueue } from "../../src/study/job-queue.ts";
 import { runStudy } from "../../src/study/runner.ts";
 import { MemoryStore } from "../../src/study/store/memory-store.ts";
@@ -95,4 +96,35 @@ it("does not simulate a prepared arm again", async () => {
   };
   const { digests } = (await studyWith({ workers: 16, simulate: marking })).results;
   expect(Object.values(digests).filter((digest) => digest === "prepared")).toHaveLength(4);
+});
+
+it("gives each protocol of a single seed its own job", () => {
+  const arms = [0, 1, 2].map((id) => ({ id, key: `${id}` }));
+  const missing = (seed) => [{ seed, scenarioIndex: 0, arms }];
+  const options = { arms: 3, doneBySeed: [0], missing, workers: 2, preparesArms: true, eliminates: false };
+  const queue = new JobQueue(["1"], options);
+  expect(Array.from({ length: 4 }, () => queue.take(0)?.arms.length)).toEqual([1, 1, 1, undefined]);
+});
+
+it.each([1, 2])("reports shares and each protocol's figures within a seed, with %i workers", async (workers) => {
+  const plan = planStudyFromText(SCENARIO, { file: "shared.yaml", set: ["sweep=null"], seeds: 1 });
+  const run = async (job, _signal, onProgress) => {
+    const steps = simulateJobStepwise(job, readInputFile);
+    for (let step = steps.next(); ; step = steps.next()) {
+      if (step.done) return step.value;
+      onProgress?.(step.value);
+    }
+  };
+  const [shares, interims] = [[], []];
+  const { study } = await runStudy(plan, {
+    store: new MemoryStore(plan, new Map()),
+    executor: { workers, preparesArms: true, run },
+    onProgress: ({ done }) => done !== undefined && shares.push(done),
+    onInterim: ({ arms }) => interims.push(arms),
+  });
+  expect(new Set(shares).size).toBeGreaterThan(100);
+  expect(shares).toEqual(shares.toSorted((a, b) => a - b));
+  const [[first, ...others]] = interims;
+  expect([first.protocol, others]).toEqual(["mqtt", []]);
+  expect(first.worlds[0].energyJ).toEqual(study.arms.find(({ protocol }) => protocol === "mqtt").worlds[0].energyJ);
 });

@@ -1,5 +1,6 @@
 /** Compares protocols: the answer of a run or sweep, and a run's result as text, Markdown or data. */
 
+import { orderedTables, type Table } from "../../../reports/answer/answer.ts";
 import { answerMarkdown, markdownText } from "../../../reports/answer/markdown.ts";
 import { answerText, type TerminalOptions } from "../../../reports/answer/terminal.ts";
 import type { TableOptions } from "../../../reports/terminal-text.ts";
@@ -13,13 +14,14 @@ import {
   toConclusion,
 } from "../../study/conclusion/index.ts";
 import { runAsStudy } from "../../study/single-run-study.ts";
+import type { Study } from "../../study/study.ts";
 import { referenceSentence } from "../../views/conclusion/explanation.ts";
 import { writeHeadline } from "../../views/conclusion/headline.ts";
 import { lifeNotes } from "../../views/conclusion/life-notes.ts";
 import { describeSavings } from "../../views/conclusion/result-text.ts";
 import { armNames } from "../../views/protocols/arm-names.ts";
 import { trialAnswers } from "../../views/run/trial-table.ts";
-import { printedRunAnswer, runAnswer } from "./answer.ts";
+import { comparisonAnswer, printedRunAnswer, runAnswer } from "./answer.ts";
 
 export {
   columnFor,
@@ -118,4 +120,9 @@ export function verdictOf(result: RunResult): Verdict {
       ...(validation === undefined ? [] : [validation]),
     ],
   };
+}
+
+/** The summary of an unfinished study. */
+export function provisionalTable(study: Study): Table | undefined {
+  return orderedTables(comparisonAnswer(study)).at(0);
 }

@@ -1,6 +1,6 @@
 /**
- * Simulates a run's protocols on several cores. This thread takes them from the first on, and the pool's threads from the last. Whatever
- * fails in the pool is repeated here, so results and errors are those of a sequential run.
+ * Simulates a run's protocols on several cores. This thread takes them from the first on, and the pool's threads from the last,
+ * after the quietest. Whatever fails in the pool is repeated here, so results and errors are those of a sequential run.
  */
 import { statSync } from "node:fs";
 import { availableParallelism } from "node:os";
@@ -12,6 +12,7 @@ import { machineMemoryBytes } from "../../platform/node/machine-memory.ts";
 import type { ProtocolJob } from "../../platform/node/protocol-job.ts";
 import type { OpenedScenario } from "../../platform/node/scenario-file.ts";
 import { ThreadPool } from "../../platform/node/thread-pool.ts";
+import type { MemoryNeed } from "../../run/diagnoses/memory.ts";
 import type { DelegatedOutcome } from "../../run/run.ts";
 import { SLICES } from "../../run/slices.ts";
 import { findCustomKindUses } from "../../scenario/custom-modules.ts";
@@ -56,12 +57,12 @@ export async function simulateInParallel(
   onStage(buildingStage(run));
   const names = Object.keys(part.opened.scenario.settings.protocols);
   const others = new DelegatedProtocols(part, options);
-  let runBytes = 0;
+  let needs: readonly MemoryNeed[] = [];
   const steps = simulation(run, {
     ...options,
     delegated: (name) => others.take(name),
-    onMemoryEstimate: (bytes, warnings) => {
-      runBytes = bytes;
+    onMemoryEstimate: (estimated, warnings) => {
+      needs = estimated;
       reportWarnings(run, warnings, onStage);
     },
   });
@@ -74,7 +75,7 @@ export async function simulateInParallel(
       startS ??= threadCpuS();
       if (others.isStarted) await (others.isAwaited ? sleep(POLL_MS) : setImmediate());
       else if ((threadCpuS() - startS) * Math.min(1, (1 - done) / done) > threadCostS)
-        await others.start(Math.min(workers, threadsFitting(runBytes)) - 1);
+        await others.start(Math.min(workers, threadsFitting(Math.max(...needs.map(({ bytes }) => bytes)))) - 1, needs);
     }
   } finally {
     await others.end();
@@ -132,10 +133,14 @@ class DelegatedProtocols {
     this.#unclaimed = Object.keys(part.opened.scenario.settings.protocols).slice(1);
   }
 
-  async start(threads: number): Promise<void> {
+  async start(threads: number, needs: readonly MemoryNeed[]): Promise<void> {
     this.isStarted = true;
     if (threads === 0 || this.#unclaimed.length === 0) return;
     const code = await codeIdentity();
+    // The protocol with the fewest messages probably ends first, and so gives the user early figures.
+    const waiting = needs.filter(({ protocol }) => this.#unclaimed.includes(protocol));
+    const quietest = waiting.toSorted((a, b) => a.messages - b.messages).at(0)?.protocol;
+    this.#unclaimed.push(...this.#unclaimed.splice(this.#unclaimed.indexOf(quietest!), 1));
     while (this.#threads.length < threads && this.#unclaimed.length > 0) this.#threads.push(this.#work(code));
   }
 
@@ -146,7 +151,7 @@ class DelegatedProtocols {
 
   /** Waits for a protocol if another thread is simulating it. Protocols must be taken in order. */
   *take(protocol: string): Generator<number, DelegatedOutcome | undefined> {
-    if (this.#unclaimed[0] === protocol) this.#unclaimed.shift();
+    if (this.#unclaimed.includes(protocol)) this.#unclaimed.splice(this.#unclaimed.indexOf(protocol), 1);
     const delegation = this.#delegations.get(protocol);
     if (delegation === undefined) return undefined;
     this.#delegations.delete(protocol);
@@ -182,6 +187,7 @@ class DelegatedProtocols {
       const job: ProtocolJob = { kind: "protocol", code, source, protocol, slices, tables, isChecked };
       delegation.outcome = await this.#pool.call<DelegatedOutcome>(job, delegation.controller.signal);
       if (delegation.outcome instanceof Error) break;
+      this.#options.onProtocolEnd?.(delegation.outcome.provisional);
     }
     await this.#pool.end();
   }

@@ -6,7 +6,7 @@ import { machineMemoryBytes } from "../../platform/node/machine-memory.ts";
 import { setupProblem } from "../../platform/node/scenario-file.ts";
 import { type Checkpoint, CheckpointError, verifyCheckpoint } from "../../run/checkpoint/checkpoint.ts";
 import { buildForked } from "../../run/checkpoint/fork.ts";
-import { checkMemory, estimateMemory, memoryWarnings } from "../../run/diagnoses/memory.ts";
+import { checkMemory, estimateMemory, type MemoryNeed, memoryWarnings } from "../../run/diagnoses/memory.ts";
 import { workloadWarnings } from "../../run/diagnoses/workload.ts";
 import { InputError } from "../../run/input-error.ts";
 import type { DigestMark, Instruments } from "../../run/protocol-run.ts";
@@ -18,7 +18,7 @@ import type { JobStage, OnStage } from "../command-result.ts";
 import { type OpenedRun, openRun, runFileTexts, runForks } from "./opened-run.ts";
 
 /** Optional outputs and checks. None affects the run. */
-export interface SimulationOptions extends Pick<RunOptions, "delegated" | "observe"> {
+export interface SimulationOptions extends Pick<RunOptions, "delegated" | "observe" | "onProtocolEnd"> {
   readonly tables?: boolean;
   /** Trace and profile. */
   readonly instruments?: Instruments | undefined;
@@ -26,8 +26,8 @@ export interface SimulationOptions extends Pick<RunOptions, "delegated" | "obser
   readonly isChecked?: boolean | undefined;
   /** Simulated time at which to take a checkpoint. */
   readonly saveAtUs?: number | undefined;
-  /** Receives the memory of the largest protocol's run and any warning about it, before the simulation. */
-  readonly onMemoryEstimate?: (bytes: number, warnings: readonly string[]) => void;
+  /** Receives the memory of each protocol's run and any warning about it, before the simulation. */
+  readonly onMemoryEstimate?: (needs: readonly MemoryNeed[], warnings: readonly string[]) => void;
 }
 
 /** A run's state digests at one instant. */
@@ -73,10 +73,7 @@ export function* simulation(run: OpenedRun, options: SimulationOptions = {}): Ge
     const needs = estimateMemory(built);
     const machineBytes = machineMemoryBytes();
     checkMemory(needs, machineBytes);
-    onMemoryEstimate?.(
-      Math.max(...needs.map(({ bytes }) => bytes)),
-      diagnosticLines(memoryWarnings(needs, machineBytes)),
-    );
+    onMemoryEstimate?.(needs, diagnosticLines(memoryWarnings(needs, machineBytes)));
   };
   const runOptions = { ...rest, onBuilt, marks, forks: runForks(run), ...(instruments && { instruments }) };
   const kernelEvents = new Map<string, number>();

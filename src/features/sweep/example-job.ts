@@ -2,7 +2,7 @@
 
 import type { TabulatedRun } from "../../run/run.ts";
 import type { JobArm, JobResult, RunJob, SweepJob } from "../../study/job.ts";
-import type { Executor } from "../../study/runner.ts";
+import type { Executor, OnJobProgress } from "../../study/runner.ts";
 import { armKey } from "../../study/study.ts";
 import { withoutUnchartedTables } from "./example-file.ts";
 import type { StudyPlan } from "./study-plan.ts";
@@ -24,21 +24,26 @@ export function keepingFirstRun(
   const names = Object.keys(plan.opened.scenario.settings.protocols);
   const isFirstRun = (seed: string, arms: readonly JobArm[]): boolean =>
     seed === plan.seeds[0] && arms.length === names.length && arms.every(({ protocol }, i) => protocol === names[i]);
-  const runAndKeep = async (job: RunJob, signal: AbortSignal) => {
-    const results = await run({ ...job, collectsTables: true }, signal);
+  const runAndKeep = async (job: RunJob, signal: AbortSignal, onProgress?: OnJobProgress) => {
+    const results = await run({ ...job, collectsTables: true }, signal, onProgress);
     // Tables need more memory, which must not cost the sweep a result.
-    if (results?.some(({ outcomes }) => outcomes.some((outcome) => "failure" in outcome))) return run(job, signal);
+    if (results?.some(({ outcomes }) => outcomes.some((outcome) => "failure" in outcome)))
+      return run(job, signal, onProgress);
     const tabulated = results?.at(0)?.tabulated;
     const armKeys = job.arms.map(({ key, protocol }) => armKey({ id: key, protocol }));
     if (tabulated !== undefined) onKept({ ...tabulated, tables: withoutUnchartedTables(tabulated.tables), armKeys });
     return results;
   };
-  function runJob<Job extends SweepJob>(job: Job, signal: AbortSignal): Promise<JobResult<Job> | undefined>;
-  function runJob(job: SweepJob, signal: AbortSignal): Promise<JobResult | undefined> {
-    if (job.kind === "run" && isFirstRun(job.seed, job.arms)) return runAndKeep(job, signal);
+  function runJob<Job extends SweepJob>(
+    job: Job,
+    signal: AbortSignal,
+    onProgress?: OnJobProgress,
+  ): Promise<JobResult<Job> | undefined>;
+  function runJob(job: SweepJob, signal: AbortSignal, onProgress?: OnJobProgress): Promise<JobResult | undefined> {
+    if (job.kind === "run" && isFirstRun(job.seed, job.arms)) return runAndKeep(job, signal, onProgress);
     if (job.kind === "prepare" && isFirstRun(job.seed, job.runArms))
-      return run({ ...job, collectsTables: true }, signal);
-    return run(job, signal);
+      return run({ ...job, collectsTables: true }, signal, onProgress);
+    return run(job, signal, onProgress);
   }
   return runJob;
 }

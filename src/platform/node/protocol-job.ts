@@ -2,6 +2,7 @@
 
 import { BoundedCache } from "../../../models/base/bounded-cache.ts";
 import { runProtocol } from "../../run/protocol-run.ts";
+import { provisionalResult } from "../../run/provisional.ts";
 import type { DelegatedOutcome } from "../../run/run.ts";
 import { type BuiltScenario, build } from "../../run/setup/build.ts";
 import { runToEnd, SLICES } from "../../run/slices.ts";
@@ -51,5 +52,9 @@ export function* runDelegated(
   const tabulation = tables ? new Tabulation(built, SLICES) : undefined;
   const protocol = built.protocols.find(({ name }) => name === protocolName)!;
   const outcome = yield* runProtocol(built, protocol, { tabulation, isChecked });
-  return { ...outcome, tabulated: tabulation?.export() };
+  return {
+    ...outcome,
+    tabulated: tabulation?.export(),
+    provisional: provisionalResult(built, protocolName, outcome.result),
+  };
 }

@@ -7,8 +7,6 @@ import type { JobTiming, ProbeLimits } from "../../study/job.ts";
 const SETTLED_US = 120 * US_PER_MIN;
 /** A probe that does not reach `SETTLED_US` covers this share of the run. Our choice. */
 const SETTLED_SHARE = 0.2;
-/** A probe that has not got so far ends after this multiple of its time. Our choice. */
-const UNSETTLED_MULTIPLE = 20;
 
 /** The simulated times at which a probe may end, from a millisecond to a century. One slice of a long run could take hours. */
 export const PROBED_TIMES_US = Array.from({ length: 600 }, (_, step) => Math.round(1000 * 1.05 ** step));
@@ -23,6 +21,8 @@ export class RunTimer {
   readonly #limits: ProbeLimits;
   readonly #spentS: () => number;
   readonly #marks: Omit<JobTiming, "steadyS">[] = [];
+  #isSettled = false;
+  #isCutOff = false;
 
   constructor(limits: ProbeLimits, clockS = threadSeconds) {
     const startS = clockS();
@@ -32,12 +32,13 @@ export class RunTimer {
 
   /** Records a simulated time, and returns whether the probe ends there. */
   reach(atUs: number, durationUs: number): boolean {
-    const { enoughS, maxS } = this.#limits;
+    const { enoughS, maxS, cutOffS } = this.#limits;
     const done = atUs / durationUs;
     const spentS = this.#spentS();
-    const isSettled = atUs >= SETTLED_US || done >= SETTLED_SHARE;
+    this.#isSettled = atUs >= SETTLED_US || done >= SETTLED_SHARE;
     this.#marks.push({ done, spentS });
-    return spentS > maxS * (isSettled ? 1 : UNSETTLED_MULTIPLE) || spentS < enoughS * done;
+    this.#isCutOff = spentS > cutOffS;
+    return this.#isCutOff || (this.#isSettled && spentS > maxS) || spentS < enoughS * done;
   }
 
   /** The timing so far. @param hasEnded whether the run ended before the probe did */
@@ -45,6 +46,11 @@ export class RunTimer {
     const last = this.#marks.at(-1);
     const middle = last && this.#marks.findLast(({ done }) => done <= last.done / 2);
     const steadyS = middle ? (last.spentS - middle.spentS) / (last.done - middle.done) : 0;
-    return { done: last && !hasEnded ? last.done : 1, spentS: this.#spentS(), steadyS };
+    return {
+      done: last && !hasEnded ? last.done : 1,
+      spentS: this.#spentS(),
+      steadyS,
+      ...(this.#isCutOff && !this.#isSettled && { isOfStartup: true }),
+    };
   }
 }

@@ -2,7 +2,7 @@
 import type { Worker } from "node:worker_threads";
 import { MS_PER_S } from "../../../models/base/units.ts";
 import { InputError } from "../../run/input-error.ts";
-import { failedJob, failuresOf, type JobResult, type SweepJob } from "../../study/job.ts";
+import { failedJob, failuresOf, type JobProgress, type JobResult, type SweepJob } from "../../study/job.ts";
 import { SWEEP_WORKER, startThread } from "./thread.ts";
 import { allocationError, threadDeathError } from "./thread-death.ts";
 import { EndlessLoopError } from "./user-modules/watchdog.ts";
@@ -31,10 +31,11 @@ export class ThreadPool {
     job: Job,
     signal: AbortSignal,
     isDeathFatal = false,
+    onProgress?: (progress: JobProgress) => void,
   ): Promise<JobResult<Job> | undefined> {
     const startMs = performance.now();
     const attempt = async (): Promise<JobResult<Job> | Error> => {
-      const answer = await this.call<JobResult<Job>>(job, signal);
+      const answer = await this.call<JobResult<Job>, JobProgress>(job, signal, onProgress);
       const mayKeepFailures = !isDeathFatal && job.kind !== "trial";
       return answer instanceof Error || mayKeepFailures ? answer : (allocationError(failuresOf(job, answer)) ?? answer);
     };
@@ -71,7 +72,7 @@ export class ThreadPool {
       };
       const onMessage = (answer: Answer & { readonly progress?: Progress }): void => {
         if (signal.aborted) return; // the thread is about to exit
-        if (onProgress !== undefined && answer.progress !== undefined) onProgress(answer.progress);
+        if (answer.progress !== undefined) onProgress?.(answer.progress);
         else {
           this.#idle.push(thread);
           settle(answer);

@@ -11,7 +11,7 @@ import { beginSweepThread } from "../../../cli/early-thread.ts";
 import { attempt, wrongInput } from "../../../cli/failure.ts";
 import { argument, type FlagValues, json, optional, textFlag, withLog } from "../../../cli/flags.ts";
 import { attemptRead, withAbortSignal } from "../../../cli/interruption.ts";
-import { progressLine } from "../../../cli/progress.ts";
+import { progressLine } from "../../../cli/live-status.ts";
 import { print, printResult, printToStderr, programName, terminalStyle } from "../../../cli/terminal.ts";
 import type { SweepProgress } from "../../../study/progress.ts";
 import type { ParsedMesh } from "../../importers/api.ts";

@@ -8,11 +8,11 @@ import { seedsPerPart } from "../../../study/search/score.ts";
 import {
   type ExpectedTime,
   followedUs,
+  Prober,
+  type RunCost,
   STATED_FROM_S,
   type StageTimes,
-  type TimedRun,
   type TimingOptions,
-  timeRun,
   toExpectedTime,
   totalOf,
   USUAL_RUNS,
@@ -26,11 +26,9 @@ import { countFreshSeeds, isLargeSite, lengthChanges, type SearchJob, type Site 
 const RUNS_PER_SEED_AND_PARAMETER = 0.7;
 /** With fewer seeds, a first search takes as many runs as with these, since no race ends early. Our estimate. */
 const RACED_SEEDS_MIN = 4;
-/** No further sites are timed after this many processor seconds. Our choice. */
-const TIMING_MAX_S = 30;
 
 /** Returns the processor seconds of one run. */
-type RunCost = (nodes: number, durationUs: number) => number;
+type SiteCost = (nodes: number, durationUs: number) => number;
 
 const durationUs = ({ warmupUs, measuredUs }: RunLength): number => warmupUs + measuredUs;
 
@@ -42,19 +40,21 @@ export async function estimateSearchTime(
 ): Promise<ExpectedTime | undefined> {
   const fresh = countFreshSeeds(plan, sites);
   const jobCount = sumOf(sites.map(({ jobs }) => jobs.length));
-  const timed: (Omit<TimedRun, "costOf"> & { readonly protocol: string; readonly cost: RunCost })[] = [];
+  const prober = new Prober(plan, options);
+  const timed: { readonly protocol: string; readonly cost: SiteCost }[] = [];
   const parts: Partial<StageTimes>[] = [];
   // The largest sites take most of the time. Once the timing has taken long enough, their mean cost stands for the others'.
   for (const site of sites.toSorted((a, b) => b.parts.whole.nodes - a.parts.whole.nodes))
-    for (const job of site.jobs) {
+    for (const [index, job] of site.jobs.entries()) {
       const { protocol, factors, parameters, changes, length } = job;
-      const timesAt = (cost: RunCost) =>
+      const timesAt = (cost: SiteCost) =>
         withAllValues(plan, estimateStages(site, job, fresh, plan.varied.tune!.budget, cost));
       let known = timed.filter((run) => run.protocol === protocol);
-      if (known.length === 0 || sumOf(timed.map(({ spentS }) => spentS)) < TIMING_MAX_S) {
+      if (timed.length > 0 && prober.isSpent) known = known.length > 0 ? known : timed;
+      else if (known.length === 0 || prober.canRepeat(known.length)) {
         const part = site.parts.neighbourhood ?? site.parts.whole;
         const scaled =
-          (costOf: TimedRun["costOf"]): RunCost =>
+          (costOf: RunCost): SiteCost =>
           (nodes, us) =>
             (nodes / Math.max(1, part.nodes)) * costOf(us / durationUs(length));
         const start = plan.addedCell(
@@ -62,13 +62,12 @@ export async function estimateSearchTime(
           { ...changes, ...part.cutOut, ...lengthChanges(length, length.warmupUs), lifetime: null },
         );
         const enoughS = STATED_FROM_S / (jobCount * totalOf(timesAt(scaled((multiple) => multiple))));
-        const run = await timeRun(plan, start, enoughS, options);
-        known = [{ ...run, protocol, cost: scaled(run.costOf) }];
+        known = [{ protocol, cost: scaled(await prober.time(start, enoughS, site.jobs.length - index)) }];
         timed.push(...known);
       }
       parts.push(timesAt((nodes, us) => meanOf(known.map(({ cost }) => cost(nodes, us)))));
     }
-  return toExpectedTime(plan, parts);
+  return toExpectedTime(plan, parts, prober);
 }
 
 /** The processor seconds of each stage of one protocol. */
@@ -77,7 +76,7 @@ function estimateStages(
   { stages, length, parameters, conditions }: SearchJob,
   freshSeeds: number,
   budget: number,
-  costOf: RunCost,
+  costOf: SiteCost,
 ): Partial<StageTimes> {
   const { whole, neighbourhood = whole } = site.parts;
   const parts = conditions.length + 1;

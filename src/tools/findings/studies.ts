@@ -7,11 +7,13 @@ import { ENCODER_STUDIES } from "./definitions/encoders.ts";
 import { MEANING_STUDIES } from "./definitions/meaning.ts";
 import { PART_STUDIES } from "./definitions/parts.ts";
 import { PREDICTION_STUDIES } from "./definitions/predictions.ts";
+import { SEARCH_STUDIES } from "./definitions/searches.ts";
 import { SITE_STUDIES } from "./definitions/sites.ts";
 import { WHOLE_SYSTEM_STUDIES } from "./definitions/whole-system.ts";
 
 export const STUDIES = {
   ...SITE_STUDIES,
+  ...SEARCH_STUDIES,
   ...CURVE_STUDIES,
   ...ASSUMPTION_STUDIES,
   ...PREDICTION_STUDIES,

@@ -141,6 +141,13 @@ export const MQTT_PARAMETERS = describe({
     source: "default of reconnect_delay_set in Eclipse Paho for Python",
   }),
   reconnectMax: quantity("time", {
+    // Behind a slow link, clients that retry every two minutes can keep a queue so full that no handshake ever ends.
+    tuning: {
+      values: ["120 s", "20 min"],
+      start: "20 min",
+      site: { lorawan: false },
+      source: "reconnect_delay_set in Eclipse Paho for Python; 20 min is our choice",
+    },
     exclusiveMinimum: 0,
     default: "120 s",
     doc: "Maximum reconnect back-off.",

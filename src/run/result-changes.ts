@@ -714,6 +714,10 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       onlyWith: ["logs"],
       text: "A JSON record's batch of timed readings is read whole, a journal's all-clears take their own times, and `only: urgent` sends no routine row.",
     },
+    {
+      onlyWith: ["logs", "texts"],
+      text: "Where `eventValues` lists texts of the log itself, the other texts are sent once, and their numbers can be masked.",
+    },
   ],
 };
 

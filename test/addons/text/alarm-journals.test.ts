@@ -80,6 +80,12 @@ describe("an all-clear", () => {
 });
 
 describe("numbers", () => {
+  it("are masked in routine texts where the texts mark their own alarms", () => {
+    const rows = [1, 2, 3, 4].map((n) => `,Cycle ${n} is done`).concat(",Belt stalls");
+    const { masked } = metricsOf(rows, "sensor.event=text", "sensor.eventValues=[Belt stalls]");
+    expect(masked).toMatchObject({ samples: 5, updates: 2, missedEvents: 0 });
+  });
+
   it("name devices where the log clears them separately", () => {
     expect(metricsOf(FREEZERS, STATES).masked).toMatchObject({ trueEvents: 4, missedEvents: 3, allClears: 4 });
   });

@@ -255,7 +255,7 @@ function radioGraceS({ recordings }: DraftedLog): number {
 export function shortLogWarnings(log: DraftedLog): readonly string[] {
   if (spanOf(log) >= MIN_TYPICAL_S) return [];
   return [
-    `Warning: The log covers only ${duration(spanOf(log))}. The lifetimes assume that its load never ends, so use a longer one for them.`,
+    `Warning: The log covers only ${duration(spanOf(log))}, which is too short to project a lifetime from. Trust its counts of messages, and use a longer log for the lifetimes.`,
   ];
 }
 

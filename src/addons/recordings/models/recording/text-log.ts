@@ -84,8 +84,10 @@ export class TextCollector {
     const ambiguous = new Set(
       templates.filter((template, index) => lastPrefixes.get(template) !== messages[index].prefix),
     );
-    const prefixes = messages.map(({ prefix, text }, index) => {
-      const needsState = ambiguous.has(templates[index]) && prefix !== BLANK_PREFIX;
+    const prefixes = messages.map(({ prefix, text, isAlarm }, index) => {
+      // Where the texts mark their own alarms, a routine one has no state, which would keep its numbers from the mask.
+      const hasState = prefix !== BLANK_PREFIX && (isAlarm || prefix !== `${text.toLowerCase()}: `);
+      const needsState = ambiguous.has(templates[index]) && hasState;
       // A text such as "error: no flow" must not be taken for another message with its state.
       return needsState || this.#indices.has(text) ? prefix : "";
     });

@@ -1,7 +1,7 @@
 /** Warnings about irregularities in a replayed log file. */
 
 import { type Diagnostic, diagnose } from "../../../../../../models/base/diagnostics/diagnostic.ts";
-import { formatCountOf } from "../../../../../../models/base/number-format.ts";
+import { formatCountOf, formatShare } from "../../../../../../models/base/number-format.ts";
 import type { TimeWindow } from "../../../../../../models/base/time-window.ts";
 import { quoted, quotedList } from "../../../../../../models/data/table/name-text.ts";
 import { unitInName } from "../../../../../../models/data/table/number.ts";
@@ -18,21 +18,27 @@ export interface Gaps {
   /** The first line after each gap. */
   readonly lines: LineTally;
   readonly longestUs: number;
+  /** The share of the nodes' time that they take. */
+  readonly share: number;
 }
 
 /** Finds intervals between a node's samples that exceed `absentAfterUs`, in log time. */
 export function findGaps({ nodes }: Pick<Recordings, "nodes">, absentAfterUs: number): Gaps {
   const tally = new LineTally();
   let longestUs = 0;
+  let gapsUs = 0;
+  let spansUs = 0;
   for (const { timesUs, lines } of nodes) {
+    spansUs += timesUs.at(-1)! - timesUs[0];
     for (let k = 1; k < timesUs.length; k++) {
       const stepUs = timesUs[k] - timesUs[k - 1];
       if (stepUs <= absentAfterUs) continue;
       tally.add(lines[k]);
       longestUs = Math.max(longestUs, stepUs);
+      gapsUs += stepUs;
     }
   }
-  return { lines: tally, longestUs };
+  return { lines: tally, longestUs, share: gapsUs / (spansUs || 1) };
 }
 
 /** Ground-truth windows read from a file. */
@@ -198,6 +204,8 @@ function rowWarnings({ fileName, rows, recordings, traces, noun, listed }: Trace
 /** Rows come in bursts if a gap precedes this share of them, and the longest takes this many periods. Our choices. */
 const BURSTY_SHARE = 0.1;
 const BURSTY_RATIO = 10_000;
+/** Gaps that take more of the time than this decide the lifetimes. Our choice. */
+const MAX_GAP_SHARE = 0.5;
 
 function readingWarnings({ fileName, rows, recordings, gaps, listed, traces }: TraceWarningInput): Diagnostic[] {
   const diagnostics: Diagnostic[] = [];
@@ -221,6 +229,11 @@ function readingWarnings({ fileName, rows, recordings, gaps, listed, traces }: T
   if (gaps.lines.count >= BURSTY_SHARE * rows.values.length && gaps.longestUs > BURSTY_RATIO * recordings.periodUs) {
     const text = `${fileName}: the rows come in bursts, ${seconds(recordings.periodUs)} apart. Each counts as a reading, which a protocol without a filter sends. If a burst repeats one reading, as radio sensors do, keep only one of its rows.`;
     diagnostics.push(diagnose("log-reading", text, { level: "warning", values: { file: fileName } }));
+  } else if (gaps.share > MAX_GAP_SHARE) {
+    const text = `${fileName}: gaps take ${formatShare(gaps.share)} of the time. Nodes take no readings there, which lengthens the lifetimes and hides differences. If the sensor would have gone on, use a part of the log without gaps (sensor.parts).`;
+    diagnostics.push(
+      diagnose("log-reading", text, { level: "warning", values: { file: fileName, share: gaps.share } }),
+    );
   }
   if (listed !== undefined) diagnostics.push(...windowWarnings(fileName, listed, recordings, traces));
   return diagnostics;

@@ -17,7 +17,8 @@ const TIMED_FROM_S = 2;
 const DEFAULT_ROWS = 24;
 
 /** ECMA-48 and DEC sequences. Wrapping is turned off, since wide characters could make a line longer than it counts. */
-const ERASE_BELOW = "\r\u001b[J";
+// The first line is erased by itself, since tmux copies the screen to its history if all is erased from the top.
+const ERASE_BELOW = `${CLEAR_LINE}\u001b[B\u001b[J\u001b[A`;
 const unwrapped = (text: string): string => `\u001b[?7l${text}\u001b[?7h`;
 const cursorUp = (lines: number): string => `\u001b[${lines}A\r`;
 

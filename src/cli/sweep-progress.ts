@@ -68,11 +68,13 @@ function workText(progress: SweepProgress, width: number): string {
   if (progress.phase === "searching")
     return truncate(`searching: ${count(simulationsDone)} runs${leader ? `; best so far: ${leader}` : ""}`, width);
   const cellsText = cells === 1 ? "" : ` over ${count(cells)} combinations`;
-  const shareText = progress.done === undefined ? "" : `${Math.floor(progress.done * 100)} %, `;
+  const shareText = progress.done === undefined ? "" : `${Math.min(99, Math.floor(progress.done * 100))} %, `;
   const etaText = shareText + (maxLeftS === undefined ? timeLeftText(leftS) : timeLeftText(maxLeftS, "up to about"));
   const leaderText = leader === undefined ? "" : `; ${leader}`;
   const seedsText = `${progress.phase ? `${progress.phase}: ` : ""}${count(seedsDone)} of ${count(seeds)} seeds`;
-  const long = `${seedsText}${cellsText}, ${count(simulationsDone)} of ${count(simulations)} simulations, ${etaText}`;
+  // A simulation counts only once its whole job is saved, so the count would lag behind the share.
+  const countText = shareText ? "" : `${count(simulationsDone)} of ${count(simulations)} simulations, `;
+  const long = `${seedsText}${cellsText}, ${countText}${etaText}`;
   const short = `${seedsText}, ${etaText}`;
   return (
     [long + leaderText, short + leaderText, long].find((text) => displayWidth(text) <= width) ?? truncate(short, width)

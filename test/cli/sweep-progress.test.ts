@@ -15,19 +15,20 @@ afterEach(() => {
 function terminal({ columns = 80, rows = 24 } = {}) {
   const lines = [""];
   let [row, column] = [0, 0];
-  // § stands for ESC. [K erases to the end of the line, [J to the end of the screen, and [nA moves n rows up.
+  // § stands for ESC. [K erases to the end of the line, [J to the end of the screen, and [nA moves n rows up, and [B one down.
   const write = (text) => {
     for (const [piece] of text.replaceAll("\u001b", "§").matchAll(/§\[[?\d]*\w|[\r\n]|[^§\r\n]+/g)) {
       if (piece === "\r") column = 0;
       else if (piece === "\n") [row, column] = [row + 1, 0];
       else if (piece === "§[K") lines[row] = lines[row].slice(0, column);
-      else if (piece === "§[J") lines.splice(row, lines.length, lines[row].slice(0, column));
-      else if (/^§\[\d+A$/.test(piece)) row -= Number(piece.slice(2, -1));
+      else if (piece === "§[J") lines.splice(row);
+      else if (/^§\[\d*A$/.test(piece)) row -= Number(piece.slice(2, -1) || 1);
+      else if (piece === "§[B") row++;
       else if (!piece.startsWith("§")) {
         lines[row] = lines[row].slice(0, column) + piece + lines[row].slice(column + piece.length);
         column += piece.length;
       }
-      lines[row] ??= "";
+      if (piece !== "§[J") lines[row] ??= "";
     }
   };
   return { lines, display: sweepDisplay({ isTTY: true, columns, rows, write }, Date.now) };

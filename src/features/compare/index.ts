@@ -1,7 +1,8 @@
 /** Compares protocols: the answer of a run or sweep, and a run's result as text, Markdown or data. */
 
-import { orderedTables, type Table } from "../../../reports/answer/answer.ts";
+import type { Table } from "../../../reports/answer/answer.ts";
 import { answerMarkdown, markdownText } from "../../../reports/answer/markdown.ts";
+import { toShortForm } from "../../../reports/answer/short-form.ts";
 import { answerText, type TerminalOptions } from "../../../reports/answer/terminal.ts";
 import type { TableOptions } from "../../../reports/terminal-text.ts";
 import { type OptionNames, warnOfUnknownOptions } from "../../platform/node/unknown-options.ts";
@@ -124,5 +125,5 @@ export function verdictOf(result: RunResult): Verdict {
 
 /** The summary of an unfinished study. */
 export function provisionalTable(study: Study): Table | undefined {
-  return orderedTables(comparisonAnswer(study)).at(0);
+  return toShortForm(comparisonAnswer(study)).tables.at(0);
 }

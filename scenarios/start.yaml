@@ -1,10 +1,9 @@
 title: "MQTT against Resonance: coin-cell sensors in a plant, with equal filters"
 description: >
-  Twenty-four vibration sensors stand in three rows, and report to a gateway in the middle. The far ones need relays, which run on
-  coin cells too. Each node has an accelerometer and a ternary accelerator. The full Resonance stack has all five parts: semantic
-  filter, gossip, V-Frames, Procrustes alignment and phase locking. Only the gateway needs the readings, so it repeats each event to end the flood.
-  All filters withhold the same change, and the three routed ones share their radio settings.
-  The settings were chosen on other seeds, for an overall error of at most 5 %, a PDR of at least 95 % and a p90 latency of at most 3 s.
+  Twenty-four vibration sensors stand in two rows of twelve, and report to a gateway in the middle. The far ones cannot reach it, so
+  other sensors relay for them, on coin cells too. Each node has an accelerometer and a ternary accelerator. The full Resonance stack has
+  all five parts: semantic filter, gossip, V-Frames, Procrustes alignment and phase locking. All filters withhold the same change.
+  Each row's settings were chosen on other seeds, for an overall error of at most 5 %, a PDR of at least 95 % and a p90 latency of at most 3 s.
 seed: start
 duration: 430 min # six measured hours, in which each locked node sends one long beacon for discovery
 warmup: 70 min # until a heartbeat has replaced the first readings that the full stack loses while it starts
@@ -15,69 +14,56 @@ nodes:
   draws: [adxl362]
   accelerator: { kind: slim-llama, clock: 25 MHz }
   clockDrift: 20 ppm
-  placement: { kind: grid, spacing: 70 m, columns: 8 }
-radio: { kind: ieee802154, txPower: 8 dBm, listening: lpl }
+  placement: { kind: grid, spacing: 70 m, columns: 12 }
+radio: { kind: ieee802154, txPower: 8 dBm }
 routing: known # precomputed routes cost nothing; RPL's timers would need hours to settle
 channel: { environment: factory, pathLoss: { shadowing: 0 dB } } # without random obstacles, every seed needs the same relays
 battery: cr2032
 sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 2 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
-encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
+encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
 audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
 faults: [{ kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored }] # the clocks wander
-# `tune` chose each protocol's settings with low-power listening, on 12 other seeds (`seed: start-tuning`), for
-# verdict: { by: lifetime, require: [overallNrmse <= 0.05, pdr >= 95 %, p90 latency <= 3 s] }
-# The filters were fixed. The deadbands equal Resonance's threshold, which is 11 of 96 steps over 60 Hz. The routed filters check
-# every 1.12 s: of 1.12, 1.25 and 1.4 s, that is the longest at which all three keep the limit on latency, on 12 to 24 of those seeds.
+compare: { deadband: 7 Hz } # five rows with equal filters
+# `tune` chose these settings among all listening modes. This command searches again, and writes them to out/search/tuned.yaml:
+#   npx resonance sweep scenarios/start.yaml --out out/search --seed start-tuning --set protocols=null --set tune.seeds=12 \
+#     --set "verdict={ by: lifetime, require: [overallNrmse <= 0.05, pdr >= 95 %, p90 latency <= 3 s] }"
 protocols:
-  mqtt-periodic:
-    title: MQTT (plain)
-    kind: mqtt
-    qos: 0
+  mqtt:
     keepAlive: 1 h
-    topic: "{node}"
-    payload: binary
     responseTimeout: 5 min
-    radio: { ccaThreshold: 8 dB, retries: 15, listening: { interval: 900 ms, guard: 2 ms } }
+    radio:
+      retries: 15
+      listening:
+        kind: tsch
+        receiveWindow: 1 ms
+        beaconInterval: 4 min
+        keepAlive: 2 min
+        schedule: { beaconSlotframe: 6397, unicastSlotframe: 127, broadcastSlotframe: 2459, rootRule: true }
   mqtt-deadband:
-    qos: 0
     keepAlive: 1 h
-    topic: "{node}"
-    payload: binary
     responseTimeout: 5 min
-    delta: 6.88 Hz
     radio:
-      ccaThreshold: 8 dB
       retries: 15
-      listening: { interval: 1.12 s, guard: 2 ms }
-      leaves: { kind: sleepy-leaf, pollInterval: 1 h }
+      listening:
+        kind: tsch
+        receiveWindow: 1 ms
+        beaconInterval: 1 min
+        keepAlive: 2 min
+        schedule: { beaconSlotframe: 6397, unicastSlotframe: 113, broadcastSlotframe: 2459, rootRule: true }
   mqtt-sn:
-    qos: -1
-    delta: 6.88 Hz
-    payload: binary
-    radio:
-      ccaThreshold: 8 dB
+    radio: &shared # both searches chose this radio, so only the protocol differs
       retries: 15
-      listening: { interval: 1.12 s, guard: 2 ms }
-      leaves: { kind: sleepy-leaf, pollInterval: 1 h }
-  resonance-tree:
-    title: Resonance (filter)
-    kind: resonance
-    route: tree
-    threshold: 0.112
-    vector: binary
-    radio:
-      ccaThreshold: 8 dB
-      retries: 15
-      listening: { interval: 1.12 s, guard: 2 ms }
-      leaves: { kind: sleepy-leaf, pollInterval: 1 h }
+      listening:
+        kind: tsch
+        receiveWindow: 1 ms
+        beaconInterval: 1 min
+        keepAlive: 2 min
+        schedule: { beaconSlotframe: 6397, unicastSlotframe: 223, broadcastSlotframe: 2459, rootRule: true }
+  resonance:
+    radio: *shared
   resonance-full:
-    kind: resonance
-    route: flood
-    framing: v-frame
-    alignment: { anchors: 104, encoders: 3, with: neighbour }
-    threshold: 0.112
-    ttl: 4
-    radio: { ccaThreshold: 10 dB, listening: { interval: 1.25 s, phase: steered } }
-    forward: { kind: counter, threshold: 2, backoff: 300 ms, gatewayEcho: true }
-    phase: { search: 30 s, beacon: 337 s, guard: 2 ms }
+    ttl: 6
+    forward: { threshold: 3, backoff: 90 ms }
+    phase: { beacon: 337 s, guard: 2 ms }
+    radio: { ccaThreshold: 8 dB, listening: { interval: 710 ms } }
 repeat: { seeds: 4 }

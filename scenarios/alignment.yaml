@@ -4,6 +4,7 @@ description: >
   In `resonance-aligned`, each sensor first sends 192 anchors, from which the gateway solves for a rotation (Procrustes alignment).
   They show in the warm-up bytes; afterwards, the error is that of a shared encoder. In `encoders-replaced`, all encoders change
   without notice, and messages are misread until the next probe, half an hour later.
+  All rows use low-power listening on purpose. A routed protocol can last longer on TSCH, which tune tries.
 seed: hall-1
 duration: 4 h
 warmup: 10 min

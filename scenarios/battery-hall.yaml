@@ -3,6 +3,7 @@ description: >
   What does the protocol change if relays run on batteries too? Fifty sensors in a hall of 225 m by 100 m sample once a minute,
   one or two hops from the gateway. All use low-power listening, which sets a floor under the current: the protocols that filter
   and route last about equally long, and a flood costs more than sending every sample.
+  All rows use low-power listening on purpose. A routed protocol can last longer on TSCH, which tune tries.
 seed: hall-1
 duration: 6 h
 nodes: { count: 50, board: nrf52840, gateways: 1, placement: { kind: grid, spacing: 25 m, columns: 10 } }

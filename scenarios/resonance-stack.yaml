@@ -3,6 +3,7 @@ description: >
   MQTT, MQTT with a deadband, and Resonance with all five parts: semantic filter, gossip, V-Frames, Procrustes alignment and
   phase locking. All see the same samples and losses, and all relays run on batteries. The hour after the warm-up holds one
   heartbeat of each idle node.
+  All rows use low-power listening on purpose. A routed protocol can last longer on TSCH, which tune tries.
 seed: campus
 duration: 130 min
 warmup: 70 min # until a heartbeat has replaced the first readings that the stack loses while it starts

@@ -31,6 +31,7 @@ protocols:
   mqtt:
     keepAlive: 1 h
     responseTimeout: 5 min
+    reconnectMax: 20 min
     radio:
       retries: 15
       listening:
@@ -38,20 +39,12 @@ protocols:
         receiveWindow: 1 ms
         beaconInterval: 4 min
         keepAlive: 2 min
-        schedule: { beaconSlotframe: 6397, unicastSlotframe: 127, broadcastSlotframe: 2459, rootRule: true }
+        schedule: { beaconSlotframe: 6397, unicastSlotframe: 181, broadcastSlotframe: 2459, rootRule: true }
   mqtt-deadband:
     keepAlive: 1 h
     responseTimeout: 5 min
-    radio:
-      retries: 15
-      listening:
-        kind: tsch
-        receiveWindow: 1 ms
-        beaconInterval: 1 min
-        keepAlive: 2 min
-        schedule: { beaconSlotframe: 6397, unicastSlotframe: 113, broadcastSlotframe: 2459, rootRule: true }
-  mqtt-sn:
-    radio: &shared # both searches chose this radio, so only the protocol differs
+    reconnectMax: 20 min
+    radio: &shared # the searches of all three routed filters chose this radio, so only their protocols differ
       retries: 15
       listening:
         kind: tsch
@@ -59,8 +52,8 @@ protocols:
         beaconInterval: 1 min
         keepAlive: 2 min
         schedule: { beaconSlotframe: 6397, unicastSlotframe: 223, broadcastSlotframe: 2459, rootRule: true }
-  resonance:
-    radio: *shared
+  mqtt-sn: { radio: *shared }
+  resonance: { radio: *shared }
   resonance-full:
     ttl: 6
     forward: { threshold: 3, backoff: 90 ms }

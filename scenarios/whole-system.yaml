@@ -7,6 +7,7 @@ description: >
   The lines are model-written, and the table's energies are sums over all nodes.
   The settings come from other seeds. Each threshold is the highest that missed no alarm, and the forwarding rule is the cheapest
   that delivered 99 %. docs/findings/whole-system.md has the cost of each part.
+  All rows use low-power listening on purpose. A routed protocol can last longer on TSCH, which tune tries.
 seed: whole
 duration: 3 h
 warmup: 70 min # until a heartbeat has replaced the first lines, which the stack loses while it starts

@@ -2,6 +2,7 @@ title: Every node subscribes, best against best
 description: >
   Forty-nine nodes on coin cells each want every other node's readings. A broker sends one copy per subscriber, while gossip floods
   once. Which lasts longer within the same limits, with both sides tuned?
+  All rows use low-power listening on purpose. A routed protocol can last longer on TSCH, which tune tries.
 seed: all-subscribe
 duration: 230 min
 warmup: 110 min # outlasts alignment and the next heartbeat, which brings many subscribers their first values

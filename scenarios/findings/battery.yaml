@@ -2,6 +2,7 @@ title: Battery-powered relays, best against best
 description: >
   The campus of studies/scale.yaml, with 50 nodes per gateway and every node on a coin cell. Do all five parts of the Resonance stack,
   or its semantic filter on a routing tree, outlast MQTT with a deadband, with both sides tuned?
+  All rows use low-power listening on purpose. A routed protocol can last longer on TSCH, which tune tries.
 seed: battery
 duration: 12 h # DIOs and beacons are rare but costly, so a shorter run would overstate the busiest node's current
 warmup: 4 h # covers alignment, and the first heartbeats

@@ -2,6 +2,7 @@ title: One of two gateways fails, best against best
 description: >
   Twenty-five nodes each want every other node's readings. One of two gateways with bridged brokers fails for good. MQTT's clients must
   notice that and move to the other, while gossip needs neither. What arrives in the next hour, and at what cost in lifetime?
+  All rows use low-power listening on purpose. A routed protocol can last longer on TSCH, which tune tries.
 seed: failure
 duration: 180 min
 warmup: 120 min # MQTT-SN's subscribers learn a node's value only when it changes

@@ -3,6 +3,7 @@ description: >
   Twenty-five nodes report to a gateway, and a share of them moves (set nodes.mobility.share).
   MQTT pays for RPL to repair its routes, while gossip needs none, but floods every message.
   Which lasts longer within the same limits, with both sides tuned?
+  All rows use low-power listening on purpose. A routed protocol can last longer on TSCH, which tune tries.
 seed: mobility
 duration: 800 min # route repairs are rare and costly, so a short run understates MQTT's lifetime
 warmup: 80 min # for tuning; the findings confirm after 24 h, once RPL's timers have slowed down

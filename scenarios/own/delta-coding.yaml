@@ -1,5 +1,7 @@
 title: Delta coding of vectors
-description: 16 cold rooms send 384 trits in V-Frames along a tree, whole or as differences.
+description: >
+  16 cold rooms send 384 trits in V-Frames along a tree, whole or as differences.
+  All rows use low-power listening on purpose. A routed protocol can last longer on TSCH, which tune tries.
 duration: 2 h
 warmup: 20 min
 nodes: { count: 16, placement: { kind: grid, spacing: 40 m } }

@@ -1,5 +1,7 @@
 title: my-rules against stock Resonance and MQTT
-description: Nine vibration sensors on coin cells. Both kinds of Resonance run all five parts, and differ only in their rules.
+description: >
+  Nine vibration sensors on coin cells. Both kinds of Resonance run all five parts, and differ only in their rules.
+  All rows use low-power listening on purpose. A routed protocol can last longer on TSCH, which tune tries.
 seed: first
 duration: 1 h
 warmup: 10 min

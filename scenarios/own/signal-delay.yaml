@@ -1,5 +1,7 @@
 title: A forwarding delay by signal strength
-description: 25 vibration sensors flood their states. The rule is compared with a plain flood, with the built-in counter, and with MQTT-SN.
+description: >
+  25 vibration sensors flood their states. The rule is compared with a plain flood, with the built-in counter, and with MQTT-SN.
+  All rows use low-power listening on purpose. A routed protocol can last longer on TSCH, which tune tries.
 duration: 40 min
 warmup: 10 min
 nodes: { count: 25, placement: { kind: grid, spacing: 25 m } }

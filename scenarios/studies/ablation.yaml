@@ -3,6 +3,7 @@ description: >
   One gateway's share of the campus in resonance-stack.yaml. `full` has all five parts and a ternary accelerator; each other
   variant switches one of them off, or replaces it. `bare` has the semantic filter alone. The accelerator's peak current also
   reduces the coin cell's usable charge.
+  All rows use low-power listening on purpose. A routed protocol can last longer on TSCH, which tune tries.
 seed: ablation
 duration: 140 min
 warmup: 80 min # a node whose first message was lost is unknown until its heartbeat

@@ -3,6 +3,7 @@ description: >
   Twenty-five sensors, 42 m apart, report to one gateway, and about one or most of them see each episode. Relays and the gateway drop a
   state that is close to one of the last 1 or 8 that they accepted, for ever or for 30 s. A vector has no location, so they also drop
   other nodes' alarms. The warnings about unheard nodes and missing estimates are this study's subject.
+  All rows use low-power listening on purpose. A routed protocol can last longer on TSCH, which tune tries.
 seed: deduplication
 duration: 3 h
 warmup: 1 h

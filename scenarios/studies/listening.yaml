@@ -2,6 +2,7 @@ title: What does a longer channel check interval save and cost?
 description: >
   Twenty vibration sensors report changes over low-power listening. Checking the channel less often extends the lifetime, and adds
   latency. The interval matters more than the protocol.
+  All rows use low-power listening on purpose. Here, nodes that sleep and relay nothing would reach the gateway too, and last several times as long.
 seed: listening
 duration: 3 h
 warmup: 10 min

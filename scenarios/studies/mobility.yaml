@@ -2,6 +2,7 @@ title: Moving nodes
 description: >
   Twenty-five nodes report to a gateway, and some of them move. MQTT needs RPL to repair its routes, while gossip needs none, but
   floods every message. With equal filters, how do lifetime and delivery change with the speed and the share of moving nodes?
+  All rows use low-power listening on purpose. Here, nodes that sleep and relay nothing would reach the gateway too, and last several times as long.
 seed: mobility
 duration: 140 min
 warmup: 80 min # a node whose first message was lost is unknown until its heartbeat

@@ -3,6 +3,7 @@ description: >
   The network of ablation.yaml, grown tenfold, with 50 nodes per gateway and all relays on batteries. `full` has all five parts of the
   Resonance stack, and `tree` the semantic filter alone. The routed protocols tie at every size, since idle listening dominates their
   energy. Only the flood's cost grows.
+  All rows use low-power listening on purpose. A routed protocol can last longer on TSCH, which tune tries.
 seed: scale
 duration: 140 min
 warmup: 80 min # a node whose first message was lost is unknown until its heartbeat

@@ -3,6 +3,7 @@ description: >
   Twenty-five nodes each want every other node's readings. The gateway is MQTT's broker, and introduces Resonance's common space.
   It fails for good, or the half without it is cut off for ten minutes. What do subscribers still learn?
   The warning that MQTT delivers nothing without its broker is this study's subject.
+  All rows use low-power listening on purpose. A routed protocol can last longer on TSCH, which tune tries.
 seed: server-failure
 duration: 50 min
 warmup: 20 min

@@ -3,6 +3,7 @@ description: >
   The hall of silence-mains.yaml without mains power: any node may relay, on two AA cells, with low-power listening. How
   much does sending only changes extend lifetime, by sampling period and channel check interval? Processor time per
   message is not counted (nodes.awake); with it, suppression saves more.
+  All rows use low-power listening on purpose. A routed protocol can last longer on TSCH, which tune tries.
 seed: silence
 duration: 255 min
 warmup: 15 min # nodes connect with their first reading

@@ -12,37 +12,49 @@ import { siteFile } from "./sites.ts";
 const DEFAULTS = {
   "radio.listening.drift": "worst-case",
   "radio.listening.retryWait": "intervals",
+  "radio.listening.afterCorruptCopy": "listen",
   "radio.captureMargin": "off",
   "channel.loss": "0 %",
 };
 
-/** Each assumption changes one setting. Those of the radio are the alternatives that `--flip` tries. */
+/** Each assumption changes one setting, except the last. Those of the radio are the alternatives that `--flip` tries. */
 export const ASSUMPTIONS = {
   Defaults: DEFAULTS,
   "Fixed guard": { ...DEFAULTS, "radio.listening.drift": "fixed-guard" },
   "Learnt drift": { ...DEFAULTS, "radio.listening.drift": "learnt" },
+  "No learnt phases": { ...DEFAULTS, "radio.listening.drift": "no-phase" },
   "No wait before a retry": { ...DEFAULTS, "radio.listening.retryWait": "none" },
   "Capture margin of 3 dB": { ...DEFAULTS, "radio.captureMargin": "3 dB" },
   "20 % link loss": { ...DEFAULTS, "channel.loss": "20 %" },
+  "20 % link loss, and the CC2420's rule": {
+    ...DEFAULTS,
+    "channel.loss": "20 %",
+    "radio.listening.afterCorruptCopy": "sleep",
+  },
 } as const satisfies { readonly [label: string]: Parameters };
 
 export type Assumption = keyof typeof ASSUMPTIONS;
 export const ASSUMPTION_NAMES = Object.keys(ASSUMPTIONS) as readonly Assumption[];
 
-/** Values by the path of their setting, one for each assumption. */
-type Steps = { readonly [path: string]: readonly (string | number)[] };
+/** A protocol's settings by their paths within it. The first says how often its receivers wake. */
+type Settings = { readonly [path: string]: string | number };
 
-/** A protocol's settings, chosen on other seeds, by their paths within it. The first says how often its receivers wake. */
-type Contenders = { readonly [protocol: string]: Steps };
+/** By protocol, the settings that were chosen on other seeds. An assumption lists only those that differ from the defaults'. */
+type Contenders = {
+  readonly [protocol: string]: { readonly Defaults: Settings } & { readonly [name in Assumption]?: Settings };
+};
 
 const INTERVAL = "radio.listening.interval";
 const GUARD = "radio.listening.guard";
 const SLOTFRAME = "radio.listening.schedule.unicastSlotframe";
+const COPIES = "forward.threshold";
+const LOSSY = "20 % link loss";
+const CC2420 = "20 % link loss, and the CC2420's rule";
 
-const inMs = (...values: readonly number[]): readonly string[] => values.map((value) => `${value} ms`);
-const always = <Value>(value: Value): readonly Value[] => ASSUMPTION_NAMES.map(() => value);
-const withFixedGuard = (own: string, usual: string): readonly string[] =>
-  ASSUMPTION_NAMES.map((assumption) => (assumption === "Fixed guard" ? own : usual));
+const settingsUnder = (own: Contenders[string], assumption: Assumption): Settings => ({
+  ...own.Defaults,
+  ...own[assumption],
+});
 
 function summariseAssumption(study: Study, assumption: Assumption, contenders: Contenders) {
   const { limits } = poseQuestion(study);
@@ -51,7 +63,7 @@ function summariseAssumption(study: Study, assumption: Assumption, contenders: C
     assumption,
     protocols: arms.map((arm) => ({
       protocol: arm.protocol,
-      waking: Object.values(contenders[arm.protocol])[0][ASSUMPTION_NAMES.indexOf(assumption)],
+      waking: Object.values(settingsUnder(contenders[arm.protocol], assumption))[0],
       days: meanOf(arm),
       latencyS: meanOf(arm, P90_LATENCY).mean,
       error: meanOf(arm, "overallNrmse").mean,
@@ -61,14 +73,15 @@ function summariseAssumption(study: Study, assumption: Assumption, contenders: C
   };
 }
 
-/** @param shared further settings that change with the assumption */
-function defineAssumptionStudy(file: string, set: readonly string[], contenders: Contenders, shared: Steps = {}) {
+function defineAssumptionStudy(file: string, set: readonly string[], contenders: Contenders) {
   const assumed = Object.values<Parameters>(ASSUMPTIONS);
   const together = Object.fromEntries([
     ...Object.keys(DEFAULTS).map((path) => [path, assumed.map((values) => values[path])]),
-    ...Object.entries(shared),
-    ...Object.entries(contenders).flatMap(([name, steps]) =>
-      Object.entries(steps).map(([path, values]) => [`protocols.${name}.${path}`, values]),
+    ...Object.entries(contenders).flatMap(([name, own]) =>
+      Object.keys(own.Defaults).map((path) => [
+        `protocols.${name}.${path}`,
+        ASSUMPTION_NAMES.map((assumption) => settingsUnder(own, assumption)[path]),
+      ]),
     ),
   ]);
   const { verdict } = parseContent(read(siteFile("neighbours")));
@@ -83,36 +96,70 @@ function defineAssumptionStudy(file: string, set: readonly string[], contenders:
   };
 }
 
-const START = "scenarios/start.yaml";
-const ROUTED = { [INTERVAL]: inMs(1120, 1120, 1150, 1300, 1120, 1000), [GUARD]: withFixedGuard("8 ms", "2 ms") };
+const ON_TSCH = { Defaults: { [SLOTFRAME]: 223 }, [LOSSY]: { [SLOTFRAME]: 97 }, [CC2420]: { [SLOTFRAME]: 97 } };
+// With a guard as long as the interval, a sender relies on no prediction.
+const ON_LPL = {
+  Defaults: { [INTERVAL]: "850 ms", [GUARD]: "2 ms" },
+  "Fixed guard": { [INTERVAL]: "500 ms", [GUARD]: "500 ms" },
+  "Learnt drift": { [INTERVAL]: "900 ms" },
+  "No learnt phases": { [INTERVAL]: "500 ms" },
+  "No wait before a retry": { [INTERVAL]: "950 ms" },
+  [LOSSY]: { [INTERVAL]: "750 ms" },
+  [CC2420]: { [INTERVAL]: "400 ms" },
+};
 
-/** The first example's MQTT-SN, with the TSCH of the paper's sites. */
-function addTsch(): string {
-  const { radio } = parseContent(read(siteFile("neighbours"))).protocols["mqtt-sn-tsch"] as { readonly radio: object };
-  const own = parseContent(read(START)).protocols["mqtt-sn"];
-  return formatOverride("protocols.mqtt-sn-tsch", { kind: "mqtt-sn", ...own, radio });
+/** The first example's routed filters with low-power listening, which does better than TSCH on lossy links. */
+function addLowPowerListening(): readonly string[] {
+  const radio = {
+    ccaThreshold: "8 dB",
+    retries: 15,
+    listening: { kind: "lpl" },
+    leaves: { kind: "sleepy-leaf", pollInterval: "1 h" },
+  };
+  return ["mqtt-sn", "resonance"].map((kind) => formatOverride(`protocols.${kind}-lpl`, { kind, radio }));
 }
 
 export const ASSUMPTION_STUDIES = {
   "start-assumptions": defineAssumptionStudy(
-    START,
-    ["seed=start-assumptions-3", "protocols.resonance-full.heartbeat=1 h", addTsch()],
+    "scenarios/start.yaml",
+    ["seed=start-assumptions-4", ...addLowPowerListening()],
     {
-      "mqtt-sn": ROUTED,
-      "mqtt-sn-tsch": { [SLOTFRAME]: always(281) },
-      "resonance-tree": ROUTED,
-      "resonance-full": { [INTERVAL]: inMs(1300, 1300, 1300, 1300, 1200, 1200) },
+      "mqtt-sn": ON_TSCH,
+      "mqtt-sn-lpl": ON_LPL,
+      resonance: ON_TSCH,
+      "resonance-lpl": ON_LPL,
+      "resonance-full": {
+        Defaults: { [INTERVAL]: "750 ms", [COPIES]: 3 },
+        [LOSSY]: { [INTERVAL]: "710 ms" },
+        [CC2420]: { [INTERVAL]: "630 ms", [COPIES]: 4 },
+      },
     },
-    // Frequent heartbeats keep the drift within a fixed guard.
-    { "reporting.silence": withFixedGuard("150 s", "1 h") },
   ),
   "neighbours-assumptions": defineAssumptionStudy(siteFile("neighbours"), ["seed=neighbours-assumptions"], {
-    // With a guard as long as the interval, a sender relies on no prediction.
-    "mqtt-sn": { [INTERVAL]: inMs(230, 150, 280, 340, 230, 210), [GUARD]: withFixedGuard("150 ms", "2 ms") },
-    "mqtt-sn-tsch": { [SLOTFRAME]: always(31) },
-    unicast: { [INTERVAL]: inMs(980, 250, 1150, 1020, 980, 880), [GUARD]: withFixedGuard("250 ms", "2 ms") },
-    "unlocked-flood": { [INTERVAL]: always("450 ms") },
-    flood: { [INTERVAL]: always("1100 ms") },
+    "mqtt-sn": {
+      Defaults: { [INTERVAL]: "230 ms", [GUARD]: "2 ms" },
+      "Fixed guard": { [INTERVAL]: "150 ms", [GUARD]: "150 ms" },
+      "Learnt drift": { [INTERVAL]: "280 ms" },
+      "No learnt phases": { [INTERVAL]: "160 ms" },
+      "No wait before a retry": { [INTERVAL]: "340 ms" },
+      [LOSSY]: { [INTERVAL]: "210 ms" },
+      [CC2420]: { [INTERVAL]: "112 ms" },
+    },
+    "mqtt-sn-tsch": { Defaults: { [SLOTFRAME]: 37 }, [LOSSY]: { [SLOTFRAME]: 11 }, [CC2420]: { [SLOTFRAME]: 11 } },
+    unicast: {
+      Defaults: { [INTERVAL]: "980 ms", [GUARD]: "2 ms" },
+      "Fixed guard": { [INTERVAL]: "360 ms", [GUARD]: "360 ms" },
+      "Learnt drift": { [INTERVAL]: "1150 ms" },
+      "No learnt phases": { [INTERVAL]: "360 ms" },
+      "No wait before a retry": { [INTERVAL]: "1020 ms" },
+      [LOSSY]: { [INTERVAL]: "880 ms" },
+      [CC2420]: { [INTERVAL]: "380 ms" },
+    },
+    "unlocked-flood": { Defaults: { [INTERVAL]: "400 ms" } },
+    flood: {
+      Defaults: { [INTERVAL]: "1100 ms", [COPIES]: 3, ttl: 3, delta: "10 Hz" },
+      [CC2420]: { [INTERVAL]: "750 ms", [COPIES]: 5, ttl: 4, delta: "6 Hz" },
+    },
   }),
 } satisfies Studies;
 

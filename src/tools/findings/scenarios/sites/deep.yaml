@@ -31,6 +31,7 @@ protocols:
     topic: "{node}"
     payload: binary
     responseTimeout: 5 min
+    reconnectMax: 20 min
     delta: 10 Hz
     radio:
       {
@@ -42,7 +43,7 @@ protocols:
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
             keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 61, broadcastSlotframe: 2459, rootRule: true },
+            schedule: { beaconSlotframe: 6397, unicastSlotframe: 71, broadcastSlotframe: 2459, rootRule: true },
           },
       }
     rpl:

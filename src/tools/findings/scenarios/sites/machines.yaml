@@ -45,6 +45,38 @@ protocols:
         routeLifetime: "off",
         objective: mrhof,
       }
+  mqtt-tsch:
+    kind: mqtt-deadband
+    qos: 0
+    keepAlive: 1 h
+    topic: "{node}"
+    responseTimeout: 5 min
+    reconnectMax: 20 min
+    retain: true
+    of: label
+    delta: 0.9
+    radio:
+      {
+        retries: 15,
+        listening:
+          {
+            kind: tsch,
+            receiveWindow: 1 ms,
+            beaconInterval: 1 min,
+            keepAlive: 2 min,
+            schedule: { beaconSlotframe: 6397, unicastSlotframe: 97, broadcastSlotframe: 2459, rootRule: true },
+          },
+      }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: "off",
+        disInterval: 512 s,
+        routeLifetime: "off",
+        objective: mrhof,
+      }
   mqtt-sn:
     kind: mqtt-sn
     qos: 0
@@ -79,7 +111,7 @@ protocols:
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
             keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 103, broadcastSlotframe: 2459, rootRule: true },
+            schedule: { beaconSlotframe: 6397, unicastSlotframe: 131, broadcastSlotframe: 2459, rootRule: true },
           },
       }
     rpl:

@@ -64,6 +64,58 @@ protocols:
         routeLifetime: "off",
         objective: of0,
       }
+  mqtt-tsch:
+    kind: mqtt-deadband
+    qos: 0
+    keepAlive: 1 h
+    topic: "{node}"
+    payload: binary
+    responseTimeout: 5 min
+    reconnectMax: 20 min
+    delta: 7.1 Hz
+    radio:
+      txPower: 8 dBm
+      retries: 15
+      listening:
+        kind: tsch
+        receiveWindow: 1 ms
+        beaconInterval: 4 min
+        keepAlive: 5 min
+        schedule: { beaconSlotframe: 6397, unicastSlotframe: 281, broadcastSlotframe: 2459, rootRule: true }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: "off",
+        disInterval: 512 s,
+        routeLifetime: "off",
+        objective: of0,
+      }
+  mqtt-sn-tsch:
+    kind: mqtt-sn
+    qos: -1
+    payload: binary
+    delta: 3.15 Hz
+    radio:
+      txPower: 8 dBm
+      retries: 15
+      listening:
+        kind: tsch
+        receiveWindow: 1 ms
+        beaconInterval: 4 min
+        keepAlive: 5 min
+        schedule: { beaconSlotframe: 6397, unicastSlotframe: 281, broadcastSlotframe: 2459, rootRule: true }
+    rpl:
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: "off",
+        disInterval: 512 s,
+        routeLifetime: "off",
+        objective: of0,
+      }
   flood:
     kind: deadband
     route: flood

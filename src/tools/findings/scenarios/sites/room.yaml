@@ -57,7 +57,7 @@ protocols:
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
             keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 59, broadcastSlotframe: 2459, rootRule: true },
+            schedule: { beaconSlotframe: 6397, unicastSlotframe: 67, broadcastSlotframe: 2459, rootRule: true },
           },
       }
     rpl:

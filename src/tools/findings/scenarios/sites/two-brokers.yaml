@@ -46,6 +46,7 @@ protocols:
   mqtt-tsch:
     kind: mqtt-deadband
     qos: 0
+    reconnectMax: 20 min
     keepAlive: 1 h
     topic: "{node}"
     payload: binary
@@ -61,7 +62,7 @@ protocols:
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
             keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 101, broadcastSlotframe: 2459, rootRule: true },
+            schedule: { beaconSlotframe: 6397, unicastSlotframe: 139, broadcastSlotframe: 2459, rootRule: true },
           },
       }
     rpl:
@@ -108,7 +109,7 @@ protocols:
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
             keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 113, broadcastSlotframe: 2459, rootRule: true },
+            schedule: { beaconSlotframe: 6397, unicastSlotframe: 149, broadcastSlotframe: 2459, rootRule: true },
           },
       }
     rpl:

@@ -28,7 +28,7 @@ compare: { deadband: 7 Hz } # five rows with equal filters
 #   npx resonance sweep scenarios/start.yaml --out out/search --seed start-tuning --set protocols=null --set tune.seeds=12 \
 #     --set "verdict={ by: lifetime, require: [overallNrmse <= 0.05, pdr >= 95 %, p90 latency <= 3 s] }"
 protocols:
-  mqtt:
+  mqtt: # the search's slotframe of 181 lasts 5 % longer, but one node then loses many readings in about one seed of eight
     keepAlive: 1 h
     responseTimeout: 5 min
     reconnectMax: 20 min
@@ -39,7 +39,7 @@ protocols:
         receiveWindow: 1 ms
         beaconInterval: 4 min
         keepAlive: 2 min
-        schedule: { beaconSlotframe: 6397, unicastSlotframe: 181, broadcastSlotframe: 2459, rootRule: true }
+        schedule: { beaconSlotframe: 6397, unicastSlotframe: 157, broadcastSlotframe: 2459, rootRule: true }
   mqtt-deadband:
     keepAlive: 1 h
     responseTimeout: 5 min

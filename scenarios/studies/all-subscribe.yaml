@@ -1,7 +1,7 @@
 title: Every node subscribes
 description: >
   Forty-nine nodes on coin cells each want every other node's readings. A broker sends one copy per subscriber, while gossip floods
-  once. Which lasts longer with equal filters, within the same limits on error and delivery?
+  once. Which lasts longer with equal filters, within the same limits on error, delivery and latency?
 seed: all-subscribe
 duration: 2 h
 warmup: 80 min # outlasts the first heartbeat, which brings many subscribers their first values
@@ -16,6 +16,18 @@ faults: [{ kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.
 protocols:
   mqtt-deadband: { delta: 9 Hz, payload: compact, retain: true } # a late subscriber gets the last values
   mqtt-sn: { delta: 9 Hz, payload: binary }
+  mqtt-sn-tsch:
+    kind: mqtt-sn
+    delta: 9 Hz
+    payload: binary
+    radio:
+      retries: 15
+      listening:
+        kind: tsch
+        receiveWindow: 1 ms
+        beaconInterval: 1 min
+        keepAlive: 2 min
+        schedule: { beaconSlotframe: 6397, unicastSlotframe: 53, broadcastSlotframe: 2459, rootRule: true }
   resonance:
     threshold: 0.15 # a change of 9 Hz
     route: flood
@@ -24,5 +36,6 @@ protocols:
     framing: v-frame
     alignment: { anchors: 192, encoders: 3, with: neighbour }
     phase: { coupling: mean, guard: 10 ms }
-verdict: { by: lifetime, require: [overallNrmse <= 0.05, pdr >= 95 %] }
+    radio: { listening: { interval: 630 ms } }
+verdict: { by: lifetime, require: [overallNrmse <= 0.05, pdr >= 95 %, p90 latency <= 3 s] }
 repeat: { seeds: 4 }

@@ -69,6 +69,7 @@ function formatLimits(parameter: Quantity | Numeric): string {
   const number = parameter.type === "integer" ? "a whole number" : "a number";
   const noun = parameter.type === "quantity" ? unitsOf(parameter.dimension).noun : number;
   const print = (value: number) => (parameter.type === "quantity" ? printQuantity(parameter.dimension, value) : value);
+  if (minimum !== undefined && minimum === maximum) return `only ${print(minimum)}`;
   if (minimum !== undefined && maximum !== undefined) return `${noun} from ${print(minimum)} to ${print(maximum)}`;
   const lower = minimum === undefined ? "" : ` of at least ${print(minimum)}`;
   const above = exclusiveMinimum === undefined ? "" : ` above ${print(exclusiveMinimum)}`;

@@ -2,6 +2,7 @@
  * With --json, stdout holds exactly one JSON document, even if the command fails or a user module prints.
  * `called` runs the command line in this process, and `launch` in a child process.
  */
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { text } from "node:stream/consumers";
@@ -10,6 +11,7 @@ import * as Effect from "effect/Effect";
 import { afterAll, describe, expect, it } from "vitest";
 import { withFailureDocument } from "../../src/cli/failure-document.ts";
 import { called, outcomeOf } from "./call.ts";
+import { listedCommands } from "./help.ts";
 import { launcher, resonance } from "./launch.ts";
 import { temporaryFolder } from "./temporary.ts";
 
@@ -43,8 +45,7 @@ function expectFailure({ code: status, stdout }, { code, exitCode }) {
 
 describe("a failure with --json prints one document", () => {
   it("for bad usage of every command", async () => {
-    const help = (await called("--help")).stdout.split("SUBCOMMANDS")[1];
-    const commands = [...help.matchAll(/^ {2}([a-z-]+) /gm)].map(([, name]) => name);
+    const commands = listedCommands((await called("--help")).stdout);
     expect(commands.length).toBeGreaterThan(20);
     for (const command of [...commands, "unknown"])
       expectFailure(await called(command, "--json", "--x"), { code: "usage", exitCode: 2 });

@@ -1,7 +1,9 @@
 /** Every command has --json, and then prints one JSON document. */
+
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { sweepHere } from "../support/threads-here.ts";
 import { called, calledIn } from "./call.ts";
+import { listedCommands } from "./help.ts";
 import { LINES, RUN_ELSEWHERE, writeInputs } from "./json-examples.ts";
 import { temporaryFolder } from "./temporary.ts";
 
@@ -16,9 +18,9 @@ beforeAll(() => writeInputs(temporary));
 /** The help text of every leaf command, with the command's name. */
 async function helpTexts(...words: readonly string[]): Promise<readonly (readonly [string, string])[]> {
   const { stdout } = await called(...words, "--help");
-  const subcommands = [...(stdout.split("SUBCOMMANDS")[1] ?? "").matchAll(/^ {2}([a-z-]+) /gm)];
+  const subcommands = listedCommands(stdout);
   const found: (readonly [string, string])[] = subcommands.length === 0 ? [[words.join(" "), stdout]] : [];
-  for (const [, name] of subcommands) found.push(...(await helpTexts(...words, name)));
+  for (const name of subcommands) found.push(...(await helpTexts(...words, name)));
   return found;
 }
 

@@ -9,6 +9,7 @@ import { TABLES } from "../../src/run/tables/table-schemas.ts";
 import type { Objection } from "../../src/study/versus/objection.ts";
 import { read } from "../../src/tools/project.ts";
 import { called } from "../cli/call.ts";
+import { listedCommands } from "../cli/help.ts";
 import { declaredMembers } from "./host-calls.ts";
 import { type JsonKey, jsonKeys } from "./json-keys.ts";
 import { code, table } from "./markdown.ts";
@@ -46,9 +47,8 @@ export async function commandHelp(path: readonly string[] = []): Promise<Readonl
   const lines = (heading: string) => blocks.find(([first]) => first === heading)?.slice(1) ?? [];
   const rows = (heading: string) => lines(heading).map((line) => /^(.+?) {2,}(.*)$/.exec(line)!.slice(1));
   const commands = new Map<string, CommandHelp>();
-  const groups = blocks.map(([heading]) => heading).filter((heading) => /^(SUBCOMMANDS|[A-Z -]+:)$/.test(heading));
-  for (const [name] of groups.flatMap(rows)) {
-    for (const entry of await commandHelp([...path, name!])) commands.set(...entry);
+  for (const name of listedCommands(stdout)) {
+    for (const entry of await commandHelp([...path, name])) commands.set(...entry);
   }
   if (commands.size > 0) return commands;
   const args = rows("ARGUMENTS").map(([name, doc]) => [`<${name!.split(" ")[0]}>`, doc!]);

@@ -49,8 +49,8 @@ export function freeRouteNotes(study: Study, result: RunResult | undefined): rea
   const floods = runs.filter(([, { routing, metrics }]) => routing === "broadcast" && metrics.forwards > 0);
   if (floods.length === 0 || runs.every(([, { routing }]) => routing !== "precomputed")) return [];
   const subject =
-    floods.length === 1 ? `${new ArmNames(study).protocol(floods[0][0])} floods` : `${floods.length} protocols flood`;
-  return [`${subject}; the others pay nothing to find routes.`];
+    floods.length === 1 ? `${new ArmNames(study).protocol(floods[0][0])} needs` : `${floods.length} protocols need`;
+  return [`${subject} no routes; the others get theirs for free.`];
 }
 
 /** The log ratio that each cause, or inseparable set of causes, accounts for. */

@@ -1,6 +1,6 @@
 # These are the best known settings. None was chosen on the seeds of this file.
 title: Nodes in one room share their readings within a second
-seed: confirm-room-4
+seed: confirm-room-5
 duration: 10 h
 warmup: 4 h
 nodes: { count: 24, gateways: 1, clockDrift: 20 ppm, placement: { kind: grid, spacing: 6 m } }
@@ -57,7 +57,7 @@ protocols:
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
             keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 67, broadcastSlotframe: 2459, rootRule: true },
+            schedule: { beaconSlotframe: 6397, unicastSlotframe: 59, broadcastSlotframe: 2459, rootRule: true },
           },
       }
     rpl:

@@ -1,6 +1,6 @@
 # These are the best known settings. None was chosen on the seeds of this file.
 title: Neighbours in a tunnel with two brokers
-seed: confirm-two-brokers-3
+seed: confirm-two-brokers-4
 duration: 16 h
 warmup: 4 h
 nodes: { count: 24, gateways: 2, clockDrift: 20 ppm, placement: { kind: line, spacing: 36 m } }
@@ -62,7 +62,7 @@ protocols:
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
             keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 139, broadcastSlotframe: 2459, rootRule: true },
+            schedule: { beaconSlotframe: 6397, unicastSlotframe: 127, broadcastSlotframe: 2459, rootRule: true },
           },
       }
     rpl:
@@ -109,7 +109,7 @@ protocols:
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
             keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 149, broadcastSlotframe: 2459, rootRule: true },
+            schedule: { beaconSlotframe: 6397, unicastSlotframe: 131, broadcastSlotframe: 2459, rootRule: true },
           },
       }
     rpl:

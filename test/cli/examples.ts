@@ -20,8 +20,6 @@ export const LINES_IN_MANUAL = {
     "cp scenarios/threshold-by-topology.yaml site.yaml",
     "npx resonance sweep site.yaml --out out/sweep",
   ],
-  "scenarios/mqtt-vs-resonance.yaml": ["npx resonance sweep scenarios/mqtt-vs-resonance.yaml --out out/versus"],
-  "scenarios/rooms.yaml": ["npx resonance sweep scenarios/rooms.yaml --out out/rooms"],
 };
 
 /** The number of warnings of the quick examples whose subject they are. These also prove that the test sees warnings. */

@@ -25,12 +25,14 @@ it.each([
   expect((await called("report", out)).stderr).toBe(stdout);
 });
 
-/** The tuned study of Getting started, on a small site and with a short search. */
+/** The tutorial's tuned study, on a small site and with a short search. */
 function writeSmallStudy(): string {
-  const blocks = Array.from(read("docs/getting-started.md").matchAll(/^```yaml\n(.*?)^```/gms), ([, text]) =>
-    parse(text),
-  );
-  const study = blocks.find(({ tune }) => tune !== undefined);
+  const blocks = Array.from(read("docs/tutorial.md").matchAll(/^```yaml\n(.*?)^```/gms), ([, text]) => parse(text));
+  const study = {
+    ...blocks[0],
+    ...blocks.find(({ tune }) => tune !== undefined),
+    compare: { ...blocks[0].compare, only: ["mqtt-sn", "resonance"] },
+  };
   const file = join(folder, "study.yaml");
   const smaller = { nodes: { ...study.nodes, count: 2 }, tune: { seeds: 2, budget: 8 }, repeat: { seeds: 3 } };
   writeFileSync(file, stringify({ ...study, ...smaller }));

@@ -11,17 +11,19 @@ import { expectFirstScreen } from "../cli/first-screen.ts";
 import { type Ended, resonance } from "../cli/launch.ts";
 import { type Temporary, temporaryFolder } from "../cli/temporary.ts";
 import { codeBlocks, renewQuotations } from "./quotations.ts";
-import { savedName, writeReaderFiles } from "./reader-files.ts";
+import { copyNames, savedName, writeReaderFiles } from "./reader-files.ts";
 
 const blocksOf = (page: string, language: string) =>
   codeBlocks(read(page)).filter((block) => block.language === language);
 
 const pages = projectFiles().filter((path) => /^(README|docs\/.*)\.md$/.test(path));
-const guides = pages.filter((path) => /^docs\/(getting-started|resonance|guides\/)/.test(path));
+const guides = pages.filter((path) => /^docs\/(tutorial|resonance|guides\/)/.test(path));
 /** Other pages run only if they quote an output, because the commands of the findings take hours. */
 const pagesToRun = pages.filter((page) => guides.includes(page) || blocksOf(page, "text").length > 0);
 const examples = guides
   .flatMap((page) => blocksOf(page, "yaml"))
+  // The commands that follow such a fragment run it.
+  .filter(({ before }) => copyNames(before) === undefined)
   .map(({ before, text }) => ({ name: savedName(before), text }));
 
 const START = "npm ci && npm start";
@@ -114,10 +116,10 @@ describe("the guides", { timeout: TIMEOUT_MS }, () => {
       for (const { language } of codeBlocks(read(page))) expect(languages, page).toContain(language);
   });
 
-  it("quote the whole summary of npm start, which fits one screen", async () => {
+  it("quote the site and the first table of npm start, whose summary fits one screen", async () => {
     const ended = outcomeOf(START);
-    // The table of parts stands in a later section.
-    expect(renew(read("README.md")).split("\n")).toEqual(expect.arrayContaining(ended.stdout.split("\n")));
+    const [site, table] = ended.stdout.split("\n\n");
+    expect(renew(read("README.md"))).toContain(`${site}\n\n${table}\n`);
     // The scenario asks no question.
     await expectFirstScreen(join(temporary.folder, "out/start"), ended, { hasReason: false });
   });

@@ -10,16 +10,28 @@ import { codeBlocks } from "./quotations.ts";
 /** The file name that the prose before a block gives it: "Save this as `NAME`". */
 export const savedName = (before: string) => /Save\sthis[^`]*\sas\s`([^`]+)`/.exec(before)?.[1];
 
+/** The files of a fragment whose prose says: "a copy of `ORIGINAL` named `COPY`". */
+export function copyNames(before: string) {
+  const [, original, copy] = /a copy of \[?`([^`]+)`\S*\snamed\s`([^`]+)`/.exec(before) ?? [];
+  return original === undefined ? undefined : { original, copy };
+}
+
 /** Writes the shipped scenarios, the blocks that the pages name, and the files that they only describe. */
 export function writeReaderFiles(temporary: Temporary, pages: readonly string[]): void {
   const { folder, write } = temporary;
   symlinkSync(join(root, "scenarios"), join(folder, "scenarios"), "junction");
   const blocks = pages.flatMap((page) => codeBlocks(read(page)));
-  for (const { before, text } of blocks) if (savedName(before) !== undefined) write(savedName(before), text);
-
-  const hall = blocks.find(({ before }) => savedName(before) === "hall.yaml");
-  const steps = blocks.find(({ before }) => before.includes("`steps.yaml`"));
-  write("steps.yaml", stringify({ ...parse(hall.text), ...parse(steps.text) }));
+  const saved = new Map<string, string>();
+  for (const { before, text } of blocks.filter(({ before }) => savedName(before) !== undefined)) {
+    const name = savedName(before);
+    if ((saved.get(name) ?? text) !== text) throw new Error(`Two pages give different texts for ${name}.`);
+    saved.set(name, text);
+    write(name, text);
+  }
+  for (const { before, text } of blocks) {
+    const names = copyNames(before);
+    if (names !== undefined) write(names.copy, stringify({ ...parse(saved.get(names.original)), ...parse(text) }));
+  }
   for (const name of ["lease.ts", "lease.yaml"]) write(name, read(`scenarios/own/${name}`));
   writeTrials(temporary);
   writeOwnModel(temporary);

@@ -5,10 +5,11 @@ import { conclusionTable } from "./conclusion-table.ts";
 import { ASSUMPTION_STUDIES, type AssumptionStudy } from "./definitions/assumptions.ts";
 import { CURVE_SITES, type CurveSite, LOAD_LABELS, LOAD_STUDIES, PRICES_UC, USUAL_UC } from "./definitions/curves.ts";
 import { NEW_SITES, type NewSiteName } from "./definitions/predictions.ts";
+import { CHOOSING_SEEDS, SEARCH_STUDIES } from "./definitions/searches.ts";
 import { SITE_LABELS, SITES, type SiteName, VARIANT_LABELS, VARIANTS, type VariantName } from "./definitions/sites.ts";
 import { code, listAll, ratio, table, whole } from "./format.ts";
 import { renderLaterCorrections } from "./later-corrections.ts";
-import { leadTable } from "./paper-tables.ts";
+import { leadTable, searchTable } from "./paper-tables.ts";
 import type { Stale } from "./staleness.ts";
 import { filterGain, groupOf, nameOf, publishedNameOf } from "./standings.ts";
 import { STUDIES, type StudyName } from "./studies.ts";
@@ -44,6 +45,17 @@ ${scenarioLink(study, "..")} has the site and the fixed settings, and ran on ${s
 ${conclusionTable(groupOf(study), key === "published" ? publishedNameOf : nameOf)}
 
 ${commands(key)}`;
+}
+
+function renderSearches(results: Results): string {
+  return `## Hand settings against the search
+
+Each cell has the lifetime in days with the settings in the site's scenario, and then with those that \`tune\` found by itself. The first table of the findings takes the longer of the two that meets the limits.
+The two ran on different seeds, so they can differ by chance. A search chose on ${CHOOSING_SEEDS} seeds, and was confirmed on ${results["near-search"].seeds} others. The campus was not searched.
+
+${searchTable(results)}
+
+${commands(...(Object.keys(SEARCH_STUDIES) as StudyName[]))}`;
 }
 
 function renderLeads(results: Results): string {
@@ -85,7 +97,7 @@ function renderAssumptionData(results: Results): string {
   return `## Assumptions
 
 The limits are those of the sites, and hold for the means. Each setting was chosen on other seeds. A sweep lists its combinations in the order of these tables, and \`--full\` prints their ratios.
-With a fixed guard time, senders miss a receiver that they seldom address. Towards a gateway, they therefore send a heartbeat every 150 s, and so does MQTT-SN on TSCH, which needs none. Among neighbours, they strobe whole intervals, which costs about as much.
+With a fixed guard time, senders miss a receiver that they seldom address, so they strobe whole intervals instead. At the first site, MQTT-SN and Resonance run on TSCH unless their names say otherwise.
 
 ${sections.join("\n\n")}`;
 }
@@ -112,6 +124,7 @@ export function renderAppendix(results: Results, stale: readonly Stale[]): strin
   const sections = [
     INTRODUCTION,
     SHARED_METHOD,
+    renderSearches(results),
     renderBudgetData(results),
     ...Object.entries(NEW_SITES).map(([site, { label }]) => renderSite(results, site as NewSiteName, label)),
     renderLeads(results),

@@ -1,81 +1,86 @@
 /** The text on the assumptions behind the README's conclusions: its section of the paper, and its results on the data page. */
 import type { Value } from "./contest.ts";
 import { ASSUMPTION_NAMES, type Assumption, type AssumptionStudy } from "./definitions/assumptions.ts";
-import { ratio, table, times, whole } from "./format.ts";
+import { ratio, table, whole } from "./format.ts";
 import { nameOf, ratioBetween } from "./standings.ts";
 import type { Results } from "./summary.ts";
 
+/** One side of a ratio: the longest-lived of some protocols within the limits. */
+interface Side {
+  readonly name: string;
+  readonly protocols: readonly string[];
+}
+
 interface Conclusion {
   readonly study: AssumptionStudy;
-  readonly protocol: string;
-  /** The longest-lived of these within the limits is the rival. */
-  readonly rivals: readonly string[];
-  readonly rival: string;
+  readonly own: Side;
+  readonly rival: Side;
 }
+
+const FULL_STACK = { name: "full stack", protocols: ["resonance-full"] };
+const FLOOD = { name: "flood", protocols: ["flood"] };
+const START_MQTT_SN = { name: "MQTT-SN", protocols: ["mqtt-sn", "mqtt-sn-lpl"] };
 
 export const CONCLUSIONS = {
   "The filter ties with a deadband": {
     study: "start-assumptions",
-    protocol: "resonance-tree",
-    rivals: ["mqtt-sn"],
-    rival: "MQTT-SN",
+    own: { name: "filter", protocols: ["resonance", "resonance-lpl"] },
+    rival: START_MQTT_SN,
   },
-  "Gossip loses towards a gateway": {
-    study: "start-assumptions",
-    protocol: "resonance-full",
-    rivals: ["mqtt-sn"],
-    rival: "MQTT-SN",
-  },
+  "Gossip loses towards a gateway": { study: "start-assumptions", own: FULL_STACK, rival: START_MQTT_SN },
   "Gossip wins among neighbours in a line": {
     study: "neighbours-assumptions",
-    protocol: "flood",
-    rivals: ["mqtt-sn", "mqtt-sn-tsch"],
-    rival: "the better MQTT-SN",
+    own: FLOOD,
+    rival: { name: "MQTT-SN", protocols: ["mqtt-sn", "mqtt-sn-tsch"] },
   },
   "Phase locking gains there": {
     study: "neighbours-assumptions",
-    protocol: "flood",
-    rivals: ["unicast", "unlocked-flood"],
-    rival: "the better gossip without a lock",
+    own: FLOOD,
+    rival: { name: "gossip without a lock", protocols: ["unicast", "unlocked-flood"] },
   },
 } as const satisfies { readonly [conclusion: string]: Conclusion };
 
-/** What MQTT-SN on TSCH gains over the first example's full stack. */
-export const TSCH_LEAD: Conclusion = {
+/** The second conclusion for a stack that has only low-power listening. */
+export const WITHOUT_TSCH: Conclusion = {
   study: "start-assumptions",
-  protocol: "mqtt-sn-tsch",
-  rivals: ["resonance-full"],
-  rival: "the full stack",
+  own: FULL_STACK,
+  rival: { name: "MQTT-SN", protocols: ["mqtt-sn-lpl"] },
 };
 
 /** A conclusion's ratio of lifetimes under an assumption, or the name of a side that meets no limits there. */
 export function testConclusion(
   results: Results,
-  { study, protocol, rivals, rival }: Conclusion,
+  { study, own, rival }: Conclusion,
   assumption: Assumption,
 ): Value | string {
   const cell = results[study].cells.find((cell) => cell.assumption === assumption)!;
   const eligible = cell.protocols.filter(({ meetsLimits }) => meetsLimits).sort((a, b) => b.days.mean - a.days.mean);
-  if (!eligible.some((entry) => entry.protocol === protocol)) return nameOf(protocol);
-  const best = eligible.find((entry) => rivals.includes(entry.protocol));
-  return best ? ratioBetween(cell, protocol, best.protocol) : rival;
+  const [best, bestRival] = [own, rival].map((side) =>
+    eligible.find(({ protocol }) => side.protocols.includes(protocol)),
+  );
+  if (best === undefined) return own.name;
+  return bestRival ? ratioBetween(cell, best.protocol, bestRival.protocol) : rival.name;
 }
 
 /** The paper's section. */
 export function renderAssumptions(results: Results): string {
-  const rows = Object.entries(CONCLUSIONS).map(([label, conclusion]) => [
-    `${label}: ${nameOf(conclusion.protocol)} ÷ ${conclusion.rival}`,
-    ...ASSUMPTION_NAMES.map((assumption) => {
+  const conclusions = Object.entries(CONCLUSIONS);
+  const heads = conclusions.map(([label, { own, rival }]) => `${label}: ${own.name} ÷ ${rival.name}`);
+  const rows = ASSUMPTION_NAMES.map((assumption) => [
+    assumption,
+    ...conclusions.map(([, conclusion]) => {
       const outcome = testConclusion(results, conclusion, assumption);
       return typeof outcome === "string" ? `${outcome} misses a limit` : ratio(outcome);
     }),
   ]);
   return `## What the conclusions rest on
 
-**The rule for clock drift decides two conclusions.** If unicast senders keep a fixed guard time, as ContikiMAC's do, gossip is slightly ahead towards a gateway. If they learn the drift, by a rule of our own, phase locking gains nothing.
-Each column changes [one assumption](models/radios.md#rules-in-which-stacks-differ), with [settings chosen for it](findings-data.md#assumptions). The first two rows are for \`npm start\`, which has free routes, an accelerometer, and low-power listening throughout. On TSCH, which has no such rule, its MQTT-SN lasts ${times(testConclusion(results, TSCH_LEAD, "Defaults") as Value)} as long as the full stack.
+Real stacks differ in some [rules of low-power listening](models/radios.md#rules-in-which-stacks-differ), and links can be lossier than ours. Each row of the table changes such an assumption, and gives each side [the best settings and mode](findings-data.md#assumptions) that we found for it. The figures are ratios of lifetimes. The first two columns are for the site of \`npm start\`, which has free routes and an accelerometer.
 
-${table(["Conclusion, and ratio of lifetimes", ...ASSUMPTION_NAMES], rows)}`;
+${table(["Assumption", ...heads], rows)}
+
+**Three conclusions hold under every assumption. The gain of phase locking does not:** it vanishes if unicast senders learn how their neighbours' clocks drift, by a rule of our own.
+Towards a gateway, MQTT-SN leads on TSCH, which needs none of these rules. If it may use only low-power listening, the full stack outlasts it where senders keep a fixed guard time or learn no phases, as ContikiMAC's do.`;
 }
 
 /** The data page's table of one study. */

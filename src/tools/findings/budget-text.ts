@@ -28,7 +28,6 @@ const listKnownCells = (results: Results) => listBudgetCells(results).filter(({ 
 
 /** The paper's section. */
 export function renderBudget(results: Results): string {
-  const cells = listKnownCells(results);
   const predictions = listBudgetCells(results).filter(({ source }) => source === "prediction");
   const hits = predictions.filter(
     (cell) => isHit(cell) && listMissedLimits(entryOf(results[cell.site], cell.protocol)).length === 0,
@@ -37,7 +36,7 @@ export function renderBudget(results: Results): string {
 
 Once messages are rare, a node spends its charge on sleep and on listening. A receiver wakes at intervals to check the channel, and each hop waits for such a check. The more hops must fit into the latency limit, the more often every relay must wake. Gossip's lead therefore grows with a tighter limit and a more distant broker.
 
-[Three formulas](findings-data.md#the-energy-budget) estimate the lifetime from the check interval, except for TCP and TSCH. In ${cells.filter(isHit).length} of ${cells.length} cases, the estimate is within ${formatShare(HIT_SHARE)} of the simulation, but we knew some of those results when we chose its inputs. We therefore also made ${predictions.length} predictions for new sites. The lifetime was that close in ${predictions.filter(isHit).length} of them, although only ${hits.length} also met the limits on latency and alarms.`;
+[Three formulas](findings-data.md#the-energy-budget) estimate the lifetime from the check interval, except for TCP and TSCH. As a test, they made ${predictions.length} predictions for new sites. In ${predictions.filter(isHit).length} of them, the lifetime was within ${formatShare(HIT_SHARE)} of the simulation, although only ${hits.length} also met the limits on latency and alarms.`;
 }
 
 function renderLoads(): string {
@@ -117,7 +116,7 @@ If every node reaches a gateway and none subscribes, H is 0, and little more tha
 
 <img src="figures/budget.png" width="460" alt="The budget's lifetime against the simulated one, with a band of 20 %">
 
-Given the check interval, the budget's median error is ${formatShare(medianOf(errors.map(Math.abs)))}. The budget has no retries, lost locks or route repairs, so it can fail at check intervals of over a second, where its lifetime is up to ${(1 + Math.max(...errors)).toFixed(1)} times too long. It ignores the length of frames, and so overrates the full stack. It does not cover TCP or TSCH's time slots.
+The figure has every setting of this page that the budget covers, at the usual price of a wake-up. We knew some of those results when we chose its inputs. Given the check interval, its median error there is ${formatShare(medianOf(errors.map(Math.abs)))}. The budget has no retries, lost locks or route repairs, so it can fail at check intervals of over a second, where its lifetime is up to ${(1 + Math.max(...errors)).toFixed(1)} times too long. It ignores the length of frames, and so overrates the full stack. It does not cover TCP or TSCH's time slots.
 
 As a test, the budget chose the interval and predicted the current at three new sites, before we ran them. A prediction is a hit if the lifetime is within ${formatShare(HIT_SHARE)} and the protocol meets all limits.
 

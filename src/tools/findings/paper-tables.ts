@@ -6,19 +6,23 @@ import { read } from "../project.ts";
 import { errorOf, isHit, listBudgetCells } from "./budget-cells.ts";
 import { CURVE_SITES, LATENCY_LIMITS_S, PRICES_UC } from "./definitions/curves.ts";
 import { NEW_SITES, type NewSiteName } from "./definitions/predictions.ts";
+import { TABLED_PROTOCOLS, UNSEARCHED_SITE } from "./definitions/searches.ts";
 import { SITE_LABELS, SITES, type SiteName, VARIANT_LABELS, type VariantName } from "./definitions/sites.ts";
 import { limitName, listAll, ratio, table, whole, years } from "./format.ts";
 import { P90_LATENCY } from "./latency-curve.ts";
 import { parseContent } from "./scenario-content.ts";
 import { BYTES, MESSAGES } from "./site-summary.ts";
 import {
+  bestKnown,
   bestVariant,
   entryOf,
   floodLead,
+  handSet,
   listMissedLimits,
   nameOf,
   publishedNameOf,
   ratioBetween,
+  searchedEntry,
 } from "./standings.ts";
 import type { Results } from "./summary.ts";
 
@@ -130,15 +134,26 @@ const SITE_DESCRIPTIONS: { readonly [site in SiteName]: string } = {
 
 /** One lifetime for each site and protocol. */
 export function lifetimeTable(results: Results): string {
-  const columns = ["mqtt", "mqtt-sn", "flood", "full-stack"];
-  const cell = (site: SiteName, column: string) => {
-    const protocol = bestVariant(results[site], column);
-    return (protocol === column ? "" : "ᵀ") + years(entryOf(results[site], protocol).objective!);
-  };
   const rows = SITES.map((site) => [
     `[${SITE_LABELS[site]}](../${results[site].file})`,
     SITE_DESCRIPTIONS[site],
-    ...columns.map((column) => cell(site, column)),
+    ...TABLED_PROTOCOLS.map((protocol) => {
+      const { days, isOnTsch } = bestKnown(results, site, protocol);
+      return (isOnTsch ? "ᵀ" : "") + years(days);
+    }),
   ]);
-  return table(["Site", "Layout", ...columns.map((column) => capital(nameOf(column)))], rows);
+  return table(["Site", "Layout", ...TABLED_PROTOCOLS.map((protocol) => capital(nameOf(protocol)))], rows);
+}
+
+/** For each searched site and protocol, the days with hand settings and with the search's. */
+export function searchTable(results: Results): string {
+  const rows = SITES.filter((site) => site !== UNSEARCHED_SITE).map((site) => [
+    SITE_LABELS[site],
+    ...TABLED_PROTOCOLS.map((protocol) => {
+      const searched = searchedEntry(results, site, protocol)!;
+      const mark = listMissedLimits(searched).length > 0 ? " †" : "";
+      return `${whole(handSet(results, site, protocol).days.mean)} / ${whole(searched.objective!.mean)}${mark}`;
+    }),
+  ]);
+  return table(["Site", ...TABLED_PROTOCOLS.map((protocol) => capital(nameOf(protocol)))], rows);
 }

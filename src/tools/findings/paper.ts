@@ -15,26 +15,25 @@ import { studyCommand } from "./study-command.ts";
 import type { Results } from "./summary.ts";
 import { TOPICS, topicOf } from "./topics/index.ts";
 
-/** The answer to the title, which the README repeats. */
-export const ANSWER = `**Where fixed nodes report numbers to a gateway, Resonance did not beat the best MQTT-SN with a deadband. Resonance's gossip can win where nodes need each other's readings quickly, or move far from the gateway.**`;
-
 const SUMMARY = `# When does Resonance beat MQTT?
 
-${ANSWER} Its filter saves as many messages as a deadband does, which matters if messages are frequent or costly.
+**Where nodes report numbers to a gateway, Resonance did not beat the best MQTT-SN with a deadband. Resonance's gossip can win where nodes need each other's readings quickly.** Its filter saves as many messages as a deadband does, which matters if messages are frequent or costly.
 
 With a *deadband*, a node sends a reading only if it has changed enough. The *full stack* has [all five parts of Resonance](resonance.md), and *the flood* has only its gossip, its phase locking and a deadband.
 All results are for nRF52840 nodes with IEEE 802.15.4 on CR2032 cells, and *lifetime* is the time until the first cell is empty.`;
 
 function renderLifetimes(results: Results): string {
+  const wide = (protocol: string) => years(entryOf(results["wide-field"], protocol).objective!);
   return `## Lifetimes by site
 
 The table gives lifetimes in years, with the best settings that we know for a latency limit of 3 s. MQTT and MQTT-SN have a deadband. We call a lead below ${formatShare(SEARCH_SCATTER)} a tie, as we do [after a search](guides/tuning.md#how-far-to-trust-it).
 
 ${lifetimeTable(results)}
 
-ᵀ marks a protocol that runs on TSCH's time slots. **All settings were set or improved by hand.**
+ᵀ marks a protocol that runs on TSCH's time slots. Each figure is [the better of two](findings-data.md#hand-settings-against-the-search): with the settings that \`tune\` found, and with settings that we improved by hand.
 
-The tie among moving nodes ends on a [wider field](findings-data.md#moving-over-a-wider-field) of 360 m. The flood lasts ${years(entryOf(results["wide-field"], "flood").objective!)} years there, while we found no setting of MQTT-SN within the limits. We did not try TSCH for moving nodes.`;
+**Resonance leads only among neighbours with one distant broker.** With a second broker, MQTT-SN on TSCH ties with it.
+If the moving nodes roam a [wider field](findings-data.md#moving-over-a-wider-field) of 360 m, only the flood meets the limits, and lasts ${wide("flood")} years. MQTT-SN on TSCH lasts ${wide("mqtt-sn-tsch")} years there, but its messages are too late.`;
 }
 
 function renderLatency(results: Results): string {
@@ -46,7 +45,7 @@ Twenty-four nodes line a tunnel. On the left, they report to a gateway at its en
 <img src="figures/latency.png" width="760" alt="Lifetime against the latency limit, for readings that go to the gateway and to neighbours">
 
 - **If readings go to the gateway, MQTT-SN leads at every limit from 1 to 30 s,** since gossip cannot shorten that path. Without TSCH, it only ties up to 5 s, and gains little beyond.
-- **If readings go to neighbours, the flood leads under a tight limit.** In this tunnel, MQTT-SN catches up between 10 and 20 s.
+- **If readings go to neighbours, the flood leads under a tight limit.** In this tunnel, MQTT-SN on TSCH catches up at about 20 s.
 
 The lead among neighbours depends on the layout:
 
@@ -91,7 +90,7 @@ function renderParts(results: Results): string {
 ${partsTable(results)}
 
 - **Gossip** is the locked flood here, so its lead includes the lock's gain. In the grid, MQTT-SN needs TSCH to win.
-- **Phase locking** makes the line's flood last ${times(ratioBetween(results.neighbours, "flood", "unlocked-flood"))} as long as it does without synchronisation. But [gossip by unicast](../scenarios/own/unicast-gossip.ts) needs no lock, since each sender learns when its receivers wake. In the line, it ties with the locked flood from a limit of 5 s, or [if its senders learn the drift](#what-the-conclusions-rest-on).
+- **Phase locking** makes the line's flood last ${times(ratioBetween(results.neighbours, "flood", "unlocked-flood"))} as long as it does without synchronisation. But [gossip by unicast](../scenarios/own/unicast-gossip.ts) needs no lock, since each sender learns when its receivers wake. In the line, it comes within 15 % of the locked flood from a limit of 5 s, and ties with it [if its senders learn the drift](#what-the-conclusions-rest-on).
 - **The semantic filter** sends vectors, which [can pay](findings/trained-encoders.md) where the receiver needs more than a label.
 - **Alignment** is [needed](findings/alignment.md) if nodes with different encoders must exchange vectors.
 - **V-Frames** detect corruption, and cost more where messages are frequent. Among the machines, the lifetime with V-Frames is ${framed} times that without.`;

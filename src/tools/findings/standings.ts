@@ -1,7 +1,9 @@
 /** Looks up lifetimes, ratios and missed limits in the stored conclusions. It tests no lead and no limit itself. */
 import type { ConclusionSummary, EntrySummary, GroupSummary, LimitSummary } from "./conclusion-summary.ts";
-import type { Value } from "./contest.ts";
+import type { Quantity, Value } from "./contest.ts";
 import { type CurveSite, type LoadStudy, USUAL_UC } from "./definitions/curves.ts";
+import { UNSEARCHED_SITE } from "./definitions/searches.ts";
+import type { SiteName } from "./definitions/sites.ts";
 import type { SiteSummary } from "./site-summary.ts";
 import type { Results } from "./summary.ts";
 
@@ -15,7 +17,8 @@ const PROTOCOL_NAMES: { readonly [protocol: string]: string } = {
   "every-sample": "MQTT-SN, every sample",
   resonance: "Resonance",
   tree: "semantic filter",
-  "resonance-tree": "semantic filter",
+  "mqtt-sn-lpl": "MQTT-SN with low-power listening",
+  "resonance-lpl": "Resonance with low-power listening",
   "resonance-full": "full stack",
   "framed-tree": "semantic filter with V-Frames",
   "full-stack": "full stack",
@@ -63,6 +66,32 @@ export function bestVariant(study: ConclusionSummary, protocol: string): string 
   if (best === undefined)
     throw new Error(`${protocol} misses a limit. Tighten its setting, and change the site's seed.`);
   return best[0];
+}
+
+/** A cell of the paper's first table. */
+export interface BestKnown {
+  readonly days: Quantity;
+  readonly isOnTsch: boolean;
+}
+
+/** What `tune` found for a protocol at a site by itself; `undefined` if the site was not searched. */
+export function searchedEntry(results: Results, site: SiteName, protocol: string): EntrySummary | undefined {
+  return site === UNSEARCHED_SITE ? undefined : entryOf(results[`${site}-search`], protocol);
+}
+
+/** The lifetime with the settings in a site's scenario. */
+export function handSet(results: Results, site: SiteName, protocol: string): BestKnown {
+  const variant = bestVariant(results[site], protocol);
+  return { days: entryOf(results[site], variant).objective!, isOnTsch: variant !== protocol };
+}
+
+/** The longer of the lifetimes with hand settings and with the search's, if those met the limits. */
+export function bestKnown(results: Results, site: SiteName, protocol: string): BestKnown {
+  const byHand = handSet(results, site, protocol);
+  const searched = searchedEntry(results, site, protocol);
+  if (searched === undefined || listMissedLimits(searched).length > 0) return byHand;
+  const isOnTsch = searched.settings[`protocols.${protocol}.radio.listening.kind`] === "tsch";
+  return searched.objective!.mean > byHand.days.mean ? { days: searched.objective!, isOnTsch } : byHand;
 }
 
 /** On the latency curves, the flood's lifetime divided by that of its best rival. */

@@ -1,6 +1,6 @@
 /** The conditions on which the sentences of the paper and its data page hold. */
 import { SEARCH_SCATTER } from "../../study/conclusion/index.ts";
-import { CONCLUSIONS, TSCH_LEAD, testConclusion } from "./assumption-text.ts";
+import { CONCLUSIONS, testConclusion, WITHOUT_TSCH } from "./assumption-text.ts";
 import { errorOf, isHit, listBudgetCells } from "./budget-cells.ts";
 import type { Value } from "./contest.ts";
 import { ASSUMPTION_NAMES, type Assumption } from "./definitions/assumptions.ts";
@@ -8,8 +8,10 @@ import { type CurveSite, LATENCY_LIMITS_S, LOAD_STUDIES, PRICES_UC } from "./def
 import { NEW_SITES, type NewSiteName } from "./definitions/predictions.ts";
 import { SITES, type SiteName, type VariantName } from "./definitions/sites.ts";
 import { requireStatements } from "./guards.ts";
+import { P90_LATENCY } from "./latency-curve.ts";
 import { PARTS, worthOf } from "./paper-tables.ts";
 import {
+  bestKnown,
   bestVariant,
   entryOf,
   filterGain,
@@ -32,6 +34,8 @@ export function checkStatements(results: Results): void {
     PRICES_UC.flatMap((priceUc) => limitsS.map((limitS) => floodLead(results, site, limitS, priceUc, rivals)));
   const leadOver = (site: SiteName | VariantName, protocol: string) =>
     ratioBetween(results[site], protocol, bestVariant(results[site], "mqtt-sn")).mean;
+  const tabledLead = (site: SiteName, protocol: string) =>
+    bestKnown(results, site, protocol).days.mean / bestKnown(results, site, "mqtt-sn").days.mean;
   const pdrOf = (protocol: string) =>
     entryOf(neighbours, protocol).limits.find(({ metric }) => metric === "deliveryRatio")!.mean!;
   const gains = (part: string) => part === "Gossip, in a line" || part.startsWith("Phase locking");
@@ -48,28 +52,29 @@ export function checkStatements(results: Results): void {
   requireStatements(
     {
       "the full stack leads in one room": leads(leadOver("room", bestVariant(results.room, "full-stack"))),
-      "on the wider field, only the flood meets the limits": ["flood", "mqtt-sn"].every(
-        (protocol) =>
-          listMissedLimits(entryOf(results["wide-field"], protocol)).length > 0 === (protocol === "mqtt-sn"),
+      "on the wider field, only the flood meets the limits": Object.entries(
+        groupOf(results["wide-field"]).protocols,
+      ).every(([protocol, entry]) => (listMissedLimits(entry).length === 0) === (protocol === "flood")),
+      "MQTT-SN on TSCH is too late there": listMissedLimits(entryOf(results["wide-field"], "mqtt-sn-tsch")).some(
+        ({ metric }) => metric === P90_LATENCY,
       ),
-      "the flood ties among moving nodes": ties(leadOver("moving", "flood")),
-      "in the table, Resonance leads only where neighbours share readings": SITES.every((site) =>
-        ["flood", "full-stack"].every(
-          (protocol) => leads(leadOver(site, protocol)) === (site === "neighbours" || site === "two-brokers"),
-        ),
+      "in the table, Resonance leads only among neighbours with one broker": SITES.every((site) =>
+        ["flood", "full-stack"].every((protocol) => leads(tabledLead(site, protocol)) === (site === "neighbours")),
       ),
+      "with two brokers, MQTT-SN on TSCH ties":
+        ties(tabledLead("two-brokers", "flood")) && bestKnown(results, "two-brokers", "mqtt-sn").isOnTsch,
       "the filter ties with a deadband under every assumption": holds("The filter ties with a deadband", ({ mean }) =>
         ties(mean),
       ),
-      "towards a gateway, gossip loses, and is slightly ahead only against a fixed guard":
-        holds("Gossip loses towards a gateway", ({ mean }) => trails(mean), allBut("Fixed guard")) &&
-        holds("Gossip loses towards a gateway", ({ low, high }) => low > 1 && high < 1.25, ["Fixed guard"]),
+      "towards a gateway, gossip loses under every assumption": holds("Gossip loses towards a gateway", ({ mean }) =>
+        trails(mean),
+      ),
+      "without TSCH, it wins against a fixed guard and unlearnt phases": (
+        ["Fixed guard", "No learnt phases"] as const
+      ).every((assumption) => leads((testConclusion(results, WITHOUT_TSCH, assumption) as Value).low)),
       "among neighbours, gossip wins under every assumption": holds(
         "Gossip wins among neighbours in a line",
         ({ low }) => leads(low),
-      ),
-      "on TSCH, MQTT-SN beats the first example's full stack under every assumption": ASSUMPTION_NAMES.every(
-        (assumption) => leads((testConclusion(results, TSCH_LEAD, assumption) as Value).mean),
       ),
       "phase locking gains, except against senders that learn the drift":
         holds("Phase locking gains there", ({ low }) => low > 1, allBut("Learnt drift")) &&
@@ -88,8 +93,10 @@ export function checkStatements(results: Results): void {
         leadsAt("deep", [10, 20, 30], ["mqtt-sn"]).every((ratio) => ratio > 0.8),
       "among neighbours, the flood leads up to 5 s": leadsAt("neighbours", [1, 2, 3, 5]).every(leads),
       "it is still ahead at 10 s": leadsAt("neighbours", [10]).every((ratio) => ratio > 1),
-      "MQTT-SN has caught up from 20 s": leadsAt("neighbours", [20, 30]).every((ratio) => ratio < 1),
-      "the flood ties with unicast from 5 s": leadsAt("neighbours", [5, 10, 20, 30], ["unicast"]).every(ties),
+      "MQTT-SN has caught up from 20 s": leadsAt("neighbours", [20, 30]).every((ratio) => !leads(ratio)),
+      "unicast comes within 15 % of the flood from 5 s": leadsAt("neighbours", [5, 10, 20, 30], ["unicast"]).every(
+        (ratio) => Math.abs(1 / ratio - 1) < 0.15,
+      ),
       "the filter gains at every rate, within the limits": LOAD_STUDIES.every((load) =>
         results[load].points.every(({ gain, meetsLimits }) => meetsLimits && gain.low > 1),
       ),
@@ -122,6 +129,6 @@ export function checkStatements(results: Results): void {
         leads(leadOver("long-tunnel", "full-stack")) &&
         !["outside-guard", "startup-unfinished", "not-settled"].some((code) => long.warnings.includes(code)),
     },
-    "paper.ts, assumption-text.ts, budget-text.ts, study-notes.ts and statements.ts",
+    "paper.ts, readme-text.ts, assumption-text.ts, budget-text.ts, study-notes.ts and statements.ts",
   );
 }

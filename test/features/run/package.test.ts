@@ -11,6 +11,7 @@ import { PAGE_SCRIPTS } from "../../../reports/page/scripts.ts";
 import * as library from "../../../src/index.ts";
 import { read, root } from "../../../src/tools/project.ts";
 import { claiming } from "../../cli/launch.ts";
+import { codeBlocks } from "../../docs/quotations.ts";
 import { madeUpTable, SCENARIO } from "../../support/made-up-models.ts";
 import { installedByGit } from "./installed.ts";
 
@@ -28,6 +29,11 @@ export const seedOf = (manifest: Manifest): number => manifest.seed;
 
 /** The property-based test and the first two programs of the library's guide. */
 const [GUIDE_TEST, SWEEP_SAMPLE, SAMPLE] = read("docs/guides/library.md").match(/(?<=^```ts\n)[\s\S]*?(?=^```)/gm)!;
+
+/** The tutorial's scenario and its property-based test. */
+const [WAREHOUSE, WAREHOUSE_TEST] = ["yaml", "ts"].map(
+  (wanted) => codeBlocks(read("docs/tutorial.md")).find(({ language }) => language === wanted)!.text,
+);
 
 const SITE = `
 duration: 5 min
@@ -154,6 +160,21 @@ describe("the library installed as a package", () => {
     });
   });
 
+  it("passes the tutorial's property-based test, which fails as the tutorial says", () => {
+    writeFileSync(join(folder, "warehouse.yaml"), WAREHOUSE);
+    const seeded = WAREHOUSE_TEST.replace("numRuns: 20", "numRuns: 3, seed: 1");
+    expect(seeded).not.toBe(WAREHOUSE_TEST);
+    const outcomeOf = (program: string) => {
+      writeFileSync(join(folder, "warehouse.test.mts"), program);
+      return node(folder, "--test", "warehouse.test.mts");
+    };
+    expect(outcomeOf(seeded)).toMatchObject({ status: 0, stdout: expect.stringMatching(/ pass 1\n/) });
+    expect(outcomeOf(seeded.replace("updates < ", "updates > "))).toMatchObject({
+      status: 1,
+      stdout: expect.stringContaining("Counterexample"),
+    });
+  });
+
   it("reads a sweep's means as the guide does", () => {
     writeFileSync(join(folder, "site.yaml"), SITE);
     writeFileSync(join(folder, "means.mts"), SWEEP_SAMPLE);
@@ -175,6 +196,7 @@ describe("the library installed as a package", () => {
       "program.mts": PROGRAM,
       "sample.mts": SAMPLE,
       "flood.test.mts": GUIDE_TEST,
+      "warehouse.test.mts": WAREHOUSE_TEST,
       "means.mts": SWEEP_SAMPLE,
       "wrong.mts": WRONG,
     };

@@ -135,20 +135,20 @@ export const ASSUMPTION_STUDIES = {
       },
     },
   ),
-  "neighbours-assumptions": defineAssumptionStudy(siteFile("neighbours"), ["seed=neighbours-assumptions"], {
+  "neighbours-assumptions": defineAssumptionStudy(siteFile("neighbours"), ["seed=neighbours-assumptions-2"], {
     "mqtt-sn": {
       Defaults: { [INTERVAL]: "230 ms", [GUARD]: "2 ms" },
-      "Fixed guard": { [INTERVAL]: "150 ms", [GUARD]: "150 ms" },
+      "Fixed guard": { [INTERVAL]: "135 ms", [GUARD]: "135 ms" },
       "Learnt drift": { [INTERVAL]: "280 ms" },
       "No learnt phases": { [INTERVAL]: "160 ms" },
       "No wait before a retry": { [INTERVAL]: "340 ms" },
       [LOSSY]: { [INTERVAL]: "210 ms" },
-      [CC2420]: { [INTERVAL]: "112 ms" },
+      [CC2420]: { [INTERVAL]: "105 ms" },
     },
     "mqtt-sn-tsch": { Defaults: { [SLOTFRAME]: 37 }, [LOSSY]: { [SLOTFRAME]: 11 }, [CC2420]: { [SLOTFRAME]: 11 } },
     unicast: {
       Defaults: { [INTERVAL]: "980 ms", [GUARD]: "2 ms" },
-      "Fixed guard": { [INTERVAL]: "360 ms", [GUARD]: "360 ms" },
+      "Fixed guard": { [INTERVAL]: "320 ms", [GUARD]: "320 ms" },
       "Learnt drift": { [INTERVAL]: "1150 ms" },
       "No learnt phases": { [INTERVAL]: "360 ms" },
       "No wait before a retry": { [INTERVAL]: "1020 ms" },

@@ -63,41 +63,6 @@ const EVIDENCE: { readonly [claim: number]: (values: Values, results: Results) =
 
 const verdictText = (verdict: string): string => (verdict === "holds if" ? "holds conditionally" : verdict);
 
-/** The README's table. Its sentences hold on the conditions of this page. */
-export function renderHeadlineClaims(results: Results): string {
-  const [[saved]] = valuesIn(results, 6);
-  const [[formula, , , sleepy]] = valuesIn(results, 10);
-  const [, [, listeningMs, checkingMs]] = valuesIn(results, 14);
-  const [[stateBytes]] = valuesIn(results, 28);
-  const [[, , , , compressedBytes]] = valuesIn(results, 29);
-  const { none, words } = describeUnderstood(results);
-  return table(
-    ["[Published claim](docs/findings/claims.md)", "We find"],
-    [
-      [
-        "The filter saves 90 % of the messages.",
-        `**Conditionally.** It saves ${whole(saved)} % on a benchmark that repeats two sentences. If sentences state the readings, it misses every anomaly.`,
-      ],
-      [
-        "A battery lasts 10.5 times as long as with unfiltered MQTT.",
-        `**Not by the published formula,** which gives ${formatTwoDigits(formula)} times. Our untuned simulation gives ${sleepy.toFixed(1)} times if the radio sleeps, and no gain if it always listens.`,
-      ],
-      [
-        "The mesh is informed within 100 ms.",
-        `**Conditionally.** Ten nodes take ${whole(listeningMs)} ms if they always listen, and ${whole(checkingMs)} ms if they wake every 125 ms.`,
-      ],
-      [
-        "Random vectors align different models.",
-        `**No, but random words do.** With them, one sentence model understands ${words} of the messages of two others, instead of ${none}.`,
-      ],
-      [
-        "zstd shrinks a language model's hidden state 4.9 times.",
-        `**No.** It shrinks gpt2's states only ${(stateBytes / compressedBytes).toFixed(2)} times.`,
-      ],
-    ],
-  );
-}
-
 function write(results: Results): TopicContent {
   const { claims, "word-anchors": words, "vector-anchors": vectors } = results;
   const { pairs } = results["bank-queries"];

@@ -62,6 +62,16 @@ export function testConclusion(
   return bestRival ? ratioBetween(cell, best.protocol, bestRival.protocol) : rival.name;
 }
 
+/** Whether each side's longest-lived protocol meets the limits. If one misses them narrowly, a ratio would flatter the other side. */
+export function hasEligibleLeaders(results: Results, { study, own, rival }: Conclusion): boolean {
+  return results[study].cells.every(({ protocols }) =>
+    [own, rival].every((side) => {
+      const members = protocols.filter(({ protocol }) => side.protocols.includes(protocol));
+      return members.toSorted((a, b) => b.days.mean - a.days.mean)[0].meetsLimits;
+    }),
+  );
+}
+
 /** The paper's section. */
 export function renderAssumptions(results: Results): string {
   const conclusions = Object.entries(CONCLUSIONS);

@@ -1,6 +1,6 @@
 /** The conditions on which the sentences of the paper and its data page hold. */
 import { SEARCH_SCATTER } from "../../study/conclusion/index.ts";
-import { CONCLUSIONS, testConclusion, WITHOUT_TSCH } from "./assumption-text.ts";
+import { CONCLUSIONS, hasEligibleLeaders, testConclusion, WITHOUT_TSCH } from "./assumption-text.ts";
 import { errorOf, isHit, listBudgetCells } from "./budget-cells.ts";
 import type { Value } from "./contest.ts";
 import { ASSUMPTION_NAMES, type Assumption } from "./definitions/assumptions.ts";
@@ -63,6 +63,9 @@ export function checkStatements(results: Results): void {
       ),
       "with two brokers, MQTT-SN on TSCH ties":
         ties(tabledLead("two-brokers", "flood")) && bestKnown(results, "two-brokers", "mqtt-sn").isOnTsch,
+      "under every assumption, each side has its best within the limits": Object.values(CONCLUSIONS).every(
+        (conclusion) => hasEligibleLeaders(results, conclusion),
+      ),
       "the filter ties with a deadband under every assumption": holds("The filter ties with a deadband", ({ mean }) =>
         ties(mean),
       ),

@@ -135,15 +135,15 @@ export const ASSUMPTION_STUDIES = {
       },
     },
   ),
-  "neighbours-assumptions": defineAssumptionStudy(siteFile("neighbours"), ["seed=neighbours-assumptions-2"], {
+  "neighbours-assumptions": defineAssumptionStudy(siteFile("neighbours"), ["seed=neighbours-assumptions-3"], {
     "mqtt-sn": {
       Defaults: { [INTERVAL]: "230 ms", [GUARD]: "2 ms" },
       "Fixed guard": { [INTERVAL]: "135 ms", [GUARD]: "135 ms" },
-      "Learnt drift": { [INTERVAL]: "280 ms" },
+      "Learnt drift": { [INTERVAL]: "260 ms" },
       "No learnt phases": { [INTERVAL]: "160 ms" },
       "No wait before a retry": { [INTERVAL]: "340 ms" },
       [LOSSY]: { [INTERVAL]: "210 ms" },
-      [CC2420]: { [INTERVAL]: "105 ms" },
+      [CC2420]: { [INTERVAL]: "96 ms" },
     },
     "mqtt-sn-tsch": { Defaults: { [SLOTFRAME]: 37 }, [LOSSY]: { [SLOTFRAME]: 11 }, [CC2420]: { [SLOTFRAME]: 11 } },
     unicast: {

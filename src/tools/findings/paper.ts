@@ -104,7 +104,7 @@ On average over the seeds, a setting must keep the error (NRMSE) within 0.05, de
 const LIMITS = `## Limits
 
 - The settings fit these sites as written, and leave almost no margin.
-- TSCH's receive window is 1 ms, the shortest that \`tune\` tries, since our time stamps have no jitter. In a trial on four seeds, 600 µs gave MQTT-SN 12 to 21 % more lifetime at the sites with fixed relays, and a lead with two brokers.
+- TSCH's receive window is 1 ms, the shortest that we know from Contiki-NG's own configurations. Our model has no jitter of time stamps to limit it. In a trial on four seeds, 600 µs gave MQTT-SN 12 to 21 % more lifetime at the sites with fixed relays, and a lead with two brokers.
 - All nodes of a protocol check the channel at the same interval, and all relays run on batteries. A relay on mains power could listen all the time.
 - RPL and TSCH send far fewer control frames than at Contiki-NG's defaults, and TSCH starts synchronised. Among moving nodes, our RPL [delivers more](models/validation.md#rpl-and-tsch) than Contiki-NG's.
 - Gateways have mains power and an ideal backhaul. Boards are bare, except in the filter's curves and in \`npm start\`, and links and signals are synthetic.

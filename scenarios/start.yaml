@@ -59,4 +59,4 @@ protocols:
     forward: { threshold: 3, backoff: 90 ms }
     phase: { beacon: 337 s, guard: 2 ms }
     radio: { ccaThreshold: 8 dB, listening: { interval: 710 ms } }
-repeat: { seeds: 4 }
+repeat: { seeds: 3 }

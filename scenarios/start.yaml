@@ -56,7 +56,7 @@ protocols:
   resonance: { radio: *shared }
   resonance-full:
     ttl: 6
-    forward: { threshold: 3, backoff: 90 ms }
+    forward: { kind: counter, threshold: 3, backoff: 90 ms }
     phase: { beacon: 337 s, guard: 2 ms }
     radio: { ccaThreshold: 8 dB, listening: { interval: 710 ms } }
 repeat: { seeds: 3 }

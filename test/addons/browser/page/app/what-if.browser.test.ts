@@ -139,6 +139,8 @@ describe.skipIf(chromiumPath === undefined).each(CASES)("What if? with %s", (_, 
       cells
         .filter(hasSameUnit)
         .join(" ")
+        // The page omits an interval whose ends are equal.
+        .replaceAll(/\[(\S+), \1\]/g, "")
         .match(/\d[\d,.]*\d|\d/g);
     expect(shown.map(numbersIn)).toEqual(rows.map(numbersIn));
   }

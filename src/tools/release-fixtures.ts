@@ -42,6 +42,7 @@ const FIXTURES: readonly Fixture[] = [
   { name: "distilled", command: "train", since: "0.14.0" },
   { name: "distilled", command: "run", since: "0.14.0" },
   { name: "tried", command: "run", since: "0.14.0", flags: ["--try"] },
+  { name: "layouts", command: "sweep", since: "0.16.0" },
 ];
 
 /** Pages and charts are large, and `report` derives them from the other files. `derived.json` lists their paths. */

@@ -137,6 +137,7 @@ const SCENARIOS: readonly string[][] = [
   ["channel={ calibration: { error: 3 %, heldBack: nodes } }"],
   ["nodes.currents={}", "nodes.draws=[{ steady: 1 mA }]", "nodes.groups=[{ who: leaves, currents: {} }]"],
   ["audience={ alarm: { rate: { change: 1, within: 9 s } }, perNode: [{ node: node-1 }] }", `faults=[${FAULTS}]`],
+  ["audience={ alarm: { above: 60, hysteresis: 2 } }"],
   ["sensor={ kind: episodes, every: 5 s, episode: { every: 1 min, lasts: 9 s } }"],
   ...ifKind(
     "csv",

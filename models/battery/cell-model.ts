@@ -171,7 +171,7 @@ function describeConditions({ byTemperature, byVoltage }: CellDataSheet) {
       minimum: lowestC ?? ROOM_TEMPERATURE,
       maximum: highestC ?? ROOM_TEMPERATURE,
       boundsHint:
-        "this cell has no capacity data for other temperatures. Choose another cell from `resonance list battery`, or write the capacity that you expect at your temperature, as in `battery: { kind: linear, capacity: 100 mAh }`",
+        "this cell has no capacity data for other temperatures. Choose another cell, or write the capacity that you expect at your temperature, as in `battery: { kind: linear, capacity: 100 mAh }`",
       doc:
         byTemperature === undefined
           ? `Battery temperature. Capacity is specified at ${ROOM_TEMPERATURE} °C only.`

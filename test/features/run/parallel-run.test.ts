@@ -67,9 +67,9 @@ const simulate = (job: ProtocolJob, post: (answer: unknown) => void) => post(sim
 
 it.each([2, 3, 8])("%i workers give the same result and tables as one", async (workers) => {
   const { output, startedInThreads, progress, threads } = await withThreads(simulate, { workers, threadCostS: -1 });
-  // The main thread counts as a worker and runs mqtt; the others take protocols from the end of the list.
+  // The main thread counts as a worker and runs mqtt; the others begin with the protocol that sends least.
   expect({ startedInThreads, threads }).toEqual({
-    startedInThreads: ["por", "deadband"],
+    startedInThreads: ["deadband", "por"],
     threads: Math.min(workers - 1, 2),
   });
   expect(JSON.stringify(output.result)).toBe(JSON.stringify(sequential.result));

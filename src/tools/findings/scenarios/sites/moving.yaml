@@ -1,6 +1,6 @@
 # These are the best known settings. None was chosen on the seeds of this file.
 title: Nodes that move in and out of their gateway's range
-seed: confirm-moving-3
+seed: confirm-moving-2
 duration: 15 h
 warmup: 3 h
 nodes:
@@ -81,7 +81,7 @@ protocols:
         receiveWindow: 1 ms
         beaconInterval: 4 min
         keepAlive: 5 min
-        schedule: { beaconSlotframe: 6397, unicastSlotframe: 997, broadcastSlotframe: 2459, rootRule: true }
+        schedule: { beaconSlotframe: 6397, unicastSlotframe: 281, broadcastSlotframe: 2459, rootRule: true }
     rpl:
       {
         minInterval: 32768 ms,
@@ -105,7 +105,7 @@ protocols:
         receiveWindow: 1 ms
         beaconInterval: 4 min
         keepAlive: 5 min
-        schedule: { beaconSlotframe: 6397, unicastSlotframe: 1999, broadcastSlotframe: 2459, rootRule: true }
+        schedule: { beaconSlotframe: 6397, unicastSlotframe: 281, broadcastSlotframe: 2459, rootRule: true }
     rpl:
       {
         minInterval: 32768 ms,

@@ -72,3 +72,12 @@ describe("a likely node column that is not configured", () => {
     );
   });
 });
+
+it("a log of one node warns if a gap takes most of its time", () => {
+  const withGap = (gapS) => [
+    "timestamp,value",
+    ...Array.from({ length: 40 }, (_, k) => `${60 * k + (k < 20 ? 0 : gapS)},${k}`),
+  ];
+  expect(valuesOf(warningsOf(withGap(20_000)), "log-reading").share).toBeCloseTo(0.9, 1);
+  expect(codesOf(warningsOf(withGap(600)))).not.toContain("log-reading");
+});

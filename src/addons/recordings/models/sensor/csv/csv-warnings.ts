@@ -229,7 +229,8 @@ function readingWarnings({ fileName, rows, recordings, gaps, listed, traces }: T
   if (gaps.lines.count >= BURSTY_SHARE * rows.values.length && gaps.longestUs > BURSTY_RATIO * recordings.periodUs) {
     const text = `${fileName}: the rows come in bursts, ${seconds(recordings.periodUs)} apart. Each counts as a reading, which a protocol without a filter sends. If a burst repeats one reading, as radio sensors do, keep only one of its rows.`;
     diagnostics.push(diagnose("log-reading", text, { level: "warning", values: { file: fileName } }));
-  } else if (gaps.share > MAX_GAP_SHARE) {
+  } else if (gaps.share > MAX_GAP_SHARE && rows.likelyNodeColumn === undefined) {
+    // Several nodes' rows that are read as one have a false period, and a warning of their own.
     const text = `${fileName}: gaps take ${formatShare(gaps.share)} of the time. Nodes take no readings there, which lengthens the lifetimes and hides differences. If the sensor would have gone on, use a part of the log without gaps (sensor.parts).`;
     diagnostics.push(
       diagnose("log-reading", text, { level: "warning", values: { file: fileName, share: gaps.share } }),

@@ -9,9 +9,9 @@ export function renderReadmeFindings(results: Results): string {
   const overPlainMqtt = (protocol: string) => whole(ratioBetween(results.published, protocol, "mqtt").mean);
   const [floodDays, brokerDays] = ["flood", "mqtt-sn"].map((name) => bestKnown(results, "neighbours", name).days.mean);
   const gain = (everyS: number) => filterGain(results, "filtering", everyS);
-  return `1. **The promised saving is real, but a deadband saves as much.** Resonance's own benchmark is a best case, with three readings a second that seldom change. In that benchmark, a node lasts ${overPlainMqtt("resonance")} times as long with Resonance's filter as with plain MQTT. MQTT-SN with a deadband gains a factor of ${overPlainMqtt("mqtt-sn")}.
+  return `1. **The promised saving is real, but a deadband saves as much.** Resonance's own benchmark is a best case, with three readings a second that seldom change. Compared with plain MQTT, a node in that benchmark lasts ${overPlainMqtt("resonance")} times as long with Resonance's filter, and ${overPlainMqtt("mqtt-sn")} times as long with MQTT-SN and a deadband.
 2. **Where sensors report numbers to a gateway, Resonance never clearly beat MQTT-SN with a deadband.** We tried networks of up to 2,000 nodes, and tuned both sides.
 3. **Gossip can win where nodes need their neighbours' readings within seconds.** In a line of 24 nodes, the batteries last ${times({ mean: floodDays / brokerDays })} as long with gossip as with MQTT-SN and one broker. With two brokers, MQTT-SN catches up.
-4. **Skipping readings pays where a node sends or relays many,** as the relays of the first table do. If a node relays nothing and takes one reading a minute, a deadband adds only ${formatShare(gain(60).mean - 1)} to its lifetime. At one reading a second, the node lasts ${times(gain(1))} as long.
+4. **Skipping readings helps busy nodes most,** such as the relays of the first table. For a node that relays nothing and takes one reading a minute, a deadband adds only ${formatShare(gain(60).mean - 1)} to the lifetime. If it takes one a second, the deadband makes it last ${times(gain(1))} as long.
 5. **For nodes that send texts, a filter on meaning adds little.** On messages that people wrote, it skips slightly more than a filter that only compares the spelling. On machines' logs, it does no better.`;
 }

@@ -63,6 +63,13 @@ describe.skipIf(!hasChromium)(
       Number((await page.locator(".film-counters dd").first().textContent())!.replaceAll(",", "").trim());
     const caption = () => page.locator(".film-said").textContent();
 
+    /** After a change, a new animation replaces the old one, and grows until the simulation is complete. */
+    async function waitUntilReplaced(film) {
+      await film.waitForElementState("hidden");
+      await eventually(caption).not.toBe("");
+      await eventually(() => page.locator(".film-progress span").textContent()).toBe("");
+    }
+
     beforeAll(async () => {
       writeFileSync(file, await pageWithFilm());
       browser = await launch();
@@ -125,19 +132,19 @@ describe.skipIf(!hasChromium)(
       await page.getByRole("button", { name: "Move the node right" }).press("Enter");
       await eventually(firstNodeX).toBeGreaterThan(0);
       const { x: xAfterKey, y: before } = await firstNodePosition();
-      // A new animation replaces it, and grows until the simulation is complete.
-      await firstFilm!.waitForElementState("hidden");
-      await eventually(caption).not.toBe("");
-      await eventually(() => page.locator(".film-progress span").textContent()).toBe("");
+      await waitUntilReplaced(firstFilm);
       await eventually(() => page.evaluate("document.activeElement.textContent")).toBe("→");
       const map = await restingBox(page.getByRole("img", { name: /Loud/ }));
       const corner = cornerOf(map);
+      const secondFilm = await page.locator(".film-panels").elementHandle();
       await page.mouse.move(corner.x, corner.y);
       await page.mouse.down();
       await page.mouse.move(corner.x + 100, corner.y - 30, { steps: 3 });
       await page.mouse.up();
       await eventually(firstNodeX).toBeGreaterThan(xAfterKey + 10);
       expect((await firstNodePosition()).y).toBeGreaterThan(before);
+      // The next test seeks to the end, which must exist by then.
+      await waitUntilReplaced(secondFilm);
       expect(await page.getByLabel("Inspect node").inputValue()).toBe("0");
     });
 

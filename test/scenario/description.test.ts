@@ -56,6 +56,14 @@ describe("the description of scenario files", () => {
     expect(decoder.errors).toEqual([]);
   });
 
+  it("a setting with one valid value, such as some cells' temperature, names that value once", () => {
+    const fixed = all.flatMap(([, one]) =>
+      one.type === "quantity" && one.minimum !== undefined && one.minimum === one.maximum ? [one] : [],
+    );
+    expect(fixed).not.toEqual([]);
+    for (const parameter of fixed) expect(formatExpected(parameter).match(/\d+/g)).toEqual([`${parameter.minimum}`]);
+  });
+
   it("rejects a shared setting that would shadow a kind's own setting", () => {
     const own = { a: { summary: "A.", parameters: { size: { type: "integer", doc: "Own." } } } } as const;
     const shared = { size: { type: "integer", doc: "Shared." } } as const;

@@ -3,10 +3,13 @@
  * An arm is one protocol at one setting, and its `worlds` are its metrics by seed. A cell is one combination of swept values, and a
  * digest a hash of a run's events. `called` runs the command line. Later tests reuse the folder that the first one writes.
  */
+import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { loadStoredStudy } from "../../../src/features/stored-sweep/stored-study.ts";
+import { loadExampleRun } from "../../../src/features/sweep/example-run.ts";
 import { sweep } from "../../../src/features/sweep/index.ts";
+import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import { called } from "../../cli/call.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { sweepHere } from "../../support/threads-here.ts";
@@ -109,4 +112,16 @@ it.each([
   const expected = names.map((protocol) => ({ protocol, worlds: [{ deliveryRatio: 0, settledDeliveryRatio: 0 }] }));
   expect(study.arms).toMatchObject(expected);
   expect(study.warnings.filter((one) => one.includes("1 of 1 seeds"))).toHaveLength(1);
+});
+
+it.each([
+  { spacing: "10 m", isOutOfRange: false },
+  { spacing: "9 km", isOutOfRange: true },
+])("the page's command runs at $spacing, and sets outOfRange only if needed", async ({ spacing, isOutOfRange }) => {
+  const folder = at(`page-${spacing}`);
+  await sweepJson(file, "--set", `nodes.placement.spacing=${spacing}`, "--seeds=2", "--out", folder);
+  const { options } = (await loadExampleRun(folder, concludeStudy(await loadStoredStudy(folder))))!;
+  const words = execFileSync("sh", ["-c", `printf '%s\\n' ${options}`], { encoding: "utf8" }).split("\n");
+  expect(options.includes("outOfRange")).toBe(isOutOfRange);
+  expect((await called("run", join(folder, "scenario.yaml"), ...words.slice(0, -1))).code).toBe(0);
 });

@@ -14,6 +14,8 @@ const LARGE_NODES = 1_000;
 /** Width from which the height is computed. */
 const NOMINAL_WIDTH_PX = 640;
 const MARGIN_PX = 16;
+/** Room for the y axis' ticks and labels. They change once the map is fitted to its width, and would then push the title out of view. */
+const Y_LABELS_PX = 44;
 /** Keeps a ring visible around the smallest nodes. */
 const RING_AREA_PX2 = 200;
 /** Share of its part of the map that a node of a large network covers, so that routes show between nodes. Our choice. */
@@ -200,7 +202,7 @@ function unitsPerPx({ width, height }: BoundingBox): string {
 function squareAxes({ hasPositions, floors }: MapData, box: BoundingBox) {
   const { centreX, centreY } = box;
   const perPx = unitsPerPx(box);
-  const encoding = (field: string, centre: number, length: string, tickPx: number) => ({
+  const encoding = (field: string, centre: number, length: string, tickPx: number, minExtent = 0) => ({
     field,
     type: "quantitative",
     title: `${field}, m`,
@@ -211,10 +213,10 @@ function squareAxes({ hasPositions, floors }: MapData, box: BoundingBox) {
     },
     axis:
       hasPositions && floors.length === 0
-        ? { grid: false, tickCount: { expr: `max(2, floor(${length} / ${tickPx}))` }, format: ",~f" }
+        ? { grid: false, tickCount: { expr: `max(2, floor(${length} / ${tickPx}))` }, format: ",~f", minExtent }
         : null,
   });
-  return { x: encoding("x", centreX, "width", 80), y: encoding("y", centreY, "height", 60) };
+  return { x: encoding("x", centreX, "width", 80), y: encoding("y", centreY, "height", 60, Y_LABELS_PX) };
 }
 
 /** One protocol's per-node results, as columns; `index` refers to the map's nodes. */

@@ -14,7 +14,7 @@ sweep:
   variants:
     layout:
       line: { nodes.placement: { kind: line, spacing: 20 m } }
-      grid: {} # as written above
+      grid: {} # no change, since the file's own layout is a grid
       clusters: { nodes.placement: { kind: clusters, clusters: 4, radius: 10 m, width: 150 m, height: 150 m } }
       small-world: { topology: { kind: small-world, neighbours: 4, rewire: 10 % } }
   protocols.resonance.threshold: [0.02, 0.05, 0.1, 0.2]

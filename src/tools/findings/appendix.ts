@@ -51,7 +51,7 @@ function renderSearches(results: Results): string {
   return `## Hand settings against the search
 
 Each cell has the lifetime in days with the settings in the site's scenario, and then with those that \`tune\` found by itself. The first table of the findings takes the longer of the two that meets the limits.
-The two ran on different seeds, so they can differ by chance. A search chose on ${CHOOSING_SEEDS} seeds, and was confirmed on ${results["near-search"].seeds} others. The campus was not searched.
+The two ran on different seeds, so they can differ by chance. A search chose on ${CHOOSING_SEEDS} seeds, and was confirmed on ${results["near-search"].seeds} others, or on ${results["campus-search"].seeds} for the campus.
 
 ${searchTable(results)}
 

@@ -6,7 +6,7 @@ import { read } from "../project.ts";
 import { errorOf, isHit, listBudgetCells } from "./budget-cells.ts";
 import { CURVE_SITES, LATENCY_LIMITS_S, PRICES_UC } from "./definitions/curves.ts";
 import { NEW_SITES, type NewSiteName } from "./definitions/predictions.ts";
-import { TABLED_PROTOCOLS, UNSEARCHED_SITE } from "./definitions/searches.ts";
+import { TABLED_PROTOCOLS } from "./definitions/searches.ts";
 import { SITE_LABELS, SITES, type SiteName, VARIANT_LABELS, type VariantName } from "./definitions/sites.ts";
 import { limitName, listAll, ratio, table, whole, years } from "./format.ts";
 import { P90_LATENCY } from "./latency-curve.ts";
@@ -145,12 +145,12 @@ export function lifetimeTable(results: Results): string {
   return table(["Site", "Layout", ...TABLED_PROTOCOLS.map((protocol) => capital(nameOf(protocol)))], rows);
 }
 
-/** For each searched site and protocol, the days with hand settings and with the search's. */
+/** For each site and protocol, the days with hand settings and with the search's. */
 export function searchTable(results: Results): string {
-  const rows = SITES.filter((site) => site !== UNSEARCHED_SITE).map((site) => [
+  const rows = SITES.map((site) => [
     SITE_LABELS[site],
     ...TABLED_PROTOCOLS.map((protocol) => {
-      const searched = searchedEntry(results, site, protocol)!;
+      const searched = searchedEntry(results, site, protocol);
       const mark = listMissedLimits(searched).length > 0 ? " †" : "";
       return `${whole(handSet(results, site, protocol).days.mean)} / ${whole(searched.objective!.mean)}${mark}`;
     }),

@@ -2,7 +2,6 @@
 import type { ConclusionSummary, EntrySummary, GroupSummary, LimitSummary } from "./conclusion-summary.ts";
 import type { Quantity, Value } from "./contest.ts";
 import { type CurveSite, type LoadStudy, USUAL_UC } from "./definitions/curves.ts";
-import { UNSEARCHED_SITE } from "./definitions/searches.ts";
 import type { SiteName } from "./definitions/sites.ts";
 import type { SiteSummary } from "./site-summary.ts";
 import type { Results } from "./summary.ts";
@@ -74,9 +73,9 @@ export interface BestKnown {
   readonly isOnTsch: boolean;
 }
 
-/** What `tune` found for a protocol at a site by itself; `undefined` if the site was not searched. */
-export function searchedEntry(results: Results, site: SiteName, protocol: string): EntrySummary | undefined {
-  return site === UNSEARCHED_SITE ? undefined : entryOf(results[`${site}-search`], protocol);
+/** What `tune` found for a protocol at a site by itself. */
+export function searchedEntry(results: Results, site: SiteName, protocol: string): EntrySummary {
+  return entryOf(results[`${site}-search`], protocol);
 }
 
 /** The lifetime with the settings in a site's scenario. */
@@ -89,7 +88,7 @@ export function handSet(results: Results, site: SiteName, protocol: string): Bes
 export function bestKnown(results: Results, site: SiteName, protocol: string): BestKnown {
   const byHand = handSet(results, site, protocol);
   const searched = searchedEntry(results, site, protocol);
-  if (searched === undefined || listMissedLimits(searched).length > 0) return byHand;
+  if (listMissedLimits(searched).length > 0) return byHand;
   const isOnTsch = searched.settings[`protocols.${protocol}.radio.listening.kind`] === "tsch";
   return searched.objective!.mean > byHand.days.mean ? { days: searched.objective!, isOnTsch } : byHand;
 }

@@ -9,15 +9,15 @@ export const TABLED_PROTOCOLS = ["mqtt", "mqtt-sn", "flood", "full-stack"] as co
 /** A third of the usual choosing seeds, so that all searches take well under an hour. */
 export const CHOOSING_SEEDS = 8;
 
-/** Its search takes longer than all others together, and its nodes work as those of `near` do. */
-export const UNSEARCHED_SITE = "campus";
-
-/** @param file has the site, and protocols without settings */
-const searchIn = (file: string, set: readonly string[] = []) => ({
+/**
+ * @param file has the site, and protocols without settings
+ * @param seeds confirm the search's choice
+ */
+const searchIn = (file: string, set: readonly string[] = [], seeds = 8) => ({
   file,
   only: TABLED_PROTOCOLS,
   set: [`tune.seeds=${CHOOSING_SEEDS}`, ...set],
-  seeds: 8,
+  seeds,
   measure: summariseSite,
 });
 const mapFile = (site: string): string => `scenarios/findings/map/${site}.yaml`;
@@ -29,4 +29,5 @@ export const SEARCH_STUDIES = {
   "neighbours-search": searchIn(mapFile("neighbours")),
   "two-brokers-search": searchIn(mapFile("neighbours"), ["nodes.gateways=2", "nodes.placement.gateway=null"]),
   "machines-search": searchIn(mapFile("machines")),
-} satisfies Studies & { readonly [site in `${Exclude<SiteName, typeof UNSEARCHED_SITE>}-search`]: unknown };
+  "campus-search": searchIn("scenarios/studies/campus.yaml", ["protocols.flood={ kind: deadband, route: flood }"], 3),
+} satisfies Studies & { readonly [site in `${SiteName}-search`]: unknown };

@@ -39,19 +39,19 @@ protocols:
         receiveWindow: 1 ms
         beaconInterval: 4 min
         keepAlive: 2 min
-        schedule: { beaconSlotframe: 6397, unicastSlotframe: 157, broadcastSlotframe: 2459, rootRule: true }
+        schedule: { beaconSlotframe: 6397, unicastSlotframe: 157, broadcastSlotframe: 4919, rootRule: true }
   mqtt-deadband:
     keepAlive: 1 h
     responseTimeout: 5 min
     reconnectMax: 20 min
-    radio: &shared # the searches of all three routed filters chose this radio, so only their protocols differ
+    radio: &shared # the searches of the next two rows chose this radio; all three share it, so only their protocols differ
       retries: 15
       listening:
         kind: tsch
         receiveWindow: 1 ms
         beaconInterval: 1 min
         keepAlive: 2 min
-        schedule: { beaconSlotframe: 6397, unicastSlotframe: 223, broadcastSlotframe: 2459, rootRule: true }
+        schedule: { beaconSlotframe: 6397, unicastSlotframe: 223, broadcastSlotframe: 9839, rootRule: true }
   mqtt-sn: { radio: *shared }
   resonance: { radio: *shared }
   resonance-full:

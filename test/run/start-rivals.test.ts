@@ -53,6 +53,22 @@ describe("a row of start.yaml", { timeout: 300_000 }, () => {
     expect(rivals.at(-1).meetsLimits).toBe(false);
   });
 
+  it.each(["mqtt-sn", "resonance"])(
+    "is not clearly beaten with the rarest beacons and common cells either: %s",
+    (row) => {
+      const listening = `protocols.${row}.radio.listening`;
+      const rival = measure(row, [
+        ...withSlotframe(row, 257),
+        `${listening}.beaconInterval=10 min`,
+        `${listening}.schedule.beaconSlotframe=65521`,
+        `${listening}.schedule.broadcastSlotframe=65519`,
+      ]);
+      const own = measure(row);
+      expect(rival.days).toBeGreaterThan(own.days);
+      expect(beats(rival, own)).toBe(false);
+    },
+  );
+
   it("would be beaten if its slotframe were half as long (negative control)", () => {
     expect(beats(measure("mqtt-sn"), measure("mqtt-sn", withSlotframe("mqtt-sn", 113)))).toBe(true);
   });

@@ -85,7 +85,7 @@ export function renderAssumptions(results: Results): string {
   ]);
   return `## What the conclusions rest on
 
-Real stacks differ in some [rules of low-power listening](models/radios.md#rules-in-which-stacks-differ), and links can be lossier than ours. Each row of the table changes such an assumption, and gives each side [the best settings and mode](findings-data.md#assumptions) that we found for it. The figures are ratios of lifetimes. The first two columns are for the site of \`npm start\`, which has free routes and an accelerometer.
+Real stacks differ in some [rules of low-power listening](models/radios.md#rules-in-which-stacks-differ), and links can be lossier than ours. Each row of the table changes such an assumption, and gives each side [the best settings and mode](findings-data.md#assumptions) that we found for it. The figures are ratios of lifetimes. The sections above match the row "No wait before a retry", since real stacks offer that rule and it helps MQTT-SN. The first two columns are for the site of \`npm start\`, which has free routes and an accelerometer.
 
 ${table(["Assumption", ...heads], rows)}
 

@@ -116,7 +116,7 @@ If every node reaches a gateway and none subscribes, H is 0, and little more tha
 
 <img src="figures/budget.png" width="460" alt="The budget's lifetime against the simulated one, with a band of 20 %">
 
-The figure has every setting of this page that the budget covers, at the usual price of a wake-up. We knew some of those results when we chose its inputs. Given the check interval, its median error there is ${formatShare(medianOf(errors.map(Math.abs)))}. The budget has no retries, lost locks or route repairs, so it can fail at check intervals of over a second, where its lifetime is up to ${(1 + Math.max(...errors)).toFixed(1)} times too long. It ignores the length of frames, and so overrates the full stack. It does not cover TCP or TSCH's time slots.
+The figure has every setting of this page that the budget covers, at the usual price of a wake-up. We knew some of those results when we chose its inputs. Given the check interval, its median error there is ${formatShare(medianOf(errors.map(Math.abs)))}, and its lifetimes are ${(1 + Math.min(...errors)).toFixed(1)} to ${(1 + Math.max(...errors)).toFixed(1)} times the simulated ones. The budget has no retries, lost locks or route repairs, so it can be too high at check intervals of over a second. It ignores the length of frames, and so overrates the full stack. It does not cover TCP or TSCH's time slots.
 
 As a test, the budget chose the interval and predicted the current at three new sites, before we ran them. A prediction is a hit if the lifetime is within ${formatShare(HIT_SHARE)} and the protocol meets all limits.
 

@@ -26,7 +26,7 @@ function renderLifetimes(results: Results): string {
   const wide = (protocol: string) => years(entryOf(results["wide-field"], protocol).objective!);
   return `## Lifetimes by site
 
-The table gives lifetimes in years, with the best settings that we know for a latency limit of 3 s. MQTT and MQTT-SN have a deadband. We call a lead below ${formatShare(SEARCH_SCATTER)} a tie, as we do [after a search](guides/tuning.md#how-far-to-trust-it).
+The table gives lifetimes in years, with the best settings that we found for a latency limit of 3 s. MQTT and MQTT-SN have a deadband. We call a lead below ${formatShare(SEARCH_SCATTER)} a tie, as we do [after a search](guides/tuning.md#how-far-to-trust-it).
 
 ${lifetimeTable(results)}
 
@@ -44,7 +44,7 @@ Twenty-four nodes line a tunnel. On the left, they report to a gateway at its en
 
 <img src="figures/latency.png" width="760" alt="Lifetime against the latency limit, for readings that go to the gateway and to neighbours">
 
-- **If readings go to the gateway, MQTT-SN leads at every limit from 1 to 30 s,** since gossip cannot shorten that path. Without TSCH, it only ties up to 5 s, and gains little beyond.
+- **If readings go to the gateway, MQTT-SN leads at every limit from 1 to 30 s,** since gossip cannot shorten that path. Without TSCH, it ties at 1 s, and leads from 2 s.
 - **If readings go to neighbours, the flood leads under a tight limit.** In this tunnel, MQTT-SN on TSCH catches up at about 20 s.
 
 The lead among neighbours depends on the layout:

@@ -1,7 +1,6 @@
 /** The conditions on which the sentences of the paper and its data page hold. */
 import { SEARCH_SCATTER } from "../../study/conclusion/index.ts";
 import { CONCLUSIONS, hasEligibleLeaders, testConclusion, WITHOUT_TSCH } from "./assumption-text.ts";
-import { errorOf, isHit, listBudgetCells } from "./budget-cells.ts";
 import type { Value } from "./contest.ts";
 import { ASSUMPTION_NAMES, type Assumption } from "./definitions/assumptions.ts";
 import { type CurveSite, LATENCY_LIMITS_S, LOAD_STUDIES, PRICES_UC } from "./definitions/curves.ts";
@@ -82,18 +81,15 @@ export function checkStatements(results: Results): void {
       "phase locking gains, except against senders that learn the drift":
         holds("Phase locking gains there", ({ low }) => low > 1, allBut("Learnt drift")) &&
         holds("Phase locking gains there", ({ low }) => low < 1, ["Learnt drift"]),
-      "the budget misses only by overrating": listBudgetCells(results).every(
-        (cell) => isHit(cell) || errorOf(cell) > 0,
-      ),
       "the budget ranks MQTT-SN and the flood at the new sites": Object.entries(NEW_SITES).every(
         ([site, { protocols }]) =>
           protocols.flood.days > protocols["mqtt-sn"].days ===
           ratioBetween(results[site as NewSiteName], "flood", "mqtt-sn").mean > 1,
       ),
       "MQTT-SN leads to a gateway at every limit": leadsAt("deep", LATENCY_LIMITS_S).every(trails),
-      "without TSCH, it ties up to 5 s, and leads by at most a quarter beyond":
-        leadsAt("deep", [1, 2, 3, 5], ["mqtt-sn"]).every(ties) &&
-        leadsAt("deep", [10, 20, 30], ["mqtt-sn"]).every((ratio) => ratio > 0.8),
+      "without TSCH, it ties at 1 s, and leads from 2 s":
+        leadsAt("deep", [1], ["mqtt-sn"]).every(ties) &&
+        leadsAt("deep", [2, 3, 5, 10, 20, 30], ["mqtt-sn"]).every(trails),
       "among neighbours, the flood leads up to 5 s": leadsAt("neighbours", [1, 2, 3, 5]).every(leads),
       "it is still ahead at 10 s": leadsAt("neighbours", [10]).every((ratio) => ratio > 1),
       "MQTT-SN has caught up from 20 s": leadsAt("neighbours", [20, 30]).every((ratio) => !leads(ratio)),

@@ -7,11 +7,11 @@ import type { Results } from "./summary.ts";
 /** What the sites have in common. */
 export const SHARED_METHOD = `## Method
 
-**Links** have an office's path loss with 7 dB of shadowing, or 3 dB in a tunnel. TSCH has longer links than low-power listening, whose checks miss weak signals. It therefore has fewer hops to cross, but more subscribers within two hops.
+**Links** have an office's path loss with 7 dB of shadowing, or 3 dB in a tunnel. TSCH has longer links than low-power listening, whose checks miss weak signals. It therefore has fewer hops to cross.
 
 **Clocks** differ by up to 20 ppm, and wander. Every 10 min, a \`clock\` fault speeds up a third of them by 0.4 ppm for an hour, which gives a standard deviation of about 0.5 ppm. That is our assumption for a steady indoor temperature.
 
-**Settings** began with \`tune\` on [these scenarios](../scenarios/findings/map), or with the settings of a similar site or protocol. We improved them by hand, on 2 to 16 other seeds, and tried TSCH and a network of sleeping nodes for the routed protocols. Every protocol's check interval or slotframe was scaled until its mean p90 latency nearly reached the limit, but as in \`tune\`, none is longer than that limit. For gossip, we also tried a few TTLs, guard times and forwarding rules. We then ran the settings on fresh seeds. If one missed a limit there, we tightened it and drew new seeds.
+**Settings** began with \`tune\` on [these scenarios](../scenarios/findings/map), or with the settings of a similar site or protocol. We improved them by hand, on 2 to 16 other seeds, and tried TSCH and a network of sleeping nodes for the routed protocols. Every protocol's check interval or slotframe was scaled until its mean p90 latency nearly reached the limit, but as in \`tune\`, none is longer than that limit. For gossip, we also tried a few TTLs, guard times, back-offs and forwarding rules. Where it lengthens a lifetime, a sender with low-power listening does not wait before a retry, as in later versions of Contiki; \`tune\` leaves that rule alone. We then ran the settings on fresh seeds. If one missed a limit there, we tightened it and drew new seeds.
 
 **A projected lifetime** treats a rare repair or lost lock as if it recurred on the same node.
 

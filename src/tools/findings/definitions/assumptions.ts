@@ -36,8 +36,8 @@ export const ASSUMPTIONS = {
 export type Assumption = keyof typeof ASSUMPTIONS;
 export const ASSUMPTION_NAMES = Object.keys(ASSUMPTIONS) as readonly Assumption[];
 
-/** A protocol's settings by their paths within it. The first says how often its receivers wake. */
-type Settings = { readonly [path: string]: string | number };
+/** A protocol's settings by their paths within it. The first says how often its receivers wake, and `null` leaves a setting out. */
+type Settings = { readonly [path: string]: string | number | null };
 
 /** By protocol, the settings that were chosen on other seeds. An assumption lists only those that differ from the defaults'. */
 type Contenders = {
@@ -96,16 +96,16 @@ function defineAssumptionStudy(file: string, set: readonly string[], contenders:
   };
 }
 
-const ON_TSCH = { Defaults: { [SLOTFRAME]: 223 }, [LOSSY]: { [SLOTFRAME]: 97 }, [CC2420]: { [SLOTFRAME]: 97 } };
+const ON_TSCH = { Defaults: { [SLOTFRAME]: 223 }, [LOSSY]: { [SLOTFRAME]: 89 }, [CC2420]: { [SLOTFRAME]: 89 } };
 // With a guard as long as the interval, a sender relies on no prediction.
 const ON_LPL = {
   Defaults: { [INTERVAL]: "850 ms", [GUARD]: "2 ms" },
-  "Fixed guard": { [INTERVAL]: "500 ms", [GUARD]: "500 ms" },
-  "Learnt drift": { [INTERVAL]: "900 ms" },
+  "Fixed guard": { [INTERVAL]: "470 ms", [GUARD]: "470 ms" },
+  "Learnt drift": { [INTERVAL]: "860 ms" },
   "No learnt phases": { [INTERVAL]: "500 ms" },
   "No wait before a retry": { [INTERVAL]: "950 ms" },
   [LOSSY]: { [INTERVAL]: "750 ms" },
-  [CC2420]: { [INTERVAL]: "400 ms" },
+  [CC2420]: { [INTERVAL]: "380 ms" },
 };
 
 /** The first example's routed filters with low-power listening, which does better than TSCH on lossy links. */
@@ -119,48 +119,58 @@ function addLowPowerListening(): readonly string[] {
   return ["mqtt-sn", "resonance"].map((kind) => formatOverride(`protocols.${kind}-lpl`, { kind, radio }));
 }
 
+/** The site's file gives these protocols a rule for retries, which would override the assumption's. */
+const WITHOUT_OWN_RETRY_RULES = ["mqtt-sn", "unicast"].map(
+  (name) => `protocols.${name}.radio.listening.retryWait=null`,
+);
+
 export const ASSUMPTION_STUDIES = {
   "start-assumptions": defineAssumptionStudy(
     "scenarios/start.yaml",
-    ["seed=start-assumptions-4", ...addLowPowerListening()],
+    ["seed=start-assumptions-7", ...addLowPowerListening()],
     {
       "mqtt-sn": ON_TSCH,
       "mqtt-sn-lpl": ON_LPL,
       resonance: ON_TSCH,
       "resonance-lpl": ON_LPL,
       "resonance-full": {
-        Defaults: { [INTERVAL]: "750 ms", [COPIES]: 3 },
+        Defaults: { [INTERVAL]: "750 ms", [COPIES]: 3, threshold: null },
         [LOSSY]: { [INTERVAL]: "710 ms" },
-        [CC2420]: { [INTERVAL]: "630 ms", [COPIES]: 4 },
+        [CC2420]: { [INTERVAL]: "630 ms", [COPIES]: 4, threshold: 0.1 },
       },
     },
   ),
-  "neighbours-assumptions": defineAssumptionStudy(siteFile("neighbours"), ["seed=neighbours-assumptions-3"], {
-    "mqtt-sn": {
-      Defaults: { [INTERVAL]: "230 ms", [GUARD]: "2 ms" },
-      "Fixed guard": { [INTERVAL]: "135 ms", [GUARD]: "135 ms" },
-      "Learnt drift": { [INTERVAL]: "260 ms" },
-      "No learnt phases": { [INTERVAL]: "160 ms" },
-      "No wait before a retry": { [INTERVAL]: "340 ms" },
-      [LOSSY]: { [INTERVAL]: "210 ms" },
-      [CC2420]: { [INTERVAL]: "96 ms" },
+  "neighbours-assumptions": defineAssumptionStudy(
+    siteFile("neighbours"),
+    ["seed=neighbours-assumptions-4", ...WITHOUT_OWN_RETRY_RULES],
+    {
+      "mqtt-sn": {
+        Defaults: { [INTERVAL]: "230 ms", [GUARD]: "2 ms" },
+        "Fixed guard": { [INTERVAL]: "135 ms", [GUARD]: "135 ms" },
+        "Learnt drift": { [INTERVAL]: "260 ms" },
+        "No learnt phases": { [INTERVAL]: "160 ms" },
+        "No wait before a retry": { [INTERVAL]: "355 ms" },
+        [LOSSY]: { [INTERVAL]: "210 ms" },
+        [CC2420]: { [INTERVAL]: "96 ms" },
+      },
+      "mqtt-sn-tsch": { Defaults: { [SLOTFRAME]: 37 }, [LOSSY]: { [SLOTFRAME]: 11 }, [CC2420]: { [SLOTFRAME]: 11 } },
+      unicast: {
+        Defaults: { [INTERVAL]: "980 ms", [GUARD]: "2 ms" },
+        "Fixed guard": { [INTERVAL]: "320 ms", [GUARD]: "320 ms" },
+        "Learnt drift": { [INTERVAL]: "1150 ms" },
+        "No learnt phases": { [INTERVAL]: "360 ms" },
+        "No wait before a retry": { [INTERVAL]: "1020 ms" },
+        [LOSSY]: { [INTERVAL]: "880 ms" },
+        [CC2420]: { [INTERVAL]: "380 ms" },
+      },
+      "unlocked-flood": { Defaults: { [INTERVAL]: "400 ms" } },
+      flood: {
+        Defaults: { [INTERVAL]: "1150 ms", [COPIES]: 3, ttl: 3, delta: "10 Hz" },
+        [LOSSY]: { [INTERVAL]: "1100 ms" },
+        [CC2420]: { [INTERVAL]: "750 ms", [COPIES]: 5, ttl: 4, delta: "6 Hz" },
+      },
     },
-    "mqtt-sn-tsch": { Defaults: { [SLOTFRAME]: 37 }, [LOSSY]: { [SLOTFRAME]: 11 }, [CC2420]: { [SLOTFRAME]: 11 } },
-    unicast: {
-      Defaults: { [INTERVAL]: "980 ms", [GUARD]: "2 ms" },
-      "Fixed guard": { [INTERVAL]: "320 ms", [GUARD]: "320 ms" },
-      "Learnt drift": { [INTERVAL]: "1150 ms" },
-      "No learnt phases": { [INTERVAL]: "360 ms" },
-      "No wait before a retry": { [INTERVAL]: "1020 ms" },
-      [LOSSY]: { [INTERVAL]: "880 ms" },
-      [CC2420]: { [INTERVAL]: "380 ms" },
-    },
-    "unlocked-flood": { Defaults: { [INTERVAL]: "400 ms" } },
-    flood: {
-      Defaults: { [INTERVAL]: "1100 ms", [COPIES]: 3, ttl: 3, delta: "10 Hz" },
-      [CC2420]: { [INTERVAL]: "750 ms", [COPIES]: 5, ttl: 4, delta: "6 Hz" },
-    },
-  }),
+  ),
 } satisfies Studies;
 
 export type AssumptionStudy = keyof typeof ASSUMPTION_STUDIES;

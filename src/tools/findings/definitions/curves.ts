@@ -103,15 +103,15 @@ export const LOAD_STUDIES = Object.keys(LOAD_LABELS) as readonly LoadStudy[];
 
 export const CURVE_STUDIES = {
   "deep-latency": defineLatencyStudy("deep", ["mqtt-sn", "mqtt-sn-tsch", "flood"], {
-    [interval("mqtt-sn")]: ["71 ms", "250 ms", "630 ms", "1.25 s", "1.6 s", "2 s"],
+    [interval("mqtt-sn")]: ["100 ms", "355 ms", "630 ms", "1.25 s", "1.6 s", "2 s"],
     [SLOTFRAME]: [17, 73, 199, 397],
     together: {
-      [interval("flood")]: ["80 ms", "280 ms", "900 ms", "1.8 s"],
-      [GUARD]: ["5 ms", "5 ms", "5 ms", "10 ms"],
+      [interval("flood")]: ["80 ms", "300 ms", "900 ms", "1.8 s"],
+      [GUARD]: ["2 ms", "2 ms", "5 ms", "10 ms"],
     },
   }),
   "neighbours-latency": defineLatencyStudy("neighbours", ["mqtt-sn", "mqtt-sn-tsch", "flood", "unicast"], {
-    [interval("mqtt-sn")]: ["63 ms", "212 ms", "800 ms", "1.12 s", "1.6 s", "2.5 s"],
+    [interval("mqtt-sn")]: ["90 ms", "355 ms", "800 ms", "1.12 s", "1.6 s", "2.5 s"],
     [SLOTFRAME]: [7, 17, 37, 127, 251, 349],
     [interval("unicast")]: ["224 ms", "450 ms", "950 ms", "2 s", "4 s"],
     together: {

@@ -1,4 +1,4 @@
-/** The sites at which the protocols are compared. Each scenario has the best known settings, and seeds on which none was chosen. */
+/** The sites at which the protocols are compared. Each scenario has settings that were improved by hand, and seeds on which none was chosen. */
 import type { Studies } from "../definition.ts";
 import { summariseSite } from "../site-summary.ts";
 

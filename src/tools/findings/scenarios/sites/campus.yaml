@@ -1,4 +1,4 @@
-# These are the best known settings. None was chosen on the seeds of this file.
+# These settings were improved by hand. None was chosen on the seeds of this file.
 title: A campus of 2,000 nodes
 seed: confirm-campus
 duration: 10 h

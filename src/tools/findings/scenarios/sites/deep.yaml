@@ -1,6 +1,6 @@
-# These are the best known settings. None was chosen on the seeds of this file.
+# These settings were improved by hand. None was chosen on the seeds of this file.
 title: Reporting to a gateway along a tunnel
-seed: confirm-deep-4
+seed: confirm-deep-8
 duration: 16 h
 warmup: 4 h
 nodes: { count: 24, gateways: 1, clockDrift: 20 ppm, placement: { kind: line, spacing: 36 m, gateway: end } }
@@ -43,7 +43,7 @@ protocols:
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
             keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 71, broadcastSlotframe: 2459, rootRule: true },
+            schedule: { beaconSlotframe: 6397, unicastSlotframe: 61, broadcastSlotframe: 2459, rootRule: true },
           },
       }
     rpl:
@@ -66,7 +66,7 @@ protocols:
         txPower: 8 dBm,
         ccaThreshold: 8 dB,
         retries: 15,
-        listening: { interval: 280 ms, guard: 2 ms },
+        listening: { interval: 390 ms, guard: 2 ms, retryWait: none },
         leaves: { kind: sleepy-leaf, pollInterval: 1 h },
       }
     rpl:
@@ -122,7 +122,7 @@ protocols:
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
             keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 73, broadcastSlotframe: 2459, rootRule: true },
+            schedule: { beaconSlotframe: 6397, unicastSlotframe: 67, broadcastSlotframe: 2459, rootRule: true },
           },
       }
     rpl:
@@ -140,9 +140,10 @@ protocols:
     route: flood
     delta: 10 Hz
     ttl: 14
-    forward: { kind: counter, threshold: 4, backoff: 90 ms }
-    phase: { search: 30 s, beacon: 15 min, guard: 5 ms }
-    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, listening: { interval: 280 ms, phase: steered } }
+    forward: { kind: counter, threshold: 4, backoff: 10 ms }
+    phase: { search: 30 s, beacon: 15 min, guard: 2 ms }
+    radio:
+      { txPower: 8 dBm, ccaThreshold: 8 dB, minBackoffExponent: 1, listening: { interval: 290 ms, phase: steered } }
   full-stack:
     kind: resonance
     route: flood
@@ -150,7 +151,8 @@ protocols:
     alignment: { anchors: 104, encoders: 3, with: neighbour }
     threshold: 0.16
     ttl: 14
-    forward: { kind: counter, threshold: 4, backoff: 90 ms }
-    phase: { search: 30 s, beacon: 15 min, guard: 5 ms }
-    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, listening: { interval: 280 ms, phase: steered } }
+    forward: { kind: counter, threshold: 4, backoff: 10 ms }
+    phase: { search: 30 s, beacon: 15 min, guard: 2 ms }
+    radio:
+      { txPower: 8 dBm, ccaThreshold: 8 dB, minBackoffExponent: 1, listening: { interval: 290 ms, phase: steered } }
 repeat: { seeds: 16 }

@@ -1,6 +1,6 @@
-# These are the best known settings. None was chosen on the seeds of this file.
+# These settings were improved by hand. None was chosen on the seeds of this file.
 title: Neighbours in a grid share their readings
-seed: confirm-grid-3
+seed: confirm-grid-5
 duration: 10 h
 warmup: 4 h
 nodes: { count: 24, gateways: 1, clockDrift: 20 ppm, placement: { kind: grid, spacing: 36 m } }
@@ -30,7 +30,7 @@ protocols:
     payload: binary
     retryAfter: 2 min
     delta: 10 Hz
-    radio: { retries: 15, listening: { interval: 630 ms, guard: 2 ms } }
+    radio: { retries: 15, listening: { interval: 850 ms, guard: 2 ms, retryWait: none } }
     rpl:
       {
         minInterval: 32768 ms,
@@ -56,8 +56,15 @@ protocols:
             kind: tsch,
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
-            keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 293, broadcastSlotframe: 2459, rootRule: true },
+            keepAlive: 5 min,
+            schedule:
+              {
+                beaconSlotframe: 6397,
+                unicastSlotframe: 281,
+                broadcastSlotframe: 9839,
+                rootRule: true,
+                rootSlotframe: 3,
+              },
           },
       }
     rpl:
@@ -83,5 +90,5 @@ protocols:
     delta: 10 Hz
     ttl: 6
     weakest: -82
-    radio: { listening: { interval: 950 ms, guard: 2 ms } }
+    radio: { listening: { interval: 1050 ms, guard: 2 ms, retryWait: none } }
 repeat: { seeds: 12 }

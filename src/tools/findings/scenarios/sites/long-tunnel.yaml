@@ -1,7 +1,7 @@
 # These are the settings of neighbours.yaml, adjusted on a tunnel of 240 nodes and on other seeds.
 # The guard time is wider, since some of the 2,016 nodes left one of 10 ms on other seeds.
 title: Neighbours in a tunnel of 2,016 nodes
-seed: confirm-long-tunnel-3
+seed: confirm-long-tunnel-4
 duration: 10 h
 warmup: 4 h
 nodes: { count: 2016, gateways: 84, clockDrift: 20 ppm, placement: { kind: line, spacing: 36 m } }
@@ -31,7 +31,7 @@ protocols:
     payload: binary
     retryAfter: 2 min
     delta: 10 Hz
-    radio: { retries: 15, listening: { interval: 224 ms, guard: 2 ms } }
+    radio: { retries: 15, listening: { interval: 330 ms, guard: 2 ms, retryWait: none } }
     rpl:
       {
         minInterval: 32768 ms,

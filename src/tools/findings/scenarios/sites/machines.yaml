@@ -1,6 +1,6 @@
-# These are the best known settings. None was chosen on the seeds of this file.
+# These settings were improved by hand. None was chosen on the seeds of this file.
 title: Machines in a tunnel share their state (synthetic data)
-seed: confirm-machines-5
+seed: confirm-machines-7
 duration: 16 h
 warmup: 4 h
 nodes:
@@ -34,7 +34,7 @@ protocols:
     retain: true
     of: label
     delta: 0.9
-    radio: { retries: 7, listening: { interval: 500 ms, guard: 2 ms } }
+    radio: { retries: 15, listening: { interval: 680 ms, guard: 2 ms, retryWait: none } }
     rpl:
       {
         minInterval: 32768 ms,
@@ -63,8 +63,15 @@ protocols:
             kind: tsch,
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
-            keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 97, broadcastSlotframe: 2459, rootRule: true },
+            keepAlive: 5 min,
+            schedule:
+              {
+                beaconSlotframe: 6397,
+                unicastSlotframe: 103,
+                broadcastSlotframe: 9839,
+                rootRule: true,
+                rootSlotframe: 3,
+              },
           },
       }
     rpl:
@@ -84,7 +91,7 @@ protocols:
     retryAfter: 2 min
     of: label
     delta: 0.9
-    radio: { retries: 15, listening: { interval: 560 ms, guard: 2 ms } }
+    radio: { retries: 15, listening: { interval: 760 ms, guard: 2 ms, retryWait: none } }
     rpl:
       {
         minInterval: 32768 ms,
@@ -110,8 +117,15 @@ protocols:
             kind: tsch,
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
-            keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 131, broadcastSlotframe: 2459, rootRule: true },
+            keepAlive: 5 min,
+            schedule:
+              {
+                beaconSlotframe: 6397,
+                unicastSlotframe: 139,
+                broadcastSlotframe: 9839,
+                rootRule: true,
+                rootSlotframe: 3,
+              },
           },
       }
     rpl:
@@ -130,28 +144,28 @@ protocols:
     of: label
     delta: 0.9
     ttl: 3
-    forward: { kind: counter, threshold: 3, backoff: 90 ms }
-    phase: { search: 30 s, beacon: 450 s, guard: 3 ms }
-    radio: { listening: { interval: 950 ms, phase: steered } }
+    forward: { kind: counter, threshold: 3, backoff: 900 ms }
+    phase: { search: 30 s, beacon: 200 s, guard: 1 ms }
+    radio: { minBackoffExponent: 1, listening: { interval: 1.06 s, phase: steered } }
   semantic-flood:
     kind: resonance
     route: flood
     vector: trit5
     threshold: 0.8
     ttl: 3
-    forward: { kind: counter, threshold: 3, backoff: 90 ms }
-    phase: { search: 30 s, beacon: 450 s, guard: 3 ms }
-    radio: { listening: { interval: 950 ms, phase: steered } }
+    forward: { kind: counter, threshold: 3, backoff: 900 ms }
+    phase: { search: 30 s, beacon: 200 s, guard: 1 ms }
+    radio: { minBackoffExponent: 1, listening: { interval: 1.06 s, phase: steered } }
   aligned-flood:
     kind: resonance
     route: flood
     vector: trit5
-    threshold: 0.32
+    threshold: 0.48
     alignment: { anchors: 16 }
     ttl: 3
-    forward: { kind: counter, threshold: 3, backoff: 90 ms }
-    phase: { search: 30 s, beacon: 450 s, guard: 3 ms }
-    radio: { listening: { interval: 950 ms, phase: steered } }
+    forward: { kind: counter, threshold: 3, backoff: 900 ms }
+    phase: { search: 30 s, beacon: 200 s, guard: 1 ms }
+    radio: { minBackoffExponent: 1, listening: { interval: 1.06 s, phase: steered } }
     encoder:
       [
         { kind: trained, dimensions: 16, weights: ternary, model: ../../../../../scenarios/data/bearing-encoder.json },
@@ -179,13 +193,13 @@ protocols:
     kind: resonance
     route: flood
     vector: trit5
-    threshold: 0.32
+    threshold: 0.48
     framing: v-frame
     alignment: { anchors: 16 }
     ttl: 3
-    forward: { kind: counter, threshold: 3, backoff: 90 ms }
-    phase: { search: 30 s, beacon: 450 s, guard: 3 ms }
-    radio: { listening: { interval: 950 ms, phase: steered } }
+    forward: { kind: counter, threshold: 3, backoff: 900 ms }
+    phase: { search: 30 s, beacon: 200 s, guard: 1 ms }
+    radio: { minBackoffExponent: 1, listening: { interval: 1.06 s, phase: steered } }
     encoder:
       [
         { kind: trained, dimensions: 16, weights: ternary, model: ../../../../../scenarios/data/bearing-encoder.json },

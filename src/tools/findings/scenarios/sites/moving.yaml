@@ -1,6 +1,6 @@
-# These are the best known settings. None was chosen on the seeds of this file.
+# These settings were improved by hand. None was chosen on the seeds of this file.
 title: Nodes that move in and out of their gateway's range
-seed: confirm-moving-2
+seed: confirm-moving-4
 duration: 15 h
 warmup: 3 h
 nodes:
@@ -37,7 +37,7 @@ protocols:
     payload: binary
     responseTimeout: 5 min
     delta: 6.3 Hz
-    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, retries: 15, listening: { interval: 1.1 s, guard: 2 ms } }
+    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, retries: 15, listening: { interval: 1 s, guard: 2 ms } }
     rpl:
       {
         minInterval: 32768 ms,
@@ -53,7 +53,8 @@ protocols:
     qos: -1
     payload: binary
     delta: 6.3 Hz
-    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, retries: 15, listening: { interval: 1.4 s, guard: 2 ms } }
+    radio:
+      { txPower: 8 dBm, ccaThreshold: 8 dB, retries: 15, listening: { interval: 2.2 s, guard: 2 ms, retryWait: none } }
     rpl:
       {
         minInterval: 32768 ms,
@@ -81,7 +82,8 @@ protocols:
         receiveWindow: 1 ms
         beaconInterval: 4 min
         keepAlive: 5 min
-        schedule: { beaconSlotframe: 6397, unicastSlotframe: 281, broadcastSlotframe: 2459, rootRule: true }
+        schedule:
+          { beaconSlotframe: 6397, unicastSlotframe: 293, broadcastSlotframe: 9839, rootRule: true, rootSlotframe: 17 }
     rpl:
       {
         minInterval: 32768 ms,
@@ -96,7 +98,7 @@ protocols:
     kind: mqtt-sn
     qos: -1
     payload: binary
-    delta: 3.15 Hz
+    delta: 7 Hz
     radio:
       txPower: 8 dBm
       retries: 15
@@ -105,7 +107,8 @@ protocols:
         receiveWindow: 1 ms
         beaconInterval: 4 min
         keepAlive: 5 min
-        schedule: { beaconSlotframe: 6397, unicastSlotframe: 281, broadcastSlotframe: 2459, rootRule: true }
+        schedule:
+          { beaconSlotframe: 6397, unicastSlotframe: 293, broadcastSlotframe: 9839, rootRule: true, rootSlotframe: 23 }
     rpl:
       {
         minInterval: 32768 ms,
@@ -119,19 +122,21 @@ protocols:
   flood:
     kind: deadband
     route: flood
-    delta: 8 Hz
-    ttl: 4
-    forward: { kind: counter, threshold: 2, backoff: 90 ms, gatewayEcho: true }
-    phase: { search: 30 s, beacon: 15 min, guard: 7 ms }
-    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, listening: { interval: 1.8 s, phase: steered } }
+    delta: 9 Hz
+    ttl: 3
+    forward: { kind: counter, threshold: 2, backoff: 500 ms, gatewayEcho: true }
+    phase: { search: 30 s, beacon: 15 min, guard: 4 ms }
+    radio:
+      { txPower: 8 dBm, ccaThreshold: 8 dB, minBackoffExponent: 1, listening: { interval: 1.78 s, phase: steered } }
   full-stack:
     kind: resonance
     route: flood
     framing: v-frame
     alignment: { anchors: 104, encoders: 3, with: neighbour }
-    threshold: 0.112
-    ttl: 4
-    forward: { kind: counter, threshold: 2, backoff: 90 ms, gatewayEcho: true }
-    phase: { search: 30 s, beacon: 15 min, guard: 7 ms }
-    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, listening: { interval: 1.6 s, phase: steered } }
+    threshold: 0.15
+    vector: binary
+    ttl: 3
+    forward: { kind: counter, threshold: 2, backoff: 500 ms, gatewayEcho: true }
+    phase: { search: 30 s, beacon: 15 min, guard: 4 ms }
+    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, minBackoffExponent: 1, listening: { interval: 1.7 s, phase: steered } }
 repeat: { seeds: 24 }

@@ -1,4 +1,4 @@
-# These are the best known settings. None was chosen on the seeds of this file.
+# These settings were improved by hand. None was chosen on the seeds of this file.
 title: Reporting to a nearby gateway
 seed: confirm-near-2
 duration: 16 h

@@ -1,6 +1,6 @@
-# These are the best known settings. None was chosen on the seeds of this file.
+# These settings were improved by hand. None was chosen on the seeds of this file.
 title: Neighbours in a tunnel need each other's readings
-seed: confirm-neighbours-3
+seed: confirm-neighbours-4
 duration: 16 h
 warmup: 4 h
 nodes: { count: 24, gateways: 1, clockDrift: 20 ppm, placement: { kind: line, spacing: 36 m, gateway: middle } }
@@ -32,7 +32,7 @@ protocols:
     responseTimeout: 5 min
     retain: true
     delta: 10 Hz
-    radio: { retries: 7, listening: { interval: 212 ms, guard: 2 ms } }
+    radio: { retries: 15, listening: { interval: 290 ms, guard: 2 ms, retryWait: none } }
     rpl:
       {
         minInterval: 32768 ms,
@@ -50,7 +50,7 @@ protocols:
     payload: binary
     retryAfter: 2 min
     delta: 10 Hz
-    radio: { retries: 15, listening: { interval: 230 ms, guard: 2 ms } }
+    radio: { retries: 15, listening: { interval: 355 ms, guard: 2 ms, retryWait: none } }
     rpl:
       {
         minInterval: 32768 ms,
@@ -97,7 +97,7 @@ protocols:
     ttl: 3
     forward: { kind: counter, threshold: 3, backoff: 90 ms }
     phase: { search: 30 s, beacon: 15 min, guard: 5 ms }
-    radio: { listening: { interval: 1.1 s, phase: steered } }
+    radio: { minBackoffExponent: 1, listening: { interval: 1.15 s, phase: steered } }
   full-stack:
     kind: resonance
     route: flood
@@ -107,13 +107,13 @@ protocols:
     ttl: 3
     forward: { kind: counter, threshold: 3, backoff: 90 ms }
     phase: { search: 30 s, beacon: 15 min, guard: 5 ms }
-    radio: { listening: { interval: 1.1 s, phase: steered } }
+    radio: { minBackoffExponent: 1, listening: { interval: 1.15 s, phase: steered } }
   unicast:
     from: ../../../../../scenarios/own/unicast-gossip.ts
     delta: 10 Hz
     ttl: 5
     weakest: -85
-    radio: { listening: { interval: 980 ms, guard: 2 ms } }
+    radio: { listening: { interval: 1020 ms, guard: 2 ms, retryWait: none } }
   unlocked-flood:
     kind: deadband
     route: flood

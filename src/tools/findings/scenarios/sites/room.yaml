@@ -1,4 +1,4 @@
-# These are the best known settings. None was chosen on the seeds of this file.
+# These settings were improved by hand. None was chosen on the seeds of this file.
 title: Nodes in one room share their readings within a second
 seed: confirm-room-5
 duration: 10 h

@@ -1,6 +1,6 @@
-# These are the best known settings. None was chosen on the seeds of this file.
+# These settings were improved by hand. None was chosen on the seeds of this file.
 title: Neighbours in a tunnel with two brokers
-seed: confirm-two-brokers-4
+seed: confirm-two-brokers-5
 duration: 16 h
 warmup: 4 h
 nodes: { count: 24, gateways: 2, clockDrift: 20 ppm, placement: { kind: line, spacing: 36 m } }
@@ -32,7 +32,7 @@ protocols:
     responseTimeout: 5 min
     retain: true
     delta: 10 Hz
-    radio: { retries: 7, listening: { interval: 490 ms, guard: 2 ms } }
+    radio: { retries: 15, listening: { interval: 680 ms, guard: 2 ms, retryWait: none } }
     rpl:
       {
         minInterval: 32768 ms,
@@ -61,8 +61,15 @@ protocols:
             kind: tsch,
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
-            keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 127, broadcastSlotframe: 2459, rootRule: true },
+            keepAlive: 5 min,
+            schedule:
+              {
+                beaconSlotframe: 6397,
+                unicastSlotframe: 131,
+                broadcastSlotframe: 9839,
+                rootRule: true,
+                rootSlotframe: 3,
+              },
           },
       }
     rpl:
@@ -82,7 +89,7 @@ protocols:
     payload: binary
     retryAfter: 2 min
     delta: 10 Hz
-    radio: { retries: 15, listening: { interval: 540 ms, guard: 2 ms } }
+    radio: { retries: 15, listening: { interval: 760 ms, guard: 2 ms, retryWait: none } }
     rpl:
       {
         minInterval: 32768 ms,
@@ -108,8 +115,15 @@ protocols:
             kind: tsch,
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
-            keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 131, broadcastSlotframe: 2459, rootRule: true },
+            keepAlive: 5 min,
+            schedule:
+              {
+                beaconSlotframe: 6397,
+                unicastSlotframe: 139,
+                broadcastSlotframe: 9839,
+                rootRule: true,
+                rootSlotframe: 3,
+              },
           },
       }
     rpl:
@@ -129,7 +143,7 @@ protocols:
     ttl: 3
     forward: { kind: counter, threshold: 3, backoff: 90 ms }
     phase: { search: 30 s, beacon: 15 min, guard: 5 ms }
-    radio: { listening: { interval: 1.1 s, phase: steered } }
+    radio: { minBackoffExponent: 1, listening: { interval: 1.15 s, phase: steered } }
   full-stack:
     kind: resonance
     route: flood
@@ -139,5 +153,5 @@ protocols:
     ttl: 3
     forward: { kind: counter, threshold: 3, backoff: 90 ms }
     phase: { search: 30 s, beacon: 15 min, guard: 5 ms }
-    radio: { listening: { interval: 1.1 s, phase: steered } }
+    radio: { minBackoffExponent: 1, listening: { interval: 1.15 s, phase: steered } }
 repeat: { seeds: 16 }

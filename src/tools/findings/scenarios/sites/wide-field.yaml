@@ -1,4 +1,4 @@
-# These are the best known settings. None was chosen on the seeds of this file.
+# These settings were improved by hand. None was chosen on the seeds of this file.
 title: Nodes that move far from their gateway
 seed: confirm-wide-field-2
 duration: 9 h

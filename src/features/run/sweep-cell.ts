@@ -37,7 +37,8 @@ export async function openCell({ file, cell, seed, set, backend }: CellOptions) 
     const same = names.filter((name) => digests.get(name) === protocols[name].digest);
     const differing = names.filter((name) => !unknown.includes(name) && !same.includes(name));
     const notes = parameters.length > 0 ? [`Cell ${cell}: ${parameters.join(", ")}.`] : [];
-    if (same.length > 0) notes.push(`Verified: same digest as in the sweep (protocol${same.length > 1 ? "s" : ""}: ${same.join(", ")}).`);
+    if (same.length > 0)
+      notes.push(`Verified: same digest as in the sweep (protocol${same.length > 1 ? "s" : ""}: ${same.join(", ")}).`);
     if (unknown.length > 0) notes.push(`Not verified: the sweep has no valid result for ${unknown.join(", ")}.`);
     if (differing.length > 0 && flags.length === 0) {
       const lines = differing.map(

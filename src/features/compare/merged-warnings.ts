@@ -41,11 +41,9 @@ export function mergeByCause(
   diagnostics: readonly Diagnostic[],
 ): { merged: Diagnostic[]; leftOut: Diagnostic[] } {
   const leftOut: Diagnostic[] = [];
-  const merged = groupByCause(diagnostics.filter(({ level }) => level === "warning")).flatMap((alike) => {
-    // The longest warm-up serves all rows. Of other warnings, one about the whole site goes first.
-    const [lead] = alike.toSorted(
-      (a, b) => warmupOf(b) - warmupOf(a) || Number(b.protocol === null) - Number(a.protocol === null),
-    );
+  const groups = groupByCause(diagnostics.filter(({ level }) => level === "warning"));
+  const merged = joinEqualStatements(study, groups).flatMap((alike) => {
+    const lead = leadOf(alike);
     const { text } = withoutScope(lead);
     const isGeneral = quotesOneRow(study, lead, alike);
     if (
@@ -74,6 +72,22 @@ function groupByCause(warnings: readonly Diagnostic[]): Diagnostic[][] {
     return `${cause} ${counts.get(scope)}`;
   });
   return [...groups.values()];
+}
+
+/** Groups that differ only in figures which the summary leaves out would repeat one sentence. */
+function joinEqualStatements(study: Study, groups: readonly Diagnostic[][]): Diagnostic[][] {
+  const byStatement = Map.groupBy(groups, (alike) => {
+    const lead = leadOf(alike);
+    return quotesOneRow(study, lead, alike) ? `${stateCause(lead, alike)} ${lead.values.condition}` : alike;
+  });
+  return Array.from(byStatement.values(), (equal) => equal.flat());
+}
+
+/** The warning that stands for its group. The longest warm-up serves all rows. Of other warnings, one about the whole site goes first. */
+function leadOf(alike: readonly Diagnostic[]): Diagnostic {
+  return alike.toSorted(
+    (a, b) => warmupOf(b) - warmupOf(a) || Number(b.protocol === null) - Number(a.protocol === null),
+  )[0];
 }
 
 function causeOf({ code, path, values, text }: Diagnostic): string {

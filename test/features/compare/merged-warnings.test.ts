@@ -56,6 +56,15 @@ describe("a merged warning", () => {
     expect(lines).toHaveLength(1);
   });
 
+  it("stands once for a cause whose seeds warn of it in two forms", () => {
+    const { lines, details } = merge((protocol, _, seed) => ({
+      ...diagnose("no-route", `${protocol} lost ${seed}00.`, { values: seed === "1" ? { cause: "not-routed" } : {} }),
+      protocol,
+    }));
+    expect(lines).toHaveLength(1);
+    expect(new Set(details.match(/\d{3}/g))).toEqual(new Set(["100", "200"]));
+  });
+
   it("keeps different causes apart", () => {
     const { lines } = merge((protocol) => loss(protocol, "low-pdr", 550, protocol === "alpha" ? "jammed" : "withheld"));
     expect(lines).toHaveLength(2);

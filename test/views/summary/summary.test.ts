@@ -95,6 +95,13 @@ describe("a run", () => {
     expect(answer.headline).toHaveLength(1);
   });
 
+  it("lists the modes of both relays and leaves where protocols listen differently", () => {
+    const protocols = { plain: { kind: "send-all" }, mixed: { kind: "send-all", radio: { leaves: "sleepy-leaf" } } };
+    const line = { nodes: { count: 3 }, topology: "line", radio: { kind: "ieee802154", listening: "lpl" } };
+    const [table] = tablesOf(runAnswer(run({ ...TRAFFIC, ...line, protocols })));
+    expect(cellsOf(table, "listening")).toEqual(["lpl", "lpl, sleepy-leaf"]);
+  });
+
   it("has a table of parts for the protocols that lock their phases", () => {
     const radio = { kind: "ieee802154", listening: { kind: "lpl", interval: "500 ms", phase: "steered" } };
     const result = run({ ...READINGS, radio, protocols: { mqtt: {}, "resonance-por": { threshold: 0.1 } } });

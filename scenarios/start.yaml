@@ -16,7 +16,7 @@ nodes:
   clockDrift: 20 ppm
   placement: { kind: grid, spacing: 70 m, columns: 12 }
 radio: { kind: ieee802154, txPower: 8 dBm }
-routing: known # precomputed routes cost nothing; RPL's timers would need hours to settle
+routing: known # precomputed routes cost nothing; with rpl, tune again, since its broadcasts need a shorter broadcastSlotframe
 channel: { environment: factory, pathLoss: { shadowing: 0 dB } } # without random obstacles, every seed needs the same relays
 battery: cr2032
 sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 2 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }

@@ -55,6 +55,7 @@ export const CHANGES = {
     { path: "radio.listening", to: "always-on" },
     { path: "radio.listening.interval", times: 1 / 4 },
     { path: "radio.listening.schedule.unicastSlotframe", times: 1 / 4 },
+    { path: "radio.listening.schedule.broadcastSlotframe", times: 1 / 4 },
     { path: "radio.listening.schedule.slotframe", times: 1 / 4 },
     FASTEST_PRESET,
     ROOT_CELL,

@@ -77,6 +77,19 @@ it("shows the denominators of the PDR and of the missed alarms, which rarer samp
     expect(cells[columns.findIndex(({ id }) => id === metric)]).toMatchObject({ value: rarer.metrics![metric] });
 });
 
+it("tries more broadcast cells where RPL forms too slowly on TSCH", () => {
+  const result = tried(`duration: 20 min
+nodes: { count: 4 }
+topology: line
+routing: rpl
+radio: { kind: ieee802154, listening: { kind: tsch, schedule: { kind: orchestra, broadcastSlotframe: 9839 } } }
+traffic: { kind: periodic, every: 20 s, size: 20 B }
+verdict: { require: [pdr >= 99 %] }
+protocols: { p: { kind: send-all, rpl: { start: cold } } }`);
+  const shorter = rowOf(result.trials![0], "radio.listening.schedule.broadcastSlotframe=");
+  expect(shorter.metrics!.deliveryRatio).toBeGreaterThan(result.protocols.p.metrics.deliveryRatio!);
+});
+
 it("leaves out a change that the set-up refuses", () => {
   const opened = loadScenario({ text: NEIGHBOURS });
   const { result, kernelEvents } = runToEnd(simulation(toOpenedRun(opened.request, opened)));

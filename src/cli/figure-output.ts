@@ -44,7 +44,7 @@ export const printChart = Effect.fnUntraced(function* (folder: string, name: str
 async function findRunChart(folder: string, name: string): Promise<PaperFigure> {
   const { openResults } = await import("../run/store/open-results.ts");
   const { listRunPictures } = await import("../features/run/page-files.ts");
-  const { runAnswer } = await import("../features/compare/index.ts");
+  const { runAnswer } = await import("../features/answer/index.ts");
   const { pickPicture } = await import("../features/plot/index.ts");
   const run = await openResults(folder);
   const answer = runAnswer(run.result);

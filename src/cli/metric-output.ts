@@ -152,7 +152,7 @@ export const printOutput = Effect.fnUntraced(function* (
   } else yield* printTable(output, format, isJson, isFull);
   if (request.metric === undefined || study === undefined) return;
   const outliers = yield* attempt(async () => {
-    const { outlierCommands } = await import("../features/compare/index.ts");
+    const { outlierCommands } = await import("../features/answer/index.ts");
     const { runCommandsIn } = await import("../features/sweep/study-report.ts");
     return outlierCommands(study, metrics.slice(0, 1), runCommandsIn(folder));
   });

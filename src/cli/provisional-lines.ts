@@ -3,7 +3,7 @@
 import type { Table } from "../../reports/answer/answer.ts";
 import { tableLines } from "../../reports/answer/terminal-table.ts";
 import { PLAIN } from "../../reports/terminal-text.ts";
-import { provisionalTable } from "../features/compare/index.ts";
+import { provisionalTable } from "../features/answer/index.ts";
 import type { RunResult } from "../run/result.ts";
 import { runAsStudy } from "../study/single-run-study.ts";
 

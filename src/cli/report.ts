@@ -81,7 +81,7 @@ export const report = Command.make(
     yield* attempt(async () => (await import("../platform/node/result-folder.ts")).replacePage(folder, files));
     if (!json) {
       const { openResults } = yield* Effect.promise(() => import("../run/store/open-results.ts"));
-      const { runAnswer } = yield* Effect.promise(() => import("../features/compare/index.ts"));
+      const { runAnswer } = yield* Effect.promise(() => import("../features/answer/index.ts"));
       yield* printSummaryAside(yield* attempt(async () => runAnswer((await openResults(folder)).result)));
     }
     yield* showPage(folder, open, json);

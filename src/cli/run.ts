@@ -256,7 +256,7 @@ async function loadResultPrinter(form: keyof typeof HINTS) {
     return (result: RunResult) => print(formatJsonDocument(withComparison(result)));
   }
   const { renderFaultTable } = await import("../views/faults/fault-table.ts");
-  const { resultMarkdown, resultText } = await import("../features/compare/index.ts");
+  const { resultMarkdown, resultText } = await import("../features/answer/index.ts");
   if (form === "markdown") {
     return (result: RunResult) => print(resultMarkdown(result, renderFaultTable(result.broken)));
   }

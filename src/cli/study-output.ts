@@ -68,6 +68,6 @@ export const printStoredResults = Effect.fnUntraced(function* (folder: string) {
     return yield* printConclusion(yield* analyseStudy(folder, study), { isFull: true });
   }
   const { result } = yield* attempt(async () => (await import("../run/store/open-results.ts")).openResults(folder));
-  const { renderTable } = yield* Effect.promise(() => import("../features/compare/index.ts"));
+  const { renderTable } = yield* Effect.promise(() => import("../features/answer/index.ts"));
   yield* print(renderTable(result, yield* terminalStyle));
 });

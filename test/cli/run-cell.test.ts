@@ -5,7 +5,7 @@
 import { cpSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { outlierCommands } from "../../src/features/compare/outliers.ts";
+import { outlierCommands } from "../../src/features/answer/outliers.ts";
 import { SweepStore } from "../../src/study/store/sweep-store.ts";
 import { studyOf } from "../study/conclusion/made-study.ts";
 import { sweepHere } from "../support/threads-here.ts";

@@ -10,7 +10,7 @@ import { lineStyles } from "../../reports/figure/line-styles.ts";
 import type { Figure } from "../../reports/figure/vega-specs.ts";
 import { namedProtocols } from "../../reports/protocol-names.ts";
 import { renderSpec } from "../../reports/render/svg.ts";
-import { comparisonAnswer } from "../../src/features/compare/index.ts";
+import { comparisonAnswer } from "../../src/features/answer/index.ts";
 import { answerFigure, chooseAnswerFigure } from "../../src/features/plot/answer-figure.ts";
 import { buildCurvePlot, curveFigure } from "../../src/features/plot/curve-plot.ts";
 import { buildPlot, plotFigure } from "../../src/features/plot/plot.ts";

@@ -9,7 +9,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { renderSpec } from "../../reports/render/svg.ts";
-import { findOutliers } from "../../src/features/compare/outliers.ts";
+import { findOutliers } from "../../src/features/answer/outliers.ts";
 import { buildPlot, plotFigure } from "../../src/features/plot/plot.ts";
 import { readStoredCell } from "../../src/features/stored-sweep/stored-cell.ts";
 import { sweepInFolder } from "../../src/features/sweep/index.ts";

@@ -7,7 +7,7 @@ import { kindColour } from "../../reports/protocol-names.ts";
 import { renderPdf } from "../../reports/render/pdf.ts";
 import { renderPng } from "../../reports/render/png.ts";
 import { renderForPaper, renderPicture } from "../../reports/render/svg.ts";
-import { studyFacts } from "../../src/features/compare/index.ts";
+import { studyFacts } from "../../src/features/answer/index.ts";
 import { buildCurvePlot } from "../../src/features/plot/curve-plot.ts";
 import { PlotError } from "../../src/features/plot/layout.ts";
 import { buildOutput } from "../../src/features/plot/output.ts";

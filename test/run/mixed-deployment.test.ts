@@ -1,6 +1,6 @@
 /** A deployment whose relays and leaves have different hardware, from scenario to summary. */
 import { describe, expect, it } from "vitest";
-import { renderTable } from "../../src/features/compare/index.ts";
+import { renderTable } from "../../src/features/answer/index.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../support/scenarios.ts";
 

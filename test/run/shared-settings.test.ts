@@ -1,7 +1,7 @@
 /** The site's line names the encoder of a text log, unless its rows differ in that. */
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { siteFacts } from "../../src/features/compare/study-text.ts";
+import { siteFacts } from "../../src/features/answer/study-text.ts";
 import { findSharedSettings } from "../../src/run/stated-settings.ts";
 import { ScenarioLoader } from "../../src/scenario/load.ts";
 import { read, root } from "../../src/tools/project.ts";

@@ -10,7 +10,7 @@ import { formatMeasured } from "../../reports/answer/cell-text.ts";
 import { answerLatex } from "../../reports/answer/latex.ts";
 import { answerMarkdown } from "../../reports/answer/markdown.ts";
 import { answerText } from "../../reports/answer/terminal.ts";
-import { comparisonAnswer } from "../../src/features/compare/answer.ts";
+import { comparisonAnswer } from "../../src/features/answer/answer.ts";
 import { LIFETIME } from "../../src/run/metrics/registry.ts";
 import { compareStudy } from "../../src/study/comparison.ts";
 import { concludeStudy } from "../../src/study/conclusion/conclusion.ts";

@@ -1,7 +1,7 @@
 /** A metric has one meaning in every output, on generated studies whose raw fields would mislead. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { comparisonAnswer } from "../../src/features/compare/index.ts";
+import { comparisonAnswer } from "../../src/features/answer/index.ts";
 import { buildExplorer } from "../../src/features/explorer/index.ts";
 import { buildOutput } from "../../src/features/plot/output.ts";
 import { buildPlot, plotFigure } from "../../src/features/plot/plot.ts";

@@ -16,7 +16,7 @@ import type { Arm } from "../../study/study.ts";
 import { footingOf } from "../../study/versus/footing.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { unreachedRemark } from "../../views/protocols/metric-column.ts";
-import { type ScaledColumn, studyColumn } from "../compare/index.ts";
+import { type ScaledColumn, studyColumn } from "../answer/index.ts";
 import { lineColours } from "./plot.ts";
 import { BORDERLINE, INELIGIBLE, markField, marksKey, unreachedNote } from "./point-marks.ts";
 

@@ -14,7 +14,7 @@ import { lifeNotes } from "../../views/conclusion/life-notes.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { unreachedRemark } from "../../views/protocols/metric-column.ts";
 import { SettingNames } from "../../views/study/setting-names.ts";
-import { estimateCell, FAILED_NOTE, gridFacts, methodText, type ScaledColumn, studyColumn } from "../compare/index.ts";
+import { estimateCell, FAILED_NOTE, gridFacts, methodText, type ScaledColumn, studyColumn } from "../answer/index.ts";
 import { facetNameParts, findFacetAxes, PlotError } from "./layout.ts";
 import { ESTIMATE_COLUMNS, estimateCells } from "./metrics-csv.ts";
 import {

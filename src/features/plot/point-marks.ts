@@ -5,7 +5,7 @@ import { type CurveMark, type FigureMark, OPEN_MARK } from "../../../reports/fig
 import { compareStudy } from "../../study/comparison.ts";
 import { concludeStudy, isEligible } from "../../study/conclusion/index.ts";
 import type { Study } from "../../study/study.ts";
-import { FAILED_MARK } from "../compare/index.ts";
+import { FAILED_MARK } from "../answer/index.ts";
 
 export const INELIGIBLE = OPEN_MARK;
 export const BORDERLINE = "~";

@@ -10,7 +10,7 @@ import type { ReferenceCurve } from "../../run/result.ts";
 import { estimateMetric, intervalMethod } from "../../study/estimate.ts";
 import { type Arm, armKey, parametersOf, type Study } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
-import { columnFor, type ScaledColumn } from "../compare/index.ts";
+import { columnFor, type ScaledColumn } from "../answer/index.ts";
 import { buildCurvePlot, type CurvePlot, curveFigure } from "./curve-plot.ts";
 import { metricOnXAxis, PlotError } from "./layout.ts";
 import { buildPlot, checkFigureSize, figureNote, lineColours, plotFigure, unmeasuredError } from "./plot.ts";

@@ -14,7 +14,7 @@ import { sweptCell } from "../../study/swept-values.ts";
 import { followedLifeNotes, isFollowed, quotedArms } from "../../views/conclusion/life-notes.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { SURVIVAL_TITLE } from "../../views/study/pictures.ts";
-import { answerDiagnostics, columnFor, estimateCell, methodText, studyFacts } from "../compare/index.ts";
+import { answerDiagnostics, columnFor, estimateCell, methodText, studyFacts } from "../answer/index.ts";
 import { facetNameParts, findFacetAxes, PlotError } from "./layout.ts";
 import { ESTIMATE_COLUMNS, estimateCells } from "./metrics-csv.ts";
 import { axisPaths, checkFigureSize, lineColours, pickParameters } from "./plot.ts";

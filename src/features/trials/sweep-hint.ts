@@ -4,7 +4,7 @@ import { shellCommand } from "../../../models/base/shell-command.ts";
 import { withSlashes } from "../../platform/node/display-path.ts";
 import type { Decision } from "../../study/conclusion/index.ts";
 import { hasFind } from "../../study/study.ts";
-import type { RunCommands } from "../compare/index.ts";
+import type { RunCommands } from "../answer/index.ts";
 import { findGoals } from "./goals.ts";
 
 /**

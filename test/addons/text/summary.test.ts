@@ -1,7 +1,7 @@
 /** What the summary of a log of messages leads with, and what it warns of. */
 import { expect, it } from "vitest";
 import { displayWidth, truncate } from "../../../reports/terminal-text.ts";
-import { runAnswer } from "../../../src/features/compare/index.ts";
+import { runAnswer } from "../../../src/features/answer/index.ts";
 import { chooseAnswerFigure } from "../../../src/features/plot/answer-figure.ts";
 import { run } from "../../../src/run/run.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";

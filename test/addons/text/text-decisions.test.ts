@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { toShortForm } from "../../../reports/answer/short-form.ts";
-import { runAnswer } from "../../../src/features/compare/index.ts";
+import { runAnswer } from "../../../src/features/answer/index.ts";
 import type { RunResult } from "../../../src/run/result.ts";
 import { run } from "../../../src/run/run.ts";
 import { MAX_LISTED_TEXTS } from "../../../src/run/text-decisions.ts";

@@ -1,6 +1,6 @@
 /** Whether texts are understood. Node b's table gives the vectors to other texts than the gateway's. All texts are model-written. */
 import { expect, it } from "vitest";
-import { runAnswer } from "../../../src/features/compare/index.ts";
+import { runAnswer } from "../../../src/features/answer/index.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { answerDiagnostics } from "../../../src/features/compare/index.ts";
+import { answerDiagnostics } from "../../../src/features/answer/index.ts";
 import { sweep } from "../../../src/index.ts";
 import { metricValue } from "../../../src/run/metrics/metric-value.ts";
 import { concludeStudy } from "../../../src/study/conclusion/index.ts";

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { gapWarnings } from "../../../src/features/compare/study-text.ts";
+import { gapWarnings } from "../../../src/features/answer/study-text.ts";
 import { readStoredCell } from "../../../src/features/stored-sweep/stored-cell.ts";
 import { openScenario } from "../../../src/platform/node/scenario-file.ts";
 import { titlesField } from "../../../src/scenario/protocol-titles.ts";

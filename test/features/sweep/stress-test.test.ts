@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { sweepAnswer } from "../../../src/features/compare/index.ts";
+import { sweepAnswer } from "../../../src/features/answer/index.ts";
 import { loadFaultSummary, saveFaultSummary } from "../../../src/features/sweep/fault-summary-file.ts";
 import { sweep } from "../../../src/features/sweep/run-sweep.ts";
 import { runVariationStudy, USUAL_SEEDS } from "../../../src/features/sweep/variation-study.ts";

@@ -12,7 +12,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { count } from "../../../models/base/number-format.ts";
 import { PALETTES } from "../../../reports/charts/palette.ts";
 import { keepUnitsTogether } from "../../../reports/page/html.ts";
-import { runAnswer } from "../../../src/features/compare/answer.ts";
+import { runAnswer } from "../../../src/features/answer/answer.ts";
 import { rankRun } from "../../../src/views/conclusion/run-ranking.ts";
 import { chromiumPath, launch, openPage, overflowOf, reachAllCharts } from "./browser.ts";
 import { pageCharts, pageResult, samplePage } from "./sample-page.ts";

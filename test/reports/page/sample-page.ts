@@ -1,7 +1,7 @@
 /** A report page of a synthetic run, with charts. */
 
 import type { PageChart } from "../../../reports/charts/chart.ts";
-import { runAnswer } from "../../../src/features/compare/answer.ts";
+import { runAnswer } from "../../../src/features/answer/answer.ts";
 import type { RunResult } from "../../../src/run/result.ts";
 import { buildRunCharts, whyCharts } from "../../../src/views/charts/run-charts.ts";
 import { type PageInput, renderPage } from "../../../src/views/run/run-page.ts";

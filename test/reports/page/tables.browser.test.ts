@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { runAnswer } from "../../../src/features/compare/answer.ts";
+import { runAnswer } from "../../../src/features/answer/answer.ts";
 import { madeResult } from "../charts/synthetic.ts";
 import { chromiumPath, launch, openPage } from "./browser.ts";
 import { samplePage } from "./sample-page.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { resultText } from "../../../src/features/compare/index.ts";
+import { resultText } from "../../../src/features/answer/index.ts";
 import { describeFaults } from "../../../src/run/common-faults/fault-descriptions.ts";
 import { hasFaultEvents } from "../../../src/run/drawn-fault.ts";
 import { valuesOf } from "../../support/diagnostics.ts";

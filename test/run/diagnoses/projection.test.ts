@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
 import { defineObjective } from "../../../sim/net/rpl/define-objective.ts";
 import { defineProtocol } from "../../../sim/protocol/custom/define-protocol.ts";
-import { runAnswer } from "../../../src/features/compare/index.ts";
+import { runAnswer } from "../../../src/features/answer/index.ts";
 import { registerCustomKind } from "../../../src/scenario/custom-kinds.ts";
 import { concludeStudy, findRemedy } from "../../../src/study/conclusion/index.ts";
 import { runAsStudy } from "../../../src/study/single-run-study.ts";

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { describe, expect, it } from "vitest";
 import { formatModelFile, parseModelFile } from "../../../models/encoder/trained/model-file.ts";
-import { runAnswer } from "../../../src/features/compare/index.ts";
+import { runAnswer } from "../../../src/features/answer/index.ts";
 import { scoreWarnings } from "../../../src/features/train/answer.ts";
 import { weakEncoderWarnings } from "../../../src/run/diagnoses/held-out.ts";
 import { GroundTruth } from "../../../src/run/estimates/ground-truth.ts";

@@ -4,7 +4,7 @@ import { boardProcessor } from "../../../models/accelerator/processor.ts";
 import { nrf52840 } from "../../../models/board/nrf52-boards.ts";
 import { Kernel } from "../../../sim/kernel/kernel.ts";
 import { Processors } from "../../../sim/node/processor.ts";
-import { runAnswer } from "../../../src/features/compare/answer.ts";
+import { runAnswer } from "../../../src/features/answer/answer.ts";
 import { run } from "../../../src/run/run.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 

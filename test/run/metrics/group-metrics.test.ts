@@ -1,6 +1,6 @@
 // Named entries of `nodes.groups` have their own metrics, and groups may have their own traffic or sensor.
 import { describe, expect, it } from "vitest";
-import { groupTables } from "../../../src/features/compare/group-table.ts";
+import { groupTables } from "../../../src/features/answer/group-table.ts";
 import { expectationErrors } from "../../../src/run/expect/parse-expectation.ts";
 import { GROUP_METRIC_NAMES } from "../../../src/run/metrics/metric-types.ts";
 import { findMetric } from "../../../src/run/metrics/registry.ts";

@@ -1,6 +1,6 @@
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
-import { runAnswer } from "../../../src/features/compare/index.ts";
+import { runAnswer } from "../../../src/features/answer/index.ts";
 import { findWorstNode } from "../../../src/run/metrics/worst-node.ts";
 import { run } from "../../../src/run/run.ts";
 import { concludeStudy } from "../../../src/study/conclusion/index.ts";

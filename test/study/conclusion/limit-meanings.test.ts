@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { runAnswer } from "../../../src/features/compare/index.ts";
+import { runAnswer } from "../../../src/features/answer/index.ts";
 import { verdictErrors } from "../../../src/run/expect/parse-verdict.ts";
 import { concludeStudy } from "../../../src/study/conclusion/index.ts";
 import { runAsStudy } from "../../../src/study/single-run-study.ts";

@@ -4,7 +4,7 @@
  */
 import fc from "fast-check";
 import seedrandom from "seedrandom";
-import { sweepAnswer } from "../../../src/features/compare/index.ts";
+import { sweepAnswer } from "../../../src/features/answer/index.ts";
 import { toStudyResult } from "../../../src/features/sweep/study-report.ts";
 import { addRuns, freshSeeds } from "../../../src/study/conclusion/added-runs.ts";
 import { concludeStudy, needsAddedRuns } from "../../../src/study/conclusion/conclusion.ts";

@@ -1,6 +1,6 @@
 /** The headline that a sweep prints while it is running. The study is synthetic; an arm's `worlds` are its results by seed. */
 import { describe, expect, it } from "vitest";
-import { interimHeadline } from "../../../src/features/compare/sweep-answer.ts";
+import { interimHeadline } from "../../../src/features/answer/sweep-answer.ts";
 import { studyOf } from "../../study/conclusion/made-study.ts";
 
 describe("the interim headline", () => {

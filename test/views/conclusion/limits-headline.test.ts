@@ -1,6 +1,6 @@
 /** A result says what was asked and measured: limits without a ranking, and no difference between equal rows. */
 import { expect, it } from "vitest";
-import { comparisonAnswer } from "../../../src/features/compare/index.ts";
+import { comparisonAnswer } from "../../../src/features/answer/index.ts";
 import { chooseAnswerFigure } from "../../../src/features/plot/answer-figure.ts";
 import { concludeStudy, findStanding, toConclusion } from "../../../src/study/conclusion/index.ts";
 import { FORMS } from "../../../src/views/conclusion/answer-forms.ts";

@@ -1,7 +1,7 @@
 /** The reason for an answer, and the notes that could change it. */
 import { describe, expect, it } from "vitest";
 import { sumOf } from "../../../models/base/sums.ts";
-import { runAnswer } from "../../../src/features/compare/index.ts";
+import { runAnswer } from "../../../src/features/answer/index.ts";
 import { concludeStudy } from "../../../src/study/conclusion/index.ts";
 import { runAsStudy } from "../../../src/study/single-run-study.ts";
 import { freeRouteNotes } from "../../../src/views/conclusion/explanation.ts";

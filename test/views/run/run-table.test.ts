@@ -7,9 +7,9 @@ import { describe, expect, it } from "vitest";
 import { diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import { displayWidth } from "../../../reports/terminal-text.ts";
-import { runAnswer } from "../../../src/features/compare/answer.ts";
-import { renderTable } from "../../../src/features/compare/index.ts";
-import { metricsTable } from "../../../src/features/compare/metrics-table.ts";
+import { runAnswer } from "../../../src/features/answer/answer.ts";
+import { renderTable } from "../../../src/features/answer/index.ts";
+import { metricsTable } from "../../../src/features/answer/metrics-table.ts";
 import type { Metrics, RunResult } from "../../../src/run/result.ts";
 import { mqttMetrics, resonanceMetrics, sample } from "../../reports/sample.ts";
 

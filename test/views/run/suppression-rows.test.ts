@@ -3,7 +3,7 @@
  * (`BeliefMetrics`). `sample` is a synthetic result that defines all of these except those about dead nodes.
  */
 import { describe, expect, it } from "vitest";
-import { metricsTable } from "../../../src/features/compare/metrics-table.ts";
+import { metricsTable } from "../../../src/features/answer/metrics-table.ts";
 import type { BeliefMetrics, RunResult } from "../../../src/run/result.ts";
 import { mqttMetrics, sample } from "../../reports/sample.ts";
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { effectiveDeadband } from "../../../models/base/encoder.ts";
 import { toShortForm } from "../../../reports/answer/short-form.ts";
-import { comparisonAnswer, runAnswer } from "../../../src/features/compare/index.ts";
+import { comparisonAnswer, runAnswer } from "../../../src/features/answer/index.ts";
 import { sweepCurves } from "../../../src/features/plot/sweep-curves.ts";
 import { EXAMPLE_FILE } from "../../../src/features/sweep/example-file.ts";
 import { loadExampleRun } from "../../../src/features/sweep/example-run.ts";

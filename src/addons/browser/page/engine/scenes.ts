@@ -1,5 +1,5 @@
 /** Finds runs with a missed alarm, so that a table can link to their animation. */
-import { findMissedAlarmScene } from "../../../../features/compare/missed-alarm-scene.ts";
+import { findMissedAlarmScene } from "../../../../features/answer/missed-alarm-scene.ts";
 import type { ArmSummary } from "../../../../views/protocols/arm-summary.ts";
 import type { RunSpec, Scene } from "../messages.ts";
 

@@ -4,7 +4,7 @@ import { count, duration } from "../../../../../models/base/number-format.ts";
 import { SettingError } from "../../../../../models/base/setting-error.ts";
 import { toLogText } from "../../../../../models/data/table/sample.ts";
 import { answerText } from "../../../../../reports/answer/terminal.ts";
-import { bestSettingOverrides } from "../../../../features/compare/best-settings.ts";
+import { bestSettingOverrides } from "../../../../features/answer/best-settings.ts";
 import { logErrorSentences } from "../../../../input/log/log-error.ts";
 import { ScenarioError } from "../../../../platform/node/load-scenario.ts";
 import type { SweepProgress } from "../../../../study/progress.ts";

@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { toShortForm } from "../../../../../reports/answer/short-form.ts";
-import { comparisonAnswer } from "../../../../../src/features/compare/answer.ts";
+import { comparisonAnswer } from "../../../../../src/features/answer/answer.ts";
 import { called } from "../../../../cli/call.ts";
 import { chromiumPath } from "../../../../reports/page/browser.ts";
 import { fileOfShipped, runShipped } from "../../../../support/scenarios.ts";

@@ -73,7 +73,7 @@ export function answerDiagnostics(
   return { diagnostics, warnings: warningLines(study, diagnostics) };
 }
 
-/** By limited metric, the one that results before 0.11.0 lack, and what that leaves open. */
+/** By limited metric, the one that stored results may lack, and what that leaves open. */
 const LATER_CHECKS = [
   [MEAN_CURRENT, HIGHEST_CURRENT, "the limit on current covers only the first node to die"],
   [DOWNTIME, "solarLoadCycles", "the limit on downtime may hold only because the battery outlasts the run"],

@@ -1,7 +1,7 @@
 /** The summary explains what would otherwise look wrong in it. */
 import { describe, expect, it } from "vitest";
 import { cellText } from "../../../reports/answer/cell-text.ts";
-import { comparisonAnswer } from "../../../src/features/compare/index.ts";
+import { comparisonAnswer } from "../../../src/features/answer/index.ts";
 import { LIFETIME, MISSED_ALARMS } from "../../../src/run/metrics/registry.ts";
 import { studyOf } from "../../study/conclusion/made-study.ts";
 import { cellsOf, measuredRows, shownColumns, summaryOf } from "../../support/summary.ts";

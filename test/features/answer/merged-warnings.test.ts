@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
-import { mergeByCause } from "../../../src/features/compare/merged-warnings.ts";
+import { mergeByCause } from "../../../src/features/answer/merged-warnings.ts";
 import { DiagnosticTally } from "../../../src/study/diagnostic-tally.ts";
 import { withDiagnostics } from "../../../src/study/diagnostics.ts";
 import type { Study } from "../../../src/study/study.ts";
@@ -51,7 +51,7 @@ describe("a merged warning", () => {
   });
 
   it("stands once for nodes that are out of range, and its reason", () => {
-    const codes = { line: "former-range", ring: "unreachable-nodes" } as const;
+    const codes = { line: "relays-asleep", ring: "unreachable-nodes" } as const;
     const { lines } = merge((_, place) => diagnose(codes[place], `${place}.`, { values: { nodes: ["node-3"] } }));
     expect(lines).toHaveLength(1);
   });

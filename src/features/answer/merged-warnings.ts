@@ -25,7 +25,7 @@ const QUOTED_CODES: readonly DiagnosticCode[] = [
 ];
 
 /** These codes describe one cause if they name the same nodes. */
-const COVERAGE_CODES: readonly DiagnosticCode[] = ["former-range", "relays-asleep", "unreachable-nodes", "weak-links"];
+const COVERAGE_CODES: readonly DiagnosticCode[] = ["relays-asleep", "unreachable-nodes", "weak-links"];
 
 /** Beyond this many combinations of swept values, a warning counts its rows. Our choice. */
 const MAX_PLACES = 6;

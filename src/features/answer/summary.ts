@@ -25,7 +25,7 @@ import { effectLines, findEffects } from "../../views/summary/effect-text.ts";
 import { encoderNotes } from "../../views/summary/encoder-notes.ts";
 import { equalRowNotes } from "../../views/summary/equal-rows.ts";
 import { partsTables } from "../../views/summary/parts-table.ts";
-import { isOneProtocolSwept, listEntries, listGrid, type SummaryRow } from "../../views/summary/rows.ts";
+import { listEntries, listGrid, type SummaryRow } from "../../views/summary/rows.ts";
 import { siteTables } from "../../views/summary/site-table.ts";
 import { fillTable } from "../../views/summary/table.ts";
 import { networkServerNotes } from "../../views/versus/footing-text.ts";
@@ -75,7 +75,6 @@ export function withSummary(
   const ranges = isAsked ? rangeNotes(decision) : [];
   const summary: Table = {
     ...{ id: "best", isSummary: true, caption: "", ...filled },
-    ...releasedLayout(decision, filled),
     notes: [...briefNotes, ...ranges, ...methodNotes(decision, filled), ...objectionNotes(filled.groups)],
     briefNotes: [...briefNotes, ...ranges.slice(0, RANGE_NOTES_MAX), ...limitNotes(decision)],
   };
@@ -122,20 +121,6 @@ export function withSummary(
 
 function withNote(table: Table, note: string): Table {
   return { ...table, notes: [...table.notes, note], briefNotes: [...(table.briefNotes ?? []), note] };
-}
-
-/** The summary's fields that only JSON shows: priorities for the columns that judge nothing, and the name of a single protocol. */
-function releasedLayout(
-  { study, rule }: Decision,
-  { columns }: Pick<Table, "columns">,
-): Pick<Table, "columns" | "labelTitle"> {
-  const judged = [rule.question.objective, ...rule.question.limits];
-  return {
-    columns: columns.map((column, i) =>
-      judged.some(({ metric }) => metric === column.id) ? column : { ...column, priority: columns.length - i },
-    ),
-    ...(isOneProtocolSwept(study) && { labelTitle: new ArmNames(study).protocol(study.arms[0].protocol) }),
-  };
 }
 
 /** The footnote advises on this many ranges, the leaders' first. Our choice. */

@@ -1,6 +1,6 @@
 /** The run that "Watch" opens for a protocol's missed alarms. */
 import { expect, it } from "vitest";
-import { findMissedAlarmScene } from "../../../src/features/compare/missed-alarm-scene.ts";
+import { findMissedAlarmScene } from "../../../src/features/answer/missed-alarm-scene.ts";
 
 /** A protocol in one topology, which missed some of ten alarms on the only seed. */
 const summaryOf = (protocol: string, topology: string, missedEvents: number) => ({

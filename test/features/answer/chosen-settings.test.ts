@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { rangeNotes } from "../../../src/features/compare/chosen-settings.ts";
+import { rangeNotes } from "../../../src/features/answer/chosen-settings.ts";
 import { concludeStudy } from "../../../src/study/conclusion/index.ts";
 import { studyOf } from "../../study/conclusion/made-study.ts";
 

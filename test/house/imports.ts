@@ -1,7 +1,7 @@
 /** Finds the imports of a file, and those that break the rules. */
 
 import { resolveFrom } from "../../src/tools/project.ts";
-import { ADDON_NEEDS, ENTERED_BY_INDEX, MAY_IMPORT, RELEASED, RELEASED_WRITERS } from "./parts.ts";
+import { ADDON_NEEDS, ENTERED_BY_INDEX, MAY_IMPORT } from "./parts.ts";
 import { type Token, tokenise } from "./tokens.ts";
 
 export interface Import {
@@ -54,7 +54,6 @@ export const DETERMINISTIC = ["sim/", "models/", "src/addons/*/models/", "src/ad
 
 const addonOf = (path: string) => /^(?:src|test)\/addons\/([^/]+)\//.exec(path)?.[1];
 const featureOf = (path: string) => /^src\/features\/([^/]+)\//.exec(path)?.[1];
-const isReleased = (path: string): boolean => RELEASED.some((folder) => path.startsWith(folder));
 const isToolOrTest = (path: string) => /^(src\/tools|test)\//.test(path) || path === "vitest.config.ts";
 
 /** The files that join add-ons to the core, one for each layer, and what each may import of an add-on. */
@@ -153,10 +152,6 @@ export function forbiddenImports(path: string, source: string): readonly string[
     const isHidden = ["sim/", "src/addons/browser/page/"].includes(part) && target.startsWith("sim/protocol/");
     if (isHidden || !MAY_IMPORT[part]!.some((allowed) => isIn(target, allowed))) {
       return [`${where} ${part} may not import ${target}`];
-    }
-    if (isReleased(target)) {
-      const mayRead = isReleased(path) || path in RELEASED_WRITERS || path.startsWith("test/");
-      return mayRead ? [] : [`${where} only the writers of released fields may import ${target}: read the decision`];
     }
     if (bypassesEntry(path, target)) return [`${where} must not import ${target}, which is not an entry open to it`];
     if (isShut(path, target))

@@ -31,19 +31,6 @@ const RECORDINGS = "src/addons/recordings/models/api.ts";
 /** Folders that other source files enter only by their `index.ts`. */
 export const ENTERED_BY_INDEX = ["src/study/conclusion/"];
 
-/** The released verdict knows only MQTT, Resonance and "other", so whatever decides or words by it can contradict the conclusion. */
-export const RELEASED = ["src/study/conclusion/released/", "src/views/conclusion/released/"];
-
-/** The only other source files that may import those folders, with the released fields that they write. */
-export const RELEASED_WRITERS: { readonly [path: string]: string } = {
-  "src/features/sweep/study-report.ts": "a sweep's verdict and answers",
-  "src/features/compare/index.ts": "the outcome of verdictOf",
-  "src/views/study/factors-csv.ts": "circumstances.csv",
-  "src/views/study/sensitivity-data.ts": "the steps of flip, and flip.csv",
-  "src/addons/advise/logs/answer.ts": "the answer of advise",
-  "src/views/study/advice.ts": "the type of that answer",
-};
-
 /** The entry files through which an add-on may import another one. */
 export const ADDON_NEEDS: { readonly [addon: string]: readonly string[] } = {
   advise: [IMPORTERS, RECORDINGS],

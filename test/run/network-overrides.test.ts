@@ -133,28 +133,28 @@ describe("a protocol with overrides", () => {
 describe("a swept setting", () => {
   const classify = (...set: string[]) => {
     const sweep = loadSweep(TEXT, { file: "test.yaml", set });
-    return sweep.ok ? [sweep.axes[0].isChoice, sweep.axes[0].isListedAsFactor] : sweep.problems;
+    return sweep.ok ? sweep.axes[0].isChoice : sweep.problems;
   };
 
   it.each([
-    ["radio.listening.interval=1 s,2 s", true, undefined],
-    ["radio.txPower=0 dBm,4 dBm", true, undefined],
-    ["radio.retries=1,2", true, true],
-    ["rpl.doublings=2,8", true, true],
-    ["rpl={ doublings: 2, start: cold },{ doublings: 8, start: cold }", true, true],
-    ["rpl={ start: cold },{ doublings: 8 }", false, undefined],
-    ["rpl.start=known,cold", false, undefined],
-    ["routing=known,rpl", false, undefined],
-    ["radio.queue=8,16", false, undefined],
-    ["radio.listening.phase=independent,steered", true, undefined],
-    ["radio.listening.phase=independent,locked", false, undefined],
-    ["radio.listening={ phase: locked },{ interval: 1 s }", false, undefined],
-    ["radio.listening={ phase: locked, interval: 2 s },{ phase: locked, interval: 1 s }", true, undefined],
-    ["radio.listening.check=200 us,400 us", false, undefined],
-    ["radio.listening={ kind: tsch, start: warm },{ kind: tsch, start: cold }", false, undefined],
-  ])("is classified by its description, also as an override: %s", (set, isChoice, isListedAsFactor) => {
-    expect(classify(set)).toEqual([isChoice, isListedAsFactor]);
-    expect(classify(...asOwn([set]))).toEqual([isChoice, undefined]);
+    ["radio.listening.interval=1 s,2 s", true],
+    ["radio.txPower=0 dBm,4 dBm", true],
+    ["radio.retries=1,2", true],
+    ["rpl.doublings=2,8", true],
+    ["rpl={ doublings: 2, start: cold },{ doublings: 8, start: cold }", true],
+    ["rpl={ start: cold },{ doublings: 8 }", false],
+    ["rpl.start=known,cold", false],
+    ["routing=known,rpl", false],
+    ["radio.queue=8,16", false],
+    ["radio.listening.phase=independent,steered", true],
+    ["radio.listening.phase=independent,locked", false],
+    ["radio.listening={ phase: locked },{ interval: 1 s }", false],
+    ["radio.listening={ phase: locked, interval: 2 s },{ phase: locked, interval: 1 s }", true],
+    ["radio.listening.check=200 us,400 us", false],
+    ["radio.listening={ kind: tsch, start: warm },{ kind: tsch, start: cold }", false],
+  ])("is classified by its description, also as an override: %s", (set, isChoice) => {
+    expect(classify(set)).toBe(isChoice);
+    expect(classify(...asOwn([set]))).toBe(isChoice);
   });
 
   it("keeps its meaning if a custom protocol defines it", () => {
@@ -164,7 +164,7 @@ describe("a swept setting", () => {
       node: () => ({}),
     });
     const kind = `protocols.own=${registerCustomKind({ model, name: "own-routing" })}`;
-    expect(classify(kind, "protocols.own.routing=aodv,rpl")).toEqual([true, undefined]);
+    expect(classify(kind, "protocols.own.routing=aodv,rpl")).toBe(true);
     const scenario = scenarioOf(TEXT, [kind, ...asOwn(["routing=rpl", "radio.retries=1"])]);
     expect(scenarioOfProtocols(scenario, ["own"]).settings).toMatchObject({
       routing: "known",

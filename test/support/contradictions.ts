@@ -2,10 +2,9 @@
 import { answerLatex } from "../../reports/answer/latex.ts";
 import { answerMarkdown } from "../../reports/answer/markdown.ts";
 import { answerText } from "../../reports/answer/terminal.ts";
-import { columnFor, pageAnswer } from "../../src/features/compare/index.ts";
+import { columnFor, pageAnswer } from "../../src/features/answer/index.ts";
 import { chooseAnswerFigure } from "../../src/features/plot/answer-figure.ts";
 import { buildOutput } from "../../src/features/plot/output.ts";
-import { protocolFamily } from "../../src/study/candidates.ts";
 import { concludeStudy, hasQuestion } from "../../src/study/conclusion/index.ts";
 import { ArmNames } from "../../src/views/protocols/arm-names.ts";
 import { renderStudyPage } from "../../src/views/study/page.ts";
@@ -62,25 +61,19 @@ function pageText(markup) {
     .replace(/&#?\w+;/g, " ");
 }
 
-function nameChecks({ conclusion, verdict, answers, report, study }, { outcome, winner, protocols }, i) {
+function nameChecks({ conclusion, report, study }, { winner, protocols }, i) {
   const [arms, names] = [armsOf(study), new ArmNames(study)];
   const order = protocols.map(({ protocol }) => protocol);
-  const side = winner && protocolFamily(arms.find(({ protocol }) => protocol === winner).kind);
-  const allowed = { winner: [side, "alone"], tie: ["equal"], none: ["none"], undecided: ["undecided"] }[outcome];
-  const recommended = answers[i].recommended.map((id) => arms.find((arm) => arm.id === id).protocol);
-  const leaders = { winner: [winner], tie: order.slice(0, Math.max(2, recommended.length)) }[outcome] ?? [];
   const rows = chosenRows(report, i).map(({ id }) => id);
   const listed = hasQuestion(study) ? order : [...new Set(arms.map(({ protocol }) => protocol))];
   const [first, second] = order.map((protocol) => report.headline[0].indexOf(names.name({ protocol, settings: {} })));
   return {
-    verdict: allowed.includes(verdict.circumstances[i].outcome),
-    answers: String(recommended) === String(leaders),
     table: String(rows) === String(listed),
     headline: winner === null || (first >= 0 && (second < 0 || first <= second || conclusion.groups.length > 1)),
   };
 }
 
-function figureChecks({ conclusion, verdict, savings, report, study }, { protocols }, i) {
+function figureChecks({ conclusion, savings, report, study }, { protocols }, i) {
   const rows = protocols.map(({ protocol }) => chosenRows(report, i).find(({ id }) => id === protocol));
   const columnOf = (id) => cellsOf(chosenTable(report), id, rows);
   /** Whether cells hold the values and their intervals, in one unit. */
@@ -108,13 +101,11 @@ function figureChecks({ conclusion, verdict, savings, report, study }, { protoco
     return isInterpolated || Object.entries(settings).every(([path, value]) => armOf(id).choices[path] === value);
   };
   const quotedRatios = (sentence) => Array.from(sentence.matchAll(/([\d.,]+) times the/g), ([, number]) => number);
-  const { rivals, comparison } = verdict.circumstances[i];
   return {
     "table's objective": hold(columnOf(conclusion.by), values, perBase),
     "table's ratios": hold(columnOf("ratioToBest").slice(1), ratios.slice(1), 1),
     "table's limits": conclusion.limits.every(holdsLimit),
     "headline's figures": conclusion.groups.length > 1 || quotesOnly(report.headline.join(" "), protocols, conclusion),
-    "verdict's ratio": isLogCost(comparison, rivals[0].arm.id, rivals[1].arm.id),
     savings: savings.every(
       ({ from, to, comparison, sentence }) =>
         [from, to].every(isChosen) &&
@@ -189,7 +180,7 @@ function chartChecks(conclusion, { charts, metric }, figure) {
 function warningChecks({ conclusion, diagnostics, report, study }, texts) {
   const plain = (text) => text.replace(/[^a-z\d]/gi, "");
   const isWarning = ({ level, code }) => level === "warning" && code !== "nothing-measured";
-  const warnings = [...(study.diagnostics ?? []), ...diagnostics].filter(isWarning);
+  const warnings = [...study.diagnostics, ...diagnostics].filter(isWarning);
   const isOnceIn = (output, some = warnings) => some.every(({ text }) => plain(output).split(plain(text)).length === 2);
   const quoted = conclusion.groups.flatMap(({ protocols }) => protocols.flatMap((one) => settingsBehind(one, study)));
   const concernsQuoted = ({ values }) => quoted.some(({ id }) => values.arms?.includes(id));

@@ -36,7 +36,6 @@ export interface TargetShortfall {
 /** `counts`: meets the target on pooled totals; `out`: fails it significantly; `doubt`: fails it, but not significantly. */
 export interface Eligibility {
   readonly state: "counts" | "doubt" | "out";
-  readonly missedShare: number;
   /** `undefined` if it meets the target. */
   readonly failure: TargetShortfall | undefined;
 }
@@ -52,8 +51,7 @@ export function testEligibility(arm: Arm, tuning: TuningResult, rule: TuningRule
   const best = bestReliability(totals);
   const hasEvaluationRuns = tuning.judging.some((position) => arm.worlds[position] !== undefined);
   const failing = hasEvaluationRuns ? checkTarget(own, best, rule.question) : undefined;
-  const missed = pooledMissRate(own);
-  if (failing === undefined) return { state: "counts", missedShare: missed, failure: undefined };
+  if (failing === undefined) return { state: "counts", failure: undefined };
   const allowed = failing === "missed" ? absoluteMissLimit(own, best, rule.question.mayMiss) : undefined;
   const isAbsolute = failing === "silent" || allowed !== undefined;
   const reference = (choice: TuningChoice) => (failing === "missed" ? choice.fewestMisses : choice.bestDelivery);
@@ -73,10 +71,9 @@ export function testEligibility(arm: Arm, tuning: TuningResult, rule: TuningRule
     failing === "undelivered" && checkTarget(own, best, { ...rule.question, checksPdr: false }) === "missed";
   return {
     state: isOut ? "out" : "doubt",
-    missedShare: missed,
     failure: {
       failing,
-      share: failing === "undelivered" ? pooledPdr(own) : missed,
+      share: failing === "undelivered" ? pooledPdr(own) : pooledMissRate(own),
       best: failing === "undelivered" ? best.pdr : allowed === undefined ? best.missed : undefined,
       allowed,
       ...(alsoMisses && { alsoMisses }),

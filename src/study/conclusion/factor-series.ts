@@ -129,7 +129,7 @@ function listFailedEntries({ arms, entries, rule }: GroupDecision): readonly Dec
     ...{ arm, simulated: arm, quoted: arm, value: undefined, choice: undefined, doubtful: undefined },
     ...{ state: "out" as const, hasLapsed: false, isChosenByMeans: false },
     limits: rule.question.limits.map((limit) => checkLimit(arm, limit, rule.method)),
-    target: { state: "counts", missedShare: 0, failure: undefined },
+    target: { state: "counts", failure: undefined },
   }));
 }
 

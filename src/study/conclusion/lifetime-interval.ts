@@ -17,7 +17,7 @@ export function lifetimeInterval(arm: Arm, seedIndices: readonly number[], getYe
 }
 
 /** All runs replay the same log but future data will differ, so widen by the margin. */
-export function widenForLogs({ low, high }: Interval, arm: Arm): Interval {
+function widenForLogs({ low, high }: Interval, arm: Arm): Interval {
   const margin = arm.fates === undefined ? 0 : EQUIVALENCE_MARGIN;
   return { low: low * (1 - margin), high: high * (1 + margin) };
 }

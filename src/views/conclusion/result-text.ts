@@ -88,7 +88,7 @@ export function leadSentences(
 }
 
 /** Why a protocol is not eligible, as the rest of a sentence after its name. */
-export function failureClause({ failure, arm, missedLimits, state }: BarredArm): string {
+function failureClause({ failure, arm, missedLimits, state }: BarredArm): string {
   if (missedLimits.length > 0) return `misses ${joinList(missedLimits)}`;
   const doubt = isLaterQualityUnknown(arm) ? "may miss a limit as its charge falls" : "seems to miss a limit";
   if (failure === undefined) return state === "out" ? "has no value for the objective" : state === "doubt" ? doubt : "";
@@ -111,7 +111,7 @@ interface ComparedPair {
 }
 
 /** What a ratio hides: outliers, busy hours, and congestion in a minority of the seeds. */
-export function pairRemarks(
+function pairRemarks(
   { rivals, ratios, quietRatios }: ComparedPair,
   terms: QuantityTerms,
   nameOf: ArmNamer,

@@ -195,7 +195,7 @@ export function sensitivityView(decision: Decision): SensitivityView | undefined
   const analysis = analyseSensitivity(decision);
   if (analysis === undefined) return undefined;
   const words = sensitivityText(analysis, decision);
-  const table = sensitivityCsv(analysis);
+  const table = sensitivityCsv(analysis, decision.study);
   const section = sensitivitySection(analysis, decision, words, table);
-  return { data: sensitivityData(analysis, words), section, file: SENSITIVITY_FILE, table };
+  return { data: sensitivityData(analysis, decision.study, words), section, file: SENSITIVITY_FILE, table };
 }

@@ -104,7 +104,7 @@ describe("the library's sweep()", () => {
       filesDuringSweep = readdirSync(inFolder("tmp"));
     };
     const result = await sweep(file, { until: "certain", seeds: 3, onProgress });
-    expect(result.answers).toHaveLength(1);
+    expect(result.conclusion.groups).toHaveLength(1);
     expect(JSON.stringify(result)).not.toContain(inFolder("tmp"));
     expect(filesDuringSweep).toHaveLength(1);
     expect(readdirSync(inFolder("tmp"))).toEqual([]);

@@ -1,6 +1,8 @@
 /** Simulated sweeps whose outputs once disagreed: every format has the warnings, and `savings` has the headline's figures. */
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, expect, it } from "vitest";
+import { parse } from "csv-parse/sync";
+import { afterAll, describe, expect, it } from "vitest";
 import { sweep } from "../../../src/index.ts";
 import { called } from "../../cli/call.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
@@ -61,4 +63,44 @@ it("savings compare the refined setting on the fresh seeds", async () => {
   expect([part, comparison.worlds]).toEqual(["silence", 3]);
   expect(result.study.added!.refined.map(({ id }) => id)).toContain(to);
   expect(contradictions(result)).toEqual([]);
+});
+
+describe("circumstances.csv", () => {
+  const SITE = `
+duration: 20 min
+warmup: 5 min
+nodes: { count: 2, placement: { kind: grid, spacing: 25 m } }
+radio: { kind: ieee802154, listening: { kind: lpl, interval: 500 ms } }
+battery: cr2032
+sensor: { kind: episodes, every: 10 s, baseline: 4 °C, noise: 0.15 °C, episode: { every: 10 min, lasts: 3 min, magnitude: [3 °C, 8 °C] } }
+encoder: { kind: level-hdc, range: [-5 °C, 15 °C], dimensions: 220 }
+protocols: { mqtt: {}, resonance: { threshold: 1 °C }, deadband: { delta: 1 °C, radio: { listening: { interval: 2 s } } } }
+verdict: { by: lifetime }
+`;
+
+  async function sweepWith(name: string, axes: string) {
+    const out = join(temporary.folder, name);
+    const { conclusion } = await sweep({ text: `${SITE}sweep: { ${axes} }` }, { seeds: 4, workers: 1, out });
+    const file = join(out, "data/circumstances.csv");
+    return { groups: conclusion.groups, rows: existsSync(file) ? parse(readFileSync(file), { columns: true }) : [] };
+  }
+
+  it("has the conclusion's groups and its winner, also if that is neither MQTT nor Resonance", async () => {
+    const { groups, rows } = await sweepWith("factor", "sensor.every: [10 s, 30 s]");
+    expect(groups.map(({ winner }) => winner)).toEqual(["deadband", "deadband"]);
+    expect(rows.map((row) => [row["sensor.every"], row.outcome, row.leader, row.rival, Number(row.ratio)])).toEqual(
+      groups.map(({ factors, outcome, winner, protocols: [, rival] }) => [
+        factors["sensor.every"],
+        outcome,
+        winner,
+        rival.protocol,
+        expect.closeTo(rival.ratio.mean, 5),
+      ]),
+    );
+  });
+
+  it("has no rows for the values of a tuned parameter", async () => {
+    const { groups, rows } = await sweepWith("tuned", "radio.retries: [3, 7]");
+    expect([groups.length, rows]).toEqual([1, []]);
+  });
 });

@@ -1,11 +1,12 @@
 /** Real sweeps with `verdict.require`: the laws of the conclusion, and the storage of the added runs. `called` runs the command line. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { merge } from "../../../src/features/sweep/index.ts";
-import { loadScenario, run, ScenarioError, sweep, verdictOf } from "../../../src/index.ts";
+import { loadScenario, run, ScenarioError, sweep } from "../../../src/index.ts";
+import { concludeStudy, isCertain } from "../../../src/study/conclusion/index.ts";
 import { called } from "../../cli/call.ts";
 import { contradictions } from "../../support/contradictions.ts";
 import { sweepHere } from "../../support/threads-here.ts";
@@ -112,7 +113,7 @@ describe("a sweep within limits", () => {
     const certain = await sweep(file, { until: "certain" });
     expect(certain.study.seeds).toHaveLength(5);
     expect(certain.study.added.seeds.length).toBeGreaterThan(5);
-    expect(certain.verdict.isSettled).toBe(true);
+    expect(isCertain(concludeStudy(certain.study))).toBe(true);
     expect(entryOf(certain, "mqtt").settings).toEqual(entryOf(whole, "mqtt").settings);
   });
 
@@ -136,18 +137,13 @@ describe("a sweep within limits", () => {
     expect([code, JSON.parse(stdout).conclusion.groups[0].outcome]).toEqual([0, "none"]);
   });
 
-  it("compares a protocol's own routing with the same rival, and tunes retries without changing the CSV rows", async () => {
+  it("compares a protocol's own routing with the same rival, and tunes retries", async () => {
     const { conclusion } = await sweepWith({
       sweep: { "protocols.mqtt.routing": ["known", "rpl"], [THRESHOLD]: [0.01, 0.1] },
     });
     expect(conclusion.groups.map(({ protocols }) => protocols.length)).toEqual([2, 2]);
-    const retries = await sweepWith(
-      { verdict: {}, sweep: { "radio.retries": [1, 3] } },
-      { out: join(folder, "retries") },
-    );
+    const retries = await sweepWith({ verdict: {}, sweep: { "radio.retries": [1, 3] } });
     expect(retries.conclusion.groups).toHaveLength(1);
-    const rows = parse(readFileSync(join(folder, "retries/data/circumstances.csv")), { columns: true, bom: true });
-    expect(rows.map((row) => row["radio.retries"])).toEqual(["1", "3"]);
   });
 });
 
@@ -202,8 +198,7 @@ describe("the verdict of a scenario", () => {
   it("applies to a single run", () => {
     const bestWith = (verdict) => {
       const { result } = run(loadScenario({ ...scenario, verdict }));
-      expect(verdictOf(result).conclusion).toEqual(result.conclusion);
-      return verdictOf(result).best;
+      return result.conclusion.groups[0].protocols.find(({ isEligible }) => isEligible).protocol;
     };
     expect([{ by: "median lifetime" }, { by: "nrmse" }, { require: ["nrmse < 0.02"] }].map(bestWith)).toEqual([
       "resonance",

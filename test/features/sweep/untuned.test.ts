@@ -7,7 +7,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { answerText } from "../../../reports/answer/terminal.ts";
 import { sweep } from "../../../src/features/sweep/index.ts";
 import { MISSED_ALARMS } from "../../../src/run/metrics/registry.ts";
-import { concludeStudy, listedDecisions } from "../../../src/study/conclusion/index.ts";
+import { concludeStudy } from "../../../src/study/conclusion/index.ts";
 import { untunedNotes } from "../../../src/views/conclusion/untuned-note.ts";
 import { factorsCsv } from "../../../src/views/study/factors-csv.ts";
 import { cellsOf, measuredRows, shownColumns, summaryOf } from "../../support/summary.ts";
@@ -81,8 +81,8 @@ describe("a sweep of the wake-up phase", () => {
     expect(study.ladders!["mqtt-sn"].untried).not.toContain("delta");
   });
 
-  it("keeps its released CSV rows", async () => {
-    const decision = concludeStudy((await sweepOf("released", GREENHOUSE, set)).study);
-    expect([decision.groups.length, listedDecisions(decision).length, factorsCsv(decision)]).toEqual([2, 1, undefined]);
+  it("has a row of circumstances.csv for each value, also without limits", async () => {
+    const decision = concludeStudy((await sweepOf("unlimited", GREENHOUSE, set)).study);
+    expect(factorsCsv(decision)!.rows.map(([phase]) => phase)).toEqual(["independent", "locked"]);
   });
 });

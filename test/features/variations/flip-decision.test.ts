@@ -30,21 +30,38 @@ const erratic = (seed: number): number => (seed % 2 === 0 ? 80 : 126);
 
 describe("a varied setting", () => {
   it.each([
-    ["mqtt", "mqtt-sn", "MQTT"],
-    ["send-all", "coap", "other"],
-  ])("reverses %s against %s, although the released side stays", (a, b, winner) => {
+    ["mqtt", "mqtt-sn"],
+    ["send-all", "coap"],
+  ])("reverses %s against %s within one family", (a, b) => {
     const study = flipped(named(a, b), [
       [50, 100],
       [200, 100],
     ]);
     expect(stepsOf(study)).toMatchObject([
-      { turn: "holds", leaders: [a], winner },
-      { turn: "turns", leaders: [b], winner },
+      { turn: "holds", leaders: [a], winner: a },
+      { turn: "turns", leaders: [b], winner: b },
     ]);
     const { columns, rows } = viewOf(study).flip!.table;
-    expect(rows.map((row) => ["turns", "leaders"].map((name) => row[columns.indexOf(name)]).join())).toEqual([
-      `false,${a}`,
-      `true,${b}`,
+    expect(
+      rows.map((row) =>
+        ["turns", "outcome", "leader", "rival", "leaders"].map((name) => row[columns.indexOf(name)]).join(),
+      ),
+    ).toEqual([`false,winner,${a},${b},${a}`, `true,winner,${b},${a},${b}`]);
+  });
+
+  it("has the conclusion's outcome and leader in flip.csv, also if that is neither MQTT nor Resonance", () => {
+    const study = flipped(THREE, [
+      [10, 200, 100],
+      [100, 200, 100],
+      [erratic, 200, 100],
+    ]);
+    const { columns, rows } = viewOf(study).flip!.table;
+    const cells = rows.map((row) => ["outcome", "leader"].map((name) => row[columns.indexOf(name)]));
+    expect(cells).toEqual(stepsOf(study).map(({ outcome, protocols }) => [outcome, protocols[0].protocol]));
+    expect(cells).toEqual([
+      ["winner", "send-all"],
+      ["tie", expect.any(String)],
+      ["undecided", expect.any(String)],
     ]);
   });
 

@@ -1,23 +1,32 @@
 /**
- * Verdicts of the sequential test on synthetic studies. An arm is one protocol at one setting; its `world` overrides the metrics of a seed, and `worlds`
- * counts seeds. `circumstances` has one finding per factor combination, whose `rivals` are the two compared arms, the cheaper first.
- * Outcomes besides a winner or "equal": "open" (needs more seeds), "undecided" (no seeds left), "alone" (only one side meets the
- * reliability target), and "none" (nothing to compare or recommend).
+ * Decisions of the sequential test on synthetic studies. An arm is one protocol at one setting; its `world` overrides the metrics of a seed, and `worlds`
+ * counts seeds. A decision has one group per factor combination, whose `entries` are the protocols, the best eligible one first.
  */
 import { describe, expect, it } from "vitest";
 import { type ConclusionOptions, concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
+import { isCertain } from "../../../src/study/conclusion/index.ts";
 import type { Study } from "../../../src/study/study.ts";
-import { describeTestResult } from "../../../src/views/conclusion/released/verdict-text.ts";
-import { leaderText } from "../../../src/views/conclusion/result-text.ts";
+import { leaderText, leadSentences } from "../../../src/views/conclusion/result-text.ts";
+import { armNames } from "../../../src/views/protocols/arm-names.ts";
 import { type MadeArm, studyOf } from "./made-study.ts";
 
 const conclusionOf = (study: Study, options?: ConclusionOptions) =>
-  describeTestResult(study, concludeStudy(study, { isSequential: true, ...options }));
+  concludeStudy(study, { isSequential: true, ...options });
+/** The winner's name, or else the outcome. */
+const resultOf = ({ outcome, leaders }) => (outcome === "winner" ? leaders[0].arm.protocol : outcome);
 const mqtt: MadeArm = { protocol: "mqtt", energyJ: 100 };
 const resonance: MadeArm = { protocol: "resonance", energyJ: 80 };
-/** The only finding after `seeds` seeds, out of `planned` (by default, no more). */
-const findingOf = (arms: readonly MadeArm[], { seeds, planned = seeds }: { seeds: number; planned?: number }) =>
-  conclusionOf(studyOf(arms, seeds, planned)).circumstances[0]!;
+/** The only group after `seeds` seeds, out of `planned` (by default, no more). `lead` tests its first entry against the second. */
+function findingOf(arms: readonly MadeArm[], { seeds, planned = seeds }: { seeds: number; planned?: number }) {
+  const study = studyOf(arms, seeds, planned);
+  const [group] = conclusionOf(study).groups;
+  return {
+    ...group,
+    result: resultOf(group),
+    lead: group.leads.get(group.entries[1]),
+    remarks: leadSentences(group, armNames(study), study).slice(1),
+  };
+}
 const resonanceSettings = [
   { threshold: "0.1", energyJ: 90, missedEvents: 0 },
   { threshold: "0.2", energyJ: 80, missedEvents: 0 },
@@ -33,41 +42,46 @@ const resonanceSettings = [
 
 describe("the conclusion of a study", () => {
   it.each([
-    [80, "Resonance"],
-    [120, "MQTT"],
-    [100, "equal"],
+    [80, "resonance"],
+    [120, "mqtt"],
+    [100, "tie"],
   ])("with Resonance at %d J and MQTT at 100 J is: %s", (energyJ, outcome) => {
     const conclusion = conclusionOf(studyOf([mqtt, { ...resonance, energyJ }], 6));
-    expect(conclusion.circumstances[0]!.outcome).toBe(outcome);
-    expect(conclusion.isSettled).toBe(true);
+    expect(resultOf(conclusion.groups[0])).toBe(outcome);
+    expect(isCertain(conclusion)).toBe(true);
   });
 
-  it("is equal if both protocols use exactly the same energy", () => {
+  it("is a tie if both protocols use exactly the same energy", () => {
     const arms = [mqtt, resonance].map((arm) => ({ ...arm, world: () => ({ energyJ: 5 }) }));
-    expect(findingOf(arms, { seeds: 6 })).toMatchObject({ outcome: "equal", comparison: { mean: 0 } });
+    expect(findingOf(arms, { seeds: 6 })).toMatchObject({ outcome: "tie", lead: { mean: 0 } });
   });
 
-  it("is open with too few seeds, and undecided once the seed budget is spent", () => {
-    // A conclusion needs at least 6 seeds; `moreWorlds` is the number still needed.
+  it("is undecided with too few seeds, and knows whether more will follow", () => {
+    // A conclusion needs at least 6 seeds.
     const early = findingOf([mqtt, resonance], { seeds: 4, planned: 20 });
-    expect(early).toMatchObject({ outcome: "open", isSettled: false, moreWorlds: 2 });
-    expect(findingOf([mqtt, resonance], { seeds: 1 }).moreWorlds).toBe(5);
-    expect(findingOf([mqtt, resonance], { seeds: 4 }).outcome).toBe("undecided");
+    expect(early).toMatchObject({ outcome: "undecided", isSpent: false });
+    expect(early.lead.forecastSeeds()).toBe(2);
+    expect(findingOf([mqtt, resonance], { seeds: 1 }).lead.forecastSeeds()).toBe(5);
+    expect(findingOf([mqtt, resonance], { seeds: 4 })).toMatchObject({ outcome: "undecided", isSpent: true });
     const withBudgetLeft = conclusionOf(studyOf([mqtt, resonance], 4), { isSpent: false });
-    expect(withBudgetLeft.circumstances[0]!.outcome).toBe("open");
+    expect(withBudgetLeft.groups[0]).toMatchObject({ outcome: "undecided", isSpent: false });
   });
 
-  it("has no comparison with only one eligible side, or before any seed has run", () => {
-    expect(findingOf([mqtt], { seeds: 6 }).outcome).toBe("none");
-    expect(findingOf([mqtt, { ...resonance, readsTruth: true }], { seeds: 6 }).outcome).toBe("none");
-    expect(findingOf([mqtt, resonance], { seeds: 0, planned: 6 }).comparison).toBeUndefined();
-    expect(conclusionOf(studyOf([], 0)).circumstances).toEqual([]);
+  it("has no comparison with a single protocol, beside one that reads the truth, or before any seed has run", () => {
+    expect(findingOf([mqtt], { seeds: 6 }).lead).toBeUndefined();
+    const { entries } = findingOf([mqtt, { ...resonance, readsTruth: true }], { seeds: 6 });
+    expect(entries.flatMap(({ arm, state }) => (state === "out" ? [] : arm.protocol))).toEqual(["mqtt"]);
+    expect(findingOf([mqtt, resonance], { seeds: 0, planned: 6 })).toMatchObject({
+      outcome: "undecided",
+      lead: undefined,
+    });
+    expect(conclusionOf(studyOf([], 0)).groups).toEqual([]);
   });
 
   it("excludes failed runs", () => {
     const failing = { ...resonance, world: (seedIndex: number) => (seedIndex === 2 ? undefined : {}) };
     expect(findingOf([mqtt, failing], { seeds: 6 }).outcome).toBe("undecided");
-    expect(findingOf([mqtt, failing], { seeds: 7 })).toMatchObject({ outcome: "Resonance", comparison: { worlds: 6 } });
+    expect(findingOf([mqtt, failing], { seeds: 7 })).toMatchObject({ result: "resonance", lead: { worlds: 6 } });
   });
 
   it("reports outlier seeds in a remark", () => {
@@ -97,45 +111,42 @@ describe("the conclusion of a study", () => {
     expect(congestion(6)).toBeUndefined();
   });
 
-  it("reports a third protocol that uses less energy than both MQTT and Resonance", () => {
-    const deadband = { protocol: "deadband", energyJ: 60 };
-    const finding = findingOf([mqtt, resonance, deadband], { seeds: 10 });
-    expect(finding.outcome).toBe("Resonance");
-    expect(finding.third).toMatchObject({ arm: { protocol: "deadband" }, comparison: { outcome: "first" } });
+  it("names a third protocol that uses less energy than both MQTT and Resonance", () => {
+    const finding = findingOf([mqtt, resonance, { protocol: "deadband", energyJ: 60 }], { seeds: 10 });
+    expect(finding).toMatchObject({ result: "deadband", lead: { outcome: "first" } });
     // The outcome "first" is a significant saving: 60 J ÷ 80 J = 0.75.
-    expect(finding.remarks).toEqual([expect.stringMatching(/^Raw UDP.* 0\.7[45]/)]);
+    expect(finding.lead.ratio.mean).toBeCloseTo(0.75, 1);
   });
 
-  it("stays open while a third protocol seems to use less energy, but not significantly", () => {
+  it("stays undecided while a third protocol seems to use less energy, but not significantly", () => {
     const noisy = (low: number) => ({
       protocol: "deadband",
       energyJ: (i: number) => (i % 2 === 0 ? low : 110),
     });
     const finding = findingOf([mqtt, resonance, noisy(20)], { seeds: 10, planned: 20 });
-    expect(finding.outcome).toBe("open");
-    expect(finding.rivals.map(({ arm }) => arm.protocol)).toEqual(["deadband", "resonance"]);
-    expect(findingOf([mqtt, resonance, noisy(70)], { seeds: 10, planned: 20 }).outcome).toBe("Resonance");
+    expect(finding.outcome).toBe("undecided");
+    expect([finding.entries[0], finding.contender].map(({ arm }) => arm.protocol)).toEqual(["deadband", "resonance"]);
+    const second = findingOf([mqtt, resonance, noisy(70)], { seeds: 10, planned: 20 });
+    expect(second.outcome).toBe("undecided");
+    expect([second.entries[0], second.contender].map(({ arm }) => arm.protocol)).toEqual(["resonance", "deadband"]);
   });
 });
 
 describe("the best setting of each protocol", () => {
   it("is selected on held-out seeds, among the settings that meet the reliability target", () => {
     const finding = findingOf([mqtt, ...resonanceSettings], { seeds: 8 });
-    expect(finding.rivals.map(({ arm }) => arm.choices)).toEqual([{ "protocols.resonance.threshold": "0.2" }, {}]);
-    // Every fourth seed selects the setting (`choosingWorlds`); the other six evaluate it.
+    expect(finding.entries.map(({ arm }) => arm.choices)).toEqual([{ "protocols.resonance.threshold": "0.2" }, {}]);
+    // Every fourth seed selects the setting (`choosingSeeds`); the other six evaluate it.
     expect(finding).toMatchObject({
-      outcome: "Resonance",
-      choosingWorlds: 2,
-      judging: [1, 2, 3, 5, 6, 7],
-      comparison: { worlds: 6 },
+      result: "resonance",
+      tuning: { choosingSeeds: 2, judging: [1, 2, 3, 5, 6, 7] },
+      lead: { worlds: 6 },
     });
   });
 
   it("has an estimate of the seeds still needed before any evaluation seed has run", () => {
-    expect(findingOf([mqtt, ...resonanceSettings], { seeds: 1 })).toMatchObject({
-      comparison: { worlds: 0 },
-      moreWorlds: 7,
-    });
+    const { lead } = findingOf([mqtt, ...resonanceSettings], { seeds: 1 });
+    expect([lead.worlds, lead.forecastSeeds()]).toEqual([0, 7]);
   });
 
   it("does not benefit from noise in the selection seeds", () => {
@@ -148,11 +159,14 @@ describe("the best setting of each protocol", () => {
         energyJ: (seedIndex) => (seedIndex === i ? 50 : 100),
       }),
     );
-    expect(findingOf([mqtt, ...lucky], { seeds: 12 }).outcome).toBe("equal");
+    expect(findingOf([mqtt, ...lucky], { seeds: 12 }).outcome).toBe("tie");
   });
 
   it("needs no selection seeds if each protocol has one setting", () => {
-    expect(findingOf([mqtt, resonance], { seeds: 6 })).toMatchObject({ choosingWorlds: 0, comparison: { worlds: 6 } });
+    expect(findingOf([mqtt, resonance], { seeds: 6 })).toMatchObject({
+      tuning: { choosingSeeds: 0 },
+      lead: { worlds: 6 },
+    });
   });
 });
 
@@ -164,24 +178,24 @@ describe("missed events", () => {
 
   it("do not disqualify a protocol that misses one event in six seeds", () => {
     const finding = findingOf([mqtt, missing((seedIndex) => (seedIndex === 2 ? 1 : 0))], { seeds: 6 });
-    expect(finding.outcome).toBe("Resonance");
-    // "counts": it meets the target. Six seeds have 60 events.
-    expect(finding.rivals[0]).toMatchObject({ state: "counts", missedShare: 1 / 60 });
+    expect(finding.result).toBe("resonance");
+    // "counts": it meets the target, with one miss in 60 events.
+    expect(finding.entries[0]).toMatchObject({ state: "counts", target: { failure: undefined } });
   });
 
   it("keep the conclusion open until they are significant, and then disqualify the protocol", () => {
     const unreliable = missing(() => 4);
     expect(findingOf([mqtt, unreliable], { seeds: 6, planned: 20 })).toMatchObject({
-      outcome: "open",
-      isSettled: false,
+      outcome: "undecided",
+      entries: [{ state: "counts" }, { state: "doubt" }],
     });
     const finding = findingOf([mqtt, unreliable], { seeds: 10 });
-    expect(finding).toMatchObject({ outcome: "alone", isSettled: true });
-    expect(finding.rivals[0].failure).toMatchObject({ failing: "missed", share: 0.4, best: 0 });
+    expect(finding).toMatchObject({ result: "mqtt", entries: [{ state: "counts" }, { state: "out" }] });
+    expect(finding.entries[1].target.failure).toMatchObject({ failing: "missed", share: 0.4, best: 0 });
   });
 
   it("do not affect the outcome if that protocol uses more energy anyway", () => {
-    expect(findingOf([{ ...mqtt, energyJ: 50 }, missing(() => 4)], { seeds: 6 }).outcome).toBe("MQTT");
+    expect(findingOf([{ ...mqtt, energyJ: 50 }, missing(() => 4)], { seeds: 6 }).result).toBe("mqtt");
   });
 
   it("leave no recommendation if all protocols miss more than 10 %", () => {
@@ -192,8 +206,8 @@ describe("missed events", () => {
     const finding = findingOf([unreliable(mqtt, 40), unreliable(resonance, 40)], { seeds: 12 });
     expect(finding.outcome).toBe("none");
     const failure = { share: 0.4, allowed: 0.1 };
-    expect(finding.rivals).toMatchObject([{ failure }, { failure }]);
-    expect(findingOf([unreliable(mqtt, 10), unreliable(resonance, 10)], { seeds: 12 }).outcome).toBe("Resonance");
+    expect(finding.entries).toMatchObject([{ target: { failure } }, { target: { failure } }]);
+    expect(findingOf([unreliable(mqtt, 10), unreliable(resonance, 10)], { seeds: 12 }).result).toBe("resonance");
   });
 
   it("are tested at a stricter significance level each time the selected setting changes", () => {
@@ -211,23 +225,22 @@ describe("missed events", () => {
         }),
       }),
     );
-    const outcomeAfterSeeds = (seeds: number, arms: readonly MadeArm[]) =>
-      findingOf([mqtt, ...arms], { seeds }).outcome;
+    const outcomeAfterSeeds = (seeds: number, arms: readonly MadeArm[]) => findingOf([mqtt, ...arms], { seeds }).result;
     // A setting selected from the start is disqualified after eight evaluation seeds; a later selection takes more.
     const secondAlwaysCheapest = { ...second!, energyJ: 20 };
-    expect(outcomeAfterSeeds(12, [first!, secondAlwaysCheapest])).toBe("alone");
+    expect(outcomeAfterSeeds(12, [first!, secondAlwaysCheapest])).toBe("mqtt");
     expect(outcomeAfterSeeds(12, [first!, second!])).toBe("undecided");
-    expect(outcomeAfterSeeds(20, [first!, second!])).toBe("alone");
+    expect(outcomeAfterSeeds(20, [first!, second!])).toBe("mqtt");
   });
 
   it("are not the only failure: a low PDR or no transmissions also disqualify", () => {
     const undelivered = { ...resonance, world: () => ({ deliveries: 6_000, deliveryRatio: 0.5 }) };
     const silent = { ...resonance, world: () => ({ transmissions: 0 }) };
-    expect(findingOf([mqtt, undelivered], { seeds: 10 }).rivals[0].failure).toMatchObject({
+    expect(findingOf([mqtt, undelivered], { seeds: 10 }).entries[1].target.failure).toMatchObject({
       failing: "undelivered",
       share: 0.5,
     });
-    expect(findingOf([mqtt, silent], { seeds: 10 }).rivals[0].failure).toMatchObject({ failing: "silent" });
+    expect(findingOf([mqtt, silent], { seeds: 10 }).entries[1].target.failure).toMatchObject({ failing: "silent" });
   });
 });
 
@@ -242,10 +255,10 @@ describe("several factor combinations", () => {
 
   it("have one conclusion each, and share the error probability", () => {
     // Six seeds settle one combination, but not three.
-    expect(conclusionOf(studyOf(losses, 6)).isSettled).toBe(false);
+    expect(isCertain(conclusionOf(studyOf(losses, 6)))).toBe(false);
     const conclusion = conclusionOf(studyOf(losses, 8));
-    expect(conclusion.isSettled).toBe(true);
-    expect(conclusion.circumstances.map(({ outcome }) => outcome)).toEqual(["Resonance", "Resonance", "MQTT"]);
+    expect(isCertain(conclusion)).toBe(true);
+    expect(conclusion.groups.map(resultOf)).toEqual(["resonance", "resonance", "mqtt"]);
   });
 
   it("have an interim leader while the study is running", () => {

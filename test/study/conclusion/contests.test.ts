@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from "vitest";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
-import { buildAnswer } from "../../../src/study/conclusion/released/answers.ts";
+import { toConclusion } from "../../../src/study/conclusion/conclusion-data.ts";
 import type { Study } from "../../../src/study/study.ts";
 import { buildStudyView } from "../../../src/views/study/view.ts";
 import { type MadeArm, studyOf } from "./made-study.ts";
@@ -66,7 +66,7 @@ describe("a study without MQTT or Resonance", () => {
   });
 });
 
-describe("the numeric claims of a conclusion", () => {
+describe("the figures of a conclusion", () => {
   const study = studyOf(
     [
       { protocol: "mqtt", energyJ: 100 },
@@ -75,26 +75,24 @@ describe("the numeric claims of a conclusion", () => {
     SEEDS,
   );
 
-  it("give the recommended arm and its cost ratio, with each value inside its interval", () => {
-    const { recommended, isSettled, claims } = buildAnswer(concludeStudy(study).groups[0]!);
-    const [mqtt, resonance] = study.arms;
-    expect({ recommended, isSettled }).toEqual({ recommended: [resonance!.id], isSettled: true });
-    // "need" is the cost ratio, here 80 J ÷ 100 J; `worlds` counts seeds.
-    const costRatio = claims.find(({ quantity }) => quantity === "need")!;
-    expect(costRatio).toMatchObject({ arm: resonance!.id, against: mqtt!.id, worlds: SEEDS });
-    expect(costRatio.range.low).toBeGreaterThan(0.78);
-    expect(costRatio.range.high).toBeLessThan(0.82);
-    for (const { value, range } of claims) {
-      expect(value).toBeGreaterThanOrEqual(range.low);
-      expect(value).toBeLessThanOrEqual(range.high);
+  it("give the winner and its rival's cost ratio, with each value inside its interval", () => {
+    const [{ winner, protocols }] = toConclusion(concludeStudy(study)).groups;
+    expect([winner, protocols[1].protocol]).toEqual(["resonance", "mqtt"]);
+    // The ratio is 100 J ÷ 80 J.
+    const { ratio } = protocols[1];
+    expect(ratio.interval.low).toBeGreaterThan(1 / 0.82);
+    expect(ratio.interval.high).toBeLessThan(1 / 0.78);
+    for (const { mean, interval } of [ratio, ...protocols.map(({ value }) => value)]) {
+      expect(mean).toBeGreaterThanOrEqual(interval.low);
+      expect(mean).toBeLessThanOrEqual(interval.high);
     }
   });
 
   it("recommend no arm while the conclusion is open", () => {
     const afterThreeSeeds = { ...study, arms: study.arms.map((arm) => ({ ...arm, worlds: arm.worlds.slice(0, 3) })) };
-    expect(buildAnswer(concludeStudy(afterThreeSeeds, { isSequential: true }).groups[0]!)).toMatchObject({
-      recommended: [],
-      isSettled: false,
+    expect(concludeStudy(afterThreeSeeds, { isSequential: true }).groups[0]).toMatchObject({
+      leaders: [],
+      outcome: "undecided",
     });
   });
 });

@@ -6,8 +6,8 @@
 import { describe, expect, it } from "vitest";
 import { ELIMINATION_MIN_SEEDS } from "../../../src/run/statistics/paired-comparison.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
+import { toConclusion } from "../../../src/study/conclusion/conclusion-data.ts";
 import { findBeatenArms } from "../../../src/study/conclusion/elimination.ts";
-import { toVerdict } from "../../../src/study/conclusion/released/verdict.ts";
 import type { Study } from "../../../src/study/study.ts";
 import { buildStudyView } from "../../../src/views/study/view.ts";
 import { type MadeArm, studyOf as syntheticStudy } from "./made-study.ts";
@@ -96,7 +96,15 @@ describe("early elimination", () => {
     };
     const truncated = withDrops(complete);
     expect(truncated).not.toEqual(complete);
-    expect(toVerdict(concludeStudy(truncated)).circumstances).toEqual(toVerdict(concludeStudy(complete)).circumstances);
+    // An eliminated protocol has fewer seeds, and so other figures.
+    const eliminatedOnes = eliminated(complete);
+    const withoutEliminated = (study) =>
+      toConclusion(concludeStudy(study)).groups.map(({ protocols, ...group }) => ({
+        ...group,
+        protocols: protocols.filter(({ protocol }) => !eliminatedOnes.includes(protocol)),
+      }));
+    expect(withoutEliminated(complete)[0].protocols.length).toBeGreaterThan(1);
+    expect(withoutEliminated(truncated)).toEqual(withoutEliminated(complete));
     const [completeView, truncatedView] = [complete, truncated].map((study) =>
       buildStudyView(study, concludeStudy(study)),
     );

@@ -36,6 +36,7 @@ export function studyOf(arms: readonly MadeArm[], seedsRun: number, seeds = seed
     arms: arms.map((arm) => madeArm(arm, seedFactors, seedsRun)),
     failures: [],
     warnings: [],
+    diagnostics: [],
     assumptions: [],
     verdict: { by: "energy" },
     command: "resonance sweep made-up.yaml",

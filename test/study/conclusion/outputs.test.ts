@@ -36,14 +36,14 @@ describe("the conclusion", () => {
 
   it("would be contradicted by all outputs of a study with the other winner", async () => {
     const mixed = { ...(await withCosts(1, 2)), conclusion: (await withCosts(2, 1)).conclusion };
-    expect(contradictions(mixed)).toEqual(expect.arrayContaining(["verdict", "answers", "table", "headline"]));
+    expect(contradictions(mixed)).toEqual(expect.arrayContaining(["table", "headline"]));
   });
 
   it("would be contradicted in every figure by a study with the same winner", async () => {
     const mixed = { ...(await withCosts(1, 2)), conclusion: (await withCosts(1.5, 4)).conclusion };
     const formats = ["terminal", "--full", "--format table", "--format markdown", "--format latex", "page"];
     expect(contradictions(mixed)).toEqual([
-      ...["table's objective", "table's ratios", "headline's figures", "verdict's ratio", "savings"],
+      ...["table's objective", "table's ratios", "headline's figures", "savings"],
       ...formats.map((format) => `figures of ${format}`),
       ...["answer's figure", "cost chart"],
     ]);

@@ -1,7 +1,11 @@
 /** Synthetic results for the tests of a run's conclusion. */
 
-import { verdictOf } from "../../../src/features/compare/index.ts";
+import { runAnswer } from "../../../src/features/answer/index.ts";
 import type { Metrics, ProtocolResult, RunResult } from "../../../src/run/result.ts";
+import { concludeStudy } from "../../../src/study/conclusion/index.ts";
+import { runAsStudy } from "../../../src/study/single-run-study.ts";
+import { writeHeadline } from "../../../src/views/conclusion/headline.ts";
+import { lifeNotes } from "../../../src/views/conclusion/life-notes.ts";
 import { mqttMetrics, sample } from "../../reports/sample.ts";
 
 export type Made = Partial<Metrics> & { readonly kind: string; readonly readsTruth?: boolean };
@@ -31,6 +35,11 @@ export const lives = (years: number) => {
 
 /** The full conclusion of a run, one sentence per line. */
 export const all = (result: RunResult) => {
-  const { headline, reasons, confidence, caveats } = verdictOf(result);
-  return [headline, ...reasons, confidence, ...caveats].join("\n");
+  const { method, sections, warnings } = runAnswer(result);
+  const explaining = ["energy", "batteries", "alarms", "caveats", "notes", "other-warnings"];
+  const lines = sections.flatMap(({ id, lines }) => (explaining.includes(id) ? lines : []));
+  const study = runAsStudy(result);
+  return [...writeHeadline(concludeStudy(study)), method, ...lifeNotes(study, study.arms), ...lines, ...warnings].join(
+    "\n",
+  );
 };

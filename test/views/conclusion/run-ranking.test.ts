@@ -5,9 +5,11 @@
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { runAnswer } from "../../../src/features/compare/answer.ts";
-import { verdictOf } from "../../../src/features/compare/index.ts";
+import { runAnswer } from "../../../src/features/answer/answer.ts";
 import type { Metrics } from "../../../src/run/result.ts";
+import { concludeRun } from "../../../src/study/conclusion/index.ts";
+import { runAsStudy } from "../../../src/study/single-run-study.ts";
+import { lifeNotes } from "../../../src/views/conclusion/life-notes.ts";
 import { rankRun } from "../../../src/views/conclusion/run-ranking.ts";
 import { mqttMetrics } from "../../reports/sample.ts";
 import { all as conclusionText, lives as lifetimeYears, type Made, resultOf } from "./made.ts";
@@ -31,17 +33,16 @@ describe("the ranking of a run", () => {
   });
 });
 
-describe("the machine-readable outcome", () => {
-  const conclusionWithResonance = (metrics: Partial<Made>) =>
-    verdictOf(resultOf({ m: mqtt, r: { ...resonance, ...alarms, ...metrics } }));
+describe("the conclusion of a run", () => {
+  const withResonance = (metrics: Partial<Made>) => resultOf({ m: mqtt, r: { ...resonance, ...alarms, ...metrics } });
+  /** The eligible protocols, the best first. */
+  const eligibleIn = (result) =>
+    concludeRun(result).groups[0].protocols.flatMap(({ protocol, isEligible }) => (isEligible ? protocol : []));
 
-  it("names the better protocol, or is close if lifetimes are within 5 %", () => {
-    const outcomeAtYears = (years: number) => conclusionWithResonance(lifetimeYears(years)).outcome;
-    expect(outcomeAtYears(5.5)).toBe("Resonance");
-    expect(outcomeAtYears(5.2)).toBe("close");
-    expect(outcomeAtYears(4.8)).toBe("close");
-    expect(outcomeAtYears(4.5)).toBe("MQTT");
-    expect(conclusionWithResonance({})).toMatchObject({ best: "r" });
+  it("lists the protocol with the longer life first, and names no winner on one seed", () => {
+    const atYears = (years: number) => concludeRun(withResonance(lifetimeYears(years))).groups[0];
+    expect(atYears(5.5)).toMatchObject({ outcome: "undecided", protocols: [{ protocol: "r" }, { protocol: "m" }] });
+    expect(atYears(4.5)).toMatchObject({ outcome: "undecided", protocols: [{ protocol: "m" }, { protocol: "r" }] });
   });
 
   it.each<[string, Partial<Made>]>([
@@ -50,9 +51,8 @@ describe("the machine-readable outcome", () => {
     ["misses events", { missedEvents: 40 }],
     ["reads the ground truth", { readsTruth: true }],
   ])("excludes a protocol that %s", (_, metrics) => {
-    const verdict = conclusionWithResonance(metrics);
-    expect(verdict).toMatchObject({ outcome: "none", best: "m" });
-    expect(verdict.caveats[0]).toMatch(/^r /);
+    expect(eligibleIn(withResonance({}))).toEqual(["r", "m"]);
+    expect(eligibleIn(withResonance(metrics))).toEqual(["m"]);
   });
 
   it("does not depend on the number of subscribers, and never favours a protocol that misses half of the events", () => {
@@ -62,12 +62,12 @@ describe("the machine-readable outcome", () => {
         fc.pre(missed <= trueEvents);
         const withSubscribers = (each: number) => {
           const truth = { events: trueEvents * each, trueEvents };
-          return verdictOf(
+          return eligibleIn(
             resultOf({ m: { ...mqtt, ...truth }, r: { ...resonance, ...truth, missedEvents: missed * each } }),
           );
         };
-        expect(withSubscribers(subscribers).outcome).toBe(withSubscribers(1).outcome);
-        if (missed * 2 >= trueEvents) expect(withSubscribers(1).best).toBe("m");
+        expect(withSubscribers(subscribers)).toEqual(withSubscribers(1));
+        if (missed * 2 >= trueEvents) expect(withSubscribers(1)[0]).toBe("m");
       }),
     );
   });
@@ -76,7 +76,7 @@ describe("the machine-readable outcome", () => {
     const ratio = fc.double({ min: 0, max: 1, noNaN: true });
     fc.assert(
       fc.property(ratio, ratio, fc.double({ min: 0.01, max: 9, noNaN: true }), (mqttPdr, resonancePdr, years) => {
-        const { best } = verdictOf(
+        const [best] = eligibleIn(
           resultOf({
             m: { ...mqtt, deliveryRatio: mqttPdr },
             r: { ...resonance, deliveryRatio: resonancePdr, ...lifetimeYears(years) },
@@ -88,18 +88,21 @@ describe("the machine-readable outcome", () => {
     );
   });
 
-  it("has the answer to the default question as its headline, although the run asks none", () => {
-    const result = resultOf({ m: mqtt, r: resonance });
-    expect(runAnswer(result).headline).toEqual([]);
-    expect(verdictOf(result).headline).toMatch(/7 years/);
-    expect(verdictOf(result).headline).toBe(runAnswer({ ...result, verdict: { by: "lifetime" } }).headline.join(" "));
-  });
-
   it("has a reason if one radio state dominates the energy, and a caveat if nodes died or no alarms are defined", () => {
-    const usual = conclusionWithResonance({});
+    const caveatsOf = (result) => {
+      const { sections, warnings } = runAnswer(result);
+      const isCaveat = (id: string) => ["caveats", "notes", "other-warnings"].includes(id);
+      const study = runAsStudy(result);
+      return [
+        ...lifeNotes(study, study.arms),
+        ...sections.flatMap(({ id, lines }) => (isCaveat(id) ? lines : [])),
+        ...warnings,
+      ];
+    };
+    const usual = caveatsOf(withResonance({}));
     const idle = { energyJ: 100, energyByStateJ: { sleep: 10, cpu: 0, transmit: 0, receive: 0, idleListening: 90 } };
-    expect(conclusionWithResonance(idle).reasons.join()).toMatch(/90 %.* r\./);
-    expect(conclusionWithResonance({ deaths: 3 }).caveats).toHaveLength(usual.caveats.length + 1);
+    expect(conclusionText(withResonance(idle))).toMatch(/90 %.* r\./);
+    expect(caveatsOf(withResonance({ deaths: 3 }))).toHaveLength(usual.length + 1);
     const unknown = {
       events: null,
       trueEvents: null,
@@ -107,7 +110,7 @@ describe("the machine-readable outcome", () => {
       anomalousWindows: null,
       missedAnomalousWindows: null,
     };
-    expect(verdictOf(resultOf({ m: { ...mqtt, ...unknown } })).caveats).toHaveLength(usual.caveats.length + 1);
+    expect(caveatsOf(resultOf({ m: { ...mqtt, ...unknown } }))).toHaveLength(usual.length + 1);
   });
 });
 

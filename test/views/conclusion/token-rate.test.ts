@@ -4,10 +4,10 @@
  */
 
 import { describe, expect, it } from "vitest";
-import { resultText } from "../../../src/features/compare/index.ts";
+import { resultText } from "../../../src/features/answer/index.ts";
 import { compareStudy } from "../../../src/study/comparison.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
-import { toVerdict } from "../../../src/study/conclusion/released/verdict.ts";
+import { toConclusion } from "../../../src/study/conclusion/conclusion-data.ts";
 import { type MadeArm, studyOf } from "../../study/conclusion/made-study.ts";
 import { sweepText } from "../../support/sweep-text.ts";
 import { all as conclusionText, resultOf } from "./made.ts";
@@ -61,9 +61,11 @@ describe("the conclusion for language models", () => {
 
   it("never recommends a configuration that generates no tokens", () => {
     const study = studyOf([arm("stuck", () => null), arm("working", () => 3)], 12);
-    const [finding] = toVerdict(concludeStudy(study)).circumstances;
-    // "alone": only one arm is eligible. "silent": the other produces nothing.
-    expect(finding).toMatchObject({ kind: "tokenTime", outcome: "alone" });
+    expect(toConclusion(concludeStudy(study))).toMatchObject({
+      by: "tokensPerS",
+      groups: [{ winner: "working", protocols: [{ isEligible: true }, { isEligible: false }] }],
+    });
+    // "silent": it produces nothing.
     expect(compareStudy(study).groups[0].arms.map(({ failing }) => failing)).toEqual(["silent", undefined]);
   });
 });

@@ -93,23 +93,17 @@ describe("the advice for a log", () => {
   });
 
   it("is reproduced by a sweep of that scenario, in the same folder and in a new one", async () => {
-    const sweepAnswers = async (folder: string) => {
+    const sweepConclusion = async (folder: string) => {
       const sweep = await called("sweep", join(out, "scenario.yaml"), "--out", folder, "--json");
       expect(sweep.code, sweep.stderr).toBe(0);
-      return JSON.parse(sweep.stdout).answers;
+      return JSON.parse(sweep.stdout).conclusion;
     };
-    const inSameFolder = await sweepAnswers(out);
-    const inNewFolder = await sweepAnswers(join(temporary.folder, "alone"));
+    const inSameFolder = await sweepConclusion(out);
+    const inNewFolder = await sweepConclusion(join(temporary.folder, "alone"));
     expect(inNewFolder).toEqual(inSameFolder);
     expect(headlineIn(out)).toBe(headline);
-    // A claim is an estimate with a range. Only the ranges differ: those of the advice also cover periods outside the log.
-    const withoutRanges = ({ claims, ...answer }) => ({
-      ...answer,
-      claims: claims.map(({ range: _range, ...claim }) => claim),
-    });
-    expect(inSameFolder.map(withoutRanges)).toEqual([withoutRanges(advice.answer)]);
-    for (const [i, { range }] of advice.answer.claims.entries())
-      expect(range.low).toBeLessThanOrEqual(inSameFolder[0].claims[i].range.low);
+    expect(advice.conclusion.groups[0].protocols.length).toBeGreaterThan(1);
+    expect(inSameFolder).toEqual(advice.conclusion);
   }, 240_000);
 });
 

@@ -43,7 +43,7 @@ describe("the advise() API", () => {
       onNote: (sentence) => notes.push(sentence),
       onProgress: ({ stage }) => stages.add(stage),
     });
-    expect(advice.answer?.claims.length).toBeGreaterThan(0);
+    expect(advice.conclusion?.groups[0].protocols.length).toBeGreaterThan(0);
     expect(notes.join("\n")).toMatch(/readings\.csv[\s\S]*Preliminary: /);
     // The stages of the preliminary result and of the final comparison.
     expect([...stages]).toEqual(expect.arrayContaining(["look", "judge"]));

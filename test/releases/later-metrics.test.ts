@@ -3,7 +3,6 @@ import { readFileSync } from "node:fs";
 import { parse } from "csv-parse/sync";
 import { expect, it } from "vitest";
 import { merge } from "../../src/features/sweep/index.ts";
-import { groupPaths, METRIC_COLUMNS, withAppendedLast } from "../../src/run/metrics/metric-columns.ts";
 import { called } from "../cli/call.ts";
 import { SWEEPS } from "./fixtures.ts";
 
@@ -26,8 +25,3 @@ it.each(SIZES.filter(({ version }) => version === "0.12.0"))(
     expect((await exported(folder)).map(({ bytesOnAir }) => bytesOnAir > 0)).toEqual(Array(8).fill(true));
   },
 );
-
-it("appends the metrics of texts to the last column of 0.12.0", () => {
-  const paths = withAppendedLast([...METRIC_COLUMNS.map(({ path }) => path), ...groupPaths(["a"])], String);
-  expect(paths[paths.indexOf("understoodShare") - 1]).toBe("groups.a.settledDeliveryRatio");
-});

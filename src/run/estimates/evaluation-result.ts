@@ -1,11 +1,5 @@
 /** The result of evaluating subscribers' estimates against the ground truth. */
 
-import type {
-  ABSOLUTE_ERROR_METRICS,
-  OVERALL_ESTIMATION_METRICS,
-  STATE_METRICS,
-} from "../metrics/declared/estimation-metrics.ts";
-import type { MetricsOf } from "../metrics/metric-types.ts";
 import type { AlarmOutcome, BeliefMetrics } from "../result.ts";
 import type { AllClearTally } from "./all-clears.ts";
 import type { FirstEstimates } from "./error-settling.ts";
@@ -46,10 +40,7 @@ export interface EstimateTrace {
 /** Accuracy of the subscribers' estimates. */
 export interface Evaluation {
   readonly metrics: BeliefMetrics;
-  readonly overallMetrics: MetricsOf<typeof OVERALL_ESTIMATION_METRICS>;
-  readonly absoluteErrors: MetricsOf<typeof ABSOLUTE_ERROR_METRICS>;
   readonly allClears: AllClearTally;
-  readonly stateMetrics: MetricsOf<typeof STATE_METRICS>;
   readonly stateScores: StateScores;
   /** The error in each half of the measured time. */
   readonly halfErrors: readonly [number | null, number | null];

@@ -1,7 +1,7 @@
 /** Chooses and groups the rows of a run's table of all metrics. */
 
 import type { Row } from "../../../reports/answer/answer.ts";
-import { METRICS, type MetricName } from "../../run/metrics/catalogue.ts";
+import type { MetricName } from "../../run/metrics/catalogue.ts";
 import { metricValue } from "../../run/metrics/metric-value.ts";
 import { describeMetric, MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import type { Metrics, RunResult } from "../../run/result.ts";
@@ -60,13 +60,9 @@ export function metricGroups(result: RunResult): readonly MetricGroup[] {
     ),
     optionalGroup("Movement", "linkChangesPerMin", "outOfRangeShare", "surveyedSteps"),
     optionalGroup("After the last fault", "recoveryS", "unheardAfterFaults"),
-    optionalGroup("Other metrics", ...UNPLACED),
+    optionalGroup("Texts", "understoodShare", "siteTexts", "worstUnderstoodShare", "allClears", "missedAllClears"),
   ].filter(({ rows }) => rows.length > 0);
 }
-
-const NAMES = Object.keys(METRICS) as MetricName[];
-/** The headings above cover the catalogue up to this metric, so a new one needs no entry here. */
-const UNPLACED = NAMES.slice(NAMES.indexOf("overallRmse") + 1);
 
 const RPL_ROWS = [
   "routeHops",

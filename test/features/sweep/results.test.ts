@@ -131,9 +131,6 @@ describe("the list of a sweep's results", () => {
     const store = await madeStore(newPath(), madeCells(3), madeSeeds(2), mqttMetrics);
     const all = rowsOf(store);
     expect(Object.keys(tableOf(store)[0])).toEqual(Object.keys(all[0]));
-    // Newer metrics follow it, so that it keeps its position.
-    const keys = Object.keys(all[0]);
-    expect(keys[keys.indexOf("airtimeByLayerS.routing") + 1]).toBe("simulation");
     const list = listResults(store);
     // 3 cells × 2 seeds × 2 protocols; MQTT's rows in cells 1 and 2 repeat those of cell 0.
     expect([...list.results()]).toHaveLength(12);

@@ -10,8 +10,8 @@ import { evaluateScene, type Update } from "./scene.ts";
 /** Readings 0, 10, 0, 10 for 10 µs each: range 10, variance 25. */
 function errorsOf(received: readonly Update[], offset = 0) {
   const samples = [0, 10, 0, 10].map((value, i) => [10 * i, value + offset] as const);
-  const { metrics, overallMetrics } = evaluateScene({ durationUs: 40, periodUs: 10, samples, received: [received] });
-  return { nrmse: metrics.nrmse, unknown: metrics.unknownShare, overall: overallMetrics.overallNrmse };
+  const { metrics } = evaluateScene({ durationUs: 40, periodUs: 10, samples, received: [received] });
+  return { nrmse: metrics.nrmse, unknown: metrics.unknownShare, overall: metrics.overallNrmse };
 }
 const withoutDelay = (...ordinals: number[]) => ordinals.map((ordinal) => ({ ordinal, atUs: 10 * ordinal }));
 

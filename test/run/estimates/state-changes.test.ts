@@ -20,8 +20,7 @@ function sceneOf(states, arrivals, more = {}): Scene {
 }
 
 function evaluate(scene) {
-  const { metrics, overallMetrics, stateMetrics } = evaluateScene(scene);
-  return { ...metrics, ...overallMetrics, ...stateMetrics };
+  return evaluateScene(scene).metrics;
 }
 
 describe("the evaluation of states", () => {

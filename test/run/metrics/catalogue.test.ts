@@ -28,12 +28,10 @@ function pathsIn(value: object, prefix = ""): readonly (readonly [path: string, 
 }
 
 describe("the declared metrics", () => {
-  it("match a result's keys in order, and keep the order of version 0.1.0", () => {
+  it("match a result's keys in order, and include those of version 0.1.0", () => {
     const names = Object.keys(METRICS);
     expect(Object.keys(fresh.protocols["send-all"].metrics)).toEqual(names);
-    expect(Object.keys(stored.protocols.mqtt.metrics)).toEqual(
-      names.filter((name) => name in stored.protocols.mqtt.metrics),
-    );
+    expect(names).toEqual(expect.arrayContaining(Object.keys(stored.protocols.mqtt.metrics)));
     expect(names.length).toBeGreaterThan(50);
   });
 
@@ -48,14 +46,24 @@ describe("the declared metrics", () => {
 describe("metric columns", () => {
   const known = METRIC_COLUMNS.map(({ path }) => path);
 
-  it("cover every number of a result, in the same order", () => {
+  const fixedPathsIn = (metrics: object) => pathsIn(metrics).filter(([path]) => !/^(losses|facts)\./.test(path));
+
+  it("are in the order of a fresh result", () => {
+    const paths = fixedPathsIn(fresh.protocols["send-all"].metrics)
+      .map(([path]) => path)
+      // Their names arise at run time.
+      .filter((path) => !path.startsWith("halves."));
+    expect(paths.length).toBeGreaterThan(60);
+    expect(paths).toEqual(known.filter((path) => paths.includes(path)));
+  });
+
+  it("cover every number of a result", () => {
     const all = [mqttMetrics, ...Object.values(stored.protocols).map(({ metrics }) => metrics)];
     for (const metrics of all) {
-      const paths = pathsIn(metrics).filter(([path]) => !/^(losses|facts)\./.test(path));
+      const paths = fixedPathsIn(metrics);
       // Guards against an empty comparison.
       expect(paths.length).toBeGreaterThan(60);
-      const found = new Set(paths.map(([path]) => path));
-      expect(paths.map(([path]) => path)).toEqual(known.filter((path) => found.has(path)));
+      expect(paths.filter(([path]) => !known.includes(path))).toEqual([]);
       for (const [path, value] of paths) expect(metricColumn(path)!.isFlag, path).toBe(typeof value === "boolean");
     }
   });

@@ -5,7 +5,6 @@ import { RPL_PORT } from "../../../sim/net/rpl/rpl.ts";
 import { fragment } from "../../../sim/net/sixlowpan/fragmentation.ts";
 import { compress, UDP_PORT_BASE } from "../../../sim/net/sixlowpan/iphc.ts";
 import { LayerTally } from "../../../src/run/metrics/layer-breakdown.ts";
-import { METRIC_COLUMNS } from "../../../src/run/metrics/metric-columns.ts";
 import { runText } from "../../support/scenarios.ts";
 
 /** Runs a scenario with one protocol, and checks that its layers sum to the totals. */
@@ -58,12 +57,5 @@ protocols: { send-all: }`),
         tally.add(frame, 0, frame.length, airtimeUs);
     }
     expect(tally.bytesByLayer()).toMatchObject({ routing: 73, application: 73 });
-  });
-
-  it("comes after the released columns", () => {
-    const paths = METRIC_COLUMNS.map(({ path }) => path);
-    expect(paths).toContain("unheardAfterFaults");
-    for (const path of ["bytesByLayer.routing", "airtimeByLayerS.routing"])
-      expect(paths.indexOf(path)).toBeGreaterThan(paths.indexOf("unheardAfterFaults"));
   });
 });

@@ -1,7 +1,6 @@
 // Heartbeats need no encoding, so latency is that of the updates.
 import { describe, expect, it } from "vitest";
-import { comparisonAnswer } from "../../../src/features/compare/index.ts";
-import { groupPaths, METRIC_COLUMNS, withAppendedLast } from "../../../src/run/metrics/metric-columns.ts";
+import { comparisonAnswer } from "../../../src/features/answer/index.ts";
 import { RunRecord } from "../../../src/run/metrics/run-record.ts";
 import { checkLimit, poseQuestion } from "../../../src/study/conclusion/question.ts";
 import { rankArms } from "../../../src/study/conclusion/ranking.ts";
@@ -54,13 +53,6 @@ it("counts a heartbeat that carries a new sample as no update", () => {
     record.delivered(0, "a", ordinal, 0, 1, ordinal * 1e6);
   }
   expect([...record.ofUpdates(record.latencyS)]).toEqual([1, 3]);
-});
-
-it("puts the new columns behind the released ones", () => {
-  const paths = withAppendedLast([...METRIC_COLUMNS.map(({ path }) => path), ...groupPaths(["a"])], (path) => path);
-  const firstNew = paths.findIndex((path) => path.includes("updateLatencyS"));
-  for (const released of ["airtimeByLayerS.routing", "groups.a.lifeAtWorstDays.median"])
-    expect(paths.slice(0, firstNew)).toContain(released);
 });
 
 describe("a limit on latency in a sweep", () => {

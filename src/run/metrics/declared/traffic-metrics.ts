@@ -12,6 +12,8 @@ export function countForwards(counters: ReadonlyMap<string, number>): number {
   return Math.max(0, (counters.get("forwarded") ?? 0) - (counters.get("withdrawn") ?? 0));
 }
 
+const countNodes = ({ world }: RunTotals): number => world.spec.nodes.filter(({ isGateway }) => !isGateway).length;
+
 export const TRAFFIC_METRICS = {
   samples: metric("number", "", {
     label: "samples taken",
@@ -109,10 +111,6 @@ export const TRAFFIC_METRICS = {
     compute: ({ load }) => (load === undefined ? null : { mean: load.mean, max: load.max }),
     rows: quantileRows("percent", ["mean", "max"]),
   }),
-} satisfies MetricDeclarations<RunTotals>;
-
-/** Messages by purpose, counted alike whether a protocol keeps alive with messages or with pings. */
-export const MESSAGE_PURPOSE_METRICS = {
   updates: metric("number", "", {
     label: "updates",
     better: "less",
@@ -129,25 +127,18 @@ export const MESSAGE_PURPOSE_METRICS = {
     compute: ({ record }) => record.repeats + record.heartbeatSamples + record.pings,
     rows: [{ as: "count" }],
   }),
-} satisfies MetricDeclarations<RunTotals>;
-
-export const SIZE_METRICS = {
   nodes: metric("number", "", {
     label: "nodes",
     doc: "number of nodes, without gateways",
-    compute: ({ world }) => world.spec.nodes.filter(({ isGateway }) => !isGateway).length,
+    compute: countNodes,
   }),
-} satisfies MetricDeclarations<RunTotals>;
-
-/** Traffic in terms that do not depend on the size and length of a run. */
-export const MESSAGE_RATE_METRICS = {
   messagesPerNodeHour: optionalMetric("number", "", {
     label: "messages per node-hour",
     better: "less",
     doc: "`transmissions`, divided by `nodes` and by the hours after the warm-up",
     compute: (totals) => {
       const { durationUs, warmupUs = 0 } = totals.world.spec;
-      const nodeHours = (SIZE_METRICS.nodes.compute(totals) * (durationUs - warmupUs)) / (3600 * US_PER_S);
+      const nodeHours = (countNodes(totals) * (durationUs - warmupUs)) / (3600 * US_PER_S);
       return nodeHours > 0 ? totals.record.transmissions / nodeHours : null;
     },
   }),

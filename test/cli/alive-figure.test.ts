@@ -13,7 +13,7 @@ temporary.write(
   `title: Line
 duration: 30 min
 lifetime: followed
-nodes: { count: 4, placement: { kind: line, spacing: 55 m, gateway: end } }
+nodes: { count: 4, placement: { kind: line, spacing: 43 m, gateway: end } }
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 1 s } }
 channel: { pathLoss: { kind: log-distance, exponent: 3, shadowing: 0 dB } }
 battery: { capacity: 5 mAh }

@@ -39,7 +39,12 @@ describe("the nodes that move", () => {
 
   it("can be the leaves of the placement, which then stay leaves", () => {
     const groups = "nodes.groups=[{ who: leaves, mobility: { kind: random-waypoint, speed: 1 m/s } }]";
-    const { nodes, movement } = builtOf("nodes.mains=none", "nodes.mobility=none", groups).world;
+    const { nodes, movement } = builtOf(
+      "nodes.mains=none",
+      "nodes.mobility=none",
+      "nodes.placement.spacing=50 m",
+      groups,
+    ).world;
     expect(movement.tracks.map(Boolean)).toEqual(nodes.map(({ isLeaf }) => isLeaf === true));
   });
 

@@ -11,7 +11,7 @@ const grid = (count: number, spacing: string, gateways = 1) => ({
 });
 
 describe("under routing: rpl, among standing nodes", () => {
-  const site = { duration: "20 min", nodes: grid(9, "60 m"), radio: "ieee802154" };
+  const site = { duration: "20 min", nodes: grid(9, "50 m"), radio: "ieee802154" };
   const protocols = { flood: { kind: "send-all", route: "flood" }, tree: { kind: "send-all" } };
 
   it("a tree pays for RPL and a flood does not", () => {

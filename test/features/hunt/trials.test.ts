@@ -158,7 +158,7 @@ describe("trials", () => {
   it.each([
     ["a grid with long rows", { topology: { kind: "grid", columns: 10 } }],
     ["a regular graph", { topology: { kind: "random-regular", degree: 3 }, nodes: { count: 29 } }],
-    ["a random field", placed({ kind: "random", width: "300 m", height: "300 m" })],
+    ["a random field", placed({ kind: "random", width: "200 m", height: "200 m" })],
     ["points", placed({ kind: "points", nodes: Array.from({ length: 9 }, (_, i) => [`${20 * i} m`, "0 m"]) }, 9)],
     ["no gateway", { audience: "all" }],
     [

@@ -21,12 +21,12 @@ protocols: { udp: { kind: send-all, route: tree } }
 
 function outcome(spacingM: number, ...set: string[]) {
   const { diagnostics, protocols } = runText(line(spacingM), set);
-  const own = diagnostics.filter(({ code }) => code === "former-range" || code === "cca-below-board");
+  const own = diagnostics.filter(({ code }) => code === "cca-below-board");
   return { codes: codesOf(own), warning: own[0], pdr: protocols.udp.metrics.deliveryRatio };
 }
 
 describe("the CCA threshold", () => {
-  it("is never replaced if it is written", () => {
+  it("can call for relays that the MAC modes rule out", () => {
     const set = ["nodes.mains=relays", "radio.ccaThreshold=8 dB"];
     expect(() => outcome(30, ...set)).toThrow(expect.objectContaining({ path: ["radio", "listening"] }));
   });
@@ -74,33 +74,27 @@ describe("the CCA threshold", () => {
   });
 });
 
-describe("a site that is in range only with the former default", () => {
+describe("a site whose signals are below the CCA threshold", () => {
   it.each([
-    [[], ["node-1", "node-2", "node-3"]],
+    [[], /out of reach/],
     // The first leaf polls the gateway, which needs no wake-up.
-    [["radio.leaves=sleepy-leaf"], ["node-3", "node-2"]],
-  ])("is simulated, and the warning's line restores it: %j", (set, nodes) => {
-    const { warning, pdr } = outcome(60, ...set);
-    expect(pdr).toBeLessThan(0.6);
-    expect(warning).toMatchObject({ code: "former-range", values: { nodes } });
-    const restored = outcome(60, ...set, `${warning.path}=${warning.values.value}`);
-    expect(restored).toMatchObject({ codes: ["cca-below-board"], pdr: 1 });
+    [["radio.leaves=sleepy-leaf"], /no parent in range/],
+  ])("is refused, unless a lower threshold is written: %j", (set, refusal) => {
+    expect(() => outcome(60, ...set)).toThrow(refusal);
+    expect(outcome(60, ...set, "radio.ccaThreshold=5 dB")).toMatchObject({ codes: ["cca-below-board"], pdr: 1 });
   });
 
-  it("gets the warning although one node moves", () => {
-    const moving = "nodes.mobility={ kind: gauss-markov, speed: 0.001 m/s, share: 34 % }";
-    expect(outcome(60, "routing=rpl", moving).codes).toEqual(["former-range"]);
-  });
-
-  it("gets the start of the former ladder, if it has that of the present one", () => {
-    expect(outcome(86, "radio.ccaThreshold=8 dB").warning.values.value).toBe("0 dB");
-  });
-
-  it("needs neither if only leaves with CSL use the longer links", () => {
+  it("is simulated if only leaves with CSL use the longer links", () => {
     expect(outcome(20, "radio.leaves=csl")).toMatchObject({ codes: [], pdr: 1 });
   });
 
-  it("differs from one that is out of range with both, which is refused", () => {
-    expect(() => outcome(86)).toThrow(/out of reach/);
+  it.each([
+    ["lpl", true],
+    ["always-on", false],
+    ["tsch", false],
+  ])("has that threshold in its refusal only if the mode wakes on it: %s", (mode, isNamed) => {
+    const refusal = () => outcome(500, `radio.listening=${mode}`);
+    expect(refusal).toThrow(/out of reach/);
+    expect(refusal).toThrow(isNamed ? /CCA threshold/ : /^(?!.*CCA threshold)/s);
   });
 });

@@ -1,5 +1,6 @@
 /**
- * A result folder can contain user code. Commands list those files before they execute them, and --no-code refuses with exit code 2.
+ * A result folder can contain user code. Commands list those files before they execute them. Without --trust-code a script is
+ * refused with exit code 2, as with --no-code.
  * `called` runs the command line as if piped. `SCENARIO` is three nodes in a line with the seed "three"; "own.yaml" adds a user protocol.
  */
 import { createHash } from "node:crypto";
@@ -53,6 +54,14 @@ function freshCopy(name = "run") {
   return { folder, module, files: [module, helper] };
 }
 
+/** A script is refused with --no-code, and without any flag. */
+async function expectRefusal(words: readonly string[], files: readonly string[]) {
+  for (const flags of [["--no-code"], []]) {
+    const { code, stdout, stderr } = await called(...words, ...flags);
+    expect({ code, stdout, files: listedFiles(stderr) }).toEqual({ code: 2, stdout: "", files });
+  }
+}
+
 describe.each([
   "explain DIR",
   "explain DIR/checkpoint.json",
@@ -64,28 +73,23 @@ describe.each([
   "run DIR/resolved.yaml --only mine",
   "validate DIR/resolved.yaml",
 ])("%s", (line) => {
-  it("runs nothing with --no-code, and otherwise warns", async () => {
+  it("runs the code only with --trust-code", async () => {
     const { folder, module, files } = freshCopy();
     const words = line.split(" ").map((word) => word.replace("DIR", folder));
-    const refused = await called(...words, "--no-code");
-    expect(refused.code).toBe(2);
-    expect(refused.stdout).toBe("");
-    expect(listedFiles(refused.stderr)).toEqual(files);
+    await expectRefusal(words, files);
     expect(hasRun(module)).toBe(false);
-    const warned = await called(...words);
-    expect(warned.code).toBe(0);
-    expect(listedFiles(warned.stderr)).toEqual(files);
+    const trusted = await called(...words, "--trust-code");
+    expect(trusted.code).toBe(0);
+    expect(listedFiles(trusted.stderr)).toEqual(files);
     expect(hasRun(module)).toBe(true);
   });
 });
 
-it.each(["sweep", "break-even", "node --name gateway --peers -"])(
-  "%s lists the code files and runs none with --no-code",
+it.each(["sweep", "break-even", "hunt", "train", "node --name gateway --peers -"])(
+  "%s lists the code files and runs none without --trust-code",
   async (line) => {
     const { folder, module, files } = freshCopy();
-    const { code, stderr } = await called(...line.split(" "), join(folder, "resolved.yaml"), "--no-code");
-    expect(code).toBe(2);
-    expect(listedFiles(stderr)).toEqual(files);
+    await expectRefusal([...line.split(" "), join(folder, "resolved.yaml")], files);
     expect(hasRun(module)).toBe(false);
   },
 );
@@ -106,7 +110,7 @@ it("lists code outside the folder, even if the scenario is not valid UTF-8", asy
   // A YAML comment ("#") with a byte that is invalid in UTF-8.
   appendFileSync(resolved, Buffer.from([0x23, 0xff]));
   writeFileSync(manifest, readFileSync(manifest, "utf8").replace(before, hash()));
-  const { stderr } = await called("replay", folder);
+  const { stderr } = await called("replay", folder, "--trust-code");
   expect(listedFiles(stderr)).toEqual([inFolder("outside.ts"), inFolder("helper.ts")]);
   expect(hasRun(outside)).toBe(true);
 });
@@ -116,12 +120,11 @@ describe("a sweep's folder", () => {
     "is guarded in %s",
     async (line) => {
       const words = [...line.split(" "), inFolder("sweep")];
-      const [refused, warned] = [await called(...words, "--no-code"), await called(...words)];
       const files = [inFolder("mine.ts"), inFolder("helper.ts")];
-      expect(refused.code).toBe(2);
-      expect(listedFiles(refused.stderr)).toEqual(files);
-      expect(warned.code).toBe(0);
-      expect(listedFiles(warned.stderr)).toEqual(files);
+      await expectRefusal(words, files);
+      const trusted = await called(...words, "--trust-code");
+      expect(trusted.code).toBe(0);
+      expect(listedFiles(trusted.stderr)).toEqual(files);
     },
   );
 

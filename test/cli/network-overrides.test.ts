@@ -41,7 +41,7 @@ it("overrides the power of a custom radio that --set names", async () => {
   const own = await json(`run ./global.yaml ${radio} --set protocols.coap.radio.txPower=-12dBm --out ./custom`);
   expect(own.protocols).toEqual((await json(`run ./global.yaml ${radio} --set radio.txPower=-12dBm`)).protocols);
   expect(own.protocols).not.toEqual((await json(`run ./global.yaml ${radio}`)).protocols);
-  await json("replay ./custom --verify");
+  await json("replay ./custom --verify --trust-code");
 });
 
 it("sweeps an override, and repeats a cell", async () => {

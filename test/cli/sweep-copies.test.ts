@@ -203,7 +203,8 @@ it("a run's folder opens after a conversion of line ends", async () => {
   writeProject("single", WITH_MODULE);
   await succeeds("run ./single/s.yaml --save-at 1min --out ./run");
   convertToCrlf("run");
-  for (const line of ["report ./run", "replay ./run --verify", "resume ./run"]) await succeeds(line);
+  for (const line of ["report ./run", "replay ./run --verify --trust-code", "resume ./run --trust-code"])
+    await succeeds(line);
 });
 
 it("a refusal of merge names the seeds, options and line that differ", async () => {

@@ -17,8 +17,8 @@ it("a result folder holds the program's log, can be overwritten, and cannot be r
   expect(await called("run", file, "--out", out, "--save-at", "10 s")).toMatchObject({ code: 0 });
   // One line from the node and one from the gateway.
   expect(readFileSync(join(out, "log.txt"), "utf8")).toMatch(/^([\d.]+ s {2}p {2}\S+: hello\n){2}$/);
-  expect(await called("resume", out, "--set", "seed=2")).toMatchObject({ code: 0 });
-  expect(await called("resume", out, "--set", "protocols.p.env.A=1")).toMatchObject({ code: 2 });
+  expect(await called("resume", out, "--trust-code", "--set", "seed=2")).toMatchObject({ code: 0 });
+  expect(await called("resume", out, "--trust-code", "--set", "protocols.p.env.A=1")).toMatchObject({ code: 2 });
   expect(await called("run", file, "--only", "send-all", "--out", out)).toMatchObject({ code: 0 });
   expect(existsSync(join(out, "log.txt"))).toBe(false);
 });

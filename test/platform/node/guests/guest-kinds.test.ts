@@ -127,8 +127,8 @@ describe.each([
     await succeeds(folder, "run", "./s.yaml", "--out", "./out", "--save-at", "30 s");
     cpSync(join(folder, "out"), join(elsewhere, "out"), { recursive: true });
     rmSync(folder, { recursive: true });
-    await succeeds(elsewhere, "replay", "./out", "--verify");
-    await succeeds(elsewhere, "resume", "./out");
+    await succeeds(elsewhere, "replay", "./out", "--trust-code", "--verify");
+    await succeeds(elsewhere, "resume", "./out", "--trust-code");
     const refused = await calledIn(elsewhere, "replay", "./out", "--no-code");
     expect(refused.code).toBe(2);
     expect(refused.stderr).toContain(`code-1/${copy}`);
@@ -145,7 +145,7 @@ describe("a sweep of a program", () => {
     };
     const [tenBytes, twentyBytes] = await digests();
     expect(tenBytes).not.toBe(twentyBytes);
-    await succeeds(folder, "run", "./out", "--cell", "1", "--seed", "1");
+    await succeeds(folder, "run", "./out", "--cell", "1", "--seed", "1", "--trust-code");
     writeFileSync(join(folder, SIZE_FILE), `${readFileSync(join(folder, SIZE_FILE))} module.exports += 10;`);
     expect((await digests())[0]).toBe(twentyBytes);
   });

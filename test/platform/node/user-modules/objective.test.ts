@@ -125,9 +125,11 @@ protocols:
     expect(digestsIn(first.stdout), first.stderr).toEqual(expected);
     cpSync(join(folder, "out"), join(elsewhere, "out"), { recursive: true });
     rmSync(folder, { recursive: true });
-    const replayed = await calledIn(elsewhere, "replay", "./out");
+    const replayed = await calledIn(elsewhere, "replay", "./out", "--trust-code");
     for (const digest of expected) expect(replayed.stdout, replayed.stderr).toContain(digest);
-    expect(digestsIn((await calledIn(elsewhere, "resume", "./out", "--json")).stdout)).toEqual(expected);
+    expect(digestsIn((await calledIn(elsewhere, "resume", "./out", "--trust-code", "--json")).stdout)).toEqual(
+      expected,
+    );
   });
 
   it("is code that --no-code refuses", async () => {

@@ -56,8 +56,8 @@ describe("the example CSMA-CA", () => {
     const digest = await digestOf("run", file, "--save-at", "1 min", "--out", saved);
     expect(digest).toBeDefined();
     expect(await digestOf("run", file, "--trace", "--out", traced)).toEqual(digest);
-    expect(await digestOf("resume", saved, "--set", "protocols.mine.queue=9")).toEqual(digest);
-    expect(await digestOf("resume", saved, "--set", "protocols.mine.padding=9")).not.toEqual(digest);
+    expect(await digestOf("resume", saved, "--trust-code", "--set", "protocols.mine.queue=9")).toEqual(digest);
+    expect(await digestOf("resume", saved, "--trust-code", "--set", "protocols.mine.padding=9")).not.toEqual(digest);
   });
 });
 

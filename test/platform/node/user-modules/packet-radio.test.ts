@@ -163,7 +163,9 @@ encoder: { kind: level-hdc, range: [10 Hz, 90 Hz] }`,
     const flags = ["--only", "deadband", "--out", "./out", "--trace", "--json", ...set];
     const { assumptions } = JSON.parse((await calledIn(folder, "run", "./s.yaml", ...flags)).stdout);
     expect(assumptions.join()).toMatch(/stronger than -94 dBm.*listen before talk.*leaves sleep/);
-    expect((await calledIn(folder, "trace", "./out", "--node", "node-1", "--at", "30 s")).stdout).toContain("node-1");
-    expect((await calledIn(folder, "explain", "./out", "--node", "node-1")).stdout).toContain("node-1");
+    expect(
+      (await calledIn(folder, "trace", "./out", "--trust-code", "--node", "node-1", "--at", "30 s")).stdout,
+    ).toContain("node-1");
+    expect((await calledIn(folder, "explain", "./out", "--trust-code", "--node", "node-1")).stdout).toContain("node-1");
   });
 });

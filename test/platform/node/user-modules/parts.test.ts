@@ -87,8 +87,8 @@ describe("the example", () => {
     const [{ digest }] = Object.values<{ digest: string }>(JSON.parse(first.stdout).protocols);
     cpSync(join(folder, "out"), join(elsewhere, "out"), { recursive: true });
     rmSync(folder, { recursive: true });
-    expect((await calledIn(elsewhere, "replay", "./out")).stdout).toContain(digest);
-    expect((await calledIn(elsewhere, "resume", "./out", "--json")).stdout).toContain(digest);
+    expect((await calledIn(elsewhere, "replay", "./out", "--trust-code")).stdout).toContain(digest);
+    expect((await calledIn(elsewhere, "resume", "./out", "--trust-code", "--json")).stdout).toContain(digest);
   });
 
   it("makes a project whose types and test work", async () => {

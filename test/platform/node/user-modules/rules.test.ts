@@ -118,8 +118,9 @@ describe("a rule's state", () => {
     const { digest } = JSON.parse(first.stdout).protocols.a;
     cpSync(join(folder, "out"), join(elsewhere, "out"), { recursive: true });
     rmSync(folder, { recursive: true });
-    expect((await calledIn(elsewhere, "replay", "./out")).stdout).toContain(digest);
-    const fork = (change: string) => calledIn(elsewhere, "resume", "./out", "--json", "--set", `protocols.a.${change}`);
+    expect((await calledIn(elsewhere, "replay", "./out", "--trust-code")).stdout).toContain(digest);
+    const fork = (change: string) =>
+      calledIn(elsewhere, "resume", "./out", "--trust-code", "--json", "--set", `protocols.a.${change}`);
     expect(JSON.parse((await fork("rules.step=100")).stdout).protocols.a.metrics.recorded.n.max).toBe(1515);
     for (const other of ["stock", join(elsewhere, "other.ts")]) expect((await fork(`rules=${other}`)).code).toBe(2);
   });
@@ -347,7 +348,15 @@ describe("rules for frames", () => {
       "150 s",
       ...ONE_HOP.flatMap((one) => ["--set", one]),
     );
-    const { stdout } = await calledIn(folder, "resume", "./out", "--json", "--set", "protocols.a.threshold=1.9");
+    const { stdout } = await calledIn(
+      folder,
+      "resume",
+      "./out",
+      "--trust-code",
+      "--json",
+      "--set",
+      "protocols.a.threshold=1.9",
+    );
     expect(JSON.parse(stdout).protocols.a.metrics.latencyS.max).toBeCloseTo(200, 0);
   });
 

@@ -94,7 +94,7 @@ it("names the module and a file that its result folder lacks", async () => {
   expect((await calledIn(folder, "run", "./s.yaml", "--out", "./out")).code).toBe(0);
   rmSync(data);
   for (const words of [["replay"], ["explain"], ["diff", "./out"]]) {
-    const { code, stderr } = await calledIn(folder, ...words, "./out");
+    const { code, stderr } = await calledIn(folder, ...words, "./out", "--trust-code");
     expect(stderr).toMatch(/mine\.ts:2:.*table\.txt/);
     expect(code).toBe(2);
   }

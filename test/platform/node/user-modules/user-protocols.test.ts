@@ -43,9 +43,17 @@ describe("a run with a user protocol", () => {
     const elsewhere = project();
     cpSync(join(folder, "out"), join(elsewhere, "out"), { recursive: true });
     rmSync(folder, { recursive: true });
-    expect((await calledIn(elsewhere, "replay", "./out")).stdout).toContain(digestIn(first));
-    expect(digestIn(await calledIn(elsewhere, "resume", "./out", "--json"))).toBe(digestIn(first));
-    const forked = await calledIn(elsewhere, "resume", "./out", "--json", "--set", "protocols.mine.ttl=0");
+    expect((await calledIn(elsewhere, "replay", "./out", "--trust-code")).stdout).toContain(digestIn(first));
+    expect(digestIn(await calledIn(elsewhere, "resume", "./out", "--trust-code", "--json"))).toBe(digestIn(first));
+    const forked = await calledIn(
+      elsewhere,
+      "resume",
+      "./out",
+      "--trust-code",
+      "--json",
+      "--set",
+      "protocols.mine.ttl=0",
+    );
     expect(digestIn(forked)).not.toBe(digestIn(first));
     expect(readdirSync(join(elsewhere, "out/trace")).join()).toContain("mine");
   });
@@ -53,7 +61,7 @@ describe("a run with a user protocol", () => {
   it("differs under diff from a run with changed code", async () => {
     const [before, after] = [project(multiFileModule({ a: 1 })), project(multiFileModule({ a: 0 }))];
     for (const folder of [before, after]) await calledIn(folder, "run", "./s.yaml", "--out", "./out");
-    const { code, stdout } = await calledIn(before, "diff", "./out", join(after, "out"), "--json");
+    const { code, stdout } = await calledIn(before, "diff", "./out", join(after, "out"), "--trust-code", "--json");
     const differs = JSON.parse(stdout).comparisons.map(({ first }) => first !== null);
     // The protocols are `mine` and `deadband`.
     expect(code).toBe(1);
@@ -63,7 +71,7 @@ describe("a run with a user protocol", () => {
   it("cannot be forked with other settings unless its nodes have snapshot and restore", async () => {
     const folder = project({ "gossip.ts": gossipWith("restore(state)", "other(state)") });
     await calledIn(folder, "run", "./s.yaml", "--out", "./out", "--save-at", "2 min");
-    const { stderr } = await calledIn(folder, "resume", "./out", "--set", "protocols.mine.ttl=0");
+    const { stderr } = await calledIn(folder, "resume", "./out", "--trust-code", "--set", "protocols.mine.ttl=0");
     expect(stderr).toMatch(/snapshot\(\).*restore\(state\)/);
   });
 

@@ -3,7 +3,6 @@
  * {@link EventError}, {@link FrameError} or {@link VectorError}. The schemas of both events are in `resonance-sim/proto/`.
  */
 export { EventError } from "../sim/protocol/framework/event-error.ts";
-export { decodePointEvent, encodePointEvent, type PointEvent } from "../sim/protocol/resonance/point-event.ts";
 export {
   decodeEvent,
   type EventContent,
@@ -15,12 +14,10 @@ export { type DecodeOptions, decodeFrame } from "../sim/protocol/resonance/v-fra
 export { type EncodeOptions, encodeFrame } from "../sim/protocol/resonance/v-frames/encode.ts";
 export { FrameError } from "../sim/protocol/resonance/v-frames/frame-error.ts";
 export type { DecodedFrame, Frame, FrameHeader, Slice } from "../sim/protocol/resonance/v-frames/frame-format.ts";
-export { DTYPE, MODALITY, TYPE } from "../sim/protocol/resonance/v-frames/frame-format.ts";
+export { MODALITY } from "../sim/protocol/resonance/v-frames/frame-format.ts";
 export {
   ask,
   cache,
-  critique,
-  heart,
   type Message,
   type MessageView,
   readMessage,
@@ -30,6 +27,6 @@ export {
   think,
 } from "../sim/protocol/resonance/v-frames/message.ts";
 export { type EmbeddingSpace, spaceHash32 } from "../sim/protocol/resonance/v-frames/space-hash.ts";
-export { f16Slice, i8Slice, scaledQ4, sparseSlice } from "../sim/protocol/resonance/v-frames/tensor.ts";
+export { f16Slice, i8Slice, scaledQ4 } from "../sim/protocol/resonance/v-frames/tensor.ts";
 export { type Packing, VectorError } from "../sim/protocol/resonance/vector/packing.ts";
 export { packings as vectorPackings } from "../sim/protocol/resonance/vector/packings.ts";

@@ -2,5 +2,5 @@
 import { required } from "./bundle/bundled.mjs";
 
 export const { name, isGateway, address, gateway, neighbours, storage } = required("src/node.ts");
-export const { onSample, latestSample, published, deliver, always, sometimes } = required("src/node.ts");
+export const { onSample, published, deliver, always, sometimes } = required("src/node.ts");
 export const { NO_SAMPLE, codec, record, position, batteryLeft } = required("src/node.ts");

@@ -31,7 +31,6 @@ const outside: NodeApi = {
   gateway: "127.0.0.1",
   neighbours: () => [],
   onSample: (listener) => void readSamples().push(listener),
-  latestSample: () => readSamples() && latest,
   position: () => undefined,
   batteryLeft: () => undefined,
   codec: {
@@ -55,6 +54,6 @@ const outside: NodeApi = {
 /** The node, and its place in the network. */
 export const { name, isGateway, address, gateway, neighbours, position, batteryLeft } = outside;
 /** Its sensor, and the record of what is sent and what arrives. */
-export const { onSample, latestSample, codec, published, deliver, record, NO_SAMPLE } = outside;
+export const { onSample, codec, published, deliver, record, NO_SAMPLE } = outside;
 /** What survives a power cut, and the assertions that `--check` and `hunt` test. */
 export const { storage, always, sometimes } = outside;

@@ -43,7 +43,7 @@ export function writeCaption(picture: Picture, source: string): Caption {
 }
 
 /** A chart's description, or the note below a figure. */
-export function describePicture(picture: Picture): string {
+function describePicture(picture: Picture): string {
   return "chart" in picture ? picture.chart.description : [titleOf(picture.spec).text ?? []].flat().join(" ");
 }
 

@@ -79,10 +79,11 @@ describe("the text of list", () => {
     expect(text.trim().split("\n")).toHaveLength(kinds.length + 3);
   });
 
-  it("has the nested settings of a kind and of a setting, which JSON omits as released", async () => {
+  it("has the nested settings of a kind and of a setting, also in JSON", async () => {
     expect(firstWords(await textOf("resonance"))).toEqual(expect.arrayContaining(rows.map(({ path }) => path)));
     expect(firstWords(await textOf("resonance.alignment"))).toContain("protocols.resonance.alignment.anchors");
-    expect(await pathsFound("resonance.alignment")).toEqual(["protocols.resonance.alignment"]);
+    const nested = rows.filter(({ path }) => path.split(".")[0] === "alignment");
+    expect(await pathsFound("resonance.alignment")).toEqual(nested.map(({ path }) => `protocols.resonance.${path}`));
   });
 
   it.each([

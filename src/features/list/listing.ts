@@ -47,8 +47,7 @@ export function listKinds(
 /** A catalogue as data, with only the settings that a query selects, each with its path from the scenario's root. */
 export function listMatchingKinds(name: CatalogueName, catalogue: Catalogue, query: ListQuery): readonly ListedKind[] {
   return listKinds(catalogue, (parameters, kind) =>
-    query
-      .rowsOf(parameters)
+    searchableRows(parameters)
       .filter((row) => query.matchesSetting(name, kind, row))
       .map((row) => ({ ...row, fullPath: fullSettingPath(name, kind, row.path) })),
   );

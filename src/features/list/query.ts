@@ -1,14 +1,11 @@
 /** Resolves the argument of `resonance list` to catalogues, kinds or settings. */
-import type { Parameters } from "../../../models/base/parameters.ts";
 import { didYouMean } from "../../scenario/value-error.ts";
 import { type Catalogue, type CatalogueName, catalogueNames, fullSettingPath, SINGULARS } from "./catalogue-names.ts";
 import { CATALOGUES } from "./catalogues.ts";
-import { isNamedBy, type SettingRow, searchableRows, settingRows } from "./setting-rows.ts";
+import { isNamedBy, type SettingRow, searchableRows } from "./setting-rows.ts";
 
 /** Selects kinds and settings. */
 export interface ListQuery {
-  /** The settings of a kind that are searched. */
-  rowsOf(parameters: Parameters): readonly SettingRow[];
   matchesSetting(name: CatalogueName, kind: string, row: SettingRow): boolean;
   /** Whether the word is this setting's own name, or `CATALOGUE.KIND`, which asks for all details of a kind. */
   asksForDetails(name: CatalogueName, kind: string, row: SettingRow): boolean;
@@ -27,11 +24,8 @@ export type ListLookup =
     }
   | { readonly ok: false; readonly hint: string | undefined };
 
-/**
- * Tries the word as a catalogue (plural or singular), then as a kind or setting, then as a search term.
- * @param rowsOf the settings that a word can name
- */
-export function lookUp(word: string, rowsOf: ListQuery["rowsOf"] = settingRows): ListLookup {
+/** Tries the word as a catalogue (plural or singular), then as a kind or setting, then as a search term. */
+export function lookUp(word: string): ListLookup {
   const name = catalogueNames.find((name) => name === word || SINGULARS[name] === word);
   if (name !== undefined) return { ok: true, catalogues: { [name]: CATALOGUES[name] }, isCatalogue: true };
   const all = catalogueNames.map((name) => [name, CATALOGUES[name]] as const);
@@ -46,20 +40,20 @@ export function lookUp(word: string, rowsOf: ListQuery["rowsOf"] = settingRows):
     row.choices?.some((choice) => choice.name === word) === true;
   const isSetting = all.some(([catalogueName, catalogue]) =>
     Object.entries(catalogue).some(([kind, { parameters = {} }]) =>
-      rowsOf(parameters).some((row) => isNamedBy(word, row, pathPrefixes(catalogueName, kind))),
+      searchableRows(parameters).some((row) => isNamedBy(word, row, pathPrefixes(catalogueName, kind))),
     ),
   );
   const asksForDetails: ListQuery["asksForDetails"] = (catalogueName, kind, { path }) =>
     word === `${catalogueName}.${kind}` ||
     pathPrefixes(catalogueName, kind).some((owner) => `.${owner}.${path}`.endsWith(`.${word}`));
   const query: ListQuery = isSetting
-    ? { matchesSetting: isNamed, asksForDetails, rowsOf, matchesText: () => false }
+    ? { matchesSetting: isNamed, asksForDetails, matchesText: () => false }
     : searchFor(word);
   const matches = all.flatMap(([catalogueName, catalogue]) => {
     const kinds = Object.entries(catalogue).filter(
       ([kind, entry]) =>
         query.matchesText(kind, entry.summary) ||
-        query.rowsOf(entry.parameters ?? {}).some((row) => query.matchesSetting(catalogueName, kind, row)),
+        searchableRows(entry.parameters ?? {}).some((row) => query.matchesSetting(catalogueName, kind, row)),
     );
     return kinds.length === 0 ? [] : [[catalogueName, Object.fromEntries(kinds)] as const];
   });
@@ -71,7 +65,7 @@ export function lookUp(word: string, rowsOf: ListQuery["rowsOf"] = settingRows):
   ];
   const settings = all
     .flatMap(([, catalogue]) => Object.values(catalogue))
-    .flatMap(({ parameters = {} }) => rowsOf(parameters).flatMap(({ path }) => path.split(".")));
+    .flatMap(({ parameters = {} }) => searchableRows(parameters).flatMap(({ path }) => path.split(".")));
   return { ok: false, hint: didYouMean(word, [...new Set([...names, ...settings])]) };
 }
 
@@ -81,7 +75,6 @@ function searchFor(word: string): ListQuery {
   const needle = fold(word).trim();
   const matches = (...texts: readonly string[]) => needle !== "" && texts.some((text) => fold(text).includes(needle));
   return {
-    rowsOf: searchableRows,
     matchesSetting: (name, kind, { path, doc, choices = [] }) =>
       // A single word in a section's name would otherwise match all of its settings.
       matches(word.includes(".") ? fullSettingPath(name, kind, path) : path, doc) ||

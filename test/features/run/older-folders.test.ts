@@ -7,7 +7,10 @@ import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { openResults, renderCharts, renderMarkdown, renderPage, renderTable, verdictOf } from "../../../src/index.ts";
+import { resultMarkdown } from "../../../src/features/answer/index.ts";
+import { chartsOf, renderRunPage } from "../../../src/features/run/page-files.ts";
+import { openResults, renderTable } from "../../../src/index.ts";
+import { concludeRun } from "../../../src/study/conclusion/index.ts";
 import { called, calledIn } from "../../cli/call.ts";
 
 const FIXTURES = fileURLToPath(new URL("../../fixtures/format-1/", import.meta.url));
@@ -34,12 +37,18 @@ describe("a folder of version 0.1.0", () => {
   it("is rendered as a table, a conclusion, charts and a page", async () => {
     const stored = await openResults(join(base, "traced"));
     expect(renderTable(stored.result)).toContain("4 nodes, 2 h, seed press-1");
-    expect(renderMarkdown(stored.result)).toContain("resonance-sim 0.1.0");
-    expect(verdictOf(stored.result)).toMatchObject({ outcome: "close", best: "resonance" });
-    const page = await renderPage(stored);
-    const charts = await renderCharts(stored);
+    expect(resultMarkdown(stored.result)).toContain("resonance-sim 0.1.0");
+    expect(concludeRun(stored.result).groups[0].protocols[0]).toMatchObject({
+      protocol: "resonance",
+      isEligible: true,
+    });
+    const charts = await chartsOf(stored);
+    const page = await renderRunPage(stored, charts, undefined);
     expect(charts.length).toBeGreaterThan(5);
-    for (const { title, description, svg } of charts) {
+    for (const {
+      chart: { title, description },
+      svg,
+    } of charts) {
       expect(page).toContain(title);
       expect(/NaN|undefined/.exec(description + svg)?.[0]).toBeUndefined();
     }

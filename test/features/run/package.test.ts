@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { PAGE_SCRIPTS } from "../../../reports/page/scripts.ts";
 import * as library from "../../../src/index.ts";
+import { VERSION } from "../../../src/run/version.ts";
 import { read, root } from "../../../src/tools/project.ts";
 import { claiming } from "../../cli/launch.ts";
 import { codeBlocks } from "../../docs/quotations.ts";
@@ -22,8 +23,8 @@ const metrics: Metrics = result.protocols.resonance!.metrics;
 console.log(Object.keys(result.protocols).join(), metrics.samples, renderTable(result).split("\\n")[0]);
 `;
 /** A program with two type errors: it assigns strings to numbers. */
-const WRONG = `import { type Manifest, VERSION } from "resonance-sim";
-export const version: number = VERSION;
+const WRONG = `import { type Manifest, renderTable } from "resonance-sim";
+export const table: number = renderTable({} as never);
 export const seedOf = (manifest: Manifest): number => manifest.seed;
 `;
 
@@ -104,7 +105,7 @@ describe("the library installed as a package", () => {
     writeFileSync(join(folder, "program.mts"), PROGRAM);
     expect(node(folder, "program.mts", scenario)).toEqual(programOutput);
     const launcher = join(installed, "src/cli/resonance.mjs");
-    const version = { status: 0, stdout: `resonance ${library.VERSION}\n`, stderr: "" };
+    const version = { status: 0, stdout: `resonance ${VERSION}\n`, stderr: "" };
     expect(node(folder, launcher, "--version")).toEqual(version);
   });
 

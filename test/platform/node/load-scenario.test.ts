@@ -2,12 +2,12 @@
  * The library loads a scenario from a file, a text or an object. Equal digests (hashes of a run's events) mean identical runs.
  * A study's `arms` are the results of each protocol and setting.
  */
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { stringify } from "yaml";
-import { loadScenario, openResults, renderPage, run, ScenarioError, sweep, writeResults } from "../../../src/index.ts";
+import { loadScenario, openResults, run, ScenarioError, sweep, writeResults } from "../../../src/index.ts";
 import { defineProtocol } from "../../../src/protocol.ts";
 import type { ScenarioProblem } from "../../../src/scenario/problem.ts";
 import { sweepHere } from "../../support/threads-here.ts";
@@ -90,7 +90,7 @@ describe("a scenario in memory", () => {
     const { manifest } = await openResults(folder);
     expect(manifest.command).toBe(manifest.repeat);
     expect(run(loadScenario(join(folder, manifest.resolved))).manifest.digests).toEqual(done.manifest.digests);
-    expect(await renderPage(done)).toContain(done.manifest.digests["send-all"]);
+    expect(readFileSync(join(folder, "report.html"), "utf8")).toContain(done.manifest.digests["send-all"]);
   }, 60_000);
 
   it("is swept like its file, also once loaded", async () => {

@@ -11,7 +11,7 @@ const build = (needs, traits = {}, act = (_host) => {}) =>
 it.each([
   [undefined, { usesDatagrams: true, streamPort: 80 }],
   [{}, {}],
-  [{ broadcast: true, downlink: true, routes: false }, {}],
+  [{ broadcast: true, routes: false }, {}],
   [
     { routes: true, streams: true },
     { usesDatagrams: true, streamPort: 80 },

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import fc from "fast-check";
 import protobuf from "protobufjs";
 import { describe, expect, it } from "vitest";
+import { decodePointEvent, encodePointEvent } from "../../../../sim/protocol/resonance/point-event.ts";
 import * as formats from "../../../../src/formats.ts";
 import { read, root } from "../../../../src/tools/project.ts";
 import { assertProperty, reach } from "../../../support/properties.ts";
@@ -59,14 +60,14 @@ describe("the schemas", () => {
       embedding: Float32Array.of(0.5, -2),
       debugLabel: "hot",
     };
-    const bytes = formats.encodePointEvent(event);
+    const bytes = encodePointEvent(event);
     expect(plain(type.decode(bytes), type)).toEqual({
       sourceId: "pump-7",
       createdAt: 1_767_225_600,
       embedding: [0.5, -2],
       debugLabel: "hot",
     });
-    expect(formats.decodePointEvent(type.encode(type.decode(bytes)).finish())).toEqual(event);
+    expect(decodePointEvent(type.encode(type.decode(bytes)).finish())).toEqual(event);
   });
 });
 

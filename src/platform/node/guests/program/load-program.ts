@@ -99,7 +99,6 @@ function createNodeApi(sensor: Sensor): NodeApi {
     ...{ name, isGateway, address: ipOf(address), gateway: ipOf(gateway) },
     neighbours: () => host().neighbours().map(ipOf),
     onSample: (listener) => void sensor.listeners.push(listener),
-    latestSample: () => sensor.latest,
     position: () => host().position(),
     batteryLeft: () => host().batteryLeft(),
     codec,

@@ -22,8 +22,6 @@ export interface NodeApi extends Assert, Pick<NodeHost, "record" | "position" | 
   neighbours(): string[];
   /** Calls `listener` for each further sample. */
   onSample(listener: (sample: Sample) => void): void;
-  /** The latest sample since the node booted, for programs that poll their sensor. */
-  latestSample(): Sample | undefined;
   /** Records that a sample is sent. With the node's name, `timestampMs` (default: the sample's) identifies the message. */
   published(sample: Sample, timestampMs?: number): void;
   /** Records that a message without a sample is sent. */

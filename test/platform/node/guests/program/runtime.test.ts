@@ -239,7 +239,7 @@ it.each([
 
 it("the timestamps of samples advance when the clock is set back, unlike Date.now()", () => {
   const faults = [{ kind: "clock", nodes: [1], atUs: 2.5e6, untilUs: 9e6, aheadUs: -60e6, driftPpm: 0 }];
-  const { lines } = runCode(`sim.onSample(() => log(sim.latestSample().timestampMs, Date.now()))`, {
+  const { lines } = runCode(`sim.onSample((sample) => log(sample.timestampMs, Date.now()))`, {
     samples: 5,
     seconds: 5,
     faults,

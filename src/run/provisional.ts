@@ -42,6 +42,7 @@ export function provisionalResult(built: BuiltScenario, name: string, result: Pr
     ...showField(scenario.settings),
     ...titlesField(scenario),
     warnings: [],
+    diagnostics: [],
     assumptions: [],
   };
 }

@@ -1,6 +1,6 @@
 /** Wraps a single run as a study, so that the same rules evaluate both. */
 
-import { type Diagnostic, storedDiagnostics } from "../../models/base/diagnostics/diagnostic.ts";
+import { isNodeDiagnostic } from "../run/diagnoses/diagnosis.ts";
 import type { RunResult } from "../run/result.ts";
 import { eventNoun } from "./candidates.ts";
 import { filterColumns } from "./job.ts";
@@ -45,7 +45,7 @@ export function runAsStudy(result: RunResult): Study {
             ...metrics,
             ...filterColumns(filter),
             ...footingColumns(result.protocols[name]),
-            ...diagnosedFields(result.diagnostics?.filter(({ protocol }) => protocol === name) ?? []),
+            ...diagnosedFields(result.diagnostics.filter(({ protocol }) => protocol === name)),
           },
         ],
         ...(alarms !== undefined && { fates: [alarms] }),
@@ -58,7 +58,8 @@ export function runAsStudy(result: RunResult): Study {
     ...(result.unequalSettings && { unequalSettings: result.unequalSettings }),
     failures: [],
     warnings,
-    diagnostics: diagnosesFirst(result),
+    // Those that name nodes come first, since they decide the result.
+    diagnostics: result.diagnostics.toSorted((a, b) => Number(isNodeDiagnostic(b)) - Number(isNodeDiagnostic(a))),
     ...(hasExampleAlarms === true && { hasExampleAlarms }),
     ...(leavesOpen !== undefined && { leavesOpen }),
     ...(validation !== undefined && { validation }),
@@ -66,12 +67,4 @@ export function runAsStudy(result: RunResult): Study {
     assumptions,
     command: "",
   };
-}
-
-/** A run's diagnostics, its diagnoses first, since they decide the result. */
-function diagnosesFirst(result: RunResult): readonly Diagnostic[] {
-  const decisive = new Set<string>(
-    Object.values(result.protocols).flatMap(({ diagnoses = [] }) => diagnoses.map(({ kind }) => kind)),
-  );
-  return storedDiagnostics(result).toSorted((a, b) => Number(decisive.has(b.code)) - Number(decisive.has(a.code)));
 }

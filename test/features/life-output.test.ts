@@ -3,14 +3,15 @@ import { describe, expect, it } from "vitest";
 import { formatTwoDigits } from "../../models/base/number-format.ts";
 import { orderedTables } from "../../reports/answer/answer.ts";
 import { renderForPaper } from "../../reports/render/svg.ts";
-import { runAnswer } from "../../src/features/compare/index.ts";
+import { runAnswer } from "../../src/features/answer/index.ts";
 import { runSurvivalPicture } from "../../src/features/plot/index.ts";
 import { loadScenario, run } from "../../src/index.ts";
+import { upgradeRun } from "../../src/run/store/upgrade-run.ts";
 import { concludeStudy } from "../../src/study/conclusion/index.ts";
 import { runAsStudy } from "../../src/study/single-run-study.ts";
 import { batteryChart } from "../../src/views/charts/battery-charts.ts";
 import { lifeNotes } from "../../src/views/conclusion/life-notes.ts";
-import { describeTestResult } from "../../src/views/conclusion/released/verdict-text.ts";
+import { methodNotes } from "../../src/views/conclusion/result-text.ts";
 import { studyOf } from "../study/conclusion/made-study.ts";
 
 const simulate = (capacity: string, duration: string, lifetime = "projected") =>
@@ -38,8 +39,8 @@ const [young, dead, followed] = [
 const metricsOf = ({ result }: Run) => result.protocols["send-all"].metrics;
 const summaryOf = ({ result }: Run) => orderedTables(runAnswer(result))[0];
 const notesOf = ({ result }: Run) => lifeNotes(runAsStudy(result), runAsStudy(result).arms);
-const marksOf = (one: Pick<Run, "result" | "tables">): { panel: string; x: number; mean: number }[] =>
-  Reflect.get(runSurvivalPicture(one)!.spec, "vconcat").at(-1).data.values;
+const marksOf = ({ result }: Pick<Run, "result">): { panel: string; x: number; mean: number }[] =>
+  Reflect.get(runSurvivalPicture(result)!.spec, "vconcat").at(-1).data.values;
 
 describe("a followed life", () => {
   it("has its notes beside the summary and in the page's simulator", () => {
@@ -47,7 +48,7 @@ describe("a followed life", () => {
     const { followedDays, simulatedDays } = metricsOf(followed);
     for (const days of [followedDays, simulatedDays]) expect(notes[0]).toContain(` ${formatTwoDigits(days!)} `);
     const study = runAsStudy(followed.result);
-    for (const shown of [summaryOf(followed).notes, describeTestResult(study, concludeStudy(study)).confidence])
+    for (const shown of [summaryOf(followed).notes, methodNotes(concludeStudy(study))])
       expect(shown).toEqual(expect.arrayContaining([...notes]));
     expect(notesOf(young)).toEqual([]);
   });
@@ -87,7 +88,7 @@ describe("without a followed life", () => {
   it("the exported chart of later deaths is marked as a projection", async () => {
     const chart = batteryChart(young.result, young.tables)!;
     expect(await renderForPaper({ name: "battery", title: "", chart })).toMatch(/>[^<]*projected[^<]*<\/text>/);
-    expect(runSurvivalPicture(young)).toBeUndefined();
+    expect(runSurvivalPicture(young.result)).toBeUndefined();
   });
 
   it("the summary of a dead network has its deaths and the end of service", () => {
@@ -109,7 +110,7 @@ describe("without a followed life", () => {
   it("a run of an earlier release keeps its chart of living nodes", () => {
     const { deadByDays, unservedByDays, serviceDays, ...metrics } = metricsOf(dead);
     const protocols = { "send-all": { ...dead.result.protocols["send-all"], metrics } };
-    const older = marksOf({ result: { ...dead.result, protocols } as never, tables: dead.tables });
+    const older = marksOf(upgradeRun({ result: { ...dead.result, protocols } as never, tables: dead.tables }));
     const alive = marksOf(dead).filter(({ panel }) => panel.includes("alive"));
     expect(older.map(({ x }) => x)).toEqual(alive.map(({ x }) => expect.closeTo(x, 6)));
     expect(older[1].mean).toBe(75);

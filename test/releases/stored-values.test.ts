@@ -52,6 +52,8 @@ it.each(RUNS)("$name of $version opens with its headers, tables and traces", asy
     const path = join(folder, tableFile(name));
     const rows = existsSync(path) ? await parquetReadObjects({ file: bufferOf(readFileSync(path)) }) : [];
     for (const column of Object.keys({ ...rows[0], ...TABLES[name] })) {
+      // `upgrades.test.ts` has the parents that are derived.
+      if (name === "nodes" && column === "parent" && !(column in rows[0])) continue;
       const isText = TABLES[name][column].type === "text";
       const stored = rows.map((row) => (isText ? (row[column] ?? "") : Number(row[column] ?? Number.NaN)));
       expect([...tables[name][column]], `${name}.${column}`).toEqual(stored);

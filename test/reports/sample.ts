@@ -1,4 +1,5 @@
 /** A small run result with every kind of value, for tests of reports. */
+import { uncodedDiagnostics } from "../../models/base/diagnostics/diagnostic.ts";
 import type { Metrics, RunResult } from "../../src/run/result.ts";
 
 export const mqttMetrics: Metrics = {
@@ -155,5 +156,6 @@ export const sample: RunResult = {
     mqtt: { kind: "mqtt", readsTruth: false, digest: "fedcba9876543210", metrics: mqttMetrics, notes: [] },
   },
   warnings: ["The series has 3 gaps."],
+  diagnostics: uncodedDiagnostics(["The series has 3 gaps."]),
   assumptions: ["Routing is a static tree, free of control traffic, which favours whoever routes."],
 };

@@ -2,7 +2,7 @@
 // change and the affected `nodes`. Some are predicted before the run, others found after it. Each test applies overrides (as
 // `--set` does) to SCENARIO, whose protocol is named `p`. In `line(n)` node-k is k hops from the gateway.
 import { describe, expect, it } from "vitest";
-import { PREDICTED_CAUSES, toDiagnosis } from "../../src/run/diagnoses/diagnosis.ts";
+import { isNodeDiagnostic, PREDICTED_CAUSES } from "../../src/run/diagnoses/diagnosis.ts";
 import { build } from "../../src/run/setup/build.ts";
 import { SetupError } from "../../src/run/setup/setup-error.ts";
 import { builtInCatalogues } from "../../src/scenario/built-in-catalogues.ts";
@@ -23,17 +23,19 @@ const protocol = (kind: string, settings = "") => `protocols={ p: { kind: ${kind
 const line = (count: number) => [`nodes.count=${count}`, "topology={ kind: line, gateway: first }"];
 const metresApart = (metres: number, kind = "line") => `nodes.placement={ kind: ${kind}, spacing: ${metres} m }`;
 const built = (set: readonly string[]) => build(scenarioOf(SCENARIO, set), () => "");
-const beforeRun = (...set: string[]) =>
-  built(set)
-    .protocols[0].diagnoses.map(toDiagnosis)
-    .map(({ text: _, ...data }) => data);
+const toData = ({ code, path, values }) => ({
+  kind: code,
+  ...(path !== null && { setting: path }),
+  nodes: values.nodes,
+});
+const beforeRun = (...set: string[]) => built(set).protocols[0].diagnoses.map(toData);
 
 /** Also checks that each diagnosis appears as a warning, unless the set-up already warns of it for all protocols. */
 function afterRun(...set: string[]) {
-  const { protocols, warnings } = runText(SCENARIO, set);
-  return (protocols.p!.diagnoses ?? []).map(({ text, ...data }) => {
-    expect(warnings.includes(`p: ${text}`)).toBe(data.kind !== "out-of-range");
-    return data;
+  const { diagnostics, warnings } = runText(SCENARIO, set);
+  return diagnostics.filter(isNodeDiagnostic).map((diagnostic) => {
+    expect(warnings.includes(`p: ${diagnostic.text}`)).toBe(diagnostic.code !== "out-of-range");
+    return toData(diagnostic);
   });
 }
 
@@ -72,10 +74,11 @@ describe("every pair of radio and protocol", () => {
     const outcomes = RADIOS.flatMap((radio) => {
       const set = [metresApart(3), `radio=${radio}`, protocol(kind, settings), ...(SENSORS[kind] ?? [])];
       try {
-        const { diagnoses = [], metrics } = runText(SCENARIO, set).protocols.p!;
-        const isWarned = diagnoses.some((one) => PREDICTED_CAUSES.has(one.kind));
+        const { diagnostics, protocols } = runText(SCENARIO, set);
+        const { metrics } = protocols.p!;
+        const isWarned = diagnostics.some(({ code }) => PREDICTED_CAUSES.has(code));
         // Under a duty-cycle limit, the first hour's airtime allowance lets a few messages through.
-        const negligibleRatio = diagnoses.some((one) => one.kind === "duty-cycle") ? 0.25 : 0;
+        const negligibleRatio = diagnostics.some(({ code }) => code === "duty-cycle") ? 0.25 : 0;
         return [{ radio, isWarned, isSilent: !(metrics.deliveryRatio! > negligibleRatio) }];
       } catch (error) {
         if (error instanceof SetupError) return [];
@@ -170,7 +173,9 @@ describe("nodes whose messages never arrive", () => {
   it("behind a relay that is down, which is named first", () => {
     const set = [...line(4), "protocols.p.ttl=9", "faults=[{ who: [node-2], at: 0 s }]"];
     const result = runText(SCENARIO, set);
-    expect(result.protocols.p!.diagnoses).toMatchObject([{ kind: "relay-down", nodes: ["node-3", "node-4"] }]);
+    expect(result.diagnostics.filter(isNodeDiagnostic).map(toData)).toMatchObject([
+      { kind: "relay-down", nodes: ["node-3", "node-4"] },
+    ]);
     expect(runAsStudy(result).diagnostics!.find(({ level }) => level === "warning")!.text).toContain("node-2");
     expect(afterRun(...set, "faults=[{ who: [node-2], at: 4 min }]")).toEqual([]);
   });

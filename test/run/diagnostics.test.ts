@@ -1,9 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { CODE_TABLES, diagnosticText } from "../../models/base/diagnostics/diagnostic.ts";
 import { defineProtocol } from "../../sim/protocol/custom/define-protocol.ts";
-import { runAnswer } from "../../src/features/compare/index.ts";
+import { runAnswer } from "../../src/features/answer/index.ts";
 import { build } from "../../src/run/setup/build.ts";
+import { upgradeRun } from "../../src/run/store/upgrade-run.ts";
 import { registerCustomKind } from "../../src/scenario/custom-kinds.ts";
+import { madeTables } from "../reports/charts/synthetic.ts";
 import { codesOf, valuesOf } from "../support/diagnostics.ts";
 import { runText, scenarioOf } from "../support/scenarios.ts";
 
@@ -29,7 +31,7 @@ it("defines each code once", () => {
   expect(codes).toEqual([...new Set(codes)]);
 });
 
-it("keeps a note in the released warnings, and shows it as a warning only in an old result", () => {
+it("keeps a note in the field `warnings`, and shows it as a warning only in an old result", () => {
   const result = runText(SCENARIO, ["faults=[{ who: node-1, at: 5 min, for: 1 s }]"]);
   const { text, level } = result.diagnostics.find(({ code }) => code === "faults-recur");
   expect(level).toBe("note");
@@ -37,7 +39,14 @@ it("keeps a note in the released warnings, and shows it as a warning only in an 
   expect(result.warnings).toEqual(listed.map(diagnosticText));
   expect(runAnswer(result).sections.find(({ id }) => id === "notes")!.lines).toContain(text);
   expect(runAnswer(result).warnings).not.toContain(text);
-  expect(runAnswer({ ...result, diagnostics: undefined }).warnings).toEqual(result.warnings);
+  expect(
+    runAnswer(
+      upgradeRun({
+        result: { ...result, diagnostics: undefined },
+        tables: madeTables({ protocols: ["mqtt"], nodes: 1 }),
+      }).result,
+    ).warnings,
+  ).toEqual(result.warnings);
 });
 
 describe("a module", () => {

@@ -125,11 +125,10 @@ radio: { kind: lora, preset: DR0, codingRate: 8, frequency: 868.1 MHz, dutyCycle
 sensor: { kind: vibration, every: 250 s }
 protocols: { lorawan: }
 `;
-  const lossDiagnoses = (set: string[]) =>
-    runText(FIELD, set).protocols.lorawan.diagnoses.filter(({ kind }) => kind === "lost");
+  const lossDiagnoses = (set: string[]) => runText(FIELD, set).diagnostics.filter(({ code }) => code === "lost");
 
   it("get a diagnosis that names the jitter if strictly periodic sampling silences some", () => {
-    expect(lossDiagnoses([])).toMatchObject([{ setting: "sensor.jitter" }]);
+    expect(lossDiagnoses([])).toMatchObject([{ path: "sensor.jitter" }]);
   });
 
   it("get a warning that a short run with random arrivals shortens the projected lifetime", () => {

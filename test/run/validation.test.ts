@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { answerHtml } from "../../reports/answer/html.ts";
 import { answerLatex } from "../../reports/answer/latex.ts";
-import { renderMarkdown, renderTable, resultText, runAnswer } from "../../src/features/compare/index.ts";
+import { renderTable, resultMarkdown, resultText, runAnswer } from "../../src/features/answer/index.ts";
 import { planStudyFromText } from "../../src/features/sweep/study-plan.ts";
 import { MEASURED_ERRORS } from "../../src/run/validation/measured-errors.ts";
 import { validationOf } from "../../src/run/validation/statement.ts";
@@ -147,7 +147,7 @@ protocols: { mqtt: }
     const worst = Math.max(...validation!.errors.map(({ highRatio }) => highRatio));
     expect(validation!.text).toContain(worst.toFixed(1));
     expect(resultText(result, {})).toBe(resultText(older, {}));
-    for (const render of [renderTable, renderMarkdown])
+    for (const render of [renderTable, resultMarkdown])
       expect(squeezed(render(result))).toBe(`${squeezed(render(older))} ${validation!.text}`);
     expect(answerLatex(runAnswer(result))).toContain(validation!.text);
     expect(answerHtml(runAnswer(result)).markup).toContain(validation!.text);

@@ -1,4 +1,5 @@
 /** Studies for tests: small scenarios run over some seeds and thresholds, and synthetic ones of any size. */
+import { uncodedDiagnostics } from "../../models/base/diagnostics/diagnostic.ts";
 import type { Metrics } from "../../src/run/result.ts";
 import { VERSION } from "../../src/run/version.ts";
 import type { Arm, Measures, Parameters, Study, SweptAxis, SweptValue } from "../../src/study/study.ts";
@@ -76,6 +77,7 @@ export function studyByRuns(text: string, axes: readonly SweptAxis[], seeds: rea
     nodes: first!.nodes,
     durationS: first!.durationS,
     warnings: first!.warnings,
+    diagnostics: uncodedDiagnostics(first!.warnings),
     assumptions: first!.assumptions,
     seeds,
     axes,
@@ -110,6 +112,7 @@ export function madeStudy(parts: Partial<Study>): Study {
     arms: [],
     failures: [],
     warnings: [],
+    diagnostics: [],
     assumptions: ["Routing is a static tree."],
     command: "npx resonance sweep scenarios/factory-hall.yaml --seeds 5",
     ...parts,

@@ -59,14 +59,14 @@ export function aboutProtocol(protocol: string, diagnostics: readonly Diagnostic
   return diagnostics.map((diagnostic) => ({ ...diagnostic, protocol }));
 }
 
-/** A diagnostic as an entry of the released field `warnings`. */
+/** A diagnostic as an entry of the field `warnings`. */
 export function diagnosticText({ protocol, text }: Diagnostic): string {
   return protocol === null ? text : `${protocol}: ${text}`;
 }
 
-/** The fields of a command's JSON: the released `warnings`, notes included, and the records behind them. */
+/** The fields of a command's JSON: the texts in `warnings`, notes included, and the records behind them. */
 export function diagnosticFields(diagnostics: readonly Diagnostic[]) {
-  // `warnings` has never listed these, which repeat `unreachable-nodes` for each protocol.
+  // `out-of-range` only repeats `unreachable-nodes` for each protocol.
   const listed = diagnostics.filter((diagnostic) => diagnostic.code !== "out-of-range" && !isRoutine(diagnostic));
   return { warnings: listed.map(diagnosticText), diagnostics };
 }
@@ -96,10 +96,7 @@ export function diagnosticLines(diagnostics: readonly Diagnostic[], level?: Diag
   );
 }
 
-/** The diagnostics of a stored result. One from before 0.7.0 has only texts, which stay warnings. */
-export function storedDiagnostics(result: {
-  readonly diagnostics?: readonly Diagnostic[] | undefined;
-  readonly warnings: readonly string[];
-}): readonly Diagnostic[] {
-  return result.diagnostics ?? result.warnings.map((text) => diagnose("uncoded", text));
+/** Warnings of which only the texts were stored. */
+export function uncodedDiagnostics(texts: readonly string[]): readonly Diagnostic[] {
+  return texts.map((text) => diagnose("uncoded", text));
 }

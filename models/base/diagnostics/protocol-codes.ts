@@ -279,7 +279,7 @@ export const PROTOCOL_CODES = {
     level: "warning",
     cause: "A float model is charged the cost of ternary weights.",
     remedy:
-      "Use `weights: int8`, or `minilm` or `sentence`, which are rounded. For a folder of 0.13.0, run the original scenario.",
+      "Use `weights: int8`, or `minilm` or `sentence`, which are rounded. If a result folder stores float vectors, run the original scenario.",
   },
   "size-unstated": {
     level: "warning",

@@ -138,7 +138,7 @@ export const STUDY_CODES = {
   },
   "tsch-not-tried": {
     level: "note",
-    cause: "Battery nodes relay, and the results are from a version before 0.16.0, whose `tune` tried no TSCH.",
+    cause: "Battery nodes relay, and the stored search tried no TSCH.",
     remedy: "Sweep again.",
   },
   untuned: {

@@ -13,7 +13,7 @@ import { runAsStudy } from "../../study/single-run-study.ts";
 import type { Study } from "../../study/study.ts";
 import { lifeNotes } from "../../views/conclusion/life-notes.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
-import { answerDiagnostics, columnFor, type ScaledColumn, studyFacts } from "../compare/index.ts";
+import { answerDiagnostics, columnFor, type ScaledColumn, studyFacts } from "../answer/index.ts";
 import { PlotError } from "./layout.ts";
 import { type NodeSummary, resolveNodeMetrics, summariseNodes } from "./node-metrics.ts";
 import { lineColours, unmeasuredError } from "./plot.ts";
@@ -56,7 +56,7 @@ export function buildNodePlot({ result, tables, sweep }: NodeSource, by: NodePlo
   const metrics = resolveNodeMetrics(metric, by);
   const run = { ...runAsStudy(result), ...(sweep && { title: sweep.study.title }) };
   const names = new ArmNames(sweep?.study ?? run);
-  // Older folders have only the hops at the end of the run.
+  // A node whose depth after the warm-up is not known counts at its final one.
   const hopsOf = (row: number) => (nodes.hopsAfterWarmup[row] >= 0 ? nodes.hopsAfterWarmup : nodes.hopsToGateway)[row];
   const depthOf = (row: number) => (hopsOf(row) >= 0 ? hopsOf(row) : nodes.node.length);
   const points = [...groupRowIndices(nodes.protocol)].flatMap(([protocol, all]) => {

@@ -12,6 +12,7 @@ import { readStudy, type StudyHeader } from "../../study/store/read-study.ts";
 import { RESULTS_FILE } from "../../study/store/store-file.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import { SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
+import { upgradeStudy } from "../../study/store/upgrade-study.ts";
 import { readWorldInfo } from "../../study/store/world-facts.ts";
 import type { Arm, Study } from "../../study/study.ts";
 
@@ -22,7 +23,8 @@ import type { Arm, Study } from "../../study/study.ts";
  */
 export function loadStoredStudy(folder: string, extraMetrics: readonly string[] = []): Promise<Study> {
   return withStoredSweep(folder, (store, header) => {
-    const study = readStudy(store, { ...header, ...pickRunMetadata(readWorldInfo(store)) }, extraMetrics);
+    const stored = readStudy(store, { ...header, ...pickRunMetadata(readWorldInfo(store)) }, extraMetrics);
+    const study = upgradeStudy(stored, store);
     const missing = describeGaps(findResultGaps(store, study.code, header));
     return missing === undefined ? study : { ...study, missing };
   });

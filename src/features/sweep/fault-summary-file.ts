@@ -15,7 +15,7 @@ interface StoredFaultSummary {
   readonly broken: FaultImpactReport;
 }
 
-/** For a search without a summary: no setting has a result, the sweep was interrupted, or version 0.12.0 omitted the tests. */
+/** For a search without a summary: no setting has a result, or the sweep did not get to the tests. */
 export const NO_FAULT_RUNS: FaultImpactReport = {
   protocols: [],
   nodes: 0,

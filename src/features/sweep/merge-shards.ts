@@ -126,10 +126,7 @@ function describeDifferences(...shards: readonly [ShardFolder, ShardFolder]): st
     const texts = [a, b].map(({ lines }) => JSON.stringify(lines[line] ?? ""));
     differences.push(`line ${line + 1} of ${SCENARIO_FILE} is ${texts.join(" against ")}`);
   }
-  return (
-    differences.join("; ") ||
-    "the order of their options or the paths of their files differ, or up to version 0.11.0 their line ends"
-  );
+  return differences.join("; ") || "the order of their options or the paths of their files differ";
 }
 
 function mergeInto(out: string, target: SweepStore, shards: readonly ShardFolder[]): MergeResult {

@@ -1,10 +1,6 @@
 /** Finds the figures that a protocol's run leaves to improve. */
 
-import {
-  type Diagnostic,
-  type DiagnosticCode,
-  storedDiagnostics,
-} from "../../../models/base/diagnostics/diagnostic.ts";
+import type { Diagnostic, DiagnosticCode } from "../../../models/base/diagnostics/diagnostic.ts";
 import { parseExpectations } from "../../run/expect/parse-expectation.ts";
 import { idleListeningWarnings } from "../../run/metrics/idle-listening-warning.ts";
 import { boundedBy, DOWNTIME, describeMetric, LIFETIME, MISSED_ALARMS, WORST_PDR } from "../../run/metrics/registry.ts";
@@ -118,7 +114,7 @@ export interface AffectedProtocol {
 export function findAffected(result: RunResult): readonly AffectedProtocol[] {
   const decision = concludeStudy(runAsStudy(result));
   return decision.study.arms.flatMap((arm) => {
-    const diagnostics = storedDiagnostics(result).filter(({ protocol }) => (protocol ?? arm.protocol) === arm.protocol);
+    const diagnostics = result.diagnostics.filter(({ protocol }) => (protocol ?? arm.protocol) === arm.protocol);
     const unmet = (result.expectations ?? []).flatMap(({ text, protocols }) => {
       const found = protocols[arm.protocol];
       if (found === undefined || found.isMet || found.isTooShort) return [];

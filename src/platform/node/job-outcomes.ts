@@ -1,7 +1,8 @@
 /** Converts the result of a job's run into the outcomes and metadata that a study stores. */
 
 import type { Diagnostic, DiagnosticCode } from "../../../models/base/diagnostics/diagnostic.ts";
-import type { ProtocolResult, RunResult } from "../../run/result.ts";
+import { isNodeDiagnostic } from "../../run/diagnoses/diagnosis.ts";
+import type { RunResult } from "../../run/result.ts";
 import {
   filterColumns,
   type JobArm,
@@ -40,7 +41,7 @@ export function toOutcome(job: JobBase, arm: JobArm, run: JobRun): SimulationOut
     tookS: run.tookS,
     digest,
     metrics: {
-      ...(job.simulatesOutOfRange ? metricsWithOutOfRange(protocolResult) : protocolResult.metrics),
+      ...(job.simulatesOutOfRange ? metricsWithOutOfRange(run.result, name) : protocolResult.metrics),
       ...filterColumns(protocolResult.filter),
       ...footingColumns(protocolResult),
       ...run.extraColumns,
@@ -54,16 +55,18 @@ export function toOutcome(job: JobBase, arm: JobArm, run: JobRun): SimulationOut
 
 /** Returns the properties of a run that do not depend on the protocol. */
 export function toMetadata({ nodes, durationS, warmupS, hardware, hasTexts, assumptions }: RunResult): RunMetadata {
-  return { nodes, durationS, warmupS, hardware, ...(hasTexts && { hasTexts }), warnings: [], assumptions };
+  return { nodes, durationS, warmupS, hardware, ...(hasTexts && { hasTexts }), assumptions };
 }
 
-function metricsWithOutOfRange({ metrics, diagnoses = [] }: ProtocolResult): object {
-  const names = new Set(diagnoses.flatMap(({ kind, nodes }) => (OUT_OF_RANGE_KINDS.includes(kind) ? nodes : [])));
+function metricsWithOutOfRange({ protocols, diagnostics }: RunResult, name: string): object {
+  const { metrics } = protocols[name];
+  const own = diagnostics.filter(({ protocol, code }) => protocol === name && OUT_OF_RANGE_KINDS.includes(code));
+  const names = new Set(own.filter(isNodeDiagnostic).flatMap(({ values }) => values.nodes));
   return names.size === 0 ? metrics : { ...metrics, [OUT_OF_RANGE_COLUMN]: names.size };
 }
 
 /** Returns the diagnostics of the protocol that is `nameInRun` in the result, under its name in the study. */
-function diagnosticsToStore({ diagnostics = [] }: RunResult, nameInRun: string, nameInStudy: string): Diagnostic[] {
+function diagnosticsToStore({ diagnostics }: RunResult, nameInRun: string, nameInStudy: string): Diagnostic[] {
   return diagnostics
     .filter(({ protocol, code }) => (protocol ?? nameInRun) === nameInRun && !UNSTORED_CODES.includes(code))
     .map((diagnostic) => ({

@@ -106,7 +106,7 @@ function logClock(sensor: object): Pick<StudyHeader, "clock"> {
 
 /** Picks the header's fields from one run's metadata. */
 export function pickRunMetadata(metadata: Partial<RunMetadata> = {}) {
-  const { nodes = 0, durationS = 0, warmupS, warnings = [], assumptions = [], diagnoses, hardware } = metadata;
+  const { nodes = 0, durationS = 0, warmupS, assumptions = [], hardware } = metadata;
   const warmup = warmupS !== undefined && { warmupS };
   return {
     nodes,
@@ -114,9 +114,7 @@ export function pickRunMetadata(metadata: Partial<RunMetadata> = {}) {
     ...warmup,
     ...(hardware && { hardware }),
     ...(metadata.hasTexts && { hasTexts: metadata.hasTexts }),
-    warnings,
     assumptions,
-    ...(diagnoses && { diagnoses }),
   };
 }
 

@@ -159,7 +159,7 @@ export class InputFiles {
     const guests = readFileList(store)?.guests;
     const changed = Object.entries(loadFileHashes(store) ?? {}).filter(([name, hash]) => {
       const content = this.read(resolve(this.directory, name), guests?.[name]);
-      // Up to version 0.11.0, the hash covered the line ends.
+      // A stored hash may cover the line ends.
       return "reason" in content || ![contentKey(content), content.sha256].includes(hash);
     });
     return changed.map(([name]) => name);

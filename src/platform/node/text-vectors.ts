@@ -96,7 +96,7 @@ export class TextVectors {
     };
   }
 
-  /** A folder of 0.13.0 keeps the float model in place of a rounded one, also for new texts, so that the two are never mixed. */
+  /** A folder whose vectors are of the float model in place of a rounded one keeps that model, also for new texts, so that the two are never mixed. */
   #asStored(network: TextNetwork): TextNetwork {
     const { predatesRounding, networks } = this.#readStored();
     const unrounded = { ...network, weights: undefined };

@@ -1,4 +1,4 @@
-/** Diagnostics that name the nodes affected, and the released field `diagnoses` that repeats them. */
+/** Diagnostics that name the nodes affected. */
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { formatNameList } from "../../../models/base/text-format.ts";
@@ -7,44 +7,43 @@ import { formatNameList } from "../../../models/base/text-format.ts";
 export const NOTABLE_SHARE = 0.05;
 
 /** Why nodes deliver nothing. */
-export type SilenceCause =
-  | "out-of-range"
-  | "beyond-access-point"
-  | "no-scanner"
-  | "relays-asleep"
-  | "no-relay"
-  | "relay-down"
-  | "hop-limit"
-  | "no-route"
-  | "no-handshake"
-  | "queue-too-short"
-  | "duty-cycle"
-  | "lost";
+const SILENCE_CAUSES = [
+  "out-of-range",
+  "beyond-access-point",
+  "no-scanner",
+  "relays-asleep",
+  "no-relay",
+  "relay-down",
+  "hop-limit",
+  "no-route",
+  "no-handshake",
+  "queue-too-short",
+  "duty-cycle",
+  "lost",
+] as const;
+export type SilenceCause = (typeof SILENCE_CAUSES)[number];
 
 /** A default, or a limit of real systems, that decides a result. */
-export type DecisiveLimit =
-  | "heartbeats"
-  | "deaf-subscribers"
-  | "children"
-  | "fair-use"
-  | "friends"
-  | "replay-list"
-  | "radio-stays-on"
-  | "codec-bypassed"
-  | "event-samples-discarded"
-  | "rule-not-called"
-  | "congestion-window";
+const DECISIVE_LIMITS = [
+  "heartbeats",
+  "deaf-subscribers",
+  "children",
+  "fair-use",
+  "friends",
+  "replay-list",
+  "radio-stays-on",
+  "codec-bypassed",
+  "event-samples-discarded",
+  "rule-not-called",
+  "congestion-window",
+] as const;
+export type DecisiveLimit = (typeof DECISIVE_LIMITS)[number];
 
-/** An entry of the released field `diagnoses`. */
-export interface Diagnosis {
-  readonly kind: SilenceCause | DecisiveLimit;
-  /** Dotted path of the setting responsible, if known. `*` stands for the protocol's name, on which no result depends. */
-  readonly setting?: string;
-  /** The nodes affected. */
-  readonly nodes: readonly string[];
-  /** The warning, without the protocol's name. */
-  readonly text: string;
-}
+const NODE_CODES: ReadonlySet<string> = new Set([...SILENCE_CAUSES, ...DECISIVE_LIMITS]);
+
+/** Whether a diagnostic concerns silent nodes or a decisive limit. */
+export const isNodeDiagnostic = (diagnostic: Diagnostic): diagnostic is NodeDiagnostic =>
+  NODE_CODES.has(diagnostic.code);
 
 /** The causes that the set-up finds. */
 export const PREDICTED_CAUSES: ReadonlySet<string> = new Set<SilenceCause>([
@@ -69,11 +68,6 @@ export function diagnoseNodes(
   values: NodeDiagnostic["values"],
 ): NodeDiagnostic {
   return { ...diagnose(code, text, { path }), code, values };
-}
-
-/** Converts to the released shape. */
-export function toDiagnosis({ code, path, values, text }: NodeDiagnostic): Diagnosis {
-  return { kind: code, ...(path !== null && { setting: path }), nodes: values.nodes, text };
 }
 
 /** Diagnoses silent nodes; none if there are none. */

@@ -8,6 +8,7 @@ import { joinList } from "../../../models/base/text-format.ts";
 import { US_PER_DAY, US_PER_S } from "../../../models/base/units.ts";
 import { unitsOf } from "../../scenario/units.ts";
 import { describeValue, didYouMean, excerpt, type InvalidValue } from "../../scenario/value-error.ts";
+import { QuestionError } from "../input-error.ts";
 import { splitGroupPath } from "../metrics/metric-columns.ts";
 import {
   ABSOLUTE_ERRORS,
@@ -315,19 +316,27 @@ export function groupError(path: string, groups: readonly string[]): Expectation
   return { found: `no group named ${group}`, expected: "a name in nodes.groups", ...(hint && { hint }) };
 }
 
-/** The paths of the metrics that the expectations need. */
-export function metricsRead(texts: readonly string[] = []): readonly string[] {
-  return parseExpectations(texts).flatMap(({ metric }) => [
+/** The paths of the metrics that some expectations or limits need. */
+export function metricsRead(expectations: readonly Expectation[]): readonly string[] {
+  return expectations.flatMap(({ metric }) => [
     ...metric.paths,
     ...(metric.among === undefined ? [] : [metric.among]),
     ...(metric.atWorst === undefined ? [] : [metric.atWorst]),
   ]);
 }
 
-/** Parses entries that were validated earlier, skipping any from a later version that this one cannot parse. */
+/**
+ * Parses entries that were validated when their scenario was loaded.
+ * @throws {QuestionError} for a stored one that cannot be read
+ */
 export function parseExpectations(texts: readonly string[] = []): readonly Expectation[] {
-  return texts.flatMap((text) => {
-    const parsed = readExpectation(text);
-    return "expected" in parsed ? [] : [parsed];
-  });
+  return texts.map((text) => requireReadable(readExpectation(text)));
+}
+
+/** A stored limit is never skipped, since a conclusion without it would be another one. */
+export function requireReadable<Parsed extends Expectation>(parsed: Parsed | ExpectationError): Parsed {
+  if (!("expected" in parsed)) return parsed;
+  throw new QuestionError(
+    `These results have a limit or an expectation that cannot be read: found ${parsed.found}, expected ${parsed.expected}. Open them with the version that wrote them, or simulate them again.`,
+  );
 }

@@ -12,10 +12,11 @@ import {
   type ExpectationError,
   groupError,
   readExpectation,
+  requireReadable,
   SEED_SHARE_SUFFIX,
 } from "./parse-expectation.ts";
 
-/** The released objectives, which fall back on another metric where theirs has no meaning. */
+/** These objectives fall back on another metric where theirs has no meaning. */
 const COST_OBJECTIVES = ["battery-life", "energy"];
 
 /** A metric's path with the direction in which it is optimised. */
@@ -85,9 +86,12 @@ export type StatedLimit = Expectation & { readonly isBelowBest?: true };
 
 const BEST = /(?<=[\s<>=≤≥])best(?![\w.])\s?/iu;
 
-/** Parses limits that were validated earlier. */
+/**
+ * Parses limits that were validated when their scenario was loaded.
+ * @throws {QuestionError} for a stored one that cannot be read
+ */
 export function parseLimits(texts: readonly string[] = []): readonly StatedLimit[] {
-  return texts.map(readLimit).flatMap((parsed) => ("expected" in parsed ? [] : parsed));
+  return texts.map((text) => requireReadable(readLimit(text)));
 }
 
 function readLimit(text: string): StatedLimit | ExpectationError {

@@ -12,7 +12,7 @@ export interface BatteryDrain extends EnergyByState {
   readonly selfDischarge: number;
 }
 
-/** The first node to die. Results from before 0.10.0 have only `node` and `among`. */
+/** The first node to die. Stored results may have only `node` and `among`. */
 export interface FirstBattery {
   readonly node: string;
   /** The node's role group; absent if it is in neither. */

@@ -1,4 +1,4 @@
-/** Labels of earlier releases by the path of their metric. Scenarios and command lines may still use them. */
+/** Labels of earlier releases by the path of their metric. Stored limits and expectations are texts, which may use them. */
 export const FORMER_NAMES: { readonly [path: string]: readonly string[] } = {
   "detectionDelayS.p50": ["known after"],
   "channelLoad.mean": ["channel use"],

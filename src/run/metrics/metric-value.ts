@@ -106,7 +106,7 @@ function createReader(path: string): Reader {
   };
 }
 
-/** The first of some fields that has a value, or else the first that exists. Results of earlier releases lack them. */
+/** The first of some fields that has a value, or else the first that exists. Stored results may lack them. */
 function findAnswering(fields: Fields, names: readonly string[]): string | undefined {
   const present = names.filter((name) => name in fields);
   return present.find((name) => fields[name] !== null) ?? present.at(0);

@@ -21,7 +21,7 @@ const FORMAT_NOTES: { readonly [format in WeightFormat]: string } = {
 
 const HYPOTHETICAL_WEIGHTS = diagnose(
   "hypothetical-weights",
-  "The encoder's ternary weights are hypothetical: they set its cost, but its vectors come from the float model. Only minilm and sentence are rounded, and a result folder of 0.13.0 keeps its float vectors.",
+  "The encoder's ternary weights are hypothetical: they set its cost, but its vectors come from the float model. Only minilm and sentence are rounded, and a result folder that stores float vectors keeps them.",
   { path: "encoder.weights" },
 );
 

@@ -44,14 +44,3 @@ export class TableBuilder<Name extends TableName> {
     return Object.fromEntries(columns) as Table<Name>;
   }
 }
-
-/** Completes a table of nodes from an earlier version: the columns that it lacks read as NaN, or as empty text. */
-export function withLaterNodeColumns(nodes: Table<"nodes">): Table<"nodes"> {
-  const later = Object.entries(TABLES.nodes).filter(([, column]) => "isLater" in column);
-  const unknown = new Float64Array(nodes.node.length).fill(Number.NaN);
-  const empty = nodes.node.map(() => "");
-  return {
-    ...Object.fromEntries(later.map(([name, { type }]) => [name, type === "text" ? empty : unknown])),
-    ...nodes,
-  };
-}

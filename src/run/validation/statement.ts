@@ -19,7 +19,7 @@ export interface Validation {
   readonly unmeasured: readonly string[];
   /** Whether radio links are neither measured nor fading, in any cell of a sweep. */
   readonly isChannelIdealised: boolean;
-  /** Set if every scenario states its loads in `nodes.draws`; absent before 0.10.0. */
+  /** Set if every scenario states its loads in `nodes.draws`. Stored results may lack it. */
   readonly hasLoads?: true;
   /** For a followed life with skips: the largest relative error that was measured against direct simulation in similar networks. */
   readonly skipError?: number;

@@ -25,22 +25,14 @@ export function readWorldInfo(store: StoreConnection): RunMetadata | undefined {
     .statement(`SELECT w.facts FROM cell_arms c CROSS JOIN arms a ON a.id = c.arm CROSS JOIN worlds w ON w.id = a.world
       WHERE w.facts IS NOT NULL ORDER BY c.cell, c.place LIMIT 1`)
     .get();
-  if (row === undefined) return undefined;
-  const parse = ({ facts }: typeof row): RunMetadata => JSON.parse(verifyJsonChecksum(String(facts), store.path));
-  const diagnosed = store
-    .statement(`SELECT w.facts FROM cell_arms c CROSS JOIN arms a ON a.id = c.arm CROSS JOIN worlds w ON w.id = a.world
-      WHERE instr(w.facts, '"diagnoses":') GROUP BY w.id ORDER BY min(c.cell)`)
-    .iterate();
-  return withOlderDiagnoses(parse(row), Array.from(diagnosed, parse));
+  return row && JSON.parse(verifyJsonChecksum(String(row.facts), store.path));
 }
 
-/** Before 0.7.0, each World's data held its diagnoses, and its warnings repeated them. */
-function withOlderDiagnoses(first: RunMetadata, others: Iterable<RunMetadata>): RunMetadata {
-  const all = [first, ...others].flatMap(({ diagnoses = [] }) => diagnoses);
-  if (all.length === 0) return first;
-  return {
-    ...first,
-    warnings: first.warnings.filter((warning) => !first.diagnoses?.some(({ text }) => warning.endsWith(`: ${text}`))),
-    diagnoses: [...new Map(all.map((warning) => [`${warning.arm} ${warning.text}`, warning])).values()],
-  };
+/** Returns the data of all planned Worlds that have a key, in their order. */
+export function readWorldInfoWith(store: StoreConnection, key: string): readonly RunMetadata[] {
+  return store
+    .statement(`SELECT w.facts FROM cell_arms c CROSS JOIN arms a ON a.id = c.arm CROSS JOIN worlds w ON w.id = a.world
+      WHERE instr(w.facts, ?) GROUP BY w.id ORDER BY min(c.cell)`)
+    .all(`"${key}":`)
+    .map(({ facts }) => JSON.parse(verifyJsonChecksum(String(facts), store.path)));
 }

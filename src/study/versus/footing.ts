@@ -9,7 +9,7 @@ import { protocolFamily } from "../candidates.ts";
 import { type Arm, completedRuns, type Measures, parametersOf, type Study } from "../study.ts";
 import { kindOf, parseSweptValue } from "../swept-values.ts";
 
-/** An arm's footing over its seeds, with the source of its routes. Results from before 0.12.0 have at most the link. */
+/** An arm's footing over its seeds, with the source of its routes. Stored results may have at most the link. */
 export type ArmFooting = Partial<Footing> & Pick<ProtocolResult, "routing">;
 
 /** A run's footing among its measures. Stores hold only numbers, so a word becomes a flag: `footing.link.esp-now` is 1. */

@@ -54,12 +54,9 @@ export function buildMapData({ nodes, links, positions: tracks }: RunTables, res
     links.from.map((from, row) => [from, links.to[row]]),
     indices,
   );
-  // Tables of earlier versions have no parents, and mark the first protocol's routes among the links.
-  const hasParents = nodes.parent.some((parent) => parent !== "");
   const floods = (protocol: string) => results[protocol]?.routing === "broadcast";
-  const routed = [...byProtocol].filter(([protocol, rows]) => !floods(protocol) && (hasParents || rows === first));
-  const treeOf = (rows: readonly number[]): NamedLink[] =>
-    hasParents ? rows.map((row) => [nodes.node[row], nodes.parent[row]]) : markedRoutes(links);
+  const routed = [...byProtocol].filter(([protocol]) => !floods(protocol));
+  const treeOf = (rows: readonly number[]): NamedLink[] => rows.map((row) => [nodes.node[row], nodes.parent[row]]);
   const routes = (hasMovement || mapNodes.length > ROUTED_NODES_MAX ? [] : routed)
     .map(([protocol, rows]) => ({ protocol, links: uniqueLinks(treeOf(rows), indices) }))
     .filter((tree) => tree.links.length > 0);
@@ -78,7 +75,7 @@ export function buildMapData({ nodes, links, positions: tracks }: RunTables, res
     ),
     routes,
     /** Whether a routed protocol's routes were not stored. */
-    lacksRoutes: !hasParents && [...byProtocol.keys()].slice(1).some((protocol) => !floods(protocol)),
+    lacksRoutes: routed.some(([, rows]) => rows.every((row) => nodes.parent[row] === "")),
     hasFlood: [...byProtocol.keys()].some(floods),
     /** All links, which are drawn under the routes; none if they are too many, or if the routes cover them. */
     links: isCrowded || !hasOtherLinks ? [] : all,

@@ -69,11 +69,7 @@ function describeMarks(
 ): string {
   const gateways = nodes.filter(({ isGateway }) => isGateway).length;
   const routeLines = links.length > 0 ? "thick lines" : "lines";
-  const exception = lacksRoutes
-    ? ", which were stored only for the scenario's first protocol"
-    : hasFlood
-      ? ", of which a flood has none"
-      : "";
+  const exception = lacksRoutes ? ", as far as the run has stored them" : hasFlood ? ", of which a flood has none" : "";
   return sentenceOf(
     floors.length > 0 && `each frame is a floor, and is ${count(Math.round(floors[0].x2 - floors[0].x))} m wide`,
     sample === undefined

@@ -1,6 +1,6 @@
 /** Renders a study's HTML page and the files beside it. */
 
-import { diagnosticLines, storedDiagnostics } from "../../../models/base/diagnostics/diagnostic.ts";
+import { diagnosticLines } from "../../../models/base/diagnostics/diagnostic.ts";
 import { count, formatCountOf } from "../../../models/base/number-format.ts";
 import { joinList } from "../../../models/base/text-format.ts";
 import { type Answer, createAnswer, section, type Table } from "../../../reports/answer/answer.ts";
@@ -106,8 +106,8 @@ function adviceAnswer(view: StudyView): Answer {
   return createAnswer({
     headline: [view.answer.headline],
     tables: adviceTables(view),
-    warnings: diagnosticLines(storedDiagnostics(view.study), "warning"),
-    sections: section("notes", "Notes", diagnosticLines(storedDiagnostics(view.study), "note"), true),
+    warnings: diagnosticLines(view.study.diagnostics, "warning"),
+    sections: section("notes", "Notes", diagnosticLines(view.study.diagnostics, "note"), true),
     validation: view.study.validation?.text,
   });
 }

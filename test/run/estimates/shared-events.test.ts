@@ -116,7 +116,7 @@ describe("an episode that several nodes observe", () => {
 describe("nodes whose messages are all removed by semantic deduplication", () => {
   it("are diagnosed with that setting", () => {
     const set = ["protocols={ p: { kind: resonance, threshold: 0.15, semanticDedup: 8 } }", "nodes.count=12"];
-    const { diagnoses } = runText(SCENARIO, [...set, "encoder={ kind: level-hdc, range: [20, 80] }"]).protocols.p;
-    expect(diagnoses.find(({ kind }) => kind === "lost").text).toContain("semanticDedup");
+    const { diagnostics } = runText(SCENARIO, [...set, "encoder={ kind: level-hdc, range: [20, 80] }"]);
+    expect(diagnostics.find(({ code }) => code === "lost").text).toContain("semanticDedup");
   });
 });

@@ -1,8 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { runAnswer } from "../../../src/features/compare/index.ts";
-import { groupPaths, METRIC_COLUMNS, withAppendedLast } from "../../../src/run/metrics/metric-columns.ts";
+import { runAnswer } from "../../../src/features/answer/index.ts";
 import { run } from "../../../src/run/run.ts";
-import { withLaterNodeColumns } from "../../../src/run/tables/table-builder.ts";
+import { upgradeRun } from "../../../src/run/store/upgrade-run.ts";
 import { concludeStudy, poseQuestion } from "../../../src/study/conclusion/index.ts";
 import { runAsStudy } from "../../../src/study/single-run-study.ts";
 import { valueText } from "../../../src/views/protocols/metric-column.ts";
@@ -82,17 +81,15 @@ describe("the mean current", () => {
   });
 
   it("is not known in an older table of nodes", () => {
-    const { meanCurrentA, ...older } = simulate().tables.nodes;
-    expect(withLaterNodeColumns(older)).toEqual({ ...older, meanCurrentA: meanCurrentA.map(() => Number.NaN) });
+    const { result, tables } = simulate();
+    const { meanCurrentA, ...older } = tables.nodes;
+    expect(upgradeRun({ result, tables: { ...tables, nodes: older } }).tables.nodes).toEqual({
+      ...older,
+      meanCurrentA: meanCurrentA.map(() => Number.NaN),
+    });
   });
 
   it("gets a fitting unit", () => {
     expect([1.85e-5, 0.0123].map((currentA) => valueText("meanCurrentA", currentA))).toEqual(["18.5 µA", "12.3 mA"]);
-  });
-
-  it("follows the released columns of groups", () => {
-    const paths = withAppendedLast([...METRIC_COLUMNS.map(({ path }) => path), ...groupPaths(["far"])], String);
-    const later = paths.slice(paths.indexOf("meanCurrentA"));
-    expect(later.filter((path) => path.startsWith("groups."))).toEqual(["groups.far.settledDeliveryRatio"]);
   });
 });

@@ -2,6 +2,7 @@
 // lists these pairs; `members` holds each node's own index if it subscribes, and −1 if not.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { isNodeDiagnostic } from "../../../src/run/diagnoses/diagnosis.ts";
 import { selectSubscribers } from "../../../src/run/estimates/evaluated-subscribers.ts";
 import { findNearbySubscriptions } from "../../../src/run/setup/nearby-subscriptions.ts";
 import { SetupError } from "../../../src/run/setup/setup-error.ts";
@@ -109,10 +110,10 @@ describe("a run with audience.hops", () => {
   });
 
   it("does not diagnose nodes without subscribers as silent", () => {
-    const { metrics, diagnoses } = resultOf("audience.who=1", "audience.hops=1");
+    const { protocols, diagnostics } = runText(SCENARIO, ["audience.who=1", "audience.hops=1"]);
     // The one subscriber has one or two neighbours, with 30 samples each.
-    expect([30, 60]).toContain(metrics.expectedDeliveries);
-    expect(diagnoses).toBeUndefined();
+    expect([30, 60]).toContain(protocols.p.metrics.expectedDeliveries);
+    expect(diagnostics.filter(isNodeDiagnostic)).toEqual([]);
   });
 
   it("is rejected if the subscriber is the sink", () => {

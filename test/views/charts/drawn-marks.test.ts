@@ -53,7 +53,7 @@ sweep: { sensor.every: [10 s, 60 s], radio.listening.interval: [125 ms, 500 ms] 
 async function specsOf(id: string): Promise<readonly Spec[]> {
   if (id === "alive") {
     const depleted = run(loadScenario({ text }, { set: ["battery={ capacity: 0.005 mAh }"] }));
-    return [compile(runSurvivalPicture(depleted)!.spec).spec];
+    return [compile(runSurvivalPicture(depleted.result)!.spec).spec];
   }
   if (id === "silence") {
     const { study } = await sweep({ text }, { seeds: 1, workers: 1 });

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { renderSvg } from "../../../reports/render/svg.ts";
-import { withLaterNodeColumns } from "../../../src/run/tables/table-builder.ts";
+import { upgradeRun } from "../../../src/run/store/upgrade-run.ts";
 import { buildMapData } from "../../../src/views/charts/map-data.ts";
 import { deliveryMapChart, mapChart } from "../../../src/views/charts/network-map.ts";
 import { buildRunCharts } from "../../../src/views/charts/run-charts.ts";
@@ -71,7 +71,7 @@ it("the map draws the selected protocol's routes and hop counts, and no routes o
 it("the map of a table without parents draws routes only for the first protocol", async () => {
   const tables = madeTables(hall);
   const { parent: _, ...nodes } = tables.nodes;
-  const older = { ...tables, nodes: withLaterNodeColumns(nodes) };
+  const older = upgradeRun({ result: madeResult(hall), tables: { ...tables, nodes } }).tables;
   expect(await drawnWith("mqtt", older)).toMatchObject({ routes: 12 });
   expect(await drawnWith("resonance", older)).toMatchObject({ routes: 0, hops: { length: 12 } });
   expect([tables, older].map((one) => buildMapData(one)!.lacksRoutes)).toEqual([false, true]);

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { metricsTable } from "../../../src/features/compare/metrics-table.ts";
+import { metricsTable } from "../../../src/features/answer/metrics-table.ts";
 import { METRICS } from "../../../src/run/metrics/catalogue.ts";
 import { metricColumn } from "../../../src/run/metrics/metric-columns.ts";
 import type { Metrics, RunResult } from "../../../src/run/result.ts";
@@ -58,6 +58,6 @@ describe("the rows that metrics declare", () => {
 
   it("show the values of a stored result", () => {
     const stored = JSON.parse(readFileSync(join(root, "test/fixtures/format-1/traced/result.json"), "utf8"));
-    expect(textOf(stored).join("\n")).toMatchSnapshot();
+    expect(textOf({ ...stored, diagnostics: [] }).join("\n")).toMatchSnapshot();
   });
 });

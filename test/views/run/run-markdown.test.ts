@@ -1,7 +1,7 @@
 /** A run's report as Markdown. `sample` is a synthetic result in which Resonance sends 1,095 messages and MQTT 12,000. */
 import { describe, expect, it } from "vitest";
-import { runAnswer } from "../../../src/features/compare/answer.ts";
-import { renderMarkdown } from "../../../src/features/compare/index.ts";
+import { runAnswer } from "../../../src/features/answer/answer.ts";
+import { resultMarkdown } from "../../../src/features/answer/index.ts";
 import { sample } from "../../reports/sample.ts";
 
 /** The number of cells of each line of the table of all metrics. */
@@ -15,7 +15,7 @@ function cellsPerRow(markdown: string): readonly number[] {
 
 describe("Markdown", () => {
   const asked = { ...sample, verdict: { by: "energy" } };
-  const markdown = renderMarkdown(asked);
+  const markdown = resultMarkdown(asked);
   const { headline, reason } = runAnswer(asked);
 
   it("has the same numbers as the table", () => {
@@ -37,7 +37,7 @@ describe("Markdown", () => {
       scenario: "a | b\n# c",
       protocols: { "x|y": sample.protocols.mqtt!, z: sample.protocols.mqtt! },
     };
-    const text = renderMarkdown(odd);
+    const text = resultMarkdown(odd);
     expect(new Set(cellsPerRow(text))).toEqual(new Set([4]));
     expect(text.split("\n")[0]).toBe("# a \\| b \\# c");
     // The helper does detect rows of unequal width.

@@ -2,13 +2,15 @@
  * The HTML report of a run. `samplePage(overrides)` renders a synthetic run of three protocols (`pageResult`), with placeholder
  * pictures for its charts (`pageCharts`). A digest is a hash of a run's events.
  */
+
 import { createHash } from "node:crypto";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { uncodedDiagnostics } from "../../../models/base/diagnostics/diagnostic.ts";
 import { embeddedJson, escapeHtml, html, keepUnitsTogether } from "../../../reports/page/html.ts";
 import { PAGE_SCRIPTS } from "../../../reports/page/scripts.ts";
 import { STYLE } from "../../../reports/page/style.ts";
-import { runAnswer } from "../../../src/features/compare/answer.ts";
+import { runAnswer } from "../../../src/features/answer/answer.ts";
 import { pageCharts, pageResult, provenance, samplePage, whyIds } from "../../reports/page/sample-page.ts";
 
 const page = samplePage();
@@ -48,7 +50,7 @@ describe("the page of a run", () => {
   });
 
   it("opens with its measurements, and keeps its warnings, without a question or a comparison", () => {
-    const result = { ...pageResult, verdict: undefined, diagnostics: undefined, warnings: ["Beware."] };
+    const result = { ...pageResult, verdict: undefined, diagnostics: uncodedDiagnostics(["Beware."]) };
     expect(markupOf(samplePage({ result }))).toMatch(/class="headline".*Warning: Beware\./s);
     const markup = markupOf(samplePage({ result, answer: { ...runAnswer(result), versus: undefined } }));
     expect(/<h2 id="(\w+)"/.exec(markup)![1]).toBe("table");
@@ -148,6 +150,7 @@ describe("user text", () => {
           // The first name never equals its display name, so the page always has a column for the scenario's names.
           protocols: { [`mqtt-a${name}`]: { ...mqtt!, notes: [words] }, [`b${name}`]: resonance! },
           warnings: [words],
+          diagnostics: uncodedDiagnostics([words]),
           assumptions: [words],
         },
         provenance: { ...provenance, description: `.${words.replaceAll("`", "")}`, resolved: words, command: words },

@@ -1,5 +1,6 @@
 /** Studies of every shape that the report page must handle. */
 
+import { uncodedDiagnostics } from "../../../models/base/diagnostics/diagnostic.ts";
 import { buildExplorer } from "../../../src/features/explorer/index.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import type { Study } from "../../../src/study/study.ts";
@@ -65,6 +66,7 @@ export const CASES: { readonly [name: string]: Study } = {
     description: ODD_NAME,
     command: ODD_NAME,
     warnings: [ODD_NAME],
+    diagnostics: uncodedDiagnostics([ODD_NAME]),
   },
   "one circumstance": madeUp({ circumstances: circumstancesOf({ "nodes.count": 4 }), worlds: 10 }),
   "two circumstances": madeUp({ circumstances: circumstancesOf({ "nodes.count": 4, "radio.txPower": 3 }), worlds: 14 }),

@@ -7,6 +7,7 @@
 import { createHash } from "node:crypto";
 import { parse as parseCsv } from "csv-parse/sync";
 import { describe, expect, it } from "vitest";
+import { uncodedDiagnostics } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { PageChart } from "../../../reports/charts/chart.ts";
 import { escapeHtml, keepUnitsTogether } from "../../../reports/page/html.ts";
 import { renderSvg } from "../../../reports/render/svg.ts";
@@ -61,7 +62,10 @@ describe("the page of a study", () => {
   });
 
   it("shows warnings with the result", () => {
-    const page = renderStudyPage(exploredView({ ...Object.values(CASES)[0], warnings: ["node-4 is silent"] }), []);
+    const page = renderStudyPage(
+      exploredView({ ...Object.values(CASES)[0], diagnostics: uncodedDiagnostics(["node-4 is silent"]) }),
+      [],
+    );
     const resultSection = markupOf(page).split('id="verdict"')[1].split("</section>")[0];
     expect(resultSection).toContain("node-4 is silent");
   });

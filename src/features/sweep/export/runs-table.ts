@@ -27,7 +27,7 @@ export async function runsAnswer(folder: string, list: ResultList, storedColumns
   const names = new ArmNames(study);
   const settings = new SettingNames(study);
   const columns = summaryColumns(study);
-  // A field that an earlier release lacks must be absent, and not null, for its predecessor to be read.
+  // A field that the store lacks must be absent, and not null, for its predecessor to be read.
   const fields = new Set(storedColumns.map((path) => path.split(".")[0]));
   const paths = list.metrics.map(({ path }) => (fields.has(path.split(".")[0]) ? path : ""));
   const measuresOf = createMeasuresReader(paths, study);

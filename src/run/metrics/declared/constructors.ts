@@ -33,5 +33,5 @@ export function quantileRows(as: MetricFormat, quantiles: (keyof TimeQuantiles)[
   return quantiles.map((at) => ({ at, as }));
 }
 
-/** The trials of a share of the nodes. Results of earlier releases lack their number, so each seed is one trial. */
+/** The trials of a share of the nodes. If a stored result lacks their number, each seed is one trial. */
 export const nodeTrials = ({ nodes = 1 }: StoredCounts): number => nodes;

@@ -88,9 +88,9 @@ function simulate(workload: string, entry: object, ...more: string[]) {
   const steps = runProtocol(built, built.protocols[0], { observers, isChecked: true });
   let step = steps.next();
   while (!step.done) step = steps.next();
-  const { result } = step.value;
+  const { result, diagnostics } = step.value;
   const bypasses = result.metrics.facts["codec-bypassed"];
-  return { ...result, values, bypasses, work: built.protocols[0].protocol.sampleWork };
+  return { ...result, diagnostics, values, bypasses, work: built.protocols[0].protocol.sampleWork };
 }
 const from = (name: string) => ({ from: join(folder, `${name}.ts`) });
 const program = join(folder, "program.ts");
@@ -120,9 +120,9 @@ describe.each([
     ["a module whose gateway expands them", from("expands")],
     ["a program", { program, env: { ...env, BYPASS: 1 } }],
   ])("counts the bare codes of %s", (_, entry) => {
-    const { bypasses, diagnoses } = simulate(workload, { ...entry, of });
+    const { bypasses, diagnostics } = simulate(workload, { ...entry, of });
     expect(bypasses).toBeGreaterThan(0);
-    expect(diagnoses).toContainEqual(expect.objectContaining({ kind: "codec-bypassed" }));
+    expect(diagnostics).toContainEqual(expect.objectContaining({ code: "codec-bypassed" }));
   });
 });
 

@@ -120,8 +120,7 @@ protocols: { p: { kind: ${kind} } }`,
       [],
       { isChecked: true },
     );
-  const ignored = (radio: string) =>
-    run(radio).protocols.p.diagnoses?.find(({ kind }) => kind === "radio-stays-on")?.nodes;
+  const ignored = (radio: string) => run(radio).diagnostics.find(({ code }) => code === "radio-stays-on")?.values.nodes;
 
   it("pays for ten wake-ups and back-offs, and keeps the energy invariant", () => {
     const { protocols, warnings } = run("{ kind: ieee802154, listening: always-on }");

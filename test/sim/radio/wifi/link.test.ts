@@ -1,6 +1,6 @@
 /** `radio.link`: protocols that need no IP use ESP-NOW, or UDP through the access point. */
 import { describe, expect, it } from "vitest";
-import { studyFacts } from "../../../../src/features/compare/study-text.ts";
+import { studyFacts } from "../../../../src/features/answer/study-text.ts";
 import { concludeStudy } from "../../../../src/study/conclusion/index.ts";
 import { runAsStudy } from "../../../../src/study/single-run-study.ts";
 import { footingOf } from "../../../../src/study/versus/footing.ts";
@@ -51,9 +51,9 @@ describe("radio.link: access-point", () => {
     // The gateway stands in the middle.
     const line = ["nodes.placement=", "topology=line", "nodes.count=4", "radio.sleep=off"];
     expect(raw(...line).metrics.deliveryRatio).toBe(1);
-    const { metrics, diagnoses } = raw(...line, ACCESS_POINT);
-    expect(metrics.deliveryRatio).toBe(0.5);
-    expect(diagnoses?.map(({ kind }) => kind)).toContain("beyond-access-point");
+    const { protocols, diagnostics } = simulate(...line, ACCESS_POINT);
+    expect(protocols["send-all"].metrics.deliveryRatio).toBe(0.5);
+    expect(diagnostics).toContainEqual(expect.objectContaining({ code: "beyond-access-point", protocol: "send-all" }));
   });
 
   it("decides which other settings apply", () => {

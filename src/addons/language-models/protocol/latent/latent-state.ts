@@ -108,7 +108,7 @@ export function reassembleState(
   extensions: JsonObject | undefined,
   frames: readonly DecodedFrame[],
 ): LatentState | undefined {
-  // Up to 0.12, I8 had one scale for a whole state, in `x-step`.
+  // I8 without scales of its own has one for the whole state, in `x-step`.
   const { "x-origin": origin, "x-time": timestampMs, "x-hops": hops, "x-step": step = 1 } = extensions ?? {};
   if (typeof origin !== "string" || !isCount(timestampMs) || !isCount(hops) || typeof step !== "number")
     return undefined;

@@ -108,7 +108,7 @@ export function columnIndex(setting: string, name: string, columns: readonly str
   const exactIndex = columns.indexOf(name);
   const index = exactIndex < 0 ? distinctNames(columns).indexOf(name) : exactIndex;
   if (index < 0) {
-    // Scenarios of earlier releases name the first element of a batch.
+    // A stored scenario may name the first element of a batch.
     const unfolded = unfoldedNames(name).find((other) => columns.includes(other));
     if (unfolded !== undefined) return columnIndex(setting, unfolded, columns, fileName);
     throw new SettingError({

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { partsUsedBy } from "../../src/tools/findings/affected.ts";
 import type { Stale } from "../../src/tools/findings/staleness.ts";
 import { STUDIES } from "../../src/tools/findings/studies.ts";
+import { partsUsedBy } from "../../src/tools/findings/study-parts.ts";
 import { type Results, readResults } from "../../src/tools/findings/summary.ts";
 import { TOPICS, topicOf } from "../../src/tools/findings/topics/index.ts";
 import { renderTopic } from "../../src/tools/findings/topics/topic.ts";

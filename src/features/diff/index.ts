@@ -1,12 +1,12 @@
 /** Compares the events and metrics of two runs. */
 
+import { correctionsSince } from "../../run/affected-results.ts";
 import { checkInstant } from "../../run/checkpoint/fork.ts";
 import { InputError } from "../../run/input-error.ts";
-import { changesSince } from "../../run/result-changes.ts";
 import { TIE_SHUFFLE_NOTE } from "../../run/setup/assumptions.ts";
 import { VERSION } from "../../run/version.ts";
 import type { CommandResult, OnStage } from "../command-result.ts";
-import { prepareRun, runPart, storedVersion } from "../simulation/index.ts";
+import { prepareRun, runPart, scenariosOf, storedVersion } from "../simulation/index.ts";
 import { ComparedRun, compareRuns, type Pair } from "./compare-runs.ts";
 import { type DiffResult, type DigestDrift, diffAnswer, diffDocument } from "./diff-answer.ts";
 
@@ -46,7 +46,9 @@ export function diffRuns({ runs, set, protocol, context, fromUs }: DiffOptions, 
   ) as unknown as Pair<readonly string[]>;
   const drifts = sides.flatMap((side, i) => (set[i].length > 0 ? [] : findDrifts(side, comparisons, i)));
   const storedBy: Pair<string | null> = [storedVersion(sides[0].run) ?? null, storedVersion(sides[1].run) ?? null];
-  const changes = storedBy.map((version) => changesSince(version ?? VERSION)).sort((a, b) => b.length - a.length)[0];
+  const changes = [
+    ...new Set(sides.flatMap(({ run }, i) => correctionsSince(storedBy[i] ?? VERSION, scenariosOf(run)))),
+  ];
   const result = { runs, storedBy, changes, drifts, only, comparisons };
   const unmatched = [...only, ...comparisons.flatMap((comparison) => comparison.only)].flat();
   const isSame =

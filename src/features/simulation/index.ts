@@ -8,6 +8,7 @@ export {
   runFileTexts,
   runInputFiles,
   scenarioRun,
+  scenariosOf,
   storedVersion,
   toOpenedRun,
 } from "./opened-run.ts";

@@ -75,6 +75,11 @@ export function storedVersion({ manifest, checkpoint }: OpenedRun): string | und
   return manifest?.version ?? checkpoint?.version;
 }
 
+/** The scenario of a run, and those of its forks. */
+export function scenariosOf({ parts }: OpenedRun): readonly OpenedScenario["scenario"][] {
+  return parts.map(({ opened }) => opened.scenario);
+}
+
 /** A note on the sections of a scenario that a single run ignores, if there are any. */
 export function ignoredSectionNotes(scenario: OpenedScenario["scenario"]): readonly string[] {
   const keys = sweepOnlyKeys(scenario);

@@ -1,9 +1,11 @@
 /** Finds the stored results that no longer match their scenario or the models. */
+
+import { changesAffecting } from "../../run/affected-results.ts";
 import type { ResultChange } from "../../run/result-changes.ts";
 import { has } from "../project.ts";
-import { changesAffecting, partsUsedBy } from "./affected.ts";
 import type { Provenance } from "./definition.ts";
 import { STUDIES } from "./studies.ts";
+import { partsUsedBy } from "./study-parts.ts";
 import {
   hashStudy,
   missingRecording,

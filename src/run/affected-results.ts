@@ -1,34 +1,26 @@
-/** Which changes of the models can affect a study. In doubt, a part counts as used. */
-import assert from "node:assert/strict";
-import type { ModelPart, ResultChange } from "../../run/result-changes.ts";
-import { findMobility } from "../../run/setup/movement.ts";
-import type { FreeSettings } from "../../scenario/description.ts";
-import { collectFiles } from "../../scenario/file-references.ts";
-import { splitByNetwork } from "../../scenario/network-overrides.ts";
-import type { Scenario, Settings } from "../../scenario/resolved.ts";
-import { sampleCells } from "../../scenario/sweep/cells.ts";
-import { loadSweep } from "../../scenario/sweep/load-sweep.ts";
-import { selectInSweep } from "../../study/protocol-selection.ts";
-import { read } from "../project.ts";
-import type { StudyDefinition } from "./definition.ts";
+/** Which changes of the models can affect a scenario. In doubt, a part counts as used. */
+import { findRadio } from "../../sim/radio/medium-factory.ts";
+import type { FreeSettings } from "../scenario/description.ts";
+import { collectFiles } from "../scenario/file-references.ts";
+import { splitByNetwork } from "../scenario/network-overrides.ts";
+import type { Scenario, Settings } from "../scenario/resolved.ts";
+import { changeText, type ModelPart, type ResultChange, scopedChangesSince } from "./result-changes.ts";
+import { findMobility } from "./setup/movement.ts";
 
-const USES: { readonly [part in ModelPart]: (settings: Settings) => boolean } = {
+/** The parts other than the kinds of radio, which are named as in a scenario. */
+const USES: { readonly [part in Exclude<ModelPart, Settings["radio"]["kind"]>]: (settings: Settings) => boolean } = {
   radio: ({ radio }) => radio.kind !== "link",
-  wifi: ({ radio }) => radio.kind === "wifi",
-  ble: ({ radio }) => radio.kind === "ble",
-  lora: ({ radio }) => radio.kind === "lora",
-  tsch: ({ radio }) => radio.kind === "ieee802154" && radio.listening.kind === "tsch",
+  tsch: ({ radio }) => hasSetting(radio, "listening", ({ kind }) => kind === "tsch"),
   // Moving leaves use RPL's messages even with precomputed routes.
   rpl: (settings) => settings.routing === "rpl" || USES.mobility(settings),
-  leaves: ({ radio }) => radio.kind === "ieee802154" && radio.listening.kind === "lpl" && radio.leaves !== undefined,
-  // On LoRa, MQTT starts at the network server.
+  leaves: ({ radio }) => hasSetting(radio, "listening", ({ kind }) => kind === "lpl") && hasSetting(radio, "leaves"),
+  // Where nodes cannot run TCP, MQTT starts behind the gateways.
   tcp: (settings) =>
-    !USES.lora(settings) &&
-    Object.values(settings.protocols).some(({ kind }) => kind === "mqtt" || kind === "mqtt-deadband"),
+    findRadio(settings.radio.kind)?.carriesStreams !== false && hasProtocol(settings, "mqtt", "mqtt-deadband"),
   gateways: ({ nodes }) => nodes.gateways > 1,
   mobility: ({ nodes }) => findMobility(nodes) !== undefined,
   traffic: ({ traffic, nodes }) => [{ traffic }, ...(nodes.groups ?? [])].some((owner) => owner.traffic !== undefined),
-  windows: ({ sensor }) => sensor.kind === "windows",
+  windows: ({ sensor }) => (sensor.kind as string) === "windows",
   // Logs of readings or texts, and files of positions, links or tracks.
   tables: (settings) =>
     collectFiles(settings, "/").some(
@@ -66,14 +58,16 @@ const USES: { readonly [part in ModelPart]: (settings: Settings) => boolean } = 
       hasSetting([settings.sensor, settings.nodes.groups], "arrivals", (value: unknown) => value === "poisson")),
   modules: ({ protocols }) => hasSetting(protocols, "from"),
   // These protocols compute between their samples too.
-  jobs: (settings) =>
-    USES.alignment(settings) ||
-    USES.modules(settings) ||
-    Object.values(settings.protocols).some(({ kind }) => kind === "asking"),
-  meshcore: ({ protocols }) => Object.values(protocols).some(({ kind }) => kind === "meshcore"),
-  "mqtt-sn": ({ protocols }) => Object.values(protocols).some(({ kind }) => kind === "mqtt-sn"),
+  jobs: (settings) => USES.alignment(settings) || USES.modules(settings) || hasProtocol(settings, "asking"),
+  meshcore: (settings) => hasProtocol(settings, "meshcore"),
+  "mqtt-sn": (settings) => hasProtocol(settings, "mqtt-sn"),
   "nearby-subscribers": ({ audience }) => audience.hops !== undefined,
 };
+
+/** The kinds are texts, since those of add-ons are not among the core's types. */
+function hasProtocol({ protocols }: Settings, ...kinds: readonly string[]): boolean {
+  return Object.values(protocols).some(({ kind }) => kinds.includes(kind));
+}
 
 /** Whether a key, at any depth, has a value that is not `off`. */
 function hasSetting(settings: unknown, key: string, isUsed = (_: FreeSettings) => true): boolean {
@@ -83,25 +77,18 @@ function hasSetting(settings: unknown, key: string, isUsed = (_: FreeSettings) =
   );
 }
 
-/** The parts that any protocol of a study uses with any swept value. */
-export function partsUsedBy({ file, set = [], only }: Omit<StudyDefinition, "measure">): ReadonlySet<string> {
-  const whole = loadSweep(read(file), { file, set });
-  assert.ok(whole.ok, `${file} does not load.`);
-  const sweep = selectInSweep(whole, only);
-  const scenarios = [...sampleCells(sweep.axes, sweep.except)].map(({ parameters }) => {
-    const cell = sweep.scenario(parameters);
-    assert.ok(cell.ok, `A cell of ${file} does not load.`);
-    return cell.scenario;
-  });
-  return partsUsedIn(scenarios);
-}
-
 /** The parts that any protocol of these scenarios uses. */
-function partsUsedIn(scenarios: readonly Scenario[]): ReadonlySet<string> {
+export function partsUsedIn(scenarios: readonly Scenario[]): ReadonlySet<string> {
   const networks = scenarios.flatMap(splitByNetwork).map(({ settings }) => settings);
-  return new Set(Object.entries(USES).flatMap(([part, isUsed]) => (networks.some(isUsed) ? [part] : [])));
+  const parts = Object.entries(USES).flatMap(([part, isUsed]) => (networks.some(isUsed) ? [part] : []));
+  return new Set([...networks.map(({ radio }) => radio.kind), ...parts]);
 }
 
 export function changesAffecting(changes: readonly ResultChange[], used: ReadonlySet<string>): readonly ResultChange[] {
   return changes.filter((change) => typeof change === "string" || change.onlyWith.every((part) => used.has(part)));
+}
+
+/** The sentences on the changes since a version that can affect any of these scenarios. */
+export function correctionsSince(version: string, scenarios: readonly Scenario[]): readonly string[] {
+  return changesAffecting(scopedChangesSince(version), partsUsedIn(scenarios)).map(changeText);
 }

@@ -8,7 +8,7 @@
 import { CodedError } from "../../../../models/base/codec-errors.ts";
 import { xxh3Hex } from "../../../../models/base/hashes.ts";
 import { sumOf } from "../../../../models/base/sums.ts";
-import { multiply, singularValueDecomposition, transpose } from "./linear-algebra.ts";
+import { multiply, singularValueDecomposition, transposeMultiply } from "./linear-algebra.ts";
 import { rotateVector } from "./rotation.ts";
 
 export type AlignmentErrorCode =
@@ -106,7 +106,7 @@ export function procrustes(source: PointSet, target: PointSet, options: Procrust
   const { scaling = false, precision = DOUBLE_PRECISION } = options;
   const { dimensions } = source;
   requireMatchingSets(source, target, dimensions);
-  const crossProduct = multiply(transpose(source.values, dimensions), target.values, dimensions);
+  const crossProduct = transposeMultiply(source.values, target.values, dimensions);
   const { u, values: diagonal, vTransposed } = singularValueDecomposition(crossProduct, dimensions);
   requireFullRank(diagonal, Math.max(source.count, dimensions) * 2 * DOUBLE_PRECISION + precision * precision);
   const trace = sumOf(diagonal);
@@ -162,7 +162,7 @@ function requireFullRank(values: readonly number[], tolerance: number): void {
     );
 }
 
-// Process-wide cache of Procrustes solutions: 1000 anchors of 384 dimensions take a third of a second or more. It is keyed by the content
+// Process-wide cache of Procrustes solutions: 1000 anchors of 384 dimensions take half a second or more. It is keyed by the content
 // of both anchor sets, so results are unchanged. Each node is still charged the simulated work.
 
 /** LRU capacity; a 384-dimensional solution takes 1.2 MB. */

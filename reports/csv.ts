@@ -21,8 +21,15 @@ export function formatCsvCell(cell: CsvCell): string {
   if (Number.isFinite(cell)) return String(cell);
   if (typeof cell === "number") return Number.isNaN(cell) ? "" : String(cell).replace("Infinity", "inf");
   if (typeof cell === "boolean") return String(cell);
-  const text = FORMULA.test(cell) ? `'${cell}` : cell;
-  return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+  return quoteCsvCell(FORMULA.test(cell) ? `'${cell}` : cell);
+}
+
+/** Many readers trim a cell that has no quotes. */
+const NEEDS_QUOTES = /[",\r\n]|^\s|\s$/;
+
+/** Quotes a text if a reader would otherwise change it, or if `isForced`. Unlike {@link formatCsvCell}, it leaves formulas as they are. */
+export function quoteCsvCell(text: string, isForced = false): string {
+  return isForced || NEEDS_QUOTES.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
 /** Builds a table with a row for each item and a column for each entry of `cellsOf`, whose keys must not be numeric. */

@@ -13,7 +13,7 @@ import { quotedList } from "../../../models/data/table/name-text.ts";
 import { windowStarts } from "../../../models/encoder/table/window-vectors.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
 import { createAnswer } from "../../../reports/answer/answer.ts";
-import { FORMULA } from "../../../reports/csv.ts";
+import { FORMULA, quoteCsvCell } from "../../../reports/csv.ts";
 import { writeAtomically } from "../../platform/node/atomic-file.ts";
 import type { Request } from "../../platform/node/command.ts";
 import { requireOpened, ScenarioError, withSetupErrors } from "../../platform/node/load-scenario.ts";
@@ -38,7 +38,7 @@ export async function writeModelInputs(request: Request, file: string, abort?: A
   // Not `formatCsvCell`, which alters texts that look like formulas: the model must get them as they are.
   const quote = (text: string) => {
     if (FORMULA.test(text) && Number.isNaN(Number(text))) formulas.add(text);
-    return `"${text.replaceAll('"', '""')}"`;
+    return quoteCsvCell(text, true);
   };
   const lines = signal ? windowLines(signal, signalLabels!, quote) : [`text\n${texts!.texts.map(quote).join("\n")}\n`];
   await writeAtomically(file, lines, abort);

@@ -2,6 +2,7 @@
 
 import type { Mesh, MeshLink, MeshNode } from "../../../../models/data/site/mesh.ts";
 import { formatMeshHeader } from "../../../../models/data/site/mesh-table.ts";
+import { quoteCsvCell } from "../../../../reports/csv.ts";
 
 /** Headings recognised by `link-table.ts` and `position-table.ts`. */
 const LINK_COLUMNS = ["node", "neighbour"] as const;
@@ -50,7 +51,7 @@ function positionRow({ name, place }: MeshNode): readonly string[] {
   ];
 }
 
-/** RFC 4180 quoting. Also quotes # and %, which would start a comment. */
+/** Without quotes, # and % would start a comment. */
 function quoteCell(cell: string): string {
-  return /[",\r\n#%]|^\s|\s$/u.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell;
+  return quoteCsvCell(cell, /[#%]/.test(cell));
 }

@@ -1,9 +1,9 @@
 /** Writes a table as RFC 4180 CSV, in UTF-8 chunks. */
+import { quoteCsvCell } from "../../../../reports/csv.ts";
 import type { SizeLimit } from "./size-limit.ts";
 
 /** In characters. */
 const CHUNK_LENGTH = 2 ** 20;
-const NEEDS_QUOTES = /[",\r\n]|^\s|\s$/;
 
 export class CsvWriter {
   readonly pieces: Uint8Array<ArrayBuffer>[] = [];
@@ -18,7 +18,7 @@ export class CsvWriter {
   /** @throws LogError if the size limit is exceeded */
   row(cells: readonly string[]): void {
     let line = "";
-    for (const [at, cell] of cells.entries()) line += at === 0 ? quoteCell(cell) : `,${quoteCell(cell)}`;
+    for (const [at, cell] of cells.entries()) line += at === 0 ? quoteCsvCell(cell) : `,${quoteCsvCell(cell)}`;
     this.#text += `${line}\n`;
     if (this.#text.length >= CHUNK_LENGTH) this.end();
   }
@@ -29,8 +29,4 @@ export class CsvWriter {
     this.pieces.push(piece);
     this.#text = "";
   }
-}
-
-function quoteCell(cell: string): string {
-  return NEEDS_QUOTES.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell;
 }

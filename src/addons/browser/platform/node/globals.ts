@@ -1,13 +1,12 @@
 /** Browser shim for Node's globals. Must be imported first. */
 import { Buffer } from "buffer/index.js";
-import { ROOT } from "./path.ts";
 
 const process = {
   env: {},
   argv: [],
   platform: "browser",
   versions: {},
-  cwd: () => ROOT,
+  cwd: () => "/",
   nextTick: (act: (...given: unknown[]) => void, ...given: unknown[]) => queueMicrotask(() => act(...given)),
 };
 

@@ -50,6 +50,13 @@ export class SettingError<Path extends string | Keys = string> extends Error {
     super(`${pathKeys(path).join(".")}: ${problemText(problem)}`);
     Object.assign(this, { path }, explainProblem(problem));
   }
+
+  /** Appends whole sentences to the remedy, for a caller that knows a further cause. */
+  extendRemedy(sentences: string): void {
+    const remedy = `${this.remedy} ${sentences}`;
+    Object.assign(this, { remedy, hint: this.hint === undefined ? sentences : remedy });
+    this.message += ` ${sentences}`;
+  }
 }
 
 /** A {@link SettingError} whose message is the cause. */

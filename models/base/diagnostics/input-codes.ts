@@ -13,6 +13,12 @@ export const INPUT_CODES = {
       "The reader of a log assumed or noticed something. It is a warning if that may falsify the results, as where an unread column tells equal texts apart.",
     remedy: "Check it against the log.",
   },
+  "not-utf8": {
+    level: "warning",
+    cause:
+      "A file has bytes that are not UTF-8, or the character U+FFFD, which replaces such bytes. It is in another code page, such as Windows-1252, or a line is damaged. Its numbers are read.",
+    remedy: "Save it as UTF-8 (in Excel: CSV UTF-8), or correct the line.",
+  },
   "unit-mismatch": {
     level: "warning",
     cause: "A column's heading names another unit than the scenario's values.",

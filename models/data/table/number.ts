@@ -114,6 +114,8 @@ export function isGap(cell: string): boolean {
 const UNITS =
   "°c|°f|°|deg ?c|deg ?f|degc|degf|degrees?|celsius|fahrenheit|k|%|% ?rh|rh|pct|percent|‰|v|mv|kv|a|ma|µa|ua|w|mw|kw|va|kva|var|wh|kwh|mwh|j|kj|mj|hz|khz|mhz|rpm|1/min|pa|hpa|kpa|mbar|bar|psi|inhg|mmhg|ppm|ppb|µg/m³|ug/m3|µg/m3|mg/l|g/m³|g/m3|lx|lux|lm|w/m²|w/m2|w/m\\^2|m|mm|cm|km|in|ft|m/s|mm/s|in/s|m/s²|m/s2|km/h|mph|kn|g|kg|t|mg|l|ml|l/h|l/min|m³|m3|m³/h|m3/h|gal|db|dba|db\\(a\\)|dbm|ms|s|sec|min|h|d|µs/cm|us/cm|ms/cm|ntu|ph|counts?|n|nm|ohm|kohm|ω|kω|units?";
 const UNIT = new RegExp(`^(?:${UNITS})$`, "i");
+/** A unit as it reads in a file that is not UTF-8. Unless a row of such units is recognised, the names above it are lost. */
+const GARBLED_UNIT = new RegExp(`^(?:${UNITS.replace(/[°µ²³‰]/g, "\ufffd")})$`, "i");
 /** Other words that data loggers put in a unit row. */
 const UNIT_ROW_WORDS =
   /^(?:ts|rn|avg|smp|max|min|std|tot|unitless|none|-|[ymdhs:/. -]{4,}|utc|local|datetime|date|time|string|float|int)$/i;
@@ -139,7 +141,7 @@ const SUFFIXES: { readonly [suffix: string]: string } = {
 
 /** Whether a text is a unit or another valid entry of a unit row. */
 export function isUnit(text: string): boolean {
-  return UNIT.test(text) || UNIT_ROW_WORDS.test(text);
+  return UNIT.test(text) || GARBLED_UNIT.test(text) || UNIT_ROW_WORDS.test(text);
 }
 
 /** A quotient at the end of a name: "PM10_ug/m3", "flow kg/h". In "Volume/m3" and "t/s" the slash only precedes the unit. */

@@ -10,5 +10,5 @@ export { tableColumns } from "./logs/recommendation.ts";
 export { thresholdText } from "./logs/recommendation-text.ts";
 export type { Stage, StageRequest, StageResult, StageRunner } from "./logs/stages.ts";
 export { analyzeMesh, type MeshAnalysis } from "./mesh/index.ts";
-export { parseMeshFile } from "./mesh/parse-mesh.ts";
+export { readMeshText } from "./mesh/parse-mesh.ts";
 export { formatMeshAssumptions, topologyQuestions, whyNotSimulated } from "./mesh/topology-text.ts";

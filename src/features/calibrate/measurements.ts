@@ -1,6 +1,7 @@
 /** Reads the measurements that a channel is calibrated from. */
 
 import { diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { encodingWarnings, withEncodingRemedy } from "../../../models/data/table/invalid-bytes.ts";
 import { readPlacedSite } from "../../../models/placement/file-placement.ts";
 import { floorOf } from "../../../models/placement/floors.ts";
 import { distanceM, type Position } from "../../../models/placement/placement.ts";
@@ -33,11 +34,22 @@ export interface Measurements extends LinkLog<MeasuredLink> {
  * @throws SettingError if a file is unreadable or invalid, or no link has both ends among the positions
  */
 export function readMeasurements(file: string, positionsFile?: string, statedFloorHeightM?: number): Measurements {
-  const log = parseLinkLog(readText(file, "measurements"), file, importers?.linkLog ?? refuseLinkLog);
-  const site =
-    positionsFile === undefined
-      ? undefined
-      : readPlacedSite(readText(positionsFile, "positions"), positionsFile, statedFloorHeightM);
+  const table = readText(file, "measurements");
+  const places = positionsFile === undefined ? undefined : readText(positionsFile, "positions");
+  const warnings = [table, places].flatMap((read) => (read ? encodingWarnings(read.text, read.file) : []));
+  const measurements = withEncodingRemedy(warnings, () => parseMeasurements(table, places, statedFloorHeightM));
+  return { ...measurements, diagnostics: [...warnings, ...measurements.diagnostics] };
+}
+
+interface TextFile {
+  readonly file: string;
+  readonly text: string;
+}
+
+function parseMeasurements({ file, text }: TextFile, places?: TextFile, statedFloorHeightM?: number): Measurements {
+  const log = parseLinkLog(text, file, importers?.linkLog ?? refuseLinkLog);
+  const positionsFile = places?.file;
+  const site = places && readPlacedSite(places.text, places.file, statedFloorHeightM);
   const { positions = new Map<string, Position>(), floorHeightM = statedFloorHeightM } = site ?? {};
   const links = log.links.flatMap((link) => {
     if (positionsFile === undefined) return byDistance(link);
@@ -73,8 +85,8 @@ function refuseLinkLog(text: string, file: string): undefined {
 /** Our choice: half of the longest string. */
 const MAX_CHARS = 2 ** 28;
 
-function readText(file: string, what: string): string {
+function readText(file: string, what: string): TextFile {
   const text = openLog(file, `a file of ${what}`);
-  if (text.length <= MAX_CHARS) return text.slice(0, text.length).replace(/^\uFEFF/u, "");
+  if (text.length <= MAX_CHARS) return { file, text: text.slice(0, text.length) };
   throw new LogError({ path: "file", cause: `${file} is longer than 256 MiB`, cure: "Use a shorter period" });
 }

@@ -102,6 +102,7 @@ export function runFileTexts({ parts }: OpenedRun): FileTexts {
   const ownerOf = (written: string) => (owners.get(written) ?? parts[0].opened).text;
   return Object.assign((written: string) => ownerOf(written)(written), {
     long: (written: string) => ownerOf(written).long?.(written),
+    encodingWarnings: parts[0].opened.text.encodingWarnings,
     encoded: (...job: Parameters<EncodeTexts>) => ownerOf(job[0].path ?? "").encoded!(...job),
     words: (network: TextNetwork) => ownerOf(network.path ?? "").words!(network),
   });

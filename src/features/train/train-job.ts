@@ -1,6 +1,11 @@
 /** Trains and scores every model of a scenario. It writes nothing, so that it can be ended at any point. */
 
-import { type Diagnostic, diagnose, diagnosticFields } from "../../../models/base/diagnostics/diagnostic.ts";
+import {
+  type Diagnostic,
+  diagnose,
+  diagnosticFields,
+  distinctDiagnostics,
+} from "../../../models/base/diagnostics/diagnostic.ts";
 import { UNCHECKED_TRAINING_DATA } from "../../../models/encoder/table/table.ts";
 import { formatModelFile, parseModelFile } from "../../../models/encoder/trained/model-file.ts";
 import { groupsOfSplit } from "../../../models/encoder/trained/provenance.ts";
@@ -90,7 +95,8 @@ async function distilTables(
       ...score,
     });
   }
-  return { files, models, diagnostics: models.flatMap(samplingNotes) };
+  const ofEncoding = distinctDiagnostics([...plans.values()].flatMap(({ texts }) => texts.ofEncoding));
+  return { files, models, diagnostics: [...ofEncoding, ...models.flatMap(samplingNotes)] };
 }
 
 async function trainNetworks(

@@ -13,12 +13,17 @@ export interface LogErrorDetails {
 
 export class LogError extends SettingError {
   override readonly name = "LogError";
-  readonly sentences: readonly [cause: string, cure: string];
+  sentences: readonly [cause: string, cure: string];
 
   constructor({ path, cause, cure: remedy }: LogErrorDetails) {
     super({ path, cause, found: cause, expected: remedy, hint: remedy });
     this.sentences = [`${cause}.`, `${remedy}.`];
     this.message = this.sentences.join(" ");
+  }
+
+  override extendRemedy(sentences: string): void {
+    super.extendRemedy(sentences);
+    this.sentences = [this.sentences[0], `${this.sentences[1]} ${sentences}`];
   }
 }
 

@@ -54,7 +54,7 @@ export function binaryRecordingError(fileName: string): LogError {
   return new LogError({ path: "file", cause: `${fileName} is ${what}, which cannot be read`, cure: remedy });
 }
 
-/** Magic bytes, from the formats' specifications. */
+/** Magic bytes, from the formats' specifications, as they read in UTF-8: U+FFFD stands for invalid bytes. */
 const UNSUPPORTED_FORMATS = [
   ...BINARY_RECORDINGS,
   {
@@ -63,8 +63,8 @@ const UNSUPPORTED_FORMATS = [
     remedy: "Give its folder to resonance init, which uses the sensor windows",
   },
   { magic: "PK\u0003\u0004", what: "a spreadsheet or other compressed file", remedy: AS_CSV },
-  { magic: "\u00d0\u00cf\u0011\u00e0", what: "an old spreadsheet (.xls)", remedy: AS_CSV },
-  { magic: "\u001f\u008b", what: "packed (gzip)", remedy: "Unpack it first: gunzip FILE" },
+  { magic: "\ufffd\ufffd\u0011\u0871", what: "an old spreadsheet (.xls)", remedy: AS_CSV },
+  { magic: "\u001f\ufffd", what: "packed (gzip)", remedy: "Unpack it first: gunzip FILE" },
   {
     magic: "SQLite format 3",
     what: "a database",
@@ -77,7 +77,7 @@ const UNSUPPORTED_FORMATS = [
   },
   { magic: "PAR1", what: "a Parquet file", remedy: AS_CSV },
   {
-    magic: /^(?:ÔÃ²¡|¡²ÃÔ|M<²¡|¡²<M|\n\r\r\n.{4}(?:M<\+|.\+<M))/s,
+    magic: /^(?:\ufffdò\ufffd.\0|\ufffd{4}\0|M<\ufffd{2}|\ufffd{2}<M|\n\r\r\n.{4}(?:M<\+|.\+<M))/s,
     what: "a packet capture (pcap)",
     remedy: ACCEPTED_FORMS,
   },

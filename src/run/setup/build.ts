@@ -9,6 +9,7 @@ import {
 import { formatShare } from "../../../models/base/number-format.ts";
 import { C_PER_MAH } from "../../../models/base/units.ts";
 import { capacityChargeC } from "../../../models/battery/battery.ts";
+import { withEncodingRemedy } from "../../../models/data/table/invalid-bytes.ts";
 import { rplProbingDutyCycle } from "../../../sim/net/rpl/rpl.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { isWithin, overriddenPaths, splitByNetwork } from "../../scenario/network-overrides.ts";
@@ -48,13 +49,16 @@ export interface BuiltScenario extends BuiltWorld {
 export function build(scenario: Scenario, text: FileTexts, dataSeed?: string): BuiltScenario {
   // Only reports use them, but an error should come before the simulation.
   for (const check of [referenceValues, referenceCurves]) check(scenario.settings);
-  const parts = splitByNetwork(scenario).flatMap((part) =>
-    withOverrideErrors(scenario, part, () =>
-      withAdrFallback(part, (candidate) => buildExactly(candidate, text, dataSeed)),
+  const { encodingWarnings = [] } = text;
+  const parts = withEncodingRemedy(encodingWarnings, () =>
+    splitByNetwork(scenario).flatMap((part) =>
+      withOverrideErrors(scenario, part, () =>
+        withAdrFallback(part, (candidate) => buildExactly(candidate, text, dataSeed)),
+      ),
     ),
   );
   const built = parts[0].scenario === scenario ? parts[0] : joinParts(scenario, parts);
-  return { ...built, diagnostics: [...unusedSettingWarnings([scenario]), ...built.diagnostics] };
+  return { ...built, diagnostics: [...encodingWarnings, ...unusedSettingWarnings([scenario]), ...built.diagnostics] };
 }
 
 function buildExactly(scenario: Scenario, text: FileTexts, dataSeed: string | undefined): BuiltScenario {

@@ -1,5 +1,6 @@
 /** Access to the input files that a scenario names. */
 
+import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { EncodeTexts, ListWords } from "../../../models/encoder/text-network.ts";
 import type { StoredVectors } from "../store/stored-vectors.ts";
 
@@ -11,6 +12,8 @@ export interface FileTexts {
   (path: string): string;
   /** Streams a log that is too long for one string; `undefined` for other files. */
   readonly long?: ((path: string) => LongText | undefined) | undefined;
+  /** One for each file that is not UTF-8. */
+  readonly encodingWarnings?: readonly Diagnostic[] | undefined;
   /** Text vectors from encoders that run outside the simulation. */
   readonly encoded?: EncodeTexts | undefined;
   readonly words?: ListWords | undefined;

@@ -21,25 +21,10 @@ describe("decodeText", () => {
     );
   });
 
-  it("decodes as UTF-8 despite one invalid byte, and as ISO 8859-1 if most non-ASCII bytes are invalid", () => {
+  it("replaces invalid bytes, and leaves the rest of the file as it is", () => {
     const names = "Königsstuhl, Jägerhütte, Süßwasser";
     expect(decodeText(Buffer.concat([Buffer.from(names), Buffer.from([0xe9])]))).toBe(`${names}\uFFFD`);
-    expect(decodeText(Buffer.from(names, "latin1"))).toBe(names);
-  });
-
-  it("detects UTF-16 without a BOM in a table", () => {
-    const cell = fc.oneof(text, fc.double({ noNaN: true }).map(String));
-    fc.assert(
-      fc.property(fc.array(cell, { minLength: 1, maxLength: 5 }), (cells) => {
-        const content = `time,value\n${cells.map((one) => `2026-03-14 13:00:00,${one.slice(0, 20)}\r\n`).join("")}`;
-        expect(decodeText(littleEndian(content))).toBe(content);
-        expect(decodeText(bigEndian(content))).toBe(content);
-      }),
-    );
-  });
-
-  it("falls back to Latin-1, as written by Western spreadsheets", () => {
-    expect(decodeText(Buffer.from("Temperatur \u00B0C;M\u00FCller", "latin1"))).toBe("Temperatur \u00B0C;M\u00FCller");
+    expect(decodeText(Buffer.from("5 \x80;M\xfcller;21.5", "latin1"))).toBe("5 \uFFFD;M\uFFFDller;21.5");
   });
 
   it("accepts any bytes, and does not modify them", () => {

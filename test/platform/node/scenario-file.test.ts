@@ -56,14 +56,37 @@ describe("a scenario file", () => {
     expect(checked.ok ? "" : problemLines(checked.problems)[0]).toContain(`${path}:11:1 audience`);
   });
 
-  it.each(["utf16le", "latin1"] as const)("matches non-ASCII column names in a log encoded in %s", (encoding) => {
-    const log = "\uFEFFZeit;Ger\u00E4t \u00B0C\n2026-03-01 00:00;1,5\n2026-03-01 00:01;2,5\n";
-    const text = encoding === "utf16le" ? log : log.slice(1);
-    writeFileSync(join(temporary.folder, "log.csv"), Buffer.from(text, encoding));
-    const sensor = '{ kind: csv, file: log.csv, timestamp: Zeit, value: "Ger\u00E4t \u00B0C" }';
-    const path = temporary.write("log.yaml", SCENARIO.replace("{ kind: vibration }", sensor));
-    const checked = checkScenario({ file: path, set: [], seed: undefined });
-    expect(checked.ok ? [] : problemLines(checked.problems)).toEqual([]);
+  describe("that names a log", () => {
+    const LOG = "Zeit;Ger\u00E4t \u00B0C;Druck\n2026-03-01 00:00;1,5;7\n2026-03-01 00:01;2,5;8\n";
+    const check = (bytes: Buffer, value: string, more = "") => {
+      writeFileSync(join(temporary.folder, "log.csv"), bytes);
+      const sensor = `{ kind: csv, file: log.csv, timestamp: Zeit, value: "${value}"${more} }`;
+      const path = temporary.write("log.yaml", SCENARIO.replace("{ kind: vibration }", sensor));
+      return checkScenario({ file: path, set: [], seed: undefined });
+    };
+    const ofEncoding = (checked) => checked.diagnostics.filter(({ code }) => code === "not-utf8");
+
+    it.each(["utf8", "utf16le"] as const)("in %s matches its non-ASCII column names", (encoding) => {
+      expect(ofEncoding(check(Buffer.from(`\uFEFF${LOG}`, encoding), "Ger\u00E4t \u00B0C"))).toEqual([]);
+    });
+
+    it.each(["Druck", "Ger\uFFFDt \uFFFDC"])("in another code page reads the column %s, with one warning", (value) => {
+      expect(ofEncoding(check(Buffer.from(LOG, "latin1"), value))).toMatchObject([
+        { level: "warning", values: { file: "log.csv", line: 1 } },
+      ]);
+    });
+
+    it.each(["", ", format: { separator: semicolon, decimal: comma }"])(
+      "in another code page has the encoding in the error of a missing column%s",
+      (format) => {
+        const { problems } = check(Buffer.from(LOG, "latin1"), "Ger\u00E4t \u00B0C", format);
+        expect(
+          problemLines(problems)
+            .join()
+            .match(/Line 1 of log\.csv/g),
+        ).toHaveLength(1);
+      },
+    );
   });
 
   it("is refused with its absolute path if it is missing", () => {

@@ -1,6 +1,7 @@
 /** Drafts a runnable scenario from a sensor log. */
 
 import { relative, resolve, sep } from "node:path";
+import { encodingWarnings, withEncodingRemedy } from "../../../../models/data/table/invalid-bytes.ts";
 import { baseName } from "../../../../models/data/table/name-text.ts";
 import { type LogText, toLogText } from "../../../../models/data/table/sample.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
@@ -70,8 +71,14 @@ export interface ScenarioDraft {
  * @throws {SettingError} if the log cannot be replayed
  */
 export function draftScenario(file: string, log: LogText | string, options: DraftOptions): ScenarioDraft {
-  const fileName = baseName(file);
   const content = typeof log === "string" ? toLogText(log) : log;
+  const warnings = encodingWarnings(content, baseName(file));
+  const draft = withEncodingRemedy(warnings, () => draftForContent(file, content, options));
+  return { ...draft, sentences: [...draft.sentences, ...warnings.map(({ text }) => `Warning: ${text}`)] };
+}
+
+function draftForContent(file: string, content: LogText, options: DraftOptions): ScenarioDraft {
+  const fileName = baseName(file);
   const path = scenarioPath(options.folder, file);
   const texts = detectTextLog(content, fileName, options.hints);
   if (texts !== undefined) {

@@ -3,6 +3,7 @@
 import { diagnosticFields } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { count, formatCountOf } from "../../../../models/base/number-format.ts";
 import { shellCommand } from "../../../../models/base/shell-command.ts";
+import { encodingWarnings, withEncodingRemedy } from "../../../../models/data/table/invalid-bytes.ts";
 import { baseName } from "../../../../models/data/table/name-text.ts";
 import type { LogText } from "../../../../models/data/table/sample.ts";
 import { ABSENT_PERIODS } from "../../../../models/sensor/sensor.ts";
@@ -44,22 +45,23 @@ export interface Inspection<Summary = LogSummary | TextLogInspection> {
  * @throws {SettingError} if the log is unreadable or ambiguous
  */
 export function inspectLogText(log: LogText, fileName: string, hints: LogHints): Inspection {
-  const texts = detectTextLog(log, fileName, hints);
+  const ofEncoding = encodingWarnings(log, fileName);
+  const texts = withEncodingRemedy(ofEncoding, () => detectTextLog(log, fileName, hints));
   if (texts !== undefined) {
     const gaps = findGaps(texts.recordings, Number.POSITIVE_INFINITY);
     const warnings = traceWarnings({ ...texts, gaps, traces: [], noun: "message" });
-    const data = { ...inspectTextLog(texts), ...diagnosticFields(warnings) };
+    const data = { ...inspectTextLog(texts), ...diagnosticFields([...ofEncoding, ...warnings]) };
     return {
       data,
       answer: textLogAnswer(data, texts.offer && formatAlarmPrompt(texts.offer)),
       warnings: data.warnings,
     };
   }
-  const detected = detectLog(log, fileName, hints);
+  const detected = withEncodingRemedy(ofEncoding, () => detectLog(log, fileName, hints));
   const { rows, recordings } = detected;
   const gaps = findGaps(recordings, ABSENT_PERIODS * recordings.periodUs);
   const warnings = traceWarnings({ fileName, rows, recordings, gaps, listed: undefined, traces: [], noun: "reading" });
-  const data = summarizeLog(detected, warnings);
+  const data = summarizeLog(detected, [...ofEncoding, ...warnings]);
   return { data, answer: numericLogAnswer(data), warnings: data.warnings, isValueGuessed: detected.isValueGuessed };
 }
 
@@ -89,7 +91,8 @@ export function inspectFile(file: string, hints: LogHints): Inspection<unknown> 
   // Nodes that move are no list of positions.
   if (format === "table" && "placed" in other.data) return { ...tracks, data };
   const headline = [...tracks.answer.headline, ...other.answer.headline];
-  return { ...other, data, answer: { ...other.answer, headline }, warnings: [...other.warnings, ...tracks.warnings] };
+  const warnings = [...new Set([...other.warnings, ...tracks.warnings])];
+  return { ...other, data, answer: { ...other.answer, headline }, warnings };
 }
 
 function inspectLogOrMesh(file: string, hints: LogHints): Inspection<object> {

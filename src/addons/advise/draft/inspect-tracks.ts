@@ -1,6 +1,8 @@
 /** Adds a file's tracks to what `resonance inspect` reports. */
+
 import { diagnosticFields } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { SettingError } from "../../../../models/base/setting-error.ts";
+import { encodingWarnings } from "../../../../models/data/table/invalid-bytes.ts";
 import { baseName } from "../../../../models/data/table/name-text.ts";
 import { TrackFile } from "../../../../models/mobility/track-file.ts";
 import { projectTracks, readTracks } from "../../../../models/mobility/track-formats.ts";
@@ -29,7 +31,7 @@ export function inspectTracks(path: string, isReadOtherwise: boolean) {
     projectTracks([readTracks(text, file, importTracks)]);
     const summary = summariseTracks(file, file.toTracks());
     if (summary.moving.length === 0 && (isReadOtherwise || !MARKED_FORMATS.includes(file.format))) return undefined;
-    const fields = diagnosticFields(file.diagnostics);
+    const fields = diagnosticFields([...encodingWarnings(text, baseName(path)), ...file.diagnostics]);
     const answer = createAnswer({ headline: [printable(formatTrackSummary(summary))] });
     return {
       data: { tracks: { ...summary, diagnostics: file.diagnostics }, ...fields },

@@ -96,7 +96,8 @@ function openSensor(yaml: string, folder: string): Sensor {
     new InputError(`Found ${found}; expected ${expected}.`, ...(hint === undefined ? [] : [hint]));
   if (!opened.ok) throw refusal(opened.problems[0]);
   try {
-    return buildSensor(opened.scenario.settings.sensor, opened.text);
+    const sensor = buildSensor(opened.scenario.settings.sensor, opened.text);
+    return { ...sensor, diagnostics: [...(opened.text.encodingWarnings ?? []), ...sensor.diagnostics] };
   } catch (error) {
     throw error instanceof SetupError ? refusal(error) : error;
   }

@@ -10,7 +10,7 @@ import { hopDistances, largestComponent } from "../../../../models/topology/grap
 import type { Graph } from "../../../../models/topology/topology.ts";
 import { openLog } from "../../../platform/node/open-log.ts";
 import type { ParsedMesh } from "../../importers/api.ts";
-import { parseMeshFile } from "./parse-mesh.ts";
+import { parseMeshFile, readMeshText } from "./parse-mesh.ts";
 
 export interface MeshSummary {
   readonly file: string;
@@ -106,5 +106,5 @@ const MAX_MESH_CHARS = 2 ** 28;
  */
 export function readMeshFile(file: string, parse = parseMeshFile): ParsedMesh | undefined {
   const text = openLog(file);
-  return text.length > MAX_MESH_CHARS ? undefined : parse(text.slice(0, text.length), baseName(file));
+  return text.length > MAX_MESH_CHARS ? undefined : readMeshText(text.slice(0, text.length), baseName(file), parse);
 }

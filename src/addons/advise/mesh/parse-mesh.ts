@@ -10,9 +10,19 @@ import { namedColumns, readNamedTable } from "../../../../models/data/site/named
 import { isNeighbourTable } from "../../../../models/data/site/neighbour-table.ts";
 import { POSITION_ALIASES } from "../../../../models/data/site/position-headings.ts";
 import { hasOnlyPositions, hasPositions } from "../../../../models/data/site/position-table.ts";
+import { encodingWarnings, withEncodingRemedy } from "../../../../models/data/table/invalid-bytes.ts";
 import { readPlacedNodeNames } from "../../../../models/placement/file-placement.ts";
 import { applyNodeNames, detectLines, type ParsedMesh, parseMesh } from "../../importers/api.ts";
 import { isJsonSite } from "./json-site.ts";
+
+/** Parses a user's file, and adds to the mesh's notes if the file is not UTF-8. */
+export function readMeshText(text: string, fileName: string, parse = parseMeshFile): ParsedMesh | undefined {
+  const warnings = encodingWarnings(text, fileName);
+  const mesh = withEncodingRemedy(warnings, () => parse(text, fileName));
+  if (mesh === undefined || warnings.length === 0) return mesh;
+  const notes = mesh.links.length > 0 && mesh.linksOf === undefined ? "linkNotes" : "positionNotes";
+  return { ...mesh, [notes]: [...warnings, ...(mesh[notes] ?? [])] };
+}
 
 /**
  * Parses a mesh; `undefined` if the text is not one.

@@ -4,7 +4,6 @@
  */
 
 import { shellCommand } from "../../../../models/base/shell-command.ts";
-import { codePageNote } from "../../../../models/data/table/code-page.ts";
 import { shortList, splitNames } from "../../../../models/data/table/name-text.ts";
 import { unitInName } from "../../../../models/data/table/number.ts";
 import { type LogText, sampleLog } from "../../../../models/data/table/sample.ts";
@@ -52,25 +51,9 @@ export interface DetectedLog extends ParsedLog {
  * Detects a log's format and reads it.
  * @throws SettingError if it is unreadable or ambiguous
  */
-export function detectLog(text: LogText, fileName: string, hints: LogHints = {}): DetectedLog {
+export function detectLog(text: LogText, fileName: string, requested: LogHints = {}): DetectedLog {
   rejectUnsupportedFormat(text.slice(0, 256), fileName);
   readTextPrefix(text.pieces(), fileName);
-  const { head, chunks } = sampleLog(text);
-  const sample = [head, ...chunks];
-  // Lines with invalid bytes are counted in the whole file.
-  const garbledNote = codePageNote(sample.some((piece) => piece.includes("\ufffd")) ? text.pieces() : sample);
-  try {
-    const log = detectReadings(text, fileName, hints);
-    return garbledNote === undefined ? log : { ...log, notes: [...log.notes, garbledNote] };
-  } catch (error) {
-    // Garbled headings and texts may be why no column was recognised.
-    if (garbledNote === undefined || !(error instanceof LogError)) throw error;
-    const [cause, cure] = error.sentences.map((sentence) => sentence.replace(/\.$/, ""));
-    throw new LogError({ path: error.path, cause: cause, cure: `${cure}. Also, ${garbledNote}` });
-  }
-}
-
-function detectReadings(text: LogText, fileName: string, requested: LogHints): DetectedLog {
   const { table: rawTable, time } = findTimedTable(text, fileName, requested);
   const hints = resolveDeclined(requested, rawTable.columns);
   const resolved = resolveMixedColumn(rawTable.columns, hints.value, fileName);

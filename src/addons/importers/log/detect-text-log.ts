@@ -2,7 +2,6 @@
 
 import { SettingError } from "../../../../models/base/setting-error.ts";
 import { sumBy, sumOf } from "../../../../models/base/sums.ts";
-import { codePageNote } from "../../../../models/data/table/code-page.ts";
 import { LOG_COLUMNS } from "../../../../models/data/table/log-lines.ts";
 import { ASSUMED_YEAR } from "../../../../models/data/table/log-time.ts";
 import { shortList } from "../../../../models/data/table/name-text.ts";
@@ -142,7 +141,6 @@ export function detectTextLog(text: LogText, fileName: string, requested: LogHin
     chosen.notes,
     hostNote(unusedHost.flatMap((host) => counts.valuesOf(host))),
     isTable ? [] : [...levelNote(counts), ...nulNote(nulCount)],
-    codePageNote(text.pieces()) ?? [],
   ].flat();
   const eventRowCount = sumBy(
     parsed.recordings.nodes,

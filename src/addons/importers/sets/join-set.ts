@@ -57,6 +57,8 @@ export function joinSet(
   return {
     rows: joiner.finish(),
     diagnostics: [
+      // The files of a set come from one program, so the first stands for all.
+      ...members.flatMap(({ ofEncoding = [] }) => ofEncoding).slice(0, 1),
       ...(reasons.size > 0 ? [diagnose("recordings-skipped", text, { path: "sensor.file", values })] : []),
       ...(settings.heldOut === undefined ? testFileWarnings(findTestFiles(usable), setName) : []),
     ],

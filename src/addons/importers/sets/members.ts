@@ -1,7 +1,10 @@
 /** Opens the files of a set, whatever their format, as tables of samples. */
+
 import { posix } from "node:path";
 import { BoundedCache } from "../../../../models/base/bounded-cache.ts";
+import type { Diagnostic } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { sumBy } from "../../../../models/base/sums.ts";
+import { encodingWarnings } from "../../../../models/data/table/invalid-bytes.ts";
 import { type LogText, toLogText } from "../../../../models/data/table/sample.ts";
 import { LogError, wrapAsLogError } from "../../../input/log/log-error.ts";
 import { BINARY_RECORDING, binaryRecordingError } from "../../../input/log/unsupported-formats.ts";
@@ -34,6 +37,8 @@ export interface Member extends SampleTable {
   readonly labels: readonly LabelledSpan[] | undefined;
   /** Whether Edge Impulse's category puts it among the test data. */
   readonly isForTesting?: boolean;
+  /** The warning of a table that is not UTF-8. */
+  readonly ofEncoding?: readonly Diagnostic[];
 }
 
 export interface OpenedSet {
@@ -143,7 +148,7 @@ function openMember(file: SetFile, layouts: Layouts): Omit<Member, "name"> | und
   }
   const text = textOf(file, bytes);
   const table = openTextTable(name, text, reopener(file), layouts);
-  return table && { ...table, maxRows: countLines(text), labels: undefined };
+  return table && { ...table, maxRows: countLines(text), labels: undefined, ofEncoding: encodingWarnings(text, name) };
 }
 
 /** Outside `openMember`, so that the closure does not retain the file's content. */

@@ -37,7 +37,7 @@ export async function readInputText(path: string): Promise<string> {
   const bytes = await inputBytes(path, INPUT_BYTES_MAX + 1);
   if (bytes.length > INPUT_BYTES_MAX)
     throw new InputError(`${inputName(path)} is longer than ${INPUT_BYTES_MAX} bytes: no frame is that long.`);
-  return decodeText(Buffer.from(bytes));
+  return decodeText(bytes);
 }
 
 /** Reads at most `bytesMax` bytes, so that an endless input ends. */

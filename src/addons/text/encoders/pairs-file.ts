@@ -1,6 +1,8 @@
 /** Reads a table of scored text pairs, such as the STS Benchmark. */
 
+import { diagnosticLines } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { count } from "../../../../models/base/number-format.ts";
+import { encodingWarnings } from "../../../../models/data/table/invalid-bytes.ts";
 import { baseName } from "../../../../models/data/table/name-text.ts";
 import { isGap, parseDecimal } from "../../../../models/data/table/number.ts";
 import { forEachRecord, type Separator, splitCells } from "../../../../models/data/table/records.ts";
@@ -31,6 +33,7 @@ export interface PairsFile {
   readonly pairs: readonly TextPair[];
   /** Lines skipped for lack of a score. */
   readonly unscored: number;
+  readonly warnings: readonly string[];
 }
 
 /**
@@ -60,7 +63,7 @@ export function readPairs(path: string): PairsFile {
   });
   const scaled = pairs.every(({ score }) => score <= 1) ? pairs.map(toStsScale) : pairs;
   requireBothClasses(scaled, fileName);
-  return { pairs: scaled, unscored };
+  return { pairs: scaled, unscored, warnings: diagnosticLines(encodingWarnings(text, fileName)) };
 }
 
 interface Columns {

@@ -1,8 +1,10 @@
 /** Reads the earlier texts of a site, and divides them into training and held-out texts. */
 import { basename } from "node:path";
+import type { Diagnostic } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { formatCountOf } from "../../../../models/base/number-format.ts";
 import { SettingError } from "../../../../models/base/setting-error.ts";
 import { maskDigits, TextTable } from "../../../../models/base/text-table.ts";
+import { encodingWarnings } from "../../../../models/data/table/invalid-bytes.ts";
 import { forEachRecord, type Separator, type TextChunks } from "../../../../models/data/table/records.ts";
 import { hashText, hashWords } from "../../../../models/encoder/distilled/model-file.ts";
 import type { DistilledSettings } from "../../../../models/encoder/distilled/settings.ts";
@@ -29,6 +31,7 @@ export interface TrainingTexts {
   readonly heldOut: readonly string[];
   /** The number of distinct texts in the file, of which those are a sample if it is larger. */
   readonly distinct: number;
+  readonly ofEncoding: readonly Diagnostic[];
 }
 
 /**
@@ -37,7 +40,7 @@ export interface TrainingTexts {
  * @throws SettingError
  */
 export function readTrainingTexts(path: string, sensorColumn: string, settings: DistilledSettings): TrainingTexts {
-  const written = readTexts(path, sensorColumn);
+  const { written, ofEncoding } = readTexts(path, sensorColumn);
   const masked = new Set(maskedTexts(new TextTable(written), settings));
   const texts = distinctToTable(masked);
   if (texts.length < MIN_TEXTS)
@@ -49,7 +52,7 @@ export function readTrainingTexts(path: string, sensorColumn: string, settings: 
     });
   const sample = texts.slice(0, MAX_TEXTS);
   const heldOut = Math.floor(sample.length / HELD_OUT_ONE_IN);
-  return { training: sample.slice(heldOut), heldOut: sample.slice(0, heldOut), distinct: texts.length };
+  return { training: sample.slice(heldOut), heldOut: sample.slice(0, heldOut), distinct: texts.length, ofEncoding };
 }
 
 /** Whether enough of these texts remain distinct for a table, even if every word with a digit is masked. */
@@ -63,7 +66,10 @@ function distinctToTable(texts: Iterable<string>): readonly string[] {
   return Array.from(Map.groupBy(ordered, ({ text }) => hashWords(text)).values(), ([first]) => first.text);
 }
 
-function readTexts(path: string, sensorColumn: string): readonly string[] {
+function readTexts(
+  path: string,
+  sensorColumn: string,
+): { written: readonly string[]; ofEncoding: readonly Diagnostic[] } {
   const name = displayPath(path);
   const refusal = (found: string, expected: string, hint?: string): SettingError =>
     new SettingError({ path: "texts", found: `${name}${found}`, expected, hint });
@@ -75,8 +81,8 @@ function readTexts(path: string, sensorColumn: string): readonly string[] {
   const columns = [...new Set([sensorColumn, "text"])];
   try {
     for (const separator of TABLE_NAME.test(basename(path)) ? HEADED_FORMATS : [...HEADED_FORMATS, "<" as const]) {
-      const texts = readColumn(chunks(), separator, name, columns);
-      if (texts !== undefined) return texts;
+      const written = readColumn(chunks(), separator, name, columns);
+      if (written !== undefined) return { written, ofEncoding: encodingWarnings(text, name) };
     }
   } catch (error) {
     throw error instanceof SettingError ? new SettingError({ ...error, path: "texts" }) : error;

@@ -118,7 +118,8 @@ function expectRoundTrip(form: Form, rows: readonly Written[], hints: LogHints =
   const times = Array.from(node!.timesUs, (us) => (us + recordings.originUs) / 1000);
   expect(times).toEqual(rows.map(({ date }) => date.getTime()));
   expect(Array.from(node!.values)).toEqual(rows.map(({ value }) => value));
-  expect([columns.value, columns.node, read.skipped.count]).toEqual(["T (°C)", undefined, 0]);
+  const heading = form.encoding === "latin1" ? "T (\ufffdC)" : "T (°C)";
+  expect([columns.value, columns.node, read.skipped.count]).toEqual([heading, undefined, 0]);
 }
 
 describe("a table of readings", () => {

@@ -1,4 +1,6 @@
 /** Opens files given to the standalone page: a log, a mesh, or a scenario with its input files. */
+
+import { encodingWarnings } from "../../../../../models/data/table/invalid-bytes.ts";
 import { make } from "../dom.ts";
 import { fetchResponse } from "../engine/client.ts";
 import type { RunSpec, UploadedText } from "../messages.ts";
@@ -110,7 +112,8 @@ export class UploadHandler {
     const text = await decodeUpload({ content });
     const example = await findExample({ name, text });
     if (!isCurrent()) return;
-    place.replaceChildren(make("h2", {}, example?.title ?? name), waiting);
+    const warnings = encodingWarnings(text, name).map((warning) => make("p", {}, warning.text));
+    place.replaceChildren(make("h2", {}, example?.title ?? name), ...warnings, waiting);
     // The errors of an invalid scenario are reported when it is simulated.
     const listed = await fetchResponse(this.#stage.engine, { kind: "files", scenario: text }, "files").catch(() => {});
     const { scenario, names } = listed ?? { scenario: text, names: [] };

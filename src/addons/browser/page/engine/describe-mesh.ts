@@ -4,7 +4,7 @@ import {
   analyzeMesh,
   formatMeshAssumptions,
   type MeshAnalysis,
-  parseMeshFile,
+  readMeshText,
   topologyQuestions,
   whyNotSimulated,
 } from "../../../advise/page-api.ts";
@@ -22,7 +22,7 @@ const POSITIONS_FOLDER = "places";
  */
 export function describeUploadedMesh({ files, gateway }: UploadedMesh): MeshDescription | undefined {
   const meshFiles = files.flatMap((file) => {
-    const mesh = parseMeshFile(file.text, file.name);
+    const mesh = readMeshText(file.text, file.name);
     return mesh === undefined ? [] : [{ ...file, path: file.name, mesh }];
   });
   const main = meshFiles.find(({ mesh }) => mesh.links.length > 0 && mesh.linksOf === undefined) ?? meshFiles[0];

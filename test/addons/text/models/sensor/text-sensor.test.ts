@@ -109,15 +109,6 @@ describe("a log of messages", () => {
     }
   });
 
-  it("notes a file in another code page", () => {
-    const codesOf = (text) =>
-      build(LOG.replaceAll("All well", text))
-        .diagnostics.filter(({ level }) => level === "warning")
-        .map(({ code }) => code);
-    expect(codesOf("Âñ¸ â ïîðÿäêå")).toContain("log-reading");
-    expect(codesOf("Tür ist zu")).not.toContain("log-reading");
-  });
-
   it("cuts a text above 1,000 bytes between characters, and rejects more than 250,000 distinct texts", () => {
     const rows = (count, text) => Array.from({ length: count }, (_, i) => `${i * 60},a,${text(i)},`).join("\n");
     const log = (count, text) => `timestamp,machine,text,event\n${rows(count, text)}\n`;

@@ -36,7 +36,8 @@ export class PartError extends LogError {
 export function selectPart<Content>(parts: readonly Part<Content>[], { name, part, kind }: PartRequest): Part<Content> {
   const tables = parts.filter(({ isTable }) => isTable);
   const names = (tables.length > 0 ? tables : parts).map((part) => part.name);
-  const named = parts.find((candidate) => part === candidate.name || part?.startsWith(`${candidate.name}#`));
+  // macOS stores "ü" as two characters, and a keyboard types one.
+  const named = parts.find((candidate) => `${part}#`.normalize().startsWith(`${candidate.name}#`.normalize()));
   const only = tables.length === 1 ? tables[0] : parts.length === 1 ? parts[0] : undefined;
   const selected = part === undefined ? only : named;
   if (selected !== undefined) return selected;

@@ -75,7 +75,8 @@ async function unpackLayer({ bytes, name, part }: PackedFile, limit: SizeLimit, 
       cure: "Open it in the program that created it, and save the table as .xlsx or CSV",
     });
   const { name: memberName, content } = selectPart(extractZip(entries), { name, part, kind: "file" });
-  return { pieces: [content], part: part?.slice(memberName.length + 1) || undefined };
+  const innerPart = part?.split("#").slice(memberName.split("#").length).join("#");
+  return { pieces: [content], part: innerPart || undefined };
 }
 
 async function gunzipAll(bytes: Bytes, name: string, limit: SizeLimit, { gunzip }: Unpackers): Promise<Bytes[]> {

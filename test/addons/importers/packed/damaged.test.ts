@@ -92,11 +92,18 @@ describe("a Parquet file", () => {
   });
 
   /** One column of sevens: a dictionary page, and a data page with a single run. */
-  function sevens(rows: number, pageValues: number): Uint8Array {
+  function sevens(rows: number, pageValues: number, dictionaryCrc?: number): Uint8Array {
     const writer = new ByteWriter();
     const append = (hex: string) => writer.appendBytes(Buffer.from(hex, "hex"));
     // "PAR1", the dictionary page's header, its one value (7), and the start of the data page's header.
-    append("50415231" + "1504150815084c150215000000" + "07000000" + "1500150e150e2c15");
+    append("50415231" + "150415081508");
+    if (dictionaryCrc !== undefined) {
+      append("15");
+      writer.appendZigZag(dictionaryCrc | 0);
+    }
+    append(`${dictionaryCrc === undefined ? "4c" : "3c"}15021500000007000000`);
+    const dataAt = BigInt(writer.offset);
+    append("1500150e150e2c15");
     writer.appendVarInt(2 * pageValues);
     append("1510150615060000" + "01");
     const end = writer.offset + 6;
@@ -105,7 +112,7 @@ describe("a Parquet file", () => {
     const metadata = parquetMetadata(whole);
     const group = metadata.row_groups[0]!;
     metadata.num_rows = group.num_rows = BigInt(rows);
-    const place = { dictionary_page_offset: 4n, data_page_offset: 21n, total_compressed_size: BigInt(end - 4) };
+    const place = { dictionary_page_offset: 4n, data_page_offset: dataAt, total_compressed_size: BigInt(end - 4) };
     group.columns = [
       { file_offset: 4n, meta_data: { ...group.columns[0]!.meta_data!, ...place, statistics: undefined } },
     ];
@@ -116,6 +123,21 @@ describe("a Parquet file", () => {
 
   it("is read if its declared sizes are true", async () => {
     expect(await textIn(sevens(3, 3))).toBe("v\n7\n7\n7\n");
+  });
+
+  it("is refused if a page does not match its checksum", async () => {
+    const bytes = Buffer.from(sevens(3, 3, crc32(Buffer.from("07000000", "hex"))));
+    expect(await textIn(bytes)).toBe("v\n7\n7\n7\n");
+    bytes[bytes.indexOf("07000000", 0, "hex")] ^= 0x40;
+    await expect(textIn(bytes)).rejects.toThrow("checksum");
+  });
+
+  it("is refused if two columns have one name", async () => {
+    const columnData = ["temp1", "temp2"].map((name, at) => ({ name, data: [at], type: "INT32" }));
+    const bytes = Buffer.from(parquetWriteBuffer({ columnData }));
+    expect(await textIn(bytes)).toBe("temp1,temp2\n0,1\n");
+    const renamed = Buffer.from(bytes.toString("latin1").replaceAll("temp2", "temp1"), "latin1");
+    await expect(textIn(renamed)).rejects.toThrow('2 columns named "temp1"');
   });
 
   it.each([

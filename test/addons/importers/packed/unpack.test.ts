@@ -62,6 +62,19 @@ describe("a compressed text", () => {
 });
 
 describe("an archive", () => {
+  it.each([
+    ["UTF-8", Buffer.from("Kühlraum.zip")],
+    ["decomposed UTF-8", Buffer.from("Kühlraum.zip".normalize("NFD"))],
+    ["code page 437", Buffer.from("K\x81hlraum.zip", "latin1")],
+  ])("finds a file whose name is in %s, without the flag for UTF-8", async (_, name) => {
+    const stand = "x".repeat(name.length);
+    const zip = Buffer.from(
+      archive({ [stand]: archive({ "a.csv": LOG, "b.csv": "a,b\n1,2\n" }), "c.csv": "a,b\n3,4\n" }),
+    );
+    const renamed = Buffer.from(zip.toString("latin1").replaceAll(stand, name.toString("latin1")), "latin1");
+    expect(await textIn(renamed, { part: "Kühlraum.zip#a.csv" })).toBe(LOG);
+  });
+
   it("yields its only table and ignores other files", async () => {
     const notes = "This log was written in the loft, by hand.\nMind the gap on Sunday, please.\n";
     expect(await textIn(archive({ "README.txt": notes, "a.csv": LOG }))).toBe(LOG);
@@ -181,6 +194,45 @@ describe("a workbook", () => {
 });
 
 describe("a Parquet file", () => {
+  const plain = (name: string, more = {}) => ({ name, type: "BYTE_ARRAY", repetition_type: "OPTIONAL", ...more });
+  const hex = (...values: (string | null)[]) =>
+    values.map((value) => value && new Uint8Array(Buffer.from(value, "hex")));
+
+  it("decides for each column without an annotation whether it is text, from all its rows", async () => {
+    const fixed = { type: "FIXED_LEN_BYTE_ARRAY", type_length: 2 };
+    const bytes = parquetWriteBuffer({
+      schema: [
+        { name: "root", num_children: 5 },
+        ...[plain("room"), plain("late"), plain("low"), plain("eui", fixed), plain("code", fixed)],
+      ],
+      columnData: [
+        { name: "room", data: hex("42c3bc726f", null, "486f66") },
+        { name: "late", data: hex("4142", "4143", "41ff") },
+        { name: "low", data: hex("0001", "0002", null) },
+        { name: "eui", data: hex("7080", "7081", "7082") },
+        { name: "code", data: hex("4131", "4132", "4133") },
+      ],
+      rowGroupSize: 2,
+    });
+    expect(await textIn(new Uint8Array(bytes), { compressors })).toBe(
+      "room,late,low,eui,code\nBüro,4142,0001,7080,A1\n,4143,0002,7081,A2\nHof,41ff,,7082,A3\n",
+    );
+  });
+
+  it("keeps binary values apart within a struct", async () => {
+    const bytes = parquetWriteBuffer({
+      schema: [
+        { name: "root", num_children: 1 },
+        { name: "device", repetition_type: "REQUIRED", num_children: 2 },
+        ...[plain("eui"), plain("room", { converted_type: "UTF8" })],
+      ],
+      columnData: [{ name: "device", data: hex("7080", "7081").map((eui) => ({ eui, room: "Hof" })) }],
+    });
+    expect((await textIn(new Uint8Array(bytes), { compressors })).replaceAll('"', "")).toBe(
+      "device\n{eui:7080,room:Hof}\n{eui:7081,room:Hof}\n",
+    );
+  });
+
   it("converts to CSV with full precision for numbers and times", async () => {
     const time = [1_773_493_200_123_456n, 1_773_493_200_000_000n, 1_773_493_201_000_000n];
     const bytes = parquetWriteBuffer({

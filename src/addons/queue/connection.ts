@@ -1,7 +1,8 @@
 /** Connects to a Valkey or Redis server, and explains its errors. No message contains the password. */
+import type { EventEmitter } from "node:events";
 import { isIP } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Redis } from "ioredis";
+import { Redis, ReplyError } from "ioredis";
 import { tryRead } from "../../platform/node/try-read.ts";
 import { InputError } from "../../run/input-error.ts";
 import { HEARTBEAT_MS, SILENCE_MS, TIMEOUT_MS } from "./messages.ts";
@@ -10,6 +11,9 @@ const REMEDIES: readonly (readonly [cause: RegExp, remedy: string])[] = [
   [/WRONGPASS|NOAUTH/, "The password is wrong or missing. Give it as redis://:PASSWORD@HOST:PORT."],
   [/\bOOM\b/, "The server is full. Raise its maxmemory, and repeat the command."],
   [/maxmemory_policy/, "The server may evict jobs. Start it with --maxmemory-policy noeviction."],
+  [/max number of clients/, "Raise the server's maxclients: each worker and each sweep takes two connections."],
+  [/EPIPE/, "The server hung up. It may have reached maxclients: each worker and each sweep takes two connections."],
+  [/NOPERM/, "Allow the URL's user all commands, keys and channels: +@all ~* &*."],
   [/DENIED/, "The server accepts other machines only with a password. Start it with --requirepass."],
   [/certificate/i, "Use the certificate's host name, and name a private authority's file in NODE_EXTRA_CA_CERTS."],
   [
@@ -53,8 +57,41 @@ export function serverError(redis: Redis, error: unknown): InputError {
   return new InputError(`The queue at ${addressOf(redis)} cannot be used: ${cause}.`, remedy);
 }
 
+/** The errors reported since each connection was last restored. Clients retry every second, so these would repeat. */
+const reportedErrors = new WeakMap<Redis, Set<string>>();
+
+/** Reports an error of an open connection once. */
+export function reportError(redis: Redis, error: unknown, onNote: (sentence: string) => void): void {
+  const { message } = serverError(redis, error);
+  const reported = reportedErrors.get(redis) ?? new Set();
+  if (!reported.has(message)) onNote(message);
+  reportedErrors.set(redis, reported.add(message));
+}
+
+/** Whether an error is the server's refusal, and no outage. BullMQ's handshake has two commands, so a full server may give it EPIPE. */
+export function isRefusal(error: unknown): boolean {
+  return error instanceof ReplyError || (error as NodeJS.ErrnoException).code === "EPIPE";
+}
+
 /**
- * Opens a connection, which is restored after any later outage.
+ * Waits for the first attempt of a connection, which would otherwise be retried for ever.
+ * @throws {InputError} if it fails
+ */
+export async function awaitFirstAttempt(redis: Redis, source: EventEmitter, ready: Promise<unknown>): Promise<void> {
+  const failure = Promise.withResolvers<never>();
+  source.on("error", failure.reject);
+  const timer = setTimeout(() => failure.reject(new Error("no answer")), TIMEOUT_MS);
+  try {
+    await Promise.race([failure.promise, ready]);
+  } catch (error) {
+    throw serverError(redis, error);
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+/**
+ * Opens a connection, which is restored after any later outage, and reports what the server then refuses.
  * @throws {InputError} if the first attempt fails
  */
 export async function connect(url: string, onNote: (sentence: string) => void): Promise<Redis> {
@@ -63,29 +100,39 @@ export async function connect(url: string, onNote: (sentence: string) => void): 
     lazyConnect: true,
     maxRetriesPerRequest: null,
     retryStrategy: () => HEARTBEAT_MS,
+    // A full server states its reason and hangs up. A second command of the handshake would fail with EPIPE before that is read.
+    disableClientInfo: true,
+    maintNotifications: "disabled",
   });
-  const failure = Promise.withResolvers<never>();
-  redis.on("error", failure.reject);
-  const timer = setTimeout(() => failure.reject(new Error("no answer")), TIMEOUT_MS);
   try {
-    const memory = await Promise.race([failure.promise, redis.connect().then(() => redis.info("memory"))]);
-    const [eviction] = /maxmemory_policy:(?!noeviction)\S+/.exec(memory) ?? [];
-    if (eviction !== undefined) throw new Error(`it has ${eviction}`);
+    await awaitFirstAttempt(redis, redis, checkServer(redis));
   } catch (error) {
     redis.disconnect();
-    throw serverError(redis, error);
-  } finally {
-    clearTimeout(timer);
+    throw error;
   }
-  const reportNextOutage = (): void => {
+  redis.on("error", (error) => isRefusal(error) && reportError(redis, error, onNote));
+  return redis.on("ready", () => reportedErrors.delete(redis));
+}
+
+async function checkServer(redis: Redis): Promise<void> {
+  await redis.connect();
+  const [eviction] = /maxmemory_policy:(?!noeviction)\S+/.exec(await redis.info("memory")) ?? [];
+  if (eviction !== undefined) throw new Error(`it has ${eviction}`);
+  // BullMQ does nearly everything in scripts.
+  await redis.eval("return 1", 0);
+}
+
+/** Reports each outage once. One connection of a process suffices for that. */
+export function reportOutages(redis: Redis, onNote: (sentence: string) => void): void {
+  const reportNext = (): void => {
     redis.once("reconnecting", () =>
       onNote(
         `The connection to the queue at ${addressOf(redis)} is lost. Work continues when the server is back, even if it is empty.`,
       ),
     );
   };
-  reportNextOutage();
-  return redis.on("ready", reportNextOutage);
+  reportNext();
+  redis.on("ready", reportNext);
 }
 
 /** Waits for some commands, and reports a server that stays silent. One that is stopped or cut off closes no connection. */

@@ -241,6 +241,41 @@ describe.skipIf(redisServer === undefined)("a shared queue", { timeout: 600_000 
     }
   });
 
+  it.each([1, 2])("refuses a sweep and a worker if the server has no room for connection %i", async (refused) => {
+    const { url, client } = await startServer("--maxclients", `${refused}`);
+    const isAlone = async () => (await client.info("clients")).includes("connected_clients:1\r");
+    await expect(startSweep(url)).rejects.toThrow("maxclients");
+    await until(isAlone);
+    const options = { cores: 1, directory: temporary.folder, signal: new AbortController().signal, onNote() {} };
+    await expect(serveQueue(url, options)).rejects.toThrow("maxclients");
+    await until(isAlone);
+  });
+
+  it("refuses a user who may not run scripts", async () => {
+    const { url } = await startServer("--user", "w", "on", ">p", "~*", "&*", "+@all", "-@scripting");
+    const restricted = url.replace(`:${PASSWORD}`, "w:p");
+    await expect(startSweep(restricted)).rejects.toThrow("NOPERM");
+    const { code, stderr } = await called("worker", restricted);
+    expect([code, stderr]).toEqual([2, expect.stringContaining("NOPERM")]);
+  });
+
+  it.each([
+    ["scripts", "NOPERM", ["acl", "setuser", "default", "-@scripting"], ["acl", "setuser", "default", "+@all"]],
+    ["its second connection", "maxclients", ["config", "set", "maxclients", "2"], ["config", "set", "maxclients", "9"]],
+  ])("has a worker report that it is later refused %s, and then continue", async (_, refusal, restrict, allow) => {
+    const { url, client } = await startServer();
+    const notes: string[] = [];
+    startWorker(url, { onNote: (note) => notes.push(note) });
+    await until(() => notes.length > 0);
+    await client.call(...restrict);
+    await client.call("client", "kill", "type", "normal");
+    await until(() => notes.some((note) => note.includes(refusal)));
+    await client.call(...allow);
+    const result = (await startSweep(url)).run("a");
+    (await nthRun(0)).finish();
+    expect(await result).toEqual(resultOf("a"));
+  });
+
   it("hides the password of a URL in the scenario's place", async () => {
     const { url } = await startServer();
     const { code, stdout, stderr } = await called("sweep", url, "--json");

@@ -1,12 +1,11 @@
 #!/usr/bin/env node
 /**
  * Starts the CLI from the bundle, or from source if the bundle is stale. Uses only syntax that old versions of Node parse, so that
- * they can hand over to the Node installed with the package, or print a clear message.
+ * they can hand over to a newer Node, or print a clear message.
  */
 // biome-ignore-all lint/style/useNodejsImportProtocol: old versions of Node do not know the protocol
 import { readFileSync, realpathSync } from "fs";
 import module from "module";
-import { join } from "path";
 import { fileURLToPath } from "url";
 
 import { bundledOrSource, NOT_BUILT } from "../bundle/bundled.mjs";
@@ -20,7 +19,7 @@ const LAUNCHER_VARIABLE = "RESONANCE_LAUNCHER";
 
 const versionError = complaintOfOldNode("resonance");
 
-const readManifest = (path) => JSON.parse(readFileSync(path, "utf8"));
+const isInstalled = /[\\/]node_modules[\\/]/.test(fileURLToPath(import.meta.url));
 const MANIFEST = new URL("../../package.json", import.meta.url);
 
 function fail(message) {
@@ -30,19 +29,10 @@ function fail(message) {
   process.exitCode = EX_SOFTWARE;
 }
 
-/** The Node that npm installed with this package; it skips the optional dependencies of other platforms. */
-function findOwnNode() {
-  for (const name of Object.keys(readManifest(MANIFEST).optionalDependencies || {})) {
-    try {
-      const file = module.createRequire(import.meta.url).resolve(`${name}/package.json`);
-      return realpathSync(join(file, "..", readManifest(file).bin.node));
-    } catch (_) {}
-  }
-}
-
-/** Repeats the command line with that Node, and ends as it does. */
+/** Repeats the command line with a newer Node, and ends as it does. */
 async function restartWithOwnNode() {
-  const node = findOwnNode();
+  const { provideOwnNode } = await import("../bundle/own-node.mjs");
+  const node = provideOwnNode(isInstalled);
   if (node === undefined || node === realpathSync(process.execPath)) return fail(versionError);
   const { spawn } = await import("child_process");
   const { isatty } = await import("tty");
@@ -55,7 +45,7 @@ async function restartWithOwnNode() {
     process.on(signal, () => (signal === "SIGINT" && isTerminal) || child.kill(signal));
   const env = Object.assign({}, process.env, { [LAUNCHER_VARIABLE]: String(process.pid) });
   const child = spawn(node, [...process.execArgv, ...process.argv.slice(1)], { stdio: "inherit", env });
-  child.on("error", (error) => fail(`${versionError} The Node installed with it did not start: ${error.message}.`));
+  child.on("error", (error) => fail(`${versionError} Its own Node did not start: ${error.message}.`));
   child.on("exit", (code, childSignal) => {
     const signal = childSignal || hangUp;
     if (signal === null) process.exit(code);
@@ -78,13 +68,16 @@ async function endWithLauncher() {
 }
 
 if (versionError !== undefined) {
-  restartWithOwnNode();
+  restartWithOwnNode().catch((error) => {
+    const remedy =
+      "Install a newer Node, or repeat the command where npm reaches its registry and RESONANCE_CACHE names a writable folder.";
+    fail(`${versionError} Its own Node could not be installed: ${error.message}. ${remedy}`);
+  });
 } else if (process.argv.length === 3 && process.argv[2] === "--version") {
   // A shortcut: the full CLI takes ten times as long to load. It handles --version in any other position.
-  console.log(`resonance ${readManifest(MANIFEST).version}`);
+  console.log(`resonance ${JSON.parse(readFileSync(MANIFEST, "utf8")).version}`);
 } else {
   // The compile cache cuts start-up time by a third. It stays off if its folder is not writable.
-  const isInstalled = /[\\/]node_modules[\\/]/.test(fileURLToPath(import.meta.url));
   const cache = isInstalled ? "../../../.cache/resonance-sim" : "../../node_modules/.cache/resonance-sim";
   const { directory } = module.enableCompileCache(fileURLToPath(new URL(cache, import.meta.url)));
   if (directory !== undefined) process.env.NODE_COMPILE_CACHE = directory; // for threads

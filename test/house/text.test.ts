@@ -1,10 +1,11 @@
 /** Checks of the repository's own files: the lock file, package.json and README. */
 import { describe, expect, it } from "vitest";
+import { nodeBuilds } from "../../src/bundle/own-node.mjs";
 import { VERSION } from "../../src/run/version.ts";
 import { has, read } from "../../src/tools/project.ts";
 
 describe("the lock file", () => {
-  const downloads = (text: string) => text.split("\n").filter((line) => /"resolved"\s*:/.test(line));
+  const downloads = (text: string) => text.split("\n").filter((line) => /"resolved"\s*:(?! "src\/)/.test(line));
 
   it("names no registry host", () => {
     expect(downloads(read("package-lock.json"))).toEqual([]);
@@ -68,10 +69,16 @@ describe("package.json", () => {
       Object.entries(dependencies).filter(
         ([, version]) => !/^(npm:[\w-]+@)?\d+\.\d+\.\d+(-[\w.]+)?$/.test(version as string),
       );
-    expect(
-      unpinned({ ...manifest.dependencies, ...manifest.devDependencies, ...manifest.optionalDependencies }),
-    ).toEqual([]);
+    const { "resonance-node-builds": _, ...fromRegistry } = manifest.devDependencies;
+    expect(unpinned({ ...manifest.dependencies, ...fromRegistry, ...nodeBuilds() })).toEqual([]);
     expect(unpinned({ x: "^1.0.0" })).toHaveLength(1);
+  });
+
+  it("brings no program named node into a project that installs it", () => {
+    const packages = Object.values(JSON.parse(read("package-lock.json")).packages);
+    const withNode = packages.filter(({ bin }) => bin?.node !== undefined);
+    expect(withNode.length).toBeGreaterThan(0);
+    expect(withNode.filter(({ dev }) => !dev)).toEqual([]);
   });
 
   it("has the version that results carry", () => {

@@ -10,6 +10,8 @@ import { projectFiles, read, root } from "../../../src/tools/project.ts";
 
 const run = promisify(execFile);
 const isWindows = process.platform === "win32";
+/** The development dependency with the version of fast-check that the library's guide installs. */
+const GUIDE_FAST_CHECK = `fast-check-${/^npm install .* fast-check@(\d+)$/m.exec(read("docs/guides/library.md"))![1]}`;
 const COPY = { recursive: true };
 const AUTHOR = ["-c", "user.name=Test", "-c", "user.email=test@example.org", "-c", "commit.gpgsign=false"];
 
@@ -50,12 +52,7 @@ export async function installedByGit(folder: string): Promise<readonly string[]>
 function copyProject(to: string): void {
   for (const path of projectFiles().filter((path) => !path.startsWith("test/")))
     cpSync(join(root, path), join(to, path));
-  const {
-    dependencies: _,
-    devDependencies: __,
-    optionalDependencies: ___,
-    ...manifest
-  } = JSON.parse(read("package.json"));
+  const { dependencies: _, devDependencies: __, ...manifest } = JSON.parse(read("package.json"));
   const { name, version } = manifest;
   const lock = { name, version, lockfileVersion: 3, requires: true, packages: { "": { name, version } } };
   writeFileSync(join(to, "package.json"), JSON.stringify(manifest));
@@ -84,6 +81,6 @@ async function install(npm: Npm, folder: string, what: string): Promise<void> {
   for (const name of [...Object.keys(JSON.parse(read("package.json")).dependencies), "fast-check"]) {
     const link = join(folder, "node_modules", name);
     mkdirSync(dirname(link), { recursive: true });
-    symlinkSync(join(root, "node_modules", name), link, "junction");
+    symlinkSync(join(root, "node_modules", name === "fast-check" ? GUIDE_FAST_CHECK : name), link, "junction");
   }
 }

@@ -6,25 +6,12 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { mkdir, rm, stat, utimes, writeFile } from "node:fs/promises";
-import { homedir, hostname } from "node:os";
+import { hostname } from "node:os";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { EncodedText } from "../../../../models/encoder/text-network.ts";
 import { FileError, writeAtomically } from "../../../platform/node/atomic-file.ts";
 import { tryRead } from "../../../platform/node/try-read.ts";
-
-/** Environment variable that overrides the cache folder. */
-export const CACHE_VARIABLE = "RESONANCE_CACHE";
-
-/** Returns `RESONANCE_CACHE`, or else a folder in the system's cache directory. */
-export function defaultCacheFolder({ env, platform }: Pick<NodeJS.Process, "env" | "platform"> = process): string {
-  const custom = env[CACHE_VARIABLE];
-  if (custom) return custom;
-  const home = homedir();
-  if (platform === "win32") return join(env.LOCALAPPDATA || join(home, "AppData", "Local"), "resonance-sim", "cache");
-  if (platform === "darwin") return join(home, "Library", "Caches", "resonance-sim");
-  return join(env.XDG_CACHE_HOME || join(home, ".cache"), "resonance-sim");
-}
 
 const HASH_BYTES = 32;
 /** A record has the text's hash; its operations, weights and dimensions, of eight bytes each; and then the vector. */

@@ -4,6 +4,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join, relative, resolve, sep } from "node:path";
 import type { CustomFamily } from "../../../../sim/protocol/custom/custom-kind.ts";
 import { PACKAGE_ROOT } from "../../../bundle/bundled.mjs";
+import { nodeBuilds } from "../../../bundle/own-node.mjs";
 import { isBuiltIn } from "../../../scenario/custom-kinds.ts";
 import { makeFolder, renamePath } from "../fs-helpers.ts";
 import { FolderError } from "../result-folder.ts";
@@ -86,7 +87,7 @@ function firmwareFiles(name: string): Map<string, string> {
   return new Map(files.map((file) => [rename(file), read(file)]));
 }
 
-/** Depends on this installation, and on the Node types, compiler and test runner that it is tested with. */
+/** Depends on this installation, and on the Node, types, compiler and test runner that it is tested with. */
 function createPackageJson(family: CustomFamily, name: string, absolute: string): object {
   const manifest = JSON.parse(readFileSync(join(PACKAGE_ROOT, "package.json"), "utf8"));
   const { typescript, vitest, "@types/node": nodeTypes } = manifest.devDependencies ?? {};
@@ -101,6 +102,6 @@ function createPackageJson(family: CustomFamily, name: string, absolute: string)
     },
     dependencies: { "resonance-sim": `file:${relative(absolute, PACKAGE_ROOT).split(sep).join("/")}` },
     devDependencies: { "@types/node": nodeTypes, typescript, ...(hunts && { vitest }) },
-    optionalDependencies: manifest.optionalDependencies,
+    optionalDependencies: nodeBuilds(),
   };
 }

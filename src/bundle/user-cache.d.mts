@@ -1,0 +1,1 @@
+export function defaultCacheFolder(system?: Pick<NodeJS.Process, "env" | "platform">): string;

@@ -69,5 +69,7 @@ it.each([
   ["0a0d0d0a1c0000004d3c2b1a", "pcap"],
   ["894844460d0a1a0a", "HDF5"],
 ])("a binary file that begins with %s is still recognised as %s", (hex, kind) => {
-  expect(() => inspectFile(temporary.write("binary.dat", Buffer.from(hex.padEnd(80, "0"), "hex")), {})).toThrow(kind);
+  const inspect = () => inspectFile(temporary.write("binary.dat", Buffer.from(hex.padEnd(80, "0"), "hex")), {});
+  expect(inspect).toThrow(kind);
+  expect(inspect).not.toThrow("UTF-8");
 });

@@ -1,7 +1,7 @@
 /** Drafts a runnable scenario from a sensor log. */
 
 import { relative, resolve, sep } from "node:path";
-import { encodingWarnings, withEncodingRemedy } from "../../../../models/data/table/invalid-bytes.ts";
+import { withEncodingRemedy } from "../../../../models/data/table/invalid-bytes.ts";
 import { baseName } from "../../../../models/data/table/name-text.ts";
 import { type LogText, toLogText } from "../../../../models/data/table/sample.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
@@ -16,6 +16,7 @@ import {
 } from "../../importers/api.ts";
 import { findValueRange, type ValueRange } from "../../recordings/models/api.ts";
 import { checkAlarmFits, type ParsedAlarm, withHysteresis } from "./alarm-option.ts";
+import { checkLogEncoding } from "./log-encoding.ts";
 import { draftTextScenario, renderNumericScenario, shortLogWarnings } from "./scenario-template.ts";
 import { suggestSettings } from "./suggest-settings.ts";
 
@@ -72,7 +73,7 @@ export interface ScenarioDraft {
  */
 export function draftScenario(file: string, log: LogText | string, options: DraftOptions): ScenarioDraft {
   const content = typeof log === "string" ? toLogText(log) : log;
-  const warnings = encodingWarnings(content, baseName(file));
+  const warnings = checkLogEncoding(content, baseName(file));
   const draft = withEncodingRemedy(warnings, () => draftForContent(file, content, options));
   return { ...draft, sentences: [...draft.sentences, ...warnings.map(({ text }) => `Warning: ${text}`)] };
 }

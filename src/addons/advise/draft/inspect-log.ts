@@ -3,7 +3,7 @@
 import { diagnosticFields } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { count, formatCountOf } from "../../../../models/base/number-format.ts";
 import { shellCommand } from "../../../../models/base/shell-command.ts";
-import { encodingWarnings, withEncodingRemedy } from "../../../../models/data/table/invalid-bytes.ts";
+import { withEncodingRemedy } from "../../../../models/data/table/invalid-bytes.ts";
 import { baseName } from "../../../../models/data/table/name-text.ts";
 import type { LogText } from "../../../../models/data/table/sample.ts";
 import { ABSENT_PERIODS } from "../../../../models/sensor/sensor.ts";
@@ -31,6 +31,7 @@ import { findGaps, traceWarnings } from "../../recordings/models/api.ts";
 import { type MeshSummary, readMeshFile, summarizeMesh } from "../mesh/mesh-file.ts";
 import { parseEdgeList, parseMeshFile } from "../mesh/parse-mesh.ts";
 import { inspectTracks } from "./inspect-tracks.ts";
+import { checkLogEncoding } from "./log-encoding.ts";
 
 export interface Inspection<Summary = LogSummary | TextLogInspection> {
   /** What `--json` prints. */
@@ -45,7 +46,7 @@ export interface Inspection<Summary = LogSummary | TextLogInspection> {
  * @throws {SettingError} if the log is unreadable or ambiguous
  */
 export function inspectLogText(log: LogText, fileName: string, hints: LogHints): Inspection {
-  const ofEncoding = encodingWarnings(log, fileName);
+  const ofEncoding = checkLogEncoding(log, fileName);
   const texts = withEncodingRemedy(ofEncoding, () => detectTextLog(log, fileName, hints));
   if (texts !== undefined) {
     const gaps = findGaps(texts.recordings, Number.POSITIVE_INFINITY);

@@ -39,7 +39,7 @@ describe("a time, counter, ID or receiver column", () => {
 describe("an unsupported file type", () => {
   it.each([
     ["XML", '<network version="1">\n<node id="0"/>\n</network>\n'],
-    ["pcap", "\xd4\xc3\xb2\xa1\x02\0\x04\0"],
+    ["pcap", Buffer.from("d4c3b2a102000400", "hex").toString()],
     ["INI", "[General]\n**.numberOfNodes = 2\n**.x = 120m\n"],
     ["YAML", "nodes:\n  - id: 1\n    pos: [100, 100, 0]\n  - id: 2\n    pos: [200, 120, 0]\n"],
     ["4 unnamed columns", "gain\t0\t1\t-71.5\ngain\t1\t0\t-73.25\ngain\t1\t2\t-80.5\n"],

@@ -121,7 +121,8 @@ describe("the entry point", () => {
 
   it("is built by npx only if there is no bundle", () => {
     const prepare = join(home, "src/bundle/prepare.mjs");
-    cpSync(join(root, "src/bundle/prepare.mjs"), prepare);
+    for (const name of ["prepare", "old-node", "own-node", "user-cache"])
+      cpSync(join(root, `src/bundle/${name}.mjs`), join(home, `src/bundle/${name}.mjs`));
     write(home, "src/bundle/make.ts", "process.exitCode = 7;");
     const builds = (command: string) =>
       spawnSync(process.execPath, [prepare], { env: { npm_command: command } }).status === 7;

@@ -150,7 +150,7 @@ duration: 1 min
 nodes: { count: 1, board: ${board}, placement: { kind: line, spacing: 5 m } }
 sensor: { kind: vibration }
 protocols: { send-all: }`;
-  expect(setupErrorOf(() => run(scenarioOf(placed("t-beam"))))).toMatchObject({
+  expect(setupErrorOf(() => run(scenarioOf(placed("t-beam")), () => ""))).toMatchObject({
     path: ["nodes", "board"],
     found: expect.stringMatching(/^t-beam.*ieee802154/),
     expected: expect.stringMatching(/: nrf52840, telosb or rak4631$/),

@@ -1,7 +1,7 @@
 /** `resonance sweep`: runs protocols over many settings and seeds, and prints the conclusion with its uncertainty. */
 
 import { availableParallelism } from "node:os";
-import { basename, extname, join } from "node:path";
+import { join } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
@@ -50,7 +50,7 @@ const workers = intFlag("workers", "number", "Parallel simulations (default: one
 const out = textFlag(
   "out",
   "folder",
-  "Folder for the results; an unfinished sweep there is resumed (default: out/sweep-NAME)",
+  "Folder for the results; an unfinished sweep there is resumed (default: out/sweep-NAME, with a number if another file has that)",
 );
 const until = optional(
   Flag.Literals("until", ["certain"]),
@@ -132,7 +132,8 @@ export const sweep = Command.make(
     const queue = queueUrl(flags.queue);
     if (queue === undefined && (flags.seeds ?? 1) > 1 && (flags.workers ?? availableParallelism()) > 1)
       beginSweepThread();
-    const folder = flags.out ?? join("out", `sweep-${basename(flags.file, extname(flags.file))}`);
+    const { defaultFolder } = yield* Effect.promise(() => import("../features/stored-sweep/default-folder.ts"));
+    const folder = flags.out ?? (yield* attempt(() => defaultFolder("sweep", flags.file)));
     const given = { file: flags.file, seed: flags.seed, set: yield* changesOf(flags, "sweep") };
     const set = flags.tune
       ? yield* attempt(async () => (await import("../features/sweep/index.ts")).withTuning(given))

@@ -113,7 +113,8 @@ export class TrickleRecord implements Observer {
     const steadyIntervals = (durationUs - this.warmupUs) / this.maxIntervalUs;
     const excessIntervals = intervals - this.intervalsUntil(this.warmupUs) - steadyIntervals;
     const lives = nodes.flatMap((_, node) => {
-      const source = lifetimeInput(world, node, true, baseline);
+      // The chance in the DIOs is removed below, and must not be removed twice.
+      const source = lifetimeInput(world, node, true, { baseline });
       if (source === undefined) return [];
       const { sent, totalUs, measuredUs } = this.nodes[node];
       const chargeC = (radioUs: number) => world.ledger.chargeOfC(node, POWER_STATE.transmit, radioUs);

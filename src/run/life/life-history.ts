@@ -3,7 +3,8 @@
 import { US_PER_DAY } from "../../../models/base/units.ts";
 import type { World } from "../../../sim/world.ts";
 import type { NodeLifetimes } from "../metrics/battery-lifetime.ts";
-import { projectLifetimes, type WarmupTotals } from "../metrics/node-energy.ts";
+import type { LifetimeBasis } from "../metrics/node-energy.ts";
+import { projectLifetimes } from "../metrics/node-energy.ts";
 import type { ServiceRecord } from "./service-record.ts";
 
 /** Times are calendar days. */
@@ -22,11 +23,11 @@ const MISSED_HEARTBEATS = 3;
 const SILENT_SHARE = 0.1;
 
 /** Returns the history of a run without skips. The lifetimes of nodes that are still alive are projected. */
-export function observeLife(world: World, service: ServiceRecord, baseline: WarmupTotals): LifeHistory {
+export function observeLife(world: World, service: ServiceRecord, basis: LifetimeBasis): LifeHistory {
   const { nowUs } = world.kernel;
   const hasDeaths = world.diedUs.some(Number.isFinite);
   return {
-    lifetimes: projectLifetimes(world, baseline),
+    lifetimes: projectLifetimes(world, basis),
     deathDays: hasDeaths ? batteryDeathDays(world, world.diedUs) : [],
     serviceEndDays: hasDeaths ? ascendingDays(service.endsUs(nowUs - patienceUs(service, nowUs), world.diedUs)) : [],
   };

@@ -5,6 +5,7 @@ import { US_PER_S } from "../../../models/base/units.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { TimedCallback } from "../slices.ts";
+import type { HalfCharges } from "./chance-charge.ts";
 
 /** Number of equal intervals after the warm-up; a multiple of 10. */
 const INTERVALS = 50;
@@ -90,6 +91,12 @@ export class EnergyTimeline {
   /** Rates in the two halves of the measured time. */
   get halves(): readonly [Rates, Rates] {
     return [ratesBetween(this.snapshots[0], this.snapshots[HALF]), this.ratesFrom(Infinity)];
+  }
+
+  /** A node's charge in those halves; `undefined` if the run has not reached its end. */
+  halfChargesOf(node: number): HalfCharges | undefined {
+    const [startC = 0, halfC, endC] = [0, HALF, HALF + 1].map((at) => this.snapshots[at]?.chargesC?.[node]);
+    return halfC === undefined || endC === undefined ? undefined : [halfC - startC, endC - halfC];
   }
 
   get warmupJ(): number {

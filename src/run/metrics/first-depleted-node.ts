@@ -5,6 +5,7 @@ import { US_PER_S } from "../../../models/base/units.ts";
 import type { World } from "../../../sim/world.ts";
 import { type LifetimeInput, type NodeLifetimes, steadyCurrentA } from "./battery-lifetime.ts";
 import type { EnergyByState } from "./metric-types.ts";
+import type { LifetimeBasis } from "./node-energy.ts";
 import { lifetimeInput, nodeEnergyByState, type WarmupTotals } from "./node-energy.ts";
 
 /** All that drains a battery, J. */
@@ -33,14 +34,15 @@ export interface FirstBattery {
  */
 export function findFirstDepleted(
   world: World,
-  baseline: WarmupTotals,
+  basis: LifetimeBasis,
   lifetimes: NodeLifetimes,
   relays: ReadonlySet<number>,
   groups: readonly FirstBattery["among"][] = [],
 ): FirstBattery | undefined {
+  const { baseline } = basis;
   const shortest = lifetimes.reduce((min, lifetime) => Math.min(min, lifetime?.days ?? min), Number.POSITIVE_INFINITY);
   const candidates = lifetimes.flatMap((lifetime, node) => {
-    const source = lifetime?.days === shortest && lifetimeInput(world, node, true, baseline);
+    const source = lifetime?.days === shortest && lifetimeInput(world, node, true, basis);
     return source ? { node, source, isAtShelfLife: lifetime.isAtShelfLife } : [];
   });
   if (candidates.length === 0) return undefined;

@@ -68,7 +68,7 @@ function measureGroup(members: readonly number[], messages: readonly NodeMessage
     energyJ: sumOf(onBattery.flatMap((node) => Object.values(nodeEnergyByState(world, node, baseline)))),
     lifeDays: networkLife(members.map((node) => input.lifetimes[node])),
     lifeAtWorstDays: networkLifetimeDays(
-      members.flatMap((node) => worstCaseLifetimeInput(world, node, messages[node].published, baseline) ?? []),
+      members.flatMap((node) => worstCaseLifetimeInput(world, node, messages[node].published, record) ?? []),
     ),
     updateLatencyS: computeQuantiles(Float64Array.from(members.flatMap((node) => messages[node].updateLatenciesS))),
     settledDeliveryRatio: settled === 0 ? null : total((node) => input.settledByNode[node].delivered) / settled,

@@ -1,4 +1,5 @@
 /** Energy drawn by a node, by hardware state. */
+
 import { US_PER_S } from "../../../models/base/units.ts";
 import { POWER_STATE, type PowerState } from "../../../sim/energy/ledger.ts";
 import type { WorldFault } from "../../../sim/faults/fault.ts";
@@ -11,6 +12,8 @@ import {
   nodeLifetime,
   worstCaseAssumptions,
 } from "./battery-lifetime.ts";
+import type { HalfCharges } from "./chance-charge.ts";
+import { estimateChanceC } from "./chance-charge.ts";
 import type { EnergyByState } from "./metric-types.ts";
 
 /** A node's totals since the start. Metrics subtract those at the end of the warm-up. */
@@ -22,6 +25,28 @@ export interface NodeTotals extends Consumption {
 
 /** Totals of all nodes at the end of the warm-up; empty without one. */
 export type WarmupTotals = readonly NodeTotals[];
+
+/** What a projection leaves out of a node's consumption. */
+export interface LifetimeBasis {
+  readonly baseline: WarmupTotals;
+  /** By node, the charge that it drew by chance, C. It is negative for a node that had luck. */
+  readonly chanceC?: ReadonlyMap<number, number> | undefined;
+}
+
+/** Estimates {@link LifetimeBasis.chanceC} among the batteries that were up for all of the measured time. */
+export function findChanceC(
+  world: World,
+  baseline: WarmupTotals,
+  halvesOf: (node: number) => HalfCharges | undefined,
+): ReadonlyMap<number, number> {
+  const steady = world.spec.nodes.flatMap(({ battery }, node) => {
+    const isUp = world.power.firstEmptyUs(node) === Infinity && uptimeShareUnderFaults(world, node, baseline) === 1;
+    const halves = battery && isUp ? halvesOf(node) : undefined;
+    return halves ? { node, halves } : [];
+  });
+  const chanceC = estimateChanceC(steady.map(({ halves }) => halves));
+  return new Map(steady.map(({ node }, i) => [node, chanceC[i]]));
+}
 
 /** Returns the current totals of all nodes. No side effects. */
 export function snapshotNodeTotals(world: World): WarmupTotals {
@@ -110,13 +135,13 @@ export function lifetimeInput(
   world: World,
   node: number,
   withIdleListening: boolean,
-  baseline: WarmupTotals = [],
+  { baseline, chanceC }: LifetimeBasis = { baseline: [] },
 ): LifetimeInput | undefined {
   const { battery, board, panel, bootUs } = world.spec.nodes[node];
   if (battery === undefined || isTooBrieflyUp(world, node, baseline)) return undefined;
   const diedUs = withIdleListening ? world.power.firstEmptyUs(node) : Number.POSITIVE_INFINITY;
   const { aliveUs, drawnC: totalC } = totalConsumption(world, node);
-  const drawnC = totalC - (withIdleListening ? 0 : idleListeningC(world, node));
+  const drawnC = totalC - (chanceC?.get(node) ?? 0) - (withIdleListening ? 0 : idleListeningC(world, node));
   const before = baseline[node];
   // Exclude the hours of data-rate adaptation, which would distort a projection over years.
   if (before === undefined) return { battery, panel, diedUs, bootUs, aliveUs, drawnC: drawnC - settlingC(world, node) };
@@ -132,9 +157,9 @@ export function lifetimeInput(
 }
 
 /** Each node's lifetime as the run observed it, or else as it projects it. */
-export function projectLifetimes(world: World, baseline: WarmupTotals): NodeLifetimes {
+export function projectLifetimes(world: World, basis: LifetimeBasis): NodeLifetimes {
   return world.spec.nodes.map((_, node) => {
-    const source = lifetimeInput(world, node, true, baseline);
+    const source = lifetimeInput(world, node, true, basis);
     return source && nodeLifetime(source);
   });
 }
@@ -162,10 +187,10 @@ export function worstCaseLifetimeInput(
   world: World,
   node: number,
   messages: number,
-  baseline: WarmupTotals,
+  basis?: LifetimeBasis,
 ): LifetimeInput | undefined {
   const spec = world.spec.nodes[node];
-  const source = spec.panel === undefined ? lifetimeInput(world, node, true, baseline) : undefined;
+  const source = spec.panel === undefined ? lifetimeInput(world, node, true, basis) : undefined;
   return source && applyWorstCase(source, worstCaseAssumptions(spec, world.linkLayer.rx2DelayUs?.(node)), messages);
 }
 

@@ -40,7 +40,7 @@ export function collectRunTotals(
   world: World,
   record: RunRecord,
   members: Int32Array,
-  lifetimes = projectLifetimes(world, record.baseline),
+  lifetimes = projectLifetimes(world, record),
 ) {
   const { traffic, baseline } = record;
   const { nodes, durationUs, warmupUs = 0 } = world.spec;
@@ -51,7 +51,7 @@ export function collectRunTotals(
   const inFlight = countInFlight(record, world);
   const { sent, addressed } = countSettledFlows(record, world.spec, inFlight.settlingUs);
   const originated = withUnheardNodes(sent, record);
-  const onBattery = nodes.flatMap((_, node) => lifetimeInput(world, node, true, baseline) ?? []);
+  const onBattery = nodes.flatMap((_, node) => lifetimeInput(world, node, true, record) ?? []);
   return {
     world,
     record,
@@ -76,7 +76,7 @@ export function collectRunTotals(
         .map(totalJ),
     ),
     lifeDays: networkLife(lifetimes),
-    lifeWithoutIdleListeningDays: networkLifetimeDays(nonIdleInputs(world, baseline)),
+    lifeWithoutIdleListeningDays: networkLifetimeDays(nonIdleInputs(world, record)),
     lifeAtWorstDays: networkLifetimeDays(worstCaseInputs(world, record)),
     meanCurrentA: firstDeadCurrentA(onBattery),
     highestCurrentA: extremeOf(Math.max, onBattery.map(steadyCurrentA)),
@@ -133,14 +133,15 @@ function totalJ({ sleep, cpu, transmit, receive, idleListening, parts = 0 }: Ene
   return sleep + cpu + transmit + receive + idleListening + parts;
 }
 
-function worstCaseInputs(world: World, { origin, warmupMessages, baseline }: RunRecord): LifetimeInput[] {
+function worstCaseInputs(world: World, record: RunRecord): LifetimeInput[] {
+  const { origin, warmupMessages } = record;
   const messages = new Float64Array(world.spec.nodes.length);
   for (const node of origin.values().subarray(warmupMessages)) messages[node]++;
-  return world.spec.nodes.flatMap((_, node) => worstCaseLifetimeInput(world, node, messages[node], baseline) ?? []);
+  return world.spec.nodes.flatMap((_, node) => worstCaseLifetimeInput(world, node, messages[node], record) ?? []);
 }
 
-function nonIdleInputs(world: World, baseline: WarmupTotals): LifetimeInput[] {
-  return world.spec.nodes.flatMap((_, node) => lifetimeInput(world, node, false, baseline) ?? []);
+function nonIdleInputs(world: World, record: RunRecord): LifetimeInput[] {
+  return world.spec.nodes.flatMap((_, node) => lifetimeInput(world, node, false, record) ?? []);
 }
 
 /** Counts messages with the same subject as their node's previous one; `undefined` unless texts have labelled subjects. */

@@ -54,7 +54,7 @@ protocols: { send-all: }
       spec: world.spec.nodes[node],
       meanA: (world.chargeC(node, world.kernel.nowUs) * US_PER_S) / spec.durationUs,
       nominalDays: nodeLifetimeDays(lifetimeInput(world, node, true)!),
-      worstDays: nodeLifetimeDays(worstCaseLifetimeInput(world, node, ADVERTISEMENTS, [])!),
+      worstDays: nodeLifetimeDays(worstCaseLifetimeInput(world, node, ADVERTISEMENTS)!),
     };
   });
   return { tags: tagsOf(text), simulate };

@@ -22,12 +22,14 @@ export function explainProblem({ found, expected, hint, cause }: SettingProblem)
 /** Formats `cause. Remedy.`, leaving out a remedy that would repeat the cause. */
 export function problemText(problem: SettingProblem): string {
   const { cause, remedy, hint } = explainProblem(problem);
-  return hint === undefined ? `${cause}.` : `${cause}. ${remedy}`;
+  const stated = cause.endsWith("?") ? cause : `${cause}.`;
+  return hint === undefined ? stated : `${stated} ${remedy}`;
 }
 
+/** A text of several lines ends with lines to paste, which take no full stop. */
 function toSentence(text: string): string {
   const capitalized = capital(text);
-  return /[.?!]$/u.test(capitalized) ? capitalized : `${capitalized}.`;
+  return /[.?!]$|:\n/u.test(capitalized) ? capitalized : `${capitalized}.`;
 }
 
 /** Splits a dotted path into names and list indices. */

@@ -22,7 +22,7 @@ const parameters = describe({
   }),
   range: {
     type: "one-of",
-    doc: "Range of values that the codebook covers, or `auto`: the range of the first tenth of the samples, widened by 50 %.",
+    doc: "Range of values that the codebook covers, as in [20 Hz, 80 Hz]. Left out, or `auto`: the range of the sensor's readings.",
     options: [
       {
         type: "interval",
@@ -30,8 +30,12 @@ const parameters = describe({
         of: quantity("sensor", { doc: "A value." }),
         strict: true,
       },
-      choice(["auto"], { doc: "Taken from the first tenth of the samples, which are then not scored." }),
+      choice(["auto"], {
+        doc: "Derived. In a stored scenario: the first tenth of the samples, which are then not scored.",
+      }),
     ],
+    default: "auto",
+    source: "own definition",
   },
   levels: integer({
     doc: "Number of levels; levels − 1 must divide half the dimensions. Default: the maximum.",
@@ -126,7 +130,7 @@ function resolveRange(range: readonly [number, number] | "auto", context: Encode
   if (range !== "auto") return range;
   if (context.earlyRange === undefined)
     throw new EncoderError(
-      "The range `auto` needs samples that are known in advance.",
+      "The range of this sensor's readings is not known in advance.",
       ["range"],
       "Give the range, for example [20 Hz, 80 Hz].",
     );

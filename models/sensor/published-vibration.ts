@@ -5,6 +5,7 @@ import { SettingError } from "../base/setting-error.ts";
 import { labelledSeries } from "./alarm-windows.ts";
 import { Mt19937 } from "./mt19937.ts";
 import { periodicTimes, seriesSpan } from "./periodic-times.ts";
+import { summariseRecordings } from "./reading-summary.ts";
 import type { Sensor, SensorContext } from "./sensor.ts";
 import { PUBLISHED_PROCESS } from "./vibration.ts";
 
@@ -63,6 +64,7 @@ export const publishedVibration = defineModel({
       durationUs: samples * every,
       periodUs: every,
       diagnostics: [],
+      summarise: () => summariseRecordings([published.values]),
       earlyRange: [early.reduce((a, b) => Math.min(a, b)), early.reduce((a, b) => Math.max(a, b))],
       series(nodeName, nodeIndex, _key, phaseUs, durationUs, site) {
         if (nodeIndex > 0) throw secondNodeError(nodeName);

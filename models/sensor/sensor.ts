@@ -6,6 +6,7 @@ import type { WindowLabels } from "../base/signal-windows.ts";
 import type { SampleSymbols } from "../base/symbolic-samples.ts";
 import type { TimeReading } from "../data/table/time-format.ts";
 import type { Position } from "../placement/placement.ts";
+import type { ReadingSummary } from "./reading-summary.ts";
 
 /** A gap of more than this many periods counts as sensor absence. Our choice. */
 export const ABSENT_PERIODS = 3;
@@ -139,7 +140,9 @@ export interface Sensor extends SampleSymbols {
   readonly statesUnit?: boolean;
   /** Caveats about the unit that the scenario gives its values. */
   unitWarnings?(sensorUnit: string | undefined): readonly Diagnostic[];
-  /** Minimum and maximum of the first tenth of the samples, if known in advance. Used by an encoder's `range: auto`. */
+  /** Describes its readings, if they are single numbers. @param node only this node's, if it has readings of its own */
+  summarise?(node?: string): ReadingSummary;
+  /** Minimum and maximum of the first tenth of the samples, if known in advance. A stored scenario's `range: auto` uses them. */
   readonly earlyRange?: readonly [number, number] | undefined;
   /**
    * Modelling assumptions that affect the results, one sentence each.

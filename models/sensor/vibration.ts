@@ -5,6 +5,7 @@ import { deriveKey, uniform } from "../base/random.ts";
 import { labelledSeries } from "./alarm-windows.ts";
 import { arrivalParameters, arrivalTimes } from "./arrival-times.ts";
 import { seriesSpan } from "./periodic-times.ts";
+import { summariseSignal } from "./reading-summary.ts";
 import type { Sensor, SensorContext } from "./sensor.ts";
 
 /** Source of the process and its defaults. The defaults have no unit and take the scenario's sensor unit. */
@@ -62,6 +63,7 @@ export const vibration = defineModel({
     return {
       periodUs: every,
       diagnostics: [],
+      summarise: () => summariseSignal(baseline, [high, high], 2 * noise),
       series(_nodeName, _nodeIndex, key, phaseUs, durationUs, site) {
         const anomalyKey = deriveKey(key, "anomaly");
         const noiseKey = deriveKey(key, "noise");

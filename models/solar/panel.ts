@@ -151,16 +151,9 @@ export interface Panel {
   readonly stepUs: number;
   /** State of charge at which a depleted node restarts. */
   readonly restart: number;
-  /** Whether the default clearness is used, which is too high for winter. */
-  readonly hasDefaultClearness?: boolean;
   /** @param step 0-based, from the start of the run */
   currentA(step: number): number;
 }
-
-const DEFAULT_CLEARNESS_PERCENT = 50;
-const CLEARNESS_OF_MONTHS = "monthly values range from 25 % (December in London) to 75 % (June in Phoenix)";
-/** Caveat shown when the clearness is left at its default. */
-export const DEFAULT_CLEARNESS_NOTE = `The default clearness, ${DEFAULT_CLEARNESS_PERCENT} %, is not a winter value: ${CLEARNESS_OF_MONTHS}.`;
 
 /** The settings of `battery.solar`. */
 export const solarSettings = describe({
@@ -182,7 +175,7 @@ export const solarSettings = describe({
   }),
   clearness: {
     type: "one-of",
-    doc: `Mean clearness index: the fraction of extraterrestrial irradiation that reaches the ground (as in NASA POWER); or a list of twelve, one a month. ${DEFAULT_CLEARNESS_NOTE}`,
+    doc: `Mean clearness index: the fraction of extraterrestrial irradiation that reaches the ground (as in NASA POWER); or a list of twelve, one a month. Monthly means range from 25 % (December in London) to 75 % (June in Phoenix), by HOMER Pro's manual. It must be written.`,
     options: [
       quantity("fraction", { doc: "The same all year.", minimum: 0.05 }),
       {
@@ -193,8 +186,6 @@ export const solarSettings = describe({
         maximumLength: 12,
       },
     ],
-    default: `${DEFAULT_CLEARNESS_PERCENT} %`,
-    source: "HOMER Pro, Clearness Index: the middle of that range",
   },
   efficiency: quantity("fraction", {
     doc: "Charging efficiency, from panel to battery.",
@@ -252,7 +243,6 @@ export function createPanel(settings: Values<typeof solarSettings>, { epochMs, k
   return {
     stepUs: STEP_MIN * US_PER_MIN,
     restart,
-    hasDefaultClearness: clearness === DEFAULT_CLEARNESS_PERCENT / 100,
     currentA(step) {
       const day = Math.floor((startStep + step) / STEPS_PER_DAY);
       for (let next = days.length; next <= day; next++) days.push(irradianceOf(next));

@@ -8,6 +8,11 @@ import type { RawRadioSettings } from "./radio-site.ts";
 export interface RadioAdvice<Settings extends object = object> {
   /** Settings that can reverse a close comparison, listed among a run's assumptions. */
   readonly influentialSettings: readonly InfluentialSetting[];
+  /**
+   * Present if a scenario must say how its battery nodes listen: the usual values of `listening`, each with its use.
+   * @param receives whether messages are addressed to those nodes
+   */
+  listeningModes?(receives: boolean): readonly { readonly settings: unknown; readonly use: string }[];
   /** Radio-specific hint for reconnecting unreachable nodes, if any is left: "take a slower radio.preset". */
   rangeHint?(values: Settings): string | undefined;
   /**
@@ -23,9 +28,9 @@ export interface RadioAdvice<Settings extends object = object> {
   readonly comparison?: RadioComparison;
 }
 
-/** How `compare` puts MQTT and Resonance on one link. */
+/** How MQTT and Resonance are put on one link. */
 export interface RadioComparison {
-  /** The settings that it adds, unless the scenario writes them. */
+  /** The settings that are derived where both run. */
   readonly settings?: RawRadioSettings;
   /** Set if battery nodes hear their neighbours, so that they can flood, exchange anchors and lock their phases. */
   readonly isMesh?: true;

@@ -252,8 +252,8 @@ const runIntoFolder = Effect.fnUntraced(function* (
 async function loadResultPrinter(form: keyof typeof HINTS) {
   if (form === "json") {
     const { formatJsonDocument } = await import("../run/store/result-json.ts");
-    const { withComparison } = await import("../study/versus/versus.ts");
-    return (result: RunResult) => print(formatJsonDocument(withComparison(result)));
+    const { resultDocument } = await import("../features/answer/index.ts");
+    return (result: RunResult) => print(formatJsonDocument(resultDocument(result)));
   }
   const { renderFaultTable } = await import("../views/faults/fault-table.ts");
   const { resultMarkdown, resultText } = await import("../features/answer/index.ts");

@@ -791,6 +791,13 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       text: "Where `eventValues` lists texts of the log itself, the other texts are sent once, and their numbers can be masked.",
     },
   ],
+  "0.17.0": [
+    "A projected current leaves out what its node drew by chance, so the first death is no longer too early.",
+    {
+      onlyWith: ["logs"],
+      text: "A file that is not UTF-8 is no longer read as ISO 8859-1, which changes its names and texts. Binary IDs in Parquet files no longer merge into one node.",
+    },
+  ],
 };
 
 const order = new Intl.Collator("en", { numeric: true });

@@ -1,30 +1,55 @@
 /** The passes that rewrite a scenario as written into the one form that the decoder reads. */
 
-import { type Expansion, expandCompare } from "./compare.ts";
+import { expandCompare } from "./compare.ts";
 import { loadCustomModules } from "./custom-modules.ts";
-import { findDeadbandThresholds, fitThresholds } from "./deadband-threshold.ts";
+import { findDeadbandThresholds, fitThresholds, type WrittenDeadband } from "./defaults/deadband-threshold.ts";
+import { deriveGateways, deriveSettings, deriveWarmup } from "./defaults/derive.ts";
+import { findQuestions, type Question } from "./defaults/questions.ts";
+import { type SensorFacts, Site } from "./defaults/site.ts";
+import { deriveEncoder, deriveVectors } from "./defaults/vectors.ts";
 import type { FreeSettings, MutableSettings } from "./description.ts";
 import { takeNetworkOverrides } from "./network-overrides.ts";
 import { takeOwnDimensions } from "./own-dimensions.ts";
-import { isSettings } from "./shape.ts";
-import { expandScenario, expandShortForm } from "./short-forms.ts";
+import type { DerivedSetting, FittedVectors } from "./resolved.ts";
+import { sectionOf, withValue } from "./shape.ts";
+import { expandProtocols, expandShortForm, expandSite } from "./short-forms.ts";
 import { applyTuneDefaults } from "./tune/tune-defaults.ts";
 import type { InvalidSetting, SettingPath } from "./value-error.ts";
 
-/** A scenario between its file and the decoder. The passes fill in the optional fields. */
-export interface Draft {
+/** What only a scenario's input files tell. */
+export interface SuppliedFacts {
+  /** Settings under `nodes`. */
+  readonly nodes?: FreeSettings | undefined;
+  readonly sensors?: readonly SensorFacts[] | undefined;
+}
+
+/** A scenario between its file and the decoder. */
+export class Draft {
   /** The settings with their overrides, not yet validated. A pass replaces sections, so that `written` keeps its own. */
   readonly root: MutableSettings;
   /** The base of a setting's relative file name. */
   readonly directoryOf: (path: SettingPath) => string;
-  /** Settings under `nodes` that the scenario's input files supply. */
-  readonly suppliedNodes: FreeSettings | undefined;
-  compared?: Expansion;
+  readonly supplied: SuppliedFacts;
   /** The settings before any default is filled in. */
-  written?: FreeSettings;
-  placeholders?: readonly string[];
-  networkOverrides?: ReadonlyMap<string, FreeSettings>;
-  ownDimensions?: ReadonlyMap<string, unknown>;
+  written: FreeSettings = {};
+  /** `undefined` in a stored scenario, for which nothing is asked or derived. */
+  site: Site | undefined;
+  /** The rows whose filter `compare` sets; `undefined` without it. */
+  filtered: readonly string[] | undefined;
+  /** By row, the thresholds in the sensor's unit. */
+  deadbands = new Map<string, WrittenDeadband>();
+  readonly derived: DerivedSetting[] = [];
+  vectors: FittedVectors | undefined;
+  questions: readonly Question[] = [];
+  placeholders: readonly string[] = [];
+  networkOverrides: ReadonlyMap<string, FreeSettings> = new Map();
+  ownDimensions: ReadonlyMap<string, unknown> = new Map();
+
+  constructor(root: MutableSettings, directoryOf: Draft["directoryOf"], supplied: SuppliedFacts) {
+    this.root = root;
+    this.directoryOf = directoryOf;
+    this.supplied = supplied;
+  }
 }
 
 /** A pass returns its errors, if it can have any. */
@@ -39,39 +64,64 @@ const PASSES: { readonly [name: string]: Pass } = {
   },
   // A module adds a kind, with its settings, to the catalogues that the later passes consult.
   loadModules: ({ root, directoryOf }) => loadCustomModules(root, directoryOf),
-  // The roles in a file of positions decide the listening modes, which `compare` reads.
-  addSuppliedNodes({ root, suppliedNodes }) {
-    if (suppliedNodes !== undefined) root.nodes = { ...(root.nodes as object | undefined), ...suppliedNodes };
-  },
-  // It decodes the site, which must be complete by now.
-  expandCompare(draft) {
-    const compared = draft.root.compare === undefined ? undefined : expandCompare(draft.root);
-    if (Array.isArray(compared)) return compared;
-    if (compared !== undefined) draft.compared = compared;
-  },
-  // The rows of `compare` count as written, but their settings and all that follows do not.
+  // The roles in a file of positions count as written. Nothing that follows does.
   keepWritten(draft) {
-    draft.written = { ...draft.root, ...draft.compared?.written };
-    Object.assign(draft.root, draft.compared?.sections);
+    const { root, supplied } = draft;
+    if (supplied.nodes !== undefined) root.nodes = { ...sectionOf(root.nodes), ...supplied.nodes };
+    draft.written = { ...root };
   },
-  // The rows of `compare` have thresholds in the sensor's unit too.
-  fitThresholds: ({ root, compared }) =>
-    fitThresholds(root, new Map([...findDeadbandThresholds(root), ...(compared?.deadbands ?? [])])),
-  // A list of gateways sets their number before the next pass can assume one.
-  countNamedGateways({ root }) {
-    const nodes = root.nodes ?? {};
-    if (!isSettings(nodes)) return;
-    const named = [root.topology, nodes.placement]
-      .map((source) => isSettings(source) && source.gatewayNodes)
-      .find(Array.isArray);
-    if (named !== undefined) root.nodes = { ...nodes, gateways: nodes.gateways ?? named.length };
-  },
-  // The radio's mode depends on all protocols, and their payloads and anchors on their encoders.
-  expandShortForms({ root }) {
-    expandScenario(root);
+  // The roles decide the listening modes. Gateways are counted first, before their number can be assumed.
+  expandSite({ root, derived }) {
+    deriveGateways(root, derived);
+    expandSite(root);
     if (root.tune === "auto") root.tune = {};
   },
-  // Whether RPL can run depends on the radio and the gateways.
+  // The decoder reads only expanded forms.
+  decodeSite(draft) {
+    const { root, derived, supplied } = draft;
+    if (root.resolved === true) return root.compare === undefined ? [] : [STORED_COMPARE];
+    const site = Site.decode(root, derived, supplied.sensors);
+    if (Array.isArray(site)) return site;
+    draft.site = site;
+  },
+  // The rows depend on the radio and the audience. Their names count as written, but their settings do not.
+  expandCompare(draft) {
+    draft.deadbands = findDeadbandThresholds(draft.root);
+    if (draft.root.compare === undefined) return;
+    const expansion = expandCompare(draft.site!);
+    if (Array.isArray(expansion)) return expansion;
+    draft.root.protocols = expansion.protocols;
+    draft.written = { ...draft.written, protocols: expansion.written };
+    draft.filtered = expansion.filtered;
+    for (const [name, deadband] of expansion.deadbands) draft.deadbands.set(name, deadband);
+  },
+  // The rules serve all rows alike. Whether a threshold is asked for depends on the encoder, and nothing asked for is derived.
+  askAndDerive(draft) {
+    const { site, deadbands, filtered = [] } = draft;
+    if (site === undefined) return;
+    deriveEncoder(site, deadbands);
+    draft.questions = findQuestions(site, filtered);
+    deriveSettings(site);
+    // Like a written one, the common link must reach the protocols that have a radio of their own.
+    for (const { path, value } of draft.derived.filter(({ path }) => path.startsWith("radio.")))
+      draft.written = withValue(draft.written, path.split("."), value);
+    const vectors = deriveVectors(site, deadbands);
+    if (Array.isArray(vectors)) return vectors;
+    draft.vectors = vectors;
+  },
+  // A threshold in the sensor's unit is converted for the encoder's final range and size.
+  fitThresholds: ({ root, deadbands, site }) => fitThresholds(root, deadbands, site === undefined),
+  // The radio's mode depends on all protocols, and their anchors on their encoders.
+  expandProtocols({ root, derived }) {
+    const before = sectionOf(root.radio);
+    expandProtocols(root);
+    for (const [key, value] of Object.entries(sectionOf(root.radio)))
+      if (before[key] === undefined && value !== undefined && root.resolved !== true)
+        derived.push({ path: `radio.${key}`, value, reason: "all rows share one kind of network" });
+  },
+  // The length of the start-up depends on the radio's mode.
+  deriveWarmup: ({ site }) => site && deriveWarmup(site),
+  // Whether RPL can run depends on the radio's mode.
   applyTuneDefaults(draft) {
     draft.placeholders = applyTuneDefaults(draft.root);
   },
@@ -80,6 +130,14 @@ const PASSES: { readonly [name: string]: Pass } = {
     draft.networkOverrides = takeNetworkOverrides(draft.root);
     draft.ownDimensions = takeOwnDimensions(draft.root);
   },
+};
+
+const STORED_COMPARE: InvalidSetting = {
+  path: ["compare"],
+  about: "key",
+  found: "compare in a stored scenario",
+  expected: "the settings of its rows, which are written out",
+  hint: "change each row's threshold or delta instead, as in protocols.resonance.threshold",
 };
 
 /** Runs the passes until one fails, and returns its errors. */

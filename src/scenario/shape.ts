@@ -2,8 +2,10 @@
 import type { Choice, Parameter } from "../../models/base/parameters.ts";
 import { dimensionsOf, parseQuantity } from "./quantity.ts";
 
+type Mapping = { readonly [key: string]: unknown };
+
 /** Whether a value is a mapping. */
-export function isSettings(value: unknown): value is { readonly [key: string]: unknown } {
+export function isSettings(value: unknown): value is Mapping {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
@@ -79,4 +81,17 @@ export function valueAt(root: unknown, path: readonly (string | number)[]): unkn
     (at, key) => (typeof at === "object" ? (at as { [key: string]: unknown } | null)?.[key] : undefined),
     root,
   );
+}
+
+/** A section as a mapping; a bare word is its kind. */
+export function sectionOf(value: unknown): Mapping {
+  if (isSettings(value)) return value;
+  return typeof value === "string" ? { kind: value } : {};
+}
+
+/** A copy of some settings with a value at a path. */
+export function withValue(settings: unknown, [key, ...rest]: readonly (string | number)[], value: unknown): Mapping {
+  const inner = rest.length === 0 ? value : withValue(valueAt(settings, [key]), rest, value);
+  if (Array.isArray(settings)) return settings.with(Number(key), inner) as unknown as Mapping;
+  return { ...sectionOf(settings), [key]: inner };
 }

@@ -62,8 +62,14 @@ function leadsToVariant(members: Parameters, [name, ...rest]: SettingPath): bool
   });
 }
 
-/** Expands short forms and fills in defaults that depend on other settings (gateways, radio, board, payload, reference loss), in place. */
+/** Expands the short forms of a whole scenario, in place. */
 export function expandScenario(root: MutableSettings): void {
+  expandSite(root);
+  expandProtocols(root);
+}
+
+/** Expands the short forms of all but the protocols, and infers the gateways, the radio and the board, in place. */
+export function expandSite(root: MutableSettings): void {
   const { audience, topology } = root;
   // Without a sensor or traffic, no gateway is needed.
   const { groups, gateways } = isSettings(root.nodes) ? root.nodes : {};
@@ -88,14 +94,20 @@ export function expandScenario(root: MutableSettings): void {
     root[key] = withEnvironment(channel, topology !== undefined);
   }
   if (root.expect !== undefined) root.expect = expandExpect(root.expect);
-  expandEncoderLists(root);
   inferGateways(root);
-  expandRadio(root);
+  inferRadio(root);
+  inferListening(root);
+  inferSteeredInterval(root);
   inferBoard(root);
-  inferPayloads(root);
+}
+
+/** Infers what depends on the protocols, in place: the radio's mode, their anchors, and the reference loss at the radio's frequency. */
+export function expandProtocols(root: MutableSettings): void {
+  expandEncoderLists(root);
+  inferNetworkMode(root);
   inferAlignment(root);
   for (const channel of CHANNEL_KEYS.map((key) => root[key]))
-    if (isSettings(channel) && topology === undefined) inferReferenceLoss(channel, root.radio);
+    if (isSettings(channel) && root.topology === undefined) inferReferenceLoss(channel, root.radio);
 }
 
 /** Fills in the radio's defaults that depend on other settings. It replaces sections of `root`, and changes none in place. */
@@ -186,33 +198,8 @@ export function kindOf(name: string, entry: unknown): unknown {
   return typeof entry === "string" ? entry : (isSettings(entry) && entry.kind) || name;
 }
 
-/** The radio settings that a protocol gets only because of the other protocols in a scenario as written. */
-export function radioImposedOn(written: FreeSettings, name: string, kind: string): FreeSettings {
-  const [together, alone] = [written.protocols, { [name]: kind }].map((protocols) => {
-    const root: MutableSettings = { ...written, protocols };
-    expandRadio(root);
-    return isSettings(root.radio) ? root.radio : { kind: root.radio };
-  });
-  // A radio's defaults for a mesh apply to the mesh protocol alone.
-  const own = findRadio(alone.kind)?.withMeshDefaults?.(alone) ?? alone;
-  return Object.fromEntries(
-    Object.entries(together).filter(([key, value]) => value !== undefined && own[key] === undefined),
-  );
-}
-
-export const JSON_PROTOCOLS = ["mqtt", "mqtt-deadband", "mqtt-sn", "coap"];
-
-/** Nobody publishes waveforms as JSON from a battery, so that default would handicap these protocols. */
-function inferPayloads(root: MutableSettings): void {
-  const { protocols } = root;
-  if (!isSettings(protocols) || !hasWindows(root)) return;
-  const entries = Object.entries(protocols).map(([name, written]) => {
-    const entry = typeof written === "string" ? { kind: written } : (written ?? {});
-    const hasPayload = isSettings(entry) && JSON_PROTOCOLS.some((kind) => kind === (entry.kind ?? name));
-    return [name, hasPayload ? { ...entry, payload: entry.payload ?? "binary" } : written];
-  });
-  root.protocols = Object.fromEntries(entries);
-}
+/** The protocols whose messages pass a broker or server at a gateway. */
+export const BROKER_PROTOCOLS = ["mqtt", "mqtt-deadband", "mqtt-sn", "coap"];
 
 export function hasWindows({ sensor }: MutableSettings): boolean {
   const kind = isSettings(sensor) ? sensor.kind : sensor;

@@ -22,6 +22,8 @@ export function runAsStudy(result: RunResult): Study {
     ...(radio !== undefined && { radio }),
     ...(result.radioRate && { radioRate: result.radioRate }),
     ...(result.textEncoder && { textEncoder: result.textEncoder }),
+    ...(result.hasIdealChannel && { hasIdealChannel: true }),
+    ...(result.derived && { derived: result.derived }),
     ...(hardware && { hardware }),
     ...(result.hasTexts && { hasTexts: true }),
     ...(show && { show }),

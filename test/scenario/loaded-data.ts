@@ -1,2 +1,2 @@
 /** The result of a load without its function, which no two loads share. */
-export const loadedData = ({ withNodes: _, ...data }) => data;
+export const loadedData = ({ withFacts: _, ...data }) => data;

@@ -101,6 +101,11 @@ export const PROTOCOL_CODES = {
     cause: "A flood reaches its hop limit before it reaches all subscribers or destinations.",
     remedy: "Raise `ttl`.",
   },
+  "wide-flood": {
+    level: "note",
+    cause: "The written `ttl` makes at least twice as many nodes relay a message as its subscribers need.",
+    remedy: "Leave out `ttl`, so that it is derived from the site.",
+  },
   "queued-requests": {
     level: "warning",
     cause: "CoAP retransmits requests that wait for a class A receive window.",
@@ -169,7 +174,7 @@ export const PROTOCOL_CODES = {
     summary: "The threshold may miss events.",
     predicts: "missedAlarms",
     cause:
-      "The threshold is near or above the median distance between the texts' vectors, or too high for rounded weights; that is only a note once a run has measured the missed alarms. Or the threshold was left at its default, and most alarms are missed.",
+      "The threshold is near or above the median distance between the texts' vectors, or too high for rounded weights; that is only a note once a run has measured the missed alarms.",
     remedy:
       "For numeric readings, write `compare`. Otherwise, sweep lower values of `threshold`, and read the missed alarms: they can occur without this warning.",
   },

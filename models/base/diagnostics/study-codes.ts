@@ -68,9 +68,9 @@ export const STUDY_CODES = {
   "unequal-filters": {
     level: "warning",
     cause:
-      "A threshold that was left at its default stands for over twice a rival's deadband; or a threshold is within one of the encoder's steps of that deadband, but the deadband spans fewer than 2.5 steps.",
+      "A threshold is within one of the encoder's steps of a rival's deadband, but that deadband spans fewer than 2.5 steps.",
     remedy:
-      "Write `compare` instead of the protocols' own filters, or write the threshold in the sensor's unit. If the steps are too wide, narrow `encoder.range` or raise `encoder.dimensions`.",
+      "Write the threshold in the sensor's unit, and leave out `encoder.range` and `encoder.dimensions`; or narrow the range, or raise the dimensions.",
   },
   "no-estimate": {
     level: "warning",

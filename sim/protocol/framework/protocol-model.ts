@@ -68,6 +68,11 @@ export interface ProtocolContext extends SampleSymbols {
   readonly reportTimes?: ReportTimes;
   /** Nodes that may relay, including gateways; defaults to all. */
   readonly relays?: ReadonlySet<string>;
+  /**
+   * The most hops that a flood needs to reach its subscribers, as an installer would survey them; omitted outside a simulation.
+   * @param failsOver whether to count the way to each node's second-nearest gateway
+   */
+  readonly floodHops?: (failsOver: boolean) => number;
   /** Subscribers that sleep through broadcasts; defaults to 0. */
   readonly sleepingMembers?: number;
   /** A node's alarm limits; omitted if there are no alarms. */

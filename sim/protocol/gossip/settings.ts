@@ -133,15 +133,24 @@ export function resolveBackoffUs(backoff: number | "auto", intervalUs = 0): numb
 /** Strategies that unicast, and so save nothing on a shared medium. */
 const UNICAST_STRATEGIES: readonly string[] = ["fanout", "plumtree"];
 
+/** Source: nick-yudin/resonance-protocol, reference_impl/python/basic/gossip.py (TTL_LIMIT). */
+const PUBLISHED_TTL = 3;
+const TTL_MAX = 255;
+
 export const floodParameters = describe({
-  ttl: integer({
+  ttl: {
+    type: "one-of",
     tuning: { values: "hop-limits", site: { floods: true } },
-    doc: "Hop limit for gossip. Tree routing uses 64 instead.",
-    minimum: 1,
-    maximum: 255,
-    default: 3,
-    source: "nick-yudin/resonance-protocol, reference_impl/python/basic/gossip.py (TTL_LIMIT)",
-  }),
+    doc: "Hop limit for gossip; tree routing uses 64 instead. Left out: failover if a fault stops one of several gateways, else auto. It must be written if nodes move.",
+    options: [
+      integer({ doc: `This many hops. The published value is ${PUBLISHED_TTL}.`, minimum: 1, maximum: TTL_MAX }),
+      choice(["auto", "failover"], {
+        doc: "auto: the most hops that a message needs to reach its subscribers, plus one. failover: the same to its second-nearest gateway.",
+      }),
+    ],
+    default: "auto",
+    source: "own choice: the spare hop allows a detour",
+  },
   forward: variant(forwardCatalogue, {
     tuning: {
       values: ["flood", "probabilistic", "counter"],
@@ -179,7 +188,16 @@ export const floodParameters = describe({
 type Settings = Values<typeof floodParameters>;
 
 /** Settings that configure a relay. */
-export type FloodSettings = Omit<Settings, "heartbeat">;
+export type FloodSettings = Omit<Settings, "heartbeat" | "ttl"> & { readonly ttl: number };
+
+/** A flood's hop limit. A tree, and a node on real sockets, have no site to derive it from, and keep the published one. */
+export function hopLimitOf({ ttl, route }: HopSettings, context: ProtocolContext): number {
+  if (typeof ttl === "number") return ttl;
+  if (context.floodHops === undefined || resolveRoute(route, context) === "tree") return PUBLISHED_TTL;
+  return Math.min(TTL_MAX, context.floodHops(ttl === "failover") + 1);
+}
+
+type HopSettings = Pick<Settings, "ttl"> & { readonly route: RouteSetting };
 
 /** Idle time after which a node resends its last state, µs; `undefined` for never. */
 export function heartbeatUs({ heartbeat }: Pick<Settings, "heartbeat">, context: ProtocolContext): number | undefined {
@@ -271,13 +289,10 @@ export function resolveRoute(route: RouteSetting, context: ProtocolContext): Rou
  * Describes the route, and why it was chosen if it is the default.
  * @param what plural noun for the messages
  */
-export function routeNote(
-  what: string,
-  { route, ttl }: { readonly route: RouteSetting; readonly ttl: number },
-  context: ProtocolContext,
-): string {
+export function routeNote(what: string, settings: HopSettings, context: ProtocolContext): string {
+  const { route } = settings;
   const isTree = resolveRoute(route, context) === "tree";
-  const routeText = isTree ? "go hop by hop to the gateway" : `are flooded over ${ttl} hops`;
+  const routeText = isTree ? "go hop by hop to the gateway" : `are flooded over ${hopLimitOf(settings, context)} hops`;
   if (route !== undefined) return `${what} ${routeText}.`;
   return `${what} ${routeText}, since ${isTree ? "it is the only subscriber" : "nodes besides the gateway subscribe"} (route).`;
 }
@@ -289,10 +304,13 @@ export function routeNeeds(route: Route): ProtocolNeeds {
 
 /** The hop limit and forwarding strategy of floods; a tree has neither setting. */
 export function routeTraits(
-  { route, ttl, forward, jitter }: FloodSettings & { readonly route: RouteSetting },
+  { route, ttl, forward, jitter }: HopSettings & Pick<Settings, "forward" | "jitter">,
   context: ProtocolContext,
 ): ProtocolTraits {
   if (resolveRoute(route, context) === "tree") return {};
   const delay = forward.kind === "counter" ? forward.backoff : jitter;
-  return { hopLimit: { hops: ttl, setting: "ttl" }, gossip: { strategy: forward.kind, delay } };
+  return {
+    hopLimit: { hops: hopLimitOf({ route, ttl }, context), setting: "ttl" },
+    gossip: { strategy: forward.kind, delay },
+  };
 }

@@ -4,6 +4,7 @@ import { diagnose, diagnosticLines } from "../../../models/base/diagnostics/diag
 import { formatShare } from "../../../models/base/number-format.ts";
 import { joinList } from "../../../models/base/text-format.ts";
 import { type Answer, type Section, section, showDiagnostics, type Table } from "../../../reports/answer/answer.ts";
+import { DERIVED_TITLE, derivedLines } from "../../run/derived-values.ts";
 import { hasFaultEvents } from "../../run/drawn-fault.ts";
 import { countRunMisses } from "../../run/metrics/miss-count.ts";
 import { LATENCY } from "../../run/metrics/registry.ts";
@@ -206,6 +207,7 @@ export function printedRunAnswer(result: RunResult): Answer {
     sections: [
       ...answer.sections,
       ...section("settings", "Settings", formatRunNotes(result), true),
+      ...section("derived", DERIVED_TITLE, derivedLines(result.derived), true),
       ...section("digests", `Digests (resonance-sim ${result.version}, the same on every machine)`, digests, true),
       ...section("assumptions", "Assumptions", result.assumptions, true),
     ],

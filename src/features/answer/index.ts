@@ -7,9 +7,11 @@ import { answerText, type TerminalOptions } from "../../../reports/answer/termin
 import type { TableOptions } from "../../../reports/terminal-text.ts";
 import { type OptionNames, requireKnownOptions } from "../../platform/node/unknown-options.ts";
 import type { RunResult } from "../../run/result.ts";
+import { warningTexts } from "../../study/diagnostics.ts";
 import type { Study } from "../../study/study.ts";
+import { withComparison } from "../../study/versus/versus.ts";
 import { trialAnswers } from "../../views/run/trial-table.ts";
-import { comparisonAnswer, printedRunAnswer } from "./answer.ts";
+import { comparisonAnswer, printedRunAnswer, runAnswer } from "./answer.ts";
 
 export {
   columnFor,
@@ -40,6 +42,17 @@ export function resultMarkdown(result: RunResult, appendix = ""): string {
   const closing = validation === undefined ? "" : `\n${markdownText(validation)}\n`;
   const trials = trialAnswers(result).map((answer) => `\n#${answerMarkdown(answer)}`);
   return `${answerMarkdown(body)}${appendix}${trials.join("")}${closing}`;
+}
+
+/** What `run --json` prints: a run's result with its comparison and conclusion, and with every warning of its text. */
+export function resultDocument(result: RunResult): ReturnType<typeof withComparison> {
+  const ofRun = new Set(result.diagnostics.map(({ code }) => code));
+  const ofAnswer = runAnswer(result).diagnostics!.filter(({ code }) => !ofRun.has(code));
+  return withComparison({
+    ...result,
+    diagnostics: [...result.diagnostics, ...ofAnswer],
+    warnings: [...result.warnings, ...warningTexts(ofAnswer)],
+  });
 }
 
 const TABLE_OPTIONS: OptionNames<TableOptions> = { width: true, colour: true };

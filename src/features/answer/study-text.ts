@@ -17,6 +17,7 @@ import { formatJudgedShare } from "../../views/conclusion/ratio-text.ts";
 import { ArmNames, radioOf, titledFailures } from "../../views/protocols/arm-names.ts";
 import { isOneProtocolSwept } from "../../views/summary/rows.ts";
 import { mixesLinks, siteTables } from "../../views/summary/site-table.ts";
+import { intervalText } from "../../views/versus/footing-text.ts";
 
 /**
  * The method of the intervals, so that it can be cited.
@@ -55,6 +56,16 @@ function radioText(study: Study, radio: string): string {
   return `${name}${link}${mayVary ? "" : ` at ${radioRate}`}`;
 }
 
+/** How often the radios check the channel or poll, if all rows do so alike. A swept interval has its column. */
+function wakeUpFacts(study: Study): readonly string[] {
+  const footings = study.arms.map((arm) => footingOf(study, arm));
+  const [first] = footings;
+  const isAlike = footings.every(
+    ({ listening, checkIntervalS }) => listening === first.listening && checkIntervalS === first.checkIntervalS,
+  );
+  return isAlike && first?.checkIntervalS ? [intervalText(first)] : [];
+}
+
 /** Size, radio, length and seeds; what the study varies is left out. */
 export function studyFacts(study: Study): readonly string[] {
   const { seeds, nodes, radio, durationS, warmupS, axes, arms, added, missing } = study;
@@ -74,7 +85,10 @@ export function studyFacts(study: Study): readonly string[] {
   const gaps = missing === undefined ? "" : " (incomplete)";
   return [
     ...(variesNodeCount(axes) ? [] : [formatCountOf(nodes, "node")]),
-    ...(radio === undefined || isVaried(/^radio(\.kind)?$/) || mixesLinks(study) ? [] : [radioText(study, radio)]),
+    ...(radio === undefined || isVaried(/^radio(\.kind)?$/) || mixesLinks(study)
+      ? []
+      : [radioText(study, radio), ...wakeUpFacts(study)]),
+    ...(study.hasIdealChannel && !isVaried(/^channel\b/) ? ["ideal channel"] : []),
     ...(isVaried(/^duration$/) ? [] : [duration(durationS)]),
     ...(warmupS === undefined || isVaried(/^warmup$/) ? [] : [`warm-up ${duration(warmupS)}`]),
     ...(seeds.length === 1 ? [`seed ${seeds[0]}`] : [`${upTo}${counted.map(count).join(" + ")} seeds${gaps}`]),

@@ -3,6 +3,7 @@
 import { formatShare } from "../../../models/base/number-format.ts";
 import { joinList } from "../../../models/base/text-format.ts";
 import type { Answer, Table } from "../../../reports/answer/answer.ts";
+import { variedDerivedNotes } from "../../run/derived-values.ts";
 import { LIFETIME, MEAN_CURRENT } from "../../run/metrics/registry.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { StudyComparison } from "../../study/comparison.ts";
@@ -70,6 +71,7 @@ export function withSummary(
     ...encoderNotes(study),
     ...lifeNotes(study, [...new Set(arms)]),
     ...searchNotes(study).slice(0, 1),
+    ...(study.search ? [] : variedDerivedNotes(study.derived)),
     ...(study.added && !hasFind(study) && !hasRivals(decision) ? ["The chosen row is from fresh seeds."] : []),
   ];
   const ranges = isAsked ? rangeNotes(decision) : [];

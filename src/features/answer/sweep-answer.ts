@@ -3,6 +3,7 @@
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { joinList } from "../../../models/base/text-format.ts";
 import { type Answer, section } from "../../../reports/answer/answer.ts";
+import { DERIVED_TITLE, derivedLines } from "../../run/derived-values.ts";
 import { hasFaultEvents } from "../../run/drawn-fault.ts";
 import { LATENCY } from "../../run/metrics/registry.ts";
 import { compareStudy } from "../../study/comparison.ts";
@@ -109,6 +110,7 @@ export function sweepAnswer(
       ...(decision.isAsked ? advice : []),
       ...answer.sections,
       ...notesSection("diagnostic-notes", answer, study),
+      ...section("derived", DERIVED_TITLE, derivedLines(study.derived), true),
       ...assumptions,
     ],
     diagnostics: [...answer.diagnostics!, ...untuned, ...tsch],
@@ -128,9 +130,11 @@ export function interimHeadline(study: Study): string | undefined {
   return `First look${without}: ${leader === undefined ? writeAnswer(concludeStudy({ ...study, arms }))[0] : `${leader}.`}`;
 }
 
-/** The answer without sensitivity, expectations and assumptions, for which the page has its own sections. */
+/** The answer without sensitivity, expectations, derived settings and assumptions, for which the page has its own sections. */
 export function pageAnswer(answer: Answer): Answer {
-  const sections = answer.sections.filter(({ id }) => !["sensitivity", "expectations", "assumptions"].includes(id));
+  const sections = answer.sections.filter(
+    ({ id }) => !["sensitivity", "expectations", "derived", "assumptions"].includes(id),
+  );
   return { ...answer, sections };
 }
 

@@ -48,6 +48,7 @@ export function buildTestWorld(
   const placement = positions && { kind: "file", path: "places.csv" };
   const scenario = {
     title: "Link test",
+    resolved: true,
     duration: "1 s",
     nodes: { board, placement, bootSpread: "0 s", clockDrift: "0 ppm" },
     radio,

@@ -1,6 +1,6 @@
 /** `run --only`: restricts a request to some of its scenario's protocols. */
 import type { Request } from "../../platform/node/command.ts";
-import { readScenario } from "../../platform/node/scenario-file.ts";
+import { openLoaded, readScenario } from "../../platform/node/scenario-file.ts";
 import { parseScenario } from "../../scenario/load.ts";
 import { selectionOverrides, selectProtocols } from "../../study/protocol-selection.ts";
 
@@ -12,9 +12,10 @@ export function restrictProtocols(request: Request, names: readonly string[]): R
   const read = readScenario(request.file);
   if (!read.ok) return request;
   const { file, set, seed } = request;
-  const loaded = parseScenario(read.bytes, { file, set, ...(seed !== undefined && { seed }) });
+  const parsed = parseScenario(read.bytes, { file, set, ...(seed !== undefined && { seed }) });
+  const loaded = parsed.ok && parsed.awaitsLog ? openLoaded(parsed, request) : parsed;
   if (!loaded.ok) return request;
   const selected = selectProtocols(loaded.scenario, names);
-  const overrides = selectionOverrides(selected, selected.readable, file);
+  const overrides = selectionOverrides(selected, file);
   return { ...request, set: [...set, ...overrides], selection: overrides[0] };
 }

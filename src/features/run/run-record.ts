@@ -6,6 +6,8 @@ import { formatCommand, type Request } from "../../platform/node/command.ts";
 import { displayPath, withDisplayPaths } from "../../platform/node/display-path.ts";
 import { copyInputs, type InputCopies } from "../../platform/node/input-copies.ts";
 import { checkpointDocument } from "../../run/checkpoint/checkpoint.ts";
+import type { DerivedValues } from "../../run/derived-values.ts";
+import { withHopLimits } from "../../run/derived-values.ts";
 import { type Manifest, RESULT_FOLDER_FORMAT } from "../../run/store/manifest.ts";
 import { CHECKPOINT_FILE, RESOLVED_FILE, SCENARIO_FILE, traceFile } from "../../run/store/result-folder.ts";
 import type { RunArtifacts } from "../../run/store/serialize-run.ts";
@@ -26,7 +28,12 @@ import {
  * The checkpoint document for the requested instant, or else for the one resumed from, since a fork is repeated from there. `undefined` if
  * there is neither.
  */
-function buildCheckpoint(run: OpenedRun, { copyOf }: InputCopies, saved: SavedState | undefined): string | undefined {
+function buildCheckpoint(
+  run: OpenedRun,
+  { copyOf }: InputCopies,
+  saved: SavedState | undefined,
+  derived: readonly DerivedValues[] | undefined,
+): string | undefined {
   const state = saved ?? run.checkpoint;
   if (state === undefined) return undefined;
   const filePaths = run.parts.map(({ opened }) =>
@@ -38,7 +45,12 @@ function buildCheckpoint(run: OpenedRun, { copyOf }: InputCopies, saved: SavedSt
     history: run.parts.flatMap(({ fromUs, opened }, i) =>
       fromUs > state.atUs
         ? []
-        : [{ fromUs, scenario: stringify(withFilePaths(opened.scenario.readable, filePaths[i])) }],
+        : [
+            {
+              fromUs,
+              scenario: stringify(withFilePaths(withHopLimits(opened.scenario.readable, derived), filePaths[i])),
+            },
+          ],
     ),
     files: Object.fromEntries(filePaths.flat().map(({ place, sha256 }) => [place, sha256])),
     digests: state.digests,
@@ -80,7 +92,7 @@ export function recordRun(run: OpenedRun, { result, tables, saved, traces }: Sim
   const inputs = copyInputs(runInputFiles(run), runFileTexts(run), vectors);
   const { copies, copyOf } = inputs;
   const resolved = withFilePaths(
-    scenario.readable,
+    withHopLimits(scenario.readable, result.derived),
     files.map((file) => ({ path: file.path, place: copyOf(file) ?? file.absolute })),
   );
   const manifestFiles = files.map((file) => ({
@@ -96,7 +108,7 @@ export function recordRun(run: OpenedRun, { result, tables, saved, traces }: Sim
     resolvedText: stringify(resolved),
     inputs: copies,
     traces: Object.fromEntries(traces.map(({ protocol, bytes }) => [traceFile(protocol), bytes])),
-    checkpointText: buildCheckpoint(run, inputs, saved),
+    checkpointText: buildCheckpoint(run, inputs, saved, result.derived),
     // No timestamp, so that equal runs have equal manifests.
     manifest: {
       kind: "run",

@@ -20,6 +20,8 @@ import type { Manifest } from "../../run/store/manifest.ts";
 import { readManifest, readVerifiedFile } from "../../run/store/open-results.ts";
 import { CHECKPOINT_FILE, RESOLVED_FILE } from "../../run/store/result-folder.ts";
 
+import { upgradeScenario } from "../../run/store/upgrade-run.ts";
+
 /** The settings that apply from one instant until the next part. */
 export interface RunPart {
   /** Simulated time; 0 for the first part. */
@@ -175,11 +177,11 @@ function plainInvocation(request: Request): Invocation {
 }
 
 /**
- * Opens one part of a run from its scenario file, or from `text` if given.
+ * Opens one part of a run from its scenario file, or from the `text` of a stored one.
  * @throws {InputError}
  */
 export function openPart(fromUs: number, request: Request, text?: string): RunPart {
-  const opened = text === undefined ? openScenario(request) : openScenarioText(text, request);
+  const opened = text === undefined ? openScenario(request) : openScenarioText(upgradeScenario(text), request);
   if (!opened.ok) throw new InputError(...problemLines(opened.problems));
   return { fromUs, opened, request };
 }

@@ -9,6 +9,8 @@ import { findSharedSettings } from "../../run/stated-settings.ts";
 import { VERSION } from "../../run/version.ts";
 import { hasExampleAlarms } from "../../scenario/example-alarms.ts";
 import { titlesField } from "../../scenario/protocol-titles.ts";
+import type { DerivedSetting } from "../../scenario/resolved.ts";
+import { derivedOverrides } from "../../scenario/sweep/format-value.ts";
 import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
 import { unequalSettingsField } from "../../scenario/unequal-settings.ts";
 import { findUnspecifiedInputs } from "../../scenario/unspecified.ts";
@@ -31,7 +33,7 @@ import type { OpenedScenario } from "./scenario-file.ts";
 interface HeaderSource {
   readonly request: Request & { readonly flip?: boolean; readonly only?: readonly string[] | undefined };
   readonly opened: OpenedScenario;
-  readonly varied: Pick<StudyHeader, "axes">;
+  readonly varied: Pick<StudyHeader, "axes"> & { readonly shared?: readonly DerivedSetting[] };
   readonly flip: { readonly planned: PlannedFlip } | undefined;
 }
 
@@ -46,8 +48,8 @@ export function buildStudyHeader(
   const inputs = opened.files.map(({ absolute }) => absolute);
   const display = (override: string) => withDisplayPaths(override, inputs);
   // The page and `run FOLDER --cell` apply these to the whole scenario.
-  const selection = request.only ? selectionOverrides(opened.scenario, opened.scenario.written, request.file) : [];
-  const set = [...singleValueOverrides(request.set), ...selection].map(display);
+  const selection = request.only ? selectionOverrides(opened.scenario, request.file) : [];
+  const set = [...derivedOverrides(varied.shared), ...singleValueOverrides(request.set), ...selection].map(display);
   const pairs = findSuppressionPairs(settings.protocols);
   return {
     title: settings.title,

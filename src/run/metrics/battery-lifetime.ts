@@ -154,11 +154,8 @@ export function nodeLifetimeDays(source: LifetimeInput): number {
   return nodeLifetime(source).days;
 }
 
-/**
- * Compares a node's harvest and load; `undefined` if the harvest suffices or the node has no panel.
- * @param light scale factor for the irradiance
- */
-export function nodeSolarShortfall(source: LifetimeInput, light = 1): SolarShortfall | undefined {
+/** Compares a node's harvest and load; `undefined` if the harvest suffices or the node has no panel. */
+export function nodeSolarShortfall(source: LifetimeInput): SolarShortfall | undefined {
   const { battery, panel, bootUs } = source;
   if (panel === undefined) return undefined;
   const year = cachedYear(panel);
@@ -166,7 +163,7 @@ export function nodeSolarShortfall(source: LifetimeInput, light = 1): SolarShort
   let harvestC = 0;
   for (let day = 0; day < days; day++) {
     const { brightS, brightA } = year[day % DAYS_A_YEAR];
-    harvestC += light * brightS * brightA;
+    harvestC += brightS * brightA;
   }
   const loadC = steadyCurrentA(source) * days * S_PER_DAY;
   if (harvestC >= loadC) return undefined;

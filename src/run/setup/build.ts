@@ -20,7 +20,7 @@ import { placeholdersIn } from "../../scenario/tune/tune-defaults.ts";
 import { referenceCurves, referenceValues } from "../reference-values.ts";
 import { burstOverflowWarnings } from "./burst-overflow.ts";
 import type { FileTexts } from "./file-texts.ts";
-import { inferredNetworkWarnings, mixedNetworkWarnings } from "./lorawan-checks.ts";
+import { mixedNetworkWarnings } from "./lorawan-checks.ts";
 import { withAdrFallback } from "./lorawan-fallback.ts";
 import { ownMacWarnings } from "./own-mac.ts";
 import { oversizedMessageWarnings } from "./packet-fit.ts";
@@ -78,7 +78,6 @@ function buildExactly(scenario: Scenario, text: FileTexts, dataSeed: string | un
   );
   const diagnostics = distinctDiagnostics([
     ...world.diagnostics.filter((diagnostic) => !(isReachDiagnosed && diagnostic.code === "unreachable-nodes")),
-    ...inferredNetworkWarnings(scenario),
     ...mixedNetworkWarnings(world, protocols),
     ...routingLoadWarnings(world, protocols, scenario),
     ...ownMacWarnings(scenario, protocols),

@@ -2,8 +2,6 @@
 
 import { aboutProtocol, type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
-import type { Scenario } from "../../scenario/resolved.ts";
-import { radioImposedOn } from "../../scenario/short-forms.ts";
 import { checkReachability, placementAdvice, TOPOLOGY_ADVICE } from "./node-placement.ts";
 import type { ProtocolWorld } from "./protocol-world.ts";
 import { SetupError } from "./setup-error.ts";
@@ -35,18 +33,6 @@ export function checkLorawan(
       diagnose("unreachable-in-lorawan", `In LoRaWAN, ${text}`, { path, values }),
     ),
   };
-}
-
-/** Warns if a protocol's radio has a default that it would not have alone. */
-export function inferredNetworkWarnings({ written, settings }: Scenario): readonly Diagnostic[] {
-  return Object.entries(settings.protocols).flatMap(([name, { kind }]) => {
-    const defaults = Object.entries(radioImposedOn(written, name, kind)).map(
-      ([key, value]) => `radio.${key}: ${value}`,
-    );
-    if (defaults.length === 0) return [];
-    const text = `the other protocols set the radio's defaults for this one, whose results would differ without them. To keep this network in either case, write ${defaults.join(" and ")}.`;
-    return aboutProtocol(name, [diagnose("inferred-network", text, { path: "radio", values: { defaults } })]);
-  });
 }
 
 /** Warns if LoRaWAN is compared with a mesh, where listening dominates the energy. */

@@ -1,6 +1,7 @@
 /** Formats plain data in the syntax of swept values and `--set`. */
 import { stringify } from "yaml";
-import type { SweptValue } from "./axis.ts";
+import type { DerivedSetting } from "../resolved.ts";
+import type { Parameters, SweptValue } from "./axis.ts";
 
 const FLOW = {
   collectionStyle: "flow",
@@ -23,4 +24,14 @@ export function toSweptValue(value: unknown): SweptValue {
 /** Formats `path=value`. */
 export function formatAssignment(path: string, written: SweptValue): string {
   return `${path}=${written}`;
+}
+
+/** Derived settings as swept values, by path. */
+export function derivedParameters(derived: readonly DerivedSetting[]): Parameters {
+  return Object.fromEntries(derived.map(({ path, value }) => [path, toSweptValue(value)]));
+}
+
+/** The overrides that write out derived settings. */
+export function derivedOverrides(derived: readonly DerivedSetting[] = []): readonly string[] {
+  return Object.entries(derivedParameters(derived)).map(([path, value]) => formatAssignment(path, value));
 }

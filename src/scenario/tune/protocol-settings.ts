@@ -67,7 +67,7 @@ export function protocolSettings(whole: Scenario, name: string): ProtocolSetting
         : listMembers({ [key]: parameter }, "", []),
     ),
     ...listMembers(findRules(entry)?.parameters ?? {}, "rules.", []),
-  ].map((setting) => withEqualSizes(setting, whole.compared?.dimensions[name]));
+  ].map((setting) => withEqualSizes(setting, whole.vectors?.sizes[name]));
   const rootsOf = (form: object, key: string): unknown[] => [
     ...(inherits(key) && key !== "encoder" ? [] : [valueAt(form, ["protocols", name])]),
     ...(inherits(key) ? [form] : []),
@@ -91,7 +91,7 @@ export function protocolSettings(whole: Scenario, name: string): ProtocolSetting
   };
   const isWritten = (path: string) => {
     // The filters of `compare` stay equal.
-    if (whole.compared?.filtered.includes(name) && isFilterSetting(`protocols.${name}.${path}`)) return true;
+    if (whole.compared?.includes(name) && isFilterSetting(`protocols.${name}.${path}`)) return true;
     const keys = path.split(".");
     // A whole encoder of the protocol's own inherits nothing.
     const isReplaced = keys[0] === "encoder" && valueAt(written, ["protocols", name, "encoder", "kind"]) !== undefined;
@@ -101,7 +101,7 @@ export function protocolSettings(whole: Scenario, name: string): ProtocolSetting
   return { scenario, all, resolved, isWritten };
 }
 
-/** In a row of `compare`, the vector's size may take only the values that keep the filters equal. */
+/** Beside a threshold in the sensor's unit, the vector's size may take only the values that keep the filter equal to that deadband. */
 function withEqualSizes(setting: ProtocolSetting, values: readonly number[] | undefined): ProtocolSetting {
   const { path, parameter } = setting;
   if (values === undefined || path !== "encoder.dimensions" || typeof parameter.tuning !== "object") return setting;

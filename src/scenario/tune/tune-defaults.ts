@@ -5,7 +5,9 @@ import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import { type FreeSettings, type MutableSettings, scenarioDescription } from "../description.ts";
 import type { Scenario } from "../resolved.ts";
 import { isSettings } from "../shape.ts";
-import { JSON_PROTOCOLS, kindOf, MESH_PROTOCOLS, SERVER_PROTOCOLS } from "../short-forms.ts";
+import { BROKER_PROTOCOLS, kindOf, MESH_PROTOCOLS, SERVER_PROTOCOLS } from "../short-forms.ts";
+
+import { toSweptValue } from "../sweep/format-value.ts";
 
 const FILTER_NAMES = ["threshold", "delta", "margin"];
 
@@ -66,12 +68,12 @@ function placeholderOf(key: string, member: Parameter, tolerance: unknown): unkn
 }
 
 /** Whether RPL can run in this network for one of these kinds of protocol. Those that need no routes run without it anyway. */
-function offersRpl({ radio, nodes, topology }: FreeSettings, kinds: readonly string[]): boolean {
+export function offersRpl({ radio, nodes, topology }: FreeSettings, kinds: readonly string[]): boolean {
   if (!isSettings(nodes) || nodes.gateways === 0) return false;
   const model = findRadio(kindOf("link", radio));
   const hasAny = (known: readonly string[]) => kinds.some((kind) => known.includes(kind));
   const hasOnly = (known: readonly string[]) => kinds.every((kind) => known.includes(kind));
-  if (model?.needsAccessPoint) return (nodes.mains ?? "none") !== "none" && !hasOnly(JSON_PROTOCOLS);
+  if (model?.needsAccessPoint) return (nodes.mains ?? "none") !== "none" && !hasOnly(BROKER_PROTOCOLS);
   if (!model?.isDrivable) return true;
   // Bluetooth's advertisements have no room for RPL's messages.
   if (model.server === undefined) return false;
@@ -86,12 +88,13 @@ export function placeholdersIn({ placeholders = [], settings }: Scenario): reado
 
 /** The overrides that remove a scenario's `tune` section and keep its defaults, so that a sweep simulates what `run` does. */
 export function overridesWithoutTuning(scenario: Scenario): readonly string[] {
-  const { tune, written, readable } = scenario;
+  const { tune, written, readable, unasked = [] } = scenario;
   if (tune === undefined) return [];
   const valueAt = (path: string): unknown =>
     path.split(".").reduce<unknown>((part, key) => (isSettings(part) ? part[key] : undefined), readable);
   return [
     "tune=null",
+    ...unasked.map(({ path, value }) => `${path}=${toSweptValue(value)}`),
     ...(written.routing === undefined && kindOf("", readable.routing) === "rpl" ? ["routing=rpl"] : []),
     ...((valueAt("radio.sleep.kind") ?? valueAt("radio.sleep")) === "off" ? ["radio.sleep=off"] : []),
     ...placeholdersIn(scenario).map((path) => `${path}=${valueAt(path)}`),

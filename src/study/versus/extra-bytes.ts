@@ -1,8 +1,9 @@
 /** Finds what the extra bytes on air of a pair's costlier side are for. */
 
 import { BYTE_PURPOSES, type BytePurpose } from "../../run/metrics/metric-types.ts";
+import { diagnosticsOfArms } from "../diagnostics.ts";
 import { estimateMetric } from "../estimate.ts";
-import type { Arm } from "../study.ts";
+import type { Arm, Study } from "../study.ts";
 import type { Claim, Contrast } from "./claim.ts";
 import { findLargestExtras } from "./largest-extras.ts";
 
@@ -11,6 +12,8 @@ export interface ExtraBytes {
   readonly side: 0 | 1;
   /** The parts that make up most of its excess, the largest first. */
   readonly parts: readonly { readonly purpose: BytePurpose; readonly bytes: number }[];
+  /** Present if that side's written hop limit causes most of its flood: the limit, and the one that the site needs. */
+  readonly hopLimit?: { readonly ttl: number; readonly needed: number };
 }
 
 /** Whether a claim states the difference in bytes, or a higher cost of the side that has more of them. */
@@ -25,6 +28,7 @@ function concernsBytes({ subject, main, gains, prices }: Claim, side: 0 | 1): bo
  * @param contrasts those with the lead first
  */
 export function findExtraBytes(
+  study: Study,
   arms: readonly Arm[],
   contrasts: readonly Contrast[],
   claim: Claim,
@@ -41,5 +45,7 @@ export function findExtraBytes(
     })),
     ({ bytes }) => bytes,
   );
-  return parts.length > 0 ? { side, parts } : undefined;
+  const wide = diagnosticsOfArms(study, [arms[side]]).find(({ code }) => code === "wide-flood")?.values;
+  const hopLimit = wide && { ttl: Number(wide.ttl), needed: Number(wide.needed) };
+  return parts.length > 0 ? { side, parts, ...(hopLimit && { hopLimit }) } : undefined;
 }

@@ -14,6 +14,7 @@ import { buildClientChartData, type PlacedChart, paperFigure, renderFigures } fr
 import { folded, type Html, html, keepUnitsTogether, line, renderBulletList } from "../../../reports/page/html.ts";
 import { renderReport } from "../../../reports/page/report-layout.ts";
 import { renderPicture, renderSpec } from "../../../reports/render/svg.ts";
+import { DERIVED_TITLE, derivedLines } from "../../run/derived-values.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import type { Study } from "../../study/study.ts";
 import { faultsSection } from "../faults/fault-table.ts";
@@ -154,6 +155,7 @@ function methodParts(study: Study, confidence: readonly string[]): Html {
   return html`${failures.length === 0 ? "" : failed}
 ${folded("Confidence", sentenceList(confidence))}
 ${glossary(arms, radioOf(study))}
+${study.derived ? folded(DERIVED_TITLE, sentenceList(derivedLines(study.derived))) : ""}
 ${folded(`Assumptions (${count(assumptions.length)})`, sentenceList(assumptions))}
 ${folded("How to repeat it", repeatSection(study))}`;
 }

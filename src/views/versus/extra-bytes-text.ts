@@ -29,7 +29,10 @@ function listNouns(nouns: readonly string[]): string {
  */
 export function extraBytesText({ extraBytes }: VersusPair, names: readonly string[], standsAlone = false): string {
   if (extraBytes === undefined) return "";
-  const { side, parts } = extraBytes;
+  const { side, parts, hopLimit } = extraBytes;
   const rival = standsAlone ? ` over ${names[1 - side]}` : "";
-  return `${names[side]}'s extra bytes${rival} are chiefly ${listNouns(parts.map(({ purpose }) => NOUNS[purpose]))}.`;
+  const cause = hopLimit
+    ? `floods over ${hopLimit.ttl} hops (ttl), where ${hopLimit.needed} would do`
+    : listNouns(parts.map(({ purpose }) => NOUNS[purpose]));
+  return `${names[side]}'s extra bytes${rival} are chiefly ${cause}.`;
 }

@@ -40,8 +40,13 @@ export function footingText(footing: ArmFooting, key: keyof ArmFooting): string 
   if (key === "usableShare") return `${formatShare(value)} of the cell's charge`;
   if (key === "txPowerDbm") return `${Number(value.toFixed(1))} dBm`;
   if (key === "spreadingFactor") return `SF${value}`;
-  const [amount, unit] = value < 1 ? [1000 * value, "ms"] : [value, "s"];
-  return `${footing.listening === "sleepy-leaf" ? "polls" : "channel checks"} every ${Number(amount.toPrecision(3))} ${unit}`;
+  return intervalText(footing);
+}
+
+/** How often a radio wakes: "polls every 236 s". */
+export function intervalText({ listening, checkIntervalS: intervalS }: ArmFooting): string {
+  const [amount, unit] = intervalS! < 1 ? [1000 * intervalS!, "ms"] : [intervalS!, "s"];
+  return `${listening === "sleepy-leaf" ? "polls" : "channel checks"} every ${Number(amount.toPrecision(3))} ${unit}`;
 }
 
 /** "every reading" or "changes only"; "" where that is not known. */

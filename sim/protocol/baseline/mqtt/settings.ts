@@ -73,9 +73,9 @@ export const MQTT_PARAMETERS = describe({
       site: { readings: true },
       source: "own choice: the application decides",
     },
-    default: "json",
-    doc: "json: sensor_id, timestamp, value, unit; compact: t and v; value: the bare number, without a time; binary: 6 bytes of time, 4 of value; code (texts only): 6 bytes of time and an index into a shared text table, 1 byte for up to 256 texts, otherwise 2. For windows of a signal, the default is binary.",
-    source: "own choice: JSON is what most deployments publish",
+    default: "binary",
+    doc: "json: sensor_id, timestamp, value, unit; compact: t and v; value: the bare number, without a time; binary: 6 bytes of time, 4 of value; code (texts only): 6 bytes of time and an index into a shared text table, 1 byte for up to 256 texts, otherwise 2.",
+    source: "own choice: as lean as the other protocols' messages",
   }),
   unit: {
     type: "text",

@@ -7,7 +7,7 @@ import { type OpenedScenario, openScenarioText, setupProblem } from "../../../pl
 import { countMultiHopNodes } from "../../../run/setup/connectivity.ts";
 import { buildSensor } from "../../../run/setup/sensor.ts";
 import { SetupError } from "../../../run/setup/setup-error.ts";
-import { dimensionsFor } from "../../../scenario/deadband-threshold.ts";
+import { dimensionsFor } from "../../../scenario/defaults/deadband-threshold.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import type { SweptValue } from "../../../scenario/sweep/axis.ts";
 import { findValueRange } from "../../recordings/models/api.ts";

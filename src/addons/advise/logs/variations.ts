@@ -44,7 +44,10 @@ export async function runVariationStage(
   const rows = completeRows(
     question,
     { ...base, fixed },
-    trials.map(({ arm, variation }) => ({ ...arm.choices, ...overridesOf(variation, { readable: question.world }) })),
+    trials.map(({ arm, variation }) => ({
+      ...arm.choices,
+      ...overridesOf(variation, { readable: question.world, derived: [] }),
+    })),
   );
   const scenario = renderScenario(question, { ...base, fixed, varied: [], rows });
   const request = { file: runner.scenarioPath(stage), seed: undefined, set: [], seeds: undefined };

@@ -17,11 +17,10 @@ export const sleepyLeaf = defineMacMode({
         source:
           "OpenThread's otLinkSetPollPeriod takes 10 ms to 18 h; long periods need longer child and supervision timeouts than the default 240 and 190 s",
       },
-      doc: "data poll interval; while expecting a reply, the node fast-polls every 188 ms, up to 8 times",
-      default: "5 s",
+      doc: "data poll interval; while expecting a reply, the node fast-polls every 188 ms, up to 8 times. It must be written if messages are addressed to leaves",
+      default: "236 s",
       exclusiveMinimum: 0,
-      source:
-        "own choice; OpenThread defaults to the longest that the child timeout allows, 236 s (data_poll_sender.cpp)",
+      source: "OpenThread's default, the longest that its child timeout allows (data_poll_sender.cpp)",
     }),
   },
   plan: ({ pollInterval }): BuiltInSpec<"sleepy-leaf"> => ({ kind: "sleepy-leaf", pollIntervalUs: pollInterval }),

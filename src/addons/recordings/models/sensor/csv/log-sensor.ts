@@ -3,6 +3,7 @@
 import { SettingError } from "../../../../../../models/base/setting-error.ts";
 import { didYouMean, quoted, quotedList } from "../../../../../../models/data/table/name-text.ts";
 import { lazily } from "../../../../../../models/sensor/alarm-windows.ts";
+import { summariseRecordings } from "../../../../../../models/sensor/reading-summary.ts";
 import {
   ABSENT_PERIODS,
   type LogMapping,
@@ -58,12 +59,18 @@ export function logSensor(log: ReplayLog): Sensor {
     parts === undefined ? lastUs + periodUs : Math.max(lastUs + 1, Math.ceil(totalExcerptUs(parts) / speedup));
   const semantics = annotated.flatMap(({ messages }) => messages ?? []);
   const gaps = findGaps({ nodes: replayed }, ABSENT_PERIODS * recordings.periodUs);
+  // A sweep asks for each cell. Parts of a log get the settings of the whole one.
+  const summaries = recordings.nodes.map(({ values }) => lazily(() => summariseRecordings([values])));
+  const wholeSummary = lazily(() => summariseRecordings(recordings.nodes.map(({ values }) => values)));
   return {
     durationUs: lengthUs,
     hasRecordedTimes: true,
     nodeNames: rows.nodeNames,
     periodUs,
-    earlyRange: noun === "reading" ? earlyRange(traces) : undefined,
+    ...(noun === "reading" && {
+      earlyRange: earlyRange(traces),
+      summarise: (node = "") => summaries[rows.nodeNames?.indexOf(node) ?? -1]?.() ?? wholeSummary(),
+    }),
     diagnostics: [
       ...traceWarnings({ fileName, rows, recordings, gaps, listed, traces, noun }),
       ...alarmRowDiagnostics(fileName, rows, semantics),

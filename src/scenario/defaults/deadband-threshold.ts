@@ -3,13 +3,13 @@
  * same changes as a deadband.
  */
 
-import { SettingsDecoder } from "./decode.ts";
-import { DEADBAND_PARAMETER } from "./describe-compare.ts";
-import { type FreeSettings, type MutableSettings, scenarioDescription } from "./description.ts";
-import { parseQuantity, printQuantity } from "./quantity.ts";
-import { isSettings } from "./shape.ts";
-import { kindOf } from "./short-forms.ts";
-import type { InvalidSetting, SettingPath } from "./value-error.ts";
+import { SettingsDecoder } from "../decode.ts";
+import { DEADBAND_PARAMETER } from "../describe-compare.ts";
+import { type FreeSettings, type MutableSettings, scenarioDescription } from "../description.ts";
+import { parseQuantity, printQuantity } from "../quantity.ts";
+import { isSettings, sectionOf } from "../shape.ts";
+import { kindOf } from "../short-forms.ts";
+import type { InvalidSetting, SettingPath } from "../value-error.ts";
 
 /** With fewer of the encoder's steps in a deadband, noise at the edge of a step would be sent at every sample. */
 export const STEPS_MIN = 1.5;
@@ -78,17 +78,21 @@ export function findDeadbandThresholds({ protocols }: FreeSettings): Map<string,
   return new Map(entries);
 }
 
-/** Gives these protocols the threshold and the encoder that equal their deadbands. It replaces `root.protocols`, and returns the errors. */
+/**
+ * Gives these protocols the threshold and the encoder that equal their deadbands. It replaces `root.protocols`, and returns the errors.
+ * @param keepsEncoders whether the encoders stay as they are, as in a stored scenario. A filter then comes within half a step of its deadband
+ */
 export function fitThresholds(
   root: MutableSettings,
   deadbands: ReadonlyMap<string, WrittenDeadband>,
+  keepsEncoders: boolean,
 ): InvalidSetting[] {
   for (const [name, written] of deadbands) {
     const entry = (root.protocols as FreeSettings)[name] as FreeSettings;
     const encoder = encoderOf(entry, root);
     const scale = readScale(written, encoder);
     if (Array.isArray(scale)) return scale;
-    const fitted = fitFilter(scale);
+    const fitted = fitFilter(scale, keepsEncoders);
     if (fitted === undefined) {
       const expected = `a change of at least ${STEPS_MIN} of the encoder's ${scale.steps} steps`;
       const hint = `write encoder.dimensions: ${dimensionsFor(scale, STEPS_MIN)} or more, without levels, or narrow encoder.range`;
@@ -97,7 +101,7 @@ export function fitThresholds(
     const fittedEntry = {
       ...entry,
       threshold: fitted.threshold,
-      encoder: { ...(encoder as object), range: fitted.range },
+      ...(!keepsEncoders && { encoder: { ...(encoder as object), range: fitted.range } }),
     };
     root.protocols = { ...(root.protocols as FreeSettings), [name]: fittedEntry };
   }
@@ -107,15 +111,20 @@ export function fitThresholds(
 /** The encoder that a protocol uses, as written: its own, or the scenario's with its size. */
 export function encoderOf({ encoder }: FreeSettings, root: FreeSettings): unknown {
   const isPartial = isSettings(encoder) && encoder.kind === undefined;
-  return isPartial && isSettings(root.encoder) ? { ...root.encoder, ...encoder } : (encoder ?? root.encoder);
+  return isPartial && root.encoder !== undefined
+    ? { ...sectionOf(root.encoder), ...encoder }
+    : (encoder ?? root.encoder);
 }
 
 /**
  * A filter on quantised readings sends, on average, halfway between two steps. The range is widened until the deadband lies there.
  * @returns `undefined` if the encoder's steps are too wide
  */
-function fitFilter({ deadband, low, high, unit, steps }: Scale): { threshold: number; range: unknown[] } | undefined {
-  const stepsInDeadband = Math.floor((deadband * steps) / (high - low) - 0.5 + ROUNDING) + 0.5;
+function fitFilter(
+  { deadband, low, high, unit, steps }: Scale,
+  keepsRange: boolean,
+): { threshold: number; range: unknown[] } | undefined {
+  const stepsInDeadband = Math.floor((deadband * steps) / (high - low) - (keepsRange ? 0 : 0.5) + ROUNDING) + 0.5;
   if (stepsInDeadband < STEPS_MIN) return undefined;
   const margin = Math.max(0, (steps * deadband) / stepsInDeadband - (high - low)) / 2;
   const range = [low - margin, high + margin].map((end) => printQuantity("sensor", Number(end.toPrecision(12)), unit));

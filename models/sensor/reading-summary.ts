@@ -1,0 +1,108 @@
+/** What a sensor's readings are like, as far as an encoder's range and an alarm's hysteresis follow from that. */
+
+import { isInAlarm, type LevelLimits } from "../base/limit-alarm.ts";
+import { sumBy } from "../base/sums.ts";
+
+/** Values are in the sensor's unit. */
+export interface ReadingSummary {
+  /** The lowest and highest reading, apart from noise. */
+  readonly low: number;
+  readonly high: number;
+  /** A change that noise alone seldom causes. */
+  readonly noiseBand: number;
+  /** The median of the readings that are no alarm; `undefined` if all are. */
+  usualReading(limits: LevelLimits): number | undefined;
+}
+
+/** The summary of a signal that leaves its baseline now and then. */
+export function summariseSignal(baseline: number, [down, up]: readonly number[], noiseBand: number): ReadingSummary {
+  return {
+    low: baseline - down,
+    high: baseline + up,
+    noiseBand,
+    usualReading: (limits) => (isInAlarm(baseline, limits, false) ? undefined : baseline),
+  };
+}
+
+/** For each node, enough to estimate the 99 % quantile to 0.05 percentage points. Our choice. */
+const MAX_SORTED_READINGS = 50_000;
+/** A log's noise band is this many median steps between readings, which covers jitter in the last digit. Our choice. */
+const NOISE_STEPS = 1.5;
+/** For sensors of high resolution, it is at least this share of the range between these quantiles. Our choices. */
+const MIN_NOISE_SHARE = 0.01;
+export const TYPICAL_QUANTILES = [0.05, 0.95] as const;
+
+/** The summary of recorded readings. @param recordings each node's values in time order */
+export function summariseRecordings(recordings: readonly Float64Array[]): ReadingSummary {
+  const sorted = sortedSample(recordings);
+  const typicalRange = quantile(sorted, TYPICAL_QUANTILES[1]) - quantile(sorted, TYPICAL_QUANTILES[0]);
+  const steps = mergeSorted(recordings.map(sampleSteps));
+  const band = Math.max(steps.length === 0 ? 0 : NOISE_STEPS * quantile(steps, 0.5), MIN_NOISE_SHARE * typicalRange);
+  let low = Number.POSITIVE_INFINITY;
+  let high = Number.NEGATIVE_INFINITY;
+  for (const values of recordings)
+    for (const value of values) [low, high] = [Math.min(low, value), Math.max(high, value)];
+  // A log that is constant but for floating-point error gets a band from its magnitude.
+  const isConstant = band <= Math.max(Math.abs(high), 1) * 1e-12;
+  return {
+    low,
+    high,
+    noiseBand: Number((isConstant ? Math.max(Math.abs(high) * MIN_NOISE_SHARE, 1e-6) : band).toPrecision(2)),
+    usualReading(limits) {
+      const usual = sorted.filter((value) => !isInAlarm(value, limits, false));
+      return usual.length === 0 ? undefined : quantile(usual, 0.5);
+    },
+  };
+}
+
+/** The range that covers these readings with their noise, rounded outwards to a hundredth of its width or less. */
+export function coveringRange(summaries: readonly ReadingSummary[], leastWidth = 0): readonly [number, number] {
+  const low = Math.min(...summaries.map(({ low, noiseBand }) => low - noiseBand));
+  const high = Math.max(...summaries.map(({ high, noiseBand }) => high + noiseBand));
+  // A constant signal without noise has no scale of its own.
+  const width = Math.max(high - low, leastWidth) || 1;
+  const margin = (width - (high - low)) / 2;
+  const step = Number(`1e${Number(width.toExponential().split("e")[1]) - 2}`);
+  const round = (end: number, outwards: (steps: number) => number): number =>
+    Number((outwards(Number((end / step).toPrecision(12))) * step).toPrecision(12)) + 0;
+  return [round(low - margin, Math.floor), round(high + margin, Math.ceil)];
+}
+
+/** The noise band, but at most half of the way from a limit to the usual reading, so that an alarm ends when all is normal. */
+export function hysteresisFor(summary: ReadingSummary, limits: LevelLimits): number {
+  const usual = summary.usualReading(limits);
+  if (usual === undefined) return 0;
+  return Number(Math.min(summary.noiseBand, (usual - limits.low) / 2, (limits.high - usual) / 2).toPrecision(2));
+}
+
+/** The readings in ascending order; of a long recording, an evenly spaced part. */
+export function sortedSample(recordings: readonly Float64Array[]): Float64Array {
+  return mergeSorted(recordings.map((values) => values.filter((_, i) => i % samplingStride(values) === 0)));
+}
+
+/** The lowest value that has more than this share of the values at or below it. It is never interpolated. */
+export function quantile(sorted: Float64Array, share: number): number {
+  return sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))];
+}
+
+/** The sizes of the changes between consecutive readings. */
+function sampleSteps(values: Float64Array): Float64Array {
+  const steps: number[] = [];
+  for (let i = 1; i < values.length; i += samplingStride(values))
+    if (values[i] !== values[i - 1]) steps.push(Math.abs(values[i] - values[i - 1]));
+  return Float64Array.from(steps);
+}
+
+function samplingStride({ length }: Float64Array): number {
+  return Math.max(1, Math.ceil(length / MAX_SORTED_READINGS));
+}
+
+function mergeSorted(parts: readonly Float64Array[]): Float64Array {
+  const all = new Float64Array(sumBy(parts, ({ length }) => length));
+  let filled = 0;
+  for (const part of parts) {
+    all.set(part, filled);
+    filled += part.length;
+  }
+  return all.sort();
+}

@@ -1,0 +1,40 @@
+/** Which nodes a scenario's faults can stop, as far as its file tells. */
+
+import type { FreeSettings } from "../description.ts";
+import { isSettings, sectionOf } from "../shape.ts";
+import type { Site } from "./site.ts";
+
+/** Whether a fault can stop a gateway while another one remains. */
+export function stopsSpareGateway(site: Site): boolean {
+  return site.settings.nodes.gateways! > 1 && stoppedBy(site).some((who) => mayNameGateway(site, who));
+}
+
+/** Whether a fault can stop a node through which others reach a gateway. */
+export function stopsRelay(site: Site): boolean {
+  const { nodes, topology } = site.settings;
+  if (topology?.kind === "complete" || nodes.count === 1) return false;
+  const listed = [nodes.mains, nodes.relays].filter((names) => Array.isArray(names));
+  const hasOnlyListed = listed.length > 0 && nodes.mains !== "relays" && nodes.relays !== "all";
+  const groups = (nodes.groups ?? []).map(({ name }) => name);
+  const mayRelay = (name: unknown): boolean =>
+    !isGatewayName(site, name) && (!hasOnlyListed || groups.includes(name as string) || listed.flat().includes(name));
+  return stoppedBy(site).some((who) => {
+    if (who === "gateways" || who === "leaves") return false;
+    return isSettings(who) || ["all", "relays", "main-relay"].includes(who as string) || [who].flat().some(mayRelay);
+  });
+}
+
+function stoppedBy({ settings }: Site): readonly unknown[] {
+  return (settings.faults ?? []).flatMap(({ kind, who }) => (kind === "down" ? [who] : []));
+}
+
+/** A region can hold a gateway too. */
+function mayNameGateway(site: Site, who: unknown): boolean {
+  return who === "gateways" || isSettings(who) || [who].flat().some((name) => isGatewayName(site, name));
+}
+
+function isGatewayName({ settings: { topology, nodes } }: Site, name: unknown): boolean {
+  const sources: readonly FreeSettings[] = [topology, nodes.placement].map(sectionOf);
+  const named = sources.map(({ gatewayNodes }) => gatewayNodes).find(Array.isArray);
+  return named?.includes(name) ?? /^gateway(-\d+)?$/u.test(String(name));
+}

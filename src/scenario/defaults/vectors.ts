@@ -1,0 +1,136 @@
+/** Derives the encoder of numbers, its range, and the size and form of each row's vectors. */
+
+import { STEPS_FOR_EQUAL } from "../../../models/base/encoder.ts";
+import { type Board, ramBytesOf } from "../../../models/board/board.ts";
+import { coveringRange } from "../../../models/sensor/reading-summary.ts";
+import { solvableDimensions } from "../../../sim/protocol/resonance/alignment/alignment-network.ts";
+import { builtInCatalogues } from "../built-in-catalogues.ts";
+import type { FreeSettings } from "../description.ts";
+import { parseQuantity, printQuantity } from "../quantity.ts";
+import type { FittedVectors } from "../resolved.ts";
+import { sectionOf } from "../shape.ts";
+import type { InvalidSetting, SettingPath } from "../value-error.ts";
+import {
+  dimensionsFor,
+  encoderOf,
+  readScale,
+  type Scale,
+  STEPS_MIN,
+  type WrittenDeadband,
+} from "./deadband-threshold.ts";
+import { comparesVectors, hasPart, type Row, type Site } from "./site.ts";
+
+/** The encoder's steps in a deadband, of which the first that fits is taken. Our choice: finer steps only lengthen the vector. */
+const STEPS = [5.5, 4.5, 3.5, STEPS_FOR_EQUAL];
+/** Finer steps are not worth a longer vector than the published one, which still fits one IEEE 802.15.4 frame. */
+const USUAL_DIMENSIONS_MAX = 384;
+/** A binary vector of this size fills two IEEE 802.15.4 frames. Our choice: a finer deadband is probably a mistake. */
+const DIMENSIONS_MAX = 1536;
+/** A derived range spans at least this many deadbands, so that one beyond all changes is valid, and sends none. */
+const DEADBANDS_MIN = 2;
+
+/**
+ * Gives the rows of Resonance an encoder for numbers, and each `level-hdc` without a range one that covers the readings.
+ * @param deadbands the thresholds in the sensor's unit
+ */
+export function deriveEncoder(site: Site, deadbands: ReadonlyMap<string, WrittenDeadband>): void {
+  const isNeeded = site.rows.some((row) => comparesVectors(row) && sectionOf(row.entry.encoder).kind === undefined);
+  const summaries = site.facts?.flatMap((facts) => facts.summarise?.() ?? []);
+  const [first] = site.sensors;
+  if (isNeeded && site.root.encoder === undefined) {
+    if (first?.sensor.kind === "quantities")
+      site.fill(["encoder", "kind"], "level-bundle", "samples have several numbers");
+    else if (summaries?.length !== 0) site.fill(["encoder", "kind"], "level-hdc", "samples are single numbers");
+  }
+  const values = Array.from(deadbands.values(), ({ value }) => parseQuantity("sensor", value));
+  const widest = Math.max(0, ...values.map((parsed) => (parsed.ok ? parsed.value : 0)));
+  const owners: [SettingPath, FreeSettings][] = site.rows.map(({ name, entry }) => [["protocols", name], entry]);
+  for (const [path, { encoder }] of [[[], site.root] as const, ...owners]) {
+    const { kind, range = "auto" } = sectionOf(encoder);
+    if (kind !== "level-hdc" || range !== "auto" || summaries?.length === 0) continue;
+    // An unread log leaves a placeholder, and the scenario is loaded again once it is read.
+    const ends = summaries ? coveringRange(summaries, DEADBANDS_MIN * widest) : [0, DEADBANDS_MIN * widest || 1];
+    const written = ends.map((end) => site.reading(end));
+    site.replace([...path, "encoder", "range"], written, "it covers the sensor's readings");
+  }
+}
+
+/**
+ * Sizes and packs the vectors of each row of Resonance with `level-hdc`.
+ * @param deadbands the thresholds in the sensor's unit. One that a board cannot align is replaced by the next wider one that it can
+ */
+export function deriveVectors(site: Site, deadbands: Map<string, WrittenDeadband>): FittedVectors | InvalidSetting[] {
+  const sizes: { [protocol: string]: readonly number[] } = {};
+  const coarser: FittedVectors["coarser"][number][] = [];
+  for (const row of site.rows.filter(comparesVectors)) {
+    const encoder = sectionOf(encoderOf(row.entry, site.root));
+    const path = ["protocols", row.name];
+    const aligns = hasPart(row, "alignment");
+    if (String(encoder.kind).startsWith("level-") && !aligns)
+      site.fill([...path, "vector"], "binary", "one bit holds each of this encoder's components");
+    if (encoder.kind !== "level-hdc") continue;
+    const deadband = deadbands.get(row.name);
+    const scale = deadband && readScale(deadband, encoder);
+    if (Array.isArray(scale)) return scale;
+    const neededDimensions = scale ? dimensionsFor(scale, STEPS_FOR_EQUAL) : 0;
+    const isSized = (encoder.dimensions ?? encoder.levels) !== undefined;
+    if (!isSized && neededDimensions > DIMENSIONS_MAX) return [tooFine(deadband!, scale!)];
+    const limit = aligns ? alignableDimensions(site) : DIMENSIONS_MAX;
+    const dimensions = isSized
+      ? Number(encoder.dimensions ?? USUAL_DIMENSIONS_MAX)
+      : sizeVector(site, row, scale, limit);
+    if (scale === undefined) continue;
+    sizes[row.name] = equalSizes(scale, dimensions);
+    if (isSized || dimensions >= neededDimensions) continue;
+    coarser.push({ protocol: row.name, dimensions, neededDimensions, deadband: deadband!.value });
+    if (dimensions < dimensionsFor(scale, STEPS_MIN)) {
+      const widened = roundUp((2 * STEPS_MIN * (scale.high - scale.low)) / dimensions);
+      deadbands.set(row.name, { ...deadband!, value: printQuantity("sensor", widened, scale.unit) });
+    }
+  }
+  return { sizes, coarser };
+}
+
+/** Fills in a row's size, and returns it. @param limit the most dimensions that its boards can handle */
+function sizeVector(site: Site, { name }: Row, scale: Scale | undefined, limit: number): number {
+  const usual = Math.min(USUAL_DIMENSIONS_MAX, limit);
+  const sizes = scale ? STEPS.map((steps) => dimensionsFor(scale, steps)) : [USUAL_DIMENSIONS_MAX];
+  const dimensions = sizes.find((size) => size <= usual) ?? Math.min(limit, sizes.at(-1)!);
+  const reason =
+    dimensions < sizes[0] && limit < USUAL_DIMENSIONS_MAX
+      ? "the board's RAM can align no finer steps"
+      : "enough steps for the threshold";
+  if (scale !== undefined || dimensions < USUAL_DIMENSIONS_MAX)
+    site.fill(["protocols", name, "encoder", "dimensions"], dimensions, reason);
+  return dimensions;
+}
+
+/** The smaller sizes that give an equal filter, in ascending order, and then the given one. */
+function equalSizes(scale: Scale, dimensions: number): number[] {
+  const smaller = STEPS.map((steps) => dimensionsFor(scale, steps)).filter((size) => size < dimensions);
+  return [...smaller.toReversed(), dimensions];
+}
+
+/** The most dimensions that every board of the site can align. */
+function alignableDimensions({ settings: { nodes } }: Site): number {
+  const boards: { readonly [name: string]: Board } = builtInCatalogues.boards;
+  const names = [nodes.board, ...(nodes.groups ?? []).flatMap(({ board }) => board ?? [])];
+  return Math.min(DIMENSIONS_MAX, ...names.map((name) => solvableDimensions(ramBytesOf(boards[name]))));
+}
+
+/** The smallest deadband that an encoder of this range can equal. */
+export function finestDeadband(low: number, high: number): number {
+  return roundUp((2 * STEPS_FOR_EQUAL * (high - low)) / DIMENSIONS_MAX);
+}
+
+function tooFine({ path }: WrittenDeadband, { low, high, unit }: Scale): InvalidSetting {
+  const least = printQuantity("sensor", finestDeadband(low, high), unit);
+  const expected = `at least ${least}, since a finer change needs a vector of over ${DIMENSIONS_MAX} bits`;
+  return { path, about: "value", expected, hint: "raise it, or write a narrower encoder.range" };
+}
+
+/** Rounds a positive number up to three significant digits. */
+function roundUp(value: number): number {
+  const rounded = Number(value.toPrecision(3));
+  return rounded >= value ? rounded : Number((rounded + 10 ** (Math.floor(Math.log10(value)) - 2)).toPrecision(3));
+}

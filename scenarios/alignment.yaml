@@ -14,11 +14,11 @@ channel: { environment: factory }
 battery: { kind: kibam, capacity: 2000 mAh }
 sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 30 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
-audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
+audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] } }
 show: [warm-up bytes]
 protocols:
   mqtt-deadband: { delta: 6 Hz } # plain numbers need no encoder
-  resonance: { threshold: 0.1, route: tree } # a shared encoder; its vectors are trits
+  resonance: { threshold: 0.1, route: tree, vector: trit5 } # a shared encoder; its vectors are trits
   resonance-i8: { kind: resonance, threshold: 0.1, route: tree, vector: i8 } # the same in 8 bits, which a rotated vector needs
   resonance-unaligned: { kind: resonance, threshold: 0.1, route: tree, vector: i8, alignment: { with: nobody } } # the control
   resonance-aligned: { threshold: 0.1, alignment: { anchors: 192 } }

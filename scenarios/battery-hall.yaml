@@ -12,14 +12,14 @@ channel: { environment: factory }
 battery: { kind: kibam, capacity: 2000 mAh }
 sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 30 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
 encoder: { kind: level-hdc, dimensions: 384, range: [20 Hz, 80 Hz] }
-audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
+audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] } }
 protocols:
-  mqtt: { qos: 0, keepAlive: 10 min }
+  mqtt: { qos: 0, keepAlive: 10 min, payload: json }
   mqtt-compact: { kind: mqtt, payload: compact }
   mqtt-deadband-compact: { kind: mqtt-deadband, delta: 6 Hz, payload: compact }
-  mqtt-deadband: { delta: 6 Hz }
+  mqtt-deadband: { delta: 6 Hz, payload: json }
   mqtt-sn: { qos: -1, delta: 6 Hz, payload: compact }
   coap: { delta: 6 Hz, payload: compact }
   deadband: { delta: 6 Hz }
-  resonance: { threshold: 0.1, ttl: 6, vector: trit5, route: flood }
+  resonance: { threshold: 0.1, ttl: 6, route: flood }
   resonance-tree: { kind: resonance, threshold: 0.1, route: tree }

@@ -14,12 +14,12 @@ sensor: { kind: episodes, every: 10 s, baseline: 50 Hz, noise: 2 Hz, episode: { 
 encoder: { kind: level-hdc, dimensions: 384, range: [20 Hz, 80 Hz] }
 audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
 protocols:
-  mqtt: { qos: 0 }
+  mqtt: { qos: 0, payload: json }
   mqtt-compact: { kind: mqtt, payload: compact }
   mqtt-deadband-compact: { kind: mqtt-deadband, delta: 6 Hz, payload: compact }
-  mqtt-deadband: { delta: 6 Hz }
+  mqtt-deadband: { delta: 6 Hz, payload: json }
   mqtt-sn: { qos: -1, delta: 6 Hz, payload: compact }
   coap: { delta: 6 Hz, payload: compact }
   deadband: { delta: 6 Hz }
-  resonance: { threshold: 0.1, ttl: 6, vector: trit5, route: flood }
+  resonance: { threshold: 0.1, ttl: 6, route: flood }
   resonance-tree: { kind: resonance, threshold: 0.1, route: tree }

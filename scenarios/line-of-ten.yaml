@@ -5,6 +5,7 @@ description: >
   of 3, some nodes never hear of each other, and the warnings show that. `resonance-ttl-9` reaches all.
 seed: line-of-ten
 duration: 10 min
+warmup: 0 s
 nodes: { count: 10, prefix: node, bootSpread: 0 s }
 topology:
   kind: chords
@@ -13,10 +14,10 @@ topology:
   link: { kind: ideal, latency: [1 ms, 10 ms] }
 sensor: { kind: vibration, every: 10 s }
 encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
-audience: all
+audience: { who: all, grace: 0 s }
 show: [max spread]
 protocols:
-  resonance: { threshold: 0.35, ttl: 3 }
-  resonance-ttl-9: { kind: resonance, threshold: 0.35, ttl: 9 }
+  resonance: { threshold: 0.35, ttl: 3, vector: trit5 }
+  resonance-ttl-9: { kind: resonance, threshold: 0.35, ttl: 9, vector: trit5 }
   deadband: { delta: 5 Hz, ttl: 3 }
   send-all: { ttl: 3 }

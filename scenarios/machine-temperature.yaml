@@ -14,12 +14,11 @@ sensor:
   timestamp: timestamp
   value: value
   windows: data/machine-temperature-sample-windows.json
-encoder: { kind: level-hdc, dimensions: 384, range: [0 °F, 120 °F] }
 audience: { who: sink, tolerance: 6 °F, alarm: { outside: [80 °F, 100 °F] }, grace: 10 min }
 show: [updates] # the other messages are heartbeats
 protocols:
   mqtt: { qos: 0, keepAlive: 10 min }
   mqtt-deadband: { delta: 6 °F }
   deadband: { delta: 6 °F }
-  resonance: { threshold: 0.05, ttl: 6, vector: trit5, route: flood }
-  resonance-tree: { kind: resonance, threshold: 0.05, route: tree }
+  resonance: { threshold: 6 °F, ttl: 6, route: flood }
+  resonance-tree: { kind: resonance, threshold: 6 °F, route: tree }

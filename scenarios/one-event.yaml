@@ -14,6 +14,6 @@ radio: { kind: ieee802154, listening: always-on }
 sensor: none # except in the group above
 encoder: { kind: level-hdc, dimensions: 96, range: [10, 90] }
 audience: all
-protocols: { resonance: { threshold: 0.2, ttl: 60 } } # the default of 3 hops does not span the grid
+protocols: { resonance: { threshold: 0.2 } }
 verdict: { by: pdr } # the receivers stay on, so lifetime is not the question
 show: [max spread]

@@ -12,10 +12,10 @@ channel: { environment: factory }
 battery: { kind: kibam, capacity: 2000 mAh }
 sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 30 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
 encoder: { kind: level-hdc, dimensions: 384, range: [20 Hz, 80 Hz] }
-audience: { who: all, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
+audience: { who: all, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] } }
 faults: [{ kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored }] # the clocks wander
 show: [residual jitter]
 protocols:
-  resonance: { threshold: 0.1, ttl: 6 }
-  resonance-por: { threshold: 0.1, ttl: 6 }
+  resonance: { threshold: 0.1, ttl: 6, vector: trit5 }
+  resonance-por: { threshold: 0.1, ttl: 6, vector: trit5 }
   beacons-only: { kind: por }

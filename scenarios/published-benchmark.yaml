@@ -10,10 +10,10 @@ nodes: { count: 1, bootSpread: 0 s, samplingPhase: aligned, clockDrift: 0 ppm }
 topology: { kind: line, link: { kind: ideal, latency: 5 ms } }
 sensor: { kind: published-vibration }
 encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] } # the range that a reader of the data sheet would choose
-audience: sink
+audience: { who: sink, grace: 0 s }
 protocols:
-  mqtt: { decimals: 2 } # as the benchmark writes 50.23
+  mqtt: { decimals: 2, payload: json } # as the benchmark writes 50.23
   send-all:
   deadband: { delta: 5 Hz }
   resonance-oracle: { kind: resonance, threshold: 0.35, route: tree, encoder: { kind: oracle-label } }
-  resonance: { threshold: 0.35, route: tree }
+  resonance: { threshold: 0.35, route: tree, vector: trit5 }

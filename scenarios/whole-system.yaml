@@ -10,7 +10,6 @@ description: >
   All rows use low-power listening on purpose. A routed protocol can last longer on TSCH, which tune tries.
 seed: whole
 duration: 3 h
-warmup: 70 min # until a heartbeat has replaced the first lines, which the stack loses while it starts
 nodes: { count: 30, gateways: 1, board: nrf52840, clockDrift: 20 ppm, placement: { kind: grid, spacing: 25 m } }
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms, phase: steered } }
 channel: { environment: factory, loss: { kind: gilbert-elliott, rate: 5 %, burst: 200 ms } }

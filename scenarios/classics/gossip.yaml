@@ -2,6 +2,7 @@
 title: The bimodal reach of gossip
 description: GOSSIP1(0.65, 4) on a 20 × 50 grid, 2,000 floods from the middle of a short edge. Three in five reach over 80 % of the nodes; the others die out anywhere on the way.
 duration: 4000 s
+warmup: 0 s
 nodes:
   count: 1000
   gateways: 0

@@ -4,6 +4,7 @@ description: >
   How does the PDR fall as more nodes share one LoRa gateway? Setting SN1 of Bor et al. (2016). LoRaWAN's 13 B of
   headers make each frame 20 B.
 duration: 6 h
+warmup: 0 s
 nodes: { count: 100, board: rak4631, placement: { kind: disc, radius: 99 m } }
 radio: { kind: lora, preset: DR0, codingRate: 8, frequency: 868.1 MHz, dutyCycle: none, capture: lorasim, txPower: 14 dBm }
 # The published 127.41 dB at 40 m, referred to 1 m: within the reference distance, the loss would be constant.

@@ -45,6 +45,7 @@ protocols:
     delta: 10 Hz
     payload: binary
     radio: { retries: 15, listening: { guard: 4 ms }, leaves: { kind: sleepy-leaf, pollInterval: 10 min } }
+    routing: known
   resonance:
     threshold: 0.17
     vector: binary

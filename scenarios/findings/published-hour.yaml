@@ -9,7 +9,7 @@ routing: known # there is only one hop
 battery: cr2032
 sensor: { kind: published-vibration }
 encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
-audience: { who: sink, tolerance: 6 Hz }
+audience: { who: sink, tolerance: 6 Hz, grace: 0 s }
 verdict: { by: lifetime, require: [overallNrmse <= 0.05, missedAlarms <= 5 %, p90 latency <= 100 ms] }
 protocols:
   mqtt: { qos: 0, payload: json, topic: "sensors/{node}", keepAlive: 1 h, decimals: 2 }

@@ -1,6 +1,7 @@
 title: Protocols over Bluetooth LE
 description: A base for `resonance hunt`, which varies the network, the faults and the settings under `sweep`.
 duration: 30 min
+warmup: 0 s
 nodes: { count: 5, placement: { kind: grid, spacing: 8 m } }
 radio: ble
 channel: { environment: office }
@@ -14,7 +15,7 @@ protocols:
   send-all:
   deadband: { delta: 6 }
   prediction: { delta: 6 }
-  resonance: { threshold: 0.1 }
+  resonance: { threshold: 0.1, vector: trit5 }
 sweep:
   radio.scan: [gateways, relays]
   nodes.placement.spacing: [8 m, 20 m]

@@ -1,6 +1,7 @@
 title: Readings up, and commands to random nodes
 description: A base for `resonance hunt`, which varies the network, the faults and the settings under `sweep`.
 duration: 30 min
+warmup: 0 s
 nodes:
   count: 5
   placement: { kind: grid, spacing: 25 m }
@@ -13,8 +14,8 @@ routing: rpl
 protocols:
   send-all:
   flood: { kind: send-all, route: flood, ttl: 8 }
-  mqtt:
-  mqtt-sn:
+  mqtt: { payload: json }
+  mqtt-sn: { payload: json }
 sweep:
   radio.listening: [always-on, lpl, tsch]
   nodes.placement: [{ kind: grid, spacing: 25 m }, { kind: line, spacing: 40 m }]

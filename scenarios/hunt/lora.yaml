@@ -1,6 +1,7 @@
 title: Protocols in a LoRa mesh
 description: A base for `resonance hunt`, which varies the network, the faults and the settings under `sweep`.
 duration: 1 h
+warmup: 0 s
 nodes: { count: 5, board: rak4631, placement: { kind: grid, spacing: 600 m } }
 radio: { kind: lora, preset: ShortFast }
 channel: { environment: open-field }
@@ -14,7 +15,7 @@ protocols:
   mqtt-sn: { qos: 1, payload: compact }
   coap: { payload: compact }
   send-all:
-  resonance: { threshold: 0.1, route: flood }
+  resonance: { threshold: 0.1, route: flood, vector: trit5 }
   meshtastic-roles: { kind: meshtastic, report: { interval: 2 min }, publicChannel: false, roles: { routerLate: 30 %, sensor: 30 % }, powerSaving: true }
 sweep:
   radio.preset: [ShortFast, MediumFast]

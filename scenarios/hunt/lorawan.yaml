@@ -1,6 +1,7 @@
 title: Protocols over LoRaWAN
 description: A base for `resonance hunt`, which varies the network, the faults and the settings under `sweep`.
 duration: 3 h
+warmup: 0 s
 nodes: { count: 5, board: rak4631, placement: { kind: grid, spacing: 200 m } }
 radio: { kind: lora, preset: DR5 }
 channel: { environment: open-field }
@@ -13,7 +14,7 @@ protocols:
   lorawan-confirmed: { kind: lorawan, joins: true, confirmed: true, transmissions: 3 }
   lorawan-abp: { kind: lorawan, joins: false }
   send-all:
-  resonance: { threshold: 0.1 }
+  resonance: { threshold: 0.1, vector: trit5 }
 sweep:
   radio.adaptive: [false, true]
   protocols.lorawan.networkServer: [the-things-stack, chirpstack]

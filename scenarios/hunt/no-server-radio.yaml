@@ -1,6 +1,7 @@
 title: Alignment and phase locking without a gateway, over IEEE 802.15.4
 description: A base for `resonance hunt`, which varies the network, the faults and the settings under `sweep`.
 duration: 90 min
+warmup: 0 s
 nodes: { count: 6, gateways: 0 }
 topology: { kind: line }
 radio: { kind: ieee802154, listening: { kind: lpl, phase: steered } }

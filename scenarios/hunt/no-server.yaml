@@ -1,6 +1,7 @@
 title: Alignment without a gateway
 description: A base for `resonance hunt`, which varies the network, the faults and the settings under `sweep`.
 duration: 70 min
+warmup: 0 s
 nodes: { count: 6, gateways: 0 }
 topology: { kind: ring, link: { kind: lossy, loss: 2 % } }
 sensor: { kind: episodes, every: 30 s, episode: { every: 10 min, lasts: 3 min } }

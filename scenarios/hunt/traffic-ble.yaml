@@ -1,6 +1,7 @@
 title: Generated traffic in a Bluetooth mesh
 description: A base for `resonance hunt`, which varies the network, the faults and the settings under `sweep`.
 duration: 40 s
+warmup: 0 s
 nodes: { count: 4, bootSpread: 1 s, placement: { kind: grid, spacing: 8 m } }
 radio: ble
 channel: { environment: office }

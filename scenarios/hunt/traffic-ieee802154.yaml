@@ -1,6 +1,7 @@
 title: Generated traffic and node groups over TSCH and RPL
 description: A base for `resonance hunt`, which varies the network, the faults and the settings under `sweep`.
 duration: 30 min
+warmup: 0 s
 nodes:
   count: 5
   placement: { kind: grid, spacing: 25 m }
@@ -13,8 +14,8 @@ audience: sink
 routing: rpl
 protocols:
   send-all: { route: tree }
-  mqtt-sn: { qos: 1 }
-  coap:
+  mqtt-sn: { qos: 1, payload: json }
+  coap: { payload: json }
 sweep:
   radio.listening: [tsch, { kind: tsch, schedule: minimal }, { kind: tsch, start: cold }, always-on]
   nodes.placement: [{ kind: grid, spacing: 25 m }, { kind: line, spacing: 40 m }]

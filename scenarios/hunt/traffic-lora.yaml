@@ -1,6 +1,7 @@
 title: Generated traffic in a LoRa mesh
 description: A base for `resonance hunt`, which varies the network, the faults and the settings under `sweep`.
 duration: 20 min
+warmup: 0 s
 nodes: { count: 4, board: rak4631, placement: { kind: grid, spacing: 600 m } }
 radio: { kind: lora, preset: MediumFast }
 channel: { environment: open-field }

@@ -1,6 +1,7 @@
 title: Contention for a Wi-Fi channel
 description: A base for `resonance hunt`, which varies the network, the faults and the settings under `sweep`.
 duration: 10 s
+warmup: 0 s
 nodes: { count: 5, board: esp32, bootSpread: 100 ms, placement: { kind: grid, spacing: 5 m } }
 radio: { kind: wifi, sleep: off }
 channel: { environment: office }

@@ -1,6 +1,7 @@
 title: States inferred from windows of a signal (synthetic data)
 description: A base for `resonance hunt`, which varies the network, the faults and the settings under `sweep`.
 duration: 30 min
+warmup: 0 s
 nodes: { count: 5 }
 topology: { kind: ring, link: { kind: lossy, loss: 2 % } }
 sensor: { kind: bearing, every: 30 s }

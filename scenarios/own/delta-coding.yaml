@@ -12,7 +12,7 @@ sensor: { from: ./my-sensor.ts, every: 10 s, setPoint: 4 °C }
 encoder: { kind: level-hdc, dimensions: 384, range: [2 °C, 16 °C] }
 audience: { who: sink, tolerance: 1 °C }
 protocols:
-  delta-coding: { kind: resonance, threshold: 0.04, framing: v-frame, rules: ./delta-coding.ts }
-  stock: { kind: resonance, threshold: 0.04, framing: v-frame }
-  mqtt-sn: { delta: 0.56 °C, payload: binary } # 0.04 of the encoder's range
+  delta-coding: { kind: resonance, threshold: 0.04, framing: v-frame, rules: ./delta-coding.ts, vector: trit5 }
+  stock: { kind: resonance, threshold: 0.04, framing: v-frame, vector: trit5 }
+  mqtt-sn: { delta: 0.56 °C } # 0.04 of the encoder's range
 repeat: { seeds: 6 }

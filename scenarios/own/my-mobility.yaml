@@ -7,6 +7,7 @@ nodes:
   count: 12
   placement: { kind: random, width: 40 m, height: 40 m }
   mobility: { from: ./my-mobility.ts, aisle: 10 m, share: 50 % }
+radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms } }
 routing: rpl
 channel: { environment: factory }
 battery: cr2032

@@ -9,4 +9,4 @@ sensor: { kind: episodes, every: 10 s, baseline: 50 Hz, noise: 2 Hz, episode: { 
 audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
 protocols:
   mqtt-js: { program: ./sensor.ts, gatewayProgram: ./broker.ts, env: { QOS: 1, KEEPALIVE_S: 60 } }
-  mqtt: { qos: 1, keepAlive: 60 s }
+  mqtt: { qos: 1, keepAlive: 60 s, payload: json }

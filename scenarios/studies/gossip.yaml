@@ -10,7 +10,7 @@ radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms } }
 channel: { environment: factory }
 sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 30 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
 encoder: { kind: level-hdc, dimensions: 384, range: [20 Hz, 80 Hz] }
-audience: { who: all, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
+audience: { who: all, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] } }
 protocols:
   flood: { kind: resonance, threshold: 0.1, ttl: 6 }
   coin: { kind: resonance, threshold: 0.1, ttl: 6, forward: { kind: probabilistic, probability: 0.7 } }

@@ -13,7 +13,7 @@ warmup: 10 min # nodes connect, and report the start of the shift
 sensor: { kind: text, file: ../data/incident-reports.csv, node: terminal, event: incident, sharedWithin: 10 min }
 # These are the ternary vectors and the cost of sentence-transformers/paraphrase-multilingual-MiniLM-L12-v2 (Apache-2.0).
 encoder: { kind: table, file: ../data/incident-reports-multilingual.csv, operations: 433423244, size: 21233664 B, weights: int8 }
-audience: { who: sink, grace: 1 min }
+audience: sink
 reporting: { silence: 12 h } # no heartbeat repeats a report
 protocols:
   mqtt: { payload: compact }

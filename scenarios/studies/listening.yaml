@@ -11,11 +11,10 @@ radio: { kind: ieee802154, listening: { kind: lpl, interval: 500 ms } }
 channel: { environment: factory }
 battery: cr2032
 sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 30 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
-encoder: { kind: level-hdc, dimensions: 384, range: [20 Hz, 80 Hz] }
-audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
+audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] } }
 protocols:
   mqtt-deadband: { delta: 6 Hz, payload: compact }
-  resonance-tree: { kind: resonance, threshold: 0.1, route: tree }
+  resonance-tree: { kind: resonance, threshold: 6 Hz, route: tree }
 sweep:
   radio.listening.interval: [250 ms, 500 ms, 1 s, 2 s, 4 s]
 repeat: { seeds: 8 }

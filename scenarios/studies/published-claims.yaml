@@ -9,12 +9,12 @@ nodes: { count: 1, bootSpread: 0 s, samplingPhase: aligned, placement: { kind: g
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms } }
 sensor: { kind: published-vibration }
 encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
-audience: sink
+audience: { who: sink, grace: 0 s }
 protocols:
-  mqtt: { decimals: 2 } # as the benchmark writes 50.23
+  mqtt: { decimals: 2, payload: json } # as the benchmark writes 50.23
   deadband: { delta: 5 Hz }
   resonance-oracle: { kind: resonance, threshold: 0.35, route: tree, encoder: { kind: oracle-label } }
-  resonance: { threshold: 0.35, route: tree }
+  resonance: { threshold: 0.35, route: tree, vector: trit5 }
 references:
   - { protocol: mqtt, source: &readme "nick-yudin/resonance-protocol, the benchmark's README", messages: 12000, bytes: 1500 kB, charge: 75 mAh, lifetime: 1.1 d }
   - { protocol: resonance-oracle, source: *readme, messages: 120, bytes: 180 kB, charge: 7.2 mAh, lifetime: 11.6 d }

@@ -19,7 +19,6 @@ sensor:
     - { name: vibration to 2 kHz, unit: mm/s, range: [0, 10] }
     - { name: vibration to 5 kHz, unit: mm/s, range: [0, 10] }
   machine: { every: 1 min, fault: { every: 6 h, lasts: 5 min, shift: [0.06, 0.12], together: 0.5 } }
-encoder: { kind: level-bundle }
 audience: sink
 protocols:
   mqtt-sn: { qos: -1, delta: 0.1, payload: compact }

@@ -1,16 +1,6 @@
-/** Scenarios from text, and those that ship with the project. */
+/** The scenarios that ship with the project. */
 import { resolve } from "node:path";
-import { parseScenario } from "../scenario/load.ts";
-import { formatProblem } from "../scenario/problem.ts";
-import type { Scenario } from "../scenario/resolved.ts";
 import { root } from "./project.ts";
-
-/** Parses and validates a scenario. @throws Error listing its problems */
-export function scenarioOf(text: string, set: readonly string[] = [], file = "test.yaml"): Scenario {
-  const loaded = parseScenario(text, { file, set });
-  if (!loaded.ok) throw new Error(loaded.problems.map(formatProblem).join("\n"));
-  return loaded.scenario;
-}
 
 /** The file of a scenario that ships with the project. */
 export function fileOfShipped(name: string): string {

@@ -1,16 +1,10 @@
-/**
- * Measures the overhead of instrumentation: every protocol of a shipped scenario, with a trace, a profile, both or neither.
- * Usage: npm run bench -- observing [--scenario battery-hall] [--protocol NAME] [--trace] [--profile] [--write]
- * Prints one line of JSON: CPU time of the whole process and of the runs alone. Compare variants in separate, consecutive processes.
- */
-import { readFileSync } from "node:fs";
-import { dirname, resolve } from "node:path";
 import { sumBy } from "../../../models/base/sums.ts";
 import { World } from "../../../sim/world.ts";
 import { RunInstruments } from "../../features/trace/instruments.ts";
 import { encodeParquetTrace } from "../../features/trace/write-trace.ts";
+import { loadScenario } from "../../platform/node/load-scenario.ts";
 import { build } from "../../run/setup/build.ts";
-import { fileOfShipped, SHIPPED, scenarioOf } from "../scenarios.ts";
+import { fileOfShipped, SHIPPED } from "../scenarios.ts";
 import { cpuSeconds, memoryMb } from "./measure.ts";
 import { choiceOf, optionsOf } from "./options.ts";
 
@@ -26,10 +20,8 @@ const values = optionsOf({
   write: { type: "boolean", default: false },
 });
 const name = choiceOf("scenario", values.scenario, SHIPPED);
-const file = fileOfShipped(name);
-const built = build(scenarioOf(readFileSync(file, "utf8"), [], file), (path) =>
-  readFileSync(resolve(dirname(file), path), "utf8"),
-);
+const { scenario, text } = loadScenario(fileOfShipped(name));
+const built = build(scenario, text);
 if (values.protocol !== undefined) {
   choiceOf(
     "protocol",

@@ -19,13 +19,17 @@ const values = optionsOf({
 const nodes = numberOf("nodes", values.nodes, { least: 3, isWhole: true });
 const minutes = numberOf("minutes", values.minutes, { least: 1 });
 const [program, gatewayProgram] = ["sensor.ts", "broker.ts"].map((file) => join(root, "scenarios/programs", file));
-const PROTOCOLS = { "mqtt-js": { program, gatewayProgram, env: { KEEPALIVE_S: 0 } }, mqtt: { keepAlive: "0 s" } };
+const PROTOCOLS = {
+  "mqtt-js": { program, gatewayProgram, env: { KEEPALIVE_S: 0 } },
+  mqtt: { keepAlive: "0 s", payload: "json" },
+};
 const protocol = choiceOf("protocol", values.protocol, ["mqtt-js", "mqtt"]);
 const episode = { every: "30 min", lasts: "2 min", magnitude: ["15 Hz", "30 Hz"] };
 const scenario = loadScenario({
   title: "Many MQTT clients",
   seed: "first",
   duration: `${minutes} min`,
+  warmup: "0 s",
   nodes: { count: nodes },
   topology: { kind: "scale-free", links: 2, link: { kind: "ideal", latency: "5 ms" } },
   sensor: { kind: "episodes", every: "10 s", baseline: "50 Hz", noise: "2 Hz", episode },

@@ -20,6 +20,7 @@ const SOURCES: readonly {
     scenario: "battery-hall",
     duration: "1 h",
     exponent: 3,
+    site: ["warmup=0 s", "audience.alarm.hysteresis=0 Hz"],
     pairs: [
       ["resonance-tree", "mqtt-deadband", "energyJ"],
       ["resonance", "mqtt", "energyJ"],
@@ -34,6 +35,11 @@ const SOURCES: readonly {
       "nodes.mains=null",
       "radio={ kind: ieee802154, txPower: 0 dBm, listening: { kind: lpl, interval: 125 ms } }",
       "battery={ kind: linear, capacity: 2000 mAh }",
+      "audience.alarm.hysteresis=0 °F",
+      "encoder={ kind: level-hdc, range: [0 °F, 120 °F] }",
+      "protocols.mqtt-deadband.payload=json",
+      "protocols.resonance.threshold=0.05",
+      "protocols.resonance-tree.threshold=0.05",
     ],
     pairs: [
       ["resonance-tree", "mqtt-deadband", "energyJ"],
@@ -42,13 +48,25 @@ const SOURCES: readonly {
   },
 ];
 
+/** The settings with which all stored pairs were measured. */
+const COMMON = [
+  "radio.listening.afterCorruptCopy=listen",
+  "protocols.resonance.vector=trit5",
+  "protocols.resonance-tree.vector=trit5",
+];
+
 const DIGITS = 6;
 const seeds = numberOf("seeds", optionsOf({ seeds: { type: "string", default: "40" } }).seeds, {
   least: 1,
   isWhole: true,
 });
 const found = SOURCES.flatMap(({ scenario, duration, exponent, site = [], pairs }) => {
-  const set = [`duration=${duration}`, `channel={ pathLoss: { exponent: ${exponent}, shadowing: 4 dB } }`, ...site];
+  const set = [
+    `duration=${duration}`,
+    `channel={ pathLoss: { exponent: ${exponent}, shadowing: 4 dB } }`,
+    ...site,
+    ...COMMON,
+  ];
   const file = fileOfShipped(scenario);
   const worlds = Array.from({ length: seeds }, (_, i) => {
     const { protocols } = run(loadScenario(file, { seed: `world-${i + 1}`, set })).result;

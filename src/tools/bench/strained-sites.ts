@@ -7,6 +7,7 @@ type Sections = { readonly [section: string]: unknown };
 /** Each node sends this many messages after the warm-up. */
 const MESSAGES = 30;
 const WARMUP_S = 20;
+const LPL = { kind: "lpl", afterCorruptCopy: "listen" };
 
 function load(pick: Pick, everyS: number, sizeB: number): Sections {
   return {
@@ -33,12 +34,14 @@ function flood(pick: Pick): Sections {
   };
 }
 
-const routed = (kind: string): Sections => ({ protocols: { p: { kind } } });
+const routed = (kind: string): Sections => ({
+  protocols: { p: { kind, ...(kind !== "send-all" && { payload: "json" }) } },
+});
 
 const FAMILIES: { readonly [name: string]: (pick: Pick) => Sections } = {
   "loaded LPL": (pick) => ({
     ...nodes(pick, pick(20, 30, 40)),
-    ...ieee802154(pick, { kind: "lpl", interval: pick("250 ms", "500 ms", "1 s") }),
+    ...ieee802154(pick, { ...LPL, interval: pick("250 ms", "500 ms", "1 s") }),
     ...load(pick, pick(1, 2, 4), pick(30, 120, 280)),
     ...routed(pick("send-all", "mqtt-sn", "coap")),
   }),
@@ -50,7 +53,7 @@ const FAMILIES: { readonly [name: string]: (pick: Pick) => Sections } = {
   }),
   "sparse flood": (pick) => ({
     ...nodes(pick, pick(25, 35, 45)),
-    ...ieee802154(pick, pick("always-on", "lpl")),
+    ...ieee802154(pick, pick<unknown>("always-on", LPL)),
     ...load(pick, pick(3, 10), pick(20, 50)),
     ...flood(pick),
   }),

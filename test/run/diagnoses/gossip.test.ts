@@ -1,7 +1,6 @@
 /** The diagnoses of floods, and whether their advice works. */
 import { describe, expect, it } from "vitest";
-import { scenarioOf } from "../../../src/tools/scenarios.ts";
-import { runText } from "../../support/scenarios.ts";
+import { runText, scenarioOf } from "../../support/scenarios.ts";
 
 const COMMON = `
 duration: 10 min

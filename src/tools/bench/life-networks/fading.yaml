@@ -2,7 +2,7 @@ title: Marginal links that fade
 duration: 4 h
 warmup: 1 h
 nodes: { count: 8, placement: { kind: grid, spacing: 75 m, columns: 4 } }
-radio: { kind: ieee802154, ccaThreshold: 5 dB, listening: { kind: lpl, interval: 2 s } }
+radio: { kind: ieee802154, ccaThreshold: 5 dB, listening: { kind: lpl, interval: 2 s, afterCorruptCopy: listen } }
 channel:
   {
     pathLoss: { kind: log-distance, exponent: 3, shadowing: 0 dB },

@@ -7,7 +7,7 @@ radio:
     kind: ieee802154,
     ccaThreshold: 5 dB,
     txPower: 0 dBm,
-    listening: { kind: lpl, guard: 2 ms, interval: 1500 ms },
+    listening: { kind: lpl, guard: 2 ms, interval: 1500 ms, afterCorruptCopy: listen },
     leaves: { kind: sleepy-leaf, pollInterval: 1 h },
   }
 channel: { environment: office, loss: { kind: gilbert-elliott, rate: 5 %, burst: 200 ms } }

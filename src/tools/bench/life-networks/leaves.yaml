@@ -11,7 +11,7 @@ radio:
   {
     kind: ieee802154,
     ccaThreshold: 5 dB,
-    listening: { kind: lpl, interval: 250 ms },
+    listening: { kind: lpl, interval: 250 ms, afterCorruptCopy: listen },
     leaves: { kind: sleepy-leaf, pollInterval: 10 min },
   }
 battery: cr2032

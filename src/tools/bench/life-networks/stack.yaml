@@ -10,7 +10,7 @@ nodes:
     clockDrift: 20 ppm,
     placement: { kind: grid, spacing: 25 m, columns: 10 },
   }
-radio: { kind: ieee802154, ccaThreshold: 5 dB, listening: { kind: lpl, interval: 250 ms, phase: steered, guard: 2 ms } }
+radio: { kind: ieee802154, ccaThreshold: 5 dB, listening: { kind: lpl, interval: 250 ms, phase: steered, guard: 2 ms, afterCorruptCopy: listen } }
 channel: { environment: factory }
 battery: { kind: linear, capacity: 40 mAh }
 sensor:
@@ -22,7 +22,7 @@ sensor:
     episode: { every: 4 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] },
   }
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
-audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
+audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz], hysteresis: 0 Hz }, grace: 60 s }
 protocols:
   resonance-full:
     kind: resonance

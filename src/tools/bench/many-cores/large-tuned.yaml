@@ -15,6 +15,7 @@ sensor:
     episode: { every: 2 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] },
   }
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
+audience: { grace: 0 s }
 verdict: { by: lifetime, require: [overallNrmse <= 0.05, pdr >= 95 %, p90 latency <= 3 s] }
 protocols:
   mqtt: { kind: mqtt-deadband }

@@ -16,7 +16,7 @@ sensor:
     episode: { every: 40 min, lasts: 3 min, magnitude: [3 A, 6 A] },
   }
 encoder: { kind: level-hdc, range: [3 A, 17 A] }
-audience: { who: all, tolerance: 1 A, alarm: { outside: [8 A, 12 A] }, grace: 60 s }
+audience: { who: all, tolerance: 1 A, alarm: { outside: [8 A, 12 A], hysteresis: 0 }, grace: 60 s }
 verdict:
   by: lifetime
   require: [overallNrmse <= 0.045, pdr >= 97 %, missedAlarms <= 5 %, p90 latency <= 1500 ms]

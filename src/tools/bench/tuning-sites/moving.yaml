@@ -12,7 +12,7 @@ battery: cr2032
 sensor:
   { kind: episodes, every: 60 s, baseline: 20, noise: 0.5, episode: { every: 2 h, lasts: 5 min, magnitude: [5, 10] } }
 encoder: { kind: level-hdc, range: [8, 32] }
-audience: { who: sink, tolerance: 2, alarm: { outside: [16, 24] }, grace: 60 s }
+audience: { who: sink, tolerance: 2, alarm: { outside: [16, 24], hysteresis: 0 }, grace: 60 s }
 verdict:
   by: lifetime
   require: [overallNrmse <= 0.05, pdr >= 90 %, missedAlarms <= 5 %, p90 latency <= 3 s]

@@ -7,7 +7,7 @@ radio: ieee802154
 battery: cr2032
 sensor:
   { kind: episodes, every: 60 s, baseline: 50, noise: 2, episode: { every: 2 h, lasts: 3 min, magnitude: [15, 30] } }
-audience: { who: sink, tolerance: 6, alarm: { outside: [40, 60] }, grace: 60 s }
+audience: { who: sink, tolerance: 6, alarm: { outside: [40, 60], hysteresis: 0 }, grace: 60 s }
 verdict: { by: lifetime, require: [overallNrmse <= 0.05, pdr >= 95 %, missedAlarms <= 5 %, p90 latency <= 3 s] }
 protocols: { mqtt-sn, flood: { kind: deadband, route: flood } }
 tune: auto

@@ -15,7 +15,7 @@ sensor:
     noise: 2 Hz,
     episode: { every: 4 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] },
   }
-audience: { who: all, hops: 2, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
+audience: { who: all, hops: 2, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz], hysteresis: 0 }, grace: 60 s }
 faults: [{ kind: clock, who: all, pick: 8, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored }]
 verdict:
   by: lifetime

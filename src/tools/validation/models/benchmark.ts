@@ -11,7 +11,7 @@ sensor: published-vibration
 encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
 audience: sink
 protocols:
-  mqtt:
+  mqtt: { payload: json }
   labels: { kind: resonance, threshold: 0.35, route: tree, encoder: { kind: oracle-label } }
   values: { kind: resonance, threshold: 0.35, route: tree }
 `;

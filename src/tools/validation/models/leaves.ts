@@ -19,7 +19,7 @@ security: link
 battery: cr2032
 sensor: { kind: vibration, every: 20 s }
 audience: sink
-protocols: { mqtt-sn: { qos: -1 } }
+protocols: { mqtt-sn: { qos: -1, payload: json } }
 `;
 
 const sensorTag = wholeNode(LEAF, ["nodes.draws=[{ sample: 54 uA, for: 1700 ms }]"]);

@@ -14,8 +14,8 @@ warmup: ${WARMUP_S} s
 radio: { kind: ieee802154, listening: always-on, retries: 3, queue: 64, sensitivity: -106.5 dBm, ccaThreshold: 10 dB }
 channel: { pathLoss: { kind: log-distance, referenceLoss: 46.68 dB } }
 protocols:
-  UDP: { kind: mqtt-sn, qos: -1 }
-  TCP: { kind: mqtt, qos: 0, topic: "{node}", keepAlive: 1 h }
+  UDP: { kind: mqtt-sn, qos: -1, payload: json }
+  TCP: { kind: mqtt, qos: 0, topic: "{node}", keepAlive: 1 h, payload: json }
 `;
 
 type Points = readonly (readonly [xM: number, yM: number])[];

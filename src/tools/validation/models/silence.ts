@@ -12,7 +12,7 @@ title: A road tunnel
 seed: validation
 duration: 1 h
 nodes: { count: 40, board: telosb, placement: { kind: line, spacing: 6.5 m } }
-radio: { kind: ieee802154, txPower: 0 dBm, listening: lpl }
+radio: { kind: ieee802154, txPower: 0 dBm, listening: { kind: lpl, afterCorruptCopy: listen } }
 channel: { pathLoss: { kind: log-distance } }
 battery: linear
 sensor: { kind: vibration, every: ${REPORTED} }

@@ -20,9 +20,13 @@ sensor: { kind: vibration, every: 5 min }
 audience: sink
 `;
 
+/** The model was fitted with JSON in MQTT's and CoAP's messages. */
+const protocolsOf = (protocol: string): string =>
+  `protocols: { ${protocol}: ${protocol === "send-all" ? "" : "{ payload: json }"} }\n`;
+
 /** The charge above sleep for each reading of the measured device, with its tuned firmware, mC. */
 function readingMc(protocol: string, set: readonly string[] = []): number {
-  const { protocols } = simulated(`${DEVICE}protocols: { ${protocol}: }\n`, ["radio.boot=tuned", ...set]);
+  const { protocols } = simulated(`${DEVICE}${protocolsOf(protocol)}`, ["radio.boot=tuned", ...set]);
   const { energyJ, samples } = protocols[protocol].metrics;
   return (MILLI * (energyJ / esp32.supplyV - esp32.sleepA * S_PER_DAY)) / samples;
 }
@@ -32,7 +36,7 @@ const DHCP = ["radio.address=dhcp"];
 const NO_ACCESS_POINT = ["faults=[{ who: gateways, at: 1 min }]"];
 const CELL = (mah: number) => [`battery={ kind: linear, capacity: ${mah} mAh }`];
 const { tuned } = esp32.otherBoots;
-const node = (protocol: string, set: readonly string[]) => wholeNode(`${DEVICE}protocols: { ${protocol}: }\n`, set);
+const node = (protocol: string, set: readonly string[]) => wholeNode(`${DEVICE}${protocolsOf(protocol)}`, set);
 const floater = node("coap", ["nodes.board=esp8266", "radio.address=cached", ...CELL(1200)]);
 const everyMinute = node("send-all", ["sensor.every=1 min", ...CELL(2500)]);
 const wemos = node("mqtt", [

@@ -1,5 +1,6 @@
 title: Hidden states over a lossy link
 duration: 1 min
+warmup: 0 s
 nodes: { count: 1, bootSpread: 0 s }
 topology: { kind: line, link: { kind: lossy, retries: 0, loss: { kind: gilbert-elliott, rate: 5 %, burst: 50 ms } } }
 sensor: { kind: vibration, every: 500 ms }

@@ -8,12 +8,12 @@ import { SOURCES } from "./published-sources.ts";
 /** The mesh of the published demonstration, with all nodes up from the start. */
 const byLinks = (ttl: number): Setting => ({
   file: "line-of-ten.yaml",
-  set: [`protocols={ resonance: { threshold: 0.35, ttl: ${ttl} } }`],
+  set: [`protocols={ resonance: { threshold: 0.35, ttl: ${ttl}, vector: trit5 } }`],
 });
 
-const FLOOD = "resonance: { threshold: 0.1, ttl: 6 }";
+const FLOOD = "resonance: { threshold: 0.1, ttl: 6, vector: trit5 }";
 /** The control: a broker on the gateway, among the nodes. */
-const LOCAL_BROKER = "mqtt-sn: { qos: 0, delta: 6 Hz, payload: binary }";
+const LOCAL_BROKER = "mqtt-sn: { qos: 0, delta: 6 Hz }";
 
 /** Ten nodes, 25 m apart, on one radio channel. */
 const byRadio = (listening: string, protocol = FLOOD, ...more: readonly string[]): Setting => ({
@@ -37,7 +37,7 @@ const byListening = (value: (metrics: Metrics) => number): readonly Case[] => [
   ),
   simulation(
     "they talk by radio, and receivers are on every 125 ms",
-    [byRadio("{ kind: lpl, interval: 125 ms, phase: steered }")],
+    [byRadio("{ kind: lpl, interval: 125 ms, phase: steered, afterCorruptCopy: listen }")],
     (found) => value(found.resonance),
   ),
 ];
@@ -97,7 +97,7 @@ const claims: readonly Claim[] = [
           ),
           simulation(
             "receivers are on every 125 ms",
-            [byRadio("{ kind: lpl, interval: 125 ms }", LOCAL_BROKER)],
+            [byRadio("{ kind: lpl, interval: 125 ms, afterCorruptCopy: listen }", LOCAL_BROKER)],
             (found) => latencyMs(found["mqtt-sn"]),
           ),
         ],
@@ -129,6 +129,7 @@ const claims: readonly Claim[] = [
                 file: "alignment.yaml",
                 set: [
                   "nodes.count=3",
+                  "radio.listening.afterCorruptCopy=listen",
                   "warmup=0 s",
                   "show=null",
                   "duration=1 h",

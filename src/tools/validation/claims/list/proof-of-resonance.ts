@@ -88,6 +88,7 @@ const locking = (nodes: number, columns: number) => ({
     `nodes.placement.columns=${columns}`,
     "duration=3 min",
     "faults=null",
+    "radio.listening.afterCorruptCopy=listen",
     "protocols={ beacons-only: { kind: por } }",
   ],
 });

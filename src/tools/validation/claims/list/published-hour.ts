@@ -26,11 +26,13 @@ const TUNED_THRESHOLD = 0.1;
 
 export const LINKS: Setting = {
   file: "published-benchmark.yaml",
-  set: [`protocols={ mqtt: { decimals: 2 }, ${ORACLE}, resonance: { threshold: ${TUNED_THRESHOLD}, route: tree } }`],
+  set: [
+    `protocols={ mqtt: { payload: json, decimals: 2 }, ${ORACLE}, resonance: { threshold: ${TUNED_THRESHOLD}, route: tree, vector: trit5 } }`,
+  ],
 };
 const byRadio = (listening: string): Setting => ({
   file: "studies/published-claims.yaml",
-  set: [`radio.listening=${listening}`, `protocols={ mqtt: { decimals: 2 }, ${ORACLE} }`],
+  set: [`radio.listening=${listening}`, `protocols={ mqtt: { payload: json, decimals: 2 }, ${ORACLE} }`],
 });
 export const ALWAYS_ON = byRadio("always-on");
 export const CHECKING = byRadio("{ kind: lpl, interval: 125 ms }");

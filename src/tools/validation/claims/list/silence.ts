@@ -8,7 +8,11 @@ import { SOURCES } from "./published-sources.ts";
 /** A machine that is sampled every 100 ms and has occasional events. */
 const changing = (everyOther: string, more: readonly string[]): Setting => ({
   file: "studies/published-claims.yaml",
-  set: [`sensor={ kind: episodes, every: 100 ms, episode: { every: ${everyOther}, lasts: 5 s } }`, ...more],
+  set: [
+    `sensor={ kind: episodes, every: 100 ms, episode: { every: ${everyOther}, lasts: 5 s } }`,
+    "warmup=0 s",
+    ...more,
+  ],
 });
 
 /** Cases for one quantity over an hour, with rare and with frequent events. */

@@ -219,7 +219,7 @@ const hardware: readonly Claim[] = [
         what: "mean power of a node with an nRF52840, without memristors",
         unit: "mW",
         claimed: { is: "at most", printed: "100" },
-        cases: ["always-on", "{ kind: lpl, interval: 125 ms }"].map((listening) =>
+        cases: ["always-on", "{ kind: lpl, interval: 125 ms, afterCorruptCopy: listen }"].map((listening) =>
           simulation(
             listening === "always-on" ? "its receiver is always on" : "its receiver is on every 125 ms",
             [
@@ -230,7 +230,7 @@ const hardware: readonly Claim[] = [
                   "duration=1 h",
                   "warmup=0 s",
                   "show=null",
-                  "protocols={ resonance: { threshold: 0.1, route: tree } }",
+                  "protocols={ resonance: { threshold: 0.1, route: tree, vector: trit5 } }",
                 ],
               },
             ],

@@ -60,7 +60,8 @@ export function coveringRange(summaries: readonly ReadingSummary[], leastWidth =
   const low = Math.min(...summaries.map(({ low, noiseBand }) => low - noiseBand));
   const high = Math.max(...summaries.map(({ high, noiseBand }) => high + noiseBand));
   // A constant signal without noise has no scale of its own.
-  const width = Math.max(high - low, leastWidth) || 1;
+  const spanned = Math.max(high - low, leastWidth);
+  const width = spanned > 1e-9 * Math.max(Math.abs(high), 1e-9) ? spanned : Math.max(Math.abs(high), 1);
   const margin = (width - (high - low)) / 2;
   const step = Number(`1e${Number(width.toExponential().split("e")[1]) - 2}`);
   const round = (end: number, outwards: (steps: number) => number): number =>

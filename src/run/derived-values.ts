@@ -4,13 +4,8 @@ import { joinList } from "../../models/base/text-format.ts";
 import type { FreeSettings } from "../scenario/description.ts";
 import type { DerivedSetting } from "../scenario/resolved.ts";
 import { withValue } from "../scenario/shape.ts";
-import { toSweptValue } from "../scenario/sweep/format-value.ts";
+import type { DerivedValues } from "./result.ts";
 import type { BuiltScenario } from "./setup/build.ts";
-
-export interface DerivedValues extends Omit<DerivedSetting, "value"> {
-  /** As in a file. A study has several if they differ between its cells. */
-  readonly values: readonly unknown[];
-}
 
 /** Merges the derived settings of some cells. One that concerns a protocol outside `protocols` is left out. */
 export function mergeDerived(all: readonly DerivedSetting[], protocols: readonly string[]): readonly DerivedValues[] {
@@ -41,28 +36,4 @@ export function withHopLimits(readable: FreeSettings, derived: readonly DerivedV
   return derived
     .filter(({ path }) => path.endsWith(".ttl"))
     .reduce((settings, { path, values }) => withValue(settings, path.split("."), values[0]), readable);
-}
-
-export const DERIVED_TITLE = "Derived settings";
-
-/** More values of one setting would not fit on its line. */
-const VALUES_MAX = 4;
-
-/** A line for each: "audience.grace: 1 min (a sample holds until the next one)". */
-export function derivedLines(derived: readonly DerivedValues[] = []): readonly string[] {
-  return derived.map(({ path, values, reason }) => {
-    const texts = values.map((value) => `${toSweptValue(value)}`);
-    const shown = texts.length > VALUES_MAX ? `${texts[0]} to ${texts.at(-1)}` : joinList(texts, "or");
-    return `${path}: ${shown} (${reason})`;
-  });
-}
-
-/** A note if a sweep's cells differ in more than their swept values. */
-export function variedDerivedNotes(derived: readonly DerivedValues[] = []): readonly string[] {
-  const paths = derived.flatMap(({ path, values }) =>
-    values.length > 1 ? path.replace(/^protocols\.[^.]+\./u, "") : [],
-  );
-  const names = [...new Set(paths)];
-  if (names.length === 0) return [];
-  return [`The cells also differ in the derived ${joinList(names)}; --full has the values.`];
 }

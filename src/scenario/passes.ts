@@ -32,7 +32,7 @@ export class Draft {
   readonly supplied: SuppliedFacts;
   /** The settings before any default is filled in. */
   written: FreeSettings = {};
-  /** `undefined` in a stored scenario, for which nothing is asked or derived. */
+  /** `undefined` in a stored scenario and in an invalid one, for which nothing is asked or derived. */
   site: Site | undefined;
   /** The rows whose filter `compare` sets; `undefined` without it. */
   filtered: readonly string[] | undefined;
@@ -81,8 +81,9 @@ const PASSES: { readonly [name: string]: Pass } = {
     const { root, derived, supplied } = draft;
     if (root.resolved === true) return root.compare === undefined ? [] : [STORED_COMPARE];
     const site = Site.decode(root, derived, supplied.sensors);
-    if (Array.isArray(site)) return site;
-    draft.site = site;
+    if (!Array.isArray(site)) draft.site = site;
+    // Otherwise the decoder finds these errors again, together with those of the protocols, unless the protocols need the site.
+    else if (root.compare !== undefined || findDeadbandThresholds(root).size > 0) return site;
   },
   // The rows depend on the radio and the audience. Their names count as written, but their settings do not.
   expandCompare(draft) {

@@ -17,7 +17,7 @@ const STACKS: Hints = {
   "thread openthread matter": `for a Thread-like network of mains-powered routers and sleepy end devices, write ${SLEEPY_MESH}, with a protocol such as \`protocols: [coap]\`. Thread's own routing is not modelled`,
   zigbee: `for a Zigbee-like network of mains-powered routers and sleepy end devices, write ${SLEEPY_MESH}, with a protocol such as \`protocols: [send-all]\`. Zigbee's own routing and headers are not modelled`,
   "6lowpan rpl":
-    "for RPL and 6LoWPAN, write `radio: ieee802154` and `routing: rpl`, with a protocol such as `protocols: [send-all]`",
+    "for RPL and 6LoWPAN, write `radio: { kind: ieee802154, listening: lpl }` and `routing: rpl`, with a protocol such as `protocols: [send-all]`",
   "tsch 6tisch":
     "TSCH is a MAC mode: write `radio: { kind: ieee802154, listening: tsch }`, with a protocol such as `protocols: [send-all]`",
   lorawan: "LoRaWAN is a protocol on the LoRa radio: write `radio: lora` and `protocols: [lorawan]`",

@@ -4,7 +4,6 @@ import { diagnose, diagnosticLines } from "../../../models/base/diagnostics/diag
 import { formatShare } from "../../../models/base/number-format.ts";
 import { joinList } from "../../../models/base/text-format.ts";
 import { type Answer, type Section, section, showDiagnostics, type Table } from "../../../reports/answer/answer.ts";
-import { DERIVED_TITLE, derivedLines } from "../../run/derived-values.ts";
 import { hasFaultEvents } from "../../run/drawn-fault.ts";
 import { countRunMisses } from "../../run/metrics/miss-count.ts";
 import { LATENCY } from "../../run/metrics/registry.ts";
@@ -29,6 +28,7 @@ import { causesSentence, referenceSentence } from "../../views/conclusion/explan
 import { writeHeadline } from "../../views/conclusion/headline.ts";
 import { type GroupRun, loadName, writeReason } from "../../views/conclusion/reason.ts";
 import { writeQuestion } from "../../views/conclusion/target-text.ts";
+import { DERIVED_TITLE, derivedLines } from "../../views/derived-text.ts";
 import { ArmNames, armNames, titleOrKey } from "../../views/protocols/arm-names.ts";
 import { encoderTables } from "../../views/run/encoder-tables.ts";
 import { expectationLines } from "../../views/run/expectation-text.ts";

@@ -3,7 +3,6 @@
 import { formatShare } from "../../../models/base/number-format.ts";
 import { joinList } from "../../../models/base/text-format.ts";
 import type { Answer, Table } from "../../../reports/answer/answer.ts";
-import { variedDerivedNotes } from "../../run/derived-values.ts";
 import { LIFETIME, MEAN_CURRENT } from "../../run/metrics/registry.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { StudyComparison } from "../../study/comparison.ts";
@@ -16,6 +15,7 @@ import { limitNotes, surveyNotes } from "../../views/conclusion/condition-text.t
 import { freeRouteNotes } from "../../views/conclusion/explanation.ts";
 import { lifeNotes } from "../../views/conclusion/life-notes.ts";
 import { writeLimits } from "../../views/conclusion/target-text.ts";
+import { variedDerivedNotes } from "../../views/derived-text.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { inSummary, limitColumn, limitLabel } from "../../views/protocols/metric-column.ts";
 import { searchNotes } from "../../views/study/search-text.ts";

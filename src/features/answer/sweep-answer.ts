@@ -3,7 +3,6 @@
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { joinList } from "../../../models/base/text-format.ts";
 import { type Answer, section } from "../../../reports/answer/answer.ts";
-import { DERIVED_TITLE, derivedLines } from "../../run/derived-values.ts";
 import { hasFaultEvents } from "../../run/drawn-fault.ts";
 import { LATENCY } from "../../run/metrics/registry.ts";
 import { compareStudy } from "../../study/comparison.ts";
@@ -13,6 +12,7 @@ import { conditionTables } from "../../views/conclusion/condition-text.ts";
 import { writeAnswer } from "../../views/conclusion/headline.ts";
 import { leaderText } from "../../views/conclusion/result-text.ts";
 import { untunedNotes } from "../../views/conclusion/untuned-note.ts";
+import { DERIVED_TITLE, derivedLines } from "../../views/derived-text.ts";
 import { collapseWarnings } from "../../views/faults/collapse.ts";
 import { omittedFaultLines } from "../../views/faults/fault-text.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";

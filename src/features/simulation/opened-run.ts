@@ -19,7 +19,6 @@ import type { FileTexts } from "../../run/setup/file-texts.ts";
 import type { Manifest } from "../../run/store/manifest.ts";
 import { readManifest, readVerifiedFile } from "../../run/store/open-results.ts";
 import { CHECKPOINT_FILE, RESOLVED_FILE } from "../../run/store/result-folder.ts";
-
 import { upgradeScenario } from "../../run/store/upgrade-run.ts";
 
 /** The settings that apply from one instant until the next part. */

@@ -3,8 +3,7 @@
 import { US_PER_DAY } from "../../../models/base/units.ts";
 import type { World } from "../../../sim/world.ts";
 import type { NodeLifetimes } from "../metrics/battery-lifetime.ts";
-import type { LifetimeBasis } from "../metrics/node-energy.ts";
-import { projectLifetimes } from "../metrics/node-energy.ts";
+import { type LifetimeBasis, projectLifetimes } from "../metrics/node-energy.ts";
 import type { ServiceRecord } from "./service-record.ts";
 
 /** Times are calendar days. */

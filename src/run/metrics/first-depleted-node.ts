@@ -5,8 +5,7 @@ import { US_PER_S } from "../../../models/base/units.ts";
 import type { World } from "../../../sim/world.ts";
 import { type LifetimeInput, type NodeLifetimes, steadyCurrentA } from "./battery-lifetime.ts";
 import type { EnergyByState } from "./metric-types.ts";
-import type { LifetimeBasis } from "./node-energy.ts";
-import { lifetimeInput, nodeEnergyByState, type WarmupTotals } from "./node-energy.ts";
+import { type LifetimeBasis, lifetimeInput, nodeEnergyByState, type WarmupTotals } from "./node-energy.ts";
 
 /** All that drains a battery, J. */
 export interface BatteryDrain extends EnergyByState {

@@ -12,8 +12,7 @@ import {
   nodeLifetime,
   worstCaseAssumptions,
 } from "./battery-lifetime.ts";
-import type { HalfCharges } from "./chance-charge.ts";
-import { estimateChanceC } from "./chance-charge.ts";
+import { estimateChanceC, type HalfCharges } from "./chance-charge.ts";
 import type { EnergyByState } from "./metric-types.ts";
 
 /** A node's totals since the start. Metrics subtract those at the end of the warm-up. */

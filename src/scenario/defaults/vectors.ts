@@ -8,7 +8,7 @@ import { builtInCatalogues } from "../built-in-catalogues.ts";
 import type { FreeSettings } from "../description.ts";
 import { parseQuantity, printQuantity } from "../quantity.ts";
 import type { FittedVectors } from "../resolved.ts";
-import { sectionOf } from "../shape.ts";
+import { isSettings, sectionOf } from "../shape.ts";
 import type { InvalidSetting, SettingPath } from "../value-error.ts";
 import {
   dimensionsFor,
@@ -18,7 +18,7 @@ import {
   STEPS_MIN,
   type WrittenDeadband,
 } from "./deadband-threshold.ts";
-import { comparesVectors, hasPart, type Row, type Site } from "./site.ts";
+import { comparesVectors, encodesLevels, hasPart, type Row, type Site } from "./site.ts";
 
 /** The encoder's steps in a deadband, of which the first that fits is taken. Our choice: finer steps only lengthen the vector. */
 const STEPS = [5.5, 4.5, 3.5, STEPS_FOR_EQUAL];
@@ -37,7 +37,8 @@ export function deriveEncoder(site: Site, deadbands: ReadonlyMap<string, Written
   const isNeeded = site.rows.some((row) => comparesVectors(row) && sectionOf(row.entry.encoder).kind === undefined);
   const summaries = site.facts?.flatMap((facts) => facts.summarise?.() ?? []);
   const [first] = site.sensors;
-  if (isNeeded && site.root.encoder === undefined) {
+  const common = site.root.encoder ?? {};
+  if (isNeeded && isSettings(common) && common.kind === undefined) {
     if (first?.sensor.kind === "quantities")
       site.fill(["encoder", "kind"], "level-bundle", "samples have several numbers");
     else if (summaries?.length !== 0) site.fill(["encoder", "kind"], "level-hdc", "samples are single numbers");
@@ -66,7 +67,7 @@ export function deriveVectors(site: Site, deadbands: Map<string, WrittenDeadband
     const encoder = sectionOf(encoderOf(row.entry, site.root));
     const path = ["protocols", row.name];
     const aligns = hasPart(row, "alignment");
-    if (String(encoder.kind).startsWith("level-") && !aligns)
+    if (encodesLevels(encoder) && !aligns)
       site.fill([...path, "vector"], "binary", "one bit holds each of this encoder's components");
     if (encoder.kind !== "level-hdc") continue;
     const deadband = deadbands.get(row.name);
@@ -76,10 +77,9 @@ export function deriveVectors(site: Site, deadbands: Map<string, WrittenDeadband
     const isSized = (encoder.dimensions ?? encoder.levels) !== undefined;
     if (!isSized && neededDimensions > DIMENSIONS_MAX) return [tooFine(deadband!, scale!)];
     const limit = aligns ? alignableDimensions(site) : DIMENSIONS_MAX;
-    const dimensions = isSized
-      ? Number(encoder.dimensions ?? USUAL_DIMENSIONS_MAX)
-      : sizeVector(site, row, scale, limit);
+    const fitted = isSized ? undefined : sizeVector(site, row, scale, limit);
     if (scale === undefined) continue;
+    const dimensions = fitted ?? Number(encoder.dimensions ?? USUAL_DIMENSIONS_MAX);
     sizes[row.name] = equalSizes(scale, dimensions);
     if (isSized || dimensions >= neededDimensions) continue;
     coarser.push({ protocol: row.name, dimensions, neededDimensions, deadband: deadband!.value });

@@ -6,7 +6,6 @@ import { type FreeSettings, type MutableSettings, scenarioDescription } from "..
 import type { Scenario } from "../resolved.ts";
 import { isSettings } from "../shape.ts";
 import { BROKER_PROTOCOLS, kindOf, MESH_PROTOCOLS, SERVER_PROTOCOLS } from "../short-forms.ts";
-
 import { toSweptValue } from "../sweep/format-value.ts";
 
 const FILTER_NAMES = ["threshold", "delta", "margin"];

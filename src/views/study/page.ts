@@ -14,9 +14,9 @@ import { buildClientChartData, type PlacedChart, paperFigure, renderFigures } fr
 import { folded, type Html, html, keepUnitsTogether, line, renderBulletList } from "../../../reports/page/html.ts";
 import { renderReport } from "../../../reports/page/report-layout.ts";
 import { renderPicture, renderSpec } from "../../../reports/render/svg.ts";
-import { DERIVED_TITLE, derivedLines } from "../../run/derived-values.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import type { Study } from "../../study/study.ts";
+import { DERIVED_TITLE, derivedLines } from "../derived-text.ts";
 import { faultsSection } from "../faults/fault-table.ts";
 import { radioOf, titledFailures } from "../protocols/arm-names.ts";
 import { answerColumns, costColumns, primaryColumns, settingsColumns, tabulate } from "../protocols/columns.ts";

@@ -4,6 +4,7 @@ import type { List, Numeric, Parameter, Parameters, Quantity, Variant } from "..
 import { scenarioDescription } from "../../src/scenario/description.ts";
 import { printQuantity } from "../../src/scenario/quantity.ts";
 import { unitsOf } from "../../src/scenario/units.ts";
+import { withAnswers } from "./support.ts";
 
 /** A valid value for a setting, as written in a file. Sensor values are in Hz. */
 export function written(parameter: Parameter): fc.Arbitrary<unknown> {
@@ -118,7 +119,7 @@ export function scenarios(): fc.Arbitrary<Scenario> {
   });
   return fc
     .record({ described: members(settings as Parameters), place: fc.oneof(onGraph(), inField()), protocols })
-    .map(({ described, place, protocols }) => makeValid({ ...described, protocols }, place));
+    .map(({ described, place, protocols }) => withAnswers(makeValid({ ...described, protocols }, place)));
 }
 
 type Scenario = { [key: string]: unknown };
@@ -177,6 +178,11 @@ function makeValid(scenario: Scenario, { placement, settings }: Place): Scenario
       ...("name" in group && { name: `group-${i}` }),
     }));
   const valid: Scenario = { ...withoutTraffic(scenario), ...settings, nodes };
+  // A title is neither blank nor that of another protocol.
+  const entries = Object.entries(scenario.protocols as { [name: string]: Scenario });
+  valid.protocols = Object.fromEntries(
+    entries.map(([name, entry]) => [name, { ...entry, ...("title" in entry && { title: `Row ${name}` }) }]),
+  );
   // Most protocols need one.
   const { kind = "none" } = { ...(scenario.sensor as { kind?: string } | undefined) };
   if (kind === "none") valid.sensor = { kind: "vibration" };

@@ -7,11 +7,12 @@ import { loadSweep } from "../../src/scenario/sweep/load-sweep.ts";
 import { protocolSettings } from "../../src/scenario/tune/protocol-settings.ts";
 import { selectionOverrides, selectProtocols } from "../../src/study/protocol-selection.ts";
 import { assertProperty, reach } from "../support/properties.ts";
-import { runText, scenarioOf } from "../support/scenarios.ts";
+import { derivedScenarioOf, runDerived } from "../support/scenarios.ts";
 
 const SITE = `
 duration: 4 h
 nodes: { count: 4, placement: { kind: line, spacing: 30 m } }
+radio: { listening: lpl }
 sensor: { kind: episodes, every: 1 min, baseline: 4 °C, noise: 0.15 °C, episode: { every: 1 h, lasts: 15 min, magnitude: [3 °C, 6 °C] } }
 encoder: { kind: level-hdc, range: [-5 °C, 15 °C] }
 compare: { deadband: 1 °C }
@@ -19,9 +20,9 @@ compare: { deadband: 1 °C }
 const ROWS = ["mqtt", "mqtt-deadband", "mqtt-sn", "resonance", "resonance-full"];
 const MINUTE_US = 60e6;
 
-const settingsOf = (...set: string[]) => scenarioOf(SITE, set).settings;
+const settingsOf = (...set: string[]) => derivedScenarioOf(SITE, set).settings;
 const problemsOf = (...set: string[]) => parseScenario(SITE, { file: "site.yaml", set }).problems ?? [];
-const fullRow = (...set: string[]) => scenarioOf(SITE, set).readable.protocols["resonance-full"];
+const fullRow = (...set: string[]) => derivedScenarioOf(SITE, set).readable.protocols["resonance-full"];
 
 /** The change at which an entry's filter sends, and the encoder's steps in it. */
 function filterOf({ threshold, encoder: { range, dimensions, levels = dimensions / 2 + 1 } }) {
@@ -42,7 +43,7 @@ describe("compare", () => {
     expect(protocols).toMatchObject({
       udp: { delta: 1 },
       own: { delta: 2, qos: -1 },
-      gossip: { threshold: protocols.resonance.threshold, ttl: 16 },
+      gossip: { threshold: protocols.resonance.threshold, ttl: "auto" },
     });
   });
 
@@ -74,9 +75,9 @@ describe("compare", () => {
   });
 
   it("is stored as ordinary entries, which load to the same settings", () => {
-    const { readable, settings } = scenarioOf(SITE);
+    const { readable, settings } = derivedScenarioOf(SITE);
     expect(readable).not.toHaveProperty("compare");
-    expect(scenarioOf(JSON.stringify(readable)).settings).toEqual(settings);
+    expect(derivedScenarioOf(JSON.stringify(readable)).settings).toEqual(settings);
   });
 
   it("gives way to what the scenario writes, and adds its other protocols last", () => {
@@ -130,7 +131,7 @@ describe("compare", () => {
   ])("fits the last row to the RAM of $board, for a range of $widthC deadbands", ({ board, widthC, ...expected }) => {
     const set = [`nodes.board=${board}`, `encoder.range=[-5 °C, ${widthC - 5} °C]`, "duration=1 min"];
     const row = settingsOf(...set).protocols["resonance-full"];
-    const codes = runText(SITE, [...set, "compare.only=[resonance-full]"]).diagnostics.map(({ code }) => code);
+    const codes = runDerived(SITE, [...set, "compare.only=[resonance-full]"]).diagnostics.map(({ code }) => code);
     expect({
       dimensions: row.encoder.dimensions,
       deadband: filterOf(row).deadband,
@@ -145,8 +146,7 @@ describe("compare", () => {
     { set: ["sensor=bearing", "encoder="], path: "compare" },
     { set: ["sensor=", "traffic={ kind: poisson, every: 1 min, size: 20 B }"], path: "compare" },
     { set: ["nodes.gateways=0", "audience=all"], path: "compare" },
-    { set: ["encoder="], path: "compare.deadband" },
-    { set: ["encoder.range=auto"], path: "compare.deadband" },
+    { set: ["encoder=letter-grams"], path: "compare.deadband" },
     { set: ["encoder.dimensions=16"], path: "compare.deadband" },
     { set: ["compare.deadband=0.001 °C"], path: "compare.deadband" },
     { set: ["compare.deadband=30 °C"], path: "compare.deadband" },
@@ -157,11 +157,9 @@ describe("compare", () => {
   });
 
   it("keeps a selection of its rows when the scenario is loaded again", () => {
-    const selected = selectProtocols(scenarioOf(SITE), ["mqtt-sn", "resonance-full"]);
-    const reloaded = [selected.written, selected.readable].map((form) =>
-      settingsOf(...selectionOverrides(selected, form, "site.yaml")),
-    );
-    for (const settings of [...reloaded, scenarioOf(JSON.stringify(selected.written)).settings])
+    const selected = selectProtocols(derivedScenarioOf(SITE), ["mqtt-sn", "resonance-full"]);
+    const reloaded = settingsOf(...selectionOverrides(selected, "site.yaml"));
+    for (const settings of [reloaded, derivedScenarioOf(JSON.stringify(selected.written)).settings])
       expect(settings).toEqual(selected.settings);
   });
 
@@ -171,12 +169,12 @@ describe("compare", () => {
   });
 
   it("fixes only the filters for a search", () => {
-    const { isWritten } = protocolSettings(scenarioOf(SITE, ["protocols.mqtt-sn.topic=t/{node}"]), "mqtt-sn");
+    const { isWritten } = protocolSettings(derivedScenarioOf(SITE, ["protocols.mqtt-sn.topic=t/{node}"]), "mqtt-sn");
     expect(["delta", "topic", "qos", "payload"].map(isWritten)).toEqual([true, true, false, false]);
   });
 
   it("runs without a warning, and its filters send about as often as each other", () => {
-    const { protocols, diagnostics } = runText(SITE, ["radio.listening={ kind: lpl, interval: 500 ms }"]);
+    const { protocols, diagnostics } = runDerived(SITE, ["radio.listening={ kind: lpl, interval: 500 ms }"]);
     expect(diagnostics.filter(({ level }) => level === "warning")).toEqual([]);
     expect(protocols.resonance.metrics.updates / protocols["mqtt-sn"].metrics.updates).toBeCloseTo(1, 0.7);
     expect(protocols["resonance-full"].metrics).toMatchObject({ alignedShare: 1, lockedShare: 1 });

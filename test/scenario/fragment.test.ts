@@ -14,7 +14,8 @@ const folder = mkdtempSync(join(tmpdir(), "fragment-"));
 mkdirSync(join(folder, "site"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const REST = "title: t\nduration: 1 min\nradio: ieee802154\nsensor: vibration\nprotocols: { mqtt: }\n";
+const REST =
+  "title: t\nduration: 1 min\nradio: { kind: ieee802154, listening: lpl }\nsensor: vibration\nprotocols: { mqtt: }\n";
 const PLACED = `include: site/channel.yaml # measured\n${REST}nodes: { count: 2, placement: { kind: line, spacing: 9 m } }\n`;
 const CHANNEL = "channel:\n  pathLoss: { exponent: 4 }\n  links: { file: links.csv }\n";
 const BOTH = "topology: { kind: file, path: links.csv }\nchannel: { loss: 5 % }\n";

@@ -16,7 +16,7 @@ function problemsOf(text: string | Uint8Array, set: readonly string[] = []): rea
 
 const firstOf = (text: string | Uint8Array) => problemsOf(text)[0];
 
-/** Asserts that every problem has a location and a one-line message, and that they are sorted. */
+/** Asserts that every problem has a location and a one-line message apart from lines to paste, and that they are sorted. */
 function expectWellFormed(problems: readonly ScenarioProblem[]): void {
   expect(problems.length).toBeGreaterThan(0);
   expect(problems.length).toBeLessThanOrEqual(100);
@@ -24,7 +24,7 @@ function expectWellFormed(problems: readonly ScenarioProblem[]): void {
   for (const problem of problems) {
     expect(problem.found).not.toBe("");
     expect(problem.expected).not.toBe("");
-    expect(formatProblem(problem)).not.toMatch(/undefined|\[object|\n/);
+    expect(formatProblem(problem).replaceAll(/\n {2}\w+: .* # .*/gu, "")).not.toMatch(/undefined|\[object|\n/);
     const place = problem.line === undefined ? Number.POSITIVE_INFINITY : problem.line * 1e7 + problem.column!;
     expect(place).toBeGreaterThanOrEqual(last);
     last = place;

@@ -68,7 +68,7 @@ describe("a valid scenario", () => {
       battery: { kind: "linear", capacity: 7200 },
       sensor: { kind: "episodes", baseline: 50, episode: { magnitude: [15, 30] } },
       encoder: { kind: "level-hdc", dimensions: 384, range: [20, 80] },
-      audience: { who: "sink", grace: 0 },
+      audience: { who: "sink", grace: 10e6 },
     });
     expect(settings.topology?.link).toMatchObject({ loss: { kind: "bernoulli", rate: 0.02 } });
     expect(Object.entries(settings.protocols).map(([name, { kind }]) => `${name}: ${kind}`)).toEqual([
@@ -95,7 +95,7 @@ describe("a valid scenario", () => {
       nodes: { gateways: 1, clockDrift: "20 ppm" },
       battery: { kind: "linear", capacity: "2000 mAh" },
       topology: { link: { latency: "4 ms", loss: { kind: "bernoulli", rate: "2 %" }, bitRate: "250 kbit/s" } },
-      audience: { who: "sink", grace: "0 s" },
+      audience: { who: "sink", grace: "10 s" },
     });
   });
 
@@ -138,9 +138,9 @@ describe("a valid scenario", () => {
   });
 
   it.each<[string, object, number]>([
-    ["audience: all", { who: "all", grace: 0 }, 0],
-    ["audience: 3", { who: 3, grace: 0 }, 0],
-    ["audience: sink", { who: "sink", grace: 0 }, 1],
+    ["audience: all", { who: "all", grace: 10e6 }, 0],
+    ["audience: 3", { who: 3, grace: 10e6 }, 0],
+    ["audience: sink", { who: "sink", grace: 10e6 }, 1],
     ["audience: { tolerance: 5 Hz, alarm: { above: 60 Hz } }", { who: "sink", tolerance: 5, alarm: { above: 60 } }, 1],
   ])("expands %s and derives the number of gateways", (line, audience, gateways) => {
     const { settings } = load(`${line}\n${HALL}`);
@@ -206,13 +206,13 @@ protocols:
     [{ nodes: "nodes:\n  prefix: ''\n" }, "4:11", "nodes.prefix", { found: '""', expected: "32 letters" }],
     [{ duration: "duration:" }, "2:1", "duration", { found: "nothing", expected: "a time" }],
     [{ duration: "duration: 0 s" }, "2:11", "duration", { found: '"0 s"', expected: "above 0 s" }],
-    [{ duration: "audience: 12" }, "2:1", "audience.who", { found: "12", expected: "at most 10" }],
-    [{ duration: "epoch: 2026-02-30" }, "2:8", "epoch", { found: '"2026-02-30"', expected: "a date" }],
-    [{ duration: "epoch: yesterday" }, "2:8", "epoch", { found: '"yesterday"', expected: "a date" }],
-    [{ duration: "audience: { alarm: {} }" }, "2:20", "audience.alarm", { found: "no rule", expected: "exactly one" }],
+    [{ title: "audience: 12" }, "1:1", "audience.who", { found: "12", expected: "at most 10" }],
+    [{ title: "epoch: 2026-02-30" }, "1:8", "epoch", { found: '"2026-02-30"', expected: "a date" }],
+    [{ title: "epoch: yesterday" }, "1:8", "epoch", { found: '"yesterday"', expected: "a date" }],
+    [{ title: "audience: { alarm: {} }" }, "1:20", "audience.alarm", { found: "no rule", expected: "exactly one" }],
     [
-      { duration: "audience: { alarm: { above: 5 Hz, below: 3 Hz } }" },
-      "2:20",
+      { title: "audience: { alarm: { above: 5 Hz, below: 3 Hz } }" },
+      "1:20",
       "audience.alarm",
       { found: "above and below", expected: "exactly one" },
     ],
@@ -239,7 +239,8 @@ protocols:
 
   it("is reported if it mixes sensor units", () => {
     const text = hall({
-      sensor: "sensor: { kind: episodes, every: 1 s, baseline: 20 °C, episode: { every: 1 h, lasts: 1 min } }",
+      sensor:
+        "sensor: { kind: episodes, every: 1 s, baseline: 20 °C, noise: 1, episode: { every: 1 h, lasts: 1 min, magnitude: [2, 5] } }",
       encoder: "encoder: { kind: level-hdc, range: [10 °C, 50 °C] }",
     });
     expect(problems(text)).toEqual([

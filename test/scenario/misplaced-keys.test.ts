@@ -8,7 +8,7 @@ nodes: { count: 3 }
 topology: line
 sensor: { kind: vibration, every: 10 s }
 encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
-protocols: { mqtt: , resonance: }
+protocols: { mqtt: , resonance: { threshold: 0.35 } }
 `;
 
 // One entry per problem with this override: [undefined] is a problem without a hint, and [] means that the scenario is valid.

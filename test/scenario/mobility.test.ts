@@ -18,7 +18,14 @@ const directory = projects()({
   "nan.ts": moduleWith("yield { atUs: 0, x: NaN, y: 0 };"),
   "jump.ts": moduleWith("yield { atUs: 0, x: 0, y: 0 }; yield { atUs: 1, x: 5, y: 0 };"),
 });
-const BASE = { title: "t", duration: "1 min", routing: "rpl", sensor: "vibration", protocols: { "send-all": {} } };
+const BASE = {
+  title: "t",
+  duration: "1 min",
+  radio: { listening: "lpl" },
+  routing: "rpl",
+  sensor: "vibration",
+  protocols: { "send-all": {} },
+};
 const WALK = { kind: "random-waypoint", speed: "1 m/s" };
 const FILE = { kind: "file", path: "t.csv" };
 const placement = { kind: "random", width: "20 m", height: "20 m" };

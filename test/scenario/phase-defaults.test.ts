@@ -6,7 +6,7 @@ const LINE = `
 duration: 6 h
 warmup: 3 h
 nodes: { count: 8, placement: { kind: line, spacing: 40 m } }
-radio: { kind: ieee802154, listening: { kind: lpl, interval: 60 s, phase: steered } }
+radio: { kind: ieee802154, listening: { kind: lpl, interval: 60 s, phase: steered, afterCorruptCopy: listen } }
 battery: cr2032
 traffic: { kind: periodic, every: 1 h, size: 10 B }
 protocols:

@@ -18,11 +18,12 @@ const RADIOS = Object.keys(radioCatalogue)
 
 /** A scenario with these topology or placement lines, starting at line 2. */
 function scenarioText(...place: readonly string[]): string {
-  return ["title: A", ...place, "sensor: vibration", "protocols: { send-all: }", ""].join("\n");
+  return ["title: A", ...place, "sensor: vibration", "protocols: { send-all: }", "duration: 1 h", ""].join("\n");
 }
 
+/** As it is stated, which shows the defaults that a question would hide. */
 function load(text: string): Scenario {
-  const result = parseScenario(text, { file: "a.yaml" });
+  const result = parseScenario(text, { file: "a.yaml", set: ["resolved=true"] });
   if (!result.ok) throw new Error(result.problems.map(formatProblem).join("\n"));
   return result.scenario;
 }

@@ -5,10 +5,12 @@ import { run } from "../../src/run/run.ts";
 import { parseScenario } from "../../src/scenario/load.ts";
 import { loadSweep } from "../../src/scenario/sweep/load-sweep.ts";
 import { runText } from "../support/scenarios.ts";
+import { withAnswers } from "./support.ts";
 
 const SITE = parse(`title: A first file
 duration: 30 min
 nodes: { count: 2, placement: { kind: line, spacing: 10 m } }
+radio: { listening: lpl }
 traffic: { kind: periodic, every: 5 min, size: 10 B }
 protocols: [send-all]
 `);
@@ -28,7 +30,10 @@ function expectRemedyToRun(site, refused = {}) {
   const alternatives = alternativesIn(problems[0].remedy);
   expect(alternatives).not.toEqual([]);
   for (const lines of alternatives) {
-    const sweep = loadSweep(stringify({ ...site, ...lines, nodes: { ...site.nodes, ...lines.nodes } }), FILE);
+    const sweep = loadSweep(
+      stringify(withAnswers({ ...site, ...lines, nodes: { ...site.nodes, ...lines.nodes } })),
+      FILE,
+    );
     expect(sweep.problems).toBeUndefined();
     const [{ metrics }] = Object.values(run(sweep.scenario({}).scenario, () => "").result.protocols);
     expect(metrics.deliveryRatio).toBeGreaterThan(0.8);

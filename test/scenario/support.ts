@@ -1,5 +1,7 @@
-/** Matchers for the problems that loading a scenario reports. */
+/** Matchers for the problems that loading a scenario reports, and the answers to its questions. */
 import { expect } from "vitest";
+import { parse } from "yaml";
+import { parseScenario } from "../../src/scenario/load.ts";
 
 /** The problems of a load result; none if it succeeded. */
 export const problemsIn = (result) => (result.ok ? [] : result.problems);
@@ -22,4 +24,17 @@ export interface ProblemDetails {
   readonly found?: string;
   readonly expected?: string;
   readonly hint?: string;
+}
+
+/** The lines that a question offers, each as the settings that it replaces; none for another problem. */
+export const answersIn = ({ hint = "" }): object[] =>
+  hint
+    .split("\n")
+    .slice(1)
+    .map((line) => parse(line));
+
+/** Settings with the first line of each of their questions pasted in. */
+export function withAnswers(settings: object): object {
+  const problems = problemsIn(parseScenario({ data: settings }, { file: "test.yaml" }));
+  return Object.assign({}, settings, ...problems.map((problem) => answersIn(problem)[0]));
 }

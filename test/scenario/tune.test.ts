@@ -1,10 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { openScenario } from "../../src/platform/node/scenario-file.ts";
 import { build } from "../../src/run/setup/build.ts";
-import { builtInScenario, parseScenario } from "../../src/scenario/load.ts";
+import { parseScenario } from "../../src/scenario/load.ts";
 import { loadSweep } from "../../src/scenario/sweep/load-sweep.ts";
 import { selectInSweep, selectionOverrides, selectProtocols } from "../../src/study/protocol-selection.ts";
 import { computeCacheKeys } from "../../src/study/store/cache-keys.ts";
+import { scenarioOf } from "../support/scenarios.ts";
+import { answersIn } from "./support.ts";
 
 const SITE = `title: Hall
 duration: 10 min
@@ -16,6 +18,8 @@ verdict: { by: lifetime, require: [pdr >= 95 %] }
 `;
 const TUNED = `${SITE}protocols: [mqtt-deadband, mqtt-sn, resonance]\ntune: auto\n`;
 const PLAIN = `${SITE}protocols:\n  - mqtt-sn\n  - resonance\n`;
+/** The questions that only a search would answer. */
+const ANSWERS = ["radio.listening=lpl", "protocols.resonance.threshold=0.35"];
 const withTune = (tune: string) => TUNED.replace("tune: auto", `tune: ${tune}`);
 
 function sweepOf(text: string, set: string[] = []) {
@@ -29,15 +33,15 @@ function problemsOf(text: string, set: string[] = []) {
   return loaded.ok ? [] : loaded.problems;
 }
 
-const keysOf = (text: string, set: string[] = []) => computeCacheKeys(builtInScenario(text, set), []);
+const keysOf = (text: string, set: string[] = []) => computeCacheKeys(scenarioOf(text, set), []);
 const codesOf = (text: string, set: string[] = []) =>
-  build(builtInScenario(text, set), () => "").diagnostics.map(({ code }) => code);
+  build(scenarioOf(text, set), () => "").diagnostics.map(({ code }) => code);
 
 describe("tune", () => {
   it("is switched on and off by overrides", () => {
-    expect(sweepOf(PLAIN).tune).toBeUndefined();
+    expect(sweepOf(PLAIN, ANSWERS).tune).toBeUndefined();
     expect(sweepOf(PLAIN, ["tune=auto"]).tune).toEqual({ narrowed: {}, budget: 1500, seeds: 24 });
-    expect(sweepOf(PLAIN, ["tune=auto", "tune=null"]).tune).toBeUndefined();
+    expect(sweepOf(PLAIN, ["tune=auto", "tune=null", ...ANSWERS]).tune).toBeUndefined();
     expect(sweepOf(TUNED, ["tune.budget=200"]).tune?.budget).toBe(200);
   });
 
@@ -82,7 +86,7 @@ describe("tune", () => {
   });
 
   it("fills in routing and filters, but not as written", () => {
-    const { settings, readable, written, placeholders } = builtInScenario(TUNED);
+    const { settings, readable, written, placeholders } = scenarioOf(TUNED);
     expect(settings).toMatchObject({ routing: "rpl", protocols: { "mqtt-deadband": { delta: 3 } } });
     expect(readable).toMatchObject({ routing: "rpl", protocols: { "mqtt-deadband": { delta: "3 Hz" } } });
     expect([written.routing, written.protocols]).toEqual([
@@ -90,17 +94,15 @@ describe("tune", () => {
       { "mqtt-deadband": {}, "mqtt-sn": {}, resonance: {} },
     ]);
     expect(placeholders).toEqual(["protocols.mqtt-deadband.delta"]);
-    expect(builtInScenario(TUNED, ["protocols.mqtt-deadband.delta=1 Hz"]).placeholders).toEqual([]);
-    expect(builtInScenario(TUNED, ["audience=sink", "protocols=[prediction]"]).placeholders).toHaveLength(1);
+    expect(scenarioOf(TUNED, ["protocols.mqtt-deadband.delta=1 Hz"]).placeholders).toEqual([]);
+    expect(scenarioOf(TUNED, ["audience=sink", "protocols=[prediction]"]).placeholders).toHaveLength(1);
     expect(parseScenario(TUNED, { file: "s.yaml", set: ["tune=null"] }).ok).toBe(false);
   });
 
   it("warns of a placeholder, also in a selection of protocols", () => {
-    const selected = selectProtocols(builtInScenario(TUNED), ["mqtt-deadband"]);
+    const selected = selectProtocols(scenarioOf(TUNED), ["mqtt-deadband"]);
     expect(codesOf(TUNED)).toContain("placeholder-filter");
-    expect(codesOf(TUNED, [...selectionOverrides(selected, selected.readable, "s.yaml")])).toContain(
-      "placeholder-filter",
-    );
+    expect(codesOf(TUNED, [...selectionOverrides(selected, "s.yaml")])).toContain("placeholder-filter");
     expect(codesOf(TUNED, ["protocols.mqtt-deadband.delta=3 Hz"])).not.toContain("placeholder-filter");
   });
 
@@ -114,8 +116,8 @@ describe("tune", () => {
     [["protocols=[resonance]"], "rpl"],
   ])("with %j, routing is %s, without a warning that it is unused", (set, routing) => {
     const all = [...set, "sensor.every=5 min"];
-    expect(builtInScenario(TUNED, all).settings.routing).toBe(routing);
-    const { diagnostics } = build(builtInScenario(TUNED, all), () => "");
+    expect(scenarioOf(TUNED, all).settings.routing).toBe(routing);
+    const { diagnostics } = build(scenarioOf(TUNED, all), () => "");
     expect(diagnostics.filter(({ path }) => path === "routing")).toEqual([]);
   });
 });
@@ -130,9 +132,9 @@ describe("a list of protocols", () => {
   it("is the mapping of these kinds, also under overrides", () => {
     const mapping = `${SITE}protocols: { mqtt-sn: { qos: 1 }, resonance: }`;
     const set = ["protocols.mqtt-sn.qos=1"];
-    expect(builtInScenario(PLAIN, set).readable).toEqual(builtInScenario(mapping).readable);
+    expect(scenarioOf(PLAIN, set).readable).toEqual(scenarioOf(mapping).readable);
     expect(keysOf(mapping, ["protocols=[mqtt-sn, resonance]", ...set])).toEqual(keysOf(mapping));
-    expect(sweepOf(PLAIN, ["protocols.mqtt-sn.qos=0,1"]).axes).toHaveLength(1);
+    expect(sweepOf(PLAIN, ["protocols.mqtt-sn.qos=0,1", ...ANSWERS]).axes).toHaveLength(1);
   });
 
   it.each([
@@ -141,7 +143,8 @@ describe("a list of protocols", () => {
     ["{ kind: mqtt }", "protocols[2]"],
     ["deadband", "protocols.deadband.delta"],
   ])("locates the error in a further entry %s", (entry, path) => {
-    expect(problemsOf(`${PLAIN}  - ${entry}\n`)).toMatchObject([{ path, line: 11, column: 5 }]);
+    const problems = problemsOf(`${PLAIN}  - ${entry}\n`).filter((problem) => answersIn(problem).length === 0);
+    expect(problems).toMatchObject([{ path, line: 11, column: 5 }]);
   });
 });
 
@@ -151,14 +154,14 @@ describe("a protocol's own encoder.dimensions", () => {
   it("resizes the scenario's encoder for it alone", () => {
     expect(keysOf(PLAIN, [`${OWN}=64`])).toEqual(keysOf(PLAIN, ["encoder.dimensions=64"]));
     const set = [`${OWN}=64`, "protocols.wide=resonance"];
-    const { protocols } = build(builtInScenario(PLAIN, set), () => "");
+    const { protocols } = build(scenarioOf(PLAIN, set), () => "");
     expect(protocols.map(({ encoder }) => encoder?.encoder.dimensions)).toEqual([undefined, 64, 384]);
     expect(codesOf(PLAIN, [`${OWN}=64`])).not.toContain("no-effect");
     expect(codesOf(PLAIN, ["protocols.mqtt-sn.encoder.dimensions=64"])).toContain("no-effect");
-    expect(sweepOf(PLAIN, [`${OWN}=32,64`]).axes[0].isChoice).toBe(true);
+    expect(sweepOf(PLAIN, [`${OWN}=32,64`, ...ANSWERS]).axes[0].isChoice).toBe(true);
   });
 
-  it.each([[`${OWN}=1`], ["encoder=null"]])("is refused with %s", (change) => {
-    expect(problemsOf(PLAIN, [`${OWN}=64`, change])).toMatchObject([{ path: OWN }]);
+  it.each([[`${OWN}=1`], ["resolved=true", "encoder=null"]])("is refused with %s", (...changes) => {
+    expect(problemsOf(PLAIN, [`${OWN}=64`, ...ANSWERS, ...changes])).toMatchObject([{ path: OWN }]);
   });
 });

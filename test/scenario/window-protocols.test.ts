@@ -9,16 +9,6 @@ const textOf = (sensor, protocols) =>
   `{ title: a, duration: 1 min, nodes: { count: 2 }, topology: line, sensor: ${sensor}, protocols: ${protocols} }`;
 
 describe("protocols with a windowed sensor", () => {
-  it("default to a binary payload, unlike with a scalar sensor", () => {
-    const protocols = "{ mqtt: , sn: mqtt-sn, explicit: { kind: coap, payload: json }, lorawan: }";
-    const payloads = (sensor) => {
-      const entries = Object.entries(scenarioOf(textOf(sensor, protocols)).settings.protocols);
-      return Object.fromEntries(entries.map(([name, { payload }]) => [name, payload]));
-    };
-    expect(payloads("bearing")).toEqual({ mqtt: "binary", sn: "binary", explicit: "json", lorawan: "float" });
-    expect(payloads("vibration")).toEqual({ mqtt: "json", sn: "json", explicit: "json", lorawan: "float" });
-  });
-
   it("align from recordings in the aligned preset, with or without an alignment setting", () => {
     const protocols = "{ resonance-aligned: , a: resonance-aligned, b: { kind: resonance-aligned, alignment: {} } }";
     const entries = Object.values(scenarioOf(textOf("bearing", protocols)).settings.protocols);

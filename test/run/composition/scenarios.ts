@@ -34,11 +34,13 @@ const { ieee802154: _, ...otherRadios } = catalogues.radios;
 const RADIOS = {
   ...Object.fromEntries(Object.keys(macModes).map((listening) => [listening, { kind: "ieee802154", listening }])),
   ...byKind(otherRadios),
-  // Without a preset, the protocols would choose between these two networks.
+  "sleepy-leaf": { kind: "ieee802154", listening: { kind: "sleepy-leaf", pollInterval: "5 s" } },
+  // Without a link or a preset, the list of protocols would choose the network.
+  wifi: { kind: "wifi", link: "esp-now" },
   lora: { kind: "lora", preset: "ShortFast" },
   lorawan: { kind: "lora", preset: "DR5" },
   "lorawan-adr": { kind: "lora", preset: "DR5", adaptive: true },
-  "wifi-awake": { kind: "wifi", sleep: "off" },
+  "wifi-awake": { kind: "wifi", link: "esp-now", sleep: "off" },
   links: undefined,
 };
 
@@ -164,9 +166,12 @@ export function protocolOf(row: Row): object {
   const model = catalogues.protocols[entry.kind];
   if (model === undefined) return entry;
   const hasWindows = row.workload === "bearing";
+  const floods = entry.route === "flood" || row.subscribers === "all" || row.gateways === "0";
   return {
     ...requiredSettings(model, row),
     ...("threshold" in model.parameters && { threshold: 0.02 }),
+    // Some laws let the nodes move, which asks for it.
+    ...(floods && "route" in model.parameters && { ttl: "auto" }),
     ...(row.scope !== "own" && model.parameters.filter?.members.scope && { filter: { scope: row.scope } }),
     ...(hasWindows && "of" in model.parameters && "delta" in model.parameters && { of: "features", delta: 0.2 }),
     ...{
@@ -245,7 +250,7 @@ function smallBatteryOf(row: Row): object {
   const currentA = plainCurrentsA.get(radio)!;
   const isSolar = row.battery === "solar";
   const chargeC = currentA * Number.parseFloat(periods(row, isSolar ? 4 : 15));
-  const solar = { panel: `${(currentA * PANEL_W_PER_A).toFixed(9)} W`, latitude: 0 };
+  const solar = { panel: `${(currentA * PANEL_W_PER_A).toFixed(9)} W`, latitude: 0, clearness: "50 %" };
   return { kind: "linear", capacity: `${(chargeC / 3.6).toFixed(9)} mAh`, ...(isSolar && { solar }) };
 }
 

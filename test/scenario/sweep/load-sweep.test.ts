@@ -12,7 +12,7 @@ import { hasKind } from "../../support/kinds.ts";
 import { loadedData } from "../loaded-data.ts";
 import { type ProblemDetails, problemAt, problemsIn } from "../support.ts";
 
-const HALL = `title: Ten machines
+const HALL = `duration: 1 h
 seed: hall-1
 nodes: { count: 10 }
 topology: { kind: line }

@@ -126,7 +126,7 @@ describe("TCP", () => {
 
   it("keeps its names over several hops, also where secured fragments are decoded again", () => {
     const far = WPAN.replace("grid, spacing: 10 m", "line, spacing: 40 m").replace("count: 3", "count: 6");
-    const secured = tracedText(`${far}security: link\nprotocols: { mqtt: { qos: 1 } }`).rows;
+    const secured = tracedText(`${far}security: link\nprotocols: { mqtt: { qos: 1, payload: json } }`).rows;
     const packet = ({ text }) => text.replace(/, (fragment|link retry).*/, "");
     const forwarded = named(secured, "frame queued").filter(
       ({ about, cause, text }) =>

@@ -61,7 +61,7 @@ describe.runIf(hasKind("csv"))("readings just above a limit", () => {
   });
 
   it("raise no alarm if the scenario rounds them", () => {
-    const { mqtt } = runProtocols("{ mqtt: { decimals: 2 } }");
+    const { mqtt } = runProtocols("{ mqtt: { payload: json, decimals: 2 } }");
     expect(mqtt!.metrics.missedEvents).toBe(ALARMS);
   });
 });

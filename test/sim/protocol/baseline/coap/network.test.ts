@@ -103,7 +103,7 @@ protocols: { coap: }
 
   it("measures the RTT again if the first one exceeded the sampling period", () => {
     const slowStart = "faults=[{ kind: delayed, who: gateways, by: 1800 ms, at: 0 s, for: 3 s }]";
-    const { metrics } = runText(EVERY_SECOND, [slowStart]).protocols.coap;
+    const { metrics } = runText(EVERY_SECOND, [slowStart, "protocols.coap.payload=json"]).protocols.coap;
     // The fault reorders one notification.
     expect(metrics.deliveries + metrics.facts.outdated).toBe(metrics.transmissions);
     expect(metrics.droppedAtSource).toBe(0);

@@ -25,9 +25,16 @@ const isPing = ({ type, attempt, payload }: FrameEvent) =>
 /** Runs a small version of the shipped scenario, with the same QoS and keep-alive on both sides. */
 function compare({ qos = 1, keepAliveS = 60, seed = "first" }, ...changes: string[]) {
   const set = [
-    ...["duration=5 min", `nodes.count=${NODES}`, `seed=${seed}`],
+    ...[
+      "duration=5 min",
+      "warmup=0 s",
+      "routing=known",
+      "radio.leaves={ kind: sleepy-leaf, pollInterval: 5 s }",
+      `nodes.count=${NODES}`,
+      `seed=${seed}`,
+    ],
     `protocols.mqtt-js.env={ QOS: ${qos}, KEEPALIVE_S: ${keepAliveS} }`,
-    `protocols.mqtt={ qos: ${qos}, keepAlive: ${keepAliveS} s }`,
+    `protocols.mqtt={ qos: ${qos}, keepAlive: ${keepAliveS} s, payload: json }`,
     ...changes,
   ];
   const pings = { "mqtt-js": 0, mqtt: 0 };

@@ -1,0 +1,164 @@
+// The questions that a scenario must answer. SITE has none open, and each case changes some of its sections.
+import { describe, expect, it } from "vitest";
+import { parse, stringify } from "yaml";
+import { parseScenario } from "../../../src/scenario/load.ts";
+import { loadSweep } from "../../../src/scenario/sweep/load-sweep.ts";
+import { protocolSettings } from "../../../src/scenario/tune/protocol-settings.ts";
+import { overridesWithoutTuning } from "../../../src/scenario/tune/tune-defaults.ts";
+import { answersIn, problemsIn, withAnswers } from "../support.ts";
+
+const SITE = parse(`
+duration: 2 h
+nodes: { count: 4, placement: { kind: line, spacing: 30 m } }
+radio: { listening: lpl }
+sensor: { kind: vibration, baseline: 50 Hz }
+protocols: [mqtt]
+verdict: { require: [pdr >= 95 %] }
+`);
+const MOVING =
+  "nodes: { count: 4, placement: { kind: random, width: 50 m, height: 50 m }, mobility: { kind: gauss-markov, speed: 1 m/s } }";
+const TWO_GATEWAYS = "nodes: { count: 4, gateways: 2, placement: { kind: line, spacing: 30 m } }";
+const SOLAR = "{ solar: { panel: 0.1 W, latitude: 52 } }";
+const TEXTS = "sensor: { kind: text, machine: { every: 1 min } }";
+
+/** SITE with these sections replaced; one without a value is left out. */
+function siteWith(...lines: readonly string[]) {
+  const sections = Object.entries({ ...SITE, ...parse(lines.join("\n")) });
+  return Object.fromEntries(sections.filter(([, value]) => value !== null));
+}
+const load = (site: object, set: readonly string[] = []) => parseScenario(stringify(site), { file: "site.yaml", set });
+const askedOf = (site: object, set?: readonly string[]) => problemsIn(load(site, set)).map(({ path }) => path);
+
+const CASES: readonly (readonly [path: string, lines: readonly string[], isSearched: boolean])[] = [
+  ["radio.listening", ["radio:"], true],
+  ["radio.listening", ["radio: { txPower: 4 dBm }", "audience: all"], true],
+  ["radio.listening.pollInterval", ["radio: { listening: sleepy-leaf }", "audience: all"], true],
+  [
+    "radio.leaves.pollInterval",
+    [
+      "radio: { listening: lpl, leaves: sleepy-leaf }",
+      "traffic: { kind: poisson, every: 1 min, size: 8 B, from: gateways, to: random }",
+    ],
+    true,
+  ],
+  ["protocols.resonance.threshold", ["protocols: [mqtt, resonance]"], true],
+  ["protocols.resonance.threshold", ["sensor: vibration", "protocols: [resonance]"], true],
+  ["protocols.resonance.threshold", ["protocols: { resonance: { threshold: 0.1 } }"], false],
+  ["protocols.resonance.threshold", ["sensor: vibration", "protocols: { resonance: { threshold: 0.1 } }"], false],
+  [
+    "protocols.own.threshold",
+    ["sensor: vibration", "protocols: { own: { kind: resonance, encoder: level-hdc } }"],
+    true,
+  ],
+  ["routing", ["faults: [{ who: node-2, at: 1 h }]"], true],
+  ["routing", [TWO_GATEWAYS, "faults: [{ who: gateways, pick: 1, at: 1 h }]"], true],
+  ["routing", [MOVING], true],
+  ["protocols.send-all.ttl", [MOVING, "protocols: { send-all: { route: flood } }"], true],
+  ["sensor.noise", ["sensor: { kind: vibration, baseline: 4 °C }"], false],
+  [
+    "sensor.episode.magnitude",
+    ["sensor: { kind: episodes, every: 1 min, baseline: 4, noise: 0.1, episode: { every: 1 h, lasts: 5 min } }"],
+    false,
+  ],
+  ["battery.solar.clearness", [`battery: ${SOLAR}`], false],
+  [
+    "nodes.groups[0].battery.solar.clearness",
+    [`nodes: { count: 4, placement: line, groups: [{ who: [node-1], battery: ${SOLAR} }] }`],
+    false,
+  ],
+  ["encoder", [TEXTS, "protocols: [resonance]"], false],
+  ["duration", ["duration:"], false],
+];
+
+describe.each(CASES)("the question of %s, for %j", (path, lines, isSearched) => {
+  const site = siteWith(...lines);
+
+  it("is the only problem, and each of its lines loads", () => {
+    expect(askedOf(site)).toEqual([path]);
+    const answers = answersIn(load(site).problems[0]);
+    expect(answers).not.toEqual([]);
+    for (const answer of answers) expect(askedOf({ ...site, ...answer })).toEqual([]);
+  });
+
+  it(isSearched ? "is left to a search" : "is asked under tune too", () => {
+    expect(askedOf(site, ["tune=auto"])).toEqual(isSearched ? [] : [path]);
+    if (!isSearched) return;
+    // A sweep without the search simulates what a single run does, so it must load too.
+    const untuned = overridesWithoutTuning(load(site, ["tune=auto"]).scenario);
+    expect(askedOf(site, ["tune=auto", ...untuned])).toEqual([]);
+  });
+});
+
+describe("no question", () => {
+  it.each([
+    ["SITE itself", []],
+    ["a radio without listening modes", ["radio: wifi"]],
+    ["links without a radio", ["radio:", "nodes: { count: 4 }", "topology: line"]],
+    ["relays on mains power", ["radio:", "nodes: { count: 4, mains: relays, placement: line }"]],
+    ["protocols that each have their own mode", ["radio:", "protocols: { mqtt: { radio: { listening: tsch } } }"]],
+    ["leaves that only send", ["radio: { listening: sleepy-leaf }"]],
+    ["the filters of compare", ["protocols:", "compare: { deadband: 5 Hz }"]],
+    [
+      "a share of a stated range",
+      ["encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }", "protocols: { resonance: { threshold: 0.1 } }"],
+    ],
+    ["the threshold of texts", [TEXTS, "encoder: letter-grams", "protocols: [resonance]"]],
+    ["the loss of the only gateway", ["faults: [{ who: gateways, at: 1 h }]"]],
+    ["the loss of a leaf", ["faults: [{ who: leaves, at: 1 h }]"]],
+    ["a fault that stops nobody", ["faults: [{ kind: jammed, at: 1 h, for: 1 min }]"]],
+    [
+      "the loss of a relay under a flood",
+      ["faults: [{ who: node-2, at: 1 h }]", "protocols: { send-all: { route: flood } }"],
+    ],
+    ["a recording without a duration", ["duration:", "sensor: published-vibration"]],
+  ])("concerns %s", (_, lines) => {
+    expect(askedOf(siteWith(...lines))).toEqual([]);
+  });
+});
+
+describe("several questions", () => {
+  const OPEN = siteWith(
+    "duration:",
+    MOVING,
+    "radio: { leaves: sleepy-leaf }",
+    "audience: all",
+    `battery: ${SOLAR}`,
+    "sensor: { kind: vibration, baseline: 4 °C }",
+    "protocols: [mqtt, resonance]",
+  );
+
+  it("come in one refusal, and their lines do not undo each other", () => {
+    expect(askedOf(OPEN).toSorted()).toEqual([
+      "battery.solar.clearness",
+      "duration",
+      "protocols.resonance.threshold",
+      "protocols.resonance.ttl",
+      "radio.leaves.pollInterval",
+      "radio.listening",
+      "routing",
+      "sensor.noise",
+    ]);
+    expect(askedOf(withAnswers(OPEN))).toEqual([]);
+  });
+
+  it("come together with a mistake in a protocol", () => {
+    expect(askedOf(siteWith("radio:", "protocols: { mqtt: { qos: 7 } }")).toSorted()).toEqual([
+      "protocols.mqtt.qos",
+      "radio.listening",
+    ]);
+  });
+
+  it("are asked once in a sweep, with their lines even where a variant implies the radio", () => {
+    const site = siteWith("radio:", "sweep: { variants: { layout: { line: {}, ring: { topology: ring } } } }");
+    const { problems } = loadSweep(stringify(site), { file: "site.yaml" });
+    expect(problems.map(({ path }) => path)).toEqual(["radio.listening"]);
+    expect(loadSweep(stringify({ ...site, ...answersIn(problems[0])[0] }), { file: "site.yaml" }).ok).toBe(true);
+  });
+});
+
+it("under tune, neither an open question nor a derived value counts as written, so the search may change it", () => {
+  const { scenario } = load(siteWith("radio:", "protocols: { resonance: { route: flood } }", "tune: auto"));
+  const { isWritten } = protocolSettings(scenario, "resonance");
+  const paths = ["radio.listening", "threshold", "ttl", "vector", "route"];
+  expect(paths.filter(isWritten)).toEqual(["route"]);
+});

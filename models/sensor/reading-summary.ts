@@ -1,5 +1,6 @@
 /** What a sensor's readings are like, as far as an encoder's range and an alarm's hysteresis follow from that. */
 
+import { exceedsDeadband } from "../base/encoder.ts";
 import { isInAlarm, type LevelLimits } from "../base/limit-alarm.ts";
 import { sumBy } from "../base/sums.ts";
 
@@ -12,6 +13,8 @@ export interface ReadingSummary {
   readonly noiseBand: number;
   /** The median of the readings that are no alarm; `undefined` if all are. */
   usualReading(limits: LevelLimits): number | undefined;
+  /** Of recorded readings, the largest change that a deadband withholds, and the smallest that it sends. */
+  changesAround?(deadband: number): readonly [withheld: number, sent: number];
 }
 
 /** The summary of a signal that leaves its baseline now and then. */
@@ -52,11 +55,24 @@ export function summariseRecordings(recordings: readonly Float64Array[]): Readin
       const usual = sorted.filter((value) => !isInAlarm(value, limits, false));
       return usual.length === 0 ? undefined : quantile(usual, 0.5);
     },
+    changesAround(deadband) {
+      let withheld = 0;
+      let sent = Number.POSITIVE_INFINITY;
+      for (let from = 0, to = 0; from < sorted.length; from++) {
+        while (to < sorted.length && !exceedsDeadband(sorted[to] - sorted[from], deadband)) to++;
+        withheld = Math.max(withheld, sorted[to - 1] - sorted[from]);
+        if (to < sorted.length) sent = Math.min(sent, sorted[to] - sorted[from]);
+      }
+      return [withheld, sent];
+    },
   };
 }
 
 /** The range that covers these readings with their noise, rounded outwards to a hundredth of its width or less. */
-export function coveringRange(summaries: readonly ReadingSummary[], leastWidth = 0): readonly [number, number] {
+export function coveringRange(
+  summaries: readonly Pick<ReadingSummary, "low" | "high" | "noiseBand">[],
+  leastWidth = 0,
+): readonly [number, number] {
   const low = Math.min(...summaries.map(({ low, noiseBand }) => low - noiseBand));
   const high = Math.max(...summaries.map(({ high, noiseBand }) => high + noiseBand));
   // A constant signal without noise has no scale of its own.

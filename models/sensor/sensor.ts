@@ -37,6 +37,16 @@ export interface SensorSeries extends SampleSymbols {
   readonly traffic?: Traffic | undefined;
   /** Set if gaps of any length are normal, and do not mean missing data. */
   readonly hasRandomGaps?: true | undefined;
+  /** The test alarms that were added to its readings, in time order. */
+  readonly tests?: readonly AlarmTest[] | undefined;
+}
+
+/** The time of a test alarm. */
+export interface AlarmTest {
+  readonly fromUs: number;
+  readonly untilUs: number;
+  /** The fault that begins with it, if any: "gateway-1 down". */
+  readonly fault?: string;
 }
 
 /** The messages of a traffic generator. */
@@ -126,6 +136,8 @@ export interface Sensor extends SampleSymbols {
   readonly periodUs: number;
   /** Mean time from the start of one episode to that of the next, if each series keeps all its episodes in memory. */
   readonly episodeCycleUs?: number | undefined;
+  /** The time over which its episodes build up, unless they jump. */
+  readonly riseUs?: number | undefined;
   /** Set for a traffic generator. */
   readonly traffic?: Traffic | undefined;
   /** The ground truth of `signal`. Protocols and encoders never get it. */

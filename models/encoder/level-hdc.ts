@@ -42,6 +42,11 @@ const parameters = describe({
     minimum: 2,
     optional: true,
   }),
+  deadband: quantity("sensor", {
+    doc: "The deadband that the protocol's threshold stands for, if the threshold was moved between two steps of a log. A threshold in the sensor's unit writes it.",
+    exclusiveMinimum: 0,
+    optional: true,
+  }),
   ...modelCostSettings,
 });
 

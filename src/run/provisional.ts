@@ -28,8 +28,13 @@ export function describeSite({ scenario, lastFork, world }: BuiltScenario) {
 
 /** A protocol's result with the description of its filter. */
 export function withFilter(built: BuiltScenario, name: string, result: ProtocolResult): ProtocolResult {
-  const { encoder } = built.protocols.find((protocol) => protocol.name === name)!;
-  const filter = describeFilter(built.lastFork ?? built.scenario, name, encoder?.encoder);
+  const { encoder, equalDeadband } = built.protocols.find((protocol) => protocol.name === name)!;
+  const filter = describeFilter(
+    built.lastFork ?? built.scenario,
+    name,
+    encoder?.encoder,
+    built.lastFork ? undefined : equalDeadband,
+  );
   return { ...result, ...(filter && { filter }) };
 }
 

@@ -793,6 +793,7 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
   ],
   "0.17.0": [
     "A projected current leaves out what its node drew by chance, so the first death is no longer too early.",
+    { onlyWith: ["logs"], text: "A deadband never sends a change that equals it. Rounding used to decide such a tie." },
     {
       onlyWith: ["logs"],
       text: "A file that is not UTF-8 is no longer read as ISO 8859-1, which changes its names and texts. Binary IDs in Parquet files no longer merge into one node.",

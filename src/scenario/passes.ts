@@ -6,7 +6,8 @@ import { findDeadbandThresholds, fitThresholds, type WrittenDeadband } from "./d
 import { deriveGateways, deriveSettings, deriveWarmup } from "./defaults/derive.ts";
 import { findQuestions, type Question } from "./defaults/questions.ts";
 import { type SensorFacts, Site } from "./defaults/site.ts";
-import { deriveEncoder, deriveVectors } from "./defaults/vectors.ts";
+import { deriveTestAlarms } from "./defaults/test-alarms.ts";
+import { deriveEncoder, deriveVectors, moveBetweenSteps } from "./defaults/vectors.ts";
 import type { FreeSettings, MutableSettings } from "./description.ts";
 import { takeNetworkOverrides } from "./network-overrides.ts";
 import { takeOwnDimensions } from "./own-dimensions.ts";
@@ -100,6 +101,8 @@ const PASSES: { readonly [name: string]: Pass } = {
   askAndDerive(draft) {
     const { site, deadbands, filtered = [] } = draft;
     if (site === undefined) return;
+    deriveTestAlarms(site);
+    moveBetweenSteps(site, deadbands);
     deriveEncoder(site, deadbands);
     draft.questions = findQuestions(site, filtered);
     deriveSettings(site);

@@ -73,7 +73,8 @@ export function diagnosticFields(diagnostics: readonly Diagnostic[]) {
 
 /** Whether it is a note that many sound runs have. Scripts test `warnings` for being empty, so that field leaves it out. */
 export function isRoutine({ code, level }: Diagnostic): boolean {
-  return ["deaths-projected", "mixed-encoders", "relays-surveyed", "worst-node"].includes(code) && level === "note";
+  const routine = ["deaths-projected", "mixed-encoders", "relays-surveyed", "slowest-alarm", "worst-node"];
+  return routine.includes(code) && level === "note";
 }
 
 /** Drops exact repetitions. */

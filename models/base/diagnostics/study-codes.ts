@@ -62,8 +62,8 @@ export const STUDY_CODES = {
   "coarser-filter": {
     level: "warning",
     cause:
-      "The last row of `compare` aligns its vectors in the board's RAM. That limits their dimensions, and so the number of steps into which they divide `encoder.range`.",
-    remedy: "Narrow `encoder.range`, raise `compare.deadband`, or use a board with more RAM.",
+      "A protocol aligns its vectors in the board's RAM, which limits the number of steps into which they divide `encoder.range`. Or many changes of a log lie nearer to the deadband than one such step.",
+    remedy: "Narrow `encoder.range`, raise the deadband, or use a board with more RAM.",
   },
   "unequal-filters": {
     level: "warning",

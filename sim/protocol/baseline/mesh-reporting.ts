@@ -3,6 +3,7 @@
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { formatInUnit } from "../../../models/base/durations.ts";
 import { type Codeword, codewordBytes, restoreCodeword } from "../../../models/base/encoder.ts";
+import type { LevelLimits } from "../../../models/base/limit-alarm.ts";
 import { describe, type Quantity, quantity, type Values, variant } from "../../../models/base/parameters.ts";
 import { US_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
 import type { Host, PlainData, SampleBlock, Work } from "../../host.ts";
@@ -10,6 +11,7 @@ import type { Comparison } from "../framework/change-comparison.ts";
 import { type Heartbeat, type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
 import { timeOfDayUs } from "../framework/timestamp-generator.ts";
 import { floodParameters, heartbeatUs, meshHeartbeats } from "../gossip/settings.ts";
+import { crossedLimitsOf, crossesLimit } from "../semantic-filter/crossings.ts";
 import { exceedsThreshold, type SemanticFilterRule } from "../semantic-filter/semantic-filter.ts";
 import { requireEncoder, THRESHOLD_PARAMETER, thresholdNotes } from "../semantic-filter/settings.ts";
 import { DELTA_PARAMETER } from "./mqtt/settings.ts";
@@ -132,6 +134,8 @@ export interface ReportingPolicy {
   readonly sampleWork: Work;
   /** Set for generated traffic: every sample is sent, and its value is the payload size in bytes. */
   readonly isTraffic?: true;
+  /** The limits whose crossings a node reports whatever else selects its readings. */
+  readonly crossedOf?: (node: string) => LevelLimits | undefined;
 }
 
 /**
@@ -154,6 +158,10 @@ export function resolveReportingPolicy(
       );
     return { filter: undefined, maxIntervalUs: undefined, sampleWork: deadbandWork(undefined), isTraffic: true };
   }
+  return { ...selectionOf(report, context), crossedOf: (node) => crossedLimitsOf(context, node) };
+}
+
+function selectionOf(report: ReportSetting, context: ProtocolContext): ReportingPolicy {
   if (report.kind === "clock")
     return { filter: undefined, maxIntervalUs: report.interval, sampleWork: deadbandWork(undefined) };
   const maxIntervalUs = heartbeatUs(report, context);
@@ -168,7 +176,10 @@ export function resolveReportingPolicy(
 /** Describes the setting for the user. */
 export function reportNotes(report: ReportSetting, context: ProtocolContext): readonly string[] {
   if (context.trafficBytes !== undefined) return [];
-  if (report.kind === "clock") return ["Readings are sent periodically: alarms between readings are missed."];
+  if (report.kind === "clock")
+    return context.reportTimes?.sendsCrossings
+      ? []
+      : ["Readings are sent periodically: alarms between readings are missed."];
   if (report.kind === "semantic")
     return thresholdNotes(report.threshold, requireEncoder("A semantic filter", context), context);
   return [
@@ -202,7 +213,7 @@ export type MeshReporterState = {
   readonly lastStampS: number;
   /** Last timestamp before a memory loss, so that timestamps stay unique. */
   readonly usedStampS?: number;
-  readonly choice: { readonly isForced: boolean; readonly filter: PlainData };
+  readonly choice: { readonly isForced: boolean; readonly isInAlarm?: true; readonly filter: PlainData };
   readonly clock: PlainData;
 };
 
@@ -213,6 +224,9 @@ export class MeshReporter {
   /** Whether the next reading is due regardless of value. */
   #isForced: boolean;
   readonly #sendsAll: boolean;
+  readonly #crossed: LevelLimits | undefined;
+  /** Of the last reported reading, if crossings are sent. */
+  #isInAlarm: boolean;
   /** Forces the next report regardless of value. */
   readonly #timer: PeriodicTimer | undefined;
   readonly #usedStampS: number;
@@ -221,7 +235,7 @@ export class MeshReporter {
   /** @param scaledUs scales the maximum report interval to current conditions */
   constructor(
     host: Host,
-    { filter, maxIntervalUs, isTraffic }: ReportingPolicy,
+    { filter, maxIntervalUs, isTraffic, crossedOf }: ReportingPolicy,
     saved?: MeshReporterState,
     scaledUs = (us: number) => us,
   ) {
@@ -229,6 +243,8 @@ export class MeshReporter {
     this.#filter = filter?.(saved?.choice?.filter);
     this.#isForced = saved?.choice?.isForced ?? true;
     this.#sendsAll = isTraffic === true;
+    this.#crossed = crossedOf?.(host.name);
+    this.#isInAlarm = saved?.choice?.isInAlarm ?? false;
     const clock = saved?.clock ?? undefined;
     if (maxIntervalUs !== undefined && !isTraffic)
       this.#timer = new PeriodicTimer(host, REPORT_TIMER, "report interval", () => scaledUs(maxIntervalUs), clock);
@@ -242,9 +258,11 @@ export class MeshReporter {
 
   /** See {@link ProtocolNode.scanSamples}. */
   scan({ values, labels }: SampleBlock, from: number, to: number): number {
-    if (!this.#isForced && this.#filter === undefined) return to;
-    for (let i = from; i < to; i++)
-      if (this.#isForced ? Number.isFinite(values[i]) : this.#filter!.isDue(values[i], labels[i])) return i;
+    if (!this.#isForced && (this.#filter ?? this.#crossed) === undefined) return to;
+    for (let i = from; i < to; i++) {
+      const isSelected = this.#isForced ? Number.isFinite(values[i]) : this.#filter?.isDue(values[i], labels[i]);
+      if (isSelected || crossesLimit(values[i], this.#crossed, this.#isInAlarm)) return i;
+    }
     return to;
   }
 
@@ -261,12 +279,14 @@ export class MeshReporter {
   report({ values, labels }: SampleBlock, index: number, takenAtUs: number): number {
     if (this.#isForced && this.#filter?.isDue(values[index], labels[index]) === false)
       this.#host.sessionEvent?.("heartbeat");
+    const isBetweenReports = !this.#isForced && this.#filter === undefined;
     this.#isForced = this.#sendsAll;
+    if (crossesLimit(values[index], this.#crossed, this.#isInAlarm)) this.#isInAlarm = !this.#isInAlarm;
     this.#filter?.published(values[index], labels[index]);
     // Desynchronise nodes that boot together after their first report.
     if (this.#lastStampS === 0) this.#timer?.restart(this.#host.random());
-    else if (this.#filter === undefined) this.#timer?.restartInPhase();
-    else this.#timer?.restart();
+    else if (this.#filter !== undefined) this.#timer?.restart();
+    else if (!isBetweenReports) this.#timer?.restartInPhase();
     const takenS = Math.floor(timeOfDayUs(this.#host, takenAtUs) / US_PER_S);
     this.#lastStampS = Math.max(this.#lastStampS + 1, this.#usedStampS + 1, takenS);
     return this.#lastStampS;
@@ -281,7 +301,8 @@ export class MeshReporter {
 
   snapshot(): MeshReporterState {
     const clock = this.#timer?.snapshot() ?? null;
-    const choice = { isForced: this.#isForced, filter: this.#filter?.snapshot() ?? null };
+    const alarm = this.#isInAlarm && { isInAlarm: true as const };
+    const choice = { isForced: this.#isForced, ...alarm, filter: this.#filter?.snapshot() ?? null };
     return { lastStampS: this.#lastStampS, usedStampS: this.#usedStampS, choice, clock };
   }
 }

@@ -1,9 +1,11 @@
 /** Rules that select the samples to publish (all, or by deadband), and their processing cost. */
 
+import { exceedsDeadband } from "../../../models/base/encoder.ts";
 import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
 import type { Host, PlainData, SampleBlock, Work } from "../../host.ts";
 import type { Comparison } from "../framework/change-comparison.ts";
 import type { ProtocolContext } from "../framework/protocol-model.ts";
+import { withAlarmCheckWork } from "../semantic-filter/crossings.ts";
 import type { Batch } from "./batch.ts";
 import { RECENT_TEXTS_MAX, type RepeatSettings, repeatNote } from "./text-repeats.ts";
 import { type DeadbandSettings, resolveWindowCodec, windowNotes } from "./window-codec.ts";
@@ -11,9 +13,6 @@ import { type DeadbandSettings, resolveWindowCodec, windowNotes } from "./window
 const NO_WORK: Work = { operations: 0, bytes: 0 };
 /** Subtraction, absolute value and comparison on two doubles. */
 const DEADBAND_WORK: Work = { operations: 3, bytes: 16 };
-
-/** A reading is compared with a low and a high limit, two doubles. */
-const LIMITS_WORK: Work = { operations: 2, bytes: 16 };
 
 /** FNV-1a: one XOR and one multiplication per byte. */
 const HASH_OPERATIONS = 2;
@@ -39,17 +38,6 @@ export function deadbandWork(
   // A look-up in a hash table finds the time of the last publication, whose age is checked like a deadband.
   const age = within === undefined ? NO_WORK : DEADBAND_WORK;
   return { operations: perByte * bytes + 1 + age.operations, bytes: bytes + 8 + age.bytes };
-}
-
-/** Adds the cost of checking alarm limits, if there are any and the node may defer reports. */
-export function withAlarmCheckWork(
-  work: Work,
-  defersReports: boolean,
-  { alarmOf }: Pick<ProtocolContext, "alarmOf">,
-): Work {
-  if (!defersReports || alarmOf === undefined) return work;
-  const { operations, bytes } = LIMITS_WORK;
-  return { ...work, operations: work.operations + operations, bytes: work.bytes + bytes };
 }
 
 /** Total per-sample cost for a node that publishes samples singly or in batches. */
@@ -110,7 +98,8 @@ export class ReportRule {
   /** Whether to publish a sample: always the first, never a non-finite one. Pure. */
   isDue(value: number): boolean {
     if (!Number.isFinite(value)) return false;
-    return this.#delta === undefined || this.#last === undefined || this.#distance(value, this.#last) > this.#delta;
+    if (this.#delta === undefined || this.#last === undefined) return true;
+    return exceedsDeadband(this.#distance(value, this.#last), this.#delta);
   }
 
   /** See {@link Comparing.compare}. */

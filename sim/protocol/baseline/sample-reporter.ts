@@ -114,7 +114,7 @@ export class SampleReporter {
   }
 
   #isDue(value: number, ordinal: number): boolean {
-    return this.#isWanted(value, ordinal) && this.#rule.isDue(value);
+    return this.#isWanted(value, ordinal) && (this.#rule.isDue(value) || this.#rateLimiter.isCrossing(value));
   }
 
   #isWanted(value: number, ordinal: number): boolean {

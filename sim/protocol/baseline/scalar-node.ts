@@ -103,7 +103,8 @@ export class ScalarNode extends BaseNode {
   }
 
   override scanSamples(block: SampleBlock, from: number, to: number): number {
-    return this.#rateLimiter.isHolding ? from : this.#rule.scan(block, from, to);
+    if (this.#rateLimiter.isHolding) return from;
+    return this.#rateLimiter.findCrossing(block, from, this.#rule.scan(block, from, to));
   }
 
   compare(value: number): Comparison | undefined {
@@ -119,7 +120,7 @@ export class ScalarNode extends BaseNode {
   }
 
   #report(value: number, ordinal: number, takenAtUs: number): void {
-    if (!this.#rule.take(value)) {
+    if (!this.#rule.take(value) && !this.#rateLimiter.isCrossing(value)) {
       this.#rateLimiter.supersede(value);
       return;
     }

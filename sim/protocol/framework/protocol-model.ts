@@ -35,6 +35,8 @@ export interface ReportTimes {
   readonly apartUs: number;
   /** Maximum interval between a live node's messages, µs; `undefined` for no limit. */
   readonly silenceUs: number | undefined;
+  /** Whether a reading that starts or ends an alarm passes the filter. Default: no. */
+  readonly sendsCrossings?: boolean;
 }
 
 /** An alarm condition: outside [low, high], or a change of `change` within `withinUs`. */

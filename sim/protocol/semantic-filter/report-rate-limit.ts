@@ -6,9 +6,11 @@
 import { isInAlarm, type LevelLimits } from "../../../models/base/limit-alarm.ts";
 import { RateOfChangeAlarm } from "../../../models/base/rate-of-change-alarm.ts";
 import { US_PER_MS } from "../../../models/base/units.ts";
-import type { Host, PlainData } from "../../host.ts";
+import type { Host, PlainData, SampleBlock } from "../../host.ts";
 import type { AlarmLimits, ReportTimes } from "../framework/protocol-model.ts";
 import { TIMER } from "../framework/timers.ts";
+import type { AlarmContext } from "./crossings.ts";
+import { crossedLimitsOf, crossesLimit } from "./crossings.ts";
 
 /** Our choice: delays the heartbeat so that a reading due at the same time replaces it. */
 const HEARTBEAT_GRACE_US = 1_000_000;
@@ -29,17 +31,18 @@ export interface RateLimitSettings {
   readonly apartUs: number;
   /** Alarm limits by node name, if any. */
   readonly alarmOf?: ((node: string) => AlarmLimits | undefined) | undefined;
+  /** The limits whose crossings pass the filter, by node name. */
+  readonly crossedOf?: (node: string) => LevelLimits | undefined;
 }
 
 /**
  * Derives the settings from the scenario.
  * @param reports only `changes` are rate-limited
  */
-export function rateLimitSettings(
-  { reportTimes, alarmOf }: { readonly reportTimes?: ReportTimes } & Pick<RateLimitSettings, "alarmOf">,
-  reports: "changes" | "samples",
-): RateLimitSettings {
-  return { apartUs: reports === "samples" ? 0 : (reportTimes?.apartUs ?? 0), alarmOf };
+export function rateLimitSettings(context: AlarmContext, reports: "changes" | "samples"): RateLimitSettings {
+  const { reportTimes, alarmOf } = context;
+  if (reports === "samples") return { apartUs: 0, alarmOf };
+  return { apartUs: reportTimes?.apartUs ?? 0, alarmOf, crossedOf: (node) => crossedLimitsOf(context, node) };
 }
 
 /** `now`: an alarm starts or ends. `soon`: may be batched. `later`: held. */
@@ -74,6 +77,7 @@ export class ReportRateLimiter {
   readonly #host: LimiterHost;
   readonly #minIntervalUs: number;
   readonly #limits: AlarmLimits | undefined;
+  readonly #crossed: LevelLimits | undefined;
   readonly #rateAlarm: RateOfChangeAlarm | undefined;
   /** End of the alarm for the last classified reading, µs; 0 if none. */
   #latestAlarmUntilUs: number;
@@ -81,13 +85,14 @@ export class ReportRateLimiter {
   #reportedAlarmUntilUs: number | undefined;
   #held: Change | undefined;
 
-  constructor({ apartUs, alarmOf }: RateLimitSettings, host: LimiterHost, state?: PlainData) {
+  constructor({ apartUs, alarmOf, crossedOf }: RateLimitSettings, host: LimiterHost, state?: PlainData) {
     const saved = state as RateLimiterState | null | undefined;
     this.#host = host;
     this.#held = saved?.held;
     this.#latestAlarmUntilUs = saved?.latestAlarmUntilUs ?? 0;
     this.#minIntervalUs = apartUs;
     this.#limits = alarmOf?.(host.name);
+    this.#crossed = crossedOf?.(host.name);
     if (this.#limits !== undefined && "change" in this.#limits)
       this.#rateAlarm = new RateOfChangeAlarm(this.#limits.change, this.#limits.withinUs, saved?.rate);
     this.#reportedAlarmUntilUs = saved?.reportedAlarmUntilUs ?? undefined;
@@ -96,6 +101,21 @@ export class ReportRateLimiter {
   /** While a change is held, the node must look at its next sample, even one that its filter would skip. */
   get isHolding(): boolean {
     return this.#held !== undefined;
+  }
+
+  get sendsCrossings(): boolean {
+    return this.#crossed !== undefined;
+  }
+
+  /** Whether a reading must pass the filter, since it would start or end the alarm that was last reported. Pure. */
+  isCrossing(value: number): boolean {
+    return crossesLimit(value, this.#crossed, this.#reportedAlarmUntilUs === INDEFINITE_US);
+  }
+
+  /** The index of the first such reading in [from, to), or `to`. Pure. */
+  findCrossing({ values }: SampleBlock, from: number, to: number): number {
+    if (this.sendsCrossings) for (let i = from; i < to; i++) if (this.isCrossing(values[i])) return i;
+    return to;
   }
 
   /** Restarts the timer at boot. */

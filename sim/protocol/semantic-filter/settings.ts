@@ -3,7 +3,7 @@
 import { type Encoder, effectiveDeadband } from "../../../models/base/encoder.ts";
 import { UNIT_THRESHOLD_LADDER } from "../../../models/base/ladder.ts";
 import { formatShare } from "../../../models/base/number-format.ts";
-import { real, setting } from "../../../models/base/parameters.ts";
+import { choice, real, setting } from "../../../models/base/parameters.ts";
 import type { WindowModel } from "../../../models/base/window-model.ts";
 import type { Facts } from "../framework/counters.ts";
 import { type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
@@ -41,17 +41,23 @@ export const SMOOTHING_PARAMETER = real({
   source: "own choice: no smoothing unless requested",
 });
 
+export const CROSSINGS_PARAMETER = choice(["filtered", "sent"], {
+  tuning: { values: ["sent", "filtered"], start: "sent", unordered: true, site: { boundsAlarms: true } },
+  doc: "Whether a reading that starts or ends an alarm passes the filter. Left out: reporting.crossings.",
+  optional: true,
+});
+
 /** The `filter` setting of protocols whose filter has no other setting. */
 export const FILTER_PARAMETER = setting({
   type: "group",
   doc: "Processing of samples before they are compared and sent.",
   optional: true,
   isAlwaysActive: true,
-  members: { smoothing: SMOOTHING_PARAMETER },
+  members: { smoothing: SMOOTHING_PARAMETER, crossings: CROSSINGS_PARAMETER },
 });
 
 export interface FilterSettings {
-  readonly filter?: { readonly smoothing: number } | undefined;
+  readonly filter?: { readonly smoothing: number; readonly crossings: "filtered" | "sent" | undefined } | undefined;
 }
 
 /** The weight of the past; 0 without smoothing. */

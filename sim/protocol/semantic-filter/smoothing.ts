@@ -1,14 +1,24 @@
 /** `filter.smoothing`: an exponential average of a node's samples, ahead of any protocol's filter. */
-import type { PlainData, Protocol, ProtocolNode, SampleBlock } from "../../host.ts";
+
+import type { LevelLimits } from "../../../models/base/limit-alarm.ts";
+import type { Host, PlainData, Protocol, ProtocolNode, SampleBlock } from "../../host.ts";
 import type { Comparison } from "../framework/change-comparison.ts";
 import { TransparentLayer } from "../framework/node-layer.ts";
 import { type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
+import { crossedLimitsOf, crossesLimit } from "./crossings.ts";
 
 /** Per quantity: a subtraction and a multiply-accumulate on two doubles. */
 const AVERAGE_WORK = { operations: 3, bytes: 16 };
 
 type Quantities = ProtocolContext["quantities"];
-type SmoothedState = { readonly averages: readonly number[]; readonly inner: PlainData };
+type SmoothedState = { readonly averages: readonly number[]; readonly isInAlarm?: true; readonly inner: PlainData };
+
+interface Smoothing {
+  readonly smoothing: number;
+  readonly quantities: Quantities;
+  /** The limits whose crossings the node sends, if any. */
+  readonly crossed: LevelLimits | undefined;
+}
 
 /**
  * Wraps a protocol so that its nodes see the average of their readings. Windows are left alone: their models average them.
@@ -21,6 +31,11 @@ export function withSmoothing(protocol: Protocol, smoothing: number, context: Pr
     throw new ProtocolSettingError("texts cannot be averaged", ["filter", "smoothing"], "leave it out");
   const { sampleWork, storedOf } = protocol;
   const count = quantities?.all.length ?? 1;
+  const settingsOf = ({ name }: Host): Smoothing => ({
+    smoothing,
+    quantities,
+    crossed: crossedLimitsOf(context, name),
+  });
   return {
     ...protocol,
     sampleWork: {
@@ -28,10 +43,10 @@ export function withSmoothing(protocol: Protocol, smoothing: number, context: Pr
       operations: sampleWork.operations + count * AVERAGE_WORK.operations,
       bytes: sampleWork.bytes + count * AVERAGE_WORK.bytes,
     },
-    create: (host) => new SmoothedNode(protocol.create(host), smoothing, quantities, []),
+    create: (host) => new SmoothedNode(protocol.create(host), settingsOf(host), { averages: [] }),
     restore(host, state) {
-      const { averages, inner } = state as SmoothedState;
-      return new SmoothedNode(protocol.restore(host, inner), smoothing, quantities, averages);
+      const { inner, ...own } = state as SmoothedState;
+      return new SmoothedNode(protocol.restore(host, inner), settingsOf(host), own);
     },
     ...(storedOf && { storedOf: (state) => ({ averages: [], inner: storedOf((state as SmoothedState).inner) }) }),
   };
@@ -43,12 +58,17 @@ class SmoothedNode extends TransparentLayer {
   readonly #block = { firstOrdinal: 0, values: new Float64Array(1), labels: new Uint8Array(1) };
   /** One per quantity; empty before the first sample. */
   #averages: readonly number[];
+  readonly #crossed: LevelLimits | undefined;
+  /** Of the readings before they are averaged. */
+  #isInAlarm: boolean;
 
-  constructor(inner: ProtocolNode, smoothing: number, quantities: Quantities, averages: readonly number[]) {
+  constructor(inner: ProtocolNode, { smoothing, quantities, crossed }: Smoothing, state: Omit<SmoothedState, "inner">) {
     super(inner);
     this.#smoothing = smoothing;
     this.#quantities = quantities;
-    this.#averages = averages;
+    this.#crossed = crossed;
+    this.#averages = state.averages;
+    this.#isInAlarm = state.isInAlarm ?? false;
   }
 
   /** Every sample moves the average. */
@@ -59,6 +79,11 @@ class SmoothedNode extends TransparentLayer {
   override onSample({ firstOrdinal, values, labels }: SampleBlock, index: number, takenAtUs: number): void {
     const block = this.#block;
     const isMissing = !Number.isFinite(values[index]);
+    // The average starts again at a crossing, which it would otherwise delay.
+    if (crossesLimit(values[index], this.#crossed, this.#isInAlarm)) {
+      this.#isInAlarm = !this.#isInAlarm;
+      this.#averages = [];
+    }
     if (!isMissing) this.#averages = this.#averagesWith(values[index]);
     block.firstOrdinal = firstOrdinal + index;
     block.values[0] = isMissing ? values[index] : this.#valueOf(this.#averages);
@@ -71,7 +96,7 @@ class SmoothedNode extends TransparentLayer {
   }
 
   snapshot(): SmoothedState {
-    return { averages: this.#averages, inner: this.inner.snapshot() };
+    return { averages: this.#averages, ...(this.#isInAlarm && { isInAlarm: true }), inner: this.inner.snapshot() };
   }
 
   #averagesWith(value: number): number[] {

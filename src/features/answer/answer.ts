@@ -23,6 +23,7 @@ import { aggregateLoggedAlarms } from "../../study/missed-alarms.ts";
 import { runAsStudy } from "../../study/single-run-study.ts";
 import { hasTraffic, ownerOf, type Study } from "../../study/study.ts";
 import { alarmLines } from "../../views/conclusion/alarm-lines.ts";
+import { alarmSentences } from "../../views/conclusion/alarm-text.ts";
 import { conditionWarnings, limitSections, relayWarnings } from "../../views/conclusion/condition-text.ts";
 import { causesSentence, referenceSentence } from "../../views/conclusion/explanation.ts";
 import { writeHeadline } from "../../views/conclusion/headline.ts";
@@ -98,6 +99,7 @@ export function bareComparison(study: Study, decision: Decision, comparison: Stu
     ...(groups.length === 0 ? { tables: [] } : withSummary(decision, comparison, details(), run?.result)),
     headline: [
       decision.isAsked || groups.length === 0 ? writeHeadline(decision) : [],
+      groups.length === 0 ? [] : alarmSentences(decision),
       referenceSentence(study) ?? [],
     ].flat(),
     reason: writeReason(decision, run),

@@ -4,11 +4,12 @@ import { count, number, ratio } from "../../../models/base/number-format.ts";
 import type { Column, Row, Table } from "../../../reports/answer/answer.ts";
 import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import { absenceOf } from "../../run/metrics/metric-columns.ts";
+import { ALARM_DELAY } from "../../run/metrics/registry.ts";
 import type { RunResult } from "../../run/result.ts";
 import { messageMetric } from "../../study/estimate.ts";
 import { runAsStudy } from "../../study/single-run-study.ts";
 import { titleOrKey } from "../../views/protocols/arm-names.ts";
-import { columnFor, NOT_REACHED } from "../../views/protocols/metric-column.ts";
+import { columnFor, NEVER, NOT_REACHED } from "../../views/protocols/metric-column.ts";
 import { metricGroups } from "../../views/run/comparison.ts";
 import type { NumberRow } from "../../views/run/row-builder.ts";
 
@@ -31,6 +32,7 @@ export function metricsTable(result: RunResult): Table {
     const base = values[reference];
     const divisor = as === "events" && (base ?? 0) < MIN_EVENTS_FOR_RATIO ? null : base;
     const format = (value: number): string => {
+      if (value === Number.POSITIVE_INFINITY && path === ALARM_DELAY) return NEVER;
       if (value === Number.POSITIVE_INFINITY && absenceOf(path) === "never") return `∞ (${NOT_REACHED})`;
       return isCount ? count(value) : number(value * perBase);
     };

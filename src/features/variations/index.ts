@@ -1,6 +1,7 @@
 /** Variations of a scenario, common faults among them, and their impact. Pages load this file too, so it must not reach files or threads. */
 export { type CommonFault, commonFaults, OUTAGE_RUN_S } from "./common-faults.ts";
 export {
+  alarmTestsOf,
   type Condition,
   conditionOverrides,
   isRepeatOf,

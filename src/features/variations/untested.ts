@@ -2,7 +2,7 @@
 
 import type { DiagnosticCode } from "../../../models/base/diagnostics/diagnostic.ts";
 import { breaksRoutes } from "../../run/common-faults/relay-loss.ts";
-import { type BuiltScenario, build, partOf } from "../../run/setup/build.ts";
+import { type BuiltScenario, build, networkOf } from "../../run/setup/build.ts";
 import type { FileTexts } from "../../run/setup/file-texts.ts";
 import { needsRoutes } from "../../run/setup/network-plan.ts";
 import type { BuiltProtocol } from "../../run/setup/protocol.ts";
@@ -99,7 +99,7 @@ function findStaticByDefault({ scenario, protocols }: BuiltScenario): BuiltProto
 function losesRoute(built: BuiltScenario, { name, protocol }: BuiltProtocol, first: number): boolean {
   // RPL cannot run below a protocol that sends its own frames.
   if (protocol.usesPhy || protocol.drivesRadio) return false;
-  const { world, medium, destroyedByEntry = [] } = partOf(built, name);
+  const { world, medium, destroyedByEntry = [] } = networkOf(built, name);
   return needsRoutes(protocol, medium) && breaksRoutes(world, new Set(destroyedByEntry.slice(first).flat()));
 }
 

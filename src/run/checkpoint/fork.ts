@@ -270,6 +270,7 @@ function applyFork(built: BuiltScenario, before: Scenario, fork: Fork, text: Fil
   return {
     ...built,
     world: { ...world, nodes },
+    ...(nodes !== world.nodes && { surveyedWorld: undefined }),
     protocols,
     audience: nodes === world.nodes ? audience : buildEvaluationSetup(audience.rules, sampled, members, seed),
     assumptions: [...built.assumptions, ...describeFork(before.settings, fork)],

@@ -25,7 +25,10 @@ export interface RelayLoss {
  */
 function descendantCounts(parents: Int32Array): Int32Array {
   const descendants = new Int32Array(parents.length);
-  for (const first of parents) for (let at = first; at !== NO_PARENT; at = parents[at]) descendants[at]++;
+  // RPL's routes can have a loop.
+  for (const first of parents)
+    for (let at = first, hops = 0; at !== NO_PARENT && hops < parents.length; at = parents[at], hops++)
+      descendants[at]++;
   return descendants;
 }
 

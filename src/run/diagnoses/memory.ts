@@ -8,7 +8,7 @@ import { formatCountOf } from "../../../models/base/number-format.ts";
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
 import type { Heartbeat } from "../../../sim/protocol/framework/protocol-model.ts";
 import { subscribedSlots } from "../estimates/evaluated-subscribers.ts";
-import { type BuiltScenario, partOf } from "../setup/build.ts";
+import { type BuiltScenario, networkOf } from "../setup/build.ts";
 import { countReceivers } from "../setup/nearby-subscriptions.ts";
 import { undisturbedUs } from "../setup/node-sources.ts";
 import type { BuiltProtocol } from "../setup/protocol.ts";
@@ -43,7 +43,7 @@ export interface MemoryNeed {
 
 /** Estimates the memory of each protocol's run. */
 export function estimateMemory(built: BuiltScenario): MemoryNeed[] {
-  return built.protocols.map((protocol) => estimateProtocol(partOf(built, protocol.name), protocol));
+  return built.protocols.map((protocol) => estimateProtocol(networkOf(built, protocol.name), protocol));
 }
 
 function estimateProtocol(

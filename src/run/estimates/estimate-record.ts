@@ -189,6 +189,11 @@ export class EstimateRecord implements Observer {
     return this.#published[node]?.atUs.values() ?? new Float64Array();
   }
 
+  /** Whether a node published the sample that it took at this time. */
+  wasPublished(node: number, takenUs: number): boolean {
+    return this.#published[node]?.takenUs.values().includes(takenUs) ?? false;
+  }
+
   /** The connection reports about a node that this slot's subscriber received, in order. */
   statuses(slot: number, node: number): readonly ConnectionStatus[] {
     return this.#statuses.get(this.#pairs.of(slot, node)) ?? [];

@@ -3,6 +3,7 @@
 import type { AlarmOutcome, BeliefMetrics } from "../result.ts";
 import type { AllClearTally } from "./all-clears.ts";
 import type { FirstEstimates } from "./error-settling.ts";
+import type { SlowestAlarm } from "./slowest-alarm.ts";
 import type { StateScores } from "./state-tally.ts";
 
 /** One step of a piecewise constant series; the value holds until the node's next row. */
@@ -40,6 +41,7 @@ export interface EstimateTrace {
 /** Accuracy of the subscribers' estimates. */
 export interface Evaluation {
   readonly metrics: BeliefMetrics;
+  readonly slowestAlarm: SlowestAlarm | undefined;
   readonly allClears: AllClearTally;
   readonly stateScores: StateScores;
   /** The error in each half of the measured time. */

@@ -21,6 +21,8 @@ export interface EvaluationRules extends NodeLimits, Pick<AudienceSettings, "gra
   readonly bySubject?: true;
   /** With `audience.hops`, the only pairs that count. */
   readonly nearby?: NearbySubscriptions;
+  /** Set if faults should meet test alarms, but no node can have one. */
+  readonly isUntested?: true;
 }
 
 /** What the evaluation needs from one protocol's run. */
@@ -36,6 +38,8 @@ export interface EvaluationInput {
   readonly settlingUs?: number;
   /** The heartbeats that the protocol guarantees. */
   readonly heartbeats: readonly Heartbeat[];
+  /** Whether a node's filter explains a reading that starts an alarm and was not published. Default: no. */
+  filtersCrossings?(node: number): boolean;
   /** With a list of encoders: each node's index in it. */
   readonly encoderOfNode?: ArrayLike<number> | undefined;
   /** Each node's time of death, or `Infinity`. */
@@ -113,6 +117,11 @@ function perNodeError(found: string, hint?: string): SetupError {
 export function rulesFor(rules: EvaluationRules, node: number): EvaluationRules {
   const overrides = rules.perNode?.[node];
   return overrides === undefined ? rules : { ...overrides, grace: rules.grace };
+}
+
+/** Whether any node has an alarm on a level, and not only on a rate. */
+export function hasLevelAlarm({ alarm, perNode = [] }: AudienceSettings): boolean {
+  return [alarm, ...perNode.map((own) => own.alarm)].some((rule) => rule !== undefined && rule.rate === undefined);
 }
 
 /** Whether any node has this limit. */

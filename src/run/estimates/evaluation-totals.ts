@@ -1,4 +1,5 @@
 /** Accumulates evaluation results over all node–subscriber pairs, for the metrics. */
+
 import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
 import { NumberColumn } from "../metrics/number-column.ts";
 import type { AllClearTally } from "./all-clears.ts";
@@ -7,6 +8,7 @@ import { ErrorTotals } from "./estimate-error.ts";
 import { type EvaluationRules, hasLimit, rulesFor } from "./evaluation-rules.ts";
 import { FailureDetections } from "./failure-detection.ts";
 import { ReadingErrors } from "./reading-errors.ts";
+import type { SlowestAlarm } from "./slowest-alarm.ts";
 import { StateTally } from "./state-tally.ts";
 
 export class EvaluationTotals {
@@ -39,6 +41,7 @@ export class EvaluationTotals {
   /** Over all pairs: events that had time to be detected, and those of them that were missed or unheard. */
   settledEvents = 0;
   settledMisses = 0;
+  slowestAlarm: SlowestAlarm | undefined;
   readonly allClears: AllClearTally = { due: 0, missed: 0 };
 
   constructor(nodes: number, rules: EvaluationRules, warmupUs = 0, { texts, quantities, signal }: SampleSymbols = {}) {

@@ -142,10 +142,15 @@ export class EventFinder {
   #last = Number.NaN;
   #preAlarmValue = Number.NaN;
 
-  constructor(truth: GroundTruth, rule: AlarmRule | undefined) {
+  /** @param readsLabels false to find the alarm intervals even if there are labelled windows */
+  constructor(truth: GroundTruth, rule: AlarmRule | undefined, readsLabels = true) {
     this.#truth = truth;
-    this.#labelled = truth.windows();
+    this.#labelled = readsLabels ? truth.windows() : undefined;
     this.#intervals = this.#labelled === undefined && rule !== undefined ? new AlarmIntervals(rule) : undefined;
+  }
+
+  get hasLabels(): boolean {
+    return this.#labelled !== undefined;
   }
 
   /** @param value NaN in a data gap */

@@ -1,7 +1,8 @@
 /** How an expectation reads its metric from a result. */
 
 import { METRICS } from "../metrics/catalogue.ts";
-import { declarationOf, isNeverProjected, metricColumn, splitGroupPath } from "../metrics/metric-columns.ts";
+import { isNeverProjected, metricColumn, splitGroupPath } from "../metrics/metric-columns.ts";
+import { worstPathOf } from "../metrics/metric-value.ts";
 import { type MetricEntry, type MetricUnit, MISSED_ALARMS } from "../metrics/registry.ts";
 
 /** A numeric metric of a result. */
@@ -26,7 +27,7 @@ export function expectedMetric({ path, unit }: MetricEntry): NamedMetric {
   if (path === MISSED_ALARMS)
     return { paths: ["missedEvents", "unheardEvents"], unit: "", among: "events", withoutAny: "no alarm happened" };
   if (path === RECOVERY.paths[0]) return RECOVERY;
-  const ofWorstNode = declarationOf(path)?.atWorst;
+  const ofWorstNode = worstPathOf(path);
   if (ofWorstNode !== undefined) return { paths: [path], unit, atWorst: ofWorstNode };
   // The worst case is a projection.
   if (isNeverProjected(path)) return { paths: [path], unit };

@@ -4,7 +4,7 @@ import { BoundedCache } from "../../../models/base/bounded-cache.ts";
 import { absenceOf, declarationOf, metricColumn, RAW, splitGroupPath } from "./metric-columns.ts";
 import type { StoredCounts } from "./metric-types.ts";
 import { countRunMisses } from "./miss-count.ts";
-import { MESSAGES_SAVED, MISSED_ALARMS } from "./registry.ts";
+import { ALARM_DELAY, MESSAGES_SAVED, MISSED_ALARMS } from "./registry.ts";
 
 type Fields = { readonly [name: string]: unknown };
 type Reader = (run: object) => number | undefined;
@@ -35,16 +35,30 @@ export function countTrials(run: object, path: string): number {
  * raw one, by which heartbeats stand in for the updates of a quiet sensor.
  */
 export function limitedPaths(path: string, comparison: string): readonly string[] {
-  const { atWorst, answeredBy } = (!path.startsWith(RAW) && declarationOf(path)) || {};
+  const { answeredBy } = (!path.startsWith(RAW) && declarationOf(path)) || {};
+  const atWorst = worstPathOf(path);
   return [...(atWorst && comparison.startsWith("<") ? [atWorst] : []), path, ...(answeredBy ? [RAW + path] : [])];
+}
+
+/** The figure for which an upper limit on a path must hold. The detection delay leaves out the alarms that were lost. */
+export function worstPathOf(path: string): string | undefined {
+  if (path === "detectionDelayS.max") return ALARM_DELAY;
+  return path.startsWith(RAW) ? undefined : declarationOf(path)?.atWorst;
 }
 
 /** The top-level fields of a result that are needed to read a path, and to limit it. */
 export function fieldsRead(path: string): readonly string[] {
   const { owner, field } = locate(path);
-  const { answeredBy = [], awaitedIf = [], atWorst = [], needs } = declarationOf(path) ?? {};
+  const { answeredBy = [], awaitedIf = [], needs } = declarationOf(path) ?? {};
   if (owner.length > 0) return [owner[0]];
-  return [field, answeredBy, awaitedIf, atWorst, needs === "battery" ? "lifeDays" : []].flat();
+  const atWorst = worstPathOf(path);
+  return [
+    field,
+    answeredBy,
+    awaitedIf,
+    atWorst ? fieldsRead(atWorst) : [],
+    needs === "battery" ? "lifeDays" : [],
+  ].flat();
 }
 
 /** A path's steps: to the metrics of the network or a group, to one field of them, and to a number within that. */

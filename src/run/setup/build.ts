@@ -10,6 +10,7 @@ import { formatShare } from "../../../models/base/number-format.ts";
 import { C_PER_MAH } from "../../../models/base/units.ts";
 import { capacityChargeC } from "../../../models/battery/battery.ts";
 import { withEncodingRemedy } from "../../../models/data/table/invalid-bytes.ts";
+import { lazily } from "../../../models/sensor/alarm-windows.ts";
 import { rplProbingDutyCycle } from "../../../sim/net/rpl/rpl.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { isWithin, overriddenPaths, splitByNetwork } from "../../scenario/network-overrides.ts";
@@ -27,6 +28,7 @@ import { oversizedMessageWarnings } from "./packet-fit.ts";
 import { type BuiltProtocol, buildProtocol } from "./protocol.ts";
 import { pulseCurrentWarnings, sagWarnings } from "./pulse-current.ts";
 import { SetupError } from "./setup-error.ts";
+import { needsSurvey, surveyRoutes } from "./surveyed-routes.ts";
 import { unusedSettingWarnings } from "./unused-settings.ts";
 import { type BuiltWorld, buildWorld } from "./world.ts";
 
@@ -39,6 +41,8 @@ export interface BuiltScenario extends BuiltWorld {
   readonly lastFork?: Scenario;
   /** One for each network, if protocols override `radio`, `routing` or `rpl`. A protocol must run in its own: see {@link partOf}. */
   readonly parts?: readonly BuiltScenario[];
+  /** Present if its test alarms follow RPL's routes: a protocol's own world, which takes a simulation to find. */
+  readonly surveyedWorld?: ((protocol: string) => BuiltWorld) | undefined;
 }
 
 /**
@@ -90,14 +94,30 @@ function buildExactly(scenario: Scenario, text: FileTexts, dataSeed: string | un
     ),
     ...protocols.flatMap((protocol) => protocol.diagnostics),
   ]);
-  return { ...world, protocols, diagnostics, scenario };
+  const surveys = new Map(
+    protocols.map(({ name, protocol }) => [
+      name,
+      lazily(() => {
+        const parents = surveyRoutes(world.world, protocol);
+        return parents === undefined ? world : buildWorld(scenario, text, dataSeed, parents);
+      }),
+    ]),
+  );
+  const survey = needsSurvey(settings) && { surveyedWorld: (name: string) => surveys.get(name)!() };
+  return { ...world, protocols, diagnostics, scenario, ...survey };
 }
 
-/** The part of a built scenario with the network in which a protocol runs. */
-export function partOf<Built extends BuiltWorld & Pick<BuiltScenario, "parts">>(
-  built: Built,
-  protocol: string,
-): Built | BuiltScenario {
+type Divisible = BuiltWorld & Pick<BuiltScenario, "parts" | "surveyedWorld">;
+
+/** The part of a built scenario in which a protocol runs. */
+export function partOf<Built extends Divisible>(built: Built, protocol: string): Built | BuiltScenario {
+  const part = networkOf(built, protocol);
+  if (part.surveyedWorld === undefined) return part;
+  return { ...part, ...part.surveyedWorld(protocol), diagnostics: part.diagnostics, surveyedWorld: undefined };
+}
+
+/** Like {@link partOf}, but never simulates: its faults strike the planned routes. */
+export function networkOf<Built extends Divisible>(built: Built, protocol: string): Built | BuiltScenario {
   return built.parts?.find(({ protocols }) => protocols.some(({ name }) => name === protocol)) ?? built;
 }
 

@@ -14,6 +14,8 @@ export interface SelectableNetwork extends Pick<WorldSpec, "medium"> {
   /** `undefined` with a topology. */
   readonly positions: readonly Position[] | undefined;
   readonly groups?: NamedGroups;
+  /** Each node's next hop in the run, if that is known. It then decides the main relay. */
+  readonly surveyedParents?: Int32Array | undefined;
 }
 
 export type NodeSelector = FaultSettings["who"];
@@ -38,7 +40,7 @@ export function selectNodes(who: NodeSelector, world: SelectableNetwork, path: S
     return named.length > 0 ? named : (world.groups?.get(who) ?? []);
   }
   const { parents } = routingTree(world);
-  if (who === "main-relay") return mainRelay(parents, (node) => nodes[node].isGateway);
+  if (who === "main-relay") return mainRelay(world.surveyedParents ?? parents, (node) => nodes[node].isGateway);
   const relays = new Set(parents);
   return nodesWhere((node) => !nodes[node].isGateway && relays.has(node) === (who === "relays"));
 }

@@ -22,6 +22,8 @@ export interface WrittenDeadband {
   readonly value: string | number;
   /** Where the user wrote it. */
   readonly path: SettingPath;
+  /** The value that the user wrote, if `value` was moved between two steps of a log. */
+  readonly movedFrom?: string | number;
 }
 
 /** A deadband with the encoder that must resolve it. Values are in the sensor's unit. */
@@ -98,10 +100,11 @@ export function fitThresholds(
       const hint = `write encoder.dimensions: ${dimensionsFor(scale, STEPS_MIN)} or more, without levels, or narrow encoder.range`;
       return [{ path: written.path, about: "value", found: String(written.value), expected, hint }];
     }
+    const moved = written.movedFrom !== undefined && { deadband: written.movedFrom };
     const fittedEntry = {
       ...entry,
       threshold: fitted.threshold,
-      ...(!keepsEncoders && { encoder: { ...(encoder as object), range: fitted.range } }),
+      ...(!keepsEncoders && { encoder: { ...(encoder as object), range: fitted.range, ...moved } }),
     };
     root.protocols = { ...(root.protocols as FreeSettings), [name]: fittedEntry };
   }

@@ -2,13 +2,14 @@
 
 import { STEPS_FOR_EQUAL } from "../../../models/base/encoder.ts";
 import { type Board, ramBytesOf } from "../../../models/board/board.ts";
+import type { ReadingSummary } from "../../../models/sensor/reading-summary.ts";
 import { coveringRange } from "../../../models/sensor/reading-summary.ts";
 import { solvableDimensions } from "../../../sim/protocol/resonance/alignment/alignment-network.ts";
 import { builtInCatalogues } from "../built-in-catalogues.ts";
 import type { FreeSettings } from "../description.ts";
 import { parseQuantity, printQuantity } from "../quantity.ts";
 import type { FittedVectors } from "../resolved.ts";
-import { isSettings, sectionOf } from "../shape.ts";
+import { isSettings, sectionOf, valueAt } from "../shape.ts";
 import type { InvalidSetting, SettingPath } from "../value-error.ts";
 import {
   dimensionsFor,
@@ -50,9 +51,41 @@ export function deriveEncoder(site: Site, deadbands: ReadonlyMap<string, Written
     const { kind, range = "auto" } = sectionOf(encoder);
     if (kind !== "level-hdc" || range !== "auto" || summaries?.length === 0) continue;
     // An unread log leaves a placeholder, and the scenario is loaded again once it is read.
-    const ends = summaries ? coveringRange(summaries, DEADBANDS_MIN * widest) : [0, DEADBANDS_MIN * widest || 1];
+    const covered = summaries && [...summaries, ...testedLimits(site, widest)];
+    const ends = covered ? coveringRange(covered, DEADBANDS_MIN * widest) : [0, DEADBANDS_MIN * widest || 1];
     const written = ends.map((end) => site.reading(end));
     site.replace([...path, "encoder", "range"], written, "it covers the sensor's readings");
+  }
+}
+
+/** Test alarms must be able to cross their limits, even if no reading does. */
+function testedLimits(
+  { root, audience }: Site,
+  margin: number,
+): readonly Pick<ReadingSummary, "low" | "high" | "noiseBand">[] {
+  if (valueAt(root, ["audience", "testAlarms"]) === undefined) return [];
+  const alarms = [audience, ...(audience.perNode ?? [])].flatMap(({ alarm }) => alarm ?? []);
+  const limits = alarms.flatMap(({ outside, above, below }) => outside ?? above ?? below ?? []);
+  return limits.map((limit) => ({ low: limit, high: limit, noiseBand: margin || Math.abs(limit) / 10 }));
+}
+
+/** A deadband that moves by less than this share stays, since it counts as equal anyway. */
+const MOVED_SHARE = 0.01;
+
+/**
+ * On a log in steps, a deadband acts as one halfway between the largest change that it withholds and the smallest that it sends. A filter on
+ * rounded readings needs that margin on both sides, so each threshold moves there.
+ */
+export function moveBetweenSteps(site: Site, deadbands: Map<string, WrittenDeadband>): void {
+  const summary = site.facts?.length === 1 ? site.facts[0].summarise?.() : undefined;
+  for (const [name, written] of deadbands) {
+    const parsed = parseQuantity("sensor", written.value);
+    if (!parsed.ok || parsed.value <= 0 || summary?.changesAround === undefined) continue;
+    const [withheld, sent] = summary.changesAround(parsed.value);
+    // Within a wide gap, there is margin enough.
+    const halfway = (withheld + Math.min(sent, 2 * parsed.value)) / 2;
+    if (Math.abs(halfway / parsed.value - 1) <= MOVED_SHARE || (withheld === 0 && sent >= 2 * parsed.value)) continue;
+    deadbands.set(name, { ...written, value: site.reading(Number(halfway.toPrecision(6))), movedFrom: written.value });
   }
 }
 
@@ -82,10 +115,15 @@ export function deriveVectors(site: Site, deadbands: Map<string, WrittenDeadband
     const dimensions = fitted ?? Number(encoder.dimensions ?? USUAL_DIMENSIONS_MAX);
     sizes[row.name] = equalSizes(scale, dimensions);
     if (isSized || dimensions >= neededDimensions) continue;
-    coarser.push({ protocol: row.name, dimensions, neededDimensions, deadband: deadband!.value });
+    coarser.push({
+      protocol: row.name,
+      dimensions,
+      neededDimensions,
+      deadband: deadband!.movedFrom ?? deadband!.value,
+    });
     if (dimensions < dimensionsFor(scale, STEPS_MIN)) {
       const widened = roundUp((2 * STEPS_MIN * (scale.high - scale.low)) / dimensions);
-      deadbands.set(row.name, { ...deadband!, value: printQuantity("sensor", widened, scale.unit) });
+      deadbands.set(row.name, { path: deadband!.path, value: printQuantity("sensor", widened, scale.unit) });
     }
   }
   return { sizes, coarser };

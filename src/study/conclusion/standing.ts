@@ -1,6 +1,8 @@
 /** What an answer states about a decision: the kind of each outcome, why it is undecided, and the entries that it concerns. */
 
 import { isNeverProjected } from "../../run/metrics/metric-columns.ts";
+import { worstPathOf } from "../../run/metrics/metric-value.ts";
+import { ALARM_DELAY } from "../../run/metrics/registry.ts";
 import { isUnreached } from "../estimate.ts";
 import type { Decision, GroupDecision } from "./conclusion.ts";
 import {
@@ -12,15 +14,19 @@ import {
   marginOf,
   statusOf,
 } from "./decision.ts";
+import type { CheckedLimit } from "./question.ts";
 import { isLongestLife } from "./question.ts";
 
 /** Why a study ranks nothing. */
-type Obstacle = "noResults" | "noObjective" | "notObserved" | "notMeasured";
+type Obstacle = "noResults" | "noObjective" | "notObserved" | "notMeasured" | "alarmsUntested";
 
 /** Returns `undefined` if there is something to rank. */
 export function findObstacle({ groups, rule: { question, asksOnlyLimits } }: Decision): Obstacle | undefined {
   const entries = groups.flatMap((group) => group.entries);
   if (entries.length === 0) return "noResults";
+  const isUntested = ({ decidedBy, estimate }: CheckedLimit): boolean =>
+    estimate === undefined && (worstPathOf(decidedBy) ?? decidedBy) === ALARM_DELAY;
+  if (entries.every(({ limits }) => limits.some(isUntested))) return "alarmsUntested";
   if (asksOnlyLimits) return undefined;
   if (!question.hasObjective) return "noObjective";
   if (entries.some(({ value }) => value !== undefined)) return undefined;

@@ -68,7 +68,15 @@ export function gossipWorld({ nodes, messages, seed }: GossipSettings): WorldSpe
 /** Resonance, flooding without jitter as the other simulators do. */
 export function gossipProtocol(seed: string): Protocol {
   const encoder = levelHdc.build(
-    { dimensions: 384, range: [20, 80], levels: undefined, operations: undefined, weights: undefined, size: undefined },
+    {
+      dimensions: 384,
+      range: [20, 80],
+      levels: undefined,
+      deadband: undefined,
+      operations: undefined,
+      weights: undefined,
+      size: undefined,
+    },
     { key: streamKey(seed, "encoder"), earlyRange: undefined },
   );
   return resonance.build(
@@ -77,7 +85,7 @@ export function gossipProtocol(seed: string): Protocol {
       payload: "vector",
       vector: "trit5",
       route: "flood",
-      filter: { scope: "own", smoothing: 0 },
+      filter: { scope: "own", smoothing: 0, crossings: undefined },
       semanticDedup: 0,
       semanticDedupFor: undefined,
       rules: undefined,

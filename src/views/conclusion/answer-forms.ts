@@ -107,6 +107,8 @@ export const FORMS = {
     "Without a workload there is no default objective. Name one, as in verdict: { by: min recorded.NAME.mean }.",
   notObserved: (s: Of<"noun">) => `Not every run lasted until its ${s.noun} was observed, so nothing is ranked.`,
   notMeasured: (s: Of<"noun">) => `No run has measured the ${s.noun}. Choose another metric in verdict.by.`,
+  alarmsUntested: () =>
+    "The limit on the alarm delay was not tested, since no alarm occurred, or none met a fault. For an alarm on a level, write a time under audience.testAlarms.at.",
   noRival: (s: Of<"name">) => `Only ${s.name} has results, so nothing is ranked.`,
   noLifetime: () => "The lifetime is zero, because a cell cannot supply its node's peak current.",
   noneReaches: (s: Of<"noun">) =>

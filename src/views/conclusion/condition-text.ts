@@ -5,7 +5,7 @@ import { count, formatCountOf } from "../../../models/base/number-format.ts";
 import { meanOf } from "../../../models/base/sums.ts";
 import { joinList } from "../../../models/base/text-format.ts";
 import { type Section, section, type Table, textColumn } from "../../../reports/answer/answer.ts";
-import { describeMetric, LIFETIME } from "../../run/metrics/registry.ts";
+import { ALARM_DELAY, describeMetric, LIFETIME } from "../../run/metrics/registry.ts";
 import {
   countSeedsMissing,
   type Decision,
@@ -33,7 +33,7 @@ import {
   type TestedCondition,
 } from "../../study/study.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
-import { valueText } from "../protocols/metric-column.ts";
+import { NEVER, valueText } from "../protocols/metric-column.ts";
 import { metricNoun, objectiveTexts } from "./entry-text.ts";
 
 /** A note has at most this many lines on single protocols. Our choice. */
@@ -402,7 +402,7 @@ function missedText({ missed }: Misses): string {
   return missed
     .map(
       ({ text, metric, value }) =>
-        `${describeMetric(metric).label} ${value === null ? "not known" : valueText(metric, value)}${text === TARGET_TEXT && missed.length > 1 ? " against the reliability target" : ""}`,
+        `${describeMetric(metric).label} ${value === null ? (metric === ALARM_DELAY ? NEVER : "not known") : valueText(metric, value)}${text === TARGET_TEXT && missed.length > 1 ? " against the reliability target" : ""}`,
     )
     .join(", ");
 }

@@ -3,6 +3,7 @@
  * fit it.
  */
 
+import { exceedsDeadband } from "../../../../models/base/encoder.ts";
 import { DEADBAND_LADDER } from "../../../../models/base/ladder.ts";
 import { describe, integer, quantity } from "../../../../models/base/parameters.ts";
 import { shortestFloat32Decimal } from "../../../../models/base/reading-precision.ts";
@@ -62,7 +63,7 @@ export class LinearPredictionRule implements ScalarRule {
     this.#recent.push(value);
     if (this.#recent.length > window) this.#recent.shift();
     if (this.#line === undefined) return true;
-    this.#misses = Math.abs(value - this.#line.value) > tolerance ? this.#misses + 1 : 0;
+    this.#misses = exceedsDeadband(Math.abs(value - this.#line.value), tolerance) ? this.#misses + 1 : 0;
     return this.#misses >= patience;
   }
 

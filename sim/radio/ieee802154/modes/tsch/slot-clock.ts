@@ -12,6 +12,9 @@ export const ACK_WINDOW_US = 400;
 const MEASUREMENT_SLOTS = 400;
 const MEASUREMENTS = 8;
 
+/** The largest correction that a node takes from one acknowledgement (Contiki-NG, tsch-slot-operation.c: SYNC_IE_BOUND). */
+export const maxAckCorrectionUs = (receiveWindowUs: number): number => receiveWindowUs / 4;
+
 export class SlotClock {
   /** The slot `anchorAsn` begins at `anchorUs`. */
   private anchorAsn = 0;
@@ -23,10 +26,12 @@ export class SlotClock {
   /** The start of the current measurement, and the corrections since. */
   private measuredFromAsn = 0;
   private correctedUs = 0;
+  /** Whether the time source has yet to correct this clock. */
+  private isSourceNew = false;
 
   /** Whether the drift is known well enough for rarer keep-alives. */
   get hasLearnedDrift(): boolean {
-    return this.measuredUs.length === MEASUREMENTS;
+    return !this.isSourceNew && this.measuredUs.length === MEASUREMENTS;
   }
 
   /** @param slotUs the length of a slot, if the drift is known */
@@ -36,6 +41,12 @@ export class SlotClock {
     this.slotUs = slotUs ?? SLOT_US;
     this.measuredUs = slotUs === undefined ? [] : new Array(MEASUREMENTS).fill(slotUs);
     this.correctedUs = 0;
+    this.isSourceNew = slotUs === undefined;
+  }
+
+  /** A new time source's first correction discards the known drift, and only starts a measurement (`tsch_timesync_update`). */
+  changeSource(): void {
+    this.isSourceNew = true;
   }
 
   startUs(asn: number): number {
@@ -50,6 +61,11 @@ export class SlotClock {
   correct(asn: number, byUs: number): void {
     this.anchorUs += (asn - this.anchorAsn) * this.slotUs + byUs;
     this.anchorAsn = asn;
+    if (this.isSourceNew) {
+      this.set(asn, this.anchorUs);
+      this.isSourceNew = false;
+      return;
+    }
     this.correctedUs += byUs;
     const slots = asn - this.measuredFromAsn;
     if (slots < MEASUREMENT_SLOTS) return;

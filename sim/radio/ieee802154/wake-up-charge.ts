@@ -6,6 +6,9 @@ import { type Board, boardRadio } from "../../../models/board/board.ts";
 /** A channel check is two clear-channel assessments (A. Dunkels, SICS T2011:13). */
 const CCAS_PER_CHECK = 2;
 
+/** CPU time of a TSCH slot in which the radio stays off, measured on a CC2538 (G. Daneels et al., Sensors 18(2), 2018: SleepStart). */
+export const UNUSED_CELL_US = 57;
+
 /** Receiver on-time of an idle channel check. */
 export function checkOnUs(board: Board): number {
   const { rampUpUs, assessmentUs } = boardRadio(board, "ieee802154");

@@ -212,20 +212,11 @@ export class ParentCandidates {
 
   /**
    * Chooses a parent for a node that has none. Contiki-NG then drops the rank limit of RFC 6550 §8.2.2.4, which allows a long detour
-   * (rpl-dag.c, `rpl_dag_update_state`). Its nodes advertise only after a DAO-ACK; ours do so at once, and would count to infinity if the
-   * limit did not stay for neighbours that are cut off.
+   * (rpl-dag.c, `rpl_dag_update_state`). Nodes that are cut off do not count to infinity, since they get no DAO-ACK and so stay silent.
    */
-  rejoin(
-    nowUs: number,
-    isDescendant: (neighbour: number) => boolean,
-    isCutOff: (neighbour: number) => boolean,
-  ): number | undefined {
-    const { lowestRank } = this;
+  rejoin(nowUs: number, isDescendant: (neighbour: number) => boolean): number | undefined {
     this.lowestRank = INFINITE_RANK;
-    const exceedsLimit = (other: number) => this.rankThrough(other) > lowestRank + RANK_INCREASE_MAX && isCutOff(other);
-    const parent = this.chooseParent(undefined, nowUs, (other) => isDescendant(other) || exceedsLimit(other));
-    if (parent === undefined || isCutOff(parent)) this.lowestRank = Math.min(this.lowestRank, lowestRank);
-    return parent;
+    return this.chooseParent(undefined, nowUs, isDescendant);
   }
 
   /** The candidate that gives the least rank, if the objective leaves `parent` for it. */

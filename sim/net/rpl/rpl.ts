@@ -1,10 +1,11 @@
 /**
  * RPL routing (RFC 6550), with the timers of Contiki-NG 9f80681d3 (os/net/routing/rpl-lite/rpl-timers.c and rpl-dag.c).
- * Nodes advertise their rank in DIOs and probe links that have gone stale. When frames to the parent are lost, a node chooses another
+ * Nodes advertise their rank in DIOs, once the gateway has acknowledged their DAO (`rpl_dag_ready_to_advertise`), so that a network grows
+ * no faster than it can register its nodes. They probe links that have gone stale. When frames to the parent are lost, a node chooses another
  * (`parent-candidates.ts`) and repeats a DAO until it is acknowledged. Without any parent, it advertises infinite rank and sends DIS
  * messages until it finds one.
  * Simplifications: initial routes are precomputed unless the start is cold, a gateway has each new route at once even if the DAO is lost,
- * and nodes have exact knowledge of their descendants, and of whether a long detour leads to a gateway. The DODAG never expires.
+ * and nodes have exact knowledge of their descendants. The DODAG never expires.
  * Contiki-NG broadcasts no infinite rank when it loses its parent (`rpl_dag_ready_to_advertise`), but returns it to each child whose packet
  * it should forward (`rpl_process_hbh`). Our packets have no hop-by-hop option for that check, so the broadcast warns the children.
  */
@@ -450,18 +451,17 @@ export class Rpl implements RoutingCallbacks {
     const isDescendant = (other: number) => routes.leadsThrough(other, node);
     const parent =
       oldParent === undefined
-        ? state.candidates.rejoin(kernel.nowUs, isDescendant, (other) => this.isCutOff(other))
+        ? state.candidates.rejoin(kernel.nowUs, isDescendant)
         : state.candidates.chooseParent(oldParent, kernel.nowUs, isDescendant);
     state.rank = parent === undefined ? INFINITE_RANK : state.candidates.rankThrough(parent);
     if (!wasUrgent && state.candidates.urgentTarget !== undefined) this.startTimer(node, URGENT_PROBE_TIMER);
     if (parent === undefined && !state.isLeaving) this.scheduleLeaving(node);
     state.isLeaving = parent === undefined;
-    const isLeaf = this.parts.isLeaf(node);
     const hasAttachmentChanged = (oldParent === undefined) !== (parent === undefined);
-    if (!isLeaf && (hasAttachmentChanged || Math.abs(state.rank - state.advertisedRank) > SIGNIFICANT_CHANGE)) {
-      state.advertisedRank = state.rank;
-      this.trickle.reset(node);
-    }
+    const hasRankJumped = Math.abs(state.rank - state.advertisedRank) > SIGNIFICANT_CHANGE;
+    // A node that has just attached is silent until its DAO-ACK.
+    if (hasAttachmentChanged && parent !== undefined) this.trickle.stop(node);
+    else if (hasAttachmentChanged || (hasRankJumped && this.trickle.isRunning(node))) this.advertiseSoon(node, state);
     if (hasAttachmentChanged) this.notifySleepyChildren(node);
     if (parent === oldParent) return;
     state.daoTransmissions = 0;
@@ -478,11 +478,10 @@ export class Rpl implements RoutingCallbacks {
     }
   }
 
-  /** Whether a node's chain of parents ends before a gateway. */
-  private isCutOff(node: number): boolean {
-    const { routes, isGateway } = this.parts;
-    const root = routes.gatewayOf(node);
-    return !isGateway(root) || !routes.leadsThrough(node, root);
+  private advertiseSoon(node: number, state: RplNodeState): void {
+    if (this.parts.isLeaf(node)) return;
+    state.advertisedRank = state.rank;
+    this.trickle.reset(node);
   }
 
   /** Sends a DIO to each sleepy child, which fetches it by polling. */
@@ -560,9 +559,13 @@ export class Rpl implements RoutingCallbacks {
   }
 
   private handleDaoAck(node: number, state: RplNodeState): void {
-    if (state.daoTransmissions > 0) this.scheduleRenewal(node);
-    else state.daoTimeoutUs = Math.min(DAO_TIMEOUT.maxUs, 2 * state.daoTimeoutUs);
+    if (state.daoTransmissions === 0) {
+      state.daoTimeoutUs = Math.min(DAO_TIMEOUT.maxUs, 2 * state.daoTimeoutUs);
+      return;
+    }
     state.daoTransmissions = 0;
+    this.scheduleRenewal(node);
+    if (!this.trickle.isRunning(node)) this.advertiseSoon(node, state);
   }
 
   /** Replaces the pending DAO by the route's renewal, or by none if routes never expire. */

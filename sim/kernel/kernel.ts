@@ -165,11 +165,16 @@ export class Kernel {
 
   /** Fires all events strictly before `endUs`, then sets the time to `endUs`. */
   runUntil(endUs: number): void {
-    const { queue } = this;
     this.untilUs = this.takesShortcuts ? endUs : -1;
-    for (let slot = queue.peek(); slot >= 0 && queue.timeOf(slot) < endUs; slot = queue.peek()) this.fire(slot);
+    this.fireBefore(endUs);
     this.untilUs = -1;
     if (endUs > this.nowUs && endUs !== Number.POSITIVE_INFINITY) this.nowUs = endUs;
+  }
+
+  /** Separate, since V8 compiles a long first loop before the code after it has run, and then deoptimises there in every call. */
+  private fireBefore(endUs: number): void {
+    const { queue } = this;
+    for (let slot = queue.peek(); slot >= 0 && queue.timeOf(slot) < endUs; slot = queue.peek()) this.fire(slot);
   }
 
   private checkTime(timeUs: number, node: number): void {

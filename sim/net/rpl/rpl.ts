@@ -10,6 +10,7 @@
  * it should forward (`rpl_process_hbh`). Our packets have no hop-by-hop option for that check, so the broadcast warns the children.
  */
 
+import { arenaBytes } from "../../../models/base/arena.ts";
 import { type RngKeyArray, uniform } from "../../../models/base/random.ts";
 import type { SendOutcome } from "../../host.ts";
 import { type Kernel, NO_EVENT } from "../../kernel/kernel.ts";
@@ -47,7 +48,7 @@ const RANK_OFFSET = 1 + 2;
 
 /** Creates a message with a zeroed body. */
 function createRplMessage(code: number): Uint8Array {
-  const message = new Uint8Array(1 + BODY_BYTES[code]);
+  const message = arenaBytes(1 + BODY_BYTES[code]);
   message[0] = code;
   return message;
 }

@@ -8,7 +8,7 @@ import type { Observer } from "../../../sim/observer.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { type LifetimeInput, nodeLifetimeDays } from "../metrics/battery-lifetime.ts";
-import { splitFrameByLayer } from "../metrics/layer-breakdown.ts";
+import { routingBytesIn } from "../metrics/layer-breakdown.ts";
 import { lifetimeInput, type WarmupTotals } from "../metrics/node-energy.ts";
 
 /** A timer that is still slowing down after the warm-up. */
@@ -53,8 +53,8 @@ export class TrickleRecord implements Observer {
     this.nodes = nodes.map(() => ({ latestUs: 0, sent: 0, measuredSent: 0, totalUs: 0, measuredUs: 0 }));
   }
 
-  frameOnAir(node: number, startUs: number, airtimeUs: number, bytes: number, to: number, frame: Uint8Array): void {
-    const isRpl = to === TO_ALL && splitFrameByLayer(frame, bytes).routing! > 0;
+  frameOnAir(node: number, startUs: number, airtimeUs: number, _bytes: number, to: number, frame: Uint8Array): void {
+    const isRpl = to === TO_ALL && routingBytesIn(frame) > 0;
     this.nodes[node].latestUs = isRpl ? airtimeUs : 0;
     if (!isRpl) return;
     this.nodes[node].sent++;

@@ -21,6 +21,7 @@ export const BENCHMARKS: { readonly [name: string]: Benchmark } = {
   sentence: { summary: "a sentence model against PyTorch", runsFromSource: true },
   "sweep-soak": { summary: "kills sweeps and checks their results", runsFromSource: true },
   trials: { summary: "how often run --try finds a change that helps, and its cost" },
+  tsch: { summary: "a TSCH grid with RPL, against TSCH-Sim", runsFromSource: true },
   tuning: { summary: "the search of tune against the best known settings", runsFromSource: true },
   vframe: { summary: "encoding and decoding of V-Frames" },
   "vframe-soak": { summary: "decodes damaged V-Frames" },

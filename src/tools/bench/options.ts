@@ -45,7 +45,8 @@ export function orRefused<T>(act: () => T): T {
   }
 }
 
-function refuse(sentence: string): never {
+/** Prints the sentence, and exits. */
+export function refuse(sentence: string): never {
   console.error(sentence);
   process.exit(WRONG_USAGE);
 }

@@ -51,6 +51,7 @@ const INVALID_OPTIONS: readonly (readonly [bench: string, args: readonly string[
   ["programs", ["--protocol", "ftp"], "--protocol: found ftp"],
   ["sentence", ["--rounds", "0"], "--rounds: found 0"],
   ["sweep-soak", ["--kills", "0"], "--kills: found 0"],
+  ["tsch", ["--tsch-sim", "nowhere"], "--tsch-sim: found no "],
   ["tuning", ["--searches", "0"], "--searches: found 0"],
   ["vframe", ["--json"], "Unknown option '--json'"],
   ["vframe-soak", ["--cases", "0"], "--cases: found 0, expected a whole number of at least 1."],

@@ -1,8 +1,8 @@
 /** A node advertises its rank only after the gateway has acknowledged its DAO. */
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { Rpl } from "../../../../sim/net/rpl/rpl.ts";
-import { Trickle } from "../../../../sim/net/rpl/trickle.ts";
 import { runText } from "../../../support/scenarios.ts";
+import { advertiseAtOnce } from "./advertise-at-once.ts";
 
 const TEXT = `
 title: RPL forms a network
@@ -17,9 +17,6 @@ rpl: { start: cold, probeInterval: off }
 protocols: { p: { kind: send-all, route: tree } }
 `;
 const metricsOf = (...set: string[]) => runText(TEXT, set).protocols.p.metrics;
-
-/** The planted fault: a node starts its Trickle timer as soon as it has a parent. */
-const advertiseAtOnce = () => vi.spyOn(Trickle.prototype, "stop").mockImplementation(Trickle.prototype.reset);
 
 afterEach(() => vi.restoreAllMocks());
 

@@ -6,6 +6,7 @@ import { Rpl } from "../../../../sim/net/rpl/rpl.ts";
 import { FRAME_TYPE, frameTypeOf } from "../../../../sim/radio/ieee802154/modes/tsch/frames.ts";
 import { observing } from "../../../../src/run/observers.ts";
 import { runText } from "../../../support/scenarios.ts";
+import { advertiseAtOnce } from "./advertise-at-once.ts";
 
 const TEXT = `
 title: RPL
@@ -32,16 +33,19 @@ afterEach(() => {
 describe("a node without a parent", () => {
   const ring = [CSMA, "topology.kind=ring", "nodes.count=13", "rpl.start=cold", "warmup=10 min"];
 
-  it("takes a long detour within a minute (median), unless the rank limit stays", () => {
-    expect(medianGapS(...ring, cut("10 min"))).toBeLessThan(60);
-    stub("isCutOff", true);
+  it("takes a long detour within 90 s (median), unless the rank limit stays", () => {
+    // Each of the six nodes on the way back registers before it advertises.
+    expect(medianGapS(...ring, cut("10 min"))).toBeLessThan(90);
+    vi.spyOn(ParentCandidates.prototype, "rejoin").mockImplementation(function (nowUs, isDescendant) {
+      return this.chooseParent(undefined, nowUs, isDescendant);
+    });
     expect(medianGapS(...ring, cut("10 min"))).toBeGreaterThan(300);
   });
 
-  it("does not count to infinity without a gateway, unless the rank limit always goes", () => {
+  it("does not count to infinity without a gateway, unless it advertises before its DAO-ACK", () => {
     const set = [CSMA, "topology=grid", "nodes.count=15", "warmup=15 min", "faults=[{ who: [gateway], at: 10 min }]"];
     expect(metricsOf(...set).parentChanges).toBe(0);
-    stub("isCutOff", false);
+    advertiseAtOnce();
     expect(metricsOf(...set).parentChanges).toBeGreaterThan(50);
   });
 

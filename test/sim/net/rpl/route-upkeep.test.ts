@@ -38,7 +38,7 @@ it.each(["250 min", "12 min"])("RPL's quiet presets fit RFC 6550 and Contiki-NG 
     expect(Number.isInteger(exponent)).toBe(true);
     expect(exponent + setting("doublings")).toBeLessThanOrEqual(24);
     expect(parseTimeUs(setting("disInterval"))).toBeLessThanOrEqual(512e6);
-    expect(setting("routeLifetime")).toBe("off");
+    expect(setting("routeLifetime")).toBe("254 min");
   }
 });
 

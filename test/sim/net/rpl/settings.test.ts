@@ -150,13 +150,13 @@ describe("the metrics", () => {
     expect(resultOf("rpl={}")).toEqual(resultOf());
   });
 
-  it("give a join time of Imin / 2 to Imin per hop without probing", () => {
+  it("give a join time of Imin / 2 to Imin per hop without probing, and 2 to 6 s for each relay's DAO", () => {
     const { rplJoinS, parentChanges, unrouted } = metricsOf(
       "rpl={ start: cold, minInterval: 2 s, probeInterval: off }",
     );
     expect({ joins: rplJoinS.count, parentChanges, unrouted }).toEqual({ joins: 4, parentChanges: 0, unrouted: 0 });
-    expect(rplJoinS.max).toBeGreaterThanOrEqual(4 * 1);
-    expect(rplJoinS.max).toBeLessThan(4 * 2);
+    expect(rplJoinS.max).toBeGreaterThanOrEqual(4 * 1 + 3 * 2);
+    expect(rplJoinS.max).toBeLessThan(4 * 2 + 3 * 6);
     expect(metricsOf().rplJoinS).toBeNull();
   });
 

@@ -37,12 +37,12 @@ describe("an idle wake-up", () => {
 });
 
 describe("the receive window", () => {
-  // Only the messages synchronise the node, so each ppm is 10 µs.
+  // Only the messages' ACKs synchronise the node, so each ppm is 10 µs, of which they correct at most a quarter of the window.
   it.each([
-    ["1 ms", 45, true],
-    ["1 ms", 60, false],
-    ["2.2 ms", 60, true],
-    ["2.2 ms", 130, false],
+    ["1 ms", 25, true],
+    ["1 ms", 45, false],
+    ["2.2 ms", 55, true],
+    ["2.2 ms", 100, false],
   ])("of %s follows a change of %i ppm: %s", (length, ppm, isFollowed) => {
     const fault = `faults=[{ kind: clock, who: all, at: 1 min, drift: ${ppm} ppm }]`;
     const { deliveryRatio, tschSyncLosses } = simulate(windowOf(length), "radio.listening.beaconInterval=1 d", fault);

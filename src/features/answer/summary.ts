@@ -32,6 +32,7 @@ import { fillTable } from "../../views/summary/table.ts";
 import { networkServerNotes } from "../../views/versus/footing-text.ts";
 import { objectionNotes } from "../../views/versus/ratio-cells.ts";
 import { alarmRowsText } from "../../views/versus/saving-text.ts";
+import { scanningLines } from "../../views/versus/scanning-text.ts";
 import { writeVersus } from "../../views/versus/versus-text.ts";
 import { rangeNotes } from "./chosen-settings.ts";
 import { baselineNotes, stateNotes } from "./state-tables.ts";
@@ -58,7 +59,8 @@ export function withSummary(
   if (matching?.target.metric === rule.question.objective.metric) return { tables: withLifeNotes(study, tables) };
   const atEqualError = isAsked ? [] : equalErrorTables(decision, comparison);
   const { groups, columns } = layOutSummary(decision, comparison);
-  const versus = compareSides(decision, comparison);
+  const compared = compareSides(decision, comparison);
+  const versus = compared?.pairs.length ? compared : undefined;
   const arms = groups.flatMap(({ rows }) => rows.map(({ arm }) => arm));
   const filled = fillTable(decision, groups, columns, versus);
   const parts = partsTables(decision, groups, versus !== undefined);
@@ -67,6 +69,8 @@ export function withSummary(
     ...filled.notes,
     ...freeRouteNotes(study, example),
     ...networkServerNotes(study),
+    // Without pairs, no comparison follows the table.
+    ...(versus ? [] : scanningLines(compared?.scanning, new ArmNames(study))),
     ...baselineNotes(arms),
     ...encoderNotes(study),
     ...lifeNotes(study, [...new Set(arms)]),

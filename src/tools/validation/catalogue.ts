@@ -25,6 +25,7 @@ import { packets } from "./models/packets.ts";
 import { phases } from "./models/phases.ts";
 import { polling } from "./models/polling.ts";
 import { silence } from "./models/silence.ts";
+import { tunedTsch } from "./models/tuned-tsch.ts";
 import { wifi } from "./models/wifi.ts";
 import type { PublishedModel } from "./published.ts";
 
@@ -40,6 +41,7 @@ export const publishedModels: readonly PublishedModel[] = [
   gossip,
   contikiMac,
   contikiNg,
+  tunedTsch,
   ns3Stack,
   lora,
   loraMeshes,
